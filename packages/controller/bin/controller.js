@@ -4,10 +4,9 @@
 const [major] = process.versions.node.split('.').map(Number);
 
 if (major >= 26) {
-  const { enableCompileCache } = await import('node:module');
-  enableCompileCache?.();
-  const { main } = await import('../src/cli/main.ts');
-  await main(process.argv.slice(2));
+  process.getBuiltinModule('node:module').enableCompileCache();
+  const { launch } = await import('../src/cli/launch/launch.ts');
+  await launch(process.argv.slice(2));
 } else {
   const { spawn, spawnSync } = await import('node:child_process');
   const { createRequire } = await import('node:module');

@@ -1,4 +1,3 @@
-import { createInterface } from 'node:readline/promises';
 import { ControllerError } from '../error.ts';
 import type { Context } from './context.ts';
 
@@ -23,6 +22,7 @@ export async function confirm(
       { hint: ASKS[who].hint },
     );
   }
+  const { createInterface } = await import('node:readline/promises');
   const lines = createInterface({ input: process.stdin, output: stderr });
   try {
     return (await lines.question(`${question} Type "yes" to continue: `)).trim() === 'yes';

@@ -1,5 +1,6 @@
 import { Command, CommanderError } from 'commander';
 import { releaseHere } from '../release.ts';
+import { commandAmong } from './command-among.ts';
 import { commands } from './commands.ts';
 import type { Context, GlobalOptions } from './context.ts';
 import { EXIT } from './exit.ts';
@@ -69,12 +70,6 @@ function asOptions(typed: readonly string[]): readonly string[] {
   if (commandAmong(typed) !== 'help') return typed;
   const at = typed.indexOf('help');
   return [...typed.slice(0, at), ...typed.slice(at + 1), '--help'];
-}
-
-/** The command's name: the first word that is neither an option nor the value of one. */
-function commandAmong(argv: readonly string[]): string | undefined {
-  const withValue = ['--controller', '--data', '--token', '--ca'];
-  return argv.find((word, i) => !word.startsWith('-') && !withValue.includes(argv[i - 1] ?? ''));
 }
 
 /** As Terraform writes its options. */

@@ -1,5 +1,4 @@
-import { readFile, writeFile } from 'node:fs/promises';
-import { planDigest } from '../run/state/plan-digest.ts';
+import { readFileSync, writeFileSync } from 'node:fs';
 import type { Client } from './client/client.ts';
 import type { Context } from './context.ts';
 import { type MadePlan, readPlan } from './plan-run.ts';
@@ -7,6 +6,7 @@ import type { SavedPlan } from './saved-plan-file.ts';
 
 /** Writes a plan down, to be carried out later and only as it is. */
 export async function savePlan(path: string, { request, run, view, events }: MadePlan): Promise<void> {
+  const { planDigest } = await import('../run/state/plan-digest.ts');
   // The controller keeps the rest of the request with the plan.
   const { intent, bundle, limit, resumes, simulate } = request;
   const saved: SavedPlan = {
@@ -16,12 +16,12 @@ export async function savePlan(path: string, { request, run, view, events }: Mad
     ...{ intent, bundle, limit, resumes, simulate },
     digest: planDigest(events),
   };
-  await writeFile(path, `${JSON.stringify(saved, null, 2)}\n`, { mode: 0o600 });
+  writeFileSync(path, `${JSON.stringify(saved, null, 2)}\n`, { mode: 0o600 });
 }
 
 /** The plan that a file names; nothing where the file is no saved plan, but a site. */
 export async function loadPlan(client: Client, context: Context, path: string): Promise<MadePlan | undefined> {
-  const text = await readFile(path, 'utf8').catch(() => '');
+  const text = textOf(path);
   if (!text.startsWith('{')) return undefined;
   // Only a saved plan needs its schema: a site, which is what is given nearly always, does not wait for it.
   const { parsePlan } = await import('./saved-plan-file.ts');
@@ -32,4 +32,13 @@ export async function loadPlan(client: Client, context: Context, path: string): 
     ...(await readPlan(client, context, run)),
   };
   return { ...made, expects: digest };
+}
+
+/** What cannot be read is taken for a site, and reported as one. */
+function textOf(path: string): string {
+  try {
+    return readFileSync(path, 'utf8');
+  } catch {
+    return '';
+  }
 }

@@ -1,7 +1,8 @@
-import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { homedir } from 'node:os';
-import { dirname, join, resolve } from 'node:path';
+// Every start of the command line loads this file. Importing these as modules would load everything that they export lazily.
+const { existsSync, mkdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } =
+  process.getBuiltinModule('node:fs');
+const { homedir } = process.getBuiltinModule('node:os');
+const { dirname, join, resolve } = process.getBuiltinModule('node:path');
 
 /** One file that a result was made from, as it lay on disk. A path that ends with `/` is a folder whose names count. */
 interface Input {
@@ -11,6 +12,8 @@ interface Input {
 }
 
 interface Entry {
+  /** The full name of the result: two names may have the same short hash. */
+  readonly key: string;
   readonly inputs: readonly Input[];
   readonly result: unknown;
 }
@@ -22,6 +25,13 @@ const RACY_MS = 50;
 export function cacheFolder(): string {
   const base = process.env.XDG_CACHE_HOME;
   return join(base?.startsWith('/') ? base : join(homedir(), '.cache'), 'rolecall');
+}
+
+/** FNV-1a with 64 bits, to name files of the cache. Loading `node:crypto` would take longer than looking up all of them. */
+export function shortHash(text: string): string {
+  let hash = 0xcbf29ce484222325n;
+  for (const byte of Buffer.from(text)) hash = BigInt.asUintN(64, (hash ^ BigInt(byte)) * 0x100000001b3n);
+  return hash.toString(16).padStart(16, '0');
 }
 
 /** Everything that resolution of modules looks at beside the files themselves: whether these folders are there. */
@@ -50,18 +60,19 @@ export function packagesOf(modules: readonly string[]): readonly string[] {
 
 /** A result kept for as long as nothing that it was made from has changed. */
 export class ContentCache<T> {
+  readonly #key: string;
   readonly #file: string;
 
   /** `words` name the result: what was made, of what, seen from where. */
   constructor(words: readonly string[]) {
-    const key = createHash('sha256').update(JSON.stringify(words)).digest('hex');
-    this.#file = join(cacheFolder(), 'made', `${key}.json`);
+    this.#key = JSON.stringify(words);
+    this.#file = join(cacheFolder(), 'made', `${shortHash(this.#key)}.json`);
   }
 
   /** The kept result, or nothing where there is none or an input differs. */
   find(): T | undefined {
     const entry = readEntry(this.#file);
-    if (entry === undefined) return undefined;
+    if (entry?.key !== this.#key) return undefined;
     return entry.inputs.every(({ path, seen }) => lookAt(path) === seen) ? (entry.result as T) : undefined;
   }
 
@@ -69,7 +80,7 @@ export class ContentCache<T> {
   keep(inputs: readonly string[], startedMs: number, result: T): void {
     const paths = [...new Set(inputs)].sort();
     if (paths.some((path) => changedSince(path, startedMs - RACY_MS))) return;
-    const entry: Entry = { inputs: paths.map((path) => ({ path, seen: lookAt(path) })), result };
+    const entry: Entry = { key: this.#key, inputs: paths.map((path) => ({ path, seen: lookAt(path) })), result };
     writeWhole(this.#file, JSON.stringify(entry));
   }
 
@@ -78,12 +89,12 @@ export class ContentCache<T> {
   }
 }
 
-/** Writes beside and renames, so that two processes that make the same thing at once do not mix. */
-export function writeWhole(file: string, content: string | Uint8Array): void {
+/** Writes beside and renames, so that two processes that make the same thing at once do not mix. `flush` also makes it whole after a power cut. */
+export function writeWhole(file: string, content: string | Uint8Array, { flush = false } = {}): void {
   mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
   const beside = `${file}.${process.pid}.tmp`;
   try {
-    writeFileSync(beside, content, { mode: 0o600 });
+    writeFileSync(beside, content, { mode: 0o600, flush });
     renameSync(beside, file);
   } catch (error) {
     rmSync(beside, { force: true });
@@ -101,10 +112,10 @@ function readEntry(file: string): Entry | undefined {
 }
 
 function lookAt(path: string): string {
-  const found = statSync(path, { bigint: true, throwIfNoEntry: false });
+  const found = statSync(path, { throwIfNoEntry: false });
   if (found === undefined) return 'absent';
-  if (found.isDirectory()) return path.endsWith('/') ? `names ${found.mtimeNs} ${found.ino}` : 'folder';
-  return `${found.size} ${found.mtimeNs} ${found.ctimeNs} ${found.ino}`;
+  if (found.isDirectory()) return path.endsWith('/') ? `names ${found.mtimeMs} ${found.ino}` : 'folder';
+  return `${found.size} ${found.mtimeMs} ${found.ctimeMs} ${found.ino}`;
 }
 
 function changedSince(path: string, ms: number): boolean {

@@ -4,7 +4,6 @@ import type { Finding, Sha256 } from '@rolecall/protocol';
 import type { GivenParameters } from '@rolecall/roles/evaluator';
 import { canonical } from '../canonical.ts';
 import { ContentCache, cacheFolder, modulesFolders, packagesOf, writeWhole } from '../content-cache.ts';
-import { hashOf } from './hash.ts';
 
 /** A site as one blob, or what keeps it from becoming one. */
 export type Bundled =
@@ -39,6 +38,7 @@ export async function bundleSite(site: string, given: GivenParameters | null = {
   const { buildSite } = await import('./build.ts');
   const built = await buildSite(path, from, given);
   if (!built.ok) return built;
+  const { hashOf } = await import('./hash.ts');
   const made: Kept = { hash: hashOf(built.archive), hints: built.hints };
   writeWhole(placeOf(made.hash), built.archive);
   cache.keep([...built.inputs, ...packagesOf(built.inputs), ...modulesFolders(dirname(path))], started, made);

@@ -1,8 +1,7 @@
-import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import type { Finding } from '@rolecall/protocol';
-import { ContentCache, cacheFolder, modulesFolders, packagesOf, writeWhole } from '../content-cache.ts';
+import { ContentCache, cacheFolder, modulesFolders, packagesOf, shortHash, writeWhole } from '../content-cache.ts';
 import { configFor } from './config.ts';
 import { findErrors } from './find-errors.ts';
 
@@ -24,7 +23,7 @@ export async function checkTypes(site: string): Promise<readonly Finding[]> {
 /** Written once for each site and content, outside of the site's folder. */
 function configFile(path: string): string {
   const content = JSON.stringify(configFor(path), null, 2);
-  const name = createHash('sha256').update(path).update(content).digest('hex').slice(0, 32);
+  const name = shortHash(path + content);
   const file = join(cacheFolder(), 'types', name, 'tsconfig.json');
   if (!existsSync(file) || readFileSync(file, 'utf8') !== content) writeWhole(file, content);
   return file;

@@ -1,0 +1,18 @@
+import { commandAmong } from '../command-among.ts';
+import { loadCompiled } from './compiled.ts';
+
+/** These commands have the most modules, and loading them one by one takes longer than an apply that changes nothing. */
+const COMPILED: readonly string[] = ['plan', 'apply'];
+/** A stack must name source files, and help must not write to the cache. */
+const FROM_SOURCES: readonly string[] = ['--debug', '--help', '-h'];
+
+/** Runs one command line, from the compiled cache where that is faster, and otherwise from the sources. */
+export async function launch(argv: readonly string[]): Promise<void> {
+  const command = commandAmong(argv) ?? '';
+  const isCompiled = COMPILED.includes(command) && !argv.some((word) => FROM_SOURCES.includes(word));
+  const compiled = isCompiled ? await loadCompiled(command) : undefined;
+  const { main } = compiled ?? (await import('../main.ts'));
+  await main(argv);
+  // A command that failed early has compiled little.
+  if (process.exitCode === 0) compiled?.keepBytecode();
+}
