@@ -4578,36 +4578,26 @@ validate21.errors = vErrors;
 return errors === 0;
 }
 
-export const params_guardedFile = validate24;
+export const params_absent = validate24;
 const schema34 = {};
 const pattern30 = new RegExp("^\\/([^/\\0]+(\\/[^/\\0]+)*)?$", "u");
-const pattern31 = new RegExp("^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$", "u");
 
 function validate24(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
-if(data.owner === undefined){
-data.owner = "root";
-}
-if(data.group === undefined){
-data.group = "root";
-}
-if(data.mode === undefined){
-data.mode = 420;
-}
-if(data.undoAfterMs === undefined){
-data.undoAfterMs = 60000;
+if(data.recursive === undefined){
+data.recursive = false;
 }
 let missing0;
-if((((data.path === undefined) && (missing0 = "path")) || ((data.content === undefined) && (missing0 = "content"))) || ((data.apply === undefined) && (missing0 = "apply"))){
+if((data.path === undefined) && (missing0 = "path")){
 return refuse(validate24, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
-if(!((((((((key0 === "path") || (key0 === "content")) || (key0 === "apply")) || (key0 === "owner")) || (key0 === "group")) || (key0 === "mode")) || (key0 === "validate")) || (key0 === "undoAfterMs"))){
+if(!((key0 === "path") || (key0 === "recursive"))){
 return refuse(validate24, instancePath, texts[0]);
 break;
 }
@@ -4637,188 +4627,11 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.content !== undefined){
-let data1 = data.content;
 const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(data1.length > 1000000 && [...data1].length > 1000000){
-return refuse(validate24, instancePath+"/content", texts[50]);
-}
-}
-else {
-return refuse(validate24, instancePath+"/content", texts[1]);
-}
+if(typeof data.recursive !== "boolean"){
+return refuse(validate24, instancePath+"/recursive", texts[20]);
 }
 var valid0 = _errs4 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.apply !== undefined){
-let data2 = data.apply;
-const _errs6 = errors;
-if(errors === _errs6){
-if(Array.isArray(data2)){
-if(data2.length > 256){
-return refuse(validate24, instancePath+"/apply", texts[33]);
-}
-else {
-if(data2.length < 1){
-return refuse(validate24, instancePath+"/apply", texts[22]);
-}
-else {
-var valid1 = true;
-const len0 = data2.length;
-for(let i0=0; i0<len0; i0++){
-let data3 = data2[i0];
-const _errs8 = errors;
-if(errors === _errs8){
-if(typeof data3 === "string"){
-if(data3.length > 65536 && [...data3].length > 65536){
-return refuse(validate24, instancePath+"/apply/" + i0, texts[18]);
-}
-}
-else {
-return refuse(validate24, instancePath+"/apply/" + i0, texts[1]);
-}
-}
-var valid1 = _errs8 === errors;
-if(!valid1){
-break;
-}
-}
-}
-}
-}
-else {
-return refuse(validate24, instancePath+"/apply", texts[19]);
-}
-}
-var valid0 = _errs6 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-let data4 = data.owner;
-const _errs10 = errors;
-if(errors === _errs10){
-if(typeof data4 === "string"){
-if(!pattern31.test(data4)){
-return refuse(validate24, instancePath+"/owner", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
-}
-}
-else {
-return refuse(validate24, instancePath+"/owner", texts[1]);
-}
-}
-var valid0 = _errs10 === errors;
-if(valid0){
-let data5 = data.group;
-const _errs12 = errors;
-if(errors === _errs12){
-if(typeof data5 === "string"){
-if(!pattern31.test(data5)){
-return refuse(validate24, instancePath+"/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
-}
-}
-else {
-return refuse(validate24, instancePath+"/group", texts[1]);
-}
-}
-var valid0 = _errs12 === errors;
-if(valid0){
-let data6 = data.mode;
-const _errs14 = errors;
-if(!(((typeof data6 == "number") && (!(data6 % 1) && !isNaN(data6))) && (isFinite(data6)))){
-return refuse(validate24, instancePath+"/mode", texts[3]);
-}
-if(errors === _errs14){
-if((typeof data6 == "number") && (isFinite(data6))){
-if(data6 > 4095 || isNaN(data6)){
-return refuse(validate24, instancePath+"/mode", texts[51]);
-}
-else {
-if(data6 < 0 || isNaN(data6)){
-return refuse(validate24, instancePath+"/mode", texts[6]);
-}
-}
-}
-}
-var valid0 = _errs14 === errors;
-if(valid0){
-if(data.validate !== undefined){
-let data7 = data.validate;
-const _errs16 = errors;
-if(errors === _errs16){
-if(Array.isArray(data7)){
-if(data7.length > 256){
-return refuse(validate24, instancePath+"/validate", texts[33]);
-}
-else {
-if(data7.length < 1){
-return refuse(validate24, instancePath+"/validate", texts[22]);
-}
-else {
-var valid2 = true;
-const len1 = data7.length;
-for(let i1=0; i1<len1; i1++){
-let data8 = data7[i1];
-const _errs18 = errors;
-if(errors === _errs18){
-if(typeof data8 === "string"){
-if(data8.length > 65536 && [...data8].length > 65536){
-return refuse(validate24, instancePath+"/validate/" + i1, texts[18]);
-}
-}
-else {
-return refuse(validate24, instancePath+"/validate/" + i1, texts[1]);
-}
-}
-var valid2 = _errs18 === errors;
-if(!valid2){
-break;
-}
-}
-}
-}
-}
-else {
-return refuse(validate24, instancePath+"/validate", texts[19]);
-}
-}
-var valid0 = _errs16 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-let data9 = data.undoAfterMs;
-const _errs20 = errors;
-if(!(((typeof data9 == "number") && (!(data9 % 1) && !isNaN(data9))) && (isFinite(data9)))){
-return refuse(validate24, instancePath+"/undoAfterMs", texts[3]);
-}
-if(errors === _errs20){
-if((typeof data9 == "number") && (isFinite(data9))){
-if(data9 > 600000 || isNaN(data9)){
-return refuse(validate24, instancePath+"/undoAfterMs", texts[9]);
-}
-else {
-if(data9 < 10000 || isNaN(data9)){
-return refuse(validate24, instancePath+"/undoAfterMs", texts[52]);
-}
-}
-}
-}
-var valid0 = _errs20 === errors;
-}
-}
-}
-}
-}
-}
 }
 }
 }
@@ -4831,82 +4644,44 @@ validate24.errors = vErrors;
 return errors === 0;
 }
 
-export const params_swap = validate25;
+export const params_alternatives = validate25;
 const schema35 = {};
+const pattern31 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._+-]*$", "u");
 
 function validate25(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
-if(data.on === undefined){
-data.on = true;
-}
 let missing0;
-if((data.path === undefined) && (missing0 = "path")){
+if(((data.name === undefined) && (missing0 = "name")) || ((data.path === undefined) && (missing0 = "path"))){
 return refuse(validate25, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
-if(!((((key0 === "path") || (key0 === "on")) || (key0 === "sizeMiB")) || (key0 === "priority"))){
+if(!((key0 === "name") || (key0 === "path"))){
 return refuse(validate25, instancePath, texts[0]);
 break;
 }
 }
 if(_errs1 === errors){
-if(data.path !== undefined){
-let data0 = data.path;
+if(data.name !== undefined){
+let data0 = data.name;
 const _errs2 = errors;
-const _errs3 = errors;
-let valid1 = false;
-const _errs4 = errors;
-if(typeof data0 !== "string"){
-vErrors = noted(vErrors, instancePath+"/path", texts[1]);
-errors++;
-}
-if("all" !== data0){
-vErrors = noted(vErrors, instancePath+"/path", texts[2]);
-errors++;
-}
-var _valid0 = _errs4 === errors;
-valid1 = valid1 || _valid0;
-const _errs6 = errors;
-if(errors === _errs6){
+if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern30.test(data0)){
-vErrors = noted(vErrors, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
-errors++;
+if(!pattern31.test(data0)){
+return refuse(validate25, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9._+-]*$"+"\"");
 }
 else {
-if(data0.length > 4096 && [...data0].length > 4096){
-vErrors = noted(vErrors, instancePath+"/path", texts[28]);
-errors++;
+if(data0.length > 100 && [...data0].length > 100){
+return refuse(validate25, instancePath+"/name", texts[50]);
 }
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+"/path", texts[1]);
-errors++;
-}
-}
-var _valid0 = _errs6 === errors;
-valid1 = valid1 || _valid0;
-if(!valid1){
-vErrors = noted(vErrors, instancePath+"/path", texts[8]);
-errors++;
-validate25.errors = vErrors;
-return false;
-}
-else {
-errors = _errs3;
-if(vErrors !== null){
-if(_errs3){
-vErrors.length = _errs3;
-}
-else {
-vErrors = null;
-}
+return refuse(validate25, instancePath+"/name", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -4915,60 +4690,28 @@ else {
 var valid0 = true;
 }
 if(valid0){
-const _errs8 = errors;
-if(typeof data.on !== "boolean"){
-return refuse(validate25, instancePath+"/on", texts[20]);
-}
-var valid0 = _errs8 === errors;
-if(valid0){
-if(data.sizeMiB !== undefined){
-let data2 = data.sizeMiB;
-const _errs10 = errors;
-if(!(((typeof data2 == "number") && (!(data2 % 1) && !isNaN(data2))) && (isFinite(data2)))){
-return refuse(validate25, instancePath+"/sizeMiB", texts[3]);
-}
-if(errors === _errs10){
-if((typeof data2 == "number") && (isFinite(data2))){
-if(data2 > 1048576 || isNaN(data2)){
-return refuse(validate25, instancePath+"/sizeMiB", texts[53]);
+if(data.path !== undefined){
+let data1 = data.path;
+const _errs4 = errors;
+if(errors === _errs4){
+if(typeof data1 === "string"){
+if(!pattern30.test(data1)){
+return refuse(validate25, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
-if(data2 < 1 || isNaN(data2)){
-return refuse(validate25, instancePath+"/sizeMiB", texts[5]);
+if(data1.length > 4096 && [...data1].length > 4096){
+return refuse(validate25, instancePath+"/path", texts[28]);
 }
 }
 }
+else {
+return refuse(validate25, instancePath+"/path", texts[1]);
 }
-var valid0 = _errs10 === errors;
+}
+var valid0 = _errs4 === errors;
 }
 else {
 var valid0 = true;
-}
-if(valid0){
-if(data.priority !== undefined){
-let data3 = data.priority;
-const _errs12 = errors;
-if(!(((typeof data3 == "number") && (!(data3 % 1) && !isNaN(data3))) && (isFinite(data3)))){
-return refuse(validate25, instancePath+"/priority", texts[3]);
-}
-if(errors === _errs12){
-if((typeof data3 == "number") && (isFinite(data3))){
-if(data3 > 32767 || isNaN(data3)){
-return refuse(validate25, instancePath+"/priority", texts[54]);
-}
-else {
-if(data3 < 0 || isNaN(data3)){
-return refuse(validate25, instancePath+"/priority", texts[6]);
-}
-}
-}
-}
-var valid0 = _errs12 === errors;
-}
-else {
-var valid0 = true;
-}
-}
 }
 }
 }
@@ -4982,52 +4725,51 @@ validate25.errors = vErrors;
 return errors === 0;
 }
 
-export const params_mount = validate26;
-const schema36 = {};
-const pattern35 = new RegExp("^[^\\s%]+$", "u");
-const pattern36 = new RegExp("^[a-z0-9._-]{1,32}$", "u");
-const pattern37 = new RegExp("^[^\\s,%]+$", "u");
+export const params_aptRepository = validate26;
+const schema36 = {"properties":{"name":0,"uris":0,"suites":0,"components":0,"types":0,"architectures":0,"key":0,"keyFile":0,"trusted":0}};
+const pattern33 = new RegExp("^[a-z0-9][a-z0-9_-]{0,63}$", "u");
+const pattern34 = new RegExp("^(https?:\\/\\/[^\\s/@]+(\\/\\S*)?|file:\\/\\S*)$", "u");
+const pattern35 = new RegExp("^[A-Za-z0-9._/+~:-]+$", "u");
+const pattern38 = new RegExp("^\\s*-----BEGIN PGP PUBLIC KEY BLOCK-----\\r?\\n[\\s\\S]+-----END PGP PUBLIC KEY BLOCK-----\\s*$", "u");
 
 function validate26(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
-if(data.options === undefined){
-data.options = [];
+if(data.components === undefined){
+data.components = [];
 }
-if(data.nofail === undefined){
-data.nofail = false;
+if(data.types === undefined){
+data.types = ["deb"];
+}
+if(data.architectures === undefined){
+data.architectures = [];
 }
 let missing0;
-if((((data.path === undefined) && (missing0 = "path")) || ((data.source === undefined) && (missing0 = "source"))) || ((data.type === undefined) && (missing0 = "type"))){
+if((((data.name === undefined) && (missing0 = "name")) || ((data.uris === undefined) && (missing0 = "uris"))) || ((data.suites === undefined) && (missing0 = "suites"))){
 return refuse(validate26, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
-if(!(((((key0 === "path") || (key0 === "source")) || (key0 === "type")) || (key0 === "options")) || (key0 === "nofail"))){
+if(!(func1.call(schema36.properties, key0))){
 return refuse(validate26, instancePath, texts[0]);
 break;
 }
 }
 if(_errs1 === errors){
-if(data.path !== undefined){
-let data0 = data.path;
+if(data.name !== undefined){
+let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern30.test(data0)){
-return refuse(validate26, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
-}
-else {
-if(data0.length > 4096 && [...data0].length > 4096){
-return refuse(validate26, instancePath+"/path", texts[28]);
-}
+if(!pattern33.test(data0)){
+return refuse(validate26, instancePath+"/name", "must match pattern \""+"^[a-z0-9][a-z0-9_-]{0,63}$"+"\"");
 }
 }
 else {
-return refuse(validate26, instancePath+"/path", texts[1]);
+return refuse(validate26, instancePath+"/name", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -5036,22 +4778,49 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.source !== undefined){
-let data1 = data.source;
+if(data.uris !== undefined){
+let data1 = data.uris;
 const _errs4 = errors;
 if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern35.test(data1)){
-return refuse(validate26, instancePath+"/source", "must match pattern \""+"^[^\\s%]+$"+"\"");
+if(Array.isArray(data1)){
+if(data1.length > 20){
+return refuse(validate26, instancePath+"/uris", texts[51]);
 }
 else {
-if(data1.length > 4096 && [...data1].length > 4096){
-return refuse(validate26, instancePath+"/source", texts[28]);
+if(data1.length < 1){
+return refuse(validate26, instancePath+"/uris", texts[22]);
+}
+else {
+var valid1 = true;
+const len0 = data1.length;
+for(let i0=0; i0<len0; i0++){
+let data2 = data1[i0];
+const _errs6 = errors;
+if(errors === _errs6){
+if(typeof data2 === "string"){
+if(!pattern34.test(data2)){
+return refuse(validate26, instancePath+"/uris/" + i0, "must match pattern \""+"^(https?:\\/\\/[^\\s/@]+(\\/\\S*)?|file:\\/\\S*)$"+"\"");
+}
+else {
+if(data2.length > 1024 && [...data2].length > 1024){
+return refuse(validate26, instancePath+"/uris/" + i0, texts[32]);
 }
 }
 }
 else {
-return refuse(validate26, instancePath+"/source", texts[1]);
+return refuse(validate26, instancePath+"/uris/" + i0, texts[1]);
+}
+}
+var valid1 = _errs6 === errors;
+if(!valid1){
+break;
+}
+}
+}
+}
+}
+else {
+return refuse(validate26, instancePath+"/uris", texts[19]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -5060,66 +4829,237 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.type !== undefined){
-let data2 = data.type;
-const _errs6 = errors;
-if(errors === _errs6){
-if(typeof data2 === "string"){
-if(!pattern36.test(data2)){
-return refuse(validate26, instancePath+"/type", "must match pattern \""+"^[a-z0-9._-]{1,32}$"+"\"");
+if(data.suites !== undefined){
+let data3 = data.suites;
+const _errs8 = errors;
+if(errors === _errs8){
+if(Array.isArray(data3)){
+if(data3.length > 20){
+return refuse(validate26, instancePath+"/suites", texts[51]);
+}
+else {
+if(data3.length < 1){
+return refuse(validate26, instancePath+"/suites", texts[22]);
+}
+else {
+var valid2 = true;
+const len1 = data3.length;
+for(let i1=0; i1<len1; i1++){
+let data4 = data3[i1];
+const _errs10 = errors;
+if(errors === _errs10){
+if(typeof data4 === "string"){
+if(!pattern35.test(data4)){
+return refuse(validate26, instancePath+"/suites/" + i1, "must match pattern \""+"^[A-Za-z0-9._/+~:-]+$"+"\"");
+}
+else {
+if(data4.length > 200 && [...data4].length > 200){
+return refuse(validate26, instancePath+"/suites/" + i1, texts[17]);
+}
 }
 }
 else {
-return refuse(validate26, instancePath+"/type", texts[1]);
+return refuse(validate26, instancePath+"/suites/" + i1, texts[1]);
 }
 }
-var valid0 = _errs6 === errors;
+var valid2 = _errs10 === errors;
+if(!valid2){
+break;
+}
+}
+}
+}
+}
+else {
+return refuse(validate26, instancePath+"/suites", texts[19]);
+}
+}
+var valid0 = _errs8 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-let data3 = data.options;
-const _errs8 = errors;
-if(errors === _errs8){
-if(Array.isArray(data3)){
-if(data3.length > 64){
-return refuse(validate26, instancePath+"/options", texts[21]);
+let data5 = data.components;
+const _errs12 = errors;
+if(errors === _errs12){
+if(Array.isArray(data5)){
+if(data5.length > 50){
+return refuse(validate26, instancePath+"/components", texts[52]);
 }
 else {
-var valid1 = true;
-const len0 = data3.length;
-for(let i0=0; i0<len0; i0++){
-let data4 = data3[i0];
-const _errs10 = errors;
-if(errors === _errs10){
-if(typeof data4 === "string"){
-if(!pattern37.test(data4)){
-return refuse(validate26, instancePath+"/options/" + i0, "must match pattern \""+"^[^\\s,%]+$"+"\"");
+var valid3 = true;
+const len2 = data5.length;
+for(let i2=0; i2<len2; i2++){
+let data6 = data5[i2];
+const _errs14 = errors;
+if(errors === _errs14){
+if(typeof data6 === "string"){
+if(!pattern35.test(data6)){
+return refuse(validate26, instancePath+"/components/" + i2, "must match pattern \""+"^[A-Za-z0-9._/+~:-]+$"+"\"");
+}
+else {
+if(data6.length > 200 && [...data6].length > 200){
+return refuse(validate26, instancePath+"/components/" + i2, texts[17]);
+}
 }
 }
 else {
-return refuse(validate26, instancePath+"/options/" + i0, texts[1]);
+return refuse(validate26, instancePath+"/components/" + i2, texts[1]);
 }
 }
-var valid1 = _errs10 === errors;
-if(!valid1){
+var valid3 = _errs14 === errors;
+if(!valid3){
 break;
 }
 }
 }
 }
 else {
-return refuse(validate26, instancePath+"/options", texts[19]);
+return refuse(validate26, instancePath+"/components", texts[19]);
 }
-}
-var valid0 = _errs8 === errors;
-if(valid0){
-const _errs12 = errors;
-if(typeof data.nofail !== "boolean"){
-return refuse(validate26, instancePath+"/nofail", texts[20]);
 }
 var valid0 = _errs12 === errors;
+if(valid0){
+let data7 = data.types;
+const _errs16 = errors;
+if(errors === _errs16){
+if(Array.isArray(data7)){
+if(data7.length < 1){
+return refuse(validate26, instancePath+"/types", texts[22]);
+}
+else {
+var valid4 = true;
+const len3 = data7.length;
+for(let i3=0; i3<len3; i3++){
+let data8 = data7[i3];
+const _errs18 = errors;
+if(typeof data8 !== "string"){
+return refuse(validate26, instancePath+"/types/" + i3, texts[1]);
+}
+if(!((data8 === "deb") || (data8 === "deb-src"))){
+return refuse(validate26, instancePath+"/types/" + i3, texts[29]);
+}
+var valid4 = _errs18 === errors;
+if(!valid4){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate26, instancePath+"/types", texts[19]);
+}
+}
+var valid0 = _errs16 === errors;
+if(valid0){
+let data9 = data.architectures;
+const _errs20 = errors;
+if(errors === _errs20){
+if(Array.isArray(data9)){
+if(data9.length > 20){
+return refuse(validate26, instancePath+"/architectures", texts[51]);
+}
+else {
+var valid5 = true;
+const len4 = data9.length;
+for(let i4=0; i4<len4; i4++){
+let data10 = data9[i4];
+const _errs22 = errors;
+if(errors === _errs22){
+if(typeof data10 === "string"){
+if(!pattern35.test(data10)){
+return refuse(validate26, instancePath+"/architectures/" + i4, "must match pattern \""+"^[A-Za-z0-9._/+~:-]+$"+"\"");
+}
+else {
+if(data10.length > 200 && [...data10].length > 200){
+return refuse(validate26, instancePath+"/architectures/" + i4, texts[17]);
+}
+}
+}
+else {
+return refuse(validate26, instancePath+"/architectures/" + i4, texts[1]);
+}
+}
+var valid5 = _errs22 === errors;
+if(!valid5){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate26, instancePath+"/architectures", texts[19]);
+}
+}
+var valid0 = _errs20 === errors;
+if(valid0){
+if(data.key !== undefined){
+let data11 = data.key;
+const _errs24 = errors;
+if(errors === _errs24){
+if(typeof data11 === "string"){
+if(!pattern38.test(data11)){
+return refuse(validate26, instancePath+"/key", "must match pattern \""+"^\\s*-----BEGIN PGP PUBLIC KEY BLOCK-----\\r?\\n[\\s\\S]+-----END PGP PUBLIC KEY BLOCK-----\\s*$"+"\"");
+}
+else {
+if(data11.length > 200000 && [...data11].length > 200000){
+return refuse(validate26, instancePath+"/key", texts[53]);
+}
+}
+}
+else {
+return refuse(validate26, instancePath+"/key", texts[1]);
+}
+}
+var valid0 = _errs24 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.keyFile !== undefined){
+let data12 = data.keyFile;
+const _errs26 = errors;
+if(errors === _errs26){
+if(typeof data12 === "string"){
+if(!pattern30.test(data12)){
+return refuse(validate26, instancePath+"/keyFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+}
+else {
+if(data12.length > 4096 && [...data12].length > 4096){
+return refuse(validate26, instancePath+"/keyFile", texts[28]);
+}
+}
+}
+else {
+return refuse(validate26, instancePath+"/keyFile", texts[1]);
+}
+}
+var valid0 = _errs26 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.trusted !== undefined){
+let data13 = data.trusted;
+const _errs28 = errors;
+if(typeof data13 !== "boolean"){
+return refuse(validate26, instancePath+"/trusted", texts[20]);
+}
+if(true !== data13){
+return refuse(validate26, instancePath+"/trusted", texts[2]);
+}
+var valid0 = _errs28 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
 }
 }
 }
@@ -5135,44 +5075,83 @@ validate26.errors = vErrors;
 return errors === 0;
 }
 
-export const params_filesystem = validate27;
-const schema37 = {};
-const pattern39 = new RegExp("^[A-Za-z0-9_.-]{1,12}$", "u");
+export const params_artifact = validate27;
+const schema37 = {"properties":{"path":0,"version":0,"sha256":0,"url":0,"headers":0,"format":0,"as":0,"mode":0,"strip":0,"link":0,"keep":0,"previous":0,"owner":0,"group":0,"setuid":0,"maxBytes":0,"maxEntries":0,"timeoutMs":0}};
+const pattern41 = new RegExp("^[A-Za-z0-9_][A-Za-z0-9._+~-]*$", "u");
+const pattern43 = new RegExp("^https?:\\/\\/[^\\s/@]+\\/\\S*$", "u");
+const pattern44 = new RegExp("^[A-Za-z0-9-]{1,100}$", "u");
+const pattern47 = new RegExp("^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$", "u");
 
 function validate27(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
+if(data.headers === undefined){
+data.headers = {};
+}
+if(data.mode === undefined){
+data.mode = 493;
+}
+if(data.strip === undefined){
+data.strip = 0;
+}
+if(data.link === undefined){
+data.link = true;
+}
+if(data.keep === undefined){
+data.keep = 2;
+}
+if(data.previous === undefined){
+data.previous = [];
+}
+if(data.owner === undefined){
+data.owner = "root";
+}
+if(data.group === undefined){
+data.group = "root";
+}
+if(data.setuid === undefined){
+data.setuid = false;
+}
+if(data.maxBytes === undefined){
+data.maxBytes = 4294967296;
+}
+if(data.maxEntries === undefined){
+data.maxEntries = 100000;
+}
+if(data.timeoutMs === undefined){
+data.timeoutMs = 1800000;
+}
 let missing0;
-if(((data.device === undefined) && (missing0 = "device")) || ((data.type === undefined) && (missing0 = "type"))){
+if((((data.path === undefined) && (missing0 = "path")) || ((data.version === undefined) && (missing0 = "version"))) || ((data.sha256 === undefined) && (missing0 = "sha256"))){
 return refuse(validate27, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
-if(!((((key0 === "device") || (key0 === "type")) || (key0 === "label")) || (key0 === "options"))){
+if(!(func1.call(schema37.properties, key0))){
 return refuse(validate27, instancePath, texts[0]);
 break;
 }
 }
 if(_errs1 === errors){
-if(data.device !== undefined){
-let data0 = data.device;
+if(data.path !== undefined){
+let data0 = data.path;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern30.test(data0)){
-return refuse(validate27, instancePath+"/device", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+return refuse(validate27, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data0.length > 4096 && [...data0].length > 4096){
-return refuse(validate27, instancePath+"/device", texts[28]);
+return refuse(validate27, instancePath+"/path", texts[28]);
 }
 }
 }
 else {
-return refuse(validate27, instancePath+"/device", texts[1]);
+return refuse(validate27, instancePath+"/path", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -5181,14 +5160,23 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.type !== undefined){
-let data1 = data.type;
+if(data.version !== undefined){
+let data1 = data.version;
 const _errs4 = errors;
-if(typeof data1 !== "string"){
-return refuse(validate27, instancePath+"/type", texts[1]);
+if(errors === _errs4){
+if(typeof data1 === "string"){
+if(!pattern41.test(data1)){
+return refuse(validate27, instancePath+"/version", "must match pattern \""+"^[A-Za-z0-9_][A-Za-z0-9._+~-]*$"+"\"");
 }
-if(!(((data1 === "ext4") || (data1 === "xfs")) || (data1 === "btrfs"))){
-return refuse(validate27, instancePath+"/type", texts[29]);
+else {
+if(data1.length > 200 && [...data1].length > 200){
+return refuse(validate27, instancePath+"/version", texts[17]);
+}
+}
+}
+else {
+return refuse(validate27, instancePath+"/version", texts[1]);
+}
 }
 var valid0 = _errs4 === errors;
 }
@@ -5196,17 +5184,17 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.label !== undefined){
-let data2 = data.label;
+if(data.sha256 !== undefined){
+let data2 = data.sha256;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern39.test(data2)){
-return refuse(validate27, instancePath+"/label", "must match pattern \""+"^[A-Za-z0-9_.-]{1,12}$"+"\"");
+if(!pattern5.test(data2)){
+return refuse(validate27, instancePath+"/sha256", "must match pattern \""+"^[0-9a-f]{64}$"+"\"");
 }
 }
 else {
-return refuse(validate27, instancePath+"/label", texts[1]);
+return refuse(validate27, instancePath+"/sha256", texts[1]);
 }
 }
 var valid0 = _errs6 === errors;
@@ -5215,50 +5203,325 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.options !== undefined){
-let data3 = data.options;
+if(data.url !== undefined){
+let data3 = data.url;
 const _errs8 = errors;
 if(errors === _errs8){
-if(Array.isArray(data3)){
-if(data3.length > 256){
-return refuse(validate27, instancePath+"/options", texts[33]);
+if(typeof data3 === "string"){
+if(!pattern43.test(data3)){
+return refuse(validate27, instancePath+"/url", "must match pattern \""+"^https?:\\/\\/[^\\s/@]+\\/\\S*$"+"\"");
 }
 else {
-if(data3.length < 1){
-return refuse(validate27, instancePath+"/options", texts[22]);
-}
-else {
-var valid1 = true;
-const len0 = data3.length;
-for(let i0=0; i0<len0; i0++){
-let data4 = data3[i0];
-const _errs10 = errors;
-if(errors === _errs10){
-if(typeof data4 === "string"){
-if(data4.length > 65536 && [...data4].length > 65536){
-return refuse(validate27, instancePath+"/options/" + i0, texts[18]);
-}
-}
-else {
-return refuse(validate27, instancePath+"/options/" + i0, texts[1]);
-}
-}
-var valid1 = _errs10 === errors;
-if(!valid1){
-break;
-}
-}
+if(data3.length > 4096 && [...data3].length > 4096){
+return refuse(validate27, instancePath+"/url", texts[28]);
 }
 }
 }
 else {
-return refuse(validate27, instancePath+"/options", texts[19]);
+return refuse(validate27, instancePath+"/url", texts[1]);
 }
 }
 var valid0 = _errs8 === errors;
 }
 else {
 var valid0 = true;
+}
+if(valid0){
+let data4 = data.headers;
+const _errs10 = errors;
+if(errors === _errs10){
+if(isTable(data4)){
+for(const key1 in data4){
+const _errs12 = errors;
+if(errors === _errs12){
+if(typeof key1 === "string"){
+if(!pattern44.test(key1)){
+vErrors = noted(vErrors, instancePath+"/headers", "must match pattern \""+"^[A-Za-z0-9-]{1,100}$"+"\"");
+errors++;
+}
+}
+else {
+vErrors = noted(vErrors, instancePath+"/headers", texts[1]);
+errors++;
+}
+}
+var valid1 = _errs12 === errors;
+if(!valid1){
+vErrors = noted(vErrors, instancePath+"/headers", texts[44]);
+errors++;
+validate27.errors = vErrors;
+return false;
+break;
+}
+}
+if(valid1){
+for(const key2 in data4){
+let data5 = data4[key2];
+const _errs15 = errors;
+if(errors === _errs15){
+if(typeof data5 === "string"){
+if(data5.length > 8192 && [...data5].length > 8192){
+return refuse(validate27, instancePath+"/headers/" + key2.replace(/[~/]/g, escaped), texts[41]);
+}
+}
+else {
+return refuse(validate27, instancePath+"/headers/" + key2.replace(/[~/]/g, escaped), texts[1]);
+}
+}
+var valid2 = _errs15 === errors;
+if(!valid2){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate27, instancePath+"/headers", texts[12]);
+}
+}
+var valid0 = _errs10 === errors;
+if(valid0){
+if(data.format !== undefined){
+let data6 = data.format;
+const _errs17 = errors;
+if(typeof data6 !== "string"){
+return refuse(validate27, instancePath+"/format", texts[1]);
+}
+if(!(((((((data6 === "tar") || (data6 === "tar.gz")) || (data6 === "tar.xz")) || (data6 === "tar.zst")) || (data6 === "zip")) || (data6 === "deb")) || (data6 === "file"))){
+return refuse(validate27, instancePath+"/format", texts[29]);
+}
+var valid0 = _errs17 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.as !== undefined){
+let data7 = data.as;
+const _errs19 = errors;
+if(errors === _errs19){
+if(typeof data7 === "string"){
+if(!pattern41.test(data7)){
+return refuse(validate27, instancePath+"/as", "must match pattern \""+"^[A-Za-z0-9_][A-Za-z0-9._+~-]*$"+"\"");
+}
+else {
+if(data7.length > 200 && [...data7].length > 200){
+return refuse(validate27, instancePath+"/as", texts[17]);
+}
+}
+}
+else {
+return refuse(validate27, instancePath+"/as", texts[1]);
+}
+}
+var valid0 = _errs19 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+let data8 = data.mode;
+const _errs21 = errors;
+if(!(((typeof data8 == "number") && (!(data8 % 1) && !isNaN(data8))) && (isFinite(data8)))){
+return refuse(validate27, instancePath+"/mode", texts[3]);
+}
+if(errors === _errs21){
+if((typeof data8 == "number") && (isFinite(data8))){
+if(data8 > 4095 || isNaN(data8)){
+return refuse(validate27, instancePath+"/mode", texts[54]);
+}
+else {
+if(data8 < 0 || isNaN(data8)){
+return refuse(validate27, instancePath+"/mode", texts[6]);
+}
+}
+}
+}
+var valid0 = _errs21 === errors;
+if(valid0){
+let data9 = data.strip;
+const _errs23 = errors;
+if(!(((typeof data9 == "number") && (!(data9 % 1) && !isNaN(data9))) && (isFinite(data9)))){
+return refuse(validate27, instancePath+"/strip", texts[3]);
+}
+if(errors === _errs23){
+if((typeof data9 == "number") && (isFinite(data9))){
+if(data9 > 10 || isNaN(data9)){
+return refuse(validate27, instancePath+"/strip", texts[55]);
+}
+else {
+if(data9 < 0 || isNaN(data9)){
+return refuse(validate27, instancePath+"/strip", texts[6]);
+}
+}
+}
+}
+var valid0 = _errs23 === errors;
+if(valid0){
+const _errs25 = errors;
+if(typeof data.link !== "boolean"){
+return refuse(validate27, instancePath+"/link", texts[20]);
+}
+var valid0 = _errs25 === errors;
+if(valid0){
+let data11 = data.keep;
+const _errs27 = errors;
+if(!(((typeof data11 == "number") && (!(data11 % 1) && !isNaN(data11))) && (isFinite(data11)))){
+return refuse(validate27, instancePath+"/keep", texts[3]);
+}
+if(errors === _errs27){
+if((typeof data11 == "number") && (isFinite(data11))){
+if(data11 > 100 || isNaN(data11)){
+return refuse(validate27, instancePath+"/keep", texts[56]);
+}
+else {
+if(data11 < 1 || isNaN(data11)){
+return refuse(validate27, instancePath+"/keep", texts[5]);
+}
+}
+}
+}
+var valid0 = _errs27 === errors;
+if(valid0){
+let data12 = data.previous;
+const _errs29 = errors;
+if(errors === _errs29){
+if(Array.isArray(data12)){
+if(data12.length > 100){
+return refuse(validate27, instancePath+"/previous", texts[57]);
+}
+else {
+var valid3 = true;
+const len0 = data12.length;
+for(let i0=0; i0<len0; i0++){
+let data13 = data12[i0];
+const _errs31 = errors;
+if(errors === _errs31){
+if(typeof data13 === "string"){
+if(!pattern5.test(data13)){
+return refuse(validate27, instancePath+"/previous/" + i0, "must match pattern \""+"^[0-9a-f]{64}$"+"\"");
+}
+}
+else {
+return refuse(validate27, instancePath+"/previous/" + i0, texts[1]);
+}
+}
+var valid3 = _errs31 === errors;
+if(!valid3){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate27, instancePath+"/previous", texts[19]);
+}
+}
+var valid0 = _errs29 === errors;
+if(valid0){
+let data14 = data.owner;
+const _errs33 = errors;
+if(errors === _errs33){
+if(typeof data14 === "string"){
+if(!pattern47.test(data14)){
+return refuse(validate27, instancePath+"/owner", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+}
+}
+else {
+return refuse(validate27, instancePath+"/owner", texts[1]);
+}
+}
+var valid0 = _errs33 === errors;
+if(valid0){
+let data15 = data.group;
+const _errs35 = errors;
+if(errors === _errs35){
+if(typeof data15 === "string"){
+if(!pattern47.test(data15)){
+return refuse(validate27, instancePath+"/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+}
+}
+else {
+return refuse(validate27, instancePath+"/group", texts[1]);
+}
+}
+var valid0 = _errs35 === errors;
+if(valid0){
+const _errs37 = errors;
+if(typeof data.setuid !== "boolean"){
+return refuse(validate27, instancePath+"/setuid", texts[20]);
+}
+var valid0 = _errs37 === errors;
+if(valid0){
+let data17 = data.maxBytes;
+const _errs39 = errors;
+if(!(((typeof data17 == "number") && (!(data17 % 1) && !isNaN(data17))) && (isFinite(data17)))){
+return refuse(validate27, instancePath+"/maxBytes", texts[3]);
+}
+if(errors === _errs39){
+if((typeof data17 == "number") && (isFinite(data17))){
+if(data17 > 1099511627776 || isNaN(data17)){
+return refuse(validate27, instancePath+"/maxBytes", texts[58]);
+}
+else {
+if(data17 < 1 || isNaN(data17)){
+return refuse(validate27, instancePath+"/maxBytes", texts[5]);
+}
+}
+}
+}
+var valid0 = _errs39 === errors;
+if(valid0){
+let data18 = data.maxEntries;
+const _errs41 = errors;
+if(!(((typeof data18 == "number") && (!(data18 % 1) && !isNaN(data18))) && (isFinite(data18)))){
+return refuse(validate27, instancePath+"/maxEntries", texts[3]);
+}
+if(errors === _errs41){
+if((typeof data18 == "number") && (isFinite(data18))){
+if(data18 > 1000000 || isNaN(data18)){
+return refuse(validate27, instancePath+"/maxEntries", texts[59]);
+}
+else {
+if(data18 < 1 || isNaN(data18)){
+return refuse(validate27, instancePath+"/maxEntries", texts[5]);
+}
+}
+}
+}
+var valid0 = _errs41 === errors;
+if(valid0){
+let data19 = data.timeoutMs;
+const _errs43 = errors;
+if(!(((typeof data19 == "number") && (!(data19 % 1) && !isNaN(data19))) && (isFinite(data19)))){
+return refuse(validate27, instancePath+"/timeoutMs", texts[3]);
+}
+if(errors === _errs43){
+if((typeof data19 == "number") && (isFinite(data19))){
+if(data19 > 86400000 || isNaN(data19)){
+return refuse(validate27, instancePath+"/timeoutMs", texts[38]);
+}
+else {
+if(data19 < 1000 || isNaN(data19)){
+return refuse(validate27, instancePath+"/timeoutMs", texts[10]);
+}
+}
+}
+}
+var valid0 = _errs43 === errors;
+}
+}
+}
+}
+}
+}
+}
+}
+}
+}
+}
+}
+}
 }
 }
 }
@@ -5274,27 +5537,23 @@ validate27.errors = vErrors;
 return errors === 0;
 }
 
-export const params_kernelModule = validate28;
-const schema38 = {};
-const pattern40 = new RegExp("^[A-Za-z0-9_-]{1,64}$", "u");
-const pattern42 = new RegExp("^[^\\s\"#\\\\]+$", "u");
+export const params_assert = validate28;
+const schema38 = {"properties":{"name":0,"command":0,"path":0,"fact":0,"equals":0,"atLeast":0,"atMost":0,"contains":0,"warning":0,"hint":0}};
+const pattern50 = new RegExp("^[a-zA-Z]\\w*(\\.\\w+)*$", "u");
 
 function validate28(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
-if(data.options === undefined){
-data.options = {};
-}
 let missing0;
-if((data.name === undefined) && (missing0 = "name")){
+if(((data.name === undefined) && (missing0 = "name")) || ((data.hint === undefined) && (missing0 = "hint"))){
 return refuse(validate28, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
-if(!((key0 === "name") || (key0 === "options"))){
+if(!(func1.call(schema38.properties, key0))){
 return refuse(validate28, instancePath, texts[0]);
 break;
 }
@@ -5305,8 +5564,13 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern40.test(data0)){
-return refuse(validate28, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_-]{1,64}$"+"\"");
+if(data0.length > 200 && [...data0].length > 200){
+return refuse(validate28, instancePath+"/name", texts[17]);
+}
+else {
+if(data0.length < 1){
+return refuse(validate28, instancePath+"/name", texts[15]);
+}
 }
 }
 else {
@@ -5319,64 +5583,260 @@ else {
 var valid0 = true;
 }
 if(valid0){
-let data1 = data.options;
+if(data.command !== undefined){
+let data1 = data.command;
 const _errs4 = errors;
 if(errors === _errs4){
-if(isTable(data1)){
-for(const key1 in data1){
+if(Array.isArray(data1)){
+if(data1.length > 256){
+return refuse(validate28, instancePath+"/command", texts[33]);
+}
+else {
+if(data1.length < 1){
+return refuse(validate28, instancePath+"/command", texts[22]);
+}
+else {
+var valid1 = true;
+const len0 = data1.length;
+for(let i0=0; i0<len0; i0++){
+let data2 = data1[i0];
 const _errs6 = errors;
 if(errors === _errs6){
-if(typeof key1 === "string"){
-if(!pattern40.test(key1)){
-vErrors = noted(vErrors, instancePath+"/options", "must match pattern \""+"^[A-Za-z0-9_-]{1,64}$"+"\"");
-errors++;
+if(typeof data2 === "string"){
+if(data2.length > 65536 && [...data2].length > 65536){
+return refuse(validate28, instancePath+"/command/" + i0, texts[18]);
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+"/options", texts[1]);
-errors++;
+return refuse(validate28, instancePath+"/command/" + i0, texts[1]);
 }
 }
 var valid1 = _errs6 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+"/options", texts[44]);
-errors++;
-validate28.errors = vErrors;
-return false;
-break;
-}
-}
-if(valid1){
-for(const key2 in data1){
-let data2 = data1[key2];
-const _errs9 = errors;
-if(errors === _errs9){
-if(typeof data2 === "string"){
-if(!pattern42.test(data2)){
-return refuse(validate28, instancePath+"/options/" + key2.replace(/[~/]/g, escaped), "must match pattern \""+"^[^\\s\"#\\\\]+$"+"\"");
-}
-else {
-if(data2.length > 1024 && [...data2].length > 1024){
-return refuse(validate28, instancePath+"/options/" + key2.replace(/[~/]/g, escaped), texts[32]);
-}
-}
-}
-else {
-return refuse(validate28, instancePath+"/options/" + key2.replace(/[~/]/g, escaped), texts[1]);
-}
-}
-var valid2 = _errs9 === errors;
-if(!valid2){
 break;
 }
 }
 }
 }
+}
 else {
-return refuse(validate28, instancePath+"/options", texts[12]);
+return refuse(validate28, instancePath+"/command", texts[19]);
 }
 }
 var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.path !== undefined){
+let data3 = data.path;
+const _errs8 = errors;
+if(errors === _errs8){
+if(typeof data3 === "string"){
+if(!pattern30.test(data3)){
+return refuse(validate28, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+}
+else {
+if(data3.length > 4096 && [...data3].length > 4096){
+return refuse(validate28, instancePath+"/path", texts[28]);
+}
+}
+}
+else {
+return refuse(validate28, instancePath+"/path", texts[1]);
+}
+}
+var valid0 = _errs8 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.fact !== undefined){
+let data4 = data.fact;
+const _errs10 = errors;
+if(errors === _errs10){
+if(typeof data4 === "string"){
+if(!pattern50.test(data4)){
+return refuse(validate28, instancePath+"/fact", "must match pattern \""+"^[a-zA-Z]\\w*(\\.\\w+)*$"+"\"");
+}
+else {
+if(data4.length > 256 && [...data4].length > 256){
+return refuse(validate28, instancePath+"/fact", texts[30]);
+}
+}
+}
+else {
+return refuse(validate28, instancePath+"/fact", texts[1]);
+}
+}
+var valid0 = _errs10 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.equals !== undefined){
+let data5 = data.equals;
+const _errs12 = errors;
+const _errs13 = errors;
+let valid2 = false;
+const _errs14 = errors;
+if(errors === _errs14){
+if(typeof data5 === "string"){
+if(data5.length > 4096 && [...data5].length > 4096){
+vErrors = noted(vErrors, instancePath+"/equals", texts[28]);
+errors++;
+}
+}
+else {
+vErrors = noted(vErrors, instancePath+"/equals", texts[1]);
+errors++;
+}
+}
+var _valid0 = _errs14 === errors;
+valid2 = valid2 || _valid0;
+const _errs16 = errors;
+if(!((typeof data5 == "number") && (isFinite(data5)))){
+vErrors = noted(vErrors, instancePath+"/equals", texts[11]);
+errors++;
+}
+var _valid0 = _errs16 === errors;
+valid2 = valid2 || _valid0;
+const _errs18 = errors;
+if(typeof data5 !== "boolean"){
+vErrors = noted(vErrors, instancePath+"/equals", texts[20]);
+errors++;
+}
+var _valid0 = _errs18 === errors;
+valid2 = valid2 || _valid0;
+if(!valid2){
+vErrors = noted(vErrors, instancePath+"/equals", texts[8]);
+errors++;
+validate28.errors = vErrors;
+return false;
+}
+else {
+errors = _errs13;
+if(vErrors !== null){
+if(_errs13){
+vErrors.length = _errs13;
+}
+else {
+vErrors = null;
+}
+}
+}
+var valid0 = _errs12 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.atLeast !== undefined){
+let data6 = data.atLeast;
+const _errs20 = errors;
+if(!((typeof data6 == "number") && (isFinite(data6)))){
+return refuse(validate28, instancePath+"/atLeast", texts[11]);
+}
+var valid0 = _errs20 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.atMost !== undefined){
+let data7 = data.atMost;
+const _errs22 = errors;
+if(!((typeof data7 == "number") && (isFinite(data7)))){
+return refuse(validate28, instancePath+"/atMost", texts[11]);
+}
+var valid0 = _errs22 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.contains !== undefined){
+let data8 = data.contains;
+const _errs24 = errors;
+if(errors === _errs24){
+if(typeof data8 === "string"){
+if(data8.length > 4096 && [...data8].length > 4096){
+return refuse(validate28, instancePath+"/contains", texts[28]);
+}
+else {
+if(data8.length < 1){
+return refuse(validate28, instancePath+"/contains", texts[15]);
+}
+}
+}
+else {
+return refuse(validate28, instancePath+"/contains", texts[1]);
+}
+}
+var valid0 = _errs24 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.warning !== undefined){
+let data9 = data.warning;
+const _errs26 = errors;
+if(errors === _errs26){
+if(typeof data9 === "string"){
+if(data9.length > 500 && [...data9].length > 500){
+return refuse(validate28, instancePath+"/warning", texts[60]);
+}
+else {
+if(data9.length < 1){
+return refuse(validate28, instancePath+"/warning", texts[15]);
+}
+}
+}
+else {
+return refuse(validate28, instancePath+"/warning", texts[1]);
+}
+}
+var valid0 = _errs26 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.hint !== undefined){
+let data10 = data.hint;
+const _errs28 = errors;
+if(errors === _errs28){
+if(typeof data10 === "string"){
+if(data10.length > 1024 && [...data10].length > 1024){
+return refuse(validate28, instancePath+"/hint", texts[32]);
+}
+else {
+if(data10.length < 1){
+return refuse(validate28, instancePath+"/hint", texts[15]);
+}
+}
+}
+else {
+return refuse(validate28, instancePath+"/hint", texts[1]);
+}
+}
+var valid0 = _errs28 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+}
+}
+}
+}
 }
 }
 }
@@ -5389,8 +5849,11 @@ validate28.errors = vErrors;
 return errors === 0;
 }
 
-export const params_hugepages = validate29;
+export const params_authorizedKey = validate29;
 const schema39 = {};
+const pattern51 = new RegExp("^[A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?$", "u");
+const pattern52 = new RegExp("^\\s*(ssh-(?:ed25519|rsa|dss)|ecdsa-sha2-nistp(?:256|384|521)|sk-(?:ssh-ed25519|ecdsa-sha2-nistp256)@openssh\\.com)[ \\t]+(AAAA[A-Za-z0-9+/]+={0,2})(?:[ \\t]+([^\\n\\r]*\\S))?\\s*$", "u");
+const pattern53 = new RegExp("^[^\\n\\r]*\\S$", "u");
 
 function validate29(data, {instancePath=""}={}){
 let vErrors = null;
@@ -5398,26 +5861,30 @@ let errors = 0;
 if(errors === 0){
 if(isTable(data)){
 let missing0;
-if((data.enabled === undefined) && (missing0 = "enabled")){
+if(((data.user === undefined) && (missing0 = "user")) || ((data.key === undefined) && (missing0 = "key"))){
 return refuse(validate29, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
-if(!((key0 === "enabled") || (key0 === "defrag"))){
+if(!(((key0 === "user") || (key0 === "key")) || (key0 === "options"))){
 return refuse(validate29, instancePath, texts[0]);
 break;
 }
 }
 if(_errs1 === errors){
-if(data.enabled !== undefined){
-let data0 = data.enabled;
+if(data.user !== undefined){
+let data0 = data.user;
 const _errs2 = errors;
-if(typeof data0 !== "string"){
-return refuse(validate29, instancePath+"/enabled", texts[1]);
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern51.test(data0)){
+return refuse(validate29, instancePath+"/user", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?$"+"\"");
 }
-if(!(((data0 === "always") || (data0 === "madvise")) || (data0 === "never"))){
-return refuse(validate29, instancePath+"/enabled", texts[29]);
+}
+else {
+return refuse(validate29, instancePath+"/user", texts[1]);
+}
 }
 var valid0 = _errs2 === errors;
 }
@@ -5425,19 +5892,53 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.defrag !== undefined){
-let data1 = data.defrag;
+if(data.key !== undefined){
+let data1 = data.key;
 const _errs4 = errors;
-if(typeof data1 !== "string"){
-return refuse(validate29, instancePath+"/defrag", texts[1]);
+if(errors === _errs4){
+if(typeof data1 === "string"){
+if(!pattern52.test(data1)){
+return refuse(validate29, instancePath+"/key", "must match pattern \""+"^\\s*(ssh-(?:ed25519|rsa|dss)|ecdsa-sha2-nistp(?:256|384|521)|sk-(?:ssh-ed25519|ecdsa-sha2-nistp256)@openssh\\.com)[ \\t]+(AAAA[A-Za-z0-9+/]+={0,2})(?:[ \\t]+([^\\n\\r]*\\S))?\\s*$"+"\"");
 }
-if(!(((((data1 === "always") || (data1 === "defer")) || (data1 === "defer+madvise")) || (data1 === "madvise")) || (data1 === "never"))){
-return refuse(validate29, instancePath+"/defrag", texts[29]);
+else {
+if(data1.length > 20000 && [...data1].length > 20000){
+return refuse(validate29, instancePath+"/key", texts[61]);
+}
+}
+}
+else {
+return refuse(validate29, instancePath+"/key", texts[1]);
+}
 }
 var valid0 = _errs4 === errors;
 }
 else {
 var valid0 = true;
+}
+if(valid0){
+if(data.options !== undefined){
+let data2 = data.options;
+const _errs6 = errors;
+if(errors === _errs6){
+if(typeof data2 === "string"){
+if(!pattern53.test(data2)){
+return refuse(validate29, instancePath+"/options", "must match pattern \""+"^[^\\n\\r]*\\S$"+"\"");
+}
+else {
+if(data2.length > 5000 && [...data2].length > 5000){
+return refuse(validate29, instancePath+"/options", texts[62]);
+}
+}
+}
+else {
+return refuse(validate29, instancePath+"/options", texts[1]);
+}
+}
+var valid0 = _errs6 === errors;
+}
+else {
+var valid0 = true;
+}
 }
 }
 }
@@ -5451,78 +5952,62 @@ validate29.errors = vErrors;
 return errors === 0;
 }
 
-export const params_reboot = validate30;
-const schema40 = {};
-const pattern43 = new RegExp("^[A-Za-z0-9][\\w .:+-]*$", "u");
+export const params_certificate = validate30;
+const schema40 = {"properties":{"path":0,"keyPath":0,"pair":0,"authority":0,"from":0,"trusted":0,"names":0,"usages":0,"keyType":0,"days":0,"renewDays":0,"ports":0,"owner":0,"group":0,"mode":0,"keyMode":0}};
+const pattern56 = new RegExp("^(\\*\\.)?[A-Za-z0-9_:]([A-Za-z0-9._:-]*[A-Za-z0-9])?$", "u");
 
 function validate30(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
-if(data.when === undefined){
-data.when = "required";
+if(data.names === undefined){
+data.names = [];
 }
-if(data.quietWithinMs === undefined){
-data.quietWithinMs = 600000;
+if(data.usages === undefined){
+data.usages = ["server"];
+}
+if(data.keyType === undefined){
+data.keyType = "ec";
+}
+if(data.days === undefined){
+data.days = 90;
+}
+if(data.owner === undefined){
+data.owner = "root";
+}
+if(data.group === undefined){
+data.group = "root";
+}
+if(data.mode === undefined){
+data.mode = 420;
+}
+if(data.keyMode === undefined){
+data.keyMode = 384;
 }
 let missing0;
-if((data.name === undefined) && (missing0 = "name")){
+if(((data.path === undefined) && (missing0 = "path")) || ((data.keyPath === undefined) && (missing0 = "keyPath"))){
 return refuse(validate30, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
-if(!(((((key0 === "name") || (key0 === "when")) || (key0 === "path")) || (key0 === "command")) || (key0 === "quietWithinMs"))){
+if(!(func1.call(schema40.properties, key0))){
 return refuse(validate30, instancePath, texts[0]);
 break;
 }
 }
 if(_errs1 === errors){
-if(data.name !== undefined){
-let data0 = data.name;
+if(data.path !== undefined){
+let data0 = data.path;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern43.test(data0)){
-return refuse(validate30, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9][\\w .:+-]*$"+"\"");
-}
-else {
-if(data0.length > 200 && [...data0].length > 200){
-return refuse(validate30, instancePath+"/name", texts[17]);
-}
-}
-}
-else {
-return refuse(validate30, instancePath+"/name", texts[1]);
-}
-}
-var valid0 = _errs2 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-let data1 = data.when;
-const _errs4 = errors;
-if(typeof data1 !== "string"){
-return refuse(validate30, instancePath+"/when", texts[1]);
-}
-if(!((data1 === "required") || (data1 === "once"))){
-return refuse(validate30, instancePath+"/when", texts[29]);
-}
-var valid0 = _errs4 === errors;
-if(valid0){
-if(data.path !== undefined){
-let data2 = data.path;
-const _errs6 = errors;
-if(errors === _errs6){
-if(typeof data2 === "string"){
-if(!pattern30.test(data2)){
+if(!pattern30.test(data0)){
 return refuse(validate30, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
-if(data2.length > 4096 && [...data2].length > 4096){
+if(data0.length > 4096 && [...data0].length > 4096){
 return refuse(validate30, instancePath+"/path", texts[28]);
 }
 }
@@ -5531,42 +6016,389 @@ else {
 return refuse(validate30, instancePath+"/path", texts[1]);
 }
 }
+var valid0 = _errs2 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.keyPath !== undefined){
+let data1 = data.keyPath;
+const _errs4 = errors;
+if(errors === _errs4){
+if(typeof data1 === "string"){
+if(!pattern30.test(data1)){
+return refuse(validate30, instancePath+"/keyPath", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+}
+else {
+if(data1.length > 4096 && [...data1].length > 4096){
+return refuse(validate30, instancePath+"/keyPath", texts[28]);
+}
+}
+}
+else {
+return refuse(validate30, instancePath+"/keyPath", texts[1]);
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.pair !== undefined){
+let data2 = data.pair;
+const _errs6 = errors;
+if(errors === _errs6){
+if(isTable(data2)){
+let missing1;
+if(((data2.certificate === undefined) && (missing1 = "certificate")) || ((data2.key === undefined) && (missing1 = "key"))){
+return refuse(validate30, instancePath+"/pair", lacking(missing1));
+}
+else {
+const _errs8 = errors;
+for(const key1 in data2){
+if(!((key1 === "certificate") || (key1 === "key"))){
+return refuse(validate30, instancePath+"/pair", texts[0]);
+break;
+}
+}
+if(_errs8 === errors){
+if(data2.certificate !== undefined){
+let data3 = data2.certificate;
+const _errs9 = errors;
+if(errors === _errs9){
+if(typeof data3 === "string"){
+if(data3.length > 100000 && [...data3].length > 100000){
+return refuse(validate30, instancePath+"/pair/certificate", texts[63]);
+}
+else {
+if(data3.length < 1){
+return refuse(validate30, instancePath+"/pair/certificate", texts[15]);
+}
+}
+}
+else {
+return refuse(validate30, instancePath+"/pair/certificate", texts[1]);
+}
+}
+var valid1 = _errs9 === errors;
+}
+else {
+var valid1 = true;
+}
+if(valid1){
+if(data2.key !== undefined){
+let data4 = data2.key;
+const _errs11 = errors;
+if(errors === _errs11){
+if(typeof data4 === "string"){
+if(data4.length > 100000 && [...data4].length > 100000){
+return refuse(validate30, instancePath+"/pair/key", texts[63]);
+}
+else {
+if(data4.length < 1){
+return refuse(validate30, instancePath+"/pair/key", texts[15]);
+}
+}
+}
+else {
+return refuse(validate30, instancePath+"/pair/key", texts[1]);
+}
+}
+var valid1 = _errs11 === errors;
+}
+else {
+var valid1 = true;
+}
+}
+}
+}
+}
+else {
+return refuse(validate30, instancePath+"/pair", texts[12]);
+}
+}
 var valid0 = _errs6 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data.command !== undefined){
-let data3 = data.command;
-const _errs8 = errors;
-if(errors === _errs8){
-if(Array.isArray(data3)){
-if(data3.length > 256){
-return refuse(validate30, instancePath+"/command", texts[33]);
+if(data.authority !== undefined){
+let data5 = data.authority;
+const _errs13 = errors;
+if(errors === _errs13){
+if(isTable(data5)){
+let missing2;
+if(((data5.certificate === undefined) && (missing2 = "certificate")) || ((data5.key === undefined) && (missing2 = "key"))){
+return refuse(validate30, instancePath+"/authority", lacking(missing2));
 }
 else {
-if(data3.length < 1){
-return refuse(validate30, instancePath+"/command", texts[22]);
+const _errs15 = errors;
+for(const key2 in data5){
+if(!((key2 === "certificate") || (key2 === "key"))){
+return refuse(validate30, instancePath+"/authority", texts[0]);
+break;
+}
+}
+if(_errs15 === errors){
+if(data5.certificate !== undefined){
+let data6 = data5.certificate;
+const _errs16 = errors;
+if(errors === _errs16){
+if(typeof data6 === "string"){
+if(data6.length > 100000 && [...data6].length > 100000){
+return refuse(validate30, instancePath+"/authority/certificate", texts[63]);
 }
 else {
-var valid1 = true;
-const len0 = data3.length;
+if(data6.length < 1){
+return refuse(validate30, instancePath+"/authority/certificate", texts[15]);
+}
+}
+}
+else {
+return refuse(validate30, instancePath+"/authority/certificate", texts[1]);
+}
+}
+var valid2 = _errs16 === errors;
+}
+else {
+var valid2 = true;
+}
+if(valid2){
+if(data5.key !== undefined){
+let data7 = data5.key;
+const _errs18 = errors;
+if(errors === _errs18){
+if(typeof data7 === "string"){
+if(data7.length > 100000 && [...data7].length > 100000){
+return refuse(validate30, instancePath+"/authority/key", texts[63]);
+}
+else {
+if(data7.length < 1){
+return refuse(validate30, instancePath+"/authority/key", texts[15]);
+}
+}
+}
+else {
+return refuse(validate30, instancePath+"/authority/key", texts[1]);
+}
+}
+var valid2 = _errs18 === errors;
+}
+else {
+var valid2 = true;
+}
+}
+}
+}
+}
+else {
+return refuse(validate30, instancePath+"/authority", texts[12]);
+}
+}
+var valid0 = _errs13 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.from !== undefined){
+let data8 = data.from;
+const _errs20 = errors;
+if(typeof data8 !== "string"){
+return refuse(validate30, instancePath+"/from", texts[1]);
+}
+if("controller" !== data8){
+return refuse(validate30, instancePath+"/from", texts[2]);
+}
+var valid0 = _errs20 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.trusted !== undefined){
+let data9 = data.trusted;
+const _errs22 = errors;
+if(errors === _errs22){
+if(typeof data9 === "string"){
+if(data9.length > 100000 && [...data9].length > 100000){
+return refuse(validate30, instancePath+"/trusted", texts[63]);
+}
+}
+else {
+return refuse(validate30, instancePath+"/trusted", texts[1]);
+}
+}
+var valid0 = _errs22 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+let data10 = data.names;
+const _errs24 = errors;
+if(errors === _errs24){
+if(Array.isArray(data10)){
+if(data10.length > 100){
+return refuse(validate30, instancePath+"/names", texts[57]);
+}
+else {
+var valid3 = true;
+const len0 = data10.length;
 for(let i0=0; i0<len0; i0++){
-let data4 = data3[i0];
-const _errs10 = errors;
-if(errors === _errs10){
-if(typeof data4 === "string"){
-if(data4.length > 65536 && [...data4].length > 65536){
-return refuse(validate30, instancePath+"/command/" + i0, texts[18]);
+let data11 = data10[i0];
+const _errs26 = errors;
+if(errors === _errs26){
+if(typeof data11 === "string"){
+if(!pattern56.test(data11)){
+return refuse(validate30, instancePath+"/names/" + i0, "must match pattern \""+"^(\\*\\.)?[A-Za-z0-9_:]([A-Za-z0-9._:-]*[A-Za-z0-9])?$"+"\"");
+}
+else {
+if(data11.length > 253 && [...data11].length > 253){
+return refuse(validate30, instancePath+"/names/" + i0, texts[34]);
+}
 }
 }
 else {
-return refuse(validate30, instancePath+"/command/" + i0, texts[1]);
+return refuse(validate30, instancePath+"/names/" + i0, texts[1]);
 }
 }
-var valid1 = _errs10 === errors;
-if(!valid1){
+var valid3 = _errs26 === errors;
+if(!valid3){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate30, instancePath+"/names", texts[19]);
+}
+}
+var valid0 = _errs24 === errors;
+if(valid0){
+let data12 = data.usages;
+const _errs28 = errors;
+if(errors === _errs28){
+if(Array.isArray(data12)){
+if(data12.length < 1){
+return refuse(validate30, instancePath+"/usages", texts[22]);
+}
+else {
+var valid4 = true;
+const len1 = data12.length;
+for(let i1=0; i1<len1; i1++){
+let data13 = data12[i1];
+const _errs30 = errors;
+if(typeof data13 !== "string"){
+return refuse(validate30, instancePath+"/usages/" + i1, texts[1]);
+}
+if(!((data13 === "server") || (data13 === "client"))){
+return refuse(validate30, instancePath+"/usages/" + i1, texts[29]);
+}
+var valid4 = _errs30 === errors;
+if(!valid4){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate30, instancePath+"/usages", texts[19]);
+}
+}
+var valid0 = _errs28 === errors;
+if(valid0){
+let data14 = data.keyType;
+const _errs32 = errors;
+if(typeof data14 !== "string"){
+return refuse(validate30, instancePath+"/keyType", texts[1]);
+}
+if(!(((data14 === "ec") || (data14 === "rsa")) || (data14 === "ed25519"))){
+return refuse(validate30, instancePath+"/keyType", texts[29]);
+}
+var valid0 = _errs32 === errors;
+if(valid0){
+let data15 = data.days;
+const _errs34 = errors;
+if(!(((typeof data15 == "number") && (!(data15 % 1) && !isNaN(data15))) && (isFinite(data15)))){
+return refuse(validate30, instancePath+"/days", texts[3]);
+}
+if(errors === _errs34){
+if((typeof data15 == "number") && (isFinite(data15))){
+if(data15 > 3650 || isNaN(data15)){
+return refuse(validate30, instancePath+"/days", texts[64]);
+}
+else {
+if(data15 < 1 || isNaN(data15)){
+return refuse(validate30, instancePath+"/days", texts[5]);
+}
+}
+}
+}
+var valid0 = _errs34 === errors;
+if(valid0){
+if(data.renewDays !== undefined){
+let data16 = data.renewDays;
+const _errs36 = errors;
+if(!(((typeof data16 == "number") && (!(data16 % 1) && !isNaN(data16))) && (isFinite(data16)))){
+return refuse(validate30, instancePath+"/renewDays", texts[3]);
+}
+if(errors === _errs36){
+if((typeof data16 == "number") && (isFinite(data16))){
+if(data16 > 3649 || isNaN(data16)){
+return refuse(validate30, instancePath+"/renewDays", texts[65]);
+}
+else {
+if(data16 < 1 || isNaN(data16)){
+return refuse(validate30, instancePath+"/renewDays", texts[5]);
+}
+}
+}
+}
+var valid0 = _errs36 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.ports !== undefined){
+let data17 = data.ports;
+const _errs38 = errors;
+if(errors === _errs38){
+if(Array.isArray(data17)){
+if(data17.length > 16){
+return refuse(validate30, instancePath+"/ports", texts[31]);
+}
+else {
+if(data17.length < 1){
+return refuse(validate30, instancePath+"/ports", texts[22]);
+}
+else {
+var valid5 = true;
+const len2 = data17.length;
+for(let i2=0; i2<len2; i2++){
+let data18 = data17[i2];
+const _errs40 = errors;
+if(!(((typeof data18 == "number") && (!(data18 % 1) && !isNaN(data18))) && (isFinite(data18)))){
+return refuse(validate30, instancePath+"/ports/" + i2, texts[3]);
+}
+if(errors === _errs40){
+if((typeof data18 == "number") && (isFinite(data18))){
+if(data18 > 65535 || isNaN(data18)){
+return refuse(validate30, instancePath+"/ports/" + i2, texts[24]);
+}
+else {
+if(data18 < 1 || isNaN(data18)){
+return refuse(validate30, instancePath+"/ports/" + i2, texts[5]);
+}
+}
+}
+}
+var valid5 = _errs40 === errors;
+if(!valid5){
 break;
 }
 }
@@ -5574,33 +6406,91 @@ break;
 }
 }
 else {
-return refuse(validate30, instancePath+"/command", texts[19]);
+return refuse(validate30, instancePath+"/ports", texts[19]);
 }
 }
-var valid0 = _errs8 === errors;
+var valid0 = _errs38 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-let data5 = data.quietWithinMs;
-const _errs12 = errors;
-if(!(((typeof data5 == "number") && (!(data5 % 1) && !isNaN(data5))) && (isFinite(data5)))){
-return refuse(validate30, instancePath+"/quietWithinMs", texts[3]);
+let data19 = data.owner;
+const _errs42 = errors;
+if(errors === _errs42){
+if(typeof data19 === "string"){
+if(!pattern47.test(data19)){
+return refuse(validate30, instancePath+"/owner", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
-if(errors === _errs12){
-if((typeof data5 == "number") && (isFinite(data5))){
-if(data5 > 86400000 || isNaN(data5)){
-return refuse(validate30, instancePath+"/quietWithinMs", texts[38]);
 }
 else {
-if(data5 < 0 || isNaN(data5)){
-return refuse(validate30, instancePath+"/quietWithinMs", texts[6]);
+return refuse(validate30, instancePath+"/owner", texts[1]);
+}
+}
+var valid0 = _errs42 === errors;
+if(valid0){
+let data20 = data.group;
+const _errs44 = errors;
+if(errors === _errs44){
+if(typeof data20 === "string"){
+if(!pattern47.test(data20)){
+return refuse(validate30, instancePath+"/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+}
+}
+else {
+return refuse(validate30, instancePath+"/group", texts[1]);
+}
+}
+var valid0 = _errs44 === errors;
+if(valid0){
+let data21 = data.mode;
+const _errs46 = errors;
+if(!(((typeof data21 == "number") && (!(data21 % 1) && !isNaN(data21))) && (isFinite(data21)))){
+return refuse(validate30, instancePath+"/mode", texts[3]);
+}
+if(errors === _errs46){
+if((typeof data21 == "number") && (isFinite(data21))){
+if(data21 > 4095 || isNaN(data21)){
+return refuse(validate30, instancePath+"/mode", texts[54]);
+}
+else {
+if(data21 < 0 || isNaN(data21)){
+return refuse(validate30, instancePath+"/mode", texts[6]);
 }
 }
 }
 }
-var valid0 = _errs12 === errors;
+var valid0 = _errs46 === errors;
+if(valid0){
+let data22 = data.keyMode;
+const _errs48 = errors;
+if(!(((typeof data22 == "number") && (!(data22 % 1) && !isNaN(data22))) && (isFinite(data22)))){
+return refuse(validate30, instancePath+"/keyMode", texts[3]);
+}
+if(errors === _errs48){
+if((typeof data22 == "number") && (isFinite(data22))){
+if(data22 > 4095 || isNaN(data22)){
+return refuse(validate30, instancePath+"/keyMode", texts[54]);
+}
+else {
+if(data22 < 0 || isNaN(data22)){
+return refuse(validate30, instancePath+"/keyMode", texts[6]);
+}
+}
+}
+}
+var valid0 = _errs48 === errors;
+}
+}
+}
+}
+}
+}
+}
+}
+}
+}
+}
 }
 }
 }
@@ -5616,30 +6506,27 @@ validate30.errors = vErrors;
 return errors === 0;
 }
 
-export const params_timer = validate31;
-const schema41 = {"properties":{"name":0,"argv":0,"calendar":0,"spreadMs":0,"catchUp":0,"user":0,"directory":0,"environmentFile":0,"timeoutMs":0,"mutex":0,"mutexWaitMs":0}};
-const pattern45 = new RegExp("^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$", "u");
-const pattern46 = new RegExp("^[^\\n\\r%]+$", "u");
+export const params_command = validate31;
+const schema41 = {"properties":{"name":0,"argv":0,"unless":0,"runOn":0,"creates":0,"timeoutMs":0,"user":0,"directory":0,"environment":0,"tty":0,"changesNothing":0,"onInterrupted":0}};
+const pattern59 = new RegExp("^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}:.+$", "u");
+const pattern63 = new RegExp("^[A-Za-z_][A-Za-z0-9_]*$", "u");
 
 function validate31(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
-if(data.spreadMs === undefined){
-data.spreadMs = 0;
-}
-if(data.catchUp === undefined){
-data.catchUp = false;
-}
 if(data.timeoutMs === undefined){
-data.timeoutMs = 86400000;
+data.timeoutMs = 300000;
 }
-if(data.mutexWaitMs === undefined){
-data.mutexWaitMs = 3600000;
+if(data.tty === undefined){
+data.tty = false;
+}
+if(data.onInterrupted === undefined){
+data.onInterrupted = "fail";
 }
 let missing0;
-if((((data.name === undefined) && (missing0 = "name")) || ((data.argv === undefined) && (missing0 = "argv"))) || ((data.calendar === undefined) && (missing0 = "calendar"))){
+if(((data.name === undefined) && (missing0 = "name")) || ((data.argv === undefined) && (missing0 = "argv"))){
 return refuse(validate31, instancePath, lacking(missing0));
 }
 else {
@@ -5656,8 +6543,13 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern45.test(data0)){
-return refuse(validate31, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$"+"\"");
+if(data0.length > 200 && [...data0].length > 200){
+return refuse(validate31, instancePath+"/name", texts[17]);
+}
+else {
+if(data0.length < 1){
+return refuse(validate31, instancePath+"/name", texts[15]);
+}
 }
 }
 else {
@@ -5716,27 +6608,44 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.calendar !== undefined){
-let data3 = data.calendar;
+if(data.unless !== undefined){
+let data3 = data.unless;
 const _errs8 = errors;
 if(errors === _errs8){
-if(typeof data3 === "string"){
-if(!pattern46.test(data3)){
-return refuse(validate31, instancePath+"/calendar", "must match pattern \""+"^[^\\n\\r%]+$"+"\"");
-}
-else {
-if(data3.length > 200 && [...data3].length > 200){
-return refuse(validate31, instancePath+"/calendar", texts[17]);
+if(Array.isArray(data3)){
+if(data3.length > 256){
+return refuse(validate31, instancePath+"/unless", texts[33]);
 }
 else {
 if(data3.length < 1){
-return refuse(validate31, instancePath+"/calendar", texts[15]);
+return refuse(validate31, instancePath+"/unless", texts[22]);
+}
+else {
+var valid2 = true;
+const len1 = data3.length;
+for(let i1=0; i1<len1; i1++){
+let data4 = data3[i1];
+const _errs10 = errors;
+if(errors === _errs10){
+if(typeof data4 === "string"){
+if(data4.length > 65536 && [...data4].length > 65536){
+return refuse(validate31, instancePath+"/unless/" + i1, texts[18]);
+}
+}
+else {
+return refuse(validate31, instancePath+"/unless/" + i1, texts[1]);
+}
+}
+var valid2 = _errs10 === errors;
+if(!valid2){
+break;
+}
 }
 }
 }
 }
 else {
-return refuse(validate31, instancePath+"/calendar", texts[1]);
+return refuse(validate31, instancePath+"/unless", texts[19]);
 }
 }
 var valid0 = _errs8 === errors;
@@ -5745,66 +6654,63 @@ else {
 var valid0 = true;
 }
 if(valid0){
-let data4 = data.spreadMs;
-const _errs10 = errors;
-if(!(((typeof data4 == "number") && (!(data4 % 1) && !isNaN(data4))) && (isFinite(data4)))){
-return refuse(validate31, instancePath+"/spreadMs", texts[3]);
-}
-if(errors === _errs10){
-if((typeof data4 == "number") && (isFinite(data4))){
-if(data4 > 2678400000 || isNaN(data4)){
-return refuse(validate31, instancePath+"/spreadMs", texts[55]);
-}
-else {
-if(data4 < 0 || isNaN(data4)){
-return refuse(validate31, instancePath+"/spreadMs", texts[6]);
-}
-}
-}
-}
-var valid0 = _errs10 === errors;
-if(valid0){
+if(data.runOn !== undefined){
+let data5 = data.runOn;
 const _errs12 = errors;
-if(typeof data.catchUp !== "boolean"){
-return refuse(validate31, instancePath+"/catchUp", texts[20]);
-}
-var valid0 = _errs12 === errors;
-if(valid0){
-if(data.user !== undefined){
-let data6 = data.user;
+if(errors === _errs12){
+if(Array.isArray(data5)){
+var valid3 = true;
+const len2 = data5.length;
+for(let i2=0; i2<len2; i2++){
+let data6 = data5[i2];
 const _errs14 = errors;
 if(errors === _errs14){
 if(typeof data6 === "string"){
-if(!pattern31.test(data6)){
-return refuse(validate31, instancePath+"/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+if(!pattern59.test(data6)){
+return refuse(validate31, instancePath+"/runOn/" + i2, "must match pattern \""+"^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}:.+$"+"\"");
+}
+else {
+if(data6.length > 4200 && [...data6].length > 4200){
+return refuse(validate31, instancePath+"/runOn/" + i2, texts[47]);
+}
 }
 }
 else {
-return refuse(validate31, instancePath+"/user", texts[1]);
+return refuse(validate31, instancePath+"/runOn/" + i2, texts[1]);
 }
 }
-var valid0 = _errs14 === errors;
+var valid3 = _errs14 === errors;
+if(!valid3){
+break;
+}
+}
+}
+else {
+return refuse(validate31, instancePath+"/runOn", texts[19]);
+}
+}
+var valid0 = _errs12 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data.directory !== undefined){
-let data7 = data.directory;
+if(data.creates !== undefined){
+let data7 = data.creates;
 const _errs16 = errors;
 if(errors === _errs16){
 if(typeof data7 === "string"){
 if(!pattern30.test(data7)){
-return refuse(validate31, instancePath+"/directory", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+return refuse(validate31, instancePath+"/creates", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data7.length > 4096 && [...data7].length > 4096){
-return refuse(validate31, instancePath+"/directory", texts[28]);
+return refuse(validate31, instancePath+"/creates", texts[28]);
 }
 }
 }
 else {
-return refuse(validate31, instancePath+"/directory", texts[1]);
+return refuse(validate31, instancePath+"/creates", texts[1]);
 }
 }
 var valid0 = _errs16 === errors;
@@ -5813,60 +6719,60 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.environmentFile !== undefined){
-let data8 = data.environmentFile;
+let data8 = data.timeoutMs;
 const _errs18 = errors;
-if(errors === _errs18){
-if(typeof data8 === "string"){
-if(!pattern30.test(data8)){
-return refuse(validate31, instancePath+"/environmentFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
-}
-else {
-if(data8.length > 4096 && [...data8].length > 4096){
-return refuse(validate31, instancePath+"/environmentFile", texts[28]);
-}
-}
-}
-else {
-return refuse(validate31, instancePath+"/environmentFile", texts[1]);
-}
-}
-var valid0 = _errs18 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-let data9 = data.timeoutMs;
-const _errs20 = errors;
-if(!(((typeof data9 == "number") && (!(data9 % 1) && !isNaN(data9))) && (isFinite(data9)))){
+if(!(((typeof data8 == "number") && (!(data8 % 1) && !isNaN(data8))) && (isFinite(data8)))){
 return refuse(validate31, instancePath+"/timeoutMs", texts[3]);
 }
-if(errors === _errs20){
-if((typeof data9 == "number") && (isFinite(data9))){
-if(data9 > 2678400000 || isNaN(data9)){
-return refuse(validate31, instancePath+"/timeoutMs", texts[55]);
+if(errors === _errs18){
+if((typeof data8 == "number") && (isFinite(data8))){
+if(data8 > 604800000 || isNaN(data8)){
+return refuse(validate31, instancePath+"/timeoutMs", texts[66]);
 }
 else {
-if(data9 < 1000 || isNaN(data9)){
+if(data8 < 1000 || isNaN(data8)){
 return refuse(validate31, instancePath+"/timeoutMs", texts[10]);
 }
 }
 }
 }
-var valid0 = _errs20 === errors;
+var valid0 = _errs18 === errors;
 if(valid0){
-if(data.mutex !== undefined){
-let data10 = data.mutex;
-const _errs22 = errors;
-if(errors === _errs22){
-if(typeof data10 === "string"){
-if(!pattern45.test(data10)){
-return refuse(validate31, instancePath+"/mutex", "must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$"+"\"");
+if(data.user !== undefined){
+let data9 = data.user;
+const _errs20 = errors;
+if(errors === _errs20){
+if(typeof data9 === "string"){
+if(!pattern47.test(data9)){
+return refuse(validate31, instancePath+"/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
 else {
-return refuse(validate31, instancePath+"/mutex", texts[1]);
+return refuse(validate31, instancePath+"/user", texts[1]);
+}
+}
+var valid0 = _errs20 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.directory !== undefined){
+let data10 = data.directory;
+const _errs22 = errors;
+if(errors === _errs22){
+if(typeof data10 === "string"){
+if(!pattern30.test(data10)){
+return refuse(validate31, instancePath+"/directory", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+}
+else {
+if(data10.length > 4096 && [...data10].length > 4096){
+return refuse(validate31, instancePath+"/directory", texts[28]);
+}
+}
+}
+else {
+return refuse(validate31, instancePath+"/directory", texts[1]);
 }
 }
 var valid0 = _errs22 === errors;
@@ -5875,24 +6781,92 @@ else {
 var valid0 = true;
 }
 if(valid0){
-let data11 = data.mutexWaitMs;
+if(data.environment !== undefined){
+let data11 = data.environment;
 const _errs24 = errors;
-if(!(((typeof data11 == "number") && (!(data11 % 1) && !isNaN(data11))) && (isFinite(data11)))){
-return refuse(validate31, instancePath+"/mutexWaitMs", texts[3]);
-}
 if(errors === _errs24){
-if((typeof data11 == "number") && (isFinite(data11))){
-if(data11 > 2678400000 || isNaN(data11)){
-return refuse(validate31, instancePath+"/mutexWaitMs", texts[55]);
+if(isTable(data11)){
+for(const key1 in data11){
+const _errs26 = errors;
+if(errors === _errs26){
+if(typeof key1 === "string"){
+if(!pattern63.test(key1)){
+vErrors = noted(vErrors, instancePath+"/environment", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_]*$"+"\"");
+errors++;
+}
 }
 else {
-if(data11 < 0 || isNaN(data11)){
-return refuse(validate31, instancePath+"/mutexWaitMs", texts[6]);
+vErrors = noted(vErrors, instancePath+"/environment", texts[1]);
+errors++;
 }
 }
+var valid4 = _errs26 === errors;
+if(!valid4){
+vErrors = noted(vErrors, instancePath+"/environment", texts[44]);
+errors++;
+validate31.errors = vErrors;
+return false;
+break;
+}
+}
+if(valid4){
+for(const key2 in data11){
+let data12 = data11[key2];
+const _errs29 = errors;
+if(errors === _errs29){
+if(typeof data12 === "string"){
+if(data12.length > 65536 && [...data12].length > 65536){
+return refuse(validate31, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[18]);
+}
+}
+else {
+return refuse(validate31, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[1]);
+}
+}
+var valid5 = _errs29 === errors;
+if(!valid5){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate31, instancePath+"/environment", texts[12]);
 }
 }
 var valid0 = _errs24 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+const _errs31 = errors;
+if(typeof data.tty !== "boolean"){
+return refuse(validate31, instancePath+"/tty", texts[20]);
+}
+var valid0 = _errs31 === errors;
+if(valid0){
+if(data.changesNothing !== undefined){
+const _errs33 = errors;
+if(typeof data.changesNothing !== "boolean"){
+return refuse(validate31, instancePath+"/changesNothing", texts[20]);
+}
+var valid0 = _errs33 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+let data15 = data.onInterrupted;
+const _errs35 = errors;
+if(typeof data15 !== "string"){
+return refuse(validate31, instancePath+"/onInterrupted", texts[1]);
+}
+if(!((data15 === "rerun") || (data15 === "fail"))){
+return refuse(validate31, instancePath+"/onInterrupted", texts[29]);
+}
+var valid0 = _errs35 === errors;
+}
 }
 }
 }
@@ -5914,44 +6888,57 @@ validate31.errors = vErrors;
 return errors === 0;
 }
 
-export const params_firewall = validate32;
-const schema42 = {};
-const pattern51 = new RegExp("^[a-z][a-z0-9_]{0,30}$", "u");
-const pattern52 = new RegExp("^\\d{1,5}-\\d{1,5}$", "u");
-const pattern53 = new RegExp("^(\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-fA-F:]*:[0-9a-fA-F:.]*)(\\/\\d{1,3})?$", "u");
-const pattern54 = new RegExp("^[\\w .,:()/-]+$", "u");
+export const params_container = validate32;
+const schema42 = {"properties":{"name":0,"image":0,"archive":0,"engine":0,"command":0,"environment":0,"ports":0,"volumes":0,"network":0,"user":0,"readOnly":0,"options":0,"after":0,"stopSeconds":0}};
+const pattern64 = new RegExp("^[a-z0-9][a-z0-9_-]{0,62}$", "u");
+const pattern65 = new RegExp("^[a-z0-9][a-z0-9.-]*(:[0-9]+)?\\/[a-z0-9._/-]+(:[A-Za-z0-9._-]+)?@sha256:[0-9a-f]{64}$", "u");
+const pattern68 = new RegExp("^[^\\n\\r\\0]*$", "u");
+const pattern72 = new RegExp("^([0-9a-f.:[\\]]+:)?[0-9]{1,5}:[0-9]{1,5}(\\/(tcp|udp))?$", "u");
+const pattern74 = new RegExp("^\\/[^:]*:\\/[^:]*(:[a-zA-Z,]+)?$", "u");
+const pattern76 = new RegExp("^[a-z0-9][a-z0-9_.:-]*$", "u");
+const pattern78 = new RegExp("^[A-Za-z0-9_][A-Za-z0-9_.-]*(:[A-Za-z0-9_][A-Za-z0-9_.-]*)?$", "u");
+const pattern81 = new RegExp("^[A-Za-z0-9:_.\\\\@-]+$", "u");
 
 function validate32(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
-if(data.ingress === undefined){
-data.ingress = [];
+if(data.engine === undefined){
+data.engine = "podman";
 }
-if(data.egress === undefined){
-data.egress = [];
+if(data.command === undefined){
+data.command = [];
 }
-if(data.ingressPolicy === undefined){
-data.ingressPolicy = "drop";
+if(data.environment === undefined){
+data.environment = {};
 }
-if(data.egressPolicy === undefined){
-data.egressPolicy = "accept";
+if(data.ports === undefined){
+data.ports = [];
 }
-if(data.allowController === undefined){
-data.allowController = true;
+if(data.volumes === undefined){
+data.volumes = [];
 }
-if(data.undoAfterMs === undefined){
-data.undoAfterMs = 60000;
+if(data.readOnly === undefined){
+data.readOnly = false;
+}
+if(data.options === undefined){
+data.options = [];
+}
+if(data.after === undefined){
+data.after = [];
+}
+if(data.stopSeconds === undefined){
+data.stopSeconds = 30;
 }
 let missing0;
-if((data.name === undefined) && (missing0 = "name")){
+if(((data.name === undefined) && (missing0 = "name")) || ((data.image === undefined) && (missing0 = "image"))){
 return refuse(validate32, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
-if(!(((((((key0 === "name") || (key0 === "ingress")) || (key0 === "egress")) || (key0 === "ingressPolicy")) || (key0 === "egressPolicy")) || (key0 === "allowController")) || (key0 === "undoAfterMs"))){
+if(!(func1.call(schema42.properties, key0))){
 return refuse(validate32, instancePath, texts[0]);
 break;
 }
@@ -5962,8 +6949,8 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern51.test(data0)){
-return refuse(validate32, instancePath+"/name", "must match pattern \""+"^[a-z][a-z0-9_]{0,30}$"+"\"");
+if(!pattern64.test(data0)){
+return refuse(validate32, instancePath+"/name", "must match pattern \""+"^[a-z0-9][a-z0-9_-]{0,62}$"+"\"");
 }
 }
 else {
@@ -5976,569 +6963,507 @@ else {
 var valid0 = true;
 }
 if(valid0){
-let data1 = data.ingress;
+if(data.image !== undefined){
+let data1 = data.image;
 const _errs4 = errors;
 if(errors === _errs4){
-if(Array.isArray(data1)){
-if(data1.length > 1000){
-return refuse(validate32, instancePath+"/ingress", texts[49]);
+if(typeof data1 === "string"){
+if(!pattern65.test(data1)){
+return refuse(validate32, instancePath+"/image", "must match pattern \""+"^[a-z0-9][a-z0-9.-]*(:[0-9]+)?\\/[a-z0-9._/-]+(:[A-Za-z0-9._-]+)?@sha256:[0-9a-f]{64}$"+"\"");
 }
 else {
-var valid1 = true;
-const len0 = data1.length;
-for(let i0=0; i0<len0; i0++){
-let data2 = data1[i0];
+if(data1.length > 1024 && [...data1].length > 1024){
+return refuse(validate32, instancePath+"/image", texts[32]);
+}
+}
+}
+else {
+return refuse(validate32, instancePath+"/image", texts[1]);
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.archive !== undefined){
+let data2 = data.archive;
 const _errs6 = errors;
 if(errors === _errs6){
 if(isTable(data2)){
-if(data2.protocol === undefined){
-data2.protocol = "tcp";
+let missing1;
+if((data2.sha256 === undefined) && (missing1 = "sha256")){
+return refuse(validate32, instancePath+"/archive", lacking(missing1));
 }
-if(data2.action === undefined){
-data2.action = "accept";
-}
+else {
 const _errs8 = errors;
 for(const key1 in data2){
-if(!(((((key1 === "protocol") || (key1 === "ports")) || (key1 === "peers")) || (key1 === "action")) || (key1 === "comment"))){
-return refuse(validate32, instancePath+"/ingress/" + i0, texts[0]);
+if(!((key1 === "sha256") || (key1 === "id"))){
+return refuse(validate32, instancePath+"/archive", texts[0]);
 break;
 }
 }
 if(_errs8 === errors){
-let data3 = data2.protocol;
+if(data2.sha256 !== undefined){
+let data3 = data2.sha256;
 const _errs9 = errors;
-if(typeof data3 !== "string"){
-return refuse(validate32, instancePath+"/ingress/" + i0+"/protocol", texts[1]);
+if(errors === _errs9){
+if(typeof data3 === "string"){
+if(!pattern5.test(data3)){
+return refuse(validate32, instancePath+"/archive/sha256", "must match pattern \""+"^[0-9a-f]{64}$"+"\"");
 }
-if(!(((data3 === "tcp") || (data3 === "udp")) || (data3 === "any"))){
-return refuse(validate32, instancePath+"/ingress/" + i0+"/protocol", texts[29]);
 }
-var valid2 = _errs9 === errors;
-if(valid2){
-if(data2.ports !== undefined){
-let data4 = data2.ports;
+else {
+return refuse(validate32, instancePath+"/archive/sha256", texts[1]);
+}
+}
+var valid1 = _errs9 === errors;
+}
+else {
+var valid1 = true;
+}
+if(valid1){
+if(data2.id !== undefined){
+let data4 = data2.id;
 const _errs11 = errors;
 if(errors === _errs11){
-if(Array.isArray(data4)){
-if(data4.length > 100){
-return refuse(validate32, instancePath+"/ingress/" + i0+"/ports", texts[56]);
+if(typeof data4 === "string"){
+if(!pattern5.test(data4)){
+return refuse(validate32, instancePath+"/archive/id", "must match pattern \""+"^[0-9a-f]{64}$"+"\"");
+}
 }
 else {
-if(data4.length < 1){
-return refuse(validate32, instancePath+"/ingress/" + i0+"/ports", texts[22]);
+return refuse(validate32, instancePath+"/archive/id", texts[1]);
+}
+}
+var valid1 = _errs11 === errors;
 }
 else {
-var valid3 = true;
-const len1 = data4.length;
-for(let i1=0; i1<len1; i1++){
-let data5 = data4[i1];
+var valid1 = true;
+}
+}
+}
+}
+}
+else {
+return refuse(validate32, instancePath+"/archive", texts[12]);
+}
+}
+var valid0 = _errs6 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+let data5 = data.engine;
 const _errs13 = errors;
-const _errs14 = errors;
-let valid4 = false;
-const _errs15 = errors;
-if(!(((typeof data5 == "number") && (!(data5 % 1) && !isNaN(data5))) && (isFinite(data5)))){
-vErrors = noted(vErrors, instancePath+"/ingress/" + i0+"/ports/" + i1, texts[3]);
-errors++;
+if(typeof data5 !== "string"){
+return refuse(validate32, instancePath+"/engine", texts[1]);
 }
+if(!((data5 === "podman") || (data5 === "docker"))){
+return refuse(validate32, instancePath+"/engine", texts[29]);
+}
+var valid0 = _errs13 === errors;
+if(valid0){
+let data6 = data.command;
+const _errs15 = errors;
 if(errors === _errs15){
-if((typeof data5 == "number") && (isFinite(data5))){
-if(data5 > 65535 || isNaN(data5)){
-vErrors = noted(vErrors, instancePath+"/ingress/" + i0+"/ports/" + i1, texts[24]);
-errors++;
+if(Array.isArray(data6)){
+if(data6.length > 256){
+return refuse(validate32, instancePath+"/command", texts[33]);
 }
 else {
-if(data5 < 1 || isNaN(data5)){
-vErrors = noted(vErrors, instancePath+"/ingress/" + i0+"/ports/" + i1, texts[5]);
-errors++;
-}
-}
-}
-}
-var _valid0 = _errs15 === errors;
-valid4 = valid4 || _valid0;
+var valid2 = true;
+const len0 = data6.length;
+for(let i0=0; i0<len0; i0++){
+let data7 = data6[i0];
 const _errs17 = errors;
 if(errors === _errs17){
-if(typeof data5 === "string"){
-if(!pattern52.test(data5)){
-vErrors = noted(vErrors, instancePath+"/ingress/" + i0+"/ports/" + i1, "must match pattern \""+"^\\d{1,5}-\\d{1,5}$"+"\"");
-errors++;
+if(typeof data7 === "string"){
+if(!pattern68.test(data7)){
+return refuse(validate32, instancePath+"/command/" + i0, "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+}
+else {
+if(data7.length > 4096 && [...data7].length > 4096){
+return refuse(validate32, instancePath+"/command/" + i0, texts[28]);
+}
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+"/ingress/" + i0+"/ports/" + i1, texts[1]);
-errors++;
+return refuse(validate32, instancePath+"/command/" + i0, texts[1]);
 }
 }
-var _valid0 = _errs17 === errors;
-valid4 = valid4 || _valid0;
-if(!valid4){
-vErrors = noted(vErrors, instancePath+"/ingress/" + i0+"/ports/" + i1, texts[8]);
-errors++;
-validate32.errors = vErrors;
-return false;
-}
-else {
-errors = _errs14;
-if(vErrors !== null){
-if(_errs14){
-vErrors.length = _errs14;
-}
-else {
-vErrors = null;
-}
-}
-}
-var valid3 = _errs13 === errors;
-if(!valid3){
+var valid2 = _errs17 === errors;
+if(!valid2){
 break;
 }
 }
 }
 }
-}
 else {
-return refuse(validate32, instancePath+"/ingress/" + i0+"/ports", texts[19]);
+return refuse(validate32, instancePath+"/command", texts[19]);
 }
 }
-var valid2 = _errs11 === errors;
-}
-else {
-var valid2 = true;
-}
-if(valid2){
-if(data2.peers !== undefined){
-let data6 = data2.peers;
+var valid0 = _errs15 === errors;
+if(valid0){
+let data8 = data.environment;
 const _errs19 = errors;
 if(errors === _errs19){
-if(Array.isArray(data6)){
-if(data6.length > 1000){
-return refuse(validate32, instancePath+"/ingress/" + i0+"/peers", texts[49]);
+if(isTable(data8)){
+for(const key2 in data8){
+const _errs21 = errors;
+if(errors === _errs21){
+if(typeof key2 === "string"){
+if(!pattern63.test(key2)){
+vErrors = noted(vErrors, instancePath+"/environment", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_]*$"+"\"");
+errors++;
+}
 }
 else {
-if(data6.length < 1){
-return refuse(validate32, instancePath+"/ingress/" + i0+"/peers", texts[22]);
+vErrors = noted(vErrors, instancePath+"/environment", texts[1]);
+errors++;
+}
+}
+var valid3 = _errs21 === errors;
+if(!valid3){
+vErrors = noted(vErrors, instancePath+"/environment", texts[44]);
+errors++;
+validate32.errors = vErrors;
+return false;
+break;
+}
+}
+if(valid3){
+for(const key3 in data8){
+let data9 = data8[key3];
+const _errs24 = errors;
+if(errors === _errs24){
+if(typeof data9 === "string"){
+if(!pattern68.test(data9)){
+return refuse(validate32, instancePath+"/environment/" + key3.replace(/[~/]/g, escaped), "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+}
+else {
+if(data9.length > 32768 && [...data9].length > 32768){
+return refuse(validate32, instancePath+"/environment/" + key3.replace(/[~/]/g, escaped), texts[13]);
+}
+}
+}
+else {
+return refuse(validate32, instancePath+"/environment/" + key3.replace(/[~/]/g, escaped), texts[1]);
+}
+}
+var valid4 = _errs24 === errors;
+if(!valid4){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate32, instancePath+"/environment", texts[12]);
+}
+}
+var valid0 = _errs19 === errors;
+if(valid0){
+let data10 = data.ports;
+const _errs26 = errors;
+if(errors === _errs26){
+if(Array.isArray(data10)){
+if(data10.length > 100){
+return refuse(validate32, instancePath+"/ports", texts[57]);
 }
 else {
 var valid5 = true;
-const len2 = data6.length;
-for(let i2=0; i2<len2; i2++){
-let data7 = data6[i2];
-const _errs21 = errors;
-if(errors === _errs21){
-if(typeof data7 === "string"){
-if(!pattern53.test(data7)){
-return refuse(validate32, instancePath+"/ingress/" + i0+"/peers/" + i2, "must match pattern \""+"^(\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-fA-F:]*:[0-9a-fA-F:.]*)(\\/\\d{1,3})?$"+"\"");
+const len1 = data10.length;
+for(let i1=0; i1<len1; i1++){
+let data11 = data10[i1];
+const _errs28 = errors;
+const _errs30 = errors;
+if(typeof data11 === "string"){
+if(!pattern68.test(data11)){
+return refuse(validate32, instancePath+"/ports/" + i1, "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+}
+}
+var valid6 = _errs30 === errors;
+if(valid6){
+const _errs31 = errors;
+if(typeof data11 === "string"){
+if(!pattern72.test(data11)){
+return refuse(validate32, instancePath+"/ports/" + i1, "must match pattern \""+"^([0-9a-f.:[\\]]+:)?[0-9]{1,5}:[0-9]{1,5}(\\/(tcp|udp))?$"+"\"");
+}
+}
+var valid6 = _errs31 === errors;
+}
+if(errors === _errs28){
+if(typeof data11 === "string"){
+if(data11.length > 4096 && [...data11].length > 4096){
+return refuse(validate32, instancePath+"/ports/" + i1, texts[28]);
 }
 }
 else {
-return refuse(validate32, instancePath+"/ingress/" + i0+"/peers/" + i2, texts[1]);
+return refuse(validate32, instancePath+"/ports/" + i1, texts[1]);
 }
 }
-var valid5 = _errs21 === errors;
+var valid5 = _errs28 === errors;
 if(!valid5){
 break;
 }
 }
 }
 }
-}
 else {
-return refuse(validate32, instancePath+"/ingress/" + i0+"/peers", texts[19]);
+return refuse(validate32, instancePath+"/ports", texts[19]);
 }
 }
-var valid2 = _errs19 === errors;
-}
-else {
-var valid2 = true;
-}
-if(valid2){
-let data8 = data2.action;
-const _errs23 = errors;
-if(typeof data8 !== "string"){
-return refuse(validate32, instancePath+"/ingress/" + i0+"/action", texts[1]);
-}
-if(!(((data8 === "accept") || (data8 === "drop")) || (data8 === "reject"))){
-return refuse(validate32, instancePath+"/ingress/" + i0+"/action", texts[29]);
-}
-var valid2 = _errs23 === errors;
-if(valid2){
-if(data2.comment !== undefined){
-let data9 = data2.comment;
-const _errs25 = errors;
-if(errors === _errs25){
-if(typeof data9 === "string"){
-if(!pattern54.test(data9)){
-return refuse(validate32, instancePath+"/ingress/" + i0+"/comment", "must match pattern \""+"^[\\w .,:()/-]+$"+"\"");
-}
-else {
-if(data9.length > 100 && [...data9].length > 100){
-return refuse(validate32, instancePath+"/ingress/" + i0+"/comment", texts[57]);
-}
-}
-}
-else {
-return refuse(validate32, instancePath+"/ingress/" + i0+"/comment", texts[1]);
-}
-}
-var valid2 = _errs25 === errors;
-}
-else {
-var valid2 = true;
-}
-}
-}
-}
-}
-}
-}
-else {
-return refuse(validate32, instancePath+"/ingress/" + i0, texts[12]);
-}
-}
-var valid1 = _errs6 === errors;
-if(!valid1){
-break;
-}
-}
-}
-}
-else {
-return refuse(validate32, instancePath+"/ingress", texts[19]);
-}
-}
-var valid0 = _errs4 === errors;
+var valid0 = _errs26 === errors;
 if(valid0){
-let data10 = data.egress;
-const _errs27 = errors;
-if(errors === _errs27){
-if(Array.isArray(data10)){
-if(data10.length > 1000){
-return refuse(validate32, instancePath+"/egress", texts[49]);
-}
-else {
-var valid6 = true;
-const len3 = data10.length;
-for(let i3=0; i3<len3; i3++){
-let data11 = data10[i3];
-const _errs29 = errors;
-if(errors === _errs29){
-if(isTable(data11)){
-if(data11.protocol === undefined){
-data11.protocol = "tcp";
-}
-if(data11.action === undefined){
-data11.action = "accept";
-}
-const _errs31 = errors;
-for(const key2 in data11){
-if(!((((((key2 === "protocol") || (key2 === "ports")) || (key2 === "peers")) || (key2 === "action")) || (key2 === "comment")) || (key2 === "user"))){
-return refuse(validate32, instancePath+"/egress/" + i3, texts[0]);
-break;
-}
-}
-if(_errs31 === errors){
-let data12 = data11.protocol;
+let data12 = data.volumes;
 const _errs32 = errors;
-if(typeof data12 !== "string"){
-return refuse(validate32, instancePath+"/egress/" + i3+"/protocol", texts[1]);
+if(errors === _errs32){
+if(Array.isArray(data12)){
+if(data12.length > 100){
+return refuse(validate32, instancePath+"/volumes", texts[57]);
 }
-if(!(((data12 === "tcp") || (data12 === "udp")) || (data12 === "any"))){
-return refuse(validate32, instancePath+"/egress/" + i3+"/protocol", texts[29]);
-}
-var valid7 = _errs32 === errors;
-if(valid7){
-if(data11.ports !== undefined){
-let data13 = data11.ports;
+else {
+var valid7 = true;
+const len2 = data12.length;
+for(let i2=0; i2<len2; i2++){
+let data13 = data12[i2];
 const _errs34 = errors;
-if(errors === _errs34){
-if(Array.isArray(data13)){
-if(data13.length > 100){
-return refuse(validate32, instancePath+"/egress/" + i3+"/ports", texts[56]);
-}
-else {
-if(data13.length < 1){
-return refuse(validate32, instancePath+"/egress/" + i3+"/ports", texts[22]);
-}
-else {
-var valid8 = true;
-const len4 = data13.length;
-for(let i4=0; i4<len4; i4++){
-let data14 = data13[i4];
 const _errs36 = errors;
-const _errs37 = errors;
-let valid9 = false;
-const _errs38 = errors;
-if(!(((typeof data14 == "number") && (!(data14 % 1) && !isNaN(data14))) && (isFinite(data14)))){
-vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/ports/" + i4, texts[3]);
-errors++;
-}
-if(errors === _errs38){
-if((typeof data14 == "number") && (isFinite(data14))){
-if(data14 > 65535 || isNaN(data14)){
-vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/ports/" + i4, texts[24]);
-errors++;
-}
-else {
-if(data14 < 1 || isNaN(data14)){
-vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/ports/" + i4, texts[5]);
-errors++;
-}
-}
-}
-}
-var _valid1 = _errs38 === errors;
-valid9 = valid9 || _valid1;
-const _errs40 = errors;
-if(errors === _errs40){
-if(typeof data14 === "string"){
-if(!pattern52.test(data14)){
-vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/ports/" + i4, "must match pattern \""+"^\\d{1,5}-\\d{1,5}$"+"\"");
-errors++;
-}
-}
-else {
-vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/ports/" + i4, texts[1]);
-errors++;
-}
-}
-var _valid1 = _errs40 === errors;
-valid9 = valid9 || _valid1;
-if(!valid9){
-vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/ports/" + i4, texts[8]);
-errors++;
-validate32.errors = vErrors;
-return false;
-}
-else {
-errors = _errs37;
-if(vErrors !== null){
-if(_errs37){
-vErrors.length = _errs37;
-}
-else {
-vErrors = null;
-}
+if(typeof data13 === "string"){
+if(!pattern68.test(data13)){
+return refuse(validate32, instancePath+"/volumes/" + i2, "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 }
 var valid8 = _errs36 === errors;
-if(!valid8){
-break;
+if(valid8){
+const _errs37 = errors;
+if(typeof data13 === "string"){
+if(!pattern74.test(data13)){
+return refuse(validate32, instancePath+"/volumes/" + i2, "must match pattern \""+"^\\/[^:]*:\\/[^:]*(:[a-zA-Z,]+)?$"+"\"");
 }
 }
+var valid8 = _errs37 === errors;
 }
+if(errors === _errs34){
+if(typeof data13 === "string"){
+if(data13.length > 4096 && [...data13].length > 4096){
+return refuse(validate32, instancePath+"/volumes/" + i2, texts[28]);
 }
 }
 else {
-return refuse(validate32, instancePath+"/egress/" + i3+"/ports", texts[19]);
+return refuse(validate32, instancePath+"/volumes/" + i2, texts[1]);
 }
 }
 var valid7 = _errs34 === errors;
+if(!valid7){
+break;
+}
+}
+}
 }
 else {
-var valid7 = true;
+return refuse(validate32, instancePath+"/volumes", texts[19]);
 }
-if(valid7){
-if(data11.peers !== undefined){
-let data15 = data11.peers;
+}
+var valid0 = _errs32 === errors;
+if(valid0){
+if(data.network !== undefined){
+let data14 = data.network;
+const _errs38 = errors;
+const _errs40 = errors;
+if(typeof data14 === "string"){
+if(!pattern68.test(data14)){
+return refuse(validate32, instancePath+"/network", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+}
+}
+var valid9 = _errs40 === errors;
+if(valid9){
+const _errs41 = errors;
+if(typeof data14 === "string"){
+if(!pattern76.test(data14)){
+return refuse(validate32, instancePath+"/network", "must match pattern \""+"^[a-z0-9][a-z0-9_.:-]*$"+"\"");
+}
+}
+var valid9 = _errs41 === errors;
+}
+if(errors === _errs38){
+if(typeof data14 === "string"){
+if(data14.length > 4096 && [...data14].length > 4096){
+return refuse(validate32, instancePath+"/network", texts[28]);
+}
+}
+else {
+return refuse(validate32, instancePath+"/network", texts[1]);
+}
+}
+var valid0 = _errs38 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.user !== undefined){
+let data15 = data.user;
 const _errs42 = errors;
-if(errors === _errs42){
-if(Array.isArray(data15)){
-if(data15.length > 1000){
-return refuse(validate32, instancePath+"/egress/" + i3+"/peers", texts[49]);
-}
-else {
-if(data15.length < 1){
-return refuse(validate32, instancePath+"/egress/" + i3+"/peers", texts[22]);
-}
-else {
-var valid10 = true;
-const len5 = data15.length;
-for(let i5=0; i5<len5; i5++){
-let data16 = data15[i5];
 const _errs44 = errors;
-const _errs45 = errors;
-let valid11 = false;
-const _errs46 = errors;
-if(errors === _errs46){
-if(typeof data16 === "string"){
-if(!pattern53.test(data16)){
-vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/peers/" + i5, "must match pattern \""+"^(\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-fA-F:]*:[0-9a-fA-F:.]*)(\\/\\d{1,3})?$"+"\"");
-errors++;
-}
-}
-else {
-vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/peers/" + i5, texts[1]);
-errors++;
-}
-}
-var _valid2 = _errs46 === errors;
-valid11 = valid11 || _valid2;
-const _errs48 = errors;
-if(typeof data16 !== "string"){
-vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/peers/" + i5, texts[1]);
-errors++;
-}
-if("self" !== data16){
-vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/peers/" + i5, texts[2]);
-errors++;
-}
-var _valid2 = _errs48 === errors;
-valid11 = valid11 || _valid2;
-if(!valid11){
-vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/peers/" + i5, texts[8]);
-errors++;
-validate32.errors = vErrors;
-return false;
-}
-else {
-errors = _errs45;
-if(vErrors !== null){
-if(_errs45){
-vErrors.length = _errs45;
-}
-else {
-vErrors = null;
-}
+if(typeof data15 === "string"){
+if(!pattern68.test(data15)){
+return refuse(validate32, instancePath+"/user", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 }
 var valid10 = _errs44 === errors;
-if(!valid10){
+if(valid10){
+const _errs45 = errors;
+if(typeof data15 === "string"){
+if(!pattern78.test(data15)){
+return refuse(validate32, instancePath+"/user", "must match pattern \""+"^[A-Za-z0-9_][A-Za-z0-9_.-]*(:[A-Za-z0-9_][A-Za-z0-9_.-]*)?$"+"\"");
+}
+}
+var valid10 = _errs45 === errors;
+}
+if(errors === _errs42){
+if(typeof data15 === "string"){
+if(data15.length > 4096 && [...data15].length > 4096){
+return refuse(validate32, instancePath+"/user", texts[28]);
+}
+}
+else {
+return refuse(validate32, instancePath+"/user", texts[1]);
+}
+}
+var valid0 = _errs42 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+const _errs46 = errors;
+if(typeof data.readOnly !== "boolean"){
+return refuse(validate32, instancePath+"/readOnly", texts[20]);
+}
+var valid0 = _errs46 === errors;
+if(valid0){
+let data17 = data.options;
+const _errs48 = errors;
+if(errors === _errs48){
+if(Array.isArray(data17)){
+if(data17.length > 100){
+return refuse(validate32, instancePath+"/options", texts[57]);
+}
+else {
+var valid11 = true;
+const len3 = data17.length;
+for(let i3=0; i3<len3; i3++){
+let data18 = data17[i3];
+const _errs50 = errors;
+if(errors === _errs50){
+if(typeof data18 === "string"){
+if(!pattern68.test(data18)){
+return refuse(validate32, instancePath+"/options/" + i3, "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+}
+else {
+if(data18.length > 4096 && [...data18].length > 4096){
+return refuse(validate32, instancePath+"/options/" + i3, texts[28]);
+}
+}
+}
+else {
+return refuse(validate32, instancePath+"/options/" + i3, texts[1]);
+}
+}
+var valid11 = _errs50 === errors;
+if(!valid11){
 break;
 }
 }
 }
 }
-}
 else {
-return refuse(validate32, instancePath+"/egress/" + i3+"/peers", texts[19]);
+return refuse(validate32, instancePath+"/options", texts[19]);
 }
 }
-var valid7 = _errs42 === errors;
-}
-else {
-var valid7 = true;
-}
-if(valid7){
-let data17 = data11.action;
-const _errs50 = errors;
-if(typeof data17 !== "string"){
-return refuse(validate32, instancePath+"/egress/" + i3+"/action", texts[1]);
-}
-if(!(((data17 === "accept") || (data17 === "drop")) || (data17 === "reject"))){
-return refuse(validate32, instancePath+"/egress/" + i3+"/action", texts[29]);
-}
-var valid7 = _errs50 === errors;
-if(valid7){
-if(data11.comment !== undefined){
-let data18 = data11.comment;
+var valid0 = _errs48 === errors;
+if(valid0){
+let data19 = data.after;
 const _errs52 = errors;
 if(errors === _errs52){
-if(typeof data18 === "string"){
-if(!pattern54.test(data18)){
-return refuse(validate32, instancePath+"/egress/" + i3+"/comment", "must match pattern \""+"^[\\w .,:()/-]+$"+"\"");
+if(Array.isArray(data19)){
+if(data19.length > 50){
+return refuse(validate32, instancePath+"/after", texts[52]);
 }
 else {
-if(data18.length > 100 && [...data18].length > 100){
-return refuse(validate32, instancePath+"/egress/" + i3+"/comment", texts[57]);
-}
-}
-}
-else {
-return refuse(validate32, instancePath+"/egress/" + i3+"/comment", texts[1]);
-}
-}
-var valid7 = _errs52 === errors;
-}
-else {
-var valid7 = true;
-}
-if(valid7){
-if(data11.user !== undefined){
-let data19 = data11.user;
+var valid12 = true;
+const len4 = data19.length;
+for(let i4=0; i4<len4; i4++){
+let data20 = data19[i4];
 const _errs54 = errors;
+const _errs56 = errors;
+if(typeof data20 === "string"){
+if(!pattern68.test(data20)){
+return refuse(validate32, instancePath+"/after/" + i4, "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+}
+}
+var valid13 = _errs56 === errors;
+if(valid13){
+const _errs57 = errors;
+if(typeof data20 === "string"){
+if(!pattern81.test(data20)){
+return refuse(validate32, instancePath+"/after/" + i4, "must match pattern \""+"^[A-Za-z0-9:_.\\\\@-]+$"+"\"");
+}
+}
+var valid13 = _errs57 === errors;
+}
 if(errors === _errs54){
-if(typeof data19 === "string"){
-if(!pattern31.test(data19)){
-return refuse(validate32, instancePath+"/egress/" + i3+"/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+if(typeof data20 === "string"){
+if(data20.length > 4096 && [...data20].length > 4096){
+return refuse(validate32, instancePath+"/after/" + i4, texts[28]);
 }
 }
 else {
-return refuse(validate32, instancePath+"/egress/" + i3+"/user", texts[1]);
+return refuse(validate32, instancePath+"/after/" + i4, texts[1]);
 }
 }
-var valid7 = _errs54 === errors;
-}
-else {
-var valid7 = true;
-}
-}
-}
-}
-}
-}
-}
-}
-else {
-return refuse(validate32, instancePath+"/egress/" + i3, texts[12]);
-}
-}
-var valid6 = _errs29 === errors;
-if(!valid6){
+var valid12 = _errs54 === errors;
+if(!valid12){
 break;
 }
 }
 }
 }
 else {
-return refuse(validate32, instancePath+"/egress", texts[19]);
+return refuse(validate32, instancePath+"/after", texts[19]);
 }
 }
-var valid0 = _errs27 === errors;
+var valid0 = _errs52 === errors;
 if(valid0){
-let data20 = data.ingressPolicy;
-const _errs56 = errors;
-if(typeof data20 !== "string"){
-return refuse(validate32, instancePath+"/ingressPolicy", texts[1]);
-}
-if(!((data20 === "accept") || (data20 === "drop"))){
-return refuse(validate32, instancePath+"/ingressPolicy", texts[29]);
-}
-var valid0 = _errs56 === errors;
-if(valid0){
-let data21 = data.egressPolicy;
+let data21 = data.stopSeconds;
 const _errs58 = errors;
-if(typeof data21 !== "string"){
-return refuse(validate32, instancePath+"/egressPolicy", texts[1]);
+if(!(((typeof data21 == "number") && (!(data21 % 1) && !isNaN(data21))) && (isFinite(data21)))){
+return refuse(validate32, instancePath+"/stopSeconds", texts[3]);
 }
-if(!((data21 === "accept") || (data21 === "drop"))){
-return refuse(validate32, instancePath+"/egressPolicy", texts[29]);
-}
-var valid0 = _errs58 === errors;
-if(valid0){
-const _errs60 = errors;
-if(typeof data.allowController !== "boolean"){
-return refuse(validate32, instancePath+"/allowController", texts[20]);
-}
-var valid0 = _errs60 === errors;
-if(valid0){
-let data23 = data.undoAfterMs;
-const _errs62 = errors;
-if(!(((typeof data23 == "number") && (!(data23 % 1) && !isNaN(data23))) && (isFinite(data23)))){
-return refuse(validate32, instancePath+"/undoAfterMs", texts[3]);
-}
-if(errors === _errs62){
-if((typeof data23 == "number") && (isFinite(data23))){
-if(data23 > 600000 || isNaN(data23)){
-return refuse(validate32, instancePath+"/undoAfterMs", texts[9]);
+if(errors === _errs58){
+if((typeof data21 == "number") && (isFinite(data21))){
+if(data21 > 86400 || isNaN(data21)){
+return refuse(validate32, instancePath+"/stopSeconds", texts[67]);
 }
 else {
-if(data23 < 10000 || isNaN(data23)){
-return refuse(validate32, instancePath+"/undoAfterMs", texts[52]);
+if(data21 < 1 || isNaN(data21)){
+return refuse(validate32, instancePath+"/stopSeconds", texts[5]);
 }
 }
 }
 }
-var valid0 = _errs62 === errors;
+var valid0 = _errs58 === errors;
+}
+}
+}
+}
+}
+}
+}
 }
 }
 }
@@ -6556,36 +7481,27 @@ validate32.errors = vErrors;
 return errors === 0;
 }
 
-export const params_wait = validate33;
-const schema43 = {"properties":{"name":0,"port":0,"host":0,"url":0,"status":0,"command":0,"path":0,"timeoutMs":0,"everyMs":0}};
-const pattern59 = new RegExp("^[A-Za-z0-9:_.-]{1,253}$", "u");
-const pattern60 = new RegExp("^https?:\\/\\/[^\\s]+$", "u");
+export const params_cron = validate33;
+const schema43 = {};
+const pattern82 = new RegExp("^[A-Za-z0-9_-]+$", "u");
+const pattern84 = new RegExp("^[^\\n\\r]*$", "u");
 
 function validate33(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
-if(data.host === undefined){
-data.host = "127.0.0.1";
-}
-if(data.status === undefined){
-data.status = [200];
-}
-if(data.timeoutMs === undefined){
-data.timeoutMs = 60000;
-}
-if(data.everyMs === undefined){
-data.everyMs = 1000;
+if(data.user === undefined){
+data.user = "root";
 }
 let missing0;
-if((data.name === undefined) && (missing0 = "name")){
+if((((data.name === undefined) && (missing0 = "name")) || ((data.schedule === undefined) && (missing0 = "schedule"))) || ((data.command === undefined) && (missing0 = "command"))){
 return refuse(validate33, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
-if(!(func1.call(schema43.properties, key0))){
+if(!(((((key0 === "name") || (key0 === "schedule")) || (key0 === "user")) || (key0 === "command")) || (key0 === "environment"))){
 return refuse(validate33, instancePath, texts[0]);
 break;
 }
@@ -6596,12 +7512,12 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(data0.length > 200 && [...data0].length > 200){
-return refuse(validate33, instancePath+"/name", texts[17]);
+if(!pattern82.test(data0)){
+return refuse(validate33, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_-]+$"+"\"");
 }
 else {
-if(data0.length < 1){
-return refuse(validate33, instancePath+"/name", texts[15]);
+if(data0.length > 100 && [...data0].length > 100){
+return refuse(validate33, instancePath+"/name", texts[50]);
 }
 }
 }
@@ -6615,22 +7531,17 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.port !== undefined){
-let data1 = data.port;
+if(data.schedule !== undefined){
+let data1 = data.schedule;
 const _errs4 = errors;
-if(!(((typeof data1 == "number") && (!(data1 % 1) && !isNaN(data1))) && (isFinite(data1)))){
-return refuse(validate33, instancePath+"/port", texts[3]);
-}
 if(errors === _errs4){
-if((typeof data1 == "number") && (isFinite(data1))){
-if(data1 > 65535 || isNaN(data1)){
-return refuse(validate33, instancePath+"/port", texts[24]);
+if(typeof data1 === "string"){
+if(data1.length > 200 && [...data1].length > 200){
+return refuse(validate33, instancePath+"/schedule", texts[17]);
+}
 }
 else {
-if(data1 < 1 || isNaN(data1)){
-return refuse(validate33, instancePath+"/port", texts[5]);
-}
-}
+return refuse(validate33, instancePath+"/schedule", texts[1]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -6639,36 +7550,41 @@ else {
 var valid0 = true;
 }
 if(valid0){
-let data2 = data.host;
+let data2 = data.user;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern59.test(data2)){
-return refuse(validate33, instancePath+"/host", "must match pattern \""+"^[A-Za-z0-9:_.-]{1,253}$"+"\"");
+if(!pattern51.test(data2)){
+return refuse(validate33, instancePath+"/user", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?$"+"\"");
 }
 }
 else {
-return refuse(validate33, instancePath+"/host", texts[1]);
+return refuse(validate33, instancePath+"/user", texts[1]);
 }
 }
 var valid0 = _errs6 === errors;
 if(valid0){
-if(data.url !== undefined){
-let data3 = data.url;
+if(data.command !== undefined){
+let data3 = data.command;
 const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data3 === "string"){
-if(!pattern60.test(data3)){
-return refuse(validate33, instancePath+"/url", "must match pattern \""+"^https?:\\/\\/[^\\s]+$"+"\"");
+if(!pattern84.test(data3)){
+return refuse(validate33, instancePath+"/command", "must match pattern \""+"^[^\\n\\r]*$"+"\"");
 }
 else {
-if(data3.length > 2048 && [...data3].length > 2048){
-return refuse(validate33, instancePath+"/url", texts[27]);
+if(data3.length > 5000 && [...data3].length > 5000){
+return refuse(validate33, instancePath+"/command", texts[62]);
+}
+else {
+if(data3.length < 1){
+return refuse(validate33, instancePath+"/command", texts[15]);
+}
 }
 }
 }
 else {
-return refuse(validate33, instancePath+"/url", texts[1]);
+return refuse(validate33, instancePath+"/command", texts[1]);
 }
 }
 var valid0 = _errs8 === errors;
@@ -6677,162 +7593,68 @@ else {
 var valid0 = true;
 }
 if(valid0){
-let data4 = data.status;
+if(data.environment !== undefined){
+let data4 = data.environment;
 const _errs10 = errors;
 if(errors === _errs10){
-if(Array.isArray(data4)){
-if(data4.length > 20){
-return refuse(validate33, instancePath+"/status", texts[58]);
-}
-else {
-if(data4.length < 1){
-return refuse(validate33, instancePath+"/status", texts[22]);
-}
-else {
-var valid1 = true;
-const len0 = data4.length;
-for(let i0=0; i0<len0; i0++){
-let data5 = data4[i0];
+if(isTable(data4)){
+for(const key1 in data4){
 const _errs12 = errors;
-if(!(((typeof data5 == "number") && (!(data5 % 1) && !isNaN(data5))) && (isFinite(data5)))){
-return refuse(validate33, instancePath+"/status/" + i0, texts[3]);
-}
 if(errors === _errs12){
-if((typeof data5 == "number") && (isFinite(data5))){
-if(data5 > 599 || isNaN(data5)){
-return refuse(validate33, instancePath+"/status/" + i0, texts[59]);
+if(typeof key1 === "string"){
+if(!pattern63.test(key1)){
+vErrors = noted(vErrors, instancePath+"/environment", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_]*$"+"\"");
+errors++;
+}
 }
 else {
-if(data5 < 100 || isNaN(data5)){
-return refuse(validate33, instancePath+"/status/" + i0, texts[26]);
-}
-}
+vErrors = noted(vErrors, instancePath+"/environment", texts[1]);
+errors++;
 }
 }
 var valid1 = _errs12 === errors;
 if(!valid1){
+vErrors = noted(vErrors, instancePath+"/environment", texts[44]);
+errors++;
+validate33.errors = vErrors;
+return false;
 break;
 }
 }
+if(valid1){
+for(const key2 in data4){
+let data5 = data4[key2];
+const _errs15 = errors;
+if(errors === _errs15){
+if(typeof data5 === "string"){
+if(!pattern84.test(data5)){
+return refuse(validate33, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), "must match pattern \""+"^[^\\n\\r]*$"+"\"");
+}
+else {
+if(data5.length > 1000 && [...data5].length > 1000){
+return refuse(validate33, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[68]);
 }
 }
 }
 else {
-return refuse(validate33, instancePath+"/status", texts[19]);
+return refuse(validate33, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[1]);
 }
 }
-var valid0 = _errs10 === errors;
-if(valid0){
-if(data.command !== undefined){
-let data6 = data.command;
-const _errs14 = errors;
-if(errors === _errs14){
-if(Array.isArray(data6)){
-if(data6.length > 256){
-return refuse(validate33, instancePath+"/command", texts[33]);
-}
-else {
-if(data6.length < 1){
-return refuse(validate33, instancePath+"/command", texts[22]);
-}
-else {
-var valid2 = true;
-const len1 = data6.length;
-for(let i1=0; i1<len1; i1++){
-let data7 = data6[i1];
-const _errs16 = errors;
-if(errors === _errs16){
-if(typeof data7 === "string"){
-if(data7.length > 65536 && [...data7].length > 65536){
-return refuse(validate33, instancePath+"/command/" + i1, texts[18]);
-}
-}
-else {
-return refuse(validate33, instancePath+"/command/" + i1, texts[1]);
-}
-}
-var valid2 = _errs16 === errors;
+var valid2 = _errs15 === errors;
 if(!valid2){
 break;
 }
 }
 }
 }
-}
 else {
-return refuse(validate33, instancePath+"/command", texts[19]);
+return refuse(validate33, instancePath+"/environment", texts[12]);
 }
 }
-var valid0 = _errs14 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.path !== undefined){
-let data8 = data.path;
-const _errs18 = errors;
-if(errors === _errs18){
-if(typeof data8 === "string"){
-if(!pattern30.test(data8)){
-return refuse(validate33, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
-}
-else {
-if(data8.length > 4096 && [...data8].length > 4096){
-return refuse(validate33, instancePath+"/path", texts[28]);
-}
-}
-}
-else {
-return refuse(validate33, instancePath+"/path", texts[1]);
-}
-}
-var valid0 = _errs18 === errors;
+var valid0 = _errs10 === errors;
 }
 else {
 var valid0 = true;
-}
-if(valid0){
-let data9 = data.timeoutMs;
-const _errs20 = errors;
-if(!(((typeof data9 == "number") && (!(data9 % 1) && !isNaN(data9))) && (isFinite(data9)))){
-return refuse(validate33, instancePath+"/timeoutMs", texts[3]);
-}
-if(errors === _errs20){
-if((typeof data9 == "number") && (isFinite(data9))){
-if(data9 > 86400000 || isNaN(data9)){
-return refuse(validate33, instancePath+"/timeoutMs", texts[38]);
-}
-else {
-if(data9 < 1000 || isNaN(data9)){
-return refuse(validate33, instancePath+"/timeoutMs", texts[10]);
-}
-}
-}
-}
-var valid0 = _errs20 === errors;
-if(valid0){
-let data10 = data.everyMs;
-const _errs22 = errors;
-if(!(((typeof data10 == "number") && (!(data10 % 1) && !isNaN(data10))) && (isFinite(data10)))){
-return refuse(validate33, instancePath+"/everyMs", texts[3]);
-}
-if(errors === _errs22){
-if((typeof data10 == "number") && (isFinite(data10))){
-if(data10 > 600000 || isNaN(data10)){
-return refuse(validate33, instancePath+"/everyMs", texts[9]);
-}
-else {
-if(data10 < 100 || isNaN(data10)){
-return refuse(validate33, instancePath+"/everyMs", texts[26]);
-}
-}
-}
-}
-var valid0 = _errs22 === errors;
-}
-}
-}
 }
 }
 }
@@ -6849,9 +7671,8 @@ validate33.errors = vErrors;
 return errors === 0;
 }
 
-export const params_assert = validate34;
-const schema44 = {"properties":{"name":0,"command":0,"path":0,"fact":0,"equals":0,"atLeast":0,"atMost":0,"contains":0,"warning":0,"hint":0}};
-const pattern63 = new RegExp("^[a-zA-Z]\\w*(\\.\\w+)*$", "u");
+export const params_directory = validate34;
+const schema44 = {};
 
 function validate34(data, {instancePath=""}={}){
 let vErrors = null;
@@ -6859,98 +7680,28 @@ let errors = 0;
 if(errors === 0){
 if(isTable(data)){
 let missing0;
-if(((data.name === undefined) && (missing0 = "name")) || ((data.hint === undefined) && (missing0 = "hint"))){
+if((data.path === undefined) && (missing0 = "path")){
 return refuse(validate34, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
-if(!(func1.call(schema44.properties, key0))){
+if(!(((((key0 === "path") || (key0 === "owner")) || (key0 === "group")) || (key0 === "mode")) || (key0 === "parents"))){
 return refuse(validate34, instancePath, texts[0]);
 break;
 }
 }
 if(_errs1 === errors){
-if(data.name !== undefined){
-let data0 = data.name;
+if(data.path !== undefined){
+let data0 = data.path;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(data0.length > 200 && [...data0].length > 200){
-return refuse(validate34, instancePath+"/name", texts[17]);
-}
-else {
-if(data0.length < 1){
-return refuse(validate34, instancePath+"/name", texts[15]);
-}
-}
-}
-else {
-return refuse(validate34, instancePath+"/name", texts[1]);
-}
-}
-var valid0 = _errs2 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.command !== undefined){
-let data1 = data.command;
-const _errs4 = errors;
-if(errors === _errs4){
-if(Array.isArray(data1)){
-if(data1.length > 256){
-return refuse(validate34, instancePath+"/command", texts[33]);
-}
-else {
-if(data1.length < 1){
-return refuse(validate34, instancePath+"/command", texts[22]);
-}
-else {
-var valid1 = true;
-const len0 = data1.length;
-for(let i0=0; i0<len0; i0++){
-let data2 = data1[i0];
-const _errs6 = errors;
-if(errors === _errs6){
-if(typeof data2 === "string"){
-if(data2.length > 65536 && [...data2].length > 65536){
-return refuse(validate34, instancePath+"/command/" + i0, texts[18]);
-}
-}
-else {
-return refuse(validate34, instancePath+"/command/" + i0, texts[1]);
-}
-}
-var valid1 = _errs6 === errors;
-if(!valid1){
-break;
-}
-}
-}
-}
-}
-else {
-return refuse(validate34, instancePath+"/command", texts[19]);
-}
-}
-var valid0 = _errs4 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.path !== undefined){
-let data3 = data.path;
-const _errs8 = errors;
-if(errors === _errs8){
-if(typeof data3 === "string"){
-if(!pattern30.test(data3)){
+if(!pattern30.test(data0)){
 return refuse(validate34, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
-if(data3.length > 4096 && [...data3].length > 4096){
+if(data0.length > 4096 && [...data0].length > 4096){
 return refuse(validate34, instancePath+"/path", texts[28]);
 }
 }
@@ -6959,192 +7710,83 @@ else {
 return refuse(validate34, instancePath+"/path", texts[1]);
 }
 }
+var valid0 = _errs2 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.owner !== undefined){
+let data1 = data.owner;
+const _errs4 = errors;
+if(errors === _errs4){
+if(typeof data1 === "string"){
+if(!pattern47.test(data1)){
+return refuse(validate34, instancePath+"/owner", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+}
+}
+else {
+return refuse(validate34, instancePath+"/owner", texts[1]);
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.group !== undefined){
+let data2 = data.group;
+const _errs6 = errors;
+if(errors === _errs6){
+if(typeof data2 === "string"){
+if(!pattern47.test(data2)){
+return refuse(validate34, instancePath+"/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+}
+}
+else {
+return refuse(validate34, instancePath+"/group", texts[1]);
+}
+}
+var valid0 = _errs6 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.mode !== undefined){
+let data3 = data.mode;
+const _errs8 = errors;
+if(!(((typeof data3 == "number") && (!(data3 % 1) && !isNaN(data3))) && (isFinite(data3)))){
+return refuse(validate34, instancePath+"/mode", texts[3]);
+}
+if(errors === _errs8){
+if((typeof data3 == "number") && (isFinite(data3))){
+if(data3 > 4095 || isNaN(data3)){
+return refuse(validate34, instancePath+"/mode", texts[54]);
+}
+else {
+if(data3 < 0 || isNaN(data3)){
+return refuse(validate34, instancePath+"/mode", texts[6]);
+}
+}
+}
+}
 var valid0 = _errs8 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data.fact !== undefined){
-let data4 = data.fact;
+if(data.parents !== undefined){
 const _errs10 = errors;
-if(errors === _errs10){
-if(typeof data4 === "string"){
-if(!pattern63.test(data4)){
-return refuse(validate34, instancePath+"/fact", "must match pattern \""+"^[a-zA-Z]\\w*(\\.\\w+)*$"+"\"");
-}
-else {
-if(data4.length > 256 && [...data4].length > 256){
-return refuse(validate34, instancePath+"/fact", texts[30]);
-}
-}
-}
-else {
-return refuse(validate34, instancePath+"/fact", texts[1]);
-}
+if(typeof data.parents !== "boolean"){
+return refuse(validate34, instancePath+"/parents", texts[20]);
 }
 var valid0 = _errs10 === errors;
 }
 else {
 var valid0 = true;
-}
-if(valid0){
-if(data.equals !== undefined){
-let data5 = data.equals;
-const _errs12 = errors;
-const _errs13 = errors;
-let valid2 = false;
-const _errs14 = errors;
-if(errors === _errs14){
-if(typeof data5 === "string"){
-if(data5.length > 4096 && [...data5].length > 4096){
-vErrors = noted(vErrors, instancePath+"/equals", texts[28]);
-errors++;
-}
-}
-else {
-vErrors = noted(vErrors, instancePath+"/equals", texts[1]);
-errors++;
-}
-}
-var _valid0 = _errs14 === errors;
-valid2 = valid2 || _valid0;
-const _errs16 = errors;
-if(!((typeof data5 == "number") && (isFinite(data5)))){
-vErrors = noted(vErrors, instancePath+"/equals", texts[11]);
-errors++;
-}
-var _valid0 = _errs16 === errors;
-valid2 = valid2 || _valid0;
-const _errs18 = errors;
-if(typeof data5 !== "boolean"){
-vErrors = noted(vErrors, instancePath+"/equals", texts[20]);
-errors++;
-}
-var _valid0 = _errs18 === errors;
-valid2 = valid2 || _valid0;
-if(!valid2){
-vErrors = noted(vErrors, instancePath+"/equals", texts[8]);
-errors++;
-validate34.errors = vErrors;
-return false;
-}
-else {
-errors = _errs13;
-if(vErrors !== null){
-if(_errs13){
-vErrors.length = _errs13;
-}
-else {
-vErrors = null;
-}
-}
-}
-var valid0 = _errs12 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.atLeast !== undefined){
-let data6 = data.atLeast;
-const _errs20 = errors;
-if(!((typeof data6 == "number") && (isFinite(data6)))){
-return refuse(validate34, instancePath+"/atLeast", texts[11]);
-}
-var valid0 = _errs20 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.atMost !== undefined){
-let data7 = data.atMost;
-const _errs22 = errors;
-if(!((typeof data7 == "number") && (isFinite(data7)))){
-return refuse(validate34, instancePath+"/atMost", texts[11]);
-}
-var valid0 = _errs22 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.contains !== undefined){
-let data8 = data.contains;
-const _errs24 = errors;
-if(errors === _errs24){
-if(typeof data8 === "string"){
-if(data8.length > 4096 && [...data8].length > 4096){
-return refuse(validate34, instancePath+"/contains", texts[28]);
-}
-else {
-if(data8.length < 1){
-return refuse(validate34, instancePath+"/contains", texts[15]);
-}
-}
-}
-else {
-return refuse(validate34, instancePath+"/contains", texts[1]);
-}
-}
-var valid0 = _errs24 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.warning !== undefined){
-let data9 = data.warning;
-const _errs26 = errors;
-if(errors === _errs26){
-if(typeof data9 === "string"){
-if(data9.length > 500 && [...data9].length > 500){
-return refuse(validate34, instancePath+"/warning", texts[60]);
-}
-else {
-if(data9.length < 1){
-return refuse(validate34, instancePath+"/warning", texts[15]);
-}
-}
-}
-else {
-return refuse(validate34, instancePath+"/warning", texts[1]);
-}
-}
-var valid0 = _errs26 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.hint !== undefined){
-let data10 = data.hint;
-const _errs28 = errors;
-if(errors === _errs28){
-if(typeof data10 === "string"){
-if(data10.length > 1024 && [...data10].length > 1024){
-return refuse(validate34, instancePath+"/hint", texts[32]);
-}
-else {
-if(data10.length < 1){
-return refuse(validate34, instancePath+"/hint", texts[15]);
-}
-}
-}
-else {
-return refuse(validate34, instancePath+"/hint", texts[1]);
-}
-}
-var valid0 = _errs28 === errors;
-}
-else {
-var valid0 = true;
-}
-}
-}
-}
-}
 }
 }
 }
@@ -7161,35 +7803,34 @@ validate34.errors = vErrors;
 return errors === 0;
 }
 
-export const params_aptRepository = validate35;
-const schema45 = {"properties":{"name":0,"uris":0,"suites":0,"components":0,"types":0,"architectures":0,"key":0,"keyFile":0,"trusted":0}};
-const pattern64 = new RegExp("^[a-z0-9][a-z0-9_-]{0,63}$", "u");
-const pattern65 = new RegExp("^(https?:\\/\\/[^\\s/@]+(\\/\\S*)?|file:\\/\\S*)$", "u");
-const pattern66 = new RegExp("^[A-Za-z0-9._/+~:-]+$", "u");
-const pattern69 = new RegExp("^\\s*-----BEGIN PGP PUBLIC KEY BLOCK-----\\r?\\n[\\s\\S]+-----END PGP PUBLIC KEY BLOCK-----\\s*$", "u");
+export const params_dnsRecord = validate35;
+const schema45 = {};
+const pattern90 = new RegExp("^(\\*\\.)?[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?(\\.[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?)+$", "u");
+const pattern91 = new RegExp("^[^\\p{Cc}]*$", "u");
+const pattern92 = new RegExp("^[A-Za-z0-9:][A-Za-z0-9:.-]*$", "u");
 
 function validate35(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
-if(data.components === undefined){
-data.components = [];
+if(data.type === undefined){
+data.type = "A";
 }
-if(data.types === undefined){
-data.types = ["deb"];
+if(data.ttl === undefined){
+data.ttl = 300;
 }
-if(data.architectures === undefined){
-data.architectures = [];
+if(data.port === undefined){
+data.port = 53;
 }
 let missing0;
-if((((data.name === undefined) && (missing0 = "name")) || ((data.uris === undefined) && (missing0 = "uris"))) || ((data.suites === undefined) && (missing0 = "suites"))){
+if((((data.name === undefined) && (missing0 = "name")) || ((data.values === undefined) && (missing0 = "values"))) || ((data.server === undefined) && (missing0 = "server"))){
 return refuse(validate35, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
-if(!(func1.call(schema45.properties, key0))){
+if(!(((((((key0 === "name") || (key0 === "type")) || (key0 === "values")) || (key0 === "ttl")) || (key0 === "server")) || (key0 === "port")) || (key0 === "keyFile"))){
 return refuse(validate35, instancePath, texts[0]);
 break;
 }
@@ -7200,8 +7841,13 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern64.test(data0)){
-return refuse(validate35, instancePath+"/name", "must match pattern \""+"^[a-z0-9][a-z0-9_-]{0,63}$"+"\"");
+if(!pattern90.test(data0)){
+return refuse(validate35, instancePath+"/name", "must match pattern \""+"^(\\*\\.)?[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?(\\.[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?)+$"+"\"");
+}
+else {
+if(data0.length > 253 && [...data0].length > 253){
+return refuse(validate35, instancePath+"/name", texts[34]);
+}
 }
 }
 else {
@@ -7214,40 +7860,55 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.uris !== undefined){
-let data1 = data.uris;
+let data1 = data.type;
 const _errs4 = errors;
-if(errors === _errs4){
-if(Array.isArray(data1)){
-if(data1.length > 20){
-return refuse(validate35, instancePath+"/uris", texts[58]);
+if(typeof data1 !== "string"){
+return refuse(validate35, instancePath+"/type", texts[1]);
+}
+if(!(((((((((data1 === "A") || (data1 === "AAAA")) || (data1 === "CAA")) || (data1 === "CNAME")) || (data1 === "MX")) || (data1 === "NS")) || (data1 === "PTR")) || (data1 === "SRV")) || (data1 === "TXT"))){
+return refuse(validate35, instancePath+"/type", texts[29]);
+}
+var valid0 = _errs4 === errors;
+if(valid0){
+if(data.values !== undefined){
+let data2 = data.values;
+const _errs6 = errors;
+if(errors === _errs6){
+if(Array.isArray(data2)){
+if(data2.length > 100){
+return refuse(validate35, instancePath+"/values", texts[57]);
 }
 else {
-if(data1.length < 1){
-return refuse(validate35, instancePath+"/uris", texts[22]);
+if(data2.length < 1){
+return refuse(validate35, instancePath+"/values", texts[22]);
 }
 else {
 var valid1 = true;
-const len0 = data1.length;
+const len0 = data2.length;
 for(let i0=0; i0<len0; i0++){
-let data2 = data1[i0];
-const _errs6 = errors;
-if(errors === _errs6){
-if(typeof data2 === "string"){
-if(!pattern65.test(data2)){
-return refuse(validate35, instancePath+"/uris/" + i0, "must match pattern \""+"^(https?:\\/\\/[^\\s/@]+(\\/\\S*)?|file:\\/\\S*)$"+"\"");
+let data3 = data2[i0];
+const _errs8 = errors;
+if(errors === _errs8){
+if(typeof data3 === "string"){
+if(!pattern91.test(data3)){
+return refuse(validate35, instancePath+"/values/" + i0, "must match pattern \""+"^[^\\p{Cc}]*$"+"\"");
 }
 else {
-if(data2.length > 1024 && [...data2].length > 1024){
-return refuse(validate35, instancePath+"/uris/" + i0, texts[32]);
+if(data3.length > 4000 && [...data3].length > 4000){
+return refuse(validate35, instancePath+"/values/" + i0, texts[69]);
+}
+else {
+if(data3.length < 1){
+return refuse(validate35, instancePath+"/values/" + i0, texts[15]);
+}
 }
 }
 }
 else {
-return refuse(validate35, instancePath+"/uris/" + i0, texts[1]);
+return refuse(validate35, instancePath+"/values/" + i0, texts[1]);
 }
 }
-var valid1 = _errs6 === errors;
+var valid1 = _errs8 === errors;
 if(!valid1){
 break;
 }
@@ -7256,214 +7917,87 @@ break;
 }
 }
 else {
-return refuse(validate35, instancePath+"/uris", texts[19]);
+return refuse(validate35, instancePath+"/values", texts[19]);
 }
 }
-var valid0 = _errs4 === errors;
+var valid0 = _errs6 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data.suites !== undefined){
-let data3 = data.suites;
-const _errs8 = errors;
-if(errors === _errs8){
-if(Array.isArray(data3)){
-if(data3.length > 20){
-return refuse(validate35, instancePath+"/suites", texts[58]);
-}
-else {
-if(data3.length < 1){
-return refuse(validate35, instancePath+"/suites", texts[22]);
-}
-else {
-var valid2 = true;
-const len1 = data3.length;
-for(let i1=0; i1<len1; i1++){
-let data4 = data3[i1];
+let data4 = data.ttl;
 const _errs10 = errors;
+if(!(((typeof data4 == "number") && (!(data4 % 1) && !isNaN(data4))) && (isFinite(data4)))){
+return refuse(validate35, instancePath+"/ttl", texts[3]);
+}
 if(errors === _errs10){
-if(typeof data4 === "string"){
-if(!pattern66.test(data4)){
-return refuse(validate35, instancePath+"/suites/" + i1, "must match pattern \""+"^[A-Za-z0-9._/+~:-]+$"+"\"");
+if((typeof data4 == "number") && (isFinite(data4))){
+if(data4 > 2147483647 || isNaN(data4)){
+return refuse(validate35, instancePath+"/ttl", texts[70]);
 }
 else {
-if(data4.length > 200 && [...data4].length > 200){
-return refuse(validate35, instancePath+"/suites/" + i1, texts[17]);
-}
-}
-}
-else {
-return refuse(validate35, instancePath+"/suites/" + i1, texts[1]);
-}
-}
-var valid2 = _errs10 === errors;
-if(!valid2){
-break;
+if(data4 < 0 || isNaN(data4)){
+return refuse(validate35, instancePath+"/ttl", texts[6]);
 }
 }
 }
 }
-}
-else {
-return refuse(validate35, instancePath+"/suites", texts[19]);
-}
-}
-var valid0 = _errs8 === errors;
-}
-else {
-var valid0 = true;
-}
+var valid0 = _errs10 === errors;
 if(valid0){
-let data5 = data.components;
+if(data.server !== undefined){
+let data5 = data.server;
 const _errs12 = errors;
 if(errors === _errs12){
-if(Array.isArray(data5)){
-if(data5.length > 50){
-return refuse(validate35, instancePath+"/components", texts[61]);
+if(typeof data5 === "string"){
+if(!pattern92.test(data5)){
+return refuse(validate35, instancePath+"/server", "must match pattern \""+"^[A-Za-z0-9:][A-Za-z0-9:.-]*$"+"\"");
 }
 else {
-var valid3 = true;
-const len2 = data5.length;
-for(let i2=0; i2<len2; i2++){
-let data6 = data5[i2];
-const _errs14 = errors;
-if(errors === _errs14){
-if(typeof data6 === "string"){
-if(!pattern66.test(data6)){
-return refuse(validate35, instancePath+"/components/" + i2, "must match pattern \""+"^[A-Za-z0-9._/+~:-]+$"+"\"");
-}
-else {
-if(data6.length > 200 && [...data6].length > 200){
-return refuse(validate35, instancePath+"/components/" + i2, texts[17]);
+if(data5.length > 253 && [...data5].length > 253){
+return refuse(validate35, instancePath+"/server", texts[34]);
 }
 }
 }
 else {
-return refuse(validate35, instancePath+"/components/" + i2, texts[1]);
-}
-}
-var valid3 = _errs14 === errors;
-if(!valid3){
-break;
-}
-}
-}
-}
-else {
-return refuse(validate35, instancePath+"/components", texts[19]);
+return refuse(validate35, instancePath+"/server", texts[1]);
 }
 }
 var valid0 = _errs12 === errors;
-if(valid0){
-let data7 = data.types;
-const _errs16 = errors;
-if(errors === _errs16){
-if(Array.isArray(data7)){
-if(data7.length < 1){
-return refuse(validate35, instancePath+"/types", texts[22]);
-}
-else {
-var valid4 = true;
-const len3 = data7.length;
-for(let i3=0; i3<len3; i3++){
-let data8 = data7[i3];
-const _errs18 = errors;
-if(typeof data8 !== "string"){
-return refuse(validate35, instancePath+"/types/" + i3, texts[1]);
-}
-if(!((data8 === "deb") || (data8 === "deb-src"))){
-return refuse(validate35, instancePath+"/types/" + i3, texts[29]);
-}
-var valid4 = _errs18 === errors;
-if(!valid4){
-break;
-}
-}
-}
-}
-else {
-return refuse(validate35, instancePath+"/types", texts[19]);
-}
-}
-var valid0 = _errs16 === errors;
-if(valid0){
-let data9 = data.architectures;
-const _errs20 = errors;
-if(errors === _errs20){
-if(Array.isArray(data9)){
-if(data9.length > 20){
-return refuse(validate35, instancePath+"/architectures", texts[58]);
-}
-else {
-var valid5 = true;
-const len4 = data9.length;
-for(let i4=0; i4<len4; i4++){
-let data10 = data9[i4];
-const _errs22 = errors;
-if(errors === _errs22){
-if(typeof data10 === "string"){
-if(!pattern66.test(data10)){
-return refuse(validate35, instancePath+"/architectures/" + i4, "must match pattern \""+"^[A-Za-z0-9._/+~:-]+$"+"\"");
-}
-else {
-if(data10.length > 200 && [...data10].length > 200){
-return refuse(validate35, instancePath+"/architectures/" + i4, texts[17]);
-}
-}
-}
-else {
-return refuse(validate35, instancePath+"/architectures/" + i4, texts[1]);
-}
-}
-var valid5 = _errs22 === errors;
-if(!valid5){
-break;
-}
-}
-}
-}
-else {
-return refuse(validate35, instancePath+"/architectures", texts[19]);
-}
-}
-var valid0 = _errs20 === errors;
-if(valid0){
-if(data.key !== undefined){
-let data11 = data.key;
-const _errs24 = errors;
-if(errors === _errs24){
-if(typeof data11 === "string"){
-if(!pattern69.test(data11)){
-return refuse(validate35, instancePath+"/key", "must match pattern \""+"^\\s*-----BEGIN PGP PUBLIC KEY BLOCK-----\\r?\\n[\\s\\S]+-----END PGP PUBLIC KEY BLOCK-----\\s*$"+"\"");
-}
-else {
-if(data11.length > 200000 && [...data11].length > 200000){
-return refuse(validate35, instancePath+"/key", texts[62]);
-}
-}
-}
-else {
-return refuse(validate35, instancePath+"/key", texts[1]);
-}
-}
-var valid0 = _errs24 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
+let data6 = data.port;
+const _errs14 = errors;
+if(!(((typeof data6 == "number") && (!(data6 % 1) && !isNaN(data6))) && (isFinite(data6)))){
+return refuse(validate35, instancePath+"/port", texts[3]);
+}
+if(errors === _errs14){
+if((typeof data6 == "number") && (isFinite(data6))){
+if(data6 > 65535 || isNaN(data6)){
+return refuse(validate35, instancePath+"/port", texts[24]);
+}
+else {
+if(data6 < 1 || isNaN(data6)){
+return refuse(validate35, instancePath+"/port", texts[5]);
+}
+}
+}
+}
+var valid0 = _errs14 === errors;
+if(valid0){
 if(data.keyFile !== undefined){
-let data12 = data.keyFile;
-const _errs26 = errors;
-if(errors === _errs26){
-if(typeof data12 === "string"){
-if(!pattern30.test(data12)){
+let data7 = data.keyFile;
+const _errs16 = errors;
+if(errors === _errs16){
+if(typeof data7 === "string"){
+if(!pattern30.test(data7)){
 return refuse(validate35, instancePath+"/keyFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
-if(data12.length > 4096 && [...data12].length > 4096){
+if(data7.length > 4096 && [...data7].length > 4096){
 return refuse(validate35, instancePath+"/keyFile", texts[28]);
 }
 }
@@ -7472,27 +8006,10 @@ else {
 return refuse(validate35, instancePath+"/keyFile", texts[1]);
 }
 }
-var valid0 = _errs26 === errors;
+var valid0 = _errs16 === errors;
 }
 else {
 var valid0 = true;
-}
-if(valid0){
-if(data.trusted !== undefined){
-let data13 = data.trusted;
-const _errs28 = errors;
-if(typeof data13 !== "boolean"){
-return refuse(validate35, instancePath+"/trusted", texts[20]);
-}
-if(true !== data13){
-return refuse(validate35, instancePath+"/trusted", texts[2]);
-}
-var valid0 = _errs28 === errors;
-}
-else {
-var valid0 = true;
-}
-}
 }
 }
 }
@@ -7511,55 +8028,22 @@ validate35.errors = vErrors;
 return errors === 0;
 }
 
-export const params_artifact = validate36;
-const schema46 = {"properties":{"path":0,"version":0,"sha256":0,"url":0,"headers":0,"format":0,"as":0,"mode":0,"strip":0,"link":0,"keep":0,"previous":0,"owner":0,"group":0,"setuid":0,"maxBytes":0,"maxEntries":0,"timeoutMs":0}};
-const pattern72 = new RegExp("^[A-Za-z0-9_][A-Za-z0-9._+~-]*$", "u");
-const pattern74 = new RegExp("^https?:\\/\\/[^\\s/@]+\\/\\S*$", "u");
-const pattern75 = new RegExp("^[A-Za-z0-9-]{1,100}$", "u");
+export const params_file = validate36;
+const schema46 = {"properties":{"path":0,"content":0,"encoding":0,"seed":0,"keys":0,"absentKeys":0,"format":0,"lines":0,"blocks":0,"marks":0,"comment":0,"owner":0,"group":0,"mode":0,"keepOwnership":0,"replacesLink":0,"validate":0}};
+const pattern95 = new RegExp("^[^\\s#]\\S*( \\S+)*$", "u");
+const pattern98 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._:/-]*( [A-Za-z0-9._:/-]+)*$", "u");
+const pattern99 = new RegExp("^[^\\s\\w]+$", "u");
 
 function validate36(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
-if(data.headers === undefined){
-data.headers = {};
-}
-if(data.mode === undefined){
-data.mode = 493;
-}
-if(data.strip === undefined){
-data.strip = 0;
-}
-if(data.link === undefined){
-data.link = true;
-}
-if(data.keep === undefined){
-data.keep = 2;
-}
-if(data.previous === undefined){
-data.previous = [];
-}
-if(data.owner === undefined){
-data.owner = "root";
-}
-if(data.group === undefined){
-data.group = "root";
-}
-if(data.setuid === undefined){
-data.setuid = false;
-}
-if(data.maxBytes === undefined){
-data.maxBytes = 4294967296;
-}
-if(data.maxEntries === undefined){
-data.maxEntries = 100000;
-}
-if(data.timeoutMs === undefined){
-data.timeoutMs = 1800000;
+if(data.encoding === undefined){
+data.encoding = "utf8";
 }
 let missing0;
-if((((data.path === undefined) && (missing0 = "path")) || ((data.version === undefined) && (missing0 = "version"))) || ((data.sha256 === undefined) && (missing0 = "sha256"))){
+if((data.path === undefined) && (missing0 = "path")){
 return refuse(validate36, instancePath, lacking(missing0));
 }
 else {
@@ -7595,3887 +8079,17 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.version !== undefined){
-let data1 = data.version;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern72.test(data1)){
-return refuse(validate36, instancePath+"/version", "must match pattern \""+"^[A-Za-z0-9_][A-Za-z0-9._+~-]*$"+"\"");
-}
-else {
-if(data1.length > 200 && [...data1].length > 200){
-return refuse(validate36, instancePath+"/version", texts[17]);
-}
-}
-}
-else {
-return refuse(validate36, instancePath+"/version", texts[1]);
-}
-}
-var valid0 = _errs4 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.sha256 !== undefined){
-let data2 = data.sha256;
-const _errs6 = errors;
-if(errors === _errs6){
-if(typeof data2 === "string"){
-if(!pattern5.test(data2)){
-return refuse(validate36, instancePath+"/sha256", "must match pattern \""+"^[0-9a-f]{64}$"+"\"");
-}
-}
-else {
-return refuse(validate36, instancePath+"/sha256", texts[1]);
-}
-}
-var valid0 = _errs6 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.url !== undefined){
-let data3 = data.url;
-const _errs8 = errors;
-if(errors === _errs8){
-if(typeof data3 === "string"){
-if(!pattern74.test(data3)){
-return refuse(validate36, instancePath+"/url", "must match pattern \""+"^https?:\\/\\/[^\\s/@]+\\/\\S*$"+"\"");
-}
-else {
-if(data3.length > 4096 && [...data3].length > 4096){
-return refuse(validate36, instancePath+"/url", texts[28]);
-}
-}
-}
-else {
-return refuse(validate36, instancePath+"/url", texts[1]);
-}
-}
-var valid0 = _errs8 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-let data4 = data.headers;
-const _errs10 = errors;
-if(errors === _errs10){
-if(isTable(data4)){
-for(const key1 in data4){
-const _errs12 = errors;
-if(errors === _errs12){
-if(typeof key1 === "string"){
-if(!pattern75.test(key1)){
-vErrors = noted(vErrors, instancePath+"/headers", "must match pattern \""+"^[A-Za-z0-9-]{1,100}$"+"\"");
-errors++;
-}
-}
-else {
-vErrors = noted(vErrors, instancePath+"/headers", texts[1]);
-errors++;
-}
-}
-var valid1 = _errs12 === errors;
-if(!valid1){
-vErrors = noted(vErrors, instancePath+"/headers", texts[44]);
-errors++;
-validate36.errors = vErrors;
-return false;
-break;
-}
-}
-if(valid1){
-for(const key2 in data4){
-let data5 = data4[key2];
-const _errs15 = errors;
-if(errors === _errs15){
-if(typeof data5 === "string"){
-if(data5.length > 8192 && [...data5].length > 8192){
-return refuse(validate36, instancePath+"/headers/" + key2.replace(/[~/]/g, escaped), texts[41]);
-}
-}
-else {
-return refuse(validate36, instancePath+"/headers/" + key2.replace(/[~/]/g, escaped), texts[1]);
-}
-}
-var valid2 = _errs15 === errors;
-if(!valid2){
-break;
-}
-}
-}
-}
-else {
-return refuse(validate36, instancePath+"/headers", texts[12]);
-}
-}
-var valid0 = _errs10 === errors;
-if(valid0){
-if(data.format !== undefined){
-let data6 = data.format;
-const _errs17 = errors;
-if(typeof data6 !== "string"){
-return refuse(validate36, instancePath+"/format", texts[1]);
-}
-if(!(((((((data6 === "tar") || (data6 === "tar.gz")) || (data6 === "tar.xz")) || (data6 === "tar.zst")) || (data6 === "zip")) || (data6 === "deb")) || (data6 === "file"))){
-return refuse(validate36, instancePath+"/format", texts[29]);
-}
-var valid0 = _errs17 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.as !== undefined){
-let data7 = data.as;
-const _errs19 = errors;
-if(errors === _errs19){
-if(typeof data7 === "string"){
-if(!pattern72.test(data7)){
-return refuse(validate36, instancePath+"/as", "must match pattern \""+"^[A-Za-z0-9_][A-Za-z0-9._+~-]*$"+"\"");
-}
-else {
-if(data7.length > 200 && [...data7].length > 200){
-return refuse(validate36, instancePath+"/as", texts[17]);
-}
-}
-}
-else {
-return refuse(validate36, instancePath+"/as", texts[1]);
-}
-}
-var valid0 = _errs19 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-let data8 = data.mode;
-const _errs21 = errors;
-if(!(((typeof data8 == "number") && (!(data8 % 1) && !isNaN(data8))) && (isFinite(data8)))){
-return refuse(validate36, instancePath+"/mode", texts[3]);
-}
-if(errors === _errs21){
-if((typeof data8 == "number") && (isFinite(data8))){
-if(data8 > 4095 || isNaN(data8)){
-return refuse(validate36, instancePath+"/mode", texts[51]);
-}
-else {
-if(data8 < 0 || isNaN(data8)){
-return refuse(validate36, instancePath+"/mode", texts[6]);
-}
-}
-}
-}
-var valid0 = _errs21 === errors;
-if(valid0){
-let data9 = data.strip;
-const _errs23 = errors;
-if(!(((typeof data9 == "number") && (!(data9 % 1) && !isNaN(data9))) && (isFinite(data9)))){
-return refuse(validate36, instancePath+"/strip", texts[3]);
-}
-if(errors === _errs23){
-if((typeof data9 == "number") && (isFinite(data9))){
-if(data9 > 10 || isNaN(data9)){
-return refuse(validate36, instancePath+"/strip", texts[63]);
-}
-else {
-if(data9 < 0 || isNaN(data9)){
-return refuse(validate36, instancePath+"/strip", texts[6]);
-}
-}
-}
-}
-var valid0 = _errs23 === errors;
-if(valid0){
-const _errs25 = errors;
-if(typeof data.link !== "boolean"){
-return refuse(validate36, instancePath+"/link", texts[20]);
-}
-var valid0 = _errs25 === errors;
-if(valid0){
-let data11 = data.keep;
-const _errs27 = errors;
-if(!(((typeof data11 == "number") && (!(data11 % 1) && !isNaN(data11))) && (isFinite(data11)))){
-return refuse(validate36, instancePath+"/keep", texts[3]);
-}
-if(errors === _errs27){
-if((typeof data11 == "number") && (isFinite(data11))){
-if(data11 > 100 || isNaN(data11)){
-return refuse(validate36, instancePath+"/keep", texts[64]);
-}
-else {
-if(data11 < 1 || isNaN(data11)){
-return refuse(validate36, instancePath+"/keep", texts[5]);
-}
-}
-}
-}
-var valid0 = _errs27 === errors;
-if(valid0){
-let data12 = data.previous;
-const _errs29 = errors;
-if(errors === _errs29){
-if(Array.isArray(data12)){
-if(data12.length > 100){
-return refuse(validate36, instancePath+"/previous", texts[56]);
-}
-else {
-var valid3 = true;
-const len0 = data12.length;
-for(let i0=0; i0<len0; i0++){
-let data13 = data12[i0];
-const _errs31 = errors;
-if(errors === _errs31){
-if(typeof data13 === "string"){
-if(!pattern5.test(data13)){
-return refuse(validate36, instancePath+"/previous/" + i0, "must match pattern \""+"^[0-9a-f]{64}$"+"\"");
-}
-}
-else {
-return refuse(validate36, instancePath+"/previous/" + i0, texts[1]);
-}
-}
-var valid3 = _errs31 === errors;
-if(!valid3){
-break;
-}
-}
-}
-}
-else {
-return refuse(validate36, instancePath+"/previous", texts[19]);
-}
-}
-var valid0 = _errs29 === errors;
-if(valid0){
-let data14 = data.owner;
-const _errs33 = errors;
-if(errors === _errs33){
-if(typeof data14 === "string"){
-if(!pattern31.test(data14)){
-return refuse(validate36, instancePath+"/owner", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
-}
-}
-else {
-return refuse(validate36, instancePath+"/owner", texts[1]);
-}
-}
-var valid0 = _errs33 === errors;
-if(valid0){
-let data15 = data.group;
-const _errs35 = errors;
-if(errors === _errs35){
-if(typeof data15 === "string"){
-if(!pattern31.test(data15)){
-return refuse(validate36, instancePath+"/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
-}
-}
-else {
-return refuse(validate36, instancePath+"/group", texts[1]);
-}
-}
-var valid0 = _errs35 === errors;
-if(valid0){
-const _errs37 = errors;
-if(typeof data.setuid !== "boolean"){
-return refuse(validate36, instancePath+"/setuid", texts[20]);
-}
-var valid0 = _errs37 === errors;
-if(valid0){
-let data17 = data.maxBytes;
-const _errs39 = errors;
-if(!(((typeof data17 == "number") && (!(data17 % 1) && !isNaN(data17))) && (isFinite(data17)))){
-return refuse(validate36, instancePath+"/maxBytes", texts[3]);
-}
-if(errors === _errs39){
-if((typeof data17 == "number") && (isFinite(data17))){
-if(data17 > 1099511627776 || isNaN(data17)){
-return refuse(validate36, instancePath+"/maxBytes", texts[65]);
-}
-else {
-if(data17 < 1 || isNaN(data17)){
-return refuse(validate36, instancePath+"/maxBytes", texts[5]);
-}
-}
-}
-}
-var valid0 = _errs39 === errors;
-if(valid0){
-let data18 = data.maxEntries;
-const _errs41 = errors;
-if(!(((typeof data18 == "number") && (!(data18 % 1) && !isNaN(data18))) && (isFinite(data18)))){
-return refuse(validate36, instancePath+"/maxEntries", texts[3]);
-}
-if(errors === _errs41){
-if((typeof data18 == "number") && (isFinite(data18))){
-if(data18 > 1000000 || isNaN(data18)){
-return refuse(validate36, instancePath+"/maxEntries", texts[66]);
-}
-else {
-if(data18 < 1 || isNaN(data18)){
-return refuse(validate36, instancePath+"/maxEntries", texts[5]);
-}
-}
-}
-}
-var valid0 = _errs41 === errors;
-if(valid0){
-let data19 = data.timeoutMs;
-const _errs43 = errors;
-if(!(((typeof data19 == "number") && (!(data19 % 1) && !isNaN(data19))) && (isFinite(data19)))){
-return refuse(validate36, instancePath+"/timeoutMs", texts[3]);
-}
-if(errors === _errs43){
-if((typeof data19 == "number") && (isFinite(data19))){
-if(data19 > 86400000 || isNaN(data19)){
-return refuse(validate36, instancePath+"/timeoutMs", texts[38]);
-}
-else {
-if(data19 < 1000 || isNaN(data19)){
-return refuse(validate36, instancePath+"/timeoutMs", texts[10]);
-}
-}
-}
-}
-var valid0 = _errs43 === errors;
-}
-}
-}
-}
-}
-}
-}
-}
-}
-}
-}
-}
-}
-}
-}
-}
-}
-}
-}
-}
-else {
-return refuse(validate36, instancePath, texts[12]);
-}
-}
-validate36.errors = vErrors;
-return errors === 0;
-}
-
-export const params_alternatives = validate37;
-const schema47 = {};
-const pattern80 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._+-]*$", "u");
-
-function validate37(data, {instancePath=""}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(isTable(data)){
-let missing0;
-if(((data.name === undefined) && (missing0 = "name")) || ((data.path === undefined) && (missing0 = "path"))){
-return refuse(validate37, instancePath, lacking(missing0));
-}
-else {
-const _errs1 = errors;
-for(const key0 in data){
-if(!((key0 === "name") || (key0 === "path"))){
-return refuse(validate37, instancePath, texts[0]);
-break;
-}
-}
-if(_errs1 === errors){
-if(data.name !== undefined){
-let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern80.test(data0)){
-return refuse(validate37, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9._+-]*$"+"\"");
-}
-else {
-if(data0.length > 100 && [...data0].length > 100){
-return refuse(validate37, instancePath+"/name", texts[57]);
-}
-}
-}
-else {
-return refuse(validate37, instancePath+"/name", texts[1]);
-}
-}
-var valid0 = _errs2 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.path !== undefined){
-let data1 = data.path;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern30.test(data1)){
-return refuse(validate37, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
-}
-else {
-if(data1.length > 4096 && [...data1].length > 4096){
-return refuse(validate37, instancePath+"/path", texts[28]);
-}
-}
-}
-else {
-return refuse(validate37, instancePath+"/path", texts[1]);
-}
-}
-var valid0 = _errs4 === errors;
-}
-else {
-var valid0 = true;
-}
-}
-}
-}
-}
-else {
-return refuse(validate37, instancePath, texts[12]);
-}
-}
-validate37.errors = vErrors;
-return errors === 0;
-}
-
-export const params_authorizedKey = validate38;
-const schema48 = {};
-const pattern82 = new RegExp("^[A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?$", "u");
-const pattern83 = new RegExp("^\\s*(ssh-(?:ed25519|rsa|dss)|ecdsa-sha2-nistp(?:256|384|521)|sk-(?:ssh-ed25519|ecdsa-sha2-nistp256)@openssh\\.com)[ \\t]+(AAAA[A-Za-z0-9+/]+={0,2})(?:[ \\t]+([^\\n\\r]*\\S))?\\s*$", "u");
-const pattern84 = new RegExp("^[^\\n\\r]*\\S$", "u");
-
-function validate38(data, {instancePath=""}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(isTable(data)){
-let missing0;
-if(((data.user === undefined) && (missing0 = "user")) || ((data.key === undefined) && (missing0 = "key"))){
-return refuse(validate38, instancePath, lacking(missing0));
-}
-else {
-const _errs1 = errors;
-for(const key0 in data){
-if(!(((key0 === "user") || (key0 === "key")) || (key0 === "options"))){
-return refuse(validate38, instancePath, texts[0]);
-break;
-}
-}
-if(_errs1 === errors){
-if(data.user !== undefined){
-let data0 = data.user;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern82.test(data0)){
-return refuse(validate38, instancePath+"/user", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?$"+"\"");
-}
-}
-else {
-return refuse(validate38, instancePath+"/user", texts[1]);
-}
-}
-var valid0 = _errs2 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.key !== undefined){
-let data1 = data.key;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern83.test(data1)){
-return refuse(validate38, instancePath+"/key", "must match pattern \""+"^\\s*(ssh-(?:ed25519|rsa|dss)|ecdsa-sha2-nistp(?:256|384|521)|sk-(?:ssh-ed25519|ecdsa-sha2-nistp256)@openssh\\.com)[ \\t]+(AAAA[A-Za-z0-9+/]+={0,2})(?:[ \\t]+([^\\n\\r]*\\S))?\\s*$"+"\"");
-}
-else {
-if(data1.length > 20000 && [...data1].length > 20000){
-return refuse(validate38, instancePath+"/key", texts[67]);
-}
-}
-}
-else {
-return refuse(validate38, instancePath+"/key", texts[1]);
-}
-}
-var valid0 = _errs4 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.options !== undefined){
-let data2 = data.options;
-const _errs6 = errors;
-if(errors === _errs6){
-if(typeof data2 === "string"){
-if(!pattern84.test(data2)){
-return refuse(validate38, instancePath+"/options", "must match pattern \""+"^[^\\n\\r]*\\S$"+"\"");
-}
-else {
-if(data2.length > 5000 && [...data2].length > 5000){
-return refuse(validate38, instancePath+"/options", texts[68]);
-}
-}
-}
-else {
-return refuse(validate38, instancePath+"/options", texts[1]);
-}
-}
-var valid0 = _errs6 === errors;
-}
-else {
-var valid0 = true;
-}
-}
-}
-}
-}
-}
-else {
-return refuse(validate38, instancePath, texts[12]);
-}
-}
-validate38.errors = vErrors;
-return errors === 0;
-}
-
-export const params_cron = validate39;
-const schema49 = {};
-const pattern85 = new RegExp("^[A-Za-z0-9_-]+$", "u");
-const pattern87 = new RegExp("^[^\\n\\r]*$", "u");
-const pattern88 = new RegExp("^[A-Za-z_][A-Za-z0-9_]*$", "u");
-
-function validate39(data, {instancePath=""}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(isTable(data)){
-if(data.user === undefined){
-data.user = "root";
-}
-let missing0;
-if((((data.name === undefined) && (missing0 = "name")) || ((data.schedule === undefined) && (missing0 = "schedule"))) || ((data.command === undefined) && (missing0 = "command"))){
-return refuse(validate39, instancePath, lacking(missing0));
-}
-else {
-const _errs1 = errors;
-for(const key0 in data){
-if(!(((((key0 === "name") || (key0 === "schedule")) || (key0 === "user")) || (key0 === "command")) || (key0 === "environment"))){
-return refuse(validate39, instancePath, texts[0]);
-break;
-}
-}
-if(_errs1 === errors){
-if(data.name !== undefined){
-let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern85.test(data0)){
-return refuse(validate39, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_-]+$"+"\"");
-}
-else {
-if(data0.length > 100 && [...data0].length > 100){
-return refuse(validate39, instancePath+"/name", texts[57]);
-}
-}
-}
-else {
-return refuse(validate39, instancePath+"/name", texts[1]);
-}
-}
-var valid0 = _errs2 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.schedule !== undefined){
-let data1 = data.schedule;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(data1.length > 200 && [...data1].length > 200){
-return refuse(validate39, instancePath+"/schedule", texts[17]);
-}
-}
-else {
-return refuse(validate39, instancePath+"/schedule", texts[1]);
-}
-}
-var valid0 = _errs4 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-let data2 = data.user;
-const _errs6 = errors;
-if(errors === _errs6){
-if(typeof data2 === "string"){
-if(!pattern82.test(data2)){
-return refuse(validate39, instancePath+"/user", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?$"+"\"");
-}
-}
-else {
-return refuse(validate39, instancePath+"/user", texts[1]);
-}
-}
-var valid0 = _errs6 === errors;
-if(valid0){
-if(data.command !== undefined){
-let data3 = data.command;
-const _errs8 = errors;
-if(errors === _errs8){
-if(typeof data3 === "string"){
-if(!pattern87.test(data3)){
-return refuse(validate39, instancePath+"/command", "must match pattern \""+"^[^\\n\\r]*$"+"\"");
-}
-else {
-if(data3.length > 5000 && [...data3].length > 5000){
-return refuse(validate39, instancePath+"/command", texts[68]);
-}
-else {
-if(data3.length < 1){
-return refuse(validate39, instancePath+"/command", texts[15]);
-}
-}
-}
-}
-else {
-return refuse(validate39, instancePath+"/command", texts[1]);
-}
-}
-var valid0 = _errs8 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.environment !== undefined){
-let data4 = data.environment;
-const _errs10 = errors;
-if(errors === _errs10){
-if(isTable(data4)){
-for(const key1 in data4){
-const _errs12 = errors;
-if(errors === _errs12){
-if(typeof key1 === "string"){
-if(!pattern88.test(key1)){
-vErrors = noted(vErrors, instancePath+"/environment", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_]*$"+"\"");
-errors++;
-}
-}
-else {
-vErrors = noted(vErrors, instancePath+"/environment", texts[1]);
-errors++;
-}
-}
-var valid1 = _errs12 === errors;
-if(!valid1){
-vErrors = noted(vErrors, instancePath+"/environment", texts[44]);
-errors++;
-validate39.errors = vErrors;
-return false;
-break;
-}
-}
-if(valid1){
-for(const key2 in data4){
-let data5 = data4[key2];
-const _errs15 = errors;
-if(errors === _errs15){
-if(typeof data5 === "string"){
-if(!pattern87.test(data5)){
-return refuse(validate39, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), "must match pattern \""+"^[^\\n\\r]*$"+"\"");
-}
-else {
-if(data5.length > 1000 && [...data5].length > 1000){
-return refuse(validate39, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[69]);
-}
-}
-}
-else {
-return refuse(validate39, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[1]);
-}
-}
-var valid2 = _errs15 === errors;
-if(!valid2){
-break;
-}
-}
-}
-}
-else {
-return refuse(validate39, instancePath+"/environment", texts[12]);
-}
-}
-var valid0 = _errs10 === errors;
-}
-else {
-var valid0 = true;
-}
-}
-}
-}
-}
-}
-}
-}
-else {
-return refuse(validate39, instancePath, texts[12]);
-}
-}
-validate39.errors = vErrors;
-return errors === 0;
-}
-
-export const params_hostname = validate40;
-const schema50 = {};
-const pattern90 = new RegExp("^[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?(\\.[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?)*$", "u");
-
-function validate40(data, {instancePath=""}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(isTable(data)){
-let missing0;
-if((data.name === undefined) && (missing0 = "name")){
-return refuse(validate40, instancePath, lacking(missing0));
-}
-else {
-const _errs1 = errors;
-for(const key0 in data){
-if(!(key0 === "name")){
-return refuse(validate40, instancePath, texts[0]);
-break;
-}
-}
-if(_errs1 === errors){
-if(data.name !== undefined){
-let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern90.test(data0)){
-return refuse(validate40, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?(\\.[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?)*$"+"\"");
-}
-else {
-if(data0.length > 64 && [...data0].length > 64){
-return refuse(validate40, instancePath+"/name", texts[14]);
-}
-}
-}
-else {
-return refuse(validate40, instancePath+"/name", texts[1]);
-}
-}
-}
-}
-}
-}
-else {
-return refuse(validate40, instancePath, texts[12]);
-}
-}
-validate40.errors = vErrors;
-return errors === 0;
-}
-
-export const params_hostsEntry = validate41;
-const schema51 = {};
-const pattern91 = new RegExp("^[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?)*$", "u");
-const pattern92 = new RegExp("^(?:(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])\\.){3}(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])$", "u");
-const pattern93 = new RegExp("^(([0-9a-fA-F]{1,4}:){7}[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,7}:|([0-9a-fA-F]{1,4}:){1,6}:[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,5}(:[0-9a-fA-F]{1,4}){1,2}|([0-9a-fA-F]{1,4}:){1,4}(:[0-9a-fA-F]{1,4}){1,3}|([0-9a-fA-F]{1,4}:){1,3}(:[0-9a-fA-F]{1,4}){1,4}|([0-9a-fA-F]{1,4}:){1,2}(:[0-9a-fA-F]{1,4}){1,5}|[0-9a-fA-F]{1,4}:((:[0-9a-fA-F]{1,4}){1,6})|:((:[0-9a-fA-F]{1,4}){1,7}|:))$", "u");
-
-function validate41(data, {instancePath=""}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(isTable(data)){
-if(data.aliases === undefined){
-data.aliases = [];
-}
-let missing0;
-if(((data.name === undefined) && (missing0 = "name")) || ((data.address === undefined) && (missing0 = "address"))){
-return refuse(validate41, instancePath, lacking(missing0));
-}
-else {
-const _errs1 = errors;
-for(const key0 in data){
-if(!(((key0 === "name") || (key0 === "address")) || (key0 === "aliases"))){
-return refuse(validate41, instancePath, texts[0]);
-break;
-}
-}
-if(_errs1 === errors){
-if(data.name !== undefined){
-let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern91.test(data0)){
-return refuse(validate41, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?)*$"+"\"");
-}
-else {
-if(data0.length > 253 && [...data0].length > 253){
-return refuse(validate41, instancePath+"/name", texts[34]);
-}
-}
-}
-else {
-return refuse(validate41, instancePath+"/name", texts[1]);
-}
-}
-var valid0 = _errs2 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.address !== undefined){
-let data1 = data.address;
-const _errs4 = errors;
-const _errs5 = errors;
-let valid1 = false;
-const _errs6 = errors;
-const _errs7 = errors;
-let valid2 = false;
-const _errs8 = errors;
-if(errors === _errs8){
-if(errors === _errs8){
-if(typeof data1 === "string"){
-if(!pattern92.test(data1)){
-vErrors = noted(vErrors, instancePath+"/address", "must match pattern \""+"^(?:(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])\\.){3}(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])$"+"\"");
-errors++;
-}
-}
-else {
-vErrors = noted(vErrors, instancePath+"/address", texts[1]);
-errors++;
-}
-}
-}
-var _valid1 = _errs8 === errors;
-valid2 = valid2 || _valid1;
-const _errs10 = errors;
-if(errors === _errs10){
-if(errors === _errs10){
-if(typeof data1 === "string"){
-if(!pattern93.test(data1)){
-vErrors = noted(vErrors, instancePath+"/address", "must match pattern \""+"^(([0-9a-fA-F]{1,4}:){7}[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,7}:|([0-9a-fA-F]{1,4}:){1,6}:[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,5}(:[0-9a-fA-F]{1,4}){1,2}|([0-9a-fA-F]{1,4}:){1,4}(:[0-9a-fA-F]{1,4}){1,3}|([0-9a-fA-F]{1,4}:){1,3}(:[0-9a-fA-F]{1,4}){1,4}|([0-9a-fA-F]{1,4}:){1,2}(:[0-9a-fA-F]{1,4}){1,5}|[0-9a-fA-F]{1,4}:((:[0-9a-fA-F]{1,4}){1,6})|:((:[0-9a-fA-F]{1,4}){1,7}|:))$"+"\"");
-errors++;
-}
-}
-else {
-vErrors = noted(vErrors, instancePath+"/address", texts[1]);
-errors++;
-}
-}
-}
-var _valid1 = _errs10 === errors;
-valid2 = valid2 || _valid1;
-if(!valid2){
-vErrors = noted(vErrors, instancePath+"/address", texts[8]);
-errors++;
-}
-else {
-errors = _errs7;
-if(vErrors !== null){
-if(_errs7){
-vErrors.length = _errs7;
-}
-else {
-vErrors = null;
-}
-}
-}
-var _valid0 = _errs6 === errors;
-valid1 = valid1 || _valid0;
-const _errs12 = errors;
-if(errors === _errs12){
-if(Array.isArray(data1)){
-if(data1.length > 16){
-vErrors = noted(vErrors, instancePath+"/address", texts[31]);
-errors++;
-}
-else {
-if(data1.length < 1){
-vErrors = noted(vErrors, instancePath+"/address", texts[22]);
-errors++;
-}
-else {
-var valid3 = true;
-const len0 = data1.length;
-for(let i0=0; i0<len0; i0++){
-let data2 = data1[i0];
-const _errs14 = errors;
-const _errs15 = errors;
-let valid4 = false;
-const _errs16 = errors;
-if(errors === _errs16){
-if(errors === _errs16){
-if(typeof data2 === "string"){
-if(!pattern92.test(data2)){
-vErrors = noted(vErrors, instancePath+"/address/" + i0, "must match pattern \""+"^(?:(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])\\.){3}(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])$"+"\"");
-errors++;
-}
-}
-else {
-vErrors = noted(vErrors, instancePath+"/address/" + i0, texts[1]);
-errors++;
-}
-}
-}
-var _valid2 = _errs16 === errors;
-valid4 = valid4 || _valid2;
-const _errs18 = errors;
-if(errors === _errs18){
-if(errors === _errs18){
-if(typeof data2 === "string"){
-if(!pattern93.test(data2)){
-vErrors = noted(vErrors, instancePath+"/address/" + i0, "must match pattern \""+"^(([0-9a-fA-F]{1,4}:){7}[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,7}:|([0-9a-fA-F]{1,4}:){1,6}:[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,5}(:[0-9a-fA-F]{1,4}){1,2}|([0-9a-fA-F]{1,4}:){1,4}(:[0-9a-fA-F]{1,4}){1,3}|([0-9a-fA-F]{1,4}:){1,3}(:[0-9a-fA-F]{1,4}){1,4}|([0-9a-fA-F]{1,4}:){1,2}(:[0-9a-fA-F]{1,4}){1,5}|[0-9a-fA-F]{1,4}:((:[0-9a-fA-F]{1,4}){1,6})|:((:[0-9a-fA-F]{1,4}){1,7}|:))$"+"\"");
-errors++;
-}
-}
-else {
-vErrors = noted(vErrors, instancePath+"/address/" + i0, texts[1]);
-errors++;
-}
-}
-}
-var _valid2 = _errs18 === errors;
-valid4 = valid4 || _valid2;
-if(!valid4){
-vErrors = noted(vErrors, instancePath+"/address/" + i0, texts[8]);
-errors++;
-}
-else {
-errors = _errs15;
-if(vErrors !== null){
-if(_errs15){
-vErrors.length = _errs15;
-}
-else {
-vErrors = null;
-}
-}
-}
-var valid3 = _errs14 === errors;
-if(!valid3){
-break;
-}
-}
-}
-}
-}
-else {
-vErrors = noted(vErrors, instancePath+"/address", texts[19]);
-errors++;
-}
-}
-var _valid0 = _errs12 === errors;
-valid1 = valid1 || _valid0;
-if(!valid1){
-vErrors = noted(vErrors, instancePath+"/address", texts[8]);
-errors++;
-validate41.errors = vErrors;
-return false;
-}
-else {
-errors = _errs5;
-if(vErrors !== null){
-if(_errs5){
-vErrors.length = _errs5;
-}
-else {
-vErrors = null;
-}
-}
-}
-var valid0 = _errs4 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-let data3 = data.aliases;
-const _errs20 = errors;
-if(errors === _errs20){
-if(Array.isArray(data3)){
-if(data3.length > 50){
-return refuse(validate41, instancePath+"/aliases", texts[61]);
-}
-else {
-var valid5 = true;
-const len1 = data3.length;
-for(let i1=0; i1<len1; i1++){
-let data4 = data3[i1];
-const _errs22 = errors;
-if(errors === _errs22){
-if(typeof data4 === "string"){
-if(!pattern91.test(data4)){
-return refuse(validate41, instancePath+"/aliases/" + i1, "must match pattern \""+"^[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?)*$"+"\"");
-}
-else {
-if(data4.length > 253 && [...data4].length > 253){
-return refuse(validate41, instancePath+"/aliases/" + i1, texts[34]);
-}
-}
-}
-else {
-return refuse(validate41, instancePath+"/aliases/" + i1, texts[1]);
-}
-}
-var valid5 = _errs22 === errors;
-if(!valid5){
-break;
-}
-}
-}
-}
-else {
-return refuse(validate41, instancePath+"/aliases", texts[19]);
-}
-}
-var valid0 = _errs20 === errors;
-}
-}
-}
-}
-}
-else {
-return refuse(validate41, instancePath, texts[12]);
-}
-}
-validate41.errors = vErrors;
-return errors === 0;
-}
-
-export const params_limits = validate42;
-const schema52 = {};
-const pattern97 = new RegExp("^([@%]?[A-Za-z_][A-Za-z0-9_.-]*\\$?|[@%]?\\d+(:\\d*)?|[@%]?:\\d+|\\*|%)$", "u");
-
-function validate42(data, {instancePath=""}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(isTable(data)){
-let missing0;
-if((data.domain === undefined) && (missing0 = "domain")){
-return refuse(validate42, instancePath, lacking(missing0));
-}
-else {
-const _errs1 = errors;
-for(const key0 in data){
-if(!(((key0 === "domain") || (key0 === "soft")) || (key0 === "hard"))){
-return refuse(validate42, instancePath, texts[0]);
-break;
-}
-}
-if(_errs1 === errors){
-if(data.domain !== undefined){
-let data0 = data.domain;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern97.test(data0)){
-return refuse(validate42, instancePath+"/domain", "must match pattern \""+"^([@%]?[A-Za-z_][A-Za-z0-9_.-]*\\$?|[@%]?\\d+(:\\d*)?|[@%]?:\\d+|\\*|%)$"+"\"");
-}
-else {
-if(data0.length > 100 && [...data0].length > 100){
-return refuse(validate42, instancePath+"/domain", texts[57]);
-}
-}
-}
-else {
-return refuse(validate42, instancePath+"/domain", texts[1]);
-}
-}
-var valid0 = _errs2 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.soft !== undefined){
-let data1 = data.soft;
-const _errs4 = errors;
-if(errors === _errs4){
-if(isTable(data1)){
-for(const key1 in data1){
-const _errs6 = errors;
-if(typeof key1 !== "string"){
-vErrors = noted(vErrors, instancePath+"/soft", texts[1]);
-errors++;
-}
-if(!(((((((((((((((((((key1 === "core") || (key1 === "data")) || (key1 === "fsize")) || (key1 === "memlock")) || (key1 === "nofile")) || (key1 === "rss")) || (key1 === "stack")) || (key1 === "cpu")) || (key1 === "nproc")) || (key1 === "as")) || (key1 === "maxlogins")) || (key1 === "maxsyslogins")) || (key1 === "nonewprivs")) || (key1 === "priority")) || (key1 === "locks")) || (key1 === "sigpending")) || (key1 === "msgqueue")) || (key1 === "nice")) || (key1 === "rtprio"))){
-vErrors = noted(vErrors, instancePath+"/soft", texts[29]);
-errors++;
-}
-var valid1 = _errs6 === errors;
-if(!valid1){
-vErrors = noted(vErrors, instancePath+"/soft", texts[44]);
-errors++;
-validate42.errors = vErrors;
-return false;
-break;
-}
-}
-if(valid1){
-for(const key2 in data1){
-let data2 = data1[key2];
-const _errs9 = errors;
-const _errs10 = errors;
-let valid3 = false;
-const _errs11 = errors;
-if(!(((typeof data2 == "number") && (!(data2 % 1) && !isNaN(data2))) && (isFinite(data2)))){
-vErrors = noted(vErrors, instancePath+"/soft/" + key2.replace(/[~/]/g, escaped), texts[3]);
-errors++;
-}
-if(errors === _errs11){
-if((typeof data2 == "number") && (isFinite(data2))){
-if(data2 > 9007199254740991 || isNaN(data2)){
-vErrors = noted(vErrors, instancePath+"/soft/" + key2.replace(/[~/]/g, escaped), texts[4]);
-errors++;
-}
-else {
-if(data2 < -20 || isNaN(data2)){
-vErrors = noted(vErrors, instancePath+"/soft/" + key2.replace(/[~/]/g, escaped), texts[70]);
-errors++;
-}
-}
-}
-}
-var _valid0 = _errs11 === errors;
-valid3 = valid3 || _valid0;
-const _errs13 = errors;
-if(typeof data2 !== "string"){
-vErrors = noted(vErrors, instancePath+"/soft/" + key2.replace(/[~/]/g, escaped), texts[1]);
-errors++;
-}
-if("unlimited" !== data2){
-vErrors = noted(vErrors, instancePath+"/soft/" + key2.replace(/[~/]/g, escaped), texts[2]);
-errors++;
-}
-var _valid0 = _errs13 === errors;
-valid3 = valid3 || _valid0;
-if(!valid3){
-vErrors = noted(vErrors, instancePath+"/soft/" + key2.replace(/[~/]/g, escaped), texts[8]);
-errors++;
-validate42.errors = vErrors;
-return false;
-}
-else {
-errors = _errs10;
-if(vErrors !== null){
-if(_errs10){
-vErrors.length = _errs10;
-}
-else {
-vErrors = null;
-}
-}
-}
-var valid2 = _errs9 === errors;
-if(!valid2){
-break;
-}
-}
-}
-}
-else {
-return refuse(validate42, instancePath+"/soft", texts[12]);
-}
-}
-var valid0 = _errs4 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.hard !== undefined){
-let data3 = data.hard;
-const _errs15 = errors;
-if(errors === _errs15){
-if(isTable(data3)){
-for(const key3 in data3){
-const _errs17 = errors;
-if(typeof key3 !== "string"){
-vErrors = noted(vErrors, instancePath+"/hard", texts[1]);
-errors++;
-}
-if(!(((((((((((((((((((key3 === "core") || (key3 === "data")) || (key3 === "fsize")) || (key3 === "memlock")) || (key3 === "nofile")) || (key3 === "rss")) || (key3 === "stack")) || (key3 === "cpu")) || (key3 === "nproc")) || (key3 === "as")) || (key3 === "maxlogins")) || (key3 === "maxsyslogins")) || (key3 === "nonewprivs")) || (key3 === "priority")) || (key3 === "locks")) || (key3 === "sigpending")) || (key3 === "msgqueue")) || (key3 === "nice")) || (key3 === "rtprio"))){
-vErrors = noted(vErrors, instancePath+"/hard", texts[29]);
-errors++;
-}
-var valid4 = _errs17 === errors;
-if(!valid4){
-vErrors = noted(vErrors, instancePath+"/hard", texts[44]);
-errors++;
-validate42.errors = vErrors;
-return false;
-break;
-}
-}
-if(valid4){
-for(const key4 in data3){
-let data4 = data3[key4];
-const _errs20 = errors;
-const _errs21 = errors;
-let valid6 = false;
-const _errs22 = errors;
-if(!(((typeof data4 == "number") && (!(data4 % 1) && !isNaN(data4))) && (isFinite(data4)))){
-vErrors = noted(vErrors, instancePath+"/hard/" + key4.replace(/[~/]/g, escaped), texts[3]);
-errors++;
-}
-if(errors === _errs22){
-if((typeof data4 == "number") && (isFinite(data4))){
-if(data4 > 9007199254740991 || isNaN(data4)){
-vErrors = noted(vErrors, instancePath+"/hard/" + key4.replace(/[~/]/g, escaped), texts[4]);
-errors++;
-}
-else {
-if(data4 < -20 || isNaN(data4)){
-vErrors = noted(vErrors, instancePath+"/hard/" + key4.replace(/[~/]/g, escaped), texts[70]);
-errors++;
-}
-}
-}
-}
-var _valid1 = _errs22 === errors;
-valid6 = valid6 || _valid1;
-const _errs24 = errors;
-if(typeof data4 !== "string"){
-vErrors = noted(vErrors, instancePath+"/hard/" + key4.replace(/[~/]/g, escaped), texts[1]);
-errors++;
-}
-if("unlimited" !== data4){
-vErrors = noted(vErrors, instancePath+"/hard/" + key4.replace(/[~/]/g, escaped), texts[2]);
-errors++;
-}
-var _valid1 = _errs24 === errors;
-valid6 = valid6 || _valid1;
-if(!valid6){
-vErrors = noted(vErrors, instancePath+"/hard/" + key4.replace(/[~/]/g, escaped), texts[8]);
-errors++;
-validate42.errors = vErrors;
-return false;
-}
-else {
-errors = _errs21;
-if(vErrors !== null){
-if(_errs21){
-vErrors.length = _errs21;
-}
-else {
-vErrors = null;
-}
-}
-}
-var valid5 = _errs20 === errors;
-if(!valid5){
-break;
-}
-}
-}
-}
-else {
-return refuse(validate42, instancePath+"/hard", texts[12]);
-}
-}
-var valid0 = _errs15 === errors;
-}
-else {
-var valid0 = true;
-}
-}
-}
-}
-}
-}
-else {
-return refuse(validate42, instancePath, texts[12]);
-}
-}
-validate42.errors = vErrors;
-return errors === 0;
-}
-
-export const params_locale = validate43;
-const schema53 = {};
-const pattern98 = new RegExp("^([a-z]{2,3}_[A-Z]{2}(\\.[A-Za-z0-9-]+)?(@[a-z]+)?|C\\.UTF-8)$", "u");
-const pattern99 = new RegExp("^[A-Za-z0-9-]+$", "u");
-
-function validate43(data, {instancePath=""}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(isTable(data)){
-if(data.charset === undefined){
-data.charset = "UTF-8";
-}
-if(data.default === undefined){
-data.default = false;
-}
-let missing0;
-if((data.name === undefined) && (missing0 = "name")){
-return refuse(validate43, instancePath, lacking(missing0));
-}
-else {
-const _errs1 = errors;
-for(const key0 in data){
-if(!(((key0 === "name") || (key0 === "charset")) || (key0 === "default"))){
-return refuse(validate43, instancePath, texts[0]);
-break;
-}
-}
-if(_errs1 === errors){
-if(data.name !== undefined){
-let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern98.test(data0)){
-return refuse(validate43, instancePath+"/name", "must match pattern \""+"^([a-z]{2,3}_[A-Z]{2}(\\.[A-Za-z0-9-]+)?(@[a-z]+)?|C\\.UTF-8)$"+"\"");
-}
-else {
-if(data0.length > 60 && [...data0].length > 60){
-return refuse(validate43, instancePath+"/name", texts[71]);
-}
-}
-}
-else {
-return refuse(validate43, instancePath+"/name", texts[1]);
-}
-}
-var valid0 = _errs2 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-let data1 = data.charset;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern99.test(data1)){
-return refuse(validate43, instancePath+"/charset", "must match pattern \""+"^[A-Za-z0-9-]+$"+"\"");
-}
-else {
-if(data1.length > 30 && [...data1].length > 30){
-return refuse(validate43, instancePath+"/charset", texts[72]);
-}
-}
-}
-else {
-return refuse(validate43, instancePath+"/charset", texts[1]);
-}
-}
-var valid0 = _errs4 === errors;
-if(valid0){
-const _errs6 = errors;
-if(typeof data.default !== "boolean"){
-return refuse(validate43, instancePath+"/default", texts[20]);
-}
-var valid0 = _errs6 === errors;
-}
-}
-}
-}
-}
-else {
-return refuse(validate43, instancePath, texts[12]);
-}
-}
-validate43.errors = vErrors;
-return errors === 0;
-}
-
-export const params_logRotate = validate44;
-const schema54 = {"properties":{"name":0,"paths":0,"every":0,"keep":0,"size":0,"compress":0,"copyTruncate":0,"create":0,"runAs":0,"afterwards":0}};
-const pattern101 = new RegExp("^\\/[^\\s\"{}\\\\]+$", "u");
-const pattern102 = new RegExp("^\\d{1,12}[kMG]?$", "u");
-
-function validate44(data, {instancePath=""}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(isTable(data)){
-if(data.every === undefined){
-data.every = "daily";
-}
-if(data.keep === undefined){
-data.keep = 14;
-}
-if(data.compress === undefined){
-data.compress = true;
-}
-if(data.copyTruncate === undefined){
-data.copyTruncate = false;
-}
-let missing0;
-if(((data.name === undefined) && (missing0 = "name")) || ((data.paths === undefined) && (missing0 = "paths"))){
-return refuse(validate44, instancePath, lacking(missing0));
-}
-else {
-const _errs1 = errors;
-for(const key0 in data){
-if(!(func1.call(schema54.properties, key0))){
-return refuse(validate44, instancePath, texts[0]);
-break;
-}
-}
-if(_errs1 === errors){
-if(data.name !== undefined){
-let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern85.test(data0)){
-return refuse(validate44, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_-]+$"+"\"");
-}
-else {
-if(data0.length > 100 && [...data0].length > 100){
-return refuse(validate44, instancePath+"/name", texts[57]);
-}
-}
-}
-else {
-return refuse(validate44, instancePath+"/name", texts[1]);
-}
-}
-var valid0 = _errs2 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.paths !== undefined){
-let data1 = data.paths;
-const _errs4 = errors;
-if(errors === _errs4){
-if(Array.isArray(data1)){
-if(data1.length > 100){
-return refuse(validate44, instancePath+"/paths", texts[56]);
-}
-else {
-if(data1.length < 1){
-return refuse(validate44, instancePath+"/paths", texts[22]);
-}
-else {
-var valid1 = true;
-const len0 = data1.length;
-for(let i0=0; i0<len0; i0++){
-let data2 = data1[i0];
-const _errs6 = errors;
-if(errors === _errs6){
-if(typeof data2 === "string"){
-if(!pattern101.test(data2)){
-return refuse(validate44, instancePath+"/paths/" + i0, "must match pattern \""+"^\\/[^\\s\"{}\\\\]+$"+"\"");
-}
-}
-else {
-return refuse(validate44, instancePath+"/paths/" + i0, texts[1]);
-}
-}
-var valid1 = _errs6 === errors;
-if(!valid1){
-break;
-}
-}
-}
-}
-}
-else {
-return refuse(validate44, instancePath+"/paths", texts[19]);
-}
-}
-var valid0 = _errs4 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-let data3 = data.every;
-const _errs8 = errors;
-if(typeof data3 !== "string"){
-return refuse(validate44, instancePath+"/every", texts[1]);
-}
-if(!(((((data3 === "hourly") || (data3 === "daily")) || (data3 === "weekly")) || (data3 === "monthly")) || (data3 === "yearly"))){
-return refuse(validate44, instancePath+"/every", texts[29]);
-}
-var valid0 = _errs8 === errors;
-if(valid0){
-let data4 = data.keep;
-const _errs10 = errors;
-if(!(((typeof data4 == "number") && (!(data4 % 1) && !isNaN(data4))) && (isFinite(data4)))){
-return refuse(validate44, instancePath+"/keep", texts[3]);
-}
-if(errors === _errs10){
-if((typeof data4 == "number") && (isFinite(data4))){
-if(data4 > 10000 || isNaN(data4)){
-return refuse(validate44, instancePath+"/keep", texts[73]);
-}
-else {
-if(data4 < 0 || isNaN(data4)){
-return refuse(validate44, instancePath+"/keep", texts[6]);
-}
-}
-}
-}
-var valid0 = _errs10 === errors;
-if(valid0){
-if(data.size !== undefined){
-let data5 = data.size;
-const _errs12 = errors;
-if(errors === _errs12){
-if(typeof data5 === "string"){
-if(!pattern102.test(data5)){
-return refuse(validate44, instancePath+"/size", "must match pattern \""+"^\\d{1,12}[kMG]?$"+"\"");
-}
-}
-else {
-return refuse(validate44, instancePath+"/size", texts[1]);
-}
-}
-var valid0 = _errs12 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-const _errs14 = errors;
-if(typeof data.compress !== "boolean"){
-return refuse(validate44, instancePath+"/compress", texts[20]);
-}
-var valid0 = _errs14 === errors;
-if(valid0){
-const _errs16 = errors;
-if(typeof data.copyTruncate !== "boolean"){
-return refuse(validate44, instancePath+"/copyTruncate", texts[20]);
-}
-var valid0 = _errs16 === errors;
-if(valid0){
-if(data.create !== undefined){
-let data8 = data.create;
-const _errs18 = errors;
-if(errors === _errs18){
-if(isTable(data8)){
-let missing1;
-if((((data8.mode === undefined) && (missing1 = "mode")) || ((data8.owner === undefined) && (missing1 = "owner"))) || ((data8.group === undefined) && (missing1 = "group"))){
-return refuse(validate44, instancePath+"/create", lacking(missing1));
-}
-else {
-const _errs20 = errors;
-for(const key1 in data8){
-if(!(((key1 === "mode") || (key1 === "owner")) || (key1 === "group"))){
-return refuse(validate44, instancePath+"/create", texts[0]);
-break;
-}
-}
-if(_errs20 === errors){
-if(data8.mode !== undefined){
-let data9 = data8.mode;
-const _errs21 = errors;
-if(!(((typeof data9 == "number") && (!(data9 % 1) && !isNaN(data9))) && (isFinite(data9)))){
-return refuse(validate44, instancePath+"/create/mode", texts[3]);
-}
-if(errors === _errs21){
-if((typeof data9 == "number") && (isFinite(data9))){
-if(data9 > 4095 || isNaN(data9)){
-return refuse(validate44, instancePath+"/create/mode", texts[51]);
-}
-else {
-if(data9 < 0 || isNaN(data9)){
-return refuse(validate44, instancePath+"/create/mode", texts[6]);
-}
-}
-}
-}
-var valid2 = _errs21 === errors;
-}
-else {
-var valid2 = true;
-}
-if(valid2){
-if(data8.owner !== undefined){
-let data10 = data8.owner;
-const _errs23 = errors;
-if(errors === _errs23){
-if(typeof data10 === "string"){
-if(!pattern31.test(data10)){
-return refuse(validate44, instancePath+"/create/owner", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
-}
-}
-else {
-return refuse(validate44, instancePath+"/create/owner", texts[1]);
-}
-}
-var valid2 = _errs23 === errors;
-}
-else {
-var valid2 = true;
-}
-if(valid2){
-if(data8.group !== undefined){
-let data11 = data8.group;
-const _errs25 = errors;
-if(errors === _errs25){
-if(typeof data11 === "string"){
-if(!pattern31.test(data11)){
-return refuse(validate44, instancePath+"/create/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
-}
-}
-else {
-return refuse(validate44, instancePath+"/create/group", texts[1]);
-}
-}
-var valid2 = _errs25 === errors;
-}
-else {
-var valid2 = true;
-}
-}
-}
-}
-}
-}
-else {
-return refuse(validate44, instancePath+"/create", texts[12]);
-}
-}
-var valid0 = _errs18 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.runAs !== undefined){
-let data12 = data.runAs;
-const _errs27 = errors;
-if(errors === _errs27){
-if(isTable(data12)){
-let missing2;
-if(((data12.user === undefined) && (missing2 = "user")) || ((data12.group === undefined) && (missing2 = "group"))){
-return refuse(validate44, instancePath+"/runAs", lacking(missing2));
-}
-else {
-const _errs29 = errors;
-for(const key2 in data12){
-if(!((key2 === "user") || (key2 === "group"))){
-return refuse(validate44, instancePath+"/runAs", texts[0]);
-break;
-}
-}
-if(_errs29 === errors){
-if(data12.user !== undefined){
-let data13 = data12.user;
-const _errs30 = errors;
-if(errors === _errs30){
-if(typeof data13 === "string"){
-if(!pattern31.test(data13)){
-return refuse(validate44, instancePath+"/runAs/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
-}
-}
-else {
-return refuse(validate44, instancePath+"/runAs/user", texts[1]);
-}
-}
-var valid3 = _errs30 === errors;
-}
-else {
-var valid3 = true;
-}
-if(valid3){
-if(data12.group !== undefined){
-let data14 = data12.group;
-const _errs32 = errors;
-if(errors === _errs32){
-if(typeof data14 === "string"){
-if(!pattern31.test(data14)){
-return refuse(validate44, instancePath+"/runAs/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
-}
-}
-else {
-return refuse(validate44, instancePath+"/runAs/group", texts[1]);
-}
-}
-var valid3 = _errs32 === errors;
-}
-else {
-var valid3 = true;
-}
-}
-}
-}
-}
-else {
-return refuse(validate44, instancePath+"/runAs", texts[12]);
-}
-}
-var valid0 = _errs27 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.afterwards !== undefined){
-let data15 = data.afterwards;
-const _errs34 = errors;
-if(errors === _errs34){
-if(Array.isArray(data15)){
-if(data15.length > 50){
-return refuse(validate44, instancePath+"/afterwards", texts[61]);
-}
-else {
-var valid4 = true;
-const len1 = data15.length;
-for(let i1=0; i1<len1; i1++){
-let data16 = data15[i1];
-const _errs36 = errors;
-if(errors === _errs36){
-if(typeof data16 === "string"){
-if(!pattern87.test(data16)){
-return refuse(validate44, instancePath+"/afterwards/" + i1, "must match pattern \""+"^[^\\n\\r]*$"+"\"");
-}
-else {
-if(data16.length > 5000 && [...data16].length > 5000){
-return refuse(validate44, instancePath+"/afterwards/" + i1, texts[68]);
-}
-}
-}
-else {
-return refuse(validate44, instancePath+"/afterwards/" + i1, texts[1]);
-}
-}
-var valid4 = _errs36 === errors;
-if(!valid4){
-break;
-}
-}
-}
-}
-else {
-return refuse(validate44, instancePath+"/afterwards", texts[19]);
-}
-}
-var valid0 = _errs34 === errors;
-}
-else {
-var valid0 = true;
-}
-}
-}
-}
-}
-}
-}
-}
-}
-}
-}
-}
-}
-else {
-return refuse(validate44, instancePath, texts[12]);
-}
-}
-validate44.errors = vErrors;
-return errors === 0;
-}
-
-export const params_sudoers = validate45;
-const schema55 = {};
-
-function validate45(data, {instancePath=""}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(isTable(data)){
-let missing0;
-if(((data.name === undefined) && (missing0 = "name")) || ((data.content === undefined) && (missing0 = "content"))){
-return refuse(validate45, instancePath, lacking(missing0));
-}
-else {
-const _errs1 = errors;
-for(const key0 in data){
-if(!((key0 === "name") || (key0 === "content"))){
-return refuse(validate45, instancePath, texts[0]);
-break;
-}
-}
-if(_errs1 === errors){
-if(data.name !== undefined){
-let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern85.test(data0)){
-return refuse(validate45, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_-]+$"+"\"");
-}
-else {
-if(data0.length > 100 && [...data0].length > 100){
-return refuse(validate45, instancePath+"/name", texts[57]);
-}
-}
-}
-else {
-return refuse(validate45, instancePath+"/name", texts[1]);
-}
-}
-var valid0 = _errs2 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.content !== undefined){
-let data1 = data.content;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(data1.length > 1000000 && [...data1].length > 1000000){
-return refuse(validate45, instancePath+"/content", texts[50]);
-}
-}
-else {
-return refuse(validate45, instancePath+"/content", texts[1]);
-}
-}
-var valid0 = _errs4 === errors;
-}
-else {
-var valid0 = true;
-}
-}
-}
-}
-}
-else {
-return refuse(validate45, instancePath, texts[12]);
-}
-}
-validate45.errors = vErrors;
-return errors === 0;
-}
-
-export const params_timezone = validate46;
-const schema56 = {};
-const pattern109 = new RegExp("^[A-Za-z0-9_+-]+(\\/[A-Za-z0-9_+-]+)*$", "u");
-
-function validate46(data, {instancePath=""}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(isTable(data)){
-let missing0;
-if((data.zone === undefined) && (missing0 = "zone")){
-return refuse(validate46, instancePath, lacking(missing0));
-}
-else {
-const _errs1 = errors;
-for(const key0 in data){
-if(!(key0 === "zone")){
-return refuse(validate46, instancePath, texts[0]);
-break;
-}
-}
-if(_errs1 === errors){
-if(data.zone !== undefined){
-let data0 = data.zone;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern109.test(data0)){
-return refuse(validate46, instancePath+"/zone", "must match pattern \""+"^[A-Za-z0-9_+-]+(\\/[A-Za-z0-9_+-]+)*$"+"\"");
-}
-else {
-if(data0.length > 100 && [...data0].length > 100){
-return refuse(validate46, instancePath+"/zone", texts[57]);
-}
-}
-}
-else {
-return refuse(validate46, instancePath+"/zone", texts[1]);
-}
-}
-}
-}
-}
-}
-else {
-return refuse(validate46, instancePath, texts[12]);
-}
-}
-validate46.errors = vErrors;
-return errors === 0;
-}
-
-export const params_certificate = validate47;
-const schema57 = {"properties":{"path":0,"keyPath":0,"pair":0,"authority":0,"from":0,"trusted":0,"names":0,"usages":0,"keyType":0,"days":0,"renewDays":0,"ports":0,"owner":0,"group":0,"mode":0,"keyMode":0}};
-const pattern112 = new RegExp("^(\\*\\.)?[A-Za-z0-9_:]([A-Za-z0-9._:-]*[A-Za-z0-9])?$", "u");
-
-function validate47(data, {instancePath=""}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(isTable(data)){
-if(data.names === undefined){
-data.names = [];
-}
-if(data.usages === undefined){
-data.usages = ["server"];
-}
-if(data.keyType === undefined){
-data.keyType = "ec";
-}
-if(data.days === undefined){
-data.days = 90;
-}
-if(data.owner === undefined){
-data.owner = "root";
-}
-if(data.group === undefined){
-data.group = "root";
-}
-if(data.mode === undefined){
-data.mode = 420;
-}
-if(data.keyMode === undefined){
-data.keyMode = 384;
-}
-let missing0;
-if(((data.path === undefined) && (missing0 = "path")) || ((data.keyPath === undefined) && (missing0 = "keyPath"))){
-return refuse(validate47, instancePath, lacking(missing0));
-}
-else {
-const _errs1 = errors;
-for(const key0 in data){
-if(!(func1.call(schema57.properties, key0))){
-return refuse(validate47, instancePath, texts[0]);
-break;
-}
-}
-if(_errs1 === errors){
-if(data.path !== undefined){
-let data0 = data.path;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern30.test(data0)){
-return refuse(validate47, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
-}
-else {
-if(data0.length > 4096 && [...data0].length > 4096){
-return refuse(validate47, instancePath+"/path", texts[28]);
-}
-}
-}
-else {
-return refuse(validate47, instancePath+"/path", texts[1]);
-}
-}
-var valid0 = _errs2 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.keyPath !== undefined){
-let data1 = data.keyPath;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern30.test(data1)){
-return refuse(validate47, instancePath+"/keyPath", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
-}
-else {
-if(data1.length > 4096 && [...data1].length > 4096){
-return refuse(validate47, instancePath+"/keyPath", texts[28]);
-}
-}
-}
-else {
-return refuse(validate47, instancePath+"/keyPath", texts[1]);
-}
-}
-var valid0 = _errs4 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.pair !== undefined){
-let data2 = data.pair;
-const _errs6 = errors;
-if(errors === _errs6){
-if(isTable(data2)){
-let missing1;
-if(((data2.certificate === undefined) && (missing1 = "certificate")) || ((data2.key === undefined) && (missing1 = "key"))){
-return refuse(validate47, instancePath+"/pair", lacking(missing1));
-}
-else {
-const _errs8 = errors;
-for(const key1 in data2){
-if(!((key1 === "certificate") || (key1 === "key"))){
-return refuse(validate47, instancePath+"/pair", texts[0]);
-break;
-}
-}
-if(_errs8 === errors){
-if(data2.certificate !== undefined){
-let data3 = data2.certificate;
-const _errs9 = errors;
-if(errors === _errs9){
-if(typeof data3 === "string"){
-if(data3.length > 100000 && [...data3].length > 100000){
-return refuse(validate47, instancePath+"/pair/certificate", texts[74]);
-}
-else {
-if(data3.length < 1){
-return refuse(validate47, instancePath+"/pair/certificate", texts[15]);
-}
-}
-}
-else {
-return refuse(validate47, instancePath+"/pair/certificate", texts[1]);
-}
-}
-var valid1 = _errs9 === errors;
-}
-else {
-var valid1 = true;
-}
-if(valid1){
-if(data2.key !== undefined){
-let data4 = data2.key;
-const _errs11 = errors;
-if(errors === _errs11){
-if(typeof data4 === "string"){
-if(data4.length > 100000 && [...data4].length > 100000){
-return refuse(validate47, instancePath+"/pair/key", texts[74]);
-}
-else {
-if(data4.length < 1){
-return refuse(validate47, instancePath+"/pair/key", texts[15]);
-}
-}
-}
-else {
-return refuse(validate47, instancePath+"/pair/key", texts[1]);
-}
-}
-var valid1 = _errs11 === errors;
-}
-else {
-var valid1 = true;
-}
-}
-}
-}
-}
-else {
-return refuse(validate47, instancePath+"/pair", texts[12]);
-}
-}
-var valid0 = _errs6 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.authority !== undefined){
-let data5 = data.authority;
-const _errs13 = errors;
-if(errors === _errs13){
-if(isTable(data5)){
-let missing2;
-if(((data5.certificate === undefined) && (missing2 = "certificate")) || ((data5.key === undefined) && (missing2 = "key"))){
-return refuse(validate47, instancePath+"/authority", lacking(missing2));
-}
-else {
-const _errs15 = errors;
-for(const key2 in data5){
-if(!((key2 === "certificate") || (key2 === "key"))){
-return refuse(validate47, instancePath+"/authority", texts[0]);
-break;
-}
-}
-if(_errs15 === errors){
-if(data5.certificate !== undefined){
-let data6 = data5.certificate;
-const _errs16 = errors;
-if(errors === _errs16){
-if(typeof data6 === "string"){
-if(data6.length > 100000 && [...data6].length > 100000){
-return refuse(validate47, instancePath+"/authority/certificate", texts[74]);
-}
-else {
-if(data6.length < 1){
-return refuse(validate47, instancePath+"/authority/certificate", texts[15]);
-}
-}
-}
-else {
-return refuse(validate47, instancePath+"/authority/certificate", texts[1]);
-}
-}
-var valid2 = _errs16 === errors;
-}
-else {
-var valid2 = true;
-}
-if(valid2){
-if(data5.key !== undefined){
-let data7 = data5.key;
-const _errs18 = errors;
-if(errors === _errs18){
-if(typeof data7 === "string"){
-if(data7.length > 100000 && [...data7].length > 100000){
-return refuse(validate47, instancePath+"/authority/key", texts[74]);
-}
-else {
-if(data7.length < 1){
-return refuse(validate47, instancePath+"/authority/key", texts[15]);
-}
-}
-}
-else {
-return refuse(validate47, instancePath+"/authority/key", texts[1]);
-}
-}
-var valid2 = _errs18 === errors;
-}
-else {
-var valid2 = true;
-}
-}
-}
-}
-}
-else {
-return refuse(validate47, instancePath+"/authority", texts[12]);
-}
-}
-var valid0 = _errs13 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.from !== undefined){
-let data8 = data.from;
-const _errs20 = errors;
-if(typeof data8 !== "string"){
-return refuse(validate47, instancePath+"/from", texts[1]);
-}
-if("controller" !== data8){
-return refuse(validate47, instancePath+"/from", texts[2]);
-}
-var valid0 = _errs20 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.trusted !== undefined){
-let data9 = data.trusted;
-const _errs22 = errors;
-if(errors === _errs22){
-if(typeof data9 === "string"){
-if(data9.length > 100000 && [...data9].length > 100000){
-return refuse(validate47, instancePath+"/trusted", texts[74]);
-}
-}
-else {
-return refuse(validate47, instancePath+"/trusted", texts[1]);
-}
-}
-var valid0 = _errs22 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-let data10 = data.names;
-const _errs24 = errors;
-if(errors === _errs24){
-if(Array.isArray(data10)){
-if(data10.length > 100){
-return refuse(validate47, instancePath+"/names", texts[56]);
-}
-else {
-var valid3 = true;
-const len0 = data10.length;
-for(let i0=0; i0<len0; i0++){
-let data11 = data10[i0];
-const _errs26 = errors;
-if(errors === _errs26){
-if(typeof data11 === "string"){
-if(!pattern112.test(data11)){
-return refuse(validate47, instancePath+"/names/" + i0, "must match pattern \""+"^(\\*\\.)?[A-Za-z0-9_:]([A-Za-z0-9._:-]*[A-Za-z0-9])?$"+"\"");
-}
-else {
-if(data11.length > 253 && [...data11].length > 253){
-return refuse(validate47, instancePath+"/names/" + i0, texts[34]);
-}
-}
-}
-else {
-return refuse(validate47, instancePath+"/names/" + i0, texts[1]);
-}
-}
-var valid3 = _errs26 === errors;
-if(!valid3){
-break;
-}
-}
-}
-}
-else {
-return refuse(validate47, instancePath+"/names", texts[19]);
-}
-}
-var valid0 = _errs24 === errors;
-if(valid0){
-let data12 = data.usages;
-const _errs28 = errors;
-if(errors === _errs28){
-if(Array.isArray(data12)){
-if(data12.length < 1){
-return refuse(validate47, instancePath+"/usages", texts[22]);
-}
-else {
-var valid4 = true;
-const len1 = data12.length;
-for(let i1=0; i1<len1; i1++){
-let data13 = data12[i1];
-const _errs30 = errors;
-if(typeof data13 !== "string"){
-return refuse(validate47, instancePath+"/usages/" + i1, texts[1]);
-}
-if(!((data13 === "server") || (data13 === "client"))){
-return refuse(validate47, instancePath+"/usages/" + i1, texts[29]);
-}
-var valid4 = _errs30 === errors;
-if(!valid4){
-break;
-}
-}
-}
-}
-else {
-return refuse(validate47, instancePath+"/usages", texts[19]);
-}
-}
-var valid0 = _errs28 === errors;
-if(valid0){
-let data14 = data.keyType;
-const _errs32 = errors;
-if(typeof data14 !== "string"){
-return refuse(validate47, instancePath+"/keyType", texts[1]);
-}
-if(!(((data14 === "ec") || (data14 === "rsa")) || (data14 === "ed25519"))){
-return refuse(validate47, instancePath+"/keyType", texts[29]);
-}
-var valid0 = _errs32 === errors;
-if(valid0){
-let data15 = data.days;
-const _errs34 = errors;
-if(!(((typeof data15 == "number") && (!(data15 % 1) && !isNaN(data15))) && (isFinite(data15)))){
-return refuse(validate47, instancePath+"/days", texts[3]);
-}
-if(errors === _errs34){
-if((typeof data15 == "number") && (isFinite(data15))){
-if(data15 > 3650 || isNaN(data15)){
-return refuse(validate47, instancePath+"/days", texts[75]);
-}
-else {
-if(data15 < 1 || isNaN(data15)){
-return refuse(validate47, instancePath+"/days", texts[5]);
-}
-}
-}
-}
-var valid0 = _errs34 === errors;
-if(valid0){
-if(data.renewDays !== undefined){
-let data16 = data.renewDays;
-const _errs36 = errors;
-if(!(((typeof data16 == "number") && (!(data16 % 1) && !isNaN(data16))) && (isFinite(data16)))){
-return refuse(validate47, instancePath+"/renewDays", texts[3]);
-}
-if(errors === _errs36){
-if((typeof data16 == "number") && (isFinite(data16))){
-if(data16 > 3649 || isNaN(data16)){
-return refuse(validate47, instancePath+"/renewDays", texts[76]);
-}
-else {
-if(data16 < 1 || isNaN(data16)){
-return refuse(validate47, instancePath+"/renewDays", texts[5]);
-}
-}
-}
-}
-var valid0 = _errs36 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.ports !== undefined){
-let data17 = data.ports;
-const _errs38 = errors;
-if(errors === _errs38){
-if(Array.isArray(data17)){
-if(data17.length > 16){
-return refuse(validate47, instancePath+"/ports", texts[31]);
-}
-else {
-if(data17.length < 1){
-return refuse(validate47, instancePath+"/ports", texts[22]);
-}
-else {
-var valid5 = true;
-const len2 = data17.length;
-for(let i2=0; i2<len2; i2++){
-let data18 = data17[i2];
-const _errs40 = errors;
-if(!(((typeof data18 == "number") && (!(data18 % 1) && !isNaN(data18))) && (isFinite(data18)))){
-return refuse(validate47, instancePath+"/ports/" + i2, texts[3]);
-}
-if(errors === _errs40){
-if((typeof data18 == "number") && (isFinite(data18))){
-if(data18 > 65535 || isNaN(data18)){
-return refuse(validate47, instancePath+"/ports/" + i2, texts[24]);
-}
-else {
-if(data18 < 1 || isNaN(data18)){
-return refuse(validate47, instancePath+"/ports/" + i2, texts[5]);
-}
-}
-}
-}
-var valid5 = _errs40 === errors;
-if(!valid5){
-break;
-}
-}
-}
-}
-}
-else {
-return refuse(validate47, instancePath+"/ports", texts[19]);
-}
-}
-var valid0 = _errs38 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-let data19 = data.owner;
-const _errs42 = errors;
-if(errors === _errs42){
-if(typeof data19 === "string"){
-if(!pattern31.test(data19)){
-return refuse(validate47, instancePath+"/owner", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
-}
-}
-else {
-return refuse(validate47, instancePath+"/owner", texts[1]);
-}
-}
-var valid0 = _errs42 === errors;
-if(valid0){
-let data20 = data.group;
-const _errs44 = errors;
-if(errors === _errs44){
-if(typeof data20 === "string"){
-if(!pattern31.test(data20)){
-return refuse(validate47, instancePath+"/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
-}
-}
-else {
-return refuse(validate47, instancePath+"/group", texts[1]);
-}
-}
-var valid0 = _errs44 === errors;
-if(valid0){
-let data21 = data.mode;
-const _errs46 = errors;
-if(!(((typeof data21 == "number") && (!(data21 % 1) && !isNaN(data21))) && (isFinite(data21)))){
-return refuse(validate47, instancePath+"/mode", texts[3]);
-}
-if(errors === _errs46){
-if((typeof data21 == "number") && (isFinite(data21))){
-if(data21 > 4095 || isNaN(data21)){
-return refuse(validate47, instancePath+"/mode", texts[51]);
-}
-else {
-if(data21 < 0 || isNaN(data21)){
-return refuse(validate47, instancePath+"/mode", texts[6]);
-}
-}
-}
-}
-var valid0 = _errs46 === errors;
-if(valid0){
-let data22 = data.keyMode;
-const _errs48 = errors;
-if(!(((typeof data22 == "number") && (!(data22 % 1) && !isNaN(data22))) && (isFinite(data22)))){
-return refuse(validate47, instancePath+"/keyMode", texts[3]);
-}
-if(errors === _errs48){
-if((typeof data22 == "number") && (isFinite(data22))){
-if(data22 > 4095 || isNaN(data22)){
-return refuse(validate47, instancePath+"/keyMode", texts[51]);
-}
-else {
-if(data22 < 0 || isNaN(data22)){
-return refuse(validate47, instancePath+"/keyMode", texts[6]);
-}
-}
-}
-}
-var valid0 = _errs48 === errors;
-}
-}
-}
-}
-}
-}
-}
-}
-}
-}
-}
-}
-}
-}
-}
-}
-}
-}
-else {
-return refuse(validate47, instancePath, texts[12]);
-}
-}
-validate47.errors = vErrors;
-return errors === 0;
-}
-
-export const params_command = validate48;
-const schema58 = {"properties":{"name":0,"argv":0,"unless":0,"runOn":0,"creates":0,"timeoutMs":0,"user":0,"directory":0,"environment":0,"tty":0,"changesNothing":0,"onInterrupted":0}};
-const pattern115 = new RegExp("^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}:.+$", "u");
-
-function validate48(data, {instancePath=""}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(isTable(data)){
-if(data.timeoutMs === undefined){
-data.timeoutMs = 300000;
-}
-if(data.tty === undefined){
-data.tty = false;
-}
-if(data.onInterrupted === undefined){
-data.onInterrupted = "fail";
-}
-let missing0;
-if(((data.name === undefined) && (missing0 = "name")) || ((data.argv === undefined) && (missing0 = "argv"))){
-return refuse(validate48, instancePath, lacking(missing0));
-}
-else {
-const _errs1 = errors;
-for(const key0 in data){
-if(!(func1.call(schema58.properties, key0))){
-return refuse(validate48, instancePath, texts[0]);
-break;
-}
-}
-if(_errs1 === errors){
-if(data.name !== undefined){
-let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(data0.length > 200 && [...data0].length > 200){
-return refuse(validate48, instancePath+"/name", texts[17]);
-}
-else {
-if(data0.length < 1){
-return refuse(validate48, instancePath+"/name", texts[15]);
-}
-}
-}
-else {
-return refuse(validate48, instancePath+"/name", texts[1]);
-}
-}
-var valid0 = _errs2 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.argv !== undefined){
-let data1 = data.argv;
-const _errs4 = errors;
-if(errors === _errs4){
-if(Array.isArray(data1)){
-if(data1.length > 256){
-return refuse(validate48, instancePath+"/argv", texts[33]);
-}
-else {
-if(data1.length < 1){
-return refuse(validate48, instancePath+"/argv", texts[22]);
-}
-else {
-var valid1 = true;
-const len0 = data1.length;
-for(let i0=0; i0<len0; i0++){
-let data2 = data1[i0];
-const _errs6 = errors;
-if(errors === _errs6){
-if(typeof data2 === "string"){
-if(data2.length > 65536 && [...data2].length > 65536){
-return refuse(validate48, instancePath+"/argv/" + i0, texts[18]);
-}
-}
-else {
-return refuse(validate48, instancePath+"/argv/" + i0, texts[1]);
-}
-}
-var valid1 = _errs6 === errors;
-if(!valid1){
-break;
-}
-}
-}
-}
-}
-else {
-return refuse(validate48, instancePath+"/argv", texts[19]);
-}
-}
-var valid0 = _errs4 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.unless !== undefined){
-let data3 = data.unless;
-const _errs8 = errors;
-if(errors === _errs8){
-if(Array.isArray(data3)){
-if(data3.length > 256){
-return refuse(validate48, instancePath+"/unless", texts[33]);
-}
-else {
-if(data3.length < 1){
-return refuse(validate48, instancePath+"/unless", texts[22]);
-}
-else {
-var valid2 = true;
-const len1 = data3.length;
-for(let i1=0; i1<len1; i1++){
-let data4 = data3[i1];
-const _errs10 = errors;
-if(errors === _errs10){
-if(typeof data4 === "string"){
-if(data4.length > 65536 && [...data4].length > 65536){
-return refuse(validate48, instancePath+"/unless/" + i1, texts[18]);
-}
-}
-else {
-return refuse(validate48, instancePath+"/unless/" + i1, texts[1]);
-}
-}
-var valid2 = _errs10 === errors;
-if(!valid2){
-break;
-}
-}
-}
-}
-}
-else {
-return refuse(validate48, instancePath+"/unless", texts[19]);
-}
-}
-var valid0 = _errs8 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.runOn !== undefined){
-let data5 = data.runOn;
-const _errs12 = errors;
-if(errors === _errs12){
-if(Array.isArray(data5)){
-var valid3 = true;
-const len2 = data5.length;
-for(let i2=0; i2<len2; i2++){
-let data6 = data5[i2];
-const _errs14 = errors;
-if(errors === _errs14){
-if(typeof data6 === "string"){
-if(!pattern115.test(data6)){
-return refuse(validate48, instancePath+"/runOn/" + i2, "must match pattern \""+"^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}:.+$"+"\"");
-}
-else {
-if(data6.length > 4200 && [...data6].length > 4200){
-return refuse(validate48, instancePath+"/runOn/" + i2, texts[47]);
-}
-}
-}
-else {
-return refuse(validate48, instancePath+"/runOn/" + i2, texts[1]);
-}
-}
-var valid3 = _errs14 === errors;
-if(!valid3){
-break;
-}
-}
-}
-else {
-return refuse(validate48, instancePath+"/runOn", texts[19]);
-}
-}
-var valid0 = _errs12 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.creates !== undefined){
-let data7 = data.creates;
-const _errs16 = errors;
-if(errors === _errs16){
-if(typeof data7 === "string"){
-if(!pattern30.test(data7)){
-return refuse(validate48, instancePath+"/creates", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
-}
-else {
-if(data7.length > 4096 && [...data7].length > 4096){
-return refuse(validate48, instancePath+"/creates", texts[28]);
-}
-}
-}
-else {
-return refuse(validate48, instancePath+"/creates", texts[1]);
-}
-}
-var valid0 = _errs16 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-let data8 = data.timeoutMs;
-const _errs18 = errors;
-if(!(((typeof data8 == "number") && (!(data8 % 1) && !isNaN(data8))) && (isFinite(data8)))){
-return refuse(validate48, instancePath+"/timeoutMs", texts[3]);
-}
-if(errors === _errs18){
-if((typeof data8 == "number") && (isFinite(data8))){
-if(data8 > 604800000 || isNaN(data8)){
-return refuse(validate48, instancePath+"/timeoutMs", texts[77]);
-}
-else {
-if(data8 < 1000 || isNaN(data8)){
-return refuse(validate48, instancePath+"/timeoutMs", texts[10]);
-}
-}
-}
-}
-var valid0 = _errs18 === errors;
-if(valid0){
-if(data.user !== undefined){
-let data9 = data.user;
-const _errs20 = errors;
-if(errors === _errs20){
-if(typeof data9 === "string"){
-if(!pattern31.test(data9)){
-return refuse(validate48, instancePath+"/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
-}
-}
-else {
-return refuse(validate48, instancePath+"/user", texts[1]);
-}
-}
-var valid0 = _errs20 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.directory !== undefined){
-let data10 = data.directory;
-const _errs22 = errors;
-if(errors === _errs22){
-if(typeof data10 === "string"){
-if(!pattern30.test(data10)){
-return refuse(validate48, instancePath+"/directory", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
-}
-else {
-if(data10.length > 4096 && [...data10].length > 4096){
-return refuse(validate48, instancePath+"/directory", texts[28]);
-}
-}
-}
-else {
-return refuse(validate48, instancePath+"/directory", texts[1]);
-}
-}
-var valid0 = _errs22 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.environment !== undefined){
-let data11 = data.environment;
-const _errs24 = errors;
-if(errors === _errs24){
-if(isTable(data11)){
-for(const key1 in data11){
-const _errs26 = errors;
-if(errors === _errs26){
-if(typeof key1 === "string"){
-if(!pattern88.test(key1)){
-vErrors = noted(vErrors, instancePath+"/environment", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_]*$"+"\"");
-errors++;
-}
-}
-else {
-vErrors = noted(vErrors, instancePath+"/environment", texts[1]);
-errors++;
-}
-}
-var valid4 = _errs26 === errors;
-if(!valid4){
-vErrors = noted(vErrors, instancePath+"/environment", texts[44]);
-errors++;
-validate48.errors = vErrors;
-return false;
-break;
-}
-}
-if(valid4){
-for(const key2 in data11){
-let data12 = data11[key2];
-const _errs29 = errors;
-if(errors === _errs29){
-if(typeof data12 === "string"){
-if(data12.length > 65536 && [...data12].length > 65536){
-return refuse(validate48, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[18]);
-}
-}
-else {
-return refuse(validate48, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[1]);
-}
-}
-var valid5 = _errs29 === errors;
-if(!valid5){
-break;
-}
-}
-}
-}
-else {
-return refuse(validate48, instancePath+"/environment", texts[12]);
-}
-}
-var valid0 = _errs24 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-const _errs31 = errors;
-if(typeof data.tty !== "boolean"){
-return refuse(validate48, instancePath+"/tty", texts[20]);
-}
-var valid0 = _errs31 === errors;
-if(valid0){
-if(data.changesNothing !== undefined){
-const _errs33 = errors;
-if(typeof data.changesNothing !== "boolean"){
-return refuse(validate48, instancePath+"/changesNothing", texts[20]);
-}
-var valid0 = _errs33 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-let data15 = data.onInterrupted;
-const _errs35 = errors;
-if(typeof data15 !== "string"){
-return refuse(validate48, instancePath+"/onInterrupted", texts[1]);
-}
-if(!((data15 === "rerun") || (data15 === "fail"))){
-return refuse(validate48, instancePath+"/onInterrupted", texts[29]);
-}
-var valid0 = _errs35 === errors;
-}
-}
-}
-}
-}
-}
-}
-}
-}
-}
-}
-}
-}
-}
-else {
-return refuse(validate48, instancePath, texts[12]);
-}
-}
-validate48.errors = vErrors;
-return errors === 0;
-}
-
-export const params_container = validate49;
-const schema59 = {"properties":{"name":0,"image":0,"archive":0,"engine":0,"command":0,"environment":0,"ports":0,"volumes":0,"network":0,"user":0,"readOnly":0,"options":0,"after":0,"stopSeconds":0}};
-const pattern120 = new RegExp("^[a-z0-9][a-z0-9_-]{0,62}$", "u");
-const pattern121 = new RegExp("^[a-z0-9][a-z0-9.-]*(:[0-9]+)?\\/[a-z0-9._/-]+(:[A-Za-z0-9._-]+)?@sha256:[0-9a-f]{64}$", "u");
-const pattern124 = new RegExp("^[^\\n\\r\\0]*$", "u");
-const pattern128 = new RegExp("^([0-9a-f.:[\\]]+:)?[0-9]{1,5}:[0-9]{1,5}(\\/(tcp|udp))?$", "u");
-const pattern130 = new RegExp("^\\/[^:]*:\\/[^:]*(:[a-zA-Z,]+)?$", "u");
-const pattern132 = new RegExp("^[a-z0-9][a-z0-9_.:-]*$", "u");
-const pattern134 = new RegExp("^[A-Za-z0-9_][A-Za-z0-9_.-]*(:[A-Za-z0-9_][A-Za-z0-9_.-]*)?$", "u");
-const pattern137 = new RegExp("^[A-Za-z0-9:_.\\\\@-]+$", "u");
-
-function validate49(data, {instancePath=""}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(isTable(data)){
-if(data.engine === undefined){
-data.engine = "podman";
-}
-if(data.command === undefined){
-data.command = [];
-}
-if(data.environment === undefined){
-data.environment = {};
-}
-if(data.ports === undefined){
-data.ports = [];
-}
-if(data.volumes === undefined){
-data.volumes = [];
-}
-if(data.readOnly === undefined){
-data.readOnly = false;
-}
-if(data.options === undefined){
-data.options = [];
-}
-if(data.after === undefined){
-data.after = [];
-}
-if(data.stopSeconds === undefined){
-data.stopSeconds = 30;
-}
-let missing0;
-if(((data.name === undefined) && (missing0 = "name")) || ((data.image === undefined) && (missing0 = "image"))){
-return refuse(validate49, instancePath, lacking(missing0));
-}
-else {
-const _errs1 = errors;
-for(const key0 in data){
-if(!(func1.call(schema59.properties, key0))){
-return refuse(validate49, instancePath, texts[0]);
-break;
-}
-}
-if(_errs1 === errors){
-if(data.name !== undefined){
-let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern120.test(data0)){
-return refuse(validate49, instancePath+"/name", "must match pattern \""+"^[a-z0-9][a-z0-9_-]{0,62}$"+"\"");
-}
-}
-else {
-return refuse(validate49, instancePath+"/name", texts[1]);
-}
-}
-var valid0 = _errs2 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.image !== undefined){
-let data1 = data.image;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern121.test(data1)){
-return refuse(validate49, instancePath+"/image", "must match pattern \""+"^[a-z0-9][a-z0-9.-]*(:[0-9]+)?\\/[a-z0-9._/-]+(:[A-Za-z0-9._-]+)?@sha256:[0-9a-f]{64}$"+"\"");
-}
-else {
-if(data1.length > 1024 && [...data1].length > 1024){
-return refuse(validate49, instancePath+"/image", texts[32]);
-}
-}
-}
-else {
-return refuse(validate49, instancePath+"/image", texts[1]);
-}
-}
-var valid0 = _errs4 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.archive !== undefined){
-let data2 = data.archive;
-const _errs6 = errors;
-if(errors === _errs6){
-if(isTable(data2)){
-let missing1;
-if((data2.sha256 === undefined) && (missing1 = "sha256")){
-return refuse(validate49, instancePath+"/archive", lacking(missing1));
-}
-else {
-const _errs8 = errors;
-for(const key1 in data2){
-if(!((key1 === "sha256") || (key1 === "id"))){
-return refuse(validate49, instancePath+"/archive", texts[0]);
-break;
-}
-}
-if(_errs8 === errors){
-if(data2.sha256 !== undefined){
-let data3 = data2.sha256;
-const _errs9 = errors;
-if(errors === _errs9){
-if(typeof data3 === "string"){
-if(!pattern5.test(data3)){
-return refuse(validate49, instancePath+"/archive/sha256", "must match pattern \""+"^[0-9a-f]{64}$"+"\"");
-}
-}
-else {
-return refuse(validate49, instancePath+"/archive/sha256", texts[1]);
-}
-}
-var valid1 = _errs9 === errors;
-}
-else {
-var valid1 = true;
-}
-if(valid1){
-if(data2.id !== undefined){
-let data4 = data2.id;
-const _errs11 = errors;
-if(errors === _errs11){
-if(typeof data4 === "string"){
-if(!pattern5.test(data4)){
-return refuse(validate49, instancePath+"/archive/id", "must match pattern \""+"^[0-9a-f]{64}$"+"\"");
-}
-}
-else {
-return refuse(validate49, instancePath+"/archive/id", texts[1]);
-}
-}
-var valid1 = _errs11 === errors;
-}
-else {
-var valid1 = true;
-}
-}
-}
-}
-}
-else {
-return refuse(validate49, instancePath+"/archive", texts[12]);
-}
-}
-var valid0 = _errs6 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-let data5 = data.engine;
-const _errs13 = errors;
-if(typeof data5 !== "string"){
-return refuse(validate49, instancePath+"/engine", texts[1]);
-}
-if(!((data5 === "podman") || (data5 === "docker"))){
-return refuse(validate49, instancePath+"/engine", texts[29]);
-}
-var valid0 = _errs13 === errors;
-if(valid0){
-let data6 = data.command;
-const _errs15 = errors;
-if(errors === _errs15){
-if(Array.isArray(data6)){
-if(data6.length > 256){
-return refuse(validate49, instancePath+"/command", texts[33]);
-}
-else {
-var valid2 = true;
-const len0 = data6.length;
-for(let i0=0; i0<len0; i0++){
-let data7 = data6[i0];
-const _errs17 = errors;
-if(errors === _errs17){
-if(typeof data7 === "string"){
-if(!pattern124.test(data7)){
-return refuse(validate49, instancePath+"/command/" + i0, "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
-}
-else {
-if(data7.length > 4096 && [...data7].length > 4096){
-return refuse(validate49, instancePath+"/command/" + i0, texts[28]);
-}
-}
-}
-else {
-return refuse(validate49, instancePath+"/command/" + i0, texts[1]);
-}
-}
-var valid2 = _errs17 === errors;
-if(!valid2){
-break;
-}
-}
-}
-}
-else {
-return refuse(validate49, instancePath+"/command", texts[19]);
-}
-}
-var valid0 = _errs15 === errors;
-if(valid0){
-let data8 = data.environment;
-const _errs19 = errors;
-if(errors === _errs19){
-if(isTable(data8)){
-for(const key2 in data8){
-const _errs21 = errors;
-if(errors === _errs21){
-if(typeof key2 === "string"){
-if(!pattern88.test(key2)){
-vErrors = noted(vErrors, instancePath+"/environment", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_]*$"+"\"");
-errors++;
-}
-}
-else {
-vErrors = noted(vErrors, instancePath+"/environment", texts[1]);
-errors++;
-}
-}
-var valid3 = _errs21 === errors;
-if(!valid3){
-vErrors = noted(vErrors, instancePath+"/environment", texts[44]);
-errors++;
-validate49.errors = vErrors;
-return false;
-break;
-}
-}
-if(valid3){
-for(const key3 in data8){
-let data9 = data8[key3];
-const _errs24 = errors;
-if(errors === _errs24){
-if(typeof data9 === "string"){
-if(!pattern124.test(data9)){
-return refuse(validate49, instancePath+"/environment/" + key3.replace(/[~/]/g, escaped), "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
-}
-else {
-if(data9.length > 32768 && [...data9].length > 32768){
-return refuse(validate49, instancePath+"/environment/" + key3.replace(/[~/]/g, escaped), texts[13]);
-}
-}
-}
-else {
-return refuse(validate49, instancePath+"/environment/" + key3.replace(/[~/]/g, escaped), texts[1]);
-}
-}
-var valid4 = _errs24 === errors;
-if(!valid4){
-break;
-}
-}
-}
-}
-else {
-return refuse(validate49, instancePath+"/environment", texts[12]);
-}
-}
-var valid0 = _errs19 === errors;
-if(valid0){
-let data10 = data.ports;
-const _errs26 = errors;
-if(errors === _errs26){
-if(Array.isArray(data10)){
-if(data10.length > 100){
-return refuse(validate49, instancePath+"/ports", texts[56]);
-}
-else {
-var valid5 = true;
-const len1 = data10.length;
-for(let i1=0; i1<len1; i1++){
-let data11 = data10[i1];
-const _errs28 = errors;
-const _errs30 = errors;
-if(typeof data11 === "string"){
-if(!pattern124.test(data11)){
-return refuse(validate49, instancePath+"/ports/" + i1, "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
-}
-}
-var valid6 = _errs30 === errors;
-if(valid6){
-const _errs31 = errors;
-if(typeof data11 === "string"){
-if(!pattern128.test(data11)){
-return refuse(validate49, instancePath+"/ports/" + i1, "must match pattern \""+"^([0-9a-f.:[\\]]+:)?[0-9]{1,5}:[0-9]{1,5}(\\/(tcp|udp))?$"+"\"");
-}
-}
-var valid6 = _errs31 === errors;
-}
-if(errors === _errs28){
-if(typeof data11 === "string"){
-if(data11.length > 4096 && [...data11].length > 4096){
-return refuse(validate49, instancePath+"/ports/" + i1, texts[28]);
-}
-}
-else {
-return refuse(validate49, instancePath+"/ports/" + i1, texts[1]);
-}
-}
-var valid5 = _errs28 === errors;
-if(!valid5){
-break;
-}
-}
-}
-}
-else {
-return refuse(validate49, instancePath+"/ports", texts[19]);
-}
-}
-var valid0 = _errs26 === errors;
-if(valid0){
-let data12 = data.volumes;
-const _errs32 = errors;
-if(errors === _errs32){
-if(Array.isArray(data12)){
-if(data12.length > 100){
-return refuse(validate49, instancePath+"/volumes", texts[56]);
-}
-else {
-var valid7 = true;
-const len2 = data12.length;
-for(let i2=0; i2<len2; i2++){
-let data13 = data12[i2];
-const _errs34 = errors;
-const _errs36 = errors;
-if(typeof data13 === "string"){
-if(!pattern124.test(data13)){
-return refuse(validate49, instancePath+"/volumes/" + i2, "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
-}
-}
-var valid8 = _errs36 === errors;
-if(valid8){
-const _errs37 = errors;
-if(typeof data13 === "string"){
-if(!pattern130.test(data13)){
-return refuse(validate49, instancePath+"/volumes/" + i2, "must match pattern \""+"^\\/[^:]*:\\/[^:]*(:[a-zA-Z,]+)?$"+"\"");
-}
-}
-var valid8 = _errs37 === errors;
-}
-if(errors === _errs34){
-if(typeof data13 === "string"){
-if(data13.length > 4096 && [...data13].length > 4096){
-return refuse(validate49, instancePath+"/volumes/" + i2, texts[28]);
-}
-}
-else {
-return refuse(validate49, instancePath+"/volumes/" + i2, texts[1]);
-}
-}
-var valid7 = _errs34 === errors;
-if(!valid7){
-break;
-}
-}
-}
-}
-else {
-return refuse(validate49, instancePath+"/volumes", texts[19]);
-}
-}
-var valid0 = _errs32 === errors;
-if(valid0){
-if(data.network !== undefined){
-let data14 = data.network;
-const _errs38 = errors;
-const _errs40 = errors;
-if(typeof data14 === "string"){
-if(!pattern124.test(data14)){
-return refuse(validate49, instancePath+"/network", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
-}
-}
-var valid9 = _errs40 === errors;
-if(valid9){
-const _errs41 = errors;
-if(typeof data14 === "string"){
-if(!pattern132.test(data14)){
-return refuse(validate49, instancePath+"/network", "must match pattern \""+"^[a-z0-9][a-z0-9_.:-]*$"+"\"");
-}
-}
-var valid9 = _errs41 === errors;
-}
-if(errors === _errs38){
-if(typeof data14 === "string"){
-if(data14.length > 4096 && [...data14].length > 4096){
-return refuse(validate49, instancePath+"/network", texts[28]);
-}
-}
-else {
-return refuse(validate49, instancePath+"/network", texts[1]);
-}
-}
-var valid0 = _errs38 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.user !== undefined){
-let data15 = data.user;
-const _errs42 = errors;
-const _errs44 = errors;
-if(typeof data15 === "string"){
-if(!pattern124.test(data15)){
-return refuse(validate49, instancePath+"/user", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
-}
-}
-var valid10 = _errs44 === errors;
-if(valid10){
-const _errs45 = errors;
-if(typeof data15 === "string"){
-if(!pattern134.test(data15)){
-return refuse(validate49, instancePath+"/user", "must match pattern \""+"^[A-Za-z0-9_][A-Za-z0-9_.-]*(:[A-Za-z0-9_][A-Za-z0-9_.-]*)?$"+"\"");
-}
-}
-var valid10 = _errs45 === errors;
-}
-if(errors === _errs42){
-if(typeof data15 === "string"){
-if(data15.length > 4096 && [...data15].length > 4096){
-return refuse(validate49, instancePath+"/user", texts[28]);
-}
-}
-else {
-return refuse(validate49, instancePath+"/user", texts[1]);
-}
-}
-var valid0 = _errs42 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-const _errs46 = errors;
-if(typeof data.readOnly !== "boolean"){
-return refuse(validate49, instancePath+"/readOnly", texts[20]);
-}
-var valid0 = _errs46 === errors;
-if(valid0){
-let data17 = data.options;
-const _errs48 = errors;
-if(errors === _errs48){
-if(Array.isArray(data17)){
-if(data17.length > 100){
-return refuse(validate49, instancePath+"/options", texts[56]);
-}
-else {
-var valid11 = true;
-const len3 = data17.length;
-for(let i3=0; i3<len3; i3++){
-let data18 = data17[i3];
-const _errs50 = errors;
-if(errors === _errs50){
-if(typeof data18 === "string"){
-if(!pattern124.test(data18)){
-return refuse(validate49, instancePath+"/options/" + i3, "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
-}
-else {
-if(data18.length > 4096 && [...data18].length > 4096){
-return refuse(validate49, instancePath+"/options/" + i3, texts[28]);
-}
-}
-}
-else {
-return refuse(validate49, instancePath+"/options/" + i3, texts[1]);
-}
-}
-var valid11 = _errs50 === errors;
-if(!valid11){
-break;
-}
-}
-}
-}
-else {
-return refuse(validate49, instancePath+"/options", texts[19]);
-}
-}
-var valid0 = _errs48 === errors;
-if(valid0){
-let data19 = data.after;
-const _errs52 = errors;
-if(errors === _errs52){
-if(Array.isArray(data19)){
-if(data19.length > 50){
-return refuse(validate49, instancePath+"/after", texts[61]);
-}
-else {
-var valid12 = true;
-const len4 = data19.length;
-for(let i4=0; i4<len4; i4++){
-let data20 = data19[i4];
-const _errs54 = errors;
-const _errs56 = errors;
-if(typeof data20 === "string"){
-if(!pattern124.test(data20)){
-return refuse(validate49, instancePath+"/after/" + i4, "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
-}
-}
-var valid13 = _errs56 === errors;
-if(valid13){
-const _errs57 = errors;
-if(typeof data20 === "string"){
-if(!pattern137.test(data20)){
-return refuse(validate49, instancePath+"/after/" + i4, "must match pattern \""+"^[A-Za-z0-9:_.\\\\@-]+$"+"\"");
-}
-}
-var valid13 = _errs57 === errors;
-}
-if(errors === _errs54){
-if(typeof data20 === "string"){
-if(data20.length > 4096 && [...data20].length > 4096){
-return refuse(validate49, instancePath+"/after/" + i4, texts[28]);
-}
-}
-else {
-return refuse(validate49, instancePath+"/after/" + i4, texts[1]);
-}
-}
-var valid12 = _errs54 === errors;
-if(!valid12){
-break;
-}
-}
-}
-}
-else {
-return refuse(validate49, instancePath+"/after", texts[19]);
-}
-}
-var valid0 = _errs52 === errors;
-if(valid0){
-let data21 = data.stopSeconds;
-const _errs58 = errors;
-if(!(((typeof data21 == "number") && (!(data21 % 1) && !isNaN(data21))) && (isFinite(data21)))){
-return refuse(validate49, instancePath+"/stopSeconds", texts[3]);
-}
-if(errors === _errs58){
-if((typeof data21 == "number") && (isFinite(data21))){
-if(data21 > 86400 || isNaN(data21)){
-return refuse(validate49, instancePath+"/stopSeconds", texts[78]);
-}
-else {
-if(data21 < 1 || isNaN(data21)){
-return refuse(validate49, instancePath+"/stopSeconds", texts[5]);
-}
-}
-}
-}
-var valid0 = _errs58 === errors;
-}
-}
-}
-}
-}
-}
-}
-}
-}
-}
-}
-}
-}
-}
-}
-}
-else {
-return refuse(validate49, instancePath, texts[12]);
-}
-}
-validate49.errors = vErrors;
-return errors === 0;
-}
-
-export const params_directory = validate50;
-const schema60 = {};
-
-function validate50(data, {instancePath=""}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(isTable(data)){
-let missing0;
-if((data.path === undefined) && (missing0 = "path")){
-return refuse(validate50, instancePath, lacking(missing0));
-}
-else {
-const _errs1 = errors;
-for(const key0 in data){
-if(!(((((key0 === "path") || (key0 === "owner")) || (key0 === "group")) || (key0 === "mode")) || (key0 === "parents"))){
-return refuse(validate50, instancePath, texts[0]);
-break;
-}
-}
-if(_errs1 === errors){
-if(data.path !== undefined){
-let data0 = data.path;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern30.test(data0)){
-return refuse(validate50, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
-}
-else {
-if(data0.length > 4096 && [...data0].length > 4096){
-return refuse(validate50, instancePath+"/path", texts[28]);
-}
-}
-}
-else {
-return refuse(validate50, instancePath+"/path", texts[1]);
-}
-}
-var valid0 = _errs2 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.owner !== undefined){
-let data1 = data.owner;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern31.test(data1)){
-return refuse(validate50, instancePath+"/owner", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
-}
-}
-else {
-return refuse(validate50, instancePath+"/owner", texts[1]);
-}
-}
-var valid0 = _errs4 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.group !== undefined){
-let data2 = data.group;
-const _errs6 = errors;
-if(errors === _errs6){
-if(typeof data2 === "string"){
-if(!pattern31.test(data2)){
-return refuse(validate50, instancePath+"/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
-}
-}
-else {
-return refuse(validate50, instancePath+"/group", texts[1]);
-}
-}
-var valid0 = _errs6 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.mode !== undefined){
-let data3 = data.mode;
-const _errs8 = errors;
-if(!(((typeof data3 == "number") && (!(data3 % 1) && !isNaN(data3))) && (isFinite(data3)))){
-return refuse(validate50, instancePath+"/mode", texts[3]);
-}
-if(errors === _errs8){
-if((typeof data3 == "number") && (isFinite(data3))){
-if(data3 > 4095 || isNaN(data3)){
-return refuse(validate50, instancePath+"/mode", texts[51]);
-}
-else {
-if(data3 < 0 || isNaN(data3)){
-return refuse(validate50, instancePath+"/mode", texts[6]);
-}
-}
-}
-}
-var valid0 = _errs8 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.parents !== undefined){
-const _errs10 = errors;
-if(typeof data.parents !== "boolean"){
-return refuse(validate50, instancePath+"/parents", texts[20]);
-}
-var valid0 = _errs10 === errors;
-}
-else {
-var valid0 = true;
-}
-}
-}
-}
-}
-}
-}
-}
-else {
-return refuse(validate50, instancePath, texts[12]);
-}
-}
-validate50.errors = vErrors;
-return errors === 0;
-}
-
-export const params_dnsRecord = validate51;
-const schema61 = {};
-const pattern141 = new RegExp("^(\\*\\.)?[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?(\\.[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?)+$", "u");
-const pattern142 = new RegExp("^[^\\p{Cc}]*$", "u");
-const pattern143 = new RegExp("^[A-Za-z0-9:][A-Za-z0-9:.-]*$", "u");
-
-function validate51(data, {instancePath=""}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(isTable(data)){
-if(data.type === undefined){
-data.type = "A";
-}
-if(data.ttl === undefined){
-data.ttl = 300;
-}
-if(data.port === undefined){
-data.port = 53;
-}
-let missing0;
-if((((data.name === undefined) && (missing0 = "name")) || ((data.values === undefined) && (missing0 = "values"))) || ((data.server === undefined) && (missing0 = "server"))){
-return refuse(validate51, instancePath, lacking(missing0));
-}
-else {
-const _errs1 = errors;
-for(const key0 in data){
-if(!(((((((key0 === "name") || (key0 === "type")) || (key0 === "values")) || (key0 === "ttl")) || (key0 === "server")) || (key0 === "port")) || (key0 === "keyFile"))){
-return refuse(validate51, instancePath, texts[0]);
-break;
-}
-}
-if(_errs1 === errors){
-if(data.name !== undefined){
-let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern141.test(data0)){
-return refuse(validate51, instancePath+"/name", "must match pattern \""+"^(\\*\\.)?[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?(\\.[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?)+$"+"\"");
-}
-else {
-if(data0.length > 253 && [...data0].length > 253){
-return refuse(validate51, instancePath+"/name", texts[34]);
-}
-}
-}
-else {
-return refuse(validate51, instancePath+"/name", texts[1]);
-}
-}
-var valid0 = _errs2 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-let data1 = data.type;
-const _errs4 = errors;
-if(typeof data1 !== "string"){
-return refuse(validate51, instancePath+"/type", texts[1]);
-}
-if(!(((((((((data1 === "A") || (data1 === "AAAA")) || (data1 === "CAA")) || (data1 === "CNAME")) || (data1 === "MX")) || (data1 === "NS")) || (data1 === "PTR")) || (data1 === "SRV")) || (data1 === "TXT"))){
-return refuse(validate51, instancePath+"/type", texts[29]);
-}
-var valid0 = _errs4 === errors;
-if(valid0){
-if(data.values !== undefined){
-let data2 = data.values;
-const _errs6 = errors;
-if(errors === _errs6){
-if(Array.isArray(data2)){
-if(data2.length > 100){
-return refuse(validate51, instancePath+"/values", texts[56]);
-}
-else {
-if(data2.length < 1){
-return refuse(validate51, instancePath+"/values", texts[22]);
-}
-else {
-var valid1 = true;
-const len0 = data2.length;
-for(let i0=0; i0<len0; i0++){
-let data3 = data2[i0];
-const _errs8 = errors;
-if(errors === _errs8){
-if(typeof data3 === "string"){
-if(!pattern142.test(data3)){
-return refuse(validate51, instancePath+"/values/" + i0, "must match pattern \""+"^[^\\p{Cc}]*$"+"\"");
-}
-else {
-if(data3.length > 4000 && [...data3].length > 4000){
-return refuse(validate51, instancePath+"/values/" + i0, texts[79]);
-}
-else {
-if(data3.length < 1){
-return refuse(validate51, instancePath+"/values/" + i0, texts[15]);
-}
-}
-}
-}
-else {
-return refuse(validate51, instancePath+"/values/" + i0, texts[1]);
-}
-}
-var valid1 = _errs8 === errors;
-if(!valid1){
-break;
-}
-}
-}
-}
-}
-else {
-return refuse(validate51, instancePath+"/values", texts[19]);
-}
-}
-var valid0 = _errs6 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-let data4 = data.ttl;
-const _errs10 = errors;
-if(!(((typeof data4 == "number") && (!(data4 % 1) && !isNaN(data4))) && (isFinite(data4)))){
-return refuse(validate51, instancePath+"/ttl", texts[3]);
-}
-if(errors === _errs10){
-if((typeof data4 == "number") && (isFinite(data4))){
-if(data4 > 2147483647 || isNaN(data4)){
-return refuse(validate51, instancePath+"/ttl", texts[80]);
-}
-else {
-if(data4 < 0 || isNaN(data4)){
-return refuse(validate51, instancePath+"/ttl", texts[6]);
-}
-}
-}
-}
-var valid0 = _errs10 === errors;
-if(valid0){
-if(data.server !== undefined){
-let data5 = data.server;
-const _errs12 = errors;
-if(errors === _errs12){
-if(typeof data5 === "string"){
-if(!pattern143.test(data5)){
-return refuse(validate51, instancePath+"/server", "must match pattern \""+"^[A-Za-z0-9:][A-Za-z0-9:.-]*$"+"\"");
-}
-else {
-if(data5.length > 253 && [...data5].length > 253){
-return refuse(validate51, instancePath+"/server", texts[34]);
-}
-}
-}
-else {
-return refuse(validate51, instancePath+"/server", texts[1]);
-}
-}
-var valid0 = _errs12 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-let data6 = data.port;
-const _errs14 = errors;
-if(!(((typeof data6 == "number") && (!(data6 % 1) && !isNaN(data6))) && (isFinite(data6)))){
-return refuse(validate51, instancePath+"/port", texts[3]);
-}
-if(errors === _errs14){
-if((typeof data6 == "number") && (isFinite(data6))){
-if(data6 > 65535 || isNaN(data6)){
-return refuse(validate51, instancePath+"/port", texts[24]);
-}
-else {
-if(data6 < 1 || isNaN(data6)){
-return refuse(validate51, instancePath+"/port", texts[5]);
-}
-}
-}
-}
-var valid0 = _errs14 === errors;
-if(valid0){
-if(data.keyFile !== undefined){
-let data7 = data.keyFile;
-const _errs16 = errors;
-if(errors === _errs16){
-if(typeof data7 === "string"){
-if(!pattern30.test(data7)){
-return refuse(validate51, instancePath+"/keyFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
-}
-else {
-if(data7.length > 4096 && [...data7].length > 4096){
-return refuse(validate51, instancePath+"/keyFile", texts[28]);
-}
-}
-}
-else {
-return refuse(validate51, instancePath+"/keyFile", texts[1]);
-}
-}
-var valid0 = _errs16 === errors;
-}
-else {
-var valid0 = true;
-}
-}
-}
-}
-}
-}
-}
-}
-}
-}
-else {
-return refuse(validate51, instancePath, texts[12]);
-}
-}
-validate51.errors = vErrors;
-return errors === 0;
-}
-
-export const params_file = validate52;
-const schema62 = {"properties":{"path":0,"content":0,"encoding":0,"seed":0,"keys":0,"absentKeys":0,"format":0,"lines":0,"blocks":0,"marks":0,"comment":0,"owner":0,"group":0,"mode":0,"keepOwnership":0,"replacesLink":0,"validate":0}};
-const pattern146 = new RegExp("^[^\\s#]\\S*( \\S+)*$", "u");
-const pattern149 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._:/-]*( [A-Za-z0-9._:/-]+)*$", "u");
-const pattern150 = new RegExp("^[^\\s\\w]+$", "u");
-
-function validate52(data, {instancePath=""}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(isTable(data)){
-if(data.encoding === undefined){
-data.encoding = "utf8";
-}
-let missing0;
-if((data.path === undefined) && (missing0 = "path")){
-return refuse(validate52, instancePath, lacking(missing0));
-}
-else {
-const _errs1 = errors;
-for(const key0 in data){
-if(!(func1.call(schema62.properties, key0))){
-return refuse(validate52, instancePath, texts[0]);
-break;
-}
-}
-if(_errs1 === errors){
-if(data.path !== undefined){
-let data0 = data.path;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern30.test(data0)){
-return refuse(validate52, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
-}
-else {
-if(data0.length > 4096 && [...data0].length > 4096){
-return refuse(validate52, instancePath+"/path", texts[28]);
-}
-}
-}
-else {
-return refuse(validate52, instancePath+"/path", texts[1]);
-}
-}
-var valid0 = _errs2 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
 if(data.content !== undefined){
 let data1 = data.content;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(data1.length > 8000000 && [...data1].length > 8000000){
-return refuse(validate52, instancePath+"/content", texts[81]);
+return refuse(validate36, instancePath+"/content", texts[71]);
 }
 }
 else {
-return refuse(validate52, instancePath+"/content", texts[1]);
+return refuse(validate36, instancePath+"/content", texts[1]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -11487,10 +8101,10 @@ if(valid0){
 let data2 = data.encoding;
 const _errs6 = errors;
 if(typeof data2 !== "string"){
-return refuse(validate52, instancePath+"/encoding", texts[1]);
+return refuse(validate36, instancePath+"/encoding", texts[1]);
 }
 if(!((data2 === "utf8") || (data2 === "base64"))){
-return refuse(validate52, instancePath+"/encoding", texts[29]);
+return refuse(validate36, instancePath+"/encoding", texts[29]);
 }
 var valid0 = _errs6 === errors;
 if(valid0){
@@ -11500,11 +8114,11 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data3 === "string"){
 if(data3.length > 8000000 && [...data3].length > 8000000){
-return refuse(validate52, instancePath+"/seed", texts[81]);
+return refuse(validate36, instancePath+"/seed", texts[71]);
 }
 }
 else {
-return refuse(validate52, instancePath+"/seed", texts[1]);
+return refuse(validate36, instancePath+"/seed", texts[1]);
 }
 }
 var valid0 = _errs8 === errors;
@@ -11522,7 +8136,7 @@ for(const key1 in data4){
 const _errs12 = errors;
 if(errors === _errs12){
 if(typeof key1 === "string"){
-if(!pattern146.test(key1)){
+if(!pattern95.test(key1)){
 vErrors = noted(vErrors, instancePath+"/keys", "must match pattern \""+"^[^\\s#]\\S*( \\S+)*$"+"\"");
 errors++;
 }
@@ -11548,7 +8162,7 @@ var valid1 = _errs12 === errors;
 if(!valid1){
 vErrors = noted(vErrors, instancePath+"/keys", texts[44]);
 errors++;
-validate52.errors = vErrors;
+validate36.errors = vErrors;
 return false;
 break;
 }
@@ -11623,7 +8237,7 @@ valid3 = valid3 || _valid0;
 if(!valid3){
 vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), texts[8]);
 errors++;
-validate52.errors = vErrors;
+validate36.errors = vErrors;
 return false;
 }
 else {
@@ -11645,7 +8259,7 @@ break;
 }
 }
 else {
-return refuse(validate52, instancePath+"/keys", texts[12]);
+return refuse(validate36, instancePath+"/keys", texts[12]);
 }
 }
 var valid0 = _errs10 === errors;
@@ -11660,7 +8274,7 @@ const _errs32 = errors;
 if(errors === _errs32){
 if(Array.isArray(data6)){
 if(data6.length > 1000){
-return refuse(validate52, instancePath+"/absentKeys", texts[49]);
+return refuse(validate36, instancePath+"/absentKeys", texts[49]);
 }
 else {
 var valid5 = true;
@@ -11670,22 +8284,22 @@ let data7 = data6[i0];
 const _errs34 = errors;
 if(errors === _errs34){
 if(typeof data7 === "string"){
-if(!pattern146.test(data7)){
-return refuse(validate52, instancePath+"/absentKeys/" + i0, "must match pattern \""+"^[^\\s#]\\S*( \\S+)*$"+"\"");
+if(!pattern95.test(data7)){
+return refuse(validate36, instancePath+"/absentKeys/" + i0, "must match pattern \""+"^[^\\s#]\\S*( \\S+)*$"+"\"");
 }
 else {
 if(data7.length > 256 && [...data7].length > 256){
-return refuse(validate52, instancePath+"/absentKeys/" + i0, texts[30]);
+return refuse(validate36, instancePath+"/absentKeys/" + i0, texts[30]);
 }
 else {
 if(data7.length < 1){
-return refuse(validate52, instancePath+"/absentKeys/" + i0, texts[15]);
+return refuse(validate36, instancePath+"/absentKeys/" + i0, texts[15]);
 }
 }
 }
 }
 else {
-return refuse(validate52, instancePath+"/absentKeys/" + i0, texts[1]);
+return refuse(validate36, instancePath+"/absentKeys/" + i0, texts[1]);
 }
 }
 var valid5 = _errs34 === errors;
@@ -11696,7 +8310,7 @@ break;
 }
 }
 else {
-return refuse(validate52, instancePath+"/absentKeys", texts[19]);
+return refuse(validate36, instancePath+"/absentKeys", texts[19]);
 }
 }
 var valid0 = _errs32 === errors;
@@ -11709,10 +8323,10 @@ if(data.format !== undefined){
 let data8 = data.format;
 const _errs36 = errors;
 if(typeof data8 !== "string"){
-return refuse(validate52, instancePath+"/format", texts[1]);
+return refuse(validate36, instancePath+"/format", texts[1]);
 }
 if(!((((((data8 === "redis") || (data8 === "equals")) || (data8 === "space")) || (data8 === "ini")) || (data8 === "yaml")) || (data8 === "json"))){
-return refuse(validate52, instancePath+"/format", texts[29]);
+return refuse(validate36, instancePath+"/format", texts[29]);
 }
 var valid0 = _errs36 === errors;
 }
@@ -11726,7 +8340,7 @@ const _errs38 = errors;
 if(errors === _errs38){
 if(Array.isArray(data9)){
 if(data9.length > 1000){
-return refuse(validate52, instancePath+"/lines", texts[49]);
+return refuse(validate36, instancePath+"/lines", texts[49]);
 }
 else {
 var valid6 = true;
@@ -11739,7 +8353,7 @@ if(isTable(data10)){
 const _errs42 = errors;
 for(const key4 in data10){
 if(!((((((key4 === "line") || (key4 === "match")) || (key4 === "absent")) || (key4 === "after")) || (key4 === "before")) || (key4 === "last"))){
-return refuse(validate52, instancePath+"/lines/" + i1, texts[0]);
+return refuse(validate36, instancePath+"/lines/" + i1, texts[0]);
 break;
 }
 }
@@ -11749,17 +8363,17 @@ let data11 = data10.line;
 const _errs43 = errors;
 if(errors === _errs43){
 if(typeof data11 === "string"){
-if(!pattern87.test(data11)){
-return refuse(validate52, instancePath+"/lines/" + i1+"/line", "must match pattern \""+"^[^\\n\\r]*$"+"\"");
+if(!pattern84.test(data11)){
+return refuse(validate36, instancePath+"/lines/" + i1+"/line", "must match pattern \""+"^[^\\n\\r]*$"+"\"");
 }
 else {
 if(data11.length > 10000 && [...data11].length > 10000){
-return refuse(validate52, instancePath+"/lines/" + i1+"/line", texts[82]);
+return refuse(validate36, instancePath+"/lines/" + i1+"/line", texts[72]);
 }
 }
 }
 else {
-return refuse(validate52, instancePath+"/lines/" + i1+"/line", texts[1]);
+return refuse(validate36, instancePath+"/lines/" + i1+"/line", texts[1]);
 }
 }
 var valid7 = _errs43 === errors;
@@ -11774,16 +8388,16 @@ const _errs45 = errors;
 if(errors === _errs45){
 if(typeof data12 === "string"){
 if(data12.length > 1000 && [...data12].length > 1000){
-return refuse(validate52, instancePath+"/lines/" + i1+"/match", texts[69]);
+return refuse(validate36, instancePath+"/lines/" + i1+"/match", texts[68]);
 }
 else {
 if(data12.length < 1){
-return refuse(validate52, instancePath+"/lines/" + i1+"/match", texts[15]);
+return refuse(validate36, instancePath+"/lines/" + i1+"/match", texts[15]);
 }
 }
 }
 else {
-return refuse(validate52, instancePath+"/lines/" + i1+"/match", texts[1]);
+return refuse(validate36, instancePath+"/lines/" + i1+"/match", texts[1]);
 }
 }
 var valid7 = _errs45 === errors;
@@ -11795,7 +8409,7 @@ if(valid7){
 if(data10.absent !== undefined){
 const _errs47 = errors;
 if(typeof data10.absent !== "boolean"){
-return refuse(validate52, instancePath+"/lines/" + i1+"/absent", texts[20]);
+return refuse(validate36, instancePath+"/lines/" + i1+"/absent", texts[20]);
 }
 var valid7 = _errs47 === errors;
 }
@@ -11809,16 +8423,16 @@ const _errs49 = errors;
 if(errors === _errs49){
 if(typeof data14 === "string"){
 if(data14.length > 1000 && [...data14].length > 1000){
-return refuse(validate52, instancePath+"/lines/" + i1+"/after", texts[69]);
+return refuse(validate36, instancePath+"/lines/" + i1+"/after", texts[68]);
 }
 else {
 if(data14.length < 1){
-return refuse(validate52, instancePath+"/lines/" + i1+"/after", texts[15]);
+return refuse(validate36, instancePath+"/lines/" + i1+"/after", texts[15]);
 }
 }
 }
 else {
-return refuse(validate52, instancePath+"/lines/" + i1+"/after", texts[1]);
+return refuse(validate36, instancePath+"/lines/" + i1+"/after", texts[1]);
 }
 }
 var valid7 = _errs49 === errors;
@@ -11833,16 +8447,16 @@ const _errs51 = errors;
 if(errors === _errs51){
 if(typeof data15 === "string"){
 if(data15.length > 1000 && [...data15].length > 1000){
-return refuse(validate52, instancePath+"/lines/" + i1+"/before", texts[69]);
+return refuse(validate36, instancePath+"/lines/" + i1+"/before", texts[68]);
 }
 else {
 if(data15.length < 1){
-return refuse(validate52, instancePath+"/lines/" + i1+"/before", texts[15]);
+return refuse(validate36, instancePath+"/lines/" + i1+"/before", texts[15]);
 }
 }
 }
 else {
-return refuse(validate52, instancePath+"/lines/" + i1+"/before", texts[1]);
+return refuse(validate36, instancePath+"/lines/" + i1+"/before", texts[1]);
 }
 }
 var valid7 = _errs51 === errors;
@@ -11854,7 +8468,7 @@ if(valid7){
 if(data10.last !== undefined){
 const _errs53 = errors;
 if(typeof data10.last !== "boolean"){
-return refuse(validate52, instancePath+"/lines/" + i1+"/last", texts[20]);
+return refuse(validate36, instancePath+"/lines/" + i1+"/last", texts[20]);
 }
 var valid7 = _errs53 === errors;
 }
@@ -11869,7 +8483,7 @@ var valid7 = true;
 }
 }
 else {
-return refuse(validate52, instancePath+"/lines/" + i1, texts[12]);
+return refuse(validate36, instancePath+"/lines/" + i1, texts[12]);
 }
 }
 var valid6 = _errs40 === errors;
@@ -11880,7 +8494,7 @@ break;
 }
 }
 else {
-return refuse(validate52, instancePath+"/lines", texts[19]);
+return refuse(validate36, instancePath+"/lines", texts[19]);
 }
 }
 var valid0 = _errs38 === errors;
@@ -11898,13 +8512,13 @@ for(const key5 in data17){
 const _errs57 = errors;
 if(errors === _errs57){
 if(typeof key5 === "string"){
-if(!pattern149.test(key5)){
+if(!pattern98.test(key5)){
 vErrors = noted(vErrors, instancePath+"/blocks", "must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9._:/-]*( [A-Za-z0-9._:/-]+)*$"+"\"");
 errors++;
 }
 else {
 if(key5.length > 100 && [...key5].length > 100){
-vErrors = noted(vErrors, instancePath+"/blocks", texts[57]);
+vErrors = noted(vErrors, instancePath+"/blocks", texts[50]);
 errors++;
 }
 }
@@ -11918,7 +8532,7 @@ var valid8 = _errs57 === errors;
 if(!valid8){
 vErrors = noted(vErrors, instancePath+"/blocks", texts[44]);
 errors++;
-validate52.errors = vErrors;
+validate36.errors = vErrors;
 return false;
 break;
 }
@@ -11930,11 +8544,11 @@ const _errs60 = errors;
 if(errors === _errs60){
 if(typeof data18 === "string"){
 if(data18.length > 1000000 && [...data18].length > 1000000){
-return refuse(validate52, instancePath+"/blocks/" + key6.replace(/[~/]/g, escaped), texts[50]);
+return refuse(validate36, instancePath+"/blocks/" + key6.replace(/[~/]/g, escaped), texts[73]);
 }
 }
 else {
-return refuse(validate52, instancePath+"/blocks/" + key6.replace(/[~/]/g, escaped), texts[1]);
+return refuse(validate36, instancePath+"/blocks/" + key6.replace(/[~/]/g, escaped), texts[1]);
 }
 }
 var valid9 = _errs60 === errors;
@@ -11945,7 +8559,7 @@ break;
 }
 }
 else {
-return refuse(validate52, instancePath+"/blocks", texts[12]);
+return refuse(validate36, instancePath+"/blocks", texts[12]);
 }
 }
 var valid0 = _errs55 === errors;
@@ -11958,10 +8572,10 @@ if(data.marks !== undefined){
 let data19 = data.marks;
 const _errs62 = errors;
 if(typeof data19 !== "string"){
-return refuse(validate52, instancePath+"/marks", texts[1]);
+return refuse(validate36, instancePath+"/marks", texts[1]);
 }
 if(!((data19 === "rolecall") || (data19 === "plain"))){
-return refuse(validate52, instancePath+"/marks", texts[29]);
+return refuse(validate36, instancePath+"/marks", texts[29]);
 }
 var valid0 = _errs62 === errors;
 }
@@ -11974,17 +8588,17 @@ let data20 = data.comment;
 const _errs64 = errors;
 if(errors === _errs64){
 if(typeof data20 === "string"){
-if(!pattern150.test(data20)){
-return refuse(validate52, instancePath+"/comment", "must match pattern \""+"^[^\\s\\w]+$"+"\"");
+if(!pattern99.test(data20)){
+return refuse(validate36, instancePath+"/comment", "must match pattern \""+"^[^\\s\\w]+$"+"\"");
 }
 else {
 if(data20.length > 10 && [...data20].length > 10){
-return refuse(validate52, instancePath+"/comment", texts[83]);
+return refuse(validate36, instancePath+"/comment", texts[74]);
 }
 }
 }
 else {
-return refuse(validate52, instancePath+"/comment", texts[1]);
+return refuse(validate36, instancePath+"/comment", texts[1]);
 }
 }
 var valid0 = _errs64 === errors;
@@ -11998,12 +8612,12 @@ let data21 = data.owner;
 const _errs66 = errors;
 if(errors === _errs66){
 if(typeof data21 === "string"){
-if(!pattern31.test(data21)){
-return refuse(validate52, instancePath+"/owner", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+if(!pattern47.test(data21)){
+return refuse(validate36, instancePath+"/owner", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
 else {
-return refuse(validate52, instancePath+"/owner", texts[1]);
+return refuse(validate36, instancePath+"/owner", texts[1]);
 }
 }
 var valid0 = _errs66 === errors;
@@ -12017,12 +8631,12 @@ let data22 = data.group;
 const _errs68 = errors;
 if(errors === _errs68){
 if(typeof data22 === "string"){
-if(!pattern31.test(data22)){
-return refuse(validate52, instancePath+"/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+if(!pattern47.test(data22)){
+return refuse(validate36, instancePath+"/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
 else {
-return refuse(validate52, instancePath+"/group", texts[1]);
+return refuse(validate36, instancePath+"/group", texts[1]);
 }
 }
 var valid0 = _errs68 === errors;
@@ -12035,16 +8649,16 @@ if(data.mode !== undefined){
 let data23 = data.mode;
 const _errs70 = errors;
 if(!(((typeof data23 == "number") && (!(data23 % 1) && !isNaN(data23))) && (isFinite(data23)))){
-return refuse(validate52, instancePath+"/mode", texts[3]);
+return refuse(validate36, instancePath+"/mode", texts[3]);
 }
 if(errors === _errs70){
 if((typeof data23 == "number") && (isFinite(data23))){
 if(data23 > 4095 || isNaN(data23)){
-return refuse(validate52, instancePath+"/mode", texts[51]);
+return refuse(validate36, instancePath+"/mode", texts[54]);
 }
 else {
 if(data23 < 0 || isNaN(data23)){
-return refuse(validate52, instancePath+"/mode", texts[6]);
+return refuse(validate36, instancePath+"/mode", texts[6]);
 }
 }
 }
@@ -12058,7 +8672,7 @@ if(valid0){
 if(data.keepOwnership !== undefined){
 const _errs72 = errors;
 if(typeof data.keepOwnership !== "boolean"){
-return refuse(validate52, instancePath+"/keepOwnership", texts[20]);
+return refuse(validate36, instancePath+"/keepOwnership", texts[20]);
 }
 var valid0 = _errs72 === errors;
 }
@@ -12069,7 +8683,7 @@ if(valid0){
 if(data.replacesLink !== undefined){
 const _errs74 = errors;
 if(typeof data.replacesLink !== "boolean"){
-return refuse(validate52, instancePath+"/replacesLink", texts[20]);
+return refuse(validate36, instancePath+"/replacesLink", texts[20]);
 }
 var valid0 = _errs74 === errors;
 }
@@ -12083,11 +8697,11 @@ const _errs76 = errors;
 if(errors === _errs76){
 if(Array.isArray(data26)){
 if(data26.length > 256){
-return refuse(validate52, instancePath+"/validate", texts[33]);
+return refuse(validate36, instancePath+"/validate", texts[33]);
 }
 else {
 if(data26.length < 1){
-return refuse(validate52, instancePath+"/validate", texts[22]);
+return refuse(validate36, instancePath+"/validate", texts[22]);
 }
 else {
 var valid10 = true;
@@ -12098,11 +8712,11 @@ const _errs78 = errors;
 if(errors === _errs78){
 if(typeof data27 === "string"){
 if(data27.length > 65536 && [...data27].length > 65536){
-return refuse(validate52, instancePath+"/validate/" + i2, texts[18]);
+return refuse(validate36, instancePath+"/validate/" + i2, texts[18]);
 }
 }
 else {
-return refuse(validate52, instancePath+"/validate/" + i2, texts[1]);
+return refuse(validate36, instancePath+"/validate/" + i2, texts[1]);
 }
 }
 var valid10 = _errs78 === errors;
@@ -12114,7 +8728,7 @@ break;
 }
 }
 else {
-return refuse(validate52, instancePath+"/validate", texts[19]);
+return refuse(validate36, instancePath+"/validate", texts[19]);
 }
 }
 var valid0 = _errs76 === errors;
@@ -12142,34 +8756,191 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate52, instancePath, texts[12]);
+return refuse(validate36, instancePath, texts[12]);
 }
 }
-validate52.errors = vErrors;
+validate36.errors = vErrors;
 return errors === 0;
 }
 
-export const params_group = validate53;
-const schema63 = {};
-const pattern153 = new RegExp("^[A-Za-z_][A-Za-z0-9_.-]*\\$?$", "u");
+export const params_filesystem = validate37;
+const schema47 = {};
+const pattern103 = new RegExp("^[A-Za-z0-9_.-]{1,12}$", "u");
 
-function validate53(data, {instancePath=""}={}){
+function validate37(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
-if(data.system === undefined){
-data.system = false;
-}
 let missing0;
-if((data.name === undefined) && (missing0 = "name")){
-return refuse(validate53, instancePath, lacking(missing0));
+if(((data.device === undefined) && (missing0 = "device")) || ((data.type === undefined) && (missing0 = "type"))){
+return refuse(validate37, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
-if(!(((key0 === "name") || (key0 === "gid")) || (key0 === "system"))){
-return refuse(validate53, instancePath, texts[0]);
+if(!((((key0 === "device") || (key0 === "type")) || (key0 === "label")) || (key0 === "options"))){
+return refuse(validate37, instancePath, texts[0]);
+break;
+}
+}
+if(_errs1 === errors){
+if(data.device !== undefined){
+let data0 = data.device;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern30.test(data0)){
+return refuse(validate37, instancePath+"/device", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+}
+else {
+if(data0.length > 4096 && [...data0].length > 4096){
+return refuse(validate37, instancePath+"/device", texts[28]);
+}
+}
+}
+else {
+return refuse(validate37, instancePath+"/device", texts[1]);
+}
+}
+var valid0 = _errs2 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.type !== undefined){
+let data1 = data.type;
+const _errs4 = errors;
+if(typeof data1 !== "string"){
+return refuse(validate37, instancePath+"/type", texts[1]);
+}
+if(!(((data1 === "ext4") || (data1 === "xfs")) || (data1 === "btrfs"))){
+return refuse(validate37, instancePath+"/type", texts[29]);
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.label !== undefined){
+let data2 = data.label;
+const _errs6 = errors;
+if(errors === _errs6){
+if(typeof data2 === "string"){
+if(!pattern103.test(data2)){
+return refuse(validate37, instancePath+"/label", "must match pattern \""+"^[A-Za-z0-9_.-]{1,12}$"+"\"");
+}
+}
+else {
+return refuse(validate37, instancePath+"/label", texts[1]);
+}
+}
+var valid0 = _errs6 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.options !== undefined){
+let data3 = data.options;
+const _errs8 = errors;
+if(errors === _errs8){
+if(Array.isArray(data3)){
+if(data3.length > 256){
+return refuse(validate37, instancePath+"/options", texts[33]);
+}
+else {
+if(data3.length < 1){
+return refuse(validate37, instancePath+"/options", texts[22]);
+}
+else {
+var valid1 = true;
+const len0 = data3.length;
+for(let i0=0; i0<len0; i0++){
+let data4 = data3[i0];
+const _errs10 = errors;
+if(errors === _errs10){
+if(typeof data4 === "string"){
+if(data4.length > 65536 && [...data4].length > 65536){
+return refuse(validate37, instancePath+"/options/" + i0, texts[18]);
+}
+}
+else {
+return refuse(validate37, instancePath+"/options/" + i0, texts[1]);
+}
+}
+var valid1 = _errs10 === errors;
+if(!valid1){
+break;
+}
+}
+}
+}
+}
+else {
+return refuse(validate37, instancePath+"/options", texts[19]);
+}
+}
+var valid0 = _errs8 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate37, instancePath, texts[12]);
+}
+}
+validate37.errors = vErrors;
+return errors === 0;
+}
+
+export const params_firewall = validate38;
+const schema48 = {};
+const pattern104 = new RegExp("^[a-z][a-z0-9_]{0,30}$", "u");
+const pattern105 = new RegExp("^\\d{1,5}-\\d{1,5}$", "u");
+const pattern106 = new RegExp("^(\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-fA-F:]*:[0-9a-fA-F:.]*)(\\/\\d{1,3})?$", "u");
+const pattern107 = new RegExp("^[\\w .,:()/-]+$", "u");
+
+function validate38(data, {instancePath=""}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(isTable(data)){
+if(data.ingress === undefined){
+data.ingress = [];
+}
+if(data.egress === undefined){
+data.egress = [];
+}
+if(data.ingressPolicy === undefined){
+data.ingressPolicy = "drop";
+}
+if(data.egressPolicy === undefined){
+data.egressPolicy = "accept";
+}
+if(data.allowController === undefined){
+data.allowController = true;
+}
+if(data.undoAfterMs === undefined){
+data.undoAfterMs = 60000;
+}
+let missing0;
+if((data.name === undefined) && (missing0 = "name")){
+return refuse(validate38, instancePath, lacking(missing0));
+}
+else {
+const _errs1 = errors;
+for(const key0 in data){
+if(!(((((((key0 === "name") || (key0 === "ingress")) || (key0 === "egress")) || (key0 === "ingressPolicy")) || (key0 === "egressPolicy")) || (key0 === "allowController")) || (key0 === "undoAfterMs"))){
+return refuse(validate38, instancePath, texts[0]);
 break;
 }
 }
@@ -12179,17 +8950,641 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern153.test(data0)){
-return refuse(validate53, instancePath+"/name", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]*\\$?$"+"\"");
+if(!pattern104.test(data0)){
+return refuse(validate38, instancePath+"/name", "must match pattern \""+"^[a-z][a-z0-9_]{0,30}$"+"\"");
+}
+}
+else {
+return refuse(validate38, instancePath+"/name", texts[1]);
+}
+}
+var valid0 = _errs2 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+let data1 = data.ingress;
+const _errs4 = errors;
+if(errors === _errs4){
+if(Array.isArray(data1)){
+if(data1.length > 1000){
+return refuse(validate38, instancePath+"/ingress", texts[49]);
+}
+else {
+var valid1 = true;
+const len0 = data1.length;
+for(let i0=0; i0<len0; i0++){
+let data2 = data1[i0];
+const _errs6 = errors;
+if(errors === _errs6){
+if(isTable(data2)){
+if(data2.protocol === undefined){
+data2.protocol = "tcp";
+}
+if(data2.action === undefined){
+data2.action = "accept";
+}
+const _errs8 = errors;
+for(const key1 in data2){
+if(!(((((key1 === "protocol") || (key1 === "ports")) || (key1 === "peers")) || (key1 === "action")) || (key1 === "comment"))){
+return refuse(validate38, instancePath+"/ingress/" + i0, texts[0]);
+break;
+}
+}
+if(_errs8 === errors){
+let data3 = data2.protocol;
+const _errs9 = errors;
+if(typeof data3 !== "string"){
+return refuse(validate38, instancePath+"/ingress/" + i0+"/protocol", texts[1]);
+}
+if(!(((data3 === "tcp") || (data3 === "udp")) || (data3 === "any"))){
+return refuse(validate38, instancePath+"/ingress/" + i0+"/protocol", texts[29]);
+}
+var valid2 = _errs9 === errors;
+if(valid2){
+if(data2.ports !== undefined){
+let data4 = data2.ports;
+const _errs11 = errors;
+if(errors === _errs11){
+if(Array.isArray(data4)){
+if(data4.length > 100){
+return refuse(validate38, instancePath+"/ingress/" + i0+"/ports", texts[57]);
+}
+else {
+if(data4.length < 1){
+return refuse(validate38, instancePath+"/ingress/" + i0+"/ports", texts[22]);
+}
+else {
+var valid3 = true;
+const len1 = data4.length;
+for(let i1=0; i1<len1; i1++){
+let data5 = data4[i1];
+const _errs13 = errors;
+const _errs14 = errors;
+let valid4 = false;
+const _errs15 = errors;
+if(!(((typeof data5 == "number") && (!(data5 % 1) && !isNaN(data5))) && (isFinite(data5)))){
+vErrors = noted(vErrors, instancePath+"/ingress/" + i0+"/ports/" + i1, texts[3]);
+errors++;
+}
+if(errors === _errs15){
+if((typeof data5 == "number") && (isFinite(data5))){
+if(data5 > 65535 || isNaN(data5)){
+vErrors = noted(vErrors, instancePath+"/ingress/" + i0+"/ports/" + i1, texts[24]);
+errors++;
+}
+else {
+if(data5 < 1 || isNaN(data5)){
+vErrors = noted(vErrors, instancePath+"/ingress/" + i0+"/ports/" + i1, texts[5]);
+errors++;
+}
+}
+}
+}
+var _valid0 = _errs15 === errors;
+valid4 = valid4 || _valid0;
+const _errs17 = errors;
+if(errors === _errs17){
+if(typeof data5 === "string"){
+if(!pattern105.test(data5)){
+vErrors = noted(vErrors, instancePath+"/ingress/" + i0+"/ports/" + i1, "must match pattern \""+"^\\d{1,5}-\\d{1,5}$"+"\"");
+errors++;
+}
+}
+else {
+vErrors = noted(vErrors, instancePath+"/ingress/" + i0+"/ports/" + i1, texts[1]);
+errors++;
+}
+}
+var _valid0 = _errs17 === errors;
+valid4 = valid4 || _valid0;
+if(!valid4){
+vErrors = noted(vErrors, instancePath+"/ingress/" + i0+"/ports/" + i1, texts[8]);
+errors++;
+validate38.errors = vErrors;
+return false;
+}
+else {
+errors = _errs14;
+if(vErrors !== null){
+if(_errs14){
+vErrors.length = _errs14;
+}
+else {
+vErrors = null;
+}
+}
+}
+var valid3 = _errs13 === errors;
+if(!valid3){
+break;
+}
+}
+}
+}
+}
+else {
+return refuse(validate38, instancePath+"/ingress/" + i0+"/ports", texts[19]);
+}
+}
+var valid2 = _errs11 === errors;
+}
+else {
+var valid2 = true;
+}
+if(valid2){
+if(data2.peers !== undefined){
+let data6 = data2.peers;
+const _errs19 = errors;
+if(errors === _errs19){
+if(Array.isArray(data6)){
+if(data6.length > 1000){
+return refuse(validate38, instancePath+"/ingress/" + i0+"/peers", texts[49]);
+}
+else {
+if(data6.length < 1){
+return refuse(validate38, instancePath+"/ingress/" + i0+"/peers", texts[22]);
+}
+else {
+var valid5 = true;
+const len2 = data6.length;
+for(let i2=0; i2<len2; i2++){
+let data7 = data6[i2];
+const _errs21 = errors;
+if(errors === _errs21){
+if(typeof data7 === "string"){
+if(!pattern106.test(data7)){
+return refuse(validate38, instancePath+"/ingress/" + i0+"/peers/" + i2, "must match pattern \""+"^(\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-fA-F:]*:[0-9a-fA-F:.]*)(\\/\\d{1,3})?$"+"\"");
+}
+}
+else {
+return refuse(validate38, instancePath+"/ingress/" + i0+"/peers/" + i2, texts[1]);
+}
+}
+var valid5 = _errs21 === errors;
+if(!valid5){
+break;
+}
+}
+}
+}
+}
+else {
+return refuse(validate38, instancePath+"/ingress/" + i0+"/peers", texts[19]);
+}
+}
+var valid2 = _errs19 === errors;
+}
+else {
+var valid2 = true;
+}
+if(valid2){
+let data8 = data2.action;
+const _errs23 = errors;
+if(typeof data8 !== "string"){
+return refuse(validate38, instancePath+"/ingress/" + i0+"/action", texts[1]);
+}
+if(!(((data8 === "accept") || (data8 === "drop")) || (data8 === "reject"))){
+return refuse(validate38, instancePath+"/ingress/" + i0+"/action", texts[29]);
+}
+var valid2 = _errs23 === errors;
+if(valid2){
+if(data2.comment !== undefined){
+let data9 = data2.comment;
+const _errs25 = errors;
+if(errors === _errs25){
+if(typeof data9 === "string"){
+if(!pattern107.test(data9)){
+return refuse(validate38, instancePath+"/ingress/" + i0+"/comment", "must match pattern \""+"^[\\w .,:()/-]+$"+"\"");
+}
+else {
+if(data9.length > 100 && [...data9].length > 100){
+return refuse(validate38, instancePath+"/ingress/" + i0+"/comment", texts[50]);
+}
+}
+}
+else {
+return refuse(validate38, instancePath+"/ingress/" + i0+"/comment", texts[1]);
+}
+}
+var valid2 = _errs25 === errors;
+}
+else {
+var valid2 = true;
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate38, instancePath+"/ingress/" + i0, texts[12]);
+}
+}
+var valid1 = _errs6 === errors;
+if(!valid1){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate38, instancePath+"/ingress", texts[19]);
+}
+}
+var valid0 = _errs4 === errors;
+if(valid0){
+let data10 = data.egress;
+const _errs27 = errors;
+if(errors === _errs27){
+if(Array.isArray(data10)){
+if(data10.length > 1000){
+return refuse(validate38, instancePath+"/egress", texts[49]);
+}
+else {
+var valid6 = true;
+const len3 = data10.length;
+for(let i3=0; i3<len3; i3++){
+let data11 = data10[i3];
+const _errs29 = errors;
+if(errors === _errs29){
+if(isTable(data11)){
+if(data11.protocol === undefined){
+data11.protocol = "tcp";
+}
+if(data11.action === undefined){
+data11.action = "accept";
+}
+const _errs31 = errors;
+for(const key2 in data11){
+if(!((((((key2 === "protocol") || (key2 === "ports")) || (key2 === "peers")) || (key2 === "action")) || (key2 === "comment")) || (key2 === "user"))){
+return refuse(validate38, instancePath+"/egress/" + i3, texts[0]);
+break;
+}
+}
+if(_errs31 === errors){
+let data12 = data11.protocol;
+const _errs32 = errors;
+if(typeof data12 !== "string"){
+return refuse(validate38, instancePath+"/egress/" + i3+"/protocol", texts[1]);
+}
+if(!(((data12 === "tcp") || (data12 === "udp")) || (data12 === "any"))){
+return refuse(validate38, instancePath+"/egress/" + i3+"/protocol", texts[29]);
+}
+var valid7 = _errs32 === errors;
+if(valid7){
+if(data11.ports !== undefined){
+let data13 = data11.ports;
+const _errs34 = errors;
+if(errors === _errs34){
+if(Array.isArray(data13)){
+if(data13.length > 100){
+return refuse(validate38, instancePath+"/egress/" + i3+"/ports", texts[57]);
+}
+else {
+if(data13.length < 1){
+return refuse(validate38, instancePath+"/egress/" + i3+"/ports", texts[22]);
+}
+else {
+var valid8 = true;
+const len4 = data13.length;
+for(let i4=0; i4<len4; i4++){
+let data14 = data13[i4];
+const _errs36 = errors;
+const _errs37 = errors;
+let valid9 = false;
+const _errs38 = errors;
+if(!(((typeof data14 == "number") && (!(data14 % 1) && !isNaN(data14))) && (isFinite(data14)))){
+vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/ports/" + i4, texts[3]);
+errors++;
+}
+if(errors === _errs38){
+if((typeof data14 == "number") && (isFinite(data14))){
+if(data14 > 65535 || isNaN(data14)){
+vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/ports/" + i4, texts[24]);
+errors++;
+}
+else {
+if(data14 < 1 || isNaN(data14)){
+vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/ports/" + i4, texts[5]);
+errors++;
+}
+}
+}
+}
+var _valid1 = _errs38 === errors;
+valid9 = valid9 || _valid1;
+const _errs40 = errors;
+if(errors === _errs40){
+if(typeof data14 === "string"){
+if(!pattern105.test(data14)){
+vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/ports/" + i4, "must match pattern \""+"^\\d{1,5}-\\d{1,5}$"+"\"");
+errors++;
+}
+}
+else {
+vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/ports/" + i4, texts[1]);
+errors++;
+}
+}
+var _valid1 = _errs40 === errors;
+valid9 = valid9 || _valid1;
+if(!valid9){
+vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/ports/" + i4, texts[8]);
+errors++;
+validate38.errors = vErrors;
+return false;
+}
+else {
+errors = _errs37;
+if(vErrors !== null){
+if(_errs37){
+vErrors.length = _errs37;
+}
+else {
+vErrors = null;
+}
+}
+}
+var valid8 = _errs36 === errors;
+if(!valid8){
+break;
+}
+}
+}
+}
+}
+else {
+return refuse(validate38, instancePath+"/egress/" + i3+"/ports", texts[19]);
+}
+}
+var valid7 = _errs34 === errors;
+}
+else {
+var valid7 = true;
+}
+if(valid7){
+if(data11.peers !== undefined){
+let data15 = data11.peers;
+const _errs42 = errors;
+if(errors === _errs42){
+if(Array.isArray(data15)){
+if(data15.length > 1000){
+return refuse(validate38, instancePath+"/egress/" + i3+"/peers", texts[49]);
+}
+else {
+if(data15.length < 1){
+return refuse(validate38, instancePath+"/egress/" + i3+"/peers", texts[22]);
+}
+else {
+var valid10 = true;
+const len5 = data15.length;
+for(let i5=0; i5<len5; i5++){
+let data16 = data15[i5];
+const _errs44 = errors;
+const _errs45 = errors;
+let valid11 = false;
+const _errs46 = errors;
+if(errors === _errs46){
+if(typeof data16 === "string"){
+if(!pattern106.test(data16)){
+vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/peers/" + i5, "must match pattern \""+"^(\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-fA-F:]*:[0-9a-fA-F:.]*)(\\/\\d{1,3})?$"+"\"");
+errors++;
+}
+}
+else {
+vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/peers/" + i5, texts[1]);
+errors++;
+}
+}
+var _valid2 = _errs46 === errors;
+valid11 = valid11 || _valid2;
+const _errs48 = errors;
+if(typeof data16 !== "string"){
+vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/peers/" + i5, texts[1]);
+errors++;
+}
+if("self" !== data16){
+vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/peers/" + i5, texts[2]);
+errors++;
+}
+var _valid2 = _errs48 === errors;
+valid11 = valid11 || _valid2;
+if(!valid11){
+vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/peers/" + i5, texts[8]);
+errors++;
+validate38.errors = vErrors;
+return false;
+}
+else {
+errors = _errs45;
+if(vErrors !== null){
+if(_errs45){
+vErrors.length = _errs45;
+}
+else {
+vErrors = null;
+}
+}
+}
+var valid10 = _errs44 === errors;
+if(!valid10){
+break;
+}
+}
+}
+}
+}
+else {
+return refuse(validate38, instancePath+"/egress/" + i3+"/peers", texts[19]);
+}
+}
+var valid7 = _errs42 === errors;
+}
+else {
+var valid7 = true;
+}
+if(valid7){
+let data17 = data11.action;
+const _errs50 = errors;
+if(typeof data17 !== "string"){
+return refuse(validate38, instancePath+"/egress/" + i3+"/action", texts[1]);
+}
+if(!(((data17 === "accept") || (data17 === "drop")) || (data17 === "reject"))){
+return refuse(validate38, instancePath+"/egress/" + i3+"/action", texts[29]);
+}
+var valid7 = _errs50 === errors;
+if(valid7){
+if(data11.comment !== undefined){
+let data18 = data11.comment;
+const _errs52 = errors;
+if(errors === _errs52){
+if(typeof data18 === "string"){
+if(!pattern107.test(data18)){
+return refuse(validate38, instancePath+"/egress/" + i3+"/comment", "must match pattern \""+"^[\\w .,:()/-]+$"+"\"");
+}
+else {
+if(data18.length > 100 && [...data18].length > 100){
+return refuse(validate38, instancePath+"/egress/" + i3+"/comment", texts[50]);
+}
+}
+}
+else {
+return refuse(validate38, instancePath+"/egress/" + i3+"/comment", texts[1]);
+}
+}
+var valid7 = _errs52 === errors;
+}
+else {
+var valid7 = true;
+}
+if(valid7){
+if(data11.user !== undefined){
+let data19 = data11.user;
+const _errs54 = errors;
+if(errors === _errs54){
+if(typeof data19 === "string"){
+if(!pattern47.test(data19)){
+return refuse(validate38, instancePath+"/egress/" + i3+"/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+}
+}
+else {
+return refuse(validate38, instancePath+"/egress/" + i3+"/user", texts[1]);
+}
+}
+var valid7 = _errs54 === errors;
+}
+else {
+var valid7 = true;
+}
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate38, instancePath+"/egress/" + i3, texts[12]);
+}
+}
+var valid6 = _errs29 === errors;
+if(!valid6){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate38, instancePath+"/egress", texts[19]);
+}
+}
+var valid0 = _errs27 === errors;
+if(valid0){
+let data20 = data.ingressPolicy;
+const _errs56 = errors;
+if(typeof data20 !== "string"){
+return refuse(validate38, instancePath+"/ingressPolicy", texts[1]);
+}
+if(!((data20 === "accept") || (data20 === "drop"))){
+return refuse(validate38, instancePath+"/ingressPolicy", texts[29]);
+}
+var valid0 = _errs56 === errors;
+if(valid0){
+let data21 = data.egressPolicy;
+const _errs58 = errors;
+if(typeof data21 !== "string"){
+return refuse(validate38, instancePath+"/egressPolicy", texts[1]);
+}
+if(!((data21 === "accept") || (data21 === "drop"))){
+return refuse(validate38, instancePath+"/egressPolicy", texts[29]);
+}
+var valid0 = _errs58 === errors;
+if(valid0){
+const _errs60 = errors;
+if(typeof data.allowController !== "boolean"){
+return refuse(validate38, instancePath+"/allowController", texts[20]);
+}
+var valid0 = _errs60 === errors;
+if(valid0){
+let data23 = data.undoAfterMs;
+const _errs62 = errors;
+if(!(((typeof data23 == "number") && (!(data23 % 1) && !isNaN(data23))) && (isFinite(data23)))){
+return refuse(validate38, instancePath+"/undoAfterMs", texts[3]);
+}
+if(errors === _errs62){
+if((typeof data23 == "number") && (isFinite(data23))){
+if(data23 > 600000 || isNaN(data23)){
+return refuse(validate38, instancePath+"/undoAfterMs", texts[9]);
+}
+else {
+if(data23 < 10000 || isNaN(data23)){
+return refuse(validate38, instancePath+"/undoAfterMs", texts[75]);
+}
+}
+}
+}
+var valid0 = _errs62 === errors;
+}
+}
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate38, instancePath, texts[12]);
+}
+}
+validate38.errors = vErrors;
+return errors === 0;
+}
+
+export const params_group = validate39;
+const schema49 = {};
+const pattern112 = new RegExp("^[A-Za-z_][A-Za-z0-9_.-]*\\$?$", "u");
+
+function validate39(data, {instancePath=""}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(isTable(data)){
+if(data.system === undefined){
+data.system = false;
+}
+let missing0;
+if((data.name === undefined) && (missing0 = "name")){
+return refuse(validate39, instancePath, lacking(missing0));
+}
+else {
+const _errs1 = errors;
+for(const key0 in data){
+if(!(((key0 === "name") || (key0 === "gid")) || (key0 === "system"))){
+return refuse(validate39, instancePath, texts[0]);
+break;
+}
+}
+if(_errs1 === errors){
+if(data.name !== undefined){
+let data0 = data.name;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern112.test(data0)){
+return refuse(validate39, instancePath+"/name", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]*\\$?$"+"\"");
 }
 else {
 if(data0.length > 32 && [...data0].length > 32){
-return refuse(validate53, instancePath+"/name", texts[84]);
+return refuse(validate39, instancePath+"/name", texts[76]);
 }
 }
 }
 else {
-return refuse(validate53, instancePath+"/name", texts[1]);
+return refuse(validate39, instancePath+"/name", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -12202,16 +9597,16 @@ if(data.gid !== undefined){
 let data1 = data.gid;
 const _errs4 = errors;
 if(!(((typeof data1 == "number") && (!(data1 % 1) && !isNaN(data1))) && (isFinite(data1)))){
-return refuse(validate53, instancePath+"/gid", texts[3]);
+return refuse(validate39, instancePath+"/gid", texts[3]);
 }
 if(errors === _errs4){
 if((typeof data1 == "number") && (isFinite(data1))){
 if(data1 > 4294967294 || isNaN(data1)){
-return refuse(validate53, instancePath+"/gid", texts[85]);
+return refuse(validate39, instancePath+"/gid", texts[77]);
 }
 else {
 if(data1 < 0 || isNaN(data1)){
-return refuse(validate53, instancePath+"/gid", texts[6]);
+return refuse(validate39, instancePath+"/gid", texts[6]);
 }
 }
 }
@@ -12224,7 +9619,7 @@ var valid0 = true;
 if(valid0){
 const _errs6 = errors;
 if(typeof data.system !== "boolean"){
-return refuse(validate53, instancePath+"/system", texts[20]);
+return refuse(validate39, instancePath+"/system", texts[20]);
 }
 var valid0 = _errs6 === errors;
 }
@@ -12233,33 +9628,42 @@ var valid0 = _errs6 === errors;
 }
 }
 else {
-return refuse(validate53, instancePath, texts[12]);
+return refuse(validate39, instancePath, texts[12]);
 }
 }
-validate53.errors = vErrors;
+validate39.errors = vErrors;
 return errors === 0;
 }
 
-export const params_absent = validate54;
-const schema64 = {};
+export const params_guardedFile = validate40;
+const schema50 = {};
 
-function validate54(data, {instancePath=""}={}){
+function validate40(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
-if(data.recursive === undefined){
-data.recursive = false;
+if(data.owner === undefined){
+data.owner = "root";
+}
+if(data.group === undefined){
+data.group = "root";
+}
+if(data.mode === undefined){
+data.mode = 420;
+}
+if(data.undoAfterMs === undefined){
+data.undoAfterMs = 60000;
 }
 let missing0;
-if((data.path === undefined) && (missing0 = "path")){
-return refuse(validate54, instancePath, lacking(missing0));
+if((((data.path === undefined) && (missing0 = "path")) || ((data.content === undefined) && (missing0 = "content"))) || ((data.apply === undefined) && (missing0 = "apply"))){
+return refuse(validate40, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
-if(!((key0 === "path") || (key0 === "recursive"))){
-return refuse(validate54, instancePath, texts[0]);
+if(!((((((((key0 === "path") || (key0 === "content")) || (key0 === "apply")) || (key0 === "owner")) || (key0 === "group")) || (key0 === "mode")) || (key0 === "validate")) || (key0 === "undoAfterMs"))){
+return refuse(validate40, instancePath, texts[0]);
 break;
 }
 }
@@ -12270,16 +9674,16 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern30.test(data0)){
-return refuse(validate54, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+return refuse(validate40, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data0.length > 4096 && [...data0].length > 4096){
-return refuse(validate54, instancePath+"/path", texts[28]);
+return refuse(validate40, instancePath+"/path", texts[28]);
 }
 }
 }
 else {
-return refuse(validate54, instancePath+"/path", texts[1]);
+return refuse(validate40, instancePath+"/path", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -12288,9 +9692,685 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data.content !== undefined){
+let data1 = data.content;
 const _errs4 = errors;
-if(typeof data.recursive !== "boolean"){
-return refuse(validate54, instancePath+"/recursive", texts[20]);
+if(errors === _errs4){
+if(typeof data1 === "string"){
+if(data1.length > 1000000 && [...data1].length > 1000000){
+return refuse(validate40, instancePath+"/content", texts[73]);
+}
+}
+else {
+return refuse(validate40, instancePath+"/content", texts[1]);
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.apply !== undefined){
+let data2 = data.apply;
+const _errs6 = errors;
+if(errors === _errs6){
+if(Array.isArray(data2)){
+if(data2.length > 256){
+return refuse(validate40, instancePath+"/apply", texts[33]);
+}
+else {
+if(data2.length < 1){
+return refuse(validate40, instancePath+"/apply", texts[22]);
+}
+else {
+var valid1 = true;
+const len0 = data2.length;
+for(let i0=0; i0<len0; i0++){
+let data3 = data2[i0];
+const _errs8 = errors;
+if(errors === _errs8){
+if(typeof data3 === "string"){
+if(data3.length > 65536 && [...data3].length > 65536){
+return refuse(validate40, instancePath+"/apply/" + i0, texts[18]);
+}
+}
+else {
+return refuse(validate40, instancePath+"/apply/" + i0, texts[1]);
+}
+}
+var valid1 = _errs8 === errors;
+if(!valid1){
+break;
+}
+}
+}
+}
+}
+else {
+return refuse(validate40, instancePath+"/apply", texts[19]);
+}
+}
+var valid0 = _errs6 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+let data4 = data.owner;
+const _errs10 = errors;
+if(errors === _errs10){
+if(typeof data4 === "string"){
+if(!pattern47.test(data4)){
+return refuse(validate40, instancePath+"/owner", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+}
+}
+else {
+return refuse(validate40, instancePath+"/owner", texts[1]);
+}
+}
+var valid0 = _errs10 === errors;
+if(valid0){
+let data5 = data.group;
+const _errs12 = errors;
+if(errors === _errs12){
+if(typeof data5 === "string"){
+if(!pattern47.test(data5)){
+return refuse(validate40, instancePath+"/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+}
+}
+else {
+return refuse(validate40, instancePath+"/group", texts[1]);
+}
+}
+var valid0 = _errs12 === errors;
+if(valid0){
+let data6 = data.mode;
+const _errs14 = errors;
+if(!(((typeof data6 == "number") && (!(data6 % 1) && !isNaN(data6))) && (isFinite(data6)))){
+return refuse(validate40, instancePath+"/mode", texts[3]);
+}
+if(errors === _errs14){
+if((typeof data6 == "number") && (isFinite(data6))){
+if(data6 > 4095 || isNaN(data6)){
+return refuse(validate40, instancePath+"/mode", texts[54]);
+}
+else {
+if(data6 < 0 || isNaN(data6)){
+return refuse(validate40, instancePath+"/mode", texts[6]);
+}
+}
+}
+}
+var valid0 = _errs14 === errors;
+if(valid0){
+if(data.validate !== undefined){
+let data7 = data.validate;
+const _errs16 = errors;
+if(errors === _errs16){
+if(Array.isArray(data7)){
+if(data7.length > 256){
+return refuse(validate40, instancePath+"/validate", texts[33]);
+}
+else {
+if(data7.length < 1){
+return refuse(validate40, instancePath+"/validate", texts[22]);
+}
+else {
+var valid2 = true;
+const len1 = data7.length;
+for(let i1=0; i1<len1; i1++){
+let data8 = data7[i1];
+const _errs18 = errors;
+if(errors === _errs18){
+if(typeof data8 === "string"){
+if(data8.length > 65536 && [...data8].length > 65536){
+return refuse(validate40, instancePath+"/validate/" + i1, texts[18]);
+}
+}
+else {
+return refuse(validate40, instancePath+"/validate/" + i1, texts[1]);
+}
+}
+var valid2 = _errs18 === errors;
+if(!valid2){
+break;
+}
+}
+}
+}
+}
+else {
+return refuse(validate40, instancePath+"/validate", texts[19]);
+}
+}
+var valid0 = _errs16 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+let data9 = data.undoAfterMs;
+const _errs20 = errors;
+if(!(((typeof data9 == "number") && (!(data9 % 1) && !isNaN(data9))) && (isFinite(data9)))){
+return refuse(validate40, instancePath+"/undoAfterMs", texts[3]);
+}
+if(errors === _errs20){
+if((typeof data9 == "number") && (isFinite(data9))){
+if(data9 > 600000 || isNaN(data9)){
+return refuse(validate40, instancePath+"/undoAfterMs", texts[9]);
+}
+else {
+if(data9 < 10000 || isNaN(data9)){
+return refuse(validate40, instancePath+"/undoAfterMs", texts[75]);
+}
+}
+}
+}
+var valid0 = _errs20 === errors;
+}
+}
+}
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate40, instancePath, texts[12]);
+}
+}
+validate40.errors = vErrors;
+return errors === 0;
+}
+
+export const params_hostname = validate41;
+const schema51 = {};
+const pattern116 = new RegExp("^[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?(\\.[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?)*$", "u");
+
+function validate41(data, {instancePath=""}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(isTable(data)){
+let missing0;
+if((data.name === undefined) && (missing0 = "name")){
+return refuse(validate41, instancePath, lacking(missing0));
+}
+else {
+const _errs1 = errors;
+for(const key0 in data){
+if(!(key0 === "name")){
+return refuse(validate41, instancePath, texts[0]);
+break;
+}
+}
+if(_errs1 === errors){
+if(data.name !== undefined){
+let data0 = data.name;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern116.test(data0)){
+return refuse(validate41, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?(\\.[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?)*$"+"\"");
+}
+else {
+if(data0.length > 64 && [...data0].length > 64){
+return refuse(validate41, instancePath+"/name", texts[14]);
+}
+}
+}
+else {
+return refuse(validate41, instancePath+"/name", texts[1]);
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate41, instancePath, texts[12]);
+}
+}
+validate41.errors = vErrors;
+return errors === 0;
+}
+
+export const params_hostsEntry = validate42;
+const schema52 = {};
+const pattern117 = new RegExp("^[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?)*$", "u");
+const pattern118 = new RegExp("^(?:(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])\\.){3}(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])$", "u");
+const pattern119 = new RegExp("^(([0-9a-fA-F]{1,4}:){7}[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,7}:|([0-9a-fA-F]{1,4}:){1,6}:[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,5}(:[0-9a-fA-F]{1,4}){1,2}|([0-9a-fA-F]{1,4}:){1,4}(:[0-9a-fA-F]{1,4}){1,3}|([0-9a-fA-F]{1,4}:){1,3}(:[0-9a-fA-F]{1,4}){1,4}|([0-9a-fA-F]{1,4}:){1,2}(:[0-9a-fA-F]{1,4}){1,5}|[0-9a-fA-F]{1,4}:((:[0-9a-fA-F]{1,4}){1,6})|:((:[0-9a-fA-F]{1,4}){1,7}|:))$", "u");
+
+function validate42(data, {instancePath=""}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(isTable(data)){
+if(data.aliases === undefined){
+data.aliases = [];
+}
+let missing0;
+if(((data.name === undefined) && (missing0 = "name")) || ((data.address === undefined) && (missing0 = "address"))){
+return refuse(validate42, instancePath, lacking(missing0));
+}
+else {
+const _errs1 = errors;
+for(const key0 in data){
+if(!(((key0 === "name") || (key0 === "address")) || (key0 === "aliases"))){
+return refuse(validate42, instancePath, texts[0]);
+break;
+}
+}
+if(_errs1 === errors){
+if(data.name !== undefined){
+let data0 = data.name;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern117.test(data0)){
+return refuse(validate42, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?)*$"+"\"");
+}
+else {
+if(data0.length > 253 && [...data0].length > 253){
+return refuse(validate42, instancePath+"/name", texts[34]);
+}
+}
+}
+else {
+return refuse(validate42, instancePath+"/name", texts[1]);
+}
+}
+var valid0 = _errs2 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.address !== undefined){
+let data1 = data.address;
+const _errs4 = errors;
+const _errs5 = errors;
+let valid1 = false;
+const _errs6 = errors;
+const _errs7 = errors;
+let valid2 = false;
+const _errs8 = errors;
+if(errors === _errs8){
+if(errors === _errs8){
+if(typeof data1 === "string"){
+if(!pattern118.test(data1)){
+vErrors = noted(vErrors, instancePath+"/address", "must match pattern \""+"^(?:(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])\\.){3}(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])$"+"\"");
+errors++;
+}
+}
+else {
+vErrors = noted(vErrors, instancePath+"/address", texts[1]);
+errors++;
+}
+}
+}
+var _valid1 = _errs8 === errors;
+valid2 = valid2 || _valid1;
+const _errs10 = errors;
+if(errors === _errs10){
+if(errors === _errs10){
+if(typeof data1 === "string"){
+if(!pattern119.test(data1)){
+vErrors = noted(vErrors, instancePath+"/address", "must match pattern \""+"^(([0-9a-fA-F]{1,4}:){7}[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,7}:|([0-9a-fA-F]{1,4}:){1,6}:[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,5}(:[0-9a-fA-F]{1,4}){1,2}|([0-9a-fA-F]{1,4}:){1,4}(:[0-9a-fA-F]{1,4}){1,3}|([0-9a-fA-F]{1,4}:){1,3}(:[0-9a-fA-F]{1,4}){1,4}|([0-9a-fA-F]{1,4}:){1,2}(:[0-9a-fA-F]{1,4}){1,5}|[0-9a-fA-F]{1,4}:((:[0-9a-fA-F]{1,4}){1,6})|:((:[0-9a-fA-F]{1,4}){1,7}|:))$"+"\"");
+errors++;
+}
+}
+else {
+vErrors = noted(vErrors, instancePath+"/address", texts[1]);
+errors++;
+}
+}
+}
+var _valid1 = _errs10 === errors;
+valid2 = valid2 || _valid1;
+if(!valid2){
+vErrors = noted(vErrors, instancePath+"/address", texts[8]);
+errors++;
+}
+else {
+errors = _errs7;
+if(vErrors !== null){
+if(_errs7){
+vErrors.length = _errs7;
+}
+else {
+vErrors = null;
+}
+}
+}
+var _valid0 = _errs6 === errors;
+valid1 = valid1 || _valid0;
+const _errs12 = errors;
+if(errors === _errs12){
+if(Array.isArray(data1)){
+if(data1.length > 16){
+vErrors = noted(vErrors, instancePath+"/address", texts[31]);
+errors++;
+}
+else {
+if(data1.length < 1){
+vErrors = noted(vErrors, instancePath+"/address", texts[22]);
+errors++;
+}
+else {
+var valid3 = true;
+const len0 = data1.length;
+for(let i0=0; i0<len0; i0++){
+let data2 = data1[i0];
+const _errs14 = errors;
+const _errs15 = errors;
+let valid4 = false;
+const _errs16 = errors;
+if(errors === _errs16){
+if(errors === _errs16){
+if(typeof data2 === "string"){
+if(!pattern118.test(data2)){
+vErrors = noted(vErrors, instancePath+"/address/" + i0, "must match pattern \""+"^(?:(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])\\.){3}(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])$"+"\"");
+errors++;
+}
+}
+else {
+vErrors = noted(vErrors, instancePath+"/address/" + i0, texts[1]);
+errors++;
+}
+}
+}
+var _valid2 = _errs16 === errors;
+valid4 = valid4 || _valid2;
+const _errs18 = errors;
+if(errors === _errs18){
+if(errors === _errs18){
+if(typeof data2 === "string"){
+if(!pattern119.test(data2)){
+vErrors = noted(vErrors, instancePath+"/address/" + i0, "must match pattern \""+"^(([0-9a-fA-F]{1,4}:){7}[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,7}:|([0-9a-fA-F]{1,4}:){1,6}:[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,5}(:[0-9a-fA-F]{1,4}){1,2}|([0-9a-fA-F]{1,4}:){1,4}(:[0-9a-fA-F]{1,4}){1,3}|([0-9a-fA-F]{1,4}:){1,3}(:[0-9a-fA-F]{1,4}){1,4}|([0-9a-fA-F]{1,4}:){1,2}(:[0-9a-fA-F]{1,4}){1,5}|[0-9a-fA-F]{1,4}:((:[0-9a-fA-F]{1,4}){1,6})|:((:[0-9a-fA-F]{1,4}){1,7}|:))$"+"\"");
+errors++;
+}
+}
+else {
+vErrors = noted(vErrors, instancePath+"/address/" + i0, texts[1]);
+errors++;
+}
+}
+}
+var _valid2 = _errs18 === errors;
+valid4 = valid4 || _valid2;
+if(!valid4){
+vErrors = noted(vErrors, instancePath+"/address/" + i0, texts[8]);
+errors++;
+}
+else {
+errors = _errs15;
+if(vErrors !== null){
+if(_errs15){
+vErrors.length = _errs15;
+}
+else {
+vErrors = null;
+}
+}
+}
+var valid3 = _errs14 === errors;
+if(!valid3){
+break;
+}
+}
+}
+}
+}
+else {
+vErrors = noted(vErrors, instancePath+"/address", texts[19]);
+errors++;
+}
+}
+var _valid0 = _errs12 === errors;
+valid1 = valid1 || _valid0;
+if(!valid1){
+vErrors = noted(vErrors, instancePath+"/address", texts[8]);
+errors++;
+validate42.errors = vErrors;
+return false;
+}
+else {
+errors = _errs5;
+if(vErrors !== null){
+if(_errs5){
+vErrors.length = _errs5;
+}
+else {
+vErrors = null;
+}
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+let data3 = data.aliases;
+const _errs20 = errors;
+if(errors === _errs20){
+if(Array.isArray(data3)){
+if(data3.length > 50){
+return refuse(validate42, instancePath+"/aliases", texts[52]);
+}
+else {
+var valid5 = true;
+const len1 = data3.length;
+for(let i1=0; i1<len1; i1++){
+let data4 = data3[i1];
+const _errs22 = errors;
+if(errors === _errs22){
+if(typeof data4 === "string"){
+if(!pattern117.test(data4)){
+return refuse(validate42, instancePath+"/aliases/" + i1, "must match pattern \""+"^[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?)*$"+"\"");
+}
+else {
+if(data4.length > 253 && [...data4].length > 253){
+return refuse(validate42, instancePath+"/aliases/" + i1, texts[34]);
+}
+}
+}
+else {
+return refuse(validate42, instancePath+"/aliases/" + i1, texts[1]);
+}
+}
+var valid5 = _errs22 === errors;
+if(!valid5){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate42, instancePath+"/aliases", texts[19]);
+}
+}
+var valid0 = _errs20 === errors;
+}
+}
+}
+}
+}
+else {
+return refuse(validate42, instancePath, texts[12]);
+}
+}
+validate42.errors = vErrors;
+return errors === 0;
+}
+
+export const params_hugepages = validate43;
+const schema53 = {};
+
+function validate43(data, {instancePath=""}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(isTable(data)){
+let missing0;
+if((data.enabled === undefined) && (missing0 = "enabled")){
+return refuse(validate43, instancePath, lacking(missing0));
+}
+else {
+const _errs1 = errors;
+for(const key0 in data){
+if(!((key0 === "enabled") || (key0 === "defrag"))){
+return refuse(validate43, instancePath, texts[0]);
+break;
+}
+}
+if(_errs1 === errors){
+if(data.enabled !== undefined){
+let data0 = data.enabled;
+const _errs2 = errors;
+if(typeof data0 !== "string"){
+return refuse(validate43, instancePath+"/enabled", texts[1]);
+}
+if(!(((data0 === "always") || (data0 === "madvise")) || (data0 === "never"))){
+return refuse(validate43, instancePath+"/enabled", texts[29]);
+}
+var valid0 = _errs2 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.defrag !== undefined){
+let data1 = data.defrag;
+const _errs4 = errors;
+if(typeof data1 !== "string"){
+return refuse(validate43, instancePath+"/defrag", texts[1]);
+}
+if(!(((((data1 === "always") || (data1 === "defer")) || (data1 === "defer+madvise")) || (data1 === "madvise")) || (data1 === "never"))){
+return refuse(validate43, instancePath+"/defrag", texts[29]);
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+else {
+return refuse(validate43, instancePath, texts[12]);
+}
+}
+validate43.errors = vErrors;
+return errors === 0;
+}
+
+export const params_kernelModule = validate44;
+const schema54 = {};
+const pattern123 = new RegExp("^[A-Za-z0-9_-]{1,64}$", "u");
+const pattern125 = new RegExp("^[^\\s\"#\\\\]+$", "u");
+
+function validate44(data, {instancePath=""}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(isTable(data)){
+if(data.options === undefined){
+data.options = {};
+}
+let missing0;
+if((data.name === undefined) && (missing0 = "name")){
+return refuse(validate44, instancePath, lacking(missing0));
+}
+else {
+const _errs1 = errors;
+for(const key0 in data){
+if(!((key0 === "name") || (key0 === "options"))){
+return refuse(validate44, instancePath, texts[0]);
+break;
+}
+}
+if(_errs1 === errors){
+if(data.name !== undefined){
+let data0 = data.name;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern123.test(data0)){
+return refuse(validate44, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_-]{1,64}$"+"\"");
+}
+}
+else {
+return refuse(validate44, instancePath+"/name", texts[1]);
+}
+}
+var valid0 = _errs2 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+let data1 = data.options;
+const _errs4 = errors;
+if(errors === _errs4){
+if(isTable(data1)){
+for(const key1 in data1){
+const _errs6 = errors;
+if(errors === _errs6){
+if(typeof key1 === "string"){
+if(!pattern123.test(key1)){
+vErrors = noted(vErrors, instancePath+"/options", "must match pattern \""+"^[A-Za-z0-9_-]{1,64}$"+"\"");
+errors++;
+}
+}
+else {
+vErrors = noted(vErrors, instancePath+"/options", texts[1]);
+errors++;
+}
+}
+var valid1 = _errs6 === errors;
+if(!valid1){
+vErrors = noted(vErrors, instancePath+"/options", texts[44]);
+errors++;
+validate44.errors = vErrors;
+return false;
+break;
+}
+}
+if(valid1){
+for(const key2 in data1){
+let data2 = data1[key2];
+const _errs9 = errors;
+if(errors === _errs9){
+if(typeof data2 === "string"){
+if(!pattern125.test(data2)){
+return refuse(validate44, instancePath+"/options/" + key2.replace(/[~/]/g, escaped), "must match pattern \""+"^[^\\s\"#\\\\]+$"+"\"");
+}
+else {
+if(data2.length > 1024 && [...data2].length > 1024){
+return refuse(validate44, instancePath+"/options/" + key2.replace(/[~/]/g, escaped), texts[32]);
+}
+}
+}
+else {
+return refuse(validate44, instancePath+"/options/" + key2.replace(/[~/]/g, escaped), texts[1]);
+}
+}
+var valid2 = _errs9 === errors;
+if(!valid2){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate44, instancePath+"/options", texts[12]);
+}
 }
 var valid0 = _errs4 === errors;
 }
@@ -12298,30 +10378,280 @@ var valid0 = _errs4 === errors;
 }
 }
 else {
-return refuse(validate54, instancePath, texts[12]);
+return refuse(validate44, instancePath, texts[12]);
 }
 }
-validate54.errors = vErrors;
+validate44.errors = vErrors;
 return errors === 0;
 }
 
-export const params_link = validate55;
-const schema65 = {};
+export const params_limits = validate45;
+const schema55 = {};
+const pattern126 = new RegExp("^([@%]?[A-Za-z_][A-Za-z0-9_.-]*\\$?|[@%]?\\d+(:\\d*)?|[@%]?:\\d+|\\*|%)$", "u");
 
-function validate55(data, {instancePath=""}={}){
+function validate45(data, {instancePath=""}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(isTable(data)){
+let missing0;
+if((data.domain === undefined) && (missing0 = "domain")){
+return refuse(validate45, instancePath, lacking(missing0));
+}
+else {
+const _errs1 = errors;
+for(const key0 in data){
+if(!(((key0 === "domain") || (key0 === "soft")) || (key0 === "hard"))){
+return refuse(validate45, instancePath, texts[0]);
+break;
+}
+}
+if(_errs1 === errors){
+if(data.domain !== undefined){
+let data0 = data.domain;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern126.test(data0)){
+return refuse(validate45, instancePath+"/domain", "must match pattern \""+"^([@%]?[A-Za-z_][A-Za-z0-9_.-]*\\$?|[@%]?\\d+(:\\d*)?|[@%]?:\\d+|\\*|%)$"+"\"");
+}
+else {
+if(data0.length > 100 && [...data0].length > 100){
+return refuse(validate45, instancePath+"/domain", texts[50]);
+}
+}
+}
+else {
+return refuse(validate45, instancePath+"/domain", texts[1]);
+}
+}
+var valid0 = _errs2 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.soft !== undefined){
+let data1 = data.soft;
+const _errs4 = errors;
+if(errors === _errs4){
+if(isTable(data1)){
+for(const key1 in data1){
+const _errs6 = errors;
+if(typeof key1 !== "string"){
+vErrors = noted(vErrors, instancePath+"/soft", texts[1]);
+errors++;
+}
+if(!(((((((((((((((((((key1 === "core") || (key1 === "data")) || (key1 === "fsize")) || (key1 === "memlock")) || (key1 === "nofile")) || (key1 === "rss")) || (key1 === "stack")) || (key1 === "cpu")) || (key1 === "nproc")) || (key1 === "as")) || (key1 === "maxlogins")) || (key1 === "maxsyslogins")) || (key1 === "nonewprivs")) || (key1 === "priority")) || (key1 === "locks")) || (key1 === "sigpending")) || (key1 === "msgqueue")) || (key1 === "nice")) || (key1 === "rtprio"))){
+vErrors = noted(vErrors, instancePath+"/soft", texts[29]);
+errors++;
+}
+var valid1 = _errs6 === errors;
+if(!valid1){
+vErrors = noted(vErrors, instancePath+"/soft", texts[44]);
+errors++;
+validate45.errors = vErrors;
+return false;
+break;
+}
+}
+if(valid1){
+for(const key2 in data1){
+let data2 = data1[key2];
+const _errs9 = errors;
+const _errs10 = errors;
+let valid3 = false;
+const _errs11 = errors;
+if(!(((typeof data2 == "number") && (!(data2 % 1) && !isNaN(data2))) && (isFinite(data2)))){
+vErrors = noted(vErrors, instancePath+"/soft/" + key2.replace(/[~/]/g, escaped), texts[3]);
+errors++;
+}
+if(errors === _errs11){
+if((typeof data2 == "number") && (isFinite(data2))){
+if(data2 > 9007199254740991 || isNaN(data2)){
+vErrors = noted(vErrors, instancePath+"/soft/" + key2.replace(/[~/]/g, escaped), texts[4]);
+errors++;
+}
+else {
+if(data2 < -20 || isNaN(data2)){
+vErrors = noted(vErrors, instancePath+"/soft/" + key2.replace(/[~/]/g, escaped), texts[78]);
+errors++;
+}
+}
+}
+}
+var _valid0 = _errs11 === errors;
+valid3 = valid3 || _valid0;
+const _errs13 = errors;
+if(typeof data2 !== "string"){
+vErrors = noted(vErrors, instancePath+"/soft/" + key2.replace(/[~/]/g, escaped), texts[1]);
+errors++;
+}
+if("unlimited" !== data2){
+vErrors = noted(vErrors, instancePath+"/soft/" + key2.replace(/[~/]/g, escaped), texts[2]);
+errors++;
+}
+var _valid0 = _errs13 === errors;
+valid3 = valid3 || _valid0;
+if(!valid3){
+vErrors = noted(vErrors, instancePath+"/soft/" + key2.replace(/[~/]/g, escaped), texts[8]);
+errors++;
+validate45.errors = vErrors;
+return false;
+}
+else {
+errors = _errs10;
+if(vErrors !== null){
+if(_errs10){
+vErrors.length = _errs10;
+}
+else {
+vErrors = null;
+}
+}
+}
+var valid2 = _errs9 === errors;
+if(!valid2){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate45, instancePath+"/soft", texts[12]);
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.hard !== undefined){
+let data3 = data.hard;
+const _errs15 = errors;
+if(errors === _errs15){
+if(isTable(data3)){
+for(const key3 in data3){
+const _errs17 = errors;
+if(typeof key3 !== "string"){
+vErrors = noted(vErrors, instancePath+"/hard", texts[1]);
+errors++;
+}
+if(!(((((((((((((((((((key3 === "core") || (key3 === "data")) || (key3 === "fsize")) || (key3 === "memlock")) || (key3 === "nofile")) || (key3 === "rss")) || (key3 === "stack")) || (key3 === "cpu")) || (key3 === "nproc")) || (key3 === "as")) || (key3 === "maxlogins")) || (key3 === "maxsyslogins")) || (key3 === "nonewprivs")) || (key3 === "priority")) || (key3 === "locks")) || (key3 === "sigpending")) || (key3 === "msgqueue")) || (key3 === "nice")) || (key3 === "rtprio"))){
+vErrors = noted(vErrors, instancePath+"/hard", texts[29]);
+errors++;
+}
+var valid4 = _errs17 === errors;
+if(!valid4){
+vErrors = noted(vErrors, instancePath+"/hard", texts[44]);
+errors++;
+validate45.errors = vErrors;
+return false;
+break;
+}
+}
+if(valid4){
+for(const key4 in data3){
+let data4 = data3[key4];
+const _errs20 = errors;
+const _errs21 = errors;
+let valid6 = false;
+const _errs22 = errors;
+if(!(((typeof data4 == "number") && (!(data4 % 1) && !isNaN(data4))) && (isFinite(data4)))){
+vErrors = noted(vErrors, instancePath+"/hard/" + key4.replace(/[~/]/g, escaped), texts[3]);
+errors++;
+}
+if(errors === _errs22){
+if((typeof data4 == "number") && (isFinite(data4))){
+if(data4 > 9007199254740991 || isNaN(data4)){
+vErrors = noted(vErrors, instancePath+"/hard/" + key4.replace(/[~/]/g, escaped), texts[4]);
+errors++;
+}
+else {
+if(data4 < -20 || isNaN(data4)){
+vErrors = noted(vErrors, instancePath+"/hard/" + key4.replace(/[~/]/g, escaped), texts[78]);
+errors++;
+}
+}
+}
+}
+var _valid1 = _errs22 === errors;
+valid6 = valid6 || _valid1;
+const _errs24 = errors;
+if(typeof data4 !== "string"){
+vErrors = noted(vErrors, instancePath+"/hard/" + key4.replace(/[~/]/g, escaped), texts[1]);
+errors++;
+}
+if("unlimited" !== data4){
+vErrors = noted(vErrors, instancePath+"/hard/" + key4.replace(/[~/]/g, escaped), texts[2]);
+errors++;
+}
+var _valid1 = _errs24 === errors;
+valid6 = valid6 || _valid1;
+if(!valid6){
+vErrors = noted(vErrors, instancePath+"/hard/" + key4.replace(/[~/]/g, escaped), texts[8]);
+errors++;
+validate45.errors = vErrors;
+return false;
+}
+else {
+errors = _errs21;
+if(vErrors !== null){
+if(_errs21){
+vErrors.length = _errs21;
+}
+else {
+vErrors = null;
+}
+}
+}
+var valid5 = _errs20 === errors;
+if(!valid5){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate45, instancePath+"/hard", texts[12]);
+}
+}
+var valid0 = _errs15 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate45, instancePath, texts[12]);
+}
+}
+validate45.errors = vErrors;
+return errors === 0;
+}
+
+export const params_link = validate46;
+const schema56 = {};
+
+function validate46(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
 let missing0;
 if(((data.path === undefined) && (missing0 = "path")) || ((data.target === undefined) && (missing0 = "target"))){
-return refuse(validate55, instancePath, lacking(missing0));
+return refuse(validate46, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!((key0 === "path") || (key0 === "target"))){
-return refuse(validate55, instancePath, texts[0]);
+return refuse(validate46, instancePath, texts[0]);
 break;
 }
 }
@@ -12332,16 +10662,16 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern30.test(data0)){
-return refuse(validate55, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+return refuse(validate46, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data0.length > 4096 && [...data0].length > 4096){
-return refuse(validate55, instancePath+"/path", texts[28]);
+return refuse(validate46, instancePath+"/path", texts[28]);
 }
 }
 }
 else {
-return refuse(validate55, instancePath+"/path", texts[1]);
+return refuse(validate46, instancePath+"/path", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -12356,16 +10686,16 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(data1.length > 4095 && [...data1].length > 4095){
-return refuse(validate55, instancePath+"/target", texts[86]);
+return refuse(validate46, instancePath+"/target", texts[79]);
 }
 else {
 if(data1.length < 1){
-return refuse(validate55, instancePath+"/target", texts[15]);
+return refuse(validate46, instancePath+"/target", texts[15]);
 }
 }
 }
 else {
-return refuse(validate55, instancePath+"/target", texts[1]);
+return refuse(validate46, instancePath+"/target", texts[1]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -12378,35 +10708,38 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate55, instancePath, texts[12]);
+return refuse(validate46, instancePath, texts[12]);
 }
 }
-validate55.errors = vErrors;
+validate46.errors = vErrors;
 return errors === 0;
 }
 
-export const params_package = validate56;
-const schema66 = {};
-const pattern156 = new RegExp("^[a-z0-9][a-z0-9+.-]*[a-z0-9+.](:[a-z0-9]+)?$", "u");
-const pattern157 = new RegExp("^[A-Za-z0-9.+~:-]+$", "u");
+export const params_locale = validate47;
+const schema57 = {};
+const pattern128 = new RegExp("^([a-z]{2,3}_[A-Z]{2}(\\.[A-Za-z0-9-]+)?(@[a-z]+)?|C\\.UTF-8)$", "u");
+const pattern129 = new RegExp("^[A-Za-z0-9-]+$", "u");
 
-function validate56(data, {instancePath=""}={}){
+function validate47(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
-if(data.start === undefined){
-data.start = true;
+if(data.charset === undefined){
+data.charset = "UTF-8";
+}
+if(data.default === undefined){
+data.default = false;
 }
 let missing0;
 if((data.name === undefined) && (missing0 = "name")){
-return refuse(validate56, instancePath, lacking(missing0));
+return refuse(validate47, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
-if(!((((((((key0 === "name") || (key0 === "version")) || (key0 === "atLeast")) || (key0 === "newest")) || (key0 === "absent")) || (key0 === "recommends")) || (key0 === "hold")) || (key0 === "start"))){
-return refuse(validate56, instancePath, texts[0]);
+if(!(((key0 === "name") || (key0 === "charset")) || (key0 === "default"))){
+return refuse(validate47, instancePath, texts[0]);
 break;
 }
 }
@@ -12416,17 +10749,650 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern156.test(data0)){
-return refuse(validate56, instancePath+"/name", "must match pattern \""+"^[a-z0-9][a-z0-9+.-]*[a-z0-9+.](:[a-z0-9]+)?$"+"\"");
+if(!pattern128.test(data0)){
+return refuse(validate47, instancePath+"/name", "must match pattern \""+"^([a-z]{2,3}_[A-Z]{2}(\\.[A-Za-z0-9-]+)?(@[a-z]+)?|C\\.UTF-8)$"+"\"");
+}
+else {
+if(data0.length > 60 && [...data0].length > 60){
+return refuse(validate47, instancePath+"/name", texts[80]);
+}
+}
+}
+else {
+return refuse(validate47, instancePath+"/name", texts[1]);
+}
+}
+var valid0 = _errs2 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+let data1 = data.charset;
+const _errs4 = errors;
+if(errors === _errs4){
+if(typeof data1 === "string"){
+if(!pattern129.test(data1)){
+return refuse(validate47, instancePath+"/charset", "must match pattern \""+"^[A-Za-z0-9-]+$"+"\"");
+}
+else {
+if(data1.length > 30 && [...data1].length > 30){
+return refuse(validate47, instancePath+"/charset", texts[81]);
+}
+}
+}
+else {
+return refuse(validate47, instancePath+"/charset", texts[1]);
+}
+}
+var valid0 = _errs4 === errors;
+if(valid0){
+const _errs6 = errors;
+if(typeof data.default !== "boolean"){
+return refuse(validate47, instancePath+"/default", texts[20]);
+}
+var valid0 = _errs6 === errors;
+}
+}
+}
+}
+}
+else {
+return refuse(validate47, instancePath, texts[12]);
+}
+}
+validate47.errors = vErrors;
+return errors === 0;
+}
+
+export const params_logRotate = validate48;
+const schema58 = {"properties":{"name":0,"paths":0,"every":0,"keep":0,"size":0,"compress":0,"copyTruncate":0,"create":0,"runAs":0,"afterwards":0}};
+const pattern131 = new RegExp("^\\/[^\\s\"{}\\\\]+$", "u");
+const pattern132 = new RegExp("^\\d{1,12}[kMG]?$", "u");
+
+function validate48(data, {instancePath=""}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(isTable(data)){
+if(data.every === undefined){
+data.every = "daily";
+}
+if(data.keep === undefined){
+data.keep = 14;
+}
+if(data.compress === undefined){
+data.compress = true;
+}
+if(data.copyTruncate === undefined){
+data.copyTruncate = false;
+}
+let missing0;
+if(((data.name === undefined) && (missing0 = "name")) || ((data.paths === undefined) && (missing0 = "paths"))){
+return refuse(validate48, instancePath, lacking(missing0));
+}
+else {
+const _errs1 = errors;
+for(const key0 in data){
+if(!(func1.call(schema58.properties, key0))){
+return refuse(validate48, instancePath, texts[0]);
+break;
+}
+}
+if(_errs1 === errors){
+if(data.name !== undefined){
+let data0 = data.name;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern82.test(data0)){
+return refuse(validate48, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_-]+$"+"\"");
+}
+else {
+if(data0.length > 100 && [...data0].length > 100){
+return refuse(validate48, instancePath+"/name", texts[50]);
+}
+}
+}
+else {
+return refuse(validate48, instancePath+"/name", texts[1]);
+}
+}
+var valid0 = _errs2 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.paths !== undefined){
+let data1 = data.paths;
+const _errs4 = errors;
+if(errors === _errs4){
+if(Array.isArray(data1)){
+if(data1.length > 100){
+return refuse(validate48, instancePath+"/paths", texts[57]);
+}
+else {
+if(data1.length < 1){
+return refuse(validate48, instancePath+"/paths", texts[22]);
+}
+else {
+var valid1 = true;
+const len0 = data1.length;
+for(let i0=0; i0<len0; i0++){
+let data2 = data1[i0];
+const _errs6 = errors;
+if(errors === _errs6){
+if(typeof data2 === "string"){
+if(!pattern131.test(data2)){
+return refuse(validate48, instancePath+"/paths/" + i0, "must match pattern \""+"^\\/[^\\s\"{}\\\\]+$"+"\"");
+}
+}
+else {
+return refuse(validate48, instancePath+"/paths/" + i0, texts[1]);
+}
+}
+var valid1 = _errs6 === errors;
+if(!valid1){
+break;
+}
+}
+}
+}
+}
+else {
+return refuse(validate48, instancePath+"/paths", texts[19]);
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+let data3 = data.every;
+const _errs8 = errors;
+if(typeof data3 !== "string"){
+return refuse(validate48, instancePath+"/every", texts[1]);
+}
+if(!(((((data3 === "hourly") || (data3 === "daily")) || (data3 === "weekly")) || (data3 === "monthly")) || (data3 === "yearly"))){
+return refuse(validate48, instancePath+"/every", texts[29]);
+}
+var valid0 = _errs8 === errors;
+if(valid0){
+let data4 = data.keep;
+const _errs10 = errors;
+if(!(((typeof data4 == "number") && (!(data4 % 1) && !isNaN(data4))) && (isFinite(data4)))){
+return refuse(validate48, instancePath+"/keep", texts[3]);
+}
+if(errors === _errs10){
+if((typeof data4 == "number") && (isFinite(data4))){
+if(data4 > 10000 || isNaN(data4)){
+return refuse(validate48, instancePath+"/keep", texts[82]);
+}
+else {
+if(data4 < 0 || isNaN(data4)){
+return refuse(validate48, instancePath+"/keep", texts[6]);
+}
+}
+}
+}
+var valid0 = _errs10 === errors;
+if(valid0){
+if(data.size !== undefined){
+let data5 = data.size;
+const _errs12 = errors;
+if(errors === _errs12){
+if(typeof data5 === "string"){
+if(!pattern132.test(data5)){
+return refuse(validate48, instancePath+"/size", "must match pattern \""+"^\\d{1,12}[kMG]?$"+"\"");
+}
+}
+else {
+return refuse(validate48, instancePath+"/size", texts[1]);
+}
+}
+var valid0 = _errs12 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+const _errs14 = errors;
+if(typeof data.compress !== "boolean"){
+return refuse(validate48, instancePath+"/compress", texts[20]);
+}
+var valid0 = _errs14 === errors;
+if(valid0){
+const _errs16 = errors;
+if(typeof data.copyTruncate !== "boolean"){
+return refuse(validate48, instancePath+"/copyTruncate", texts[20]);
+}
+var valid0 = _errs16 === errors;
+if(valid0){
+if(data.create !== undefined){
+let data8 = data.create;
+const _errs18 = errors;
+if(errors === _errs18){
+if(isTable(data8)){
+let missing1;
+if((((data8.mode === undefined) && (missing1 = "mode")) || ((data8.owner === undefined) && (missing1 = "owner"))) || ((data8.group === undefined) && (missing1 = "group"))){
+return refuse(validate48, instancePath+"/create", lacking(missing1));
+}
+else {
+const _errs20 = errors;
+for(const key1 in data8){
+if(!(((key1 === "mode") || (key1 === "owner")) || (key1 === "group"))){
+return refuse(validate48, instancePath+"/create", texts[0]);
+break;
+}
+}
+if(_errs20 === errors){
+if(data8.mode !== undefined){
+let data9 = data8.mode;
+const _errs21 = errors;
+if(!(((typeof data9 == "number") && (!(data9 % 1) && !isNaN(data9))) && (isFinite(data9)))){
+return refuse(validate48, instancePath+"/create/mode", texts[3]);
+}
+if(errors === _errs21){
+if((typeof data9 == "number") && (isFinite(data9))){
+if(data9 > 4095 || isNaN(data9)){
+return refuse(validate48, instancePath+"/create/mode", texts[54]);
+}
+else {
+if(data9 < 0 || isNaN(data9)){
+return refuse(validate48, instancePath+"/create/mode", texts[6]);
+}
+}
+}
+}
+var valid2 = _errs21 === errors;
+}
+else {
+var valid2 = true;
+}
+if(valid2){
+if(data8.owner !== undefined){
+let data10 = data8.owner;
+const _errs23 = errors;
+if(errors === _errs23){
+if(typeof data10 === "string"){
+if(!pattern47.test(data10)){
+return refuse(validate48, instancePath+"/create/owner", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+}
+}
+else {
+return refuse(validate48, instancePath+"/create/owner", texts[1]);
+}
+}
+var valid2 = _errs23 === errors;
+}
+else {
+var valid2 = true;
+}
+if(valid2){
+if(data8.group !== undefined){
+let data11 = data8.group;
+const _errs25 = errors;
+if(errors === _errs25){
+if(typeof data11 === "string"){
+if(!pattern47.test(data11)){
+return refuse(validate48, instancePath+"/create/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+}
+}
+else {
+return refuse(validate48, instancePath+"/create/group", texts[1]);
+}
+}
+var valid2 = _errs25 === errors;
+}
+else {
+var valid2 = true;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate48, instancePath+"/create", texts[12]);
+}
+}
+var valid0 = _errs18 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.runAs !== undefined){
+let data12 = data.runAs;
+const _errs27 = errors;
+if(errors === _errs27){
+if(isTable(data12)){
+let missing2;
+if(((data12.user === undefined) && (missing2 = "user")) || ((data12.group === undefined) && (missing2 = "group"))){
+return refuse(validate48, instancePath+"/runAs", lacking(missing2));
+}
+else {
+const _errs29 = errors;
+for(const key2 in data12){
+if(!((key2 === "user") || (key2 === "group"))){
+return refuse(validate48, instancePath+"/runAs", texts[0]);
+break;
+}
+}
+if(_errs29 === errors){
+if(data12.user !== undefined){
+let data13 = data12.user;
+const _errs30 = errors;
+if(errors === _errs30){
+if(typeof data13 === "string"){
+if(!pattern47.test(data13)){
+return refuse(validate48, instancePath+"/runAs/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+}
+}
+else {
+return refuse(validate48, instancePath+"/runAs/user", texts[1]);
+}
+}
+var valid3 = _errs30 === errors;
+}
+else {
+var valid3 = true;
+}
+if(valid3){
+if(data12.group !== undefined){
+let data14 = data12.group;
+const _errs32 = errors;
+if(errors === _errs32){
+if(typeof data14 === "string"){
+if(!pattern47.test(data14)){
+return refuse(validate48, instancePath+"/runAs/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+}
+}
+else {
+return refuse(validate48, instancePath+"/runAs/group", texts[1]);
+}
+}
+var valid3 = _errs32 === errors;
+}
+else {
+var valid3 = true;
+}
+}
+}
+}
+}
+else {
+return refuse(validate48, instancePath+"/runAs", texts[12]);
+}
+}
+var valid0 = _errs27 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.afterwards !== undefined){
+let data15 = data.afterwards;
+const _errs34 = errors;
+if(errors === _errs34){
+if(Array.isArray(data15)){
+if(data15.length > 50){
+return refuse(validate48, instancePath+"/afterwards", texts[52]);
+}
+else {
+var valid4 = true;
+const len1 = data15.length;
+for(let i1=0; i1<len1; i1++){
+let data16 = data15[i1];
+const _errs36 = errors;
+if(errors === _errs36){
+if(typeof data16 === "string"){
+if(!pattern84.test(data16)){
+return refuse(validate48, instancePath+"/afterwards/" + i1, "must match pattern \""+"^[^\\n\\r]*$"+"\"");
+}
+else {
+if(data16.length > 5000 && [...data16].length > 5000){
+return refuse(validate48, instancePath+"/afterwards/" + i1, texts[62]);
+}
+}
+}
+else {
+return refuse(validate48, instancePath+"/afterwards/" + i1, texts[1]);
+}
+}
+var valid4 = _errs36 === errors;
+if(!valid4){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate48, instancePath+"/afterwards", texts[19]);
+}
+}
+var valid0 = _errs34 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+}
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate48, instancePath, texts[12]);
+}
+}
+validate48.errors = vErrors;
+return errors === 0;
+}
+
+export const params_mount = validate49;
+const schema59 = {};
+const pattern139 = new RegExp("^[^\\s%]+$", "u");
+const pattern140 = new RegExp("^[a-z0-9._-]{1,32}$", "u");
+const pattern141 = new RegExp("^[^\\s,%]+$", "u");
+
+function validate49(data, {instancePath=""}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(isTable(data)){
+if(data.options === undefined){
+data.options = [];
+}
+if(data.nofail === undefined){
+data.nofail = false;
+}
+let missing0;
+if((((data.path === undefined) && (missing0 = "path")) || ((data.source === undefined) && (missing0 = "source"))) || ((data.type === undefined) && (missing0 = "type"))){
+return refuse(validate49, instancePath, lacking(missing0));
+}
+else {
+const _errs1 = errors;
+for(const key0 in data){
+if(!(((((key0 === "path") || (key0 === "source")) || (key0 === "type")) || (key0 === "options")) || (key0 === "nofail"))){
+return refuse(validate49, instancePath, texts[0]);
+break;
+}
+}
+if(_errs1 === errors){
+if(data.path !== undefined){
+let data0 = data.path;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern30.test(data0)){
+return refuse(validate49, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+}
+else {
+if(data0.length > 4096 && [...data0].length > 4096){
+return refuse(validate49, instancePath+"/path", texts[28]);
+}
+}
+}
+else {
+return refuse(validate49, instancePath+"/path", texts[1]);
+}
+}
+var valid0 = _errs2 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.source !== undefined){
+let data1 = data.source;
+const _errs4 = errors;
+if(errors === _errs4){
+if(typeof data1 === "string"){
+if(!pattern139.test(data1)){
+return refuse(validate49, instancePath+"/source", "must match pattern \""+"^[^\\s%]+$"+"\"");
+}
+else {
+if(data1.length > 4096 && [...data1].length > 4096){
+return refuse(validate49, instancePath+"/source", texts[28]);
+}
+}
+}
+else {
+return refuse(validate49, instancePath+"/source", texts[1]);
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.type !== undefined){
+let data2 = data.type;
+const _errs6 = errors;
+if(errors === _errs6){
+if(typeof data2 === "string"){
+if(!pattern140.test(data2)){
+return refuse(validate49, instancePath+"/type", "must match pattern \""+"^[a-z0-9._-]{1,32}$"+"\"");
+}
+}
+else {
+return refuse(validate49, instancePath+"/type", texts[1]);
+}
+}
+var valid0 = _errs6 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+let data3 = data.options;
+const _errs8 = errors;
+if(errors === _errs8){
+if(Array.isArray(data3)){
+if(data3.length > 64){
+return refuse(validate49, instancePath+"/options", texts[21]);
+}
+else {
+var valid1 = true;
+const len0 = data3.length;
+for(let i0=0; i0<len0; i0++){
+let data4 = data3[i0];
+const _errs10 = errors;
+if(errors === _errs10){
+if(typeof data4 === "string"){
+if(!pattern141.test(data4)){
+return refuse(validate49, instancePath+"/options/" + i0, "must match pattern \""+"^[^\\s,%]+$"+"\"");
+}
+}
+else {
+return refuse(validate49, instancePath+"/options/" + i0, texts[1]);
+}
+}
+var valid1 = _errs10 === errors;
+if(!valid1){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate49, instancePath+"/options", texts[19]);
+}
+}
+var valid0 = _errs8 === errors;
+if(valid0){
+const _errs12 = errors;
+if(typeof data.nofail !== "boolean"){
+return refuse(validate49, instancePath+"/nofail", texts[20]);
+}
+var valid0 = _errs12 === errors;
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate49, instancePath, texts[12]);
+}
+}
+validate49.errors = vErrors;
+return errors === 0;
+}
+
+export const params_package = validate50;
+const schema60 = {};
+const pattern142 = new RegExp("^[a-z0-9][a-z0-9+.-]*[a-z0-9+.](:[a-z0-9]+)?$", "u");
+const pattern143 = new RegExp("^[A-Za-z0-9.+~:-]+$", "u");
+
+function validate50(data, {instancePath=""}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(isTable(data)){
+if(data.start === undefined){
+data.start = true;
+}
+let missing0;
+if((data.name === undefined) && (missing0 = "name")){
+return refuse(validate50, instancePath, lacking(missing0));
+}
+else {
+const _errs1 = errors;
+for(const key0 in data){
+if(!((((((((key0 === "name") || (key0 === "version")) || (key0 === "atLeast")) || (key0 === "newest")) || (key0 === "absent")) || (key0 === "recommends")) || (key0 === "hold")) || (key0 === "start"))){
+return refuse(validate50, instancePath, texts[0]);
+break;
+}
+}
+if(_errs1 === errors){
+if(data.name !== undefined){
+let data0 = data.name;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern142.test(data0)){
+return refuse(validate50, instancePath+"/name", "must match pattern \""+"^[a-z0-9][a-z0-9+.-]*[a-z0-9+.](:[a-z0-9]+)?$"+"\"");
 }
 else {
 if(data0.length > 200 && [...data0].length > 200){
-return refuse(validate56, instancePath+"/name", texts[17]);
+return refuse(validate50, instancePath+"/name", texts[17]);
 }
 }
 }
 else {
-return refuse(validate56, instancePath+"/name", texts[1]);
+return refuse(validate50, instancePath+"/name", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -12440,17 +11406,17 @@ let data1 = data.version;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern157.test(data1)){
-return refuse(validate56, instancePath+"/version", "must match pattern \""+"^[A-Za-z0-9.+~:-]+$"+"\"");
+if(!pattern143.test(data1)){
+return refuse(validate50, instancePath+"/version", "must match pattern \""+"^[A-Za-z0-9.+~:-]+$"+"\"");
 }
 else {
 if(data1.length > 200 && [...data1].length > 200){
-return refuse(validate56, instancePath+"/version", texts[17]);
+return refuse(validate50, instancePath+"/version", texts[17]);
 }
 }
 }
 else {
-return refuse(validate56, instancePath+"/version", texts[1]);
+return refuse(validate50, instancePath+"/version", texts[1]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -12464,17 +11430,17 @@ let data2 = data.atLeast;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern157.test(data2)){
-return refuse(validate56, instancePath+"/atLeast", "must match pattern \""+"^[A-Za-z0-9.+~:-]+$"+"\"");
+if(!pattern143.test(data2)){
+return refuse(validate50, instancePath+"/atLeast", "must match pattern \""+"^[A-Za-z0-9.+~:-]+$"+"\"");
 }
 else {
 if(data2.length > 200 && [...data2].length > 200){
-return refuse(validate56, instancePath+"/atLeast", texts[17]);
+return refuse(validate50, instancePath+"/atLeast", texts[17]);
 }
 }
 }
 else {
-return refuse(validate56, instancePath+"/atLeast", texts[1]);
+return refuse(validate50, instancePath+"/atLeast", texts[1]);
 }
 }
 var valid0 = _errs6 === errors;
@@ -12486,7 +11452,7 @@ if(valid0){
 if(data.newest !== undefined){
 const _errs8 = errors;
 if(typeof data.newest !== "boolean"){
-return refuse(validate56, instancePath+"/newest", texts[20]);
+return refuse(validate50, instancePath+"/newest", texts[20]);
 }
 var valid0 = _errs8 === errors;
 }
@@ -12497,7 +11463,7 @@ if(valid0){
 if(data.absent !== undefined){
 const _errs10 = errors;
 if(typeof data.absent !== "boolean"){
-return refuse(validate56, instancePath+"/absent", texts[20]);
+return refuse(validate50, instancePath+"/absent", texts[20]);
 }
 var valid0 = _errs10 === errors;
 }
@@ -12508,7 +11474,7 @@ if(valid0){
 if(data.recommends !== undefined){
 const _errs12 = errors;
 if(typeof data.recommends !== "boolean"){
-return refuse(validate56, instancePath+"/recommends", texts[20]);
+return refuse(validate50, instancePath+"/recommends", texts[20]);
 }
 var valid0 = _errs12 === errors;
 }
@@ -12519,7 +11485,7 @@ if(valid0){
 if(data.hold !== undefined){
 const _errs14 = errors;
 if(typeof data.hold !== "boolean"){
-return refuse(validate56, instancePath+"/hold", texts[20]);
+return refuse(validate50, instancePath+"/hold", texts[20]);
 }
 var valid0 = _errs14 === errors;
 }
@@ -12529,7 +11495,7 @@ var valid0 = true;
 if(valid0){
 const _errs16 = errors;
 if(typeof data.start !== "boolean"){
-return refuse(validate56, instancePath+"/start", texts[20]);
+return refuse(validate50, instancePath+"/start", texts[20]);
 }
 var valid0 = _errs16 === errors;
 }
@@ -12543,18 +11509,18 @@ var valid0 = _errs16 === errors;
 }
 }
 else {
-return refuse(validate56, instancePath, texts[12]);
+return refuse(validate50, instancePath, texts[12]);
 }
 }
-validate56.errors = vErrors;
+validate50.errors = vErrors;
 return errors === 0;
 }
 
-export const params_packageUpdates = validate57;
-const schema67 = {};
-const pattern159 = new RegExp("^[a-z0-9][a-z0-9+.-]*$", "u");
+export const params_packageUpdates = validate51;
+const schema61 = {};
+const pattern145 = new RegExp("^[a-z0-9][a-z0-9+.-]*$", "u");
 
-function validate57(data, {instancePath=""}={}){
+function validate51(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -12568,7 +11534,7 @@ data.except = [];
 const _errs1 = errors;
 for(const key0 in data){
 if(!((key0 === "only") || (key0 === "except"))){
-return refuse(validate57, instancePath, texts[0]);
+return refuse(validate51, instancePath, texts[0]);
 break;
 }
 }
@@ -12576,10 +11542,10 @@ if(_errs1 === errors){
 let data0 = data.only;
 const _errs2 = errors;
 if(typeof data0 !== "string"){
-return refuse(validate57, instancePath+"/only", texts[1]);
+return refuse(validate51, instancePath+"/only", texts[1]);
 }
 if(!((data0 === "all") || (data0 === "security"))){
-return refuse(validate57, instancePath+"/only", texts[29]);
+return refuse(validate51, instancePath+"/only", texts[29]);
 }
 var valid0 = _errs2 === errors;
 if(valid0){
@@ -12588,7 +11554,7 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(Array.isArray(data1)){
 if(data1.length > 1000){
-return refuse(validate57, instancePath+"/except", texts[49]);
+return refuse(validate51, instancePath+"/except", texts[49]);
 }
 else {
 var valid1 = true;
@@ -12598,17 +11564,17 @@ let data2 = data1[i0];
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern159.test(data2)){
-return refuse(validate57, instancePath+"/except/" + i0, "must match pattern \""+"^[a-z0-9][a-z0-9+.-]*$"+"\"");
+if(!pattern145.test(data2)){
+return refuse(validate51, instancePath+"/except/" + i0, "must match pattern \""+"^[a-z0-9][a-z0-9+.-]*$"+"\"");
 }
 else {
 if(data2.length > 200 && [...data2].length > 200){
-return refuse(validate57, instancePath+"/except/" + i0, texts[17]);
+return refuse(validate51, instancePath+"/except/" + i0, texts[17]);
 }
 }
 }
 else {
-return refuse(validate57, instancePath+"/except/" + i0, texts[1]);
+return refuse(validate51, instancePath+"/except/" + i0, texts[1]);
 }
 }
 var valid1 = _errs6 === errors;
@@ -12619,7 +11585,7 @@ break;
 }
 }
 else {
-return refuse(validate57, instancePath+"/except", texts[19]);
+return refuse(validate51, instancePath+"/except", texts[19]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -12627,30 +11593,37 @@ var valid0 = _errs4 === errors;
 }
 }
 else {
-return refuse(validate57, instancePath, texts[12]);
+return refuse(validate51, instancePath, texts[12]);
 }
 }
-validate57.errors = vErrors;
+validate51.errors = vErrors;
 return errors === 0;
 }
 
-export const params_service = validate58;
-const schema68 = {};
+export const params_reboot = validate52;
+const schema62 = {};
+const pattern146 = new RegExp("^[A-Za-z0-9][\\w .:+-]*$", "u");
 
-function validate58(data, {instancePath=""}={}){
+function validate52(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
+if(data.when === undefined){
+data.when = "required";
+}
+if(data.quietWithinMs === undefined){
+data.quietWithinMs = 600000;
+}
 let missing0;
 if((data.name === undefined) && (missing0 = "name")){
-return refuse(validate58, instancePath, lacking(missing0));
+return refuse(validate52, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
-if(!((((((((key0 === "name") || (key0 === "enabled")) || (key0 === "running")) || (key0 === "masked")) || (key0 === "restartOn")) || (key0 === "reloadOn")) || (key0 === "reloadCommand")) || (key0 === "restart"))){
-return refuse(validate58, instancePath, texts[0]);
+if(!(((((key0 === "name") || (key0 === "when")) || (key0 === "path")) || (key0 === "command")) || (key0 === "quietWithinMs"))){
+return refuse(validate52, instancePath, texts[0]);
 break;
 }
 }
@@ -12660,17 +11633,175 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern137.test(data0)){
-return refuse(validate58, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9:_.\\\\@-]+$"+"\"");
+if(!pattern146.test(data0)){
+return refuse(validate52, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9][\\w .:+-]*$"+"\"");
 }
 else {
 if(data0.length > 200 && [...data0].length > 200){
-return refuse(validate58, instancePath+"/name", texts[17]);
+return refuse(validate52, instancePath+"/name", texts[17]);
 }
 }
 }
 else {
-return refuse(validate58, instancePath+"/name", texts[1]);
+return refuse(validate52, instancePath+"/name", texts[1]);
+}
+}
+var valid0 = _errs2 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+let data1 = data.when;
+const _errs4 = errors;
+if(typeof data1 !== "string"){
+return refuse(validate52, instancePath+"/when", texts[1]);
+}
+if(!((data1 === "required") || (data1 === "once"))){
+return refuse(validate52, instancePath+"/when", texts[29]);
+}
+var valid0 = _errs4 === errors;
+if(valid0){
+if(data.path !== undefined){
+let data2 = data.path;
+const _errs6 = errors;
+if(errors === _errs6){
+if(typeof data2 === "string"){
+if(!pattern30.test(data2)){
+return refuse(validate52, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+}
+else {
+if(data2.length > 4096 && [...data2].length > 4096){
+return refuse(validate52, instancePath+"/path", texts[28]);
+}
+}
+}
+else {
+return refuse(validate52, instancePath+"/path", texts[1]);
+}
+}
+var valid0 = _errs6 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.command !== undefined){
+let data3 = data.command;
+const _errs8 = errors;
+if(errors === _errs8){
+if(Array.isArray(data3)){
+if(data3.length > 256){
+return refuse(validate52, instancePath+"/command", texts[33]);
+}
+else {
+if(data3.length < 1){
+return refuse(validate52, instancePath+"/command", texts[22]);
+}
+else {
+var valid1 = true;
+const len0 = data3.length;
+for(let i0=0; i0<len0; i0++){
+let data4 = data3[i0];
+const _errs10 = errors;
+if(errors === _errs10){
+if(typeof data4 === "string"){
+if(data4.length > 65536 && [...data4].length > 65536){
+return refuse(validate52, instancePath+"/command/" + i0, texts[18]);
+}
+}
+else {
+return refuse(validate52, instancePath+"/command/" + i0, texts[1]);
+}
+}
+var valid1 = _errs10 === errors;
+if(!valid1){
+break;
+}
+}
+}
+}
+}
+else {
+return refuse(validate52, instancePath+"/command", texts[19]);
+}
+}
+var valid0 = _errs8 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+let data5 = data.quietWithinMs;
+const _errs12 = errors;
+if(!(((typeof data5 == "number") && (!(data5 % 1) && !isNaN(data5))) && (isFinite(data5)))){
+return refuse(validate52, instancePath+"/quietWithinMs", texts[3]);
+}
+if(errors === _errs12){
+if((typeof data5 == "number") && (isFinite(data5))){
+if(data5 > 86400000 || isNaN(data5)){
+return refuse(validate52, instancePath+"/quietWithinMs", texts[38]);
+}
+else {
+if(data5 < 0 || isNaN(data5)){
+return refuse(validate52, instancePath+"/quietWithinMs", texts[6]);
+}
+}
+}
+}
+var valid0 = _errs12 === errors;
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate52, instancePath, texts[12]);
+}
+}
+validate52.errors = vErrors;
+return errors === 0;
+}
+
+export const params_service = validate53;
+const schema63 = {};
+
+function validate53(data, {instancePath=""}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(isTable(data)){
+let missing0;
+if((data.name === undefined) && (missing0 = "name")){
+return refuse(validate53, instancePath, lacking(missing0));
+}
+else {
+const _errs1 = errors;
+for(const key0 in data){
+if(!((((((((key0 === "name") || (key0 === "enabled")) || (key0 === "running")) || (key0 === "masked")) || (key0 === "restartOn")) || (key0 === "reloadOn")) || (key0 === "reloadCommand")) || (key0 === "restart"))){
+return refuse(validate53, instancePath, texts[0]);
+break;
+}
+}
+if(_errs1 === errors){
+if(data.name !== undefined){
+let data0 = data.name;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern81.test(data0)){
+return refuse(validate53, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9:_.\\\\@-]+$"+"\"");
+}
+else {
+if(data0.length > 200 && [...data0].length > 200){
+return refuse(validate53, instancePath+"/name", texts[17]);
+}
+}
+}
+else {
+return refuse(validate53, instancePath+"/name", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -12682,7 +11813,7 @@ if(valid0){
 if(data.enabled !== undefined){
 const _errs4 = errors;
 if(typeof data.enabled !== "boolean"){
-return refuse(validate58, instancePath+"/enabled", texts[20]);
+return refuse(validate53, instancePath+"/enabled", texts[20]);
 }
 var valid0 = _errs4 === errors;
 }
@@ -12693,7 +11824,7 @@ if(valid0){
 if(data.running !== undefined){
 const _errs6 = errors;
 if(typeof data.running !== "boolean"){
-return refuse(validate58, instancePath+"/running", texts[20]);
+return refuse(validate53, instancePath+"/running", texts[20]);
 }
 var valid0 = _errs6 === errors;
 }
@@ -12704,7 +11835,7 @@ if(valid0){
 if(data.masked !== undefined){
 const _errs8 = errors;
 if(typeof data.masked !== "boolean"){
-return refuse(validate58, instancePath+"/masked", texts[20]);
+return refuse(validate53, instancePath+"/masked", texts[20]);
 }
 var valid0 = _errs8 === errors;
 }
@@ -12724,17 +11855,17 @@ let data5 = data4[i0];
 const _errs12 = errors;
 if(errors === _errs12){
 if(typeof data5 === "string"){
-if(!pattern115.test(data5)){
-return refuse(validate58, instancePath+"/restartOn/" + i0, "must match pattern \""+"^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}:.+$"+"\"");
+if(!pattern59.test(data5)){
+return refuse(validate53, instancePath+"/restartOn/" + i0, "must match pattern \""+"^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}:.+$"+"\"");
 }
 else {
 if(data5.length > 4200 && [...data5].length > 4200){
-return refuse(validate58, instancePath+"/restartOn/" + i0, texts[47]);
+return refuse(validate53, instancePath+"/restartOn/" + i0, texts[47]);
 }
 }
 }
 else {
-return refuse(validate58, instancePath+"/restartOn/" + i0, texts[1]);
+return refuse(validate53, instancePath+"/restartOn/" + i0, texts[1]);
 }
 }
 var valid1 = _errs12 === errors;
@@ -12744,7 +11875,7 @@ break;
 }
 }
 else {
-return refuse(validate58, instancePath+"/restartOn", texts[19]);
+return refuse(validate53, instancePath+"/restartOn", texts[19]);
 }
 }
 var valid0 = _errs10 === errors;
@@ -12765,17 +11896,17 @@ let data7 = data6[i1];
 const _errs16 = errors;
 if(errors === _errs16){
 if(typeof data7 === "string"){
-if(!pattern115.test(data7)){
-return refuse(validate58, instancePath+"/reloadOn/" + i1, "must match pattern \""+"^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}:.+$"+"\"");
+if(!pattern59.test(data7)){
+return refuse(validate53, instancePath+"/reloadOn/" + i1, "must match pattern \""+"^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}:.+$"+"\"");
 }
 else {
 if(data7.length > 4200 && [...data7].length > 4200){
-return refuse(validate58, instancePath+"/reloadOn/" + i1, texts[47]);
+return refuse(validate53, instancePath+"/reloadOn/" + i1, texts[47]);
 }
 }
 }
 else {
-return refuse(validate58, instancePath+"/reloadOn/" + i1, texts[1]);
+return refuse(validate53, instancePath+"/reloadOn/" + i1, texts[1]);
 }
 }
 var valid2 = _errs16 === errors;
@@ -12785,7 +11916,7 @@ break;
 }
 }
 else {
-return refuse(validate58, instancePath+"/reloadOn", texts[19]);
+return refuse(validate53, instancePath+"/reloadOn", texts[19]);
 }
 }
 var valid0 = _errs14 === errors;
@@ -12800,11 +11931,11 @@ const _errs18 = errors;
 if(errors === _errs18){
 if(Array.isArray(data8)){
 if(data8.length > 64){
-return refuse(validate58, instancePath+"/reloadCommand", texts[21]);
+return refuse(validate53, instancePath+"/reloadCommand", texts[21]);
 }
 else {
 if(data8.length < 1){
-return refuse(validate58, instancePath+"/reloadCommand", texts[22]);
+return refuse(validate53, instancePath+"/reloadCommand", texts[22]);
 }
 else {
 var valid3 = true;
@@ -12815,16 +11946,16 @@ const _errs20 = errors;
 if(errors === _errs20){
 if(typeof data9 === "string"){
 if(data9.length > 4096 && [...data9].length > 4096){
-return refuse(validate58, instancePath+"/reloadCommand/" + i2, texts[28]);
+return refuse(validate53, instancePath+"/reloadCommand/" + i2, texts[28]);
 }
 else {
 if(data9.length < 1){
-return refuse(validate58, instancePath+"/reloadCommand/" + i2, texts[15]);
+return refuse(validate53, instancePath+"/reloadCommand/" + i2, texts[15]);
 }
 }
 }
 else {
-return refuse(validate58, instancePath+"/reloadCommand/" + i2, texts[1]);
+return refuse(validate53, instancePath+"/reloadCommand/" + i2, texts[1]);
 }
 }
 var valid3 = _errs20 === errors;
@@ -12836,7 +11967,7 @@ break;
 }
 }
 else {
-return refuse(validate58, instancePath+"/reloadCommand", texts[19]);
+return refuse(validate53, instancePath+"/reloadCommand", texts[19]);
 }
 }
 var valid0 = _errs18 === errors;
@@ -12849,10 +11980,10 @@ if(data.restart !== undefined){
 let data10 = data.restart;
 const _errs22 = errors;
 if(typeof data10 !== "string"){
-return refuse(validate58, instancePath+"/restart", texts[1]);
+return refuse(validate53, instancePath+"/restart", texts[1]);
 }
 if(!((data10 === "now") || (data10 === "later"))){
-return refuse(validate58, instancePath+"/restart", texts[29]);
+return refuse(validate53, instancePath+"/restart", texts[29]);
 }
 var valid0 = _errs22 === errors;
 }
@@ -12870,6 +12001,669 @@ var valid0 = true;
 }
 }
 else {
+return refuse(validate53, instancePath, texts[12]);
+}
+}
+validate53.errors = vErrors;
+return errors === 0;
+}
+
+export const params_sudoers = validate54;
+const schema64 = {};
+
+function validate54(data, {instancePath=""}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(isTable(data)){
+let missing0;
+if(((data.name === undefined) && (missing0 = "name")) || ((data.content === undefined) && (missing0 = "content"))){
+return refuse(validate54, instancePath, lacking(missing0));
+}
+else {
+const _errs1 = errors;
+for(const key0 in data){
+if(!((key0 === "name") || (key0 === "content"))){
+return refuse(validate54, instancePath, texts[0]);
+break;
+}
+}
+if(_errs1 === errors){
+if(data.name !== undefined){
+let data0 = data.name;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern82.test(data0)){
+return refuse(validate54, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_-]+$"+"\"");
+}
+else {
+if(data0.length > 100 && [...data0].length > 100){
+return refuse(validate54, instancePath+"/name", texts[50]);
+}
+}
+}
+else {
+return refuse(validate54, instancePath+"/name", texts[1]);
+}
+}
+var valid0 = _errs2 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.content !== undefined){
+let data1 = data.content;
+const _errs4 = errors;
+if(errors === _errs4){
+if(typeof data1 === "string"){
+if(data1.length > 1000000 && [...data1].length > 1000000){
+return refuse(validate54, instancePath+"/content", texts[73]);
+}
+}
+else {
+return refuse(validate54, instancePath+"/content", texts[1]);
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+else {
+return refuse(validate54, instancePath, texts[12]);
+}
+}
+validate54.errors = vErrors;
+return errors === 0;
+}
+
+export const params_swap = validate55;
+const schema65 = {};
+
+function validate55(data, {instancePath=""}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(isTable(data)){
+if(data.on === undefined){
+data.on = true;
+}
+let missing0;
+if((data.path === undefined) && (missing0 = "path")){
+return refuse(validate55, instancePath, lacking(missing0));
+}
+else {
+const _errs1 = errors;
+for(const key0 in data){
+if(!((((key0 === "path") || (key0 === "on")) || (key0 === "sizeMiB")) || (key0 === "priority"))){
+return refuse(validate55, instancePath, texts[0]);
+break;
+}
+}
+if(_errs1 === errors){
+if(data.path !== undefined){
+let data0 = data.path;
+const _errs2 = errors;
+const _errs3 = errors;
+let valid1 = false;
+const _errs4 = errors;
+if(typeof data0 !== "string"){
+vErrors = noted(vErrors, instancePath+"/path", texts[1]);
+errors++;
+}
+if("all" !== data0){
+vErrors = noted(vErrors, instancePath+"/path", texts[2]);
+errors++;
+}
+var _valid0 = _errs4 === errors;
+valid1 = valid1 || _valid0;
+const _errs6 = errors;
+if(errors === _errs6){
+if(typeof data0 === "string"){
+if(!pattern30.test(data0)){
+vErrors = noted(vErrors, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+errors++;
+}
+else {
+if(data0.length > 4096 && [...data0].length > 4096){
+vErrors = noted(vErrors, instancePath+"/path", texts[28]);
+errors++;
+}
+}
+}
+else {
+vErrors = noted(vErrors, instancePath+"/path", texts[1]);
+errors++;
+}
+}
+var _valid0 = _errs6 === errors;
+valid1 = valid1 || _valid0;
+if(!valid1){
+vErrors = noted(vErrors, instancePath+"/path", texts[8]);
+errors++;
+validate55.errors = vErrors;
+return false;
+}
+else {
+errors = _errs3;
+if(vErrors !== null){
+if(_errs3){
+vErrors.length = _errs3;
+}
+else {
+vErrors = null;
+}
+}
+}
+var valid0 = _errs2 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+const _errs8 = errors;
+if(typeof data.on !== "boolean"){
+return refuse(validate55, instancePath+"/on", texts[20]);
+}
+var valid0 = _errs8 === errors;
+if(valid0){
+if(data.sizeMiB !== undefined){
+let data2 = data.sizeMiB;
+const _errs10 = errors;
+if(!(((typeof data2 == "number") && (!(data2 % 1) && !isNaN(data2))) && (isFinite(data2)))){
+return refuse(validate55, instancePath+"/sizeMiB", texts[3]);
+}
+if(errors === _errs10){
+if((typeof data2 == "number") && (isFinite(data2))){
+if(data2 > 1048576 || isNaN(data2)){
+return refuse(validate55, instancePath+"/sizeMiB", texts[83]);
+}
+else {
+if(data2 < 1 || isNaN(data2)){
+return refuse(validate55, instancePath+"/sizeMiB", texts[5]);
+}
+}
+}
+}
+var valid0 = _errs10 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.priority !== undefined){
+let data3 = data.priority;
+const _errs12 = errors;
+if(!(((typeof data3 == "number") && (!(data3 % 1) && !isNaN(data3))) && (isFinite(data3)))){
+return refuse(validate55, instancePath+"/priority", texts[3]);
+}
+if(errors === _errs12){
+if((typeof data3 == "number") && (isFinite(data3))){
+if(data3 > 32767 || isNaN(data3)){
+return refuse(validate55, instancePath+"/priority", texts[84]);
+}
+else {
+if(data3 < 0 || isNaN(data3)){
+return refuse(validate55, instancePath+"/priority", texts[6]);
+}
+}
+}
+}
+var valid0 = _errs12 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate55, instancePath, texts[12]);
+}
+}
+validate55.errors = vErrors;
+return errors === 0;
+}
+
+export const params_sysctl = validate56;
+const schema66 = {};
+const pattern153 = new RegExp("^[A-Za-z0-9_-]+([./][A-Za-z0-9_:.-]+)+$", "u");
+const pattern154 = new RegExp("^[^\\n\\r]*\\S[^\\n\\r]*$", "u");
+
+function validate56(data, {instancePath=""}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(isTable(data)){
+let missing0;
+if(((data.name === undefined) && (missing0 = "name")) || ((data.value === undefined) && (missing0 = "value"))){
+return refuse(validate56, instancePath, lacking(missing0));
+}
+else {
+const _errs1 = errors;
+for(const key0 in data){
+if(!((key0 === "name") || (key0 === "value"))){
+return refuse(validate56, instancePath, texts[0]);
+break;
+}
+}
+if(_errs1 === errors){
+if(data.name !== undefined){
+let data0 = data.name;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern153.test(data0)){
+return refuse(validate56, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_-]+([./][A-Za-z0-9_:.-]+)+$"+"\"");
+}
+else {
+if(data0.length > 200 && [...data0].length > 200){
+return refuse(validate56, instancePath+"/name", texts[17]);
+}
+}
+}
+else {
+return refuse(validate56, instancePath+"/name", texts[1]);
+}
+}
+var valid0 = _errs2 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.value !== undefined){
+let data1 = data.value;
+const _errs4 = errors;
+if(errors === _errs4){
+if(typeof data1 === "string"){
+if(!pattern154.test(data1)){
+return refuse(validate56, instancePath+"/value", "must match pattern \""+"^[^\\n\\r]*\\S[^\\n\\r]*$"+"\"");
+}
+else {
+if(data1.length > 4096 && [...data1].length > 4096){
+return refuse(validate56, instancePath+"/value", texts[28]);
+}
+else {
+if(data1.length < 1){
+return refuse(validate56, instancePath+"/value", texts[15]);
+}
+}
+}
+}
+else {
+return refuse(validate56, instancePath+"/value", texts[1]);
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+else {
+return refuse(validate56, instancePath, texts[12]);
+}
+}
+validate56.errors = vErrors;
+return errors === 0;
+}
+
+export const params_timer = validate57;
+const schema67 = {"properties":{"name":0,"argv":0,"calendar":0,"spreadMs":0,"catchUp":0,"user":0,"directory":0,"environmentFile":0,"timeoutMs":0,"mutex":0,"mutexWaitMs":0}};
+const pattern155 = new RegExp("^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$", "u");
+const pattern156 = new RegExp("^[^\\n\\r%]+$", "u");
+
+function validate57(data, {instancePath=""}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(isTable(data)){
+if(data.spreadMs === undefined){
+data.spreadMs = 0;
+}
+if(data.catchUp === undefined){
+data.catchUp = false;
+}
+if(data.timeoutMs === undefined){
+data.timeoutMs = 86400000;
+}
+if(data.mutexWaitMs === undefined){
+data.mutexWaitMs = 3600000;
+}
+let missing0;
+if((((data.name === undefined) && (missing0 = "name")) || ((data.argv === undefined) && (missing0 = "argv"))) || ((data.calendar === undefined) && (missing0 = "calendar"))){
+return refuse(validate57, instancePath, lacking(missing0));
+}
+else {
+const _errs1 = errors;
+for(const key0 in data){
+if(!(func1.call(schema67.properties, key0))){
+return refuse(validate57, instancePath, texts[0]);
+break;
+}
+}
+if(_errs1 === errors){
+if(data.name !== undefined){
+let data0 = data.name;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern155.test(data0)){
+return refuse(validate57, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$"+"\"");
+}
+}
+else {
+return refuse(validate57, instancePath+"/name", texts[1]);
+}
+}
+var valid0 = _errs2 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.argv !== undefined){
+let data1 = data.argv;
+const _errs4 = errors;
+if(errors === _errs4){
+if(Array.isArray(data1)){
+if(data1.length > 256){
+return refuse(validate57, instancePath+"/argv", texts[33]);
+}
+else {
+if(data1.length < 1){
+return refuse(validate57, instancePath+"/argv", texts[22]);
+}
+else {
+var valid1 = true;
+const len0 = data1.length;
+for(let i0=0; i0<len0; i0++){
+let data2 = data1[i0];
+const _errs6 = errors;
+if(errors === _errs6){
+if(typeof data2 === "string"){
+if(data2.length > 65536 && [...data2].length > 65536){
+return refuse(validate57, instancePath+"/argv/" + i0, texts[18]);
+}
+}
+else {
+return refuse(validate57, instancePath+"/argv/" + i0, texts[1]);
+}
+}
+var valid1 = _errs6 === errors;
+if(!valid1){
+break;
+}
+}
+}
+}
+}
+else {
+return refuse(validate57, instancePath+"/argv", texts[19]);
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.calendar !== undefined){
+let data3 = data.calendar;
+const _errs8 = errors;
+if(errors === _errs8){
+if(typeof data3 === "string"){
+if(!pattern156.test(data3)){
+return refuse(validate57, instancePath+"/calendar", "must match pattern \""+"^[^\\n\\r%]+$"+"\"");
+}
+else {
+if(data3.length > 200 && [...data3].length > 200){
+return refuse(validate57, instancePath+"/calendar", texts[17]);
+}
+else {
+if(data3.length < 1){
+return refuse(validate57, instancePath+"/calendar", texts[15]);
+}
+}
+}
+}
+else {
+return refuse(validate57, instancePath+"/calendar", texts[1]);
+}
+}
+var valid0 = _errs8 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+let data4 = data.spreadMs;
+const _errs10 = errors;
+if(!(((typeof data4 == "number") && (!(data4 % 1) && !isNaN(data4))) && (isFinite(data4)))){
+return refuse(validate57, instancePath+"/spreadMs", texts[3]);
+}
+if(errors === _errs10){
+if((typeof data4 == "number") && (isFinite(data4))){
+if(data4 > 2678400000 || isNaN(data4)){
+return refuse(validate57, instancePath+"/spreadMs", texts[85]);
+}
+else {
+if(data4 < 0 || isNaN(data4)){
+return refuse(validate57, instancePath+"/spreadMs", texts[6]);
+}
+}
+}
+}
+var valid0 = _errs10 === errors;
+if(valid0){
+const _errs12 = errors;
+if(typeof data.catchUp !== "boolean"){
+return refuse(validate57, instancePath+"/catchUp", texts[20]);
+}
+var valid0 = _errs12 === errors;
+if(valid0){
+if(data.user !== undefined){
+let data6 = data.user;
+const _errs14 = errors;
+if(errors === _errs14){
+if(typeof data6 === "string"){
+if(!pattern47.test(data6)){
+return refuse(validate57, instancePath+"/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+}
+}
+else {
+return refuse(validate57, instancePath+"/user", texts[1]);
+}
+}
+var valid0 = _errs14 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.directory !== undefined){
+let data7 = data.directory;
+const _errs16 = errors;
+if(errors === _errs16){
+if(typeof data7 === "string"){
+if(!pattern30.test(data7)){
+return refuse(validate57, instancePath+"/directory", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+}
+else {
+if(data7.length > 4096 && [...data7].length > 4096){
+return refuse(validate57, instancePath+"/directory", texts[28]);
+}
+}
+}
+else {
+return refuse(validate57, instancePath+"/directory", texts[1]);
+}
+}
+var valid0 = _errs16 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.environmentFile !== undefined){
+let data8 = data.environmentFile;
+const _errs18 = errors;
+if(errors === _errs18){
+if(typeof data8 === "string"){
+if(!pattern30.test(data8)){
+return refuse(validate57, instancePath+"/environmentFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+}
+else {
+if(data8.length > 4096 && [...data8].length > 4096){
+return refuse(validate57, instancePath+"/environmentFile", texts[28]);
+}
+}
+}
+else {
+return refuse(validate57, instancePath+"/environmentFile", texts[1]);
+}
+}
+var valid0 = _errs18 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+let data9 = data.timeoutMs;
+const _errs20 = errors;
+if(!(((typeof data9 == "number") && (!(data9 % 1) && !isNaN(data9))) && (isFinite(data9)))){
+return refuse(validate57, instancePath+"/timeoutMs", texts[3]);
+}
+if(errors === _errs20){
+if((typeof data9 == "number") && (isFinite(data9))){
+if(data9 > 2678400000 || isNaN(data9)){
+return refuse(validate57, instancePath+"/timeoutMs", texts[85]);
+}
+else {
+if(data9 < 1000 || isNaN(data9)){
+return refuse(validate57, instancePath+"/timeoutMs", texts[10]);
+}
+}
+}
+}
+var valid0 = _errs20 === errors;
+if(valid0){
+if(data.mutex !== undefined){
+let data10 = data.mutex;
+const _errs22 = errors;
+if(errors === _errs22){
+if(typeof data10 === "string"){
+if(!pattern155.test(data10)){
+return refuse(validate57, instancePath+"/mutex", "must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$"+"\"");
+}
+}
+else {
+return refuse(validate57, instancePath+"/mutex", texts[1]);
+}
+}
+var valid0 = _errs22 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+let data11 = data.mutexWaitMs;
+const _errs24 = errors;
+if(!(((typeof data11 == "number") && (!(data11 % 1) && !isNaN(data11))) && (isFinite(data11)))){
+return refuse(validate57, instancePath+"/mutexWaitMs", texts[3]);
+}
+if(errors === _errs24){
+if((typeof data11 == "number") && (isFinite(data11))){
+if(data11 > 2678400000 || isNaN(data11)){
+return refuse(validate57, instancePath+"/mutexWaitMs", texts[85]);
+}
+else {
+if(data11 < 0 || isNaN(data11)){
+return refuse(validate57, instancePath+"/mutexWaitMs", texts[6]);
+}
+}
+}
+}
+var valid0 = _errs24 === errors;
+}
+}
+}
+}
+}
+}
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate57, instancePath, texts[12]);
+}
+}
+validate57.errors = vErrors;
+return errors === 0;
+}
+
+export const params_timezone = validate58;
+const schema68 = {};
+const pattern161 = new RegExp("^[A-Za-z0-9_+-]+(\\/[A-Za-z0-9_+-]+)*$", "u");
+
+function validate58(data, {instancePath=""}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(isTable(data)){
+let missing0;
+if((data.zone === undefined) && (missing0 = "zone")){
+return refuse(validate58, instancePath, lacking(missing0));
+}
+else {
+const _errs1 = errors;
+for(const key0 in data){
+if(!(key0 === "zone")){
+return refuse(validate58, instancePath, texts[0]);
+break;
+}
+}
+if(_errs1 === errors){
+if(data.zone !== undefined){
+let data0 = data.zone;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern161.test(data0)){
+return refuse(validate58, instancePath+"/zone", "must match pattern \""+"^[A-Za-z0-9_+-]+(\\/[A-Za-z0-9_+-]+)*$"+"\"");
+}
+else {
+if(data0.length > 100 && [...data0].length > 100){
+return refuse(validate58, instancePath+"/zone", texts[50]);
+}
+}
+}
+else {
+return refuse(validate58, instancePath+"/zone", texts[1]);
+}
+}
+}
+}
+}
+}
+else {
 return refuse(validate58, instancePath, texts[12]);
 }
 }
@@ -12877,10 +12671,10 @@ validate58.errors = vErrors;
 return errors === 0;
 }
 
-export const params_sysctl = validate59;
+export const params_unit = validate59;
 const schema69 = {};
-const pattern163 = new RegExp("^[A-Za-z0-9_-]+([./][A-Za-z0-9_:.-]+)+$", "u");
-const pattern164 = new RegExp("^[^\\n\\r]*\\S[^\\n\\r]*$", "u");
+const pattern162 = new RegExp("^[A-Za-z0-9:_.\\\\@-]+\\.(service|socket|mount|automount|swap|target|path|timer|slice)$", "u");
+const pattern163 = new RegExp("^[A-Za-z0-9_.-]+$", "u");
 
 function validate59(data, {instancePath=""}={}){
 let vErrors = null;
@@ -12888,13 +12682,13 @@ let errors = 0;
 if(errors === 0){
 if(isTable(data)){
 let missing0;
-if(((data.name === undefined) && (missing0 = "name")) || ((data.value === undefined) && (missing0 = "value"))){
+if(((data.name === undefined) && (missing0 = "name")) || ((data.content === undefined) && (missing0 = "content"))){
 return refuse(validate59, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
-if(!((key0 === "name") || (key0 === "value"))){
+if(!(((key0 === "name") || (key0 === "dropIn")) || (key0 === "content"))){
 return refuse(validate59, instancePath, texts[0]);
 break;
 }
@@ -12905,8 +12699,8 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern163.test(data0)){
-return refuse(validate59, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_-]+([./][A-Za-z0-9_:.-]+)+$"+"\"");
+if(!pattern162.test(data0)){
+return refuse(validate59, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9:_.\\\\@-]+\\.(service|socket|mount|automount|swap|target|path|timer|slice)$"+"\"");
 }
 else {
 if(data0.length > 200 && [...data0].length > 200){
@@ -12924,109 +12718,22 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.value !== undefined){
-let data1 = data.value;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern164.test(data1)){
-return refuse(validate59, instancePath+"/value", "must match pattern \""+"^[^\\n\\r]*\\S[^\\n\\r]*$"+"\"");
-}
-else {
-if(data1.length > 4096 && [...data1].length > 4096){
-return refuse(validate59, instancePath+"/value", texts[28]);
-}
-else {
-if(data1.length < 1){
-return refuse(validate59, instancePath+"/value", texts[15]);
-}
-}
-}
-}
-else {
-return refuse(validate59, instancePath+"/value", texts[1]);
-}
-}
-var valid0 = _errs4 === errors;
-}
-else {
-var valid0 = true;
-}
-}
-}
-}
-}
-else {
-return refuse(validate59, instancePath, texts[12]);
-}
-}
-validate59.errors = vErrors;
-return errors === 0;
-}
-
-export const params_unit = validate60;
-const schema70 = {};
-const pattern165 = new RegExp("^[A-Za-z0-9:_.\\\\@-]+\\.(service|socket|mount|automount|swap|target|path|timer|slice)$", "u");
-const pattern166 = new RegExp("^[A-Za-z0-9_.-]+$", "u");
-
-function validate60(data, {instancePath=""}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(isTable(data)){
-let missing0;
-if(((data.name === undefined) && (missing0 = "name")) || ((data.content === undefined) && (missing0 = "content"))){
-return refuse(validate60, instancePath, lacking(missing0));
-}
-else {
-const _errs1 = errors;
-for(const key0 in data){
-if(!(((key0 === "name") || (key0 === "dropIn")) || (key0 === "content"))){
-return refuse(validate60, instancePath, texts[0]);
-break;
-}
-}
-if(_errs1 === errors){
-if(data.name !== undefined){
-let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern165.test(data0)){
-return refuse(validate60, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9:_.\\\\@-]+\\.(service|socket|mount|automount|swap|target|path|timer|slice)$"+"\"");
-}
-else {
-if(data0.length > 200 && [...data0].length > 200){
-return refuse(validate60, instancePath+"/name", texts[17]);
-}
-}
-}
-else {
-return refuse(validate60, instancePath+"/name", texts[1]);
-}
-}
-var valid0 = _errs2 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
 if(data.dropIn !== undefined){
 let data1 = data.dropIn;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern166.test(data1)){
-return refuse(validate60, instancePath+"/dropIn", "must match pattern \""+"^[A-Za-z0-9_.-]+$"+"\"");
+if(!pattern163.test(data1)){
+return refuse(validate59, instancePath+"/dropIn", "must match pattern \""+"^[A-Za-z0-9_.-]+$"+"\"");
 }
 else {
 if(data1.length > 200 && [...data1].length > 200){
-return refuse(validate60, instancePath+"/dropIn", texts[17]);
+return refuse(validate59, instancePath+"/dropIn", texts[17]);
 }
 }
 }
 else {
-return refuse(validate60, instancePath+"/dropIn", texts[1]);
+return refuse(validate59, instancePath+"/dropIn", texts[1]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -13041,17 +12748,304 @@ const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
 if(data2.length > 1000000 && [...data2].length > 1000000){
-return refuse(validate60, instancePath+"/content", texts[50]);
+return refuse(validate59, instancePath+"/content", texts[73]);
 }
 }
 else {
-return refuse(validate60, instancePath+"/content", texts[1]);
+return refuse(validate59, instancePath+"/content", texts[1]);
 }
 }
 var valid0 = _errs6 === errors;
 }
 else {
 var valid0 = true;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate59, instancePath, texts[12]);
+}
+}
+validate59.errors = vErrors;
+return errors === 0;
+}
+
+export const params_user = validate60;
+const schema70 = {"properties":{"name":0,"uid":0,"group":0,"groups":0,"append":0,"password":0,"comment":0,"home":0,"shell":0,"system":0,"createHome":0}};
+const pattern167 = new RegExp("^[^:\\n\\r]*$", "u");
+
+function validate60(data, {instancePath=""}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(isTable(data)){
+if(data.system === undefined){
+data.system = false;
+}
+let missing0;
+if((data.name === undefined) && (missing0 = "name")){
+return refuse(validate60, instancePath, lacking(missing0));
+}
+else {
+const _errs1 = errors;
+for(const key0 in data){
+if(!(func1.call(schema70.properties, key0))){
+return refuse(validate60, instancePath, texts[0]);
+break;
+}
+}
+if(_errs1 === errors){
+if(data.name !== undefined){
+let data0 = data.name;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern112.test(data0)){
+return refuse(validate60, instancePath+"/name", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]*\\$?$"+"\"");
+}
+else {
+if(data0.length > 32 && [...data0].length > 32){
+return refuse(validate60, instancePath+"/name", texts[76]);
+}
+}
+}
+else {
+return refuse(validate60, instancePath+"/name", texts[1]);
+}
+}
+var valid0 = _errs2 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.uid !== undefined){
+let data1 = data.uid;
+const _errs4 = errors;
+if(!(((typeof data1 == "number") && (!(data1 % 1) && !isNaN(data1))) && (isFinite(data1)))){
+return refuse(validate60, instancePath+"/uid", texts[3]);
+}
+if(errors === _errs4){
+if((typeof data1 == "number") && (isFinite(data1))){
+if(data1 > 4294967294 || isNaN(data1)){
+return refuse(validate60, instancePath+"/uid", texts[77]);
+}
+else {
+if(data1 < 0 || isNaN(data1)){
+return refuse(validate60, instancePath+"/uid", texts[6]);
+}
+}
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.group !== undefined){
+let data2 = data.group;
+const _errs6 = errors;
+if(errors === _errs6){
+if(typeof data2 === "string"){
+if(!pattern112.test(data2)){
+return refuse(validate60, instancePath+"/group", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]*\\$?$"+"\"");
+}
+else {
+if(data2.length > 32 && [...data2].length > 32){
+return refuse(validate60, instancePath+"/group", texts[76]);
+}
+}
+}
+else {
+return refuse(validate60, instancePath+"/group", texts[1]);
+}
+}
+var valid0 = _errs6 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.groups !== undefined){
+let data3 = data.groups;
+const _errs8 = errors;
+if(errors === _errs8){
+if(Array.isArray(data3)){
+if(data3.length > 100){
+return refuse(validate60, instancePath+"/groups", texts[57]);
+}
+else {
+var valid1 = true;
+const len0 = data3.length;
+for(let i0=0; i0<len0; i0++){
+let data4 = data3[i0];
+const _errs10 = errors;
+if(errors === _errs10){
+if(typeof data4 === "string"){
+if(!pattern112.test(data4)){
+return refuse(validate60, instancePath+"/groups/" + i0, "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]*\\$?$"+"\"");
+}
+else {
+if(data4.length > 32 && [...data4].length > 32){
+return refuse(validate60, instancePath+"/groups/" + i0, texts[76]);
+}
+}
+}
+else {
+return refuse(validate60, instancePath+"/groups/" + i0, texts[1]);
+}
+}
+var valid1 = _errs10 === errors;
+if(!valid1){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate60, instancePath+"/groups", texts[19]);
+}
+}
+var valid0 = _errs8 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.append !== undefined){
+const _errs12 = errors;
+if(typeof data.append !== "boolean"){
+return refuse(validate60, instancePath+"/append", texts[20]);
+}
+var valid0 = _errs12 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.password !== undefined){
+let data6 = data.password;
+const _errs14 = errors;
+if(errors === _errs14){
+if(typeof data6 === "string"){
+if(data6.length > 2000 && [...data6].length > 2000){
+return refuse(validate60, instancePath+"/password", texts[86]);
+}
+}
+else {
+return refuse(validate60, instancePath+"/password", texts[1]);
+}
+}
+var valid0 = _errs14 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.comment !== undefined){
+let data7 = data.comment;
+const _errs16 = errors;
+if(errors === _errs16){
+if(typeof data7 === "string"){
+if(!pattern167.test(data7)){
+return refuse(validate60, instancePath+"/comment", "must match pattern \""+"^[^:\\n\\r]*$"+"\"");
+}
+else {
+if(data7.length > 200 && [...data7].length > 200){
+return refuse(validate60, instancePath+"/comment", texts[17]);
+}
+else {
+if(data7.length < 1){
+return refuse(validate60, instancePath+"/comment", texts[15]);
+}
+}
+}
+}
+else {
+return refuse(validate60, instancePath+"/comment", texts[1]);
+}
+}
+var valid0 = _errs16 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.home !== undefined){
+let data8 = data.home;
+const _errs18 = errors;
+if(errors === _errs18){
+if(typeof data8 === "string"){
+if(!pattern30.test(data8)){
+return refuse(validate60, instancePath+"/home", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+}
+else {
+if(data8.length > 4096 && [...data8].length > 4096){
+return refuse(validate60, instancePath+"/home", texts[28]);
+}
+}
+}
+else {
+return refuse(validate60, instancePath+"/home", texts[1]);
+}
+}
+var valid0 = _errs18 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.shell !== undefined){
+let data9 = data.shell;
+const _errs20 = errors;
+if(errors === _errs20){
+if(typeof data9 === "string"){
+if(!pattern30.test(data9)){
+return refuse(validate60, instancePath+"/shell", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+}
+else {
+if(data9.length > 4096 && [...data9].length > 4096){
+return refuse(validate60, instancePath+"/shell", texts[28]);
+}
+}
+}
+else {
+return refuse(validate60, instancePath+"/shell", texts[1]);
+}
+}
+var valid0 = _errs20 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+const _errs22 = errors;
+if(typeof data.system !== "boolean"){
+return refuse(validate60, instancePath+"/system", texts[20]);
+}
+var valid0 = _errs22 === errors;
+if(valid0){
+if(data.createHome !== undefined){
+const _errs24 = errors;
+if(typeof data.createHome !== "boolean"){
+return refuse(validate60, instancePath+"/createHome", texts[20]);
+}
+var valid0 = _errs24 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+}
+}
+}
 }
 }
 }
@@ -13066,17 +13060,27 @@ validate60.errors = vErrors;
 return errors === 0;
 }
 
-export const params_user = validate61;
-const schema71 = {"properties":{"name":0,"uid":0,"group":0,"groups":0,"append":0,"password":0,"comment":0,"home":0,"shell":0,"system":0,"createHome":0}};
-const pattern170 = new RegExp("^[^:\\n\\r]*$", "u");
+export const params_wait = validate61;
+const schema71 = {"properties":{"name":0,"port":0,"host":0,"url":0,"status":0,"command":0,"path":0,"timeoutMs":0,"everyMs":0}};
+const pattern170 = new RegExp("^[A-Za-z0-9:_.-]{1,253}$", "u");
+const pattern171 = new RegExp("^https?:\\/\\/[^\\s]+$", "u");
 
 function validate61(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
-if(data.system === undefined){
-data.system = false;
+if(data.host === undefined){
+data.host = "127.0.0.1";
+}
+if(data.status === undefined){
+data.status = [200];
+}
+if(data.timeoutMs === undefined){
+data.timeoutMs = 60000;
+}
+if(data.everyMs === undefined){
+data.everyMs = 1000;
 }
 let missing0;
 if((data.name === undefined) && (missing0 = "name")){
@@ -13096,12 +13100,12 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern153.test(data0)){
-return refuse(validate61, instancePath+"/name", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]*\\$?$"+"\"");
+if(data0.length > 200 && [...data0].length > 200){
+return refuse(validate61, instancePath+"/name", texts[17]);
 }
 else {
-if(data0.length > 32 && [...data0].length > 32){
-return refuse(validate61, instancePath+"/name", texts[84]);
+if(data0.length < 1){
+return refuse(validate61, instancePath+"/name", texts[15]);
 }
 }
 }
@@ -13115,20 +13119,20 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.uid !== undefined){
-let data1 = data.uid;
+if(data.port !== undefined){
+let data1 = data.port;
 const _errs4 = errors;
 if(!(((typeof data1 == "number") && (!(data1 % 1) && !isNaN(data1))) && (isFinite(data1)))){
-return refuse(validate61, instancePath+"/uid", texts[3]);
+return refuse(validate61, instancePath+"/port", texts[3]);
 }
 if(errors === _errs4){
 if((typeof data1 == "number") && (isFinite(data1))){
-if(data1 > 4294967294 || isNaN(data1)){
-return refuse(validate61, instancePath+"/uid", texts[85]);
+if(data1 > 65535 || isNaN(data1)){
+return refuse(validate61, instancePath+"/port", texts[24]);
 }
 else {
-if(data1 < 0 || isNaN(data1)){
-return refuse(validate61, instancePath+"/uid", texts[6]);
+if(data1 < 1 || isNaN(data1)){
+return refuse(validate61, instancePath+"/port", texts[5]);
 }
 }
 }
@@ -13139,68 +13143,36 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.group !== undefined){
-let data2 = data.group;
+let data2 = data.host;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern153.test(data2)){
-return refuse(validate61, instancePath+"/group", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]*\\$?$"+"\"");
-}
-else {
-if(data2.length > 32 && [...data2].length > 32){
-return refuse(validate61, instancePath+"/group", texts[84]);
-}
+if(!pattern170.test(data2)){
+return refuse(validate61, instancePath+"/host", "must match pattern \""+"^[A-Za-z0-9:_.-]{1,253}$"+"\"");
 }
 }
 else {
-return refuse(validate61, instancePath+"/group", texts[1]);
+return refuse(validate61, instancePath+"/host", texts[1]);
 }
 }
 var valid0 = _errs6 === errors;
-}
-else {
-var valid0 = true;
-}
 if(valid0){
-if(data.groups !== undefined){
-let data3 = data.groups;
+if(data.url !== undefined){
+let data3 = data.url;
 const _errs8 = errors;
 if(errors === _errs8){
-if(Array.isArray(data3)){
-if(data3.length > 100){
-return refuse(validate61, instancePath+"/groups", texts[56]);
+if(typeof data3 === "string"){
+if(!pattern171.test(data3)){
+return refuse(validate61, instancePath+"/url", "must match pattern \""+"^https?:\\/\\/[^\\s]+$"+"\"");
 }
 else {
-var valid1 = true;
-const len0 = data3.length;
-for(let i0=0; i0<len0; i0++){
-let data4 = data3[i0];
-const _errs10 = errors;
-if(errors === _errs10){
-if(typeof data4 === "string"){
-if(!pattern153.test(data4)){
-return refuse(validate61, instancePath+"/groups/" + i0, "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]*\\$?$"+"\"");
-}
-else {
-if(data4.length > 32 && [...data4].length > 32){
-return refuse(validate61, instancePath+"/groups/" + i0, texts[84]);
+if(data3.length > 2048 && [...data3].length > 2048){
+return refuse(validate61, instancePath+"/url", texts[27]);
 }
 }
 }
 else {
-return refuse(validate61, instancePath+"/groups/" + i0, texts[1]);
-}
-}
-var valid1 = _errs10 === errors;
-if(!valid1){
-break;
-}
-}
-}
-}
-else {
-return refuse(validate61, instancePath+"/groups", texts[19]);
+return refuse(validate61, instancePath+"/url", texts[1]);
 }
 }
 var valid0 = _errs8 === errors;
@@ -13209,28 +13181,90 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.append !== undefined){
-const _errs12 = errors;
-if(typeof data.append !== "boolean"){
-return refuse(validate61, instancePath+"/append", texts[20]);
-}
-var valid0 = _errs12 === errors;
+let data4 = data.status;
+const _errs10 = errors;
+if(errors === _errs10){
+if(Array.isArray(data4)){
+if(data4.length > 20){
+return refuse(validate61, instancePath+"/status", texts[51]);
 }
 else {
-var valid0 = true;
+if(data4.length < 1){
+return refuse(validate61, instancePath+"/status", texts[22]);
 }
+else {
+var valid1 = true;
+const len0 = data4.length;
+for(let i0=0; i0<len0; i0++){
+let data5 = data4[i0];
+const _errs12 = errors;
+if(!(((typeof data5 == "number") && (!(data5 % 1) && !isNaN(data5))) && (isFinite(data5)))){
+return refuse(validate61, instancePath+"/status/" + i0, texts[3]);
+}
+if(errors === _errs12){
+if((typeof data5 == "number") && (isFinite(data5))){
+if(data5 > 599 || isNaN(data5)){
+return refuse(validate61, instancePath+"/status/" + i0, texts[87]);
+}
+else {
+if(data5 < 100 || isNaN(data5)){
+return refuse(validate61, instancePath+"/status/" + i0, texts[26]);
+}
+}
+}
+}
+var valid1 = _errs12 === errors;
+if(!valid1){
+break;
+}
+}
+}
+}
+}
+else {
+return refuse(validate61, instancePath+"/status", texts[19]);
+}
+}
+var valid0 = _errs10 === errors;
 if(valid0){
-if(data.password !== undefined){
-let data6 = data.password;
+if(data.command !== undefined){
+let data6 = data.command;
 const _errs14 = errors;
 if(errors === _errs14){
-if(typeof data6 === "string"){
-if(data6.length > 2000 && [...data6].length > 2000){
-return refuse(validate61, instancePath+"/password", texts[87]);
+if(Array.isArray(data6)){
+if(data6.length > 256){
+return refuse(validate61, instancePath+"/command", texts[33]);
+}
+else {
+if(data6.length < 1){
+return refuse(validate61, instancePath+"/command", texts[22]);
+}
+else {
+var valid2 = true;
+const len1 = data6.length;
+for(let i1=0; i1<len1; i1++){
+let data7 = data6[i1];
+const _errs16 = errors;
+if(errors === _errs16){
+if(typeof data7 === "string"){
+if(data7.length > 65536 && [...data7].length > 65536){
+return refuse(validate61, instancePath+"/command/" + i1, texts[18]);
 }
 }
 else {
-return refuse(validate61, instancePath+"/password", texts[1]);
+return refuse(validate61, instancePath+"/command/" + i1, texts[1]);
+}
+}
+var valid2 = _errs16 === errors;
+if(!valid2){
+break;
+}
+}
+}
+}
+}
+else {
+return refuse(validate61, instancePath+"/command", texts[19]);
 }
 }
 var valid0 = _errs14 === errors;
@@ -13239,51 +13273,22 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.comment !== undefined){
-let data7 = data.comment;
-const _errs16 = errors;
-if(errors === _errs16){
-if(typeof data7 === "string"){
-if(!pattern170.test(data7)){
-return refuse(validate61, instancePath+"/comment", "must match pattern \""+"^[^:\\n\\r]*$"+"\"");
-}
-else {
-if(data7.length > 200 && [...data7].length > 200){
-return refuse(validate61, instancePath+"/comment", texts[17]);
-}
-else {
-if(data7.length < 1){
-return refuse(validate61, instancePath+"/comment", texts[15]);
-}
-}
-}
-}
-else {
-return refuse(validate61, instancePath+"/comment", texts[1]);
-}
-}
-var valid0 = _errs16 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.home !== undefined){
-let data8 = data.home;
+if(data.path !== undefined){
+let data8 = data.path;
 const _errs18 = errors;
 if(errors === _errs18){
 if(typeof data8 === "string"){
 if(!pattern30.test(data8)){
-return refuse(validate61, instancePath+"/home", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+return refuse(validate61, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data8.length > 4096 && [...data8].length > 4096){
-return refuse(validate61, instancePath+"/home", texts[28]);
+return refuse(validate61, instancePath+"/path", texts[28]);
 }
 }
 }
 else {
-return refuse(validate61, instancePath+"/home", texts[1]);
+return refuse(validate61, instancePath+"/path", texts[1]);
 }
 }
 var valid0 = _errs18 === errors;
@@ -13292,48 +13297,43 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.shell !== undefined){
-let data9 = data.shell;
+let data9 = data.timeoutMs;
 const _errs20 = errors;
+if(!(((typeof data9 == "number") && (!(data9 % 1) && !isNaN(data9))) && (isFinite(data9)))){
+return refuse(validate61, instancePath+"/timeoutMs", texts[3]);
+}
 if(errors === _errs20){
-if(typeof data9 === "string"){
-if(!pattern30.test(data9)){
-return refuse(validate61, instancePath+"/shell", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if((typeof data9 == "number") && (isFinite(data9))){
+if(data9 > 86400000 || isNaN(data9)){
+return refuse(validate61, instancePath+"/timeoutMs", texts[38]);
 }
 else {
-if(data9.length > 4096 && [...data9].length > 4096){
-return refuse(validate61, instancePath+"/shell", texts[28]);
+if(data9 < 1000 || isNaN(data9)){
+return refuse(validate61, instancePath+"/timeoutMs", texts[10]);
 }
 }
-}
-else {
-return refuse(validate61, instancePath+"/shell", texts[1]);
 }
 }
 var valid0 = _errs20 === errors;
+if(valid0){
+let data10 = data.everyMs;
+const _errs22 = errors;
+if(!(((typeof data10 == "number") && (!(data10 % 1) && !isNaN(data10))) && (isFinite(data10)))){
+return refuse(validate61, instancePath+"/everyMs", texts[3]);
+}
+if(errors === _errs22){
+if((typeof data10 == "number") && (isFinite(data10))){
+if(data10 > 600000 || isNaN(data10)){
+return refuse(validate61, instancePath+"/everyMs", texts[9]);
 }
 else {
-var valid0 = true;
+if(data10 < 100 || isNaN(data10)){
+return refuse(validate61, instancePath+"/everyMs", texts[26]);
 }
-if(valid0){
-const _errs22 = errors;
-if(typeof data.system !== "boolean"){
-return refuse(validate61, instancePath+"/system", texts[20]);
+}
+}
 }
 var valid0 = _errs22 === errors;
-if(valid0){
-if(data.createHome !== undefined){
-const _errs24 = errors;
-if(typeof data.createHome !== "boolean"){
-return refuse(validate61, instancePath+"/createHome", texts[20]);
-}
-var valid0 = _errs24 === errors;
-}
-else {
-var valid0 = true;
-}
-}
-}
 }
 }
 }
@@ -13420,45 +13420,45 @@ const texts = [
 "must NOT have more than 4200 characters",
 "must NOT have fewer than 3 characters",
 "must NOT have more than 1000 items",
-"must NOT have more than 1000000 characters",
-"must be <= 4095",
-"must be >= 10000",
-"must be <= 1048576",
-"must be <= 32767",
-"must be <= 2678400000",
-"must NOT have more than 100 items",
 "must NOT have more than 100 characters",
 "must NOT have more than 20 items",
-"must be <= 599",
-"must NOT have more than 500 characters",
 "must NOT have more than 50 items",
 "must NOT have more than 200000 characters",
+"must be <= 4095",
 "must be <= 10",
 "must be <= 100",
+"must NOT have more than 100 items",
 "must be <= 1099511627776",
 "must be <= 1000000",
+"must NOT have more than 500 characters",
 "must NOT have more than 20000 characters",
 "must NOT have more than 5000 characters",
-"must NOT have more than 1000 characters",
-"must be >= -20",
-"must NOT have more than 60 characters",
-"must NOT have more than 30 characters",
-"must be <= 10000",
 "must NOT have more than 100000 characters",
 "must be <= 3650",
 "must be <= 3649",
 "must be <= 604800000",
 "must be <= 86400",
+"must NOT have more than 1000 characters",
 "must NOT have more than 4000 characters",
 "must be <= 2147483647",
 "must NOT have more than 8000000 characters",
 "must NOT have more than 10000 characters",
+"must NOT have more than 1000000 characters",
 "must NOT have more than 10 characters",
+"must be >= 10000",
 "must NOT have more than 32 characters",
 "must be <= 4294967294",
+"must be >= -20",
 "must NOT have more than 4095 characters",
+"must NOT have more than 60 characters",
+"must NOT have more than 30 characters",
+"must be <= 10000",
+"must be <= 1048576",
+"must be <= 32767",
+"must be <= 2678400000",
 "must NOT have more than 2000 characters",
+"must be <= 599",
 ];
 
 export const messageTypes = ["welcome","acknowledge","catalog","plan","apply","cancel","question","command","type","resize","hangUp","gather","outputHeld","certificate","packs","goAway"];
-export const params = { guardedFile: params_guardedFile, swap: params_swap, mount: params_mount, filesystem: params_filesystem, kernelModule: params_kernelModule, hugepages: params_hugepages, reboot: params_reboot, timer: params_timer, firewall: params_firewall, wait: params_wait, assert: params_assert, aptRepository: params_aptRepository, artifact: params_artifact, alternatives: params_alternatives, authorizedKey: params_authorizedKey, cron: params_cron, hostname: params_hostname, hostsEntry: params_hostsEntry, limits: params_limits, locale: params_locale, logRotate: params_logRotate, sudoers: params_sudoers, timezone: params_timezone, certificate: params_certificate, command: params_command, container: params_container, directory: params_directory, dnsRecord: params_dnsRecord, file: params_file, group: params_group, absent: params_absent, link: params_link, package: params_package, packageUpdates: params_packageUpdates, service: params_service, sysctl: params_sysctl, unit: params_unit, user: params_user };
+export const params = { absent: params_absent, alternatives: params_alternatives, aptRepository: params_aptRepository, artifact: params_artifact, assert: params_assert, authorizedKey: params_authorizedKey, certificate: params_certificate, command: params_command, container: params_container, cron: params_cron, directory: params_directory, dnsRecord: params_dnsRecord, file: params_file, filesystem: params_filesystem, firewall: params_firewall, group: params_group, guardedFile: params_guardedFile, hostname: params_hostname, hostsEntry: params_hostsEntry, hugepages: params_hugepages, kernelModule: params_kernelModule, limits: params_limits, link: params_link, locale: params_locale, logRotate: params_logRotate, mount: params_mount, package: params_package, packageUpdates: params_packageUpdates, reboot: params_reboot, service: params_service, sudoers: params_sudoers, swap: params_swap, sysctl: params_sysctl, timer: params_timer, timezone: params_timezone, unit: params_unit, user: params_user, wait: params_wait };

@@ -1,6 +1,9 @@
 import type { Change } from '@rolecall/protocol';
 import type { z } from 'zod';
 
+/** With `z.ZodObject` here, the compiler compares all methods of a schema that ends with `.refine()`: half of the time of a site's check. */
+type Schema = z.core.$ZodObject;
+
 /** Whether something that runs is stopped for a moment, or may be; or whether the host itself may be cut off, until that is undone. */
 export type Disturbance = 'stops' | 'may stop' | 'may cut off';
 
@@ -16,7 +19,7 @@ export interface Alongside {
  * What a kind of resource is, as data: its schema, its documentation and its identity come from one literal.
  * Safe to import anywhere; how it is done on a host stands in `provider.ts` beside it.
  */
-export interface Kind<Name extends string, Params extends z.ZodObject> {
+export interface Kind<Name extends string, Params extends Schema> {
   readonly kind: Name;
   /** One sentence for the reference. */
   readonly summary: string;
@@ -55,9 +58,8 @@ export interface Kind<Name extends string, Params extends z.ZodObject> {
   readonly notes?: readonly string[];
 }
 
-export const defineKind = <Name extends string, Params extends z.ZodObject>(
-  kind: Kind<Name, Params>,
-): Kind<Name, Params> => kind;
+export const defineKind = <Name extends string, Params extends Schema>(kind: Kind<Name, Params>): Kind<Name, Params> =>
+  kind;
 
 /** The parameters of a kind, as a provider gets them. */
 export type ParamsOf<K> = K extends { readonly params: infer P extends z.ZodObject } ? z.infer<P> : never;

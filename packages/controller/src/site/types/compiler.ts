@@ -33,7 +33,9 @@ export class Compiler implements Disposable {
   #next = 1;
 
   constructor(folder: string) {
-    this.#child = spawn(program(), ['--api', '--async', '--cwd', folder], { cwd: folder, stdio: 'pipe' });
+    // Nearly all that the compiler allocates lives until it ends, so frequent collections find nothing.
+    const env = { GOGC: '800', ...process.env };
+    this.#child = spawn(program(), ['--api', '--async', '--cwd', folder], { cwd: folder, env, stdio: 'pipe' });
     this.#child.stdout.on('data', (bytes: Buffer) => this.#read(bytes));
     this.#child.stderr.setEncoding('utf8').on('data', (text: string) => {
       this.#stderr = (this.#stderr + text).slice(-4096);
