@@ -106,7 +106,8 @@ export type EvaluatorAnswer<C extends EvaluatorCall['call']> = z.infer<(typeof e
 
 /** One line from the evaluator. `at` is a place in the bundle, which the source map leads back to the author's file. */
 export const EvaluatorLine = z.discriminatedUnion('is', [
-  z.strictObject({ id: z.int(), is: z.literal('value'), value: Json }),
+  // The schema of the call's answer checks the value.
+  z.strictObject({ id: z.int(), is: z.literal('value'), value: z.custom<Json>((value) => value !== undefined) }),
   z.strictObject({
     id: z.int(),
     is: z.literal('error'),

@@ -120,6 +120,8 @@ function sealProcess(): void {
   replace(globalThis, ['fetch', 'WebSocket', 'EventSource'], noNetwork);
 }
 
+// The author's line may be far below those of libraries in a stack.
+Error.stackTraceLimit = 50;
 sealClock();
 sealChance();
 sealWaiting();

@@ -4,7 +4,10 @@ import { basename, join, resolve } from 'node:path';
 import { ContentCache, cacheFolder, modulesFolders, packagesOf, writeWhole } from '../content-cache.ts';
 import { ownFolder } from './installation.ts';
 
-/** What sites import of this installation, by the name of the file that it becomes. */
+/**
+ * What sites import of this installation, by the name of the file that it becomes. `@rolecall/protocol` is not an entry: every evaluator
+ * would then build the schemas of all messages and verbs.
+ */
 const ENTRIES = {
   roles: '@rolecall/roles',
   files: '@rolecall/roles/files',
@@ -12,7 +15,6 @@ const ENTRIES = {
   sealed: '@rolecall/roles/sealed',
   evaluator: '@rolecall/roles/evaluator',
   resources: '@rolecall/resources',
-  protocol: '@rolecall/protocol',
   zod: 'zod',
 } as const;
 
@@ -31,7 +33,7 @@ export interface Library {
 
 /** The library of this installation; made again only where something of it changed. */
 export async function ownLibrary(): Promise<Library> {
-  const cache = new ContentCache<Library>(['library', '1', ownFolder, process.version]);
+  const cache = new ContentCache<Library>(['library', '2', ownFolder, process.version]);
   const kept = cache.find();
   if (kept?.files.every(({ path }) => existsSync(path)) === true) return kept;
   const started = Date.now();

@@ -131,8 +131,9 @@ class TwoProcesses implements Evaluator {
       await this.close();
       throw describeEnd(ended.ended, doing(call), ended.stderr, near, this.#places, this.#limits);
     }
-    const [first, second] = replies.map((reply) => this.#read(reply, call, near));
-    if (first === undefined || second === undefined) throw new Error('two processes gave fewer than two replies');
+    const first = this.#read(replies[0], call, near);
+    if (isSameText(...replies)) return first;
+    const second = this.#read(replies[1], call, near);
     if (canonical(first) !== canonical(second)) throw twoResults(call, first, second, near);
     return first;
   }
@@ -200,6 +201,9 @@ class TwoProcesses implements Evaluator {
     return ('use' in call ? this.#roles.get(call.use) : undefined) ?? this.#places.site;
   }
 }
+
+const isSameText = (one: Reply, other: Reply): boolean =>
+  one.is === 'line' && other.is === 'line' && one.text === other.text;
 
 /** What a call does, as it is named to a person. */
 function doing(call: EvaluatorCall): string {

@@ -16,7 +16,7 @@ const PIECE = 100;
 const STDERR_BYTES = 64 * 1024;
 
 export type Reply =
-  | { readonly is: 'line'; readonly line: EvaluatorLine }
+  | { readonly is: 'line'; readonly line: EvaluatorLine; readonly text: string }
   | { readonly is: 'ended'; readonly ended: Ended; readonly stderr: string };
 
 /**
@@ -44,12 +44,12 @@ export class EvaluatorProcess {
 
   constructor(folder: string, entry: string, limits: Limits) {
     this.#limits = limits;
+    // Most flags of V8 make Node compile its own modules anew at each start. The size of the heap does not.
     const argv = [
       '--permission',
       `--allow-fs-read=${folder}/`,
       '--no-addons',
       `--max-old-space-size=${limits.heapMiB}`,
-      '--stack-trace-limit=50',
       entry,
     ];
     this.#child = spawn(process.execPath, argv, { cwd: folder, env: {}, stdio: ['pipe', 'pipe', 'pipe'] });
@@ -151,7 +151,7 @@ export class EvaluatorProcess {
     this.#stopClock();
     const [next] = this.#waiting;
     if (next !== undefined) this.#startClock(next.moreMs);
-    first.reply({ is: 'line', line });
+    first.reply({ is: 'line', line, text });
   }
 
   #startClock(more: number): void {
