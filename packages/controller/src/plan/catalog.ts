@@ -161,8 +161,17 @@ function brought(resource: Declared, packs: Packs): Catalog['resources'][number]
   });
 }
 
+/** An unchanged site answers each plan with the same objects, and nobody changes them. */
+const checkedBefore = new WeakMap<Declared, Declared>();
+
 function checked(resource: Declared, packs: Packs): Catalog['resources'][number] {
   if (resource.kind.includes('.')) return brought(resource, packs);
+  const known = checkedBefore.get(resource) ?? checkedByKind(resource);
+  checkedBefore.set(resource, known);
+  return known;
+}
+
+function checkedByKind(resource: Declared): Declared {
   const kind = kindOf(resource.kind);
   if (kind === undefined) {
     throw new ControllerError('unknown_kind', `there is no kind "${resource.kind}"`, { at: resource.source });

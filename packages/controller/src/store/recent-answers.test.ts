@@ -1,0 +1,20 @@
+import { RecentAnswers } from './recent-answers.ts';
+
+const MIB = 1024 * 1024;
+
+test('the answer that was used longest ago makes room', () => {
+  const recent = new RecentAnswers();
+  recent.keep('a', 'A', 2 * MIB);
+  recent.keep('b', 'B', 2 * MIB);
+  recent.find('a');
+  recent.keep('c', 'C', MIB);
+  expect(['a', 'b', 'c'].map((key) => recent.find(key))).toEqual(['A', undefined, 'C']);
+});
+
+test('small and huge answers are not kept, and displace nothing', () => {
+  const recent = new RecentAnswers();
+  recent.keep('a', 'A', 4 * MIB);
+  recent.keep('small', 'S', 100);
+  recent.keep('huge', 'H', 5 * MIB);
+  expect(['a', 'small', 'huge'].map((key) => recent.find(key))).toEqual(['A', undefined, undefined]);
+});
