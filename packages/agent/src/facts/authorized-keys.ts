@@ -31,15 +31,16 @@ export function keysPlaces(source: Source): readonly string[] {
   return places.filter((place) => place !== 'none');
 }
 
-/** The keys that log in as a user. Throws where a file is none that can be read without danger. */
+/** The keys that log in as a user. `distant`: where network file systems are mounted. Throws where a file is none that can be read without danger. */
 export function keysOf(
   source: Source,
   places: readonly string[],
   user: { readonly name: string; readonly home: string },
+  distant: ReadonlySet<string>,
 ) {
   const keys = places.flatMap((place) => {
     const path = pathOf(place, user);
-    if (isDistant(source, path)) throw new Error(`${path} is on a network file system, which may not answer`);
+    if (isDistant(source, path, distant)) throw new Error(`${path} is on a network file system, which may not answer`);
     return (readRegular(source, path) ?? '').split('\n').flatMap(keyIn);
   });
   return fitting(keys, MAX_BYTES);

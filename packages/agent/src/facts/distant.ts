@@ -7,8 +7,11 @@ import { at, type FactSource } from './source.ts';
 const MAX_LINKS = 40;
 
 /** Whether a path leads to a file system of another machine: whoever opens a file there waits for as long as that is away. */
-export function isDistant(source: Pick<FactSource, 'root'>, path: string): boolean {
-  const mounts = distantMounts(source);
+export function isDistant(
+  source: Pick<FactSource, 'root'>,
+  path: string,
+  mounts: ReadonlySet<string> = distantMounts(source),
+): boolean {
   if (mounts.size === 0) return false;
   let [here, links] = ['', 0];
   const names = namesIn(path);

@@ -1,6 +1,7 @@
 import type { Details } from '@rolecall/protocol';
 import { keysOf, keysPlaces } from './authorized-keys.ts';
 import { fitting, group, ROOM, said } from './group.ts';
+import { distantMounts } from './mount-table.ts';
 import { type FactSource, readText, readTextIfAny } from './source.ts';
 
 type Source = Pick<FactSource, 'root'>;
@@ -9,6 +10,8 @@ type Source = Pick<FactSource, 'root'>;
 export async function readUsers(source: Source): Promise<NonNullable<Details['users']>> {
   const passwords = new Map(recordsIn(readTextIfAny(source, '/etc/shadow')).map(([name, hash]) => [name, hash]));
   const places = keysPlaces(source);
+  // The mount table is read once: a host with containers has thousands of mounts.
+  let distant: ReadonlySet<string> | undefined;
   const users = recordsIn(readText(source, '/etc/passwd')).map(async ([name, hash, uid, gid, , home, shell]) => ({
     name,
     uid: Number(uid),
@@ -17,7 +20,10 @@ export async function readUsers(source: Source): Promise<NonNullable<Details['us
     shell,
     // `x` says that the hash is in /etc/shadow.
     password: wordFor(hash === 'x' ? passwords.get(name) : hash),
-    keys: await group(() => keysOf(source, places, { name, home })),
+    keys: await group(() => {
+      distant ??= distantMounts(source);
+      return keysOf(source, places, { name, home }, distant);
+    }),
   }));
   return fitting(await Promise.all(users), ROOM.users);
 }

@@ -45,3 +45,15 @@ test('whatever is written, and however shortly before, is what is answered', () 
     }),
   );
 });
+
+test('a file that was just written is parsed again only when its content differs', () => {
+  const parsed: string[] = [];
+  const parse = (bytes: Uint8Array) => parsed.push(text(bytes));
+  const files = new ParsedFiles();
+  const path = join(folder, 'passwd');
+  for (const content of ['aa', 'aa', 'bb', 'bb']) {
+    writeFileSync(path, content);
+    files.get(path, parse);
+  }
+  expect(parsed).toEqual(['aa', 'bb']);
+});

@@ -1,5 +1,5 @@
 import { type ChildProcess, spawn } from 'node:child_process';
-import { setTimeout as sleep } from 'node:timers/promises';
+import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
 import type { TerminalSize } from '@rolecall/protocol';
 import type { OutputStream } from '@rolecall/protocol/output-frame';
 import { codeOf, messageOf } from '../error.ts';
@@ -77,16 +77,13 @@ const pipedInput = ({ stdin }: ChildProcess): Typable => ({
 });
 
 async function endOf(child: ChildProcess, request: StepRequest, show: Show, seen: () => number): Promise<Ended> {
-  let isClosed = false;
-  child.once('close', () => {
-    isClosed = true;
-  });
+  const closed = new Promise<boolean>((resolve) => child.once('close', () => resolve(true)));
   try {
     const ended = await new Promise<Ended>((resolve, reject) => {
       child.once('error', reject);
       child.once('exit', (exitCode, signal) => resolve({ exitCode, signal }));
     });
-    await drain(() => isClosed, seen);
+    await drain(closed, seen);
     return ended;
   } catch (thrown) {
     show('stderr', Buffer.from(`${notStarted(request, thrown)}\n`));
@@ -97,10 +94,13 @@ async function endOf(child: ChildProcess, request: StepRequest, show: Show, seen
   }
 }
 
-async function drain(isClosed: () => boolean, seen: () => number): Promise<void> {
-  for (let round = 0; round < 10 && !isClosed(); round++) {
+async function drain(closed: Promise<boolean>, seen: () => number): Promise<void> {
+  for (let round = 0; round < 10; round++) {
     const before = seen();
-    for (let step = 0; step < QUIET_MS && !isClosed(); step += 5) await sleep(5);
+    // Open pipes keep the runner alive meanwhile; the timer must not do so after they have closed.
+    if (await Promise.race([closed, sleep(QUIET_MS, false, { ref: false })])) return;
+    // After a stall the timer fires before the pipes are read.
+    await nextTurn();
     if (seen() === before) return;
   }
 }

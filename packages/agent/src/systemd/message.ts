@@ -31,9 +31,12 @@ const SIGNATURE = 8;
 /** The smallest message has this much before its header fields: type, flags, lengths and serial. */
 const FIXED_BYTES = 16;
 
+/** From Node's pool: `Buffer.alloc` would allocate outside of the heap for each of hundreds of calls. */
+const zeros = (length: number): Buffer => Buffer.allocUnsafe(length).fill(0);
+
 /** Appends values to a buffer, each at its own alignment. */
 class Writer {
-  #bytes = Buffer.alloc(256);
+  #bytes = zeros(512);
   #length = 0;
 
   get length(): number {
@@ -86,14 +89,14 @@ class Writer {
   /** With the zero that ends them. */
   #characters(value: string): this {
     this.#need(3 * value.length + 1);
-    this.#length += this.#bytes.write(value, this.#length);
-    return this.raw([0]);
+    this.#length += this.#bytes.write(value, this.#length) + 1;
+    return this;
   }
 
   /** What is not written to is zero. */
   #need(bytes: number): void {
     if (this.#length + bytes <= this.#bytes.length) return;
-    const larger = Buffer.alloc(2 * (this.#length + bytes));
+    const larger = zeros(2 * (this.#length + bytes));
     larger.set(this.#bytes);
     this.#bytes = larger;
   }

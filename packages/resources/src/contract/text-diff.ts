@@ -31,6 +31,8 @@ const span = (start: number, lines: number): string => `${lines === 0 ? start - 
 
 /** A unified diff of two texts without its file header, three lines of context; `cut` where it was longer than 16 KiB. */
 export function textDiff(from: string, to: string): { readonly diff: string; readonly cut: boolean } {
+  // A new file has only one diff, so there is nothing to search for.
+  if (from === '' && to.endsWith('\n')) return cutAtLine(wholeDiff(from, to));
   const patch = structuredPatch('', '', from, to, '', '', { context: 3, maxEditLength: MAX_EDITS });
   if (patch === undefined) return cutAtLine(wholeDiff(from, to));
   const hunks = patch.hunks.map(({ oldStart, oldLines, newStart, newLines, lines }) =>

@@ -20,6 +20,9 @@ export const PROPERTIES: readonly string[] = [
 /** What says enough about a unit that runs; of one that does not, the rest has to be known. */
 export const BRIEF: readonly string[] = ['LoadState', 'ActiveState', 'SubState', 'UnitFileState'];
 
+/** What `cannotBe` needs besides `BRIEF`. */
+export const OBSTACLES: readonly string[] = ['LoadError', 'Type', 'RemainAfterExit'];
+
 /** Whether nothing but `BRIEF` needs to be known: it was loaded, and its process runs. */
 export const runsPlainly = (unit: UnitProperties | undefined): boolean =>
   of(unit, 'LoadState') === 'loaded' && of(unit, 'ActiveState') === 'active' && of(unit, 'SubState') === 'running';

@@ -5,7 +5,7 @@ import { pause } from '../host/pause.ts';
 import { showUnits, type UnitProperties } from '../host/systemctl.ts';
 import { unitName } from '../host/unit-name.ts';
 import type { ServiceParams } from './resource.ts';
-import { BRIEF, isOnItsWay, isRunning, PROPERTIES, runsPlainly, standing } from './unit-state.ts';
+import { BRIEF, exists, isOnItsWay, isRunning, OBSTACLES, PROPERTIES, runsPlainly, standing } from './unit-state.ts';
 
 export type Units = ReadonlyMap<string, UnitProperties>;
 
@@ -35,12 +35,14 @@ async function withInitScripts(host: Host, units: Units): Promise<Units> {
   return known;
 }
 
-/** Looks at units of which most run as they should: where questions are cheap, only the others are asked for everything. */
+/** Looks at units of which most run as they should: where questions are cheap, only the others are asked what keeps them from running. */
 export async function lookBriefly(host: Host, names: readonly string[]): Promise<Units> {
   if (host.units === undefined) return lookAt(host, names);
   const units = await withInitScripts(host, await showUnits(host, names, BRIEF));
-  const others = names.filter((name) => !runsPlainly(units.get(name)));
-  return others.length === 0 ? units : new Map([...units, ...(await lookAt(host, others))]);
+  const others = names.filter((name) => exists(units.get(name)) && !runsPlainly(units.get(name)));
+  if (others.length === 0) return units;
+  const more = await showUnits(host, others, OBSTACLES);
+  return new Map([...units].map(([name, unit]) => [name, new Map([...unit, ...(more.get(name) ?? [])])]));
 }
 
 /** Looks until no unit is on its way any more, or the time (ms) is over; gives what was seen last. */

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { closeSync, fstatSync, lstatSync, read, readlinkSync, type Stats } from 'node:fs';
+import { closeSync, fstatSync, lstatSync, read, readlinkSync, readSync, type Stats } from 'node:fs';
 import { promisify } from 'node:util';
 import type { Looked } from '@rolecall/resources';
 import { inSmallGroups } from '@rolecall/resources/read-each';
@@ -142,15 +142,24 @@ class Looker {
   }
 }
 
+/** Handing a read of this size to another thread costs more than the read. */
+const SMALL_BYTES = 4096;
+
 const readInto = promisify(read);
 
 /** Of all bytes up to the end, with one read where the size is what it was said to be. */
 async function hashOf(fd: number, size: number): Promise<string> {
   const hash = createHash('sha256');
   const piece = Buffer.allocUnsafe(Math.min(size + 1, 256 * 1024));
-  for (;;) {
-    const { bytesRead } = await readInto(fd, piece, 0, piece.length, null);
+  for (let total = 0; ; ) {
+    const isSmall = total === 0 && size <= SMALL_BYTES;
+    // A folder may hold thousands of small files, and the link must stay alive meanwhile.
+    if (isSmall) await new Promise(setImmediate);
+    const bytesRead = isSmall ? readSync(fd, piece) : (await readInto(fd, piece, 0, piece.length, null)).bytesRead;
     if (bytesRead === 0) return hash.digest('hex');
     hash.update(piece.subarray(0, bytesRead));
+    total += bytesRead;
+    // Files of /proc and /sys state a wrong size, and are read to their end.
+    if (total === size && bytesRead < piece.length) return hash.digest('hex');
   }
 }
