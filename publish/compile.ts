@@ -1,9 +1,9 @@
 import { execFileSync } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { cpSync, existsSync, globSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { type Package, ROOT } from './packages.ts';
 
-/** Tests, what only tests use, and what only this repository runs. A file of these that others import comes along all the same. */
+/** Tests, what only tests use, and what only this repository runs. */
 export const LEFT_OUT = ['**/*.test.ts', '**/testing/**', '**/fixtures/**', 'build/generate.ts', 'build/reference.ts'];
 
 /** Sources for browsers, which get them bundled (see web.ts). */
@@ -38,6 +38,7 @@ export function compile(packages: readonly Package[]): void {
       rootDir: ROOT,
       outDir: out,
     },
+    files: packages.flatMap(exportedHelpers),
     include: within(['src', 'build', 'bin']),
     exclude: within(LEFT_OUT),
   };
@@ -49,6 +50,13 @@ export function compile(packages: readonly Package[]): void {
     if (existsSync(join(out, folder))) cpSync(join(out, folder), join(ROOT, folder, 'dist'), { recursive: true });
   }
 }
+
+/** A `testing` folder with an entry point is published: authors import it for the tests of their own roles. */
+const exportedHelpers = ({ folder, manifest }: Package): readonly string[] =>
+  Object.values(manifest.exports ?? {})
+    .filter((source) => source.includes('/testing/'))
+    .map((source) => join(ROOT, folder, dirname(source)))
+    .flatMap((cwd) => globSync('**/*.ts', { cwd, exclude: ['**/*.test.ts'] }).map((name) => join(cwd, name)));
 
 function tsc(words: readonly string[]): void {
   execFileSync(process.execPath, [TSC, ...words], { cwd: ROOT, stdio: ['ignore', 'inherit', 'inherit'] });

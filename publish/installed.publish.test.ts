@@ -38,6 +38,21 @@ test('a site is found good, from its types to its evaluation', () => {
   expect(said).toMatchObject({ status: 0, stdout: 'small: 3 hosts, 2 uses of roles; nothing wrong\n' });
 });
 
+test('authors can import the helpers for tests of roles', () => {
+  const code = "console.log(typeof (await import('@rolecall/roles/testing')).converge)";
+  expect(installed.run(process.execPath, '--input-type=module', '--eval', code)).toMatchObject({
+    stdout: 'function\n',
+    stderr: '',
+  });
+});
+
+test('a plan from the cached script finds the bundler and the compiler', () => {
+  copyFileSync(SITE, join(installed.site, 'planned.ts'));
+  const { stdout, stderr } = installed.run('npx', 'controller', 'plan', 'planned.ts');
+  expect(stdout + stderr).toMatch(/enrol/);
+  expect(globSync('../cache/rolecall/commands/plan-*.cjs', { cwd: installed.site })).toHaveLength(1);
+});
+
 test('a typo in a parameter is told with its place', () => {
   writeFileSync(
     join(installed.site, 'typo.ts'),
