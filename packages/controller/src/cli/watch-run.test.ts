@@ -58,6 +58,24 @@ test('a run is followed again when a controller that is being started has nothin
   expect(await watched()).toEqual({ seen: ['finished'], told: expect.stringContaining('the controller is away') });
 });
 
+test('the connection of a finished run serves the next call', async () => {
+  let connections = 0;
+  server.on('connection', () => connections++);
+  server.removeAllListeners('request').on('request', (_, response) => {
+    response.write(`${JSON.stringify(finished)}\n`, () => setTimeout(() => response.end(), 20));
+  });
+  await watched();
+  await watched();
+  expect(connections).toBe(1);
+});
+
+test('a connection that breaks after the last event is no error', async () => {
+  server.removeAllListeners('request').on('request', (_, response) => {
+    response.write(`${JSON.stringify(finished)}\n`, () => setTimeout(() => response.destroy(), 200));
+  });
+  expect(await watched()).toEqual({ seen: ['finished'], told: '' });
+});
+
 test('a controller that refuses is not asked again', async () => {
   answers = [[404, JSON.stringify({ error: { code: 'no_run', message: 'there is no such run' } })]];
   await expect(watched()).rejects.toThrow('there is no such run');

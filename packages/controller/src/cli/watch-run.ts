@@ -47,19 +47,24 @@ async function followEvents(
   stderr: NodeJS.WriteStream,
 ): Promise<void> {
   let after = 0;
+  let isFinished = false;
   let lostAt: number | undefined;
   for (;;) {
     try {
       for await (const event of client.stream('runs.events', { run, after, follow: true }, signal)) {
+        // The stream ends by itself then. Leaving it early would close the connection that the next call needs.
+        if (isFinished) continue;
         see(event);
         after = event.seq;
         lostAt = undefined;
-        if (event.body.event === 'finished') return;
+        isFinished = event.body.event === 'finished';
       }
     } catch (error) {
+      if (isFinished) return;
       if (signal.aborted || error instanceof RefusedError) throw error;
       if (lostAt !== undefined && performance.now() - lostAt > PATIENCE_MS) throw error;
     }
+    if (isFinished) return;
     if (lostAt === undefined)
       stderr.write('the controller is away; the run continues, and its output returns with the controller\n');
     lostAt ??= performance.now();
