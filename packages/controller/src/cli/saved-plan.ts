@@ -34,7 +34,7 @@ export async function loadPlan(client: Client, context: Context, path: string): 
   return { ...made, expects: digest };
 }
 
-/** What cannot be read is taken for a site, and reported as one. */
+/** An unreadable file is treated as a site, so loading the site reports the error. */
 function textOf(path: string): string {
   try {
     return readFileSync(path, 'utf8');

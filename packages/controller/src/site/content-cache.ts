@@ -1,4 +1,4 @@
-// Every start of the command line loads this file. Importing these as modules would load everything that they export lazily.
+// `plan` and `apply` load this file at every start. Importing these as modules would load everything that they export lazily.
 const { existsSync, mkdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } =
   process.getBuiltinModule('node:fs');
 const { homedir } = process.getBuiltinModule('node:os');

@@ -152,7 +152,8 @@ async function hashOf(fd: number, size: number): Promise<string> {
   const hash = createHash('sha256');
   const piece = Buffer.allocUnsafe(Math.min(size + 1, 256 * 1024));
   for (let total = 0; ; ) {
-    const isSmall = total === 0 && size <= SMALL_BYTES;
+    // Files of /proc report a size of 0, and reading them may block.
+    const isSmall = total === 0 && size > 0 && size <= SMALL_BYTES;
     // A folder may hold thousands of small files, and the link must stay alive meanwhile.
     if (isSmall) await new Promise(setImmediate);
     const bytesRead = isSmall ? readSync(fd, piece) : (await readInto(fd, piece, 0, piece.length, null)).bytesRead;

@@ -35,7 +35,7 @@ export async function bundleCommand(command: string): Promise<BundledCommand> {
     footer: { js: '})' },
     tsconfigRaw: '{}',
     logLevel: 'silent',
-    plugins: [withoutOtherCommands(command), keepingPlaces],
+    plugins: [withoutOtherCommands(command), preserveImportMeta],
   });
   const inputs = Object.keys(metafile.inputs).map((input) => resolve(CLI, input));
   const text = outputFiles[0]?.text ?? '';
@@ -53,9 +53,9 @@ const withoutOtherCommands = (command: string): Plugin => ({
   },
 });
 
-/** Modules find files and packages relative to their own place, so each keeps its own `import.meta`. */
-const keepingPlaces: Plugin = {
-  name: 'keeping-places',
+/** Modules find files and packages relative to their own path, so each keeps its own `import.meta`. */
+const preserveImportMeta: Plugin = {
+  name: 'preserve-import-meta',
   setup({ onLoad }) {
     onLoad({ filter: /\.[jt]s$/ }, async ({ path }) => {
       const text = await readFile(path, 'utf8');
