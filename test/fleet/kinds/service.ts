@@ -17,6 +17,12 @@ export function serviceClaims(there: () => KindsHost): void {
     restartOn: ['file:/etc/demo.conf', 'unit:demo.service'],
   });
   const starts = async (): Promise<number> => Number(await there().sh('wc -l </run/demo-starts'));
+  const reloads = async (): Promise<number> =>
+    Number(
+      await there().sh(
+        "journalctl -b --no-pager -o cat _PID=1 | grep -cE '^(Reload(ing)? requested from|Reloading\\.$)'",
+      ),
+    );
 
   test('systemd has read a unit again whenever it was changed', async () => {
     expect(
@@ -73,12 +79,6 @@ export function serviceClaims(there: () => KindsHost): void {
     const units = ['x', 'y', 'z'].map((name) =>
       resource('unit', { name: `demo-${name}.service`, content: name === 'z' ? '[Service]\n' : unitText('true') }),
     );
-    const reloads = async (): Promise<number> =>
-      Number(
-        await there().sh(
-          "journalctl -b --no-pager -o cat _PID=1 | grep -cE '^(Reload(ing)? requested from|Reloading\\.$)'",
-        ),
-      );
     const before = await reloads();
     const { settled } = await there().apply(...units);
     expect(settled.map(({ change, outcome }) => `${outcome} ${change.key}`)).toEqual([
@@ -88,6 +88,29 @@ export function serviceClaims(there: () => KindsHost): void {
     ]);
     // Once for all of them, and once more when the refused one has gone again.
     expect(await reloads()).toBe(before + 2);
+  });
+
+  test('a new unit runs without a reload, also if another unit has asked for it before', async () => {
+    await there().host.writeFile('/usr/lib/systemd/system/asks.target', '[Unit]\nWants=fresh-b.service\n');
+    await there().sh('systemctl start asks.target');
+    const units = ['a', 'b'].map((name) =>
+      resource('unit', { name: `fresh-${name}.service`, content: unitText('exec sleep infinity') }),
+    );
+    const before = await reloads();
+    expect((await there().apply(...units)).counts).toMatchObject({ changed: 2, failed: 0 });
+    expect(await reloads()).toBe(before);
+    await there().sh('systemctl start fresh-a && systemctl restart asks.target');
+    expect(await there().sh('systemctl is-active fresh-a fresh-b')).toBe('active\nactive');
+    await there().isSettled(units);
+    await there().sh('systemctl stop asks.target fresh-a fresh-b');
+  });
+
+  test('a new unit that overrides a running one of a package takes effect', async () => {
+    await there().host.writeFile('/usr/lib/systemd/system/shipped.service', '[Service]\nExecStart=sleep infinity\n');
+    await there().sh('systemctl start shipped');
+    await there().apply(resource('unit', { name: 'shipped.service', content: unitText('exec sleep infinity') }));
+    expect(await there().sh('systemctl show -P FragmentPath shipped')).toBe('/etc/systemd/system/shipped.service');
+    await there().sh('systemctl stop shipped');
   });
 
   test('a service is masked and stays down; unmasked it can be started again', async () => {

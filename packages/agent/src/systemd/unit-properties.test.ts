@@ -73,15 +73,52 @@ test('answers find their questions in any order, and signals between them are pa
         const name = call.includes('redis_2dserver') ? 'redis' : 'other';
         return call.includes('NeedDaemonReload')
           ? message(2, serial, variant('b', uint32(name === 'redis' ? 1 : 0)))
-          : message(2, serial, variant('s', text(`${name} is loaded`)));
+          : message(2, serial, variant('s', text(`${name} is enabled`)));
       })
       .reverse(),
   ]);
-  const units = await unitProperties(path, ['redis-server.service', 'x.timer'], ['LoadState', 'NeedDaemonReload']);
+  const units = await unitProperties(path, ['redis-server.service', 'x.timer'], ['UnitFileState', 'NeedDaemonReload']);
   expect([...units].map(([name, properties]) => [name, ...properties.values()])).toEqual([
-    ['redis-server.service', 'redis is loaded', 'yes'],
-    ['x.timer', 'other is loaded', 'no'],
+    ['redis-server.service', 'redis is enabled', 'yes'],
+    ['x.timer', 'other is enabled', 'no'],
   ]);
+});
+
+/** The body of a reply with `a(ssssssouso)`: name, load state, active state and sub-state of each unit. */
+function listOf(units: readonly (readonly [string, string, string, string])[]): Buffer {
+  const rows = units.map(([name, ...states]) => {
+    const before = [name, 'its description', ...states, '', '/unit'].map((word) => padded(text(word), 4));
+    return Buffer.concat([...before, uint32(0), padded(text(''), 4), text('/')]);
+  });
+  const all = Buffer.concat(rows.map((row, i) => (i === rows.length - 1 ? row : padded(row, 8))));
+  return Buffer.concat([padded(uint32(all.length), 8), all]);
+}
+
+test('the states of all units take one call, and an alias answers with the name of its unit', async () => {
+  const asked: string[] = [];
+  const list = listOf([
+    ['ssh.service', 'loaded', 'active', 'running'],
+    ['new.service', 'not-found', 'inactive', 'dead'],
+  ]);
+  const path = await systemdThat((calls) =>
+    calls.map(({ text: call, serial }) => {
+      asked.push(/ListUnitsByNames|Get/.exec(call)?.[0] ?? '');
+      return message(2, serial, call.includes('ListUnitsByNames') ? list : variant('s', text('enabled')));
+    }),
+  );
+  const properties = ['Id', 'LoadState', 'ActiveState', 'SubState', 'UnitFileState'];
+  const units = await unitProperties(path, ['sshd.service', 'new.service', 'sshd.service'], properties);
+  expect([...units].map(([name, found]) => [name, ...properties.map((one) => found.get(one))])).toEqual([
+    ['sshd.service', 'ssh.service', 'loaded', 'active', 'running', 'enabled'],
+    ['new.service', 'new.service', 'not-found', 'inactive', 'dead', 'enabled'],
+  ]);
+  expect(asked).toEqual(['Get', 'Get', 'ListUnitsByNames']);
+});
+
+test('a list that leaves a unit out is an error, so that no unit gets the state of another', async () => {
+  const list = listOf([['b.service', 'loaded', 'active', 'running']]);
+  const path = await systemdThat((calls) => calls.map(({ serial }) => message(2, serial, list)));
+  await expect(unitProperties(path, ['a b.service', 'b.service'], ['LoadState'])).rejects.toThrow('lists 1 of 2 units');
 });
 
 test('a moment that no 32 bits hold is read whole', async () => {
@@ -98,11 +135,11 @@ test('a thousand questions are asked without flooding systemd', async () => {
   let most = 0;
   const path = await systemdThat((calls) => {
     most = Math.max(most, calls.length);
-    return calls.map(({ serial }) => message(2, serial, variant('s', text('loaded'))));
+    return calls.map(({ serial }) => message(2, serial, variant('s', text('enabled'))));
   });
   const names = Array.from({ length: 1000 }, (_, i) => `u${i}.service`);
-  const units = await unitProperties(path, names, ['LoadState']);
-  expect([units.size, units.get('u999.service')?.get('LoadState')]).toEqual([1000, 'loaded']);
+  const units = await unitProperties(path, names, ['UnitFileState']);
+  expect([units.size, units.get('u999.service')?.get('UnitFileState')]).toEqual([1000, 'enabled']);
   expect(most).toBeLessThanOrEqual(128);
 });
 

@@ -1,17 +1,26 @@
 import { askSystemd } from './ask.ts';
-import type { Call, Reader } from './message.ts';
+import { type ListedUnit, listByNames, unitsIn } from './list-units.ts';
+import type { Call, Reader, Reply } from './message.ts';
 
 /** Properties of one unit, as `systemctl show` prints them. */
 export type UnitProperties = ReadonlyMap<string, string>;
 
-/** D-Bus types of the properties that can be asked for: of every unit, and of units of its type (`org.freedesktop.systemd1.Service` …). */
+/**
+ * Properties that one list gives for all units. systemd loads a unit that nothing uses for each call about it, and drops it again, so the number of
+ * calls counts.
+ */
+const LISTED: Readonly<Record<string, keyof ListedUnit>> = {
+  Id: 'name',
+  LoadState: 'loadState',
+  ActiveState: 'activeState',
+  SubState: 'subState',
+};
+
+/** D-Bus types of the other properties that can be asked for: of every unit, and of units of its type (`org.freedesktop.systemd1.Service` …). */
 const OF_UNITS: Readonly<Record<string, Type>> = {
-  Id: 's',
-  LoadState: 's',
   LoadError: '(ss)',
-  ActiveState: 's',
-  SubState: 's',
   UnitFileState: 's',
+  FragmentPath: 's',
   NeedDaemonReload: 'b',
   InvocationID: 'ay',
   ActiveEnterTimestampMonotonic: 't',
@@ -24,7 +33,8 @@ const UNKNOWN = /\.Unknown(Property|Interface)$/;
 
 /** Whether these can be asked for without systemctl: names without patterns, and properties whose form is known here. */
 export const canAsk = (names: readonly string[], properties: readonly string[]): boolean =>
-  names.every((name) => !/[*?[]/.test(name)) && properties.every((each) => typeOf(each) !== undefined);
+  names.every((name) => !/[*?[]/.test(name)) &&
+  properties.every((each) => isListed(each) || typeOf(each) !== undefined);
 
 /**
  * Properties of many units by name, asked of systemd at once. A unit that does not exist has `LoadState=not-found`. Throws where systemd
@@ -35,14 +45,14 @@ export async function unitProperties(
   names: readonly string[],
   properties: readonly string[],
 ): Promise<ReadonlyMap<string, UnitProperties>> {
-  const asked = [...new Set(names)].flatMap((name) =>
-    properties.filter((property) => isOf(name, property)).map((property) => ({ name, property })),
+  const distinct = [...new Set(names)];
+  const [listed, single] = [properties.filter(isListed), properties.filter((property) => !isListed(property))];
+  const asked = distinct.flatMap((name) =>
+    single.filter((property) => isOf(name, property)).map((property) => ({ name, property })),
   );
-  const replies = await askSystemd(
-    socketPath,
-    asked.map(({ name, property }) => getCall(name, property)),
-  );
-  const units = new Map<string, Map<string, string>>(names.map((name) => [name, new Map()]));
+  const calls = asked.map(({ name, property }) => getCall(name, property));
+  const replies = await askSystemd(socketPath, listed.length === 0 ? calls : [...calls, listByNames(distinct)]);
+  const units = fromList(distinct, listed, replies[calls.length]);
   for (const [i, { name, property }] of asked.entries()) {
     const reply = replies[i];
     if (reply?.is === 'answer') units.get(name)?.set(property, readValue(reply.body));
@@ -52,6 +62,21 @@ export async function unitProperties(
   return units;
 }
 
+function fromList(
+  names: readonly string[],
+  properties: readonly string[],
+  reply: Reply | undefined,
+): ReadonlyMap<string, Map<string, string>> {
+  if (properties.length === 0) return new Map(names.map((name) => [name, new Map()]));
+  const listed = unitsIn(reply);
+  // systemd leaves out a name that no unit can have, and then the others cannot be told apart.
+  if (listed.length !== names.length) throw new Error(`systemd lists ${listed.length} of ${names.length} units`);
+  const valuesOf = (unit: ListedUnit): Map<string, string> =>
+    new Map(properties.map((property) => [property, unit[LISTED[property] ?? 'name']]));
+  return new Map(listed.map((unit, i) => [names[i] ?? unit.name, valuesOf(unit)]));
+}
+
+const isListed = (property: string): boolean => Object.hasOwn(LISTED, property);
 const isService = (name: string): boolean => name.endsWith('.service');
 const isOf = (name: string, property: string): boolean => Object.hasOwn(OF_UNITS, property) || isService(name);
 const typeOf = (property: string): Type | undefined => OF_UNITS[property] ?? OF_SERVICES[property];

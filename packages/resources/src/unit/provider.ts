@@ -96,6 +96,22 @@ const reload = (host: Host, names: string): Promise<unknown> =>
 type Before = Awaited<ReturnType<typeof capturePaths>>;
 
 /**
+ * Whether these are all new units that systemd has loaded from their files. It loads a unit when somebody first asks about it, so no reload is
+ * needed then. A reload runs every generator and reads every unit of the host.
+ */
+async function areLoadedOnDemand(host: Host, wanted: readonly UnitParams[], before: Before): Promise<boolean> {
+  const isNew = (params: UnitParams): boolean =>
+    params.dropIn === undefined && !isTemplate(params.name) && before[pathOf(params)] === null;
+  if (!wanted.every(isNew)) return false;
+  const names = wanted.map(({ name }) => name);
+  const units = await showUnits(host, names, ['LoadState', 'FragmentPath', 'NeedDaemonReload']);
+  return wanted.every((params) => {
+    const unit = units.get(params.name);
+    return unit?.get('LoadState') === 'loaded' && unit.get('FragmentPath') === pathOf(params) && isFine(unit);
+  });
+}
+
+/**
  * A unit that systemd refuses to load is said now, not when something starts it. What stood in its place comes back: a service that runs could
  * not be started again otherwise.
  */
@@ -129,7 +145,7 @@ async function putBack(host: Host, refused: readonly UnitParams[], before: Befor
   await reload(host, refused.map(({ name }) => name).join(', '));
 }
 
-/** Units and drop-ins: all written, then systemd reads them once. */
+/** Units and drop-ins: all written, then systemd reloads at most once. */
 export const unitProvider: Provider<UnitParams, UnitState> = {
   simulates: true,
   textProperties: ['content'],
@@ -154,6 +170,7 @@ export const unitProvider: Provider<UnitParams, UnitState> = {
         file: { content: encoder.encode(params.content), ...ATTRIBUTES },
       })),
     );
+    if (await areLoadedOnDemand(host, wanted, before)) return;
     await reload(host, wanted.map(({ name }) => name).join(', '));
     await refuseBad(host, wanted, before);
   },

@@ -30,7 +30,7 @@ unit('redis-server.service', { dropIn: 'limits', content: '[Service]\\nLimitNOFI
   disturbs: () => 'may stop',
   holdsData: false,
   notes: [
-    'systemd reloads its units after each write (`daemon-reload`). If that was interrupted, the next apply does it.',
+    'systemd reloads its units after a write (`daemon-reload`), except for new units that it loads without one. If a reload was interrupted, the next apply does it.',
     'A changed unit does not restart its service. Name it in `restartOn` of the service.',
     'Every user of a host can read units. Put secrets into a file for `EnvironmentFile=` or `LoadCredential=`.',
   ],
