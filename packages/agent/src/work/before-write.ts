@@ -63,8 +63,10 @@ const placeOf = ({ bound }: Intended, { message }: ActiveWork): Place =>
   bound.place ?? { catalog: message.catalog, index: bound.index };
 
 async function capture(one: Intended, work: ActiveWork, { journal }: WorkParts): Promise<PriorRecord> {
-  const { provider, host, params, resource } = one.bound;
-  const prior = await (provider.capture?.(host, params) ?? null)?.catch((cause: unknown) => {
+  const { provider, host, params, resource, instead } = one.bound;
+  // What is removed or restored is read in other terms than those of its kind.
+  const found = instead === undefined ? one.found : undefined;
+  const prior = await (provider.capture?.(host, params, found) ?? null)?.catch((cause: unknown) => {
     const code = codeOf(cause) ?? 'internal';
     const message = `${idOf(one.bound)} is not touched: what is there now cannot be kept: ${messageOf(cause)}`;
     throw new AgentError(code, message, { cause });

@@ -75,9 +75,9 @@ export interface Provider<Params, State extends object> {
   readonly leavesNothing?: true;
   /**
    * What stands there now, with all that `restore` needs to bring it back. Called before every write and removal; changes nothing. A kind
-   * has both or neither; one that has neither, such as a command, cannot be undone.
+   * has both or neither; one that has neither, such as a command, cannot be undone. `found` is what `read` has just given, where the caller has that.
    */
-  capture?(host: Host, params: Params): Promise<Prior>;
+  capture?(host: Host, params: Params, found?: Observed<State>): Promise<Prior>;
   /**
    * Brings back what `capture` saw, whatever is there now; doing it twice is doing it once. Capturing afterwards must give the same again.
    * Values of secrets in `params` may be missing: all that is needed is in `prior`.

@@ -6,11 +6,11 @@ import { runChecked } from '../host/checked.ts';
 import { clientsOfUnit } from '../host/clients.ts';
 import { errorOf } from '../host/error-of.ts';
 import { readTogether } from '../host/read-each.ts';
-import type { UnitProperties } from '../host/systemctl.ts';
+import { showUnits, type UnitProperties } from '../host/systemctl.ts';
 import { unitName } from '../host/unit-name.ts';
 import { ACTION_LIMIT, type Act, callAll } from './call-all.ts';
 import type { ServiceParams } from './resource.ts';
-import { cannotBe, exists, isDown, isEnabled, isMasked, isRunning } from './unit-state.ts';
+import { ACTIVITY, cannotBe, exists, isDown, isEnabled, isMasked, isRunning } from './unit-state.ts';
 import { fallenOf, lookAt, lookBriefly, lookPlainly, lookUntilSettled, monotonicNow, type Units } from './watch.ts';
 
 export interface ServiceState {
@@ -134,10 +134,10 @@ const actionOn = ({ reloadCommand: argv }: ServiceParams, action: string, plain:
 
 /** One after another up to the first that refuses, then one look at all of them: what is owed to those that stay up is done. */
 async function write(host: Host, changes: readonly Change[]): Promise<void> {
-  const units = await lookPlainly(
-    host,
-    changes.map(({ params }) => unitName(params.name)),
-  );
+  const names = changes.map(({ params }) => unitName(params.name));
+  // `found` says whether they are enabled. Only a mask needs the state of the unit file, which is slow to find.
+  const hasMasks = changes.some(({ params }) => params.masked !== undefined);
+  const units = await (hasMasks ? lookPlainly(host, names) : showUnits(host, names, ACTIVITY));
   const acts: Act[] = [];
   const reached = new Set<ServiceParams>();
   const unfit = await errorOf(async () => {
@@ -174,6 +174,14 @@ async function standing(
     ...(isMasked(unit) ? { masked: true as const } : {}),
   };
 }
+
+/** A service that was just read as disabled and stopped is not read again: systemd would search all folders of units for links to it. */
+async function capture(host: Host, params: ServiceParams, found?: Observed<ServiceState>): Promise<Prior> {
+  const isOff = found?.is === 'present' && isGone(found.state) && found.state.masked === false;
+  return { state: isOff ? { enabled: false, running: false } : await standing(host, params) };
+}
+
+const isGone = ({ enabled, running, isForbidden }: ServiceState): boolean => !enabled && !running && !isForbidden;
 
 /** Enabled and running as it was; one that runs and is owed a restart gets it. */
 async function restore(host: Host, params: ServiceParams, { state = {} }: Prior): Promise<void> {
@@ -220,8 +228,8 @@ export const serviceProvider: Provider<ServiceParams, ServiceState> = {
   write,
   together: true,
   listensTo: ({ restartOn, reloadOn }) => [...listensFor('restart', restartOn), ...listensFor('reload', reloadOn)],
-  gone: ({ enabled, running, isForbidden }) => !enabled && !running && !isForbidden,
-  capture: async (host, params) => ({ state: await standing(host, params) }),
+  gone: isGone,
+  capture,
   restore,
   restoresLast: ({ state = {} }) => state.running === true,
   async remove(host, { name, masked }) {

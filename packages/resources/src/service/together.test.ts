@@ -106,6 +106,18 @@ test('that systemd cannot read its units again concerns all that were enabled', 
   await expect(serviceProvider.write(host, changes)).rejects.toMatchObject({ code: 'command_failed', concerns });
 });
 
+test('what was just read as disabled and stopped is captured without systemd; anything else is read again', async () => {
+  const { params, found } = toBringUp('one');
+  const off = { ...found, state: { ...found.state, masked: false } };
+  const asked = await serviceProvider.capture?.(new FakeHost({ commands: [down] }), params);
+  expect(await serviceProvider.capture?.(new FakeHost({}), params, off)).toEqual(asked);
+  const host = new FakeHost({ marks: { up: '1' }, commands: [up] });
+  for (const other of [{ enabled: true }, { running: true }, { masked: true }]) {
+    const prior = await serviceProvider.capture?.(host, params, { ...off, state: { ...off.state, ...other } });
+    expect(prior).toEqual({ state: { enabled: true, running: true } });
+  }
+});
+
 test('a service that has been up for a part of its moment is watched for the rest of it', () => {
   const since = monotonicNow() - 2_000_000;
   const up = (at: number | string) => leftOfMoment(new Map([['ActiveEnterTimestampMonotonic', String(at)]]), since);

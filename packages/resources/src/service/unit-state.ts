@@ -17,11 +17,18 @@ export const PROPERTIES: readonly string[] = [
   'ActiveEnterTimestampMonotonic',
 ];
 
+/** Whether a unit exists and runs. */
+export const ACTIVITY: readonly string[] = ['Id', 'LoadState', 'ActiveState', 'SubState'];
+
 /** What says enough about a unit that runs; of one that does not, the rest has to be known. */
 export const BRIEF: readonly string[] = ['LoadState', 'ActiveState', 'SubState', 'UnitFileState'];
 
-/** What `cannotBe` needs besides `BRIEF`. */
-export const OBSTACLES: readonly string[] = ['LoadError', 'Type', 'RemainAfterExit'];
+/** What `cannotBe` may need besides `BRIEF` and `Type`. */
+export const OBSTACLES: readonly string[] = ['LoadError', 'RemainAfterExit'];
+
+/** Whether `cannotBe` would look at `OBSTACLES`. */
+export const mayHaveObstacle = (unit: UnitProperties | undefined): boolean =>
+  of(unit, 'LoadState') !== 'loaded' || of(unit, 'Type') === 'oneshot';
 
 /** Whether nothing but `BRIEF` needs to be known: it was loaded, and its process runs. */
 export const runsPlainly = (unit: UnitProperties | undefined): boolean =>

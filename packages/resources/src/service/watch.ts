@@ -5,7 +5,17 @@ import { pause } from '../host/pause.ts';
 import { showUnits, type UnitProperties } from '../host/systemctl.ts';
 import { unitName } from '../host/unit-name.ts';
 import type { ServiceParams } from './resource.ts';
-import { BRIEF, exists, isOnItsWay, isRunning, OBSTACLES, PROPERTIES, runsPlainly, standing } from './unit-state.ts';
+import {
+  BRIEF,
+  exists,
+  isOnItsWay,
+  isRunning,
+  mayHaveObstacle,
+  OBSTACLES,
+  PROPERTIES,
+  runsPlainly,
+  standing,
+} from './unit-state.ts';
 
 export type Units = ReadonlyMap<string, UnitProperties>;
 
@@ -40,8 +50,23 @@ export async function lookBriefly(host: Host, names: readonly string[]): Promise
   if (host.units === undefined) return lookAt(host, names);
   const units = await withInitScripts(host, await showUnits(host, names, BRIEF));
   const others = names.filter((name) => exists(units.get(name)) && !runsPlainly(units.get(name)));
-  if (others.length === 0) return units;
-  const more = await showUnits(host, others, OBSTACLES);
+  const typed = await withMore(host, units, others, ['Type']);
+  return withMore(
+    host,
+    typed,
+    others.filter((name) => mayHaveObstacle(typed.get(name))),
+    OBSTACLES,
+  );
+}
+
+async function withMore(
+  host: Host,
+  units: Units,
+  names: readonly string[],
+  properties: readonly string[],
+): Promise<Units> {
+  if (names.length === 0) return units;
+  const more = await showUnits(host, names, properties);
   return new Map([...units].map(([name, unit]) => [name, new Map([...unit, ...(more.get(name) ?? [])])]));
 }
 
