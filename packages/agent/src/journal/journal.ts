@@ -173,6 +173,8 @@ export class Journal {
     maxBytes: number,
   ): { readonly reports: readonly { readonly seq: number; readonly body: Report }[]; readonly cursor: ReportCursor } {
     const reports: { seq: number; body: Report }[] = [];
+    // Every acknowledgement asks for more.
+    if (cursor.seq >= this.#durableSeq) return { reports, cursor };
     let place = this.#segments.some((segment) => segment.number === cursor.segment)
       ? cursor
       : this.cursorAfter(cursor.seq);

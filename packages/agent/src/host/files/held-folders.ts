@@ -11,16 +11,16 @@ const sync = promisify(fsync);
 /** The folders of files that are written together, each opened once for those that it may be trusted with alike. */
 export class HeldFolders implements Disposable {
   readonly #accounts: Accounts;
-  readonly #paths: readonly string[];
+  /** Names of the files that are to be written, by folder, until that folder is swept. */
+  readonly #unswept: Map<string, readonly string[]>;
   readonly #open = new Map<string, OpenFolder>();
-  readonly #swept = new Set<string>();
   readonly #changed = new Set<OpenFolder>();
   /** Names under which files are written before they take their place. */
   readonly temporaries = new Set<string>();
 
   /** `paths`: of all files that are to be written, where there are any. */
   constructor(paths: readonly string[], accounts: Accounts) {
-    this.#paths = paths;
+    this.#unswept = namesByFolder(paths);
     this.#accounts = accounts;
   }
 
@@ -33,17 +33,10 @@ export class HeldFolders implements Disposable {
     const folder = await openFolderOf(path, (found, where) => refuseForeign(found, where, this.#accounts, trusted));
     this.#open.set(key, folder);
     refuseMoved(folder);
-    if (this.#paths.length > 0 && !this.#swept.has(at)) sweepTemporaries(folder, this.#namesIn(at), this.temporaries);
-    this.#swept.add(at);
+    const names = this.#unswept.get(at);
+    if (names !== undefined) sweepTemporaries(folder, names, this.temporaries);
+    this.#unswept.delete(at);
     return [folder, name];
-  }
-
-  #namesIn(folder: string): readonly string[] {
-    return this.#paths.flatMap((path) => {
-      const words = path.split('/').filter((word) => word !== '');
-      const name = words.pop();
-      return name !== undefined && `/${words.join('/')}` === folder ? name : [];
-    });
   }
 
   /** An entry of it has another name than before. */
@@ -65,4 +58,16 @@ export class HeldFolders implements Disposable {
   [Symbol.dispose](): void {
     for (const { fd } of this.#open.values()) closeSync(fd);
   }
+}
+
+/** A path that is none is refused in its turn, after those before it were written. */
+function namesByFolder(paths: readonly string[]): Map<string, readonly string[]> {
+  const names = new Map<string, readonly string[]>();
+  for (const path of paths) {
+    const words = path.split('/').filter((word) => word !== '');
+    const name = words.pop();
+    const folder = `/${words.join('/')}`;
+    if (name !== undefined) names.set(folder, [...(names.get(folder) ?? []), name]);
+  }
+  return names;
 }

@@ -88,14 +88,15 @@ async function open(words: readonly string[], whole: string, check: Check): Prom
   try {
     await check(folder.stats, folder.path);
     for (let word = todo.shift(); word !== undefined; word = todo.shift()) {
-      const target = readRootsLink(folder, word, whole);
-      if (target !== undefined) {
+      const next = word === '..' ? openParent(folder) : openChild(folder, word);
+      if (next === undefined) {
+        const target = readRootsLink(folder, word, whole);
         if (++links > MAX_LINKS) throw new ResourceError('link_loop', `The links on the way to ${whole} do not end`);
         todo.unshift(...target.split('/').filter((part) => part !== '' && part !== '.'));
         if (target.startsWith('/')) folder = moveTo(folder, openRoot());
         continue;
       }
-      folder = moveTo(folder, word === '..' ? openParent(folder) : openChild(folder, word, whole));
+      folder = moveTo(folder, next);
       await check(folder.stats, folder.path);
     }
     return folder;
@@ -117,19 +118,22 @@ const openParent = (folder: OpenFolder): OpenFolder =>
     folder.movableBy,
   );
 
-function openChild(folder: OpenFolder, name: string, whole: string): OpenFolder {
+/** Nothing where the entry is a link, or no folder. */
+function openChild(folder: OpenFolder, name: string): OpenFolder | undefined {
   try {
     return held(openSync(folder.entry(name), FOLDER), joined(folder.path, name), folder);
   } catch (cause) {
     if (codeOf(cause) !== 'ENOTDIR' && codeOf(cause) !== 'ELOOP') throw cause;
-    throw new ResourceError('not_a_folder', `${joined(folder.path, name)}, on the way to ${whole}, is not a folder`);
+    return undefined;
   }
 }
 
-/** Where a link on the way points, if root alone could have put it there; nothing where there is no link. */
-function readRootsLink(folder: OpenFolder, name: string, whole: string): string | undefined {
-  const found = name === '..' ? undefined : lstatSync(folder.entry(name), { throwIfNoEntry: false });
-  if (found?.isSymbolicLink() !== true) return undefined;
+/** Where a link on the way points, if root alone could have put it there. Throws for any other entry that could not be opened as a folder. */
+function readRootsLink(folder: OpenFolder, name: string, whole: string): string {
+  const found = lstatSync(folder.entry(name));
+  if (!found.isSymbolicLink()) {
+    throw new ResourceError('not_a_folder', `${joined(folder.path, name)}, on the way to ${whole}, is not a folder`);
+  }
   if (isOwn(found.uid) && isFixed(folder)) return readlinkSync(folder.entry(name));
   throw new ResourceError(
     'link_in_path',
