@@ -3,7 +3,7 @@ import { packageIn, plainPaths } from '../facts/paths.ts';
 import type { Plain } from '../facts/values-at.ts';
 import { wholeAt } from '../facts/values-at.ts';
 import type { Database } from '../store/database.ts';
-import { detailsOf } from '../store/details.ts';
+import { detailOf } from '../store/details.ts';
 import { factsOf, plainFacts, type StoredFacts } from '../store/facts.ts';
 import { labelsFromSites, rolesOfHosts } from '../store/host-roles.ts';
 import { listHosts, type StoredHost } from '../store/hosts.ts';
@@ -47,7 +47,7 @@ export function viewHosts(database: Database, isLinked: IsLinked, only?: readonl
   const versions = installedVersions(database, hosts.length);
   return hosts.map((host) => {
     let facts: { readonly read: StoredFacts | undefined } | undefined;
-    let details: Details | undefined;
+    const details: { [Group in keyof Details]?: Json } = {};
     return {
       host,
       labels: { ...host.labels, ...labels.get(host.name) },
@@ -57,8 +57,8 @@ export function viewHosts(database: Database, isLinked: IsLinked, only?: readonl
       version: (name) => versions(host.name, name),
       said: (group) => {
         if (isDetail(group)) {
-          details ??= detailsOf(database, host.name);
-          return { [group]: (details[group] ?? NEVER_SAID) as Json };
+          details[group] ??= detailOf(database, host.name, group) ?? NEVER_SAID;
+          return { [group]: details[group] };
         }
         facts ??= { read: factsOf(database, host.name) };
         return (facts.read?.facts ?? {}) as Json;

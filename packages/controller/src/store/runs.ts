@@ -59,7 +59,8 @@ const ALL = -1;
 export const eventsOf = (database: Database, run: RunId, after = 0, most = ALL): readonly StoredEvent[] =>
   database
     .all<EventRow>(
-      'SELECT seq, at, body FROM run_event WHERE run = ? AND seq > ? ORDER BY seq LIMIT ?',
+      // With a bare `LIMIT ?`, SQLite compiles the statement again at each call. This one runs for every report.
+      'SELECT seq, at, body FROM run_event WHERE run = ? AND seq > ? ORDER BY seq LIMIT CAST(? AS INTEGER)',
       run,
       after,
       most,
