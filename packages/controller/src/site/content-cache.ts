@@ -21,6 +21,12 @@ interface Entry {
 /** Timestamps come from the kernel's tick (up to 10 ms): a file touched this shortly before it was read may change unseen. */
 const RACY_MS = 50;
 
+/**
+ * Packages that come with Rolecall and that nobody edits. They are half of the files behind a site, and npm replaces a package as a whole, so its
+ * package.json stands for all of them.
+ */
+const UNEDITED = /^(.*\/node_modules\/(?:zod|diff|undici-types|@types\/node|@typescript\/[^/]+))\/.*$/;
+
 /** Where results are kept between calls: `$XDG_CACHE_HOME/rolecall`, else `~/.cache/rolecall`. */
 export function cacheFolder(): string {
   const base = process.env.XDG_CACHE_HOME;
@@ -78,7 +84,7 @@ export class ContentCache<T> {
 
   /** Keeps a result that was made from these files since `startedMs`; not where one of them moved meanwhile. */
   keep(inputs: readonly string[], startedMs: number, result: T): void {
-    const paths = [...new Set(inputs)].sort();
+    const paths = [...new Set(inputs.map((path) => path.replace(UNEDITED, '$1/package.json')))].sort();
     if (paths.some((path) => changedSince(path, startedMs - RACY_MS))) return;
     const entry: Entry = { key: this.#key, inputs: paths.map((path) => ({ path, seen: lookAt(path) })), result };
     writeWhole(this.#file, JSON.stringify(entry));

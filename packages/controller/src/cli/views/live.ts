@@ -113,9 +113,12 @@ export function silentView(): LiveView {
   };
 }
 
+/** The first use of `performance` loads `node:perf_hooks`, which nothing else in an apply needs. */
+const monotonicMs = (): number => Number(process.hrtime.bigint()) / 1e6;
+
 /** Calls again and again while nothing new comes. */
 class Silence {
-  #began = performance.now();
+  #began = monotonicMs();
   readonly #timer: NodeJS.Timeout;
 
   constructor(everyMs: number, call: (lasts: number) => void) {
@@ -124,11 +127,11 @@ class Silence {
 
   /** In milliseconds. */
   get lasts(): number {
-    return performance.now() - this.#began;
+    return monotonicMs() - this.#began;
   }
 
   end(): void {
-    this.#began = performance.now();
+    this.#began = monotonicMs();
   }
 
   close(): void {
