@@ -14,6 +14,7 @@ const AT_ONCE = 48;
 export async function bareLinkBytes(authority: string, identity: Identity, count: number): Promise<number> {
   const files = ['server.crt', 'server.key', 'ca.crt'].map((name) => join(authority, name));
   const server = fork(SERVER, files, { execArgv: ['--expose-gc'] });
+  const exited = once(server, 'exit');
   const sockets: TLSSocket[] = [];
   try {
     const [{ port }] = (await once(server, 'message')) as [{ readonly port: number }];
@@ -41,7 +42,9 @@ export async function bareLinkBytes(authority: string, identity: Identity, count
     await Promise.all(Array.from({ length: AT_ONCE }, open));
     return ((await memory(count)) - before) / count;
   } finally {
-    for (const socket of sockets) socket.destroy();
+    // Closing thousands of links keeps both cores busy, which the next measurement must not count.
+    const closed = sockets.filter((socket) => !socket.closed).map((socket) => once(socket.destroy(), 'close'));
     server.kill('SIGKILL');
+    await Promise.all([...closed, exited]);
   }
 }

@@ -24,6 +24,7 @@ export async function measureQueries({ controller, folder, hosts, say }: Fleet):
     say(`${hosts} hosts: ${what}`);
     const times: number[] = [];
     for (let i = 0; i < TIMES; i++) times.push((await controller.run(words)).seconds * 1_000);
+    say(`${hosts} hosts: ${times.map(seconds).join(', ')}`);
     const { median, max } = samplesOf(times);
     figures.push({ what: `\`${what}\``, measured: `${seconds(median)} (at most ${seconds(max)})` });
   }

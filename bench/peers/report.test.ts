@@ -74,7 +74,7 @@ test('a peer with fewer rounds than the others says so in its row', () => {
     200,
     3,
   );
-  expect(text).toContain('| Other (1 of them) | 80.00 |');
+  expect(text).toContain('| Other (1 run) | 80.00 |');
   expect(text).toMatch(/^\| One .* 1\.0 \|$/m);
   expect(text).toMatch(/^\| Other .* 4\.0 \|$/m);
 });
