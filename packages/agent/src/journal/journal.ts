@@ -9,8 +9,9 @@ import type { StateSnapshot } from '../state/snapshot.ts';
 import { fold } from '../state/state.ts';
 import { frameText } from './frame.ts';
 import { readJournal } from './open.ts';
+import { type ReportCursor, type ReportsRead, readReports } from './read-reports.ts';
 import { RESERVE_BYTES, Reserve } from './reserve.ts';
-import { type Segment, scanSegment, segmentPath } from './segment.ts';
+import { type Segment, segmentPath } from './segment.ts';
 
 /** Where the journal touches the disk; tests put failures here. */
 export interface JournalDisk {
@@ -33,13 +34,6 @@ const realDisk: JournalDisk = {
   write: (file, bytes, position) => writeSync(file, bytes, 0, bytes.length, position),
   sync: promisify(fdatasync),
 };
-
-/** A place among the reports: the next one to read is the first with a higher number. */
-export interface ReportCursor {
-  readonly seq: number;
-  readonly segment: number;
-  readonly offset: number;
-}
 
 /**
  * The agent's memory: an append-only file of records, folded into `state`. What `sync` has answered for survives a power cut.
@@ -168,32 +162,11 @@ export class Journal {
   }
 
   /** Durable reports from a place on, at most so many bytes of them (but one at least), and the place after them. */
-  read(
-    cursor: ReportCursor,
-    maxBytes: number,
-  ): { readonly reports: readonly { readonly seq: number; readonly body: Report }[]; readonly cursor: ReportCursor } {
-    const reports: { seq: number; body: Report }[] = [];
+  read(cursor: ReportCursor, maxBytes: number): ReportsRead {
     // Every acknowledgement asks for more.
-    if (cursor.seq >= this.#durableSeq) return { reports, cursor };
-    let place = this.#segments.some((segment) => segment.number === cursor.segment)
-      ? cursor
-      : this.cursorAfter(cursor.seq);
-    let left = maxBytes;
-    for (const segment of this.#segments) {
-      if (segment.number < place.segment) continue;
-      if (segment.number > place.segment) place = { seq: place.seq, segment: segment.number, offset: 0 };
-      scanSegment(segment.path, place.offset, segment.size, (record, end) => {
-        if (record.is === 'report' && record.seq > place.seq) {
-          if (record.seq > this.#durableSeq || left <= 0) return false;
-          left -= end - place.offset;
-          reports.push({ seq: record.seq, body: record.body });
-        }
-        place = { ...place, offset: end, seq: record.is === 'report' ? Math.max(place.seq, record.seq) : place.seq };
-        return undefined;
-      });
-      if (left <= 0) break;
-    }
-    return { reports, cursor: place };
+    if (cursor.seq >= this.#durableSeq) return { reports: [], cursor };
+    const isKept = this.#segments.some((segment) => segment.number === cursor.segment);
+    return readReports(this.#segments, isKept ? cursor : this.cursorAfter(cursor.seq), this.#durableSeq, maxBytes);
   }
 
   async close(): Promise<void> {

@@ -1,7 +1,8 @@
 import type { Report } from '@rolecall/protocol';
 import { REVISION_OF_COMMANDS, REVISION_OF_TERMINALS } from '@rolecall/protocol/limits';
 import type { SendQueue } from '@rolecall/protocol/send-queue';
-import type { Journal, ReportCursor } from '../journal/journal.ts';
+import type { Journal } from '../journal/journal.ts';
+import type { ReportCursor } from '../journal/read-reports.ts';
 
 /** So many reports are under way without being acknowledged. */
 const WINDOW = 512;
