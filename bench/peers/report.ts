@@ -62,8 +62,8 @@ const row = ({ name, rounds }: Result, first: Result | undefined, runs: number):
   ];
   const noop = (all: readonly Round[]) => samplesOf(all.map((round) => round.noop.wallMs)).median;
   cells.push((noop(rounds) / noop(first?.rounds ?? rounds)).toFixed(1));
-  const own = rounds.length === runs ? '' : ` (${rounds.length} ${rounds.length === 1 ? 'run' : 'runs'})`;
-  return `| ${name}${own} | ${cells.join(' | ')} |`;
+  const ownRuns = rounds.length === runs ? '' : ` (${rounds.length} ${rounds.length === 1 ? 'run' : 'runs'})`;
+  return `| ${name}${ownRuns} | ${cells.join(' | ')} |`;
 };
 
 /** `MEDIAN (LEAST to MOST)`; the median alone where it is all there is. */

@@ -163,7 +163,7 @@ export class Journal {
 
   /** Durable reports from a place on, at most so many bytes of them (but one at least), and the place after them. */
   read(cursor: ReportCursor, maxBytes: number): ReportsRead {
-    // Every acknowledgement asks for more.
+    // Each acknowledgement calls this, usually with nothing new to read.
     if (cursor.seq >= this.#durableSeq) return { reports: [], cursor };
     const isKept = this.#segments.some((segment) => segment.number === cursor.segment);
     return readReports(this.#segments, isKept ? cursor : this.cursorAfter(cursor.seq), this.#durableSeq, maxBytes);

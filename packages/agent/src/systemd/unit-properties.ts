@@ -6,8 +6,7 @@ import type { Call, Reader, Reply } from './message.ts';
 export type UnitProperties = ReadonlyMap<string, string>;
 
 /**
- * Properties that one list gives for all units. systemd loads a unit that nothing uses for each call about it, and drops it again, so the number of
- * calls counts.
+ * Properties that one `ListUnitsByNames` returns for all units. systemd loads an unused unit from disk again for every call about it.
  */
 const LISTED: Readonly<Record<string, keyof ListedUnit>> = {
   Id: 'name',

@@ -64,7 +64,7 @@ const placeOf = ({ bound }: Intended, { message }: ActiveWork): Place =>
 
 async function capture(one: Intended, work: ActiveWork, { journal }: WorkParts): Promise<PriorRecord> {
   const { provider, host, params, resource, instead } = one.bound;
-  // What is removed or restored is read in other terms than those of its kind.
+  // For a removal or a rollback, `found` comes from a wrapper and is not the kind's own state.
   const found = instead === undefined ? one.found : undefined;
   const prior = await (provider.capture?.(host, params, found) ?? null)?.catch((cause: unknown) => {
     const code = codeOf(cause) ?? 'internal';

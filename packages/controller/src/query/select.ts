@@ -3,7 +3,7 @@ import { packageIn, plainPaths } from '../facts/paths.ts';
 import type { Plain } from '../facts/values-at.ts';
 import { wholeAt } from '../facts/values-at.ts';
 import type { Database } from '../store/database.ts';
-import { detailOf } from '../store/details.ts';
+import { detailGroupOf } from '../store/details.ts';
 import { factsOf, plainFacts, type StoredFacts } from '../store/facts.ts';
 import { labelsFromSites, rolesOfHosts } from '../store/host-roles.ts';
 import { listHosts, type StoredHost } from '../store/hosts.ts';
@@ -57,7 +57,7 @@ export function viewHosts(database: Database, isLinked: IsLinked, only?: readonl
       version: (name) => versions(host.name, name),
       said: (group) => {
         if (isDetail(group)) {
-          details[group] ??= detailOf(database, host.name, group) ?? NEVER_SAID;
+          details[group] ??= detailGroupOf(database, host.name, group) ?? NEVER_SAID;
           return { [group]: details[group] };
         }
         facts ??= { read: factsOf(database, host.name) };

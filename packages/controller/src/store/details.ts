@@ -22,7 +22,7 @@ export function detailsOf(database: Database, host: string): Details {
 }
 
 /** One group of a host's details, or nothing if it never sent that. A query over all hosts must not parse the other groups. */
-export function detailOf(database: Database, host: string, group: keyof Details): Json | undefined {
+export function detailGroupOf(database: Database, host: string, group: keyof Details): Json | undefined {
   const sql = 'SELECT document -> ? AS value FROM details WHERE host = ?';
   const value = database.get<{ value: string | null }>(sql, `$.${group}`, host)?.value ?? null;
   return value === null ? undefined : (JSON.parse(value) as Json);

@@ -60,7 +60,7 @@ export class HeldFolders implements Disposable {
   }
 }
 
-/** A path that is none is refused in its turn, after those before it were written. */
+/** Avoids `lastOf`, which throws: an invalid path must fail only after the files before it were written. */
 function namesByFolder(paths: readonly string[]): Map<string, readonly string[]> {
   const names = new Map<string, readonly string[]>();
   for (const path of paths) {

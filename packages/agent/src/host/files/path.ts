@@ -118,7 +118,7 @@ const openParent = (folder: OpenFolder): OpenFolder =>
     folder.movableBy,
   );
 
-/** Nothing where the entry is a link, or no folder. */
+/** Returns nothing if the entry is a link or is not a folder. */
 function openChild(folder: OpenFolder, name: string): OpenFolder | undefined {
   try {
     return held(openSync(folder.entry(name), FOLDER), joined(folder.path, name), folder);
