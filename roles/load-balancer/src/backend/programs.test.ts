@@ -29,7 +29,7 @@ const run = (program: string, words: readonly string[]): Promise<string> => {
       said += text;
     });
   }
-  return new Promise((resolve) => child.once('exit', (code) => resolve(`${said}${code}`)));
+  return new Promise((resolve) => child.once('close', (code) => resolve(`${said}${code}`)));
 };
 const isDrained = () => existsSync(path('run/drained/lb.web'));
 async function drained(): Promise<void> {
@@ -73,8 +73,11 @@ describe('a back end', () => {
     writeFileSync(path('open'), '');
     const leaving = run(here(DRAIN_PROGRAM).replace(/^gone=.*/m, 'gone=3'), ['out', '0', 'lb.web']);
     await drained();
-    ask('lb.web 8080\n');
-    expect(await leaving).toBe('1 connections did not end in time, and will be cut\n0');
+    // A load balancer keeps asking. One that stops counts as gone, and its connections no longer count.
+    const asking = setInterval(() => ask('lb.web 8080\n'), 200);
+    expect(await leaving.finally(() => clearInterval(asking))).toBe(
+      '1 connections did not end in time, and will be cut\n0',
+    );
   }, 30_000);
 
   test('that nobody took back takes requests again by itself', () => {
