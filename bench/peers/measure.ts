@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { systemPath } from '../../test/lab/machine/command.ts';
 import { mounts } from '../../test/lab/machine/mounts.ts';
 
-/** How often memory is looked at while a command runs. */
+/** How often memory is looked at while a command runs. Each look takes some milliseconds from the cores that the command uses. */
 const LOOK_MS = 50;
 const PAGE_BYTES = 4096;
 /** The slowest peer, on a busy machine. */
@@ -31,6 +31,8 @@ export interface Meters {
   /** The host's interface on this machine. */
   readonly port: string;
   readonly servers: readonly number[];
+  /** Memory is looked at only after the command, where no table shows its peak. */
+  readonly skipsPeak?: boolean;
 }
 
 /** Runs a command in a control group of its own and adds up what it, the peer's servers and the host used meanwhile. */
@@ -45,7 +47,7 @@ export async function measured(
     const wireBefore = wireOf(meters.port);
     let resident = 0;
     const look = setInterval(() => {
-      resident = Math.max(resident, residentOf(meters, group));
+      if (meters.skipsPeak !== true) resident = Math.max(resident, residentOf(meters, group));
     }, LOOK_MS);
     const started = performance.now();
     const ended = await inGroup(group, argv, environment).finally(() => clearInterval(look));

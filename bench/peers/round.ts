@@ -27,8 +27,8 @@ export async function playRound(peer: Peer, count: number): Promise<Round> {
 
 async function play(peer: Peer, target: Target, ready: Ready, meters: Meters): Promise<Round> {
   const look = await prepareFloor(target.host, target.load, target.folder);
-  const apply = async (what: string): Promise<Cost> => {
-    const cost = await measured(...commandOf(target, ready), meters);
+  const apply = async (what: string, skipsPeak = true): Promise<Cost> => {
+    const cost = await measured(...commandOf(target, ready), { ...meters, skipsPeak });
     if (cost.exitCode !== 0) throw new Error(`${peer.name}, ${what}: it ended with ${cost.exitCode}:\n${cost.output}`);
     const { ok, bad, active } = await look();
     if (bad === 0 && active === target.load.services.length) return cost;
@@ -37,7 +37,7 @@ async function play(peer: Peer, target: Target, ready: Ready, meters: Meters): P
     );
   };
   const first = await apply('first apply');
-  const noop = await apply('no-op');
+  const noop = await apply('no-op', false);
   const [file] = target.load.files;
   await target.host.exec(['sh', '-c', `echo by hand >> ${file?.path}`]);
   const change = await apply('one change');
