@@ -1,4 +1,5 @@
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { OutputStream } from '@rolecall/protocol/output-frame';
 import type { Command } from '@rolecall/resources';
 import { codeOf, messageOf } from '../../../packages/agent/src/error.ts';
@@ -9,6 +10,8 @@ import { runStep } from '../../../packages/agent/src/runner/index.ts';
 /** What a test asks of the host's part of an agent; lies in a file, since words of a command line are seen by everybody. */
 export type Question =
   | { readonly do: 'run'; readonly id: string; readonly command: Command; readonly hide?: readonly string[] }
+  /** Keeps a spare runner, and runs the command once the file `when` is there. */
+  | { readonly do: 'run-with-spare'; readonly id: string; readonly command: Command; readonly when?: string }
   | { readonly do: 'settle'; readonly id: string }
   | { readonly do: 'replay'; readonly id: string; readonly stream: OutputStream; readonly from: number }
   | { readonly do: 'cancel'; readonly id: string }
@@ -52,6 +55,11 @@ async function answer({ commands, owed, hostFor }: HostSystem, question: Questio
   switch (question.do) {
     case 'run':
       return commands.run(question.id, question.command, question.hide ?? [], show);
+    case 'run-with-spare':
+      commands.keepSpare?.(true);
+      commands.keepSpare?.(false);
+      while (question.when !== undefined && !existsSync(question.when)) await sleep(20);
+      return commands.run(question.id, question.command, [], show);
     case 'settle':
       return commands.settle(question.id, show);
     case 'replay':

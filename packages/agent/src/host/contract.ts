@@ -29,6 +29,10 @@ export type Settled = { readonly is: 'ended'; readonly completed: Completed } | 
 export interface Commands {
   /** Starts a command and waits for its end. `hide` are values that must not appear in its output. */
   run(id: CommandId, command: OperatorsCommand, hide: readonly string[], onOutput: OnOutput): Promise<Completed>;
+  /** Says whether more commands may follow those at hand: a runner is then started ahead of them. */
+  keepSpare?(isWanted: boolean): void;
+  /** Ends the runner that waits for a command, and starts no other. */
+  dismissSpare?(): void;
   /** Ids of commands of this piece of work that were started and not forgotten, running or ended. */
   startedFor(work: string): Promise<readonly CommandId[]>;
   /** Waits for a command that a former agent started, streams what it wrote from `from` on, and says how it ended. */

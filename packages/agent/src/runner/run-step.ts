@@ -11,6 +11,7 @@ import { type Processes, processesOf } from './processes.ts';
 import { type Ended, NOT_EXECUTABLE, type Program, type Show, startPiped } from './program.ts';
 import { KEYBOARD, RESULT, RUNNER, type StepRequest, type StepResult, takeRequest } from './request.ts';
 import { SpooledStream } from './spool.ts';
+import { SOCKET_ENDING, standBy } from './stand-by.ts';
 import { startInTerminal } from './terminal.ts';
 
 /** The longest time that a timer of Node can wait, about 24 days. */
@@ -19,12 +20,20 @@ const LONGEST_TIMER_MS = 2 ** 31 - 1;
 /**
  * Runs one command in the unit that this process is the main one of: `agent.cjs step FOLDER`, with the request in that folder. It
  * needs no agent: output goes to the spool as it comes, the time limit is kept here, and the result is on disk before this ends.
+ * A spare is started as `agent.cjs step SOCKET`, and is told its folder there.
  */
-export async function runStep(folder: string): Promise<void> {
+export async function runStep(place: string): Promise<void> {
+  if (!place.endsWith(SOCKET_ENDING)) return runRequest(place);
+  const given = await standBy(place);
+  if (given !== undefined) await runRequest(given.folder, given.taken);
+}
+
+async function runRequest(folder: string, onTaken?: () => void): Promise<void> {
   // Before the request is taken: from then on an agent that wants it to end sends a signal.
   const asked = askedToEnd();
   const request = takeRequest(folder);
   writeFileSync(join(folder, RUNNER), JSON.stringify(identityOf(process.pid)), { mode: 0o600 });
+  onTaken?.();
   const spools = openSpools(request);
   let pid: number | undefined;
   const processes = processesOf(() => pid);

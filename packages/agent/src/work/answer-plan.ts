@@ -17,6 +17,7 @@ import type { SimulationRequest } from '../simulate/request.ts';
 import { bindWork, pastOf } from './bind-work.ts';
 import type { Reply, WorkParts } from './parts.ts';
 import { Pieces } from './pieces.ts';
+import { notePlanned } from './spare-runner.ts';
 
 /** Reads and compares; the answer comes in as many parts as it needs, each when the link has room for it. */
 export async function answerPlan(message: ToAgentOf<'plan'>, parts: WorkParts, reply: Reply): Promise<void> {
@@ -36,11 +37,13 @@ export async function answerPlan(message: ToAgentOf<'plan'>, parts: WorkParts, r
     const resources = catalog.undo === null ? withFates(bounds, catalog, await past.removals()) : bounds;
     const host = parts.binding.hostFor({ id: work, hide, onOutput: parts.binding.onOutput });
     const changes = new Pieces<Change>((piece) => send({ changes: piece }));
-    const going = new Set<number>();
+    const [going, changing] = [new Set<number>(), new Set<number>()];
     const { okCount, warnings, fault } = await planCatalog(resources, host, (change) => {
       if (change.action === 'remove') going.add(change.index);
+      changing.add(change.index);
       return changes.add(change);
     });
+    notePlanned(catalog, changing);
     await changes.end();
     if (message.simulate && fault === undefined) {
       const wanted = { ...toTry(catalog, resources, going), hide, packs: parts.binding.packs?.folder };

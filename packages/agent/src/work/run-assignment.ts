@@ -12,6 +12,7 @@ import { beforeWrite } from './before-write.ts';
 import { bindWork, pastOf, type Task } from './bind-work.ts';
 import type { WorkParts } from './parts.ts';
 import { whereTheyStand } from './resume.ts';
+import { type SpareDemand, spareDemand } from './spare-runner.ts';
 import { noteBrought, noteBroughtHalfway, prepareStaging } from './staging.ts';
 
 export type Counts = ReportOf<'finished'>['counts'];
@@ -37,6 +38,8 @@ export async function runAssignment(work: ActiveWork, parts: WorkParts, isStoppe
   const { stage } = partsOfAssignment(assignment);
   const isWhole = stage === 'converge';
   const { resources, hide } = await bindWork(task, { past, leftovers, isWhole }, parts);
+  const spare = spareDemand(catalog, resources);
+  parts.commands.keepSpare?.(spare.atStart);
   await prepare(task, work, past, { leftovers, resources }, parts);
   const { onOutput, hostFor } = parts.binding;
   const host = hostFor({ id: assignment, hide, onOutput });
@@ -45,7 +48,7 @@ export async function runAssignment(work: ActiveWork, parts: WorkParts, isStoppe
   // Where a former agent came as far as a failure, and did not get to say that this was the end, it says so.
   const applied = await applyCatalog(
     { resources, host, owed: parts.owed, next, changed, failed, fault, begun },
-    hooksFor(work, catalog.undo, parts, isStopped),
+    hooksFor(work, catalog.undo, spare, parts, isStopped),
   );
   if (applied.outcome === 'cancelled' && isStopped()) return 'stopped';
   await noteBrought(task, work, parts);
@@ -109,11 +112,20 @@ async function prepare(
   }
 }
 
-function hooksFor(work: ActiveWork, undo: RunId | null, parts: WorkParts, isStopped: () => boolean): ApplyHooks {
+function hooksFor(
+  work: ActiveWork,
+  undo: RunId | null,
+  spare: SpareDemand,
+  parts: WorkParts,
+  isStopped: () => boolean,
+): ApplyHooks {
   const { journal } = parts;
   const { assignment } = work.message;
   return {
-    beforeWrite: (intended) => beforeWrite(intended, work, undo, parts, isStopped),
+    beforeWrite(intended) {
+      parts.commands.keepSpare?.(intended[0] !== undefined && spare.during(intended[0].bound.index));
+      return beforeWrite(intended, work, undo, parts, isStopped);
+    },
     untouched: ({ change }) => journal.append({ is: 'untouched', assignment, index: change.index }),
     settled(change, ended, durationMs, fault) {
       const outcome = ended === 'changed' && change.action === 'remove' ? 'removed' : ended;

@@ -44,6 +44,7 @@ async function run(host: Host, params: CommandParams): Promise<void> {
 /** Commands: a guard that holds stands for "done"; without one there is nothing to read, and it is always run. With `runOn` it is run where it is owed. */
 export const commandProvider: Provider<CommandParams, CommandState> = {
   action: 'run',
+  runsCommands: true,
   repeatable: ({ onInterrupted }) => onInterrupted === 'rerun',
   provable: (params) => params.runOn !== undefined || isGuarded(params),
   changesNothing: ({ changesNothing = false }) => changesNothing,

@@ -40,6 +40,10 @@ export interface Provider<Params, State extends object> {
    * reload. Left out, each is written and verified before the next. An error that concerns only some of them names them.
    */
   readonly together?: true;
+  /** Nearly every write runs a command, so the agent starts a runner ahead of it. This changes only the speed. */
+  readonly runsCommands?: true;
+  /** Its write waits until no runner is left on the host, so the agent starts none ahead. */
+  readonly waitsForCommands?: true;
   /**
    * Takes away what `write` made; where nothing is left of it, does nothing. Values of secrets in `params` may be missing by then. Reading
    * afterwards must find it absent, or `gone`. `always`: its author said so, so that data that it holds goes too.

@@ -58,6 +58,7 @@ export const groupProvider: Provider<GroupParams, GroupState> = {
   read: (host, wanted) => readTogether(wanted, (all) => read(host, all)),
   write,
   together: true,
+  runsCommands: true,
   holdsData: true,
   remove,
   capture,

@@ -99,6 +99,7 @@ async function restart(host: Host, params: RebootParams): Promise<void> {
 /** Reboots: an action that proves itself afterwards, so an agent that comes up with its host looks and does not do it again. */
 export const rebootProvider: Provider<RebootParams, RebootState> = {
   action: 'run',
+  waitsForCommands: true,
   want: () => ({ done: true }),
   read: (host, wanted) => readEach(wanted, (params) => read(host, params)),
   async write(host, changes) {

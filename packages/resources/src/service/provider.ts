@@ -227,6 +227,7 @@ export const serviceProvider: Provider<ServiceParams, ServiceState> = {
   read: (host, wanted) => readTogether(wanted, (all) => read(host, all)),
   write,
   together: true,
+  runsCommands: true,
   listensTo: ({ restartOn, reloadOn }) => [...listensFor('restart', restartOn), ...listensFor('reload', reloadOn)],
   gone: isGone,
   capture,

@@ -198,6 +198,7 @@ export const userProvider: Provider<UserParams, UserState> = {
   read: (host, wanted) => readTogether(wanted, (all) => read(host, all)),
   write,
   together: true,
+  runsCommands: true,
   shared: sharedGroups,
   holdsData: true,
   async affects(host, { params: { shell }, state, going }) {

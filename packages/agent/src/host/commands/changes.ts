@@ -43,7 +43,8 @@ export class Changes implements Disposable {
 /** A user may watch only so many folders; without a watch, looking every now and then is enough. */
 function watchIfPossible(folder: string, tell: () => void): FSWatcher | undefined {
   try {
-    return watch(folder, tell).on('error', () => {});
+    // A hidden name is that of a result which is still being written.
+    return watch(folder, (_, name) => name?.startsWith('.') === true || tell()).on('error', () => {});
   } catch {
     return undefined;
   }

@@ -14,6 +14,7 @@ import { showFrom } from './output.ts';
 import { belongsTo, type Folders, type Places, placesOf } from './places.ts';
 import { type CommandRecord, createRecord, dropPlaces, readRecords } from './record.ts';
 import { layRequest, requestFor, takeBack } from './request.ts';
+import { Spares, withUnitOfSpare } from './spares.ts';
 import { isGone, type RunnerWords, signalRunner, startUnit } from './unit.ts';
 
 export interface CommandsOptions {
@@ -43,14 +44,17 @@ class UnitCommands implements Commands {
   readonly #records: Map<CommandId, CommandRecord>;
   /** Commands with mounts go one after the other: the end of one would take away what the other is mounted on. */
   #mounting: Promise<unknown> = Promise.resolve();
+  readonly #spares: Spares;
 
   constructor(options: CommandsOptions) {
     this.#options = options;
+    this.#spares = new Spares(options.folders, options.runner);
     this.#records = new Map(readRecords(options.folders).map((record) => [record.id, record]));
   }
 
   /** Commands that never came to run are forgotten, and files to mount on that nothing uses any more are removed. */
   async clear(): Promise<void> {
+    this.#spares.clear();
     for (const record of [...this.#records.values()]) {
       const places = this.#placesOf(record.id);
       if (readResult(places) === undefined && takeBack(places)) this.#drop(record.id);
@@ -108,13 +112,28 @@ class UnitCommands implements Commands {
     this.#records.set(record.id, record);
     try {
       layRequest(requestFor(command, user, hide, places.spool), places);
-      const problem = await startUnit(places, this.#options.runner, command, mounts);
-      // Where the runner has the request, the unit runs whatever systemd-run said, and its result tells the rest.
+      const problem = await this.#startRunner(places, command, mounts);
+      // Where the runner has the request, the unit runs whatever went wrong, and its result tells the rest.
       if (problem !== undefined && takeBack(places)) throw notStarted(record, problem);
     } catch (thrown) {
       this.#drop(record.id);
       throw thrown;
     }
+  }
+
+  /** Answers why no runner may have the request. */
+  async #startRunner(places: Places, command: Command, mounts: readonly Mount[]): Promise<string | undefined> {
+    const handover = await this.#spares.handOver(command, places);
+    if (handover === 'not taken') return startUnit(places, this.#options.runner, command, mounts);
+    return handover === 'stuck' ? 'its runner does not answer' : undefined;
+  }
+
+  keepSpare(isWanted: boolean): void {
+    this.#spares.keep(isWanted);
+  }
+
+  dismissSpare(): void {
+    this.#spares.dismiss();
   }
 
   async startedFor(work: string): Promise<readonly CommandId[]> {
@@ -170,7 +189,7 @@ class UnitCommands implements Commands {
   }
 
   #placesOf(id: CommandId): Places {
-    return placesOf(id, this.#options.folders);
+    return withUnitOfSpare(placesOf(id, this.#options.folders));
   }
 
   #drop(id: CommandId): void {

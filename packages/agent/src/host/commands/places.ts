@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
 import { UNIT_PREFIX } from '../../runner/processes.ts';
+import { SOCKET_ENDING } from '../../runner/stand-by.ts';
 import type { CommandId } from '../contract.ts';
 
 /** Where commands are kept. */
@@ -31,9 +32,25 @@ export function placesOf(id: CommandId, folders: Folders): Places {
     unit: `${UNIT_PREFIX}${key}.service`,
     spool: join(spoolsOf(folders), key),
     memory: join(folders.memory, 'steps', key),
-    compiled: join(folders.memory, 'compiled'),
+    compiled: compiledOf(folders),
   };
 }
+
+/** The places of a spare runner. */
+export interface SparePlaces extends Pick<Places, 'unit' | 'compiled'> {
+  /** In memory: where it is told the folder of its request. */
+  readonly socket: string;
+}
+
+export const sparesOf = (folders: Folders): string => join(folders.memory, 'spares');
+
+export const sparePlacesOf = (key: string, folders: Folders): SparePlaces => ({
+  unit: `${UNIT_PREFIX}${key}.service`,
+  socket: join(sparesOf(folders), `${key}${SOCKET_ENDING}`),
+  compiled: compiledOf(folders),
+});
+
+const compiledOf = (folders: Folders): string => join(folders.memory, 'compiled');
 
 /** Whether a command belongs to a piece of work: it is named after it, with `.N` or `#INDEX.N` behind. */
 export const belongsTo = (id: CommandId, work: string): boolean =>

@@ -8,7 +8,7 @@ import { messageOf } from '../../error.ts';
 import { LAYOUT } from '../../layout.ts';
 import { PLAIN_ENVIRONMENT } from './environment.ts';
 import { type Mount, mountProperties } from './mounts.ts';
-import type { Places } from './places.ts';
+import type { Places, SparePlaces } from './places.ts';
 
 const execute = promisify(execFile);
 
@@ -24,18 +24,36 @@ const STOP_SECONDS = 20;
 const UNINTERRUPTIBLE_STOP_SECONDS = 1_800;
 
 /** Starts the unit; answers why it could not be started, in systemd's words. Nothing that is secret is in here. */
-export async function startUnit(
+export function startUnit(
   places: Places,
   runner: RunnerWords,
-  command: Command,
+  { argv, uninterruptible }: Command,
   mounts: readonly Mount[],
 ): Promise<string | undefined> {
-  const properties = [...propertiesOf(command), ...mountProperties(mounts)].map((property) => `--property=${property}`);
+  const name = basename(argv[0] ?? '').replace(/[^\w.+-]/g, '_');
+  const properties = [...propertiesOf(name, uninterruptible === true), ...mountProperties(mounts)];
+  return start(places, properties, [...runner, places.memory]);
+}
+
+/** The same for a spare runner. */
+export const startSpareUnit = (places: SparePlaces, runner: RunnerWords): Promise<string | undefined> =>
+  start(places, propertiesOf('a command', false), [...runner, places.socket]);
+
+/** Whether a command needs nothing of its unit that the unit of a spare lacks. */
+export const fitsSpare = ({ uninterruptible, bind }: Command): boolean =>
+  uninterruptible !== true && bind === undefined;
+
+async function start(
+  places: Pick<Places, 'unit' | 'compiled'>,
+  settings: readonly string[],
+  words: readonly string[],
+): Promise<string | undefined> {
+  const properties = settings.map((property) => `--property=${property}`);
   // A third of a runner's start is compiling it; the program that it runs has an environment of its own.
   const setting = `--setenv=NODE_COMPILE_CACHE=${places.compiled}`;
   const argv = ['--quiet', '--collect', `--unit=${places.unit}`, `--slice=${LAYOUT.slice}`, setting, ...properties];
   try {
-    await execute('systemd-run', [...argv, '--', ...runner, places.memory], systemdOptions);
+    await execute('systemd-run', [...argv, '--', ...words], systemdOptions);
     return undefined;
   } catch (cause) {
     return sayingOf(cause);
@@ -46,12 +64,12 @@ export async function startUnit(
  * Only the runner hears systemd's SIGTERM (`mixed`) and ends the program itself, politely, to leave a result. What must not be cut
  * off is not killed either when the runner died.
  */
-const propertiesOf = ({ argv, uninterruptible }: Command): readonly string[] => [
+const propertiesOf = (name: string, uninterruptible: boolean): readonly string[] => [
   'Type=exec',
-  `Description=Rolecall: ${basename(argv[0] ?? '').replace(/[^\w.+-]/g, '_')}`,
+  `Description=Rolecall: ${name}`,
   'KillMode=mixed',
-  `TimeoutStopSec=${uninterruptible === true ? UNINTERRUPTIBLE_STOP_SECONDS : STOP_SECONDS}`,
-  ...(uninterruptible === true ? ['SendSIGKILL=no'] : []),
+  `TimeoutStopSec=${uninterruptible ? UNINTERRUPTIBLE_STOP_SECONDS : STOP_SECONDS}`,
+  ...(uninterruptible ? ['SendSIGKILL=no'] : []),
   'OOMPolicy=continue',
   'StandardOutput=null',
   'StandardError=journal',
