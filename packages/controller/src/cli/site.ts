@@ -5,6 +5,7 @@ import { bundleSite } from '../site/bundle/bundle-site.ts';
 import { checkTypes } from '../site/types/check-types.ts';
 import type { Client } from './client/client.ts';
 import type { Context } from './context.ts';
+import { sendAhead, storeBundle } from './send-bundle.ts';
 import { givenBy, type ParameterOptions } from './site-parameters.ts';
 import { showSource } from './views/place.ts';
 
@@ -27,23 +28,25 @@ export const siteFile = (given = '.'): string =>
 
 /**
  * Bundles a site with its parameters and checks its types at the same time (both cached by content), and stores the bundle where it is missing. Hints
- * are printed. Without options it uses no role, as in `bundleSite`.
+ * are printed. Without options it uses no role, as in `bundleSite`. With `preload` the controller starts on the bundle while the types are checked.
  */
 export async function bringSite(
   client: Client,
   context: Context,
   given: string | undefined,
   options: ParameterOptions | null,
+  { preload = false } = {},
 ): Promise<Brought> {
   const path = siteFile(given);
   if (path !== given && !existsSync(path)) return { ok: false, findings: [noSite(given)] };
   if (existsSync(path) && !SOURCE.test(path)) return { ok: false, findings: [noSource(path)] };
-  const [bundled, types] = await Promise.all([bundleSite(path, options && givenBy(options)), checkTypes(path)]);
+  const [bundling, checking] = [bundleSite(path, options && givenBy(options)), checkTypes(path)];
+  using ahead = preload ? await sendAhead(client, bundling, checking) : undefined;
+  const [bundled, types] = await Promise.all([bundling, checking]);
   if (bundled.ok) printFindings(bundled.hints, context);
   const findings = [...types, ...(bundled.ok ? [] : bundled.findings)];
   if (findings.length > 0 || !bundled.ok) return { ok: false, findings };
-  const missing = await client.call('blobs.missing', { hashes: [bundled.hash] });
-  if (missing.includes(bundled.hash)) await client.putBlob(bundled.hash, await bundled.content());
+  await (ahead?.stored ?? storeBundle(client, bundled));
   return { ok: true, bundle: bundled.hash };
 }
 

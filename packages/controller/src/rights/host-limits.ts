@@ -140,6 +140,7 @@ export const HOST_LIMITS: { readonly [V in Verb]?: HostLimit<V> } = {
   'site.contents': whole,
   'site.preflight': whole,
   'site.applied': free,
+  'site.preload': free,
   'runs.start': kept,
   'runs.events': aboutRun,
   'runs.waits': aboutRun,

@@ -77,6 +77,8 @@ export type LogChunk = z.infer<typeof LogChunk>;
 
 /** Sites and runs. A bundle is put first, as a blob. */
 export const runRoutes = {
+  /** Says that a bundle is about to be planned, so that its evaluators start. It answers at once; the plan reports what is wrong with the site. */
+  'site.preload': answers('view', z.strictObject({ bundle: Sha256 }), z.strictObject({})),
   'site.validate': answers(
     'view',
     /** `skips`: checks of preflight whose subject is not known here. */

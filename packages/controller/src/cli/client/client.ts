@@ -25,11 +25,11 @@ export class RefusedError extends Error {
 
 /** An operator's link to a controller: its verbs, typed. */
 export interface Client {
-  call<V extends Verb>(verb: V, input: Input<V>): Promise<Output<V>>;
+  call<V extends Verb>(verb: V, input: Input<V>, signal?: AbortSignal): Promise<Output<V>>;
   /** A streaming verb's answers, as they come; ending the loop ends the call. */
   stream<V extends Verb>(verb: V, input: Input<V>, signal?: AbortSignal): AsyncIterable<Output<V>>;
   /** Stores content under its hash. */
-  putBlob(hash: Sha256, content: Uint8Array): Promise<void>;
+  putBlob(hash: Sha256, content: Uint8Array, signal?: AbortSignal): Promise<void>;
   /** Content by its hash, as it comes; whether it has that hash is for the caller to see. */
   blob(hash: Sha256): AsyncIterable<Uint8Array>;
   /** A backup of the controller itself, in clear, as it comes. */
@@ -51,16 +51,16 @@ export interface FilePiece {
 
 export function connect(address: Address): Client {
   return {
-    async call(verb, input) {
-      const answer = await exchange(address, 'POST', `/api/${verb}`, JSON.stringify(input));
+    async call(verb, input, signal) {
+      const answer = await exchange(address, 'POST', `/api/${verb}`, JSON.stringify(input), signal);
       return JSON.parse(await text(answer));
     },
     async *stream(verb, input, signal) {
       const answer = await exchange(address, 'POST', `/api/${verb}`, JSON.stringify(input), signal);
       for await (const line of linesOf(answer)) yield JSON.parse(line);
     },
-    async putBlob(hash, content) {
-      await text(await exchange(address, 'PUT', `/blobs/${hash}`, content));
+    async putBlob(hash, content, signal) {
+      await text(await exchange(address, 'PUT', `/blobs/${hash}`, content, signal));
     },
     async *blob(hash) {
       yield* (await exchange(address, 'GET', `/blobs/${hash}`, '')) as AsyncIterable<Uint8Array>;

@@ -52,7 +52,7 @@ export async function makePlan(
   site: string | undefined,
   options: PlanOptions & ParameterOptions & { readonly resume?: string; readonly simulate?: boolean },
 ): Promise<MadePlan | undefined> {
-  const brought = await bringSite(client, context, site, options);
+  const brought = await bringSite(client, context, site, options, { preload: true });
   if (!brought.ok) {
     printFindings(brought.findings, context);
     return undefined;

@@ -11,8 +11,14 @@ import { siteWith } from '../prepare/site-with.ts';
 /** The verbs that look at a site and touch nothing. */
 export const siteHandlers = (
   planning: PlanDeps,
-): Handlers<'site.validate' | 'site.contents' | 'site.preflight' | 'site.graph' | 'site.applied'> => ({
+): Handlers<'site.validate' | 'site.contents' | 'site.preflight' | 'site.graph' | 'site.applied' | 'site.preload'> => ({
   'site.applied': ({ use, host }) => siteWith(planning.services.database, use, host),
+  'site.preload': ({ bundle }) => {
+    const evaluated = planning.evaluatorOf(bundle).ask({ call: 'site' });
+    // A failure is not kept, so whoever asks next is told.
+    evaluated.catch(() => {});
+    return {};
+  },
   'site.validate': async ({ bundle, skips = [] }) => {
     let site: SiteDocument | null = null;
     try {

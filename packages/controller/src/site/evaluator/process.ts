@@ -50,6 +50,8 @@ export class EvaluatorProcess {
       `--allow-fs-read=${folder}/`,
       '--no-addons',
       `--max-old-space-size=${limits.heapMiB}`,
+      // A small site is evaluated before this fills up. The collections that it saves are a sixth of the time.
+      '--min-semi-space-size=32',
       entry,
     ];
     this.#child = spawn(process.execPath, argv, { cwd: folder, env: {}, stdio: ['pipe', 'pipe', 'pipe'] });

@@ -33,8 +33,8 @@ export class Compiler implements Disposable {
   #next = 1;
 
   constructor(folder: string) {
-    // Nearly all that the compiler allocates lives until it ends, so frequent collections find nothing.
-    const env = { GOGC: '800', ...process.env };
+    // Nearly all that the compiler allocates lives until it ends, so it collects only when its memory nears the limit.
+    const env = { GOGC: 'off', GOMEMLIMIT: '512MiB', ...process.env };
     this.#child = spawn(program(), ['--api', '--async', '--cwd', folder], { cwd: folder, env, stdio: 'pipe' });
     this.#child.stdout.on('data', (bytes: Buffer) => this.#read(bytes));
     this.#child.stderr.setEncoding('utf8').on('data', (text: string) => {
