@@ -1,3 +1,4 @@
+import type { Finding } from '@rolecall/protocol';
 import type { Bundled } from '../site/bundle/bundle-site.ts';
 import type { Client } from './client/client.ts';
 
@@ -15,14 +16,14 @@ export async function storeBundle(
 export async function sendAhead(
   client: Client,
   bundling: Promise<Bundled>,
-  checking: Promise<unknown>,
+  checking: Promise<readonly Finding[]>,
 ): Promise<(Disposable & { readonly stored: Promise<void> }) | undefined> {
-  // Where both come from the cache, the first of the list wins.
-  const bundled = await Promise.race([checking.then(() => undefined), bundling.then((made) => made)]);
-  if (bundled?.ok !== true) return undefined;
+  // If both results are cached, the type check wins the race, and nothing is sent ahead.
+  const first = await Promise.race([checking, bundling]);
+  if (!('ok' in first && first.ok)) return undefined;
   const calls = new AbortController();
-  const stored = storeBundle(client, bundled, calls.signal);
+  const stored = storeBundle(client, first, calls.signal);
   // A controller of an earlier release does not know this verb, and plans all the same.
-  stored.then(() => client.call('site.preload', { bundle: bundled.hash }, calls.signal)).catch(() => {});
+  stored.then(() => client.call('site.preload', { bundle: first.hash }, calls.signal)).catch(() => {});
   return { stored, [Symbol.dispose]: () => calls.abort() };
 }

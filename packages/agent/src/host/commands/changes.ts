@@ -43,8 +43,10 @@ export class Changes implements Disposable {
 /** A user may watch only so many folders; without a watch, looking every now and then is enough. */
 function watchIfPossible(folder: string, tell: () => void): FSWatcher | undefined {
   try {
-    // A hidden name is that of a result which is still being written.
-    return watch(folder, (_, name) => name?.startsWith('.') === true || tell()).on('error', () => {});
+    return watch(folder, (_, name) => {
+      // The runner writes its result under a hidden name first. Waking up for that would delay reading the result.
+      if (!name?.startsWith('.')) tell();
+    }).on('error', () => {});
   } catch {
     return undefined;
   }

@@ -113,7 +113,7 @@ class UnitCommands implements Commands {
     try {
       layRequest(requestFor(command, user, hide, places.spool), places);
       const problem = await this.#startRunner(places, command, mounts);
-      // Where the runner has the request, the unit runs whatever went wrong, and its result tells the rest.
+      // If the runner has taken the request, the command runs in spite of the problem, and its result counts.
       if (problem !== undefined && takeBack(places)) throw notStarted(record, problem);
     } catch (thrown) {
       this.#drop(record.id);
@@ -121,7 +121,7 @@ class UnitCommands implements Commands {
     }
   }
 
-  /** Answers why no runner may have the request. */
+  /** Hands the request to the spare, or starts a runner for it. Returns the problem if that seems to have failed. */
   async #startRunner(places: Places, command: Command, mounts: readonly Mount[]): Promise<string | undefined> {
     const handover = await this.#spares.handOver(command, places);
     if (handover === 'not taken') return startUnit(places, this.#options.runner, command, mounts);

@@ -18,7 +18,7 @@ const TAKE_MS = 60_000;
 export class Spare {
   readonly unit: string;
   readonly #server: Server = createServer();
-  /** The runner's connection; nothing where it did not come. */
+  /** The runner's connection, or undefined if it never connected. */
   readonly #connection = Promise.withResolvers<Socket | undefined>();
   readonly #closed = Promise.withResolvers<true>();
   readonly #idle = setTimeout(() => this.dismiss(), IDLE_MS);
@@ -38,13 +38,13 @@ export class Spare {
     });
   }
 
-  /** Whether it has ended, or will not come. */
+  /** Whether it has ended or failed to start. */
   get isOver(): boolean {
     return this.#isOver;
   }
 
   /**
-   * Tells the runner where its request lies. Resolves once the runner has taken the request, or never will; false where it did neither in time.
+   * Sends the runner the folder of its request. Returns true once the runner has taken the request or is gone, and false on a timeout.
    */
   async give(folder: string): Promise<boolean> {
     const socket = await this.#connection.promise;

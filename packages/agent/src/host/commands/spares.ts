@@ -7,7 +7,7 @@ import { type Folders, type Places, sparesOf } from './places.ts';
 import { Spare } from './spare.ts';
 import { fitsSpare, type RunnerWords } from './unit.ts';
 
-/** In a command's folder in memory: the name of its unit, where that is a spare's. Units do not outlive a boot either. */
+/** This file in a command's folder names the unit of the spare that runs it. Like the unit, it is gone after a boot. */
 const UNIT = 'unit';
 
 /** `stuck`: the spare has not answered, and may still take the request. */
@@ -41,10 +41,10 @@ export class Spares {
     this.#take()?.dismiss();
   }
 
-  /** Offers the spare a command whose request is laid. */
+  /** Offers a command to the spare. Its request must already be written. */
   async handOver(command: Command, places: Places): Promise<Handover> {
     if (!fitsSpare(command) || this.#spare?.isOver !== false) return 'not taken';
-    // First, because whoever cancels the command must find its unit as soon as the request is taken.
+    // This comes first, because a cancel must find the unit as soon as the request is taken.
     noteUnit(places, this.#spare.unit);
     const hasAnswered = await this.#take()?.give(places.memory);
     this.#refill();
