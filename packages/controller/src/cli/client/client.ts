@@ -1,15 +1,10 @@
-import { createReadStream } from 'node:fs';
-import type { IncomingMessage, RequestOptions } from 'node:http';
 import type { ApiError, Fault, Input, Output, Sha256, Verb } from '@rolecall/protocol';
 import { ControllerError } from '../../error.ts';
 import type { Address } from './address.ts';
 import { linesOf } from './lines.ts';
-
-/**
- * Importing `node:http` as a module reads each of its exports, and one of them loads a whole second HTTP client (30 ms of a command's
- * start). Taken as an object it loads nothing more; https, only for a controller elsewhere, is taken when it is needed.
- */
-const { request: requestHttp } = process.getBuiltinModule('node:http');
+import { sendByNode } from './node-http.ts';
+import { type Answer, type Body, type FilePiece, headersFor, isPiece, type Request } from './request.ts';
+import { SocketHttp } from './socket-http.ts';
 
 /** A call that the controller refused, with its own words. */
 export class RefusedError extends Error {
@@ -38,39 +33,29 @@ export interface Client {
   putPiece(hash: Sha256, piece: FilePiece): Promise<Output<'artifacts.begin'>>;
 }
 
-/** A part of a file: read while it is sent. */
-export interface FilePiece {
-  readonly path: string;
-  /** Where the artifact begins in the file. */
-  readonly start: number;
-  /** Bytes of the artifact before it. */
-  readonly offset: number;
-  /** Bytes. */
-  readonly size: number;
-}
-
 export function connect(address: Address): Client {
+  const exchange = exchangeWith(address);
   return {
     async call(verb, input, signal) {
-      const answer = await exchange(address, 'POST', `/api/${verb}`, JSON.stringify(input), signal);
+      const answer = await exchange('POST', `/api/${verb}`, JSON.stringify(input), signal);
       return JSON.parse(await text(answer));
     },
     async *stream(verb, input, signal) {
-      const answer = await exchange(address, 'POST', `/api/${verb}`, JSON.stringify(input), signal);
+      const answer = await exchange('POST', `/api/${verb}`, JSON.stringify(input), signal);
       for await (const line of linesOf(answer)) yield JSON.parse(line);
     },
     async putBlob(hash, content, signal) {
-      await text(await exchange(address, 'PUT', `/blobs/${hash}`, content, signal));
+      await text(await exchange('PUT', `/blobs/${hash}`, content, signal));
     },
     async *blob(hash) {
-      yield* (await exchange(address, 'GET', `/blobs/${hash}`, '')) as AsyncIterable<Uint8Array>;
+      yield* await exchange('GET', `/blobs/${hash}`, '');
     },
     async *backup(withoutArtifacts) {
       const path = withoutArtifacts ? '/data?without=artifacts' : '/data';
-      yield* (await exchange(address, 'GET', path, '')) as AsyncIterable<Uint8Array>;
+      yield* await exchange('GET', path, '');
     },
     async putPiece(hash, piece) {
-      return JSON.parse(await text(await exchange(address, 'PATCH', `/artifacts/${hash}`, piece)));
+      return JSON.parse(await text(await exchange('PATCH', `/artifacts/${hash}`, piece)));
     },
   };
 }
@@ -79,64 +64,22 @@ export function connect(address: Address): Client {
 const STARTING = 503;
 
 /** One request; anything but 2xx becomes the error that the controller described. */
-async function exchange(
-  address: Address,
-  method: string,
-  path: string,
-  body: string | Uint8Array | FilePiece,
-  signal?: AbortSignal,
-): Promise<IncomingMessage> {
-  const answer = await send(address, method, path, body, signal);
-  if ((answer.statusCode ?? 500) < 300) return answer;
-  const said = await text(answer);
-  const fault = faultIn(said);
-  if (fault === undefined && answer.statusCode === STARTING) throw starting(address);
-  throw new RefusedError(fault ?? { code: 'http', message: `the controller answered ${answer.statusCode}` });
-}
+type Exchange = (method: string, path: string, body: Body, signal?: AbortSignal) => Promise<Answer['body']>;
 
-const isPiece = (body: string | Uint8Array | FilePiece): body is FilePiece =>
-  typeof body === 'object' && 'path' in body;
-
-/** The name is for TLS, which no socket speaks. Left out, Node finds out whether the host is an address, which takes it 6 ms the first time. */
-const socketAt = (socketPath: string) => ({ socketPath, host: 'controller', servername: '' });
-
-function send(
-  address: Address,
-  method: string,
-  path: string,
-  body: string | Uint8Array | FilePiece,
-  signal: AbortSignal | undefined,
-): Promise<IncomingMessage> {
-  const common: RequestOptions = {
-    method,
-    path,
-    headers: {
-      authorization: `Bearer ${address.token}`,
-      'content-type': typeof body === 'string' ? 'application/json' : 'application/octet-stream',
-      'content-length': isPiece(body) ? body.size : Buffer.byteLength(body),
-      ...(isPiece(body) ? { 'upload-offset': body.offset } : {}),
-    },
-    ...(signal === undefined ? {} : { signal }),
+function exchangeWith(address: Address): Exchange {
+  const socket = address.by === 'socket' ? new SocketHttp(address.path) : undefined;
+  const send = ({ body, ...request }: Request): Promise<Answer> => {
+    const explain = (cause: Error): Error => (request.signal?.aborted ? cause : unreachable(address, cause));
+    if (socket === undefined || isPiece(body)) return sendByNode(address, { ...request, body }, explain);
+    return socket.send({ ...request, body }).catch((cause: Error) => Promise.reject(explain(cause)));
   };
-  return new Promise((resolve, reject) => {
-    const outgoing =
-      address.by === 'socket'
-        ? requestHttp({ ...common, ...socketAt(address.path) }, resolve)
-        : process
-            .getBuiltinModule('node:https')
-            .request(
-              { ...common, host: address.url.hostname, port: address.url.port, ca: address.ca, minVersion: 'TLSv1.3' },
-              resolve,
-            );
-    outgoing.on('error', (cause) => reject(signal?.aborted ? cause : unreachable(address, cause)));
-    if (!isPiece(body)) outgoing.end(body);
-    else if (body.size === 0) outgoing.end();
-    // A refusal comes as an answer, and ends the sending.
-    else
-      createReadStream(body.path, { start: body.start + body.offset, end: body.start + body.offset + body.size - 1 })
-        .on('error', reject)
-        .pipe(outgoing);
-  });
+  return async (method, path, body, signal) => {
+    const answer = await send({ method, path, headers: headersFor(address.token, body), body, signal });
+    if (answer.status < 300) return answer.body;
+    const fault = faultIn(await text(answer.body));
+    if (fault === undefined && answer.status === STARTING) throw starting(address);
+    throw new RefusedError(fault ?? { code: 'http', message: `the controller answered ${answer.status}` });
+  };
 }
 
 /** What TLS says of a certificate whose authority it was not told to trust. */
@@ -167,9 +110,9 @@ function unreachable(address: Address, cause: NodeJS.ErrnoException): Controller
   });
 }
 
-async function text(message: IncomingMessage): Promise<string> {
-  const pieces: Buffer[] = [];
-  for await (const piece of message) pieces.push(piece as Buffer);
+async function text(body: Answer['body']): Promise<string> {
+  const pieces: Uint8Array[] = [];
+  for await (const piece of body) pieces.push(piece);
   return Buffer.concat(pieces).toString('utf8');
 }
 

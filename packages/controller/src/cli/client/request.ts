@@ -1,0 +1,35 @@
+/** A part of a file: read while it is sent. */
+export interface FilePiece {
+  readonly path: string;
+  /** Where the artifact begins in the file. */
+  readonly start: number;
+  /** Bytes of the artifact before it. */
+  readonly offset: number;
+  /** Bytes. */
+  readonly size: number;
+}
+
+export type Body = string | Uint8Array | FilePiece;
+
+export const isPiece = (body: Body): body is FilePiece => typeof body === 'object' && 'path' in body;
+
+/** One HTTP request to a controller. */
+export interface Request<Sent = Body> {
+  readonly method: string;
+  readonly path: string;
+  readonly headers: Readonly<Record<string, string | number>>;
+  readonly body: Sent;
+  readonly signal?: AbortSignal | undefined;
+}
+
+export interface Answer {
+  readonly status: number;
+  readonly body: AsyncIterable<Uint8Array>;
+}
+
+export const headersFor = (token: string, body: Body): Request['headers'] => ({
+  authorization: `Bearer ${token}`,
+  'content-type': typeof body === 'string' ? 'application/json' : 'application/octet-stream',
+  'content-length': isPiece(body) ? body.size : Buffer.byteLength(body),
+  ...(isPiece(body) ? { 'upload-offset': body.offset } : {}),
+});

@@ -1,0 +1,140 @@
+import { once } from 'node:events';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { createServer, type RequestListener } from 'node:http';
+import { createServer as createRawServer, type Server, type Socket } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { buffer } from 'node:stream/consumers';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { headersFor } from './request.ts';
+import { SocketHttp } from './socket-http.ts';
+
+let folder: string;
+let server: Server;
+let sockets: Socket[];
+
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'socket-http-'));
+  sockets = [];
+});
+afterEach(() => {
+  for (const socket of sockets) socket.destroy();
+  server.close();
+  rmSync(folder, { recursive: true });
+});
+
+async function listen(made: Server) {
+  server = made.on('connection', (socket) => sockets.push(socket.on('error', () => {})));
+  await once(server.listen(join(folder, 'socket')), 'listening');
+  const http = new SocketHttp(join(folder, 'socket'));
+  return (body: string | Uint8Array = '', { token = 'token', signal = undefined as AbortSignal | undefined } = {}) =>
+    http.send({ method: 'POST', path: '/api/verb', headers: headersFor(token, body), body, signal });
+}
+
+const serve = (answer: RequestListener) => listen(createServer(answer));
+const serveRaw = (answer: (socket: Socket) => unknown) =>
+  listen(createRawServer((socket) => socket.once('data', () => answer(socket))));
+const textOf = async (answer: Promise<{ body: AsyncIterable<Uint8Array> }>) =>
+  (await buffer((await answer).body)).toString();
+const closed = (socket?: Socket) => socket?.destroyed || new Promise((resolve) => socket?.on('close', resolve));
+
+const echo: RequestListener = async (request, response) => response.end(await buffer(request));
+const inChunks: RequestListener = (request, response) => request.pipe(response);
+const endless: RequestListener = (_, response) => response.write('one');
+
+test.each([
+  ['with a length', echo],
+  ['in chunks', inChunks],
+])('answers %s arrive whole, one after another on one connection', async (_, answer) => {
+  const send = await serve(answer);
+  for (const text of ['', 'ü\r\n0\r\n\r\n', 'a line ✓\n'.repeat(300_000), 'last']) {
+    expect((await textOf(send(text))) === text).toBe(true);
+  }
+  expect(await textOf(send(new TextEncoder().encode('bytes').subarray(1)))).toBe('ytes');
+  expect(sockets).toHaveLength(1);
+});
+
+test('an answer may arrive byte by byte', async () => {
+  const send = await serveRaw(async (socket) => {
+    for (const byte of 'HTTP/1.1 409 No\r\nTransfer-Encoding: chunked\r\n\r\nA\r\n0123456789\r\n1\r\n!\r\n0\r\n\r\n') {
+      socket.write(byte);
+      await sleep(1);
+    }
+  });
+  const answer = send();
+  expect((await answer).status).toBe(409);
+  expect(await textOf(answer)).toBe('0123456789!');
+});
+
+test('requests at the same time get their own answers', async () => {
+  const send = await serve(echo);
+  await textOf(send());
+  expect(await Promise.all(['a', 'b', 'c'].map((text) => textOf(send(text))))).toEqual(['a', 'b', 'c']);
+});
+
+test.each([
+  ['the head', 'HTTP/1.1 200 OK\r\ncontent-len'],
+  ['a body with a length', 'HTTP/1.1 200 OK\r\ncontent-length: 5\r\n\r\none'],
+  ['a chunk', 'HTTP/1.1 200 OK\r\ntransfer-encoding: chunked\r\n\r\n5\r\none'],
+  ['the gap between chunks', 'HTTP/1.1 200 OK\r\ntransfer-encoding: chunked\r\n\r\n3\r\none\r\n'],
+])('an answer that is cut off in %s is an error', async (_, part) => {
+  const send = await serveRaw((socket) => socket.end(part));
+  await expect(textOf(send())).rejects.toThrow('the connection was closed');
+});
+
+test.each([
+  ['SSH-2.0-OpenSSH\r\n', 'not HTTP: "SSH-2.0-OpenSSH"'],
+  ['HTTP/1.1 200 OK\r\ncontent-length: -1\r\n\r\n', 'not HTTP: "-1"'],
+  ['x'.repeat(20_000), 'longer than'],
+  [`HTTP/1.1 200 OK\r\n${'a: b\r\n'.repeat(200)}`, 'more than 100 headers'],
+])('something else than a controller is told apart (%#)', async (said, message) => {
+  const send = await serveRaw((socket) => socket.write(said));
+  await expect(textOf(send())).rejects.toThrow(message);
+  await closed(sockets[0]);
+});
+
+test('a connection that the controller has closed, or will close, is not used again', async () => {
+  const send = await serve((request, response) => {
+    if (sockets.length === 1) response.setHeader('connection', 'close');
+    echo(request, response);
+  });
+  expect(await textOf(send('one'))).toBe('one');
+  expect(await textOf(send('two'))).toBe('two');
+  sockets[1]?.destroy();
+  await sleep(50);
+  expect(await textOf(send('three'))).toBe('three');
+  await sleep(1_100);
+  expect(await textOf(send('four'))).toBe('four');
+  expect(sockets).toHaveLength(4);
+});
+
+test('leaving a stream closes its connection', async () => {
+  const send = await serve(endless);
+  for await (const _ of (await send()).body) break;
+  await closed(sockets[0]);
+  expect(sockets[0]?.destroyed).toBe(true);
+});
+
+test('a signal ends a stream, and a request that has no answer yet', async () => {
+  const send = await serve((request, response) => sockets.length === 1 && endless(request, response));
+  const leaving = new AbortController();
+  const stream = await send('', leaving);
+  const both = Promise.allSettled([buffer(stream.body), send('', leaving)]);
+  leaving.abort();
+  expect(await both).toMatchObject([{ reason: { name: 'AbortError' } }, { reason: { name: 'AbortError' } }]);
+});
+
+test('a signal leaves the connection alone once its request has ended', async () => {
+  const send = await serve(echo);
+  const leaving = new AbortController();
+  await textOf(send('', leaving));
+  const next = send('next');
+  leaving.abort();
+  expect(await textOf(next)).toBe('next');
+});
+
+test('a token with a line break is not sent', async () => {
+  const send = await serve(echo);
+  await expect(send('', { token: 'one\r\nother: header' })).rejects.toThrow('a character that HTTP forbids');
+  expect(sockets).toHaveLength(0);
+});
