@@ -7,6 +7,7 @@ import { type BuildFailure, type BuildResult, build, type Metafile } from 'esbui
 import { AgentError } from '../src/error.ts';
 import { type Artifact, recall, remember, see, writeWhole } from './artifact.ts';
 import { licencesOf } from './licences.ts';
+import { modulePath } from './module-path.ts';
 import { packagesIn } from './packages-in.ts';
 import { ptyPlugin } from './pty-plugin.ts';
 import { shortNames } from './short-names.ts';
@@ -19,6 +20,8 @@ const MANIFEST = fileURLToPath(new URL('../package.json', import.meta.url));
 /** Where the packages lie side by side. */
 const ROOT = fileURLToPath(new URL('../../..', import.meta.url));
 const YAML_MODULES = fileURLToPath(new URL('browser/dist/index.js', import.meta.resolve('yaml/package.json')));
+/** Its text goes into the bundle. The modules that it imports are there anyway, for the verb `step`. */
+const RUNNER = modulePath('../src/runner/main');
 const RECIPE = fileURLToPath(import.meta.url);
 
 /** One built bundle. */
@@ -42,7 +45,7 @@ async function makeBundle(cache: string, key: string, entry: string): Promise<Ar
     name: `agent-${sha256.slice(0, 12)}.cjs`,
     sha256,
     size: code.length,
-    inputs: await Promise.all([...sources, MANIFEST, RECIPE].map(see)),
+    inputs: await Promise.all([...sources, RUNNER, MANIFEST, RECIPE].map(see)),
   };
   await writeWhole(join(cache, artifact.name), code);
   await remember(cache, key, artifact);
@@ -54,7 +57,11 @@ export async function bundleCode(
   entry: string,
 ): Promise<{ readonly code: Buffer; readonly sources: readonly string[] }> {
   const { version }: { readonly version: string } = JSON.parse(await readFile(MANIFEST, 'utf8'));
-  const result = await runEsbuild(entry, version);
+  const runner = await runEsbuild(RUNNER, {});
+  const result = await runEsbuild(entry, {
+    'process.env.ROLECALL_AGENT_VERSION': JSON.stringify(version),
+    'process.env.ROLECALL_RUNNER_TEXT': JSON.stringify(runner.outputFiles[0]?.text ?? ''),
+  });
   refuseHeavy(result.metafile);
   const sources = Object.keys(result.metafile.inputs)
     .map((path) => resolve(ROOT, path))
@@ -63,7 +70,10 @@ export async function bundleCode(
   return { code: Buffer.from(text + (await licencesOf(sources))), sources };
 }
 
-async function runEsbuild(entry: string, version: string): Promise<BuildResult<{ metafile: true; write: false }>> {
+async function runEsbuild(
+  entry: string,
+  define: Readonly<Record<string, string>>,
+): Promise<BuildResult<{ metafile: true; write: false }>> {
   try {
     return await build({
       entryPoints: [entry],
@@ -86,7 +96,7 @@ async function runEsbuild(entry: string, version: string): Promise<BuildResult<{
       // Optional parts of libraries that no host of ours has.
       external: ['macos-temperature-sensor', 'osx-temperature-sensor'],
       define: {
-        'process.env.ROLECALL_AGENT_VERSION': JSON.stringify(version),
+        ...define,
         'process.env.WS_NO_BUFFER_UTIL': '"1"',
         'process.env.WS_NO_UTF_8_VALIDATE': '"1"',
         // What libraries would do elsewhere is left out.

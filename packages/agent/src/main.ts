@@ -5,6 +5,7 @@ import { VERSION } from './version.ts';
 const VERBS: Readonly<Record<string, (words: readonly string[]) => Promise<void>>> = {
   run: async () => (await import('./verbs/run.ts')).run(),
   enrol: async (words) => (await import('./verbs/enrol.ts')).enrolByWords(words),
+  // An agent of an earlier release starts its runners from the current bundle, also while it is replaced.
   step: async ([folder = '']) => (await import('./runner/index.ts')).runStep(folder),
   artifact: async () => (await import('./verbs/artifact.ts')).artifact(),
   simulate: async () => (await import('./verbs/simulate.ts')).simulateApart(),

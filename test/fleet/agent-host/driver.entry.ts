@@ -46,7 +46,8 @@ async function main([first = '', second = '']: readonly string[]): Promise<void>
   if (first === 'step') return runStep(second);
   const question: Question = JSON.parse(readFileSync(second, 'utf8'));
   const folders = { state: first, memory: '/run/rolecall' };
-  const system = await openHost({ folders, runner: [process.execPath, process.argv[1] ?? '', 'step'] });
+  const agent = [process.execPath, process.argv[1] ?? ''] as const;
+  const system = await openHost({ folders, runner: [...agent, 'step'], agent });
   await say({ answer: (await answer(system, question)) ?? null });
 }
 

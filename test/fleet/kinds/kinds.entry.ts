@@ -64,6 +64,7 @@ async function main([verb = '', folder = '']: readonly string[]): Promise<void> 
   const system = await openHost({
     folders: { state: LAYOUT.state, memory: '/run/rolecall' },
     runner: [process.execPath, process.argv[1] ?? '', 'step'],
+    agent: [process.execPath, process.argv[1] ?? ''],
   });
   const sealingKey = createPrivateKey(question.sealingKey);
   const bound = bindCatalog(question.catalog, question.sealed, question.work, {

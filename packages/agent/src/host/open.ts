@@ -5,13 +5,14 @@ import { openCommands } from './commands/commands.ts';
 import type { Folders } from './commands/places.ts';
 import type { RunnerWords } from './commands/unit.ts';
 import type { Commands, HostFor } from './contract.ts';
-import { createHost } from './host.ts';
+import { createHost, type HostOptions } from './host.ts';
 import { type OwedBook, openOwed } from './owed.ts';
 import { installPolicy } from './policy.ts';
 
 export interface HostSystemOptions {
   readonly folders: Folders;
   readonly runner: RunnerWords;
+  readonly agent: HostOptions['agent'];
 }
 
 /** All that an agent needs of its host. */
@@ -22,11 +23,11 @@ export interface HostSystem {
 }
 
 /** Opens the host that this process runs on, as root, and picks up what a former agent left. */
-export async function openHost({ folders, runner }: HostSystemOptions): Promise<HostSystem> {
+export async function openHost({ folders, runner, agent }: HostSystemOptions): Promise<HostSystem> {
   // Package installations mount it over `/usr/sbin/policy-rc.d` for one command.
   installPolicy(POLICY_RC_D);
   const [accounts, boot] = [new Accounts(), openBoot()];
   const commands = await openCommands({ folders, runner, accounts, boot });
   const owed = openOwed({ folder: folders.state, boot });
-  return { hostFor: createHost({ accounts, commands, owed, agent: [runner[0], runner[1] ?? ''] }), commands, owed };
+  return { hostFor: createHost({ accounts, commands, owed, agent }), commands, owed };
 }

@@ -18,9 +18,9 @@ import { startInTerminal } from './terminal.ts';
 const LONGEST_TIMER_MS = 2 ** 31 - 1;
 
 /**
- * Runs one command in the unit that this process is the main one of: `agent.cjs step FOLDER`, with the request in that folder. It
+ * Runs one command in the unit that this process is the main one of: `runner.cjs FOLDER`, with the request in that folder. It
  * needs no agent: output goes to the spool as it comes, the time limit is kept here, and the result is on disk before this ends.
- * A spare is started as `agent.cjs step SOCKET`, and is told its folder there.
+ * A spare is started as `runner.cjs SOCKET`, and is told its folder there.
  */
 export async function runStep(place: string): Promise<void> {
   if (!place.endsWith(SOCKET_ENDING)) return runRequest(place);

@@ -20,6 +20,7 @@ import { simulate } from '../simulate/simulate.ts';
 import { VERSION } from '../version.ts';
 import { UNCAUGHT } from '../work/deaths.ts';
 import { giveBackMemory } from './give-back-memory.ts';
+import { installRunner } from './install-runner.ts';
 import { holdAlone } from './only-one.ts';
 import { keepWatchdogQuiet } from './watchdog.ts';
 
@@ -34,12 +35,12 @@ export async function run(): Promise<void> {
   await holdAlone(settings.stateFolder);
   log('info', 'the agent starts', { version: VERSION, node: process.versions.node, host: settings.host });
   const program = [process.execPath, process.argv[1] ?? ''] as const;
-  const runner = [...program, 'step'] as const;
+  const runner = installRunner(program, settings.stateFolder, log);
   const folders = { state: settings.stateFolder, memory: settings.runFolder };
   const hardware = { file: join(settings.stateFolder, 'hardware.json') };
   const agent = startAgent({
     settings,
-    ...(await openHost({ folders, runner })),
+    ...(await openHost({ folders, runner, agent: program })),
     providers,
     gatherFacts: (address) =>
       gatherFacts({ hardware: storedHardware(hardware), ...(address === undefined ? {} : { address }) }),

@@ -19,7 +19,7 @@ import { isGone, type RunnerWords, signalRunner, startUnit } from './unit.ts';
 
 export interface CommandsOptions {
   readonly folders: Folders;
-  /** For example `['/opt/rolecall/current/node', '/opt/rolecall/current/agent.cjs', 'step']`. */
+  /** For example `['/opt/rolecall/current/node', '/var/lib/rolecall/runner.cjs']`. */
   readonly runner: RunnerWords;
   readonly accounts: Accounts;
   readonly boot: Boot;

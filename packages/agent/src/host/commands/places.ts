@@ -19,8 +19,6 @@ export interface Places {
   readonly spool: string;
   /** In memory: its request until it is taken, and which process is its runner. */
   readonly memory: string;
-  /** In memory, the same for all commands: the runner's program as Node compiled it. */
-  readonly compiled: string;
 }
 
 export const spoolsOf = (folders: Folders): string => join(folders.state, 'steps');
@@ -32,12 +30,11 @@ export function placesOf(id: CommandId, folders: Folders): Places {
     unit: `${UNIT_PREFIX}${key}.service`,
     spool: join(spoolsOf(folders), key),
     memory: join(folders.memory, 'steps', key),
-    compiled: compiledOf(folders),
   };
 }
 
 /** The places of a spare runner. */
-export interface SparePlaces extends Pick<Places, 'unit' | 'compiled'> {
+export interface SparePlaces extends Pick<Places, 'unit'> {
   /** In memory: where it is told the folder of its request. */
   readonly socket: string;
 }
@@ -47,10 +44,7 @@ export const sparesOf = (folders: Folders): string => join(folders.memory, 'spar
 export const sparePlacesOf = (key: string, folders: Folders): SparePlaces => ({
   unit: `${UNIT_PREFIX}${key}.service`,
   socket: join(sparesOf(folders), `${key}${SOCKET_ENDING}`),
-  compiled: compiledOf(folders),
 });
-
-const compiledOf = (folders: Folders): string => join(folders.memory, 'compiled');
 
 /** Whether a command belongs to a piece of work: it is named after it, with `.N` or `#INDEX.N` behind. */
 export const belongsTo = (id: CommandId, work: string): boolean =>

@@ -44,14 +44,12 @@ export const fitsSpare = ({ uninterruptible, bind }: Command): boolean =>
   uninterruptible !== true && bind === undefined;
 
 async function start(
-  places: Pick<Places, 'unit' | 'compiled'>,
+  places: Pick<Places, 'unit'>,
   settings: readonly string[],
   words: readonly string[],
 ): Promise<string | undefined> {
   const properties = settings.map((property) => `--property=${property}`);
-  // A third of a runner's start is compiling it; the program that it runs has an environment of its own.
-  const setting = `--setenv=NODE_COMPILE_CACHE=${places.compiled}`;
-  const argv = ['--quiet', '--collect', `--unit=${places.unit}`, `--slice=${LAYOUT.slice}`, setting, ...properties];
+  const argv = ['--quiet', '--collect', `--unit=${places.unit}`, `--slice=${LAYOUT.slice}`, ...properties];
   try {
     await execute('systemd-run', [...argv, '--', ...words], systemdOptions);
     return undefined;
