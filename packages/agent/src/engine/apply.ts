@@ -2,7 +2,7 @@ import type { Fault, Outcome, ReportOf } from '@rolecall/protocol';
 import type { Host } from '@rolecall/resources';
 import type { OwedLedger } from '../host/contract.ts';
 import type { End, Phase } from './advance.ts';
-import { BatchReader } from './batch-reader.ts';
+import { BatchReader, type Seen } from './batch-reader.ts';
 import type { Bound } from './bound.ts';
 import { groupAt, restOfGroup, settleGroup } from './parallel.ts';
 import { listenersOf } from './restart-on-change.ts';
@@ -23,6 +23,8 @@ export interface ApplyWork {
   readonly fault?: Fault | undefined;
   /** Where resources stand that a former agent had begun to write, by index. */
   readonly begun: ReadonlyMap<number, Phase>;
+  /** What was read just now, and need not be read again before the first write. */
+  readonly seen?: Seen | undefined;
 }
 
 export interface Applied {
@@ -37,7 +39,12 @@ export interface Applied {
  */
 export async function applyCatalog(work: ApplyWork, hooks: ApplyHooks): Promise<Applied> {
   const { resources, host, owed, next, changed, failed: failedBefore = 0, fault } = work;
-  const means: Means = { reader: new BatchReader(resources, host), listeners: listenersOf(resources), owed, hooks };
+  const means: Means = {
+    reader: new BatchReader(resources, host, work.seen),
+    listeners: listenersOf(resources),
+    owed,
+    hooks,
+  };
   const counts = { ok: Math.max(0, next - changed - failedBefore), changed, removed: 0, failed: failedBefore };
   const first = (bound: Bound): Phase => work.begun.get(bound.index) ?? { at: 'accepted' };
   if (fault !== undefined) {

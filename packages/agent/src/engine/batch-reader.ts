@@ -6,6 +6,9 @@ import type { Bound } from './bound.ts';
 const AFTER_A_WRITE = 16;
 const GROWTH = 8;
 
+/** What a look found of each resource. */
+export type Seen = ReadonlyMap<Bound, Observed<object>>;
+
 /**
  * Reads resources many at a time, kind by kind. A write makes what was read before it doubtful (a package brings files), so after one the
  * next few are read, then more, then all: a run of writes costs one small look each, a single write among many little more than a second look.
@@ -13,11 +16,12 @@ const GROWTH = 8;
 export class BatchReader {
   readonly #resources: readonly Bound[];
   readonly #host: Host;
-  readonly #known = new Map<number, Observed<object>>();
+  readonly #known: Map<number, Observed<object>>;
   #span = Number.POSITIVE_INFINITY;
 
   /** `host`: the one that answers for many resources at once. */
-  constructor(resources: readonly Bound[], host: Host) {
+  constructor(resources: readonly Bound[], host: Host, seen: Seen = new Map()) {
+    this.#known = new Map([...seen].map(([{ index }, observed]) => [index, observed]));
     this.#resources = resources;
     this.#host = host;
   }
@@ -37,12 +41,18 @@ export class BatchReader {
   async prepare(run: readonly Bound[]): Promise<void> {
     const [missing, ...more] = run.filter((bound) => !this.#known.has(bound.index));
     if (missing === undefined) return;
-    if (this.#span > run.length) await this.#readFrom(missing.index);
+    // A write is often followed by another, so what lies behind the run is not read ahead then.
+    if (more.length > 0 && this.#span === AFTER_A_WRITE) {
+      this.#span *= GROWTH;
+      await this.#keep([missing, ...more]);
+    } else if (this.#span > run.length) await this.#readFrom(missing.index);
     else if (more.length > 0) await this.#keep([missing, ...more]);
   }
 
   async #readFrom(index: number): Promise<void> {
-    const next = this.#resources.filter((bound) => bound.index >= index && bound.index < index + this.#span);
+    const next = this.#resources.filter(
+      (bound) => bound.index >= index && bound.index < index + this.#span && !this.#known.has(bound.index),
+    );
     this.#span *= GROWTH;
     const kinds = [...Map.groupBy(next, (bound) => bound.provider).values()];
     await Promise.all(kinds.filter(({ length }) => length > 1).map((ofOneKind) => this.#keep(ofOneKind)));
@@ -57,10 +67,7 @@ export class BatchReader {
  * What is read of resources of one kind with one look. Where all together cannot be read none is in the answer: each is asked for by itself
  * then, so that only the culprit fails.
  */
-export async function readAll(
-  ofOneKind: readonly Bound[],
-  host = ofOneKind[0]?.host,
-): Promise<ReadonlyMap<Bound, Observed<object>>> {
+export async function readAll(ofOneKind: readonly Bound[], host = ofOneKind[0]?.host): Promise<Seen> {
   const found = new Map<Bound, Observed<object>>();
   const [first] = ofOneKind;
   if (first === undefined || host === undefined) return found;

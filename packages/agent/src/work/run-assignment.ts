@@ -2,12 +2,13 @@ import type { Fault, Outcome, ReportOf, RunId } from '@rolecall/protocol';
 import { partsOfAssignment } from '@rolecall/protocol/id-parts';
 import { fetchWithRetries } from '../catalog/fetch-with-retries.ts';
 import { type Applied, applyCatalog } from '../engine/apply.ts';
+import type { Seen } from '../engine/batch-reader.ts';
 import type { Bound } from '../engine/bound.ts';
 import type { ApplyHooks } from '../engine/settle.ts';
 import type { Leftover, Past } from '../ledger/past.ts';
 import { activeOf } from '../state/snapshot.ts';
 import { type ActiveWork, workId } from '../state/work.ts';
-import { absentNow } from './absent.ts';
+import { absentAmong, readLasting } from './absent.ts';
 import { beforeWrite } from './before-write.ts';
 import { bindWork, pastOf, type Task } from './bind-work.ts';
 import type { WorkParts } from './parts.ts';
@@ -40,14 +41,25 @@ export async function runAssignment(work: ActiveWork, parts: WorkParts, isStoppe
   const { resources, hide } = await bindWork(task, { past, leftovers, isWhole }, parts);
   const spare = spareDemand(catalog, resources);
   parts.commands.keepSpare?.(spare.atStart);
-  await prepare(task, work, past, { leftovers, resources }, parts);
+  const seen = await prepare(task, work, past, { leftovers, resources }, parts);
   const { onOutput, hostFor } = parts.binding;
   const host = hostFor({ id: assignment, hide, onOutput });
   const { next, changed, failed, fault } = work;
   const begun = await whereTheyStand(work, resources, parts);
   // Where a former agent came as far as a failure, and did not get to say that this was the end, it says so.
   const applied = await applyCatalog(
-    { resources, host, owed: parts.owed, next, changed, failed, fault, begun },
+    // The commands of a former agent may have changed what was seen.
+    {
+      resources,
+      host,
+      owed: parts.owed,
+      next,
+      changed,
+      failed,
+      fault,
+      begun,
+      seen: begun.size === 0 ? seen : undefined,
+    },
     hooksFor(work, catalog.undo, spare, parts, isStopped),
   );
   if (applied.outcome === 'cancelled' && isStopped()) return 'stopped';
@@ -81,26 +93,27 @@ async function leftoversAtStart({ catalog }: Task, work: ActiveWork, past: Past)
   return catalog.undo === null ? past.leftovers() : [];
 }
 
-/** Writes down what the work goes beyond its catalog, and what was not there when it began, unless that is nothing at all. */
+/** Writes down what the work goes beyond its catalog, and what was not there when it began, unless that is nothing at all. Gives what it read for that. */
 async function prepare(
   task: Task,
   work: ActiveWork,
   past: Past,
   { leftovers, resources }: { readonly leftovers: readonly Leftover[]; readonly resources: readonly Bound[] },
   parts: WorkParts,
-): Promise<void> {
+): Promise<Seen | undefined> {
   const { assignment } = work.message;
   const { stage, instance } = partsOfAssignment(assignment);
-  if (stage === 'stage') return prepareStaging(task, work, parts);
-  if (stage !== 'converge' || work.beyond !== undefined) return;
+  if (stage === 'stage') await prepareStaging(task, work, parts);
+  if (stage !== 'converge' || work.beyond !== undefined) return undefined;
   const { formerly, undo, resources: declared } = task.catalog;
   const { journal } = parts;
   const { instances } = journal.state.ledger;
   const leaves = undo !== null ? 'as told' : declared.length === 0 ? 'nothing' : 'declared';
   const isRenamed = formerly.some((name) => instances[name] !== undefined);
   const isKnown = undo !== null || instances[instance]?.catalogs.includes(task.hash) === true;
-  const absent = isKnown ? {} : await absentNow(await past.newAmong(resources.slice(0, declared.length)));
   const passed = undo === null ? await past.passedOn() : [];
+  const seen = await readLasting(isKnown ? [] : await past.newAmong(resources.slice(0, declared.length)));
+  const absent = absentAmong(seen);
   if (
     passed.length > 0 ||
     leftovers.length > 0 ||
@@ -110,6 +123,7 @@ async function prepare(
   ) {
     journal.append({ is: 'prepared', assignment, formerly, work: { leftovers, leaves, absent, passed } });
   }
+  return seen;
 }
 
 function hooksFor(

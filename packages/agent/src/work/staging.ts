@@ -4,7 +4,7 @@ import { type Bound, idOf } from '../engine/bound.ts';
 import { blankBound } from '../leftovers/blank-bound.ts';
 import { providerOf } from '../packs/provider-of.ts';
 import type { ActiveWork } from '../state/work.ts';
-import { absentNow, thoseThat } from './absent.ts';
+import { absentAmong, readLasting, thoseThat } from './absent.ts';
 import { pastOf, type Task } from './bind-work.ts';
 import type { WorkParts } from './parts.ts';
 
@@ -12,7 +12,7 @@ import type { WorkParts } from './parts.ts';
 export async function prepareStaging(task: Task, { beyond }: ActiveWork, parts: WorkParts): Promise<void> {
   const { prepares } = task.catalog;
   if (prepares === undefined || beyond !== undefined) return;
-  const absent = await absentNow(await changeThatFollows(task, prepares, parts));
+  const absent = absentAmong(await readLasting(await changeThatFollows(task, prepares, parts)));
   if (Object.keys(absent).length === 0) return;
   const work = { leftovers: [], leaves: 'declared', absent, prepares } as const;
   parts.journal.append({ is: 'prepared', assignment: task.work, formerly: [], work });

@@ -59,11 +59,10 @@ const contentOf = async (host: Host, params: UnitParams, entry: Entry): Promise<
   new TextDecoder().decode(await bytesOf(host, pathOf(params), entry));
 
 async function read(host: Host, wanted: readonly UnitParams[]): Promise<readonly Observed<UnitState>[]> {
-  const names = wanted.map(({ name }) => askedFor(name));
-  const [units, found] = await Promise.all([
-    showUnits(host, names, ['LoadState', 'NeedDaemonReload']),
-    lookAll(host, wanted.map(pathOf), { digests: true }),
-  ]);
+  const found = await lookAll(host, wanted.map(pathOf), { digests: true });
+  // systemd searches all its folders for each unit without a file. One of those is enough to see whether it answers.
+  const asked = wanted.filter((_, i) => i === 0 || found[i]?.is === 'there').map(({ name }) => askedFor(name));
+  const units = await showUnits(host, asked, ['LoadState', 'NeedDaemonReload']);
   return readEach(wanted, (params, i) =>
     readOne(host, params, found[i] ?? { is: 'absent' }, isLoaded(units, params.name)),
   );

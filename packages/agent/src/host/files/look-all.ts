@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto';
+import { createHash, hash as hashOnce } from 'node:crypto';
 import { closeSync, fstatSync, lstatSync, read, readlinkSync, readSync, type Stats } from 'node:fs';
 import { promisify } from 'node:util';
 import type { Looked } from '@rolecall/resources';
@@ -13,6 +13,7 @@ import { inFolder, type OpenFolder } from './path.ts';
 const MAX_FILE_BYTES = 16 * 1024 * 1024;
 /** After so many folders others have their turn: a look at thousands of files takes a while. */
 const FOLDERS_AT_A_TIME = 64;
+const FILES_AT_A_TIME = 64;
 
 /** What looking takes. */
 export interface LookWith {
@@ -60,6 +61,7 @@ class Looker {
   /** Names of the numbers that came up: asked once each. */
   readonly #users = new Map<number, string>();
   readonly #groups = new Map<number, string>();
+  #hashed = 0;
 
   constructor(by: LookWith, wantsDigests: boolean) {
     this.#by = by;
@@ -120,7 +122,9 @@ class Looker {
     const fd = openRegular(place, path);
     try {
       if (stampOf(fstatSync(fd)) !== stampOf(stats)) return undefined;
-      const sha256 = await hashOf(fd, stats.size);
+      // A folder may hold thousands of small files, and the link must stay alive meanwhile.
+      if (++this.#hashed % FILES_AT_A_TIME === 0) await new Promise(setImmediate);
+      const sha256 = hashOfSmall(fd, stats.size) ?? (await hashOf(fd, stats.size));
       if (stampOf(fstatSync(fd)) !== stampOf(stats)) return undefined;
       this.#by.digests.keep(path, stats, now, sha256);
       return sha256;
@@ -145,6 +149,14 @@ class Looker {
 /** Handing a read of this size to another thread costs more than the read. */
 const SMALL_BYTES = 4096;
 
+const small = Buffer.alloc(SMALL_BYTES + 1);
+
+/** Nothing for a larger file, or for one whose size is not what it was said to be. Files of /proc report 0, and reading them may block. */
+function hashOfSmall(fd: number, size: number): string | undefined {
+  if (size === 0 || size > SMALL_BYTES || readSync(fd, small, 0, size + 1, 0) !== size) return undefined;
+  return hashOnce('sha256', small.subarray(0, size));
+}
+
 const readInto = promisify(read);
 
 /** Of all bytes up to the end, with one read where the size is what it was said to be. */
@@ -152,11 +164,7 @@ async function hashOf(fd: number, size: number): Promise<string> {
   const hash = createHash('sha256');
   const piece = Buffer.allocUnsafe(Math.min(size + 1, 256 * 1024));
   for (let total = 0; ; ) {
-    // Files of /proc report a size of 0, and reading them may block.
-    const isSmall = total === 0 && size > 0 && size <= SMALL_BYTES;
-    // A folder may hold thousands of small files, and the link must stay alive meanwhile.
-    if (isSmall) await new Promise(setImmediate);
-    const bytesRead = isSmall ? readSync(fd, piece) : (await readInto(fd, piece, 0, piece.length, null)).bytesRead;
+    const { bytesRead } = await readInto(fd, piece, 0, piece.length, null);
     if (bytesRead === 0) return hash.digest('hex');
     hash.update(piece.subarray(0, bytesRead));
     total += bytesRead;
