@@ -27,6 +27,8 @@ export interface ReceiverParts {
 /** What comes over a link after its `hello`. */
 export class Receiver {
   readonly #parts: ReceiverParts;
+  /** For each link, the number of the report that was stored last. */
+  readonly #lastStored = new WeakMap<Link, number>();
 
   constructor(parts: ReceiverParts) {
     this.#parts = parts;
@@ -66,7 +68,8 @@ export class Receiver {
           from: 'agent',
           store: () => {
             storeReport(database, listeners, link, message);
-            return () => link.send({ type: 'acknowledge', seq: message.seq });
+            this.#lastStored.set(link, message.seq);
+            return () => this.#acknowledge(link, message.seq);
           },
         });
         return;
@@ -80,6 +83,11 @@ export class Receiver {
     const chunk = decodeOutput(Array.isArray(data) ? Buffer.concat(data) : new Uint8Array(data));
     if (chunk === undefined) throw new Refusal(CLOSE.notUnderstood, 'malformed: a binary frame that is no output');
     this.#parts.intake.add({ sender: link, from: 'agent', store: () => this.#storeOutput(link, chunk) });
+  }
+
+  /** An acknowledgement covers all reports before it, so only the last report of a transaction needs one. */
+  #acknowledge(link: Link, seq: number): void {
+    if (this.#lastStored.get(link) === seq) link.send({ type: 'acknowledge', seq });
   }
 
   #store(link: Link, ...changes: readonly Change[]): void {

@@ -64,10 +64,13 @@ test('a report that is sent again is acknowledged again and stored once', async 
   await again.close();
 });
 
-test('a thousand reports at once are all acknowledged, in their order', async () => {
+test('a thousand reports at once are all acknowledged, in their order and many at a time', async () => {
   const link = await RawLink.greeted(live, host);
   for (let seq = 1; seq <= 1_000; seq++) link.send(commandEnded(seq, 'unknown'));
-  for (let seq = 1; seq <= 1_000; seq++) expect((await link.next('acknowledge')).seq).toBe(seq);
+  const heard: number[] = [];
+  while (heard.at(-1) !== 1_000) heard.push((await link.next('acknowledge')).seq);
+  expect(heard).toEqual([...new Set(heard)].sort((a, b) => a - b));
+  expect(heard.length).toBeLessThan(1_000);
   await link.close();
 });
 
