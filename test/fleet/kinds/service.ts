@@ -73,6 +73,12 @@ export function serviceClaims(there: () => KindsHost): void {
       expect.stringMatching(/^K/),
     ]);
     expect([(await there().apply(old(true))).outcome, await links()]).toEqual(['changed', expect.stringMatching(/^S/)]);
+    await there().sh('systemctl disable old && systemctl stop old');
+    await there().apply(resource('service', { name: 'old', enabled: true, running: true }));
+    expect([await links(), await there().sh('systemctl is-active old')]).toEqual([
+      expect.stringMatching(/^S/),
+      'active',
+    ]);
   });
 
   test('units that are neighbours are read by systemd once; one that it refuses is named', async () => {
@@ -164,6 +170,30 @@ export function serviceClaims(there: () => KindsHost): void {
     ]);
     expect(await starts()).toBe(before + 1);
     await there().isSettled([unit, conf('3'), service]);
+  });
+
+  test('of new services, one that does not start is told from one that cannot be enabled, and none behind it is touched', async () => {
+    const plain = unitText('exec sleep infinity');
+    const declared = (name: string, content: string) => ({
+      unit: resource('unit', { name: `${name}.service`, content }),
+      service: resource('service', { name, enabled: true, running: true }),
+    });
+    const [first, last] = [declared('first', plain), declared('last', plain)];
+    const faultWith = async (middle: typeof first) => {
+      const all = [first, middle, last];
+      return (await there().apply(...all.map(({ unit }) => unit), ...all.map(({ service }) => service))).fault;
+    };
+    const before = "[Service]\nExecStartPre=/bin/sh -c 'echo not ready >&2; sleep 0.2; exit 1'";
+    expect(await faultWith(declared('unready', plain.replace('[Service]', before)))).toMatchObject({
+      code: 'service_failed',
+      lastLines: expect.arrayContaining(['not ready']),
+    });
+    expect(await faultWith(declared('clashing', `${plain}Alias=first.service\n`))).toMatchObject({
+      message: expect.stringContaining('clashing could not be enabled'),
+      lastLines: [expect.stringContaining('first.service')],
+    });
+    const states = 'for s in first last; do systemctl is-enabled $s; systemctl is-active $s; done; true';
+    expect((await there().sh(states)).split('\n')).toEqual(['enabled', 'active', 'disabled', 'inactive']);
   });
 
   test('a service that falls over fails, with the last lines of its journal', async () => {

@@ -1,8 +1,10 @@
 import type { ResourceError } from '../contract/error.ts';
 import type { Completed, Host } from '../contract/host.ts';
 import { commandFailed, succeeded } from '../host/checked.ts';
+import { unitName } from '../host/unit-name.ts';
 import type { ServiceParams } from './resource.ts';
-import { serviceFailed } from './watch.ts';
+import { isEnabled } from './unit-state.ts';
+import { lookPlainly, serviceFailed } from './watch.ts';
 
 /** systemd ends a start by itself after 90 s where its unit does not say otherwise; some units allow more. In ms. */
 export const ACTION_LIMIT = 900_000;
@@ -11,7 +13,7 @@ export const ACTION_LIMIT = 900_000;
 export interface Act {
   readonly params: ServiceParams;
   readonly argv: readonly string[];
-  readonly brings: 'up' | 'enabled' | 'masked' | 'nothing';
+  readonly brings: 'up' | 'enabled' | 'enabled and up' | 'masked' | 'nothing';
 }
 
 /** How far they came: how many were done, and what refused. */
@@ -22,7 +24,8 @@ export interface Called {
 
 const RELOAD = ['systemctl', 'daemon-reload'] as const;
 
-const enables = ({ brings }: Act): boolean => brings === 'enabled';
+const enables = ({ brings }: Act): boolean => brings === 'enabled' || brings === 'enabled and up';
+export const bringsUp = ({ brings }: Act): boolean => brings === 'up' || brings === 'enabled and up';
 
 /**
  * Calls systemctl for all of them in one unit, up to the first that refuses. Behind each `enable` systemd would read all of its units again,
@@ -40,7 +43,8 @@ export async function callAll(host: Host, acts: readonly Act[]): Promise<Called>
   const failed = acts[done];
   if (failed === undefined) return { done, refused: notRead(acts, completed) };
   // What refused is the error that counts, also where this fails as well: the next change of a unit reads them all.
-  if (isOnce && acts.slice(0, done).some(enables)) await host.run({ argv: RELOAD, timeoutMs: ACTION_LIMIT });
+  if (isOnce && acts.slice(0, bringsUp(failed) ? done + 1 : done).some(enables))
+    await host.run({ argv: RELOAD, timeoutMs: ACTION_LIMIT });
   return { done, refused: await refusalOf(host, failed, completed) };
 }
 
@@ -52,8 +56,14 @@ async function refusalOf(host: Host, failed: Act, completed: Completed): Promise
     const hint = `systemd masks no unit whose own file is in /etc/systemd/system. Take that file away, or leave ${params.name} stopped and disabled.`;
     return commandFailed(`${params.name} could not be masked`, argv, completed, hint, [params]);
   }
-  if (brings !== 'enabled') return serviceFailed(host, `${argv.join(' ')} failed.`, failed);
+  const isAtEnabling = brings === 'enabled' || (brings === 'enabled and up' && !(await isEnabledNow(host, params)));
+  if (!isAtEnabling) return serviceFailed(host, `${argv.join(' ')} failed.`, failed);
   return commandFailed(`${params.name} could not be ${argv[1]}d`, argv, completed, undefined, [params]);
+}
+
+async function isEnabledNow(host: Host, { name }: ServiceParams): Promise<boolean> {
+  const unit = (await lookPlainly(host, [unitName(name)])).get(unitName(name));
+  return unit !== undefined && isEnabled(unit);
 }
 
 const notRead = (acts: readonly Act[], completed: Completed): ResourceError =>

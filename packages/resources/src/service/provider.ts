@@ -8,9 +8,9 @@ import { errorOf } from '../host/error-of.ts';
 import { readTogether } from '../host/read-each.ts';
 import { showUnits, type UnitProperties } from '../host/systemctl.ts';
 import { unitName } from '../host/unit-name.ts';
-import { ACTION_LIMIT, type Act, callAll } from './call-all.ts';
+import { ACTION_LIMIT, type Act, bringsUp, callAll } from './call-all.ts';
 import type { ServiceParams } from './resource.ts';
-import { ACTIVITY, cannotBe, exists, isDown, isEnabled, isMasked, isRunning } from './unit-state.ts';
+import { ACTIVITY, cannotBe, exists, GENERATED_UNIT, isDown, isEnabled, isMasked, isRunning } from './unit-state.ts';
 import { fallenOf, lookAt, lookBriefly, lookPlainly, lookUntilSettled, monotonicNow, type Units } from './watch.ts';
 
 export interface ServiceState {
@@ -19,6 +19,8 @@ export interface ServiceState {
   readonly masked?: boolean;
   /** It is masked, as its declaration says: never wanted, so never compared. */
   readonly isForbidden?: boolean;
+  /** It has a unit file of its own, and is not made from an init script: never wanted either. */
+  readonly isNative?: boolean;
   /** What was asked for and is not yet done, as `restart: file:/etc/motd`. */
   readonly owed: readonly string[];
 }
@@ -65,6 +67,7 @@ async function observe(host: Host, params: ServiceParams, units: Units): Promise
       masked: isMasked(unit),
       owed,
       isForbidden: isMasked(unit) && params.masked === true,
+      isNative: !unit.has(GENERATED_UNIT),
     },
   };
 }
@@ -117,6 +120,10 @@ async function actsFor(host: Host, { params, found }: Change, units: Units): Pro
   const clear =
     action === 'start' && unit.get('ActiveState') === 'failed' ? [act('reset-failed', name, 'nothing')] : [];
   const isOpen = !isMasked(unit);
+  // One process less. `--now` does not start what has only an init script.
+  const isNative = found.is === 'present' && found.state.isNative === true;
+  if (params.enabled && !isAsWanted && action === 'start' && clear.length === 0 && isOpen && isNative)
+    return [{ params, argv: ['systemctl', 'enable', '--now', id], brings: 'enabled and up' }];
   return [
     ...(params.masked === false && !isOpen ? [act('unmask', name, 'nothing')] : []),
     ...enable,
@@ -149,7 +156,7 @@ async function write(host: Host, changes: readonly Change[]): Promise<void> {
   const since = monotonicNow();
   const { done, refused } = await callAll(host, acts);
   for (const { params } of acts.slice(done)) reached.delete(params);
-  const started = acts.slice(0, done).filter(({ brings }) => brings === 'up');
+  const started = acts.slice(0, done).filter(bringsUp);
   const fallen = await fallenOf(host, started, SETTLE_WRITE, since);
   const renewed = new Set(started.map(({ params }) => params));
   for (const params of reached) {

@@ -17,6 +17,9 @@ export const PROPERTIES: readonly string[] = [
   'ActiveEnterTimestampMonotonic',
 ];
 
+/** No property of systemd's: it is set where `UnitFileState` was `generated`, and has been replaced by the answer of systemctl. */
+export const GENERATED_UNIT = 'rolecall:generated';
+
 /** Whether a unit exists and runs. */
 export const ACTIVITY: readonly string[] = ['Id', 'LoadState', 'ActiveState', 'SubState'];
 

@@ -8,6 +8,7 @@ import type { ServiceParams } from './resource.ts';
 import {
   BRIEF,
   exists,
+  GENERATED_UNIT,
   isOnItsWay,
   isRunning,
   mayHaveObstacle,
@@ -40,7 +41,7 @@ async function withInitScripts(host: Host, units: Units): Promise<Units> {
   for (const [name, unit] of units) {
     if (unit.get('UnitFileState') !== 'generated') continue;
     const { stdout } = await host.query(['systemctl', 'is-enabled', '--', name]);
-    known.set(name, new Map([...unit, ['UnitFileState', stdout.trim() || 'generated']]));
+    known.set(name, new Map([...unit, ['UnitFileState', stdout.trim() || 'generated'], [GENERATED_UNIT, 'yes']]));
   }
   return known;
 }

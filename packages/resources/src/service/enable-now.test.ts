@@ -1,0 +1,62 @@
+import { FakeHost, type Given } from '../fake-host.ts';
+import { converge } from '../testing/converge.ts';
+import { serviceProvider } from './provider.ts';
+
+const shown = (fileState: string, state: string) => ({
+  argv: ['systemctl', 'show', '…'],
+  stdout: `Id=app.service\nLoadState=loaded\nActiveState=${state}\nUnitFileState=${fileState}\nType=simple\n`,
+});
+const app = { name: 'app', enabled: true, running: true };
+const ran = (host: FakeHost) => host.commands.map(({ argv }) => argv.join(' '));
+
+const failing = (more: object): Given => ({
+  commands: [
+    { ...shown('enabled', 'failed'), when: { enabled: '1' } },
+    shown('disabled', 'inactive'),
+    { argv: ['systemctl', 'enable', '…'], exitCode: 1, stderr: ['the words of systemctl'], ...more },
+    { argv: ['systemctl', 'daemon-reload'] },
+    { argv: ['journalctl', '…'], stdout: ['the words of the service'] },
+  ],
+});
+
+test('a service that was enabled and did not start fails with its journal', async () => {
+  const host = new FakeHost(failing({ marks: { enabled: '1' } }));
+  await expect(converge(serviceProvider, host, [app])).rejects.toMatchObject({
+    code: 'service_failed',
+    command: 'systemctl enable --now app.service',
+    lastLines: ['the words of the service'],
+  });
+});
+
+test('a service that could not be enabled fails with the words of systemctl', async () => {
+  await expect(converge(serviceProvider, new FakeHost(failing({})), [app])).rejects.toMatchObject({
+    message: expect.stringContaining('app could not be enabled'),
+    lastLines: ['the words of systemctl'],
+  });
+});
+
+test('where the first of several was enabled and did not start, systemd reads its units, and the others are not touched', async () => {
+  const { commands = [] } = failing({ marks: { enabled: '1' } });
+  const both = commands.map((one) =>
+    typeof one.stdout === 'string' ? { ...one, stdout: `${one.stdout}\n${one.stdout.replace('app', 'other')}` } : one,
+  );
+  const host = new FakeHost({ commands: both });
+  const failure = converge(serviceProvider, host, [app, { ...app, name: 'other' }]);
+  await expect(failure).rejects.toMatchObject({ code: 'service_failed', concerns: [app] });
+  expect(ran(host)).toEqual(['systemctl enable --no-reload --now app.service', 'systemctl daemon-reload']);
+});
+
+test('an init script is enabled and started by two commands', async () => {
+  const host = new FakeHost({
+    commands: [
+      { ...shown('generated', 'active'), when: { up: '1' } },
+      shown('generated', 'inactive'),
+      { argv: ['systemctl', 'is-enabled', '…'], stdout: ['enabled'], when: { enabled: '1' } },
+      { argv: ['systemctl', 'is-enabled', '…'], stdout: ['disabled'], exitCode: 1 },
+      { argv: ['systemctl', 'enable', '…'], marks: { enabled: '1' } },
+      { argv: ['systemctl', 'start', '…'], marks: { up: '1' } },
+    ],
+  });
+  await converge(serviceProvider, host, [app]);
+  expect(ran(host)).toEqual(['systemctl enable app.service', 'systemctl start app.service']);
+});
