@@ -39,8 +39,18 @@ function networkOf(name: string, ranges: readonly string[], at?: Source): Networ
   return { text: ranges.join(', '), has: (address) => list.check(address, familyOf(address)) };
 }
 
-const inside = networkOf('private', PRIVATE);
-const near = networkOf('near', NEAR);
+/** Built at its first use. Node needs some milliseconds for its first IPv6 address, and most sites ask for none. */
+function knownNetwork(name: string, ranges: readonly string[]): Network {
+  let network: Network | undefined;
+  const has = (address: string): boolean => {
+    network ??= networkOf(name, ranges);
+    return network.has(address);
+  };
+  return { text: ranges.join(', '), has };
+}
+
+const inside = knownNetwork('private', PRIVATE);
+const near = knownNetwork('near', NEAR);
 
 /** Every site has these two, and may say itself what they are. */
 const USUAL: Readonly<Record<string, Network>> = {

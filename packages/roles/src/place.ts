@@ -25,8 +25,15 @@ export function placeInStack(stack: string, except?: string): Source | undefined
 const NOWHERE: Source = { file: 'unknown', line: 1, column: 1 };
 
 /** Who called `below`: a place in the bundle that is running, which a source map leads back to the author's file. */
-export function placeOf(below: AnyFunction): Source {
+export const placeOf = (below: AnyFunction): Source =>
+  // The first frame nearly always has it, and formatting a whole stack costs more than declaring the resource.
+  placeWithin(1, below) ?? placeWithin(Error.stackTraceLimit, below) ?? NOWHERE;
+
+function placeWithin(frames: number, below: AnyFunction): Source | undefined {
   const target: { stack?: string } = {};
+  const { stackTraceLimit } = Error;
+  Error.stackTraceLimit = frames;
   Error.captureStackTrace(target, below);
-  return placeInStack(target.stack ?? '') ?? NOWHERE;
+  Error.stackTraceLimit = stackTraceLimit;
+  return placeInStack(target.stack ?? '');
 }

@@ -5,7 +5,7 @@ import type { BuildFailure, Message, Plugin } from 'esbuild';
 import { readsEnvironment } from './empty-environment.ts';
 import { encodeArchive } from './encode-archive.ts';
 import { COMES_WITH_US, ownFolder } from './installation.ts';
-import { archivedLibrary, LIBRARY, type Library, ownLibrary } from './library.ts';
+import { archivedLibrary, LIBRARY, type Library, languagesFor, ownLibrary } from './library.ts';
 import { type Found, type LocalFile, localFiles } from './local-files.ts';
 import { octalModes } from './octal-modes.ts';
 import { bundleProvider } from './provider.ts';
@@ -30,7 +30,7 @@ export type Built =
 export async function buildSite(path: string, from: string, given: GivenParameters | null): Promise<Built> {
   const { build } = await import('esbuild');
   const found: Found = { files: new Map(), folders: new Set() };
-  const library = await ownLibrary();
+  const usual = await ownLibrary();
   try {
     const made = await build({
       stdin: {
@@ -53,9 +53,11 @@ export async function buildSite(path: string, from: string, given: GivenParamete
       tsconfigRaw: '{}',
       logLevel: 'silent',
       legalComments: 'none',
-      plugins: [fromOwnInstallation(library), octalModes, localFiles(found, providerAt)],
+      plugins: [fromOwnInstallation(usual), octalModes, localFiles(found, providerAt)],
     });
     const output = (end: string) => made.outputFiles.find((file) => file.path.endsWith(end))?.text ?? '';
+    // Both have the same entry points.
+    const library = languagesFor(output(ENTRY)) === 'all' ? await ownLibrary('all') : usual;
     const archive = encodeArchive({
       schema: 'rolecall/bundle/1',
       entry: ENTRY,

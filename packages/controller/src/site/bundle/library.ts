@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
+import type { Plugin } from 'esbuild';
 import { ContentCache, cacheFolder, modulesFolders, packagesOf, writeWhole } from '../content-cache.ts';
 import { ownFolder } from './installation.ts';
 
@@ -31,18 +32,33 @@ export interface Library {
   readonly inputs: readonly string[];
 }
 
+/** The languages of zod's messages. All of them would be two fifths of each bundle, which is stored, and compiled by each evaluator. */
+type Languages = 'english' | 'all';
+
+/** What the code of a site may need: it reaches other languages through `z.locales`. */
+export const languagesFor = (code: string): Languages => (/\blocales\b/.test(code) ? 'all' : 'english');
+
 /** The library of this installation; made again only where something of it changed. */
-export async function ownLibrary(): Promise<Library> {
-  const cache = new ContentCache<Library>(['library', '2', ownFolder, process.version]);
+export async function ownLibrary(languages: Languages = 'english'): Promise<Library> {
+  const cache = new ContentCache<Library>(['library', '3', languages, ownFolder, process.version]);
   const kept = cache.find();
   if (kept?.files.every(({ path }) => existsSync(path)) === true) return kept;
   const started = Date.now();
-  const library = await makeLibrary();
+  const library = await makeLibrary(languages);
   cache.keep([...library.inputs, ...packagesOf(library.inputs), ...modulesFolders(ownFolder)], started, library);
   return library;
 }
 
-async function makeLibrary(): Promise<Library> {
+const onlyEnglish: Plugin = {
+  name: 'only-english',
+  setup({ onLoad }) {
+    onLoad({ filter: /\/zod\/v4\/locales\/index\.js$/ }, () => ({
+      contents: "export { default as en } from './en.js';",
+    }));
+  },
+};
+
+async function makeLibrary(languages: Languages): Promise<Library> {
   const { build } = await import('esbuild');
   const made = await build({
     entryPoints: ENTRIES,
@@ -64,6 +80,7 @@ async function makeLibrary(): Promise<Library> {
     tsconfigRaw: '{}',
     logLevel: 'silent',
     legalComments: 'none',
+    plugins: languages === 'all' ? [] : [onlyEnglish],
   });
   const hash = createHash('sha256');
   for (const { contents } of made.outputFiles) hash.update(contents);
