@@ -2,6 +2,7 @@ import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Finding, Sha256 } from '@rolecall/protocol';
 import { bundleSite } from '../site/bundle/bundle-site.ts';
+import type { Looks } from '../site/content-cache.ts';
 import { checkTypes } from '../site/types/check-types.ts';
 import type { Client } from './client/client.ts';
 import type { Context } from './context.ts';
@@ -40,7 +41,8 @@ export async function bringSite(
   const path = siteFile(given);
   if (path !== given && !existsSync(path)) return { ok: false, findings: [noSite(given)] };
   if (existsSync(path) && !SOURCE.test(path)) return { ok: false, findings: [noSource(path)] };
-  const [bundling, checking] = [bundleSite(path, options && givenBy(options)), checkTypes(path)];
+  const looks: Looks = new Map();
+  const [bundling, checking] = [bundleSite(path, options && givenBy(options), looks), checkTypes(path, looks)];
   using ahead = preload ? await sendAhead(client, bundling, checking) : undefined;
   const [bundled, types] = await Promise.all([bundling, checking]);
   if (bundled.ok) printFindings(bundled.hints, context);

@@ -64,6 +64,9 @@ export function packagesOf(modules: readonly string[]): readonly string[] {
   return [...found];
 }
 
+/** Files as they were just seen, by path. Results that are looked up at the same moment share it, because most of their inputs are the same. */
+export type Looks = Map<string, string>;
+
 /** A result kept for as long as nothing that it was made from has changed. */
 export class ContentCache<T> {
   readonly #key: string;
@@ -76,10 +79,14 @@ export class ContentCache<T> {
   }
 
   /** The kept result, or nothing where there is none or an input differs. */
-  find(): T | undefined {
+  find(looks: Looks = new Map()): T | undefined {
     const entry = readEntry(this.#file);
     if (entry?.key !== this.#key) return undefined;
-    return entry.inputs.every(({ path, seen }) => lookAt(path) === seen) ? (entry.result as T) : undefined;
+    const isSame = ({ path, seen }: Input): boolean => {
+      if (!looks.has(path)) looks.set(path, lookAt(path));
+      return looks.get(path) === seen;
+    };
+    return entry.inputs.every(isSame) ? (entry.result as T) : undefined;
   }
 
   /** Keeps a result that was made from these files since `startedMs`; not where one of them moved meanwhile. */

@@ -3,7 +3,7 @@ import { dirname, join, resolve } from 'node:path';
 import type { Finding, Sha256 } from '@rolecall/protocol';
 import type { GivenParameters } from '@rolecall/roles/evaluator';
 import { canonical } from '../canonical.ts';
-import { ContentCache, cacheFolder, modulesFolders, packagesOf, writeWhole } from '../content-cache.ts';
+import { ContentCache, cacheFolder, type Looks, modulesFolders, packagesOf, writeWhole } from '../content-cache.ts';
 
 /** A site as one blob, or what keeps it from becoming one. */
 export type Bundled =
@@ -26,12 +26,12 @@ interface Kept {
  * Bundles a site file with its roles, the files they name and its parameters; an unchanged site is not bundled again. Without parameters (`null`) the
  * site uses no role: that is enough to take it away.
  */
-export async function bundleSite(site: string, given: GivenParameters | null = {}): Promise<Bundled> {
+export async function bundleSite(site: string, given: GivenParameters | null = {}, looks?: Looks): Promise<Bundled> {
   const path = resolve(site);
   const from = process.cwd();
   if (!existsSync(path) || !statSync(path).isFile()) return refuse(`${site}: there is no such file`);
   const cache = new ContentCache<Kept>(['bundle', '3', path, from, canonical(given)]);
-  const kept = cache.find();
+  const kept = cache.find(looks);
   if (kept !== undefined && existsSync(placeOf(kept.hash))) return bundled(kept);
   const started = Date.now();
   // An unchanged site needs neither the bundler nor the schemas of an archive.

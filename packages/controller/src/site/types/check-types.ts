@@ -1,17 +1,25 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import type { Finding } from '@rolecall/protocol';
-import { ContentCache, cacheFolder, modulesFolders, packagesOf, shortHash, writeWhole } from '../content-cache.ts';
+import {
+  ContentCache,
+  cacheFolder,
+  type Looks,
+  modulesFolders,
+  packagesOf,
+  shortHash,
+  writeWhole,
+} from '../content-cache.ts';
 import { configFor } from './config.ts';
 import { findErrors } from './find-errors.ts';
 
 /** Type errors of a site and its roles, strictly checked; a site that did not change is not checked again. */
-export async function checkTypes(site: string): Promise<readonly Finding[]> {
+export async function checkTypes(site: string, looks?: Looks): Promise<readonly Finding[]> {
   const path = resolve(site);
   const from = process.cwd();
   if (!existsSync(path)) return [];
   const cache = new ContentCache<readonly Finding[]>(['types', '2', path, from]);
-  const kept = cache.find();
+  const kept = cache.find(looks);
   if (kept !== undefined) return kept;
   const started = Date.now();
   const config = configFile(path);
