@@ -1,10 +1,8 @@
 import type { ResourceError } from '../contract/error.ts';
 import type { Completed, Host } from '../contract/host.ts';
 import { commandFailed, succeeded } from '../host/checked.ts';
-import { unitName } from '../host/unit-name.ts';
 import type { ServiceParams } from './resource.ts';
-import { isEnabled } from './unit-state.ts';
-import { lookPlainly, serviceFailed } from './watch.ts';
+import { serviceFailed } from './watch.ts';
 
 /** systemd ends a start by itself after 90 s where its unit does not say otherwise; some units allow more. In ms. */
 export const ACTION_LIMIT = 900_000;
@@ -42,10 +40,11 @@ export async function callAll(host: Host, acts: readonly Act[]): Promise<Called>
   const done = completed.reached ?? 0;
   const failed = acts[done];
   if (failed === undefined) return { done, refused: notRead(acts, completed) };
+  const refused = await refusalOf(host, failed, completed);
   // What refused is the error that counts, also where this fails as well: the next change of a unit reads them all.
   if (isOnce && acts.slice(0, bringsUp(failed) ? done + 1 : done).some(enables))
     await host.run({ argv: RELOAD, timeoutMs: ACTION_LIMIT });
-  return { done, refused: await refusalOf(host, failed, completed) };
+  return { done, refused };
 }
 
 const withoutReload = ({ argv }: Act): readonly string[] => argv.toSpliced(2, 0, '--no-reload');
@@ -56,14 +55,15 @@ async function refusalOf(host: Host, failed: Act, completed: Completed): Promise
     const hint = `systemd masks no unit whose own file is in /etc/systemd/system. Take that file away, or leave ${params.name} stopped and disabled.`;
     return commandFailed(`${params.name} could not be masked`, argv, completed, hint, [params]);
   }
-  const isAtEnabling = brings === 'enabled' || (brings === 'enabled and up' && !(await isEnabledNow(host, params)));
+  const isAtEnabling = brings === 'enabled' || (brings === 'enabled and up' && !(await canBeEnabled(host, failed)));
   if (!isAtEnabling) return serviceFailed(host, `${argv.join(' ')} failed.`, failed);
   return commandFailed(`${params.name} could not be ${argv[1]}d`, argv, completed, undefined, [params]);
 }
 
-async function isEnabledNow(host: Host, { name }: ServiceParams): Promise<boolean> {
-  const unit = (await lookPlainly(host, [unitName(name)])).get(unitName(name));
-  return unit !== undefined && isEnabled(unit);
+/** Tells which half of `enable --now` failed, by repeating the first. The unit's state cannot tell: a failed `enable` may leave some links. */
+async function canBeEnabled(host: Host, { argv }: Act): Promise<boolean> {
+  const enable = argv.map((word) => (word === '--now' ? '--no-reload' : word));
+  return succeeded(await host.run({ argv: enable, timeoutMs: ACTION_LIMIT }));
 }
 
 const notRead = (acts: readonly Act[], completed: Completed): ResourceError =>

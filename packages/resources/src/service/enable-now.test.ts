@@ -9,18 +9,18 @@ const shown = (fileState: string, state: string) => ({
 const app = { name: 'app', enabled: true, running: true };
 const ran = (host: FakeHost) => host.commands.map(({ argv }) => argv.join(' '));
 
-const failing = (more: object): Given => ({
+const failing = (exitCodeOfEnabling: number): Given => ({
   commands: [
-    { ...shown('enabled', 'failed'), when: { enabled: '1' } },
     shown('disabled', 'inactive'),
-    { argv: ['systemctl', 'enable', '…'], exitCode: 1, stderr: ['the words of systemctl'], ...more },
+    { argv: ['systemctl', 'enable', '--no-reload', 'app.service'], exitCode: exitCodeOfEnabling },
+    { argv: ['systemctl', 'enable', '…'], exitCode: 1, stderr: ['the words of systemctl'] },
     { argv: ['systemctl', 'daemon-reload'] },
     { argv: ['journalctl', '…'], stdout: ['the words of the service'] },
   ],
 });
 
 test('a service that was enabled and did not start fails with its journal', async () => {
-  const host = new FakeHost(failing({ marks: { enabled: '1' } }));
+  const host = new FakeHost(failing(0));
   await expect(converge(serviceProvider, host, [app])).rejects.toMatchObject({
     code: 'service_failed',
     command: 'systemctl enable --now app.service',
@@ -29,21 +29,25 @@ test('a service that was enabled and did not start fails with its journal', asyn
 });
 
 test('a service that could not be enabled fails with the words of systemctl', async () => {
-  await expect(converge(serviceProvider, new FakeHost(failing({})), [app])).rejects.toMatchObject({
+  await expect(converge(serviceProvider, new FakeHost(failing(1)), [app])).rejects.toMatchObject({
     message: expect.stringContaining('app could not be enabled'),
     lastLines: ['the words of systemctl'],
   });
 });
 
 test('where the first of several was enabled and did not start, systemd reads its units, and the others are not touched', async () => {
-  const { commands = [] } = failing({ marks: { enabled: '1' } });
+  const { commands = [] } = failing(0);
   const both = commands.map((one) =>
     typeof one.stdout === 'string' ? { ...one, stdout: `${one.stdout}\n${one.stdout.replace('app', 'other')}` } : one,
   );
   const host = new FakeHost({ commands: both });
   const failure = converge(serviceProvider, host, [app, { ...app, name: 'other' }]);
   await expect(failure).rejects.toMatchObject({ code: 'service_failed', concerns: [app] });
-  expect(ran(host)).toEqual(['systemctl enable --no-reload --now app.service', 'systemctl daemon-reload']);
+  expect(ran(host)).toEqual([
+    'systemctl enable --no-reload --now app.service',
+    'systemctl enable --no-reload app.service',
+    'systemctl daemon-reload',
+  ]);
 });
 
 test('an init script is enabled and started by two commands', async () => {
