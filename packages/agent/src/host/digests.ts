@@ -4,6 +4,14 @@ import type { Stats } from 'node:fs';
 export const stampOf = ({ dev, ino, size, mtimeMs, ctimeMs }: Stats): string =>
   `${dev} ${ino} ${size} ${mtimeMs} ${ctimeMs}`;
 
+/** Whether their stamps are equal, without making the texts. */
+export const haveSameStamp = (one: Stats, other: Stats): boolean =>
+  one.dev === other.dev &&
+  one.ino === other.ino &&
+  one.size === other.size &&
+  one.mtimeMs === other.mtimeMs &&
+  one.ctimeMs === other.ctimeMs;
+
 /**
  * A file that changed this short a time ago may change again without another time stamp: kernels count in ticks of up to 10 ms, some file
  * systems in steps of 1 or 2 s.
@@ -27,7 +35,7 @@ export class Digests {
   /** The hash of what lies there, if it was read with this stamp. */
   get(path: string, stats: Stats): string | undefined {
     const known = this.#known.get(path);
-    return known?.stamp === stampOf(stats) ? known.sha256 : undefined;
+    return known !== undefined && known.stamp === stampOf(stats) ? known.sha256 : undefined;
   }
 
   /** `now`: taken before the file was looked at and read; `stats` are the same before and after that. */

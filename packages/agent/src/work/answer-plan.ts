@@ -8,11 +8,13 @@ import type {
   Simulation,
   ToAgentOf,
 } from '@rolecall/protocol';
+import type { Host } from '@rolecall/resources';
 import { fetchWithRetries } from '../catalog/fetch-with-retries.ts';
 import { type Bound, idOf } from '../engine/bound.ts';
 import { faultOf } from '../engine/fault.ts';
 import { planCatalog } from '../engine/plan.ts';
 import { AgentError } from '../error.ts';
+import type { HostFor } from '../host/contract.ts';
 import type { SimulationRequest } from '../simulate/request.ts';
 import { bindWork, pastOf } from './bind-work.ts';
 import type { Reply, WorkParts } from './parts.ts';
@@ -33,7 +35,7 @@ export async function answerPlan(message: ToAgentOf<'plan'>, parts: WorkParts, r
     const task = { catalog, hash: message.catalog, sealed: message.sealed, work };
     const past = pastOf(task, parts);
     const besides = { past, leftovers: await past.leftovers(), isWhole: true };
-    const { resources: bounds, hide } = await bindWork(task, besides, parts);
+    const { resources: bounds, hide } = await bindWork(task, besides, withOneHost(parts));
     const resources = catalog.undo === null ? withFates(bounds, catalog, await past.removals()) : bounds;
     const host = parts.binding.hostFor({ id: work, hide, onOutput: parts.binding.onOutput });
     const changes = new Pieces<Change>((piece) => send({ changes: piece }));
@@ -53,6 +55,16 @@ export async function answerPlan(message: ToAgentOf<'plan'>, parts: WorkParts, r
   } catch (thrown) {
     await reply({ ...part, last: true, fault: faultOf(thrown) });
   }
+}
+
+/** In an apply each resource has its own `Host`, which names its commands. A plan runs none, so one serves them all. */
+function withOneHost(parts: WorkParts): WorkParts {
+  let host: Host | undefined;
+  const hostFor: HostFor = (work) => {
+    host ??= parts.binding.hostFor(work);
+    return host;
+  };
+  return { ...parts, binding: { ...parts.binding, hostFor } };
 }
 
 /** Declared resources that are to go, or to stay, otherwise than this host was told before. */

@@ -151,6 +151,10 @@ test('while a program writes, no hash is kept that is not of what is there in th
   void ended.then(() => {
     over = true;
   });
-  while (!over) await hashes([path]);
+  while (!over) {
+    await hashes([path]);
+    // A look at one small file waits for nothing, so the writer's end would never be heard.
+    await new Promise(setImmediate);
+  }
   expect(await hashes([path])).toEqual([sha256(readFileSync(path))]);
 }, 60_000);

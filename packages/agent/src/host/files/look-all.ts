@@ -5,15 +5,16 @@ import type { Looked } from '@rolecall/resources';
 import { inSmallGroups } from '@rolecall/resources/read-each';
 import { codeOf, messageOf } from '../../error.ts';
 import type { Accounts } from '../accounts.ts';
-import { type Digests, stampOf } from '../digests.ts';
-import { anyFolder, lookAt, openRegular, typeOf } from './look.ts';
+import { type Digests, haveSameStamp } from '../digests.ts';
+import { anyFolder, lookAt, openNoFollow, typeOf } from './look.ts';
 import { inFolder, type OpenFolder } from './path.ts';
 
 /** As in the providers: a larger file is not read. */
 const MAX_FILE_BYTES = 16 * 1024 * 1024;
 /** After so many folders others have their turn: a look at thousands of files takes a while. */
 const FOLDERS_AT_A_TIME = 64;
-const FILES_AT_A_TIME = 64;
+/** The same for files that are hashed. Meanwhile the questions to systemd go out, and it answers them on another core. */
+const FILES_AT_A_TIME = 16;
 
 /** What looking takes. */
 export interface LookWith {
@@ -119,13 +120,13 @@ class Looker {
 
   /** The hash of a file's content; nothing where another file took its place, or it changed meanwhile. */
   async #hash(place: string, path: string, stats: Stats, now: number): Promise<string | undefined> {
-    const fd = openRegular(place, path);
+    const fd = openNoFollow(place, path);
     try {
-      if (stampOf(fstatSync(fd)) !== stampOf(stats)) return undefined;
+      if (!haveSameStamp(fstatSync(fd), stats)) return undefined;
       // A folder may hold thousands of small files, and the link must stay alive meanwhile.
       if (++this.#hashed % FILES_AT_A_TIME === 0) await new Promise(setImmediate);
       const sha256 = hashOfSmall(fd, stats.size) ?? (await hashOf(fd, stats.size));
-      if (stampOf(fstatSync(fd)) !== stampOf(stats)) return undefined;
+      if (!haveSameStamp(fstatSync(fd), stats)) return undefined;
       this.#by.digests.keep(path, stats, now, sha256);
       return sha256;
     } finally {

@@ -125,7 +125,8 @@ export function openRegular(entry: string, path: string): number {
   throw new ResourceError('not_a_file', `${path} is not a regular file`);
 }
 
-function openNoFollow(entry: string, path: string): number {
+/** The same for a caller who checks what it has opened. */
+export function openNoFollow(entry: string, path: string): number {
   try {
     return openSync(entry, constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK);
   } catch (cause) {
