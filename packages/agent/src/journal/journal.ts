@@ -30,7 +30,7 @@ const SEGMENT_BYTES = 4 * 1024 * 1024;
 /** Reports that nobody acknowledged take at most this much; then work pauses. */
 const BUDGET_BYTES = 256 * 1024 * 1024;
 
-const realDisk: JournalDisk = {
+export const realDisk: JournalDisk = {
   write: (file, bytes, position) => writeSync(file, bytes, 0, bytes.length, position),
   sync: promisify(fdatasync),
 };

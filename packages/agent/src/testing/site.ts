@@ -5,6 +5,7 @@ import type { AssignmentId, Catalog, CatalogResource, InstanceId, Sha256, ToAgen
 import { makeSealingKeys } from '@rolecall/protocol/sealed-box';
 import { type Agent, type AgentOptions, startAgent } from '../agent.ts';
 import type { HostFor } from '../host/contract.ts';
+import { type JournalDisk, realDisk } from '../journal/journal.ts';
 import type { Settings } from '../settings.ts';
 import { settingsFiles } from '../settings.ts';
 import { makeAuthority, type TestAuthority } from './certificates.ts';
@@ -23,6 +24,7 @@ export class TestSite {
   readonly lines: string[] = [];
   readonly fatal: unknown[] = [];
   agent: Agent | undefined;
+  #lives = 0;
 
   static async start(options: FakeOptions = {}): Promise<TestSite> {
     const authority = await makeAuthority();
@@ -52,6 +54,12 @@ export class TestSite {
   }
 
   startAgent(more: Partial<AgentOptions> = {}): Agent {
+    // A real agent's process has ended before the next one starts. Here its last steps go on, and must not write into its successor's journal.
+    const life = ++this.#lives;
+    const disk: JournalDisk = {
+      write: (file, bytes, position) => (life === this.#lives ? realDisk.write(file, bytes, position) : bytes.length),
+      sync: realDisk.sync,
+    };
     this.agent = startAgent({
       settings: this.settings,
       commands: this.commands,
@@ -67,7 +75,7 @@ export class TestSite {
       }),
       log: (level, message, about) => void this.lines.push(`${level} ${message} ${JSON.stringify(about ?? {})}`),
       onFatal: (error) => void this.fatal.push(error),
-      journal: { reserveBytes: 4096 },
+      journal: { reserveBytes: 4096, disk },
       checkParams: () => undefined,
       random: () => Math.random() / 20,
       ...more,
