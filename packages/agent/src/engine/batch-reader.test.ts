@@ -7,7 +7,9 @@ const some = (kind: 'pack' | 'setting', count: number) =>
 test('what was seen just before is not read again, until something is written', async () => {
   const memory = new MemoryHost();
   const all = bindTo(memory, some('pack', 4));
-  const reader = new BatchReader(all, memory.host, await readAll(all.slice(2)));
+  const seen = await readAll(all.slice(2));
+  const reader = new BatchReader(all, memory.host, seen);
+  expect(seen.size).toBe(0);
   memory.settings.set('pack-0', 'on').set('pack-3', 'on');
   const readEach = async () => {
     await reader.prepare(all);

@@ -7,7 +7,7 @@ const AFTER_A_WRITE = 16;
 const GROWTH = 8;
 
 /** What a look found of each resource. */
-export type Seen = ReadonlyMap<Bound, Observed<object>>;
+export type Seen = Map<Bound, Observed<object>>;
 
 /**
  * Reads resources many at a time, kind by kind. A write makes what was read before it doubtful (a package brings files), so after one the
@@ -19,9 +19,10 @@ export class BatchReader {
   readonly #known: Map<number, Observed<object>>;
   #span = Number.POSITIVE_INFINITY;
 
-  /** `host`: the one that answers for many resources at once. */
+  /** `host`: the one that answers for many resources at once. `seen` is emptied: it may hold whole files, which must be freed at the first write. */
   constructor(resources: readonly Bound[], host: Host, seen: Seen = new Map()) {
     this.#known = new Map([...seen].map(([{ index }, observed]) => [index, observed]));
+    seen.clear();
     this.#resources = resources;
     this.#host = host;
   }

@@ -46,20 +46,11 @@ export async function runAssignment(work: ActiveWork, parts: WorkParts, isStoppe
   const host = hostFor({ id: assignment, hide, onOutput });
   const { next, changed, failed, fault } = work;
   const begun = await whereTheyStand(work, resources, parts);
+  // The commands of a former agent may have changed what was seen.
+  if (begun.size > 0) seen?.clear();
   // Where a former agent came as far as a failure, and did not get to say that this was the end, it says so.
   const applied = await applyCatalog(
-    // The commands of a former agent may have changed what was seen.
-    {
-      resources,
-      host,
-      owed: parts.owed,
-      next,
-      changed,
-      failed,
-      fault,
-      begun,
-      seen: begun.size === 0 ? seen : undefined,
-    },
+    { resources, host, owed: parts.owed, next, changed, failed, fault, begun, seen },
     hooksFor(work, catalog.undo, spare, parts, isStopped),
   );
   if (applied.outcome === 'cancelled' && isStopped()) return 'stopped';

@@ -120,7 +120,7 @@ async function actsFor(host: Host, { params, found }: Change, units: Units): Pro
   const clear =
     action === 'start' && unit.get('ActiveState') === 'failed' ? [act('reset-failed', name, 'nothing')] : [];
   const isOpen = !isMasked(unit);
-  // One process less. `--now` does not start what has only an init script.
+  // `--now` saves a process, but does not start a service that has only an init script.
   const isNative = found.is === 'present' && found.state.isNative === true;
   if (params.enabled && !isAsWanted && action === 'start' && clear.length === 0 && isOpen && isNative)
     return [{ params, argv: ['systemctl', 'enable', '--now', id], brings: 'enabled and up' }];
