@@ -6,7 +6,7 @@ import type { Bound } from './bound.ts';
 const AFTER_A_WRITE = 16;
 const GROWTH = 8;
 
-/** What a look found of each resource. */
+/** The state in which each resource was found. */
 export type Seen = Map<Bound, Observed<object>>;
 
 /**

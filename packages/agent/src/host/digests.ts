@@ -4,7 +4,7 @@ import type { Stats } from 'node:fs';
 export const stampOf = ({ dev, ino, size, mtimeMs, ctimeMs }: Stats): string =>
   `${dev} ${ino} ${size} ${mtimeMs} ${ctimeMs}`;
 
-/** Whether their stamps are equal, without making the texts. */
+/** Compares two stamps without formatting them. */
 export const haveSameStamp = (one: Stats, other: Stats): boolean =>
   one.dev === other.dev &&
   one.ino === other.ino &&

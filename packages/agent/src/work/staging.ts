@@ -4,7 +4,7 @@ import { type Bound, idOf } from '../engine/bound.ts';
 import { blankBound } from '../leftovers/blank-bound.ts';
 import { providerOf } from '../packs/provider-of.ts';
 import type { ActiveWork } from '../state/work.ts';
-import { absentAmong, readLasting, thoseThat } from './absent.ts';
+import { absentAmong, readLasting } from './absent.ts';
 import { pastOf, type Task } from './bind-work.ts';
 import type { WorkParts } from './parts.ts';
 
@@ -50,7 +50,8 @@ async function noteThere(
   of: { readonly assignment: string; readonly catalog: Sha256 },
   parts: WorkParts,
 ): Promise<void> {
-  const there = (await thoseThat('present', resources)).map((one) => ({ id: idOf(one), index: one.index }));
+  const present = [...(await readLasting(resources))].filter(([, { is }]) => is === 'present');
+  const there = present.map(([one]) => ({ id: idOf(one), index: one.index }));
   if (there.length > 0) parts.journal.append({ is: 'brought', ...of, resources: there });
 }
 

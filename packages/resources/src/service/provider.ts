@@ -19,7 +19,7 @@ export interface ServiceState {
   readonly masked?: boolean;
   /** It is masked, as its declaration says: never wanted, so never compared. */
   readonly isForbidden?: boolean;
-  /** It has a unit file of its own, and is not made from an init script: never wanted either. */
+  /** It has its own unit file, and is not generated from an init script. This is never compared. */
   readonly isNative?: boolean;
   /** What was asked for and is not yet done, as `restart: file:/etc/motd`. */
   readonly owed: readonly string[];

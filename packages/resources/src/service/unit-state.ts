@@ -17,7 +17,7 @@ export const PROPERTIES: readonly string[] = [
   'ActiveEnterTimestampMonotonic',
 ];
 
-/** No property of systemd's: it is set where `UnitFileState` was `generated`, and has been replaced by the answer of systemctl. */
+/** Our own property, not systemd's. It marks a generated unit, whose `UnitFileState` was replaced by the answer of `systemctl is-enabled`. */
 export const GENERATED_UNIT = 'rolecall:generated';
 
 /** Whether a unit exists and runs. */

@@ -35,7 +35,7 @@ export interface Library {
 /** The languages of zod's messages. All of them would be two fifths of each bundle, which is stored, and compiled by each evaluator. */
 type Languages = 'english' | 'all';
 
-/** What the code of a site may need: it reaches other languages through `z.locales`. */
+/** A site can reach other languages only through `z.locales`. */
 export const languagesFor = (code: string): Languages => (/\blocales\b/.test(code) ? 'all' : 'english');
 
 /** The library of this installation; made again only where something of it changed. */
