@@ -82,6 +82,7 @@ export { Secret, secretParam } from './secret.ts';
 export { servicesAuthority } from './services-authority.ts';
 export { defineSite, type HostInput, type Site, type SiteInput } from './site.ts';
 export { bytes, type Duration, duration, type Size, spanText } from './size.ts';
+export { type StartGuard, type StartGuardInput, startGuard } from './start-guard.ts';
 export { type Step, step } from './step.ts';
 export { fromTerraform, type TerraformMachine, type TerraformOptions } from './terraform.ts';
 export { label, type SecretOptions, type SiteContext, type Where, where } from './use.ts';

@@ -1,0 +1,189 @@
+#!/bin/sh
+# usage: rolecall-guard-NAME TASK    Keeps a cluster member from starting without its data.
+#   start     runs before each start of the service, and fails if the start is not safe
+#   check     prints why the service must stay down, and fails; changes nothing
+#   reset     accepts whatever is in the data directories now
+#   record    records the member once it has data, and advances its counter
+#   stopped, watch, clear    used by the units
+#
+# The record on the system disk holds a state, a random id and a counter, followed by the data directories. Each of those
+# holds a stamp with the id and the counter. Stamps are written first, so a stamp behind the record is an older copy.
+# shellcheck disable=SC2154 # Rolecall defines name, unit, advice and the role's commands in place of the next line.
+# SETTINGS
+set -u
+records=/var/lib/rolecall-guard
+reports=/run/rolecall-guard
+record=$records/$name
+report=$reports/$name.refused
+stamp=.rolecall-member
+REMOVED=10
+NOT_YET=75
+
+is_running() { systemctl is-active -q "$unit"; }
+last_line() { printf '%s\n' "$1" | tail -n 1 | cut -c 1-500; }
+
+# The service's account owns the data directories, so never write through an existing name.
+write() {
+  rm -f "$1.new" && printf '%s\n' "$2" | dd of="$1.new" conv=excl,fsync status=none && chmod 644 "$1.new" &&
+    mv -fT "$1.new" "$1" && sync "${1%/*}"
+}
+lock() { mkdir -p "$reports" && exec 9>"$reports/$name.lock" && flock -w 80 9; }
+
+# `controller doctor` reads the reports of all guards on a host from one file.
+publish() (
+  exec 8>"$reports/publish.lock" && flock -w 10 8 && write "$reports/refusals" "$(cat "$reports"/*.refused 2>/dev/null)"
+)
+set_report() { write "$report" "$(printf '%s\t%s\t%s' "$name" "$(printf '%s' "$1" | tr '\t\n' '  ')" "$2")" && publish; }
+clear_report() { [ ! -e "$report" ] || { rm -f "$report" && publish; }; }
+remedy() { echo "$advice To accept the data that is there now, run on the host: $0 reset"; }
+
+read_record() {
+  state=new id='' counter=0 recorded=''
+  [ -e "$record" ] || return 0
+  { read -r state id counter && recorded=$(cat); } <"$record" || state=damaged
+  case "$state $counter" in 'member '[0-9]* | 'rejoining '[0-9]* | 'removed '[0-9]*) ;; *) state=damaged ;; esac
+  case "$counter" in *[!0-9]*) state=damaged ;; esac
+}
+save_record() { mkdir -p "$records" && write "$record" "$(printf '%s %s %s\n%s' "$1" "$id" "$counter" "$recorded")"; }
+
+# Sets `verdict` and `problem` if this directory is not the one that was recorded.
+compare_stamp() {
+  found=''
+  [ ! -f "$1/$stamp" ] || found=$(head -c 100 "$1/$stamp")
+  case "$found" in
+    "$id "*[!0-9]* | "$id ") ;;
+    "$id "*)
+      [ "${found#* }" -ge "$counter" ] || verdict=stale problem="$1 is an older copy of this member's data"
+      return ;;
+  esac
+  if [ -z "$(find "$1/" -mindepth 1 -maxdepth 1 ! -name lost+found 2>/dev/null | head -n 1)" ]; then
+    verdict=lost problem="this member had data in $1, and the directory is empty or missing"
+  else
+    verdict=foreign problem="$1 is not the data directory that this member had"
+  fi
+}
+
+# Sets `verdict` to new, intact, lost, foreign, stale or unknown, and `problem` to a description.
+inspect() {
+  read_record
+  verdict=intact problem=''
+  [ "$state" != new ] || { verdict=new; return; }
+  [ "$state" != damaged ] || { verdict=unknown problem="the guard's record $record is damaged"; return; }
+  current=$(directories) || current=''
+  [ -n "$current" ] || { verdict=unknown problem='the data directories could not be determined'; return; }
+  output=$(has_data 2>&1)
+  status=$?
+  if [ "$status" -ge 124 ]; then
+    verdict=unknown problem="the check for data did not finish (exit status $status): $(last_line "$output")"
+  elif [ "$status" -ne 0 ]; then
+    verdict=lost problem="this member had data in $(printf '%s\n' "$current" | paste -sd ' '), and it is gone"
+  elif [ "$state" != rejoining ]; then
+    while read -r directory; do
+      if printf '%s\n' "$recorded" | grep -qxF -- "$directory"; then compare_stamp "$directory"; fi
+    done <<EOF
+$current
+EOF
+  fi
+}
+
+# Stamps the data directories and then the record. A new id makes every earlier copy of the data foreign.
+advance() {
+  case "$state" in new | rejoining) id=$(cat /proc/sys/kernel/random/uuid) counter=0 state=member ;; esac
+  counter=$((counter + 1)) recorded=''
+  current=$(directories) || return 1
+  while read -r directory; do
+    [ -d "$directory" ] || continue
+    write "$directory/$stamp" "$id $counter" || return 1
+    recorded=$(printf '%s\n%s' "$directory" "$recorded")
+  done <<EOF
+$current
+EOF
+  [ -n "$recorded" ] && save_record "$state"
+}
+
+refuse() {
+  echo "$name must not start: $1. $2" >&2
+  set_report "it must not start: $1" "$2"
+  # systemd tries again, which is how a member starts once its disk or its cluster is back. This paces the attempts.
+  sleep 3
+  exit 1
+}
+
+ask_cluster() {
+  output=$(is_member 2>&1)
+  case $? in
+    0) [ "$state" != removed ] || state=member ;;
+    "$NOT_YET") refuse "it is waiting for its cluster: $(last_line "$output")" "$advice" ;;
+    "$REMOVED")
+      # Remembered, because the others may be unreachable at the next boot.
+      if [ "$state" = new ]; then advance; fi
+      state=removed
+      save_record removed ;;
+  esac
+  [ "$state" != removed ] || verdict=removed problem='the cluster has removed or replaced this member'
+}
+
+start() {
+  lock || refuse 'another task of the guard does not end' "See: systemctl status rolecall-guard-$name"
+  inspect
+  # A member without data on its first start is the role's business.
+  if [ "$verdict" = new ] && ! has_data >/dev/null 2>&1; then clear_report; return 0; fi
+  case "$verdict" in new | intact) ask_cluster ;; esac
+  case "$verdict" in
+    # A full disk must not keep the service down.
+    new | intact) advance || echo "$name: the guard could not write its stamp" >&2 ;;
+    unknown) refuse "$problem" "$(remedy)" ;;
+    *)
+      [ "$can_rejoin" = yes ] || refuse "$problem" "$(remedy)"
+      output=$(rejoin "$verdict" 2>&1) || refuse "$problem, and it cannot rejoin: $(last_line "$output")" "$(remedy)"
+      echo "$name rejoins as a follower: $problem. $output" >&2
+      save_record rejoining ;;
+  esac
+  clear_report
+  return 0
+}
+
+record() {
+  lock || return 1
+  is_running || return 0
+  inspect
+  case "$verdict $state" in
+    'new new') has_data >/dev/null 2>&1 || return 0 ;;
+    'intact '*) ;;
+    'lost rejoining') return 0 ;;
+    *) set_report "it is running, but $problem" "$(remedy)"; return 0 ;;
+  esac
+  if advance; then clear_report; return 0; fi
+  set_report 'its start guard cannot write to the data directory or the system disk' 'Check whether a disk is full or read-only.'
+  return 1
+}
+
+check() {
+  inspect
+  case "$verdict $state" in 'intact removed') problem='the cluster has removed or replaced this member' ;; new* | intact*) return 0 ;; esac
+  if [ "$can_rejoin" = yes ] && [ "$verdict" != unknown ]; then
+    # It may still rejoin, unless the last attempt was refused.
+    [ -e "$report" ] && ! is_running || return 0
+    echo "$name: $(cut -f 2 "$report")" >&2
+  else
+    echo "$name must not start: $problem" >&2
+  fi
+  return 1
+}
+
+watch() {
+  while :; do
+    # A new process each time, so that an updated program takes effect without a restart.
+    "$0" record
+    read_record
+    case "$state" in new | rejoining) sleep 2 ;; *) sleep 15 ;; esac
+  done
+}
+
+case "${1:-}" in
+  start | check | record | watch) "$1" ;;
+  stopped) lock && inspect && if [ "$verdict $state" = 'intact member' ]; then advance; fi ;;
+  reset) lock && rm -f "$record" && clear_report ;;
+  clear) clear_report ;;
+  *) echo "usage: $0 start|check|reset|record" >&2; exit 2 ;;
+esac

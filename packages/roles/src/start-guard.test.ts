@@ -1,0 +1,206 @@
+import { spawnSync } from 'node:child_process';
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { parseGuardReports } from '@rolecall/protocol/start-guard';
+import { type StartGuardInput, startGuard } from './start-guard.ts';
+
+let root: string;
+const path = (...names: readonly string[]): string => join(root, ...names);
+const exits = (status: number, output = ''): readonly string[] => [
+  'sh',
+  '-c',
+  'echo "$2"; exit "$1"',
+  'sh',
+  `${status}`,
+  output,
+];
+
+beforeEach(() => {
+  root = mkdtempSync(join(tmpdir(), 'start-guard-'));
+  for (const name of ['bin', 'data', 'log']) mkdirSync(path(name));
+  writeFileSync(path('bin/systemctl'), `#!/bin/sh\ntest -e ${path('running')}\n`, { mode: 0o755 });
+  writeFileSync(path('bin/sleep'), '#!/bin/sh\n', { mode: 0o755 });
+});
+afterEach(() => rmSync(root, { recursive: true, force: true }));
+
+const input = (more: Partial<StartGuardInput> = {}): StartGuardInput => ({
+  name: 'db',
+  unit: 'db.service',
+  dataDirectories: [path('data'), path('log')],
+  hasData: ['test', '-e', path('data/rows')],
+  advice: "Run `controller replace`; it's $safe.",
+  ...more,
+});
+
+/** Runs the real guard with its state below the test's directory. */
+function guard(task: string, more: Partial<StartGuardInput> = {}) {
+  const script = startGuard(input(more)).before.find(({ kind }) => kind === 'file');
+  const text = String(script?.params.content)
+    .replace('=/var/lib/rolecall-guard', `=${path('records')}`)
+    .replace('=/run/rolecall-guard', `=${path('run')}`);
+  writeFileSync(path('guard'), text, { mode: 0o755 });
+  const env = { PATH: `${path('bin')}:${process.env.PATH}` };
+  const { status, stderr } = spawnSync('sh', [path('guard'), task], { env, encoding: 'utf8' });
+  return { status, stderr };
+}
+
+const passes = { status: 0, stderr: '' };
+const fails = (message: string) => ({ status: 1, stderr: expect.stringContaining(message) });
+const reports = () => parseGuardReports(readFileSync(path('run/refusals'), 'utf8'));
+const blank = (name: string): void => {
+  rmSync(path(name), { recursive: true });
+  mkdirSync(path(name, 'lost+found'), { recursive: true });
+};
+
+/** A running member gains the guard, and then stops. */
+function establish(): void {
+  writeFileSync(path('data/rows'), 'rows');
+  writeFileSync(path('running'), '');
+  expect(guard('record')).toEqual(passes);
+  rmSync(path('running'));
+}
+
+test('a member that never had data may start, and is not recorded before it has some', () => {
+  expect(guard('start')).toEqual(passes);
+  writeFileSync(path('running'), '');
+  expect(guard('record')).toEqual(passes);
+  expect(existsSync(path('records/db'))).toBe(false);
+});
+
+test('a member with its data starts again and again, also if nobody can say whether it is counted', () => {
+  establish();
+  for (const status of [0, 1, 127]) expect(guard('start', { isMember: exits(status) })).toEqual(passes);
+  expect(guard('check')).toEqual(passes);
+});
+
+test.each<[string, () => void, string]>([
+  ['a blank disk', () => blank('data'), 'and it is gone'],
+  ['a blank second disk', () => blank('log'), 'the directory is empty or missing'],
+  ['data deleted around the stamp', () => rmSync(path('data/rows')), 'and it is gone'],
+  ['data without a stamp', () => rmSync(path('data/.rolecall-member')), 'is not the data directory'],
+  [
+    "another member's data",
+    () => writeFileSync(path('data/.rolecall-member'), 'other 9\n'),
+    'is not the data directory',
+  ],
+  ['a damaged record', () => writeFileSync(path('records/db'), '\0\0'), 'is damaged'],
+])('%s keeps the member down until somebody accepts it', (_, damage, message) => {
+  establish();
+  damage();
+  expect(guard('check')).toEqual(fails(message));
+  expect(guard('start')).toEqual(fails(message));
+  expect(reports()).toEqual([
+    { service: 'db', problem: expect.stringContaining(message), advice: expect.stringContaining(input().advice) },
+  ]);
+  expect(guard('reset')).toEqual(passes);
+  expect(reports()).toEqual([]);
+  expect(guard('start')).toEqual(passes);
+});
+
+test.each(['start', 'record', 'stopped'])(
+  'a copy from before the last "%s" is refused, and the real data is not',
+  (task) => {
+    establish();
+    cpSync(path('data'), path('old'), { recursive: true });
+    writeFileSync(path('running'), '');
+    expect(guard(task)).toEqual(passes);
+    cpSync(path('data'), path('current'), { recursive: true });
+    cpSync(path('old'), path('data'), { recursive: true });
+    expect(guard('start')).toEqual(fails('is an older copy'));
+    expect(guard('stopped').status).toBe(0);
+    expect(guard('start')).toEqual(fails('is an older copy'));
+    cpSync(path('current'), path('data'), { recursive: true });
+    expect(guard('start')).toEqual(passes);
+    expect(reports()).toEqual([]);
+  },
+);
+
+test('a power cut between the stamps and the record does no harm', () => {
+  establish();
+  const record = readFileSync(path('records/db'));
+  expect(guard('start')).toEqual(passes);
+  writeFileSync(path('records/db'), record);
+  expect(guard('start')).toEqual(passes);
+});
+
+test('a stamp that cannot be written does not keep the member down', () => {
+  establish();
+  mkdirSync(path('data/.rolecall-member.new/full'), { recursive: true });
+  expect(guard('start')).toEqual({ status: 0, stderr: expect.stringContaining('could not write its stamp') });
+  expect(guard('check')).toEqual(passes);
+});
+
+test('the stamp is never written through a link', () => {
+  writeFileSync(path('victim'), 'untouched');
+  for (const name of ['.rolecall-member', '.rolecall-member.new']) symlinkSync(path('victim'), path('data', name));
+  establish();
+  expect(readFileSync(path('victim'), 'utf8')).toBe('untouched');
+});
+
+test('a removed member stays down while the cluster is unreachable, until the cluster counts it again', () => {
+  establish();
+  expect(guard('start', { isMember: exits(10) })).toEqual(fails('has removed or replaced'));
+  expect(guard('start', { isMember: exits(1) })).toEqual(fails('has removed or replaced'));
+  expect(guard('check')).toEqual(fails('has removed or replaced'));
+  expect(guard('start', { isMember: exits(0) })).toEqual(passes);
+  expect(guard('check')).toEqual(passes);
+});
+
+test('a member that waits for its cluster is reported, and does not fail the plan that could repair it', () => {
+  establish();
+  expect(guard('start', { isMember: exits(75, 'no peer replies') })).toEqual(fails('no peer replies'));
+  expect(reports()).toHaveLength(1);
+  expect(guard('check')).toEqual(passes);
+});
+
+test('a member rejoins if the role says so, and is recorded again once it has data', () => {
+  establish();
+  blank('data');
+  expect(guard('check', { rejoin: exits(1) })).toEqual(passes);
+  expect(guard('start', { rejoin: exits(1, 'no leader') })).toEqual(fails('cannot rejoin: no leader'));
+  expect(guard('check', { rejoin: exits(1) })).toEqual(fails('no leader'));
+  const rejoin = ['sh', '-c', 'echo "$2" >>"$1"', 'sh', path('reasons')];
+  expect([guard('start', { rejoin }).status, guard('start', { rejoin }).status]).toEqual([0, 0]);
+  expect(readFileSync(path('reasons'), 'utf8')).toBe('lost\nlost\n');
+  establish();
+  expect(guard('start')).toEqual(passes);
+});
+
+test('a check for data that cannot run is not taken for lost data', () => {
+  establish();
+  const rejoin = ['touch', path('rejoined')];
+  expect(guard('start', { hasData: [path('missing')], rejoin })).toEqual(fails('did not finish (exit status 127)'));
+  expect(existsSync(path('rejoined'))).toBe(false);
+});
+
+test('data that disappears under a running member is reported', () => {
+  establish();
+  writeFileSync(path('running'), '');
+  blank('data');
+  expect(guard('record')).toEqual(passes);
+  expect(reports()).toMatchObject([{ problem: expect.stringContaining('it is running, but') }]);
+});
+
+test('a directory that the role adds later is accepted, and guarded from then on', () => {
+  establish();
+  mkdirSync(path('more'));
+  const dataDirectories = { printedBy: ['printf', '%s\\n', path('data'), path('more')] };
+  expect(guard('start', { dataDirectories })).toEqual(passes);
+  blank('more');
+  expect(guard('start', { dataDirectories })).toEqual(fails(path('more')));
+});
+
+test('no resource of the guard restarts a service', () => {
+  const services = startGuard(input()).before.filter(({ kind }) => kind === 'service');
+  expect(services.map(({ params }) => params)).toEqual([{ name: 'rolecall-guard-db', enabled: true, running: true }]);
+});
+
+test.each<[Partial<StartGuardInput>, string]>([
+  [{ name: 'My DB' }, '`name` must start with a letter'],
+  [{ unit: 'db' }, '`unit` must end with ".service"'],
+  [{ dataDirectories: [] }, 'must not be empty'],
+  [{ dataDirectories: ['data'] }, 'must be an absolute path'],
+])('%j is refused', (more, message) => {
+  expect(() => startGuard(input(more))).toThrow(message);
+});
