@@ -6,7 +6,7 @@ const host = (name: string, more: object = {}) => ({ name, revoked: false, linke
 const run = (id: string, outcome: string) => ({ run: id, mode: 'apply', site: 'shop', finished: NOW - HOUR, outcome });
 const findings = (more: object): readonly string[] =>
   examine({
-    ...{ now: NOW, hosts: [host('a')], runs: [], locks: [], drift: [], backedUp: NOW - HOUR },
+    ...{ now: NOW, hosts: [host('a')], runs: [], locks: [], drift: [], backedUp: NOW - HOUR, guards: [] },
     ...more,
   } as unknown as Condition).map(({ what, todo }) => `${what} → ${todo}`);
 
@@ -34,4 +34,20 @@ test.each<[object, RegExp]>([
   ],
 ])('%j is said with what to do', (condition, said) => {
   expect(findings(condition)).toEqual([expect.stringMatching(said)]);
+});
+
+test('every report of a start guard is a finding with its advice', () => {
+  const content = 'etcd\tit must not start: no data\tReplace it.\nredis\tit is running, but blank\tMount it.\n';
+  expect(findings({ guards: [{ is: 'value', host: 'a', rows: [{ content }] }] })).toEqual([
+    'etcd on a: it must not start: no data → Replace it.',
+    'redis on a: it is running, but blank → Mount it.',
+  ]);
+  expect(findings({ guards: [{ is: 'value', host: 'a', rows: [{ content: '\n' }] }] })).toEqual([]);
+  expect(findings({ guards: [{ is: 'absent', host: 'a', reason: 'no such file' }] })).toEqual([]);
+});
+
+test('a connected host that does not reply is reported as unchecked', () => {
+  const guards = [{ is: 'unreachable', host: 'a', reason: 'timed out' }];
+  expect(findings({ guards })).toEqual([expect.stringMatching(/^could not check the start guards on a \(timed out\)/)]);
+  expect(findings({ guards, hosts: [host('a', { linked: false })] })).toEqual([]);
 });

@@ -1,4 +1,5 @@
-import type { HostRow, Output, RunRow, SiteDrift } from '@rolecall/protocol';
+import type { HostRow, LiveAnswer, Output, RunRow, SiteDrift } from '@rolecall/protocol';
+import { parseGuardReports } from '@rolecall/protocol/start-guard';
 import { since } from './views/since.ts';
 
 const DAY_MS = 86_400_000;
@@ -16,6 +17,8 @@ export interface Condition {
   readonly drift: readonly SiteDrift[];
   /** When the controller was backed up last; `null`: never, nothing: who asks may not know. */
   readonly backedUp: number | null | undefined;
+  /** Each host's reply when asked for the reports of its start guards. */
+  readonly guards: readonly LiveAnswer[];
 }
 
 /** What somebody should do, and why. */
@@ -32,12 +35,34 @@ const list = (names: readonly string[]): string =>
 
 /** Everything that is not as it should be, the most urgent first. */
 export const examine = (condition: Condition): readonly Finding[] => [
+  ...startGuards(condition),
   ...failedSites(condition),
   ...leftLocks(condition),
   ...hostsOf(condition),
   ...driftedSites(condition),
   ...backup(condition),
 ];
+
+function startGuards({ guards, hosts }: Condition): readonly Finding[] {
+  const reports = guards.flatMap((answer) =>
+    answer.is === 'value'
+      ? parseGuardReports(String(answer.rows[0]?.content ?? '')).map(({ service, problem, advice }) => ({
+          what: `${service} on ${answer.host}: ${problem}`,
+          todo: advice,
+        }))
+      : [],
+  );
+  // Offline hosts have a finding of their own.
+  const connected = new Set(hosts.filter(({ linked }) => linked).map(({ name }) => name));
+  const unchecked = guards.flatMap((answer) =>
+    (answer.is === 'unknown' || answer.is === 'unreachable') && connected.has(answer.host)
+      ? [`${answer.host} (${answer.reason})`]
+      : [],
+  );
+  if (unchecked.length === 0) return reports;
+  const todo = 'on the host: journalctl -u rolecall-agent';
+  return [...reports, { what: `could not check the start guards on ${list(unchecked)}`, todo }];
+}
 
 function failedSites({ runs, now }: Condition): readonly Finding[] {
   const last = Map.groupBy(

@@ -1,4 +1,5 @@
 import type { Access, Ask } from '@rolecall/protocol';
+import { START_GUARD_REPORTS } from '@rolecall/protocol/start-guard';
 import { ControllerError } from '../error.ts';
 
 /** Who may put a question, and what can be asked of its answers. */
@@ -33,7 +34,8 @@ export function rulesFor(ask: Ask): Rules {
       return { access: 'operate', what, fields: ['at', 'priority', 'program', 'text'] };
     case 'file':
       return {
-        access: 'operate',
+        // `controller doctor` reads the guards' reports, which every user of the host can read.
+        access: ask.path === START_GUARD_REPORTS ? 'view' : 'operate',
         what,
         fields: ask.as === undefined ? ['size', 'mode', 'content'] : ['size', 'mode', 'owner', 'group', 'sha256'],
       };

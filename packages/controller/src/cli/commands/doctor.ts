@@ -1,3 +1,5 @@
+import type { LiveAnswer } from '@rolecall/protocol';
+import { START_GUARD_REPORTS } from '@rolecall/protocol/start-guard';
 import type { Client } from '../client/client.ts';
 import { RefusedError } from '../client/client.ts';
 import type { Define } from '../define.ts';
@@ -8,19 +10,23 @@ import { printable } from '../views/printable.ts';
 
 const MOST_RUNS = 1_000;
 const MOST_AUDITED = 10_000;
+const GUARD_TIMEOUT_MS = 10_000;
 
 /** `controller doctor`: what is wrong, and what to do about it. */
 export const define: Define = (command, context) => {
   command.option('--json', 'print one JSON document').action(async (options: { readonly json?: boolean }) => {
     const client = openClient(context);
-    const [hosts, runs, locks, drift, backedUp] = await Promise.all([
+    const [hosts, runs, locks, drift, backedUp, guards] = await Promise.all([
       client.call('hosts.list', {}),
       client.call('runs.list', { limit: MOST_RUNS }),
       client.call('locks.list', {}),
       client.call('drift.list', {}),
       lastBackup(client),
+      guardReports(client),
     ]);
-    const findings = examine({ now: Date.now(), hosts, runs, locks, drift, backedUp });
+    const findings = examine({ now: Date.now(), hosts, runs, locks, drift, backedUp, guards: guards ?? [] });
+    if (guards === undefined)
+      context.stderr.write('Start guards were not checked: this token may not use query.live.\n');
     if (options.json === true) context.stdout.write(`${JSON.stringify({ schema: 'rolecall/doctor/1', findings })}\n`);
     else if (findings.length === 0) context.stdout.write('nothing needs attention\n');
     else for (const { what, todo } of findings) context.stdout.write(`${printable(what)}\n  → ${printable(todo)}\n`);
@@ -39,6 +45,20 @@ async function lastBackup(client: Client): Promise<number | null | undefined> {
         ? [Math.min(...rows.map(({ at }) => at))]
         : backups.map(({ at }) => at);
     return known.length === 0 ? null : Math.max(...known);
+  } catch (error) {
+    if (error instanceof RefusedError && error.code === 'not_allowed') return undefined;
+    throw error;
+  }
+}
+
+/** Asks every host for the reports of its start guards. Returns undefined if the token may not ask. */
+async function guardReports(client: Client): Promise<readonly LiveAnswer[] | undefined> {
+  const ask = { ask: 'file', path: START_GUARD_REPORTS } as const;
+  const question = { where: '*', ask, select: [], timeoutMs: GUARD_TIMEOUT_MS };
+  const answers: LiveAnswer[] = [];
+  try {
+    for await (const answer of client.stream('query.live', question)) answers.push(answer);
+    return answers;
   } catch (error) {
     if (error instanceof RefusedError && error.code === 'not_allowed') return undefined;
     throw error;
