@@ -123,12 +123,13 @@ function runBefore(database: Database, { site, term }: Created): Created | undef
   return undone === undefined ? undefined : runBefore(database, undone);
 }
 
-/** Who used each instance in a run: they go first on the way back. */
+/** Maps each instance to those that used it, which are rolled back first. Jobs are not undone, so nothing waits for one. */
 function usersIn(state: RunState): ReadonlyMap<InstanceId, readonly InstanceId[]> {
   const users = new Map<InstanceId, InstanceId[]>();
   for (const user of state.instances.values()) {
-    for (const { instance } of upstreamOf(state, user))
-      users.set(instance, [...(users.get(instance) ?? []), user.instance]);
+    if (user.job !== null) continue;
+    const used = upstreamOf(state, user).flatMap((other) => (other.job ? state.instances.ofUse(other.use) : [other]));
+    for (const { instance } of new Set(used)) users.set(instance, [...(users.get(instance) ?? []), user.instance]);
   }
   return users;
 }

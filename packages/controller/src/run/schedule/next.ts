@@ -4,6 +4,7 @@ import type { InstanceState } from '../state/instance-state.ts';
 import { patchIn } from '../state/intent.ts';
 import { isUnstaged } from '../state/standing.ts';
 import type { RunState } from '../state/state.ts';
+import { findDeadlock } from './deadlock.ts';
 import { ALONE, type Environment } from './environment.ts';
 import { whyNot } from './gates/gates.ts';
 import { lock, lockedForGood } from './gates/lock.ts';
@@ -33,12 +34,15 @@ export type Move =
 /** All that can be done now, in the order of the run. Pure. */
 export function nextMoves(run: RunState, environment: Environment = ALONE): readonly Move[] {
   const index = new RoundIndex(run, environment);
-  return run.instances.values().flatMap((instance) => {
+  const moves = run.instances.values().flatMap((instance) => {
     const move = moveOf(instance, index);
     if (move === undefined) return [];
     index.note(after(instance, move));
     return [move];
   });
+  if (moves.length > 0) return moves;
+  const deadlock = findDeadlock(index);
+  return deadlock?.instances.map((instance) => end(instance, 'failed', deadlock.fault)) ?? [];
 }
 
 /** What the later moves of one round see of an earlier one: two instances of one host must not start together. */

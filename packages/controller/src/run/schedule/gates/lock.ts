@@ -12,7 +12,8 @@ export const lock: Gate = {
   holds(instance, index) {
     const obstacle = index.obstacleTo(instance);
     if (obstacle === undefined) return undefined;
-    return { reason: describe(obstacle), by: obstacle.elsewhere === undefined ? obstacle.holder : undefined };
+    const external = obstacle.elsewhere?.open === true;
+    return { reason: describe(obstacle), by: obstacle.elsewhere === undefined ? obstacle.holder : undefined, external };
   },
 };
 

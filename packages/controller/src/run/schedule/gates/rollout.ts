@@ -19,6 +19,7 @@ export const rollout: Gate = {
       return {
         reason: `${down?.instance} is down or being changed, and only ${most} may be at once`,
         by: down?.instance,
+        external: away.length > 0,
       };
     }
     const before = tally?.first('ahead');

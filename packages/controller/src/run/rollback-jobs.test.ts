@@ -1,0 +1,24 @@
+import { bedForEach } from '../testing/bed.ts';
+import { all, contentOf, outcomes } from '../testing/controller.ts';
+import { answerFrom } from '../testing/said.ts';
+
+const bed = bedForEach();
+
+test('a rollback of a role with jobs ends, and undoes the users of a job before its cluster', async () => {
+  const { controller } = bed;
+  for (const agent of bed.agents.values()) {
+    agent.prints = 'token\n';
+    agent.behaviour.answer = (ask) => answerFrom({ '/key': '1', '/data': 'done', '/bucket': 'there' }, ask);
+  }
+  const bundle = controller.services.blobs.put(await contentOf('jobs'));
+  const run = await controller.apply(await controller.plan({ bundle }));
+  await controller.finished(run);
+
+  const plan = await controller.plan({ bundle, intent: { is: 'undo', run } });
+  const events = await controller.finished(await controller.apply(plan));
+
+  expect(outcomes(events)).toMatchObject({ 'db@a': 'changed', 'db@b': 'changed', 'db@c': 'changed' });
+  const order = all(events, 'ended').map(({ instance }) => instance as string);
+  expect(order.slice(0, 2).sort()).toEqual(['late@d', 'web@d']);
+  expect(bed.agent('a').has('file:/etc/db')).toBe(false);
+}, 60_000);
