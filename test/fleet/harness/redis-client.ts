@@ -4,6 +4,7 @@ import { type Login, type RedisConnection, redisConnection } from './redis-conne
 export interface RedisClient extends Disposable {
   /** Rejects where it was not acknowledged within its time. */
   put(key: string, value: string): Promise<void>;
+  delete(key: string): Promise<void>;
   get(key: string): Promise<string | undefined>;
   /** How many keys begin so. */
   count(prefix: string): Promise<number>;
@@ -22,7 +23,14 @@ const ELSEWHERE = /^(READONLY|LOADING|MASTERDOWN|NOREPLICAS)/;
 const REFUSED = /^[A-Z]+ /;
 
 /** `operationMs` is how long an operation is tried again: a handing over takes less than ten seconds, a failover as long as the sentinels take. */
-export function redisClient(sentinels: readonly string[], login: Login, operationMs = 10_000): RedisClient {
+export function redisClient(
+  sentinels: readonly string[] | (() => readonly string[]),
+  login: Login & {
+    /** A write counts as acknowledged only once this many replicas have it. */
+    readonly replicas?: number;
+  },
+  operationMs = 10_000,
+): RedisClient {
   let connection: RedisConnection | undefined;
   const interruptions: string[] = [];
   let longestMs = 0;
@@ -31,10 +39,17 @@ export function redisClient(sentinels: readonly string[], login: Login, operatio
     connection = undefined;
   };
   const once = async (words: readonly string[]) => {
-    connection ??= await toPrimary(sentinels, login);
+    if (connection === undefined) {
+      const opened = await toPrimary(typeof sentinels === 'function' ? sentinels() : sentinels, login);
+      // Another operation may have connected meanwhile.
+      if (connection === undefined) connection = opened;
+      else opened[Symbol.dispose]();
+    }
     const asked = connection;
     try {
-      return await asked.ask(...words);
+      const reply = await asked.ask(...words);
+      if (words[0] === 'SET' || words[0] === 'DEL') await replicated(asked, login.replicas ?? 0);
+      return reply;
     } catch (error) {
       interruptions.push(`${words[0]}: ${(error as Error).message}`);
       throw error;
@@ -60,6 +75,9 @@ export function redisClient(sentinels: readonly string[], login: Login, operatio
     put: async (key, value) => {
       await ask('SET', key, value);
     },
+    delete: async (key) => {
+      await ask('DEL', key);
+    },
     get: async (key) => {
       const value = await ask('GET', key);
       return typeof value === 'string' ? value : undefined;
@@ -73,6 +91,12 @@ export function redisClient(sentinels: readonly string[], login: Login, operatio
     },
     [Symbol.dispose]: drop,
   };
+}
+
+/** WAIT covers everything that the primary had when this connection last sent a command. */
+async function replicated(connection: RedisConnection, replicas: number): Promise<void> {
+  if (replicas === 0 || Number(await connection.ask('WAIT', `${replicas}`, '2000')) >= replicas) return;
+  throw new Error(`fewer than ${replicas} replicas acknowledged the write`);
 }
 
 /** The server that the first sentinel that answers names, where that server says itself that it is primary. */

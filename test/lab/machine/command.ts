@@ -17,6 +17,8 @@ export interface CommandResult {
 export interface CommandOptions {
   readonly input?: string | Uint8Array | Readable;
   readonly timeoutMs?: number;
+  /** Called with each chunk of standard error while the command runs. */
+  readonly onStderr?: (chunk: Buffer) => void;
 }
 
 /** The caller's PATH and the folders of system programs, which not every root login has. */
@@ -39,6 +41,7 @@ export async function run(argv: readonly string[], options: CommandOptions = {})
   const child = spawn(program, rest, { detached: true, stdio: 'pipe', env: { ...process.env, PATH: systemPath() } });
   const closed = once(child, 'close') as Promise<[number | null, NodeJS.Signals | null]>;
   const output = collectOutput(child, () => killGroup(child));
+  if (options.onStderr) child.stderr.on('data', options.onStderr);
   const timer = setTimeout(() => {
     output.stop('timeout', `was stopped after ${timeoutMs / 1000} s`);
   }, timeoutMs);

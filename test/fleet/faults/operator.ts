@@ -1,0 +1,93 @@
+import { setTimeout as pause } from 'node:timers/promises';
+import type { CommandOptions } from '../../lab/machine/command.ts';
+import type { TrialCluster } from './cluster.ts';
+
+/** A command that takes longer counts as a run that never ends. */
+const COMMAND_MS = 20 * 60_000;
+const ATTEMPTS = 8;
+const RETRY_MS = 10_000;
+
+/** How a `controller` command ended. */
+export interface Outcome {
+  readonly exitCode: number;
+  readonly output: string;
+}
+
+/**
+ * The complete commands that a message advises. Commands with a placeholder are left out, and so are those with which
+ * an operator gives up or accepts a loss, such as `locks release` and `jobs done`.
+ */
+export function advisedCommands(output: string, hosts: readonly string[]): readonly (readonly string[])[] {
+  const recipes = output.matchAll(/controller replace ([\w-]+@([\w-]+))(?: ([\w[<-]+))?/g);
+  const jobs = output.matchAll(/controller jobs again ([\w.@-]*\w)/g);
+  return [
+    ...[...jobs].map(([, job = '']) => ['jobs', 'again', job]),
+    ...[...recipes].flatMap(([, member = '', host = '', next = '']) =>
+      !hosts.includes(host) || /^[A-Z<]/.test(next)
+        ? []
+        : [['replace', member, ...(hosts.includes(next) ? [next] : []), '-y']],
+    ),
+  ];
+}
+
+/** Uses Rolecall as a person would who knows nothing but what its messages say. */
+export class Operator {
+  readonly #cluster: TrialCluster;
+  readonly #log: (line: string) => void;
+
+  constructor(cluster: TrialCluster, log: (line: string) => void) {
+    this.#cluster = cluster;
+    this.#log = log;
+  }
+
+  async run(words: readonly string[], options: CommandOptions = {}): Promise<Outcome> {
+    this.#log(`controller ${words.join(' ')}`);
+    const { exitCode, stdout, stderr } = await this.#cluster.fleet.cli(words, { timeoutMs: COMMAND_MS, ...options });
+    const output = `${stderr}${stdout}`;
+    this.#log(exitCode === 0 ? 'exit 0' : `exit ${exitCode}\n${output.split('\n').slice(-40).join('\n')}`);
+    return { exitCode, output };
+  }
+
+  /** Returns a command's plan as JSON. It is refused until the cluster has noticed a member that was just switched off. */
+  async preview(words: readonly string[]): Promise<string> {
+    for (let attempt = 1; ; attempt++) {
+      const { exitCode, output } = await this.run([...words, '--check', '--json']);
+      // 8: a host is offline.
+      if (exitCode === 0 || exitCode === 8) return output;
+      if (attempt === ATTEMPTS)
+        throw new Error(`controller ${words.join(' ')} is refused before any fault:\n${output}`);
+      await pause(RETRY_MS);
+    }
+  }
+
+  /** Runs a command until it succeeds, and follows its advice in between. `first` is an attempt that was already made. */
+  async complete(words: readonly string[], first?: Outcome): Promise<Outcome> {
+    let outcome = first ?? (await this.run(words));
+    for (let attempt = 1; outcome.exitCode !== 0; attempt++) {
+      if (attempt === ATTEMPTS) {
+        throw new Error(`controller ${words.join(' ')} still fails after following its advice:\n${outcome.output}`);
+      }
+      await this.#cluster.settle();
+      // The first retry comes before any advice, because the fault that caused the message has ended since.
+      if (attempt > 1) await this.#follow(outcome.output, words);
+      await pause(RETRY_MS);
+      outcome = await this.run(words);
+    }
+    return outcome;
+  }
+
+  async #follow(output: string, failed: readonly string[], depth = 2): Promise<void> {
+    for (const { when, follow } of this.#cluster.subject.advice ?? []) {
+      const match = when.exec(output);
+      if (match === null) continue;
+      this.#log(`following the advice "${match[0]}"`);
+      await follow(this.#cluster, match);
+      return;
+    }
+    const hosts = this.#cluster.fleet.lab.hosts.map(({ name }) => name);
+    const advised = advisedCommands(output, hosts).find((words) => words[0] !== failed[0] || words[1] !== failed[1]);
+    if (advised === undefined) return;
+    const outcome = await this.run(advised);
+    if (outcome.exitCode !== 0 && depth > 1) await this.#follow(outcome.output, advised, depth - 1);
+  }
+}

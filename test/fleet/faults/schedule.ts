@@ -1,0 +1,46 @@
+import { createHash } from 'node:crypto';
+import { FAULTS, type FaultName, type ProcedureName, type Scenario, type Subject } from './subject.ts';
+
+/** What a seed picks. */
+export interface Schedule {
+  readonly procedure: ProcedureName;
+  readonly fault: FaultName;
+  /** How far the procedure has come when the fault starts, from 0 to 1. */
+  readonly moment: number;
+  /** Picks the member, from 0 to 1. */
+  readonly member: number;
+  /** Overrides the moment and the member. */
+  readonly scenario?: Scenario;
+}
+
+const fraction = (seed: number, purpose: string): number =>
+  createHash('sha256').update(`${seed} ${purpose}`).digest().readUInt32BE() / 2 ** 32;
+
+/**
+ * Procedures and faults are walked rather than drawn, so that the first eight seeds cover all of them. Each further
+ * round through the faults starts at the next procedure, so that every pair comes up.
+ */
+export function scheduleOf(
+  seed: number,
+  { procedures, replacesInPlace }: Pick<Subject, 'procedures' | 'replacesInPlace'>,
+): Schedule {
+  // A host that is replaced in place no longer exists, so it cannot return.
+  const canReturn = procedures.includes('replace') && replacesInPlace !== true;
+  const faults = FAULTS.filter((fault) => canReturn || fault !== 'returning host');
+  const round = Math.floor(seed / faults.length);
+  const step = seed % faults.length;
+  return {
+    procedure: procedures[(step + round) % procedures.length] as ProcedureName,
+    fault: faults[step] as FaultName,
+    moment: fraction(seed, 'moment'),
+    member: fraction(seed, 'member'),
+  };
+}
+
+/** Returns the schedule of a trial, which is named by a seed or as one of the subject's scenarios. */
+export function scheduleFor(trial: string, subject: Subject): Schedule {
+  if (/^\d+$/.test(trial)) return scheduleOf(Number(trial), subject);
+  const scenario = subject.scenarios?.[trial];
+  if (scenario === undefined) throw new Error(`${subject.use} has no scenario "${trial}"`);
+  return { procedure: scenario.procedure, fault: scenario.fault, moment: 0, member: 0, scenario };
+}

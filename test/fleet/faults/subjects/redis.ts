@@ -1,0 +1,45 @@
+import { succeed } from '../../harness/commands.ts';
+import { redisClient } from '../../harness/redis-client.ts';
+import { redisConnection } from '../../harness/redis-connection.ts';
+import { type Subject, siteText } from '../subject.ts';
+
+const LOGIN = { password: 'password-of-the-fault-trials' };
+
+async function ask(address: string, port: number, ...words: readonly string[]): Promise<string> {
+  using connection = await redisConnection(address, port, LOGIN, 5_000);
+  return String(await connection.ask(...words));
+}
+
+export const subject: Subject = {
+  use: 'redis',
+  procedures: ['grow', 'shrink', 'replace', 'move', 'setting', 'rollback', 'restore'],
+  trials: 12,
+  sizes: [3, 5],
+  unit: 'redis-server.service',
+  dataDisk: '/var/lib/redis',
+  cachedPackages: ['redis-server', 'redis-sentinel'],
+  prepare: (fleet) => succeed(fleet, ['secrets', 'set', 'redis/password'], { input: LOGIN.password }),
+  site: ({ members, isChanged }) =>
+    siteText(
+      members,
+      "import { redis } from '@rolecall/redis';",
+      `redis.on(members, { password: secret('redis/password'), metrics: false, maxClients: ${isChanged ? 5000 : 4000} });`,
+    ),
+  commands: { restore: ({ site }) => ['restore', 'redis', '--from', 'redis.rdb', '--site', site] },
+  connect({ fleet }) {
+    return redisClient(() => fleet.lab.hosts.map(({ address }) => address), { ...LOGIN, replicas: 1 });
+  },
+  async health({ fleet, shape: { members } }) {
+    const addresses = members.map((name) => fleet.host(name).address);
+    const replication = await Promise.all(addresses.map((address) => ask(address, 6379, 'INFO', 'replication')));
+    const sentinels = await Promise.all(addresses.map((address) => ask(address, 26_379, 'INFO', 'sentinel')));
+    const primaries = replication.filter((info) => info.includes('role:master'));
+    const counts = `slaves=${members.length - 1},sentinels=${members.length}`;
+    const isHealthy =
+      primaries.length === 1 &&
+      primaries[0]?.match(/state=online/g)?.length === members.length - 1 &&
+      replication.every((info) => !/^slave_priority:0/m.test(info)) &&
+      sentinels.every((info) => info.includes('status=ok') && info.includes(counts));
+    return isHealthy || [...replication, ...sentinels].join('\n');
+  },
+};

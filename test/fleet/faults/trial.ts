@@ -1,0 +1,126 @@
+import { until } from '../harness/fleet.ts';
+import { TrialCluster } from './cluster.ts';
+import { faults } from './faults.ts';
+import { type Anomalies, History } from './history.ts';
+import { runWithFault } from './moment.ts';
+import { Operator } from './operator.ts';
+import { applyWords, type Prepared, procedures, type Stage } from './procedures.ts';
+import type { Schedule } from './schedule.ts';
+import type { Store, Subject } from './subject.ts';
+
+const FIRST_WRITES = 60;
+/** An apply that changes nothing does not wait for a member that is still catching up. */
+const HEALTHY_MS = 120_000;
+
+export interface Verdict extends Anomalies {
+  /** The numbers of keys that were verified as present and as deleted. */
+  readonly present: number;
+  readonly deleted: number;
+}
+
+type Log = (line: string) => void;
+
+/** Runs one trial. Throws if a run does not end, if following the advice does not help, or if the cluster ends unhealthy. */
+export async function runTrial(subject: Subject, schedule: Schedule, log: Log): Promise<Verdict> {
+  const sizes = schedule.scenario?.sizes ?? subject.sizes;
+  await using cluster = await TrialCluster.start({ ...subject, sizes }, sizes[schedule.procedure === 'shrink' ? 1 : 0]);
+  try {
+    return await exercise(cluster, schedule, log);
+  } catch (error) {
+    await logJournals(cluster, log);
+    throw error;
+  }
+}
+
+async function exercise(cluster: TrialCluster, schedule: Schedule, log: Log): Promise<Verdict> {
+  const operator = new Operator(cluster, log);
+  const first = await operator.run(applyWords(cluster));
+  if (first.exitCode !== 0) throw new Error(`the first apply failed:\n${first.output}`);
+  const store = await cluster.subject.connect(cluster);
+  const history = new History();
+  const pick = (hosts: readonly string[]): string => hosts[Math.floor(schedule.member * hosts.length)] as string;
+  let stop = async (): Promise<void> => {};
+  try {
+    await write(history, store);
+    const stage = { cluster, operator, history, pick };
+    stop = history.run(store);
+    const prepared = await disturb(stage, schedule, log);
+    // The cluster does not exist for a while during a restore.
+    if (schedule.procedure === 'restore') await stop();
+    await prepared.finish?.();
+    await forgetDeadHosts(stage);
+    await operator.complete(applyWords(cluster));
+    await requireHealthy(cluster);
+    await stop();
+    await write(history, store);
+    return { ...(await history.verify(store)), present: history.count('present'), deleted: history.count('deleted') };
+  } finally {
+    await stop();
+    store[Symbol.dispose]?.();
+  }
+}
+
+/** Fails unless the service acknowledges writes, so that a trial cannot pass without data. */
+async function write(history: History, store: Store): Promise<void> {
+  let acknowledged = 0;
+  await until('the service acknowledges writes', async () => {
+    while (acknowledged < FIRST_WRITES && (await history.step(store))) acknowledged++;
+    return acknowledged === FIRST_WRITES;
+  });
+}
+
+/** Prepares the procedure, runs its command with the fault in the middle, and gets the command to succeed. */
+async function disturb(stage: Stage, schedule: Schedule, log: Log): Promise<Prepared> {
+  const { cluster, operator } = stage;
+  const { procedure, fault, member, scenario } = schedule;
+  await scenario?.before?.(cluster);
+  const earlier = fault === 'returning host' && procedure !== 'replace' ? await replaceFirst(stage) : undefined;
+  const original = cluster.shape.members;
+  if (fault === 'old disk') for (const name of original) await cluster.disk(name).saveImage();
+  const prepared = await procedures[procedure](stage);
+  const running = cluster.fleet.lab.hosts.filter((host) => host.isRunning()).map(({ name }) => name);
+  const losesDisk = fault === 'blank disk' || fault === 'old disk';
+  const candidates = (losesDisk ? prepared.expendable : undefined) ?? running;
+  // Not the pick of the procedure, or the fault would always strike the member that moves.
+  const victim = scenario?.victim ?? candidates[Math.floor(((member * 7) % 1) * candidates.length)];
+  const host = fault === 'returning host' ? (earlier ?? prepared.replaced) : victim;
+  if (host === undefined) throw new Error('no host was replaced, so none can return');
+  if (fault === 'old disk' && (!original.includes(host) || prepared.expendable)) await cluster.disk(host).saveImage();
+  const outcome = await runWithFault(stage, prepared.words, schedule, async (when) => {
+    log(`fault: ${fault} on ${host}, ${when}`);
+    await faults[fault](cluster, host);
+    log('the fault has ended');
+  });
+  await cluster.settle();
+  await operator.complete(prepared.words, outcome);
+  return prepared;
+}
+
+/** Replaces a member without any fault, so that its host can return during another procedure. */
+async function replaceFirst(stage: Stage): Promise<string | undefined> {
+  const { words, finish, replaced } = await procedures.replace(stage);
+  await stage.operator.complete(words);
+  await finish?.();
+  return replaced;
+}
+
+/** The manual says to revoke a host that is gone for good. */
+async function forgetDeadHosts({ cluster, operator }: Stage): Promise<void> {
+  for (const host of cluster.fleet.lab.hosts) if (!host.isRunning()) await operator.run(['hosts', 'revoke', host.name]);
+}
+
+function requireHealthy(cluster: TrialCluster): Promise<void> {
+  const isHealthy = async (): Promise<boolean> => {
+    const health = await cluster.subject.health(cluster);
+    if (health !== true) throw new Error(health);
+    return true;
+  };
+  return until('the cluster is healthy, although the last apply exited with 0', isHealthy, HEALTHY_MS);
+}
+
+async function logJournals({ fleet, subject }: TrialCluster, log: Log): Promise<void> {
+  for (const host of fleet.lab.hosts.filter((one) => one.isRunning())) {
+    const { stdout } = await host.exec(['journalctl', '-u', subject.unit, '-n', '25', '--no-pager']);
+    log(`journal of ${host.name}:\n${stdout}`);
+  }
+}
