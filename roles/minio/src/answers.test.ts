@@ -8,7 +8,7 @@ import {
   isWhole,
   logsIn,
   policyIs,
-  readDeployment,
+  readDeployments,
   readPools,
 } from './answers.ts';
 import { poolsText } from './config.ts';
@@ -50,8 +50,8 @@ test('the drives of a hundred hosts with 16 each fit into an answer', () => {
 });
 
 test('a drive says which cluster it belongs to', () => {
-  expect(readDeployment(file('{"version":"1","format":"xl","id":"5f0c","xl":{}}'))).toBe('5f0c');
-  expect(readDeployment(file('not json'))).toBeUndefined();
+  expect(readDeployments(said('5f0c\nblank\nunreadable\n'))).toEqual(['5f0c', null]);
+  expect(readDeployments(said('', 2))).toBeUndefined();
 });
 
 describe('whether all is there', () => {

@@ -32,14 +32,13 @@ export function readPools({ content }: RawAnswers['file']): readonly ToldPool[] 
   }));
 }
 
-/** The cluster that a drive belongs to, as it says itself; nothing where it belongs to none. */
-export function readDeployment({ content }: RawAnswers['file']): string | undefined {
-  try {
-    const { id } = JSON.parse(content) as { readonly id?: unknown };
-    return typeof id === 'string' && id !== '' ? id : undefined;
-  } catch {
-    return undefined;
-  }
+/** Parses `drives deployments`: the deployment ID on each drive, or null for a blank one. Omits unreadable drives. */
+export function readDeployments({ exitCode, stdout }: Said): readonly (string | null)[] | undefined {
+  if (exitCode !== 0) return undefined;
+  return stdout
+    .trim()
+    .split('\n')
+    .flatMap((line) => (line === 'unreadable' ? [] : [line === 'blank' ? null : line]));
 }
 
 /** Whether this host's own member answers, as `mc ping` says. */

@@ -46,7 +46,7 @@ ExecStartPre=-+${MEMBER} names
 };
 
 /** The environment that must be the same on all members: they look at one another's before they work together. */
-export function sharedText(params: Params, pools: readonly Pool[]): string {
+export function sharedSettings(params: Params, pools: readonly Pool[]): Readonly<Record<string, string>> {
   const parity = parityOf(params, pools);
   const settings = {
     MINIO_BROWSER: 'off',
@@ -56,8 +56,12 @@ export function sharedText(params: Params, pools: readonly Pool[]): string {
     ...(parity > 0 ? { MINIO_STORAGE_CLASS_STANDARD: `EC:${parity}` } : {}),
     ...params.settings,
   };
-  return environmentFile(Object.fromEntries(Object.entries(settings).sort(([one], [other]) => (one < other ? -1 : 1))));
+  return Object.fromEntries(Object.entries(settings).sort(([one], [other]) => (one < other ? -1 : 1)));
 }
+
+/** The content of shared.env. */
+export const sharedText = (params: Params, pools: readonly Pool[]): string =>
+  environmentFile(sharedSettings(params, pools));
 
 /** Ready only once enough members answer; what stands here may differ from member to member, so they are restarted one by one for it. */
 export const unitText = (

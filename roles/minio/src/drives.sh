@@ -1,9 +1,11 @@
 #!/bin/sh
-# What the drives of a host are like. Changes nothing.
+# What the drives of a host are like.
 # usage: drives are-of KIND DRIVE...      Whether those that hold data were made for this kind of MinIO: xl, or xl-single for a drive alone.
 #        drives are-mounted DRIVE...      Whether each is on another file system than the root folder, or will be.
 #        drives are-owned-by ACCOUNT DRIVE    Whether the data on it belongs to that account.
 #        drives have-apart FOLDER DRIVE   Whether the folder above belongs to root, or at least to somebody else than the drive.
+#        drives deployments DRIVE...      Prints a line for each drive: its deployment ID, "blank" or "unreadable".
+#        drives give-to ACCOUNT DRIVE     Changes the owner of the data. This is the only task that writes.
 format=.minio.sys/format.json
 task=$1
 shift
@@ -18,12 +20,25 @@ case $task in
   are-mounted)
     for path; do
       while [ ! -e "$path" ]; do path=$(dirname "$path"); done
-      [ "$(stat -c %d "$path")" != "$(stat -c %d /)" ] || exit 1
+      device=$(stat -c %d "$path") && [ "$device" != "$(stat -c %d /)" ] || exit 1
     done
     ;;
-  are-owned-by) [ "$(stat -c %U "$2/$format")" = "$1" ] ;;
+  deployments)
+    for drive; do
+      if text=$(LC_ALL=C cat "$drive/$format" 2>&1); then
+        id=$(printf '%s' "$text" | sed -n 's/.*"id":"\([^"]*\)".*/\1/p')
+        echo "${id:-unreadable}"
+      else
+        case $text in *'No such file or directory') echo blank ;; *) echo unreadable ;; esac
+      fi
+    done
+    ;;
+  are-owned-by) [ ! -e "$2/$format" ] || [ "$(stat -c %U "$2/$format")" = "$1" ] ;;
+  # format.json goes last, so that are-owned-by fails after an interruption.
+  give-to) find -H "$2" ! -path "$2/$format" -exec chown -h "$1:$1" {} + && chown "$1:$1" "$2/$format" ;;
   have-apart)
     owner=$(stat -c %U "$1")
     [ "$owner" = root ] || [ "$owner" != "$(stat -c %U "$2")" ]
     ;;
+  *) exit 2 ;;
 esac

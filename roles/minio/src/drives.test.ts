@@ -31,6 +31,28 @@ test('a drive that is not there yet is judged by the folder that it will be in',
   expect(holds('are-mounted', '/proc/not/there', '/not/there')).toBe(false);
 });
 
+test('tells blank drives from formatted and unreadable ones', () => {
+  const formatted = drive('formatted');
+  writeFileSync(join(formatted, '.minio.sys/format.json'), '{"version":"1","format":"xl","id":"5f0c","xl":{}}');
+  const broken = drive('broken');
+  mkdirSync(join(broken, '.minio.sys/format.json'));
+  const drives = [formatted, drive('blank'), join(folder, 'missing'), broken, drive('without-id', 'xl')];
+  const { stdout } = spawnSync('sh', ['-c', DRIVES, 'drives', 'deployments', ...drives], { encoding: 'utf8' });
+  expect(stdout).toBe('5f0c\nblank\nblank\nunreadable\nunreadable\n');
+});
+
+test('changes the owner of format.json last, and not at all if another file failed', () => {
+  const own = drive('own', 'xl');
+  writeFileSync(join(own, 'object'), '');
+  const give = (status: number): string => {
+    writeFileSync(join(folder, 'chown'), `#!/bin/sh\necho "$*"\nexit ${status}\n`, { mode: 0o755 });
+    const env = { PATH: `${folder}:${process.env.PATH}` };
+    return spawnSync('sh', ['-c', DRIVES, 'drives', 'give-to', 'minio', own], { encoding: 'utf8', env }).stdout;
+  };
+  expect(give(0)).toMatch(/^.*own\/object.*\n.*format\.json\n$/);
+  expect(give(1)).not.toContain('format.json');
+});
+
 test('data belongs to an account, and the folder above it to root or another', () => {
   const own = drive('own', 'xl');
   expect(holds('are-owned-by', userInfo().username, own)).toBe(true);

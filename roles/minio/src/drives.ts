@@ -1,4 +1,14 @@
-import { assert, command, type Declared, directory, type Host, type HostContext, programText } from '@rolecall/roles';
+import {
+  ask,
+  assert,
+  command,
+  type Declared,
+  directory,
+  type Host,
+  type HostContext,
+  programText,
+} from '@rolecall/roles';
+import { readDeployments } from './answers.ts';
 import { isAlone } from './config.ts';
 import type { Params } from './params.ts';
 import { ACCOUNT } from './places.ts';
@@ -9,12 +19,21 @@ const FORMAT = '.minio.sys/format.json';
 const DRIVES = programText(new URL('./drives.sh', import.meta.url));
 const look = (...words: readonly string[]): string[] => ['sh', '-c', DRIVES, 'drives', ...words];
 
+const READ_MS = 20_000;
 /** There may be very many files on the drives. */
 const GIVE_MS = 24 * 3_600_000;
 
 /** What the first drive of a host says of itself and its cluster. */
 export const formatOn = ({ params, host, peers }: HostContext<Params>): string =>
   `${poolOf(poolsOf(params, peers), host).drives[0]}/${FORMAT}`;
+
+/** Asks a host which deployment each of its drives belongs to. */
+export const askDeployments = ({ params, host, peers }: HostContext<Params>) =>
+  ask.command(look('deployments', ...poolOf(poolsOf(params, peers), host).drives), {
+    reads: 'everything',
+    timeoutMs: READ_MS,
+    parse: readDeployments,
+  });
 
 const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/'));
 
@@ -46,7 +65,7 @@ export function given(host: Host, pools: readonly Pool[], { adopts = [] }: Decis
     ),
     ...own.map((drive) =>
       command(`give the data in ${drive} to ${ACCOUNT}`, {
-        argv: ['chown', '-R', `${ACCOUNT}:${ACCOUNT}`, drive],
+        argv: look('give-to', ACCOUNT, drive),
         unless: look('are-owned-by', ACCOUNT, drive),
         timeoutMs: GIVE_MS,
         onInterrupted: 'rerun',

@@ -3,8 +3,8 @@
 #   whole                    asks for both quorums, then prints how each server and drive stands
 #   names                    puts the names of all members back into /etc/hosts where something took them out
 #   may-stop                 waits until the cluster can do without this member
-#   is-healed                whether all objects were looked at since the last of the servers was started
-#   heal                     where they were not: brings what was written while a member was away to that one too
+#   is-healed                whether all drives are online and full, and all objects were scanned since the last server start
+#   heal [always]            if not (or always): copies what was written while a member was away to that member
 #   heal-missed              the same, unless a server or drive is away: the timer that calls it tries again
 #   bucket NAME VERSIONING ANONYMOUS     makes it; "-" leaves it as it is
 #   policy NAME              makes it; its text is in POLICY
@@ -61,9 +61,20 @@ names() {
   mv /etc/hosts.minio /etc/hosts
 }
 
+# systemctl exits with 3 or 4 if the unit is not active. Any other failure says nothing about the server.
+is_running() {
+  status=0
+  systemctl is-active --quiet minio || status=$?
+  case $status in
+    0) return 0 ;;
+    3 | 4) return 1 ;;
+    *) die "Could not tell whether MinIO is running: systemctl exited with $status" ;;
+  esac
+}
+
 may_stop() {
   # One that never became ready is in nobody's quorum.
-  systemctl is-active --quiet minio || return 0
+  is_running || return 0
   tries=0
   while [ "$tries" -lt 12 ]; do
     ready --maintenance && return 0
@@ -78,7 +89,17 @@ is_healed() {
   began=$(cat /var/cache/minio-healed 2>/dev/null) || die "nobody has looked at all objects from here yet"
   states | awk -v age="$(($(date +%s) - began))" '
     $1 == "server" { known++; if ($4 <= age) late = late " " $3 }
-    END { if (late != "") print "started since all objects were looked at:" late; else if (known) exit 0; else print "nobody could ask it"; exit 1 }
+    $1 == "server" && $2 != "online" || $1 == "drive" && $2 != "ok" { away = away " " $3 }
+    $1 == "drive" && $4 == "healing" { healing = healing " " $3 }
+    END {
+      if (away != "") print "offline:" away
+      else if (healing != "") print "still healing:" healing
+      else if (late != "") print "started since all objects were looked at:" late
+      else if (age < 0) print "the last scan of all objects is dated in the future"
+      else if (!known) print "nobody could ask it"
+      else exit 0
+      exit 1
+    }
   ' >&2
 }
 
@@ -163,18 +184,32 @@ pause() {
   sleep "$(awk -v n="$1" -v seed="$$" 'BEGIN { srand(seed + n); s = 2 ^ n; if (s > 15) s = 15; printf "%.1f", s * (0.5 + rand() / 2) }')"
 }
 
+# MinIO fills a blank drive by itself, which can take days. Give up only after half an hour without progress.
+wait_until_filled() {
+  progress=
+  while current=$(states | grep '^part \| healing$') && printf '%s\n' "$current" | grep -q ' healing$'; do
+    [ "$current" = "$progress" ] || { progress=$current; moved=$(date +%s); }
+    [ "$(($(date +%s) - moved))" -lt 1800 ] ||
+      die "Healing of a new drive made no progress for 30 minutes. Check mc admin heal here and journalctl -u minio, then apply again."
+    sleep 5
+  done
+}
+
 # Looks at everything three times before it is given up, however long each takes.
 heal() {
   # One that does not run misses what the others have, and has nothing for them.
-  systemctl is-active --quiet minio || return 0
+  is_running || return 0
   # Each ends what one before it had begun, and MinIO tells that one that all was looked at.
   exec 9>/var/cache/minio-healed.lock
   flock 9
-  (is_healed) 2>/dev/null && return 0
+  [ "${1:-}" != always ] && (is_healed) 2>/dev/null && return 0
+  # If this scan fails, the one before it must not count.
+  rm -f /var/cache/minio-healed
   looks=0
   failing=
   while :; do
     settle
+    wait_until_filled
     # One that was begun before and whose end nobody heard of would be in the way.
     mc admin heal --recursive --force-stop here >/dev/null 2>&1 || :
     began=$(date +%s)
@@ -185,8 +220,13 @@ heal() {
         echo "$began" >/var/cache/minio-healed.part
         chmod 644 /var/cache/minio-healed.part
         mv /var/cache/minio-healed.part /var/cache/minio-healed
-        echo "${said#fine }"
-        return 0
+        # A server that restarted during the scan has missed objects again.
+        if why=$(is_healed 2>&1); then
+          echo "${said#fine }"
+          return 0
+        fi
+        rm -f /var/cache/minio-healed
+        said="broken $why"
         ;;
     esac
     now=$(date +%s)
@@ -202,7 +242,11 @@ heal() {
 }
 
 heal_missed() {
-  case "$(standing)" in up*) heal ;; esac
+  case "$(standing)" in
+    up*) heal ;;
+    # A server that is cut off or stalled comes back without a restart, so remember that a scan is due.
+    *) rm -f /var/cache/minio-healed ;;
+  esac
 }
 
 bucket() {
@@ -215,7 +259,8 @@ bucket() {
 }
 
 grant() {
-  has=$(mc --json admin user info here "$1" | sed -n 's/.*"policyName":"\([^"]*\)".*/\1/p' | tr , ' ')
+  info=$(mc --json admin user info here "$1") || die "Could not read the policies of $1: $info"
+  has=$(printf '%s\n' "$info" | sed -n 's/.*"policyName":"\([^"]*\)".*/\1/p' | tr , ' ')
   wants=$(echo "$2" | tr , ' ')
   for policy in $has; do
     case " $wants " in *" $policy "*) ;; *) mc admin policy detach here "$policy" --user "$1" ;; esac
@@ -232,7 +277,7 @@ case "$task" in
   names) names ;;
   may-stop) may_stop ;;
   is-healed) is_healed ;;
-  heal) heal ;;
+  heal) heal "$@" ;;
   heal-missed) heal_missed ;;
   bucket) bucket "$@" ;;
   policy) printf '%s' "$POLICY" | mc admin policy create here "$1" /dev/stdin ;;

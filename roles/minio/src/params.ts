@@ -79,6 +79,16 @@ export const params = z.object({
       z.string().regex(/^[^\n\r]*$/, 'a setting stands on one line'),
     )
     .default({}),
+  /**
+   * Starts a throwaway server with a new release, settings or root account before any member is restarted.
+   * @default true
+   */
+  trialStart: z.boolean().default(true),
+  /**
+   * Allows a release that is older than the installed one. It may be unable to read what the newer one wrote.
+   * @default false
+   */
+  allowDowngrade: z.boolean().default(false),
   /** What one server may take of its host's memory; MinIO's own choice where left out. */
   memory: bytes.optional(),
   openFiles: z.int().min(1024).default(65_536),

@@ -4,6 +4,8 @@ export const CLIENT = '/opt/mc';
 export const CONFIG_FOLDER = '/etc/minio';
 /** Which drives there are, on which hosts. */
 export const POOLS = `${CONFIG_FOLDER}/pools.yaml`;
+/** How many pools this member has started with, if more than one. Tells a new pool from one that lost its drives. */
+export const STARTED_POOLS = `${CONFIG_FOLDER}/started-pools`;
 /** Address and name of each member, for a boot that takes them out of /etc/hosts. */
 export const PEERS = `${CONFIG_FOLDER}/peers`;
 /** The environment that all members have alike. */
@@ -21,6 +23,8 @@ export const TLS = {
 export const CLIENT_FOLDER = `${CONFIG_FOLDER}/mc`;
 export const CLIENT_CONFIG = `${CLIENT_FOLDER}/config.json`;
 export const MEMBER = '/usr/local/lib/rolecall/minio-member';
+/** Answers the start guard's questions about drives and peers. */
+export const GUARD = '/usr/local/lib/rolecall/minio-guard';
 /** When the last look at all objects from this host began, in seconds since 1970. Where it is lost, they are looked at once more. */
 export const HEALED = '/var/cache/minio-healed';
 /** What mc calls this host's own member, with all rights. */

@@ -69,6 +69,16 @@ export function parityOf({ parity: wanted }: Pick<Params, 'parity'>, pools: read
 }
 
 /**
+ * The parity that new objects get. `settings` can override the `parity` parameter, and must pass the same checks.
+ * @throws RoleError
+ */
+export function effectiveParity(params: Pick<Params, 'parity' | 'settings'>, pools: readonly Pool[]): number {
+  const parity = parityOf(params, pools);
+  const override = /^EC:(\d+)$/.exec(params.settings.MINIO_STORAGE_CLASS_STANDARD ?? '')?.[1];
+  return override === undefined ? parity : parityOf({ parity: Number(override) }, pools);
+}
+
+/**
  * Whether an object that one host missed can be read while another one is away. Then it is enough to heal once after all were restarted. Three
  * hosts never bear it: MinIO's parity is half of a set at most, and two hosts have more of it.
  */

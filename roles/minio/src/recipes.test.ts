@@ -80,8 +80,19 @@ describe('a host that was made anew', () => {
       answer: { is: 'value', value: { exitCode, stdout, stderr, ...more } },
     } as never);
 
+  const whole = names
+    .map((name) => `server online ${name}:9000 99\ndrive ok https://${name}:9000/1\ndrive ok https://${name}:9000/2\n`)
+    .join('');
+
+  test.each(['replace-filled', 'replace-whole'])('%s waits for a drive that is blank, offline or healing', (step) => {
+    const withDrive = (line: string) => judge(step, whole.replace('drive ok https://m-2:9000/1', line));
+    expect(judge(step, whole)).toMatchObject({ holds: true });
+    expect(withDrive('drive unformatted https://m-2:9000/1')).toMatchObject({ holds: false });
+    expect(withDrive('drive offline https://m-2:9000/1')).toMatchObject({ holds: false });
+    expect(withDrive('drive ok https://m-2:9000/1 healing')).toMatchObject({ holds: false });
+  });
+
   test('is not taken for healed where only the beginning of a long list of drives was told', () => {
-    const whole = 'drive ok https://m-1:9000/var/lib/minio/1\n';
     expect(judge('replace-filled', whole)).toEqual({ holds: true, why: '' });
     expect(judge('replace-filled', whole, 0, '', { cut: true })).toMatchObject({ holds: false });
   });

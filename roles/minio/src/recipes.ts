@@ -27,17 +27,31 @@ const LOOK = 'look at all objects, and heal what is not on all its drives';
 const askMember = (task: string, until: Until<RawAnswers['command']>) =>
   ask.command([MEMBER, task], { group: ACCOUNT, timeoutMs: WHOLE_MS, parse: (answer) => answer, until });
 
+const countDrives = (params: Params, peers: readonly Host[]): number =>
+  poolsOf(params, peers).reduce((sum, pool) => sum + pool.hosts.length * pool.drives.length, 0);
+
 /** Whether all servers and drives are there, as a member sees it. */
-export const askWhole = (params: Params, peers: readonly Host[]) => {
-  const drives = poolsOf(params, peers).reduce((sum, pool) => sum + pool.hosts.length * pool.drives.length, 0);
-  return askMember('whole', (answer) => isWhole(answer, peers.length, drives));
-};
+export const askWhole = (params: Params, peers: readonly Host[]) =>
+  askMember('whole', (answer) => isWhole(answer, peers.length, countDrives(params, peers)));
+
+/** A blank or unreachable drive is not reported as healing, so all drives must also be online. */
+const askFilled = (params: Params, peers: readonly Host[]) =>
+  askMember('whole', (answer) => {
+    const healed = areHealed(answer);
+    return healed === true ? isWhole(answer, peers.length, countDrives(params, peers)) : healed;
+  });
 
 /** Whether nothing is left that a member missed. */
 export const askHealed = () => askMember('is-healed', saysYes);
 
 /** Looks at all objects, and brings each to all its drives: what nobody missed is only looked at. */
 export const heal = (name: string) => act.command([MEMBER, 'heal'], { name, deadline: HEALING });
+
+/**
+ * Like `heal`, but also if no server has restarted since the last scan. A member that was stalled or cut off has missed
+ * objects too, and MinIO keeps no record of that.
+ */
+export const healAll = (name: string) => act.command([MEMBER, 'heal', 'always'], { name, deadline: HEALING });
 
 /** A host that was lost and made anew under its name: MinIO fills its drives by itself, once it is told of it. */
 export function replace({
@@ -71,14 +85,14 @@ export function replace({
       step.apply(`start ${name}, whose drives MinIO fills with what the others have`, coming),
       step.wait('filled', 'no drive is being healed any more', {
         on: [coming, ...staying],
-        ask: askMember('whole', areHealed),
+        ask: askFilled(params, peers),
         deadline: HEALING,
       }),
       // The first that is linked does it, as for the check of every apply, which then has nothing left to do.
       step.run('heal', LOOK, { on: peers, run: [heal(LOOK)], done: askHealed() }),
       step.wait('whole', `all ${peers.length} servers and their drives are there`, {
         on: peers,
-        ask: askWhole(params, peers),
+        ask: askFilled(params, peers),
       }),
     ],
   };

@@ -66,7 +66,7 @@ describe('the role minio', () => {
     const at = (id: string) => ids.indexOf(id);
     expect(at('assert:what lies on the drives is of this kind of MinIO')).toBe(0);
     expect(at('assert:each drive of MinIO is a file system of its own')).toBe(1);
-    expect(ids.at(-1)).toBe('service:minio');
+    expect(ids.slice(-2)).toEqual(['service:minio', 'command:record minio in its start guard']);
     for (const id of ['hostsEntry:m-3', 'certificate:/etc/minio/certs/public.crt', 'file:/etc/minio/pools.yaml'])
       expect(at(id)).toBeGreaterThan(1);
   });
@@ -130,7 +130,7 @@ describe('the role minio', () => {
     ];
     const all = ids({ deployment: 'one', adopts: ['m-1'] });
     expect(all.slice(all.indexOf(given[0] ?? ''), all.indexOf('directory:/var/lib/minio/1'))).toEqual(given);
-    expect(ids({ deployment: 'one', adopts: ['m-2'] }).filter((id) => id.startsWith('command:'))).toEqual([]);
+    expect(ids({ deployment: 'one', adopts: ['m-2'] }).filter((id) => id.startsWith('command:give'))).toEqual([]);
   });
 
   test('brings programs to every host beside those in use, before any member is changed', () => {
@@ -138,7 +138,11 @@ describe('the role minio', () => {
     expect(staged.map(({ kind, key, params }) => [`${kind}:${key}`, params.link])).toEqual([
       ['artifact:/opt/minio', false],
       ['artifact:/opt/mc', false],
+      ['user:minio', undefined],
+      ['command:check the release and settings with a trial server', undefined],
     ]);
+    const params = paramsOf({ trialStart: false });
+    expect(call({ call: 'stage', ...cluster, params, host: 'm-1' })).toHaveLength(2);
   });
 
   test('asks before a member is stopped, once there is a cluster', () => {
@@ -160,11 +164,13 @@ describe('the role minio', () => {
         } as never) as unknown as readonly {
           readonly params: { readonly argv: readonly string[] };
         }[]
-      ).map(({ params }) => params.argv[1]);
-    expect(tasks(peers)).toEqual(['heal', 'may-stop']);
+      ).map(({ params }) => params.argv.slice(1).join(' '));
+    expect(tasks(peers)).toEqual(['heal always', 'may-stop']);
     const four = [...peers, { ...peers[0], name: 'm-4', address: '10.0.0.4' }];
     expect(tasks(four)).toEqual(['may-stop']);
-    expect(tasks(four, { parity: 3 })).toEqual(['heal', 'may-stop']);
+    expect(tasks(four, { parity: 3 })).toEqual(['heal always', 'may-stop']);
+    expect(tasks(four, { settings: { MINIO_STORAGE_CLASS_STANDARD: 'EC:3' } })).toEqual(['heal always', 'may-stop']);
+    expect(() => tasks(four, { settings: { MINIO_STORAGE_CLASS_STANDARD: 'EC:1' } })).toThrow('only 1 may be lost');
   });
 
   test('holds fast to drives, sets and parity from the first start on', () => {

@@ -22,10 +22,12 @@ import {
   user,
 } from '@rolecall/roles';
 import { accessChecks, askClient } from './access.ts';
-import { isAlive, readDeployment, readPools } from './answers.ts';
+import { isAlive, readPools } from './answers.ts';
 import { bootText, clientKeys, isAlone, peersText, poolsText, sharedText, unitText } from './config.ts';
-import { drives, formatOn, given, guards } from './drives.ts';
+import { askRelease, refuseDowngrade } from './downgrade.ts';
+import { askDeployments, drives, formatOn, given, guards } from './drives.ts';
 import { readFound, readPlace } from './found.ts';
+import { minioGuard } from './guard.ts';
 import { MEMBER_PROGRAM } from './member-program.ts';
 import { type Params, params } from './params.ts';
 import {
@@ -43,12 +45,14 @@ import {
   ROOT_USER,
   SERVER,
   SHARED,
+  STARTED_POOLS,
   TLS,
 } from './places.ts';
-import { bearsTwo, endpointsOf, parityOf, poolsOf } from './pools.ts';
-import { askHealed, askWhole, cannot, heal, replace } from './recipes.ts';
+import { bearsTwo, effectiveParity, endpointsOf, parityOf, poolsOf } from './pools.ts';
+import { askHealed, askWhole, cannot, heal, healAll, replace } from './recipes.ts';
 import { takeOver } from './take-over.ts';
 import { decide } from './topology.ts';
+import { trialStart } from './trial.ts';
 
 /** Readable for the server and for root alone. */
 const OF_THE_SERVER = { owner: 'root', group: ACCOUNT, mode: 0o640 } as const;
@@ -60,6 +64,8 @@ const DRAIN_MS = 120_000;
 const FIND_MS = 20_000;
 /** As long as a look of an apply may take. */
 const LOOK_MS = 7 * 86_400_000;
+
+const account = (): Declared => user(ACCOUNT, { system: true, home: '/var/lib/minio' });
 
 type Program = Params['release'];
 const release = (path: string, program: Program, current: boolean): Declared =>
@@ -104,9 +110,9 @@ const hasOthers = ({ peers, record }: Pick<ClusterContext<Params>, 'peers' | 're
 const letGo = ({ params, peers }: Pick<ClusterContext<Params>, 'params' | 'peers'>): readonly Declared<'command'>[] => {
   const pools = poolsOf(params, peers);
   return [
-    ...(bearsTwo(pools, parityOf(params, pools))
+    ...(bearsTwo(pools, effectiveParity(params, pools))
       ? []
-      : [heal('heal what others missed, before this member is stopped')]),
+      : [healAll('heal what others missed, before this member is stopped')]),
     act.command([MEMBER, 'may-stop'], {
       name: 'wait until the cluster can do without this member',
       timeoutMs: DRAIN_MS,
@@ -159,7 +165,9 @@ export const minio = defineRole({
   },
   observe: {
     pools: () => ask.file(POOLS, { parse: readPools }),
-    deployment: (context) => ask.file(formatOn(context), { parse: readDeployment }),
+    deployments: askDeployments,
+    startedPools: () => ask.file(STARTED_POOLS, { parse: ({ content }) => Number(content) || undefined }),
+    release: askRelease,
     place: (context) => ask.file(formatOn(context), { parse: readPlace }),
     // Also of a host that comes into a running cluster: it may hold data of its own.
     found: () => ask.command(['sh', '-c', FIND, 'find'], { timeoutMs: FIND_MS, parse: readFound }),
@@ -168,9 +176,10 @@ export const minio = defineRole({
     const pools = poolsOf(params, peers);
     const wanted = pools.map((pool) => ({ ...pool, endpoints: endpointsOf(pool, params.port, isAlone(pools)) }));
     const adopts = takeOver(peers, answers, pools, params);
-    const decision = decide({ peers, record, answers, wanted: { pools: wanted } });
+    const decision = decide({ record, answers, wanted: { pools: wanted } });
     // Only then: that a list became another one says more than that the other one is worth less.
-    parityOf(params, pools);
+    effectiveParity(params, pools);
+    refuseDowngrade(params, answers.release);
     return adopts.length === 0 ? decision : { ...decision, adopts };
   },
   // Where no member can be asked, the site's record knows.
@@ -182,7 +191,10 @@ export const minio = defineRole({
     ]);
     return { ...Object.fromEntries(each), parity: parityOf(params, pools) };
   },
-  stage: ({ params }) => programs(params, false),
+  stage: ({ params, host, peers }) => [
+    ...programs(params, false),
+    ...(params.trialStart ? [account(), trialStart(host, poolsOf(params, peers), params)] : []),
+  ],
   drain: (cluster) => (hasOthers(cluster) ? letGo(cluster) : []),
   resources: ({ params, host, peers, decided }) => {
     const pools = poolsOf(params, peers);
@@ -194,10 +206,11 @@ export const minio = defineRole({
     const rootUser = file(ROOT_USER, { content: `${params.root.user}\n`, ...OF_THE_SERVER });
     const rootPassword = file(ROOT_PASSWORD, { content: `${params.root.password}\n`, ...OF_THE_SERVER });
     const daemon = unit('minio.service', { content: unitText(host, pools, params) });
+    const guard = minioGuard(host, pools);
     const restartOn = [server, authority, told, shared, rootUser, rootPassword, daemon];
     return [
       ...guards(host, pools, params),
-      user(ACCOUNT, { system: true, home: '/var/lib/minio' }),
+      account(),
       server,
       ...others,
       ...peers.map(({ name, address }) => hostsEntry(name, { address })),
@@ -216,6 +229,7 @@ export const minio = defineRole({
       rootPassword,
       daemon,
       unit('minio.service', { dropIn: 'rolecall-boot', content: bootText(host, pools) }),
+      ...guard.before,
       service('minio', {
         enabled: true,
         running: true,
@@ -224,6 +238,9 @@ export const minio = defineRole({
         reloadOn: certificates,
         reloadCommand: ['systemctl', 'kill', '--kill-who=main', '--signal=HUP', 'minio.service'],
       }),
+      guard.after,
+      // Comes after the service, which is ready only once every pool is formatted.
+      ...(pools.length > 1 ? [file(STARTED_POOLS, { content: `${pools.length}\n` })] : []),
       ...healsBetweenApplies(host, peers),
     ];
   },

@@ -4,7 +4,6 @@ import type { Pool } from './pools.ts';
 import { decide } from './topology.ts';
 
 const names = ['m-1', 'm-2', 'm-3'];
-const peers = names.map((name, index) => ({ name, address: `10.0.0.${index + 1}`, labels: {}, facts: {} }));
 const told = <T>(values: Readonly<Record<string, T>>): Answers<T> =>
   Object.fromEntries(
     names.map((name) => [
@@ -18,30 +17,36 @@ const pool = (hosts: readonly string[]): Pool & ToldPool => ({
   setSize: hosts.length,
   endpoints: hosts.map((host) => `https://${host}:9000/d`),
 });
+/** The single drive of each host, from m-1 on. */
+const drives = (...ids: readonly (string | null)[]): Answers<readonly (string | null)[]> =>
+  Object.fromEntries(ids.map((id, index) => [`m-${index + 1}`, { is: 'value', value: [id] }]));
 const first = pool(names);
 const live = (had: readonly ToldPool[] = [first]) => ({
   pools: told(Object.fromEntries(names.map((name) => [name, had]))),
-  deployment: told(Object.fromEntries(names.map((name) => [name, 'one']))),
+  deployments: drives('one', 'one', 'one'),
+  startedPools: told<number>({}),
 });
 const formed = { founder: 'm-1', formed: true };
-const base = { peers, record: formed, answers: live(), wanted: { pools: [first] } };
+const base = { record: formed, answers: live(), wanted: { pools: [first] } };
 
 describe('what is decided', () => {
   test('is which cluster the drives belong to; none where there is no data yet', () => {
     expect(decide(base)).toEqual({ deployment: 'one' });
-    expect(decide({ ...base, record: null, answers: { pools: told({}), deployment: told({}) } })).toEqual({
+    expect(
+      decide({ ...base, record: null, answers: { ...live(), pools: told({}), deployments: drives(null, null, null) } }),
+    ).toEqual({
       deployment: null,
     });
   });
 
   test('is the same where a host lost its drives, and where a pool came in', () => {
-    const lost = { ...live(), deployment: told({ 'm-2': 'one', 'm-3': 'one' }) };
+    const lost = { ...live(), deployments: drives(null, 'one', 'one') };
     expect(decide({ ...base, answers: lost })).toEqual({ deployment: 'one' });
     expect(decide({ ...base, wanted: { pools: [first, pool(['m-4', 'm-5', 'm-6'])] } })).toEqual({ deployment: 'one' });
   });
 
   test('binds nobody to what was written before anything was founded', () => {
-    const written = { pools: live().pools, deployment: told<string>({}) };
+    const written = { ...live(), deployments: drives(null, null, null) };
     expect(
       decide({ ...base, record: null, answers: written, wanted: { pools: [pool(['m-1', 'm-3', 'm-2'])] } }),
     ).toEqual({
@@ -63,10 +68,27 @@ describe('what is decided', () => {
     expect(() => decide({ ...base, wanted: { pools } })).toThrow(says);
   });
 
+  test('refuses a pool that has lost most of its drives, but not a pool that is new', () => {
+    const most = { ...live(), deployments: drives(null, 'one', null) };
+    expect(() => decide({ ...base, answers: most })).toThrow(
+      '2 of the 3 drives in pool 1 of MinIO are empty (on m-1, m-3)',
+    );
+    const wanted = { pools: [first, pool(['m-4', 'm-5', 'm-6'])] };
+    const added = { ...live(wanted.pools), deployments: drives('one', 'one', 'one', null, null, null) };
+    expect(decide({ ...base, wanted, answers: added })).toEqual({ deployment: 'one' });
+    const lost = { ...added, startedPools: told({ 'm-2': 2 }) };
+    expect(() => decide({ ...base, wanted, answers: lost })).toThrow('3 of the 3 drives in pool 2 of MinIO are empty');
+  });
+
+  test('refuses to drop a pool, as a rollback of its addition would', () => {
+    const answers = live([first, pool(['m-4', 'm-5', 'm-6'])]);
+    expect(() => decide({ ...base, answers })).toThrow(/^pool 2 of MinIO keeps the 3 drives on m-4, m-5, m-6/);
+  });
+
   test('never begins anew where all drives are empty that had data, nor mixes two clusters', () => {
-    const empty = { pools: live().pools, deployment: told<string>({}) };
+    const empty = { ...live(), deployments: drives(null, null, null) };
     expect(() => decide({ ...base, answers: empty })).toThrow(/drives of all members of MinIO are empty/);
-    const mixed = { ...live(), deployment: told({ 'm-1': 'one', 'm-3': 'two' }) };
+    const mixed = { ...live(), deployments: drives('one', null, 'two') };
     expect(() => decide({ ...base, answers: mixed })).toThrow(/m-1 and m-3 have drives of different clusters/);
   });
 });

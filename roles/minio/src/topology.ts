@@ -1,4 +1,4 @@
-import { type Answers, type ClusterRecord, type Host, RoleError, valuesByHost } from '@rolecall/roles';
+import { type Answers, type ClusterRecord, RoleError, valuesByHost } from '@rolecall/roles';
 import type { ToldPool } from './answers.ts';
 import { howToGrow, type Pool } from './pools.ts';
 
@@ -12,7 +12,9 @@ export interface Decision {
 /** What members were asked for. */
 export interface Observed {
   readonly pools: Answers<readonly ToldPool[]>;
-  readonly deployment: Answers<string>;
+  /** The deployment ID on each readable drive, or null if it is blank. */
+  readonly deployments: Answers<readonly (string | null)[]>;
+  readonly startedPools: Answers<number>;
 }
 
 /** What a site asks for, as far as a running cluster cannot take it otherwise. */
@@ -46,42 +48,59 @@ function checkPools(host: string, had: readonly ToldPool[], wanted: readonly (Po
 const same = (one: ToldPool, other: ToldPool): boolean =>
   one.setSize === other.setSize && one.endpoints.join() === other.endpoints.join();
 
-/** Drives of one cluster only, and never an empty one in the place of one that had data. */
-function checkData(peers: readonly Host[], record: ClusterRecord | null, deployment: Answers<string>): string | null {
-  const known = valuesByHost(deployment);
-  const [first, ...others] = known;
-  const other = others.find(([, id]) => id !== first?.[1]);
-  if (first !== undefined && other !== undefined) {
-    throw new RoleError(
-      'bad_params',
-      `${first[0]} and ${other[0]} have drives of different clusters of MinIO: move the data of the wrong one away`,
-    );
-  }
-  const asked = Object.keys(deployment ?? {}).length;
-  if (record?.formed === true && known.length === 0 && asked >= peers.length) {
+/** Returns the deployment on the drives, or null if none has one. @throws RoleError if there are several */
+function deploymentOf({ deployments }: Observed): string | null {
+  const [first, ...others] = valuesByHost(deployments).flatMap(([host, ids]) =>
+    ids.flatMap((id) => (id === null ? [] : [{ host, id }])),
+  );
+  const other = others.find(({ id }) => id !== first?.id);
+  if (first === undefined || other === undefined) return first?.id ?? null;
+  const have = first.host === other.host ? `${first.host} has` : `${first.host} and ${other.host} have`;
+  throw new RoleError(
+    'bad_params',
+    `${have} drives of different clusters of MinIO: move the data of the wrong one away`,
+  );
+}
+
+/**
+ * MinIO formats a pool whose drives are all blank, and waits forever if most are. Rebuilt hosts have no start guard yet,
+ * so the plan must refuse too.
+ */
+function refuseLostPools(record: ClusterRecord | null, answers: Observed, { pools }: Wanted): void {
+  if (record?.formed !== true) return;
+  const started = Math.max(1, ...valuesByHost(answers.startedPools).map(([, count]) => count));
+  for (const [index, { hosts, drives }] of pools.slice(0, started).entries()) {
+    const blank = valuesByHost(answers.deployments)
+      .filter(([host]) => hosts.includes(host))
+      .flatMap(([host, ids]) => ids.flatMap((id) => (id === null ? [host] : [])));
+    const total = hosts.length * drives.length;
+    if (blank.length * 2 <= total) continue;
+    const which =
+      blank.length === total && pools.length === 1
+        ? 'the drives of all members of MinIO are empty'
+        : `${blank.length} of the ${total} drives in pool ${index + 1} of MinIO are empty (on ${[...new Set(blank)].join(', ')})`;
     throw new RoleError(
       'no_majority',
-      'the drives of all members of MinIO are empty, though there was data: mount them again; to start from scratch, run controller destroy first',
+      `${which}, though there was data: mount them again; to start from scratch, run controller destroy first`,
     );
   }
-  return first?.[1] ?? null;
 }
 
 /** Members that answer decide which pools there are; where none does, the site's own record knows. */
 export function decide({
-  peers,
   record,
   answers,
   wanted,
 }: {
-  readonly peers: readonly Host[];
   readonly record: ClusterRecord | null;
   readonly answers: Observed;
   readonly wanted: Wanted;
 }): Decision {
-  const deployment = checkData(peers, record, answers.deployment ?? {});
+  const deployment = deploymentOf(answers);
   // What was written before anything was founded binds nobody.
-  if (deployment === null) return { deployment };
-  for (const [host, had] of valuesByHost(answers.pools)) checkPools(host, had, wanted.pools);
+  if (deployment !== null || record?.formed === true) {
+    for (const [host, had] of valuesByHost(answers.pools)) checkPools(host, had, wanted.pools);
+  }
+  refuseLostPools(record, answers, wanted);
   return { deployment };
 }

@@ -11,6 +11,7 @@ MINIO_VOLUMES="http://m-{1...3}:9000/var/lib/minio/{1...2}"
 MINIO_ROOT_USER=by-hand
 MINIO_ROOT_PASSWORD=by-hand-too
 MINIO_CI_CD=1
+MINIO_UPDATE=off
 SETTINGS
 cat >/etc/systemd/system/minio.service <<'UNIT'
 [Service]

@@ -7,6 +7,8 @@ import { type Fleet, out, startFleet } from './fleet.ts';
 
 /** The example, with the real programs to be fetched from the controller. */
 const EXAMPLE = join(import.meta.dirname, '../../../examples/minio/site.ts');
+/** By default, the server asks dl.min.io for new releases when it starts. */
+const NO_UPDATE_CHECK = ['settings: { ', "settings: { MINIO_UPDATE: 'off', "] as const;
 export const HOSTS = ['m-1', 'm-2', 'm-3'] as const;
 
 export interface MinioFleet {
@@ -23,16 +25,22 @@ export interface MinioFleet {
   mc(host: string, ...words: readonly string[]): Promise<string>;
 }
 
-export async function startMinioFleet(): Promise<MinioFleet> {
+export async function startMinioFleet(hosts: readonly string[] = HOSTS): Promise<MinioFleet> {
   const [server, client] = [await artifact('minio'), await artifact('mc')];
-  const fleet = await startFleet({ hosts: HOSTS });
+  const fleet = await startFleet({ hosts });
   await addArtifacts(fleet, server.path, client.path);
   return {
     fleet,
     server,
     client,
     site: (...changes) =>
-      changedSite(EXAMPLE, ...changes, ['0'.repeat(64), server.sha256], ['1'.repeat(64), client.sha256]),
+      changedSite(
+        EXAMPLE,
+        ...changes,
+        NO_UPDATE_CHECK,
+        ['0'.repeat(64), server.sha256],
+        ['1'.repeat(64), client.sha256],
+      ),
     apply: (site, ...words) => applySite(fleet, site, ...words),
     mc: (host, ...words) => out(fleet.host(host), 'mc', '--config-dir', '/etc/minio/mc', '--json', ...words),
   };

@@ -6,6 +6,7 @@ import type { Fleet } from './fleet.ts';
 export interface S3Client extends Disposable {
   /** Rejects where no member took it within its time. */
   put(key: string, value: string): Promise<void>;
+  delete(key: string): Promise<void>;
   /** Nothing where there is no such object. */
   get(key: string): Promise<string | undefined>;
   /** How many objects begin so. */
@@ -66,11 +67,12 @@ export async function s3Client(
     }
   };
   const good = ({ status, body }: Answer): string => {
-    if (status === 200) return body;
+    if (status === 200 || status === 204) return body;
     throw new Error(`it answered ${status}: ${body.slice(0, 300)}`);
   };
   return {
     put: async (key, value) => void good(await ask('PUT', `/${key}`, '', value)),
+    delete: async (key) => void good(await ask('DELETE', `/${key}`)),
     get: async (key) => {
       const answer = await ask('GET', `/${key}`);
       return answer.status === 404 ? undefined : good(answer);

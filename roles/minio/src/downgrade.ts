@@ -1,0 +1,35 @@
+import { type Answers, ask, refuse, valuesByHost } from '@rolecall/roles';
+import type { Params } from './params.ts';
+import { SERVER } from './places.ts';
+
+/** Asks a host for the version of the release that it runs. */
+export const askRelease = () =>
+  ask.command(['readlink', `${SERVER}/current`], {
+    parse: ({ exitCode, stdout }) => (exitCode === 0 ? stdout.trim() : undefined),
+  });
+
+/** The digits of the date and time in a version such as `2026-02-12` or `RELEASE.2026-02-12T20-18-48Z`. */
+const timestampOf = (version: string): string | undefined =>
+  /20\d\d[-.]?\d\d[-.]?\d\d(T?\d\d-?\d\d-?\d\d)?/.exec(version)?.[0].replace(/\D/g, '');
+
+function isOlder(version: string, than: string): boolean {
+  const [wanted, installed] = [timestampOf(version), timestampOf(than)];
+  // If only one of them has a time, compare the dates.
+  return wanted !== undefined && installed !== undefined && wanted < installed.slice(0, wanted.length);
+}
+
+/**
+ * A release rejects object metadata in a format that is newer than its own, so a downgrade can make objects unreadable.
+ * @throws RoleError if the site asks for an older release than a member has
+ */
+export function refuseDowngrade(
+  { release, allowDowngrade }: Pick<Params, 'release' | 'allowDowngrade'>,
+  installed: Answers<string>,
+): void {
+  const newer = valuesByHost(installed).find(([, version]) => isOlder(release.version, version));
+  if (newer === undefined || allowDowngrade) return;
+  const [host, version] = newer;
+  refuse(
+    `Cannot downgrade MinIO on ${host} from ${version} to ${release.version}: the older release may not read what the newer one wrote. If the release notes say that it can, apply a site with allowDowngrade: true.`,
+  );
+}

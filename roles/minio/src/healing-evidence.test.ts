@@ -1,0 +1,90 @@
+import { spawnSync } from 'node:child_process';
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { MEMBER_PROGRAM } from './member-program.ts';
+import { CLIENT, HEALED } from './places.ts';
+
+// Checks that member.sh does not take a missing or outdated answer for success. Only `sleep` advances the clock.
+const NOW = 1_000_000;
+let folder: string;
+const at = (name: string): string => join(folder, name);
+const program = (name: string, text: string): void => writeFileSync(at(name), `#!/bin/sh\n${text}`, { mode: 0o755 });
+
+function cluster({ drive = {}, server = {}, file = 'info' } = {}): void {
+  // member.sh relies on the order in which MinIO prints the fields.
+  const drives = [{ endpoint: 'https://m-2:9000/d', healing: undefined, state: 'ok', ...drive }];
+  const servers = [{ state: 'online', endpoint: 'm-2:9000', uptime: 5000, ...server, drives }];
+  writeFileSync(at(file), JSON.stringify({ info: { servers } }));
+}
+
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'minio-evidence-'));
+  writeFileSync(at('clock'), `${NOW}`);
+  writeFileSync(at('healed'), `${NOW - 100}`);
+  writeFileSync(at('calls'), '');
+  program('systemctl', 'exit 0');
+  program('date', 'cat clock');
+  program('sleep', 'now=$(cat clock); echo $((now + 60)) >clock');
+  program(
+    'mc',
+    `case "$*" in
+  *' admin info '*) cat info ;;
+  *' admin user info '*) exit 1 ;;
+  *' --force here') echo scan >>calls; [ ! -e after-scan ] || cp after-scan info; echo '{"type":"summary","objects_scanned":2,"objects_healed":1,"size":7}' ;;
+esac`,
+  );
+  cluster();
+});
+afterEach(() => rmSync(folder, { recursive: true, force: true }));
+
+function member(...argv: readonly string[]) {
+  const text = MEMBER_PROGRAM.replaceAll(`${CLIENT}/current/mc`, at('mc')).replaceAll(HEALED, at('healed'));
+  const env = { PATH: `${folder}:${process.env.PATH}` };
+  const { status, stderr } = spawnSync('sh', ['-c', text, 'member', ...argv], { encoding: 'utf8', cwd: folder, env });
+  return [status, stderr.trim()];
+}
+const scans = (): number => readFileSync(at('calls'), 'utf8').split('scan').length - 1;
+
+test('the cluster is not healed while a drive is offline or healing, or if the last scan is dated in the future', () => {
+  expect(member('is-healed')).toEqual([0, '']);
+  cluster({ drive: { state: 'faulty' } });
+  expect(member('is-healed')).toEqual([1, 'offline: https://m-2:9000/d']);
+  cluster({ drive: { healing: true } });
+  expect(member('is-healed')).toEqual([1, 'still healing: https://m-2:9000/d']);
+  cluster();
+  writeFileSync(at('healed'), `${NOW + 9000}`);
+  expect(member('is-healed')).toEqual([1, expect.stringContaining('in the future')]);
+});
+
+test('"heal always" scans although no server has restarted', () => {
+  expect([member('heal'), scans()]).toEqual([[0, ''], 0]);
+  expect([member('heal', 'always'), scans()]).toEqual([[0, ''], 1]);
+});
+
+test('a scan does not count if a server went away during it', () => {
+  cluster({ server: { state: 'offline' }, file: 'after-scan' });
+  expect(member('heal', 'always')).toEqual([1, expect.stringContaining('still away: m-2:9000')]);
+  expect(existsSync(at('healed'))).toBe(false);
+});
+
+test('healing waits for a new drive, and gives up if that makes no progress', () => {
+  cluster({ drive: { healing: true } });
+  expect([member('heal'), scans()]).toEqual([[1, expect.stringContaining('no progress for 30 minutes')], 0]);
+});
+
+test('the timer scans after a server was unreachable, although it did not restart', () => {
+  cluster({ server: { state: 'offline' } });
+  expect([member('heal-missed'), scans()]).toEqual([[0, ''], 0]);
+  cluster();
+  expect([member('heal-missed'), scans()]).toEqual([[0, ''], 1]);
+});
+
+test.each(['may-stop', 'heal'])('%s does not take a failed systemctl for a stopped server', (task) => {
+  program('systemctl', 'exit 1');
+  expect(member(task)).toEqual([1, expect.stringContaining('Could not tell whether MinIO is running')]);
+});
+
+test('grant does not take a failed query for a user without policies', () => {
+  expect(member('grant', 'app', '')).toEqual([1, expect.stringContaining('Could not read the policies of app')]);
+});
