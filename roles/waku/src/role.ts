@@ -21,6 +21,7 @@ import {
 } from '@rolecall/roles';
 import { addressesIn, digest } from './addresses.ts';
 import { ADDRESS_UNIT, addressSocket, memberSettings, nodeUnit, PEERS_UNIT, settingsText } from './config.ts';
+import { wakuGuard } from './guard.ts';
 import { readFound, refuseOthers } from './others.ts';
 import { type Params, params } from './params.ts';
 import { ACCOUNT, BROUGHT, DATA, KEY, MEMBER, MEMBER_SETTINGS, MESSAGES, RELEASE, SETTINGS } from './places.ts';
@@ -90,6 +91,7 @@ export const waku = defineRole({
     const node = unit('waku.service', { content: nodeUnit(params) });
     const finder = unit('waku-peers.service', { content: PEERS_UNIT });
     const socket = unit('waku-address.socket', { content: addressSocket(host, params) });
+    const guard = wakuGuard();
     return [
       pkg('curl'),
       user(ACCOUNT, { system: true }),
@@ -117,7 +119,9 @@ export const waku = defineRole({
               onInterrupted: 'rerun',
             }),
           ]),
+      ...guard.before,
       service('waku', { enabled: true, running: true, restartOn: [release, settings, node] }),
+      guard.after,
       service('waku-address.socket', { enabled: true, running: true, restartOn: [socket] }),
       service('waku-peers', { enabled: true, running: true, restartOn: [helper, others, finder] }),
     ];
