@@ -129,6 +129,27 @@ describe('a cluster of three', () => {
     },
     10 * MINUTES,
   );
+
+  test(
+    'fills a replacement at another address, and keeps the replaced host down when it returns',
+    async () => {
+      const old = fleet.host('m-2');
+      await old.kill();
+      await fleet.lab.addHosts(['spare']);
+      const spare = fleet.host('spare');
+      await succeed(fleet, ['hosts', 'revoke', 'm-2']);
+      const line = await succeed(fleet, ['enroll', '--host', 'm-2']);
+      await out(spare, 'sh', '-c', line.stdout.trim());
+      await untilConnected(fleet);
+      await succeed(fleet, ['replace', 'minio@m-2', '-y'], { timeoutMs: 6 * MINUTES });
+      expect(await objectsOnDrives(spare)).toEqual([51, 51]);
+      await old.start();
+      await untilRefused(old, /must not start: .*another machine serves as m-2/);
+      await out(spare, 'systemctl', 'stop', 'minio');
+      await untilRefused(old, /must not start: .*another machine has served as m-2/);
+    },
+    10 * MINUTES,
+  );
 });
 
 describe('a single member', () => {

@@ -63,6 +63,18 @@ export function sharedSettings(params: Params, pools: readonly Pool[]): Readonly
 export const sharedText = (params: Params, pools: readonly Pool[]): string =>
   environmentFile(sharedSettings(params, pools));
 
+const serverCommand = (memory: Params['memory']): string =>
+  `${SERVER}/current/minio server --config ${POOLS}${memory === undefined ? '' : ` --memlimit ${memory}`}`;
+
+/**
+ * MinIO caches the addresses of its peers for ten minutes, which is longer than a replacement at a new address waits for
+ * them. This is a drop-in because a change to the unit would restart running members.
+ */
+export const dnsCacheText = ({ memory }: Params): string => `[Service]
+ExecStart=
+ExecStart=${serverCommand(memory)} --dns-cache-ttl 15s
+`;
+
 /** Ready only once enough members answer; what stands here may differ from member to member, so they are restarted one by one for it. */
 export const unitText = (
   host: Host,
@@ -79,7 +91,7 @@ Type=notify
 User=minio
 Group=minio
 EnvironmentFile=${SHARED}
-${onSystemDisk ? '# Drives may lie on the disk of the system.\nEnvironment=MINIO_CI_CD=1\n' : ''}ExecStart=${SERVER}/current/minio server --config ${POOLS}${memory === undefined ? '' : ` --memlimit ${memory}`}
+${onSystemDisk ? '# Drives may lie on the disk of the system.\nEnvironment=MINIO_CI_CD=1\n' : ''}ExecStart=${serverCommand(memory)}
 Restart=always
 RestartSec=2
 TimeoutStartSec=${START_SECONDS}

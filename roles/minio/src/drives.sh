@@ -1,5 +1,5 @@
 #!/bin/sh
-# What the drives of a host are like.
+# Inspects the drives of a host.
 # usage: drives are-of KIND DRIVE...      Whether those that hold data were made for this kind of MinIO: xl, or xl-single for a drive alone.
 #        drives are-mounted DRIVE...      Whether each is on another file system than the root folder, or will be.
 #        drives are-owned-by ACCOUNT DRIVE    Whether the data on it belongs to that account.

@@ -68,7 +68,7 @@ rejoin() {
 }
 
 case $task in
-  # A blank or dead drive beside a good one is MinIO's own business.
+  # MinIO handles a blank or dead drive safely as long as another one is formatted.
   directories) formatted | grep . || echo "$drives" | tr ' ' '\n' ;;
   has-data) [ -n "$(formatted)" ] ;;
   # Never exits with 0: that would make the guard forget a replacement that is only down for the moment.

@@ -9,7 +9,7 @@ export const GUARD_PROGRAM: string = programText(new URL('./guard.sh', import.me
 const ADVICE = {
   single: 'Mount the drives that hold the objects again.',
   cluster:
-    'Mount the drives that hold the objects again, or bring the other members back: this one then rejoins by itself. If it was replaced, switch it off.',
+    'Mount the drives that hold the objects again, or bring the other members back: this one then rejoins automatically. If it was replaced, switch it off.',
 } as const;
 
 /** Keeps a server with blank, older or foreign drives down, unless the other members can heal it. */

@@ -4,7 +4,7 @@ export const CLIENT = '/opt/mc';
 export const CONFIG_FOLDER = '/etc/minio';
 /** Which drives there are, on which hosts. */
 export const POOLS = `${CONFIG_FOLDER}/pools.yaml`;
-/** How many pools this member has started with, if more than one. Tells a new pool from one that lost its drives. */
+/** How many pools this member has started with, if more than one. Later pools are new, so they may be blank. */
 export const STARTED_POOLS = `${CONFIG_FOLDER}/started-pools`;
 /** Address and name of each member, for a boot that takes them out of /etc/hosts. */
 export const PEERS = `${CONFIG_FOLDER}/peers`;

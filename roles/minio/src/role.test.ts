@@ -94,7 +94,10 @@ describe('the role minio', () => {
     const differing = resources('m-1').filter(
       ({ kind, key, params }) => JSON.stringify(found(changed, `${kind}:${key}`)) !== JSON.stringify(params),
     );
-    expect(differing.map(({ kind, key }) => `${kind}:${key}`)).toEqual(['unit:minio.service']);
+    expect(differing.map(({ kind, key }) => `${kind}:${key}`)).toEqual([
+      'unit:minio.service',
+      'unit:minio.service.d/00-dns-cache.conf',
+    ]);
     expect(found(changed, 'unit:minio.service')?.content).toContain('--memlimit 2147483648\n');
   });
 

@@ -23,7 +23,7 @@ import {
 } from '@rolecall/roles';
 import { accessChecks, askClient } from './access.ts';
 import { isAlive, readPools } from './answers.ts';
-import { bootText, clientKeys, isAlone, peersText, poolsText, sharedText, unitText } from './config.ts';
+import { bootText, clientKeys, dnsCacheText, isAlone, peersText, poolsText, sharedText, unitText } from './config.ts';
 import { askRelease, refuseDowngrade } from './downgrade.ts';
 import { askDeployments, drives, formatOn, given, guards } from './drives.ts';
 import { readFound, readPlace } from './found.ts';
@@ -229,6 +229,8 @@ export const minio = defineRole({
       rootPassword,
       daemon,
       unit('minio.service', { dropIn: 'rolecall-boot', content: bootText(host, pools) }),
+      // Sorts first, so that an operator's own ExecStart still wins.
+      unit('minio.service', { dropIn: '00-dns-cache', content: dnsCacheText(params) }),
       ...guard.before,
       service('minio', {
         enabled: true,
