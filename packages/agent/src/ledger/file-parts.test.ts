@@ -160,6 +160,16 @@ test('a run is undone without what others wrote since', async () => {
   expect(await text()).toBe(`Z=0\n${written('two')}`);
 });
 
+test('a run is undone without reverting what a program has written to the file since', async () => {
+  await begin({ [PATH]: 'A=0\nB=0\nLEADER=one\n' });
+  await apply([keys({ A: '1', B: '1' })]);
+  const { run } = await apply([keys({ A: '2', C: '2' })]);
+  const content = Buffer.from(`${(await text())?.replace('LEADER=one', 'LEADER=two')}EPOCH=7\n`);
+  await host.writeFile(PATH, { content, owner: 'root', group: 'root', mode: 0o644 });
+  await apply([], { undo: run });
+  expect(await text()).toBe('A=1\nB=1\nLEADER=two\nEPOCH=7\n');
+});
+
 test('a service that two roles declare is restarted for what each of them says, and stays while one has it', async () => {
   await begin();
   const restarted = async (...args: Parameters<typeof apply>) => {

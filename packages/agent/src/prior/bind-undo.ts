@@ -31,7 +31,7 @@ async function bindOne(record: PriorRecord, index: number, past: Past, blank: Bl
   if (reason !== undefined) return kept(reason);
   const bound = blankBound(resource, index, provider, blank);
   const others = ownsParts(resource, provider) ? await past.othersOf(idOf(bound)) : [];
-  const beside = others.length === 0 ? undefined : provider.shared?.priorBeside;
+  const beside = others.length === 0 && prior.released === undefined ? undefined : provider.shared?.priorBeside;
   const wanted = (await beside?.(bound.host, bound.params, prior, others.map(blankedParams))) ?? prior;
   const back = puttingBack(provider, wanted, resource.key);
   return { ...bound, provider: back, place, instead: { do: 'restore', there, made } };

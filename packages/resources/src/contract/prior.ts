@@ -10,6 +10,8 @@ export interface Prior {
   readonly paths?: Readonly<Record<string, PathPrior | null>>;
   /** Whatever is not a file: a package's version, whether a service ran; `null` where there was nothing. */
   readonly state?: Readonly<Record<string, Json>>;
+  /** Present if the write changed only parts of a file: those that it gave up, besides the declared ones. Never compared. */
+  readonly released?: readonly Json[];
 }
 
 type Ownership = Pick<Entry, 'owner' | 'group' | 'mode'>;

@@ -16,6 +16,7 @@ import type { Parts } from './parts/owned.ts';
 import { type FileWish, isInParts, onlyLetsGo, readParts, removeParts, setParts, wantedParts } from './parts/parts.ts';
 import { setWithoutRivals } from './parts/rivals.ts';
 import { sharedParts } from './parts/sharing.ts';
+import { captureFile } from './parts/undo.ts';
 import type { FileParams } from './resource.ts';
 
 export interface FileState extends Parts {
@@ -252,6 +253,7 @@ export const fileProvider: Provider<FileParams, FileState> = {
     if (isInParts(change.params)) await mergedNow(host, change, ownershipAfter(change));
   },
   ...filePriors<FileParams>(({ path }) => [path]),
+  capture: captureFile,
   shared: sharedParts,
   gone: ({ holdsParts }) => holdsParts === false,
   async remove(host, params) {
