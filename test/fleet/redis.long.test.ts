@@ -139,8 +139,8 @@ describe('the sentinels', () => {
     const started = () => out(fleet.host('db-2'), 'systemctl', 'show', '-p', 'ActiveEnterTimestamp', 'redis-sentinel');
     const before = await started();
     expect(await redis.counts()).toEqual(COUNTED);
-    await applied(["maxMemory: '256MiB'", 'sentinel: { quorum: 3 }']);
-    expect(await redis.counts()).toEqual(HOSTS.map(() => '3 2 2'));
+    await applied(["maxMemory: '256MiB'", 'sentinel: { quorum: 1 }']);
+    expect(await redis.counts()).toEqual(HOSTS.map(() => '1 2 2'));
     expect(await started()).toBe(before);
     await redis.apply();
     expect(await redis.counts()).toEqual(COUNTED);

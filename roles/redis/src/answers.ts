@@ -33,6 +33,8 @@ export interface State {
   /** Of a replica: whether its link to the primary is `up`. */
   readonly link: string;
   readonly syncing: boolean;
+  /** Present until a new replica's first copy is on disk: the seconds for which it has been writing it, or -1. */
+  readonly unsynced?: number;
   /** Bytes that a replica got of a copy; how many there are is not always known. */
   readonly copy: Progress;
   /** Seconds for which the primary has been writing a snapshot, which a copy begins with; -1 where it does not. */
@@ -107,6 +109,7 @@ export function readState({ exitCode, stdout }: RawAnswers['command']): State | 
     loading: value('loading') === '1' ? { done: Number(value('loaded')), of: Number(value('toLoad')) } : null,
     link: value('link'),
     syncing: value('syncing') === '1',
+    ...(value('unsynced') === '' ? {} : { unsynced: Number(value('unsynced')) }),
     copy: { done: Number(value('got')), of: Number(value('toGet')) },
     saving: Number(value('saving') || -1),
     primary: value('primary'),
@@ -119,6 +122,8 @@ export function readState({ exitCode, stdout }: RawAnswers['command']): State | 
 
 /** What a host has of Debian's Redis before the role came. */
 export interface Found {
+  /** The cluster has formed, and this host is new to it or was rebuilt. */
+  readonly joining?: true;
   /** Processes of its service; none where it does not run. */
   readonly processes: readonly number[];
   /** Whom its configuration lets it follow; empty for nobody. */
@@ -138,6 +143,7 @@ export function readFound({ exitCode, stdout }: RawAnswers['command']): Found | 
   if (exitCode !== 0) return undefined;
   const value = (name: string): string => field(stdout, name, '=');
   return {
+    ...(value('joining') === 'yes' ? { joining: true } : {}),
     processes: wordsOf(value('processes')).map(Number),
     follows: value('follows'),
     left: value('left') === 'yes',

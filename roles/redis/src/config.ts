@@ -1,6 +1,6 @@
 import { type Host, Secret } from '@rolecall/roles';
 import type { Account, Params } from './params.ts';
-import { DATA, MASTER, SENTINEL_USERS, TLS, USERS } from './places.ts';
+import { DATA, MASTER, MEMBER_START, SENTINEL_USERS, TLS, UNSYNCED, USERS } from './places.ts';
 
 /** Parameters with what was decided where the site leaves it open. */
 export type Settled = Params & { readonly maxMemory: number };
@@ -124,6 +124,25 @@ ${more}`;
 export const serverUnit = ({ maxClients }: Params): string =>
   patientUnit(`Type=exec\nNotifyAccess=main\nLimitNOFILE=${Math.max(DEBIANS_LIMIT, maxClients + OWN_FILES)}\n`);
 
+/** Runs before every start of the server, and brings up the unit that watches its first copy. */
+export const startDropIn = `[Unit]
+Wants=redis-first-sync.service
+
+[Service]
+ExecStartPre=+${MEMBER_START} prepare
+`;
+
+export const firstSyncUnit = `[Unit]
+Description=Allow Sentinel to promote this Redis replica once it has the data
+After=redis-server.service
+ConditionPathExists=${UNSYNCED}
+
+[Service]
+ExecStart=${MEMBER_START} first-sync
+Restart=on-failure
+RestartSec=5
+`;
+
 /** What a server may hold, from the settings of the program on a member. */
 export function readLimit({ content }: { readonly content: string }): number | undefined {
   const found = /^maxmemory=(\d+)$/m.exec(content)?.[1];
@@ -151,6 +170,7 @@ export const memberSettings = (host: Host, peers: readonly Host[], params: Settl
     `port=${params.port}`,
     `sentinel_port=${params.sentinel.port}`,
     `quorum=${quorumOf(params, peers.length)}`,
+    `down_after=${Math.ceil(params.sentinel.downAfterMs / 1000)}`,
     `keep=${params.backups.keep}`,
     `maxmemory=${params.maxMemory}`,
     `tls='${params.tls ? `--tls --cacert ${TLS.authority}` : ''}'`,

@@ -5,38 +5,11 @@
 #     restore FILE        the cluster begins with a copy
 #     join ADDRESS        another server has the data: what lies here is put aside, and nothing is deleted
 #   kept, keep            whether the running server has all of its data in the append-only file; makes it so
-#   backup [FILE]         a copy of the data, read through and compared with the server
-# What the settings say is set there.
+# The shared functions set the variables.
 # shellcheck disable=SC1091,SC2015,SC2154
 set -u
-. /usr/local/lib/rolecall/redis-member.conf
-conf=/etc/redis/redis.conf
+. /usr/local/lib/rolecall/redis-common
 sentinel_conf=/etc/redis/sentinel.conf
-copies=/var/backups/redis
-
-die() { echo "$*" >&2; exit 1; }
-ask() { /usr/local/lib/rolecall/redis-member ask server "$@"; }
-field() { printf '%s\n' "$1" | tr -d '\r' | sed -n "s/^$2://p"; }
-# One that is about to start reads its data already.
-runs() { case "$(systemctl is-active redis-server)" in active | activating | deactivating | reloading) ;; *) return 1 ;; esac; }
-now() { date -u +%Y%m%dT%H%M%SZ; }
-
-# What the file says, without quotes; the last line counts.
-written() { sed -n "s/^[[:blank:]]*$1[[:blank:]][[:blank:]]*//Ip" "$conf" 2>/dev/null | tail -n 1 | tr -d "\"'\\r" | sed 's/[[:blank:]]*$//'; }
-# The running server knows where its data lies; the file may say something else since.
-setting() {
-  said=
-  if runs; then said=$(ask config get "$1" | sed -n 2p); fi
-  [ -n "$said" ] || said=$(written "$1")
-  echo "${said:-$2}"
-}
-locate() {
-  dir=$(setting dir /var/lib/redis)
-  dump=$(setting dbfilename dump.rdb)
-  folder=$(setting appenddirname appendonlydir)
-  manifest=$dir/$folder/$(setting appendfilename appendonly.aof).manifest
-}
-keys_in() { redis-check-rdb "$1" | sed -n 's/^\[info\] \([0-9]*\) keys read.*/\1/p'; }
 
 shipped() { [ "$(dpkg-query -W -f='${Conffiles}\n' "$1" 2>/dev/null | sed -n "s|^ $2 ||p")" = "$(md5sum <"$2" | cut -d' ' -f1)" ]; }
 
@@ -45,31 +18,7 @@ mark='# Some keys of this file belong to Rolecall'
 was_member() { [ ! -e "$conf" ] || grep -q "^$mark" "$conf"; }
 sign() { was_member || shipped redis-server "$conf" || sed -i "1i $mark, the others to Redis, which rewrites it after a failover." "$conf"; }
 
-# Whether any key lies in the data folder. Redis writes files without keys too.
-holds() {
-  find "$dir/$dump" "$dir/$folder" "$dir/appendonly.aof" -type f -size +0 ! -name '*.manifest' 2>/dev/null | while read -r each; do
-    case "$each" in
-      "$dir/$dump" | *.rdb) [ "$(stat -c %s "$each")" -ge 1024 ] || [ "$(keys_in "$each")" != 0 ] || continue ;;
-    esac
-    echo yes
-    break
-  done | grep -q yes
-}
-
-# Redis answers while it reads its data too. A server that says nothing for minutes is not waited for.
-silent=0
-look() {
-  info=$(ask info persistence)
-  if [ -n "$info" ]; then silent=0; else silent=$((silent + 1)); fi
-  [ "$silent" -lt 60 ] || die "redis-server does not answer: see /var/log/redis/redis-server.log"
-}
-
-kept() {
-  look
-  [ "$(field "$info" loading)" = 0 ] && [ "$(field "$info" aof_enabled)" = 1 ] &&
-    [ "$(field "$info" aof_rewrite_in_progress)" = 0 ] && [ "$(field "$info" aof_rewrite_scheduled)" = 0 ] &&
-    [ "$(field "$info" aof_last_bgrewrite_status)" = ok ] && [ "$(field "$info" aof_last_write_status)" = ok ]
-}
+kept() { look && is_on_disk; }
 # With the file alone, and a restart, Redis would begin an empty append-only file and never read its dump.
 keep() {
   failed=0
@@ -113,14 +62,14 @@ convert() {
     kill -0 "$pid" 2>/dev/null || die "Redis cannot read $dir/$dump: $(tail -n 3 "$at/log")"
     sleep 0.2
   done
-  alone config set appendonly yes >/dev/null
+  alone config set appendonly yes >/dev/null || { alone shutdown nosave; die "Redis could not write $dir/$folder: $(tail -n 3 "$at/log")"; }
   until info=$(alone info persistence) && [ "$(field "$info" aof_rewrite_in_progress)$(field "$info" aof_rewrite_scheduled)" = 00 ]; do
     kill -0 "$pid" 2>/dev/null || die "Redis could not write $dir/$folder: $(tail -n 3 "$at/log")"
     sleep 0.2
   done
   alone shutdown nosave
   wait "$pid"
-  [ "$(field "$info" aof_last_bgrewrite_status)" = ok ] || { rm -rf "${dir:?}/$folder"; die "Redis could not write $dir/$folder: $(tail -n 3 "$at/log")"; }
+  is_on_disk && [ -s "$manifest" ] || { rm -rf "${dir:?}/$folder"; die "Redis could not write $dir/$folder: $(tail -n 3 "$at/log")"; }
   rm -rf "$at"
   [ ! -e "$conf" ] || sed -i 's/^[[:blank:]]*appendonly[[:blank:]].*/appendonly yes/I' "$conf"
 }
@@ -128,7 +77,7 @@ convert() {
 # A sentinel that knows other primaries, or those of a cluster that is no more, learns everything anew.
 sentinel_is_new() { [ ! -e "$sentinel_conf" ] || shipped redis-sentinel "$sentinel_conf"; }
 renew_sentinel() { sentinel_is_new || { systemctl stop redis-sentinel; mv "$sentinel_conf" "$sentinel_conf.before-$(now)"; }; }
-lead() { [ ! -e "$conf" ] || sed -i '/^[[:blank:]]*\(replicaof\|slaveof\)[[:blank:]]/Id' "$conf"; }
+lead() { follow '' && unmark || die "could not write $conf"; }
 
 has_found() {
   sentinel_is_new && if runs; then kept; else [ -z "$(follows)" ] && reads_all; fi
@@ -144,23 +93,19 @@ found() {
   sign
   renew_sentinel
 }
-aside() {
-  holds || return 0
-  aside=$dir/before-$(now)
-  install -d -o redis -g redis -m 750 "$aside"
-  for each in "$dump" "$folder" appendonly.aof; do [ ! -e "$dir/$each" ] || mv "$dir/$each" "$aside/" || exit 1; done
-  echo "what lay in $dir is in $aside"
-}
 # Other data may have lain there before: which copy it was is written down.
 copy_of() { stat -c '%s %Y' "$1"; }
 restored() { [ -s "$manifest" ] && [ "$(cat "$dir/.restored" 2>/dev/null)" = "$(copy_of "$1")" ]; }
 restore() {
+  expected=$(keys_in "$1") || die "the backup is damaged, so nothing was changed: $(redis-check-rdb "$1" 2>&1 | grep -A 1 'ERROR DETECTED' | tail -n 1)"
   systemctl stop redis-server 2>/dev/null
   renew_sentinel
   lead
   aside
   install -o redis -g redis -m 640 "$1" "$dir/$dump" || die "there is no room for $1 in $dir"
   convert
+  loaded=$(($(field "$info" rdb_last_load_keys_loaded) + $(field "$info" rdb_last_load_keys_expired)))
+  [ "$loaded" = "$expected" ] || die "the backup has $expected keys, and Redis loaded $loaded of them"
   sign
   copy_of "$1" >"$dir/.restored"
 }
@@ -179,50 +124,17 @@ join() {
   renew_sentinel
   if runs; then
     [ "$(follows)" != "$1" ] || return 0
-    keys=$(ask dbsize)
+    keys=$(keys_of "$(ask info keyspace)")
     [ "$keys" = 0 ] || was_member || die "Redis holds ${keys:-unknown} keys here, which would be lost: move them into the cluster, then systemctl stop redis-server"
-    systemctl stop redis-server
+    systemctl stop redis-server || die 'could not stop redis-server'
   fi
   aside
+  # Files without keys stay, so their presence must not count as a copy of the data.
+  [ -e "$unsynced" ] || written '\(replica\|slave\)-priority' >"$unsynced" || die "could not write $unsynced"
   if [ -e "$conf" ] && ! shipped redis-server "$conf"; then
-    lead && echo "replicaof $1 $port" >>"$conf"
+    follow "$1" || die "could not write $conf"
     sign
   fi
-}
-
-# Redis counts a save as soon as it begins one, so its end and its status are asked for too.
-saved() {
-  look
-  [ "$(field "$info" rdb_bgsave_in_progress)" = 0 ] && [ "$(field "$info" aof_rewrite_in_progress)$(field "$info" aof_rewrite_scheduled)" = 00 ]
-}
-idle() { until saved; do runs || die "redis-server does not run"; sleep 1; done; }
-backup() {
-  umask 077
-  tries=0
-  while :; do
-    idle
-    before=$(field "$info" rdb_saves)
-    from=$(ask dbsize)
-    said=$(ask bgsave 2>&1) && break
-    # An automatic save came first.
-    tries=$((tries + 1))
-    [ "$tries" -lt 30 ] || die "Redis does not begin a snapshot: $said"
-    sleep 1
-  done
-  to=$(ask dbsize)
-  idle
-  [ "$(field "$info" rdb_saves)" -gt "$before" ] && [ "$(field "$info" rdb_last_bgsave_status)" = ok ] ||
-    die "Redis could not write a snapshot: see /var/log/redis/redis-server.log, and whether the disk is full"
-  locate
-  part=$copies/.part
-  cp "$dir/$dump" "$part" && keys=$(keys_in "$part") && [ -n "$keys" ] || die "the copy of $dir/$dump cannot be read"
-  # What was written or expired between two questions is no fault.
-  apart=$((from > to ? from - to : to - from))
-  off=$((keys > to ? keys - to : to - keys))
-  [ "$off" -le $((apart * 2 + to / 100)) ] || die "the copy of $dir/$dump has $keys keys, and the server has $to: the copy does not count"
-  sync "$part" && mv "$part" "${1:-$copies/redis-$(now).rdb}" || exit 1
-  find "$copies" -name 'redis-*.rdb' | sort -r | tail -n "+$((keep + 1))" | while read -r old; do rm -f "$old"; done
-  echo "$keys keys"
 }
 
 way() {
@@ -241,6 +153,5 @@ case "${1:-}" in
   taken | take) way "$1" "${2:-}" "${3:-}" ;;
   kept) kept ;;
   keep) keep ;;
-  backup) backup "${2:-}" ;;
-  *) die "usage: redis-data taken|take|kept|keep|backup" ;;
+  *) die "usage: redis-data taken|take|kept|keep" ;;
 esac

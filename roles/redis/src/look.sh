@@ -2,9 +2,11 @@
 # What a host has of Debian's Redis before the role came, as lines NAME=VALUE. It asks, and changes nothing.
 # usage: look [joining]    With that word nothing is said of a host that is a member.
 [ "${1:-}" != joining ] || [ ! -s /etc/redis/users.acl ] || exit 0
+[ "${1:-}" != joining ] || echo joining=yes
 conf=/etc/redis/redis.conf
 said() { sed -n "s/^[[:blank:]]*$1[[:blank:]][[:blank:]]*//Ip" "$conf" 2>/dev/null | tail -n 1 | tr -d "\"'\\r" | sed 's/[[:blank:]]*$//'; }
-keys() { redis-check-rdb "$1" | sed -n 's/^\[info\] \([0-9]*\) keys read.*/\1/p'; }
+# Prints nothing for a damaged dump, which may hold keys.
+keys() { checked=$(redis-check-rdb "$1") && printf '%s\n' "$checked" | sed -n 's/^\[info\] \([0-9]*\) keys read.*/\1/p'; }
 
 # The processes of Debian's service; none where it does not run. Not every host lets systemctl be asked by whom this runs as.
 echo "processes=$(grep -ls '/redis-server\.service$' /proc/[0-9]*/cgroup | cut -d/ -f3 | paste -sd' ')"

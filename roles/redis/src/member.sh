@@ -1,7 +1,7 @@
 #!/bin/sh
 # usage: redis-member TASK    Every task is safe to repeat.
 #   state                 how the server and its cluster stand, as lines NAME=VALUE
-#   ask server|sentinel WORD…
+#   ask server|sentinel WORD…, ask at ADDRESS PORT WORD…
 #   ready, make-ready     whether the server may be stopped; makes it so: hands the part of the primary on
 #   hand-over [ADDRESS]   the same for people: another member becomes the primary, that one where it is named
 #   agreed, agree         whether all sentinels know all members and no others; makes it so
@@ -156,6 +156,7 @@ prefer() {
   [ "$(primary)" = "$address" ] || die "$(primary) is the primary: hand over from there"
   printf '%s\n' $(others) | grep -qxF "$1" || die "$1 is no other member: there are $(others | paste -sd' ')"
   target=$1
+  [ "$(member "$target" role | sed -n 4p)" = connected ] || die "$target is not in step with the primary"
   before=$(member "$target" config get replica-priority | sed -n 2p)
   # What is left of a try that was cut off.
   case "$before" in '' | 1) before=100 ;; esac
@@ -187,6 +188,7 @@ state() {
   echo "loaded=$(field "$info" loading_loaded_bytes)"
   echo "toLoad=$(field "$info" loading_total_bytes)"
   echo "link=$(field "$info" master_link_status)"
+  [ ! -e /var/lib/redis-unsynced ] || echo "unsynced=$(field "$info" aof_current_rewrite_time_sec)"
   echo "syncing=$(field "$info" master_sync_in_progress)"
   echo "got=$(field "$info" master_sync_read_bytes)"
   echo "toGet=$(field "$info" master_sync_total_bytes)"
@@ -274,7 +276,8 @@ case "${1:-}" in
     case "${2:-}" in
       server) shift 2; server "$@" ;;
       sentinel) shift 2; sentinel "$@" ;;
-      *) die "ask: server or sentinel" ;;
+      at) patience=2 at=$3 on=$4 && shift 4 && cli -h "$at" -p "$on" "$@" ;;
+      *) die "ask: server, sentinel or at" ;;
     esac ;;
   ready) ready ;;
   make-ready) ready || make_ready ;;
@@ -292,6 +295,6 @@ case "${1:-}" in
     done ;;
   answers) patience=2 && [ -n "$(member "$2" ping)$(cli -h "$2" -p "$sentinel_port" ping)" ] ;;
   read-certificates) read_certificates ;;
-  backup) "$data" backup "${2:-}" ;;
+  backup) /usr/local/lib/rolecall/redis-backup "${2:-}" ;;
   *) die "usage: redis-member state|ask|ready|make-ready|hand-over|agreed|agree|answers|read-certificates|backup" ;;
 esac

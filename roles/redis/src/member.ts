@@ -8,11 +8,13 @@ import {
   type Host,
   service,
   servicesAuthority,
+  startGuard,
   sysctl,
   timer,
   unit,
 } from '@rolecall/roles';
 import {
+  firstSyncUnit,
   memberSettings,
   NO_USERS,
   passwords,
@@ -24,6 +26,7 @@ import {
   sentinelSeed,
   sentinelUsers,
   serverUnit,
+  startDropIn,
   users,
 } from './config.ts';
 import type { Params } from './params.ts';
@@ -34,15 +37,27 @@ import {
   CONFIG_FOLDER,
   FOLDER,
   MEMBER,
+  MEMBER_BACKUP,
+  MEMBER_COMMON,
   MEMBER_DATA,
   MEMBER_SETTINGS,
+  MEMBER_START,
   PASSWORDS,
   SENTINEL_CONFIG,
   SENTINEL_USERS,
   TLS,
   USERS,
 } from './places.ts';
-import { DATA_PROGRAM, MEMBER_PROGRAM, PASSWORD_SIGNS, TAKEN, WAITING } from './programs.ts';
+import {
+  BACKUP_PROGRAM,
+  COMMON_FUNCTIONS,
+  DATA_PROGRAM,
+  MEMBER_PROGRAM,
+  PASSWORD_SIGNS,
+  START_PROGRAM,
+  TAKEN,
+  WAITING,
+} from './programs.ts';
 
 const HOUR_MS = 3_600_000;
 /** What is done with all data takes as long as there is much of it. */
@@ -58,6 +73,9 @@ export const memberProgram = (host: Host, peers: readonly Host[], given: Settled
   file(PASSWORDS, { content: passwords(given), mode: 0o600, validate: ['sh', '-c', PASSWORD_SIGNS, 'sh', '{}'] }),
   directory(FOLDER),
   file(MEMBER_SETTINGS, { content: memberSettings(host, peers, given) }),
+  file(MEMBER_COMMON, { content: COMMON_FUNCTIONS }),
+  file(MEMBER_BACKUP, { content: BACKUP_PROGRAM, mode: 0o755 }),
+  file(MEMBER_START, { content: START_PROGRAM, mode: 0o755 }),
   file(MEMBER, { content: MEMBER_PROGRAM, mode: 0o755 }),
   file(MEMBER_DATA, { content: DATA_PROGRAM, mode: 0o755 }),
 ];
@@ -118,8 +136,23 @@ export function server(
     format: 'redis',
     ...OWNED_BY_REDIS,
   });
+  const guard = startGuard({
+    name: 'redis',
+    unit: 'redis-server.service',
+    dataDirectories: { printedBy: [MEMBER_START, 'directory'] },
+    hasData: [MEMBER_START, 'has-data'],
+    isMember: [MEMBER_START, 'is-member'],
+    rejoin: [MEMBER_START, 'rejoin'],
+    advice:
+      members > 1
+        ? 'Start the members that have the data: this one rejoins by itself once one of them is primary. If none has it, destroy the cluster and restore a backup.'
+        : 'Mount its data disk again, or destroy it and restore a backup.',
+  });
   return [
     unit('redis-server.service', { dropIn: 'rolecall', content: serverUnit(given) }),
+    unit('redis-first-sync.service', { content: firstSyncUnit }),
+    unit('redis-server.service', { dropIn: 'rolecall-start', content: startDropIn }),
+    ...guard.before,
     acl,
     conf,
     service('redis-server', {
@@ -128,6 +161,7 @@ export function server(
       restartOn: [acl, conf],
       ...(shown.length === 0 ? {} : { reloadOn: shown, reloadCommand: task('read-certificates') }),
     }),
+    guard.after,
   ];
 }
 

@@ -13,6 +13,11 @@ export const FOLDER = '/usr/local/lib/rolecall';
 export const MEMBER = `${FOLDER}/redis-member`;
 export const MEMBER_SETTINGS = `${FOLDER}/redis-member.conf`;
 export const MEMBER_DATA = `${FOLDER}/redis-data`;
+export const MEMBER_BACKUP = `${FOLDER}/redis-backup`;
+export const MEMBER_START = `${FOLDER}/redis-start`;
+export const MEMBER_COMMON = `${FOLDER}/redis-common`;
+/** Exists while a replica lacks a complete copy of the data. */
+export const UNSYNCED = '/var/lib/redis-unsynced';
 /** The passwords of the site with their names: looked at before anything is touched, and what a member asks by until it has its list of users. */
 export const PASSWORDS = '/etc/redis-passwords';
 export const TLS = {

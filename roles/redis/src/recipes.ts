@@ -82,7 +82,10 @@ export function replace({ leaving, coming, staying }: Context & Exchange): Recip
     on: those,
     ask: ask.command(task('answers', leaving.address), {
       ...AS_MEMBER,
-      until: ({ exitCode }) => exitCode !== 0 || 'it answers and is a member: move it instead',
+      until: ({ exitCode, stderr }) => {
+        if (exitCode === 0) return 'it answers and is a member: move it instead';
+        return (exitCode === 1 && !stderr.includes('cannot be read')) || `could not ask it: ${stderr.trim()}`;
+      },
     }),
   });
   const isAgain = coming.name === leaving.name;
@@ -115,14 +118,14 @@ export function decommission({ leaving, staying, begun }: Context & Leaving): Re
 
 export { restore } from './restore.ts';
 
-/** Every member holds everything, so one copy is a backup of all. */
-export function backup({ members, use }: Context & Members): Recipe {
+/** One copy is a backup of all members. The primary makes it, because a replica may be behind. */
+export function backup({ members, use, decided }: Context & Members): Recipe {
   const file = `${BACKUPS}/.kept.rdb`;
   return {
     steps: [
       canChoose(members),
       step.run('keep', 'write a snapshot, read it through, and give it to the controller', {
-        on: members,
+        on: members.toSorted((a, b) => Number(b.address === decided.primary) - Number(a.address === decided.primary)),
         run: [
           act.command(task('backup', file), { deadline: '1d' }),
           act.keep(file, `${use}.rdb`),

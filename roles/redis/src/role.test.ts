@@ -93,6 +93,9 @@ describe('the role redis', () => {
       '/etc/redis-passwords',
       '/usr/local/lib/rolecall',
       '/usr/local/lib/rolecall/redis-member.conf',
+      '/usr/local/lib/rolecall/redis-common',
+      '/usr/local/lib/rolecall/redis-backup',
+      '/usr/local/lib/rolecall/redis-start',
       '/usr/local/lib/rolecall/redis-member',
       '/usr/local/lib/rolecall/redis-data',
     ]);

@@ -117,6 +117,7 @@ describe('who is primary', () => {
   });
 
   test.each<[string, typeof wanted, RegExp]>([
+    ['a quorum of all sentinels', { ...wanted, quorum: 3 }, /quorum is 3 of 3, so no failover is possible/],
     ['a quorum of more sentinels than there are', { ...wanted, quorum: 4 }, /quorum is 4, and there are 3/],
     ['so many replicas that none may be down', { ...wanted, minReplicas: 2 }, /minReplicas is 2.*1 at most/],
   ])('%s is refused', (_, bad, says) => {

@@ -2,6 +2,7 @@ import { agreed, founder, type Host, type Moving, moving, refuse, replicasFirst,
 import type { State } from './answers.ts';
 import { memoryLimit } from './memory.ts';
 import type { Observed, View, Wanted } from './observed.ts';
+import { refuseRebuiltPrimary, survivingData } from './rebuilt.ts';
 import { dataAddress, refuseForeign, refuseOwnData } from './taking-over.ts';
 
 export interface Decision {
@@ -9,6 +10,8 @@ export interface Decision {
   readonly primary: string;
   /** Whether the sentinels of a running cluster said so; else it is what the site's record says. */
   readonly live: boolean;
+  /** Every host was rebuilt, and the cluster starts again from the data on the primary's disk. */
+  readonly rebuilt?: true;
   /** What a server may hold, bytes, where the site leaves it open; 0 is no limit. */
   readonly maxMemory?: number;
 }
@@ -18,6 +21,11 @@ const noMajority = (message: string): never => refuse(message, 'no_majority');
 /** Wishes that no cluster of this size can keep. */
 function checkWanted({ quorum, minReplicas }: Wanted, members: number): void {
   if (quorum > members) refuse(`sentinel.quorum is ${quorum}, and there are ${members} sentinels`, 'bad_params');
+  if (members > 1 && quorum === members) {
+    refuse(
+      `sentinel.quorum is ${quorum} of ${members}, so no failover is possible with one host down: set ${members - 1} or less`,
+    );
+  }
   const spare = Math.max(0, members - 2);
   if (minReplicas > spare) {
     refuse(
@@ -90,10 +98,17 @@ export function decide(view: View & { readonly answers: Observed; readonly wante
   }
   if (live && formed) refuseOwnData({ peers, answers }, known);
   if (live && formed) checkPrimary(view, known, answers);
+  if (live && formed) refuseRebuiltPrimary(view, known);
+  const rebuilt = formed && !live ? survivingData(view) : undefined;
   if (!formed) refuseForeign(view, wanted);
   const recorded = peers.find(({ name }) => name === record?.founder) ?? founder(peers);
-  const primary = known ?? (formed ? undefined : dataAddress(view)) ?? recorded.address;
-  return { primary, live, ...(limit === undefined ? {} : { maxMemory: limit }) };
+  const primary = known ?? (formed ? rebuilt : dataAddress(view)) ?? recorded.address;
+  return {
+    primary,
+    live,
+    ...(rebuilt === undefined ? {} : { rebuilt: true }),
+    ...(limit === undefined ? {} : { maxMemory: limit }),
+  };
 }
 
 /** A running cluster changes its primary last; one that is founded, or that is all down, starts with it. */
@@ -117,7 +132,7 @@ export function follows(
   { peers, record, decided }: View & { readonly decided: Decision },
 ): string | undefined {
   if (host.address !== decided.primary) return decided.primary;
-  const founded = record?.formed === true && !decided.live;
+  const founded = record?.formed === true && !decided.live && decided.rebuilt !== true;
   return founded ? peers.find(({ name }) => name !== host.name)?.address : undefined;
 }
 
@@ -133,7 +148,8 @@ const share = ({ done, of }: State['copy']): string => {
 };
 
 /** What a member is busy with, and how far it is. */
-function onItsWay({ role, syncing, saving, copy, loading }: State): Moving | undefined {
+function onItsWay({ role, syncing, saving, copy, loading, link, unsynced }: State): Moving | undefined {
+  if (link === 'up' && unsynced !== undefined) return moving('it writes its first copy to disk', STAGE * 4 + unsynced);
   const from = syncing ? STAGE * 3 : 0;
   if (loading !== null) return moving(`it reads its data: ${share(loading)}`, from + loading.done);
   if (role !== 'slave' || !syncing) return undefined;

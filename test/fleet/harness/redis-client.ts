@@ -27,7 +27,7 @@ export function redisClient(
   sentinels: readonly string[] | (() => readonly string[]),
   login: Login & {
     /** A write counts as acknowledged only once this many replicas have it. */
-    readonly replicas?: number;
+    readonly replicas?: () => number;
   },
   operationMs = 10_000,
 ): RedisClient {
@@ -48,7 +48,7 @@ export function redisClient(
     const asked = connection;
     try {
       const reply = await asked.ask(...words);
-      if (words[0] === 'SET' || words[0] === 'DEL') await replicated(asked, login.replicas ?? 0);
+      if (words[0] === 'SET' || words[0] === 'DEL') await replicated(asked, login.replicas?.() ?? 0);
       return reply;
     } catch (error) {
       interruptions.push(`${words[0]}: ${(error as Error).message}`);

@@ -1,19 +1,22 @@
 import { succeed } from '../../harness/commands.ts';
 import { redisClient } from '../../harness/redis-client.ts';
-import { redisConnection } from '../../harness/redis-connection.ts';
+import { ask, isCopyWatched, LOGIN, SENTINEL, SERVER, slowCopies } from '../../harness/redis-direct.ts';
 import { type Subject, siteText } from '../subject.ts';
-
-const LOGIN = { password: 'password-of-the-fault-trials' };
-
-async function ask(address: string, port: number, ...words: readonly string[]): Promise<string> {
-  using connection = await redisConnection(address, port, LOGIN, 5_000);
-  return String(await connection.ask(...words));
-}
 
 export const subject: Subject = {
   use: 'redis',
   procedures: ['grow', 'shrink', 'replace', 'move', 'setting', 'rollback', 'restore'],
   trials: 12,
+  scenarios: {
+    'stalled-first-copy': {
+      procedure: 'grow',
+      fault: 'stall',
+      sizes: [1, 3],
+      victim: 'h1',
+      before: ({ fleet }) => slowCopies(fleet.host('h1').address, 40),
+      isDue: ({ fleet }) => isCopyWatched(fleet.host('h1').address),
+    },
+  },
   sizes: [3, 5],
   unit: 'redis-server.service',
   dataDisk: '/var/lib/redis',
@@ -26,13 +29,15 @@ export const subject: Subject = {
       `redis.on(members, { password: secret('redis/password'), metrics: false, maxClients: ${isChanged ? 5000 : 4000} });`,
     ),
   commands: { restore: ({ site }) => ['restore', 'redis', '--from', 'redis.rdb', '--site', site] },
-  connect({ fleet }) {
-    return redisClient(() => fleet.lab.hosts.map(({ address }) => address), { ...LOGIN, replicas: 1 });
-  },
+  connect: (cluster) =>
+    redisClient(() => cluster.fleet.lab.hosts.map(({ address }) => address), {
+      ...LOGIN,
+      replicas: () => (cluster.shape.members.length > 1 ? 1 : 0),
+    }),
   async health({ fleet, shape: { members } }) {
     const addresses = members.map((name) => fleet.host(name).address);
-    const replication = await Promise.all(addresses.map((address) => ask(address, 6379, 'INFO', 'replication')));
-    const sentinels = await Promise.all(addresses.map((address) => ask(address, 26_379, 'INFO', 'sentinel')));
+    const replication = await Promise.all(addresses.map((address) => ask(address, SERVER, 'INFO', 'replication')));
+    const sentinels = await Promise.all(addresses.map((address) => ask(address, SENTINEL, 'INFO', 'sentinel')));
     const primaries = replication.filter((info) => info.includes('role:master'));
     const counts = `slaves=${members.length - 1},sentinels=${members.length}`;
     const isHealthy =

@@ -1,0 +1,75 @@
+#!/bin/sh
+# usage: redis-backup [FILE]    Copies the data of a member that is current, and verifies the copy.
+# The shared functions set the variables.
+# shellcheck disable=SC1091,SC2015,SC2154
+set -u
+. /usr/local/lib/rolecall/redis-common
+copies=/var/backups/redis
+umask 077
+
+# Prints why this server may lack writes that the cluster has acknowledged, or nothing if it has all of them.
+staleness() {
+  [ ! -e "$unsynced" ] || { echo 'it has not finished its first copy of the data'; return; }
+  info=$(ask info replication)
+  case "$(field "$info" role)" in
+    master)
+      [ "$peers" = "$address" ] || [ "$(ask_at 127.0.0.1 "$sentinel_port" sentinel get-master-addr-by-name main | sed -n 1p)" = "$address" ] ||
+        echo 'it acts as primary, and its sentinel does not confirm that' ;;
+    slave)
+      primary=$(field "$info" master_host)
+      [ "$(field "$info" master_link_status)" = up ] || { echo "its link to the primary $primary is down"; return; }
+      theirs=$(ask_at "$primary" "$port" info replication)
+      [ "$(field "$theirs" role)" = master ] || { echo "$primary does not answer as primary"; return; }
+      tries=0
+      until [ "$(field "$(ask info replication)" slave_repl_offset)" -ge "$(field "$theirs" master_repl_offset)" ] 2>/dev/null; do
+        tries=$((tries + 1))
+        [ "$tries" -lt 30 ] || { echo "it has not caught up with the primary $primary within 30 s"; return; }
+        sleep 1
+      done ;;
+    *) echo 'it does not answer' ;;
+  esac
+}
+require_current() {
+  reason=$(staleness)
+  [ -z "$reason" ] || die "Redis on $address was not backed up, because $reason. Check: redis-member state"
+}
+
+# Redis counts a save as soon as it begins one, so also wait for its end.
+is_idle() {
+  look
+  [ "$(field "$info" loading)$(field "$info" rdb_bgsave_in_progress)" = 00 ] &&
+    [ "$(field "$info" aof_rewrite_in_progress)$(field "$info" aof_rewrite_scheduled)" = 00 ]
+}
+await_idle() { until is_idle; do runs || die 'redis-server is not running'; sleep 1; done; }
+
+# The timer and `controller backup` share the temporary file.
+exec 9>"$copies/.lock" && flock -w 86400 9 || die "another backup holds $copies/.lock"
+tries=0
+while :; do
+  await_idle
+  require_current
+  look
+  process=$(field "$info" run_id) before=$(field "$info" rdb_saves) from=$(keys_of "$info")
+  said=$(ask bgsave 2>&1) && break
+  # An automatic save came first.
+  tries=$((tries + 1))
+  [ "$tries" -lt 30 ] || die "Redis does not begin a snapshot: $said"
+  sleep 1
+done
+to=$(keys_of "$(ask info keyspace)") && [ -n "$from" ] || die 'Redis did not report how many keys it has'
+await_idle
+[ "$(field "$info" run_id)" = "$process" ] || die 'Redis restarted during the snapshot: run the backup again'
+[ "$(field "$info" rdb_saves)" -gt "$before" ] && [ "$(field "$info" rdb_last_bgsave_status)" = ok ] ||
+  die 'Redis could not write a snapshot: see /var/log/redis/redis-server.log, and whether the disk is full'
+locate
+part=$copies/.part
+trap 'rm -f "$part"' EXIT
+cp "$dir/$dump" "$part" || die "could not copy $dir/$dump to $copies"
+keys=$(keys_in "$part") || die "the copy of $dir/$dump is damaged: $(redis-check-rdb "$part" 2>&1 | grep -A 1 'ERROR DETECTED' | tail -n 1)"
+# Allow for keys that were written or expired between the two counts.
+apart=$((from > to ? from - to : to - from))
+off=$((keys > to ? keys - to : to - keys))
+[ "$off" -le $((apart * 2 + to / 100)) ] || die "the copy of $dir/$dump has $keys keys, and the server has $to: the copy does not count"
+sync "$part" && mv "$part" "${1:-$copies/redis-$(now).rdb}" || exit 1
+find "$copies" -name 'redis-*.rdb' | sort -r | tail -n "+$((keep + 1))" | while read -r old; do rm -f "$old"; done
+echo "$keys keys"

@@ -1,0 +1,38 @@
+import { refuse, valuesByHost } from '@rolecall/roles';
+import type { Observed, View } from './observed.ts';
+import { MASTER, MEMBER } from './places.ts';
+import { dataAddress } from './taking-over.ts';
+
+type Asked = View & { readonly answers: Observed };
+
+const joining = ({ found }: Observed): ReadonlySet<string> =>
+  new Set(valuesByHost(found).flatMap(([host, { joining }]) => (joining ? [host] : [])));
+
+/** A rebuilt host that the sentinels still name would be set up as an empty primary, and its replicas would copy that. */
+export function refuseRebuiltPrimary({ peers, answers }: Asked, primary: string | undefined): void {
+  const host = peers.find(({ address }) => address === primary)?.name;
+  if (host === undefined || !joining(answers).has(host)) return;
+  // A primary that still runs has its data, whatever became of its configuration.
+  if (valuesByHost(answers.server).some(([name, { keys }]) => name === host && keys > 0)) return;
+  refuse(
+    `the sentinels still name ${host} as primary, but it was rebuilt and would empty its replicas. Wait for the failover, or force it on another member with: ${MEMBER} ask sentinel sentinel failover ${MASTER}`,
+    'no_majority',
+  );
+}
+
+/**
+ * If no host of a formed cluster is a member any more, returns the address of the one with data on its disk.
+ * @throws RoleError if none has any, because the cluster would start again empty
+ */
+export function survivingData(asked: Asked): string | undefined {
+  const { peers, answers } = asked;
+  const hosts = joining(answers);
+  if (!peers.every(({ name }) => hosts.has(name))) return undefined;
+  return (
+    dataAddress(asked) ??
+    refuse(
+      `this Redis has run before, but there is no data on ${[...hosts].sort().join(', ')}. Put a host with the data back into the site, or bring back its disk. Otherwise run controller destroy, and then restore a backup or apply to start empty`,
+      'bad_site',
+    )
+  );
+}

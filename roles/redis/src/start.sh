@@ -1,0 +1,116 @@
+#!/bin/sh
+# usage: redis-start TASK    Decides how a member starts. It runs at boot, without the controller.
+#   prepare      before each start: keeps a member that may lack data from leading
+#   first-sync   beside a replica without data: lets Sentinel promote it once its copy is on disk
+#   directory, has-data, is-member, rejoin REASON    the commands of the start guard
+# The shared functions set the variables, and lists of addresses are split on purpose.
+# shellcheck disable=SC1091,SC2015,SC2154
+set -u
+. /usr/local/lib/rolecall/redis-common
+booted=/run/redis-booted
+REMOVED=10
+
+# The server is down whenever the place of its data matters here.
+runs() { false; }
+others() { for each in $peers; do [ "$each" = "$address" ] || echo "$each"; done; }
+# Runs a function for all other members at once.
+ask_others() { for each in $(others); do "$1" "$each" & done; wait; }
+is_replica() { [ -n "$(written '\(replicaof\|slaveof\)')" ]; }
+
+named_by() { ask_at "$1" "$sentinel_port" sentinel get-master-addr-by-name main | sed -n 1p; }
+# Prints another server that a sentinel names as primary and that agrees.
+other_primary() {
+  for named in $(ask_others named_by | grep -vxF "$address" | sort -u); do
+    if [ "$(ask_at "$named" "$port" role | sed -n 1p)" = master ]; then
+      echo "$named"
+      return 0
+    fi
+  done
+  return 1
+}
+# Waits up to $1 seconds for Sentinel to elect another member.
+await_primary() {
+  end=$(($(cut -d . -f 1 /proc/uptime) + $1))
+  until other_primary; do
+    [ "$(cut -d . -f 1 /proc/uptime)" -lt "$end" ] || return 1
+    sleep 1
+  done
+}
+
+# Prints a replica that has followed this member since its own start, and that Sentinel may promote.
+survivor() {
+  info=$(ask_at "$1" "$port" info replication)
+  [ "$(field "$info" master_host)" = "$address" ] && [ "$(field "$info" slave_priority)" != 0 ] &&
+    [ "$(field "$info" master_link_down_since_seconds)" != -1 ] && echo "$1"
+}
+
+prepare() {
+  locate
+  if is_replica; then
+    [ -s "$manifest" ] && [ ! -e "$unsynced" ] || mark_unsynced || die "could not write $unsynced or $conf: is the disk full?"
+  else
+    unmark
+    # After a power cut or a restored snapshot, a primary's disk is behind the replicas that kept running. They would copy it.
+    if [ -s "$manifest" ]; then
+      seconds=0
+      [ -e "$booted" ] || [ -z "$(ask_others survivor)" ] || seconds=$((down_after > 40 ? 70 : down_after + 30))
+      if primary=$(await_primary "$seconds"); then
+        follow "$primary" || die "could not write $conf: is the disk full?"
+        echo "following $primary, which became primary while this server was down"
+      fi
+    fi
+  fi
+  touch "$booted" || :
+}
+
+# Prints whether a sentinel knows this member, or nothing if it does not answer.
+knows_me() {
+  primary=$(named_by "$1")
+  [ -n "$primary" ] && replicas=$(ask_at "$1" "$sentinel_port" sentinel replicas main) || return 0
+  if printf '%s\n' "$primary" "$replicas" | grep -qxF "$address"; then echo yes; else echo no; fi
+}
+# A sentinel that has just started or was reset knows nobody, so it takes a majority to count as removed.
+is_member() {
+  [ -n "$(others)" ] || return 0
+  votes=$(ask_others knows_me)
+  case "$votes" in *yes*) return 0 ;; esac
+  [ $(($(printf '%s\n' "$votes" | grep -c no) * 2)) -le "$(echo "$peers" | wc -w)" ] || return "$REMOVED"
+  return 1
+}
+
+rejoin() {
+  [ -n "$(others)" ] || die 'there is no other member to copy the data from'
+  primary=$(await_primary 25) || die 'no other member is primary'
+  locate
+  mark_unsynced && follow "$primary" || die "could not write $unsynced or $conf"
+  # A blank disk belongs to root.
+  [ "$(stat -c %U "$dir" 2>/dev/null)" = redis ] || install -d -o redis -g redis -m 750 "$dir" || exit 1
+  aside
+  echo "It copies the data from $primary."
+}
+
+is_synced() {
+  info=$(ask info 2>/dev/null)
+  is_on_disk && case "$(field "$info" role) $(field "$info" master_link_status)" in 'slave up' | 'master ') ;; *) false ;; esac
+}
+first_sync() {
+  while [ -e "$unsynced" ]; do
+    case "$(systemctl is-active redis-server)" in inactive | failed) return 0 ;; esac
+    if is_synced; then
+      priority=$(cat "$unsynced")
+      # The server first: Sentinel may make it rewrite the file at any time.
+      ask config set replica-priority "${priority:-100}" >/dev/null && unmark && return 0
+    fi
+    sleep 1
+  done
+}
+
+case "${1:-}" in
+  prepare) prepare ;;
+  first-sync) first_sync ;;
+  directory) setting dir /var/lib/redis ;;
+  has-data) locate && [ -s "$manifest" ] && [ ! -e "$unsynced" ] ;;
+  is-member) is_member ;;
+  rejoin) rejoin ;;
+  *) die 'usage: redis-start prepare|first-sync|directory|has-data|is-member|rejoin' ;;
+esac

@@ -1,0 +1,36 @@
+import { redisConnection } from './redis-connection.ts';
+
+export const LOGIN = { password: 'password-of-the-fault-tests' };
+export const SERVER = 6379;
+export const SENTINEL = 26_379;
+
+/** Sends one command to a server or sentinel, and returns the reply as text. A list is joined with commas. */
+export async function ask(address: string, port: number, ...words: readonly string[]): Promise<string> {
+  using connection = await redisConnection(address, port, LOGIN, 10_000);
+  return String(await connection.ask(...words));
+}
+
+/** Writes the keys `PREFIX1` to `PREFIXcount` into a database. */
+export const fill = (address: string, prefix: string, count: number, database = 0): Promise<string> => {
+  const script = "redis.call('select', ARGV[3]) for i = 1, ARGV[2] do redis.call('set', ARGV[1] .. i, i) end";
+  return ask(address, SERVER, 'EVAL', script, '0', prefix, `${count}`, `${database}`);
+};
+
+/** Counts the keys in all databases. */
+export async function countKeys(address: string): Promise<number> {
+  const databases = (await ask(address, SERVER, 'INFO', 'keyspace')).matchAll(/:keys=(\d+)/g);
+  return [...databases].reduce((sum, [, keys]) => sum + Number(keys), 0);
+}
+
+/** Makes a snapshot of the current keys take about this long. Redis sleeps between keys for that. */
+export async function slowCopies(address: string, seconds: number): Promise<void> {
+  const microseconds = Math.ceil((seconds * 1e6) / (await countKeys(address)));
+  await ask(address, SERVER, 'CONFIG', 'SET', 'rdb-key-save-delay', `${microseconds}`);
+}
+
+/** Whether the primary's sentinel has inspected a replica that is still copying, and has a second sentinel to vote with. */
+export async function isCopyWatched(address: string): Promise<boolean> {
+  const replicas = await ask(address, SENTINEL, 'SENTINEL', 'REPLICAS', 'main');
+  const quorum = await ask(address, SENTINEL, 'SENTINEL', 'SENTINELS', 'main');
+  return /runid,[0-9a-f]{40}.*master-link-status,err/.test(replicas) && quorum.includes('flags,sentinel,');
+}

@@ -1,0 +1,102 @@
+import { globSync } from 'node:fs';
+import type { TrialCluster } from './faults/cluster.ts';
+import { applySite, succeed } from './harness/commands.ts';
+import { during, out, until } from './harness/fleet.ts';
+import { redisClient } from './harness/redis-client.ts';
+import { addressesOf, healthy, keysOn, primaryOf, startRedis } from './harness/redis-cluster.ts';
+import { ask, fill, isCopyWatched, LOGIN, SERVER, slowCopies } from './harness/redis-direct.ts';
+import { expectSafe, underLoad } from './harness/under-load.ts';
+
+/** The cluster comes about by growing, with a fault. Every test leaves it healthy. More cases: redis-data-loss.long.test.ts. */
+const KEYS = 10_000;
+let cluster: TrialCluster;
+let keysAfterGrowing: readonly number[];
+
+/** Stalls the only member with data until its sentinel has tried to fail over to the replica that has none yet. */
+async function stallFirstCopy(growing: Promise<unknown>): Promise<void> {
+  const h1 = cluster.fleet.host('h1');
+  await during(growing, 'a sentinel watches the first copy', () => isCopyWatched(h1.address));
+  await out(h1, 'systemctl', 'kill', '--signal=STOP', 'redis-server');
+  await until('a sentinel has tried a failover', async () => {
+    const logs = cluster.fleet.lab.hosts.map((host) => host.exec(['cat', '/var/log/redis/redis-sentinel.log']));
+    return (await Promise.all(logs)).some(({ stdout }) => /-failover-abort-no-good-slave|\+switch-master/.test(stdout));
+  });
+  await out(h1, 'systemctl', 'kill', '--signal=CONT', 'redis-server');
+  await slowCopies(h1.address, 0);
+  await ask(h1.address, SERVER, 'CLIENT', 'KILL', 'TYPE', 'replica');
+}
+
+beforeAll(async () => {
+  cluster = await startRedis(1);
+  const { address } = cluster.fleet.host('h1');
+  await fill(address, 'first-', KEYS);
+  await slowCopies(address, 600);
+  await cluster.edit({ members: ['h1', await cluster.addHost(), await cluster.addHost()] });
+  const growing = applySite(cluster.fleet, cluster.site);
+  await stallFirstCopy(growing);
+  await growing;
+  await healthy(cluster);
+  keysAfterGrowing = await keysOn(cluster);
+}, 900_000);
+
+afterAll(async () => {
+  await cluster?.[Symbol.asyncDispose]();
+}, 120_000);
+
+test('a replica without its first copy is not promoted when the primary stalls', () => {
+  expect(keysAfterGrowing).toEqual([KEYS, KEYS, KEYS]);
+});
+
+test('after a power cut, a primary with a blank disk rejoins as a replica and empties nobody', async () => {
+  const [before, primary] = [await keysOn(cluster), await primaryOf(cluster)];
+  const { hosts } = cluster.fleet.lab;
+  await Promise.all(hosts.map((host) => host.kill()));
+  await cluster.disk(primary).blank();
+  await Promise.all(hosts.map((host) => host.start()));
+  await healthy(cluster);
+  expect(await keysOn(cluster)).toEqual(before);
+  expect(await primaryOf(cluster)).not.toBe(primary);
+  await cluster.settle();
+  await succeed(cluster.fleet, ['plan', cluster.site, '--detailed-exitcode']);
+}, 600_000);
+
+test('a backup has the keys of all databases, and never comes from a replica whose link is down', async () => {
+  const { fleet } = cluster;
+  const primary = fleet.host(await primaryOf(cluster));
+  const [before = 0] = await keysOn(cluster);
+  const stale = fleet.host(primary.name === 'h1' ? 'h2' : 'h1');
+  await ask(stale.address, SERVER, 'CONFIG', 'SET', 'masterauth', 'wrong');
+  try {
+    await ask(stale.address, SERVER, 'CLIENT', 'KILL', 'TYPE', 'master');
+    await fill(primary.address, 'later-', 3_000, 5);
+    await succeed(fleet, ['backup', 'redis', '-y']);
+    const timer = await stale.exec(['/usr/local/lib/rolecall/redis-member', 'backup']);
+    expect([timer.exitCode, timer.stderr]).toEqual([1, expect.stringContaining('link to the primary')]);
+  } finally {
+    await ask(stale.address, SERVER, 'CONFIG', 'SET', 'masterauth', LOGIN.password);
+  }
+  const { artifacts } = JSON.parse((await succeed(fleet, ['artifacts', 'list', '--json'])).stdout);
+  const [file = ''] = globSync(`${fleet.controller.data}/**/*${artifacts[0].sha256.slice(2)}`);
+  await primary.copyTo(file, '/root/backup.rdb');
+  expect(await out(primary, 'redis-check-rdb', '/root/backup.rdb')).toContain(` ${before + 3_000} keys read`);
+  await healthy(cluster);
+}, 300_000);
+
+test('a rollback ends with the old setting, under a client that loses nothing', async () => {
+  const setting = () => Promise.all(addressesOf(cluster).map((at) => ask(at, SERVER, 'CONFIG', 'GET', 'maxclients')));
+  const before = await setting();
+  await cluster.edit({ isChanged: true });
+  const { run } = JSON.parse((await applySite(cluster.fleet, cluster.site, '--json')).stdout);
+  await cluster.edit({ isChanged: false });
+  expect(await setting()).toEqual(Array(3).fill('maxclients,5000'));
+  using client = redisClient(addressesOf(cluster), LOGIN, 30_000);
+  const rolledBack = await underLoad(
+    { fleet: cluster.fleet, members: cluster.shape.members, port: SERVER },
+    client,
+    'back:',
+    () => succeed(cluster.fleet, ['rollback', run, '-y', '--jsonl'], { timeoutMs: 480_000 }),
+  );
+  expectSafe(rolledBack, await client.count('back:'), 'redis');
+  expect(await setting()).toEqual(before);
+  await healthy(cluster);
+}, 900_000);

@@ -1,0 +1,124 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { TrialCluster } from './faults/cluster.ts';
+import { addArtifacts, applySite, succeed } from './harness/commands.ts';
+import { out, until } from './harness/fleet.ts';
+import { addressesOf, healthy, keysOn, primaryOf, startRedis } from './harness/redis-cluster.ts';
+import { ask, fill, SENTINEL, SERVER } from './harness/redis-direct.ts';
+
+/** Members that lose their data, and backups that are damaged. Each test takes up what those before it left. */
+const KEYS = 1_000;
+const GUARD = '/usr/local/sbin/rolecall-guard-redis';
+const MEMBER = '/usr/local/lib/rolecall/redis-member';
+let cluster: TrialCluster;
+
+async function controller(...words: readonly string[]): Promise<readonly [failed: boolean, output: string]> {
+  const { exitCode, stdout, stderr } = await cluster.fleet.cli(words, { timeoutMs: 600_000 });
+  return [exitCode !== 0, `${stdout}${stderr}`];
+}
+const fails = (message: RegExp) => [true, expect.stringMatching(message)];
+
+/** Cuts a host's power, changes its disk, and boots it. */
+async function withPowerOff(name: string, change: () => Promise<unknown>): Promise<void> {
+  await cluster.fleet.host(name).kill();
+  await change();
+  await cluster.fleet.host(name).start();
+  await cluster.settle();
+}
+
+const startWith = (size: number): void => {
+  beforeAll(async () => {
+    cluster = await startRedis(size);
+    await fill(cluster.fleet.host('h1').address, 'key-', KEYS);
+    await healthy(cluster);
+  }, 900_000);
+  afterAll(() => cluster?.[Symbol.asyncDispose](), 120_000);
+};
+
+describe('a single server', () => {
+  startWith(1);
+  const h1 = () => cluster.fleet.host('h1');
+
+  test('gains the guard without a restart', async () => {
+    const process = async () => /run_id:\w+/.exec(await ask(h1().address, SERVER, 'INFO', 'server'))?.[0];
+    const before = await process();
+    const remove = `systemctl disable --now rolecall-guard-redis && cd /etc/systemd/system &&
+      rm -r "$1" rolecall-guard-redis.service redis-server.service.d/start-guard.conf redis-server.service.d/rolecall-start.conf \\
+      /var/lib/rolecall-guard /var/lib/redis/.rolecall-member && systemctl daemon-reload`;
+    await out(h1(), 'sh', '-c', remove, 'sh', GUARD);
+    await applySite(cluster.fleet, cluster.site);
+    expect(await process()).toBe(before);
+    expect(await h1().readFile('/var/lib/rolecall-guard/redis')).toMatch(/^member /);
+  }, 300_000);
+
+  test('stays down with a blank disk, plan and doctor say why, and it starts once the disk is back', async () => {
+    await withPowerOff('h1', async () => {
+      await cluster.disk('h1').saveImage();
+      await cluster.disk('h1').blank();
+    });
+    await expect(ask(h1().address, SERVER, 'PING')).rejects.toThrow('ECONNREFUSED');
+    const reason = /had data in \/var\/lib\/redis, and it is gone[\s\S]*Mount its data disk again/;
+    expect(await controller('plan', cluster.site)).toEqual(fails(reason));
+    expect(await controller('doctor')).toEqual(fails(reason));
+    expect((await controller('backup', 'redis', '-y'))[0]).toBe(true);
+    await withPowerOff('h1', () => cluster.disk('h1').restoreImage());
+    await healthy(cluster);
+    expect(await keysOn(cluster)).toEqual([KEYS]);
+    expect((await controller('doctor'))[1]).not.toContain('redis on h1');
+  }, 600_000);
+
+  test('a backup with a wrong checksum is not restored, and the data that was there stays in place', async () => {
+    await succeed(cluster.fleet, ['backup', 'redis', '-y']);
+    await out(h1(), MEMBER, 'backup', '/root/good.rdb');
+    const damaged = Buffer.from(await out(h1(), 'base64', '-w0', '/root/good.rdb'), 'base64');
+    damaged.write('KEY-', damaged.indexOf('key-'));
+    const directory = mkdtempSync(join(tmpdir(), 'redis-'));
+    writeFileSync(join(directory, 'damaged.rdb'), damaged);
+    await addArtifacts(cluster.fleet, join(directory, 'damaged.rdb'));
+    rmSync(directory, { recursive: true });
+    await succeed(cluster.fleet, ['destroy', cluster.site, '-y']);
+    const restore = (from: string) => controller('restore', 'redis', '--from', from, '--site', cluster.site, '-y');
+    expect(await restore('damaged.rdb')).toEqual(fails(/the backup is damaged, so nothing was changed/));
+    expect(await out(h1(), 'ls', '/var/lib/redis')).not.toContain('before-');
+    expect(await restore('redis.rdb')).toEqual([false, expect.anything()]);
+    expect(await keysOn(cluster)).toEqual([KEYS]);
+  }, 600_000);
+
+  test('is not created again on a rebuilt host', async () => {
+    await cluster.rebuild('h1');
+    expect(await controller('apply', cluster.site, '-y')).toEqual(fails(/has run before, but there is no data on h1/));
+    await expect(ask(h1().address, SERVER, 'PING')).rejects.toThrow('ECONNREFUSED');
+  }, 600_000);
+});
+
+describe('a cluster', () => {
+  startWith(3);
+
+  test('a primary that boots at once from an old image, with a guard that knows no better, follows the others', async () => {
+    const primary = await primaryOf(cluster);
+    const host = cluster.fleet.host(primary);
+    await cluster.disk(primary).saveImage();
+    await fill(host.address, 'later-', KEYS);
+    await healthy(cluster);
+    // A snapshot of the whole VM takes the guard's record back too.
+    await out(host, 'sh', '-c', 'systemctl stop rolecall-guard-redis && "$1" reset', 'sh', GUARD);
+    await withPowerOff(primary, () => cluster.disk(primary).restoreImage());
+    await healthy(cluster);
+    expect(await keysOn(cluster)).toEqual([2 * KEYS, 2 * KEYS, 2 * KEYS]);
+  }, 600_000);
+
+  test('a rebuilt primary that the sentinels still name is refused, and joins as a replica after the advised failover', async () => {
+    const [before, primary] = [await keysOn(cluster), await primaryOf(cluster)];
+    const other = cluster.fleet.host(primary === 'h1' ? 'h2' : 'h1');
+    // An earlier release accepted this quorum, with which no failover happens.
+    for (const at of addressesOf(cluster)) await ask(at, SENTINEL, 'SENTINEL', 'SET', 'main', 'quorum', '3');
+    await cluster.rebuild(primary);
+    const refused = await controller('apply', cluster.site, '-y');
+    expect(refused).toEqual(fails(/still name h\d as primary, but it was rebuilt/));
+    await out(other, ...(/with: (.*main)/.exec(refused[1])?.[1] ?? '').split(' '));
+    await until('the apply succeeds', async () => !(await controller('apply', cluster.site, '-y'))[0], 480_000);
+    await healthy(cluster);
+    expect(await keysOn(cluster)).toEqual(before);
+  }, 900_000);
+});
