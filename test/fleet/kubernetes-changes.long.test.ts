@@ -60,7 +60,7 @@ test('an upgrade by a minor version drains one worker after the other, and no ca
   await calls();
   const upgrading = fleet.cli(['apply', example.path, '-y'], { timeoutMs: 1_800_000 });
   const drains = async () =>
-    (await fleet.host(WORKERS[0]).exec(['test', '-e', '/run/kubernetes-draining'])).exitCode === 0;
+    (await kubernetes.kubectl('get', 'node', WORKERS[0], '--output=jsonpath={.spec.unschedulable}')) === 'true';
   await until('the first worker is drained', drains, 1_200_000);
   await killBothWhen(fleet, WORKERS[0], 'it is still drained', drains);
   const { exitCode, stdout, stderr } = await upgrading;

@@ -68,12 +68,6 @@ LimitNOFILE=1048576
 `;
 };
 
-export const labelWords = (labels: NodeParams['labels']): readonly string[] =>
-  Object.entries(labels).map(([name, value]) => `${name}=${value}`);
-
-export const taintWords = (taints: NodeParams['taints']): readonly string[] =>
-  taints.map(({ key, value, effect }) => (value === '' ? `${key}:${effect}` : `${key}=${value}:${effect}`));
-
 /** Gives pods addresses, and routes to those of other nodes. */
 export const POD_NETWORK_UNIT = `[Unit]
 Description=Routes to the pods of other nodes

@@ -1,7 +1,7 @@
 /** For the role of control planes, whose hosts are nodes too. */
 export { task } from './config.ts';
-export { type Becoming, brought, images, prepared, running } from './node.ts';
+export { type Becoming, brought, images, inService, prepared, running } from './node.ts';
 export { archive, type Join, type NodeParams, network, nodeFields } from './params.ts';
 export { overlap, RANGE, refuseTaken } from './ranges.ts';
-export { drain } from './recipes.ts';
+export { drain, emptyDirNotes } from './recipes.ts';
 export { kubelet } from './role.ts';

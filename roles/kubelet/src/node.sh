@@ -4,12 +4,12 @@
 #   joined, join [TAINTS]   whether this host is a node of a cluster; makes it one, with these taints (JSON) from its first moment
 #   has-labels, label LABEL...    whether the node has these labels, and none that were given it before; makes it so
 #   has-taints, taint TAINT...    the same for taints
-#   drain SECONDS, undrain  moves the pods to other nodes, within this time; lets the node have pods again
-#   leave                   takes this host out of the cluster, and away what made it a node; it was drained before
-#   is-open                 whether no earlier change left the node cordoned
-#   ready                   whether the cluster says that this node is ready
+#   drain, undrain, is-open, has-room    see kubernetes-drain
+#   leave [keep-etcd]       takes this host out of the cluster, and away what made it a node; it was drained before
+#   healthy                 whether kubelet runs and the node is ready, or only lacks the cluster's network plugin
+#   ready                   whether kubelet runs, the node is ready, and its last test pod did not fail
 set -eu
-name='' address='' endpoint='' tokens='' part='' ignore='none'
+name='' address='' endpoint='' tokens='' part='' pods='' ignore='none'
 # shellcheck source=/dev/null
 . /etc/kubernetes/node.conf
 programs=/opt/kubernetes/current
@@ -68,15 +68,16 @@ has_labels() {
     [ -n "$(kubectl get nodes --field-selector "metadata.name=$name" --selector "$(echo "$*" | tr ' ' ',')" --output name)" ]
 }
 label() {
-  for old in $(annotation labels); do
+  had=$(annotation labels)
+  for old in $had; do
     case " $(names "$@") " in *" $old "*) ;; *) kubectl label node "$name" "$old-" ;; esac
   done
   [ $# = 0 ] || kubectl label --overwrite node "$name" "$@"
   kubectl annotate --overwrite node "$name" "rolecall/labels=$(names "$@")"
 }
 has_taints() {
-  there=$(kubectl get node "$name" --output 'jsonpath={range .spec.taints[*]}{.key}={.value}:{.effect}{"\n"}{end}' | sed 's/=:/:/')
-  for word; do printf '%s\n' "$there" | grep -qxF -e "$word" || return 1; done
+  there=$(kubectl get node "$name" --output 'jsonpath={range .spec.taints[*]}{.key}={.value}:{.effect}{"\n"}{end}')
+  for word; do printf '%s\n' "$there" | sed 's/=:/:/' | grep -qxF -e "$word" || return 1; done
   [ "$(annotation tainted)" = "$*" ]
 }
 # No node may change its own taints: it says which it wants, and a control plane does it.
@@ -89,41 +90,23 @@ taint() {
   fi
 }
 
-# Says of a node that this program cordoned it: one that a person cordoned is left so.
-mark=rolecall/drained
-# In memory: where the host went down in the middle of a change, the next plan finds a node that was left cordoned.
-draining=/run/kubernetes-draining
-marked() { [ -n "$(annotation drained)" ]; }
-drain() {
-  [ -s "$kubeconfig" ] || return 0
-  touch "$draining"
-  if [ "$(kubectl get node "$name" --output 'jsonpath={.spec.unschedulable}')" != true ]; then
-    kubectl annotate --overwrite node "$name" "$mark=yes"
-  fi
-  end=$(($(date +%s) + $1))
-  while left=$((end - $(date +%s))) && [ "$left" -gt 0 ]; do
-    { "$programs/kubectl" --kubeconfig="$kubeconfig" drain "$name" --ignore-daemonsets --delete-emptydir-data \
-      --timeout="${left}s" 2>&1 && echo 'all pods are elsewhere'; } | tee "$draining"
-    ! grep -qx 'all pods are elsewhere' "$draining" || return 0
-    # A node may not even ask whether a pod is gone that has just left it. The next round sees who is still there.
-    grep -q 'no relationship found between node' "$draining" || return 1
-  done
-  die "after $1 s there are still pods on this node"
+# The API server keeps calling a node ready for 50 s after its kubelet has died, so ask kubelet first. Any HTTP reply counts.
+read_readiness() {
+  case $address in *:*) own=[$address] ;; *) own=$address ;; esac
+  curl -sk -o /dev/null --noproxy '*' --max-time 3 "https://$own:10250/healthz" ||
+    die "kubelet on $name is not running. See: journalctl -u kubelet"
+  state=$(kubectl get node "$name" --output 'jsonpath={range .status.conditions[?(@.type=="Ready")]}{.status} {.message}{end}')
 }
-undrain() {
-  if [ -s "$kubeconfig" ] && marked; then
-    kubectl uncordon "$name"
-    kubectl annotate node "$name" "$mark-"
-  fi
-  rm -f "$draining"
-}
+require_ready() { case $state in 'True '*) ;; *) die "Node $name is not ready: ${state#* }" ;; esac; }
 
 leave() {
-  # A control plane asks its own API, which has ended: another one does it.
+  # First, so that a reboot cannot register the node again.
+  systemctl disable --now kubelet
+  # A control plane would ask its own API, which has stopped, so another one deletes its node.
   [ "$part" = control-plane ] || [ ! -s "$kubeconfig" ] || kubectl delete node "$name" --ignore-not-found
-  systemctl disable --now kubelet kubernetes-pod-network || :
-  "$programs/kubeadm" reset --force --cri-socket unix:///run/containerd/containerd.sock
-  rm -f /etc/cni/net.d/10-rolecall.conflist "$draining"
+  ! systemctl cat kubernetes-pod-network >/dev/null 2>&1 || systemctl disable --now kubernetes-pod-network
+  "$programs/kubeadm" reset --force ${1:+--skip-phases=remove-etcd-member} --cri-socket unix:///run/containerd/containerd.sock
+  rm -f /etc/cni/net.d/10-rolecall.conflist
   ip link delete cni0 2>/dev/null || :
   ip route flush protocol 87 || :
 }
@@ -157,13 +140,17 @@ case ${1:-} in
   label) shift; label "$@" ;;
   has-taints) shift; has_taints "$@" ;;
   taint) shift; taint "$@" ;;
-  drain) drain "$2" ;;
-  undrain) undrain ;;
-  leave) leave ;;
-  is-open) [ ! -s "$kubeconfig" ] || [ -e "$draining" ] || ! marked ;;
+  drain | undrain | is-open | has-room) exec "${0%/*}/kubernetes-drain" "$@" ;;
+  leave) leave "${2:-}" ;;
+  healthy)
+    read_readiness
+    # The plugin can only be installed once the cluster is there.
+    case $pods:$state in :*NetworkPluginNotReady*) ;; *) require_ready ;; esac
+    ;;
   ready)
-    state=$(kubectl get node "$name" --output 'jsonpath={range .status.conditions[?(@.type=="Ready")]}{.status} {.message}{end}')
-    case $state in 'True '*) ;; *) die "the node is not ready: ${state#* }" ;; esac
+    read_readiness
+    require_ready
+    ! "${0%/*}/kubernetes-test-pod" failed || die "Node $name could not start a test pod. See: journalctl -u kubelet"
     ;;
   *) die "usage: kubernetes-node TASK" ;;
 esac

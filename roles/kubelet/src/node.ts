@@ -17,22 +17,33 @@ import {
   swap,
   sysctl,
   unit,
+  wait,
 } from '@rolecall/roles';
 import {
   containerdConfig,
   KUBELET_UNIT,
   kubeletCommand,
   kubeletSettings,
-  labelWords,
   mirrorConfig,
   nodeSettings,
   POD_NETWORK_UNIT,
-  taintWords,
   task,
 } from './config.ts';
+import { labelsAndTaints } from './labels.ts';
 import type { Join, NodeParams } from './params.ts';
-import { IMAGES, JOIN_TLS, KUBELET_SETTINGS, NODE, POD_NETWORK, PROGRAMS, RELEASE, SETTINGS } from './places.ts';
-import { MAY_BECOME_PROGRAM, NODE_PROGRAM, POD_NETWORK_PROGRAM } from './programs.ts';
+import {
+  DRAIN,
+  IMAGES,
+  JOIN_TLS,
+  KUBELET_SETTINGS,
+  NODE,
+  POD_NETWORK,
+  PROGRAMS,
+  RELEASE,
+  SETTINGS,
+  TEST_POD,
+} from './places.ts';
+import { DRAIN_PROGRAM, MAY_BECOME_PROGRAM, NODE_PROGRAM, POD_NETWORK_PROGRAM, TEST_POD_PROGRAM } from './programs.ts';
 
 /** Each behind those that it needs, since they are removed the other way round. */
 const PACKAGES = [
@@ -112,6 +123,8 @@ export const brought = ({ host, params, cluster, part }: Becoming): readonly Dec
       pods: cluster.network === 'routes' ? cluster.ranges.pods : '',
     }),
   }),
+  file(DRAIN, { content: DRAIN_PROGRAM, mode: 0o755 }),
+  file(TEST_POD, { content: TEST_POD_PROGRAM, mode: 0o755 }),
   file(NODE, { content: NODE_PROGRAM, mode: 0o755 }),
   ...(params.images === undefined ? [] : images('nodes', params.images)),
 ];
@@ -178,8 +191,6 @@ export const join = ({ taints }: NodeParams): Declared =>
 
 /** Everything that comes once the host is a node. */
 export function running(params: NodeParams, { network }: Pick<Cluster, 'network'>): readonly Declared[] {
-  const labels = labelWords(params.labels);
-  const taints = taintWords(params.taints);
   return [
     service('kubelet', {
       enabled: true,
@@ -192,8 +203,7 @@ export function running(params: NodeParams, { network }: Pick<Cluster, 'network'
       ],
     }),
     ...(network === 'routes' ? routes() : []),
-    command('give the node its labels', { argv: task('label', ...labels), unless: task('has-labels', ...labels) }),
-    command('give the node its taints', { argv: task('taint', ...taints), unless: task('has-taints', ...taints) }),
+    ...labelsAndTaints(params),
   ];
 }
 
@@ -211,3 +221,15 @@ function routes(): readonly Declared[] {
     }),
   ];
 }
+
+/** Declare these last. They fail the apply on a node that cannot run pods, and keep failing until it can. */
+export const inService = (): readonly Declared[] => [
+  wait('the node is ready', { command: task('healthy'), timeoutMs: 120_000, everyMs: 2_000 }),
+  command('start a test pod', { argv: [TEST_POD, 'run'], unless: [TEST_POD, 'passed'], onInterrupted: 'rerun' }),
+  // `undrain` does this too, but not if the run that drained the node was cut short.
+  command('uncordon the node after a drain', {
+    argv: task('undrain', 'again'),
+    unless: task('is-open'),
+    onInterrupted: 'rerun',
+  }),
+];

@@ -72,6 +72,11 @@ export const nodeFields = {
       }),
     )
     .default([]),
+  /**
+   * Whether a drain evicts pods with an emptyDir volume, which deletes its data. `refuse` fails the drain and names the pods.
+   * @default 'delete', with a warning in every plan
+   */
+  emptyDirs: z.enum(['delete', 'refuse']).optional(),
   /** More of kubelet's own settings, as its configuration file has them. */
   settings: z.record(z.string(), z.json()).default({}),
   /** Checks of kubeadm that may fail, by its names: `['SystemVerification']`. */

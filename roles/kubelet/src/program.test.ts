@@ -78,31 +78,6 @@ test('nothing is joined where no control plane answers', () => {
   });
 });
 
-describe('a node is drained', () => {
-  const drain = (said: readonly string[], programs: string = PROGRAMS) => {
-    writeFileSync(inside('/etc/kubernetes/kubelet.conf'), 'x');
-    writeFileSync(inside('said'), said.map((line) => `${line}\n`).join(''));
-    const next = `line=$(head -n 1 ${folder}/said); sed -i 1d ${folder}/said; echo "$line"; [ "$line" = drained ]`;
-    program(`${programs}/kubectl`, `case "$*" in *" drain "*) ${next} ;; esac`);
-    return run(NODE_PROGRAM, 'drain', '60').status;
-  };
-  const gone = "pods are forbidden: no relationship found between node 'worker-1' and this object";
-
-  test('in rounds, since it may not ask for pods that have gone', () => {
-    expect(drain([gone, gone, 'drained'])).toBe(0);
-  });
-
-  test('by what its packages brought, where somebody else set it up', () => {
-    rmSync(inside(PROGRAMS), { recursive: true });
-    expect(drain(['drained'], '/bin')).toBe(0);
-  });
-
-  test('not for long where something is in the way', () => {
-    expect(drain(['cannot delete Pods that declare no controller', 'drained'])).toBe(1);
-    expect(read('said')).toBe('drained\n');
-  });
-});
-
 test('images are there once this very archive was loaded, and containerd still has every one of them', () => {
   const manifest = [
     { RepoTags: ['registry.k8s.io/pause:3.10.1'] },

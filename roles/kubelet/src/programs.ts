@@ -6,5 +6,7 @@ export const NODE_PROGRAM = programText(new URL('./node.sh', import.meta.url));
 export const POD_NETWORK_PROGRAM = programText(new URL('./pod-network.sh', import.meta.url));
 /** Asked of a host before anything is changed there. */
 export const MAY_BECOME_PROGRAM = programText(new URL('./may-become.sh', import.meta.url));
-/** Asked of a host before it is uncordoned. */
-export const IS_OPEN_PROGRAM = programText(new URL('./is-open.sh', import.meta.url));
+/** Cordons, drains and uncordons a node. */
+export const DRAIN_PROGRAM = programText(new URL('./drain.sh', import.meta.url));
+/** Proves that a node can start a pod. */
+export const TEST_POD_PROGRAM = programText(new URL('./test-pod.sh', import.meta.url));

@@ -1,25 +1,42 @@
-import { act, type Declared, type Leaving, type Recipe, type RecipeContext, step } from '@rolecall/roles';
+import { act, ask, type Declared, type Leaving, type Recipe, type RecipeContext, step } from '@rolecall/roles';
 import { task } from './config.ts';
-import type { Params } from './params.ts';
+import type { NodeParams, Params } from './params.ts';
 
-/** What kubectl needs beside the time that pods may take to go. */
+/** Time for kubectl itself, on top of the time that pods may take to leave. */
 const GRACE_MS = 60_000;
 
-export const drain = (ms: number): Declared<'command'> =>
-  act.command(task('drain', `${Math.ceil(ms / 1_000)}`), {
-    name: 'move the pods to other nodes',
+/** Cordons the node and evicts its pods. If that fails, the node is uncordoned again. */
+export const drain = (ms: number, emptyDirs: NodeParams['emptyDirs'] = 'delete'): Declared<'command'> =>
+  act.command(task('drain', `${Math.ceil(ms / 1_000)}`, emptyDirs), {
+    name: `move the pods to other nodes${emptyDirs === 'delete' ? ', deleting their emptyDir data' : ''}`,
     timeoutMs: ms + GRACE_MS,
   });
 
-/** A node goes once its pods are elsewhere; nothing on it is needed any longer. */
-export const decommission = ({ params, leaving }: RecipeContext<Params, object> & Leaving): Recipe => ({
-  steps: [
-    step.run('drain', `move the pods of ${leaving.name} to other nodes`, { on: leaving, run: [drain(params.drain)] }),
-    step.run('leave', `take ${leaving.name} out of the cluster`, {
-      on: leaving,
-      run: [act.command(task('leave'), { deadline: '10m' })],
-      noReturn: `what pods kept on ${leaving.name} itself is deleted`,
-    }),
-    step.remove(`remove ${leaving.name} as a node`, leaving),
-  ],
-});
+/** The note for the preview of a recipe that drains a node. */
+export const emptyDirNotes = ({ emptyDirs }: NodeParams, host: string): readonly string[] =>
+  emptyDirs === 'refuse' ? [] : [`the drain deletes the data in the emptyDir volumes of the pods on ${host}`];
+
+/** Removes a node once its pods are elsewhere. */
+export function decommission({ params, leaving }: RecipeContext<Params, object> & Leaving): Recipe {
+  const evict = drain(params.drain, params.emptyDirs);
+  return {
+    steps: [
+      step.require('room', `another worker can take the pods of ${leaving.name}`, {
+        on: leaving,
+        ask: ask.command(task('has-room'), {
+          reads: 'everything',
+          timeoutMs: 30_000,
+          until: ({ exitCode, stderr }) => exitCode === 0 || stderr.trim().split('\n').at(-1) || false,
+        }),
+      }),
+      step.run('drain', `move the pods of ${leaving.name} to other nodes`, { on: leaving, run: [evict] }),
+      step.run('leave', `take ${leaving.name} out of the cluster`, {
+        on: leaving,
+        run: [act.command(task('leave'), { deadline: '10m' })],
+        noReturn: `what pods kept on ${leaving.name} itself is deleted`,
+      }),
+      step.remove(`remove ${leaving.name} as a node`, leaving),
+    ],
+    notes: emptyDirNotes(params, leaving.name),
+  };
+}

@@ -1,13 +1,18 @@
-import { act, ask, command, defineRole, type Host } from '@rolecall/roles';
+import { act, ask, assert, type Declared, defineRole, type Host } from '@rolecall/roles';
 import { task } from './config.ts';
-import { type Becoming, brought, join, prepared, running } from './node.ts';
+import { type Becoming, brought, inService, join, prepared, running } from './node.ts';
 import { type Params, params } from './params.ts';
-import { IS_OPEN_PROGRAM } from './programs.ts';
 import { refuseTaken } from './ranges.ts';
 import { decommission, drain } from './recipes.ts';
 import { refuseSkew } from './version.ts';
 
-const IS_OPEN = ['sh', '-c', IS_OPEN_PROGRAM, 'is-open', ...task()];
+const EMPTY_DIR_WARNING =
+  "a drain deletes the data in the pods' emptyDir volumes. Set emptyDirs: 'refuse' to prevent that, or emptyDirs: 'delete' to accept it";
+
+const emptyDirWarning = ({ emptyDirs }: Params): readonly Declared[] =>
+  emptyDirs === undefined
+    ? [assert('emptyDirs', { path: '/', warning: EMPTY_DIR_WARNING, hint: EMPTY_DIR_WARNING })]
+    : [];
 
 const becoming = ({ host, params }: { readonly host: Host; readonly params: Params }): Becoming => ({
   host,
@@ -30,7 +35,7 @@ export const kubelet = defineRole({
     ],
   },
   cluster: { maxUnavailable: 1 },
-  drain: ({ params }) => [drain(params.drain)],
+  drain: ({ params }) => [drain(params.drain, params.emptyDirs)],
   undrain: () => [act.command(task('undrain'), { name: 'let the node have pods again' })],
   stage: (context) => brought(becoming(context)),
   resources: ({ params, host }) => {
@@ -40,8 +45,8 @@ export const kubelet = defineRole({
       ...prepared(becoming({ host, params })),
       join(params),
       ...running(params, params.join),
-      // The change that cordoned a node uncordons it as well, but not where the host went down in the middle.
-      command('uncordon the node that an earlier change left cordoned', { argv: task('undrain'), unless: IS_OPEN }),
+      ...inService(),
+      ...emptyDirWarning(params),
     ];
   },
   recipes: { decommission },
@@ -50,6 +55,11 @@ export const kubelet = defineRole({
       'a node keeps nothing that another would need: take it out with decommission, and add the other host to the site',
     move: 'a node keeps nothing that another would need: add the other host to the site, and take this one out with decommission',
   },
-  probe: () => ask.command(task('ready'), { reads: 'everything', timeoutMs: 15_000 }),
+  probe: () =>
+    ask.command(task('ready'), {
+      reads: 'everything',
+      timeoutMs: 20_000,
+      until: ({ exitCode, stderr }) => exitCode === 0 || stderr.trim().split('\n').at(-1) || false,
+    }),
   outputs: ({ host }) => ({ address: host.address }),
 });

@@ -1,0 +1,117 @@
+#!/bin/sh
+# usage: kubernetes-drain TASK    Takes this node out of service and back. Every task is safe to repeat.
+#   drain SECONDS [delete|refuse]   cordons the node and evicts its pods; the last argument is about pods with an emptyDir
+#   undrain [again]   uncordons the node if a drain cordoned it and it can run pods; `again` repeats a failed test pod
+#   is-open           succeeds unless a drain left the node cordoned, or left its mark
+#   has-room          succeeds if another worker is ready to take this node's pods
+set -eu
+name='' part=''
+# shellcheck source=/dev/null
+. /etc/kubernetes/node.conf
+programs=/opt/kubernetes/current
+# A node that is being taken over is drained before it gets the release, and still has the programs of its packages.
+[ -e "$programs" ] || programs=$(dirname "$(command -v kubectl || echo "$programs/kubectl")")
+kubeconfig=/etc/kubernetes/kubelet.conf
+node=${0%/*}/kubernetes-node
+test_pod=${0%/*}/kubernetes-test-pod
+manager=rolecall-drain
+
+die() { echo "$*" >&2; exit 1; }
+kubectl() { "$programs/kubectl" --kubeconfig="$kubeconfig" --request-timeout=10s "$@"; }
+patch_node() { kubectl patch node "$name" --type=merge --field-manager="$manager" --patch "$1"; }
+
+# Sets `cordon` to none, ours, manual, or stale (our mark, on a node that an operator has uncordoned since).
+# The API server records who set each field, so a cordon by hand is recognized even while our mark is still there.
+read_cordon() {
+  fields="{.spec.unschedulable}|{.metadata.annotations.rolecall/drained}|{.metadata.managedFields[?(@.manager==\"$manager\")].fieldsV1}"
+  state=$(kubectl get node "$name" --show-managed-fields --output "jsonpath=$fields") ||
+    die "Could not ask the API server whether node $name is cordoned."
+  case $state in
+    '||'*) cordon=none ;;
+    'true||'*) cordon=manual ;;
+    # Earlier releases wrote "yes", and cordoned under the name of kubectl.
+    'true|yes|'* | 'true|'*'f:unschedulable'*) cordon=ours ;;
+    'true|'* | '|'?*'|'*) cordon=stale ;;
+    *) die "Unexpected reply from the API server about node $name: $state" ;;
+  esac
+}
+uncordon() { patch_node '{"metadata":{"annotations":{"rolecall/drained":null}},"spec":{"unschedulable":null}}'; }
+remove_mark() { patch_node '{"metadata":{"annotations":{"rolecall/drained":null}}}'; }
+
+# Fails if there are other workers and none of them matches the pattern, which is applied to "UNSCHEDULABLE READY".
+require_worker() {
+  columns='NAME:.metadata.name,CORDONED:.spec.unschedulable,READY:.status.conditions[?(@.type=="Ready")].status'
+  workers=$(kubectl get nodes --selector='!node-role.kubernetes.io/control-plane' --no-headers --output "custom-columns=$columns") ||
+    die 'Could not ask the API server which other workers there are.'
+  others=$(printf '%s\n' "$workers" | awk -v name="$name" 'NF && $1 != name { print $2, $3 }')
+  [ -z "$others" ] || printf '%s\n' "$others" | grep -q -e "$1" ||
+    die "Node $name is not drained, because every other worker is $2. Bring one back, or cordon $name yourself to drain it anyway."
+}
+
+evict() {
+  end=$(($(date +%s) + $1))
+  delete=true
+  [ "$2" != refuse ] || delete=false
+  while left=$((end - $(date +%s))) && [ "$left" -gt 0 ]; do
+    { "$programs/kubectl" --kubeconfig="$kubeconfig" drain "$name" --ignore-daemonsets --delete-emptydir-data="$delete" \
+      --timeout="${left}s" 2>&1 && echo 'all pods are elsewhere'; } | tee "$log"
+    ! grep -qx 'all pods are elsewhere' "$log" || return 0
+    if grep -q 'cannot delete Pods with local storage' "$log"; then
+      echo "These pods would lose their emptyDir volumes. Move them yourself, or set emptyDirs: 'delete' in the site." >&2
+      return 1
+    fi
+    # A node may not ask about a pod that has just left it. The next round sees which pods are still there.
+    grep -q 'no relationship found between node' "$log" || return 1
+  done
+  echo "Node $name still has pods after $1 s." >&2
+  return 1
+}
+
+drain() {
+  read_cordon
+  was_open=yes
+  case $state in 'true|'*) was_open=no ;; esac
+  if [ "$was_open" = yes ]; then
+    [ "$part" != node ] || require_worker '^<none> ' cordoned
+    patch_node '{"metadata":{"annotations":{"rolecall/drained":"cordoned"}},"spec":{"unschedulable":true}}'
+  fi
+  log=$(mktemp)
+  trap 'rm -f "$log"' EXIT
+  if evict "$1" "$2"; then
+    # Whatever happens to the node now, it must start a pod before it is uncordoned.
+    "$test_pod" forget
+  else
+    [ "$was_open" = no ] || uncordon
+    die "Could not drain node $name. Nothing else was changed on it."
+  fi
+}
+
+stays_cordoned() { die "Node $name stays cordoned. $1 Fix the cause and apply again."; }
+undrain() {
+  read_cordon
+  [ "$cordon" != stale ] || remove_mark
+  [ "$cordon" = ours ] || return 0
+  end=$(($(date +%s) + 30))
+  until problem=$("$node" healthy 2>&1); do
+    [ "$(date +%s)" -lt "$end" ] || stays_cordoned "$problem"
+    sleep 2
+  done
+  [ "$1" = again ] || ! "$test_pod" failed || stays_cordoned 'It could not start a test pod.'
+  "$test_pod" passed || "$test_pod" run || stays_cordoned 'It could not start a test pod.'
+  # An operator may have cordoned it in the meantime.
+  read_cordon
+  case $cordon in ours) uncordon ;; stale) remove_mark ;; esac
+}
+
+# A host that has not joined has no pods.
+[ -s "$kubeconfig" ] || exit 0
+case ${1:-} in
+  drain) drain "$2" "${3:-delete}" ;;
+  undrain) undrain "${2:-}" ;;
+  is-open) read_cordon; [ "$cordon" = none ] || [ "$cordon" = manual ] ;;
+  has-room)
+    read_cordon
+    case $state in 'true|'*) ;; *) require_worker '^<none> True$' 'cordoned or not ready' ;; esac
+    ;;
+  *) die 'usage: kubernetes-drain TASK' ;;
+esac

@@ -1,0 +1,43 @@
+import { command, type Declared, file, service, unit } from '@rolecall/roles';
+import { task } from './config.ts';
+import type { NodeParams } from './params.ts';
+import { NODE } from './places.ts';
+
+const SETTINGS = '/etc/kubernetes/node-labels.conf';
+
+/** It does nothing at boot, because the cluster remembers the node. */
+const UNIT = `[Unit]
+Description=Labels and taints of this Kubernetes node
+
+[Service]
+Type=oneshot
+RemainAfterExit=yes
+TimeoutStartSec=180
+EnvironmentFile=${SETTINGS}
+ExecStart=/bin/true
+ExecReload=${NODE} label $LABELS
+ExecReload=${NODE} taint $TAINTS
+
+[Install]
+WantedBy=multi-user.target
+`;
+
+const labelWords = (labels: NodeParams['labels']): readonly string[] =>
+  Object.entries(labels).map(([name, value]) => `${name}=${value}`);
+
+const taintWords = (taints: NodeParams['taints']): readonly string[] =>
+  taints.map(({ key, value, effect }) => (value === '' ? `${key}:${effect}` : `${key}=${value}:${effect}`));
+
+/** A rollback cannot undo commands, but it restores the file and reloads the service. The commands repair drift. */
+export function labelsAndTaints(params: NodeParams): readonly Declared[] {
+  const labels = labelWords(params.labels);
+  const taints = taintWords(params.taints);
+  const settings = file(SETTINGS, { content: `LABELS='${labels.join(' ')}'\nTAINTS='${taints.join(' ')}'\n` });
+  return [
+    settings,
+    unit('kubernetes-node-labels.service', { content: UNIT }),
+    service('kubernetes-node-labels', { enabled: true, running: true, reloadOn: [settings] }),
+    command('give the node its labels', { argv: task('label', ...labels), unless: task('has-labels', ...labels) }),
+    command('give the node its taints', { argv: task('taint', ...taints), unless: task('has-taints', ...taints) }),
+  ];
+}

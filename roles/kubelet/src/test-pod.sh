@@ -1,0 +1,86 @@
+#!/bin/sh
+# usage: kubernetes-test-pod TASK    Proves that this node can start a pod. A node is "Ready" even if it cannot.
+#   run              starts a static pod, which needs no scheduler and also runs on a cordoned node, and removes it again
+#   passed, failed   succeed if that was the last result with the current configuration
+#   forget           forgets the last result
+set -eu
+name='' pods=''
+# shellcheck source=/dev/null
+. /etc/kubernetes/node.conf
+programs=/opt/kubernetes/current
+containerd=/etc/containerd/config.toml
+settings=/etc/kubernetes/kubelet.conf.d/50-rolecall.conf
+result=/var/lib/kubelet/rolecall-test-pod
+# Leaves time to pull the image.
+limit=120
+
+die() { echo "$*" >&2; exit 1; }
+kubectl() { "$programs/kubectl" --kubeconfig=/etc/kubernetes/kubelet.conf --request-timeout=10s "$@"; }
+configuration() { { cat "$containerd" "$settings"; readlink "$programs"; } 2>/dev/null | sha256sum | cut -d ' ' -f 1; }
+result_is() { [ "$(cat "$result" 2>/dev/null)" = "$1 $(configuration)" ]; }
+save() { echo "$1 $(configuration)" >"$result"; }
+
+# The site's settings override the cluster's.
+manifests() {
+  cat /var/lib/kubelet/config.yaml "$settings" | sed -n 's/^ *"\{0,1\}staticPodPath"\{0,1\}: *"\{0,1\}\([^",]*\).*/\1/p' | tail -n 1
+}
+
+# kubelet would evict another pod to make room for a static one.
+is_full() {
+  room=$(kubectl get node "$name" --output 'jsonpath={.status.allocatable.pods}') &&
+    present=$(kubectl get pods --all-namespaces --output name \
+      --field-selector "spec.nodeName=$name,status.phase!=Succeeded,status.phase!=Failed") &&
+    [ -n "$room" ] && [ "$(printf '%s' "$present" | grep -c .)" -ge "$room" ]
+}
+
+is_running() {
+  id=$(ctr --namespace k8s.io containers ls --quiet \
+    "labels.\"io.kubernetes.pod.name\"==\"$pod-$name\",labels.\"io.kubernetes.container.name\"==test" | head -n 1)
+  [ -n "$id" ] && ctr --namespace k8s.io tasks ls | grep -q "^$id .*RUNNING"
+}
+
+run() {
+  directory=$(manifests)
+  [ -d "$directory" ] || { echo 'Not tested: kubelet has no directory for static pods.'; save skipped; return; }
+  ! is_full || { echo 'Not tested: the node runs as many pods as it may.'; save skipped; return; }
+  image=$(sed -n 's/^ *sandbox_image = "\(.*\)"$/\1/p' "$containerd")
+  [ -n "$image" ] || die "$containerd names no sandbox_image. Apply the site."
+  # A network plugin may be installed only later, so only the role's own network is tested.
+  host_network=true
+  [ -z "$pods" ] || host_network=false
+  # A new name each time, so that an earlier test pod cannot count.
+  pod=rolecall-test-$(date +%s) manifest=$directory/rolecall-test.yaml
+  trap 'rm -f "$manifest"' EXIT
+  trap 'exit 1' INT TERM
+  # kubelet ignores files whose names start with a dot.
+  cat >"$directory/.rolecall-test" <<END
+apiVersion: v1
+kind: Pod
+metadata: {name: $pod, namespace: kube-system}
+spec:
+  hostNetwork: $host_network
+  terminationGracePeriodSeconds: 1
+  containers: [{name: test, image: "$image", imagePullPolicy: IfNotPresent}]
+END
+  mv "$directory/.rolecall-test" "$manifest"
+  end=$(($(date +%s) + limit))
+  until is_running; do
+    errors=$(journalctl --unit kubelet --since "-${limit}s" --output cat --no-pager | grep -F "$pod" | grep 'Error syncing pod') || :
+    # kubelet retries about every 12 s. Three failed pulls are not a hiccup.
+    if [ "$(date +%s)" -ge "$end" ] || [ "$(printf %s "$errors" | grep -c 'failed to get sandbox image')" -ge 3 ]; then
+      save failed
+      printf '%s\n' "$errors" | tail -n 1 | cut -c 1-700 >&2
+      die "Node $name could not start a pod with the image $image. Check \`pause\` in the site, and see: journalctl -u kubelet"
+    fi
+    sleep 2
+  done
+  save passed
+}
+
+case ${1:-} in
+  run) run ;;
+  passed) result_is passed || result_is skipped ;;
+  failed) result_is failed ;;
+  forget) rm -f "$result" ;;
+  *) die 'usage: kubernetes-test-pod TASK' ;;
+esac
