@@ -11,50 +11,85 @@ name='' address=''
 pki=/etc/kubernetes/pki data=/var/lib/etcd backups=/var/backups/kubernetes
 etcd=/opt/kubernetes-etcd/current
 programs=/opt/kubernetes/current
+verify=${0%/*}/kubernetes-verify-backup
+guard=/usr/local/sbin/rolecall-guard-control-plane
+# Names the backup that a restore in progress has unpacked. It is removed when the restore ends.
+unpacked=/etc/kubernetes/unpacked
 # Only these last: all others are made anew for each host.
 authorities='ca.crt ca.key sa.pub sa.key front-proxy-ca.crt front-proxy-ca.key etcd/ca.crt etcd/ca.key'
 
 die() { echo "$*" >&2; exit 1; }
 ctl() {
   "$etcd/etcdctl" --endpoints=https://127.0.0.1:2379 --cacert="$pki/etcd/ca.crt" --cert="$pki/etcd/healthcheck-client.crt" \
-    --key="$pki/etcd/healthcheck-client.key" --command-timeout=3600s "$@"
+    --key="$pki/etcd/healthcheck-client.key" "$@"
 }
-minor() { "$programs/kubeadm" version --output=short | cut -d . -f 1-2; }
+minor() { release=$("$programs/kubeadm" version --output=short) && echo "${release%.*}"; }
+# Reads the revision from output in the format "fields".
+revision_in() {
+  printf '%s\n' "$1" | sed -n 's/^"Revision" : \([0-9][0-9]*\)$/\1/p' | grep -m 1 . || die 'etcd did not report a revision.'
+}
 
+# Works in the directory $2, so that a failed backup never looks like a finished one.
 keep() {
   umask 077
-  rm -rf "$1" "$1.part"
-  mkdir -p "$1.part"
-  ctl snapshot save "$1.part/etcd.db" >/dev/null
-  "$etcd/etcdutl" snapshot status "$1.part/etcd.db" -w fields
-  minor >"$1.part/version"
+  work=$2
+  rm -rf "$work"
+  trap 'rm -rf "$work"' EXIT
+  mkdir -p "$work"
+  [ ! -e "$guard" ] || "$guard" check || die 'No backup was made, because this etcd does not have its own data.'
+  # Only a majority answers this read. A member that is cut off would give a snapshot of the past.
+  reply=$(ctl get health --command-timeout=30s -w fields) || die 'No backup was made, because etcd has no majority.'
+  current=$(revision_in "$reply")
+  ctl snapshot save --command-timeout=3600s "$work/etcd.db" >/dev/null
+  status=$("$etcd/etcdutl" snapshot status "$work/etcd.db" -w fields)
+  saved=$(revision_in "$status")
+  [ "$saved" -ge "$current" ] || die "The snapshot ends at revision $saved, but etcd was already at $current."
+  version=$(minor)
+  echo "$version" >"$work/version"
   # shellcheck disable=SC2086 # a list of names without spaces
-  tar -cf "$1.tar" -C "$1.part" etcd.db version -C "$pki" $authorities
-  rm -r "$1.part"
-  sync "$1.tar"
-  mv "$1.tar" "$1"
+  tar -cf "$work/backup.tar" -C "$work" etcd.db version -C "$pki" $authorities
+  "$verify" "$work/backup.tar" "$version"
+  sync "$work/backup.tar"
+  mv "$work/backup.tar" "$1"
+  sync "${1%/*}"
+  echo "$status"
 }
 
 snapshot() {
-  keep "$backups/kubernetes-$(date -u +%Y%m%dT%H%M%SZ).tar"
-  printf '%s\n' "$backups"/kubernetes-*.tar | sort -r | tail -n +13 | while read -r old; do rm -f "$old"; done
+  keep "$backups/kubernetes-$(date -u +%Y%m%dT%H%M%SZ).tar" "$backups/.snapshot"
+  printf '%s\n' "$backups"/kubernetes-*Z.tar | sort -r | tail -n +13 | while read -r old; do rm -f "$old"; done
 }
 
-# Revisions go on far beyond those that clients may have seen, so that no watch misses what changes now.
+# Watchers ignore every revision below the last one that they saw, which may stem from an earlier restore. So the restored cluster
+# continues at the current time in microseconds: no etcd writes fast enough to overtake that.
+revision_bump() {
+  bump=$(($(date +%s) * 1000000 - $1))
+  [ "$bump" -gt 0 ] || bump=1000000000
+  echo "$bump"
+}
+
 unpack() {
-  [ ! -e "$data/member" ] || return 0
-  of=$(tar -xOf "$1" version)
-  [ "$of" = "$(minor)" ] || die "this backup is of Kubernetes ${of#v}: name a release of that in the site"
+  if [ -e "$data/member" ]; then
+    [ "$(cat "$unpacked" 2>/dev/null)" != "$1" ] || return 0
+    die "$data already has data that is not from this backup. Move $data/member away, and run the restore again."
+  fi
+  version=$(minor)
+  "$verify" "$1" "$version"
   umask 077
   mkdir -p "$pki/etcd" "$data"
   # shellcheck disable=SC2086
   tar -xf "$1" -C "$pki" --no-same-owner $authorities
-  rm -rf "$1.db" "$data/restoring"
-  tar -xOf "$1" etcd.db >"$1.db"
-  "$etcd/etcdutl" snapshot restore "$1.db" --data-dir "$data/restoring" --name "$name" \
+  rm -rf "$data/restoring"
+  copy=$1.db
+  trap 'rm -f "$copy"' EXIT
+  tar -xOf "$1" etcd.db >"$copy"
+  status=$("$etcd/etcdutl" snapshot status "$copy" -w fields)
+  saved=$(revision_in "$status")
+  case $address in *:*) address=[$address] ;; esac
+  "$etcd/etcdutl" snapshot restore "$copy" --data-dir "$data/restoring" --name "$name" \
     --initial-cluster "$name=https://$address:2380" --initial-advertise-peer-urls "https://$address:2380" \
-    --bump-revision 1000000000 --mark-compacted
-  rm "$1.db"
+    --bump-revision "$(revision_bump "$saved")" --mark-compacted
+  echo "$1" >"$unpacked"
   sync
   mv "$data/restoring/member" "$data/member"
   rmdir "$data/restoring"
@@ -76,7 +111,7 @@ count() {
 }
 
 case ${1:-} in
-  keep) keep "$2" ;;
+  keep) keep "$2" "$2.part" ;;
   snapshot) snapshot ;;
   unpack) unpack "$2" ;;
   count) count ;;

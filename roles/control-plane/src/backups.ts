@@ -16,8 +16,8 @@ import {
 } from '@rolecall/roles';
 import type { Decision } from './decide.ts';
 import type { Params } from './params.ts';
-import { BACKUP, BACKUPS, ETCD, ETCD_RELEASE, PROGRAM, RESTORED } from './places.ts';
-import { BACKUP_PROGRAM, END_TRY_PROGRAM } from './programs.ts';
+import { BACKUP, BACKUPS, DATA, ETCD, ETCD_RELEASE, PROGRAM, restoredPath, VERIFY_BACKUP } from './places.ts';
+import { BACKUP_PROGRAM, END_TRY_PROGRAM, HOLDS_CLUSTER_PROGRAM, VERIFY_BACKUP_PROGRAM } from './programs.ts';
 import { saying } from './recipes.ts';
 
 type Context = RecipeContext<Params, Decision> & Members;
@@ -31,6 +31,7 @@ export function backups({ etcdRelease }: Params): readonly Declared[] {
   if (etcdRelease === undefined) return [];
   return [
     artifact(ETCD_RELEASE, etcdRelease),
+    file(VERIFY_BACKUP, { content: VERIFY_BACKUP_PROGRAM, mode: 0o755 }),
     file(BACKUP, { content: BACKUP_PROGRAM, mode: 0o755 }),
     directory(BACKUPS, { mode: 0o700 }),
     timer('kubernetes-snapshot', {
@@ -54,13 +55,25 @@ function refuseWithout({ params: { etcd, etcdRelease }, use }: Context): void {
 }
 
 export function backup(context: Context): Recipe {
-  const { members, use } = context;
+  const { use, decided } = context;
   refuseWithout(context);
+  const unfit = [...(decided.lostData ?? []), ...(decided.emptied ?? [])];
+  const members = context.members.filter(({ name }) => !unfit.includes(name));
+  if (members.length === 0) {
+    throw new RoleError(
+      'bad_params',
+      `Cannot back up ${use}: no control plane has etcd data in ${DATA}. Mount the disk again, or restore a backup.`,
+    );
+  }
   const path = `${BACKUPS}/.kept.tar`;
   const name = `${use}.tar`;
   return {
     steps: [
       step.require('healthy', 'a majority of etcd answers', { on: members, ask: saying(ETCD, 'outlives', '') }),
+      step.require('not-empty', "etcd has the cluster's objects", {
+        on: members,
+        ask: saying('sh', '-c', HOLDS_CLUSTER_PROGRAM),
+      }),
       step.run('keep', 'take a snapshot, read it through, and give it to the controller with the keys of the cluster', {
         on: members,
         run: [
@@ -75,52 +88,78 @@ export function backup(context: Context): Recipe {
   };
 }
 
-/** What both begin with, and end with whatever became of them. */
+/** Succeeds if the path exists, or with `!`, if it does not. */
+const testPath = (failure: string, ...words: readonly string[]) =>
+  ask.command(['test', ...words], {
+    reads: 'everything',
+    until: ({ exitCode }) => exitCode === 0 || failure,
+  });
+
+const requireEmpty = (host: Host, index: number): readonly Step[] => [
+  step.require(`empty-${index + 1}`, `${host.name} is in no cluster`, {
+    on: host,
+    ask: testPath('it is a node: empty it with kubeadm reset', '!', '-e', '/etc/kubernetes/kubelet.conf'),
+  }),
+  step.require(`no-data-${index + 1}`, `${host.name} has no etcd data`, {
+    on: host,
+    ask: testPath(`${DATA}/member exists: move it away`, '!', '-e', `${DATA}/member`),
+  }),
+];
+
+/** The steps with which a restore and a drill begin and end. */
 function foundedWith(
   context: Context,
   members: readonly Host[],
-  then: (first: Host) => readonly Step[],
+  then: (first: Host, path: string) => readonly Step[],
   last: (first: Host) => readonly Step[] = () => [],
 ): Recipe {
-  const { given, use, record } = context;
+  const { given, use, record, params } = context;
   refuseWithout(context);
   const from = /^[0-9a-f]{64}$/.exec(given.from ?? '')?.[0];
   const first = members.find(({ name }) => name === record?.founder) ?? members[0];
   if (from === undefined || first === undefined) {
     throw new RoleError('bad_params', `say from what ${use} is restored: --from, with a checksum`);
   }
+  const path = restoredPath(from);
+  const unverified = `${path}.unverified`;
+  const minor = `v${params.release.version.split('.').slice(0, 2).join('.')}`;
   return {
     steps: [
-      ...members.map((host, index) =>
-        step.require(`empty-${index + 1}`, `${host.name} is in no cluster`, {
-          on: host,
-          ask: ask.file('/etc/kubernetes/kubelet.conf', {
-            absent: 'holds',
-            until: () => 'it is a node: empty it with kubeadm reset',
-          }),
-        }),
-      ),
-      step.run('fetch', `bring the backup to ${first.name}`, {
+      ...members.flatMap(requireEmpty),
+      step.run('fetch', `bring the backup to ${first.name}, and verify it`, {
         on: first,
-        run: [act.fetch(from, RESTORED)],
+        run: [
+          act.fetch(from, unverified),
+          act.command(['sh', '-c', VERIFY_BACKUP_PROGRAM, 'verify-backup', unverified, minor], {
+            name: 'verify the backup',
+            deadline: SNAPSHOT_DEADLINE,
+          }),
+          act.command(['mv', unverified, path]),
+        ],
+        // A failed run removes the copy, so the run that continues it must fetch it again.
+        done: testPath('the backup is not there', '-e', path),
         fetches: [from],
       }),
-      ...then(first),
+      ...then(first, path),
     ],
     finally: [
       ...last(first),
-      step.run('tidy', 'remove the copy of the backup', { on: first, run: [act.command(['rm', '-f', RESTORED])] }),
+      step.run('tidy', 'remove the copy of the backup', {
+        on: first,
+        run: [act.command(['rm', '-f', path, unverified])],
+        done: testPath('the copy is still there', '!', '-e', path, '-a', '!', '-e', unverified),
+      }),
     ],
   };
 }
 
 export function restore(context: Context): Recipe {
   const { members, use } = context;
-  return foundedWith(context, members, (first) => {
+  return foundedWith(context, members, (first, restoring) => {
     const others = members.filter(({ name }) => name !== first.name);
     return [
       step.apply(`create ${use} again from the backup`, first, {
-        params: { restoring: RESTORED },
+        params: { restoring },
         noReturn: `${use} is created again: everything changed after the backup is lost`,
       }),
       ...(others.length === 0 ? [] : [step.apply('take the others in', others)]),
@@ -137,8 +176,8 @@ export const drill = (context: Context): Recipe =>
   foundedWith(
     context,
     context.members.slice(0, 1),
-    (first) => [
-      step.apply('have an API serve what the backup holds', first, { params: { restoring: RESTORED, tries: true } }),
+    (first, restoring) => [
+      step.apply('have an API serve what the backup holds', first, { params: { restoring, tries: true } }),
       step.run('count', 'read every object through the API', {
         on: first,
         run: [act.command([BACKUP, 'count'], { deadline: SNAPSHOT_DEADLINE })],

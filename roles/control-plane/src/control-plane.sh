@@ -22,17 +22,27 @@ backup=/usr/local/lib/rolecall/kubernetes-backup
 export KUBECONFIG=/etc/kubernetes/admin.conf
 # There from the first step of a founding to the last.
 founding=/etc/kubernetes/founding
+unpacked=/etc/kubernetes/unpacked
+# Exists from the first step of an upgrade to the last.
+upgrading=/etc/kubernetes/upgrading
 
 die() { echo "$*" >&2; exit 1; }
 kubectl() { "$programs/kubectl" --server="https://$address:$port" --request-timeout=10s "$@"; }
 
+# kubeadm requires an empty data directory, and the start guard's stamp may have outlived the data.
+remove_stamp() { [ -e /var/lib/etcd/member ] || rm -f /var/lib/etcd/.rolecall-member; }
 phase() { "$programs/kubeadm" init phase "$@" --config "$config"; }
 # A founding that was cut off goes on: its own files would be in the way of kubeadm's checks. Those have found nothing of anybody else before.
 begin() {
   if [ ! -e "$founding" ]; then
+    remove_stamp
+    rm -f "$unpacked"
     phase preflight --ignore-preflight-errors="$ignore"
-    touch "$founding"
+  elif [ -s "$founding" ] && [ -z "$1" ]; then
+    die 'A restore was interrupted on this host, and an apply would create an empty cluster. Run the restore again.'
   fi
+  printf %s "$1" >"$founding"
+  sync "$founding"
   [ -z "$1" ] || "$backup" unpack "$1"
 }
 found() {
@@ -40,7 +50,7 @@ found() {
   "$programs/kubeadm" init --config "$config" --skip-phases=preflight --skip-token-print
   # Former control planes are gone, and join as new ones. Workers come back by themselves.
   [ -z "$1" ] || kubectl delete node --selector="node-role.kubernetes.io/control-plane,kubernetes.io/hostname!=$name"
-  rm "$founding"
+  rm -f "$founding" "$unpacked"
 }
 # Without those that act on what the API says: no pod is started, and nothing outside hears of it.
 try() {
@@ -57,26 +67,36 @@ try() {
     [ "$tries" -lt 150 ] || die 'the API does not answer within five minutes: look at /var/log/pods'
     sleep 2
   done
-  rm "$founding"
+  rm -f "$founding" "$unpacked"
 }
 
 # kubeadm would look for this member among those that the backup names, which are those of the real cluster.
 end_try() {
   systemctl disable --now kubelet || :
   "$programs/kubeadm" reset --force --skip-phases=remove-etcd-member --cri-socket unix:///run/containerd/containerd.sock
-  rm -rf /var/lib/etcd/member "$founding"
+  rm -rf /var/lib/etcd/member "$founding" "$unpacked"
 }
 
 # The first host changes what all have in common, the others follow it. Certificates are renewed on the way.
 upgrade() {
-  now=$(kubectl --namespace=kube-system get configmap kubeadm-config --output='jsonpath={.data.ClusterConfiguration}' |
-    sed -n 's/^kubernetesVersion: v//p')
+  shared=$(kubectl --namespace=kube-system get configmap kubeadm-config --output='jsonpath={.data.ClusterConfiguration}')
+  now=$(printf '%s\n' "$shared" | sed -n 's/^kubernetesVersion: v//p')
+  [ -n "$now" ] || die 'The ConfigMap kube-system/kubeadm-config names no kubernetesVersion.'
+  touch "$upgrading"
+  sync "$upgrading"
   if [ "$now" = "$1" ]; then
     "$programs/kubeadm" upgrade node --ignore-preflight-errors="$ignore"
   else
     # It tries a job first, which may go to a node that has no images of the new version yet.
     "$programs/kubeadm" upgrade apply --yes --ignore-preflight-errors="$ignore,CreateJob" "v$1"
   fi
+  rm "$upgrading"
+}
+runs() {
+  [ ! -e "$upgrading" ] || return 1
+  for part in kube-apiserver kube-controller-manager kube-scheduler; do
+    grep -q "image: .*/$part:v$1\$" "/etc/kubernetes/manifests/$part.yaml" || return 1
+  done
 }
 
 # Nodes and people turn to another one at once, instead of being answered by an API without data. kubelet ends what has no manifest.
@@ -100,15 +120,17 @@ only_taints() {
   done
 }
 taint() {
-  wanted=$(annotation "$1" taints) had=$(annotation "$1" tainted)
+  # `tell` calls this in a condition, where `set -e` has no effect.
+  wanted=$(annotation "$1" taints) || exit 1
+  had=$(annotation "$1" tainted) || exit 1
   only_taints "$wanted $had"
   for old in $had; do
     case " $wanted " in *" $old "*) continue ;; esac
     # Somebody may have taken it away already.
-    kubectl taint node "$1" "${old%%[=:]*}:${old##*:}-" || :
+    reply=$(kubectl taint node "$1" "${old%%[=:]*}:${old##*:}-" 2>&1) || case $reply in *'taint '*' not found'*) ;; *) die "$reply" ;; esac
   done
   # shellcheck disable=SC2086 # one word for each
-  [ -z "$wanted" ] || kubectl taint --overwrite node "$1" $wanted
+  [ -z "$wanted" ] || kubectl taint --overwrite node "$1" $wanted || exit 1
   kubectl annotate --overwrite node "$1" "rolecall/tainted=$wanted"
 }
 
@@ -148,8 +170,8 @@ case ${1:-} in
   found) found "${2:-}" ;;
   try) try "$2" ;;
   end-try) end_try ;;
-  join) "$node_program" join "$2" ;;
-  runs) grep -q "image: .*/kube-apiserver:v$2\$" /etc/kubernetes/manifests/kube-apiserver.yaml ;;
+  join) remove_stamp; "$node_program" join "$2" ;;
+  runs) runs "$2" ;;
   upgrade) upgrade "$2" ;;
   forget) kubectl delete node "$2" --ignore-not-found ;;
   stop) stop ;;

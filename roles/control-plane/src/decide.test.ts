@@ -23,21 +23,45 @@ test('what a host has is read as it was found', () => {
 });
 
 test('the first host founds a cluster only where every host says that there is none', () => {
-  expect(decide(peers, null, answers({}))).toEqual({ founder: 'a', founds: true, knownBy: 'a' });
+  expect(decide(peers, null, answers({}))).toEqual({
+    founder: 'a',
+    founds: true,
+    knownBy: 'a',
+    emptied: ['a', 'b', 'c'],
+    lostData: [],
+  });
   expect(() => decide(peers, null, answers({ b: undefined }))).toThrow('b does not say whether it has a control plane');
 });
 
 test('where there is a cluster the others join it, whoever has it', () => {
-  expect(decide(peers, null, answers({ c: plane('1a') }))).toEqual({ founder: 'c', founds: false, knownBy: 'a' });
+  expect(decide(peers, null, answers({ c: plane('1a') }))).toEqual({
+    founder: 'c',
+    founds: false,
+    knownBy: 'a',
+    emptied: ['a', 'b'],
+    lostData: [],
+  });
   expect(decide(peers, formed, answers({ a: undefined, b: plane('1a') }))).toEqual({
     founder: 'b',
     founds: false,
     knownBy: 'a',
+    emptied: ['c'],
+    lostData: [],
   });
   expect(decide(peers, formed, answers({ a: plane('1a'), b: plane('1a') }))).toEqual({
     founder: 'a',
     founds: false,
     knownBy: 'a',
+    emptied: ['c'],
+    lostData: [],
+  });
+});
+
+test('a control plane without its etcd data is not taken for an emptied host', () => {
+  const blank = readFound({ exitCode: 0, stdout: 'node\ncontrol-plane\nno-data\nauthority 1a\n', stderr: '' });
+  expect(decide(peers, formed, answers({ a: blank, b: plane('1a') }))).toMatchObject({
+    emptied: ['c'],
+    lostData: ['a'],
   });
 });
 

@@ -3,6 +3,8 @@ import { type Answers, type ClusterRecord, type Host, type RawAnswers, refuse } 
 /** What a host has of a cluster. */
 export interface Found {
   readonly is: 'nothing' | 'node' | 'control plane';
+  /** It has an etcd member, but not its data. */
+  readonly lostData?: true;
   /** A checksum of the certificate by which a cluster is known. */
   readonly authority?: string;
   /** What its control plane runs. */
@@ -30,6 +32,7 @@ export function readFound({ stdout }: RawAnswers['command']): Found {
   );
   return {
     is,
+    ...(has('no-data') ? { lostData: true } : {}),
     ...(authority === undefined ? {} : { authority }),
     ...(version === undefined ? {} : { version }),
     ...(Object.keys(fixed).length === 0 ? {} : { fixed }),
@@ -43,6 +46,10 @@ export interface Decision {
   readonly founds: boolean;
   /** The host whose name tells this cluster from others, also after it has left: the first that the site ever named. */
   readonly knownBy: string;
+  /** Hosts that are not in any cluster, such as after `kubeadm reset`. Missing in decisions that older releases stored. */
+  readonly emptied?: readonly string[];
+  /** Control planes whose etcd data is gone. */
+  readonly lostData?: readonly string[];
 }
 
 const numbersOf = (version: string): readonly number[] => version.split('.').map(Number);
@@ -72,6 +79,13 @@ function refuseOther(name: string, found: Partial<Fixed>, wanted: Fixed): void {
   }
 }
 
+function hostStates(known: readonly (Found & { readonly name: string })[]): Pick<Decision, 'emptied' | 'lostData'> {
+  return {
+    emptied: known.filter(({ is }) => is === 'nothing').map(({ name }) => name),
+    lostData: known.filter(({ lostData }) => lostData).map(({ name }) => name),
+  };
+}
+
 /** Live hosts say where the cluster is. Only where all say that there is none, one is founded. @throws RoleError `bad_params` */
 export function decide(
   peers: readonly Host[],
@@ -96,7 +110,7 @@ export function decide(
   if (first !== undefined) {
     if (record?.formed !== true) refuseOther(first.name, first.fixed ?? {}, wanted);
     const founder = there.find(({ name }) => name === record?.founder) ?? first;
-    return { founder: founder.name, founds: false, knownBy };
+    return { founder: founder.name, founds: false, knownBy, ...hostStates(known) };
   }
   const silent = peers.find(({ name }) => found[name]?.is !== 'value');
   if (silent !== undefined && record?.formed !== true) {
@@ -106,9 +120,9 @@ export function decide(
   }
   if (record?.formed === true && silent === undefined) {
     refuse(
-      'the control plane is gone from all its hosts: bring /etc/kubernetes and /var/lib/etcd back from a backup, or give this use another name to found a new cluster',
+      'the control plane is gone from all its hosts: bring /etc/kubernetes and /var/lib/etcd back, restore a backup with controller restore, or give this use another name to found a new cluster',
     );
   }
   const listed = peers.find(({ name }) => name === knownBy) ?? peers[0];
-  return { founder: listed?.name ?? '', founds: silent === undefined, knownBy };
+  return { founder: listed?.name ?? '', founds: silent === undefined, knownBy, ...hostStates(known) };
 }

@@ -4,6 +4,7 @@ set -eu
 cd /etc/kubernetes 2>/dev/null || exit 0
 [ ! -e kubelet.conf ] || echo node
 [ ! -e manifests/kube-apiserver.yaml ] || [ -e founding ] || echo control-plane
+[ ! -e manifests/etcd.yaml ] || [ -e /var/lib/etcd/member ] || echo no-data
 [ ! -e pki/ca.crt ] || echo "authority $(sha256sum <pki/ca.crt | cut -c 1-64)"
 sed -n 's/.*image: .*kube-apiserver:v\([0-9.]*\)$/version \1/p' manifests/kube-apiserver.yaml 2>/dev/null || :
 # What holds for good in a cluster.

@@ -42,5 +42,9 @@ export const params = z
 
 export type Params = z.output<typeof params>;
 
-/** What a restore or a drill says beside the parameters of the site. */
-export type Restoring = Params & { readonly restoring?: string; readonly tries?: boolean };
+/** The site's parameters, plus the ones that a restore, a drill or a replacement adds. */
+export type Restoring = Params & {
+  readonly restoring?: string;
+  readonly tries?: boolean;
+  readonly replacing?: boolean;
+};

@@ -4,11 +4,13 @@ export const ACCESS = '/etc/kubernetes/nodes-see-nodes.yaml';
 export const PROGRAM = '/usr/local/lib/rolecall/kubernetes-control-plane';
 export const ETCD = '/usr/local/lib/rolecall/kubernetes-etcd';
 export const BACKUP = '/usr/local/lib/rolecall/kubernetes-backup';
+export const VERIFY_BACKUP = '/usr/local/lib/rolecall/kubernetes-verify-backup';
+export const DATA = '/var/lib/etcd';
 /** The programs of etcd that make and read snapshots. */
 export const ETCD_RELEASE = '/opt/kubernetes-etcd';
 export const BACKUPS = '/var/backups/kubernetes';
-/** A backup that a restore begins with. */
-export const RESTORED = '/var/backups/.kubernetes-restored.tar';
+/** The restore's copy of a backup. Each backup has its own name, so an interrupted restore cannot continue with another. */
+export const restoredPath = (sha256: string): string => `/var/backups/.kubernetes-${sha256.slice(0, 16)}.tar`;
 export const CERTIFICATES = '/usr/local/lib/rolecall/kubernetes-certificates';
 export const SETTINGS = '/etc/kubernetes/control-plane.conf';
 /** What it shows hosts that want to join. */

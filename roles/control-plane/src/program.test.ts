@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { CERTIFICATES_PROGRAM, CONTROL_PLANE_PROGRAM, ETCD_PROGRAM } from './programs.ts';
+import { CERTIFICATES_PROGRAM, CONTROL_PLANE_PROGRAM, ETCD_PROGRAM, HOLDS_CLUSTER_PROGRAM } from './programs.ts';
 
 /** The programs of a control plane in a folder of its own, with an etcd and a kubectl that say what a test wants. */
 let folder = '';
@@ -57,6 +57,83 @@ describe('a member of etcd may go', () => {
   test('and one that does not vote yet counts for nobody', () => {
     expect(outlives([...three.slice(0, 2), member(4, true)], [4], 'm-2').status).toBe(0);
     expect(outlives([member(1), member(4, true)], [], 'm-1').status).toBe(1);
+  });
+});
+
+describe("etcd's replies", () => {
+  const LIST =
+    '{"members":[{"ID":"1","name":"m-1","clientURLs":["a"]},{"ID":"2","peerURLs":["https://10.0.0.2:2380"]}]}';
+  const FOUND = '{"header":{},"count":"1"}';
+  const EMPTY = '{"header":{}}';
+  const replies = (list: string, range: string): void =>
+    program('/bin/curl', `case "$*" in *member/list) echo '${list}' ;; *) echo '${range}' ;; esac`);
+  const named = (name: string): void => {
+    mkdirSync(inside('/etc/kubernetes/manifests'), { recursive: true });
+    writeFileSync(inside('/etc/kubernetes/manifests/etcd.yaml'), `    - --name=${name}\n`);
+  };
+  const status = (...words: readonly string[]) => run(ETCD_PROGRAM, words).status;
+
+  test.each(['exit 7', 'echo {}'])('without a member list (%s) do not prove that a member has left', (curl) => {
+    program('/bin/curl', curl);
+    program('/bin/date', `echo x >>${folder}/clock; echo $(($(wc -l <${folder}/clock) * 100))`);
+    expect([status('has', 'm-1'), status('take-out', 'm-1')]).toEqual([2, 1]);
+  });
+
+  test('identify a member that never started by its address', () => {
+    replies(LIST, FOUND);
+    expect([status('has', 'm-2', '10.0.0.2'), status('has', 'm-3', '10.0.0.3')]).toEqual([0, 1]);
+  });
+
+  test('only count a member as removed if a peer with the real cluster says so', () => {
+    replies(LIST, FOUND);
+    named('m-1');
+    expect(status('is-counted', '10.0.0.9')).toBe(0);
+    named('m-3');
+    expect([status('is-counted', '10.0.0.9'), status('is-counted')]).toEqual([10, 2]);
+    replies(LIST, EMPTY);
+    expect(status('is-counted', '10.0.0.9')).toBe(2);
+    program('/bin/curl', 'exit 7');
+    expect(status('is-counted', '10.0.0.9')).toBe(2);
+  });
+
+  test('tell a cluster from an empty one and from no answer', () => {
+    const statuses = () => [[], ['or-unknown']].map((words) => run(HOLDS_CLUSTER_PROGRAM, words).status);
+    named('m-1');
+    replies(LIST, FOUND);
+    expect(statuses()).toEqual([0, 0]);
+    replies(LIST, EMPTY);
+    expect(statuses()).toEqual([1, 1]);
+    program('/bin/curl', 'exit 7');
+    expect(statuses()).toEqual([2, 0]);
+  });
+});
+
+test("a member's data needs both its database and its log", () => {
+  const statusWith = (directory: string, name: string) => {
+    mkdirSync(inside(`/var/lib/etcd/member/${directory}`), { recursive: true });
+    writeFileSync(inside(`/var/lib/etcd/member/${directory}/${name}`), 'x');
+    return run(ETCD_PROGRAM, ['has-data']).status;
+  };
+  expect([statusWith('snap', 'db'), statusWith('wal', '0.tmp'), statusWith('wal', '0-0.wal')]).toEqual([1, 1, 0]);
+});
+
+test('an upgrade that reached only the API server is not finished', () => {
+  mkdirSync(inside('/etc/kubernetes/manifests'));
+  const at = (part: string, version: string) =>
+    writeFileSync(inside(`/etc/kubernetes/manifests/${part}.yaml`), `image: registry.k8s.io/${part}:v${version}\n`);
+  at('kube-apiserver', '1.34.4');
+  at('kube-controller-manager', '1.34.4');
+  at('kube-scheduler', '1.33.4');
+  expect(run(CONTROL_PLANE_PROGRAM, ['runs', '1.34.4']).status).toBe(1);
+  at('kube-scheduler', '1.34.4');
+  expect(run(CONTROL_PLANE_PROGRAM, ['runs', '1.34.4']).status).toBe(0);
+});
+
+test('an apply does not turn an interrupted restore into an empty cluster', () => {
+  writeFileSync(inside('/etc/kubernetes/founding'), '/var/backups/backup.tar');
+  expect(run(CONTROL_PLANE_PROGRAM, ['found'])).toMatchObject({
+    status: 1,
+    stderr: expect.stringContaining('Run the restore again'),
   });
 });
 

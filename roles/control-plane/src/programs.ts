@@ -12,3 +12,9 @@ export const CERTIFICATES_PROGRAM = programText(new URL('./certificates.sh', imp
 export const BACKUP_PROGRAM = programText(new URL('./backup.sh', import.meta.url));
 /** Ends the API and the etcd of a drill. */
 export const END_TRY_PROGRAM = programText(new URL('./end-try.sh', import.meta.url));
+/** Checks a backup before it is stored or restored. */
+export const VERIFY_BACKUP_PROGRAM = programText(new URL('./verify-backup.sh', import.meta.url));
+/** Fails if etcd runs as an empty cluster. */
+export const HOLDS_CLUSTER_PROGRAM = programText(new URL('./holds-cluster.sh', import.meta.url));
+/** Empties a host that replaces itself. */
+export const CLEAR_MEMBER_PROGRAM = programText(new URL('./clear-member.sh', import.meta.url));

@@ -1,9 +1,10 @@
-import { drain, task as nodeTask } from '@rolecall/kubelet';
+import { drain, emptyDirNotes, task as nodeTask } from '@rolecall/kubelet';
 import {
   act,
   ask,
   type Exchange,
   type Host,
+  hostInUrl,
   hostPort,
   type Leaving,
   type Recipe,
@@ -15,6 +16,7 @@ import {
 import type { Decision } from './decide.ts';
 import type { Params } from './params.ts';
 import { ETCD, PROGRAM } from './places.ts';
+import { CLEAR_MEMBER_PROGRAM } from './programs.ts';
 
 type Context = RecipeContext<Params, Decision>;
 
@@ -47,11 +49,12 @@ const takeOut = (context: Context, leaving: Host, others: readonly Host[]): read
   ofEtcd(context, [
     step.run('take-out', `take ${leaving.name} out of the members of etcd`, {
       on: others,
-      run: [act.command([ETCD, 'take-out', leaving.name], { deadline: '2m' })],
-      done: ask.command([ETCD, 'has', leaving.name], {
+      run: [act.command([ETCD, 'take-out', leaving.name, hostInUrl(leaving.address)], { deadline: '4m' })],
+      done: ask.command([ETCD, 'has', leaving.name, hostInUrl(leaving.address)], {
         reads: 'everything',
         timeoutMs: ALL_MS,
-        until: ({ exitCode }) => exitCode === 1 || `${leaving.name} is a member of etcd`,
+        until: ({ exitCode }) =>
+          exitCode === 1 || (exitCode === 0 ? `${leaving.name} is a member of etcd` : 'etcd does not list its members'),
       }),
       noReturn: `what ${leaving.name} holds counts for nothing any longer`,
     }),
@@ -75,7 +78,10 @@ const forget = (leaving: Host, others: readonly Host[]): Step =>
 
 /** A control plane that works is emptied first, and then closed before etcd does without it. */
 const retire = (context: Context, leaving: Host, others: readonly Host[]): readonly Step[] => [
-  step.run('drain', `move the pods of ${leaving.name} to other nodes`, { on: leaving, run: [drain(DRAIN_MS)] }),
+  step.run('drain', `move the pods of ${leaving.name} to other nodes`, {
+    on: leaving,
+    run: [drain(DRAIN_MS, context.params.emptyDirs)],
+  }),
   step.run('stop', `end the API on ${leaving.name}`, {
     on: leaving,
     run: [act.command([PROGRAM, 'stop'], { deadline: '5m' })],
@@ -101,49 +107,74 @@ export function decommission(context: Context & Leaving): Recipe {
       ...settle(context, others, others.length),
       clearUp(leaving),
     ],
-    notes: others.length % 2 === 0 ? [even] : [],
+    notes: [...(others.length % 2 === 0 ? [even] : []), ...emptyDirNotes(context.params, leaving.name)],
   };
 }
 
-/** One that is lost is taken out first: a dead member counts against the majority as long as it is in the list. */
+/** curl's exit codes for a server that refuses the connection, does not reply in time, or breaks off. */
+const NO_REPLY = [7, 28, 35, 52, 56];
+
+/** An API server that replies with a server error has lost its etcd. */
+const isLost = ({ address }: Host) =>
+  ask.command(
+    [
+      'curl',
+      '-sk',
+      '-o',
+      '/dev/null',
+      '-w',
+      '%{http_code}',
+      '--max-time',
+      '5',
+      `https://${hostPort(address, 6443)}/livez`,
+    ],
+    {
+      timeoutMs: 15_000,
+      until: ({ exitCode, stdout }) => {
+        if (exitCode === 0) return stdout.startsWith('5') || 'its API answers: move it instead';
+        return NO_REPLY.includes(exitCode) || `its API could not be queried (curl exited with ${exitCode})`;
+      },
+    },
+  );
+
+const clearMember = (host: Host): Step =>
+  step.run('clear', `empty ${host.name}, and move its old etcd data aside`, {
+    on: host,
+    run: [act.command(['sh', '-c', CLEAR_MEMBER_PROGRAM], { name: 'empty the control plane', deadline: '30m' })],
+  });
+
+/** The lost member is removed first, because it counts against the majority while it is in the list. */
 export function replace(context: Context & Exchange): Recipe {
   const { leaving, coming, staying } = context;
   const others = someone(staying, 'replaced');
-  const lost = step.require('lost', `${leaving.name} does not answer any more`, {
-    on: others,
-    ask: ask.command(
-      ['curl', '-sk', '-o', '/dev/null', '--max-time', '5', `https://${hostPort(leaving.address, 6443)}/livez`],
-      {
-        timeoutMs: 15_000,
-        until: ({ exitCode }) => exitCode !== 0 || 'its API answers: move it instead',
-      },
-    ),
-  });
+  const inPlace = coming.name === leaving.name;
   return {
     steps: [
-      lost,
+      step.require('lost', `${leaving.name} does not answer any more`, { on: others, ask: isLost(leaving) }),
       ...outlives(context, leaving, others),
       ...takeOut(context, leaving, others),
+      ...(inPlace ? [clearMember(coming)] : []),
       forget(leaving, others),
-      step.apply(`take ${coming.name} in`, coming),
+      step.apply(`take ${coming.name} in`, coming, { params: { replacing: true } }),
       ...settle(context, others, others.length + 1),
-      ...(coming.name === leaving.name ? [] : [clearUp(leaving)]),
+      ...(inPlace ? [] : [clearUp(leaving)]),
     ],
   };
 }
 
-/** The new one is there before the old one goes. */
+/** The new member votes before the old one leaves. */
 export function move(context: Context & Exchange): Recipe {
   const { leaving, coming, staying } = context;
-  const members = [...staying, coming];
+  const members = [...someone(staying, 'moved'), coming];
   return {
     steps: [
-      ...outlives(context, leaving, staying.length === 0 ? [leaving] : staying),
+      ...outlives(context, leaving, staying),
       step.apply(`take ${coming.name} in`, coming),
       ...retire(context, leaving, members),
-      ...(staying.length === 0 ? [] : settle(context, staying, members.length)),
+      ...settle(context, staying, members.length),
       clearUp(leaving),
     ],
+    notes: emptyDirNotes(context.params, leaving.name),
   };
 }
 
@@ -151,6 +182,6 @@ function someone(staying: readonly Host[], what: string): readonly Host[] {
   if (staying.length > 0) return staying;
   throw new RoleError(
     'bad_params',
-    `the only control plane of a cluster cannot be ${what}: move it to another host, or restore a backup`,
+    `the only control plane of a cluster cannot be ${what}: add two more first, or restore a backup on another host`,
   );
 }

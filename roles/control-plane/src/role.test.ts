@@ -93,6 +93,16 @@ describe('a control plane', () => {
     expect(found(resources('control-1', { etcd }), 'certificate:/etc/kubernetes/etcd/client.crt')).toBeDefined();
   });
 
+  test('guards its etcd before kubelet first starts, unless etcd has its own role', () => {
+    const ids = (more: object) => resources('control-1', more, false).map(({ kind, key }) => `${kind}:${key}`);
+    const guard = 'unit:kubelet.service.d/start-guard.conf';
+    expect(ids({}).filter((id) => [guard, 'command:come into the cluster'].includes(id))).toEqual([
+      guard,
+      'command:come into the cluster',
+    ]);
+    expect(ids({ etcd: { endpoints: ['https://10.0.1.1:2379'] } })).not.toContain(guard);
+  });
+
   test('is refused where pods and services would have the same addresses', () => {
     expect(() => context({ pods: '10.100.0.0/16' })).toThrow('pods and services have addresses in common');
   });

@@ -1,4 +1,4 @@
-import { brought, images, prepared, refuseTaken, running } from '@rolecall/kubelet';
+import { brought, images, inService, prepared, refuseTaken, running } from '@rolecall/kubelet';
 import {
   ask,
   certificate,
@@ -16,6 +16,7 @@ import {
 import { backup, backups, drill, restore } from './backups.ts';
 import { drillEndpoint, endpointOf, joinOf, joinUnit, kubeadmConfig, NODES_SEE_NODES, settingsText } from './config.ts';
 import { type Decision, decide, readFound } from './decide.ts';
+import { etcdGuard } from './guard.ts';
 import { type Params, params, type Restoring } from './params.ts';
 import { ACCESS, CERTIFICATES, CONFIG, ETCD, ETCD_TLS, PROGRAM, SETTINGS, TLS } from './places.ts';
 import { CERTIFICATES_PROGRAM, CONTROL_PLANE_PROGRAM, ETCD_PROGRAM, FOUND_PROGRAM } from './programs.ts';
@@ -91,6 +92,9 @@ function way(host: Host, { restoring, tries, taints }: Restoring, { founds, foun
 /** In a drill nobody acts on what the API says. */
 const isTried = ({ tries = false }: Restoring): boolean => tries;
 
+const startsAfresh = (host: Host, { restoring, replacing }: Restoring, { emptied = [] }: Decision): boolean =>
+  restoring !== undefined || replacing === true || emptied.includes(host.name);
+
 /** The control plane of a Kubernetes cluster. */
 export const controlPlane = defineRole({
   name: 'control-plane',
@@ -130,6 +134,8 @@ export const controlPlane = defineRole({
     const cluster = { use, peers, knownBy: decided.knownBy };
     const own = joinOf(params, cluster, 'control-plane', host);
     const program = file(PROGRAM, { content: CONTROL_PLANE_PROGRAM, mode: 0o755 });
+    const guarded = params.etcd === undefined && !isTried(params);
+    const guard = guarded ? etcdGuard({ use, host, peers, reset: startsAfresh(host, params, decided) }) : undefined;
     const founded = [
       ...prepared({ host, params, cluster: own, part: 'control-plane' }),
       ...ownImages(params),
@@ -139,6 +145,7 @@ export const controlPlane = defineRole({
       program,
       file(ETCD, { content: ETCD_PROGRAM, mode: 0o755 }),
       ...backups(params),
+      ...(guard?.before ?? []),
       command('come into the cluster', {
         argv: task(...way(host, params, decided)),
         unless: task('is-in'),
@@ -154,12 +161,14 @@ export const controlPlane = defineRole({
       // Before kubelet is restarted as a newer one, which the old API would not know.
       ...(decided.founds ? [] : [upgrade(params)]),
       ...running(params, own),
+      ...(guard === undefined ? [] : [guard.after]),
       ...tokens(host, params, program),
       ...certificates(),
+      ...inService(),
     ];
   },
   probe: ({ params }) =>
-    ask.command(task(isTried(params) ? 'serves' : 'ready'), { reads: 'everything', timeoutMs: 15_000 }),
+    ask.command(task(isTried(params) ? 'serves' : 'ready'), { reads: 'everything', timeoutMs: 30_000 }),
   // No member of etcd is taken down while another one is.
   clusterProbe: ({ params }) => (params.etcd === undefined ? saying(ETCD, 'whole') : null),
   recipes: { decommission, move, replace, backup, restore, drill },

@@ -95,11 +95,15 @@ async function built(fleet: Fleet, which: '' | '-before'): Promise<readonly Chan
   ];
 }
 
-export async function startKubernetesFleet(hosts: readonly string[]): Promise<KubernetesFleet> {
+/** With the version `former`, `site` is Kubernetes 1.33, which is downloaded and need not be compiled. */
+export async function startKubernetesFleet(
+  hosts: readonly string[],
+  version: 'present' | 'former' = 'present',
+): Promise<KubernetesFleet> {
   const fleet = await startFleet({ hosts, cachedPackages: PACKAGES });
   try {
     await Promise.all(fleet.lab.hosts.map(asMachine));
-    const present = await built(fleet, '');
+    const present = await built(fleet, version === 'former' ? '-before' : '');
     return {
       fleet,
       site: (...changes) => changedSite(EXAMPLE, ...changes, ...present),

@@ -1,0 +1,106 @@
+import { spawnSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { BACKUP_PROGRAM, VERIFY_BACKUP_PROGRAM } from './programs.ts';
+
+/** The real backup programs below a temporary directory, with fakes for etcd's tools. */
+let root = '';
+const inside = (path: string): string => join(root, path);
+const AUTHORITIES = 'ca.crt ca.key sa.pub sa.key front-proxy-ca.crt front-proxy-ca.key etcd/ca.crt etcd/ca.key';
+const CLUSTER = '/registry/configmaps/kube-system/kubeadm-config';
+const ETCDCTL = '/opt/kubernetes-etcd/current/etcdctl';
+
+function write(path: string, content: string | Buffer): void {
+  mkdirSync(dirname(inside(path)), { recursive: true });
+  writeFileSync(inside(path), content, { mode: 0o755 });
+}
+const fake = (path: string, script: string): void => write(path, `#!/bin/sh\ncd ${root}\n${script}\n`);
+const snapshot = (data: string, hashed = data): void =>
+  write('snapshot', Buffer.concat([Buffer.from(data), createHash('sha256').update(hashed).digest()]));
+
+beforeEach(() => {
+  root = mkdtempSync(join(tmpdir(), 'rolecall-backup-'));
+  for (const [name, text] of Object.entries({ backup: BACKUP_PROGRAM, 'verify-backup': VERIFY_BACKUP_PROGRAM })) {
+    write(`/lib/kubernetes-${name}`, text.replaceAll(/(?<![\w.}])\/(etc|var|opt|usr)\//g, `${root}/$1/`));
+  }
+  write('/etc/kubernetes/node.conf', "name='control-1'\naddress='10.0.0.1'\n");
+  for (const name of AUTHORITIES.split(' ')) write(`/etc/kubernetes/pki/${name}`, name);
+  fake('/opt/kubernetes/current/kubeadm', 'echo v1.34.4');
+  fake(
+    ETCDCTL,
+    `for last; do :; done; case "$*" in *" save "*) cp snapshot "$last" ;; *) echo '"Revision" : 500' ;; esac`,
+  );
+  fake(
+    '/opt/kubernetes-etcd/current/etcdutl',
+    `if [ "$2" = status ]; then echo "\\"Revision\\" : $(cat revision)"; else echo "$*" >restored; mkdir -p "$5/member"; fi`,
+  );
+  fake('/bin/sync', '');
+  write('revision', '500');
+  snapshot(CLUSTER);
+});
+afterEach(() => rmSync(root, { recursive: true, force: true }));
+
+function run(program: string, ...words: readonly string[]) {
+  const env = { PATH: `${inside('/bin')}:${process.env.PATH}` };
+  const { status, stderr } = spawnSync(inside(`/lib/kubernetes-${program}`), words, { encoding: 'utf8', env });
+  return { status, stderr };
+}
+const passes = { status: 0, stderr: '' };
+const fails = (message: string) => ({ status: 1, stderr: expect.stringContaining(message) });
+const stored = (): readonly string[] => readdirSync(inside('/var/backups/kubernetes'));
+const oldBackups = Array.from({ length: 12 }, (_, index) => `kubernetes-2001010${index + 10}Z.tar`);
+
+test('the timer keeps the last twelve backups', () => {
+  for (const name of oldBackups) write(`/var/backups/kubernetes/${name}`, '');
+  expect(run('backup', 'snapshot')).toEqual(passes);
+  expect(stored()).toEqual([...oldBackups.slice(1), expect.stringMatching(/^kubernetes-\d{8}T\d{6}Z\.tar$/)]);
+});
+
+test.each<[string, () => void, string]>([
+  ['an empty cluster', () => snapshot('/registry/namespaces/default'), 'of an empty cluster'],
+  ['a damaged snapshot', () => snapshot(CLUSTER, 'other'), 'checksum does not match'],
+  ['a snapshot that lags', () => write('revision', '499'), 'ends at revision 499'],
+  ['a member without a majority', () => fake(ETCDCTL, 'exit 1'), 'etcd has no majority'],
+  ['an empty reply', () => fake(ETCDCTL, ''), 'did not report a revision'],
+  [
+    'a member that fails its guard',
+    () => fake('/usr/local/sbin/rolecall-guard-control-plane', 'exit 1'),
+    'its own data',
+  ],
+])('%s is not backed up, and displaces no older backup', (_, damage, message) => {
+  for (const name of oldBackups) write(`/var/backups/kubernetes/${name}`, '');
+  damage();
+  expect(run('backup', 'snapshot')).toEqual(fails(message));
+  expect(stored()).toEqual(oldBackups);
+});
+
+describe('a restore', () => {
+  const backup = (): string => inside('backup.tar');
+  beforeEach(() => void run('backup', 'keep', backup()));
+
+  test('refuses a backup of another version, and one that is cut off', () => {
+    expect(run('verify-backup', backup(), 'v1.34')).toEqual(passes);
+    expect(run('verify-backup', backup(), 'v1.35')).toEqual(fails('is of Kubernetes 1.34'));
+    write('backup.tar', readFileSync(backup()).subarray(0, 2048));
+    expect(run('backup', 'unpack', backup())).toEqual(fails('incomplete'));
+    expect(existsSync(inside('restored'))).toBe(false);
+  });
+
+  test('of the same backup continues at a much higher revision each time', () => {
+    const revisionAt = (seconds: number): number => {
+      fake('/bin/date', `echo ${seconds}`);
+      rmSync(inside('/var/lib/etcd'), { recursive: true, force: true });
+      expect(run('backup', 'unpack', backup())).toEqual(passes);
+      return 500 + Number(/--bump-revision (\d+)/.exec(readFileSync(inside('restored'), 'utf8'))?.[1]);
+    };
+    const first = revisionAt(1_800_000_000);
+    expect(revisionAt(1_800_000_060) - first).toBe(60_000_000);
+  });
+
+  test('continues with the data that it unpacked, and refuses any other', () => {
+    for (const _ of ['first', 'again']) expect(run('backup', 'unpack', backup())).toEqual(passes);
+    expect(run('backup', 'unpack', inside('other.tar'))).toEqual(fails('not from this backup'));
+  });
+});
