@@ -1,4 +1,4 @@
-import { readOrigin, readOther, readRing, readWhole } from './answers.ts';
+import { readOrigin, readOther, readRing, readSingleCopy, readWhole } from './answers.ts';
 
 const said = (stdout: string, exitCode = 0) => ({ exitCode, stdout, stderr: '' });
 
@@ -104,4 +104,11 @@ test('a Cassandra that others brought is known by its process and its folders', 
   });
   expect(readOther(said('left /data\n'))).toMatchObject({ left: '/data' });
   expect(readOther(said(''))).toBeUndefined();
+});
+
+test('keyspaces with one copy are found whatever their strategy', () => {
+  const rows = ['a\tclass=Simple replication_factor=1', 'b\tclass=Network dc1=1', 'c\tclass=Network dc1=1 dc2=1'];
+  const stdout = [...rows, 'system\tclass=Local', 'system_traces\tclass=Network dc1=1'].join('\n');
+  expect(readSingleCopy({ exitCode: 0, stdout, stderr: '' })).toEqual(['a', 'b']);
+  expect(readSingleCopy({ exitCode: 1, stdout: '', stderr: '' })).toBeUndefined();
 });

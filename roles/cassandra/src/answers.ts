@@ -132,3 +132,16 @@ export function readOther({ stdout }: RawAnswers['command']): Other | undefined 
   if (left !== undefined) return { left, running, folders };
   return running.length + folders.length === 0 ? undefined : { running, folders };
 }
+
+/** Losing a range of these costs only traces and the history of repairs. */
+const EXPENDABLE = ['system_traces', 'system_distributed'];
+
+/** Returns the keyspaces with one copy of each row, or undefined if the member could not list them. */
+export function readSingleCopy({ exitCode, stdout }: RawAnswers['command']): readonly string[] | undefined {
+  if (exitCode !== 0 || stdout.trim() === '') return undefined;
+  return stdout.split('\n').flatMap((line) => {
+    const [keyspace = '', replication = ''] = line.split('\t');
+    const copies = [...replication.matchAll(/=(\d+)/g)].reduce((sum, [, count]) => sum + Number(count), 0);
+    return copies === 1 && !EXPENDABLE.includes(keyspace) ? [keyspace] : [];
+  });
+}

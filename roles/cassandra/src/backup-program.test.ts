@@ -1,5 +1,6 @@
 import { spawnSync } from 'node:child_process';
-import { existsSync, readdirSync } from 'node:fs';
+import { existsSync, readdirSync, rmSync } from 'node:fs';
+import { crc32 } from 'node:zlib';
 import { CQL, DATA, NODETOOL, OUTGOING, SNAPSHOTS } from './places.ts';
 import { BACKUP_PROGRAM } from './program-texts.ts';
 import { HostFolder, version } from './testing/host-folder.ts';
@@ -8,7 +9,6 @@ import { HostFolder, version } from './testing/host-folder.ts';
 let host: HostFolder;
 beforeEach(() => {
   host = new HostFolder();
-  host.program('/usr/local/bin/runuser', 'shift 3\nexec "$@"');
 });
 afterEach(() => host[Symbol.dispose]());
 
@@ -107,6 +107,24 @@ describe('what a member has', () => {
     expect(existsSync(host.inside(OUTGOING))).toBe(false);
   });
 
+  test('is not packed if the snapshot was deleted in the meantime', () => {
+    hold();
+    rmSync(host.inside(snapshotOf(table)), { recursive: true });
+    expect(run('pack', host.inside(OUTGOING))).toEqual({ status: 1, stderr: expect.stringContaining('was deleted') });
+    expect(existsSync(host.inside(OUTGOING))).toBe(false);
+  });
+
+  test('is packed only if its SSTables match their checksums', () => {
+    host.write(`${snapshotOf(table)}/nb-1-big-Digest.crc32`, `${crc32(table)}`);
+    hold();
+    expect(run('pack', host.inside(OUTGOING))).toEqual(done);
+    host.write(`${snapshotOf(table)}/nb-1-big-Data.db`, table.toUpperCase());
+    expect(run('pack', host.inside(OUTGOING))).toEqual({
+      status: 1,
+      stderr: expect.stringContaining('nb-1-big-Data.db does not match its checksum'),
+    });
+  });
+
   test('is not packed where nothing is held fast any longer', () => {
     hold();
     expect(run('let-go')).toEqual(done);
@@ -136,10 +154,16 @@ describe('what a member has', () => {
     host.says(NODETOOL, 'import) [ "$4" = things ] || rm "$5"/* ;;');
     expect(run('take-in', host.inside(OUTGOING))).toEqual({
       status: 1,
-      stderr: expect.stringMatching(/did not take all of it: .*things/),
+      stderr: expect.stringMatching(/did not load these files into app\.things/),
     });
     expect(existsSync(host.inside(OUTGOING))).toBe(true);
   });
+});
+
+test('an empty snapshot is not a backup', () => {
+  host.write(`${DATA}/data/${table}/nb-9-big-Data.db`, 'in no snapshot');
+  host.says(NODETOOL, version('5.0.9'));
+  expect(run('hold')).toEqual({ status: 1, stderr: expect.stringContaining('contains no files') });
 });
 
 describe('the schema of a backup', () => {
@@ -149,6 +173,7 @@ describe('the schema of a backup', () => {
     return run('schema', host.inside(sealed), ...parts);
   };
   beforeEach(() => {
+    host.write(`${snapshotOf('system_auth/roles-2')}/manifest.json`, '{}');
     hold();
     expect(run('seal', host.inside(sealed), 'a.tar', 'b.tar')).toEqual(done);
   });

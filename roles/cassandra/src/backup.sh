@@ -33,6 +33,11 @@ hold() {
   printf 'DESCRIBE SCHEMA WITH INTERNALS\0' | cql --zero >"$held/schema"
   tool snapshot -t "$tag" >/dev/null
   ran=$(tool version | sed -n 's/^ReleaseVersion: //p')
+  [ -n "$ran" ] || die "nodetool version failed on $name, so the backup could not record its version."
+  (cd "$data/data" && list_snapshot) >"$held/files"
+  # Every member has at least the tables of system_auth, even if they are empty.
+  [ -s "$held/files" ] || die "The snapshot $tag on $name contains no files. See journalctl -u cassandra."
+  sync -f "$held" "$data/data"
   printf '%s\n' "member=$name" "datacenter=$datacenter" "version=$ran" "held=$(date -u +%Y%m%dT%H%M%SZ)" >"$held/about.part"
   mv "$held/about.part" "$held/about"
 }
@@ -50,19 +55,34 @@ folders() {
   find * -mindepth 3 -maxdepth 3 -type d -path "*/snapshots/$tag" ! -path 'system/*' ! -path 'system_schema/*' \
     ! -path 'system_traces/*' ! -path 'system_distributed/*' -print0 | sort -z
 }
+list_snapshot() { folders | xargs -0 -r sh -c 'find "$@" -type f ! -path "*/.*" -printf "%s %p\0"' sh | sort -z -k 2; }
 # Of about the same size each, in the order of their names. All files of an sstable are in one part, since Cassandra takes it in as a whole; indexes
 # are built anew.
 files() {
-  folders | xargs -0 -r sh -c 'find "$@" -type f ! -path "*/.*" -printf "%s %p\0"' sh | sort -z -k 2 |
-    part=$1 parts=$2 perl -0 -ne 'chomp; my ($size, $path) = split / /, $_, 2;
+  part=$1 parts=$2 perl -0 -ne 'chomp; my ($size, $path) = split / /, $_, 2;
       my ($sstable) = $path =~ /^(.*?)(?:-[^-\/]*)?$/;
       push @files, [$path, $sstable eq $last ? $files[-1][1] : $all]; $last = $sstable; $all += $size;
-      END { $all ||= 1; for (@files) { print "$_->[0]\0" if int($_->[1] / $all * $ENV{parts}) + 1 == $ENV{part} } }'
+      END { $all ||= 1; for (@files) { print "$_->[0]\0" if int($_->[1] / $all * $ENV{parts}) + 1 == $ENV{part} } }' "$held/files"
+}
+# Compares each SSTable with the CRC-32 that Cassandra wrote for it. gzip ends its output with the same checksum.
+verify_checksums() {
+  # shellcheck disable=SC2016 # The inner shell expands these.
+  files "$1" "$2" | xargs -0 -r sh -c 'for file; do
+    digest=${file%-Data.db}-Digest.crc32
+    [ -e "$digest" ] || continue
+    [ "$(gzip -1 <"$file" | tail -c 8 | od -An -N4 -tu4 --endian=little | tr -d " ")" = "$(cat "$digest")" ] ||
+      { echo "$file does not match its checksum." >&2; exit 255; }
+  done' sh
 }
 pack() {
   is_held
   umask 077
   cd "$data/data"
+  # Names only, because Cassandra rewrites index summaries in place.
+  [ "$(list_snapshot | cut -z -d ' ' -f 2- | cksum)" = "$(cut -z -d ' ' -f 2- "$held/files" | cksum)" ] ||
+    die "The snapshot $tag on $name has changed or was deleted since it was taken. Give up this backup and start another."
+  verify_checksums "${2:-1}" "${3:-1}" ||
+    die "$name has a corrupt SSTable, which no restore would accept. Run nodetool scrub and a repair there, then start another backup."
   need_room "$(dirname "$1")" "$(files "${2:-1}" "${3:-1}" | du -cb --files0-from=- | tail -n 1 | cut -f 1)"
   # To tar (1) a file has changed of which Cassandra drops its own name meanwhile; what is in it never does.
   files "${2:-1}" "${3:-1}" | tar -cf "$1.part" --transform="s,/snapshots/$tag,," --null -T - || [ $? -eq 1 ]
@@ -92,7 +112,7 @@ schema() {
   case "$1" in --copies=*) most=${1#*=} && shift ;; esac
   folder=$(mktemp -d)
   trap 'rm -rf "$folder"' EXIT
-  tar -C "$folder" -xf "$1"
+  tar -C "$folder" -xf "$1" schema whole
   shift
   of() { sed -n "s/^$1=//p" "$folder/whole"; }
   # There may be more of them: a backup that was gone on with after its members had grown.
@@ -108,7 +128,8 @@ schema() {
     s/(?<=: \x27)(\d+)(?=\x27)/$1 > $ENV{most} ? $ENV{most} : $1/ge if /^CREATE KEYSPACE /;
     s/^CREATE (KEYSPACE|TYPE|TABLE|FUNCTION|AGGREGATE|(?:CUSTOM )?INDEX|MATERIALIZED VIEW) /CREATE $1 IF NOT EXISTS /;
     s/;\n(ALTER TABLE \S+ )(DROP|ADD) /";\0$1$2 IF " . ($2 eq "ADD" ? "NOT " : "") . "EXISTS "/ge;
-    print' "$folder/schema" | cql --zero
+    print' "$folder/schema" >"$folder/statements"
+  cql --zero <"$folder/statements"
 }
 
 take_in() {
@@ -123,7 +144,7 @@ take_in() {
     [ -d "$folder" ] || continue
     [ -n "$(find "$folder" -name '*-Data.db')" ] || continue
     keyspace=$(basename "$(dirname "$folder")") table=$(basename "$folder")
-    tool import -t "$keyspace" "${table%-*}" "$folder"
+    /usr/local/lib/rolecall/cassandra-import "$keyspace" "${table%-*}" "$folder"
   done
   left=$(find "$coming" -name '*-Data.db')
   [ -z "$left" ] || die "Cassandra did not take all of it: $left"

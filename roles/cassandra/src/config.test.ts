@@ -109,7 +109,7 @@ test('an IPv6 address stands in each file as that file wants it', () => {
   expect(yaml(configText(six, given()))).toMatchObject({ listen_address: 'fd00::1', rpc_address: 'fd00::1' });
   expect(optionsText(six, given({ metrics }))).toContain('.jar=[fd00::1]:8081:');
   expect(optionsText(six, given())).toContain('-Djava.net.preferIPv4Stack=false\n');
-  expect(nodeSettings(six, [six], given())).toContain('address=fd00::1\nlisted=fd00:0:0:0:0:0:0:1\n');
+  expect(nodeSettings('cassandra', six, [six], given())).toContain('address=fd00::1\nlisted=fd00:0:0:0:0:0:0:1\n');
 });
 
 test('a start ends with an answer to clients, and one without data is not tried again', () => {

@@ -192,8 +192,9 @@ WantedBy=multi-user.target
 export const copiesOf = (wanted: number, peers: readonly Host[]): number => Math.min(wanted, peers.length);
 
 /** What the program on a member knows of it, in the words of a shell. */
-export const nodeSettings = (host: Host, peers: readonly Host[], params: Params): string =>
+export const nodeSettings = (use: string, host: Host, peers: readonly Host[], params: Params): string =>
   [
+    `use=${use}`,
     `name=${host.name}`,
     `java=${params.java.home}`,
     `release=${CURRENT}`,
@@ -201,6 +202,8 @@ export const nodeSettings = (host: Host, peers: readonly Host[], params: Params)
     `address=${host.address}`,
     `listed=${longest(host.address)}`,
     `members=${peers.length}`,
+    `peers=${peers.map(({ address }) => address).join(',')}`,
+    `peer_port=${params.ports.peer}`,
     `datacenter=${params.datacenter}`,
     `copies=${copiesOf(params.replication, peers)}`,
     `evened_out=${evenedOut(peers, params)}`,

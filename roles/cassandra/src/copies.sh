@@ -4,8 +4,11 @@
 # usage: cassandra-copies TASK KEYSPACE=COPIES…    Every task is safe to repeat.
 #   replicated    whether keyspaces have so many copies
 #   replicate     makes it so
+#   ready-to-replicate, get-ready-to-replicate    on every member beforehand: repairs keyspaces that are about to lose
+#                 replicas, and records what cassandra-finish must repair and clean up afterwards
 set -eu
 . /etc/cassandra/node.conf
+data=/var/lib/cassandra
 
 die() { echo "$*" >&2; exit 1; }
 cql() { /usr/local/lib/rolecall/cassandra-cql "$@"; }
@@ -29,20 +32,54 @@ replicated() {
   found=$(keyspaces)
   for wanted; do has_copies "$wanted" || return 1; done
 }
+exists() { printf '%s\n' "$found" | grep -q "^${1%=*}	"; }
+# Whether every replica of the keyspace is still one afterwards.
+only_grows() {
+  printf '%s\n' "$found" | awk -F '\t' -v keyspace="${1%=*}" -v datacenter="$datacenter" -v copies="${1#*=}" '
+    $1 == keyspace && split($2, part, " ") == 2 && $2 ~ /NetworkTopologyStrategy/ {
+      for (i in part) if (split(part[i], pair, "=") == 2 && pair[1] == datacenter && pair[2] + 0 < copies + 0) grows = 1
+    }
+    END { exit !grows }'
+}
+is_ready() {
+  case "$1" in system_distributed=* | system_traces=*) return 0 ;; esac
+  ! exists "$1" || has_copies "$1" || grep -qsxF "$1" "$data/repair-due"
+}
+ready() {
+  found=$(keyspaces)
+  for wanted; do is_ready "$wanted" || return 1; done
+}
+# The data directory belongs to Cassandra, so root does not write through its names.
+note() { echo "$2" | runuser -u cassandra -- tee -a "$data/$1" >/dev/null && sync -f "$data"; }
+get_ready() {
+  found=$(keyspaces)
+  for wanted; do
+    ! is_ready "$wanted" || continue
+    if ! only_grows "$wanted"; then
+      [ "$members" -le 1 ] || /usr/local/bin/nodetool repair --full -pr "${wanted%=*}" ||
+        die "The repair of ${wanted%=*} on $name failed, so its replication was not changed. Check that all members are up."
+      note cleanup-due "$wanted"
+    fi
+    note repair-due "$wanted"
+  done
+}
 replicate() {
   found=$(keyspaces)
   for wanted; do
     ! has_copies "$wanted" || continue
     keyspace=${wanted%=*}
     word=CREATE
-    ! printf '%s\n' "$found" | grep -q "^$keyspace	" || word=ALTER
+    ! exists "$wanted" || word=ALTER
     echo "$word KEYSPACE $keyspace WITH replication = $(replication "${wanted#*=}")" | cql
     agreed || die "the members do not agree on the schema after $keyspace was changed"
     case "$keyspace" in
       # Small, and needed by everybody who logs in: reading all of it at once brings it to all members that have to have it.
-      system_auth) echo "SELECT table_name FROM system_schema.tables WHERE keyspace_name = 'system_auth'" | cql |
-        while read -r table; do echo "SELECT * FROM system_auth.$table"; done | cql --consistency ALL >/dev/null ;;
-      *) [ "$word" = CREATE ] || echo "$keyspace: copies that are new are filled by the next repair of each member (cassandra-repair)" ;;
+      system_auth)
+        # A login needs a quorum of replicas, and the new ones are empty. A repair needs no login.
+        [ "$members" -le 1 ] || /usr/local/bin/nodetool repair --full system_auth >/dev/null
+        tables=$(echo "SELECT table_name FROM system_schema.tables WHERE keyspace_name = 'system_auth'" | cql)
+        for table in $tables; do echo "SELECT * FROM system_auth.$table"; done | cql --consistency ALL >/dev/null
+        ;;
     esac
   done
 }
@@ -52,5 +89,7 @@ task=${1:-}
 case "$task" in
   replicated) replicated "$@" ;;
   replicate) replicate "$@" ;;
+  ready-to-replicate) ready "$@" ;;
+  get-ready-to-replicate) get_ready "$@" ;;
   *) die "usage: cassandra-copies TASK KEYSPACE=COPIES…, see $0" ;;
 esac

@@ -44,7 +44,7 @@ note() {
 away() {
   if [ "$members" -le 1 ] || [ ! -e "$heartbeat" ] || [ "$(age "$heartbeat")" -le "$(least "$day")" ]; then return 0; fi
   echo "$name was away for more than $(days "$(least "$day")") days (gc_grace_seconds) and would bring back rows that were deleted meanwhile:" \
-    "move all in $data away and replace it (controller replace); if all members were off all that time, remove $heartbeat instead"
+    "replace it (controller replace ${use:-cassandra}@$name); if all members were off all that time, remove $heartbeat instead"
 }
 overdue() {
   if [ "$repair" = never ] || [ "$members" -le 1 ] || [ ! -e "$repaired" ] || [ "$(age "$repaired")" -le "$(limit)" ]; then return 0; fi

@@ -22,17 +22,25 @@ others() {
 is_gone() {
   answered=0
   for other in $(others); do
-    peers=$(echo 'SELECT peer FROM system.peers' | /usr/local/lib/rolecall/cassandra-cql --host "$other" --consistency ONE 2>/dev/null) || continue
-    ! printf '%s\n' "$peers" | grep -qxF "$address" || return 1
+    known=$(echo 'SELECT peer FROM system.peers' | /usr/local/lib/rolecall/cassandra-cql --host "$other" --consistency ONE 2>/dev/null) || continue
+    ! printf '%s\n' "$known" | grep -qxF "$address" || return 1
     answered=1
   done
   [ "$answered" = 1 ]
+}
+# Cassandra skips the ranges that an earlier attempt has sent, although it has accepted writes to them since.
+forget_sent_ranges() {
+  sent=$(echo 'SELECT operation, keyspace_name FROM system.transferred_ranges_v2' | /usr/local/lib/rolecall/cassandra-cql --consistency ONE) &&
+    printf '%s\n' "$sent" | awk -F '\t' '$1 == "Unbootstrap" {
+      print "DELETE FROM system.transferred_ranges_v2 WHERE operation = \047Unbootstrap\047 AND keyspace_name = \047" $2 "\047" }' |
+    /usr/local/lib/rolecall/cassandra-cql --consistency ONE
 }
 
 [ ! -e "$left" ] || exit 0
 patience=${patience:-600} pause=${pause:-5} waited=0
 until is_gone; do
-  case "$(mode)" in
+  now=$(mode)
+  case "$now" in
     '')
       is_starting || die "$name does not run, and the others still count it in: systemctl start cassandra, then say the same again"
       ;;
@@ -40,7 +48,9 @@ until is_gone; do
       [ "$waited" -lt "$patience" ] || die "$name has given all away, and others still count it in or do not answer: see nodetool status on them"
       waited=$((waited + pause))
       ;;
+    STARTING | JOINING) ;;
     *)
+      [ "$now" != NORMAL ] || forget_sent_ranges || die "Cannot clear the progress of an earlier decommission on $name. Run the command again."
       said=$(tool decommission) || case "$said" in
         *'still decommissioning'*) ;;
         *) [ "$(mode)" = DECOMMISSIONED ] || die "$name could not give all of it away and runs on: $(error "$said")" ;;

@@ -67,3 +67,14 @@ test('a member that does not run is only marked where the others have let it go'
   expect(run().status).toBe(0);
   expect(isOut()).toBe(true);
 });
+
+test('a decommission after a restart sends every range again', () => {
+  const sent = `--consistency) tee -a ${host.folder}/told | grep -q SELECT && printf 'Unbootstrap\\tapp\\nRepair\\tother\\n'; true ;;`;
+  host.says(CQL, `--host) [ -e ${host.folder}/gone ] || echo 10.0.0.2 ;;`, sent);
+  host.says(NODETOOL, all, 'netstats) echo "Mode: NORMAL" ;;', `decommission) echo >${host.folder}/gone ;;`);
+  expect(run()).toEqual({ status: 0, stderr: '' });
+  expect(host.told().filter((line) => /^DELETE|decommission/.test(line))).toEqual([
+    "DELETE FROM system.transferred_ranges_v2 WHERE operation = 'Unbootstrap' AND keyspace_name = 'app'",
+    'nodetool decommission',
+  ]);
+});

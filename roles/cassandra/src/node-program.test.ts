@@ -12,7 +12,10 @@ afterEach(() => host[Symbol.dispose]());
 
 const run = (...words: readonly string[]) => host.run(NODE_PROGRAM, ...words);
 const told = () => host.told();
-const beMember = (): void => host.write(MEMBER, '');
+const beMember = (): void => {
+  host.write(MEMBER, '');
+  host.write(`${DATA}/data/system/local`, '');
+};
 /** Cassandra has not ended. */
 const runsOn = (): void =>
   host.program('/usr/local/bin/systemctl', 'case "$1" in is-failed) exit 1 ;; show) echo 0 ;; esac');
@@ -40,8 +43,9 @@ describe('a host without data', () => {
     run('take-part', 'join');
     expect(run('take-part', 'in').status).toBe(0);
     expect(wayIn()).toBe('join');
+    expect(run('may-start', 'replace', '10.0.0.9').status).toBe(1);
     run('take-part', 'replace', '10.0.0.9');
-    expect(wayIn()).toBe('replace 10.0.0.9');
+    expect([wayIn(), run('may-start', 'replace', '10.0.0.9').status]).toEqual(['replace 10.0.0.9', 0]);
   });
 
   test('does not touch data that this role did not make', () => {
@@ -138,6 +142,22 @@ test('a member that was away for too long is not started, and says what to do', 
   beMember();
   host.program(GRACES, 'echo "db-2 was away"');
   expect(run('run')).toEqual({ status: 78, stderr: 'db-2 was away\n' });
+});
+
+test('a member whose data directory is blank does not start', () => {
+  host.write(MEMBER, '');
+  expect(run('run')).toEqual({ status: 78, stderr: expect.stringContaining('data is empty') });
+});
+
+test.each([
+  ['fails', 'status) exit 1 ;;'],
+  ['lists nobody', 'status) ;;'],
+])('the ring is not whole if nodetool status %s', (_, status) => {
+  const schema = 'describecluster) printf "Schema versions:\\n a: [10.0.0.2]\\n" ;;';
+  host.says(NODETOOL, ring({ '10.0.0.2': 'UN' }), schema);
+  expect(run('whole').status).toBe(0);
+  host.says(NODETOOL, status, schema);
+  expect(run('whole').status).toBe(1);
 });
 
 describe('while it starts, a member', () => {

@@ -38,6 +38,8 @@ within() {
 
 may_start() {
   is_member && return 0
+  # A host that lost its data while it joined must now replace itself.
+  [ "${1:-}" != replace ] || [ "$(way)" = "$*" ] || return 1
   case "$(way)" in join | 'replace '*) return 0 ;; esac
   return 1
 }
@@ -46,11 +48,13 @@ take_part() {
   ! is_member || return 0
   if [ -z "$(way)" ] || [ "$1" = replace ]; then
     case "$1" in
-      in) die "$address is a member of the cluster and its data is gone: bring $data back, or say replace: { '$name': '$address' }" ;;
+      in) die "$address is a member of the cluster and its data is gone: bring $data back, or run: controller replace $use@$name" ;;
       unknown) die "no member answers, so this host, which has no data of the cluster, cannot come in: start the others, or restore a backup" ;;
     esac
     [ ! -e "$data/data/system" ] || [ -n "$(way)" ] ||
       die "data of another cluster, or of a member that has left, lies in $data: move it away, or take this host out of the site"
+    # The start guard may have been refusing starts, and those count as restarts.
+    [ -n "$(way)" ] || { systemctl stop cassandra && systemctl reset-failed cassandra; } 2>/dev/null || :
     echo "$*" >"$first.part"
     sync "$first.part"
     mv "$first.part" "$first"
@@ -60,6 +64,8 @@ take_part() {
 
 # The first member is reached from this host only until its superuser is no longer the one that everybody knows.
 found() {
+  # If the data of an interrupted attempt is gone, the default superuser is back.
+  [ -d "$data/data/system" ] || echo found >"$first"
   systemctl start cassandra
   within "$start_within" cql --ping --host 127.0.0.1 || die "Cassandra did not come up: see journalctl -u cassandra"
   within 120 has_superuser || die "no superuser could be made: see journalctl -u cassandra"
@@ -86,6 +92,7 @@ has_superuser() {
 replication() { echo "{'class': 'NetworkTopologyStrategy', '$datacenter': '$1'}"; }
 
 become_member() {
+  case "$(way)" in 'replace '*) rm -f "$data/repair-all-due" && : >"$data/repair-all-due" ;; esac
   cp /etc/cassandra/member "$member.part"
   sync "$member.part"
   mv "$member.part" "$member"
@@ -138,7 +145,9 @@ take_up() {
 run() {
   if is_member; then
     why=$(graces away)
+    [ -d "$data/data/system" ] || why="$data/data is empty, although $name is a member. Mount its disk, or see controller plan."
     [ -z "$why" ] || { echo "$why" >&2; exit 78; }
+    /usr/local/lib/rolecall/cassandra-upgrade || exit 78
     set --
   else
     # What came before a start that was cut off comes again: writes that were made meanwhile are not in it.
@@ -180,10 +189,10 @@ note_version() {
 # Lines of 'status': STATE  ADDRESS  …
 states() {
   all=$(tool status) || die "nobody can say who is up: nodetool does not answer"
-  printf '%s\n' "$all" | awk '$1 ~ /^[UD?][NLJM]$/ { print $1, $2 }'
+  printf '%s\n' "$all" | awk '$1 ~ /^[UD?][NLJM]$/ { print $1, $2; found = 1 } END { exit !found }' || die "nodetool status lists no members"
 }
 whole() {
-  ! states | grep -qv '^UN ' && tool describecluster | awk '
+  seen=$(states) && printf '%s\n' "$seen" | grep -qxF "UN $listed" && ! printf '%s\n' "$seen" | grep -qv '^UN ' && tool describecluster | awk '
     /^Stats for all nodes/ { stats = 1 }
     /^Data Centers/ { stats = 0 }
     /Schema versions:/ { schema = 1; next }
@@ -209,7 +218,7 @@ join() {
   ! broke || systemctl restart cassandra
   stands=$(date +%s) looked=0 before=''
   until cql --ping >/dev/null 2>&1; do
-    ! gave_up || die "Cassandra ended before $address was a member: $(why)"
+    ! gave_up || die "Cassandra ended before $address was a member: $(why). If the ring already lists it as down, run: controller replace $use@$name"
     if [ $(($(date +%s) - looked)) -ge "${pause:-30}" ]; then
       ! broke || die "$address did not get all of its data from the others and is no member: see that they are up, then apply again; Cassandra says: $(why)"
       looked=$(date +%s) now=$(moved)
@@ -257,7 +266,7 @@ back() { in_service || systemctl restart cassandra; }
 task=${1:-}
 [ "$#" -eq 0 ] || shift
 case "$task" in
-  may-start) may_start ;;
+  may-start) may_start "$@" ;;
   take-part) take_part "$@" ;;
   prepare) prepare ;;
   run) run ;;
@@ -273,7 +282,7 @@ case "$task" in
   concerns) graces away; graces overdue ;;
   # Subjects of their own.
   leave) exec /usr/local/lib/rolecall/cassandra-leave ;;
-  replicated | replicate) exec /usr/local/lib/rolecall/cassandra-copies "$task" "$@" ;;
+  replicated | replicate | ready-to-replicate | get-ready-to-replicate) exec /usr/local/lib/rolecall/cassandra-copies "$task" "$@" ;;
   repair | repair-again | snapshot) exec /usr/local/lib/rolecall/cassandra-upkeep "$task" ;;
   *) die "usage: cassandra-node TASK, see $0" ;;
 esac

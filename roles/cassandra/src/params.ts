@@ -76,3 +76,11 @@ export const params = z.object({
   replace: z.record(z.string(), z.string()).default({}),
 });
 export type Params = z.output<typeof params>;
+
+/** Extra parameters that a recipe passes to one step. A site cannot set these. */
+export interface Overrides {
+  /** The data comes from a backup, so the start guard forgets what the host had before. */
+  readonly restoring?: true;
+  /** The address of a member that is about to leave, for a successor that has no other seed. */
+  readonly extraSeed?: string;
+}

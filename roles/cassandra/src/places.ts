@@ -43,6 +43,13 @@ export const UPKEEP = `${PROGRAMS}/cassandra-upkeep`;
 export const BACKUP = `${PROGRAMS}/cassandra-backup`;
 /** Proves in a drill that everything is back. */
 export const PROVE = `${PROGRAMS}/cassandra-prove`;
+/** The role's part of the start guard. */
+export const MEMBERSHIP_CHECK = `${PROGRAMS}/cassandra-membership`;
+export const AWAIT_PEER = `${PROGRAMS}/cassandra-await-peer`;
+/** Repairs and cleans up after a change of the ring. */
+export const FINISH = `${PROGRAMS}/cassandra-finish`;
+export const UPGRADE = `${PROGRAMS}/cassandra-upgrade`;
+export const IMPORT = `${PROGRAMS}/cassandra-import`;
 export const CQL = `${PROGRAMS}/cassandra-cql`;
 export const NODETOOL = '/usr/local/bin/nodetool';
 export const TLS = {

@@ -1,4 +1,4 @@
-import { BACKUP, NODE, NODETOOL, PROVE } from './places.ts';
+import { BACKUP, CQL, MEMBERSHIP_CHECK, NODE, NODETOOL, PROVE } from './places.ts';
 
 /** nodetool is a program of Java: on a busy host its start alone takes seconds. */
 export const NODETOOL_MS = 30_000;
@@ -12,5 +12,17 @@ export const backupTask = (...words: readonly string[]): readonly [string, ...st
 /** The words of one of the tasks of the program that proves. */
 export const proveTask = (...words: readonly string[]): readonly [string, ...string[]] => [PROVE, ...words];
 
+/** The arguments that run a task of `membership.sh`. */
+export const membershipTask = (name: string): readonly [string, ...string[]] => [MEMBERSHIP_CHECK, name];
+
 /** Asks the server of the host. */
 export const nodetool = (word: string): readonly [string, ...string[]] => [NODETOOL, word];
+
+/** Lists the keyspaces with their replication. It works with the programs of every release, and never outlasts a question. */
+export const LIST_KEYSPACES = [
+  'sh',
+  '-c',
+  'echo "SELECT keyspace_name, replication FROM system_schema.keyspaces" | timeout 10 "$1" --consistency ONE',
+  'sh',
+  CQL,
+] as const;

@@ -13,6 +13,9 @@ describe('the recipes of cassandra', () => {
       'apply db-4',
       'apply db-1,db-2',
       'wait replace-whole',
+      'run replace-finish-1',
+      'run replace-finish-2',
+      'run replace-finish-3',
       'remove',
     ]);
     expect(steps[3]).toMatchObject({ params: { replace: { 'db-4': '10.0.0.3' } } });
@@ -46,12 +49,38 @@ describe('the recipes of cassandra', () => {
     );
   });
 
+  test('clean up after the new member has joined, and before the old one hands its ranges back', () => {
+    const order = told(recipe(hostsWithSpare, { recipe: 'move', host: 'db-3', to: 'db-4' }));
+    expect(order.slice(order.indexOf('apply db-4') + 1, order.indexOf('run move-leave'))).toEqual([
+      'run move-cleanup-1',
+      'run move-cleanup-2',
+    ]);
+  });
+
+  test('give the successor of a single member a seed', () => {
+    const { steps } = recipe(['db-1', 'db-2'], { recipe: 'move', host: 'db-1', to: 'db-2' });
+    expect(steps.find(({ does }) => does === 'apply')?.params).toEqual({ extraSeed: '10.0.0.1' });
+  });
+
+  test('warn of keyspaces that lose rows with the lost member, also if nobody could list them', () => {
+    const notes = (decided: object) => recipe(hostsWithSpare, lost, decided).notes;
+    expect(notes({ singleCopy: [] })).toEqual([]);
+    expect(notes({ singleCopy: ['one'] })).toEqual([expect.stringContaining('lose the rows that db-3 owned: one.')]);
+    expect(notes({})).toEqual([expect.stringContaining('no member could list the keyspaces')]);
+  });
+
   test('take none out whose copies nobody else would hold', () => {
     expect(told(recipe(hostsWithSpare, { recipe: 'decommission', host: 'db-4' }))).toEqual([
       'require decommission-healthy',
+      'run decommission-cleanup-1',
+      'run decommission-cleanup-2',
+      'run decommission-cleanup-3',
       'run decommission-leave',
       'apply db-1,db-2,db-3',
       'wait decommission-whole',
+      'run decommission-finish-1',
+      'run decommission-finish-2',
+      'run decommission-finish-3',
       'remove',
     ]);
     expect(() => recipe(hosts, { recipe: 'decommission', host: 'db-3' })).toThrow(/wants 3 copies, and only 2/);

@@ -12,7 +12,8 @@ import {
   step,
 } from '@rolecall/roles';
 import { readRing, readWhole } from './answers.ts';
-import type { Params } from './params.ts';
+import { finishing, WHOLE_DATA } from './jobs.ts';
+import type { Overrides, Params } from './params.ts';
 import { LEFT } from './places.ts';
 import { NODETOOL_MS, nodetool, task } from './programs.ts';
 import { type Decision, isWhole } from './topology.ts';
@@ -53,6 +54,36 @@ const settle = (staying: readonly Host[], members: readonly Host[]): readonly St
   }),
 ];
 
+/** Runs the repair and cleanup that are due, one member at a time. */
+export const finish = (members: readonly Host[]): readonly Step[] =>
+  members.map((host, index) =>
+    step.run(`finish-${index + 1}`, `run the repair and cleanup that are due on ${host.name}`, {
+      on: host,
+      ...finishing(),
+    }),
+  );
+
+/**
+ * Members that stay are about to own ranges that they may have owned before. Their old rows in those ranges have missed
+ * every delete since. This calls nodetool itself, because these members may still have the programs of an older release.
+ */
+const cleanUp = (staying: readonly Host[]): readonly Step[] =>
+  staying.map((host, index) =>
+    step.run(`cleanup-${index + 1}`, `delete the rows that ${host.name} no longer owns`, {
+      on: host,
+      run: [act.command(nodetool('cleanup'), { deadline: WHOLE_DATA })],
+    }),
+  );
+
+/** Warns of the rows that only the lost member had. */
+function lostRows({ params, decided, leaving }: Context & Exchange): readonly string[] {
+  const declared = Object.keys(params.keyspaces).filter((name) => params.keyspaces[name]?.replication === 1);
+  const keyspaces = decided.singleCopy ?? declared;
+  const lost = `warning: keyspaces with one copy lose the rows that ${leaving.name} owned: ${keyspaces.join(', ')}. To keep them, bring ${leaving.name} back or restore a backup`;
+  const unknown = `warning: no member could list the keyspaces. Any keyspace with one copy loses the rows that ${leaving.name} owned`;
+  return [...(keyspaces.length > 0 ? [lost] : []), ...(decided.singleCopy === undefined ? [unknown] : [])];
+}
+
 const clearUp = (leaving: Host): Step => step.remove(`remove ${leaving.name} as a member; its data stays`, leaving);
 
 /** Gives what it owns to the others, and stops for good. */
@@ -89,6 +120,7 @@ export function replace(context: Context & Exchange): Recipe {
     throw new RoleError('bad_params', 'the only member of a cluster cannot be replaced: there is no other copy');
   }
   return {
+    notes: lostRows(context),
     steps: [
       step.require('lost', `${leaving.name} is a member and down`, {
         on: staying,
@@ -107,6 +139,7 @@ export function replace(context: Context & Exchange): Recipe {
         noReturn: `${coming.name} owns what ${leaving.name} owned; what that still has counts for nothing`,
       }),
       ...settle(staying, [...staying, coming]),
+      ...finish([coming, ...staying]),
       ...(coming.name === leaving.name ? [] : [clearUp(leaving)]),
     ],
   };
@@ -115,14 +148,17 @@ export function replace(context: Context & Exchange): Recipe {
 /** The new member has its part before the old one gives up its own. */
 export function move(context: Context & Exchange): Recipe {
   const { leaving, coming, staying, begun } = context;
+  const params: Overrides = staying.length === 0 ? { extraSeed: leaving.address } : {};
   return {
     steps: [
       // In its middle there is one member more, or the old one is gone already.
       ...(begun ? [] : [healthy([leaving, ...staying])]),
       hasJava(coming, context),
-      step.apply(`take ${coming.name} in`, coming),
+      step.apply(`take ${coming.name} in`, coming, { params }),
+      ...cleanUp(staying),
       leave(leaving),
       ...(staying.length === 0 ? [] : settle(staying, [...staying, coming])),
+      ...finish([coming, ...staying]),
       clearUp(leaving),
     ],
   };
@@ -135,14 +171,16 @@ export function decommission(context: Context & Leaving): Recipe {
   return {
     steps: [
       ...(begun ? [] : [healthy([leaving, ...staying])]),
+      ...cleanUp(staying),
       leave(leaving),
       ...settle(staying, staying),
+      ...finish(staying),
       clearUp(leaving),
     ],
   };
 }
 
-/** Each member takes a snapshot when it is drained for another version. */
+/** Each member takes a snapshot before it starts another version. */
 export function upgrade({ members }: Context & Members): Recipe {
   return {
     steps: [

@@ -26,6 +26,8 @@ describe('a restore', () => {
       'run restore-take-in-2-1',
       'run restore-settle-1',
       'run restore-settle-2',
+      'run restore-finish-1',
+      'run restore-finish-2',
     ]);
     expect(steps.filter(({ noReturn }) => noReturn != null)).toEqual([steps[4]]);
     expect([steps[5]?.on, steps[5]?.fetches]).toEqual([['db-7'], ['b'.repeat(64)]]);

@@ -1,8 +1,9 @@
 import { act, ask, type Host, type Members, type Recipe, RoleError, type Step, step } from '@rolecall/roles';
 import { firstOf, QUICK, sealOf, TRANSFER } from './backup.ts';
+import type { Overrides } from './params.ts';
 import { INCOMING, MEASURED, MEMBER } from './places.ts';
 import { backupTask, proveTask } from './programs.ts';
-import { allAreWell, type Context, hasJava } from './recipes.ts';
+import { allAreWell, type Context, finish, hasJava } from './recipes.ts';
 
 /** So many parts are fetched in one step. */
 const AT_ONCE = 16;
@@ -94,7 +95,10 @@ function foundAnew(context: Context & Members, founding: Founding): readonly Ste
   return [
     ...members.map((host, index) => isEmpty(host, index + 1)),
     ...members.map((host, index) => hasJava(host, context, `java-${index + 1}`)),
-    step.apply(`create ${use} again, empty`, members, noReturn === undefined ? {} : { noReturn }),
+    step.apply(`create ${use} again, empty`, members, {
+      params: { restoring: true } satisfies Overrides,
+      ...(noReturn === undefined ? {} : { noReturn }),
+    }),
     makesSchema(use, members, founding),
     step.wait('agreed', `all ${members.length} members are up, with that schema`, {
       ...allAreWell(members, members.length),
@@ -112,7 +116,8 @@ function foundAnew(context: Context & Members, founding: Founding): readonly Ste
 
 export function restore(context: Context & Members): Recipe {
   const noReturn = `${context.use} is created again: everything written after the backup is lost`;
-  return { steps: foundAnew(context, { ...foundingOf(context), noReturn, isDrill: false }) };
+  const restoring = foundAnew(context, { ...foundingOf(context), noReturn, isDrill: false });
+  return { steps: [...restoring, ...finish(context.members)] };
 }
 
 /** The same on hosts to be thrown away; then all copies are asked for every partition that the files of the backup have. */

@@ -52,6 +52,15 @@ describe('the role cassandra', () => {
     }
   });
 
+  test('guards every start, unless the member is being replaced or restored', () => {
+    const isGuarded = (more: object) =>
+      found(resources('db-3', more), 'assert:cassandra has its data and may start') !== undefined;
+    const replace = params({ replace: { 'db-3': '10.0.0.3' } });
+    expect([isGuarded({}), isGuarded({ params: replace })]).toEqual([true, true]);
+    expect(isGuarded({ params: replace, decided: { ...running, down: ['db-3'] } })).toBe(false);
+    expect(isGuarded({ params: { ...params(), restoring: true } })).toBe(false);
+  });
+
   test('keeps the password from all but root and its own group', () => {
     const list = resources('db-1');
     expect(found(list, 'file:/etc/cassandra/login')).toMatchObject({ group: 'cassandra', mode: 0o640 });
@@ -73,13 +82,19 @@ describe('the role cassandra', () => {
       call({ call: name, params: params(), ...cluster, host: 'db-1', ...more }) as unknown as readonly Declared[];
     expect(part('drain').map(({ params }) => params.argv?.slice(1))).toEqual([['out', '5.0.9']]);
     expect(part('undrain').map(({ params }) => params.argv?.at(-1))).toEqual(['back']);
+    expect(part('drain', { peers: peers(['db-1']) })).toHaveLength(1);
     expect(part('drain', { record: { founder: 'db-1', formed: false } })).toEqual([]);
   });
 
   test('changes copies of keyspaces under the lock of the schema', () => {
     const two = params({ keyspaces: { app: { replication: 2 } } });
     const jobs = call({ call: 'jobs', params: two, ...cluster, host: 'db-1' }) as unknown as readonly object[];
-    expect(jobs[0]).toMatchObject({
+    expect(jobs.map((job) => (job as { job: string }).job)).toEqual([
+      ...hosts.map((_, index) => `before-replication-${index + 1}`),
+      'replication',
+      ...hosts.map((_, index) => `repair-and-cleanup-${index + 1}`),
+    ]);
+    expect(jobs[3]).toMatchObject({
       job: 'replication',
       form: 'check',
       locks: [{ lock: 'schema' }],

@@ -4,7 +4,6 @@ import {
   ask,
   assert,
   certificate,
-  check,
   command,
   type Declared,
   defineRole,
@@ -18,14 +17,16 @@ import {
   unit,
   user,
 } from '@rolecall/roles';
-import { readConcerns, readOrigin, readOther, readRing, readWhole } from './answers.ts';
+import { readConcerns, readOrigin, readOther, readRing, readSingleCopy, readWhole } from './answers.ts';
 import { backup } from './backup.ts';
 import * as config from './config.ts';
+import { guardOf } from './guard.ts';
+import { jobs } from './jobs.ts';
 import { exporter } from './metrics.ts';
-import { type Params, params } from './params.ts';
+import { type Overrides, type Params, params } from './params.ts';
 import * as at from './places.ts';
 import * as text from './program-texts.ts';
-import { NODETOOL_MS, nodetool, task } from './programs.ts';
+import { LIST_KEYSPACES, NODETOOL_MS, nodetool, task } from './programs.ts';
 import { rackdc, rackOf } from './racks.ts';
 import { decommission, move, replace, upgrade } from './recipes.ts';
 import { drill, restore } from './restore.ts';
@@ -57,9 +58,10 @@ const release = ({ release: archive }: Params, link = true): Declared => artifac
 
 /** Members that others ask who is there; a few, of which one is always up. */
 const SEEDS = 3;
-function seeds(peers: readonly Host[], given: Params): readonly string[] {
+function seeds(peers: readonly Host[], given: Params & Overrides): readonly string[] {
   const names = given.seeds ?? peers.slice(0, SEEDS).map(({ name }) => name);
-  return peers.filter(({ name }) => names.includes(name)).map(({ address }) => address);
+  const addresses = peers.filter(({ name }) => names.includes(name)).map(({ address }) => address);
+  return given.extraSeed === undefined ? addresses : [...addresses, given.extraSeed];
 }
 
 const PROGRAMS = [
@@ -69,15 +71,20 @@ const PROGRAMS = [
   [at.COPIES, text.COPIES_PROGRAM],
   [at.GRACES, text.GRACES_PROGRAM],
   [at.UPKEEP, text.UPKEEP_PROGRAM],
+  [at.UPGRADE, text.UPGRADE_PROGRAM],
   [at.NODE, text.NODE_PROGRAM],
   [at.BACKUP, text.BACKUP_PROGRAM],
   [at.PROVE, text.PROVE_PROGRAM],
+  [at.MEMBERSHIP_CHECK, text.MEMBERSHIP_PROGRAM],
+  [at.AWAIT_PEER, text.AWAIT_PEER_PROGRAM],
+  [at.FINISH, text.FINISH_PROGRAM],
+  [at.IMPORT, text.IMPORT_PROGRAM],
 ] as const;
 
 /** What only programs beside the server read. */
-const programs = (host: Host, peers: readonly Host[], given: Params): readonly Declared[] => [
+const programs = (use: string, host: Host, peers: readonly Host[], given: Params): readonly Declared[] => [
   directory(at.PROGRAMS),
-  file(at.NODE_SETTINGS, { content: config.nodeSettings(host, peers, given) }),
+  file(at.NODE_SETTINGS, { content: config.nodeSettings(use, host, peers, given) }),
   file(at.SEEDS, { content: `${seeds(peers, given).join(',')}\n` }),
   file(at.MEMBERSHIP, { content: config.memberText(host, given, rackOf(host, given)) }),
   file(at.LOGIN, { content: `user ${given.user}\npassword ${given.password}\n`, group: at.ACCOUNT, mode: 0o640 }),
@@ -91,7 +98,7 @@ function running(host: Host, given: Params, decided: Decision, restartOn: readon
   return [
     command('come into the ring of Cassandra', {
       argv: task('take-part', ...way(host, given, decided)),
-      unless: task('may-start'),
+      unless: task('may-start', ...way(host, given, decided)),
       timeoutMs: given.startWithin + 5 * MINUTE_MS,
       onInterrupted: 'rerun',
     }),
@@ -145,14 +152,6 @@ function timers(host: Host, peers: readonly Host[], given: Params): readonly Dec
   return [directory(at.SNAPSHOTS, { mode: 0o700 }), snapshots, ...(given.repair === 'weekly' ? [repair, again] : [])];
 }
 
-/** Keyspaces with their copies, as the program on a member reads them. */
-const copies = ({ keyspaces, replication }: Params, peers: readonly Host[]): readonly string[] => [
-  ...['system_auth', 'system_distributed', 'system_traces'].map(
-    (name) => `${name}=${config.copiesOf(replication, peers)}`,
-  ),
-  ...Object.entries(keyspaces).map(([name, { replication: wanted }]) => `${name}=${wanted}`),
-];
-
 /** So many must be up. Hosts that are still to come in do not count while the others are changed, nor those that have left. */
 const expected = (peers: readonly Host[], decided: Decision | null): number =>
   decided === null ? peers.length : peers.filter(({ name }) => decided.members.includes(name)).length;
@@ -186,6 +185,7 @@ export const cassandra = defineRole({
         parse: readOther,
       }),
     concerns: () => ask.command(task('concerns'), { group: at.ACCOUNT, timeoutMs: NODETOOL_MS, parse: readConcerns }),
+    singleCopy: () => ask.command(LIST_KEYSPACES, { group: at.ACCOUNT, timeoutMs: NODETOOL_MS, parse: readSingleCopy }),
   },
   decide,
   order,
@@ -197,8 +197,8 @@ export const cassandra = defineRole({
   }),
   // The archive only: what runs reads from the one that `current` leads to.
   stage: ({ params: given }) => [release(given, false)],
-  drain: ({ params: given, peers, record }) =>
-    record?.formed === true && peers.length > 1
+  drain: ({ params: given, record }) =>
+    record?.formed === true
       ? [
           act.command(task('out', given.release.version), {
             name: 'take the member out of service',
@@ -213,7 +213,8 @@ export const cassandra = defineRole({
       timeoutMs: 30 * MINUTE_MS,
     }),
   ],
-  resources: ({ params: given, host, peers, decided }) => {
+  resources: ({ use, params: given, host, peers, decided }) => {
+    const guard = guardOf({ use, host, params: given, decided });
     const server = release(given);
     const conf = [
       ...exporter(given),
@@ -233,11 +234,13 @@ export const cassandra = defineRole({
       directory(at.SETTINGS),
       ...tls(host, given),
       directory(at.DATA, { owner: at.ACCOUNT, group: at.ACCOUNT, mode: 0o750 }),
-      ...programs(host, peers, given),
+      ...programs(use, host, peers, given),
       ...conf,
       daemon,
       ...concerns(host, decided),
+      ...guard.before,
       ...running(host, given, decided, [server, ...conf, daemon]),
+      guard.after,
       ...timers(host, peers, given),
     ];
   },
@@ -262,13 +265,7 @@ export const cassandra = defineRole({
       ]),
     ),
   }),
-  jobs: ({ params: given, peers }) => [
-    check('replication', {
-      lock: 'schema',
-      done: ask.command(task('replicated', ...copies(given, peers)), { group: at.ACCOUNT, timeoutMs: NODETOOL_MS }),
-      run: [act.command(task('replicate', ...copies(given, peers)), { deadline: '30m' })],
-    }),
-  ],
+  jobs,
   outputs: ({ params: given, host }) => ({ address: host.address, port: given.ports.client }),
   clusterOutputs: ({ params: given, peers }) => ({
     addresses: peers.map(({ address }) => address),

@@ -17,6 +17,8 @@ export interface Decision {
   readonly concerns?: Readonly<Record<string, readonly string[]>>;
   /** Of members that have more than one file holds: in how many parts they are backed up. */
   readonly parts?: Readonly<Record<string, number>>;
+  /** Keyspaces with one copy of each row. Omitted if no member could list them. */
+  readonly singleCopy?: readonly string[];
 }
 
 export interface Observed {
@@ -27,6 +29,7 @@ export interface Observed {
   /** A Cassandra that runs already, or has run, and is no member. */
   readonly other?: Answers<Other>;
   readonly concerns?: Answers<readonly string[]>;
+  readonly singleCopy?: Answers<readonly string[]>;
 }
 
 /** What is asked for in a site, as far as it bears on who is in the cluster. */
@@ -170,12 +173,14 @@ export function decide({ peers, record, params, answers }: View & { readonly ans
   const isNew = !alive && members.length === 0 && record?.formed !== true;
   const first = peers.find(({ name }) => name === record?.founder) ?? founder(peers);
   const concerns = Object.fromEntries(valuesByHost(answers.concerns));
+  const singleCopy = valuesByHost(answers.singleCopy).map(([, keyspaces]) => keyspaces);
   return {
     founder: isNew ? first.name : null,
     members,
     down,
     alive,
     ...(Object.keys(concerns).length === 0 ? {} : { concerns }),
+    ...(singleCopy.length === 0 ? {} : { singleCopy: [...new Set(singleCopy.flat())].sort() }),
     ...partsNeeded(
       peers,
       rings.map(([, seen]) => seen),

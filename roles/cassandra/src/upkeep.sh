@@ -16,7 +16,8 @@ graces() { /usr/local/lib/rolecall/cassandra-graces "$@"; }
 
 repair() {
   seen=$(tool status) || die "nobody can say who is up: nodetool does not answer"
-  [ "$(printf '%s\n' "$seen" | grep -c '^[UD?][NLJM] ')" -le 1 ] || tool repair -pr --full || return 1
+  count=$(printf '%s\n' "$seen" | grep -c '^[UD?][NLJM] ') || die "nodetool status lists no members"
+  [ "$count" -eq 1 ] || tool repair -pr --full || return 1
   graces repaired
   # What failed before is made good: no plan has to warn of it.
   systemctl reset-failed cassandra-repair cassandra-repair-again 2>/dev/null || :
@@ -39,8 +40,11 @@ snapshot() {
   graces note
   sync
   mv "$snapshots/$tag.part" "$snapshots/$tag"
-  # shellcheck disable=SC2010 # Their names are made above.
-  ls -1 "$snapshots" | grep '^rolecall-' | sort -r | tail -n "+$((keep + 1))" | while read -r old; do
+  # Failed attempts do not count towards `keep`, or they would push out the good snapshots.
+  {
+    find "$snapshots" -maxdepth 1 -name 'rolecall-*.part' -printf '%f\n'
+    find "$snapshots" -maxdepth 1 -name 'rolecall-*Z' -printf '%f\n' | sort -r | tail -n "+$((keep + 1))"
+  } | while read -r old; do
     tool clearsnapshot -t "${old%.part}"
     rm -rf "${snapshots:?}/$old"
   done

@@ -1,5 +1,5 @@
-import { existsSync, statSync, utimesSync } from 'node:fs';
-import { CQL, DATA, NODETOOL } from './places.ts';
+import { existsSync, readdirSync, statSync, utimesSync } from 'node:fs';
+import { CQL, DATA, NODETOOL, SNAPSHOTS } from './places.ts';
 import { UPKEEP_PROGRAM } from './program-texts.ts';
 import { HostFolder, ring } from './testing/host-folder.ts';
 
@@ -54,4 +54,19 @@ test('a repair that fails says by when it must succeed, and does not count', () 
 test('the time of a member that never noted a repair begins now', () => {
   expect(run('repair-again').status).toBe(0);
   expect([repairs(), existsSync(host.inside(REPAIRED))]).toEqual([0, true]);
+});
+
+test('an empty list of members does not count as a repair', () => {
+  host.says(NODETOOL, 'status) ;;');
+  lastRepair(9);
+  expect([run('repair').status, age() > 8 * DAY]).toEqual([1, true]);
+});
+
+test('failed snapshots do not push out the good ones', () => {
+  host.program('/usr/local/bin/sync', ':');
+  for (const name of ['rolecall-1Z', 'rolecall-2Z', 'rolecall-20Z.part', 'rolecall-3Z.part']) {
+    host.write(`${SNAPSHOTS}/${name.replace('-', '-0')}/schema`, '');
+  }
+  expect(run('snapshot').status).toBe(0);
+  expect(readdirSync(host.inside(SNAPSHOTS)).sort()).toEqual(['rolecall-02Z', expect.stringMatching(/T\d{6}Z$/)]);
 });

@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { artifact } from '../../artifacts/artifact.ts';
+import type { LabHost } from '../../lab/lab.ts';
 import type { CommandResult } from '../../lab/machine/command.ts';
 import { type ChangedSite, changedSite } from './changed-site.ts';
 import { addArtifacts, applySite } from './commands.ts';
@@ -10,11 +11,13 @@ const EXAMPLE = join(import.meta.dirname, '../../../examples/cassandra/site.ts')
 export const HOSTS = ['db-1', 'db-2', 'db-3'] as const;
 
 /** Small, and without the pauses in which Cassandra waits for a large ring to hear of something. */
-const SMALL = `heap: '320MiB', jvm: [${[
+export const SMALL = `heap: '320MiB', jvm: [${[
   '-Dcassandra.ring_delay_ms=3000',
   '-Dcassandra.skip_wait_for_gossip_to_settle=0',
   '-Dcassandra.superuser_setup_delay_ms=1000',
+  '-Dcassandra.broadcast_interval_ms=3000',
   '-XX:TieredStopAtLevel=1',
+  '-XX:-BytecodeVerificationRemote',
   '-XX:-AlwaysPreTouch',
   '-XX:+UseSerialGC',
   '-XX:-UseG1GC',
@@ -37,6 +40,13 @@ export interface CassandraFleet {
   ring(host: string): Promise<readonly string[]>;
 }
 
+/** The ring as one member sees it, as sorted lines of `STATE ADDRESS`. */
+export const ringOf = async (host: LabHost): Promise<readonly string[]> =>
+  (await out(host, 'nodetool', 'status'))
+    .split('\n')
+    .flatMap((line) => /^([UD][NJLM]) +(\S+)/.exec(line)?.slice(1, 3).join(' ') ?? [])
+    .sort();
+
 export async function startCassandraFleet(version: Version, hosts: readonly string[] = HOSTS): Promise<CassandraFleet> {
   const fleet = await startFleet({ hosts, cachedPackages: ['openjdk-17-jre-headless'] });
   const sums = new Map<Version, string>();
@@ -54,11 +64,7 @@ export async function startCassandraFleet(version: Version, hosts: readonly stri
     siteOf,
     site: (...changes) => smallExample(version, sums.get(version) ?? '', changes),
     apply: (site, ...words) => applySite(fleet, site, ...words),
-    ring: async (host) =>
-      (await out(fleet.host(host), 'nodetool', 'status'))
-        .split('\n')
-        .flatMap((line) => /^([UD][NJLM]) +(\S+)/.exec(line)?.slice(1, 3).join(' ') ?? [])
-        .sort(),
+    ring: (host) => ringOf(fleet.host(host)),
   };
 }
 

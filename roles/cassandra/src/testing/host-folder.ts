@@ -2,14 +2,14 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { CQL, DATA, GRACES, NODE_SETTINGS, NODETOOL, SETTINGS, SNAPSHOTS } from '../places.ts';
+import { CQL, DATA, GRACES, IMPORT, NODE_SETTINGS, NODETOOL, SETTINGS, SNAPSHOTS, UPGRADE } from '../places.ts';
 import * as text from '../program-texts.ts';
 
 const SYSTEMCTL = '/usr/local/bin/systemctl';
 const PROGRAMS = '/usr/local/lib/rolecall';
 /** What the host's programs read of it. */
 const KNOWN =
-  'name=db-2\naddress=10.0.0.2\nlisted=10.0.0.2\nmembers=3\nevened_out=3\nrepair=weekly\ndatacenter=dc1\nversion=5.0.9\nclient=9042\nkeep=2\npatience=0\npause=0\nstart_within=5\njoin_within=3\n';
+  'use=cassandra\nname=db-2\naddress=10.0.0.2\nlisted=10.0.0.2\nmembers=3\npeers=10.0.0.1,10.0.0.2,10.0.0.3\npeer_port=7000\nrelease=/none\nevened_out=3\nrepair=weekly\ndatacenter=dc1\nversion=5.0.9\nclient=9042\nkeep=2\npatience=0\npause=0\nstart_within=5\njoin_within=3\n';
 
 /** What came of a program. */
 export interface Ran {
@@ -28,6 +28,9 @@ export class HostFolder implements Disposable {
     this.write(NODE_SETTINGS, KNOWN);
     for (const program of [NODETOOL, CQL, SYSTEMCTL]) this.says(program);
     this.program(GRACES, this.placed(text.GRACES_PROGRAM));
+    this.program(IMPORT, this.placed(text.IMPORT_PROGRAM));
+    this.program(UPGRADE, this.placed(text.UPGRADE_PROGRAM));
+    this.program('/usr/local/bin/runuser', 'shift 3\nexec "$@"');
   }
 
   inside(path: string): string {

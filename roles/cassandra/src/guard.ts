@@ -1,0 +1,52 @@
+import { command, type Declared, type Host, type StartGuard, startGuard } from '@rolecall/roles';
+import type { Overrides } from './params.ts';
+import { DATA } from './places.ts';
+import { membershipTask } from './programs.ts';
+import type { Decision } from './topology.ts';
+
+/** Moving a commit log to another file system takes time. */
+const SET_ASIDE_MS = 3_600_000;
+
+interface Member {
+  readonly use: string;
+  readonly host: Host;
+  readonly params: Overrides & { readonly replace: Readonly<Record<string, string>> };
+  readonly decided: Decision;
+}
+
+const advice = ({ use, host }: Member): string =>
+  `If a disk is missing, mount it. If the data is lost or out of date, run: controller replace ${use}@${host.name}. ` +
+  `If no other member has the data, move everything in ${DATA} away and restore a backup. ` +
+  'If another host has replaced this one, leave it stopped.';
+
+/** A `replace` line that was left in the site must not weaken the guard of a member that is up. */
+const isBeingReplaced = ({ host: { name }, params, decided }: Member): boolean =>
+  params.replace[name] !== undefined && (!decided.members.includes(name) || decided.down.includes(name));
+
+/** The start guard of one member, with the commands through which an apply or a recipe may overrule it. */
+export function guardOf(member: Member): Pick<StartGuard, 'before' | 'after'> {
+  const replacing = isBeingReplaced(member);
+  const guard = startGuard({
+    name: 'cassandra',
+    unit: 'cassandra.service',
+    // Each of these may be a file system of its own.
+    dataDirectories: [DATA, `${DATA}/data`, `${DATA}/commitlog`],
+    hasData: membershipTask('has-data'),
+    isMember: membershipTask('ask'),
+    advice: advice(member),
+    reset: replacing || member.params.restoring === true,
+  });
+  const setAside: Declared = command('set aside data that Cassandra must not use', {
+    argv: membershipTask('set-aside'),
+    unless: membershipTask('nothing-to-set-aside'),
+    timeoutMs: SET_ASIDE_MS,
+    onInterrupted: 'rerun',
+  });
+  // An apply starts a stopped ring one member at a time, and the site vouches for the first.
+  const allowStart: Declared = command('let Cassandra start before the other members', {
+    argv: membershipTask('allow-start'),
+    unless: membershipTask('start-allowed'),
+    onInterrupted: 'rerun',
+  });
+  return { before: [...(replacing ? [setAside] : []), ...guard.before, allowStart], after: guard.after };
+}

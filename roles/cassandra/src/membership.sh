@@ -1,0 +1,87 @@
+#!/bin/sh
+# The variables come from node.conf.
+# shellcheck disable=SC1091,SC2154
+# usage: cassandra-membership TASK    The role's part of the start guard. Every task is safe to repeat.
+#   has-data          whether this member's data is on disk
+#   ask               whether the ring still counts this member: 0 yes, 10 no, 75 wait, 1 start without proof
+#   allow-start, start-allowed    lets the member start within 15 minutes although no other member answers
+#   set-aside, nothing-to-set-aside    moves data that must not be used out of the way of a replacement
+#
+# Cassandra gives a token to whichever claimant started last, so a replaced host that starts takes its tokens back from
+# its successor. A member therefore starts only once another member has confirmed it.
+set -eu
+. /etc/cassandra/node.conf
+data=/var/lib/cassandra allowed=/run/cassandra-start-allowed guard=/usr/local/sbin/rolecall-guard-cassandra
+UNPROVEN=1 REMOVED=10 WAIT=75
+
+die() { echo "$*" >&2; exit 1; }
+answer() { echo "$2"; exit "$1"; }
+has_data() { [ -e "$data/member" ] && [ -d "$data/data/system" ]; }
+others() { echo "$peers" | tr ',' '\n' | grep -vxF "$address" || :; }
+# Until it has shared a ring with one of them, this member may be the one that the others are waiting to join.
+has_met_others() { [ -n "$(others)" ] && others | grep -qsxFf - "$data/ring"; }
+is_allowed() { [ -n "$(find "$allowed" -mmin -15 2>/dev/null)" ]; }
+
+# Prints member, replacing or removed, or nothing if the peer cannot be asked. A row without tokens is a leftover.
+opinion_of() {
+  rows=$(printf '%s\n' 'SELECT peer, tokens FROM system.peers' 'SELECT status_with_port FROM system_views.gossip_info' |
+    timeout 8 /usr/local/lib/rolecall/cassandra-cql --host "$1" --consistency ONE 2>/dev/null) || return 0
+  printf '%s\n' "$rows" | awk -F '\t' -v own="$address" -v listed="$listed" '
+    $1 == own && $2 != "" { member = 1 }
+    index($1, "BOOT_REPLACE," listed ":") == 1 || index($1, "BOOT_REPLACE,[" listed "]:") == 1 { replacing = 1 }
+    END { print (replacing ? "replacing" : member ? "member" : "removed") }'
+}
+
+ask() {
+  opinions=$({ for other in $(others); do opinion_of "$other" & done; wait; } | sort -u | paste -sd ' ' -)
+  case "$opinions" in
+    member) rm -f "$allowed"; exit 0 ;;
+    removed) answer "$REMOVED" "the other members no longer list $address" ;;
+    *replacing*) answer "$WAIT" "another host is replacing $address" ;;
+    ?*) answer "$WAIT" "the other members disagree on whether $address is still a member" ;;
+  esac
+  has_met_others || exit "$UNPROVEN"
+  if is_allowed; then rm -f "$allowed"; exit "$UNPROVEN"; fi
+  # No member accepts a login without a quorum, for example after a power cut.
+  # shellcheck disable=SC2046 # One argument for each address.
+  if timeout 18 /usr/local/lib/rolecall/cassandra-await-peer "$address" "$peer_port" 12 $(others); then exit "$UNPROVEN"; fi
+  answer "$WAIT" "no other member has confirmed that $address was not replaced. Start another member, or run controller apply"
+}
+
+start_allowed() { systemctl is-active --quiet cassandra || ! has_met_others || is_allowed; }
+
+is_unusable() {
+  [ -e "$data/member" ] || [ ! -e "$guard" ] || "$guard" check 2>/dev/null || return 0
+  [ -e "$data/member" ] || return 1
+  ! systemctl is-active --quiet cassandra || return 1
+  ! has_data || { [ -e "$guard" ] && ! "$guard" check 2>/dev/null; } || [ -n "$(/usr/local/lib/rolecall/cassandra-graces away)" ]
+}
+# Nothing is deleted. The marker goes last, so an interrupted run is picked up again.
+set_aside() {
+  is_unusable || return 0
+  if [ -d "$data/data/system" ] && [ "$(stat -Lc %d "$data/data")" != "$(stat -Lc %d "$data")" ]; then
+    die "$data/data is a file system of its own with data that must not be used. Move its contents away, then run the command again."
+  fi
+  systemctl stop cassandra
+  aside=$data/replaced-$(date -u +%Y%m%dT%H%M%SZ)
+  for folder in data commitlog hints saved_caches cdc_raw; do
+    [ -d "$data/$folder" ] || continue
+    # A new file system belongs to root.
+    chown -h cassandra:cassandra "$data/$folder"
+    runuser -u cassandra -- mkdir -p "$aside/$folder"
+    runuser -u cassandra -- find "$data/$folder/" -mindepth 1 -maxdepth 1 ! -name lost+found -exec mv -t "$aside/$folder" {} +
+  done
+  rm -f "$data/ring" "$data/version" "$data/repaired" "$data/member"
+  [ ! -e "$guard" ] || "$guard" reset
+  [ ! -d "$aside" ] || echo "The previous data of $name is in $aside. Delete it once the replacement has finished."
+}
+
+case "${1:-}" in
+  has-data) has_data ;;
+  ask) ask ;;
+  allow-start) touch "$allowed" ;;
+  start-allowed) start_allowed ;;
+  set-aside) set_aside ;;
+  nothing-to-set-aside) ! is_unusable ;;
+  *) die "usage: cassandra-membership TASK, see $0" ;;
+esac

@@ -1,0 +1,99 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { readdirSync, rmSync } from 'node:fs';
+import { type AddressInfo, createServer } from 'node:net';
+import { join } from 'node:path';
+import { AWAIT_PEER, CQL, DATA, MEMBER } from './places.ts';
+import { MEMBERSHIP_PROGRAM } from './program-texts.ts';
+import { HostFolder } from './testing/host-folder.ts';
+
+let host: HostFolder;
+const run = (task: string) => host.run(MEMBERSHIP_PROGRAM, task).status;
+const LISTS_IT = "printf '10.0.0.2\\t-5 7\\n'";
+const SILENT = 'exit 1';
+const peersSay = (first: string, third: string) =>
+  host.program(CQL, `case "$2" in 10.0.0.1) ${first} ;; 10.0.0.3) ${third} ;; esac`);
+
+beforeEach(() => {
+  host = new HostFolder();
+  host.write(MEMBER, '');
+  host.write(`${DATA}/data/system/local`, 'rows');
+  host.write(`${DATA}/ring`, '10.0.0.1\n10.0.0.3\n');
+  host.write('/run/.keep', '');
+  host.program(AWAIT_PEER, 'exit 1');
+  host.says('/usr/local/bin/systemctl', 'is-active) exit 3 ;;');
+});
+afterEach(() => host[Symbol.dispose]());
+
+describe('before a start, a member', () => {
+  test.each([
+    ['starts if a peer lists it', LISTS_IT, SILENT, 0],
+    ['is removed if no peer that answers lists it', "printf '10.0.0.20\\t1\\n'", SILENT, 10],
+    ['is removed if its row has no tokens', "printf '10.0.0.2\\t\\n'", SILENT, 10],
+    ['waits if the peers disagree', LISTS_IT, ':', 75],
+    ['waits while it is being replaced', `${LISTS_IT}; echo BOOT_REPLACE,10.0.0.2:7000`, LISTS_IT, 75],
+    ['waits if nobody answers', SILENT, SILENT, 75],
+  ])('%s', (_, first, third, status) => {
+    peersSay(first, third);
+    expect(run('ask')).toBe(status);
+  });
+
+  test('starts once a peer connects, without overruling an earlier removal', () => {
+    peersSay(SILENT, SILENT);
+    host.program(AWAIT_PEER, ':');
+    expect(run('ask')).toBe(1);
+  });
+
+  test('does not wait for peers that have never joined', () => {
+    peersSay(SILENT, SILENT);
+    host.write(`${DATA}/ring`, '\n');
+    expect([run('ask'), run('start-allowed')]).toEqual([1, 0]);
+  });
+
+  test('may start alone once after an apply, but not if it was removed', () => {
+    peersSay(SILENT, SILENT);
+    expect([run('start-allowed'), run('allow-start'), run('start-allowed')]).toEqual([1, 0, 0]);
+    expect([run('ask'), run('ask')]).toEqual([1, 75]);
+    run('allow-start');
+    peersSay(':', ':');
+    expect(run('ask')).toBe(10);
+  });
+});
+
+describe('a replacement', () => {
+  const aside = () => readdirSync(host.inside(DATA)).filter((name) => name.startsWith('replaced-'));
+  beforeEach(() => host.program('/usr/local/bin/chown', ':'));
+
+  test('leaves intact data where it is', () => {
+    expect([run('nothing-to-set-aside'), run('set-aside'), aside(), run('has-data')]).toEqual([0, 0, [], 0]);
+  });
+
+  test('sets aside data that the guard refuses, and deletes none of it', () => {
+    host.write('/usr/local/sbin/.keep', '');
+    host.program('/usr/local/sbin/rolecall-guard-cassandra', '[ "$1" != reset ] || rm "$0"; [ "$1" = reset ]');
+    expect([run('nothing-to-set-aside'), run('set-aside'), run('nothing-to-set-aside')]).toEqual([1, 0, 0]);
+    expect([run('has-data'), host.read(`${DATA}/${aside()[0]}/data/system/local`)]).toEqual([1, 'rows']);
+  });
+
+  test('sets aside the commit log that a blank data disk leaves behind', () => {
+    rmSync(host.inside(`${DATA}/data/system`), { recursive: true });
+    host.write(`${DATA}/commitlog/CommitLog-7-1.log`, '');
+    expect([run('set-aside'), readdirSync(host.inside(`${DATA}/commitlog`))]).toEqual([0, []]);
+  });
+});
+
+test('waiting members confirm each other, and not a host that they have replaced', async () => {
+  const probe = createServer().listen(0, '127.0.0.1');
+  await once(probe, 'listening');
+  const port = `${(probe.address() as AddressInfo).port}`;
+  probe.close();
+  const waits = async (own: string, ...peers: readonly string[]) => {
+    const program = join(import.meta.dirname, 'await-peer.pl');
+    const [status] = await once(spawn('perl', [program, own, port, '4', ...peers]), 'exit');
+    return status;
+  };
+  const [first, second, replaced] = ['127.0.0.11', '127.0.0.12', '127.0.0.13'];
+  expect(await Promise.all([waits(first, second), waits(second, first), waits(replaced, first, second)])).toEqual([
+    0, 0, 1,
+  ]);
+});

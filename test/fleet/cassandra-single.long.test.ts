@@ -1,0 +1,113 @@
+import { type CassandraFleet, startCassandraFleet, type Version } from './harness/cassandra-fleet.ts';
+import { countRows, cql, createTable, insertRows, journalSays, operate, serverRuns } from './harness/cassandra-rows.ts';
+import { out } from './harness/fleet.ts';
+
+/** A ring of one member, which grows at the end. Each test continues with the ring that the one before it left. */
+let cassandra: CassandraFleet;
+let upgradeRun = '';
+const DATA = '/var/lib/cassandra';
+const IMPORT = '/usr/local/lib/rolecall/cassandra-import';
+const host = (name = 'db-1') => cassandra.fleet.host(name);
+const shell = (script: string, name?: string) => out(host(name), 'sh', '-ec', script);
+
+interface Shape {
+  readonly version?: Version;
+  readonly members?: readonly string[];
+  readonly copies?: number;
+  readonly mode?: string;
+}
+const siteOf = ({ version = '5.0', members = ['db-1'], copies = 1, mode }: Shape = {}) =>
+  cassandra.siteOf(
+    version,
+    ["members = ['db-1', 'db-2', 'db-3']", `members = ${JSON.stringify(members)}`],
+    ["'db-3': { labels: { server: 'c', rack: 'c' } },", ''],
+    ['replication: 3', `replication: ${copies}`],
+    ['heap:', mode === undefined ? 'heap:' : `settings: { storage_compatibility_mode: '${mode}' }, heap:`],
+  );
+async function apply(shape?: Shape): Promise<string> {
+  using site = await siteOf(shape);
+  return await operate(cassandra.fleet, 'apply', site.path);
+}
+
+/** How many partitions the member's own SSTables of a table hold. */
+async function partitionsOn(name: string, table: string): Promise<number> {
+  const stats = await shell(`nodetool flush; nodetool tablestats ${table}`, name);
+  return Number(/Number of partitions \(estimate\): (\d+)/.exec(stats)?.[1]);
+}
+
+beforeAll(async () => {
+  cassandra = await startCassandraFleet('4.1', ['db-1', 'db-2']);
+  await apply({ version: '4.1' });
+  await createTable(host(), 'app.t');
+  await insertRows(host(), 'app.t', 300, 'ONE');
+}, 1_800_000);
+
+afterAll(async () => {
+  await cassandra?.fleet.remove();
+}, 120_000);
+
+test('a single member takes a snapshot before an upgrade, even if it is stopped', async () => {
+  await shell('systemctl stop cassandra');
+  upgradeRun = /^run (\S+)/m.exec(await apply())?.[1] ?? '';
+  expect(await shell('nodetool version')).toContain('5.0.9');
+  expect(await shell('nodetool listsnapshots')).toMatch(/^before-5\.0\.9 +app +t /m);
+  expect(await shell(`ls ${DATA}/data/app/t-*/snapshots/before-5.0.9`)).toMatch(/-Data\.db/);
+}, 600_000);
+
+test('a rollback does not take 5.0 back to 4.1', async () => {
+  const { exitCode, stdout, stderr } = await cassandra.fleet.cli(['rollback', upgradeRun, '-y'], { timeoutMs: 90_000 });
+  expect([exitCode, stdout + stderr]).toEqual([1, expect.stringMatching(/5\.0\.9 and cannot be read by 4\.1\.10/)]);
+  expect(await shell('nodetool version')).toContain('5.0.9');
+}, 300_000);
+
+test('a single member with a blank data disk does not found a new cluster, and a restore brings its rows back', async () => {
+  const { fleet } = cassandra;
+  await operate(fleet, 'backup', 'cassandra');
+  // The last test needs SSTables in the format that only 5.0 writes.
+  await apply({ mode: 'NONE' });
+  await createTable(host(), 'app.newer');
+  await insertRows(host(), 'app.newer', 300, 'ONE');
+  await shell(`nodetool snapshot -t moving app; cp -a ${DATA}/data/app/newer-*/snapshots/moving /root/moving`);
+
+  await shell(`systemctl stop cassandra; cd ${DATA}; mv data /root/data; install -d -o cassandra -g cassandra data`);
+  await shell('systemctl start --no-block cassandra');
+  await journalSays(host(), /must not start: this member had data/);
+  expect(await serverRuns(host())).toBe(false);
+  using site = await siteOf();
+  const planned = await fleet.cli(['plan', site.path]);
+  expect(planned.exitCode).not.toBe(0);
+  expect(planned.stdout + planned.stderr).toMatch(/move everything in \/var\/lib\/cassandra away and restore a backup/);
+
+  await shell(`mkdir /root/former; mv ${DATA}/* /root/former`);
+  await operate(fleet, 'restore', 'cassandra', '--from', 'cassandra.backup', '--site', site.path);
+  expect(await countRows(host(), 'app.t', 'ONE')).toBe(300);
+  expect(await apply()).not.toMatch(/changed=|failed=/);
+}, 900_000);
+
+test('an import fails if Cassandra skips its files, and loads every row once the advice is followed', async () => {
+  await createTable(host(), 'app.newer');
+  await shell(`cp -a /root/moving ${DATA}/moving`);
+  const skipped = await host().exec([IMPORT, 'app', 'newer', `${DATA}/moving`]);
+  expect([skipped.exitCode, skipped.stderr]).toEqual([
+    1,
+    expect.stringContaining("storage_compatibility_mode: 'NONE'"),
+  ]);
+  await apply({ mode: 'NONE' });
+  await out(host(), IMPORT, 'app', 'newer', `${DATA}/moving`);
+  expect(await countRows(host(), 'app.newer', 'ONE')).toBe(300);
+}, 600_000);
+
+test('growing the ring cleans up, and raising the replication fills the new replicas', async () => {
+  const members = ['db-1', 'db-2'];
+  await apply({ members, mode: 'NONE' });
+  const held = await Promise.all(members.map((name) => partitionsOn(name, 'app.t')));
+  // The estimate is within a few percent. Without a cleanup, db-1 would still have all 300.
+  expect(Math.max(...held)).toBeLessThan(250);
+  expect(await countRows(host(), 'app.t', 'ONE')).toBe(300);
+
+  await apply({ members, copies: 2, mode: 'NONE' });
+  expect(await cql(host(), ["SELECT replication FROM system_schema.keyspaces WHERE keyspace_name = 'app'"])).toEqual([
+    expect.stringContaining('dc1=2'),
+  ]);
+  for (const name of members) expect(await partitionsOn(name, 'app.t')).toBeGreaterThan(280);
+}, 900_000);
