@@ -85,6 +85,16 @@ describe('a member', () => {
     expect([host.read(VERSION), statSync(host.inside(VERSION)).ino === before]).toEqual(['5.0.9\n', false]);
   });
 
+  test.each([
+    ['is restarted if a disk error has stopped its gossip', 'not running', 1],
+    ['is not restarted if it only refuses clients', 'running', 0],
+  ])('%s', (_, gossip, restarts) => {
+    host.program(CQL, 'exit 1');
+    host.says(NODETOOL, `statusgossip) echo '${gossip}' ;;`);
+    expect([run('gossiping').status, run('revive').status]).toEqual([restarts, 0]);
+    expect(told().filter((line) => line === 'systemctl restart cassandra')).toHaveLength(restarts);
+  });
+
   test('is drained while all others are up', () => {
     host.says(NODETOOL, ring({ '10.0.0.1': 'UN', '10.0.0.2': 'UN' }), version('5.0.9'));
     expect(run('out', '5.0.9').status).toBe(0);

@@ -11,6 +11,7 @@
 #   settled, settle      whether it is a member; waits until it is, and until the cluster is whole
 #   current, take-up     whether it runs with the certificates and seeds of now; makes it so
 #   out VERSION, back    drains it, where all others are up, with a snapshot where another version comes; brings it back into service
+#   gossiping, revive    whether it still takes part in the ring if it runs; restarts it if not
 #   whole                whether all are up with one schema, and nobody is on the way
 #   concerns             what people should know of this member before deleted rows return, a sentence a line
 #   leave; replicated, replicate KEYSPACE=COPIES…; repair, repair-again, snapshot    see cassandra-leave, cassandra-copies, cassandra-upkeep
@@ -262,6 +263,8 @@ out() {
 }
 in_service() { ! runs || cql --ping; }
 back() { in_service || systemctl restart cassandra; }
+# After a disk error, such as a full disk, Cassandra leaves the ring and keeps running. It never returns without a restart.
+has_withdrawn() { is_member && runs && ! timeout 5 /usr/local/lib/rolecall/cassandra-cql --ping 2>/dev/null && [ "$(tool statusgossip)" = 'not running' ]; }
 
 task=${1:-}
 [ "$#" -eq 0 ] || shift
@@ -278,6 +281,8 @@ case "$task" in
   out) out "$@" ;;
   in-service) in_service ;;
   back) back ;;
+  gossiping) ! has_withdrawn ;;
+  revive) ! has_withdrawn || systemctl restart cassandra ;;
   whole) whole ;;
   concerns) graces away; graces overdue ;;
   # Subjects of their own.

@@ -103,6 +103,12 @@ function running(host: Host, given: Params, decided: Decision, restartOn: readon
       onInterrupted: 'rerun',
     }),
     service('cassandra', { enabled: true, running: true, restartOn: [...restartOn] }),
+    command('restart Cassandra if it has withdrawn from the ring', {
+      argv: task('revive'),
+      unless: task('gossiping'),
+      timeoutMs: given.startWithin + 5 * MINUTE_MS,
+      onInterrupted: 'rerun',
+    }),
     command('be a member of the ring of Cassandra', {
       argv: task('settle'),
       unless: task('settled'),
