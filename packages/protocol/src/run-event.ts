@@ -71,6 +71,8 @@ export const RunEvent = z.discriminatedUnion('event', [
     simulate: z.boolean(),
     /** Checks of preflight that do not stop it. */
     skips: z.array(PreflightCheck).max(16).optional(),
+    /** Members may be stopped although others of their cluster are down. */
+    allowDowntime: z.boolean().optional(),
     /** Uses whose services do now what they put off. */
     restarts: z.array(UseName).max(1_000).optional(),
     /** Only uses that one of these names, and none that one of those does: by use, role or tag. */
@@ -112,6 +114,8 @@ export const RunEvent = z.discriminatedUnion('event', [
         formed: z.boolean(),
         /** The catalog that it was brought to before. */
         applied: Sha256.nullable(),
+        /** Its last change did not end with passing probes, so they must pass now even if nothing differs. */
+        unproven: z.boolean().optional(),
         /** The site does not declare it any longer: what it left is taken away. */
         gone: z.boolean(),
         /** Names that it had before. */

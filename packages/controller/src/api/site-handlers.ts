@@ -35,8 +35,8 @@ export function siteHandlers(
           hint: 'give its command again',
         });
       }
-      const { intent, bundle, limit, resumes, skips, restarts, tags, skipTags, parameters } = created;
-      const part = { skips, restarts, tags, skipTags, parameters };
+      const { intent, bundle, limit, resumes, skips, allowDowntime, restarts, tags, skipTags, parameters } = created;
+      const part = { skips, allowDowntime, restarts, tags, skipTags, parameters };
       return start({ mode: 'plan', intent, bundle, limit, resumes, ...part, ...nothing }, caller);
     },
   };

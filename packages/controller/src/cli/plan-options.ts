@@ -6,6 +6,7 @@ import { type Command, InvalidArgumentError, Option } from 'commander';
 export interface PlanOptions {
   readonly limit?: string;
   readonly skipPreflight?: readonly PreflightCheck[];
+  readonly allowDowntime?: boolean;
   readonly restart?: readonly UseName[];
   readonly tags?: readonly Tag[];
   readonly skipTags?: readonly Tag[];
@@ -57,6 +58,18 @@ export const skipOption = (command: Command): Command =>
     'ignore these preflight checks, separated by commas; recorded in the audit chain',
     checksFrom,
   );
+
+export const downtimeOption = (command: Command): Command =>
+  command.option('--allow-downtime', 'stop members of a cluster even if others are down; recorded in the audit chain');
+
+/** Returns the request fields for the options that override a safety check. */
+export const overridesOf = ({
+  skipPreflight,
+  allowDowntime,
+}: PlanOptions): { readonly skips?: PreflightCheck[]; readonly allowDowntime?: boolean } => ({
+  ...(skipPreflight === undefined ? {} : { skips: [...skipPreflight] }),
+  ...(allowDowntime === true ? { allowDowntime } : {}),
+});
 
 const listed = (text: string, before: readonly Tag[] = []): readonly Tag[] => [
   ...before,

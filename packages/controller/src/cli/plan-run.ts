@@ -16,6 +16,8 @@ export interface PlanRequest {
   readonly simulate: boolean;
   /** Checks of preflight that do not stop it. */
   readonly skips?: PreflightCheck[];
+  /** Members may be stopped although others of their cluster are down. */
+  readonly allowDowntime?: boolean;
   /** Uses whose services do now what they put off. */
   readonly restarts?: UseName[];
   /** Only these uses, and none of those. */

@@ -55,6 +55,8 @@ export interface PlanWanted {
 /** The links to all agents. Asking rejects with a `ControllerError`: `unreachable` or `no_answer`. */
 export interface Hub {
   isLinked(host: HostName): boolean;
+  /** Whether the host only looks offline because the run's operator has no access to it. */
+  isOutOfScope?(host: HostName): boolean;
   /** Of the messages that its agent speaks; nothing while it is away. */
   revisionOf(host: HostName): number | undefined;
   /** Read-only questions, answered in their order; `withinMs` where somebody does not wait as long as they may take. */

@@ -1,4 +1,4 @@
-import type { Json, OutputReference } from '@rolecall/protocol';
+import type { Json, OutputReference, SiteDocument, UseName } from '@rolecall/protocol';
 
 export type Reference = OutputReference['$output'];
 
@@ -20,4 +20,14 @@ export function referencesIn(value: Json): readonly Reference[] {
     else if (typeof next === 'object' && next !== null) open.push(...Object.values(next));
   }
   return found;
+}
+
+/** Returns a use and all uses whose outputs it needs, directly or not. */
+export function neededFor(site: SiteDocument, use: UseName): ReadonlySet<UseName> {
+  const needed = new Set<UseName>([use]);
+  for (const name of needed) {
+    const params = site.uses.find((one) => one.use === name)?.params ?? {};
+    for (const reference of referencesIn(params)) needed.add(reference.use);
+  }
+  return needed;
 }

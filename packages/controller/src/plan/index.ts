@@ -1,4 +1,7 @@
+export { ApplyHistory, appliesOf, type PastApply } from './apply-history.ts';
 export { askDone } from './ask-job.ts';
+export { type Cluster, type DownMember, HealthChecker } from './availability/health-checker.ts';
+export { stillListed, whyNotStop } from './availability/others-down.ts';
 export { storeUndo } from './catalog.ts';
 export { chosenIn, isAllUses, type Part } from './chosen.ts';
 export { openPlanDeps, type PlanDeps } from './deps.ts';

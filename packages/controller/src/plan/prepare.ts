@@ -122,7 +122,7 @@ export async function prepare(deps: PlanDeps, request: PrepareRequest): Promise<
   const gone = former.gone.filter((one) => (limited?.has(one.host) ?? true) && isOfPart(one));
   const all = passOn(services, site.name, claims, [...instances, ...gone]);
   const notes = [...former.notes, ...declaredOnly(site, graph)];
-  return { site, graph, evaluator, decisions, notes, instances: all };
+  return { site, graph, evaluator, uses, decisions, notes, instances: all };
 }
 
 /** What an instance wants that is left as it is: nothing of it is taken away as another one's. */

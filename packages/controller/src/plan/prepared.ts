@@ -41,6 +41,8 @@ export interface PreparedUse {
   readonly decision: RunEventOf<'decided'> | null;
   /** Work for all of it together; empty where it is not known yet. */
   readonly jobs: readonly JobDocument[];
+  /** Set in a rollback, where uses may return to different versions of the site. */
+  readonly evaluator?: Evaluator;
 }
 
 /** What an instance or a job is as a step of a recipe. */
@@ -86,7 +88,7 @@ export interface PreparedInstance {
 
 /** An instance that is up on a host, with the site that it was worked out in. */
 export interface Carried {
-  readonly of: Pick<Prepared, 'site' | 'evaluator'>;
+  readonly of: Pick<Prepared, 'site' | 'evaluator' | 'uses'>;
   readonly one: PreparedInstance;
 }
 
@@ -95,6 +97,8 @@ export interface Prepared {
   readonly site: SiteDocument;
   readonly graph: Graph;
   readonly evaluator: Evaluator;
+  /** Every use with all its members, whatever the run selects. */
+  readonly uses?: ReadonlyMap<string, PreparedUse>;
   readonly decisions: readonly RunEventOf<'decided'>[];
   readonly notes: readonly RunEventOf<'noted'>[];
   /** What is first on a host stands first. */

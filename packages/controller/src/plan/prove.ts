@@ -7,7 +7,7 @@ import type { Carried, Prepared, PreparedInstance } from './prepared.ts';
 export async function probeOf(
   deps: PlanDeps,
   { evaluator }: Pick<Prepared, 'evaluator'>,
-  { host, context, parts, carries }: PreparedInstance,
+  { host, context, parts, carries }: Pick<PreparedInstance, 'host' | 'context' | 'parts' | 'carries'>,
   probe: 'probe' | 'clusterProbe',
 ): Promise<EvaluatorAnswer<'judge'>> {
   if (carries !== undefined) return probeAll(deps, carries);

@@ -1,4 +1,4 @@
-import type { Fault, RunEventOf } from '@rolecall/protocol';
+import type { Change, Fault, RunEventOf, Warning } from '@rolecall/protocol';
 import { ControllerError } from '../error.ts';
 import type { PlanDeps } from './deps.ts';
 import { disturbanceOf, sharedReasons } from './disturbance.ts';
@@ -7,6 +7,10 @@ import { readJob } from './read-job.ts';
 import { stageCatalog } from './stages.ts';
 
 type Planned = RunEventOf<'planned'>;
+
+/** Limits of the `planned` event. */
+const MAX_WARNINGS = 100;
+const MAX_SENTENCE = 500;
 
 /** Lets one host read and compare. Whatever goes wrong is an outcome of this instance, never an error of the plan. */
 export async function readInstance(
@@ -30,13 +34,27 @@ export async function readInstance(
     const alone = sharedReasons(changes, one.togetherOn).length === 0;
     const drains = stops && alone && (await stageCatalog(deps, prepared, one, 'drain')) !== null;
     const outcome = changes.length === 0 ? 'ok' : 'changed';
-    const found = { changes: [...changes], okCount, drains, simulated, warnings: [...warnings] };
+    const found = {
+      changes: [...changes],
+      okCount,
+      drains,
+      simulated,
+      warnings: [...restartWarning(one, changes), ...warnings].slice(0, MAX_WARNINGS),
+    };
     return { event: 'planned', instance, outcome, ...found, fault: null };
   } catch (error) {
     if (!(error instanceof ControllerError)) throw error;
     const away = error.code === 'unreachable' || error.code === 'no_answer';
     return said(one, away ? 'unreachable' : 'failed', error.toFault());
   }
+}
+
+/** A role warns about the consequences of stopping a member by returning `restartWarning` from `decide`. */
+function restartWarning({ context }: PreparedInstance, changes: readonly Change[]): readonly Warning[] {
+  const sentence = context?.decided.restartWarning;
+  const stop = changes.find((change) => disturbanceOf(change) === 'stops');
+  if (typeof sentence !== 'string' || sentence === '' || stop === undefined) return [];
+  return [{ kind: stop.kind, key: stop.key, sentence: sentence.slice(0, MAX_SENTENCE) }];
 }
 
 const said = ({ instance }: PreparedInstance, outcome: Planned['outcome'], fault: Fault | null): Planned => ({

@@ -140,7 +140,7 @@ describe('a member of a formed cluster that leaves when nothing more is to be do
     expect(outcomes(events)).toMatchObject({ 'store@b': 'ok', 'store@c': 'changed', 'store@a': 'skipped' });
     expect(all(events, 'ended').find(({ instance }) => instance === 'store@a')?.fault).toMatchObject({
       code: 'too_many_down',
-      message: expect.stringContaining('store@b is away'),
+      message: expect.stringContaining('store@b is offline'),
     });
     expect(restarted('a')).toBe(1);
   });

@@ -4,17 +4,7 @@ import type { HubListener } from '../contract/hub.ts';
 import type { Services } from '../contract/services.ts';
 import { ControllerError } from '../error.ts';
 import { faultOf } from '../fault.ts';
-import {
-  dangersIn,
-  inWindow,
-  loadSite,
-  openPlanDeps,
-  type PlanDeps,
-  type Prepared,
-  type PreparedInstance,
-  readInstance,
-} from '../plan/index.ts';
-import { appliedOf } from '../store/applied.ts';
+import { inWindow, loadSite, openPlanDeps, type PlanDeps, type Prepared } from '../plan/index.ts';
 import { commitTogether } from '../store/commit.ts';
 import { openRuns } from '../store/runs.ts';
 import { appliedChanges } from './drive/applied-changes.ts';
@@ -23,17 +13,20 @@ import { keptBy } from './drive/finish-run.ts';
 import { MOMENT_MS } from './drive/holding.ts';
 import { PROOF_MS } from './drive/prover.ts';
 import { isRepeat, settleJob } from './drive/settle-job.ts';
+import { membersToVerify } from './drive/verify-clusters.ts';
 import { auditApply, livePreflight } from './prepare/before-apply.ts';
 import { awayEvents, beginningChanges } from './prepare/beginning-changes.ts';
 import { movedOnHosts, movedSince } from './prepare/changed-since-plan.ts';
+import { whyNotRemoveMember } from './prepare/plan-availability.ts';
 import { prepareRun } from './prepare/prepare-run.ts';
+import { readPlan } from './prepare/read-plan.ts';
 import { siteChanges } from './prepare/site-changes.ts';
 import { createApply, createPlan, planFor } from './prepare/start.ts';
 import { begunBy, type Limits, makePlanWithin, planningOf } from './prepare/within.ts';
+import type { Environment } from './schedule/environment.ts';
 import { PATIENCE } from './schedule/patience.ts';
-import { restartedTogether } from './schedule/together.ts';
 import { madeChanges } from './state/made-change.ts';
-import { finishedWith, hasWork, isFresh, openingEvents, planOutcome, stateOf } from './state/plan-run.ts';
+import { finishedWith, hasWork, isFresh, stateOf } from './state/plan-run.ts';
 import { RunLog } from './state/run-log.ts';
 import { Signal } from './state/signal.ts';
 import type { RunState } from './state/state.ts';
@@ -98,6 +91,11 @@ export class Runs implements HubListener {
     return log;
   }
 
+  /** Returns what the scheduler of a running apply currently knows about hosts, locks and cluster health. */
+  environmentOf(run: RunId): Environment | undefined {
+    return this.#drivers.get(run)?.environment();
+  }
+
   linked(host: HostName): void {
     this.#away.set(host, undefined);
     this.#note(host, true);
@@ -148,21 +146,12 @@ export class Runs implements HubListener {
   }
 
   async #startPlan(asked: Request, operator: string, limits: Limits): Promise<RunId> {
-    const { request, prepared, left } = await makePlanWithin(this.#planning, asked, operator, limits);
+    const made = await makePlanWithin(this.#planning, asked, operator, limits);
+    const { request, prepared } = made;
     const run = createPlan(this.#services.database, request, prepared.site.name, operator, limits.reach?.where);
     const log = this.logOf(run);
-    this.#background(log, () => this.#plan(log, prepared, left));
+    this.#background(log, () => readPlan(this.#planning, log, made));
     return run;
-  }
-
-  async #plan(log: RunLog, prepared: Prepared, left: readonly PreparedInstance[]): Promise<void> {
-    log.appendAll(openingEvents(prepared, left, appliedOf(this.#services.database, prepared.site.name)));
-    const planned = await inWindow(left, async (instance) => {
-      const event = await readInstance(this.#planning, prepared, instance, log.state.created?.simulate);
-      await log.appendTogether([event, ...dangersIn(event)]);
-      return event;
-    });
-    log.appendAll([...restartedTogether(log.state), { event: 'finished', outcome: planOutcome(planned), fault: null }]);
   }
 
   async #startApply(request: Request, operator: string, limits: Limits): Promise<RunId> {
@@ -188,7 +177,12 @@ export class Runs implements HubListener {
     if (created === null || instances.some((one) => one.planned?.outcome !== 'ok')) return this.#apply(log, planned);
     const ended = instances.map(({ instance }): RunEvent => ({ event: 'ended', instance, outcome: 'ok', fault: null }));
     await this.#noteUnchanged(log, planned);
-    log.appendPlan(created.run, [...ended, { event: 'finished', outcome: 'ok', fault: null }]);
+    if (membersToVerify(planned).length === 0) {
+      return log.appendPlan(created.run, [...ended, { event: 'finished', outcome: 'ok', fault: null }]);
+    }
+    // The driver finds nothing left to do but the final health check.
+    log.appendPlan(created.run, ended);
+    await this.#drive(log, await this.#prepareAgain(log));
   }
 
   /** What is right already was applied as well: the next plan and fact queries know it. */
@@ -212,7 +206,10 @@ export class Runs implements HubListener {
     const strict = log.state.created?.strict === true;
     const moved =
       movedSince(planned, prepared) ?? (strict ? await movedOnHosts(planning, planned, prepared) : undefined);
-    const refused = moved ?? (await livePreflight(planning, log, prepared))?.toFault();
+    const refused =
+      moved ??
+      (await livePreflight(planning, log, prepared))?.toFault() ??
+      (await whyNotRemoveMember(planning, planned, prepared));
     if (refused !== undefined) return log.append(finishedWith(refused));
     const { database, hub } = this.#services;
     log.appendPlan(created.run, awayEvents(planned, hub), ...beginningChanges(database, planned, prepared));

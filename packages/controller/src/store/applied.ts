@@ -2,7 +2,7 @@ import type { InstanceId, Json, JsonObject, RunId, Sha256, UseName } from '@role
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import type { Database } from './database.ts';
 import { forgetIdentities } from './identities.ts';
-import { forgetOwner, noteOwner } from './instance-owners.ts';
+import { forgetOwner, noteOwner, onlyBegun } from './instance-owners.ts';
 import { forgetJobs } from './jobs.ts';
 import { forgetCluster } from './records.ts';
 import { forgetMode } from './site-modes.ts';
@@ -28,7 +28,8 @@ export const noteApplied = (
   database.run(
     `INSERT INTO applied (site, instance, catalog, after, output, frozen, run) VALUES (?, ?, ?, ?, ?, ?, ?)
      ON CONFLICT (site, instance) DO UPDATE SET catalog = excluded.catalog, after = excluded.after,
-       output = coalesce(excluded.output, output), frozen = coalesce(excluded.frozen, frozen), run = excluded.run`,
+       output = coalesce(excluded.output, output), frozen = coalesce(excluded.frozen, frozen), run = excluded.run,
+       unproven = 0`,
     site,
     instance,
     catalog,
@@ -64,6 +65,26 @@ export const appliedOf = (database: Database, site: string): ReadonlyMap<Instanc
     database
       .all<{ instance: InstanceId; catalog: Sha256 }>('SELECT instance, catalog FROM applied WHERE site = ?', site)
       .map(({ instance, catalog }) => [instance, catalog]),
+  );
+
+export type AppliedMember = Pick<Applied, 'instance' | 'catalog' | 'run'>;
+
+/** Returns every applied instance of a site, with the run that last applied it. */
+export const appliedMembers = (database: Database, site: string): readonly AppliedMember[] =>
+  database.all('SELECT instance, catalog, run FROM applied WHERE site = ? ORDER BY instance', site);
+
+/** Records that a change which may take the instance down has begun. `noteApplied` clears the mark. */
+export const noteUnproven = (database: Database, site: string, instance: InstanceId): void => {
+  database.run('UPDATE applied SET unproven = 1 WHERE site = ? AND instance = ?', site, instance);
+};
+
+/** Returns the instances whose last change, or first creation, began and did not succeed. */
+export const unprovenOf = (database: Database, site: string): ReadonlySet<InstanceId> =>
+  new Set(
+    [
+      ...database.all<{ instance: InstanceId }>('SELECT instance FROM applied WHERE site = ? AND unproven = 1', site),
+      ...onlyBegun(database, site),
+    ].map(({ instance }) => instance),
   );
 
 /**

@@ -1,4 +1,4 @@
-import { forgetApplied, forgetInstance, noteApplied } from './applied.ts';
+import { forgetApplied, forgetInstance, noteApplied, noteUnproven } from './applied.ts';
 import { askApproval, settleApproval } from './approvals.ts';
 import { addArtifact, noteNamed, noteUpload, removeArtifact, removeUpload, renounceVersion } from './artifacts.ts';
 import { recordDeed } from './audit.ts';
@@ -34,7 +34,7 @@ import { addToken, noteAnswer, revokeToken, spendToken } from './tokens.ts';
 
 /** Everything that can be written, by name. Each takes the store, and after it nothing but data. */
 const WRITES = {
-  ...{ noteApplied, forgetApplied, forgetInstance, noteOwner, setSiteHosts, noteMode },
+  ...{ noteApplied, noteUnproven, forgetApplied, forgetInstance, noteOwner, setSiteHosts, noteMode },
   ...{ askApproval, settleApproval },
   ...{ addArtifact, noteNamed, noteUpload, removeArtifact, removeUpload, renounceVersion },
   ...{ dropGrants, dropSmallBlob, grantBlobs, putSmallBlob },

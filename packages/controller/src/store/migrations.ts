@@ -1,5 +1,5 @@
 import type { Migration } from './migration.ts';
-import { appliedSchema, frozenSchema, outputSchema } from './schema/applied.ts';
+import { appliedSchema, frozenSchema, outputSchema, unprovenSchema } from './schema/applied.ts';
 import { approvalSchema } from './schema/approvals.ts';
 import { artifactSchema, offlineSchema } from './schema/artifacts.ts';
 import { auditSchema } from './schema/audit.ts';
@@ -77,4 +77,5 @@ export const migrations: readonly Migration[] = [
   hostEventSchema,
   changedHostSchema,
   grantSchema,
+  unprovenSchema,
 ];

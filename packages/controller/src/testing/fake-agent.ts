@@ -27,6 +27,8 @@ export interface Behaviour {
   answer: (ask: Ask) => Answer | Promise<Answer>;
   /** What goes wrong with an assignment, if anything. */
   fault: (assignment: AssignmentId) => Fault | undefined;
+  /** Called for each change that it makes to its host. */
+  changed?: (change: Change) => void;
   /** Work goes on when this resolves. */
   pause: (assignment: AssignmentId) => Promise<void>;
 }
@@ -155,6 +157,7 @@ export class FakeAgent {
     const changes = cancelled || fault !== undefined ? [] : compared;
     if (stage === 'converge' && !cancelled && fault === undefined) this.#ledger.settle(run, catalog, changes);
     for (const change of changes) {
+      this.behaviour.changed?.(change);
       const outcome = change.action === 'remove' ? 'removed' : 'changed';
       this.report({ report: 'resource', assignment, change, outcome, durationMs: 1 });
     }

@@ -123,6 +123,8 @@ export const runRoutes = {
       simulate: z.boolean(),
       /** Checks of preflight that do not stop it. */
       skips: z.array(PreflightCheck).max(16).optional(),
+      /** Members may be stopped although others of their cluster are down. */
+      allowDowntime: z.boolean().optional(),
       /** Uses whose services do now what they put off. */
       restarts: z.array(UseName).max(1_000).optional(),
       /** Only uses that one of these names, and none that one of those does: by use, role or tag. */

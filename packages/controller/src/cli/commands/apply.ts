@@ -8,6 +8,7 @@ import { openClient } from '../open.ts';
 import {
   type ApplyOptions,
   applyOptions,
+  downtimeOption,
   limitOption,
   restartOption,
   skipOption,
@@ -26,7 +27,7 @@ interface Options extends ApplyOptions, ParameterOptions {
 
 /** `controller apply SITE`: plan, ask, run. */
 export const define: Define = (command, context) => {
-  parameterOptions(restartOption(skipOption(applyOptions(tagOptions(limitOption(command))))))
+  parameterOptions(restartOption(skipOption(downtimeOption(applyOptions(tagOptions(limitOption(command)))))))
     .argument('[site]', `${SITE_ARGUMENT[1]}; or a plan that plan --out saved`)
     .option('--resume <run>', 'do only what a failed run left')
     .option('--twice', 'apply again afterwards, and fail if the second time changes anything')
@@ -55,11 +56,11 @@ async function once(client: Client, context: Context, site: string | undefined, 
       hint: 'leave out --set and --env, or plan from the site file again',
     });
   }
-  const kept = (['limit', 'tags', 'skipTags', 'restart', 'resume'] as const).find(
+  const kept = (['limit', 'tags', 'skipTags', 'restart', 'resume', 'allowDowntime'] as const).find(
     (name) => options[name] !== undefined,
   );
   if (saved !== undefined && kept !== undefined) {
-    const option = `--${kept === 'skipTags' ? 'skip-tags' : kept}`;
+    const option = `--${kept.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
     throw new ControllerError('saved_plan', `${site} is a saved plan, and is carried out as it is`, {
       hint: `leave out ${option}, or plan from the site file again`,
     });

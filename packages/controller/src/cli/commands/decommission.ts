@@ -1,9 +1,10 @@
 import type { Define } from '../define.ts';
+import { downtimeOption } from '../plan-options.ts';
 import { type RecipeOptions, recipeOptions, runRecipe } from '../run-recipe.ts';
 
 /** `controller decommission INSTANCE`: a member leaves, and nobody takes its place. */
 export const define: Define = (command, context) => {
-  recipeOptions(command)
+  downtimeOption(recipeOptions(command))
     .argument('<instance>', 'for example etcd@kv-5')
     .argument('[more...]', 'not allowed: one member at a time')
     .action((what: string, more: string[], options: RecipeOptions) =>

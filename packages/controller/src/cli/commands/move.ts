@@ -1,10 +1,10 @@
 import type { Define } from '../define.ts';
-import { skipOption } from '../plan-options.ts';
+import { downtimeOption, skipOption } from '../plan-options.ts';
 import { type RecipeOptions, recipeOptions, runRecipe } from '../run-recipe.ts';
 
 /** `controller move INSTANCE HOST`: a member that works goes to another host. */
 export const define: Define = (command, context) => {
-  skipOption(recipeOptions(command))
+  skipOption(downtimeOption(recipeOptions(command)))
     .argument('<instance>', 'for example etcd@kv-2')
     .argument('<host>', 'the new host')
     .argument('[more...]', 'not allowed: one member at a time')

@@ -6,7 +6,7 @@ import type { Client } from '../client/client.ts';
 import type { Context } from '../context.ts';
 import type { Define } from '../define.ts';
 import { openClient } from '../open.ts';
-import { type ApplyOptions, applyOptions } from '../plan-options.ts';
+import { type ApplyOptions, applyOptions, downtimeOption, overridesOf } from '../plan-options.ts';
 import { planRun } from '../plan-run.ts';
 import { refreshLists } from '../refresh-lists.ts';
 
@@ -21,7 +21,7 @@ interface Options extends ApplyOptions {
 
 /** `controller patch [EXPRESSION]`: packages and reboots, one member of each cluster at a time. */
 export const define: Define = (command, context) => {
-  applyOptions(command)
+  downtimeOption(applyOptions(command))
     .argument('[expression]', 'only hosts that match, for example "host ~ db-*"; without it all of them')
     .option('--security', 'only updates that come from an archive for security')
     .addOption(
@@ -49,6 +49,13 @@ async function patch(client: Client, context: Context, limit: string | null, opt
   const { reboot, atOnce, maxFailed } = options;
   const only = options.security === true ? 'security' : 'all';
   const intent = { is: 'patch', only, reboot, atOnce, maxFailed, ticket: null } as const;
-  const planned = await planRun(client, context, { intent, bundle: NO_BUNDLE, limit, resumes: null, simulate: false });
+  const planned = await planRun(client, context, {
+    intent,
+    bundle: NO_BUNDLE,
+    limit,
+    resumes: null,
+    simulate: false,
+    ...overridesOf(options),
+  });
   return (await carryOut(client, context, planned, { ...options, question: 'Patch these hosts?' })).code;
 }

@@ -6,7 +6,16 @@ import type { Context } from '../context.ts';
 import type { Define } from '../define.ts';
 import { EXIT, exitCodeOfPlan } from '../exit.ts';
 import { openClient } from '../open.ts';
-import { limitOption, type PlanOptions, planOptions, restartOption, skipOption, tagOptions } from '../plan-options.ts';
+import {
+  downtimeOption,
+  limitOption,
+  overridesOf,
+  type PlanOptions,
+  planOptions,
+  restartOption,
+  skipOption,
+  tagOptions,
+} from '../plan-options.ts';
 import { type MadePlan, type PlanRequest, planRun } from '../plan-run.ts';
 import { savePlan } from '../saved-plan.ts';
 import { bringSite, printFindings, SITE_ARGUMENT } from '../site.ts';
@@ -25,7 +34,7 @@ interface Options extends PlanOptions, ParameterOptions {
 
 /** `controller plan SITE`: what apply would change, and nothing else. */
 export const define: Define = (command, context) => {
-  parameterOptions(restartOption(skipOption(planOptions(tagOptions(limitOption(command))))))
+  parameterOptions(restartOption(skipOption(downtimeOption(planOptions(tagOptions(limitOption(command)))))))
     .argument(...SITE_ARGUMENT)
     .option('--simulate', 'apply to a copy of each host, and show every file and package that changes')
     .option('-o, --out <file>', 'save the plan; apply FILE carries it out, unless something has changed since')
@@ -67,7 +76,7 @@ export async function makePlan(
     ...(options.skipTags === undefined ? {} : { skipTags: [...options.skipTags] }),
     ...((options.set ?? options.env) === undefined ? {} : { parameters: givenBy(options) }),
     ...(options.restart === undefined ? {} : { restarts: [...options.restart] }),
-    ...(options.skipPreflight === undefined ? {} : { skips: [...options.skipPreflight] }),
+    ...overridesOf(options),
   };
   return planRun(client, context, request, options.jsonl === true ? eventView(context.stdout) : silentView());
 }

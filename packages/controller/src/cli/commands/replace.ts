@@ -1,10 +1,10 @@
 import type { Define } from '../define.ts';
-import { skipOption } from '../plan-options.ts';
+import { downtimeOption, skipOption } from '../plan-options.ts';
 import { type RecipeOptions, recipeOptions, runRecipe } from '../run-recipe.ts';
 
 /** `controller replace INSTANCE [HOST]`: a member that is lost is made anew, on another host or on its own. */
 export const define: Define = (command, context) => {
-  skipOption(recipeOptions(command))
+  skipOption(downtimeOption(recipeOptions(command)))
     .argument('<instance>', 'for example etcd@kv-2')
     .argument('[host]', 'the host that takes its place (default: the same host, rebuilt under its name)')
     .argument('[more...]', 'not allowed: one member at a time')

@@ -5,12 +5,12 @@ import type { Client } from '../client/client.ts';
 import type { Context } from '../context.ts';
 import type { Define } from '../define.ts';
 import { openClient } from '../open.ts';
-import { type ApplyOptions, applyOptions } from '../plan-options.ts';
+import { type ApplyOptions, applyOptions, downtimeOption, overridesOf } from '../plan-options.ts';
 import { type PlanRequest, planRun, readPlan } from '../plan-run.ts';
 
 /** `controller rollback RUN`: put back what stood on the hosts before a run. */
 export const define: Define = (command, context) => {
-  applyOptions(command)
+  downtimeOption(applyOptions(command))
     .argument('<run>', 'the run to undo; controller runs lists them')
     .action(async (run: string, options: ApplyOptions) => {
       process.exitCode = await rollback(context, run as RunId, options);
@@ -19,7 +19,10 @@ export const define: Define = (command, context) => {
 
 async function rollback(context: Context, run: RunId, options: ApplyOptions): Promise<number> {
   const client = openClient(context);
-  const planned = await planRun(client, context, await requestFor(client, context, run));
+  const planned = await planRun(client, context, {
+    ...(await requestFor(client, context, run)),
+    ...overridesOf(options),
+  });
   return (await carryOut(client, context, planned, { ...options, question: 'Restore this?' })).code;
 }
 

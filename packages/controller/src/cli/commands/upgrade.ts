@@ -1,9 +1,10 @@
 import type { Define } from '../define.ts';
+import { downtimeOption } from '../plan-options.ts';
 import { type RecipeOptions, recipeOptions, runRecipe } from '../run-recipe.ts';
 
 /** `controller upgrade USE`: to what the site says, in the steps that its role has for that. */
 export const define: Define = (command, context) => {
-  recipeOptions(command)
+  downtimeOption(recipeOptions(command))
     .argument('<use>', 'for example etcd')
     .action((what: string, options: RecipeOptions) => runRecipe('upgrade', context)({ what }, options));
 };

@@ -70,11 +70,11 @@ async function sitesOn(
 /** What of a site is up on its hosts. */
 const carriedOf =
   ({ services: { database } }: PlanDeps) =>
-  ({ site, evaluator, instances }: Prepared): readonly Carried[] => {
+  ({ site, evaluator, uses, instances }: Prepared): readonly Carried[] => {
     const applied = appliedOf(database, site.name);
     return instances
       .filter(({ instance, job, gone, context }) => job === null && !gone && context !== null && applied.has(instance))
-      .map((one) => ({ of: { site, evaluator }, one }));
+      .map((one) => ({ of: { site, evaluator, ...(uses && { uses }) }, one }));
   };
 
 /** Hosts of a role without a cluster have nothing to do with one another. */

@@ -7,12 +7,11 @@ import {
   type RunEventOf,
   type Sha256,
   type SiteDocument,
-  type UseName,
 } from '@rolecall/protocol';
 import { ControllerError } from '../../error.ts';
 import { buildGraph } from '../../graph/build-graph.ts';
 import type { Graph } from '../../graph/graph.ts';
-import { referencesIn } from '../../graph/references.ts';
+import { neededFor } from '../../graph/references.ts';
 import { packsOf } from '../../packs/bring.ts';
 import { appliedOf } from '../../store/applied.ts';
 import { findHost } from '../../store/hosts.ts';
@@ -83,6 +82,7 @@ export async function prepareRecipe(deps: PlanDeps, request: RecipeRequest): Pro
     site: own,
     graph,
     evaluator,
+    uses,
     decisions,
     instances,
     notes: [...noted(wish, document), ...notes, ...behind(wish, named, concerned)],
@@ -138,15 +138,6 @@ async function usesFor(
     uses.set(name, await prepareUse(deps, evaluator, known, name));
   }
   return uses;
-}
-
-function neededFor(site: SiteDocument, use: UseName): ReadonlySet<UseName> {
-  const needed = new Set<UseName>([use]);
-  for (const name of needed) {
-    const params = site.uses.find((one) => one.use === name)?.params ?? {};
-    for (const reference of referencesIn(params)) needed.add(reference.use);
-  }
-  return needed;
 }
 
 const onlyWith = (context: UseContext, hosts: readonly HostName[]): UseContext => ({

@@ -18,12 +18,15 @@ export async function assignWithLocks(
 ): Promise<boolean> {
   const { events, changes } = pointOfNoReturn(log.state, one, stageOf(event.assignment));
   const kept: readonly Change[] = one.step === undefined ? [] : [['keepLocks', log.run, holderOf(one)]];
+  const site = log.state.created?.site ?? '';
+  const isChange = one.disturbs && stageOf(event.assignment) === 'converge';
   try {
     await log.appendTogether(
       [...events, event],
       ['claimLocks', asHolder(log.state, one), locksOf(one)],
       ...kept,
-      ['noteOwner', { instance: one.instance, site: log.state.created?.site ?? '', run: log.run }],
+      ['noteOwner', { instance: one.instance, site, run: log.run }],
+      ...(isChange ? [['noteUnproven', site, one.instance] as const] : []),
       ...changes,
     );
     return true;

@@ -1,37 +1,33 @@
-import type { HostName, InstanceId, Json, RunEvent, Stage } from '@rolecall/protocol';
+import type { HostName, InstanceId, RunEvent, Stage } from '@rolecall/protocol';
 import { assignmentId, jobOf, partsOfInstance } from '@rolecall/protocol/id-parts';
 import type { Services } from '../../contract/services.ts';
 import { faultOf } from '../../fault.ts';
-import {
-  outputOn,
-  type PlanDeps,
-  type Prepared,
-  type PreparedInstance,
-  probeOf,
-  stageCatalog,
-} from '../../plan/index.ts';
-import { type Change, commit } from '../../store/commit.ts';
+import { type PlanDeps, type Prepared, type PreparedInstance, probeOf, stageCatalog } from '../../plan/index.ts';
+import { commit } from '../../store/commit.ts';
 import { heldBeside, openHolders } from '../../store/locks.ts';
+import { clusterOf } from '../prepare/cluster-of.ts';
 import type { Environment } from '../schedule/environment.ts';
 import { environmentOf } from '../schedule/environment.ts';
 import { notProven } from '../schedule/job-faults.ts';
 import { holdersIn } from '../schedule/locks.ts';
-import { type Move, nextMoves } from '../schedule/next.ts';
-import { type AwaySince, givenUp, outOfReach, type Patience } from '../schedule/patience.ts';
+import { type Move, nextMoves, outcomeOf } from '../schedule/next.ts';
+import { type AwaySince, givenUp, outOfReach, type Patience, patienceIn } from '../schedule/patience.ts';
 import { RoundIndex } from '../schedule/round-index.ts';
 import type { InstanceState } from '../state/instance-state.ts';
+import { allowsDowntime } from '../state/intent.ts';
 import type { RunLog } from '../state/run-log.ts';
-import { appliedChanges } from './applied-changes.ts';
 import { assignWithLocks } from './assign-with-locks.ts';
 import { Dispatcher, type Work } from './dispatcher.ts';
+import { endMember } from './end-member.ts';
 import { finishRun } from './finish-run.ts';
+import { HealthChecks } from './health-checks.ts';
 import { Holding } from './holding.ts';
 import { JobWork } from './job-work.ts';
-import { keepIdentity } from './keep-identity.ts';
 import { Proofs } from './proofs.ts';
 import type { Proof } from './prover.ts';
 import { refuseBroken } from './refuse-broken.ts';
 import { makeMoves, pauseAfter } from './round.ts';
+import { verifyClusters } from './verify-clusters.ts';
 import { workOut } from './work-out.ts';
 
 /** How often hosts that are away are looked at again. */
@@ -68,6 +64,7 @@ export class RunDriver {
   readonly #jobs: JobWork;
   readonly #dispatcher: Dispatcher;
   readonly #holding: Holding;
+  readonly #health: HealthChecks;
   /** Hosts that are back and were not yet sent again what they have not finished. */
   readonly #back = new Set<HostName>();
   readonly #instances: Map<InstanceId, PreparedInstance>;
@@ -76,6 +73,9 @@ export class RunDriver {
     this.#options = options;
     this.#instances = new Map(options.prepared.instances.map((one) => [one.instance, one]));
     this.#holding = new Holding(options.pace.momentMs);
+    this.#health = new HealthChecks(options.planning, options.log, (use) =>
+      clusterOf(options.log.state, options.prepared, use),
+    );
     this.#dispatcher = new Dispatcher({
       ...options,
       workOf: (instance, stage) => this.#workOf(instance, stage),
@@ -102,11 +102,11 @@ export class RunDriver {
       const began = performance.now();
       await this.#round();
       if (stop.aborted) break;
-      if (this.#isOver()) finishRun(log);
+      if (this.#isOver()) await this.#finish();
       else await Promise.all([log.changed.after(seen, TICK_MS, stop), pauseAfter(began, this.#instances.size, stop)]);
     }
     this.#jobs.close();
-    await Promise.all([this.#proofs.settled(), this.#jobs.settled()]);
+    await Promise.all([this.#proofs.settled(), this.#jobs.settled(), this.#health.settled()]);
   }
 
   /** A host is back: what it was given and has not finished is sent again; it knows a repeat by its id. */
@@ -131,7 +131,7 @@ export class RunDriver {
     const holding = holdersIn(log.state);
     const ended = openHolders(database, log.run).filter((holder) => !holding.has(holder));
     if (ended.length > 0) commit(database, ['releaseLocks', log.run, ended]);
-    const environment = this.#environment();
+    const environment = this.environment();
     const moves = nextMoves(log.state, environment);
     await makeMoves(moves, this.#stop.signal, (move) => this.#failingAlone(move.instance, () => this.#make(move)));
     if (this.#stop.signal.aborted) return;
@@ -143,9 +143,19 @@ export class RunDriver {
     if (news.length > 0) log.appendAll(news);
   }
 
-  #environment(): Environment {
+  environment(): Environment {
     const { log, services, awaySince, pace } = this.#options;
-    return environmentOf(heldBeside(services.database, log.run), log.state, awaySince, pace.patience);
+    const healthOf = this.#health.snapshot(patienceIn(log.state, awaySince, pace.patience));
+    return { ...environmentOf(heldBeside(services.database, log.run), log.state, awaySince, pace.patience), healthOf };
+  }
+
+  async #finish(): Promise<void> {
+    const { log, planning, pace } = this.#options;
+    const [abort, instances] = [this.#stop.signal, this.#instances];
+    const verification = { planning, log, instances, abort, proofMs: pace.proofMs, probe: this.#probe.bind(this) };
+    const succeeded = ['ok', 'changed'].includes(outcomeOf(log.state));
+    const fault = succeeded ? await verifyClusters(verification) : undefined;
+    if (!abort.aborted) finishRun(log, fault);
   }
 
   #isOver(): boolean {
@@ -168,7 +178,9 @@ export class RunDriver {
       case 'begin':
         return this.#jobs.begin(move.instance, move.host, move.unlocked);
       case 'ask':
-        return this.#jobs.ask(move.instance, () => new RoundIndex(this.#options.log.state, this.#environment()));
+        return this.#jobs.ask(move.instance, () => new RoundIndex(this.#options.log.state, this.environment()));
+      case 'check health':
+        return this.#health.start(partsOfInstance(move.instance).use);
       case 'prove':
         return this.#prove(move);
       case 'end':
@@ -189,7 +201,9 @@ export class RunDriver {
       return this.#end({ do: 'end', instance, outcome: result ?? 'ok', fault });
     }
     const one = log.state.instances.get(instance);
-    if (one?.attempts === 0 && one.disturbs) await refuseBroken(this.#options.planning, this.#instances.get(instance));
+    if (one?.attempts === 0 && one.disturbs) {
+      await refuseBroken(this.#options.planning, this.#instances.get(instance), allowsDowntime(log.state));
+    }
     const assignment = assignmentId(log.run, instance, stage, (one?.attempts ?? 0) + 1);
     const event = { event: 'assigned' as const, instance, assignment, catalog: work.catalog };
     if (one === undefined || !(await assignWithLocks(log, one, event))) return;
@@ -208,7 +222,7 @@ export class RunDriver {
     if (stage === 'converge') return node?.catalog ? { catalog: node.catalog, secrets: node.secrets } : null;
     if (stage === 'job') return node?.handed ? { catalog: node.handed, secrets: node.secrets } : null;
     const found = this.#instances.get(instance);
-    return found === undefined ? null : stageCatalog(planning, prepared, found, stage);
+    return found === undefined ? null : stageCatalog(planning, prepared, found, stage, allowsDowntime(log.state));
   }
 
   #prove(proof: Proof): void {
@@ -255,40 +269,9 @@ export class RunDriver {
   }
 
   async #end(move: Extract<Move, { readonly do: 'end' }>): Promise<void> {
-    const { instance, outcome, fault } = move;
-    const { log, services, prepared } = this.#options;
-    const one = log.state.instances.get(instance);
+    const one = this.#options.log.state.instances.get(move.instance);
     if (one !== undefined && one.job !== null) return this.#endJob(one, move);
-    const up = outcome === 'ok' || outcome === 'changed';
-    const site = log.state.created?.site ?? '';
-    const output = up ? await this.#outputOf(instance) : undefined;
-    const notes = up ? await keepIdentity(services, prepared.site, instance, this.#instances.get(instance)?.step) : [];
-    const names = outcome === 'removed' ? [...(one?.formerly ?? []), instance] : [];
-    const gave =
-      output === undefined ? [] : [{ event: 'gave' as const, ...partsOfInstance(instance), job: null, output }];
-    await log.appendTogether(
-      [...gave, ...notes, { event: 'ended', instance, outcome, fault }],
-      ...(up ? this.#appliedChanges(instance, output) : []),
-      ...names.map((name) => ['forgetInstance', site, name] as const),
-    );
-  }
-
-  async #outputOf(instance: InstanceId) {
-    const found = this.#instances.get(instance);
-    if (found === undefined || found.context === null || !found.parts.includes('outputs')) return undefined;
-    return outputOn(this.#options.prepared.evaluator, found.context, found.host);
-  }
-
-  /** What the next plan knows: what this instance was brought to, what it gave, and whether its cluster has formed. */
-  #appliedChanges(instance: InstanceId, output: Json | undefined): readonly Change[] {
-    const { log, services, prepared } = this.#options;
-    const state = log.state.instances.get(instance);
-    if (state === undefined) return [];
-    const { frozen } = this.#instances.get(instance) ?? {};
-    const after = state.step === undefined ? undefined : (prepared.graph.nodes.get(instance)?.after ?? []);
-    const remembered = appliedChanges(services.database, log.state, state, { output, frozen, after });
-    if (!state.clustered || state.formed) return remembered;
-    return [...remembered, ['clusterFormed', log.state.created?.site ?? '', partsOfInstance(instance).use]];
+    return endMember(this.#options, this.#instances.get(move.instance), move);
   }
 
   #giveUp(instance: InstanceId): void {

@@ -1,4 +1,4 @@
-import { type HostName, type RunId, recipeHolder, type Stage } from '@rolecall/protocol';
+import { type Fault, type HostName, type RunId, recipeHolder, type Stage } from '@rolecall/protocol';
 import { leavingOf } from '../../plan/recipe/concerned.ts';
 import type { Change } from '../../store/commit.ts';
 import { outcomeOf } from '../schedule/next.ts';
@@ -23,10 +23,10 @@ function leavingMemberChanges(run: RunState): readonly Change[] {
 }
 
 /** A run ends: a recipe that was carried out lets go of its locks, and one that was not keeps them for whoever goes on with it. */
-export function finishRun(log: RunLog): void {
-  const outcome = outcomeOf(log.state);
+export function finishRun(log: RunLog, fault: Fault | null = null): void {
+  const outcome = fault === null ? outcomeOf(log.state) : 'failed';
   const { events, changes } = endOfRecipe(log.state, outcome === 'ok' || outcome === 'changed');
-  log.appendAll([...events, { event: 'finished', outcome, fault: null }], ...changes);
+  log.appendAll([...events, { event: 'finished', outcome, fault }], ...changes);
 }
 
 function endOfRecipe(run: RunState, isDone: boolean): Written {

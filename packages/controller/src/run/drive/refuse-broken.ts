@@ -1,20 +1,46 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { ControllerError } from '../../error.ts';
-import { type PlanDeps, type PreparedInstance, probeAll } from '../../plan/index.ts';
+import { HealthChecker, type PlanDeps, type PreparedInstance, probeAll, whyNotStop } from '../../plan/index.ts';
 
 /** A replica may be out of step for a moment. */
 const TRIES = 10;
 const PAUSE_MS = 1_000;
 
-/** A host is not taken down beside a member of its cluster that is down already. @throws ControllerError `not_whole` */
-export async function refuseBroken(planning: PlanDeps, found: PreparedInstance | undefined): Promise<void> {
-  if (found?.carries === undefined) return;
+/**
+ * Refuses to patch a host if something on it is unhealthy, or if one of its clusters cannot spare a member.
+ * @throws ControllerError `not_whole`, `too_many_down`
+ */
+export async function refuseBroken(
+  planning: PlanDeps,
+  node: PreparedInstance | undefined,
+  allowDowntime: boolean,
+): Promise<void> {
+  if (node?.carries === undefined) return;
+  const checker = new HealthChecker(planning);
   for (let tried = 1; ; tried += 1) {
-    const { holds, why } = await probeAll(planning, found.carries);
-    if (holds) return;
-    if (tried === TRIES) throw notWhole(found, why);
+    const { holds, why } = await probeAll(planning, node.carries);
+    if (!holds && tried === TRIES) throw notWhole(node, why);
+    const refusal = holds && !allowDowntime ? await tooManyDown(checker, node) : undefined;
+    if (holds && refusal === undefined) return;
+    if (tried === TRIES) throw refusal;
     await pause(PAUSE_MS);
   }
+}
+
+async function tooManyDown(
+  checker: HealthChecker,
+  { host, carries = [] }: PreparedInstance,
+): Promise<ControllerError | undefined> {
+  for (const { of, one } of carries) {
+    const use = one.context === null || one.locks.length === 0 ? undefined : of.uses?.get(one.context.use);
+    if (use === undefined) continue;
+    const cluster = { ...of, use };
+    // Patching is no repair, so the host's own state does not excuse it.
+    const others = (await checker.findDown(cluster)).filter(({ instance }) => instance !== one.instance);
+    const fault = whyNotStop(cluster, others, host);
+    if (fault !== undefined) return new ControllerError(fault.code, fault.message, { hint: fault.hint });
+  }
+  return undefined;
 }
 
 const notWhole = ({ host }: PreparedInstance, why: string): ControllerError =>

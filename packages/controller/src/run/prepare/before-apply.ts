@@ -101,6 +101,7 @@ function auditedAs(created: RunState['created']): { readonly verb: string; reado
 export function auditApply(audit: Pick<Audit, 'record'>, { created }: RunState, run: RunId, operator: string): void {
   const { verb, what } = auditedAs(created);
   audit.record({ operator, verb, subject: `${what} (run ${run})` });
+  if (created?.allowDowntime) audit.record({ operator, verb: 'downtime.allow', subject: `${what} (run ${run})` });
   const skips = created?.skips ?? [];
   if (skips.length > 0) audit.record({ operator, verb: 'preflight.skip', subject: `${skips.join(', ')} (run ${run})` });
 }

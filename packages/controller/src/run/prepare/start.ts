@@ -62,6 +62,7 @@ export function createPlan(
     simulate,
     ...(within === undefined ? {} : { within: [...within] }),
     ...(skips === undefined ? {} : { skips }),
+    ...(request.allowDowntime === true ? { allowDowntime: true } : {}),
     ...(restarts === undefined ? {} : { restarts }),
     ...(tags === undefined ? {} : { tags }),
     ...(skipTags === undefined ? {} : { skipTags }),

@@ -61,6 +61,7 @@ function hubWithin(hub: Hub, reach: Reach): Hub {
     Promise.reject(new ControllerError('unreachable', `${host} is not among the hosts of this run's operator`));
   return {
     isLinked: (host) => reach.has(host) && hub.isLinked(host),
+    isOutOfScope: (host) => !reach.has(host),
     revisionOf: (host) => hub.revisionOf(host),
     question: (host, ...asked) => (reach.has(host) ? hub.question(host, ...asked) : refuse(host)),
     plan: (host, wanted) => (reach.has(host) ? hub.plan(host, wanted) : refuse(host)),

@@ -1,7 +1,23 @@
-import type { HostName } from '@rolecall/protocol';
+import type { HostName, InstanceId, UseName } from '@rolecall/protocol';
+import type { DownMember } from '../../plan/availability/health-checker.ts';
 import type { HeldLock } from '../../store/locks.ts';
 import type { RunState } from '../state/state.ts';
 import { type AwaySince, type Patience, patienceIn } from './patience.ts';
+
+/** The result of probing all members of a cluster, including those outside the run. */
+export interface ClusterHealth {
+  readonly down: readonly DownMember[];
+  /** Members that were already unhealthy before the run changed any member. */
+  readonly repairable: ReadonlySet<InstanceId>;
+  /** How many members had finished their change when the check began. The result is outdated once another one has. */
+  readonly progress?: number;
+  /** Recent enough to justify stopping a member. */
+  readonly fresh: boolean;
+  /** The run has waited long enough for the members that are down. */
+  readonly overdue: boolean;
+}
+
+export const HEALTHY: ClusterHealth = { down: [], repairable: new Set(), fresh: true, overdue: false };
 
 /** What a run must know of the world around it to choose what to do. */
 export interface Environment {
@@ -10,6 +26,8 @@ export interface Environment {
   isGivenUp(host: HostName): boolean;
   /** Locks that other runs hold, or that are kept for those of this run that have ended. */
   readonly held: readonly HeldLock[];
+  /** Returns undefined until the use has been checked. If omitted, every cluster counts as healthy. */
+  readonly healthOf?: (use: UseName) => ClusterHealth | undefined;
 }
 
 /** Every host is there, and nobody else is about. */

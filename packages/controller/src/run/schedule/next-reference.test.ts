@@ -2,6 +2,7 @@ import { ALL_AT_ONCE, type Fault, type InstanceId, type Outcome } from '@rolecal
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import fc from 'fast-check';
 import { isBarrier, useOfBarrier } from '../../graph/graph.ts';
+import { DOWNTIME_HINT } from '../../plan/availability/refusal.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import { holdsHost, isDown, isLost, isMissing, isUnstaged, isUp } from '../state/standing.ts';
 import type { RunState } from '../state/state.ts';
@@ -96,10 +97,17 @@ function slowStart(run: RunState, one: InstanceState, all: All): Move | undefine
   const lost = members(all, useOf(one)).filter(isLost);
   const most = slowMost(one, all);
   if (one.disturbs && lost.length >= most) {
-    const named = lost.slice(0, 3).map(({ instance, outcome }) => `${instance} is ${outcome}`);
+    const named = lost
+      .slice(0, 3)
+      .map(({ instance, outcome }) => `${instance} ${outcome === 'failed' ? 'failed' : 'is offline'}`);
     const more = lost.length > 3 ? ` and ${lost.length - 3} more` : '';
-    const why = `taking this one down too would be more than ${most} at once`;
-    return end(one, 'skipped', { code: 'too_many_down', message: `${named.join(', ')}${more}: ${why}` });
+    const message = `Rollout of ${useOf(one)} stopped: ${named.join(', ')}${more} (maxUnavailable: ${most})`;
+    const failed = lost.filter(({ outcome }) => outcome === 'failed');
+    return end(one, 'skipped', {
+      code: 'too_many_down',
+      message,
+      ...(failed.length < most && { hint: DOWNTIME_HINT }),
+    });
   }
   const leftOut = members(all, useOf(one)).find(
     (other) => other.phase === 'ended' && isMissing(other) && other.planned?.outcome !== 'ok',

@@ -113,7 +113,7 @@ describe('a failure', () => {
     const start = fold([graph(node('r@h1'), node('r@h2', { position: 1 })), planned('r@h1'), planned('r@h2')]);
     const end = play(start, { failures: 1, cancels: 0, draw: () => 0 }, () => {});
     expect(states(end)).toEqual({ 'r@h1': 'failed', 'r@h2': 'skipped' });
-    expect(end.instances.get('r@h2' as InstanceId)?.fault?.message).toContain('r@h1 is failed');
+    expect(end.instances.get('r@h2' as InstanceId)?.fault?.message).toContain('r@h1 failed');
   });
 });
 

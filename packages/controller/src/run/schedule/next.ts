@@ -1,15 +1,17 @@
 import type { Fault, HostName, InstanceId, Outcome, Stage, UseName } from '@rolecall/protocol';
 import { instanceId, titleOf } from '@rolecall/protocol/id-parts';
+import { MAX_NAMED } from '../../plan/availability/refusal.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import { patchIn } from '../state/intent.ts';
 import { isUnstaged } from '../state/standing.ts';
 import type { RunState } from '../state/state.ts';
+import { awaitsHealthCheck, blockedForGood, skipsClusterProbe } from './availability.ts';
 import { findDeadlock } from './deadlock.ts';
 import { ALONE, type Environment } from './environment.ts';
 import { whyNot } from './gates/gates.ts';
 import { lock, lockedForGood } from './gates/lock.ts';
 import { RoundIndex } from './round-index.ts';
-import { areTogether, mayBeDown, mustGoTogether } from './together.ts';
+import { areTogether, mustGoTogether } from './together.ts';
 import { brokenFor, missingFor, openBefore } from './upstream.ts';
 
 /** One thing to do about an instance. Everything else waits for something to happen. */
@@ -21,6 +23,8 @@ export type Move =
   | { readonly do: 'begin'; readonly instance: InstanceId; readonly host: HostName; readonly unlocked: boolean }
   /** Ask whether a job is done already. */
   | { readonly do: 'ask'; readonly instance: InstanceId }
+  /** Probe all members of its cluster, to find out whether it may stop. */
+  | { readonly do: 'check health'; readonly instance: InstanceId }
   /** What it waits for is up: what it wants may be known now. */
   | { readonly do: 'work out'; readonly instance: InstanceId }
   /** Ask until it proves that it is up; `clusterOf` are the members whose cluster probe must hold too. */
@@ -54,6 +58,9 @@ function after(before: InstanceState, move: Move): InstanceState {
       return { ...before, phase: move.stage === 'stage' ? 'staging' : 'working' };
     case 'begin':
       return { ...before, phase: 'asking', host: move.host, unlocked: move.unlocked };
+    case 'check health':
+      // Keeps its turn on the host without counting as down.
+      return { ...before, phase: 'staging' };
     case 'prove':
     case 'ask':
     case 'work out':
@@ -114,8 +121,11 @@ function start(instance: InstanceState, index: RoundIndex): Move | undefined {
     if (!isDeferred(instance)) return end(instance, withoutCatalog(instance), instance.planned?.fault ?? null);
     return missingFor(index, instance).count > 0 ? undefined : { do: 'work out', instance: instance.instance };
   }
+  if (awaitsHealthCheck(instance, index)) {
+    return missingFor(index, instance).count > 0 ? undefined : { do: 'check health', instance: instance.instance };
+  }
   const blocked = blockedForGood(instance, index);
-  if (blocked !== undefined) return end(instance, 'skipped', { code: 'too_many_down', message: blocked });
+  if (blocked !== undefined) return end(instance, 'skipped', blocked);
   const apart = leftApart(instance, index);
   if (apart !== undefined) return end(instance, 'skipped', { code: 'not_together', message: apart });
   const lacking = lackingBeside(instance, index);
@@ -146,7 +156,7 @@ function stoppedByFailures({ disturbs, use }: InstanceState, index: RoundIndex):
   const tally = index.tallyOf(use);
   if (patch === undefined || !disturbs || tally === undefined || tally.count('failed') < patch.maxFailed)
     return undefined;
-  const failed = tally.some('failed', NAMED).map(({ host, outcome }) => `${host} is ${outcome}`);
+  const failed = tally.some('failed', MAX_NAMED).map(({ host, outcome }) => `${host} is ${outcome}`);
   return `${failed.join(', ')}: the limit of failures is ${patch.maxFailed}, so this host is not patched`;
 }
 
@@ -184,28 +194,14 @@ function withoutCatalog({ planned }: InstanceState): Outcome {
   return 'skipped';
 }
 
-/** So many are named of those that are down. */
-const NAMED = 3;
-
-/** A cluster that has as many members down as it can bear, for good, is not disturbed any more in this run. */
-function blockedForGood(instance: InstanceState, index: RoundIndex): string | undefined {
-  if (!instance.disturbs) return undefined;
-  const tally = index.tallyOf(instance.use);
-  const away = index.givenUpBeside(instance).map((one) => `${one.instance} is away`);
-  const lost = (tally?.count('lost') ?? 0) + away.length;
-  const most = mayBeDown(instance, tally);
-  if (tally === undefined || lost < most) return undefined;
-  const ended = tally.some('lost', NAMED).map(({ instance: id, outcome }) => `${id} is ${outcome}`);
-  const named = [...ended, ...away].slice(0, NAMED);
-  const more = lost > NAMED ? ` and ${lost - NAMED} more` : '';
-  return `${named.join(', ')}${more}: taking this one down too would be more than ${most} at once`;
-}
-
 function prove(instance: InstanceState, index: RoundIndex): Move {
   const proof = proofOf(instance, index);
   if (proof === undefined || index.run.cancelling > 1) return leave(instance, index);
   return { do: 'prove', instance: instance.instance, ...proof };
 }
+
+/** Something was restarted in this run, or in an earlier one whose probes did not pass. */
+const isInDoubt = ({ disturbed, unproven }: InstanceState): boolean => disturbed || unproven === true;
 
 /** What is left to prove. */
 function proofOf(
@@ -215,7 +211,7 @@ function proofOf(
   const { job, proven } = instance;
   if (job !== null) return job.asks && !proven ? { own: true, clusterOf: [] } : undefined;
   // Patching may restart whatever is on the host.
-  const disturbed = instance.disturbed || (patchIn(index.run) !== undefined && instance.result === 'changed');
+  const disturbed = isInDoubt(instance) || (patchIn(index.run) !== undefined && instance.result === 'changed');
   const own = disturbed && instance.parts.includes('probe') && !proven;
   const clusterOf = instance.clustered ? [] : clusterToProve(instance, index);
   return own || clusterOf.length > 0 ? { own, clusterOf } : undefined;
@@ -227,7 +223,7 @@ function proofOf(
  */
 function clusterToProve(instance: InstanceState, index: RoundIndex): readonly InstanceId[] {
   if (!instance.parts.includes('clusterProbe')) return [];
-  if (instance.formed) return instance.disturbed ? [instance.instance] : [];
+  if (instance.formed) return isInDoubt(instance) && !skipsClusterProbe(instance, index) ? [instance.instance] : [];
   const { use } = instance;
   return index.tallyOf(use)?.count('notUp') === 1 ? wholeCluster(index.run, use) : [];
 }

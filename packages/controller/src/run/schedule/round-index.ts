@@ -3,9 +3,9 @@ import { instanceId } from '@rolecall/protocol/id-parts';
 import { barrierId } from '../../graph/graph.ts';
 import { type HeldLock, inTheWay } from '../../store/locks.ts';
 import type { InstanceState } from '../state/instance-state.ts';
-import { holdsHost, isDown, isUp } from '../state/standing.ts';
+import { holdsHost, isDown, isEstablished, isUp } from '../state/standing.ts';
 import type { RunState } from '../state/state.ts';
-import { ALONE, type Environment } from './environment.ts';
+import { ALONE, type ClusterHealth, type Environment, HEALTHY } from './environment.ts';
 import { asHolder, holderOf, holdsLocks, isUnsettled, locksOf } from './locks.ts';
 import { Tally } from './tally.ts';
 import { settlerOf, waitChain } from './wait-chain.ts';
@@ -125,14 +125,14 @@ export class RoundIndex {
     return this.#tallies.get(use);
   }
 
-  /** The other members of a formed cluster whose hosts left in the middle of the run: they are down, and no tally counts them so. */
+  /** The other established members whose hosts left in the middle of the run: they are down, and no tally counts them so. */
   awayBeside({ use, instance }: InstanceState): readonly InstanceState[] {
     const known = this.#away.get(use);
     const away =
       known ??
       this.run.instances
         .ofUse(use)
-        .filter(({ formed, gone, host }) => formed && !gone && this.#environment.isAway(host));
+        .filter((member) => isEstablished(member) && !member.gone && this.#environment.isAway(member.host));
     if (known === undefined) this.#away.set(use, away);
     return away.filter((one) => one.instance !== instance && !isDown(this.get(one.instance) ?? one));
   }
@@ -140,6 +140,14 @@ export class RoundIndex {
   /** Those of them that are waited for no longer. */
   givenUpBeside(one: InstanceState): readonly InstanceState[] {
     return this.awayBeside(one).filter(({ host }) => this.#environment.isGivenUp(host));
+  }
+
+  /** Returns the last health check of a use, or undefined if there has been none. */
+  healthOf(use: UseName): ClusterHealth | undefined {
+    const health = this.#environment.healthOf === undefined ? HEALTHY : this.#environment.healthOf(use);
+    const isOutdated =
+      health?.progress !== undefined && health.progress !== this.tallyOf(use)?.count('finishedChanging');
+    return isOutdated ? { ...health, fresh: false, overdue: false } : health;
   }
 
   /** The members for which a barrier stands; nothing where it stands for none of this run. */

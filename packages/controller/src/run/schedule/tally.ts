@@ -1,17 +1,21 @@
-import { disturbanceOf, sharedReasons } from '../../plan/disturbance.ts';
+import { sharedReasons } from '../../plan/disturbance.ts';
 import type { InstanceState } from '../state/instance-state.ts';
-import { isDown, isLost, isMissing, isUnstaged, isUp } from '../state/standing.ts';
+import { isDown, isLost, isMissing, isUnstaged, isUp, stopsService, wasTouched } from '../state/standing.ts';
 import { RankSet } from './rank-set.ts';
 
 type Planned = Pick<InstanceState, 'togetherOn' | 'planned'>;
 
 /** Of a use that is sometimes changed together: what is planned for a member stops it while it runs. */
 export const isStopped = ({ togetherOn, planned }: Planned): boolean =>
-  togetherOn !== undefined && (planned?.changes ?? []).some((change) => disturbanceOf(change) === 'stops');
+  togetherOn !== undefined && stopsService({ planned });
 
 /** Of all that its members cannot be restarted for one after another, what this one is restarted for. */
 export const reasonsForAll = ({ planned, togetherOn }: Planned): readonly string[] =>
   sharedReasons(planned?.changes ?? [], togetherOn);
+
+/** Lost through this run's own work, as opposed to being offline from the start. */
+const failedInRun = (member: InstanceState): boolean =>
+  isLost(member) && (member.outcome === 'failed' || wasTouched(member));
 
 /** What members of a use are counted as. */
 const COUNTED = {
@@ -22,6 +26,13 @@ const COUNTED = {
   broken: (one: InstanceState) => !one.gone && one.phase === 'ended' && isMissing(one),
   down: isDown,
   lost: isLost,
+  failedInRun,
+  /** Down through this run's own work. */
+  takenDown: (member: InstanceState) =>
+    member.phase === 'ended' ? failedInRun(member) : member.disturbs && isDown(member),
+  finishedChanging: (member: InstanceState) => member.phase === 'ended' && wasTouched(member),
+  restarting: ({ phase, disturbs }: InstanceState) =>
+    disturbs && (phase === 'draining' || phase === 'drained' || phase === 'working'),
   /** It was begun, and its host is not as it should be. */
   failed: ({ phase, outcome, attempts }: InstanceState) =>
     phase === 'ended' && attempts > 0 && (outcome === 'failed' || outcome === 'unreachable'),

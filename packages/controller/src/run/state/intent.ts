@@ -14,3 +14,6 @@ export function patchIn({ created }: Pick<RunState, 'created'>): PatchWish | und
   const { intent } = created ?? {};
   return intent?.is === 'patch' ? intent : undefined;
 }
+
+/** Whether the operator passed `--allow-downtime`. */
+export const allowsDowntime = ({ created }: Pick<RunState, 'created'>): boolean => created?.allowDowntime === true;

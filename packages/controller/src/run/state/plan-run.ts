@@ -4,6 +4,7 @@ import type { Prepared, PreparedInstance } from '../../plan/index.ts';
 import type { Database } from '../../store/database.ts';
 import { eventsOf, findRun } from '../../store/runs.ts';
 import type { InstanceState } from './instance-state.ts';
+import { isClusterMember } from './standing.ts';
 import { emptyState, type RunState, reduce } from './state.ts';
 
 /** What a prepared site says before any host is asked: decisions, graph, notes. */
@@ -11,15 +12,20 @@ export const openingEvents = (
   prepared: Prepared,
   left: readonly PreparedInstance[],
   applied: ReadonlyMap<InstanceId, Sha256>,
-): readonly RunEvent[] => [...prepared.decisions, graphOf(left, applied), ...prepared.notes];
+  unproven?: ReadonlySet<InstanceId>,
+): readonly RunEvent[] => [...prepared.decisions, graphOf(left, applied, unproven), ...prepared.notes];
 
 /** Instances and jobs as nodes of a run. */
 export const graphOf = (
   instances: readonly PreparedInstance[],
   applied: ReadonlyMap<InstanceId, Sha256>,
+  unproven: ReadonlySet<InstanceId> = new Set(),
 ): RunEventOf<'graph'> => ({
   event: 'graph',
-  instances: instances.map((one) => asNode(one, applied.get(one.instance) ?? null)),
+  instances: instances.map((one) => ({
+    ...asNode(one, applied.get(one.instance) ?? null),
+    ...(unproven.has(one.instance) && isClusterMember(one) ? { unproven: true } : {}),
+  })),
 });
 
 const asNode = (one: PreparedInstance, applied: Sha256 | null): RunEventOf<'graph'>['instances'][number] => ({
@@ -80,6 +86,7 @@ export const hasWork = ({ created, instances }: RunState): boolean =>
     .some(
       (one) =>
         one.gone ||
+        one.unproven === true ||
         one.planned?.outcome === 'changed' ||
         passesOn(one) ||
         (!one.formed && one.parts.includes('clusterProbe')),

@@ -1,4 +1,4 @@
-import type { RunEventOf } from '@rolecall/protocol';
+import { ALL_AT_ONCE, type RunEventOf } from '@rolecall/protocol';
 import { disturbanceOf } from '../../plan/disturbance.ts';
 import type { InstanceState } from './instance-state.ts';
 
@@ -33,10 +33,26 @@ export const mayDisturb = ({ outcome, changes }: RunEventOf<'planned'>): boolean
 export const isUnstaged = ({ parts, gone, staged, planned, catalog }: InstanceState): boolean =>
   !staged && !gone && catalog !== null && planned?.outcome !== 'ok' && parts.includes('stage');
 
+/** Whether the plan stops or restarts something that is running. */
+export const stopsService = ({ planned }: Pick<InstanceState, 'planned'>): boolean =>
+  (planned?.changes ?? []).some((change) => disturbanceOf(change) === 'stops');
+
+/** Whether a change that may take the member down was handed to its host. Staging does not count. */
+export const wasTouched = ({ disturbs, attempts, staged }: InstanceState): boolean =>
+  disturbs && attempts > (staged ? 1 : 0);
+
+/** Whether it is a member of a use whose hosts depend on each other. */
+export const isClusterMember = (node: Pick<InstanceState, 'together' | 'maxUnavailable' | 'job' | 'gone'>): boolean =>
+  node.job === null && !node.gone && (node.together === true || node.maxUnavailable < ALL_AT_ONCE);
+
+/** Whether its cluster relies on this member: the cluster has formed, or the member has been up before. */
+export const isEstablished = ({ formed, applied, gone }: InstanceState): boolean =>
+  formed || (applied !== null && !gone);
+
 /** A member that is down or being changed, or of which nobody knows how it is. */
 export function isDown(member: InstanceState): boolean {
   // Also while it is handed to a host that is away: nobody knows how that one is.
-  if (member.phase !== 'ended' && member.formed && member.planned?.outcome === 'unreachable') return true;
+  if (member.phase !== 'ended' && isEstablished(member) && member.planned?.outcome === 'unreachable') return true;
   if (member.phase === 'waiting' || member.phase === 'staging') return false;
   return member.phase === 'ended' ? isLost(member) : member.disturbs;
 }
@@ -44,4 +60,4 @@ export function isDown(member: InstanceState): boolean {
 /** Down for the rest of the run. One that could not be staged was not touched. */
 export const isLost = (one: InstanceState): boolean =>
   one.phase === 'ended' &&
-  ((one.outcome === 'failed' && !isUnstaged(one)) || (one.formed && one.outcome === 'unreachable'));
+  ((one.outcome === 'failed' && !isUnstaged(one)) || (isEstablished(one) && one.outcome === 'unreachable'));

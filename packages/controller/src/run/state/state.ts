@@ -122,7 +122,9 @@ function reported(before: InstanceState, { report }: RunEventOf<'reported'>, isE
       const phase = result === 'ok' || result === 'changed' ? 'proving' : 'settled';
       // What was changed before any member was taken down is a change, too.
       const whole = result === 'ok' && before.result === 'changed' ? 'changed' : result;
-      return { assignment: null, phase, result: whole, fault, disturbed: report.disturbed };
+      // A member whose last change failed may still be drained from it.
+      const drained = before.drained || (phase === 'proving' && before.unproven === true && before.applied !== null);
+      return { assignment: null, phase, result: whole, fault, disturbed: report.disturbed, drained };
     }
     case 'job': {
       // A check may be repeated: one that was cut off has failed, and the next apply does it again.

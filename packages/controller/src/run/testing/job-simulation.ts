@@ -61,7 +61,15 @@ export function jobRun(run: string, site: string, clusters: readonly Cluster[]):
   const plans = clusters.flatMap(({ members, disturbed }, c) =>
     Array.from({ length: members }, (_, m) => planned(member(c, m), disturbed ? 'changed' : 'ok')),
   );
-  const created = { event: 'created', run, site, mode: 'apply', term: 1, limit: null } as unknown as RunEvent;
+  const created = {
+    event: 'created',
+    run,
+    site,
+    mode: 'apply',
+    term: 1,
+    limit: null,
+    intent: { is: 'converge' },
+  } as unknown as RunEvent;
   return fold([created, graph(...nodes), ...plans]);
 }
 

@@ -17,7 +17,7 @@ export async function waitsIn(
   const index =
     at === undefined
       ? new RoundIndex(runs.logOf(run).state, {
-          ...ALONE,
+          ...(runs.environmentOf(run) ?? ALONE),
           isAway: (host) => !hub.isLinked(host),
           held: heldBeside(database, run),
         })

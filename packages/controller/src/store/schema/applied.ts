@@ -17,3 +17,9 @@ export const outputSchema: Migration = {
   id: 'applied-3',
   sql: 'ALTER TABLE applied ADD COLUMN output TEXT;',
 };
+
+/** Marks an instance whose last change was handed to its host and did not end with passing probes. */
+export const unprovenSchema: Migration = {
+  id: 'applied-unproven-1',
+  sql: 'ALTER TABLE applied ADD COLUMN unproven INTEGER NOT NULL DEFAULT 0;',
+};

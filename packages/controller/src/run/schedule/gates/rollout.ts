@@ -1,29 +1,52 @@
-import { isUnstaged } from '../../state/standing.ts';
+import type { InstanceState } from '../../state/instance-state.ts';
+import { allowsDowntime } from '../../state/intent.ts';
+import { isUnstaged, stopsService } from '../../state/standing.ts';
+import { foundDownBeside, isRepair } from '../availability.ts';
+import type { RoundIndex } from '../round-index.ts';
 import { mayBeDown } from '../together.ts';
-import type { Gate } from './gate.ts';
+import type { Gate, Obstruction } from './gate.ts';
 
 /**
- * Members of a cluster that will be taken down go in its order, and never more of them are down at once than it can bear. A
- * member that failed, or whose host is away, counts as down.
+ * Members of a cluster that will be taken down go in its order, and never more of them are down at once than it allows.
+ * A member counts as down if it failed, is offline or is unhealthy, whether or not it is part of the run.
  */
 export const rollout: Gate = {
   name: 'order',
   holds(instance, index) {
-    // What is staged disturbs nobody.
+    // Staging disturbs nobody.
     if (!instance.disturbs || isUnstaged(instance)) return undefined;
-    const tally = index.tallyOf(instance.use);
-    const most = mayBeDown(instance, tally);
-    const away = index.awayBeside(instance);
-    if ((tally?.count('down') ?? 0) + away.length >= most) {
-      const down = tally?.first('down') ?? away[0];
-      return {
-        reason: `${down?.instance} is down or being changed, and only ${most} may be at once`,
-        by: down?.instance,
-        external: away.length > 0,
-      };
-    }
-    const before = tally?.first('ahead');
-    if (before === undefined || before.position >= instance.position) return undefined;
-    return { reason: `${before.instance} goes first`, by: before.instance };
+    if (isRepair(instance, index)) return otherRestart(instance, index);
+    return tooManyDown(instance, index) ?? earlierMember(instance, index);
   },
 };
+
+/**
+ * A repair does not wait for the probes of other repairs, which may need a quorum. If its service still runs, it does
+ * wait for their restarts, in case the member serves despite its probe.
+ */
+function otherRestart(instance: InstanceState, index: RoundIndex): Obstruction | undefined {
+  const tally = index.tallyOf(instance.use);
+  if (!stopsService(instance) || (tally?.count('restarting') ?? 0) < instance.maxUnavailable) return undefined;
+  const other = tally?.first('restarting')?.instance;
+  return { reason: `${other} is being restarted`, by: other };
+}
+
+function tooManyDown(instance: InstanceState, index: RoundIndex): Obstruction | undefined {
+  const tally = index.tallyOf(instance.use);
+  const max = mayBeDown(instance, tally);
+  const counted = allowsDowntime(index.run) ? 'takenDown' : 'down';
+  const away = allowsDowntime(index.run) ? [] : index.awayBeside(instance);
+  const found = foundDownBeside(instance, index);
+  const inRun = (tally?.count(counted) ?? 0) + away.length;
+  if (inRun + found.length < max) return undefined;
+  const external = away.length + found.length > 0;
+  if (inRun < max) return { reason: `${found[0]?.reason}, and only ${max} may be down at once`, external };
+  const by = (tally?.first(counted) ?? away[0])?.instance;
+  return { reason: `${by} is down or being changed, and only ${max} may be at once`, by, external };
+}
+
+function earlierMember(instance: InstanceState, index: RoundIndex): Obstruction | undefined {
+  const before = index.tallyOf(instance.use)?.first('ahead');
+  if (before === undefined || before.position >= instance.position) return undefined;
+  return { reason: `${before.instance} goes first`, by: before.instance };
+}

@@ -1,0 +1,44 @@
+import type { HostName, UseName } from '@rolecall/protocol';
+import { buildGraph } from '../../graph/build-graph.ts';
+import { neededFor } from '../../graph/references.ts';
+import type { Evaluator } from '../../site/evaluator/evaluator.ts';
+import type { PastApply } from '../apply-history.ts';
+import type { PlanDeps } from '../deps.ts';
+import { labelsFor, saidBy } from '../members.ts';
+import { lastGiven } from '../outputs.ts';
+import { prepareUse } from '../prepare-use.ts';
+import type { PreparedUse } from '../prepared.ts';
+import { withMembers } from '../recipe/concerned.ts';
+
+/** One version of a use, with the evaluator of the site that declares it. */
+export interface UseVersion {
+  readonly evaluator: Evaluator;
+  readonly use: PreparedUse;
+}
+
+/**
+ * Evaluates a use as an earlier run applied it, without asking any host. `members` replaces the hosts of that site,
+ * because a recipe adds members that its site does not list yet.
+ */
+export async function appliedUse(
+  deps: PlanDeps,
+  { created, decided }: PastApply,
+  name: UseName,
+  members: readonly HostName[],
+): Promise<UseVersion | undefined> {
+  const { services } = deps;
+  const evaluator = deps.evaluatorOf(created.bundle);
+  const written = await evaluator.ask({ call: 'site' });
+  const site = created.intent.is === 'recipe' ? withMembers(written, name, members) : written;
+  const labelsOf = (host: HostName) => labelsFor(services, site, host);
+  const graph = buildGraph({ site, labelsOf, documentFor: saidBy(services, site) });
+  const uses = new Map<string, PreparedUse>();
+  const given = lastGiven(services.database, site.name, (host) => !services.hub.isLinked(host));
+  const known = { site, graph, uses, given, recorded: decided, observes: false, asked: true, like: null };
+  const needed = neededFor(site, name);
+  for (const use of graph.uses.filter((other) => needed.has(other))) {
+    uses.set(use, await prepareUse(deps, evaluator, known, use));
+  }
+  const use = uses.get(name);
+  return use && { evaluator, use };
+}

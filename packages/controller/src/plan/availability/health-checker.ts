@@ -1,0 +1,111 @@
+import type { HostName, InstanceId, SiteDocument } from '@rolecall/protocol';
+import { instanceId, partsOfInstance } from '@rolecall/protocol/id-parts';
+import { faultOf } from '../../fault.ts';
+import { type AppliedMember, appliedMembers } from '../../store/applied.ts';
+import { ApplyHistory } from '../apply-history.ts';
+import type { PlanDeps } from '../deps.ts';
+import { inWindow } from '../in-window.ts';
+import { presentName } from '../moved-names.ts';
+import { probeOf } from '../prove.ts';
+import { appliedUse, type UseVersion } from './applied-use.ts';
+import { whyServiceIsDown } from './check-services.ts';
+
+/** A member that does not serve, or whose state could not be checked. */
+export interface DownMember {
+  readonly instance: InstanceId;
+  readonly state: 'offline' | 'unhealthy' | 'unknown';
+  /** A sentence without a full stop, for example `etcd@kv-3 is offline`. */
+  readonly reason: string;
+}
+
+/** A use whose members are checked, as the current run sees it. */
+export interface Cluster extends UseVersion {
+  readonly site: SiteDocument;
+}
+
+/** Keeps a list of three reasons within the size limit of a message. */
+const MAX_REASON = 250;
+
+/** Asks the members of a cluster whether they serve. Caches the evaluation of earlier sites, but never an answer. */
+export class HealthChecker {
+  readonly #deps: PlanDeps;
+  readonly #history: ApplyHistory;
+  readonly #versions = new Map<string, Promise<UseVersion | undefined>>();
+
+  constructor(deps: PlanDeps) {
+    this.#deps = deps;
+    this.#history = new ApplyHistory(deps.services.database);
+  }
+
+  /** Checks every member that has ever been up, inside the run or not. A member that was never up has nothing to lose. */
+  async findDown(cluster: Cluster): Promise<readonly DownMember[]> {
+    const { site, use } = cluster;
+    const members = appliedMembers(this.#deps.services.database, site.name).filter(
+      ({ instance }) => partsOfInstance(presentName(site, instance)).use === use.use,
+    );
+    return (await inWindow(members, (member) => this.#check(cluster, member))).flatMap((down) => down ?? []);
+  }
+
+  async #check(cluster: Cluster, member: AppliedMember): Promise<DownMember | undefined> {
+    const instance = presentName(cluster.site, member.instance);
+    const { host } = partsOfInstance(instance);
+    const { hub } = this.#deps.services;
+    const down = (state: DownMember['state'], why: string): DownMember => ({
+      instance,
+      state,
+      reason: `${instance} ${why}`.slice(0, MAX_REASON),
+    });
+    if (hub.isOutOfScope?.(host)) return down('unknown', 'cannot be checked, because you have no access to its host');
+    try {
+      const why = hub.isLinked(host) ? await this.#whyUnhealthy(cluster, member, host) : undefined;
+      if (!hub.isLinked(host)) return down('offline', 'is offline');
+      return why === undefined ? undefined : down('unhealthy', `is unhealthy (${why})`);
+    } catch (error) {
+      return down('unknown', `could not be checked (${faultOf(error).message})`);
+    }
+  }
+
+  /**
+   * A probe depends on the parameters, such as a port. A healthy member passes the probe of the site that it was last
+   * applied with or, after an interrupted change, that of the current site.
+   */
+  async #whyUnhealthy(cluster: Cluster, member: AppliedMember, host: HostName): Promise<string | undefined> {
+    const applied = await this.#appliedVersion(cluster, member);
+    const versions = [...(applied === undefined ? [] : [applied]), cluster].filter((version) =>
+      hasProbe(version, host),
+    );
+    if (versions.length === 0) return whyServiceIsDown(this.#deps.services, host, member.catalog);
+    const asked = new Set<string>();
+    let firstReason: string | undefined;
+    for (const { evaluator, use } of versions) {
+      const version = JSON.stringify([use.context?.params, use.context?.decided]);
+      if (evaluator === applied?.evaluator && asked.has(version)) continue;
+      asked.add(version);
+      const target = { host, context: use.context, parts: use.role.has };
+      const { holds, why } = await probeOf(this.#deps, { evaluator }, target, 'probe');
+      if (holds) return undefined;
+      firstReason ??= why;
+    }
+    // A probe that is new in the current site may fail on a member that serves.
+    if (applied === undefined || !hasProbe(applied, host)) {
+      const stopped = await whyServiceIsDown(this.#deps.services, host, member.catalog);
+      if (applied?.use.context != null && stopped === undefined) return undefined;
+    }
+    return firstReason;
+  }
+
+  #appliedVersion({ use: current }: Cluster, { instance, run }: AppliedMember): Promise<UseVersion | undefined> {
+    const source = this.#history.sourceOf(run, instance);
+    if (source === undefined) return Promise.resolve(undefined);
+    const { use } = partsOfInstance(instance);
+    const key = instanceId(use, source.created.run);
+    // An old site that no longer evaluates must not block its own correction.
+    const version =
+      this.#versions.get(key) ?? appliedUse(this.#deps, source, use, current.hosts).catch(() => undefined);
+    this.#versions.set(key, version);
+    return version;
+  }
+}
+
+const hasProbe = ({ use }: UseVersion, host: HostName): boolean =>
+  use.role.has.includes('probe') && use.context?.peers.some(({ name }) => name === host) === true;

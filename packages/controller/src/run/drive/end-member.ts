@@ -1,0 +1,56 @@
+import type { Json } from '@rolecall/protocol';
+import { partsOfInstance } from '@rolecall/protocol/id-parts';
+import type { Services } from '../../contract/services.ts';
+import { outputOn, type Prepared, type PreparedInstance } from '../../plan/index.ts';
+import type { Change } from '../../store/commit.ts';
+import type { Move } from '../schedule/next.ts';
+import type { InstanceState } from '../state/instance-state.ts';
+import type { RunLog } from '../state/run-log.ts';
+import { appliedChanges } from './applied-changes.ts';
+import { keepIdentity } from './keep-identity.ts';
+
+interface RunContext {
+  readonly services: Services;
+  readonly log: RunLog;
+  readonly prepared: Prepared;
+}
+
+/** Records the end of an instance, in one commit with everything that later plans need to know about it. */
+export async function endMember(
+  context: RunContext,
+  member: PreparedInstance | undefined,
+  { instance, outcome, fault }: Extract<Move, { readonly do: 'end' }>,
+): Promise<void> {
+  const { log, services, prepared } = context;
+  const state = log.state.instances.get(instance);
+  const isUp = outcome === 'ok' || outcome === 'changed';
+  const site = log.state.created?.site ?? '';
+  const output = isUp ? await outputOf(prepared, member) : undefined;
+  const notes = isUp ? await keepIdentity(services, prepared.site, instance, member?.step) : [];
+  const removed = outcome === 'removed' ? [...(state?.formerly ?? []), instance] : [];
+  const gave =
+    output === undefined ? [] : [{ event: 'gave' as const, ...partsOfInstance(instance), job: null, output }];
+  await log.appendTogether(
+    [...gave, ...notes, { event: 'ended', instance, outcome, fault }],
+    ...(isUp && state !== undefined ? changesFor(context, state, member, output) : []),
+    ...removed.map((name) => ['forgetInstance', site, name] as const),
+  );
+}
+
+async function outputOf(prepared: Prepared, member: PreparedInstance | undefined): Promise<Json | undefined> {
+  if (member === undefined || member.context === null || !member.parts.includes('outputs')) return undefined;
+  return outputOn(prepared.evaluator, member.context, member.host);
+}
+
+/** Records the applied catalog, the output, and whether the cluster has formed. */
+function changesFor(
+  { log, services, prepared }: RunContext,
+  state: InstanceState,
+  member: PreparedInstance | undefined,
+  output: Json | undefined,
+): readonly Change[] {
+  const after = state.step === undefined ? undefined : (prepared.graph.nodes.get(state.instance)?.after ?? []);
+  const applied = appliedChanges(services.database, log.state, state, { output, frozen: member?.frozen, after });
+  if (!state.clustered || state.formed) return applied;
+  return [...applied, ['clusterFormed', log.state.created?.site ?? '', state.use]];
+}

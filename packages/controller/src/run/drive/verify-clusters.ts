@@ -1,0 +1,84 @@
+import type { Fault, InstanceId, UseName } from '@rolecall/protocol';
+import { listReasons } from '../../plan/availability/refusal.ts';
+import { inWindow, type PlanDeps, type PreparedInstance } from '../../plan/index.ts';
+import type { InstanceState } from '../state/instance-state.ts';
+import { allowsDowntime } from '../state/intent.ts';
+import type { RunLog } from '../state/run-log.ts';
+import { isClusterMember } from '../state/standing.ts';
+import type { RunState } from '../state/state.ts';
+import { type Probe, proveUp } from './prover.ts';
+
+/** How long a cluster gets to become whole at the end of a run. Time in which its probe reports progress does not count. */
+const GRACE_MS = 30_000;
+
+export interface Verification {
+  readonly planning: PlanDeps;
+  readonly log: RunLog;
+  readonly instances: ReadonlyMap<InstanceId, PreparedInstance>;
+  readonly probe: Probe;
+  readonly proofMs: number;
+  readonly abort: AbortSignal;
+}
+
+/** Returns the members whose cluster probe must pass for the run to succeed, even if nothing changed on them. */
+export function membersToVerify(run: RunState): readonly InstanceState[] {
+  const intent = run.created?.intent.is;
+  if ((intent !== 'converge' && intent !== 'undo') || allowsDowntime(run)) return [];
+  return run.instances
+    .values()
+    .filter((member) => isClusterMember(member) && member.formed && member.parts.includes('clusterProbe'));
+}
+
+/** Probes the formed clusters of a run once more. It comes last, so an unhealthy cluster holds back nothing that uses it. */
+export async function verifyClusters(verification: Verification): Promise<Fault | undefined> {
+  const { log } = verification;
+  const clusters = [...Map.groupBy(membersToVerify(log.state), ({ use }) => use)];
+  const members = clusters.flatMap(([use, all]) => (canVerify(verification, use, all) ? all : []));
+  const reasons = (await inWindow(members, (member) => whyUnhealthy(verification, member))).flatMap((why) => why ?? []);
+  if (reasons.length === 0) return undefined;
+  return {
+    code: 'cluster_unhealthy',
+    message: `Cluster health check failed on ${listReasons(reasons)}`,
+    hint: 'the configuration was applied; repair or replace the unhealthy members, then apply again',
+  };
+}
+
+/** A cluster with an offline member is known not to be whole. If that member is in the run, the run has already failed. */
+function canVerify(
+  { planning, log, instances }: Verification,
+  use: UseName,
+  members: readonly InstanceState[],
+): boolean {
+  const peers = members[0] && instances.get(members[0].instance)?.context?.peers;
+  const offline = peers?.find(({ name }) => !planning.services.hub.isLinked(name));
+  if (offline === undefined) return true;
+  log.append({
+    event: 'noted',
+    about: use,
+    note: `its health was not checked, because ${offline.name} is not reachable`,
+  });
+  return false;
+}
+
+async function whyUnhealthy(
+  { log, probe, proofMs, abort }: Verification,
+  { instance }: InstanceState,
+): Promise<string | undefined> {
+  const cancelled = new AbortController();
+  const why = await proveUp(
+    { instance, own: false, clusterOf: [instance], limitMs: Math.min(GRACE_MS, proofMs) },
+    (member, which) => {
+      if (log.state.cancelling > 0) cancelled.abort();
+      return probe(member, which);
+    },
+    {
+      tell: ({ holds, why }) => {
+        if (!holds) log.append({ event: 'noted', about: instance, note: `waiting for a healthy cluster: ${why}` });
+      },
+      isAway: () => false,
+      abort: AbortSignal.any([abort, cancelled.signal]),
+    },
+  );
+  if (cancelled.signal.aborted) return `${instance}: cancelled before the cluster was healthy`;
+  return why === undefined ? undefined : `${instance}: ${why.slice(0, 1_000)}`;
+}

@@ -1,0 +1,15 @@
+import type { UseName } from '@rolecall/protocol';
+import type { Cluster, Prepared } from '../../plan/index.ts';
+import { recipeIn } from '../state/intent.ts';
+import type { RunState } from '../state/state.ts';
+
+/** Returns the cluster whose availability the run must keep. Undefined if the run removes the use, or stops all of it on purpose. */
+export function clusterOf(
+  run: Pick<RunState, 'created'>,
+  { site, evaluator, uses }: Prepared,
+  name: UseName,
+): Cluster | undefined {
+  const recipe = recipeIn(run)?.recipe;
+  const use = recipe === 'restore' || recipe === 'drill' ? undefined : uses?.get(name);
+  return use && { site, evaluator: use.evaluator ?? evaluator, use };
+}

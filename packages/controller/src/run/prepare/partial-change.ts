@@ -1,0 +1,43 @@
+import type { Fault, UseName } from '@rolecall/protocol';
+import { listReasons } from '../../plan/availability/refusal.ts';
+import { type PlanDeps, prepare } from '../../plan/index.ts';
+import { appliedOf } from '../../store/applied.ts';
+import { RoundIndex } from '../schedule/round-index.ts';
+import { mustGoTogether } from '../schedule/together.ts';
+import { allowsDowntime } from '../state/intent.ts';
+import type { RunState } from '../state/state.ts';
+
+/**
+ * Returns why a plan is refused if its `--limit` gives only some members a change that all must get together. Members
+ * outside the limit that already have the current configuration are no obstacle, so a single member can catch up.
+ */
+export async function whyNotPartly(planning: PlanDeps, plan: RunState): Promise<Fault | undefined> {
+  const { created } = plan;
+  if (created === null || created.limit === null || created.intent.is !== 'converge') return undefined;
+  const uses = allowsDowntime(plan) ? [] : changedTogether(plan);
+  if (uses.length === 0) return undefined;
+  const { bundle, tags, skipTags } = created;
+  const request = { bundle, tags, skipTags, limit: null, recorded: plan.decided, observes: false };
+  const { instances } = await prepare(planning, request);
+  const applied = appliedOf(planning.services.database, created.site);
+  for (const use of uses) {
+    const behind = instances
+      .filter(({ instance, gone }) => instance.startsWith(`${use}@`) && !gone && !plan.instances.has(instance))
+      .filter(({ instance, becomes }) => applied.get(instance) !== becomes)
+      .map(({ host }) => host);
+    if (behind.length === 0) continue;
+    return {
+      code: 'not_together',
+      message: `All members of ${use} must get this change together, but --limit leaves out ${listReasons(behind)}`,
+      hint: `apply it without --limit (--tags ${use} selects only this cluster), or accept a split cluster with --allow-downtime`,
+    };
+  }
+  return undefined;
+}
+
+function changedTogether(plan: RunState): readonly UseName[] {
+  const index = new RoundIndex(plan);
+  return [...plan.instances.byUse.keys()].filter((use) =>
+    plan.instances.ofUse(use).some((member) => member.disturbs && mustGoTogether(member, index.tallyOf(use))),
+  );
+}

@@ -1,0 +1,51 @@
+import type { Fault, RunEventOf, UseName } from '@rolecall/protocol';
+import { DOWNTIME_HINT, listReasons } from '../../plan/availability/refusal.ts';
+import { HealthChecker, inWindow, type PlanDeps, type Prepared, stillListed, whyNotStop } from '../../plan/index.ts';
+import { needsHealthCheck } from '../schedule/availability.ts';
+import { RoundIndex } from '../schedule/round-index.ts';
+import { allowsDowntime, recipeIn } from '../state/intent.ts';
+import type { RunState } from '../state/state.ts';
+import { clusterOf } from './cluster-of.ts';
+
+/** Warns about each cluster in which the plan would stop a member while others are down. The apply checks again before every stop. */
+export async function availabilityWarnings(
+  planning: PlanDeps,
+  plan: RunState,
+  prepared: Prepared,
+): Promise<readonly RunEventOf<'noted'>[]> {
+  const index = new RoundIndex(plan);
+  const checker = new HealthChecker(planning);
+  const warnings = await inWindow([...plan.instances.byUse.keys()], async (use) => {
+    const stopping = plan.instances.ofUse(use).filter((member) => needsHealthCheck(member, index));
+    const cluster = clusterOf(plan, prepared, use);
+    if (cluster === undefined || stopping.length === 0) return [];
+    const subject = recipeIn(plan)?.host;
+    const down = (await checker.findDown(cluster)).filter(({ instance }) => instance !== `${use}@${subject}`);
+    if (stopping.every(({ host }) => whyNotStop(cluster, down, host) === undefined)) return [];
+    return [warning(plan, use, listReasons(stillListed(cluster, down).map(({ reason }) => reason)))];
+  });
+  return warnings.flat();
+}
+
+const warning = (plan: RunState, use: UseName, reasons: string): RunEventOf<'noted'> => ({
+  event: 'noted',
+  about: use,
+  note: allowsDowntime(plan)
+    ? `warning: ${reasons}. With --allow-downtime, healthy members are stopped anyway, which can interrupt the service`
+    : `warning: ${reasons}. No healthy member is stopped while that lasts: ${DOWNTIME_HINT}`,
+});
+
+/**
+ * Returns why a recipe may not take a healthy member out of its cluster now. Its steps stop the member with commands of
+ * their own, so this is checked before the first step. A recipe that continues is not checked again.
+ */
+export async function whyNotRemoveMember(
+  planning: PlanDeps,
+  run: Pick<RunState, 'created'>,
+  prepared: Prepared,
+): Promise<Fault | undefined> {
+  const wish = recipeIn(run);
+  if (wish === undefined || wish.host === null || wish.former !== 'none' || allowsDowntime(run)) return undefined;
+  const cluster = clusterOf(run, prepared, wish.use);
+  return cluster && whyNotStop(cluster, await new HealthChecker(planning).findDown(cluster), wish.host);
+}

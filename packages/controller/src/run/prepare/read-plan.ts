@@ -1,0 +1,28 @@
+import { dangersIn, inWindow, type PlanDeps, readInstance } from '../../plan/index.ts';
+import { appliedOf, unprovenOf } from '../../store/applied.ts';
+import { restartedTogether } from '../schedule/together.ts';
+import { finishedWith, openingEvents, planOutcome } from '../state/plan-run.ts';
+import type { RunLog } from '../state/run-log.ts';
+import type { PlanMade } from './make-plan.ts';
+import { whyNotPartly } from './partial-change.ts';
+import { availabilityWarnings, whyNotRemoveMember } from './plan-availability.ts';
+import { planningOf } from './within.ts';
+
+/** Lets every host compare its state with its catalog, writes the results to the plan's log, and finishes the plan. */
+export async function readPlan(planning: PlanDeps, log: RunLog, { prepared, left }: PlanMade): Promise<void> {
+  const [{ database }, site] = [planning.services, prepared.site.name];
+  log.appendAll(openingEvents(prepared, left, appliedOf(database, site), unprovenOf(database, site)));
+  const planned = await inWindow(left, async (instance) => {
+    const event = await readInstance(planning, prepared, instance, log.state.created?.simulate);
+    await log.appendTogether([event, ...dangersIn(event)]);
+    return event;
+  });
+  const scoped = planningOf(planning, log.state);
+  const refused = (await whyNotPartly(scoped, log.state)) ?? (await whyNotRemoveMember(scoped, log.state, prepared));
+  if (refused !== undefined) return log.append(finishedWith(refused));
+  log.appendAll([
+    ...restartedTogether(log.state),
+    ...(await availabilityWarnings(scoped, log.state, prepared)),
+    { event: 'finished', outcome: planOutcome(planned), fault: null },
+  ]);
+}

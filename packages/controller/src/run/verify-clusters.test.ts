@@ -1,0 +1,52 @@
+import { bedForEach } from '../testing/bed.ts';
+import { all, contentOf, outcomes, PACE } from '../testing/controller.ts';
+
+const bed = bedForEach({ pace: { ...PACE, proofMs: 200 } });
+
+const apply = async (request = {}) =>
+  bed.controller.finished(await bed.controller.apply(await bed.controller.plan(request)));
+
+function breakClusterProbe(host: string): void {
+  bed.agent(host).behaviour.answer = (ask) =>
+    ask.ask === 'tcp' && ask.port === 2
+      ? { is: 'absent', reason: 'the link to the primary is down' }
+      : { is: 'value', value: { connectMs: 1, content: 'a' } };
+}
+
+test('an apply that changes nothing fails if a formed cluster is unhealthy', async () => {
+  await apply();
+  expect(all(await apply(), 'finished')).toMatchObject([{ outcome: 'ok' }]);
+  breakClusterProbe('b');
+  expect(all(await apply(), 'finished')).toMatchObject([
+    {
+      outcome: 'failed',
+      fault: {
+        code: 'cluster_unhealthy',
+        message: expect.stringContaining('store@b: the link to the primary is down'),
+      },
+    },
+  ]);
+}, 30_000);
+
+test('an unhealthy cluster does not hold back the roles that use it', async () => {
+  await apply();
+  breakClusterProbe('b');
+  bed.agent('d').alter('file:/etc/web');
+  const events = await apply();
+  expect(outcomes(events)).toMatchObject({ 'web@d': 'changed' });
+  expect(all(events, 'finished')).toMatchObject([{ outcome: 'failed' }]);
+}, 30_000);
+
+test('--limit is refused if it gives only some members a change that all need together', async () => {
+  const bundle = bed.controller.services.blobs.put(await contentOf('together'));
+  const plan = await bed.controller.plan({ bundle, limit: 'a' });
+  expect(all(await bed.controller.finished(plan), 'finished')[0]?.fault).toMatchObject({
+    code: 'not_together',
+    message: 'All members of store must get this change together, but --limit leaves out b, c',
+  });
+  await expect(bed.controller.apply(plan)).rejects.toThrow('cannot be applied');
+
+  await apply({ bundle });
+  bed.agent('a').alter('service:store');
+  expect(outcomes(await apply({ bundle, limit: 'a' }))).toEqual({ 'store@a': 'changed' });
+}, 30_000);
