@@ -5,7 +5,7 @@ import { basename, dirname, join } from 'node:path';
  * Puts a small file of our own in place so that a crash leaves the old or the new one. The folder is root's alone, so nobody needs to be kept
  * from guessing names; loading what makes such names would take every command's runner 15 ms.
  */
-export function writeDurably(path: string, text: string, mode = 0o600): void {
+export function writeDurably(path: string, text: string | Uint8Array, mode = 0o600): void {
   const temporary = join(dirname(path), `.${basename(path)}.${Math.random().toString(36).slice(2)}`);
   try {
     writeSynced(temporary, text, mode);
@@ -17,7 +17,7 @@ export function writeDurably(path: string, text: string, mode = 0o600): void {
   syncFolder(dirname(path));
 }
 
-function writeSynced(path: string, text: string, mode: number): void {
+function writeSynced(path: string, text: string | Uint8Array, mode: number): void {
   const fd = openSync(path, 'wx', mode);
   try {
     fchmodSync(fd, mode);

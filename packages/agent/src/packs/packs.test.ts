@@ -21,15 +21,20 @@ beforeAll(async () => {
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'packs-'));
   lines = [];
+  fetches = [];
   blobs = new Map([[NOTE.pack, NOTE.bytes]]);
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
+let fetches: string[];
 const open = (now = Date.now()): Packs =>
   new Packs({
     folder,
     ca: () => authority.ca,
-    fetch: async (hash) => blobs.get(hash) ?? Promise.reject(Object.assign(new Error('404'), { code: 'refused' })),
+    fetch: async (hash) => {
+      fetches.push(hash);
+      return blobs.get(hash) ?? Promise.reject(Object.assign(new Error('404'), { code: 'refused' }));
+    },
     now: () => now,
     log: (level, message) => void lines.push(`${level} ${message}`),
   });
@@ -58,6 +63,24 @@ describe('a pack', () => {
     expect(loaded?.check('test.note', { name: 'a', value: 1 })).toBe('value: must be string');
     expect(loaded?.check('test.note', { name: 'a', value: 'b', more: 1 })).toMatch(/additional/);
     expect(readdirSync(folder).sort()).toEqual([`${NOTE.pack}.cjs`, 'admitted.json'].sort());
+  });
+
+  test('that several roles need at the same time is fetched and written once', async () => {
+    const shared = notePack('needed by several roles');
+    const packs = admitting(shared);
+    await Promise.all(Array.from({ length: 8 }, () => packs.load([resource(shared.pack)])));
+    expect(fetches).toEqual([shared.pack]);
+    expect(packs.of(resource(shared.pack))?.provider.want({ name: 'a', value: 'b' })).toEqual({ value: 'b' });
+  });
+
+  test('whose download failed is fetched again by the next load', async () => {
+    const late = notePack('arrives late');
+    const packs = admitting(late);
+    blobs.delete(late.pack);
+    await expect(packs.load([resource(late.pack)])).rejects.toMatchObject({ code: 'pack_lost' });
+    blobs.set(late.pack, late.bytes);
+    await packs.load([resource(late.pack)]);
+    expect(packs.of(resource(late.pack))).toBeDefined();
   });
 
   test('that nobody admitted is refused in one sentence that says what to do, and not even fetched', async () => {

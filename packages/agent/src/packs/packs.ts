@@ -1,5 +1,4 @@
 import { mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
-import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { CatalogResource } from '@rolecall/protocol';
 import { writeDurably } from '../durable.ts';
@@ -28,6 +27,8 @@ type Kinded = Pick<CatalogResource, 'kind' | 'key' | 'pack'>;
 export class Packs {
   readonly #options: PacksOptions;
   readonly #loaded = new Map<string, LoadedPack>();
+  /** Loads in progress. Two roles on one host may need the same pack at the same time. */
+  readonly #opening = new Map<string, Promise<LoadedPack>>();
   #admitted: AdmittedPacks = { at: 0, packs: new Set() };
 
   constructor(options: PacksOptions) {
@@ -66,7 +67,7 @@ export class Packs {
           hint: `look at it: controller packs show ${pack}   then, as an admin: controller packs admit ${pack}`,
         });
       }
-      const loaded = this.#loaded.get(pack) ?? (await this.#open(pack));
+      const loaded = this.#loaded.get(pack) ?? (await this.#openOnce(pack));
       if (loaded.kind !== kind) throw refused(pack, `it brings the kind ${loaded.kind}, and ${kind}:${key} names it`);
     }
   }
@@ -82,10 +83,17 @@ export class Packs {
     return loaded?.kind === kind ? loaded : undefined;
   }
 
+  #openOnce(pack: string): Promise<LoadedPack> {
+    const opening = this.#opening.get(pack) ?? this.#open(pack).finally(() => this.#opening.delete(pack));
+    this.#opening.set(pack, opening);
+    return opening;
+  }
+
   async #open(pack: string): Promise<LoadedPack> {
     const { folder } = this.#options;
     if ((await storedPack(folder, pack)) === undefined) {
-      await writeFile(packFile(folder, pack), await this.#fetched(pack), { mode: 0o600, flush: true });
+      // Node caches whatever it imports, so a half-written file must never be visible.
+      writeDurably(packFile(folder, pack), await this.#fetched(pack));
     }
     const loaded = await loadPack(folder, pack);
     this.#loaded.set(pack, loaded);
