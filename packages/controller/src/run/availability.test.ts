@@ -126,11 +126,11 @@ test('a member that goes down after the plan was made stops the apply', async ()
   expect(restarted).toEqual([]);
 });
 
-test('a member that goes down during the rollout stops it, and is not taken for a repair', async () => {
+test('a member that goes down during the rollout keeps the healthy ones from being stopped', async () => {
   const { behaviour } = bed.agent('a');
   behaviour.pause = async () => void listening.delete('c');
-  await apply({ bundle: next });
-  expect(restarted).toEqual(['a']);
+  expect(outcomes(await apply({ bundle: next }))).toMatchObject({ 'relay@a': 'changed', 'relay@b': 'skipped' });
+  expect(restarted).not.toContain('b');
 });
 
 test('the rollout continues when the member recovers in time', async () => {

@@ -152,7 +152,8 @@ describe('a cluster', () => {
     asked.length = 0;
     agents.get('b' as HostName)?.alter('service:store');
     await applied();
-    expect(asked).toEqual(['b']);
+    // The final health check then asks every member once more.
+    expect([asked[0], asked.slice(1).sort()]).toEqual(['b', ['a', 'b', 'c']]);
   });
 
   test('that does not come together fails its last member, and is not remembered as formed', async () => {
