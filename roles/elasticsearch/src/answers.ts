@@ -76,6 +76,10 @@ export const isWhole: Until<RawAnswers['command']> = ({ exitCode, stdout }) => {
   return moved === undefined ? why : moving(why, Number(moved));
 };
 
+/** Returns the members in a node's member.conf, or undefined if an older release of the role wrote it. */
+export const readMembers = ({ content }: RawAnswers['file']): readonly string[] | undefined =>
+  /^members='(.+)'$/m.exec(content)?.[1]?.split(' ');
+
 /** What a host wrote down of the cluster that it became part of. */
 export interface Origin {
   readonly cluster: string;

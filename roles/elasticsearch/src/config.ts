@@ -1,6 +1,6 @@
 import { type Host, hostPort } from '@rolecall/roles';
 import { heapMiB } from './heap.ts';
-import type { Params } from './params.ts';
+import { type Params, repositoriesOf } from './params.ts';
 import { ACCOUNT, CONFIG, FOUNDING, INDICES, LOGS, MEMBER, MEMBER_OF, programsOf, TLS } from './places.ts';
 import { products } from './product.ts';
 
@@ -111,6 +111,8 @@ const quoted = (text: string): string => `"${text.replace(/["\\]/g, '\\$&').repl
 
 const SUCCESS = 143;
 
+const isInHome = (path: string): boolean => /^\/(home|root)(\/|$)/.test(path);
+
 export const unitText = (params: Params): string => `[Unit]
 Description=${params.server.product === 'opensearch' ? 'OpenSearch' : 'Elasticsearch'}
 After=network-online.target
@@ -139,9 +141,9 @@ LimitAS=infinity
 LimitFSIZE=infinity
 ${params.lockMemory ? 'LimitMEMLOCK=infinity\n' : ''}NoNewPrivileges=yes
 PrivateTmp=yes
-ProtectHome=yes
+ProtectHome=${repositoriesOf(params).some(isInHome) ? 'read-only' : 'yes'}
 ProtectSystem=strict
-ReadWritePaths=${params.data} ${LOGS}
+ReadWritePaths=${[params.data, LOGS, ...repositoriesOf(params).map((path) => `-${path}`)].join(' ')}
 
 [Install]
 WantedBy=multi-user.target
@@ -160,6 +162,7 @@ export const memberSettings = (host: Host, peers: readonly Host[], params: Param
       .filter(({ name }) => name !== host.name)
       .map((one) => urlOf(one, params))
       .join(' '),
+    members: peers.map(({ name }) => name).join(' '),
     patience: `${Math.ceil(params.recovery / 1000)}`,
     moving: `${Math.ceil(params.moving / 1000)}`,
     absence: `${Math.ceil(params.absence / 1000)}`,

@@ -2,6 +2,8 @@
 # usage: find PLACE…    Names each Elasticsearch and OpenSearch of this host that is not this role's, a line each; ends with 1 where there is none.
 #   runs USER UNIT       a server that runs, and in which unit or container
 #   rests UNIT           a unit that would start one, and does not run
+#   conf DIRECTORY       where a running server has its settings and its keystore
+#   unreplicated INDEX   an index without replicas
 #   says WHAT JSON       what the server at the first place that answers tells of itself; a place is an address with a port
 set -u
 own=/usr/local/lib/rolecall/elasticsearch-member
@@ -30,6 +32,8 @@ rest=$(
 [ -z "$run" ] || printf '%s\n' "$run"
 [ -z "$rest" ] || printf '%s\n' "$rest"
 [ -n "$run" ] || exit 0
+# Elasticsearch 8 has this option on its launcher, not on the server's own process.
+cat /proc/[0-9]*/cmdline 2>/dev/null | tr '\0' '\n' | sed -nE 's/^-D(es|opensearch)\.path\.conf=/conf /p' | sort -u
 
 get() { curl --silent --fail --max-time 5 "$url$1"; }
 for place in "$@"; do
@@ -39,5 +43,7 @@ for place in "$@"; do
   echo "says node $node"
   echo "says state $(get '/_cluster/state/master_node,nodes,version?filter_path=cluster_uuid,master_node,nodes.*.name&master_timeout=3s')"
   echo "says health $(get '/_cluster/health?filter_path=status&master_timeout=3s')"
+  get '/_cat/indices?h=index,rep&expand_wildcards=all' | awk '$2 == "0" && ++n <= 100 { print "unreplicated", $1 }'
   exit 0
 done
+exit 0

@@ -88,6 +88,16 @@ describe('servers that were there before the role', () => {
     expect(find()).toEqual({ runs: [], rests: ['opensearch.service', 'search.service'], told: null });
   });
 
+  test('name their configuration directory', () => {
+    runs(7, 'system.slice/elasticsearch.service', '/opt/es');
+    write('proc/6/cmdline', 'java\0-Des.path.conf=/opt/es/config\0launcher\0');
+    expect(find()?.configDirectories).toEqual(['/opt/es/config']);
+  });
+
+  test('are not ruled out by a search that failed', () => {
+    expect(() => readFound({ exitCode: 137, stdout: '', stderr: '' })).toThrow('exit code 137');
+  });
+
   test('tell of their cluster and their settings', () => {
     runs(7, 'system.slice/elasticsearch.service', '/usr/share/elasticsearch');
     const settings = { 'path.data': '/var/lib/elasticsearch', 'node.roles': ['data', 'master'] };

@@ -1,5 +1,6 @@
-import { type RawAnswers, z } from '@rolecall/roles';
+import { type RawAnswers, refuse, z } from '@rolecall/roles';
 import { parsed } from './answers.ts';
+import { valuesOf } from './overview.ts';
 
 const setting = z.union([z.string(), z.array(z.string())]);
 export type Setting = z.output<typeof setting>;
@@ -53,15 +54,29 @@ export interface Found {
   readonly rests: readonly string[];
   /** What the one at the wanted port tells; nothing where none answers without a password. */
   readonly told: Told | null;
+  /** The configuration directories of the running servers, if their command lines name them. */
+  readonly configDirectories?: readonly string[];
+  /** Indexes without replicas. */
+  readonly unreplicated?: readonly string[];
 }
 
 /** Reads what `find.sh` prints; nothing where there is none. */
-export function readFound({ exitCode, stdout }: RawAnswers['command']): Found | undefined {
+export function readFound({ exitCode, stdout, stderr }: RawAnswers['command']): Found | undefined {
   const lines = stdout.split('\n').map((line) => line.split(' '));
   const runs = lines.flatMap(([word, user = '', ...unit]) => (word === 'runs' ? [{ user, unit: unit.join(' ') }] : []));
   const rests = lines.flatMap(([word, unit = '']) => (word === 'rests' ? [unit] : []));
-  if (exitCode !== 0 || runs.length + rests.length === 0) return undefined;
-  return { runs, rests, told: readTold(lines) };
+  if (exitCode > 1 || exitCode < 0) {
+    refuse(`The search for existing servers failed with exit code ${exitCode}: ${stderr.trim()}`, 'bad_answer');
+  }
+  if (runs.length + rests.length === 0) return undefined;
+  const [configDirectories, unreplicated] = [valuesOf(stdout, 'conf'), valuesOf(stdout, 'unreplicated')];
+  return {
+    runs,
+    rests,
+    told: readTold(lines),
+    ...(configDirectories.length === 0 ? {} : { configDirectories }),
+    ...(unreplicated.length === 0 ? {} : { unreplicated }),
+  };
 }
 
 function readTold(lines: readonly (readonly string[])[]): Told | null {

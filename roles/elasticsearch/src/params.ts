@@ -25,7 +25,14 @@ const security = z.object({
 
 /** Settings that this role writes itself, or that would found a second cluster. */
 export const OWNED =
-  /^(cluster\.name|cluster\.initial_.*|node\.name|path\..*|network\..*|http\.(host|port|publish_host)|transport\.(host|port)|discovery\..*|bootstrap\.memory_lock|node\.store\.allow_mmap|xpack\.security\..*ssl\..*|xpack\.security\.enabled)$/;
+  /^(cluster\.name|cluster\.initial_.*|node\.name|path\.(?!repo$).*|network\.(?!tcp\.).*|http\.(host|port|publish_host)|transport\.(host|port)|discovery\..*|bootstrap\.memory_lock|node\.store\.allow_mmap|xpack\.security\..*ssl\..*|xpack\.security\.enabled)$/;
+
+/** The service has a private /tmp, and its unit lists the directories without quoting. */
+const REPOSITORY = /^(?!(\/var)?\/tmp(\/|$))(\/[A-Za-z0-9_][A-Za-z0-9._+@-]*)+\/?$/;
+
+/** Returns the directories of snapshot repositories. The server accepts a list, or a string with commas. */
+export const repositoriesOf = ({ settings }: { readonly settings: Readonly<Record<string, unknown>> }): string[] =>
+  [settings['path.repo'] ?? []].flat().flatMap((paths) => `${paths}`.split(',').map((path) => path.trim()));
 
 /** Everything that a site may say about an Elasticsearch or OpenSearch. */
 export const params = z.object({
@@ -62,6 +69,10 @@ export const params = z.object({
   settings: z
     .record(setting, z.json())
     .refine((given) => !Object.keys(given).some((name) => OWNED.test(name)), 'the role writes one of these itself')
+    .refine(
+      (settings) => repositoriesOf({ settings }).every((path) => REPOSITORY.test(path)),
+      'path.repo must list absolute paths without spaces, outside /tmp and /var/tmp',
+    )
     .default({}),
   /** More words for its JVM. */
   jvmOptions: z.array(z.string().regex(/^-\S+$/)).default([]),

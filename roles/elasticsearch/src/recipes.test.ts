@@ -25,6 +25,8 @@ describe('a node', () => {
       'majority',
       'take es-4 in, empty',
       'tell those who stay who the others are',
+      'retire',
+      'empty',
       'whole',
       'stop es-3 and remove it as a node; its data stays',
     ]);
@@ -40,7 +42,9 @@ describe('a node', () => {
       'take es-4 in',
       'empty',
       'stop es-3 and remove it as a node; its data stays',
+      'gone',
       'tell those who stay who the others are',
+      'retire',
       'whole',
       'admit',
     ]);

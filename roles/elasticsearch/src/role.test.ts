@@ -151,4 +151,33 @@ describe('the role elasticsearch', () => {
       { job: 'index-create', form: 'job', key: null },
     ]);
   });
+
+  test('waits for every member before it stops one, also for a member that the plan found missing', () => {
+    const decided = { ...running, nodes: ['es-1', 'es-2'] };
+    const [drain] = call({ call: 'drain', ...cluster, decided, host: 'es-1' }) as unknown as readonly Declared[];
+    expect(drain?.params.argv?.slice(1)).toEqual(['drain', '3']);
+  });
+
+  test('checks a cluster that was down only after all its nodes have started', () => {
+    const down = { ...cluster, decided: { ...running, master: null, nodes: [], recovering: names }, host: 'es-1' };
+    expect(call({ call: 'clusterProbe', ...down })).toBeNull();
+    expect(call({ call: 'jobs', ...down })).toMatchObject([{ job: 'index-create' }, { job: 'health', form: 'check' }]);
+  });
+
+  test('guards every start, and restarts no node to add the guard', () => {
+    const dropIn = 'unit:elasticsearch.service.d/start-guard.conf';
+    expect(contentOf(dropIn)).toContain('rolecall-guard-elasticsearch start');
+    expect(found(resources('es-1'), 'service:elasticsearch')?.restartOn?.join()).not.toMatch(/guard|member/);
+    const guard = 'file:/usr/local/sbin/rolecall-guard-elasticsearch';
+    expect(contentOf(guard)).toContain('can_rejoin=yes');
+    expect(contentOf(guard, { peers: peers.slice(0, 1) })).toContain('can_rejoin=no');
+  });
+
+  test('lets the server write to its snapshot repositories', () => {
+    const unitWith = (repo: unknown) =>
+      contentOf('unit:elasticsearch.service', { params: paramsOf({ settings: { 'path.repo': repo } }) });
+    expect(unitWith(['/srv/a', '/mnt/b'])).toContain('/var/log/elasticsearch -/srv/a -/mnt/b\n');
+    expect(unitWith('/home/backup')).toContain('ProtectHome=read-only\n');
+    for (const repo of ['backups', '/tmp/backups', '/srv/a b']) expect(() => unitWith(repo)).toThrow('path.repo must');
+  });
 });

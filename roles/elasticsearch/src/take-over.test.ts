@@ -115,6 +115,21 @@ describe('a cluster that was there before the role', () => {
       one({ settings: { ...told(1).settings, 'indices.query.bool.max_clause_count': '4096' } }),
       /settings: \{"indices\.query\.bool\.max_clause_count":"4096"\}/,
     ],
+    [
+      'with a snapshot repository that the site lacks',
+      one({ settings: { ...told(1).settings, 'path.repo': ['/srv/snapshots'] } }),
+      /settings: \{"path\.repo":\["\/srv\/snapshots"\]\}/,
+    ],
+    [
+      'that locks its heap',
+      one({ settings: { ...told(1).settings, 'bootstrap.memory_lock': 'true' } }),
+      /lockMemory: true/,
+    ],
+    [
+      'whose keystore is elsewhere',
+      { found: found({ configDirectories: ['/opt/es/config'] }) },
+      /keystore in \/opt\/es\/config/,
+    ],
     ['with more heap than the default', one({ heap: 6 * 2 ** 30 }), /heap of 6144 MiB, and would get 4096: say heap/],
     ['that is not whole', one({ status: 'yellow' }), /is yellow/],
     [

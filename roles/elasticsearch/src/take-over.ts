@@ -3,7 +3,7 @@ import type { Node, Origin } from './answers.ts';
 import type { Found, Setting, Told } from './found.ts';
 import { heapMiB } from './heap.ts';
 import { OWNED, type Params } from './params.ts';
-import { ACCOUNT } from './places.ts';
+import { ACCOUNT, CONFIG } from './places.ts';
 
 /** What hosts say of servers and data that this role did not bring. */
 export interface Before {
@@ -42,7 +42,8 @@ const same = (one: unknown, other: Setting): boolean =>
 const lost = (settings: Told['settings'], { settings: kept }: Params): Readonly<Record<string, Setting>> =>
   Object.fromEntries(
     Object.entries(settings).filter(
-      ([name, value]) => !OWNED.test(name) && !UNSAID.test(name) && !(name in kept && same(kept[name], value)),
+      ([name, value]) =>
+        value.length > 0 && !OWNED.test(name) && !UNSAID.test(name) && !(name in kept && same(kept[name], value)),
     ),
   );
 
@@ -90,6 +91,25 @@ function checkTold(host: Host, told: Told, params: Params): void {
   }
 }
 
+/** The role writes these settings itself, so `lost` skips them. */
+function checkOwned(host: string, { settings }: Told, { lockMemory, mmap }: Params): void {
+  if (settings['bootstrap.memory_lock'] === 'true' && !lockMemory)
+    refuse(`${host} locks its heap in memory: add lockMemory: true to the site`);
+  if (settings['node.store.allow_mmap'] === 'false' && mmap)
+    refuse(`${host} does not map indexes into memory: add mmap: false to the site`);
+  if (settings['path.shared_data'] !== undefined)
+    refuse(`${host} uses path.shared_data, which this role does not support: ${COPY}`);
+}
+
+/** The keystore and files such as synonym lists would be left behind in any other directory. */
+function checkConfigDirectory(host: string, { configDirectories = [] }: Found): void {
+  const other = configDirectories.find((path) => path.replace(/\/+$/, '') !== CONFIG);
+  if (other === undefined) return;
+  refuse(
+    `${host} has its configuration and keystore in ${other}, and this role uses ${CONFIG}. Copy the directory there, point the server's unit to it, and restart the server`,
+  );
+}
+
 /** One node after another is restarted, and the others go on: they must see it where it comes back, and have all copies. */
 function checkCluster({ name, address }: Host, told: Told, { ports }: Params): void {
   if (told.nodes.length === 1) return;
@@ -114,6 +134,8 @@ function checked(host: Host, found: Found, params: Params): Told {
     );
   }
   checkTold(host, told, params);
+  checkOwned(host.name, told, params);
+  checkConfigDirectory(host.name, found);
   checkCluster(host, told, params);
   return told;
 }

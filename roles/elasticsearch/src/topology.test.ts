@@ -28,6 +28,29 @@ const live = (answering: readonly string[], more: Partial<Cluster> | null = {}, 
   };
 };
 
+const healthy = { red: [], unreplicated: [], retired: [] };
+const withFourth = told(Object.fromEntries(names.map((name) => [name, [...names, 'es-4']])));
+
+test('a cluster without a master can be repaired if most of its members are reachable, and nobody founds', () => {
+  const decided = decide({ peers: three, record: formed, answers: live(['es-2'], null, ['es-1', 'es-2']), wanted });
+  expect(decided).toEqual({ founder: null, master: null, nodes: [], recovering: ['es-1', 'es-2'] });
+  expect(expected({ peers: three, record: formed, decided })).toBe('2');
+});
+
+test('a replaced node that returned may be removed once it is known to be empty', () => {
+  const view = (retired: readonly string[]) => {
+    const overview = told({ 'es-1': { ...healthy, retired } });
+    return {
+      peers: three,
+      record: formed,
+      answers: { ...live([...names, 'es-4']), members: withFourth, overview },
+      wanted,
+    };
+  };
+  expect(decide(view(['es-4'])).nodes).toEqual(names);
+  expect(() => decide(view([]))).toThrow(/elasticsearch-member empty es-4/);
+});
+
 test('a cluster whose certificates have ended is neither founded anew nor taken for lost, so that they can be renewed', () => {
   const ended: Node = { cluster: '', id: null, sees: null, version: null, ended: true };
   const all = { ...live([]), node: told(Object.fromEntries(names.map((name) => [name, ended]))) };
@@ -65,13 +88,13 @@ describe('who founds, is master and is in the cluster', () => {
   });
 
   test.each<[string, Partial<Parameters<typeof decide>[0]>, RegExp]>([
-    ['a cluster of which nobody answers', { answers: live([]) }, /3 of 3 nodes .* do not answer \(es-1, es-2, es-3\)/],
+    ['a cluster of which nobody answers', { answers: live([]) }, /only 0 of its 3 nodes can be started/],
     [
       'one that was there, though the record knows nothing',
       { answers: live([], {}, ['es-2']), record: null },
-      /1 of 3 nodes of the cluster do not answer \(es-2\), so no new cluster is created/,
+      /only 1 of its 3 nodes can be started \(es-2\). No new cluster is created/,
     ],
-    ['a lost majority', { answers: live(['es-2'], null) }, /1 of 3 nodes answer \(es-2\) and know of no master/],
+    ['a lost majority', { answers: live(['es-2'], null) }, /has no master, and only 1 of its 3 nodes/],
     ['another name', { wanted: { ...wanted, cluster: 'two' } }, /called one on es-1 and cannot become two/],
     [
       'a node under another name',
@@ -94,6 +117,22 @@ describe('who founds, is master and is in the cluster', () => {
       /es-1 runs 8\.19\.21, and what that has written cannot be read by 8\.19\.9/,
     ],
     [
+      'a downgrade of nodes that are down',
+      { answers: { ...live([], {}, names), dataVersion: told({ 'es-2': '8.20.0' }) } },
+      /es-2 last ran 8\.20\.0, .* cannot be read by 8\.19\.21/,
+    ],
+    [
+      'dropping a stopped node while shards have no copy',
+      { answers: { ...live(names), members: withFourth, overview: told({ 'es-1': { ...healthy, red: ['solo'] } }) } },
+      /es-4 is no longer in the site, but the cluster may need it: shards of solo have no copy/,
+    ],
+    [
+      'dropping a stopped node while there is no master',
+      { answers: { ...live([], {}, names), members: withFourth } },
+      /es-4 is no longer in the site, but the cluster may need it: it has no master/,
+    ],
+    ['a single node on a rebuilt host', { peers: peers.slice(0, 1), answers: live([]) }, /es-1 was the only node/],
+    [
       'another major release',
       { wanted: { ...wanted, version: '9.0.1' } },
       /es-1 runs 8\.19\.21.* no other major .*9\.0\.1/,
@@ -109,7 +148,7 @@ describe('who founds, is master and is in the cluster', () => {
   });
 
   test('one alone is started again, and founds nothing', () => {
-    const alone = decide({ peers: peers.slice(0, 1), record: formed, answers: live([]), wanted });
+    const alone = decide({ peers: peers.slice(0, 1), record: formed, answers: live([], {}, ['es-1']), wanted });
     expect(alone).toEqual({ founder: null, master: null, nodes: [] });
   });
 

@@ -8,6 +8,9 @@ import {
   valuesByHost,
 } from '@rolecall/roles';
 import type { Cluster, Node, Origin } from './answers.ts';
+import { type Overview, someOf } from './overview.ts';
+import { MEMBER, MEMBER_OF } from './places.ts';
+import { checkVersion } from './version.ts';
 
 export interface Decision {
   /** The host that may found the cluster; none once there is one. */
@@ -18,6 +21,13 @@ export interface Decision {
   readonly nodes: readonly string[];
   /** Hosts whose servers were there before this role, and are taken over with their data. */
   readonly adopts?: readonly string[];
+  /**
+   * The reachable members, if the cluster has no master or several nodes are down. No single node can then prove that
+   * the cluster is healthy, so the apply starts them all, and checks the cluster at the end.
+   */
+  readonly recovering?: readonly string[];
+  /** Shown by a plan that restarts a node. */
+  readonly restartWarning?: string;
 }
 
 interface View {
@@ -28,6 +38,16 @@ interface View {
 export interface Observed {
   readonly node: Answers<Node>;
   readonly origin: Answers<Origin>;
+  readonly overview?: Answers<Overview>;
+  /** The members that each host was last told about. */
+  readonly members?: Answers<readonly string[]>;
+  /** The version that last wrote each host's data. */
+  readonly dataVersion?: Answers<string>;
+}
+
+interface Asked extends View {
+  readonly answers: Observed;
+  readonly wanted: Wanted;
 }
 
 /** What is asked for in a site, as far as a running cluster cannot take it otherwise, and the name of the use. */
@@ -75,94 +95,99 @@ function checkOneCluster(nodes: readonly (readonly [string, Node])[], origins: r
   }
 }
 
-/** The numbers of a release; nothing where it is not called by numbers. */
-const numbersOf = (version: string | null): readonly [number, number, number] | undefined => {
-  const [, major, minor, patch] = /^(\d+)\.(\d+)\.(\d+)/.exec(version ?? '') ?? [];
-  return major === undefined ? undefined : [Number(major), Number(minor), Number(patch)];
-};
-const isBefore = (one: readonly number[], other: readonly number[]): boolean => {
-  const differs = one.findIndex((number, index) => number !== other[index]);
-  return differs >= 0 && (one[differs] ?? 0) < (other[differs] ?? 0);
-};
-
-/** No older release reads what a newer one wrote, and one node at a time leads to no other major one. */
-function checkVersion(nodes: readonly (readonly [string, Node])[], version: string): void {
-  const wanted = numbersOf(version);
-  if (wanted === undefined) return;
-  for (const [host, node] of nodes) {
-    const runs = numbersOf(node.version);
-    if (runs === undefined) continue;
-    if (isBefore(wanted, runs)) {
-      refuse(`${host} runs ${node.version}, and what that has written cannot be read by ${version}: take no older one`);
-    }
-    if (wanted[0] !== runs[0]) {
-      refuse(`${host} runs ${node.version}, and this role leads to no other major release such as ${version}`);
-    }
-  }
-}
-
-/** Whoever is in the live cluster must be known to the site: one that is just stopped may hold the only copy of something. */
-function checkKnown(
-  { nodes }: Cluster,
-  { peers, use }: { readonly peers: readonly Host[]; readonly use: string },
-): void {
+/** Every node of the live cluster must be in the site, because stopping an unknown one may lose the only copy of a shard. */
+function checkKnown(nodes: readonly string[], peers: readonly Host[], use: string): void {
   const unknown = nodes.find((name) => !peers.some((peer) => peer.name === name));
   if (unknown === undefined) return;
   refuse(
-    `${unknown} is a node of the cluster and no host of this use: put it back, and take it out with controller decommission ${use}@${unknown}; if another host took its place already, stop it there: systemctl disable --now elasticsearch`,
+    `${unknown} is a node of the cluster and no host of this use: put it back, and take it out with controller decommission ${use}@${unknown}. If another host has replaced it, run "${MEMBER} empty ${unknown}" on another node, and then "systemctl disable --now elasticsearch" on ${unknown}`,
     'bad_site',
   );
 }
 
-/** Where nobody answers, a cluster is founded only if nothing says that there ever was one. */
-function foundedBy(peers: readonly Host[], record: ClusterRecord | null, were: readonly string[]): Decision {
-  const members = record?.formed === true ? peers.map(({ name }) => name) : were;
-  if (members.length > 0 && peers.length > 1) {
+/** A stopped node is not in the live cluster, so `checkKnown` misses it. While shards or votes are missing, it may have them. */
+function checkNoneDropped({ peers, answers }: Asked, problem: string): void {
+  const lists = valuesByHost(answers.members).map(([, members]) => members);
+  const dropped = lists[0]?.find(
+    (name) => !peers.some((peer) => peer.name === name) && lists.every((members) => members.includes(name)),
+  );
+  if (dropped === undefined) return;
+  refuse(
+    `${dropped} is no longer in the site, but the cluster may need it: ${problem}. Put it back and start it. If it is permanently lost, first restore or delete the indexes that had their only copy there`,
+    'bad_site',
+  );
+}
+
+/** Decides for a cluster without a master. A new one is created only if there is no trace of an earlier one. */
+function withoutMaster(view: Asked, answering: readonly string[]): Decision {
+  const { peers, record, answers } = view;
+  const members = [...new Set([...answering, ...valuesByHost(answers.origin).map(([host]) => host)])].sort();
+  if (members.length === 0 && record?.formed !== true) {
+    const known = peers.find(({ name }) => name === record?.founder) ?? founder(peers);
+    return { founder: known.name, master: null, nodes: [] };
+  }
+  checkNoneDropped(view, 'it has no master');
+  const [only] = peers;
+  if (peers.length === 1 && only !== undefined) {
+    if (members.length === 0 && answers.origin?.[only.name] !== undefined) {
+      refuse(
+        `${only.name} was the only node of the cluster, and no longer has ${MEMBER_OF}. Restore the host. To start over with an empty cluster, run controller destroy, and apply again`,
+        'no_majority',
+      );
+    }
+    return { founder: null, master: null, nodes: [] };
+  }
+  if (members.length * 2 <= peers.length) {
     refuse(
-      `${members.length} of ${peers.length} nodes of the cluster do not answer (${members.join(', ')}), so no new cluster is created and nothing changes: start them together`,
+      `The cluster has no master, and only ${members.length} of its ${peers.length} nodes can be started (${members.join(', ') || 'none'}). No new cluster is created, and nothing changes. Bring the other hosts back with their disks`,
       'no_majority',
     );
   }
-  if (members.length > 0) return { founder: null, master: null, nodes: [] };
-  const known = peers.find(({ name }) => name === record?.founder) ?? founder(peers);
-  return { founder: known.name, master: null, nodes: [] };
+  return { founder: null, master: null, nodes: [], recovering: members };
 }
 
-/** The live cluster decides who is in it and who is master; only where there never was one a host may found it. */
-export function decide(view: View & { readonly answers: Observed; readonly wanted: Wanted }): Decision {
-  const { peers, record, answers, wanted } = view;
+function withMaster(view: Asked, { master, nodes: all }: Cluster): Decision {
+  const { peers, answers, wanted } = view;
+  const [, overview] = valuesByHost(answers.overview)[0] ?? [];
+  const isPeer = (name: string): boolean => peers.some((peer) => peer.name === name);
+  // A replaced node that returns is kept empty, so the apply may remove it.
+  const nodes = all.filter((name) => isPeer(name) || overview?.retired.includes(name) !== true);
+  checkKnown(nodes, peers, wanted.use);
+  if (overview === undefined && answers.overview !== undefined) checkNoneDropped(view, 'its health is unknown');
+  if (overview !== undefined && overview.red.length > 0)
+    checkNoneDropped(view, `shards of ${someOf(overview.red)} have no copy`);
+  const members = valuesByHost(answers.origin).map(([host]) => host);
+  const severalDown = members.filter((host) => !nodes.includes(host)).length > 1;
+  return { founder: null, master, nodes, ...(severalDown ? { recovering: members.toSorted() } : {}) };
+}
+
+/** The live cluster decides who is in it and who is master. A host may create one only if there never was one. */
+export function decide(view: Asked): Decision {
+  const { peers, answers, wanted } = view;
   checkCount(peers);
   const origins = valuesByHost(answers.origin);
   checkOrigin(origins, wanted.cluster);
   const nodes = valuesByHost(answers.node);
   checkOneCluster(nodes, origins);
-  checkVersion(nodes, wanted.version);
+  checkVersion(wanted.version, nodes, valuesByHost(answers.dataVersion));
   const formed = nodes.filter(([, { id }]) => id !== null);
-  // They run, and see one another again once their certificates are renewed: which must not wait for an answer over those.
-  const ended = nodes.flatMap(([host, node]) => (node.ended === true ? [host] : []));
-  const blind: Decision = { founder: null, master: null, nodes: [...formed.map(([host]) => host), ...ended].sort() };
-  if (formed.length === 0 && ended.length > 0) return blind;
-  if (formed.length === 0)
-    return foundedBy(
-      peers,
-      record,
-      origins.map(([host]) => host),
-    );
   const sees = formed.flatMap(([, node]) => (node.sees === null ? [] : [node.sees]))[0];
-  if (sees === undefined && ended.length > 0) return blind;
-  if (sees === undefined) {
-    return refuse(
-      `${formed.length} of ${peers.length} nodes answer (${formed.map(([host]) => host).join(', ')}) and know of no master, so the majority is lost and nothing is changed: start the others`,
-      'no_majority',
-    );
-  }
-  checkKnown(sees, { peers, use: wanted.use });
-  return { founder: null, master: sees.master, nodes: sees.nodes };
+  if (sees !== undefined) return withMaster(view, sees);
+  const answering = formed.map(([host]) => host);
+  // These nodes run, and find each other again once the apply has renewed their certificates.
+  const expired = nodes.flatMap(([host, node]) => (node.ended === true ? [host] : []));
+  if (expired.length > 0) return { founder: null, master: null, nodes: [...answering, ...expired].sort() };
+  return withoutMaster(view, answering);
 }
 
-/** So many nodes must be in the cluster for it to be whole, as a word: all that were, or all that are to be where it has never been. */
-export const expected = ({ peers, record, decided: { nodes } }: View & { readonly decided: Decision }): string =>
-  `${record?.formed === true ? Math.max(1, peers.filter(({ name }) => nodes.includes(name)).length) : peers.length}`;
+/**
+ * How many nodes a cluster must have after one of them changed: those that the plan found in it, or all if it is new.
+ * Nodes that are still to join cannot be waited for. Before a node stops, `drain` requires all of them instead.
+ */
+export const expected = ({ peers, record, decided }: View & { readonly decided: Decision }): string => {
+  const nodes = decided.recovering ?? decided.nodes;
+  return `${record?.formed === true ? Math.max(1, peers.filter(({ name }) => nodes.includes(name)).length) : peers.length}`;
+};
 
 /**
  * Whoever is missing comes first, since nobody else may be stopped before it is there; the master is last. What is taken over comes before all: only

@@ -1,0 +1,105 @@
+#!/bin/sh
+# Decides whether and how this node starts. Only a node whose `founding` file names it can create a cluster.
+# shellcheck disable=SC2015,SC2086,SC2154 # See client.sh.
+
+guard_record=/var/lib/rolecall-guard/elasticsearch
+
+# Works without a master, too.
+identity() { get "$1" '/_cluster/state/version?local=true&filter_path=cluster_name,cluster_uuid'; }
+has_data() { [ -e "$data/_state" ] || [ -e "$data/nodes/0/_state" ]; }
+write() { printf '%s\n' "$2" >"$1.part" && sync "$1.part" && mv "$1.part" "$1" && sync "${1%/*}"; }
+
+# The start guard runs after this, and decides about a member that it has recorded.
+may_start() {
+  [ -e "$founding" ] || { [ -e "$member_of" ] && { has_data || [ -e "$guard_record" ]; }; }
+}
+
+# usage: take_part found|join|replace|adopt    Allows the first start.
+take_part() {
+  ! may_start || return 0
+  [ "$1" = adopt ] || ! has_data || die "the data in $data belongs to no cluster of this role: move it away, or take this host out of the site"
+  if [ -e "$member_of" ]; then
+    [ -n "$others" ] || die "$name was the only node, and its data is gone. Bring $data back. To start over with an empty cluster, run controller destroy, delete $member_of, and apply"
+    [ "$1" = replace ] || die "$name was part of the cluster and its data is gone: bring $data back, or say replace: ['$name']"
+  fi
+  option=
+  [ "$1" != found ] || option="-E$initial=$name"
+  write "$founding" "FOUNDING=$option"
+  rm -f "$member_of"
+}
+
+settled() {
+  [ -e "$member_of" ] && [ ! -e "$founding" ] && joined 2>/dev/null && reply=$(settings "$here") && ! is_held "$reply"
+}
+
+# usage: await CHECK FAILURE
+await() {
+  end=$(($(date +%s) + 300))
+  until "$1" >/dev/null 2>&1; do
+    [ "$(date +%s)" -lt "$end" ] || die "$name $2 within five minutes: see journalctl -u elasticsearch"
+    sleep 2
+  done
+}
+# With security, a node without a master may reject the password. That is an answer, too.
+answers() { ask --max-time 8 -o /dev/null "$here/"; }
+
+settle() {
+  await joined 'did not join its cluster'
+  id=$(field "$(identity "$here")" cluster_uuid)
+  [ -n "$id" ] && [ "$id" != _na_ ] || die "$name does not say which cluster it is in"
+  write "$member_of" "$(printf 'cluster=%s\nid=%s\nnode=%s' "$cluster" "$id" "$name")"
+  # From now on, a start without data must not create another cluster.
+  rm -f "$founding"
+  sync "${founding%/*}"
+  release
+}
+
+# For the start guard. A retired node may still start if the cluster is red, because it may have the missing shards.
+is_member() {
+  status=0
+  is_retired || status=$?
+  case "$status" in 1) return 0 ;; 2) return 1 ;; esac
+  health=$(get "$peer" '/_cat/health?h=status') || return 10
+  case "$health" in red*) return 0 ;; esac
+  return 10
+}
+
+# Fails unless the other nodes have every shard without this one. $1 is `replace` if the site has given up its data.
+check_others() {
+  peer=$(live_peer) || die "no other node has a master"
+  id=$(field "$(identity "$peer")" cluster_uuid)
+  [ ! -e "$member_of" ] || grep -qxF "id=$id" "$member_of" || die "$peer belongs to another cluster, or does not say to which"
+  [ "$1" != replace ] || return 0
+  # Until the cluster notices that the node is gone, it counts the node's copies.
+  nodes=$(node_names "$peer") && ! has "$nodes" "$name" || die "the cluster has not dropped the node yet"
+  reason=$(available "$peer") || die "$reason"
+}
+
+# Keeps the old files. `_state` goes last, so that an interrupted move is noticed and repeated.
+set_aside() {
+  aside=$data/set-aside-$(date +%Y%m%dT%H%M%S)
+  for entry in indices snapshot_cache nodes node.lock _state; do
+    [ -e "$data/$entry" ] || continue
+    [ -d "$aside" ] || { mkdir "$aside" && echo "The old files are in $aside."; }
+    mv -T "$data/$entry" "$aside/$entry"
+  done
+}
+
+# usage: rejoin join|replace REASON    For the start guard: prepares a start as a new, empty node. An older copy must not
+# start as it is, because the cluster may still list its shards as in sync, and make them primaries.
+rejoin() {
+  [ "$2" != removed ] || die "a recipe took $name out of the cluster, and the next apply removes the role from this host"
+  [ "$2" != foreign ] || [ "$1" = replace ] || die "the files may belong to another node"
+  check_others "$1"
+  ! is_retired || die "a recipe took $name out of the cluster, and the next apply removes the role from this host"
+  [ ! -e "$founding" ] || write "$founding" FOUNDING=
+  set_aside
+  install -d -o "$account" -g "$account" -m 700 "$data"
+}
+
+look() {
+  node=$(identity "$here") || exit 1
+  state=$(get "$here" '/_cluster/state/master_node,nodes?filter_path=master_node,nodes.*.name&master_timeout=3s' 2>/dev/null || echo null)
+  version=$(field "$(get "$here" '/_nodes/_local/http?filter_path=nodes.*.version' 2>/dev/null)" version)
+  printf '{"node":%s,"state":%s,"version":"%s"}\n' "$node" "$state" "$version"
+}

@@ -1,0 +1,46 @@
+import { type Answers, type RawAnswers, valuesByHost } from '@rolecall/roles';
+
+/** A summary of the shards, for a plan. Lists of indexes end after 100 names. */
+export interface Overview {
+  /** Indexes with a shard that has no copy at all. */
+  readonly red: readonly string[];
+  /** Indexes without replicas. */
+  readonly unreplicated: readonly string[];
+  /** Nodes that a recipe took out and that have returned. They hold no shards, and get none. */
+  readonly retired: readonly string[];
+}
+
+const MAX_NAMED = 10;
+
+/** Returns the rest of each line that starts with `key`. */
+export const valuesOf = (text: string, key: string): readonly string[] =>
+  text.split('\n').flatMap((line) => (line.startsWith(`${key} `) ? [line.slice(key.length + 1)] : []));
+
+/** Parses the output of `overview` in evidence.sh. Returns undefined if the node could not tell. */
+export const readOverview = ({ exitCode, stdout }: RawAnswers['command']): Overview | undefined =>
+  exitCode === 0
+    ? {
+        red: valuesOf(stdout, 'red'),
+        unreplicated: valuesOf(stdout, 'unreplicated'),
+        retired: valuesOf(stdout, 'retired'),
+      }
+    : undefined;
+
+/** Lists the first few names. */
+export const someOf = (names: readonly string[]): string =>
+  `${names.toSorted().slice(0, MAX_NAMED).join(', ')}${names.length > MAX_NAMED ? ' and others' : ''}`;
+
+interface Reports {
+  readonly overview?: Answers<Overview>;
+  /** Servers that the role is about to take over. */
+  readonly found?: Answers<{ readonly unreplicated?: readonly string[] }>;
+}
+
+/** Returns a warning about indexes that a restart makes unavailable, or undefined if every index has a replica. */
+export function restartWarning({ overview, found }: Reports): string | undefined {
+  const reports = [...valuesByHost(overview), ...valuesByHost(found)];
+  if (reports.length === 0) return 'Could not check for indexes without replicas, which a restart makes unavailable';
+  const indexes = [...new Set(reports.flatMap(([, { unreplicated = [] }]) => unreplicated))];
+  if (indexes.length === 0) return undefined;
+  return `Indexes without replicas are unavailable while a node with one of their shards restarts: ${someOf(indexes)}. To avoid that, first set their number_of_replicas to 1`;
+}

@@ -1,0 +1,225 @@
+import {
+  artifact,
+  certificate,
+  command,
+  type Decided,
+  type Declared,
+  directory,
+  file,
+  type Host,
+  type HostContext,
+  pkg,
+  type StartGuard,
+  service,
+  servicesAuthority,
+  startGuard,
+  sysctl,
+  timer,
+  unit,
+  user,
+} from '@rolecall/roles';
+import {
+  bootText,
+  clientConfig,
+  heapOptions,
+  indexBody,
+  jvmOptions,
+  LOGGING,
+  memberSettings,
+  securityOf,
+  seedHosts,
+  serverSettings,
+  settingsPath,
+  task,
+  unitText,
+} from './config.ts';
+import { MEMBER_PROGRAM } from './member-program.ts';
+import type { Params } from './params.ts';
+import {
+  ACCOUNT,
+  CLIENT,
+  CONFIG,
+  INDICES,
+  LOGS,
+  LONGEST_MS,
+  MEMBER,
+  MEMBER_OF,
+  MEMBER_SETTINGS,
+  PASSWORD,
+  RELEASES,
+  TLS,
+} from './places.ts';
+import type { Decision } from './topology.ts';
+
+type Context = HostContext<Params> & Decided<Decision>;
+
+const MINUTE_MS = 60_000;
+
+/** Installs the server and its Java, next to the version in use. */
+export function programs({ server, java }: Params): readonly Declared[] {
+  const { version, sha256, url, format, strip } = server;
+  return [
+    ...(java?.package === undefined ? [] : [pkg(java.package)]),
+    artifact(RELEASES, { version, sha256, url, format, strip, link: false }),
+  ];
+}
+
+/** Allows enough memory maps, keeps the heap out of swap, and detects dead peers within seconds. */
+const kernel = ({ mmap }: Params): readonly Declared[] => [
+  ...(mmap ? [sysctl('vm.max_map_count', { value: '1048576' })] : []),
+  sysctl('vm.swappiness', { value: '1' }),
+  sysctl('net.ipv4.tcp_retries2', { value: '5' }),
+];
+
+/** One certificate serves both ports. The server reloads it after a renewal. */
+function tls(host: Host, given: Params): readonly Declared[] {
+  const security = securityOf(given);
+  if (security === undefined) return [];
+  const { authority } = security;
+  return [
+    directory(`${CONFIG}/tls`),
+    file(TLS.authority, { content: authority?.certificate ?? servicesAuthority }),
+    certificate(TLS.node.certificate, {
+      keyPath: TLS.node.key,
+      names: [host.name, host.address, 'localhost', '127.0.0.1'],
+      usages: ['server', 'client'],
+      group: ACCOUNT,
+      keyMode: 0o640,
+      ports: [given.ports.http],
+      ...(authority === undefined ? { from: 'controller' as const } : { authority }),
+    }),
+  ];
+}
+
+/** A change to these files restarts the server. */
+const configuration = (host: Host, given: Params): readonly Declared[] => [
+  file(settingsPath(given), { content: serverSettings(host, given) }),
+  file(`${CONFIG}/jvm.options`, { content: jvmOptions(given) }),
+  file(`${CONFIG}/jvm.options.d/heap.options`, { content: heapOptions(host, given) }),
+  file(`${CONFIG}/log4j2.properties`, { content: LOGGING }),
+];
+
+const password = (given: Params): readonly Declared[] => {
+  const security = securityOf(given);
+  return security === undefined
+    ? []
+    : [file(PASSWORD, { content: `${security.password}\n`, group: ACCOUNT, mode: 0o640 })];
+};
+
+/** A change to these files needs no restart. */
+const knowledge = (host: Host, peers: readonly Host[], given: Params): readonly Declared[] => [
+  file(`${CONFIG}/unicast_hosts.txt`, { content: seedHosts(peers, given) }),
+  file(CLIENT, { content: clientConfig(given), group: ACCOUNT, mode: 0o640 }),
+  ...password(given),
+  directory(INDICES),
+  ...Object.entries(given.indices).map(([name, index]) =>
+    file(`${INDICES}/${name}.json`, { content: indexBody(index) }),
+  ),
+  directory('/usr/local/lib/rolecall'),
+  file(MEMBER_SETTINGS, { content: memberSettings(host, peers, given) }),
+  file(MEMBER, { content: MEMBER_PROGRAM, mode: 0o755 }),
+];
+
+/** The server needs a keystore to start, and may not write to its configuration directory. */
+function keystore(given: Params): readonly Declared[] {
+  const security = securityOf(given);
+  return [
+    command('make the keystore of Elasticsearch', {
+      argv: task('make-keystore'),
+      unless: task('keystore-made'),
+      onInterrupted: 'rerun',
+      ...(security === undefined ? {} : { environment: { PASSWORD: security.password } }),
+    }),
+  ];
+}
+
+/** Re-enables allocation if a node that was stopped for a change does not return. */
+const lapse = (): Declared =>
+  timer('elasticsearch-lapse', {
+    argv: task('lapse'),
+    calendar: '*:0/2',
+    user: ACCOUNT,
+    timeoutMs: 2 * MINUTE_MS,
+  });
+
+/** Returns how the first start of a node is allowed. See `take_part` in membership.sh. */
+const way = (host: Host, { replace }: Params, { founder, adopts = [] }: Decision): string =>
+  adopts.includes(host.name)
+    ? 'adopt'
+    : founder === host.name
+      ? 'found'
+      : replace.includes(host.name)
+        ? 'replace'
+        : 'join';
+
+function guardOf({ use, host, peers, params }: Context): StartGuard {
+  const common = {
+    name: 'elasticsearch',
+    unit: 'elasticsearch.service',
+    dataDirectories: [params.data],
+    hasData: task('has-data'),
+  };
+  if (peers.length === 1) {
+    const advice = `This is the only node, so mount or restore ${params.data}. To start over with an empty cluster, run controller destroy, empty ${params.data}, delete ${MEMBER_OF}, and apply.`;
+    return startGuard({ ...common, advice });
+  }
+  const isReplaced = params.replace.includes(host.name);
+  const guard = startGuard({
+    ...common,
+    isMember: task('is-member'),
+    rejoin: task('rejoin', isReplaced ? 'replace' : 'join'),
+    advice: `Mount ${params.data} again. If its data is permanently lost, run: controller replace ${use}@${host.name}`,
+  });
+  // `reset` would let an older copy start as it is. Instead, `rejoin` sets it aside, and the earlier refusal is ignored.
+  return isReplaced ? { ...guard, before: guard.before.filter(({ kind }) => kind !== 'assert') } : guard;
+}
+
+/** Waits for the node. While the cluster recovers, it may need nodes that come later in the apply. */
+const settle = ({ recovering }: Decision): Declared =>
+  command('be a part of the cluster of Elasticsearch, with all copies', {
+    argv: task(recovering === undefined ? 'settle' : 'await-answer'),
+    unless: task(recovering === undefined ? 'settled' : 'answers'),
+    timeoutMs: LONGEST_MS,
+    onInterrupted: 'rerun',
+  });
+
+const reinstate = (): Declared =>
+  command('allow a node that was taken out to return', {
+    argv: task('reinstate'),
+    unless: task('reinstated'),
+    onInterrupted: 'rerun',
+  });
+
+/** Returns a node's resources, in order. */
+export function resources(context: Context): readonly Declared[] {
+  const { params, host, peers, decided } = context;
+  const brought = programs(params);
+  const conf = configuration(host, params);
+  const daemon = unit('elasticsearch.service', { content: unitText(params) });
+  const guard = guardOf(context);
+  return [
+    user(ACCOUNT, { system: true }),
+    ...kernel(params),
+    ...brought,
+    directory(CONFIG),
+    directory(`${CONFIG}/jvm.options.d`),
+    ...tls(host, params),
+    directory(params.data, { owner: ACCOUNT, group: ACCOUNT, mode: 0o700 }),
+    directory(LOGS, { owner: ACCOUNT, group: ACCOUNT, mode: 0o750 }),
+    ...conf,
+    ...knowledge(host, peers, params),
+    ...keystore(params),
+    daemon,
+    unit('elasticsearch.service', { dropIn: 'rolecall-boot', content: bootText(params) }),
+    ...(peers.length > 1 ? [lapse(), reinstate()] : []),
+    ...guard.before,
+    command('come into the cluster of Elasticsearch', {
+      argv: task('take-part', way(host, params, decided)),
+      unless: task('may-start'),
+      onInterrupted: 'rerun',
+    }),
+    service('elasticsearch', { enabled: true, running: true, restartOn: [...brought, ...conf, daemon] }),
+    settle(decided),
+    guard.after,
+  ];
+}

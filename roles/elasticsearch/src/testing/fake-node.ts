@@ -1,0 +1,105 @@
+import { execFile } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { tmpdir, userInfo } from 'node:os';
+import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import type { RawAnswers } from '@rolecall/roles';
+import { MEMBER_PROGRAM } from '../member-program.ts';
+import { CONFIG } from '../places.ts';
+
+/** An address that refuses connections. */
+export const NOWHERE = 'http://127.0.0.1:1';
+
+/** A node's files and HTTP API, against which the role's programs run in a real shell. */
+export interface FakeNode {
+  /** A body or an error status for each method and path. A key with the `?h=` columns takes precedence. */
+  answers: Record<string, string | number>;
+  /** The path and body of each PUT request. */
+  put: string[];
+  /** The credentials of the last request. */
+  asker: string;
+  folder: string;
+  url: string;
+  /** Writes member.conf, with these variables changed. */
+  set(variables?: Readonly<Record<string, string>>): void;
+  run(argv: readonly string[]): Promise<RawAnswers['command']>;
+  member(...args: readonly string[]): Promise<RawAnswers['command']>;
+}
+
+const defaults = ({ url, folder }: FakeNode): Readonly<Record<string, string>> => ({
+  name: 'es-1',
+  cluster: 'one',
+  here: url,
+  others: '',
+  patience: '0',
+  moving: '0',
+  absence: '60',
+  initial: 'cluster.initial_master_nodes',
+  account: userInfo().username,
+  data: join(folder, 'data'),
+  founding: join(folder, 'founding'),
+  member_of: join(folder, 'member-of'),
+  indices: join(folder, 'indices'),
+});
+
+function serve(node: FakeNode): void {
+  const server = createServer(async (request, response) => {
+    const { pathname, searchParams } = new URL(request.url ?? '', node.url);
+    node.asker = Buffer.from(`${request.headers.authorization}`.replace('Basic ', ''), 'base64').toString();
+    const sent = await text(request);
+    if (request.method === 'PUT') node.put.push(`${pathname} ${sent.trim()}`);
+    const key = `${request.method} ${pathname}`;
+    const answer = node.answers[`${key}?h=${searchParams.get('h')}`] ?? node.answers[key] ?? 404;
+    if (typeof answer === 'number') response.writeHead(answer).end();
+    else response.writeHead(200).end(request.method === 'HEAD' ? undefined : answer);
+  });
+  beforeAll(async () => {
+    await once(server.listen(0, '127.0.0.1'), 'listening');
+    node.url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  });
+  afterAll(() => {
+    server.closeAllConnections();
+    server.close();
+  });
+}
+
+/** Registers hooks that give each test of the file a fresh node. */
+export function fakeNode(): FakeNode {
+  const node: FakeNode = {
+    answers: {},
+    put: [],
+    asker: '',
+    folder: '',
+    url: '',
+    set(variables = {}) {
+      const lines = Object.entries({ ...defaults(node), ...variables }).map(([name, value]) => `${name}='${value}'\n`);
+      writeFileSync(join(node.folder, 'member.conf'), lines.join(''));
+    },
+    run: ([program = '', ...args]) =>
+      new Promise((resolve) => {
+        const local = args.map((arg) => arg.replaceAll(CONFIG, node.folder).replaceAll('/var/lib', node.folder));
+        execFile(program, local, (error, stdout, stderr) =>
+          resolve({ exitCode: typeof error?.code === 'number' ? error.code : Number(error !== null), stdout, stderr }),
+        );
+      }),
+    member: (...args) => node.run(['sh', '-c', MEMBER_PROGRAM, 'elasticsearch-member', ...args]),
+  };
+  serve(node);
+  beforeEach(() => {
+    node.folder = mkdtempSync(join(tmpdir(), 'rolecall-elasticsearch-'));
+    node.put = [];
+    node.answers = {
+      'GET /_cluster/health': '{"status":"green"}',
+      'GET /_cluster/settings': '{}',
+      'PUT /_cluster/settings': '{"acknowledged":true}',
+    };
+    for (const part of ['data', 'indices']) mkdirSync(join(node.folder, part));
+    writeFileSync(join(node.folder, 'client.curl'), 'silent\nshow-error\n');
+    node.set();
+  });
+  afterEach(() => rmSync(node.folder, { recursive: true, force: true }));
+  return node;
+}
