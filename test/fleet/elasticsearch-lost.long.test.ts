@@ -16,10 +16,10 @@ let nodes: readonly string[] = NODES;
 const DOCUMENTS = 300;
 const NO_CHANGE = /changed|failed=|skipped=|unreachable=/;
 
-/** The site with the cluster where it is, with copies held back for half a minute at most, and with more words. */
-const siteOf = (heap: number, words = ''): ChangedSite =>
+/** The site with the cluster where it is, and with copies held back for half a minute at most. */
+const siteOf = (heap: number): ChangedSite =>
   search.site(
-    ["cluster: 'directory',", `cluster: 'directory', absence: '30s', ${words}`],
+    ["cluster: 'directory',", "cluster: 'directory', absence: '30s',"],
     ["heap: '1GiB',", `heap: '${heap}MiB',`],
     ...(nodes === NODES ? [] : [["'search-3'", "'search-4'"] as const]),
   );
@@ -94,18 +94,14 @@ test('a fresh host takes the place of a lost one, over the death of controller a
   expect((await search.apply(edited.path)).stdout).not.toMatch(NO_CHANGE);
 }, 1_500_000);
 
-test('a node whose data is gone does not start until the site says replace', async () => {
+test('a node whose data is gone rejoins empty, because the others have every shard', async () => {
   await out(fleet.host('search-2'), 'sh', '-c', 'systemctl stop elasticsearch && rm -rf /var/lib/elasticsearch/*');
+  await until('the cluster has dropped it', async () => (await nodesSeenBy('search-1')).length === 2);
   using site = siteOf(256);
-  const refused = await fleet.cli(['apply', site.path, '-y'], { timeoutMs: 600_000 });
-  expect([refused.exitCode, refused.stdout]).toEqual([
-    4,
-    expect.stringMatching(/data is gone.*replace: \['search-2'\]/),
-  ]);
-  using replacing = siteOf(256, "replace: ['search-2'],");
-  await search.apply(replacing.path);
+  await search.apply(site.path);
   expect(await nodesSeenBy('search-2')).toEqual(nodes);
   await isWhole(search, nodes);
+  expect(JSON.parse(await search.get('search-2', '/load/_count?preference=_only_local')).count).toBe(DOCUMENTS);
   expect((await search.apply(site.path)).stdout).not.toMatch(NO_CHANGE);
 }, 1_200_000);
 

@@ -16,10 +16,12 @@ const ATTEMPT_MS = 5_000;
 const OPERATION_MS = 20_000;
 const INDEX = 'load';
 
-interface Answer {
+export interface Answer {
   readonly status: number;
   readonly body: {
     readonly count?: number;
+    readonly found?: boolean;
+    readonly _shards?: { readonly total: number; readonly successful: number };
     readonly _source?: { readonly value?: string };
   };
 }
@@ -61,7 +63,8 @@ export async function elasticsearchClient(fleet: Fleet, hosts: readonly string[]
   };
 }
 
-function send(agent: Agent, host: string, method: string, path: string, body: object | undefined): Promise<Answer> {
+/** Sends one request to one node. */
+export function send(agent: Agent, host: string, method: string, path: string, body?: object): Promise<Answer> {
   return new Promise((resolve, reject) => {
     const headers = { 'content-type': 'application/json' };
     const asked = request({ agent, host, port: 9200, path, method, headers, timeout: ATTEMPT_MS }, (answer) => {

@@ -39,7 +39,7 @@ async function having({ search, nodes, heap }: HeapChange): Promise<readonly str
 }
 
 const heldBackBy = async ({ search }: HeapChange, node: string): Promise<boolean> =>
-  /allocation|rolecall/.test(await search.get(node, '/_cluster/settings?flat_settings=true'));
+  /allocation\.enable|rolecall_held/.test(await search.get(node, '/_cluster/settings?flat_settings=true'));
 
 async function expectDone(change: HeapChange): Promise<void> {
   const { search, nodes, site } = change;

@@ -11,8 +11,8 @@ const EXAMPLE = join(import.meta.dirname, '../../../examples/elasticsearch/site.
 export const NODES = ['search-1', 'search-2', 'search-3'] as const;
 
 /** Java of the host, since the archive for tests carries none. */
-const JRE = 'openjdk-17-jre-headless';
-const NOFILE = '/usr/local/lib/nofile.so';
+export const JRE = 'openjdk-17-jre-headless';
+export const NOFILE = '/usr/local/lib/nofile.so';
 /** How a node's own program asks it: with the password, where there is one. */
 const CLIENT = '/etc/elasticsearch/client.curl';
 
@@ -20,10 +20,10 @@ const CLIENT = '/etc/elasticsearch/client.curl';
  * What a lab host needs beside the example: Java of the distribution, no memory maps (the kernel's limit is not a lab
  * host's to set), and a library that answers the question for open files (a lab host may have fewer than the server insists on).
  */
-const LAB_PARAMS = [
+export const LAB_PARAMS = [
   `java: { home: '/usr/lib/jvm/java-17-openjdk-amd64', package: '${JRE}' }`,
   'mmap: false',
-  "jvmOptions: ['-XX:TieredStopAtLevel=1']",
+  "jvmOptions: ['-XX:TieredStopAtLevel=1', '-XX:-BytecodeVerificationRemote', '-XX:-AlwaysPreTouch']",
   `environment: { LD_PRELOAD: '${NOFILE}' }`,
 ].join(', ');
 
