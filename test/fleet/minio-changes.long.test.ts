@@ -1,5 +1,5 @@
 import { succeed } from './harness/commands.ts';
-import { type Fleet, out } from './harness/fleet.ts';
+import { enrol, type Fleet, out } from './harness/fleet.ts';
 import { lostObjects, serverInvocations, writeObjects } from './harness/minio-checks.ts';
 import { HOSTS, type MinioFleet, startMinioFleet } from './harness/minio-fleet.ts';
 
@@ -39,7 +39,7 @@ const environmentOf = (host: string): Promise<string> =>
   out(fleet.host(host), 'sh', '-c', 'tr "\\0" "\\n" </proc/$(systemctl show -P MainPID minio)/environ');
 
 beforeAll(async () => {
-  minio = await startMinioFleet([...HOSTS, ...NEW_HOSTS]);
+  minio = await startMinioFleet();
   fleet = minio.fleet;
   await applied();
   await writeObjects(fleet, HOSTS);
@@ -93,6 +93,11 @@ describe('a second pool', () => {
     ['  hosts: {', `  hosts: { ${NEW_HOSTS.map((name) => `'${name}': { labels: { server: '${name}' } },`).join(' ')}`],
     ['onSystemDisk: true', 'onSystemDisk: true, pools: [{ hosts: members.slice(0, 3) }, { hosts: members.slice(3) }]'],
   ];
+
+  beforeAll(async () => {
+    await fleet.lab.addHosts(NEW_HOSTS);
+    await Promise.all(NEW_HOSTS.map((name) => enrol(fleet.controller, fleet.host(name))));
+  }, 600_000);
 
   test('cannot be rolled back', async () => {
     const run = await applied(...grown);

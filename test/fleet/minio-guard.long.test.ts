@@ -62,7 +62,7 @@ describe('a cluster of three', () => {
     await writeObjects(fleet, HOSTS);
   }, 10 * MINUTES);
 
-  afterAll(() => Promise.all(members().map((host) => host.exec(['systemctl', 'stop', 'minio']))), 3 * MINUTES);
+  afterAll(() => Promise.all(members().map((host) => host.kill())), 3 * MINUTES);
 
   test(
     'gains the guard without a restart',
@@ -141,8 +141,9 @@ describe('a cluster of three', () => {
       const line = await succeed(fleet, ['enroll', '--host', 'm-2']);
       await out(spare, 'sh', '-c', line.stdout.trim());
       await untilConnected(fleet);
-      await succeed(fleet, ['replace', 'minio@m-2', '-y'], { timeoutMs: 6 * MINUTES });
-      expect(await objectsOnDrives(spare)).toEqual([51, 51]);
+      using site = minio.site(["'m-2': {", `'m-2': { address: '${spare.address}',`]);
+      await succeed(fleet, ['replace', 'minio@m-2', '--site', site.path, '-y'], { timeoutMs: 6 * MINUTES });
+      expect(await objectsOnDrives(spare)).toEqual(await objectsOnDrives(fleet.host('m-1')));
       await old.start();
       await untilRefused(old, /must not start: .*another machine serves as m-2/);
       await out(spare, 'systemctl', 'stop', 'minio');
