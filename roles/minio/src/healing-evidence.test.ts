@@ -8,6 +8,7 @@ import { CLIENT, HEALED } from './places.ts';
 // Checks that member.sh does not take a missing or outdated answer for success. Only `sleep` advances the clock.
 const NOW = 1_000_000;
 let folder: string;
+let environment: Readonly<Record<string, string>>;
 const at = (name: string): string => join(folder, name);
 const program = (name: string, text: string): void => writeFileSync(at(name), `#!/bin/sh\n${text}`, { mode: 0o755 });
 
@@ -20,6 +21,7 @@ function cluster({ drive = {}, server = {}, file = 'info' } = {}): void {
 
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'minio-evidence-'));
+  environment = {};
   writeFileSync(at('clock'), `${NOW}`);
   writeFileSync(at('healed'), `${NOW - 100}`);
   writeFileSync(at('calls'), '');
@@ -40,7 +42,7 @@ afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
 function member(...argv: readonly string[]) {
   const text = MEMBER_PROGRAM.replaceAll(`${CLIENT}/current/mc`, at('mc')).replaceAll(HEALED, at('healed'));
-  const env = { PATH: `${folder}:${process.env.PATH}` };
+  const env = { PATH: `${folder}:${process.env.PATH}`, ...environment };
   const { status, stderr } = spawnSync('sh', ['-c', text, 'member', ...argv], { encoding: 'utf8', cwd: folder, env });
   return [status, stderr.trim()];
 }
@@ -83,6 +85,13 @@ test('the timer scans after a server was unreachable, although it did not restar
 test.each(['may-stop', 'heal'])('%s does not take a failed systemctl for a stopped server', (task) => {
   program('systemctl', 'exit 1');
   expect(member(task)).toEqual([1, expect.stringContaining('Could not tell whether MinIO is running')]);
+});
+
+test('a member may stop while another is offline only if the operator allows downtime', () => {
+  program('mc', 'exit 1');
+  expect([member('heal', 'always')[0], member('may-stop')[0]]).toEqual([1, 1]);
+  environment = { ROLECALL_ALLOW_DOWNTIME: '1' };
+  expect([member('heal', 'always')[0], member('may-stop')[0]]).toEqual([0, 0]);
 });
 
 test('grant does not take a failed query for a user without policies', () => {

@@ -72,7 +72,11 @@ is_running() {
   esac
 }
 
+# Rolecall sets this for a drain if the operator has passed --allow-downtime.
+is_downtime_allowed() { [ "${ROLECALL_ALLOW_DOWNTIME:-}" = 1 ]; }
+
 may_stop() {
+  ! is_downtime_allowed || return 0
   # One that never became ready is in nobody's quorum.
   is_running || return 0
   tries=0
@@ -199,6 +203,7 @@ wait_until_filled() {
 heal() {
   # One that does not run misses what the others have, and has nothing for them.
   is_running || return 0
+  [ "${1:-}" != always ] || ! is_downtime_allowed || return 0
   # Each ends what one before it had begun, and MinIO tells that one that all was looked at.
   exec 9>/var/cache/minio-healed.lock
   flock 9
