@@ -101,7 +101,7 @@ describe('a second pool', () => {
 
   test('cannot be rolled back', async () => {
     const run = await applied(...grown);
-    await expectRefused(() => rollback(run), /pool 2 of MinIO keeps/);
+    await expectRefused(() => rollback(run), /Cannot roll back .* added m-4, m-5, m-6 to minio/);
   }, 900_000);
 
   test('is not formatted again if its hosts have lost their drives and their guards', async () => {

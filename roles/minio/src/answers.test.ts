@@ -50,7 +50,7 @@ test('the drives of a hundred hosts with 16 each fit into an answer', () => {
 });
 
 test('a drive says which cluster it belongs to', () => {
-  expect(readDeployments(said('5f0c\nblank\nunreadable\n'))).toEqual(['5f0c', null]);
+  expect(readDeployments(said('5f0c\nblank\nunreadable\n'))).toEqual(['5f0c', 'blank', 'unreadable']);
   expect(readDeployments(said('', 2))).toBeUndefined();
 });
 

@@ -32,14 +32,9 @@ export function readPools({ content }: RawAnswers['file']): readonly ToldPool[] 
   }));
 }
 
-/** Parses `drives deployments`: the deployment ID on each drive, or null for a blank one. Omits unreadable drives. */
-export function readDeployments({ exitCode, stdout }: Said): readonly (string | null)[] | undefined {
-  if (exitCode !== 0) return undefined;
-  return stdout
-    .trim()
-    .split('\n')
-    .flatMap((line) => (line === 'unreadable' ? [] : [line === 'blank' ? null : line]));
-}
+/** Parses `drives deployments`: for each drive its deployment ID, `blank` or `unreadable`. */
+export const readDeployments = ({ exitCode, stdout }: Said): readonly string[] | undefined =>
+  exitCode === 0 ? stdout.trim().split('\n') : undefined;
 
 /** Whether this host's own member answers, as `mc ping` says. */
 export function isAlive(answer: Said): Judged {

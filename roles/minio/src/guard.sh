@@ -8,6 +8,7 @@ set -u
 task=$1 self=$2 drives=$3 reason=${4:-}
 config=/etc/minio
 client=/opt/mc/current/mc
+record=/var/lib/rolecall-guard/minio
 REPLACED=10
 
 die() { echo "$*" >&2; exit 1; }
@@ -39,11 +40,17 @@ ask_peers() {
 # This server is not running yet. If a peer reaches one under its name, that is its replacement.
 is_replaced() { grep -qsF "\"state\":\"online\",\"endpoint\":\"$self:" "$work"/*.info; }
 
-# MinIO formats a drive that was swapped while it ran. That drive has no stamp yet, but belongs with the stamped ones.
+# MinIO formats a drive that was swapped while it ran. That drive has no stamp yet, but belongs with drives whose stamps are current.
 has_only_new_drives() {
   [ "$(for drive in $(formatted); do deployment_on "$drive"; echo; done | sort -u | grep -c .)" -eq 1 ] || return 1
-  stamps=$(for drive in $(formatted); do [ -e "$drive/.rolecall-member" ] && echo yes || echo no; done | sort -u | paste -sd ' ')
-  [ "$stamps" = 'no yes' ]
+  read -r _ id counter <"$record" || return 1
+  stamped=no
+  for drive in $(formatted); do
+    [ -e "$drive/.rolecall-member" ] || continue
+    read -r its_id its_counter <"$drive/.rolecall-member" && [ "$its_id" = "$id" ] && [ "$its_counter" -ge "$counter" ] || return 1
+    stamped=yes
+  done
+  [ "$stamped" = yes ]
 }
 
 # MinIO formats a pool whose drives are all blank, and deletes objects that too many drives lack. Neither can happen

@@ -17,6 +17,7 @@ function write(name: string, content: string): void {
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'minio-guard-'));
   write('etc/peers', '10.0.0.1 m-1\n10.0.0.2 m-2\n10.0.0.3 m-3\n');
+  write('record', 'member id 5\n');
   write('etc/mc/config.json', 'https://127.0.0.1:9000');
   write('etc/mc/certs/CAs/authority.crt', '');
   write(
@@ -29,7 +30,9 @@ case $4 in admin) cat ${folder}/$peer.reply ;; ready) test -e ${folder}/$peer.qu
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
 function guard(task: string, ...reason: readonly string[]) {
-  const text = GUARD_PROGRAM.replace(`${CLIENT}/current/mc`, at('mc')).replace(`=${CONFIG_FOLDER}`, `=${at('etc')}`);
+  const text = GUARD_PROGRAM.replace('/var/lib/rolecall-guard/minio', at('record'))
+    .replace(`${CLIENT}/current/mc`, at('mc'))
+    .replace(`=${CONFIG_FOLDER}`, `=${at('etc')}`);
   const argv = ['-c', text, 'guard', task, 'm-1', `${at('1')} ${at('2')}`, ...reason];
   const { status, stdout, stderr } = spawnSync('sh', argv, {
     encoding: 'utf8',
@@ -76,7 +79,7 @@ test('a blank member waits while the quorum includes drives that are still heali
 test('drives of another deployment never rejoin', () => {
   peerReplies();
   format('1');
-  write('1/.rolecall-member', 'id 1');
+  write('1/.rolecall-member', 'id 5\n');
   format('2', 'theirs');
   expect(guard('rejoin', 'foreign')).toEqual({ status: 1, output: `${at('2')} belongs to another MinIO deployment` });
 });
@@ -88,7 +91,11 @@ test('a single member rejoins only if MinIO itself formatted one of its drives',
   format('1');
   format('2');
   expect(guard('rejoin', 'foreign')).toEqual(refused);
-  write('1/.rolecall-member', 'id 1');
+  for (const stamp of ['id 4\n', 'other-id 5\n']) {
+    write('1/.rolecall-member', stamp);
+    expect(guard('rejoin', 'foreign')).toEqual(refused);
+  }
+  write('1/.rolecall-member', 'id 5\n');
   expect(guard('rejoin', 'stale')).toEqual(refused);
   expect(guard('rejoin', 'foreign').status).toBe(0);
 });

@@ -89,6 +89,11 @@ export const params = z.object({
    * @default false
    */
   allowDowngrade: z.boolean().default(false),
+  /**
+   * Starts members although an erasure set has more blank drives than its parity covers. MinIO deletes that set's objects.
+   * @default false
+   */
+  allowDataLoss: z.boolean().default(false),
   /** What one server may take of its host's memory; MinIO's own choice where left out. */
   memory: bytes.optional(),
   openFiles: z.int().min(1024).default(65_536),

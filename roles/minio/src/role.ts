@@ -51,7 +51,7 @@ import {
 import { bearsTwo, effectiveParity, endpointsOf, parityOf, poolsOf } from './pools.ts';
 import { askHealed, askWhole, cannot, heal, healAll, replace } from './recipes.ts';
 import { takeOver } from './take-over.ts';
-import { decide } from './topology.ts';
+import { decide, refuseLostSets } from './topology.ts';
 import { trialStart } from './trial.ts';
 
 /** Readable for the server and for root alone. */
@@ -178,7 +178,8 @@ export const minio = defineRole({
     const adopts = takeOver(peers, answers, pools, params);
     const decision = decide({ record, answers, wanted: { pools: wanted } });
     // Only then: that a list became another one says more than that the other one is worth less.
-    effectiveParity(params, pools);
+    const parity = effectiveParity(params, pools);
+    if (record?.formed === true && !params.allowDataLoss) refuseLostSets(answers, pools, parity);
     refuseDowngrade(params, answers.release);
     return adopts.length === 0 ? decision : { ...decision, adopts };
   },

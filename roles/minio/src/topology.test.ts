@@ -1,7 +1,7 @@
 import type { Answers } from '@rolecall/roles';
 import type { ToldPool } from './answers.ts';
 import type { Pool } from './pools.ts';
-import { decide } from './topology.ts';
+import { decide, refuseLostSets } from './topology.ts';
 
 const names = ['m-1', 'm-2', 'm-3'];
 const told = <T>(values: Readonly<Record<string, T>>): Answers<T> =>
@@ -18,8 +18,8 @@ const pool = (hosts: readonly string[]): Pool & ToldPool => ({
   endpoints: hosts.map((host) => `https://${host}:9000/d`),
 });
 /** The single drive of each host, from m-1 on. */
-const drives = (...ids: readonly (string | null)[]): Answers<readonly (string | null)[]> =>
-  Object.fromEntries(ids.map((id, index) => [`m-${index + 1}`, { is: 'value', value: [id] }]));
+const drives = (...ids: readonly (string | null)[]): Answers<readonly string[]> =>
+  Object.fromEntries(ids.map((id, index) => [`m-${index + 1}`, { is: 'value', value: [id ?? 'blank'] }]));
 const first = pool(names);
 const live = (had: readonly ToldPool[] = [first]) => ({
   pools: told(Object.fromEntries(names.map((name) => [name, had]))),
@@ -78,6 +78,15 @@ describe('what is decided', () => {
     expect(decide({ ...base, wanted, answers: added })).toEqual({ deployment: 'one' });
     const lost = { ...added, startedPools: told({ 'm-2': 2 }) };
     expect(() => decide({ ...base, wanted, answers: lost })).toThrow('3 of the 3 drives in pool 2 of MinIO are empty');
+  });
+
+  test('refuses more blank drives in one erasure set than the parity covers', () => {
+    // Two sets of three drives: the first drives of all hosts, and the second ones.
+    const pools = [{ hosts: names, drives: ['/1', '/2'], setSize: 3 }];
+    const check = (second: readonly string[]) => () =>
+      refuseLostSets({ ...live(), deployments: told({ 'm-1': ['blank', 'one'], 'm-2': second }) }, pools, 1);
+    expect(check(['unreadable', 'blank'])).not.toThrow();
+    expect(check(['blank', 'one'])).toThrow(/^2 drives of one erasure set .*\(on m-1, m-2\).*allowDataLoss/);
   });
 
   test('refuses to drop a pool, as a rollback of its addition would', () => {

@@ -12,8 +12,8 @@ export interface Decision {
 /** What members were asked for. */
 export interface Observed {
   readonly pools: Answers<readonly ToldPool[]>;
-  /** The deployment ID on each readable drive, or null if it is blank. */
-  readonly deployments: Answers<readonly (string | null)[]>;
+  /** For each drive its deployment ID, `blank` or `unreadable`. */
+  readonly deployments: Answers<readonly string[]>;
   readonly startedPools: Answers<number>;
 }
 
@@ -51,7 +51,7 @@ const same = (one: ToldPool, other: ToldPool): boolean =>
 /** Returns the deployment on the drives, or null if none has one. @throws RoleError if there are several */
 function deploymentOf({ deployments }: Observed): string | null {
   const [first, ...others] = valuesByHost(deployments).flatMap(([host, ids]) =>
-    ids.flatMap((id) => (id === null ? [] : [{ host, id }])),
+    ids.flatMap((id) => (id === 'blank' || id === 'unreadable' ? [] : [{ host, id }])),
   );
   const other = others.find(({ id }) => id !== first?.id);
   if (first === undefined || other === undefined) return first?.id ?? null;
@@ -62,27 +62,53 @@ function deploymentOf({ deployments }: Observed): string | null {
   );
 }
 
+/** Lists the drives of a pool in MinIO's order: the host's name for a blank drive, and null for any other. */
+function blankDrives({ hosts, drives }: Pool, { deployments }: Observed): readonly (string | null)[] {
+  const known = new Map(valuesByHost(deployments));
+  return drives.flatMap((_, drive) => hosts.map((host) => (known.get(host)?.[drive] === 'blank' ? host : null)));
+}
+
+const hostsOf = (blank: readonly string[]): string => [...new Set(blank)].sort().join(', ');
+
+/** The pools that have held data. Later ones are new, so their drives may be blank. */
+const poolsInUse = (pools: readonly Pool[], { startedPools }: Observed): readonly Pool[] =>
+  pools.slice(0, Math.max(1, ...valuesByHost(startedPools).map(([, count]) => count)));
+
 /**
  * MinIO formats a pool whose drives are all blank, and waits forever if most are. Rebuilt hosts have no start guard yet,
  * so the plan must refuse too.
  */
-function refuseLostPools(record: ClusterRecord | null, answers: Observed, { pools }: Wanted): void {
-  if (record?.formed !== true) return;
-  const started = Math.max(1, ...valuesByHost(answers.startedPools).map(([, count]) => count));
-  for (const [index, { hosts, drives }] of pools.slice(0, started).entries()) {
-    const blank = valuesByHost(answers.deployments)
-      .filter(([host]) => hosts.includes(host))
-      .flatMap(([host, ids]) => ids.flatMap((id) => (id === null ? [host] : [])));
-    const total = hosts.length * drives.length;
-    if (blank.length * 2 <= total) continue;
+function refuseLostPools(answers: Observed, pools: readonly Pool[]): void {
+  for (const [index, pool] of poolsInUse(pools, answers).entries()) {
+    const drives = blankDrives(pool, answers);
+    const blank = drives.filter((host) => host !== null);
+    if (blank.length * 2 <= drives.length) continue;
     const which =
-      blank.length === total && pools.length === 1
+      blank.length === drives.length && pools.length === 1
         ? 'the drives of all members of MinIO are empty'
-        : `${blank.length} of the ${total} drives in pool ${index + 1} of MinIO are empty (on ${[...new Set(blank)].join(', ')})`;
+        : `${blank.length} of the ${drives.length} drives in pool ${index + 1} of MinIO are empty (on ${hostsOf(blank)})`;
     throw new RoleError(
       'no_majority',
       `${which}, though there was data: mount them again; to start from scratch, run controller destroy first`,
     );
+  }
+}
+
+/**
+ * Healing deletes the rest of an object if more drives lack it than the parity covers. The old drives cannot help then.
+ * @throws RoleError if an erasure set has that many blank drives
+ */
+export function refuseLostSets(answers: Observed, pools: readonly Pool[], parity: number): void {
+  for (const [index, pool] of poolsInUse(pools, answers).entries()) {
+    const sets = Map.groupBy(blankDrives(pool, answers), (_, position) => Math.floor(position / pool.setSize));
+    for (const drives of sets.values()) {
+      const blank = drives.filter((host) => host !== null);
+      if (blank.length <= parity) continue;
+      throw new RoleError(
+        'no_majority',
+        `${blank.length} drives of one erasure set in pool ${index + 1} of MinIO are empty (on ${hostsOf(blank)}), and the parity covers only ${parity}. MinIO would delete the objects of that set. Mount the old drives again, or give those objects up with allowDataLoss: true.`,
+      );
+    }
   }
 }
 
@@ -101,6 +127,6 @@ export function decide({
   if (deployment !== null || record?.formed === true) {
     for (const [host, had] of valuesByHost(answers.pools)) checkPools(host, had, wanted.pools);
   }
-  refuseLostPools(record, answers, wanted);
+  if (record?.formed === true) refuseLostPools(answers, wanted.pools);
   return { deployment };
 }

@@ -17,7 +17,11 @@ const resources = call({
   record: null,
   decided: {},
   host: 'node',
-}) as unknown as readonly { readonly key: string; readonly params: { readonly content?: string } }[];
+}) as unknown as readonly {
+  readonly kind: string;
+  readonly key: string;
+  readonly params: { readonly content?: string };
+}[];
 const GUARD = resources.find(({ key }) => key === '/usr/local/sbin/rolecall-guard-waku')?.params.content ?? 'exit 2';
 
 let folder: string;
@@ -47,6 +51,10 @@ afterEach(() => rmSync(folder, { recursive: true, force: true }));
 test("a node does not start on another node's volume", () => {
   attachVolume({ key: 'theirs', '.rolecall-member': 'another-id 7\n' });
   expect(start()).toEqual([1, expect.stringContaining('the volume belongs to another node')]);
+});
+
+test('an earlier refusal cannot fail the plan that restores the key', () => {
+  expect(resources.filter(({ kind }) => kind === 'assert')).toEqual([]);
 });
 
 test('a node starts on a blank volume only once its key is restored', () => {
