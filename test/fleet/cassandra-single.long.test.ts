@@ -1,5 +1,5 @@
 import { type CassandraFleet, startCassandraFleet, type Version } from './harness/cassandra-fleet.ts';
-import { countRows, cql, createTable, insertRows, journalSays, operate, serverRuns } from './harness/cassandra-rows.ts';
+import { countRows, createTable, insertRows, journalSays, operate, serverRuns } from './harness/cassandra-rows.ts';
 import { out } from './harness/fleet.ts';
 
 /** A ring of one member, which grows at the end. Each test continues with the ring that the one before it left. */
@@ -20,7 +20,7 @@ const siteOf = ({ version = '5.0', members = ['db-1'], copies = 1, mode }: Shape
   cassandra.siteOf(
     version,
     ["members = ['db-1', 'db-2', 'db-3']", `members = ${JSON.stringify(members)}`],
-    ["'db-3': { labels: { server: 'c', rack: 'c' } },", ''],
+    ['java.on(members,', "java.on(members.length === 1 ? members : ['db-1', 'db-2', 'db-3'],"],
     ['replication: 3', `replication: ${copies}`],
     ['heap:', mode === undefined ? 'heap:' : `settings: { storage_compatibility_mode: '${mode}' }, heap:`],
   );
@@ -36,7 +36,7 @@ async function partitionsOn(name: string, table: string): Promise<number> {
 }
 
 beforeAll(async () => {
-  cassandra = await startCassandraFleet('4.1', ['db-1', 'db-2']);
+  cassandra = await startCassandraFleet('4.1');
   await apply({ version: '4.1' });
   await createTable(host(), 'app.t');
   await insertRows(host(), 'app.t', 300, 'ONE');
@@ -63,7 +63,7 @@ test('a rollback does not take 5.0 back to 4.1', async () => {
 test('a single member with a blank data disk does not found a new cluster, and a restore brings its rows back', async () => {
   const { fleet } = cassandra;
   await operate(fleet, 'backup', 'cassandra');
-  // The last test needs SSTables in the format that only 5.0 writes.
+  // The import test needs SSTables in the format that only 5.0 writes.
   await apply({ mode: 'NONE' });
   await createTable(host(), 'app.newer');
   await insertRows(host(), 'app.newer', 300, 'ONE');
@@ -97,17 +97,25 @@ test('an import fails if Cassandra skips its files, and loads every row once the
   expect(await countRows(host(), 'app.newer', 'ONE')).toBe(300);
 }, 600_000);
 
-test('growing the ring cleans up, and raising the replication fills the new replicas', async () => {
-  const members = ['db-1', 'db-2'];
-  await apply({ members, mode: 'NONE' });
+/** With one copy of each row, the members together hold each partition once. The estimates are within a few percent. */
+async function expectNoStaleRows(members: readonly string[]): Promise<void> {
   const held = await Promise.all(members.map((name) => partitionsOn(name, 'app.t')));
-  // The estimate is within a few percent. Without a cleanup, db-1 would still have all 300.
-  expect(Math.max(...held)).toBeLessThan(250);
+  expect(held.reduce((sum, count) => sum + count)).toBeLessThan(315);
   expect(await countRows(host(), 'app.t', 'ONE')).toBe(300);
+}
 
+test('growing the ring deletes the rows that a member no longer owns', async () => {
+  await apply({ members: ['db-1', 'db-2'], mode: 'NONE' });
+  await expectNoStaleRows(['db-1', 'db-2']);
+}, 900_000);
+
+test('a move deletes the rows that a member no longer owns', async () => {
+  await operate(cassandra.fleet, 'move', 'cassandra@db-2', 'db-3');
+  await expectNoStaleRows(['db-1', 'db-3']);
+}, 900_000);
+
+test('raising the replication fills the new replicas', async () => {
+  const members = ['db-1', 'db-3'];
   await apply({ members, copies: 2, mode: 'NONE' });
-  expect(await cql(host(), ["SELECT replication FROM system_schema.keyspaces WHERE keyspace_name = 'app'"])).toEqual([
-    expect.stringContaining('dc1=2'),
-  ]);
-  for (const name of members) expect(await partitionsOn(name, 'app.t')).toBeGreaterThan(280);
+  for (const name of members) expect(await partitionsOn(name, 'app.t')).toBeGreaterThan(285);
 }, 900_000);
