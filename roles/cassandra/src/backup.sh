@@ -80,7 +80,7 @@ pack() {
   cd "$data/data"
   # Names only, because Cassandra rewrites index summaries in place.
   [ "$(list_snapshot | cut -z -d ' ' -f 2- | cksum)" = "$(cut -z -d ' ' -f 2- "$held/files" | cksum)" ] ||
-    die "The snapshot $tag on $name has changed or was deleted since it was taken. Give up this backup and start another."
+    die "The snapshot $tag on $name has changed or was deleted since it was taken. Start another backup."
   verify_checksums "${2:-1}" "${3:-1}" ||
     die "$name has a corrupt SSTable, which no restore would accept. Run nodetool scrub and a repair there, then start another backup."
   need_room "$(dirname "$1")" "$(files "${2:-1}" "${3:-1}" | du -cb --files0-from=- | tail -n 1 | cut -f 1)"

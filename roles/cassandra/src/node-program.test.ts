@@ -128,6 +128,12 @@ echo >>${host.folder}/asked
     expect(told()).not.toContain('nodetool drain');
   });
 
+  test('is drained although another is down, if the operator allows downtime', () => {
+    host.write(NODE_SETTINGS, `${host.read(NODE_SETTINGS)}ROLECALL_ALLOW_DOWNTIME=1\n`);
+    host.says(NODETOOL, ring({ '10.0.0.1': 'DN', '10.0.0.2': 'UN' }), version('5.0.9'));
+    expect([run('out', '5.0.9').status, told().at(-1)]).toEqual([0, 'nodetool drain']);
+  });
+
   test('waits for a moment where another one has only just come back', () => {
     host.write(NODE_SETTINGS, `${host.read(NODE_SETTINGS)}patience=20\n`);
     const state = `$([ "$(grep -c status ${host.folder}/told)" -gt 1 ] && echo UN || echo DN)`;

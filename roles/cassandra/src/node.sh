@@ -252,7 +252,7 @@ out() {
   while :; do
     seen=$(states)
     down=$(printf '%s\n' "$seen" | awk -v own="$listed" '$2 != own && $1 != "UN" { print $2 " is " $1 }')
-    [ -n "$down" ] || break
+    if [ -z "$down" ] || [ "${ROLECALL_ALLOW_DOWNTIME:-}" = 1 ]; then break; fi
     [ "$(date +%s)" -lt "$end" ] || die "no second member is taken down beside one that is not up: $down"
     sleep 1
   done

@@ -26,3 +26,13 @@ export const LIST_KEYSPACES = [
   'sh',
   CQL,
 ] as const;
+
+/** A member that is drained, or has stopped after a disk error, still lists itself as up. It no longer accepts clients. */
+export const STATUS_IF_SERVING = [
+  'sh',
+  '-c',
+  'timeout 10 "$1" --ping && exec "$2" status',
+  'sh',
+  CQL,
+  NODETOOL,
+] as const;

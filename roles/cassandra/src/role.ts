@@ -26,7 +26,7 @@ import { exporter } from './metrics.ts';
 import { type Overrides, type Params, params } from './params.ts';
 import * as at from './places.ts';
 import * as text from './program-texts.ts';
-import { LIST_KEYSPACES, NODETOOL_MS, nodetool, task } from './programs.ts';
+import { LIST_KEYSPACES, NODETOOL_MS, nodetool, STATUS_IF_SERVING, task } from './programs.ts';
 import { rackdc, rackOf } from './racks.ts';
 import { decommission, move, replace, upgrade } from './recipes.ts';
 import { drill, restore } from './restore.ts';
@@ -251,7 +251,7 @@ export const cassandra = defineRole({
     ];
   },
   probe: ({ host }) =>
-    ask.command(nodetool('status'), {
+    ask.command(STATUS_IF_SERVING, {
       timeoutMs: NODETOOL_MS,
       until: (answer) => isUp(readRing(answer), host.address),
     }),
