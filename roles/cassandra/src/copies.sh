@@ -56,7 +56,8 @@ get_ready() {
   for wanted; do
     ! is_ready "$wanted" || continue
     if ! only_grows "$wanted"; then
-      [ "$members" -le 1 ] || /usr/local/bin/nodetool repair --full -pr "${wanted%=*}" ||
+      # All its ranges rather than the primary ones, because --limit may leave other members out.
+      [ "$members" -le 1 ] || /usr/local/bin/nodetool repair --full "${wanted%=*}" ||
         die "The repair of ${wanted%=*} on $name failed, so its replication was not changed. Check that all members are up."
       note cleanup-due "$wanted"
     fi

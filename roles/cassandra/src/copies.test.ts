@@ -33,6 +33,6 @@ describe('before the replication of a keyspace changes', () => {
     expect([run('get-ready-to-replicate', 'app=1'), run('ready-to-replicate', 'app=1')]).toEqual([1, 1]);
     host.says(NODETOOL);
     expect(run('get-ready-to-replicate', 'app=1')).toBe(0);
-    expect([due(), host.told().at(-1)]).toEqual([['app=1\n', 'app=1\n'], 'nodetool repair --full -pr app']);
+    expect([due(), host.told().at(-1)]).toEqual([['app=1\n', 'app=1\n'], 'nodetool repair --full app']);
   });
 });

@@ -2,7 +2,7 @@
 # The variables come from node.conf.
 # shellcheck disable=SC1091,SC2154
 # usage: cassandra-finish TASK    Completes a change of the ring or of a keyspace's replication. Safe to repeat.
-#   done    whether this member has nothing left to do
+#   done [KEYSPACE…]    whether this member has nothing left to do
 #   run     repairs what is due, then deletes the rows that this member no longer owns
 #
 # A replacement streams each range from one replica only, which may have missed writes, and a new replica of a keyspace is
@@ -12,6 +12,8 @@ set -eu
 data=/var/lib/cassandra
 # The other members at the last run, one address on each line.
 ring=$data/ring
+# The keyspaces with their replication at the last run.
+replication=$data/replication
 # Left by cassandra-node after a replacement, and by cassandra-copies as lines of KEYSPACE=COPIES.
 replaced=$data/repair-all-due repair_due=$data/repair-due cleanup_due=$data/cleanup-due
 
@@ -22,11 +24,30 @@ others() {
     die "Cannot list the members of the ring on $name. Check that Cassandra is running there."
   printf '%s\n' "$rows" | awk -F '\t' '$2 != "" { print $1 }' | sort
 }
+keyspaces() {
+  echo 'SELECT keyspace_name, replication FROM system_schema.keyspaces' | /usr/local/lib/rolecall/cassandra-cql --consistency ONE ||
+    die "Cannot list the keyspaces on $name. Check that Cassandra is running there."
+}
+# Keyspaces whose replication has changed without this member's knowledge, for example in an apply with --limit.
+altered() {
+  [ -e "$replication" ] || return 0
+  printf '%s\n' "$schema" | awk -F '\t' 'NR == FNR { was[$1] = $2; next }
+    $1 in was && was[$1] != $2 && $1 != "system_traces" && $1 != "system_distributed" { print $1 }' "$replication" -
+}
+# The data directory belongs to Cassandra, so root does not write through an existing name.
+save() {
+  rm -f "$1.part"
+  printf '%s\n' "$2" | dd of="$1.part" conv=excl,fsync status=none
+  mv -fT "$1.part" "$1"
+}
 
 is_done() {
   for due in "$replaced" "$repair_due" "$cleanup_due"; do [ ! -e "$due" ] || return 1; done
   now=$(others)
-  [ -e "$ring" ] && [ "$now" = "$(cat "$ring")" ]
+  schema=$(keyspaces)
+  # A keyspace of the site must be recorded before its replication changes.
+  for keyspace; do grep -qs "^$keyspace	" "$replication" || return 1; done
+  [ -e "$ring" ] && [ "$now" = "$(cat "$ring")" ] && [ -z "$(altered)" ]
 }
 
 await_whole() {
@@ -45,27 +66,24 @@ has_grown() { [ ! -e "$ring" ] || printf '%s\n' "$now" | grep -qvxFf "$ring"; }
 run() {
   await_whole
   now=$(others)
+  schema=$(keyspaces)
   if [ -e "$replaced" ]; then
     repair
     rm -f "$replaced"
   fi
-  if [ -e "$repair_due" ]; then
-    # Every member has the same list, so the primary ranges add up to the whole ring.
-    keyspaces=$(cut -d = -f 1 "$repair_due" | sort -u)
-    for keyspace in $keyspaces; do repair -pr "$keyspace"; done
-    rm -f "$repair_due"
-  fi
+  # Every member repairs the same keyspaces, so the primary ranges add up to the whole ring.
+  for keyspace in $({ altered; [ ! -e "$repair_due" ] || cut -d = -f 1 "$repair_due"; } | sort -u); do repair -pr "$keyspace"; done
+  save "$replication" "$schema"
+  rm -f "$repair_due"
   if [ -n "$now" ] && { [ -e "$cleanup_due" ] || has_grown; }; then
     tool cleanup || die "The cleanup on $name failed, so deleted rows may return later. Check the free disk space, then run the command again."
   fi
-  rm -f "$ring.part"
-  printf '%s\n' "$now" | dd of="$ring.part" conv=excl,fsync status=none
-  mv -fT "$ring.part" "$ring"
+  save "$ring" "$now"
   rm -f "$cleanup_due"
 }
 
 case "${1:-}" in
-  done) is_done ;;
+  done) shift && is_done "$@" ;;
   run) run ;;
   *) die "usage: cassandra-finish TASK, see $0" ;;
 esac

@@ -3,13 +3,18 @@ import { FINISH_PROGRAM } from './program-texts.ts';
 import { HostFolder } from './testing/host-folder.ts';
 
 let host: HostFolder;
-const run = (task: string) => host.run(FINISH_PROGRAM, task).status;
+const run = (...args: readonly string[]) => host.run(FINISH_PROGRAM, ...args).status;
 const work = () => host.told().filter((line) => line.startsWith('nodetool'));
-const peersAre = (...addresses: readonly string[]) => host.program(CQL, `printf '%s\\t1 2\\n' ${addresses.join(' ')}`);
+const peersAre = (...addresses: readonly string[]) =>
+  host.program(
+    CQL,
+    `if grep -q keyspaces; then cat ${host.folder}/schema; else printf '%s\\t1 2\\n' ${addresses.join(' ')}; fi`,
+  );
 
 beforeEach(() => {
   host = new HostFolder();
   host.program(NODE, ':');
+  host.write('schema', 'app\tdc1=1\n');
   host.write(`${DATA}/ring`, '10.0.0.1\n10.0.0.3\n');
   peersAre('10.0.0.3', '10.0.0.1');
 });
@@ -45,4 +50,11 @@ test('a member that cannot list the ring is not done', () => {
   host.write(`${DATA}/ring`, '\n');
   host.program(CQL, 'exit 1');
   expect([run('done'), run('run')]).toEqual([1, 1]);
+});
+
+test('a member repairs a keyspace whose replication was changed in a run that left it out', () => {
+  expect([run('done', 'app'), run('run'), run('done', 'app'), work()]).toEqual([1, 0, 0, []]);
+  host.write('schema', 'app\tdc1=3\nnew\tdc1=3\n');
+  expect([run('done', 'app'), run('run'), run('done', 'app')]).toEqual([1, 0, 0]);
+  expect(work()).toEqual(['nodetool repair --full -pr app']);
 });

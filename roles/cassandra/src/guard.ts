@@ -17,11 +17,14 @@ interface Member {
 const advice = ({ use, host }: Member): string =>
   `If a disk is missing, mount it. If the data is lost or out of date, run: controller replace ${use}@${host.name}. ` +
   `If no other member has the data, move everything in ${DATA} away and restore a backup. ` +
+  'If you accept older data instead, run nodetool repair --full afterwards. ' +
   'If another host has replaced this one, leave it stopped.';
 
-/** A `replace` line that was left in the site must not weaken the guard of a member that is up. */
+/** A `replace` line that was left in the site must not weaken the guard of a member that is up, or of a ring that is down. */
 const isBeingReplaced = ({ host: { name }, params, decided }: Member): boolean =>
-  params.replace[name] !== undefined && (!decided.members.includes(name) || decided.down.includes(name));
+  decided.alive &&
+  params.replace[name] !== undefined &&
+  (!decided.members.includes(name) || decided.down.includes(name));
 
 /** The start guard of one member, with the commands through which an apply or a recipe may overrule it. */
 export function guardOf(member: Member): Pick<StartGuard, 'before' | 'after'> {
@@ -36,9 +39,10 @@ export function guardOf(member: Member): Pick<StartGuard, 'before' | 'after'> {
     advice: advice(member),
     reset: replacing || member.params.restoring === true,
   });
+  const scope = member.params.rebuilding === true ? ['--always'] : [];
   const setAside: Declared = command('set aside data that Cassandra must not use', {
-    argv: membershipTask('set-aside'),
-    unless: membershipTask('nothing-to-set-aside'),
+    argv: membershipTask('set-aside', ...scope),
+    unless: membershipTask('nothing-to-set-aside', ...scope),
     timeoutMs: SET_ASIDE_MS,
     onInterrupted: 'rerun',
   });

@@ -11,8 +11,10 @@ const holds = (argv: readonly string[]): Asked<unknown> =>
   ask.command(argv, { group: ACCOUNT, timeoutMs: NODETOOL_MS });
 
 /** The repair and cleanup that a member owes after a change of the ring, for a job or a step of a recipe. */
-export const finishing = (): { readonly done: Asked<unknown>; readonly run: readonly Declared<'command'>[] } => ({
-  done: holds([FINISH, 'done']),
+export const finishing = (
+  keyspaces: readonly string[] = [],
+): { readonly done: Asked<unknown>; readonly run: readonly Declared<'command'>[] } => ({
+  done: holds([FINISH, 'done', ...keyspaces]),
   run: [act.command([FINISH, 'run'], { name: 'repair and clean up after a change of the ring', deadline: WHOLE_DATA })],
 });
 
@@ -40,7 +42,11 @@ export function jobs({ params, peers }: { readonly params: Params; readonly peer
       run: [act.command(task('replicate', ...wanted), { deadline: '30m' })],
     }),
     ...peers.map(({ name }, index) =>
-      check(`repair-and-cleanup-${index + 1}`, { on: { host: name }, lock: 'topology', ...finishing() }),
+      check(`repair-and-cleanup-${index + 1}`, {
+        on: { host: name },
+        lock: 'topology',
+        ...finishing(Object.keys(params.keyspaces)),
+      }),
     ),
   ];
 }

@@ -5,13 +5,15 @@
 #   has-data          whether this member's data is on disk
 #   ask               whether the ring still counts this member: 0 yes, 10 no, 75 wait, 1 start without proof
 #   allow-start, start-allowed    lets the member start within 15 minutes although no other member answers
-#   set-aside, nothing-to-set-aside    moves data that must not be used out of the way of a replacement
+#   set-aside, nothing-to-set-aside [--always]    moves data that must not be used out of the way of a replacement.
+#                     With --always, that is any data of a stopped member, unless an unfinished replacement wrote it.
 #
 # Cassandra gives a token to whichever claimant started last, so a replaced host that starts takes its tokens back from
 # its successor. A member therefore starts only once another member has confirmed it.
 set -eu
 . /etc/cassandra/node.conf
 data=/var/lib/cassandra allowed=/run/cassandra-start-allowed guard=/usr/local/sbin/rolecall-guard-cassandra
+scope=${2:-}
 UNPROVEN=1 REMOVED=10 WAIT=75
 
 die() { echo "$*" >&2; exit 1; }
@@ -54,6 +56,7 @@ is_unusable() {
   [ -e "$data/member" ] || [ ! -e "$guard" ] || "$guard" check 2>/dev/null || return 0
   [ -e "$data/member" ] || return 1
   ! systemctl is-active --quiet cassandra || return 1
+  [ "$scope" != --always ] || [ -e "$data/repair-all-due" ] || return 0
   ! has_data || { [ -e "$guard" ] && ! "$guard" check 2>/dev/null; } || [ -n "$(/usr/local/lib/rolecall/cassandra-graces away)" ]
 }
 # Nothing is deleted. The marker goes last, so an interrupted run is picked up again.

@@ -8,7 +8,7 @@ import { MEMBERSHIP_PROGRAM } from './program-texts.ts';
 import { HostFolder } from './testing/host-folder.ts';
 
 let host: HostFolder;
-const run = (task: string) => host.run(MEMBERSHIP_PROGRAM, task).status;
+const run = (...args: readonly string[]) => host.run(MEMBERSHIP_PROGRAM, ...args).status;
 const LISTS_IT = "printf '10.0.0.2\\t-5 7\\n'";
 const SILENT = 'exit 1';
 const peersSay = (first: string, third: string) =>
@@ -66,6 +66,13 @@ describe('a replacement', () => {
 
   test('leaves intact data where it is', () => {
     expect([run('nothing-to-set-aside'), run('set-aside'), aside(), run('has-data')]).toEqual([0, 0, [], 0]);
+  });
+
+  test('of a member by itself sets aside intact data, unless the replacement wrote it', () => {
+    host.write(`${DATA}/repair-all-due`, '');
+    expect(run('nothing-to-set-aside', '--always')).toBe(0);
+    rmSync(host.inside(`${DATA}/repair-all-due`));
+    expect([run('set-aside', '--always'), run('has-data'), run('nothing-to-set-aside', '--always')]).toEqual([0, 1, 0]);
   });
 
   test('sets aside data that the guard refuses, and deletes none of it', () => {

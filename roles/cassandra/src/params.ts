@@ -81,6 +81,8 @@ export type Params = z.output<typeof params>;
 export interface Overrides {
   /** The data comes from a backup, so the start guard forgets what the host had before. */
   readonly restoring?: true;
+  /** The member replaces itself, so its data is set aside even if it looks intact. */
+  readonly rebuilding?: true;
   /** The address of a member that is about to leave, for a successor that has no other seed. */
   readonly extraSeed?: string;
 }

@@ -13,7 +13,10 @@ export const backupTask = (...words: readonly string[]): readonly [string, ...st
 export const proveTask = (...words: readonly string[]): readonly [string, ...string[]] => [PROVE, ...words];
 
 /** The arguments that run a task of `membership.sh`. */
-export const membershipTask = (name: string): readonly [string, ...string[]] => [MEMBERSHIP_CHECK, name];
+export const membershipTask = (...args: readonly string[]): readonly [string, ...string[]] => [
+  MEMBERSHIP_CHECK,
+  ...args,
+];
 
 /** Asks the server of the host. */
 export const nodetool = (word: string): readonly [string, ...string[]] => [NODETOOL, word];

@@ -119,6 +119,7 @@ export function replace(context: Context & Exchange): Recipe {
   if (staying.length === 0) {
     throw new RoleError('bad_params', 'the only member of a cluster cannot be replaced: there is no other copy');
   }
+  const overrides: Overrides = coming.name === leaving.name ? { rebuilding: true } : {};
   return {
     notes: lostRows(context),
     steps: [
@@ -135,7 +136,7 @@ export function replace(context: Context & Exchange): Recipe {
       }),
       hasJava(coming, context),
       step.apply(`let ${coming.name} take the place of ${leaving.name}`, coming, {
-        params: { replace: { [coming.name]: leaving.address } },
+        params: { replace: { [coming.name]: leaving.address }, ...overrides },
         noReturn: `${coming.name} owns what ${leaving.name} owned; what that still has counts for nothing`,
       }),
       ...settle(staying, [...staying, coming]),

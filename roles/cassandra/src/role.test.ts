@@ -58,6 +58,7 @@ describe('the role cassandra', () => {
     const replace = params({ replace: { 'db-3': '10.0.0.3' } });
     expect([isGuarded({}), isGuarded({ params: replace })]).toEqual([true, true]);
     expect(isGuarded({ params: replace, decided: { ...running, down: ['db-3'] } })).toBe(false);
+    expect(isGuarded({ params: replace, decided: { ...running, down: hosts, alive: false } })).toBe(true);
     expect(isGuarded({ params: { ...params(), restoring: true } })).toBe(false);
   });
 
