@@ -1,29 +1,31 @@
 import { globSync } from 'node:fs';
 import type { TrialCluster } from './faults/cluster.ts';
 import { applySite, succeed } from './harness/commands.ts';
-import { during, out, until } from './harness/fleet.ts';
+import { during, out } from './harness/fleet.ts';
 import { redisClient } from './harness/redis-client.ts';
 import { addressesOf, healthy, keysOn, primaryOf, startRedis } from './harness/redis-cluster.ts';
-import { ask, fill, isCopyWatched, LOGIN, SERVER, slowCopies } from './harness/redis-direct.ts';
+import { ask, fill, isCopyWatched, LOGIN, SENTINEL, SERVER, slowCopies } from './harness/redis-direct.ts';
 import { expectSafe, underLoad } from './harness/under-load.ts';
 
 /** The cluster comes about by growing, with a fault. Every test leaves it healthy. More cases: redis-data-loss.long.test.ts. */
 const KEYS = 10_000;
 let cluster: TrialCluster;
+let failover: string;
 let keysAfterGrowing: readonly number[];
 
-/** Stalls the only member with data until its sentinel has tried to fail over to the replica that has none yet. */
-async function stallFirstCopy(growing: Promise<unknown>): Promise<void> {
+/**
+ * Stalls the only member with data while a replica has none yet, and returns what its sentinel says to a failover. A
+ * forced one picks its replica as any other does, and needs no election, which two sentinels may split.
+ */
+async function stallFirstCopy(growing: Promise<unknown>): Promise<string> {
   const h1 = cluster.fleet.host('h1');
   await during(growing, 'a sentinel watches the first copy', () => isCopyWatched(h1.address));
   await out(h1, 'systemctl', 'kill', '--signal=STOP', 'redis-server');
-  await until('a sentinel has tried a failover', async () => {
-    const logs = cluster.fleet.lab.hosts.map((host) => host.exec(['cat', '/var/log/redis/redis-sentinel.log']));
-    return (await Promise.all(logs)).some(({ stdout }) => /-failover-abort-no-good-slave|\+switch-master/.test(stdout));
-  });
+  const reply = await ask(h1.address, SENTINEL, 'SENTINEL', 'FAILOVER', 'main').catch(String);
   await out(h1, 'systemctl', 'kill', '--signal=CONT', 'redis-server');
   await slowCopies(h1.address, 0);
   await ask(h1.address, SERVER, 'CLIENT', 'KILL', 'TYPE', 'replica');
+  return reply;
 }
 
 beforeAll(async () => {
@@ -33,7 +35,7 @@ beforeAll(async () => {
   await slowCopies(address, 600);
   await cluster.edit({ members: ['h1', await cluster.addHost(), await cluster.addHost()] });
   const growing = applySite(cluster.fleet, cluster.site);
-  await stallFirstCopy(growing);
+  failover = await stallFirstCopy(growing);
   await growing;
   await healthy(cluster);
   keysAfterGrowing = await keysOn(cluster);
@@ -44,6 +46,7 @@ afterAll(async () => {
 }, 120_000);
 
 test('a replica without its first copy is not promoted when the primary stalls', () => {
+  expect(failover).toContain('NOGOODSLAVE');
   expect(keysAfterGrowing).toEqual([KEYS, KEYS, KEYS]);
 });
 

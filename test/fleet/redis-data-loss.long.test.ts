@@ -85,10 +85,15 @@ describe('a single server', () => {
     expect(await keysOn(cluster)).toEqual([KEYS]);
   }, 600_000);
 
-  test('is not created again on a rebuilt host', async () => {
+  test('is not created again on a rebuilt host, unless that has the old data disk', async () => {
+    await out(h1(), 'systemctl', 'stop', 'redis-server');
+    const data = await out(h1(), 'sh', '-c', 'tar -cz -C /var/lib/redis . | base64 -w0');
     await cluster.rebuild('h1');
     expect(await controller('apply', cluster.site, '-y')).toEqual(fails(/has run before, but there is no data on h1/));
     await expect(ask(h1().address, SERVER, 'PING')).rejects.toThrow('ECONNREFUSED');
+    await h1().exec(['tar', '-xz', '-C', '/var/lib/redis'], { input: Buffer.from(data, 'base64') });
+    await applySite(cluster.fleet, cluster.site);
+    expect(await keysOn(cluster)).toEqual([KEYS]);
   }, 600_000);
 });
 

@@ -196,6 +196,11 @@ test('no resource of the guard restarts a service', () => {
   expect(services.map(({ params }) => params)).toEqual([{ name: 'rolecall-guard-db', enabled: true, running: true }]);
 });
 
+test('the resources point to the line that asked for the guard', () => {
+  const { before, after } = startGuard(input());
+  expect(new Set([...before, after].map(({ source }) => source.file))).toEqual(new Set([import.meta.filename]));
+});
+
 test.each<[Partial<StartGuardInput>, string]>([
   [{ name: 'My DB' }, '`name` must start with a letter'],
   [{ unit: 'db' }, '`unit` must end with ".service"'],

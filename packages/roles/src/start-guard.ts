@@ -1,4 +1,4 @@
-import type { Declared } from './declared.ts';
+import { type Declared, declare } from './declared.ts';
 import { RoleError } from './error.ts';
 import { START_GUARD } from './generated/programs.ts';
 import { assert, command, file, service, unit } from './kinds.ts';
@@ -128,10 +128,9 @@ WantedBy=multi-user.target
  */
 export function startGuard(input: StartGuardInput): StartGuard {
   const { name, advice, reset = false } = input;
+  const source = placeOf(startGuard);
   const problem = validate(input);
-  if (problem !== undefined) {
-    throw new RoleError('bad_role', `start guard ${name}: ${problem}`, { at: placeOf(startGuard) });
-  }
+  if (problem !== undefined) throw new RoleError('bad_role', `start guard ${name}: ${problem}`, { at: source });
   const watcher = `rolecall-guard-${name}`;
   const program = `/usr/local/sbin/${watcher}`;
   const record = `${RECORDS}/${name}`;
@@ -147,6 +146,8 @@ export function startGuard(input: StartGuardInput): StartGuard {
     command: ['sh', '-c', 'test ! -e "$1" || exec "$1" check', 'sh', program],
     hint: `${advice} To accept the data that is there now, run on the host: ${program} reset`,
   });
+  // A plan points to the role that asked for the guard.
+  const atCaller = (resource: Declared): Declared => declare({ ...resource, source });
   return {
     program,
     before: [
@@ -156,11 +157,13 @@ export function startGuard(input: StartGuardInput): StartGuard {
       unit(input.unit, { dropIn: 'start-guard', content: dropIn(input, program) }),
       unit(`${watcher}.service`, { content: watcherUnit(name, program) }),
       service(watcher, { enabled: true, running: true }),
-    ],
-    after: command(`record ${name} in its start guard`, {
-      argv: [program, 'record'],
-      runOn: [script, forget],
-      onInterrupted: 'rerun',
-    }),
+    ].map(atCaller),
+    after: atCaller(
+      command(`record ${name} in its start guard`, {
+        argv: [program, 'record'],
+        runOn: [script, forget],
+        onInterrupted: 'rerun',
+      }),
+    ),
   };
 }

@@ -5,8 +5,13 @@ import { dataAddress } from './taking-over.ts';
 
 type Asked = View & { readonly answers: Observed };
 
-const joining = ({ found }: Observed): ReadonlySet<string> =>
-  new Set(valuesByHost(found).flatMap(([host, { joining }]) => (joining ? [host] : [])));
+/** The connected hosts that show no sign of being a member: neither its files nor a sentinel. */
+const joining = ({ found = {}, primary }: Observed): ReadonlySet<string> =>
+  new Set(
+    Object.entries(found).flatMap(([host, answer]) =>
+      (answer.is !== 'value' || answer.value.joining) && primary[host]?.is !== 'value' ? [host] : [],
+    ),
+  );
 
 /** A rebuilt host that the sentinels still name would be set up as an empty primary, and its replicas would copy that. */
 export function refuseRebuiltPrimary({ peers, answers }: Asked, primary: string | undefined): void {

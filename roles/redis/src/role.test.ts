@@ -160,7 +160,8 @@ describe('the role redis', () => {
       expect(service?.restartOn).not.toContain('certificate:/etc/redis-tls/member.crt');
     }
     const asked = call({ call: 'observe', ...cluster, params: secured, host: 'db-2' }) as Record<string, unknown>;
-    for (const question of Object.values(asked)) expect(question).toMatchObject({ ask: 'command', group: 'redis' });
+    const { found: _, ...ofRedis } = asked;
+    for (const question of Object.values(ofRedis)) expect(question).toMatchObject({ ask: 'command', group: 'redis' });
     expect(found(resources('db-2'), 'file:/etc/redis/redis.conf')?.keys).not.toHaveProperty('tls-port');
   });
 
@@ -198,7 +199,7 @@ describe('the role redis', () => {
     const asked = { ask: 'redis', password, timeoutMs: 5_000 };
     const questions = (more: object) => call({ call: 'observe', ...cluster, host: 'db-1', ...more });
     const always = {
-      found: expect.objectContaining({ ask: 'command', group: 'redis' }),
+      found: expect.objectContaining({ ask: 'command', reads: 'everything' }),
       primary: { ...asked, words: ['SENTINEL', 'GET-MASTER-ADDR-BY-NAME', 'main'], port: 26_379 },
       watched: { ...asked, words: ['SENTINEL', 'MASTERS'], port: 26_379 },
       server: { ...asked, words: ['INFO'], port: 6379 },

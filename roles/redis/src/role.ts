@@ -60,7 +60,7 @@ export const redis = defineRole({
     server: ({ params }) => asks('server', ['INFO'], params, readServer),
     found: ({ record }) =>
       ask.command(['sh', '-c', LOOK, 'look', ...(record?.formed === true ? ['joining'] : [])], {
-        group: ACCOUNT,
+        // No group: a rebuilt host lacks Redis's, and may still have its data disk.
         reads: 'everything',
         timeoutMs: LOOK_MS,
         parse: readFound,

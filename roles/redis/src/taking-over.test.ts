@@ -158,6 +158,21 @@ test('a host that joins is refused while a server of its own has keys there, and
   }
 });
 
+describe('rebuilt hosts', () => {
+  const replica = { primary: '10.0.0.1', watched: { sentinels: 2, others: [] }, server: { role: 'slave', keys: 5 } };
+  const rebuilt = { found: { joining: true as const, left: true } };
+
+  test.each([rebuilt, undefined])('one that the sentinels still name as primary is refused', (first) => {
+    expect(() => decided(observed(first, replica, replica), {}, formed)).toThrow(/still name db-1 as primary/);
+  });
+
+  test('a cluster is not created again without data, and starts from a disk that has some', () => {
+    expect(() => decided(observed(rebuilt, rebuilt, rebuilt), {}, formed)).toThrow(/no data on db-1, db-2, db-3/);
+    const kept = { found: { ...rebuilt.found, written: 1 } };
+    expect(decided(observed(rebuilt, kept, rebuilt), {}, formed)).toMatchObject({ primary: '10.0.0.2', rebuilt: true });
+  });
+});
+
 test('a cluster that shrinks to one server misses nobody who is about to leave', () => {
   const last = { primary: '10.0.0.1', watched: { sentinels: 2, others: [] }, server: { keys: 5 } };
   const one = { peers: peers.slice(0, 1), record: formed, wanted: { quorum: 1, minReplicas: 0 } };

@@ -42,7 +42,7 @@ export const subject: Subject = {
     const counts = `slaves=${members.length - 1},sentinels=${members.length}`;
     const isHealthy =
       primaries.length === 1 &&
-      primaries[0]?.match(/state=online/g)?.length === members.length - 1 &&
+      (primaries[0]?.match(/state=online/g) ?? []).length === members.length - 1 &&
       replication.every((info) => !/^slave_priority:0/m.test(info)) &&
       sentinels.every((info) => info.includes('status=ok') && info.includes(counts));
     return isHealthy || [...replication, ...sentinels].join('\n');
