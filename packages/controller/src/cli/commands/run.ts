@@ -23,10 +23,14 @@ export const define: Define = (command, context) => {
     .option('--timeout <duration>', 'stop it after this time', '10min')
     .option('--jsonl', 'print each event as a line of JSON')
     .passThroughOptions()
-    .action(async (where: string, words: readonly string[], options: Options) => {
-      // Options are passed through from the first word on, and so is the -- before it.
-      const argv = words[0] === '--' ? words.slice(1) : words;
-      process.exitCode = await runOnHosts(context, where, argv, options);
+    .action(async (where: string, words: readonly string[]) => {
+      // Commander stops reading options at the hosts. More may follow them, up to -- or the program.
+      const { operands: argv, unknown } = command.parseOptions([...words]);
+      if (argv.length === 0) {
+        const problem = unknown.length > 0 ? `unknown option ${unknown[0]}` : 'the program to run is missing';
+        throw new ControllerError('usage', problem, { hint: 'controller run HOSTS [OPTIONS] -- PROGRAM [ARGUMENTS]' });
+      }
+      process.exitCode = await runOnHosts(context, where, argv, command.opts<Options>());
     });
 };
 
