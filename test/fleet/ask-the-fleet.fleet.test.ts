@@ -138,6 +138,34 @@ test('hosts are grouped by a fact, and run commands chosen by a package', async 
   expect(stdout).toContain('web-1');
 });
 
+test('a version from an advisory is compared without the epoch that Debian adds', async () => {
+  expect(await out(fleet.host('web-1'), 'dpkg-query', '-W', 'zlib1g')).toMatch(/\t1:1\./);
+  expect(await ask('package.zlib1g < 2.0 and mem.total < 64tb', '--count')).toBe('2\n');
+});
+
+test('a host whose fact cannot be compared is named, and the exit status says so', async () => {
+  await fleet.host('web-2').writeFile('/etc/rolecall/facts.d/broken.json', '{');
+  await out(fleet.host('web-2'), 'touch', '/var/lib/dpkg/status');
+  await until('it is unknown', async () => (await fleet.cli(['query', 'local.broken.size > 1'])).exitCode === 8);
+  for (const words of [
+    ['query', 'local.broken.size > 1'],
+    ['run', 'local.broken.size > 1', '--', 'true'],
+  ]) {
+    expect(await fleet.cli(words)).toMatchObject({ exitCode: 8, stderr: expect.stringContaining('web-2') });
+  }
+});
+
+test('options of run may follow the hosts, and those after the program are its own', async () => {
+  const run = (...words: readonly string[]) => fleet.cli(['run', 'web-1', ...words]);
+  expect(await run('--timeout', '1s', '--', 'sleep', '600')).toMatchObject({ exitCode: 4 });
+  expect(await run('--timeout', '5min', '--', 'echo', 'a')).toMatchObject({ exitCode: 0, stdout: 'web-1 | a\n' });
+  expect(await run('echo', '--tty', '--', 'b')).toMatchObject({ exitCode: 0, stdout: 'web-1 | --tty -- b\n' });
+  expect(await run('--timout', '5s', '--', 'true')).toMatchObject({
+    exitCode: 1,
+    stderr: expect.stringContaining('--timout'),
+  });
+});
+
 test('a fact that does not exist is an error with the nearest one, and not nothing', async () => {
   await expect(ask('*', '--select', 'os.codname')).rejects.toThrow(/there is no fact "os\.codname"(.|\n)*os\.codename/);
 });

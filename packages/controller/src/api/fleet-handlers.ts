@@ -4,7 +4,7 @@ import type { Handlers } from '../contract/handler.ts';
 import { ControllerError } from '../error.ts';
 import { rowOf } from '../hosts/row.ts';
 import { checkPath } from '../query/check-paths.ts';
-import { selected, selectHosts, viewHosts } from '../query/select.ts';
+import { classifyHosts, selected, selectHosts, viewHosts } from '../query/select.ts';
 import { certificateEnds } from '../store/certificates.ts';
 import { commit } from '../store/commit.ts';
 import { detailsOf } from '../store/details.ts';
@@ -63,12 +63,18 @@ export const fleetHandlers = (
         return { host, at: stored.at, facts: { ...detailsOf(database, host), ...stored.facts } };
       throw new ControllerError('no_facts', `${host} has not said anything about itself yet`);
     },
-    query: ({ where, select }, { reach }) => {
+    query: ({ where, select, withUnknown }, { reach }) => {
       for (const path of select) checkPath(path);
-      return selectHosts(database, hub.isLinked, where, undefined, reach).map((view) => ({
-        host: view.host.name,
-        values: Object.fromEntries(select.map((path) => [path, selected(view, path)])),
-      }));
+      const { fitting, unknown } = withUnknown
+        ? classifyHosts(database, hub.isLinked, where, reach)
+        : { fitting: selectHosts(database, hub.isLinked, where, undefined, reach), unknown: [] };
+      return [
+        ...fitting.map((view) => ({
+          host: view.host.name,
+          values: Object.fromEntries(select.map((path) => [path, selected(view, path)])),
+        })),
+        ...unknown.map((host) => ({ host, values: {}, unknown: true as const })),
+      ];
     },
     'command.run': (input, caller) => commands.run(input, caller),
   };

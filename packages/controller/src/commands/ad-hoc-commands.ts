@@ -3,6 +3,7 @@ import type { CommandEvent, HostName, Input, OutputChunk, Report } from '@roleca
 import type { Caller } from '../contract/handler.ts';
 import type { HubListener } from '../contract/hub.ts';
 import type { Services } from '../contract/services.ts';
+import { classifyHosts } from '../query/select.ts';
 import type { Secrets } from '../secrets/secrets.ts';
 import { commit, commitTogether } from '../store/commit.ts';
 
@@ -11,7 +12,7 @@ const GRACE_MS = 60_000;
 /** Events that nobody has read; a reader that is slower than this loses output, and reads it with `runs logs` or not at all. */
 const MAX_WAITING = 10_000;
 
-interface Parts extends Pick<Services, 'audit' | 'database' | 'hub' | 'selectHosts'> {
+interface Parts extends Pick<Services, 'audit' | 'database' | 'hub'> {
   readonly secrets: Pick<Secrets, 'hide'>;
 }
 
@@ -26,12 +27,16 @@ export class AdHocCommands implements HubListener {
   }
 
   async *run(input: Input<'command.run'>, { operator, reach, signal }: Caller): AsyncIterable<CommandEvent> {
-    const { audit, secrets, selectHosts } = this.#parts;
-    const hosts = selectHosts(input.where);
+    const { audit, secrets, database, hub } = this.#parts;
+    const { fitting, unknown } = classifyHosts(database, hub.isLinked, input.where);
+    const hosts = fitting.map(({ host }) => host.name);
     reach?.check(hosts);
     // Whoever types a secret into a command shows it to the host's processes; here at least it stays unknown.
     const words = secrets.hide(input.argv.join(' '));
     audit.record({ operator, verb: 'command.run', subject: `${hosts.join(',')}: ${words}` });
+    for (const host of unknown.filter((name) => reach?.has(name) ?? true)) {
+      yield { is: 'unreachable', host, reason: 'it has not reported a fact that decides whether it matches' };
+    }
     yield* this.on(hosts, input, { operator, signal, shown: input.argv.map((word) => secrets.hide(word)) });
   }
 

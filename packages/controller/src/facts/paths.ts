@@ -3,6 +3,8 @@ import { z } from 'zod';
 
 /** The part of a JSON schema that leads to paths. */
 interface Shape {
+  readonly type?: string;
+  readonly enum?: readonly string[];
   readonly properties?: Readonly<Record<string, Shape>>;
   readonly items?: Shape;
   readonly anyOf?: readonly Shape[];
@@ -50,6 +52,19 @@ function listsIn(shape: Shape, path: string): readonly string[] {
     ),
   ];
 }
+
+/** The schemas that a value can have: those of a list's elements and of each alternative. */
+const alternatives = (shape: Shape): readonly Shape[] =>
+  shape.anyOf?.flatMap(alternatives) ?? (shape.items === undefined ? [shape] : alternatives(shape.items));
+
+/** Returns the schema of the values at a path, or undefined if it is not a fact of the agent's. */
+export const schemaOf = (path: string): Shape | undefined =>
+  path
+    .split('.')
+    .reduce<readonly Shape[]>(
+      (shapes, name) => shapes.flatMap(({ properties }) => (properties?.[name] ? alternatives(properties[name]) : [])),
+      SHAPES,
+    )[0];
 
 /** The known path that is least different from this one. */
 export const nearestPath = (path: string): string => nearestFirst([...knownPaths], path)[0] ?? 'host';

@@ -65,6 +65,7 @@ test('a host leaves the answer when it does not fit any longer, and of one that 
   await next(pieces);
   const { value } = await pieces.next();
   expect(value).toMatchObject({ is: 'fit', hosts: [{ name: 'db-1', values: { 'os.codename': 'bookworm' } }] });
+  expect(await next(pieces)).toEqual(['unknown', 'web-1']);
   expect(await next(pieces)).toBe('whole');
   say('db-2', 'bookworm');
   expect(await next(pieces)).toEqual(['fit', 'db-2']);

@@ -22,7 +22,9 @@ export function fittingRows(
   const [first] = rows;
   const missing = condition === undefined || first === undefined ? undefined : missingIn(first, condition);
   if (missing !== undefined) return { is: 'unknown', reason: missing };
-  const fitting = condition === undefined ? rows : rows.filter((row) => evaluate(condition, () => row) === true);
+  const verdicts = rows.map((row) => condition === undefined || evaluate(condition, () => row));
+  if (verdicts.includes(undefined)) return { is: 'unknown', reason: 'a value of --where does not suit its field' };
+  const fitting = rows.filter((_, index) => verdicts[index]);
   if (fitting.length === 0) {
     return cut
       ? { is: 'unknown', reason: 'it has more than one answer takes, and nothing in its beginning fits' }

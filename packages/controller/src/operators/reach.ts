@@ -5,7 +5,7 @@ import { evaluate } from '../query/evaluate.ts';
 import type { Expression } from '../query/expression.ts';
 import { leavesIn } from '../query/leaves-in.ts';
 import type { Reach } from '../query/reach.ts';
-import { checkedQuery } from '../query/select.ts';
+import { checkedQuery, untypedQuery } from '../query/select.ts';
 import type { Database } from '../store/database.ts';
 import { listHosts } from '../store/hosts.ts';
 
@@ -61,7 +61,8 @@ function fitsAny(grants: readonly Grant[]): ((host: string, labels: Labels) => b
   const expressions: Expression[] = [];
   for (const { where } of grants) {
     if (where === undefined) return undefined;
-    expressions.push(checkedQuery(where));
+    // A stored grant must keep its meaning, also if it has a value that would be refused today.
+    expressions.push(untypedQuery(where));
   }
   return (host, labels) =>
     expressions.some((expression) => evaluate(expression, (path) => documentOf(host, labels, path)) === true);

@@ -8,6 +8,29 @@ export function orderOfVersions(a: string, b: string): number {
   );
 }
 
+/** What Debian appends to an upstream version after it has removed files from the source. */
+const REPACKED = /[.+~](dfsg|ds|repack)[\d.]*$/;
+
+/** Returns the version that upstream released. `2.0+really1.9` is Debian's way to go back to 1.9. */
+const releasedOf = (upstream: string): string => upstream.replace(/^.*[.+~]really[.+]?/, '').replace(REPACKED, '');
+
+/** Orders an installed version and one that somebody typed. What was not typed, such as an epoch or a revision, is not compared. */
+export function orderAsTyped(installed: string, typed: string): number {
+  const [left, right] = [partsOf(installed), partsOf(typed)];
+  const isUpstreams = right.revision === '' && releasedOf(right.upstream) === right.upstream;
+  return (
+    (/^\d+:/.test(typed) ? left.epoch - right.epoch : 0) ||
+    orderOfParts(isUpstreams ? releasedOf(left.upstream) : left.upstream, right.upstream) ||
+    (right.revision === '' ? 0 : orderOfParts(left.revision, right.revision))
+  );
+}
+
+/** The ways in which people write an installed version: whole, and without its epoch or revision. */
+export function spellingsOf(installed: string): readonly string[] {
+  const { upstream } = partsOf(installed);
+  return [installed, installed.replace(/^\d+:/, ''), installed.replace(/-[^-]*$/, ''), upstream, releasedOf(upstream)];
+}
+
 function partsOf(version: string) {
   const [, epoch = '0', rest = ''] = /^(?:(\d+):)?(.*)$/s.exec(version) ?? [];
   const at = rest.lastIndexOf('-');

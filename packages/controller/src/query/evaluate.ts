@@ -1,10 +1,9 @@
 import type { Json } from '@rolecall/protocol';
-import { packageIn } from '../facts/paths.ts';
 import { elementsAt, isUnknown, type Plain, type ValuesAt, valuesAt, valuesBelow } from '../facts/values-at.ts';
-import { byVersion, compares } from './compare.ts';
-import type { Comparison, Expression, Literal } from './expression.ts';
+import { compares } from './compare.ts';
+import type { Expression } from './expression.ts';
 
-/** `undefined`: nobody can say, because a host could not read the fact. Such a host is not selected, by `not` neither. */
+/** `undefined`: nobody can say, because a host could not read the fact, or its value cannot be compared. Such a host is not selected, by `not` neither. */
 export type Verdict = boolean | undefined;
 
 /** The document in which a path is looked up. */
@@ -19,29 +18,22 @@ export function evaluate(expression: Expression, documentFor: DocumentFor): Verd
     case 'and':
       return all(expression.parts.map((part) => evaluate(part, documentFor)));
     case 'or':
-      return not(all(expression.parts.map((part) => not(evaluate(part, documentFor)))));
+      return any(expression.parts.map((part) => evaluate(part, documentFor)));
     case 'not':
       return not(evaluate(expression.part, documentFor));
     case 'exists':
-      return known(
-        valuesBelow(documentFor(expression.path), expression.path.split('.')),
-        (values) => values.length > 0,
-      );
+      return some(valuesBelow(documentFor(expression.path), expression.path.split('.')), () => true);
     case 'in':
-      return known(valuesOf(expression.path), (values) =>
-        values.some((value) => expression.values.some((wanted) => fits(expression.path, value, '=', wanted))),
-      );
+      return some(valuesOf(expression.path), (value) => any(expression.values.map((one) => compares(value, '=', one))));
     case 'compare': {
       const { how, value: wanted } = expression;
       if (how === '!=') return not(evaluate({ ...expression, how: '=' }, documentFor));
-      return known(valuesOf(expression.path), (values) =>
-        values.some((value) => fits(expression.path, value, how, wanted)),
-      );
+      return some(valuesOf(expression.path), (value) => compares(value, how, wanted));
     }
     case 'elements': {
       const verdicts = ofElements(expression.path, expression.part, documentFor);
       if (verdicts === undefined || expression.which === 'all') return verdicts && all(verdicts);
-      return not(all(verdicts.map(not)));
+      return any(verdicts);
     }
     case 'count': {
       const verdicts = ofElements(expression.path, expression.part ?? { is: 'all' }, documentFor);
@@ -63,21 +55,11 @@ function ofElements(path: string, part: Expression, documentFor: DocumentFor): r
     : elements.map((element) => (isUnknown(element) ? undefined : evaluate(part, () => element)));
 }
 
-/** Versions of packages are ordered as dpkg orders them. */
-const fits = (path: string, value: Plain, how: Comparison, wanted: Literal): boolean =>
-  packageIn(path) === undefined
-    ? compares(value, how, how === '=' && UNITS.test(path) ? unitIn(wanted) : wanted)
-    : compares(value, how, wanted, byVersion);
-
-const UNITS = /^services\.(running|failed)$/;
-
-/** `nginx` stands for `nginx.service`, as everywhere else. */
-const unitIn = (wanted: Literal): Literal =>
-  wanted.text.includes('.') ? wanted : { ...wanted, text: `${wanted.text}.service` };
-
 /** A list that is not whole may hold a value that fits, or none. */
-const known = ({ values, isWhole }: ValuesAt, test: (values: readonly Plain[]) => boolean): Verdict =>
-  test(values) || (isWhole ? false : undefined);
+const some = ({ values, isWhole }: ValuesAt, test: (value: Plain) => Verdict): Verdict =>
+  any([...values.map(test), isWhole ? false : undefined]);
+
+const any = (verdicts: readonly Verdict[]): Verdict => not(all(verdicts.map(not)));
 
 const not = (verdict: Verdict): Verdict => (verdict === undefined ? undefined : !verdict);
 

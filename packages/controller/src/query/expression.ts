@@ -1,5 +1,9 @@
-/** A value as somebody wrote it: a quoted one is text and nothing else. */
+import type { FactType } from '../facts/types.ts';
+
+/** A value in a query. */
 export interface Literal {
+  /** The type of its fact, once the value has been read as that. */
+  readonly type?: FactType;
   readonly text: string;
   /** What it counts as: `8GiB` in bytes, `2h` in milliseconds, `true` as 1; nothing for other text. */
   readonly number: number | undefined;

@@ -9,6 +9,7 @@ import { literal } from './literal.ts';
 import { parseQuery } from './parse.ts';
 import { printQuery } from './print.ts';
 import { QueryError } from './query-error.ts';
+import { withTypes } from './typed.ts';
 
 const document = {
   host: 'db-1',
@@ -25,7 +26,7 @@ const document = {
   time: { unknown: 'timedatectl did not answer' },
   services: { running: ['nginx.service', 'app@1.service'], failed: [] },
 };
-const verdict = (query: string) => evaluate(parseQuery(query), () => document);
+const verdict = (query: string) => evaluate(withTypes(query, parseQuery(query)), () => document);
 
 test.each([
   'role=cassandra and mem.total <= 8GiB and os.codename in (focal, jammy)',
@@ -37,6 +38,7 @@ test.each([
   '*',
   'all',
   'mem.total > 7.9GiB',
+  'mem.total = "8GiB"',
   'mem.swap exists',
   'disks exists and os exists and disks.size exists',
   'not containers exists',
@@ -64,10 +66,9 @@ test.each([
 test.each([
   'mem.total < 8GiB',
   'web-*',
-  'mem.total = "8GiB"',
   'label.zone < 3',
   'role != cassandra',
-  'os.codename > 5MB and db-2',
+  'os.name > 5MB and db-2',
   'any(disks, name = sda and size > 2TB)',
   'all(disks, size > 2TB)',
   'count(disks, name = sdc) > 0',

@@ -17,6 +17,7 @@ import { installedVersions, type Version } from './installed.ts';
 import { parseQuery } from './parse.ts';
 import type { Reach } from './reach.ts';
 import { type Labelled, refuseUnmatched } from './refuse-unmatched.ts';
+import { withTypes } from './typed.ts';
 
 /** What can be asked about one host. */
 export interface HostView {
@@ -61,14 +62,17 @@ export function viewHosts(database: Database, isLinked: IsLinked, only?: readonl
           return { [group]: details[group] };
         }
         facts ??= { read: factsOf(database, host.name) };
-        return (facts.read?.facts ?? {}) as Json;
+        return (facts.read?.facts ?? { [group]: NEVER_SAID }) as Json;
       },
     };
   });
 }
 
-/** @throws QueryError for what is no query, or asks for what no host can have */
-export function checkedQuery(query: string): Expression {
+/** @throws QueryError for an invalid query, an unknown fact, or a value that does not suit its fact */
+export const checkedQuery = (query: string): Expression => withTypes(query, untypedQuery(query));
+
+/** Parses a query and checks its paths, but not its values. */
+export function untypedQuery(query: string): Expression {
   try {
     const expression = parseQuery(query);
     checkPaths(query, expression);
@@ -111,6 +115,23 @@ export function selectHosts(
     .filter(([name]) => !known.has(name) && isWithin({ name }))
     .map(([name, { labels }]) => neverEnrolled(name as HostName, labels));
   return [...enrolled, ...unknown].filter(fits);
+}
+
+/** The hosts that fit a query, and those of which nobody can say whether they do. */
+export interface Classified {
+  readonly fitting: readonly HostView[];
+  readonly unknown: readonly HostName[];
+}
+
+/** Like `selectHosts`, but also returns the hosts that have not reported a fact that decides. */
+export function classifyHosts(database: Database, isLinked: IsLinked, query: string, reach?: Reach): Classified {
+  const expression = fittingQuery(database, query, NO_SITE, reach);
+  const named = candidates(undefined, expression);
+  const views = viewHosts(database, isLinked, named && [...named]).filter(
+    ({ host }) => !host.revoked && (reach?.has(host.name) ?? true),
+  );
+  const byVerdict = Map.groupBy(views, (view) => evaluate(expression, (path) => documentFor(view, path)));
+  return { fitting: byVerdict.get(true) ?? [], unknown: (byVerdict.get(undefined) ?? []).map(({ host }) => host.name) };
 }
 
 /** A site that is about to be planned: what it says of its hosts counts before it was applied. */

@@ -117,8 +117,15 @@ export const fleetRoutes = {
   /** For each host that matches, the asked paths of its facts. */
   query: answers(
     'view',
-    z.strictObject({ where: Expression, select: z.array(z.string().max(256)).max(64) }),
-    z.array(z.strictObject({ host: HostName, values: z.record(z.string(), Json) })),
+    z.strictObject({
+      where: Expression,
+      select: z.array(z.string().max(256)).max(64),
+      /** Also returns the hosts that may or may not fit, marked as `unknown`. */
+      withUnknown: z.literal(true).optional(),
+    }),
+    z.array(
+      z.strictObject({ host: HostName, values: z.record(z.string(), Json), unknown: z.literal(true).optional() }),
+    ),
   ),
   /**
    * Puts one question to every host that matches; answers come as they do. Which questions want more than `view` is said where they are

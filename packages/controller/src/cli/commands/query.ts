@@ -2,6 +2,7 @@ import { ControllerError } from '../../error.ts';
 import type { Context } from '../context.ts';
 import type { Define } from '../define.ts';
 import { duration } from '../duration.ts';
+import { EXIT } from '../exit.ts';
 import { moment } from '../moment.ts';
 import { openClient } from '../open.ts';
 import { columnsOf } from '../query/columns.ts';
@@ -66,9 +67,10 @@ export const define: Define = (command, context) => {
         };
         await watch(whole, screen(context, isForPeople(options)));
       }
-      const { text, note } = await ask();
+      const { text, note, unknown } = await ask();
       context.stdout.write(text);
       context.stderr.write(note);
+      if (unknown > 0 && when === undefined) process.exitCode = EXIT.hostUnreachable;
     });
 };
 

@@ -8,6 +8,8 @@ export type When = { readonly at: number } | { readonly changedSince: number } |
 /** Where a row has the time of its last change. */
 export const CHANGED = { name: 'changed', path: 'changed.at' };
 
+const MAX_NAMES = 5;
+
 export interface FoundStored {
   readonly hosts: readonly Row[];
   /** Of so many hosts the controller cannot say. */
@@ -24,7 +26,13 @@ export async function findStored(
   when: When,
 ): Promise<FoundStored> {
   const select = [...new Set(paths)].filter((path) => path !== CHANGED.path);
-  if (when === undefined) return { hosts: await client.call('query', { where, select }), unknown: 0, note: '' };
+  if (when === undefined) {
+    const rows = await client.call('query', { where, select, withUnknown: true });
+    const unknown = rows.filter((row) => row.unknown).map(({ host }) => host);
+    const names = `${unknown.slice(0, MAX_NAMES).join(', ')}${unknown.length > MAX_NAMES ? ', …' : ''}`;
+    const why = `a fact in the query is missing or cannot be compared on ${names}. See: controller facts ${unknown[0]}`;
+    return { hosts: rows.filter((row) => !row.unknown), unknown: unknown.length, note: noteOf(unknown.length, why) };
+  }
   if ('at' in when) {
     const { hosts, unknown } = await client.call('query.at', { where, select, at: when.at });
     return { hosts, unknown, note: noteOf(unknown, `the history does not reach back to ${showTime(when.at)}`) };

@@ -18,6 +18,8 @@ export interface Wanted {
 export interface Shown {
   readonly text: string;
   readonly note: string;
+  /** The number of hosts that may or may not fit. */
+  readonly unknown: number;
 }
 
 /** What the stored facts say, as text. */
@@ -30,18 +32,26 @@ export async function showStored(client: Client, where: string, wanted: Wanted, 
   const shown = wanted.columns.map(({ path }) => path);
   const { hosts: found, unknown, note } = await findStored(client, where, { paths, shown }, when);
   const hosts = order === undefined ? found : found.toSorted((a, b) => orderOf(a.values[order], b.values[order]));
-  if (wanted.count === true) return { text: `${hosts.length}\n`, note };
-  const others = when === undefined ? {} : { ...when, unknown };
+  if (wanted.count === true) return { text: `${hosts.length}\n`, note, unknown };
+  const others = when === undefined && unknown === 0 ? {} : { ...when, unknown };
   if (by !== undefined && groupBy !== undefined) {
     const groups = groupsOf(hosts, by);
     return wanted.json === true
-      ? document({ schema: 'rolecall/query-groups/1', where, by: groupBy, groups, ...others })
-      : { text: groupsText(groups, { name: groupBy, path: by }, csv), note };
+      ? document({ schema: 'rolecall/query-groups/1', where, by: groupBy, groups, ...others }, unknown)
+      : { text: groupsText(groups, { name: groupBy, path: by }, csv), note, unknown };
   }
   if (wanted.json !== true)
-    return { text: rowsText(hosts, columns, csv), note: `${hosts.length === 0 ? 'no host fits\n' : ''}${note}` };
+    return {
+      text: rowsText(hosts, columns, csv),
+      note: `${hosts.length === 0 ? 'no host fits\n' : ''}${note}`,
+      unknown,
+    };
   const named = hosts.map(({ host, values }) => ({ host, values: underNames(values, columns) }));
-  return document({ schema: 'rolecall/query/1', where, hosts: named, ...others });
+  return document({ schema: 'rolecall/query/1', where, hosts: named, ...others }, unknown);
 }
 
-const document = (content: object): Shown => ({ text: `${JSON.stringify(content)}\n`, note: '' });
+const document = (content: object, unknown: number): Shown => ({
+  text: `${JSON.stringify(content)}\n`,
+  note: '',
+  unknown,
+});

@@ -1,0 +1,171 @@
+import { spawnSync } from 'node:child_process';
+import type { Json } from '@rolecall/protocol';
+import fc from 'fast-check';
+import { knownPaths } from '../facts/paths.ts';
+import { type FactType, typeOf } from '../facts/types.ts';
+import { evaluate } from './evaluate.ts';
+import { QueryError } from './query-error.ts';
+import { checkedQuery, nested } from './select.ts';
+
+/** Asks `path CONDITION` of a host that has this value there. */
+function answer(path: string, value: Json, condition: string): boolean | undefined | 'refused' {
+  try {
+    return evaluate(checkedQuery(`${path} ${condition}`), () => nested(path, value as string));
+  } catch (error) {
+    if (error instanceof QueryError) return 'refused';
+    throw error;
+  }
+}
+
+const SSH = '1:9.2p1-2+deb12u3';
+test.each<[string, Json, readonly string[], readonly string[]]>([
+  [
+    'package.ssh',
+    SSH,
+    ['< 9.8', '~ "9.2*"', '= 9.2p1', '= 9.2p1-2+deb12u3', `= ${SSH}`, '< 9.2p1-3'],
+    ['>= 9.8', '< 0:9.8'],
+  ],
+  [
+    'package.sudo',
+    '1.9.13p3-1+deb12u1',
+    ['<= 1.9.13p3', '= 1.9.13p3', 'in (1.8, v1.9.13p3)'],
+    ['> 1.9.13p3', '!= 1.9.13p3'],
+  ],
+  ['package.zlib1g', '1:1.2.13.dfsg-1', ['< 1.3.1', '= 1.2.13', '= 1.2.13.dfsg'], ['> 1.2.13']],
+  ['package.xz', '5.6.1+really5.4.5-1', ['< 5.6.0', '= 5.4.5', '>= 5.6.1-1'], ['= 5.6.1']],
+  ['updates.packages.candidate', SSH, ['< 9.8'], ['< 9.1']],
+  ['mem.total', 8 * 2 ** 30, ['< 64gb', '= 8g', '= 8Gi', '= "8 GiB"', '> 512m', '> 8GB'], ['> 64gb']],
+  ['usage.uptimeMs', 86_400_000, ['> 30m', '= 1day', '< 2weeks'], ['> 2d']],
+  ['net.interfaces.speed', 10_000, ['= 10G', '>= 1Gbit', '= 10000'], ['> 10gbps']],
+  ['time.synchronised', true, ['= yes', '= True', '!= off', '= "true"'], ['= no']],
+  ['ports.port', 8080, ['= "8080"', '~ 80*'], ['< 1024']],
+  ['os.id', 'debian', ['= Debian', '~ Deb*'], ['= ubuntu']],
+  ['os.architecture', 'amd64', ['= x86_64'], ['= aarch64']],
+  [
+    'certificates.expires',
+    '2027-02-01T10:00:00Z',
+    ['= 2027-02-01', '<= 2027-2-1', '= 2027-02', '> 2027-02-01T9:30'],
+    ['> 2027-02-01'],
+  ],
+  ['certificates.names', '*.example.com', ['= *.example.com'], ['= www.example.com']],
+  [
+    'net.interfaces.addresses',
+    '10.0.0.5/24',
+    ['= 10.0.0.5', '= 10.0.0.0/8', '= 10.0.0.5/24'],
+    ['= 10.0.0.50', '= fd00::/8'],
+  ],
+  ['net.address', 'fd00::1', ['= FD00:0::1'], ['= 10.0.0.0/8']],
+  ['ports.unit', 'php8.2-fpm.service', ['= php8.2-fpm'], ['= php']],
+  ['label.memory', '512MiB', ['< 2GiB'], ['> 1gb']],
+  ['local.raid.clean', true, ['= yes'], ['= no']],
+])('%s = %j', (path, value, holding, failing) => {
+  const answers = (conditions: readonly string[]) => conditions.map((one) => [one, answer(path, value, one)]);
+  expect(answers(holding)).toEqual(holding.map((one) => [one, true]));
+  expect(answers(failing)).toEqual(failing.map((one) => [one, false]));
+});
+
+test.each([
+  ['db-1 and mem.total < 30d', 10, 'mem.total is a size, such as 512MiB or 64GB, and "30d" is not'],
+  ['cpu.count > 4GiB', 1, 'a number without a unit'],
+  ['count(disks) > 1TB', 7, 'a number without a unit'],
+  ['any(disks, size > big)', 12, 'disks.size is a size'],
+  ['mem > 4GiB', 1, 'mem is a group of facts'],
+  ['package.nginx < latest', 1, 'is a version'],
+  ['package.nginx = 1.22*', 1, 'does not expand the pattern'],
+  ['os.codename >= jammy', 1, 'has no order'],
+  ['os.version >= jammy', 1, 'is a version'],
+  ['certificates.expires < 30d', 1, 'is a date'],
+  ['certificates.expires < 2027-02-30', 1, 'is a date'],
+  ['ports.transport in (tcp, sctp)', 1, 'one of tcp, udp'],
+  ['net.address = 10.0.0', 1, 'an address or a network'],
+  ['linked=maybe,role=redis', 1, 'true or false'],
+])('%s is refused at column %i', (query, column, problem) => {
+  expect(() => checkedQuery(query)).toThrow(
+    expect.objectContaining({ column, message: expect.stringContaining(problem) }),
+  );
+});
+
+test('a local fact that cannot be compared is unknown, also when negated', () => {
+  expect(['< many', '!= many'].map((condition) => answer('local.place.rack', 12, condition))).toEqual([
+    undefined,
+    undefined,
+  ]);
+});
+
+/** For each type: the value of rank `n` as a host reports it, and the ways in which people type it. */
+const day = (n: number) => new Date(Date.UTC(2027, 0, n)).toISOString().slice(0, 10);
+const SAMPLES: Record<Exclude<FactType, 'group' | 'any'>, (n: number) => readonly [Json, ...string[]]> = {
+  size: (n) => [n * 2 ** 30, `${n}GiB`, `${n}g`, `${n * 1024}mib`, `"${n} Gi"`],
+  duration: (n) => [n * 3_600_000, `${n}h`, `${n * 60}min`, `${n}hours`],
+  speed: (n) => [n * 1000, `${n}G`, `${n * 1000}`],
+  number: (n) => [n, `${n}`, `"${n}"`],
+  boolean: (n) => (n % 2 === 1 ? [true, 'true', 'yes'] : [false, 'false', 'No']),
+  version: (n) => [`2:1.${n}-3+deb12u1`, `1.${n}`, `2:1.${n}`, `1.${n}-3+deb12u1`],
+  release: (n) => [`6.${n}`, `6.${n}`],
+  time: (n) => [`${day(n)}T10:00:00Z`, day(n)],
+  address: (n) => [`10.0.0.${n}`, `10.0.0.${n}`],
+  unit: (n) => [`app${n}.service`, `app${n}`, `app${n}.service`],
+  keyword: (n) => [`word${n}`, `word${n}`, `Word${n}`],
+  text: (n) => [`text-${n}`, `text-${n}`],
+};
+const OPERATORS: Record<string, (a: number, b: number) => boolean> = {
+  '=': (a, b) => a === b,
+  '!=': (a, b) => a !== b,
+  '<': (a, b) => a < b,
+  '<=': (a, b) => a <= b,
+  '>': (a, b) => a > b,
+  '>=': (a, b) => a >= b,
+  '~': (a, b) => a === b,
+  in: (a, b) => a === b,
+};
+
+const rank = fc.integer({ min: 1, max: 12 });
+const cases = [...knownPaths, 'package.openssl'].flatMap((path) =>
+  Object.keys(OPERATORS).map((how) => [path, how] as const),
+);
+
+test('every fact with every operator gives the plain answer or is refused, and typed forms of = are answered', () => {
+  for (const [path, how] of cases) {
+    const type = typeOf(path);
+    fc.assert(
+      fc.property(rank, rank, fc.nat(), (a, b, form) => {
+        if (type === 'group' || type === 'any')
+          return expect(answer(path, 1, how === 'in' ? 'in (1)' : `${how} 1`)).toBe('refused');
+        const [[value], [, ...forms]] = [SAMPLES[type](a), SAMPLES[type](b)];
+        // A pattern spells the whole text.
+        const typed =
+          how === '~' && (type === 'time' || type === 'unit') ? SAMPLES[type](b)[0] : forms[form % forms.length];
+        const got = answer(path, value, how === 'in' ? `in (${typed})` : `${how} ${typed}`);
+        const hasChoices = /transport|engine|password/.test(path);
+        if (got === 'refused' && (how !== '=' || hasChoices)) return;
+        const [x, y] = type === 'boolean' ? [a % 2, b % 2] : [a, b];
+        expect([path, how, typed, got]).toEqual([path, how, typed, OPERATORS[how]?.(x, y)]);
+      }),
+      { numRuns: 12 },
+    );
+  }
+});
+
+test('a value of another type is refused for every fact that is not free text', () => {
+  const strict = [...knownPaths].filter((path) =>
+    ['size', 'duration', 'speed', 'number', 'boolean', 'time'].includes(typeOf(path)),
+  );
+  expect(strict.length).toBeGreaterThan(30);
+  for (const path of strict) {
+    const foreign = ['banana', '1.2.3', typeOf(path) === 'size' ? '3d' : '3GiB'];
+    expect([path, ...foreign.map((text) => answer(path, 1, `= ${text}`))]).toEqual([
+      path,
+      'refused',
+      'refused',
+      'refused',
+    ]);
+  }
+});
+
+test('versions that are typed in full are ordered as dpkg orders them', () => {
+  const versions = [SSH, '1:9.2p1-2', '1:9.2p1-2~bpo1', '2:1.0-1', '1:1.2.13.dfsg-1', '1:9.10-1'];
+  for (const [a, b] of versions.flatMap((one) => versions.map((other) => [one, other] as const))) {
+    const isLess = spawnSync('dpkg', ['--compare-versions', a, 'lt', b]).status === 0;
+    expect([a, b, answer('package.x', a, `< ${b}`)]).toEqual([a, b, isLess]);
+  }
+});
