@@ -255,6 +255,12 @@ describe('the proof that a member has its part', () => {
 
   test.each<[string, ReturnType<typeof state>, string]>([
     [
+      'waits for a snapshot that the primary had begun by itself',
+      replica({ link: 'down', saving: '40' }),
+      'it waits for a copy of the data, which the primary has been writing for 40 s',
+    ],
+    ['writes its first copy to disk', replica({ unsynced: '3' }), 'it writes its first copy to disk'],
+    [
       'waits while the primary writes what it will get',
       replica({ link: 'down', syncing: '1', saving: '40' }),
       'it waits for a copy of the data, which the primary has been writing for 40 s',

@@ -152,7 +152,9 @@ function onItsWay({ role, syncing, saving, copy, loading, link, unsynced }: Stat
   if (link === 'up' && unsynced !== undefined) return moving('it writes its first copy to disk', STAGE * 4 + unsynced);
   const from = syncing ? STAGE * 3 : 0;
   if (loading !== null) return moving(`it reads its data: ${share(loading)}`, from + loading.done);
-  if (role !== 'slave' || !syncing) return undefined;
+  // A copy cannot begin before the primary has finished a snapshot of its own.
+  const isQueued = link !== 'up' && saving >= 0;
+  if (role !== 'slave' || !(syncing || isQueued)) return undefined;
   const written = Math.max(0, saving);
   // The primary may send while it writes, and what it sends arrives in large pieces.
   if (copy.done > 0)

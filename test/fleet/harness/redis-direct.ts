@@ -25,7 +25,8 @@ export async function countKeys(address: string): Promise<number> {
 /** Makes a snapshot of the current keys take about this long. Redis sleeps between keys for that. */
 export async function slowCopies(address: string, seconds: number): Promise<void> {
   const microseconds = Math.ceil((seconds * 1e6) / (await countKeys(address)));
-  await ask(address, SERVER, 'CONFIG', 'SET', 'rdb-key-save-delay', `${microseconds}`);
+  // An automatic snapshot would be slowed down too, and keep the copy from starting.
+  await ask(address, SERVER, 'CONFIG', 'SET', 'save', '', 'rdb-key-save-delay', `${microseconds}`);
 }
 
 /** Whether the primary's sentinel has inspected a replica that is still copying, and has a second sentinel to vote with. */
