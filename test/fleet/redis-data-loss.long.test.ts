@@ -113,6 +113,24 @@ describe('a cluster', () => {
     expect(await keysOn(cluster)).toEqual([2 * KEYS, 2 * KEYS, 2 * KEYS]);
   }, 600_000);
 
+  test('after a failover and a power cut, the old primary that boots first does not win', async () => {
+    const old = await primaryOf(cluster);
+    const others = cluster.shape.members.filter((name) => name !== old).map((name) => cluster.fleet.host(name));
+    const witness = others[0]?.name;
+    const [before = 0] = await keysOn(cluster);
+    await cluster.fleet.host(old).kill();
+    await until('the new primary takes writes', async () => {
+      await fill(cluster.fleet.host(await primaryOf(cluster, witness)).address, 'after-', KEYS);
+      return true;
+    });
+    await Promise.all(others.map((host) => host.kill()));
+    await cluster.fleet.host(old).start();
+    await Promise.all(others.map((host) => host.start()));
+    await healthy(cluster);
+    expect(await keysOn(cluster)).toEqual(Array(3).fill(before + KEYS));
+    await cluster.settle();
+  }, 600_000);
+
   test('a rebuilt primary that the sentinels still name is refused, and joins as a replica after the advised failover', async () => {
     const [before, primary] = [await keysOn(cluster), await primaryOf(cluster)];
     const other = cluster.fleet.host(primary === 'h1' ? 'h2' : 'h1');

@@ -4,6 +4,7 @@
 # shellcheck disable=SC1091,SC2034,SC2154
 . /usr/local/lib/rolecall/redis-member.conf
 conf=/etc/redis/redis.conf
+sentinel_conf=/etc/redis/sentinel.conf
 # Exists while this replica lacks a complete copy of the data, and holds the replica-priority that it gets afterwards.
 unsynced=/var/lib/redis-unsynced
 

@@ -9,7 +9,6 @@
 # shellcheck disable=SC1091,SC2015,SC2154
 set -u
 . /usr/local/lib/rolecall/redis-common
-sentinel_conf=/etc/redis/sentinel.conf
 
 shipped() { [ "$(dpkg-query -W -f='${Conffiles}\n' "$1" 2>/dev/null | sed -n "s|^ $2 ||p")" = "$(md5sum <"$2" | cut -d' ' -f1)" ]; }
 

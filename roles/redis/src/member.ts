@@ -145,7 +145,7 @@ export function server(
     rejoin: [MEMBER_START, 'rejoin'],
     advice:
       members > 1
-        ? 'Start the members that have the data: this one rejoins by itself once one of them is primary. If none has it, destroy the cluster and restore a backup.'
+        ? 'Start the members that have the data, for example by an apply that leaves this host out with --limit. This one rejoins by itself once one of them is primary. If none has it, destroy the cluster and restore a backup.'
         : 'Mount its data disk again, or destroy it and restore a backup.',
   });
   return [

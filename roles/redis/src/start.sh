@@ -17,16 +17,18 @@ others() { for each in $peers; do [ "$each" = "$address" ] || echo "$each"; done
 ask_others() { for each in $(others); do "$1" "$each" & done; wait; }
 is_replica() { [ -n "$(written '\(replicaof\|slaveof\)')" ]; }
 
-named_by() { ask_at "$1" "$sentinel_port" sentinel get-master-addr-by-name main | sed -n 1p; }
-# Prints another server that a sentinel names as primary and that agrees.
+# Each prints EPOCH RANK PRIMARY. Every failover raises the epoch, and this host's view wins a tie.
+view_of() {
+  ask_at "$1" "$sentinel_port" sentinel master main |
+    awk 'NR % 2 { key = $0; next } { of[key] = $0 } END { if (of["ip"]) print of["config-epoch"], 0, of["ip"] }'
+}
+own_view() {
+  awk '$1 == "sentinel" && $3 == "main" { of[$2] = $4 } END { if (of["monitor"]) print of["config-epoch"] + 0, 1, of["monitor"] }' "$sentinel_conf" 2>/dev/null
+}
+# Prints the primary of the latest failover, if that is another server and it agrees. A host that was down names an old one.
 other_primary() {
-  for named in $(ask_others named_by | grep -vxF "$address" | sort -u); do
-    if [ "$(ask_at "$named" "$port" role | sed -n 1p)" = master ]; then
-      echo "$named"
-      return 0
-    fi
-  done
-  return 1
+  named=$({ own_view; ask_others view_of; } | sort -k1,1n -k2,2n | tail -n 1 | cut -d ' ' -f 3)
+  [ -n "$named" ] && [ "$named" != "$address" ] && [ "$(ask_at "$named" "$port" role | sed -n 1p)" = master ] && echo "$named"
 }
 # Waits up to $1 seconds for Sentinel to elect another member.
 await_primary() {
@@ -65,7 +67,7 @@ prepare() {
 
 # Prints whether a sentinel knows this member, or nothing if it does not answer.
 knows_me() {
-  primary=$(named_by "$1")
+  primary=$(view_of "$1" | cut -d ' ' -f 3)
   [ -n "$primary" ] && replicas=$(ask_at "$1" "$sentinel_port" sentinel replicas main) || return 0
   if printf '%s\n' "$primary" "$replicas" | grep -qxF "$address"; then echo yes; else echo no; fi
 }
