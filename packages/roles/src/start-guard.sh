@@ -56,8 +56,10 @@ compare_stamp() {
       [ "${found#* }" -ge "$counter" ] || verdict=stale problem="$1 is an older copy of this member's data"
       return ;;
   esac
+  # With several directories, wrong data matters more than missing data: stale before foreign before lost.
+  [ "$verdict" != stale ] || return 0
   if [ -z "$(find "$1/" -mindepth 1 -maxdepth 1 ! -name lost+found 2>/dev/null | head -n 1)" ]; then
-    verdict=lost problem="this member had data in $1, and the directory is empty or missing"
+    [ "$verdict" = foreign ] || verdict=lost problem="this member had data in $1, and the directory is empty or missing"
   else
     verdict=foreign problem="$1 is not the data directory that this member had"
   fi
@@ -69,7 +71,7 @@ inspect() {
   verdict=intact problem=''
   [ "$state" != new ] || { verdict=new; return; }
   [ "$state" != damaged ] || { verdict=unknown problem="the guard's record $record is damaged"; return; }
-  current=$(directories) || current=''
+  current=$(directories) || status=$? current=''
   [ -n "$current" ] || { verdict=unknown problem='the data directories could not be determined'; return; }
   output=$(has_data 2>&1)
   status=$?
@@ -159,7 +161,10 @@ record() {
 }
 
 check() {
+  status=0
   inspect
+  # The role's program is missing. The plan shows that, and must be able to bring it back.
+  case "$status" in 126 | 127) return 0 ;; esac
   case "$verdict $state" in 'intact removed') problem='the cluster has removed or replaced this member' ;; new* | intact*) return 0 ;; esac
   if [ "$can_rejoin" = yes ] && [ "$verdict" != unknown ]; then
     # It may still rejoin, unless the last attempt was refused.

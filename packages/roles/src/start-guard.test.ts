@@ -174,6 +174,28 @@ test('a check for data that cannot run is not taken for lost data', () => {
   expect(existsSync(path('rejoined'))).toBe(false);
 });
 
+test('an older copy is reported before a blank directory beside it', () => {
+  establish();
+  cpSync(path('data'), path('old'), { recursive: true });
+  expect(guard('start')).toEqual(passes);
+  cpSync(path('old'), path('data'), { recursive: true });
+  blank('log');
+  expect(guard('start')).toEqual(fails('is an older copy'));
+});
+
+test('a plan can correct a wrong or missing check for data', () => {
+  establish();
+  expect(guard('check', { hasData: [path('missing')] })).toEqual(passes);
+  const wrong = { hasData: ['test', '-e', path('typo')] };
+  expect(guard('check', wrong).status).toBe(1);
+  const plan = (more: Partial<StartGuardInput>) => {
+    const assertion = startGuard(input(more)).before.find(({ kind }) => kind === 'assert');
+    const [program = '', ...words] = (assertion?.params.command ?? []) as string[];
+    return spawnSync(program, words.with(3, path('guard'))).status;
+  };
+  expect([plan(wrong), plan({})]).toEqual([1, 0]);
+});
+
 test('data that disappears under a running member is reported', () => {
   establish();
   writeFileSync(path('running'), '');

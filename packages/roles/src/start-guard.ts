@@ -9,6 +9,9 @@ const RECORDS = '/var/lib/rolecall-guard';
 /** Timeouts of the role's commands. A plan allows a check 30 s, and systemd allows a start 90 s by default. */
 const TIMEOUT_SECONDS = { directories: 10, hasData: 15, isMember: 30, rejoin: 45 } as const;
 
+/** Only a guard with the desired commands may fail a plan, so that an apply can correct a wrong one. */
+const CHECK_IF_CURRENT = 'case "$(cat "$1" 2>/dev/null)" in *"$2"*) exec "$1" check ;; esac';
+
 type Argv = readonly string[];
 
 /** Describes a service to {@link startGuard}. The commands run as root, also at boot and without the controller. */
@@ -61,16 +64,23 @@ const quote = (word: string): string => `'${word.replaceAll("'", `'\\''`)}'`;
 const shellFunction = (name: string, seconds: number, argv: Argv): string =>
   `${name}() { timeout -k 2 ${seconds} ${argv.map(quote).join(' ')} "$@" 9>&- </dev/null; }`;
 
-function settings({ name, unit, dataDirectories, hasData, isMember, rejoin, advice }: StartGuardInput): string {
+/** The definitions that decide whether the data is intact. */
+const commands = ({ dataDirectories, hasData }: StartGuardInput): string =>
+  [
+    'printedBy' in dataDirectories
+      ? shellFunction('directories', TIMEOUT_SECONDS.directories, dataDirectories.printedBy)
+      : `directories() { printf '%s\\n' ${dataDirectories.map(quote).join(' ')}; }`,
+    shellFunction('has_data', TIMEOUT_SECONDS.hasData, hasData),
+  ].join('\n');
+
+function settings(input: StartGuardInput): string {
+  const { name, unit, isMember, rejoin, advice } = input;
   return [
     `name=${quote(name)}`,
     `unit=${quote(unit)}`,
     `advice=${quote(advice.replace(/\s+/g, ' '))}`,
     `can_rejoin=${rejoin === undefined ? 'no' : 'yes'}`,
-    'printedBy' in dataDirectories
-      ? shellFunction('directories', TIMEOUT_SECONDS.directories, dataDirectories.printedBy)
-      : `directories() { printf '%s\\n' ${dataDirectories.map(quote).join(' ')}; }`,
-    shellFunction('has_data', TIMEOUT_SECONDS.hasData, hasData),
+    commands(input),
     shellFunction('is_member', TIMEOUT_SECONDS.isMember, isMember ?? ['true']),
     shellFunction('rejoin', TIMEOUT_SECONDS.rejoin, rejoin ?? ['false']),
   ].join('\n');
@@ -143,7 +153,7 @@ export function startGuard(input: StartGuardInput): StartGuard {
     onInterrupted: 'rerun',
   });
   const mayStart = assert(`${name} has its data and may start`, {
-    command: ['sh', '-c', 'test ! -e "$1" || exec "$1" check', 'sh', program],
+    command: ['sh', '-c', CHECK_IF_CURRENT, 'sh', program, commands(input)],
     hint: `${advice} To accept the data that is there now, run on the host: ${program} reset`,
   });
   // A plan points to the role that asked for the guard.
