@@ -33,6 +33,14 @@ describe('the history', () => {
     expect(await history.verify(storeOf(data))).toEqual({ lost: ['key-000004'], resurrected: ['key-000000'] });
   });
 
+  test('finds a wipe, however much is written afterwards', async () => {
+    const [history, data] = [new History(), new Map<string, string>()];
+    await steps(history, storeOf(data), 6);
+    data.clear();
+    await steps(history, storeOf(data), 600);
+    expect((await history.verify(storeOf(data))).lost).toEqual(['key-000001', 'key-000003', 'key-000005']);
+  });
+
   test('expects nothing of operations that were not acknowledged, or that came after a backup', async () => {
     const [history, data] = [new History(), new Map<string, string>()];
     await steps(history, { ...storeOf(data), put: () => Promise.reject(new Error('timeout')) }, 1);

@@ -18,7 +18,10 @@ const READ_ATTEMPTS = 5;
 /** Records every write and delete. Each key is written once and deleted at most once, so its last operation decides. */
 export class History {
   readonly #keys = new Map<string, { readonly expected: Expected; readonly at: number }>();
-  /** Keys that can be deleted, oldest first: those are also in old disk images and backups. */
+  /**
+   * Keys that can be deleted, oldest first, because those are also in old disk images and backups. Every other key
+   * stays for good: deleting a lost key would hide the loss.
+   */
   readonly #live: string[] = [];
   #clock = 0;
   #writes = 0;
@@ -36,7 +39,7 @@ export class History {
   async step(store: Store): Promise<boolean> {
     const key = `key-${String(this.#writes++).padStart(6, '0')}`;
     const isWritten = await this.#record(key, 'present', () => store.put(key, key));
-    if (isWritten) this.#live.push(key);
+    if (isWritten && this.#writes % 2 === 1) this.#live.push(key);
     const old = isWritten && this.#writes % DELETE_EVERY === 0 ? this.#live.shift() : undefined;
     if (old !== undefined) await this.#record(old, 'deleted', () => store.delete(old));
     return isWritten;
