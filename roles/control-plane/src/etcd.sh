@@ -30,7 +30,7 @@ members() {
     { print value("ID"), value("name"), value("clientURLs"), value("peerURLs"), /"isLearner":true/ ? "learner" : "" }
     END { exit !NR }'
 }
-id_of() { printf '%s\n' "$all" | awk -v name="$1" -v url="https://${2:-}:2380" '$2 == name || $4 == url { print $1; exit }'; }
+id_of() { printf '%s\n' "$all" | awk -v name="$1" -v url="https://${2:-}:2380" '$2 == name || ($2 == "-" && $4 == url) { print $1; exit }'; }
 # A read that a majority agrees on.
 answers() { ask "$1" kv/range '{"key":"aGVhbHRo"}' >/dev/null 2>&1; }
 
@@ -77,10 +77,11 @@ END
 is_counted() {
   limit=3 verdict=2
   name=$(sed -n 's/^ *- --name=//p' /etc/kubernetes/manifests/etcd.yaml) && [ -n "$name" ] || return 2
+  peer=$(sed -n 's|^ *- --initial-advertise-peer-urls=https://\(.*\):2380$|\1|p' /etc/kubernetes/manifests/etcd.yaml)
   key=$(printf %s /registry/configmaps/kube-system/kubeadm-config | base64 -w 0)
   for address; do
     all=$(members "https://$address:2379") || continue
-    [ -z "$(id_of "$name")" ] || return 0
+    [ -z "$(id_of "$name" "$peer")" ] || return 0
     # A peer that has started as an empty cluster of its own does not know any other member.
     if ask "https://$address:2379" kv/range "{\"key\":\"$key\",\"count_only\":true}" | grep -q '"count":"1"'; then verdict=10; fi
   done

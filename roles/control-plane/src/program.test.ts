@@ -88,6 +88,8 @@ describe("etcd's replies", () => {
     replies(LIST, FOUND);
     named('m-1');
     expect(status('is-counted', '10.0.0.9')).toBe(0);
+    named('m-2\n    - --initial-advertise-peer-urls=https://10.0.0.2:2380');
+    expect(status('is-counted', '10.0.0.9')).toBe(0);
     named('m-3');
     expect([status('is-counted', '10.0.0.9'), status('is-counted')]).toEqual([10, 2]);
     replies(LIST, EMPTY);

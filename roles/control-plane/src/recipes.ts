@@ -1,4 +1,4 @@
-import { drain, emptyDirNotes, task as nodeTask } from '@rolecall/kubelet';
+import { drain, emptyDirNotes, task as nodeTask, requireCurrentPrograms } from '@rolecall/kubelet';
 import {
   act,
   ask,
@@ -45,17 +45,24 @@ const outlives = (context: Context, leaving: Host, others: readonly Host[]): rea
     }),
   ]);
 
-const takeOut = (context: Context, leaving: Host, others: readonly Host[]): readonly Step[] =>
+const hasLeft = (leaving: Host) =>
+  ask.command([ETCD, 'has', leaving.name, hostInUrl(leaving.address)], {
+    reads: 'everything',
+    timeoutMs: ALL_MS,
+    until: ({ exitCode }) =>
+      exitCode === 1 || (exitCode === 0 ? `${leaving.name} is a member of etcd` : 'etcd does not list its members'),
+  });
+
+/**
+ * A continued run checks `done` again. For a host that replaces itself, that would find the new member and remove it, so
+ * the step then runs only once.
+ */
+const takeOut = (context: Context, leaving: Host, others: readonly Host[], inPlace = false): readonly Step[] =>
   ofEtcd(context, [
     step.run('take-out', `take ${leaving.name} out of the members of etcd`, {
       on: others,
       run: [act.command([ETCD, 'take-out', leaving.name, hostInUrl(leaving.address)], { deadline: '4m' })],
-      done: ask.command([ETCD, 'has', leaving.name, hostInUrl(leaving.address)], {
-        reads: 'everything',
-        timeoutMs: ALL_MS,
-        until: ({ exitCode }) =>
-          exitCode === 1 || (exitCode === 0 ? `${leaving.name} is a member of etcd` : 'etcd does not list its members'),
-      }),
+      ...(inPlace ? {} : { done: hasLeft(leaving) }),
       noReturn: `what ${leaving.name} holds counts for nothing any longer`,
     }),
   ]);
@@ -102,6 +109,7 @@ export function decommission(context: Context & Leaving): Recipe {
   const even = `${others.length} control planes survive the loss of ${Math.ceil(others.length / 2) - 1}: continue to ${others.length - 1}`;
   return {
     steps: [
+      requireCurrentPrograms(leaving),
       ...outlives(context, leaving, others),
       ...retire(context, leaving, others),
       ...settle(context, others, others.length),
@@ -152,7 +160,7 @@ export function replace(context: Context & Exchange): Recipe {
     steps: [
       step.require('lost', `${leaving.name} does not answer any more`, { on: others, ask: isLost(leaving) }),
       ...outlives(context, leaving, others),
-      ...takeOut(context, leaving, others),
+      ...takeOut(context, leaving, others, inPlace),
       ...(inPlace ? [clearMember(coming)] : []),
       forget(leaving, others),
       step.apply(`take ${coming.name} in`, coming, { params: { replacing: true } }),
@@ -168,6 +176,7 @@ export function move(context: Context & Exchange): Recipe {
   const members = [...someone(staying, 'moved'), coming];
   return {
     steps: [
+      requireCurrentPrograms(leaving),
       ...outlives(context, leaving, staying),
       step.apply(`take ${coming.name} in`, coming),
       ...retire(context, leaving, members),

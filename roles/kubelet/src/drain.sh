@@ -72,7 +72,7 @@ drain() {
   was_open=yes
   case $state in 'true|'*) was_open=no ;; esac
   if [ "$was_open" = yes ]; then
-    [ "$part" != node ] || require_worker '^<none> ' cordoned
+    [ "$part" != node ] || [ "${ROLECALL_ALLOW_DOWNTIME:-}" = 1 ] || require_worker '^<none> ' cordoned
     patch_node '{"metadata":{"annotations":{"rolecall/drained":"cordoned"}},"spec":{"unschedulable":true}}'
   fi
   log=$(mktemp)

@@ -43,7 +43,6 @@ beforeEach(() => {
   write('/etc/kubernetes/kubelet.conf.d/50-rolecall.conf', '{}');
   write('/etc/containerd/config.toml', '  sandbox_image = "pause:1"\n');
   write('/var/lib/kubelet/config.yaml', `staticPodPath: ${inside('manifests')}\n`);
-  mkdirSync(inside('manifests'));
   fake(KUBECTL, FAKE_KUBECTL);
   fake('/bin/ctr', 'cat manifests/*.yaml >started; echo "$([ "$3" = tasks ] && echo "c1 7 RUNNING" || echo c1)"');
   fake('/bin/date', 'echo $(($(cat clock) + 20)) >later; mv later clock; cat clock');
@@ -101,6 +100,8 @@ describe('a drain', () => {
     write('workers', 'worker-1 <none> True\nworker-2 true True\n');
     expect(drain(['drained'])).toEqual(fails('every other worker is cordoned'));
     expect([lines('drains'), lines('patches')]).toEqual([[], []]);
+    const env = { PATH: `${inside('/bin')}:${process.env.PATH}`, ROLECALL_ALLOW_DOWNTIME: '1' };
+    expect(spawnSync(inside('/lib/kubernetes-node'), ['drain', '600'], { env }).status).toBe(0);
   });
 });
 
@@ -159,8 +160,11 @@ describe('the test pod', () => {
     expect(node('ready')).toEqual(passes);
   });
 
-  test('is left out on a full node, where it would evict another pod', () => {
+  test('is postponed on a full node, where it would evict another pod', () => {
     write('pods', 'pod/a\npod/b\n');
     expect([run('test-pod', 'run'), lines('started')]).toEqual([passes, []]);
+    expect(run('test-pod', 'passed').status).toBe(0);
+    write('pods', 'pod/a\n');
+    expect(run('test-pod', 'passed').status).toBe(1);
   });
 });

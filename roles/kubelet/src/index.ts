@@ -3,5 +3,5 @@ export { task } from './config.ts';
 export { type Becoming, brought, images, inService, prepared, running } from './node.ts';
 export { archive, type Join, type NodeParams, network, nodeFields } from './params.ts';
 export { overlap, RANGE, refuseTaken } from './ranges.ts';
-export { drain, emptyDirNotes } from './recipes.ts';
+export { drain, emptyDirNotes, requireCurrentPrograms } from './recipes.ts';
 export { kubelet } from './role.ts';

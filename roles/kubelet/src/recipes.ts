@@ -1,6 +1,17 @@
-import { act, ask, type Declared, type Leaving, type Recipe, type RecipeContext, step } from '@rolecall/roles';
+import {
+  act,
+  ask,
+  type Declared,
+  type Host,
+  type Leaving,
+  type Recipe,
+  type RecipeContext,
+  type Step,
+  step,
+} from '@rolecall/roles';
 import { task } from './config.ts';
 import type { NodeParams, Params } from './params.ts';
+import { DRAIN } from './places.ts';
 
 /** Time for kubectl itself, on top of the time that pods may take to leave. */
 const GRACE_MS = 60_000;
@@ -12,6 +23,15 @@ export const drain = (ms: number, emptyDirs: NodeParams['emptyDirs'] = 'delete')
     timeoutMs: ms + GRACE_MS,
   });
 
+/** The programs of earlier releases would ignore `emptyDirs`, and leave the node cordoned if its drain is blocked. */
+export const requireCurrentPrograms = (host: Host): Step =>
+  step.require('current', `${host.name} has the programs of this release`, {
+    on: host,
+    ask: ask.command(['test', '-e', DRAIN], {
+      until: ({ exitCode }) => exitCode === 0 || 'it has those of an earlier release: apply the site first',
+    }),
+  });
+
 /** The note for the preview of a recipe that drains a node. */
 export const emptyDirNotes = ({ emptyDirs }: NodeParams, host: string): readonly string[] =>
   emptyDirs === 'refuse' ? [] : [`the drain deletes the data in the emptyDir volumes of the pods on ${host}`];
@@ -21,6 +41,7 @@ export function decommission({ params, leaving }: RecipeContext<Params, object> 
   const evict = drain(params.drain, params.emptyDirs);
   return {
     steps: [
+      requireCurrentPrograms(leaving),
       step.require('room', `another worker can take the pods of ${leaving.name}`, {
         on: leaving,
         ask: ask.command(task('has-room'), {

@@ -36,7 +36,7 @@ export const kubelet = defineRole({
   },
   cluster: { maxUnavailable: 1 },
   drain: ({ params }) => [drain(params.drain, params.emptyDirs)],
-  undrain: () => [act.command(task('undrain'), { name: 'let the node have pods again' })],
+  undrain: () => [act.command(task('undrain'), { name: 'uncordon the node if it can run pods' })],
   stage: (context) => brought(becoming(context)),
   resources: ({ params, host }) => {
     refuseSkew(params.release.version, params.join.version);

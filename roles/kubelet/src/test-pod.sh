@@ -22,7 +22,8 @@ save() { echo "$1 $(configuration)" >"$result"; }
 
 # The site's settings override the cluster's.
 manifests() {
-  cat /var/lib/kubelet/config.yaml "$settings" | sed -n 's/^ *"\{0,1\}staticPodPath"\{0,1\}: *"\{0,1\}\([^",]*\).*/\1/p' | tail -n 1
+  both=$(cat /var/lib/kubelet/config.yaml "$settings") || return 1
+  printf '%s\n' "$both" | sed -n 's/^ *"\{0,1\}staticPodPath"\{0,1\}: *"\{0,1\}\([^",]*\).*/\1/p' | tail -n 1
 }
 
 # kubelet would evict another pod to make room for a static one.
@@ -39,10 +40,15 @@ is_running() {
   [ -n "$id" ] && ctr --namespace k8s.io tasks ls | grep -q "^$id .*RUNNING"
 }
 
+# Prints the reason if no test is possible now.
+obstacle() {
+  directory=$(manifests) || return 1
+  if [ -z "$directory" ]; then echo "kubelet's staticPodPath is empty"; elif is_full; then echo 'the node is full'; else return 1; fi
+}
+
 run() {
+  if reason=$(obstacle); then echo "Not tested, because $reason."; save skipped; return; fi
   directory=$(manifests)
-  [ -d "$directory" ] || { echo 'Not tested: kubelet has no directory for static pods.'; save skipped; return; }
-  ! is_full || { echo 'Not tested: the node runs as many pods as it may.'; save skipped; return; }
   image=$(sed -n 's/^ *sandbox_image = "\(.*\)"$/\1/p' "$containerd")
   [ -n "$image" ] || die "$containerd names no sandbox_image. Apply the site."
   # A network plugin may be installed only later, so only the role's own network is tested.
@@ -52,6 +58,8 @@ run() {
   pod=rolecall-test-$(date +%s) manifest=$directory/rolecall-test.yaml
   trap 'rm -f "$manifest"' EXIT
   trap 'exit 1' INT TERM
+  # kubeadm creates this directory only on control planes.
+  mkdir -p "$directory"
   # kubelet ignores files whose names start with a dot.
   cat >"$directory/.rolecall-test" <<END
 apiVersion: v1
@@ -70,7 +78,7 @@ END
     if [ "$(date +%s)" -ge "$end" ] || [ "$(printf %s "$errors" | grep -c 'failed to get sandbox image')" -ge 3 ]; then
       save failed
       printf '%s\n' "$errors" | tail -n 1 | cut -c 1-700 >&2
-      die "Node $name could not start a pod with the image $image. Check \`pause\` in the site, and see: journalctl -u kubelet"
+      die "Node $name could not start a pod with the image $image. Check \`pause\` in the site, and see: journalctl -u kubelet. A drained node stays cordoned until it can."
     fi
     sleep 2
   done
@@ -79,7 +87,7 @@ END
 
 case ${1:-} in
   run) run ;;
-  passed) result_is passed || result_is skipped ;;
+  passed) result_is passed || { result_is skipped && obstacle >/dev/null; } ;;
   failed) result_is failed ;;
   forget) rm -f "$result" ;;
   *) die 'usage: kubernetes-test-pod TASK' ;;

@@ -1,0 +1,52 @@
+import type { Recipe } from '@rolecall/roles';
+import { backup } from './backups.ts';
+import { params } from './params.ts';
+import { move, replace } from './recipes.ts';
+
+const host = (name: string) => ({ name, address: `10.0.0.${name.at(-1)}`, labels: {}, facts: {} });
+const [first, second, third, spare] = [host('cp-1'), host('cp-2'), host('cp-3'), host('cp-4')];
+const release = { version: '1.34.4', sha256: 'a'.repeat(64) };
+const context = {
+  use: 'control-plane',
+  params: params.parse({ release, etcdRelease: release }),
+  peers: [first, second, third],
+  record: { founder: 'cp-1', formed: true },
+  decided: { founder: 'cp-1', founds: false, knownBy: 'cp-1' },
+  given: {},
+  begun: false,
+};
+const replacedBy = (coming: typeof first): Recipe =>
+  replace({ ...context, leaving: second, coming, staying: [first, third] });
+const stepOf = ({ steps }: Recipe, name: string) => steps.find((step) => 'name' in step && step.name === name);
+
+test('a host that replaces itself is removed from etcd only once, and emptied afterwards', () => {
+  const inPlace = replacedBy(second);
+  const names = inPlace.steps.flatMap((step) => ('name' in step ? [step.name] : []));
+  expect(names).toEqual(['lost', 'majority', 'take-out', 'clear', 'forget', 'whole']);
+  expect(stepOf(inPlace, 'take-out')).toMatchObject({ done: null });
+  expect(stepOf(replacedBy(spare), 'clear')).toBeUndefined();
+});
+
+test.each([
+  [0, '200', false],
+  [0, '401', false],
+  [0, '500', true],
+  [7, '000', true],
+  [28, '000', true],
+  [2, '', false],
+])('curl exiting with %i and the status "%s" proves a lost member: %s', (exitCode, stdout, isLost) => {
+  const lost = stepOf(replacedBy(spare), 'lost');
+  if (lost?.does !== 'require') throw new Error('The recipe does not check that the member is lost.');
+  expect(lost.ask.until({ exitCode, stdout, stderr: '' }) === true).toBe(isLost);
+});
+
+test('the only control plane cannot be moved', () => {
+  expect(() => move({ ...context, leaving: first, coming: spare, staying: [] })).toThrow('add two more first');
+});
+
+test('a backup is only taken on a member with data', () => {
+  const withLost = (...lostData: readonly string[]) =>
+    backup({ ...context, members: context.peers, decided: { ...context.decided, lostData } });
+  expect(stepOf(withLost('cp-1'), 'keep')).toMatchObject({ on: [second, third] });
+  expect(() => withLost('cp-1', 'cp-2', 'cp-3')).toThrow('no control plane has etcd data');
+});
