@@ -45,6 +45,13 @@ beforeAll(async () => {
 
 afterAll(() => etcd?.fleet.remove(), 120_000);
 
+test('keys of the v2 API are named before anybody moves the etcd by a snapshot', async () => {
+  await on('kv-1', 'sh', '-c', 'echo ETCD_ENABLE_V2=true >>/etc/default/etcd && systemctl restart etcd');
+  await on('kv-1', 'env', 'ETCDCTL_API=2', 'etcdctl', 'set', '/network', '10.1.0.0/16');
+  expect(await refusal()).toContain('kv-1 has keys in its v2 store');
+  await on('kv-1', 'env', 'ETCDCTL_API=2', 'etcdctl', 'rm', '/network');
+}, 600_000);
+
 test('another release is refused with the way to bring its keys in, and so are two hosts with data', async () => {
   expect(await refusal()).toMatch(/kv-1 runs etcd 3\.\d+\.\d+, and this site names 3\.6\.16: save its keys/);
 

@@ -46,13 +46,13 @@ test('a member whose data is gone cannot start, not even the founder, and joins 
   const lost = etcd.fleet.host('kv-1');
   await out(lost, 'sh', '-c', 'systemctl stop etcd && rm -rf /var/lib/etcd/member');
   await out(lost, 'systemctl', 'start', '--no-block', 'etcd');
-  await until('it fails, again and again', async () =>
-    (await out(lost, 'journalctl', '-u', 'etcd', '--no-pager')).includes('cannot fetch cluster info from peer urls'),
+  await until('its start guard refuses', async () =>
+    (await out(lost, 'journalctl', '-u', 'etcd', '--no-pager')).includes('etcd must not start'),
   );
   const refused = await attempted(...withFive);
   expect([refused.exitCode, refused.stdout]).toEqual([
     4,
-    expect.stringMatching(/its data is gone.*replace: \['kv-1'\]/),
+    expect.stringMatching(/it is gone.*controller replace etcd@kv-1/s),
   ]);
   expect(await voters(etcd, 'kv-2')).toEqual(FIVE);
 

@@ -9,6 +9,8 @@ export interface Status {
   readonly learner: boolean;
   /** Alarms and other errors, in etcd's words. */
   readonly errors: readonly string[];
+  /** The release whose format the member's data has, such as 3.6.0. */
+  readonly storageVersion?: string;
 }
 
 export interface Member {
@@ -25,6 +27,7 @@ interface RawStatus {
     readonly leader?: string;
     readonly isLearner?: boolean;
     readonly errors?: readonly string[];
+    readonly storageVersion?: string;
   };
 }
 interface RawMembers {
@@ -51,13 +54,14 @@ const read = <T>({ exitCode, stdout }: RawAnswers['command'], part: (found: neve
 /** What `etcdctl endpoint status -w json` says; nothing where it could not ask all. */
 export const readStatuses = (answer: RawAnswers['command']): readonly Status[] | undefined =>
   read(answer, (all: readonly RawStatus[]) =>
-    all.map(({ Status: { header, leader, isLearner, errors } }) => ({
+    all.map(({ Status: { header, leader, isLearner, errors, storageVersion } }) => ({
       cluster: `${header.cluster_id}`,
       member: `${header.member_id}`,
       leader: `${leader ?? '0'}`,
       revision: Number(header.revision ?? 0),
       learner: isLearner === true,
       errors: errors ?? [],
+      ...(storageVersion === undefined ? {} : { storageVersion }),
     })),
   );
 
@@ -65,10 +69,10 @@ export const readStatuses = (answer: RawAnswers['command']): readonly Status[] |
 export const readAnswering = (answer: RawAnswers['command']): readonly Status[] =>
   readStatuses({ ...answer, exitCode: 0 }) ?? [];
 
-/** What `etcdctl member list -w json` says. */
+/** Parses `etcdctl member list -w json`. A cluster always has a member, so an empty list is not an answer. */
 export const readMembers = (answer: RawAnswers['command']): readonly Member[] | undefined =>
   read(answer, ({ members }: RawMembers) =>
-    (members ?? []).map(({ ID, name, peerURLs, isLearner }) => ({
+    (members?.length ? members : undefined)?.map(({ ID, name, peerURLs, isLearner }) => ({
       id: `${ID}`,
       name: name ?? '',
       peers: [...(peerURLs ?? [])],

@@ -1,9 +1,10 @@
 import { type Host, hostPort, spanText } from '@rolecall/roles';
 import type { Params } from './params.ts';
-import { CONFIG, DATA, here, MEMBER, PROGRAMS, TLS } from './places.ts';
+import { CONFIG, DATA, here, MEMBER, PROGRAMS, START_ASSISTANT, TLS } from './places.ts';
 
 export const peerUrl = ({ address }: Host, { ports }: Params): string => `https://${hostPort(address, ports.peer)}`;
-export const clientUrl = ({ address }: Host, { ports }: Params): string => `https://${hostPort(address, ports.client)}`;
+export const clientUrl = ({ address }: Pick<Host, 'address'>, { ports }: Params): string =>
+  `https://${hostPort(address, ports.client)}`;
 
 /**
  * What etcd.yaml starts with: how the member came into its cluster. Its first start alone looks at it, so it is not owned later; the
@@ -80,13 +81,23 @@ WantedBy=multi-user.target
  */
 export const unitSupplement = `[Unit]
 RequiresMountsFor=${DATA}
+Wants=${START_ASSISTANT}
 
 [Service]
 TimeoutStartSec=infinity
+ExecStopPost=-+${MEMBER} record-rejection
+`;
+
+/** Runs only while etcd is starting. member/start.sh explains why. */
+export const startAssistantUnit = `[Unit]
+Description=Help etcd start in an idle cluster
+
+[Service]
+ExecStart=${MEMBER} assist-start
 `;
 
 /** What the program on a member knows of it and of the others, in the words of a shell. */
-export const memberSettings = (host: Host, peers: readonly Host[], params: Params): string =>
+export const memberSettings = (host: Host, peers: readonly Pick<Host, 'name' | 'address'>[], params: Params): string =>
   [
     `name=${host.name}`,
     `peer=${peerUrl(host, params)}`,

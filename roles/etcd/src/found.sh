@@ -3,17 +3,19 @@
 #   runs         it is etcd.service
 #   starts       it does not run, and the next boot would start it
 #   status, members, auth    what it says of itself over plain HTTP, as JSON
+#   v2           it has keys in its v2 store
 #   begun        this role has begun to take its data over
 #   ended        a certificate of this role's member has ended
 #   taken        a program of somebody else's stands where this role has a link
 own='/opt/etcd/current/etcd --config-file=/etc/etcd/etcd.yaml'
 
-post() {
+request() {
   exec 3<>"/dev/tcp/$address/$port" || return 1
-  printf 'POST %s HTTP/1.0\r\nContent-Type: application/json\r\nContent-Length: 2\r\n\r\n{}' "$1" >&3
+  printf '%s %s HTTP/1.0\r\nContent-Type: application/json\r\nContent-Length: 2\r\n\r\n{}' "$1" "$2" >&3
   timeout 2 sed '1,/^\r*$/d' <&3 | tr -d '\n'
   exec 3>&-
 }
+post() { request POST "$1"; }
 
 port=$1 found=1 runs=no
 shift
@@ -22,7 +24,9 @@ for name in etcdctl etcdutl; do
 done
 while read -r group; do
   words=$(tr '\0' ' ' <"${group%cgroup}cmdline" 2>/dev/null)
-  case "$words" in '' | "$own "*) continue ;; esac
+  # The unit also runs the start guard and the member program, with their children. "(name)" is a process before its exec.
+  case "$words" in '' | '('* | "$own "* | *' /usr/local/sbin/rolecall-guard-etcd '* | *'/rolecall/etcd-member '*) continue ;; esac
+  grep -qsx 'PPid:.1' "${group%cgroup}status" || continue
   echo runs=yes
   runs=yes found=0
   break
@@ -46,6 +50,8 @@ for address in "$@"; do
   case "$status" in
     '{'*)
       printf 'status=%s\nmembers=%s\nauth=%s\n' "$status" "$(post /v3/cluster/member/list)" "$(post /v3/auth/status)"
+      # Only whether there are any: answers are stored, and values may be secret.
+      case "$(request GET /v2/keys/)" in *'"nodes":[{'*) echo v2=yes ;; esac
       break ;;
   esac
 done

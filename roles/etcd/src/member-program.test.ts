@@ -1,66 +1,26 @@
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
+import { existsSync, mkdirSync, openSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { OWN_DATA_PROGRAM } from './member-program.ts';
+import { CONFIG, DATA, REJECTED } from './places.ts';
 import {
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  openSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { MEMBER_PROGRAM, OWN_DATA_PROGRAM } from './member-program.ts';
-import { CONFIG, DATA, MEMBER_SETTINGS, PROGRAMS } from './places.ts';
+  config,
+  createMember,
+  FIRST,
+  GUARD,
+  giveData,
+  inside,
+  knows,
+  PEER,
+  program,
+  removeMember,
+  run,
+  told,
+} from './testing/fake-member.ts';
 
-/** The program on a member in a folder of its own, with an etcdctl that has a list of members and notes what it was told. */
-let folder = '';
-const inside = (path: string): string => join(folder, path);
-const PEER = 'https://10.0.0.2:2380';
-const FIRST = '1a, started, kv-1, https://10.0.0.1:2380, https://10.0.0.1:2379, false';
+const SELF = `2b, started, kv-2, ${PEER}, https://10.0.0.2:2379, false`;
 
-beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'rolecall-etcd-'));
-  for (const path of [DATA, '/etc/etcd', PROGRAMS, '/bin']) mkdirSync(inside(path), { recursive: true });
-  writeFileSync(
-    inside(MEMBER_SETTINGS),
-    `name=kv-2\npeer=${PEER}\nhere=https://127.0.0.1:2379\nothers=https://10.0.0.1:2379\ntoken=one\nkeep=2\n`,
-  );
-  writeFileSync(inside(CONFIG), 'initial-cluster-token: one\ninitial-cluster-state: existing\ninitial-cluster: ""\n');
-  program('/bin/systemctl', 'exit 0');
-  knows(FIRST);
-});
-afterEach(() => rmSync(folder, { recursive: true, force: true }));
-
-const program = (path: string, text: string): void =>
-  writeFileSync(inside(path), `#!/bin/sh\n${text}\n`, { mode: 0o755 });
-
-/** Lets etcdctl know these members; so many removals fail first. Who is added stands behind them and was never started. */
-function knows(list: string, { refusals = 0, answers = true } = {}): void {
-  writeFileSync(inside('members'), `${list}\n`);
-  program(
-    `${PROGRAMS}/etcdctl`,
-    `shift 3
-echo "$*" >>${folder}/told
-case "$*" in
-  'get health') exit ${answers ? 0 : 1} ;;
-  'member list') cat ${folder}/members ;;
-  'member add '*) echo "2b, unstarted, , ${PEER}, , true" >>${folder}/members ;;
-  'member remove '*) [ "$(grep -c 'member remove' ${folder}/told)" -gt ${refusals} ] || { echo 'etcdserver: request timed out' >&2; exit 1; } ;;
-esac`,
-  );
-}
-
-function run(...words: readonly string[]): { readonly status: number | null; readonly stderr: string } {
-  const input = MEMBER_PROGRAM.replaceAll(/(?<![\w.])\/(etc|opt|var)\//g, `${folder}/$1/`);
-  const PATH = `${inside('/bin')}:${process.env.PATH}`;
-  const { status, stderr } = spawnSync('sh', ['-s', ...words], { input, encoding: 'utf8', env: { PATH } });
-  return { status, stderr };
-}
-const told = (): readonly string[] =>
-  existsSync(inside('told')) ? readFileSync(inside('told'), 'utf8').trim().split('\n') : [];
-const config = (): string => readFileSync(inside(CONFIG), 'utf8');
+beforeEach(createMember);
+afterEach(removeMember);
 
 describe('a host without data', () => {
   const joined = `initial-cluster-token: one\ninitial-cluster-state: existing\ninitial-cluster: "kv-1=https://10.0.0.1:2380,kv-2=${PEER}"\n`;
@@ -82,9 +42,10 @@ describe('a host without data', () => {
   });
 
   test('founds where it is told to, and no second time once it votes', () => {
+    knows('');
     expect(run('take-part', 'found').status).toBe(0);
     expect(config()).toContain(`initial-cluster-state: new\ninitial-cluster: "kv-2=${PEER}"\n`);
-    expect(run('may-start').status).toBe(0);
+    expect(['found', 'join', 'restore'].map((way) => run('may-start', way).status)).toEqual([0, 1, 1]);
     knows(`2b, started, kv-2, ${PEER}, https://10.0.0.2:2379, false`);
     mkdirSync(inside(`${DATA}/member/wal`), { recursive: true });
     writeFileSync(inside(`${DATA}/member/wal/0.wal`), '');
@@ -92,7 +53,23 @@ describe('a host without data', () => {
     expect(run('settle').status).toBe(0);
     expect(run('settled').status).toBe(0);
     rmSync(inside(`${DATA}/member`), { recursive: true });
+    expect(run('may-start', 'found').status).toBe(1);
+  });
+
+  test('does not found a cluster beside a running one, or after it had data', () => {
+    expect(run('take-part', 'found')).toEqual({ status: 1, stderr: expect.stringContaining('already run one') });
+    knows('');
+    program(GUARD, 'exit 1');
+    expect(run('take-part', 'found')).toEqual({ status: 1, stderr: expect.stringContaining('had data before') });
+    expect(config()).toContain('initial-cluster-state: existing');
+  });
+
+  test('starts over under a new ID if it lost its disk as a learner', () => {
+    writeFileSync(inside(CONFIG), joined);
+    knows(`${FIRST}\n${SELF.replace('false', 'true')}`);
     expect(run('may-start').status).toBe(1);
+    expect(run('take-part', 'join').status).toBe(0);
+    expect(told()).toEqual(expect.arrayContaining(['member remove 2b', expect.stringContaining('member add')]));
   });
 
   test('does not come back under the name of a member that had data', () => {
@@ -114,7 +91,7 @@ describe('an etcd that somebody else set up', () => {
     server = spawn('sleep', ['60'], { stdio: ['ignore', openSync(old('snap/db'), 'r'), 'ignore'] });
     program(
       '/bin/systemctl',
-      `case $1 in show) [ -e ${folder}/stopped ] && echo 0 || echo ${server.pid} ;; stop) touch ${folder}/stopped ;; esac`,
+      `case $1 in show) [ -e ${inside('stopped')} ] && echo 0 || echo ${server.pid} ;; stop) touch ${inside('stopped')} ;; esac`,
     );
     program('/bin/chown', 'exit 0');
   });
@@ -141,10 +118,7 @@ describe('an etcd that somebody else set up', () => {
 });
 
 describe('data of a member that is none any longer', () => {
-  beforeEach(() => {
-    mkdirSync(inside(`${DATA}/member/wal`), { recursive: true });
-    writeFileSync(inside(`${DATA}/member/wal/0.wal`), '');
-  });
+  beforeEach(giveData);
 
   test('is put aside, and the host joins anew', () => {
     knows(FIRST, { answers: false });
@@ -163,27 +137,63 @@ describe('data of a member that is none any longer', () => {
   });
 });
 
-test('without room a member is given room back without a lock, and the alarm ends once all have it', () => {
-  program('/bin/sleep', 'exit 0');
-  const size = (bytes: number) =>
-    program(
-      `${PROGRAMS}/etcdctl`,
-      `shift 3
-echo "$*" >>${folder}/told
-case "$*" in
-  'alarm list') echo 'memberID:1 alarm:NOSPACE' ;;
-  *status*) printf '"Revision" : 16\\n"DBSize" : %s\\n"MemberID" : 1\\n"Leader" : 2\\n' ${bytes} ;;
-esac`,
-    );
-  writeFileSync(inside(CONFIG), 'quota-backend-bytes: 1000\n');
-  size(950);
-  expect(run('defragment')).toEqual({ status: 0, stderr: '' });
-  expect(told()).toEqual(expect.arrayContaining(['compact 16', '--command-timeout=600s defrag']));
-  expect(told()).not.toContain('alarm disarm');
-  size(100);
-  expect(run('defragment').status).toBe(0);
-  expect(told().at(-1)).toBe('alarm disarm');
-  expect(told().filter((words) => words.includes('lock'))).toEqual([]);
+describe('a member with data that does not answer', () => {
+  beforeEach(() => {
+    giveData();
+    knows(`${FIRST}\n${SELF}`, { answers: false });
+  });
+
+  test('is replaced by the site only if its guard refuses the data', () => {
+    expect(run('may-start', 'replace').status).toBe(0);
+    program(GUARD, `[ "$1" = reset ] && rm "$0"`);
+    expect(run('take-part', 'replace')).toEqual({ status: 0, stderr: '' });
+    expect([readdirSync(inside(DATA)), existsSync(inside(GUARD))]).toEqual([
+      [expect.stringMatching(/^no-member-/)],
+      false,
+    ]);
+  });
+
+  test('gets a new ID and an empty directory from the recipe', () => {
+    expect(run('take-part', 'rejoin')).toEqual({ status: 0, stderr: '' });
+    expect(readFileSync(inside('members'), 'utf8')).toBe(`${FIRST}\n2c, unstarted, , ${PEER}, , true\n`);
+    expect(existsSync(inside(`${DATA}/member`))).toBe(false);
+  });
+
+  test('keeps its data if the cluster does not remove it, or if etcd cannot be stopped', () => {
+    knows(`${FIRST}\n${SELF}`, { answers: false, refusals: 99 });
+    expect(run('take-part', 'rejoin').status).toBe(1);
+    program('/bin/systemctl', '[ "$1" = show ] && echo 4711');
+    expect(run('retire')).toEqual({ status: 1, stderr: expect.stringContaining('Could not stop etcd') });
+    expect(readdirSync(inside(DATA))).toEqual(['member']);
+  });
+
+  test.each([
+    ['listed', `${FIRST}\n${SELF}`, 0],
+    ['not listed', FIRST, 10],
+    ['without a majority to ask', '', 1],
+  ])('tells its start guard that it is %s', (_, list, status) => {
+    knows(list);
+    expect(run('is-member').status).toBe(status);
+  });
+
+  test('stays down once etcd has found its log too short, and not after any other crash', () => {
+    program('/bin/journalctl', 'echo "panic: no space left on device"');
+    expect([run('record-rejection').status, existsSync(inside(REJECTED))]).toEqual([0, false]);
+    program('/bin/journalctl', 'echo "panic: tocommit(52) is out of range [lastIndex(20)]."');
+    expect([run('record-rejection').status, run('is-member').status]).toEqual([0, 75]);
+  });
+
+  test('does not rejoin by hand after it was removed', () => {
+    knows(FIRST, { answers: false });
+    expect(run('rejoin')).toEqual({ status: 1, stderr: expect.stringContaining('Apply the site') });
+  });
+});
+
+test('a promotion is followed by another raft entry', () => {
+  giveData();
+  knows(`${FIRST}\n${SELF.replace('false', 'true')}`);
+  expect(run('settle').status).toBe(0);
+  expect(told().slice(-3)).toEqual(['member promote 2b', 'get health', 'alarm list']);
 });
 
 describe('another member', () => {
@@ -192,12 +202,23 @@ describe('another member', () => {
   test('is taken out, also where the cluster refuses that for a moment', () => {
     knows(`${FIRST}\n${lost}`, { refusals: 1 });
     expect(run('take-out', 'kv-3', 'https://10.0.0.3:2380').status).toBe(0);
-    expect(told()).toEqual(['member list', 'member remove 3c', 'member list', 'member remove 3c']);
+    expect(told()).toEqual(['member list', 'member remove 3c', 'member list', 'member remove 3c', 'alarm list']);
   });
 
   test('that is none is left alone', () => {
     expect(run('take-out', 'kv-3', 'https://10.0.0.3:2380').status).toBe(0);
-    expect(told()).toEqual(['member list']);
+    expect(told()).toEqual(['member list', 'alarm list']);
+  });
+
+  test.each([
+    ['the member list is empty', '', true],
+    ['another member does not answer', `${FIRST}\n${lost}`, false],
+    ['its successor does not vote yet', `${SELF.replace('false', 'true')}\n${lost}`, true],
+  ])('that works is not removed while %s', (_, list, answers) => {
+    knows(list, { answers });
+    program('/bin/date', `echo >>${inside('clock')}; echo $(($(wc -l <${inside('clock')}) * 50))`);
+    expect(run('take-out', 'kv-3', 'https://10.0.0.3:2380', 'working').status).toBe(1);
+    expect(told()).not.toContain('member remove 3c');
   });
 });
 

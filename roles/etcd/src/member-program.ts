@@ -1,10 +1,17 @@
 import { programText } from '@rolecall/roles';
 
 /**
- * What a member does for itself, beside etcd. The member list of the live cluster is the truth: a member is added just before its first
- * start and as a learner, which counts for no majority, and the cluster takes one at a time. It votes once it has all data.
+ * The script that runs a member's tasks; member/main.sh lists them. The live cluster's member list is authoritative. A member is
+ * added as a learner just before its first start, and votes once it has all data.
  */
-export const MEMBER_PROGRAM = programText(new URL('./member.sh', import.meta.url));
+export const MEMBER_PROGRAM = [
+  programText(new URL('./member/common.sh', import.meta.url)),
+  programText(new URL('./member/start.sh', import.meta.url)),
+  programText(new URL('./member/membership.sh', import.meta.url)),
+  programText(new URL('./member/snapshots.sh', import.meta.url)),
+  programText(new URL('./member/maintenance.sh', import.meta.url)),
+  programText(new URL('./member/main.sh', import.meta.url)),
+].join('\n');
 
 /** Asked of a host without rights, before anything is decided: what it has of an etcd already. */
 export const FOUND_PROGRAM = programText(new URL('./found.sh', import.meta.url));

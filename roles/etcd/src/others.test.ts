@@ -68,6 +68,7 @@ test.each<[string, Readonly<Record<string, Other>>, boolean, RegExp]>([
     /^kv-1 runs etcd 3.4.23, and this site names 3.6.16: save its keys with etcdctl snapshot save, stop/,
   ],
   ['another patch', { 'kv-1': { runs: true, says: { ...says, version: '3.6.1' } } }, false, /name that one/],
+  ['keys of the v2 API', { 'kv-1': { runs: true, says: { ...says, hasV2Keys: true } } }, false, /keys in its v2 store/],
   ['members elsewhere', { 'kv-1': { runs: true, says: { ...says, members: 3 } } }, false, /is one of 3 members/],
   ['passwords', { 'kv-1': { runs: true, says: { ...says, guarded: true } } }, false, /etcdctl auth disable$/],
   ['more than the quota', { 'kv-1': { runs: true, says: { ...says, bytes: 5 * 2 ** 30 } } }, false, /quota: '7GiB'$/],

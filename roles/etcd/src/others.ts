@@ -12,6 +12,8 @@ export interface Other {
     readonly bytes: number;
     /** It has users and passwords. */
     readonly guarded: boolean;
+    /** It serves keys through the v2 API. */
+    readonly hasV2Keys?: true;
   };
 }
 
@@ -41,6 +43,7 @@ export function readFound({ stdout }: RawAnswers['command']): Found {
     members: Array.isArray(members?.members) ? members.members.length : 0,
     bytes: Number(status.dbSize ?? 0),
     guarded: auth?.enabled === true,
+    ...(of('v2').length === 0 ? {} : { hasV2Keys: true as const }),
   };
   return { ...known, other: { runs, says } };
 }
@@ -67,7 +70,7 @@ export interface Room {
 }
 
 const GIVE_UP = 'systemctl disable --now etcd';
-const BY_SNAPSHOT = `save its keys with etcdctl snapshot save, stop it with ${GIVE_UP}, and bring them in with controller artifacts add and controller restore`;
+const BY_SNAPSHOT = `save its keys with etcdctl snapshot save, stop it with ${GIVE_UP}, and bring them in with controller artifacts add and controller restore (a snapshot does not include keys of the v2 API)`;
 const listed = (names: readonly string[]): string => `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
 
 /** Only one of them can become the cluster. */
@@ -99,6 +102,11 @@ export function takenOver(found: Answers<Found> | undefined, lives: boolean, { v
   if (!runs) refuse(`${host} has an etcd that does not run: start it to have it taken over, or ${GIVE_UP}`);
   if (says === undefined) {
     return refuse(`the etcd on ${host} shows its data only with a certificate: ${BY_SNAPSHOT}`);
+  }
+  if (says.hasV2Keys) {
+    refuse(
+      `The etcd on ${host} has keys in its v2 store. etcd 3.6 cannot serve them, and a snapshot does not include them. List them with ETCDCTL_API=2 etcdctl ls --recursive, copy what you need to the v3 API, and delete them`,
+    );
   }
   if (says.version !== version.replace(/^v/, '')) {
     const way = says.version.startsWith('3.6.')

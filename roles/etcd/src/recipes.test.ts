@@ -72,7 +72,7 @@ describe('the recipes of etcd', () => {
   test('take a member in again that was made anew on its host', () => {
     const { steps } = recipe(hosts.slice(0, 3), { recipe: 'replace', host: 'kv-2' });
     expect(told(steps)).toContain('apply kv-2');
-    expect(steps.find(({ does }) => does === 'apply')?.params).toEqual({ replace: ['kv-2'] });
+    expect(steps.find(({ does }) => does === 'apply')?.params).toEqual({ rejoins: true });
     expect(told(steps)).not.toContain('remove');
   });
 
@@ -106,8 +106,12 @@ describe('the recipes of etcd', () => {
       'apply kv-1',
       'apply kv-2,kv-3',
       'wait restore-whole',
+      'run restore-compare',
+      'run restore-tidy',
     ]);
-    expect(told(restore.finally)).toEqual(['run restore-tidy']);
+    // A continued restore still needs the copy of the snapshot.
+    expect(restore.finally).toEqual([]);
+    expect(restore.notes).toEqual([expect.stringContaining('v2 store are not restored')]);
     const judge = (answer: object) =>
       call({
         call: 'judgeStep',
@@ -132,7 +136,7 @@ describe('the recipes of etcd', () => {
     expect(drill.steps.every(({ noReturn }) => noReturn == null)).toBe(true);
     expect(told(drill.finally)).toEqual(['run drill-tidy']);
     const three = recipe(hosts.slice(0, 3), { recipe: 'drill', given });
-    expect(three.steps.length).toBe(recipe(hosts.slice(0, 3), { recipe: 'restore', given }).steps.length + 1);
+    expect(three.steps.length).toBe(recipe(hosts.slice(0, 3), { recipe: 'restore', given }).steps.length - 1);
   });
 
   test('keep a snapshot among the artifacts of the controller, by the name of the use', () => {
@@ -151,7 +155,7 @@ describe('the recipes of etcd', () => {
         answer: answered('', exitCode),
       } as never);
     expect(judge(1)).toEqual({ holds: true, why: '' });
-    expect(judge(0)).toEqual({ holds: false, why: 'it answers and is a healthy member: move it instead' });
+    expect(judge(0)).toEqual({ holds: false, why: 'it still answers: move it instead, or stop etcd there first' });
   });
 });
 

@@ -6,28 +6,16 @@ import {
   type Leaving,
   type Members,
   type Recipe,
-  type RecipeContext,
   RoleError,
   type Step,
   step,
 } from '@rolecall/roles';
-import { readAnswering, readMembers, readStatuses } from './answers.ts';
+import { readAnswering, readMembers } from './answers.ts';
 import { clientUrl, peerUrl, task } from './config.ts';
 import { AS_CLIENT, etcdctl, etcdctlAt } from './etcdctl.ts';
 import type { Params } from './params.ts';
-import { DATA, RESTORED, SNAPSHOTS } from './places.ts';
-import { type Decision, majority, whole } from './topology.ts';
-
-type Context = RecipeContext<Params, Decision>;
-
-/** Is there once a member has started. */
-const DATABASE = `${DATA}/member/snap/db`;
-/** Asking all members takes longer than one: those that are down are waited for. */
-const ALL_MS = 15_000;
-/** A snapshot of the 8 GiB that etcd may hold, over a slow disk. */
-const SNAPSHOT_DEADLINE = '1h';
-/** A new member gets all data first. */
-const CATCH_UP = '2h';
+import { ALL_MS, answering, type Context, requireHealthy, SNAPSHOT_DEADLINE, waitUntilHealthy } from './steps.ts';
+import { majority } from './topology.ts';
 
 const urls = (hosts: readonly Host[], params: Params): readonly string[] =>
   hosts.map((host) => clientUrl(host, params));
@@ -43,20 +31,12 @@ const majorityStays = ({ params, decided }: Context, staying: readonly Host[]): 
     }),
   });
 
-/** Everyone answers, agrees, is in step, and has no alarm. */
-const allAreWell = ({ params }: Context, on: readonly Host[], members: number) => ({
-  on,
-  ask: ask.command(etcdctl(params, 'endpoint', 'status', '--cluster', '-w', 'json'), {
-    ...AS_CLIENT,
-    timeoutMs: ALL_MS,
-    until: (answer) => whole(readStatuses(answer), members, members),
-  }),
-});
-
-const takeOut = ({ params }: Context, { leaving, staying }: Leaving): Step =>
-  step.run('take-out', `take ${leaving.name} out of the list of members`, {
-    on: staying,
-    run: [act.command(task('take-out', leaving.name, peerUrl(leaving, params)), { deadline: '2m' })],
+/** A working member is removed only while all others answer. The command checks that itself, also in a continued recipe. */
+const takeOut = (context: Context, { leaving, staying }: Leaving, state: 'working' | 'lost'): Step => {
+  const { params } = context;
+  return step.run('take-out', `take ${leaving.name} out of the list of members`, {
+    on: answering(context, staying),
+    run: [act.command(task('take-out', leaving.name, peerUrl(leaving, params), state), { deadline: '3m' })],
     done: ask.command(etcdctl(params, 'member', 'list', '-w', 'json'), {
       ...AS_CLIENT,
       parse: readMembers,
@@ -66,6 +46,7 @@ const takeOut = ({ params }: Context, { leaving, staying }: Leaving): Step =>
     }),
     noReturn: `${leaving.name} is no member any longer, and what it holds counts for nothing`,
   });
+};
 
 const handOver = (leaving: Host): Step =>
   step.run('hand-over', `let another member lead, if ${leaving.name} does`, {
@@ -76,10 +57,7 @@ const handOver = (leaving: Host): Step =>
 /** What all members do at the end of a change of members. */
 const settle = (context: Context, staying: readonly Host[], members: readonly Host[]): readonly Step[] => [
   step.apply('tell those who stay who the others are', staying),
-  step.wait('whole', `all ${members.length} members answer, agree and are in step`, {
-    ...allAreWell(context, members, members.length),
-    deadline: CATCH_UP,
-  }),
+  waitUntilHealthy(context, members),
 ];
 
 /** A member that is out keeps trying to come back until it is stopped; its data is kept, aside. */
@@ -99,15 +77,16 @@ export function replace(context: Context & Exchange): Recipe {
   const others = someone(staying, 'replaced');
   const lost = step.require('lost', `${leaving.name} does not answer any more`, {
     on: others,
-    ask: ask.command(etcdctlAt([clientUrl(leaving, params)], 'endpoint', 'health'), {
+    // Unlike `endpoint health`, this also succeeds under an alarm and during an election.
+    ask: ask.command(etcdctlAt([clientUrl(leaving, params)], 'endpoint', 'status'), {
       ...AS_CLIENT,
       timeoutMs: ALL_MS,
-      until: ({ exitCode }) => exitCode !== 0 || 'it answers and is a healthy member: move it instead',
+      until: ({ exitCode }) => exitCode !== 0 || 'it still answers: move it instead, or stop etcd there first',
     }),
   });
   const members = [...others, coming];
   if (coming.name === leaving.name) {
-    const how = { params: { replace: [coming.name] }, noReturn: `what ${coming.name} held before counts for nothing` };
+    const how = { params: { rejoins: true }, noReturn: `what ${coming.name} held before counts for nothing` };
     const back = step.apply(`let ${coming.name} join again, empty`, coming, how);
     return { steps: [lost, majorityStays(context, others), back, ...settle(context, others, members)] };
   }
@@ -115,7 +94,7 @@ export function replace(context: Context & Exchange): Recipe {
     steps: [
       lost,
       majorityStays(context, others),
-      takeOut(context, context),
+      takeOut(context, context, 'lost'),
       step.apply(`take ${coming.name} in`, coming),
       ...settle(context, others, members),
       clearUp(leaving),
@@ -127,14 +106,15 @@ export function replace(context: Context & Exchange): Recipe {
 export function move(context: Context & Exchange): Recipe {
   const { leaving, coming, staying, begun } = context;
   const members = [...staying, coming];
+  const formerMembers = staying.length === 0 ? [{ name: leaving.name, address: leaving.address }] : [];
   return {
     steps: [
       // In its middle there is one member more, or the old one is gone already.
-      ...(begun ? [] : [healthy(context, [leaving, ...staying])]),
-      step.apply(`take ${coming.name} in`, coming),
+      ...(begun ? [] : [requireHealthy(context, [leaving, ...staying])]),
+      step.apply(`take ${coming.name} in`, coming, { params: { formerMembers } }),
       handOver(leaving),
-      takeOut(context, { leaving, staying: members }),
-      ...(staying.length === 0 ? [] : settle(context, staying, members)),
+      takeOut(context, { leaving, staying: members }, 'working'),
+      ...(staying.length === 0 ? [waitUntilHealthy(context, members)] : settle(context, staying, members)),
       ...retire(leaving),
     ],
   };
@@ -146,100 +126,13 @@ export function decommission(context: Context & Leaving): Recipe {
   const even = `${others.length} members survive the loss of ${Math.ceil(others.length / 2) - 1}: continue to ${others.length - 1}`;
   return {
     steps: [
-      ...(context.begun ? [] : [healthy(context, [leaving, ...others])]),
+      ...(context.begun ? [] : [requireHealthy(context, [leaving, ...others])]),
       handOver(leaving),
-      takeOut(context, context),
+      takeOut(context, context, 'working'),
       ...settle(context, others, others),
       ...retire(leaving),
     ],
     notes: others.length % 2 === 0 ? [even] : [],
-  };
-}
-
-const healthy = (context: Context, members: readonly Host[]): Step =>
-  step.require('healthy', 'all members answer, agree and are in step', allAreWell(context, members, members.length));
-
-/** Every member holds everything, so one snapshot is a backup of all. */
-export function backup(context: Context & Members): Recipe {
-  const { members, use } = context;
-  const file = `${SNAPSHOTS}/.kept.db`;
-  return {
-    steps: [
-      step.require('healthy', 'the member has a leader that a majority follows', {
-        on: members,
-        ask: ask.command(etcdctl(context.params, 'endpoint', 'health'), AS_CLIENT),
-      }),
-      step.run('keep', 'take a snapshot, read it through, and give it to the controller', {
-        on: members,
-        run: [
-          act.command(task('keep', file), { deadline: SNAPSHOT_DEADLINE }),
-          act.keep(file, `${use}.db`),
-          act.command(['rm', '-f', file]),
-        ],
-        keeps: `${use}.db`,
-      }),
-    ],
-  };
-}
-
-/** One host founds the cluster with what the snapshot holds, and the others join it: so it is founded otherwise, too. */
-export const restore = (context: Context & Members): Recipe =>
-  foundAnew(context, {
-    noReturn: `${context.use} is created again: everything written after the snapshot is lost`,
-  });
-
-/** The same on hosts to be thrown away, and each member holds what the snapshot does. */
-export function drill(context: Context & Members): Recipe {
-  const founded = foundAnew(context);
-  const compared = step.run('compare', 'compare every key and value on all members with the snapshot', {
-    on: firstOf(context),
-    run: [act.command(task('compare', RESTORED), { deadline: SNAPSHOT_DEADLINE })],
-  });
-  return { ...founded, steps: [...founded.steps, compared] };
-}
-
-function firstOf({ members, record, use }: Context & Members): Host {
-  const first = members.find(({ name }) => name === record?.founder) ?? members[0];
-  if (first === undefined) throw new RoleError('bad_params', `${use} is on no host`);
-  return first;
-}
-
-function foundAnew(context: Context & Members, how: { readonly noReturn?: string } = {}): Recipe {
-  const { members, given, use } = context;
-  const from = /^[0-9a-f]{64}$/.exec(given.from ?? '')?.[0];
-  if (from === undefined)
-    throw new RoleError('bad_params', `say from what ${use} is restored: --from, with a checksum`);
-  const first = firstOf(context);
-  const others = members.filter(({ name }) => name !== first.name);
-  return {
-    steps: [
-      ...members.map((host, index) =>
-        step.require(`empty-${index + 1}`, `${host.name} holds no data`, {
-          on: host,
-          ask: ask.file(DATABASE, { absent: 'holds', until: () => `${DATABASE} is there: move it away` }),
-        }),
-      ),
-      step.run('fetch', `bring the snapshot to ${first.name}`, {
-        on: first,
-        run: [act.fetch(from, RESTORED)],
-        fetches: [from],
-      }),
-      step.apply(`create ${use} again from the snapshot`, first, {
-        params: { restoring: RESTORED },
-        ...how,
-      }),
-      ...(others.length === 0 ? [] : [step.apply('take the others in', others)]),
-      step.wait('whole', `all ${members.length} members answer, agree and are in step`, {
-        ...allAreWell(context, members, members.length),
-        deadline: CATCH_UP,
-      }),
-    ],
-    finally: [
-      step.run('tidy', 'remove the copy of the snapshot', {
-        on: first,
-        run: [act.command(['rm', '-rf', RESTORED, `${RESTORED}.part`, `${RESTORED}.unpacked`])],
-      }),
-    ],
   };
 }
 
@@ -248,7 +141,7 @@ export function upgrade(context: Context & Members): Recipe {
   const { members } = context;
   return {
     steps: [
-      healthy(context, members),
+      requireHealthy(context, members),
       step.run('snapshot', 'take a snapshot and read it through', {
         on: members,
         run: [act.command(task('snapshot'), { deadline: SNAPSHOT_DEADLINE })],
@@ -256,7 +149,7 @@ export function upgrade(context: Context & Members): Recipe {
       step.apply('bring the members to the release of the site, one at a time, the leader last', members, {
         noReturn: 'a member that has run the new release does not go back to the old one once all have',
       }),
-      step.wait('whole', 'all members answer, agree and are in step', allAreWell(context, members, members.length)),
+      waitUntilHealthy(context, members),
     ],
   };
 }

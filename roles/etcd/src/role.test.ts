@@ -117,6 +117,35 @@ describe('the role etcd', () => {
     });
   });
 
+  test.each([
+    [{ election: '1s' }, 'election: must be at least 5 heartbeats (1250ms)'],
+    [{ election: '51s' }, 'election: must be at most 50s'],
+    [{ ports: { metrics: 2379 } }, 'three different ports'],
+    [{ elektion: '5s' }, 'elektion'],
+  ])('refuses %j', (given, message) => {
+    expect(() => call({ call: 'params', use: 'etcd', params: { release, ...given } })).toThrow(message);
+  });
+
+  test('lets the start guard fail the plan, unless the host may start over', () => {
+    const isChecked = (more: object) =>
+      found(resources('kv-3', more), 'assert:etcd has its data and may start') !== undefined;
+    expect([{}, { record: null, decided: founding }].map(isChecked)).toEqual([true, true]);
+    const startingOver = [
+      { params: { ...params, replace: ['kv-3'] } },
+      { decided: { ...running, members: ['kv-1', 'kv-2'] } },
+      { decided: { ...running, learners: ['kv-3'] } },
+    ];
+    expect(startingOver.map(isChecked)).toEqual([false, false, false]);
+  });
+
+  test('does not restore a second time if an interrupted restore has created the cluster', () => {
+    const restoring = { params: { ...params, restoring: '/snapshot' } };
+    expect([wayOf('kv-1', { ...restoring, decided: founding }), wayOf('kv-1', restoring)]).toEqual([
+      '/snapshot',
+      'replace',
+    ]);
+  });
+
   test('writes a program that a shell can read', () => {
     const checked = spawnSync('sh', ['-n'], { input: MEMBER_PROGRAM, encoding: 'utf8' });
     expect([checked.status, checked.stderr]).toEqual([0, '']);

@@ -18,36 +18,58 @@ import {
   user,
 } from '@rolecall/roles';
 import { readMembers, readOrigin, readStatuses } from './answers.ts';
+import { backup, drill, restore } from './backups.ts';
 import {
   clientUrl,
   configKeys,
   configSeed,
   memberSettings,
   peerUrl,
+  startAssistantUnit,
   task,
   unitSupplement,
   unitText,
 } from './config.ts';
 import { AS_CLIENT, etcdctl } from './etcdctl.ts';
+import { HAS_DATA, memberGuard } from './guard.ts';
+import { type StepParams, startsOver, way } from './joining.ts';
 import { FOUND_PROGRAM, MAY_TAKE_OVER_PROGRAM, MEMBER_PROGRAM, OWN_DATA_PROGRAM } from './member-program.ts';
 import { readFound } from './others.ts';
 import { type Params, params } from './params.ts';
-import { ACCOUNT, CONFIG, DATA, MEMBER, MEMBER_SETTINGS, PROGRAMS, RELEASE, SNAPSHOTS, TLS } from './places.ts';
-import { backup, decommission, drill, move, replace, restore, upgrade } from './recipes.ts';
+import {
+  ACCOUNT,
+  CONFIG,
+  DATA,
+  MEMBER,
+  MEMBER_SETTINGS,
+  PROGRAMS,
+  RELEASE,
+  SNAPSHOTS,
+  START_ASSISTANT,
+  TLS,
+} from './places.ts';
+import { decommission, move, replace, upgrade } from './recipes.ts';
 import { type Decision, decide, order, whole } from './topology.ts';
 
 const HOUR_MS = 3_600_000;
 /** The program on the member gives up by itself once nothing has moved for a while. */
 const TAKE_PART_MS = 6 * HOUR_MS;
 
-function programs({ release }: Params, taken: readonly string[]): readonly [Declared, ...Declared[]] {
-  return [
-    artifact(RELEASE, release),
-    ...['etcdctl', 'etcdutl']
-      .filter((name) => !taken.includes(name))
-      .map((name) => link(`/usr/local/bin/${name}`, { target: `${PROGRAMS}/${name}` })),
-  ];
+/** etcdctl gives up after 3 s. The rest is for a busy host, because an answer that comes too late stops the plan. */
+const OBSERVE_MS = 15_000;
+
+interface Context {
+  readonly use: string;
+  readonly params: StepParams;
+  readonly host: Host;
+  readonly peers: readonly Host[];
+  readonly decided: Decision;
 }
+
+const links = (taken: readonly string[]): readonly Declared[] =>
+  ['etcdctl', 'etcdutl']
+    .filter((name) => !taken.includes(name))
+    .map((name) => link(`/usr/local/bin/${name}`, { target: `${PROGRAMS}/${name}` }));
 
 /** One certificate for what members show one another and clients, another one for the command lines of the host. */
 function certificates(host: Host, { authority, ports }: Params): readonly Declared[] {
@@ -64,20 +86,6 @@ function certificates(host: Host, { authority, ports }: Params): readonly Declar
     }),
     certificate(client.certificate, { keyPath: client.key, names: [host.name], usages: ['client'], ...made }),
   ];
-}
-
-/** What a restore says of the snapshot that its founder begins with. */
-type Restoring = Params & { readonly restoring?: string };
-
-/** How a host comes in: nobody is founded or replaced but who may be. */
-function way(
-  host: Host,
-  { replace, restoring }: Restoring,
-  { founder, takesOver }: Decision,
-): readonly [string, ...string[]] {
-  if (restoring !== undefined) return ['restore', restoring];
-  if (founder === host.name) return [takesOver ? 'take-over' : 'found'];
-  return [replace.includes(host.name) ? 'replace' : 'join'];
 }
 
 /** What somebody else set up is looked at once more, as root, before anything is changed. */
@@ -97,15 +105,7 @@ const foreignData = ({ token }: Params): Declared =>
   });
 
 /** What every host has before any member is changed. */
-const beforeMembers = ({
-  params,
-  host,
-  decided,
-}: {
-  readonly params: Params;
-  readonly host: Host;
-  readonly decided: Decision;
-}): readonly Declared[] => [
+const beforeMembers = ({ params, host, decided }: Omit<Context, 'use' | 'peers'>): readonly Declared[] => [
   decided.takesOver && decided.founder === host.name ? takeable() : foreignData(params),
   // Without a home: an etcd that is taken over runs as this user, who cannot be changed meanwhile.
   user(ACCOUNT, { system: true }),
@@ -113,6 +113,44 @@ const beforeMembers = ({
   directory('/etc/etcd/tls'),
   ...certificates(host, params),
 ];
+
+/** The resources whose change restarts the member. */
+function settings(host: Host, params: Params): readonly Declared[] {
+  return [
+    artifact(RELEASE, params.release),
+    file(TLS.authority, { content: params.authority?.certificate ?? servicesAuthority }),
+    file(CONFIG, { seed: configSeed(params), keys: configKeys(host, params), format: 'yaml' }),
+    unit('etcd.service', { content: unitText(params) }),
+  ];
+}
+
+function resources({ use, params, host, peers, decided }: Context): readonly Declared[] {
+  const restartOn = settings(host, params);
+  const how = way(host, params, decided);
+  const guard = memberGuard({ use, host, peers, startsOver: startsOver(host, params, decided) });
+  const patiently = { timeoutMs: TAKE_PART_MS, onInterrupted: 'rerun' } as const;
+  return [
+    ...beforeMembers({ params, host, decided }),
+    directory(DATA, { owner: ACCOUNT, group: ACCOUNT, mode: 0o700 }),
+    directory('/usr/local/lib/rolecall'),
+    file(MEMBER_SETTINGS, { content: memberSettings(host, [...peers, ...(params.formerMembers ?? [])], params) }),
+    file(MEMBER, { content: MEMBER_PROGRAM, mode: 0o755 }),
+    ...restartOn,
+    ...links(decided.taken?.[host.name] ?? []),
+    unit(START_ASSISTANT, { content: startAssistantUnit }),
+    unit('etcd.service', { dropIn: 'rolecall', content: unitSupplement }),
+    ...guard.before,
+    command('come into the cluster of etcd', {
+      argv: task('take-part', ...how),
+      unless: task('may-start', how[0]),
+      ...patiently,
+    }),
+    service('etcd', { enabled: true, running: true, restartOn }),
+    command('vote in the cluster of etcd', { argv: task('settle'), unless: task('settled'), ...patiently }),
+    guard.after,
+    ...timers(params),
+  ];
+}
 
 function timers(given: Params): readonly Declared[] {
   return [
@@ -154,17 +192,22 @@ export const etcd = defineRole({
     status: ({ params }) =>
       ask.command(etcdctl(params, 'endpoint', 'status', '-w', 'json'), {
         ...AS_CLIENT,
+        timeoutMs: OBSERVE_MS,
         parse: (answer) => readStatuses(answer)?.[0],
       }),
     members: ({ params }) =>
       ask.command(etcdctl(params, 'member', 'list', '--consistency=s', '-w', 'json'), {
         ...AS_CLIENT,
+        timeoutMs: OBSERVE_MS,
         parse: readMembers,
       }),
     origin: () => ask.file(CONFIG, { parse: readOrigin }),
+    data: () =>
+      ask.command(HAS_DATA, { reads: 'everything', timeoutMs: OBSERVE_MS, parse: ({ exitCode }) => exitCode === 0 }),
+    unit: ({ record }) => (record === null ? null : ask.unit('etcd.service', { parse: ({ active }) => active })),
     found: ({ params, host }) =>
       ask.command(['bash', '-c', FOUND_PROGRAM, 'bash', `${params.ports.client}`, '127.0.0.1', host.address], {
-        timeoutMs: 15_000,
+        timeoutMs: OBSERVE_MS,
         parse: readFound,
       }),
   },
@@ -184,7 +227,11 @@ export const etcd = defineRole({
   // Where the cluster itself cannot be asked for them, the site's record knows.
   frozen: ({ params, host }) => ({ token: params.token, 'name of the member': host.name, 'data folder': DATA }),
   // A member reads a renewed certificate by itself. Where all have ended, no member could prove that it is up before the others have theirs.
-  stage: (context) => beforeMembers(context),
+  // Without a majority no member finishes starting, so all get the corrected settings at once, and systemd retries with them.
+  stage: (context) => [
+    ...beforeMembers(context),
+    ...(context.decided.isDown ? settings(context.host, context.params) : []),
+  ],
   drain: ({ peers, record }) =>
     record?.formed === true && peers.length > 1
       ? [
@@ -195,45 +242,14 @@ export const etcd = defineRole({
           }),
         ]
       : [],
-  resources: ({ params, host, peers, decided }) => {
-    const [release, ...links] = programs(params, decided.taken?.[host.name] ?? []);
-    const authority = file(TLS.authority, { content: params.authority?.certificate ?? servicesAuthority });
-    const conf = file(CONFIG, { seed: configSeed(params), keys: configKeys(host, params), format: 'yaml' });
-    const daemon = unit('etcd.service', { content: unitText(params) });
-    return [
-      ...beforeMembers({ params, host, decided }),
-      release,
-      ...links,
-      authority,
-      directory(DATA, { owner: ACCOUNT, group: ACCOUNT, mode: 0o700 }),
-      directory('/usr/local/lib/rolecall'),
-      file(MEMBER_SETTINGS, { content: memberSettings(host, peers, params) }),
-      file(MEMBER, { content: MEMBER_PROGRAM, mode: 0o755 }),
-      conf,
-      daemon,
-      unit('etcd.service', { dropIn: 'rolecall', content: unitSupplement }),
-      command('come into the cluster of etcd', {
-        argv: task('take-part', ...way(host, params, decided)),
-        unless: task('may-start'),
-        timeoutMs: TAKE_PART_MS,
-        onInterrupted: 'rerun',
-      }),
-      service('etcd', { enabled: true, running: true, restartOn: [release, authority, conf, daemon] }),
-      command('vote in the cluster of etcd', {
-        argv: task('settle'),
-        unless: task('settled'),
-        timeoutMs: TAKE_PART_MS,
-        onInterrupted: 'rerun',
-      }),
-      ...timers(params),
-    ];
-  },
+  resources,
   // A read that a majority agrees on; unlike `endpoint health` it minds no alarm, under which a larger quota must still get round.
   probe: ({ params }) => ask.command(etcdctl(params, 'get', 'health'), AS_CLIENT),
-  clusterProbe: ({ params, decided }) =>
+  clusterProbe: ({ params, peers, decided }) =>
     ask.command(etcdctl(params, 'endpoint', 'status', '--cluster', '-w', 'json'), {
       ...AS_CLIENT,
-      until: (answer) => whole(readStatuses(answer), Math.max(1, decided.members.length)),
+      until: (answer) =>
+        whole(readStatuses(answer), Math.max(1, peers.filter(({ name }) => decided.members.includes(name)).length)),
     }),
   recipes: { move, replace, decommission, upgrade, backup, restore, drill },
   outputs: ({ params, host }) => ({

@@ -43,6 +43,7 @@ const told = <T>(values: Readonly<Record<string, T>>): Answers<T> =>
       values[name] === undefined ? { is: 'absent', reason: 'not there' } : { is: 'value', value: values[name] },
     ]),
   );
+const onAll = <T>(value: T): Answers<T> => told(Object.fromEntries(names.map((name) => [name, value])));
 /** What these members answer, all with the same list. */
 const live = (
   answering: readonly string[],
@@ -53,6 +54,8 @@ const live = (
   members: told(Object.fromEntries(answering.map((name) => [name, list]))),
   origin: told<Origin>(Object.fromEntries(answering.map((name) => [name, { name, token: 'one' }]))),
   found: told<Found>({}),
+  data: told<boolean>({}),
+  unit: told<string>({}),
 });
 
 describe('who founds, leads and is a member', () => {
@@ -79,14 +82,19 @@ describe('who founds, leads and is a member', () => {
       { founder: 'kv-2', leader: null, members: [], takesOver: true, taken: { 'kv-3': ['etcdctl'] } },
     ],
     ['nobody founds where a cluster lives', live(names), null, { founder: null, leader: 'kv-2', members: names }],
-    ['a minority may be silent', live(['kv-2', 'kv-3']), formed, { founder: null, leader: 'kv-2', members: names }],
+    [
+      'a minority may be silent',
+      live(['kv-2', 'kv-3']),
+      formed,
+      { founder: null, leader: 'kv-2', members: names, silent: ['kv-1'] },
+    ],
     [
       'a learner and one that never started count for no majority',
       live(['kv-1'], [member('kv-1'), member('kv-2', { learner: true }), member('', { learner: true })], {
         'kv-1': { leader: ids['kv-1'] ?? '' },
       }),
       { founder: 'kv-1', formed: false },
-      { founder: null, leader: 'kv-1', members: ['kv-1', 'kv-2'] },
+      { founder: null, leader: 'kv-1', members: ['kv-1', 'kv-2'], learners: ['kv-2'], silent: ['kv-2'] },
     ],
   ])('%s', (_, answers, record, expected) => {
     expect(decide({ peers, record, answers, wanted })).toEqual(expected);
@@ -101,6 +109,28 @@ describe('who founds, leads and is a member', () => {
   test.each<[string, Partial<Parameters<typeof decide>[0]>, RegExp]>([
     ['a lost majority', { answers: live(['kv-2']) }, /2 of 3 members of etcd do not answer \(kv-1, kv-3\)/],
     ['a cluster of which nobody answers', { answers: live([]) }, /3 of 3 members .* majority is lost/],
+    [
+      'a new cluster while another host has data',
+      { record: null, answers: { ...live([]), data: told({ 'kv-1': false, 'kv-2': true }) } },
+      /has data on kv-2/,
+    ],
+    [
+      'a majority with blank disks',
+      { answers: { ...live([]), data: onAll(false), unit: onAll('activating') } },
+      /has no data on kv-1, kv-2, kv-3.*controller restore/,
+    ],
+    ['a stopped majority', { answers: { ...live([]), data: onAll(true), unit: onAll('inactive') } }, /Start them/],
+    ['a missing member list', { answers: { ...live(names), members: told({}) } }, /list of members/],
+    [
+      'a downgrade',
+      { answers: live(names, all, { 'kv-2': { storageVersion: '3.7.0' } }) },
+      /Cannot downgrade to 3.6.16: kv-2/,
+    ],
+    [
+      'skipping a minor version',
+      { answers: live(names, all, { 'kv-2': { storageVersion: '3.6.0' } }), wanted: { ...wanted, version: 'v3.8.0' } },
+      /Upgrade to 3.7 first/,
+    ],
     ['another token', { wanted: { ...wanted, token: 'two' } }, /token is one on kv-1 and cannot become two/],
     [
       'another name',
@@ -124,6 +154,21 @@ describe('who founds, leads and is a member', () => {
     ],
   ])('%s is refused', (_, more, says) => {
     expect(() => decide({ peers, record: formed, answers: live(names), wanted, ...more })).toThrow(says);
+  });
+
+  test('a majority that has its data and fails to start can be repaired', () => {
+    const answers = { ...live([]), data: onAll(true), unit: onAll('activating') };
+    expect(decide({ peers, record: formed, answers, wanted })).toEqual({
+      founder: null,
+      leader: null,
+      members: names,
+      isDown: true,
+    });
+  });
+
+  test.each(['3.6.1', '3.7.0'])('data of 3.6 may run with %s', (version) => {
+    const answers = live(names, all, { 'kv-2': { storageVersion: '3.6.0' } });
+    expect(decide({ peers, record: formed, answers, wanted: { ...wanted, version } }).members).toEqual(names);
   });
 
   test('with fewer than a majority nothing is ever decided', () => {
@@ -155,6 +200,11 @@ describe('the order', () => {
       { founder: null, leader: 'kv-3', members: ['kv-2', 'kv-3'] },
       ['kv-2', 'kv-3', 'kv-1'],
     ],
+    [
+      'has silent members first',
+      { founder: null, leader: 'kv-1', members: names, silent: ['kv-3'] },
+      ['kv-3', 'kv-2', 'kv-1'],
+    ],
     ['begins with the founder', { founder: 'kv-2', leader: null, members: [] }, ['kv-2', 'kv-1', 'kv-3']],
   ])('%s', (_, decided, expected) => {
     expect(order({ decided, instances: names })).toEqual(expected);
@@ -180,7 +230,7 @@ describe('a whole cluster', () => {
 
   test.each<[string, readonly Status[] | undefined, unknown]>([
     ['answers, agrees and is in step', three, true],
-    ['is not proven by silence', undefined, 'not every member answers'],
+    ['is not proven by silence', undefined, 'not every member answers: see controller doctor'],
     ['misses nobody', others, '2 of 3 members answer'],
     ['has only voters', [{ ...one, learner: true }, ...others], 'a member does not vote yet'],
     ['is sound', [{ ...one, errors: ['memberID:1 alarm:CORRUPT '] }, ...others], 'it says: memberID:1 alarm:CORRUPT'],

@@ -13,6 +13,8 @@ import {
 } from '@rolecall/roles';
 import type { Member, Origin, Status } from './answers.ts';
 import { type Found, type Room, takenOver } from './others.ts';
+import { type Local, needsRepair, refuseSecondCluster } from './outage.ts';
+import { checkVersion } from './versions.ts';
 
 export interface Decision {
   /** The host that may found the cluster; none once there is one. */
@@ -21,6 +23,12 @@ export interface Decision {
   readonly leader: string | null;
   /** The hosts that are members of the live cluster. */
   readonly members: readonly string[];
+  /** The members that do not vote yet. */
+  readonly learners?: readonly string[];
+  /** The members that do not answer. */
+  readonly silent?: readonly string[];
+  /** The majority cannot start, and only a corrected site can bring it back. */
+  readonly isDown?: true;
   /** The founder goes on with the data of an etcd that somebody else set up. */
   readonly takesOver?: true;
   /** Programs that hosts have already in the place of this role's links, by host. */
@@ -32,7 +40,7 @@ interface View {
   readonly record: ClusterRecord | null;
 }
 
-export interface Observed {
+export interface Observed extends Local {
   readonly status: Answers<Status>;
   readonly members: Answers<readonly Member[]>;
   readonly origin: Answers<Origin>;
@@ -69,19 +77,9 @@ function checkOneCluster(statuses: readonly (readonly [string, Status])[]): void
   }
 }
 
-function checkMajority(answered: readonly string[], voters: readonly string[]): void {
-  const silent = voters.filter((name) => !answered.includes(name)).sort();
-  if (silent.length * 2 < voters.length) return;
-  refuse(
-    `${silent.length} of ${voters.length} members of etcd do not answer (${silent.join(', ')}), so the majority is lost and nothing is changed: start them together, or restore a snapshot`,
-    'no_majority',
-  );
-}
-
 /** Whoever is in the live cluster must be known to the site, under the same address. */
 function checkKnown(members: readonly Member[], { peerUrls }: Wanted): void {
   for (const { id, name, peers } of members) {
-    if (name === '') continue;
     const wanted = peerUrls[name];
     if (wanted === undefined) {
       const hex = BigInt(id).toString(16);
@@ -123,26 +121,41 @@ function settle({
   if (old !== null) return { founder: old, leader: null, members: [], takesOver: true };
   checkOrigin(answers.origin ?? {}, wanted.token);
   checkOneCluster(statuses);
-  if (statuses.length === 0) {
-    const begun = valuesByHost(answers.found).find(([, found]) => found.begun);
-    if (begun !== undefined) return { founder: begun[0], leader: null, members: [], takesOver: true };
-    const names = peers.map(({ name }) => name);
-    if (lives) checkMajority(ended, names);
-    if (ended.length > 0) return { founder: null, leader: null, members: names };
-    const known = peers.find(({ name }) => name === record?.founder) ?? founder(peers);
-    return { founder: known.name, leader: null, members: [] };
-  }
-  const members = newest(answers, statuses);
+  checkVersion(statuses, wanted.version);
+  if (statuses.length > 0) return running(answers, ended, wanted);
+  const begun = valuesByHost(answers.found).find(([, found]) => found.begun);
+  if (begun !== undefined) return { founder: begun[0], leader: null, members: [], takesOver: true };
+  const names = peers.map(({ name }) => name);
+  if (lives) return { founder: null, leader: null, members: names, ...outage(ended, names, answers) };
+  const known = peers.find(({ name }) => name === record?.founder) ?? founder(peers);
+  refuseSecondCluster(known.name, answers);
+  return { founder: known.name, leader: null, members: [] };
+}
+
+const outage = (answered: readonly string[], voters: readonly string[], local: Local): Pick<Decision, 'isDown'> =>
+  needsRepair(answered, voters, local) ? { isDown: true } : {};
+
+/** The decision for a cluster of which at least one member answers. */
+function running(answers: Observed, expired: readonly string[], wanted: Wanted): Decision {
+  const statuses = valuesByHost(answers.status);
+  const members = newest(answers, statuses).filter(({ name }) => name !== '');
+  if (members.length === 0)
+    refuse('No member of etcd returned the list of members. Try again, or see controller doctor');
   // A single member tells nobody its address: it learns a new one by itself.
   if (members.length > 1) checkKnown(members, wanted);
-  const answered = [...answering, ...ended];
-  checkMajority(
-    answered,
-    members.flatMap(({ name, learner }) => (learner || name === '' ? [] : [name])),
-  );
-  const leads = members.find(({ id }) => statuses.some(([, { leader }]) => leader === id));
-  const names = members.flatMap(({ name }) => (name === '' ? [] : [name]));
-  return { founder: null, leader: leads?.name ?? null, members: names };
+  const answered = [...statuses.map(([host]) => host), ...expired];
+  const names = members.map(({ name }) => name);
+  const learners = members.flatMap(({ name, learner }) => (learner ? [name] : []));
+  const voters = names.filter((name) => !learners.includes(name));
+  const silent = names.filter((name) => !answered.includes(name));
+  return {
+    founder: null,
+    leader: members.find(({ id }) => statuses.some(([, { leader }]) => leader === id))?.name ?? null,
+    members: names,
+    ...(learners.length === 0 ? {} : { learners }),
+    ...(silent.length === 0 ? {} : { silent }),
+    ...outage(answered, voters, answers),
+  };
 }
 
 /** The member list of whoever has come furthest. */
@@ -154,7 +167,7 @@ function newest(answers: Observed, statuses: readonly (readonly [string, Status]
   return lists.get(furthest?.[0] ?? '') ?? [];
 }
 
-/** A running cluster changes its leader last, and new members come after that; one that is founded begins with its founder. */
+/** A running cluster repairs silent members first, changes its leader last, and then adds members. A new one begins with its founder. */
 export function order({
   decided,
   instances,
@@ -162,9 +175,11 @@ export function order({
   readonly decided: Decision;
   readonly instances: readonly string[];
 }): readonly string[] {
-  const { founder: first, leader, members } = decided;
+  const { founder: first, leader, members, silent = [] } = decided;
   if (first !== null) return [...instances].sort((a, b) => Number(b === first) - Number(a === first));
-  const old = instances.filter((name) => members.includes(name));
+  const old = instances
+    .filter((name) => members.includes(name))
+    .sort((a, b) => Number(silent.includes(b)) - Number(silent.includes(a)));
   return [...replicasFirst(old, leader ?? ''), ...instances.filter((name) => !members.includes(name))];
 }
 
@@ -180,7 +195,7 @@ export function majority(answering: readonly Status[], voters: number): boolean 
 export const MAX_BEHIND = 5_000;
 
 const NO_SPACE =
-  'etcd takes no writes, since its quota is used up: raise `quota` or delete keys, then run systemctl start etcd-defragment on one member after another';
+  'etcd takes no writes, since its quota is used up: raise `quota` or delete keys, then run systemctl start etcd-defragment on one member';
 
 /** Whether the whole cluster, as one member sees it, is sound: everyone answers, one leader, in step, no alarm; and nobody beyond `most`. */
 export function whole(
@@ -188,7 +203,7 @@ export function whole(
   members: number,
   most = Number.POSITIVE_INFINITY,
 ): true | string | Moving | Noted {
-  if (statuses === undefined) return 'not every member answers';
+  if (statuses === undefined) return 'not every member answers: see controller doctor';
   if (statuses.length < members) return `${statuses.length} of ${members} members answer`;
   if (statuses.length > most) return `there are ${statuses.length} members, and not ${most}`;
   const learner = statuses.find(({ learner }) => learner);

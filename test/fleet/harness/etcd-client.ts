@@ -5,6 +5,7 @@ import type { Fleet } from './fleet.ts';
 export interface EtcdClient extends Disposable {
   /** Rejects where no member took it within its time. */
   put(key: string, value: string): Promise<void>;
+  delete(key: string): Promise<void>;
   /** What a majority agrees on; nothing where there is no such key. */
   get(key: string): Promise<string | undefined>;
   /** How many keys begin so. */
@@ -28,16 +29,20 @@ const behind = (prefix: string): string =>
   prefix.slice(0, -1) + String.fromCharCode(prefix.charCodeAt(prefix.length - 1) + 1);
 
 /** With the certificate of one host's own command line. */
-export async function etcdClient(fleet: Fleet, hosts: readonly string[]): Promise<EtcdClient> {
-  const [first = ''] = hosts;
+export async function etcdClient(
+  fleet: Fleet,
+  hosts: readonly string[] | (() => readonly string[]),
+): Promise<EtcdClient> {
+  const current = typeof hosts === 'function' ? hosts : () => hosts;
+  const [first = ''] = current();
   const read = (path: string) => fleet.host(first).readFile(`/etc/etcd/tls/${path}`);
   const [ca, cert, key] = await Promise.all([read('ca.crt'), read('client.crt'), read('client.key')]);
   const agent = new Agent({ keepAlive: true, ca, cert, key });
-  const addresses = hosts.map((name) => fleet.host(name).address);
   let next = 0;
   const ask = async (path: string, body: object): Promise<unknown> => {
     const end = performance.now() + OPERATION_MS;
     for (;;) {
+      const addresses = current().map((name) => fleet.host(name).address);
       const address = addresses[next % addresses.length] ?? '';
       try {
         return await post(agent, address, path, body);
@@ -51,6 +56,9 @@ export async function etcdClient(fleet: Fleet, hosts: readonly string[]): Promis
   return {
     put: async (name, value) => {
       await ask('/v3/kv/put', { key: base64(name), value: base64(value) });
+    },
+    delete: async (name) => {
+      await ask('/v3/kv/deleterange', { key: base64(name) });
     },
     get: async (name) => {
       const { kvs } = (await ask('/v3/kv/range', { key: base64(name) })) as Range;

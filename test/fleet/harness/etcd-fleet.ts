@@ -21,6 +21,12 @@ export interface EtcdFleet {
   leads(host: string): Promise<boolean>;
 }
 
+/** The command line of etcdctl on a member. */
+export const etcdctlOn = (...words: readonly string[]): readonly string[] => [
+  ...['etcdctl', '--endpoints=https://127.0.0.1:2379', '--cacert=/etc/etcd/tls/ca.crt'],
+  ...['--cert=/etc/etcd/tls/client.crt', '--key=/etc/etcd/tls/client.key', ...words],
+];
+
 export async function startEtcdFleet(
   hosts: readonly string[] = HOSTS,
   cachedPackages: readonly string[] = [],
@@ -32,12 +38,7 @@ export async function startEtcdFleet(
     fleet,
     site: (...changes) => changedSite(EXAMPLE, ['0'.repeat(64), release.sha256], ...changes),
     apply: (site, ...words) => applySite(fleet, site, ...words),
-    etcdctl: (host, ...words) =>
-      out(
-        fleet.host(host),
-        ...['etcdctl', '--endpoints=https://127.0.0.1:2379', '--cacert=/etc/etcd/tls/ca.crt'],
-        ...['--cert=/etc/etcd/tls/client.crt', '--key=/etc/etcd/tls/client.key', ...words],
-      ),
+    etcdctl: (host, ...words) => out(fleet.host(host), ...etcdctlOn(...words)),
     leads: async (host) =>
       (await fleet.host(host).exec(['/usr/local/lib/rolecall/etcd-member', 'follows'])).exitCode !== 0,
   };
@@ -51,3 +52,12 @@ export const voters = async (etcd: EtcdFleet, host: string): Promise<readonly st
     .map((line) => line.split(', '))
     .flatMap(([, state, name = '', , , learner]) => (state === 'started' && learner === 'false' ? [name] : []))
     .sort();
+
+/** Runs a `controller` command that may fail, and returns its exit status and all its output. */
+export async function attempt(
+  { fleet }: EtcdFleet,
+  ...words: readonly string[]
+): Promise<readonly [exitCode: number, output: string]> {
+  const { exitCode, stdout, stderr } = await fleet.cli(words, { timeoutMs: 300_000 });
+  return [exitCode, `${stdout}${stderr}`];
+}

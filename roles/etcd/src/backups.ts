@@ -1,0 +1,86 @@
+import { act, ask, type Host, type Members, type Recipe, RoleError, type Step, step } from '@rolecall/roles';
+import { task } from './config.ts';
+import { AS_CLIENT, etcdctl } from './etcdctl.ts';
+import { DATA, RESTORED, SNAPSHOTS } from './places.ts';
+import { answering, type Context, SNAPSHOT_DEADLINE, waitUntilHealthy } from './steps.ts';
+
+const DATABASE = `${DATA}/member/snap/db`;
+
+/** Every member holds everything, so one snapshot is a backup of all. It also works when the quota is used up. */
+export function backup(context: Context & Members): Recipe {
+  const { params, use } = context;
+  const on = answering(context, context.members);
+  const file = `${SNAPSHOTS}/.kept.db`;
+  return {
+    steps: [
+      step.require('healthy', 'the member has a leader that a majority follows', {
+        on,
+        ask: ask.command(etcdctl(params, 'get', 'health'), AS_CLIENT),
+      }),
+      step.run('keep', 'take a snapshot, read it through, and give it to the controller', {
+        on,
+        run: [
+          act.command(task('keep', file), { deadline: SNAPSHOT_DEADLINE }),
+          act.keep(file, `${use}.db`),
+          act.command(['rm', '-f', file]),
+        ],
+        keeps: `${use}.db`,
+      }),
+    ],
+  };
+}
+
+/** The copy of the snapshot stays after a failure, because a continued restore does not fetch it again. */
+export function restore(context: Context & Members): Recipe {
+  const noReturn = `${context.use} is created again: everything written after the snapshot is lost`;
+  return {
+    steps: [...recreate(context, { noReturn }), tidy(context)],
+    notes: ['A snapshot holds only keys of the v3 API. Keys that an older etcd had in its v2 store are not restored'],
+  };
+}
+
+/** A restore on throwaway hosts. */
+export const drill = (context: Context & Members): Recipe => ({ steps: recreate(context), finally: [tidy(context)] });
+
+function firstOf({ members, record, use }: Context & Members): Host {
+  const first = members.find(({ name }) => name === record?.founder) ?? members[0];
+  if (first === undefined) throw new RoleError('bad_params', `${use} is on no host`);
+  return first;
+}
+
+/** One host founds the cluster from the snapshot, the others join it, and all are compared with the snapshot. */
+function recreate(context: Context & Members, how: { readonly noReturn?: string } = {}): readonly Step[] {
+  const { members, given, use } = context;
+  const from = /^[0-9a-f]{64}$/.exec(given.from ?? '')?.[0];
+  if (from === undefined) throw new RoleError('bad_params', `Name the backup to restore ${use} from with --from`);
+  const first = firstOf(context);
+  const others = members.filter(({ name }) => name !== first.name);
+  // Their start guards remember the cluster that was lost.
+  const asNewMembers = { params: { replace: others.map(({ name }) => name) } };
+  return [
+    ...members.map((host, index) =>
+      step.require(`empty-${index + 1}`, `${host.name} holds no data`, {
+        on: host,
+        ask: ask.file(DATABASE, { absent: 'holds', until: () => `stop etcd there and move ${DATA}/member away` }),
+      }),
+    ),
+    step.run('fetch', `bring the snapshot to ${first.name}`, {
+      on: first,
+      run: [act.fetch(from, RESTORED)],
+      fetches: [from],
+    }),
+    step.apply(`create ${use} again from the snapshot`, first, { params: { restoring: RESTORED }, ...how }),
+    ...(others.length === 0 ? [] : [step.apply('take the others in', others, asNewMembers)]),
+    waitUntilHealthy(context, members),
+    step.run('compare', 'compare every key and value on all members with the snapshot', {
+      on: first,
+      run: [act.command(task('compare', RESTORED), { deadline: SNAPSHOT_DEADLINE })],
+    }),
+  ];
+}
+
+const tidy = (context: Context & Members): Step =>
+  step.run('tidy', 'remove the copy of the snapshot', {
+    on: firstOf(context),
+    run: [act.command(['rm', '-rf', RESTORED, `${RESTORED}.part`, `${RESTORED}.unpacked`])],
+  });

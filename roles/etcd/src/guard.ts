@@ -1,0 +1,46 @@
+import { assert, type Declared, type Host, startGuard } from '@rolecall/roles';
+import { task } from './config.ts';
+import { DATA, MEMBER, REJECTED } from './places.ts';
+
+/** Exits with 0 if the member has a raft log. A failed first start leaves a database but no log. */
+export const HAS_DATA: readonly string[] = ['sh', '-c', 'set -- "$1"/member/wal/*.wal; test -e "$1"', 'sh', DATA];
+
+const adviceFor = (use: string, { name }: Host, size: number): string =>
+  size === 1
+    ? `Mount the right disk on ${DATA}. If it is lost, move ${DATA}/member away and run: controller restore ${use} --from ${use}.db (later writes are lost).`
+    : `Mount the right disk on ${DATA}. If it is lost, run: controller replace ${use}@${name} (or, during an unfinished recipe, on ${name}: ${MEMBER} rejoin). If the member was removed, apply the site.`;
+
+interface GuardInput {
+  readonly use: string;
+  readonly host: Host;
+  readonly peers: readonly Host[];
+  /** This run may give the host new data, so its old data must not fail the plan. */
+  readonly startsOver: boolean;
+}
+
+/**
+ * The start guard of a member. A member never rejoins automatically, because its disk may only be unmounted.
+ *
+ * The guard's own `reset` would let systemd start the old data before the member program has moved it aside. So the
+ * guard stays in force, and the member program resets it.
+ */
+export function memberGuard({ use, host, peers, startsOver }: GuardInput): {
+  readonly before: readonly Declared[];
+  readonly after: Declared;
+} {
+  const advice = adviceFor(use, host, peers.length);
+  const { before, after } = startGuard({
+    name: 'etcd',
+    unit: 'etcd.service',
+    dataDirectories: [DATA],
+    hasData: HAS_DATA,
+    isMember: task('is-member'),
+    advice,
+  });
+  if (startsOver) return { before: before.filter(({ kind }) => kind !== 'assert'), after };
+  const accepted = assert('the cluster accepts the data of this etcd member', {
+    command: ['test', '!', '-e', REJECTED],
+    hint: `${DATA} is an older copy, or belongs to a removed member. ${advice}`,
+  });
+  return { before: [accepted, ...before], after };
+}

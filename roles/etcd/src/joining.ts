@@ -1,0 +1,33 @@
+import type { Host } from '@rolecall/roles';
+import type { Params } from './params.ts';
+import type { Decision } from './topology.ts';
+
+/** The site's parameters, plus those added by a recipe for one step. */
+export type StepParams = Params & {
+  /** The snapshot that the host founds the cluster from. */
+  readonly restoring?: string;
+  /** The host gives up its data, however good it looks, unless its member answers. */
+  readonly rejoins?: boolean;
+  /** Members that are about to leave, for a host that has no other member to join. */
+  readonly formerMembers?: readonly Pick<Host, 'name' | 'address'>[];
+};
+
+/** Returns the arguments of `etcd-member take-part`, which say how the host gets into the cluster. */
+export function way(
+  { name }: Host,
+  { replace, restoring, rejoins }: StepParams,
+  { founder, takesOver }: Decision,
+): readonly [string, ...string[]] {
+  // If an interrupted restore has already created the cluster, restoring again would create a second one.
+  if (restoring !== undefined) return founder === null ? ['replace'] : ['restore', restoring];
+  if (founder === name) return [takesOver ? 'take-over' : 'found'];
+  if (rejoins === true) return ['rejoin'];
+  return [replace.includes(name) ? 'replace' : 'join'];
+}
+
+/** Whether the host may get new data in this run: it is replaced or restored, or the cluster does not count on it. */
+export function startsOver(host: Host, params: StepParams, decided: Decision): boolean {
+  if (['replace', 'rejoin', 'restore'].includes(way(host, params, decided)[0])) return true;
+  const { founder, members, learners = [] } = decided;
+  return founder === null && (!members.includes(host.name) || learners.includes(host.name));
+}

@@ -1,0 +1,66 @@
+import { createHash } from 'node:crypto';
+import { readdirSync, writeFileSync } from 'node:fs';
+import { CONFIG, PROGRAMS, SNAPSHOTS } from './places.ts';
+import { createMember, etcdctl, inside, program, removeMember, run, told } from './testing/fake-member.ts';
+
+beforeEach(createMember);
+afterEach(removeMember);
+
+describe('a defragmentation under a NOSPACE alarm', () => {
+  function cluster(bytes: number, more = ''): void {
+    writeFileSync(inside(CONFIG), 'quota-backend-bytes: 1000\n');
+    etcdctl(`${more}
+'alarm list') grep -q disarm ${inside('told')} || echo 'memberID:1 alarm:NOSPACE' ;;
+*status*) printf '"Revision" : 16\\n"DBSize" : %s\\n"DBSizeInUse" : 1\\n' ${bytes} ;;`);
+  }
+
+  test('waits for the compaction, shrinks every member without a lock, and ends the alarm', () => {
+    cluster(100);
+    expect(run('defragment')).toEqual({ status: 0, stderr: '' });
+    expect(told().filter((words) => /compact|defrag|disarm|lock/.test(words))).toEqual([
+      'compact --physical 16',
+      'defrag',
+      'defrag',
+      'alarm disarm',
+    ]);
+  });
+
+  test.each([
+    ['a member is still too large', 950, '', 'still refuses writes'],
+    ['the compaction fails', 100, 'compact*) echo timeout; exit 1 ;;', 'Could not compact'],
+    ['the alarms cannot be read', 100, "'alarm list') echo timeout >&2; exit 1 ;;", 'timeout'],
+    ['data is corrupt too', 100, "'alarm list') echo alarm:NOSPACE alarm:CORRUPT ;;", 'corrupt data'],
+  ])('fails if %s', (_, bytes, more, message) => {
+    cluster(bytes, more);
+    expect(run('defragment')).toEqual({ status: 1, stderr: expect.stringContaining(message) });
+    expect(told()).not.toContain('alarm disarm');
+  });
+});
+
+describe('a snapshot', () => {
+  const OLD = ['etcd-20200101T000000Z.db', 'etcd-20200102T000000Z.db'];
+  const kept = () => readdirSync(inside(SNAPSHOTS)).filter((name) => name.startsWith('etcd-'));
+
+  function cluster(content: string, more = ''): void {
+    for (const name of OLD) writeFileSync(inside(`${SNAPSHOTS}/${name}`), '');
+    writeFileSync(inside('db'), Buffer.concat([Buffer.from(content), createHash('sha256').update('data').digest()]));
+    program(`${PROGRAMS}/etcdutl`, 'exit 0');
+    etcdctl(`${more}\n'snapshot save '*) cp ${inside('db')} "$3" ;;`);
+  }
+
+  test('replaces the oldest one', () => {
+    cluster('data');
+    expect(run('snapshot')).toEqual({ status: 0, stderr: '' });
+    expect(kept()).toEqual([OLD[1], expect.anything()]);
+  });
+
+  test.each([
+    ['the member is cut off from the majority', 'data', "'get health') exit 1 ;;", 'cannot confirm'],
+    ['its checksum is wrong', 'dada', '', 'is damaged'],
+    ['etcd reports corruption', 'data', "'alarm list') echo alarm:CORRUPT ;;", 'corrupt data'],
+  ])('is not kept if %s', (_, content, more, message) => {
+    cluster(content, more);
+    expect(run('snapshot')).toEqual({ status: 1, stderr: expect.stringContaining(message) });
+    expect(kept()).toEqual(OLD);
+  });
+});

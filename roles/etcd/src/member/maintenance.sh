@@ -1,0 +1,77 @@
+# shellcheck shell=sh disable=SC2154 # common.sh defines the settings.
+# Hands over the leadership, and frees space.
+
+# A member that does not answer counts as a follower. It cannot hand anything over, and must remain restartable.
+leads() {
+  status=$(ctl "$here" endpoint status -w fields) || return 1
+  [ "$(field MemberID "$status")" = "$(field Leader "$status")" ]
+}
+
+step_down() {
+  tries=0
+  while [ "$tries" -lt 20 ]; do
+    leads || return 0
+    tries=$((tries + 1))
+    for id in $(ctl "$here" member list | awk -F ', ' -v name="$name" '$2 == "started" && $6 == "false" && $3 != name { print $1 }'); do
+      ctl "$here" move-leader "$id" >/dev/null && break
+    done
+    sleep 0.2
+  done
+  leads || return 0
+  die "$name could not hand the leadership to another member. See: controller doctor"
+}
+
+# Ends a NOSPACE alarm, or fails. It works on all members, because each of them can raise the alarm again. It takes no
+# lock, because that would be a write.
+free_space() {
+  all_answer
+  status=$(ctl "$here" endpoint status -w fields)
+  revision=$(field Revision "$status")
+  # A compaction runs in the background, and a defragmentation frees only what it has deleted so far.
+  if ! output=$(ctl "$here" --command-timeout=3600s compact --physical "$revision" 2>&1); then
+    case "$output" in *'revision has been compacted'*) ;; *) die "Could not compact revision $revision: $output" ;; esac
+  fi
+  for member in $(words "$everyone"); do
+    shrink "$member"
+    all_answer
+  done
+  ctl "$here" alarm disarm
+  alarms=$(ctl "$here" alarm list)
+  [ -z "$alarms" ] || die "etcd still has an alarm: $alarms"
+}
+
+# --physical waits only for the member that receives it, so this waits for the others to finish compacting.
+shrink() {
+  quota=$(value quota-backend-bytes) before=''
+  for _ in $(seq 600); do
+    status=$(ctl "$1" endpoint status -w fields)
+    used=$(field DBSizeInUse "$status")
+    [ "$used" != "$before" ] || break
+    before=$used
+    sleep 2
+  done
+  ctl "$1" --command-timeout=600s defrag
+  status=$(ctl "$1" endpoint status -w fields)
+  size=$(field DBSize "$status")
+  [ -n "$size" ] || die "Could not read the size of the database at $1."
+  [ "$((size * 10))" -lt "$((quota * 9))" ] ||
+    die "etcd still refuses writes: $1 needs $size of $quota bytes. Delete keys or raise the quota, then run this again."
+}
+
+defragment_now() {
+  ctl "$here" endpoint health --cluster
+  step_down
+  ctl "$here" --command-timeout=600s defrag
+  ctl "$here" endpoint health --cluster
+}
+
+defragment() {
+  alarms=$(ctl "$here" alarm list)
+  case "$alarms" in
+    # 'alarm disarm' would clear this one too.
+    *CORRUPT*) die "etcd reports corrupt data, so nothing was defragmented: $alarms" ;;
+    *NOSPACE*) free_space ;;
+    # The lock lets one member at a time defragment.
+    *) ctl "$here" --command-timeout=3600s lock rolecall/defragment "$0" defragment-now ;;
+  esac
+}

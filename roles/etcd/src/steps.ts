@@ -1,0 +1,37 @@
+import { ask, type Host, type RecipeContext, type Step, step } from '@rolecall/roles';
+import { readStatuses } from './answers.ts';
+import { AS_CLIENT, etcdctl } from './etcdctl.ts';
+import type { Params } from './params.ts';
+import { type Decision, whole } from './topology.ts';
+
+export type Context = RecipeContext<Params, Decision>;
+
+/** Asking all members takes longer than asking one, because each that is down runs into its timeout. */
+export const ALL_MS = 25_000;
+/** Enough for a snapshot of 8 GiB on a slow disk. */
+export const SNAPSHOT_DEADLINE = '1h';
+
+/** The hosts whose member answered. A step runs on the first connected host, whether or not its member works. */
+export function answering({ decided }: Context, hosts: readonly Host[]): readonly Host[] {
+  const found = hosts.filter(({ name }) => !decided.silent?.includes(name));
+  return found.length > 0 ? found : hosts;
+}
+
+const allAreWell = (context: Context, members: readonly Host[]) => ({
+  on: answering(context, members),
+  ask: ask.command(etcdctl(context.params, 'endpoint', 'status', '--cluster', '-w', 'json'), {
+    ...AS_CLIENT,
+    timeoutMs: ALL_MS,
+    until: (answer) => whole(readStatuses(answer), members.length, members.length),
+  }),
+});
+
+export const requireHealthy = (context: Context, members: readonly Host[]): Step =>
+  step.require('healthy', 'all members answer, agree and are in step', allAreWell(context, members));
+
+/** New members have their data by now, and time in which a member catches up does not count. */
+export const waitUntilHealthy = (context: Context, members: readonly Host[]): Step =>
+  step.wait('whole', `all ${members.length} members answer, agree and are in step`, {
+    ...allAreWell(context, members),
+    deadline: '2m',
+  });
