@@ -74,7 +74,7 @@ test(
   async () => {
     expect(await run('move', 'etcd@kv-1', 'kv-2', '-y')).toEqual([0, expect.anything()]);
     expect([await voters(etcd, 'kv-2'), await kept('kv-2')]).toEqual([['kv-2'], 'value\n']);
-    expect(await apply(only('kv-2'))).toEqual([0, expect.anything()]);
+    expect(await apply(only('kv-2'))).toEqual([0, expect.not.stringContaining('changed=')]);
   },
   TIMEOUT_MS,
 );

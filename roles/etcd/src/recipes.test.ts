@@ -84,6 +84,12 @@ describe('the recipes of etcd', () => {
     expect(again).not.toContain('require move-healthy');
   });
 
+  test('let the successor of the only member forget it', () => {
+    const { steps } = recipe(['kv-1', 'kv-2'], { recipe: 'move', host: 'kv-1', to: 'kv-2' });
+    expect(steps[1]?.params).toEqual({ formerMembers: [{ name: 'kv-1', address: '10.0.0.1' }] });
+    expect(told(steps).slice(3, 6)).toEqual(['run move-take-out', 'run move-alone', 'wait move-whole']);
+  });
+
   test('say what an even number of members bears, on the way from three to one as well', () => {
     expect(recipe(hosts.slice(0, 3), { recipe: 'decommission', host: 'kv-2' }).notes).toEqual([
       '2 members survive the loss of 0: continue to 1',

@@ -14,6 +14,7 @@ import { readAnswering, readMembers } from './answers.ts';
 import { clientUrl, peerUrl, task } from './config.ts';
 import { AS_CLIENT, etcdctl, etcdctlAt } from './etcdctl.ts';
 import type { Params } from './params.ts';
+import { MEMBER_SETTINGS } from './places.ts';
 import { ALL_MS, answering, type Context, requireHealthy, SNAPSHOT_DEADLINE, waitUntilHealthy } from './steps.ts';
 import { majority } from './topology.ts';
 
@@ -59,6 +60,13 @@ const settle = (context: Context, staying: readonly Host[], members: readonly Ho
   step.apply('tell those who stay who the others are', staying),
   waitUntilHealthy(context, members),
 ];
+
+/** A recipe applies each host only once, so this does what a second apply would. */
+const forgetOthers = (host: Host): Step =>
+  step.run('alone', `record that ${host.name} is the only member`, {
+    on: host,
+    run: [act.command(['sed', '-i', 's/^others=.*/others=/', MEMBER_SETTINGS])],
+  });
 
 /** A member that is out keeps trying to come back until it is stopped; its data is kept, aside. */
 const retire = (leaving: Host): readonly Step[] => [
@@ -114,7 +122,9 @@ export function move(context: Context & Exchange): Recipe {
       step.apply(`take ${coming.name} in`, coming, { params: { formerMembers } }),
       handOver(leaving),
       takeOut(context, { leaving, staying: members }, 'working'),
-      ...(staying.length === 0 ? [waitUntilHealthy(context, members)] : settle(context, staying, members)),
+      ...(staying.length === 0
+        ? [forgetOthers(coming), waitUntilHealthy(context, members)]
+        : settle(context, staying, members)),
       ...retire(leaving),
     ],
   };

@@ -146,6 +146,21 @@ describe('the role etcd', () => {
     ]);
   });
 
+  test('stages corrected settings and a restart only while the majority cannot start', () => {
+    const kinds = (decided: object) =>
+      (call({ call: 'stage', ...cluster, host: 'kv-1', decided } as never) as unknown as readonly Declared[]).map(
+        ({ kind }) => kind,
+      );
+    expect(kinds({ ...running, isDown: true })).toEqual([
+      ...kinds(running),
+      'artifact',
+      'file',
+      'file',
+      'unit',
+      'command',
+    ]);
+  });
+
   test('writes a program that a shell can read', () => {
     const checked = spawnSync('sh', ['-n'], { input: MEMBER_PROGRAM, encoding: 'utf8' });
     expect([checked.status, checked.stderr]).toEqual([0, '']);

@@ -124,6 +124,20 @@ function settings(host: Host, params: Params): readonly Declared[] {
   ];
 }
 
+/** Without a majority no member finishes starting, so all get the corrected settings at once. */
+function repair({ host, params }: Omit<Context, 'use' | 'peers'>): readonly Declared[] {
+  const runOn = settings(host, params);
+  return [...runOn, restartIfStarting(runOn)];
+}
+
+/** A member that waits for a majority never exits, so systemd would not restart it. */
+const restartIfStarting = (runOn: readonly Declared[]): Declared =>
+  command('restart etcd if it is stuck starting', {
+    argv: ['sh', '-c', '[ "$(systemctl is-active etcd)" != activating ] || systemctl restart --no-block etcd'],
+    runOn,
+    onInterrupted: 'rerun',
+  });
+
 function resources({ use, params, host, peers, decided }: Context): readonly Declared[] {
   const restartOn = settings(host, params);
   const how = way(host, params, decided);
@@ -136,6 +150,7 @@ function resources({ use, params, host, peers, decided }: Context): readonly Dec
     file(MEMBER_SETTINGS, { content: memberSettings(host, [...peers, ...(params.formerMembers ?? [])], params) }),
     file(MEMBER, { content: MEMBER_PROGRAM, mode: 0o755 }),
     ...restartOn,
+    ...(decided.isDown ? [restartIfStarting(restartOn)] : []),
     ...links(decided.taken?.[host.name] ?? []),
     unit(START_ASSISTANT, { content: startAssistantUnit }),
     unit('etcd.service', { dropIn: 'rolecall', content: unitSupplement }),
@@ -227,11 +242,7 @@ export const etcd = defineRole({
   // Where the cluster itself cannot be asked for them, the site's record knows.
   frozen: ({ params, host }) => ({ token: params.token, 'name of the member': host.name, 'data folder': DATA }),
   // A member reads a renewed certificate by itself. Where all have ended, no member could prove that it is up before the others have theirs.
-  // Without a majority no member finishes starting, so all get the corrected settings at once, and systemd retries with them.
-  stage: (context) => [
-    ...beforeMembers(context),
-    ...(context.decided.isDown ? settings(context.host, context.params) : []),
-  ],
+  stage: (context) => [...beforeMembers(context), ...(context.decided.isDown ? repair(context) : [])],
   drain: ({ peers, record }) =>
     record?.formed === true && peers.length > 1
       ? [
