@@ -1,9 +1,10 @@
 import { assert, type Declared, type Host, startGuard } from '@rolecall/roles';
 import { task } from './config.ts';
+import { HAS_DATA_PROGRAM } from './member-program.ts';
 import { DATA, MEMBER, REJECTED } from './places.ts';
 
-/** Exits with 0 if the member has a raft log. A failed first start leaves a database but no log. */
-export const HAS_DATA: readonly string[] = ['sh', '-c', 'set -- "$1"/member/wal/*.wal; test -e "$1"', 'sh', DATA];
+/** Exits with 0 if the member has a raft log. */
+export const HAS_DATA: readonly string[] = ['sh', '-c', HAS_DATA_PROGRAM, 'sh', DATA];
 
 const adviceFor = (use: string, { name }: Host, size: number): string =>
   size === 1

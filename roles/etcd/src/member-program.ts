@@ -19,3 +19,7 @@ export const FOUND_PROGRAM = programText(new URL('./found.sh', import.meta.url))
 export const MAY_TAKE_OVER_PROGRAM = programText(new URL('./may-take-over.sh', import.meta.url));
 /** Asked before a member starts: whether what lies in its data folder belongs to its cluster. */
 export const OWN_DATA_PROGRAM = programText(new URL('./own-data.sh', import.meta.url));
+/** Checks whether a data directory has a raft log. */
+export const HAS_DATA_PROGRAM = programText(new URL('./has-data.sh', import.meta.url));
+/** Restarts a member that is stuck starting. */
+export const RESTART_IF_STARTING_PROGRAM = programText(new URL('./restart-if-starting.sh', import.meta.url));

@@ -33,7 +33,13 @@ import {
 import { AS_CLIENT, etcdctl } from './etcdctl.ts';
 import { HAS_DATA, memberGuard } from './guard.ts';
 import { type StepParams, startsOver, way } from './joining.ts';
-import { FOUND_PROGRAM, MAY_TAKE_OVER_PROGRAM, MEMBER_PROGRAM, OWN_DATA_PROGRAM } from './member-program.ts';
+import {
+  FOUND_PROGRAM,
+  MAY_TAKE_OVER_PROGRAM,
+  MEMBER_PROGRAM,
+  OWN_DATA_PROGRAM,
+  RESTART_IF_STARTING_PROGRAM,
+} from './member-program.ts';
 import { readFound } from './others.ts';
 import { type Params, params } from './params.ts';
 import {
@@ -130,10 +136,9 @@ function repair({ host, params }: Omit<Context, 'use' | 'peers'>): readonly Decl
   return [...runOn, restartIfStarting(runOn)];
 }
 
-/** A member that waits for a majority never exits, so systemd would not restart it. */
 const restartIfStarting = (runOn: readonly Declared[]): Declared =>
   command('restart etcd if it is stuck starting', {
-    argv: ['sh', '-c', '[ "$(systemctl is-active etcd)" != activating ] || systemctl restart --no-block etcd'],
+    argv: ['sh', '-c', RESTART_IF_STARTING_PROGRAM],
     runOn,
     onInterrupted: 'rerun',
   });

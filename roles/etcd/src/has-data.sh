@@ -1,0 +1,4 @@
+#!/bin/sh
+# usage: has-data DATA    Whether the member has a raft log. A failed first start leaves a database but no log.
+set -- "$1"/member/wal/*.wal
+test -e "$1"
