@@ -10,12 +10,18 @@ export type ClusterLock = z.infer<typeof ClusterLock>;
 
 /** A lock that work wants: one of a cluster, or the one for heavy work on the host that carries it out. */
 export const LockWish = z.discriminatedUnion('of', [
-  z.strictObject({ of: z.literal('cluster'), cluster: UseName, lock: ClusterLock }),
+  z.strictObject({
+    of: z.literal('cluster'),
+    cluster: UseName,
+    lock: ClusterLock,
+    /** The site that has the cluster. Without it, the lock holds for clusters of that name in all sites. */
+    site: z.string().optional(),
+  }),
   z.strictObject({ of: z.literal('host') }),
 ]);
 export type LockWish = z.infer<typeof LockWish>;
 
-/** `cluster:NAME:schema` or `host:NAME:heavy`: the name of a lock, the same for every site of a controller. */
+/** `cluster:NAME:schema` or `host:NAME:heavy`: the name of a lock. Several sites may each hold a cluster lock of the same name. */
 export const LockName = z
   .string()
   .regex(

@@ -2,7 +2,7 @@ import type { ArtifactRow } from '@rolecall/protocol';
 import { ControllerError } from '../error.ts';
 
 /** What tells one artifact from another, for people and for recipes. */
-type Kept = Pick<ArtifactRow, 'sha256' | 'name' | 'version' | 'added'>;
+type Kept = Pick<ArtifactRow, 'sha256' | 'name' | 'version' | 'added' | 'incomplete'>;
 
 /** A backup as a recipe is given it. */
 export interface Backup {
@@ -12,12 +12,22 @@ export interface Backup {
   readonly parts: Readonly<Record<string, string>>;
 }
 
-/** The backup that is called so: by its name (the newest), its name and version, or its checksum. @throws ControllerError `no_backup` */
+/** The backup that is called so: by its name (the newest complete one), its name and version, or its checksum. @throws ControllerError `no_backup` */
 export function backupParts(artifacts: readonly Kept[], use: string, called: string): Backup {
   const named = artifacts.filter(
     (one) => one.name === called || one.sha256 === called || `${one.name} ${one.version}` === called,
   );
-  const newest = named.toSorted((one, other) => other.added - one.added)[0];
+  const usable = named.filter(({ name, incomplete }) => name !== called || incomplete !== true);
+  const newest = usable.toSorted((one, other) => other.added - one.added)[0];
+  if (newest === undefined && named.length > 0) {
+    throw new ControllerError(
+      'no_backup',
+      `Every backup named ${called} is incomplete, because its run did not succeed`,
+      {
+        hint: 'to use one anyway, pass its checksum from: controller artifacts list',
+      },
+    );
+  }
   if (newest === undefined) {
     throw new ControllerError('no_backup', `the controller keeps nothing that is called ${called}`, {
       hint: 'controller artifacts list shows what it has',

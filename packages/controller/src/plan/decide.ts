@@ -31,7 +31,8 @@ export async function decide(
   { role, hosts }: Pick<PreparedUse, 'role' | 'hosts'>,
   before: UseContext,
 ): Promise<Decision> {
-  const known = anew === before.use ? null : recordFor(services.database, site, before.use);
+  // To a role, a formed cluster without answers looks lost. So a cluster that is not asked is treated as a new one.
+  const known = anew === before.use || !observes ? null : recordFor(services.database, site, before.use);
   const founder = hosts[0] as HostName;
   const record = known ?? { founder, formed: false };
   // Nobody has founded it: that is what `decide` must see, and what everything after it no longer does.

@@ -25,13 +25,14 @@ export async function workOn(evaluator: Evaluator, found: PreparedInstance, host
       return { job: document.name, run: document.run, done: document.done, fetches: document.fetches };
     if ('ask' in document) return { job: document.name, run: [], done: document.ask, fetches: [] };
   }
-  if (job !== null && context !== null) return { ...(await jobFor(evaluator, context, job, host)), fetches: [] };
+  if (job !== null && context !== null)
+    return { ...(await jobFor(found.evaluator ?? evaluator, context, job, host)), fetches: [] };
   throw new ControllerError('not_known', `what ${instance} does on ${host} is not known`);
 }
 
 export async function judgeDone(
-  evaluator: Evaluator,
-  { context, job, step, instance }: PreparedInstance,
+  ofRun: Evaluator,
+  { context, job, step, instance, evaluator = ofRun }: PreparedInstance,
   host: HostName,
   answer: Answer,
 ): Promise<Verdict> {

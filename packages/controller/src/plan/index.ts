@@ -15,7 +15,7 @@ export { refuseOthers } from './others.ts';
 export { outputOn } from './outputs.ts';
 export { preparePatch } from './patch/prepare-patch.ts';
 export { checkSite, loadSite, type PrepareRequest, prepare } from './prepare.ts';
-export type { Prepared, PreparedInstance } from './prepared.ts';
+export type { Prepared, PreparedInstance, SiteSelection } from './prepared.ts';
 export { probeAll, probeOf } from './prove.ts';
 export { readInstance } from './read-instance.ts';
 export { isOfDrill, siteBehind, siteOfRecipe } from './recipe/drill.ts';

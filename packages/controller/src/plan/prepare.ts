@@ -39,6 +39,7 @@ import type { Prepared, PreparedInstance, PreparedUse, UseContext } from './prep
 import { refuseBehind } from './recipe/behind.ts';
 import { siteBehind, thrownAway } from './recipe/drill.ts';
 import { dueNow, refuseUnknownUses } from './restarts.ts';
+import { scopeLocks } from './scope-locks.ts';
 
 /** So many instances are worked out side by side: enough that evaluators always have something to do, and few enough for one turn. */
 const AT_ONCE = 64;
@@ -54,7 +55,7 @@ export interface PrepareRequest {
   readonly restarts?: readonly UseName[];
   /** What was decided before: nothing is observed again, so that a restarted controller goes on with the same run. */
   readonly recorded?: readonly RunEventOf<'decided'>[];
-  /** Whether live systems are asked; without it everything is decided as if nobody had answered. */
+  /** Whether live systems are asked; without it everything is decided as for a new cluster. */
   readonly observes?: boolean;
   /** Every member was asked a moment ago, for the plan that is carried out: one that went away since is waited for. */
   readonly asked?: boolean;
@@ -122,7 +123,7 @@ export async function prepare(deps: PlanDeps, request: PrepareRequest): Promise<
   const gone = former.gone.filter((one) => (limited?.has(one.host) ?? true) && isOfPart(one));
   const all = passOn(services, site.name, claims, [...instances, ...gone]);
   const notes = [...former.notes, ...declaredOnly(site, graph)];
-  return { site, graph, evaluator, uses, decisions, notes, instances: all };
+  return { site, graph, evaluator, uses, decisions, notes, instances: scopeLocks(site, all) };
 }
 
 /** What an instance wants that is left as it is: nothing of it is taken away as another one's. */

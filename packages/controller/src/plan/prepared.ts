@@ -16,6 +16,7 @@ import type {
   SiteDocument,
   StepDocument,
   StepNode,
+  Tag,
   UseName,
 } from '@rolecall/protocol';
 import type { Graph } from '../graph/graph.ts';
@@ -82,6 +83,8 @@ export interface PreparedInstance {
   readonly locks: readonly LockWish[];
   readonly job: JobNode | null;
   readonly step?: PreparedStep;
+  /** Set in a rollback: the version of the site that `context` belongs to. */
+  readonly evaluator?: Evaluator;
   /** Everything on its host, if the host is drained as a whole. */
   readonly carries?: readonly Carried[];
 }
@@ -92,6 +95,13 @@ export interface Carried {
   readonly one: PreparedInstance;
 }
 
+/** Some uses of one version of a site, on some or all hosts. */
+export interface SiteSelection {
+  readonly bundle: Sha256;
+  readonly limit: string | null;
+  readonly tags: Tag[];
+}
+
 /** A site, worked out as far as it can be without touching a host. */
 export interface Prepared {
   readonly site: SiteDocument;
@@ -99,6 +109,8 @@ export interface Prepared {
   readonly evaluator: Evaluator;
   /** Every use with all its members, whatever the run selects. */
   readonly uses?: ReadonlyMap<string, PreparedUse>;
+  /** In a rollback: the parts of earlier sites that it restores. */
+  readonly restores?: readonly SiteSelection[];
   readonly decisions: readonly RunEventOf<'decided'>[];
   readonly notes: readonly RunEventOf<'noted'>[];
   /** What is first on a host stands first. */

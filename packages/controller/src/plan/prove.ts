@@ -6,8 +6,14 @@ import type { Carried, Prepared, PreparedInstance } from './prepared.ts';
 /** One round of a probe: asked of the host, judged by the role. A host that is away does not prove anything. */
 export async function probeOf(
   deps: PlanDeps,
-  { evaluator }: Pick<Prepared, 'evaluator'>,
-  { host, context, parts, carries }: Pick<PreparedInstance, 'host' | 'context' | 'parts' | 'carries'>,
+  prepared: Pick<Prepared, 'evaluator'>,
+  {
+    host,
+    context,
+    parts,
+    carries,
+    evaluator = prepared.evaluator,
+  }: Pick<PreparedInstance, 'host' | 'context' | 'parts' | 'carries' | 'evaluator'>,
   probe: 'probe' | 'clusterProbe',
 ): Promise<EvaluatorAnswer<'judge'>> {
   if (carries !== undefined) return probeAll(deps, carries);

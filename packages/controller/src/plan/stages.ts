@@ -10,8 +10,8 @@ import type { Prepared, PreparedInstance } from './prepared.ts';
  */
 export async function stageCatalog(
   { services }: PlanDeps,
-  { evaluator }: Prepared,
-  { instance, host, context, parts, catalog, carries }: PreparedInstance,
+  prepared: Prepared,
+  { instance, host, context, parts, catalog, carries, evaluator = prepared.evaluator }: PreparedInstance,
   stage: Exclude<Stage, 'converge' | 'job'>,
   allowDowntime = false,
 ): Promise<StoredCatalog | null> {

@@ -55,24 +55,48 @@ export const removeArtifact = (database: Database, sha256: Sha256): void => {
   database.run('DELETE FROM blob_grant WHERE hash = ?', sha256);
 };
 
+/** The tickets of recipes that have not succeeded. Files that hosts upload during a recipe have its ticket as their version. */
+const UNFINISHED = `unfinished AS MATERIALIZED (
+  SELECT body ->> '$.intent.ticket' AS ticket FROM run JOIN run_event ON run = id AND seq = 1
+  WHERE mode = 'apply' AND body ->> '$.intent.is' = 'recipe' AND ticket IS NOT NULL
+  GROUP BY ticket HAVING NOT max(coalesce(outcome, '') IN ('ok', 'changed')))`;
+
+/** A file from a host loses its version when a repeated step replaces it. */
+const isIncomplete = (table: string): string =>
+  `(${table}.operator LIKE 'host %' AND (${table}.version IS NULL OR ${table}.version IN unfinished))`;
+
+export const isIncompleteBackup = (database: Database, sha256: Sha256): boolean =>
+  database.get(`WITH ${UNFINISHED} SELECT 1 FROM artifact WHERE sha256 = ? AND ${isIncomplete('artifact')}`, sha256) !==
+  undefined;
+
+/** Returns the files that were stored under one version: the parts of a backup. */
+export const artifactsOfVersion = (database: Database, version: string): readonly Artifact[] =>
+  database.all<Artifact>('SELECT * FROM artifact WHERE version = ? ORDER BY name', version);
+
 export const listArtifacts = (database: Database): readonly ArtifactRow[] =>
-  database.all<Artifact>('SELECT * FROM artifact ORDER BY name, version, sha256').map((artifact) => ({
-    ...artifact,
-    ...usesOf(database, artifact.sha256),
-    drilled: lastDrillOf(database, artifact.sha256),
-  }));
+  database
+    .all<Artifact & { incomplete: number }>(
+      `WITH ${UNFINISHED} SELECT *, ${isIncomplete('artifact')} AS incomplete FROM artifact ORDER BY name, version, sha256`,
+    )
+    .map(({ incomplete, ...artifact }) => ({
+      ...artifact,
+      ...(incomplete === 1 ? { incomplete: true } : {}),
+      ...usesOf(database, artifact.sha256),
+      drilled: lastDrillOf(database, artifact.sha256),
+    }));
 
 /**
- * The newest of what hosts gave under a name stays, with all that was given together with it: it is a backup. Otherwise: those that no instance was applied with, that no open run may still hand out, and that nobody added or planned with since `before`. Of a run it is
+ * The newest of what hosts gave under a name stays, with all that was given together with it: it is a backup. An incomplete backup does not displace a complete one. Otherwise: those that no instance was applied with, that no open run may still hand out, and that nobody added or planned with since `before`. Of a run it is
  * known when it began, and of a catalog when it was granted: what was granted after the oldest open run began may be that run's.
  */
 export const unusedArtifacts = (database: Database, before: number): readonly ArtifactRow[] =>
   database
     .all<Artifact>(
-      `SELECT * FROM artifact WHERE added <= ?1
+      `WITH ${UNFINISHED} SELECT * FROM artifact WHERE added <= ?1
          AND NOT (operator LIKE 'host %' AND EXISTS (SELECT 1 FROM artifact newest
            WHERE (newest.sha256 = artifact.sha256 OR newest.version = artifact.version) AND newest.operator LIKE 'host %'
-           AND NOT EXISTS (SELECT 1 FROM artifact newer WHERE newer.name = newest.name AND newer.added > newest.added)))
+           AND NOT EXISTS (SELECT 1 FROM artifact newer WHERE newer.name = newest.name AND newer.added > newest.added
+             AND (${isIncomplete('newest')} OR NOT ${isIncomplete('newer')}))))
          AND NOT EXISTS (SELECT 1 FROM site_packages WHERE sha256 = artifact.sha256)
          AND NOT EXISTS (SELECT 1 FROM imported_agent WHERE sha256 = artifact.sha256)
          AND NOT EXISTS (SELECT 1 FROM blob_grant WHERE hash = artifact.sha256

@@ -4,6 +4,8 @@ import type { Database } from './database.ts';
 /** A lock that somebody holds. */
 export interface HeldLock {
   readonly name: LockName;
+  /** The site whose cluster it locks. Empty for a lock that holds across all sites. */
+  readonly scope: string;
   readonly site: string;
   readonly run: RunId;
   /** The fencing number under which the run writes. */
@@ -18,7 +20,12 @@ export interface HeldLock {
   readonly open: boolean;
 }
 
-export type Holder = Pick<HeldLock, 'site' | 'run' | 'term' | 'holder'>;
+export interface Holder extends Pick<HeldLock, 'site' | 'run' | 'term' | 'holder'> {
+  /** The scope of each lock that it wants. A lock that is not listed holds across all sites. */
+  readonly scopes?: Readonly<Record<LockName, string>>;
+}
+
+export const scopeOf = ({ scopes }: Holder, name: LockName): string => scopes?.[name] ?? '';
 
 interface Row extends Omit<HeldLock, 'kept' | 'open'> {
   readonly kept: number;
@@ -31,7 +38,7 @@ export const heldLocks = (database: Database): readonly HeldLock[] =>
   database
     .all<Row>(
       `SELECT lock.*, (run.finished IS NULL AND run.id IS NOT NULL) AS running FROM lock LEFT JOIN run ON run.id = lock.run
-       WHERE kept = 1 OR (run.id IS NOT NULL AND run.finished IS NULL) ORDER BY name`,
+       WHERE kept = 1 OR (run.id IS NOT NULL AND run.finished IS NULL) ORDER BY name, scope`,
     )
     .map(({ kept, running, ended, ...row }) => ({ ...row, kept: kept === 1, open: running === 1 && ended === 0 }));
 
@@ -46,7 +53,9 @@ export const isSameHolder = (held: HeldLock, by: Holder): boolean =>
 /** The lock that somebody else holds and that keeps this one from being taken; nothing where it may be. */
 export const inTheWay = (held: readonly HeldLock[], name: LockName, by: Holder): HeldLock | undefined => {
   const excluded = excludedBy(name);
-  return held.find((other) => excluded.includes(other.name) && !isSameHolder(other, by));
+  const scope = scopeOf(by, name);
+  const overlaps = (other: HeldLock): boolean => scope === '' || other.scope === '' || other.scope === scope;
+  return held.find((other) => excluded.includes(other.name) && overlaps(other) && !isSameHolder(other, by));
 };
 
 /** Takes all of these or none; false where somebody else has one. */
@@ -55,11 +64,20 @@ export function takeLocks(database: Database, by: Holder, names: readonly LockNa
   const held = heldLocks(database);
   if (names.some((name) => inTheWay(held, name, by) !== undefined)) return false;
   for (const name of names) {
+    const scope = scopeOf(by, name);
+    // The same holder may have kept the lock under an older release, without a scope.
     database.run(
-      `INSERT INTO lock (name, site, run, term, holder, since) VALUES (?, ?, ?, ?, ?, ?)
-       ON CONFLICT (name) DO UPDATE SET site = excluded.site, run = excluded.run, term = excluded.term, holder = excluded.holder, ended = 0,
+      'UPDATE OR REPLACE lock SET scope = ? WHERE name = ? AND site = ? AND holder = ?',
+      scope,
+      name,
+      by.site,
+      by.holder,
+    );
+    database.run(
+      `INSERT INTO lock (name, scope, site, run, term, holder, since) VALUES (?, ?, ?, ?, ?, ?, ?)
+       ON CONFLICT (name, scope) DO UPDATE SET site = excluded.site, run = excluded.run, term = excluded.term, holder = excluded.holder, ended = 0,
          since = CASE WHEN run = excluded.run THEN since ELSE excluded.since END`,
-      ...[name, by.site, by.run, by.term, by.holder, Date.now()],
+      ...[name, scope, by.site, by.run, by.term, by.holder, Date.now()],
     );
   }
   return true;
@@ -102,9 +120,9 @@ export const releaseRun = (database: Database, run: RunId): void => {
   database.run('DELETE FROM lock WHERE run = ? AND kept = 0', run);
 };
 
-/** Whoever has it loses it. True where somebody had. */
-export const breakLock = (database: Database, name: LockName): boolean =>
-  database.get('DELETE FROM lock WHERE name = ? RETURNING name', name) !== undefined;
+/** Takes a lock from its holder in `site`. Returns whether there was one. */
+export const breakLock = (database: Database, name: LockName, site: string): boolean =>
+  database.get('DELETE FROM lock WHERE name = ? AND site = ? RETURNING name', name, site) !== undefined;
 
 /** What was kept for a job is let go once it is known what became of it; a run that goes on with it still holds it. */
 export function dropKept(database: Database, site: string, holder: InstanceId): void {

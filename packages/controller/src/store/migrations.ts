@@ -17,7 +17,7 @@ import { changedHostSchema, hostEventSchema } from './schema/host-events.ts';
 import { hostsSchema } from './schema/hosts.ts';
 import { identitySchema } from './schema/identities.ts';
 import { instanceOwnerSchema } from './schema/instance-owners.ts';
-import { jobSchema, leftLockSchema } from './schema/jobs.ts';
+import { jobSchema, leftLockSchema, lockScopeSchema } from './schema/jobs.ts';
 import { leftMemberSchema } from './schema/left-members.ts';
 import { obeyedTermSchema, restoredTermSchema } from './schema/obeyed-term.ts';
 import { operatorSchema } from './schema/operators.ts';
@@ -78,4 +78,5 @@ export const migrations: readonly Migration[] = [
   changedHostSchema,
   grantSchema,
   unprovenSchema,
+  lockScopeSchema,
 ];

@@ -24,6 +24,8 @@ export const ArtifactRow = z.strictObject({
   /** Milliseconds since 1970. */
   added: z.number(),
   operator: z.string(),
+  /** Uploaded by a backup or other recipe that has not succeeded, so parts may be missing or unverified. */
+  incomplete: z.boolean().optional(),
   /** The first hundred, by name; `uses` counts all. */
   usedBy: z.array(ArtifactUse),
   uses: z.int(),

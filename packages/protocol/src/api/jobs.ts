@@ -39,5 +39,9 @@ export const jobRoutes = {
     z.strictObject({ site }),
   ),
   'locks.list': answers('view', z.strictObject({}), z.array(LockRow)),
-  'locks.release': answers('operate', z.strictObject({ name: LockName }), z.strictObject({ released: z.boolean() })),
+  'locks.release': answers(
+    'operate',
+    z.strictObject({ name: LockName, site: z.string().max(256).optional() }),
+    z.strictObject({ released: z.boolean() }),
+  ),
 } as const;

@@ -60,7 +60,7 @@ export const packageKind = defineKind({
   clash: clashOf,
   alongside: () => ({ locks: ['dpkg'] }),
   example: `pkg('redis-server', { start: false })`,
-  disturbs: ({ action }) => (action === 'update' ? 'stops' : 'may stop'),
+  disturbs: ({ action }) => (action === 'update' || action === 'restore' ? 'stops' : 'may stop'),
   holdsData: false,
   notes: [
     'Configuration files that somebody changed on the host are kept.',

@@ -75,7 +75,9 @@ export const service = defineKind({
   alongside: () => ({}),
   example: `service('redis-server', { enabled: true, running: true, restartOn: [conf] })`,
   disturbs: ({ action, differences }) =>
-    action === 'update' && !differences.some(isStart) && !isReload(differences) ? 'stops' : 'may stop',
+    (action === 'update' || action === 'restore') && !differences.some(isStart) && !isReload(differences)
+      ? 'stops'
+      : 'may stop',
   holdsData: false,
   notes: [
     'Several roles may declare one service, each with its own `restartOn` and `reloadOn`. If they want something else to differ, the site is refused.',

@@ -73,7 +73,7 @@ type Listed = Output<'artifacts.list'>;
 function listText({ artifacts, uploads, used, quota }: Listed): string {
   const rows = artifacts.map((artifact) => [
     artifact.name,
-    artifact.version ?? '',
+    `${artifact.version ?? ''}${artifact.incomplete === true ? ' (incomplete)' : ''}`.trim(),
     sizeText(artifact.size),
     usedText(artifact),
     `${since(artifact.added)} ago by ${artifact.operator}`,

@@ -15,9 +15,10 @@ export const define: Define = (command, context) => {
   });
   command
     .command('release <name>')
-    .description('release the lock of a job whose result is unknown')
-    .action(async (name: string) => {
-      const { released } = await openClient(context).call('locks.release', { name: name as LockName });
+    .description('release the lock of an unfinished recipe, or of a job whose result is unknown')
+    .option('--site <name>', 'the site, if several hold a lock of that name')
+    .action(async (name: string, options: { readonly site?: string }) => {
+      const { released } = await openClient(context).call('locks.release', { name: name as LockName, ...options });
       context.stdout.write(released ? `${name} is free\n` : `nobody holds ${name}\n`);
     });
 };

@@ -5,12 +5,12 @@ import type { Client } from '../client/client.ts';
 import type { Context } from '../context.ts';
 import type { Define } from '../define.ts';
 import { openClient } from '../open.ts';
-import { type ApplyOptions, applyOptions, downtimeOption, overridesOf } from '../plan-options.ts';
+import { type ApplyOptions, applyOptions, downtimeOption, overridesOf, skipOption } from '../plan-options.ts';
 import { type PlanRequest, planRun, readPlan } from '../plan-run.ts';
 
 /** `controller rollback RUN`: put back what stood on the hosts before a run. */
 export const define: Define = (command, context) => {
-  downtimeOption(applyOptions(command))
+  skipOption(downtimeOption(applyOptions(command)))
     .argument('<run>', 'the run to undo; controller runs lists them')
     .action(async (run: string, options: ApplyOptions) => {
       process.exitCode = await rollback(context, run as RunId, options);

@@ -23,6 +23,8 @@ import { lastGiven } from '../outputs.ts';
 import { loadSite, makeSecrets } from '../prepare.ts';
 import { prepareUse } from '../prepare-use.ts';
 import type { Prepared, PreparedUse, UseContext } from '../prepared.ts';
+import { scopeLocks } from '../scope-locks.ts';
+import { backupNotes } from './backup-notes.ts';
 import { refuseBehind } from './behind.ts';
 import { type Concerned, concernedBy, sourceOf, withMembers } from './concerned.ts';
 import { asDrill, drilledSite, onlyTakesAway, stillThere } from './drill.ts';
@@ -84,8 +86,13 @@ export async function prepareRecipe(deps: PlanDeps, request: RecipeRequest): Pro
     evaluator,
     uses,
     decisions,
-    instances,
-    notes: [...noted(wish, document), ...notes, ...behind(wish, named, concerned)],
+    instances: scopeLocks(own, instances),
+    notes: [
+      ...backupNotes(services.database, wish),
+      ...noted(wish, document),
+      ...notes,
+      ...behind(wish, named, concerned),
+    ],
   };
 }
 

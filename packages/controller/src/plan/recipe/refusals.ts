@@ -62,18 +62,24 @@ export function refuseWish(
     return;
   }
   if (wish.on !== undefined) refuse('no_drill', `only a drill is on hosts of its own, and not ${recipe}`);
-  refuseUnfinished(services, wish);
+  refuseUnfinished(services, site, wish);
   if (host === null) return;
   refuseStranger(services, site, wish, { listed, applied });
   if (to !== null) refuseSuccessor(services, wish, { listed, applied });
 }
 
 /** A recipe that was begun and has failed is gone on with before another one changes the same cluster. */
-function refuseUnfinished({ database }: Services, wish: RecipeWish): void {
+function refuseUnfinished({ database }: Services, site: SiteDocument, wish: RecipeWish): void {
   const holder = recipeHolder(wish);
   const own = `cluster:${wish.use}:`;
   const other = heldLocks(database).find(
-    (lock) => lock.kept && !lock.open && lock.name.startsWith(own) && lock.holder !== holder && isRecipe(lock.holder),
+    (lock) =>
+      lock.site === site.name &&
+      lock.kept &&
+      !lock.open &&
+      lock.name.startsWith(own) &&
+      lock.holder !== holder &&
+      isRecipe(lock.holder),
   );
   if (other === undefined) return;
   refuse(

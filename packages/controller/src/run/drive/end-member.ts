@@ -39,7 +39,7 @@ export async function endMember(
 
 async function outputOf(prepared: Prepared, member: PreparedInstance | undefined): Promise<Json | undefined> {
   if (member === undefined || member.context === null || !member.parts.includes('outputs')) return undefined;
-  return outputOn(prepared.evaluator, member.context, member.host);
+  return outputOn(member.evaluator ?? prepared.evaluator, member.context, member.host);
 }
 
 /** Records the applied catalog, the output, and whether the cluster has formed. */

@@ -7,11 +7,17 @@ import { recipeIn } from '../state/intent.ts';
 import type { RunLog, Written } from '../state/run-log.ts';
 import type { RunState } from '../state/state.ts';
 import { endOfDrill } from './end-drill.ts';
+import { leavesWorkOpen, refoundingChanges } from './recipe-progress.ts';
 
-/** What is written as a step is handed out behind which there is no way back. What is staged can still be left at that. */
+/** Returns what must be recorded when a step that cannot be taken back is handed out. Staging is never such a step. */
 export function pointOfNoReturn(run: RunState, { step, passed, instance }: InstanceState, stage: Stage): Written {
-  if (step === undefined || step.noReturn === null || passed || stage === 'stage') return { events: [], changes: [] };
-  return { events: [{ event: 'passed', instance, what: step.noReturn }], changes: leavingMemberChanges(run) };
+  if (step === undefined || stage === 'stage') return { events: [], changes: [] };
+  const changes = refoundingChanges(run, step);
+  if (step.noReturn === null || passed) return { events: [], changes };
+  return {
+    events: [{ event: 'passed', instance, what: step.noReturn }],
+    changes: [...changes, ...leavingMemberChanges(run)],
+  };
 }
 
 function leavingMemberChanges(run: RunState): readonly Change[] {
@@ -22,7 +28,7 @@ function leavingMemberChanges(run: RunState): readonly Change[] {
   return [['noteLeft', { site, use: wish.use, host, successor: wish.to, run: id }]];
 }
 
-/** A run ends: a recipe that was carried out lets go of its locks, and one that was not keeps them for whoever goes on with it. */
+/** Ends a run. A recipe releases its locks, unless it failed halfway through a change that somebody must continue. */
 export function finishRun(log: RunLog, fault: Fault | null = null): void {
   const outcome = fault === null ? outcomeOf(log.state) : 'failed';
   const { events, changes } = endOfRecipe(log.state, outcome === 'ok' || outcome === 'changed');
@@ -33,8 +39,8 @@ function endOfRecipe(run: RunState, isDone: boolean): Written {
   const wish = recipeIn(run);
   if (run.created === null || wish === undefined) return { events: [], changes: [] };
   if (wish.recipe === 'drill') return endOfDrill(run.created, run.instances.values(), wish);
-  if (!isDone) return { events: [], changes: [] };
   const { site, run: id } = run.created;
+  if (!isDone) return { events: [], changes: leavesWorkOpen(run) ? [] : [['dropLocks', id, recipeHolder(wish)]] };
   const back: readonly Change[] = wish.to === null ? [] : [['forgetLeft', site, wish.use, wish.to]];
   return { events: [], changes: [...leavingMemberChanges(run), ...back, ['dropLocks', id, recipeHolder(wish)]] };
 }

@@ -111,7 +111,9 @@ async function settleFormer(asking: Asking): Promise<void> {
 }
 
 /** A former try may have taken effect, or may still go on, and nothing says that it did not. */
-function unsettled({ job, isAway }: Asking, record: JobRecord | undefined): AskedOf | undefined {
+function unsettled({ job, isAway, found }: Asking, record: JobRecord | undefined): AskedOf | undefined {
+  // Each backup starts from the beginning, whatever became of the last one.
+  if (found.step?.wish.recipe === 'backup') return undefined;
   if (record === undefined || (record.state !== 'begun' && record.state !== 'interrupted')) return undefined;
   const { run, host, state } = record;
   if (state === 'interrupted' && job.asks) return undefined;

@@ -124,7 +124,7 @@ export class JobWork {
     if (record.state !== 'succeeded' || record.printed === null || record.output !== undefined) return;
     const { name: job } = one.job;
     const call = { call: 'jobOutput', ...context, host: one.host, job, stdout: record.printed } as const;
-    const output = await prepared.evaluator.ask(call);
+    const output = await (instances.get(one.instance)?.evaluator ?? prepared.evaluator).ask(call);
     commit(planning.services.database, ['jobGives', this.#named(one), output]);
   }
 

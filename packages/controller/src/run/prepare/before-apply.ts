@@ -70,14 +70,29 @@ export async function livePreflight(
 ): Promise<ControllerError | undefined> {
   const { created } = log.state;
   if (created?.intent.is === 'recipe') return lookAtRecipe(planning, log, prepared, wishOf(created.intent));
-  if (created === null || created.intent.is !== 'converge') return undefined;
-  const found = await runPreflight(planning, planning.evaluatorOf(created.bundle), 'live');
-  const concerned = concerns(planning, found.site, created);
-  const isBrought = ({ code, host }: PreflightFinding): boolean =>
-    code === 'package_old' && host !== null && bringsRepository(planning.services.blobs, prepared.instances, host);
-  const findings = found.findings.filter((one) => !IN_THE_PLAN.includes(one.code) && concerned(one) && !isBrought(one));
+  if (created === null) return undefined;
+  const findings: PreflightFinding[] = [];
+  for (const part of created.intent.is === 'converge' ? [created] : (prepared.restores ?? [])) {
+    findings.push(...(await liveFindings(planning, prepared, part)));
+  }
   if (findings.length > 0) log.append({ event: 'preflight', findings });
   return refusalOf(findings, created.skips ?? []);
+}
+
+async function liveFindings(
+  planning: PlanDeps,
+  prepared: Prepared,
+  part: Pick<Input<'runs.start'>, 'bundle' | 'limit'> & Part,
+): Promise<readonly PreflightFinding[]> {
+  const found = await runPreflight(planning, planning.evaluatorOf(part.bundle), 'live');
+  const concerned = concerns(planning, found.site, part);
+  // A rollback's own catalogs are empty.
+  const instances = prepared.restores
+    ? prepared.instances.map((node) => ({ ...node, catalog: node.becomes }))
+    : prepared.instances;
+  const isBrought = ({ code, host }: PreflightFinding): boolean =>
+    code === 'package_old' && host !== null && bringsRepository(planning.services.blobs, instances, host);
+  return found.findings.filter((one) => !IN_THE_PLAN.includes(one.code) && concerned(one) && !isBrought(one));
 }
 
 async function lookAtRecipe(

@@ -10,7 +10,7 @@ import { renamedUseChanges } from './start.ts';
 
 /**
  * What is remembered of a site as a plan of it begins to be carried out. A recipe is about one cluster, and says nothing of the rest of its site;
- * one that restores founds its cluster anew, and so does a drill, in a site of its own.
+ * a drill founds its cluster again, in a site of its own.
  */
 export function beginningChanges(
   database: Database,
@@ -21,9 +21,8 @@ export function beginningChanges(
   // It is about hosts, whatever site is on them.
   if (intent?.is === 'patch') return [];
   const wish = intent?.is === 'recipe' ? intent : undefined;
-  const founds = wish?.recipe === 'restore' || wish?.recipe === 'drill';
   const anew: readonly Change[] =
-    wish !== undefined && founds && wish.former === 'none' ? [['forgetCluster', site.name, wish.use]] : [];
+    wish?.recipe === 'drill' && wish.former === 'none' ? [['forgetCluster', site.name, wish.use]] : [];
   // What was not known yet is decided, and written down, when its turn comes.
   const known = decisions.filter(({ use }) => decided.some((one) => one.use === use));
   // What else was decided for a drill is about the site itself.

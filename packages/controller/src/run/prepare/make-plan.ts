@@ -42,6 +42,8 @@ export async function makePlan(planning: PlanDeps, asked: Input<'runs.start'>): 
   const resumed = asked.resumes === null ? [] : resumedRuns(database, asked.resumes);
   await refuseUnfit(planning, asked);
   const prepared = await prepareRun(planning, asked);
+  for (const part of prepared.restores ?? [])
+    await refuseUnfit(planning, { ...asked, ...part, intent: { is: 'converge' } });
   refuseNobody(planning, asked, prepared);
   refuseOthers(planning.services, prepared.site, prepared.instances);
   return { request: asked, prepared, left: leftBy(resumed, prepared.site.name, prepared.instances) };

@@ -8,7 +8,7 @@ import {
   prepareRecipe,
 } from '../../plan/index.ts';
 import { wishOf } from '../state/intent.ts';
-import { prepareUndo } from './undo.ts';
+import { prepareUndo } from './undo/prepare-undo.ts';
 
 /** What a run is about, as its request or its first event says. */
 type Wanted = Pick<Input<'runs.start'>, 'intent' | 'bundle' | 'limit' | 'restarts' | 'tags' | 'skipTags'>;
@@ -32,7 +32,7 @@ export function prepareRun(
     case 'destroy':
       return prepareDestroy(deps, bundle, limit);
     case 'undo':
-      return prepareUndo(deps, intent.run);
+      return prepareUndo(deps, intent.run, more);
     case 'recipe':
       return prepareRecipe(deps, { bundle, wish: wishOf(intent), ...more });
     case 'patch': {

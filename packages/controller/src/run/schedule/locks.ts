@@ -43,4 +43,7 @@ export const asHolder = ({ created }: RunState, one: InstanceState): Holder => (
   run: created?.run ?? ('' as RunId),
   term: created?.term ?? 0,
   holder: holderOf(one),
+  scopes: Object.fromEntries(
+    one.locks.flatMap((wish) => (wish.of === 'cluster' && wish.site ? [[lockName(wish, one.host), wish.site]] : [])),
+  ),
 });

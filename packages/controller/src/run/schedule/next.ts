@@ -234,7 +234,7 @@ function wholeCluster(run: RunState, use: UseName): readonly InstanceId[] {
   const all =
     decided?.order.map((host) => instanceId(use, host)) ??
     run.instances.ofUse(use).flatMap(({ instance, gone }) => (gone ? [] : [instance]));
-  const limited = (run.created?.limit ?? null) !== null;
+  const limited = (run.created?.limit ?? null) !== null || run.created?.intent.is === 'undo';
   return limited && all.some((id) => !run.instances.has(id)) ? [] : all;
 }
 

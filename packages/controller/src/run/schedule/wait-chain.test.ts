@@ -8,7 +8,7 @@ import { nextMoves } from './next.ts';
 
 /** Kept for a try of which nobody knows how it ended, in a run of the same site that is over. */
 const kept = (holder: string, name: string): HeldLock => ({
-  ...{ site: 'x', run: 'x-1' as RunId, term: 1, since: 0, kept: true, open: false },
+  ...{ site: 'x', run: 'x-1' as RunId, term: 1, since: 0, scope: '', kept: true, open: false },
   ...{ holder: holder as InstanceId, name: name as LockName },
 });
 const schema: Cluster['jobs'][number] = [[0, 'schema']];

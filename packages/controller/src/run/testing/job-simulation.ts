@@ -80,6 +80,7 @@ export const heldBy = (run: RunState): readonly HeldLock[] =>
       ? locksOf(one).map((name) => ({
           ...asHolder(run, one),
           name,
+          scope: '',
           since: 0,
           kept: isUnsettled(one),
           open: !isUnsettled(one),

@@ -31,14 +31,27 @@ export const jobHandlers = ({
   },
   'locks.list': () =>
     heldLocks(database).map(({ name, site, run, holder, since, open }) => ({ name, site, run, holder, since, open })),
-  'locks.release': ({ name }, { operator }) => {
-    const held = heldLocks(database).find((lock) => lock.name === name);
+  'locks.release': ({ name, site }, { operator }) => {
+    const matches = heldLocks(database).filter((lock) => lock.name === name && (site ?? lock.site) === lock.site);
+    // A lock that is in use cannot be released, so it does not make the choice ambiguous.
+    const kept = matches.filter(({ open }) => !open);
+    if (kept.length > 1) throw ambiguousLock(kept);
+    const held = kept[0] ?? matches[0];
     if (held?.open === true) throw stillHeld(held);
     const deed = { operator, verb: 'locks.release', subject: name };
-    const [, released] = commit(database, ['recordDeed', deed], ['breakLock', name]);
+    const [, released] = commit(database, ['recordDeed', deed], ['breakLock', name, held?.site ?? '']);
     return { released };
   },
 });
+
+const ambiguousLock = (locks: readonly HeldLock[]): ControllerError =>
+  new ControllerError(
+    'ambiguous',
+    `several sites hold ${locks[0]?.name}: ${locks.map(({ site }) => site).join(', ')}`,
+    {
+      hint: 'name one with --site',
+    },
+  );
 
 function theJob(database: Database, { use, job, site }: Input<'jobs.settle'>): JobRecord {
   const found = jobRecords(database).filter(

@@ -37,3 +37,34 @@ export const leftLockSchema: Migration = {
   id: 'jobs-2',
   sql: 'ALTER TABLE lock ADD COLUMN ended INTEGER NOT NULL DEFAULT 0;',
 };
+
+/**
+ * Lets each site have its own cluster locks. `scope` is that site, or empty for a lock that holds across sites. An
+ * existing lock of a recipe is about its own site's cluster. Other existing locks may not be, so they stay global.
+ */
+export const lockScopeSchema: Migration = {
+  id: 'lock-scope-1',
+  sql: `
+    CREATE TABLE scoped_lock (
+      name TEXT NOT NULL,
+      scope TEXT NOT NULL,
+      site TEXT NOT NULL,
+      run TEXT NOT NULL,
+      term INTEGER NOT NULL,
+      holder TEXT NOT NULL,
+      since INTEGER NOT NULL,
+      kept INTEGER NOT NULL DEFAULT 0,
+      ended INTEGER NOT NULL DEFAULT 0,
+      PRIMARY KEY (name, scope)
+    ) STRICT, WITHOUT ROWID;
+    INSERT INTO scoped_lock
+      SELECT name,
+        CASE WHEN name LIKE 'cluster:%' AND EXISTS (
+          SELECT 1 FROM run_event WHERE run_event.run = lock.run AND seq = 1 AND body ->> '$.intent.is' = 'recipe'
+        ) THEN site ELSE '' END,
+        site, run, term, holder, since, kept, ended
+      FROM lock;
+    DROP TABLE lock;
+    ALTER TABLE scoped_lock RENAME TO lock;
+  `,
+};

@@ -1,0 +1,23 @@
+import { type RecipeWish, type RunEventOf, Sha256 } from '@rolecall/protocol';
+import { sizeText } from '../../artifacts/size.ts';
+import { titleOf } from '../../artifacts/title.ts';
+import { artifactOf, artifactsOfVersion, isIncompleteBackup } from '../../store/artifacts.ts';
+import type { Database } from '../../store/database.ts';
+
+/** Says which backup a restore or a drill uses, with its date and size, so that the operator can notice a wrong one. */
+export function backupNotes(database: Database, { recipe, use, given }: RecipeWish): readonly RunEventOf<'noted'>[] {
+  const from = Sha256.safeParse(given.from).data;
+  const backup = from && (recipe === 'restore' || recipe === 'drill') ? artifactOf(database, from) : undefined;
+  if (backup === undefined) return [];
+  const siblings = backup.version === null ? [] : artifactsOfVersion(database, backup.version);
+  const files = [backup, ...siblings.filter(({ name, sha256 }) => sha256 !== from && name.startsWith(`${use}.`))];
+  const size = sizeText(files.reduce((sum, file) => sum + file.size, 0));
+  const date = `${new Date(backup.added).toISOString().slice(0, 19).replace('T', ' ')} UTC`;
+  const notes = [
+    `uses the backup ${titleOf(backup)}, stored on ${date} (${size}${files.length > 1 ? ` in ${files.length} files` : ''})`,
+    ...(isIncompleteBackup(database, backup.sha256)
+      ? ['warning: the run that made this backup did not succeed, so it may be incomplete']
+      : []),
+  ];
+  return notes.map((note) => ({ event: 'noted', about: use, note }));
+}

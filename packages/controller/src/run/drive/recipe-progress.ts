@@ -1,0 +1,43 @@
+import type { StepNode } from '@rolecall/protocol';
+import type { Change } from '../../store/commit.ts';
+import { isUnsettled } from '../schedule/locks.ts';
+import { founderChanges } from '../state/founder-changes.ts';
+import type { InstanceState } from '../state/instance-state.ts';
+import { recipeIn } from '../state/intent.ts';
+import { isUnstaged } from '../state/standing.ts';
+import type { RunState } from '../state/state.ts';
+
+/** Whether a step changes members, as opposed to asking them or running a command on them. */
+const changesMembers = ({ does, noReturn }: StepNode): boolean =>
+  does === 'apply' || does === 'remove' || noReturn !== null;
+
+const hasBegun = (node: InstanceState): boolean =>
+  node.step?.always === false && node.attempts > (node.staged || isUnstaged(node) ? 1 : 0);
+
+/** Whether a failed recipe may have left its cluster half changed, so that it must keep its locks until it is continued. */
+export function leavesWorkOpen(run: RunState): boolean {
+  const wish = recipeIn(run);
+  if (wish === undefined || wish.recipe === 'backup') return false;
+  if (wish.former !== 'none') return true;
+  const nodes = run.instances.values();
+  // A restore that names its point of no return only fetches and verifies the backup before it.
+  const prepares = wish.recipe === 'restore' && nodes.some(({ step }) => step?.noReturn != null);
+  return nodes
+    .filter(hasBegun)
+    .some((node) => !prepares || isUnsettled(node) || (node.step !== undefined && changesMembers(node.step)));
+}
+
+/**
+ * A restore founds its cluster again. The old record is replaced only when the first member is changed: until then the
+ * restore may fail, and the record must still keep an apply from founding an empty cluster.
+ */
+export function refoundingChanges(run: RunState, step: StepNode): readonly Change[] {
+  const wish = recipeIn(run);
+  if (run.created === null || wish?.recipe !== 'restore' || wish.former === 'passed') return [];
+  if (step.always || !changesMembers(step)) return [];
+  if (run.instances.values().some((node) => hasBegun(node) && node.step !== undefined && changesMembers(node.step)))
+    return [];
+  const { site } = run.created;
+  const decisions = run.decided.filter(({ use }) => use === wish.use);
+  return [['forgetCluster', site, wish.use], ...founderChanges(site, decisions)];
+}

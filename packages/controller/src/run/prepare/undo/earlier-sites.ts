@@ -1,0 +1,117 @@
+import type { RunEventOf, UseName } from '@rolecall/protocol';
+import { ControllerError } from '../../../error.ts';
+import { emptyGraph } from '../../../graph/graph.ts';
+import {
+  ApplyHistory,
+  appliesOf,
+  loadSite,
+  type PastApply,
+  type PlanDeps,
+  type Prepared,
+  type PreparedInstance,
+  type PrepareRequest,
+  prepare,
+  type SiteSelection,
+} from '../../../plan/index.ts';
+import type { Database } from '../../../store/database.ts';
+import { createdOf } from '../../../store/runs.ts';
+import type { InstanceState } from '../../state/instance-state.ts';
+import type { RunState } from '../../state/state.ts';
+
+type Created = RunEventOf<'created'>;
+
+export type EarlierOptions = Pick<PrepareRequest, 'recorded' | 'asked' | 'isAway'>;
+
+/** A version of the site to which some instances return. */
+export interface EarlierSite {
+  readonly prepared: Prepared;
+  readonly selection: SiteSelection;
+  readonly uses: readonly UseName[];
+  readonly members: readonly PreparedInstance[];
+}
+
+/**
+ * Evaluates the sites that `nodes` had before a run, newest first. That is not always the site of the previous run,
+ * which may have failed, been limited to other hosts, or been a backup.
+ */
+export async function prepareEarlierSites(
+  deps: PlanDeps,
+  created: Created,
+  state: RunState,
+  nodes: readonly InstanceState[],
+  options: EarlierOptions,
+): Promise<readonly EarlierSite[]> {
+  const history = new ApplyHistory(deps.services.database);
+  const existed = [...new Set(nodes)].filter(({ applied }) => applied !== null);
+  const bySource = Map.groupBy(existed, ({ instance }) => {
+    const source = history.before(created, instance);
+    if (source === undefined) throw cannotCheck(created, `the run that applied ${instance} before it is not known`);
+    return source;
+  });
+  const hosts = new Set(state.instances.values().map(({ host }) => host));
+  const limit = created.limit === null ? null : [...hosts].join();
+  const sites: EarlierSite[] = [];
+  for (const [source, members] of [...bySource].sort(([a], [b]) => b.created.term - a.created.term)) {
+    sites.push(await prepareEarlier(deps, { created, source, members, limit }, options));
+  }
+  return sites;
+}
+
+interface Group {
+  readonly created: Created;
+  readonly source: PastApply;
+  readonly members: readonly InstanceState[];
+  readonly limit: string | null;
+}
+
+async function prepareEarlier(
+  deps: PlanDeps,
+  { created, source, members, limit }: Group,
+  options: EarlierOptions,
+): Promise<EarlierSite> {
+  const uses = [...new Set(members.map(({ use }) => use))];
+  const selection = { bundle: source.created.bundle, limit, tags: uses as string[] as SiteSelection['tags'] };
+  // Uses that stay as they are have no say, although the earlier site may be outdated for them.
+  const recorded = [...(options.recorded ?? []), ...source.decided.filter(({ use }) => !uses.includes(use))];
+  const prepared = await prepare(deps, { ...selection, ...options, recorded }).catch((error: unknown) => {
+    throw error instanceof ControllerError ? refusedBySite(created, error) : error;
+  });
+  const known = new Map(prepared.instances.map((member) => [member.instance, member]));
+  const found = members.map(({ instance }) => {
+    const member = known.get(instance);
+    if (member === undefined || member.gone) {
+      throw cannotCheck(created, `the site of run ${source.created.run} does not list ${instance}`);
+    }
+    if (member.outcome === 'failed' && member.why !== null) throw refusedBySite(created, member.why);
+    return { ...member, evaluator: prepared.evaluator };
+  });
+  return { prepared, selection, uses, members: found };
+}
+
+const refusedBySite = (
+  { run }: Created,
+  { code, message, hint }: { readonly code: string; readonly message: string; readonly hint?: string | undefined },
+): ControllerError => new ControllerError(code, `Cannot roll back run ${run}: ${message}`, { hint });
+
+const cannotCheck = (created: Created, message: string): ControllerError =>
+  refusedBySite(created, { code: 'not_undoable', message, hint: 'put the earlier values into the site, and apply it' });
+
+/** Returns the site that counts as applied once the rollback has begun. It gives hosts their labels and roles. */
+export async function siteBefore(
+  deps: PlanDeps,
+  created: Created,
+): Promise<Pick<Prepared, 'site' | 'graph' | 'evaluator'>> {
+  const former = runBefore(deps.services.database, created);
+  const converged = former?.intent.is === 'converge';
+  const evaluator = deps.evaluatorOf((converged ? former : created).bundle);
+  if (converged) return { ...(await loadSite(deps, evaluator)), evaluator };
+  return { site: { ...(await evaluator.ask({ call: 'site' })), hosts: {}, uses: [] }, graph: emptyGraph, evaluator };
+}
+
+/** Returns the previous run that applied or destroyed the site, skipping recipes, rollbacks and the runs that those undid. */
+function runBefore(database: Database, { site, term }: Created): Created | undefined {
+  const former = appliesOf(database, site).find((other) => other.term < term && other.intent.is !== 'recipe');
+  if (former?.intent.is !== 'undo') return former;
+  const undone = createdOf(database, former.intent.run);
+  return undone === undefined ? undefined : runBefore(database, undone);
+}

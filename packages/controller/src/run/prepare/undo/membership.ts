@@ -1,0 +1,80 @@
+import type { RoleDocument, RunEventOf, Sha256, UseName } from '@rolecall/protocol';
+import { partsOfInstance } from '@rolecall/protocol/id-parts';
+import { ControllerError } from '../../../error.ts';
+import { belongTogether } from '../../../graph/belong-together.ts';
+import { listReasons } from '../../../plan/availability/refusal.ts';
+import { ApplyHistory, type PlanDeps } from '../../../plan/index.ts';
+import { appliedOf } from '../../../store/applied.ts';
+import { clusterRecord } from '../../../store/records.ts';
+import type { InstanceState } from '../../state/instance-state.ts';
+import type { RunState } from '../../state/state.ts';
+
+type Created = RunEventOf<'created'>;
+
+/** Whether members hold state that restoring files cannot hand over, such as data, a vote or open calls. */
+const isStateful = (role: RoleDocument): boolean =>
+  belongTogether({ role }) && ((role.recipes ?? []).length > 0 || (role.identity ?? []).length > 0);
+
+const isAdded = ({ applied, becomes, gone }: InstanceState): boolean => applied === null && becomes !== null && !gone;
+const isRemoved = ({ applied, becomes }: InstanceState): boolean => applied !== null && becomes === null;
+
+/**
+ * Refuses to roll back a run that added members to a stateful cluster or removed some. A rollback restores files and
+ * services. It would stop a member that the cluster still counts, or start one that the cluster has forgotten.
+ * @throws ControllerError `not_undoable`
+ */
+export async function refuseMembershipChange(
+  deps: PlanDeps,
+  created: Created,
+  state: RunState,
+  changed: readonly InstanceState[],
+): Promise<void> {
+  const history = new ApplyHistory(deps.services.database);
+  const moved = changed.filter((member) => isAdded(member) || isRemoved(member));
+  for (const [use, members] of Map.groupBy(moved, (member) => member.use)) {
+    const removed = members.filter(isRemoved);
+    const earlier = removed[0] && history.before(created, removed[0].instance);
+    const role = await roleOf(deps, (earlier?.created ?? created).bundle, use);
+    if (role === undefined || !isStateful(role)) continue;
+    if (removed.length === 0) refuseAdded(deps, created, state, { use, role, added: members });
+    else {
+      const hint = `add ${hostsOf(removed)} to ${use} in the site again and apply, so that the role checks its data first`;
+      throw notUndoable(created, `it removed ${hostsOf(removed)} from ${use}`, hint);
+    }
+  }
+}
+
+interface Growth {
+  readonly use: UseName;
+  readonly role: RoleDocument;
+  readonly added: readonly InstanceState[];
+}
+
+function refuseAdded({ services }: PlanDeps, created: Created, state: RunState, { use, role, added }: Growth): void {
+  const { database } = services;
+  const isNew = new Set(added.map(({ instance }) => instance));
+  const applied = [...appliedOf(database, created.site).keys()].filter((id) => partsOfInstance(id).use === use);
+  if (applied.some((instance) => !isNew.has(instance))) {
+    const hint = role.recipes?.includes('decommission')
+      ? `take each new member out with: controller decommission ${added[0]?.instance}`
+      : (role.cannot?.decommission ?? `the role ${role.name} cannot remove members`);
+    throw notUndoable(created, `it added ${hostsOf(added)} to ${use}, which may now hold data or votes`, hint);
+  }
+  const isFounding = state.decided.some((decision) => decision.use === use && decision.founding);
+  const neverFormed = role.has.includes('clusterProbe') && clusterRecord(database, created.site, use)?.formed !== true;
+  // A first apply that failed before anything served is safe to undo.
+  if (applied.length === 0 || (isFounding && neverFormed)) return;
+  const hint = `to stop and remove ${use} on purpose, delete it from the site and apply, or run: controller destroy`;
+  throw notUndoable(created, `it created or took over ${use}, which may now be in use`, hint);
+}
+
+async function roleOf(deps: PlanDeps, bundle: Sha256, use: UseName): Promise<RoleDocument | undefined> {
+  const { uses, roles } = await deps.evaluatorOf(bundle).ask({ call: 'site' });
+  const role = uses.find((other) => other.use === use)?.role;
+  return roles.find(({ name }) => name === role);
+}
+
+const hostsOf = (members: readonly InstanceState[]): string => listReasons(members.map(({ host }) => host));
+
+const notUndoable = ({ run }: Created, why: string, hint: string): ControllerError =>
+  new ControllerError('not_undoable', `Cannot roll back run ${run}: ${why}`, { hint });

@@ -1,0 +1,113 @@
+import type { InstanceId, RunEventOf, RunId, UseName } from '@rolecall/protocol';
+import { titleOf } from '@rolecall/protocol/id-parts';
+import { type PlanDeps, type Prepared, type PreparedInstance, storeUndo } from '../../../plan/index.ts';
+import { upstreamOf } from '../../schedule/upstream.ts';
+import type { InstanceState } from '../../state/instance-state.ts';
+import type { RunState } from '../../state/state.ts';
+import { type EarlierOptions, type EarlierSite, prepareEarlierSites, siteBefore } from './earlier-sites.ts';
+import { refuseMembershipChange } from './membership.ts';
+import { refuseLater, touchedIn, undoable } from './undoable.ts';
+
+/** Members that the earlier site does not have go after those that stay. */
+const LAST = 1_000_000;
+
+/**
+ * Prepares the rollback of a run. Each host knows what it had before. The site that each instance had before is
+ * evaluated against the live system, as an apply would do, so its refusals, order, drains and probes all hold.
+ * @throws ControllerError if the run cannot be rolled back safely
+ */
+export async function prepareUndo(deps: PlanDeps, undone: RunId, options: EarlierOptions = {}): Promise<Prepared> {
+  const { database } = deps.services;
+  const { created, state } = undoable(database, undone);
+  const touched = touchedIn(database, undone);
+  refuseLater(database, created, touched);
+  const changed = state.instances.values().filter(({ instance }) => touched.has(instance));
+  // A rollback that is under way was checked when it began.
+  if (options.recorded === undefined) await refuseMembershipChange(deps, created, state, changed);
+  const jobsRun = state.instances.values().filter(({ job, attempts }) => job !== null && attempts > 0);
+  // A check can change a cluster without changing any of its hosts.
+  const checked = jobsRun.flatMap(({ job, use }) => (job?.form === 'check' ? state.instances.ofUse(use) : []));
+  const earlier = await prepareEarlierSites(deps, created, state, [...changed, ...checked], options);
+  const before = new Map(earlier.flatMap(({ members }) => members.map((member) => [member.instance, member] as const)));
+  const users = usersIn(state);
+  const members = changed
+    .toReversed()
+    .map((node) => undoOf(deps, undone, node, before.get(node.instance), users.get(node.instance) ?? []));
+  // If the members of a use go back to different sites, the newest speaks for the use.
+  const owners = new Map(earlier.toReversed().flatMap((site) => site.uses.map((use) => [use, site] as const)));
+  const checks = [...owners].flatMap(([use, site]) => checksOf(use, site, members));
+  return {
+    ...(await siteBefore(deps, created)),
+    uses: new Map(
+      [...owners].flatMap(([use, { prepared }]) => {
+        const known = prepared.uses?.get(use);
+        return known === undefined ? [] : [[use, { ...known, evaluator: prepared.evaluator }] as const];
+      }),
+    ),
+    decisions: [...owners].flatMap(([use, { prepared }]) => prepared.decisions.filter((other) => other.use === use)),
+    restores: earlier.map(({ selection }) => selection),
+    notes: jobsRun.filter((job) => !checks.some(({ instance }) => instance === job.instance)).map(notUndone),
+    instances: [...members, ...checks],
+  };
+}
+
+/** Returns the earlier site's checks for a use. They run after the members, and put back what checks manage in the cluster. */
+function checksOf(
+  use: UseName,
+  { prepared: { instances, evaluator } }: EarlierSite,
+  members: readonly PreparedInstance[],
+): readonly PreparedInstance[] {
+  const checks = instances.filter(({ job }) => job?.use === use && job.form === 'check');
+  const inRun = new Set([...members, ...checks].map(({ instance }) => instance));
+  return checks.map((check) => ({ ...check, evaluator, after: check.after.filter((id) => inRun.has(id)) }));
+}
+
+const notUndone = ({ instance }: InstanceState): RunEventOf<'noted'> => ({
+  event: 'noted',
+  about: titleOf(instance),
+  note: 'this job has run, and a rollback does not undo its effects',
+});
+
+/** Maps each instance to those that used it, which are rolled back first. Jobs are not undone, so nothing waits for one. */
+function usersIn(state: RunState): ReadonlyMap<InstanceId, readonly InstanceId[]> {
+  const users = new Map<InstanceId, InstanceId[]>();
+  for (const user of state.instances.values()) {
+    if (user.job !== null) continue;
+    const used = upstreamOf(state, user).flatMap((other) => (other.job ? state.instances.ofUse(other.use) : [other]));
+    for (const { instance } of new Set(used)) users.set(instance, [...(users.get(instance) ?? []), user.instance]);
+  }
+  return users;
+}
+
+function undoOf(
+  { services }: PlanDeps,
+  undone: RunId,
+  node: InstanceState,
+  before: PreparedInstance | undefined,
+  after: readonly InstanceId[],
+): PreparedInstance {
+  const { instance, host, togetherOn } = node;
+  return {
+    instance,
+    host,
+    after,
+    ...storeUndo(services, { host, instance }, undone),
+    outcome: null,
+    why: null,
+    position: before?.position ?? LAST + node.position,
+    maxUnavailable: node.maxUnavailable,
+    together: node.together === true,
+    ...(togetherOn && { togetherOn }),
+    formed: before?.formed ?? false,
+    // The earlier state is on the host already, so there is nothing to stage.
+    parts: (before?.parts ?? []).filter((part) => part !== 'stage'),
+    context: before?.context ?? null,
+    ...(before?.evaluator && { evaluator: before.evaluator }),
+    frozen: before?.frozen ?? null,
+    gone: false,
+    formerly: [],
+    becomes: node.applied,
+    locks: before?.locks ?? node.locks,
+    job: null,
+  };
+}

@@ -1,0 +1,69 @@
+import type { InstanceId, RunEventOf, RunId } from '@rolecall/protocol';
+import { jobOf } from '@rolecall/protocol/id-parts';
+import { ControllerError } from '../../../error.ts';
+import { appliesOf, titleOfWish } from '../../../plan/index.ts';
+import type { Database } from '../../../store/database.ts';
+import { eventsOf } from '../../../store/runs.ts';
+import { stateOf } from '../../state/plan-run.ts';
+import type { RunState } from '../../state/state.ts';
+
+type Created = RunEventOf<'created'>;
+
+/** Returns a run that can be rolled back. @throws ControllerError `no_run`, `not_undoable`, `not_applied`, `not_finished` */
+export function undoable(database: Database, run: RunId): { readonly created: Created; readonly state: RunState } {
+  const state = stateOf(database, run);
+  const { created, finished } = state;
+  if (created === null) {
+    throw new ControllerError('no_run', `there is no run ${run}`, { hint: 'controller runs lists them' });
+  }
+  if (created.intent.is === 'recipe') {
+    throw new ControllerError(
+      'not_undoable',
+      `${run} was to ${titleOfWish(created.intent)}, and a recipe is not rolled back`,
+    );
+  }
+  if (created.intent.is === 'patch') {
+    throw new ControllerError('not_undoable', `${run} patched hosts, and upgrades of packages are not rolled back`);
+  }
+  if (created.mode !== 'apply') throw new ControllerError('not_applied', `${run} is a plan: it has changed nothing`);
+  if (finished === null) {
+    throw new ControllerError('not_finished', `run ${run} has not finished yet`, {
+      hint: `wait for it, or end it: controller runs cancel ${run}`,
+    });
+  }
+  return { created, state };
+}
+
+/** The instances on whose hosts a run has touched something. */
+export function touchedIn(database: Database, run: RunId): ReadonlySet<InstanceId> {
+  const touched = new Set<InstanceId>();
+  for (const { body } of eventsOf(database, run)) {
+    if (body.event !== 'reported' || body.report.report !== 'resource') continue;
+    // What a job did is of its cluster, not of a host: it is not undone.
+    if (jobOf(body.instance) !== undefined) continue;
+    if (body.report.outcome !== 'ok') touched.add(body.instance);
+  }
+  return touched;
+}
+
+/** What came later stands on what this run did: it is undone first, so that nothing is lost on the way. */
+export function refuseLater(database: Database, { site, run, term }: Created, touched: ReadonlySet<InstanceId>): void {
+  const undone = new Set<RunId>();
+  for (const later of appliesOf(database, site).filter((other) => other.term > term)) {
+    if (undone.has(later.run)) continue;
+    if (later.intent.is === 'undo') undone.add(later.intent.run);
+    else refuseShared(database, { run, later: later.run }, touched);
+  }
+}
+
+function refuseShared(
+  database: Database,
+  { run, later }: { readonly run: RunId; readonly later: RunId },
+  touched: ReadonlySet<InstanceId>,
+): void {
+  const shared = [...touchedIn(database, later)].find((instance) => touched.has(instance));
+  if (shared === undefined) return;
+  throw new ControllerError('changed_later', `run ${later} changed ${shared} after run ${run}`, {
+    hint: `roll that one back first: controller rollback ${later}`,
+  });
+}

@@ -1,0 +1,75 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { Input, RunEvent, RunId, Sha256 } from '@rolecall/protocol';
+import { bundleSite } from '../site/bundle/bundle-site.ts';
+import { bedForEach } from './bed.ts';
+import { all, PACE } from './controller.ts';
+import { answerFrom } from './said.ts';
+import type { DatabaseSite } from './sites/database.ts';
+
+type Request = Partial<Input<'runs.start'>>;
+
+const bundles = new Map<string, Uint8Array>();
+
+/** Bundles a variant of `sites/database.ts`. */
+async function bundleVariant(options: DatabaseSite): Promise<Uint8Array> {
+  const folder = mkdtempSync(join(tmpdir(), 'rolecall-site-'));
+  try {
+    const source = `import { databaseSite } from ${JSON.stringify(join(import.meta.dirname, 'sites/database.ts'))};\nexport default databaseSite(${JSON.stringify(options)});\n`;
+    writeFileSync(join(folder, 'site.ts'), source);
+    const bundled = await bundleSite(join(folder, 'site.ts'));
+    if (!bundled.ok) throw new Error(JSON.stringify(bundled.findings));
+    return await bundled.content();
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+}
+
+/** Sets up a controller and fake hosts for each test, for the site in `sites/database.ts`. */
+export function databaseBed() {
+  const bed = bedForEach({ pace: { ...PACE, patience: { othersMs: 50, lastMs: 50 }, proofMs: 300 } });
+  /** The files that the role reads, the same on every host. */
+  const live: Record<string, string> = {};
+
+  beforeEach(() => {
+    Object.assign(live, { '/version': '1', '/primary': 'a', '/setting': 'old' });
+    for (const { behaviour } of bed.agents.values()) {
+      behaviour.answer = (ask) =>
+        ask.ask === 'tcp' ? { is: 'value', value: { connectMs: 1 } } : answerFrom(live, ask);
+      behaviour.changed = ({ key }) => {
+        if (key.startsWith('set ')) live['/setting'] = key.slice('set '.length);
+      };
+    }
+  });
+
+  async function site(options: DatabaseSite = {}): Promise<Sha256> {
+    const key = JSON.stringify(options);
+    const content = bundles.get(key) ?? (await bundleVariant(options));
+    bundles.set(key, content);
+    return bed.controller.services.blobs.put(content);
+  }
+
+  async function run(
+    request: Request,
+  ): Promise<{ readonly id: RunId; readonly events: readonly RunEvent[]; readonly outcome: string | undefined }> {
+    const id = await bed.controller.apply(await bed.controller.plan(request));
+    const events = await bed.controller.finished(id);
+    return { id, events, outcome: all(events, 'finished')[0]?.outcome };
+  }
+
+  return { bed, live, site, run };
+}
+
+export const recipe = (name: string, more: object = {}): Input<'runs.start'>['intent'] =>
+  ({
+    is: 'recipe',
+    recipe: name,
+    use: 'db',
+    host: null,
+    to: null,
+    given: {},
+    ticket: null,
+    former: 'none',
+    ...more,
+  }) as Input<'runs.start'>['intent'];
