@@ -11,11 +11,15 @@ export interface Observed {
   readonly elsewhere: Answers<string>;
   /** The configuration is as the package brought it: nobody's wish. */
   readonly shipped: Answers<true>;
+  /** Front ends that have a live back end. */
+  readonly serving: Answers<readonly string[]>;
 }
 
 export interface Decision {
   /** Hosts whose configuration was read before it is written. */
   readonly asked: readonly string[];
+  /** Front ends that some balancer serves now. A change must not leave them without a back end. */
+  readonly serving: readonly string[];
 }
 
 /** The file that the settings of Debian's unit name in place of its own. */
@@ -54,5 +58,7 @@ export function decide({
     }
     refuseDropping(host, CONFIG, content, configuration(params, use));
   }
-  return { asked: peers.map(({ name }) => name).filter((name) => answers.config?.[name] !== undefined) };
+  const served = new Set(valuesByHost(answers.serving).flatMap(([, names]) => names));
+  const serving = Object.keys(params.frontends).filter((name) => served.has(name));
+  return { serving, asked: peers.map(({ name }) => name).filter((name) => answers.config?.[name] !== undefined) };
 }

@@ -137,6 +137,7 @@ describe('a HAProxy that is there already', () => {
       ...{ call: 'decide', ...on, decided: {}, params: paramsOf({ shop: one }, { sections }) },
       answers: {
         config: value({ size: content.length, mode: 0o644, content }),
+        serving: value({ exitCode: 0, stdout: 'shop\nremoved\n', stderr: '' }),
         shipped: value({ exitCode, stdout: '', stderr: '' }),
         elsewhere: value({ size: settings.length, mode: 0o644, content: settings }),
       },
@@ -146,14 +147,17 @@ describe('a HAProxy that is there already', () => {
     expect(() => decide(MINE)).toThrow(
       '/etc/haproxy/haproxy.cfg on lb was written by hand and has `backend shops`, which this site does not',
     );
-    expect(decide(MINE, { sections: 'backend shops\n  server s 10.0.0.9:80' })).toEqual({ asked: ['lb'] });
-    expect(decide(config({ other: one }))).toEqual({ asked: ['lb'] });
-    expect(decide(MINE, { exitCode: 0 })).toEqual({ asked: ['lb'] });
+    expect(decide(MINE, { sections: 'backend shops\n  server s 10.0.0.9:80' })).toEqual({
+      asked: ['lb'],
+      serving: ['shop'],
+    });
+    expect(decide(config({ other: one }))).toEqual({ asked: ['lb'], serving: ['shop'] });
+    expect(decide(MINE, { exitCode: 0 })).toEqual({ asked: ['lb'], serving: ['shop'] });
   });
 
   test('is refused where it reads another file', () => {
     expect(() => decide('', { settings: 'CONFIG="/srv/lb.cfg"\n' })).toThrow('HAProxy on lb reads /srv/lb.cfg');
-    expect(decide('', { settings: '#CONFIG="/srv/lb.cfg"\n' })).toEqual({ asked: ['lb'] });
+    expect(decide('', { settings: '#CONFIG="/srv/lb.cfg"\n' })).toEqual({ asked: ['lb'], serving: ['shop'] });
   });
 
   test('is not touched where nobody could look', () => {
@@ -168,6 +172,12 @@ describe('a load balancer is up', () => {
     body: ['# pxname,svname,status,check_status,agent_status,', ...rows, ''].join('\n'),
   });
   const isUpWith = (second: string) => haveAnswered(table('web,10.0.0.2:8080,UP,L4OK,CHECKED,', second), given);
+
+  test('not if a front end that served before the run has lost all its back ends', () => {
+    const dead = table('web,10.0.0.2:8080,DOWN,L4CON,,', 'web,10.0.0.3:8080,DOWN,L4CON,,');
+    expect(haveAnswered(dead, given, ['web'])).toMatch('the front end web has no live back end');
+    expect(haveAnswered(dead, given, [])).toMatchObject({ note: expect.stringContaining('do not answer') });
+  });
 
   test('once it runs with what was written', () => {
     const digest = /string (\S+) if \{ path \/configuration \}/.exec(config({ web: one }))?.[1] ?? '';

@@ -29,6 +29,8 @@ const certificates = ({ frontends }: Params): readonly Declared[] =>
 
 const RELOAD_PROGRAM = programText(new URL('./reload.sh', import.meta.url));
 
+const SERVING_PROGRAM = programText(new URL('./serving.sh', import.meta.url));
+
 const pageOf = ({ metrics }: Params, path: string): string => `http://127.0.0.1:${metrics}${path}`;
 
 /** Older ones, such as that of Ubuntu 20.04, know no `http-request return`. */
@@ -47,9 +49,13 @@ export const loadBalancer = defineRole({
   observe: {
     config: () => ask.file(CONFIG),
     elsewhere: () => ask.file(DEFAULTS, { parse: readElsewhere }),
+    serving: ({ params: given }) =>
+      ask.command(['bash', '-c', SERVING_PROGRAM, 'serving', `${given.metrics}`], {
+        parse: ({ stdout }) => stdout.split('\n').filter(Boolean),
+      }),
     shipped: () => asShipped('haproxy', CONFIG),
   },
-  decide,
+  decide: (context) => decide(context),
   backends,
   resources: ({ use, params: given, host, decided }) => {
     const shown = certificates(given);
@@ -83,8 +89,8 @@ export const loadBalancer = defineRole({
   },
   probe: ({ use, params: given }) =>
     ask.http(pageOf(given, DIGEST_PATH), { until: (answer) => hasTaken(answer, digestOf(given, use)) }),
-  clusterProbe: ({ params: given }) =>
-    ask.http(pageOf(given, '/;csv;norefresh'), { until: (answer) => haveAnswered(answer, given) }),
+  clusterProbe: ({ params: given, decided }) =>
+    ask.http(pageOf(given, '/;csv;norefresh'), { until: (answer) => haveAnswered(answer, given, decided.serving) }),
   outputs: ({ params: given, host }) => ({
     address: host.address,
     metrics: { job: 'haproxy', address: host.address, port: given.metrics },

@@ -46,11 +46,19 @@ export const hasTaken = ({ status, body }: RawAnswers['http'], digest: string): 
   (status === 200 && body === digest) ||
   'it still uses its old configuration: `journalctl -u haproxy` on the host says why it rejects the new one';
 
-/** Whether every back end was looked at once. That one is down is what one has a load balancer for: it is told, and holds nothing up. */
-export function haveAnswered({ body }: RawAnswers['http'], { frontends }: Params): true | string | Noted {
+/**
+ * Checks that HAProxy has tried every back end. Those that are down are only reported, unless a front end in `serving`
+ * has lost all of them: then the new configuration is the likely cause, and must not reach the other balancers.
+ */
+export function haveAnswered(
+  { body }: RawAnswers['http'],
+  { frontends }: Params,
+  serving: readonly string[] = [],
+): true | string | Noted {
   const rows = readRows(body);
   const all = Object.entries(frontends).flatMap(([name, frontend]) =>
     serversOf(frontend).map((server) => ({
+      frontend: name,
       title: `${server.name} of ${name}`,
       row: rows.get(`${name} ${server.name}`),
     })),
@@ -59,6 +67,10 @@ export function haveAnswered({ body }: RawAnswers['http'], { frontends }: Params
   const known = all.flatMap(({ title, row }) => (row === undefined ? [] : [{ title, row }]));
   const settled = known.filter(({ row }) => isSettled(row)).length;
   if (settled < known.length) return `${settled} of ${known.length} back ends were looked at`;
+  const dead = serving.find((name) =>
+    all.filter(({ frontend }) => frontend === name).every(({ row }) => row !== undefined && isDown(row)),
+  );
+  if (dead !== undefined) return `the front end ${dead} has no live back end, although it had one before this run`;
   const which = (is: (row: Row) => boolean) => known.filter(({ row }) => is(row)).map(({ title }) => title);
   const notes = [
     ...named('back ends that do not answer', which(isDown)),

@@ -10,3 +10,5 @@ export const RELAY_SETTINGS = `${FOLDER}/relay.settings`;
 export const ACCOUNT = 'restund';
 /** Its number where the host has no such account yet. Containers know accounts by their numbers only. */
 export const USUAL_UID = 3478;
+/** A copy of the settings that the running relay was started with. They differ while a restart is postponed. */
+export const RUNNING_SETTINGS = '/run/restund-relay.settings';

@@ -2,7 +2,7 @@ import { spawn, spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { RELAY_SETTINGS } from './places.ts';
+import { RELAY_SETTINGS, RUNNING_SETTINGS } from './places.ts';
 import { RELAY_PROGRAM } from './relay-program.ts';
 
 /** In the place of the host's programs: `sockets` is what ss prints, and `refuses` is there while new clients are refused. */
@@ -33,7 +33,7 @@ beforeEach(() => {
   writeFileSync(path('bin/nft'), NFT, { mode: 0o755 });
   const settings = 'address=10.0.0.5\nport=3478\ntls_port=5349\nfirst=49152\nlast=65535\nuid=3478\nengine=podman\n';
   writeFileSync(path('settings'), settings);
-  const program = RELAY_PROGRAM.replaceAll(RELAY_SETTINGS, path('settings'));
+  const program = RELAY_PROGRAM.replaceAll(RELAY_SETTINGS, path('settings')).replace(RUNNING_SETTINGS, path('running'));
   writeFileSync(path('relay'), program.replace('/var/lib/prometheus/node-exporter', path('metrics')));
 });
 afterEach(() => rmSync(folder, { recursive: true }));
@@ -50,6 +50,15 @@ describe('a drain', () => {
     expect(readFileSync(path('refuses'), 'utf8')).toContain('tcp dport { 3478, 5349 }');
     relay('undrain');
     expect(refuses()).toBe(false);
+  });
+
+  test('refuses clients on the ports that the relay was started with, while a restart is postponed', () => {
+    const settings = readFileSync(path('settings'), 'utf8');
+    writeFileSync(path('running'), settings);
+    writeFileSync(path('settings'), settings.replace('port=3478', 'port=3479'));
+    writeFileSync(path('sockets'), OF_ANOTHER);
+    relay('drain');
+    expect(readFileSync(path('refuses'), 'utf8')).toContain('tcp dport { 3478, 5349 }');
   });
 
   test('that is stopped while somebody is relayed takes new clients again', async () => {

@@ -9,6 +9,9 @@
 set -euo pipefail
 
 settings=/etc/restund/relay.settings
+# While a restart is postponed, the relay still uses the ports that it was started with.
+running=/run/restund-relay.settings
+[ ! -r "$running" ] || settings=$running
 table='inet rolecall_restund_drain'
 metrics=/var/lib/prometheus/node-exporter
 # Set by the settings.

@@ -20,7 +20,17 @@ import { type Decision, decide, readEngine, readUid } from './decide.ts';
 import { egress } from './egress.ts';
 import { endsOf } from './ends.ts';
 import { type Params, params } from './params.ts';
-import { ACCOUNT, COTURN_CONFIG, FOLDER, PEM, RELAY, RELAY_SETTINGS, RESTUND_CONFIG, USUAL_UID } from './places.ts';
+import {
+  ACCOUNT,
+  COTURN_CONFIG,
+  FOLDER,
+  PEM,
+  RELAY,
+  RELAY_SETTINGS,
+  RESTUND_CONFIG,
+  RUNNING_SETTINGS,
+  USUAL_UID,
+} from './places.ts';
 import { cannot, drain, recipes } from './recipes.ts';
 import { RELAY_PROGRAM } from './relay-program.ts';
 
@@ -76,6 +86,16 @@ function server(context: Context): { readonly config: Declared; readonly run: De
   return { config: file(path, { content, ...SECRET }), run };
 }
 
+const COPY_SETTINGS = ['/bin/cp', RELAY_SETTINGS, RUNNING_SETTINGS];
+
+/** The unit makes the copy at each start. A relay that an older release started gets it here, before the settings change. */
+const recordRunningSettings = (): Declared =>
+  command('record the settings of the running relay', {
+    argv: COPY_SETTINGS,
+    unless: ['test', '-e', RUNNING_SETTINGS, '-o', '!', '-e', RELAY_SETTINGS],
+    onInterrupted: 'rerun',
+  });
+
 /** coturn takes a new certificate while it runs; restund reads its own only when it starts. */
 const renewal = ({ server: program, tls }: Params): readonly Declared[] =>
   program === 'coturn' && tls !== undefined
@@ -119,6 +139,7 @@ export const restund = defineRole({
       directory(FOLDER),
       ...(pem === undefined ? [] : [pem]),
       config,
+      recordRunningSettings(),
       file(RELAY_SETTINGS, { content: settings(context) }),
       directory('/usr/local/lib/rolecall'),
       file(RELAY, { content: RELAY_PROGRAM, mode: 0o755 }),
@@ -128,7 +149,10 @@ export const restund = defineRole({
         : []),
       run,
       // A relay that has stopped refuses nobody when it starts again.
-      unit('restund.service', { dropIn: 'rolecall', content: `[Service]\nExecStopPost=-${RELAY} undrain\n` }),
+      unit('restund.service', {
+        dropIn: 'rolecall',
+        content: `[Service]\nExecStartPre=${COPY_SETTINGS.join(' ')}\nExecStopPost=-${RELAY} undrain\n`,
+      }),
       service('restund', { enabled: true, running: true, restartOn: [run, ...readAtStart], restart: 'later' }),
       ...renewal(given),
       timer('restund-figures', { argv: [RELAY, 'figures'], calendar: 'minutely', timeoutMs: 30_000 }),

@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { MEMBER_PROGRAM } from './member-program.ts';
-import { SETTINGS } from './places.ts';
+import { RUNNING_SETTINGS, SETTINGS } from './places.ts';
 
 /** In the place of the host's programs: sftd runs while `runs` is there, and ends at its last call, which is over when somebody asks how many go on. */
 const SYSTEMCTL = `#!/bin/sh
@@ -40,7 +40,9 @@ beforeEach(() => {
   writeFileSync(path('settings'), 'engine=podman\nmetrics=http://10.0.0.1:49090/metrics\n');
   writeFileSync(
     path('member'),
-    MEMBER_PROGRAM.replaceAll(SETTINGS, path('settings')).replace('/run/systemd', path('run')),
+    MEMBER_PROGRAM.replaceAll(SETTINGS, path('settings'))
+      .replace(RUNNING_SETTINGS, path('started-with'))
+      .replace('/run/systemd', path('run')),
   );
 });
 afterEach(() => rmSync(folder, { recursive: true }));
@@ -63,4 +65,10 @@ test('a drain lets sftd end by itself, and keeps its unit from starting it again
 test('a drain has nothing to wait for where sftd does not run', () => {
   expect(member('drain')).toMatchObject({ status: 0, stdout: '' });
   expect(existsSync(dropIn())).toBe(false);
+});
+
+test('the probe asks the port that sftd was started with, and fails if nothing answers there', () => {
+  writeFileSync(path('started-with'), 'engine=podman\nmetrics=http://10.0.0.1:1/metrics\n');
+  writeFileSync(path('bin/curl'), '#!/bin/sh\necho "$*" >&2\nexit 7\n');
+  expect(member('answers')).toMatchObject({ status: 7, stderr: expect.stringContaining('10.0.0.1:1/metrics') });
 });

@@ -1,10 +1,14 @@
 #!/bin/bash
 # sftd-member: what is done to the sftd of this host while people are in calls.
+#   answers   whether the running sftd serves its metrics
 #   drain     begin no call, and wait until those that go on have ended; sftd ends by itself then
 #   undrain   let it begin calls again
 set -euo pipefail
 
 settings=/etc/sftd/member.settings
+# While a restart is postponed, sftd still uses the ports that it was started with.
+started_with=/run/sftd-member.settings
+[ ! -r "$started_with" ] || settings=$started_with
 # Until sftd is started again on purpose, its unit does not start it: it would take calls that the restart ends.
 once=/run/systemd/system/sftd.service.d/drain.conf
 # Set by the settings.
@@ -52,7 +56,8 @@ drain() {
 # shellcheck source=/dev/null
 . "$settings"
 case "${1-}" in
+  answers) curl -fsS --max-time 5 "$metrics" >/dev/null ;;
   drain) drain ;;
   undrain) undrain ;;
-  *) fail 'usage: sftd-member drain|undrain' ;;
+  *) fail 'usage: sftd-member answers|drain|undrain' ;;
 esac

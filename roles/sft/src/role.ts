@@ -1,6 +1,7 @@
 import {
   act,
   ask,
+  command,
   container,
   type Declared,
   defineRole,
@@ -12,10 +13,11 @@ import {
   pkg,
   refuseUnknownHosts,
   service,
+  unit,
 } from '@rolecall/roles';
 import { MEMBER_PROGRAM } from './member-program.ts';
 import { type Params, params } from './params.ts';
-import { FOLDER, MEMBER, RELAY_SECRET, SETTINGS, UID } from './places.ts';
+import { FOLDER, MEMBER, RELAY_SECRET, RUNNING_SETTINGS, SETTINGS, UID } from './places.ts';
 import { cannot, drain, recipes } from './recipes.ts';
 
 const urlOf = (host: Host, { url }: Params): string => forHost(url, host, 'url');
@@ -50,6 +52,16 @@ function run(host: Host, given: Params): Declared {
   });
 }
 
+const COPY_SETTINGS = ['/bin/cp', SETTINGS, RUNNING_SETTINGS];
+
+/** The unit makes the copy at each start. An sftd that an older release started gets it here, before the settings change. */
+const recordRunningSettings = (): Declared =>
+  command('record the settings of the running sftd', {
+    argv: COPY_SETTINGS,
+    unless: ['test', '-e', RUNNING_SETTINGS, '-o', '!', '-e', SETTINGS],
+    onInterrupted: 'rerun',
+  });
+
 /** Brings what each says and shows in a conference call to all others in it. */
 export const sft = defineRole({
   name: 'sft',
@@ -76,10 +88,12 @@ export const sft = defineRole({
       pkg('curl'),
       directory(FOLDER),
       ...(secret === undefined ? [] : [secret]),
+      recordRunningSettings(),
       file(SETTINGS, { content: `engine=${given.engine}\nmetrics=${metricsOf(host, given)}\n` }),
       directory('/usr/local/lib/rolecall'),
       file(MEMBER, { content: MEMBER_PROGRAM, mode: 0o755 }),
       program,
+      unit('sftd.service', { dropIn: 'rolecall', content: `[Service]\nExecStartPre=${COPY_SETTINGS.join(' ')}\n` }),
       service('sftd', {
         enabled: true,
         running: true,
@@ -88,7 +102,7 @@ export const sft = defineRole({
       }),
     ];
   },
-  probe: ({ params: given, host }) => ask.http(metricsOf(host, given)),
+  probe: () => ask.command([MEMBER, 'answers']),
   recipes,
   cannot,
   outputs: ({ params: given, host }) => ({

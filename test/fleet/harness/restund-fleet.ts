@@ -26,11 +26,11 @@ export interface RestundFleet {
 }
 
 /** The example of two relays, with a real coturn in a container. */
-export async function startRestundFleet(): Promise<RestundFleet> {
+export async function startRestundFleet(morePackages: readonly string[] = []): Promise<RestundFleet> {
   const { path, params } = await coturn();
   const fleet = await startFleet({
     hosts: [...RELAYS, OUTSIDE],
-    cachedPackages: ['podman', 'nftables', 'openssl', 'coturn'],
+    cachedPackages: ['podman', 'nftables', 'openssl', 'coturn', ...morePackages],
   });
   await addArtifacts(fleet, path);
   await succeed(fleet, ['secrets', 'set', 'turn/secret'], { input: SECRET });

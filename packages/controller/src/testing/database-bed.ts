@@ -1,9 +1,7 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Input, RunEvent, RunId, Sha256 } from '@rolecall/protocol';
-import { bundleSite } from '../site/bundle/bundle-site.ts';
 import { bedForEach } from './bed.ts';
+import { bundleCall } from './bundle-call.ts';
 import { all, PACE } from './controller.ts';
 import { answerFrom } from './said.ts';
 import type { DatabaseSite } from './sites/database.ts';
@@ -11,20 +9,6 @@ import type { DatabaseSite } from './sites/database.ts';
 type Request = Partial<Input<'runs.start'>>;
 
 const bundles = new Map<string, Uint8Array>();
-
-/** Bundles a variant of `sites/database.ts`. */
-async function bundleVariant(options: DatabaseSite): Promise<Uint8Array> {
-  const folder = mkdtempSync(join(tmpdir(), 'rolecall-site-'));
-  try {
-    const source = `import { databaseSite } from ${JSON.stringify(join(import.meta.dirname, 'sites/database.ts'))};\nexport default databaseSite(${JSON.stringify(options)});\n`;
-    writeFileSync(join(folder, 'site.ts'), source);
-    const bundled = await bundleSite(join(folder, 'site.ts'));
-    if (!bundled.ok) throw new Error(JSON.stringify(bundled.findings));
-    return await bundled.content();
-  } finally {
-    rmSync(folder, { recursive: true });
-  }
-}
 
 /** Sets up a controller and fake hosts for each test, for the site in `sites/database.ts`. */
 export function databaseBed() {
@@ -45,7 +29,8 @@ export function databaseBed() {
 
   async function site(options: DatabaseSite = {}): Promise<Sha256> {
     const key = JSON.stringify(options);
-    const content = bundles.get(key) ?? (await bundleVariant(options));
+    const content =
+      bundles.get(key) ?? (await bundleCall(join(import.meta.dirname, 'sites/database.ts'), 'databaseSite', options));
     bundles.set(key, content);
     return bed.controller.services.blobs.put(content);
   }

@@ -49,10 +49,15 @@ export const isClusterMember = (node: Pick<InstanceState, 'together' | 'maxUnava
 export const isEstablished = ({ formed, applied, gone }: InstanceState): boolean =>
   formed || (applied !== null && !gone);
 
+/** Whether it already has a change whose probes failed. That change must not reach another member before they pass. */
+const awaitsProof = ({ unproven, applied, disturbs, step }: InstanceState): boolean =>
+  unproven === true && applied !== null && !disturbs && step === undefined;
+
 /** A member that is down or being changed, or of which nobody knows how it is. */
 export function isDown(member: InstanceState): boolean {
   // Also while it is handed to a host that is away: nobody knows how that one is.
   if (member.phase !== 'ended' && isEstablished(member) && member.planned?.outcome === 'unreachable') return true;
+  if (member.phase !== 'ended' && awaitsProof(member)) return true;
   if (member.phase === 'waiting' || member.phase === 'staging') return false;
   return member.phase === 'ended' ? isLost(member) : member.disturbs;
 }
