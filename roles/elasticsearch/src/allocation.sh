@@ -80,10 +80,12 @@ drain() {
 # Outlasts an election. Writing a list without having read it would drop other people's entries.
 read_settings() {
   end=$(($(date +%s) + 60))
-  until settings "$1" 2>/dev/null; do
+  until current=$(settings "$1" 2>/dev/null); do
     [ "$(date +%s)" -lt "$end" ] || die "$1 did not return the cluster's settings within a minute"
     sleep 2
   done
+  case "$current" in *"\"$EXCLUDED\":["*) die "$EXCLUDED is a JSON array. Set it to a comma-separated string, and try again" ;; esac
+  printf '%s\n' "$current"
 }
 # usage: property SETTING NAME…    Prints a list setting as JSON.
 property() {
@@ -143,5 +145,6 @@ is_retired() {
 # Undoes `retire` for a host that the site names again.
 reinstate() {
   is_retired || return 0
+  reply=$(read_settings "$peer")
   change "$(without "$reply" $EXCLUDED "$name"),$(without "$reply" $RETIRED "$name")"
 }

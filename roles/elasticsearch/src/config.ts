@@ -111,6 +111,9 @@ const quoted = (text: string): string => `"${text.replace(/["\\]/g, '\\$&').repl
 
 const SUCCESS = 143;
 
+const otherWritablePaths = (params: Params): string =>
+  [LOGS, ...repositoriesOf(params).map((path) => `-${path}`)].join(' ');
+
 const isInHome = (path: string): boolean => /^\/(home|root)(\/|$)/.test(path);
 
 export const unitText = (params: Params): string => `[Unit]
@@ -143,7 +146,7 @@ ${params.lockMemory ? 'LimitMEMLOCK=infinity\n' : ''}NoNewPrivileges=yes
 PrivateTmp=yes
 ProtectHome=${repositoriesOf(params).some(isInHome) ? 'read-only' : 'yes'}
 ProtectSystem=strict
-ReadWritePaths=${[params.data, LOGS, ...repositoriesOf(params).map((path) => `-${path}`)].join(' ')}
+ReadWritePaths=${params.data} ${otherWritablePaths(params)}
 
 [Install]
 WantedBy=multi-user.target
@@ -181,11 +184,15 @@ export const memberSettings = (host: Host, peers: readonly Host[], params: Param
 };
 
 /**
- * What systemd knows of the service beside its unit, for the next boot: its data lies where something may be mounted, and it never starts over the
- * empty folder below. What changes here restarts nothing.
+ * A drop-in that restarts nothing. The service waits for the mount of its data. The data directory is optional here,
+ * because otherwise a start without it would fail before the start guard could report it or create it.
  */
-export const bootText = ({ data }: Params): string => `[Unit]
-RequiresMountsFor=${data}
+export const bootText = (params: Params): string => `[Unit]
+RequiresMountsFor=${params.data}
+
+[Service]
+ReadWritePaths=
+ReadWritePaths=-${params.data} ${otherWritablePaths(params)}
 `;
 
 /** The body of the request that creates an index. */

@@ -73,6 +73,8 @@ test('excluding and admitting a node keeps the other exclusions', async () => {
   expect((await question('admitted', 'es-3')).exitCode).toBe(0);
   await member('admit', 'es-2');
   expect(changes()).toEqual([{ [EXCLUDED]: '*,es-2,es-3' }, { [EXCLUDED]: 'es-2' }, { [EXCLUDED]: null }]);
+  settingsAre({ [EXCLUDED]: ['es-2'] });
+  expect((await member('retire', 'es-3')).stderr).toContain('is a JSON array');
   for (const reply of ['', 503]) {
     node.answers['GET /_cluster/settings'] = reply;
     expect((await question('admitted', 'es-3')).exitCode).toBe(1);

@@ -3,6 +3,7 @@
 #   may-start                           whether the server may start
 #   take-part found|join|replace|adopt  allows its first start
 #   has-data, is-member, rejoin         used by the start guard
+#   give-up, given-up                   lets the next start discard the data; whether that is done or not needed
 #   settled, settle                     whether the node is in its cluster; waits for that, and for all copies
 #   answers, await-answer               the same for a cluster that has no master yet
 #   drain NODES, undrain                prepares to stop this node once that many nodes have all copies; undoes that
@@ -58,6 +59,8 @@ case "$task" in
   may-start) may_start || die "$name has no data of the cluster in $data, and is not allowed to start without" ;;
   take-part) case "${1:-}" in found | join | replace | adopt) take_part "$1" ;; *) die "usage: take-part found|join|replace|adopt" ;; esac ;;
   has-data) has_data ;;
+  give-up) touch "$consent" ;;
+  given-up) is_given_up || answers 2>/dev/null ;;
   is-member) is_member ;;
   settle) settled || settle; wait_whole 1 ;;
   await-answer) await answers 'did not answer' ;;

@@ -3,6 +3,7 @@
 # shellcheck disable=SC2015,SC2086,SC2154 # See client.sh.
 
 guard_record=/var/lib/rolecall-guard/elasticsearch
+consent=${founding%/*}/given-up
 
 # Works without a master, too.
 identity() { get "$1" '/_cluster/state/version?local=true&filter_path=cluster_name,cluster_uuid'; }
@@ -64,12 +65,15 @@ is_member() {
   return 10
 }
 
-# Fails unless the other nodes have every shard without this one. $1 is `replace` if the site has given up its data.
+# The site has given up this node's data. That applies to one start within ten minutes, not to a later accident.
+is_given_up() { [ -n "$(find "$consent" -mmin -10 2>/dev/null)" ]; }
+
+# Fails unless the other nodes have every shard without this one, or its data was given up.
 check_others() {
   peer=$(live_peer) || die "no other node has a master"
   id=$(field "$(identity "$peer")" cluster_uuid)
   [ ! -e "$member_of" ] || grep -qxF "id=$id" "$member_of" || die "$peer belongs to another cluster, or does not say to which"
-  [ "$1" != replace ] || return 0
+  ! is_given_up || return 0
   # Until the cluster notices that the node is gone, it counts the node's copies.
   nodes=$(node_names "$peer") && ! has "$nodes" "$name" || die "the cluster has not dropped the node yet"
   reason=$(available "$peer") || die "$reason"
@@ -85,16 +89,17 @@ set_aside() {
   done
 }
 
-# usage: rejoin join|replace REASON    For the start guard: prepares a start as a new, empty node. An older copy must not
+# usage: rejoin REASON    For the start guard: prepares a start as a new, empty node. An older copy must not
 # start as it is, because the cluster may still list its shards as in sync, and make them primaries.
 rejoin() {
-  [ "$2" != removed ] || die "a recipe took $name out of the cluster, and the next apply removes the role from this host"
-  [ "$2" != foreign ] || [ "$1" = replace ] || die "the files may belong to another node"
-  check_others "$1"
+  [ "$1" != removed ] || die "a recipe took $name out of the cluster, and the next apply removes the role from this host"
+  [ "$1" != foreign ] || is_given_up || die "the files may belong to another node"
+  check_others
   ! is_retired || die "a recipe took $name out of the cluster, and the next apply removes the role from this host"
   [ ! -e "$founding" ] || write "$founding" FOUNDING=
   set_aside
   install -d -o "$account" -g "$account" -m 700 "$data"
+  rm -f "$consent"
 }
 
 look() {

@@ -21,7 +21,7 @@ describe('a node that fails its start guard', () => {
 
   test('rejoins empty, keeps its old files, and cannot create a cluster', async () => {
     writeFileSync(at('founding'), 'FOUNDING=-Ecluster.initial_master_nodes=es-1\n');
-    expect(await member('rejoin', 'join', 'stale')).toMatchObject({ exitCode: 0, stderr: '' });
+    expect(await member('rejoin', 'stale')).toMatchObject({ exitCode: 0, stderr: '' });
     expect((await member('has-data')).exitCode).toBe(1);
     const [aside = '', ...rest] = readdirSync(at('data'));
     expect([readdirSync(at('data', aside)), rest]).toEqual([['_state', 'indices'], []]);
@@ -39,16 +39,20 @@ describe('a node that fails its start guard', () => {
     ['the files are not its own', 'foreign', {}, 'may belong to another node'],
   ])('stays down if %s', async (_, verdict, answers, reason) => {
     Object.assign(node.answers, answers);
-    expect(await member('rejoin', 'join', verdict)).toMatchObject({
+    expect(await member('rejoin', verdict)).toMatchObject({
       exitCode: 1,
       stderr: expect.stringContaining(reason),
     });
     expect(existsSync(at('data', '_state'))).toBe(true);
   });
 
-  test('rejoins a red cluster if the site has given up its data', async () => {
+  test('rejoins a red cluster once if the site has given up its data', async () => {
     node.answers['GET /_cat/health'] = 'red\n';
-    expect((await member('rejoin', 'replace', 'foreign')).exitCode).toBe(0);
+    expect((await member('given-up')).exitCode).not.toBe(0);
+    await member('give-up');
+    expect((await member('given-up')).exitCode).toBe(0);
+    expect((await member('rejoin', 'foreign')).exitCode).toBe(0);
+    expect((await member('rejoin', 'lost')).stderr).toContain('without any copy');
   });
 
   test('counts as removed only if the cluster says so and does not need its shards', async () => {

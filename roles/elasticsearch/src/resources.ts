@@ -163,15 +163,20 @@ function guardOf({ use, host, peers, params }: Context): StartGuard {
     const advice = `This is the only node, so mount or restore ${params.data}. To start over with an empty cluster, run controller destroy, empty ${params.data}, delete ${MEMBER_OF}, and apply.`;
     return startGuard({ ...common, advice });
   }
-  const isReplaced = params.replace.includes(host.name);
   const guard = startGuard({
     ...common,
     isMember: task('is-member'),
-    rejoin: task('rejoin', isReplaced ? 'replace' : 'join'),
+    rejoin: task('rejoin'),
     advice: `Mount ${params.data} again. If its data is permanently lost, run: controller replace ${use}@${host.name}`,
   });
+  if (!params.replace.includes(host.name)) return guard;
+  const giveUp = command('give up the data of this node', {
+    argv: task('give-up'),
+    unless: task('given-up'),
+    onInterrupted: 'rerun',
+  });
   // `reset` would let an older copy start as it is. Instead, `rejoin` sets it aside, and the earlier refusal is ignored.
-  return isReplaced ? { ...guard, before: guard.before.filter(({ kind }) => kind !== 'assert') } : guard;
+  return { ...guard, before: [giveUp, ...guard.before.filter(({ kind }) => kind !== 'assert')] };
 }
 
 /** Waits for the node. While the cluster recovers, it may need nodes that come later in the apply. */

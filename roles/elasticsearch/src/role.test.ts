@@ -99,6 +99,7 @@ describe('the role elasticsearch', () => {
     const params = paramsOf({ data: '/srv/search' });
     const boot = 'unit:elasticsearch.service.d/rolecall-boot.conf';
     expect(contentOf(boot, { params })).toContain('RequiresMountsFor=/srv/search\n');
+    expect(contentOf(boot, { params })).toContain('ReadWritePaths=\nReadWritePaths=-/srv/search ');
     expect(found(resources('es-1'), 'service:elasticsearch')?.restartOn).not.toContain(boot);
   });
 
