@@ -23,7 +23,7 @@ const CLIENT = '/etc/elasticsearch/client.curl';
 export const LAB_PARAMS = [
   `java: { home: '/usr/lib/jvm/java-17-openjdk-amd64', package: '${JRE}' }`,
   'mmap: false',
-  "jvmOptions: ['-XX:TieredStopAtLevel=1', '-XX:-BytecodeVerificationRemote', '-XX:-AlwaysPreTouch']",
+  "jvmOptions: ['-XX:TieredStopAtLevel=1']",
   `environment: { LD_PRELOAD: '${NOFILE}' }`,
 ].join(', ');
 
