@@ -24,11 +24,13 @@ others() { echo "$peers" | tr ',' '\n' | grep -vxF "$address" || :; }
 has_met_others() { [ -n "$(others)" ] && others | grep -qsxFf - "$data/ring"; }
 is_allowed() { [ -n "$(find "$allowed" -mmin -15 2>/dev/null)" ]; }
 
+query() { echo "$2" | timeout 8 /usr/local/lib/rolecall/cassandra-cql --host "$1" --consistency ONE 2>/dev/null; }
 # Prints member, replacing or removed, or nothing if the peer cannot be asked. A row without tokens is a leftover.
 opinion_of() {
-  rows=$(printf '%s\n' 'SELECT peer, tokens FROM system.peers' 'SELECT status_with_port FROM system_views.gossip_info' |
-    timeout 8 /usr/local/lib/rolecall/cassandra-cql --host "$1" --consistency ONE 2>/dev/null) || return 0
-  printf '%s\n' "$rows" | awk -F '\t' -v own="$address" -v listed="$listed" '
+  rows=$(query "$1" 'SELECT peer, tokens FROM system.peers') || return 0
+  # This table resolves host names, so it can time out while the peer is healthy.
+  states=$(query "$1" 'SELECT status_with_port FROM system_views.gossip_info') || states=''
+  printf '%s\n' "$rows" "$states" | awk -F '\t' -v own="$address" -v listed="$listed" '
     $1 == own && $2 != "" { member = 1 }
     index($1, "BOOT_REPLACE," listed ":") == 1 || index($1, "BOOT_REPLACE,[" listed "]:") == 1 { replacing = 1 }
     END { print (replacing ? "replacing" : member ? "member" : "removed") }'
