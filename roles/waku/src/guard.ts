@@ -1,12 +1,7 @@
-import { type StartGuard, startGuard } from '@rolecall/roles';
+import { programText, type StartGuard, startGuard } from '@rolecall/roles';
 import { DATA, KEY } from './places.ts';
 
-/**
- * Messages expire anyway, so older or missing ones do no harm. Another node's volume does: both nodes would have one key.
- * A volume without a stamp is new, and `controller identity restore` has put the key there.
- */
-const REJOIN = `test -s "$1" || { echo "$1 is missing"; exit 1; }
-test "$3" != foreign || test ! -e "$2" || { echo "the volume belongs to another node"; exit 1; }`;
+const REJOIN = programText(new URL('./rejoin.sh', import.meta.url));
 
 /** Keeps a node from starting on another node's volume. */
 export function wakuGuard(): StartGuard {
