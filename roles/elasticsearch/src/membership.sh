@@ -44,10 +44,11 @@ await() {
 # With security, a node without a master may reject the password. That is an answer, too.
 answers() { ask --max-time 8 -o /dev/null "$here/"; }
 
+# Sets `id`. A new master reports the cluster's health before it has loaded the cluster's state.
+is_in_cluster() { joined && id=$(field "$(identity "$here")" cluster_uuid) && [ -n "$id" ] && [ "$id" != _na_ ]; }
+
 settle() {
-  await joined 'did not join its cluster'
-  id=$(field "$(identity "$here")" cluster_uuid)
-  [ -n "$id" ] && [ "$id" != _na_ ] || die "$name does not say which cluster it is in"
+  await is_in_cluster 'did not join its cluster'
   write "$member_of" "$(printf 'cluster=%s\nid=%s\nnode=%s' "$cluster" "$id" "$name")"
   # From now on, a start without data must not create another cluster.
   rm -f "$founding"

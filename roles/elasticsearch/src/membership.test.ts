@@ -1,5 +1,6 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
 import { programText } from '@rolecall/roles';
 import { fakeNode, NOWHERE } from './testing/fake-node.ts';
 import { readDataVersion } from './version.ts';
@@ -64,6 +65,16 @@ describe('a node that fails its start guard', () => {
     node.answers['GET /_cluster/health'] = 503;
     expect((await member('is-member')).exitCode).toBe(1);
   });
+});
+
+test('a node that has a master waits until the cluster state is loaded', async () => {
+  node.answers['GET /_cluster/state/version'] = 503;
+  node.answers['GET /_cat/health'] = 'green 1 1\n';
+  const settling = member('settle');
+  await pause(1_500);
+  node.answers['GET /_cluster/state/version'] = '{"cluster_uuid":"Q"}';
+  expect(await settling).toMatchObject({ exitCode: 0, stderr: '' });
+  expect(readFileSync(at('member-of'), 'utf8')).toContain('id=Q\n');
 });
 
 test('an existing keystore keeps its entries', async () => {
