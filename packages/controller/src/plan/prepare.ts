@@ -51,6 +51,8 @@ export interface PrepareRequest {
   /** Only these uses are planned; of all others nothing is changed or removed. */
   readonly tags?: Part['tags'];
   readonly skipTags?: Part['skipTags'];
+  /** An earlier version of the site: uses that are not chosen may still list members that have left. */
+  readonly outdated?: boolean;
   /** Uses whose services do now what they put off. */
   readonly restarts?: readonly UseName[];
   /** What was decided before: nothing is observed again, so that a restarted controller goes on with the same run. */
@@ -74,13 +76,13 @@ export async function prepare(deps: PlanDeps, request: PrepareRequest): Promise<
   const evaluator = deps.evaluatorOf(request.bundle);
   const { site, graph } = await loadSite(deps, evaluator);
   await nextTurn();
-  refuseBehind(deps, site, graph);
+  const isChosen = chosenIn(site, request);
+  refuseBehind(deps, request.outdated ? { ...site, uses: site.uses.filter(({ use }) => isChosen(use)) } : site, graph);
   const packs = await packsOf(services, request.bundle, site);
   const { restarts = [] } = request;
   refuseUnknownUses(graph, restarts);
   await makeSecrets(deps, site);
   const limited = request.limit === null ? undefined : new Set(services.selectHosts(request.limit, site));
-  const isChosen = chosenIn(site, request);
   const uses = new Map<string, PreparedUse>();
   const former = formerInstances(services, site, (id) => graph.nodes.has(id));
   const claims = new Claims();

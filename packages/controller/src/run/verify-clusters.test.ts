@@ -50,3 +50,14 @@ test('--limit is refused if it gives only some members a change that all need to
   bed.agent('a').alter('service:store');
   expect(outcomes(await apply({ bundle, limit: 'a' }))).toEqual({ 'store@a': 'changed' });
 }, 30_000);
+
+test('a change that fails only the cluster probe does not reach a second member when it is retried', async () => {
+  await bed.controller.close();
+  await bed.open({ pace: { ...PACE, patience: { othersMs: 50, lastMs: 50 }, proofMs: 200 } });
+  await apply();
+  breakClusterProbe('b');
+  for (const host of ['b', 'c']) bed.agent(host).alter('service:store');
+  for (const limit of [null, null, 'c']) {
+    expect(outcomes(await apply({ limit }))).toMatchObject({ 'store@c': 'skipped' });
+  }
+}, 60_000);

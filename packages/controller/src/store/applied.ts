@@ -67,11 +67,11 @@ export const appliedOf = (database: Database, site: string): ReadonlyMap<Instanc
       .map(({ instance, catalog }) => [instance, catalog]),
   );
 
-export type AppliedMember = Pick<Applied, 'instance' | 'catalog' | 'run'>;
+export type AppliedMember = Pick<Applied, 'instance' | 'catalog' | 'run'> & { readonly unproven: 0 | 1 };
 
 /** Returns every applied instance of a site, with the run that last applied it. */
 export const appliedMembers = (database: Database, site: string): readonly AppliedMember[] =>
-  database.all('SELECT instance, catalog, run FROM applied WHERE site = ? ORDER BY instance', site);
+  database.all('SELECT instance, catalog, run, unproven FROM applied WHERE site = ? ORDER BY instance', site);
 
 /** Records that a change which may take the instance down has begun. `noteApplied` clears the mark. */
 export const noteUnproven = (database: Database, site: string, instance: InstanceId): void => {

@@ -59,7 +59,10 @@ export class HealthChecker {
     try {
       const why = hub.isLinked(host) ? await this.#whyUnhealthy(cluster, member, host) : undefined;
       if (!hub.isLinked(host)) return down('offline', 'is offline');
-      return why === undefined ? undefined : down('unhealthy', `is unhealthy (${why})`);
+      if (why !== undefined) return down('unhealthy', `is unhealthy (${why})`);
+      // It may still serve, so it counts against the others without becoming a repair itself.
+      const doubt = member.unproven === 1 ? await this.#whyNotWhole(cluster, host) : undefined;
+      return doubt === undefined ? undefined : down('unknown', `has not recovered from its last change (${doubt})`);
     } catch (error) {
       return down('unknown', `could not be checked (${faultOf(error).message})`);
     }
@@ -92,6 +95,12 @@ export class HealthChecker {
       if (applied?.use.context != null && stopped === undefined) return undefined;
     }
     return firstReason;
+  }
+
+  async #whyNotWhole({ evaluator, use: { context, role } }: Cluster, host: HostName): Promise<string | undefined> {
+    if (context?.record?.formed !== true || !context.peers.some(({ name }) => name === host)) return undefined;
+    const { holds, why } = await probeOf(this.#deps, { evaluator }, { host, context, parts: role.has }, 'clusterProbe');
+    return holds ? undefined : why;
   }
 
   #appliedVersion({ use: current }: Cluster, { instance, run }: AppliedMember): Promise<UseVersion | undefined> {

@@ -73,9 +73,11 @@ async function prepareEarlier(
   const selection = { bundle: source.created.bundle, limit, tags: uses as string[] as SiteSelection['tags'] };
   // Uses that stay as they are have no say, although the earlier site may be outdated for them.
   const recorded = [...(options.recorded ?? []), ...source.decided.filter(({ use }) => !uses.includes(use))];
-  const prepared = await prepare(deps, { ...selection, ...options, recorded }).catch((error: unknown) => {
-    throw error instanceof ControllerError ? refusedBySite(created, error) : error;
-  });
+  const prepared = await prepare(deps, { ...selection, ...options, recorded, outdated: true }).catch(
+    (error: unknown) => {
+      throw error instanceof ControllerError ? refusedBySite(created, error) : error;
+    },
+  );
   const known = new Map(prepared.instances.map((member) => [member.instance, member]));
   const found = members.map(({ instance }) => {
     const member = known.get(instance);
@@ -83,6 +85,10 @@ async function prepareEarlier(
       throw cannotCheck(created, `the site of run ${source.created.run} does not list ${instance}`);
     }
     if (member.outcome === 'failed' && member.why !== null) throw refusedBySite(created, member.why);
+    // Without a context there is no decision, drain or probe to protect the cluster.
+    if (member.context === null && member.locks.length > 0) {
+      throw cannotCheck(created, `the earlier parameters of ${instance} are not known (${member.why?.message})`);
+    }
     return { ...member, evaluator: prepared.evaluator };
   });
   return { prepared, selection, uses, members: found };
