@@ -47,7 +47,7 @@ export const lockScopeSchema: Migration = {
   sql: `
     CREATE TABLE scoped_lock (
       name TEXT NOT NULL,
-      scope TEXT NOT NULL,
+      scope TEXT NOT NULL DEFAULT '',
       site TEXT NOT NULL,
       run TEXT NOT NULL,
       term INTEGER NOT NULL,

@@ -34,19 +34,19 @@ export function undoable(database: Database, run: RunId): { readonly created: Cr
   return { created, state };
 }
 
-/** The instances on whose hosts a run has touched something. */
+/** Returns the instances that a run changed or tried to change. */
 export function touchedIn(database: Database, run: RunId): ReadonlySet<InstanceId> {
   const touched = new Set<InstanceId>();
   for (const { body } of eventsOf(database, run)) {
     if (body.event !== 'reported' || body.report.report !== 'resource') continue;
-    // What a job did is of its cluster, not of a host: it is not undone.
+    // A job changes its cluster, so no host has a snapshot to restore.
     if (jobOf(body.instance) !== undefined) continue;
     if (body.report.outcome !== 'ok') touched.add(body.instance);
   }
   return touched;
 }
 
-/** What came later stands on what this run did: it is undone first, so that nothing is lost on the way. */
+/** Later runs build on this one, so they must be rolled back first. */
 export function refuseLater(database: Database, { site, run, term }: Created, touched: ReadonlySet<InstanceId>): void {
   const undone = new Set<RunId>();
   for (const later of appliesOf(database, site).filter((other) => other.term > term)) {
