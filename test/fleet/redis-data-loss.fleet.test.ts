@@ -4,7 +4,16 @@ import { applySite, succeed } from './harness/commands.ts';
 import { during, out } from './harness/fleet.ts';
 import { redisClient } from './harness/redis-client.ts';
 import { addressesOf, healthy, keysOn, primaryOf, startRedis } from './harness/redis-cluster.ts';
-import { ask, fill, isCopyWatched, LOGIN, SENTINEL, SERVER, slowCopies } from './harness/redis-direct.ts';
+import {
+  ask,
+  fill,
+  isCopyWatched,
+  LOGIN,
+  restartCopies,
+  SENTINEL,
+  SERVER,
+  slowCopies,
+} from './harness/redis-direct.ts';
 import { expectSafe, underLoad } from './harness/under-load.ts';
 
 /** The cluster comes about by growing, with a fault. Every test leaves it healthy. More cases: redis-data-loss.long.test.ts. */
@@ -23,8 +32,7 @@ async function stallFirstCopy(growing: Promise<unknown>): Promise<string> {
   await out(h1, 'systemctl', 'kill', '--signal=STOP', 'redis-server');
   const reply = await ask(h1.address, SENTINEL, 'SENTINEL', 'FAILOVER', 'main').catch(String);
   await out(h1, 'systemctl', 'kill', '--signal=CONT', 'redis-server');
-  await slowCopies(h1.address, 0);
-  await ask(h1.address, SERVER, 'CLIENT', 'KILL', 'TYPE', 'replica');
+  await restartCopies(h1.address);
   return reply;
 }
 

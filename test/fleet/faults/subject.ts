@@ -65,6 +65,8 @@ export interface Scenario {
   before?(cluster: Cluster): Promise<unknown>;
   /** Is polled during the procedure. The fault starts once it is true. */
   isDue(cluster: Cluster): Promise<boolean>;
+  /** Runs once the fault has ended, to undo `before`. */
+  after?(cluster: Cluster): Promise<unknown>;
 }
 
 /** Describes one role to the fault harness. A file in `subjects/` exports it as `subject`. */

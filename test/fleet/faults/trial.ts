@@ -89,6 +89,7 @@ async function disturb(stage: Stage, schedule: Schedule, log: Log): Promise<Prep
   const outcome = await runWithFault(stage, prepared.words, schedule, async (when) => {
     log(`fault: ${fault} on ${host}, ${when}`);
     await faults[fault](cluster, host);
+    await scenario?.after?.(cluster);
     log('the fault has ended');
   });
   await cluster.settle();

@@ -29,6 +29,12 @@ export async function slowCopies(address: string, seconds: number): Promise<void
   await ask(address, SERVER, 'CONFIG', 'SET', 'save', '', 'rdb-key-save-delay', `${microseconds}`);
 }
 
+/** Undoes `slowCopies`. A copy that is under way keeps its pace, so it begins again. */
+export async function restartCopies(address: string): Promise<void> {
+  await ask(address, SERVER, 'CONFIG', 'SET', 'rdb-key-save-delay', '0');
+  await ask(address, SERVER, 'CLIENT', 'KILL', 'TYPE', 'replica');
+}
+
 /** Whether the primary's sentinel has inspected a replica that is still copying, and has a second sentinel to vote with. */
 export async function isCopyWatched(address: string): Promise<boolean> {
   const replicas = await ask(address, SENTINEL, 'SENTINEL', 'REPLICAS', 'main');

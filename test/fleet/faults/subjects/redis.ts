@@ -1,6 +1,6 @@
 import { succeed } from '../../harness/commands.ts';
 import { redisClient } from '../../harness/redis-client.ts';
-import { ask, isCopyWatched, LOGIN, SENTINEL, SERVER, slowCopies } from '../../harness/redis-direct.ts';
+import { ask, isCopyWatched, LOGIN, restartCopies, SENTINEL, SERVER, slowCopies } from '../../harness/redis-direct.ts';
 import { type Subject, siteText } from '../subject.ts';
 
 export const subject: Subject = {
@@ -13,7 +13,8 @@ export const subject: Subject = {
       fault: 'stall',
       sizes: [1, 3],
       victim: 'h1',
-      before: ({ fleet }) => slowCopies(fleet.host('h1').address, 40),
+      before: ({ fleet }) => slowCopies(fleet.host('h1').address, 600),
+      after: ({ fleet }) => restartCopies(fleet.host('h1').address),
       isDue: ({ fleet }) => isCopyWatched(fleet.host('h1').address),
     },
   },
