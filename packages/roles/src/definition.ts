@@ -68,7 +68,10 @@ export interface Definition<
       context: HostContext<z.output<Params>, NetworkedHost>,
     ) => Asked<Observed[K]> | null;
   };
-  /** Settles what is true of the cluster from all answers and the site's own record; must be plain data. */
+  /**
+   * Derives the cluster's state from all answers and the site's record. The result must be plain data. If it has a
+   * `restartWarning`, plans show that sentence for each member that they would stop.
+   */
   readonly decide?: (
     context: ClusterContext<z.output<Params>, NetworkedHost> & {
       readonly answers: { readonly [K in keyof Observed]: Answers<Observed[K]> };
