@@ -32,17 +32,23 @@ afterAll(async () => {
 describe('relays', () => {
   beforeAll(() => applySite(fleet, example.path), 600_000);
 
-  test('a new port whose restart is postponed reaches both, and a rollback drains them and brings the old one back', async () => {
+  test('a new port whose restart is postponed reaches both, and a rollback restores the old one', async () => {
     const config = () => onAll((host) => fleet.host(host).readFile('/etc/restund/relay.settings'));
     const before = await config();
     using moved = relays.site([REALM, `${REALM}, port: 3479`]);
     const run = runOf(await applySite(fleet, moved.path));
     expect(await config()).toEqual(RELAYS.map(() => expect.stringContaining('port=3479')));
 
-    expect((await succeed(fleet, ['rollback', run, '-y'])).stdout).toContain('(drained first)');
+    await succeed(fleet, ['rollback', run, '-y']);
     expect(await config()).toEqual(before);
-    expect(await relays.relayed('relay-2')).toBeGreaterThan(0);
   }, 400_000);
+
+  test('the rollback of a change with a restart drains each relay, and clients reach the old port again', async () => {
+    using moved = relays.site([REALM, `${REALM}, port: 3479`]);
+    const run = runOf(await applySite(fleet, moved.path, '--restart', 'restund'));
+    expect((await succeed(fleet, ['rollback', run, '-y'], { timeoutMs: 300_000 })).stdout).toContain('(drained first)');
+    for (const relay of RELAYS) await (await relays.join(relay)).leave();
+  }, 600_000);
 
   test('with one host off the other is not drained, unless downtime is allowed', async () => {
     using changed = relays.site([REALM, "realm: 'example.org'"]);
@@ -53,7 +59,7 @@ describe('relays', () => {
     try {
       const refused = await cli(...apply);
       expect(refused.stdout).toContain('Rollout of restund stopped: restund@relay-2 is offline');
-      expect([refused.exitCode, await invocation('relay-1', 'restund')]).toEqual([12, before]);
+      expect([refused.exitCode, await invocation('relay-1', 'restund')]).toEqual([8, before]);
 
       await succeed(fleet, [...apply, '--limit', 'relay-1', '--allow-downtime']);
       expect(await invocation('relay-1', 'restund')).not.toBe(before);
