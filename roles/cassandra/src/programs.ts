@@ -1,4 +1,5 @@
-import { BACKUP, CQL, MEMBERSHIP_CHECK, NODE, NODETOOL, PROVE } from './places.ts';
+import { BACKUP, MEMBERSHIP_CHECK, NODE, NODETOOL, PROVE } from './places.ts';
+import { INSPECT_PROGRAM } from './program-texts.ts';
 
 /** nodetool is a program of Java: on a busy host its start alone takes seconds. */
 export const NODETOOL_MS = 30_000;
@@ -21,21 +22,11 @@ export const membershipTask = (...args: readonly string[]): readonly [string, ..
 /** Asks the server of the host. */
 export const nodetool = (word: string): readonly [string, ...string[]] => [NODETOOL, word];
 
-/** Lists the keyspaces with their replication. It works with the programs of every release, and never outlasts a question. */
-export const LIST_KEYSPACES = [
+/** The arguments that run a query of `inspect.sh`. */
+export const inspect = (query: 'keyspaces' | 'serving'): readonly string[] => [
   'sh',
   '-c',
-  'echo "SELECT keyspace_name, replication FROM system_schema.keyspaces" | timeout 10 "$1" --consistency ONE',
-  'sh',
-  CQL,
-] as const;
-
-/** A member that is drained, or has stopped after a disk error, still lists itself as up. It no longer accepts clients. */
-export const STATUS_IF_SERVING = [
-  'sh',
-  '-c',
-  'timeout 10 "$1" --ping && exec "$2" status',
-  'sh',
-  CQL,
-  NODETOOL,
-] as const;
+  INSPECT_PROGRAM,
+  'inspect',
+  query,
+];

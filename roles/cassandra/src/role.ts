@@ -26,7 +26,7 @@ import { exporter } from './metrics.ts';
 import { type Overrides, type Params, params } from './params.ts';
 import * as at from './places.ts';
 import * as text from './program-texts.ts';
-import { LIST_KEYSPACES, NODETOOL_MS, nodetool, STATUS_IF_SERVING, task } from './programs.ts';
+import { inspect, NODETOOL_MS, nodetool, task } from './programs.ts';
 import { rackdc, rackOf } from './racks.ts';
 import { decommission, move, replace, upgrade } from './recipes.ts';
 import { drill, restore } from './restore.ts';
@@ -191,7 +191,8 @@ export const cassandra = defineRole({
         parse: readOther,
       }),
     concerns: () => ask.command(task('concerns'), { group: at.ACCOUNT, timeoutMs: NODETOOL_MS, parse: readConcerns }),
-    singleCopy: () => ask.command(LIST_KEYSPACES, { group: at.ACCOUNT, timeoutMs: NODETOOL_MS, parse: readSingleCopy }),
+    singleCopy: () =>
+      ask.command(inspect('keyspaces'), { group: at.ACCOUNT, timeoutMs: NODETOOL_MS, parse: readSingleCopy }),
   },
   decide,
   order,
@@ -251,7 +252,7 @@ export const cassandra = defineRole({
     ];
   },
   probe: ({ host }) =>
-    ask.command(STATUS_IF_SERVING, {
+    ask.command(inspect('serving'), {
       timeoutMs: NODETOOL_MS,
       until: (answer) => isUp(readRing(answer), host.address),
     }),
