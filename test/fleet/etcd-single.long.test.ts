@@ -47,6 +47,8 @@ test(
     const [, output] = await apply(only('kv-1'), ["'2GiB'", "'1GiB'"]);
     expect(await run('rollback', runIn(output), '-y')).toEqual([0, expect.anything()]);
     expect(await etcd.etcdctl('kv-1', 'endpoint', 'status', '-w', 'fields')).toContain(`"DBSizeQuota" : ${2 ** 31}\n`);
+    // Recipes use the site that was applied last, so this also keeps them from bringing the change back.
+    expect(await apply(only('kv-1'))).toEqual([0, expect.not.stringContaining('changed=')]);
   },
   TIMEOUT_MS,
 );
