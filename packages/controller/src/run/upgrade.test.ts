@@ -59,7 +59,7 @@ test('an upgrade brings the release to every member before the first of them is 
   expect(heldLocks(controller.database)).toEqual([]);
 });
 
-test('where one member does not get the release, none is touched, and the same wish goes on once it can', async () => {
+test('where one member does not get the release, none is touched, no lock is kept, and the upgrade works once it can', async () => {
   const agent = agents.get('b' as HostName) as FakeAgent;
   agent.behaviour.fault = () => ({ code: 'disk_full', message: 'no room' });
   const failed = await carriedOut(wish);
@@ -69,7 +69,7 @@ test('where one member does not get the release, none is touched, and the same w
   );
   expect(story(failed)).not.toContain('begin converge');
   expect(all(failed, 'passed')).toEqual([]);
-  expect(heldLocks(controller.database)).toMatchObject([{ holder: 'vault.upgrade@-' }]);
+  expect(heldLocks(controller.database)).toEqual([]);
   agent.behaviour.fault = () => undefined;
   const events = await carriedOut(wish);
   expect(new Set(Object.values(outcomes(events)))).toEqual(new Set(['changed']));
