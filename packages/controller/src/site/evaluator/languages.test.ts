@@ -26,5 +26,6 @@ test("zod's other languages come only with a site that may use them", async () =
   const [english, french] = [await tried(''), await tried('z.config(z.locales.fr());')];
   expect(english.said).toContain('port: Invalid input');
   expect(french.said).toContain('port: Entrée invalide');
-  expect(english.size).toBeLessThan(0.7 * french.size);
+  // A difference, because a ratio would also measure how large the SDK is.
+  expect(french.size - english.size).toBeGreaterThan(295_000);
 }, 60_000);
