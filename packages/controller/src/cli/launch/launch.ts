@@ -14,6 +14,4 @@ export async function launch(argv: readonly string[]): Promise<void> {
   await main(argv);
   // A command that failed early has compiled little.
   if (process.exitCode === 0) compiled?.keepBytecode();
-  // Nothing is pending by then, and Node would spend milliseconds on freeing its memory.
-  process.once('beforeExit', () => process.exit());
 }
