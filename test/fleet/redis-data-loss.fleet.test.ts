@@ -58,7 +58,7 @@ test('a replica without its first copy is not promoted when the primary stalls',
   expect(keysAfterGrowing).toEqual([KEYS, KEYS, KEYS]);
 });
 
-test('after a power cut, a primary with a blank disk rejoins as a replica and empties nobody', async () => {
+test('after a power cut, a primary with a blank disk rejoins as a replica and no keys are lost', async () => {
   const [before, primary] = [await keysOn(cluster), await primaryOf(cluster)];
   const { hosts } = cluster.fleet.lab;
   await Promise.all(hosts.map((host) => host.kill()));

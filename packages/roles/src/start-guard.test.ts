@@ -68,7 +68,7 @@ test('a member that never had data may start, and is not recorded before it has 
   expect(existsSync(path('records/db'))).toBe(false);
 });
 
-test('a member with its data starts again and again, also if nobody can say whether it is counted', () => {
+test('a member with its data starts even if its membership is unknown', () => {
   establish();
   for (const status of [0, 1, 127]) expect(guard('start', { isMember: exits(status) })).toEqual(passes);
   expect(guard('check')).toEqual(passes);
@@ -85,7 +85,7 @@ test.each<[string, () => void, string]>([
     'is not the data directory',
   ],
   ['a damaged record', () => writeFileSync(path('records/db'), '\0\0'), 'is damaged'],
-])('%s keeps the member down until somebody accepts it', (_, damage, message) => {
+])('%s keeps the member down until the guard is reset', (_, damage, message) => {
   establish();
   damage();
   expect(guard('check')).toEqual(fails(message));
@@ -174,7 +174,7 @@ test('a check for data that cannot run is not taken for lost data', () => {
   expect(existsSync(path('rejoined'))).toBe(false);
 });
 
-test('an older copy is reported before a blank directory beside it', () => {
+test('an older copy is reported rather than a second, blank directory', () => {
   establish();
   cpSync(path('data'), path('old'), { recursive: true });
   expect(guard('start')).toEqual(passes);

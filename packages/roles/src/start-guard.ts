@@ -29,7 +29,7 @@ export interface StartGuardInput {
   readonly hasData: Argv;
   /**
    * Asks the cluster before a member starts with its data. Exits with 0 if the cluster still counts the member, with 10
-   * if it was removed or replaced, and with 75 if it must wait. Any other status means that nobody could tell: the
+   * if it was removed or replaced, and with 75 if it must wait. Any other status means unknown: the
    * member then starts, so that a cluster comes back after a power cut, unless an earlier answer was 10.
    */
   readonly isMember?: Argv;
@@ -39,7 +39,7 @@ export interface StartGuardInput {
    * trusted again. If the command fails, its last line of output is reported. Without it, the member stays down.
    */
   readonly rejoin?: Argv;
-  /** What to do about a member that stays down, in full sentences. `plan`, `doctor` and the journal show it. */
+  /** Instructions for repairing a member that stays down, in full sentences. `plan`, `doctor` and the journal show it. */
   readonly advice: string;
   /**
    * Makes the guard forget that the member had data. Set it in recipes that replace or restore the data.

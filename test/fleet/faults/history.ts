@@ -1,7 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Store } from './subject.ts';
 
-/** What the service must say about a key. An operation that was not acknowledged may or may not have happened. */
+/** The expected state of a key. An operation that was not acknowledged may or may not have happened. */
 type Expected = 'present' | 'deleted' | 'unknown';
 
 /** The keys on which the service disagrees with what it acknowledged. */
@@ -20,7 +20,7 @@ export class History {
   readonly #keys = new Map<string, { readonly expected: Expected; readonly at: number }>();
   /**
    * Keys that can be deleted, oldest first, because those are also in old disk images and backups. Every other key
-   * stays for good: deleting a lost key would hide the loss.
+   * is kept: deleting a lost key would hide the loss.
    */
   readonly #live: string[] = [];
   #clock = 0;

@@ -19,7 +19,7 @@ export interface Prepared {
   readonly expendable?: readonly string[];
   /** A member that the procedure replaces, and whose host is off. */
   readonly replaced?: string;
-  /** What remains to be done once the command has succeeded. */
+  /** Completes the procedure once the command has succeeded. */
   finish?(): Promise<unknown>;
 }
 

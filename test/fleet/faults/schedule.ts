@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { FAULTS, type FaultName, type ProcedureName, type Scenario, type Subject } from './subject.ts';
 
-/** What a seed picks. */
+/** The choices that a seed makes. */
 export interface Schedule {
   readonly procedure: ProcedureName;
   readonly fault: FaultName;

@@ -15,7 +15,7 @@ export const FAULTS = [
 ] as const;
 export type FaultName = (typeof FAULTS)[number];
 
-/** What the site says about the cluster. Procedures change it. */
+/** The desired state of the cluster. Procedures change it. */
 export interface Shape {
   readonly members: readonly string[];
   /** Whether the site has the changed setting, which must restart the members. */
@@ -29,7 +29,7 @@ export interface Cluster {
   readonly fleet: Fleet;
   /** The path of the site file. */
   readonly site: string;
-  /** What the site says now. */
+  /** The current content of the site. */
   readonly shape: Shape;
   /** Rewrites the site file. It does not apply it. */
   edit(change: Partial<Shape>): Promise<void>;
@@ -87,7 +87,7 @@ export interface Subject {
   readonly unit: string;
   /** Sends a signal to the service, if it does not run in `unit`. Returns the command to run on the host. */
   readonly signal?: (signal: 'KILL' | 'STOP' | 'CONT') => readonly string[];
-  /** Where each host mounts its data disk. */
+  /** The mount point of each host's data disk. */
   readonly dataDisk: string;
   readonly cachedPackages?: readonly string[];
   /** Runs once before the first apply, to add artifacts and secrets. */

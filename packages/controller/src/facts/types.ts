@@ -16,10 +16,10 @@ export type FactType =
   | 'text'
   /** A fact that only holds other facts, such as `mem`. */
   | 'group'
-  /** Labels and local facts, whose type only their value tells. */
+  /** Labels and local facts, which have no declared type. */
   | 'any';
 
-/** What the schemas do not say: they know only numbers, booleans and strings. */
+/** Refines the schemas, which only distinguish numbers, booleans and strings. */
 const TYPES: readonly (readonly [FactType, RegExp])[] = [
   ['size', /^(mem\.(total|swap)|usage\.(memAvailable|mounts\.free))$|\.size$/],
   ['duration', /Ms$/],

@@ -13,7 +13,7 @@ function parse(
 /** Whether a text is an IP address or a network such as `10.0.0.0/8`. */
 export const isNetwork = (text: string): boolean => parse(text) !== undefined;
 
-/** Whether an address is this address or lies in this network. The fact's own prefix length is ignored. */
+/** Whether an address is this address or belongs to this network. The fact's own prefix length is ignored. */
 export function isIn(fact: string, network: string): boolean {
   const [found, wanted] = [parse(fact), parse(network)];
   if (found === undefined || wanted === undefined) return fact === network;

@@ -8,13 +8,13 @@ export function orderOfVersions(a: string, b: string): number {
   );
 }
 
-/** What Debian appends to an upstream version after it has removed files from the source. */
+/** The suffix that Debian appends to an upstream version after it has removed files from the source. */
 const REPACKED = /[.+~](dfsg|ds|repack)[\d.]*$/;
 
 /** Returns the version that upstream released. `2.0+really1.9` is Debian's way to go back to 1.9. */
 const releasedOf = (upstream: string): string => upstream.replace(/^.*[.+~]really[.+]?/, '').replace(REPACKED, '');
 
-/** Orders an installed version and one that somebody typed. What was not typed, such as an epoch or a revision, is not compared. */
+/** Orders an installed version against a typed one. An epoch or revision is compared only if it was typed. */
 export function orderAsTyped(installed: string, typed: string): number {
   const [left, right] = [partsOf(installed), partsOf(typed)];
   const isUpstreams = right.revision === '' && releasedOf(right.upstream) === right.upstream;

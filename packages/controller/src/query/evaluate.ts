@@ -3,7 +3,7 @@ import { elementsAt, isUnknown, type Plain, type ValuesAt, valuesAt, valuesBelow
 import { compares } from './compare.ts';
 import type { Expression } from './expression.ts';
 
-/** `undefined`: nobody can say, because a host could not read the fact, or its value cannot be compared. Such a host is not selected, by `not` neither. */
+/** `undefined` means unknown: a host could not read the fact, or its value cannot be compared. Such a host is not selected, by `not` neither. */
 export type Verdict = boolean | undefined;
 
 /** The document in which a path is looked up. */

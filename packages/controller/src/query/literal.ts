@@ -7,7 +7,7 @@ export const literal = (text: string, quoted: boolean): Literal => ({
   number: quoted ? undefined : numberOf(text),
 });
 
-/** Returns what a word counts as if its fact has no type: `5m` is five minutes, and `5M` five mebibytes. */
+/** Returns a word's numeric value for an untyped fact: `5m` is five minutes, and `5M` five mebibytes. */
 export function numberOf(text: string): number | undefined {
   if (text === 'true') return 1;
   if (text === 'false') return 0;

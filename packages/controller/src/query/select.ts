@@ -117,7 +117,7 @@ export function selectHosts(
   return [...enrolled, ...unknown].filter(fits);
 }
 
-/** The hosts that fit a query, and those of which nobody can say whether they do. */
+/** The hosts that fit a query, and the hosts for which that is unknown. */
 export interface Classified {
   readonly fitting: readonly HostView[];
   readonly unknown: readonly HostName[];
