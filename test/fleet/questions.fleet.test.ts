@@ -31,6 +31,12 @@ test('there are more than twenty', () => expect(QUESTIONS.length).toBeGreaterTha
 
 test.each(QUESTIONS)('%s', async (_, command) => {
   const { exitCode, stderr, stdout } = await fleet.cli(wordsOf(command));
-  expect([exitCode, stderr]).toEqual([0, expect.not.stringContaining('error')]);
+  const isUnknown = stderr.includes('a fact in the query is missing');
+  expect([exitCode, stderr]).toEqual([isUnknown ? 8 : 0, expect.not.stringContaining('error')]);
   expect(stdout + stderr).not.toBe('');
+});
+
+test('a container cannot say whether its clock is in step, so the answer is not "none"', async () => {
+  const { exitCode, stderr } = await fleet.cli(['query', 'time.synchronised = false']);
+  expect([exitCode, stderr]).toEqual([8, expect.stringMatching(/1 host is unknown: .* on db-1/)]);
 });
