@@ -80,6 +80,8 @@ sub take_type {
     if ($id == 0) { substr $$from, 0, 2 + unpack('n', $$from), ''; return [$id] }
     return [$id, take_type($from)] if $id == 0x20 || $id == 0x22;
     return [$id, take_type($from), take_type($from)] if $id == 0x21;
+    # A tuple, as in system_auth.cidr_groups of 5.0. Its value is printed in hexadecimal.
+    if ($id == 0x31) { take_type($from) for 1 .. unpack 'n', substr $$from, 0, 2, ''; return [$id] }
     die "cassandra-cql: a column is of a type that is not known here ($id)\n" if $id >= 0x30;
     return [$id];
 }
