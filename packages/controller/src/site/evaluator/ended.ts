@@ -6,7 +6,7 @@ import type { Places } from './places.ts';
 
 /** Why a process that evaluates a site is no longer there. */
 export type Ended =
-  | { readonly why: 'slow' | 'memory' | 'too_large' | 'garbled' }
+  | { readonly why: 'slow' | 'starved' | 'memory' | 'too_large' | 'garbled' }
   | { readonly why: 'exit'; readonly code: number | null; readonly signal: string | null };
 
 const READING = "fileText('FILE') and template('FILE', { … }) of @rolecall/roles read one beside the module";
@@ -45,7 +45,13 @@ export function describeEnd(
   const refused = (message: string) => new ControllerError('site_refused', message, { at });
   switch (ended.why) {
     case 'slow':
-      return refused(`${doing} took longer than ${limits.callMs / 1000} s and was stopped: does it loop?`);
+      return refused(
+        `${doing} took longer than ${limits.callMs / 1000} s of processor time and was stopped. Check it for an endless loop or a promise that never settles.`,
+      );
+    case 'starved':
+      return refused(
+        `${doing} did not finish within ${limits.elapsedMs / 1000} s because this machine is overloaded. Reduce its load and try again.`,
+      );
     case 'memory':
       return refused(`${doing} used more than ${limits.residentMiB} MiB of memory and was stopped`);
     case 'too_large':

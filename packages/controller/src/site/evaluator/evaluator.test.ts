@@ -1,6 +1,8 @@
+import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { EvaluatorCallOf, HostName, Json, UseName } from '@rolecall/protocol';
 import { encodeArchive } from '../bundle/encode-archive.ts';
 import { type Evaluator, openEvaluator } from './evaluator.ts';
@@ -55,7 +57,7 @@ describe('an evaluator', () => {
     open = openEvaluator(content, {
       root,
       evaluations,
-      limits: { callMs, startMs: 3000, heapMiB: 64, residentMiB: 300, lineBytes: 65_536 },
+      limits: { callMs, startMs: 1000, heapMiB: 64, residentMiB: 300, lineBytes: 65_536 },
     });
     return open;
   };
@@ -97,6 +99,26 @@ describe('an evaluator', () => {
 
   test('a site that loops is refused in one sentence', async () => {
     await expect(start('for (;;);', {}, 700).ask(call)).rejects.toThrow(/took longer than 0.7 s .*loop/);
+  });
+
+  test('a site that waits forever is refused', async () => {
+    const waits = 'Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);';
+    await expect(start(waits, {}, 200).ask(call)).rejects.toThrow(/took longer than 0.2 s .*never settles/);
+  });
+
+  test('time without a processor does not count against the limit', async () => {
+    // A stopped process gets no processor, just like one on an overloaded machine.
+    const evaluator = start("if (q.host === 'stop') process.kill(process.pid, 'SIGSTOP'); return 1;", {}, 300);
+    await evaluator.ask(call);
+    const answer = evaluator.ask({ ...call, host: 'stop' as HostName });
+    const stopped = () =>
+      spawnSync('pgrep', ['--runstates', 'T', '-f', root], { encoding: 'utf8' }).stdout.match(/\d+/g) ?? [];
+    const resume = async () => {
+      while (stopped().length < 2) await sleep(50);
+      await sleep(1000);
+      for (const pid of stopped()) process.kill(Number(pid), 'SIGCONT');
+    };
+    expect((await Promise.all([answer, resume()]))[0]).toBe(1);
   });
 
   test.each([

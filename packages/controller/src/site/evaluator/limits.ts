@@ -1,7 +1,9 @@
 /** What a site may use while it is evaluated. */
 export interface Limits {
-  /** For one call. */
+  /** Processor time for one call. Time spent waiting for a free processor does not count. */
   readonly callMs: number;
+  /** Elapsed time for one call, however busy the machine is. */
+  readonly elapsedMs: number;
   /** Added for the first call, while the process starts. */
   readonly startMs: number;
   /** JavaScript's heap. */
@@ -16,6 +18,7 @@ export interface Limits {
 
 export const LIMITS: Limits = {
   callMs: 10_000,
+  elapsedMs: 600_000,
   startMs: 10_000,
   heapMiB: 512,
   residentMiB: 1024,

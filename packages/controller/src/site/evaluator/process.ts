@@ -1,13 +1,12 @@
 import { type ChildProcess, spawn } from 'node:child_process';
-import { readFile } from 'node:fs/promises';
 import { EvaluatorLine, type Sha256 } from '@rolecall/protocol';
 import type { Ended } from './ended.ts';
 import type { Limits } from './limits.ts';
 import type { Divided, Part } from './shared-parts.ts';
+import { chargedMs, readUsage, type Usage } from './usage.ts';
 
-/** How often the memory of a process that works is looked at. */
+/** How often the memory and processor time of a working process are sampled. */
 const WATCH_MS = 200;
-const PAGE_BYTES = 4096;
 /** As text, what it keeps of former calls at once, in characters: as values it takes several times as much of its heap. One that is larger is kept alone. */
 const MAX_KEPT = 32 * 1024 * 1024;
 /** Items of a list that it is given at once: hosts with some 5 KB of facts each. */
@@ -156,20 +155,27 @@ export class EvaluatorProcess {
     first.reply({ is: 'line', line, text });
   }
 
-  #startClock(more: number): void {
-    this.#deadline = setTimeout(() => this.#settle({ why: 'slow' }), this.#limits.callMs + more);
-    this.#watch = setInterval(() => void this.#weigh(), WATCH_MS);
+  #startClock(moreMs: number): void {
+    this.#deadline = setTimeout(() => this.#settle({ why: 'starved' }), this.#limits.elapsedMs);
+    let leftMs = this.#limits.callMs + moreMs;
+    let last: Usage | undefined;
+    const watch = setTimeout(async () => {
+      const usage = await readUsage(this.#child.pid);
+      // The call may have been answered in the meantime.
+      if (this.#watch !== watch) return;
+      leftMs -= chargedMs(last, usage, WATCH_MS);
+      last = usage;
+      if ((usage?.residentBytes ?? 0) > this.#limits.residentMiB * 1024 * 1024) this.#settle({ why: 'memory' });
+      else if (leftMs <= 0) this.#settle({ why: 'slow' });
+      else watch.refresh();
+    }, WATCH_MS);
+    this.#watch = watch;
   }
 
   #stopClock(): void {
     clearTimeout(this.#deadline);
-    clearInterval(this.#watch);
-  }
-
-  async #weigh(): Promise<void> {
-    const statm = await readFile(`/proc/${this.#child.pid}/statm`, 'utf8').catch(() => undefined);
-    const resident = Number(statm?.split(' ')[1] ?? 0) * PAGE_BYTES;
-    if (resident > this.#limits.residentMiB * 1024 * 1024) this.#settle({ why: 'memory' });
+    clearTimeout(this.#watch);
+    this.#watch = undefined;
   }
 
   #settle(ended: Ended): void {

@@ -1,0 +1,37 @@
+import { readFile } from 'node:fs/promises';
+
+/** Linux reports processor time in ticks of 10 ms (USER_HZ) on every architecture that Node supports. */
+const TICK_MS = 10;
+const PAGE_BYTES = 4096;
+
+/** What a process has used so far. */
+export interface Usage {
+  /** Processor time of the main thread. The garbage collector's threads would make it depend on the number of cores. */
+  readonly cpuMs: number;
+  /** Whether it is waiting for an event, as opposed to waiting for a processor or a disk. */
+  readonly sleeping: boolean;
+  readonly residentBytes: number;
+}
+
+/** Returns undefined if the process is gone or the system has no /proc. */
+export async function readUsage(pid: number | undefined): Promise<Usage | undefined> {
+  const stat = await readFile(`/proc/${pid}/task/${pid}/stat`, 'utf8').catch(() => undefined);
+  if (stat === undefined) return undefined;
+  // The fields follow the program's name, which may contain spaces. The first one is field 3 of proc_pid_stat(5).
+  const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
+  return {
+    cpuMs: (Number(fields[11]) + Number(fields[12])) * TICK_MS,
+    sleeping: fields[0] === 'S',
+    residentBytes: Number(fields[21]) * PAGE_BYTES,
+  };
+}
+
+/**
+ * Returns how much of the interval between two samples counts against a call's limit. Time spent waiting for a processor
+ * is free. Sleeping is not, so that a promise that never settles is still caught. Without samples, all of it counts.
+ */
+export function chargedMs(before: Usage | undefined, after: Usage | undefined, intervalMs: number): number {
+  if (after === undefined) return intervalMs;
+  if (before === undefined) return 0;
+  return before.sleeping && after.sleeping && after.cpuMs === before.cpuMs ? intervalMs : after.cpuMs - before.cpuMs;
+}
