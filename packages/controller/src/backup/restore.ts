@@ -7,6 +7,7 @@ import { syncFolder } from '../store/write-file.ts';
 import type { BackupManifest } from './manifest.ts';
 import { readBackup, type TakePart } from './read.ts';
 import { type Settled, settleStore } from './settle-store.ts';
+import { verifyContents } from './verify.ts';
 import { writeAll } from './write-all.ts';
 
 export interface Restored extends Settled {
@@ -26,6 +27,7 @@ export async function restoreBackup(data: string, name: string, source: AsyncIte
   try {
     for (const within of ['', 'ca', 'services-ca', 'blobs']) await mkdir(join(draft, within), { mode: 0o700 });
     const manifest = await readBackup(name, source, writeInto(draft));
+    verifyContents(name, manifest, draft);
     const settled = settleStore(draft, manifest);
     for (const within of ['ca', 'services-ca', 'blobs', '']) syncFolder(join(draft, within));
     // Somebody may have started a controller there meanwhile.

@@ -7,7 +7,9 @@ import { checkDisk, DEFAULT_QUOTA } from '../artifacts/room.ts';
 import { ControllerError } from '../error.ts';
 import { addedByPeople, isArtifact } from '../store/artifacts.ts';
 import { copyStore } from '../store/copy.ts';
+import { damagedStore, findDamageInWorker } from '../store/damage.ts';
 import { Database } from '../store/database.ts';
+import { findEmptyFile } from '../store/integrity.ts';
 import { DRAFT } from '../store/write-file.ts';
 import type { BackupManifest, Part } from './manifest.ts';
 
@@ -43,12 +45,26 @@ export async function takeSnapshot(data: string, options: SnapshotOptions): Prom
   checkDisk(data, (await stat(join(data, 'store.db'))).size, { quota: DEFAULT_QUOTA });
   // Before and after: what the store names is there, also where it came or went meanwhile.
   await linkAll(data, folder);
-  await copyStore(join(data, 'store.db'), join(folder, 'store.db'));
+  await copyIntactStore(data, join(folder, 'store.db'));
   await linkAll(data, folder);
   const left = await leaveOut(folder, options);
   const { release, url } = options;
   const parts = await partsIn(folder);
   return { folder, manifest: { schema: 'rolecall/data/1', release, at: Date.now(), url, left, parts } };
+}
+
+/** The copy is checked, not the original, because the copy is what a restore gets. */
+async function copyIntactStore(data: string, copy: string): Promise<void> {
+  const file = join(data, 'store.db');
+  const empty = findEmptyFile(file);
+  if (empty !== undefined) throw damagedStore(data, empty);
+  await copyStore(file, copy).catch(async (error: Error) => {
+    // The failure may as well be the copy's, for example on a full disk.
+    const damage = await findDamageInWorker(file);
+    throw damage === undefined ? error : damagedStore(data, damage);
+  });
+  const damage = await findDamageInWorker(copy);
+  if (damage !== undefined) throw damagedStore(data, damage);
 }
 
 async function linkAll(data: string, folder: string): Promise<void> {

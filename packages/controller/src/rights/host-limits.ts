@@ -196,6 +196,7 @@ export const HOST_LIMITS: { readonly [V in Verb]?: HostLimit<V> } = {
   ),
   'drift.check': whole,
 
+  'data.status': free,
   'blobs.missing': free,
   'artifacts.begin': free,
   'artifacts.list': telling(({ artifacts, ...all }, { reach }) => ({

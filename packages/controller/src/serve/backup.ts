@@ -35,13 +35,19 @@ export const backupRoute = () => {
       const content = backupOf(data, { release: version, url, withoutArtifacts, madeAgain });
       const forget = operators.onEnd(operator, () => request.socket.destroy());
       try {
-        const subject = withoutArtifacts ? 'all but artifacts' : 'all';
-        audit.record({ operator: operator.name, verb: 'data.backup', subject });
         // What is refused before the first byte is an answer in words.
         const first = await content.next();
+        // `doctor` reads these entries to tell when the last backup succeeded.
+        const entry = { operator: operator.name, subject: withoutArtifacts ? 'all but artifacts' : 'all' };
+        audit.record({ ...entry, verb: 'data.backup' });
         response.writeHead(200, { 'content-type': 'application/x-tar' });
         response.setTimeout(STALLED_MS, () => response.destroy());
-        await pipeline(Readable.from(after(first, content), { objectMode: false }), response);
+        await pipeline(Readable.from(after(first, content), { objectMode: false }), response).catch(
+          (error: unknown) => {
+            audit.record({ ...entry, verb: 'data.backup.failed' });
+            throw error;
+          },
+        );
       } finally {
         // Also where nobody was there any longer to read it.
         await content.return(undefined);

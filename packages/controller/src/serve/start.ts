@@ -10,6 +10,7 @@ import { artifactHandlers } from '../api/artifact-handlers.ts';
 import { authorityHandlers } from '../api/authority-handlers.ts';
 import { changeHandlers } from '../api/change-handlers.ts';
 import { controllerHandlers } from '../api/controller-handlers.ts';
+import { dataHandlers } from '../api/data-handlers.ts';
 import { driftHandlers } from '../api/drift-handlers.ts';
 import { enrollHandlers } from '../api/enroll-handlers.ts';
 import { fleetHandlers } from '../api/fleet-handlers.ts';
@@ -40,6 +41,7 @@ import { type AgentFiles, publish } from '../enroll/agent-files.ts';
 import { builtOrImported } from '../enroll/imported-agent.ts';
 import { ServiceCertificates } from '../enroll/service-certificate.ts';
 import { AgentHub } from '../hub/hub.ts';
+import { StoreMonitor } from '../maintenance/store-monitor.ts';
 import { watchCertificates } from '../notify/certificates.ts';
 import { watchFailures } from '../notify/failed-runs.ts';
 import { notifyBy } from '../notify/notify.ts';
@@ -55,9 +57,9 @@ import { createRuns } from '../run/service.ts';
 import { Secrets } from '../secrets/secrets.ts';
 import { Shells } from '../shells/shells.ts';
 import { Plans } from '../sites/plans.ts';
-import { Database } from '../store/database.ts';
 import { dropOldChanges } from '../store/fact-history.ts';
 import { lockData } from '../store/lock.ts';
+import { openStore } from '../store/open-store.ts';
 import { dropOutput } from '../store/output.ts';
 import { AgentUpgrades } from '../upgrade/upgrades.ts';
 import { acceptTabs } from '../web/tabs.ts';
@@ -107,7 +109,7 @@ export interface RunningController {
 
 /**
  * Starts a controller.
- * @throws ControllerError `data_in_use`, `port_in_use`
+ * @throws ControllerError `data_in_use`, `port_in_use`, `damaged_store`
  */
 export async function startController(options: ControllerOptions): Promise<RunningController> {
   const { data } = options;
@@ -130,7 +132,7 @@ async function start(
   const { data } = options;
   const log = pino({ level: options.logLevel ?? 'info' }, pino.destination(2));
   rmSync(join(data, SNAPSHOT), { recursive: true, force: true });
-  const database = new Database(join(data, 'store.db'));
+  const database = openStore(data);
   opened.defer(() => database.close());
   dropOutput(database, Date.now() - KEEP_OUTPUT_MS);
   dropOldChanges(database);
@@ -218,6 +220,7 @@ async function start(
     ...liveHandlers(parts),
     ...enrollHandlers(parts),
     ...controllerHandlers(parts),
+    ...dataHandlers(parts, new StoreMonitor(join(data, 'store.db'))),
     ...secretHandlers(parts),
     ...authorityHandlers(parts),
     ...tokenHandlers(parts),

@@ -4,6 +4,7 @@ import { approvalRoutes } from './approvals.ts';
 import { artifactRoutes } from './artifacts.ts';
 import { changeRoutes } from './changes.ts';
 import { controllerRoutes } from './controller.ts';
+import { dataRoutes } from './data.ts';
 import { driftRoutes } from './drift.ts';
 import { fleetRoutes } from './fleet.ts';
 import { historyRoutes } from './history.ts';
@@ -26,6 +27,7 @@ export const api = {
   ...historyRoutes,
   ...runRoutes,
   ...controllerRoutes,
+  ...dataRoutes,
   ...tokenRoutes,
   ...sessionRoutes,
   ...artifactRoutes,

@@ -20,7 +20,7 @@ export const define: Define = (command, context) => {
       await backUp(within(context, options.data), file, options);
     });
   withKeys(command.command('check <file>'))
-    .description('check that a backup is complete; - is standard input')
+    .description('check that a backup is complete and its store is intact; - is standard input')
     .action(async (file: string, options: OpenOptions) => {
       const { checkBackup } = await import('../data/restore.ts');
       await checkBackup(context, file, options);

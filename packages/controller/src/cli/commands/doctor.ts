@@ -2,8 +2,10 @@ import type { LiveAnswer } from '@rolecall/protocol';
 import { START_GUARD_REPORTS } from '@rolecall/protocol/start-guard';
 import type { Client } from '../client/client.ts';
 import { RefusedError } from '../client/client.ts';
+import type { Context } from '../context.ts';
 import type { Define } from '../define.ts';
-import { examine } from '../doctor.ts';
+import { examine, type Finding } from '../doctor.ts';
+import { completedBackups, fetchDataStatus, findStoreDamage } from '../doctor-data.ts';
 import { EXIT } from '../exit.ts';
 import { openClient } from '../open.ts';
 import { printable } from '../views/printable.ts';
@@ -16,6 +18,11 @@ const GUARD_TIMEOUT_MS = 10_000;
 export const define: Define = (command, context) => {
   command.option('--json', 'print one JSON document').action(async (options: { readonly json?: boolean }) => {
     const client = openClient(context);
+    const data = await fetchDataStatus(client);
+    if (data === undefined)
+      context.stderr.write("The controller's store was not checked: data.status is not available.\n");
+    // The other checks read the store, so they would fail or mislead.
+    if (data?.check.damage != null) return report(context, findStoreDamage(data), options);
     const [hosts, runs, locks, drift, backedUp, guards] = await Promise.all([
       client.call('hosts.list', {}),
       client.call('runs.list', { limit: MOST_RUNS }),
@@ -27,18 +34,22 @@ export const define: Define = (command, context) => {
     const findings = examine({ now: Date.now(), hosts, runs, locks, drift, backedUp, guards: guards ?? [] });
     if (guards === undefined)
       context.stderr.write('Start guards were not checked: this token may not use query.live.\n');
-    if (options.json === true) context.stdout.write(`${JSON.stringify({ schema: 'rolecall/doctor/1', findings })}\n`);
-    else if (findings.length === 0) context.stdout.write('nothing needs attention\n');
-    else for (const { what, todo } of findings) context.stdout.write(`${printable(what)}\n  → ${printable(todo)}\n`);
-    if (findings.length > 0) process.exitCode = EXIT.changed;
+    report(context, findings, options);
   });
 };
+
+function report({ stdout }: Context, findings: readonly Finding[], { json }: { readonly json?: boolean }): void {
+  if (json === true) stdout.write(`${JSON.stringify({ schema: 'rolecall/doctor/1', findings })}\n`);
+  else if (findings.length === 0) stdout.write('nothing needs attention\n');
+  else for (const { what, todo } of findings) stdout.write(`${printable(what)}\n  → ${printable(todo)}\n`);
+  if (findings.length > 0) process.exitCode = EXIT.changed;
+}
 
 /** Only an admin may read who did what. */
 async function lastBackup(client: Client): Promise<number | null | undefined> {
   try {
     const rows = await client.call('audit.list', { limit: MOST_AUDITED });
-    const backups = rows.filter(({ verb }) => verb === 'data.backup');
+    const backups = completedBackups(rows);
     // Of a long chain only the end is read: a backup before that is no younger than what was read.
     const known =
       backups.length === 0 && rows.length === MOST_AUDITED

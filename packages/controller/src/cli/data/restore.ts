@@ -1,8 +1,8 @@
 import { createReadStream } from 'node:fs';
 import { sizeText } from '../../artifacts/size.ts';
-import { look, readBackup } from '../../backup/read.ts';
 import { type Restored, restoreBackup } from '../../backup/restore.ts';
 import { opened } from '../../backup/sealed.ts';
+import { verifyBackup } from '../../backup/verify.ts';
 import { ControllerError } from '../../error.ts';
 import { dataFolder } from '../../store/data-folder.ts';
 import { progressLine } from '../artifacts/progress.ts';
@@ -19,11 +19,11 @@ export async function restoreData(context: Context, file: string, options: OpenO
   context.stdout.write(restoredText(data, restored));
 }
 
-/** Reads a backup through, and touches nothing. */
+/** Verifies a backup and the store in it. */
 export async function checkBackup(context: Context, file: string, options: OpenOptions): Promise<void> {
   const reading = progressLine(context, `reading ${file}`);
   const source = opened(file, counted(bytesIn(file), reading.on), keysFrom(options));
-  const manifest = await readBackup(file, source, look).finally(reading.end);
+  const manifest = await verifyBackup(file, source).finally(reading.end);
   context.stdout.write(`${file} is whole: ${momentOf(manifest.at)}; ${contentsOf(manifest)}\n`);
 }
 

@@ -1,0 +1,21 @@
+import { once } from 'node:events';
+import { extname, join } from 'node:path';
+import { Worker } from 'node:worker_threads';
+import { ControllerError } from '../error.ts';
+
+/** Published packages contain JavaScript, and a clone runs the TypeScript. */
+const WORKER = join(import.meta.dirname, `integrity-worker${extname(import.meta.filename)}`);
+
+/** Runs `findDamage` in a thread, so that the controller keeps serving meanwhile. */
+export async function findDamageInWorker(file: string): Promise<string | undefined> {
+  const [damage] = await once(new Worker(WORKER, { workerData: file, execArgv: [] }), 'message');
+  return damage as string | undefined;
+}
+
+export const damagedStore = (data: string, damage: string): ControllerError =>
+  new ControllerError('damaged_store', `The store ${join(data, 'store.db')} is damaged: ${damage}`, {
+    hint: restoreHint(data),
+  });
+
+export const restoreHint = (data: string): string =>
+  `Stop the controller, move ${data} aside, then run: controller data restore FILE --data ${data}`;

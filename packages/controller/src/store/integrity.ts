@@ -1,0 +1,79 @@
+import { createHash } from 'node:crypto';
+import { statSync } from 'node:fs';
+import { DatabaseSync } from 'node:sqlite';
+
+/** SQLite's result codes for a file that cannot be read as a database: IOERR, CORRUPT and NOTADB. */
+const DAMAGE_CODES: ReadonlySet<number> = new Set([10, 11, 26]);
+const BUSY_MS = 5_000;
+const MAX_DETAIL = 200;
+
+/**
+ * SQLite has no page checksums, so its own check passes if the last page of a long value is overwritten. The columns
+ * that hold long values are therefore checked too.
+ */
+const JSON_COLUMNS: ReadonlySet<string> = new Set([
+  ...['run_event.body', 'change_text.body', 'command.argv', 'enroll_use.answer', 'job_record.output'],
+  ...['facts.document', 'details.document', 'fact_change.before', 'fact_change.after'],
+  ...['applied.after', 'applied.output', 'applied.frozen'],
+]);
+
+/** Returns an SQL condition that holds for a corrupt value, or undefined if the column cannot be checked. */
+function corruptIf(table: string, column: string): string | undefined {
+  if (JSON_COLUMNS.has(`${table}.${column}`)) return `NOT json_valid("${column}")`;
+  return table === 'small_blob' && column === 'content' ? 'sha256(content) <> hash' : undefined;
+}
+
+/**
+ * Reads a whole store without changing it. Returns what is wrong with it, or undefined if it is intact. This blocks
+ * for several seconds per gigabyte, so a running controller uses `findDamageInWorker`.
+ */
+export function findDamage(file: string): string | undefined {
+  // Checked before opening, because SQLite deletes the write-ahead log of an empty database.
+  const problem = findEmptyFile(file);
+  if (problem !== undefined) return problem;
+  const sqlite = new DatabaseSync(file, { readOnly: true, timeout: BUSY_MS });
+  try {
+    return inspect(sqlite);
+  } catch (error) {
+    if (isDamageError(error)) return (error as Error).message;
+    throw error;
+  } finally {
+    sqlite.close();
+  }
+}
+
+/** Returns what is wrong if the store's file is missing or empty, without opening it. */
+export function findEmptyFile(file: string): string | undefined {
+  const size = statSync(file, { throwIfNoEntry: false })?.size;
+  if (size === undefined) return 'the file is missing';
+  return size === 0 ? 'the file is empty' : undefined;
+}
+
+/** What `findDamage` returns for a valid database that no controller has filled yet. */
+export const NO_TABLES = 'it has no tables';
+
+/** Whether SQLite threw this error because of a damaged file. The low byte of an extended code is the primary code. */
+const isDamageError = (error: unknown): boolean =>
+  DAMAGE_CODES.has(((error as { readonly errcode?: number }).errcode ?? 0) & 0xff);
+
+function inspect(sqlite: DatabaseSync): string | undefined {
+  // Read from the file, because the store of an earlier release has fewer tables and columns.
+  const columns = sqlite
+    .prepare(
+      `SELECT tables.name AS "table", columns.name AS "column"
+       FROM sqlite_schema AS tables, pragma_table_info(tables.name) AS columns WHERE tables.type = 'table'`,
+    )
+    .all() as { table: string; column: string }[];
+  if (!columns.some(({ table }) => table === 'host')) return NO_TABLES;
+  const result = String(sqlite.prepare('PRAGMA integrity_check(1)').get()?.integrity_check);
+  if (result !== 'ok') return result.replace(/^\*\*\*.*\n/, '').slice(0, MAX_DETAIL);
+  sqlite.function('sha256', (bytes) => sha256(bytes as Uint8Array));
+  for (const { table, column } of columns) {
+    const condition = corruptIf(table, column);
+    if (condition !== undefined && sqlite.prepare(`SELECT 1 FROM ${table} WHERE ${condition}`).get() !== undefined)
+      return `a row of the table ${table} is corrupt`;
+  }
+  return undefined;
+}
+
+const sha256 = (bytes: Uint8Array): string => createHash('sha256').update(bytes).digest('hex');
