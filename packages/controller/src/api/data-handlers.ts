@@ -1,8 +1,37 @@
+import { existsSync } from 'node:fs';
+import type { Output } from '@rolecall/protocol';
 import type { Handlers } from '../contract/handler.ts';
-import type { StoreMonitor } from '../maintenance/store-monitor.ts';
+import type { Maintenance } from '../maintenance/maintenance.ts';
+import { requiredFiles } from '../store/blobs.ts';
+import { commit } from '../store/commit.ts';
+import { storeSize } from '../store/pruning.ts';
+import { retentionOf } from '../store/retention.ts';
 import type { Parts } from './parts.ts';
 
 /** The API methods about the controller's data folder. */
-export const dataHandlers = ({ data }: Parts, monitor: StoreMonitor): Handlers<'data.status'> => ({
-  'data.status': async () => ({ folder: data, check: await monitor.current() }),
+export const dataHandlers = (
+  parts: Parts,
+  maintenance: Maintenance,
+): Handlers<'data.status' | 'data.retain' | 'data.prune'> => ({
+  'data.status': async () => {
+    const check = await maintenance.monitor.current();
+    const store = check.damage === null ? describeStore(parts) : null;
+    return { folder: parts.data, check, lastPass: maintenance.lastPass, store };
+  },
+  'data.retain': ({ keepMs }, { operator }) => {
+    const subject = keepMs === null ? 'forever' : `${keepMs / 86_400_000} days`;
+    commit(parts.database, ['setRetention', keepMs], ['recordDeed', { operator, verb: 'data.retain', subject }]);
+    return {};
+  },
+  'data.prune': async (_, { operator }) => {
+    const pruned = await maintenance.prune();
+    parts.audit.record({ operator, verb: 'data.prune', subject: `${pruned.runs} runs, ${pruned.blobs} blobs` });
+    return pruned;
+  },
 });
+
+function describeStore({ database, blobs }: Parts): Output<'data.status'>['store'] {
+  const keepMs = retentionOf(database);
+  const missingBlobs = requiredFiles(database).filter((hash) => !existsSync(blobs.pathOf(hash))).length;
+  return { ...storeSize(database), keepMs: keepMs ?? null, hasRetention: keepMs !== undefined, missingBlobs };
+}

@@ -6,15 +6,18 @@ import { type HostName, MAX_BLOB_BYTES, MAX_GIVEN_BYTES, type Sha256 } from '@ro
 import type { BlobGrants, Needs } from '../contract/hub.ts';
 import { ControllerError } from '../error.ts';
 import { hashOf } from '../site/bundle/hash.ts';
-import { hasSmallBlob, isBlobGranted, smallBlob } from '../store/blobs.ts';
+import { blobRow, blobRowSize, isBlobGranted, unusedSince } from '../store/blobs.ts';
 import { type Change, commit, commitTogether } from '../store/commit.ts';
 import type { Database } from '../store/database.ts';
 import { DRAFT, syncFolder, writeDurably } from '../store/write-file.ts';
 
-/** Grants are given anew with every piece of work; older ones belong to work that is long over. */
-const GRANT_MS = 30 * 86_400_000;
+/** Larger content stays in a file, because compressing it would block the controller for too long. */
+const MAX_ROW_BYTES = 16 * 1024 ** 2;
 
-/** Content by its hash, a file or a row each: whole and right, or not there. */
+/**
+ * Content by its hash, a file or a row each: whole and right, or not there. Storing a blob or asking for it with `has`
+ * or `get` keeps it from being collected for at least a day, which is the caller's time to refer to it.
+ */
 export class Blobs implements BlobGrants {
   readonly #database: Database;
   readonly #folder: string;
@@ -24,7 +27,6 @@ export class Blobs implements BlobGrants {
     this.#folder = folder;
     mkdirSync(folder, { recursive: true, mode: 0o700 });
     for (const name of readdirSync(folder)) if (name.startsWith(DRAFT)) rmSync(join(folder, name));
-    commit(database, ['dropGrants', Date.now() - GRANT_MS]);
   }
 
   put(content: Uint8Array): Sha256 {
@@ -46,21 +48,28 @@ export class Blobs implements BlobGrants {
   }
 
   get(hash: Sha256): Uint8Array | undefined {
-    return this.small(hash) ?? (existsSync(this.pathOf(hash)) ? readFileSync(this.pathOf(hash)) : undefined);
+    this.#touch(hash);
+    return this.row(hash) ?? (existsSync(this.pathOf(hash)) ? readFileSync(this.pathOf(hash)) : undefined);
   }
 
   /** The content of one that has no file. */
+  row(hash: Sha256): Uint8Array | undefined {
+    return blobRow(this.#database, hash);
+  }
+
   small(hash: Sha256): Uint8Array | undefined {
-    return smallBlob(this.#database, hash);
+    const size = blobRowSize(this.#database, hash);
+    return size !== undefined && size <= MAX_GIVEN_BYTES ? this.row(hash) : undefined;
   }
 
   has(hash: Sha256): boolean {
-    return hasSmallBlob(this.#database, hash) || existsSync(this.pathOf(hash));
+    this.#touch(hash);
+    return blobRowSize(this.#database, hash) !== undefined || existsSync(this.pathOf(hash));
   }
 
   /** Bytes. */
   sizeOf(hash: Sha256): number {
-    return this.small(hash)?.length ?? statSync(this.pathOf(hash)).size;
+    return blobRowSize(this.#database, hash) ?? statSync(this.pathOf(hash)).size;
   }
 
   pathOf(hash: Sha256): string {
@@ -69,13 +78,24 @@ export class Blobs implements BlobGrants {
 
   /** Takes a file that was checked and synced, from the same file system: whole at once, and for good. */
   adopt(hash: Sha256, path: string): void {
+    this.#touch(hash);
     renameSync(path, this.pathOf(hash));
     syncFolder(this.#folder);
   }
 
-  remove(hash: Sha256): void {
-    commit(this.#database, ['dropSmallBlob', hash]);
-    rmSync(this.pathOf(hash), { force: true });
+  remove(...hashes: readonly Sha256[]): void {
+    commit(this.#database, ...hashes.map((hash) => ['dropBlobRow', hash] as const));
+    for (const hash of hashes) rmSync(this.pathOf(hash), { force: true });
+  }
+
+  /** Turns a file into a row that is compressed against others of its family. A damaged file is left for a backup to report. */
+  compact(hash: Sha256, family: string): void {
+    const size = statSync(this.pathOf(hash), { throwIfNoEntry: false })?.size;
+    if (size === undefined || size > MAX_ROW_BYTES) return;
+    const content = readFileSync(this.pathOf(hash));
+    if (hashOf(content) !== hash) return;
+    commit(this.#database, ['putBlobRow', hash, family, content]);
+    rmSync(this.pathOf(hash));
   }
 
   grant(host: HostName, ...hashes: readonly Sha256[]): void {
@@ -103,6 +123,7 @@ export class Blobs implements BlobGrants {
       } finally {
         await file.close();
       }
+      this.#touch(hash);
       await rename(draft, this.pathOf(hash));
       syncFolder(this.#folder);
     } catch (error) {
@@ -111,15 +132,23 @@ export class Blobs implements BlobGrants {
     }
   }
 
-  /** What travels in a message goes into the store: with thousands of hosts a file and two syncs for each would take minutes. */
-  #catalog(host: HostName, content: Uint8Array, { granted, named }: Needs): readonly [Sha256, readonly Change[]] {
-    const isSmall = content.length <= MAX_GIVEN_BYTES;
-    const hash = isSmall ? hashOf(content) : this.put(content);
+  #touch(hash: Sha256): void {
+    if (unusedSince(this.#database, hash) !== undefined) commit(this.#database, ['unmarkBlob', hash]);
+  }
+
+  /** Catalogs go into the store: with thousands of hosts a file and two syncs for each would take minutes. */
+  #catalog(
+    host: HostName,
+    content: Uint8Array,
+    { granted, named, use = '' }: Needs,
+  ): readonly [Sha256, readonly Change[]] {
+    const isRow = content.length <= MAX_ROW_BYTES;
+    const hash = isRow ? hashOf(content) : this.put(content);
     const changes: readonly Change[] = [
       ['grantBlobs', host, [hash, ...granted]],
       ['noteNamed', hash, named],
     ];
-    return [hash, isSmall && !this.has(hash) ? [['putSmallBlob', hash, content], ...changes] : changes];
+    return [hash, isRow && !this.has(hash) ? [['putBlobRow', hash, `catalog ${use}`, content], ...changes] : changes];
   }
 }
 

@@ -136,7 +136,7 @@ export const commands: readonly Listed[] = [
     },
     {
       name: 'data',
-      summary: 'back up the controller itself, or restore it on a new machine',
+      summary: 'back up or restore the controller itself, and limit its history',
       load: () => import('./commands/data.ts'),
     },
     {

@@ -1,4 +1,5 @@
 import type { Output } from '@rolecall/protocol';
+import { sizeText } from '../artifacts/size.ts';
 import { restoreHint } from '../store/damage.ts';
 import { type Client, RefusedError } from './client/client.ts';
 import type { Finding } from './doctor.ts';
@@ -17,6 +18,26 @@ export async function fetchDataStatus(client: Client): Promise<DataStatus | unde
 
 export const findStoreDamage = ({ folder, check: { damage } }: DataStatus): readonly Finding[] =>
   damage === null ? [] : [{ what: `the controller's store is damaged: ${damage}`, todo: restoreHint(folder) }];
+
+/** Returns what needs attention in a data folder whose store is intact. */
+export function findDataProblems(status: DataStatus | undefined): readonly Finding[] {
+  if (status?.store == null) return [];
+  const { folder, lastPass, store } = status;
+  const missing = {
+    what: `catalogs, artifacts or packs are missing from ${folder}/blobs: ${store.missingBlobs}`,
+    todo: `Copy the files from a backup, or restore it. ${restoreHint(folder)}`,
+  };
+  const failed = { what: `pruning failed: ${lastPass?.error}`, todo: 'Fix the cause, then run: controller data prune' };
+  const unlimited = {
+    what: `no retention is set, so the store (${sizeText(store.bytes)}) keeps growing`,
+    todo: 'controller data retention 90d, or to keep everything: controller data retention forever',
+  };
+  return [
+    ...(store.missingBlobs > 0 ? [missing] : []),
+    ...(lastPass?.error == null ? [] : [failed]),
+    ...(store.hasRetention ? [] : [unlimited]),
+  ];
+}
 
 /** Returns the backups among audit entries (newest first) that no failure follows. Only one backup runs at a time. */
 export function completedBackups<Entry extends { readonly verb: string }>(entries: readonly Entry[]): readonly Entry[] {

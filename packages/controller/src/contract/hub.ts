@@ -80,6 +80,8 @@ export interface Needs {
   readonly granted: readonly Sha256[];
   /** Artifacts that the catalog names: those in use are known by that. */
   readonly named: readonly Sha256[];
+  /** The catalog's use. Catalogs of one use are similar, and share their storage. */
+  readonly use?: string;
 }
 
 /** Lets one host, and no other, fetch a blob (`GET /blobs/SHA256` with its certificate). */
@@ -94,9 +96,9 @@ export interface BlobGrants {
   has(hash: Sha256): boolean;
   /** Bytes of one that is there. */
   sizeOf(hash: Sha256): number;
-  /** The content of one that has no file: a small catalog. */
+  /** The content of a catalog that is small enough to be sent in a message. */
   small(hash: Sha256): Uint8Array | undefined;
-  /** The file of any other that is there; nobody writes to it. */
+  /** The file of an artifact, a pack or the agent; nobody writes to it. */
   pathOf(hash: Sha256): string;
   grant(host: HostName, ...hashes: readonly Sha256[]): void;
   /** The same in one commit with those of other hosts. */

@@ -18,6 +18,10 @@ if [ -e "$guard/confirmed" ]; then
   for release in "$root"/release/*; do
     if [ "$release" != "$current" ] && [ "$release" != "$former" ]; then rm -rf "$release"; fi
   done
+  # A Node runtime takes about 100 MB, and is only needed while a release links to it.
+  for runtime in "$root"/runtime/*; do
+    if ! readlink "$root"/release/*/node | grep -qxF "$runtime/node"; then rm -rf "$runtime"; fi
+  done
 else
   echo "the controller did not reach the new agent: $former is back"
   for path in "$guard"/files/*.path; do

@@ -7,6 +7,7 @@ import {
   type Sha256,
   secretsIn,
 } from '@rolecall/protocol';
+import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import { kinds } from '@rolecall/resources';
 import type { z } from 'zod';
 import type { BlobGrants, Needs } from '../contract/hub.ts';
@@ -125,9 +126,13 @@ export function storeUndo(services: Services, { host, instance }: Addressee, und
 }
 
 /** What the host has to fetch for a catalog. What is not there is said before anything is done. @throws ControllerError `no_artifact` */
-function needsOf(blobs: BlobGrants, { resources }: Catalog): Needs {
+function needsOf(blobs: BlobGrants, { instance, resources }: Catalog): Needs {
   const named = resources.flatMap((resource) => blobsOf(blobs, resource));
-  return { named, granted: [...resources.flatMap(({ pack }) => pack ?? []), ...named] };
+  return {
+    named,
+    use: partsOfInstance(instance).use,
+    granted: [...resources.flatMap(({ pack }) => pack ?? []), ...named],
+  };
 }
 
 function blobsOf(

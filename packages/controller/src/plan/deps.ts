@@ -21,6 +21,8 @@ export function openPlanDeps(services: Services): PlanDeps & { close(): Promise<
   return {
     services,
     evaluatorOf(bundle) {
+      // An open evaluator can outlive its blob. Asking for the blob also protects it from being collected.
+      if (!services.blobs.has(bundle)) throw noBundle(bundle);
       const known =
         open.get(bundle) ??
         openEvaluator(contentOf(services, bundle), { root: join(services.data, 'bundles'), evaluations });
@@ -41,7 +43,11 @@ export function openPlanDeps(services: Services): PlanDeps & { close(): Promise<
 function contentOf({ blobs }: Services, bundle: Sha256): Uint8Array {
   const content = blobs.get(bundle);
   if (content !== undefined) return content;
-  throw new ControllerError(
+  throw noBundle(bundle);
+}
+
+function noBundle(bundle: Sha256): ControllerError {
+  return new ControllerError(
     'no_bundle',
     `the controller does not have the bundle ${bundle.slice(0, 12)} of this site`,
     {

@@ -176,7 +176,8 @@ describe('working out the redis example', () => {
   test('what an apply brings about on a host asks the site nothing anew', async () => {
     answers = Object.fromEntries(HOSTS.map((host) => [host, primaryAt('10.0.0.2')]));
     await prepare(planning, { bundle, limit: null });
-    const asked = () => services.database.get<{ count: number }>('SELECT count(*) AS count FROM evaluation')?.count;
+    const asked = () =>
+      services.database.get<{ count: number }>('SELECT count(*) AS count FROM evaluation_cache')?.count;
     const before = asked();
     const brought = { services: { running: ['redis-server.service'], failed: [] }, packages: { count: 312 } };
     putFacts(services.database, 'db-1' as HostName, 'e'.repeat(64) as Sha256, { ...facts('db-1'), ...brought });

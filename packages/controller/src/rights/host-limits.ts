@@ -197,6 +197,8 @@ export const HOST_LIMITS: { readonly [V in Verb]?: HostLimit<V> } = {
   'drift.check': whole,
 
   'data.status': free,
+  'data.retain': whole,
+  'data.prune': whole,
   'blobs.missing': free,
   'artifacts.begin': free,
   'artifacts.list': telling(({ artifacts, ...all }, { reach }) => ({

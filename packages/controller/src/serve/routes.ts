@@ -195,8 +195,7 @@ const getBlob: Answering = async (parts, request, response, [name]) => {
     response.writeHead(416, { 'content-range': `bytes */${size}` }).end();
     return;
   }
-  const small = parts.blobs.small(hash);
-  const send = () => sendRest(response, small ?? parts.blobs.pathOf(hash), start, size);
+  const send = () => sendRest(response, parts.blobs.row(hash) ?? parts.blobs.pathOf(hash), start, size);
   if (size < LARGE) await send();
   else await inTurn(parts, request, response, send);
 };

@@ -41,7 +41,7 @@ import { type AgentFiles, publish } from '../enroll/agent-files.ts';
 import { builtOrImported } from '../enroll/imported-agent.ts';
 import { ServiceCertificates } from '../enroll/service-certificate.ts';
 import { AgentHub } from '../hub/hub.ts';
-import { StoreMonitor } from '../maintenance/store-monitor.ts';
+import { Maintenance } from '../maintenance/maintenance.ts';
 import { watchCertificates } from '../notify/certificates.ts';
 import { watchFailures } from '../notify/failed-runs.ts';
 import { notifyBy } from '../notify/notify.ts';
@@ -57,10 +57,8 @@ import { createRuns } from '../run/service.ts';
 import { Secrets } from '../secrets/secrets.ts';
 import { Shells } from '../shells/shells.ts';
 import { Plans } from '../sites/plans.ts';
-import { dropOldChanges } from '../store/fact-history.ts';
 import { lockData } from '../store/lock.ts';
 import { openStore } from '../store/open-store.ts';
-import { dropOutput } from '../store/output.ts';
 import { AgentUpgrades } from '../upgrade/upgrades.ts';
 import { acceptTabs } from '../web/tabs.ts';
 import { defaultAddress } from './advertise.ts';
@@ -70,9 +68,6 @@ import { listenLocal, listenSecure, portOf } from './listen.ts';
 import { openSignIn, type SignInOptions } from './open-provider.ts';
 import { answerRequests } from './routes.ts';
 import { keepCertificateFresh, secureContextOf } from './server-certificate.ts';
-
-/** What commands wrote is kept this long. */
-const KEEP_OUTPUT_MS = 90 * 86_400_000;
 
 export interface ControllerOptions {
   /** The data folder; made where it is missing. */
@@ -134,8 +129,6 @@ async function start(
   rmSync(join(data, SNAPSHOT), { recursive: true, force: true });
   const database = openStore(data);
   opened.defer(() => database.close());
-  dropOutput(database, Date.now() - KEEP_OUTPUT_MS);
-  dropOldChanges(database);
   const audit = new Audit(database);
   const hostCa = await HostCa.open(join(data, 'ca'), options.lifetimes);
   const advertise = options.advertise ?? defaultAddress();
@@ -207,6 +200,8 @@ async function start(
   const plans = new Plans(database, hub);
   const shells = new Shells(parts);
   opened.defer(() => shells.close());
+  const maintenance = new Maintenance(parts);
+  opened.defer(() => maintenance.close());
   const runVerbs = {
     ...runs.handlers,
     ...siteHandlers(parts, plans, runs.handlers['runs.start']),
@@ -220,7 +215,7 @@ async function start(
     ...liveHandlers(parts),
     ...enrollHandlers(parts),
     ...controllerHandlers(parts),
-    ...dataHandlers(parts, new StoreMonitor(join(data, 'store.db'))),
+    ...dataHandlers(parts, maintenance),
     ...secretHandlers(parts),
     ...authorityHandlers(parts),
     ...tokenHandlers(parts),

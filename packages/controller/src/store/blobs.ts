@@ -1,18 +1,76 @@
 import type { HostName, Sha256 } from '@rolecall/protocol';
 import type { Database } from './database.ts';
+import { type Delta, decodeDelta, encodeDelta } from './deltas.ts';
 
-/** Content that is small enough to be a row. */
-export const smallBlob = (database: Database, hash: Sha256): Uint8Array | undefined =>
-  database.get<{ readonly content: Uint8Array }>('SELECT content FROM small_blob WHERE hash = ?', hash)?.content;
+// Earlier releases stored small catalogs uncompressed in `small_blob`. Those rows are read until they are collected.
 
-export const hasSmallBlob = (database: Database, hash: Sha256): boolean =>
-  database.get('SELECT 1 FROM small_blob WHERE hash = ?', hash) !== undefined;
+/** Returns the content of a blob that is stored as a row, not as a file. */
+export function blobRow(database: Database, hash: Sha256): Uint8Array | undefined {
+  const delta = database.get<Delta>('SELECT base, checksum, content FROM delta_blob WHERE hash = ?', hash);
+  if (delta !== undefined) return decodeDelta(database, delta);
+  return database.get<{ content: Uint8Array }>('SELECT content FROM small_blob WHERE hash = ?', hash)?.content;
+}
 
-export const putSmallBlob = (database: Database, hash: Sha256, content: Uint8Array): number =>
-  database.run('INSERT INTO small_blob (hash, content) VALUES (?, ?) ON CONFLICT DO NOTHING', hash, content);
+/** Returns the uncompressed size in bytes, or undefined if the blob is not stored as a row. */
+export const blobRowSize = (database: Database, hash: Sha256): number | undefined =>
+  database.get<{ size: number }>(
+    'SELECT size FROM delta_blob WHERE hash = ?1 UNION ALL SELECT length(content) FROM small_blob WHERE hash = ?1',
+    hash,
+  )?.size;
 
-export const dropSmallBlob = (database: Database, hash: Sha256): number =>
+/** Blobs of one `family` are expected to be similar. */
+export function putBlobRow(database: Database, hash: Sha256, family: string, plain: Uint8Array): void {
+  if (blobRowSize(database, hash) !== undefined) return;
+  const { base, checksum, content } = encodeDelta(database, family, plain);
+  database.run(
+    'INSERT INTO delta_blob (hash, size, base, checksum, content) VALUES (?, ?, ?, ?, ?)',
+    ...[hash, plain.length, base, checksum, content],
+  );
+}
+
+/** Deletes everything that the store has about a blob. */
+export function dropBlobRow(database: Database, hash: Sha256): void {
+  database.run('DELETE FROM delta_blob WHERE hash = ?', hash);
   database.run('DELETE FROM small_blob WHERE hash = ?', hash);
+  database.run('DELETE FROM catalog_artifact WHERE catalog = ?', hash);
+  unmarkBlob(database, hash);
+}
+
+/** Returns up to `limit` hashes after `after`, in order: those of blob rows, and those marked as unused. */
+export const blobHashesAfter = (database: Database, after: string, limit: number): readonly Sha256[] =>
+  database
+    .all<{ hash: Sha256 }>(
+      `SELECT hash FROM delta_blob WHERE hash > ?1 UNION SELECT hash FROM small_blob WHERE hash > ?1
+       UNION SELECT hash FROM unused_blob WHERE hash > ?1 ORDER BY hash LIMIT ?2`,
+      ...[after, limit],
+    )
+    .map(({ hash }) => hash);
+
+/** Returns the applied catalogs, artifacts and packs that have no row, and so must have a file. */
+export const requiredFiles = (database: Database): readonly Sha256[] =>
+  database
+    .all<{ hash: Sha256 }>(
+      `SELECT hash FROM (SELECT catalog AS hash FROM applied UNION SELECT sha256 FROM artifact UNION SELECT hash FROM pack)
+       WHERE hash NOT IN (SELECT hash FROM delta_blob) AND hash NOT IN (SELECT hash FROM small_blob)`,
+    )
+    .map(({ hash }) => hash);
+
+/** Returns when the collector first found the blob unreferenced, unless it has been used since. */
+export const unusedSince = (database: Database, hash: Sha256): number | undefined =>
+  database.get<{ since: number }>('SELECT since FROM unused_blob WHERE hash = ?', hash)?.since;
+
+export const markBlobUnused = (database: Database, hash: Sha256, now: number): number =>
+  database.run('INSERT INTO unused_blob (hash, since) VALUES (?, ?) ON CONFLICT DO NOTHING', hash, now);
+
+export const unmarkBlob = (database: Database, hash: Sha256): number =>
+  database.run('DELETE FROM unused_blob WHERE hash = ?', hash);
+
+/** Whether some host may fetch the blob, or a stored catalog names it. */
+export const isGrantedOrNamed = (database: Database, hash: Sha256): boolean =>
+  database.get(
+    'SELECT 1 FROM blob_grant WHERE hash = ?1 UNION ALL SELECT 1 FROM catalog_artifact WHERE sha256 = ?1',
+    hash,
+  ) !== undefined;
 
 /** Lets a host, and no other, fetch these. */
 export function grantBlobs(database: Database, host: HostName, hashes: readonly Sha256[]): void {
@@ -23,6 +81,14 @@ export function grantBlobs(database: Database, host: HostName, hashes: readonly 
 export const isBlobGranted = (database: Database, host: HostName, hash: Sha256): boolean =>
   database.get('SELECT 1 FROM blob_grant WHERE host = ? AND hash = ?', host, hash) !== undefined;
 
-/** A host may need a pack for as long as anything is on it that was made with it. */
-export const dropGrants = (database: Database, before: number): number =>
-  database.run('DELETE FROM blob_grant WHERE at < ? AND hash NOT IN (SELECT hash FROM pack)', before);
+/**
+ * Deletes up to `limit` grants from before a time, and returns how many. A host keeps its access to packs and to applied
+ * catalogs.
+ */
+export const dropGrants = (database: Database, before: number, limit: number): number =>
+  database.run(
+    `DELETE FROM blob_grant WHERE (host, hash) IN (SELECT host, hash FROM blob_grant AS old
+       WHERE at < ? AND hash NOT IN (SELECT hash FROM pack)
+         AND NOT EXISTS (SELECT 1 FROM applied WHERE catalog = old.hash) LIMIT ?)`,
+    ...[before, limit],
+  );

@@ -2,13 +2,15 @@ import { forgetApplied, forgetInstance, noteApplied, noteUnproven } from './appl
 import { askApproval, settleApproval } from './approvals.ts';
 import { addArtifact, noteNamed, noteUpload, removeArtifact, removeUpload, renounceVersion } from './artifacts.ts';
 import { recordDeed } from './audit.ts';
-import { dropGrants, dropSmallBlob, grantBlobs, putSmallBlob } from './blobs.ts';
+import { dropBlobRow, dropGrants, grantBlobs, markBlobUnused, putBlobRow, unmarkBlob } from './blobs.ts';
 import { addCertificate, noteCertificateUse } from './certificates.ts';
 import { noteMade } from './changes.ts';
 import { addCommand, endCommand } from './commands.ts';
 import type { Database } from './database.ts';
+import { dropUnusedBases } from './deltas.ts';
 import { putDetails } from './details.ts';
 import { noteDrill } from './drills.ts';
+import { dropEvaluations } from './evaluations.ts';
 import { putFacts } from './facts.ts';
 import { noteLost } from './host-links.ts';
 import { setSiteHosts } from './host-roles.ts';
@@ -24,7 +26,9 @@ import { setImportedAgent, setPackages } from './offline.ts';
 import { addOperator, noteOperator, revokeOperator } from './operators.ts';
 import { putPackages } from './packages.ts';
 import { addPack, judgePack, notePackList } from './packs.ts';
+import { dropCommands, dropDrills, dropEnrollTokens, dropRun, dropStream, releasePages } from './pruning.ts';
 import { clusterFormed, forgetCluster, foundCluster } from './records.ts';
+import { raiseRollbackLimit, setRetention } from './retention.ts';
 import { appendEvents, copyEvents, createRun } from './runs.ts';
 import { addVersion, dropValues, makeWriteOnly } from './secrets.ts';
 import { addSession, dropSession, dropSessionsBefore, noteSession } from './sessions.ts';
@@ -37,7 +41,9 @@ const WRITES = {
   ...{ noteApplied, noteUnproven, forgetApplied, forgetInstance, noteOwner, setSiteHosts, noteMode },
   ...{ askApproval, settleApproval },
   ...{ addArtifact, noteNamed, noteUpload, removeArtifact, removeUpload, renounceVersion },
-  ...{ dropGrants, dropSmallBlob, grantBlobs, putSmallBlob },
+  ...{ dropBlobRow, dropGrants, grantBlobs, markBlobUnused, putBlobRow, unmarkBlob, dropUnusedBases },
+  ...{ dropCommands, dropDrills, dropEnrollTokens, dropEvaluations, dropRun, dropStream, releasePages },
+  ...{ raiseRollbackLimit, setRetention },
   ...{ addCertificate, noteCertificateUse, addToken, noteAnswer, revokeToken, spendToken },
   ...{ enrolHost, noteAddress, noteLink, noteLost, noteSeen, revokeHost, setLabels, setMark },
   ...{ putDetails, putFacts, putPackages },

@@ -7,6 +7,8 @@ export type Value = SQLInputValue;
 
 /** How long a statement waits for another process's short lock (a backup, an inspecting shell). */
 const BUSY_MS = 5_000;
+/** The write-ahead log grows during a long read or a large transaction, and is cut back to this size afterwards. */
+const MAX_IDLE_WAL_BYTES = 64 * 1024 ** 2;
 /** More distinct statements than the whole controller has. */
 const MAX_STATEMENTS = 1_000;
 
@@ -24,8 +26,12 @@ export class Database {
   /** Opens or creates the file and brings its tables up to date. */
   constructor(file: string) {
     this.#sqlite = new DatabaseSync(file);
+    this.#sqlite.exec(`PRAGMA busy_timeout = ${BUSY_MS}`);
+    // Lets pruning shrink the file. It can only be chosen before the first page is written.
+    if (this.get<{ page_count: number }>('PRAGMA page_count')?.page_count === 0)
+      this.#sqlite.exec('PRAGMA auto_vacuum = INCREMENTAL');
     this.#sqlite.exec(`
-      PRAGMA busy_timeout = ${BUSY_MS};
+      PRAGMA journal_size_limit = ${MAX_IDLE_WAL_BYTES};
       PRAGMA journal_mode = WAL;
       PRAGMA synchronous = FULL;
       PRAGMA foreign_keys = ON;

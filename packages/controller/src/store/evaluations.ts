@@ -1,14 +1,15 @@
 import type { Json } from '@rolecall/protocol';
 import type { Evaluations } from '../site/evaluator/evaluator.ts';
 import type { Database } from './database.ts';
+import { type Delta, decodeDelta, encodeDelta } from './deltas.ts';
 import { RecentAnswers } from './recent-answers.ts';
 
-/** Answers of bundles that nobody used for this long are dropped. */
-const KEEP_MS = 30 * 86_400_000;
+const MAX_CACHE_BYTES = 256 * 1024 ** 2;
+/** The approximate size of a row without its content, indexes included. */
+const ROW_BYTES = 320;
 
-/** What sites answered before, by the hash of bundle, call and input. */
-export function openEvaluations(database: Database): Evaluations {
-  database.run('DELETE FROM evaluation WHERE at < ?', Date.now() - KEEP_MS);
+/** Caches what sites returned, by the hash of bundle, call and input. When the cache is full, the oldest entries go. */
+export function openEvaluations(database: Database, maxBytes = MAX_CACHE_BYTES): Evaluations {
   /** On their way to the disk. */
   const fresh = new Map<string, Json>();
   const recent = new RecentAnswers();
@@ -16,21 +17,47 @@ export function openEvaluations(database: Database): Evaluations {
     find(key) {
       const found = fresh.has(key) ? fresh.get(key) : recent.find(key);
       if (found !== undefined) return found;
-      const row = database.get<{ answer: string }>('SELECT answer FROM evaluation WHERE key = ?', key);
-      if (row === undefined) return undefined;
-      const answer = JSON.parse(row.answer) as Json;
-      recent.keep(key, answer, row.answer.length);
+      const text = readCached(database, key);
+      if (text === undefined) return undefined;
+      const answer = JSON.parse(text) as Json;
+      recent.keep(key, answer, text.length);
       return answer;
     },
-    keep(key, bundle, answer) {
-      const sql = 'INSERT INTO evaluation (key, bundle, at, answer) VALUES (?, ?, ?, ?) ON CONFLICT DO NOTHING';
+    keep(key, family, answer) {
       const text = JSON.stringify(answer);
       fresh.set(key, answer);
       recent.keep(key, answer, text.length);
-      const store = () => database.run(sql, key, bundle, Date.now(), text);
       // One that is lost is asked for again.
       const forget = () => fresh.delete(key);
-      database.together(store).then(forget, forget);
+      database.together(() => writeCached(database, { key, family, text }, maxBytes)).then(forget, forget);
     },
   };
 }
+
+function readCached(database: Database, key: string): string | undefined {
+  const row = database.get<Delta>('SELECT base, checksum, content FROM evaluation_cache WHERE key = ?', key);
+  return row && Buffer.from(decodeDelta(database, row)).toString('utf8');
+}
+
+function writeCached(
+  database: Database,
+  { key, family, text }: { readonly key: string; readonly family: string; readonly text: string },
+  maxBytes: number,
+): void {
+  const { base, checksum, content, bytes } = encodeDelta(database, `evaluation ${family}`, Buffer.from(text));
+  const last = database.get<{ last: number | null }>('SELECT max(position) AS last FROM evaluation_cache')?.last ?? 0;
+  const position = last + bytes + ROW_BYTES;
+  database.run(
+    'INSERT OR REPLACE INTO evaluation_cache (position, key, at, base, checksum, content) VALUES (?, ?, ?, ?, ?, ?)',
+    ...[position, key, Date.now(), base, checksum, content],
+  );
+  database.run('DELETE FROM evaluation_cache WHERE position < ?', position - maxBytes);
+}
+
+/** Deletes up to `limit` entries from before a time, and as many from the cache of earlier releases. Returns how many. */
+export const dropEvaluations = (database: Database, before: number, limit: number): number =>
+  database.run(
+    `DELETE FROM evaluation_cache WHERE at < ?
+       AND position IN (SELECT position FROM evaluation_cache ORDER BY position LIMIT ?)`,
+    ...[before, limit],
+  ) + database.run('DELETE FROM evaluation WHERE key IN (SELECT key FROM evaluation LIMIT ?)', limit);

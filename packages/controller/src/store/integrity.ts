@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { statSync } from 'node:fs';
 import { DatabaseSync } from 'node:sqlite';
+import { crc32 } from 'node:zlib';
 
 /** SQLite's result codes for a file that cannot be read as a database: IOERR, CORRUPT and NOTADB. */
 const DAMAGE_CODES: ReadonlySet<number> = new Set([10, 11, 26]);
@@ -20,7 +21,9 @@ const JSON_COLUMNS: ReadonlySet<string> = new Set([
 /** Returns an SQL condition that holds for a corrupt value, or undefined if the column cannot be checked. */
 function corruptIf(table: string, column: string): string | undefined {
   if (JSON_COLUMNS.has(`${table}.${column}`)) return `NOT json_valid("${column}")`;
-  return table === 'small_blob' && column === 'content' ? 'sha256(content) <> hash' : undefined;
+  if (column !== 'content') return undefined;
+  if (['delta_base', 'delta_blob', 'evaluation_cache'].includes(table)) return 'crc32(content) <> checksum';
+  return table === 'small_blob' ? 'sha256(content) <> hash' : undefined;
 }
 
 /**
@@ -68,6 +71,7 @@ function inspect(sqlite: DatabaseSync): string | undefined {
   const result = String(sqlite.prepare('PRAGMA integrity_check(1)').get()?.integrity_check);
   if (result !== 'ok') return result.replace(/^\*\*\*.*\n/, '').slice(0, MAX_DETAIL);
   sqlite.function('sha256', (bytes) => sha256(bytes as Uint8Array));
+  sqlite.function('crc32', (bytes) => crc32(bytes as Uint8Array));
   for (const { table, column } of columns) {
     const condition = corruptIf(table, column);
     if (condition !== undefined && sqlite.prepare(`SELECT 1 FROM ${table} WHERE ${condition}`).get() !== undefined)

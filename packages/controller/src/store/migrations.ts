@@ -24,6 +24,7 @@ import { operatorSchema } from './schema/operators.ts';
 import { outputSizeSchema } from './schema/output-size.ts';
 import { packagesSchema } from './schema/packages.ts';
 import { packSchema } from './schema/packs.ts';
+import { deltaSchema, retentionSchema } from './schema/retention.ts';
 import { runOrderSchema } from './schema/run-order.ts';
 import { runsSchema } from './schema/runs.ts';
 import { secretsSchema } from './schema/secrets.ts';
@@ -79,4 +80,6 @@ export const migrations: readonly Migration[] = [
   grantSchema,
   unprovenSchema,
   lockScopeSchema,
+  retentionSchema,
+  deltaSchema,
 ];

@@ -118,12 +118,3 @@ export function outputAfter(
     return { at: chunk.at, offset: chunk.offset + known, bytes: chunk.bytes.subarray(known) };
   });
 }
-
-/** Drops what came before a time and was not added to since. */
-export function dropOutput(database: Database, before: number): void {
-  database.transaction(() => {
-    const old = '(SELECT stream FROM output_chunk GROUP BY stream HAVING max(at) < ?)';
-    database.run(`DELETE FROM output_chunk WHERE stream IN ${old}`, before);
-    database.run('DELETE FROM output_stream WHERE key NOT IN (SELECT stream FROM output_chunk)');
-  });
-}

@@ -1,7 +1,15 @@
 import { z } from 'zod';
 import { answers } from './route.ts';
 
-/** Methods about the controller's data folder. Times are milliseconds since 1970. */
+const DAY_MS = 86_400_000;
+/** How long history is kept, in milliseconds. Null keeps it for ever. */
+const KeepMs = z
+  .int()
+  .min(DAY_MS)
+  .max(36_500 * DAY_MS)
+  .nullable();
+
+/** Methods about the controller's data folder. Times are milliseconds since 1970, and sizes are bytes. */
 export const dataRoutes = {
   'data.status': answers(
     'view',
@@ -10,6 +18,23 @@ export const dataRoutes = {
       folder: z.string(),
       /** The last integrity check of the store. `damage` is null if it passed. */
       check: z.strictObject({ at: z.number(), damage: z.string().nullable() }),
+      /** The last pruning pass since the controller started. */
+      lastPass: z.strictObject({ at: z.number(), error: z.string().nullable() }).nullable(),
+      /** Null if the store is damaged. */
+      store: z
+        .strictObject({
+          bytes: z.int(),
+          freeBytes: z.int(),
+          keepMs: KeepMs,
+          /** False for an upgraded store until an admin sets a retention. */
+          hasRetention: z.boolean(),
+          /** How many applied catalogs, artifacts and packs the store lists although their content is gone. */
+          missingBlobs: z.int(),
+        })
+        .nullable(),
     }),
   ),
+  'data.retain': answers('admin', z.strictObject({ keepMs: KeepMs }), z.strictObject({})),
+  /** Runs a pruning pass now, and returns how many runs and blobs it deleted. */
+  'data.prune': answers('admin', z.strictObject({}), z.strictObject({ runs: z.int(), blobs: z.int() })),
 } as const;

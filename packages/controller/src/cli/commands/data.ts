@@ -6,7 +6,7 @@ import type { Define } from '../define.ts';
 
 type WithData<Options> = Options & { readonly data?: string };
 
-/** `controller data backup FILE`, `check FILE`, `restore FILE`: the controller itself, not what clusters hold. */
+/** `controller data …`: backups and retention of the controller itself, not of what clusters hold. */
 export const define: Define = (command, context) => {
   command
     .command('backup <file>')
@@ -32,6 +32,29 @@ export const define: Define = (command, context) => {
       const { restoreData } = await import('../data/restore.ts');
       await restoreData(within(context, options.data), file, options);
     });
+  defineRetention(command, context);
+};
+
+const defineRetention: Define = (command, context) => {
+  const load = () => import('../data/retention.ts');
+  command
+    .command('status')
+    .description("show the size, the integrity and the retention of the controller's store")
+    .option('--json', 'print one JSON document')
+    .action(async (options: { readonly json?: boolean }) => (await load()).showStatus(context, options));
+  command
+    .command('retention <duration>')
+    .description('set how long runs and commands are kept, for example 90d, or forever')
+    .action(async (duration: string) => (await load()).setRetention(context, duration));
+  command
+    .command('prune')
+    .description('delete expired history and unused blobs now, as the controller does every six hours')
+    .action(async () => (await load()).pruneNow(context));
+  command
+    .command('compact')
+    .description("shrink the store's file; the controller must be stopped")
+    .option('--data <folder>', "the controller's data folder on this machine")
+    .action(async (options: WithData<object>) => (await load()).compactStore(within(context, options.data)));
 };
 
 const withKeys = (command: Command): Command =>

@@ -5,7 +5,7 @@ import { RefusedError } from '../client/client.ts';
 import type { Context } from '../context.ts';
 import type { Define } from '../define.ts';
 import { examine, type Finding } from '../doctor.ts';
-import { completedBackups, fetchDataStatus, findStoreDamage } from '../doctor-data.ts';
+import { completedBackups, fetchDataStatus, findDataProblems, findStoreDamage } from '../doctor-data.ts';
 import { EXIT } from '../exit.ts';
 import { openClient } from '../open.ts';
 import { printable } from '../views/printable.ts';
@@ -34,7 +34,7 @@ export const define: Define = (command, context) => {
     const findings = examine({ now: Date.now(), hosts, runs, locks, drift, backedUp, guards: guards ?? [] });
     if (guards === undefined)
       context.stderr.write('Start guards were not checked: this token may not use query.live.\n');
-    report(context, findings, options);
+    report(context, [...findings, ...findDataProblems(data)], options);
   });
 };
 

@@ -18,6 +18,7 @@ type Request = Input<'runs.start'>;
 export async function planFor(database: Database, request: Request): Promise<RunState> {
   const { plan, bundle, expects } = request;
   const state = plan === null ? undefined : await readState(database, plan);
+  if (plan !== null && findRun(database, plan) === undefined) throw unknownPlan(plan);
   if (plan === null || state?.created?.mode !== 'plan') {
     throw new ControllerError('no_plan', 'an apply carries out a plan, and names it', {
       hint: 'start a run of mode plan first',
@@ -35,6 +36,11 @@ export async function planFor(database: Database, request: Request): Promise<Run
   }
   return state;
 }
+
+const unknownPlan = (plan: RunId): ControllerError =>
+  new ControllerError('no_plan', `Plan ${plan} is not in this controller's history. It may have been pruned.`, {
+    hint: 'plan again',
+  });
 
 /** Begins the row of a plan. */
 export function createPlan(
@@ -102,6 +108,7 @@ export function createApply(
   const plan = planned.created;
   if (plan === null) throw new ControllerError('no_plan', 'an apply carries out a plan, and names it');
   // Nothing else runs between these looks and the commit.
+  if (findRun(database, plan.run) === undefined) throw unknownPlan(plan.run);
   const lease = nextLease(database, plan.site, run);
   refuseBusyHosts(database, planned);
   refuseOthers({ database, blobs }, { name: plan.site, uses: [] }, planned.instances.values());

@@ -42,6 +42,7 @@ export async function bundleSite(site: string, given: GivenParameters | null = {
   const made: Kept = { hash: hashOf(built.archive), hints: built.hints };
   writeWhole(placeOf(made.hash), built.archive);
   cache.keep([...built.inputs, ...packagesOf(built.inputs), ...modulesFolders(dirname(path))], started, made);
+  (await import('../sweep-cache.ts')).sweepCache(cacheFolder());
   return bundled(made);
 }
 

@@ -26,7 +26,8 @@ import { unpack } from './unpack.ts';
 /** Answers that were given before, by the hash of bundle, call and input. */
 export interface Evaluations {
   find(key: Sha256): Json | undefined;
-  keep(key: Sha256, bundle: Sha256, answer: Json): void;
+  /** Answers of one `family` are expected to be similar. */
+  keep(key: Sha256, family: string, answer: Json): void;
 }
 
 type CallName = EvaluatorCall['call'];
@@ -99,7 +100,7 @@ class TwoProcesses implements Evaluator {
   #evaluate(call: EvaluatorCall, divided: Divided, key: Sha256): Promise<Json> {
     const running = this.#inTurn(() => this.#askBoth(call, divided))
       .then((answer) => {
-        this.#known.keep(key, this.bundle, answer);
+        this.#known.keep(key, 'use' in call ? `${call.call} ${call.use}` : call.call, answer);
         return this.#noteRoles(call.call, answer);
       })
       .finally(() => this.#underWay.delete(key));

@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, renameSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Sha256 } from '@rolecall/protocol';
 import type { Archive } from '../bundle/archive.ts';
@@ -6,7 +6,14 @@ import type { Archive } from '../bundle/archive.ts';
 /** Lays a bundle's files under `ROOT/SHA`, whole or not at all, and answers that folder. */
 export function unpack(root: string, hash: Sha256, archive: Archive): string {
   const folder = join(root, hash);
-  if (existsSync(folder)) return folder;
+  if (!existsSync(folder)) writeFolder(folder, archive);
+  // Pruning deletes folders that have not been used for a day.
+  const now = new Date(Date.now());
+  utimesSync(folder, now, now);
+  return folder;
+}
+
+function writeFolder(folder: string, archive: Archive): void {
   const beside = `${folder}.${process.pid}.${Math.random().toString(36).slice(2)}`;
   try {
     for (const [name, content] of Object.entries(archive.files)) {
@@ -19,5 +26,4 @@ export function unpack(root: string, hash: Sha256, archive: Archive): string {
     rmSync(beside, { recursive: true, force: true });
     if (!existsSync(folder)) throw cause;
   }
-  return folder;
 }

@@ -7,6 +7,8 @@ export const withoutSyncs = (database: Database): void => database.exec('PRAGMA 
 export const copyAnswers = (from: Database, file: string): void =>
   from.exec(`
     ATTACH '${file}' AS other;
-    INSERT OR IGNORE INTO other.evaluation SELECT * FROM main.evaluation;
+    INSERT OR IGNORE INTO other.delta_base SELECT NULL, hash, family, checksum, content FROM main.delta_base
+      WHERE hash IN (SELECT base FROM main.evaluation_cache);
+    INSERT OR IGNORE INTO other.evaluation_cache SELECT NULL, key, at, base, checksum, content FROM main.evaluation_cache;
     DETACH other;
   `);

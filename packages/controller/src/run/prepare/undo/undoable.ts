@@ -3,6 +3,7 @@ import { jobOf } from '@rolecall/protocol/id-parts';
 import { ControllerError } from '../../../error.ts';
 import { appliesOf, titleOfWish } from '../../../plan/index.ts';
 import type { Database } from '../../../store/database.ts';
+import { rollbackLimitOf } from '../../../store/retention.ts';
 import { eventsOf } from '../../../store/runs.ts';
 import { stateOf } from '../../state/plan-run.ts';
 import type { RunState } from '../../state/state.ts';
@@ -29,6 +30,11 @@ export function undoable(database: Database, run: RunId): { readonly created: Cr
   if (finished === null) {
     throw new ControllerError('not_finished', `run ${run} has not finished yet`, {
       hint: `wait for it, or end it: controller runs cancel ${run}`,
+    });
+  }
+  if (created.term <= rollbackLimitOf(database, created.site)) {
+    throw new ControllerError('not_undoable', `Cannot roll back run ${run}: the history around it has been pruned`, {
+      hint: 'put the earlier values into the site, and apply it',
     });
   }
   return { created, state };

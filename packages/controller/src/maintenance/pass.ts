@@ -1,0 +1,50 @@
+import type { Blobs } from '../blobs/blobs.ts';
+import { nextTurn } from '../in-turns.ts';
+import type { Database } from '../store/database.ts';
+import { stateTables, textsOf } from '../store/references.ts';
+
+export const DAY_MS = 86_400_000;
+/** How many rows one batch reads or deletes. */
+export const BATCH_ROWS = 500;
+
+/** What the steps of one pruning pass share. */
+export interface Pass {
+  /** The data folder. */
+  readonly data: string;
+  readonly database: Database;
+  readonly blobs: Blobs;
+  /** When the pass began, in milliseconds since 1970. */
+  readonly now: number;
+  /** Aborted when the controller stops. */
+  readonly signal: AbortSignal;
+}
+
+/** Lets the controller serve hosts and operators between two batches. Throws if it is stopping. */
+export async function pause({ signal }: Pass): Promise<void> {
+  await nextTurn();
+  signal.throwIfAborted();
+}
+
+/** Repeats a batch until it returns 0. */
+export async function drain(pass: Pass, batch: () => number): Promise<void> {
+  do await pause(pass);
+  while (batch() > 0);
+}
+
+/** Removes from `names` every match of the global `pattern` in a text. */
+export function removeMentioned(names: Set<string>, pattern: RegExp, text: string): void {
+  for (const name of text.match(pattern) ?? []) names.delete(name);
+}
+
+/** Removes from `names` those that the controller's state mentions: applied instances, locks, jobs, packs and so on. */
+export async function removeMentionedInState(
+  pass: Pass,
+  names: Set<string>,
+  pattern: RegExp,
+  ignored: readonly string[] = [],
+): Promise<void> {
+  for (const table of stateTables(pass.database).filter((name) => !ignored.includes(name))) {
+    for (const text of textsOf(pass.database, table)) removeMentioned(names, pattern, text);
+    await pause(pass);
+  }
+}
