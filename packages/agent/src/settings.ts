@@ -1,5 +1,5 @@
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { readSavedText } from '@rolecall/protocol/saved-text';
 import { AgentError, messageOf } from './error.ts';
 import { LAYOUT } from './layout.ts';
 import type { Enrolment } from './state/snapshot.ts';
@@ -43,7 +43,7 @@ export const settingsFiles = (folder: string) => ({
 export function readSettings(folder: string = LAYOUT.settings): Settings {
   const path = settingsFiles(folder).settings;
   try {
-    const written: unknown = JSON.parse(readFileSync(path, 'utf8'));
+    const written: unknown = JSON.parse(readSavedText(path));
     if (typeof written !== 'object' || written === null) throw new Error('it holds no object');
     const text = (name: string): string | undefined => {
       const value: unknown = Reflect.get(written, name);

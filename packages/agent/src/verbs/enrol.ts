@@ -1,6 +1,6 @@
-import { readFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { parseArgs } from 'node:util';
+import { readSavedText } from '@rolecall/protocol/saved-text';
 import { type EnrolResult, enrol } from '../enrol/enrol.ts';
 import { AgentError, messageOf } from '../error.ts';
 import { LAYOUT } from '../layout.ts';
@@ -59,7 +59,7 @@ function tokenFrom(file: string | undefined): string {
 
 function read(path: string): string {
   try {
-    return readFileSync(path, 'utf8');
+    return readSavedText(path);
   } catch (cause) {
     throw new AgentError('usage', `${path} cannot be read: ${messageOf(cause)}`, { cause });
   }

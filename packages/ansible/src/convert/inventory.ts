@@ -1,8 +1,8 @@
 import { execFileSync } from 'node:child_process';
-import { globSync, readFileSync } from 'node:fs';
+import { globSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDict, isList } from '../jinja/values.ts';
-import { readYaml, UnreadableFile, VaultText } from './read-yaml.ts';
+import { readProjectFile, readYaml, UnreadableFile, VaultText } from './read-yaml.ts';
 
 const LIMIT_MS = 300_000;
 
@@ -57,7 +57,7 @@ function encryptedNames(call: AnsibleCall): ReadonlySet<string> {
   for (const name of globSync('**/{group_vars,host_vars}/**/*', { cwd: call.folder, withFileTypes: true })) {
     if (!name.isFile() || !/(\.ya?ml|\/[^.]+)$/.test(join('/', name.name))) continue;
     const path = join(name.parentPath, name.name);
-    const text = readFileSync(path, 'utf8');
+    const text = readProjectFile(path);
     const isWhole = text.startsWith('$ANSIBLE_VAULT');
     add(
       readYaml(isWhole ? ansible('ansible-vault', ['view', path], { ...call, inventory: undefined }) : text, path)

@@ -1,9 +1,9 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { isDict, isList } from '../jinja/values.ts';
 import { type AnsibleCall, ansible } from './inventory.ts';
 import type { Entry } from './read-task.ts';
-import { readYaml, UnreadableFile, type YamlFile } from './read-yaml.ts';
+import { readProjectFile, readYaml, UnreadableFile, type YamlFile } from './read-yaml.ts';
 
 /** A role that a play puts on its hosts. */
 export interface PlayedRole {
@@ -36,7 +36,7 @@ const roleFolders = (project: string, playbook: string): readonly string[] => [
 
 function configured(project: string): readonly string[] {
   const file = join(project, 'ansible.cfg');
-  const line = existsSync(file) ? /^\s*roles_path\s*=\s*(.+)$/m.exec(readFileSync(file, 'utf8'))?.[1] : undefined;
+  const line = existsSync(file) ? /^\s*roles_path\s*=\s*(.+)$/m.exec(readProjectFile(file))?.[1] : undefined;
   return (line ?? '')
     .split(':')
     .filter((one) => one.trim() !== '')
@@ -69,7 +69,7 @@ function hostsOfPlays(playbook: string, call: AnsibleCall): readonly (readonly s
 function varsIn(play: Entry, playbook: string): Readonly<Record<string, unknown>> {
   const files = (isList(play.vars_files) ? play.vars_files : []).flatMap((name) => {
     const path = join(dirname(playbook), String(name));
-    return existsSync(path) ? [readYaml(readFileSync(path, 'utf8'), path).value] : [];
+    return existsSync(path) ? [readYaml(readProjectFile(path), path).value] : [];
   });
   return Object.assign({}, isDict(play.vars) ? play.vars : {}, ...files.filter(isDict));
 }
@@ -94,7 +94,7 @@ export function readPlaybook(playbook: string, call: AnsibleCall): readonly Read
 }
 
 function playsIn(playbook: string, call: AnsibleCall): readonly Omit<ReadPlay, 'hosts'>[] {
-  const file = readYaml(readFileSync(playbook, 'utf8'), playbook);
+  const file = readYaml(readProjectFile(playbook), playbook);
   const name = relative(call.folder, playbook);
   return (isList(file.value) ? file.value : []).filter(isDict).flatMap((play) => {
     const other = play.import_playbook ?? play['ansible.builtin.import_playbook'];

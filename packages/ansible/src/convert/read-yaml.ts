@@ -1,3 +1,4 @@
+import { readSavedText } from '@rolecall/protocol/saved-text';
 import { isAlias, isMap, isScalar, isSeq, LineCounter, type Node, parseDocument, type Scalar } from 'yaml';
 import { Float } from '../jinja/values.ts';
 
@@ -96,4 +97,15 @@ export function readYaml(text: string, file: string): YamlFile {
     lines: isSeq(contents) ? contents.items.map((item) => lineAt(item as Node)) : [],
     lineOf: (value) => places.get(value),
   };
+}
+
+const MAX_FILE_BYTES = 64 * 1024 * 1024;
+
+/** Reads a playbook, a variables file or a configuration file. @throws UnreadableFile */
+export function readProjectFile(path: string): string {
+  try {
+    return readSavedText(path, MAX_FILE_BYTES);
+  } catch (error) {
+    throw new UnreadableFile((error as Error).message);
+  }
 }

@@ -1,7 +1,7 @@
-import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { readdirSync, statSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { isDict } from '../jinja/values.ts';
-import { readYaml, type YamlFile } from './read-yaml.ts';
+import { readProjectFile, readYaml, type YamlFile } from './read-yaml.ts';
 
 /** A role of Ansible's on disk. */
 export interface RoleFolder {
@@ -36,7 +36,7 @@ function filesIn(role: string, part: string, isWanted = isRead): ReadonlyMap<str
   return new Map(
     names.map((name) => {
       const path = posix.join(part, name);
-      const text = readFileSync(join(role, path), 'utf8');
+      const text = readProjectFile(join(role, path));
       return [path, readYaml(text, join(role, path))];
     }),
   );

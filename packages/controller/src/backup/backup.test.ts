@@ -155,7 +155,7 @@ test('an encrypted one is opened by its passphrase or the key of a recipient, an
   const identity = await generateX25519Identity();
   const recipients = [await identityToRecipient(identity)];
   for (const [whom, right, wrong] of [
-    [{ passphrase: 'right' }, { passphrase: 'right' }, { passphrase: 'wrong' }],
+    [{ passphrase: 'right' }, { passphrases: ['other', 'right'] }, { passphrases: ['wrong'] }],
     [{ recipients }, { identities: [identity] }, { identities: [await generateX25519Identity()] }],
   ] as const) {
     const { seal, keys } = await sealingFor(whom);

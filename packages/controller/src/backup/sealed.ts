@@ -13,7 +13,8 @@ export type SealedFor = { readonly passphrase: string } | { readonly recipients:
 
 /** What opens one. */
 export interface Keys {
-  readonly passphrase?: string | undefined;
+  /** Each of these is tried. */
+  readonly passphrases?: readonly string[];
   /** `AGE-SECRET-KEY-1…` */
   readonly identities?: readonly string[];
 }
@@ -33,7 +34,7 @@ export async function sealingFor(whom: SealedFor): Promise<Sealing> {
   const seal: Sealing['seal'] = async (content) => bytesOf(await encrypter.encrypt(ReadableStream.from(content)));
   if ('passphrase' in whom) {
     encrypter.setPassphrase(whom.passphrase);
-    return { seal, keys: whom };
+    return { seal, keys: { passphrases: [whom.passphrase] } };
   }
   for (const recipient of whom.recipients) addTo(encrypter, recipient);
   const isHybrid = whom.recipients.some((recipient) => recipient.startsWith('age1pq1'));
@@ -74,18 +75,18 @@ export async function* opened(name: string, source: AsyncIterable<Uint8Array>, k
 }
 
 async function* decrypted(name: string, source: AsyncIterable<Uint8Array>, keys: Keys): AsyncGenerator<Uint8Array> {
-  const { passphrase, identities = [] } = keys;
-  if (passphrase === undefined && identities.length === 0) {
+  const { passphrases = [], identities = [] } = keys;
+  if (passphrases.length === 0 && identities.length === 0) {
     throw new ControllerError('sealed', `${name} is encrypted`, {
       hint: 'give what opens it: --passphrase-file FILE, or --identity FILE with the key of a recipient',
     });
   }
   const decrypter = new Decrypter();
-  if (passphrase !== undefined) decrypter.addPassphrase(passphrase);
+  for (const passphrase of passphrases) decrypter.addPassphrase(passphrase);
   for (const identity of identities) decrypter.addIdentity(identity);
   const content = await decrypter.decrypt(ReadableStream.from(source)).catch((cause: Error) => {
     if (!cause.message.startsWith('no identity matched')) throw damaged(name, 'its first lines cannot be read');
-    const who = passphrase === undefined ? 'no key in that file opens' : 'that passphrase does not open';
+    const who = passphrases.length === 0 ? 'no key in that file opens' : 'that passphrase does not open';
     throw new ControllerError('wrong_key', `${who} ${name}`, { cause });
   });
   try {

@@ -114,12 +114,12 @@ export class Blobs implements BlobGrants {
    * Stores a stream under the hash that it should have.
    * @throws ControllerError `wrong_hash` or `too_large`; nothing is kept then.
    */
-  async receive(hash: Sha256, content: AsyncIterable<Uint8Array>): Promise<void> {
+  async receive(hash: Sha256, content: AsyncIterable<Uint8Array>, maxBytes = MAX_BLOB_BYTES): Promise<void> {
     const draft = join(this.#folder, `${DRAFT}${randomBytes(8).toString('hex')}`);
     try {
       const file = await open(draft, 'wx', 0o600);
       try {
-        await writeChecked(file, hash, content);
+        await writeChecked(file, hash, content, maxBytes);
       } finally {
         await file.close();
       }
@@ -152,13 +152,18 @@ export class Blobs implements BlobGrants {
   }
 }
 
-async function writeChecked(file: FileHandle, wanted: Sha256, content: AsyncIterable<Uint8Array>): Promise<void> {
+async function writeChecked(
+  file: FileHandle,
+  wanted: Sha256,
+  content: AsyncIterable<Uint8Array>,
+  maxBytes: number,
+): Promise<void> {
   const hash = createHash('sha256');
   let size = 0;
   for await (const piece of content) {
     size += piece.length;
-    if (size > MAX_BLOB_BYTES) {
-      throw new ControllerError('too_large', `a blob has at most ${MAX_BLOB_BYTES} bytes, and this one has more`);
+    if (size > maxBytes) {
+      throw new ControllerError('too_large', `a blob has at most ${maxBytes} bytes, and this one has more`);
     }
     hash.update(piece);
     await file.writeFile(piece);

@@ -1,4 +1,5 @@
-import { readFileSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
+import { readSavedText } from '@rolecall/protocol/saved-text';
 import type { Client } from './client/client.ts';
 import type { Context } from './context.ts';
 import { type MadePlan, readPlan } from './plan-run.ts';
@@ -37,7 +38,7 @@ export async function loadPlan(client: Client, context: Context, path: string): 
 /** An unreadable file is treated as a site, so loading the site reports the error. */
 function textOf(path: string): string {
   try {
-    return readFileSync(path, 'utf8');
+    return readSavedText(path);
   } catch {
     return '';
   }

@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { readSavedText } from '@rolecall/protocol/saved-text';
 import type { GivenParameters } from '@rolecall/roles/evaluator';
 import { type Command, InvalidArgumentError } from 'commander';
 
@@ -26,14 +26,15 @@ function setFrom(text: string, before: GivenParameters = {}): GivenParameters {
 function envFrom(file: string, before: GivenParameters = {}): GivenParameters {
   let text: string;
   try {
-    text = readFileSync(file, 'utf8');
+    text = readSavedText(file);
   } catch (cause) {
     throw new InvalidArgumentError(`it cannot be read: ${cause instanceof Error ? cause.message : cause}`);
   }
   return { ...before, ...parametersIn(text, file) };
 }
 
-const LINE = /^(?:export\s+)?([^\s=]+)\s*=\s*(?:"((?:[^"\\]|\\.)*)"|'([^']*)'|([^"'].*?|))\s*(?:(?<=\s|["'=])#.*)?$/;
+const LINE =
+  /^(?:export\s+)?([^\s=]+)\s*=\s*(?!\s)(?:"((?:[^"\\]|\\.)*)"|'([^']*)'|([^"'](?:.*?\S)??|))\s*(?:(?<=\s|["'=])#.*)?$/;
 
 /** The parameters in a file of lines `NAME=VALUE`. Values may be quoted; `#` begins a comment. */
 export function parametersIn(text: string, file: string): GivenParameters {

@@ -1,5 +1,5 @@
-import { readFileSync } from 'node:fs';
 import { type Grant, Grants } from '@rolecall/protocol';
+import { readSavedText } from '@rolecall/protocol/saved-text';
 import { z } from 'zod';
 import { ControllerError } from '../error.ts';
 import { checkLimit } from './reach.ts';
@@ -35,7 +35,7 @@ export const grantsOfGroups = (known: GroupGrants, groups: readonly string[]): r
 
 function jsonIn(file: string): unknown {
   try {
-    return JSON.parse(readFileSync(file, 'utf8'));
+    return JSON.parse(readSavedText(file));
   } catch (cause) {
     throw wrong(file, (cause as Error).message);
   }

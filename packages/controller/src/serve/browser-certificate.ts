@@ -1,6 +1,6 @@
 import { X509Certificate } from 'node:crypto';
-import { readFileSync } from 'node:fs';
 import { createSecureContext, type SecureContext } from 'node:tls';
+import { readSavedText } from '@rolecall/protocol/saved-text';
 import { ControllerError } from '../error.ts';
 import { followFiles } from './follow-files.ts';
 
@@ -56,7 +56,7 @@ const namesIn = ({ subjectAltName = '' }: X509Certificate): readonly string[] =>
 
 function read(file: string): string {
   try {
-    return readFileSync(file, 'utf8');
+    return readSavedText(file);
   } catch (cause) {
     throw new ControllerError('bad_certificate', `${file} cannot be read: ${(cause as Error).message}`, { cause });
   }

@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { readSavedText } from '@rolecall/protocol/saved-text';
 import type { Logger } from 'pino';
 import { ControllerError } from '../error.ts';
 import { Provider, type ProviderOptions } from '../oidc/provider.ts';
@@ -41,7 +41,7 @@ export function openSignIn(options: SignInOptions | undefined, log: Pick<Logger,
 
 function textOf(file: string | undefined): string | undefined {
   try {
-    return file === undefined ? undefined : readFileSync(file, 'utf8');
+    return file === undefined ? undefined : readSavedText(file);
   } catch (cause) {
     throw new ControllerError('unreadable', `${file} cannot be read: ${(cause as Error).message}`, { cause });
   }

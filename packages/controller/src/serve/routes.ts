@@ -23,6 +23,7 @@ import {
 } from '../http/answer.ts';
 import { grantsFor, mayEverywhere } from '../operators/access.ts';
 import { bearer } from '../operators/operators.ts';
+import { MAX_BUNDLE_BYTES, USE_ARTIFACT } from '../site/bundle/size-limits.ts';
 import { hostOfIdentity } from '../store/hosts.ts';
 import { pageRoutes } from '../web/pages.ts';
 import { sessionRoutes } from '../web/session.ts';
@@ -260,7 +261,11 @@ const putBlob: Answering = async (parts, request, response, [name]) => {
   const operator = parts.operators.identify(request.headers.authorization);
   if (operator === undefined) throw new ControllerError('no_operator', 'blobs are stored by operators');
   grantsFor(operator, 'blobs.missing', 'operate', 'storing a blob');
-  await parts.blobs.receive(hashFrom(name), request as AsyncIterable<Uint8Array>);
+  if (Number(request.headers['content-length']) > MAX_BUNDLE_BYTES) {
+    const message = `The site's bundle is larger than the limit of ${MAX_BUNDLE_BYTES / 1024 ** 2} MiB.`;
+    throw new ControllerError('too_large', message, { hint: USE_ARTIFACT });
+  }
+  await parts.blobs.receive(hashFrom(name), request as AsyncIterable<Uint8Array>, MAX_BUNDLE_BYTES);
   sendJson(response, 200, {});
 };
 

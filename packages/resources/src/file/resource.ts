@@ -7,17 +7,23 @@ import { type FormatName, namesIn } from './formats/names.ts';
 import { blockName, blockText, commentSign, keyName, keyValue, ownedLine } from './parts/schema.ts';
 import { whyNot } from './rules.ts';
 
+const TOO_LARGE = 'longer than the limit of 8,000,000 characters. Use the `artifact` resource for large files';
+
 const params = z
   .strictObject({
     path: absolutePath.describe('The path of the file. This is its key.'),
-    content: z.string().max(8_000_000).optional().describe('The whole content. Leave it out to own only parts.'),
+    content: z
+      .string()
+      .max(8_000_000, TOO_LARGE)
+      .optional()
+      .describe('The whole content. Leave it out to own only parts.'),
     encoding: z
       .enum(['utf8', 'base64'])
       .default('utf8')
       .describe('How `content` is written: as text, or as base64 for binary content.'),
     seed: z
       .string()
-      .max(8_000_000)
+      .max(8_000_000, TOO_LARGE)
       .optional()
       .describe(
         'The text with which the file starts, once: if there is no file, or one that is exactly as its Debian package shipped it. After that, only `keys`, `lines` and `blocks` are owned.',

@@ -1,5 +1,6 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { readSavedText } from '@rolecall/protocol/saved-text';
 import { ControllerError } from '../../error.ts';
 import { dataFolder } from '../../store/data-folder.ts';
 import type { Context } from '../context.ts';
@@ -44,7 +45,7 @@ function local(path: string, tokenFile: string): Address {
 
 function read(path: string): string {
   try {
-    return readFileSync(path, 'utf8');
+    return readSavedText(path);
   } catch (cause) {
     throw new ControllerError('unreadable', `${path} cannot be read`, { hint: (cause as Error).message, cause });
   }

@@ -1,5 +1,6 @@
-import { readFile, writeFile } from 'node:fs/promises';
+import { writeFile } from 'node:fs/promises';
 import type { Measured } from '@rolecall/protocol';
+import { readSavedText } from '@rolecall/protocol/saved-text';
 import { ControllerError } from '../../error.ts';
 import type { Client } from '../client/client.ts';
 import type { Context } from '../context.ts';
@@ -16,6 +17,9 @@ interface Options extends ParameterOptions {
   readonly saveFacts?: string;
   readonly json?: boolean;
 }
+
+/** Enough for the facts of 10,000 hosts. */
+const MAX_FACTS_BYTES = 256 * 1024 * 1024;
 
 /** `controller preflight SITE`: everything that its machines lack, before anything is touched. */
 export const define: Define = (command, context) => {
@@ -35,7 +39,7 @@ async function preflight(
   path: string | undefined,
   options: Options,
 ): Promise<number> {
-  const measured = options.facts === undefined ? null : await readMeasured(options.facts);
+  const measured = options.facts === undefined ? null : readMeasured(options.facts);
   const brought = await bringSite(client, context, path, options);
   if (!brought.ok) {
     printFindings(brought.findings, context);
@@ -56,9 +60,9 @@ async function preflight(
 }
 
 /** The controller looks closer at what it says. @throws ControllerError for a file that cannot be read */
-async function readMeasured(file: string): Promise<Measured> {
+function readMeasured(file: string): Measured {
   try {
-    return JSON.parse(await readFile(file, 'utf8')) as Measured;
+    return JSON.parse(readSavedText(file, MAX_FACTS_BYTES)) as Measured;
   } catch (cause) {
     const why = cause instanceof Error ? cause.message : String(cause);
     throw new ControllerError('bad_facts', `${file} cannot be read: ${why}`, {

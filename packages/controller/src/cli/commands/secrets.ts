@@ -1,4 +1,6 @@
+import { isUtf8 } from 'node:buffer';
 import type { SecretName } from '@rolecall/protocol';
+import { trimSavedValue } from '@rolecall/protocol/saved-text';
 import { ControllerError } from '../../error.ts';
 import { confirm } from '../confirm.ts';
 import type { Define } from '../define.ts';
@@ -11,14 +13,17 @@ import { table } from '../views/table.ts';
 
 /** The store's own limit for one value. */
 const MAX_BYTES = 32 * 1024;
+/** A byte order mark and CRLF. */
+const MAX_TRIMMED_BYTES = 5;
 
 /** `controller secrets set NAME < FILE`, `list`, `show NAME`, `write-only`, `remove NAME`. */
 export const define: Define = (command, context) => {
   command
     .command('set <name>')
-    .description('store a value from standard input, without one newline at its end')
-    .action(async (name: string) => {
-      const value = await valueFromInput();
+    .description('store a value from standard input, without a byte order mark and one final line ending')
+    .option('--raw', 'store the input exactly as it is')
+    .action(async (name: string, { raw = false }: { readonly raw?: boolean }) => {
+      const value = await valueFromInput(raw);
       const { version } = await openClient(context).call('secrets.set', {
         name: name as SecretName,
         value: value.toString('base64'),
@@ -73,7 +78,7 @@ export const define: Define = (command, context) => {
     });
 };
 
-async function valueFromInput(): Promise<Buffer> {
+async function valueFromInput(raw: boolean): Promise<Buffer> {
   if (process.stdin.isTTY === true) {
     throw new ControllerError(
       'usage',
@@ -88,10 +93,14 @@ async function valueFromInput(): Promise<Buffer> {
   for await (const piece of process.stdin) {
     pieces.push(piece);
     size += piece.length;
-    if (size > MAX_BYTES + 1) throw new ControllerError('usage', `a secret holds at most ${MAX_BYTES} bytes`);
+    if (size > MAX_BYTES + MAX_TRIMMED_BYTES)
+      throw new ControllerError('usage', `a secret holds at most ${MAX_BYTES} bytes`);
   }
-  const value = Buffer.concat(pieces);
-  const end = value.at(-1) === 0x0a ? value.length - 1 : value.length;
-  if (end === 0) throw new ControllerError('usage', 'standard input was empty: a secret has at least one byte');
-  return value.subarray(0, end);
+  const input = Buffer.concat(pieces);
+  // The controller refuses other encodings, and says how to convert them.
+  const value = raw || !isUtf8(input) ? input : Buffer.from(trimSavedValue(input.toString('utf8')));
+  if (value.length > MAX_BYTES) throw new ControllerError('usage', `a secret holds at most ${MAX_BYTES} bytes`);
+  if (value.length === 0)
+    throw new ControllerError('usage', 'standard input was empty: a secret has at least one byte');
+  return value;
 }

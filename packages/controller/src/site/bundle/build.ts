@@ -9,6 +9,7 @@ import { archivedLibrary, LIBRARY, type Library, languagesFor, ownLibrary } from
 import { type Found, type LocalFile, localFiles } from './local-files.ts';
 import { octalModes } from './octal-modes.ts';
 import { bundleProvider } from './provider.ts';
+import { limitImports, SiteSize } from './size-limits.ts';
 
 const ENTRY = 'site.mjs';
 /** The module that imports the site; it is in no folder. */
@@ -29,7 +30,7 @@ export type Built =
  */
 export async function buildSite(path: string, from: string, given: GivenParameters | null): Promise<Built> {
   const { build } = await import('esbuild');
-  const found: Found = { files: new Map(), folders: new Set() };
+  const found: Found = { files: new Map(), folders: new Set(), size: new SiteSize() };
   const usual = await ownLibrary();
   try {
     const made = await build({
@@ -53,7 +54,7 @@ export async function buildSite(path: string, from: string, given: GivenParamete
       tsconfigRaw: '{}',
       logLevel: 'silent',
       legalComments: 'none',
-      plugins: [fromOwnInstallation(usual), octalModes, localFiles(found, providerAt)],
+      plugins: [fromOwnInstallation(usual), limitImports(found.size), octalModes, localFiles(found, providerAt)],
     });
     const output = (end: string) => made.outputFiles.find((file) => file.path.endsWith(end))?.text ?? '';
     // Both have the same entry points.

@@ -1,6 +1,7 @@
 import { readdirSync, statSync } from 'node:fs';
 import { dirname, join, posix, relative, resolve } from 'node:path';
 import { inComment } from './in-comment.ts';
+import type { SiteSize } from './size-limits.ts';
 
 /** Functions of `@rolecall/roles` that read files beside the module that calls them. */
 export const READERS = ['fileText', 'template', 'fileNames'] as const;
@@ -27,7 +28,7 @@ export interface FilesRead {
 }
 
 /** Finds the files that a module reads by `fileText('…')` and its likes. A name that is worked out stands for all files of its folder. */
-export function filesRead(module: string, text: string): FilesRead {
+export function filesRead(module: string, text: string, size: SiteSize): FilesRead {
   const readers: { local: string; reader: string }[] = [];
   const without = text.replace(IMPORT, (_, open: string, names: string, close: string) => {
     const others = names.replace(
@@ -46,6 +47,7 @@ export function filesRead(module: string, text: string): FilesRead {
     try {
       const inside =
         isWhole && reader !== 'fileNames' ? oneFile(module, name) : filesBelow(module, name, reader, folders);
+      for (const file of inside) size.add(file.path);
       for (const file of inside) found.set(file.name, file);
     } catch (error) {
       mistakes.push({ at, text: error instanceof Error ? error.message : String(error) });

@@ -1,9 +1,11 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, relative, resolve } from 'node:path';
+import { readAtMost } from '@rolecall/protocol/saved-text';
 import type { BuildFailure, Plugin } from 'esbuild';
 import { type FilesRead, filesRead, READERS } from './files-read.ts';
 import { hashOf } from './hash.ts';
 import { inComment } from './in-comment.ts';
+import type { SiteSize } from './size-limits.ts';
 import { machinesFile, PULL } from './terraform/state.ts';
 
 /** A file that a site or role names by `new URL('literal', import.meta.url)`. */
@@ -22,6 +24,7 @@ export interface Found {
   readonly files: Map<string, LocalFile>;
   /** Folders, each with `/` at its end, where a file that is added belongs to the site. */
   readonly folders: Set<string>;
+  readonly size: SiteSize;
 }
 
 /** `new URL('FILE', import.meta.url)`, with what it is named for, and `fromTerraform('FILE'`. */
@@ -30,6 +33,9 @@ const NAMED =
 
 /** Names under which Terraform keeps states, also former ones, with the passwords and keys that are in them. */
 const STATE = /\.tfstate(\.|$)/;
+
+/** Only the machines of a state go into the bundle, but all of it is parsed. */
+const MAX_STATE_BYTES = 256 * 1024 * 1024;
 
 /** What a module has that names files. */
 const CONCERNED = ['import.meta.url', 'fromTerraform', ...READERS];
@@ -51,13 +57,18 @@ export function localFiles(found: Found, bundle: (path: string) => Promise<Local
     bundle(path).catch((cause: unknown) => {
       throw new Error(`${literal} is no provider: ${firstError(cause)}`);
     });
+  const asFile: Maker = (path, literal) => {
+    // A Terraform state is refused for a more important reason than its size.
+    if (!STATE.test(path)) found.size.add(path);
+    return asItIs(path, literal);
+  };
   return {
     name: 'local-files',
     setup(build) {
       build.onLoad({ filter: /\.[cm]?[jt]sx?$/, namespace: 'file' }, async ({ path }) => {
         const written = readFileSync(path, 'utf8');
         if (!CONCERNED.some((word) => written.includes(word))) return undefined;
-        const read = filesRead(path, written);
+        const read = filesRead(path, written, found.size);
         const { text } = read;
         const errors: Mistake[] = read.mistakes.map(({ at, text: said }) => ({
           text: said,
@@ -67,7 +78,7 @@ export function localFiles(found: Found, bundle: (path: string) => Promise<Local
         let done = 0;
         for (const match of text.matchAll(NAMED)) {
           const [whole, provider, machines, , url, terraform, , file] = match;
-          const make = provider ? asProvider : (machines ?? terraform) ? asMachines : asItIs;
+          const make = provider ? asProvider : (machines ?? terraform) ? asMachines : asFile;
           const literal = file ?? decodeURIComponent(url ?? '');
           const named = await fileNamed(path, text, match.index, literal, make, errors);
           if (named === undefined) continue;
@@ -110,8 +121,9 @@ const asItIs = (path: string, literal: string): LocalFile => {
 };
 
 const asMachines: Maker = (path, literal) => {
+  const state = readAtMost(path, MAX_STATE_BYTES);
   try {
-    return { path, ...machinesFile(readFileSync(path)), inputs: [] };
+    return { path, ...machinesFile(state), inputs: [] };
   } catch (cause) {
     throw new Error(`${literal} ${cause instanceof Error ? cause.message : cause}`);
   }
