@@ -52,7 +52,13 @@ test('the fleet answers where a package changed, and when', async () => {
 test('the fleet answers as it was', async () => {
   expect(await ask('local.place.rack = 12 and not package.jq exists', '--at', quiet)).toBe('HOST\ndb-1\n');
   expect(await ask('local.place.rack = 12', '--count')).toBe('0\n');
-  const { stdout, stderr } = await run('query', 'package.dpkg exists', '--at', '2026-01-01', '--count');
-  expect(stdout).toBe('0\n');
+  const { exitCode, stdout, stderr } = await fleet.cli([
+    'query',
+    'package.dpkg exists',
+    '--at',
+    '2026-01-01',
+    '--count',
+  ]);
+  expect([exitCode, stdout]).toEqual([8, '0\n']);
   expect(stderr).toMatch(/^1 host is unknown: /);
 });

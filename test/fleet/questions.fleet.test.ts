@@ -31,7 +31,7 @@ test('there are more than twenty', () => expect(QUESTIONS.length).toBeGreaterTha
 
 test.each(QUESTIONS)('%s', async (_, command) => {
   const { exitCode, stderr, stdout } = await fleet.cli(wordsOf(command));
-  const isUnknown = stderr.includes('a fact in the query is missing');
+  const isUnknown = /^\d+ hosts? (is|are) unknown: |^Values of .* are unknown/m.test(stderr);
   expect([exitCode, stderr]).toEqual([isUnknown ? 8 : 0, expect.not.stringContaining('error')]);
   expect(stdout + stderr).not.toBe('');
 });

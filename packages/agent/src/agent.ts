@@ -2,7 +2,7 @@ import { createPrivateKey } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Details, Facts, FromAgent, JsonObject, PackageList, Sha256, ToAgent } from '@rolecall/protocol';
-import { MAX_PACK_BYTES } from '@rolecall/protocol/limits';
+import { MAX_PACK_BYTES, REVISION_OF_DISK_IDS } from '@rolecall/protocol/limits';
 import type { AnyProvider } from '@rolecall/resources';
 import type { Binding } from './catalog/bind.ts';
 import { certifyFor } from './catalog/certify.ts';
@@ -10,9 +10,11 @@ import { fetchBlob } from './catalog/client.ts';
 import { KnownSecrets } from './catalog/known-secrets.ts';
 import { CatalogStore } from './catalog/store.ts';
 import { takeRenewed } from './enrol/renewed.ts';
+import { withoutDiskIds } from './facts/disks.ts';
 import { hashOf } from './facts/hash.ts';
 import type { Commands, HostFor, OwedLedger } from './host/contract.ts';
 import { Journal, type JournalOptions } from './journal/journal.ts';
+import { ControllerAddresses } from './link/addresses.ts';
 import { Link } from './link/link.ts';
 import { Renewal } from './link/renewal.ts';
 import { Sheet } from './link/sheet.ts';
@@ -48,7 +50,10 @@ export interface AgentOptions {
   /** What is installed, with versions; nothing is said of that where this is left out. */
   readonly listPackages?: () => PackageList;
   /** The same for details. `certificates`: the files of those that are declared for this host. */
-  readonly gatherDetails?: (certificates: () => Promise<readonly string[]>) => Promise<Details>;
+  readonly gatherDetails?: (
+    certificates: () => Promise<readonly string[]>,
+    facts: () => Facts | undefined,
+  ) => Promise<Details>;
   readonly answerAsk: AnswerAsk;
   readonly simulate: WorkParts['simulate'];
   readonly log: Log;
@@ -75,7 +80,7 @@ export function startAgent(options: AgentOptions): Agent {
   const { settings, log } = options;
   const files = settingsFiles(settings.settingsFolder);
   const identity = { certificateFile: files.certificate, keyFile: files.key, caFile: files.ca };
-  const address = { url: settings.controller, serverName: settings.serverName };
+  const address = new ControllerAddresses(settings, log);
   takeRenewed(files);
   const sealingKey = createPrivateKey(readFileSync(files.sealingKey));
   const journal = Journal.open(join(settings.stateFolder, 'journal'), options.journal);
@@ -83,11 +88,16 @@ export function startAgent(options: AgentOptions): Agent {
     log('warning', 'a half-written record was cut off the journal', { bytes: journal.cutBytes });
   beginEnrolment(journal, settings, log);
   const { gatherFacts, hashFacts, random = Math.random } = options;
+  let revision = 0;
+  let lastFacts: Facts | undefined;
   const told = { reply: (message: FromAgent) => link.reply(message), log };
   const facts = new Sheet({
     ...told,
     name: 'the facts',
-    gather: () => gatherFacts(link.localAddress),
+    gather: async () => {
+      lastFacts = await gatherFacts(link.localAddress);
+      return revision < REVISION_OF_DISK_IDS ? withoutDiskIds(lastFacts) : lastFacts;
+    },
     hashOf: hashFacts,
     message: (hash, facts) => ({ type: 'facts', hash, facts }),
     held: null,
@@ -102,7 +112,13 @@ export function startAgent(options: AgentOptions): Agent {
   const details = new Sheet({
     ...told,
     name: 'the details',
-    gather: async () => ({ ...(await options.gatherDetails?.(() => renewals.files())) }) as JsonObject,
+    gather: async () =>
+      ({
+        ...(await options.gatherDetails?.(
+          () => renewals.files(),
+          () => lastFacts,
+        )),
+      }) as JsonObject,
     hashOf,
     message: (hash, details) => ({ type: 'details', hash, details }),
   });
@@ -123,6 +139,7 @@ export function startAgent(options: AgentOptions): Agent {
     onClosed: () => renewal.stop(),
     hooks: {
       welcomed: (welcome) => {
+        revision = welcome.revision;
         noteLinked(settings.runFolder);
         clock.set(welcome.time);
         assignments.obey(welcome.term ?? 0);
@@ -143,7 +160,11 @@ export function startAgent(options: AgentOptions): Agent {
     now: () => clock.now(),
     log,
   });
-  const known = { facts: () => gatherFacts(link.localAddress), link: hostLinkOf(link, settings), presented };
+  const known = {
+    facts: () => gatherFacts(link.localAddress),
+    link: hostLinkOf(link, address, settings.runFolder),
+    presented,
+  };
   const ran = new RanCommands();
   const parts: WorkParts = {
     journal,

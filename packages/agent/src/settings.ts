@@ -8,6 +8,10 @@ import type { Enrolment } from './state/snapshot.ts';
 export interface Settings {
   /** `https://HOST:PORT` */
   readonly controller: string;
+  /** The value of `controller` at enrolment, once the agent has saved the addresses that it learned. */
+  readonly enrolledAddress?: string;
+  /** The addresses that the controller last advertised. */
+  readonly advertised?: readonly string[];
   /** The name in the controller's certificate, where that is not the host of `controller`. */
   readonly serverName?: string;
   /** The name under which the controller knows this host. */
@@ -55,9 +59,13 @@ export function readSettings(folder: string = LAYOUT.settings): Settings {
     const stateFolder = text('stateFolder') ?? LAYOUT.state;
     const runFolder = text('runFolder') ?? '/run/rolecall';
     const hostId = text('hostId');
+    const enrolledAddress = text('enrolledAddress');
+    const advertised: unknown = Reflect.get(written, 'advertised');
     const formerly = enrolmentIn(Reflect.get(written, 'formerly'));
     return {
       ...{ controller, host, stateFolder, runFolder, settingsFolder: folder, ...named },
+      ...(enrolledAddress === undefined ? {} : { enrolledAddress }),
+      ...(Array.isArray(advertised) ? { advertised: advertised.map(String) } : {}),
       ...(hostId === undefined ? {} : { hostId }),
       ...(formerly === undefined ? {} : { formerly }),
     };

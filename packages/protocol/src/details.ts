@@ -57,6 +57,8 @@ export const Details = z.object({
   ).optional(),
   /** What the owners of the host say of it, by the name of the file that says so. */
   local: orUnknown(z.record(z.string(), Json)).optional(),
+  /** The groups of facts that are unknown or incomplete, and why. */
+  gaps: orUnknown(z.array(z.object({ fact: text, reason: text }))).optional(),
 });
 export type Details = z.infer<typeof Details>;
 

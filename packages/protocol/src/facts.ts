@@ -24,7 +24,20 @@ export const Facts = z.strictObject({
   ),
   mem: orUnknown(z.strictObject({ total: bytes, swap: bytes, hugepages: text })),
   disks: orUnknown(
-    z.array(z.strictObject({ name: text, size: bytes, rotational: z.boolean(), model: text })).max(1024),
+    z
+      .array(
+        z.strictObject({
+          name: text,
+          size: bytes,
+          rotational: z.boolean(),
+          model: text,
+          /** `null` if the disk has none. Missing from older agents, like `ids`. */
+          serial: text.nullable().exactOptional(),
+          /** Its paths in /dev/disk/by-id, which do not change between boots. */
+          ids: z.array(text).max(16).exactOptional(),
+        }),
+      )
+      .max(1024),
   ),
   mounts: orUnknown(
     z.array(z.strictObject({ path: text, device: text, type: text, options: text, size: bytes })).max(1024),

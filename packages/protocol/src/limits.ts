@@ -7,7 +7,7 @@ export const MAX_FRAME_BYTES = 256 * 1024;
 export const MAX_JSON_DEPTH = 32;
 
 /** The revision of the messages that this release speaks, and the oldest that it still understands. */
-export const REVISION = { min: 1, max: 8 } as const;
+export const REVISION = { min: 1, max: 9 } as const;
 
 /** From this revision on agents know packs: `packs` is sent to no older one. */
 export const REVISION_OF_PACKS = 2;
@@ -44,6 +44,18 @@ export const REVISION_OF_UPDATES = 7;
 
 /** From this revision on agents know commands into which somebody types. */
 export const REVISION_OF_TERMINALS = 8;
+
+/** From this revision on, `welcome` lists the controller's addresses. */
+export const REVISION_OF_ADDRESSES = 9;
+
+/** From this revision on, controllers accept the serial numbers and stable names of disks. */
+export const REVISION_OF_DISK_IDS = 9;
+
+/** An agent tries each address in turn, for up to ten seconds. */
+export const MAX_ADDRESSES = 8;
+
+/** Begins the reason for an unknown fact whose source agents never read, such as a directory service. */
+export const NOT_COLLECTED = 'not collected: ';
 
 /** The most that is typed in one message, in bytes. */
 export const MAX_TYPED_BYTES = 16 * 1024;

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { Ask } from './ask.ts';
 import { AssignmentId, HostName, InstanceId, Sha256 } from './ids.ts';
-import { MAX_GIVEN_BYTES, MAX_TYPED_BYTES } from './limits.ts';
+import { MAX_ADDRESSES, MAX_GIVEN_BYTES, MAX_TYPED_BYTES } from './limits.ts';
 import { SealedSecret } from './secret.ts';
 import { TerminalSize } from './terminal-size.ts';
 
@@ -25,6 +25,16 @@ export const Welcome = z.strictObject({
   detailsHash: Sha256.nullable().optional(),
   /** No work of this controller has a lower fencing number: it was restored, and what comes from its former self is refused. */
   term: z.int().min(0).optional(),
+  /** The controller's addresses, as `https://HOST:PORT`. Empty if no address was configured. */
+  addresses: z
+    .array(
+      z
+        .string()
+        .max(300)
+        .regex(/^https:\/\/[\w.:[\]-]+$/),
+    )
+    .max(MAX_ADDRESSES)
+    .optional(),
   heartbeatMs: z.int().min(1_000).max(600_000),
   /** After a loss of the link, the first try comes at a random time within this span. */
   spreadMs: z.int().min(0).max(600_000),

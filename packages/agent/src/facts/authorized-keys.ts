@@ -1,8 +1,10 @@
 import { createHash } from 'node:crypto';
 import { isDistant } from './distant.ts';
-import { fitting, said } from './group.ts';
+import { fitting, notCollected, said, type Unknown } from './group.ts';
+import { expandPattern } from './places.ts';
 import { readRegular } from './read-regular.ts';
-import { type FactSource, listIfAny, readTextIfAny } from './source.ts';
+import type { FactSource } from './source.ts';
+import { type Account, possibleValues, type SshdSetting } from './sshd-config.ts';
 
 type Source = Pick<FactSource, 'root'>;
 
@@ -16,42 +18,51 @@ interface Key {
 /** Of one user; each is some 150 bytes. */
 const MAX_BYTES = 16 * 1024;
 
-/** What sshd takes where nothing is said (sshd_config(5)). */
-const DEFAULT_PLACES = '.ssh/authorized_keys .ssh/authorized_keys2';
+/** The default of AuthorizedKeysFile (sshd_config(5)). */
+const DEFAULT_FILES = ['.ssh/authorized_keys', '.ssh/authorized_keys2'];
 
-/** Where sshd looks for keys, as its settings say: the first of them counts, outside of `Match`. */
-export function keysPlaces(source: Source): readonly string[] {
-  const included = listIfAny(source, '/etc/ssh/sshd_config.d').filter((name) => name.endsWith('.conf'));
-  const files = [...included.map((name) => `/etc/ssh/sshd_config.d/${name}`), '/etc/ssh/sshd_config'];
-  const settings = files.flatMap((file) => {
-    const [global = ''] = (readTextIfAny(source, file) ?? '').split(/^\s*match\s/im);
-    return /^\s*AuthorizedKeysFile[\s=]+(.+)$/im.exec(global)?.[1] ?? [];
-  });
-  const places = (settings[0] ?? DEFAULT_PLACES).trim().replaceAll('"', '').split(/\s+/);
-  return places.filter((place) => place !== 'none');
+/** Settings by which sshd accepts keys that are not in any file of the user's. */
+const OTHER_SOURCES = ['AuthorizedKeysCommand', 'TrustedUserCAKeys'];
+
+interface User extends Account {
+  readonly uid: string;
+  readonly home: string;
 }
 
-/** The keys that log in as a user. `distant`: where network file systems are mounted. Throws where a file is none that can be read without danger. */
+/**
+ * Returns the keys that can log in as a user.
+ *
+ * @param distant the mount points of network file systems
+ * @throws Error if a file cannot be read safely
+ */
 export function keysOf(
   source: Source,
-  places: readonly string[],
-  user: { readonly name: string; readonly home: string },
+  config: readonly SshdSetting[],
+  user: User,
   distant: ReadonlySet<string>,
-) {
-  const keys = places.flatMap((place) => {
-    const path = pathOf(place, user);
+): (Key | Unknown)[] {
+  const files = possibleValues(config, 'authorizedkeysfile', user, DEFAULT_FILES);
+  const paths = new Set(files.flatMap((file) => pathsOf(source, file, user)));
+  const keys = [...paths].flatMap((path) => {
     if (isDistant(source, path, distant)) throw new Error(`${path} is on a network file system, which may not answer`);
     return (readRegular(source, path) ?? '').split('\n').flatMap(keyIn);
   });
-  return fitting(keys, MAX_BYTES);
+  const others = OTHER_SOURCES.filter((keyword) => possibleValues(config, keyword.toLowerCase(), user).length > 0);
+  return [
+    ...fitting(keys, MAX_BYTES),
+    ...others.map((keyword) => notCollected(`keys that sshd accepts through ${keyword}`)),
+  ];
 }
 
-function pathOf(place: string, { name, home }: { readonly name: string; readonly home: string }): string {
-  const path = place.replaceAll(/%[%hu]/g, (token) => (token === '%h' ? home : token === '%u' ? name : '%'));
-  return path.startsWith('/') ? path : `${home}/${path}`;
+/** OpenSSH 10 and later expand wildcards here. */
+function pathsOf(source: Source, file: string, { name, uid, home }: User): readonly string[] {
+  const tokens: Readonly<Record<string, string>> = { '%h': home, '%u': name, '%U': uid };
+  const expanded = file.replace(/^~(?=\/)/, '%h').replaceAll(/%[%huU]/g, (token) => tokens[token] ?? '%');
+  const path = expanded.startsWith('/') ? expanded : `${home}/${expanded}`;
+  return /[*?[]/.test(file) ? expandPattern(source, path) : [path];
 }
 
-const KEY = /^((?:ssh|ecdsa|sk-ssh|sk-ecdsa)-[\w@.-]+)\s+([A-Za-z0-9+/]+={0,2})(?:\s+(.*))?$/;
+const KEY = /^((?:ssh|rsa|ecdsa|sk|webauthn)-[\w@.-]+)\s+([A-Za-z0-9+/]+={0,2})(?:\s+(.*))?$/s;
 
 /** A line holds options, if any, a type, the key and a comment. */
 function keyIn(line: string): readonly Key[] {

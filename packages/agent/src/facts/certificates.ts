@@ -1,60 +1,81 @@
 import { X509Certificate } from 'node:crypto';
 import type { Details } from '@rolecall/protocol';
+import { decodeSavedText } from '@rolecall/protocol/saved-text';
+import { messageOf } from '../error.ts';
+import { CertificateSearch } from './certificate-files.ts';
 import { isDistant } from './distant.ts';
-import { fitting, ROOM, said, type Unknown } from './group.ts';
-import { filesAt } from './places.ts';
-import { readRegular } from './read-regular.ts';
-import { type DetailSource, readTextIfAny } from './source.ts';
+import { fitting, group, notCollected, ROOM, said, type Unknown, unknown } from './group.ts';
+import { distantMounts } from './mount-table.ts';
+import { readRegularBytes } from './read-regular.ts';
+import type { DetailSource } from './source.ts';
 
 /** Further places, one a line: a file, a folder, or a pattern with `*`. One where nothing is, is said. */
 const DECLARED = '/etc/rolecall/certificate-places';
 
-/** Where Debian's packages, certbot and kubeadm put those of servers. */
+/** The usual locations of server certificates. Subdirectories are searched too. */
 const PLACES = [
   '/etc/letsencrypt/live/*/cert.pem',
   '/etc/ssl',
-  '/etc/ssl/certs',
-  '/etc/ssl/private',
-  '/etc/nginx/ssl',
-  '/etc/nginx/tls',
-  '/etc/apache2/ssl',
-  '/etc/haproxy/certs',
+  '/etc/nginx',
+  '/etc/apache2',
+  '/etc/haproxy',
+  '/etc/postfix',
+  '/etc/dovecot',
   '/etc/kubernetes/pki',
-  '/etc/kubernetes/pki/etcd',
 ];
 
 const MAX_FILES = 512;
-const MAX_NAMES = 64;
 
 type Certificate = Exclude<Extract<Details['certificates'], readonly unknown[]>[number], Unknown>;
 
 /** The certificates of servers on this host: the first one of each file. The bundle of authorities that this host trusts is none of them. */
 export async function readCertificates(source: DetailSource): Promise<NonNullable<Details['certificates']>> {
-  const lines = (readTextIfAny(source, DECLARED) ?? '').split('\n').map((line) => line.trim());
-  const declared = new Set([...lines.filter((line) => line.startsWith('/')), ...(await source.certificates())]);
-  const paths = [...new Set([...PLACES, ...declared].flatMap((place) => filesAt(source, place)))].sort();
-  const looked = paths.slice(0, MAX_FILES).flatMap((path) => certificateAt(source, path, declared.has(path)));
-  const rest = paths.length - MAX_FILES;
-  return fitting(
-    rest > 0 ? [...looked, { unknown: `${rest} more files were not looked at` }] : looked,
-    ROOM.certificates,
-  );
+  const search = new CertificateSearch(source);
+  const listed = await group(() => listedPlaces(source));
+  const declared = new Set(await source.certificates());
+  const gaps = 'unknown' in listed ? [listed] : [];
+  for (const place of 'unknown' in listed ? [] : listed) {
+    if (!place.startsWith('/')) gaps.push(unknown(`${DECLARED}: "${place}" is not an absolute path`));
+    else if (!search.search(place).includes('directory') && !/[*?[]/.test(place)) declared.add(place);
+  }
+  for (const place of PLACES) search.search(place);
+  const paths = [...new Set([...search.paths, ...declared])].sort();
+  const distant = distantMounts(source);
+  const found = paths.slice(0, MAX_FILES).flatMap((path) => certificateAt(source, path, declared.has(path), distant));
+  if (paths.length > MAX_FILES) gaps.push(unknown(`${paths.length - MAX_FILES} more files were not looked at`));
+  return fitting([...found, ...search.gaps, ...gaps], ROOM.certificates);
 }
 
-const PEM = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/;
+function listedPlaces(source: DetailSource): readonly string[] {
+  const text = decodeSavedText(readRegularBytes(source, DECLARED) ?? Buffer.alloc(0), DECLARED);
+  return text
+    .split('\n')
+    .map((line) => line.trim())
+    .filter((line) => line !== '' && !line.startsWith('#'));
+}
+
+const PEM = /-----BEGIN (TRUSTED )?CERTIFICATE-----[^-]+-----END (TRUSTED )?CERTIFICATE-----/;
+const KEY_STORE = /\.(p12|pfx|jks)$/i;
+
+/** A certificate in DER begins with two nested sequences. A private key has an integer in place of the second. */
+const isDer = (bytes: Buffer): boolean =>
+  bytes[0] === 0x30 && bytes[1] === 0x82 && bytes[4] === 0x30 && bytes[5] !== 0x0d;
 
 function certificateAt(
   source: Pick<DetailSource, 'root'>,
   path: string,
   isDeclared: boolean,
+  distant: ReadonlySet<string>,
 ): readonly (Certificate | Unknown)[] {
+  if (KEY_STORE.test(path)) return [notCollected(`certificates in the key store ${path}`)];
   try {
-    if (isDistant(source, path)) throw new Error('it is on a network file system, which may not answer');
-    const [pem] = PEM.exec(readRegular(source, path) ?? '') ?? [];
-    if (pem !== undefined) return [told(path, new X509Certificate(pem))];
-    return isDeclared ? [{ unknown: `${path} holds no certificate, or is not there` }] : [];
+    if (isDistant(source, path, distant)) throw new Error('it is on a network file system, which may not answer');
+    const bytes = readRegularBytes(source, path) ?? Buffer.alloc(0);
+    const encoded = PEM.exec(bytes.toString('latin1').replaceAll('\0', ''))?.[0] ?? (isDer(bytes) ? bytes : undefined);
+    if (encoded !== undefined) return [told(path, new X509Certificate(encoded))];
+    return isDeclared ? [unknown(`${path} holds no certificate, or is not there`)] : [];
   } catch (error) {
-    return [{ unknown: `${path} cannot be read: ${error instanceof Error ? error.message : error}`.slice(0, 512) }];
+    return [unknown(`${path} cannot be read: ${messageOf(error)}`)];
   }
 }
 
@@ -64,8 +85,7 @@ const told = (path: string, certificate: X509Certificate): Certificate => ({
   names: (certificate.subjectAltName ?? '')
     .split(', ')
     .map((name) => said(name.replace(/^(DNS|IP Address):/, '')))
-    .filter((name) => name !== '')
-    .slice(0, MAX_NAMES),
+    .filter((name) => name !== ''),
   issuer: said(inOneLine(certificate.issuer)),
   expires: `${new Date(certificate.validTo).toISOString().slice(0, 19)}Z`,
 });

@@ -1,5 +1,6 @@
 import type { Details } from '@rolecall/protocol';
-import { fitting, ROOM, said } from './group.ts';
+import { fitting, notCollected, ROOM, said } from './group.ts';
+import { expandPattern } from './places.ts';
 import { readRegular } from './read-regular.ts';
 import { type FactSource, listIfAny, readTextIfAny } from './source.ts';
 
@@ -20,8 +21,28 @@ const MAX_CONTAINERS = 2_048;
 export function readContainers(source: Source): NonNullable<Details['containers']> {
   const found = [...ofPodman(source), ...ofDocker(source)];
   const sorted = found.sort((a, b) => (`${a.name} ${a.engine}` < `${b.name} ${b.engine}` ? -1 : 1));
-  return fitting(sorted, ROOM.containers);
+  const others = OTHER_ENGINES.filter(([, pattern]) => hasContainers(source, pattern)).map(([engine]) => engine);
+  const gaps = others.length === 0 ? [] : [notCollected(`containers of ${[...new Set(others)].join(', ')}`)];
+  return [...fitting(sorted, ROOM.containers), ...gaps];
 }
+
+/** Engines whose containers are not listed, and a directory that has an entry for each of them. */
+const OTHER_ENGINES = [
+  ['containerd', '/run/containerd/io.containerd.runtime.v2.task/*'],
+  ['containerd', '/run/k3s/containerd/io.containerd.runtime.v2.task/*'],
+  ['rootless podman', '/run/user/[1-9]*/containers/overlay-containers'],
+  ['rootless Docker', '/run/user/[1-9]*/docker/runtime-runc/moby'],
+  ['the Docker snap', '/var/snap/docker/common/var-lib-docker/containers'],
+  ['LXD', '/var/snap/lxd/common/lxd/containers'],
+  ['LXD', '/var/lib/lxd/containers'],
+  ['Incus', '/var/lib/incus/containers'],
+] as const;
+
+/** Root's Docker keeps its containers in containerd's namespace `moby`, and those are listed. */
+const hasContainers = (source: Source, pattern: string): boolean =>
+  expandPattern(source, pattern).some(
+    (folder) => !folder.endsWith('.task/moby') && listIfAny(source, folder).length > 0,
+  );
 
 /** containers-storage.conf(5): the first of these files counts. */
 function storageOf(source: Source): { readonly kept: string; readonly running: string } {

@@ -229,7 +229,7 @@ describe('users', () => {
 
   test('sshd says where keys are', async () => {
     write('etc/ssh/sshd_config.d/keys.conf', 'AuthorizedKeysFile /etc/ssh/keys/%u %h/mine\n');
-    write('etc/ssh/sshd_config', 'AuthorizedKeysFile none\n');
+    write('etc/ssh/sshd_config', 'Include /etc/ssh/sshd_config.d/*.conf\nAuthorizedKeysFile none\n');
     write('etc/ssh/keys/ann', `ssh-ed25519 ${KEY} by root`);
     write('home/ann/mine', `ssh-ed25519 ${KEY} by ann`);
     expect(await keysOf('ann')).toEqual([[key('by root'), key('by ann')]]);
@@ -414,7 +414,7 @@ describe('facts of its owners', () => {
     put('others.json', '{}', 0o666);
     put('tool', '', 0o775);
     put('text.txt', 'a=b\na: b\n');
-    put('yaml.yaml', 'a: &a [1]\nb: [*a, *a]\n');
+    put('yaml.yaml', 'a: &a [*a]\n');
     put('z.json', '1');
     symlinkSync('/etc/passwd', join(root, 'etc/rolecall/facts.d/link'));
     const folder = '/etc/rolecall/facts.d';
@@ -423,7 +423,7 @@ describe('facts of its owners', () => {
       deep: { unknown: `${folder}/deep.json is nested deeper than 16` },
       large: { unknown: 'no room is left for it: all files together have 32 KiB' },
       lines: { unknown: `${folder}/lines.txt has a key __proto__, which no fact can have` },
-      link: { unknown: `${folder}/link is no file` },
+      link: { unknown: `${folder}/link links to /etc/passwd, which does not exist` },
       named: { unknown: `${folder}/named.json has a key __proto__, which no fact can have` },
       others: { unknown: `${folder}/others.json may be written by others than root: chmod go-w ${folder}/others.json` },
       tool: { unknown: `${folder}/tool may be written by others than root: chmod go-w ${folder}/tool` },

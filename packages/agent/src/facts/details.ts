@@ -1,8 +1,9 @@
-import type { Details } from '@rolecall/protocol';
+import type { Details, Facts } from '@rolecall/protocol';
 import { answerCommand } from '../ask/command.ts';
 import { readCertificates } from './certificates.ts';
 import { readCloud } from './cloud.ts';
 import { readContainers } from './containers.ts';
+import { gapsIn } from './gaps.ts';
 import { group } from './group.ts';
 import { readLocal } from './local.ts';
 import { readModules } from './modules.ts';
@@ -13,9 +14,12 @@ import { readUpdates } from './updates.ts';
 import { readGroups, readUsers } from './users.ts';
 
 /** Each group by itself, one after the other: nobody waits for them. One that cannot be read says why; this never throws. */
-export async function gatherDetails(options: Partial<DetailSource> = {}): Promise<Details> {
+export async function gatherDetails(
+  options: Partial<DetailSource> = {},
+  facts?: () => Facts | undefined,
+): Promise<Details> {
   const source: DetailSource = { root: '/', ask, certificates: async () => [], ...options };
-  return {
+  const details: Details = {
     reboot: await group(() => readReboot(source)),
     updates: await group(() => readUpdates(source)),
     ports: await group(() => readPorts(source)),
@@ -27,6 +31,7 @@ export async function gatherDetails(options: Partial<DetailSource> = {}): Promis
     certificates: await group(() => readCertificates(source)),
     local: await group(() => readLocal(source)),
   };
+  return { ...details, gaps: gapsIn(details, facts?.()) };
 }
 
 const ask: DetailSource['ask'] = (argv, timeoutMs, properties) =>

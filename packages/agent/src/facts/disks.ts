@@ -1,5 +1,8 @@
+import { basename } from 'node:path';
 import type { Facts } from '@rolecall/protocol';
-import { type FactSource, listIfAny, readText, readTextIfAny } from './source.ts';
+import { linkAt } from './distant.ts';
+import { said } from './group.ts';
+import { at, type FactSource, listIfAny, readAttribute, readPairs, readText } from './source.ts';
 
 /** Made of other disks, of files or of memory, or with media that come and go. */
 const NO_DISK = /^(loop|ram|zram|dm-|nbd|sr|fd)\d/;
@@ -7,16 +10,50 @@ const NO_DISK = /^(loop|ram|zram|dm-|nbd|sr|fd)\d/;
 /** The kernel counts in these whatever the disk's own sector is (Documentation/ABI/stable/sysfs-block, `size`). */
 const SECTOR_BYTES = 512;
 
+const BY_ID = '/dev/disk/by-id';
+
 /** Block devices with a size of their own, arrays (`md`) among them. */
 export function readDisks(source: FactSource): Facts['disks'] {
+  const links = Map.groupBy(listIfAny(source, BY_ID), (id) => basename(linkAt(at(source, `${BY_ID}/${id}`)) ?? ''));
   return listIfAny(source, '/sys/block')
     .filter((name) => !NO_DISK.test(name))
     .map((name) => ({
       name,
       size: Number(readText(source, `/sys/block/${name}/size`)) * SECTOR_BYTES,
-      rotational: readTextIfAny(source, `/sys/block/${name}/queue/rotational`) === '1',
-      model: readTextIfAny(source, `/sys/block/${name}/device/model`)?.trim() ?? '',
+      rotational: readAttribute(source, `/sys/block/${name}/queue/rotational`) === '1',
+      model: readAttribute(source, `/sys/block/${name}/device/model`) ?? '',
+      serial: serialOf(source, name),
+      ids: (links.get(name) ?? []).slice(0, 16).map((id) => `${BY_ID}/${id}`),
     }))
     .filter((disk) => disk.size > 0)
     .slice(0, 1024);
+}
+
+/** virtio and NVMe disks have their serial number in /sys. For SCSI and SATA disks, udev has asked the device. */
+function serialOf(source: FactSource, name: string): string | null {
+  const attribute = (key: string) => readAttribute(source, `/sys/block/${name}/${key}`);
+  const udev = readPairs(readAttribute(source, `/run/udev/data/b${attribute('dev')}`) ?? '', '=');
+  const serial =
+    attribute('serial') || attribute('device/serial') || udev.get('E:ID_SCSI_SERIAL') || udev.get('E:ID_SERIAL_SHORT');
+  return serial ? said(serial) : null;
+}
+
+/** Removes the fields that older controllers reject. */
+export const withoutDiskIds = (facts: Facts): Facts =>
+  Array.isArray(facts.disks)
+    ? { ...facts, disks: facts.disks.map(({ serial: _serial, ids: _ids, ...disk }) => disk) }
+    : facts;
+
+/** Adds the disks that the hardware inventory lacks. It skips virtio and Xen disks, and those attached since the boot. */
+export function withAllDisks(hardware: Facts['hardware'], disks: Facts['disks']): Facts['hardware'] {
+  if ('unknown' in hardware || 'unknown' in disks) return hardware;
+  const missing = disks
+    .filter(({ name }) => !/^md/.test(name) && !hardware.diskLayout.some(({ device }) => device === `/dev/${name}`))
+    .map(({ name, rotational, model, size }) => ({
+      device: `/dev/${name}`,
+      type: rotational ? 'HD' : 'SSD',
+      name: model,
+      size,
+    }));
+  return { ...hardware, diskLayout: [...hardware.diskLayout, ...missing].slice(0, 1024) };
 }

@@ -35,7 +35,8 @@ export function isDistant(
 
 const namesIn = (path: string): string[] => path.split('/').filter((name) => name !== '' && name !== '.');
 
-function linkAt(path: string): string | undefined {
+/** Returns the target of a symbolic link, or undefined if the path is not one. */
+export function linkAt(path: string): string | undefined {
   try {
     return readlinkSync(path);
   } catch {

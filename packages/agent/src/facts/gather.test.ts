@@ -60,8 +60,8 @@ test('a Debian 12 server is told as it is', async () => {
     usage: { memAvailable: 60_103_340 * 1024, load1: 0.42, uptimeMs: 86_400_250 },
   });
   expect(facts.disks).toEqual([
-    { name: 'sda', size: 937_703_088 * 512, rotational: false, model: 'MZ7L3480HCHQAD3' },
-    { name: 'sdb', size: 7_814_037_168 * 512, rotational: true, model: 'ST4000NM000B-2TF' },
+    { name: 'sda', size: 937_703_088 * 512, rotational: false, model: 'MZ7L3480HCHQAD3', serial: null, ids: [] },
+    { name: 'sdb', size: 7_814_037_168 * 512, rotational: true, model: 'ST4000NM000B-2TF', serial: null, ids: [] },
   ]);
 });
 
@@ -107,7 +107,7 @@ test('interfaces of containers are left out, and only a device has a speed', asy
 });
 
 test('packages are counted again only after dpkg wrote', async () => {
-  expect((await debian()).packages).toEqual({ count: 3 });
+  expect((await debian()).packages).toEqual({ count: 4 });
   const facts = await changed((root) =>
     writeFileSync(join(root, 'var/lib/dpkg/status'), 'Package: one\nStatus: install ok installed\n\n'),
   );

@@ -3,7 +3,7 @@ import { hostname, networkInterfaces } from 'node:os';
 import type { Facts } from '@rolecall/protocol';
 import { readAgent } from './agent.ts';
 import { readCpu } from './cpu.ts';
-import { readDisks } from './disks.ts';
+import { readDisks, withAllDisks } from './disks.ts';
 import { group } from './group.ts';
 import { readKernel } from './kernel.ts';
 import { readMem } from './mem.ts';
@@ -35,6 +35,7 @@ export async function gatherFacts(options: GatherOptions = {}): Promise<Facts> {
     group(() => readServices(source)),
     group(() => readUsage(source)),
   ]);
+  const disks = await group(() => readDisks(source));
   return {
     agent: readAgent(),
     hostname: hostnameOf(source),
@@ -43,13 +44,13 @@ export async function gatherFacts(options: GatherOptions = {}): Promise<Facts> {
     virtualisation: await group(() => readVirtualisation(source)),
     cpu: await group(() => readCpu(source)),
     mem: await group(() => readMem(source)),
-    disks: await group(() => readDisks(source)),
+    disks,
     mounts,
     net: await group(() => readNet(source)),
     time,
     services,
     packages: await group(() => readPackages(source)),
-    hardware: options.hardware ?? { unknown: 'not gathered yet' },
+    hardware: withAllDisks(options.hardware ?? { unknown: 'not gathered yet' }, disks),
     usage,
   };
 }

@@ -1,15 +1,22 @@
+import { NOT_COLLECTED } from '@rolecall/protocol/limits';
+
 export type Unknown = { readonly unknown: string };
 
 /** The protocol's limits of a text of a host, in characters. */
 const MAX_TEXT = 1024;
 const MAX_REASON = 512;
 
+export const unknown = (reason: string): Unknown => ({ unknown: reason.slice(0, MAX_REASON) });
+
+/** Marks a list as incomplete because of a source that agents never read. */
+export const notCollected = (what: string): Unknown => unknown(`${NOT_COLLECTED}${what}`);
+
 /** What a group's reader gives, or why it could not. */
 export async function group<T>(read: () => T | Promise<T>): Promise<T | Unknown> {
   try {
     return await read();
   } catch (error) {
-    return { unknown: (error instanceof Error ? error.message : String(error)).slice(0, MAX_REASON) };
+    return unknown(error instanceof Error ? error.message : String(error));
   }
 }
 

@@ -1,7 +1,9 @@
-import { lstatSync, readFileSync, type Stats, statSync } from 'node:fs';
+import { lstatSync, readFileSync, statSync } from 'node:fs';
 import type { Details, Json } from '@rolecall/protocol';
+import { decodeSavedText } from '@rolecall/protocol/saved-text';
 import { group, ROOM } from './group.ts';
 import { at, type DetailSource, listIfAny, readTextIfAny } from './source.ts';
+import { refuseForeign, resolveTrusted } from './trusted-path.ts';
 import { type Schema, unfit } from './unfit.ts';
 import { valuesIn } from './values-in.ts';
 
@@ -15,7 +17,7 @@ const ENDS_WITHIN_MS = 10_000;
 
 /** What the owners of a host say of it, each file under its name. Programs can neither write nor read what is root's alone. */
 export async function readLocal(source: DetailSource): Promise<NonNullable<Details['local']>> {
-  const names = listIfAny(source, FOLDER).filter((name) => !name.startsWith('.'));
+  const names = withoutBackups(listIfAny(source, FOLDER).filter((name) => !/^(\.|#.*#$)/.test(name)));
   if (names.length === 0) return {};
   refuseForeign(statSync(at(source, FOLDER)), FOLDER);
   if (names.some((name) => name.startsWith('__proto__'))) throw new Error(`no fact can be named __proto__: ${FOLDER}`);
@@ -23,7 +25,7 @@ export async function readLocal(source: DetailSource): Promise<NonNullable<Detai
   const facts = new Map<string, Json>();
   let room = ROOM.local;
   for (const name of names) {
-    const [key = ''] = name.split('.');
+    const key = keyOf(name);
     const said: Json = facts.has(key)
       ? { unknown: `several files are named ${key}` }
       : await group(async () => fitting(source, key, await factsIn(source, name)));
@@ -37,14 +39,25 @@ export async function readLocal(source: DetailSource): Promise<NonNullable<Detai
   return Object.fromEntries(facts);
 }
 
+/** The copies that editors, people and package managers leave next to a file. */
+const BACKUP = /(~|\.(bak|backup|old|orig|save|tmp|swp|dpkg-\w+|ucf-\w+)([.-]?[\d-]+)?|\.\w+\.\d[\d-]*)$/i;
+
+const keyOf = (name: string): string => name.replace(/(\..*|~)$/s, '');
+
+function withoutBackups(names: readonly string[]): readonly string[] {
+  const originals = new Set(names.filter((name) => !BACKUP.test(name)).map(keyOf));
+  return names.filter((name) => !BACKUP.test(name) || !originals.has(keyOf(name)));
+}
+
 async function factsIn(source: DetailSource, name: string): Promise<Json> {
   const path = `${FOLDER}/${name}`;
-  const stats = lstatSync(at(source, path));
+  const target = lstatSync(at(source, path)).isSymbolicLink() ? resolveTrusted(source, path) : path;
+  const stats = lstatSync(at(source, target));
   if (!stats.isFile()) throw new Error(`${path} is no file`);
   refuseForeign(stats, path);
-  if ((stats.mode & 0o111) !== 0) return valuesIn(await printedBy(source, name), path);
+  if ((stats.mode & 0o111) !== 0) return valuesIn(await printedBy(source, name, target), path);
   if (stats.size > MAX_FILE_BYTES) throw new Error(`${path} is larger than ${MAX_FILE_BYTES / 1024} KiB`);
-  return valuesIn(readFileSync(at(source, path), 'utf8'), path);
+  return valuesIn(decodeSavedText(readFileSync(at(source, target)), path), path);
 }
 
 /** As the site says that it looks, where it does. */
@@ -58,14 +71,10 @@ function fitting(source: DetailSource, key: string, value: Json): Json {
   return value;
 }
 
-/** Whoever may write it could say anything of this host, or have it run. */
-function refuseForeign({ uid, mode }: Stats, path: string): void {
-  if (uid !== process.geteuid?.()) throw new Error(`${path} does not belong to root`);
-  if ((mode & 0o022) !== 0) throw new Error(`${path} may be written by others than root: chmod go-w ${path}`);
-}
-
-async function printedBy({ ask }: DetailSource, name: string): Promise<string> {
-  const answer = await ask(['env', `${SHOWN}/${name}`], ENDS_WITHIN_MS, [`BindReadOnlyPaths=${FOLDER}:${SHOWN}`]);
+async function printedBy({ ask }: DetailSource, name: string, target: string): Promise<string> {
+  const answer = await ask(['env', target.replace(`${FOLDER}/`, `${SHOWN}/`)], ENDS_WITHIN_MS, [
+    `BindReadOnlyPaths=${FOLDER}:${SHOWN}`,
+  ]);
   if (answer.is !== 'value') throw new Error(`${FOLDER}/${name}: ${answer.reason}`);
   const { exitCode, stdout, stderr, cut } = answer.value as Readonly<Record<string, unknown>>;
   if (exitCode !== 0) {
@@ -73,5 +82,7 @@ async function printedBy({ ask }: DetailSource, name: string): Promise<string> {
     throw new Error(`${FOLDER}/${name} ended with ${exitCode}${last === '' ? '' : `: ${last}`}`);
   }
   if (cut === true) throw new Error(`${FOLDER}/${name} printed too much`);
-  return String(stdout);
+  // The output arrives decoded, with a replacement character for each byte that was not UTF-8.
+  if (String(stdout).includes('\uFFFD')) throw new Error(`${FOLDER}/${name} printed text that is not UTF-8`);
+  return decodeSavedText(Buffer.from(String(stdout)), `the output of ${FOLDER}/${name}`);
 }

@@ -1,9 +1,9 @@
 import type { Facts } from '@rolecall/protocol';
 import { type DefaultRoute, defaultRoute } from './route.ts';
-import { type FactSource, listIfAny, readText, readTextIfAny } from './source.ts';
+import { type FactSource, listIfAny, readAttribute, readText, readTextIfAny } from './source.ts';
 
 /** The host's ends of containers' and virtual machines' links: they come and go with those. */
-const PASSING = /^(veth|cali|lxc|vnet|tap|vb-|ve-|vz-)/;
+const PASSING = /^(veth|cali|lxc(?!br)|vnet|tap|vb-|ve-|vz-)/;
 
 /** Where systemd-resolved keeps the servers that it asks itself; resolv.conf then only names its own stub. */
 const RESOLVED = '/run/systemd/resolve/resolv.conf';
@@ -16,7 +16,7 @@ export function readNet(source: FactSource): Facts['net'] {
   if (address === undefined) return { unknown: 'no interface has an address' };
   const names = listIfAny(source, '/sys/class/net').filter((name) => !PASSING.test(name));
   return {
-    interfaces: names.slice(0, 1024).flatMap((name) => readInterface(source, name) ?? []),
+    interfaces: names.flatMap((name) => readInterface(source, name) ?? []).slice(0, 1024),
     address,
     gateway: route?.gateway ?? null,
     nameservers: nameservers(source),
@@ -27,7 +27,7 @@ type Interface = Exclude<Facts['net'], { unknown: string }>['interfaces'][number
 
 /** One interface; nothing for what only looks like one (`bonding_masters` is a file) or went away meanwhile. */
 function readInterface(source: FactSource, name: string): Interface | undefined {
-  const property = (key: string): string | undefined => readTextIfAny(source, `/sys/class/net/${name}/${key}`);
+  const property = (key: string): string | undefined => readAttribute(source, `/sys/class/net/${name}/${key}`);
   const mtu = property('mtu');
   if (mtu === undefined) return undefined;
   const state = property('operstate');
@@ -40,7 +40,9 @@ function readInterface(source: FactSource, name: string): Interface | undefined 
     // Loopback and tunnels never say more than `unknown`; bit 0 of the flags is IFF_UP.
     up: state === 'up' || (state === 'unknown' && (Number(property('flags') ?? 0) & 1) === 1),
     speed: speed > 0 ? speed : null,
-    addresses: (source.interfaces[name] ?? [])
+    // Addresses with a label, such as eth0:1, are listed under that label.
+    addresses: Object.entries(source.interfaces)
+      .flatMap(([label, entries = []]) => (label === name || label.startsWith(`${name}:`) ? entries : []))
       .flatMap((entry) => entry.cidr ?? [])
       .sort()
       .slice(0, 256),

@@ -8,7 +8,7 @@ const DEBIAN_NAMES: Readonly<Record<string, string>> = { x64: 'amd64', arm64: 'a
 /** Distribution, release and machine id. `architecture` is Debian's name: `amd64`, `arm64`. */
 export function readOs(source: FactSource): Facts['os'] {
   const release = readPairs(readText(source, '/etc/os-release'), '=');
-  const said = (key: string): string | undefined => release.get(key)?.replace(/^"(.*)"$/, '$1');
+  const said = (key: string): string | undefined => release.get(key)?.replace(/^(["'])(.*)\1$/, '$2');
   return {
     id: said('ID') ?? 'linux',
     name: said('PRETTY_NAME') ?? said('NAME') ?? 'Linux',

@@ -42,7 +42,8 @@ function installedIn(status: Buffer): PackageList {
       if (start === -1) return '';
       return paragraph.toString('latin1', start + name.length + 3, paragraph.indexOf('\n', start + 1)).trim();
     };
-    if (!/^\S+ ok installed$/.test(field('Status'))) continue;
+    // After an interrupted upgrade a package is only unpacked or half configured, but its files are in use.
+    if (/(^| not-installed| config-files)$/.test(field('Status'))) continue;
     const name = paragraph.toString('latin1', 'Package: '.length, paragraph.indexOf('\n')).trim();
     packages[Object.hasOwn(packages, name) ? `${name}:${field('Architecture')}` : name] = field('Version');
   }

@@ -1,41 +1,25 @@
-import { type Dirent, readdirSync } from 'node:fs';
+import { matchesGlob } from 'node:path';
 import { isDistant } from './distant.ts';
-import { at, type FactSource } from './source.ts';
-
-type Source = Pick<FactSource, 'root'>;
-
-/** What certificates are named in a folder; the bundle of the authorities that this host trusts is none. */
-const NAMED = /(?<!\/ca-certificates)\.(pem|crt|cer)$/;
+import { distantMounts } from './mount-table.ts';
+import { type FactSource, listIfAny } from './source.ts';
 
 /**
- * Paths at a place: a file, the certificates in a folder, or what fits a pattern with one `*` in a name. Links in a folder are left out: those in
- * /etc/ssl/certs lead to the authorities that this host trusts.
+ * Expands an absolute path with shell wildcards, in sorted order. Names without a wildcard are returned whether or not
+ * they exist.
+ *
+ * @throws Error if a directory that has to be listed is unreadable or on a network file system
  */
-export function filesAt(source: Source, place: string): readonly string[] {
-  const found = place
+export function expandPattern(source: Pick<FactSource, 'root'>, pattern: string): readonly string[] {
+  let distant: ReadonlySet<string> | undefined;
+  const expand = (folder: string, name: string): readonly string[] => {
+    if (!/[*?[]/.test(name)) return [`${folder}/${name}`];
+    distant ??= distantMounts(source);
+    if (isDistant(source, folder, distant))
+      throw new Error(`${folder} is on a network file system, which may not answer`);
+    return listIfAny(source, folder || '/').flatMap((entry) => (matchesGlob(entry, name) ? `${folder}/${entry}` : []));
+  };
+  return pattern
     .split('/')
     .filter((name) => name !== '')
-    .reduce<readonly string[]>((folders, name) => folders.flatMap((folder) => below(source, folder, name)), ['']);
-  return found.flatMap((path) => {
-    const inside = entriesOf(source, path);
-    if (inside === undefined) return [path];
-    return inside.flatMap((entry) => (entry.isFile() ? `${path}/${entry.name}` : [])).filter((one) => NAMED.test(one));
-  });
-}
-
-function below(source: Source, folder: string, name: string): readonly string[] {
-  const [first = '', last] = name.split('*');
-  if (last === undefined) return [`${folder}/${name}`];
-  const names = (entriesOf(source, folder) ?? []).map((entry) => entry.name);
-  return names.filter((one) => one.startsWith(first) && one.endsWith(last)).map((one) => `${folder}/${one}`);
-}
-
-/** What is in a folder; nothing where it is none. */
-function entriesOf(source: Source, path: string): readonly Dirent[] | undefined {
-  if (isDistant(source, path)) return undefined;
-  try {
-    return readdirSync(at(source, path), { withFileTypes: true });
-  } catch {
-    return undefined;
-  }
+    .reduce<readonly string[]>((folders, name) => folders.flatMap((folder) => expand(folder, name)), ['']);
 }

@@ -10,7 +10,11 @@ const MAX_BYTES = 256 * 1024;
  * A file that somebody else than root may have put there: only a regular one is opened, so that no pipe holds us up and no device is touched.
  * Nothing where there is none. Throws for anything else and for what is too large.
  */
-export function readRegular(source: Pick<FactSource, 'root'>, path: string, maxBytes = MAX_BYTES): string | undefined {
+export function readRegularBytes(
+  source: Pick<FactSource, 'root'>,
+  path: string,
+  maxBytes = MAX_BYTES,
+): Buffer | undefined {
   const place = openIfAny(at(source, path));
   if (place === undefined) return undefined;
   try {
@@ -23,11 +27,15 @@ export function readRegular(source: Pick<FactSource, 'root'>, path: string, maxB
   }
 }
 
+/** Like `readRegularBytes`, as UTF-8. */
+export const readRegular = (source: Pick<FactSource, 'root'>, path: string, maxBytes = MAX_BYTES): string | undefined =>
+  readRegularBytes(source, path, maxBytes)?.toString('utf8');
+
 /** No more than it held a moment ago. */
-function contentAt(path: string, size: number): string {
+function contentAt(path: string, size: number): Buffer {
   const [file, content] = [openSync(path, 'r'), Buffer.alloc(size)];
   try {
-    return content.toString('utf8', 0, readSync(file, content));
+    return content.subarray(0, readSync(file, content));
   } finally {
     closeSync(file);
   }

@@ -34,7 +34,9 @@ function newerKernel(source: Pick<FactSource, 'root'>): string | undefined {
 }
 
 const installedKernels = (source: Pick<FactSource, 'root'>): readonly string[] =>
-  Object.keys(allInstalled(source)).flatMap((name) => /^linux-image-(\d.*)$/.exec(name)?.[1] ?? []);
+  Object.keys(allInstalled(source)).flatMap(
+    (name) => /^linux-image-(?:unsigned-)?(\d.*?)(?:-unsigned)?$/.exec(name)?.[1] ?? [],
+  );
 
 /** `amd64` of `6.1.0-37-amd64` and of `6.12.41+deb13-amd64`, `cloud-amd64`, `generic`. */
 const flavourOf = (release: string): string => /-([a-z].*)$/.exec(release)?.[1] ?? '';

@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import type { NetworkInterfaceInfo } from 'node:os';
 import { join } from 'node:path';
 import type { Answer } from '@rolecall/protocol';
+import { codeOf } from '../error.ts';
 
 /** The size of a file system and what is free on it, bytes. */
 export interface Room {
@@ -38,10 +39,25 @@ export const at = (source: Pick<FactSource, 'root'>, path: string): string => jo
 export const readText = (source: Pick<FactSource, 'root'>, path: string): string =>
   readFileSync(at(source, path), 'utf8').trimEnd();
 
-/** The same, `undefined` where it cannot be read: for files that not every host has. */
+/** The last three are how /proc and /sys report a process, device or property that does not exist. */
+const ABSENT = new Set(['ENOENT', 'ENOTDIR', 'ESRCH', 'ENODEV', 'ENXIO']);
+
+const isAbsent = (error: unknown): boolean => ABSENT.has(codeOf(error) ?? '');
+
+/** Like `readText`, but returns undefined if there is no such file. Any other error is thrown: unreadable is not absent. */
 export function readTextIfAny(source: Pick<FactSource, 'root'>, path: string): string | undefined {
   try {
     return readText(source, path);
+  } catch (error) {
+    if (isAbsent(error)) return undefined;
+    throw error;
+  }
+}
+
+/** Reads an optional attribute in /sys. Drivers signal that they lack one with all sorts of errors. */
+export function readAttribute(source: Pick<FactSource, 'root'>, path: string): string | undefined {
+  try {
+    return readText(source, path).trim();
   } catch {
     return undefined;
   }
@@ -51,8 +67,9 @@ export function readTextIfAny(source: Pick<FactSource, 'root'>, path: string): s
 export function listIfAny(source: Pick<FactSource, 'root'>, path: string): readonly string[] {
   try {
     return readdirSync(at(source, path)).sort();
-  } catch {
-    return [];
+  } catch (error) {
+    if (isAbsent(error)) return [];
+    throw error;
   }
 }
 

@@ -7,6 +7,8 @@ import { containerKind } from './virtualisation.ts';
 
 type Sync = { readonly synchronised: boolean; readonly service: string | null } | { readonly unknown: string };
 
+const OTHER_SERVICES = ['ntp', 'ntpsec', 'openntpd', 'ntpd-rs', 'timemaster'];
+
 /** Time zone, and whether a time service has the clock right. */
 export async function readTime(source: FactSource): Promise<Facts['time']> {
   const sync = await readSync(source);
@@ -29,6 +31,9 @@ async function readSync(source: FactSource): Promise<Sync> {
   if (listIfAny(source, '/run/chrony').includes('chronyd.pid')) return askChrony();
   if (readTextIfAny(source, '/run/ntpd.pid') !== undefined)
     return { unknown: 'ntpd does not tell in a file whether it is in step' };
+  const units = listIfAny(source, '/run/systemd/units');
+  const other = OTHER_SERVICES.find((name) => units.includes(`invocation:${name}.service`));
+  if (other !== undefined) return { unknown: `the agent cannot ask ${other} whether the clock is synchronised` };
   const container = containerKind(source);
   if (container !== undefined) return { unknown: `the clock of a container (${container}) is kept by its host` };
   return { synchronised: false, service: null };

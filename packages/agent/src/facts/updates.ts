@@ -12,6 +12,8 @@ const FETCHED = [LISTS, `${LISTS}/partial`, '/var/lib/apt/periodic/update-succes
 const ASKED_EVERY_MS = 45 * 60_000;
 const ASKED_FOR_MS = 60_000;
 
+export const NO_LISTS = 'apt has no lists of packages here: apt-get update fetches them';
+
 interface Update {
   readonly name: string;
   readonly architecture: string;
@@ -26,8 +28,7 @@ let kept:
 
 /** What apt would bring up to date by the lists that it has: nothing is fetched, nothing is locked. */
 export async function readUpdates(source: DetailSource): Promise<NonNullable<Details['updates']>> {
-  if (!listIfAny(source, LISTS).some((name) => name.includes('_Packages')))
-    return { unknown: 'apt has no lists of packages here: apt-get update fetches them' };
+  if (!listIfAny(source, LISTS).some((name) => name.includes('_Packages'))) return { unknown: NO_LISTS };
   const lists = Math.max(...FETCHED.map((path) => statIfAny(at(source, path))?.mtimeMs ?? 0));
   const of = `${source.root} ${lists}`;
   const status = `${statIfAny(at(source, '/var/lib/dpkg/status'))?.mtimeMs}`;

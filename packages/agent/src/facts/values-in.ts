@@ -14,7 +14,7 @@ export function valuesIn(text: string, path: string): Json {
 function yamlIn(text: string, path: string): Json {
   try {
     // As JSON has it: keys are texts, and nothing is a date.
-    return JSON.parse(JSON.stringify(parse(text, { logLevel: 'error', maxAliasCount: 0 }) ?? {}));
+    return JSON.parse(JSON.stringify(parse(text, { logLevel: 'error', merge: true }) ?? {}));
   } catch (error) {
     throw new Error(`${path} is no YAML: ${error instanceof Error ? error.message.split('\n')[0] : error}`);
   }
@@ -25,22 +25,37 @@ function parsed(text: string, path: string): Json | undefined {
   try {
     return JSON.parse(text);
   } catch (error) {
-    if (!text.trimStart().startsWith('{')) return undefined;
+    // An INI file begins with a bracket too, so a broken list is only recognized by the file's name.
+    if (!(path.endsWith('.json') ? /^\s*[{[]/ : /^\s*\{/).test(text)) return undefined;
     throw new Error(`${path} is no JSON: ${error instanceof Error ? error.message : error}`);
   }
 }
+
+/** The space after the sign distinguishes a comment from a value such as `#fff`. */
+const TRAILING_COMMENT = /\s[#;]\s[^"']*$/;
 
 function linesIn(text: string, path: string): Json {
   const top = new Map<string, Json>();
   let section: Map<string, Json> | undefined;
   const sections = new Map<string, Map<string, Json>>();
-  for (const [i, line] of text.split('\n').entries()) {
-    const [, title, key, value = ''] = /^\s*(?:\[(.+)\]|([^=:#;[]+?)\s*=\s*(.*?))\s*$/.exec(line) ?? [];
+  let lastKey: string | undefined;
+  for (const [i, written] of text.split('\n').entries()) {
+    const line = written.replace(TRAILING_COMMENT, '').trim();
+    if (/^([#;]|$)/.test(line)) continue;
+    const title = /^\[(.+)\]$/.exec(line)?.[1];
+    // Outside a section, `key: value` is more likely YAML, whose nesting would be lost.
+    const [, key, value = ''] =
+      (section === undefined ? /^([^=:#;[]+)=(.*)$/s : /^([^=:#;[]+)[=:](.*)$/s).exec(line) ?? [];
     if (title !== undefined) {
       section = sections.get(title) ?? new Map();
       sections.set(title, section);
-    } else if (key !== undefined) (section ?? top).set(key, value);
-    else if (!/^\s*([#;].*)?$/.test(line)) throw new Error(`${path} has neither JSON nor KEY=VALUE in line ${i + 1}`);
+      lastKey = undefined;
+    } else if (key !== undefined) {
+      lastKey = key.trim();
+      (section ?? top).set(lastKey, value.trim());
+    } else if (section !== undefined && lastKey !== undefined && /^\s/.test(written)) {
+      section.set(lastKey, `${section.get(lastKey)}\n${line}`.trim());
+    } else throw new Error(`${path} has neither JSON nor KEY=VALUE in line ${i + 1}`);
   }
   return Object.fromEntries([...top, ...[...sections].map(([name, values]) => [name, Object.fromEntries(values)])]);
 }

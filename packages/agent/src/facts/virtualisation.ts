@@ -1,5 +1,5 @@
 import type { Facts } from '@rolecall/protocol';
-import { type FactSource, readPairs, readText, readTextIfAny } from './source.ts';
+import { type FactSource, readAttribute, readPairs, readText, readTextIfAny } from './source.ts';
 
 /** What firmware says of itself, and the name `systemd-detect-virt` gives it (its src/basic/virt.c, `detect_vm_dmi`). */
 const FIRMWARE: readonly (readonly [RegExp, string])[] = [
@@ -33,11 +33,11 @@ export function containerKind(source: Pick<FactSource, 'root'>): string | undefi
 
 function machineKind(source: FactSource): string {
   const firmware = ['sys_vendor', 'product_name', 'board_vendor', 'bios_vendor']
-    .map((name) => readTextIfAny(source, `/sys/class/dmi/id/${name}`) ?? '')
+    .map((name) => readAttribute(source, `/sys/class/dmi/id/${name}`) ?? '')
     .join(' ');
   const known = FIRMWARE.find(([pattern]) => pattern.test(firmware));
   if (known !== undefined) return known[1];
-  if (readTextIfAny(source, '/sys/hypervisor/type') === 'xen') return 'xen';
+  if (readAttribute(source, '/sys/hypervisor/type') === 'xen') return 'xen';
   // Firecracker and others have no firmware tables; the processor still says that something runs beneath it.
   const flags = readPairs(readText(source, '/proc/cpuinfo'), ':').get('flags') ?? '';
   return / hypervisor( |$)/.test(flags) ? 'vm-other' : 'none';

@@ -1,16 +1,17 @@
 // Made from the zod schemas by build/generate.ts: change those, then run `npm run generate`.
 "use strict";
 export const toAgent = validate20;
-const schema31 = {"oneOf":{"0":{"properties":{"type":0,"revision":0,"host":0,"acknowledged":0,"factsHash":0,"packagesHash":0,"detailsHash":0,"term":0,"heartbeatMs":0,"spreadMs":0,"time":0}}}};
+const schema31 = {"oneOf":{"0":{"properties":{"type":0,"revision":0,"host":0,"acknowledged":0,"factsHash":0,"packagesHash":0,"detailsHash":0,"term":0,"addresses":0,"heartbeatMs":0,"spreadMs":0,"time":0}}}};
 const func1 = Object.prototype.hasOwnProperty;
 const pattern4 = new RegExp("^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$", "u");
 const pattern5 = new RegExp("^[0-9a-f]{64}$", "u");
-const pattern8 = new RegExp("^[a-z][a-z0-9-]{0,62}(\\.[a-z][a-z0-9-]{0,40})?@[a-z0-9-]{1,63}$", "u");
-const pattern10 = new RegExp("^[A-Za-z0-9._-]+(\\/[A-Za-z0-9._-]+)*$", "u");
-const pattern11 = new RegExp("^$|^(?:[0-9a-zA-Z+/]{4})*(?:(?:[0-9a-zA-Z+/]{2}==)|(?:[0-9a-zA-Z+/]{3}=))?$", "u");
-const pattern12 = new RegExp("^[0-9a-z-]{4,40}\\/[a-z0-9.-]{1,110}@[a-z0-9-]{1,63}\\/(stage|drain|converge|undrain|job)\\/[0-9]{1,6}$", "u");
-const pattern17 = new RegExp("^https?:\\/\\/[^\\s/?#][^\\s]*$", "u");
-const pattern18 = new RegExp("^[a-z_][a-z0-9_-]{0,31}$", "u");
+const pattern8 = new RegExp("^https:\\/\\/[\\w.:[\\]-]+$", "u");
+const pattern9 = new RegExp("^[a-z][a-z0-9-]{0,62}(\\.[a-z][a-z0-9-]{0,40})?@[a-z0-9-]{1,63}$", "u");
+const pattern11 = new RegExp("^[A-Za-z0-9._-]+(\\/[A-Za-z0-9._-]+)*$", "u");
+const pattern12 = new RegExp("^$|^(?:[0-9a-zA-Z+/]{4})*(?:(?:[0-9a-zA-Z+/]{2}==)|(?:[0-9a-zA-Z+/]{3}=))?$", "u");
+const pattern13 = new RegExp("^[0-9a-z-]{4,40}\\/[a-z0-9.-]{1,110}@[a-z0-9-]{1,63}\\/(stage|drain|converge|undrain|job)\\/[0-9]{1,6}$", "u");
+const pattern18 = new RegExp("^https?:\\/\\/[^\\s/?#][^\\s]*$", "u");
+const pattern19 = new RegExp("^[a-z_][a-z0-9_-]{0,31}$", "u");
 
 function validate20(data, {instancePath=""}={}){
 let vErrors = null;
@@ -292,22 +293,44 @@ else {
 var valid2 = true;
 }
 if(valid2){
-if(data.heartbeatMs !== undefined){
-let data8 = data.heartbeatMs;
+if(data.addresses !== undefined){
+let data8 = data.addresses;
 const _errs33 = errors;
-if(!(((typeof data8 == "number") && (!(data8 % 1) && !isNaN(data8))) && (isFinite(data8)))){
-return refuse(validate20, instancePath+"/heartbeatMs", texts[3]);
-}
 if(errors === _errs33){
-if((typeof data8 == "number") && (isFinite(data8))){
-if(data8 > 600000 || isNaN(data8)){
-return refuse(validate20, instancePath+"/heartbeatMs", texts[9]);
+if(Array.isArray(data8)){
+if(data8.length > 8){
+return refuse(validate20, instancePath+"/addresses", texts[9]);
 }
 else {
-if(data8 < 1000 || isNaN(data8)){
-return refuse(validate20, instancePath+"/heartbeatMs", texts[10]);
+var valid6 = true;
+const len0 = data8.length;
+for(let i0=0; i0<len0; i0++){
+let data9 = data8[i0];
+const _errs35 = errors;
+if(errors === _errs35){
+if(typeof data9 === "string"){
+if(!pattern8.test(data9)){
+return refuse(validate20, instancePath+"/addresses/" + i0, "must match pattern \""+"^https:\\/\\/[\\w.:[\\]-]+$"+"\"");
+}
+else {
+if(data9.length > 300 && [...data9].length > 300){
+return refuse(validate20, instancePath+"/addresses/" + i0, texts[10]);
 }
 }
+}
+else {
+return refuse(validate20, instancePath+"/addresses/" + i0, texts[1]);
+}
+}
+var valid6 = _errs35 === errors;
+if(!valid6){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/addresses", texts[11]);
 }
 }
 var valid2 = _errs33 === errors;
@@ -316,41 +339,66 @@ else {
 var valid2 = true;
 }
 if(valid2){
-if(data.spreadMs !== undefined){
-let data9 = data.spreadMs;
-const _errs35 = errors;
-if(!(((typeof data9 == "number") && (!(data9 % 1) && !isNaN(data9))) && (isFinite(data9)))){
-return refuse(validate20, instancePath+"/spreadMs", texts[3]);
-}
-if(errors === _errs35){
-if((typeof data9 == "number") && (isFinite(data9))){
-if(data9 > 600000 || isNaN(data9)){
-return refuse(validate20, instancePath+"/spreadMs", texts[9]);
-}
-else {
-if(data9 < 0 || isNaN(data9)){
-return refuse(validate20, instancePath+"/spreadMs", texts[6]);
-}
-}
-}
-}
-var valid2 = _errs35 === errors;
-}
-else {
-var valid2 = true;
-}
-if(valid2){
-if(data.time !== undefined){
-let data10 = data.time;
+if(data.heartbeatMs !== undefined){
+let data10 = data.heartbeatMs;
 const _errs37 = errors;
-if(!((typeof data10 == "number") && (isFinite(data10)))){
-return refuse(validate20, instancePath+"/time", texts[11]);
+if(!(((typeof data10 == "number") && (!(data10 % 1) && !isNaN(data10))) && (isFinite(data10)))){
+return refuse(validate20, instancePath+"/heartbeatMs", texts[3]);
+}
+if(errors === _errs37){
+if((typeof data10 == "number") && (isFinite(data10))){
+if(data10 > 600000 || isNaN(data10)){
+return refuse(validate20, instancePath+"/heartbeatMs", texts[12]);
+}
+else {
+if(data10 < 1000 || isNaN(data10)){
+return refuse(validate20, instancePath+"/heartbeatMs", texts[13]);
+}
+}
+}
 }
 var valid2 = _errs37 === errors;
 }
 else {
 var valid2 = true;
 }
+if(valid2){
+if(data.spreadMs !== undefined){
+let data11 = data.spreadMs;
+const _errs39 = errors;
+if(!(((typeof data11 == "number") && (!(data11 % 1) && !isNaN(data11))) && (isFinite(data11)))){
+return refuse(validate20, instancePath+"/spreadMs", texts[3]);
+}
+if(errors === _errs39){
+if((typeof data11 == "number") && (isFinite(data11))){
+if(data11 > 600000 || isNaN(data11)){
+return refuse(validate20, instancePath+"/spreadMs", texts[12]);
+}
+else {
+if(data11 < 0 || isNaN(data11)){
+return refuse(validate20, instancePath+"/spreadMs", texts[6]);
+}
+}
+}
+}
+var valid2 = _errs39 === errors;
+}
+else {
+var valid2 = true;
+}
+if(valid2){
+if(data.time !== undefined){
+let data12 = data.time;
+const _errs41 = errors;
+if(!((typeof data12 == "number") && (isFinite(data12)))){
+return refuse(validate20, instancePath+"/time", texts[14]);
+}
+var valid2 = _errs41 === errors;
+}
+else {
+var valid2 = true;
+}
+}
 }
 }
 }
@@ -365,72 +413,72 @@ var valid2 = true;
 }
 }
 else {
-return refuse(validate20, instancePath, texts[12]);
+return refuse(validate20, instancePath, texts[15]);
 }
 }
 var props0 = true;
 }
 else if(tag0 === "acknowledge"){
-const _errs39 = errors;
-if(errors === _errs39){
+const _errs43 = errors;
+if(errors === _errs43){
 if(isTable(data)){
 let missing1;
 if(((data.type === undefined) && (missing1 = "type")) || ((data.seq === undefined) && (missing1 = "seq"))){
 return refuse(validate20, instancePath, lacking(missing1));
 }
 else {
-const _errs41 = errors;
+const _errs45 = errors;
 for(const key1 in data){
 if(!((key1 === "type") || (key1 === "seq"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs41 === errors){
+if(_errs45 === errors){
 if(data.type !== undefined){
-let data11 = data.type;
-const _errs42 = errors;
-if(typeof data11 !== "string"){
+let data13 = data.type;
+const _errs46 = errors;
+if(typeof data13 !== "string"){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("acknowledge" !== data11){
+if("acknowledge" !== data13){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid7 = _errs42 === errors;
+var valid8 = _errs46 === errors;
 }
 else {
-var valid7 = true;
+var valid8 = true;
 }
-if(valid7){
+if(valid8){
 if(data.seq !== undefined){
-let data12 = data.seq;
-const _errs44 = errors;
-if(!(((typeof data12 == "number") && (!(data12 % 1) && !isNaN(data12))) && (isFinite(data12)))){
+let data14 = data.seq;
+const _errs48 = errors;
+if(!(((typeof data14 == "number") && (!(data14 % 1) && !isNaN(data14))) && (isFinite(data14)))){
 return refuse(validate20, instancePath+"/seq", texts[3]);
 }
-if(errors === _errs44){
-if((typeof data12 == "number") && (isFinite(data12))){
-if(data12 > 9007199254740991 || isNaN(data12)){
+if(errors === _errs48){
+if((typeof data14 == "number") && (isFinite(data14))){
+if(data14 > 9007199254740991 || isNaN(data14)){
 return refuse(validate20, instancePath+"/seq", texts[4]);
 }
 else {
-if(data12 < 0 || isNaN(data12)){
+if(data14 < 0 || isNaN(data14)){
 return refuse(validate20, instancePath+"/seq", texts[6]);
 }
 }
 }
 }
-var valid7 = _errs44 === errors;
+var valid8 = _errs48 === errors;
 }
 else {
-var valid7 = true;
+var valid8 = true;
 }
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath, texts[12]);
+return refuse(validate20, instancePath, texts[15]);
 }
 }
 if(props0 !== true){
@@ -438,61 +486,61 @@ props0 = true;
 }
 }
 else if(tag0 === "catalog"){
-const _errs46 = errors;
-if(errors === _errs46){
+const _errs50 = errors;
+if(errors === _errs50){
 if(isTable(data)){
 let missing2;
 if(((data.type === undefined) && (missing2 = "type")) || ((data.content === undefined) && (missing2 = "content"))){
 return refuse(validate20, instancePath, lacking(missing2));
 }
 else {
-const _errs48 = errors;
+const _errs52 = errors;
 for(const key2 in data){
 if(!((key2 === "type") || (key2 === "content"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs48 === errors){
+if(_errs52 === errors){
 if(data.type !== undefined){
-let data13 = data.type;
-const _errs49 = errors;
-if(typeof data13 !== "string"){
+let data15 = data.type;
+const _errs53 = errors;
+if(typeof data15 !== "string"){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("catalog" !== data13){
+if("catalog" !== data15){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid9 = _errs49 === errors;
+var valid10 = _errs53 === errors;
 }
 else {
-var valid9 = true;
+var valid10 = true;
 }
-if(valid9){
+if(valid10){
 if(data.content !== undefined){
-let data14 = data.content;
-const _errs51 = errors;
-if(errors === _errs51){
-if(typeof data14 === "string"){
-if(data14.length > 32768 && [...data14].length > 32768){
-return refuse(validate20, instancePath+"/content", texts[13]);
+let data16 = data.content;
+const _errs55 = errors;
+if(errors === _errs55){
+if(typeof data16 === "string"){
+if(data16.length > 32768 && [...data16].length > 32768){
+return refuse(validate20, instancePath+"/content", texts[16]);
 }
 }
 else {
 return refuse(validate20, instancePath+"/content", texts[1]);
 }
 }
-var valid9 = _errs51 === errors;
+var valid10 = _errs55 === errors;
 }
 else {
-var valid9 = true;
+var valid10 = true;
 }
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath, texts[12]);
+return refuse(validate20, instancePath, texts[15]);
 }
 }
 if(props0 !== true){
@@ -500,48 +548,48 @@ props0 = true;
 }
 }
 else if(tag0 === "plan"){
-const _errs53 = errors;
-if(errors === _errs53){
+const _errs57 = errors;
+if(errors === _errs57){
 if(isTable(data)){
 let missing3;
 if(((((((data.type === undefined) && (missing3 = "type")) || ((data.id === undefined) && (missing3 = "id"))) || ((data.instance === undefined) && (missing3 = "instance"))) || ((data.catalog === undefined) && (missing3 = "catalog"))) || ((data.sealed === undefined) && (missing3 = "sealed"))) || ((data.simulate === undefined) && (missing3 = "simulate"))){
 return refuse(validate20, instancePath, lacking(missing3));
 }
 else {
-const _errs55 = errors;
+const _errs59 = errors;
 for(const key3 in data){
 if(!((((((key3 === "type") || (key3 === "id")) || (key3 === "instance")) || (key3 === "catalog")) || (key3 === "sealed")) || (key3 === "simulate"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs55 === errors){
+if(_errs59 === errors){
 if(data.type !== undefined){
-let data15 = data.type;
-const _errs56 = errors;
-if(typeof data15 !== "string"){
+let data17 = data.type;
+const _errs60 = errors;
+if(typeof data17 !== "string"){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("plan" !== data15){
+if("plan" !== data17){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid11 = _errs56 === errors;
+var valid12 = _errs60 === errors;
 }
 else {
-var valid11 = true;
+var valid12 = true;
 }
-if(valid11){
+if(valid12){
 if(data.id !== undefined){
-let data16 = data.id;
-const _errs58 = errors;
-if(errors === _errs58){
-if(typeof data16 === "string"){
-if(data16.length > 64 && [...data16].length > 64){
-return refuse(validate20, instancePath+"/id", texts[14]);
+let data18 = data.id;
+const _errs62 = errors;
+if(errors === _errs62){
+if(typeof data18 === "string"){
+if(data18.length > 64 && [...data18].length > 64){
+return refuse(validate20, instancePath+"/id", texts[17]);
 }
 else {
-if(data16.length < 1){
-return refuse(validate20, instancePath+"/id", texts[15]);
+if(data18.length < 1){
+return refuse(validate20, instancePath+"/id", texts[18]);
 }
 }
 }
@@ -549,18 +597,18 @@ else {
 return refuse(validate20, instancePath+"/id", texts[1]);
 }
 }
-var valid11 = _errs58 === errors;
+var valid12 = _errs62 === errors;
 }
 else {
-var valid11 = true;
+var valid12 = true;
 }
-if(valid11){
+if(valid12){
 if(data.instance !== undefined){
-let data17 = data.instance;
-const _errs60 = errors;
-if(errors === _errs60){
-if(typeof data17 === "string"){
-if(!pattern8.test(data17)){
+let data19 = data.instance;
+const _errs64 = errors;
+if(errors === _errs64){
+if(typeof data19 === "string"){
+if(!pattern9.test(data19)){
 return refuse(validate20, instancePath+"/instance", "must match pattern \""+"^[a-z][a-z0-9-]{0,62}(\\.[a-z][a-z0-9-]{0,40})?@[a-z0-9-]{1,63}$"+"\"");
 }
 }
@@ -568,242 +616,18 @@ else {
 return refuse(validate20, instancePath+"/instance", texts[1]);
 }
 }
-var valid11 = _errs60 === errors;
-}
-else {
-var valid11 = true;
-}
-if(valid11){
-if(data.catalog !== undefined){
-let data18 = data.catalog;
-const _errs62 = errors;
-if(errors === _errs62){
-if(typeof data18 === "string"){
-if(!pattern5.test(data18)){
-return refuse(validate20, instancePath+"/catalog", "must match pattern \""+"^[0-9a-f]{64}$"+"\"");
-}
-}
-else {
-return refuse(validate20, instancePath+"/catalog", texts[1]);
-}
-}
-var valid11 = _errs62 === errors;
-}
-else {
-var valid11 = true;
-}
-if(valid11){
-if(data.sealed !== undefined){
-let data19 = data.sealed;
-const _errs64 = errors;
-if(errors === _errs64){
-if(Array.isArray(data19)){
-if(data19.length > 200){
-return refuse(validate20, instancePath+"/sealed", texts[16]);
+var valid12 = _errs64 === errors;
 }
 else {
 var valid12 = true;
-const len0 = data19.length;
-for(let i0=0; i0<len0; i0++){
-let data20 = data19[i0];
+}
+if(valid12){
+if(data.catalog !== undefined){
+let data20 = data.catalog;
 const _errs66 = errors;
 if(errors === _errs66){
-if(isTable(data20)){
-let missing4;
-if((((data20.name === undefined) && (missing4 = "name")) || ((data20.version === undefined) && (missing4 = "version"))) || ((data20.box === undefined) && (missing4 = "box"))){
-return refuse(validate20, instancePath+"/sealed/" + i0, lacking(missing4));
-}
-else {
-const _errs68 = errors;
-for(const key4 in data20){
-if(!(((key4 === "name") || (key4 === "version")) || (key4 === "box"))){
-return refuse(validate20, instancePath+"/sealed/" + i0, texts[0]);
-break;
-}
-}
-if(_errs68 === errors){
-if(data20.name !== undefined){
-let data21 = data20.name;
-const _errs69 = errors;
-if(errors === _errs69){
-if(typeof data21 === "string"){
-if(!pattern10.test(data21)){
-return refuse(validate20, instancePath+"/sealed/" + i0+"/name", "must match pattern \""+"^[A-Za-z0-9._-]+(\\/[A-Za-z0-9._-]+)*$"+"\"");
-}
-else {
-if(data21.length > 200 && [...data21].length > 200){
-return refuse(validate20, instancePath+"/sealed/" + i0+"/name", texts[17]);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+"/sealed/" + i0+"/name", texts[1]);
-}
-}
-var valid13 = _errs69 === errors;
-}
-else {
-var valid13 = true;
-}
-if(valid13){
-if(data20.version !== undefined){
-let data22 = data20.version;
-const _errs71 = errors;
-if(!(((typeof data22 == "number") && (!(data22 % 1) && !isNaN(data22))) && (isFinite(data22)))){
-return refuse(validate20, instancePath+"/sealed/" + i0+"/version", texts[3]);
-}
-if(errors === _errs71){
-if((typeof data22 == "number") && (isFinite(data22))){
-if(data22 > 9007199254740991 || isNaN(data22)){
-return refuse(validate20, instancePath+"/sealed/" + i0+"/version", texts[4]);
-}
-else {
-if(data22 < 1 || isNaN(data22)){
-return refuse(validate20, instancePath+"/sealed/" + i0+"/version", texts[5]);
-}
-}
-}
-}
-var valid13 = _errs71 === errors;
-}
-else {
-var valid13 = true;
-}
-if(valid13){
-if(data20.box !== undefined){
-let data23 = data20.box;
-const _errs73 = errors;
-if(errors === _errs73){
-if(errors === _errs73){
-if(typeof data23 === "string"){
-if(!pattern11.test(data23)){
-return refuse(validate20, instancePath+"/sealed/" + i0+"/box", "must match pattern \""+"^$|^(?:[0-9a-zA-Z+/]{4})*(?:(?:[0-9a-zA-Z+/]{2}==)|(?:[0-9a-zA-Z+/]{3}=))?$"+"\"");
-}
-else {
-if(data23.length > 65536 && [...data23].length > 65536){
-return refuse(validate20, instancePath+"/sealed/" + i0+"/box", texts[18]);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+"/sealed/" + i0+"/box", texts[1]);
-}
-}
-}
-var valid13 = _errs73 === errors;
-}
-else {
-var valid13 = true;
-}
-}
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+"/sealed/" + i0, texts[12]);
-}
-}
-var valid12 = _errs66 === errors;
-if(!valid12){
-break;
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+"/sealed", texts[19]);
-}
-}
-var valid11 = _errs64 === errors;
-}
-else {
-var valid11 = true;
-}
-if(valid11){
-if(data.simulate !== undefined){
-const _errs75 = errors;
-if(typeof data.simulate !== "boolean"){
-return refuse(validate20, instancePath+"/simulate", texts[20]);
-}
-var valid11 = _errs75 === errors;
-}
-else {
-var valid11 = true;
-}
-}
-}
-}
-}
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath, texts[12]);
-}
-}
-if(props0 !== true){
-props0 = true;
-}
-}
-else if(tag0 === "apply"){
-const _errs77 = errors;
-if(errors === _errs77){
-if(isTable(data)){
-let missing5;
-if(((((((data.type === undefined) && (missing5 = "type")) || ((data.assignment === undefined) && (missing5 = "assignment"))) || ((data.catalog === undefined) && (missing5 = "catalog"))) || ((data.sealed === undefined) && (missing5 = "sealed"))) || ((data.term === undefined) && (missing5 = "term"))) || ((data.notAfter === undefined) && (missing5 = "notAfter"))){
-return refuse(validate20, instancePath, lacking(missing5));
-}
-else {
-const _errs79 = errors;
-for(const key5 in data){
-if(!((((((key5 === "type") || (key5 === "assignment")) || (key5 === "catalog")) || (key5 === "sealed")) || (key5 === "term")) || (key5 === "notAfter"))){
-return refuse(validate20, instancePath, texts[0]);
-break;
-}
-}
-if(_errs79 === errors){
-if(data.type !== undefined){
-let data25 = data.type;
-const _errs80 = errors;
-if(typeof data25 !== "string"){
-return refuse(validate20, instancePath+"/type", texts[1]);
-}
-if("apply" !== data25){
-return refuse(validate20, instancePath+"/type", texts[2]);
-}
-var valid15 = _errs80 === errors;
-}
-else {
-var valid15 = true;
-}
-if(valid15){
-if(data.assignment !== undefined){
-let data26 = data.assignment;
-const _errs82 = errors;
-if(errors === _errs82){
-if(typeof data26 === "string"){
-if(!pattern12.test(data26)){
-return refuse(validate20, instancePath+"/assignment", "must match pattern \""+"^[0-9a-z-]{4,40}\\/[a-z0-9.-]{1,110}@[a-z0-9-]{1,63}\\/(stage|drain|converge|undrain|job)\\/[0-9]{1,6}$"+"\"");
-}
-}
-else {
-return refuse(validate20, instancePath+"/assignment", texts[1]);
-}
-}
-var valid15 = _errs82 === errors;
-}
-else {
-var valid15 = true;
-}
-if(valid15){
-if(data.catalog !== undefined){
-let data27 = data.catalog;
-const _errs84 = errors;
-if(errors === _errs84){
-if(typeof data27 === "string"){
-if(!pattern5.test(data27)){
+if(typeof data20 === "string"){
+if(!pattern5.test(data20)){
 return refuse(validate20, instancePath+"/catalog", "must match pattern \""+"^[0-9a-f]{64}$"+"\"");
 }
 }
@@ -811,52 +635,52 @@ else {
 return refuse(validate20, instancePath+"/catalog", texts[1]);
 }
 }
-var valid15 = _errs84 === errors;
+var valid12 = _errs66 === errors;
 }
 else {
-var valid15 = true;
+var valid12 = true;
 }
-if(valid15){
+if(valid12){
 if(data.sealed !== undefined){
-let data28 = data.sealed;
-const _errs86 = errors;
-if(errors === _errs86){
-if(Array.isArray(data28)){
-if(data28.length > 200){
-return refuse(validate20, instancePath+"/sealed", texts[16]);
+let data21 = data.sealed;
+const _errs68 = errors;
+if(errors === _errs68){
+if(Array.isArray(data21)){
+if(data21.length > 200){
+return refuse(validate20, instancePath+"/sealed", texts[19]);
 }
 else {
-var valid16 = true;
-const len1 = data28.length;
+var valid13 = true;
+const len1 = data21.length;
 for(let i1=0; i1<len1; i1++){
-let data29 = data28[i1];
-const _errs88 = errors;
-if(errors === _errs88){
-if(isTable(data29)){
-let missing6;
-if((((data29.name === undefined) && (missing6 = "name")) || ((data29.version === undefined) && (missing6 = "version"))) || ((data29.box === undefined) && (missing6 = "box"))){
-return refuse(validate20, instancePath+"/sealed/" + i1, lacking(missing6));
+let data22 = data21[i1];
+const _errs70 = errors;
+if(errors === _errs70){
+if(isTable(data22)){
+let missing4;
+if((((data22.name === undefined) && (missing4 = "name")) || ((data22.version === undefined) && (missing4 = "version"))) || ((data22.box === undefined) && (missing4 = "box"))){
+return refuse(validate20, instancePath+"/sealed/" + i1, lacking(missing4));
 }
 else {
-const _errs90 = errors;
-for(const key6 in data29){
-if(!(((key6 === "name") || (key6 === "version")) || (key6 === "box"))){
+const _errs72 = errors;
+for(const key4 in data22){
+if(!(((key4 === "name") || (key4 === "version")) || (key4 === "box"))){
 return refuse(validate20, instancePath+"/sealed/" + i1, texts[0]);
 break;
 }
 }
-if(_errs90 === errors){
-if(data29.name !== undefined){
-let data30 = data29.name;
-const _errs91 = errors;
-if(errors === _errs91){
-if(typeof data30 === "string"){
-if(!pattern10.test(data30)){
+if(_errs72 === errors){
+if(data22.name !== undefined){
+let data23 = data22.name;
+const _errs73 = errors;
+if(errors === _errs73){
+if(typeof data23 === "string"){
+if(!pattern11.test(data23)){
 return refuse(validate20, instancePath+"/sealed/" + i1+"/name", "must match pattern \""+"^[A-Za-z0-9._-]+(\\/[A-Za-z0-9._-]+)*$"+"\"");
 }
 else {
-if(data30.length > 200 && [...data30].length > 200){
-return refuse(validate20, instancePath+"/sealed/" + i1+"/name", texts[17]);
+if(data23.length > 200 && [...data23].length > 200){
+return refuse(validate20, instancePath+"/sealed/" + i1+"/name", texts[20]);
 }
 }
 }
@@ -864,48 +688,48 @@ else {
 return refuse(validate20, instancePath+"/sealed/" + i1+"/name", texts[1]);
 }
 }
-var valid17 = _errs91 === errors;
+var valid14 = _errs73 === errors;
 }
 else {
-var valid17 = true;
+var valid14 = true;
 }
-if(valid17){
-if(data29.version !== undefined){
-let data31 = data29.version;
-const _errs93 = errors;
-if(!(((typeof data31 == "number") && (!(data31 % 1) && !isNaN(data31))) && (isFinite(data31)))){
+if(valid14){
+if(data22.version !== undefined){
+let data24 = data22.version;
+const _errs75 = errors;
+if(!(((typeof data24 == "number") && (!(data24 % 1) && !isNaN(data24))) && (isFinite(data24)))){
 return refuse(validate20, instancePath+"/sealed/" + i1+"/version", texts[3]);
 }
-if(errors === _errs93){
-if((typeof data31 == "number") && (isFinite(data31))){
-if(data31 > 9007199254740991 || isNaN(data31)){
+if(errors === _errs75){
+if((typeof data24 == "number") && (isFinite(data24))){
+if(data24 > 9007199254740991 || isNaN(data24)){
 return refuse(validate20, instancePath+"/sealed/" + i1+"/version", texts[4]);
 }
 else {
-if(data31 < 1 || isNaN(data31)){
+if(data24 < 1 || isNaN(data24)){
 return refuse(validate20, instancePath+"/sealed/" + i1+"/version", texts[5]);
 }
 }
 }
 }
-var valid17 = _errs93 === errors;
+var valid14 = _errs75 === errors;
 }
 else {
-var valid17 = true;
+var valid14 = true;
 }
-if(valid17){
-if(data29.box !== undefined){
-let data32 = data29.box;
-const _errs95 = errors;
-if(errors === _errs95){
-if(errors === _errs95){
-if(typeof data32 === "string"){
-if(!pattern11.test(data32)){
+if(valid14){
+if(data22.box !== undefined){
+let data25 = data22.box;
+const _errs77 = errors;
+if(errors === _errs77){
+if(errors === _errs77){
+if(typeof data25 === "string"){
+if(!pattern12.test(data25)){
 return refuse(validate20, instancePath+"/sealed/" + i1+"/box", "must match pattern \""+"^$|^(?:[0-9a-zA-Z+/]{4})*(?:(?:[0-9a-zA-Z+/]{2}==)|(?:[0-9a-zA-Z+/]{3}=))?$"+"\"");
 }
 else {
-if(data32.length > 65536 && [...data32].length > 65536){
-return refuse(validate20, instancePath+"/sealed/" + i1+"/box", texts[18]);
+if(data25.length > 65536 && [...data25].length > 65536){
+return refuse(validate20, instancePath+"/sealed/" + i1+"/box", texts[21]);
 }
 }
 }
@@ -914,10 +738,10 @@ return refuse(validate20, instancePath+"/sealed/" + i1+"/box", texts[1]);
 }
 }
 }
-var valid17 = _errs95 === errors;
+var valid14 = _errs77 === errors;
 }
 else {
-var valid17 = true;
+var valid14 = true;
 }
 }
 }
@@ -925,60 +749,35 @@ var valid17 = true;
 }
 }
 else {
-return refuse(validate20, instancePath+"/sealed/" + i1, texts[12]);
+return refuse(validate20, instancePath+"/sealed/" + i1, texts[15]);
 }
 }
-var valid16 = _errs88 === errors;
-if(!valid16){
+var valid13 = _errs70 === errors;
+if(!valid13){
 break;
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/sealed", texts[19]);
+return refuse(validate20, instancePath+"/sealed", texts[11]);
 }
 }
-var valid15 = _errs86 === errors;
-}
-else {
-var valid15 = true;
-}
-if(valid15){
-if(data.term !== undefined){
-let data33 = data.term;
-const _errs97 = errors;
-if(!(((typeof data33 == "number") && (!(data33 % 1) && !isNaN(data33))) && (isFinite(data33)))){
-return refuse(validate20, instancePath+"/term", texts[3]);
-}
-if(errors === _errs97){
-if((typeof data33 == "number") && (isFinite(data33))){
-if(data33 > 9007199254740991 || isNaN(data33)){
-return refuse(validate20, instancePath+"/term", texts[4]);
+var valid12 = _errs68 === errors;
 }
 else {
-if(data33 < 0 || isNaN(data33)){
-return refuse(validate20, instancePath+"/term", texts[6]);
+var valid12 = true;
 }
+if(valid12){
+if(data.simulate !== undefined){
+const _errs79 = errors;
+if(typeof data.simulate !== "boolean"){
+return refuse(validate20, instancePath+"/simulate", texts[22]);
 }
-}
-}
-var valid15 = _errs97 === errors;
-}
-else {
-var valid15 = true;
-}
-if(valid15){
-if(data.notAfter !== undefined){
-let data34 = data.notAfter;
-const _errs99 = errors;
-if(!((typeof data34 == "number") && (isFinite(data34)))){
-return refuse(validate20, instancePath+"/notAfter", texts[11]);
-}
-var valid15 = _errs99 === errors;
+var valid12 = _errs79 === errors;
 }
 else {
-var valid15 = true;
+var valid12 = true;
 }
 }
 }
@@ -989,51 +788,51 @@ var valid15 = true;
 }
 }
 else {
-return refuse(validate20, instancePath, texts[12]);
+return refuse(validate20, instancePath, texts[15]);
 }
 }
 if(props0 !== true){
 props0 = true;
 }
 }
-else if(tag0 === "cancel"){
-const _errs101 = errors;
-if(errors === _errs101){
+else if(tag0 === "apply"){
+const _errs81 = errors;
+if(errors === _errs81){
 if(isTable(data)){
-let missing7;
-if(((data.type === undefined) && (missing7 = "type")) || ((data.assignment === undefined) && (missing7 = "assignment"))){
-return refuse(validate20, instancePath, lacking(missing7));
+let missing5;
+if(((((((data.type === undefined) && (missing5 = "type")) || ((data.assignment === undefined) && (missing5 = "assignment"))) || ((data.catalog === undefined) && (missing5 = "catalog"))) || ((data.sealed === undefined) && (missing5 = "sealed"))) || ((data.term === undefined) && (missing5 = "term"))) || ((data.notAfter === undefined) && (missing5 = "notAfter"))){
+return refuse(validate20, instancePath, lacking(missing5));
 }
 else {
-const _errs103 = errors;
-for(const key7 in data){
-if(!(((key7 === "type") || (key7 === "assignment")) || (key7 === "kill"))){
+const _errs83 = errors;
+for(const key5 in data){
+if(!((((((key5 === "type") || (key5 === "assignment")) || (key5 === "catalog")) || (key5 === "sealed")) || (key5 === "term")) || (key5 === "notAfter"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs103 === errors){
+if(_errs83 === errors){
 if(data.type !== undefined){
-let data35 = data.type;
-const _errs104 = errors;
-if(typeof data35 !== "string"){
+let data27 = data.type;
+const _errs84 = errors;
+if(typeof data27 !== "string"){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("cancel" !== data35){
+if("apply" !== data27){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid19 = _errs104 === errors;
+var valid16 = _errs84 === errors;
 }
 else {
-var valid19 = true;
+var valid16 = true;
 }
-if(valid19){
+if(valid16){
 if(data.assignment !== undefined){
-let data36 = data.assignment;
-const _errs106 = errors;
-if(errors === _errs106){
-if(typeof data36 === "string"){
-if(!pattern12.test(data36)){
+let data28 = data.assignment;
+const _errs86 = errors;
+if(errors === _errs86){
+if(typeof data28 === "string"){
+if(!pattern13.test(data28)){
 return refuse(validate20, instancePath+"/assignment", "must match pattern \""+"^[0-9a-z-]{4,40}\\/[a-z0-9.-]{1,110}@[a-z0-9-]{1,63}\\/(stage|drain|converge|undrain|job)\\/[0-9]{1,6}$"+"\"");
 }
 }
@@ -1041,29 +840,278 @@ else {
 return refuse(validate20, instancePath+"/assignment", texts[1]);
 }
 }
-var valid19 = _errs106 === errors;
+var valid16 = _errs86 === errors;
 }
 else {
-var valid19 = true;
+var valid16 = true;
 }
-if(valid19){
-if(data.kill !== undefined){
+if(valid16){
+if(data.catalog !== undefined){
+let data29 = data.catalog;
+const _errs88 = errors;
+if(errors === _errs88){
+if(typeof data29 === "string"){
+if(!pattern5.test(data29)){
+return refuse(validate20, instancePath+"/catalog", "must match pattern \""+"^[0-9a-f]{64}$"+"\"");
+}
+}
+else {
+return refuse(validate20, instancePath+"/catalog", texts[1]);
+}
+}
+var valid16 = _errs88 === errors;
+}
+else {
+var valid16 = true;
+}
+if(valid16){
+if(data.sealed !== undefined){
+let data30 = data.sealed;
+const _errs90 = errors;
+if(errors === _errs90){
+if(Array.isArray(data30)){
+if(data30.length > 200){
+return refuse(validate20, instancePath+"/sealed", texts[19]);
+}
+else {
+var valid17 = true;
+const len2 = data30.length;
+for(let i2=0; i2<len2; i2++){
+let data31 = data30[i2];
+const _errs92 = errors;
+if(errors === _errs92){
+if(isTable(data31)){
+let missing6;
+if((((data31.name === undefined) && (missing6 = "name")) || ((data31.version === undefined) && (missing6 = "version"))) || ((data31.box === undefined) && (missing6 = "box"))){
+return refuse(validate20, instancePath+"/sealed/" + i2, lacking(missing6));
+}
+else {
+const _errs94 = errors;
+for(const key6 in data31){
+if(!(((key6 === "name") || (key6 === "version")) || (key6 === "box"))){
+return refuse(validate20, instancePath+"/sealed/" + i2, texts[0]);
+break;
+}
+}
+if(_errs94 === errors){
+if(data31.name !== undefined){
+let data32 = data31.name;
+const _errs95 = errors;
+if(errors === _errs95){
+if(typeof data32 === "string"){
+if(!pattern11.test(data32)){
+return refuse(validate20, instancePath+"/sealed/" + i2+"/name", "must match pattern \""+"^[A-Za-z0-9._-]+(\\/[A-Za-z0-9._-]+)*$"+"\"");
+}
+else {
+if(data32.length > 200 && [...data32].length > 200){
+return refuse(validate20, instancePath+"/sealed/" + i2+"/name", texts[20]);
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/sealed/" + i2+"/name", texts[1]);
+}
+}
+var valid18 = _errs95 === errors;
+}
+else {
+var valid18 = true;
+}
+if(valid18){
+if(data31.version !== undefined){
+let data33 = data31.version;
+const _errs97 = errors;
+if(!(((typeof data33 == "number") && (!(data33 % 1) && !isNaN(data33))) && (isFinite(data33)))){
+return refuse(validate20, instancePath+"/sealed/" + i2+"/version", texts[3]);
+}
+if(errors === _errs97){
+if((typeof data33 == "number") && (isFinite(data33))){
+if(data33 > 9007199254740991 || isNaN(data33)){
+return refuse(validate20, instancePath+"/sealed/" + i2+"/version", texts[4]);
+}
+else {
+if(data33 < 1 || isNaN(data33)){
+return refuse(validate20, instancePath+"/sealed/" + i2+"/version", texts[5]);
+}
+}
+}
+}
+var valid18 = _errs97 === errors;
+}
+else {
+var valid18 = true;
+}
+if(valid18){
+if(data31.box !== undefined){
+let data34 = data31.box;
+const _errs99 = errors;
+if(errors === _errs99){
+if(errors === _errs99){
+if(typeof data34 === "string"){
+if(!pattern12.test(data34)){
+return refuse(validate20, instancePath+"/sealed/" + i2+"/box", "must match pattern \""+"^$|^(?:[0-9a-zA-Z+/]{4})*(?:(?:[0-9a-zA-Z+/]{2}==)|(?:[0-9a-zA-Z+/]{3}=))?$"+"\"");
+}
+else {
+if(data34.length > 65536 && [...data34].length > 65536){
+return refuse(validate20, instancePath+"/sealed/" + i2+"/box", texts[21]);
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/sealed/" + i2+"/box", texts[1]);
+}
+}
+}
+var valid18 = _errs99 === errors;
+}
+else {
+var valid18 = true;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/sealed/" + i2, texts[15]);
+}
+}
+var valid17 = _errs92 === errors;
+if(!valid17){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/sealed", texts[11]);
+}
+}
+var valid16 = _errs90 === errors;
+}
+else {
+var valid16 = true;
+}
+if(valid16){
+if(data.term !== undefined){
+let data35 = data.term;
+const _errs101 = errors;
+if(!(((typeof data35 == "number") && (!(data35 % 1) && !isNaN(data35))) && (isFinite(data35)))){
+return refuse(validate20, instancePath+"/term", texts[3]);
+}
+if(errors === _errs101){
+if((typeof data35 == "number") && (isFinite(data35))){
+if(data35 > 9007199254740991 || isNaN(data35)){
+return refuse(validate20, instancePath+"/term", texts[4]);
+}
+else {
+if(data35 < 0 || isNaN(data35)){
+return refuse(validate20, instancePath+"/term", texts[6]);
+}
+}
+}
+}
+var valid16 = _errs101 === errors;
+}
+else {
+var valid16 = true;
+}
+if(valid16){
+if(data.notAfter !== undefined){
+let data36 = data.notAfter;
+const _errs103 = errors;
+if(!((typeof data36 == "number") && (isFinite(data36)))){
+return refuse(validate20, instancePath+"/notAfter", texts[14]);
+}
+var valid16 = _errs103 === errors;
+}
+else {
+var valid16 = true;
+}
+}
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath, texts[15]);
+}
+}
+if(props0 !== true){
+props0 = true;
+}
+}
+else if(tag0 === "cancel"){
+const _errs105 = errors;
+if(errors === _errs105){
+if(isTable(data)){
+let missing7;
+if(((data.type === undefined) && (missing7 = "type")) || ((data.assignment === undefined) && (missing7 = "assignment"))){
+return refuse(validate20, instancePath, lacking(missing7));
+}
+else {
+const _errs107 = errors;
+for(const key7 in data){
+if(!(((key7 === "type") || (key7 === "assignment")) || (key7 === "kill"))){
+return refuse(validate20, instancePath, texts[0]);
+break;
+}
+}
+if(_errs107 === errors){
+if(data.type !== undefined){
+let data37 = data.type;
 const _errs108 = errors;
+if(typeof data37 !== "string"){
+return refuse(validate20, instancePath+"/type", texts[1]);
+}
+if("cancel" !== data37){
+return refuse(validate20, instancePath+"/type", texts[2]);
+}
+var valid20 = _errs108 === errors;
+}
+else {
+var valid20 = true;
+}
+if(valid20){
+if(data.assignment !== undefined){
+let data38 = data.assignment;
+const _errs110 = errors;
+if(errors === _errs110){
+if(typeof data38 === "string"){
+if(!pattern13.test(data38)){
+return refuse(validate20, instancePath+"/assignment", "must match pattern \""+"^[0-9a-z-]{4,40}\\/[a-z0-9.-]{1,110}@[a-z0-9-]{1,63}\\/(stage|drain|converge|undrain|job)\\/[0-9]{1,6}$"+"\"");
+}
+}
+else {
+return refuse(validate20, instancePath+"/assignment", texts[1]);
+}
+}
+var valid20 = _errs110 === errors;
+}
+else {
+var valid20 = true;
+}
+if(valid20){
+if(data.kill !== undefined){
+const _errs112 = errors;
 if(typeof data.kill !== "boolean"){
-return refuse(validate20, instancePath+"/kill", texts[20]);
+return refuse(validate20, instancePath+"/kill", texts[22]);
 }
-var valid19 = _errs108 === errors;
-}
-else {
-var valid19 = true;
-}
-}
-}
-}
-}
+var valid20 = _errs112 === errors;
 }
 else {
-return refuse(validate20, instancePath, texts[12]);
+var valid20 = true;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath, texts[15]);
 }
 }
 if(props0 !== true){
@@ -1071,48 +1119,48 @@ props0 = true;
 }
 }
 else if(tag0 === "question"){
-const _errs110 = errors;
-if(errors === _errs110){
+const _errs114 = errors;
+if(errors === _errs114){
 if(isTable(data)){
 let missing8;
 if(((((data.type === undefined) && (missing8 = "type")) || ((data.id === undefined) && (missing8 = "id"))) || ((data.asks === undefined) && (missing8 = "asks"))) || ((data.sealed === undefined) && (missing8 = "sealed"))){
 return refuse(validate20, instancePath, lacking(missing8));
 }
 else {
-const _errs112 = errors;
+const _errs116 = errors;
 for(const key8 in data){
 if(!((((key8 === "type") || (key8 === "id")) || (key8 === "asks")) || (key8 === "sealed"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs112 === errors){
+if(_errs116 === errors){
 if(data.type !== undefined){
-let data38 = data.type;
-const _errs113 = errors;
-if(typeof data38 !== "string"){
+let data40 = data.type;
+const _errs117 = errors;
+if(typeof data40 !== "string"){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("question" !== data38){
+if("question" !== data40){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid21 = _errs113 === errors;
+var valid22 = _errs117 === errors;
 }
 else {
-var valid21 = true;
+var valid22 = true;
 }
-if(valid21){
+if(valid22){
 if(data.id !== undefined){
-let data39 = data.id;
-const _errs115 = errors;
-if(errors === _errs115){
-if(typeof data39 === "string"){
-if(data39.length > 64 && [...data39].length > 64){
-return refuse(validate20, instancePath+"/id", texts[14]);
+let data41 = data.id;
+const _errs119 = errors;
+if(errors === _errs119){
+if(typeof data41 === "string"){
+if(data41.length > 64 && [...data41].length > 64){
+return refuse(validate20, instancePath+"/id", texts[17]);
 }
 else {
-if(data39.length < 1){
-return refuse(validate20, instancePath+"/id", texts[15]);
+if(data41.length < 1){
+return refuse(validate20, instancePath+"/id", texts[18]);
 }
 }
 }
@@ -1120,226 +1168,226 @@ else {
 return refuse(validate20, instancePath+"/id", texts[1]);
 }
 }
-var valid21 = _errs115 === errors;
-}
-else {
-var valid21 = true;
-}
-if(valid21){
-if(data.asks !== undefined){
-let data40 = data.asks;
-const _errs117 = errors;
-if(errors === _errs117){
-if(Array.isArray(data40)){
-if(data40.length > 64){
-return refuse(validate20, instancePath+"/asks", texts[21]);
-}
-else {
-if(data40.length < 1){
-return refuse(validate20, instancePath+"/asks", texts[22]);
+var valid22 = _errs119 === errors;
 }
 else {
 var valid22 = true;
-const len2 = data40.length;
-for(let i2=0; i2<len2; i2++){
-let data41 = data40[i2];
-const _errs119 = errors;
-if(errors === _errs119){
-if(isTable(data41)){
-const tag1 = data41.ask;
-if(typeof tag1 == "string"){
-if(tag1 === "tcp"){
-const _errs122 = errors;
-if(errors === _errs122){
-if(isTable(data41)){
-if(data41.timeoutMs === undefined){
-data41.timeoutMs = 5000;
 }
-let missing9;
-if(((data41.ask === undefined) && (missing9 = "ask")) || ((data41.port === undefined) && (missing9 = "port"))){
-return refuse(validate20, instancePath+"/asks/" + i2, lacking(missing9));
+if(valid22){
+if(data.asks !== undefined){
+let data42 = data.asks;
+const _errs121 = errors;
+if(errors === _errs121){
+if(Array.isArray(data42)){
+if(data42.length > 64){
+return refuse(validate20, instancePath+"/asks", texts[23]);
 }
 else {
-const _errs124 = errors;
-for(const key9 in data41){
+if(data42.length < 1){
+return refuse(validate20, instancePath+"/asks", texts[24]);
+}
+else {
+var valid23 = true;
+const len3 = data42.length;
+for(let i3=0; i3<len3; i3++){
+let data43 = data42[i3];
+const _errs123 = errors;
+if(errors === _errs123){
+if(isTable(data43)){
+const tag1 = data43.ask;
+if(typeof tag1 == "string"){
+if(tag1 === "tcp"){
+const _errs126 = errors;
+if(errors === _errs126){
+if(isTable(data43)){
+if(data43.timeoutMs === undefined){
+data43.timeoutMs = 5000;
+}
+let missing9;
+if(((data43.ask === undefined) && (missing9 = "ask")) || ((data43.port === undefined) && (missing9 = "port"))){
+return refuse(validate20, instancePath+"/asks/" + i3, lacking(missing9));
+}
+else {
+const _errs128 = errors;
+for(const key9 in data43){
 if(!((((key9 === "ask") || (key9 === "host")) || (key9 === "port")) || (key9 === "timeoutMs"))){
-return refuse(validate20, instancePath+"/asks/" + i2, texts[0]);
+return refuse(validate20, instancePath+"/asks/" + i3, texts[0]);
 break;
 }
 }
-if(_errs124 === errors){
-if(data41.ask !== undefined){
-let data42 = data41.ask;
-const _errs125 = errors;
-if(typeof data42 !== "string"){
-return refuse(validate20, instancePath+"/asks/" + i2+"/ask", texts[1]);
-}
-if("tcp" !== data42){
-return refuse(validate20, instancePath+"/asks/" + i2+"/ask", texts[2]);
-}
-var valid25 = _errs125 === errors;
-}
-else {
-var valid25 = true;
-}
-if(valid25){
-if(data41.host !== undefined){
-let data43 = data41.host;
-const _errs127 = errors;
-if(errors === _errs127){
-if(typeof data43 === "string"){
-if(data43.length > 255 && [...data43].length > 255){
-return refuse(validate20, instancePath+"/asks/" + i2+"/host", texts[23]);
-}
-}
-else {
-return refuse(validate20, instancePath+"/asks/" + i2+"/host", texts[1]);
-}
-}
-var valid25 = _errs127 === errors;
-}
-else {
-var valid25 = true;
-}
-if(valid25){
-if(data41.port !== undefined){
-let data44 = data41.port;
+if(_errs128 === errors){
+if(data43.ask !== undefined){
+let data44 = data43.ask;
 const _errs129 = errors;
-if(!(((typeof data44 == "number") && (!(data44 % 1) && !isNaN(data44))) && (isFinite(data44)))){
-return refuse(validate20, instancePath+"/asks/" + i2+"/port", texts[3]);
+if(typeof data44 !== "string"){
+return refuse(validate20, instancePath+"/asks/" + i3+"/ask", texts[1]);
 }
-if(errors === _errs129){
-if((typeof data44 == "number") && (isFinite(data44))){
-if(data44 > 65535 || isNaN(data44)){
-return refuse(validate20, instancePath+"/asks/" + i2+"/port", texts[24]);
+if("tcp" !== data44){
+return refuse(validate20, instancePath+"/asks/" + i3+"/ask", texts[2]);
 }
-else {
-if(data44 < 1 || isNaN(data44)){
-return refuse(validate20, instancePath+"/asks/" + i2+"/port", texts[5]);
-}
-}
-}
-}
-var valid25 = _errs129 === errors;
+var valid26 = _errs129 === errors;
 }
 else {
-var valid25 = true;
+var valid26 = true;
 }
-if(valid25){
-let data45 = data41.timeoutMs;
+if(valid26){
+if(data43.host !== undefined){
+let data45 = data43.host;
 const _errs131 = errors;
-if(!(((typeof data45 == "number") && (!(data45 % 1) && !isNaN(data45))) && (isFinite(data45)))){
-return refuse(validate20, instancePath+"/asks/" + i2+"/timeoutMs", texts[3]);
-}
 if(errors === _errs131){
-if((typeof data45 == "number") && (isFinite(data45))){
-if(data45 > 60000 || isNaN(data45)){
-return refuse(validate20, instancePath+"/asks/" + i2+"/timeoutMs", texts[25]);
-}
-else {
-if(data45 < 100 || isNaN(data45)){
-return refuse(validate20, instancePath+"/asks/" + i2+"/timeoutMs", texts[26]);
-}
-}
-}
-}
-var valid25 = _errs131 === errors;
-}
-}
-}
-}
+if(typeof data45 === "string"){
+if(data45.length > 255 && [...data45].length > 255){
+return refuse(validate20, instancePath+"/asks/" + i3+"/host", texts[25]);
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i2, texts[12]);
+return refuse(validate20, instancePath+"/asks/" + i3+"/host", texts[1]);
+}
+}
+var valid26 = _errs131 === errors;
+}
+else {
+var valid26 = true;
+}
+if(valid26){
+if(data43.port !== undefined){
+let data46 = data43.port;
+const _errs133 = errors;
+if(!(((typeof data46 == "number") && (!(data46 % 1) && !isNaN(data46))) && (isFinite(data46)))){
+return refuse(validate20, instancePath+"/asks/" + i3+"/port", texts[3]);
+}
+if(errors === _errs133){
+if((typeof data46 == "number") && (isFinite(data46))){
+if(data46 > 65535 || isNaN(data46)){
+return refuse(validate20, instancePath+"/asks/" + i3+"/port", texts[26]);
+}
+else {
+if(data46 < 1 || isNaN(data46)){
+return refuse(validate20, instancePath+"/asks/" + i3+"/port", texts[5]);
+}
+}
+}
+}
+var valid26 = _errs133 === errors;
+}
+else {
+var valid26 = true;
+}
+if(valid26){
+let data47 = data43.timeoutMs;
+const _errs135 = errors;
+if(!(((typeof data47 == "number") && (!(data47 % 1) && !isNaN(data47))) && (isFinite(data47)))){
+return refuse(validate20, instancePath+"/asks/" + i3+"/timeoutMs", texts[3]);
+}
+if(errors === _errs135){
+if((typeof data47 == "number") && (isFinite(data47))){
+if(data47 > 60000 || isNaN(data47)){
+return refuse(validate20, instancePath+"/asks/" + i3+"/timeoutMs", texts[27]);
+}
+else {
+if(data47 < 100 || isNaN(data47)){
+return refuse(validate20, instancePath+"/asks/" + i3+"/timeoutMs", texts[28]);
+}
+}
+}
+}
+var valid26 = _errs135 === errors;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i3, texts[15]);
 }
 }
 var props1 = true;
 }
 else if(tag1 === "http"){
-const _errs133 = errors;
-if(errors === _errs133){
-if(isTable(data41)){
-if(data41.timeoutMs === undefined){
-data41.timeoutMs = 5000;
+const _errs137 = errors;
+if(errors === _errs137){
+if(isTable(data43)){
+if(data43.timeoutMs === undefined){
+data43.timeoutMs = 5000;
 }
 let missing10;
-if(((data41.ask === undefined) && (missing10 = "ask")) || ((data41.url === undefined) && (missing10 = "url"))){
-return refuse(validate20, instancePath+"/asks/" + i2, lacking(missing10));
+if(((data43.ask === undefined) && (missing10 = "ask")) || ((data43.url === undefined) && (missing10 = "url"))){
+return refuse(validate20, instancePath+"/asks/" + i3, lacking(missing10));
 }
 else {
-const _errs135 = errors;
-for(const key10 in data41){
+const _errs139 = errors;
+for(const key10 in data43){
 if(!(((key10 === "ask") || (key10 === "url")) || (key10 === "timeoutMs"))){
-return refuse(validate20, instancePath+"/asks/" + i2, texts[0]);
+return refuse(validate20, instancePath+"/asks/" + i3, texts[0]);
 break;
 }
 }
-if(_errs135 === errors){
-if(data41.ask !== undefined){
-let data46 = data41.ask;
-const _errs136 = errors;
-if(typeof data46 !== "string"){
-return refuse(validate20, instancePath+"/asks/" + i2+"/ask", texts[1]);
-}
-if("http" !== data46){
-return refuse(validate20, instancePath+"/asks/" + i2+"/ask", texts[2]);
-}
-var valid27 = _errs136 === errors;
-}
-else {
-var valid27 = true;
-}
-if(valid27){
-if(data41.url !== undefined){
-let data47 = data41.url;
-const _errs138 = errors;
-if(errors === _errs138){
-if(typeof data47 === "string"){
-if(!pattern17.test(data47)){
-return refuse(validate20, instancePath+"/asks/" + i2+"/url", "must match pattern \""+"^https?:\\/\\/[^\\s/?#][^\\s]*$"+"\"");
-}
-else {
-if(data47.length > 2048 && [...data47].length > 2048){
-return refuse(validate20, instancePath+"/asks/" + i2+"/url", texts[27]);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+"/asks/" + i2+"/url", texts[1]);
-}
-}
-var valid27 = _errs138 === errors;
-}
-else {
-var valid27 = true;
-}
-if(valid27){
-let data48 = data41.timeoutMs;
+if(_errs139 === errors){
+if(data43.ask !== undefined){
+let data48 = data43.ask;
 const _errs140 = errors;
-if(!(((typeof data48 == "number") && (!(data48 % 1) && !isNaN(data48))) && (isFinite(data48)))){
-return refuse(validate20, instancePath+"/asks/" + i2+"/timeoutMs", texts[3]);
+if(typeof data48 !== "string"){
+return refuse(validate20, instancePath+"/asks/" + i3+"/ask", texts[1]);
 }
-if(errors === _errs140){
-if((typeof data48 == "number") && (isFinite(data48))){
-if(data48 > 60000 || isNaN(data48)){
-return refuse(validate20, instancePath+"/asks/" + i2+"/timeoutMs", texts[25]);
+if("http" !== data48){
+return refuse(validate20, instancePath+"/asks/" + i3+"/ask", texts[2]);
 }
-else {
-if(data48 < 100 || isNaN(data48)){
-return refuse(validate20, instancePath+"/asks/" + i2+"/timeoutMs", texts[26]);
-}
-}
-}
-}
-var valid27 = _errs140 === errors;
-}
-}
-}
-}
+var valid28 = _errs140 === errors;
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i2, texts[12]);
+var valid28 = true;
+}
+if(valid28){
+if(data43.url !== undefined){
+let data49 = data43.url;
+const _errs142 = errors;
+if(errors === _errs142){
+if(typeof data49 === "string"){
+if(!pattern18.test(data49)){
+return refuse(validate20, instancePath+"/asks/" + i3+"/url", "must match pattern \""+"^https?:\\/\\/[^\\s/?#][^\\s]*$"+"\"");
+}
+else {
+if(data49.length > 2048 && [...data49].length > 2048){
+return refuse(validate20, instancePath+"/asks/" + i3+"/url", texts[29]);
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i3+"/url", texts[1]);
+}
+}
+var valid28 = _errs142 === errors;
+}
+else {
+var valid28 = true;
+}
+if(valid28){
+let data50 = data43.timeoutMs;
+const _errs144 = errors;
+if(!(((typeof data50 == "number") && (!(data50 % 1) && !isNaN(data50))) && (isFinite(data50)))){
+return refuse(validate20, instancePath+"/asks/" + i3+"/timeoutMs", texts[3]);
+}
+if(errors === _errs144){
+if((typeof data50 == "number") && (isFinite(data50))){
+if(data50 > 60000 || isNaN(data50)){
+return refuse(validate20, instancePath+"/asks/" + i3+"/timeoutMs", texts[27]);
+}
+else {
+if(data50 < 100 || isNaN(data50)){
+return refuse(validate20, instancePath+"/asks/" + i3+"/timeoutMs", texts[28]);
+}
+}
+}
+}
+var valid28 = _errs144 === errors;
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i3, texts[15]);
 }
 }
 if(props1 !== true){
@@ -1347,77 +1395,77 @@ props1 = true;
 }
 }
 else if(tag1 === "file"){
-const _errs142 = errors;
-if(errors === _errs142){
-if(isTable(data41)){
+const _errs146 = errors;
+if(errors === _errs146){
+if(isTable(data43)){
 let missing11;
-if(((data41.ask === undefined) && (missing11 = "ask")) || ((data41.path === undefined) && (missing11 = "path"))){
-return refuse(validate20, instancePath+"/asks/" + i2, lacking(missing11));
+if(((data43.ask === undefined) && (missing11 = "ask")) || ((data43.path === undefined) && (missing11 = "path"))){
+return refuse(validate20, instancePath+"/asks/" + i3, lacking(missing11));
 }
 else {
-const _errs144 = errors;
-for(const key11 in data41){
+const _errs148 = errors;
+for(const key11 in data43){
 if(!(((key11 === "ask") || (key11 === "path")) || (key11 === "as"))){
-return refuse(validate20, instancePath+"/asks/" + i2, texts[0]);
+return refuse(validate20, instancePath+"/asks/" + i3, texts[0]);
 break;
 }
 }
-if(_errs144 === errors){
-if(data41.ask !== undefined){
-let data49 = data41.ask;
-const _errs145 = errors;
-if(typeof data49 !== "string"){
-return refuse(validate20, instancePath+"/asks/" + i2+"/ask", texts[1]);
-}
-if("file" !== data49){
-return refuse(validate20, instancePath+"/asks/" + i2+"/ask", texts[2]);
-}
-var valid29 = _errs145 === errors;
-}
-else {
-var valid29 = true;
-}
-if(valid29){
-if(data41.path !== undefined){
-let data50 = data41.path;
-const _errs147 = errors;
-if(errors === _errs147){
-if(typeof data50 === "string"){
-if(data50.length > 4096 && [...data50].length > 4096){
-return refuse(validate20, instancePath+"/asks/" + i2+"/path", texts[28]);
-}
-}
-else {
-return refuse(validate20, instancePath+"/asks/" + i2+"/path", texts[1]);
-}
-}
-var valid29 = _errs147 === errors;
-}
-else {
-var valid29 = true;
-}
-if(valid29){
-if(data41.as !== undefined){
-let data51 = data41.as;
+if(_errs148 === errors){
+if(data43.ask !== undefined){
+let data51 = data43.ask;
 const _errs149 = errors;
 if(typeof data51 !== "string"){
-return refuse(validate20, instancePath+"/asks/" + i2+"/as", texts[1]);
+return refuse(validate20, instancePath+"/asks/" + i3+"/ask", texts[1]);
 }
-if(!((data51 === "digest") || (data51 === "bytes"))){
-return refuse(validate20, instancePath+"/asks/" + i2+"/as", texts[29]);
+if("file" !== data51){
+return refuse(validate20, instancePath+"/asks/" + i3+"/ask", texts[2]);
 }
-var valid29 = _errs149 === errors;
-}
-else {
-var valid29 = true;
-}
-}
-}
-}
-}
+var valid30 = _errs149 === errors;
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i2, texts[12]);
+var valid30 = true;
+}
+if(valid30){
+if(data43.path !== undefined){
+let data52 = data43.path;
+const _errs151 = errors;
+if(errors === _errs151){
+if(typeof data52 === "string"){
+if(data52.length > 4096 && [...data52].length > 4096){
+return refuse(validate20, instancePath+"/asks/" + i3+"/path", texts[30]);
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i3+"/path", texts[1]);
+}
+}
+var valid30 = _errs151 === errors;
+}
+else {
+var valid30 = true;
+}
+if(valid30){
+if(data43.as !== undefined){
+let data53 = data43.as;
+const _errs153 = errors;
+if(typeof data53 !== "string"){
+return refuse(validate20, instancePath+"/asks/" + i3+"/as", texts[1]);
+}
+if(!((data53 === "digest") || (data53 === "bytes"))){
+return refuse(validate20, instancePath+"/asks/" + i3+"/as", texts[31]);
+}
+var valid30 = _errs153 === errors;
+}
+else {
+var valid30 = true;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i3, texts[15]);
 }
 }
 if(props1 !== true){
@@ -1425,61 +1473,61 @@ props1 = true;
 }
 }
 else if(tag1 === "unit"){
-const _errs151 = errors;
-if(errors === _errs151){
-if(isTable(data41)){
+const _errs155 = errors;
+if(errors === _errs155){
+if(isTable(data43)){
 let missing12;
-if(((data41.ask === undefined) && (missing12 = "ask")) || ((data41.name === undefined) && (missing12 = "name"))){
-return refuse(validate20, instancePath+"/asks/" + i2, lacking(missing12));
+if(((data43.ask === undefined) && (missing12 = "ask")) || ((data43.name === undefined) && (missing12 = "name"))){
+return refuse(validate20, instancePath+"/asks/" + i3, lacking(missing12));
 }
 else {
-const _errs153 = errors;
-for(const key12 in data41){
+const _errs157 = errors;
+for(const key12 in data43){
 if(!((key12 === "ask") || (key12 === "name"))){
-return refuse(validate20, instancePath+"/asks/" + i2, texts[0]);
+return refuse(validate20, instancePath+"/asks/" + i3, texts[0]);
 break;
 }
 }
-if(_errs153 === errors){
-if(data41.ask !== undefined){
-let data52 = data41.ask;
-const _errs154 = errors;
-if(typeof data52 !== "string"){
-return refuse(validate20, instancePath+"/asks/" + i2+"/ask", texts[1]);
+if(_errs157 === errors){
+if(data43.ask !== undefined){
+let data54 = data43.ask;
+const _errs158 = errors;
+if(typeof data54 !== "string"){
+return refuse(validate20, instancePath+"/asks/" + i3+"/ask", texts[1]);
 }
-if("unit" !== data52){
-return refuse(validate20, instancePath+"/asks/" + i2+"/ask", texts[2]);
+if("unit" !== data54){
+return refuse(validate20, instancePath+"/asks/" + i3+"/ask", texts[2]);
 }
-var valid31 = _errs154 === errors;
-}
-else {
-var valid31 = true;
-}
-if(valid31){
-if(data41.name !== undefined){
-let data53 = data41.name;
-const _errs156 = errors;
-if(errors === _errs156){
-if(typeof data53 === "string"){
-if(data53.length > 256 && [...data53].length > 256){
-return refuse(validate20, instancePath+"/asks/" + i2+"/name", texts[30]);
-}
+var valid32 = _errs158 === errors;
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i2+"/name", texts[1]);
+var valid32 = true;
 }
-}
-var valid31 = _errs156 === errors;
-}
-else {
-var valid31 = true;
-}
-}
-}
+if(valid32){
+if(data43.name !== undefined){
+let data55 = data43.name;
+const _errs160 = errors;
+if(errors === _errs160){
+if(typeof data55 === "string"){
+if(data55.length > 256 && [...data55].length > 256){
+return refuse(validate20, instancePath+"/asks/" + i3+"/name", texts[32]);
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i2, texts[12]);
+return refuse(validate20, instancePath+"/asks/" + i3+"/name", texts[1]);
+}
+}
+var valid32 = _errs160 === errors;
+}
+else {
+var valid32 = true;
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i3, texts[15]);
 }
 }
 if(props1 !== true){
@@ -1487,113 +1535,113 @@ props1 = true;
 }
 }
 else if(tag1 === "redis"){
-const _errs158 = errors;
-if(errors === _errs158){
-if(isTable(data41)){
-if(data41.timeoutMs === undefined){
-data41.timeoutMs = 5000;
+const _errs162 = errors;
+if(errors === _errs162){
+if(isTable(data43)){
+if(data43.timeoutMs === undefined){
+data43.timeoutMs = 5000;
 }
 let missing13;
-if((((data41.ask === undefined) && (missing13 = "ask")) || ((data41.port === undefined) && (missing13 = "port"))) || ((data41.words === undefined) && (missing13 = "words"))){
-return refuse(validate20, instancePath+"/asks/" + i2, lacking(missing13));
+if((((data43.ask === undefined) && (missing13 = "ask")) || ((data43.port === undefined) && (missing13 = "port"))) || ((data43.words === undefined) && (missing13 = "words"))){
+return refuse(validate20, instancePath+"/asks/" + i3, lacking(missing13));
 }
 else {
-const _errs160 = errors;
-for(const key13 in data41){
+const _errs164 = errors;
+for(const key13 in data43){
 if(!((((((key13 === "ask") || (key13 === "host")) || (key13 === "port")) || (key13 === "words")) || (key13 === "password")) || (key13 === "timeoutMs"))){
-return refuse(validate20, instancePath+"/asks/" + i2, texts[0]);
+return refuse(validate20, instancePath+"/asks/" + i3, texts[0]);
 break;
 }
 }
-if(_errs160 === errors){
-if(data41.ask !== undefined){
-let data54 = data41.ask;
-const _errs161 = errors;
-if(typeof data54 !== "string"){
-return refuse(validate20, instancePath+"/asks/" + i2+"/ask", texts[1]);
-}
-if("redis" !== data54){
-return refuse(validate20, instancePath+"/asks/" + i2+"/ask", texts[2]);
-}
-var valid33 = _errs161 === errors;
-}
-else {
-var valid33 = true;
-}
-if(valid33){
-if(data41.host !== undefined){
-let data55 = data41.host;
-const _errs163 = errors;
-if(errors === _errs163){
-if(typeof data55 === "string"){
-if(data55.length > 255 && [...data55].length > 255){
-return refuse(validate20, instancePath+"/asks/" + i2+"/host", texts[23]);
-}
-}
-else {
-return refuse(validate20, instancePath+"/asks/" + i2+"/host", texts[1]);
-}
-}
-var valid33 = _errs163 === errors;
-}
-else {
-var valid33 = true;
-}
-if(valid33){
-if(data41.port !== undefined){
-let data56 = data41.port;
+if(_errs164 === errors){
+if(data43.ask !== undefined){
+let data56 = data43.ask;
 const _errs165 = errors;
-if(!(((typeof data56 == "number") && (!(data56 % 1) && !isNaN(data56))) && (isFinite(data56)))){
-return refuse(validate20, instancePath+"/asks/" + i2+"/port", texts[3]);
+if(typeof data56 !== "string"){
+return refuse(validate20, instancePath+"/asks/" + i3+"/ask", texts[1]);
 }
-if(errors === _errs165){
-if((typeof data56 == "number") && (isFinite(data56))){
-if(data56 > 65535 || isNaN(data56)){
-return refuse(validate20, instancePath+"/asks/" + i2+"/port", texts[24]);
+if("redis" !== data56){
+return refuse(validate20, instancePath+"/asks/" + i3+"/ask", texts[2]);
 }
-else {
-if(data56 < 1 || isNaN(data56)){
-return refuse(validate20, instancePath+"/asks/" + i2+"/port", texts[5]);
-}
-}
-}
-}
-var valid33 = _errs165 === errors;
-}
-else {
-var valid33 = true;
-}
-if(valid33){
-if(data41.words !== undefined){
-let data57 = data41.words;
-const _errs167 = errors;
-if(errors === _errs167){
-if(Array.isArray(data57)){
-if(data57.length > 16){
-return refuse(validate20, instancePath+"/asks/" + i2+"/words", texts[31]);
-}
-else {
-if(data57.length < 1){
-return refuse(validate20, instancePath+"/asks/" + i2+"/words", texts[22]);
+var valid34 = _errs165 === errors;
 }
 else {
 var valid34 = true;
-const len3 = data57.length;
-for(let i3=0; i3<len3; i3++){
-let data58 = data57[i3];
-const _errs169 = errors;
-if(errors === _errs169){
-if(typeof data58 === "string"){
-if(data58.length > 1024 && [...data58].length > 1024){
-return refuse(validate20, instancePath+"/asks/" + i2+"/words/" + i3, texts[32]);
+}
+if(valid34){
+if(data43.host !== undefined){
+let data57 = data43.host;
+const _errs167 = errors;
+if(errors === _errs167){
+if(typeof data57 === "string"){
+if(data57.length > 255 && [...data57].length > 255){
+return refuse(validate20, instancePath+"/asks/" + i3+"/host", texts[25]);
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i2+"/words/" + i3, texts[1]);
+return refuse(validate20, instancePath+"/asks/" + i3+"/host", texts[1]);
+}
+}
+var valid34 = _errs167 === errors;
+}
+else {
+var valid34 = true;
+}
+if(valid34){
+if(data43.port !== undefined){
+let data58 = data43.port;
+const _errs169 = errors;
+if(!(((typeof data58 == "number") && (!(data58 % 1) && !isNaN(data58))) && (isFinite(data58)))){
+return refuse(validate20, instancePath+"/asks/" + i3+"/port", texts[3]);
+}
+if(errors === _errs169){
+if((typeof data58 == "number") && (isFinite(data58))){
+if(data58 > 65535 || isNaN(data58)){
+return refuse(validate20, instancePath+"/asks/" + i3+"/port", texts[26]);
+}
+else {
+if(data58 < 1 || isNaN(data58)){
+return refuse(validate20, instancePath+"/asks/" + i3+"/port", texts[5]);
+}
+}
 }
 }
 var valid34 = _errs169 === errors;
-if(!valid34){
+}
+else {
+var valid34 = true;
+}
+if(valid34){
+if(data43.words !== undefined){
+let data59 = data43.words;
+const _errs171 = errors;
+if(errors === _errs171){
+if(Array.isArray(data59)){
+if(data59.length > 16){
+return refuse(validate20, instancePath+"/asks/" + i3+"/words", texts[33]);
+}
+else {
+if(data59.length < 1){
+return refuse(validate20, instancePath+"/asks/" + i3+"/words", texts[24]);
+}
+else {
+var valid35 = true;
+const len4 = data59.length;
+for(let i4=0; i4<len4; i4++){
+let data60 = data59[i4];
+const _errs173 = errors;
+if(errors === _errs173){
+if(typeof data60 === "string"){
+if(data60.length > 1024 && [...data60].length > 1024){
+return refuse(validate20, instancePath+"/asks/" + i3+"/words/" + i4, texts[34]);
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i3+"/words/" + i4, texts[1]);
+}
+}
+var valid35 = _errs173 === errors;
+if(!valid35){
 break;
 }
 }
@@ -1601,62 +1649,62 @@ break;
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i2+"/words", texts[19]);
+return refuse(validate20, instancePath+"/asks/" + i3+"/words", texts[11]);
 }
 }
-var valid33 = _errs167 === errors;
-}
-else {
-var valid33 = true;
-}
-if(valid33){
-if(data41.password !== undefined){
-let data59 = data41.password;
-const _errs171 = errors;
-if(errors === _errs171){
-if(typeof data59 === "string"){
-if(data59.length > 1024 && [...data59].length > 1024){
-return refuse(validate20, instancePath+"/asks/" + i2+"/password", texts[32]);
-}
+var valid34 = _errs171 === errors;
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i2+"/password", texts[1]);
+var valid34 = true;
 }
-}
-var valid33 = _errs171 === errors;
-}
-else {
-var valid33 = true;
-}
-if(valid33){
-let data60 = data41.timeoutMs;
-const _errs173 = errors;
-if(!(((typeof data60 == "number") && (!(data60 % 1) && !isNaN(data60))) && (isFinite(data60)))){
-return refuse(validate20, instancePath+"/asks/" + i2+"/timeoutMs", texts[3]);
-}
-if(errors === _errs173){
-if((typeof data60 == "number") && (isFinite(data60))){
-if(data60 > 60000 || isNaN(data60)){
-return refuse(validate20, instancePath+"/asks/" + i2+"/timeoutMs", texts[25]);
-}
-else {
-if(data60 < 100 || isNaN(data60)){
-return refuse(validate20, instancePath+"/asks/" + i2+"/timeoutMs", texts[26]);
-}
-}
-}
-}
-var valid33 = _errs173 === errors;
-}
-}
-}
-}
-}
-}
+if(valid34){
+if(data43.password !== undefined){
+let data61 = data43.password;
+const _errs175 = errors;
+if(errors === _errs175){
+if(typeof data61 === "string"){
+if(data61.length > 1024 && [...data61].length > 1024){
+return refuse(validate20, instancePath+"/asks/" + i3+"/password", texts[34]);
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i2, texts[12]);
+return refuse(validate20, instancePath+"/asks/" + i3+"/password", texts[1]);
+}
+}
+var valid34 = _errs175 === errors;
+}
+else {
+var valid34 = true;
+}
+if(valid34){
+let data62 = data43.timeoutMs;
+const _errs177 = errors;
+if(!(((typeof data62 == "number") && (!(data62 % 1) && !isNaN(data62))) && (isFinite(data62)))){
+return refuse(validate20, instancePath+"/asks/" + i3+"/timeoutMs", texts[3]);
+}
+if(errors === _errs177){
+if((typeof data62 == "number") && (isFinite(data62))){
+if(data62 > 60000 || isNaN(data62)){
+return refuse(validate20, instancePath+"/asks/" + i3+"/timeoutMs", texts[27]);
+}
+else {
+if(data62 < 100 || isNaN(data62)){
+return refuse(validate20, instancePath+"/asks/" + i3+"/timeoutMs", texts[28]);
+}
+}
+}
+}
+var valid34 = _errs177 === errors;
+}
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i3, texts[15]);
 }
 }
 if(props1 !== true){
@@ -1664,70 +1712,70 @@ props1 = true;
 }
 }
 else if(tag1 === "command"){
-const _errs175 = errors;
-if(errors === _errs175){
-if(isTable(data41)){
-if(data41.timeoutMs === undefined){
-data41.timeoutMs = 5000;
+const _errs179 = errors;
+if(errors === _errs179){
+if(isTable(data43)){
+if(data43.timeoutMs === undefined){
+data43.timeoutMs = 5000;
 }
 let missing14;
-if(((data41.ask === undefined) && (missing14 = "ask")) || ((data41.argv === undefined) && (missing14 = "argv"))){
-return refuse(validate20, instancePath+"/asks/" + i2, lacking(missing14));
+if(((data43.ask === undefined) && (missing14 = "ask")) || ((data43.argv === undefined) && (missing14 = "argv"))){
+return refuse(validate20, instancePath+"/asks/" + i3, lacking(missing14));
 }
 else {
-const _errs177 = errors;
-for(const key14 in data41){
+const _errs181 = errors;
+for(const key14 in data43){
 if(!(((((key14 === "ask") || (key14 === "argv")) || (key14 === "group")) || (key14 === "reads")) || (key14 === "timeoutMs"))){
-return refuse(validate20, instancePath+"/asks/" + i2, texts[0]);
+return refuse(validate20, instancePath+"/asks/" + i3, texts[0]);
 break;
 }
 }
-if(_errs177 === errors){
-if(data41.ask !== undefined){
-let data61 = data41.ask;
-const _errs178 = errors;
-if(typeof data61 !== "string"){
-return refuse(validate20, instancePath+"/asks/" + i2+"/ask", texts[1]);
+if(_errs181 === errors){
+if(data43.ask !== undefined){
+let data63 = data43.ask;
+const _errs182 = errors;
+if(typeof data63 !== "string"){
+return refuse(validate20, instancePath+"/asks/" + i3+"/ask", texts[1]);
 }
-if("command" !== data61){
-return refuse(validate20, instancePath+"/asks/" + i2+"/ask", texts[2]);
+if("command" !== data63){
+return refuse(validate20, instancePath+"/asks/" + i3+"/ask", texts[2]);
 }
-var valid36 = _errs178 === errors;
-}
-else {
-var valid36 = true;
-}
-if(valid36){
-if(data41.argv !== undefined){
-let data62 = data41.argv;
-const _errs180 = errors;
-if(errors === _errs180){
-if(Array.isArray(data62)){
-if(data62.length > 256){
-return refuse(validate20, instancePath+"/asks/" + i2+"/argv", texts[33]);
-}
-else {
-if(data62.length < 1){
-return refuse(validate20, instancePath+"/asks/" + i2+"/argv", texts[22]);
+var valid37 = _errs182 === errors;
 }
 else {
 var valid37 = true;
-const len4 = data62.length;
-for(let i4=0; i4<len4; i4++){
-let data63 = data62[i4];
-const _errs182 = errors;
-if(errors === _errs182){
-if(typeof data63 === "string"){
-if(data63.length > 4096 && [...data63].length > 4096){
-return refuse(validate20, instancePath+"/asks/" + i2+"/argv/" + i4, texts[28]);
+}
+if(valid37){
+if(data43.argv !== undefined){
+let data64 = data43.argv;
+const _errs184 = errors;
+if(errors === _errs184){
+if(Array.isArray(data64)){
+if(data64.length > 256){
+return refuse(validate20, instancePath+"/asks/" + i3+"/argv", texts[35]);
+}
+else {
+if(data64.length < 1){
+return refuse(validate20, instancePath+"/asks/" + i3+"/argv", texts[24]);
+}
+else {
+var valid38 = true;
+const len5 = data64.length;
+for(let i5=0; i5<len5; i5++){
+let data65 = data64[i5];
+const _errs186 = errors;
+if(errors === _errs186){
+if(typeof data65 === "string"){
+if(data65.length > 4096 && [...data65].length > 4096){
+return refuse(validate20, instancePath+"/asks/" + i3+"/argv/" + i5, texts[30]);
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i2+"/argv/" + i4, texts[1]);
+return refuse(validate20, instancePath+"/asks/" + i3+"/argv/" + i5, texts[1]);
 }
 }
-var valid37 = _errs182 === errors;
-if(!valid37){
+var valid38 = _errs186 === errors;
+if(!valid38){
 break;
 }
 }
@@ -1735,76 +1783,76 @@ break;
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i2+"/argv", texts[19]);
+return refuse(validate20, instancePath+"/asks/" + i3+"/argv", texts[11]);
 }
 }
-var valid36 = _errs180 === errors;
-}
-else {
-var valid36 = true;
-}
-if(valid36){
-if(data41.group !== undefined){
-let data64 = data41.group;
-const _errs184 = errors;
-if(errors === _errs184){
-if(typeof data64 === "string"){
-if(!pattern18.test(data64)){
-return refuse(validate20, instancePath+"/asks/" + i2+"/group", "must match pattern \""+"^[a-z_][a-z0-9_-]{0,31}$"+"\"");
-}
+var valid37 = _errs184 === errors;
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i2+"/group", texts[1]);
+var valid37 = true;
 }
-}
-var valid36 = _errs184 === errors;
-}
-else {
-var valid36 = true;
-}
-if(valid36){
-if(data41.reads !== undefined){
-let data65 = data41.reads;
-const _errs186 = errors;
-if(typeof data65 !== "string"){
-return refuse(validate20, instancePath+"/asks/" + i2+"/reads", texts[1]);
-}
-if("everything" !== data65){
-return refuse(validate20, instancePath+"/asks/" + i2+"/reads", texts[2]);
-}
-var valid36 = _errs186 === errors;
-}
-else {
-var valid36 = true;
-}
-if(valid36){
-let data66 = data41.timeoutMs;
+if(valid37){
+if(data43.group !== undefined){
+let data66 = data43.group;
 const _errs188 = errors;
-if(!(((typeof data66 == "number") && (!(data66 % 1) && !isNaN(data66))) && (isFinite(data66)))){
-return refuse(validate20, instancePath+"/asks/" + i2+"/timeoutMs", texts[3]);
-}
 if(errors === _errs188){
-if((typeof data66 == "number") && (isFinite(data66))){
-if(data66 > 60000 || isNaN(data66)){
-return refuse(validate20, instancePath+"/asks/" + i2+"/timeoutMs", texts[25]);
-}
-else {
-if(data66 < 100 || isNaN(data66)){
-return refuse(validate20, instancePath+"/asks/" + i2+"/timeoutMs", texts[26]);
-}
-}
-}
-}
-var valid36 = _errs188 === errors;
-}
-}
-}
-}
-}
+if(typeof data66 === "string"){
+if(!pattern19.test(data66)){
+return refuse(validate20, instancePath+"/asks/" + i3+"/group", "must match pattern \""+"^[a-z_][a-z0-9_-]{0,31}$"+"\"");
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i2, texts[12]);
+return refuse(validate20, instancePath+"/asks/" + i3+"/group", texts[1]);
+}
+}
+var valid37 = _errs188 === errors;
+}
+else {
+var valid37 = true;
+}
+if(valid37){
+if(data43.reads !== undefined){
+let data67 = data43.reads;
+const _errs190 = errors;
+if(typeof data67 !== "string"){
+return refuse(validate20, instancePath+"/asks/" + i3+"/reads", texts[1]);
+}
+if("everything" !== data67){
+return refuse(validate20, instancePath+"/asks/" + i3+"/reads", texts[2]);
+}
+var valid37 = _errs190 === errors;
+}
+else {
+var valid37 = true;
+}
+if(valid37){
+let data68 = data43.timeoutMs;
+const _errs192 = errors;
+if(!(((typeof data68 == "number") && (!(data68 % 1) && !isNaN(data68))) && (isFinite(data68)))){
+return refuse(validate20, instancePath+"/asks/" + i3+"/timeoutMs", texts[3]);
+}
+if(errors === _errs192){
+if((typeof data68 == "number") && (isFinite(data68))){
+if(data68 > 60000 || isNaN(data68)){
+return refuse(validate20, instancePath+"/asks/" + i3+"/timeoutMs", texts[27]);
+}
+else {
+if(data68 < 100 || isNaN(data68)){
+return refuse(validate20, instancePath+"/asks/" + i3+"/timeoutMs", texts[28]);
+}
+}
+}
+}
+var valid37 = _errs192 === errors;
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i3, texts[15]);
 }
 }
 if(props1 !== true){
@@ -1812,36 +1860,36 @@ props1 = true;
 }
 }
 else if(tag1 === "clock"){
-const _errs190 = errors;
-if(errors === _errs190){
-if(isTable(data41)){
+const _errs194 = errors;
+if(errors === _errs194){
+if(isTable(data43)){
 let missing15;
-if((data41.ask === undefined) && (missing15 = "ask")){
-return refuse(validate20, instancePath+"/asks/" + i2, lacking(missing15));
+if((data43.ask === undefined) && (missing15 = "ask")){
+return refuse(validate20, instancePath+"/asks/" + i3, lacking(missing15));
 }
 else {
-const _errs192 = errors;
-for(const key15 in data41){
+const _errs196 = errors;
+for(const key15 in data43){
 if(!(key15 === "ask")){
-return refuse(validate20, instancePath+"/asks/" + i2, texts[0]);
+return refuse(validate20, instancePath+"/asks/" + i3, texts[0]);
 break;
 }
 }
-if(_errs192 === errors){
-if(data41.ask !== undefined){
-let data67 = data41.ask;
-if(typeof data67 !== "string"){
-return refuse(validate20, instancePath+"/asks/" + i2+"/ask", texts[1]);
+if(_errs196 === errors){
+if(data43.ask !== undefined){
+let data69 = data43.ask;
+if(typeof data69 !== "string"){
+return refuse(validate20, instancePath+"/asks/" + i3+"/ask", texts[1]);
 }
-if("clock" !== data67){
-return refuse(validate20, instancePath+"/asks/" + i2+"/ask", texts[2]);
+if("clock" !== data69){
+return refuse(validate20, instancePath+"/asks/" + i3+"/ask", texts[2]);
 }
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i2, texts[12]);
+return refuse(validate20, instancePath+"/asks/" + i3, texts[15]);
 }
 }
 if(props1 !== true){
@@ -1849,134 +1897,134 @@ props1 = true;
 }
 }
 else if(tag1 === "ports"){
-const _errs195 = errors;
-if(errors === _errs195){
-if(isTable(data41)){
+const _errs199 = errors;
+if(errors === _errs199){
+if(isTable(data43)){
 let missing16;
-if(((data41.ask === undefined) && (missing16 = "ask")) || ((data41.ports === undefined) && (missing16 = "ports"))){
-return refuse(validate20, instancePath+"/asks/" + i2, lacking(missing16));
+if(((data43.ask === undefined) && (missing16 = "ask")) || ((data43.ports === undefined) && (missing16 = "ports"))){
+return refuse(validate20, instancePath+"/asks/" + i3, lacking(missing16));
 }
 else {
-const _errs197 = errors;
-for(const key16 in data41){
+const _errs201 = errors;
+for(const key16 in data43){
 if(!((key16 === "ask") || (key16 === "ports"))){
-return refuse(validate20, instancePath+"/asks/" + i2, texts[0]);
+return refuse(validate20, instancePath+"/asks/" + i3, texts[0]);
 break;
 }
 }
-if(_errs197 === errors){
-if(data41.ask !== undefined){
-let data68 = data41.ask;
-const _errs198 = errors;
-if(typeof data68 !== "string"){
-return refuse(validate20, instancePath+"/asks/" + i2+"/ask", texts[1]);
+if(_errs201 === errors){
+if(data43.ask !== undefined){
+let data70 = data43.ask;
+const _errs202 = errors;
+if(typeof data70 !== "string"){
+return refuse(validate20, instancePath+"/asks/" + i3+"/ask", texts[1]);
 }
-if("ports" !== data68){
-return refuse(validate20, instancePath+"/asks/" + i2+"/ask", texts[2]);
+if("ports" !== data70){
+return refuse(validate20, instancePath+"/asks/" + i3+"/ask", texts[2]);
 }
-var valid41 = _errs198 === errors;
-}
-else {
-var valid41 = true;
-}
-if(valid41){
-if(data41.ports !== undefined){
-let data69 = data41.ports;
-const _errs200 = errors;
-if(errors === _errs200){
-if(Array.isArray(data69)){
-if(data69.length > 256){
-return refuse(validate20, instancePath+"/asks/" + i2+"/ports", texts[33]);
+var valid42 = _errs202 === errors;
 }
 else {
 var valid42 = true;
-const len5 = data69.length;
-for(let i5=0; i5<len5; i5++){
-let data70 = data69[i5];
-const _errs202 = errors;
-if(errors === _errs202){
-if(isTable(data70)){
-let missing17;
-if(((data70.transport === undefined) && (missing17 = "transport")) || ((data70.port === undefined) && (missing17 = "port"))){
-return refuse(validate20, instancePath+"/asks/" + i2+"/ports/" + i5, lacking(missing17));
 }
-else {
+if(valid42){
+if(data43.ports !== undefined){
+let data71 = data43.ports;
 const _errs204 = errors;
-for(const key17 in data70){
+if(errors === _errs204){
+if(Array.isArray(data71)){
+if(data71.length > 256){
+return refuse(validate20, instancePath+"/asks/" + i3+"/ports", texts[35]);
+}
+else {
+var valid43 = true;
+const len6 = data71.length;
+for(let i6=0; i6<len6; i6++){
+let data72 = data71[i6];
+const _errs206 = errors;
+if(errors === _errs206){
+if(isTable(data72)){
+let missing17;
+if(((data72.transport === undefined) && (missing17 = "transport")) || ((data72.port === undefined) && (missing17 = "port"))){
+return refuse(validate20, instancePath+"/asks/" + i3+"/ports/" + i6, lacking(missing17));
+}
+else {
+const _errs208 = errors;
+for(const key17 in data72){
 if(!((key17 === "transport") || (key17 === "port"))){
-return refuse(validate20, instancePath+"/asks/" + i2+"/ports/" + i5, texts[0]);
+return refuse(validate20, instancePath+"/asks/" + i3+"/ports/" + i6, texts[0]);
 break;
 }
 }
-if(_errs204 === errors){
-if(data70.transport !== undefined){
-let data71 = data70.transport;
-const _errs205 = errors;
-if(typeof data71 !== "string"){
-return refuse(validate20, instancePath+"/asks/" + i2+"/ports/" + i5+"/transport", texts[1]);
+if(_errs208 === errors){
+if(data72.transport !== undefined){
+let data73 = data72.transport;
+const _errs209 = errors;
+if(typeof data73 !== "string"){
+return refuse(validate20, instancePath+"/asks/" + i3+"/ports/" + i6+"/transport", texts[1]);
 }
-if(!((data71 === "tcp") || (data71 === "udp"))){
-return refuse(validate20, instancePath+"/asks/" + i2+"/ports/" + i5+"/transport", texts[29]);
+if(!((data73 === "tcp") || (data73 === "udp"))){
+return refuse(validate20, instancePath+"/asks/" + i3+"/ports/" + i6+"/transport", texts[31]);
 }
-var valid43 = _errs205 === errors;
-}
-else {
-var valid43 = true;
-}
-if(valid43){
-if(data70.port !== undefined){
-let data72 = data70.port;
-const _errs207 = errors;
-if(!(((typeof data72 == "number") && (!(data72 % 1) && !isNaN(data72))) && (isFinite(data72)))){
-return refuse(validate20, instancePath+"/asks/" + i2+"/ports/" + i5+"/port", texts[3]);
-}
-if(errors === _errs207){
-if((typeof data72 == "number") && (isFinite(data72))){
-if(data72 > 65535 || isNaN(data72)){
-return refuse(validate20, instancePath+"/asks/" + i2+"/ports/" + i5+"/port", texts[24]);
+var valid44 = _errs209 === errors;
 }
 else {
-if(data72 < 1 || isNaN(data72)){
-return refuse(validate20, instancePath+"/asks/" + i2+"/ports/" + i5+"/port", texts[5]);
+var valid44 = true;
 }
+if(valid44){
+if(data72.port !== undefined){
+let data74 = data72.port;
+const _errs211 = errors;
+if(!(((typeof data74 == "number") && (!(data74 % 1) && !isNaN(data74))) && (isFinite(data74)))){
+return refuse(validate20, instancePath+"/asks/" + i3+"/ports/" + i6+"/port", texts[3]);
 }
-}
-}
-var valid43 = _errs207 === errors;
+if(errors === _errs211){
+if((typeof data74 == "number") && (isFinite(data74))){
+if(data74 > 65535 || isNaN(data74)){
+return refuse(validate20, instancePath+"/asks/" + i3+"/ports/" + i6+"/port", texts[26]);
 }
 else {
-var valid43 = true;
+if(data74 < 1 || isNaN(data74)){
+return refuse(validate20, instancePath+"/asks/" + i3+"/ports/" + i6+"/port", texts[5]);
+}
+}
+}
+}
+var valid44 = _errs211 === errors;
+}
+else {
+var valid44 = true;
 }
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i2+"/ports/" + i5, texts[12]);
+return refuse(validate20, instancePath+"/asks/" + i3+"/ports/" + i6, texts[15]);
 }
 }
-var valid42 = _errs202 === errors;
-if(!valid42){
+var valid43 = _errs206 === errors;
+if(!valid43){
 break;
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i2+"/ports", texts[19]);
+return refuse(validate20, instancePath+"/asks/" + i3+"/ports", texts[11]);
 }
 }
-var valid41 = _errs200 === errors;
-}
-else {
-var valid41 = true;
-}
-}
-}
-}
+var valid42 = _errs204 === errors;
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i2, texts[12]);
+var valid42 = true;
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i3, texts[15]);
 }
 }
 if(props1 !== true){
@@ -1984,89 +2032,89 @@ props1 = true;
 }
 }
 else if(tag1 === "lookup"){
-const _errs209 = errors;
-if(errors === _errs209){
-if(isTable(data41)){
-if(data41.timeoutMs === undefined){
-data41.timeoutMs = 5000;
+const _errs213 = errors;
+if(errors === _errs213){
+if(isTable(data43)){
+if(data43.timeoutMs === undefined){
+data43.timeoutMs = 5000;
 }
 let missing18;
-if(((data41.ask === undefined) && (missing18 = "ask")) || ((data41.name === undefined) && (missing18 = "name"))){
-return refuse(validate20, instancePath+"/asks/" + i2, lacking(missing18));
+if(((data43.ask === undefined) && (missing18 = "ask")) || ((data43.name === undefined) && (missing18 = "name"))){
+return refuse(validate20, instancePath+"/asks/" + i3, lacking(missing18));
 }
 else {
-const _errs211 = errors;
-for(const key18 in data41){
+const _errs215 = errors;
+for(const key18 in data43){
 if(!(((key18 === "ask") || (key18 === "name")) || (key18 === "timeoutMs"))){
-return refuse(validate20, instancePath+"/asks/" + i2, texts[0]);
+return refuse(validate20, instancePath+"/asks/" + i3, texts[0]);
 break;
 }
 }
-if(_errs211 === errors){
-if(data41.ask !== undefined){
-let data73 = data41.ask;
-const _errs212 = errors;
-if(typeof data73 !== "string"){
-return refuse(validate20, instancePath+"/asks/" + i2+"/ask", texts[1]);
-}
-if("lookup" !== data73){
-return refuse(validate20, instancePath+"/asks/" + i2+"/ask", texts[2]);
-}
-var valid45 = _errs212 === errors;
-}
-else {
-var valid45 = true;
-}
-if(valid45){
-if(data41.name !== undefined){
-let data74 = data41.name;
-const _errs214 = errors;
-if(errors === _errs214){
-if(typeof data74 === "string"){
-if(data74.length > 253 && [...data74].length > 253){
-return refuse(validate20, instancePath+"/asks/" + i2+"/name", texts[34]);
-}
-else {
-if(data74.length < 1){
-return refuse(validate20, instancePath+"/asks/" + i2+"/name", texts[15]);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+"/asks/" + i2+"/name", texts[1]);
-}
-}
-var valid45 = _errs214 === errors;
-}
-else {
-var valid45 = true;
-}
-if(valid45){
-let data75 = data41.timeoutMs;
+if(_errs215 === errors){
+if(data43.ask !== undefined){
+let data75 = data43.ask;
 const _errs216 = errors;
-if(!(((typeof data75 == "number") && (!(data75 % 1) && !isNaN(data75))) && (isFinite(data75)))){
-return refuse(validate20, instancePath+"/asks/" + i2+"/timeoutMs", texts[3]);
+if(typeof data75 !== "string"){
+return refuse(validate20, instancePath+"/asks/" + i3+"/ask", texts[1]);
 }
-if(errors === _errs216){
-if((typeof data75 == "number") && (isFinite(data75))){
-if(data75 > 60000 || isNaN(data75)){
-return refuse(validate20, instancePath+"/asks/" + i2+"/timeoutMs", texts[25]);
+if("lookup" !== data75){
+return refuse(validate20, instancePath+"/asks/" + i3+"/ask", texts[2]);
 }
-else {
-if(data75 < 100 || isNaN(data75)){
-return refuse(validate20, instancePath+"/asks/" + i2+"/timeoutMs", texts[26]);
-}
-}
-}
-}
-var valid45 = _errs216 === errors;
-}
-}
-}
-}
+var valid46 = _errs216 === errors;
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i2, texts[12]);
+var valid46 = true;
+}
+if(valid46){
+if(data43.name !== undefined){
+let data76 = data43.name;
+const _errs218 = errors;
+if(errors === _errs218){
+if(typeof data76 === "string"){
+if(data76.length > 253 && [...data76].length > 253){
+return refuse(validate20, instancePath+"/asks/" + i3+"/name", texts[36]);
+}
+else {
+if(data76.length < 1){
+return refuse(validate20, instancePath+"/asks/" + i3+"/name", texts[18]);
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i3+"/name", texts[1]);
+}
+}
+var valid46 = _errs218 === errors;
+}
+else {
+var valid46 = true;
+}
+if(valid46){
+let data77 = data43.timeoutMs;
+const _errs220 = errors;
+if(!(((typeof data77 == "number") && (!(data77 % 1) && !isNaN(data77))) && (isFinite(data77)))){
+return refuse(validate20, instancePath+"/asks/" + i3+"/timeoutMs", texts[3]);
+}
+if(errors === _errs220){
+if((typeof data77 == "number") && (isFinite(data77))){
+if(data77 > 60000 || isNaN(data77)){
+return refuse(validate20, instancePath+"/asks/" + i3+"/timeoutMs", texts[27]);
+}
+else {
+if(data77 < 100 || isNaN(data77)){
+return refuse(validate20, instancePath+"/asks/" + i3+"/timeoutMs", texts[28]);
+}
+}
+}
+}
+var valid46 = _errs220 === errors;
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i3, texts[15]);
 }
 }
 if(props1 !== true){
@@ -2074,98 +2122,98 @@ props1 = true;
 }
 }
 else if(tag1 === "listen"){
-const _errs218 = errors;
-if(errors === _errs218){
-if(isTable(data41)){
+const _errs222 = errors;
+if(errors === _errs222){
+if(isTable(data43)){
 let missing19;
-if(((((data41.ask === undefined) && (missing19 = "ask")) || ((data41.transport === undefined) && (missing19 = "transport"))) || ((data41.port === undefined) && (missing19 = "port"))) || ((data41.forMs === undefined) && (missing19 = "forMs"))){
-return refuse(validate20, instancePath+"/asks/" + i2, lacking(missing19));
+if(((((data43.ask === undefined) && (missing19 = "ask")) || ((data43.transport === undefined) && (missing19 = "transport"))) || ((data43.port === undefined) && (missing19 = "port"))) || ((data43.forMs === undefined) && (missing19 = "forMs"))){
+return refuse(validate20, instancePath+"/asks/" + i3, lacking(missing19));
 }
 else {
-const _errs220 = errors;
-for(const key19 in data41){
+const _errs224 = errors;
+for(const key19 in data43){
 if(!((((key19 === "ask") || (key19 === "transport")) || (key19 === "port")) || (key19 === "forMs"))){
-return refuse(validate20, instancePath+"/asks/" + i2, texts[0]);
+return refuse(validate20, instancePath+"/asks/" + i3, texts[0]);
 break;
 }
 }
-if(_errs220 === errors){
-if(data41.ask !== undefined){
-let data76 = data41.ask;
-const _errs221 = errors;
-if(typeof data76 !== "string"){
-return refuse(validate20, instancePath+"/asks/" + i2+"/ask", texts[1]);
-}
-if("listen" !== data76){
-return refuse(validate20, instancePath+"/asks/" + i2+"/ask", texts[2]);
-}
-var valid47 = _errs221 === errors;
-}
-else {
-var valid47 = true;
-}
-if(valid47){
-if(data41.transport !== undefined){
-let data77 = data41.transport;
-const _errs223 = errors;
-if(typeof data77 !== "string"){
-return refuse(validate20, instancePath+"/asks/" + i2+"/transport", texts[1]);
-}
-if(!((data77 === "tcp") || (data77 === "udp"))){
-return refuse(validate20, instancePath+"/asks/" + i2+"/transport", texts[29]);
-}
-var valid47 = _errs223 === errors;
-}
-else {
-var valid47 = true;
-}
-if(valid47){
-if(data41.port !== undefined){
-let data78 = data41.port;
+if(_errs224 === errors){
+if(data43.ask !== undefined){
+let data78 = data43.ask;
 const _errs225 = errors;
-if(!(((typeof data78 == "number") && (!(data78 % 1) && !isNaN(data78))) && (isFinite(data78)))){
-return refuse(validate20, instancePath+"/asks/" + i2+"/port", texts[3]);
+if(typeof data78 !== "string"){
+return refuse(validate20, instancePath+"/asks/" + i3+"/ask", texts[1]);
 }
-if(errors === _errs225){
-if((typeof data78 == "number") && (isFinite(data78))){
-if(data78 > 65535 || isNaN(data78)){
-return refuse(validate20, instancePath+"/asks/" + i2+"/port", texts[24]);
+if("listen" !== data78){
+return refuse(validate20, instancePath+"/asks/" + i3+"/ask", texts[2]);
 }
-else {
-if(data78 < 1 || isNaN(data78)){
-return refuse(validate20, instancePath+"/asks/" + i2+"/port", texts[5]);
-}
-}
-}
-}
-var valid47 = _errs225 === errors;
+var valid48 = _errs225 === errors;
 }
 else {
-var valid47 = true;
+var valid48 = true;
 }
-if(valid47){
-if(data41.forMs !== undefined){
-let data79 = data41.forMs;
+if(valid48){
+if(data43.transport !== undefined){
+let data79 = data43.transport;
 const _errs227 = errors;
-if(!(((typeof data79 == "number") && (!(data79 % 1) && !isNaN(data79))) && (isFinite(data79)))){
-return refuse(validate20, instancePath+"/asks/" + i2+"/forMs", texts[3]);
+if(typeof data79 !== "string"){
+return refuse(validate20, instancePath+"/asks/" + i3+"/transport", texts[1]);
 }
-if(errors === _errs227){
-if((typeof data79 == "number") && (isFinite(data79))){
-if(data79 > 60000 || isNaN(data79)){
-return refuse(validate20, instancePath+"/asks/" + i2+"/forMs", texts[25]);
+if(!((data79 === "tcp") || (data79 === "udp"))){
+return refuse(validate20, instancePath+"/asks/" + i3+"/transport", texts[31]);
 }
-else {
-if(data79 < 100 || isNaN(data79)){
-return refuse(validate20, instancePath+"/asks/" + i2+"/forMs", texts[26]);
-}
-}
-}
-}
-var valid47 = _errs227 === errors;
+var valid48 = _errs227 === errors;
 }
 else {
-var valid47 = true;
+var valid48 = true;
+}
+if(valid48){
+if(data43.port !== undefined){
+let data80 = data43.port;
+const _errs229 = errors;
+if(!(((typeof data80 == "number") && (!(data80 % 1) && !isNaN(data80))) && (isFinite(data80)))){
+return refuse(validate20, instancePath+"/asks/" + i3+"/port", texts[3]);
+}
+if(errors === _errs229){
+if((typeof data80 == "number") && (isFinite(data80))){
+if(data80 > 65535 || isNaN(data80)){
+return refuse(validate20, instancePath+"/asks/" + i3+"/port", texts[26]);
+}
+else {
+if(data80 < 1 || isNaN(data80)){
+return refuse(validate20, instancePath+"/asks/" + i3+"/port", texts[5]);
+}
+}
+}
+}
+var valid48 = _errs229 === errors;
+}
+else {
+var valid48 = true;
+}
+if(valid48){
+if(data43.forMs !== undefined){
+let data81 = data43.forMs;
+const _errs231 = errors;
+if(!(((typeof data81 == "number") && (!(data81 % 1) && !isNaN(data81))) && (isFinite(data81)))){
+return refuse(validate20, instancePath+"/asks/" + i3+"/forMs", texts[3]);
+}
+if(errors === _errs231){
+if((typeof data81 == "number") && (isFinite(data81))){
+if(data81 > 60000 || isNaN(data81)){
+return refuse(validate20, instancePath+"/asks/" + i3+"/forMs", texts[27]);
+}
+else {
+if(data81 < 100 || isNaN(data81)){
+return refuse(validate20, instancePath+"/asks/" + i3+"/forMs", texts[28]);
+}
+}
+}
+}
+var valid48 = _errs231 === errors;
+}
+else {
+var valid48 = true;
 }
 }
 }
@@ -2174,7 +2222,7 @@ var valid47 = true;
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i2, texts[12]);
+return refuse(validate20, instancePath+"/asks/" + i3, texts[15]);
 }
 }
 if(props1 !== true){
@@ -2182,109 +2230,109 @@ props1 = true;
 }
 }
 else if(tag1 === "udp"){
-const _errs229 = errors;
-if(errors === _errs229){
-if(isTable(data41)){
-if(data41.timeoutMs === undefined){
-data41.timeoutMs = 5000;
+const _errs233 = errors;
+if(errors === _errs233){
+if(isTable(data43)){
+if(data43.timeoutMs === undefined){
+data43.timeoutMs = 5000;
 }
 let missing20;
-if((((data41.ask === undefined) && (missing20 = "ask")) || ((data41.host === undefined) && (missing20 = "host"))) || ((data41.port === undefined) && (missing20 = "port"))){
-return refuse(validate20, instancePath+"/asks/" + i2, lacking(missing20));
+if((((data43.ask === undefined) && (missing20 = "ask")) || ((data43.host === undefined) && (missing20 = "host"))) || ((data43.port === undefined) && (missing20 = "port"))){
+return refuse(validate20, instancePath+"/asks/" + i3, lacking(missing20));
 }
 else {
-const _errs231 = errors;
-for(const key20 in data41){
+const _errs235 = errors;
+for(const key20 in data43){
 if(!((((key20 === "ask") || (key20 === "host")) || (key20 === "port")) || (key20 === "timeoutMs"))){
-return refuse(validate20, instancePath+"/asks/" + i2, texts[0]);
+return refuse(validate20, instancePath+"/asks/" + i3, texts[0]);
 break;
 }
 }
-if(_errs231 === errors){
-if(data41.ask !== undefined){
-let data80 = data41.ask;
-const _errs232 = errors;
-if(typeof data80 !== "string"){
-return refuse(validate20, instancePath+"/asks/" + i2+"/ask", texts[1]);
-}
-if("udp" !== data80){
-return refuse(validate20, instancePath+"/asks/" + i2+"/ask", texts[2]);
-}
-var valid49 = _errs232 === errors;
-}
-else {
-var valid49 = true;
-}
-if(valid49){
-if(data41.host !== undefined){
-let data81 = data41.host;
-const _errs234 = errors;
-if(errors === _errs234){
-if(typeof data81 === "string"){
-if(data81.length > 255 && [...data81].length > 255){
-return refuse(validate20, instancePath+"/asks/" + i2+"/host", texts[23]);
-}
-}
-else {
-return refuse(validate20, instancePath+"/asks/" + i2+"/host", texts[1]);
-}
-}
-var valid49 = _errs234 === errors;
-}
-else {
-var valid49 = true;
-}
-if(valid49){
-if(data41.port !== undefined){
-let data82 = data41.port;
+if(_errs235 === errors){
+if(data43.ask !== undefined){
+let data82 = data43.ask;
 const _errs236 = errors;
-if(!(((typeof data82 == "number") && (!(data82 % 1) && !isNaN(data82))) && (isFinite(data82)))){
-return refuse(validate20, instancePath+"/asks/" + i2+"/port", texts[3]);
+if(typeof data82 !== "string"){
+return refuse(validate20, instancePath+"/asks/" + i3+"/ask", texts[1]);
 }
-if(errors === _errs236){
-if((typeof data82 == "number") && (isFinite(data82))){
-if(data82 > 65535 || isNaN(data82)){
-return refuse(validate20, instancePath+"/asks/" + i2+"/port", texts[24]);
+if("udp" !== data82){
+return refuse(validate20, instancePath+"/asks/" + i3+"/ask", texts[2]);
 }
-else {
-if(data82 < 1 || isNaN(data82)){
-return refuse(validate20, instancePath+"/asks/" + i2+"/port", texts[5]);
-}
-}
-}
-}
-var valid49 = _errs236 === errors;
+var valid50 = _errs236 === errors;
 }
 else {
-var valid49 = true;
+var valid50 = true;
 }
-if(valid49){
-let data83 = data41.timeoutMs;
+if(valid50){
+if(data43.host !== undefined){
+let data83 = data43.host;
 const _errs238 = errors;
-if(!(((typeof data83 == "number") && (!(data83 % 1) && !isNaN(data83))) && (isFinite(data83)))){
-return refuse(validate20, instancePath+"/asks/" + i2+"/timeoutMs", texts[3]);
-}
 if(errors === _errs238){
-if((typeof data83 == "number") && (isFinite(data83))){
-if(data83 > 60000 || isNaN(data83)){
-return refuse(validate20, instancePath+"/asks/" + i2+"/timeoutMs", texts[25]);
-}
-else {
-if(data83 < 100 || isNaN(data83)){
-return refuse(validate20, instancePath+"/asks/" + i2+"/timeoutMs", texts[26]);
-}
-}
-}
-}
-var valid49 = _errs238 === errors;
-}
-}
-}
-}
+if(typeof data83 === "string"){
+if(data83.length > 255 && [...data83].length > 255){
+return refuse(validate20, instancePath+"/asks/" + i3+"/host", texts[25]);
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i2, texts[12]);
+return refuse(validate20, instancePath+"/asks/" + i3+"/host", texts[1]);
+}
+}
+var valid50 = _errs238 === errors;
+}
+else {
+var valid50 = true;
+}
+if(valid50){
+if(data43.port !== undefined){
+let data84 = data43.port;
+const _errs240 = errors;
+if(!(((typeof data84 == "number") && (!(data84 % 1) && !isNaN(data84))) && (isFinite(data84)))){
+return refuse(validate20, instancePath+"/asks/" + i3+"/port", texts[3]);
+}
+if(errors === _errs240){
+if((typeof data84 == "number") && (isFinite(data84))){
+if(data84 > 65535 || isNaN(data84)){
+return refuse(validate20, instancePath+"/asks/" + i3+"/port", texts[26]);
+}
+else {
+if(data84 < 1 || isNaN(data84)){
+return refuse(validate20, instancePath+"/asks/" + i3+"/port", texts[5]);
+}
+}
+}
+}
+var valid50 = _errs240 === errors;
+}
+else {
+var valid50 = true;
+}
+if(valid50){
+let data85 = data43.timeoutMs;
+const _errs242 = errors;
+if(!(((typeof data85 == "number") && (!(data85 % 1) && !isNaN(data85))) && (isFinite(data85)))){
+return refuse(validate20, instancePath+"/asks/" + i3+"/timeoutMs", texts[3]);
+}
+if(errors === _errs242){
+if((typeof data85 == "number") && (isFinite(data85))){
+if(data85 > 60000 || isNaN(data85)){
+return refuse(validate20, instancePath+"/asks/" + i3+"/timeoutMs", texts[27]);
+}
+else {
+if(data85 < 100 || isNaN(data85)){
+return refuse(validate20, instancePath+"/asks/" + i3+"/timeoutMs", texts[28]);
+}
+}
+}
+}
+var valid50 = _errs242 === errors;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i3, texts[15]);
 }
 }
 if(props1 !== true){
@@ -2292,78 +2340,78 @@ props1 = true;
 }
 }
 else if(tag1 === "processes"){
-const _errs240 = errors;
-if(errors === _errs240){
-if(isTable(data41)){
+const _errs244 = errors;
+if(errors === _errs244){
+if(isTable(data43)){
 let missing21;
-if((data41.ask === undefined) && (missing21 = "ask")){
-return refuse(validate20, instancePath+"/asks/" + i2, lacking(missing21));
+if((data43.ask === undefined) && (missing21 = "ask")){
+return refuse(validate20, instancePath+"/asks/" + i3, lacking(missing21));
 }
 else {
-const _errs242 = errors;
-for(const key21 in data41){
+const _errs246 = errors;
+for(const key21 in data43){
 if(!(((key21 === "ask") || (key21 === "name")) || (key21 === "arguments"))){
-return refuse(validate20, instancePath+"/asks/" + i2, texts[0]);
+return refuse(validate20, instancePath+"/asks/" + i3, texts[0]);
 break;
 }
 }
-if(_errs242 === errors){
-if(data41.ask !== undefined){
-let data84 = data41.ask;
-const _errs243 = errors;
-if(typeof data84 !== "string"){
-return refuse(validate20, instancePath+"/asks/" + i2+"/ask", texts[1]);
-}
-if("processes" !== data84){
-return refuse(validate20, instancePath+"/asks/" + i2+"/ask", texts[2]);
-}
-var valid51 = _errs243 === errors;
-}
-else {
-var valid51 = true;
-}
-if(valid51){
-if(data41.name !== undefined){
-let data85 = data41.name;
-const _errs245 = errors;
-if(errors === _errs245){
-if(typeof data85 === "string"){
-if(data85.length > 256 && [...data85].length > 256){
-return refuse(validate20, instancePath+"/asks/" + i2+"/name", texts[30]);
-}
-else {
-if(data85.length < 1){
-return refuse(validate20, instancePath+"/asks/" + i2+"/name", texts[15]);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+"/asks/" + i2+"/name", texts[1]);
-}
-}
-var valid51 = _errs245 === errors;
-}
-else {
-var valid51 = true;
-}
-if(valid51){
-if(data41.arguments !== undefined){
+if(_errs246 === errors){
+if(data43.ask !== undefined){
+let data86 = data43.ask;
 const _errs247 = errors;
-if(typeof data41.arguments !== "boolean"){
-return refuse(validate20, instancePath+"/asks/" + i2+"/arguments", texts[20]);
+if(typeof data86 !== "string"){
+return refuse(validate20, instancePath+"/asks/" + i3+"/ask", texts[1]);
 }
-var valid51 = _errs247 === errors;
+if("processes" !== data86){
+return refuse(validate20, instancePath+"/asks/" + i3+"/ask", texts[2]);
 }
-else {
-var valid51 = true;
-}
-}
-}
-}
-}
+var valid52 = _errs247 === errors;
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i2, texts[12]);
+var valid52 = true;
+}
+if(valid52){
+if(data43.name !== undefined){
+let data87 = data43.name;
+const _errs249 = errors;
+if(errors === _errs249){
+if(typeof data87 === "string"){
+if(data87.length > 256 && [...data87].length > 256){
+return refuse(validate20, instancePath+"/asks/" + i3+"/name", texts[32]);
+}
+else {
+if(data87.length < 1){
+return refuse(validate20, instancePath+"/asks/" + i3+"/name", texts[18]);
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i3+"/name", texts[1]);
+}
+}
+var valid52 = _errs249 === errors;
+}
+else {
+var valid52 = true;
+}
+if(valid52){
+if(data43.arguments !== undefined){
+const _errs251 = errors;
+if(typeof data43.arguments !== "boolean"){
+return refuse(validate20, instancePath+"/asks/" + i3+"/arguments", texts[22]);
+}
+var valid52 = _errs251 === errors;
+}
+else {
+var valid52 = true;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i3, texts[15]);
 }
 }
 if(props1 !== true){
@@ -2371,66 +2419,66 @@ props1 = true;
 }
 }
 else if(tag1 === "sockets"){
-const _errs249 = errors;
-if(errors === _errs249){
-if(isTable(data41)){
+const _errs253 = errors;
+if(errors === _errs253){
+if(isTable(data43)){
 let missing22;
-if((data41.ask === undefined) && (missing22 = "ask")){
-return refuse(validate20, instancePath+"/asks/" + i2, lacking(missing22));
+if((data43.ask === undefined) && (missing22 = "ask")){
+return refuse(validate20, instancePath+"/asks/" + i3, lacking(missing22));
 }
 else {
-const _errs251 = errors;
-for(const key22 in data41){
+const _errs255 = errors;
+for(const key22 in data43){
 if(!((key22 === "ask") || (key22 === "port"))){
-return refuse(validate20, instancePath+"/asks/" + i2, texts[0]);
+return refuse(validate20, instancePath+"/asks/" + i3, texts[0]);
 break;
 }
 }
-if(_errs251 === errors){
-if(data41.ask !== undefined){
-let data87 = data41.ask;
-const _errs252 = errors;
-if(typeof data87 !== "string"){
-return refuse(validate20, instancePath+"/asks/" + i2+"/ask", texts[1]);
+if(_errs255 === errors){
+if(data43.ask !== undefined){
+let data89 = data43.ask;
+const _errs256 = errors;
+if(typeof data89 !== "string"){
+return refuse(validate20, instancePath+"/asks/" + i3+"/ask", texts[1]);
 }
-if("sockets" !== data87){
-return refuse(validate20, instancePath+"/asks/" + i2+"/ask", texts[2]);
+if("sockets" !== data89){
+return refuse(validate20, instancePath+"/asks/" + i3+"/ask", texts[2]);
 }
-var valid53 = _errs252 === errors;
-}
-else {
-var valid53 = true;
-}
-if(valid53){
-if(data41.port !== undefined){
-let data88 = data41.port;
-const _errs254 = errors;
-if(!(((typeof data88 == "number") && (!(data88 % 1) && !isNaN(data88))) && (isFinite(data88)))){
-return refuse(validate20, instancePath+"/asks/" + i2+"/port", texts[3]);
-}
-if(errors === _errs254){
-if((typeof data88 == "number") && (isFinite(data88))){
-if(data88 > 65535 || isNaN(data88)){
-return refuse(validate20, instancePath+"/asks/" + i2+"/port", texts[24]);
+var valid54 = _errs256 === errors;
 }
 else {
-if(data88 < 1 || isNaN(data88)){
-return refuse(validate20, instancePath+"/asks/" + i2+"/port", texts[5]);
+var valid54 = true;
 }
+if(valid54){
+if(data43.port !== undefined){
+let data90 = data43.port;
+const _errs258 = errors;
+if(!(((typeof data90 == "number") && (!(data90 % 1) && !isNaN(data90))) && (isFinite(data90)))){
+return refuse(validate20, instancePath+"/asks/" + i3+"/port", texts[3]);
 }
-}
-}
-var valid53 = _errs254 === errors;
+if(errors === _errs258){
+if((typeof data90 == "number") && (isFinite(data90))){
+if(data90 > 65535 || isNaN(data90)){
+return refuse(validate20, instancePath+"/asks/" + i3+"/port", texts[26]);
 }
 else {
-var valid53 = true;
+if(data90 < 1 || isNaN(data90)){
+return refuse(validate20, instancePath+"/asks/" + i3+"/port", texts[5]);
+}
+}
+}
+}
+var valid54 = _errs258 === errors;
+}
+else {
+var valid54 = true;
 }
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i2, texts[12]);
+return refuse(validate20, instancePath+"/asks/" + i3, texts[15]);
 }
 }
 if(props1 !== true){
@@ -2438,130 +2486,130 @@ props1 = true;
 }
 }
 else if(tag1 === "journal"){
-const _errs256 = errors;
-if(errors === _errs256){
-if(isTable(data41)){
-if(data41.timeoutMs === undefined){
-data41.timeoutMs = 5000;
+const _errs260 = errors;
+if(errors === _errs260){
+if(isTable(data43)){
+if(data43.timeoutMs === undefined){
+data43.timeoutMs = 5000;
 }
 let missing23;
-if((((data41.ask === undefined) && (missing23 = "ask")) || ((data41.unit === undefined) && (missing23 = "unit"))) || ((data41.lines === undefined) && (missing23 = "lines"))){
-return refuse(validate20, instancePath+"/asks/" + i2, lacking(missing23));
+if((((data43.ask === undefined) && (missing23 = "ask")) || ((data43.unit === undefined) && (missing23 = "unit"))) || ((data43.lines === undefined) && (missing23 = "lines"))){
+return refuse(validate20, instancePath+"/asks/" + i3, lacking(missing23));
 }
 else {
-const _errs258 = errors;
-for(const key23 in data41){
+const _errs262 = errors;
+for(const key23 in data43){
 if(!(((((key23 === "ask") || (key23 === "unit")) || (key23 === "lines")) || (key23 === "withinMs")) || (key23 === "timeoutMs"))){
-return refuse(validate20, instancePath+"/asks/" + i2, texts[0]);
+return refuse(validate20, instancePath+"/asks/" + i3, texts[0]);
 break;
 }
 }
-if(_errs258 === errors){
-if(data41.ask !== undefined){
-let data89 = data41.ask;
-const _errs259 = errors;
-if(typeof data89 !== "string"){
-return refuse(validate20, instancePath+"/asks/" + i2+"/ask", texts[1]);
-}
-if("journal" !== data89){
-return refuse(validate20, instancePath+"/asks/" + i2+"/ask", texts[2]);
-}
-var valid55 = _errs259 === errors;
-}
-else {
-var valid55 = true;
-}
-if(valid55){
-if(data41.unit !== undefined){
-let data90 = data41.unit;
-const _errs261 = errors;
-if(errors === _errs261){
-if(typeof data90 === "string"){
-if(data90.length > 256 && [...data90].length > 256){
-return refuse(validate20, instancePath+"/asks/" + i2+"/unit", texts[30]);
-}
-else {
-if(data90.length < 1){
-return refuse(validate20, instancePath+"/asks/" + i2+"/unit", texts[15]);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+"/asks/" + i2+"/unit", texts[1]);
-}
-}
-var valid55 = _errs261 === errors;
-}
-else {
-var valid55 = true;
-}
-if(valid55){
-if(data41.lines !== undefined){
-let data91 = data41.lines;
+if(_errs262 === errors){
+if(data43.ask !== undefined){
+let data91 = data43.ask;
 const _errs263 = errors;
-if(!(((typeof data91 == "number") && (!(data91 % 1) && !isNaN(data91))) && (isFinite(data91)))){
-return refuse(validate20, instancePath+"/asks/" + i2+"/lines", texts[3]);
+if(typeof data91 !== "string"){
+return refuse(validate20, instancePath+"/asks/" + i3+"/ask", texts[1]);
 }
-if(errors === _errs263){
-if((typeof data91 == "number") && (isFinite(data91))){
-if(data91 > 1000 || isNaN(data91)){
-return refuse(validate20, instancePath+"/asks/" + i2+"/lines", texts[35]);
+if("journal" !== data91){
+return refuse(validate20, instancePath+"/asks/" + i3+"/ask", texts[2]);
 }
-else {
-if(data91 < 1 || isNaN(data91)){
-return refuse(validate20, instancePath+"/asks/" + i2+"/lines", texts[5]);
-}
-}
-}
-}
-var valid55 = _errs263 === errors;
+var valid56 = _errs263 === errors;
 }
 else {
-var valid55 = true;
+var valid56 = true;
 }
-if(valid55){
-if(data41.withinMs !== undefined){
-let data92 = data41.withinMs;
+if(valid56){
+if(data43.unit !== undefined){
+let data92 = data43.unit;
 const _errs265 = errors;
-if(!(((typeof data92 == "number") && (!(data92 % 1) && !isNaN(data92))) && (isFinite(data92)))){
-return refuse(validate20, instancePath+"/asks/" + i2+"/withinMs", texts[3]);
-}
 if(errors === _errs265){
-if((typeof data92 == "number") && (isFinite(data92))){
-if(data92 > 9007199254740991 || isNaN(data92)){
-return refuse(validate20, instancePath+"/asks/" + i2+"/withinMs", texts[4]);
+if(typeof data92 === "string"){
+if(data92.length > 256 && [...data92].length > 256){
+return refuse(validate20, instancePath+"/asks/" + i3+"/unit", texts[32]);
 }
 else {
-if(data92 < 1000 || isNaN(data92)){
-return refuse(validate20, instancePath+"/asks/" + i2+"/withinMs", texts[10]);
+if(data92.length < 1){
+return refuse(validate20, instancePath+"/asks/" + i3+"/unit", texts[18]);
 }
 }
-}
-}
-var valid55 = _errs265 === errors;
 }
 else {
-var valid55 = true;
+return refuse(validate20, instancePath+"/asks/" + i3+"/unit", texts[1]);
 }
-if(valid55){
-let data93 = data41.timeoutMs;
+}
+var valid56 = _errs265 === errors;
+}
+else {
+var valid56 = true;
+}
+if(valid56){
+if(data43.lines !== undefined){
+let data93 = data43.lines;
 const _errs267 = errors;
 if(!(((typeof data93 == "number") && (!(data93 % 1) && !isNaN(data93))) && (isFinite(data93)))){
-return refuse(validate20, instancePath+"/asks/" + i2+"/timeoutMs", texts[3]);
+return refuse(validate20, instancePath+"/asks/" + i3+"/lines", texts[3]);
 }
 if(errors === _errs267){
 if((typeof data93 == "number") && (isFinite(data93))){
-if(data93 > 60000 || isNaN(data93)){
-return refuse(validate20, instancePath+"/asks/" + i2+"/timeoutMs", texts[25]);
+if(data93 > 1000 || isNaN(data93)){
+return refuse(validate20, instancePath+"/asks/" + i3+"/lines", texts[37]);
 }
 else {
-if(data93 < 100 || isNaN(data93)){
-return refuse(validate20, instancePath+"/asks/" + i2+"/timeoutMs", texts[26]);
+if(data93 < 1 || isNaN(data93)){
+return refuse(validate20, instancePath+"/asks/" + i3+"/lines", texts[5]);
 }
 }
 }
 }
-var valid55 = _errs267 === errors;
+var valid56 = _errs267 === errors;
+}
+else {
+var valid56 = true;
+}
+if(valid56){
+if(data43.withinMs !== undefined){
+let data94 = data43.withinMs;
+const _errs269 = errors;
+if(!(((typeof data94 == "number") && (!(data94 % 1) && !isNaN(data94))) && (isFinite(data94)))){
+return refuse(validate20, instancePath+"/asks/" + i3+"/withinMs", texts[3]);
+}
+if(errors === _errs269){
+if((typeof data94 == "number") && (isFinite(data94))){
+if(data94 > 9007199254740991 || isNaN(data94)){
+return refuse(validate20, instancePath+"/asks/" + i3+"/withinMs", texts[4]);
+}
+else {
+if(data94 < 1000 || isNaN(data94)){
+return refuse(validate20, instancePath+"/asks/" + i3+"/withinMs", texts[13]);
+}
+}
+}
+}
+var valid56 = _errs269 === errors;
+}
+else {
+var valid56 = true;
+}
+if(valid56){
+let data95 = data43.timeoutMs;
+const _errs271 = errors;
+if(!(((typeof data95 == "number") && (!(data95 % 1) && !isNaN(data95))) && (isFinite(data95)))){
+return refuse(validate20, instancePath+"/asks/" + i3+"/timeoutMs", texts[3]);
+}
+if(errors === _errs271){
+if((typeof data95 == "number") && (isFinite(data95))){
+if(data95 > 60000 || isNaN(data95)){
+return refuse(validate20, instancePath+"/asks/" + i3+"/timeoutMs", texts[27]);
+}
+else {
+if(data95 < 100 || isNaN(data95)){
+return refuse(validate20, instancePath+"/asks/" + i3+"/timeoutMs", texts[28]);
+}
+}
+}
+}
+var valid56 = _errs271 === errors;
 }
 }
 }
@@ -2570,7 +2618,7 @@ var valid55 = _errs267 === errors;
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i2, texts[12]);
+return refuse(validate20, instancePath+"/asks/" + i3, texts[15]);
 }
 }
 if(props1 !== true){
@@ -2578,19 +2626,19 @@ props1 = true;
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i2, texts[36]);
+return refuse(validate20, instancePath+"/asks/" + i3, texts[38]);
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i2, texts[37]);
+return refuse(validate20, instancePath+"/asks/" + i3, texts[39]);
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i2, texts[12]);
+return refuse(validate20, instancePath+"/asks/" + i3, texts[15]);
 }
 }
-var valid22 = _errs119 === errors;
-if(!valid22){
+var valid23 = _errs123 === errors;
+if(!valid23){
 break;
 }
 }
@@ -2598,150 +2646,150 @@ break;
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks", texts[19]);
+return refuse(validate20, instancePath+"/asks", texts[11]);
 }
 }
-var valid21 = _errs117 === errors;
+var valid22 = _errs121 === errors;
 }
 else {
-var valid21 = true;
+var valid22 = true;
 }
-if(valid21){
+if(valid22){
 if(data.sealed !== undefined){
-let data94 = data.sealed;
-const _errs269 = errors;
-if(errors === _errs269){
-if(Array.isArray(data94)){
-if(data94.length > 200){
-return refuse(validate20, instancePath+"/sealed", texts[16]);
-}
-else {
-var valid56 = true;
-const len6 = data94.length;
-for(let i6=0; i6<len6; i6++){
-let data95 = data94[i6];
-const _errs271 = errors;
-if(errors === _errs271){
-if(isTable(data95)){
-let missing24;
-if((((data95.name === undefined) && (missing24 = "name")) || ((data95.version === undefined) && (missing24 = "version"))) || ((data95.box === undefined) && (missing24 = "box"))){
-return refuse(validate20, instancePath+"/sealed/" + i6, lacking(missing24));
-}
-else {
+let data96 = data.sealed;
 const _errs273 = errors;
-for(const key24 in data95){
+if(errors === _errs273){
+if(Array.isArray(data96)){
+if(data96.length > 200){
+return refuse(validate20, instancePath+"/sealed", texts[19]);
+}
+else {
+var valid57 = true;
+const len7 = data96.length;
+for(let i7=0; i7<len7; i7++){
+let data97 = data96[i7];
+const _errs275 = errors;
+if(errors === _errs275){
+if(isTable(data97)){
+let missing24;
+if((((data97.name === undefined) && (missing24 = "name")) || ((data97.version === undefined) && (missing24 = "version"))) || ((data97.box === undefined) && (missing24 = "box"))){
+return refuse(validate20, instancePath+"/sealed/" + i7, lacking(missing24));
+}
+else {
+const _errs277 = errors;
+for(const key24 in data97){
 if(!(((key24 === "name") || (key24 === "version")) || (key24 === "box"))){
-return refuse(validate20, instancePath+"/sealed/" + i6, texts[0]);
+return refuse(validate20, instancePath+"/sealed/" + i7, texts[0]);
 break;
 }
 }
-if(_errs273 === errors){
-if(data95.name !== undefined){
-let data96 = data95.name;
-const _errs274 = errors;
-if(errors === _errs274){
-if(typeof data96 === "string"){
-if(!pattern10.test(data96)){
-return refuse(validate20, instancePath+"/sealed/" + i6+"/name", "must match pattern \""+"^[A-Za-z0-9._-]+(\\/[A-Za-z0-9._-]+)*$"+"\"");
-}
-else {
-if(data96.length > 200 && [...data96].length > 200){
-return refuse(validate20, instancePath+"/sealed/" + i6+"/name", texts[17]);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+"/sealed/" + i6+"/name", texts[1]);
-}
-}
-var valid57 = _errs274 === errors;
-}
-else {
-var valid57 = true;
-}
-if(valid57){
-if(data95.version !== undefined){
-let data97 = data95.version;
-const _errs276 = errors;
-if(!(((typeof data97 == "number") && (!(data97 % 1) && !isNaN(data97))) && (isFinite(data97)))){
-return refuse(validate20, instancePath+"/sealed/" + i6+"/version", texts[3]);
-}
-if(errors === _errs276){
-if((typeof data97 == "number") && (isFinite(data97))){
-if(data97 > 9007199254740991 || isNaN(data97)){
-return refuse(validate20, instancePath+"/sealed/" + i6+"/version", texts[4]);
-}
-else {
-if(data97 < 1 || isNaN(data97)){
-return refuse(validate20, instancePath+"/sealed/" + i6+"/version", texts[5]);
-}
-}
-}
-}
-var valid57 = _errs276 === errors;
-}
-else {
-var valid57 = true;
-}
-if(valid57){
-if(data95.box !== undefined){
-let data98 = data95.box;
+if(_errs277 === errors){
+if(data97.name !== undefined){
+let data98 = data97.name;
 const _errs278 = errors;
-if(errors === _errs278){
 if(errors === _errs278){
 if(typeof data98 === "string"){
 if(!pattern11.test(data98)){
-return refuse(validate20, instancePath+"/sealed/" + i6+"/box", "must match pattern \""+"^$|^(?:[0-9a-zA-Z+/]{4})*(?:(?:[0-9a-zA-Z+/]{2}==)|(?:[0-9a-zA-Z+/]{3}=))?$"+"\"");
+return refuse(validate20, instancePath+"/sealed/" + i7+"/name", "must match pattern \""+"^[A-Za-z0-9._-]+(\\/[A-Za-z0-9._-]+)*$"+"\"");
 }
 else {
-if(data98.length > 65536 && [...data98].length > 65536){
-return refuse(validate20, instancePath+"/sealed/" + i6+"/box", texts[18]);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+"/sealed/" + i6+"/box", texts[1]);
-}
-}
-}
-var valid57 = _errs278 === errors;
-}
-else {
-var valid57 = true;
-}
-}
-}
+if(data98.length > 200 && [...data98].length > 200){
+return refuse(validate20, instancePath+"/sealed/" + i7+"/name", texts[20]);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/sealed/" + i6, texts[12]);
+return refuse(validate20, instancePath+"/sealed/" + i7+"/name", texts[1]);
 }
 }
-var valid56 = _errs271 === errors;
-if(!valid56){
+var valid58 = _errs278 === errors;
+}
+else {
+var valid58 = true;
+}
+if(valid58){
+if(data97.version !== undefined){
+let data99 = data97.version;
+const _errs280 = errors;
+if(!(((typeof data99 == "number") && (!(data99 % 1) && !isNaN(data99))) && (isFinite(data99)))){
+return refuse(validate20, instancePath+"/sealed/" + i7+"/version", texts[3]);
+}
+if(errors === _errs280){
+if((typeof data99 == "number") && (isFinite(data99))){
+if(data99 > 9007199254740991 || isNaN(data99)){
+return refuse(validate20, instancePath+"/sealed/" + i7+"/version", texts[4]);
+}
+else {
+if(data99 < 1 || isNaN(data99)){
+return refuse(validate20, instancePath+"/sealed/" + i7+"/version", texts[5]);
+}
+}
+}
+}
+var valid58 = _errs280 === errors;
+}
+else {
+var valid58 = true;
+}
+if(valid58){
+if(data97.box !== undefined){
+let data100 = data97.box;
+const _errs282 = errors;
+if(errors === _errs282){
+if(errors === _errs282){
+if(typeof data100 === "string"){
+if(!pattern12.test(data100)){
+return refuse(validate20, instancePath+"/sealed/" + i7+"/box", "must match pattern \""+"^$|^(?:[0-9a-zA-Z+/]{4})*(?:(?:[0-9a-zA-Z+/]{2}==)|(?:[0-9a-zA-Z+/]{3}=))?$"+"\"");
+}
+else {
+if(data100.length > 65536 && [...data100].length > 65536){
+return refuse(validate20, instancePath+"/sealed/" + i7+"/box", texts[21]);
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/sealed/" + i7+"/box", texts[1]);
+}
+}
+}
+var valid58 = _errs282 === errors;
+}
+else {
+var valid58 = true;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/sealed/" + i7, texts[15]);
+}
+}
+var valid57 = _errs275 === errors;
+if(!valid57){
 break;
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/sealed", texts[19]);
+return refuse(validate20, instancePath+"/sealed", texts[11]);
 }
 }
-var valid21 = _errs269 === errors;
-}
-else {
-var valid21 = true;
-}
-}
-}
-}
-}
-}
+var valid22 = _errs273 === errors;
 }
 else {
-return refuse(validate20, instancePath, texts[12]);
+var valid22 = true;
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath, texts[15]);
 }
 }
 if(props0 !== true){
@@ -2749,48 +2797,48 @@ props0 = true;
 }
 }
 else if(tag0 === "command"){
-const _errs280 = errors;
-if(errors === _errs280){
+const _errs284 = errors;
+if(errors === _errs284){
 if(isTable(data)){
 let missing25;
 if((((((data.type === undefined) && (missing25 = "type")) || ((data.command === undefined) && (missing25 = "command"))) || ((data.argv === undefined) && (missing25 = "argv"))) || ((data.tty === undefined) && (missing25 = "tty"))) || ((data.timeoutMs === undefined) && (missing25 = "timeoutMs"))){
 return refuse(validate20, instancePath, lacking(missing25));
 }
 else {
-const _errs282 = errors;
+const _errs286 = errors;
 for(const key25 in data){
 if(!((((((key25 === "type") || (key25 === "command")) || (key25 === "argv")) || (key25 === "tty")) || (key25 === "timeoutMs")) || (key25 === "interactive"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs282 === errors){
+if(_errs286 === errors){
 if(data.type !== undefined){
-let data99 = data.type;
-const _errs283 = errors;
-if(typeof data99 !== "string"){
+let data101 = data.type;
+const _errs287 = errors;
+if(typeof data101 !== "string"){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("command" !== data99){
+if("command" !== data101){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid59 = _errs283 === errors;
+var valid60 = _errs287 === errors;
 }
 else {
-var valid59 = true;
+var valid60 = true;
 }
-if(valid59){
+if(valid60){
 if(data.command !== undefined){
-let data100 = data.command;
-const _errs285 = errors;
-if(errors === _errs285){
-if(typeof data100 === "string"){
-if(data100.length > 64 && [...data100].length > 64){
-return refuse(validate20, instancePath+"/command", texts[14]);
+let data102 = data.command;
+const _errs289 = errors;
+if(errors === _errs289){
+if(typeof data102 === "string"){
+if(data102.length > 64 && [...data102].length > 64){
+return refuse(validate20, instancePath+"/command", texts[17]);
 }
 else {
-if(data100.length < 1){
-return refuse(validate20, instancePath+"/command", texts[15]);
+if(data102.length < 1){
+return refuse(validate20, instancePath+"/command", texts[18]);
 }
 }
 }
@@ -2798,42 +2846,42 @@ else {
 return refuse(validate20, instancePath+"/command", texts[1]);
 }
 }
-var valid59 = _errs285 === errors;
-}
-else {
-var valid59 = true;
-}
-if(valid59){
-if(data.argv !== undefined){
-let data101 = data.argv;
-const _errs287 = errors;
-if(errors === _errs287){
-if(Array.isArray(data101)){
-if(data101.length > 256){
-return refuse(validate20, instancePath+"/argv", texts[33]);
-}
-else {
-if(data101.length < 1){
-return refuse(validate20, instancePath+"/argv", texts[22]);
+var valid60 = _errs289 === errors;
 }
 else {
 var valid60 = true;
-const len7 = data101.length;
-for(let i7=0; i7<len7; i7++){
-let data102 = data101[i7];
-const _errs289 = errors;
-if(errors === _errs289){
-if(typeof data102 === "string"){
-if(data102.length > 65536 && [...data102].length > 65536){
-return refuse(validate20, instancePath+"/argv/" + i7, texts[18]);
+}
+if(valid60){
+if(data.argv !== undefined){
+let data103 = data.argv;
+const _errs291 = errors;
+if(errors === _errs291){
+if(Array.isArray(data103)){
+if(data103.length > 256){
+return refuse(validate20, instancePath+"/argv", texts[35]);
+}
+else {
+if(data103.length < 1){
+return refuse(validate20, instancePath+"/argv", texts[24]);
+}
+else {
+var valid61 = true;
+const len8 = data103.length;
+for(let i8=0; i8<len8; i8++){
+let data104 = data103[i8];
+const _errs293 = errors;
+if(errors === _errs293){
+if(typeof data104 === "string"){
+if(data104.length > 65536 && [...data104].length > 65536){
+return refuse(validate20, instancePath+"/argv/" + i8, texts[21]);
 }
 }
 else {
-return refuse(validate20, instancePath+"/argv/" + i7, texts[1]);
+return refuse(validate20, instancePath+"/argv/" + i8, texts[1]);
 }
 }
-var valid60 = _errs289 === errors;
-if(!valid60){
+var valid61 = _errs293 === errors;
+if(!valid61){
 break;
 }
 }
@@ -2841,138 +2889,138 @@ break;
 }
 }
 else {
-return refuse(validate20, instancePath+"/argv", texts[19]);
+return refuse(validate20, instancePath+"/argv", texts[11]);
 }
 }
-var valid59 = _errs287 === errors;
+var valid60 = _errs291 === errors;
 }
 else {
-var valid59 = true;
+var valid60 = true;
 }
-if(valid59){
+if(valid60){
 if(data.tty !== undefined){
-const _errs291 = errors;
+const _errs295 = errors;
 if(typeof data.tty !== "boolean"){
-return refuse(validate20, instancePath+"/tty", texts[20]);
+return refuse(validate20, instancePath+"/tty", texts[22]);
 }
-var valid59 = _errs291 === errors;
+var valid60 = _errs295 === errors;
 }
 else {
-var valid59 = true;
+var valid60 = true;
 }
-if(valid59){
+if(valid60){
 if(data.timeoutMs !== undefined){
-let data104 = data.timeoutMs;
-const _errs293 = errors;
-if(!(((typeof data104 == "number") && (!(data104 % 1) && !isNaN(data104))) && (isFinite(data104)))){
+let data106 = data.timeoutMs;
+const _errs297 = errors;
+if(!(((typeof data106 == "number") && (!(data106 % 1) && !isNaN(data106))) && (isFinite(data106)))){
 return refuse(validate20, instancePath+"/timeoutMs", texts[3]);
 }
-if(errors === _errs293){
-if((typeof data104 == "number") && (isFinite(data104))){
-if(data104 > 86400000 || isNaN(data104)){
-return refuse(validate20, instancePath+"/timeoutMs", texts[38]);
+if(errors === _errs297){
+if((typeof data106 == "number") && (isFinite(data106))){
+if(data106 > 86400000 || isNaN(data106)){
+return refuse(validate20, instancePath+"/timeoutMs", texts[40]);
 }
 else {
-if(data104 < 1000 || isNaN(data104)){
-return refuse(validate20, instancePath+"/timeoutMs", texts[10]);
+if(data106 < 1000 || isNaN(data106)){
+return refuse(validate20, instancePath+"/timeoutMs", texts[13]);
 }
 }
 }
 }
-var valid59 = _errs293 === errors;
+var valid60 = _errs297 === errors;
 }
 else {
-var valid59 = true;
+var valid60 = true;
 }
-if(valid59){
+if(valid60){
 if(data.interactive !== undefined){
-let data105 = data.interactive;
-const _errs295 = errors;
-if(errors === _errs295){
-if(isTable(data105)){
+let data107 = data.interactive;
+const _errs299 = errors;
+if(errors === _errs299){
+if(isTable(data107)){
 let missing26;
-if(((data105.columns === undefined) && (missing26 = "columns")) || ((data105.rows === undefined) && (missing26 = "rows"))){
+if(((data107.columns === undefined) && (missing26 = "columns")) || ((data107.rows === undefined) && (missing26 = "rows"))){
 return refuse(validate20, instancePath+"/interactive", lacking(missing26));
 }
 else {
-const _errs297 = errors;
-for(const key26 in data105){
+const _errs301 = errors;
+for(const key26 in data107){
 if(!((key26 === "columns") || (key26 === "rows"))){
 return refuse(validate20, instancePath+"/interactive", texts[0]);
 break;
 }
 }
-if(_errs297 === errors){
-if(data105.columns !== undefined){
-let data106 = data105.columns;
-const _errs298 = errors;
-if(!(((typeof data106 == "number") && (!(data106 % 1) && !isNaN(data106))) && (isFinite(data106)))){
+if(_errs301 === errors){
+if(data107.columns !== undefined){
+let data108 = data107.columns;
+const _errs302 = errors;
+if(!(((typeof data108 == "number") && (!(data108 % 1) && !isNaN(data108))) && (isFinite(data108)))){
 return refuse(validate20, instancePath+"/interactive/columns", texts[3]);
 }
-if(errors === _errs298){
-if((typeof data106 == "number") && (isFinite(data106))){
-if(data106 > 1000 || isNaN(data106)){
-return refuse(validate20, instancePath+"/interactive/columns", texts[35]);
+if(errors === _errs302){
+if((typeof data108 == "number") && (isFinite(data108))){
+if(data108 > 1000 || isNaN(data108)){
+return refuse(validate20, instancePath+"/interactive/columns", texts[37]);
 }
 else {
-if(data106 < 1 || isNaN(data106)){
+if(data108 < 1 || isNaN(data108)){
 return refuse(validate20, instancePath+"/interactive/columns", texts[5]);
 }
 }
 }
 }
-var valid61 = _errs298 === errors;
+var valid62 = _errs302 === errors;
 }
 else {
-var valid61 = true;
+var valid62 = true;
 }
-if(valid61){
-if(data105.rows !== undefined){
-let data107 = data105.rows;
-const _errs300 = errors;
-if(!(((typeof data107 == "number") && (!(data107 % 1) && !isNaN(data107))) && (isFinite(data107)))){
+if(valid62){
+if(data107.rows !== undefined){
+let data109 = data107.rows;
+const _errs304 = errors;
+if(!(((typeof data109 == "number") && (!(data109 % 1) && !isNaN(data109))) && (isFinite(data109)))){
 return refuse(validate20, instancePath+"/interactive/rows", texts[3]);
 }
-if(errors === _errs300){
-if((typeof data107 == "number") && (isFinite(data107))){
-if(data107 > 1000 || isNaN(data107)){
-return refuse(validate20, instancePath+"/interactive/rows", texts[35]);
+if(errors === _errs304){
+if((typeof data109 == "number") && (isFinite(data109))){
+if(data109 > 1000 || isNaN(data109)){
+return refuse(validate20, instancePath+"/interactive/rows", texts[37]);
 }
 else {
-if(data107 < 1 || isNaN(data107)){
+if(data109 < 1 || isNaN(data109)){
 return refuse(validate20, instancePath+"/interactive/rows", texts[5]);
 }
 }
 }
 }
-var valid61 = _errs300 === errors;
+var valid62 = _errs304 === errors;
 }
 else {
-var valid61 = true;
-}
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+"/interactive", texts[12]);
-}
-}
-var valid59 = _errs295 === errors;
-}
-else {
-var valid59 = true;
-}
-}
-}
-}
+var valid62 = true;
 }
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath, texts[12]);
+return refuse(validate20, instancePath+"/interactive", texts[15]);
+}
+}
+var valid60 = _errs299 === errors;
+}
+else {
+var valid60 = true;
+}
+}
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath, texts[15]);
 }
 }
 if(props0 !== true){
@@ -2980,48 +3028,48 @@ props0 = true;
 }
 }
 else if(tag0 === "type"){
-const _errs302 = errors;
-if(errors === _errs302){
+const _errs306 = errors;
+if(errors === _errs306){
 if(isTable(data)){
 let missing27;
 if(((((data.type === undefined) && (missing27 = "type")) || ((data.command === undefined) && (missing27 = "command"))) || ((data.at === undefined) && (missing27 = "at"))) || ((data.bytes === undefined) && (missing27 = "bytes"))){
 return refuse(validate20, instancePath, lacking(missing27));
 }
 else {
-const _errs304 = errors;
+const _errs308 = errors;
 for(const key27 in data){
 if(!(((((key27 === "type") || (key27 === "command")) || (key27 === "at")) || (key27 === "bytes")) || (key27 === "last"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs304 === errors){
+if(_errs308 === errors){
 if(data.type !== undefined){
-let data108 = data.type;
-const _errs305 = errors;
-if(typeof data108 !== "string"){
+let data110 = data.type;
+const _errs309 = errors;
+if(typeof data110 !== "string"){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("type" !== data108){
+if("type" !== data110){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid63 = _errs305 === errors;
+var valid64 = _errs309 === errors;
 }
 else {
-var valid63 = true;
+var valid64 = true;
 }
-if(valid63){
+if(valid64){
 if(data.command !== undefined){
-let data109 = data.command;
-const _errs307 = errors;
-if(errors === _errs307){
-if(typeof data109 === "string"){
-if(data109.length > 64 && [...data109].length > 64){
-return refuse(validate20, instancePath+"/command", texts[14]);
+let data111 = data.command;
+const _errs311 = errors;
+if(errors === _errs311){
+if(typeof data111 === "string"){
+if(data111.length > 64 && [...data111].length > 64){
+return refuse(validate20, instancePath+"/command", texts[17]);
 }
 else {
-if(data109.length < 1){
-return refuse(validate20, instancePath+"/command", texts[15]);
+if(data111.length < 1){
+return refuse(validate20, instancePath+"/command", texts[18]);
 }
 }
 }
@@ -3029,48 +3077,48 @@ else {
 return refuse(validate20, instancePath+"/command", texts[1]);
 }
 }
-var valid63 = _errs307 === errors;
+var valid64 = _errs311 === errors;
 }
 else {
-var valid63 = true;
+var valid64 = true;
 }
-if(valid63){
+if(valid64){
 if(data.at !== undefined){
-let data110 = data.at;
-const _errs309 = errors;
-if(!(((typeof data110 == "number") && (!(data110 % 1) && !isNaN(data110))) && (isFinite(data110)))){
+let data112 = data.at;
+const _errs313 = errors;
+if(!(((typeof data112 == "number") && (!(data112 % 1) && !isNaN(data112))) && (isFinite(data112)))){
 return refuse(validate20, instancePath+"/at", texts[3]);
 }
-if(errors === _errs309){
-if((typeof data110 == "number") && (isFinite(data110))){
-if(data110 > 9007199254740991 || isNaN(data110)){
+if(errors === _errs313){
+if((typeof data112 == "number") && (isFinite(data112))){
+if(data112 > 9007199254740991 || isNaN(data112)){
 return refuse(validate20, instancePath+"/at", texts[4]);
 }
 else {
-if(data110 < 0 || isNaN(data110)){
+if(data112 < 0 || isNaN(data112)){
 return refuse(validate20, instancePath+"/at", texts[6]);
 }
 }
 }
 }
-var valid63 = _errs309 === errors;
+var valid64 = _errs313 === errors;
 }
 else {
-var valid63 = true;
+var valid64 = true;
 }
-if(valid63){
+if(valid64){
 if(data.bytes !== undefined){
-let data111 = data.bytes;
-const _errs311 = errors;
-if(errors === _errs311){
-if(errors === _errs311){
-if(typeof data111 === "string"){
-if(!pattern11.test(data111)){
+let data113 = data.bytes;
+const _errs315 = errors;
+if(errors === _errs315){
+if(errors === _errs315){
+if(typeof data113 === "string"){
+if(!pattern12.test(data113)){
 return refuse(validate20, instancePath+"/bytes", "must match pattern \""+"^$|^(?:[0-9a-zA-Z+/]{4})*(?:(?:[0-9a-zA-Z+/]{2}==)|(?:[0-9a-zA-Z+/]{3}=))?$"+"\"");
 }
 else {
-if(data111.length > 21848 && [...data111].length > 21848){
-return refuse(validate20, instancePath+"/bytes", texts[39]);
+if(data113.length > 21848 && [...data113].length > 21848){
+return refuse(validate20, instancePath+"/bytes", texts[41]);
 }
 }
 }
@@ -3079,25 +3127,25 @@ return refuse(validate20, instancePath+"/bytes", texts[1]);
 }
 }
 }
-var valid63 = _errs311 === errors;
+var valid64 = _errs315 === errors;
 }
 else {
-var valid63 = true;
+var valid64 = true;
 }
-if(valid63){
+if(valid64){
 if(data.last !== undefined){
-let data112 = data.last;
-const _errs313 = errors;
-if(typeof data112 !== "boolean"){
-return refuse(validate20, instancePath+"/last", texts[20]);
+let data114 = data.last;
+const _errs317 = errors;
+if(typeof data114 !== "boolean"){
+return refuse(validate20, instancePath+"/last", texts[22]);
 }
-if(true !== data112){
+if(true !== data114){
 return refuse(validate20, instancePath+"/last", texts[2]);
 }
-var valid63 = _errs313 === errors;
+var valid64 = _errs317 === errors;
 }
 else {
-var valid63 = true;
+var valid64 = true;
 }
 }
 }
@@ -3107,7 +3155,7 @@ var valid63 = true;
 }
 }
 else {
-return refuse(validate20, instancePath, texts[12]);
+return refuse(validate20, instancePath, texts[15]);
 }
 }
 if(props0 !== true){
@@ -3115,48 +3163,48 @@ props0 = true;
 }
 }
 else if(tag0 === "resize"){
-const _errs315 = errors;
-if(errors === _errs315){
+const _errs319 = errors;
+if(errors === _errs319){
 if(isTable(data)){
 let missing28;
 if((((data.type === undefined) && (missing28 = "type")) || ((data.command === undefined) && (missing28 = "command"))) || ((data.size === undefined) && (missing28 = "size"))){
 return refuse(validate20, instancePath, lacking(missing28));
 }
 else {
-const _errs317 = errors;
+const _errs321 = errors;
 for(const key28 in data){
 if(!(((key28 === "type") || (key28 === "command")) || (key28 === "size"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs317 === errors){
+if(_errs321 === errors){
 if(data.type !== undefined){
-let data113 = data.type;
-const _errs318 = errors;
-if(typeof data113 !== "string"){
+let data115 = data.type;
+const _errs322 = errors;
+if(typeof data115 !== "string"){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("resize" !== data113){
+if("resize" !== data115){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid65 = _errs318 === errors;
+var valid66 = _errs322 === errors;
 }
 else {
-var valid65 = true;
+var valid66 = true;
 }
-if(valid65){
+if(valid66){
 if(data.command !== undefined){
-let data114 = data.command;
-const _errs320 = errors;
-if(errors === _errs320){
-if(typeof data114 === "string"){
-if(data114.length > 64 && [...data114].length > 64){
-return refuse(validate20, instancePath+"/command", texts[14]);
+let data116 = data.command;
+const _errs324 = errors;
+if(errors === _errs324){
+if(typeof data116 === "string"){
+if(data116.length > 64 && [...data116].length > 64){
+return refuse(validate20, instancePath+"/command", texts[17]);
 }
 else {
-if(data114.length < 1){
-return refuse(validate20, instancePath+"/command", texts[15]);
+if(data116.length < 1){
+return refuse(validate20, instancePath+"/command", texts[18]);
 }
 }
 }
@@ -3164,73 +3212,86 @@ else {
 return refuse(validate20, instancePath+"/command", texts[1]);
 }
 }
-var valid65 = _errs320 === errors;
-}
-else {
-var valid65 = true;
-}
-if(valid65){
-if(data.size !== undefined){
-let data115 = data.size;
-const _errs322 = errors;
-if(errors === _errs322){
-if(isTable(data115)){
-let missing29;
-if(((data115.columns === undefined) && (missing29 = "columns")) || ((data115.rows === undefined) && (missing29 = "rows"))){
-return refuse(validate20, instancePath+"/size", lacking(missing29));
-}
-else {
-const _errs324 = errors;
-for(const key29 in data115){
-if(!((key29 === "columns") || (key29 === "rows"))){
-return refuse(validate20, instancePath+"/size", texts[0]);
-break;
-}
-}
-if(_errs324 === errors){
-if(data115.columns !== undefined){
-let data116 = data115.columns;
-const _errs325 = errors;
-if(!(((typeof data116 == "number") && (!(data116 % 1) && !isNaN(data116))) && (isFinite(data116)))){
-return refuse(validate20, instancePath+"/size/columns", texts[3]);
-}
-if(errors === _errs325){
-if((typeof data116 == "number") && (isFinite(data116))){
-if(data116 > 1000 || isNaN(data116)){
-return refuse(validate20, instancePath+"/size/columns", texts[35]);
-}
-else {
-if(data116 < 1 || isNaN(data116)){
-return refuse(validate20, instancePath+"/size/columns", texts[5]);
-}
-}
-}
-}
-var valid66 = _errs325 === errors;
+var valid66 = _errs324 === errors;
 }
 else {
 var valid66 = true;
 }
 if(valid66){
-if(data115.rows !== undefined){
-let data117 = data115.rows;
-const _errs327 = errors;
-if(!(((typeof data117 == "number") && (!(data117 % 1) && !isNaN(data117))) && (isFinite(data117)))){
-return refuse(validate20, instancePath+"/size/rows", texts[3]);
-}
-if(errors === _errs327){
-if((typeof data117 == "number") && (isFinite(data117))){
-if(data117 > 1000 || isNaN(data117)){
-return refuse(validate20, instancePath+"/size/rows", texts[35]);
+if(data.size !== undefined){
+let data117 = data.size;
+const _errs326 = errors;
+if(errors === _errs326){
+if(isTable(data117)){
+let missing29;
+if(((data117.columns === undefined) && (missing29 = "columns")) || ((data117.rows === undefined) && (missing29 = "rows"))){
+return refuse(validate20, instancePath+"/size", lacking(missing29));
 }
 else {
-if(data117 < 1 || isNaN(data117)){
+const _errs328 = errors;
+for(const key29 in data117){
+if(!((key29 === "columns") || (key29 === "rows"))){
+return refuse(validate20, instancePath+"/size", texts[0]);
+break;
+}
+}
+if(_errs328 === errors){
+if(data117.columns !== undefined){
+let data118 = data117.columns;
+const _errs329 = errors;
+if(!(((typeof data118 == "number") && (!(data118 % 1) && !isNaN(data118))) && (isFinite(data118)))){
+return refuse(validate20, instancePath+"/size/columns", texts[3]);
+}
+if(errors === _errs329){
+if((typeof data118 == "number") && (isFinite(data118))){
+if(data118 > 1000 || isNaN(data118)){
+return refuse(validate20, instancePath+"/size/columns", texts[37]);
+}
+else {
+if(data118 < 1 || isNaN(data118)){
+return refuse(validate20, instancePath+"/size/columns", texts[5]);
+}
+}
+}
+}
+var valid67 = _errs329 === errors;
+}
+else {
+var valid67 = true;
+}
+if(valid67){
+if(data117.rows !== undefined){
+let data119 = data117.rows;
+const _errs331 = errors;
+if(!(((typeof data119 == "number") && (!(data119 % 1) && !isNaN(data119))) && (isFinite(data119)))){
+return refuse(validate20, instancePath+"/size/rows", texts[3]);
+}
+if(errors === _errs331){
+if((typeof data119 == "number") && (isFinite(data119))){
+if(data119 > 1000 || isNaN(data119)){
+return refuse(validate20, instancePath+"/size/rows", texts[37]);
+}
+else {
+if(data119 < 1 || isNaN(data119)){
 return refuse(validate20, instancePath+"/size/rows", texts[5]);
 }
 }
 }
 }
-var valid66 = _errs327 === errors;
+var valid67 = _errs331 === errors;
+}
+else {
+var valid67 = true;
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/size", texts[15]);
+}
+}
+var valid66 = _errs326 === errors;
 }
 else {
 var valid66 = true;
@@ -3239,22 +3300,9 @@ var valid66 = true;
 }
 }
 }
-else {
-return refuse(validate20, instancePath+"/size", texts[12]);
-}
-}
-var valid65 = _errs322 === errors;
 }
 else {
-var valid65 = true;
-}
-}
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath, texts[12]);
+return refuse(validate20, instancePath, texts[15]);
 }
 }
 if(props0 !== true){
@@ -3262,48 +3310,48 @@ props0 = true;
 }
 }
 else if(tag0 === "hangUp"){
-const _errs329 = errors;
-if(errors === _errs329){
+const _errs333 = errors;
+if(errors === _errs333){
 if(isTable(data)){
 let missing30;
 if(((data.type === undefined) && (missing30 = "type")) || ((data.command === undefined) && (missing30 = "command"))){
 return refuse(validate20, instancePath, lacking(missing30));
 }
 else {
-const _errs331 = errors;
+const _errs335 = errors;
 for(const key30 in data){
 if(!((key30 === "type") || (key30 === "command"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs331 === errors){
+if(_errs335 === errors){
 if(data.type !== undefined){
-let data118 = data.type;
-const _errs332 = errors;
-if(typeof data118 !== "string"){
+let data120 = data.type;
+const _errs336 = errors;
+if(typeof data120 !== "string"){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("hangUp" !== data118){
+if("hangUp" !== data120){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid68 = _errs332 === errors;
+var valid69 = _errs336 === errors;
 }
 else {
-var valid68 = true;
+var valid69 = true;
 }
-if(valid68){
+if(valid69){
 if(data.command !== undefined){
-let data119 = data.command;
-const _errs334 = errors;
-if(errors === _errs334){
-if(typeof data119 === "string"){
-if(data119.length > 64 && [...data119].length > 64){
-return refuse(validate20, instancePath+"/command", texts[14]);
+let data121 = data.command;
+const _errs338 = errors;
+if(errors === _errs338){
+if(typeof data121 === "string"){
+if(data121.length > 64 && [...data121].length > 64){
+return refuse(validate20, instancePath+"/command", texts[17]);
 }
 else {
-if(data119.length < 1){
-return refuse(validate20, instancePath+"/command", texts[15]);
+if(data121.length < 1){
+return refuse(validate20, instancePath+"/command", texts[18]);
 }
 }
 }
@@ -3311,17 +3359,17 @@ else {
 return refuse(validate20, instancePath+"/command", texts[1]);
 }
 }
-var valid68 = _errs334 === errors;
+var valid69 = _errs338 === errors;
 }
 else {
-var valid68 = true;
+var valid69 = true;
 }
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath, texts[12]);
+return refuse(validate20, instancePath, texts[15]);
 }
 }
 if(props0 !== true){
@@ -3329,28 +3377,28 @@ props0 = true;
 }
 }
 else if(tag0 === "gather"){
-const _errs336 = errors;
-if(errors === _errs336){
+const _errs340 = errors;
+if(errors === _errs340){
 if(isTable(data)){
 let missing31;
 if((data.type === undefined) && (missing31 = "type")){
 return refuse(validate20, instancePath, lacking(missing31));
 }
 else {
-const _errs338 = errors;
+const _errs342 = errors;
 for(const key31 in data){
 if(!(key31 === "type")){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs338 === errors){
+if(_errs342 === errors){
 if(data.type !== undefined){
-let data120 = data.type;
-if(typeof data120 !== "string"){
+let data122 = data.type;
+if(typeof data122 !== "string"){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("gather" !== data120){
+if("gather" !== data122){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
 }
@@ -3358,7 +3406,7 @@ return refuse(validate20, instancePath+"/type", texts[2]);
 }
 }
 else {
-return refuse(validate20, instancePath, texts[12]);
+return refuse(validate20, instancePath, texts[15]);
 }
 }
 if(props0 !== true){
@@ -3366,48 +3414,48 @@ props0 = true;
 }
 }
 else if(tag0 === "outputHeld"){
-const _errs341 = errors;
-if(errors === _errs341){
+const _errs345 = errors;
+if(errors === _errs345){
 if(isTable(data)){
 let missing32;
 if(((((data.type === undefined) && (missing32 = "type")) || ((data.of === undefined) && (missing32 = "of"))) || ((data.stream === undefined) && (missing32 = "stream"))) || ((data.bytes === undefined) && (missing32 = "bytes"))){
 return refuse(validate20, instancePath, lacking(missing32));
 }
 else {
-const _errs343 = errors;
+const _errs347 = errors;
 for(const key32 in data){
 if(!((((key32 === "type") || (key32 === "of")) || (key32 === "stream")) || (key32 === "bytes"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs343 === errors){
+if(_errs347 === errors){
 if(data.type !== undefined){
-let data121 = data.type;
-const _errs344 = errors;
-if(typeof data121 !== "string"){
+let data123 = data.type;
+const _errs348 = errors;
+if(typeof data123 !== "string"){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("outputHeld" !== data121){
+if("outputHeld" !== data123){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid72 = _errs344 === errors;
+var valid73 = _errs348 === errors;
 }
 else {
-var valid72 = true;
+var valid73 = true;
 }
-if(valid72){
+if(valid73){
 if(data.of !== undefined){
-let data122 = data.of;
-const _errs346 = errors;
-if(errors === _errs346){
-if(typeof data122 === "string"){
-if(data122.length > 400 && [...data122].length > 400){
-return refuse(validate20, instancePath+"/of", texts[40]);
+let data124 = data.of;
+const _errs350 = errors;
+if(errors === _errs350){
+if(typeof data124 === "string"){
+if(data124.length > 400 && [...data124].length > 400){
+return refuse(validate20, instancePath+"/of", texts[42]);
 }
 else {
-if(data122.length < 1){
-return refuse(validate20, instancePath+"/of", texts[15]);
+if(data124.length < 1){
+return refuse(validate20, instancePath+"/of", texts[18]);
 }
 }
 }
@@ -3415,49 +3463,49 @@ else {
 return refuse(validate20, instancePath+"/of", texts[1]);
 }
 }
-var valid72 = _errs346 === errors;
+var valid73 = _errs350 === errors;
 }
 else {
-var valid72 = true;
+var valid73 = true;
 }
-if(valid72){
+if(valid73){
 if(data.stream !== undefined){
-let data123 = data.stream;
-const _errs348 = errors;
-if(typeof data123 !== "string"){
+let data125 = data.stream;
+const _errs352 = errors;
+if(typeof data125 !== "string"){
 return refuse(validate20, instancePath+"/stream", texts[1]);
 }
-if(!(((data123 === "stdout") || (data123 === "stderr")) || (data123 === "terminal"))){
-return refuse(validate20, instancePath+"/stream", texts[29]);
+if(!(((data125 === "stdout") || (data125 === "stderr")) || (data125 === "terminal"))){
+return refuse(validate20, instancePath+"/stream", texts[31]);
 }
-var valid72 = _errs348 === errors;
+var valid73 = _errs352 === errors;
 }
 else {
-var valid72 = true;
+var valid73 = true;
 }
-if(valid72){
+if(valid73){
 if(data.bytes !== undefined){
-let data124 = data.bytes;
-const _errs350 = errors;
-if(!(((typeof data124 == "number") && (!(data124 % 1) && !isNaN(data124))) && (isFinite(data124)))){
+let data126 = data.bytes;
+const _errs354 = errors;
+if(!(((typeof data126 == "number") && (!(data126 % 1) && !isNaN(data126))) && (isFinite(data126)))){
 return refuse(validate20, instancePath+"/bytes", texts[3]);
 }
-if(errors === _errs350){
-if((typeof data124 == "number") && (isFinite(data124))){
-if(data124 > 9007199254740991 || isNaN(data124)){
+if(errors === _errs354){
+if((typeof data126 == "number") && (isFinite(data126))){
+if(data126 > 9007199254740991 || isNaN(data126)){
 return refuse(validate20, instancePath+"/bytes", texts[4]);
 }
 else {
-if(data124 < 0 || isNaN(data124)){
+if(data126 < 0 || isNaN(data126)){
 return refuse(validate20, instancePath+"/bytes", texts[6]);
 }
 }
 }
 }
-var valid72 = _errs350 === errors;
+var valid73 = _errs354 === errors;
 }
 else {
-var valid72 = true;
+var valid73 = true;
 }
 }
 }
@@ -3466,7 +3514,7 @@ var valid72 = true;
 }
 }
 else {
-return refuse(validate20, instancePath, texts[12]);
+return refuse(validate20, instancePath, texts[15]);
 }
 }
 if(props0 !== true){
@@ -3474,61 +3522,61 @@ props0 = true;
 }
 }
 else if(tag0 === "certificate"){
-const _errs352 = errors;
-if(errors === _errs352){
+const _errs356 = errors;
+if(errors === _errs356){
 if(isTable(data)){
 let missing33;
 if(((data.type === undefined) && (missing33 = "type")) || ((data.certificate === undefined) && (missing33 = "certificate"))){
 return refuse(validate20, instancePath, lacking(missing33));
 }
 else {
-const _errs354 = errors;
+const _errs358 = errors;
 for(const key33 in data){
 if(!((key33 === "type") || (key33 === "certificate"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs354 === errors){
+if(_errs358 === errors){
 if(data.type !== undefined){
-let data125 = data.type;
-const _errs355 = errors;
-if(typeof data125 !== "string"){
+let data127 = data.type;
+const _errs359 = errors;
+if(typeof data127 !== "string"){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("certificate" !== data125){
+if("certificate" !== data127){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid74 = _errs355 === errors;
+var valid75 = _errs359 === errors;
 }
 else {
-var valid74 = true;
+var valid75 = true;
 }
-if(valid74){
+if(valid75){
 if(data.certificate !== undefined){
-let data126 = data.certificate;
-const _errs357 = errors;
-if(errors === _errs357){
-if(typeof data126 === "string"){
-if(data126.length > 8192 && [...data126].length > 8192){
-return refuse(validate20, instancePath+"/certificate", texts[41]);
+let data128 = data.certificate;
+const _errs361 = errors;
+if(errors === _errs361){
+if(typeof data128 === "string"){
+if(data128.length > 8192 && [...data128].length > 8192){
+return refuse(validate20, instancePath+"/certificate", texts[43]);
 }
 }
 else {
 return refuse(validate20, instancePath+"/certificate", texts[1]);
 }
 }
-var valid74 = _errs357 === errors;
+var valid75 = _errs361 === errors;
 }
 else {
-var valid74 = true;
+var valid75 = true;
 }
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath, texts[12]);
+return refuse(validate20, instancePath, texts[15]);
 }
 }
 if(props0 !== true){
@@ -3536,92 +3584,92 @@ props0 = true;
 }
 }
 else if(tag0 === "packs"){
-const _errs359 = errors;
-if(errors === _errs359){
+const _errs363 = errors;
+if(errors === _errs363){
 if(isTable(data)){
 let missing34;
 if(((((data.type === undefined) && (missing34 = "type")) || ((data.admitted === undefined) && (missing34 = "admitted"))) || ((data.signature === undefined) && (missing34 = "signature"))) || ((data.certificate === undefined) && (missing34 = "certificate"))){
 return refuse(validate20, instancePath, lacking(missing34));
 }
 else {
-const _errs361 = errors;
+const _errs365 = errors;
 for(const key34 in data){
 if(!((((key34 === "type") || (key34 === "admitted")) || (key34 === "signature")) || (key34 === "certificate"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs361 === errors){
+if(_errs365 === errors){
 if(data.type !== undefined){
-let data127 = data.type;
-const _errs362 = errors;
-if(typeof data127 !== "string"){
+let data129 = data.type;
+const _errs366 = errors;
+if(typeof data129 !== "string"){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("packs" !== data127){
+if("packs" !== data129){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid76 = _errs362 === errors;
+var valid77 = _errs366 === errors;
 }
 else {
-var valid76 = true;
+var valid77 = true;
 }
-if(valid76){
+if(valid77){
 if(data.admitted !== undefined){
-let data128 = data.admitted;
-const _errs364 = errors;
-if(errors === _errs364){
-if(typeof data128 === "string"){
-if(data128.length > 32768 && [...data128].length > 32768){
-return refuse(validate20, instancePath+"/admitted", texts[13]);
+let data130 = data.admitted;
+const _errs368 = errors;
+if(errors === _errs368){
+if(typeof data130 === "string"){
+if(data130.length > 32768 && [...data130].length > 32768){
+return refuse(validate20, instancePath+"/admitted", texts[16]);
 }
 }
 else {
 return refuse(validate20, instancePath+"/admitted", texts[1]);
 }
 }
-var valid76 = _errs364 === errors;
+var valid77 = _errs368 === errors;
 }
 else {
-var valid76 = true;
+var valid77 = true;
 }
-if(valid76){
+if(valid77){
 if(data.signature !== undefined){
-let data129 = data.signature;
-const _errs366 = errors;
-if(errors === _errs366){
-if(typeof data129 === "string"){
-if(data129.length > 256 && [...data129].length > 256){
-return refuse(validate20, instancePath+"/signature", texts[30]);
+let data131 = data.signature;
+const _errs370 = errors;
+if(errors === _errs370){
+if(typeof data131 === "string"){
+if(data131.length > 256 && [...data131].length > 256){
+return refuse(validate20, instancePath+"/signature", texts[32]);
 }
 }
 else {
 return refuse(validate20, instancePath+"/signature", texts[1]);
 }
 }
-var valid76 = _errs366 === errors;
+var valid77 = _errs370 === errors;
 }
 else {
-var valid76 = true;
+var valid77 = true;
 }
-if(valid76){
+if(valid77){
 if(data.certificate !== undefined){
-let data130 = data.certificate;
-const _errs368 = errors;
-if(errors === _errs368){
-if(typeof data130 === "string"){
-if(data130.length > 8192 && [...data130].length > 8192){
-return refuse(validate20, instancePath+"/certificate", texts[41]);
+let data132 = data.certificate;
+const _errs372 = errors;
+if(errors === _errs372){
+if(typeof data132 === "string"){
+if(data132.length > 8192 && [...data132].length > 8192){
+return refuse(validate20, instancePath+"/certificate", texts[43]);
 }
 }
 else {
 return refuse(validate20, instancePath+"/certificate", texts[1]);
 }
 }
-var valid76 = _errs368 === errors;
+var valid77 = _errs372 === errors;
 }
 else {
-var valid76 = true;
+var valid77 = true;
 }
 }
 }
@@ -3630,7 +3678,7 @@ var valid76 = true;
 }
 }
 else {
-return refuse(validate20, instancePath, texts[12]);
+return refuse(validate20, instancePath, texts[15]);
 }
 }
 if(props0 !== true){
@@ -3638,66 +3686,66 @@ props0 = true;
 }
 }
 else if(tag0 === "goAway"){
-const _errs370 = errors;
-if(errors === _errs370){
+const _errs374 = errors;
+if(errors === _errs374){
 if(isTable(data)){
 let missing35;
 if(((data.type === undefined) && (missing35 = "type")) || ((data.spreadMs === undefined) && (missing35 = "spreadMs"))){
 return refuse(validate20, instancePath, lacking(missing35));
 }
 else {
-const _errs372 = errors;
+const _errs376 = errors;
 for(const key35 in data){
 if(!((key35 === "type") || (key35 === "spreadMs"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs372 === errors){
+if(_errs376 === errors){
 if(data.type !== undefined){
-let data131 = data.type;
-const _errs373 = errors;
-if(typeof data131 !== "string"){
+let data133 = data.type;
+const _errs377 = errors;
+if(typeof data133 !== "string"){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("goAway" !== data131){
+if("goAway" !== data133){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid78 = _errs373 === errors;
+var valid79 = _errs377 === errors;
 }
 else {
-var valid78 = true;
+var valid79 = true;
 }
-if(valid78){
+if(valid79){
 if(data.spreadMs !== undefined){
-let data132 = data.spreadMs;
-const _errs375 = errors;
-if(!(((typeof data132 == "number") && (!(data132 % 1) && !isNaN(data132))) && (isFinite(data132)))){
+let data134 = data.spreadMs;
+const _errs379 = errors;
+if(!(((typeof data134 == "number") && (!(data134 % 1) && !isNaN(data134))) && (isFinite(data134)))){
 return refuse(validate20, instancePath+"/spreadMs", texts[3]);
 }
-if(errors === _errs375){
-if((typeof data132 == "number") && (isFinite(data132))){
-if(data132 > 600000 || isNaN(data132)){
-return refuse(validate20, instancePath+"/spreadMs", texts[9]);
+if(errors === _errs379){
+if((typeof data134 == "number") && (isFinite(data134))){
+if(data134 > 600000 || isNaN(data134)){
+return refuse(validate20, instancePath+"/spreadMs", texts[12]);
 }
 else {
-if(data132 < 0 || isNaN(data132)){
+if(data134 < 0 || isNaN(data134)){
 return refuse(validate20, instancePath+"/spreadMs", texts[6]);
 }
 }
 }
 }
-var valid78 = _errs375 === errors;
+var valid79 = _errs379 === errors;
 }
 else {
-var valid78 = true;
+var valid79 = true;
 }
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath, texts[12]);
+return refuse(validate20, instancePath, texts[15]);
 }
 }
 if(props0 !== true){
@@ -3705,15 +3753,15 @@ props0 = true;
 }
 }
 else {
-return refuse(validate20, instancePath, texts[42]);
+return refuse(validate20, instancePath, texts[44]);
 }
 }
 else {
-return refuse(validate20, instancePath, texts[43]);
+return refuse(validate20, instancePath, texts[45]);
 }
 }
 else {
-return refuse(validate20, instancePath, texts[12]);
+return refuse(validate20, instancePath, texts[15]);
 }
 }
 validate20.errors = vErrors;
@@ -3722,8 +3770,8 @@ return errors === 0;
 
 export const catalog = validate21;
 const schema32 = {};
-const pattern24 = new RegExp("^[0-9a-z-]{4,40}$", "u");
-const pattern25 = new RegExp("^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}$", "u");
+const pattern25 = new RegExp("^[0-9a-z-]{4,40}$", "u");
+const pattern26 = new RegExp("^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}$", "u");
 const schema33 = {};
 const wrapper0 = {validate: validate22};
 
@@ -3741,14 +3789,14 @@ var _valid0 = _errs1 === errors;
 valid0 = valid0 || _valid0;
 const _errs3 = errors;
 if(!((typeof data == "number") && (isFinite(data)))){
-vErrors = noted(vErrors, instancePath, texts[11]);
+vErrors = noted(vErrors, instancePath, texts[14]);
 errors++;
 }
 var _valid0 = _errs3 === errors;
 valid0 = valid0 || _valid0;
 const _errs5 = errors;
 if(typeof data !== "boolean"){
-vErrors = noted(vErrors, instancePath, texts[20]);
+vErrors = noted(vErrors, instancePath, texts[22]);
 errors++;
 }
 var _valid0 = _errs5 === errors;
@@ -3778,7 +3826,7 @@ break;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath, texts[19]);
+vErrors = noted(vErrors, instancePath, texts[11]);
 errors++;
 }
 }
@@ -3798,7 +3846,7 @@ errors++;
 }
 var valid2 = _errs14 === errors;
 if(!valid2){
-vErrors = noted(vErrors, instancePath, texts[44]);
+vErrors = noted(vErrors, instancePath, texts[46]);
 errors++;
 break;
 }
@@ -3818,7 +3866,7 @@ break;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath, texts[12]);
+vErrors = noted(vErrors, instancePath, texts[15]);
 errors++;
 }
 }
@@ -3887,7 +3935,7 @@ let data1 = data.instance;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern8.test(data1)){
+if(!pattern9.test(data1)){
 return refuse(validate21, instancePath+"/instance", "must match pattern \""+"^[a-z][a-z0-9-]{0,62}(\\.[a-z][a-z0-9-]{0,40})?@[a-z0-9-]{1,63}$"+"\"");
 }
 }
@@ -3907,7 +3955,7 @@ const _errs6 = errors;
 if(errors === _errs6){
 if(Array.isArray(data2)){
 if(data2.length > 8){
-return refuse(validate21, instancePath+"/formerly", texts[45]);
+return refuse(validate21, instancePath+"/formerly", texts[9]);
 }
 else {
 var valid1 = true;
@@ -3917,7 +3965,7 @@ let data3 = data2[i0];
 const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data3 === "string"){
-if(!pattern8.test(data3)){
+if(!pattern9.test(data3)){
 return refuse(validate21, instancePath+"/formerly/" + i0, "must match pattern \""+"^[a-z][a-z0-9-]{0,62}(\\.[a-z][a-z0-9-]{0,40})?@[a-z0-9-]{1,63}$"+"\"");
 }
 }
@@ -3933,7 +3981,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+"/formerly", texts[19]);
+return refuse(validate21, instancePath+"/formerly", texts[11]);
 }
 }
 var valid0 = _errs6 === errors;
@@ -3950,7 +3998,7 @@ let valid2 = false;
 const _errs12 = errors;
 if(errors === _errs12){
 if(typeof data4 === "string"){
-if(!pattern24.test(data4)){
+if(!pattern25.test(data4)){
 vErrors = noted(vErrors, instancePath+"/undo", "must match pattern \""+"^[0-9a-z-]{4,40}$"+"\"");
 errors++;
 }
@@ -3998,7 +4046,7 @@ const _errs16 = errors;
 if(errors === _errs16){
 if(Array.isArray(data5)){
 if(data5.length > 20000){
-return refuse(validate21, instancePath+"/resources", texts[46]);
+return refuse(validate21, instancePath+"/resources", texts[47]);
 }
 else {
 var valid3 = true;
@@ -4026,7 +4074,7 @@ let data7 = data6.kind;
 const _errs21 = errors;
 if(errors === _errs21){
 if(typeof data7 === "string"){
-if(!pattern25.test(data7)){
+if(!pattern26.test(data7)){
 return refuse(validate21, instancePath+"/resources/" + i1+"/kind", "must match pattern \""+"^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}$"+"\"");
 }
 }
@@ -4046,11 +4094,11 @@ const _errs23 = errors;
 if(errors === _errs23){
 if(typeof data8 === "string"){
 if(data8.length > 4096 && [...data8].length > 4096){
-return refuse(validate21, instancePath+"/resources/" + i1+"/key", texts[28]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/key", texts[30]);
 }
 else {
 if(data8.length < 1){
-return refuse(validate21, instancePath+"/resources/" + i1+"/key", texts[15]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/key", texts[18]);
 }
 }
 }
@@ -4074,7 +4122,7 @@ const _errs27 = errors;
 if(errors === _errs27){
 if(typeof key2 === "string"){
 if(key2.length > 4096 && [...key2].length > 4096){
-vErrors = noted(vErrors, instancePath+"/resources/" + i1+"/params", texts[28]);
+vErrors = noted(vErrors, instancePath+"/resources/" + i1+"/params", texts[30]);
 errors++;
 }
 }
@@ -4085,7 +4133,7 @@ errors++;
 }
 var valid5 = _errs27 === errors;
 if(!valid5){
-vErrors = noted(vErrors, instancePath+"/resources/" + i1+"/params", texts[44]);
+vErrors = noted(vErrors, instancePath+"/resources/" + i1+"/params", texts[46]);
 errors++;
 validate21.errors = vErrors;
 return false;
@@ -4107,7 +4155,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+"/resources/" + i1+"/params", texts[12]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/params", texts[15]);
 }
 }
 var valid4 = _errs25 === errors;
@@ -4123,7 +4171,7 @@ if(typeof data11 !== "string"){
 return refuse(validate21, instancePath+"/resources/" + i1+"/remove", texts[1]);
 }
 if(!(((data11 === "always") || (data11 === "keep")) || (data11 === "made"))){
-return refuse(validate21, instancePath+"/resources/" + i1+"/remove", texts[29]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/remove", texts[31]);
 }
 var valid4 = _errs31 === errors;
 }
@@ -4138,7 +4186,7 @@ if(typeof data12 !== "string"){
 return refuse(validate21, instancePath+"/resources/" + i1+"/parallel", texts[1]);
 }
 if(!((data12 === "first") || (data12 === "next"))){
-return refuse(validate21, instancePath+"/resources/" + i1+"/parallel", texts[29]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/parallel", texts[31]);
 }
 var valid4 = _errs33 === errors;
 }
@@ -4152,11 +4200,11 @@ const _errs35 = errors;
 if(errors === _errs35){
 if(Array.isArray(data13)){
 if(data13.length > 64){
-return refuse(validate21, instancePath+"/resources/" + i1+"/onlyIf", texts[21]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/onlyIf", texts[23]);
 }
 else {
 if(data13.length < 1){
-return refuse(validate21, instancePath+"/resources/" + i1+"/onlyIf", texts[22]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/onlyIf", texts[24]);
 }
 else {
 var valid7 = true;
@@ -4167,11 +4215,11 @@ const _errs37 = errors;
 if(errors === _errs37){
 if(typeof data14 === "string"){
 if(data14.length > 65536 && [...data14].length > 65536){
-return refuse(validate21, instancePath+"/resources/" + i1+"/onlyIf/" + i2, texts[18]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/onlyIf/" + i2, texts[21]);
 }
 else {
 if(data14.length < 1){
-return refuse(validate21, instancePath+"/resources/" + i1+"/onlyIf/" + i2, texts[15]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/onlyIf/" + i2, texts[18]);
 }
 }
 }
@@ -4188,7 +4236,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+"/resources/" + i1+"/onlyIf", texts[19]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/onlyIf", texts[11]);
 }
 }
 var valid4 = _errs35 === errors;
@@ -4240,7 +4288,7 @@ const _errs44 = errors;
 if(errors === _errs44){
 if(typeof data17 === "string"){
 if(data17.length > 4096 && [...data17].length > 4096){
-return refuse(validate21, instancePath+"/resources/" + i1+"/source/file", texts[28]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/source/file", texts[30]);
 }
 }
 else {
@@ -4306,7 +4354,7 @@ var valid8 = true;
 }
 }
 else {
-return refuse(validate21, instancePath+"/resources/" + i1+"/source", texts[12]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/source", texts[15]);
 }
 }
 var valid4 = _errs41 === errors;
@@ -4325,7 +4373,7 @@ var valid4 = true;
 }
 }
 else {
-return refuse(validate21, instancePath+"/resources/" + i1, texts[12]);
+return refuse(validate21, instancePath+"/resources/" + i1, texts[15]);
 }
 }
 var valid3 = _errs18 === errors;
@@ -4336,7 +4384,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+"/resources", texts[19]);
+return refuse(validate21, instancePath+"/resources", texts[11]);
 }
 }
 var valid0 = _errs16 === errors;
@@ -4351,7 +4399,7 @@ const _errs50 = errors;
 if(errors === _errs50){
 if(Array.isArray(data20)){
 if(data20.length > 20000){
-return refuse(validate21, instancePath+"/elsewhere", texts[46]);
+return refuse(validate21, instancePath+"/elsewhere", texts[47]);
 }
 else {
 var valid9 = true;
@@ -4380,11 +4428,11 @@ const _errs55 = errors;
 if(errors === _errs55){
 if(typeof data22 === "string"){
 if(data22.length > 4200 && [...data22].length > 4200){
-return refuse(validate21, instancePath+"/elsewhere/" + i3+"/id", texts[47]);
+return refuse(validate21, instancePath+"/elsewhere/" + i3+"/id", texts[48]);
 }
 else {
 if(data22.length < 6 && [...data22].length < 3){
-return refuse(validate21, instancePath+"/elsewhere/" + i3+"/id", texts[48]);
+return refuse(validate21, instancePath+"/elsewhere/" + i3+"/id", texts[49]);
 }
 }
 }
@@ -4403,7 +4451,7 @@ let data23 = data21.instance;
 const _errs57 = errors;
 if(errors === _errs57){
 if(typeof data23 === "string"){
-if(!pattern8.test(data23)){
+if(!pattern9.test(data23)){
 return refuse(validate21, instancePath+"/elsewhere/" + i3+"/instance", "must match pattern \""+"^[a-z][a-z0-9-]{0,62}(\\.[a-z][a-z0-9-]{0,40})?@[a-z0-9-]{1,63}$"+"\"");
 }
 }
@@ -4421,7 +4469,7 @@ var valid10 = true;
 }
 }
 else {
-return refuse(validate21, instancePath+"/elsewhere/" + i3, texts[12]);
+return refuse(validate21, instancePath+"/elsewhere/" + i3, texts[15]);
 }
 }
 var valid9 = _errs52 === errors;
@@ -4432,7 +4480,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+"/elsewhere", texts[19]);
+return refuse(validate21, instancePath+"/elsewhere", texts[11]);
 }
 }
 var valid0 = _errs50 === errors;
@@ -4466,7 +4514,7 @@ const _errs61 = errors;
 if(errors === _errs61){
 if(Array.isArray(data25)){
 if(data25.length > 1000){
-return refuse(validate21, instancePath+"/secrets", texts[49]);
+return refuse(validate21, instancePath+"/secrets", texts[50]);
 }
 else {
 var valid11 = true;
@@ -4494,12 +4542,12 @@ let data27 = data26.name;
 const _errs66 = errors;
 if(errors === _errs66){
 if(typeof data27 === "string"){
-if(!pattern10.test(data27)){
+if(!pattern11.test(data27)){
 return refuse(validate21, instancePath+"/secrets/" + i4+"/name", "must match pattern \""+"^[A-Za-z0-9._-]+(\\/[A-Za-z0-9._-]+)*$"+"\"");
 }
 else {
 if(data27.length > 200 && [...data27].length > 200){
-return refuse(validate21, instancePath+"/secrets/" + i4+"/name", texts[17]);
+return refuse(validate21, instancePath+"/secrets/" + i4+"/name", texts[20]);
 }
 }
 }
@@ -4541,7 +4589,7 @@ var valid12 = true;
 }
 }
 else {
-return refuse(validate21, instancePath+"/secrets/" + i4, texts[12]);
+return refuse(validate21, instancePath+"/secrets/" + i4, texts[15]);
 }
 }
 var valid11 = _errs63 === errors;
@@ -4552,7 +4600,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+"/secrets", texts[19]);
+return refuse(validate21, instancePath+"/secrets", texts[11]);
 }
 }
 var valid0 = _errs61 === errors;
@@ -4571,7 +4619,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate21, instancePath, texts[12]);
+return refuse(validate21, instancePath, texts[15]);
 }
 }
 validate21.errors = vErrors;
@@ -4580,7 +4628,7 @@ return errors === 0;
 
 export const params_absent = validate24;
 const schema34 = {};
-const pattern30 = new RegExp("^\\/([^/\\0]+(\\/[^/\\0]+)*)?$", "u");
+const pattern31 = new RegExp("^\\/([^/\\0]+(\\/[^/\\0]+)*)?$", "u");
 
 function validate24(data, {instancePath=""}={}){
 let vErrors = null;
@@ -4608,12 +4656,12 @@ let data0 = data.path;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern30.test(data0)){
+if(!pattern31.test(data0)){
 return refuse(validate24, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data0.length > 4096 && [...data0].length > 4096){
-return refuse(validate24, instancePath+"/path", texts[28]);
+return refuse(validate24, instancePath+"/path", texts[30]);
 }
 }
 }
@@ -4629,7 +4677,7 @@ var valid0 = true;
 if(valid0){
 const _errs4 = errors;
 if(typeof data.recursive !== "boolean"){
-return refuse(validate24, instancePath+"/recursive", texts[20]);
+return refuse(validate24, instancePath+"/recursive", texts[22]);
 }
 var valid0 = _errs4 === errors;
 }
@@ -4637,7 +4685,7 @@ var valid0 = _errs4 === errors;
 }
 }
 else {
-return refuse(validate24, instancePath, texts[12]);
+return refuse(validate24, instancePath, texts[15]);
 }
 }
 validate24.errors = vErrors;
@@ -4646,7 +4694,7 @@ return errors === 0;
 
 export const params_alternatives = validate25;
 const schema35 = {};
-const pattern31 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._+-]*$", "u");
+const pattern32 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._+-]*$", "u");
 
 function validate25(data, {instancePath=""}={}){
 let vErrors = null;
@@ -4671,12 +4719,12 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern31.test(data0)){
+if(!pattern32.test(data0)){
 return refuse(validate25, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9._+-]*$"+"\"");
 }
 else {
 if(data0.length > 100 && [...data0].length > 100){
-return refuse(validate25, instancePath+"/name", texts[50]);
+return refuse(validate25, instancePath+"/name", texts[51]);
 }
 }
 }
@@ -4695,12 +4743,12 @@ let data1 = data.path;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern30.test(data1)){
+if(!pattern31.test(data1)){
 return refuse(validate25, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data1.length > 4096 && [...data1].length > 4096){
-return refuse(validate25, instancePath+"/path", texts[28]);
+return refuse(validate25, instancePath+"/path", texts[30]);
 }
 }
 }
@@ -4718,7 +4766,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate25, instancePath, texts[12]);
+return refuse(validate25, instancePath, texts[15]);
 }
 }
 validate25.errors = vErrors;
@@ -4727,10 +4775,10 @@ return errors === 0;
 
 export const params_aptRepository = validate26;
 const schema36 = {"properties":{"name":0,"uris":0,"suites":0,"components":0,"types":0,"architectures":0,"key":0,"keyFile":0,"trusted":0}};
-const pattern33 = new RegExp("^[a-z0-9][a-z0-9_-]{0,63}$", "u");
-const pattern34 = new RegExp("^(https?:\\/\\/[^\\s/@]+(\\/\\S*)?|file:\\/\\S*)$", "u");
-const pattern35 = new RegExp("^[A-Za-z0-9._/+~:-]+$", "u");
-const pattern38 = new RegExp("^\\s*-----BEGIN PGP PUBLIC KEY BLOCK-----\\r?\\n[\\s\\S]+-----END PGP PUBLIC KEY BLOCK-----\\s*$", "u");
+const pattern34 = new RegExp("^[a-z0-9][a-z0-9_-]{0,63}$", "u");
+const pattern35 = new RegExp("^(https?:\\/\\/[^\\s/@]+(\\/\\S*)?|file:\\/\\S*)$", "u");
+const pattern36 = new RegExp("^[A-Za-z0-9._/+~:-]+$", "u");
+const pattern39 = new RegExp("^\\s*-----BEGIN PGP PUBLIC KEY BLOCK-----\\r?\\n[\\s\\S]+-----END PGP PUBLIC KEY BLOCK-----\\s*$", "u");
 
 function validate26(data, {instancePath=""}={}){
 let vErrors = null;
@@ -4764,7 +4812,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern33.test(data0)){
+if(!pattern34.test(data0)){
 return refuse(validate26, instancePath+"/name", "must match pattern \""+"^[a-z0-9][a-z0-9_-]{0,63}$"+"\"");
 }
 }
@@ -4784,11 +4832,11 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(Array.isArray(data1)){
 if(data1.length > 20){
-return refuse(validate26, instancePath+"/uris", texts[51]);
+return refuse(validate26, instancePath+"/uris", texts[52]);
 }
 else {
 if(data1.length < 1){
-return refuse(validate26, instancePath+"/uris", texts[22]);
+return refuse(validate26, instancePath+"/uris", texts[24]);
 }
 else {
 var valid1 = true;
@@ -4798,12 +4846,12 @@ let data2 = data1[i0];
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern34.test(data2)){
+if(!pattern35.test(data2)){
 return refuse(validate26, instancePath+"/uris/" + i0, "must match pattern \""+"^(https?:\\/\\/[^\\s/@]+(\\/\\S*)?|file:\\/\\S*)$"+"\"");
 }
 else {
 if(data2.length > 1024 && [...data2].length > 1024){
-return refuse(validate26, instancePath+"/uris/" + i0, texts[32]);
+return refuse(validate26, instancePath+"/uris/" + i0, texts[34]);
 }
 }
 }
@@ -4820,7 +4868,7 @@ break;
 }
 }
 else {
-return refuse(validate26, instancePath+"/uris", texts[19]);
+return refuse(validate26, instancePath+"/uris", texts[11]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -4835,11 +4883,11 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(Array.isArray(data3)){
 if(data3.length > 20){
-return refuse(validate26, instancePath+"/suites", texts[51]);
+return refuse(validate26, instancePath+"/suites", texts[52]);
 }
 else {
 if(data3.length < 1){
-return refuse(validate26, instancePath+"/suites", texts[22]);
+return refuse(validate26, instancePath+"/suites", texts[24]);
 }
 else {
 var valid2 = true;
@@ -4849,12 +4897,12 @@ let data4 = data3[i1];
 const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data4 === "string"){
-if(!pattern35.test(data4)){
+if(!pattern36.test(data4)){
 return refuse(validate26, instancePath+"/suites/" + i1, "must match pattern \""+"^[A-Za-z0-9._/+~:-]+$"+"\"");
 }
 else {
 if(data4.length > 200 && [...data4].length > 200){
-return refuse(validate26, instancePath+"/suites/" + i1, texts[17]);
+return refuse(validate26, instancePath+"/suites/" + i1, texts[20]);
 }
 }
 }
@@ -4871,7 +4919,7 @@ break;
 }
 }
 else {
-return refuse(validate26, instancePath+"/suites", texts[19]);
+return refuse(validate26, instancePath+"/suites", texts[11]);
 }
 }
 var valid0 = _errs8 === errors;
@@ -4885,7 +4933,7 @@ const _errs12 = errors;
 if(errors === _errs12){
 if(Array.isArray(data5)){
 if(data5.length > 50){
-return refuse(validate26, instancePath+"/components", texts[52]);
+return refuse(validate26, instancePath+"/components", texts[53]);
 }
 else {
 var valid3 = true;
@@ -4895,12 +4943,12 @@ let data6 = data5[i2];
 const _errs14 = errors;
 if(errors === _errs14){
 if(typeof data6 === "string"){
-if(!pattern35.test(data6)){
+if(!pattern36.test(data6)){
 return refuse(validate26, instancePath+"/components/" + i2, "must match pattern \""+"^[A-Za-z0-9._/+~:-]+$"+"\"");
 }
 else {
 if(data6.length > 200 && [...data6].length > 200){
-return refuse(validate26, instancePath+"/components/" + i2, texts[17]);
+return refuse(validate26, instancePath+"/components/" + i2, texts[20]);
 }
 }
 }
@@ -4916,7 +4964,7 @@ break;
 }
 }
 else {
-return refuse(validate26, instancePath+"/components", texts[19]);
+return refuse(validate26, instancePath+"/components", texts[11]);
 }
 }
 var valid0 = _errs12 === errors;
@@ -4926,7 +4974,7 @@ const _errs16 = errors;
 if(errors === _errs16){
 if(Array.isArray(data7)){
 if(data7.length < 1){
-return refuse(validate26, instancePath+"/types", texts[22]);
+return refuse(validate26, instancePath+"/types", texts[24]);
 }
 else {
 var valid4 = true;
@@ -4938,7 +4986,7 @@ if(typeof data8 !== "string"){
 return refuse(validate26, instancePath+"/types/" + i3, texts[1]);
 }
 if(!((data8 === "deb") || (data8 === "deb-src"))){
-return refuse(validate26, instancePath+"/types/" + i3, texts[29]);
+return refuse(validate26, instancePath+"/types/" + i3, texts[31]);
 }
 var valid4 = _errs18 === errors;
 if(!valid4){
@@ -4948,7 +4996,7 @@ break;
 }
 }
 else {
-return refuse(validate26, instancePath+"/types", texts[19]);
+return refuse(validate26, instancePath+"/types", texts[11]);
 }
 }
 var valid0 = _errs16 === errors;
@@ -4958,7 +5006,7 @@ const _errs20 = errors;
 if(errors === _errs20){
 if(Array.isArray(data9)){
 if(data9.length > 20){
-return refuse(validate26, instancePath+"/architectures", texts[51]);
+return refuse(validate26, instancePath+"/architectures", texts[52]);
 }
 else {
 var valid5 = true;
@@ -4968,12 +5016,12 @@ let data10 = data9[i4];
 const _errs22 = errors;
 if(errors === _errs22){
 if(typeof data10 === "string"){
-if(!pattern35.test(data10)){
+if(!pattern36.test(data10)){
 return refuse(validate26, instancePath+"/architectures/" + i4, "must match pattern \""+"^[A-Za-z0-9._/+~:-]+$"+"\"");
 }
 else {
 if(data10.length > 200 && [...data10].length > 200){
-return refuse(validate26, instancePath+"/architectures/" + i4, texts[17]);
+return refuse(validate26, instancePath+"/architectures/" + i4, texts[20]);
 }
 }
 }
@@ -4989,7 +5037,7 @@ break;
 }
 }
 else {
-return refuse(validate26, instancePath+"/architectures", texts[19]);
+return refuse(validate26, instancePath+"/architectures", texts[11]);
 }
 }
 var valid0 = _errs20 === errors;
@@ -4999,12 +5047,12 @@ let data11 = data.key;
 const _errs24 = errors;
 if(errors === _errs24){
 if(typeof data11 === "string"){
-if(!pattern38.test(data11)){
+if(!pattern39.test(data11)){
 return refuse(validate26, instancePath+"/key", "must match pattern \""+"^\\s*-----BEGIN PGP PUBLIC KEY BLOCK-----\\r?\\n[\\s\\S]+-----END PGP PUBLIC KEY BLOCK-----\\s*$"+"\"");
 }
 else {
 if(data11.length > 200000 && [...data11].length > 200000){
-return refuse(validate26, instancePath+"/key", texts[53]);
+return refuse(validate26, instancePath+"/key", texts[54]);
 }
 }
 }
@@ -5023,12 +5071,12 @@ let data12 = data.keyFile;
 const _errs26 = errors;
 if(errors === _errs26){
 if(typeof data12 === "string"){
-if(!pattern30.test(data12)){
+if(!pattern31.test(data12)){
 return refuse(validate26, instancePath+"/keyFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data12.length > 4096 && [...data12].length > 4096){
-return refuse(validate26, instancePath+"/keyFile", texts[28]);
+return refuse(validate26, instancePath+"/keyFile", texts[30]);
 }
 }
 }
@@ -5046,7 +5094,7 @@ if(data.trusted !== undefined){
 let data13 = data.trusted;
 const _errs28 = errors;
 if(typeof data13 !== "boolean"){
-return refuse(validate26, instancePath+"/trusted", texts[20]);
+return refuse(validate26, instancePath+"/trusted", texts[22]);
 }
 if(true !== data13){
 return refuse(validate26, instancePath+"/trusted", texts[2]);
@@ -5068,7 +5116,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate26, instancePath, texts[12]);
+return refuse(validate26, instancePath, texts[15]);
 }
 }
 validate26.errors = vErrors;
@@ -5077,10 +5125,10 @@ return errors === 0;
 
 export const params_artifact = validate27;
 const schema37 = {"properties":{"path":0,"version":0,"sha256":0,"url":0,"headers":0,"format":0,"as":0,"mode":0,"strip":0,"link":0,"keep":0,"previous":0,"owner":0,"group":0,"setuid":0,"maxBytes":0,"maxEntries":0,"timeoutMs":0}};
-const pattern41 = new RegExp("^[A-Za-z0-9_][A-Za-z0-9._+~-]*$", "u");
-const pattern43 = new RegExp("^https?:\\/\\/[^\\s/@]+\\/\\S*$", "u");
-const pattern44 = new RegExp("^[A-Za-z0-9-]{1,100}$", "u");
-const pattern47 = new RegExp("^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$", "u");
+const pattern42 = new RegExp("^[A-Za-z0-9_][A-Za-z0-9._+~-]*$", "u");
+const pattern44 = new RegExp("^https?:\\/\\/[^\\s/@]+\\/\\S*$", "u");
+const pattern45 = new RegExp("^[A-Za-z0-9-]{1,100}$", "u");
+const pattern48 = new RegExp("^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$", "u");
 
 function validate27(data, {instancePath=""}={}){
 let vErrors = null;
@@ -5141,12 +5189,12 @@ let data0 = data.path;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern30.test(data0)){
+if(!pattern31.test(data0)){
 return refuse(validate27, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data0.length > 4096 && [...data0].length > 4096){
-return refuse(validate27, instancePath+"/path", texts[28]);
+return refuse(validate27, instancePath+"/path", texts[30]);
 }
 }
 }
@@ -5165,12 +5213,12 @@ let data1 = data.version;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern41.test(data1)){
+if(!pattern42.test(data1)){
 return refuse(validate27, instancePath+"/version", "must match pattern \""+"^[A-Za-z0-9_][A-Za-z0-9._+~-]*$"+"\"");
 }
 else {
 if(data1.length > 200 && [...data1].length > 200){
-return refuse(validate27, instancePath+"/version", texts[17]);
+return refuse(validate27, instancePath+"/version", texts[20]);
 }
 }
 }
@@ -5208,12 +5256,12 @@ let data3 = data.url;
 const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data3 === "string"){
-if(!pattern43.test(data3)){
+if(!pattern44.test(data3)){
 return refuse(validate27, instancePath+"/url", "must match pattern \""+"^https?:\\/\\/[^\\s/@]+\\/\\S*$"+"\"");
 }
 else {
 if(data3.length > 4096 && [...data3].length > 4096){
-return refuse(validate27, instancePath+"/url", texts[28]);
+return refuse(validate27, instancePath+"/url", texts[30]);
 }
 }
 }
@@ -5235,7 +5283,7 @@ for(const key1 in data4){
 const _errs12 = errors;
 if(errors === _errs12){
 if(typeof key1 === "string"){
-if(!pattern44.test(key1)){
+if(!pattern45.test(key1)){
 vErrors = noted(vErrors, instancePath+"/headers", "must match pattern \""+"^[A-Za-z0-9-]{1,100}$"+"\"");
 errors++;
 }
@@ -5247,7 +5295,7 @@ errors++;
 }
 var valid1 = _errs12 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+"/headers", texts[44]);
+vErrors = noted(vErrors, instancePath+"/headers", texts[46]);
 errors++;
 validate27.errors = vErrors;
 return false;
@@ -5261,7 +5309,7 @@ const _errs15 = errors;
 if(errors === _errs15){
 if(typeof data5 === "string"){
 if(data5.length > 8192 && [...data5].length > 8192){
-return refuse(validate27, instancePath+"/headers/" + key2.replace(/[~/]/g, escaped), texts[41]);
+return refuse(validate27, instancePath+"/headers/" + key2.replace(/[~/]/g, escaped), texts[43]);
 }
 }
 else {
@@ -5276,7 +5324,7 @@ break;
 }
 }
 else {
-return refuse(validate27, instancePath+"/headers", texts[12]);
+return refuse(validate27, instancePath+"/headers", texts[15]);
 }
 }
 var valid0 = _errs10 === errors;
@@ -5288,7 +5336,7 @@ if(typeof data6 !== "string"){
 return refuse(validate27, instancePath+"/format", texts[1]);
 }
 if(!(((((((data6 === "tar") || (data6 === "tar.gz")) || (data6 === "tar.xz")) || (data6 === "tar.zst")) || (data6 === "zip")) || (data6 === "deb")) || (data6 === "file"))){
-return refuse(validate27, instancePath+"/format", texts[29]);
+return refuse(validate27, instancePath+"/format", texts[31]);
 }
 var valid0 = _errs17 === errors;
 }
@@ -5301,12 +5349,12 @@ let data7 = data.as;
 const _errs19 = errors;
 if(errors === _errs19){
 if(typeof data7 === "string"){
-if(!pattern41.test(data7)){
+if(!pattern42.test(data7)){
 return refuse(validate27, instancePath+"/as", "must match pattern \""+"^[A-Za-z0-9_][A-Za-z0-9._+~-]*$"+"\"");
 }
 else {
 if(data7.length > 200 && [...data7].length > 200){
-return refuse(validate27, instancePath+"/as", texts[17]);
+return refuse(validate27, instancePath+"/as", texts[20]);
 }
 }
 }
@@ -5328,7 +5376,7 @@ return refuse(validate27, instancePath+"/mode", texts[3]);
 if(errors === _errs21){
 if((typeof data8 == "number") && (isFinite(data8))){
 if(data8 > 4095 || isNaN(data8)){
-return refuse(validate27, instancePath+"/mode", texts[54]);
+return refuse(validate27, instancePath+"/mode", texts[55]);
 }
 else {
 if(data8 < 0 || isNaN(data8)){
@@ -5347,7 +5395,7 @@ return refuse(validate27, instancePath+"/strip", texts[3]);
 if(errors === _errs23){
 if((typeof data9 == "number") && (isFinite(data9))){
 if(data9 > 10 || isNaN(data9)){
-return refuse(validate27, instancePath+"/strip", texts[55]);
+return refuse(validate27, instancePath+"/strip", texts[56]);
 }
 else {
 if(data9 < 0 || isNaN(data9)){
@@ -5360,7 +5408,7 @@ var valid0 = _errs23 === errors;
 if(valid0){
 const _errs25 = errors;
 if(typeof data.link !== "boolean"){
-return refuse(validate27, instancePath+"/link", texts[20]);
+return refuse(validate27, instancePath+"/link", texts[22]);
 }
 var valid0 = _errs25 === errors;
 if(valid0){
@@ -5372,7 +5420,7 @@ return refuse(validate27, instancePath+"/keep", texts[3]);
 if(errors === _errs27){
 if((typeof data11 == "number") && (isFinite(data11))){
 if(data11 > 100 || isNaN(data11)){
-return refuse(validate27, instancePath+"/keep", texts[56]);
+return refuse(validate27, instancePath+"/keep", texts[57]);
 }
 else {
 if(data11 < 1 || isNaN(data11)){
@@ -5388,7 +5436,7 @@ const _errs29 = errors;
 if(errors === _errs29){
 if(Array.isArray(data12)){
 if(data12.length > 100){
-return refuse(validate27, instancePath+"/previous", texts[57]);
+return refuse(validate27, instancePath+"/previous", texts[58]);
 }
 else {
 var valid3 = true;
@@ -5414,7 +5462,7 @@ break;
 }
 }
 else {
-return refuse(validate27, instancePath+"/previous", texts[19]);
+return refuse(validate27, instancePath+"/previous", texts[11]);
 }
 }
 var valid0 = _errs29 === errors;
@@ -5423,7 +5471,7 @@ let data14 = data.owner;
 const _errs33 = errors;
 if(errors === _errs33){
 if(typeof data14 === "string"){
-if(!pattern47.test(data14)){
+if(!pattern48.test(data14)){
 return refuse(validate27, instancePath+"/owner", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
@@ -5437,7 +5485,7 @@ let data15 = data.group;
 const _errs35 = errors;
 if(errors === _errs35){
 if(typeof data15 === "string"){
-if(!pattern47.test(data15)){
+if(!pattern48.test(data15)){
 return refuse(validate27, instancePath+"/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
@@ -5449,7 +5497,7 @@ var valid0 = _errs35 === errors;
 if(valid0){
 const _errs37 = errors;
 if(typeof data.setuid !== "boolean"){
-return refuse(validate27, instancePath+"/setuid", texts[20]);
+return refuse(validate27, instancePath+"/setuid", texts[22]);
 }
 var valid0 = _errs37 === errors;
 if(valid0){
@@ -5461,7 +5509,7 @@ return refuse(validate27, instancePath+"/maxBytes", texts[3]);
 if(errors === _errs39){
 if((typeof data17 == "number") && (isFinite(data17))){
 if(data17 > 1099511627776 || isNaN(data17)){
-return refuse(validate27, instancePath+"/maxBytes", texts[58]);
+return refuse(validate27, instancePath+"/maxBytes", texts[59]);
 }
 else {
 if(data17 < 1 || isNaN(data17)){
@@ -5480,7 +5528,7 @@ return refuse(validate27, instancePath+"/maxEntries", texts[3]);
 if(errors === _errs41){
 if((typeof data18 == "number") && (isFinite(data18))){
 if(data18 > 1000000 || isNaN(data18)){
-return refuse(validate27, instancePath+"/maxEntries", texts[59]);
+return refuse(validate27, instancePath+"/maxEntries", texts[60]);
 }
 else {
 if(data18 < 1 || isNaN(data18)){
@@ -5499,11 +5547,11 @@ return refuse(validate27, instancePath+"/timeoutMs", texts[3]);
 if(errors === _errs43){
 if((typeof data19 == "number") && (isFinite(data19))){
 if(data19 > 86400000 || isNaN(data19)){
-return refuse(validate27, instancePath+"/timeoutMs", texts[38]);
+return refuse(validate27, instancePath+"/timeoutMs", texts[40]);
 }
 else {
 if(data19 < 1000 || isNaN(data19)){
-return refuse(validate27, instancePath+"/timeoutMs", texts[10]);
+return refuse(validate27, instancePath+"/timeoutMs", texts[13]);
 }
 }
 }
@@ -5530,7 +5578,7 @@ var valid0 = _errs43 === errors;
 }
 }
 else {
-return refuse(validate27, instancePath, texts[12]);
+return refuse(validate27, instancePath, texts[15]);
 }
 }
 validate27.errors = vErrors;
@@ -5539,7 +5587,7 @@ return errors === 0;
 
 export const params_assert = validate28;
 const schema38 = {"properties":{"name":0,"command":0,"path":0,"fact":0,"equals":0,"atLeast":0,"atMost":0,"contains":0,"warning":0,"hint":0}};
-const pattern50 = new RegExp("^[a-zA-Z]\\w*(\\.\\w+)*$", "u");
+const pattern51 = new RegExp("^[a-zA-Z]\\w*(\\.\\w+)*$", "u");
 
 function validate28(data, {instancePath=""}={}){
 let vErrors = null;
@@ -5565,11 +5613,11 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(data0.length > 200 && [...data0].length > 200){
-return refuse(validate28, instancePath+"/name", texts[17]);
+return refuse(validate28, instancePath+"/name", texts[20]);
 }
 else {
 if(data0.length < 1){
-return refuse(validate28, instancePath+"/name", texts[15]);
+return refuse(validate28, instancePath+"/name", texts[18]);
 }
 }
 }
@@ -5589,11 +5637,11 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(Array.isArray(data1)){
 if(data1.length > 256){
-return refuse(validate28, instancePath+"/command", texts[33]);
+return refuse(validate28, instancePath+"/command", texts[35]);
 }
 else {
 if(data1.length < 1){
-return refuse(validate28, instancePath+"/command", texts[22]);
+return refuse(validate28, instancePath+"/command", texts[24]);
 }
 else {
 var valid1 = true;
@@ -5604,7 +5652,7 @@ const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
 if(data2.length > 65536 && [...data2].length > 65536){
-return refuse(validate28, instancePath+"/command/" + i0, texts[18]);
+return refuse(validate28, instancePath+"/command/" + i0, texts[21]);
 }
 }
 else {
@@ -5620,7 +5668,7 @@ break;
 }
 }
 else {
-return refuse(validate28, instancePath+"/command", texts[19]);
+return refuse(validate28, instancePath+"/command", texts[11]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -5634,12 +5682,12 @@ let data3 = data.path;
 const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data3 === "string"){
-if(!pattern30.test(data3)){
+if(!pattern31.test(data3)){
 return refuse(validate28, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data3.length > 4096 && [...data3].length > 4096){
-return refuse(validate28, instancePath+"/path", texts[28]);
+return refuse(validate28, instancePath+"/path", texts[30]);
 }
 }
 }
@@ -5658,12 +5706,12 @@ let data4 = data.fact;
 const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data4 === "string"){
-if(!pattern50.test(data4)){
+if(!pattern51.test(data4)){
 return refuse(validate28, instancePath+"/fact", "must match pattern \""+"^[a-zA-Z]\\w*(\\.\\w+)*$"+"\"");
 }
 else {
 if(data4.length > 256 && [...data4].length > 256){
-return refuse(validate28, instancePath+"/fact", texts[30]);
+return refuse(validate28, instancePath+"/fact", texts[32]);
 }
 }
 }
@@ -5686,7 +5734,7 @@ const _errs14 = errors;
 if(errors === _errs14){
 if(typeof data5 === "string"){
 if(data5.length > 4096 && [...data5].length > 4096){
-vErrors = noted(vErrors, instancePath+"/equals", texts[28]);
+vErrors = noted(vErrors, instancePath+"/equals", texts[30]);
 errors++;
 }
 }
@@ -5699,14 +5747,14 @@ var _valid0 = _errs14 === errors;
 valid2 = valid2 || _valid0;
 const _errs16 = errors;
 if(!((typeof data5 == "number") && (isFinite(data5)))){
-vErrors = noted(vErrors, instancePath+"/equals", texts[11]);
+vErrors = noted(vErrors, instancePath+"/equals", texts[14]);
 errors++;
 }
 var _valid0 = _errs16 === errors;
 valid2 = valid2 || _valid0;
 const _errs18 = errors;
 if(typeof data5 !== "boolean"){
-vErrors = noted(vErrors, instancePath+"/equals", texts[20]);
+vErrors = noted(vErrors, instancePath+"/equals", texts[22]);
 errors++;
 }
 var _valid0 = _errs18 === errors;
@@ -5738,7 +5786,7 @@ if(data.atLeast !== undefined){
 let data6 = data.atLeast;
 const _errs20 = errors;
 if(!((typeof data6 == "number") && (isFinite(data6)))){
-return refuse(validate28, instancePath+"/atLeast", texts[11]);
+return refuse(validate28, instancePath+"/atLeast", texts[14]);
 }
 var valid0 = _errs20 === errors;
 }
@@ -5750,7 +5798,7 @@ if(data.atMost !== undefined){
 let data7 = data.atMost;
 const _errs22 = errors;
 if(!((typeof data7 == "number") && (isFinite(data7)))){
-return refuse(validate28, instancePath+"/atMost", texts[11]);
+return refuse(validate28, instancePath+"/atMost", texts[14]);
 }
 var valid0 = _errs22 === errors;
 }
@@ -5764,11 +5812,11 @@ const _errs24 = errors;
 if(errors === _errs24){
 if(typeof data8 === "string"){
 if(data8.length > 4096 && [...data8].length > 4096){
-return refuse(validate28, instancePath+"/contains", texts[28]);
+return refuse(validate28, instancePath+"/contains", texts[30]);
 }
 else {
 if(data8.length < 1){
-return refuse(validate28, instancePath+"/contains", texts[15]);
+return refuse(validate28, instancePath+"/contains", texts[18]);
 }
 }
 }
@@ -5788,11 +5836,11 @@ const _errs26 = errors;
 if(errors === _errs26){
 if(typeof data9 === "string"){
 if(data9.length > 500 && [...data9].length > 500){
-return refuse(validate28, instancePath+"/warning", texts[60]);
+return refuse(validate28, instancePath+"/warning", texts[61]);
 }
 else {
 if(data9.length < 1){
-return refuse(validate28, instancePath+"/warning", texts[15]);
+return refuse(validate28, instancePath+"/warning", texts[18]);
 }
 }
 }
@@ -5812,11 +5860,11 @@ const _errs28 = errors;
 if(errors === _errs28){
 if(typeof data10 === "string"){
 if(data10.length > 1024 && [...data10].length > 1024){
-return refuse(validate28, instancePath+"/hint", texts[32]);
+return refuse(validate28, instancePath+"/hint", texts[34]);
 }
 else {
 if(data10.length < 1){
-return refuse(validate28, instancePath+"/hint", texts[15]);
+return refuse(validate28, instancePath+"/hint", texts[18]);
 }
 }
 }
@@ -5842,7 +5890,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate28, instancePath, texts[12]);
+return refuse(validate28, instancePath, texts[15]);
 }
 }
 validate28.errors = vErrors;
@@ -5851,9 +5899,9 @@ return errors === 0;
 
 export const params_authorizedKey = validate29;
 const schema39 = {};
-const pattern51 = new RegExp("^[A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?$", "u");
-const pattern52 = new RegExp("^\\s*(ssh-(?:ed25519|rsa|dss)|ecdsa-sha2-nistp(?:256|384|521)|sk-(?:ssh-ed25519|ecdsa-sha2-nistp256)@openssh\\.com)[ \\t]+(AAAA[A-Za-z0-9+/]+={0,2})(?:[ \\t]+([^\\n\\r]*\\S))?\\s*$", "u");
-const pattern53 = new RegExp("^[^\\n\\r]*\\S$", "u");
+const pattern52 = new RegExp("^[A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?$", "u");
+const pattern53 = new RegExp("^\\s*(ssh-(?:ed25519|rsa|dss)|ecdsa-sha2-nistp(?:256|384|521)|sk-(?:ssh-ed25519|ecdsa-sha2-nistp256)@openssh\\.com)[ \\t]+(AAAA[A-Za-z0-9+/]+={0,2})(?:[ \\t]+([^\\n\\r]*\\S))?\\s*$", "u");
+const pattern54 = new RegExp("^[^\\n\\r]*\\S$", "u");
 
 function validate29(data, {instancePath=""}={}){
 let vErrors = null;
@@ -5878,7 +5926,7 @@ let data0 = data.user;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern51.test(data0)){
+if(!pattern52.test(data0)){
 return refuse(validate29, instancePath+"/user", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?$"+"\"");
 }
 }
@@ -5897,12 +5945,12 @@ let data1 = data.key;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern52.test(data1)){
+if(!pattern53.test(data1)){
 return refuse(validate29, instancePath+"/key", "must match pattern \""+"^\\s*(ssh-(?:ed25519|rsa|dss)|ecdsa-sha2-nistp(?:256|384|521)|sk-(?:ssh-ed25519|ecdsa-sha2-nistp256)@openssh\\.com)[ \\t]+(AAAA[A-Za-z0-9+/]+={0,2})(?:[ \\t]+([^\\n\\r]*\\S))?\\s*$"+"\"");
 }
 else {
 if(data1.length > 20000 && [...data1].length > 20000){
-return refuse(validate29, instancePath+"/key", texts[61]);
+return refuse(validate29, instancePath+"/key", texts[62]);
 }
 }
 }
@@ -5921,12 +5969,12 @@ let data2 = data.options;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern53.test(data2)){
+if(!pattern54.test(data2)){
 return refuse(validate29, instancePath+"/options", "must match pattern \""+"^[^\\n\\r]*\\S$"+"\"");
 }
 else {
 if(data2.length > 5000 && [...data2].length > 5000){
-return refuse(validate29, instancePath+"/options", texts[62]);
+return refuse(validate29, instancePath+"/options", texts[63]);
 }
 }
 }
@@ -5945,7 +5993,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate29, instancePath, texts[12]);
+return refuse(validate29, instancePath, texts[15]);
 }
 }
 validate29.errors = vErrors;
@@ -5954,7 +6002,7 @@ return errors === 0;
 
 export const params_certificate = validate30;
 const schema40 = {"properties":{"path":0,"keyPath":0,"pair":0,"authority":0,"from":0,"trusted":0,"names":0,"usages":0,"keyType":0,"days":0,"renewDays":0,"ports":0,"owner":0,"group":0,"mode":0,"keyMode":0}};
-const pattern56 = new RegExp("^(\\*\\.)?[A-Za-z0-9_:]([A-Za-z0-9._:-]*[A-Za-z0-9])?$", "u");
+const pattern57 = new RegExp("^(\\*\\.)?[A-Za-z0-9_:]([A-Za-z0-9._:-]*[A-Za-z0-9])?$", "u");
 
 function validate30(data, {instancePath=""}={}){
 let vErrors = null;
@@ -6003,12 +6051,12 @@ let data0 = data.path;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern30.test(data0)){
+if(!pattern31.test(data0)){
 return refuse(validate30, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data0.length > 4096 && [...data0].length > 4096){
-return refuse(validate30, instancePath+"/path", texts[28]);
+return refuse(validate30, instancePath+"/path", texts[30]);
 }
 }
 }
@@ -6027,12 +6075,12 @@ let data1 = data.keyPath;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern30.test(data1)){
+if(!pattern31.test(data1)){
 return refuse(validate30, instancePath+"/keyPath", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data1.length > 4096 && [...data1].length > 4096){
-return refuse(validate30, instancePath+"/keyPath", texts[28]);
+return refuse(validate30, instancePath+"/keyPath", texts[30]);
 }
 }
 }
@@ -6070,11 +6118,11 @@ const _errs9 = errors;
 if(errors === _errs9){
 if(typeof data3 === "string"){
 if(data3.length > 100000 && [...data3].length > 100000){
-return refuse(validate30, instancePath+"/pair/certificate", texts[63]);
+return refuse(validate30, instancePath+"/pair/certificate", texts[64]);
 }
 else {
 if(data3.length < 1){
-return refuse(validate30, instancePath+"/pair/certificate", texts[15]);
+return refuse(validate30, instancePath+"/pair/certificate", texts[18]);
 }
 }
 }
@@ -6094,11 +6142,11 @@ const _errs11 = errors;
 if(errors === _errs11){
 if(typeof data4 === "string"){
 if(data4.length > 100000 && [...data4].length > 100000){
-return refuse(validate30, instancePath+"/pair/key", texts[63]);
+return refuse(validate30, instancePath+"/pair/key", texts[64]);
 }
 else {
 if(data4.length < 1){
-return refuse(validate30, instancePath+"/pair/key", texts[15]);
+return refuse(validate30, instancePath+"/pair/key", texts[18]);
 }
 }
 }
@@ -6116,7 +6164,7 @@ var valid1 = true;
 }
 }
 else {
-return refuse(validate30, instancePath+"/pair", texts[12]);
+return refuse(validate30, instancePath+"/pair", texts[15]);
 }
 }
 var valid0 = _errs6 === errors;
@@ -6149,11 +6197,11 @@ const _errs16 = errors;
 if(errors === _errs16){
 if(typeof data6 === "string"){
 if(data6.length > 100000 && [...data6].length > 100000){
-return refuse(validate30, instancePath+"/authority/certificate", texts[63]);
+return refuse(validate30, instancePath+"/authority/certificate", texts[64]);
 }
 else {
 if(data6.length < 1){
-return refuse(validate30, instancePath+"/authority/certificate", texts[15]);
+return refuse(validate30, instancePath+"/authority/certificate", texts[18]);
 }
 }
 }
@@ -6173,11 +6221,11 @@ const _errs18 = errors;
 if(errors === _errs18){
 if(typeof data7 === "string"){
 if(data7.length > 100000 && [...data7].length > 100000){
-return refuse(validate30, instancePath+"/authority/key", texts[63]);
+return refuse(validate30, instancePath+"/authority/key", texts[64]);
 }
 else {
 if(data7.length < 1){
-return refuse(validate30, instancePath+"/authority/key", texts[15]);
+return refuse(validate30, instancePath+"/authority/key", texts[18]);
 }
 }
 }
@@ -6195,7 +6243,7 @@ var valid2 = true;
 }
 }
 else {
-return refuse(validate30, instancePath+"/authority", texts[12]);
+return refuse(validate30, instancePath+"/authority", texts[15]);
 }
 }
 var valid0 = _errs13 === errors;
@@ -6225,7 +6273,7 @@ const _errs22 = errors;
 if(errors === _errs22){
 if(typeof data9 === "string"){
 if(data9.length > 100000 && [...data9].length > 100000){
-return refuse(validate30, instancePath+"/trusted", texts[63]);
+return refuse(validate30, instancePath+"/trusted", texts[64]);
 }
 }
 else {
@@ -6243,7 +6291,7 @@ const _errs24 = errors;
 if(errors === _errs24){
 if(Array.isArray(data10)){
 if(data10.length > 100){
-return refuse(validate30, instancePath+"/names", texts[57]);
+return refuse(validate30, instancePath+"/names", texts[58]);
 }
 else {
 var valid3 = true;
@@ -6253,12 +6301,12 @@ let data11 = data10[i0];
 const _errs26 = errors;
 if(errors === _errs26){
 if(typeof data11 === "string"){
-if(!pattern56.test(data11)){
+if(!pattern57.test(data11)){
 return refuse(validate30, instancePath+"/names/" + i0, "must match pattern \""+"^(\\*\\.)?[A-Za-z0-9_:]([A-Za-z0-9._:-]*[A-Za-z0-9])?$"+"\"");
 }
 else {
 if(data11.length > 253 && [...data11].length > 253){
-return refuse(validate30, instancePath+"/names/" + i0, texts[34]);
+return refuse(validate30, instancePath+"/names/" + i0, texts[36]);
 }
 }
 }
@@ -6274,7 +6322,7 @@ break;
 }
 }
 else {
-return refuse(validate30, instancePath+"/names", texts[19]);
+return refuse(validate30, instancePath+"/names", texts[11]);
 }
 }
 var valid0 = _errs24 === errors;
@@ -6284,7 +6332,7 @@ const _errs28 = errors;
 if(errors === _errs28){
 if(Array.isArray(data12)){
 if(data12.length < 1){
-return refuse(validate30, instancePath+"/usages", texts[22]);
+return refuse(validate30, instancePath+"/usages", texts[24]);
 }
 else {
 var valid4 = true;
@@ -6296,7 +6344,7 @@ if(typeof data13 !== "string"){
 return refuse(validate30, instancePath+"/usages/" + i1, texts[1]);
 }
 if(!((data13 === "server") || (data13 === "client"))){
-return refuse(validate30, instancePath+"/usages/" + i1, texts[29]);
+return refuse(validate30, instancePath+"/usages/" + i1, texts[31]);
 }
 var valid4 = _errs30 === errors;
 if(!valid4){
@@ -6306,7 +6354,7 @@ break;
 }
 }
 else {
-return refuse(validate30, instancePath+"/usages", texts[19]);
+return refuse(validate30, instancePath+"/usages", texts[11]);
 }
 }
 var valid0 = _errs28 === errors;
@@ -6317,7 +6365,7 @@ if(typeof data14 !== "string"){
 return refuse(validate30, instancePath+"/keyType", texts[1]);
 }
 if(!(((data14 === "ec") || (data14 === "rsa")) || (data14 === "ed25519"))){
-return refuse(validate30, instancePath+"/keyType", texts[29]);
+return refuse(validate30, instancePath+"/keyType", texts[31]);
 }
 var valid0 = _errs32 === errors;
 if(valid0){
@@ -6329,7 +6377,7 @@ return refuse(validate30, instancePath+"/days", texts[3]);
 if(errors === _errs34){
 if((typeof data15 == "number") && (isFinite(data15))){
 if(data15 > 3650 || isNaN(data15)){
-return refuse(validate30, instancePath+"/days", texts[64]);
+return refuse(validate30, instancePath+"/days", texts[65]);
 }
 else {
 if(data15 < 1 || isNaN(data15)){
@@ -6349,7 +6397,7 @@ return refuse(validate30, instancePath+"/renewDays", texts[3]);
 if(errors === _errs36){
 if((typeof data16 == "number") && (isFinite(data16))){
 if(data16 > 3649 || isNaN(data16)){
-return refuse(validate30, instancePath+"/renewDays", texts[65]);
+return refuse(validate30, instancePath+"/renewDays", texts[66]);
 }
 else {
 if(data16 < 1 || isNaN(data16)){
@@ -6370,11 +6418,11 @@ const _errs38 = errors;
 if(errors === _errs38){
 if(Array.isArray(data17)){
 if(data17.length > 16){
-return refuse(validate30, instancePath+"/ports", texts[31]);
+return refuse(validate30, instancePath+"/ports", texts[33]);
 }
 else {
 if(data17.length < 1){
-return refuse(validate30, instancePath+"/ports", texts[22]);
+return refuse(validate30, instancePath+"/ports", texts[24]);
 }
 else {
 var valid5 = true;
@@ -6388,7 +6436,7 @@ return refuse(validate30, instancePath+"/ports/" + i2, texts[3]);
 if(errors === _errs40){
 if((typeof data18 == "number") && (isFinite(data18))){
 if(data18 > 65535 || isNaN(data18)){
-return refuse(validate30, instancePath+"/ports/" + i2, texts[24]);
+return refuse(validate30, instancePath+"/ports/" + i2, texts[26]);
 }
 else {
 if(data18 < 1 || isNaN(data18)){
@@ -6406,7 +6454,7 @@ break;
 }
 }
 else {
-return refuse(validate30, instancePath+"/ports", texts[19]);
+return refuse(validate30, instancePath+"/ports", texts[11]);
 }
 }
 var valid0 = _errs38 === errors;
@@ -6419,7 +6467,7 @@ let data19 = data.owner;
 const _errs42 = errors;
 if(errors === _errs42){
 if(typeof data19 === "string"){
-if(!pattern47.test(data19)){
+if(!pattern48.test(data19)){
 return refuse(validate30, instancePath+"/owner", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
@@ -6433,7 +6481,7 @@ let data20 = data.group;
 const _errs44 = errors;
 if(errors === _errs44){
 if(typeof data20 === "string"){
-if(!pattern47.test(data20)){
+if(!pattern48.test(data20)){
 return refuse(validate30, instancePath+"/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
@@ -6451,7 +6499,7 @@ return refuse(validate30, instancePath+"/mode", texts[3]);
 if(errors === _errs46){
 if((typeof data21 == "number") && (isFinite(data21))){
 if(data21 > 4095 || isNaN(data21)){
-return refuse(validate30, instancePath+"/mode", texts[54]);
+return refuse(validate30, instancePath+"/mode", texts[55]);
 }
 else {
 if(data21 < 0 || isNaN(data21)){
@@ -6470,7 +6518,7 @@ return refuse(validate30, instancePath+"/keyMode", texts[3]);
 if(errors === _errs48){
 if((typeof data22 == "number") && (isFinite(data22))){
 if(data22 > 4095 || isNaN(data22)){
-return refuse(validate30, instancePath+"/keyMode", texts[54]);
+return refuse(validate30, instancePath+"/keyMode", texts[55]);
 }
 else {
 if(data22 < 0 || isNaN(data22)){
@@ -6499,7 +6547,7 @@ var valid0 = _errs48 === errors;
 }
 }
 else {
-return refuse(validate30, instancePath, texts[12]);
+return refuse(validate30, instancePath, texts[15]);
 }
 }
 validate30.errors = vErrors;
@@ -6508,8 +6556,8 @@ return errors === 0;
 
 export const params_command = validate31;
 const schema41 = {"properties":{"name":0,"argv":0,"unless":0,"runOn":0,"creates":0,"timeoutMs":0,"user":0,"directory":0,"environment":0,"tty":0,"changesNothing":0,"onInterrupted":0}};
-const pattern59 = new RegExp("^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}:.+$", "u");
-const pattern63 = new RegExp("^[A-Za-z_][A-Za-z0-9_]*$", "u");
+const pattern60 = new RegExp("^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}:.+$", "u");
+const pattern64 = new RegExp("^[A-Za-z_][A-Za-z0-9_]*$", "u");
 
 function validate31(data, {instancePath=""}={}){
 let vErrors = null;
@@ -6544,11 +6592,11 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(data0.length > 200 && [...data0].length > 200){
-return refuse(validate31, instancePath+"/name", texts[17]);
+return refuse(validate31, instancePath+"/name", texts[20]);
 }
 else {
 if(data0.length < 1){
-return refuse(validate31, instancePath+"/name", texts[15]);
+return refuse(validate31, instancePath+"/name", texts[18]);
 }
 }
 }
@@ -6568,11 +6616,11 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(Array.isArray(data1)){
 if(data1.length > 256){
-return refuse(validate31, instancePath+"/argv", texts[33]);
+return refuse(validate31, instancePath+"/argv", texts[35]);
 }
 else {
 if(data1.length < 1){
-return refuse(validate31, instancePath+"/argv", texts[22]);
+return refuse(validate31, instancePath+"/argv", texts[24]);
 }
 else {
 var valid1 = true;
@@ -6583,7 +6631,7 @@ const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
 if(data2.length > 65536 && [...data2].length > 65536){
-return refuse(validate31, instancePath+"/argv/" + i0, texts[18]);
+return refuse(validate31, instancePath+"/argv/" + i0, texts[21]);
 }
 }
 else {
@@ -6599,7 +6647,7 @@ break;
 }
 }
 else {
-return refuse(validate31, instancePath+"/argv", texts[19]);
+return refuse(validate31, instancePath+"/argv", texts[11]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -6614,11 +6662,11 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(Array.isArray(data3)){
 if(data3.length > 256){
-return refuse(validate31, instancePath+"/unless", texts[33]);
+return refuse(validate31, instancePath+"/unless", texts[35]);
 }
 else {
 if(data3.length < 1){
-return refuse(validate31, instancePath+"/unless", texts[22]);
+return refuse(validate31, instancePath+"/unless", texts[24]);
 }
 else {
 var valid2 = true;
@@ -6629,7 +6677,7 @@ const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data4 === "string"){
 if(data4.length > 65536 && [...data4].length > 65536){
-return refuse(validate31, instancePath+"/unless/" + i1, texts[18]);
+return refuse(validate31, instancePath+"/unless/" + i1, texts[21]);
 }
 }
 else {
@@ -6645,7 +6693,7 @@ break;
 }
 }
 else {
-return refuse(validate31, instancePath+"/unless", texts[19]);
+return refuse(validate31, instancePath+"/unless", texts[11]);
 }
 }
 var valid0 = _errs8 === errors;
@@ -6666,12 +6714,12 @@ let data6 = data5[i2];
 const _errs14 = errors;
 if(errors === _errs14){
 if(typeof data6 === "string"){
-if(!pattern59.test(data6)){
+if(!pattern60.test(data6)){
 return refuse(validate31, instancePath+"/runOn/" + i2, "must match pattern \""+"^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}:.+$"+"\"");
 }
 else {
 if(data6.length > 4200 && [...data6].length > 4200){
-return refuse(validate31, instancePath+"/runOn/" + i2, texts[47]);
+return refuse(validate31, instancePath+"/runOn/" + i2, texts[48]);
 }
 }
 }
@@ -6686,7 +6734,7 @@ break;
 }
 }
 else {
-return refuse(validate31, instancePath+"/runOn", texts[19]);
+return refuse(validate31, instancePath+"/runOn", texts[11]);
 }
 }
 var valid0 = _errs12 === errors;
@@ -6700,12 +6748,12 @@ let data7 = data.creates;
 const _errs16 = errors;
 if(errors === _errs16){
 if(typeof data7 === "string"){
-if(!pattern30.test(data7)){
+if(!pattern31.test(data7)){
 return refuse(validate31, instancePath+"/creates", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data7.length > 4096 && [...data7].length > 4096){
-return refuse(validate31, instancePath+"/creates", texts[28]);
+return refuse(validate31, instancePath+"/creates", texts[30]);
 }
 }
 }
@@ -6727,11 +6775,11 @@ return refuse(validate31, instancePath+"/timeoutMs", texts[3]);
 if(errors === _errs18){
 if((typeof data8 == "number") && (isFinite(data8))){
 if(data8 > 604800000 || isNaN(data8)){
-return refuse(validate31, instancePath+"/timeoutMs", texts[66]);
+return refuse(validate31, instancePath+"/timeoutMs", texts[67]);
 }
 else {
 if(data8 < 1000 || isNaN(data8)){
-return refuse(validate31, instancePath+"/timeoutMs", texts[10]);
+return refuse(validate31, instancePath+"/timeoutMs", texts[13]);
 }
 }
 }
@@ -6743,7 +6791,7 @@ let data9 = data.user;
 const _errs20 = errors;
 if(errors === _errs20){
 if(typeof data9 === "string"){
-if(!pattern47.test(data9)){
+if(!pattern48.test(data9)){
 return refuse(validate31, instancePath+"/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
@@ -6762,12 +6810,12 @@ let data10 = data.directory;
 const _errs22 = errors;
 if(errors === _errs22){
 if(typeof data10 === "string"){
-if(!pattern30.test(data10)){
+if(!pattern31.test(data10)){
 return refuse(validate31, instancePath+"/directory", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data10.length > 4096 && [...data10].length > 4096){
-return refuse(validate31, instancePath+"/directory", texts[28]);
+return refuse(validate31, instancePath+"/directory", texts[30]);
 }
 }
 }
@@ -6790,7 +6838,7 @@ for(const key1 in data11){
 const _errs26 = errors;
 if(errors === _errs26){
 if(typeof key1 === "string"){
-if(!pattern63.test(key1)){
+if(!pattern64.test(key1)){
 vErrors = noted(vErrors, instancePath+"/environment", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_]*$"+"\"");
 errors++;
 }
@@ -6802,7 +6850,7 @@ errors++;
 }
 var valid4 = _errs26 === errors;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+"/environment", texts[44]);
+vErrors = noted(vErrors, instancePath+"/environment", texts[46]);
 errors++;
 validate31.errors = vErrors;
 return false;
@@ -6816,7 +6864,7 @@ const _errs29 = errors;
 if(errors === _errs29){
 if(typeof data12 === "string"){
 if(data12.length > 65536 && [...data12].length > 65536){
-return refuse(validate31, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[18]);
+return refuse(validate31, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[21]);
 }
 }
 else {
@@ -6831,7 +6879,7 @@ break;
 }
 }
 else {
-return refuse(validate31, instancePath+"/environment", texts[12]);
+return refuse(validate31, instancePath+"/environment", texts[15]);
 }
 }
 var valid0 = _errs24 === errors;
@@ -6842,14 +6890,14 @@ var valid0 = true;
 if(valid0){
 const _errs31 = errors;
 if(typeof data.tty !== "boolean"){
-return refuse(validate31, instancePath+"/tty", texts[20]);
+return refuse(validate31, instancePath+"/tty", texts[22]);
 }
 var valid0 = _errs31 === errors;
 if(valid0){
 if(data.changesNothing !== undefined){
 const _errs33 = errors;
 if(typeof data.changesNothing !== "boolean"){
-return refuse(validate31, instancePath+"/changesNothing", texts[20]);
+return refuse(validate31, instancePath+"/changesNothing", texts[22]);
 }
 var valid0 = _errs33 === errors;
 }
@@ -6863,7 +6911,7 @@ if(typeof data15 !== "string"){
 return refuse(validate31, instancePath+"/onInterrupted", texts[1]);
 }
 if(!((data15 === "rerun") || (data15 === "fail"))){
-return refuse(validate31, instancePath+"/onInterrupted", texts[29]);
+return refuse(validate31, instancePath+"/onInterrupted", texts[31]);
 }
 var valid0 = _errs35 === errors;
 }
@@ -6881,7 +6929,7 @@ var valid0 = _errs35 === errors;
 }
 }
 else {
-return refuse(validate31, instancePath, texts[12]);
+return refuse(validate31, instancePath, texts[15]);
 }
 }
 validate31.errors = vErrors;
@@ -6890,14 +6938,14 @@ return errors === 0;
 
 export const params_container = validate32;
 const schema42 = {"properties":{"name":0,"image":0,"archive":0,"engine":0,"command":0,"environment":0,"ports":0,"volumes":0,"network":0,"user":0,"readOnly":0,"options":0,"after":0,"stopSeconds":0}};
-const pattern64 = new RegExp("^[a-z0-9][a-z0-9_-]{0,62}$", "u");
-const pattern65 = new RegExp("^[a-z0-9][a-z0-9.-]*(:[0-9]+)?\\/[a-z0-9._/-]+(:[A-Za-z0-9._-]+)?@sha256:[0-9a-f]{64}$", "u");
-const pattern68 = new RegExp("^[^\\n\\r\\0]*$", "u");
-const pattern72 = new RegExp("^([0-9a-f.:[\\]]+:)?[0-9]{1,5}:[0-9]{1,5}(\\/(tcp|udp))?$", "u");
-const pattern74 = new RegExp("^\\/[^:]*:\\/[^:]*(:[a-zA-Z,]+)?$", "u");
-const pattern76 = new RegExp("^[a-z0-9][a-z0-9_.:-]*$", "u");
-const pattern78 = new RegExp("^[A-Za-z0-9_][A-Za-z0-9_.-]*(:[A-Za-z0-9_][A-Za-z0-9_.-]*)?$", "u");
-const pattern81 = new RegExp("^[A-Za-z0-9:_.\\\\@-]+$", "u");
+const pattern65 = new RegExp("^[a-z0-9][a-z0-9_-]{0,62}$", "u");
+const pattern66 = new RegExp("^[a-z0-9][a-z0-9.-]*(:[0-9]+)?\\/[a-z0-9._/-]+(:[A-Za-z0-9._-]+)?@sha256:[0-9a-f]{64}$", "u");
+const pattern69 = new RegExp("^[^\\n\\r\\0]*$", "u");
+const pattern73 = new RegExp("^([0-9a-f.:[\\]]+:)?[0-9]{1,5}:[0-9]{1,5}(\\/(tcp|udp))?$", "u");
+const pattern75 = new RegExp("^\\/[^:]*:\\/[^:]*(:[a-zA-Z,]+)?$", "u");
+const pattern77 = new RegExp("^[a-z0-9][a-z0-9_.:-]*$", "u");
+const pattern79 = new RegExp("^[A-Za-z0-9_][A-Za-z0-9_.-]*(:[A-Za-z0-9_][A-Za-z0-9_.-]*)?$", "u");
+const pattern82 = new RegExp("^[A-Za-z0-9:_.\\\\@-]+$", "u");
 
 function validate32(data, {instancePath=""}={}){
 let vErrors = null;
@@ -6949,7 +6997,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern64.test(data0)){
+if(!pattern65.test(data0)){
 return refuse(validate32, instancePath+"/name", "must match pattern \""+"^[a-z0-9][a-z0-9_-]{0,62}$"+"\"");
 }
 }
@@ -6968,12 +7016,12 @@ let data1 = data.image;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern65.test(data1)){
+if(!pattern66.test(data1)){
 return refuse(validate32, instancePath+"/image", "must match pattern \""+"^[a-z0-9][a-z0-9.-]*(:[0-9]+)?\\/[a-z0-9._/-]+(:[A-Za-z0-9._-]+)?@sha256:[0-9a-f]{64}$"+"\"");
 }
 else {
 if(data1.length > 1024 && [...data1].length > 1024){
-return refuse(validate32, instancePath+"/image", texts[32]);
+return refuse(validate32, instancePath+"/image", texts[34]);
 }
 }
 }
@@ -7047,7 +7095,7 @@ var valid1 = true;
 }
 }
 else {
-return refuse(validate32, instancePath+"/archive", texts[12]);
+return refuse(validate32, instancePath+"/archive", texts[15]);
 }
 }
 var valid0 = _errs6 === errors;
@@ -7062,7 +7110,7 @@ if(typeof data5 !== "string"){
 return refuse(validate32, instancePath+"/engine", texts[1]);
 }
 if(!((data5 === "podman") || (data5 === "docker"))){
-return refuse(validate32, instancePath+"/engine", texts[29]);
+return refuse(validate32, instancePath+"/engine", texts[31]);
 }
 var valid0 = _errs13 === errors;
 if(valid0){
@@ -7071,7 +7119,7 @@ const _errs15 = errors;
 if(errors === _errs15){
 if(Array.isArray(data6)){
 if(data6.length > 256){
-return refuse(validate32, instancePath+"/command", texts[33]);
+return refuse(validate32, instancePath+"/command", texts[35]);
 }
 else {
 var valid2 = true;
@@ -7081,12 +7129,12 @@ let data7 = data6[i0];
 const _errs17 = errors;
 if(errors === _errs17){
 if(typeof data7 === "string"){
-if(!pattern68.test(data7)){
+if(!pattern69.test(data7)){
 return refuse(validate32, instancePath+"/command/" + i0, "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 else {
 if(data7.length > 4096 && [...data7].length > 4096){
-return refuse(validate32, instancePath+"/command/" + i0, texts[28]);
+return refuse(validate32, instancePath+"/command/" + i0, texts[30]);
 }
 }
 }
@@ -7102,7 +7150,7 @@ break;
 }
 }
 else {
-return refuse(validate32, instancePath+"/command", texts[19]);
+return refuse(validate32, instancePath+"/command", texts[11]);
 }
 }
 var valid0 = _errs15 === errors;
@@ -7115,7 +7163,7 @@ for(const key2 in data8){
 const _errs21 = errors;
 if(errors === _errs21){
 if(typeof key2 === "string"){
-if(!pattern63.test(key2)){
+if(!pattern64.test(key2)){
 vErrors = noted(vErrors, instancePath+"/environment", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_]*$"+"\"");
 errors++;
 }
@@ -7127,7 +7175,7 @@ errors++;
 }
 var valid3 = _errs21 === errors;
 if(!valid3){
-vErrors = noted(vErrors, instancePath+"/environment", texts[44]);
+vErrors = noted(vErrors, instancePath+"/environment", texts[46]);
 errors++;
 validate32.errors = vErrors;
 return false;
@@ -7140,12 +7188,12 @@ let data9 = data8[key3];
 const _errs24 = errors;
 if(errors === _errs24){
 if(typeof data9 === "string"){
-if(!pattern68.test(data9)){
+if(!pattern69.test(data9)){
 return refuse(validate32, instancePath+"/environment/" + key3.replace(/[~/]/g, escaped), "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 else {
 if(data9.length > 32768 && [...data9].length > 32768){
-return refuse(validate32, instancePath+"/environment/" + key3.replace(/[~/]/g, escaped), texts[13]);
+return refuse(validate32, instancePath+"/environment/" + key3.replace(/[~/]/g, escaped), texts[16]);
 }
 }
 }
@@ -7161,7 +7209,7 @@ break;
 }
 }
 else {
-return refuse(validate32, instancePath+"/environment", texts[12]);
+return refuse(validate32, instancePath+"/environment", texts[15]);
 }
 }
 var valid0 = _errs19 === errors;
@@ -7171,7 +7219,7 @@ const _errs26 = errors;
 if(errors === _errs26){
 if(Array.isArray(data10)){
 if(data10.length > 100){
-return refuse(validate32, instancePath+"/ports", texts[57]);
+return refuse(validate32, instancePath+"/ports", texts[58]);
 }
 else {
 var valid5 = true;
@@ -7181,7 +7229,7 @@ let data11 = data10[i1];
 const _errs28 = errors;
 const _errs30 = errors;
 if(typeof data11 === "string"){
-if(!pattern68.test(data11)){
+if(!pattern69.test(data11)){
 return refuse(validate32, instancePath+"/ports/" + i1, "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 }
@@ -7189,7 +7237,7 @@ var valid6 = _errs30 === errors;
 if(valid6){
 const _errs31 = errors;
 if(typeof data11 === "string"){
-if(!pattern72.test(data11)){
+if(!pattern73.test(data11)){
 return refuse(validate32, instancePath+"/ports/" + i1, "must match pattern \""+"^([0-9a-f.:[\\]]+:)?[0-9]{1,5}:[0-9]{1,5}(\\/(tcp|udp))?$"+"\"");
 }
 }
@@ -7198,7 +7246,7 @@ var valid6 = _errs31 === errors;
 if(errors === _errs28){
 if(typeof data11 === "string"){
 if(data11.length > 4096 && [...data11].length > 4096){
-return refuse(validate32, instancePath+"/ports/" + i1, texts[28]);
+return refuse(validate32, instancePath+"/ports/" + i1, texts[30]);
 }
 }
 else {
@@ -7213,7 +7261,7 @@ break;
 }
 }
 else {
-return refuse(validate32, instancePath+"/ports", texts[19]);
+return refuse(validate32, instancePath+"/ports", texts[11]);
 }
 }
 var valid0 = _errs26 === errors;
@@ -7223,7 +7271,7 @@ const _errs32 = errors;
 if(errors === _errs32){
 if(Array.isArray(data12)){
 if(data12.length > 100){
-return refuse(validate32, instancePath+"/volumes", texts[57]);
+return refuse(validate32, instancePath+"/volumes", texts[58]);
 }
 else {
 var valid7 = true;
@@ -7233,7 +7281,7 @@ let data13 = data12[i2];
 const _errs34 = errors;
 const _errs36 = errors;
 if(typeof data13 === "string"){
-if(!pattern68.test(data13)){
+if(!pattern69.test(data13)){
 return refuse(validate32, instancePath+"/volumes/" + i2, "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 }
@@ -7241,7 +7289,7 @@ var valid8 = _errs36 === errors;
 if(valid8){
 const _errs37 = errors;
 if(typeof data13 === "string"){
-if(!pattern74.test(data13)){
+if(!pattern75.test(data13)){
 return refuse(validate32, instancePath+"/volumes/" + i2, "must match pattern \""+"^\\/[^:]*:\\/[^:]*(:[a-zA-Z,]+)?$"+"\"");
 }
 }
@@ -7250,7 +7298,7 @@ var valid8 = _errs37 === errors;
 if(errors === _errs34){
 if(typeof data13 === "string"){
 if(data13.length > 4096 && [...data13].length > 4096){
-return refuse(validate32, instancePath+"/volumes/" + i2, texts[28]);
+return refuse(validate32, instancePath+"/volumes/" + i2, texts[30]);
 }
 }
 else {
@@ -7265,7 +7313,7 @@ break;
 }
 }
 else {
-return refuse(validate32, instancePath+"/volumes", texts[19]);
+return refuse(validate32, instancePath+"/volumes", texts[11]);
 }
 }
 var valid0 = _errs32 === errors;
@@ -7275,7 +7323,7 @@ let data14 = data.network;
 const _errs38 = errors;
 const _errs40 = errors;
 if(typeof data14 === "string"){
-if(!pattern68.test(data14)){
+if(!pattern69.test(data14)){
 return refuse(validate32, instancePath+"/network", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 }
@@ -7283,7 +7331,7 @@ var valid9 = _errs40 === errors;
 if(valid9){
 const _errs41 = errors;
 if(typeof data14 === "string"){
-if(!pattern76.test(data14)){
+if(!pattern77.test(data14)){
 return refuse(validate32, instancePath+"/network", "must match pattern \""+"^[a-z0-9][a-z0-9_.:-]*$"+"\"");
 }
 }
@@ -7292,7 +7340,7 @@ var valid9 = _errs41 === errors;
 if(errors === _errs38){
 if(typeof data14 === "string"){
 if(data14.length > 4096 && [...data14].length > 4096){
-return refuse(validate32, instancePath+"/network", texts[28]);
+return refuse(validate32, instancePath+"/network", texts[30]);
 }
 }
 else {
@@ -7310,7 +7358,7 @@ let data15 = data.user;
 const _errs42 = errors;
 const _errs44 = errors;
 if(typeof data15 === "string"){
-if(!pattern68.test(data15)){
+if(!pattern69.test(data15)){
 return refuse(validate32, instancePath+"/user", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 }
@@ -7318,7 +7366,7 @@ var valid10 = _errs44 === errors;
 if(valid10){
 const _errs45 = errors;
 if(typeof data15 === "string"){
-if(!pattern78.test(data15)){
+if(!pattern79.test(data15)){
 return refuse(validate32, instancePath+"/user", "must match pattern \""+"^[A-Za-z0-9_][A-Za-z0-9_.-]*(:[A-Za-z0-9_][A-Za-z0-9_.-]*)?$"+"\"");
 }
 }
@@ -7327,7 +7375,7 @@ var valid10 = _errs45 === errors;
 if(errors === _errs42){
 if(typeof data15 === "string"){
 if(data15.length > 4096 && [...data15].length > 4096){
-return refuse(validate32, instancePath+"/user", texts[28]);
+return refuse(validate32, instancePath+"/user", texts[30]);
 }
 }
 else {
@@ -7342,7 +7390,7 @@ var valid0 = true;
 if(valid0){
 const _errs46 = errors;
 if(typeof data.readOnly !== "boolean"){
-return refuse(validate32, instancePath+"/readOnly", texts[20]);
+return refuse(validate32, instancePath+"/readOnly", texts[22]);
 }
 var valid0 = _errs46 === errors;
 if(valid0){
@@ -7351,7 +7399,7 @@ const _errs48 = errors;
 if(errors === _errs48){
 if(Array.isArray(data17)){
 if(data17.length > 100){
-return refuse(validate32, instancePath+"/options", texts[57]);
+return refuse(validate32, instancePath+"/options", texts[58]);
 }
 else {
 var valid11 = true;
@@ -7361,12 +7409,12 @@ let data18 = data17[i3];
 const _errs50 = errors;
 if(errors === _errs50){
 if(typeof data18 === "string"){
-if(!pattern68.test(data18)){
+if(!pattern69.test(data18)){
 return refuse(validate32, instancePath+"/options/" + i3, "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 else {
 if(data18.length > 4096 && [...data18].length > 4096){
-return refuse(validate32, instancePath+"/options/" + i3, texts[28]);
+return refuse(validate32, instancePath+"/options/" + i3, texts[30]);
 }
 }
 }
@@ -7382,7 +7430,7 @@ break;
 }
 }
 else {
-return refuse(validate32, instancePath+"/options", texts[19]);
+return refuse(validate32, instancePath+"/options", texts[11]);
 }
 }
 var valid0 = _errs48 === errors;
@@ -7392,7 +7440,7 @@ const _errs52 = errors;
 if(errors === _errs52){
 if(Array.isArray(data19)){
 if(data19.length > 50){
-return refuse(validate32, instancePath+"/after", texts[52]);
+return refuse(validate32, instancePath+"/after", texts[53]);
 }
 else {
 var valid12 = true;
@@ -7402,7 +7450,7 @@ let data20 = data19[i4];
 const _errs54 = errors;
 const _errs56 = errors;
 if(typeof data20 === "string"){
-if(!pattern68.test(data20)){
+if(!pattern69.test(data20)){
 return refuse(validate32, instancePath+"/after/" + i4, "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 }
@@ -7410,7 +7458,7 @@ var valid13 = _errs56 === errors;
 if(valid13){
 const _errs57 = errors;
 if(typeof data20 === "string"){
-if(!pattern81.test(data20)){
+if(!pattern82.test(data20)){
 return refuse(validate32, instancePath+"/after/" + i4, "must match pattern \""+"^[A-Za-z0-9:_.\\\\@-]+$"+"\"");
 }
 }
@@ -7419,7 +7467,7 @@ var valid13 = _errs57 === errors;
 if(errors === _errs54){
 if(typeof data20 === "string"){
 if(data20.length > 4096 && [...data20].length > 4096){
-return refuse(validate32, instancePath+"/after/" + i4, texts[28]);
+return refuse(validate32, instancePath+"/after/" + i4, texts[30]);
 }
 }
 else {
@@ -7434,7 +7482,7 @@ break;
 }
 }
 else {
-return refuse(validate32, instancePath+"/after", texts[19]);
+return refuse(validate32, instancePath+"/after", texts[11]);
 }
 }
 var valid0 = _errs52 === errors;
@@ -7447,7 +7495,7 @@ return refuse(validate32, instancePath+"/stopSeconds", texts[3]);
 if(errors === _errs58){
 if((typeof data21 == "number") && (isFinite(data21))){
 if(data21 > 86400 || isNaN(data21)){
-return refuse(validate32, instancePath+"/stopSeconds", texts[67]);
+return refuse(validate32, instancePath+"/stopSeconds", texts[68]);
 }
 else {
 if(data21 < 1 || isNaN(data21)){
@@ -7474,7 +7522,7 @@ var valid0 = _errs58 === errors;
 }
 }
 else {
-return refuse(validate32, instancePath, texts[12]);
+return refuse(validate32, instancePath, texts[15]);
 }
 }
 validate32.errors = vErrors;
@@ -7483,8 +7531,8 @@ return errors === 0;
 
 export const params_cron = validate33;
 const schema43 = {};
-const pattern82 = new RegExp("^[A-Za-z0-9_-]+$", "u");
-const pattern84 = new RegExp("^[^\\n\\r]*$", "u");
+const pattern83 = new RegExp("^[A-Za-z0-9_-]+$", "u");
+const pattern85 = new RegExp("^[^\\n\\r]*$", "u");
 
 function validate33(data, {instancePath=""}={}){
 let vErrors = null;
@@ -7512,12 +7560,12 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern82.test(data0)){
+if(!pattern83.test(data0)){
 return refuse(validate33, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_-]+$"+"\"");
 }
 else {
 if(data0.length > 100 && [...data0].length > 100){
-return refuse(validate33, instancePath+"/name", texts[50]);
+return refuse(validate33, instancePath+"/name", texts[51]);
 }
 }
 }
@@ -7537,7 +7585,7 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(data1.length > 200 && [...data1].length > 200){
-return refuse(validate33, instancePath+"/schedule", texts[17]);
+return refuse(validate33, instancePath+"/schedule", texts[20]);
 }
 }
 else {
@@ -7554,7 +7602,7 @@ let data2 = data.user;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern51.test(data2)){
+if(!pattern52.test(data2)){
 return refuse(validate33, instancePath+"/user", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?$"+"\"");
 }
 }
@@ -7569,16 +7617,16 @@ let data3 = data.command;
 const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data3 === "string"){
-if(!pattern84.test(data3)){
+if(!pattern85.test(data3)){
 return refuse(validate33, instancePath+"/command", "must match pattern \""+"^[^\\n\\r]*$"+"\"");
 }
 else {
 if(data3.length > 5000 && [...data3].length > 5000){
-return refuse(validate33, instancePath+"/command", texts[62]);
+return refuse(validate33, instancePath+"/command", texts[63]);
 }
 else {
 if(data3.length < 1){
-return refuse(validate33, instancePath+"/command", texts[15]);
+return refuse(validate33, instancePath+"/command", texts[18]);
 }
 }
 }
@@ -7602,7 +7650,7 @@ for(const key1 in data4){
 const _errs12 = errors;
 if(errors === _errs12){
 if(typeof key1 === "string"){
-if(!pattern63.test(key1)){
+if(!pattern64.test(key1)){
 vErrors = noted(vErrors, instancePath+"/environment", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_]*$"+"\"");
 errors++;
 }
@@ -7614,7 +7662,7 @@ errors++;
 }
 var valid1 = _errs12 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+"/environment", texts[44]);
+vErrors = noted(vErrors, instancePath+"/environment", texts[46]);
 errors++;
 validate33.errors = vErrors;
 return false;
@@ -7627,12 +7675,12 @@ let data5 = data4[key2];
 const _errs15 = errors;
 if(errors === _errs15){
 if(typeof data5 === "string"){
-if(!pattern84.test(data5)){
+if(!pattern85.test(data5)){
 return refuse(validate33, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), "must match pattern \""+"^[^\\n\\r]*$"+"\"");
 }
 else {
 if(data5.length > 1000 && [...data5].length > 1000){
-return refuse(validate33, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[68]);
+return refuse(validate33, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[69]);
 }
 }
 }
@@ -7648,7 +7696,7 @@ break;
 }
 }
 else {
-return refuse(validate33, instancePath+"/environment", texts[12]);
+return refuse(validate33, instancePath+"/environment", texts[15]);
 }
 }
 var valid0 = _errs10 === errors;
@@ -7664,7 +7712,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate33, instancePath, texts[12]);
+return refuse(validate33, instancePath, texts[15]);
 }
 }
 validate33.errors = vErrors;
@@ -7697,12 +7745,12 @@ let data0 = data.path;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern30.test(data0)){
+if(!pattern31.test(data0)){
 return refuse(validate34, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data0.length > 4096 && [...data0].length > 4096){
-return refuse(validate34, instancePath+"/path", texts[28]);
+return refuse(validate34, instancePath+"/path", texts[30]);
 }
 }
 }
@@ -7721,7 +7769,7 @@ let data1 = data.owner;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern47.test(data1)){
+if(!pattern48.test(data1)){
 return refuse(validate34, instancePath+"/owner", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
@@ -7740,7 +7788,7 @@ let data2 = data.group;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern47.test(data2)){
+if(!pattern48.test(data2)){
 return refuse(validate34, instancePath+"/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
@@ -7763,7 +7811,7 @@ return refuse(validate34, instancePath+"/mode", texts[3]);
 if(errors === _errs8){
 if((typeof data3 == "number") && (isFinite(data3))){
 if(data3 > 4095 || isNaN(data3)){
-return refuse(validate34, instancePath+"/mode", texts[54]);
+return refuse(validate34, instancePath+"/mode", texts[55]);
 }
 else {
 if(data3 < 0 || isNaN(data3)){
@@ -7781,7 +7829,7 @@ if(valid0){
 if(data.parents !== undefined){
 const _errs10 = errors;
 if(typeof data.parents !== "boolean"){
-return refuse(validate34, instancePath+"/parents", texts[20]);
+return refuse(validate34, instancePath+"/parents", texts[22]);
 }
 var valid0 = _errs10 === errors;
 }
@@ -7796,7 +7844,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate34, instancePath, texts[12]);
+return refuse(validate34, instancePath, texts[15]);
 }
 }
 validate34.errors = vErrors;
@@ -7805,9 +7853,9 @@ return errors === 0;
 
 export const params_dnsRecord = validate35;
 const schema45 = {};
-const pattern90 = new RegExp("^(\\*\\.)?[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?(\\.[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?)+$", "u");
-const pattern91 = new RegExp("^[^\\p{Cc}]*$", "u");
-const pattern92 = new RegExp("^[A-Za-z0-9:][A-Za-z0-9:.-]*$", "u");
+const pattern91 = new RegExp("^(\\*\\.)?[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?(\\.[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?)+$", "u");
+const pattern92 = new RegExp("^[^\\p{Cc}]*$", "u");
+const pattern93 = new RegExp("^[A-Za-z0-9:][A-Za-z0-9:.-]*$", "u");
 
 function validate35(data, {instancePath=""}={}){
 let vErrors = null;
@@ -7841,12 +7889,12 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern90.test(data0)){
+if(!pattern91.test(data0)){
 return refuse(validate35, instancePath+"/name", "must match pattern \""+"^(\\*\\.)?[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?(\\.[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?)+$"+"\"");
 }
 else {
 if(data0.length > 253 && [...data0].length > 253){
-return refuse(validate35, instancePath+"/name", texts[34]);
+return refuse(validate35, instancePath+"/name", texts[36]);
 }
 }
 }
@@ -7866,7 +7914,7 @@ if(typeof data1 !== "string"){
 return refuse(validate35, instancePath+"/type", texts[1]);
 }
 if(!(((((((((data1 === "A") || (data1 === "AAAA")) || (data1 === "CAA")) || (data1 === "CNAME")) || (data1 === "MX")) || (data1 === "NS")) || (data1 === "PTR")) || (data1 === "SRV")) || (data1 === "TXT"))){
-return refuse(validate35, instancePath+"/type", texts[29]);
+return refuse(validate35, instancePath+"/type", texts[31]);
 }
 var valid0 = _errs4 === errors;
 if(valid0){
@@ -7876,11 +7924,11 @@ const _errs6 = errors;
 if(errors === _errs6){
 if(Array.isArray(data2)){
 if(data2.length > 100){
-return refuse(validate35, instancePath+"/values", texts[57]);
+return refuse(validate35, instancePath+"/values", texts[58]);
 }
 else {
 if(data2.length < 1){
-return refuse(validate35, instancePath+"/values", texts[22]);
+return refuse(validate35, instancePath+"/values", texts[24]);
 }
 else {
 var valid1 = true;
@@ -7890,16 +7938,16 @@ let data3 = data2[i0];
 const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data3 === "string"){
-if(!pattern91.test(data3)){
+if(!pattern92.test(data3)){
 return refuse(validate35, instancePath+"/values/" + i0, "must match pattern \""+"^[^\\p{Cc}]*$"+"\"");
 }
 else {
 if(data3.length > 4000 && [...data3].length > 4000){
-return refuse(validate35, instancePath+"/values/" + i0, texts[69]);
+return refuse(validate35, instancePath+"/values/" + i0, texts[70]);
 }
 else {
 if(data3.length < 1){
-return refuse(validate35, instancePath+"/values/" + i0, texts[15]);
+return refuse(validate35, instancePath+"/values/" + i0, texts[18]);
 }
 }
 }
@@ -7917,7 +7965,7 @@ break;
 }
 }
 else {
-return refuse(validate35, instancePath+"/values", texts[19]);
+return refuse(validate35, instancePath+"/values", texts[11]);
 }
 }
 var valid0 = _errs6 === errors;
@@ -7934,7 +7982,7 @@ return refuse(validate35, instancePath+"/ttl", texts[3]);
 if(errors === _errs10){
 if((typeof data4 == "number") && (isFinite(data4))){
 if(data4 > 2147483647 || isNaN(data4)){
-return refuse(validate35, instancePath+"/ttl", texts[70]);
+return refuse(validate35, instancePath+"/ttl", texts[71]);
 }
 else {
 if(data4 < 0 || isNaN(data4)){
@@ -7950,12 +7998,12 @@ let data5 = data.server;
 const _errs12 = errors;
 if(errors === _errs12){
 if(typeof data5 === "string"){
-if(!pattern92.test(data5)){
+if(!pattern93.test(data5)){
 return refuse(validate35, instancePath+"/server", "must match pattern \""+"^[A-Za-z0-9:][A-Za-z0-9:.-]*$"+"\"");
 }
 else {
 if(data5.length > 253 && [...data5].length > 253){
-return refuse(validate35, instancePath+"/server", texts[34]);
+return refuse(validate35, instancePath+"/server", texts[36]);
 }
 }
 }
@@ -7977,7 +8025,7 @@ return refuse(validate35, instancePath+"/port", texts[3]);
 if(errors === _errs14){
 if((typeof data6 == "number") && (isFinite(data6))){
 if(data6 > 65535 || isNaN(data6)){
-return refuse(validate35, instancePath+"/port", texts[24]);
+return refuse(validate35, instancePath+"/port", texts[26]);
 }
 else {
 if(data6 < 1 || isNaN(data6)){
@@ -7993,12 +8041,12 @@ let data7 = data.keyFile;
 const _errs16 = errors;
 if(errors === _errs16){
 if(typeof data7 === "string"){
-if(!pattern30.test(data7)){
+if(!pattern31.test(data7)){
 return refuse(validate35, instancePath+"/keyFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data7.length > 4096 && [...data7].length > 4096){
-return refuse(validate35, instancePath+"/keyFile", texts[28]);
+return refuse(validate35, instancePath+"/keyFile", texts[30]);
 }
 }
 }
@@ -8021,7 +8069,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate35, instancePath, texts[12]);
+return refuse(validate35, instancePath, texts[15]);
 }
 }
 validate35.errors = vErrors;
@@ -8030,9 +8078,9 @@ return errors === 0;
 
 export const params_file = validate36;
 const schema46 = {"properties":{"path":0,"content":0,"encoding":0,"seed":0,"keys":0,"absentKeys":0,"format":0,"lines":0,"blocks":0,"marks":0,"comment":0,"owner":0,"group":0,"mode":0,"keepOwnership":0,"replacesLink":0,"validate":0}};
-const pattern95 = new RegExp("^[^\\s#]\\S*( \\S+)*$", "u");
-const pattern98 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._:/-]*( [A-Za-z0-9._:/-]+)*$", "u");
-const pattern99 = new RegExp("^[^\\s\\w]+$", "u");
+const pattern96 = new RegExp("^[^\\s#]\\S*( \\S+)*$", "u");
+const pattern99 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._:/-]*( [A-Za-z0-9._:/-]+)*$", "u");
+const pattern100 = new RegExp("^[^\\s\\w]+$", "u");
 
 function validate36(data, {instancePath=""}={}){
 let vErrors = null;
@@ -8060,12 +8108,12 @@ let data0 = data.path;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern30.test(data0)){
+if(!pattern31.test(data0)){
 return refuse(validate36, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data0.length > 4096 && [...data0].length > 4096){
-return refuse(validate36, instancePath+"/path", texts[28]);
+return refuse(validate36, instancePath+"/path", texts[30]);
 }
 }
 }
@@ -8085,7 +8133,7 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(data1.length > 8000000 && [...data1].length > 8000000){
-return refuse(validate36, instancePath+"/content", texts[71]);
+return refuse(validate36, instancePath+"/content", texts[72]);
 }
 }
 else {
@@ -8104,7 +8152,7 @@ if(typeof data2 !== "string"){
 return refuse(validate36, instancePath+"/encoding", texts[1]);
 }
 if(!((data2 === "utf8") || (data2 === "base64"))){
-return refuse(validate36, instancePath+"/encoding", texts[29]);
+return refuse(validate36, instancePath+"/encoding", texts[31]);
 }
 var valid0 = _errs6 === errors;
 if(valid0){
@@ -8114,7 +8162,7 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data3 === "string"){
 if(data3.length > 8000000 && [...data3].length > 8000000){
-return refuse(validate36, instancePath+"/seed", texts[71]);
+return refuse(validate36, instancePath+"/seed", texts[72]);
 }
 }
 else {
@@ -8136,18 +8184,18 @@ for(const key1 in data4){
 const _errs12 = errors;
 if(errors === _errs12){
 if(typeof key1 === "string"){
-if(!pattern95.test(key1)){
+if(!pattern96.test(key1)){
 vErrors = noted(vErrors, instancePath+"/keys", "must match pattern \""+"^[^\\s#]\\S*( \\S+)*$"+"\"");
 errors++;
 }
 else {
 if(key1.length > 256 && [...key1].length > 256){
-vErrors = noted(vErrors, instancePath+"/keys", texts[30]);
+vErrors = noted(vErrors, instancePath+"/keys", texts[32]);
 errors++;
 }
 else {
 if(key1.length < 1){
-vErrors = noted(vErrors, instancePath+"/keys", texts[15]);
+vErrors = noted(vErrors, instancePath+"/keys", texts[18]);
 errors++;
 }
 }
@@ -8160,7 +8208,7 @@ errors++;
 }
 var valid1 = _errs12 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+"/keys", texts[44]);
+vErrors = noted(vErrors, instancePath+"/keys", texts[46]);
 errors++;
 validate36.errors = vErrors;
 return false;
@@ -8182,14 +8230,14 @@ var _valid0 = _errs17 === errors;
 valid3 = valid3 || _valid0;
 const _errs19 = errors;
 if(!((typeof data5 == "number") && (isFinite(data5)))){
-vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), texts[11]);
+vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), texts[14]);
 errors++;
 }
 var _valid0 = _errs19 === errors;
 valid3 = valid3 || _valid0;
 const _errs21 = errors;
 if(typeof data5 !== "boolean"){
-vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), texts[20]);
+vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), texts[22]);
 errors++;
 }
 var _valid0 = _errs21 === errors;
@@ -8204,7 +8252,7 @@ valid3 = valid3 || _valid0;
 const _errs25 = errors;
 if(errors === _errs25){
 if(!(Array.isArray(data5))){
-vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), texts[19]);
+vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), texts[11]);
 errors++;
 }
 }
@@ -8221,14 +8269,14 @@ errors++;
 }
 var valid4 = _errs29 === errors;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), texts[44]);
+vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), texts[46]);
 errors++;
 break;
 }
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), texts[12]);
+vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), texts[15]);
 errors++;
 }
 }
@@ -8259,7 +8307,7 @@ break;
 }
 }
 else {
-return refuse(validate36, instancePath+"/keys", texts[12]);
+return refuse(validate36, instancePath+"/keys", texts[15]);
 }
 }
 var valid0 = _errs10 === errors;
@@ -8274,7 +8322,7 @@ const _errs32 = errors;
 if(errors === _errs32){
 if(Array.isArray(data6)){
 if(data6.length > 1000){
-return refuse(validate36, instancePath+"/absentKeys", texts[49]);
+return refuse(validate36, instancePath+"/absentKeys", texts[50]);
 }
 else {
 var valid5 = true;
@@ -8284,16 +8332,16 @@ let data7 = data6[i0];
 const _errs34 = errors;
 if(errors === _errs34){
 if(typeof data7 === "string"){
-if(!pattern95.test(data7)){
+if(!pattern96.test(data7)){
 return refuse(validate36, instancePath+"/absentKeys/" + i0, "must match pattern \""+"^[^\\s#]\\S*( \\S+)*$"+"\"");
 }
 else {
 if(data7.length > 256 && [...data7].length > 256){
-return refuse(validate36, instancePath+"/absentKeys/" + i0, texts[30]);
+return refuse(validate36, instancePath+"/absentKeys/" + i0, texts[32]);
 }
 else {
 if(data7.length < 1){
-return refuse(validate36, instancePath+"/absentKeys/" + i0, texts[15]);
+return refuse(validate36, instancePath+"/absentKeys/" + i0, texts[18]);
 }
 }
 }
@@ -8310,7 +8358,7 @@ break;
 }
 }
 else {
-return refuse(validate36, instancePath+"/absentKeys", texts[19]);
+return refuse(validate36, instancePath+"/absentKeys", texts[11]);
 }
 }
 var valid0 = _errs32 === errors;
@@ -8326,7 +8374,7 @@ if(typeof data8 !== "string"){
 return refuse(validate36, instancePath+"/format", texts[1]);
 }
 if(!((((((data8 === "redis") || (data8 === "equals")) || (data8 === "space")) || (data8 === "ini")) || (data8 === "yaml")) || (data8 === "json"))){
-return refuse(validate36, instancePath+"/format", texts[29]);
+return refuse(validate36, instancePath+"/format", texts[31]);
 }
 var valid0 = _errs36 === errors;
 }
@@ -8340,7 +8388,7 @@ const _errs38 = errors;
 if(errors === _errs38){
 if(Array.isArray(data9)){
 if(data9.length > 1000){
-return refuse(validate36, instancePath+"/lines", texts[49]);
+return refuse(validate36, instancePath+"/lines", texts[50]);
 }
 else {
 var valid6 = true;
@@ -8363,12 +8411,12 @@ let data11 = data10.line;
 const _errs43 = errors;
 if(errors === _errs43){
 if(typeof data11 === "string"){
-if(!pattern84.test(data11)){
+if(!pattern85.test(data11)){
 return refuse(validate36, instancePath+"/lines/" + i1+"/line", "must match pattern \""+"^[^\\n\\r]*$"+"\"");
 }
 else {
 if(data11.length > 10000 && [...data11].length > 10000){
-return refuse(validate36, instancePath+"/lines/" + i1+"/line", texts[72]);
+return refuse(validate36, instancePath+"/lines/" + i1+"/line", texts[73]);
 }
 }
 }
@@ -8388,11 +8436,11 @@ const _errs45 = errors;
 if(errors === _errs45){
 if(typeof data12 === "string"){
 if(data12.length > 1000 && [...data12].length > 1000){
-return refuse(validate36, instancePath+"/lines/" + i1+"/match", texts[68]);
+return refuse(validate36, instancePath+"/lines/" + i1+"/match", texts[69]);
 }
 else {
 if(data12.length < 1){
-return refuse(validate36, instancePath+"/lines/" + i1+"/match", texts[15]);
+return refuse(validate36, instancePath+"/lines/" + i1+"/match", texts[18]);
 }
 }
 }
@@ -8409,7 +8457,7 @@ if(valid7){
 if(data10.absent !== undefined){
 const _errs47 = errors;
 if(typeof data10.absent !== "boolean"){
-return refuse(validate36, instancePath+"/lines/" + i1+"/absent", texts[20]);
+return refuse(validate36, instancePath+"/lines/" + i1+"/absent", texts[22]);
 }
 var valid7 = _errs47 === errors;
 }
@@ -8423,11 +8471,11 @@ const _errs49 = errors;
 if(errors === _errs49){
 if(typeof data14 === "string"){
 if(data14.length > 1000 && [...data14].length > 1000){
-return refuse(validate36, instancePath+"/lines/" + i1+"/after", texts[68]);
+return refuse(validate36, instancePath+"/lines/" + i1+"/after", texts[69]);
 }
 else {
 if(data14.length < 1){
-return refuse(validate36, instancePath+"/lines/" + i1+"/after", texts[15]);
+return refuse(validate36, instancePath+"/lines/" + i1+"/after", texts[18]);
 }
 }
 }
@@ -8447,11 +8495,11 @@ const _errs51 = errors;
 if(errors === _errs51){
 if(typeof data15 === "string"){
 if(data15.length > 1000 && [...data15].length > 1000){
-return refuse(validate36, instancePath+"/lines/" + i1+"/before", texts[68]);
+return refuse(validate36, instancePath+"/lines/" + i1+"/before", texts[69]);
 }
 else {
 if(data15.length < 1){
-return refuse(validate36, instancePath+"/lines/" + i1+"/before", texts[15]);
+return refuse(validate36, instancePath+"/lines/" + i1+"/before", texts[18]);
 }
 }
 }
@@ -8468,7 +8516,7 @@ if(valid7){
 if(data10.last !== undefined){
 const _errs53 = errors;
 if(typeof data10.last !== "boolean"){
-return refuse(validate36, instancePath+"/lines/" + i1+"/last", texts[20]);
+return refuse(validate36, instancePath+"/lines/" + i1+"/last", texts[22]);
 }
 var valid7 = _errs53 === errors;
 }
@@ -8483,7 +8531,7 @@ var valid7 = true;
 }
 }
 else {
-return refuse(validate36, instancePath+"/lines/" + i1, texts[12]);
+return refuse(validate36, instancePath+"/lines/" + i1, texts[15]);
 }
 }
 var valid6 = _errs40 === errors;
@@ -8494,7 +8542,7 @@ break;
 }
 }
 else {
-return refuse(validate36, instancePath+"/lines", texts[19]);
+return refuse(validate36, instancePath+"/lines", texts[11]);
 }
 }
 var valid0 = _errs38 === errors;
@@ -8512,13 +8560,13 @@ for(const key5 in data17){
 const _errs57 = errors;
 if(errors === _errs57){
 if(typeof key5 === "string"){
-if(!pattern98.test(key5)){
+if(!pattern99.test(key5)){
 vErrors = noted(vErrors, instancePath+"/blocks", "must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9._:/-]*( [A-Za-z0-9._:/-]+)*$"+"\"");
 errors++;
 }
 else {
 if(key5.length > 100 && [...key5].length > 100){
-vErrors = noted(vErrors, instancePath+"/blocks", texts[50]);
+vErrors = noted(vErrors, instancePath+"/blocks", texts[51]);
 errors++;
 }
 }
@@ -8530,7 +8578,7 @@ errors++;
 }
 var valid8 = _errs57 === errors;
 if(!valid8){
-vErrors = noted(vErrors, instancePath+"/blocks", texts[44]);
+vErrors = noted(vErrors, instancePath+"/blocks", texts[46]);
 errors++;
 validate36.errors = vErrors;
 return false;
@@ -8544,7 +8592,7 @@ const _errs60 = errors;
 if(errors === _errs60){
 if(typeof data18 === "string"){
 if(data18.length > 1000000 && [...data18].length > 1000000){
-return refuse(validate36, instancePath+"/blocks/" + key6.replace(/[~/]/g, escaped), texts[73]);
+return refuse(validate36, instancePath+"/blocks/" + key6.replace(/[~/]/g, escaped), texts[74]);
 }
 }
 else {
@@ -8559,7 +8607,7 @@ break;
 }
 }
 else {
-return refuse(validate36, instancePath+"/blocks", texts[12]);
+return refuse(validate36, instancePath+"/blocks", texts[15]);
 }
 }
 var valid0 = _errs55 === errors;
@@ -8575,7 +8623,7 @@ if(typeof data19 !== "string"){
 return refuse(validate36, instancePath+"/marks", texts[1]);
 }
 if(!((data19 === "rolecall") || (data19 === "plain"))){
-return refuse(validate36, instancePath+"/marks", texts[29]);
+return refuse(validate36, instancePath+"/marks", texts[31]);
 }
 var valid0 = _errs62 === errors;
 }
@@ -8588,12 +8636,12 @@ let data20 = data.comment;
 const _errs64 = errors;
 if(errors === _errs64){
 if(typeof data20 === "string"){
-if(!pattern99.test(data20)){
+if(!pattern100.test(data20)){
 return refuse(validate36, instancePath+"/comment", "must match pattern \""+"^[^\\s\\w]+$"+"\"");
 }
 else {
 if(data20.length > 10 && [...data20].length > 10){
-return refuse(validate36, instancePath+"/comment", texts[74]);
+return refuse(validate36, instancePath+"/comment", texts[75]);
 }
 }
 }
@@ -8612,7 +8660,7 @@ let data21 = data.owner;
 const _errs66 = errors;
 if(errors === _errs66){
 if(typeof data21 === "string"){
-if(!pattern47.test(data21)){
+if(!pattern48.test(data21)){
 return refuse(validate36, instancePath+"/owner", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
@@ -8631,7 +8679,7 @@ let data22 = data.group;
 const _errs68 = errors;
 if(errors === _errs68){
 if(typeof data22 === "string"){
-if(!pattern47.test(data22)){
+if(!pattern48.test(data22)){
 return refuse(validate36, instancePath+"/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
@@ -8654,7 +8702,7 @@ return refuse(validate36, instancePath+"/mode", texts[3]);
 if(errors === _errs70){
 if((typeof data23 == "number") && (isFinite(data23))){
 if(data23 > 4095 || isNaN(data23)){
-return refuse(validate36, instancePath+"/mode", texts[54]);
+return refuse(validate36, instancePath+"/mode", texts[55]);
 }
 else {
 if(data23 < 0 || isNaN(data23)){
@@ -8672,7 +8720,7 @@ if(valid0){
 if(data.keepOwnership !== undefined){
 const _errs72 = errors;
 if(typeof data.keepOwnership !== "boolean"){
-return refuse(validate36, instancePath+"/keepOwnership", texts[20]);
+return refuse(validate36, instancePath+"/keepOwnership", texts[22]);
 }
 var valid0 = _errs72 === errors;
 }
@@ -8683,7 +8731,7 @@ if(valid0){
 if(data.replacesLink !== undefined){
 const _errs74 = errors;
 if(typeof data.replacesLink !== "boolean"){
-return refuse(validate36, instancePath+"/replacesLink", texts[20]);
+return refuse(validate36, instancePath+"/replacesLink", texts[22]);
 }
 var valid0 = _errs74 === errors;
 }
@@ -8697,11 +8745,11 @@ const _errs76 = errors;
 if(errors === _errs76){
 if(Array.isArray(data26)){
 if(data26.length > 256){
-return refuse(validate36, instancePath+"/validate", texts[33]);
+return refuse(validate36, instancePath+"/validate", texts[35]);
 }
 else {
 if(data26.length < 1){
-return refuse(validate36, instancePath+"/validate", texts[22]);
+return refuse(validate36, instancePath+"/validate", texts[24]);
 }
 else {
 var valid10 = true;
@@ -8712,7 +8760,7 @@ const _errs78 = errors;
 if(errors === _errs78){
 if(typeof data27 === "string"){
 if(data27.length > 65536 && [...data27].length > 65536){
-return refuse(validate36, instancePath+"/validate/" + i2, texts[18]);
+return refuse(validate36, instancePath+"/validate/" + i2, texts[21]);
 }
 }
 else {
@@ -8728,7 +8776,7 @@ break;
 }
 }
 else {
-return refuse(validate36, instancePath+"/validate", texts[19]);
+return refuse(validate36, instancePath+"/validate", texts[11]);
 }
 }
 var valid0 = _errs76 === errors;
@@ -8756,7 +8804,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate36, instancePath, texts[12]);
+return refuse(validate36, instancePath, texts[15]);
 }
 }
 validate36.errors = vErrors;
@@ -8765,7 +8813,7 @@ return errors === 0;
 
 export const params_filesystem = validate37;
 const schema47 = {};
-const pattern103 = new RegExp("^[A-Za-z0-9_.-]{1,12}$", "u");
+const pattern104 = new RegExp("^[A-Za-z0-9_.-]{1,12}$", "u");
 
 function validate37(data, {instancePath=""}={}){
 let vErrors = null;
@@ -8790,12 +8838,12 @@ let data0 = data.device;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern30.test(data0)){
+if(!pattern31.test(data0)){
 return refuse(validate37, instancePath+"/device", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data0.length > 4096 && [...data0].length > 4096){
-return refuse(validate37, instancePath+"/device", texts[28]);
+return refuse(validate37, instancePath+"/device", texts[30]);
 }
 }
 }
@@ -8816,7 +8864,7 @@ if(typeof data1 !== "string"){
 return refuse(validate37, instancePath+"/type", texts[1]);
 }
 if(!(((data1 === "ext4") || (data1 === "xfs")) || (data1 === "btrfs"))){
-return refuse(validate37, instancePath+"/type", texts[29]);
+return refuse(validate37, instancePath+"/type", texts[31]);
 }
 var valid0 = _errs4 === errors;
 }
@@ -8829,7 +8877,7 @@ let data2 = data.label;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern103.test(data2)){
+if(!pattern104.test(data2)){
 return refuse(validate37, instancePath+"/label", "must match pattern \""+"^[A-Za-z0-9_.-]{1,12}$"+"\"");
 }
 }
@@ -8849,11 +8897,11 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(Array.isArray(data3)){
 if(data3.length > 256){
-return refuse(validate37, instancePath+"/options", texts[33]);
+return refuse(validate37, instancePath+"/options", texts[35]);
 }
 else {
 if(data3.length < 1){
-return refuse(validate37, instancePath+"/options", texts[22]);
+return refuse(validate37, instancePath+"/options", texts[24]);
 }
 else {
 var valid1 = true;
@@ -8864,7 +8912,7 @@ const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data4 === "string"){
 if(data4.length > 65536 && [...data4].length > 65536){
-return refuse(validate37, instancePath+"/options/" + i0, texts[18]);
+return refuse(validate37, instancePath+"/options/" + i0, texts[21]);
 }
 }
 else {
@@ -8880,7 +8928,7 @@ break;
 }
 }
 else {
-return refuse(validate37, instancePath+"/options", texts[19]);
+return refuse(validate37, instancePath+"/options", texts[11]);
 }
 }
 var valid0 = _errs8 === errors;
@@ -8895,7 +8943,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate37, instancePath, texts[12]);
+return refuse(validate37, instancePath, texts[15]);
 }
 }
 validate37.errors = vErrors;
@@ -8904,10 +8952,10 @@ return errors === 0;
 
 export const params_firewall = validate38;
 const schema48 = {};
-const pattern104 = new RegExp("^[a-z][a-z0-9_]{0,30}$", "u");
-const pattern105 = new RegExp("^\\d{1,5}-\\d{1,5}$", "u");
-const pattern106 = new RegExp("^(\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-fA-F:]*:[0-9a-fA-F:.]*)(\\/\\d{1,3})?$", "u");
-const pattern107 = new RegExp("^[\\w .,:()/-]+$", "u");
+const pattern105 = new RegExp("^[a-z][a-z0-9_]{0,30}$", "u");
+const pattern106 = new RegExp("^\\d{1,5}-\\d{1,5}$", "u");
+const pattern107 = new RegExp("^(\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-fA-F:]*:[0-9a-fA-F:.]*)(\\/\\d{1,3})?$", "u");
+const pattern108 = new RegExp("^[\\w .,:()/-]+$", "u");
 
 function validate38(data, {instancePath=""}={}){
 let vErrors = null;
@@ -8950,7 +8998,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern104.test(data0)){
+if(!pattern105.test(data0)){
 return refuse(validate38, instancePath+"/name", "must match pattern \""+"^[a-z][a-z0-9_]{0,30}$"+"\"");
 }
 }
@@ -8969,7 +9017,7 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(Array.isArray(data1)){
 if(data1.length > 1000){
-return refuse(validate38, instancePath+"/ingress", texts[49]);
+return refuse(validate38, instancePath+"/ingress", texts[50]);
 }
 else {
 var valid1 = true;
@@ -8999,7 +9047,7 @@ if(typeof data3 !== "string"){
 return refuse(validate38, instancePath+"/ingress/" + i0+"/protocol", texts[1]);
 }
 if(!(((data3 === "tcp") || (data3 === "udp")) || (data3 === "any"))){
-return refuse(validate38, instancePath+"/ingress/" + i0+"/protocol", texts[29]);
+return refuse(validate38, instancePath+"/ingress/" + i0+"/protocol", texts[31]);
 }
 var valid2 = _errs9 === errors;
 if(valid2){
@@ -9009,11 +9057,11 @@ const _errs11 = errors;
 if(errors === _errs11){
 if(Array.isArray(data4)){
 if(data4.length > 100){
-return refuse(validate38, instancePath+"/ingress/" + i0+"/ports", texts[57]);
+return refuse(validate38, instancePath+"/ingress/" + i0+"/ports", texts[58]);
 }
 else {
 if(data4.length < 1){
-return refuse(validate38, instancePath+"/ingress/" + i0+"/ports", texts[22]);
+return refuse(validate38, instancePath+"/ingress/" + i0+"/ports", texts[24]);
 }
 else {
 var valid3 = true;
@@ -9031,7 +9079,7 @@ errors++;
 if(errors === _errs15){
 if((typeof data5 == "number") && (isFinite(data5))){
 if(data5 > 65535 || isNaN(data5)){
-vErrors = noted(vErrors, instancePath+"/ingress/" + i0+"/ports/" + i1, texts[24]);
+vErrors = noted(vErrors, instancePath+"/ingress/" + i0+"/ports/" + i1, texts[26]);
 errors++;
 }
 else {
@@ -9047,7 +9095,7 @@ valid4 = valid4 || _valid0;
 const _errs17 = errors;
 if(errors === _errs17){
 if(typeof data5 === "string"){
-if(!pattern105.test(data5)){
+if(!pattern106.test(data5)){
 vErrors = noted(vErrors, instancePath+"/ingress/" + i0+"/ports/" + i1, "must match pattern \""+"^\\d{1,5}-\\d{1,5}$"+"\"");
 errors++;
 }
@@ -9085,7 +9133,7 @@ break;
 }
 }
 else {
-return refuse(validate38, instancePath+"/ingress/" + i0+"/ports", texts[19]);
+return refuse(validate38, instancePath+"/ingress/" + i0+"/ports", texts[11]);
 }
 }
 var valid2 = _errs11 === errors;
@@ -9100,11 +9148,11 @@ const _errs19 = errors;
 if(errors === _errs19){
 if(Array.isArray(data6)){
 if(data6.length > 1000){
-return refuse(validate38, instancePath+"/ingress/" + i0+"/peers", texts[49]);
+return refuse(validate38, instancePath+"/ingress/" + i0+"/peers", texts[50]);
 }
 else {
 if(data6.length < 1){
-return refuse(validate38, instancePath+"/ingress/" + i0+"/peers", texts[22]);
+return refuse(validate38, instancePath+"/ingress/" + i0+"/peers", texts[24]);
 }
 else {
 var valid5 = true;
@@ -9114,7 +9162,7 @@ let data7 = data6[i2];
 const _errs21 = errors;
 if(errors === _errs21){
 if(typeof data7 === "string"){
-if(!pattern106.test(data7)){
+if(!pattern107.test(data7)){
 return refuse(validate38, instancePath+"/ingress/" + i0+"/peers/" + i2, "must match pattern \""+"^(\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-fA-F:]*:[0-9a-fA-F:.]*)(\\/\\d{1,3})?$"+"\"");
 }
 }
@@ -9131,7 +9179,7 @@ break;
 }
 }
 else {
-return refuse(validate38, instancePath+"/ingress/" + i0+"/peers", texts[19]);
+return refuse(validate38, instancePath+"/ingress/" + i0+"/peers", texts[11]);
 }
 }
 var valid2 = _errs19 === errors;
@@ -9146,7 +9194,7 @@ if(typeof data8 !== "string"){
 return refuse(validate38, instancePath+"/ingress/" + i0+"/action", texts[1]);
 }
 if(!(((data8 === "accept") || (data8 === "drop")) || (data8 === "reject"))){
-return refuse(validate38, instancePath+"/ingress/" + i0+"/action", texts[29]);
+return refuse(validate38, instancePath+"/ingress/" + i0+"/action", texts[31]);
 }
 var valid2 = _errs23 === errors;
 if(valid2){
@@ -9155,12 +9203,12 @@ let data9 = data2.comment;
 const _errs25 = errors;
 if(errors === _errs25){
 if(typeof data9 === "string"){
-if(!pattern107.test(data9)){
+if(!pattern108.test(data9)){
 return refuse(validate38, instancePath+"/ingress/" + i0+"/comment", "must match pattern \""+"^[\\w .,:()/-]+$"+"\"");
 }
 else {
 if(data9.length > 100 && [...data9].length > 100){
-return refuse(validate38, instancePath+"/ingress/" + i0+"/comment", texts[50]);
+return refuse(validate38, instancePath+"/ingress/" + i0+"/comment", texts[51]);
 }
 }
 }
@@ -9180,7 +9228,7 @@ var valid2 = true;
 }
 }
 else {
-return refuse(validate38, instancePath+"/ingress/" + i0, texts[12]);
+return refuse(validate38, instancePath+"/ingress/" + i0, texts[15]);
 }
 }
 var valid1 = _errs6 === errors;
@@ -9191,7 +9239,7 @@ break;
 }
 }
 else {
-return refuse(validate38, instancePath+"/ingress", texts[19]);
+return refuse(validate38, instancePath+"/ingress", texts[11]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -9201,7 +9249,7 @@ const _errs27 = errors;
 if(errors === _errs27){
 if(Array.isArray(data10)){
 if(data10.length > 1000){
-return refuse(validate38, instancePath+"/egress", texts[49]);
+return refuse(validate38, instancePath+"/egress", texts[50]);
 }
 else {
 var valid6 = true;
@@ -9231,7 +9279,7 @@ if(typeof data12 !== "string"){
 return refuse(validate38, instancePath+"/egress/" + i3+"/protocol", texts[1]);
 }
 if(!(((data12 === "tcp") || (data12 === "udp")) || (data12 === "any"))){
-return refuse(validate38, instancePath+"/egress/" + i3+"/protocol", texts[29]);
+return refuse(validate38, instancePath+"/egress/" + i3+"/protocol", texts[31]);
 }
 var valid7 = _errs32 === errors;
 if(valid7){
@@ -9241,11 +9289,11 @@ const _errs34 = errors;
 if(errors === _errs34){
 if(Array.isArray(data13)){
 if(data13.length > 100){
-return refuse(validate38, instancePath+"/egress/" + i3+"/ports", texts[57]);
+return refuse(validate38, instancePath+"/egress/" + i3+"/ports", texts[58]);
 }
 else {
 if(data13.length < 1){
-return refuse(validate38, instancePath+"/egress/" + i3+"/ports", texts[22]);
+return refuse(validate38, instancePath+"/egress/" + i3+"/ports", texts[24]);
 }
 else {
 var valid8 = true;
@@ -9263,7 +9311,7 @@ errors++;
 if(errors === _errs38){
 if((typeof data14 == "number") && (isFinite(data14))){
 if(data14 > 65535 || isNaN(data14)){
-vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/ports/" + i4, texts[24]);
+vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/ports/" + i4, texts[26]);
 errors++;
 }
 else {
@@ -9279,7 +9327,7 @@ valid9 = valid9 || _valid1;
 const _errs40 = errors;
 if(errors === _errs40){
 if(typeof data14 === "string"){
-if(!pattern105.test(data14)){
+if(!pattern106.test(data14)){
 vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/ports/" + i4, "must match pattern \""+"^\\d{1,5}-\\d{1,5}$"+"\"");
 errors++;
 }
@@ -9317,7 +9365,7 @@ break;
 }
 }
 else {
-return refuse(validate38, instancePath+"/egress/" + i3+"/ports", texts[19]);
+return refuse(validate38, instancePath+"/egress/" + i3+"/ports", texts[11]);
 }
 }
 var valid7 = _errs34 === errors;
@@ -9332,11 +9380,11 @@ const _errs42 = errors;
 if(errors === _errs42){
 if(Array.isArray(data15)){
 if(data15.length > 1000){
-return refuse(validate38, instancePath+"/egress/" + i3+"/peers", texts[49]);
+return refuse(validate38, instancePath+"/egress/" + i3+"/peers", texts[50]);
 }
 else {
 if(data15.length < 1){
-return refuse(validate38, instancePath+"/egress/" + i3+"/peers", texts[22]);
+return refuse(validate38, instancePath+"/egress/" + i3+"/peers", texts[24]);
 }
 else {
 var valid10 = true;
@@ -9349,7 +9397,7 @@ let valid11 = false;
 const _errs46 = errors;
 if(errors === _errs46){
 if(typeof data16 === "string"){
-if(!pattern106.test(data16)){
+if(!pattern107.test(data16)){
 vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/peers/" + i5, "must match pattern \""+"^(\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-fA-F:]*:[0-9a-fA-F:.]*)(\\/\\d{1,3})?$"+"\"");
 errors++;
 }
@@ -9398,7 +9446,7 @@ break;
 }
 }
 else {
-return refuse(validate38, instancePath+"/egress/" + i3+"/peers", texts[19]);
+return refuse(validate38, instancePath+"/egress/" + i3+"/peers", texts[11]);
 }
 }
 var valid7 = _errs42 === errors;
@@ -9413,7 +9461,7 @@ if(typeof data17 !== "string"){
 return refuse(validate38, instancePath+"/egress/" + i3+"/action", texts[1]);
 }
 if(!(((data17 === "accept") || (data17 === "drop")) || (data17 === "reject"))){
-return refuse(validate38, instancePath+"/egress/" + i3+"/action", texts[29]);
+return refuse(validate38, instancePath+"/egress/" + i3+"/action", texts[31]);
 }
 var valid7 = _errs50 === errors;
 if(valid7){
@@ -9422,12 +9470,12 @@ let data18 = data11.comment;
 const _errs52 = errors;
 if(errors === _errs52){
 if(typeof data18 === "string"){
-if(!pattern107.test(data18)){
+if(!pattern108.test(data18)){
 return refuse(validate38, instancePath+"/egress/" + i3+"/comment", "must match pattern \""+"^[\\w .,:()/-]+$"+"\"");
 }
 else {
 if(data18.length > 100 && [...data18].length > 100){
-return refuse(validate38, instancePath+"/egress/" + i3+"/comment", texts[50]);
+return refuse(validate38, instancePath+"/egress/" + i3+"/comment", texts[51]);
 }
 }
 }
@@ -9446,7 +9494,7 @@ let data19 = data11.user;
 const _errs54 = errors;
 if(errors === _errs54){
 if(typeof data19 === "string"){
-if(!pattern47.test(data19)){
+if(!pattern48.test(data19)){
 return refuse(validate38, instancePath+"/egress/" + i3+"/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
@@ -9467,7 +9515,7 @@ var valid7 = true;
 }
 }
 else {
-return refuse(validate38, instancePath+"/egress/" + i3, texts[12]);
+return refuse(validate38, instancePath+"/egress/" + i3, texts[15]);
 }
 }
 var valid6 = _errs29 === errors;
@@ -9478,7 +9526,7 @@ break;
 }
 }
 else {
-return refuse(validate38, instancePath+"/egress", texts[19]);
+return refuse(validate38, instancePath+"/egress", texts[11]);
 }
 }
 var valid0 = _errs27 === errors;
@@ -9489,7 +9537,7 @@ if(typeof data20 !== "string"){
 return refuse(validate38, instancePath+"/ingressPolicy", texts[1]);
 }
 if(!((data20 === "accept") || (data20 === "drop"))){
-return refuse(validate38, instancePath+"/ingressPolicy", texts[29]);
+return refuse(validate38, instancePath+"/ingressPolicy", texts[31]);
 }
 var valid0 = _errs56 === errors;
 if(valid0){
@@ -9499,13 +9547,13 @@ if(typeof data21 !== "string"){
 return refuse(validate38, instancePath+"/egressPolicy", texts[1]);
 }
 if(!((data21 === "accept") || (data21 === "drop"))){
-return refuse(validate38, instancePath+"/egressPolicy", texts[29]);
+return refuse(validate38, instancePath+"/egressPolicy", texts[31]);
 }
 var valid0 = _errs58 === errors;
 if(valid0){
 const _errs60 = errors;
 if(typeof data.allowController !== "boolean"){
-return refuse(validate38, instancePath+"/allowController", texts[20]);
+return refuse(validate38, instancePath+"/allowController", texts[22]);
 }
 var valid0 = _errs60 === errors;
 if(valid0){
@@ -9517,11 +9565,11 @@ return refuse(validate38, instancePath+"/undoAfterMs", texts[3]);
 if(errors === _errs62){
 if((typeof data23 == "number") && (isFinite(data23))){
 if(data23 > 600000 || isNaN(data23)){
-return refuse(validate38, instancePath+"/undoAfterMs", texts[9]);
+return refuse(validate38, instancePath+"/undoAfterMs", texts[12]);
 }
 else {
 if(data23 < 10000 || isNaN(data23)){
-return refuse(validate38, instancePath+"/undoAfterMs", texts[75]);
+return refuse(validate38, instancePath+"/undoAfterMs", texts[76]);
 }
 }
 }
@@ -9537,7 +9585,7 @@ var valid0 = _errs62 === errors;
 }
 }
 else {
-return refuse(validate38, instancePath, texts[12]);
+return refuse(validate38, instancePath, texts[15]);
 }
 }
 validate38.errors = vErrors;
@@ -9546,7 +9594,7 @@ return errors === 0;
 
 export const params_group = validate39;
 const schema49 = {};
-const pattern112 = new RegExp("^[A-Za-z_][A-Za-z0-9_.-]*\\$?$", "u");
+const pattern113 = new RegExp("^[A-Za-z_][A-Za-z0-9_.-]*\\$?$", "u");
 
 function validate39(data, {instancePath=""}={}){
 let vErrors = null;
@@ -9574,12 +9622,12 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern112.test(data0)){
+if(!pattern113.test(data0)){
 return refuse(validate39, instancePath+"/name", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]*\\$?$"+"\"");
 }
 else {
 if(data0.length > 32 && [...data0].length > 32){
-return refuse(validate39, instancePath+"/name", texts[76]);
+return refuse(validate39, instancePath+"/name", texts[77]);
 }
 }
 }
@@ -9602,7 +9650,7 @@ return refuse(validate39, instancePath+"/gid", texts[3]);
 if(errors === _errs4){
 if((typeof data1 == "number") && (isFinite(data1))){
 if(data1 > 4294967294 || isNaN(data1)){
-return refuse(validate39, instancePath+"/gid", texts[77]);
+return refuse(validate39, instancePath+"/gid", texts[78]);
 }
 else {
 if(data1 < 0 || isNaN(data1)){
@@ -9619,7 +9667,7 @@ var valid0 = true;
 if(valid0){
 const _errs6 = errors;
 if(typeof data.system !== "boolean"){
-return refuse(validate39, instancePath+"/system", texts[20]);
+return refuse(validate39, instancePath+"/system", texts[22]);
 }
 var valid0 = _errs6 === errors;
 }
@@ -9628,7 +9676,7 @@ var valid0 = _errs6 === errors;
 }
 }
 else {
-return refuse(validate39, instancePath, texts[12]);
+return refuse(validate39, instancePath, texts[15]);
 }
 }
 validate39.errors = vErrors;
@@ -9673,12 +9721,12 @@ let data0 = data.path;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern30.test(data0)){
+if(!pattern31.test(data0)){
 return refuse(validate40, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data0.length > 4096 && [...data0].length > 4096){
-return refuse(validate40, instancePath+"/path", texts[28]);
+return refuse(validate40, instancePath+"/path", texts[30]);
 }
 }
 }
@@ -9698,7 +9746,7 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(data1.length > 1000000 && [...data1].length > 1000000){
-return refuse(validate40, instancePath+"/content", texts[73]);
+return refuse(validate40, instancePath+"/content", texts[74]);
 }
 }
 else {
@@ -9717,11 +9765,11 @@ const _errs6 = errors;
 if(errors === _errs6){
 if(Array.isArray(data2)){
 if(data2.length > 256){
-return refuse(validate40, instancePath+"/apply", texts[33]);
+return refuse(validate40, instancePath+"/apply", texts[35]);
 }
 else {
 if(data2.length < 1){
-return refuse(validate40, instancePath+"/apply", texts[22]);
+return refuse(validate40, instancePath+"/apply", texts[24]);
 }
 else {
 var valid1 = true;
@@ -9732,7 +9780,7 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data3 === "string"){
 if(data3.length > 65536 && [...data3].length > 65536){
-return refuse(validate40, instancePath+"/apply/" + i0, texts[18]);
+return refuse(validate40, instancePath+"/apply/" + i0, texts[21]);
 }
 }
 else {
@@ -9748,7 +9796,7 @@ break;
 }
 }
 else {
-return refuse(validate40, instancePath+"/apply", texts[19]);
+return refuse(validate40, instancePath+"/apply", texts[11]);
 }
 }
 var valid0 = _errs6 === errors;
@@ -9761,7 +9809,7 @@ let data4 = data.owner;
 const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data4 === "string"){
-if(!pattern47.test(data4)){
+if(!pattern48.test(data4)){
 return refuse(validate40, instancePath+"/owner", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
@@ -9775,7 +9823,7 @@ let data5 = data.group;
 const _errs12 = errors;
 if(errors === _errs12){
 if(typeof data5 === "string"){
-if(!pattern47.test(data5)){
+if(!pattern48.test(data5)){
 return refuse(validate40, instancePath+"/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
@@ -9793,7 +9841,7 @@ return refuse(validate40, instancePath+"/mode", texts[3]);
 if(errors === _errs14){
 if((typeof data6 == "number") && (isFinite(data6))){
 if(data6 > 4095 || isNaN(data6)){
-return refuse(validate40, instancePath+"/mode", texts[54]);
+return refuse(validate40, instancePath+"/mode", texts[55]);
 }
 else {
 if(data6 < 0 || isNaN(data6)){
@@ -9810,11 +9858,11 @@ const _errs16 = errors;
 if(errors === _errs16){
 if(Array.isArray(data7)){
 if(data7.length > 256){
-return refuse(validate40, instancePath+"/validate", texts[33]);
+return refuse(validate40, instancePath+"/validate", texts[35]);
 }
 else {
 if(data7.length < 1){
-return refuse(validate40, instancePath+"/validate", texts[22]);
+return refuse(validate40, instancePath+"/validate", texts[24]);
 }
 else {
 var valid2 = true;
@@ -9825,7 +9873,7 @@ const _errs18 = errors;
 if(errors === _errs18){
 if(typeof data8 === "string"){
 if(data8.length > 65536 && [...data8].length > 65536){
-return refuse(validate40, instancePath+"/validate/" + i1, texts[18]);
+return refuse(validate40, instancePath+"/validate/" + i1, texts[21]);
 }
 }
 else {
@@ -9841,7 +9889,7 @@ break;
 }
 }
 else {
-return refuse(validate40, instancePath+"/validate", texts[19]);
+return refuse(validate40, instancePath+"/validate", texts[11]);
 }
 }
 var valid0 = _errs16 === errors;
@@ -9858,11 +9906,11 @@ return refuse(validate40, instancePath+"/undoAfterMs", texts[3]);
 if(errors === _errs20){
 if((typeof data9 == "number") && (isFinite(data9))){
 if(data9 > 600000 || isNaN(data9)){
-return refuse(validate40, instancePath+"/undoAfterMs", texts[9]);
+return refuse(validate40, instancePath+"/undoAfterMs", texts[12]);
 }
 else {
 if(data9 < 10000 || isNaN(data9)){
-return refuse(validate40, instancePath+"/undoAfterMs", texts[75]);
+return refuse(validate40, instancePath+"/undoAfterMs", texts[76]);
 }
 }
 }
@@ -9879,7 +9927,7 @@ var valid0 = _errs20 === errors;
 }
 }
 else {
-return refuse(validate40, instancePath, texts[12]);
+return refuse(validate40, instancePath, texts[15]);
 }
 }
 validate40.errors = vErrors;
@@ -9888,7 +9936,7 @@ return errors === 0;
 
 export const params_hostname = validate41;
 const schema51 = {};
-const pattern116 = new RegExp("^[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?(\\.[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?)*$", "u");
+const pattern117 = new RegExp("^[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?(\\.[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?)*$", "u");
 
 function validate41(data, {instancePath=""}={}){
 let vErrors = null;
@@ -9913,12 +9961,12 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern116.test(data0)){
+if(!pattern117.test(data0)){
 return refuse(validate41, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?(\\.[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?)*$"+"\"");
 }
 else {
 if(data0.length > 64 && [...data0].length > 64){
-return refuse(validate41, instancePath+"/name", texts[14]);
+return refuse(validate41, instancePath+"/name", texts[17]);
 }
 }
 }
@@ -9931,7 +9979,7 @@ return refuse(validate41, instancePath+"/name", texts[1]);
 }
 }
 else {
-return refuse(validate41, instancePath, texts[12]);
+return refuse(validate41, instancePath, texts[15]);
 }
 }
 validate41.errors = vErrors;
@@ -9940,9 +9988,9 @@ return errors === 0;
 
 export const params_hostsEntry = validate42;
 const schema52 = {};
-const pattern117 = new RegExp("^[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?)*$", "u");
-const pattern118 = new RegExp("^(?:(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])\\.){3}(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])$", "u");
-const pattern119 = new RegExp("^(([0-9a-fA-F]{1,4}:){7}[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,7}:|([0-9a-fA-F]{1,4}:){1,6}:[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,5}(:[0-9a-fA-F]{1,4}){1,2}|([0-9a-fA-F]{1,4}:){1,4}(:[0-9a-fA-F]{1,4}){1,3}|([0-9a-fA-F]{1,4}:){1,3}(:[0-9a-fA-F]{1,4}){1,4}|([0-9a-fA-F]{1,4}:){1,2}(:[0-9a-fA-F]{1,4}){1,5}|[0-9a-fA-F]{1,4}:((:[0-9a-fA-F]{1,4}){1,6})|:((:[0-9a-fA-F]{1,4}){1,7}|:))$", "u");
+const pattern118 = new RegExp("^[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?)*$", "u");
+const pattern119 = new RegExp("^(?:(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])\\.){3}(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])$", "u");
+const pattern120 = new RegExp("^(([0-9a-fA-F]{1,4}:){7}[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,7}:|([0-9a-fA-F]{1,4}:){1,6}:[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,5}(:[0-9a-fA-F]{1,4}){1,2}|([0-9a-fA-F]{1,4}:){1,4}(:[0-9a-fA-F]{1,4}){1,3}|([0-9a-fA-F]{1,4}:){1,3}(:[0-9a-fA-F]{1,4}){1,4}|([0-9a-fA-F]{1,4}:){1,2}(:[0-9a-fA-F]{1,4}){1,5}|[0-9a-fA-F]{1,4}:((:[0-9a-fA-F]{1,4}){1,6})|:((:[0-9a-fA-F]{1,4}){1,7}|:))$", "u");
 
 function validate42(data, {instancePath=""}={}){
 let vErrors = null;
@@ -9970,12 +10018,12 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern117.test(data0)){
+if(!pattern118.test(data0)){
 return refuse(validate42, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?)*$"+"\"");
 }
 else {
 if(data0.length > 253 && [...data0].length > 253){
-return refuse(validate42, instancePath+"/name", texts[34]);
+return refuse(validate42, instancePath+"/name", texts[36]);
 }
 }
 }
@@ -10001,7 +10049,7 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(errors === _errs8){
 if(typeof data1 === "string"){
-if(!pattern118.test(data1)){
+if(!pattern119.test(data1)){
 vErrors = noted(vErrors, instancePath+"/address", "must match pattern \""+"^(?:(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])\\.){3}(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])$"+"\"");
 errors++;
 }
@@ -10018,7 +10066,7 @@ const _errs10 = errors;
 if(errors === _errs10){
 if(errors === _errs10){
 if(typeof data1 === "string"){
-if(!pattern119.test(data1)){
+if(!pattern120.test(data1)){
 vErrors = noted(vErrors, instancePath+"/address", "must match pattern \""+"^(([0-9a-fA-F]{1,4}:){7}[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,7}:|([0-9a-fA-F]{1,4}:){1,6}:[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,5}(:[0-9a-fA-F]{1,4}){1,2}|([0-9a-fA-F]{1,4}:){1,4}(:[0-9a-fA-F]{1,4}){1,3}|([0-9a-fA-F]{1,4}:){1,3}(:[0-9a-fA-F]{1,4}){1,4}|([0-9a-fA-F]{1,4}:){1,2}(:[0-9a-fA-F]{1,4}){1,5}|[0-9a-fA-F]{1,4}:((:[0-9a-fA-F]{1,4}){1,6})|:((:[0-9a-fA-F]{1,4}){1,7}|:))$"+"\"");
 errors++;
 }
@@ -10052,12 +10100,12 @@ const _errs12 = errors;
 if(errors === _errs12){
 if(Array.isArray(data1)){
 if(data1.length > 16){
-vErrors = noted(vErrors, instancePath+"/address", texts[31]);
+vErrors = noted(vErrors, instancePath+"/address", texts[33]);
 errors++;
 }
 else {
 if(data1.length < 1){
-vErrors = noted(vErrors, instancePath+"/address", texts[22]);
+vErrors = noted(vErrors, instancePath+"/address", texts[24]);
 errors++;
 }
 else {
@@ -10072,7 +10120,7 @@ const _errs16 = errors;
 if(errors === _errs16){
 if(errors === _errs16){
 if(typeof data2 === "string"){
-if(!pattern118.test(data2)){
+if(!pattern119.test(data2)){
 vErrors = noted(vErrors, instancePath+"/address/" + i0, "must match pattern \""+"^(?:(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])\\.){3}(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])$"+"\"");
 errors++;
 }
@@ -10089,7 +10137,7 @@ const _errs18 = errors;
 if(errors === _errs18){
 if(errors === _errs18){
 if(typeof data2 === "string"){
-if(!pattern119.test(data2)){
+if(!pattern120.test(data2)){
 vErrors = noted(vErrors, instancePath+"/address/" + i0, "must match pattern \""+"^(([0-9a-fA-F]{1,4}:){7}[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,7}:|([0-9a-fA-F]{1,4}:){1,6}:[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,5}(:[0-9a-fA-F]{1,4}){1,2}|([0-9a-fA-F]{1,4}:){1,4}(:[0-9a-fA-F]{1,4}){1,3}|([0-9a-fA-F]{1,4}:){1,3}(:[0-9a-fA-F]{1,4}){1,4}|([0-9a-fA-F]{1,4}:){1,2}(:[0-9a-fA-F]{1,4}){1,5}|[0-9a-fA-F]{1,4}:((:[0-9a-fA-F]{1,4}){1,6})|:((:[0-9a-fA-F]{1,4}){1,7}|:))$"+"\"");
 errors++;
 }
@@ -10126,7 +10174,7 @@ break;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+"/address", texts[19]);
+vErrors = noted(vErrors, instancePath+"/address", texts[11]);
 errors++;
 }
 }
@@ -10160,7 +10208,7 @@ const _errs20 = errors;
 if(errors === _errs20){
 if(Array.isArray(data3)){
 if(data3.length > 50){
-return refuse(validate42, instancePath+"/aliases", texts[52]);
+return refuse(validate42, instancePath+"/aliases", texts[53]);
 }
 else {
 var valid5 = true;
@@ -10170,12 +10218,12 @@ let data4 = data3[i1];
 const _errs22 = errors;
 if(errors === _errs22){
 if(typeof data4 === "string"){
-if(!pattern117.test(data4)){
+if(!pattern118.test(data4)){
 return refuse(validate42, instancePath+"/aliases/" + i1, "must match pattern \""+"^[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?)*$"+"\"");
 }
 else {
 if(data4.length > 253 && [...data4].length > 253){
-return refuse(validate42, instancePath+"/aliases/" + i1, texts[34]);
+return refuse(validate42, instancePath+"/aliases/" + i1, texts[36]);
 }
 }
 }
@@ -10191,7 +10239,7 @@ break;
 }
 }
 else {
-return refuse(validate42, instancePath+"/aliases", texts[19]);
+return refuse(validate42, instancePath+"/aliases", texts[11]);
 }
 }
 var valid0 = _errs20 === errors;
@@ -10201,7 +10249,7 @@ var valid0 = _errs20 === errors;
 }
 }
 else {
-return refuse(validate42, instancePath, texts[12]);
+return refuse(validate42, instancePath, texts[15]);
 }
 }
 validate42.errors = vErrors;
@@ -10236,7 +10284,7 @@ if(typeof data0 !== "string"){
 return refuse(validate43, instancePath+"/enabled", texts[1]);
 }
 if(!(((data0 === "always") || (data0 === "madvise")) || (data0 === "never"))){
-return refuse(validate43, instancePath+"/enabled", texts[29]);
+return refuse(validate43, instancePath+"/enabled", texts[31]);
 }
 var valid0 = _errs2 === errors;
 }
@@ -10251,7 +10299,7 @@ if(typeof data1 !== "string"){
 return refuse(validate43, instancePath+"/defrag", texts[1]);
 }
 if(!(((((data1 === "always") || (data1 === "defer")) || (data1 === "defer+madvise")) || (data1 === "madvise")) || (data1 === "never"))){
-return refuse(validate43, instancePath+"/defrag", texts[29]);
+return refuse(validate43, instancePath+"/defrag", texts[31]);
 }
 var valid0 = _errs4 === errors;
 }
@@ -10263,7 +10311,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate43, instancePath, texts[12]);
+return refuse(validate43, instancePath, texts[15]);
 }
 }
 validate43.errors = vErrors;
@@ -10272,8 +10320,8 @@ return errors === 0;
 
 export const params_kernelModule = validate44;
 const schema54 = {};
-const pattern123 = new RegExp("^[A-Za-z0-9_-]{1,64}$", "u");
-const pattern125 = new RegExp("^[^\\s\"#\\\\]+$", "u");
+const pattern124 = new RegExp("^[A-Za-z0-9_-]{1,64}$", "u");
+const pattern126 = new RegExp("^[^\\s\"#\\\\]+$", "u");
 
 function validate44(data, {instancePath=""}={}){
 let vErrors = null;
@@ -10301,7 +10349,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern123.test(data0)){
+if(!pattern124.test(data0)){
 return refuse(validate44, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_-]{1,64}$"+"\"");
 }
 }
@@ -10323,7 +10371,7 @@ for(const key1 in data1){
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof key1 === "string"){
-if(!pattern123.test(key1)){
+if(!pattern124.test(key1)){
 vErrors = noted(vErrors, instancePath+"/options", "must match pattern \""+"^[A-Za-z0-9_-]{1,64}$"+"\"");
 errors++;
 }
@@ -10335,7 +10383,7 @@ errors++;
 }
 var valid1 = _errs6 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+"/options", texts[44]);
+vErrors = noted(vErrors, instancePath+"/options", texts[46]);
 errors++;
 validate44.errors = vErrors;
 return false;
@@ -10348,12 +10396,12 @@ let data2 = data1[key2];
 const _errs9 = errors;
 if(errors === _errs9){
 if(typeof data2 === "string"){
-if(!pattern125.test(data2)){
+if(!pattern126.test(data2)){
 return refuse(validate44, instancePath+"/options/" + key2.replace(/[~/]/g, escaped), "must match pattern \""+"^[^\\s\"#\\\\]+$"+"\"");
 }
 else {
 if(data2.length > 1024 && [...data2].length > 1024){
-return refuse(validate44, instancePath+"/options/" + key2.replace(/[~/]/g, escaped), texts[32]);
+return refuse(validate44, instancePath+"/options/" + key2.replace(/[~/]/g, escaped), texts[34]);
 }
 }
 }
@@ -10369,7 +10417,7 @@ break;
 }
 }
 else {
-return refuse(validate44, instancePath+"/options", texts[12]);
+return refuse(validate44, instancePath+"/options", texts[15]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -10378,7 +10426,7 @@ var valid0 = _errs4 === errors;
 }
 }
 else {
-return refuse(validate44, instancePath, texts[12]);
+return refuse(validate44, instancePath, texts[15]);
 }
 }
 validate44.errors = vErrors;
@@ -10387,7 +10435,7 @@ return errors === 0;
 
 export const params_limits = validate45;
 const schema55 = {};
-const pattern126 = new RegExp("^([@%]?[A-Za-z_][A-Za-z0-9_.-]*\\$?|[@%]?\\d+(:\\d*)?|[@%]?:\\d+|\\*|%)$", "u");
+const pattern127 = new RegExp("^([@%]?[A-Za-z_][A-Za-z0-9_.-]*\\$?|[@%]?\\d+(:\\d*)?|[@%]?:\\d+|\\*|%)$", "u");
 
 function validate45(data, {instancePath=""}={}){
 let vErrors = null;
@@ -10412,12 +10460,12 @@ let data0 = data.domain;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern126.test(data0)){
+if(!pattern127.test(data0)){
 return refuse(validate45, instancePath+"/domain", "must match pattern \""+"^([@%]?[A-Za-z_][A-Za-z0-9_.-]*\\$?|[@%]?\\d+(:\\d*)?|[@%]?:\\d+|\\*|%)$"+"\"");
 }
 else {
 if(data0.length > 100 && [...data0].length > 100){
-return refuse(validate45, instancePath+"/domain", texts[50]);
+return refuse(validate45, instancePath+"/domain", texts[51]);
 }
 }
 }
@@ -10443,12 +10491,12 @@ vErrors = noted(vErrors, instancePath+"/soft", texts[1]);
 errors++;
 }
 if(!(((((((((((((((((((key1 === "core") || (key1 === "data")) || (key1 === "fsize")) || (key1 === "memlock")) || (key1 === "nofile")) || (key1 === "rss")) || (key1 === "stack")) || (key1 === "cpu")) || (key1 === "nproc")) || (key1 === "as")) || (key1 === "maxlogins")) || (key1 === "maxsyslogins")) || (key1 === "nonewprivs")) || (key1 === "priority")) || (key1 === "locks")) || (key1 === "sigpending")) || (key1 === "msgqueue")) || (key1 === "nice")) || (key1 === "rtprio"))){
-vErrors = noted(vErrors, instancePath+"/soft", texts[29]);
+vErrors = noted(vErrors, instancePath+"/soft", texts[31]);
 errors++;
 }
 var valid1 = _errs6 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+"/soft", texts[44]);
+vErrors = noted(vErrors, instancePath+"/soft", texts[46]);
 errors++;
 validate45.errors = vErrors;
 return false;
@@ -10474,7 +10522,7 @@ errors++;
 }
 else {
 if(data2 < -20 || isNaN(data2)){
-vErrors = noted(vErrors, instancePath+"/soft/" + key2.replace(/[~/]/g, escaped), texts[78]);
+vErrors = noted(vErrors, instancePath+"/soft/" + key2.replace(/[~/]/g, escaped), texts[79]);
 errors++;
 }
 }
@@ -10518,7 +10566,7 @@ break;
 }
 }
 else {
-return refuse(validate45, instancePath+"/soft", texts[12]);
+return refuse(validate45, instancePath+"/soft", texts[15]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -10539,12 +10587,12 @@ vErrors = noted(vErrors, instancePath+"/hard", texts[1]);
 errors++;
 }
 if(!(((((((((((((((((((key3 === "core") || (key3 === "data")) || (key3 === "fsize")) || (key3 === "memlock")) || (key3 === "nofile")) || (key3 === "rss")) || (key3 === "stack")) || (key3 === "cpu")) || (key3 === "nproc")) || (key3 === "as")) || (key3 === "maxlogins")) || (key3 === "maxsyslogins")) || (key3 === "nonewprivs")) || (key3 === "priority")) || (key3 === "locks")) || (key3 === "sigpending")) || (key3 === "msgqueue")) || (key3 === "nice")) || (key3 === "rtprio"))){
-vErrors = noted(vErrors, instancePath+"/hard", texts[29]);
+vErrors = noted(vErrors, instancePath+"/hard", texts[31]);
 errors++;
 }
 var valid4 = _errs17 === errors;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+"/hard", texts[44]);
+vErrors = noted(vErrors, instancePath+"/hard", texts[46]);
 errors++;
 validate45.errors = vErrors;
 return false;
@@ -10570,7 +10618,7 @@ errors++;
 }
 else {
 if(data4 < -20 || isNaN(data4)){
-vErrors = noted(vErrors, instancePath+"/hard/" + key4.replace(/[~/]/g, escaped), texts[78]);
+vErrors = noted(vErrors, instancePath+"/hard/" + key4.replace(/[~/]/g, escaped), texts[79]);
 errors++;
 }
 }
@@ -10614,7 +10662,7 @@ break;
 }
 }
 else {
-return refuse(validate45, instancePath+"/hard", texts[12]);
+return refuse(validate45, instancePath+"/hard", texts[15]);
 }
 }
 var valid0 = _errs15 === errors;
@@ -10628,7 +10676,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate45, instancePath, texts[12]);
+return refuse(validate45, instancePath, texts[15]);
 }
 }
 validate45.errors = vErrors;
@@ -10661,12 +10709,12 @@ let data0 = data.path;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern30.test(data0)){
+if(!pattern31.test(data0)){
 return refuse(validate46, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data0.length > 4096 && [...data0].length > 4096){
-return refuse(validate46, instancePath+"/path", texts[28]);
+return refuse(validate46, instancePath+"/path", texts[30]);
 }
 }
 }
@@ -10686,11 +10734,11 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(data1.length > 4095 && [...data1].length > 4095){
-return refuse(validate46, instancePath+"/target", texts[79]);
+return refuse(validate46, instancePath+"/target", texts[80]);
 }
 else {
 if(data1.length < 1){
-return refuse(validate46, instancePath+"/target", texts[15]);
+return refuse(validate46, instancePath+"/target", texts[18]);
 }
 }
 }
@@ -10708,7 +10756,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate46, instancePath, texts[12]);
+return refuse(validate46, instancePath, texts[15]);
 }
 }
 validate46.errors = vErrors;
@@ -10717,8 +10765,8 @@ return errors === 0;
 
 export const params_locale = validate47;
 const schema57 = {};
-const pattern128 = new RegExp("^([a-z]{2,3}_[A-Z]{2}(\\.[A-Za-z0-9-]+)?(@[a-z]+)?|C\\.UTF-8)$", "u");
-const pattern129 = new RegExp("^[A-Za-z0-9-]+$", "u");
+const pattern129 = new RegExp("^([a-z]{2,3}_[A-Z]{2}(\\.[A-Za-z0-9-]+)?(@[a-z]+)?|C\\.UTF-8)$", "u");
+const pattern130 = new RegExp("^[A-Za-z0-9-]+$", "u");
 
 function validate47(data, {instancePath=""}={}){
 let vErrors = null;
@@ -10749,12 +10797,12 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern128.test(data0)){
+if(!pattern129.test(data0)){
 return refuse(validate47, instancePath+"/name", "must match pattern \""+"^([a-z]{2,3}_[A-Z]{2}(\\.[A-Za-z0-9-]+)?(@[a-z]+)?|C\\.UTF-8)$"+"\"");
 }
 else {
 if(data0.length > 60 && [...data0].length > 60){
-return refuse(validate47, instancePath+"/name", texts[80]);
+return refuse(validate47, instancePath+"/name", texts[81]);
 }
 }
 }
@@ -10772,12 +10820,12 @@ let data1 = data.charset;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern129.test(data1)){
+if(!pattern130.test(data1)){
 return refuse(validate47, instancePath+"/charset", "must match pattern \""+"^[A-Za-z0-9-]+$"+"\"");
 }
 else {
 if(data1.length > 30 && [...data1].length > 30){
-return refuse(validate47, instancePath+"/charset", texts[81]);
+return refuse(validate47, instancePath+"/charset", texts[82]);
 }
 }
 }
@@ -10789,7 +10837,7 @@ var valid0 = _errs4 === errors;
 if(valid0){
 const _errs6 = errors;
 if(typeof data.default !== "boolean"){
-return refuse(validate47, instancePath+"/default", texts[20]);
+return refuse(validate47, instancePath+"/default", texts[22]);
 }
 var valid0 = _errs6 === errors;
 }
@@ -10798,7 +10846,7 @@ var valid0 = _errs6 === errors;
 }
 }
 else {
-return refuse(validate47, instancePath, texts[12]);
+return refuse(validate47, instancePath, texts[15]);
 }
 }
 validate47.errors = vErrors;
@@ -10807,8 +10855,8 @@ return errors === 0;
 
 export const params_logRotate = validate48;
 const schema58 = {"properties":{"name":0,"paths":0,"every":0,"keep":0,"size":0,"compress":0,"copyTruncate":0,"create":0,"runAs":0,"afterwards":0}};
-const pattern131 = new RegExp("^\\/[^\\s\"{}\\\\]+$", "u");
-const pattern132 = new RegExp("^\\d{1,12}[kMG]?$", "u");
+const pattern132 = new RegExp("^\\/[^\\s\"{}\\\\]+$", "u");
+const pattern133 = new RegExp("^\\d{1,12}[kMG]?$", "u");
 
 function validate48(data, {instancePath=""}={}){
 let vErrors = null;
@@ -10845,12 +10893,12 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern82.test(data0)){
+if(!pattern83.test(data0)){
 return refuse(validate48, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_-]+$"+"\"");
 }
 else {
 if(data0.length > 100 && [...data0].length > 100){
-return refuse(validate48, instancePath+"/name", texts[50]);
+return refuse(validate48, instancePath+"/name", texts[51]);
 }
 }
 }
@@ -10870,11 +10918,11 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(Array.isArray(data1)){
 if(data1.length > 100){
-return refuse(validate48, instancePath+"/paths", texts[57]);
+return refuse(validate48, instancePath+"/paths", texts[58]);
 }
 else {
 if(data1.length < 1){
-return refuse(validate48, instancePath+"/paths", texts[22]);
+return refuse(validate48, instancePath+"/paths", texts[24]);
 }
 else {
 var valid1 = true;
@@ -10884,7 +10932,7 @@ let data2 = data1[i0];
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern131.test(data2)){
+if(!pattern132.test(data2)){
 return refuse(validate48, instancePath+"/paths/" + i0, "must match pattern \""+"^\\/[^\\s\"{}\\\\]+$"+"\"");
 }
 }
@@ -10901,7 +10949,7 @@ break;
 }
 }
 else {
-return refuse(validate48, instancePath+"/paths", texts[19]);
+return refuse(validate48, instancePath+"/paths", texts[11]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -10916,7 +10964,7 @@ if(typeof data3 !== "string"){
 return refuse(validate48, instancePath+"/every", texts[1]);
 }
 if(!(((((data3 === "hourly") || (data3 === "daily")) || (data3 === "weekly")) || (data3 === "monthly")) || (data3 === "yearly"))){
-return refuse(validate48, instancePath+"/every", texts[29]);
+return refuse(validate48, instancePath+"/every", texts[31]);
 }
 var valid0 = _errs8 === errors;
 if(valid0){
@@ -10928,7 +10976,7 @@ return refuse(validate48, instancePath+"/keep", texts[3]);
 if(errors === _errs10){
 if((typeof data4 == "number") && (isFinite(data4))){
 if(data4 > 10000 || isNaN(data4)){
-return refuse(validate48, instancePath+"/keep", texts[82]);
+return refuse(validate48, instancePath+"/keep", texts[83]);
 }
 else {
 if(data4 < 0 || isNaN(data4)){
@@ -10944,7 +10992,7 @@ let data5 = data.size;
 const _errs12 = errors;
 if(errors === _errs12){
 if(typeof data5 === "string"){
-if(!pattern132.test(data5)){
+if(!pattern133.test(data5)){
 return refuse(validate48, instancePath+"/size", "must match pattern \""+"^\\d{1,12}[kMG]?$"+"\"");
 }
 }
@@ -10960,13 +11008,13 @@ var valid0 = true;
 if(valid0){
 const _errs14 = errors;
 if(typeof data.compress !== "boolean"){
-return refuse(validate48, instancePath+"/compress", texts[20]);
+return refuse(validate48, instancePath+"/compress", texts[22]);
 }
 var valid0 = _errs14 === errors;
 if(valid0){
 const _errs16 = errors;
 if(typeof data.copyTruncate !== "boolean"){
-return refuse(validate48, instancePath+"/copyTruncate", texts[20]);
+return refuse(validate48, instancePath+"/copyTruncate", texts[22]);
 }
 var valid0 = _errs16 === errors;
 if(valid0){
@@ -10997,7 +11045,7 @@ return refuse(validate48, instancePath+"/create/mode", texts[3]);
 if(errors === _errs21){
 if((typeof data9 == "number") && (isFinite(data9))){
 if(data9 > 4095 || isNaN(data9)){
-return refuse(validate48, instancePath+"/create/mode", texts[54]);
+return refuse(validate48, instancePath+"/create/mode", texts[55]);
 }
 else {
 if(data9 < 0 || isNaN(data9)){
@@ -11017,7 +11065,7 @@ let data10 = data8.owner;
 const _errs23 = errors;
 if(errors === _errs23){
 if(typeof data10 === "string"){
-if(!pattern47.test(data10)){
+if(!pattern48.test(data10)){
 return refuse(validate48, instancePath+"/create/owner", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
@@ -11036,7 +11084,7 @@ let data11 = data8.group;
 const _errs25 = errors;
 if(errors === _errs25){
 if(typeof data11 === "string"){
-if(!pattern47.test(data11)){
+if(!pattern48.test(data11)){
 return refuse(validate48, instancePath+"/create/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
@@ -11055,7 +11103,7 @@ var valid2 = true;
 }
 }
 else {
-return refuse(validate48, instancePath+"/create", texts[12]);
+return refuse(validate48, instancePath+"/create", texts[15]);
 }
 }
 var valid0 = _errs18 === errors;
@@ -11087,7 +11135,7 @@ let data13 = data12.user;
 const _errs30 = errors;
 if(errors === _errs30){
 if(typeof data13 === "string"){
-if(!pattern47.test(data13)){
+if(!pattern48.test(data13)){
 return refuse(validate48, instancePath+"/runAs/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
@@ -11106,7 +11154,7 @@ let data14 = data12.group;
 const _errs32 = errors;
 if(errors === _errs32){
 if(typeof data14 === "string"){
-if(!pattern47.test(data14)){
+if(!pattern48.test(data14)){
 return refuse(validate48, instancePath+"/runAs/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
@@ -11124,7 +11172,7 @@ var valid3 = true;
 }
 }
 else {
-return refuse(validate48, instancePath+"/runAs", texts[12]);
+return refuse(validate48, instancePath+"/runAs", texts[15]);
 }
 }
 var valid0 = _errs27 === errors;
@@ -11139,7 +11187,7 @@ const _errs34 = errors;
 if(errors === _errs34){
 if(Array.isArray(data15)){
 if(data15.length > 50){
-return refuse(validate48, instancePath+"/afterwards", texts[52]);
+return refuse(validate48, instancePath+"/afterwards", texts[53]);
 }
 else {
 var valid4 = true;
@@ -11149,12 +11197,12 @@ let data16 = data15[i1];
 const _errs36 = errors;
 if(errors === _errs36){
 if(typeof data16 === "string"){
-if(!pattern84.test(data16)){
+if(!pattern85.test(data16)){
 return refuse(validate48, instancePath+"/afterwards/" + i1, "must match pattern \""+"^[^\\n\\r]*$"+"\"");
 }
 else {
 if(data16.length > 5000 && [...data16].length > 5000){
-return refuse(validate48, instancePath+"/afterwards/" + i1, texts[62]);
+return refuse(validate48, instancePath+"/afterwards/" + i1, texts[63]);
 }
 }
 }
@@ -11170,7 +11218,7 @@ break;
 }
 }
 else {
-return refuse(validate48, instancePath+"/afterwards", texts[19]);
+return refuse(validate48, instancePath+"/afterwards", texts[11]);
 }
 }
 var valid0 = _errs34 === errors;
@@ -11191,7 +11239,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate48, instancePath, texts[12]);
+return refuse(validate48, instancePath, texts[15]);
 }
 }
 validate48.errors = vErrors;
@@ -11200,9 +11248,9 @@ return errors === 0;
 
 export const params_mount = validate49;
 const schema59 = {};
-const pattern139 = new RegExp("^[^\\s%]+$", "u");
-const pattern140 = new RegExp("^[a-z0-9._-]{1,32}$", "u");
-const pattern141 = new RegExp("^[^\\s,%]+$", "u");
+const pattern140 = new RegExp("^[^\\s%]+$", "u");
+const pattern141 = new RegExp("^[a-z0-9._-]{1,32}$", "u");
+const pattern142 = new RegExp("^[^\\s,%]+$", "u");
 
 function validate49(data, {instancePath=""}={}){
 let vErrors = null;
@@ -11233,12 +11281,12 @@ let data0 = data.path;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern30.test(data0)){
+if(!pattern31.test(data0)){
 return refuse(validate49, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data0.length > 4096 && [...data0].length > 4096){
-return refuse(validate49, instancePath+"/path", texts[28]);
+return refuse(validate49, instancePath+"/path", texts[30]);
 }
 }
 }
@@ -11257,12 +11305,12 @@ let data1 = data.source;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern139.test(data1)){
+if(!pattern140.test(data1)){
 return refuse(validate49, instancePath+"/source", "must match pattern \""+"^[^\\s%]+$"+"\"");
 }
 else {
 if(data1.length > 4096 && [...data1].length > 4096){
-return refuse(validate49, instancePath+"/source", texts[28]);
+return refuse(validate49, instancePath+"/source", texts[30]);
 }
 }
 }
@@ -11281,7 +11329,7 @@ let data2 = data.type;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern140.test(data2)){
+if(!pattern141.test(data2)){
 return refuse(validate49, instancePath+"/type", "must match pattern \""+"^[a-z0-9._-]{1,32}$"+"\"");
 }
 }
@@ -11300,7 +11348,7 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(Array.isArray(data3)){
 if(data3.length > 64){
-return refuse(validate49, instancePath+"/options", texts[21]);
+return refuse(validate49, instancePath+"/options", texts[23]);
 }
 else {
 var valid1 = true;
@@ -11310,7 +11358,7 @@ let data4 = data3[i0];
 const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data4 === "string"){
-if(!pattern141.test(data4)){
+if(!pattern142.test(data4)){
 return refuse(validate49, instancePath+"/options/" + i0, "must match pattern \""+"^[^\\s,%]+$"+"\"");
 }
 }
@@ -11326,14 +11374,14 @@ break;
 }
 }
 else {
-return refuse(validate49, instancePath+"/options", texts[19]);
+return refuse(validate49, instancePath+"/options", texts[11]);
 }
 }
 var valid0 = _errs8 === errors;
 if(valid0){
 const _errs12 = errors;
 if(typeof data.nofail !== "boolean"){
-return refuse(validate49, instancePath+"/nofail", texts[20]);
+return refuse(validate49, instancePath+"/nofail", texts[22]);
 }
 var valid0 = _errs12 === errors;
 }
@@ -11344,7 +11392,7 @@ var valid0 = _errs12 === errors;
 }
 }
 else {
-return refuse(validate49, instancePath, texts[12]);
+return refuse(validate49, instancePath, texts[15]);
 }
 }
 validate49.errors = vErrors;
@@ -11353,8 +11401,8 @@ return errors === 0;
 
 export const params_package = validate50;
 const schema60 = {};
-const pattern142 = new RegExp("^[a-z0-9][a-z0-9+.-]*[a-z0-9+.](:[a-z0-9]+)?$", "u");
-const pattern143 = new RegExp("^[A-Za-z0-9.+~:-]+$", "u");
+const pattern143 = new RegExp("^[a-z0-9][a-z0-9+.-]*[a-z0-9+.](:[a-z0-9]+)?$", "u");
+const pattern144 = new RegExp("^[A-Za-z0-9.+~:-]+$", "u");
 
 function validate50(data, {instancePath=""}={}){
 let vErrors = null;
@@ -11382,12 +11430,12 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern142.test(data0)){
+if(!pattern143.test(data0)){
 return refuse(validate50, instancePath+"/name", "must match pattern \""+"^[a-z0-9][a-z0-9+.-]*[a-z0-9+.](:[a-z0-9]+)?$"+"\"");
 }
 else {
 if(data0.length > 200 && [...data0].length > 200){
-return refuse(validate50, instancePath+"/name", texts[17]);
+return refuse(validate50, instancePath+"/name", texts[20]);
 }
 }
 }
@@ -11406,12 +11454,12 @@ let data1 = data.version;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern143.test(data1)){
+if(!pattern144.test(data1)){
 return refuse(validate50, instancePath+"/version", "must match pattern \""+"^[A-Za-z0-9.+~:-]+$"+"\"");
 }
 else {
 if(data1.length > 200 && [...data1].length > 200){
-return refuse(validate50, instancePath+"/version", texts[17]);
+return refuse(validate50, instancePath+"/version", texts[20]);
 }
 }
 }
@@ -11430,12 +11478,12 @@ let data2 = data.atLeast;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern143.test(data2)){
+if(!pattern144.test(data2)){
 return refuse(validate50, instancePath+"/atLeast", "must match pattern \""+"^[A-Za-z0-9.+~:-]+$"+"\"");
 }
 else {
 if(data2.length > 200 && [...data2].length > 200){
-return refuse(validate50, instancePath+"/atLeast", texts[17]);
+return refuse(validate50, instancePath+"/atLeast", texts[20]);
 }
 }
 }
@@ -11452,7 +11500,7 @@ if(valid0){
 if(data.newest !== undefined){
 const _errs8 = errors;
 if(typeof data.newest !== "boolean"){
-return refuse(validate50, instancePath+"/newest", texts[20]);
+return refuse(validate50, instancePath+"/newest", texts[22]);
 }
 var valid0 = _errs8 === errors;
 }
@@ -11463,7 +11511,7 @@ if(valid0){
 if(data.absent !== undefined){
 const _errs10 = errors;
 if(typeof data.absent !== "boolean"){
-return refuse(validate50, instancePath+"/absent", texts[20]);
+return refuse(validate50, instancePath+"/absent", texts[22]);
 }
 var valid0 = _errs10 === errors;
 }
@@ -11474,7 +11522,7 @@ if(valid0){
 if(data.recommends !== undefined){
 const _errs12 = errors;
 if(typeof data.recommends !== "boolean"){
-return refuse(validate50, instancePath+"/recommends", texts[20]);
+return refuse(validate50, instancePath+"/recommends", texts[22]);
 }
 var valid0 = _errs12 === errors;
 }
@@ -11485,7 +11533,7 @@ if(valid0){
 if(data.hold !== undefined){
 const _errs14 = errors;
 if(typeof data.hold !== "boolean"){
-return refuse(validate50, instancePath+"/hold", texts[20]);
+return refuse(validate50, instancePath+"/hold", texts[22]);
 }
 var valid0 = _errs14 === errors;
 }
@@ -11495,7 +11543,7 @@ var valid0 = true;
 if(valid0){
 const _errs16 = errors;
 if(typeof data.start !== "boolean"){
-return refuse(validate50, instancePath+"/start", texts[20]);
+return refuse(validate50, instancePath+"/start", texts[22]);
 }
 var valid0 = _errs16 === errors;
 }
@@ -11509,7 +11557,7 @@ var valid0 = _errs16 === errors;
 }
 }
 else {
-return refuse(validate50, instancePath, texts[12]);
+return refuse(validate50, instancePath, texts[15]);
 }
 }
 validate50.errors = vErrors;
@@ -11518,7 +11566,7 @@ return errors === 0;
 
 export const params_packageUpdates = validate51;
 const schema61 = {};
-const pattern145 = new RegExp("^[a-z0-9][a-z0-9+.-]*$", "u");
+const pattern146 = new RegExp("^[a-z0-9][a-z0-9+.-]*$", "u");
 
 function validate51(data, {instancePath=""}={}){
 let vErrors = null;
@@ -11545,7 +11593,7 @@ if(typeof data0 !== "string"){
 return refuse(validate51, instancePath+"/only", texts[1]);
 }
 if(!((data0 === "all") || (data0 === "security"))){
-return refuse(validate51, instancePath+"/only", texts[29]);
+return refuse(validate51, instancePath+"/only", texts[31]);
 }
 var valid0 = _errs2 === errors;
 if(valid0){
@@ -11554,7 +11602,7 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(Array.isArray(data1)){
 if(data1.length > 1000){
-return refuse(validate51, instancePath+"/except", texts[49]);
+return refuse(validate51, instancePath+"/except", texts[50]);
 }
 else {
 var valid1 = true;
@@ -11564,12 +11612,12 @@ let data2 = data1[i0];
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern145.test(data2)){
+if(!pattern146.test(data2)){
 return refuse(validate51, instancePath+"/except/" + i0, "must match pattern \""+"^[a-z0-9][a-z0-9+.-]*$"+"\"");
 }
 else {
 if(data2.length > 200 && [...data2].length > 200){
-return refuse(validate51, instancePath+"/except/" + i0, texts[17]);
+return refuse(validate51, instancePath+"/except/" + i0, texts[20]);
 }
 }
 }
@@ -11585,7 +11633,7 @@ break;
 }
 }
 else {
-return refuse(validate51, instancePath+"/except", texts[19]);
+return refuse(validate51, instancePath+"/except", texts[11]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -11593,7 +11641,7 @@ var valid0 = _errs4 === errors;
 }
 }
 else {
-return refuse(validate51, instancePath, texts[12]);
+return refuse(validate51, instancePath, texts[15]);
 }
 }
 validate51.errors = vErrors;
@@ -11602,7 +11650,7 @@ return errors === 0;
 
 export const params_reboot = validate52;
 const schema62 = {};
-const pattern146 = new RegExp("^[A-Za-z0-9][\\w .:+-]*$", "u");
+const pattern147 = new RegExp("^[A-Za-z0-9][\\w .:+-]*$", "u");
 
 function validate52(data, {instancePath=""}={}){
 let vErrors = null;
@@ -11633,12 +11681,12 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern146.test(data0)){
+if(!pattern147.test(data0)){
 return refuse(validate52, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9][\\w .:+-]*$"+"\"");
 }
 else {
 if(data0.length > 200 && [...data0].length > 200){
-return refuse(validate52, instancePath+"/name", texts[17]);
+return refuse(validate52, instancePath+"/name", texts[20]);
 }
 }
 }
@@ -11658,7 +11706,7 @@ if(typeof data1 !== "string"){
 return refuse(validate52, instancePath+"/when", texts[1]);
 }
 if(!((data1 === "required") || (data1 === "once"))){
-return refuse(validate52, instancePath+"/when", texts[29]);
+return refuse(validate52, instancePath+"/when", texts[31]);
 }
 var valid0 = _errs4 === errors;
 if(valid0){
@@ -11667,12 +11715,12 @@ let data2 = data.path;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern30.test(data2)){
+if(!pattern31.test(data2)){
 return refuse(validate52, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data2.length > 4096 && [...data2].length > 4096){
-return refuse(validate52, instancePath+"/path", texts[28]);
+return refuse(validate52, instancePath+"/path", texts[30]);
 }
 }
 }
@@ -11692,11 +11740,11 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(Array.isArray(data3)){
 if(data3.length > 256){
-return refuse(validate52, instancePath+"/command", texts[33]);
+return refuse(validate52, instancePath+"/command", texts[35]);
 }
 else {
 if(data3.length < 1){
-return refuse(validate52, instancePath+"/command", texts[22]);
+return refuse(validate52, instancePath+"/command", texts[24]);
 }
 else {
 var valid1 = true;
@@ -11707,7 +11755,7 @@ const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data4 === "string"){
 if(data4.length > 65536 && [...data4].length > 65536){
-return refuse(validate52, instancePath+"/command/" + i0, texts[18]);
+return refuse(validate52, instancePath+"/command/" + i0, texts[21]);
 }
 }
 else {
@@ -11723,7 +11771,7 @@ break;
 }
 }
 else {
-return refuse(validate52, instancePath+"/command", texts[19]);
+return refuse(validate52, instancePath+"/command", texts[11]);
 }
 }
 var valid0 = _errs8 === errors;
@@ -11740,7 +11788,7 @@ return refuse(validate52, instancePath+"/quietWithinMs", texts[3]);
 if(errors === _errs12){
 if((typeof data5 == "number") && (isFinite(data5))){
 if(data5 > 86400000 || isNaN(data5)){
-return refuse(validate52, instancePath+"/quietWithinMs", texts[38]);
+return refuse(validate52, instancePath+"/quietWithinMs", texts[40]);
 }
 else {
 if(data5 < 0 || isNaN(data5)){
@@ -11758,7 +11806,7 @@ var valid0 = _errs12 === errors;
 }
 }
 else {
-return refuse(validate52, instancePath, texts[12]);
+return refuse(validate52, instancePath, texts[15]);
 }
 }
 validate52.errors = vErrors;
@@ -11791,12 +11839,12 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern81.test(data0)){
+if(!pattern82.test(data0)){
 return refuse(validate53, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9:_.\\\\@-]+$"+"\"");
 }
 else {
 if(data0.length > 200 && [...data0].length > 200){
-return refuse(validate53, instancePath+"/name", texts[17]);
+return refuse(validate53, instancePath+"/name", texts[20]);
 }
 }
 }
@@ -11813,7 +11861,7 @@ if(valid0){
 if(data.enabled !== undefined){
 const _errs4 = errors;
 if(typeof data.enabled !== "boolean"){
-return refuse(validate53, instancePath+"/enabled", texts[20]);
+return refuse(validate53, instancePath+"/enabled", texts[22]);
 }
 var valid0 = _errs4 === errors;
 }
@@ -11824,7 +11872,7 @@ if(valid0){
 if(data.running !== undefined){
 const _errs6 = errors;
 if(typeof data.running !== "boolean"){
-return refuse(validate53, instancePath+"/running", texts[20]);
+return refuse(validate53, instancePath+"/running", texts[22]);
 }
 var valid0 = _errs6 === errors;
 }
@@ -11835,7 +11883,7 @@ if(valid0){
 if(data.masked !== undefined){
 const _errs8 = errors;
 if(typeof data.masked !== "boolean"){
-return refuse(validate53, instancePath+"/masked", texts[20]);
+return refuse(validate53, instancePath+"/masked", texts[22]);
 }
 var valid0 = _errs8 === errors;
 }
@@ -11855,12 +11903,12 @@ let data5 = data4[i0];
 const _errs12 = errors;
 if(errors === _errs12){
 if(typeof data5 === "string"){
-if(!pattern59.test(data5)){
+if(!pattern60.test(data5)){
 return refuse(validate53, instancePath+"/restartOn/" + i0, "must match pattern \""+"^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}:.+$"+"\"");
 }
 else {
 if(data5.length > 4200 && [...data5].length > 4200){
-return refuse(validate53, instancePath+"/restartOn/" + i0, texts[47]);
+return refuse(validate53, instancePath+"/restartOn/" + i0, texts[48]);
 }
 }
 }
@@ -11875,7 +11923,7 @@ break;
 }
 }
 else {
-return refuse(validate53, instancePath+"/restartOn", texts[19]);
+return refuse(validate53, instancePath+"/restartOn", texts[11]);
 }
 }
 var valid0 = _errs10 === errors;
@@ -11896,12 +11944,12 @@ let data7 = data6[i1];
 const _errs16 = errors;
 if(errors === _errs16){
 if(typeof data7 === "string"){
-if(!pattern59.test(data7)){
+if(!pattern60.test(data7)){
 return refuse(validate53, instancePath+"/reloadOn/" + i1, "must match pattern \""+"^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}:.+$"+"\"");
 }
 else {
 if(data7.length > 4200 && [...data7].length > 4200){
-return refuse(validate53, instancePath+"/reloadOn/" + i1, texts[47]);
+return refuse(validate53, instancePath+"/reloadOn/" + i1, texts[48]);
 }
 }
 }
@@ -11916,7 +11964,7 @@ break;
 }
 }
 else {
-return refuse(validate53, instancePath+"/reloadOn", texts[19]);
+return refuse(validate53, instancePath+"/reloadOn", texts[11]);
 }
 }
 var valid0 = _errs14 === errors;
@@ -11931,11 +11979,11 @@ const _errs18 = errors;
 if(errors === _errs18){
 if(Array.isArray(data8)){
 if(data8.length > 64){
-return refuse(validate53, instancePath+"/reloadCommand", texts[21]);
+return refuse(validate53, instancePath+"/reloadCommand", texts[23]);
 }
 else {
 if(data8.length < 1){
-return refuse(validate53, instancePath+"/reloadCommand", texts[22]);
+return refuse(validate53, instancePath+"/reloadCommand", texts[24]);
 }
 else {
 var valid3 = true;
@@ -11946,11 +11994,11 @@ const _errs20 = errors;
 if(errors === _errs20){
 if(typeof data9 === "string"){
 if(data9.length > 4096 && [...data9].length > 4096){
-return refuse(validate53, instancePath+"/reloadCommand/" + i2, texts[28]);
+return refuse(validate53, instancePath+"/reloadCommand/" + i2, texts[30]);
 }
 else {
 if(data9.length < 1){
-return refuse(validate53, instancePath+"/reloadCommand/" + i2, texts[15]);
+return refuse(validate53, instancePath+"/reloadCommand/" + i2, texts[18]);
 }
 }
 }
@@ -11967,7 +12015,7 @@ break;
 }
 }
 else {
-return refuse(validate53, instancePath+"/reloadCommand", texts[19]);
+return refuse(validate53, instancePath+"/reloadCommand", texts[11]);
 }
 }
 var valid0 = _errs18 === errors;
@@ -11983,7 +12031,7 @@ if(typeof data10 !== "string"){
 return refuse(validate53, instancePath+"/restart", texts[1]);
 }
 if(!((data10 === "now") || (data10 === "later"))){
-return refuse(validate53, instancePath+"/restart", texts[29]);
+return refuse(validate53, instancePath+"/restart", texts[31]);
 }
 var valid0 = _errs22 === errors;
 }
@@ -12001,7 +12049,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate53, instancePath, texts[12]);
+return refuse(validate53, instancePath, texts[15]);
 }
 }
 validate53.errors = vErrors;
@@ -12034,12 +12082,12 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern82.test(data0)){
+if(!pattern83.test(data0)){
 return refuse(validate54, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_-]+$"+"\"");
 }
 else {
 if(data0.length > 100 && [...data0].length > 100){
-return refuse(validate54, instancePath+"/name", texts[50]);
+return refuse(validate54, instancePath+"/name", texts[51]);
 }
 }
 }
@@ -12059,7 +12107,7 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(data1.length > 1000000 && [...data1].length > 1000000){
-return refuse(validate54, instancePath+"/content", texts[73]);
+return refuse(validate54, instancePath+"/content", texts[74]);
 }
 }
 else {
@@ -12076,7 +12124,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate54, instancePath, texts[12]);
+return refuse(validate54, instancePath, texts[15]);
 }
 }
 validate54.errors = vErrors;
@@ -12126,13 +12174,13 @@ valid1 = valid1 || _valid0;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data0 === "string"){
-if(!pattern30.test(data0)){
+if(!pattern31.test(data0)){
 vErrors = noted(vErrors, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 errors++;
 }
 else {
 if(data0.length > 4096 && [...data0].length > 4096){
-vErrors = noted(vErrors, instancePath+"/path", texts[28]);
+vErrors = noted(vErrors, instancePath+"/path", texts[30]);
 errors++;
 }
 }
@@ -12169,7 +12217,7 @@ var valid0 = true;
 if(valid0){
 const _errs8 = errors;
 if(typeof data.on !== "boolean"){
-return refuse(validate55, instancePath+"/on", texts[20]);
+return refuse(validate55, instancePath+"/on", texts[22]);
 }
 var valid0 = _errs8 === errors;
 if(valid0){
@@ -12182,7 +12230,7 @@ return refuse(validate55, instancePath+"/sizeMiB", texts[3]);
 if(errors === _errs10){
 if((typeof data2 == "number") && (isFinite(data2))){
 if(data2 > 1048576 || isNaN(data2)){
-return refuse(validate55, instancePath+"/sizeMiB", texts[83]);
+return refuse(validate55, instancePath+"/sizeMiB", texts[84]);
 }
 else {
 if(data2 < 1 || isNaN(data2)){
@@ -12206,7 +12254,7 @@ return refuse(validate55, instancePath+"/priority", texts[3]);
 if(errors === _errs12){
 if((typeof data3 == "number") && (isFinite(data3))){
 if(data3 > 32767 || isNaN(data3)){
-return refuse(validate55, instancePath+"/priority", texts[84]);
+return refuse(validate55, instancePath+"/priority", texts[85]);
 }
 else {
 if(data3 < 0 || isNaN(data3)){
@@ -12227,7 +12275,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate55, instancePath, texts[12]);
+return refuse(validate55, instancePath, texts[15]);
 }
 }
 validate55.errors = vErrors;
@@ -12236,8 +12284,8 @@ return errors === 0;
 
 export const params_sysctl = validate56;
 const schema66 = {};
-const pattern153 = new RegExp("^[A-Za-z0-9_-]+([./][A-Za-z0-9_:.-]+)+$", "u");
-const pattern154 = new RegExp("^[^\\n\\r]*\\S[^\\n\\r]*$", "u");
+const pattern154 = new RegExp("^[A-Za-z0-9_-]+([./][A-Za-z0-9_:.-]+)+$", "u");
+const pattern155 = new RegExp("^[^\\n\\r]*\\S[^\\n\\r]*$", "u");
 
 function validate56(data, {instancePath=""}={}){
 let vErrors = null;
@@ -12262,12 +12310,12 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern153.test(data0)){
+if(!pattern154.test(data0)){
 return refuse(validate56, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_-]+([./][A-Za-z0-9_:.-]+)+$"+"\"");
 }
 else {
 if(data0.length > 200 && [...data0].length > 200){
-return refuse(validate56, instancePath+"/name", texts[17]);
+return refuse(validate56, instancePath+"/name", texts[20]);
 }
 }
 }
@@ -12286,16 +12334,16 @@ let data1 = data.value;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern154.test(data1)){
+if(!pattern155.test(data1)){
 return refuse(validate56, instancePath+"/value", "must match pattern \""+"^[^\\n\\r]*\\S[^\\n\\r]*$"+"\"");
 }
 else {
 if(data1.length > 4096 && [...data1].length > 4096){
-return refuse(validate56, instancePath+"/value", texts[28]);
+return refuse(validate56, instancePath+"/value", texts[30]);
 }
 else {
 if(data1.length < 1){
-return refuse(validate56, instancePath+"/value", texts[15]);
+return refuse(validate56, instancePath+"/value", texts[18]);
 }
 }
 }
@@ -12314,7 +12362,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate56, instancePath, texts[12]);
+return refuse(validate56, instancePath, texts[15]);
 }
 }
 validate56.errors = vErrors;
@@ -12323,8 +12371,8 @@ return errors === 0;
 
 export const params_timer = validate57;
 const schema67 = {"properties":{"name":0,"argv":0,"calendar":0,"spreadMs":0,"catchUp":0,"user":0,"directory":0,"environmentFile":0,"timeoutMs":0,"mutex":0,"mutexWaitMs":0}};
-const pattern155 = new RegExp("^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$", "u");
-const pattern156 = new RegExp("^[^\\n\\r%]+$", "u");
+const pattern156 = new RegExp("^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$", "u");
+const pattern157 = new RegExp("^[^\\n\\r%]+$", "u");
 
 function validate57(data, {instancePath=""}={}){
 let vErrors = null;
@@ -12361,7 +12409,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern155.test(data0)){
+if(!pattern156.test(data0)){
 return refuse(validate57, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$"+"\"");
 }
 }
@@ -12381,11 +12429,11 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(Array.isArray(data1)){
 if(data1.length > 256){
-return refuse(validate57, instancePath+"/argv", texts[33]);
+return refuse(validate57, instancePath+"/argv", texts[35]);
 }
 else {
 if(data1.length < 1){
-return refuse(validate57, instancePath+"/argv", texts[22]);
+return refuse(validate57, instancePath+"/argv", texts[24]);
 }
 else {
 var valid1 = true;
@@ -12396,7 +12444,7 @@ const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
 if(data2.length > 65536 && [...data2].length > 65536){
-return refuse(validate57, instancePath+"/argv/" + i0, texts[18]);
+return refuse(validate57, instancePath+"/argv/" + i0, texts[21]);
 }
 }
 else {
@@ -12412,7 +12460,7 @@ break;
 }
 }
 else {
-return refuse(validate57, instancePath+"/argv", texts[19]);
+return refuse(validate57, instancePath+"/argv", texts[11]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -12426,16 +12474,16 @@ let data3 = data.calendar;
 const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data3 === "string"){
-if(!pattern156.test(data3)){
+if(!pattern157.test(data3)){
 return refuse(validate57, instancePath+"/calendar", "must match pattern \""+"^[^\\n\\r%]+$"+"\"");
 }
 else {
 if(data3.length > 200 && [...data3].length > 200){
-return refuse(validate57, instancePath+"/calendar", texts[17]);
+return refuse(validate57, instancePath+"/calendar", texts[20]);
 }
 else {
 if(data3.length < 1){
-return refuse(validate57, instancePath+"/calendar", texts[15]);
+return refuse(validate57, instancePath+"/calendar", texts[18]);
 }
 }
 }
@@ -12458,7 +12506,7 @@ return refuse(validate57, instancePath+"/spreadMs", texts[3]);
 if(errors === _errs10){
 if((typeof data4 == "number") && (isFinite(data4))){
 if(data4 > 2678400000 || isNaN(data4)){
-return refuse(validate57, instancePath+"/spreadMs", texts[85]);
+return refuse(validate57, instancePath+"/spreadMs", texts[86]);
 }
 else {
 if(data4 < 0 || isNaN(data4)){
@@ -12471,7 +12519,7 @@ var valid0 = _errs10 === errors;
 if(valid0){
 const _errs12 = errors;
 if(typeof data.catchUp !== "boolean"){
-return refuse(validate57, instancePath+"/catchUp", texts[20]);
+return refuse(validate57, instancePath+"/catchUp", texts[22]);
 }
 var valid0 = _errs12 === errors;
 if(valid0){
@@ -12480,7 +12528,7 @@ let data6 = data.user;
 const _errs14 = errors;
 if(errors === _errs14){
 if(typeof data6 === "string"){
-if(!pattern47.test(data6)){
+if(!pattern48.test(data6)){
 return refuse(validate57, instancePath+"/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
@@ -12499,12 +12547,12 @@ let data7 = data.directory;
 const _errs16 = errors;
 if(errors === _errs16){
 if(typeof data7 === "string"){
-if(!pattern30.test(data7)){
+if(!pattern31.test(data7)){
 return refuse(validate57, instancePath+"/directory", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data7.length > 4096 && [...data7].length > 4096){
-return refuse(validate57, instancePath+"/directory", texts[28]);
+return refuse(validate57, instancePath+"/directory", texts[30]);
 }
 }
 }
@@ -12523,12 +12571,12 @@ let data8 = data.environmentFile;
 const _errs18 = errors;
 if(errors === _errs18){
 if(typeof data8 === "string"){
-if(!pattern30.test(data8)){
+if(!pattern31.test(data8)){
 return refuse(validate57, instancePath+"/environmentFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data8.length > 4096 && [...data8].length > 4096){
-return refuse(validate57, instancePath+"/environmentFile", texts[28]);
+return refuse(validate57, instancePath+"/environmentFile", texts[30]);
 }
 }
 }
@@ -12550,11 +12598,11 @@ return refuse(validate57, instancePath+"/timeoutMs", texts[3]);
 if(errors === _errs20){
 if((typeof data9 == "number") && (isFinite(data9))){
 if(data9 > 2678400000 || isNaN(data9)){
-return refuse(validate57, instancePath+"/timeoutMs", texts[85]);
+return refuse(validate57, instancePath+"/timeoutMs", texts[86]);
 }
 else {
 if(data9 < 1000 || isNaN(data9)){
-return refuse(validate57, instancePath+"/timeoutMs", texts[10]);
+return refuse(validate57, instancePath+"/timeoutMs", texts[13]);
 }
 }
 }
@@ -12566,7 +12614,7 @@ let data10 = data.mutex;
 const _errs22 = errors;
 if(errors === _errs22){
 if(typeof data10 === "string"){
-if(!pattern155.test(data10)){
+if(!pattern156.test(data10)){
 return refuse(validate57, instancePath+"/mutex", "must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$"+"\"");
 }
 }
@@ -12588,7 +12636,7 @@ return refuse(validate57, instancePath+"/mutexWaitMs", texts[3]);
 if(errors === _errs24){
 if((typeof data11 == "number") && (isFinite(data11))){
 if(data11 > 2678400000 || isNaN(data11)){
-return refuse(validate57, instancePath+"/mutexWaitMs", texts[85]);
+return refuse(validate57, instancePath+"/mutexWaitMs", texts[86]);
 }
 else {
 if(data11 < 0 || isNaN(data11)){
@@ -12612,7 +12660,7 @@ var valid0 = _errs24 === errors;
 }
 }
 else {
-return refuse(validate57, instancePath, texts[12]);
+return refuse(validate57, instancePath, texts[15]);
 }
 }
 validate57.errors = vErrors;
@@ -12621,7 +12669,7 @@ return errors === 0;
 
 export const params_timezone = validate58;
 const schema68 = {};
-const pattern161 = new RegExp("^[A-Za-z0-9_+-]+(\\/[A-Za-z0-9_+-]+)*$", "u");
+const pattern162 = new RegExp("^[A-Za-z0-9_+-]+(\\/[A-Za-z0-9_+-]+)*$", "u");
 
 function validate58(data, {instancePath=""}={}){
 let vErrors = null;
@@ -12646,12 +12694,12 @@ let data0 = data.zone;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern161.test(data0)){
+if(!pattern162.test(data0)){
 return refuse(validate58, instancePath+"/zone", "must match pattern \""+"^[A-Za-z0-9_+-]+(\\/[A-Za-z0-9_+-]+)*$"+"\"");
 }
 else {
 if(data0.length > 100 && [...data0].length > 100){
-return refuse(validate58, instancePath+"/zone", texts[50]);
+return refuse(validate58, instancePath+"/zone", texts[51]);
 }
 }
 }
@@ -12664,7 +12712,7 @@ return refuse(validate58, instancePath+"/zone", texts[1]);
 }
 }
 else {
-return refuse(validate58, instancePath, texts[12]);
+return refuse(validate58, instancePath, texts[15]);
 }
 }
 validate58.errors = vErrors;
@@ -12673,8 +12721,8 @@ return errors === 0;
 
 export const params_unit = validate59;
 const schema69 = {};
-const pattern162 = new RegExp("^[A-Za-z0-9:_.\\\\@-]+\\.(service|socket|mount|automount|swap|target|path|timer|slice)$", "u");
-const pattern163 = new RegExp("^[A-Za-z0-9_.-]+$", "u");
+const pattern163 = new RegExp("^[A-Za-z0-9:_.\\\\@-]+\\.(service|socket|mount|automount|swap|target|path|timer|slice)$", "u");
+const pattern164 = new RegExp("^[A-Za-z0-9_.-]+$", "u");
 
 function validate59(data, {instancePath=""}={}){
 let vErrors = null;
@@ -12699,12 +12747,12 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern162.test(data0)){
+if(!pattern163.test(data0)){
 return refuse(validate59, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9:_.\\\\@-]+\\.(service|socket|mount|automount|swap|target|path|timer|slice)$"+"\"");
 }
 else {
 if(data0.length > 200 && [...data0].length > 200){
-return refuse(validate59, instancePath+"/name", texts[17]);
+return refuse(validate59, instancePath+"/name", texts[20]);
 }
 }
 }
@@ -12723,12 +12771,12 @@ let data1 = data.dropIn;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern163.test(data1)){
+if(!pattern164.test(data1)){
 return refuse(validate59, instancePath+"/dropIn", "must match pattern \""+"^[A-Za-z0-9_.-]+$"+"\"");
 }
 else {
 if(data1.length > 200 && [...data1].length > 200){
-return refuse(validate59, instancePath+"/dropIn", texts[17]);
+return refuse(validate59, instancePath+"/dropIn", texts[20]);
 }
 }
 }
@@ -12748,7 +12796,7 @@ const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
 if(data2.length > 1000000 && [...data2].length > 1000000){
-return refuse(validate59, instancePath+"/content", texts[73]);
+return refuse(validate59, instancePath+"/content", texts[74]);
 }
 }
 else {
@@ -12766,7 +12814,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate59, instancePath, texts[12]);
+return refuse(validate59, instancePath, texts[15]);
 }
 }
 validate59.errors = vErrors;
@@ -12775,7 +12823,7 @@ return errors === 0;
 
 export const params_user = validate60;
 const schema70 = {"properties":{"name":0,"uid":0,"group":0,"groups":0,"append":0,"password":0,"comment":0,"home":0,"shell":0,"system":0,"createHome":0}};
-const pattern167 = new RegExp("^[^:\\n\\r]*$", "u");
+const pattern168 = new RegExp("^[^:\\n\\r]*$", "u");
 
 function validate60(data, {instancePath=""}={}){
 let vErrors = null;
@@ -12803,12 +12851,12 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern112.test(data0)){
+if(!pattern113.test(data0)){
 return refuse(validate60, instancePath+"/name", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]*\\$?$"+"\"");
 }
 else {
 if(data0.length > 32 && [...data0].length > 32){
-return refuse(validate60, instancePath+"/name", texts[76]);
+return refuse(validate60, instancePath+"/name", texts[77]);
 }
 }
 }
@@ -12831,7 +12879,7 @@ return refuse(validate60, instancePath+"/uid", texts[3]);
 if(errors === _errs4){
 if((typeof data1 == "number") && (isFinite(data1))){
 if(data1 > 4294967294 || isNaN(data1)){
-return refuse(validate60, instancePath+"/uid", texts[77]);
+return refuse(validate60, instancePath+"/uid", texts[78]);
 }
 else {
 if(data1 < 0 || isNaN(data1)){
@@ -12851,12 +12899,12 @@ let data2 = data.group;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern112.test(data2)){
+if(!pattern113.test(data2)){
 return refuse(validate60, instancePath+"/group", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]*\\$?$"+"\"");
 }
 else {
 if(data2.length > 32 && [...data2].length > 32){
-return refuse(validate60, instancePath+"/group", texts[76]);
+return refuse(validate60, instancePath+"/group", texts[77]);
 }
 }
 }
@@ -12876,7 +12924,7 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(Array.isArray(data3)){
 if(data3.length > 100){
-return refuse(validate60, instancePath+"/groups", texts[57]);
+return refuse(validate60, instancePath+"/groups", texts[58]);
 }
 else {
 var valid1 = true;
@@ -12886,12 +12934,12 @@ let data4 = data3[i0];
 const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data4 === "string"){
-if(!pattern112.test(data4)){
+if(!pattern113.test(data4)){
 return refuse(validate60, instancePath+"/groups/" + i0, "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]*\\$?$"+"\"");
 }
 else {
 if(data4.length > 32 && [...data4].length > 32){
-return refuse(validate60, instancePath+"/groups/" + i0, texts[76]);
+return refuse(validate60, instancePath+"/groups/" + i0, texts[77]);
 }
 }
 }
@@ -12907,7 +12955,7 @@ break;
 }
 }
 else {
-return refuse(validate60, instancePath+"/groups", texts[19]);
+return refuse(validate60, instancePath+"/groups", texts[11]);
 }
 }
 var valid0 = _errs8 === errors;
@@ -12919,7 +12967,7 @@ if(valid0){
 if(data.append !== undefined){
 const _errs12 = errors;
 if(typeof data.append !== "boolean"){
-return refuse(validate60, instancePath+"/append", texts[20]);
+return refuse(validate60, instancePath+"/append", texts[22]);
 }
 var valid0 = _errs12 === errors;
 }
@@ -12933,7 +12981,7 @@ const _errs14 = errors;
 if(errors === _errs14){
 if(typeof data6 === "string"){
 if(data6.length > 2000 && [...data6].length > 2000){
-return refuse(validate60, instancePath+"/password", texts[86]);
+return refuse(validate60, instancePath+"/password", texts[87]);
 }
 }
 else {
@@ -12951,16 +12999,16 @@ let data7 = data.comment;
 const _errs16 = errors;
 if(errors === _errs16){
 if(typeof data7 === "string"){
-if(!pattern167.test(data7)){
+if(!pattern168.test(data7)){
 return refuse(validate60, instancePath+"/comment", "must match pattern \""+"^[^:\\n\\r]*$"+"\"");
 }
 else {
 if(data7.length > 200 && [...data7].length > 200){
-return refuse(validate60, instancePath+"/comment", texts[17]);
+return refuse(validate60, instancePath+"/comment", texts[20]);
 }
 else {
 if(data7.length < 1){
-return refuse(validate60, instancePath+"/comment", texts[15]);
+return refuse(validate60, instancePath+"/comment", texts[18]);
 }
 }
 }
@@ -12980,12 +13028,12 @@ let data8 = data.home;
 const _errs18 = errors;
 if(errors === _errs18){
 if(typeof data8 === "string"){
-if(!pattern30.test(data8)){
+if(!pattern31.test(data8)){
 return refuse(validate60, instancePath+"/home", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data8.length > 4096 && [...data8].length > 4096){
-return refuse(validate60, instancePath+"/home", texts[28]);
+return refuse(validate60, instancePath+"/home", texts[30]);
 }
 }
 }
@@ -13004,12 +13052,12 @@ let data9 = data.shell;
 const _errs20 = errors;
 if(errors === _errs20){
 if(typeof data9 === "string"){
-if(!pattern30.test(data9)){
+if(!pattern31.test(data9)){
 return refuse(validate60, instancePath+"/shell", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data9.length > 4096 && [...data9].length > 4096){
-return refuse(validate60, instancePath+"/shell", texts[28]);
+return refuse(validate60, instancePath+"/shell", texts[30]);
 }
 }
 }
@@ -13025,14 +13073,14 @@ var valid0 = true;
 if(valid0){
 const _errs22 = errors;
 if(typeof data.system !== "boolean"){
-return refuse(validate60, instancePath+"/system", texts[20]);
+return refuse(validate60, instancePath+"/system", texts[22]);
 }
 var valid0 = _errs22 === errors;
 if(valid0){
 if(data.createHome !== undefined){
 const _errs24 = errors;
 if(typeof data.createHome !== "boolean"){
-return refuse(validate60, instancePath+"/createHome", texts[20]);
+return refuse(validate60, instancePath+"/createHome", texts[22]);
 }
 var valid0 = _errs24 === errors;
 }
@@ -13053,7 +13101,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate60, instancePath, texts[12]);
+return refuse(validate60, instancePath, texts[15]);
 }
 }
 validate60.errors = vErrors;
@@ -13062,8 +13110,8 @@ return errors === 0;
 
 export const params_wait = validate61;
 const schema71 = {"properties":{"name":0,"port":0,"host":0,"url":0,"status":0,"command":0,"path":0,"timeoutMs":0,"everyMs":0}};
-const pattern170 = new RegExp("^[A-Za-z0-9:_.-]{1,253}$", "u");
-const pattern171 = new RegExp("^https?:\\/\\/[^\\s]+$", "u");
+const pattern171 = new RegExp("^[A-Za-z0-9:_.-]{1,253}$", "u");
+const pattern172 = new RegExp("^https?:\\/\\/[^\\s]+$", "u");
 
 function validate61(data, {instancePath=""}={}){
 let vErrors = null;
@@ -13101,11 +13149,11 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(data0.length > 200 && [...data0].length > 200){
-return refuse(validate61, instancePath+"/name", texts[17]);
+return refuse(validate61, instancePath+"/name", texts[20]);
 }
 else {
 if(data0.length < 1){
-return refuse(validate61, instancePath+"/name", texts[15]);
+return refuse(validate61, instancePath+"/name", texts[18]);
 }
 }
 }
@@ -13128,7 +13176,7 @@ return refuse(validate61, instancePath+"/port", texts[3]);
 if(errors === _errs4){
 if((typeof data1 == "number") && (isFinite(data1))){
 if(data1 > 65535 || isNaN(data1)){
-return refuse(validate61, instancePath+"/port", texts[24]);
+return refuse(validate61, instancePath+"/port", texts[26]);
 }
 else {
 if(data1 < 1 || isNaN(data1)){
@@ -13147,7 +13195,7 @@ let data2 = data.host;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern170.test(data2)){
+if(!pattern171.test(data2)){
 return refuse(validate61, instancePath+"/host", "must match pattern \""+"^[A-Za-z0-9:_.-]{1,253}$"+"\"");
 }
 }
@@ -13162,12 +13210,12 @@ let data3 = data.url;
 const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data3 === "string"){
-if(!pattern171.test(data3)){
+if(!pattern172.test(data3)){
 return refuse(validate61, instancePath+"/url", "must match pattern \""+"^https?:\\/\\/[^\\s]+$"+"\"");
 }
 else {
 if(data3.length > 2048 && [...data3].length > 2048){
-return refuse(validate61, instancePath+"/url", texts[27]);
+return refuse(validate61, instancePath+"/url", texts[29]);
 }
 }
 }
@@ -13186,11 +13234,11 @@ const _errs10 = errors;
 if(errors === _errs10){
 if(Array.isArray(data4)){
 if(data4.length > 20){
-return refuse(validate61, instancePath+"/status", texts[51]);
+return refuse(validate61, instancePath+"/status", texts[52]);
 }
 else {
 if(data4.length < 1){
-return refuse(validate61, instancePath+"/status", texts[22]);
+return refuse(validate61, instancePath+"/status", texts[24]);
 }
 else {
 var valid1 = true;
@@ -13204,11 +13252,11 @@ return refuse(validate61, instancePath+"/status/" + i0, texts[3]);
 if(errors === _errs12){
 if((typeof data5 == "number") && (isFinite(data5))){
 if(data5 > 599 || isNaN(data5)){
-return refuse(validate61, instancePath+"/status/" + i0, texts[87]);
+return refuse(validate61, instancePath+"/status/" + i0, texts[88]);
 }
 else {
 if(data5 < 100 || isNaN(data5)){
-return refuse(validate61, instancePath+"/status/" + i0, texts[26]);
+return refuse(validate61, instancePath+"/status/" + i0, texts[28]);
 }
 }
 }
@@ -13222,7 +13270,7 @@ break;
 }
 }
 else {
-return refuse(validate61, instancePath+"/status", texts[19]);
+return refuse(validate61, instancePath+"/status", texts[11]);
 }
 }
 var valid0 = _errs10 === errors;
@@ -13233,11 +13281,11 @@ const _errs14 = errors;
 if(errors === _errs14){
 if(Array.isArray(data6)){
 if(data6.length > 256){
-return refuse(validate61, instancePath+"/command", texts[33]);
+return refuse(validate61, instancePath+"/command", texts[35]);
 }
 else {
 if(data6.length < 1){
-return refuse(validate61, instancePath+"/command", texts[22]);
+return refuse(validate61, instancePath+"/command", texts[24]);
 }
 else {
 var valid2 = true;
@@ -13248,7 +13296,7 @@ const _errs16 = errors;
 if(errors === _errs16){
 if(typeof data7 === "string"){
 if(data7.length > 65536 && [...data7].length > 65536){
-return refuse(validate61, instancePath+"/command/" + i1, texts[18]);
+return refuse(validate61, instancePath+"/command/" + i1, texts[21]);
 }
 }
 else {
@@ -13264,7 +13312,7 @@ break;
 }
 }
 else {
-return refuse(validate61, instancePath+"/command", texts[19]);
+return refuse(validate61, instancePath+"/command", texts[11]);
 }
 }
 var valid0 = _errs14 === errors;
@@ -13278,12 +13326,12 @@ let data8 = data.path;
 const _errs18 = errors;
 if(errors === _errs18){
 if(typeof data8 === "string"){
-if(!pattern30.test(data8)){
+if(!pattern31.test(data8)){
 return refuse(validate61, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data8.length > 4096 && [...data8].length > 4096){
-return refuse(validate61, instancePath+"/path", texts[28]);
+return refuse(validate61, instancePath+"/path", texts[30]);
 }
 }
 }
@@ -13305,11 +13353,11 @@ return refuse(validate61, instancePath+"/timeoutMs", texts[3]);
 if(errors === _errs20){
 if((typeof data9 == "number") && (isFinite(data9))){
 if(data9 > 86400000 || isNaN(data9)){
-return refuse(validate61, instancePath+"/timeoutMs", texts[38]);
+return refuse(validate61, instancePath+"/timeoutMs", texts[40]);
 }
 else {
 if(data9 < 1000 || isNaN(data9)){
-return refuse(validate61, instancePath+"/timeoutMs", texts[10]);
+return refuse(validate61, instancePath+"/timeoutMs", texts[13]);
 }
 }
 }
@@ -13324,11 +13372,11 @@ return refuse(validate61, instancePath+"/everyMs", texts[3]);
 if(errors === _errs22){
 if((typeof data10 == "number") && (isFinite(data10))){
 if(data10 > 600000 || isNaN(data10)){
-return refuse(validate61, instancePath+"/everyMs", texts[9]);
+return refuse(validate61, instancePath+"/everyMs", texts[12]);
 }
 else {
 if(data10 < 100 || isNaN(data10)){
-return refuse(validate61, instancePath+"/everyMs", texts[26]);
+return refuse(validate61, instancePath+"/everyMs", texts[28]);
 }
 }
 }
@@ -13346,7 +13394,7 @@ var valid0 = _errs22 === errors;
 }
 }
 else {
-return refuse(validate61, instancePath, texts[12]);
+return refuse(validate61, instancePath, texts[15]);
 }
 }
 validate61.errors = vErrors;
@@ -13379,6 +13427,9 @@ const texts = [
 "must be >= 0",
 "must be null",
 "must match a schema in anyOf",
+"must NOT have more than 8 items",
+"must NOT have more than 300 characters",
+"must be array",
 "must be <= 600000",
 "must be >= 1000",
 "must be number",
@@ -13389,7 +13440,6 @@ const texts = [
 "must NOT have more than 200 items",
 "must NOT have more than 200 characters",
 "must NOT have more than 65536 characters",
-"must be array",
 "must be boolean",
 "must NOT have more than 64 items",
 "must NOT have fewer than 1 items",
@@ -13415,7 +13465,6 @@ const texts = [
 "value of tag \"type\" must be in oneOf",
 "tag \"type\" must be string",
 "property name must be valid",
-"must NOT have more than 8 items",
 "must NOT have more than 20000 items",
 "must NOT have more than 4200 characters",
 "must NOT have fewer than 3 characters",

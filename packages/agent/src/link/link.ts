@@ -3,11 +3,12 @@ import type { IncomingMessage } from 'node:http';
 import type { FromAgent, ToAgentOf } from '@rolecall/protocol';
 import { MAX_FRAME_BYTES } from '@rolecall/protocol/limits';
 import { WebSocket } from 'ws';
-import { type ControllerAddress, type Identity, tlsOptions } from '../catalog/client.ts';
+import { type Identity, tlsOptions } from '../catalog/client.ts';
 import { messageOf } from '../error.ts';
 import type { Commands } from '../host/contract.ts';
 import type { Journal } from '../journal/journal.ts';
 import type { Log } from '../log.ts';
+import type { ControllerAddresses } from './addresses.ts';
 import { GOOD_AFTER_MS, waitBefore } from './backoff.ts';
 import { OutputSender } from './output-sender.ts';
 import { Session, type SessionHooks } from './session.ts';
@@ -27,7 +28,7 @@ const DEFAULT_SPREAD_MS = 5_000;
 const DAY_MS = 86_400_000;
 
 export interface LinkOptions {
-  readonly address: ControllerAddress;
+  readonly address: ControllerAddresses;
   readonly identity: Identity;
   readonly journal: Journal;
   readonly commands: Pick<Commands, 'replay'>;
@@ -54,6 +55,8 @@ export class Link {
   #again = false;
   readonly #awaiting = new Set<() => void>();
   #localAddress: string | undefined;
+  /** The addresses that are left to try before the next pause. */
+  #untried: string[] = [];
 
   constructor(options: LinkOptions) {
     this.#options = options;
@@ -126,14 +129,17 @@ export class Link {
   #connect(): void {
     const { address, identity, log, journal, hooks, factsHash } = this.#options;
     const tls = tlsOptions(address, identity);
-    const socket = new WebSocket(new URL('/agent', address.url.replace(/^http/, 'ws')), { ...tls, ...SOCKET_OPTIONS });
+    if (this.#untried.length === 0) this.#untried = [...address.candidates()];
+    const url = this.#untried.shift() ?? address.url;
+    const socket = new WebSocket(new URL('/agent', url.replace(/^http/, 'ws')), { ...tls, ...SOCKET_OPTIONS });
     const goAway = (spreadMs: number) => {
       this.#spreadMs = spreadMs;
       this.#failures = 0;
     };
     const welcomed = (welcome: ToAgentOf<'welcome'>) => {
       this.#spreadMs = welcome.spreadMs;
-      log('info', 'linked', { controller: address.url, host: welcome.host, certificate_days: daysLeft(tls.cert) });
+      address.connected(url, welcome.addresses);
+      log('info', 'linked', { controller: url, host: welcome.host, certificate_days: daysLeft(tls.cert) });
       hooks.welcomed(welcome);
       for (const isWelcome of this.#awaiting) isWelcome();
     };
@@ -141,6 +147,8 @@ export class Link {
     let openedAt = Number.POSITIVE_INFINITY;
     socket.on('upgrade', (response) => {
       this.#localAddress = response.socket.localAddress;
+      // The controller was reached. If it turns this host away, its other addresses would too.
+      this.#untried = [];
     });
     socket.on('open', () => {
       openedAt = performance.now();
@@ -148,11 +156,11 @@ export class Link {
     });
     socket.on('unexpected-response', (_, response) => {
       void refusalIn(response).then((reason) => {
-        log('error', `the controller refuses the link: ${reason}`, { controller: address.url });
+        log('error', `the controller refuses the link: ${reason}`, { controller: url });
         socket.terminate();
       });
     });
-    socket.on('error', (error) => log('warning', `the link failed: ${error.message}`, { controller: address.url }));
+    socket.on('error', (error) => log('warning', `the link failed: ${error.message}`, { controller: url }));
     socket.on('close', (code, reason) => {
       session.ended();
       log('info', 'the link is closed', { code, reason: reason.toString('utf8') });
@@ -168,7 +176,7 @@ export class Link {
     this.#socket = undefined;
     this.#options.onClosed?.();
     if (wasGood) this.#failures = 0;
-    const again = this.#again && !this.#stopped;
+    const again = (this.#again || this.#untried.length > 0) && !this.#stopped;
     this.#again = false;
     if (again) this.start();
     else this.#tryLater();

@@ -1,8 +1,8 @@
 import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { HostLink } from '@rolecall/resources';
+import type { ControllerAddress } from '../catalog/client.ts';
 import { writeDurably } from '../durable.ts';
-import type { Settings } from '../settings.ts';
 import type { Link } from './link.ts';
 
 const witnessIn = (runFolder: string): string => join(runFolder, 'linked');
@@ -16,10 +16,12 @@ export function noteLinked(runFolder: string): void {
 }
 
 /** The link as providers see it, for changes that may cut it. */
-export function hostLinkOf(link: Pick<Link, 'reconnect'>, { controller, runFolder }: Settings): HostLink {
-  const { hostname, port } = new URL(controller);
+export function hostLinkOf(link: Pick<Link, 'reconnect'>, address: ControllerAddress, runFolder: string): HostLink {
   return {
-    controller: { host: hostname.replace(/^\[(.*)\]$/, '$1'), port: Number(port || '443') },
+    get controller() {
+      const { hostname, port } = new URL(address.url);
+      return { host: hostname.replace(/^\[(.*)\]$/, '$1'), port: Number(port || '443') };
+    },
     witness: witnessIn(runFolder),
     reconnect: (withinMs) => link.reconnect(withinMs),
   };

@@ -46,7 +46,7 @@ export async function run(): Promise<void> {
       gatherFacts({ hardware: storedHardware(hardware), ...(address === undefined ? {} : { address }) }),
     hashFacts,
     listPackages: () => installedPackages({ root: '/' }),
-    gatherDetails: (certificates) => gatherDetails({ certificates }),
+    gatherDetails: (certificates, facts) => gatherDetails({ certificates }, facts),
     answerAsk,
     simulate: (request) => simulate(request, program),
     log,

@@ -1,7 +1,8 @@
-import type { ChangeFilter, MadeChange } from '@rolecall/protocol';
+import type { ChangeFilter, HostName, MadeChange } from '@rolecall/protocol';
 import type { Handlers } from '../contract/handler.ts';
 import { nextTurn } from '../in-turns.ts';
 import type { Reach } from '../query/reach.ts';
+import { refuseUndecided } from '../query/refuse-undecided.ts';
 import { extentsOf, hostsOfMade, latestMade, madeAmong, madeRow, type Wanted } from '../store/changes.ts';
 import { findHost, listHosts } from '../store/hosts.ts';
 import type { Parts } from './parts.ts';
@@ -13,7 +14,10 @@ const COUNTED = 10;
 /** So many hosts come with a change; the rest is asked for when somebody wants to see it. */
 const NAMED = 20;
 
-type Asked = Pick<Parts, 'database' | 'selectHosts'>;
+type Asked = Pick<Parts, 'database' | 'selectHosts'> & {
+  /** The hosts that may or may not match an expression. */
+  readonly undecidedHosts: (expression: string, reach?: Reach) => readonly HostName[];
+};
 
 /** The verbs about what applies changed. */
 export const changeHandlers = (parts: Asked): Handlers<'changes.list' | 'changes.hosts'> => {
@@ -49,13 +53,19 @@ async function withHosts(database: Parts['database'], heads: readonly number[], 
 }
 
 /** A host that was there once may have left since: its name is no query. */
-function wantedBy({ database, selectHosts }: Asked, { where, ...filter }: ChangeFilter, reach?: Reach): Wanted {
+function wantedBy(
+  { database, selectHosts, undecidedHosts }: Asked,
+  { where, ...filter }: ChangeFilter,
+  reach?: Reach,
+): Wanted {
   if (where === undefined && reach === undefined) return filter;
   const hosts = where === undefined ? listHosts(database).map(({ name }) => name) : hostsBy(where);
   return { ...filter, hosts: hosts.filter((host) => reach?.has(host) ?? true) };
 
   function hostsBy(query: string): readonly string[] {
-    return findHost(database, query) === undefined ? selectHosts(query, undefined, reach) : [query];
+    if (findHost(database, query) !== undefined) return [query];
+    refuseUndecided(query, undecidedHosts(query, reach));
+    return selectHosts(query, undefined, reach);
   }
 }
 

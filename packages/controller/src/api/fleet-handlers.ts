@@ -4,7 +4,7 @@ import type { Handlers } from '../contract/handler.ts';
 import { ControllerError } from '../error.ts';
 import { rowOf } from '../hosts/row.ts';
 import { checkPath } from '../query/check-paths.ts';
-import { classifyHosts, selected, selectHosts, viewHosts } from '../query/select.ts';
+import { classifyHosts, isIncomplete, selected, selectHosts, viewHosts } from '../query/select.ts';
 import { certificateEnds } from '../store/certificates.ts';
 import { commit } from '../store/commit.ts';
 import { detailsOf } from '../store/details.ts';
@@ -69,10 +69,11 @@ export const fleetHandlers = (
         ? classifyHosts(database, hub.isLinked, where, reach)
         : { fitting: selectHosts(database, hub.isLinked, where, undefined, reach), unknown: [] };
       return [
-        ...fitting.map((view) => ({
-          host: view.host.name,
-          values: Object.fromEntries(select.map((path) => [path, selected(view, path)])),
-        })),
+        ...fitting.map((view) => {
+          const values = Object.fromEntries(select.map((path) => [path, selected(view, path)]));
+          const incomplete = withUnknown ? select.filter((path) => isIncomplete(view, path)) : [];
+          return { host: view.host.name, values, ...(incomplete.length === 0 ? {} : { incomplete }) };
+        }),
         ...unknown.map((host) => ({ host, values: {}, unknown: true as const })),
       ];
     },

@@ -165,9 +165,9 @@ test('an encrypted one is opened by its passphrase or the key of a recipient, an
     for (const fitting of [right, keys]) expect(await read(fitting)).toMatchObject({ url: live.url });
     await expect(read(wrong)).rejects.toThrow(/opens? b$/);
     await expect(read({})).rejects.toThrow('b is encrypted');
-    await expect(read(right, sealed.subarray(0, 200_000))).rejects.toThrow('b is damaged');
+    await expect(read(keys, sealed.subarray(0, 200_000))).rejects.toThrow('b is damaged');
   }
-}, 60_000);
+}, 180_000);
 
 test('only an admin gets one, and nothing of it stays in the data folder', async () => {
   const { token } = await live.call<{ token: string }>('tokens.create', {

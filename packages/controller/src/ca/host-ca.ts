@@ -60,13 +60,15 @@ export class HostCa {
     return pinOf(this.#server.publicKey);
   }
 
-  /** The server's certificate for these names, renewed where it is old or lacks one. */
+  /** Returns the server's certificate, renewed if it is old or lacks a name. It keeps its earlier names, which enrolled hosts still use. */
   async serverIdentity(names: readonly string[]): Promise<ServerIdentity> {
     const file = join(this.#folder, 'server.crt');
     const { serverDays } = this.#lifetimes;
     const before = serverDays * DAY_MS * RENEW_SERVER_AT;
-    if (!existsSync(file) || !isFit(new X509Certificate(readFileSync(file)), names, before)) {
-      writeDurably(file, (await issueServer(this.#ca, this.#server.publicKey, names, serverDays)).pem, 0o644);
+    const current = existsSync(file) ? new X509Certificate(readFileSync(file)) : undefined;
+    if (current === undefined || !isFit(current, names, before)) {
+      const all = [...new Set([...names, ...namesIn(current)])].slice(0, MAX_SERVER_NAMES);
+      writeDurably(file, (await issueServer(this.#ca, this.#server.publicKey, all, serverDays)).pem, 0o644);
     }
     const key = this.#server.privateKey.export({ type: 'pkcs8', format: 'pem' }).toString();
     return { key, certificate: readFileSync(file, 'utf8') };
@@ -96,6 +98,15 @@ export class HostCa {
     return certificate.checkIssued(this.#certificate) && certificate.verify(this.#ca.publicKey);
   }
 }
+
+/** Beyond this, the names that were used longest ago are dropped. */
+const MAX_SERVER_NAMES = 100;
+
+/** OpenSSL prints IPv6 addresses in full and in upper case. They are normalized so that they are not listed twice. */
+const namesIn = (certificate: X509Certificate | undefined): readonly string[] =>
+  [...(certificate?.subjectAltName ?? '').matchAll(/(?:DNS|IP Address):([^,"\s]+)/g)].map(([, name = '']) =>
+    isIP(name) === 6 ? new URL(`https://[${name}]`).hostname.slice(1, -1) : name,
+  );
 
 function isFit(certificate: X509Certificate, names: readonly string[], beforeMs: number): boolean {
   if (certificate.validToDate.getTime() - Date.now() < beforeMs) return false;

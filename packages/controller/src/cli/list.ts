@@ -1,7 +1,9 @@
 import type { Command } from 'commander';
 import type { Client } from './client/client.ts';
 import type { Context } from './context.ts';
+import { EXIT } from './exit.ts';
 import { openClient } from './open.ts';
+import { reportUndecided } from './query/report-undecided.ts';
 import { screen, watch } from './query/watch.ts';
 
 /** What a command lists, and how it is shown. */
@@ -10,6 +12,8 @@ export interface Listing<Answer, Options> {
   /** What `--json` prints. */
   readonly document: (answer: Answer) => { readonly schema: string };
   readonly text: (answer: Answer) => string;
+  /** The expression that chooses the listed hosts. Hosts for which it cannot be decided are reported. */
+  readonly where?: (options: Options, words: readonly string[]) => string | undefined;
   /** The exit status, where the answer has a say in it. */
   readonly exitCode?: (answer: Answer) => number;
 }
@@ -23,7 +27,7 @@ interface ListOptions {
 export const listing = <Answer, Options extends object = object>(
   command: Command,
   context: Context,
-  { ask, document, text, exitCode }: Listing<Answer, Options>,
+  { ask, document, text, where, exitCode }: Listing<Answer, Options>,
 ): Command =>
   command
     // Options behind a word such as `show` are that command's own.
@@ -35,8 +39,11 @@ export const listing = <Answer, Options extends object = object>(
       const client = openClient(context);
       const show = (answer: Answer) => (options.json === true ? `${JSON.stringify(document(answer))}\n` : text(answer));
       const again = async () => show(await ask(client, options, command.args));
+      const expression = where?.(options, command.args);
+      const isUndecided = expression !== undefined && (await reportUndecided(client, context, expression));
       if (options.watch === true) await watch(again, screen(context, options.json !== true));
       const answer = await ask(client, options, command.args);
       context.stdout.write(show(answer));
-      if (exitCode !== undefined) process.exitCode = exitCode(answer);
+      const code = (exitCode?.(answer) ?? EXIT.fine) | (isUndecided ? EXIT.hostUnreachable : 0);
+      if (code !== EXIT.fine) process.exitCode = code;
     });

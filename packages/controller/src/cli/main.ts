@@ -32,7 +32,8 @@ export async function main(typed: readonly string[]): Promise<void> {
       process.stderr.write(usageText(error, program, commandAmong(argv)));
     } else {
       printError(error, program.opts<GlobalOptions>().debug === true);
-      process.exitCode = EXIT.refused;
+      const isUndecided = (error as { readonly code?: string } | undefined)?.code === 'undecided_hosts';
+      process.exitCode = isUndecided ? EXIT.hostUnreachable : EXIT.refused;
     }
   }
 }

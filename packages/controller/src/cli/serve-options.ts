@@ -2,6 +2,7 @@ import { resolve } from 'node:path';
 import { Command } from 'commander';
 import { sizeOf } from '../artifacts/size.ts';
 import { ControllerError } from '../error.ts';
+import { parseAdvertised } from '../serve/advertise.ts';
 import type { ControllerOptions } from '../serve/start.ts';
 import { duration } from './duration.ts';
 
@@ -32,7 +33,11 @@ const NAME_CLAIM = 'email';
 export const takeServeOptions = (command: Command): Command =>
   command
     .option('--port <port>', `the port for agents and operators (default: ${PORT})`)
-    .option('--advertise <name|address>', 'where hosts reach this machine (default: its own address)')
+    .option(
+      '--advertise <name|address>',
+      'where hosts reach this machine; may be repeated, and new hosts enroll at the first (default: its own address)',
+      (name: string, before?: string) => (before === undefined ? name : `${before},${name}`),
+    )
     .option('--artifact-quota <size>', `how much of the disk artifacts may use (default: ${QUOTA})`)
     .option('--drift-every <duration>', 'how often to check hosts for drift (default: never)')
     .option(
@@ -55,7 +60,7 @@ export const controllerOptions = (options: ServeOptions): Omit<ControllerOptions
   artifacts: { quota: sizeOf(options.artifactQuota ?? QUOTA) },
   ...(options.notify === undefined ? {} : { notify: resolve(options.notify) }),
   ...(options.driftEvery === undefined ? {} : { driftEveryMs: duration(options.driftEvery) }),
-  ...(options.advertise === undefined ? {} : { advertise: options.advertise }),
+  ...(options.advertise === undefined ? {} : { advertise: parseAdvertised(options.advertise).join(',') }),
   ...browserCertificateIn(options),
   ...signInBy(options),
 });

@@ -3,6 +3,7 @@ import type { CommandEvent, HostName, Input, OutputChunk, Report } from '@roleca
 import type { Caller } from '../contract/handler.ts';
 import type { HubListener } from '../contract/hub.ts';
 import type { Services } from '../contract/services.ts';
+import { UNDECIDED } from '../query/refuse-undecided.ts';
 import { classifyHosts } from '../query/select.ts';
 import type { Secrets } from '../secrets/secrets.ts';
 import { commit, commitTogether } from '../store/commit.ts';
@@ -35,7 +36,7 @@ export class AdHocCommands implements HubListener {
     const words = secrets.hide(input.argv.join(' '));
     audit.record({ operator, verb: 'command.run', subject: `${hosts.join(',')}: ${words}` });
     for (const host of unknown.filter((name) => reach?.has(name) ?? true)) {
-      yield { is: 'unreachable', host, reason: 'it has not reported a fact that decides whether it matches' };
+      yield { is: 'unreachable', host, reason: UNDECIDED };
     }
     yield* this.on(hosts, input, { operator, signal, shown: input.argv.map((word) => secrets.hide(word)) });
   }

@@ -27,9 +27,10 @@ export function valuesAt(document: Json | undefined, names: readonly string[]): 
 export function valuesBelow(document: Json | undefined, names: readonly string[]): ValuesAt {
   const found = wholeAt(document, names);
   if (found === null || isUnknown(found)) return valuesAt(document, names);
-  return typeof found === 'object'
-    ? together(Object.values(found).map((inner) => valuesBelow(inner, [])))
-    : whole(found);
+  if (typeof found !== 'object') return whole(found);
+  const below = together(Object.values(found).map((inner) => valuesBelow(inner, [])));
+  // `wholeAt` turns the unknown entries of a list on the way into null.
+  return names.length === 0 ? below : { ...below, isWhole: below.isWhole && valuesAt(document, names).isWhole };
 }
 
 /** What a document holds at a path, whole: a list or an object too, and of a list what each element has there; `null` where it has nothing. */

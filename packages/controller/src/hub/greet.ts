@@ -6,6 +6,7 @@ import {
   REVISION_OF_RESTORED,
   type ToAgentOf,
 } from '@rolecall/protocol';
+import { REVISION_OF_ADDRESSES } from '@rolecall/protocol/limits';
 import { type Change, commit } from '../store/commit.ts';
 import type { Database } from '../store/database.ts';
 import { detailsHashOf } from '../store/details.ts';
@@ -33,6 +34,7 @@ export function greet(
   link: Link,
   hello: FromAgentOf<'hello'>,
   terms: Pace & { readonly revision: number },
+  addresses?: readonly string[],
 ): ToAgentOf<'welcome'> {
   if (isOfSuccessor(database, hello.term)) {
     const why = `${link.host} obeys a controller that was restored from a backup of this one`;
@@ -48,6 +50,7 @@ export function greet(
     ...(terms.revision < REVISION_OF_PACKAGES ? {} : { packagesHash: packagesHashOf(database, link.host) ?? null }),
     ...(terms.revision < REVISION_OF_DETAILS ? {} : { detailsHash: detailsHashOf(database, link.host) ?? null }),
     ...(terms.revision < REVISION_OF_RESTORED ? {} : { term: restoredTerm(database) }),
+    ...(terms.revision < REVISION_OF_ADDRESSES || addresses === undefined ? {} : { addresses: [...addresses] }),
     time: Date.now(),
   };
 }

@@ -223,7 +223,7 @@ export class AgentHub implements Hub {
       store: () => {
         const pace = this.#pace();
         link.heartbeatMs = pace.heartbeatMs;
-        const welcome = greet(database, link, hello, { ...pace, revision });
+        const welcome = greet(database, link, hello, { ...pace, revision }, this.#options.addresses);
         return () => {
           link.send(welcome);
           this.#linked(link, hello.agent);

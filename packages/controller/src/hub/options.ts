@@ -9,6 +9,8 @@ export interface HubOptions {
   readonly database: Database;
   readonly audit: Audit;
   readonly log: Logger;
+  /** The URLs at which agents may look for this controller. */
+  readonly addresses?: readonly string[];
   /** Catalogs that travel in a message; where nothing is said all are fetched. */
   readonly smallCatalog?: SmallCatalog;
   /** The shortest time between heartbeats, in milliseconds; for tests of silence. */

@@ -14,6 +14,8 @@ import { checkAccess } from '../operators/access.ts';
 import type { Expression } from '../query/expression.ts';
 import { leavesIn } from '../query/leaves-in.ts';
 import { parseCondition } from '../query/parse.ts';
+import { UNDECIDED } from '../query/refuse-undecided.ts';
+import { classifyHosts } from '../query/select.ts';
 import { asTheyCome } from './as-they-come.ts';
 import { checkField } from './check-fields.ts';
 import { fittingRows } from './fitting-rows.ts';
@@ -25,7 +27,7 @@ const AT_ONCE = 256;
 /** What an answer takes on its way, beside the time that its host has. */
 const WAY_MS = 1_000;
 
-type Parts = Pick<Services, 'hub' | 'secrets' | 'audit' | 'selectHosts'> & {
+type Parts = Pick<Services, 'hub' | 'secrets' | 'audit' | 'database'> & {
   readonly secrets: { hide(text: string): string };
 };
 
@@ -45,7 +47,8 @@ export async function* askLive(
   parts.secrets.versions(secrets);
   const condition = text === undefined ? undefined : parseCondition(text);
   checkFields(rules.fields, select, condition, text);
-  const hosts = parts.selectHosts(where, undefined, reach);
+  const { fitting, unknown } = classifyHosts(parts.database, (host) => parts.hub.isLinked(host), where, reach);
+  const hosts = fitting.map(({ host }) => host.name);
   if (rules.access !== 'view') {
     const subject = fillSecrets(`${where}: ${JSON.stringify(ask)}`, (name) => name);
     parts.audit.record({ operator, verb: 'query.live', subject: parts.secrets.hide(subject) });
@@ -63,6 +66,7 @@ export async function* askLive(
       return { host, ...withoutAnswer(error, timeoutMs) };
     }
   };
+  for (const host of unknown) yield { host, is: 'unreachable', reason: UNDECIDED };
   for await (const answer of asTheyCome(hosts, AT_ONCE, askOne)) {
     if (signal.aborted) return;
     yield answer;

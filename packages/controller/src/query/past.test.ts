@@ -147,11 +147,14 @@ describe('what changed since', () => {
     ['kernel.release exists', 199, ['a 300']],
     ['mem.total exists', 199, []],
     ['net.nameservers exists', 199, ['a 200']],
-    ['any(ports, port > 0)', 199, ['a 200']],
     ['*', 199, ['a 300']],
     ['host = b', 199, []],
   ])('%s since %i', async (where, time, expected) => {
     expect(await since(where, time)).toEqual([expected, 0]);
+  });
+
+  test('a host that never reported the fact in the query counts as unknown', async () => {
+    expect(await since('any(ports, port > 0)', 199)).toEqual([['a 200'], 1]);
   });
 
   test('what is selected counts, too, and a part of a list only where it is another', async () => {

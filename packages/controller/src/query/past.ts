@@ -7,7 +7,15 @@ import { evaluate } from './evaluate.ts';
 import { checkHistory, hasHistory, namedPaths } from './named-paths.ts';
 import { PastHost } from './past-host.ts';
 import type { Reach } from './reach.ts';
-import { checkedQuery, documentFor, type HostView, type IsLinked, selected, selectHosts, viewHosts } from './select.ts';
+import {
+  checkedQuery,
+  classifyHosts,
+  documentFor,
+  type HostView,
+  type IsLinked,
+  selected,
+  viewHosts,
+} from './select.ts';
 
 /** Hosts that are looked at in one turn: so few that nothing is read of the others. */
 const AT_ONCE = 100;
@@ -59,7 +67,7 @@ export async function selectAt(
       if (now.host.revoked) continue;
       const past = new PastHost(database, now, at);
       const verdict = evaluate(expression, (path) => documentFor(past.view, path));
-      if (verdict !== false && facts.some((path) => !past.isKnown(path))) unknown++;
+      if (verdict === undefined || (verdict && facts.some((path) => !past.isKnown(path)))) unknown++;
       else if (verdict === true) hosts.push({ host: now.host.name, values: valuesOf(past.view, select) });
     }
     await nextTurn();
@@ -77,7 +85,8 @@ export async function selectChanged(
   { where, select, about, since, reach }: Asked & { readonly about: readonly string[]; readonly since: number },
 ): Promise<Found<PastRow & { readonly changed: number }>> {
   const paths = [...namedPaths(checkedQuery(where)), ...about].filter(hasHistory);
-  const looked = await inTurns(selectHosts(database, isLinked, where, undefined, reach), (view) => {
+  const { fitting, unknown } = classifyHosts(database, isLinked, where, reach);
+  const looked = await inTurns(fitting, (view) => {
     const { name } = view.host;
     const changes = changesAbout(database, name, since, paths);
     const last = Math.max(...changes.filter(isNews).map(({ at }) => at));
@@ -87,7 +96,7 @@ export async function selectChanged(
     return isWhole && !isNew && view.plain('hostname') !== undefined ? 'unchanged' : 'unknown';
   });
   const hosts = looked.filter((one) => typeof one === 'object');
-  return { hosts, unknown: looked.filter((one) => one === 'unknown').length };
+  return { hosts, unknown: unknown.length + looked.filter((one) => one === 'unknown').length };
 }
 
 function changesAbout(

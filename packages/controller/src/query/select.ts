@@ -1,7 +1,8 @@
 import { Details, type HostName, type Json, type SiteDocument } from '@rolecall/protocol';
+import { withImpliedUnknowns } from '../facts/implied-unknowns.ts';
 import { packageIn, plainPaths } from '../facts/paths.ts';
 import type { Plain } from '../facts/values-at.ts';
-import { wholeAt } from '../facts/values-at.ts';
+import { valuesAt, wholeAt } from '../facts/values-at.ts';
 import type { Database } from '../store/database.ts';
 import { detailGroupOf } from '../store/details.ts';
 import { factsOf, plainFacts, type StoredFacts } from '../store/facts.ts';
@@ -103,10 +104,21 @@ export function selectHosts(
   site: Labelling = NO_SITE,
   reach?: Reach,
 ): readonly HostView[] {
-  const isWithin = ({ name }: { readonly name: string }): boolean => reach?.has(name) ?? true;
   const expression = fittingQuery(database, query, site, reach);
-  const possible = candidates(database, expression);
-  const fits = (view: HostView) => evaluate(expression, (path) => documentFor(view, path)) === true;
+  return viewsAmong(database, isLinked, candidates(database, expression), site, reach).filter(
+    (view) => evaluate(expression, (path) => documentFor(view, path)) === true,
+  );
+}
+
+/** The enrolled hosts among `possible`, and the site's hosts that were never enrolled. */
+function viewsAmong(
+  database: Database,
+  isLinked: IsLinked,
+  possible: ReadonlySet<string> | undefined,
+  site: Labelling,
+  reach: Reach | undefined,
+): readonly HostView[] {
+  const isWithin = ({ name }: { readonly name: string }): boolean => reach?.has(name) ?? true;
   const enrolled = viewHosts(database, isLinked, possible && [...possible])
     .filter((view) => !view.host.revoked && isWithin(view.host))
     .map((view) => ({ ...view, labels: { ...view.labels, ...site.hosts[view.host.name]?.labels } }));
@@ -114,7 +126,7 @@ export function selectHosts(
   const unknown = Object.entries(site.hosts)
     .filter(([name]) => !known.has(name) && isWithin({ name }))
     .map(([name, { labels }]) => neverEnrolled(name as HostName, labels));
-  return [...enrolled, ...unknown].filter(fits);
+  return [...enrolled, ...unknown];
 }
 
 /** The hosts that fit a query, and the hosts for which that is unknown. */
@@ -124,12 +136,15 @@ export interface Classified {
 }
 
 /** Like `selectHosts`, but also returns the hosts that have not reported a fact that decides. */
-export function classifyHosts(database: Database, isLinked: IsLinked, query: string, reach?: Reach): Classified {
-  const expression = fittingQuery(database, query, NO_SITE, reach);
-  const named = candidates(undefined, expression);
-  const views = viewHosts(database, isLinked, named && [...named]).filter(
-    ({ host }) => !host.revoked && (reach?.has(host.name) ?? true),
-  );
+export function classifyHosts(
+  database: Database,
+  isLinked: IsLinked,
+  query: string,
+  reach?: Reach,
+  site: Labelling = NO_SITE,
+): Classified {
+  const expression = fittingQuery(database, query, site, reach);
+  const views = viewsAmong(database, isLinked, candidates(undefined, expression), site, reach);
   const byVerdict = Map.groupBy(views, (view) => evaluate(expression, (path) => documentFor(view, path)));
   return { fitting: byVerdict.get(true) ?? [], unknown: (byVerdict.get(undefined) ?? []).map(({ host }) => host.name) };
 }
@@ -185,7 +200,7 @@ export function documentFor(view: HostView, path: string): Json {
     default: {
       const plain = plainPaths.has(path) ? view.plain(path) : undefined;
       if (plain !== undefined) return nested(path, plain);
-      return view.said(first);
+      return withImpliedUnknowns(view.said(first), first);
     }
   }
 }
@@ -195,3 +210,7 @@ export const nested = (path: string, value: Plain | undefined): Json =>
 
 /** What a host has at a path, whole: a list or an object too; `null` where it has nothing. */
 export const selected = (view: HostView, path: string): Json => wholeAt(documentFor(view, path), path.split('.'));
+
+/** Whether a host could not read all values at a path. `selected` shows the missing ones as `null`. */
+export const isIncomplete = (view: HostView, path: string): boolean =>
+  !valuesAt(documentFor(view, path), path.split('.')).isWhole;

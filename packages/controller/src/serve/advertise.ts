@@ -1,7 +1,29 @@
 import { readFileSync } from 'node:fs';
+import { isIP, isIPv6 } from 'node:net';
 import { type NetworkInterfaceInfo, networkInterfaces } from 'node:os';
+import { MAX_ADDRESSES } from '@rolecall/protocol/limits';
+import { ControllerError } from '../error.ts';
 
 type Interfaces = ReturnType<typeof networkInterfaces>;
+
+/** Splits the value of `--advertise` at commas. @throws ControllerError `usage` */
+export function parseAdvertised(text: string): readonly string[] {
+  const names = [...new Set(text.split(',').map((name) => name.trim().replace(/^\[(.*)\]$/, '$1')))];
+  const isValid = (name: string) =>
+    (isIP(name) !== 0 || /^[\w.-]{1,253}$/.test(name)) && URL.canParse(urlOf(name, 443));
+  const invalid = names.find((name) => !isValid(name));
+  if (invalid !== undefined) {
+    throw new ControllerError(
+      'usage',
+      `Invalid --advertise "${invalid}". Give a host name or an IP address, without a scheme or port.`,
+    );
+  }
+  if (names.length > MAX_ADDRESSES)
+    throw new ControllerError('usage', `--advertise takes at most ${MAX_ADDRESSES} addresses.`);
+  return names;
+}
+
+export const urlOf = (name: string, port: number): string => `https://${isIPv6(name) ? `[${name}]` : name}:${port}`;
 
 /** Where others reach this machine: its address on the interface that the default route leaves by, else on any other. IPv6 is for machines that have nothing else. */
 export const defaultAddress = (): string =>

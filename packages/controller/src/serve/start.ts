@@ -1,7 +1,6 @@
 import { once } from 'node:events';
 import { chmodSync, mkdirSync, rmSync } from 'node:fs';
 import type { Server } from 'node:http';
-import { isIPv6 } from 'node:net';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { pino } from 'pino';
@@ -48,7 +47,7 @@ import { notifyBy } from '../notify/notify.ts';
 import { Operators } from '../operators/operators.ts';
 import { Sessions } from '../operators/sessions.ts';
 import { Admission } from '../packs/admission.ts';
-import { selectHosts } from '../query/select.ts';
+import { classifyHosts, selectHosts } from '../query/select.ts';
 import { releaseHere } from '../release.ts';
 import { remembered } from '../remembered.ts';
 import { CertificateNotes } from '../renewal/notes.ts';
@@ -61,7 +60,7 @@ import { lockData } from '../store/lock.ts';
 import { openStore } from '../store/open-store.ts';
 import { AgentUpgrades } from '../upgrade/upgrades.ts';
 import { acceptTabs } from '../web/tabs.ts';
-import { defaultAddress } from './advertise.ts';
+import { defaultAddress, parseAdvertised, urlOf } from './advertise.ts';
 import { acceptAgents } from './agents.ts';
 import { type CertificateFiles, followBrowserCertificate } from './browser-certificate.ts';
 import { listenLocal, listenSecure, portOf } from './listen.ts';
@@ -74,7 +73,7 @@ export interface ControllerOptions {
   readonly data: string;
   /** 0 takes any that is free. */
   readonly port: number;
-  /** The name or address under which hosts reach this machine. */
+  /** The names or addresses at which hosts reach this machine, separated by commas. New hosts enroll at the first. */
   readonly advertise?: string;
   readonly logLevel?: string;
   /** How often hosts are checked for drift; never where left out. */
@@ -131,8 +130,9 @@ async function start(
   opened.defer(() => database.close());
   const audit = new Audit(database);
   const hostCa = await HostCa.open(join(data, 'ca'), options.lifetimes);
-  const advertise = options.advertise ?? defaultAddress();
-  const names = [...new Set([advertise, hostname(), 'localhost', '127.0.0.1'])];
+  const advertised = options.advertise === undefined ? [] : parseAdvertised(options.advertise);
+  const advertise = advertised[0] ?? defaultAddress();
+  const names = [...new Set([advertise, ...advertised, hostname(), 'localhost', '127.0.0.1'])];
   const blobs = new Blobs(database, join(data, 'blobs'));
   const limits = options.artifacts ?? { quota: DEFAULT_QUOTA };
   const artifacts = new Artifacts({ database, blobs, folder: join(data, 'uploads'), limits });
@@ -158,9 +158,10 @@ async function start(
   opened.defer(keepCertificateFresh(secure, hostCa, names, failed, options.lifetimes?.lookMs));
   const local = await listenLocal(data, answer);
   opened.defer(() => ended(local));
-  const hub = new AgentHub({ database, audit, log, smallCatalog: (hash) => blobs.small(hash) });
+  const addresses = advertised.map((name) => urlOf(name, portOf(secure)));
+  const hub = new AgentHub({ database, audit, log, addresses, smallCatalog: (hash) => blobs.small(hash) });
   opened.defer(() => hub.close());
-  const url = `https://${isIPv6(advertise) ? `[${advertise}]` : advertise}:${portOf(secure)}`;
+  const url = urlOf(advertise, portOf(secure));
   const agentFiles = remembered(options.agentFiles ?? (() => builtOrImported(database, blobs)));
   const serviceCa = await ServiceCa.open(join(data, 'services-ca'));
   const secrets = await Secrets.open(database, join(data, 'secrets.key'));
@@ -224,7 +225,10 @@ async function start(
     ...offlineHandlers(parts),
     ...packHandlers(parts),
     ...driftHandlers(parts, runs.handlers['runs.start']),
-    ...changeHandlers(parts),
+    ...changeHandlers({
+      ...parts,
+      undecidedHosts: (query, reach) => classifyHosts(database, hub.isLinked, query, reach).unknown,
+    }),
     ...overviewHandlers({ ...parts, verbs: runVerbs, progressOf: runs.progressOf }),
     ...webHandlers(parts),
     ...shellHandlers(parts, shells),

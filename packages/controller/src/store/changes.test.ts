@@ -31,12 +31,13 @@ const made = (of: RunId, instance: string, change: Change, more: Partial<Made> =
     ...more,
   });
 
+const undecidedHosts = (where: string) => (where === 'undecided' ? ['c' as HostName] : []);
 const selectHosts = (where: string) => where.split(' ') as HostName[];
 const caller = { operator: 'ann', access: 'view', signal: new AbortController().signal } as const;
 type Handlers = ReturnType<typeof changeHandlers>;
 type ListInput = Parameters<Handlers['changes.list']>[0];
 const list = async (input: Partial<ListInput> = {}) =>
-  changeHandlers({ database, selectHosts })['changes.list']({ most: 50, ...input }, caller);
+  changeHandlers({ database, selectHosts, undecidedHosts })['changes.list']({ most: 50, ...input }, caller);
 const keys = async (input: Partial<ListInput> = {}) =>
   (await list(input)).changes.map(({ change, count }) => `${change.key} ${count}`);
 
@@ -53,7 +54,7 @@ test('the same change on many hosts of a run is one, whatever its place in their
   ]);
   expect(changes[1]?.hosts).toMatchObject([{ instance: 'web@h99', fault: { message: 'no room' } }]);
   expect(changes[2]?.hosts).toHaveLength(20);
-  const all = changeHandlers({ database, selectHosts })['changes.hosts'];
+  const all = changeHandlers({ database, selectHosts, undecidedHosts })['changes.hosts'];
   const rest = await all({ id: changes[2]?.id ?? 0, after: 'h29' as HostName, most: 5 }, caller);
   expect(rest).toMatchObject({ hosts: [30, 31, 32, 33, 34].map((n) => ({ host: `h${n}` })), next: 'h34' });
 });
@@ -101,4 +102,8 @@ test('a resource that is another on each host is one, and its versions are liste
   const [ofC, ...others] = (await list({ where: 'c' })).changes;
   expect(others).toEqual([]);
   expect(ofC).toMatchObject({ versions: 1, change: { reason: 'for c' }, hosts: [{ host: 'c' }] });
+});
+
+test('a filter that cannot be decided for a host is refused', async () => {
+  await expect(list({ where: 'undecided' })).rejects.toThrow('Cannot tell whether "undecided" matches c');
 });

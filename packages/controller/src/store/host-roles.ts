@@ -59,3 +59,7 @@ export const labelNames = (database: Database): readonly string[] =>
        UNION SELECT key FROM site_host, json_each(site_host.labels) ORDER BY name LIMIT 1000`,
     )
     .map(({ name }) => name);
+
+/** The hosts that a site had when it was last applied. */
+export const hostsOfSite = (database: Database, site: string): readonly string[] =>
+  database.all<{ host: string }>('SELECT host FROM site_host WHERE site = ?', site).map(({ host }) => host);

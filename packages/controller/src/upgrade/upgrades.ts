@@ -7,6 +7,8 @@ import type { Services } from '../contract/services.ts';
 import type { AgentFiles } from '../enroll/agent-files.ts';
 import { upgradeScript } from '../enroll/script.ts';
 import { ControllerError } from '../error.ts';
+import { UNDECIDED } from '../query/refuse-undecided.ts';
+import { classifyHosts } from '../query/select.ts';
 
 const CONFIRM = readFileSync(new URL('./confirm.sh', import.meta.url), 'utf8');
 const REMOVE = readFileSync(new URL('./remove.sh', import.meta.url), 'utf8');
@@ -22,7 +24,7 @@ const PAUSE_MS = 1_000;
 const RUNS = 0;
 const IS_BACK = 3;
 
-interface Parts extends Pick<Services, 'audit' | 'hub' | 'selectHosts'> {
+interface Parts extends Pick<Services, 'audit' | 'hub' | 'database'> {
   readonly agentFiles: () => Promise<AgentFiles>;
 }
 
@@ -42,13 +44,16 @@ export class AgentUpgrades {
   }
 
   async *run({ where, wave }: Input<'hosts.upgrade'>, caller: Caller): AsyncIterable<UpgradeEvent> {
-    const { audit, selectHosts, agentFiles, hub } = this.#parts;
-    const hosts = selectHosts(where);
+    const { audit, database, agentFiles, hub } = this.#parts;
+    const { fitting, unknown } = classifyHosts(database, (host) => hub.isLinked(host), where);
+    const hosts = fitting.map(({ host }) => host.name);
     caller.reach?.check(hosts);
     audit.record({ operator: caller.operator, verb: 'hosts.upgrade', subject: hosts.join(',') });
     const files = await agentFiles();
     const script = upgradeScript(files);
     const bundle = files.bundle.sha256.slice(0, 12);
+    for (const host of unknown.filter((name) => caller.reach?.has(name) ?? true))
+      yield { is: 'unreachable', host, why: UNDECIDED };
     const linked = hosts.filter((host) => hub.isLinked(host));
     for (const host of hosts.filter((one) => !linked.includes(one)))
       yield { is: 'unreachable', host, why: 'it is not linked' };

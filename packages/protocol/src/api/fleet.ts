@@ -124,7 +124,13 @@ export const fleetRoutes = {
       withUnknown: z.literal(true).optional(),
     }),
     z.array(
-      z.strictObject({ host: HostName, values: z.record(z.string(), Json), unknown: z.literal(true).optional() }),
+      z.strictObject({
+        host: HostName,
+        values: z.record(z.string(), Json),
+        unknown: z.literal(true).optional(),
+        /** With `withUnknown`: the selected paths whose values the host could not read completely. */
+        incomplete: z.array(z.string()).optional(),
+      }),
     ),
   ),
   /**

@@ -6,6 +6,7 @@ import type { Context } from '../context.ts';
 import type { Define } from '../define.ts';
 import { examine, type Finding } from '../doctor.ts';
 import { completedBackups, fetchDataStatus, findDataProblems, findStoreDamage } from '../doctor-data.ts';
+import { examineFactGaps, fetchFactGaps } from '../doctor-facts.ts';
 import { EXIT } from '../exit.ts';
 import { openClient } from '../open.ts';
 import { printable } from '../views/printable.ts';
@@ -23,15 +24,21 @@ export const define: Define = (command, context) => {
       context.stderr.write("The controller's store was not checked: data.status is not available.\n");
     // The other checks read the store, so they would fail or mislead.
     if (data?.check.damage != null) return report(context, findStoreDamage(data), options);
-    const [hosts, runs, locks, drift, backedUp, guards] = await Promise.all([
+    const [hosts, runs, locks, drift, backedUp, guards, gaps] = await Promise.all([
       client.call('hosts.list', {}),
       client.call('runs.list', { limit: MOST_RUNS }),
       client.call('locks.list', {}),
       client.call('drift.list', {}),
       lastBackup(client),
       guardReports(client),
+      fetchFactGaps(client),
     ]);
-    const findings = examine({ now: Date.now(), hosts, runs, locks, drift, backedUp, guards: guards ?? [] });
+    const facts = examineFactGaps(gaps);
+    const findings = [
+      ...examine({ now: Date.now(), hosts, runs, locks, drift, backedUp, guards: guards ?? [] }),
+      ...facts.findings,
+    ];
+    for (const note of facts.notes) context.stderr.write(`${printable(note)}\n`);
     if (guards === undefined)
       context.stderr.write('Start guards were not checked: this token may not use query.live.\n');
     report(context, [...findings, ...findDataProblems(data)], options);

@@ -25,6 +25,7 @@ export const define: Define = (command, context) => {
       const sites = await client.call('drift.list', {});
       return limit === undefined ? sites : sites.map(onHosts(await client.call('hosts.list', { where: limit })));
     },
+    where: ({ limit }) => limit,
     document: (sites) => ({ schema: 'rolecall/drift/1', sites }),
     text: (sites) => sites.map(textOf).join(''),
     exitCode: (sites) => (sites.some(({ drifted }) => drifted.length > 0) ? EXIT.changed : EXIT.fine),

@@ -22,6 +22,7 @@ export const define: Define = (command, context) => {
     context,
     {
       ask: (client, _, [where]) => client.call('hosts.list', where === undefined ? {} : { where }),
+      where: (_, [where]) => where,
       document: (hosts) => ({ schema: 'rolecall/hosts/1', hosts }),
       text: hostTable,
     },

@@ -67,10 +67,10 @@ export const define: Define = (command, context) => {
         };
         await watch(whole, screen(context, isForPeople(options)));
       }
-      const { text, note, unknown } = await ask();
+      const { text, note, unknown, isIncomplete } = await ask();
       context.stdout.write(text);
       context.stderr.write(note);
-      if (unknown > 0 && when === undefined) process.exitCode = EXIT.hostUnreachable;
+      if (unknown > 0 || isIncomplete) process.exitCode = EXIT.hostUnreachable;
     });
 };
 

@@ -14,6 +14,8 @@ export interface FoundStored {
   readonly hosts: readonly Row[];
   /** Of so many hosts the controller cannot say. */
   readonly unknown: number;
+  /** Whether a host that fits could not read all of the selected values. */
+  readonly isIncomplete?: boolean;
   /** What a person has to know beside the answer. */
   readonly note: string;
 }
@@ -29,13 +31,24 @@ export async function findStored(
   if (when === undefined) {
     const rows = await client.call('query', { where, select, withUnknown: true });
     const unknown = rows.filter((row) => row.unknown).map(({ host }) => host);
-    const names = `${unknown.slice(0, MAX_NAMES).join(', ')}${unknown.length > MAX_NAMES ? ', …' : ''}`;
-    const why = `a fact in the query is missing or cannot be compared on ${names}. See: controller facts ${unknown[0]}`;
-    return { hosts: rows.filter((row) => !row.unknown), unknown: unknown.length, note: noteOf(unknown.length, why) };
+    const why = `a fact in the query is missing or cannot be compared on ${listed(unknown)}. See: controller facts ${unknown[0]}`;
+    const partial = rows.filter((row) => row.incomplete !== undefined);
+    const missing = new Set(partial.flatMap((row) => row.incomplete ?? []));
+    const gaps = `Values of ${[...missing].join(', ')} are unknown or incomplete on ${listed(partial.map(({ host }) => host))}.\n`;
+    return {
+      hosts: rows.filter((row) => !row.unknown),
+      unknown: unknown.length,
+      isIncomplete: partial.length > 0,
+      note: `${partial.length > 0 ? gaps : ''}${noteOf(unknown.length, why)}`,
+    };
   }
   if ('at' in when) {
     const { hosts, unknown } = await client.call('query.at', { where, select, at: when.at });
-    return { hosts, unknown, note: noteOf(unknown, `the history does not reach back to ${showTime(when.at)}`) };
+    return {
+      hosts,
+      unknown,
+      note: noteOf(unknown, `the history does not reach back to ${showTime(when.at)}, or a fact was unknown then`),
+    };
   }
   const { hosts, unknown } = await client.call('query.changed', {
     where,
@@ -44,9 +57,12 @@ export async function findStored(
     since: when.changedSince,
   });
   const rows = hosts.map(({ host, changed, values }) => ({ host, values: { ...values, [CHANGED.path]: changed } }));
-  const why = `the history shows no change, and does not reach back to ${showTime(when.changedSince)}`;
+  const why = `the history shows no change, and does not reach back to ${showTime(when.changedSince)}, or a fact is unknown`;
   return { hosts: rows, unknown, note: noteOf(unknown, why) };
 }
+
+const listed = (hosts: readonly string[]): string =>
+  `${hosts.slice(0, MAX_NAMES).join(', ')}${hosts.length > MAX_NAMES ? ', …' : ''}`;
 
 const noteOf = (unknown: number, why: string): string =>
   unknown === 0 ? '' : `${unknown} ${unknown === 1 ? 'host is' : 'hosts are'} unknown: ${why}\n`;

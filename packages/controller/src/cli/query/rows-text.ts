@@ -11,6 +11,8 @@ import { orderOf } from './order.ts';
 export interface Row {
   readonly host: HostName;
   readonly values: Readonly<Record<string, Json>>;
+  /** The paths whose values the host could not read completely. */
+  readonly incomplete?: readonly string[] | undefined;
 }
 
 export interface Group {

@@ -7,9 +7,11 @@ import {
   refuseUnmet,
   siteOfRecipe,
 } from '../../plan/index.ts';
+import type { Reach } from '../../query/reach.ts';
 import { leftBy, resumedRuns } from '../state/resume.ts';
 import { newRunId } from '../state/run-id.ts';
 import { refuseUnfit, refuseUnfitComing } from './before-apply.ts';
+import { checkLimit } from './check-limit.ts';
 import { continueRecipe } from './continue-recipe.ts';
 import { refuseNobody } from './nobody.ts';
 import { prepareRun } from './prepare-run.ts';
@@ -23,7 +25,7 @@ export interface PlanMade {
 }
 
 /** Works out what a plan is about. What is refused leaves no run behind. @throws ControllerError */
-export async function makePlan(planning: PlanDeps, asked: Input<'runs.start'>): Promise<PlanMade> {
+export async function makePlan(planning: PlanDeps, asked: Input<'runs.start'>, reach?: Reach): Promise<PlanMade> {
   const { database } = planning.services;
   if (asked.intent.is === 'recipe') {
     const site = await planning.evaluatorOf(asked.bundle).ask({ call: 'site' });
@@ -35,6 +37,7 @@ export async function makePlan(planning: PlanDeps, asked: Input<'runs.start'>): 
     return { request, prepared: { ...prepared, notes: [...prepared.notes, ...notes] }, left: prepared.instances };
   }
   if (asked.intent.is === 'patch') {
+    checkLimit(planning, asked.limit, reach);
     const request = { ...asked, intent: { ...asked.intent, ticket: newRunId() } };
     const prepared = await prepareRun(planning, request);
     return { request, prepared, left: prepared.instances };
@@ -44,6 +47,7 @@ export async function makePlan(planning: PlanDeps, asked: Input<'runs.start'>): 
   const prepared = await prepareRun(planning, asked);
   for (const part of prepared.restores ?? [])
     await refuseUnfit(planning, { ...asked, ...part, intent: { is: 'converge' } });
+  checkLimit(planning, asked.limit, reach, prepared.site);
   refuseNobody(planning, asked, prepared);
   refuseOthers(planning.services, prepared.site, prepared.instances);
   return { request: asked, prepared, left: leftBy(resumed, prepared.site.name, prepared.instances) };

@@ -20,7 +20,7 @@ export async function makePlanWithin(
   operator: string,
   { reach }: Limits,
 ): Promise<PlanMade> {
-  const made = await makePlan(planningWithin(planning, operator, reach?.where), asked);
+  const made = await makePlan(planningWithin(planning, operator, reach?.where), asked, reach);
   reach?.check(made.prepared.instances.flatMap(hostsOf));
   return made;
 }

@@ -1,0 +1,69 @@
+import { realpathSync, statSync } from 'node:fs';
+import { codeOf, messageOf } from '../error.ts';
+import { isDistant } from './distant.ts';
+import { type Unknown, unknown } from './group.ts';
+import { distantMounts } from './mount-table.ts';
+import { expandPattern } from './places.ts';
+import { at, type FactSource, listIfAny } from './source.ts';
+
+type Source = Pick<FactSource, 'root'>;
+
+const CERTIFICATE_NAME = /\.(pem|crt|cer|cert|der|p12|pfx|jks)$/i;
+/** The authorities that this host trusts. /etc/ssl/certs has over a hundred links to them. */
+const TRUST_STORE = /\/ca-certificates(\/|\.crt$)/;
+/** The search blocks the agent, and a declared directory may be a whole data volume. */
+const MAX_ENTRIES = 10_000;
+
+/** Finds certificate files in directory trees. A file with several names is found once, under its real name if possible. */
+export class CertificateSearch {
+  /** The places that could not be searched. */
+  readonly gaps: Unknown[] = [];
+  readonly #source: Source;
+  readonly #distant: ReadonlySet<string>;
+  readonly #pathsByRealPath = new Map<string, string>();
+  readonly #visited = new Set<string>();
+  #entries = 0;
+
+  constructor(source: Source) {
+    this.#source = source;
+    this.#distant = distantMounts(source);
+  }
+
+  get paths(): readonly string[] {
+    return [...this.#pathsByRealPath.values()];
+  }
+
+  /** Searches a file, a directory or a pattern. Returns the kinds of what exists there. */
+  search(place: string): readonly ('file' | 'directory')[] {
+    try {
+      return expandPattern(this.#source, place).flatMap((path) => this.#visit(path, true) ?? []);
+    } catch (error) {
+      this.gaps.push(unknown(`${place} cannot be searched: ${messageOf(error)}`));
+      return [];
+    }
+  }
+
+  #visit(path: string, isNamed: boolean): 'file' | 'directory' | undefined {
+    if (++this.#entries === MAX_ENTRIES)
+      this.gaps.push(unknown(`the search stopped at ${path}, after ${MAX_ENTRIES} files`));
+    if (this.#entries >= MAX_ENTRIES) return undefined;
+    try {
+      if (isDistant(this.#source, path, this.#distant))
+        throw new Error('it is on a network file system, which may not answer');
+      const real = realpathSync.native(at(this.#source, path));
+      if (statSync(real).isDirectory()) {
+        if (this.#visited.has(real)) return 'directory';
+        this.#visited.add(real);
+        for (const name of listIfAny(this.#source, path)) this.#visit(`${path}/${name}`, false);
+        return 'directory';
+      }
+      const isWanted = isNamed || (CERTIFICATE_NAME.test(path) && !TRUST_STORE.test(real));
+      if (isWanted && (real.endsWith(path) || !this.#pathsByRealPath.has(real))) this.#pathsByRealPath.set(real, path);
+      return 'file';
+    } catch (error) {
+      const isMissing = ['ENOENT', 'ENOTDIR', 'ELOOP'].includes(codeOf(error) ?? '');
+      if (!isMissing) this.gaps.push(unknown(`${path} cannot be read: ${messageOf(error)}`));
+      return undefined;
+    }
+  }
+}

@@ -1,0 +1,93 @@
+import { fitsGlob } from '@rolecall/protocol/glob';
+import { expandPattern } from './places.ts';
+import { readRegular } from './read-regular.ts';
+import type { FactSource } from './source.ts';
+
+type Source = Pick<FactSource, 'root'>;
+
+/** sshd's own limit. */
+const MAX_INCLUDE_DEPTH = 16;
+const MAX_FILES = 256;
+
+/** One line of sshd's configuration. */
+export interface SshdSetting {
+  /** In lower case. */
+  readonly keyword: string;
+  readonly values: readonly string[];
+  /** The criteria of the `Match` lines that it is under. There are several if a `Match` block includes a file with another. */
+  readonly conditions: readonly (readonly string[])[];
+}
+
+export interface Account {
+  readonly name: string;
+  /** Undefined if a directory service may add more groups. */
+  readonly groups: readonly string[] | undefined;
+}
+
+/** Reads /etc/ssh/sshd_config and the files that it includes, in order. */
+export function readSshdConfig(source: Source): readonly SshdSetting[] {
+  let files = 0;
+  const read = (path: string, outer: SshdSetting['conditions'], depth: number): readonly SshdSetting[] => {
+    if (depth > MAX_INCLUDE_DEPTH || ++files > MAX_FILES) throw new Error(`${path}: sshd includes too many files`);
+    let conditions = outer;
+    return (readRegular(source, path) ?? '').split('\n').flatMap((line) => {
+      const [, word, rest = ''] = /^\s*(\w+)[\s=]+(.*)$/s.exec(line) ?? [];
+      if (word === undefined) return [];
+      const [keyword, values] = [word.toLowerCase(), splitArguments(rest)];
+      if (keyword === 'match') conditions = [...outer, values.flatMap((value) => value.split('=').filter(Boolean))];
+      if (keyword !== 'include') return [{ keyword, values, conditions }];
+      return values
+        .flatMap((pattern) => expandPattern(source, pattern.startsWith('/') ? pattern : `/etc/ssh/${pattern}`))
+        .flatMap((included) => read(included, conditions, depth + 1));
+    });
+  };
+  return read('/etc/ssh/sshd_config', [], 0);
+}
+
+function splitArguments(text: string): readonly string[] {
+  const words = text.match(/(?:"[^"]*"|'[^']*'|\\.|\S)+/g) ?? [];
+  const comment = words.findIndex((word) => word.startsWith('#'));
+  return (comment === -1 ? words : words.slice(0, comment)).map((word) =>
+    word.replace(/"([^"]*)"|'([^']*)'|\\([ "'\\])/g, '$1$2$3'),
+  );
+}
+
+/**
+ * Returns every value that a setting can have when this account logs in. The first `Match` block that applies overrides
+ * the global value. Blocks that depend on the connection, such as `Match Address`, may or may not apply, so both count.
+ */
+export function possibleValues(
+  config: readonly SshdSetting[],
+  keyword: string,
+  account: Account,
+  fallback: readonly string[] = [],
+): readonly string[] {
+  const settings = config.filter((setting) => setting.keyword === keyword);
+  const found: string[] = [];
+  let isSettled = false;
+  for (const { values, conditions } of settings.filter((setting) => setting.conditions.length > 0)) {
+    const verdicts = conditions.flatMap((criteria) => evaluateMatch(criteria, account));
+    if (verdicts.includes(false)) continue;
+    found.push(...values);
+    isSettled = !verdicts.includes(undefined);
+    if (isSettled) break;
+  }
+  if (!isSettled) found.push(...(settings.find(({ conditions }) => conditions.length === 0)?.values ?? fallback));
+  return [...new Set(found)].filter((value) => value.toLowerCase() !== 'none');
+}
+
+/** One verdict for each criterion: undefined if the account alone does not decide it. */
+function evaluateMatch([criterion, ...rest]: readonly string[], account: Account): readonly (boolean | undefined)[] {
+  if (criterion === undefined) return [];
+  const kind = criterion.toLowerCase();
+  if (kind === 'all' || kind === 'invalid-user') return [kind === 'all', ...evaluateMatch(rest, account)];
+  const [patterns = '', ...others] = rest;
+  const names = kind === 'user' ? [account.name] : kind === 'group' ? account.groups : undefined;
+  return [names && matchesList(patterns.split(','), names), ...evaluateMatch(others, account)];
+}
+
+/** A negated pattern that matches wins over all others (PATTERNS in ssh_config(5)). */
+function matchesList(patterns: readonly string[], names: readonly string[]): boolean {
+  const matching = patterns.filter((pattern) => names.some((name) => fitsGlob(pattern.replace(/^!/, ''), name)));
+  return matching.length > 0 && !matching.some((pattern) => pattern.startsWith('!'));
+}
