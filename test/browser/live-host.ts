@@ -17,6 +17,8 @@ import { packagesOf } from './ordinary-host/packages.ts';
  */
 export class LiveHost implements Uplink {
   readonly agent: FakeAgent;
+  /** Every message that the controller sent it. */
+  readonly received: ToAgent[] = [];
   readonly #live: LiveController;
   readonly #shown: Certified;
   readonly #index: number;
@@ -47,6 +49,7 @@ export class LiveHost implements Uplink {
     const welcomed = Promise.withResolvers<void>();
     socket.on('message', async (data) => {
       const message = JSON.parse(String(data)) as ToAgent;
+      this.received.push(message);
       await this.#take(message);
       if (message.type === 'welcome') welcomed.resolve();
     });

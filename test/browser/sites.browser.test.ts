@@ -28,7 +28,7 @@ beforeAll(async () => {
   for (const name of ['ann', 'bob']) {
     const { token } = await fleet.live.call<{ token: string }>('tokens.create', {
       name,
-      access: 'operate',
+      grants: [{ access: 'operate', approve: true }],
       ttlMs: null,
     });
     people.set(name, token);

@@ -94,7 +94,7 @@ test('which hosts have a package', async () => {
 test('a colleague approves one exact plan', async () => {
   using site = changed('port: 6000', 'port: 9000');
   await succeed(fleet, ['plan', site.path, '--ask-approval', '--why', 'the port moves']);
-  const { stdout: token } = await fleet.cli(['tokens', 'create', 'bob', '--role', 'operate']);
+  const { stdout: token } = await fleet.cli(['tokens', 'create', 'bob', '--role', 'operate', '--approve']);
   await page.getByRole('button', { name: 'Sign out' }).click();
   await page.getByLabel('Token').fill(token.trim());
   await page.getByRole('button', { name: 'Sign in' }).click();

@@ -15,7 +15,12 @@ export const Difference = z.discriminatedUnion('how', [
     cut: z.boolean(),
   }),
   /** Something that holds a secret, before or after. */
-  z.strictObject({ how: z.literal('secret'), property: z.string().max(4096) }),
+  z.strictObject({
+    how: z.literal('secret'),
+    property: z.string().max(4096),
+    /** Set by the controller instead of the values, for a reader who may not read file contents. */
+    withheld: z.literal(true).optional(),
+  }),
 ]);
 export type Difference = z.infer<typeof Difference>;
 

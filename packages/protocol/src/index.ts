@@ -4,7 +4,7 @@ export type { ArtifactRow, ArtifactUse, UploadRow } from './api/artifacts.ts';
 export { ChangedHost, ChangeFilter, MadeChange } from './api/changes.ts';
 export { Drift, SiteDrift } from './api/drift.ts';
 export { CertificateNote, CommandEvent, HostRow, LiveAnswer, UpgradeEvent } from './api/fleet.ts';
-export { Grant, Grants } from './api/grants.ts';
+export { Grant, Grants, type RunScope } from './api/grants.ts';
 export { HostChange } from './api/history.ts';
 export {
   FollowedHosts,

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { RunScope } from './api/grants.ts';
 import { Change, Warning } from './change.ts';
 import { ClusterRecord } from './evaluation.ts';
 import { AssignmentId, HostName, InstanceId, JobName, RunId, Sha256, Tag, UseName } from './ids.ts';
@@ -62,6 +63,8 @@ export const RunEvent = z.discriminatedUnion('event', [
     limit: z.string().nullable(),
     /** The hosts to which its operator is limited, as expressions: it asks no others anything. */
     within: z.array(z.string().max(4096)).max(64).optional(),
+    /** Limits on the secrets, certificate names, backups and facts that the site gets. All of them apply. */
+    scopes: z.array(RunScope).optional(),
     /** The plan that an apply carries out; the failed run that it resumes. */
     plan: RunId.nullable(),
     resumes: RunId.nullable(),

@@ -17,6 +17,7 @@ export type RoleErrorCode =
   | 'no_majority'
   | 'no_address'
   | 'unknown_fact'
+  | 'facts_withheld'
   | 'sealed';
 
 /** A mistake in a site or a role, said in one sentence, with the place where its author made it. */

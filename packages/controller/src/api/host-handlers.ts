@@ -5,6 +5,8 @@ import { knownPaths } from '../facts/paths.ts';
 import { followHosts } from '../hosts/follow.ts';
 import { ShownHosts } from '../hosts/show.ts';
 import { timelineOf } from '../hosts/timeline.ts';
+import type { Reach } from '../query/reach.ts';
+import { viewHosts } from '../query/select.ts';
 import { labelNames } from '../store/host-roles.ts';
 import { findHost } from '../store/hosts.ts';
 import { packagesOf } from '../store/packages.ts';
@@ -20,7 +22,11 @@ export const hostHandlers = (
     if (findHost(database, host) === undefined) throw noHost(host);
   };
   return {
-    'hosts.follow': (input, { signal }) => followHosts(parts, input, signal),
+    'hosts.follow': async function* (input, { signal, reach }) {
+      // Errors suggest similar names and labels, so check the query against the caller's hosts first.
+      if (reach !== undefined && input.where !== undefined) parts.selectHosts(input.where, undefined, reach);
+      yield* followHosts(parts, input, signal);
+    },
     'hosts.show': async ({ host }) => {
       const found = await shown.show(host);
       if (found === undefined) throw noHost(host);
@@ -34,9 +40,18 @@ export const hostHandlers = (
       known(host);
       return { packages: packagesOf(database, host) ?? null };
     },
-    'facts.paths': () => ({ paths: [...knownPaths, ...labelNames(database).map((name) => `label.${name}`)] }),
+    'facts.paths': (_, { reach }) => {
+      const labels = reach === undefined ? labelNames(database) : labelNamesWithin(parts, reach);
+      return { paths: [...knownPaths, ...labels.map((name) => `label.${name}`)] };
+    },
   };
 };
+
+function labelNamesWithin({ database, hub }: Parts, reach: Reach): readonly string[] {
+  const views = viewHosts(database, hub.isLinked).filter(({ host }) => reach.has(host.name));
+  const used = new Set(views.flatMap(({ labels }) => Object.keys(labels)));
+  return labelNames(database).filter((name) => used.has(name));
+}
 
 export const noHost = (host: string): ControllerError =>
   new ControllerError('not_found', `there is no host ${host}`, { hint: 'controller hosts lists them' });

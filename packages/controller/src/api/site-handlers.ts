@@ -1,5 +1,6 @@
 import type { Handlers } from '../contract/handler.ts';
 import { ControllerError } from '../error.ts';
+import { allScopes } from '../operators/rights.ts';
 import { lastAppliedOf } from '../plan/last-applied.ts';
 import type { Plans } from '../sites/plans.ts';
 import { Sites } from '../sites/site-page.ts';
@@ -37,7 +38,9 @@ export function siteHandlers(
       }
       const { intent, bundle, limit, resumes, skips, allowDowntime, restarts, tags, skipTags, parameters } = created;
       const part = { skips, allowDowntime, restarts, tags, skipTags, parameters };
-      return start({ mode: 'plan', intent, bundle, limit, resumes, ...part, ...nothing }, caller);
+      // It is still the first operator's code, so their limits stay.
+      const scopes = allScopes(created.scopes, caller.scopes);
+      return start({ mode: 'plan', intent, bundle, limit, resumes, ...part, ...nothing }, { ...caller, scopes });
     },
   };
 }

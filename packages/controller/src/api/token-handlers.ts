@@ -1,8 +1,9 @@
-import { type Access, api, type Grant, nearestFirst } from '@rolecall/protocol';
+import type { Access, Grant } from '@rolecall/protocol';
 import { grantsText } from '@rolecall/protocol/grant-text';
 import type { Handlers } from '../contract/handler.ts';
 import { ControllerError } from '../error.ts';
-import { checkLimit, countWithin } from '../operators/reach.ts';
+import { checkGrant, checkMethodPattern } from '../operators/check-grant.ts';
+import { countWithin } from '../operators/reach.ts';
 import { listOperators } from '../store/operators.ts';
 import type { Parts } from './parts.ts';
 
@@ -11,7 +12,7 @@ export const tokenHandlers = ({
   database,
   audit,
   operators,
-}: Parts): Handlers<'tokens.create' | 'tokens.list' | 'tokens.revoke'> => ({
+}: Parts): Handlers<'tokens.create' | 'tokens.update' | 'tokens.list' | 'tokens.revoke'> => ({
   'tokens.create': ({ name, access, grants: given, ttlMs }, { operator }) => {
     const grants = checkedGrants(access, given);
     const expires = ttlMs === null ? null : Date.now() + ttlMs;
@@ -19,6 +20,11 @@ export const tokenHandlers = ({
     const hosts = countWithin(database, grants);
     const token = operators.create(name, grants, expires, ['recordDeed', deed]);
     return { token, expires, ...(hosts === undefined ? {} : { hosts }) };
+  },
+  'tokens.update': ({ name, grants }, { operator }) => {
+    const entry = { operator, verb: 'tokens.update', subject: `${name} may ${grantsText(grants)}` };
+    operators.update(name, checkedGrants(undefined, grants), ['recordDeed', entry]);
+    return {};
   },
   'tokens.list': () => listOperators(database).map((one) => ({ ...one, grants: [...one.grants] })),
   'tokens.revoke': ({ name }, { operator }) => {
@@ -31,17 +37,9 @@ export const tokenHandlers = ({
 function checkedGrants(access: Access | undefined, grants: readonly Grant[] | undefined): readonly Grant[] {
   if ((access === undefined) === (grants === undefined))
     throw new ControllerError('malformed', 'a token has either an access or grants');
-  for (const { where, verbs = [] } of grants ?? []) {
-    if (where !== undefined) checkLimit(where);
-    for (const verb of verbs) checkVerb(verb);
+  for (const grant of grants ?? []) {
+    checkGrant(grant);
+    for (const pattern of grant.verbs ?? []) checkMethodPattern(pattern);
   }
   return grants ?? [{ access: access ?? 'view' }];
-}
-
-function checkVerb(verb: string): void {
-  const known = Object.keys(api);
-  if (verb.endsWith('.*') ? known.some((one) => one.startsWith(verb.slice(0, -1))) : known.includes(verb)) return;
-  throw new ControllerError('malformed', `there is no verb ${verb}`, {
-    hint: `the nearest are ${nearestFirst(known, verb).slice(0, 5).join(', ')}`,
-  });
 }

@@ -72,6 +72,12 @@ export class Approvals {
       throw new ControllerError('not_allowed', `${operator}, who asked for this, may not apply it any longer`);
     const created = createdOf(database, plan);
     if (created === undefined) throw new ControllerError('no_plan', `there is no plan ${plan}`);
+    if (created.operator === caller.operator) {
+      throw new ControllerError(
+        'own_plan',
+        `${caller.operator} made plan ${plan}, so another operator has to approve it`,
+      );
+    }
     const { intent, bundle, limit, resumes } = created;
     const request = { mode: 'apply' as const, plan, expects: digest, intent, bundle, limit, resumes, simulate: false };
     return start(request, { ...caller, operator, approvedBy: caller.operator });

@@ -1,11 +1,12 @@
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import type { Sha256 } from '@rolecall/protocol';
 import type { MadePlan } from './plan-run.ts';
 import { savePlan } from './saved-plan.ts';
 import { parsePlan } from './saved-plan-file.ts';
 
-test('a plan of a part of a site, with parameters, is read again as it was saved', async () => {
+test('a plan of a part of a site, with parameters, is read again as it was saved', () => {
   const folder = mkdtempSync(join(tmpdir(), 'saved-plan-'));
   try {
     const file = join(folder, 'plan.json');
@@ -14,8 +15,14 @@ test('a plan of a part of a site, with parameters, is read again as it was saved
       ...{ tags: ['web'], restarts: ['web'], skips: ['ports'], parameters: { version: '1.4' } },
     };
     const run = '20261224-071006-abcde';
-    await savePlan(file, { request, run, view: { created: { site: 'shop' } }, events: [] } as unknown as MadePlan);
-    expect(parsePlan(file, readFileSync(file, 'utf8'))).toMatchObject({ run, site: 'shop', bundle: 'a'.repeat(64) });
+    const digest = 'b'.repeat(64) as Sha256;
+    savePlan(file, { request, run, view: { created: { site: 'shop' } } } as unknown as MadePlan, digest);
+    expect(parsePlan(file, readFileSync(file, 'utf8'))).toMatchObject({
+      run,
+      site: 'shop',
+      digest,
+      bundle: 'a'.repeat(64),
+    });
   } finally {
     rmSync(folder, { recursive: true });
   }

@@ -1,4 +1,5 @@
 import { writeFileSync } from 'node:fs';
+import type { Sha256 } from '@rolecall/protocol';
 import { readSavedText } from '@rolecall/protocol/saved-text';
 import type { Client } from './client/client.ts';
 import type { Context } from './context.ts';
@@ -6,8 +7,7 @@ import { type MadePlan, readPlan } from './plan-run.ts';
 import type { SavedPlan } from './saved-plan-file.ts';
 
 /** Writes a plan down, to be carried out later and only as it is. */
-export async function savePlan(path: string, { request, run, view, events }: MadePlan): Promise<void> {
-  const { planDigest } = await import('../run/state/plan-digest.ts');
+export function savePlan(path: string, { request, run, view }: MadePlan, digest: Sha256): void {
   // The controller keeps the rest of the request with the plan.
   const { intent, bundle, limit, resumes, simulate } = request;
   const saved: SavedPlan = {
@@ -15,7 +15,7 @@ export async function savePlan(path: string, { request, run, view, events }: Mad
     run,
     site: view.created?.site ?? '',
     ...{ intent, bundle, limit, resumes, simulate },
-    digest: planDigest(events),
+    digest,
   };
   writeFileSync(path, `${JSON.stringify(saved, null, 2)}\n`, { mode: 0o600 });
 }

@@ -3,6 +3,7 @@ import type { CommandEvent, HostName, Input, OutputChunk, Report } from '@roleca
 import type { Caller } from '../contract/handler.ts';
 import type { HubListener } from '../contract/hub.ts';
 import type { Services } from '../contract/services.ts';
+import { candidatesFor } from '../query/names-only.ts';
 import { UNDECIDED } from '../query/refuse-undecided.ts';
 import { classifyHosts } from '../query/select.ts';
 import type { Secrets } from '../secrets/secrets.ts';
@@ -27,9 +28,14 @@ export class AdHocCommands implements HubListener {
     parts.hub.listen(this);
   }
 
-  async *run(input: Input<'command.run'>, { operator, reach, signal }: Caller): AsyncIterable<CommandEvent> {
+  async *run(input: Input<'command.run'>, { operator, reach, visible, signal }: Caller): AsyncIterable<CommandEvent> {
     const { audit, secrets, database, hub } = this.#parts;
-    const { fitting, unknown } = classifyHosts(database, hub.isLinked, input.where);
+    const { fitting, unknown } = classifyHosts(
+      database,
+      hub.isLinked,
+      input.where,
+      candidatesFor(input.where, visible),
+    );
     const hosts = fitting.map(({ host }) => host.name);
     reach?.check(hosts);
     // Whoever types a secret into a command shows it to the host's processes; here at least it stays unknown.

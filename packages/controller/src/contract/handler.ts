@@ -1,4 +1,4 @@
-import type { Access, Api, Input, Output, Verb } from '@rolecall/protocol';
+import type { Access, Api, Input, Output, RunScope, Verb } from '@rolecall/protocol';
 import type { Reach } from '../query/reach.ts';
 
 /** Who calls, and the call's own life. */
@@ -10,6 +10,10 @@ export interface Caller {
   readonly approvedBy?: string | undefined;
   /** Nothing but these hosts is seen and touched; left out where the operator may on all. */
   readonly reach?: Reach | undefined;
+  /** The hosts whose facts the operator may see, by any grant. Omitted for all hosts. */
+  readonly visible?: Reach | undefined;
+  /** Limits for the code of sites that this call evaluates. */
+  readonly scopes?: readonly RunScope[] | undefined;
   /** Whether an apply that touches these hosts waits for somebody else's approval; left out where none does. */
   readonly needsApproval?: ((hosts: Iterable<string>) => boolean) | undefined;
   /** Ends when the operator goes away. What was started for him alone ends with it; runs do not. */

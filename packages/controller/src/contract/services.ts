@@ -7,6 +7,7 @@ import type { Labelling } from '../query/select.ts';
 import type { Database } from '../store/database.ts';
 import type { Handlers, RunVerb } from './handler.ts';
 import type { BlobGrants, Hub, SecretSealer } from './hub.ts';
+import type { SiteScope } from './site-scope.ts';
 
 /** What a controller lends to those who drive its runs. */
 export interface Services {
@@ -20,6 +21,8 @@ export interface Services {
   readonly secrets: SecretSealer;
   /** The certificates that services are trusted by. */
   readonly serviceCa: Pick<ServiceCa, 'bundle'>;
+  /** Set while the site of a limited operator is evaluated. */
+  readonly scope?: SiteScope;
   readonly audit: Audit;
   readonly log: Logger;
   /** Names of the enrolled, unrevoked hosts that an expression selects; with a site also its own that were never enrolled. Those outside `reach` are left out. */

@@ -128,7 +128,7 @@ test('who may only look learns what runs, and nothing that is read as root or gi
   ]) {
     const refused = await asking({ where: 'v-1', ask }, token);
     expect([ask.ask, refused.status]).toEqual([ask.ask, 403]);
-    expect(faultIn(refused).message).toMatch(/^eyes may view, and asking for .* wants operate$/);
+    expect(faultIn(refused).message).toMatch(/^eyes may (view, and asking for .* wants operate$|not read files)/);
   }
 });
 

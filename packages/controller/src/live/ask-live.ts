@@ -49,7 +49,8 @@ export async function* askLive(
   checkFields(rules.fields, select, condition, text);
   const { fitting, unknown } = classifyHosts(parts.database, (host) => parts.hub.isLinked(host), where, reach);
   const hosts = fitting.map(({ host }) => host.name);
-  if (rules.access !== 'view') {
+  const isSensitive = rules.access !== 'view' || rules.readsFiles === true;
+  if (isSensitive) {
     const subject = fillSecrets(`${where}: ${JSON.stringify(ask)}`, (name) => name);
     parts.audit.record({ operator, verb: 'query.live', subject: parts.secrets.hide(subject) });
   }
@@ -58,7 +59,7 @@ export async function* askLive(
     try {
       const given = await answerOf(parts, host, timed, secrets, timeoutMs);
       // Names of programs and units hold no secrets, and a host has hundreds of them.
-      const answer = rules.access === 'view' ? given : withoutSecrets(given, (said) => parts.secrets.hide(said));
+      const answer = isSensitive ? withoutSecrets(given, (said) => parts.secrets.hide(said)) : given;
       return answer.is === 'value'
         ? { host, ...fittingRows(timed, answer.value, condition, select) }
         : { host, ...answer };

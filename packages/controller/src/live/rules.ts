@@ -5,6 +5,8 @@ import { ControllerError } from '../error.ts';
 /** Who may put a question, and what can be asked of its answers. */
 interface Rules {
   readonly access: Access;
+  /** It needs the right to read files, whatever the operator's role. */
+  readonly readsFiles?: boolean;
   /** How it is called where somebody may not put it. */
   readonly what: string;
   /** What a row of its answer has; left out where that depends on who answers. */
@@ -12,8 +14,8 @@ interface Rules {
 }
 
 /**
- * Whoever may look learns what runs, as from facts. What is read as root, logged by programs, or reached over the network wants `operate`,
- * which is root on every host anyway.
+ * `view` shows what runs, as facts do. Files, journals and arguments need the right to read files. Anything that connects
+ * to a service needs `operate`.
  * @throws ControllerError `not_live` for questions that only roles and preflight put
  */
 export function rulesFor(ask: Ask): Rules {
@@ -23,7 +25,12 @@ export function rulesFor(ask: Ask): Rules {
       const fields = ['pid', 'name', 'user', 'unit', 'memory', 'cpuMs', 'ageMs'];
       // Programs are given passwords in their arguments, and not all of these are secrets of ours.
       return ask.arguments === true
-        ? { access: 'operate', what: 'asking for arguments of processes', fields: [...fields, 'arguments'] }
+        ? {
+            access: 'view',
+            readsFiles: true,
+            what: 'asking for arguments of processes',
+            fields: [...fields, 'arguments'],
+          }
         : { access: 'view', what, fields };
     }
     case 'sockets':
@@ -31,11 +38,12 @@ export function rulesFor(ask: Ask): Rules {
     case 'unit':
       return { access: 'view', what, fields: ['active', 'sub', 'enabled'] };
     case 'journal':
-      return { access: 'operate', what, fields: ['at', 'priority', 'program', 'text'] };
+      return { access: 'view', readsFiles: true, what, fields: ['at', 'priority', 'program', 'text'] };
     case 'file':
       return {
+        access: 'view',
         // `controller doctor` reads the guards' reports, which every user of the host can read.
-        access: ask.path === START_GUARD_REPORTS ? 'view' : 'operate',
+        readsFiles: ask.path !== START_GUARD_REPORTS,
         what,
         fields: ask.as === undefined ? ['size', 'mode', 'content'] : ['size', 'mode', 'owner', 'group', 'sha256'],
       };

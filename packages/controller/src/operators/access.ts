@@ -1,4 +1,5 @@
 import type { Access, Grant } from '@rolecall/protocol';
+import { coversEverything, listsMethod, readsFiles } from '@rolecall/protocol/grant-rights';
 import { grantsText } from '@rolecall/protocol/grant-text';
 import { ControllerError } from '../error.ts';
 
@@ -13,17 +14,24 @@ export const highest = (grants: readonly Grant[]): Access =>
 /** Whoever may begin a run brings its site along. */
 const COMES_WITH: Readonly<Record<string, string>> = { 'blobs.missing': 'runs.start' };
 
-const names = (patterns: readonly string[], verb: string): boolean =>
-  patterns.some((pattern) => (pattern.endsWith('.*') ? verb.startsWith(pattern.slice(0, -1)) : pattern === verb));
+/** Methods that run code on hosts, or hand out rights, without a plan to approve. */
+const UNPLANNED: ReadonlySet<string> = new Set([
+  ...['command.run', 'shell.open', 'shell.type', 'hosts.upgrade', 'hosts.remove', 'packs.admit', 'offline.take'],
+  ...['hosts.label', 'enroll.create', 'tokens.create', 'tokens.update'],
+]);
 
-/** They change hosts as root without a plan that somebody could approve. */
-const UNPLANNED: ReadonlySet<string> = new Set(['command.run', 'shell.open', 'shell.type']);
+/** Methods that need the right `approve`. */
+export const APPROVING: ReadonlySet<string> = new Set(['approvals.approve', 'approvals.refuse']);
 
-function isFor({ verbs, approval }: Grant, verb: string): boolean {
-  if (approval === true && UNPLANNED.has(verb)) return false;
-  if (verbs === undefined || names(verbs, verb)) return true;
+/** With these methods, an admin could lift their own limits on secrets and certificate names. */
+const GRANTING: ReadonlySet<string> = new Set(['tokens.create', 'tokens.update']);
+
+function isFor(grant: Grant, verb: string): boolean {
+  if (APPROVING.has(verb) && grant.approve === true) return true;
+  if (grant.approval === true && UNPLANNED.has(verb)) return false;
+  if (GRANTING.has(verb) && !coversEverything(grant)) return false;
   const other = COMES_WITH[verb];
-  return other !== undefined && names(verbs, other);
+  return listsMethod(grant, verb) || (other !== undefined && listsMethod(grant, other));
 }
 
 /** Who is asked about: an operator, or whoever calls by one access alone. */
@@ -40,9 +48,10 @@ interface Asking {
  */
 export function grantsFor(operator: Asking, verb: string, wanted: Access, what = verb): readonly Grant[] {
   const { name, access, grants = [{ access }] } = operator;
-  const high = grants.filter((grant) => includes(grant.access, wanted));
+  const high = grants.filter((grant) => includes(grant.access, wanted) || (APPROVING.has(verb) && grant.approve));
   const found = high.filter((grant) => isFor(grant, verb));
   if (found.length > 0) return found;
+  if (APPROVING.has(verb)) throw mayNotApprove(name);
   if (high.length === 0) throw new ControllerError('not_allowed', `${name} may ${access}, and ${what} wants ${wanted}`);
   throw new ControllerError('not_allowed', `${name} may not use ${verb}`, {
     hint: `${name} may: ${grantsText(grants)}`,
@@ -64,7 +73,33 @@ export function checkAccess(operator: Asking, wanted: Access, what: string): voi
 }
 
 /** Whether a grant without limits includes the wanted access. */
-export const mayEverywhere = ({ access, grants = [{ access }] }: Asking, wanted: Access): boolean =>
-  grants.some((grant) => !isLimited(grant) && includes(grant.access, wanted));
+const mayEverywhere = ({ access, grants = [{ access }] }: Asking, wanted: Access): boolean =>
+  grants.some((grant) => !isLimited(grant, wanted) && includes(grant.access, wanted));
 
-const isLimited = ({ where, verbs }: Grant): boolean => where !== undefined || verbs !== undefined;
+/**
+ * Blobs hold the files and backups of all hosts. Returns false for operators who are limited to some hosts.
+ * @throws ControllerError `not_allowed` if only the right to read files is missing
+ */
+export function mayDownloadBlobs({ name, access, grants = [{ access }] }: Asking): boolean {
+  const everywhere = grants.filter((grant) => !isLimited(grant, 'view'));
+  if (everywhere.length === 0) return false;
+  if (everywhere.some(readsFiles)) return true;
+  throw missingRight(name, 'download artifacts, backups or sites', '--read-files');
+}
+
+function isLimited(grant: Grant, wanted: Access): boolean {
+  if (grant.where !== undefined || grant.verbs !== undefined) return true;
+  // A backup of the controller contains every secret and the CA's keys.
+  return wanted === 'admin' && (grant.approval === true || !coversEverything(grant));
+}
+
+/** Refuses `action`, and names the option of `tokens update` that allows it. */
+export const missingRight = (operator: string, action: string, option: string): ControllerError =>
+  new ControllerError('not_allowed', `${operator} may not ${action}`, {
+    hint: operator.includes('@')
+      ? `an admin can allow it in the file of --oidc-groups, with the equivalent of ${option}`
+      : `an admin can allow it: controller tokens update ${operator} ${option}`,
+  });
+
+export const mayNotApprove = (operator: string): ControllerError =>
+  missingRight(operator, 'approve or refuse plans', '--approve');

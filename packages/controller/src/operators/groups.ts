@@ -2,7 +2,7 @@ import { type Grant, Grants } from '@rolecall/protocol';
 import { readSavedText } from '@rolecall/protocol/saved-text';
 import { z } from 'zod';
 import { ControllerError } from '../error.ts';
-import { checkLimit } from './reach.ts';
+import { checkGrant } from './check-grant.ts';
 
 const GroupsFile = z.record(z.string().min(1).max(500), Grants);
 
@@ -20,9 +20,9 @@ export function readGroups(file: string): GroupGrants {
     throw wrong(file, `${place ? `${place}: ` : ''}${issue?.message ?? 'it is not as expected'}`);
   }
   for (const [group, grants] of Object.entries(parsed.data))
-    for (const { where } of grants)
+    for (const grant of grants)
       try {
-        if (where !== undefined) checkLimit(where);
+        checkGrant(grant);
       } catch (error) {
         throw wrong(file, `${group}: ${(error as Error).message}`);
       }

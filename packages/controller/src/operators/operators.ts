@@ -96,6 +96,17 @@ export class Operators {
     return token;
   }
 
+  /**
+   * Replaces a token's grants. Its open calls end, because they were checked against the old ones.
+   * @throws ControllerError `not_found`
+   */
+  update(name: string, grants: readonly Grant[], ...also: readonly Change[]): void {
+    if (this.#ifValid(operatorNamed(this.#database, name)) === undefined) throw noToken(name);
+    commit(this.#database, ['setGrants', name, highest(grants), grants], ...also);
+    // Wait a turn, so that admins who update their own token still get the response.
+    setImmediate(() => this.end(name));
+  }
+
   /** Makes a token useless, and ends what is being done with it; false where there is none. */
   revoke(name: string): boolean {
     const [revoked] = commit(this.#database, ['revokeOperator', name]);
@@ -123,6 +134,11 @@ export class Operators {
     };
   }
 }
+
+const noToken = (name: string): ControllerError =>
+  new ControllerError('not_found', `There is no valid token named ${name}.`, {
+    hint: 'list them: controller tokens list',
+  });
 
 /** The token of an `Authorization: Bearer` header. */
 export const bearer = (header: string | undefined): string | undefined =>

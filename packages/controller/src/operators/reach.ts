@@ -57,7 +57,7 @@ export function checkLimit(where: string): void {
 }
 
 /** Whether a host is within any of these grants. */
-function fitsAny(grants: readonly Grant[]): ((host: string, labels: Labels) => boolean) | undefined {
+export function fitsAny(grants: readonly Grant[]): ((host: string, labels: Labels) => boolean) | undefined {
   const expressions: Expression[] = [];
   for (const { where } of grants) {
     if (where === undefined) return undefined;

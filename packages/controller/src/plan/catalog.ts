@@ -64,6 +64,9 @@ function catalogOf(
     services.serviceCa,
   ) as Catalog['resources'];
   const names = secretsIn(JSON.stringify(resources));
+  services.scope?.checkSecrets(host, names);
+  services.scope?.checkCertificates(host, resources);
+  services.scope?.checkArtifacts(host, needsOf(services.blobs, { instance, resources }).named);
   const versions = [...services.secrets.versions(names)] as Catalog['secrets'];
   return {
     schema: 'rolecall/catalog/1',
@@ -126,7 +129,7 @@ export function storeUndo(services: Services, { host, instance }: Addressee, und
 }
 
 /** What the host has to fetch for a catalog. What is not there is said before anything is done. @throws ControllerError `no_artifact` */
-function needsOf(blobs: BlobGrants, { instance, resources }: Catalog): Needs {
+function needsOf(blobs: BlobGrants, { instance, resources }: Pick<Catalog, 'instance' | 'resources'>): Needs {
   const named = resources.flatMap((resource) => blobsOf(blobs, resource));
   return {
     named,

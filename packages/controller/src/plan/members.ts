@@ -1,8 +1,11 @@
 import type { HostName, Json, Member, SiteDocument } from '@rolecall/protocol';
+import { WITHHELD_ADDRESS, WITHHELD_FACTS } from '@rolecall/protocol/withheld';
 import type { Services } from '../contract/services.ts';
 import { ControllerError } from '../error.ts';
 import type { DocumentFor } from '../query/evaluate.ts';
+import { isNameOrLabel } from '../query/names-only.ts';
 import { documentFor, type HostView, viewHosts } from '../query/select.ts';
+import { isAppliedOn } from '../store/applied-catalogs.ts';
 import { factsOf } from '../store/facts.ts';
 import { findHost } from '../store/hosts.ts';
 
@@ -12,16 +15,24 @@ export function labelsFor(services: Services, site: SiteDocument, host: HostName
 }
 
 /** What hosts said of themselves, with the labels of this site. Nothing is read before somebody asks. */
-export function saidBy({ database, hub }: Services, site: SiteDocument): (host: HostName) => DocumentFor | undefined {
+export function saidBy(
+  { database, hub, scope }: Services,
+  site: SiteDocument,
+): (host: HostName) => DocumentFor | undefined {
   let views: ReadonlyMap<string, HostView> | undefined;
   return (host) => {
     views ??= new Map(viewHosts(database, hub.isLinked, Object.keys(site.hosts)).map((view) => [view.host.name, view]));
     const view = views.get(host);
     if (view === undefined || view.host.revoked) return undefined;
     const labelled = { ...view, labels: { ...view.host.labels, ...site.hosts[host]?.labels } };
-    return (path) => documentFor(labelled, path);
+    const isVisible = scope?.sees(host) ?? true;
+    return (path) => (isVisible || isNameOrLabel(path) ? documentFor(labelled, path) : unknownAt(path));
   };
 }
+
+const unknownAt = (path: string): Json => ({
+  [path.split('.', 1).join()]: { unknown: 'the operator may not view this host' },
+});
 
 /** A host as roles see it, from what is stored; nothing where it was never seen. */
 export function memberOf(
@@ -53,8 +64,16 @@ function seenMember(services: Services, site: SiteDocument, name: HostName): Mem
   const declared = site.hosts[name]?.address;
   const address = declared ?? host.address;
   if (address === null) return undefined;
+  if (services.scope?.sees(name) === false) return withheldMember(services, site, name, address);
   if (declared === undefined) refuseMoved(name, address, facts.net);
   return { name, address, labels: labelsFor(services, site, name), facts: facts as Json };
+}
+
+/** A host that the operator may not view has no facts. Its address and labels are only known to sites that are applied on it. */
+function withheldMember(services: Services, site: SiteDocument, name: HostName, address: string): Member {
+  return isAppliedOn(services.database, site.name, name)
+    ? { name, address, labels: labelsFor(services, site, name), facts: WITHHELD_FACTS }
+    : { name, address: WITHHELD_ADDRESS, labels: {}, facts: WITHHELD_FACTS };
 }
 
 /** Clusters know their members by address: a host that changed its own is not served as if nothing had happened. */

@@ -8,6 +8,7 @@ import {
   TextWithValues,
 } from '@rolecall/protocol';
 import { instanceId } from '@rolecall/protocol/id-parts';
+import { areWithheld, WITHHELD, WITHHELD_ADDRESS, withheldMessage } from '@rolecall/protocol/withheld';
 import { ControllerError } from '../error.ts';
 import { asReference, type Reference } from '../graph/references.ts';
 import type { Evaluator } from '../site/evaluator/evaluator.ts';
@@ -78,6 +79,7 @@ async function valueBehind(
   { use, given }: { readonly use: PreparedUse | undefined; readonly given: LastGiven },
   reference: Reference,
 ): Promise<Json> {
+  if (use?.why?.code === WITHHELD) throw new ControllerError(WITHHELD, use.why.message);
   if (use?.context == null) throw new NotKnownYet(reference.use);
   const { context, role } = use;
   if (reference.scope === 'host' && context.peers.length !== 1) {
@@ -118,6 +120,10 @@ async function hostValue(
   const declared = site.hosts[name];
   const member = memberOf(name);
   const [word, network] = path;
+  const isWithheld = word === 'addressIn' ? areWithheld(member?.facts) : member?.address === WITHHELD_ADDRESS;
+  if (isWithheld && word !== 'name') {
+    throw new ControllerError(WITHHELD, withheldMessage(name, word === 'labels' ? word : 'address'));
+  }
   if (word === 'addressIn' && network !== undefined && member !== undefined)
     return evaluator.ask({ call: 'addressIn', member, network });
   const { address = declared?.address, labels = declared?.labels ?? {} } = member ?? {};

@@ -1,4 +1,5 @@
 import type { Fault, HostName, JsonObject, RunEventOf, SiteDocument, UseName } from '@rolecall/protocol';
+import { WITHHELD } from '@rolecall/protocol/withheld';
 import { ControllerError } from '../error.ts';
 import { belongTogether } from '../graph/belong-together.ts';
 import type { Graph } from '../graph/graph.ts';
@@ -120,5 +121,7 @@ const isUnobserved = (error: unknown): error is ControllerError =>
 function faultFor(error: unknown): Fault {
   if (error instanceof NotKnownYet) return { code: 'deferred', message: error.message };
   if (isUnobserved(error)) return error.toFault();
+  // Only the hosts of this use fail, and they may all be outside --limit.
+  if (error instanceof ControllerError && error.code === WITHHELD) return error.toFault();
   throw error;
 }

@@ -177,11 +177,11 @@ export async function loadSite(deps: PlanDeps, evaluator: Evaluator): Promise<Om
 
 /** Secrets that are to be made are; those that nobody set are said. @throws ControllerError `unknown_secret` */
 export async function makeSecrets({ services }: PlanDeps, site: SiteDocument): Promise<void> {
-  const wanted = site.secrets.flatMap(({ name, generate }) =>
-    generate === undefined ? [] : [{ name, length: generate }],
-  );
+  // Other secrets may belong to parts of the site that are not planned. A catalog that uses one is refused.
+  const known = site.secrets.filter(({ name }) => services.scope?.knowsSecret(name) ?? true);
+  const wanted = known.flatMap(({ name, generate }) => (generate === undefined ? [] : [{ name, length: generate }]));
   await services.secrets.ensureGenerated(wanted);
-  for (const { name, source } of site.secrets) {
+  for (const { name, source } of known) {
     try {
       services.secrets.versions([name]);
     } catch (cause) {

@@ -3,6 +3,7 @@ import type { Services } from '../contract/services.ts';
 import type { PlanDeps } from '../plan/index.ts';
 import type { Evaluator } from '../site/evaluator/evaluator.ts';
 import { withClocksAgain } from './clocks-again.ts';
+import { withKnownSecrets, withoutHiddenFacts } from './in-scope.ts';
 import { measureLive } from './measure.ts';
 import { measureStored } from './measure-hosts.ts';
 import { preflight } from './preflight.ts';
@@ -24,11 +25,12 @@ export type From = 'live' | 'stored' | Measured;
 
 /** Looks at everything that a site needs, and touches nothing. */
 export async function runPreflight({ services }: PlanDeps, evaluator: Evaluator, from: From): Promise<Preflight> {
-  const site = await evaluator.ask({ call: 'site' });
+  const site = withKnownSecrets(await evaluator.ask({ call: 'site' }), services.scope);
   const known = typeof from === 'string' ? await stored(services, site) : from;
   const subject = await subjectFrom(evaluator, site, known);
   const measured = from === 'live' ? await measureLive(services, subject) : known;
-  return { site, measured, findings: await preflight({ ...subject, measured }) };
+  const findings = await preflight({ ...subject, measured });
+  return { site, measured, findings: withoutHiddenFacts(findings, site, services.scope) };
 }
 
 /** What is stored; only of clocks that matter and were not kept do hosts tell again. */

@@ -1,13 +1,15 @@
-import { type Access, api, type Grant, type Input, type Route, type Verb } from '@rolecall/protocol';
+import { api, type Grant, type Route, type Verb } from '@rolecall/protocol';
 import type { AllHandlers } from '../api/parts.ts';
 import { whyRefused } from '../api/refused-input.ts';
 import type { Caller } from '../contract/handler.ts';
 import { ControllerError } from '../error.ts';
-import { rulesFor } from '../live/rules.ts';
 import { grantsFor, highest } from '../operators/access.ts';
 import type { Operator } from '../operators/operators.ts';
 import { reachOf } from '../operators/reach.ts';
+import { Rights, scopesFor } from '../operators/rights.ts';
 import type { Database } from '../store/database.ts';
+import { filterOutput } from './filter-output.ts';
+import { grantsForCall } from './grants-for-call.ts';
 import { withinReach } from './host-limits.ts';
 
 type AnyHandler = (input: unknown, caller: Caller) => unknown;
@@ -36,20 +38,24 @@ export function callVerb(
 ): unknown {
   const input = route.input.safeParse(given);
   if (!input.success) throw new ControllerError('malformed', whyRefused(verb, given, input.error.issues[0]));
-  const { access, what } = wantedFor(verb, route, input.data);
-  const grants = grantsFor(operator, verb, access, what);
+  const grants = grantsForCall(operator, verb, route, input.data);
+  const rights = new Rights(database, operator.name, operator.grants);
   const reach = reachOf(database, operator.name, verb, grants);
   const caller: Caller = {
     operator: operator.name,
     access: highest(grantsThere(database, operator.name, verb, grants, input.data)),
     reach,
+    visible: rights.visible,
+    scopes: scopesFor(operator.name, operator.grants, reach),
     needsApproval: approvalBy(database, operator.name, verb, grants),
     signal,
   };
   const ask = (asked: unknown) => (handlers[verb as Verb] as AnyHandler)(asked, caller);
-  return reach === undefined
-    ? ask(input.data)
-    : withinReach(verb as Verb, input.data, ask, { database, operator: operator.name, reach });
+  const output =
+    reach === undefined
+      ? ask(input.data)
+      : withinReach(verb as Verb, input.data, ask, { database, operator: operator.name, reach });
+  return filterOutput({ method: verb as Verb, input: input.data, streams: route.streams, grants, rights }, output);
 }
 
 /** Those that count for the host that a call is about, where it is about one: somebody may more on some hosts than on others. */
@@ -63,15 +69,6 @@ function grantsThere(
   const host = (input as { readonly host?: unknown }).host;
   if (grants.length === 1 || typeof host !== 'string') return grants;
   return grants.filter((grant) => reachOf(database, operator, verb, [grant])?.has(host) ?? true);
-}
-
-/** Some questions to hosts want more than the verb that puts them. */
-function wantedFor(
-  verb: string,
-  { access }: Route,
-  input: unknown,
-): { readonly access: Access; readonly what: string } {
-  return verb === 'query.live' ? rulesFor((input as Input<'query.live'>).ask) : { access, what: verb };
 }
 
 /** Whether some of these hosts are within no grant that goes without approval. */

@@ -3,9 +3,12 @@ import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import type { Handler } from '../contract/handler.ts';
 import { ControllerError } from '../error.ts';
 import { nextTurn, TURN_MS } from '../in-turns.ts';
+import { checkLabelsInScope } from '../operators/labels.ts';
 import { reachOf } from '../operators/reach.ts';
 import { checkRun, hostsOfSite, type Limited, seesRun, siteSeenBy } from '../operators/seen.ts';
+import { findHost } from '../store/hosts.ts';
 import { shellOf } from '../store/shells.ts';
+import { checkNotForeignBackup, visibleArtifactList, visibleArtifacts } from './artifact-limits.ts';
 
 type Answer<V extends Verb> = ReturnType<Handler<V>>;
 
@@ -110,7 +113,13 @@ export const HOST_LIMITS: { readonly [V in Verb]?: HostLimit<V> } = {
   'hosts.list': kept,
   'hosts.revoke': about(({ host }) => [host]),
   'hosts.remove': about(({ host }) => [host]),
-  'hosts.label': about(({ host }) => [host]),
+  'hosts.label': (input, ask, { database, operator, reach }) => {
+    reach.check([input.host]);
+    const labels = Object.entries({ ...findHost(database, input.host)?.labels, ...input.set });
+    const remaining = labels.filter(([name]) => !input.remove.includes(name));
+    checkLabelsInScope(operator, reach, input.host, Object.fromEntries(remaining));
+    return ask(input);
+  },
   'hosts.upgrade': kept,
   'facts.get': about(({ host }) => [host]),
   'facts.history': about(({ host }) => [host]),
@@ -123,7 +132,7 @@ export const HOST_LIMITS: { readonly [V in Verb]?: HostLimit<V> } = {
   'hosts.show': about(({ host }) => [host]),
   'hosts.timeline': about(({ host }) => [host]),
   'packages.get': about(({ host }) => [host]),
-  'facts.paths': free,
+  'facts.paths': kept,
   overview: kept,
   'enroll.create': whole,
   'enroll.list': whole,
@@ -139,7 +148,10 @@ export const HOST_LIMITS: { readonly [V in Verb]?: HostLimit<V> } = {
   }),
   'site.contents': whole,
   'site.preflight': whole,
-  'site.applied': free,
+  'site.applied': telling((applied, { database, operator, reach }) => {
+    if (hostsOfSite(database, applied.site).some((host) => reach.has(host))) return applied;
+    throw new ControllerError('not_allowed', `${operator} has no access to any host with that role`);
+  }),
   'site.preload': free,
   'runs.start': kept,
   'runs.events': aboutRun,
@@ -200,15 +212,12 @@ export const HOST_LIMITS: { readonly [V in Verb]?: HostLimit<V> } = {
   'data.retain': whole,
   'data.prune': whole,
   'blobs.missing': free,
-  'artifacts.begin': free,
-  'artifacts.list': telling(({ artifacts, ...all }, { reach }) => ({
-    ...all,
-    artifacts: artifacts.map((one) => ({
-      ...one,
-      usedBy: one.usedBy.filter(({ instance }) => reach.has(partsOfInstance(instance as never).host)),
-    })),
-  })),
-  'artifacts.unused': free,
+  'artifacts.begin': (input, ask, by) => {
+    checkNotForeignBackup(input.sha256, by);
+    return ask(input);
+  },
+  'artifacts.list': telling(visibleArtifactList),
+  'artifacts.unused': telling(visibleArtifacts),
   'artifacts.prune': whole,
   'offline.agent': whole,
   'offline.take': whole,
@@ -216,14 +225,16 @@ export const HOST_LIMITS: { readonly [V in Verb]?: HostLimit<V> } = {
   'packs.show': free,
   'packs.admit': whole,
   'packs.revoke': whole,
+  // Secrets are limited by name, in `grantsForCall` and `filterOutput`.
   'secrets.list': free,
-  'secrets.set': whole,
-  'secrets.show': whole,
+  'secrets.set': free,
+  'secrets.show': free,
   'secrets.writeOnly': whole,
-  'secrets.remove': whole,
+  'secrets.remove': free,
   'authority.show': free,
   'authority.change': whole,
   'tokens.create': whole,
+  'tokens.update': whole,
   'tokens.list': whole,
   'tokens.revoke': whole,
   'sessions.list': whole,

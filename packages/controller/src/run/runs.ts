@@ -148,9 +148,10 @@ export class Runs implements HubListener {
   async #startPlan(asked: Request, operator: string, limits: Limits): Promise<RunId> {
     const made = await makePlanWithin(this.#planning, asked, operator, limits);
     const { request, prepared } = made;
-    const run = createPlan(this.#services.database, request, prepared.site.name, operator, limits.reach?.where);
+    const scope = { within: limits.reach?.where, scopes: limits.scopes };
+    const run = createPlan(this.#services.database, request, prepared.site.name, operator, scope);
     const log = this.logOf(run);
-    this.#background(log, () => readPlan(this.#planning, log, made));
+    this.#background(log, () => readPlan(planningOf(this.#planning, log.state), log, made));
     return run;
   }
 

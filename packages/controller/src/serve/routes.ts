@@ -21,7 +21,7 @@ import {
   sendJson,
   sendText,
 } from '../http/answer.ts';
-import { grantsFor, mayEverywhere } from '../operators/access.ts';
+import { grantsFor, mayDownloadBlobs } from '../operators/access.ts';
 import { bearer } from '../operators/operators.ts';
 import { MAX_BUNDLE_BYTES, USE_ARTIFACT } from '../site/bundle/size-limits.ts';
 import { hostOfIdentity } from '../store/hosts.ts';
@@ -241,8 +241,7 @@ const startOf = (range: string | undefined): number => Number(/^bytes=(\d{1,15})
 async function mayFetch(parts: Parts, request: IncomingMessage, hash: Sha256): Promise<boolean> {
   const { authorization } = request.headers;
   const operator = parts.operators.identify(authorization);
-  // Whoever may only on some hosts would see here what others are given.
-  if (operator !== undefined) return mayEverywhere(operator, 'view');
+  if (operator !== undefined) return mayDownloadBlobs(operator);
   const peer = hostBehind(parts, request.socket);
   const token = bearer(authorization);
   // Before the hash is looked at: what is answered to a wrong token says nothing about what is here.

@@ -122,7 +122,7 @@ export class Plans {
 }
 
 /** What was planned, whoever did it. */
-const wishOf = ({ run: _, operator: __, ...wish }: RunEventOf<'created'>): string => canonical(wish);
+const wishOf = ({ run: _, operator: __, scopes: ___, ...wish }: RunEventOf<'created'>): string => canonical(wish);
 
 /** As many as fit into one answer; one at least. */
 function part(changes: ReadPlan['changes'], from: number): ReadPlan['changes'] {

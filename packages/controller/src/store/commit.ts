@@ -23,7 +23,7 @@ import { forgetLeft, noteLeft } from './left-members.ts';
 import { breakLock, claimLocks, dropKept, dropLocks, keepLocks, releaseLocks } from './locks.ts';
 import { setMark } from './marks.ts';
 import { setImportedAgent, setPackages } from './offline.ts';
-import { addOperator, noteOperator, revokeOperator } from './operators.ts';
+import { addOperator, noteOperator, revokeOperator, setGrants } from './operators.ts';
 import { putPackages } from './packages.ts';
 import { addPack, judgePack, notePackList } from './packs.ts';
 import { dropCommands, dropDrills, dropEnrollTokens, dropRun, dropStream, releasePages } from './pruning.ts';
@@ -47,7 +47,7 @@ const WRITES = {
   ...{ addCertificate, noteCertificateUse, addToken, noteAnswer, revokeToken, spendToken },
   ...{ enrolHost, noteAddress, noteLink, noteLost, noteSeen, revokeHost, setLabels, setMark },
   ...{ putDetails, putFacts, putPackages },
-  ...{ addCommand, endCommand, addOperator, noteOperator, revokeOperator, recordDeed },
+  ...{ addCommand, endCommand, addOperator, noteOperator, revokeOperator, setGrants, recordDeed },
   ...{ addSession, dropSession, dropSessionsBefore, noteSession },
   ...{ createRun, appendEvents, copyEvents, noteMade, beginTermsAnew, noteObeyed, setLease },
   ...{ addShell, addShellSize },

@@ -1,6 +1,7 @@
 import type { Migration } from './migration.ts';
 import { appliedSchema, frozenSchema, outputSchema, unprovenSchema } from './schema/applied.ts';
 import { approvalSchema } from './schema/approvals.ts';
+import { approveRightSchema } from './schema/approve-right.ts';
 import { artifactSchema, offlineSchema } from './schema/artifacts.ts';
 import { auditSchema } from './schema/audit.ts';
 import { blobSchema, smallBlobSchema } from './schema/blobs.ts';
@@ -82,4 +83,5 @@ export const migrations: readonly Migration[] = [
   lockScopeSchema,
   retentionSchema,
   deltaSchema,
+  approveRightSchema,
 ];

@@ -51,6 +51,9 @@ export const operatorNamed = (database: Database, name: string): StoredOperator 
 export const listOperators = (database: Database): readonly StoredOperator[] =>
   database.all<OperatorRow>(`SELECT ${COLUMNS} FROM operator_token ORDER BY revoked IS NOT NULL, name`).map(asOperator);
 
+export const setGrants = (database: Database, name: string, access: Access, grants: readonly Grant[]): number =>
+  database.run('UPDATE operator_token SET access = ?, grants = ? WHERE name = ?', access, JSON.stringify(grants), name);
+
 /** False where there is no such token or it was revoked before. */
 export const revokeOperator = (database: Database, name: string): boolean =>
   database.run('UPDATE operator_token SET revoked = ? WHERE name = ? AND revoked IS NULL', Date.now(), name) > 0;

@@ -7,6 +7,7 @@ import type { Services } from '../contract/services.ts';
 import type { AgentFiles } from '../enroll/agent-files.ts';
 import { upgradeScript } from '../enroll/script.ts';
 import { ControllerError } from '../error.ts';
+import { candidatesFor } from '../query/names-only.ts';
 import { UNDECIDED } from '../query/refuse-undecided.ts';
 import { classifyHosts } from '../query/select.ts';
 
@@ -45,7 +46,12 @@ export class AgentUpgrades {
 
   async *run({ where, wave }: Input<'hosts.upgrade'>, caller: Caller): AsyncIterable<UpgradeEvent> {
     const { audit, database, agentFiles, hub } = this.#parts;
-    const { fitting, unknown } = classifyHosts(database, (host) => hub.isLinked(host), where);
+    const { fitting, unknown } = classifyHosts(
+      database,
+      (host) => hub.isLinked(host),
+      where,
+      candidatesFor(where, caller.visible),
+    );
     const hosts = fitting.map(({ host }) => host.name);
     caller.reach?.check(hosts);
     audit.record({ operator: caller.operator, verb: 'hosts.upgrade', subject: hosts.join(',') });

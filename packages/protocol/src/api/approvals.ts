@@ -47,7 +47,7 @@ export const approvalRoutes = {
     }),
     z.array(Approval),
   ),
-  /** Starts the apply. `digest` is that of the plan which the caller has seen. */
+  /** Starts the apply. `digest` is that of the plan which the caller has seen. Like refusing, it needs the right `approve`, which also admits `view`. */
   'approvals.approve': answers('operate', plan.extend({ digest: Sha256 }), z.strictObject({ run: RunId })),
   'approvals.refuse': answers('operate', plan.extend({ why: Why }), Approval),
   /** For whoever asked. */

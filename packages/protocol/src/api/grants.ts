@@ -8,6 +8,18 @@ export const VerbPattern = z
   .max(64)
   .regex(/^[a-z][A-Za-z]*(\.([a-z][A-Za-z]*|\*))?$/, 'a verb is called like runs.start; runs.* stands for all of runs');
 
+/** A secret's name, in which `*` matches any text. */
+const SecretPattern = z
+  .string()
+  .max(200)
+  .regex(/^[A-Za-z0-9._/*-]+$/, 'use a secret name or a pattern such as staging/*');
+
+/** A DNS name in which `*` matches any text, an IP address, or a CIDR range. */
+const CertificatePattern = z
+  .string()
+  .max(253)
+  .regex(/^[A-Za-z0-9._:/*-]+$/, 'use a name, an address, or a pattern such as *.staging.example.net or 10.1.0.0/16');
+
 /** One thing that an operator may do. Several add up. */
 export const Grant = z.strictObject({
   access: Access,
@@ -17,7 +29,24 @@ export const Grant = z.strictObject({
   verbs: z.array(VerbPattern).min(1).max(200).optional(),
   /** What it plans is applied once somebody else has approved it. */
   approval: z.literal(true).optional(),
+  /** The secrets that it covers. Default: all without `where`, none with it. */
+  secrets: z.array(SecretPattern).max(200).optional(),
+  /** Names that the service CA signs for its sites, besides its own hosts' names. Default: all without `where`, none with it. */
+  certificates: z.array(CertificatePattern).max(200).optional(),
+  /** May approve and refuse other operators' plans. Implied by `admin` without `approval`. */
+  approve: z.literal(true).optional(),
+  /** May read the contents of files on its hosts. Implied if the grant can run code there without approval. */
+  readFiles: z.literal(true).optional(),
 });
 export type Grant = z.infer<typeof Grant>;
 
 export const Grants = z.array(Grant).min(1).max(64);
+
+/** The rights of an operator whose site a run evaluates. They limit that code, also when another operator continues the run. */
+export const RunScope = z.strictObject({
+  operator: z.string(),
+  /** Expressions for the hosts that the run may touch. All hosts if omitted. */
+  within: z.array(Expression).optional(),
+  grants: z.array(Grant),
+});
+export type RunScope = z.infer<typeof RunScope>;

@@ -34,6 +34,8 @@ export const tokenRoutes = {
       hosts: z.int().optional(),
     }),
   ),
+  /** Replaces a token's grants, and ends its open calls. The token itself stays the same. */
+  'tokens.update': answers('admin', z.strictObject({ name: OperatorName, grants: Grants }), z.strictObject({})),
   'tokens.list': answers(
     'admin',
     z.strictObject({}),

@@ -1,4 +1,5 @@
-import type { RoleContext } from '@rolecall/protocol';
+import type { Member, RoleContext } from '@rolecall/protocol';
+import { areWithheld, WITHHELD, WITHHELD_ADDRESS, withheldMessage } from '@rolecall/protocol/withheld';
 import type { ErasedDefinition } from '../definition.ts';
 import { RoleError } from '../error.ts';
 import { revive } from '../plain.ts';
@@ -12,11 +13,25 @@ export function definitionOf(site: BuiltSite, name: string): ErasedDefinition {
   return definition;
 }
 
+/** Makes withheld properties throw, so that a role cannot mistake them for empty ones and write a wrong configuration. */
+function guarded(peer: Member): Member {
+  if (!areWithheld(peer.facts)) return peer;
+  const member = { ...peer };
+  for (const property of ['facts', 'addressIn', ...(peer.address === WITHHELD_ADDRESS ? ['address', 'labels'] : [])]) {
+    Object.defineProperty(member, property, {
+      get: () => {
+        throw new RoleError(WITHHELD, withheldMessage(peer.name, property === 'addressIn' ? 'addresses' : property));
+      },
+    });
+  }
+  return member;
+}
+
 /** What was sent, as the role's functions take it: with secrets in place of their markers. */
 export const forCluster = ({ use, params, peers, record, decided }: RoleContext) => ({
   use,
   params: revive(params),
-  peers,
+  peers: peers.some(({ facts }) => areWithheld(facts)) ? peers.map(guarded) : peers,
   record,
   decided: revive(decided),
 });
@@ -25,7 +40,7 @@ export const forCluster = ({ use, params, peers, record, decided }: RoleContext)
 export function forHost(call: RoleContext & { readonly host: string }) {
   const host = call.peers.find((peer) => peer.name === call.host);
   if (host === undefined) throw new RoleError('unknown_host', `${call.host} is no member of ${call.use}`);
-  return { ...forCluster(call), host };
+  return { ...forCluster(call), host: guarded(host) };
 }
 
 /** Runs one of a role's functions; a promise is refused, since nothing may be waited for. */

@@ -1,9 +1,10 @@
-import type { Access, ApiError, Fault } from '@rolecall/protocol';
+import type { Access, ApiError, Fault, Grant } from '@rolecall/protocol';
 
 /** Who is signed in here. */
 export interface Person {
   readonly name: string;
   readonly access: Access;
+  readonly grants?: readonly Grant[];
 }
 
 /** Nobody, where the browser is not signed in. Throws where the controller does not answer. */

@@ -1,12 +1,12 @@
 import type { Approval, RunId } from '@rolecall/protocol';
 import { ControllerError } from '../../error.ts';
-import { planDigest } from '../../run/state/plan-digest.ts';
 import { askForApproval } from '../ask-for-approval.ts';
 import { carryOut } from '../carry-out.ts';
 import type { Context } from '../context.ts';
 import type { Define } from '../define.ts';
 import { listing } from '../list.ts';
 import { openClient } from '../open.ts';
+import { digestOf } from '../plan-digest.ts';
 import { type ApplyOptions, applyOptions } from '../plan-options.ts';
 import { readPlan } from '../plan-run.ts';
 import { printable } from '../views/printable.ts';
@@ -71,8 +71,7 @@ async function approve(context: Context, plan: RunId, options: ApplyOptions): Pr
   const read = await readPlan(client, context, plan);
   const { created } = read.view;
   if (created === undefined) throw new ControllerError('no_plan', `there is no plan ${plan}`);
-  // What is approved is what was shown here.
-  const digest = planDigest(read.events);
+  const digest = await digestOf(client, plan);
   const { intent, bundle, limit, resumes } = created;
   const made = { request: { intent, bundle, limit, resumes, simulate: false }, run: plan, expects: digest, ...read };
   const why = asked.why === null ? '' : `: ${printable(asked.why)}`;

@@ -6,6 +6,7 @@ import type { Context } from '../context.ts';
 import type { Define } from '../define.ts';
 import { EXIT, exitCodeOfPlan } from '../exit.ts';
 import { openClient } from '../open.ts';
+import { digestOf } from '../plan-digest.ts';
 import {
   downtimeOption,
   limitOption,
@@ -49,7 +50,7 @@ async function plan(client: Client, context: Context, site: string | undefined, 
   const planned = await makePlan(client, context, site, options);
   if (planned === undefined) return EXIT.refused;
   printPlan(planned.view, context, options);
-  if (options.out !== undefined) await savePlan(options.out, planned);
+  if (options.out !== undefined) savePlan(options.out, planned, await digestOf(client, planned.run));
   if (options.askApproval === true) await askForApproval(client, context, planned.run, options.why);
   return exitCodeOfPlan(planned.view, options.detailedExitcode === true);
 }

@@ -1,6 +1,9 @@
 import type { Access, Grant, Output } from '@rolecall/protocol';
 import { grantsText } from '@rolecall/protocol/grant-text';
-import { Option } from 'commander';
+import { splitList, type TokenSettings, tokenGrants, tokenSettings } from '@rolecall/protocol/token-grants';
+import { type Command, Option } from 'commander';
+import { ControllerError } from '../../error.ts';
+import type { Context } from '../context.ts';
 import type { Define } from '../define.ts';
 import { durationWithin } from '../duration.ts';
 import { listing } from '../list.ts';
@@ -8,7 +11,15 @@ import { openClient } from '../open.ts';
 import { since } from '../views/since.ts';
 import { table } from '../views/table.ts';
 
-interface Options {
+interface RightOptions {
+  readonly secrets?: string;
+  readonly certificates?: string;
+  readonly viewOn?: string;
+  readonly approve?: boolean;
+  readonly readFiles?: boolean;
+}
+
+interface Options extends RightOptions {
   readonly role: Access;
   readonly expires?: string;
   readonly on?: string;
@@ -16,18 +27,19 @@ interface Options {
   readonly needsApproval?: true;
 }
 
-/** `controller tokens create NAME --role …`, `list`, `revoke NAME`: who else may call this controller. */
+/** `controller tokens create NAME --role …`, `update NAME`, `list`, `revoke NAME`: who else may call this controller. */
 export const define: Define = (command, context) => {
   const role = new Option('--role <role>', 'view: only look; operate: plan, apply, run commands; admin: everything')
     .choices(['view', 'operate', 'admin'])
     .makeOptionMandatory();
-  command
+  const create = command
     .command('create <name>')
     .description('create a token and print it once; the audit chain shows its name')
     .addOption(role)
     .option('--on <expression>', 'only on these hosts, by label and name, for example "label.tier = web"')
     .option('--verbs <verbs>', 'beside looking only these verbs, for example runs.start,runs.cancel')
-    .option('--needs-approval', 'what it plans is applied once somebody else has approved it')
+    .option('--needs-approval', 'what it plans is applied once somebody else has approved it');
+  addRights(create)
     .option('--expires <duration>', 'how long it is valid, for example 30d (default: until it is revoked)')
     .action(async (name: string, options: Options) => {
       const ttlMs = options.expires === undefined ? null : durationWithin('--expires', options.expires, '1s', '3660d');
@@ -40,6 +52,10 @@ export const define: Define = (command, context) => {
       context.stderr.write(`${name} may ${may}, ${until}; the token is not shown again:\n`);
       context.stdout.write(`${token}\n`);
     });
+  addRights(command.command('update <name>').description("change a token's rights; the token itself stays the same"))
+    .option('--no-approve', 'remove the right to approve')
+    .option('--no-read-files', 'remove the right to read files')
+    .action((name: string, options: RightOptions) => update(context, name, options));
   for (const one of [command, command.command('list').description('list names, access and last use, but no tokens')]) {
     listing(one, context, {
       ask: (client) => client.call('tokens.list', {}),
@@ -56,13 +72,66 @@ export const define: Define = (command, context) => {
     });
 };
 
-/** Nothing for a role without limits. Whoever may do something may look at what comes of it. */
-function grantsOf({ role: access, on, verbs, needsApproval }: Options): Grant[] | undefined {
-  if (on === undefined && verbs === undefined && needsApproval === undefined) return undefined;
-  const where = on === undefined ? {} : { where: on };
-  const only = verbs === undefined ? {} : { verbs: verbs.split(/[\s,]+/).filter((verb) => verb !== '') };
-  const looking: Grant[] = verbs === undefined || access === 'view' ? [] : [{ access: 'view', ...where }];
-  return [{ access, ...where, ...only, ...(needsApproval === undefined ? {} : { approval: true }) }, ...looking];
+/** Options that `create` and `update` share. */
+const addRights = (command: Command): Command =>
+  command
+    .option(
+      '--secrets <patterns>',
+      'secrets that it may use and list, for example "staging/*" (default: all, or none with --on)',
+    )
+    .option(
+      '--certificates <patterns>',
+      'certificate names besides those of its hosts, for example "*.staging.example.net,10.1.0.0/16" (default: all, or none with --on)',
+    )
+    .option('--view-on <expression>', 'further hosts that it may only view, so that its sites can use their facts')
+    .option('--approve', "may approve other operators' plans (admins always may)")
+    .option(
+      '--read-files',
+      'may read file contents in diffs and live queries (implied if it can apply without approval)',
+    );
+
+/** Returns the settings that the options mention, and no others. */
+function rightsOf({ secrets, certificates, viewOn, approve, readFiles }: RightOptions): Partial<TokenSettings> {
+  return {
+    ...(secrets === undefined ? {} : { secrets: splitList(secrets) }),
+    ...(certificates === undefined ? {} : { certificates: splitList(certificates) }),
+    ...(viewOn === undefined ? {} : { viewOn: viewOn || undefined }),
+    ...(approve === undefined ? {} : { approve }),
+    ...(readFiles === undefined ? {} : { readFiles }),
+  };
+}
+
+/** Returns undefined for a plain role, which older controllers understand too. */
+function grantsOf(options: Options): Grant[] | undefined {
+  const { role: access, on: where, verbs, needsApproval: approval } = options;
+  const limits = { access, where, approval, verbs: verbs === undefined ? undefined : splitList(verbs) };
+  const grants = tokenGrants({ ...limits, ...rightsOf(options) });
+  return grantsText(grants) === access ? undefined : grants;
+}
+
+async function update(context: Context, name: string, options: RightOptions): Promise<void> {
+  const changed = rightsOf(options);
+  if (Object.keys(changed).length === 0) {
+    throw new ControllerError('malformed', 'Nothing to update.', {
+      hint: 'list the options: controller tokens update --help',
+    });
+  }
+  const client = openClient(context);
+  const token = (await client.call('tokens.list', {})).find((row) => row.name === name);
+  if (token === undefined) {
+    throw new ControllerError('not_found', `There is no token named ${name}.`, {
+      hint: 'list them: controller tokens list',
+    });
+  }
+  const settings = tokenSettings(token.grants);
+  if (settings === undefined) {
+    throw new ControllerError('ambiguous', `Token ${name} has several grants: ${grantsText(token.grants)}`, {
+      hint: 'replace them with the API method tokens.update',
+    });
+  }
+  const grants = tokenGrants({ ...settings, ...changed });
+  await client.call('tokens.update', { name, grants });
+  context.stdout.write(`${name} may ${grantsText(grants)}\n`);
 }
 
 /** A limit that fits no host is likely a slip. */

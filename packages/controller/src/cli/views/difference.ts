@@ -7,7 +7,7 @@ export function describeDifference(difference: Difference, style: Style, full: b
   const name = printable(difference.property);
   switch (difference.how) {
     case 'secret':
-      return [`${name}: changed (secret)`];
+      return [`${name}: changed (${difference.withheld ? 'hidden: you may not read files on this host' : 'secret'})`];
     case 'value':
       if (difference.property === 'owed' && Array.isArray(difference.from)) return difference.from.map(owed);
       return [`${name}: ${show(difference.from)} → ${show(difference.to)}`];

@@ -1,4 +1,4 @@
-import type { HostName, Input, RunEventOf, RunId, SiteDocument } from '@rolecall/protocol';
+import type { HostName, Input, RunEventOf, RunId, RunScope, SiteDocument } from '@rolecall/protocol';
 import type { Services } from '../../contract/services.ts';
 import { ControllerError } from '../../error.ts';
 import { refuseOthers } from '../../plan/index.ts';
@@ -48,7 +48,7 @@ export function createPlan(
   request: Request,
   site: string,
   operator: string,
-  within?: readonly string[],
+  { within, scopes = [] }: Pick<Begun, 'within' | 'scopes'> = {},
 ): RunId {
   const run = newRunId();
   const { intent, bundle, limit, resumes, simulate, skips, restarts, tags, skipTags, parameters } = request;
@@ -67,6 +67,7 @@ export function createPlan(
     strict: false,
     simulate,
     ...(within === undefined ? {} : { within: [...within] }),
+    ...(scopes.length === 0 ? {} : { scopes: [...scopes] }),
     ...(skips === undefined ? {} : { skips }),
     ...(request.allowDowntime === true ? { allowDowntime: true } : {}),
     ...(restarts === undefined ? {} : { restarts }),
@@ -85,6 +86,8 @@ export interface Begun {
   readonly approvedBy?: string | undefined;
   /** The hosts to which the operator is limited, as expressions. */
   readonly within?: readonly string[] | undefined;
+  /** Limits for the site's code. */
+  readonly scopes?: readonly RunScope[] | undefined;
   /** Refused where the hosts are not as the plan saw them. */
   readonly strict?: boolean;
 }
@@ -102,7 +105,7 @@ export const titleOfApproval = (
 export function createApply(
   { database, blobs }: Pick<Services, 'database' | 'blobs'>,
   planned: RunState,
-  { operator, approvedBy, within, strict = false }: Begun,
+  { operator, approvedBy, within, scopes = [], strict = false }: Begun,
 ): RunId {
   const run = newRunId();
   const plan = planned.created;
@@ -112,7 +115,7 @@ export function createApply(
   const lease = nextLease(database, plan.site, run);
   refuseBusyHosts(database, planned);
   refuseOthers({ database, blobs }, { name: plan.site, uses: [] }, planned.instances.values());
-  const limits = within === undefined ? {} : { within: [...within] };
+  const limits = { ...(within && { within: [...within] }), ...(scopes.length > 0 && { scopes: [...scopes] }) };
   const more = { mode: 'apply' as const, term: lease.term, plan: plan.run, simulate: false };
   const by = approvedBy === undefined ? {} : { approvedBy };
   commit(

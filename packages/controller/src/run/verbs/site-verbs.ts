@@ -3,27 +3,29 @@ import type { Handlers } from '../../contract/handler.ts';
 import { ControllerError } from '../../error.ts';
 import type { Graph } from '../../graph/graph.ts';
 import { contentsOf } from '../../plan/contents.ts';
-import { checkSite, loadSite, type PlanDeps, prepare, refuseOthers } from '../../plan/index.ts';
+import { checkSite, loadSite, type PlanDeps, prepare, refuseOthers, withScopes } from '../../plan/index.ts';
 import { runPreflight } from '../../preflight/index.ts';
 import { refuseUnfit } from '../prepare/before-apply.ts';
 import { siteWith } from '../prepare/site-with.ts';
 
 /** The verbs that look at a site and touch nothing. */
 export const siteHandlers = (
-  planning: PlanDeps,
+  unscoped: PlanDeps,
 ): Handlers<'site.validate' | 'site.contents' | 'site.preflight' | 'site.graph' | 'site.applied' | 'site.preload'> => ({
-  'site.applied': ({ use, host }) => siteWith(planning.services.database, use, host),
+  'site.applied': ({ use, host }) => siteWith(unscoped.services.database, use, host),
   'site.preload': ({ bundle }) => {
-    const evaluated = planning.evaluatorOf(bundle).ask({ call: 'site' });
+    const evaluated = unscoped.evaluatorOf(bundle).ask({ call: 'site' });
     // A failure is not kept, so whoever asks next is told.
     evaluated.catch(() => {});
     return {};
   },
-  'site.validate': async ({ bundle, skips = [] }) => {
+  'site.validate': async ({ bundle, skips = [] }, { scopes, reach }) => {
+    const planning = withScopes(unscoped, scopes);
     let site: SiteDocument | null = null;
     try {
       const checked = await checkSite(planning, planning.evaluatorOf(bundle));
       site = checked.site;
+      reach?.check(Object.keys(site.hosts));
       if (checked.findings.length > 0) return { site, findings: [...checked.findings] };
       await refuseUnfit(planning, { intent: { is: 'converge' }, bundle, limit: null, skips });
       const { instances } = await prepare(planning, { bundle, limit: null, observes: false });
@@ -33,12 +35,14 @@ export const siteHandlers = (
       return { site, findings: [findingOf(error)] };
     }
   },
-  'site.contents': ({ bundle, like }) => contentsOf(planning, bundle, like),
-  'site.preflight': async ({ bundle, measured }) => {
+  'site.contents': ({ bundle, like }, { scopes }) => contentsOf(withScopes(unscoped, scopes), bundle, like),
+  'site.preflight': async ({ bundle, measured }, { scopes }) => {
+    const planning = withScopes(unscoped, scopes);
     const { findings, ...found } = await runPreflight(planning, planning.evaluatorOf(bundle), measured ?? 'live');
     return { ...found, findings: [...findings] };
   },
-  'site.graph': async ({ bundle }) => {
+  'site.graph': async ({ bundle }, { scopes }) => {
+    const planning = withScopes(unscoped, scopes);
     try {
       const { graph } = await loadSite(planning, planning.evaluatorOf(bundle));
       const nodes = [...graph.nodes.values()].flatMap((node) =>

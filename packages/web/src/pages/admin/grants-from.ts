@@ -1,22 +1,29 @@
 import type { Access, Grant } from '@rolecall/protocol';
+import { splitList, tokenGrants } from '@rolecall/protocol/token-grants';
 
-/** What somebody typed who makes a token. */
+/** The fields of the form that creates a token. */
 export interface Wish {
   readonly access: Access;
   readonly where: string;
   readonly verbs: string;
   readonly approval: boolean;
+  readonly secrets?: string;
+  readonly certificates?: string;
+  readonly approve?: boolean;
+  readonly readFiles?: boolean;
 }
 
-/** The same as grants. Whoever may use some verbs may also look at what comes of them. */
-export function grantsFrom({ access, where, verbs, approval }: Wish): Grant[] {
-  const hosts = where.trim() === '' ? {} : { where: where.trim() };
-  const only = verbs.split(/[\s,]+/).filter((verb) => verb !== '');
-  const first: Grant = {
-    access,
-    ...hosts,
-    ...(only.length === 0 ? {} : { verbs: only }),
-    ...(approval ? { approval } : {}),
-  };
-  return only.length === 0 || access === 'view' ? [first] : [first, { access: 'view', ...hosts }];
+/** An empty field means its default. */
+export const grantsFrom = ({ where, verbs, secrets, certificates, ...flags }: Wish): Grant[] =>
+  tokenGrants({
+    ...flags,
+    where: where.trim() || undefined,
+    verbs: listIn(verbs),
+    secrets: listIn(secrets),
+    certificates: listIn(certificates),
+  });
+
+function listIn(text = ''): string[] | undefined {
+  const items = splitList(text);
+  return items.length === 0 ? undefined : items;
 }

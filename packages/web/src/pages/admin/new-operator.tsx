@@ -9,6 +9,19 @@ import { ShownOnce } from './shown-once.tsx';
 const DAY_MS = 86_400_000;
 const EMPTY: Wish = { access: 'view', where: '', verbs: '', approval: false };
 
+const TEXT_FIELDS = [
+  { field: 'where', label: 'Only on hosts', placeholder: 'label.tier = web' },
+  { field: 'verbs', label: 'Only verbs', placeholder: 'runs.start runs.cancel' },
+  { field: 'secrets', label: 'Secrets', placeholder: 'staging/*' },
+  { field: 'certificates', label: 'Certificates', placeholder: '*.staging.example.net' },
+] as const;
+
+const CHECKBOXES = [
+  { field: 'approval', label: 'Applies need approval' },
+  { field: 'approve', label: 'Approves plans' },
+  { field: 'readFiles', label: 'Reads files' },
+] as const;
+
 /** Makes a token with its limits, and shows it once. */
 export function NewOperator({ made }: { readonly made: () => void }) {
   const [name, setName] = useState('');
@@ -50,22 +63,16 @@ export function NewOperator({ made }: { readonly made: () => void }) {
             <option value="admin">admin: everything</option>
           </select>
         </label>
-        <label>
-          Only on hosts
-          <input
-            value={wish.where}
-            placeholder="label.tier = web"
-            onInput={({ currentTarget }) => become({ where: currentTarget.value })}
-          />
-        </label>
-        <label>
-          Only verbs
-          <input
-            value={wish.verbs}
-            placeholder="runs.start runs.cancel"
-            onInput={({ currentTarget }) => become({ verbs: currentTarget.value })}
-          />
-        </label>
+        {TEXT_FIELDS.map(({ field, label, placeholder }) => (
+          <label key={field}>
+            {label}
+            <input
+              value={wish[field] ?? ''}
+              placeholder={placeholder}
+              onInput={({ currentTarget }) => become({ [field]: currentTarget.value })}
+            />
+          </label>
+        ))}
         <label>
           Days
           <input
@@ -78,14 +85,16 @@ export function NewOperator({ made }: { readonly made: () => void }) {
             onInput={({ currentTarget }) => setDays(currentTarget.value)}
           />
         </label>
-        <label class="check">
-          <input
-            type="checkbox"
-            checked={wish.approval}
-            onChange={({ currentTarget }) => become({ approval: currentTarget.checked })}
-          />
-          Applies need approval
-        </label>
+        {CHECKBOXES.map(({ field, label }) => (
+          <label key={field} class="check">
+            <input
+              type="checkbox"
+              checked={wish[field] ?? false}
+              onChange={({ currentTarget }) => become({ [field]: currentTarget.checked })}
+            />
+            {label}
+          </label>
+        ))}
         <button type="submit" class="primary" disabled={isBusy}>
           Make the token
         </button>

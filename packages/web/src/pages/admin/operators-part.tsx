@@ -1,4 +1,5 @@
 import type { Grant, Output } from '@rolecall/protocol';
+import { rightsText } from '@rolecall/protocol/grant-text';
 import { link } from '../../link/link.ts';
 import { useAnswer } from '../../link/use.ts';
 import { Ago } from '../../parts/ago.tsx';
@@ -39,7 +40,7 @@ export function Grants({ grants }: { readonly grants: readonly Grant[] }) {
               , only <code>{grant.verbs.join(' ')}</code>
             </>
           )}
-          {grant.approval === true && ', applies need approval'}
+          {rightsText(grant).map((right) => `, ${right}`)}
         </li>
       ))}
     </ul>

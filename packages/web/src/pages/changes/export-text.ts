@@ -36,7 +36,7 @@ function linesOf({ made, hosts }: Whole): readonly (readonly string[])[] {
 function differenceText({ property, ...difference }: Difference): string {
   switch (difference.how) {
     case 'secret':
-      return `${property}: changed (secret)`;
+      return `${property}: changed (${difference.withheld ? 'hidden' : 'secret'})`;
     case 'value':
       if (property === 'owed' && Array.isArray(difference.from)) return difference.from.map(owedText).join('\n');
       return `${property}: ${valueText(difference.from)} → ${valueText(difference.to)}`;

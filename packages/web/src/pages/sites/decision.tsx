@@ -1,4 +1,5 @@
 import type { Approval, PlanPage, RunId, Sha256 } from '@rolecall/protocol';
+import { mayApprove } from '@rolecall/protocol/grant-rights';
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { usePerson } from '../../link/person.ts';
@@ -65,7 +66,7 @@ interface Deciding {
 }
 
 function Buttons(deciding: Deciding) {
-  const { name, access } = usePerson();
+  const { name, access, grants = [{ access }] } = usePerson();
   const { approval } = deciding;
   if (approval === undefined) return access === 'view' ? null : <Ask {...deciding} />;
   if (approval.state !== 'open') return null;
@@ -78,7 +79,7 @@ function Buttons(deciding: Deciding) {
           <Ago at={approval.asked} />, ends <Ago at={approval.ends} />
         </span>
       </p>
-      {approval.operator === name ? <Withdraw {...deciding} /> : access !== 'view' && <Answer {...deciding} />}
+      {approval.operator === name ? <Withdraw {...deciding} /> : grants.some(mayApprove) && <Answer {...deciding} />}
     </>
   );
 }

@@ -9,7 +9,8 @@ export function DifferencePart({ difference }: { readonly difference: Difference
   if (difference.how === 'secret')
     return (
       <p>
-        {name}: changed <span class="quiet">(secret)</span>
+        {name}: changed{' '}
+        <span class="quiet">({difference.withheld ? 'hidden: you may not read files on this host' : 'secret'})</span>
       </p>
     );
   const { from, to, property } = difference;

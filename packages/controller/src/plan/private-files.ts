@@ -1,0 +1,47 @@
+import type { Answer, Ask, HostName, RunScope } from '@rolecall/protocol';
+import type { Hub } from '../contract/hub.ts';
+import { missingRight } from '../operators/access.ts';
+import { Rights } from '../operators/rights.ts';
+import type { PlanDeps } from './deps.ts';
+
+const OTHERS_MAY_READ = 0o004;
+
+/**
+ * Keeps private file contents from the code of a site that is only being planned. That code could otherwise show them
+ * to its author, for example in the name of a resource.
+ */
+export function withoutPrivateFiles(deps: PlanDeps, scopes: readonly RunScope[] = []): PlanDeps {
+  if (scopes.length === 0) return deps;
+  const { database, hub } = deps.services;
+  const operators = scopes.map(({ operator, grants }) => new Rights(database, operator, grants));
+  const filtering: Hub = {
+    isLinked: (host) => hub.isLinked(host),
+    isOutOfScope: (host) => hub.isOutOfScope?.(host) === true,
+    revisionOf: (host) => hub.revisionOf(host),
+    plan: (host, wanted) => hub.plan(host, wanted),
+    send: (host, message) => hub.send(host, message),
+    listen: (listener) => hub.listen(listener),
+    async question(host, asks, ...more) {
+      const answers = await hub.question(host, asks, ...more);
+      const denied = operators.find((rights) => !rights.readsFilesOn(host));
+      return denied ? answers.map((answer, i) => filtered(denied.operator, host, asks[i], answer)) : answers;
+    },
+  };
+  return { ...deps, services: { ...deps.services, hub: filtering } };
+}
+
+function filtered(operator: string, host: HostName, ask: Ask | undefined, answer: Answer): Answer {
+  const subject = ask !== undefined && answer.is === 'value' ? privateSubject(ask, answer.value) : undefined;
+  if (subject === undefined) return answer;
+  const { message, hint } = missingRight(operator, `read ${subject} on ${host}`, '--read-files');
+  return { is: 'unknown', reason: `${message}; ${hint}` };
+}
+
+/** Names what the answer reveals, or returns undefined if every user of the host could read it. */
+function privateSubject(ask: Ask, value: unknown): string | undefined {
+  if (ask.ask === 'journal') return 'the journal';
+  if (ask.ask === 'processes' && ask.arguments === true) return 'the arguments of processes';
+  if (ask.ask !== 'file' || ask.as === 'digest') return undefined;
+  const { mode = 0 } = (value ?? {}) as { readonly mode?: number };
+  return (mode & OTHERS_MAY_READ) !== 0 ? undefined : ask.path.slice(0, 1_000);
+}

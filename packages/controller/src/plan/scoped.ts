@@ -1,0 +1,70 @@
+import type { HostName, RunScope } from '@rolecall/protocol';
+import type { Hub, SecretSealer } from '../contract/hub.ts';
+import type { Services } from '../contract/services.ts';
+import type { SiteScope } from '../contract/site-scope.ts';
+import { ControllerError } from '../error.ts';
+import { reachOf } from '../operators/reach.ts';
+import { Rights } from '../operators/rights.ts';
+import { candidatesFor } from '../query/names-only.ts';
+import type { Reach } from '../query/reach.ts';
+import type { PlanDeps } from './deps.ts';
+import { OperatorScope } from './operator-scope.ts';
+
+/** Returns planning dependencies that give a site's code only what all of `scopes` allow. */
+export function withScopes(deps: PlanDeps, scopes: readonly RunScope[] = []): PlanDeps {
+  if (scopes.length === 0) return deps;
+  const { services } = deps;
+  const operators = scopes.map(({ operator, grants }) => new Rights(services.database, operator, grants));
+  const scope = new OperatorScope(services, operators);
+  const selectHosts = operators.reduce(selectingFor, services.selectHosts);
+  const scoped = {
+    ...deps,
+    services: { ...services, scope, selectHosts, secrets: secretsIn(scope, services.secrets) },
+  };
+  return scopes.reduce<PlanDeps>((inner, { operator, within }) => withinHosts(inner, operator, within), scoped);
+}
+
+/**
+ * Makes the hosts outside `within` look offline, because a site can send queries to its hosts, and root answers them.
+ * Without `within`, all hosts are reachable.
+ */
+export function withinHosts(deps: PlanDeps, operator: string, within: readonly string[] | undefined): PlanDeps {
+  if (within === undefined) return deps;
+  const { services } = deps;
+  const grants = within.map((where) => ({ access: 'operate' as const, where }));
+  const reach = reachOf(services.database, operator, 'runs.start', grants);
+  return reach === undefined ? deps : { ...deps, services: { ...services, hub: hubWithin(services.hub, reach) } };
+}
+
+function hubWithin(hub: Hub, reach: Reach): Hub {
+  const refuse = (host: HostName) =>
+    Promise.reject(new ControllerError('unreachable', `${host} is not among the hosts of this run's operator`));
+  return {
+    isLinked: (host) => reach.has(host) && hub.isLinked(host),
+    isOutOfScope: (host) => !reach.has(host) || hub.isOutOfScope?.(host) === true,
+    revisionOf: (host) => hub.revisionOf(host),
+    question: (host, ...asked) => (reach.has(host) ? hub.question(host, ...asked) : refuse(host)),
+    plan: (host, wanted) => (reach.has(host) ? hub.plan(host, wanted) : refuse(host)),
+    send: (host, message) => reach.has(host) && hub.send(host, message),
+    listen: (listener) => hub.listen(listener),
+  };
+}
+
+function selectingFor(select: Services['selectHosts'], rights: Rights): Services['selectHosts'] {
+  return (query, site, reach) => {
+    const candidates = candidatesFor(query, rights.visible);
+    return select(query, site, reach ?? candidates).filter((host) => candidates?.has(host) ?? true);
+  };
+}
+
+/** Queries carry secrets too, so the check on catalogs is not enough. */
+const secretsIn = (scope: SiteScope, secrets: SecretSealer): SecretSealer => ({
+  versions: (names) => secrets.versions(names),
+  look: (name, at) => secrets.look(name, at),
+  set: (name, value) => secrets.set(name, value),
+  ensureGenerated: (wanted) => secrets.ensureGenerated(wanted),
+  sealFor: (host, names) => {
+    scope.checkSecrets(host, names);
+    return secrets.sealFor(host, names);
+  },
+});

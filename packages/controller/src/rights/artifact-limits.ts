@@ -1,0 +1,32 @@
+import type { ArtifactRow, InstanceId, Output, Sha256 } from '@rolecall/protocol';
+import { partsOfInstance } from '@rolecall/protocol/id-parts';
+import { ControllerError } from '../error.ts';
+import { uploadingHost } from '../operators/backups.ts';
+import type { Limited } from '../operators/seen.ts';
+import { type Artifact, artifactOf, uploadOf } from '../store/artifacts.ts';
+
+/** Files that people added are shared by all operators. Backups belong to the host that made them. */
+function isVisible(artifact: Pick<Artifact, 'operator'> | undefined, { reach }: Limited): boolean {
+  const host = uploadingHost(artifact);
+  return host === undefined || reach.has(host);
+}
+
+export const visibleArtifacts = (artifacts: readonly ArtifactRow[], by: Limited): ArtifactRow[] =>
+  artifacts
+    .filter((artifact) => isVisible(artifact, by))
+    .map((artifact) => ({
+      ...artifact,
+      usedBy: artifact.usedBy.filter(({ instance }) => by.reach.has(partsOfInstance(instance as InstanceId).host)),
+    }));
+
+export const visibleArtifactList = (list: Output<'artifacts.list'>, by: Limited): Output<'artifacts.list'> => ({
+  ...list,
+  artifacts: visibleArtifacts(list.artifacts, by),
+  uploads: list.uploads.filter(({ sha256 }) => isVisible(uploadOf(by.database, sha256), by)),
+});
+
+/** Adding a stored file again renames it, and adding a running upload again restarts it. @throws ControllerError `not_allowed` */
+export function checkNotForeignBackup(sha256: Sha256, by: Limited): void {
+  if (isVisible(artifactOf(by.database, sha256) ?? uploadOf(by.database, sha256), by)) return;
+  throw new ControllerError('not_allowed', `${by.operator} may not change the backup of another operator's host`);
+}

@@ -1,0 +1,150 @@
+import type {
+  Change,
+  Difference,
+  Fault,
+  InstanceId,
+  Output,
+  RunEvent,
+  Simulation,
+  SiteDocument,
+  Verb,
+} from '@rolecall/protocol';
+import { partsOfInstance } from '@rolecall/protocol/id-parts';
+
+/** Whether the caller may read file contents on a host. */
+type MayRead = (host: string) => boolean;
+
+/** Kinds whose plain values every user of the host can look up. Any other kind, such as one from a pack, may quote a file. */
+const PUBLIC_KINDS: ReadonlySet<string> = new Set([
+  ...[
+    'absent',
+    'alternatives',
+    'aptRepository',
+    'artifact',
+    'assert',
+    'certificate',
+    'command',
+    'container',
+    'directory',
+  ],
+  ...[
+    'dnsRecord',
+    'filesystem',
+    'firewall',
+    'group',
+    'hostname',
+    'hostsEntry',
+    'hugepages',
+    'kernelModule',
+    'link',
+    'locale',
+  ],
+  ...[
+    'mount',
+    'package',
+    'packageUpdates',
+    'reboot',
+    'service',
+    'swap',
+    'sysctl',
+    'timer',
+    'timezone',
+    'unit',
+    'user',
+    'wait',
+  ],
+]);
+
+const METADATA: ReadonlySet<string> = new Set(['type', 'owner', 'group', 'mode', 'target', '…']);
+
+/** A diff does not say who can read its file on the host, so all file contents count as private. */
+function isPublic(kind: string, { how, property }: Difference): boolean {
+  if (how === 'secret' || kind === 'packageUpdates') return true;
+  return how === 'value' && property !== 'content' && (PUBLIC_KINDS.has(kind) || METADATA.has(property));
+}
+
+const inDifferences = (kind: string, differences: readonly Difference[]): Difference[] =>
+  differences.map((difference) =>
+    isPublic(kind, difference) ? difference : { how: 'secret', property: difference.property, withheld: true },
+  );
+
+const inChange = <C extends Pick<Change, 'kind' | 'differences'>>(change: C): C => ({
+  ...change,
+  differences: inDifferences(change.kind, change.differences),
+});
+
+const inSimulation = (simulation: Simulation): Simulation => ({
+  ...simulation,
+  files: simulation.files.map((file) => ({ ...file, differences: inDifferences('file', file.differences) })),
+});
+
+/** This error quotes the value that was read back after a write. */
+const inFault = (fault: Fault): Fault =>
+  fault.code === 'not_as_wanted'
+    ? { ...fault, message: fault.message.replace(/(after it was written): .*/s, '$1') }
+    : fault;
+
+const inFaultOf = <T extends object>(holder: T): T =>
+  'fault' in holder && holder.fault ? { ...holder, fault: inFault(holder.fault as Fault) } : holder;
+
+function inEvent(event: RunEvent, mayRead: MayRead): RunEvent {
+  if ('instance' in event && mayRead(hostOf(event.instance))) return event;
+  // Roles often copy file contents into their decisions.
+  if (event.event === 'decided') return event.order.every((host) => mayRead(host)) ? event : { ...event, decided: {} };
+  if (event.event === 'planned') {
+    const simulated = event.simulated && inSimulation(event.simulated);
+    return inFaultOf({ ...event, changes: event.changes.map(inChange), simulated });
+  }
+  if (event.event !== 'reported') return inFaultOf(event);
+  const report = inFaultOf(event.report);
+  return { ...event, report: report.report === 'resource' ? { ...report, change: inChange(report.change) } : report };
+}
+
+const hostOf = (instance: InstanceId): string => partsOfInstance(instance).host;
+
+/** Long lists of hosts are cut, and then the caller's right to the others is not known. */
+const readsAll = (mayRead: MayRead, hosts: readonly string[], count: number): boolean =>
+  hosts.length === count && hosts.every((host) => mayRead(host));
+
+/** Parameters of roles are often written to files as they are. */
+const inSite = (site: SiteDocument, mayRead: MayRead): SiteDocument =>
+  Object.keys(site.hosts).every((host) => mayRead(host))
+    ? site
+    : { ...site, uses: site.uses.map((use) => ({ ...use, params: {} })) };
+
+type Filter<V extends Verb> = (output: Output<V>, mayRead: MayRead, input: { readonly host?: string }) => Output<V>;
+
+/** For each method whose output can quote files, a filter that withholds their contents. Streams are filtered item by item. */
+export const CONTENT_FILTERS: { readonly [V in Verb]?: Filter<V> } = {
+  'runs.events': (stored, mayRead) => ({ ...stored, body: inEvent(stored.body, mayRead) }),
+  'plans.show': (page, mayRead) => ({
+    ...page,
+    changes: page.changes.map((planned) =>
+      readsAll(mayRead, planned.hosts.names, planned.hosts.count)
+        ? planned
+        : { ...planned, change: inChange(planned.change) },
+    ),
+  }),
+  'changes.list': (page, mayRead) => ({
+    ...page,
+    changes: page.changes.map((made) => {
+      const hosts = made.hosts.map(({ host }) => host);
+      if (readsAll(mayRead, hosts, made.count)) return made;
+      return { ...made, change: inChange(made.change), hosts: made.hosts.map(inFaultOf) };
+    }),
+  }),
+  'changes.hosts': (page, mayRead) => ({
+    ...page,
+    hosts: page.hosts.map((changed) => (mayRead(changed.host) ? changed : inFaultOf(changed))),
+  }),
+  'hosts.timeline': (page, mayRead, { host = '' }) => {
+    if (mayRead(host)) return page;
+    const events = page.events.map((event) =>
+      event.is === 'change' ? inFaultOf({ ...event, change: inChange(event.change) }) : event,
+    );
+    return { ...page, events };
+  },
+  'site.validate': (result, mayRead) => ({ ...result, site: result.site && inSite(result.site, mayRead) }),
+  'site.preflight': (result, mayRead) => ({ ...result, site: inSite(result.site, mayRead) }),
+  why: (answer, mayRead) => (mayRead(answer.host) ? answer : inFaultOf(answer)),
+};

@@ -1,0 +1,75 @@
+import type { HostName, Input, SiteDocument } from '@rolecall/protocol';
+import { partsOfInstance } from '@rolecall/protocol/id-parts';
+import { ControllerError } from '../../error.ts';
+import { checkLabelsInScope } from '../../operators/labels.ts';
+import { chosenIn, loadSite, type PlanDeps, type Prepared } from '../../plan/index.ts';
+import type { Reach } from '../../query/reach.ts';
+import { appliedOf } from '../../store/applied.ts';
+import type { Database } from '../../store/database.ts';
+import { findHost } from '../../store/hosts.ts';
+import { hostsOfRun } from '../../store/runs.ts';
+import { hostsOf } from './start.ts';
+
+/**
+ * Refuses hosts outside `reach` before the site is evaluated for them. Later errors could reveal something about
+ * those hosts, and would name only the first one.
+ * @throws ControllerError `not_allowed`
+ */
+export async function checkRequestInScope(
+  planning: PlanDeps,
+  request: Input<'runs.start'>,
+  reach: Reach,
+): Promise<void> {
+  const { intent, bundle, limit } = request;
+  const { database, selectHosts } = planning.services;
+  if (intent.is === 'recipe') reach.check([intent.host ?? [], intent.to ?? [], intent.on ?? []].flat());
+  if (intent.is === 'undo') reach.check(hostsOfRun(database, intent.run));
+  if (intent.is === 'patch') reach.check(selectHosts(limit ?? '*'));
+  if (intent.is !== 'converge') return;
+  const { site, graph } = await loadSite(planning, planning.evaluatorOf(bundle));
+  const isChosen = chosenIn(site, request);
+  const limited = limit === null ? undefined : new Set(selectHosts(limit, site));
+  const hosts = graph.uses.filter(isChosen).flatMap((use) => graph.hosts.get(use) ?? []);
+  reach.check(hosts.filter((host) => limited?.has(host) ?? true).toSorted());
+}
+
+/**
+ * Refuses a plan that touches hosts outside `reach`, or that would change the controller's records about them.
+ * @throws ControllerError `not_allowed`
+ */
+export function checkPlanInScope(database: Database, prepared: Prepared, operator: string, reach: Reach): void {
+  const { site, instances } = prepared;
+  reach.check(instances.flatMap(hostsOf));
+  reach.check(instances.flatMap(({ formerly }) => formerly.map((instance) => partsOfInstance(instance).host)));
+  checkSharedRecords(database, prepared, operator, reach);
+  checkSiteLabels(database, site, operator, reach);
+}
+
+/** Job results and cluster records are stored per site and use, so they also count for members outside the plan. */
+function checkSharedRecords(
+  database: Database,
+  { site, graph, instances }: Prepared,
+  operator: string,
+  reach: Reach,
+): void {
+  const applied = [...appliedOf(database, site.name).keys()].map(partsOfInstance);
+  const declared = [...graph.hosts].flatMap(([use, hosts]) => hosts.map((host) => ({ use, host })));
+  const withJobs = new Set(instances.flatMap(({ job }) => job?.use ?? []));
+  const outside = (members: typeof applied) => members.filter(({ host }) => !reach.has(host));
+  const shared =
+    outside([...applied, ...declared]).find(({ use }) => withJobs.has(use)) ??
+    outside(applied).find(({ use }) => Object.hasOwn(site.moved.uses, use));
+  if (shared === undefined) return;
+  throw new ControllerError(
+    'not_allowed',
+    `${operator} may not run jobs of ${shared.use} or rename it: in the site "${site.name}" it also runs on hosts outside their scope`,
+    { hint: 'give each environment its own site name, or ask an operator who has access to all of its hosts' },
+  );
+}
+
+function checkSiteLabels(database: Database, site: SiteDocument, operator: string, reach: Reach): void {
+  for (const [name, { labels }] of Object.entries(site.hosts)) {
+    const host = reach.has(name) ? findHost(database, name as HostName) : undefined;
+    if (host !== undefined) checkLabelsInScope(operator, reach, name, { ...host.labels, ...labels });
+  }
+}

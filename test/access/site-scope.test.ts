@@ -1,0 +1,121 @@
+import type { Grant, Sha256, Tag } from '@rolecall/protocol';
+import { Environments, planRequest, STAGING } from './environments.ts';
+
+const GRANT: Grant = {
+  ...{ access: 'operate', where: STAGING },
+  ...{ secrets: ['staging/*'], certificates: ['*.staging.example.net', '10.1.0.0/16'] },
+};
+
+let fleet: Environments;
+let staging: string;
+let borrowing: Sha256;
+
+beforeAll(async () => {
+  fleet = await Environments.open();
+  staging = await fleet.token('stage', GRANT);
+  for (const name of ['staging/password', 'prod/password']) {
+    await fleet.call('secrets.set', { name, value: btoa(`the value of ${name}`) });
+  }
+  borrowing = await fleet.upload('borrowing');
+}, 120_000);
+afterAll(() => fleet?.close());
+
+const only = (use: string) => ({ tags: [use as Tag] });
+const secretNames = async (token?: string) => (await fleet.call('secrets.list', {}, token)).map(({ name }) => name);
+
+async function secretsSent(): Promise<readonly string[]> {
+  const messages = (await fleet.takeMessages())['staging-1'];
+  return [
+    ...new Set(messages.flatMap((message) => ('sealed' in message ? message.sealed.map(({ name }) => name) : []))),
+  ];
+}
+
+describe('secrets', () => {
+  test.each([
+    ['prod-secret', 'prod/password'],
+    ['prod-new-secret', 'prod/future'],
+  ])('a site neither receives nor generates one outside the grant (%s)', async (use, name) => {
+    await expect(fleet.plan(borrowing, staging, only(use))).rejects.toThrow(
+      `stage may not use the secret ${name} on staging-1 (an admin can allow it: controller tokens update stage --secrets`,
+    );
+    expect(await secretsSent()).toEqual([]);
+    expect(await secretNames()).toEqual(['prod/password', 'staging/password']);
+  });
+
+  test('a grant for some hosts has none by default, until an admin updates the token', async () => {
+    const token = await fleet.token('older', { access: 'operate', where: STAGING });
+    expect(await secretNames(token)).toEqual([]);
+    await expect(fleet.plan(borrowing, token, only('own-secret'))).rejects.toThrow('may not use the secret');
+    await fleet.call('tokens.update', { name: 'older', grants: [GRANT] });
+    await fleet.plan(borrowing, token, only('own-secret'));
+    expect(await secretsSent()).toEqual(['staging/password']);
+    expect(await secretNames(token)).toEqual(['staging/password']);
+  });
+
+  test('a second grant that needs approval adds none on hosts where the operator is root', async () => {
+    const token = await fleet.token('both', GRANT, { access: 'operate', approval: true });
+    await expect(fleet.plan(borrowing, token, only('prod-secret'))).rejects.toThrow('may not use the secret');
+  });
+
+  test('a host keeps the version that is applied on it, but gets no newer one', async () => {
+    const token = await fleet.token('upgraded', { access: 'operate', where: STAGING });
+    await fleet.apply(borrowing, undefined, only('own-secret'));
+    await fleet.plan(borrowing, token, only('own-secret'));
+    await fleet.call('secrets.set', { name: 'staging/password', value: btoa('a rotated value') });
+    await expect(fleet.plan(borrowing, token, only('own-secret'))).rejects.toThrow('may not use the secret');
+  });
+
+  test("the limits stay when an admin repeats the operator's plan", async () => {
+    const plan = await fleet.plan(borrowing, staging, only('own-secret'));
+    const { run } = await fleet.call('plans.again', { plan });
+    expect((await fleet.events(run))[0]).toMatchObject({ operator: 'admin', scopes: [{ operator: 'stage' }] });
+  });
+
+  test("an operator cannot apply an admin's plan that delivers another secret", async () => {
+    const plan = await fleet.plan(borrowing, undefined, only('prod-secret'));
+    await fleet.takeMessages();
+    const applying = fleet.run(planRequest(borrowing, { mode: 'apply', plan }), staging);
+    await expect(applying).rejects.toThrow('may not use the secret prod/password');
+    expect(await secretsSent()).toEqual([]);
+  });
+});
+
+describe('certificates', () => {
+  test("a site gets its hosts' own names and those of the grant", async () => {
+    const plan = await fleet.plan(borrowing, staging, only('own-names'));
+    const { changes } = await fleet.call('plans.show', { plan, from: 0 });
+    expect(changes.map(({ change }) => change.key)).toEqual(['/own-names']);
+  });
+
+  test.each([
+    ['prod-name', 'www.example.net'],
+    ['prod-wildcard', '*.example.net'],
+    ['prod-host', 'prod-1'],
+    ['prod-address', '10.0.0.2'],
+  ])('other names are refused (%s)', async (use, name) => {
+    await expect(fleet.plan(borrowing, staging, only(use))).rejects.toThrow(`may not get a certificate for ${name} on`);
+  });
+
+  test('an invalid address range is refused when the token is created', async () => {
+    await expect(fleet.token('typo', { ...GRANT, certificates: ['10.1.0.0/40'] })).rejects.toThrow(
+      'Invalid address range',
+    );
+  });
+});
+
+describe('facts and labels', () => {
+  test('a site that reads the facts of another host fails, unless the operator may view that host', async () => {
+    const bundle = await fleet.upload('neighbour');
+    await expect(fleet.plan(bundle, staging, { limit: 'staging-1' })).rejects.toThrow(
+      'The site needs the facts of prod-1, which the operator may not view',
+    );
+    const token = await fleet.token('viewing', GRANT, { access: 'view', where: 'host = prod-1' });
+    const plan = await fleet.plan(bundle, token, { limit: 'staging-1' });
+    expect(JSON.stringify(await fleet.events(plan, token))).toContain('+prod-1,staging-1');
+  });
+
+  test("applying one's part of a shared site creates none of the other hosts' secrets", async () => {
+    await fleet.apply(await fleet.upload('shared'), staging, { limit: 'staging-1' });
+    expect(await secretNames()).not.toContain('prod/billing');
+  });
+});
