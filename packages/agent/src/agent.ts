@@ -145,6 +145,7 @@ export function startAgent(options: AgentOptions): Agent {
         assignments.obey(welcome.term ?? 0);
         renewal.linked(welcome.spreadMs);
         renewals.linked();
+        commands.reconnected();
         void facts.compareWith(welcome.factsHash);
         void packages.compareWith(options.listPackages && welcome.packagesHash);
         void details.compareWith(options.gatherDetails && welcome.detailsHash);
@@ -199,7 +200,7 @@ export function startAgent(options: AgentOptions): Agent {
     onFatal: options.onFatal,
   };
   const assignments = new Assignments(parts);
-  const commands = new AdHocCommands(parts);
+  const commands = new AdHocCommands(parts, link);
   const typing = new Typing(parts, link.reply);
   const questions = new Questions(parts, options.answerAsk, link.reply);
   const renewals: Renewals = new Renewals({
@@ -264,6 +265,9 @@ function handlerOf(
         break;
       case 'command':
         commands.take(message);
+        break;
+      case 'outputRead':
+        commands.acknowledge(message);
         break;
       case 'type':
       case 'resize':

@@ -57,6 +57,12 @@ export const MAX_ADDRESSES = 8;
 /** Begins the reason for an unknown fact whose source agents never read, such as a directory service. */
 export const NOT_COLLECTED = 'not collected: ';
 
+/** From this revision on, the output of an ad-hoc command can be streamed with flow control: see `window` and `outputRead`. */
+export const REVISION_OF_STREAMING = 9;
+
+/** How much of one stream of output is stored. Of a longer one, agents keep the start and the end, with a note in between. */
+export const MAX_STREAM_BYTES = 64 * 1024 * 1024;
+
 /** The most that is typed in one message, in bytes. */
 export const MAX_TYPED_BYTES = 16 * 1024;
 

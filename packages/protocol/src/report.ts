@@ -48,6 +48,8 @@ export const Report = z.discriminatedUnion('report', [
     signal: z.string().max(32).nullable(),
     /** All that it wrote, over all streams: who follows it knows by that when nothing more will come. */
     bytes: z.int().min(0).optional(),
+    /** The value of a secret was replaced with `***` in the output. */
+    redacted: z.literal(true).optional(),
     fault: Fault.optional(),
   }),
 ]);

@@ -82,6 +82,18 @@ export const ToAgent = z.discriminatedUnion('type', [
     timeoutMs: z.int().min(1_000).max(86_400_000),
     /** Somebody types into it while it runs. The size counts where it has a terminal. */
     interactive: TerminalSize.optional(),
+    /**
+     * Streams output of any length: at most this many bytes of each stream are sent beyond the last `outputRead`, and
+     * the program is paused when its spool is full. Not for commands with a terminal.
+     */
+    window: z.int().min(1).optional(),
+  }),
+  /** This much of a streamed command's output has been delivered. The agent deletes it, and sends more. */
+  z.strictObject({
+    type: z.literal('outputRead'),
+    command: commandId,
+    stream: z.enum(['stdout', 'stderr', 'terminal']),
+    bytes: z.int().min(0),
   }),
   /** What somebody types into an interactive command. Answered by `typed`; whatever was not answered is sent again on the next link. */
   z.strictObject({

@@ -17,10 +17,33 @@ export type OnOutput = (piece: {
 export interface OperatorsCommand extends Command {
   /** He types into it while it runs; the size of its terminal, where it has one. */
   readonly interactive?: TerminalSize | undefined;
+  /** The output may have any length, and is read through `spoolOf`. `onOutput` only signals, without bytes, that there may be more. */
+  readonly streamed?: boolean | undefined;
+  /** Spools in memory if the disk is nearly full, so that the command can be used to free it. */
+  readonly worksOnFullDisk?: boolean | undefined;
+}
+
+/** How a command ended, and how its spooled output differs from what it wrote. */
+export interface CommandResult extends Completed {
+  /** Why some of the output could not be spooled. */
+  readonly outputLost?: string | undefined;
+  /** How many bytes were left out because the output was longer than its spool. */
+  readonly omittedBytes?: number | undefined;
+  readonly redacted?: boolean | undefined;
+}
+
+/** One stream of a streamed command. Offsets count from the start of the stream. */
+export interface StreamSpool {
+  /** The offsets between which output is currently spooled. */
+  range(): { readonly start: number; readonly end: number };
+  /** Returns no bytes at the end of the stream. */
+  read(offset: number, maxBytes: number): Uint8Array;
+  /** Frees output that has been delivered, which lets a paused program continue. */
+  discardBefore(offset: number): void;
 }
 
 /** How a command that was started before the agent's own start ended. `lost`: its unit is gone and left no result. */
-export type Settled = { readonly is: 'ended'; readonly completed: Completed } | { readonly is: 'lost' };
+export type Settled = { readonly is: 'ended'; readonly completed: CommandResult } | { readonly is: 'lost' };
 
 /**
  * Commands in transient systemd units: they outlive the agent. A runner in the unit writes output and result to a spool, hides
@@ -28,7 +51,7 @@ export type Settled = { readonly is: 'ended'; readonly completed: Completed } | 
  */
 export interface Commands {
   /** Starts a command and waits for its end. `hide` are values that must not appear in its output. */
-  run(id: CommandId, command: OperatorsCommand, hide: readonly string[], onOutput: OnOutput): Promise<Completed>;
+  run(id: CommandId, command: OperatorsCommand, hide: readonly string[], onOutput: OnOutput): Promise<CommandResult>;
   /** Says whether more commands may follow those at hand: a runner is then started ahead of them. */
   keepSpare?(isWanted: boolean): void;
   /** Ends the runner that waits for a command, and starts no other. */
@@ -39,6 +62,8 @@ export interface Commands {
   settle(id: CommandId, onOutput: OnOutput): Promise<Settled>;
   /** Output of a command again, from an offset, out of its spool: for a controller that missed some. */
   replay(id: CommandId, stream: OutputStream, from: number, onOutput: OnOutput): Promise<void>;
+  /** The spool of a streamed command. Without this method, commands are not streamed. */
+  spoolOf?(id: CommandId, stream: OutputStream): StreamSpool;
   /** The socket on which an interactive command takes what is typed; it may not be there yet. */
   keyboardOf(id: CommandId): string;
   /** Ends it politely (SIGTERM to its group), after 10 s for good; one that is `uninterruptible` goes on. */

@@ -194,14 +194,16 @@ export class Journal {
   #write(bytes: Buffer): void {
     const segment = this.#segments.at(-1);
     if (segment === undefined) throw failed(this.#folder, 'no segment');
-    try {
-      this.#writeAt(bytes, segment.size);
-    } catch (cause) {
-      ftruncateSync(this.#file, segment.size);
-      if (!isNoRoom(cause)) throw failed(this.#folder, cause);
-      this.#full = true;
-      if (!this.#reserve.release()) throw failed(this.#folder, cause);
-      this.#writeAt(bytes, segment.size);
+    for (;;) {
+      try {
+        this.#writeAt(bytes, segment.size);
+        break;
+      } catch (cause) {
+        ftruncateSync(this.#file, segment.size);
+        if (!isNoRoom(cause)) throw failed(this.#folder, cause);
+        this.#full = true;
+        if (!this.#reserve.release()) throw failed(this.#folder, cause);
+      }
     }
     segment.size += bytes.length;
   }

@@ -1,9 +1,11 @@
-import { closeSync, fsyncSync, openSync, renameSync, rmSync, statSync, writeSync } from 'node:fs';
+import { closeSync, fsyncSync, openSync, renameSync, rmSync, statSync, truncateSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 
 /** Held back so that a full disk can still be reported. */
 export const RESERVE_BYTES = 32 * 1024 * 1024;
 const PIECE = 1024 * 1024;
+/** The reserve is released in steps, because whatever filled the disk may take each step at once. */
+const RELEASE_BYTES = 2 * 1024 * 1024;
 
 /** A file that takes up room until that room is needed. */
 export class Reserve {
@@ -29,11 +31,13 @@ export class Reserve {
     }
   }
 
-  /** Gives the room back to the disk; false where none was held. */
+  /** Gives part of the reserve back to the disk. Returns false if none was left. */
   release(): boolean {
-    const held = statSync(this.#path, { throwIfNoEntry: false }) !== undefined;
-    rmSync(this.#path, { force: true });
-    return held;
+    const held = statSync(this.#path, { throwIfNoEntry: false })?.size;
+    if (held === undefined) return false;
+    if (held > RELEASE_BYTES) truncateSync(this.#path, held - RELEASE_BYTES);
+    else rmSync(this.#path, { force: true });
+    return true;
   }
 
   #fill(path: string): void {

@@ -61,8 +61,15 @@ export class Link {
   constructor(options: LinkOptions) {
     this.#options = options;
     this.#random = options.random ?? Math.random;
-    const offer = (frame: Uint8Array): boolean => this.#session?.offer(frame) ?? false;
-    this.#output = new OutputSender(options.commands, offer, () => this.#session?.isWelcome() ?? false);
+    this.#output = new OutputSender(options.commands, this.offer, () => this.#session?.isWelcome() ?? false);
+  }
+
+  /** Sends a frame of output now, or returns false. */
+  readonly offer = (frame: Uint8Array): boolean => this.#session?.offer(frame) ?? false;
+
+  /** The protocol revision in use, or undefined while disconnected. */
+  revision(): number | undefined {
+    return this.#session?.revision;
   }
 
   /** Where output of commands goes. */

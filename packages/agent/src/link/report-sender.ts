@@ -1,5 +1,5 @@
 import type { Report } from '@rolecall/protocol';
-import { REVISION_OF_COMMANDS, REVISION_OF_TERMINALS } from '@rolecall/protocol/limits';
+import { REVISION_OF_COMMANDS, REVISION_OF_STREAMING, REVISION_OF_TERMINALS } from '@rolecall/protocol/limits';
 import type { SendQueue } from '@rolecall/protocol/send-queue';
 import type { Journal } from '../journal/journal.ts';
 import type { ReportCursor } from '../journal/read-reports.ts';
@@ -37,9 +37,9 @@ export class ReportSender {
 
 /** A report as a controller of this revision takes it. */
 export function knownAt(revision: number, body: Report): Report {
-  if (body.report === 'command' && revision < REVISION_OF_TERMINALS) {
-    const { bytes: _, ...known } = body;
-    return known;
+  if (body.report === 'command' && revision < REVISION_OF_STREAMING) {
+    const { redacted: _, bytes, ...known } = body;
+    return revision < REVISION_OF_TERMINALS || bytes === undefined ? known : { ...known, bytes };
   }
   if (revision >= REVISION_OF_COMMANDS || body.report !== 'resource') return body;
   const { commands: _, ...known } = body;

@@ -31,6 +31,7 @@ export class Session {
   readonly #queue: SendQueue;
   readonly #timer: NodeJS.Timeout;
   #reports: ReportSender | undefined;
+  #revision: number | undefined;
   #heartbeat: Heartbeat | undefined;
   #arrived: (() => void) | undefined;
   #stopListening: (() => void) | undefined;
@@ -54,6 +55,11 @@ export class Session {
 
   isWelcome(): boolean {
     return this.#reports !== undefined;
+  }
+
+  /** The negotiated protocol revision, or undefined before the welcome. */
+  get revision(): number | undefined {
+    return this.#revision;
   }
 
   /** Sends, and answers when there is room for more; false where the link ended before. */
@@ -122,6 +128,7 @@ export class Session {
     this.#journal.acknowledge(welcome.acknowledged);
     const reports = new ReportSender(this.#journal, this.#queue, welcome.revision);
     this.#reports = reports;
+    this.#revision = welcome.revision;
     this.#heartbeat = new Heartbeat(welcome.heartbeatMs, {
       beat: () => this.#beat(),
       silent: () => this.#drop('nothing was heard from the controller'),

@@ -13,6 +13,9 @@ export interface Ended {
 
 export type Show = (stream: OutputStream, bytes: Uint8Array) => void;
 
+/** Whether a stream's spool has no room for more. */
+export type IsFull = (stream: OutputStream) => boolean;
+
 /** A program into which somebody types. */
 export interface Typable {
   /** Resolves when there is room for more. */
@@ -39,6 +42,9 @@ export const NOT_EXECUTABLE = 126;
  */
 const QUIET_MS = 100;
 
+/** How often a full spool is checked for room. */
+const FULL_POLL_MS = 20;
+
 /** As another user the program is started by `setpriv`, which gives it all groups of the user; Node's `uid` option would give none. */
 export const wordsOf = ({ argv, as }: StepRequest): readonly [file: string, ...rest: string[]] => {
   const [file = '', ...rest] = argv;
@@ -47,7 +53,7 @@ export const wordsOf = ({ argv, as }: StepRequest): readonly [file: string, ...r
 };
 
 /** Starts it with pipes: exact bytes, both streams apart. */
-export function startPiped(request: StepRequest, show: Show): Program {
+export function startPiped(request: StepRequest, show: Show, isFull?: IsFull): Program {
   const [file, ...rest] = wordsOf(request);
   const child = spawn(file, rest, {
     cwd: request.directory,
@@ -61,12 +67,25 @@ export function startPiped(request: StepRequest, show: Show): Program {
     child[stream]?.on('data', (bytes: Buffer) => {
       seen += bytes.length;
       show(stream, bytes);
+      if (isFull?.(stream)) void pauseWhile(child, stream, isFull);
     });
   }
   // A program that does not read its input ends the pipe; that is its own affair.
   child.stdin?.on('error', () => {});
   if (request.interactive === undefined) child.stdin?.end(request.input);
   return { pid: child.pid, ended: endOf(child, request, show, () => seen), input: pipedInput(child) };
+}
+
+/** Stops reading a pipe, which blocks the program. Reading resumes when it exits, to collect what is left in the pipe. */
+async function pauseWhile(child: ChildProcess, stream: 'stdout' | 'stderr', isFull: IsFull): Promise<void> {
+  const isRunning = (): boolean => child.exitCode === null && child.signalCode === null;
+  if (!isRunning()) return;
+  const resume = (): void => void child[stream]?.resume();
+  child[stream]?.pause();
+  child.once('exit', resume);
+  while (isRunning() && isFull(stream)) await sleep(FULL_POLL_MS);
+  child.off('exit', resume);
+  resume();
 }
 
 const pipedInput = ({ stdin }: ChildProcess): Typable => ({

@@ -17,9 +17,15 @@ export class Redactor {
   #held: Buffer = Buffer.alloc(0);
   /** So many bytes at the start of what is held belong to a secret that is hidden already. */
   #covered = 0;
+  #hasRedacted = false;
 
   constructor(secrets: readonly string[]) {
     this.#patterns = patternsOf(secrets);
+  }
+
+  /** Whether a secret has been replaced so far. */
+  get hasRedacted(): boolean {
+    return this.#hasRedacted;
   }
 
   /** What may be shown now. */
@@ -44,6 +50,7 @@ export class Redactor {
       const isGoingOn = from === 0 && this.#covered > 0;
       if (from >= until && !isGoingOn) break;
       if (!isGoingOn) shown.push(bytes.subarray(at, from), Buffer.from(HIDDEN));
+      this.#hasRedacted = true;
       at = Math.min(to, until);
       covered = Math.max(0, to - until);
     }

@@ -21,6 +21,10 @@ export interface StepRequest {
   readonly hide: readonly string[];
   /** Folder for output and result, on disk. */
   readonly spool: string;
+  /** Spools the output in segments, and pauses the program while the spool is full. */
+  readonly streamed?: boolean | undefined;
+  /** The capacity of each stream's spool. The default is 64 MiB. */
+  readonly maxSpoolBytes?: number | undefined;
 }
 
 /** How a program ended, as the runner leaves it for whichever agent reads it. */
@@ -33,6 +37,10 @@ export interface StepResult {
   readonly reached?: number;
   /** Why a part of the output is not there. */
   readonly outputLost?: string;
+  /** How many bytes were left out because the output was longer than its spool. */
+  readonly omittedBytes?: number;
+  /** A secret was replaced in the output. Set only for streamed commands. */
+  readonly redacted?: boolean;
 }
 
 /** Names of files in a step's folder in memory. */

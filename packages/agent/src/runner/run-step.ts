@@ -1,16 +1,14 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { OutputStream } from '@rolecall/protocol/output-frame';
 import { writeDurably } from '../durable.ts';
 import { messageOf } from '../error.ts';
 import { endAll, endLeftOvers, GRACE_MS } from './end.ts';
 import { identityOf } from './identity.ts';
 import { Keyboard } from './keyboard.ts';
-import { liveOutput } from './live-output.ts';
 import { type Processes, processesOf } from './processes.ts';
-import { type Ended, NOT_EXECUTABLE, type Program, type Show, startPiped } from './program.ts';
+import { type Ended, NOT_EXECUTABLE, type Program, startPiped } from './program.ts';
 import { KEYBOARD, RESULT, RUNNER, type StepRequest, type StepResult, takeRequest } from './request.ts';
-import { SpooledStream } from './spool.ts';
+import { openSpools, type Spools } from './spools.ts';
 import { SOCKET_ENDING, standBy } from './stand-by.ts';
 import { startInTerminal } from './terminal.ts';
 
@@ -34,17 +32,13 @@ async function runRequest(folder: string, onTaken?: () => void): Promise<void> {
   const request = takeRequest(folder);
   writeFileSync(join(folder, RUNNER), JSON.stringify(identityOf(process.pid)), { mode: 0o600 });
   onTaken?.();
-  const spools = openSpools(request);
   let pid: number | undefined;
   const processes = processesOf(() => pid);
   const limit = startLimit(request, processes, asked);
-  const show: Show =
-    request.interactive === undefined
-      ? (stream, bytes) => spools.get(stream)?.push(bytes)
-      : liveOutput(spools, limit.end);
+  const spools = openSpools(request, limit.end);
   let keyboard: Keyboard | undefined;
   const ended = await inTurn(request, limit, async (one) => {
-    const program = await start(one, show);
+    const program = await start(one, spools);
     pid = program.pid;
     if (request.interactive !== undefined && program.input !== undefined)
       keyboard = new Keyboard(join(folder, KEYBOARD), program.input);
@@ -53,9 +47,7 @@ async function runRequest(folder: string, onTaken?: () => void): Promise<void> {
   limit.stop();
   keyboard?.close();
   await endLeftOvers(processes);
-  const outputLost = [...spools.values()].map((spool) => spool.end()).find((failure) => failure !== undefined);
-  const result = { ...ended, timedOut: limit.wasReached(), ...(outputLost === undefined ? {} : { outputLost }) };
-  leaveResult(result, request.spool, folder);
+  leaveResult({ ...ended, timedOut: limit.wasReached(), ...spools.end() }, request.spool, folder);
 }
 
 /** Runs the program and those behind it, until one does not end well or the end is due; how the last one ended. */
@@ -81,19 +73,14 @@ function askedToEnd(): Promise<void> {
   });
 }
 
-async function start(request: StepRequest, show: Show): Promise<Program> {
+async function start(request: StepRequest, { show, isFull }: Spools): Promise<Program> {
   try {
-    return request.tty ? await startInTerminal(request, show) : startPiped(request, show);
+    return request.tty ? await startInTerminal(request, show) : startPiped(request, show, isFull);
   } catch (thrown) {
     const text = `${request.argv[0]} could not be started: ${messageOf(thrown)}\n`;
     show(request.tty ? 'terminal' : 'stderr', Buffer.from(text));
     return { pid: undefined, ended: Promise.resolve({ exitCode: NOT_EXECUTABLE, signal: null }) };
   }
-}
-
-function openSpools({ tty, spool, hide }: StepRequest): ReadonlyMap<OutputStream, SpooledStream> {
-  const streams: readonly OutputStream[] = tty ? ['terminal'] : ['stdout', 'stderr'];
-  return new Map(streams.map((stream) => [stream, new SpooledStream(join(spool, stream), hide)]));
 }
 
 /** Ends the program at its time limit, or when that is asked for; never one that must not be cut off. */

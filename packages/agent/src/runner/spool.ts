@@ -28,6 +28,11 @@ export class SpooledStream {
     this.#fd = openSync(path, 'a', 0o600);
   }
 
+  /** How many bytes were left out between head and tail. */
+  get omittedBytes(): number {
+    return Math.max(0, this.#beyond - this.#tail);
+  }
+
   push(piece: Uint8Array): void {
     this.#keep(this.#redactor.push(piece));
   }

@@ -1,21 +1,27 @@
-import type { Fault, ToAgentOf } from '@rolecall/protocol';
-import type { Completed } from '@rolecall/resources';
+import type { Fault, ReportOf, ToAgentOf } from '@rolecall/protocol';
 import { faultOf } from '../engine/fault.ts';
 import { AgentError, messageOf } from '../error.ts';
-import type { OnOutput } from '../host/contract.ts';
+import type { CommandResult, OnOutput } from '../host/contract.ts';
+import { type FrameLink, OutputStreams } from './output-streams.ts';
 import type { WorkParts } from './parts.ts';
 
 type CommandMessage = ToAgentOf<'command'>;
+type End = Omit<ReportOf<'command'>, 'report' | 'command'>;
 
 /** So many run at once; they run beside assignments. */
 const MAX_AT_ONCE = 16;
+/** The output of this many finished commands stays on the host. */
+const SPOOLS_KEPT = 32;
 
 /** Commands that an operator sends: started once, their end reported whatever happens to the agent meanwhile. */
 export class AdHocCommands {
   readonly #parts: WorkParts;
+  readonly #link: FrameLink;
+  readonly #streams = new Map<string, OutputStreams>();
 
-  constructor(parts: WorkParts) {
+  constructor(parts: WorkParts, link: FrameLink) {
     this.#parts = parts;
+    this.#link = link;
   }
 
   /** Waits for those that a former agent had started. */
@@ -27,7 +33,7 @@ export class AdHocCommands {
     const { commands, endedCommands } = this.#parts.journal.state;
     const id = message.command;
     if (endedCommands.includes(id) || commands.some((running) => running.command === id)) return;
-    this.#guard(commands.length < MAX_AT_ONCE ? this.#run(message) : this.#report(id, null, null, BUSY));
+    this.#guard(commands.length < MAX_AT_ONCE ? this.#run(message) : this.#report(id, { exitCode: null, signal: null, fault: BUSY }));
   }
 
   /** Ends one as a closed terminal does. */
@@ -40,55 +46,106 @@ export class AdHocCommands {
       .catch((error: unknown) => log('warning', `a command was not ended: ${messageOf(error)}`, { id }));
   }
 
+  acknowledge(message: ToAgentOf<'outputRead'>): void {
+    this.#streams.get(message.command)?.acknowledge(message);
+  }
+
+  reconnected(): void {
+    for (const streams of this.#streams.values()) streams.reconnected();
+  }
+
   async #run(message: CommandMessage): Promise<void> {
     const { journal, commands, binding } = this.#parts;
     const { command: id, argv, tty, timeoutMs, interactive } = message;
     journal.append({ is: 'command', message });
     await journal.sync();
-    const output = new Counted(binding.onOutput);
-    try {
-      const command = { argv, tty, timeoutMs, interactive };
-      const completed = await commands.run(id, command, binding.known.values(), output.pass);
-      await this.#reportEnd(message, completed, output.bytes);
-    } catch (thrown) {
-      await this.#report(id, null, null, faultOf(thrown), output.bytes);
-    }
+    await this.#follow(message, (onOutput, streamed) => {
+      const command = { argv, tty, timeoutMs, interactive, streamed, worksOnFullDisk: true };
+      return commands.run(id, command, binding.known.values(), onOutput);
+    });
   }
 
-  async #pickUp(message: CommandMessage): Promise<void> {
-    const { commands, binding } = this.#parts;
+  #pickUp(message: CommandMessage): Promise<void> {
+    const { commands } = this.#parts;
     const id = message.command;
-    const output = new Counted(binding.onOutput);
-    const started = await commands.startedFor(id);
-    const settled = started.includes(id) ? await commands.settle(id, output.pass) : undefined;
-    if (settled?.is === 'ended') return this.#reportEnd(message, settled.completed, output.bytes);
-    const what = settled === undefined ? 'was not started' : 'was interrupted, outcome unknown';
-    await this.#report(id, null, null, faultOf(new AgentError('interrupted', `the command ${what}`)), output.bytes);
+    return this.#follow(message, async (onOutput) => {
+      const started = await commands.startedFor(id);
+      const settled = started.includes(id) ? await commands.settle(id, onOutput) : undefined;
+      if (settled?.is === 'ended') return settled.completed;
+      const what = settled === undefined ? 'was not started' : 'was interrupted, outcome unknown';
+      throw new AgentError('interrupted', `the command ${what}`);
+    });
   }
 
-  async #reportEnd(message: CommandMessage, { exitCode, signal, timedOut }: Completed, bytes: number): Promise<void> {
-    const fault = timedOut
-      ? faultOf(new AgentError('timed_out', `the command took longer than ${message.timeoutMs} ms and was stopped`))
-      : undefined;
-    await this.#report(message.command, exitCode, signal, fault, bytes);
-  }
-
-  async #report(
-    command: string,
-    exitCode: number | null,
-    signal: string | null,
-    fault?: Fault,
-    bytes?: number,
+  /** Forwards the output of a command, and reports its end. A streamed command ends only when its output is delivered. */
+  async #follow(
+    message: CommandMessage,
+    wait: (onOutput: OnOutput, streamed: boolean) => Promise<CommandResult>,
   ): Promise<void> {
+    const id = message.command;
+    using streams = this.#openStreams(message);
+    const counted = new Counted(this.#parts.binding.onOutput);
+    const onOutput: OnOutput = streams === undefined ? counted.pass : ({ stream }) => streams.notify(stream);
+    const end = await wait(onOutput, streams !== undefined).then(
+      (result) => endOf(message, result),
+      (thrown: unknown): End => ({ exitCode: null, signal: null, fault: faultOf(thrown) }),
+    );
+    const bytes = (await streams?.drain()) ?? counted.bytes;
+    this.#streams.delete(id);
+    await this.#report(id, { ...end, bytes });
+    // Other commands keep their spool for a while, because the controller may still ask for their output.
+    if (streams !== undefined) await this.#forget(id);
+  }
+
+  #openStreams({ command: id, window, tty }: CommandMessage): OutputStreams | undefined {
+    const { commands } = this.#parts;
+    const spoolOf = commands.spoolOf?.bind(commands);
+    if (window === undefined || tty || spoolOf === undefined) return undefined;
+    const streams = new OutputStreams(id, window, this.#link, (stream) => spoolOf(id, stream));
+    this.#streams.set(id, streams);
+    return streams;
+  }
+
+  async #report(command: string, end: End): Promise<void> {
     const { journal } = this.#parts;
-    const more = { ...(fault === undefined ? {} : { fault }), ...(bytes === undefined ? {} : { bytes }) };
-    journal.report({ report: 'command', command, exitCode, signal, ...more });
+    const expired = journal.state.endedCommands.at(-SPOOLS_KEPT);
+    journal.report({ report: 'command', command, ...end });
     await journal.sync();
+    if (expired !== undefined) await this.#forget(expired);
+  }
+
+  async #forget(id: string): Promise<void> {
+    const { commands, log } = this.#parts;
+    await commands
+      .forget(id)
+      .catch((error: unknown) => log('warning', `could not delete a command's output: ${messageOf(error)}`, { id }));
   }
 
   #guard(done: Promise<void>): void {
     done.catch(this.#parts.onFatal);
   }
+}
+
+function endOf(message: CommandMessage, result: CommandResult): End {
+  const { exitCode, signal, redacted } = result;
+  const fault = faultIn(message, result);
+  return { exitCode, signal, ...(fault === undefined ? {} : { fault }), ...(redacted === true ? { redacted } : {}) };
+}
+
+function faultIn({ timeoutMs }: CommandMessage, result: CommandResult): Fault | undefined {
+  if (result.timedOut) {
+    return faultOf(new AgentError('timed_out', `the command took longer than ${timeoutMs} ms and was stopped`));
+  }
+  if (result.outputLost !== undefined) {
+    const message = `The output is incomplete: the host could not spool it (${result.outputLost}).`;
+    return { code: 'output_incomplete', message };
+  }
+  if (result.omittedBytes === undefined) return undefined;
+  return {
+    code: 'output_incomplete',
+    message: `The output is incomplete: ${result.omittedBytes} bytes did not fit into the host's spool.`,
+    hint: 'Without --tty, output may have any length.',
+  };
 }
 
 /** Output on its way, with how much there was of it. */

@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
-import type { CommandEvent, HostName, Input, OutputChunk, Report } from '@rolecall/protocol';
+import type { CommandEvent, HostName, Input, OutputChunk, OutputStream, Report } from '@rolecall/protocol';
+import { REVISION_OF_STREAMING } from '@rolecall/protocol/limits';
 import type { Caller } from '../contract/handler.ts';
 import type { HubListener } from '../contract/hub.ts';
 import type { Services } from '../contract/services.ts';
@@ -8,11 +9,26 @@ import { UNDECIDED } from '../query/refuse-undecided.ts';
 import { classifyHosts } from '../query/select.ts';
 import type { Secrets } from '../secrets/secrets.ts';
 import { commit, commitTogether } from '../store/commit.ts';
+import { CommandFeed } from './command-feed.ts';
+import { CommandReader } from './command-reader.ts';
 
 /** Beside the command's own time: a link that was lost is back within this, or its host counts as unreachable. */
 const GRACE_MS = 60_000;
-/** Events that nobody has read; a reader that is slower than this loses output, and reads it with `runs logs` or not at all. */
-const MAX_WAITING = 10_000;
+/** How much of a stream may be sent ahead of the reader. The hosts of one call share `ALL_WINDOWS_BYTES`. */
+const MAX_WINDOW_BYTES = 4 * 1024 * 1024;
+const MIN_WINDOW_BYTES = 64 * 1024;
+const ALL_WINDOWS_BYTES = 32 * 1024 * 1024;
+/** Marks the ids of streamed commands, so that a restarted controller still knows to acknowledge their output. */
+const STREAMED_PREFIX = 'streamed-';
+
+type Command = Omit<Input<'command.run'>, 'where'>;
+
+interface RunOptions extends Pick<Caller, 'operator' | 'signal'> {
+  /** The arguments as they are recorded. */
+  readonly shown: readonly string[];
+  /** The command ends only when all of its output has been read. Leave it out for commands that stop the agent. */
+  readonly needsAllOutput?: boolean;
+}
 
 interface Parts extends Pick<Services, 'audit' | 'database' | 'hub'> {
   readonly secrets: Pick<Secrets, 'hide'>;
@@ -21,7 +37,7 @@ interface Parts extends Pick<Services, 'audit' | 'database' | 'hub'> {
 /** Ad-hoc commands on many hosts at once, each told to whoever asked. */
 export class AdHocCommands implements HubListener {
   readonly #parts: Parts;
-  readonly #open = new Map<string, Reader>();
+  readonly #open = new Map<string, { readonly feed: CommandFeed; readonly reader: CommandReader }>();
 
   constructor(parts: Parts) {
     this.#parts = parts;
@@ -44,107 +60,93 @@ export class AdHocCommands implements HubListener {
     for (const host of unknown.filter((name) => reach?.has(name) ?? true)) {
       yield { is: 'unreachable', host, reason: UNDECIDED };
     }
-    yield* this.on(hosts, input, { operator, signal, shown: input.argv.map((word) => secrets.hide(word)) });
+    const shown = input.argv.map((word) => secrets.hide(word));
+    yield* this.on(hosts, input, { operator, signal, shown, needsAllOutput: true });
   }
 
-  /** The same on hosts that are known; `shown`: what is remembered of its words. */
-  async *on(
-    hosts: readonly HostName[],
-    input: Omit<Input<'command.run'>, 'where'>,
-    { operator, signal, shown }: Pick<Caller, 'operator' | 'signal'> & { readonly shown: readonly string[] },
-  ): AsyncIterable<CommandEvent> {
-    const reader = new Reader();
+  /** Runs a command on the given hosts. */
+  async *on(hosts: readonly HostName[], input: Command, options: RunOptions): AsyncIterable<CommandEvent> {
+    const reader = new CommandReader(input.timeoutMs, GRACE_MS);
+    const window = Math.min(MAX_WINDOW_BYTES, Math.max(MIN_WINDOW_BYTES, Math.floor(ALL_WINDOWS_BYTES / hosts.length)));
     const ids: string[] = [];
-    const late = setTimeout(() => reader.giveUp(), input.timeoutMs + GRACE_MS);
-    const leave = () => reader.close();
-    signal.addEventListener('abort', leave);
+    const leave = (): void => reader.close();
+    options.signal.addEventListener('abort', leave);
+    // The commands are stored in one commit, and each is sent once it is stored.
+    const starts = hosts.map((host) => this.#start(host, { ...input, window }, options, reader, ids));
     try {
-      // Each is sent its command once that is stored, which happens for many of them at a time.
-      await Promise.all(hosts.map((host) => this.#start(host, input, { operator, argv: shown }, reader, ids)));
-      yield* reader.events(hosts);
+      yield* await Promise.all(starts);
+      if (!options.signal.aborted) yield* reader.events();
     } finally {
-      clearTimeout(late);
-      signal.removeEventListener('abort', leave);
-      for (const id of ids) this.#open.delete(id);
+      options.signal.removeEventListener('abort', leave);
+      await Promise.allSettled(starts);
+      for (const id of ids) {
+        this.#open.get(id)?.feed.abandon();
+        this.#open.delete(id);
+      }
     }
   }
 
   linked(): void {}
   unlinked(): void {}
 
-  report(host: HostName, report: Report): void {
+  report(_: HostName, report: Report): void {
     if (report.report !== 'command') return;
     commit(this.#parts.database, ['endCommand', report.command, report]);
-    const { exitCode, signal, fault } = report;
-    const event = { is: 'ended', host, exitCode, signal, fault: fault ?? null } as const;
-    // Output that arrived with it is told once it is stored, and belongs before the end.
-    queueMicrotask(() => this.#open.get(report.command)?.push(event));
+    // Output in the same transaction is announced after the commit, and belongs before the end.
+    queueMicrotask(() => {
+      const open = this.#open.get(report.command);
+      open?.feed.end(report);
+      open?.reader.notify(open.feed);
+    });
   }
 
-  output(host: HostName, { of, stream, bytes }: OutputChunk): void {
-    const event = { is: 'output', host, stream, bytes: Buffer.from(bytes).toString('base64') } as const;
-    this.#open.get(of)?.push(event);
+  output(host: HostName, chunk: OutputChunk): void {
+    const open = this.#open.get(chunk.of);
+    if (open === undefined) this.#discard(host, chunk);
+    open?.feed.receive(chunk);
+    open?.reader.notify(open.feed);
+  }
+
+  outputSkipped(host: HostName, chunk: OutputChunk): void {
+    const open = this.#open.get(chunk.of);
+    if (open === undefined) this.#discard(host, chunk);
+    else open.feed.acknowledgeAgain(chunk.stream);
+  }
+
+  /** A streamed command whose reader has left must not wait for it. */
+  #discard(host: HostName, { of, stream, offset, bytes }: OutputChunk): void {
+    if (of.startsWith(STREAMED_PREFIX)) this.#acknowledge(host, of, stream, offset + bytes.length);
+  }
+
+  #acknowledge(host: HostName, command: string, stream: OutputStream, bytes: number): void {
+    if (this.#canStream(host)) this.#parts.hub.send(host, { type: 'outputRead', command, stream, bytes });
+  }
+
+  #canStream(host: HostName): boolean {
+    return (this.#parts.hub.revisionOf(host) ?? 0) >= REVISION_OF_STREAMING;
   }
 
   async #start(
     host: HostName,
-    { argv, tty, timeoutMs }: Omit<Input<'command.run'>, 'where'>,
-    noted: { readonly operator: string; readonly argv: readonly string[] },
-    reader: Reader,
+    { argv, tty, timeoutMs, window }: Command & { readonly window: number },
+    { operator, shown, needsAllOutput = false }: RunOptions,
+    reader: CommandReader,
     ids: string[],
-  ): Promise<void> {
+  ): Promise<CommandEvent> {
     const { database, hub } = this.#parts;
-    const id = randomUUID();
-    ids.push(id);
-    this.#open.set(id, reader);
-    await commitTogether(database, ['addCommand', { id, host, ...noted }]);
-    if (hub.send(host, { type: 'command', command: id, argv, tty, timeoutMs })) reader.push({ is: 'started', host });
-    else {
+    const isStreamed = needsAllOutput && !tty && this.#canStream(host);
+    const id = `${isStreamed ? STREAMED_PREFIX : ''}${randomUUID()}`;
+    await commitTogether(database, ['addCommand', { id, host, operator, argv: shown }]);
+    const message = { type: 'command', command: id, argv, tty, timeoutMs, ...(isStreamed ? { window } : {}) } as const;
+    if (!hub.send(host, message)) {
       await commitTogether(database, ['endCommand', id, { exitCode: null, signal: null }]);
-      reader.push({ is: 'unreachable', host, reason: 'it is not linked' });
+      return { is: 'unreachable', host, reason: 'it is not linked' };
     }
-  }
-}
-
-/** What one caller has not read yet. */
-class Reader {
-  readonly #waiting: CommandEvent[] = [];
-  #wake: () => void = () => {};
-  #closed = false;
-  #late = false;
-
-  push(event: CommandEvent): void {
-    if (this.#waiting.length < MAX_WAITING || event.is !== 'output') this.#waiting.push(event);
-    this.#wake();
-  }
-
-  giveUp(): void {
-    this.#late = true;
-    this.#wake();
-  }
-
-  close(): void {
-    this.#closed = true;
-    this.#wake();
-  }
-
-  /** Until every host has ended, or the time is over. */
-  async *events(hosts: readonly HostName[]): AsyncIterable<CommandEvent> {
-    const open = new Set(hosts);
-    while (open.size > 0 && !this.#closed) {
-      const event = this.#waiting.shift();
-      if (event === undefined) {
-        if (this.#late) break;
-        await new Promise<void>((resolve) => {
-          this.#wake = resolve;
-        });
-        continue;
-      }
-      if (event.is === 'ended' || event.is === 'unreachable') open.delete(event.host);
-      yield event;
-    }
-    for (const host of this.#closed ? [] : open) {
-      yield { is: 'unreachable', host, reason: 'its link was lost and did not come back in time' };
-    }
+    const acknowledge = isStreamed ? this.#acknowledge.bind(this, host, id) : undefined;
+    const feed = new CommandFeed({ database, host, id, acknowledge, needsAllOutput });
+    ids.push(id);
+    this.#open.set(id, { feed, reader });
+    reader.add(feed);
+    return { is: 'started', host };
   }
 }

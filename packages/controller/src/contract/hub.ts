@@ -39,6 +39,8 @@ export interface HubListener {
    * reads it back), so this is only for those who show it while it comes.
    */
   output(host: HostName, chunk: OutputChunk): void;
+  /** Output that was not stored: a repeat, a chunk after a gap, or one of an unknown command. */
+  outputSkipped?(host: HostName, chunk: OutputChunk): void;
   /** A host tells how much of what was typed it has taken. */
   typed?(host: HostName, taken: FromAgentOf<'typed'>): void;
 }
@@ -70,7 +72,7 @@ export interface Hub {
   /** Sends if the host is linked, and says whether it was; whoever sends durable work sends it again on `linked`. */
   send(
     host: HostName,
-    message: ToAgentOf<'apply' | 'cancel' | 'command' | 'type' | 'resize' | 'hangUp' | 'gather' | 'packs'>,
+    message: ToAgentOf<'apply' | 'cancel' | 'command' | 'outputRead' | 'type' | 'resize' | 'hangUp' | 'gather' | 'packs'>,
   ): boolean;
   listen(listener: HubListener): void;
 }

@@ -104,21 +104,25 @@ export class Receiver {
     const { of, stream } = sent;
     const owner = ownerOfOutput(database, of);
     refuseForeign(link.host, owner);
+    const skipped = (): void => tell(link, (listener) => listener.outputSkipped?.(link.host, sent));
     // Of a command that is not known here any longer: it is not kept, and nothing is asked for.
-    if (owner === undefined) return undefined;
+    if (owner === undefined) return skipped;
     const placed = storeOutput(database, link.host, sent);
     const key = `${stream} ${of}`;
     switch (placed.is) {
       case 'repeat':
-        return undefined;
+        return skipped;
       case 'stored':
         link.gaps.delete(key);
         return () => tell(link, (listener) => listener.output(link.host, placed.chunk));
       case 'gap':
         // Everything that was on its way shows the same gap: it is asked for once.
-        if (link.gaps.has(key)) return undefined;
+        if (link.gaps.has(key)) return skipped;
         link.gaps.add(key);
-        return () => link.send({ type: 'outputHeld', of, stream, bytes: placed.held });
+        return () => {
+          link.send({ type: 'outputHeld', of, stream, bytes: placed.held });
+          skipped();
+        };
     }
   }
 }

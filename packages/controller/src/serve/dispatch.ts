@@ -46,7 +46,8 @@ async function sendLines(response: ServerResponse, pieces: AsyncIterable<unknown
     if (gone.aborted) return;
     if (!response.headersSent) response.writeHead(200, { 'content-type': 'application/x-ndjson' });
     if (response.write(`${JSON.stringify(piece)}\n`)) continue;
-    await Promise.race([once(response, 'drain'), once(response, 'close')]);
+    // `gone` is aborted when the connection closes, and the next round returns.
+    await once(response, 'drain', { signal: gone }).catch(() => {});
   }
   response.end();
 }

@@ -1,8 +1,6 @@
 import { type HostName, type OutputChunk, type OutputStream, placeOutput } from '@rolecall/protocol';
+import { MAX_STREAM_BYTES } from '@rolecall/protocol/limits';
 import type { Database } from './database.ts';
-
-/** Bytes kept of one stream; what comes after is counted and not kept. */
-const MAX_STREAM_BYTES = 64 * 1024 * 1024;
 
 /** Bytes kept of one host; where it has more, its oldest streams go. */
 const MAX_HOST_BYTES = 2 * 1024 * 1024 * 1024;

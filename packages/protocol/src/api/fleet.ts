@@ -51,7 +51,10 @@ export const CommandEvent = z.discriminatedUnion('is', [
     host: HostName,
     exitCode: z.int().nullable(),
     signal: z.string().nullable(),
+    /** Also set if the program succeeded but its output is incomplete. */
     fault: Fault.nullable(),
+    /** The value of a secret was replaced with `***` in the output. */
+    redacted: z.literal(true).optional(),
   }),
   z.strictObject({ is: z.literal('unreachable'), host: HostName, reason: z.string() }),
 ]);

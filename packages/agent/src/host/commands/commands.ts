@@ -1,19 +1,20 @@
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { OutputStream } from '@rolecall/protocol/output-frame';
-import type { Command, Completed } from '@rolecall/resources';
+import type { Command } from '@rolecall/resources';
 import { ResourceError } from '@rolecall/resources/error';
 import { writeDurably } from '../../durable.ts';
 import { KEYBOARD, RESULT, type StepResult } from '../../runner/request.ts';
 import type { Accounts } from '../accounts.ts';
 import type { Boot } from '../boot.ts';
-import type { CommandId, Commands, OnOutput, OperatorsCommand, Settled } from '../contract.ts';
+import type { CommandId, CommandResult, Commands, OnOutput, OperatorsCommand, Settled, StreamSpool } from '../contract.ts';
 import { follow, readResult } from './follow.ts';
 import { type Mount, mountsOf, removeLeftMountPoint } from './mounts.ts';
 import { showFrom } from './output.ts';
-import { belongsTo, type Folders, type Places, placesOf } from './places.ts';
-import { type CommandRecord, createRecord, dropPlaces, readRecords } from './record.ts';
+import { belongsTo, type Folders, inMemory, type Places, placesOf } from './places.ts';
+import { type CommandRecord, createRecord, dropPlaces, isNearlyFull, readRecords } from './record.ts';
 import { layRequest, requestFor, takeBack } from './request.ts';
+import { SegmentReader } from './segment-reader.ts';
 import { Spares, withUnitOfSpare } from './spares.ts';
 import { isGone, type RunnerWords, signalRunner, startUnit } from './unit.ts';
 
@@ -23,7 +24,12 @@ export interface CommandsOptions {
   readonly runner: RunnerWords;
   readonly accounts: Accounts;
   readonly boot: Boot;
+  /** Replaces systemd-run in tests. */
+  readonly startUnit?: typeof startUnit;
 }
+
+/** The capacity of each stream's spool in memory. /run is small. */
+const MEMORY_SPOOL_BYTES = 4 * 1024 * 1024;
 
 /** Systemd removes what it mounted on at once; longer than this only a machine under heavy load takes. */
 const UNMOUNT_TIMEOUT_MS = 10_000;
@@ -49,7 +55,7 @@ class UnitCommands implements Commands {
   constructor(options: CommandsOptions) {
     this.#options = options;
     this.#spares = new Spares(options.folders, options.runner);
-    this.#records = new Map(readRecords(options.folders).map((record) => [record.id, record]));
+    this.#records = new Map([options.folders, inMemory(options.folders)].flatMap(readRecords).map((record) => [record.id, record]));
   }
 
   /** Commands that never came to run are forgotten, and files to mount on that nothing uses any more are removed. */
@@ -68,7 +74,7 @@ class UnitCommands implements Commands {
     this.#mounting = before.then(() => untilGone(unit, Number.POSITIVE_INFINITY, UNMOUNT_SLOW_MS)).catch(() => {});
   }
 
-  async run(id: CommandId, command: OperatorsCommand, hide: readonly string[], onOutput: OnOutput): Promise<Completed> {
+  async run(id: CommandId, command: OperatorsCommand, hide: readonly string[], onOutput: OnOutput): Promise<CommandResult> {
     if (command.bind === undefined) return this.#run(id, command, hide, onOutput);
     const before = this.#mounting;
     const run = before.then(() => this.#run(id, command, hide, onOutput));
@@ -81,7 +87,7 @@ class UnitCommands implements Commands {
     command: OperatorsCommand,
     hide: readonly string[],
     onOutput: OnOutput,
-  ): Promise<Completed> {
+  ): Promise<CommandResult> {
     const program = command.argv[0];
     if (program === undefined) throw new ResourceError('bad_command', 'A command needs at least the name of a program');
     const mounts = mountsOf(command.bind);
@@ -95,9 +101,11 @@ class UnitCommands implements Commands {
     });
   }
 
-  #recordOf(id: CommandId, program: string, command: Command, mounts: readonly Mount[]): CommandRecord {
+  #recordOf(id: CommandId, program: string, command: OperatorsCommand, mounts: readonly Mount[]): CommandRecord {
     const mountPoints = mounts.filter(({ isMade }) => isMade).map(({ to }) => to);
-    return { id, program, bootId: this.#options.boot.id, tty: command.tty ?? false, mountPoints };
+    const { boot, folders } = this.#options;
+    const spool = { streamed: command.streamed, inMemory: command.worksOnFullDisk && isNearlyFull(folders) };
+    return { id, program, bootId: boot.id, tty: command.tty ?? false, mountPoints, ...spool };
   }
 
   async #start(
@@ -106,12 +114,13 @@ class UnitCommands implements Commands {
     hide: readonly string[],
     mounts: readonly Mount[],
   ): Promise<void> {
-    const places = this.#placesOf(record.id);
+    const places = this.#placesOf(record.id, record);
     const user = await this.#options.accounts.user(command.user ?? 'root');
     createRecord(record, places);
     this.#records.set(record.id, record);
     try {
-      layRequest(requestFor(command, user, hide, places.spool), places);
+      const maxSpoolBytes = record.inMemory === true ? MEMORY_SPOOL_BYTES : undefined;
+      layRequest({ ...requestFor(command, user, hide, places.spool), maxSpoolBytes }, places);
       const problem = await this.#startRunner(places, command, mounts);
       // If the runner has taken the request, the command runs in spite of the problem, and its result counts.
       if (problem !== undefined && takeBack(places)) throw notStarted(record, problem);
@@ -124,7 +133,7 @@ class UnitCommands implements Commands {
   /** Hands the request to the spare, or starts a runner for it. Returns the problem if that seems to have failed. */
   async #startRunner(places: Places, command: Command, mounts: readonly Mount[]): Promise<string | undefined> {
     const handover = await this.#spares.handOver(command, places);
-    if (handover === 'not taken') return startUnit(places, this.#options.runner, command, mounts);
+    if (handover === 'not taken') return (this.#options.startUnit ?? startUnit)(places, this.#options.runner, command, mounts);
     return handover === 'stuck' ? 'its runner does not answer' : undefined;
   }
 
@@ -151,8 +160,13 @@ class UnitCommands implements Commands {
   }
 
   async replay(id: CommandId, stream: OutputStream, from: number, onOutput: OnOutput): Promise<void> {
-    this.#recordFor(id);
+    if (this.#recordFor(id).streamed === true) return;
     await showFrom(this.#placesOf(id).spool, id, stream, from, onOutput);
+  }
+
+  spoolOf(id: CommandId, stream: OutputStream): StreamSpool {
+    this.#recordFor(id);
+    return new SegmentReader(this.#placesOf(id).spool, stream);
   }
 
   keyboardOf(id: CommandId): string {
@@ -188,8 +202,9 @@ class UnitCommands implements Commands {
     return record;
   }
 
-  #placesOf(id: CommandId): Places {
-    return withUnitOfSpare(placesOf(id, this.#options.folders));
+  #placesOf(id: CommandId, record = this.#records.get(id)): Places {
+    const { folders } = this.#options;
+    return withUnitOfSpare(placesOf(id, record?.inMemory === true ? inMemory(folders) : folders));
   }
 
   #drop(id: CommandId): void {

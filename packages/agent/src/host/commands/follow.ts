@@ -1,11 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { OutputStream } from '@rolecall/protocol/output-frame';
-import type { Completed } from '@rolecall/resources';
 import { codeOf } from '../../error.ts';
 import { type Identity, isAlive } from '../../runner/identity.ts';
 import { RESULT, RUNNER, type StepResult } from '../../runner/request.ts';
-import type { OnOutput, Settled } from '../contract.ts';
+import type { CommandResult, OnOutput, Settled } from '../contract.ts';
 import { Changes } from './changes.ts';
 import { endOfStream, showFrom, streamsOf } from './output.ts';
 import type { Places } from './places.ts';
@@ -30,7 +29,8 @@ export async function follow(
     // In this order: what is read after the result is there is all of it.
     const result = readResult(places);
     for (const [stream, offset] of offsets) {
-      offsets.set(stream, await showFrom(places.spool, record.id, stream, offset, onOutput));
+      if (record.streamed === true) onOutput({ of: record.id, stream, offset, bytes: new Uint8Array() });
+      else offsets.set(stream, await showFrom(places.spool, record.id, stream, offset, onOutput));
     }
     if (result !== undefined) return { is: 'ended', completed: completed(result, places, offsets) };
     if (record.bootId !== bootId) return { is: 'lost' };
@@ -42,13 +42,13 @@ export async function follow(
   }
 }
 
-function completed(result: StepResult, places: Places, lengths: ReadonlyMap<OutputStream, number>): Completed {
-  const { exitCode, signal, timedOut, reached, outputLost } = result;
+function completed(result: StepResult, places: Places, lengths: ReadonlyMap<OutputStream, number>): CommandResult {
+  const { exitCode, signal, timedOut, reached, outputLost, omittedBytes, redacted } = result;
   const text = (stream: OutputStream): string => endOfStream(places.spool, stream, lengths.get(stream) ?? 0);
   const note =
     outputLost === undefined ? '' : `\n[rolecall: the rest of the output could not be kept: ${outputLost}]\n`;
   const stdout = lengths.has('terminal') ? text('terminal') : text('stdout');
-  return { exitCode, signal, timedOut, reached, stdout, stderr: text('stderr') + note };
+  return { exitCode, signal, timedOut, reached, stdout, stderr: text('stderr') + note, outputLost, omittedBytes, redacted };
 }
 
 /** How a command ended, if it has. */

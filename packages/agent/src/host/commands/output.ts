@@ -45,8 +45,9 @@ export function endOfStream(spool: string, stream: OutputStream, length: number)
   return text.toString('utf8', start);
 }
 
-function readAt(spool: string, stream: OutputStream, offset: number): Uint8Array {
-  const fd = openIfThere(join(spool, stream));
+/** Reads up to one frame of output from a file of the spool. A missing file is empty. */
+export function readAt(spool: string, name: string, offset: number): Uint8Array {
+  const fd = openIfThere(join(spool, name));
   if (fd === undefined) return new Uint8Array();
   try {
     const piece = Buffer.allocUnsafe(PIECE_BYTES);

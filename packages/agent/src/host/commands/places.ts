@@ -23,6 +23,9 @@ export interface Places {
 
 export const spoolsOf = (folders: Folders): string => join(folders.state, 'steps');
 
+/** The same folders, with spools in memory. */
+export const inMemory = ({ memory }: Folders): Folders => ({ state: join(memory, 'spools'), memory });
+
 /** Ids may hold any character and be long, so names on disk and of units are made from their hash. */
 export function placesOf(id: CommandId, folders: Folders): Places {
   const key = createHash('sha256').update(id).digest('hex').slice(0, 32);

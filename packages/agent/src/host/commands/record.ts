@@ -1,4 +1,4 @@
-import { closeSync, mkdirSync, openSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { closeSync, mkdirSync, openSync, readdirSync, readFileSync, rmSync, statfsSync } from 'node:fs';
 import { join } from 'node:path';
 import { ResourceError } from '@rolecall/resources/error';
 import { syncFolder, writeDurably } from '../../durable.ts';
@@ -14,11 +14,25 @@ export interface CommandRecord {
   readonly program: string;
   readonly bootId: string;
   readonly tty: boolean;
+  readonly streamed?: boolean | undefined;
+  /** The spool is in memory, because the disk was nearly full. */
+  readonly inMemory?: boolean | undefined;
   /** Files that systemd makes for its mounts, and takes away. */
   readonly mountPoints: readonly string[];
 }
 
 const RECORD = 'record.json';
+
+/** Two full spools, and some room for other writers. */
+const MIN_FREE_BYTES = 160 * 1024 * 1024;
+const MIN_FREE_INODES = 200;
+
+/** Whether the disk may be unable to hold the output of another command. */
+export function isNearlyFull({ state }: Folders): boolean {
+  const { bfree, bsize, files, ffree } = statfsSync(state);
+  // File systems without a fixed number of inodes, such as Btrfs, report 0 for both counts.
+  return bfree * bsize < MIN_FREE_BYTES || (files > 0 && ffree < MIN_FREE_INODES);
+}
 
 /** Makes the spool, with room for the names of all that will be in it. */
 export function createRecord(record: CommandRecord, places: Places): void {

@@ -28,6 +28,7 @@ export const requestFor = (
   uninterruptible: command.uninterruptible ?? false,
   hide,
   spool,
+  streamed: command.streamed,
 });
 
 /** Lays a request where only root can read it and no disk ever holds it. */

@@ -81,6 +81,8 @@ async function onHost(client: Client, host: string, argv: readonly string[]): Pr
   for await (const event of client.stream('command.run', call)) {
     if (event.is === 'output' && event.stream !== 'terminal')
       said[event.stream].push(Buffer.from(event.bytes, 'base64'));
+    if (event.is === 'ended' && event.fault !== null)
+      throw new ControllerError(event.fault.code, `${host}: ${event.fault.message}`, { hint: event.fault.hint });
     if (event.is === 'ended') code = event.exitCode;
     if (event.is === 'unreachable') throw new ControllerError('unreachable', `${host} is not linked: ${event.reason}`);
   }

@@ -1,16 +1,15 @@
-import type { CommandEvent } from '@rolecall/protocol';
 import { ControllerError } from '../../error.ts';
+import type { Client } from '../client/client.ts';
+import { CommandPrinter } from '../command-printer.ts';
 import type { Context } from '../context.ts';
 import type { Define } from '../define.ts';
 import { durationWithin } from '../duration.ts';
-import { EXIT } from '../exit.ts';
 import { openClient } from '../open.ts';
-import { describeFault } from '../print-error.ts';
-import { printable } from '../views/printable.ts';
 
 interface Options {
   readonly tty?: boolean;
   readonly timeout: string;
+  readonly raw?: boolean;
   readonly jsonl?: boolean;
 }
 
@@ -21,6 +20,7 @@ export const define: Define = (command, context) => {
     .argument('<words...>', 'the program and its arguments, after --')
     .option('--tty', 'run it in a terminal')
     .option('--timeout <duration>', 'stop it after this time', '10min')
+    .option('--raw', 'write the output of one host to a file or pipe unchanged, without its name')
     .option('--jsonl', 'print each event as a line of JSON')
     .passThroughOptions()
     .action(async (where: string, words: readonly string[]) => {
@@ -35,79 +35,33 @@ export const define: Define = (command, context) => {
 };
 
 async function runOnHosts(context: Context, where: string, argv: readonly string[], options: Options): Promise<number> {
-  const events = openClient(context).stream('command.run', {
-    where,
-    argv: [...argv],
-    tty: options.tty === true,
-    timeoutMs: durationWithin('--timeout', options.timeout, '1s', '1d'),
-  });
-  const writers = new Map<string, LineWriter>();
+  const client = openClient(context);
+  const timeoutMs = durationWithin('--timeout', options.timeout, '1s', '1d');
+  const printer = new CommandPrinter(context, options.jsonl ? 'jsonl' : options.raw ? 'raw' : 'lines');
+  if (options.raw === true) await checkRaw(client, where, options);
+  const hosts = new Set<string>();
   let exit = 0;
-  let hosts = 0;
-  for await (const event of events) {
-    if (event.is === 'started' || event.is === 'unreachable') hosts += 1;
-    if (options.jsonl === true) context.stdout.write(`${JSON.stringify(event)}\n`);
-    else show(event, context, writers);
-    exit |= exitOf(event);
+  const input = { where, argv: [...argv], tty: options.tty === true, timeoutMs };
+  for await (const event of client.stream('command.run', input)) {
+    hosts.add(event.host);
+    // Another host may have begun to match since the check.
+    if (options.raw === true && hosts.size > 1) throw tooManyHosts(where, hosts.size);
+    exit |= await printer.print(event);
   }
-  if (hosts === 0)
+  if (hosts.size === 0)
     throw new ControllerError('no_host', `no host matches "${where}"`, { hint: 'controller hosts lists them' });
   return exit;
 }
 
-function exitOf(event: CommandEvent): number {
-  if (event.is === 'unreachable') return EXIT.hostUnreachable;
-  return event.is === 'ended' && event.exitCode !== 0 ? EXIT.hostFailed : EXIT.fine;
+async function checkRaw(client: Client, where: string, { jsonl, tty }: Options): Promise<void> {
+  if (jsonl === true || tty === true) {
+    throw new ControllerError('usage', `--raw cannot be combined with ${jsonl === true ? '--jsonl' : '--tty'}`);
+  }
+  const { length } = await client.call('hosts.list', { where });
+  if (length > 1) throw tooManyHosts(where, length);
 }
 
-function show(event: CommandEvent, { stdout, stderr }: Context, writers: Map<string, LineWriter>): void {
-  switch (event.is) {
-    case 'started':
-      return;
-    case 'output': {
-      const target = event.stream === 'stderr' ? stderr : stdout;
-      const key = `${event.host} ${event.stream}`;
-      const writer = writers.get(key) ?? new LineWriter(`${event.host} | `, target);
-      writers.set(key, writer);
-      writer.write(Buffer.from(event.bytes, 'base64'));
-      return;
-    }
-    case 'unreachable':
-      stderr.write(`${event.host} | unreachable: ${event.reason}\n`);
-      return;
-    case 'ended': {
-      for (const [key, writer] of writers) if (key.startsWith(`${event.host} `)) writer.end();
-      if (event.fault !== null) stderr.write(`${event.host} | ${describeFault(event.fault)}\n`);
-      else if (event.signal !== null) stderr.write(`${event.host} | ended by ${event.signal}\n`);
-      else if (event.exitCode !== 0) stderr.write(`${event.host} | exit code ${event.exitCode}\n`);
-    }
-  }
-}
-
-/** Puts the host's name before each line, also where a line comes in pieces. */
-class LineWriter {
-  readonly #prefix: string;
-  readonly #target: NodeJS.WriteStream;
-  readonly #decoder = new TextDecoder();
-  #rest = '';
-
-  constructor(prefix: string, target: NodeJS.WriteStream) {
-    this.#prefix = prefix;
-    this.#target = target;
-  }
-
-  write(bytes: Uint8Array): void {
-    const lines = (this.#rest + this.#decoder.decode(bytes, { stream: true })).split('\n');
-    this.#rest = lines.pop() ?? '';
-    for (const line of lines) this.#put(line);
-  }
-
-  end(): void {
-    if (this.#rest !== '') this.#put(this.#rest);
-    this.#rest = '';
-  }
-
-  #put(line: string): void {
-    this.#target.write(`${this.#prefix}${printable(line.replace(/\r$/, ''))}\n`);
-  }
-}
+const tooManyHosts = (where: string, count: number): ControllerError =>
+  new ControllerError('usage', `--raw needs exactly one host, but "${where}" matches ${count}`, {
+    hint: 'Use --jsonl to get the exact output of several hosts.',
+  });

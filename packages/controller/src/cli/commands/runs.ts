@@ -1,3 +1,5 @@
+import { MAX_STREAM_BYTES } from '@rolecall/protocol/limits';
+import { EXIT } from '../exit.ts';
 import type { InstanceId, RunId, RunRow } from '@rolecall/protocol';
 import { ControllerError } from '../../error.ts';
 import type { Client } from '../client/client.ts';
@@ -93,9 +95,14 @@ async function show(context: Context, named: RunId | undefined, options: ShowOpt
 
 async function logs(context: Context, run: RunId, instance: InstanceId | null, follow: boolean): Promise<void> {
   let last = '';
+  const truncated = new Set<string>();
   for await (const chunk of openClient(context).stream('runs.logs', { run, instance, follow })) {
     if (chunk.of !== last) context.stdout.write(`── ${chunk.of}\n`);
     last = chunk.of;
-    context.stdout.write(printable(Buffer.from(chunk.bytes, 'base64').toString('utf8').replaceAll('\r\n', '\n')));
+    const bytes = Buffer.from(chunk.bytes, 'base64');
+    context.stdout.write(printable(bytes.toString('utf8').replaceAll('\r\n', '\n')));
+    if (chunk.offset + bytes.length >= MAX_STREAM_BYTES) truncated.add(chunk.of);
   }
+  for (const of of truncated) context.stderr.write(`The output of ${of} is incomplete: only 64 MiB of it are kept.\n`);
+  if (truncated.size > 0) process.exitCode = EXIT.hostFailed;
 }
