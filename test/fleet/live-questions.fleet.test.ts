@@ -111,6 +111,7 @@ test('a large journal is cut, and said to be; what is asked for in it may be in 
   const all = await journal('--select', 'text');
   expect(all.stdout.trim().split('\n').length).toBeLessThanOrEqual(1_001);
   expect(all.stderr).toContain('more than fits into an answer (web-1)');
+  expect(all.exitCode).toBe(4);
   const early = await journal('--where', 'text = "line 1"');
   expect(early.stderr).toContain('0 absent, 1 unknown');
   expect(early.exitCode).toBe(4);

@@ -15,6 +15,7 @@ import { hashOf } from './facts/hash.ts';
 import type { Commands, HostFor, OwedLedger } from './host/contract.ts';
 import { Journal, type JournalOptions } from './journal/journal.ts';
 import { ControllerAddresses } from './link/addresses.ts';
+import { isDiskFull } from './link/disk-state.ts';
 import { Link } from './link/link.ts';
 import { Renewal } from './link/renewal.ts';
 import { Sheet } from './link/sheet.ts';
@@ -151,6 +152,7 @@ export function startAgent(options: AgentOptions): Agent {
         void details.compareWith(options.gatherDetails && welcome.detailsHash);
       },
       message: (message) => handle(message),
+      isDiskFull: () => isDiskFull(settings.stateFolder),
     },
   });
   const clock = new ControllerClock();

@@ -63,7 +63,8 @@ export const FromAgent = z.discriminatedUnion('type', [
     /** What came did not follow: it has to be sent again from there. */
     again: z.literal(true).optional(),
   }),
-  z.strictObject({ type: z.literal('beat') }),
+  /** `diskFull`: the disk that holds the agent's state is full. */
+  z.strictObject({ type: z.literal('beat'), diskFull: z.literal(true).optional() }),
   /** Asks for the next certificate of this host, for a key that it has just made. Answered by `certificate`. */
   z.strictObject({
     type: z.literal('renew'),

@@ -60,6 +60,9 @@ export const NOT_COLLECTED = 'not collected: ';
 /** From this revision on, the output of an ad-hoc command can be streamed with flow control: see `window` and `outputRead`. */
 export const REVISION_OF_STREAMING = 9;
 
+/** From this revision on, heartbeats say whether the host's disk is full. */
+export const REVISION_OF_DISK_STATE = 9;
+
 /** How much of one stream of output is stored. Of a longer one, agents keep the start and the end, with a note in between. */
 export const MAX_STREAM_BYTES = 64 * 1024 * 1024;
 

@@ -1,5 +1,6 @@
 import type { Change } from './change.ts';
-import type { HostName, InstanceId } from './ids.ts';
+import { partsOfAssignment } from './id-parts.ts';
+import type { HostName, InstanceId, Stage } from './ids.ts';
 import type { JobNode } from './job.ts';
 import type { Fault, Outcome } from './outcome.ts';
 import type { PreflightFinding } from './preflight.ts';
@@ -32,6 +33,8 @@ export interface InstanceView {
   readonly doing: 'waiting' | 'draining' | 'working' | 'probing' | 'ended';
   /** Since when it does that, in milliseconds since 1970. */
   readonly since?: number;
+  /** Its current work is only to bring to its host what the change will need. */
+  readonly isStaging?: boolean;
   /** Its host has taken the work, and goes on with it also without a link. */
   readonly isBegun?: boolean;
   readonly holds: readonly Hold[];
@@ -121,7 +124,7 @@ function changeOf(body: InstanceEvent, before: InstanceView | undefined): Partia
     case 'asked':
       return { probe: body.done ? 'done already' : body.why };
     case 'assigned':
-      return { holds: [], doing: body.assignment.includes('/drain/') ? 'draining' : 'working' };
+      return assigned(partsOfAssignment(body.assignment).stage);
     case 'probed':
       if (!body.holds) return { doing: 'probing', probe: body.why };
       return { doing: 'probing', probe: '', ...(body.why === '' ? {} : { warnedOf: body.why }) };
@@ -145,9 +148,18 @@ function reported({ report }: RunEventOf<'reported'>, before: InstanceView | und
       return { done };
     }
     case 'finished':
+      // A staged instance waits again, for its turn.
+      if (before?.isStaging) return { okCount: report.counts.ok, doing: 'waiting', isStaging: false, isBegun: false };
       return { okCount: report.counts.ok };
   }
 }
+
+const assigned = (stage: Stage): Partial<InstanceView> => ({
+  holds: [],
+  doing: stage === 'drain' ? 'draining' : 'working',
+  isStaging: stage === 'stage',
+  isBegun: false,
+});
 
 const fresh = (instance: InstanceId): InstanceView => ({ instance, doing: 'waiting', holds: [], done: [], okCount: 0 });
 

@@ -1,6 +1,7 @@
-import type { Change } from './change.ts';
 import { partsOfInstance } from './id-parts.ts';
+import type { InstanceId } from './ids.ts';
 import type { Outcome } from './outcome.ts';
+import type { Hold } from './run-event.ts';
 import type { InstanceView, RunView } from './run-view.ts';
 
 /** How an instance stands: one word, and what more there is to say about it. */
@@ -10,28 +11,39 @@ export interface Standing {
 }
 
 /** How an instance of a run stands, told alike wherever runs are followed. */
-export function standingOf(view: InstanceView, { away }: Pick<RunView, 'away'>): Standing {
-  const { doing, holds, isBegun, probe = '', outcome = 'ok' } = view;
+export function standingOf(view: InstanceView, run: Pick<RunView, 'away' | 'instances'>): Standing {
+  const { doing, isBegun, probe = '', outcome = 'ok' } = view;
   if (doing === 'ended') return { word: outcome, about: '' };
-  if (away.has(view.host ?? partsOfInstance(view.instance).host)) {
+  if (run.away.has(view.host ?? partsOfInstance(view.instance).host)) {
     return { word: 'away', about: isBegun ? 'what it has begun goes on there' : 'its work waits until it is back' };
   }
   switch (doing) {
     case 'waiting':
-      return { word: 'waiting', about: holds[0]?.reason ?? '' };
+      return { word: 'waiting', about: currentReason(view, run) };
     case 'draining':
       return { word: 'draining', about: '' };
-    case 'working': {
-      const next = nextOf(view);
-      return { word: 'working', about: next === undefined ? '' : `${next.kind} ${next.key}` };
-    }
+    case 'working':
+      return { word: 'working', about: view.isStaging ? 'staging' : changesLeft(view) };
     case 'probing':
       return { word: 'probing', about: probe };
   }
 }
 
-/** What comes next of all that was planned: while an instance works, it works on that. */
-function nextOf({ planned, done }: InstanceView): Change | undefined {
+/** Agents report a resource when it is done, and not in the order of the plan. Which one is running is unknown. */
+function changesLeft({ planned, done }: InstanceView): string {
   const isDone = new Set(done.map(({ change }) => `${change.kind}:${change.key}`));
-  return planned?.changes.find(({ action, kind, key }) => action !== 'keep' && !isDone.has(`${kind}:${key}`));
+  const left = planned?.changes.filter(({ action, kind, key }) => action !== 'keep' && !isDone.has(`${kind}:${key}`));
+  if (left === undefined || left.length === 0) return '';
+  return `${left.length} planned ${left.length === 1 ? 'change' : 'changes'} left`;
+}
+
+/** A reason is recorded only now and then. It is dropped once the instance that it starts with has moved on. */
+function currentReason({ holds }: InstanceView, { instances }: Pick<RunView, 'instances'>): string {
+  const isOutdated = ({ reason }: Hold): boolean => {
+    const other = instances.get(reason.split(' ', 1)[0] as InstanceId);
+    if (other === undefined) return false;
+    if (reason.endsWith('has not started yet')) return other.doing !== 'waiting' && other.isStaging !== true;
+    return other.outcome === 'ok' || other.outcome === 'changed';
+  };
+  return holds.find((hold) => !isOutdated(hold))?.reason ?? '';
 }

@@ -1,5 +1,5 @@
 import type { FromAgent, ToAgent, ToAgentOf } from '@rolecall/protocol';
-import { REVISION } from '@rolecall/protocol/limits';
+import { REVISION, REVISION_OF_DISK_STATE } from '@rolecall/protocol/limits';
 import { SendQueue } from '@rolecall/protocol/send-queue';
 import type { WebSocket } from 'ws';
 import type { Journal } from '../journal/journal.ts';
@@ -19,6 +19,7 @@ export interface SessionHooks {
   welcomed(welcome: ToAgentOf<'welcome'>): void;
   message(message: Exclude<ToAgent, { type: 'welcome' | 'acknowledge' | 'outputHeld' | 'goAway' }>): void;
   goAway(spreadMs: number): void;
+  isDiskFull?(): boolean;
 }
 
 /** One link, from its opening to its end. */
@@ -32,6 +33,7 @@ export class Session {
   readonly #timer: NodeJS.Timeout;
   #reports: ReportSender | undefined;
   #revision: number | undefined;
+  #wasDiskFull = false;
   #heartbeat: Heartbeat | undefined;
   #arrived: (() => void) | undefined;
   #stopListening: (() => void) | undefined;
@@ -109,6 +111,8 @@ export class Session {
         this.#socket.close(1000, 'told to go away');
         break;
       default:
+        // `controller doctor` asks every host a question before it lists them, and so sees the current state.
+        if (message.type === 'question') this.#reportDiskChange();
         this.#hooks.message(message);
     }
   }
@@ -135,12 +139,22 @@ export class Session {
     });
     this.#stopListening = this.#journal.onChange(() => this.#pump());
     this.#hooks.welcomed(welcome);
+    this.#reportDiskChange();
     this.#output.linked();
     reports.pump();
   }
 
+  #isDiskFull(): boolean {
+    return (this.#revision ?? 0) >= REVISION_OF_DISK_STATE && this.#hooks.isDiskFull?.() === true;
+  }
+
+  #reportDiskChange(): void {
+    if (this.#isDiskFull() !== this.#wasDiskFull) this.#beat();
+  }
+
   #beat(): void {
-    void this.send({ type: 'beat' });
+    this.#wasDiskFull = this.#isDiskFull();
+    void this.send(this.#wasDiskFull ? { type: 'beat', diskFull: true } : { type: 'beat' });
     if (this.#arrived !== undefined) return;
     this.#arrived = this.#output.mark();
     this.#socket.ping();

@@ -48,6 +48,22 @@ describe('the runner of a command', () => {
     expect(existsSync(join(folder, 'request.json'))).toBe(false);
   });
 
+  it('says how much it left out of output that is longer than the spool', async () => {
+    const result = await run(['head', '-c', String(3 * 2 ** 20), '/dev/zero'], { maxSpoolBytes: 2 * 2 ** 20 });
+    expect(result).toMatchObject({ exitCode: 0, omittedBytes: 2 ** 20 });
+  });
+
+  it('says when it has replaced a secret in streamed output', async () => {
+    expect(await run(['echo', 'swordfish'], { streamed: true, hide: ['swordfish'] })).toMatchObject({ redacted: true });
+    expect(printed('stdout')).toBe('***\n');
+  });
+
+  it('stops a paused program at its time limit', async () => {
+    const result = await run(['yes'], { streamed: true, maxSpoolBytes: 2 ** 20, timeoutMs: 1_000 });
+    expect(result).toEqual({ exitCode: null, signal: 'SIGTERM', timedOut: true });
+    expect(existsSync(join(spool, 'stdout.3'))).toBe(false);
+  });
+
   it('runs several programs one after another, up to the first that does not end well', async () => {
     const echo = (word: string): readonly string[] => ['sh', '-c', `echo ${word}`];
     expect(await run(echo('one'), { next: [echo('two')] })).toMatchObject({ exitCode: 0, reached: 1 });

@@ -33,7 +33,11 @@ export class AdHocCommands {
     const { commands, endedCommands } = this.#parts.journal.state;
     const id = message.command;
     if (endedCommands.includes(id) || commands.some((running) => running.command === id)) return;
-    this.#guard(commands.length < MAX_AT_ONCE ? this.#run(message) : this.#report(id, { exitCode: null, signal: null, fault: BUSY }));
+    this.#guard(
+      commands.length < MAX_AT_ONCE
+        ? this.#run(message)
+        : this.#report(id, { exitCode: null, signal: null, fault: BUSY }),
+    );
   }
 
   /** Ends one as a closed terminal does. */

@@ -1,5 +1,6 @@
 import type { Sha256 } from '@rolecall/protocol';
 import type { Handlers } from '../contract/handler.ts';
+import { diskStateOf } from '../store/disk-state.ts';
 import { listHosts } from '../store/hosts.ts';
 import type { Parts } from './parts.ts';
 
@@ -14,7 +15,7 @@ export const controllerHandlers = ({
   version,
 }: Parts): Handlers<'status' | 'blobs.missing' | 'audit.list' | 'audit.verify'> => ({
   status: (_, { reach }) => {
-    const common = { version, data, url };
+    const common = { version, data, url, disk: diskStateOf(data, database) };
     if (reach === undefined) return { ...common, hosts: listHosts(database).length, linked: hub.linkedCount };
     const within = listHosts(database).filter(({ name }) => reach.has(name));
     return { ...common, hosts: within.length, linked: within.filter(({ name }) => hub.isLinked(name)).length };

@@ -92,7 +92,7 @@ const leftLocks = ({ locks, now }: Condition): readonly Finding[] =>
 
 function hostsOf({ hosts, now }: Condition): readonly Finding[] {
   const known = hosts.filter(({ revoked }) => !revoked);
-  const away = known.filter(({ linked, lastSeen }) => !linked && now - (lastSeen ?? 0) > AWAY_MS);
+  const away = known.filter(({ linked, lastSeen, clones }) => !linked && !clones && now - (lastSeen ?? 0) > AWAY_MS);
   const behind = known.filter(({ behind: is }) => is === true);
   const notes = known.flatMap(({ name, certificates = [] }) =>
     certificates.map(({ path, sentence }) => ({

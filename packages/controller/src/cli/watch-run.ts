@@ -5,6 +5,7 @@ import { RefusedError } from './client/client.ts';
 import { JobOutput } from './job-output.ts';
 import { onePress } from './one-press.ts';
 import type { LiveView } from './views/live.ts';
+import { watchDisk } from './watch-disk.ts';
 
 /** A controller that was restarted is back well within this; after it, the reader is told how to look again. */
 const PATIENCE_MS = 120_000;
@@ -28,12 +29,14 @@ export async function watchRun(
   };
   const onInterrupt = interruptions(client, run, leaving, stderr);
   process.on('SIGINT', onInterrupt);
+  const stopWatchingDisk = watchDisk(client, (line) => stderr.write(`${line}\n`));
   try {
     await followEvents(client, run, see, leaving.signal, stderr);
   } catch (error) {
     if (!leaving.signal.aborted) throw error;
   } finally {
     process.off('SIGINT', onInterrupt);
+    stopWatchingDisk();
     output.close();
   }
   return view.end();

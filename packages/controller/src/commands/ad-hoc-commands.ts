@@ -6,6 +6,7 @@ import type { HubListener } from '../contract/hub.ts';
 import type { Services } from '../contract/services.ts';
 import { candidatesFor } from '../query/names-only.ts';
 import { UNDECIDED } from '../query/refuse-undecided.ts';
+import { whyOffline } from '../contract/why-offline.ts';
 import { classifyHosts } from '../query/select.ts';
 import type { Secrets } from '../secrets/secrets.ts';
 import { commit, commitTogether } from '../store/commit.ts';
@@ -140,7 +141,7 @@ export class AdHocCommands implements HubListener {
     const message = { type: 'command', command: id, argv, tty, timeoutMs, ...(isStreamed ? { window } : {}) } as const;
     if (!hub.send(host, message)) {
       await commitTogether(database, ['endCommand', id, { exitCode: null, signal: null }]);
-      return { is: 'unreachable', host, reason: 'it is not linked' };
+      return { is: 'unreachable', host, reason: whyOffline(hub, host, 'it') };
     }
     const acknowledge = isStreamed ? this.#acknowledge.bind(this, host, id) : undefined;
     const feed = new CommandFeed({ database, host, id, acknowledge, needsAllOutput });

@@ -67,7 +67,7 @@ export class CommandFeed {
   }
 
   get hasOutput(): boolean {
-    return this.#positions.values().some(({ received, delivered }) => delivered < received);
+    return [...this.#positions.values()].some(({ received, delivered }) => delivered < received);
   }
 
   /** Yields the next batch of each stream, and acknowledges it once the reader has taken it. */
@@ -120,7 +120,7 @@ export class CommandFeed {
   }
 
   #received(): number {
-    return this.#positions.values().reduce((sum, { received }) => sum + received, 0);
+    return [...this.#positions.values()].reduce((sum, { received }) => sum + received, 0);
   }
 
   #ended(report: ReportOf<'command'>): CommandEvent {
@@ -141,7 +141,7 @@ export class CommandFeed {
     }
     if (this.#options.acknowledge !== undefined) return undefined;
     // Older agents leave out the middle of a longer stream, and do not report it.
-    if (this.#positions.values().some((position) => position.received > MAX_STREAM_BYTES)) {
+    if ([...this.#positions.values()].some((position) => position.received > MAX_STREAM_BYTES)) {
       return { code, message: "The output is incomplete: this host's agent keeps only 64 MiB of it.", hint };
     }
     if (bytes !== undefined || received < UNBUFFERED_BYTES) return undefined;

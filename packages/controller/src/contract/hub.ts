@@ -59,6 +59,10 @@ export interface Hub {
   isLinked(host: HostName): boolean;
   /** Whether the host only looks offline because the run's operator has no access to it. */
   isOutOfScope?(host: HostName): boolean;
+  /** The addresses of the machines that use this host's certificate, if there are several. The host is then not linked. */
+  clonesOf?(host: HostName): readonly string[] | undefined;
+  /** Whether the host's agent last reported that its disk is full. */
+  isDiskFull?(host: HostName): boolean;
   /** Of the messages that its agent speaks; nothing while it is away. */
   revisionOf(host: HostName): number | undefined;
   /** Read-only questions, answered in their order; `withinMs` where somebody does not wait as long as they may take. */
@@ -72,7 +76,9 @@ export interface Hub {
   /** Sends if the host is linked, and says whether it was; whoever sends durable work sends it again on `linked`. */
   send(
     host: HostName,
-    message: ToAgentOf<'apply' | 'cancel' | 'command' | 'outputRead' | 'type' | 'resize' | 'hangUp' | 'gather' | 'packs'>,
+    message: ToAgentOf<
+      'apply' | 'cancel' | 'command' | 'outputRead' | 'type' | 'resize' | 'hangUp' | 'gather' | 'packs'
+    >,
   ): boolean;
   listen(listener: HubListener): void;
 }

@@ -13,11 +13,12 @@ export interface HostParts extends Pick<Services, 'database' | 'hub'> {
 
 /** What lists say of a host; `certificateEnd` in milliseconds since 1970. */
 export function rowOf(
-  { notes, version }: Pick<HostParts, 'notes' | 'version'>,
+  { hub, notes, version }: Pick<HostParts, 'hub' | 'notes' | 'version'>,
   { host, labels, linked, plain }: HostView,
   certificateEnd = 0,
 ): HostRow {
   const certificates = notes.of(host.name);
+  const clones = hub.clonesOf?.(host.name);
   return {
     name: host.name,
     // The one that it has now: the first one is kept for its site.
@@ -31,6 +32,8 @@ export function rowOf(
     certificateEnd,
     ...(isOtherRelease(host.agent, version) ? { behind: true as const } : {}),
     ...(certificates.length === 0 ? {} : { certificates: [...certificates] }),
+    ...(clones === undefined ? {} : { clones: [...clones] }),
+    ...(hub.isDiskFull?.(host.name) ? { diskFull: true as const } : {}),
   };
 }
 

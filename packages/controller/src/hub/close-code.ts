@@ -10,6 +10,8 @@ export const CLOSE = {
   gap: 4409,
   /** The same host has linked again. */
   replaced: 4410,
+  /** Another machine is connected with the same certificate. */
+  cloned: 4423,
   readsTooSlowly: 4429,
   /** Ours to mend: nothing was stored, the agent sends it again. */
   notStored: 4500,

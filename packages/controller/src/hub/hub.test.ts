@@ -79,16 +79,6 @@ test('a frame of 10 MB ends its link, and others go on', async () => {
   await other.close();
 });
 
-test('a second link of one host ends the first, and the host stays linked', async () => {
-  const first = await RawLink.greeted(live, a);
-  const second = await RawLink.greeted(live, a);
-  expect(await first.ended).toEqual({ code: 4410, reason: 'the host has linked again' });
-  expect(await isLinked('a')).toBe(true);
-  second.send({ type: 'beat' });
-  await second.close();
-  expect(await isLinked('a')).toBe(false);
-});
-
 test('a second link that never greets leaves the first alone', async () => {
   const first = await RawLink.greeted(live, a);
   const second = await RawLink.open(live, a);

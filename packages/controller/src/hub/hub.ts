@@ -1,25 +1,18 @@
-import {
-  type Answer,
-  type Ask,
-  type FromAgentOf,
-  type HostName,
-  REVISION,
-  REVISION_OF_PACKS,
-  type SealedSecret,
-  type Sha256,
-} from '@rolecall/protocol';
+import { type FromAgentOf, type HostName, REVISION, REVISION_OF_PACKS } from '@rolecall/protocol';
+import { cloneProblem } from '@rolecall/protocol/clone-text';
 import type { RawData, WebSocket } from 'ws';
 import { HOST_DAYS } from '../ca/issue.ts';
-import type { Hub, HubListener, Planned, PlanWanted } from '../contract/hub.ts';
+import type { Hub, HubListener } from '../contract/hub.ts';
+import { whyOffline } from '../contract/why-offline.ts';
 import { ControllerError } from '../error.ts';
 import { commit } from '../store/commit.ts';
 import { countSeen } from '../store/hosts.ts';
 import { Intake } from '../store/intake.ts';
-import { asksFor, isKnownAt, TOO_OLD } from './asks-for.ts';
+import { Admissions } from './admissions.ts';
+import { Clones } from './clones.ts';
 import { CLOSE } from './close-code.ts';
-import { collectPlan } from './collect-plan.ts';
-import { giveCatalog } from './give-catalog.ts';
 import { commonRevision, greet } from './greet.ts';
+import { HostRequests } from './host-requests.ts';
 import { Link } from './link.ts';
 import type { Arrival, HubOptions } from './options.ts';
 import { paceFor } from './pace.ts';
@@ -33,18 +26,13 @@ import { watchLinks } from './watch.ts';
 const HELLO_WITHIN_MS = 10_000;
 /** Links that have not said hello; more are asked to come later. */
 const MAX_GREETINGS = 512;
-/** Beside the time that the questions themselves may take. */
-const QUESTION_MS = 15_000;
-/** Between the parts of a plan: a host may wait for dpkg's lock or read many large files. */
-const PLAN_PART_MS = 180_000;
-/** A catalog is carried out on a copy of its host within a quarter of an hour, or not at all. */
-const SIMULATED_MS = 960_000;
 /** Agents that were asked to leave do so within this; the rest is cut off. */
 const LEAVE_MS = 2_000;
 
 /** The links to all agents: what they send is checked and stored here, and nowhere else. */
 export class AgentHub implements Hub {
   readonly #options: HubOptions;
+  /** The links that get work. */
   readonly #links = new Map<HostName, Link>();
   /** Every socket, from its opening to its end. */
   readonly #open = new Set<Link>();
@@ -52,6 +40,9 @@ export class AgentHub implements Hub {
   readonly #greetings = new Set<Link>();
   readonly #listeners = new Set<HubListener>();
   readonly #requests = new Requests();
+  readonly #hostRequests: HostRequests;
+  readonly #admissions: Admissions;
+  readonly #clones: Clones;
   readonly #intake: Intake<Link>;
   readonly #receiver: Receiver;
   readonly #stopWatching: () => void;
@@ -74,7 +65,11 @@ export class AgentHub implements Hub {
       tell: (link, say) => this.#tell(link, say),
       refuse,
     });
-    this.#stopWatching = watchLinks(() => this.#links.values());
+    this.#hostRequests = new HostRequests(this.#requests, options.smallCatalog);
+    this.#admissions = new Admissions(options.cloneProbeMs);
+    // The remaining agent reconnects, and both sides then repeat whatever the other has missed.
+    this.#clones = new Clones(options, (host) => this.#admissions.links.get(host)?.close(CLOSE.goingAway, 'reconnect'));
+    this.#stopWatching = watchLinks(() => [...this.#open].filter((link) => !this.#greetings.has(link)));
   }
 
   /** Whether another agent can be let in now. */
@@ -96,6 +91,10 @@ export class AgentHub implements Hub {
     return this.#linkOf(host)?.revision;
   }
 
+  readonly clonesOf = (host: HostName): readonly string[] | undefined => this.#clones.addressesOf(host);
+
+  readonly isDiskFull = (host: HostName): boolean => this.#linkOf(host)?.isDiskFull === true;
+
   listen(listener: HubListener): void {
     this.#listeners.add(listener);
   }
@@ -103,42 +102,15 @@ export class AgentHub implements Hub {
   send(host: HostName, message: Parameters<Hub['send']>[1]): boolean {
     const link = this.#linkOf(host);
     if (link === undefined || (message.type === 'packs' && link.revision < REVISION_OF_PACKS)) return false;
-    if (message.type === 'apply') this.#give(link, message.catalog);
+    if (message.type === 'apply') this.#hostRequests.give(link, message.catalog);
     link.send(message);
     return true;
   }
 
-  async question(
-    host: HostName,
-    asks: readonly Ask[],
-    sealed: readonly SealedSecret[],
-    withinMs?: number,
-  ): Promise<readonly Answer[]> {
-    if (asks.length === 0) return [];
-    const link = this.#linkTo(host);
-    const known = asks.filter((ask) => isKnownAt(link.revision, ask));
-    if (known.length < asks.length) {
-      const answers = [...(await this.question(host, known, sealed, withinMs))];
-      return asks.map((ask) => (isKnownAt(link.revision, ask) ? (answers.shift() as Answer) : TOO_OLD));
-    }
-    const allowed = withinMs ?? asks.reduce((sum, ask) => sum + ('timeoutMs' in ask ? ask.timeoutMs : 0), QUESTION_MS);
-    const send = (id: string) => link.send({ type: 'question', id, asks: asksFor(link, asks), sealed: [...sealed] });
-    return this.#requests.ask<readonly Answer[]>(link, allowed, send, (answer) =>
-      answer.type === 'answers' && answer.answers.length === asks.length ? { done: answer.answers } : 'unfit',
-    );
-  }
+  readonly question: Hub['question'] = async (host, asks, sealed, withinMs) =>
+    asks.length === 0 ? [] : this.#hostRequests.question(this.#linkTo(host), asks, sealed, withinMs);
 
-  async plan(host: HostName, { sealed, ...wanted }: PlanWanted): Promise<Planned> {
-    const link = this.#linkTo(host);
-    this.#give(link, wanted.catalog);
-    const send = (id: string) => link.send({ type: 'plan', id, ...wanted, sealed: [...sealed] });
-    return this.#requests.ask<Planned>(link, wanted.simulate ? SIMULATED_MS : PLAN_PART_MS, send, collectPlan());
-  }
-
-  #give(link: Link, catalog: Sha256): void {
-    const { smallCatalog } = this.#options;
-    if (smallCatalog !== undefined) giveCatalog(link, catalog, smallCatalog);
-  }
+  readonly plan: Hub['plan'] = async (host, wanted) => this.#hostRequests.plan(this.#linkTo(host), wanted);
 
   /** Takes over a socket: from here on only `hello` is understood, and then everything else. */
   accept(socket: WebSocket, arrival: Arrival): void {
@@ -171,6 +143,7 @@ export class AgentHub implements Hub {
 
   /** Ends a host's link at once, where there is one. */
   drop(host: HostName, reason: string): void {
+    this.#clones.forget(host);
     for (const link of this.#open) if (link.host === host) link.close(CLOSE.notAllowed, reason);
   }
 
@@ -178,6 +151,7 @@ export class AgentHub implements Hub {
   async close(): Promise<void> {
     this.#closing = true;
     this.#stopWatching();
+    this.#clones.close();
     this.#intake.flush();
     const { spreadMs } = this.#pace();
     for (const link of this.#open) {
@@ -203,12 +177,12 @@ export class AgentHub implements Hub {
       throw new Refusal(CLOSE.notUnderstood, `malformed: ${message?.type ?? 'output'} came out of turn`);
     }
     if (message.type === 'hello') this.#greet(link, message);
-    else this.#receiver.receive(link, message);
+    // A renewal would lock out the other machine, which may be the original.
+    else if (message.type !== 'renew' || !this.clonesOf(link.host)) this.#receiver.receive(link, message);
     return !isGreeted;
   }
 
   #greet(link: Link, hello: FromAgentOf<'hello'>): void {
-    const { database } = this.#options;
     const revision = commonRevision(hello.revision);
     if (revision === undefined) {
       const spoken = `${REVISION.min} to ${REVISION.max}`;
@@ -216,6 +190,22 @@ export class AgentHub implements Hub {
     }
     link.epoch = hello.epoch;
     link.revision = revision;
+    const handlers = {
+      admit: (former: Link | undefined) => this.#welcome(link, hello, former),
+      conflict: (rival: Link) => this.#refuseClone(link, rival),
+    };
+    this.#admissions.request(link, handlers).catch((error: unknown) => this.#refuse(link, error));
+  }
+
+  /** The rival stays connected but gets no work. The newcomer is refused, and its retries show that it still exists. */
+  #refuseClone(link: Link, rival: Link): void {
+    const addresses = [rival.address, link.address] as const;
+    this.#clones.record(link.host, addresses);
+    link.close(CLOSE.cloned, cloneProblem(link.host, addresses));
+    this.#withdraw(rival);
+  }
+
+  #welcome(link: Link, hello: FromAgentOf<'hello'>, replaced: Link | undefined): void {
     // In turn: what the host's former link sent is stored before it is said how far its reports are.
     this.#intake.add({
       sender: link,
@@ -223,10 +213,12 @@ export class AgentHub implements Hub {
       store: () => {
         const pace = this.#pace();
         link.heartbeatMs = pace.heartbeatMs;
-        const welcome = greet(database, link, hello, { ...pace, revision }, this.#options.addresses);
+        const { database, addresses } = this.#options;
+        const welcome = greet(database, link, hello, { ...pace, revision: link.revision }, addresses);
         return () => {
           link.send(welcome);
           this.#linked(link, hello.agent);
+          replaced?.close(CLOSE.replaced, 'the host has linked again');
         };
       },
     });
@@ -235,6 +227,7 @@ export class AgentHub implements Hub {
   #linked(link: Link, agent: string): void {
     if (!link.isOpen) return;
     this.#greetings.delete(link);
+    if (this.clonesOf(link.host) !== undefined) return;
     const former = this.#links.get(link.host);
     this.#links.set(link.host, link);
     if (former !== undefined) {
@@ -248,6 +241,11 @@ export class AgentHub implements Hub {
   /** At once when a link is ended here: a host that never answers that is not linked either. */
   #unlinked(link: Link): void {
     this.#greetings.delete(link);
+    this.#admissions.remove(link);
+    this.#withdraw(link);
+  }
+
+  #withdraw(link: Link): void {
     if (this.#links.get(link.host) !== link) return;
     this.#links.delete(link.host);
     this.#options.log.info({ host: link.host }, 'unlinked');
@@ -292,7 +290,7 @@ export class AgentHub implements Hub {
   #linkTo(host: HostName): Link {
     const link = this.#linkOf(host);
     if (link !== undefined) return link;
-    throw new ControllerError('unreachable', `${host} is not linked`);
+    throw new ControllerError('unreachable', whyOffline(this, host));
   }
 
   /** After a restart all that were linked before are on their way, however few are here yet. */

@@ -1,3 +1,4 @@
+import { randomBytes } from 'node:crypto';
 import { type FromAgentOf, type HostName, MAX_FRAME_BYTES, type Sha256, type ToAgent } from '@rolecall/protocol';
 import { SendQueue } from '@rolecall/protocol/send-queue';
 import type { WebSocket } from 'ws';
@@ -28,6 +29,8 @@ export class Link {
   given: readonly Sha256[] = [];
   /** As its agent was told. */
   heartbeatMs = 600_000;
+  /** As of its last heartbeat. */
+  isDiskFull = false;
   /** Output streams whose host was asked to go back, until it did. */
   readonly gaps = new Set<string>();
   readonly #socket: WebSocket;
@@ -94,6 +97,22 @@ export class Link {
     if (!this.isOpen || now - this.#pinged < this.heartbeatMs) return;
     this.#pinged = now;
     this.#socket.ping();
+  }
+
+  /** Whether the agent answers a ping that is sent now. A pong that was already on its way does not count. */
+  respondsWithin(timeoutMs: number): Promise<boolean> {
+    if (!this.isOpen) return Promise.resolve(false);
+    const { promise, resolve } = Promise.withResolvers<boolean>();
+    const nonce = randomBytes(8);
+    const onPong = (data: Buffer): void => void (data.equals(nonce) && resolve(true));
+    const giveUp = (): void => resolve(false);
+    // If this process was busy, the pong may be waiting to be read.
+    const timer = setTimeout(() => setImmediate(giveUp), timeoutMs);
+    this.#socket.on('pong', onPong).on('close', giveUp).ping(nonce);
+    return promise.finally(() => {
+      clearTimeout(timer);
+      this.#socket.off('pong', onPong).off('close', giveUp);
+    });
   }
 
   /** Ends it with a reason; one that does not answer is cut off by `ws` after its `closeTimeout`. */

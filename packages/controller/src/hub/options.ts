@@ -17,6 +17,10 @@ export interface HubOptions {
   readonly beatMs?: number | undefined;
   /** How long a greeting may take, in milliseconds; for tests of silence too. */
   readonly helloMs?: number | undefined;
+  /** For tests: how long a connected agent has to answer a ping when another connects under its name, in milliseconds. */
+  readonly cloneProbeMs?: number | undefined;
+  /** For tests: how long a host gets no work after a clone was last seen, in milliseconds. */
+  readonly cloneHoldMs?: number | undefined;
 }
 
 /** A websocket whose certificate was checked. */

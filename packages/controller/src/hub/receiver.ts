@@ -39,6 +39,7 @@ export class Receiver {
     const { intake, requests, database, listeners, refuse } = this.#parts;
     switch (message.type) {
       case 'beat':
+        link.isDiskFull = message.diskFull === true;
         return;
       case 'answers':
       case 'planned':

@@ -28,7 +28,7 @@ export class Refusals {
     const now = performance.now();
     if (now - (this.#last.get(host) ?? Number.NEGATIVE_INFINITY) >= AGAIN_MS) {
       this.#last.set(host, now);
-      this.#audit.record({ operator: `host ${host}`, verb: 'link.refused', subject: `${closeCode} ${message}` });
+      this.#record(host, `${closeCode} ${message}`);
     }
     link.close(closeCode, message);
   };
@@ -38,4 +38,13 @@ export class Refusals {
     this.#log.error({ err: error }, 'what agents sent could not be stored');
     for (const link of links) link.close(CLOSE.notStored, 'the controller could not store it');
   };
+
+  /** The refusal may be due to a full disk, and must still close the link. */
+  #record(host: HostName, subject: string): void {
+    try {
+      this.#audit.record({ operator: `host ${host}`, verb: 'link.refused', subject });
+    } catch (error) {
+      this.#log.error({ err: error, host }, 'could not audit a refused link');
+    }
+  }
 }

@@ -9,6 +9,7 @@ import {
 } from '@rolecall/protocol';
 import type { Caller } from '../contract/handler.ts';
 import type { Services } from '../contract/services.ts';
+import { whyOffline } from '../contract/why-offline.ts';
 import { ControllerError } from '../error.ts';
 import { checkAccess } from '../operators/access.ts';
 import type { Expression } from '../query/expression.ts';
@@ -64,7 +65,7 @@ export async function* askLive(
         ? { host, ...fittingRows(timed, answer.value, condition, select) }
         : { host, ...answer };
     } catch (error) {
-      return { host, ...withoutAnswer(error, timeoutMs) };
+      return { host, ...withoutAnswer(error, timeoutMs, whyOffline(parts.hub, host, 'it')) };
     }
   };
   for (const host of unknown) yield { host, is: 'unreachable', reason: UNDECIDED };
@@ -110,9 +111,10 @@ async function answerOf(
 function withoutAnswer(
   error: unknown,
   timeoutMs: number,
+  offline: string,
 ): Pick<Extract<LiveAnswer, { is: 'unknown' | 'unreachable' }>, 'is' | 'reason'> {
   const code = error instanceof ControllerError ? error.code : undefined;
-  if (code === 'unreachable') return { is: 'unreachable', reason: 'it is not linked' };
+  if (code === 'unreachable') return { is: 'unreachable', reason: offline };
   if (code === 'no_answer') return { is: 'unreachable', reason: `it did not answer within ${timeoutMs / 1_000} s` };
   return { is: 'unknown', reason: error instanceof Error ? error.message : String(error) };
 }

@@ -2,6 +2,7 @@ import { createHash, randomBytes, timingSafeEqual } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Access, Grant } from '@rolecall/protocol';
+import { unlessDiskFull } from '../disk-full.ts';
 import { ControllerError } from '../error.ts';
 import { type Change, commit } from '../store/commit.ts';
 import type { Database } from '../store/database.ts';
@@ -70,7 +71,7 @@ export class Operators {
 
   /** Notes that an operator does something. */
   note({ name }: Operator): void {
-    commit(this.#database, ['noteOperator', name, Date.now()]);
+    unlessDiskFull(() => commit(this.#database, ['noteOperator', name, Date.now()]));
   }
 
   #ifValid(stored: StoredOperator | undefined): Operator | undefined {

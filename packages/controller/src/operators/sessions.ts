@@ -1,5 +1,6 @@
 import { createHash, randomBytes } from 'node:crypto';
 import type { SessionRow } from '@rolecall/protocol';
+import { unlessDiskFull } from '../disk-full.ts';
 import { ControllerError } from '../error.ts';
 import { type Change, commit } from '../store/commit.ts';
 import type { Database } from '../store/database.ts';
@@ -58,7 +59,7 @@ export class Sessions {
     const now = Date.now();
     const operator = session === undefined ? undefined : this.#operatorIn(session, now);
     if (operator === undefined) return undefined;
-    commit(this.#database, ['noteSession', hash, now]);
+    unlessDiskFull(() => commit(this.#database, ['noteSession', hash, now]));
     this.#operators.note(operator);
     return operator;
   }

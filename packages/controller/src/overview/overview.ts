@@ -16,6 +16,7 @@ import { type Limited, seesRun, siteSeenBy } from '../operators/seen.ts';
 import type { CertificateNotes } from '../renewal/notes.ts';
 import { certificatesEnding } from '../store/certificates.ts';
 import type { Database } from '../store/database.ts';
+import { diskStateOf } from '../store/disk-state.ts';
 import { hostsSeen } from '../store/hosts.ts';
 import { heldLocks } from '../store/locks.ts';
 import { listOperators } from '../store/operators.ts';
@@ -33,8 +34,9 @@ const KEPT_MS = 1_000;
 const LOOKED_AT = 200;
 
 interface Needs {
+  readonly data: string;
   readonly database: Database;
-  readonly hub: Pick<Hub, 'isLinked'>;
+  readonly hub: Pick<Hub, 'isLinked' | 'isDiskFull'>;
   readonly notes: Pick<CertificateNotes, 'of'>;
   readonly verbs: Handlers<'sites.list' | 'approvals.list' | 'runs.waits'>;
   readonly progressOf: RunService['progressOf'];
@@ -92,6 +94,10 @@ export class Now {
       unchecked: some(withDrift('unchecked', 'unknown')),
       failed: some(failedAmong(listRuns(database, LOOKED_AT, { mode: 'apply' }), sites, Date.now()).filter(sees)),
       ending: some(this.#certificates(hosts.map(({ host }) => host))),
+      fullDisks: {
+        controller: diskStateOf(this.#needs.data, database).state === 'full',
+        hosts: some(hosts.map(({ host }) => host).filter((host) => hub.isDiskFull?.(host))),
+      },
     };
   }
 

@@ -1,4 +1,6 @@
 import type { Change, Fault, RunEventOf, Warning } from '@rolecall/protocol';
+import type { Hub } from '../contract/hub.ts';
+import { whyOffline } from '../contract/why-offline.ts';
 import { ControllerError } from '../error.ts';
 import type { PlanDeps } from './deps.ts';
 import { disturbanceOf, sharedReasons } from './disturbance.ts';
@@ -23,7 +25,7 @@ export async function readInstance(
   const { instance, host, catalog } = one;
   if (one.job !== null) return readJob(deps, prepared, one, one.job);
   if (catalog === null) return said(one, one.outcome ?? 'skipped', one.why);
-  if (!services.hub.isLinked(host)) return said(one, 'unreachable', notLinked(one));
+  if (!services.hub.isLinked(host)) return said(one, 'unreachable', notLinked(one, services.hub));
   try {
     const sealed = services.secrets.sealFor(host, one.secrets);
     const wanted = { instance, catalog, sealed, simulate };
@@ -69,9 +71,9 @@ const said = ({ instance }: PreparedInstance, outcome: Planned['outcome'], fault
   fault,
 });
 
-const notLinked = ({ host, gone }: PreparedInstance): Fault => ({
+const notLinked = ({ host, gone }: PreparedInstance, hub: Hub): Fault => ({
   code: 'unreachable',
-  message: `${host} is not linked`,
+  message: whyOffline(hub, host),
   hint: gone
     ? `bring it back, so that this can be removed; if it is gone for good: controller hosts revoke ${host}`
     : 'look at it: controller hosts; on the host: journalctl -u rolecall-agent',

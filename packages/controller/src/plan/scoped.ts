@@ -42,6 +42,7 @@ function hubWithin(hub: Hub, reach: Reach): Hub {
   return {
     isLinked: (host) => reach.has(host) && hub.isLinked(host),
     isOutOfScope: (host) => !reach.has(host) || hub.isOutOfScope?.(host) === true,
+    clonesOf: (host) => (reach.has(host) ? hub.clonesOf?.(host) : undefined),
     revisionOf: (host) => hub.revisionOf(host),
     question: (host, ...asked) => (reach.has(host) ? hub.question(host, ...asked) : refuse(host)),
     plan: (host, wanted) => (reach.has(host) ? hub.plan(host, wanted) : refuse(host)),

@@ -3,7 +3,6 @@ import { nodeOf, partsOfAssignment, partsOfInstance } from '@rolecall/protocol/i
 import type { HubListener } from '../contract/hub.ts';
 import type { Services } from '../contract/services.ts';
 import { ControllerError } from '../error.ts';
-import { faultOf } from '../fault.ts';
 import { inWindow, loadSite, openPlanDeps, type PlanDeps, type Prepared } from '../plan/index.ts';
 import { commitTogether } from '../store/commit.ts';
 import { openRuns } from '../store/runs.ts';
@@ -12,6 +11,7 @@ import { type Pace, RunDriver } from './drive/driver.ts';
 import { keptBy } from './drive/finish-run.ts';
 import { MOMENT_MS } from './drive/holding.ts';
 import { PROOF_MS } from './drive/prover.ts';
+import { recover } from './drive/recover.ts';
 import { isRepeat, settleJob } from './drive/settle-job.ts';
 import { membersToVerify } from './drive/verify-clusters.ts';
 import { auditApply, livePreflight } from './prepare/before-apply.ts';
@@ -259,6 +259,7 @@ export class Runs implements HubListener {
     try {
       await driver.drive();
     } finally {
+      driver.close();
       this.#drivers.delete(log.run);
     }
   }
@@ -274,7 +275,8 @@ export class Runs implements HubListener {
     const done = work()
       .catch((error: unknown) => {
         this.#services.log.error({ run: log.run, err: error }, 'a run ended with an error');
-        if (log.state.finished === null) log.append(finishedWith(faultOf(error)));
+        const resume = (): void => this.#background(log, () => this.#goOn(log));
+        return recover(log, error, { isClosed: () => this.#closed, resume });
       })
       .finally(() => {
         this.#working.delete(done);

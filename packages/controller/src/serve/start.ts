@@ -41,6 +41,7 @@ import { builtOrImported } from '../enroll/imported-agent.ts';
 import { ServiceCertificates } from '../enroll/service-certificate.ts';
 import { AgentHub } from '../hub/hub.ts';
 import { Maintenance } from '../maintenance/maintenance.ts';
+import type { HubOptions } from '../hub/options.ts';
 import { watchCertificates } from '../notify/certificates.ts';
 import { watchFailures } from '../notify/failed-runs.ts';
 import { notifyBy } from '../notify/notify.ts';
@@ -90,6 +91,8 @@ export interface ControllerOptions {
   readonly turns?: TurnBounds;
   /** Answers what hosts are given; built from the agent's package unless a test says otherwise. */
   readonly agentFiles?: () => Promise<AgentFiles>;
+  /** For tests: shorter times for the detection of cloned hosts. */
+  readonly clones?: Pick<HubOptions, 'cloneProbeMs' | 'cloneHoldMs'>;
   /** For tests of what ends: short lives of certificates, and how often the server looks at its own, in milliseconds. */
   readonly lifetimes?: Lifetimes & { readonly lookMs: number };
 }
@@ -159,7 +162,7 @@ async function start(
   const local = await listenLocal(data, answer);
   opened.defer(() => ended(local));
   const addresses = advertised.map((name) => urlOf(name, portOf(secure)));
-  const hub = new AgentHub({ database, audit, log, addresses, smallCatalog: (hash) => blobs.small(hash) });
+  const hub = new AgentHub({ ...options.clones, database, audit, log, addresses, smallCatalog: (hash) => blobs.small(hash) });
   opened.defer(() => hub.close());
   const url = urlOf(advertise, portOf(secure));
   const agentFiles = remembered(options.agentFiles ?? (() => builtOrImported(database, blobs)));

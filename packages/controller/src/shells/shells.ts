@@ -10,6 +10,7 @@ import {
 import type { Caller } from '../contract/handler.ts';
 import type { HubListener } from '../contract/hub.ts';
 import type { Services } from '../contract/services.ts';
+import { whyOffline } from '../contract/why-offline.ts';
 import { ControllerError } from '../error.ts';
 import type { Operators } from '../operators/operators.ts';
 import type { Secrets } from '../secrets/secrets.ts';
@@ -177,9 +178,13 @@ export class Shells implements HubListener {
       throw new ControllerError('not_found', `there is no host ${host}`, { hint: 'controller hosts lists them' });
     const revision = hub.revisionOf(host);
     if (revision === undefined) {
-      throw new ControllerError('unreachable', `${host} is not linked, so no shell can be opened there`, {
-        hint: `controller hosts shows since when; on the host: systemctl status rolecall-agent`,
-      });
+      throw new ControllerError(
+        'unreachable',
+        `${whyOffline(this.#parts.hub, host)}, so no shell can be opened there`,
+        {
+          hint: `controller hosts shows since when; on the host: systemctl status rolecall-agent`,
+        },
+      );
     }
     if (revision < REVISION_OF_TERMINALS) {
       throw new ControllerError('agent_too_old', `the agent of ${host} is too old for terminals`, {

@@ -5,6 +5,7 @@ import { recordDeed } from './audit.ts';
 import { dropBlobRow, dropGrants, grantBlobs, markBlobUnused, putBlobRow, unmarkBlob } from './blobs.ts';
 import { addCertificate, noteCertificateUse } from './certificates.ts';
 import { noteMade } from './changes.ts';
+import { forgetClones, recordClones } from './clones.ts';
 import { addCommand, endCommand } from './commands.ts';
 import type { Database } from './database.ts';
 import { dropUnusedBases } from './deltas.ts';
@@ -51,6 +52,7 @@ const WRITES = {
   ...{ addSession, dropSession, dropSessionsBefore, noteSession },
   ...{ createRun, appendEvents, copyEvents, noteMade, beginTermsAnew, noteObeyed, setLease },
   ...{ addShell, addShellSize },
+  ...{ recordClones, forgetClones },
   ...{ jobAccepted, jobBegins, jobEnds, jobFoundDone, jobGives, renameJobs, noteDrill },
   ...{ breakLock, claimLocks, dropKept, dropLocks, keepLocks, releaseLocks },
   ...{ clusterFormed, forgetCluster, foundCluster, forgetLeft, noteLeft },

@@ -1,4 +1,5 @@
 import { DatabaseSync, type SQLInputValue, type StatementSync } from 'node:sqlite';
+import { isDiskFullError } from '../disk-full.ts';
 import { GroupCommit } from './group-commit.ts';
 import { migrate } from './migrate.ts';
 
@@ -22,6 +23,7 @@ export class Database {
   readonly #group = new GroupCommit(this);
   #depth = 0;
   #undone = 0;
+  #fullAt: number | undefined;
 
   /** Opens or creates the file and brings its tables up to date. */
   constructor(file: string) {
@@ -73,6 +75,11 @@ export class Database {
     return this.#undone;
   }
 
+  /** When the last commit failed because the disk was full, by `performance.now()`. Undefined if it succeeded. */
+  get fullAt(): number | undefined {
+    return this.#fullAt;
+  }
+
   /**
    * All of `work` or nothing of it; `work` must not wait for anything. One within another is a savepoint: where it throws,
    * only its own changes are undone.
@@ -85,9 +92,11 @@ export class Database {
     try {
       const result = work();
       this.run(outermost ? 'COMMIT' : `RELEASE ${name}`);
+      if (outermost) this.#fullAt = undefined;
       return result;
     } catch (error) {
       this.#undone++;
+      if (isDiskFullError(error)) this.#fullAt = performance.now();
       // SQLite may have rolled back by itself, on a full disk for instance.
       if (this.#sqlite.isTransaction) {
         this.#sqlite.exec(outermost ? 'ROLLBACK' : `ROLLBACK TO ${name}; RELEASE ${name}`);

@@ -7,6 +7,7 @@ import { auditSchema } from './schema/audit.ts';
 import { blobSchema, smallBlobSchema } from './schema/blobs.ts';
 import { certificateSchema } from './schema/certificates.ts';
 import { changeSchema, formerChangeSchema } from './schema/changes.ts';
+import { cloneSchema } from './schema/clones.ts';
 import { commandSchema } from './schema/commands.ts';
 import { detailsSchema } from './schema/details.ts';
 import { drillSchema } from './schema/drills.ts';
@@ -84,4 +85,5 @@ export const migrations: readonly Migration[] = [
   retentionSchema,
   deltaSchema,
   approveRightSchema,
+  cloneSchema,
 ];

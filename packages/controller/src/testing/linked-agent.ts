@@ -1,6 +1,6 @@
 import { mkdirSync, mkdtempSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Agent, enrol, type Settings, settingsFiles, startAgent } from '@rolecall/agent';
+import { type Agent, type Commands, enrol, type Settings, settingsFiles, startAgent } from '@rolecall/agent';
 import type { LiveController } from './live-controller.ts';
 
 /** A real agent on this machine, of which only the link is used: it is given no work that changes anything. */
@@ -8,15 +8,17 @@ export class LinkedAgent {
   readonly files: ReturnType<typeof settingsFiles>;
   readonly lines: string[] = [];
   readonly #settings: Settings;
+  readonly #commands: Commands | undefined;
   #agent: Agent | undefined;
 
-  private constructor(settings: Settings) {
+  private constructor(settings: Settings, commands: Commands | undefined) {
+    this.#commands = commands;
     this.#settings = settings;
     this.files = settingsFiles(settings.settingsFolder);
   }
 
-  /** Enrols as a host does and starts. */
-  static async enrolled(live: LiveController, host: string): Promise<LinkedAgent> {
+  /** Enrols as a host does and starts. It runs ad-hoc commands only if `commands` is given. */
+  static async enrolled(live: LiveController, host: string, commands?: Commands): Promise<LinkedAgent> {
     const folder = mkdtempSync(join(live.folder, 'agent-'));
     const settingsFolder = join(folder, 'settings');
     const stateFolder = join(folder, 'state');
@@ -25,7 +27,7 @@ export class LinkedAgent {
     const controller = { url: live.url, ca: live.ca };
     await enrol({ controller, token, hostname: host, settingsFolder, stateFolder, force: false });
     const settings = { controller: live.url, host, stateFolder, runFolder: join(folder, 'run'), settingsFolder };
-    const linked = new LinkedAgent(settings);
+    const linked = new LinkedAgent(settings, commands);
     linked.start();
     return linked;
   }
@@ -35,7 +37,7 @@ export class LinkedAgent {
     const nothing = { expect: none, confirm: none, withdraw: none };
     this.#agent = startAgent({
       settings: this.#settings,
-      commands: {
+      commands: this.#commands ?? {
         run: none,
         startedFor: async () => [],
         settle: none,

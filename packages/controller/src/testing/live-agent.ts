@@ -40,7 +40,7 @@ export async function enrolled(live: LiveController, host: string): Promise<Cert
 }
 
 /** Where a controller is, and whom to trust. */
-type Address = Pick<LiveController, 'port' | 'ca'>;
+type Address = Pick<LiveController, 'port' | 'ca'> & { readonly localAddress?: string };
 
 /** A link that says what a test lets it say. */
 export class RawLink {
@@ -69,7 +69,12 @@ export class RawLink {
   /** Opens a link; where it is refused, rejects with the status and the sentence. */
   static open(live: Address, shown: Certified | undefined, path = '/agent'): Promise<RawLink> {
     const { key, cert } = shown ?? {};
-    const socket = new WebSocket(`wss://127.0.0.1:${live.port}${path}`, { ca: live.ca, key, cert });
+    const socket = new WebSocket(`wss://127.0.0.1:${live.port}${path}`, {
+      ca: live.ca,
+      key,
+      cert,
+      localAddress: live.localAddress,
+    });
     return new Promise((resolve, reject) => {
       const link = new RawLink(socket);
       socket.once('open', () => resolve(link));

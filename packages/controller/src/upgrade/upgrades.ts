@@ -4,6 +4,7 @@ import type { HostName, Input, UpgradeEvent } from '@rolecall/protocol';
 import type { AdHocCommands } from '../commands/ad-hoc-commands.ts';
 import type { Caller } from '../contract/handler.ts';
 import type { Services } from '../contract/services.ts';
+import { whyOffline } from '../contract/why-offline.ts';
 import type { AgentFiles } from '../enroll/agent-files.ts';
 import { upgradeScript } from '../enroll/script.ts';
 import { ControllerError } from '../error.ts';
@@ -62,7 +63,7 @@ export class AgentUpgrades {
       yield { is: 'unreachable', host, why: UNDECIDED };
     const linked = hosts.filter((host) => hub.isLinked(host));
     for (const host of hosts.filter((one) => !linked.includes(one)))
-      yield { is: 'unreachable', host, why: 'it is not linked' };
+      yield { is: 'unreachable', host, why: whyOffline(this.#parts.hub, host, 'it') };
     for (let next = 0; next < linked.length && !caller.signal.aborted; ) {
       const some = linked.slice(next, next + (next === 0 ? 1 : wave));
       next += some.length;

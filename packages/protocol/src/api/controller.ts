@@ -9,7 +9,15 @@ export const controllerRoutes = {
   status: answers(
     'view',
     z.strictObject({}),
-    z.strictObject({ version: z.string(), data: z.string(), url: z.string(), hosts: z.int(), linked: z.int() }),
+    z.strictObject({
+      version: z.string(),
+      data: z.string(),
+      url: z.string(),
+      hosts: z.int(),
+      linked: z.int(),
+      /** The disk of the data folder. `full`: the controller cannot store anything. */
+      disk: z.strictObject({ state: z.enum(['ok', 'low', 'full']), freeBytes: z.number() }).optional(),
+    }),
   ),
   'blobs.missing': answers('operate', z.strictObject({ hashes: z.array(Sha256).max(1_000) }), z.array(Sha256)),
   /** The value is base64 of its bytes. */

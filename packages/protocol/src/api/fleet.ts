@@ -34,6 +34,10 @@ export const HostRow = z.strictObject({
   certificateEnd: z.number(),
   /** Of certificates of services; left out where there is nothing to say. */
   certificates: z.array(CertificateNote).optional(),
+  /** Set while several machines use this host's certificate: their addresses. The host then counts as not linked. */
+  clones: z.array(z.string()).optional(),
+  /** The disk that holds its agent's state is full. */
+  diskFull: z.literal(true).optional(),
 });
 export type HostRow = z.infer<typeof HostRow>;
 

@@ -49,6 +49,8 @@ export const Overview = z.strictObject({
   unchecked: some(SiteRow),
   failed: some(FailedRun),
   ending: some(Ending),
+  /** Whether the controller's disk is full, and the hosts whose disk is. */
+  fullDisks: z.strictObject({ controller: z.boolean(), hosts: some(HostName) }).optional(),
 });
 export type Overview = z.infer<typeof Overview>;
 

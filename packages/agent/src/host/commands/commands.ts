@@ -7,7 +7,15 @@ import { writeDurably } from '../../durable.ts';
 import { KEYBOARD, RESULT, type StepResult } from '../../runner/request.ts';
 import type { Accounts } from '../accounts.ts';
 import type { Boot } from '../boot.ts';
-import type { CommandId, CommandResult, Commands, OnOutput, OperatorsCommand, Settled, StreamSpool } from '../contract.ts';
+import type {
+  CommandId,
+  CommandResult,
+  Commands,
+  OnOutput,
+  OperatorsCommand,
+  Settled,
+  StreamSpool,
+} from '../contract.ts';
 import { follow, readResult } from './follow.ts';
 import { type Mount, mountsOf, removeLeftMountPoint } from './mounts.ts';
 import { showFrom } from './output.ts';
@@ -55,7 +63,9 @@ class UnitCommands implements Commands {
   constructor(options: CommandsOptions) {
     this.#options = options;
     this.#spares = new Spares(options.folders, options.runner);
-    this.#records = new Map([options.folders, inMemory(options.folders)].flatMap(readRecords).map((record) => [record.id, record]));
+    this.#records = new Map(
+      [options.folders, inMemory(options.folders)].flatMap(readRecords).map((record) => [record.id, record]),
+    );
   }
 
   /** Commands that never came to run are forgotten, and files to mount on that nothing uses any more are removed. */
@@ -74,7 +84,12 @@ class UnitCommands implements Commands {
     this.#mounting = before.then(() => untilGone(unit, Number.POSITIVE_INFINITY, UNMOUNT_SLOW_MS)).catch(() => {});
   }
 
-  async run(id: CommandId, command: OperatorsCommand, hide: readonly string[], onOutput: OnOutput): Promise<CommandResult> {
+  async run(
+    id: CommandId,
+    command: OperatorsCommand,
+    hide: readonly string[],
+    onOutput: OnOutput,
+  ): Promise<CommandResult> {
     if (command.bind === undefined) return this.#run(id, command, hide, onOutput);
     const before = this.#mounting;
     const run = before.then(() => this.#run(id, command, hide, onOutput));
@@ -133,7 +148,8 @@ class UnitCommands implements Commands {
   /** Hands the request to the spare, or starts a runner for it. Returns the problem if that seems to have failed. */
   async #startRunner(places: Places, command: Command, mounts: readonly Mount[]): Promise<string | undefined> {
     const handover = await this.#spares.handOver(command, places);
-    if (handover === 'not taken') return (this.#options.startUnit ?? startUnit)(places, this.#options.runner, command, mounts);
+    if (handover === 'not taken')
+      return (this.#options.startUnit ?? startUnit)(places, this.#options.runner, command, mounts);
     return handover === 'stuck' ? 'its runner does not answer' : undefined;
   }
 

@@ -48,7 +48,17 @@ function completed(result: StepResult, places: Places, lengths: ReadonlyMap<Outp
   const note =
     outputLost === undefined ? '' : `\n[rolecall: the rest of the output could not be kept: ${outputLost}]\n`;
   const stdout = lengths.has('terminal') ? text('terminal') : text('stdout');
-  return { exitCode, signal, timedOut, reached, stdout, stderr: text('stderr') + note, outputLost, omittedBytes, redacted };
+  return {
+    exitCode,
+    signal,
+    timedOut,
+    reached,
+    stdout,
+    stderr: text('stderr') + note,
+    outputLost,
+    omittedBytes,
+    redacted,
+  };
 }
 
 /** How a command ended, if it has. */

@@ -5,6 +5,7 @@ import { linesOf } from './lines.ts';
 import { sendByNode } from './node-http.ts';
 import { type Answer, type Body, type FilePiece, headersFor, isPiece, type Request } from './request.ts';
 import { SocketHttp } from './socket-http.ts';
+import { DEFAULT_TIMEOUT_MS, Watchdog } from './watchdog.ts';
 
 /** A call that the controller refused, with its own words. */
 export class RefusedError extends Error {
@@ -33,8 +34,9 @@ export interface Client {
   putPiece(hash: Sha256, piece: FilePiece): Promise<Output<'artifacts.begin'>>;
 }
 
-export function connect(address: Address): Client {
-  const exchange = exchangeWith(address);
+/** Calls fail if the controller does not respond at all for `timeoutMs`. */
+export function connect(address: Address, timeoutMs = DEFAULT_TIMEOUT_MS): Client {
+  const exchange = exchangeWith(address, timeoutMs);
   return {
     async call(verb, input, signal) {
       const answer = await exchange('POST', `/api/${verb}`, JSON.stringify(input), signal);
@@ -66,17 +68,22 @@ const STARTING = 503;
 /** One request; anything but 2xx becomes the error that the controller described. */
 type Exchange = (method: string, path: string, body: Body, signal?: AbortSignal) => Promise<Answer['body']>;
 
-function exchangeWith(address: Address): Exchange {
+function exchangeWith(address: Address, timeoutMs: number): Exchange {
   const socket = address.by === 'socket' ? new SocketHttp(address.path) : undefined;
   const send = ({ body, ...request }: Request): Promise<Answer> => {
     const explain = (cause: Error): Error => (request.signal?.aborted ? cause : unreachable(address, cause));
     if (socket === undefined || isPiece(body)) return sendByNode(address, { ...request, body }, explain);
     return socket.send({ ...request, body }).catch((cause: Error) => Promise.reject(explain(cause)));
   };
-  return async (method, path, body, signal) => {
-    const answer = await send({ method, path, headers: headersFor(address.token, body), body, signal });
-    if (answer.status < 300) return answer.body;
-    const fault = faultIn(await text(answer.body));
+  // Any answer will do, so this is a path that does not exist: it needs no token, and costs the controller nothing.
+  const probe = async (signal: AbortSignal): Promise<string> =>
+    text((await send({ method: 'GET', path: '/probe', headers: {}, body: '', signal })).body);
+  return async (method, path, body, cancel) => {
+    const watchdog = new Watchdog({ probe, timeoutMs, timeoutError: () => notResponding(address, timeoutMs) });
+    const signal = cancel === undefined ? watchdog.signal : AbortSignal.any([cancel, watchdog.signal]);
+    const answer = await watchdog.wait(send({ method, path, headers: headersFor(address.token, body), body, signal }));
+    if (answer.status < 300) return watchdog.body(answer.body);
+    const fault = faultIn(await text(watchdog.body(answer.body)));
     if (fault === undefined && answer.status === STARTING) throw starting(address);
     throw new RefusedError(fault ?? { code: 'http', message: `the controller answered ${answer.status}` });
   };
@@ -95,6 +102,15 @@ const starting = (address: Address): ControllerError =>
   new ControllerError('no_controller', `the controller at ${placeOf(address)} is being started`, {
     hint: 'say it again in a moment',
   });
+
+const notResponding = (address: Address, timeoutMs: number): ControllerError =>
+  new ControllerError(
+    'timed_out',
+    `The controller at ${placeOf(address)} has not responded for ${timeoutMs / 1_000} s.`,
+    {
+      hint: 'It may be frozen or overloaded, and may still carry out the request. Set ROLECALL_TIMEOUT, for example to 5m, to wait longer.',
+    },
+  );
 
 function unreachable(address: Address, cause: NodeJS.ErrnoException): ControllerError {
   const where = placeOf(address);

@@ -7,6 +7,7 @@ import type { Define } from '../define.ts';
 import { examine, type Finding } from '../doctor.ts';
 import { completedBackups, fetchDataStatus, findDataProblems, findStoreDamage } from '../doctor-data.ts';
 import { examineFactGaps, fetchFactGaps } from '../doctor-facts.ts';
+import { examineMachines } from '../doctor-machines.ts';
 import { EXIT } from '../exit.ts';
 import { openClient } from '../open.ts';
 import { printable } from '../views/printable.ts';
@@ -24,8 +25,8 @@ export const define: Define = (command, context) => {
       context.stderr.write("The controller's store was not checked: data.status is not available.\n");
     // The other checks read the store, so they would fail or mislead.
     if (data?.check.damage != null) return report(context, findStoreDamage(data), options);
-    const [hosts, runs, locks, drift, backedUp, guards, gaps] = await Promise.all([
-      client.call('hosts.list', {}),
+    const [status, runs, locks, drift, backedUp, guards, gaps] = await Promise.all([
+      client.call('status', {}),
       client.call('runs.list', { limit: MOST_RUNS }),
       client.call('locks.list', {}),
       client.call('drift.list', {}),
@@ -34,12 +35,15 @@ export const define: Define = (command, context) => {
       fetchFactGaps(client),
     ]);
     const facts = examineFactGaps(gaps);
+    // After the question about start guards, which makes each agent report the state of its disk.
+    const hosts = await client.call('hosts.list', {});
     const findings = [
+      ...examineMachines(status, hosts),
       ...examine({ now: Date.now(), hosts, runs, locks, drift, backedUp, guards: guards ?? [] }),
       ...facts.findings,
     ];
     for (const note of facts.notes) context.stderr.write(`${printable(note)}\n`);
-    if (guards === undefined)
+    if (guards === undefined && status.disk?.state !== 'full')
       context.stderr.write('Start guards were not checked: this token may not use query.live.\n');
     report(context, [...findings, ...findDataProblems(data)], options);
   });
@@ -78,7 +82,8 @@ async function guardReports(client: Client): Promise<readonly LiveAnswer[] | und
     for await (const answer of client.stream('query.live', question)) answers.push(answer);
     return answers;
   } catch (error) {
-    if (error instanceof RefusedError && error.code === 'not_allowed') return undefined;
+    // The question is audited, which fails on a full disk. That has a finding of its own.
+    if (error instanceof RefusedError && ['not_allowed', 'disk_full'].includes(error.code)) return undefined;
     throw error;
   }
 }

@@ -1,10 +1,10 @@
-import { MAX_STREAM_BYTES } from '@rolecall/protocol/limits';
-import { EXIT } from '../exit.ts';
 import type { InstanceId, RunId, RunRow } from '@rolecall/protocol';
+import { MAX_STREAM_BYTES } from '@rolecall/protocol/limits';
 import { ControllerError } from '../../error.ts';
 import type { Client } from '../client/client.ts';
 import type { Context } from '../context.ts';
 import type { Define } from '../define.ts';
+import { EXIT } from '../exit.ts';
 import { listing } from '../list.ts';
 import { openClient } from '../open.ts';
 import { verboseOption } from '../plan-options.ts';

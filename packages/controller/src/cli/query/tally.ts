@@ -10,11 +10,14 @@ const MOST_REASONS = 20;
 export class Tally {
   readonly #counts = { value: 0, absent: 0, unknown: 0, unreachable: 0 };
   readonly #hostsBy = new Map<string, HostName[]>();
+  #isTruncated = false;
 
   add(answer: LiveAnswer): void {
     this.#counts[answer.is]++;
     if (answer.is !== 'value') this.#note(`${answer.is}: ${answer.reason}`, answer.host);
-    if (answer.is === 'value' && answer.cut === true) this.#note('more than fits into an answer', answer.host);
+    if (answer.is !== 'value' || answer.cut !== true) return;
+    this.#isTruncated = true;
+    this.#note('more than fits into an answer', answer.host);
   }
 
   get hosts(): number {
@@ -28,7 +31,7 @@ export class Tally {
   /** An answer that is not whole must not look as if it were. */
   get exit(): number {
     return (
-      (this.#counts.unknown > 0 ? EXIT.hostFailed : EXIT.fine) |
+      (this.#counts.unknown > 0 || this.#isTruncated ? EXIT.hostFailed : EXIT.fine) |
       (this.#counts.unreachable > 0 ? EXIT.hostUnreachable : EXIT.fine)
     );
   }

@@ -7,7 +7,7 @@ import fc from 'fast-check';
 import { doneText } from './done-text.ts';
 import { lineView } from './live.ts';
 import { planText } from './plan-text.ts';
-import { progressLines } from './progress.ts';
+import { progressLines, progressOf } from './progress.ts';
 import { recapText } from './recap.ts';
 import { styleFor } from './style.ts';
 import { treeLines } from './tree.ts';
@@ -214,7 +214,7 @@ describe('a run', () => {
     ]);
   });
 
-  test('shows what is worked on, which hosts are away, and that nothing new has come', () => {
+  test('shows how much work is left, which hosts are away, and that nothing new has come', () => {
     const assigned = (host: string) => ({
       ...{ event: 'assigned', instance: `redis@${host}`, assignment: `r-1/redis@${host}/converge/1` },
     });
@@ -228,10 +228,30 @@ describe('a run', () => {
     );
     expect(treeLines(view, style, 12, 180_000)).toEqual([
       '0 of 3 instances ended, nothing new for 3 min',
-      '  redis@db-1  working on package asks',
+      '  redis@db-1  working: 1 planned change left',
       '  redis@db-2  away: its work waits until it is back',
       '  redis@db-3  away: what it has begun goes on there',
     ]);
+  });
+
+  test('does not show a staged member as changing while it waits for its turn', () => {
+    const assignment = 'r-1/redis@db-2/stage/1';
+    const staging = { event: 'assigned', instance: 'redis@db-2', assignment };
+    const report = { report: 'finished', assignment, outcome: 'changed', counts: { ok: 0 } };
+    const staged = { event: 'reported', instance: 'redis@db-2', report };
+    expect(progressOf({ body: staging } as never, style)).toEqual({ who: 'db-2', what: 'redis | staging' });
+    expect(treeLines(viewOf(staging), style, 12)[1]).toBe('  redis@db-2  working: staging');
+    expect(treeLines(viewOf(staging, staged), style, 12)[1]).toBe('  redis@db-2  waits');
+  });
+
+  test('drops the reason for a wait once it no longer holds', () => {
+    const heldBy = (reason: string) => ({ event: 'held', instance: 'redis@db-2', holds: [{ gate: 'order', reason }] });
+    const started = { event: 'assigned', instance: 'redis@db-1', assignment: 'r-1/redis@db-1/converge/1' };
+    const ended = { event: 'ended', instance: 'redis@db-1', outcome: 'changed', fault: null };
+    const lastLine = (...events: readonly object[]) => treeLines(viewOf(...events), style, 12).at(-1);
+    expect(lastLine(heldBy('redis@db-1 goes first'), started)).toBe('  redis@db-2  waits: redis@db-1 goes first');
+    expect(lastLine(heldBy('redis@db-1 goes first'), started, ended)).toBe('  redis@db-2  waits');
+    expect(lastLine(heldBy('redis@db-1 has not started yet'), started)).toBe('  redis@db-2  waits');
   });
 
   test('that says nothing for minutes is told of, also where there is no terminal', () => {

@@ -9,10 +9,13 @@ export function hostState({
   revoked,
   linked,
   certificateEnd,
-}: Pick<HostRow, 'revoked' | 'linked' | 'certificateEnd'>): string {
+  clones,
+  diskFull,
+}: Pick<HostRow, 'revoked' | 'linked' | 'certificateEnd' | 'clones' | 'diskFull'>): string {
   if (revoked) return 'revoked';
+  if (clones !== undefined) return `cloned (${clones.join(', ')})`;
   const left = certificateEnd - Date.now();
-  const state = linked ? 'linked' : 'away';
+  const state = `${linked ? 'linked' : 'away'}${diskFull ? ', disk full' : ''}`;
   if (left < 0) return `${state}, its certificate has expired: enrol it again`;
   return left > NEAR_MS ? state : `${state}, its certificate ends in ${Math.floor(left / DAY_MS)} days`;
 }

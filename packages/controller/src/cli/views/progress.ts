@@ -1,6 +1,6 @@
-import type { InstanceId, StoredEvent } from '@rolecall/protocol';
+import type { InstanceId, Stage, StoredEvent } from '@rolecall/protocol';
 import { foldNames } from '@rolecall/protocol/fold-names';
-import { jobOf, partsOfInstance, titleOf } from '@rolecall/protocol/id-parts';
+import { jobOf, partsOfAssignment, partsOfInstance, titleOf } from '@rolecall/protocol/id-parts';
 import { printable } from './printable.ts';
 import { paintAction, paintOutcome, type Style } from './style.ts';
 
@@ -10,6 +10,15 @@ export interface Progress {
   readonly who: string;
   readonly what: string;
 }
+
+/** Staging happens on all members at once, and must not look as if their change had started. */
+const STARTED: Readonly<Record<Stage, string>> = {
+  stage: 'staging',
+  drain: 'draining',
+  converge: 'started',
+  undrain: 'undraining',
+  job: 'started',
+};
 
 /** Lines for what was told, in its order; what many say is said once: `db-[1-3] | redis | started`. */
 export const progressLines = (told: readonly Progress[]): readonly string[] =>
@@ -29,7 +38,7 @@ export function progressOf({ body }: StoredEvent, style: Style): Progress | unde
       );
     }
     case 'assigned':
-      return step(body.instance, body.assignment.includes('/drain/') ? 'draining' : 'started');
+      return step(body.instance, STARTED[partsOfAssignment(body.assignment).stage]);
     case 'begun':
       return { who: body.host, what: `${titleOf(body.instance)} | is it done already?` };
     case 'asked':

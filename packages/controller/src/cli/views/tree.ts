@@ -45,7 +45,7 @@ function state(view: InstanceView, run: RunView, style: Style): string {
     case 'draining':
       return style.cyan('draining');
     case 'working':
-      return style.yellow(more === '' ? 'working' : `working on ${more}`);
+      return style.yellow(more === '' ? 'working' : `working: ${more}`);
     case 'probing':
       return style.cyan(more === '' ? 'probe holds' : `probing: ${more}`);
     default:

@@ -1,6 +1,7 @@
 import type { HostName, InstanceId, RunEvent, Stage } from '@rolecall/protocol';
 import { assignmentId, jobOf, partsOfInstance } from '@rolecall/protocol/id-parts';
 import type { Services } from '../../contract/services.ts';
+import { isDiskFullError } from '../../disk-full.ts';
 import { faultOf } from '../../fault.ts';
 import { type PlanDeps, type Prepared, type PreparedInstance, probeOf, stageCatalog } from '../../plan/index.ts';
 import { commit } from '../../store/commit.ts';
@@ -167,6 +168,8 @@ export class RunDriver {
     try {
       await work();
     } catch (error) {
+      // The instance is not at fault. The whole run waits for room.
+      if (isDiskFullError(error)) throw error;
       this.#options.log.append({ event: 'ended', instance, outcome: 'failed', fault: faultOf(error) });
     }
   }

@@ -62,7 +62,7 @@ const slowMost = (one: InstanceState, all: All): number => (slowTogether(one, al
 
 function orderHolds(most: number, down: All, before: InstanceState | undefined): readonly string[] {
   if (down.length >= most) return [`${down[0]?.instance} is down or being changed, and only ${most} may be at once`];
-  return before === undefined ? [] : [`${before.instance} goes first`];
+  return before === undefined ? [] : [`${before.instance} ${most > 1 ? 'has not started yet' : 'goes first'}`];
 }
 
 function slowMoves(run: RunState): readonly Move[] {

@@ -57,7 +57,7 @@ function endOf(run: RunView, id: InstanceId, waits: Waits, now: number): readonl
   if (word === 'waiting') return [{ text: why === '' ? 'is about to begin' : `waits: ${why}` }];
   if (view.doing === 'ended') return [{ text: `is ${word}` }];
   const since = view.since === undefined ? '' : ` since ${ageOf(view.since, now)}`;
-  if (word === 'working') return [{ text: `is working${why === '' ? '' : ` on ${why}`}${since}` }];
+  if (word === 'working') return [{ text: `is working${why === '' ? '' : ` (${why})`}${since}` }];
   return [{ text: `is ${word}${since}${why === '' ? '' : `: ${why}`}` }];
 }
 

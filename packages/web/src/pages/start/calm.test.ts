@@ -16,8 +16,21 @@ test('the sentence claims no more than is known', () => {
   );
 });
 
-test('a failure that was mended needs nobody, and one that was not does', () => {
-  const failed = (mended: boolean) => ({ ...calm, failed: { count: 1, first: [{ mended }] } }) as Overview;
-  expect([needsNobody(calm), needsNobody(failed(true)), needsNobody(failed(false))]).toEqual([true, true, false]);
-  expect(needsNobody({ ...calm, away: { ...none, count: 1 } })).toBe(false);
+test('nothing is called fine beside a failure, a full disk or an unknown result', () => {
+  const one = (entry: unknown) => ({ count: 1, first: [entry] });
+  const isCalm = (more: object): boolean => needsNobody({ ...calm, ...more });
+  expect([isCalm({}), isCalm({ runs: one({ failed: 0 }) })]).toEqual([true, true]);
+  expect(isCalm({ unchecked: one({ drift: { is: 'unchecked' } }) })).toBe(true);
+  for (const problem of [
+    { away: one({}) },
+    { failed: one({ mended: false }) },
+    { failed: one({ mended: true }) },
+    { runs: one({ failed: 1 }) },
+    { runs: { count: 2, first: [{ failed: 0 }] } },
+    { unchecked: one({ drift: { is: 'unknown' } }) },
+    { fullDisks: { controller: true, hosts: none } },
+    { fullDisks: { controller: false, hosts: one('db-1') } },
+  ]) {
+    expect([problem, isCalm(problem)]).toEqual([problem, false]);
+  }
 });

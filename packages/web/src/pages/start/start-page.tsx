@@ -21,11 +21,21 @@ export default function StartPage() {
 }
 
 function Everything({ now }: { readonly now: Overview }) {
-  const { runs, approvals, locks, failed, drifted, away, ending, unchecked } = now;
+  const { runs, approvals, locks, failed, drifted, away, ending, unchecked, fullDisks } = now;
   return (
     <>
       {needsNobody(now) && <p class="calm">{calmText(now)}</p>}
+      {fullDisks?.controller && <p role="alert">The controller's disk is full. Runs cannot continue.</p>}
       <div class="now">
+        <Part title="Disk full" all={fullDisks?.hosts ?? { count: 0 }} more="/hosts">
+          {fullDisks?.hosts.first.map((host) => (
+            <li key={host}>
+              <a data-row href={`/hosts/${host}`}>
+                {host}
+              </a>
+            </li>
+          ))}
+        </Part>
         <Part title="Running" all={runs} more="/runs?outcome=running">
           {runs.first.map((one) => (
             <Running key={one.run.run} open={one} />

@@ -48,5 +48,7 @@ function tooManyDown(instance: InstanceState, index: RoundIndex): Obstruction | 
 function earlierMember(instance: InstanceState, index: RoundIndex): Obstruction | undefined {
   const before = index.tallyOf(instance.use)?.first('ahead');
   if (before === undefined || before.position >= instance.position) return undefined;
-  return { reason: `${before.instance} goes first`, by: before.instance };
+  // If several may be down at once, this member may start right after the other, without waiting for its end.
+  const overlaps = mayBeDown(instance, index.tallyOf(instance.use)) > 1;
+  return { reason: `${before.instance} ${overlaps ? 'has not started yet' : 'goes first'}`, by: before.instance };
 }

@@ -1,0 +1,94 @@
+import type { CommandEvent, HostRow, Output } from '@rolecall/protocol';
+import { examineMachines } from '../cli/doctor-machines.ts';
+import { hostState } from '../cli/views/host-state.ts';
+import { enrolled, HELLO, RawLink } from '../testing/live-agent.ts';
+import { type Certified, LiveController } from '../testing/live-controller.ts';
+
+let live: LiveController;
+let identity: Certified;
+afterEach(() => live.close());
+
+/** The default timeouts are so long that a test reaches only the one that it shortens. */
+async function start(clones: { readonly cloneProbeMs?: number; readonly cloneHoldMs?: number } = {}): Promise<void> {
+  live = await LiveController.open({ clones: { cloneProbeMs: 600_000, cloneHoldMs: 600_000, ...clones } });
+  identity = await enrolled(live, 'h1');
+}
+
+const row = async (): Promise<HostRow> => (await live.call<[HostRow]>('hosts.list', {}))[0];
+
+async function connectClone(): Promise<Awaited<RawLink['ended']>> {
+  const clone = await RawLink.open({ port: live.port, ca: live.ca, localAddress: '127.0.0.2' }, identity);
+  clone.send(HELLO);
+  return clone.ended;
+}
+
+const PROBLEM = 'several machines claim to be h1 (127.0.0.1, 127.0.0.2), so it gets no work';
+
+test('two machines with one certificate get no work, and both addresses are named', async () => {
+  await start();
+  await RawLink.greeted(live, identity);
+  expect(await connectClone()).toEqual({ code: 4423, reason: PROBLEM });
+
+  const input = { where: 'h1', argv: ['hostname'], tty: false, timeoutMs: 1_000 };
+  expect(await live.call<CommandEvent>('command.run', input)).toEqual({
+    is: 'unreachable',
+    host: 'h1',
+    reason: PROBLEM,
+  });
+  expect(hostState(await row())).toBe('cloned (127.0.0.1, 127.0.0.2)');
+  const findings = examineMachines(await live.call<Output<'status'>>('status', {}), [await row()]);
+  expect(findings.map(({ what }) => what)).toContain(PROBLEM);
+  expect(await live.call('audit.list', { limit: 10, verb: 'link.cloned' })).toHaveLength(1);
+});
+
+test('the first machine to reach a restarted controller gets no work either', async () => {
+  await start();
+  await RawLink.greeted(live, identity);
+  await connectClone();
+  await live.stop();
+  await live.start();
+  await RawLink.greeted(live, identity);
+  expect(await row()).toMatchObject({ linked: false, clones: ['127.0.0.1', '127.0.0.2'] });
+});
+
+test('the host gets work again once the clone has stopped connecting', async () => {
+  await start({ cloneHoldMs: 50 });
+  const original = await RawLink.greeted(live, identity);
+  await connectClone();
+  expect((await original.ended).code).toBe(1001);
+  await RawLink.greeted(live, identity);
+  expect(hostState(await row())).toBe('linked');
+});
+
+test('enrolling the host again ends the conflict at once', async () => {
+  await start();
+  await RawLink.greeted(live, identity);
+  await connectClone();
+  await RawLink.greeted(live, await enrolled(live, 'h1'));
+  expect(hostState(await row())).toBe('linked');
+});
+
+test.each([
+  ['reconnects', HELLO.boot, '127.0.0.1'],
+  ['reboots', 'boot-2', '127.0.0.1'],
+  ['changes its address', HELLO.boot, '127.0.0.2'],
+])('a host that %s while its old connection is silent is not a clone', async (_, boot, localAddress) => {
+  await start({ cloneProbeMs: 50 });
+  const old = await RawLink.greeted(live, identity);
+  old.stopReading();
+  await RawLink.greeted({ port: live.port, ca: live.ca, localAddress }, identity, { boot });
+  expect(hostState(await row())).toBe('linked');
+  old.cut();
+});
+
+test('a host is admitted as soon as its old connection is reset', async () => {
+  await start();
+  const old = await RawLink.greeted(live, identity);
+  old.stopReading();
+  const next = await RawLink.open(live, identity);
+  next.send(HELLO);
+  await row();
+  old.cut();
+  await next.next('welcome');
+  expect(hostState(await row())).toBe('linked');
+});

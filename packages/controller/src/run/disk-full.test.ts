@@ -1,0 +1,23 @@
+import { makeAgents, makeWorld, openController, outcomes, until } from '../testing/controller.ts';
+
+test("an apply that meets the controller's full disk waits, and completes when there is room", async () => {
+  const world = await makeWorld();
+  const controller = await openController(world, world.fresh(), makeAgents());
+  try {
+    const { database } = controller;
+    const run = await controller.apply(await controller.plan());
+    const runStatement = database.run.bind(database);
+    database.run = (sql, ...values) => {
+      if (sql === 'COMMIT') throw Object.assign(new Error('database or disk is full'), { errcode: 13 });
+      return runStatement(sql, ...values);
+    };
+    await until(() => database.fullAt !== undefined, 'a write fails');
+    database.run = runStatement;
+    const events = await controller.finished(run);
+    expect(events.at(-1)).toMatchObject({ event: 'finished', outcome: 'changed' });
+    expect(new Set(Object.values(outcomes(events)))).toEqual(new Set(['changed']));
+  } finally {
+    await controller.close();
+    world.close();
+  }
+});

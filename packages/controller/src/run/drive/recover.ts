@@ -1,0 +1,32 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { isDiskFullError } from '../../disk-full.ts';
+import { faultOf } from '../../fault.ts';
+import { finishedWith } from '../state/plan-run.ts';
+import type { RunLog } from '../state/run-log.ts';
+
+const RETRY_MS = 2_000;
+
+/**
+ * Handles the error that stopped a run. An apply that met a full disk is resumed, as after a restart of the controller.
+ * Any other run fails, as soon as there is room to store that.
+ */
+export async function recover(
+  log: RunLog,
+  error: unknown,
+  { isClosed, resume }: { readonly isClosed: () => boolean; readonly resume: () => void },
+): Promise<void> {
+  if (isDiskFullError(error) && log.state.created?.mode === 'apply') {
+    await sleep(RETRY_MS);
+    if (!isClosed() && log.state.finished === null) resume();
+    return;
+  }
+  while (log.state.finished === null) {
+    try {
+      return log.append(finishedWith(faultOf(error)));
+    } catch (cause) {
+      if (!isDiskFullError(cause)) throw cause;
+      if (isClosed()) return;
+      await sleep(RETRY_MS);
+    }
+  }
+}

@@ -1,0 +1,56 @@
+import { existsSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { HostRow } from '@rolecall/protocol';
+import { LinkedAgent } from '../../packages/controller/src/testing/linked-agent.ts';
+import { LiveController } from '../../packages/controller/src/testing/live-controller.ts';
+import { until } from '../fleet/harness/fleet.ts';
+import { openLocalCommands } from './local-runner.ts';
+import { generate, hashOfGenerated, runRaw } from './slow-reader.ts';
+
+/** More than the host's spool and the controller's store hold of one stream. */
+const BYTES = 80_000_000;
+
+let live: LiveController;
+let agent: LinkedAgent;
+beforeAll(async () => {
+  live = await LiveController.open();
+  agent = await LinkedAgent.enrolled(live, 'db', await openLocalCommands(live.folder));
+  await until('db is linked', async () => (await live.call<[HostRow]>('hosts.list', {}))[0].linked);
+});
+afterAll(async () => {
+  await agent.stop();
+  await live.close();
+});
+
+const spools = (): readonly string[] =>
+  ['disk/steps', 'memory/spools/steps'].flatMap((name) =>
+    existsSync(join(live.folder, name)) ? readdirSync(join(live.folder, name)) : [],
+  );
+
+test('a reader that stalls pauses the program, and gets every byte across a restart of the agent', async () => {
+  const marker = join(live.folder, 'written');
+  const steps = [
+    async () => {
+      await sleep(2_000);
+      expect(existsSync(marker)).toBe(false);
+    },
+    async () => {
+      await agent.stop();
+      agent.start();
+    },
+  ];
+  let done = 0;
+  const received = await runRaw(live.data, 'db', `${generate(BYTES)}; touch ${marker}`, async (bytes) => {
+    if (bytes > done * 20_000_000) await steps[done++]?.();
+  });
+  expect(received).toEqual({ exitCode: 0, stderr: '', bytes: BYTES, sha256: hashOfGenerated(BYTES) });
+  await until('the spool is deleted', async () => spools().length === 0);
+}, 240_000);
+
+test('a command runs to its end when its reader has left', async () => {
+  const marker = join(live.folder, 'abandoned');
+  const { exitCode } = await runRaw(live.data, 'db', `${generate(10_000_000)}; touch ${marker}`, async () => false);
+  expect(exitCode).toBe(130);
+  await until('all output is drained', async () => existsSync(marker) && spools().length === 0);
+}, 240_000);
