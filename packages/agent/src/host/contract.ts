@@ -25,9 +25,9 @@ export interface OperatorsCommand extends Command {
 
 /** How a command ended, and how its spooled output differs from what it wrote. */
 export interface CommandResult extends Completed {
-  /** Why some of the output could not be spooled. */
+  /** The error that kept some output from being spooled. */
   readonly outputLost?: string | undefined;
-  /** How many bytes were left out because the output was longer than its spool. */
+  /** The number of bytes omitted because the output was longer than its spool. */
   readonly omittedBytes?: number | undefined;
   readonly redacted?: boolean | undefined;
 }

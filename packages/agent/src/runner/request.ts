@@ -37,7 +37,7 @@ export interface StepResult {
   readonly reached?: number;
   /** Why a part of the output is not there. */
   readonly outputLost?: string;
-  /** How many bytes were left out because the output was longer than its spool. */
+  /** The number of bytes omitted because the output was longer than its spool. */
   readonly omittedBytes?: number;
   /** A secret was replaced in the output. Set only for streamed commands. */
   readonly redacted?: boolean;

@@ -48,12 +48,12 @@ describe('the runner of a command', () => {
     expect(existsSync(join(folder, 'request.json'))).toBe(false);
   });
 
-  it('says how much it left out of output that is longer than the spool', async () => {
+  it('reports how much it omitted from output that is longer than the spool', async () => {
     const result = await run(['head', '-c', String(3 * 2 ** 20), '/dev/zero'], { maxSpoolBytes: 2 * 2 ** 20 });
     expect(result).toMatchObject({ exitCode: 0, omittedBytes: 2 ** 20 });
   });
 
-  it('says when it has replaced a secret in streamed output', async () => {
+  it('reports that it has replaced a secret in streamed output', async () => {
     expect(await run(['echo', 'swordfish'], { streamed: true, hide: ['swordfish'] })).toMatchObject({ redacted: true });
     expect(printed('stdout')).toBe('***\n');
   });

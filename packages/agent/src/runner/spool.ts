@@ -28,7 +28,7 @@ export class SpooledStream {
     this.#fd = openSync(path, 'a', 0o600);
   }
 
-  /** How many bytes were left out between head and tail. */
+  /** The number of bytes omitted between head and tail. */
   get omittedBytes(): number {
     return Math.max(0, this.#beyond - this.#tail);
   }

@@ -5,8 +5,11 @@ import { sizeText } from '../artifacts/size.ts';
 import type { Finding } from './doctor.ts';
 
 /** Finds what stops all other work: a full disk on the controller or a host, and cloned hosts. */
-export const examineMachines = (status: Output<'status'>, hosts: readonly HostRow[]): readonly Finding[] => [
-  ...controllerDisk(status),
+export const examineMachines = (
+  status: Output<'status'> | undefined,
+  hosts: readonly HostRow[],
+): readonly Finding[] => [
+  ...(status === undefined ? [] : controllerDisk(status)),
   ...hosts.flatMap(({ name, clones }) => (clones ? [{ what: cloneProblem(name, clones), todo: CLONE_ADVICE }] : [])),
   ...hostDisks(hosts),
 ];

@@ -13,12 +13,13 @@ export function watchDisk(client: Client, say: (line: string) => void): () => vo
     // Following the run's events reports a controller that does not answer.
     const status = await client.call('status', {}, stopped.signal).catch(() => undefined);
     if (stopped.signal.aborted) return;
-    timer.refresh();
+    timer = schedule();
     if (status === undefined || (status.disk?.state === 'full') === wasFull) return;
     wasFull = !wasFull;
     say(wasFull ? FULL : RECOVERED);
   };
-  const timer = setTimeout(() => void check(), CHECK_MS).unref();
+  const schedule = (): NodeJS.Timeout => setTimeout(() => void check(), CHECK_MS).unref();
+  let timer = schedule();
   return () => {
     clearTimeout(timer);
     stopped.abort();

@@ -6,11 +6,11 @@ import { giveCatalog, type SmallCatalog } from './give-catalog.ts';
 import type { Link } from './link.ts';
 import type { Requests } from './requests.ts';
 
-/** Beside the time that the questions themselves may take. */
+/** Added to the timeouts of the questions themselves. */
 const QUESTION_MS = 15_000;
 /** Between the parts of a plan: a host may wait for dpkg's lock or read many large files. */
 const PLAN_PART_MS = 180_000;
-/** A catalog is carried out on a copy of its host within a quarter of an hour, or not at all. */
+/** Agents stop a simulation after 15 minutes. */
 const SIMULATED_MS = 960_000;
 
 /** Sends questions and plan requests over a link, and collects the answers. */

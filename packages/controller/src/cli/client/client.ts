@@ -108,7 +108,7 @@ const notResponding = (address: Address, timeoutMs: number): ControllerError =>
     'timed_out',
     `The controller at ${placeOf(address)} has not responded for ${timeoutMs / 1_000} s.`,
     {
-      hint: 'It may be frozen or overloaded, and may still carry out the request. Set ROLECALL_TIMEOUT, for example to 5m, to wait longer.',
+      hint: 'It may be frozen or overloaded, and may still process the request. Set ROLECALL_TIMEOUT, for example to 5m, to wait longer.',
     },
   );
 

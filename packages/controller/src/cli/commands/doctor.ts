@@ -1,4 +1,4 @@
-import type { LiveAnswer } from '@rolecall/protocol';
+import type { LiveAnswer, Output } from '@rolecall/protocol';
 import { START_GUARD_REPORTS } from '@rolecall/protocol/start-guard';
 import type { Client } from '../client/client.ts';
 import { RefusedError } from '../client/client.ts';
@@ -26,7 +26,7 @@ export const define: Define = (command, context) => {
     // The other checks read the store, so they would fail or mislead.
     if (data?.check.damage != null) return report(context, findStoreDamage(data), options);
     const [status, runs, locks, drift, backedUp, guards, gaps] = await Promise.all([
-      client.call('status', {}),
+      controllerStatus(client),
       client.call('runs.list', { limit: MOST_RUNS }),
       client.call('locks.list', {}),
       client.call('drift.list', {}),
@@ -43,7 +43,9 @@ export const define: Define = (command, context) => {
       ...facts.findings,
     ];
     for (const note of facts.notes) context.stderr.write(`${printable(note)}\n`);
-    if (guards === undefined && status.disk?.state !== 'full')
+    if (status === undefined)
+      context.stderr.write("The controller's disk was not checked: this token may not use status.\n");
+    if (guards === undefined && status?.disk?.state !== 'full')
       context.stderr.write('Start guards were not checked: this token may not use query.live.\n');
     report(context, [...findings, ...findDataProblems(data)], options);
   });
@@ -54,6 +56,16 @@ function report({ stdout }: Context, findings: readonly Finding[], { json }: { r
   else if (findings.length === 0) stdout.write('nothing needs attention\n');
   else for (const { what, todo } of findings) stdout.write(`${printable(what)}\n  → ${printable(todo)}\n`);
   if (findings.length > 0) process.exitCode = EXIT.changed;
+}
+
+/** Returns undefined if the token may not ask. */
+async function controllerStatus(client: Client): Promise<Output<'status'> | undefined> {
+  try {
+    return await client.call('status', {});
+  } catch (error) {
+    if (error instanceof RefusedError && error.code === 'not_allowed') return undefined;
+    throw error;
+  }
 }
 
 /** Only an admin may read who did what. */
