@@ -2807,7 +2807,7 @@ return refuse(validate20, instancePath, lacking(missing25));
 else {
 const _errs286 = errors;
 for(const key25 in data){
-if(!((((((key25 === "type") || (key25 === "command")) || (key25 === "argv")) || (key25 === "tty")) || (key25 === "timeoutMs")) || (key25 === "interactive"))){
+if(!(((((((key25 === "type") || (key25 === "command")) || (key25 === "argv")) || (key25 === "tty")) || (key25 === "timeoutMs")) || (key25 === "interactive")) || (key25 === "window"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
@@ -3011,7 +3011,140 @@ var valid60 = _errs299 === errors;
 else {
 var valid60 = true;
 }
+if(valid60){
+if(data.window !== undefined){
+let data110 = data.window;
+const _errs306 = errors;
+if(!(((typeof data110 == "number") && (!(data110 % 1) && !isNaN(data110))) && (isFinite(data110)))){
+return refuse(validate20, instancePath+"/window", texts[3]);
 }
+if(errors === _errs306){
+if((typeof data110 == "number") && (isFinite(data110))){
+if(data110 > 9007199254740991 || isNaN(data110)){
+return refuse(validate20, instancePath+"/window", texts[4]);
+}
+else {
+if(data110 < 1 || isNaN(data110)){
+return refuse(validate20, instancePath+"/window", texts[5]);
+}
+}
+}
+}
+var valid60 = _errs306 === errors;
+}
+else {
+var valid60 = true;
+}
+}
+}
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath, texts[15]);
+}
+}
+if(props0 !== true){
+props0 = true;
+}
+}
+else if(tag0 === "outputRead"){
+const _errs308 = errors;
+if(errors === _errs308){
+if(isTable(data)){
+let missing27;
+if(((((data.type === undefined) && (missing27 = "type")) || ((data.command === undefined) && (missing27 = "command"))) || ((data.stream === undefined) && (missing27 = "stream"))) || ((data.bytes === undefined) && (missing27 = "bytes"))){
+return refuse(validate20, instancePath, lacking(missing27));
+}
+else {
+const _errs310 = errors;
+for(const key27 in data){
+if(!((((key27 === "type") || (key27 === "command")) || (key27 === "stream")) || (key27 === "bytes"))){
+return refuse(validate20, instancePath, texts[0]);
+break;
+}
+}
+if(_errs310 === errors){
+if(data.type !== undefined){
+let data111 = data.type;
+const _errs311 = errors;
+if(typeof data111 !== "string"){
+return refuse(validate20, instancePath+"/type", texts[1]);
+}
+if("outputRead" !== data111){
+return refuse(validate20, instancePath+"/type", texts[2]);
+}
+var valid64 = _errs311 === errors;
+}
+else {
+var valid64 = true;
+}
+if(valid64){
+if(data.command !== undefined){
+let data112 = data.command;
+const _errs313 = errors;
+if(errors === _errs313){
+if(typeof data112 === "string"){
+if(data112.length > 64 && [...data112].length > 64){
+return refuse(validate20, instancePath+"/command", texts[17]);
+}
+else {
+if(data112.length < 1){
+return refuse(validate20, instancePath+"/command", texts[18]);
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/command", texts[1]);
+}
+}
+var valid64 = _errs313 === errors;
+}
+else {
+var valid64 = true;
+}
+if(valid64){
+if(data.stream !== undefined){
+let data113 = data.stream;
+const _errs315 = errors;
+if(typeof data113 !== "string"){
+return refuse(validate20, instancePath+"/stream", texts[1]);
+}
+if(!(((data113 === "stdout") || (data113 === "stderr")) || (data113 === "terminal"))){
+return refuse(validate20, instancePath+"/stream", texts[31]);
+}
+var valid64 = _errs315 === errors;
+}
+else {
+var valid64 = true;
+}
+if(valid64){
+if(data.bytes !== undefined){
+let data114 = data.bytes;
+const _errs317 = errors;
+if(!(((typeof data114 == "number") && (!(data114 % 1) && !isNaN(data114))) && (isFinite(data114)))){
+return refuse(validate20, instancePath+"/bytes", texts[3]);
+}
+if(errors === _errs317){
+if((typeof data114 == "number") && (isFinite(data114))){
+if(data114 > 9007199254740991 || isNaN(data114)){
+return refuse(validate20, instancePath+"/bytes", texts[4]);
+}
+else {
+if(data114 < 0 || isNaN(data114)){
+return refuse(validate20, instancePath+"/bytes", texts[6]);
+}
+}
+}
+}
+var valid64 = _errs317 === errors;
+}
+else {
+var valid64 = true;
 }
 }
 }
@@ -3028,152 +3161,17 @@ props0 = true;
 }
 }
 else if(tag0 === "type"){
-const _errs306 = errors;
-if(errors === _errs306){
-if(isTable(data)){
-let missing27;
-if(((((data.type === undefined) && (missing27 = "type")) || ((data.command === undefined) && (missing27 = "command"))) || ((data.at === undefined) && (missing27 = "at"))) || ((data.bytes === undefined) && (missing27 = "bytes"))){
-return refuse(validate20, instancePath, lacking(missing27));
-}
-else {
-const _errs308 = errors;
-for(const key27 in data){
-if(!(((((key27 === "type") || (key27 === "command")) || (key27 === "at")) || (key27 === "bytes")) || (key27 === "last"))){
-return refuse(validate20, instancePath, texts[0]);
-break;
-}
-}
-if(_errs308 === errors){
-if(data.type !== undefined){
-let data110 = data.type;
-const _errs309 = errors;
-if(typeof data110 !== "string"){
-return refuse(validate20, instancePath+"/type", texts[1]);
-}
-if("type" !== data110){
-return refuse(validate20, instancePath+"/type", texts[2]);
-}
-var valid64 = _errs309 === errors;
-}
-else {
-var valid64 = true;
-}
-if(valid64){
-if(data.command !== undefined){
-let data111 = data.command;
-const _errs311 = errors;
-if(errors === _errs311){
-if(typeof data111 === "string"){
-if(data111.length > 64 && [...data111].length > 64){
-return refuse(validate20, instancePath+"/command", texts[17]);
-}
-else {
-if(data111.length < 1){
-return refuse(validate20, instancePath+"/command", texts[18]);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+"/command", texts[1]);
-}
-}
-var valid64 = _errs311 === errors;
-}
-else {
-var valid64 = true;
-}
-if(valid64){
-if(data.at !== undefined){
-let data112 = data.at;
-const _errs313 = errors;
-if(!(((typeof data112 == "number") && (!(data112 % 1) && !isNaN(data112))) && (isFinite(data112)))){
-return refuse(validate20, instancePath+"/at", texts[3]);
-}
-if(errors === _errs313){
-if((typeof data112 == "number") && (isFinite(data112))){
-if(data112 > 9007199254740991 || isNaN(data112)){
-return refuse(validate20, instancePath+"/at", texts[4]);
-}
-else {
-if(data112 < 0 || isNaN(data112)){
-return refuse(validate20, instancePath+"/at", texts[6]);
-}
-}
-}
-}
-var valid64 = _errs313 === errors;
-}
-else {
-var valid64 = true;
-}
-if(valid64){
-if(data.bytes !== undefined){
-let data113 = data.bytes;
-const _errs315 = errors;
-if(errors === _errs315){
-if(errors === _errs315){
-if(typeof data113 === "string"){
-if(!pattern12.test(data113)){
-return refuse(validate20, instancePath+"/bytes", "must match pattern \""+"^$|^(?:[0-9a-zA-Z+/]{4})*(?:(?:[0-9a-zA-Z+/]{2}==)|(?:[0-9a-zA-Z+/]{3}=))?$"+"\"");
-}
-else {
-if(data113.length > 21848 && [...data113].length > 21848){
-return refuse(validate20, instancePath+"/bytes", texts[41]);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+"/bytes", texts[1]);
-}
-}
-}
-var valid64 = _errs315 === errors;
-}
-else {
-var valid64 = true;
-}
-if(valid64){
-if(data.last !== undefined){
-let data114 = data.last;
-const _errs317 = errors;
-if(typeof data114 !== "boolean"){
-return refuse(validate20, instancePath+"/last", texts[22]);
-}
-if(true !== data114){
-return refuse(validate20, instancePath+"/last", texts[2]);
-}
-var valid64 = _errs317 === errors;
-}
-else {
-var valid64 = true;
-}
-}
-}
-}
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath, texts[15]);
-}
-}
-if(props0 !== true){
-props0 = true;
-}
-}
-else if(tag0 === "resize"){
 const _errs319 = errors;
 if(errors === _errs319){
 if(isTable(data)){
 let missing28;
-if((((data.type === undefined) && (missing28 = "type")) || ((data.command === undefined) && (missing28 = "command"))) || ((data.size === undefined) && (missing28 = "size"))){
+if(((((data.type === undefined) && (missing28 = "type")) || ((data.command === undefined) && (missing28 = "command"))) || ((data.at === undefined) && (missing28 = "at"))) || ((data.bytes === undefined) && (missing28 = "bytes"))){
 return refuse(validate20, instancePath, lacking(missing28));
 }
 else {
 const _errs321 = errors;
 for(const key28 in data){
-if(!(((key28 === "type") || (key28 === "command")) || (key28 === "size"))){
+if(!(((((key28 === "type") || (key28 === "command")) || (key28 === "at")) || (key28 === "bytes")) || (key28 === "last"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
@@ -3185,7 +3183,7 @@ const _errs322 = errors;
 if(typeof data115 !== "string"){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("resize" !== data115){
+if("type" !== data115){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
 var valid66 = _errs322 === errors;
@@ -3218,70 +3216,205 @@ else {
 var valid66 = true;
 }
 if(valid66){
-if(data.size !== undefined){
-let data117 = data.size;
+if(data.at !== undefined){
+let data117 = data.at;
 const _errs326 = errors;
+if(!(((typeof data117 == "number") && (!(data117 % 1) && !isNaN(data117))) && (isFinite(data117)))){
+return refuse(validate20, instancePath+"/at", texts[3]);
+}
 if(errors === _errs326){
-if(isTable(data117)){
-let missing29;
-if(((data117.columns === undefined) && (missing29 = "columns")) || ((data117.rows === undefined) && (missing29 = "rows"))){
-return refuse(validate20, instancePath+"/size", lacking(missing29));
+if((typeof data117 == "number") && (isFinite(data117))){
+if(data117 > 9007199254740991 || isNaN(data117)){
+return refuse(validate20, instancePath+"/at", texts[4]);
 }
 else {
+if(data117 < 0 || isNaN(data117)){
+return refuse(validate20, instancePath+"/at", texts[6]);
+}
+}
+}
+}
+var valid66 = _errs326 === errors;
+}
+else {
+var valid66 = true;
+}
+if(valid66){
+if(data.bytes !== undefined){
+let data118 = data.bytes;
 const _errs328 = errors;
-for(const key29 in data117){
-if(!((key29 === "columns") || (key29 === "rows"))){
+if(errors === _errs328){
+if(errors === _errs328){
+if(typeof data118 === "string"){
+if(!pattern12.test(data118)){
+return refuse(validate20, instancePath+"/bytes", "must match pattern \""+"^$|^(?:[0-9a-zA-Z+/]{4})*(?:(?:[0-9a-zA-Z+/]{2}==)|(?:[0-9a-zA-Z+/]{3}=))?$"+"\"");
+}
+else {
+if(data118.length > 21848 && [...data118].length > 21848){
+return refuse(validate20, instancePath+"/bytes", texts[41]);
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/bytes", texts[1]);
+}
+}
+}
+var valid66 = _errs328 === errors;
+}
+else {
+var valid66 = true;
+}
+if(valid66){
+if(data.last !== undefined){
+let data119 = data.last;
+const _errs330 = errors;
+if(typeof data119 !== "boolean"){
+return refuse(validate20, instancePath+"/last", texts[22]);
+}
+if(true !== data119){
+return refuse(validate20, instancePath+"/last", texts[2]);
+}
+var valid66 = _errs330 === errors;
+}
+else {
+var valid66 = true;
+}
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath, texts[15]);
+}
+}
+if(props0 !== true){
+props0 = true;
+}
+}
+else if(tag0 === "resize"){
+const _errs332 = errors;
+if(errors === _errs332){
+if(isTable(data)){
+let missing29;
+if((((data.type === undefined) && (missing29 = "type")) || ((data.command === undefined) && (missing29 = "command"))) || ((data.size === undefined) && (missing29 = "size"))){
+return refuse(validate20, instancePath, lacking(missing29));
+}
+else {
+const _errs334 = errors;
+for(const key29 in data){
+if(!(((key29 === "type") || (key29 === "command")) || (key29 === "size"))){
+return refuse(validate20, instancePath, texts[0]);
+break;
+}
+}
+if(_errs334 === errors){
+if(data.type !== undefined){
+let data120 = data.type;
+const _errs335 = errors;
+if(typeof data120 !== "string"){
+return refuse(validate20, instancePath+"/type", texts[1]);
+}
+if("resize" !== data120){
+return refuse(validate20, instancePath+"/type", texts[2]);
+}
+var valid68 = _errs335 === errors;
+}
+else {
+var valid68 = true;
+}
+if(valid68){
+if(data.command !== undefined){
+let data121 = data.command;
+const _errs337 = errors;
+if(errors === _errs337){
+if(typeof data121 === "string"){
+if(data121.length > 64 && [...data121].length > 64){
+return refuse(validate20, instancePath+"/command", texts[17]);
+}
+else {
+if(data121.length < 1){
+return refuse(validate20, instancePath+"/command", texts[18]);
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/command", texts[1]);
+}
+}
+var valid68 = _errs337 === errors;
+}
+else {
+var valid68 = true;
+}
+if(valid68){
+if(data.size !== undefined){
+let data122 = data.size;
+const _errs339 = errors;
+if(errors === _errs339){
+if(isTable(data122)){
+let missing30;
+if(((data122.columns === undefined) && (missing30 = "columns")) || ((data122.rows === undefined) && (missing30 = "rows"))){
+return refuse(validate20, instancePath+"/size", lacking(missing30));
+}
+else {
+const _errs341 = errors;
+for(const key30 in data122){
+if(!((key30 === "columns") || (key30 === "rows"))){
 return refuse(validate20, instancePath+"/size", texts[0]);
 break;
 }
 }
-if(_errs328 === errors){
-if(data117.columns !== undefined){
-let data118 = data117.columns;
-const _errs329 = errors;
-if(!(((typeof data118 == "number") && (!(data118 % 1) && !isNaN(data118))) && (isFinite(data118)))){
+if(_errs341 === errors){
+if(data122.columns !== undefined){
+let data123 = data122.columns;
+const _errs342 = errors;
+if(!(((typeof data123 == "number") && (!(data123 % 1) && !isNaN(data123))) && (isFinite(data123)))){
 return refuse(validate20, instancePath+"/size/columns", texts[3]);
 }
-if(errors === _errs329){
-if((typeof data118 == "number") && (isFinite(data118))){
-if(data118 > 1000 || isNaN(data118)){
+if(errors === _errs342){
+if((typeof data123 == "number") && (isFinite(data123))){
+if(data123 > 1000 || isNaN(data123)){
 return refuse(validate20, instancePath+"/size/columns", texts[37]);
 }
 else {
-if(data118 < 1 || isNaN(data118)){
+if(data123 < 1 || isNaN(data123)){
 return refuse(validate20, instancePath+"/size/columns", texts[5]);
 }
 }
 }
 }
-var valid67 = _errs329 === errors;
+var valid69 = _errs342 === errors;
 }
 else {
-var valid67 = true;
+var valid69 = true;
 }
-if(valid67){
-if(data117.rows !== undefined){
-let data119 = data117.rows;
-const _errs331 = errors;
-if(!(((typeof data119 == "number") && (!(data119 % 1) && !isNaN(data119))) && (isFinite(data119)))){
+if(valid69){
+if(data122.rows !== undefined){
+let data124 = data122.rows;
+const _errs344 = errors;
+if(!(((typeof data124 == "number") && (!(data124 % 1) && !isNaN(data124))) && (isFinite(data124)))){
 return refuse(validate20, instancePath+"/size/rows", texts[3]);
 }
-if(errors === _errs331){
-if((typeof data119 == "number") && (isFinite(data119))){
-if(data119 > 1000 || isNaN(data119)){
+if(errors === _errs344){
+if((typeof data124 == "number") && (isFinite(data124))){
+if(data124 > 1000 || isNaN(data124)){
 return refuse(validate20, instancePath+"/size/rows", texts[37]);
 }
 else {
-if(data119 < 1 || isNaN(data119)){
+if(data124 < 1 || isNaN(data124)){
 return refuse(validate20, instancePath+"/size/rows", texts[5]);
 }
 }
 }
 }
-var valid67 = _errs331 === errors;
+var valid69 = _errs344 === errors;
 }
 else {
-var valid67 = true;
+var valid69 = true;
 }
 }
 }
@@ -3291,10 +3424,10 @@ else {
 return refuse(validate20, instancePath+"/size", texts[15]);
 }
 }
-var valid66 = _errs326 === errors;
+var valid68 = _errs339 === errors;
 }
 else {
-var valid66 = true;
+var valid68 = true;
 }
 }
 }
@@ -3310,47 +3443,47 @@ props0 = true;
 }
 }
 else if(tag0 === "hangUp"){
-const _errs333 = errors;
-if(errors === _errs333){
+const _errs346 = errors;
+if(errors === _errs346){
 if(isTable(data)){
-let missing30;
-if(((data.type === undefined) && (missing30 = "type")) || ((data.command === undefined) && (missing30 = "command"))){
-return refuse(validate20, instancePath, lacking(missing30));
+let missing31;
+if(((data.type === undefined) && (missing31 = "type")) || ((data.command === undefined) && (missing31 = "command"))){
+return refuse(validate20, instancePath, lacking(missing31));
 }
 else {
-const _errs335 = errors;
-for(const key30 in data){
-if(!((key30 === "type") || (key30 === "command"))){
+const _errs348 = errors;
+for(const key31 in data){
+if(!((key31 === "type") || (key31 === "command"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs335 === errors){
+if(_errs348 === errors){
 if(data.type !== undefined){
-let data120 = data.type;
-const _errs336 = errors;
-if(typeof data120 !== "string"){
+let data125 = data.type;
+const _errs349 = errors;
+if(typeof data125 !== "string"){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("hangUp" !== data120){
+if("hangUp" !== data125){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid69 = _errs336 === errors;
+var valid71 = _errs349 === errors;
 }
 else {
-var valid69 = true;
+var valid71 = true;
 }
-if(valid69){
+if(valid71){
 if(data.command !== undefined){
-let data121 = data.command;
-const _errs338 = errors;
-if(errors === _errs338){
-if(typeof data121 === "string"){
-if(data121.length > 64 && [...data121].length > 64){
+let data126 = data.command;
+const _errs351 = errors;
+if(errors === _errs351){
+if(typeof data126 === "string"){
+if(data126.length > 64 && [...data126].length > 64){
 return refuse(validate20, instancePath+"/command", texts[17]);
 }
 else {
-if(data121.length < 1){
+if(data126.length < 1){
 return refuse(validate20, instancePath+"/command", texts[18]);
 }
 }
@@ -3359,10 +3492,10 @@ else {
 return refuse(validate20, instancePath+"/command", texts[1]);
 }
 }
-var valid69 = _errs338 === errors;
+var valid71 = _errs351 === errors;
 }
 else {
-var valid69 = true;
+var valid71 = true;
 }
 }
 }
@@ -3377,28 +3510,28 @@ props0 = true;
 }
 }
 else if(tag0 === "gather"){
-const _errs340 = errors;
-if(errors === _errs340){
+const _errs353 = errors;
+if(errors === _errs353){
 if(isTable(data)){
-let missing31;
-if((data.type === undefined) && (missing31 = "type")){
-return refuse(validate20, instancePath, lacking(missing31));
+let missing32;
+if((data.type === undefined) && (missing32 = "type")){
+return refuse(validate20, instancePath, lacking(missing32));
 }
 else {
-const _errs342 = errors;
-for(const key31 in data){
-if(!(key31 === "type")){
+const _errs355 = errors;
+for(const key32 in data){
+if(!(key32 === "type")){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs342 === errors){
+if(_errs355 === errors){
 if(data.type !== undefined){
-let data122 = data.type;
-if(typeof data122 !== "string"){
+let data127 = data.type;
+if(typeof data127 !== "string"){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("gather" !== data122){
+if("gather" !== data127){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
 }
@@ -3414,47 +3547,47 @@ props0 = true;
 }
 }
 else if(tag0 === "outputHeld"){
-const _errs345 = errors;
-if(errors === _errs345){
+const _errs358 = errors;
+if(errors === _errs358){
 if(isTable(data)){
-let missing32;
-if(((((data.type === undefined) && (missing32 = "type")) || ((data.of === undefined) && (missing32 = "of"))) || ((data.stream === undefined) && (missing32 = "stream"))) || ((data.bytes === undefined) && (missing32 = "bytes"))){
-return refuse(validate20, instancePath, lacking(missing32));
+let missing33;
+if(((((data.type === undefined) && (missing33 = "type")) || ((data.of === undefined) && (missing33 = "of"))) || ((data.stream === undefined) && (missing33 = "stream"))) || ((data.bytes === undefined) && (missing33 = "bytes"))){
+return refuse(validate20, instancePath, lacking(missing33));
 }
 else {
-const _errs347 = errors;
-for(const key32 in data){
-if(!((((key32 === "type") || (key32 === "of")) || (key32 === "stream")) || (key32 === "bytes"))){
+const _errs360 = errors;
+for(const key33 in data){
+if(!((((key33 === "type") || (key33 === "of")) || (key33 === "stream")) || (key33 === "bytes"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs347 === errors){
+if(_errs360 === errors){
 if(data.type !== undefined){
-let data123 = data.type;
-const _errs348 = errors;
-if(typeof data123 !== "string"){
+let data128 = data.type;
+const _errs361 = errors;
+if(typeof data128 !== "string"){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("outputHeld" !== data123){
+if("outputHeld" !== data128){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid73 = _errs348 === errors;
+var valid75 = _errs361 === errors;
 }
 else {
-var valid73 = true;
+var valid75 = true;
 }
-if(valid73){
+if(valid75){
 if(data.of !== undefined){
-let data124 = data.of;
-const _errs350 = errors;
-if(errors === _errs350){
-if(typeof data124 === "string"){
-if(data124.length > 400 && [...data124].length > 400){
+let data129 = data.of;
+const _errs363 = errors;
+if(errors === _errs363){
+if(typeof data129 === "string"){
+if(data129.length > 400 && [...data129].length > 400){
 return refuse(validate20, instancePath+"/of", texts[42]);
 }
 else {
-if(data124.length < 1){
+if(data129.length < 1){
 return refuse(validate20, instancePath+"/of", texts[18]);
 }
 }
@@ -3463,49 +3596,49 @@ else {
 return refuse(validate20, instancePath+"/of", texts[1]);
 }
 }
-var valid73 = _errs350 === errors;
+var valid75 = _errs363 === errors;
 }
 else {
-var valid73 = true;
+var valid75 = true;
 }
-if(valid73){
+if(valid75){
 if(data.stream !== undefined){
-let data125 = data.stream;
-const _errs352 = errors;
-if(typeof data125 !== "string"){
+let data130 = data.stream;
+const _errs365 = errors;
+if(typeof data130 !== "string"){
 return refuse(validate20, instancePath+"/stream", texts[1]);
 }
-if(!(((data125 === "stdout") || (data125 === "stderr")) || (data125 === "terminal"))){
+if(!(((data130 === "stdout") || (data130 === "stderr")) || (data130 === "terminal"))){
 return refuse(validate20, instancePath+"/stream", texts[31]);
 }
-var valid73 = _errs352 === errors;
+var valid75 = _errs365 === errors;
 }
 else {
-var valid73 = true;
+var valid75 = true;
 }
-if(valid73){
+if(valid75){
 if(data.bytes !== undefined){
-let data126 = data.bytes;
-const _errs354 = errors;
-if(!(((typeof data126 == "number") && (!(data126 % 1) && !isNaN(data126))) && (isFinite(data126)))){
+let data131 = data.bytes;
+const _errs367 = errors;
+if(!(((typeof data131 == "number") && (!(data131 % 1) && !isNaN(data131))) && (isFinite(data131)))){
 return refuse(validate20, instancePath+"/bytes", texts[3]);
 }
-if(errors === _errs354){
-if((typeof data126 == "number") && (isFinite(data126))){
-if(data126 > 9007199254740991 || isNaN(data126)){
+if(errors === _errs367){
+if((typeof data131 == "number") && (isFinite(data131))){
+if(data131 > 9007199254740991 || isNaN(data131)){
 return refuse(validate20, instancePath+"/bytes", texts[4]);
 }
 else {
-if(data126 < 0 || isNaN(data126)){
+if(data131 < 0 || isNaN(data131)){
 return refuse(validate20, instancePath+"/bytes", texts[6]);
 }
 }
 }
 }
-var valid73 = _errs354 === errors;
+var valid75 = _errs367 === errors;
 }
 else {
-var valid73 = true;
+var valid75 = true;
 }
 }
 }
@@ -3522,43 +3655,43 @@ props0 = true;
 }
 }
 else if(tag0 === "certificate"){
-const _errs356 = errors;
-if(errors === _errs356){
+const _errs369 = errors;
+if(errors === _errs369){
 if(isTable(data)){
-let missing33;
-if(((data.type === undefined) && (missing33 = "type")) || ((data.certificate === undefined) && (missing33 = "certificate"))){
-return refuse(validate20, instancePath, lacking(missing33));
+let missing34;
+if(((data.type === undefined) && (missing34 = "type")) || ((data.certificate === undefined) && (missing34 = "certificate"))){
+return refuse(validate20, instancePath, lacking(missing34));
 }
 else {
-const _errs358 = errors;
-for(const key33 in data){
-if(!((key33 === "type") || (key33 === "certificate"))){
+const _errs371 = errors;
+for(const key34 in data){
+if(!((key34 === "type") || (key34 === "certificate"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs358 === errors){
+if(_errs371 === errors){
 if(data.type !== undefined){
-let data127 = data.type;
-const _errs359 = errors;
-if(typeof data127 !== "string"){
+let data132 = data.type;
+const _errs372 = errors;
+if(typeof data132 !== "string"){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("certificate" !== data127){
+if("certificate" !== data132){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid75 = _errs359 === errors;
+var valid77 = _errs372 === errors;
 }
 else {
-var valid75 = true;
+var valid77 = true;
 }
-if(valid75){
+if(valid77){
 if(data.certificate !== undefined){
-let data128 = data.certificate;
-const _errs361 = errors;
-if(errors === _errs361){
-if(typeof data128 === "string"){
-if(data128.length > 8192 && [...data128].length > 8192){
+let data133 = data.certificate;
+const _errs374 = errors;
+if(errors === _errs374){
+if(typeof data133 === "string"){
+if(data133.length > 8192 && [...data133].length > 8192){
 return refuse(validate20, instancePath+"/certificate", texts[43]);
 }
 }
@@ -3566,10 +3699,10 @@ else {
 return refuse(validate20, instancePath+"/certificate", texts[1]);
 }
 }
-var valid75 = _errs361 === errors;
+var valid77 = _errs374 === errors;
 }
 else {
-var valid75 = true;
+var valid77 = true;
 }
 }
 }
@@ -3584,43 +3717,43 @@ props0 = true;
 }
 }
 else if(tag0 === "packs"){
-const _errs363 = errors;
-if(errors === _errs363){
+const _errs376 = errors;
+if(errors === _errs376){
 if(isTable(data)){
-let missing34;
-if(((((data.type === undefined) && (missing34 = "type")) || ((data.admitted === undefined) && (missing34 = "admitted"))) || ((data.signature === undefined) && (missing34 = "signature"))) || ((data.certificate === undefined) && (missing34 = "certificate"))){
-return refuse(validate20, instancePath, lacking(missing34));
+let missing35;
+if(((((data.type === undefined) && (missing35 = "type")) || ((data.admitted === undefined) && (missing35 = "admitted"))) || ((data.signature === undefined) && (missing35 = "signature"))) || ((data.certificate === undefined) && (missing35 = "certificate"))){
+return refuse(validate20, instancePath, lacking(missing35));
 }
 else {
-const _errs365 = errors;
-for(const key34 in data){
-if(!((((key34 === "type") || (key34 === "admitted")) || (key34 === "signature")) || (key34 === "certificate"))){
+const _errs378 = errors;
+for(const key35 in data){
+if(!((((key35 === "type") || (key35 === "admitted")) || (key35 === "signature")) || (key35 === "certificate"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs365 === errors){
+if(_errs378 === errors){
 if(data.type !== undefined){
-let data129 = data.type;
-const _errs366 = errors;
-if(typeof data129 !== "string"){
+let data134 = data.type;
+const _errs379 = errors;
+if(typeof data134 !== "string"){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("packs" !== data129){
+if("packs" !== data134){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid77 = _errs366 === errors;
+var valid79 = _errs379 === errors;
 }
 else {
-var valid77 = true;
+var valid79 = true;
 }
-if(valid77){
+if(valid79){
 if(data.admitted !== undefined){
-let data130 = data.admitted;
-const _errs368 = errors;
-if(errors === _errs368){
-if(typeof data130 === "string"){
-if(data130.length > 32768 && [...data130].length > 32768){
+let data135 = data.admitted;
+const _errs381 = errors;
+if(errors === _errs381){
+if(typeof data135 === "string"){
+if(data135.length > 32768 && [...data135].length > 32768){
 return refuse(validate20, instancePath+"/admitted", texts[16]);
 }
 }
@@ -3628,18 +3761,18 @@ else {
 return refuse(validate20, instancePath+"/admitted", texts[1]);
 }
 }
-var valid77 = _errs368 === errors;
+var valid79 = _errs381 === errors;
 }
 else {
-var valid77 = true;
+var valid79 = true;
 }
-if(valid77){
+if(valid79){
 if(data.signature !== undefined){
-let data131 = data.signature;
-const _errs370 = errors;
-if(errors === _errs370){
-if(typeof data131 === "string"){
-if(data131.length > 256 && [...data131].length > 256){
+let data136 = data.signature;
+const _errs383 = errors;
+if(errors === _errs383){
+if(typeof data136 === "string"){
+if(data136.length > 256 && [...data136].length > 256){
 return refuse(validate20, instancePath+"/signature", texts[32]);
 }
 }
@@ -3647,18 +3780,18 @@ else {
 return refuse(validate20, instancePath+"/signature", texts[1]);
 }
 }
-var valid77 = _errs370 === errors;
+var valid79 = _errs383 === errors;
 }
 else {
-var valid77 = true;
+var valid79 = true;
 }
-if(valid77){
+if(valid79){
 if(data.certificate !== undefined){
-let data132 = data.certificate;
-const _errs372 = errors;
-if(errors === _errs372){
-if(typeof data132 === "string"){
-if(data132.length > 8192 && [...data132].length > 8192){
+let data137 = data.certificate;
+const _errs385 = errors;
+if(errors === _errs385){
+if(typeof data137 === "string"){
+if(data137.length > 8192 && [...data137].length > 8192){
 return refuse(validate20, instancePath+"/certificate", texts[43]);
 }
 }
@@ -3666,10 +3799,10 @@ else {
 return refuse(validate20, instancePath+"/certificate", texts[1]);
 }
 }
-var valid77 = _errs372 === errors;
+var valid79 = _errs385 === errors;
 }
 else {
-var valid77 = true;
+var valid79 = true;
 }
 }
 }
@@ -3686,59 +3819,59 @@ props0 = true;
 }
 }
 else if(tag0 === "goAway"){
-const _errs374 = errors;
-if(errors === _errs374){
+const _errs387 = errors;
+if(errors === _errs387){
 if(isTable(data)){
-let missing35;
-if(((data.type === undefined) && (missing35 = "type")) || ((data.spreadMs === undefined) && (missing35 = "spreadMs"))){
-return refuse(validate20, instancePath, lacking(missing35));
+let missing36;
+if(((data.type === undefined) && (missing36 = "type")) || ((data.spreadMs === undefined) && (missing36 = "spreadMs"))){
+return refuse(validate20, instancePath, lacking(missing36));
 }
 else {
-const _errs376 = errors;
-for(const key35 in data){
-if(!((key35 === "type") || (key35 === "spreadMs"))){
+const _errs389 = errors;
+for(const key36 in data){
+if(!((key36 === "type") || (key36 === "spreadMs"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs376 === errors){
+if(_errs389 === errors){
 if(data.type !== undefined){
-let data133 = data.type;
-const _errs377 = errors;
-if(typeof data133 !== "string"){
+let data138 = data.type;
+const _errs390 = errors;
+if(typeof data138 !== "string"){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("goAway" !== data133){
+if("goAway" !== data138){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid79 = _errs377 === errors;
+var valid81 = _errs390 === errors;
 }
 else {
-var valid79 = true;
+var valid81 = true;
 }
-if(valid79){
+if(valid81){
 if(data.spreadMs !== undefined){
-let data134 = data.spreadMs;
-const _errs379 = errors;
-if(!(((typeof data134 == "number") && (!(data134 % 1) && !isNaN(data134))) && (isFinite(data134)))){
+let data139 = data.spreadMs;
+const _errs392 = errors;
+if(!(((typeof data139 == "number") && (!(data139 % 1) && !isNaN(data139))) && (isFinite(data139)))){
 return refuse(validate20, instancePath+"/spreadMs", texts[3]);
 }
-if(errors === _errs379){
-if((typeof data134 == "number") && (isFinite(data134))){
-if(data134 > 600000 || isNaN(data134)){
+if(errors === _errs392){
+if((typeof data139 == "number") && (isFinite(data139))){
+if(data139 > 600000 || isNaN(data139)){
 return refuse(validate20, instancePath+"/spreadMs", texts[12]);
 }
 else {
-if(data134 < 0 || isNaN(data134)){
+if(data139 < 0 || isNaN(data139)){
 return refuse(validate20, instancePath+"/spreadMs", texts[6]);
 }
 }
 }
 }
-var valid79 = _errs379 === errors;
+var valid81 = _errs392 === errors;
 }
 else {
-var valid79 = true;
+var valid81 = true;
 }
 }
 }
@@ -13509,5 +13642,5 @@ const texts = [
 "must be <= 599",
 ];
 
-export const messageTypes = ["welcome","acknowledge","catalog","plan","apply","cancel","question","command","type","resize","hangUp","gather","outputHeld","certificate","packs","goAway"];
+export const messageTypes = ["welcome","acknowledge","catalog","plan","apply","cancel","question","command","outputRead","type","resize","hangUp","gather","outputHeld","certificate","packs","goAway"];
 export const params = { absent: params_absent, alternatives: params_alternatives, aptRepository: params_aptRepository, artifact: params_artifact, assert: params_assert, authorizedKey: params_authorizedKey, certificate: params_certificate, command: params_command, container: params_container, cron: params_cron, directory: params_directory, dnsRecord: params_dnsRecord, file: params_file, filesystem: params_filesystem, firewall: params_firewall, group: params_group, guardedFile: params_guardedFile, hostname: params_hostname, hostsEntry: params_hostsEntry, hugepages: params_hugepages, kernelModule: params_kernelModule, limits: params_limits, link: params_link, locale: params_locale, logRotate: params_logRotate, mount: params_mount, package: params_package, packageUpdates: params_packageUpdates, reboot: params_reboot, service: params_service, sudoers: params_sudoers, swap: params_swap, sysctl: params_sysctl, timer: params_timer, timezone: params_timezone, unit: params_unit, user: params_user, wait: params_wait };

@@ -17,6 +17,7 @@ export function withoutPrivateFiles(deps: PlanDeps, scopes: readonly RunScope[] 
   const filtering: Hub = {
     isLinked: (host) => hub.isLinked(host),
     isOutOfScope: (host) => hub.isOutOfScope?.(host) === true,
+    clonesOf: (host) => hub.clonesOf?.(host),
     revisionOf: (host) => hub.revisionOf(host),
     plan: (host, wanted) => hub.plan(host, wanted),
     send: (host, message) => hub.send(host, message),

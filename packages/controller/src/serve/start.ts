@@ -40,8 +40,8 @@ import { type AgentFiles, publish } from '../enroll/agent-files.ts';
 import { builtOrImported } from '../enroll/imported-agent.ts';
 import { ServiceCertificates } from '../enroll/service-certificate.ts';
 import { AgentHub } from '../hub/hub.ts';
-import { Maintenance } from '../maintenance/maintenance.ts';
 import type { HubOptions } from '../hub/options.ts';
+import { Maintenance } from '../maintenance/maintenance.ts';
 import { watchCertificates } from '../notify/certificates.ts';
 import { watchFailures } from '../notify/failed-runs.ts';
 import { notifyBy } from '../notify/notify.ts';
@@ -162,7 +162,14 @@ async function start(
   const local = await listenLocal(data, answer);
   opened.defer(() => ended(local));
   const addresses = advertised.map((name) => urlOf(name, portOf(secure)));
-  const hub = new AgentHub({ ...options.clones, database, audit, log, addresses, smallCatalog: (hash) => blobs.small(hash) });
+  const hub = new AgentHub({
+    ...options.clones,
+    database,
+    audit,
+    log,
+    addresses,
+    smallCatalog: (hash) => blobs.small(hash),
+  });
   opened.defer(() => hub.close());
   const url = urlOf(advertise, portOf(secure));
   const agentFiles = remembered(options.agentFiles ?? (() => builtOrImported(database, blobs)));
