@@ -32,7 +32,7 @@ async function stallFirstCopy(growing: Promise<unknown>): Promise<string> {
   await out(h1, 'systemctl', 'kill', '--signal=STOP', 'redis-server');
   const reply = await ask(h1.address, SENTINEL, 'SENTINEL', 'FAILOVER', 'main').catch(String);
   await out(h1, 'systemctl', 'kill', '--signal=CONT', 'redis-server');
-  await restartCopies(h1.address);
+  await restartCopies(h1);
   return reply;
 }
 

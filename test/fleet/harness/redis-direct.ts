@@ -1,3 +1,4 @@
+import type { LabHost } from '../../lab/lab.ts';
 import { redisConnection } from './redis-connection.ts';
 
 export const LOGIN = { password: 'password-of-the-fault-tests' };
@@ -29,10 +30,13 @@ export async function slowCopies(address: string, seconds: number): Promise<void
   await ask(address, SERVER, 'CONFIG', 'SET', 'save', '', 'rdb-key-save-delay', `${microseconds}`);
 }
 
-/** Undoes `slowCopies`. A copy that is under way keeps its pace, so it begins again. */
-export async function restartCopies(address: string): Promise<void> {
-  await ask(address, SERVER, 'CONFIG', 'SET', 'rdb-key-save-delay', '0');
-  await ask(address, SERVER, 'CLIENT', 'KILL', 'TYPE', 'replica');
+/**
+ * Undoes `slowCopies`. The process that is writing a copy keeps its pace, and notices a disconnected replica only when
+ * it flushes its buffer, so it is aborted with the signal that Redis itself uses.
+ */
+export async function restartCopies(host: LabHost): Promise<void> {
+  await ask(host.address, SERVER, 'CONFIG', 'SET', 'rdb-key-save-delay', '0');
+  await host.exec(['pkill', '--signal', 'USR1', '--full', '^redis-rdb-']);
 }
 
 /** Whether the primary's sentinel has inspected a replica that is still copying, and has a second sentinel to vote with. */

@@ -14,7 +14,7 @@ export const subject: Subject = {
       sizes: [1, 3],
       victim: 'h1',
       before: ({ fleet }) => slowCopies(fleet.host('h1').address, 600),
-      after: ({ fleet }) => restartCopies(fleet.host('h1').address),
+      after: ({ fleet }) => restartCopies(fleet.host('h1')),
       isDue: ({ fleet }) => isCopyWatched(fleet.host('h1').address),
     },
   },
