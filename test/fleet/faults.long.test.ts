@@ -1,8 +1,8 @@
 import { appendFileSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { scheduleFor } from './faults/schedule.ts';
+import { canContinue, scheduleFor } from './faults/schedule.ts';
 import type { Subject } from './faults/subject.ts';
-import { runTrial } from './faults/trial.ts';
+import { runTrial, startTestbed, type Testbed } from './faults/trial.ts';
 
 /** See faults/README.md. FAULT_SUBJECTS and FAULT_SEEDS choose the trials, each separated by commas. */
 const SUBJECTS = join(import.meta.dirname, 'faults/subjects');
@@ -11,6 +11,17 @@ const TRIAL_MS = 3_600_000;
 
 const names = process.env.FAULT_SUBJECTS?.split(',') ?? readdirSync(SUBJECTS).map((file) => basename(file, '.ts'));
 mkdirSync(LOGS, { recursive: true });
+
+/** The cluster of the previous trial, if that one passed. */
+let spare: { readonly subject: Subject; readonly testbed: Testbed } | undefined;
+
+async function discardSpare(): Promise<void> {
+  const cluster = spare?.testbed.cluster;
+  spare = undefined;
+  await cluster?.[Symbol.asyncDispose]();
+}
+
+afterAll(discardSpare, 120_000);
 
 for (const name of names) {
   const { subject } = (await import(join(SUBJECTS, `${name}.ts`))) as { subject: Subject };
@@ -23,13 +34,24 @@ for (const name of names) {
         const file = join(LOGS, `${name}-${seed}.log`);
         const log = (line: string) => appendFileSync(file, `${new Date().toISOString().slice(11, 19)} ${line}\n`);
         writeFileSync(file, `${JSON.stringify(schedule)}\n`);
-        const verdict = await runTrial(subject, schedule, log).catch((error: unknown) => {
+        try {
+          if (spare?.subject === subject && canContinue(subject.sizes, spare.testbed.cluster.shape, schedule)) {
+            log('continuing on the cluster of the previous trial');
+            await spare.testbed.cluster.retireFormerMembers();
+          } else {
+            await discardSpare();
+            spare = { subject, testbed: await startTestbed(subject, schedule, log) };
+          }
+          const verdict = await runTrial(spare.testbed, schedule, log);
+          log(`verdict: ${JSON.stringify(verdict)}`);
+          expect(verdict).toMatchObject({ lost: [], resurrected: [] });
+          expect(Math.min(verdict.present, verdict.deleted)).toBeGreaterThan(0);
+          if (schedule.scenario !== undefined) await discardSpare();
+        } catch (error) {
           log(`FAILED: ${String(error)}`);
+          await discardSpare();
           throw error;
-        });
-        log(`verdict: ${JSON.stringify(verdict)}`);
-        expect(verdict).toMatchObject({ lost: [], resurrected: [] });
-        expect(Math.min(verdict.present, verdict.deleted)).toBeGreaterThan(0);
+        }
       },
       TRIAL_MS,
     );

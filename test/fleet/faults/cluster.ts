@@ -1,5 +1,6 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { LabHost } from '../../lab/lab.ts';
 import { enrol, type Fleet, startFleet, until } from '../harness/fleet.ts';
 import { DataDisk } from './data-disk.ts';
 import type { Cluster, Shape, Subject } from './subject.ts';
@@ -7,12 +8,13 @@ import type { Cluster, Shape, Subject } from './subject.ts';
 /** Inside the repository, so that the site's imports resolve. */
 const SITES = join(import.meta.dirname, '../../../.cache');
 
-/** The hosts, disks and site of one trial. */
+/** The hosts, disks and site on which trials run. */
 export class TrialCluster implements Cluster, AsyncDisposable {
   readonly subject: Subject;
   readonly fleet: Fleet;
   readonly #directory: string;
   readonly #disks = new Map<string, DataDisk>();
+  readonly #retired = new Set<string>();
   shape: Shape;
 
   private constructor(subject: Subject, fleet: Fleet, members: readonly string[]) {
@@ -43,6 +45,10 @@ export class TrialCluster implements Cluster, AsyncDisposable {
     return join(this.#directory, 'site.ts');
   }
 
+  get hosts(): readonly LabHost[] {
+    return this.fleet.lab.hosts.filter(({ name }) => !this.#retired.has(name));
+  }
+
   async edit(change: Partial<Shape>): Promise<void> {
     this.shape = { ...this.shape, ...change };
     writeFileSync(this.site, await this.subject.site(this.shape, this.fleet));
@@ -63,6 +69,15 @@ export class TrialCluster implements Cluster, AsyncDisposable {
     await this.fleet.cli(['hosts', 'revoke', name]);
     await enrol(this.fleet.controller, this.fleet.host(name));
     await this.#equip(name);
+  }
+
+  /** Switches off and revokes the hosts that are no longer members, so that later faults are not spent on them. */
+  async retireFormerMembers(): Promise<void> {
+    for (const host of this.hosts.filter(({ name }) => !this.shape.members.includes(name))) {
+      await host.kill();
+      await this.fleet.cli(['hosts', 'revoke', host.name]);
+      this.#retired.add(host.name);
+    }
   }
 
   disk(name: string): DataDisk {

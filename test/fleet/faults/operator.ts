@@ -84,7 +84,7 @@ export class Operator {
       await follow(this.#cluster, match);
       return;
     }
-    const hosts = this.#cluster.fleet.lab.hosts.map(({ name }) => name);
+    const hosts = this.#cluster.hosts.map(({ name }) => name);
     const advised = advisedCommands(output, hosts).find((words) => words[0] !== failed[0] || words[1] !== failed[1]);
     if (advised === undefined) return;
     const outcome = await this.run(advised);

@@ -19,6 +19,8 @@ export interface Prepared {
   readonly expendable?: readonly string[];
   /** A member that the procedure replaces, and whose host is off. */
   readonly replaced?: string;
+  /** Checks the command's effect. It is left out after the loss of a disk, which has effects of its own. */
+  verify?(): Promise<void>;
   /** Completes the procedure once the command has succeeded. */
   finish?(): Promise<unknown>;
 }
@@ -27,6 +29,8 @@ export const applyWords = ({ site }: TrialCluster): readonly string[] => ['apply
 
 const exchange = (cluster: TrialCluster, leaving: string, joining: string): Promise<void> =>
   cluster.edit({ members: cluster.shape.members.map((name) => (name === leaving ? joining : name)).sort() });
+
+const toggleSetting = (cluster: TrialCluster): Promise<void> => cluster.edit({ isChanged: !cluster.shape.isChanged });
 
 async function replace({ cluster, pick }: Stage): Promise<Prepared> {
   const { subject, fleet, shape } = cluster;
@@ -99,16 +103,23 @@ export const procedures: Readonly<Record<ProcedureName, (stage: Stage) => Promis
     return { words: [...(subject.commands?.upgrade?.(cluster) ?? ['upgrade', subject.use, '--site', site]), '-y'] };
   },
   async setting({ cluster }) {
-    await cluster.edit({ isChanged: true });
+    await toggleSetting(cluster);
     return { words: applyWords(cluster) };
   },
   async rollback({ cluster, operator }) {
-    await cluster.edit({ isChanged: true });
+    await toggleSetting(cluster);
     const { output } = await operator.complete(applyWords(cluster));
     const run = /^run (\S+) changed in/m.exec(output)?.[1];
     if (run === undefined) throw new Error(`the changed setting changed nothing:\n${output}`);
-    await cluster.edit({ isChanged: false });
-    return { words: ['rollback', run, '-y'] };
+    await toggleSetting(cluster);
+    return {
+      words: ['rollback', run, '-y'],
+      // The final apply would hide a rollback that left the changed setting in place.
+      verify: async () => {
+        const { exitCode, output } = await operator.run(['plan', cluster.site, '--detailed-exitcode']);
+        if ((exitCode & 2) !== 0) throw new Error(`the rollback exited with 0, but left changes:\n${output}`);
+      },
+    };
   },
   restore,
 };

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { FAULTS, type FaultName, type ProcedureName, type Scenario, type Subject } from './subject.ts';
+import { FAULTS, type FaultName, type ProcedureName, type Scenario, type Shape, type Subject } from './subject.ts';
 
 /** The choices that a seed makes. */
 export interface Schedule {
@@ -44,3 +44,13 @@ export function scheduleFor(trial: string, subject: Subject): Schedule {
   if (scenario === undefined) throw new Error(`${subject.use} has no scenario "${trial}"`);
   return { procedure: scenario.procedure, fault: scenario.fault, moment: 0, member: 0, scenario };
 }
+
+/** Returns the number of members with which a trial begins. */
+export const startingSize = ([small, large]: Subject['sizes'], { procedure }: Schedule): number =>
+  procedure === 'shrink' ? large : small;
+
+/** Whether a trial can run on the cluster that the previous one left. Scenarios depend on the names of hosts. */
+export const canContinue = (sizes: Subject['sizes'], shape: Shape, schedule: Schedule): boolean =>
+  schedule.scenario === undefined &&
+  shape.members.length === startingSize(sizes, schedule) &&
+  !(schedule.procedure === 'upgrade' && shape.isUpgraded);

@@ -1,3 +1,4 @@
+import type { LabHost } from '../../lab/lab.ts';
 import type { Fleet } from '../harness/fleet.ts';
 
 export const PROCEDURES = ['grow', 'shrink', 'replace', 'move', 'upgrade', 'setting', 'rollback', 'restore'] as const;
@@ -31,6 +32,8 @@ export interface Cluster {
   readonly site: string;
   /** The current content of the site. */
   readonly shape: Shape;
+  /** The hosts that take part in this trial: the members, and those that join or leave. */
+  readonly hosts: readonly LabHost[];
   /** Rewrites the site file. It does not apply it. */
   edit(change: Partial<Shape>): Promise<void>;
   /** Boots and enrols another host with a data disk, and returns its name. */
@@ -96,7 +99,7 @@ export interface Subject {
   prepareHost?(fleet: Fleet, host: string): Promise<unknown>;
   /** Returns the text of the site. Use `siteText`. */
   site(shape: Shape, fleet: Fleet): string | Promise<string>;
-  /** Connects to the cluster. Members come and go, so use `cluster.fleet.lab.hosts` or `cluster.shape` on each call. */
+  /** Connects to the cluster. Members come and go, so use `cluster.hosts` or `cluster.shape` on each call. */
   connect(cluster: Cluster): Store | Promise<Store>;
   /** Asks the service's own tools. Resolves to true if every member of the site is healthy, or else to the problem. */
   health(cluster: Cluster): Promise<true | string>;

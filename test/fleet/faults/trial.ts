@@ -5,7 +5,7 @@ import { type Anomalies, History } from './history.ts';
 import { runWithFault } from './moment.ts';
 import { Operator } from './operator.ts';
 import { applyWords, type Prepared, procedures, type Stage } from './procedures.ts';
-import type { Schedule } from './schedule.ts';
+import { type Schedule, startingSize } from './schedule.ts';
 import type { Store, Subject } from './subject.ts';
 
 const FIRST_WRITES = 60;
@@ -20,24 +20,39 @@ export interface Verdict extends Anomalies {
 
 type Log = (line: string) => void;
 
-/** Runs one trial. Throws if a run does not end, if following the advice does not help, or if the cluster ends unhealthy. */
-export async function runTrial(subject: Subject, schedule: Schedule, log: Log): Promise<Verdict> {
+/** A cluster that is applied and healthy, with the record of what it has acknowledged. */
+export interface Testbed {
+  readonly cluster: TrialCluster;
+  readonly history: History;
+}
+
+/** Boots a cluster for a trial, and applies its site. */
+export async function startTestbed(subject: Subject, schedule: Schedule, log: Log): Promise<Testbed> {
   const sizes = schedule.scenario?.sizes ?? subject.sizes;
-  await using cluster = await TrialCluster.start({ ...subject, sizes }, sizes[schedule.procedure === 'shrink' ? 1 : 0]);
+  const cluster = await TrialCluster.start({ ...subject, sizes }, startingSize(sizes, schedule));
   try {
-    return await exercise(cluster, schedule, log);
+    const first = await new Operator(cluster, log).run(applyWords(cluster));
+    if (first.exitCode !== 0) throw new Error(`the first apply failed:\n${first.output}`);
+    return { cluster, history: new History() };
   } catch (error) {
-    await logJournals(cluster, log);
+    await logJournals(cluster, log).finally(() => cluster[Symbol.asyncDispose]());
     throw error;
   }
 }
 
-async function exercise(cluster: TrialCluster, schedule: Schedule, log: Log): Promise<Verdict> {
+/** Runs one trial. Throws if a run does not end, if following the advice does not help, or if the cluster ends unhealthy. */
+export async function runTrial(testbed: Testbed, schedule: Schedule, log: Log): Promise<Verdict> {
+  try {
+    return await exercise(testbed, schedule, log);
+  } catch (error) {
+    await logJournals(testbed.cluster, log);
+    throw error;
+  }
+}
+
+async function exercise({ cluster, history }: Testbed, schedule: Schedule, log: Log): Promise<Verdict> {
   const operator = new Operator(cluster, log);
-  const first = await operator.run(applyWords(cluster));
-  if (first.exitCode !== 0) throw new Error(`the first apply failed:\n${first.output}`);
   const store = await cluster.subject.connect(cluster);
-  const history = new History();
   const pick = (hosts: readonly string[]): string => hosts[Math.floor(schedule.member * hosts.length)] as string;
   let stop = async (): Promise<void> => {};
   try {
@@ -78,7 +93,7 @@ async function disturb(stage: Stage, schedule: Schedule, log: Log): Promise<Prep
   const original = cluster.shape.members;
   if (fault === 'old disk') for (const name of original) await cluster.disk(name).saveImage();
   const prepared = await procedures[procedure](stage);
-  const running = cluster.fleet.lab.hosts.filter((host) => host.isRunning()).map(({ name }) => name);
+  const running = cluster.hosts.filter((host) => host.isRunning()).map(({ name }) => name);
   const losesDisk = fault === 'blank disk' || fault === 'old disk';
   const candidates = (losesDisk ? prepared.expendable : undefined) ?? running;
   // Not the pick of the procedure, or the fault would always strike the member that moves.
@@ -94,6 +109,7 @@ async function disturb(stage: Stage, schedule: Schedule, log: Log): Promise<Prep
   });
   await cluster.settle();
   await operator.complete(prepared.words, outcome);
+  if (!losesDisk) await prepared.verify?.();
   return prepared;
 }
 
@@ -107,7 +123,7 @@ async function replaceFirst(stage: Stage): Promise<string | undefined> {
 
 /** The manual says to revoke a host that is gone for good. */
 async function forgetDeadHosts({ cluster, operator }: Stage): Promise<void> {
-  for (const host of cluster.fleet.lab.hosts) if (!host.isRunning()) await operator.run(['hosts', 'revoke', host.name]);
+  for (const host of cluster.hosts) if (!host.isRunning()) await operator.run(['hosts', 'revoke', host.name]);
 }
 
 function requireHealthy(cluster: TrialCluster): Promise<void> {
@@ -119,8 +135,8 @@ function requireHealthy(cluster: TrialCluster): Promise<void> {
   return until('the cluster is healthy, although the last apply exited with 0', isHealthy, HEALTHY_MS);
 }
 
-async function logJournals({ fleet, subject }: TrialCluster, log: Log): Promise<void> {
-  for (const host of fleet.lab.hosts.filter((one) => one.isRunning())) {
+async function logJournals({ hosts, subject }: TrialCluster, log: Log): Promise<void> {
+  for (const host of hosts.filter((one) => one.isRunning())) {
     const { stdout } = await host.exec(['journalctl', '-u', subject.unit, '-n', '25', '--no-pager']);
     log(`journal of ${host.name}:\n${stdout}`);
   }

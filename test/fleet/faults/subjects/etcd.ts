@@ -32,7 +32,7 @@ export const subject: Subject = {
     return siteText(members, "import { etcd } from '@rolecall/etcd';", `etcd.on(members, ${params});`);
   },
   commands: { restore: ({ site }) => ['restore', 'etcd', '--from', 'etcd.db', '--site', site] },
-  connect: ({ fleet }) => etcdClient(fleet, () => fleet.lab.hosts.map(({ name }) => name)),
+  connect: (cluster) => etcdClient(cluster.fleet, () => cluster.hosts.map(({ name }) => name)),
   async health({ fleet, shape: { members } }) {
     const host = fleet.host(members[0] ?? '');
     await out(host, ...etcdctlOn('endpoint', 'health', '--cluster'));

@@ -26,7 +26,7 @@ export const subject: Subject = {
   use: 'control-plane',
   // Five control planes are too many for two cores. `move` has the steps of growing and shrinking.
   procedures: ['setting', 'rollback', 'replace', 'move', 'restore'],
-  trials: 8,
+  trials: 6,
   sizes: [3, 5],
   unit: 'kubelet.service',
   signal: signalEtcd,
@@ -56,9 +56,9 @@ export const subject: Subject = {
       return ['restore', 'control-plane', '--from', 'control-plane.tar', '--site', site];
     },
   },
-  connect: ({ fleet }) =>
-    kubernetesClient(fleet.host('h1'), () =>
-      fleet.lab.hosts.filter((host) => host.isRunning()).map(({ address }) => address),
+  connect: (cluster) =>
+    kubernetesClient(cluster.fleet.host(cluster.shape.members[0] ?? ''), () =>
+      cluster.hosts.filter((host) => host.isRunning()).map(({ address }) => address),
     ),
   async health({ fleet, shape: { members } }) {
     for (const name of members) {

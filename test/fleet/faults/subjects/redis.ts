@@ -31,7 +31,7 @@ export const subject: Subject = {
     ),
   commands: { restore: ({ site }) => ['restore', 'redis', '--from', 'redis.rdb', '--site', site] },
   connect: (cluster) =>
-    redisClient(() => cluster.fleet.lab.hosts.map(({ address }) => address), {
+    redisClient(() => cluster.hosts.map(({ address }) => address), {
       ...LOGIN,
       replicas: () => (cluster.shape.members.length > 1 ? 1 : 0),
     }),
