@@ -56,6 +56,13 @@ export async function decide(
   };
 }
 
+/** Returns a use's context with what its role decides from the cluster's present state. Nothing is recorded. */
+export async function decideAgain(services: Services, evaluator: Evaluator, context: UseContext): Promise<UseContext> {
+  const asking = { ...context, decided: {} };
+  const answers = await observe(services, evaluator, asking);
+  return { ...context, decided: await evaluator.ask({ call: 'decide', ...asking, answers }) };
+}
+
 /** A member that is away may hold the data: a cluster of which nothing is known is founded by nobody before all were asked. */
 function refuseUnasked({ hub }: Services, use: string, hosts: readonly HostName[]): void {
   const away = hosts.find((host) => !hub.isLinked(host));

@@ -4,6 +4,7 @@ export { type Cluster, type DownMember, HealthChecker } from './availability/hea
 export { stillListed, whyNotStop } from './availability/others-down.ts';
 export { storeUndo } from './catalog.ts';
 export { chosenIn, isAllUses, type Part } from './chosen.ts';
+export { decideAgain } from './decide.ts';
 export { openPlanDeps, type PlanDeps } from './deps.ts';
 export { prepareDestroy } from './destroy.ts';
 export { dangersIn, disturbanceOf } from './disturbance.ts';

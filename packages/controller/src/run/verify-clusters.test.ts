@@ -28,6 +28,26 @@ test('an apply that changes nothing fails if a formed cluster is unhealthy', asy
   ]);
 }, 30_000);
 
+test('a cluster that was down when the plan was made is checked once it has been started', async () => {
+  await apply();
+  let primary = 'nobody';
+  for (const host of ['a', 'b', 'c']) {
+    bed.agent(host).alter('service:store');
+    bed.agent(host).behaviour.answer = (ask) => {
+      if (ask.ask === 'tcp' && ask.port === 2) return { is: 'absent', reason: 'the link to the primary is down' };
+      if (ask.ask === 'tcp' && isApplying) primary = 'a';
+      return { is: 'value', value: { connectMs: 1, content: primary } };
+    };
+  }
+  let isApplying = false;
+  const plan = await bed.controller.plan({});
+  await bed.controller.finished(plan);
+  isApplying = true;
+  const events = await bed.controller.finished(await bed.controller.apply(plan));
+  expect(outcomes(events)).toMatchObject({ 'store@a': 'changed', 'store@b': 'changed', 'store@c': 'changed' });
+  expect(all(events, 'finished')).toMatchObject([{ outcome: 'failed', fault: { code: 'cluster_unhealthy' } }]);
+}, 30_000);
+
 test('an unhealthy cluster does not hold back the roles that use it', async () => {
   await apply();
   breakClusterProbe('b');

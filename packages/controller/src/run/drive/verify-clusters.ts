@@ -1,10 +1,13 @@
 import type { Fault, InstanceId, UseName } from '@rolecall/protocol';
+import { faultOf } from '../../fault.ts';
 import { listReasons } from '../../plan/availability/refusal.ts';
-import { inWindow, type PlanDeps, type PreparedInstance } from '../../plan/index.ts';
+import { decideAgain, inWindow, type PlanDeps, type PreparedInstance, probeOf } from '../../plan/index.ts';
+import type { UseContext } from '../../plan/prepared.ts';
+import type { Evaluator } from '../../site/evaluator/evaluator.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import { allowsDowntime } from '../state/intent.ts';
 import type { RunLog } from '../state/run-log.ts';
-import { isClusterMember } from '../state/standing.ts';
+import { isClusterMember, wasTouched } from '../state/standing.ts';
 import type { RunState } from '../state/state.ts';
 import { type Probe, proveUp } from './prover.ts';
 
@@ -15,7 +18,7 @@ export interface Verification {
   readonly planning: PlanDeps;
   readonly log: RunLog;
   readonly instances: ReadonlyMap<InstanceId, PreparedInstance>;
-  readonly probe: Probe;
+  readonly evaluator: Evaluator;
   readonly proofMs: number;
   readonly abort: AbortSignal;
 }
@@ -33,8 +36,12 @@ export function membersToVerify(run: RunState): readonly InstanceState[] {
 export async function verifyClusters(verification: Verification): Promise<Fault | undefined> {
   const { log } = verification;
   const clusters = [...Map.groupBy(membersToVerify(log.state), ({ use }) => use)];
-  const members = clusters.flatMap(([use, all]) => (canVerify(verification, use, all) ? all : []));
-  const reasons = (await inWindow(members, (member) => whyUnhealthy(verification, member))).flatMap((why) => why ?? []);
+  const checks = clusters.flatMap(([use, members]) => {
+    if (!canVerify(verification, use, members)) return [];
+    const probe = finalProbe(verification, members.some(wasTouched));
+    return members.map(({ instance }) => ({ instance, probe }));
+  });
+  const reasons = (await inWindow(checks, (check) => whyUnhealthy(verification, check))).flatMap((why) => why ?? []);
   if (reasons.length === 0) return undefined;
   return {
     code: 'cluster_unhealthy',
@@ -60,9 +67,33 @@ function canVerify(
   return false;
 }
 
+/**
+ * Returns the probe for the members of one cluster. A role may ask less of a cluster that was down or smaller when the
+ * plan was made, so it decides again if the run has started or stopped a member.
+ */
+function finalProbe({ planning, instances, evaluator: usual }: Verification, hasChanged: boolean): Probe {
+  let current: Promise<UseContext> | undefined;
+  return async (instance, which) => {
+    const member = instances.get(instance);
+    if (member === undefined) return { holds: false, why: `${instance} is not part of this run` };
+    const { context, parts, evaluator = usual } = member;
+    if (!hasChanged || context === null || !parts.includes('observe') || !parts.includes('decide')) {
+      return probeOf(planning, { evaluator }, member, which);
+    }
+    current ??= decideAgain(planning.services, evaluator, context);
+    try {
+      const { decided } = await current;
+      return await probeOf(planning, { evaluator }, { ...member, context: { ...context, decided } }, which);
+    } catch (error) {
+      current = undefined;
+      return { holds: false, why: faultOf(error).message };
+    }
+  };
+}
+
 async function whyUnhealthy(
-  { log, probe, proofMs, abort }: Verification,
-  { instance }: InstanceState,
+  { log, proofMs, abort }: Verification,
+  { instance, probe }: { readonly instance: InstanceId; readonly probe: Probe },
 ): Promise<string | undefined> {
   const cancelled = new AbortController();
   const why = await proveUp(

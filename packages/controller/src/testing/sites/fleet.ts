@@ -27,7 +27,8 @@ export const store = defineRole({
     return [conf, service('store', { running: true, restartOn: [conf] })];
   },
   probe: () => ask.tcp(1),
-  clusterProbe: () => ask.tcp(2),
+  // No member can be whole while the others are still down.
+  clusterProbe: ({ decided }) => (decided.primary === 'nobody' ? null : ask.tcp(2)),
   outputs: ({ host }) => ({ address: host.address }),
 });
 
