@@ -24,6 +24,12 @@ interface Common {
   readonly lock?: Lock | readonly Lock[];
   /** Who carries it out: any one member, the first that is healthy, unless one is named. */
   readonly on?: 'one' | { readonly host: string };
+  /**
+   * Fails the job instead of running it if `--limit` leaves out a member. Set it if the job is only safe after work on
+   * every member.
+   * @default false
+   */
+  readonly needsAllMembers?: boolean;
   /** What is done, made by `act.command`, in this order; none after the first that fails. */
   readonly run: readonly Declared<'command'>[];
 }
@@ -50,6 +56,7 @@ export interface Job<Name extends string = string, Output = unknown> {
   readonly after: readonly string[] | undefined;
   readonly locks: readonly Lock[];
   readonly on: HostName | null;
+  readonly needsAllMembers: boolean;
   readonly key: string | null;
   readonly done: Asked<unknown> | null;
   readonly run: readonly Declared<'command'>[];
@@ -101,6 +108,7 @@ function make(name: string, form: JobForm, input: JobInput<unknown>, at: Source)
     after,
     locks: listed(lock),
     on: on === 'one' ? null : (on.host as HostName),
+    needsAllMembers: input.needsAllMembers === true,
     key: checkedKey(input.key, at),
     done: done ?? null,
     run: onceOnly(input.run, at),

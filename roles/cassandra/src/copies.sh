@@ -4,6 +4,7 @@
 # usage: cassandra-copies TASK KEYSPACE=COPIES…    Every task is safe to repeat.
 #   replicated    whether keyspaces have so many copies
 #   replicate     makes it so
+#   keeps-replicas    whether that would take no replica from a keyspace of the site
 #   ready-to-replicate, get-ready-to-replicate    on every member beforehand: repairs keyspaces that are about to lose
 #                 replicas, and records what cassandra-finish must repair and clean up afterwards
 set -eu
@@ -41,6 +42,13 @@ only_grows() {
     }
     END { exit !grows }'
 }
+keeps_replicas() {
+  found=$(keyspaces)
+  for wanted; do
+    case "$wanted" in system_auth=* | system_distributed=* | system_traces=*) continue ;; esac
+    ! exists "$wanted" || has_copies "$wanted" || only_grows "$wanted" || return 1
+  done
+}
 is_ready() {
   case "$1" in system_distributed=* | system_traces=*) return 0 ;; esac
   ! exists "$1" || has_copies "$1" || grep -qsxF "$1" "$data/repair-due"
@@ -56,7 +64,7 @@ get_ready() {
   for wanted; do
     ! is_ready "$wanted" || continue
     if ! only_grows "$wanted"; then
-      # All its ranges rather than the primary ones, because --limit may leave other members out.
+      # All its ranges rather than the primary ones: the other members may have repaired theirs long before.
       [ "$members" -le 1 ] || /usr/local/bin/nodetool repair --full "${wanted%=*}" ||
         die "The repair of ${wanted%=*} on $name failed, so its replication was not changed. Check that all members are up."
       note cleanup-due "$wanted"
@@ -89,6 +97,7 @@ task=${1:-}
 [ "$#" -eq 0 ] || shift
 case "$task" in
   replicated) replicated "$@" ;;
+  keeps-replicas) keeps_replicas "$@" ;;
   replicate) replicate "$@" ;;
   ready-to-replicate) ready "$@" ;;
   get-ready-to-replicate) get_ready "$@" ;;

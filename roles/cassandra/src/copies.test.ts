@@ -28,6 +28,10 @@ describe('before the replication of a keyspace changes', () => {
     expect([due(), host.told()]).toEqual([['app=3\n', ''], ['']]);
   });
 
+  test('only a lower number takes replicas away', () => {
+    expect(['app=1', 'app=2', 'app=3', 'new=1'].map((wanted) => run('keeps-replicas', wanted))).toEqual([1, 0, 0, 0]);
+  });
+
   test('a member repairs first if replicas go away, and is not ready if that fails', () => {
     host.says(NODETOOL, 'repair) exit 2 ;;');
     expect([run('get-ready-to-replicate', 'app=1'), run('ready-to-replicate', 'app=1')]).toEqual([1, 1]);

@@ -36,6 +36,12 @@ export function jobs({ params, peers }: { readonly params: Params; readonly peer
         run: [act.command(task('get-ready-to-replicate', ...wanted), { deadline: WHOLE_DATA })],
       }),
     ),
+    check('lower-replication', {
+      lock: 'schema',
+      needsAllMembers: true,
+      done: holds(task('keeps-replicas', ...wanted)),
+      run: [act.command(task('replicate', ...wanted), { deadline: '30m' })],
+    }),
     check('replication', {
       lock: 'schema',
       done: holds(task('replicated', ...wanted)),

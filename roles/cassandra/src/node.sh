@@ -287,7 +287,7 @@ case "$task" in
   concerns) graces away; graces overdue ;;
   # Subjects of their own.
   leave) exec /usr/local/lib/rolecall/cassandra-leave ;;
-  replicated | replicate | ready-to-replicate | get-ready-to-replicate) exec /usr/local/lib/rolecall/cassandra-copies "$task" "$@" ;;
+  replicated | replicate | keeps-replicas | ready-to-replicate | get-ready-to-replicate) exec /usr/local/lib/rolecall/cassandra-copies "$task" "$@" ;;
   repair | repair-again | snapshot) exec /usr/local/lib/rolecall/cassandra-upkeep "$task" ;;
   *) die "usage: cassandra-node TASK, see $0" ;;
 esac

@@ -92,10 +92,12 @@ describe('the role cassandra', () => {
     const jobs = call({ call: 'jobs', params: two, ...cluster, host: 'db-1' }) as unknown as readonly object[];
     expect(jobs.map((job) => (job as { job: string }).job)).toEqual([
       ...hosts.map((_, index) => `before-replication-${index + 1}`),
+      'lower-replication',
       'replication',
       ...hosts.map((_, index) => `repair-and-cleanup-${index + 1}`),
     ]);
-    expect(jobs[3]).toMatchObject({
+    expect(jobs[3]).toMatchObject({ needsAllMembers: true });
+    expect(jobs[4]).toMatchObject({
       job: 'replication',
       form: 'check',
       locks: [{ lock: 'schema' }],

@@ -1,5 +1,6 @@
 import type {
   Declared,
+  Fault,
   HostName,
   InstanceId,
   JobDocument,
@@ -15,6 +16,7 @@ import { canonical } from '../site/canonical.ts';
 import type { Evaluator } from '../site/evaluator/evaluator.ts';
 import type { Database } from '../store/database.ts';
 import { type JobRecord, jobRecord } from '../store/jobs.ts';
+import { listReasons } from './availability/refusal.ts';
 import { type StoredCatalog, storeCatalog } from './catalog.ts';
 import type { PreparedInstance, PreparedUse, UseContext } from './prepared.ts';
 
@@ -74,6 +76,7 @@ export function prepareJobs(
     const able = membersFor(document, context, limited);
     const [first] = able;
     if (first === undefined) return [];
+    const leftOut = document.needsAllMembers ? hosts.filter((host) => limited?.has(host) === false) : [];
     return [
       {
         ...base(use, document, hosts),
@@ -82,10 +85,17 @@ export function prepareJobs(
         parts: [],
         context,
         job: nodeOf(use, document, able),
+        ...(leftOut.length === 0 ? {} : { refusal: notAllMembers(use, document, leftOut) }),
       },
     ];
   });
 }
+
+const notAllMembers = (use: UseName, { job }: JobDocument, leftOut: readonly HostName[]): Fault => ({
+  code: 'not_together',
+  message: `Job ${use}.${job} needs all members, but --limit leaves out ${listReasons(leftOut)}`,
+  hint: `apply it without --limit (--tags ${use} selects only this cluster)`,
+});
 
 /** Who may carry a job out, in the order in which they are tried. */
 const membersFor = (

@@ -12,6 +12,20 @@ type Planned = RunEventOf<'planned'>;
 /** Whether a job would be carried out: by what is remembered of it, and by its done-probe where a member can be asked now. */
 export async function readJob(
   deps: PlanDeps,
+  prepared: Pick<Prepared, 'evaluator' | 'site'>,
+  found: PreparedInstance,
+  job: JobNode,
+): Promise<Planned> {
+  const result = await readDue(deps, prepared, found, job);
+  // Only a warning: the job may turn out to be done once the members are up.
+  const { refusal } = found;
+  if (result.outcome !== 'changed' || refusal === undefined) return result;
+  const warning = { kind: job.form as Change['kind'], key: job.name, sentence: refusal.message.slice(0, 500) };
+  return { ...result, warnings: [warning] };
+}
+
+async function readDue(
+  deps: PlanDeps,
   { evaluator, site }: Pick<Prepared, 'evaluator' | 'site'>,
   found: PreparedInstance,
   job: JobNode,

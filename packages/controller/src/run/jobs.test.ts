@@ -56,6 +56,20 @@ const locksHeld = () => heldLocks(controller.database).map(({ name }) => name);
 const phaseOf = (run: RunId, id: string) => controller.runs.logOf(run).state.instances.get(id as never)?.phase;
 const states = () => Object.fromEntries(jobRecords(controller.database).map(({ job, state }) => [job, state]));
 
+test('a job that needs all members fails under --limit if it is due, and runs without the limit', async () => {
+  const limited = () => controller.plan({ bundle: controller.services.blobs.put(bundle), limit: 'a' });
+  const applyLimited = async () => outcomes(await controller.finished(await controller.apply(await limited())));
+  await applied();
+  expect(await applyLimited()).toMatchObject({ 'db.bucket@-': 'ok' });
+
+  said['/bucket'] = 'missing';
+  expect(all(await controller.finished(await limited()), 'planned').flatMap(({ warnings }) => warnings)).toMatchObject([
+    { sentence: 'Job db.bucket needs all members, but --limit leaves out b, c' },
+  ]);
+  expect([await applyLimited(), said['/bucket']]).toMatchObject([{ 'db.bucket@-': 'failed' }, 'missing']);
+  expect([outcomes(await applied()), said['/bucket']]).toMatchObject([{ 'db.bucket@-': 'changed' }, 'there']);
+}, 30_000);
+
 describe('jobs of a cluster', () => {
   test('run once, in their row, on one member, after all members and before whoever waits for them', async () => {
     const events = await applied();

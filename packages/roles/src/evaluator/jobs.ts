@@ -33,6 +33,7 @@ function asDocument(job: Job, use: string, before: Job | undefined): JobDocument
     after: (after ?? (before === undefined ? [] : [before.name])) as JobDocument['after'],
     locks: wishesOf(job, use),
     on,
+    ...(job.needsAllMembers ? { needsAllMembers: true } : {}),
     key,
     done: done?.ask ?? null,
     run: job.run.map(({ kind, key, params, source }) => ({ kind, key, params, source })) as JobDocument['run'],

@@ -65,6 +65,7 @@ export async function askAbout(asking: Asking): Promise<AskedOf> {
   if (answer.is === 'away') return { is: 'away' };
   if (answer.is === 'unknown') return failed('not_asked', `it is unknown whether it is done: ${answer.why}`);
   if (answer.is === 'done') return { is: 'done', why: answer.why };
+  if (asking.found.refusal !== undefined) return { is: 'stuck', outcome: 'failed', fault: asking.found.refusal };
   return unsettled(asking, record) ?? (await notWhole(asking)) ?? { is: 'open', why: answer.why };
 }
 

@@ -24,6 +24,7 @@ const db = defineRole({
     check('bucket', {
       after: [],
       lock: 'maintenance',
+      needsAllMembers: true,
       done: ask.file('/bucket', { parse: answered, until: says('there') }),
       run: [act.command(['make-bucket'])],
     }),
