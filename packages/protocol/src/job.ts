@@ -21,7 +21,7 @@ export const JobDocument = z.strictObject({
   locks: z.array(LockWish).max(8),
   /** The member that must carry it out; any one where left open. */
   on: HostName.nullable(),
-  /** It must not run while `--limit` leaves out a member. */
+  /** It must not run while `--limit` excludes a member. */
   needsAllMembers: z.literal(true).optional(),
   key: JobKey.nullable(),
   /** Whether it is done: asked before, and again after it was carried out. */

@@ -25,7 +25,7 @@ interface Common {
   /** Who carries it out: any one member, the first that is healthy, unless one is named. */
   readonly on?: 'one' | { readonly host: string };
   /**
-   * Fails the job instead of running it if `--limit` leaves out a member. Set it if the job is only safe after work on
+   * Fails the job instead of running it if `--limit` excludes a member. Set it if the job is only safe after work on
    * every member.
    * @default false
    */

@@ -19,7 +19,7 @@ export interface Prepared {
   readonly expendable?: readonly string[];
   /** A member that the procedure replaces, and whose host is off. */
   readonly replaced?: string;
-  /** Checks the command's effect. It is left out after the loss of a disk, which has effects of its own. */
+  /** Checks the command's effect. It is skipped after the loss of a disk, which has effects of its own. */
   verify?(): Promise<void>;
   /** Completes the procedure once the command has succeeded. */
   finish?(): Promise<unknown>;

@@ -93,7 +93,7 @@ export function prepareJobs(
 
 const notAllMembers = (use: UseName, { job }: JobDocument, leftOut: readonly HostName[]): Fault => ({
   code: 'not_together',
-  message: `Job ${use}.${job} needs all members, but --limit leaves out ${listReasons(leftOut)}`,
+  message: `Job ${use}.${job} needs all members, but --limit excludes ${listReasons(leftOut)}`,
   hint: `apply it without --limit (--tags ${use} selects only this cluster)`,
 });
 

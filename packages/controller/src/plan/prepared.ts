@@ -82,7 +82,7 @@ export interface PreparedInstance {
   /** What nobody else may hold meanwhile. */
   readonly locks: readonly LockWish[];
   readonly job: JobNode | null;
-  /** Why the job must not run in this run, should it be due. */
+  /** The error with which the job fails if it is due. */
   readonly refusal?: Fault;
   readonly step?: PreparedStep;
   /** Set in a rollback: the version of the site that `context` belongs to. */

@@ -64,7 +64,7 @@ test('a job that needs all members fails under --limit if it is due, and runs wi
 
   said['/bucket'] = 'missing';
   expect(all(await controller.finished(await limited()), 'planned').flatMap(({ warnings }) => warnings)).toMatchObject([
-    { sentence: 'Job db.bucket needs all members, but --limit leaves out b, c' },
+    { sentence: 'Job db.bucket needs all members, but --limit excludes b, c' },
   ]);
   expect([await applyLimited(), said['/bucket']]).toMatchObject([{ 'db.bucket@-': 'failed' }, 'missing']);
   expect([outcomes(await applied()), said['/bucket']]).toMatchObject([{ 'db.bucket@-': 'changed' }, 'there']);
