@@ -10,7 +10,7 @@ export interface Anomalies {
   readonly resurrected: readonly string[];
 }
 
-const PAUSE_MS = 100;
+const PAUSE_MS = 200;
 const DELETE_EVERY = 3;
 const READERS = 8;
 const READ_ATTEMPTS = 5;

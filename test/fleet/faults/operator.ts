@@ -6,6 +6,7 @@ import type { TrialCluster } from './cluster.ts';
 const COMMAND_MS = 20 * 60_000;
 const ATTEMPTS = 8;
 const RETRY_MS = 10_000;
+const APPLY_INSTEAD = 'cannot be rolled back, so put the earlier values into the site, and apply it';
 
 /** How a `controller` command ended. */
 export interface Outcome {
@@ -67,6 +68,8 @@ export class Operator {
       if (attempt === ATTEMPTS) {
         throw new Error(`controller ${words.join(' ')} still fails after following its advice:\n${outcome.output}`);
       }
+      // The harness edits the site before it rolls back.
+      if (outcome.output.includes(APPLY_INSTEAD)) return this.complete(['apply', this.#cluster.site, '-y']);
       await this.#cluster.settle();
       // The first retry comes before any advice, because the fault that caused the message has ended since.
       if (attempt > 1) await this.#follow(outcome.output, words);

@@ -1,3 +1,4 @@
+import type { HostName, Input } from '@rolecall/protocol';
 import { bedForEach } from '../testing/bed.ts';
 import { all, contentOf, outcomes } from '../testing/controller.ts';
 import { answerFrom } from '../testing/said.ts';
@@ -21,4 +22,22 @@ test('a rollback of a role with jobs ends, and undoes the users of a job before 
   const order = all(events, 'ended').map(({ instance }) => instance as string);
   expect(order.slice(0, 2).sort()).toEqual(['late@d', 'web@d']);
   expect(bed.agent('a').has('file:/etc/db')).toBe(false);
+}, 60_000);
+
+test('a rollback that a later recipe blocks does not advise rolling back the recipe', async () => {
+  const { controller } = bed;
+  const said = { '/lost': 'lost', '/list': 'without', '/whole': 'yes' };
+  for (const agent of bed.agents.values()) agent.behaviour.answer = (ask) => answerFrom(said, ask);
+  const bundle = controller.services.blobs.put(await contentOf('recipes'));
+  const run = await controller.apply(await controller.plan({ bundle }));
+  await controller.finished(run);
+  controller.hub.unlink('b' as HostName);
+  const replace = { is: 'recipe', recipe: 'replace', use: 'db', host: 'b', to: 'd', given: {}, ticket: null };
+  const intent = { ...replace, former: 'none' } as Input<'runs.start'>['intent'];
+  await controller.finished(await controller.apply(await controller.plan({ bundle, intent })));
+
+  await expect(controller.plan({ bundle, intent: { is: 'undo', run } })).rejects.toMatchObject({
+    code: 'changed_later',
+    hint: expect.stringContaining('put the earlier values into the site'),
+  });
 }, 60_000);

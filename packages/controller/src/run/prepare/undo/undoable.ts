@@ -58,18 +58,21 @@ export function refuseLater(database: Database, { site, run, term }: Created, to
   for (const later of appliesOf(database, site).filter((other) => other.term > term)) {
     if (undone.has(later.run)) continue;
     if (later.intent.is === 'undo') undone.add(later.intent.run);
-    else refuseShared(database, { run, later: later.run }, touched);
+    else refuseShared(database, run, later, touched);
   }
 }
 
 function refuseShared(
   database: Database,
-  { run, later }: { readonly run: RunId; readonly later: RunId },
+  run: RunId,
+  { run: later, intent }: Pick<Created, 'run' | 'intent'>,
   touched: ReadonlySet<InstanceId>,
 ): void {
   const shared = [...touchedIn(database, later)].find((instance) => touched.has(instance));
   if (shared === undefined) return;
-  throw new ControllerError('changed_later', `run ${later} changed ${shared} after run ${run}`, {
-    hint: `roll that one back first: controller rollback ${later}`,
-  });
+  const hint =
+    intent.is === 'recipe' || intent.is === 'patch'
+      ? 'that run cannot be rolled back, so put the earlier values into the site, and apply it'
+      : `roll that one back first: controller rollback ${later}`;
+  throw new ControllerError('changed_later', `run ${later} changed ${shared} after run ${run}`, { hint });
 }
