@@ -81,7 +81,8 @@ export class LiveHost implements Uplink {
   #greet(): void {
     const facts = factsOf(this.agent.host, this.#index);
     this.#send({
-      ...{ type: 'hello', revision: REVISION, agent: '0.1.0', boot: 'boot-1', epoch: this.agent.epoch, lastSeq: 0 },
+      ...{ type: 'hello', revision: REVISION, agent: '0.1.0', boot: 'boot-1', epoch: this.agent.epoch },
+      lastSeq: this.agent.lastSeq,
       firstUnacknowledged: this.agent.firstUnacknowledged,
       factsHash: hashFacts(facts) as Sha256,
       ...{ term: 0, active: [] },

@@ -51,7 +51,9 @@ test('on a schedule it is told once, and put right where the role says so', asyn
     readFileSync(told, 'utf8')
       .trim()
       .split('\n')
-      .map((line) => JSON.parse(line));
+      .map((line) => JSON.parse(line))
+      // The first check may come before the agents have reconnected.
+      .filter(({ event }) => event !== 'drift-unknown');
   await until('both were told', async () => notices().length >= 2);
   await new Promise((resolve) => setTimeout(resolve, 12_000));
   expect(notices().toSorted((one, other) => one.host.localeCompare(other.host))).toEqual([

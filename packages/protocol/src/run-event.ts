@@ -32,13 +32,15 @@ export const PatchWish = z.strictObject({
 });
 export type PatchWish = z.infer<typeof PatchWish>;
 
-/** What a run is for: bring a site about, take all of it away, put back what a former run changed, carry out a recipe, or patch hosts. */
+/** What a run is for: bring a site about, take all of it away, put back what a former run changed, carry out a recipe, patch hosts, or check for drift. */
 export const RunIntent = z.discriminatedUnion('is', [
   z.strictObject({ is: z.literal('converge') }),
   z.strictObject({ is: z.literal('destroy') }),
   z.strictObject({ is: z.literal('undo'), run: RunId }),
   RecipeWish.extend({ is: z.literal('recipe') }),
   PatchWish.extend({ is: z.literal('patch') }),
+  /** Started only by `drift.check` and `sites.check`, and never applied. */
+  z.strictObject({ is: z.literal('check') }),
 ]);
 export type RunIntent = z.infer<typeof RunIntent>;
 
@@ -59,6 +61,10 @@ export const RunEvent = z.discriminatedUnion('event', [
     operator: z.string(),
     /** The colleague who approved its plan. */
     approvedBy: z.string().optional(),
+    /** Its operator needs approval on some hosts. */
+    needsApproval: z.boolean().optional(),
+    /** For a drift repair: the apply whose version of the site it applies again. */
+    repeats: RunId.optional(),
     term: z.int().min(0),
     limit: z.string().nullable(),
     /** The hosts to which its operator is limited, as expressions: it asks no others anything. */

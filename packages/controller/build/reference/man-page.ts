@@ -46,7 +46,7 @@ const STATUS = [
   ['0', 'It worked; of a plan or an apply: on every host.'],
   ['1', 'The command line or the site is wrong, or the command failed.'],
   ['2', 'Something differs: for drift and doctor, and with --detailed-exitcode added to the others.'],
-  ['4', 'A host failed.'],
+  ['4', 'A host failed, or its drift is unknown.'],
   ['8', 'A host was unreachable; 12 is both.'],
   ['130', 'Interrupted; a run that was begun goes on.'],
 ] as const;

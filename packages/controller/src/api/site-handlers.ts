@@ -1,7 +1,6 @@
 import type { Handlers } from '../contract/handler.ts';
 import { ControllerError } from '../error.ts';
 import { allScopes } from '../operators/rights.ts';
-import { lastAppliedOf } from '../plan/last-applied.ts';
 import type { Plans } from '../sites/plans.ts';
 import { Sites } from '../sites/site-page.ts';
 import { createdOf } from '../store/runs.ts';
@@ -15,18 +14,12 @@ export function siteHandlers(
   { database, hub }: Pick<Parts, 'database' | 'hub'>,
   plans: Plans,
   start: Handlers<'runs.start'>['runs.start'],
-): Handlers<'sites.list' | 'sites.show' | 'sites.check' | 'plans.show' | 'plans.moved' | 'plans.again'> {
+): Handlers<'sites.list' | 'sites.show' | 'plans.show' | 'plans.moved' | 'plans.again'> {
   const sites = new Sites(database, hub);
   const nothing = { plan: null, expects: null, simulate: false } as const;
   return {
     'sites.list': () => sites.list(),
     'sites.show': ({ site }) => sites.show(site),
-    'sites.check': async ({ site }, caller) => {
-      const applied = lastAppliedOf(database, site);
-      if (applied === undefined) throw new ControllerError('no_site', `nothing of ${site} is applied`);
-      const wanted = { intent: { is: 'converge' as const }, bundle: applied.bundle, limit: null, resumes: null };
-      return start({ mode: 'plan', ...wanted, ...nothing }, caller);
-    },
     'plans.show': ({ plan, from }) => plans.show(plan, from),
     'plans.moved': async ({ plan }) => ({ moved: await plans.moved(plan) }),
     'plans.again': async ({ plan }, caller) => {

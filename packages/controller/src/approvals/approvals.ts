@@ -1,7 +1,7 @@
 import type { Approval, Input, RunId, Sha256 } from '@rolecall/protocol';
 import type { Caller, Handlers } from '../contract/handler.ts';
 import { ControllerError } from '../error.ts';
-import { titleOfApproval } from '../run/prepare/start.ts';
+import { refuseDriftCheck, titleOfApproval } from '../run/prepare/start.ts';
 import type { Plans } from '../sites/plans.ts';
 import { approvalOf, listApprovals } from '../store/approvals.ts';
 import { commit } from '../store/commit.ts';
@@ -34,6 +34,7 @@ export class Approvals {
     const created = createdOf(database, plan);
     if (outcome === 'failed' || created === undefined)
       throw new ControllerError('no_plan', `plan ${plan} failed, so it cannot be applied`);
+    refuseDriftCheck(created);
     if (hosts.count === 0) throw new ControllerError('no_plan', `plan ${plan} changes nothing`);
     const moved = await plans.moved(plan);
     if (moved !== null) throw hasMoved(moved);

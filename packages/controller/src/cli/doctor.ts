@@ -40,6 +40,7 @@ export const examine = (condition: Condition): readonly Finding[] => [
   ...leftLocks(condition),
   ...hostsOf(condition),
   ...driftedSites(condition),
+  ...unknownDrift(condition),
   ...backup(condition),
 ];
 
@@ -132,6 +133,13 @@ const driftedSites = ({ drift }: Condition): readonly Finding[] =>
           },
         ],
   );
+
+const unknownDrift = ({ drift }: Condition): readonly Finding[] =>
+  drift.flatMap(({ site, unknown = [] }) => {
+    const hosts = [...new Set(unknown.map(({ host }) => host))];
+    if (hosts.length === 0) return [];
+    return [{ what: `the drift of ${site} is unknown on ${list(hosts)}`, todo: 'controller drift --check' }];
+  });
 
 function backup({ backedUp, now, hosts }: Condition): readonly Finding[] {
   if (backedUp === undefined || hosts.length === 0 || now - (backedUp ?? 0) < BACKUP_MS) return [];

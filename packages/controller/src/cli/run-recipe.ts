@@ -94,7 +94,12 @@ async function carryOutRecipe(context: Context, wish: RecipeWish, options: Recip
   return (await carryOut(client, context, planned, { ...options, question })).code;
 }
 
-async function bundleFor(client: Client, context: Context, { use, host }: RecipeWish, options: RecipeOptions) {
+async function bundleFor(
+  client: Client,
+  context: Context,
+  { use, host, to, on = [] }: RecipeWish,
+  options: RecipeOptions,
+) {
   const { site } = options;
   if (site === undefined && (options.set ?? options.env) !== undefined) {
     throw new ControllerError(
@@ -105,7 +110,9 @@ async function bundleFor(client: Client, context: Context, { use, host }: Recipe
       },
     );
   }
-  if (site === undefined) return (await client.call('site.applied', { use, host })).bundle;
+  const joining = [...(to === null ? [] : [to]), ...on];
+  const request = { use, host, ...(joining.length > 0 && { joining }) };
+  if (site === undefined) return (await client.call('site.applied', request)).bundle;
   const brought = await bringSite(client, context, site, options);
   if (brought.ok) return brought.bundle;
   printFindings(brought.findings, context);

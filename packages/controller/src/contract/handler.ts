@@ -1,4 +1,4 @@
-import type { Access, Api, Input, Output, RunScope, Verb } from '@rolecall/protocol';
+import type { Access, Api, Input, Output, RunId, RunScope, Verb } from '@rolecall/protocol';
 import type { Reach } from '../query/reach.ts';
 
 /** Who calls, and the call's own life. */
@@ -8,6 +8,8 @@ export interface Caller {
   readonly access: Access;
   /** Of an apply that was asked for: the colleague who approved it. */
   readonly approvedBy?: string | undefined;
+  /** For a drift repair: the apply whose version of the site is applied again. */
+  readonly repeats?: RunId | undefined;
   /** Nothing but these hosts is seen and touched; left out where the operator may on all. */
   readonly reach?: Reach | undefined;
   /** The hosts whose facts the operator may see, by any grant. Omitted for all hosts. */

@@ -9,6 +9,7 @@ import type {
   OutputChunk,
   Report,
   SealedSecret,
+  SecretVersion,
   Sha256,
   Simulation,
   ToAgentOf,
@@ -111,6 +112,7 @@ export interface BlobGrants {
   grant(host: HostName, ...hashes: readonly Sha256[]): void;
   /** The same in one commit with those of other hosts. */
   grantTogether(host: HostName, hash: Sha256): Promise<void>;
+  isGranted(host: HostName, hash: Sha256): boolean;
 }
 
 /** Values of secrets, sealed so that only this host can open them. */
@@ -123,6 +125,8 @@ export interface SecretSealer {
   set(name: string, value: string): Promise<number>;
   /** The current value of each. `names` are those that the work for this host refers to, so it gets no others. */
   sealFor(host: HostName, names: readonly string[]): readonly SealedSecret[];
+  /** Seals the versions that a stored catalog names, which may have been replaced since. */
+  sealVersions(host: HostName, versions: readonly SecretVersion[]): Promise<readonly SealedSecret[]>;
   /** Makes those that do not exist yet and are to be generated: `length` random characters, once. Stored when it resolves. */
   ensureGenerated(wanted: readonly { readonly name: string; readonly length: number }[]): Promise<void>;
 }

@@ -1,11 +1,11 @@
-import type { AssignmentId, HostName, RunId, Sha256 } from '@rolecall/protocol';
+import type { AssignmentId, HostName, RunId, Sha256, SiteDocument } from '@rolecall/protocol';
 import type { Logger } from 'pino';
 import type { Audit } from '../audit/audit.ts';
 import type { ServiceCa } from '../ca/service-ca.ts';
 import type { Reach } from '../query/reach.ts';
 import type { Labelling } from '../query/select.ts';
 import type { Database } from '../store/database.ts';
-import type { Handlers, RunVerb } from './handler.ts';
+import type { Caller, Handlers, RunVerb } from './handler.ts';
 import type { BlobGrants, Hub, SecretSealer } from './hub.ts';
 import type { SiteScope } from './site-scope.ts';
 
@@ -36,6 +36,10 @@ export interface RunService {
   catalogOf(assignment: AssignmentId): Sha256 | undefined;
   /** Names the carrying-out of the recipe of which a host now does a step that gives something to be kept under a name. */
   keptFor(host: HostName, name: string): RunId | undefined;
+  /** Starts a drift check of a site, within the caller's scope. @throws ControllerError `no_site`, `not_allowed` */
+  checkDrift(site: string, caller: Caller): RunId;
+  /** Evaluates the site of a stored bundle. */
+  siteOf(bundle: Sha256): Promise<SiteDocument>;
   /** How many instances and jobs a run has, and how many of them have ended. */
   progressOf(run: RunId): { readonly all: number; readonly ended: number; readonly failed: number };
   close(): Promise<void>;

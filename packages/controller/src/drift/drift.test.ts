@@ -1,100 +1,170 @@
 import { jest } from '@jest/globals';
-import type { HostName, RunEvent, RunId, Sha256, SiteDocument, UseName } from '@rolecall/protocol';
-import { Database } from '../store/database.ts';
-import { appendEvents, createRun } from '../store/runs.ts';
+import type { HostName, Tag } from '@rolecall/protocol';
+import { driftHandlers } from '../api/drift-handlers.ts';
+import type { Notice } from '../notify/notify.ts';
+import { createDriftCheck } from '../run/applied/drift-check.ts';
+import { runHandlers } from '../run/verbs/verbs.ts';
+import { commit } from '../store/commit.ts';
+import { eventsOf } from '../store/runs.ts';
+import { bedForEach } from '../testing/bed.ts';
+import { until } from '../testing/controller.ts';
+import { driftLines, Versions } from '../testing/versions.ts';
 import { driftOf } from './drift.ts';
-import { repairable } from './watch.ts';
+import { checkAndRepair } from './watch.ts';
 
-let database: Database;
-let count: number;
-let now: number;
-beforeEach(() => {
-  database = new Database(':memory:');
-  count = 0;
-  now = 1_000;
-  jest.spyOn(Date, 'now').mockImplementation(() => now++);
-});
-afterEach(() => {
-  database.close();
-  jest.restoreAllMocks();
-});
+const bed = bedForEach();
+const versions = new Versions(bed);
+const edit = (host: string, path: string) => bed.agent(host).alter(`file:${path}`);
+const apply = async (version: number, more: object = {}) =>
+  versions.apply({ ...(await versions.of(version)), ...more });
 
-interface Ran {
-  readonly bundle?: string;
-  readonly limit?: string | null;
-  readonly outcome?: 'ok' | 'changed' | 'failed';
-  readonly intent?: 'converge' | 'destroy' | 'recipe';
-  /** Instances that differed. */
-  readonly differs?: readonly string[];
+/** Runs one scheduled check, and returns its notices. */
+async function scheduled(): Promise<readonly Notice[]> {
+  const { database, services, runs } = bed.controller;
+  const verbs = {
+    ...runHandlers(services, runs),
+    ...driftHandlers({ database }, (site, caller) => runs.launch(createDriftCheck(services, site, caller))),
+  };
+  const notices: Notice[] = [];
+  const log = { error: jest.fn() };
+  await checkAndRepair(
+    {
+      ...{ database, verbs, log },
+      notify: (notice) => notices.push(notice),
+      siteOf: (bundle) => runs.planning.evaluatorOf(bundle).ask({ call: 'site' }),
+    },
+    { operator: 'schedule', access: 'operate', signal: new AbortController().signal },
+  );
+  expect(log.error).not.toHaveBeenCalled();
+  return notices;
 }
 
-/** A run that is over. */
-function ran(
-  mode: 'plan' | 'apply',
-  { bundle = 'a', limit = null, outcome = 'ok', intent = 'converge', differs = [] }: Ran = {},
-) {
-  const run = `20261224-0000${String(count++).padStart(2, '0')}-aaaaa` as RunId;
-  const common = { operator: 'ann', term: 1, plan: null, resumes: null, strict: false, simulate: false };
-  createRun(database, {
-    ...{ event: 'created', run, mode, intent: { is: intent } as never, site: 'shop' },
-    ...{ bundle: bundle.repeat(64) as Sha256, limit, ...common },
+test('each host is checked against its own version after --limit, --tags and a rollback', async () => {
+  await apply(1);
+  await apply(2, { limit: 'a' });
+  const { run } = await apply(3, { tags: ['app' as Tag], limit: 'b,c' });
+  expect(await versions.drift()).toMatchObject({ drifted: [], unknown: [] });
+  await versions.rollback(run);
+  expect(versions.recorded()).toMatchObject({ 'app@a': '2 by ann', 'app@b': '1 by ann', 'cron@c': '1 by ann' });
+  edit('a', '/etc/app/only-2');
+  edit('c', '/etc/app/only-1');
+  expect(driftLines(await versions.drift())).toEqual([
+    'app@a update file /etc/app/only-2',
+    'app@c update file /etc/app/only-1',
+  ]);
+});
+
+test('a host on which a run failed is unknown, and edits there are still found', async () => {
+  await apply(1);
+  bed.agent('a').behaviour.interrupt = () => ({ after: 1, outcome: 'failed' });
+  const { run } = await apply(2);
+  const unknown = [{ host: 'a', use: 'app', why: expect.stringContaining(`run ${run} did not complete`) }];
+  expect(await versions.drift()).toMatchObject({ drifted: [], unknown, why: expect.stringContaining('1 host') });
+  edit('a', '/etc/app/one');
+  expect(driftLines(await versions.drift())).toEqual(['app@a update file /etc/app/one']);
+});
+
+test('the writes of a running apply are not drift', async () => {
+  await apply(1);
+  const release = bed.agent('a').hold();
+  const run = await versions.start(await versions.plan({ ...(await versions.of(2)), limit: 'a' }));
+  await until(() => bed.controller.runs.logOf(run).state.instances.values()[0]?.phase === 'working', 'work began');
+  expect(await versions.drift()).toMatchObject({ drifted: [], unknown: [{ why: `run ${run} is changing it` }] });
+  release();
+  await versions.finished(run);
+  expect(await versions.drift()).toMatchObject({ drifted: [], unknown: [] });
+});
+
+test('drift keeps the time of the first check that found it, also while its host is offline', async () => {
+  await apply(1);
+  edit('a', '/etc/app/one');
+  const first = (await versions.drift())?.drifted[0];
+  bed.controller.hub.unlink('a' as HostName);
+  expect(await versions.drift()).toMatchObject({
+    away: ['a'],
+    unknown: [{ host: 'a', why: 'a is offline' }],
+    drifted: [{ since: first?.since, changes: first?.changes }],
   });
-  const events = differs.map((instance): RunEvent => {
-    const change = { index: 0, kind: 'file', key: '/etc/x', action: 'update', differences: [], source: {} };
-    return { event: 'planned', instance, outcome: 'changed', changes: [change] } as unknown as RunEvent;
-  });
-  appendEvents(database, run, [...events, { event: 'finished', outcome, fault: null }]);
-}
-
-const drifted = async () =>
-  (await driftOf(database)).map(({ why, checked, drifted: all }) => why ?? (checked === null ? null : all));
-
-test('only plans of what was applied last count, and the oldest in a row says since when', async () => {
-  ran('plan', { differs: ['web@a'] });
-  ran('apply');
-  expect(await drifted()).toEqual([null]);
-  ran('plan', { bundle: 'b', differs: ['web@a'] });
-  ran('plan', { limit: 'host = a', differs: ['web@a'] });
-  expect(await drifted()).toEqual([null]);
-  ran('plan', { differs: ['web@b'] });
-  ran('plan', { differs: ['web@a'] });
-  ran('plan', { differs: ['web@a', 'web@b'] });
-  const [[a, b]] = (await drifted()) as unknown as [[{ since: number; seen: number }, { since: number; seen: number }]];
-  expect(a).toMatchObject({ host: 'a', use: 'web', changes: ['update file /etc/x'] });
-  expect(a.since).toBeLessThan(a.seen);
-  expect(b.since).toBe(b.seen);
+  commit(bed.controller.database, ['revokeHost', 'a' as HostName]);
+  expect(await versions.drift()).toMatchObject({ away: [], unknown: [], drifted: [] });
 });
 
-test.each<[string, Ran, string]>([
-  ['failed', { outcome: 'failed' }, 'its last apply failed'],
-  [
-    'brought another site to some hosts',
-    { bundle: 'b', limit: 'host = a' },
-    'it was last applied to some of its hosts only',
-  ],
-])('nobody can say what has drifted where the last apply %s', async (_, last, why) => {
-  ran('apply');
-  ran('apply', last);
-  expect(await drifted()).toEqual([why]);
+test('a resource that the agent cannot read makes its instance unknown', async () => {
+  await apply(1, { limit: 'a' });
+  const fault = { code: 'io', message: 'cannot read /etc/app/one' };
+  jest
+    .spyOn(bed.controller.hub, 'plan')
+    .mockResolvedValue({ changes: [], okCount: 2, warnings: [], simulated: null, fault });
+  expect(await versions.drift()).toMatchObject({ away: [], unknown: [{ host: 'a', why: fault.message }] });
 });
 
-test('a backup since the last apply hides nothing', async () => {
-  ran('apply');
-  ran('plan', { differs: ['web@a'] });
-  ran('apply', { intent: 'recipe', bundle: 'b' });
-  expect(await drifted()).toMatchObject([[{ host: 'a' }]]);
+test('a check uses the applied version of a secret, and counts a command only if its guard fails', async () => {
+  await versions.apply({ ...(await versions.of(1, 'tool')), limit: 'd' });
+  const { services, hub, database } = bed.controller;
+  await services.secrets.set('store/password', 'rotated, and not applied yet');
+  commit(database, ['dropGrants', Number.MAX_SAFE_INTEGER, 1_000]);
+  const plan = jest.spyOn(hub, 'plan');
+  // The fake agent finds that every command would run.
+  expect(driftLines(await versions.drift())).toEqual(['tool@d run command install']);
+  expect(plan.mock.calls[0]?.[1].sealed).toMatchObject([{ name: 'store/password', version: 1 }]);
+  commit(database, ['dropValues', 'store/password']);
+  expect((await versions.drift())?.unknown).toMatchObject([{ why: expect.stringContaining('was removed') }]);
 });
 
-test('a site that was taken away has no drift', async () => {
-  ran('apply');
-  ran('apply', { intent: 'destroy' });
-  expect(await drifted()).toEqual([]);
+test('a clean check stores one small run, which cannot be applied', async () => {
+  await apply(1);
+  const { database } = bed.controller;
+  const tables = database.all<{ name: string }>("SELECT name FROM sqlite_schema WHERE type = 'table'");
+  const rows = () => tables.reduce((sum, { name }) => sum + database.all(`SELECT 1 FROM "${name}"`).length, 0);
+  await versions.check();
+  const before = rows();
+  const run = await versions.check();
+  expect(rows() - before).toBe(4);
+  expect(JSON.stringify(eventsOf(database, run)).length).toBeLessThan(700);
+  await expect(versions.start(run)).rejects.toThrow('is a drift check');
 });
 
-test('a host is repaired only where all that differs there is of roles that say so', () => {
-  const uses = ['keeps', 'other'].map((use) => ({ use, role: use }));
-  const roles = [{ name: 'keeps', repairsDrift: true }, { name: 'other' }];
-  const at = (use: string, host: string) => ({ use: use as UseName, host: host as HostName });
-  const site = { uses, roles } as unknown as SiteDocument;
-  expect(repairable(site, [at('keeps', 'a'), at('keeps', 'b'), at('other', 'b')])).toEqual(['a']);
+test('a site that was destroyed has no drift, and one that was destroyed in part is still checked', async () => {
+  await apply(1);
+  await apply(1, { intent: { is: 'destroy' }, limit: 'a' });
+  edit('b', '/etc/app/one');
+  expect(driftLines(await versions.drift())).toEqual(['app@b update file /etc/app/one']);
+  await apply(1, { intent: { is: 'destroy' } });
+  expect(await driftOf(bed.controller.database)).toEqual([]);
+});
+
+test('new drift and hosts that cannot be checked are each announced once', async () => {
+  await apply(1);
+  edit('a', '/etc/app/one');
+  // Drift that a manual check found first is announced too.
+  await versions.check();
+  bed.controller.hub.unlink('c' as HostName);
+  expect(await scheduled()).toEqual([
+    { event: 'drift', site: 'shop', host: 'a', use: 'app', changes: ['update file /etc/app/one'] },
+    { event: 'drift-unknown', site: 'shop', host: 'c', use: 'app', why: 'c is offline' },
+    { event: 'drift-unknown', site: 'shop', host: 'c', use: 'cron', why: 'c is offline' },
+  ]);
+  expect(await scheduled()).toEqual([]);
+  edit('a', '/etc/app/two');
+  expect(await scheduled()).toMatchObject([{ event: 'drift', host: 'a', changes: { length: 2 } }]);
+});
+
+test('a repair applies the version that the role has on that host, and nothing else', async () => {
+  await apply(1);
+  await versions.apply(
+    { ...(await versions.of(3)), limit: 'b', tags: ['cron' as Tag] },
+    versions.limitedTo('host = b'),
+  );
+  const before = versions.recorded();
+  edit('b', '/etc/cron');
+  edit('c', '/etc/cron');
+  edit('c', '/etc/app/one');
+  await scheduled();
+  expect(bed.agent('b').read('file:/etc/cron')).toContain('version 3');
+  expect(bed.agent('b').read('file:/etc/app/one')).toContain('version 1');
+  expect(versions.recorded()).toEqual(before);
+  expect(driftLines(await versions.drift())).toEqual([
+    'app@c update file /etc/app/one',
+    'cron@c update file /etc/cron',
+  ]);
 });

@@ -1,65 +1,50 @@
-import type { Drift, HostName, RunEventOf, RunId, SiteDrift, UseName } from '@rolecall/protocol';
+import type { HostName, SiteDrift } from '@rolecall/protocol';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
-import { nextTurn } from '../in-turns.ts';
-import { type LastApplied, lastApplied } from '../plan/last-applied.ts';
+import { inTurns } from '../in-turns.ts';
 import type { Database } from '../store/database.ts';
-import { eventsOf, notOk } from '../store/runs.ts';
+import { driftResult } from '../store/drift-results.ts';
+import { findRun } from '../store/runs.ts';
+import { withSummary } from './summary.ts';
+import { checkedSites, targetsOf, whyUnsettled } from './targets.ts';
 
-/** Instances that an apply left as they are declared. */
-const broughtAbout = (database: Database, run: RunId): readonly string[] =>
-  eventsOf(database, run).flatMap(({ body }) =>
-    body.event === 'ended' && (body.outcome === 'ok' || body.outcome === 'changed') ? [body.instance] : [],
-  );
-
-/** What differs; a command that nothing guards runs at each apply, whatever the host is like. */
-const differencesOf = ({ changes }: RunEventOf<'planned'>): readonly string[] =>
-  changes.flatMap(({ action, kind, key }) => (action === 'run' ? [] : [`${action} ${kind} ${key}`]));
-
-/** What is no longer as it was applied, site by site. */
+/** Returns the drift of every site that has anything on a managed host. */
 export async function driftOf(database: Database): Promise<SiteDrift[]> {
   const sites: SiteDrift[] = [];
-  for (const applied of lastApplied(database)) sites.push(await siteDrift(database, applied));
+  for (const site of checkedSites(database)) {
+    const drift = await siteDrift(database, site);
+    if (drift !== undefined) sites.push(drift);
+  }
   return sites;
 }
 
-/** The same for one, by the plans that were made since. Each says how it was then; the oldest in a row says since when. */
-export async function siteDrift(
-  database: Database,
-  { site, finished, why, plans, partly }: LastApplied,
-): Promise<SiteDrift> {
-  const [latest, ...earlier] = plans;
-  const nothing = { site, applied: finished, checked: null, away: [], drifted: [] };
-  if (latest === undefined) return why === undefined ? nothing : { ...nothing, why };
-  const planned = notOk(database, latest.run);
-  const drifted = new Map<string, Drift>();
-  for (const one of planned) {
-    const changes = differencesOf(one);
-    const { use, host } = partsOfInstance(one.instance);
-    const [since, seen] = [latest.finished, latest.finished];
-    if (changes.length > 0)
-      drifted.set(one.instance, { host, use: use as UseName, since, seen, changes: [...changes] });
-  }
-  for (const { run } of partly.filter((apply) => apply.finished > latest.finished))
-    for (const instance of broughtAbout(database, run)) drifted.delete(instance);
-  const open = new Set(drifted.keys());
-  for (const plan of earlier) {
-    if (open.size === 0) break;
-    await nextTurn();
-    const differing = new Set<string>(
-      notOk(database, plan.run).flatMap((one) => (differencesOf(one).length > 0 ? [one.instance] : [])),
-    );
-    for (const instance of open) {
-      const known = drifted.get(instance);
-      if (known !== undefined && differing.has(instance)) drifted.set(instance, { ...known, since: plan.finished });
-      else open.delete(instance);
-    }
-  }
-  const away = planned.flatMap(({ instance, outcome }) =>
-    outcome === 'unreachable' ? [partsOfInstance(instance).host] : [],
+/** Returns what the last checks found for a site, or for one of its hosts. Undefined if nothing is applied there. */
+export async function siteDrift(database: Database, site: string, host?: HostName): Promise<SiteDrift | undefined> {
+  const rows = await inTurns(targetsOf(database, site, host), (target) => ({
+    ...partsOfInstance(target.instance),
+    target,
+    result: driftResult(database, site, target.instance),
+    unsettled: whyUnsettled(database, target),
+  }));
+  if (rows.length === 0) return undefined;
+  const runs = new Set(
+    rows.flatMap(({ target }) => [target.applied ?? [], target.writes].flat().map(({ run }) => run)),
   );
-  return {
-    ...{ site, applied: finished, checked: latest.finished },
-    away: [...new Set(away)] as HostName[],
-    drifted: [...drifted.values()],
-  };
+  const times = [...runs].map((run) => findRun(database, run)).map((run) => run?.finished ?? run?.started ?? 0);
+  // An apply verifies an instance too. The oldest time is reported, so a check of a few hosts does not vouch for the rest.
+  const verified = rows.map(({ result, target }) => result?.checked ?? target.applied?.at ?? Number.POSITIVE_INFINITY);
+  return withSummary({
+    site,
+    applied: times.reduce((a, b) => Math.max(a, b)),
+    checked: rows.some(({ result }) => result !== undefined) ? verified.reduce((a, b) => Math.min(a, b)) : null,
+    away: [...new Set(rows.filter(({ result }) => result?.offline).map((row) => row.host))],
+    drifted: rows.flatMap(({ host, use, result }) =>
+      result?.since == null
+        ? []
+        : [{ host, use, since: result.since, seen: result.checked, changes: [...result.changes] }],
+    ),
+    unknown: rows.flatMap(({ host, use, result, unsettled }) => {
+      const why = result?.problem ?? unsettled;
+      return why === undefined ? [] : [{ host, use, why }];
+    }),
+  });
 }

@@ -1,84 +1,59 @@
-import type { Drift, HostName, RunId, Sha256, SiteDocument } from '@rolecall/protocol';
 import type { Logger } from 'pino';
 import type { Caller, Handlers } from '../contract/handler.ts';
+import { faultOf } from '../fault.ts';
 import type { Notify } from '../notify/notify.ts';
-import { lastApplied } from '../plan/last-applied.ts';
-import type { Database } from '../store/database.ts';
+import { finishOf } from '../store/runs.ts';
 import { siteDrift } from './drift.ts';
+import { notifyDrift } from './notices.ts';
+import { type RepairDeps, repairHost, waitForRun } from './repair.ts';
 
-type Verbs = Handlers<'drift.check' | 'runs.start' | 'runs.events' | 'site.validate'>;
-
-interface Watching {
-  readonly database: Database;
-  readonly verbs: Verbs;
+export interface WatchDeps extends RepairDeps {
+  readonly verbs: Handlers<'drift.check' | 'runs.start' | 'runs.events'>;
   readonly notify: Notify;
   readonly log: Pick<Logger, 'error'>;
 }
 
-/** Checks for drift at set times, tells of what is new, and has that put right whose roles say so. Answers how to end it. */
-export function watchDrift(everyMs: number, watching: Watching): () => void {
-  const end = new AbortController();
-  // As which operator its runs stand among the others.
-  const caller: Caller = { operator: 'schedule', access: 'operate', signal: end.signal };
+/** Checks for drift at a fixed interval. Returns a function that stops the checks. */
+export function watchDrift(everyMs: number, deps: WatchDeps): () => void {
+  const stop = new AbortController();
+  const caller: Caller = { operator: 'schedule', access: 'operate', signal: stop.signal };
   let busy = false;
   const timer = setInterval(async () => {
     if (busy) return;
     busy = true;
     try {
-      await check(watching, caller);
+      await checkAndRepair(deps, caller);
     } catch (error) {
-      if (!end.signal.aborted) watching.log.error({ err: error }, 'hosts could not be compared with what was applied');
+      if (stop.signal.aborted) return;
+      deps.log.error({ err: error }, 'The drift check failed');
+      deps.notify({ event: 'drift-unknown', why: `The drift check failed: ${faultOf(error).message}` });
     } finally {
       busy = false;
     }
   }, everyMs);
   return () => {
     clearInterval(timer);
-    end.abort();
+    stop.abort();
   };
 }
 
-async function check({ database, verbs, notify }: Watching, caller: Caller): Promise<void> {
-  for (const { run } of await verbs['drift.check']({}, caller)) await ended(verbs, run, caller);
-  for (const applied of lastApplied(database)) {
-    const { site, drifted } = await siteDrift(database, applied);
-    for (const { host, use, since, seen, changes } of drifted)
-      if (since === seen) notify({ event: 'drift', site, host, use, changes });
-    if (drifted.length > 0) await repair(verbs, applied.bundle, drifted, caller);
-  }
-}
-
-/** Until the run is over; its events are read elsewhere. */
-async function ended(verbs: Verbs, run: RunId, caller: Caller): Promise<void> {
-  for await (const _ of verbs['runs.events']({ run, after: 0, follow: true }, caller))
+/** Checks every site once, announces new findings, and repairs the roles that ask for it. */
+export async function checkAndRepair(deps: WatchDeps, caller: Caller): Promise<void> {
+  const { database, verbs, notify, log } = deps;
+  for (const { site, run } of await verbs['drift.check']({}, caller)) {
+    await waitForRun(deps, run, caller);
     if (caller.signal.aborted) return;
-}
-
-async function repair(verbs: Verbs, bundle: Sha256, drifted: readonly Drift[], caller: Caller): Promise<void> {
-  const { site } = await verbs['site.validate']({ bundle }, caller);
-  if (site === null) return;
-  for (const host of repairable(site, drifted)) await applyOn(verbs, bundle, host, caller);
-}
-
-/** Hosts on which nothing else differs: an apply would change that, too. */
-export function repairable(
-  { uses, roles }: Pick<SiteDocument, 'uses' | 'roles'>,
-  drifted: readonly Pick<Drift, 'host' | 'use'>[],
-): readonly HostName[] {
-  const repairs = ({ use }: Pick<Drift, 'use'>): boolean => {
-    const role = uses.find((one) => one.use === use)?.role;
-    return roles.find(({ name }) => name === role)?.repairsDrift === true;
-  };
-  return [...Map.groupBy(drifted, ({ host }) => host)].flatMap(([host, all]) => (all.every(repairs) ? [host] : []));
-}
-
-async function applyOn(verbs: Verbs, bundle: Sha256, host: HostName, caller: Caller): Promise<void> {
-  const request = {
-    ...{ intent: { is: 'converge' as const }, bundle, limit: `host = ${host}` },
-    ...{ resumes: null, expects: null, simulate: false },
-  };
-  const { run: plan } = await verbs['runs.start']({ ...request, mode: 'plan', plan: null }, caller);
-  await ended(verbs, plan, caller);
-  const { run } = await verbs['runs.start']({ ...request, mode: 'apply', plan }, caller);
-  await ended(verbs, run, caller);
+    const fault = finishOf(database, run)?.fault;
+    if (fault != null) notify({ event: 'drift-unknown', site, why: `The drift check failed: ${fault.message}` });
+    await notifyDrift(database, site, notify);
+    const drift = await siteDrift(database, site);
+    if (drift === undefined || fault != null) continue;
+    for (const host of new Set(drift.drifted.map((drifted) => drifted.host))) {
+      // A failed repair must not keep other hosts and sites from being repaired and announced.
+      await repairHost(deps, drift, host, caller).catch((error: unknown) => {
+        if (caller.signal.aborted) throw error;
+        log.error({ err: error, site, host }, 'Drift could not be repaired');
+      });
+    }
+  }
 }

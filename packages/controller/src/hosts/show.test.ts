@@ -2,6 +2,7 @@ import type { HostId, HostName, InstanceId, RunEvent, RunId, Sha256 } from '@rol
 import { noteApplied } from '../store/applied.ts';
 import { Database } from '../store/database.ts';
 import { enrolHost } from '../store/hosts.ts';
+import { beginWrites } from '../store/partial-writes.ts';
 import { appendEvents, createRun } from '../store/runs.ts';
 import type { HostParts } from './row.ts';
 import { ShownHosts } from './show.ts';
@@ -25,7 +26,10 @@ function apply(run: string, outcome: 'changed' | 'failed', instances: readonly I
   createRun(database, { ...created, intent: { is: 'converge' }, bundle: run } as never);
   const ended = instances.map((one): RunEvent => ({ event: 'ended', instance: one, outcome, fault: null }));
   appendEvents(database, run as RunId, [...ended, { event: 'finished', outcome, fault: null }]);
-  if (outcome === 'failed') return;
+  if (outcome === 'failed') {
+    beginWrites(database, { site: 'shop', instance, catalog: run as Sha256, run: run as RunId });
+    return;
+  }
   for (const one of instances)
     noteApplied(database, { site: 'shop', instance: one, catalog: run as Sha256, after: [], run: run as RunId });
 }
@@ -36,7 +40,9 @@ test('what is applied on a host is told with the last run that had to do with it
   apply('r-2', 'failed', [instance]);
   const failed = await show();
   expect(failed?.applied).toMatchObject([{ instance, run: 'r-2', operator: 'ann', outcome: 'failed' }]);
-  expect(failed?.drift).toMatchObject([{ site: 'shop', why: 'its last apply failed', drifted: [] }]);
+  expect(failed?.drift).toEqual([
+    { site: 'shop', checked: null, why: expect.stringMatching(/^run r-2 did not complete/), drifted: [] },
+  ]);
   apply('r-3', 'changed', ['conf@db-10' as InstanceId]);
   expect((await show())?.applied).toMatchObject([{ instance, run: 'r-2', outcome: 'failed' }]);
 });

@@ -1,20 +1,10 @@
-import type {
-  HostDrift,
-  HostInstance,
-  HostName,
-  InstanceId,
-  Outcome,
-  Output,
-  RunId,
-  SiteDrift,
-} from '@rolecall/protocol';
+import type { HostDrift, HostInstance, HostName, InstanceId, Outcome, Output, RunId } from '@rolecall/protocol';
 import { siteDrift } from '../drift/drift.ts';
-import { lastAppliedOf } from '../plan/last-applied.ts';
 import { viewHosts } from '../query/select.ts';
 import { appliedOn } from '../store/applied.ts';
 import { certificateEnds } from '../store/certificates.ts';
 import { enrolledAt } from '../store/hosts.ts';
-import { appliesSince, endOf, endsOfSite, findRun } from '../store/runs.ts';
+import { appliesSince, endOf, findRun } from '../store/runs.ts';
 import { type HostParts, rowOf } from './row.ts';
 
 /** So many ends of instances are remembered. */
@@ -23,7 +13,6 @@ const MOST_ENDS = 20_000;
 /** Single hosts with what is applied there. Pages ask again and again: what takes long to find out is remembered for as long as it stays so. */
 export class ShownHosts {
   readonly #parts: HostParts;
-  readonly #drift = new Map<string, { readonly ends: string; readonly drift: Promise<SiteDrift | undefined> }>();
   /** How instances ended in runs that are over. */
   readonly #ends = new Map<string, Outcome | undefined>();
 
@@ -69,25 +58,12 @@ export class ShownHosts {
   async #driftOn(host: HostName, sites: ReadonlySet<string>): Promise<HostDrift[]> {
     const found: HostDrift[] = [];
     for (const site of sites) {
-      const known = await this.#driftOf(site);
+      const known = await siteDrift(this.#parts.database, site, host);
       if (known === undefined) continue;
-      const { checked, why, away, drifted } = known;
-      const reason = away.includes(host) ? 'it was away when that was last checked' : why;
-      const here = drifted.filter((one) => one.host === host);
-      found.push({ site, checked, ...(reason === undefined ? {} : { why: reason }), drifted: here });
+      const { checked, unknown, drifted } = known;
+      const why = [...new Set(unknown.map((entry) => entry.why))].join('; ');
+      found.push({ site, checked, ...(why === '' ? {} : { why }), drifted });
     }
     return found;
-  }
-
-  #driftOf(site: string): Promise<SiteDrift | undefined> {
-    const { database } = this.#parts;
-    const ends = endsOfSite(database, site);
-    const known = this.#drift.get(site);
-    if (known?.ends === ends) return known.drift;
-    const applied = lastAppliedOf(database, site);
-    const drift = applied === undefined ? Promise.resolve(undefined) : siteDrift(database, applied);
-    this.#drift.set(site, { ends, drift });
-    drift.catch(() => this.#drift.delete(site));
-    return drift;
   }
 }

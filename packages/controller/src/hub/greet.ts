@@ -11,6 +11,7 @@ import { type Change, commit } from '../store/commit.ts';
 import type { Database } from '../store/database.ts';
 import { detailsHashOf } from '../store/details.ts';
 import { factsHashOf } from '../store/facts.ts';
+import { enrolledAt } from '../store/hosts.ts';
 import { isOfSuccessor, restoredTerm } from '../store/leases.ts';
 import { type Mark, markOf } from '../store/marks.ts';
 import { packagesHashOf } from '../store/packages.ts';
@@ -63,6 +64,7 @@ export function greet(
 function resumeFrom(database: Database, link: Link, hello: FromAgentOf<'hello'>): Mark {
   const known = markOf(database, link.host);
   const settled = hello.firstUnacknowledged - 1;
+  if (known !== undefined) commit(database, ...mismatchChanges(database, link, known, hello));
   if (known?.epoch === hello.epoch && known.seq >= settled) return known;
   const mark = { epoch: hello.epoch, seq: settled };
   const from = (known?.epoch === hello.epoch ? known.seq : 0) + 1;
@@ -71,4 +73,21 @@ function resumeFrom(database: Database, link: Link, hello: FromAgentOf<'hello'>)
     settled > 0 ? [['recordDeed', { operator: `host ${link.host}`, verb: 'reports.lost', subject }]] : [];
   commit(database, ...lost, ['setMark', link.host, mark]);
   return mark;
+}
+
+/**
+ * Notices an agent that has forgotten work, as on a host that was restored from a snapshot. Its journal then ends before
+ * reports that are stored here, or it is another journal.
+ */
+function mismatchChanges(
+  database: Database,
+  { host }: Link,
+  known: Mark,
+  hello: FromAgentOf<'hello'>,
+): readonly Change[] {
+  const isSameJournal = known.epoch === hello.epoch;
+  if (isSameJournal && hello.lastSeq >= known.seq) return [];
+  // A host that was rebuilt and enrolled again starts a new journal, and has nothing left of earlier applies.
+  const isNewJournal = !isSameJournal && hello.firstUnacknowledged === 1;
+  return [['markMismatch', host, isNewJournal ? enrolledAt(database, host) : 0]];
 }

@@ -11,6 +11,14 @@ export type Notice =
   | { readonly event: 'run-failed'; readonly site: string; readonly run: string; readonly outcome: string }
   | { readonly event: 'certificate'; readonly host: string; readonly path: string; readonly why: string }
   | {
+      readonly event: 'drift-unknown';
+      /** These three are missing if a whole check failed. */
+      readonly site?: string;
+      readonly host?: string;
+      readonly use?: string;
+      readonly why: string;
+    }
+  | {
       readonly event: 'drift';
       readonly site: string;
       readonly host: string;

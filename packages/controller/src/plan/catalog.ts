@@ -129,7 +129,7 @@ export function storeUndo(services: Services, { host, instance }: Addressee, und
 }
 
 /** What the host has to fetch for a catalog. What is not there is said before anything is done. @throws ControllerError `no_artifact` */
-function needsOf(blobs: BlobGrants, { instance, resources }: Pick<Catalog, 'instance' | 'resources'>): Needs {
+export function needsOf(blobs: BlobGrants, { instance, resources }: Pick<Catalog, 'instance' | 'resources'>): Needs {
   const named = resources.flatMap((resource) => blobsOf(blobs, resource));
   return {
     named,

@@ -48,6 +48,8 @@ export interface PrepareRequest {
   readonly bundle: Sha256;
   /** A fact query: only these hosts are planned; others still count as members. */
   readonly limit: string | null;
+  /** The same as a set of names. It replaces `limit`. */
+  readonly only?: ReadonlySet<HostName>;
   /** Only these uses are planned; of all others nothing is changed or removed. */
   readonly tags?: Part['tags'];
   readonly skipTags?: Part['skipTags'];
@@ -82,7 +84,8 @@ export async function prepare(deps: PlanDeps, request: PrepareRequest): Promise<
   const { restarts = [] } = request;
   refuseUnknownUses(graph, restarts);
   await makeSecrets(deps, site);
-  const limited = request.limit === null ? undefined : new Set(services.selectHosts(request.limit, site));
+  const { limit, only } = request;
+  const limited = only ?? (limit === null ? undefined : new Set(services.selectHosts(limit, site)));
   const uses = new Map<string, PreparedUse>();
   const former = formerInstances(services, site, (id) => graph.nodes.has(id));
   const claims = new Claims();

@@ -21,6 +21,8 @@ import type {
 } from '@rolecall/protocol';
 import type { Graph } from '../graph/graph.ts';
 import type { Evaluator } from '../site/evaluator/evaluator.ts';
+import type { SiteHost } from '../store/host-roles.ts';
+import type { SiteVersion } from './site-version.ts';
 
 /** What a role's functions are given for one use. */
 export interface UseContext {
@@ -87,6 +89,8 @@ export interface PreparedInstance {
   readonly step?: PreparedStep;
   /** Set in a rollback: the version of the site that `context` belongs to. */
   readonly evaluator?: Evaluator;
+  /** Set in a rollback: the version of the site that it returns to. */
+  readonly version?: SiteVersion;
   /** Everything on its host, if the host is drained as a whole. */
   readonly carries?: readonly Carried[];
 }
@@ -102,6 +106,7 @@ export interface SiteSelection {
   readonly bundle: Sha256;
   readonly limit: string | null;
   readonly tags: Tag[];
+  readonly version: SiteVersion;
 }
 
 /** A site, worked out as far as it can be without touching a host. */
@@ -113,6 +118,8 @@ export interface Prepared {
   readonly uses?: ReadonlyMap<string, PreparedUse>;
   /** In a rollback: the parts of earlier sites that it restores. */
   readonly restores?: readonly SiteSelection[];
+  /** In a rollback: the labels and roles that the site's hosts have afterwards. */
+  readonly restoredHosts?: readonly SiteHost[];
   readonly decisions: readonly RunEventOf<'decided'>[];
   readonly notes: readonly RunEventOf<'noted'>[];
   /** What is first on a host stands first. */

@@ -64,6 +64,13 @@ const secretsIn = (scope: SiteScope, secrets: SecretSealer): SecretSealer => ({
   look: (name, at) => secrets.look(name, at),
   set: (name, value) => secrets.set(name, value),
   ensureGenerated: (wanted) => secrets.ensureGenerated(wanted),
+  sealVersions: (host, versions) => {
+    scope.checkSecrets(
+      host,
+      versions.map(({ name }) => name),
+    );
+    return secrets.sealVersions(host, versions);
+  },
   sealFor: (host, names) => {
     scope.checkSecrets(host, names);
     return secrets.sealFor(host, names);

@@ -1,6 +1,8 @@
 import type { FollowedHosts, Input, Output, RunId, Verb } from '@rolecall/protocol';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import type { Handler } from '../contract/handler.ts';
+import { driftOnHosts } from '../drift/summary.ts';
+import { targetsOf } from '../drift/targets.ts';
 import { ControllerError } from '../error.ts';
 import { nextTurn, TURN_MS } from '../in-turns.ts';
 import { checkLabelsInScope } from '../operators/labels.ts';
@@ -199,12 +201,10 @@ export const HOST_LIMITS: { readonly [V in Verb]?: HostLimit<V> } = {
     rows.filter(({ instance }) => reach.has(partsOfInstance(instance).host)),
   ),
   'identity.settle': about(({ instance }) => [partsOfInstance(instance).host]),
-  'drift.list': telling((sites, { reach }) =>
-    sites.map((site) => ({
-      ...site,
-      away: site.away.filter((host) => reach.has(host)),
-      drifted: site.drifted.filter(({ host }) => reach.has(host)),
-    })),
+  'drift.list': telling((sites, { database, reach }) =>
+    sites
+      .filter(({ site }) => targetsOf(database, site).some(({ host }) => reach.has(host)))
+      .map((site) => driftOnHosts(site, reach.has)),
   ),
   'drift.check': whole,
 

@@ -1,6 +1,6 @@
 import type { HostName, RunEvent, RunId, Tag } from '@rolecall/protocol';
-import { lastApplied } from '../plan/last-applied.ts';
 import { appliedOf } from '../store/applied.ts';
+import { appliedStates } from '../store/applied-state.ts';
 import { clusterRecord } from '../store/records.ts';
 import { type Bed, bedForEach } from '../testing/bed.ts';
 import { all, outcomes } from '../testing/controller.ts';
@@ -63,7 +63,8 @@ describe('what a site declares no longer', () => {
       true,
     ]);
     expect(applied()).toEqual(expect.arrayContaining(['web@a', 'web@d', 'lone@d']));
-    expect(lastApplied(bed.controller.database)).toMatchObject([{ why: 'it was last applied in part only' }]);
+    const shrunk = appliedStates(bed.controller.database, 'fleet').filter(({ bundle }) => bundle === bed.world.shrunk);
+    expect(shrunk.map(({ instance }) => instance)).toEqual(['store@a', 'store@b']);
     const others = await carriedOut({ bundle: bed.world.shrunk, skipTags: ['store' as Tag] });
     expect(outcomes(others)).toEqual({ 'page@a': 'changed', 'web@d': 'removed' });
     // Nobody can say any longer what it was tagged with.

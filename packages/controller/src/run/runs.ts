@@ -3,14 +3,17 @@ import { nodeOf, partsOfAssignment, partsOfInstance } from '@rolecall/protocol/i
 import type { HubListener } from '../contract/hub.ts';
 import type { Services } from '../contract/services.ts';
 import { ControllerError } from '../error.ts';
-import { inWindow, loadSite, openPlanDeps, type PlanDeps, type Prepared } from '../plan/index.ts';
-import { commitTogether } from '../store/commit.ts';
+import { openPlanDeps, type PlanDeps, type Prepared } from '../plan/index.ts';
+import { countMismatches } from '../store/applied-state.ts';
 import { openRuns } from '../store/runs.ts';
-import { appliedChanges } from './drive/applied-changes.ts';
+import type { DriftCheck } from './applied/drift-check.ts';
+import { writesReported } from './applied/partial-writes.ts';
+import { whyStale } from './applied/stale-plan.ts';
 import { type Pace, RunDriver } from './drive/driver.ts';
 import { keptBy } from './drive/finish-run.ts';
 import { MOMENT_MS } from './drive/holding.ts';
 import { PROOF_MS } from './drive/prover.ts';
+import { recordUnchanged } from './drive/record-unchanged.ts';
 import { recover } from './drive/recover.ts';
 import { isRepeat, settleJob } from './drive/settle-job.ts';
 import { membersToVerify } from './drive/verify-clusters.ts';
@@ -20,11 +23,11 @@ import { movedOnHosts, movedSince } from './prepare/changed-since-plan.ts';
 import { whyNotRemoveMember } from './prepare/plan-availability.ts';
 import { prepareRun } from './prepare/prepare-run.ts';
 import { readPlan } from './prepare/read-plan.ts';
-import { siteChanges } from './prepare/site-changes.ts';
 import { createApply, createPlan, planFor } from './prepare/start.ts';
 import { begunBy, type Limits, makePlanWithin, planningOf } from './prepare/within.ts';
 import type { Environment } from './schedule/environment.ts';
 import { PATIENCE } from './schedule/patience.ts';
+import { awayInPlan } from './state/away-in-plan.ts';
 import { madeChanges } from './state/made-change.ts';
 import { finishedWith, hasWork, isFresh, stateOf } from './state/plan-run.ts';
 import { RunLog } from './state/run-log.ts';
@@ -83,6 +86,13 @@ export class Runs implements HubListener {
     return begin.call(this, request, operator, limits);
   }
 
+  /** Runs a drift check in the background, and returns its id. */
+  launch({ run, work }: DriftCheck): RunId {
+    const log = this.logOf(run);
+    this.#background(log, () => work(log));
+    return run;
+  }
+
   logOf(run: RunId): RunLog {
     const known = this.#logs.get(run);
     if (known !== undefined) return known;
@@ -117,7 +127,9 @@ export class Runs implements HubListener {
     const log = this.#logs.get(run);
     const isLate = log === undefined || isRepeat(log.state, report);
     if (isLate || report.report === 'accepted') settleJob(this.#services.database, report);
-    if (!isLate) log.appendAll([{ event: 'reported', instance: node, report }], ...madeChanges(log.state, report));
+    if (isLate) return;
+    const changes = [...madeChanges(log.state, report), ...writesReported(this.#services.database, log.state, report)];
+    log.appendAll([{ event: 'reported', instance: node, report }], ...changes);
   }
 
   /** The catalog of a piece of work that a host was given and has not finished. What is staged is a part of what is brought about later. */
@@ -165,10 +177,15 @@ export class Runs implements HubListener {
     return run;
   }
 
-  #begin(log: RunLog, planned: RunState): Promise<void> {
+  async #begin(log: RunLog, planned: RunState): Promise<void> {
+    const { database } = this.#services;
+    const stale = whyStale(database, planned);
+    if (stale !== undefined) return log.append(finishedWith(stale));
     const strict = log.state.created?.strict === true;
-    const nothing = !strict && !hasWork(planned) && isFresh(this.#services.database, planned);
-    return nothing ? this.#applyNothing(log, planned) : this.#apply(log, planned);
+    const nothing = !strict && !hasWork(planned) && isFresh(database, planned);
+    // An agent with outdated records must get its catalog, even if nothing differs.
+    const agentsAgree = countMismatches(database, planned.created?.site ?? '') === 0;
+    return nothing && agentsAgree ? this.#applyNothing(log, planned) : this.#apply(log, planned);
   }
 
   /** Nothing differed anywhere when it was planned a moment ago: the hosts are not asked a second time. */
@@ -177,7 +194,7 @@ export class Runs implements HubListener {
     const { created } = planned;
     if (created === null || instances.some((one) => one.planned?.outcome !== 'ok')) return this.#apply(log, planned);
     const ended = instances.map(({ instance }): RunEvent => ({ event: 'ended', instance, outcome: 'ok', fault: null }));
-    await this.#noteUnchanged(log, planned);
+    await recordUnchanged(this.#planning, log.state, planned);
     if (membersToVerify(planned).length === 0) {
       return log.appendPlan(created.run, [...ended, { event: 'finished', outcome: 'ok', fault: null }]);
     }
@@ -186,23 +203,13 @@ export class Runs implements HubListener {
     await this.#drive(log, await this.#prepareAgain(log));
   }
 
-  /** What is right already was applied as well: the next plan and fact queries know it. */
-  async #noteUnchanged(log: RunLog, { created, instances }: RunState): Promise<void> {
-    if (created === null) return;
-    const { database } = this.#services;
-    const { site, graph } = await loadSite(this.#planning, this.#planning.evaluatorOf(created.bundle));
-    const members = instances.values().filter(({ job }) => job === null);
-    await commitTogether(database, ...siteChanges(database, site, graph));
-    await inWindow(members, (one) => commitTogether(database, ...appliedChanges(database, log.state, one)));
-  }
-
   async #apply(log: RunLog, planned: RunState): Promise<void> {
     const { created } = planned;
     if (created === null) return;
     const planning = planningOf(this.#planning, log.state);
     const prepared = await prepareRun(planning, created, {
       asked: true,
-      isAway: this.#awayIn(planned),
+      isAway: awayInPlan(planned, this.#services.hub),
     });
     const strict = log.state.created?.strict === true;
     const moved =
@@ -212,8 +219,8 @@ export class Runs implements HubListener {
       (await livePreflight(planning, log, prepared))?.toFault() ??
       (await whyNotRemoveMember(planning, planned, prepared));
     if (refused !== undefined) return log.append(finishedWith(refused));
-    const { database, hub } = this.#services;
-    log.appendPlan(created.run, awayEvents(planned, hub), ...beginningChanges(database, planned, prepared));
+    const changes = beginningChanges(this.#services, { ...planned, created: log.state.created }, prepared);
+    log.appendPlan(created.run, awayEvents(planned, this.#services.hub), ...changes);
     await this.#drive(log, prepared);
   }
 
@@ -231,17 +238,8 @@ export class Runs implements HubListener {
     if (state.created === null) throw new Error('a run that was never begun');
     return prepareRun(planningOf(this.#planning, state), state.created, {
       recorded: state.decided,
-      isAway: this.#awayIn(state),
+      isAway: awayInPlan(state, this.#services.hub),
     });
-  }
-
-  /** The hosts that were away when it was planned; what was filled in for them then is what counts for the whole run. */
-  #awayIn({ instances }: RunState): (host: HostName) => boolean {
-    return (host) => {
-      const there = instances.onHost(host);
-      if (there.length === 0) return !this.#services.hub.isLinked(host);
-      return there.some(({ planned }) => planned?.outcome === 'unreachable');
-    };
   }
 
   async #drive(log: RunLog, prepared: Prepared): Promise<void> {

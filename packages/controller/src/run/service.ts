@@ -1,5 +1,6 @@
 import type { HostName } from '@rolecall/protocol';
 import type { RunService, Services } from '../contract/services.ts';
+import { createDriftCheck } from './applied/drift-check.ts';
 import { recallJobs } from './drive/recall-jobs.ts';
 import { Runs } from './runs.ts';
 import { progressOf } from './state/progress.ts';
@@ -14,6 +15,8 @@ export function createRuns(services: Services): RunService {
   const { catalogOf, keptFor } = runs;
   return {
     ...{ handlers: runHandlers(services, runs), catalogOf, keptFor },
+    checkDrift: (site, caller) => runs.launch(createDriftCheck(services, site, caller)),
+    siteOf: (bundle) => runs.planning.evaluatorOf(bundle).ask({ call: 'site' }),
     progressOf: (run) => progressOf(runs.logOf(run).state),
     close: () => runs.close(),
   };

@@ -1,5 +1,5 @@
 import { randomInt } from 'node:crypto';
-import { type HostName, type SealedSecret, SecretName } from '@rolecall/protocol';
+import { type HostName, type SealedSecret, SecretName, type SecretVersion } from '@rolecall/protocol';
 import { seal } from '@rolecall/protocol/sealed-box';
 import { Decrypter, Encrypter, identityToRecipient } from 'age-encryption';
 import type { SecretSealer } from '../contract/hub.ts';
@@ -7,7 +7,7 @@ import { ControllerError } from '../error.ts';
 import { type Change, commit } from '../store/commit.ts';
 import type { Database } from '../store/database.ts';
 import { sealingKeyOf } from '../store/hosts.ts';
-import { currentSecrets, lastVersion } from '../store/secrets.ts';
+import { ciphertextOf, currentSecrets, lastVersion } from '../store/secrets.ts';
 import { ageIdentity } from './key-file.ts';
 
 /** Bytes. A box of one holds it in a message with room for others. */
@@ -28,11 +28,13 @@ interface Current {
 export class Secrets implements SecretSealer {
   readonly #database: Database;
   readonly #recipient: string;
+  readonly #decrypter: Decrypter;
   readonly #current = new Map<string, Current>();
   /** Changes come one after another, so that two at once do not make one version. */
   #last: Promise<unknown> = Promise.resolve();
 
-  private constructor(database: Database, recipient: string) {
+  private constructor(database: Database, recipient: string, decrypter: Decrypter) {
+    this.#decrypter = decrypter;
     this.#database = database;
     this.#recipient = recipient;
   }
@@ -40,9 +42,9 @@ export class Secrets implements SecretSealer {
   /** Opens every current value with the key in `keyFile`. @throws ControllerError `wrong_key` where it is another's. */
   static async open(database: Database, keyFile: string): Promise<Secrets> {
     const identity = await ageIdentity(keyFile);
-    const secrets = new Secrets(database, await identityToRecipient(identity));
     const decrypter = new Decrypter();
     decrypter.addIdentity(identity);
+    const secrets = new Secrets(database, await identityToRecipient(identity), decrypter);
     for (const { name, version, ciphertext } of currentSecrets(database)) {
       try {
         secrets.#current.set(name, { version, value: await decrypter.decrypt(ciphertext, 'text') });
@@ -107,14 +109,39 @@ export class Secrets implements SecretSealer {
   }
 
   sealFor(host: HostName, names: readonly string[]): readonly SealedSecret[] {
-    if (names.length === 0) return [];
+    return this.#seal(
+      host,
+      names.map((name) => ({ name, ...this.current(name) })),
+    );
+  }
+
+  async sealVersions(host: HostName, versions: readonly SecretVersion[]): Promise<readonly SealedSecret[]> {
+    const values = versions.map(async ({ name, version }) => ({
+      name,
+      version,
+      value: await this.#open(name, version),
+    }));
+    return this.#seal(host, await Promise.all(values));
+  }
+
+  async #open(name: string, version: number): Promise<string> {
+    const current = this.#current.get(name);
+    if (current?.version === version) return current.value;
+    const ciphertext = ciphertextOf(this.#database, name, version);
+    if (ciphertext !== undefined) return this.#decrypter.decrypt(ciphertext, 'text');
+    throw new ControllerError('unknown_secret', `version ${version} of the secret ${name} was removed`);
+  }
+
+  #seal(host: HostName, secrets: readonly (Current & { readonly name: string })[]): readonly SealedSecret[] {
+    if (secrets.length === 0) return [];
     const key = sealingKeyOf(this.#database, host);
     if (key === undefined)
       throw new ControllerError('unknown_host', `${host} is not enrolled, so no secret can be sealed to it`);
-    return names.map((name) => {
-      const { version, value } = this.current(name);
-      return { name: SecretName.parse(name), version, box: seal(key, value) };
-    });
+    return secrets.map(({ name, version, value }) => ({
+      name: SecretName.parse(name),
+      version,
+      box: seal(key, value),
+    }));
   }
 
   /** A text without the current values, as far as they are long enough to be told from other words. */

@@ -234,7 +234,7 @@ async function start(
     ...artifactHandlers(parts),
     ...offlineHandlers(parts),
     ...packHandlers(parts),
-    ...driftHandlers(parts, runs.handlers['runs.start']),
+    ...driftHandlers(parts, runs.checkDrift),
     ...changeHandlers({
       ...parts,
       undecidedHosts: (query, reach) => classifyHosts(database, hub.isLinked, query, reach).unknown,
@@ -250,7 +250,7 @@ async function start(
     opened.defer(watchCertificates(async () => handlers['hosts.list']({}, looking), notify, log));
   }
   if (options.driftEveryMs !== undefined)
-    opened.defer(watchDrift(options.driftEveryMs, { database, verbs: handlers, notify, log }));
+    opened.defer(watchDrift(options.driftEveryMs, { database, verbs: handlers, siteOf: runs.siteOf, notify, log }));
   const certificates = new ServiceCertificates({ ...parts, services: parts.serviceCa, catalogOf: runs.catalogOf });
   serve = answerRequests(parts, handlers, certificates, runs.keptFor);
   const [agents, tabs] = [acceptAgents(parts), acceptTabs(parts, handlers)];

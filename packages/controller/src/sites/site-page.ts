@@ -11,9 +11,10 @@ import type {
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import type { Hub } from '../contract/hub.ts';
 import { siteDrift } from '../drift/drift.ts';
+import { checkedSites } from '../drift/targets.ts';
 import { ControllerError } from '../error.ts';
-import { lastAppliedOf } from '../plan/last-applied.ts';
 import { appliedEdges } from '../store/applied.ts';
+import { countMismatches } from '../store/applied-state.ts';
 import type { Database } from '../store/database.ts';
 import { brokenIn, endedRuns, endsOfSite, latestOfSites, listRuns } from '../store/runs.ts';
 import { someHosts } from './some-hosts.ts';
@@ -72,12 +73,13 @@ export class Sites {
       drifted: groups.slice(0, MOST_GROUPS),
       more: Math.max(0, groups.length - MOST_GROUPS),
       away: someHosts(known.drift?.away ?? []),
+      unknown: unknownIn(known.drift).slice(0, MOST_GROUPS),
       runs: [...listRuns(this.#database, MOST_RUNS, { site })],
     };
   }
 
   #of(site: string): Promise<Known> {
-    const ends = endsOfSite(this.#database, site);
+    const ends = `${endsOfSite(this.#database, site)} ${countMismatches(this.#database, site)}`;
     const before = this.#known.get(site);
     if (before?.ends === ends) return before.known;
     const known = workOut(this.#database, site);
@@ -87,7 +89,10 @@ export class Sites {
   }
 
   #usesOf({ uses, drift, broken }: Known): AppliedUse[] {
-    const drifted = new Set(drift?.drifted.map(({ use, host }) => `${use}@${host}`));
+    const drifted = new Map<string, string>([
+      ...(drift?.unknown ?? []).map(({ use, host }) => [`${use}@${host}`, 'unknown'] as const),
+      ...(drift?.drifted ?? []).map(({ use, host }) => [`${use}@${host}`, 'drifted'] as const),
+    ]);
     return [...uses].map(([use, { after, hosts }]) => {
       const members = [...hosts].map((host) => ({ host, word: this.#wordOf(`${use}@${host}`, host, drifted, broken) }));
       const words: Record<string, number> = {};
@@ -96,15 +101,14 @@ export class Sites {
     });
   }
 
-  #wordOf(instance: string, host: HostName, drifted: ReadonlySet<string>, broken: ReadonlySet<string>): string {
+  #wordOf(instance: string, host: HostName, drifted: ReadonlyMap<string, string>, broken: ReadonlySet<string>): string {
     if (!this.#hub.isLinked(host)) return 'away';
     if (broken.has(instance)) return 'failed';
-    return drifted.has(instance) ? 'drifted' : 'ok';
+    return drifted.get(instance) ?? 'ok';
   }
 }
 
 async function workOut(database: Database, site: string): Promise<Known> {
-  const applied = lastAppliedOf(database, site);
   const uses = new Map<UseName, { readonly after: Set<UseName>; readonly hosts: Set<HostName> }>();
   const add = (instance: string, after: readonly string[]): void => {
     const { use, host } = partsOfInstance(instance as never);
@@ -118,7 +122,8 @@ async function workOut(database: Database, site: string): Promise<Known> {
   const last = endedRuns(database, { site, mode: 'apply', most: 1 })[0];
   const broken = last === undefined ? [] : brokenIn(database, last.run).map(({ instance }) => instance as string);
   for (const instance of broken) add(instance, []);
-  return { drift: applied === undefined ? null : await siteDrift(database, applied), uses, broken: new Set(broken) };
+  const drift = checkedSites(database).includes(site) ? await siteDrift(database, site) : undefined;
+  return { drift: drift ?? null, uses, broken: new Set(broken) };
 }
 
 /** Drift in a word. */
@@ -148,4 +153,13 @@ export function groupsIn(drift: SiteDrift | null): readonly DriftGroup[] {
       return [{ use, since, changes, hosts: someHosts(same.map(({ host }) => host)) }];
     })
     .sort((a, b) => b.hosts.count - a.hosts.count);
+}
+
+/** Groups what is unknown by use and reason. Offline hosts are listed separately. */
+function unknownIn(drift: SiteDrift | null): Output<'sites.show'>['unknown'] {
+  const offline = new Set(drift?.away);
+  const entries = (drift?.unknown ?? []).filter(({ host }) => !offline.has(host));
+  return [...Map.groupBy(entries, ({ use, why }) => `${use} ${why}`).values()].flatMap((same) =>
+    same.slice(0, 1).map(({ use, why }) => ({ use, why, hosts: someHosts(same.map(({ host }) => host)) })),
+  );
 }

@@ -1,9 +1,11 @@
 import type { InstanceId, Json, JsonObject, RunId, Sha256, UseName } from '@rolecall/protocol';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import type { Database } from './database.ts';
+import { clearDrift } from './drift-results.ts';
 import { forgetIdentities } from './identities.ts';
 import { forgetOwner, noteOwner, onlyBegun } from './instance-owners.ts';
 import { forgetJobs } from './jobs.ts';
+import { clearWrites } from './partial-writes.ts';
 import { forgetCluster } from './records.ts';
 import { forgetMode } from './site-modes.ts';
 
@@ -19,17 +21,20 @@ export interface Applied {
   /** What it has since its first start; left out, that stays as it was noted. */
   readonly frozen?: JsonObject;
   readonly run: RunId;
+  /** The apply that introduced this version of the site, if it is known. */
+  readonly version?: { readonly run: RunId; readonly bundle: Sha256 } | undefined;
 }
 
 export const noteApplied = (
   database: Database,
-  { site, instance, catalog, after, output, frozen, run }: Applied,
+  { site, instance, catalog, after, output, frozen, run, version }: Applied,
 ): void => {
   database.run(
-    `INSERT INTO applied (site, instance, catalog, after, output, frozen, run) VALUES (?, ?, ?, ?, ?, ?, ?)
+    `INSERT INTO applied (site, instance, catalog, after, output, frozen, run, source_run, bundle)
+     VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)
      ON CONFLICT (site, instance) DO UPDATE SET catalog = excluded.catalog, after = excluded.after,
        output = coalesce(excluded.output, output), frozen = coalesce(excluded.frozen, frozen), run = excluded.run,
-       unproven = 0`,
+       source_run = excluded.source_run, bundle = excluded.bundle, unproven = 0, mismatch = 0`,
     site,
     instance,
     catalog,
@@ -37,13 +42,19 @@ export const noteApplied = (
     output === undefined ? null : JSON.stringify(output),
     frozen === undefined ? null : JSON.stringify(frozen),
     run,
+    version?.run ?? null,
+    version?.bundle ?? null,
   );
+  clearWrites(database, site, instance);
+  clearDrift(database, site, instance);
   noteOwner(database, { instance, site, run });
 };
 
 /** Nothing of this instance is on its host any longer, or it has another name now: any site may have one of that name. */
 export const forgetApplied = (database: Database, site: string, instance: InstanceId): void => {
   forgetOwner(database, site, instance);
+  clearWrites(database, site, instance);
+  clearDrift(database, site, instance);
   database.run('DELETE FROM applied WHERE site = ? AND instance = ?', site, instance);
 };
 

@@ -1,4 +1,5 @@
 import { forgetApplied, forgetInstance, noteApplied, noteUnproven } from './applied.ts';
+import { markMismatch } from './applied-state.ts';
 import { askApproval, settleApproval } from './approvals.ts';
 import { addArtifact, noteNamed, noteUpload, removeArtifact, removeUpload, renounceVersion } from './artifacts.ts';
 import { recordDeed } from './audit.ts';
@@ -10,6 +11,7 @@ import { addCommand, endCommand } from './commands.ts';
 import type { Database } from './database.ts';
 import { dropUnusedBases } from './deltas.ts';
 import { putDetails } from './details.ts';
+import { recordDrift, recordNotified } from './drift-results.ts';
 import { noteDrill } from './drills.ts';
 import { dropEvaluations } from './evaluations.ts';
 import { putFacts } from './facts.ts';
@@ -27,6 +29,7 @@ import { setImportedAgent, setPackages } from './offline.ts';
 import { addOperator, noteOperator, revokeOperator, setGrants } from './operators.ts';
 import { putPackages } from './packages.ts';
 import { addPack, judgePack, notePackList } from './packs.ts';
+import { beginWrites, endWrites, recordWrite, restoreWrites } from './partial-writes.ts';
 import { dropCommands, dropDrills, dropEnrollTokens, dropRun, dropStream, releasePages } from './pruning.ts';
 import { clusterFormed, forgetCluster, foundCluster } from './records.ts';
 import { raiseRollbackLimit, setRetention } from './retention.ts';
@@ -40,6 +43,7 @@ import { addToken, noteAnswer, revokeToken, spendToken } from './tokens.ts';
 /** Everything that can be written, by name. Each takes the store, and after it nothing but data. */
 const WRITES = {
   ...{ noteApplied, noteUnproven, forgetApplied, forgetInstance, noteOwner, setSiteHosts, noteMode },
+  ...{ markMismatch, recordDrift, recordNotified, beginWrites, endWrites, recordWrite, restoreWrites },
   ...{ askApproval, settleApproval },
   ...{ addArtifact, noteNamed, noteUpload, removeArtifact, removeUpload, renounceVersion },
   ...{ dropBlobRow, dropGrants, grantBlobs, markBlobUnused, putBlobRow, unmarkBlob, dropUnusedBases },

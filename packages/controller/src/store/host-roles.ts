@@ -24,6 +24,20 @@ export function setSiteHosts(database: Database, site: string, hosts: readonly S
   });
 }
 
+export function siteHostsOf(database: Database, site: string): readonly SiteHost[] {
+  const roles = Map.groupBy(
+    database.all<{ host: string; role: string }>('SELECT host, role FROM host_role WHERE site = ?', site),
+    ({ host }) => host,
+  );
+  return database
+    .all<{ host: HostName; labels: string }>('SELECT host, labels FROM site_host WHERE site = ?', site)
+    .map(({ host, labels }) => ({
+      host,
+      labels: JSON.parse(labels) as Record<string, string>,
+      roles: (roles.get(host) ?? []).map(({ role }) => role),
+    }));
+}
+
 /** Roles of these hosts, or of every one, over all sites. */
 export function rolesOfHosts(database: Database, only?: readonly string[]): ReadonlyMap<string, readonly string[]> {
   const roles = new Map<string, string[]>();

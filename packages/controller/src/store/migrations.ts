@@ -1,5 +1,6 @@
 import type { Migration } from './migration.ts';
 import { appliedSchema, frozenSchema, outputSchema, unprovenSchema } from './schema/applied.ts';
+import { appliedStateSchema } from './schema/applied-state.ts';
 import { approvalSchema } from './schema/approvals.ts';
 import { approveRightSchema } from './schema/approve-right.ts';
 import { artifactSchema, offlineSchema } from './schema/artifacts.ts';
@@ -86,4 +87,5 @@ export const migrations: readonly Migration[] = [
   deltaSchema,
   approveRightSchema,
   cloneSchema,
+  appliedStateSchema,
 ];

@@ -4,13 +4,15 @@ import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { RunEvent } from '@rolecall/protocol';
 import { Audit } from '../audit/audit.ts';
+import { driftOf } from '../drift/drift.ts';
 import { appliedOf } from './applied.ts';
+import { appliedStates } from './applied-state.ts';
 import { Database } from './database.ts';
 import { factsOf } from './facts.ts';
 import { listHosts } from './hosts.ts';
 import { operatorNamed } from './operators.ts';
 import { clusterRecord } from './records.ts';
-import { eventsOf, listRuns } from './runs.ts';
+import { createdOf, eventsOf, listRuns } from './runs.ts';
 import { currentSecrets } from './secrets.ts';
 import { openTokens } from './tokens.ts';
 
@@ -38,6 +40,10 @@ test('a store that release 0.1.0 wrote opens whole', async () => {
     for (const { run } of listRuns(database, 9))
       for (const { body } of eventsOf(database, run)) expect(RunEvent.safeParse(body).error).toBeUndefined();
     expect(appliedOf(database, 'fleet').size).toBe(6);
+    const [apply] = listRuns(database, 1);
+    const version = { sourceRun: apply?.run, bundle: apply && createdOf(database, apply.run)?.bundle, mismatch: 0 };
+    expect(appliedStates(database, 'fleet')).toEqual(Array(6).fill(expect.objectContaining(version)));
+    expect(await driftOf(database)).toMatchObject([{ site: 'fleet', checked: null, unknown: [], drifted: [] }]);
     expect(clusterRecord(database, 'fleet', 'store')).toMatchObject({ formed: true });
     expect(factsOf(database, 'a' as never)?.facts).toMatchObject({ hostname: 'a' });
     expect(currentSecrets(database).map(({ name }) => name)).toEqual(['store/password']);

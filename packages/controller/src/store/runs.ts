@@ -11,8 +11,8 @@ interface EventRow {
 /** Begins a run with its first event. */
 export function createRun(database: Database, body: RunEventOf<'created'>): void {
   database.transaction(() => {
-    const sql = 'INSERT INTO run (id, mode, site, operator, started) VALUES (?, ?, ?, ?, ?)';
-    database.run(sql, body.run, body.mode, body.site, body.operator, Date.now());
+    const sql = 'INSERT INTO run (id, mode, site, operator, started, drift_check) VALUES (?, ?, ?, ?, ?, ?)';
+    database.run(sql, body.run, body.mode, body.site, body.operator, Date.now(), Number(body.intent.is === 'check'));
     appendEvents(database, body.run, [body]);
   });
 }
@@ -71,6 +71,12 @@ export const eventsOf = (database: Database, run: RunId, after = 0, most = ALL):
 export function createdOf(database: Database, run: RunId): RunEventOf<'created'> | undefined {
   const row = database.get<{ body: string }>('SELECT body FROM run_event WHERE run = ? AND seq = 1', run);
   return row === undefined ? undefined : (JSON.parse(row.body) as RunEventOf<'created'>);
+}
+
+/** Returns the last event of a run that has finished. */
+export function finishOf(database: Database, run: RunId): RunEventOf<'finished'> | undefined {
+  const [last] = eventsOf(database, run, lastSeqOf(database, run) - 1);
+  return last?.body.event === 'finished' ? last.body : undefined;
 }
 
 const COLUMNS = 'id AS run, mode, site, operator, started, finished, outcome';
@@ -152,25 +158,12 @@ export const endedRuns = (
     )
     .map(({ body, ...run }) => ({ ...run, created: JSON.parse(body) as RunEventOf<'created'> }));
 
-export const appliedSites = (database: Database): readonly string[] =>
-  database
-    .all<{ site: string }>(`SELECT DISTINCT site FROM run WHERE mode = 'apply' ORDER BY site`)
-    .map(({ site }) => site);
-
-/** What a plan found on instances that were not as they should be. Of thousands, most are. */
-export const notOk = (database: Database, run: RunId): readonly RunEventOf<'planned'>[] =>
-  database
-    .all<{ body: string }>(
-      `SELECT body FROM run_event WHERE run = ? AND json_extract(body, '$.event') = 'planned'
-       AND json_extract(body, '$.outcome') <> 'ok' ORDER BY seq`,
-      run,
-    )
-    .map(({ body }) => JSON.parse(body) as RunEventOf<'planned'>);
-
-/** The last run of each sort of each site that has any. */
+/** The last plan and the last apply of each site. Drift checks do not count as plans. */
 export const latestOfSites = (database: Database): readonly RunRow[] =>
   database
-    .all<RunRow & { readonly latest: number }>(`SELECT ${COLUMNS}, max(started) AS latest FROM run GROUP BY site, mode`)
+    .all<RunRow & { readonly latest: number }>(
+      `SELECT ${COLUMNS}, max(started) AS latest FROM run WHERE drift_check = 0 GROUP BY site, mode`,
+    )
     .map(({ latest: _, ...row }) => row);
 
 /** Stays the same for as long as no run of this site ends. */

@@ -14,6 +14,13 @@ export const currentSecrets = (database: Database): readonly (StoredSecret & { r
      WHERE ciphertext IS NOT NULL AND version = (SELECT max(version) FROM secret WHERE name = one.name) ORDER BY name`,
   );
 
+/** Returns the age file of one version. Undefined if the secret was removed since. */
+export const ciphertextOf = (database: Database, name: string, version: number): Uint8Array | undefined =>
+  database.get<{ ciphertext: Uint8Array | null }>(
+    'SELECT ciphertext FROM secret WHERE name = ? AND version = ?',
+    ...[name, version],
+  )?.ciphertext ?? undefined;
+
 /** 0 where there never was one. */
 export const lastVersion = (database: Database, name: string): number =>
   database.get<{ last: number | null }>('SELECT max(version) AS last FROM secret WHERE name = ?', name)?.last ?? 0;

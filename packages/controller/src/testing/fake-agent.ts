@@ -14,6 +14,9 @@ import type {
 import { partsOfAssignment } from '@rolecall/protocol/id-parts';
 import { FakeLedger } from './fake-ledger.ts';
 
+/** The value of a resource that was changed by hand. */
+export const ALTERED = 'not as it should be';
+
 type Apply = ToAgentOf<'apply'>;
 
 /** Where an agent is linked to. */
@@ -22,11 +25,18 @@ export interface Uplink {
   catalogOf(host: HostName, apply: Apply): Catalog;
 }
 
+export interface Interruption {
+  readonly after: number;
+  readonly outcome: 'failed' | 'cancelled';
+}
+
 /** How its host behaves; each may be replaced while it runs. */
 export interface Behaviour {
   answer: (ask: Ask) => Answer | Promise<Answer>;
   /** What goes wrong with an assignment, if anything. */
   fault: (assignment: AssignmentId) => Fault | undefined;
+  /** Ends an assignment halfway, after a number of its changes. */
+  interrupt?: ((assignment: AssignmentId, changes: number) => Interruption | undefined) | undefined;
   /** Called for each change that it makes to its host. */
   changed?: (change: Change) => void;
   /** Work goes on when this resolves. */
@@ -65,6 +75,10 @@ export class FakeAgent {
   /** The first report that nobody has acknowledged. */
   get firstUnacknowledged(): number {
     return this.#kept[0]?.seq ?? this.#seq + 1;
+  }
+
+  get lastSeq(): number {
+    return this.#seq;
   }
 
   /** Sends what is not acknowledged again, as after every greeting. */
@@ -130,12 +144,23 @@ export class FakeAgent {
 
   /** Something is on the host already, and not as it should be. */
   bring(resource: string): void {
-    this.#ledger.set(resource, 'not as it should be');
+    this.#ledger.set(resource, ALTERED);
   }
 
   /** Whether something is on the host. */
   has(resource: string): boolean {
     return this.#ledger.has(resource);
+  }
+
+  /** Returns the parameters that a resource was written with as JSON, or what `alter` left. */
+  read(resource: string): string | undefined {
+    return this.#ledger.get(resource);
+  }
+
+  /** Loses the end of its journal, as a host does that is restored from a snapshot. */
+  rewind(): void {
+    this.#kept.length = 0;
+    this.#seq = 0;
   }
 
   /** Begins a new journal, and with it forgets what was not acknowledged. */
@@ -155,6 +180,11 @@ export class FakeAgent {
     const { run, stage } = partsOfAssignment(assignment);
     const compared = stage === 'converge' ? this.compare(catalog) : this.#ledger.differences(catalog);
     const changes = cancelled || fault !== undefined ? [] : compared;
+    const interruption = changes.length > 0 ? this.behaviour.interrupt?.(assignment, changes.length) : undefined;
+    if (interruption !== undefined) {
+      this.#stopHalfway(assignment, catalog, changes, interruption);
+      return;
+    }
     if (stage === 'converge' && !cancelled && fault === undefined) this.#ledger.settle(run, catalog, changes);
     for (const change of changes) {
       this.behaviour.changed?.(change);
@@ -164,6 +194,23 @@ export class FakeAgent {
     const disturbed = changes.some(({ kind }) => kind === 'service');
     const done = changes.length > 0 ? 'changed' : 'ok';
     this.#finish(assignment, cancelled ? 'cancelled' : fault === undefined ? done : 'failed', disturbed, fault);
+  }
+
+  #stopHalfway(assignment: AssignmentId, catalog: Catalog, changes: readonly Change[], how: Interruption): void {
+    const { after, outcome } = how;
+    const fault = outcome === 'failed' ? { code: 'io', message: 'the disk is full' } : undefined;
+    this.#ledger.writeSome(partsOfAssignment(assignment).run, catalog, changes.slice(0, after));
+    for (const [index, change] of changes.slice(0, fault ? after + 1 : after).entries()) {
+      const written = change.action === 'remove' ? 'removed' : 'changed';
+      this.report({
+        report: 'resource',
+        assignment,
+        change,
+        outcome: index < after ? written : 'failed',
+        durationMs: 1,
+      });
+    }
+    this.#finish(assignment, outcome, false, fault);
   }
 
   #finish(assignment: AssignmentId, outcome: Outcome, disturbed: boolean, fault: Fault | undefined): void {

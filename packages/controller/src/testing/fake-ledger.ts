@@ -21,10 +21,26 @@ export class FakeLedger {
 
   /** Carries changes out. */
   settle(run: RunId, catalog: Catalog, changes: readonly Change[]): void {
-    for (const one of changes) this.#write(run, catalog, one);
+    this.writeSome(run, catalog, changes);
     if (catalog.undo !== null) return;
     for (const former of catalog.formerly) this.#declared.delete(former);
     this.#declared.set(catalog.instance, new Map(catalog.resources.map((one) => [idOf(one), one])));
+  }
+
+  /** Carries changes out without finishing the catalog. What they write belongs to the instance from now on. */
+  writeSome(run: RunId, catalog: Catalog, changes: readonly Change[]): void {
+    const declared = this.#declared.get(catalog.instance) ?? new Map<string, CatalogResource>();
+    this.#declared.set(catalog.instance, declared);
+    for (const change of changes) {
+      this.#write(run, catalog, change);
+      const { kind, key, source } = change;
+      const resource = { kind, key, source, params: {} };
+      if (!declared.has(idOf(resource))) declared.set(idOf(resource), resource);
+    }
+  }
+
+  get(id: string): string | undefined {
+    return this.#resources.get(id);
   }
 
   has(id: string): boolean {

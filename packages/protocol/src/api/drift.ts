@@ -18,19 +18,21 @@ export type Drift = z.infer<typeof Drift>;
 export const SiteDrift = z.strictObject({
   site: z.string(),
   applied: z.number(),
-  /** Why nobody can say what of it has drifted, as a sentence without a full stop. */
+  /** Set if no drift was found but `unknown` is not empty. A sentence without a full stop. */
   why: z.string().optional(),
   /** When its hosts were last checked since then; `null`: not yet. */
   checked: z.number().nullable(),
-  /** Hosts that could not be checked then. */
+  /** Hosts that were offline then. They are also in `unknown`. */
   away: z.array(HostName),
   drifted: z.array(Drift),
+  /** Roles on hosts that could not be checked, or that have no single applied version. */
+  unknown: z.array(z.strictObject({ host: HostName, use: UseName, why: z.string() })),
 });
 export type SiteDrift = z.infer<typeof SiteDrift>;
 
 /** What hosts are, compared with what was applied. */
 export const driftRoutes = {
   'drift.list': answers('view', z.strictObject({}), z.array(SiteDrift)),
-  /** Plans each site again as it was applied last; answers the plans. */
+  /** Compares each host with what was applied there. Returns one run for each site. */
   'drift.check': answers('operate', z.strictObject({}), z.array(z.strictObject({ site: z.string(), run: RunId }))),
 } as const;

@@ -104,7 +104,8 @@ export const runRoutes = {
   /** The site that was last applied with this use, or with this instance of it. */
   'site.applied': answers(
     'view',
-    z.strictObject({ use: UseName, host: HostName.nullable() }),
+    /** `joining`: hosts that the recipe brings in. */
+    z.strictObject({ use: UseName, host: HostName.nullable(), joining: z.array(HostName).max(1_000).optional() }),
     z.strictObject({ site: z.string(), bundle: Sha256 }),
   ),
   /** Starts a run; what happens in it is read with `runs.events`. */

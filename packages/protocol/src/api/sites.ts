@@ -49,7 +49,7 @@ export type DriftGroup = z.infer<typeof DriftGroup>;
 export const AppliedUse = z.strictObject({
   use: UseName,
   after: z.array(UseName),
-  /** How many members stand in each word: `ok`, `drifted`, `failed` or `away`. */
+  /** How many members stand in each word: `ok`, `drifted`, `unknown`, `failed` or `away`. */
   words: z.record(z.string(), z.int()),
   /** Each member, unless there are very many. */
   members: z.array(z.strictObject({ host: HostName, word: z.string() })),
@@ -105,11 +105,13 @@ export const siteRoutes = {
       drifted: z.array(DriftGroup),
       more: z.int(),
       away: SomeHosts,
+      /** Unknown instances on hosts that were not offline, grouped by reason. */
+      unknown: z.array(z.strictObject({ use: UseName, why: z.string(), hosts: SomeHosts })),
       /** The last ones, newest first. */
       runs: z.array(RunRow),
     }),
   ),
-  /** Plans a site again as it was applied last; answers the plan. */
+  /** Compares a site's hosts, as far as the caller has access to them, with what was applied there. Returns the run. */
   'sites.check': answers('operate', z.strictObject({ site }), z.strictObject({ run: RunId })),
   /** `from`: the first change that is wanted, from 0. */
   'plans.show': answers('view', z.strictObject({ plan: RunId, from: z.int().min(0) }), PlanPage),

@@ -1,11 +1,13 @@
-import type { HostRow, SiteDrift } from '@rolecall/protocol';
+import type { SiteDrift } from '@rolecall/protocol';
+import { driftOnHosts } from '../../drift/summary.ts';
+import { ControllerError } from '../../error.ts';
+import type { Client } from '../client/client.ts';
+import type { Context } from '../context.ts';
 import type { Define } from '../define.ts';
-import { EXIT } from '../exit.ts';
 import { listing } from '../list.ts';
 import { limitOption } from '../plan-options.ts';
 import { readPlan } from '../plan-run.ts';
-import { printable } from '../views/printable.ts';
-import { since } from '../views/since.ts';
+import { driftExitCode, driftText } from '../views/drift-text.ts';
 
 interface Options {
   readonly check?: boolean;
@@ -18,38 +20,31 @@ export const define: Define = (command, context) => {
   let isChecked = false;
   listing(command, context, {
     ask: async (client, { check, limit }: Options) => {
-      // Watched, it is checked once, and then shows what others find.
-      if (check === true && !isChecked)
-        for (const { run } of await client.call('drift.check', {})) await readPlan(client, context, run);
+      // With --watch, only the first round checks.
+      if (check === true && !isChecked) await checkAll(client, context);
       isChecked = true;
       const sites = await client.call('drift.list', {});
-      return limit === undefined ? sites : sites.map(onHosts(await client.call('hosts.list', { where: limit })));
+      // A controller of the previous release reports no `unknown`.
+      const complete = sites.map((site): SiteDrift => ({ ...site, unknown: site.unknown ?? [] }));
+      if (limit === undefined) return complete;
+      const names = new Set<string>((await client.call('hosts.list', { where: limit })).map(({ name }) => name));
+      return complete.map((site) => driftOnHosts(site, (host) => names.has(host)));
     },
     where: ({ limit }) => limit,
     document: (sites) => ({ schema: 'rolecall/drift/1', sites }),
-    text: (sites) => sites.map(textOf).join(''),
-    exitCode: (sites) => (sites.some(({ drifted }) => drifted.length > 0) ? EXIT.changed : EXIT.fine),
+    text: (sites) => sites.map(driftText).join(''),
+    exitCode: driftExitCode,
   });
 };
 
-/** What is known of some hosts only. */
-function onHosts(hosts: readonly HostRow[]): (site: SiteDrift) => SiteDrift {
-  const names = new Set(hosts.map(({ name }) => name));
-  return (site) => ({
-    ...site,
-    away: site.away.filter((host) => names.has(host)),
-    drifted: site.drifted.filter(({ host }) => names.has(host)),
-  });
-}
-
-function textOf({ site, checked, away, drifted, why }: SiteDrift): string {
-  if (why !== undefined) return `${site}: drift is unknown: ${why}. Apply it first\n`;
-  if (checked === null) return `${site}: not checked since its last apply: controller drift --check\n`;
-  const missing = away.length === 0 ? '' : `; ${away.join(', ')} could not be asked`;
-  const head = `${site}, checked ${since(checked)} ago: ${drifted.length === 0 ? 'as it was applied' : 'no longer as it was applied'}${missing}\n`;
-  const lines = drifted.flatMap(({ host, use, since: from, changes }) => [
-    `  ${host} ${use}, for at least ${since(from)}\n`,
-    ...changes.map((change) => `    ${printable(change)}\n`),
-  ]);
-  return head + lines.join('');
+/** @throws ControllerError if a check did not finish, because the stored results would pass for its own */
+async function checkAll(client: Client, context: Context): Promise<void> {
+  for (const { site, run } of await client.call('drift.check', {})) {
+    const { finished } = (await readPlan(client, context, run)).view;
+    if (finished?.fault === null) continue;
+    const reason = finished?.fault.message ?? 'it was interrupted';
+    throw new ControllerError('not_checked', `The drift check of ${site} did not finish: ${reason}`, {
+      hint: 'run it again: controller drift --check',
+    });
+  }
 }

@@ -18,6 +18,7 @@ import {
   tagOptions,
 } from '../plan-options.ts';
 import { type MadePlan, type PlanRequest, planRun } from '../plan-run.ts';
+import { withResumedParameters } from '../resumed-run.ts';
 import { savePlan } from '../saved-plan.ts';
 import { bringSite, printFindings, SITE_ARGUMENT } from '../site.ts';
 import { givenBy, type ParameterOptions, parameterOptions } from '../site-parameters.ts';
@@ -60,8 +61,9 @@ export async function makePlan(
   client: Client,
   context: Context,
   site: string | undefined,
-  options: PlanOptions & ParameterOptions & { readonly resume?: string; readonly simulate?: boolean },
+  given: PlanOptions & ParameterOptions & { readonly resume?: string; readonly simulate?: boolean },
 ): Promise<MadePlan | undefined> {
+  const options = await withResumedParameters(client, given);
   const brought = await bringSite(client, context, site, options, { preload: true });
   if (!brought.ok) {
     printFindings(brought.findings, context);

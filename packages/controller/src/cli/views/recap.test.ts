@@ -52,6 +52,11 @@ test('a run of a part of its site says so', () => {
   expect(recapOf().join()).not.toContain('Only a part');
 });
 
+test('a failed removal is continued on the same hosts', () => {
+  const created = { event: 'created', run: 'r-1', mode: 'apply', intent: { is: 'destroy' }, limit: 'tier = staging' };
+  expect(recapOf(created).join('\n')).toContain("controller destroy SITE --limit 'tier = staging'");
+});
+
 test('a run says what its site was given', () => {
   const parameters = { version: '1.4', greeting: 'Good\u001b day' };
   const given = { event: 'created', run: 'r-1', mode: 'apply', intent: { is: 'converge' }, site: 'shop', parameters };

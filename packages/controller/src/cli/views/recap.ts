@@ -125,7 +125,7 @@ function wayOn({ created }: RunView, id: string, site: string): string {
       return `when the problem is fixed, continue with: controller ${commandOf(created.intent)}`;
     // To resume either of them by an apply would bring back what they take away.
     case 'destroy':
-      return `when the problem is fixed, continue with: controller destroy ${file}`;
+      return `when the problem is fixed, continue with: controller destroy ${file}${created.limit == null ? '' : ` --limit ${shellWord(created.limit)}`}`;
     case 'undo':
       return `when the problem is fixed, continue with: controller rollback ${created.intent.run}`;
     default:

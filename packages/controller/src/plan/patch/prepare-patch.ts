@@ -6,18 +6,19 @@ import {
   type HostName,
   instanceId,
   type PatchWish,
+  partsOfInstance,
   REVISION_OF_UPDATES,
+  type Sha256,
   type Source,
   type UseName,
 } from '@rolecall/protocol';
+import { resourcesIn } from '../../blobs/resources-in.ts';
 import { ControllerError } from '../../error.ts';
 import { emptyGraph } from '../../graph/graph.ts';
-import { appliedOf } from '../../store/applied.ts';
 import { storeCatalog } from '../catalog.ts';
 import type { PlanDeps } from '../deps.ts';
-import { lastApplied } from '../last-applied.ts';
-import { prepare } from '../prepare.ts';
 import type { Carried, Prepared, PreparedInstance } from '../prepared.ts';
+import { allApplied, carriedOn } from './carried.ts';
 import { turnsOf } from './turns.ts';
 
 /** No site can be called so: their names have no brackets. */
@@ -40,42 +41,37 @@ export interface PatchRequest {
 export async function preparePatch(deps: PlanDeps, { wish, limit, isAway }: PatchRequest): Promise<Prepared> {
   const { services } = deps;
   const hosts = services.selectHosts(limit ?? '*');
-  const sites = await sitesOn(deps, limit, isAway);
-  const [first] = sites;
-  if (first === undefined) {
+  const bundle = allApplied(deps).find((state) => state.bundle !== null)?.bundle;
+  if (bundle == null) {
     throw new ControllerError('no_site', 'no site was applied yet, so nobody knows what runs on these hosts', {
       hint: 'controller run EXPRESSION -- apt-get upgrade -y  patches hosts without looking at what runs there',
     });
   }
-  const carried = Map.groupBy(sites.flatMap(carriedOf(deps)), ({ one }) => one.host);
-  const turns = turnsOf([...carried.values()].flat().filter(isMember).map(membershipOf));
-  const instances = hosts.map((host) => nodeOf(deps, wish, host, carried.get(host) ?? [], turns.get(host) ?? []));
-  const site = { ...first.site, name: SITE, hosts: {}, uses: [], secrets: [] };
-  return { site, graph: emptyGraph, evaluator: first.evaluator, decisions: [], notes: [], instances };
+  const found = await carriedOn(deps, hosts, isAway ? { isAway } : {});
+  const carried = Map.groupBy(found.carried, ({ one }) => one.host);
+  const applied = Map.groupBy(found.applied, ({ instance }) => partsOfInstance(instance).host);
+  const turns = turnsOf(found.carried.filter(isMember).map(membershipOf));
+  const instances = hosts.map((host) =>
+    nodeOf(deps, wish, host, {
+      carries: carried.get(host) ?? [],
+      after: turns.get(host) ?? [],
+      pinned: (applied.get(host) ?? []).flatMap(({ catalog }) => pinnedIn(services, catalog)),
+      unknown: found.unknown.get(host),
+    }),
+  );
+  // A run needs a site and an evaluator, but nothing of this one reaches a host.
+  const evaluator = deps.evaluatorOf(bundle);
+  const site = { ...(await evaluator.ask({ call: 'site' })), name: SITE, hosts: {}, uses: [], roles: [], secrets: [] };
+  return { site, graph: emptyGraph, evaluator, decisions: [], notes: [], instances };
 }
 
-/** Every site as it was last applied, worked out for these hosts. */
-async function sitesOn(
-  deps: PlanDeps,
-  limit: string | null,
-  isAway: PatchRequest['isAway'],
-): Promise<readonly Prepared[]> {
-  const sites: Prepared[] = [];
-  for (const { bundle } of lastApplied(deps.services.database)) {
-    sites.push(await prepare(deps, { bundle, limit, ...(isAway && { isAway }) }));
-  }
-  return sites;
+interface HostState {
+  readonly carries: readonly Carried[];
+  /** Hosts that are patched before it. */
+  readonly after: readonly HostName[];
+  readonly pinned: readonly string[];
+  readonly unknown: Fault | undefined;
 }
-
-/** What of a site is up on its hosts. */
-const carriedOf =
-  ({ services: { database } }: PlanDeps) =>
-  ({ site, evaluator, uses, instances }: Prepared): readonly Carried[] => {
-    const applied = appliedOf(database, site.name);
-    return instances
-      .filter(({ instance, job, gone, context }) => job === null && !gone && context !== null && applied.has(instance))
-      .map((one) => ({ of: { site, evaluator, ...(uses && { uses }) }, one }));
-  };
 
 /** Hosts of a role without a cluster have nothing to do with one another. */
 const isMember = ({ one }: Carried): boolean => one.locks.length > 0;
@@ -90,8 +86,7 @@ function nodeOf(
   { services }: PlanDeps,
   wish: PatchWish,
   host: HostName,
-  carries: readonly Carried[],
-  after: readonly HostName[],
+  { carries, after, pinned, unknown }: HostState,
 ): PreparedInstance {
   const instance = instanceId(USE, host);
   const common = {
@@ -112,10 +107,11 @@ function nodeOf(
     job: null,
     carries,
   };
+  if (unknown !== undefined) return { ...common, catalog: null, secrets: [], outcome: 'failed', why: unknown };
   const revision = services.hub.revisionOf(host);
   if (revision !== undefined && revision < REVISION_OF_UPDATES)
     return { ...common, catalog: null, secrets: [], outcome: 'failed', why: older(host) };
-  const stored = storeCatalog(services, { host, instance }, wantedOn(wish, carries.flatMap(pinnedIn(services))));
+  const stored = storeCatalog(services, { host, instance }, wantedOn(wish, pinned));
   return { ...common, ...stored, outcome: null, why: null };
 }
 
@@ -140,16 +136,8 @@ function wantedOn({ only, reboot, ticket }: PatchWish, except: readonly string[]
   return [updates, declared('reboot', name, { name, ...when })];
 }
 
-/** Packages that a site wants in a version of its own: the next apply would bring that back. */
-const pinnedIn =
-  ({ blobs }: PlanDeps['services']) =>
-  ({ one: { catalog } }: Carried): readonly string[] => {
-    const bytes = catalog === null ? undefined : blobs.get(catalog);
-    if (bytes === undefined) return [];
-    const { resources } = JSON.parse(Buffer.from(bytes).toString('utf8')) as {
-      readonly resources: readonly Declared[];
-    };
-    return resources.flatMap(({ kind, params }) =>
-      kind === 'package' && typeof params.version === 'string' ? [String(params.name).split(':', 1).join()] : [],
-    );
-  };
+/** Returns the packages that an applied catalog pins to a version. The next apply would downgrade them again. */
+const pinnedIn = ({ blobs }: PlanDeps['services'], catalog: Sha256): readonly string[] =>
+  resourcesIn(blobs, catalog).flatMap(({ kind, params }) =>
+    kind === 'package' && typeof params.version === 'string' ? [String(params.name).split(':', 1).join()] : [],
+  );

@@ -1,6 +1,8 @@
 import type { RunEventOf } from '@rolecall/protocol';
 import type { Change } from '../../store/commit.ts';
+import type { Database } from '../../store/database.ts';
 import { LocksTaken } from '../../store/locks.ts';
+import { writesBegun } from '../applied/partial-writes.ts';
 import { asHolder, holderOf, locksOf } from '../schedule/locks.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import type { RunLog } from '../state/run-log.ts';
@@ -12,6 +14,7 @@ import { pointOfNoReturn } from './finish-run.ts';
  * its host may have begun to write, whatever becomes of the run.
  */
 export async function assignWithLocks(
+  database: Database,
   log: RunLog,
   one: InstanceState,
   event: RunEventOf<'assigned'>,
@@ -19,7 +22,8 @@ export async function assignWithLocks(
   const { events, changes } = pointOfNoReturn(log.state, one, stageOf(event.assignment));
   const kept: readonly Change[] = one.step === undefined ? [] : [['keepLocks', log.run, holderOf(one)]];
   const site = log.state.created?.site ?? '';
-  const isChange = one.disturbs && stageOf(event.assignment) === 'converge';
+  const converges = stageOf(event.assignment) === 'converge';
+  const isChange = one.disturbs && converges;
   try {
     await log.appendTogether(
       [...events, event],
@@ -27,6 +31,7 @@ export async function assignWithLocks(
       ...kept,
       ['noteOwner', { instance: one.instance, site, run: log.run }],
       ...(isChange ? [['noteUnproven', site, one.instance] as const] : []),
+      ...(converges ? writesBegun(database, log.state, one) : []),
       ...changes,
     );
     return true;

@@ -209,7 +209,7 @@ export class RunDriver {
     }
     const assignment = assignmentId(log.run, instance, stage, (one?.attempts ?? 0) + 1);
     const event = { event: 'assigned' as const, instance, assignment, catalog: work.catalog };
-    if (one === undefined || !(await assignWithLocks(log, one, event))) return;
+    if (one === undefined || !(await assignWithLocks(this.#options.services.database, log, one, event))) return;
     await this.#dispatcher.send(partsOfInstance(instance).host, assignment, work);
   }
 

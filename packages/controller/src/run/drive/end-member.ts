@@ -3,6 +3,7 @@ import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import type { Services } from '../../contract/services.ts';
 import { outputOn, type Prepared, type PreparedInstance } from '../../plan/index.ts';
 import type { Change } from '../../store/commit.ts';
+import { mismatchFault } from '../applied/mismatch.ts';
 import type { Move } from '../schedule/next.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import type { RunLog } from '../state/run-log.ts';
@@ -23,15 +24,22 @@ export async function endMember(
 ): Promise<void> {
   const { log, services, prepared } = context;
   const state = log.state.instances.get(instance);
-  const isUp = outcome === 'ok' || outcome === 'changed';
+  const succeeded = outcome === 'ok' || outcome === 'changed' || outcome === 'removed';
+  // A recipe removes a member on purpose, often a restored one, and must not stop halfway. Its plan has the warning.
+  const mismatch =
+    succeeded && state !== undefined && state.step === undefined
+      ? mismatchFault(services.database, log.state, state)
+      : undefined;
+  const isUp = (outcome === 'ok' || outcome === 'changed') && mismatch === undefined;
   const site = log.state.created?.site ?? '';
   const output = isUp ? await outputOf(prepared, member) : undefined;
   const notes = isUp ? await keepIdentity(services, prepared.site, instance, member?.step) : [];
+  // Even after a mismatch: the agent has removed everything it can, so another attempt would only fail again.
   const removed = outcome === 'removed' ? [...(state?.formerly ?? []), instance] : [];
   const gave =
     output === undefined ? [] : [{ event: 'gave' as const, ...partsOfInstance(instance), job: null, output }];
   await log.appendTogether(
-    [...gave, ...notes, { event: 'ended', instance, outcome, fault }],
+    [...gave, ...notes, { event: 'ended', instance, outcome: mismatch ? 'failed' : outcome, fault: mismatch ?? fault }],
     ...(isUp && state !== undefined ? changesFor(context, state, member, output) : []),
     ...removed.map((name) => ['forgetInstance', site, name] as const),
   );
@@ -50,7 +58,12 @@ function changesFor(
   output: Json | undefined,
 ): readonly Change[] {
   const after = state.step === undefined ? undefined : (prepared.graph.nodes.get(state.instance)?.after ?? []);
-  const applied = appliedChanges(services.database, log.state, state, { output, frozen: member?.frozen, after });
+  const applied = appliedChanges(services.database, log.state, state, {
+    output,
+    frozen: member?.frozen,
+    after,
+    version: member?.version,
+  });
   if (!state.clustered || state.formed) return applied;
   return [...applied, ['clusterFormed', log.state.created?.site ?? '', state.use]];
 }

@@ -1,8 +1,8 @@
 import type { RunEventOf } from '@rolecall/protocol';
 import type { Hub } from '../../contract/hub.ts';
+import type { Services } from '../../contract/services.ts';
 import type { Prepared } from '../../plan/index.ts';
 import type { Change } from '../../store/commit.ts';
-import type { Database } from '../../store/database.ts';
 import { founderChanges } from '../state/founder-changes.ts';
 import type { RunState } from '../state/state.ts';
 import { siteChanges } from './site-changes.ts';
@@ -12,11 +12,8 @@ import { renamedUseChanges } from './start.ts';
  * What is remembered of a site as a plan of it begins to be carried out. A recipe is about one cluster, and says nothing of the rest of its site;
  * a drill founds its cluster again, in a site of its own.
  */
-export function beginningChanges(
-  database: Database,
-  { created, decided }: RunState,
-  { site, graph, decisions }: Prepared,
-): readonly Change[] {
+export function beginningChanges(services: Services, run: RunState, prepared: Prepared): readonly Change[] {
+  const [{ created, decided }, { site, decisions }] = [run, prepared];
   const { intent } = created ?? {};
   // It is about hosts, whatever site is on them.
   if (intent?.is === 'patch') return [];
@@ -29,7 +26,7 @@ export function beginningChanges(
   const own = wish?.recipe === 'drill' ? known.filter(({ use }) => use === wish.use) : known;
   const founders = founderChanges(site.name, own);
   if (wish !== undefined) return [...anew, ...founders];
-  return [...founders, ...renamedUseChanges(site), ...siteChanges(database, site, graph)];
+  return [...founders, ...renamedUseChanges(site), ...siteChanges(services, run, prepared)];
 }
 
 /** Which hosts of a run are away as it begins: whoever follows it has seen no link of theirs end. */

@@ -8,7 +8,7 @@ import {
   siteOfRecipe,
 } from '../../plan/index.ts';
 import type { Reach } from '../../query/reach.ts';
-import { leftBy, resumedRuns } from '../state/resume.ts';
+import { asResumed, leftBy, resumedRuns } from '../state/resume.ts';
 import { newRunId } from '../state/run-id.ts';
 import { refuseUnfit, refuseUnfitComing } from './before-apply.ts';
 import { checkLimit } from './check-limit.ts';
@@ -43,12 +43,13 @@ export async function makePlan(planning: PlanDeps, asked: Input<'runs.start'>, r
     return { request, prepared, left: prepared.instances };
   }
   const resumed = asked.resumes === null ? [] : resumedRuns(database, asked.resumes);
-  await refuseUnfit(planning, asked);
-  const prepared = await prepareRun(planning, asked);
+  const request = asResumed(asked, resumed.at(-1)?.created);
+  await refuseUnfit(planning, request);
+  const prepared = await prepareRun(planning, request);
   for (const part of prepared.restores ?? [])
     await refuseUnfit(planning, { ...asked, ...part, intent: { is: 'converge' } });
-  checkLimit(planning, asked.limit, reach, prepared.site);
-  refuseNobody(planning, asked, prepared);
+  checkLimit(planning, request.limit, reach, prepared.site);
+  refuseNobody(planning, request, prepared);
   refuseOthers(planning.services, prepared.site, prepared.instances);
-  return { request: asked, prepared, left: leftBy(resumed, prepared.site.name, prepared.instances) };
+  return { request, prepared, left: leftBy(resumed, prepared.site.name, prepared.instances) };
 }

@@ -1,4 +1,5 @@
 import type { HostName, Input, RunEventOf } from '@rolecall/protocol';
+import { ControllerError } from '../../error.ts';
 import {
   type PlanDeps,
   type Prepared,
@@ -39,5 +40,7 @@ export function prepareRun(
       const { is: _, ...wish } = intent;
       return preparePatch(deps, { wish, limit, ...more });
     }
+    case 'check':
+      throw new ControllerError('malformed', 'A drift check is started with drift.check or sites.check');
   }
 }

@@ -1,5 +1,7 @@
 import { dangersIn, inWindow, type PlanDeps, readInstance } from '../../plan/index.ts';
 import { appliedOf, unprovenOf } from '../../store/applied.ts';
+import { driftFromPlan } from '../applied/drift-check.ts';
+import { mismatchNotes } from '../applied/mismatch.ts';
 import { restartedTogether } from '../schedule/together.ts';
 import { finishedWith, openingEvents, planOutcome } from '../state/plan-run.ts';
 import type { RunLog } from '../state/run-log.ts';
@@ -11,16 +13,19 @@ import { planningOf } from './within.ts';
 /** Lets every host compare its state with its catalog, writes the results to the plan's log, and finishes the plan. */
 export async function readPlan(planning: PlanDeps, log: RunLog, { prepared, left }: PlanMade): Promise<void> {
   const [{ database }, site] = [planning.services, prepared.site.name];
+  const started = Date.now();
   log.appendAll(openingEvents(prepared, left, appliedOf(database, site), unprovenOf(database, site)));
   const planned = await inWindow(left, async (instance) => {
     const event = await readInstance(planning, prepared, instance, log.state.created?.simulate);
-    await log.appendTogether([event, ...dangersIn(event)]);
+    const drift = driftFromPlan(planning.services, log.state, event, started);
+    await log.appendTogether([event, ...dangersIn(event)], ...drift);
     return event;
   });
   const scoped = planningOf(planning, log.state);
   const refused = (await whyNotPartly(scoped, log.state)) ?? (await whyNotRemoveMember(scoped, log.state, prepared));
   if (refused !== undefined) return log.append(finishedWith(refused));
   log.appendAll([
+    ...mismatchNotes(database, log.state),
     ...restartedTogether(log.state),
     ...(await availabilityWarnings(scoped, log.state, prepared)),
     { event: 'finished', outcome: planOutcome(planned), fault: null },

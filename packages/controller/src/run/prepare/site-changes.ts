@@ -1,36 +1,111 @@
-import type { HostName, SiteDocument } from '@rolecall/protocol';
-import { instanceId } from '@rolecall/protocol/id-parts';
-import type { Graph } from '../../graph/graph.ts';
+import type { HostName, RunEventOf, SiteDocument } from '@rolecall/protocol';
+import { instanceId, partsOfInstance } from '@rolecall/protocol/id-parts';
+import type { Services } from '../../contract/services.ts';
+import { isAllUses, type Prepared } from '../../plan/index.ts';
+import { reachOfVersion } from '../../plan/site-version.ts';
 import { appliedOf } from '../../store/applied.ts';
 import type { Change } from '../../store/commit.ts';
 import type { Database } from '../../store/database.ts';
+import { type SiteHost, siteHostsOf } from '../../store/host-roles.ts';
 import { leftMembers } from '../../store/left-members.ts';
+import type { RunState } from '../state/state.ts';
 
-/** What fact queries know from an applied site: labels of its hosts (`label.tier`), and what runs on them (`role = redis`); and its mode. */
-export function siteChanges(database: Database, site: SiteDocument, graph: Graph): readonly Change[] {
+type Loaded = Pick<Prepared, 'site' | 'graph'>;
+type Run = Pick<RunState, 'created' | 'instances'>;
+
+/**
+ * Records what queries and certificate renewal know from an applied site: the labels and roles of its hosts, and its
+ * mode. A run changes only what it says about the hosts that it covers.
+ */
+export function siteChanges(
+  services: Pick<Services, 'database' | 'selectHosts'>,
+  run: Run,
+  { restoredHosts, ...loaded }: Loaded & Pick<Prepared, 'restoredHosts'>,
+): readonly Change[] {
+  const { database } = services;
+  const { site } = loaded;
+  const covers = run.created === null ? undefined : hostsCovered(services, run, run.created, site);
+  const before = siteHostsOf(database, site.name);
+  const declared = restoredHosts ?? declaredHosts(loaded);
+  const updated =
+    run.created && !isAllUses(run.created) ? withOtherUses(database, run, site, declared, before) : declared;
+  const kept = before.filter(({ host }) => covers?.(host) === false);
+  const mode = site.wants?.mode;
+  // The mode belongs to the whole site, so a limited operator sets it only if no other host depends on it.
+  const setsMode = mode !== undefined && (kept.length === 0 || run.created?.within === undefined);
+  return [
+    ['setSiteHosts', site.name, [...kept, ...updated.filter(({ host }) => covers?.(host) ?? true)]],
+    ...(setsMode ? [['noteMode', site.name, mode] as const] : []),
+    ...returningMemberChanges(database, site, covers),
+  ];
+}
+
+export function declaredHosts({ site, graph }: Loaded): readonly SiteHost[] {
   const roles = new Map<string, string[]>(Object.keys(site.hosts).map((host) => [host, []]));
   for (const { use, role } of site.uses) {
     for (const host of graph.hosts.get(use) ?? []) roles.get(host)?.push(use, role);
   }
-  const hosts = Object.entries(site.hosts).map(([host, { labels }]) => ({
+  return Object.entries(site.hosts).map(([host, { labels }]) => ({
     host: host as HostName,
     labels,
     roles: roles.get(host) ?? [],
   }));
-  const mode = site.wants?.mode;
-  return [
-    ['setSiteHosts', site.name, hosts],
-    ...(mode === undefined ? [] : [['noteMode', site.name, mode] as const]),
-    ...returningMemberChanges(database, site),
-  ];
 }
 
-/** A site that is applied does not name hosts that recipes took out: once nothing of them is left, they may come back. */
-function returningMemberChanges(database: Database, { name, uses }: SiteDocument): readonly Change[] {
+/** Returns a test for the hosts that a run covers, or undefined if it covers the whole site. */
+function hostsCovered(
+  { database, selectHosts }: Pick<Services, 'database' | 'selectHosts'>,
+  { instances }: Run,
+  created: RunEventOf<'created'>,
+  site: SiteDocument,
+): ((host: HostName) => boolean) | undefined {
+  const { limit } = created;
+  const reach = reachOfVersion(database, created);
+  if (limit === null && reach === undefined) return undefined;
+  const selected = limit === null ? undefined : new Set(selectHosts(limit, site));
+  return (host) => instances.onHost(host).length > 0 || ((selected?.has(host) ?? true) && (reach?.has(host) ?? true));
+}
+
+/** With tags, hosts keep the roles of uses that are still applied there and that the run leaves alone. */
+function withOtherUses(
+  database: Database,
+  { instances }: Run,
+  site: SiteDocument,
+  declared: readonly SiteHost[],
+  before: readonly SiteHost[],
+): readonly SiteHost[] {
+  const replaced = new Set(instances.values().flatMap(({ instance, formerly }) => [instance, ...formerly]));
+  const untouched = [...appliedOf(database, site.name).keys()].filter((instance) => !replaced.has(instance));
+  const usesOn = Map.groupBy(untouched.map(partsOfInstance), ({ host }) => host);
+  const hosts = new Map(declared.map((entry) => [entry.host, entry]));
+  for (const { host, labels, roles } of before) {
+    const uses = (usesOn.get(host) ?? []).map(({ use }) => use);
+    const now = hosts.get(host) ?? { host, labels, roles: [] };
+    if (uses.length > 0) hosts.set(host, { ...now, roles: [...now.roles, ...rolesOfUses(uses, site.uses, roles)] });
+  }
+  return [...hosts.values()];
+}
+
+/** Returns the names of these uses and of their roles. The role of a use that no document has is among the `stored` names. */
+export function rolesOfUses(
+  uses: readonly string[],
+  documents: SiteDocument['uses'],
+  stored: readonly string[],
+): readonly string[] {
+  const unexplained = stored.filter((name) => !documents.some(({ use, role }) => use === name || role === name));
+  return uses.flatMap((name) => [name, documents.findLast(({ use }) => use === name)?.role ?? unexplained].flat());
+}
+
+/** Hosts that recipes took out may come back once the site no longer names them and nothing of them is left. */
+function returningMemberChanges(
+  database: Database,
+  { name, uses }: SiteDocument,
+  covers: ((host: HostName) => boolean) | undefined,
+): readonly Change[] {
   const applied = appliedOf(database, name);
   return uses.flatMap(({ use }) =>
     leftMembers(database, name, use)
-      .filter(({ host }) => !applied.has(instanceId(use, host)))
+      .filter(({ host }) => !applied.has(instanceId(use, host)) && (covers?.(host) ?? true))
       .map(({ host }) => ['forgetLeft', name, use, host] as const),
   );
 }

@@ -1,37 +1,69 @@
-import type { HostName, Sha256, UseName } from '@rolecall/protocol';
-import { instanceId } from '@rolecall/protocol/id-parts';
+import type { Input, Output } from '@rolecall/protocol';
+import { instanceId, partsOfInstance } from '@rolecall/protocol/id-parts';
 import { ControllerError } from '../../error.ts';
-import { isOfDrill } from '../../plan/index.ts';
-import { appliedOf, hasApplied } from '../../store/applied.ts';
+import { neededFor } from '../../graph/references.ts';
+import { listReasons } from '../../plan/availability/refusal.ts';
+import { checkSite, isOfDrill, type PlanDeps } from '../../plan/index.ts';
+import { type SiteVersion, scopeOf } from '../../plan/site-version.ts';
+import { hasApplied } from '../../store/applied.ts';
+import { type AppliedState, appliedState, appliedStates, sitesOnHosts } from '../../store/applied-state.ts';
 import type { Database } from '../../store/database.ts';
-import { createdOf, listRuns } from '../../store/runs.ts';
+import { findHost } from '../../store/hosts.ts';
+import { createdOf } from '../../store/runs.ts';
 
-/** So many runs are looked through. */
-const LOOKED_AT = 1_000;
+type Request = Input<'site.applied'>;
+
+const hint = 'name its file: --site site.ts';
 
 /**
- * The site that was applied with a use, as it was last applied: a recipe is about what is there.
- * @throws ControllerError `no_site`, or `ambiguous` where several sites have it
+ * Returns the bundle for a recipe without `--site`: the version that was applied last to a member of the use. Another
+ * operator's version is skipped if the recipe would run it on hosts outside that operator's scope.
+ * @throws ControllerError `no_site`, `ambiguous` if several sites have the use, `out_of_scope`
  */
-export function siteWith(
-  database: Database,
-  use: UseName,
-  host: HostName | null,
-): { readonly site: string; readonly bundle: Sha256 } {
-  const applies = listRuns(database, LOOKED_AT).filter(({ mode, site }) => mode === 'apply' && !isOfDrill(site));
-  const having = [...new Set(applies.map(({ site }) => site))].filter((site) => hasApplied(database, site, use));
-  const exact = having.filter((site) => host !== null && appliedOf(database, site).has(instanceId(use, host)));
-  const sites = exact.length > 0 ? exact : having;
-  const [site] = sites;
-  const hint = 'name its file: --site site.ts';
-  if (sites.length > 1)
-    throw new ControllerError('ambiguous', `several sites have ${use}: ${sites.join(', ')}`, { hint });
-  const last = applies
-    .filter((one) => one.site === site)
-    .map(({ run }) => createdOf(database, run))
-    .find((created) => created?.intent.is === 'converge');
-  if (site === undefined || last === undefined) {
-    throw new ControllerError('no_site', `no site with ${use} was applied yet`, { hint });
+export async function siteWith(planning: PlanDeps, request: Request, caller: string): Promise<Output<'site.applied'>> {
+  const { database } = planning.services;
+  const site = siteOf(database, request);
+  const states = appliedStates(database, site);
+  const members = states.filter(({ instance }) => partsOfInstance(instance).use === request.use);
+  let refusal: ControllerError | undefined;
+  for (const run of new Set(members.toSorted((a, b) => b.at - a.at).map(({ sourceRun }) => sourceRun))) {
+    const version = run === null ? undefined : createdOf(database, run);
+    if (version === undefined) continue;
+    const outside = version.operator === caller ? [] : await hostsOutside(planning, version, states, request);
+    if (outside.length === 0) return { site, bundle: version.bundle };
+    const message = `${request.use} was last applied by ${version.operator}, whose code may not run on ${listReasons(outside)}`;
+    refusal ??= new ControllerError('out_of_scope', message, { hint });
   }
-  return { site, bundle: last.bundle };
+  throw refusal ?? new ControllerError('no_site', `The applied version of ${request.use} is not known`, { hint });
+}
+
+function siteOf(database: Database, { use, host }: Request): string {
+  const having = sitesOnHosts(database).filter((site) => !isOfDrill(site) && hasApplied(database, site, use));
+  const exact = having.filter((site) => host !== null && appliedState(database, site, instanceId(use, host)));
+  const [site, ...others] = exact.length > 0 ? exact : having;
+  if (site === undefined) throw new ControllerError('no_site', `no site with ${use} was applied yet`, { hint });
+  if (others.length === 0) return site;
+  throw new ControllerError('ambiguous', `several sites have ${use}: ${[site, ...others].join(', ')}`, { hint });
+}
+
+/** A recipe runs code on the members of its use, on those of the uses that it needs, and on the hosts that it brings in. */
+async function hostsOutside(
+  planning: PlanDeps,
+  version: SiteVersion,
+  states: readonly AppliedState[],
+  { use, host, joining = [] }: Request,
+): Promise<readonly string[]> {
+  const { database } = planning.services;
+  const inScope = scopeOf(database, version);
+  if (inScope === undefined) return [];
+  const { site, graph } = await checkSite(planning, planning.evaluatorOf(version.bundle));
+  const applied = states.map((state) => ({ ...partsOfInstance(state.instance), bundle: state.bundle }));
+  const involved = new Set([
+    ...[...neededFor(site, use)].flatMap((needed) => graph.hosts.get(needed) ?? []),
+    ...applied.filter((member) => member.use === use).map((member) => member.host),
+    ...(host === null ? [] : [host]),
+    ...joining,
+  ]);
+  const hasBundle = new Set(applied.filter(({ bundle }) => bundle === version.bundle).map((member) => member.host));
+  return [...involved].filter((name) => !inScope(name) && !hasBundle.has(name) && !findHost(database, name)?.revoked);
 }

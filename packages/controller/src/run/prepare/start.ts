@@ -24,6 +24,7 @@ export async function planFor(database: Database, request: Request): Promise<Run
       hint: 'start a run of mode plan first',
     });
   }
+  refuseDriftCheck(state.created);
   if (state.finished === null) throw new ControllerError('no_plan', `plan ${plan} has not finished yet`);
   if (state.finished.outcome === 'failed')
     throw new ControllerError('no_plan', `plan ${plan} failed, so it cannot be applied`);
@@ -41,6 +42,14 @@ const unknownPlan = (plan: RunId): ControllerError =>
   new ControllerError('no_plan', `Plan ${plan} is not in this controller's history. It may have been pruned.`, {
     hint: 'plan again',
   });
+
+/** @throws ControllerError `no_plan` */
+export function refuseDriftCheck({ run, intent }: RunEventOf<'created'>): void {
+  if (intent.is !== 'check') return;
+  throw new ControllerError('no_plan', `Run ${run} is a drift check, and cannot be applied`, {
+    hint: 'to correct the drift, apply the site',
+  });
+}
 
 /** Begins the row of a plan. */
 export function createPlan(
@@ -86,6 +95,8 @@ export interface Begun {
   readonly approvedBy?: string | undefined;
   /** The hosts to which the operator is limited, as expressions. */
   readonly within?: readonly string[] | undefined;
+  readonly needsApproval?: boolean;
+  readonly repeats?: RunId | undefined;
   /** Limits for the site's code. */
   readonly scopes?: readonly RunScope[] | undefined;
   /** Refused where the hosts are not as the plan saw them. */
@@ -105,7 +116,7 @@ export const titleOfApproval = (
 export function createApply(
   { database, blobs }: Pick<Services, 'database' | 'blobs'>,
   planned: RunState,
-  { operator, approvedBy, within, scopes = [], strict = false }: Begun,
+  { operator, approvedBy, within, needsApproval, repeats, scopes = [], strict = false }: Begun,
 ): RunId {
   const run = newRunId();
   const plan = planned.created;
@@ -117,7 +128,11 @@ export function createApply(
   refuseOthers({ database, blobs }, { name: plan.site, uses: [] }, planned.instances.values());
   const limits = { ...(within && { within: [...within] }), ...(scopes.length > 0 && { scopes: [...scopes] }) };
   const more = { mode: 'apply' as const, term: lease.term, plan: plan.run, simulate: false };
-  const by = approvedBy === undefined ? {} : { approvedBy };
+  const by = {
+    ...(approvedBy && { approvedBy }),
+    ...(needsApproval && { needsApproval }),
+    ...(repeats && { repeats }),
+  };
   commit(
     database,
     ...approvalChanges(plan, run, operator, approvedBy),

@@ -9,7 +9,7 @@ import { makePlan, type PlanMade } from './make-plan.ts';
 import { type Begun, hostsOf } from './start.ts';
 
 /** What limits whoever begins a run. */
-export type Limits = Pick<Caller, 'approvedBy' | 'reach' | 'needsApproval' | 'scopes'>;
+export type Limits = Pick<Caller, 'approvedBy' | 'reach' | 'needsApproval' | 'scopes' | 'repeats'>;
 
 /** Works out a plan for somebody. @throws ControllerError `not_allowed` where it is about hosts that they may not touch */
 export async function makePlanWithin(
@@ -30,14 +30,15 @@ export function begunBy(
   { instances, created }: Pick<RunState, 'instances' | 'created'>,
   request: Pick<Input<'runs.start'>, 'mode' | 'plan' | 'expects'>,
   operator: string,
-  { reach, needsApproval, approvedBy, scopes: own }: Limits,
+  { reach, needsApproval, approvedBy, repeats, scopes: own }: Limits,
 ): Begun {
   const hosts = instances.values().flatMap(hostsOf);
   reach?.check(hosts);
   if (needsApproval?.(hosts)) refuseUnapproved({ operator, approvedBy }, request);
   // The plan's limits stay when another operator applies it. An approver only adds a limit on hosts.
   const scopes = allScopes(created?.scopes, approvedBy === undefined ? own : []);
-  return { operator, approvedBy, scopes, within: reach?.where, strict: request.expects !== null };
+  const limits = { scopes, within: reach?.where, needsApproval: needsApproval !== undefined };
+  return { operator, approvedBy, repeats, ...limits, strict: request.expects !== null };
 }
 
 /** Returns the planning dependencies for a run, with the limits in its first event. */

@@ -1,6 +1,6 @@
-import type { InstanceId, RunId } from '@rolecall/protocol';
+import type { Input, InstanceId, RunId } from '@rolecall/protocol';
 import { ControllerError } from '../../error.ts';
-import type { PreparedInstance } from '../../plan/index.ts';
+import { isAllUses, type PreparedInstance } from '../../plan/index.ts';
 import type { Database } from '../../store/database.ts';
 import { stateOf } from './plan-run.ts';
 import { isUp } from './standing.ts';
@@ -28,6 +28,33 @@ export function resumedRuns(database: Database, run: RunId): readonly RunState[]
     before = earlier.created?.resumes ?? null;
   }
   return chain;
+}
+
+/**
+ * Gives a request the hosts, uses and restarts of the run that it resumes, unless it names its own. Parameters are part
+ * of the bundle, so the client must have added those.
+ * @throws ControllerError `not_resumable` if a parameter is missing
+ */
+export function asResumed(request: Input<'runs.start'>, resumed: RunState['created'] | undefined): Input<'runs.start'> {
+  if (resumed == null) return request;
+  const { run, bundle, limit, tags, skipTags, restarts, parameters = {} } = resumed;
+  const missing = Object.keys(parameters).filter((name) => !Object.hasOwn(request.parameters ?? {}, name));
+  if (missing.length > 0 && request.bundle !== bundle) {
+    throw new ControllerError(
+      'not_resumable',
+      `Run ${run} had parameters that are missing now: ${missing.join(', ')}`,
+      {
+        hint: 'give them again with --set or --env',
+      },
+    );
+  }
+  return {
+    ...(restarts && { restarts }),
+    ...(missing.length > 0 && { parameters }),
+    ...request,
+    ...(isAllUses(request) && { ...(tags && { tags }), ...(skipTags && { skipTags }) }),
+    limit: request.limit ?? limit,
+  };
 }
 
 /**

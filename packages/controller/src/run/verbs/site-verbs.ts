@@ -12,7 +12,7 @@ import { siteWith } from '../prepare/site-with.ts';
 export const siteHandlers = (
   unscoped: PlanDeps,
 ): Handlers<'site.validate' | 'site.contents' | 'site.preflight' | 'site.graph' | 'site.applied' | 'site.preload'> => ({
-  'site.applied': ({ use, host }) => siteWith(unscoped.services.database, use, host),
+  'site.applied': (request, { operator }) => siteWith(unscoped, request, operator),
   'site.preload': ({ bundle }) => {
     const evaluated = unscoped.evaluatorOf(bundle).ask({ call: 'site' });
     // A failure is not kept, so whoever asks next is told.

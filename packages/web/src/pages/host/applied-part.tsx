@@ -77,7 +77,7 @@ function Drifted({ use, drift }: { readonly use: string; readonly drift: HostDri
     );
   if (drift?.why !== undefined) return <span class="quiet">Not known: {drift.why}</span>;
   if (drift === undefined || drift.checked === null)
-    return <span class="quiet">Not known: no plan was made since it was applied</span>;
+    return <span class="quiet">Not known: not checked since it was applied</span>;
   return (
     <>
       <StateWord word="ok">none</StateWord>{' '}

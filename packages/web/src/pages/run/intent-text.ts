@@ -3,6 +3,7 @@ import type { RunEventOf } from '@rolecall/protocol';
 /** What a run is for, in a few words: `apply of shop`, `upgrade of redis`. */
 export function intentText({ mode, intent, site }: Pick<RunEventOf<'created'>, 'mode' | 'intent' | 'site'>): string {
   if (mode === 'plan' && intent.is === 'converge') return `plan of ${site}`;
+  if (intent.is === 'check') return wordsOf(intent, site);
   const words = wordsOf(intent, site);
   return mode === 'plan' ? `plan: ${words}` : words;
 }
@@ -19,13 +20,15 @@ function wordsOf(intent: RunEventOf<'created'>['intent'], site: string): string 
       return `${intent.recipe} of ${intent.host === null ? intent.use : `${intent.use}@${intent.host}`}`;
     case 'patch':
       return 'patching of hosts';
+    case 'check':
+      return `drift check of ${site}`;
   }
 }
 
 /** How a failed run is gone on with, as it is typed; nothing where that is said elsewhere. */
-export function wayOn({ run, mode, intent }: RunEventOf<'created'>): string | undefined {
+export function wayOn({ run, mode, intent, limit }: RunEventOf<'created'>): string | undefined {
   if (mode === 'plan') return undefined;
   if (intent.is === 'converge') return `controller apply SITE --resume ${run}`;
-  if (intent.is === 'destroy') return 'controller destroy SITE';
+  if (intent.is === 'destroy') return `controller destroy SITE${limit === null ? '' : ' --limit HOSTS'}`;
   return intent.is === 'undo' ? `controller rollback ${intent.run}` : undefined;
 }

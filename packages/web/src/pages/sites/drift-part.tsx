@@ -5,7 +5,7 @@ import { Hosts } from './run-words.tsx';
 
 /** What is no longer as it was applied, since when, and which hosts nobody could ask. */
 export function DriftPart({
-  site: { drift, drifted, more, away },
+  site: { drift, drifted, more, away, unknown },
   check,
   isBusy,
 }: {
@@ -32,7 +32,7 @@ export function DriftPart({
       </div>
       {drift.is === 'none' && <p>Everything is as it was applied.</p>}
       {drift.is === 'unchecked' && <p>Its hosts were not checked since the last apply.</p>}
-      {drift.is === 'unknown' && <p>Nobody can say: {drift.why}. Apply it first.</p>}
+      {drift.is === 'unknown' && <p>Drift is unknown: {drift.why}.</p>}
       {drifted.length > 0 && (
         <table class="stacks">
           <thead>
@@ -68,6 +68,11 @@ export function DriftPart({
           {more} more differences: <code>controller drift</code> lists them all.
         </p>
       )}
+      {unknown.map(({ use, why, hosts }) => (
+        <p key={`${use} ${why}`}>
+          Unknown for {use} on <Hosts hosts={hosts} />: {printable(why)}
+        </p>
+      ))}
       {away.count > 0 && (
         <p>
           Could not be asked: <Hosts hosts={away} />

@@ -67,6 +67,8 @@ export function intentText(intent: PlanPage['intent']): string | undefined {
       return `Carries out ${intent.recipe} on ${intent.use}.`;
     case 'patch':
       return 'Upgrades packages, and reboots hosts where that is needed.';
+    case 'check':
+      return 'Compares hosts with what was applied there. It cannot be applied.';
   }
 }
 

@@ -1,6 +1,7 @@
 import type { RunEventOf, UseName } from '@rolecall/protocol';
 import { ControllerError } from '../../../error.ts';
 import { emptyGraph } from '../../../graph/graph.ts';
+import { confinedTo } from '../../../plan/confined.ts';
 import {
   ApplyHistory,
   appliesOf,
@@ -13,6 +14,7 @@ import {
   prepare,
   type SiteSelection,
 } from '../../../plan/index.ts';
+import { versionOf, withinOf } from '../../../plan/site-version.ts';
 import type { Database } from '../../../store/database.ts';
 import { createdOf } from '../../../store/runs.ts';
 import type { InstanceState } from '../../state/instance-state.ts';
@@ -70,14 +72,21 @@ async function prepareEarlier(
   options: EarlierOptions,
 ): Promise<EarlierSite> {
   const uses = [...new Set(members.map(({ use }) => use))];
-  const selection = { bundle: source.created.bundle, limit, tags: uses as string[] as SiteSelection['tags'] };
+  const version = versionOf(deps.services.database, source.created);
+  const hosts = new Set(members.map(({ host }) => host));
+  // A limited operator's version must not bring jobs to other hosts, or be checked against them.
+  const scope = withinOf(version) === undefined ? limit : [...hosts].join();
+  const selection = { bundle: version.bundle, limit: scope, tags: uses as string[] as SiteSelection['tags'], version };
   // Uses that stay as they are have no say, although the earlier site may be outdated for them.
   const recorded = [...(options.recorded ?? []), ...source.decided.filter(({ use }) => !uses.includes(use))];
-  const prepared = await prepare(deps, { ...selection, ...options, recorded, outdated: true }).catch(
-    (error: unknown) => {
-      throw error instanceof ControllerError ? refusedBySite(created, error) : error;
-    },
-  );
+  const prepared = await prepare(confinedTo(deps, version, hosts), {
+    ...selection,
+    ...options,
+    recorded,
+    outdated: true,
+  }).catch((error: unknown) => {
+    throw error instanceof ControllerError ? refusedBySite(created, error) : error;
+  });
   const known = new Map(prepared.instances.map((member) => [member.instance, member]));
   const found = members.map(({ instance }) => {
     const member = known.get(instance);
@@ -89,7 +98,7 @@ async function prepareEarlier(
     if (member.context === null && member.locks.length > 0) {
       throw cannotCheck(created, `the earlier parameters of ${instance} are not known (${member.why?.message})`);
     }
-    return { ...member, evaluator: prepared.evaluator };
+    return { ...member, evaluator: prepared.evaluator, version };
   });
   return { prepared, selection, uses, members: found };
 }
@@ -102,20 +111,21 @@ const refusedBySite = (
 const cannotCheck = (created: Created, message: string): ControllerError =>
   refusedBySite(created, { code: 'not_undoable', message, hint: 'put the earlier values into the site, and apply it' });
 
-/** Returns the site that counts as applied once the rollback has begun. It gives hosts their labels and roles. */
+/** Returns the site of the rollback as a whole. A limited operator's site never serves as that for another operator's run. */
 export async function siteBefore(
   deps: PlanDeps,
   created: Created,
 ): Promise<Pick<Prepared, 'site' | 'graph' | 'evaluator'>> {
   const former = runBefore(deps.services.database, created);
-  const converged = former?.intent.is === 'converge';
+  const converged =
+    former?.intent.is === 'converge' && (withinOf(former) === undefined || former.operator === created.operator);
   const evaluator = deps.evaluatorOf((converged ? former : created).bundle);
   if (converged) return { ...(await loadSite(deps, evaluator)), evaluator };
   return { site: { ...(await evaluator.ask({ call: 'site' })), hosts: {}, uses: [] }, graph: emptyGraph, evaluator };
 }
 
 /** Returns the previous run that applied or destroyed the site, skipping recipes, rollbacks and the runs that those undid. */
-function runBefore(database: Database, { site, term }: Created): Created | undefined {
+export function runBefore(database: Database, { site, term }: Created): Created | undefined {
   const former = appliesOf(database, site).find((other) => other.term < term && other.intent.is !== 'recipe');
   if (former?.intent.is !== 'undo') return former;
   const undone = createdOf(database, former.intent.run);

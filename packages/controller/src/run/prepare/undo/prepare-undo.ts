@@ -1,11 +1,13 @@
 import type { InstanceId, RunEventOf, RunId, UseName } from '@rolecall/protocol';
 import { titleOf } from '@rolecall/protocol/id-parts';
 import { type PlanDeps, type Prepared, type PreparedInstance, storeUndo } from '../../../plan/index.ts';
+import { withinOf } from '../../../plan/site-version.ts';
 import { upstreamOf } from '../../schedule/upstream.ts';
 import type { InstanceState } from '../../state/instance-state.ts';
 import type { RunState } from '../../state/state.ts';
-import { type EarlierOptions, type EarlierSite, prepareEarlierSites, siteBefore } from './earlier-sites.ts';
+import { type EarlierOptions, type EarlierSite, prepareEarlierSites, runBefore, siteBefore } from './earlier-sites.ts';
 import { refuseMembershipChange } from './membership.ts';
+import { restoredHosts } from './restored-hosts.ts';
 import { refuseLater, touchedIn, undoable } from './undoable.ts';
 
 /** Members that the earlier site does not have go after those that stay. */
@@ -33,11 +35,17 @@ export async function prepareUndo(deps: PlanDeps, undone: RunId, options: Earlie
   const members = changed
     .toReversed()
     .map((node) => undoOf(deps, undone, node, before.get(node.instance), users.get(node.instance) ?? []));
-  // If the members of a use go back to different sites, the newest speaks for the use.
-  const owners = new Map(earlier.toReversed().flatMap((site) => site.uses.map((use) => [use, site] as const)));
+  // If the members of a use go back to different sites, the newest speaks for the use. A limited operator's comes last.
+  const isLimited = ({ selection }: EarlierSite) => Number(withinOf(selection.version) !== undefined);
+  const ranked = earlier.toSorted((a, b) => isLimited(a) - isLimited(b));
+  const owners = new Map(ranked.toReversed().flatMap((site) => site.uses.map((use) => [use, site] as const)));
   const checks = [...owners].flatMap(([use, site]) => checksOf(use, site, members));
+  const formerSite = await siteBefore(deps, created);
+  const undoneSite = await deps.evaluatorOf(created.bundle).ask({ call: 'site' });
+  const former = runBefore(database, created);
   return {
-    ...(await siteBefore(deps, created)),
+    ...formerSite,
+    restoredHosts: restoredHosts(database, { undone: created, undoneSite, former, formerSite, earlier, members }),
     uses: new Map(
       [...owners].flatMap(([use, { prepared }]) => {
         const known = prepared.uses?.get(use);
@@ -103,6 +111,7 @@ function undoOf(
     parts: (before?.parts ?? []).filter((part) => part !== 'stage'),
     context: before?.context ?? null,
     ...(before?.evaluator && { evaluator: before.evaluator }),
+    ...(before?.version && { version: before.version }),
     frozen: before?.frozen ?? null,
     gone: false,
     formerly: [],

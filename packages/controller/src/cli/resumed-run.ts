@@ -1,0 +1,19 @@
+import type { RunEventOf, RunId } from '@rolecall/protocol';
+import type { Client } from './client/client.ts';
+import { givenBy, type ParameterOptions } from './site-parameters.ts';
+
+/** Adds the parameters of the run that is resumed. A value that is given again replaces the earlier one. */
+export async function withResumedParameters<Options extends ParameterOptions & { readonly resume?: string }>(
+  client: Client,
+  options: Options,
+): Promise<Options> {
+  const parameters = options.resume === undefined ? undefined : (await createdOf(client, options.resume))?.parameters;
+  return parameters === undefined ? options : { ...options, set: { ...parameters, ...givenBy(options) } };
+}
+
+async function createdOf(client: Client, run: string): Promise<RunEventOf<'created'> | undefined> {
+  for await (const { body } of client.stream('runs.events', { run: run as RunId, after: 0, follow: false })) {
+    if (body.event === 'created') return body;
+  }
+  return undefined;
+}

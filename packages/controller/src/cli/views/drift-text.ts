@@ -1,0 +1,34 @@
+import type { SiteDrift } from '@rolecall/protocol';
+import { EXIT } from '../exit.ts';
+import { printable } from './printable.ts';
+import { since } from './since.ts';
+
+/** Formats what has drifted in a site, and what could not be checked. */
+export function driftText({ site, checked, drifted, unknown, why }: SiteDrift): string {
+  if (checked === null && why === undefined) {
+    return `${site}: not checked since its last apply: controller drift --check\n`;
+  }
+  const clean = why === undefined ? 'as it was applied' : `drift is unknown: ${why}`;
+  const lines = [
+    `${site}${checked === null ? '' : `, checked ${since(checked)} ago`}: ${drifted.length === 0 ? clean : 'no longer as it was applied'}`,
+    ...drifted.flatMap(({ host, use, since: from, changes }) => [
+      `  ${host} ${use}, for at least ${since(from)}`,
+      ...changes.map((change) => `    ${printable(change)}`),
+    ]),
+    ...unknown.map((entry) => `  ${entry.host} ${entry.use}: unknown: ${printable(entry.why)}`),
+  ];
+  return lines.map((line) => `${line}\n`).join('');
+}
+
+/** The sum of 2 for drift, 8 for hosts that were offline, and 4 for anything else that is unknown. */
+export function driftExitCode(sites: readonly SiteDrift[]): number {
+  const hasFailed = ({ away, unknown, why }: SiteDrift): boolean => {
+    const offline = new Set(away);
+    return unknown.length === 0 ? why !== undefined : unknown.some(({ host }) => !offline.has(host));
+  };
+  return (
+    (sites.some(({ drifted }) => drifted.length > 0) ? EXIT.changed : 0) +
+    (sites.some(hasFailed) ? EXIT.hostFailed : 0) +
+    (sites.some(({ away }) => away.length > 0) ? EXIT.hostUnreachable : 0)
+  );
+}

@@ -1,0 +1,17 @@
+import type { SiteDrift } from '@rolecall/protocol';
+
+/** Sets `why` if no drift was found but something is unknown, so that clients that read only this field notice. */
+export function withSummary({ why: _, ...drift }: SiteDrift): SiteDrift {
+  const hosts = new Set(drift.unknown.map(({ host }) => host)).size;
+  if (hosts === 0 || drift.drifted.length > 0) return drift;
+  return { ...drift, why: `${hosts} ${hosts === 1 ? 'host' : 'hosts'} could not be checked completely` };
+}
+
+/** Returns the part of a site's drift that concerns the selected hosts. */
+export const driftOnHosts = (drift: SiteDrift, isSelected: (host: string) => boolean): SiteDrift =>
+  withSummary({
+    ...drift,
+    away: drift.away.filter((host) => isSelected(host)),
+    drifted: drift.drifted.filter(({ host }) => isSelected(host)),
+    unknown: drift.unknown.filter(({ host }) => isSelected(host)),
+  });

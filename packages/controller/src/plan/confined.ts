@@ -1,0 +1,33 @@
+import type { EvaluatorAnswer, HostName } from '@rolecall/protocol';
+import { ControllerError } from '../error.ts';
+import type { Evaluator } from '../site/evaluator/evaluator.ts';
+import type { PlanDeps } from './deps.ts';
+import { reachOfVersion, type SiteVersion } from './site-version.ts';
+
+/** The calls whose answers are run on a host, other than an instance's own resources and jobs. */
+const RUN_ON_HOST: ReadonlySet<string> = new Set(['probe', 'clusterProbe', 'stage', 'drain', 'undrain']);
+
+/**
+ * Returns planning that evaluates an applied version for another operator, as in a patch or a rollback. The version's
+ * code stays within its own operator's scope and the hosts that have it. Other hosts are not observed, and probing them
+ * fails. The limit is part of the evaluator, so it also holds for the health checks of the run.
+ */
+export function confinedTo(deps: PlanDeps, version: SiteVersion, having: ReadonlySet<HostName>): PlanDeps {
+  const isGranted = reachOfVersion(deps.services.database, version)?.has;
+  if (isGranted === undefined) return deps;
+  const confine = (evaluator: Evaluator): Evaluator => ({
+    bundle: evaluator.bundle,
+    close: () => evaluator.close(),
+    async ask(call) {
+      const { call: name, host } = call as { readonly call: string; readonly host?: HostName };
+      if (host === undefined || having.has(host) || isGranted(host)) return evaluator.ask(call);
+      if (name === 'observe') return {} satisfies EvaluatorAnswer<'observe'> as never;
+      if (!RUN_ON_HOST.has(name)) return evaluator.ask(call);
+      throw new ControllerError(
+        'out_of_scope',
+        `the site that ${version.operator} applied may not run code on ${host}`,
+      );
+    },
+  });
+  return { ...deps, evaluatorOf: (bundle) => confine(deps.evaluatorOf(bundle)) };
+}

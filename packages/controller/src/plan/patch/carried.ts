@@ -1,0 +1,71 @@
+import type { Fault, HostName, RunId, Tag } from '@rolecall/protocol';
+import { partsOfInstance } from '@rolecall/protocol/id-parts';
+import { belongTogether } from '../../graph/belong-together.ts';
+import { type AppliedState, appliedStates, sitesOnHosts } from '../../store/applied-state.ts';
+import { createdOf } from '../../store/runs.ts';
+import { confinedTo } from '../confined.ts';
+import type { PlanDeps } from '../deps.ts';
+import { type PrepareRequest, prepare } from '../prepare.ts';
+import type { Carried } from '../prepared.ts';
+import { isOfDrill } from '../recipe/drill.ts';
+
+/** The roles that run on some hosts. */
+export interface OnHosts {
+  readonly applied: readonly AppliedState[];
+  readonly carried: readonly Carried[];
+  /** Hosts with a role that could not be evaluated, so that they cannot be drained or probed. */
+  readonly unknown: ReadonlyMap<HostName, Fault>;
+}
+
+type Options = Pick<PrepareRequest, 'isAway'>;
+
+const hostOf = ({ instance }: AppliedState): HostName => partsOfInstance(instance).host;
+
+export const allApplied = ({ services: { database } }: PlanDeps): readonly AppliedState[] =>
+  sitesOnHosts(database).flatMap((site) => (isOfDrill(site) ? [] : appliedStates(database, site)));
+
+/** Evaluates each role on these hosts with the version of its site that was applied there. */
+export async function carriedOn(deps: PlanDeps, hosts: readonly HostName[], options: Options): Promise<OnHosts> {
+  const selected = new Set(hosts);
+  const all = allApplied(deps);
+  const applied = all.filter((state) => selected.has(hostOf(state)));
+  const carried: Carried[] = [];
+  const unknown = new Map<HostName, Fault>();
+  for (const [run, states] of Map.groupBy(applied, ({ sourceRun }) => sourceRun)) {
+    const having = new Set(all.filter(({ sourceRun }) => sourceRun === run).map(hostOf));
+    const prepared = await prepareVersion(deps, run, { states, having }, options);
+    const members = new Map(prepared?.instances.map((member) => [member.instance, member]));
+    for (const state of states) {
+      const member = members.get(state.instance);
+      const role = prepared?.uses?.get(partsOfInstance(state.instance).use)?.role;
+      if (prepared !== undefined && member?.context != null) {
+        const { site, evaluator, uses } = prepared;
+        carried.push({ of: { site, evaluator, ...(uses && { uses }) }, one: member });
+      } else if (role === undefined || belongTogether({ role }) || role.has.some((part) => SAFEGUARDS.has(part))) {
+        unknown.set(hostOf(state), notEvaluated(state, member?.why?.message));
+      }
+    }
+  }
+  return { applied, carried, unknown };
+}
+
+const SAFEGUARDS: ReadonlySet<string> = new Set(['drain', 'undrain', 'probe', 'clusterProbe']);
+
+function prepareVersion(
+  deps: PlanDeps,
+  run: RunId | null,
+  { states, having }: { readonly states: readonly AppliedState[]; readonly having: ReadonlySet<HostName> },
+  options: Options,
+) {
+  const version = run === null ? undefined : createdOf(deps.services.database, run);
+  if (version === undefined) return undefined;
+  const tags = [...new Set(states.map(({ instance }) => partsOfInstance(instance).use as string as Tag))];
+  const request = { bundle: version.bundle, limit: null, only: new Set(states.map(hostOf)), tags, outdated: true };
+  return prepare(confinedTo(deps, version, having), { ...request, ...options });
+}
+
+const notEvaluated = ({ site, instance }: AppliedState, why = 'its applied version does not list it'): Fault => ({
+  code: 'not_known',
+  message: `Cannot tell how to drain and check ${instance}: ${why}`,
+  hint: `apply the site ${site}, and patch again`,
+});

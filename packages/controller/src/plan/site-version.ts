@@ -1,0 +1,35 @@
+import type { RunEventOf } from '@rolecall/protocol';
+import { reachOf } from '../operators/reach.ts';
+import type { Reach } from '../query/reach.ts';
+import { applyOfBundle } from '../store/applied-state.ts';
+import type { Database } from '../store/database.ts';
+import { createdOf } from '../store/runs.ts';
+
+/** A version of a site: the first event of the apply that introduced it, with its bundle, parameters and operator. */
+export type SiteVersion = RunEventOf<'created'>;
+
+/** Returns the version that a run applies. A drift repair, or a recipe that reuses a bundle, keeps the original. */
+export function versionOf(database: Database, created: RunEventOf<'created'>): SiteVersion {
+  const { intent, site, bundle, term, repeats } = created;
+  const run = intent.is === 'recipe' ? applyOfBundle(database, site, bundle, term) : repeats;
+  const original = run && createdOf(database, run);
+  return original === undefined ? created : versionOf(database, original);
+}
+
+/** Returns the expressions that limited a run. A plan that another operator made again keeps them in its scopes. */
+export const withinOf = ({ within, scopes }: SiteVersion): readonly string[] | undefined =>
+  scopes?.find((scope) => scope.within !== undefined)?.within ?? within;
+
+/** Returns the hosts to which the operator of a run was limited, or undefined if there was no limit. */
+export function reachOfVersion(database: Database, version: SiteVersion): Reach | undefined {
+  const grants = withinOf(version)?.map((where) => ({ access: 'operate' as const, where }));
+  return grants && reachOf(database, version.operator, 'runs.start', grants);
+}
+
+/** Returns a test for the further hosts on which the version may run, or undefined if it may run on all. */
+export function scopeOf(database: Database, version: SiteVersion): ((host: string) => boolean) | undefined {
+  const { approvedBy, needsApproval, limit } = version;
+  // An approval covers only the hosts of the plan that the approver saw.
+  if (approvedBy === undefined ? needsApproval === true : limit !== null) return () => false;
+  return reachOfVersion(database, version)?.has;
+}

@@ -1,0 +1,91 @@
+import { ALL_AT_ONCE, type RunEventOf, type RunId, type Sha256 } from '@rolecall/protocol';
+import type { Caller } from '../../contract/handler.ts';
+import type { Services } from '../../contract/services.ts';
+import { type Comparison, compare, driftIn, findingOf } from '../../drift/compare.ts';
+import { changingRun, checkedSites, type Target, targetOf, targetsOf } from '../../drift/targets.ts';
+import { ControllerError } from '../../error.ts';
+import { inWindow } from '../../plan/index.ts';
+import { type Change, commit, commitTogether } from '../../store/commit.ts';
+import type { Database } from '../../store/database.ts';
+import { isCurrent } from '../../store/drift-results.ts';
+import { planOutcome } from '../state/plan-run.ts';
+import { newRunId } from '../state/run-id.ts';
+import type { RunLog } from '../state/run-log.ts';
+import type { RunState } from '../state/state.ts';
+
+/** A check evaluates no bundle. */
+const NO_BUNDLE = '0'.repeat(64) as Sha256;
+
+export interface DriftCheck {
+  readonly run: RunId;
+  /** Checks the hosts and finishes the run. */
+  readonly work: (log: RunLog) => Promise<void>;
+}
+
+/** Creates a run that checks a site's hosts within the caller's scope. @throws ControllerError `no_site`, `not_allowed` */
+export function createDriftCheck(
+  services: Services,
+  site: string,
+  { operator, reach }: Pick<Caller, 'operator' | 'reach'>,
+): DriftCheck {
+  const { database } = services;
+  const all = checkedSites(database).includes(site) ? targetsOf(database, site) : [];
+  if (all.length === 0) throw new ControllerError('no_site', `The site ${site} is not applied on any host`);
+  const targets = all.filter(({ host }) => reach?.has(host) ?? true);
+  if (targets.length === 0)
+    throw new ControllerError('not_allowed', `${operator} has no access to the hosts of ${site}`);
+  const run = newRunId();
+  const created: RunEventOf<'created'> = {
+    ...{ event: 'created', run, mode: 'plan', intent: { is: 'check' }, site, bundle: NO_BUNDLE, operator },
+    ...{ term: 0, limit: null, plan: null, resumes: null, strict: false, simulate: false },
+    ...(reach && { within: [...reach.where] }),
+  };
+  commit(database, ['createRun', created]);
+  return { run, work: (log) => check(services, log, targets) };
+}
+
+/** Only instances with a finding get events, so a clean check stores the same few bytes for any number of hosts. */
+async function check(services: Services, log: RunLog, targets: readonly Target[]): Promise<void> {
+  const started = Date.now();
+  const results = (await inWindow(targets, (target) => checkTarget(services, target, started))).flat();
+  const findings = results.filter(({ outcome }) => outcome !== 'ok');
+  const note = `Drift check: ${results.length - findings.length} of ${targets.length} instances have not drifted`;
+  log.appendAll([
+    ...(findings.length === 0 ? [] : [{ event: 'graph' as const, instances: findings.map(nodeOf) }, ...findings]),
+    { event: 'noted', about: log.state.created?.site ?? '', note },
+    { event: 'finished', outcome: planOutcome(findings), fault: null },
+  ]);
+}
+
+/** Returns nothing for an instance that a run changes during the check, because that run's writes would look like drift. */
+async function checkTarget(services: Services, { site, instance }: Target, started: number): Promise<Comparison[]> {
+  const { database } = services;
+  const target = targetOf(database, site, instance);
+  const isGone = target.applied === undefined && target.writes.length === 0;
+  if (isGone || changingRun(database, target) !== undefined) return [];
+  const comparison = await compare(services, target);
+  await commitTogether(database, ['recordDrift', target, findingOf(comparison, started)]);
+  return isCurrent(database, target, instance) ? [comparison] : [];
+}
+
+const nodeOf = ({ instance }: Comparison, position: number): RunEventOf<'graph'>['instances'][number] => ({
+  ...{ instance, position, after: [], catalog: null, secrets: [], maxUnavailable: ALL_AT_ONCE, formed: false },
+  ...{ applied: null, gone: false, formerly: [], becomes: null, parts: [], locks: [], job: null },
+});
+
+/** An ordinary plan of the catalog that an instance already has counts as a check of that instance. */
+export function driftFromPlan(
+  stores: { readonly database: Database; readonly blobs: Services['blobs'] },
+  { created, instances }: RunState,
+  planned: Comparison,
+  started: number,
+): readonly Change[] {
+  const { instance, outcome } = planned;
+  const catalog = instances.get(instance)?.catalog;
+  if (created?.intent.is !== 'converge' || catalog == null || (outcome !== 'ok' && outcome !== 'changed')) return [];
+  const target = targetOf(stores.database, created.site, instance);
+  if (target.applied?.catalog !== catalog || target.applied.at > started || target.writes.length > 0) return [];
+  if (instances.get(instance)?.applied !== catalog) return [];
+  const changes = [...driftIn(stores, target, catalog, planned.changes)];
+  return [['recordDrift', target, findingOf({ ...planned, changes }, started)]];
+}

@@ -1,0 +1,30 @@
+import type { Fault, RunEventOf } from '@rolecall/protocol';
+import { MISMATCH } from '../../drift/targets.ts';
+import { appliedState } from '../../store/applied-state.ts';
+import type { Database } from '../../store/database.ts';
+import type { InstanceState } from '../state/instance-state.ts';
+import type { RunState } from '../state/state.ts';
+
+/**
+ * Removal and rollback rely on the agent's own records of what it wrote. Returns a fault if those are known to be out of
+ * date, because the agent would report success for whatever it has forgotten.
+ */
+export function mismatchFault(
+  database: Database,
+  { created }: Pick<RunState, 'created'>,
+  { instance, host, gone, job }: InstanceState,
+): Fault | undefined {
+  if (created === null || job !== null || !(gone || created.intent.is === 'undo')) return undefined;
+  if (appliedState(database, created.site, instance)?.mismatch !== 1) return undefined;
+  const [consequence, hint] = gone
+    ? [`Files and services of ${instance} may remain`, `look for them on ${host}, and remove them by hand`]
+    : [`The rollback of ${instance} cannot be relied on`, `apply the version that you want with --limit ${host}`];
+  return { code: 'state_mismatch', message: `${consequence}: ${MISMATCH}`, hint };
+}
+
+/** Returns a note for each instance of a plan that this concerns. */
+export const mismatchNotes = (database: Database, plan: RunState): readonly RunEventOf<'noted'>[] =>
+  plan.instances.values().flatMap((node) => {
+    const fault = mismatchFault(database, plan, node);
+    return fault === undefined ? [] : [{ event: 'noted' as const, about: node.instance, note: fault.message }];
+  });

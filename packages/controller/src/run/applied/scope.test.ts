@@ -1,0 +1,128 @@
+import { jest } from '@jest/globals';
+import type { HostName, RunId, Tag, UseName } from '@rolecall/protocol';
+import { commit } from '../../store/commit.ts';
+import { rolesOfHosts } from '../../store/host-roles.ts';
+import { createdOf } from '../../store/runs.ts';
+import { bedForEach } from '../../testing/bed.ts';
+import { Versions } from '../../testing/versions.ts';
+import { siteWith } from '../prepare/site-with.ts';
+
+const bed = bedForEach();
+const versions = new Versions(bed);
+const staging = () => versions.limitedTo('host = a');
+const roles = (host: string) => rolesOfHosts(bed.controller.database).get(host)?.toSorted();
+const bundleFor = async (use: string, caller = 'ann', joining: string[] = []) =>
+  (
+    await siteWith(
+      bed.controller.runs.planning,
+      { use: use as UseName, host: null, joining: joining as HostName[] },
+      caller,
+    )
+  ).bundle;
+
+/** Version 1 everywhere, then version 2 on the host a by an operator who may only work there. */
+async function applyStaging(): Promise<void> {
+  await versions.apply(await versions.of(1, 'db'));
+  const request = { ...(await versions.of(2, 'db')), limit: 'a', allowDowntime: true };
+  expect(await versions.apply(request, staging())).toMatchObject({ outcome: 'changed' });
+}
+
+/** Returns a function that lists the hosts that have since got a question or a catalog from this version. */
+function watchCodeOf(version: number): () => readonly string[] {
+  const { hub, services } = bed.controller;
+  const spies = [jest.spyOn(hub, 'question'), jest.spyOn(hub, 'plan'), jest.spyOn(hub, 'send')];
+  const textOf = (sent: object): string =>
+    'catalog' in sent ? Buffer.from(services.blobs.get(sent.catalog as never) ?? []).toString() : JSON.stringify(sent);
+  return () => {
+    const calls = spies.flatMap((spy) => spy.mock.calls as (readonly [string, object])[]);
+    const matching = calls.filter(([, sent]) => textOf(sent).includes(`code-of-version-${version}`));
+    return [...new Set(matching.map(([host]) => host))].sort();
+  };
+}
+
+describe("a limited operator's version reaches no other host", () => {
+  test('in a drift check', async () => {
+    await applyStaging();
+    const [limited, original] = [watchCodeOf(2), watchCodeOf(1)];
+    await versions.check();
+    expect([limited(), original()]).toEqual([['a'], ['b', 'c']]);
+  });
+
+  test('in a patch, which drains each host with its own version', async () => {
+    await applyStaging();
+    const limited = watchCodeOf(2);
+    const wish = { only: 'all', reboot: 'always', atOnce: 1, maxFailed: 1, ticket: null } as const;
+    const { run, outcome } = await versions.apply({ intent: { is: 'patch', ...wish } });
+    expect([outcome, limited()]).toEqual(['changed', ['a']]);
+    for (const host of ['a', 'b']) expect(bed.agent(host).executed).toContain(`${run}/system-packages@${host}/drain/1`);
+  });
+
+  test('in a rollback that returns to it', async () => {
+    await applyStaging();
+    const { run } = await versions.apply(await versions.of(3, 'db'));
+    const limited = watchCodeOf(2);
+    expect(await versions.rollback(run)).toMatchObject({ outcome: 'changed' });
+    expect(limited()).toEqual(['a']);
+    expect(versions.recorded()).toMatchObject({ 'db@a': '2 by staging', 'db@b': '1 by ann' });
+    expect([roles('a'), roles('c')]).toEqual([
+      ['app', 'db'],
+      ['app', 'cron', 'db'],
+    ]);
+  });
+
+  test('in a recipe without --site', async () => {
+    await applyStaging();
+    expect(await bundleFor('db')).toBe((await versions.of(1, 'db')).bundle);
+  });
+
+  test('in a recipe that brings in another host', async () => {
+    const tool = await versions.of(1, 'tool');
+    await versions.apply({ ...tool, limit: 'd' }, versions.limitedTo('host = d'));
+    expect(await bundleFor('tool')).toBe(tool.bundle);
+    await expect(bundleFor('tool', 'ann', ['b'])).rejects.toThrow('staging, whose code may not run on b');
+  });
+
+  test('if the operator needs approval for the others', async () => {
+    await versions.apply(await versions.of(1));
+    const actor = {
+      operator: 'ci',
+      needsApproval: (hosts: Iterable<string>) => [...hosts].some((host) => host !== 'a'),
+    };
+    await versions.apply({ ...(await versions.of(2)), limit: 'a' }, actor);
+    expect(await bundleFor('app')).toBe((await versions.of(1)).bundle);
+  });
+});
+
+test("a limited operator's check covers only that operator's hosts", async () => {
+  await versions.apply(await versions.of(1));
+  bed.controller.hub.plans.length = 0;
+  await versions.check(staging());
+  expect(bed.controller.hub.plans).toEqual(['app@a']);
+});
+
+test('a run changes the roles only of the hosts and uses that it covers', async () => {
+  await versions.apply(await versions.of(1));
+  const { run } = await versions.apply({ ...(await versions.of(3)), limit: 'a' }, staging());
+  expect([roles('a'), roles('c')]).toEqual([
+    ['app', 'cron'],
+    ['app', 'cron'],
+  ]);
+  await versions.rollback(run);
+  expect([roles('a'), roles('c')]).toEqual([['app'], ['app', 'cron']]);
+  await versions.apply({ ...(await versions.of(3)), tags: ['app' as Tag] });
+  expect(roles('c')).toEqual(['app', 'cron']);
+  await versions.apply({ ...(await versions.of(1)), intent: { is: 'destroy' }, limit: 'a' }, staging());
+  expect([roles('a'), roles('c')]).toEqual([undefined, ['app', 'cron']]);
+});
+
+test('a recipe finds the applied version after more than 1,000 other runs, and after a rollback', async () => {
+  const { database } = bed.controller;
+  const first = await versions.of(1);
+  await versions.apply(first);
+  await versions.rollback((await versions.apply(await versions.of(2))).run);
+  const check = createdOf(database, await versions.check());
+  if (check === undefined) throw new Error('The check has no first event');
+  const others = Array.from({ length: 1_001 }, (_, index) => ({ ...check, run: `z-${index}` as RunId }));
+  commit(database, ...others.map((created) => ['createRun', created] as const));
+  expect(await bundleFor('app')).toBe(first.bundle);
+});

@@ -1,0 +1,49 @@
+import type { Fault, InstanceId, RunId } from '@rolecall/protocol';
+import { partsOfInstance } from '@rolecall/protocol/id-parts';
+import { isAllUses } from '../../plan/index.ts';
+import { appliedStates } from '../../store/applied-state.ts';
+import type { Database } from '../../store/database.ts';
+import { partialWrites } from '../../store/partial-writes.ts';
+import { findRun } from '../../store/runs.ts';
+import type { RunState } from '../state/state.ts';
+
+/**
+ * Returns a fault if another run has changed what the plan is about since it was made. Applying the plan would undo that
+ * run without anyone having seen it. A run that applied the same catalogs is no obstacle.
+ */
+export function whyStale(database: Database, { created, instances }: RunState): Fault | undefined {
+  if (created === null) return undefined;
+  const started = findRun(database, created.run)?.started ?? 0;
+  const applied = new Map(appliedStates(database, created.site).map((state) => [state.instance, state]));
+  for (const node of instances.values()) {
+    const now = applied.get(node.instance);
+    const catalog = now?.catalog ?? null;
+    const isDone = node.catalog !== null && catalog === node.becomes;
+    if (node.job === null && catalog !== node.applied && !isDone) return stale(database, node.instance, now?.run);
+  }
+  const written = partialWrites(database, created.site).find(({ instance, catalog, run }) => {
+    const node = instances.get(instance);
+    return node !== undefined && catalog !== node.becomes && (findRun(database, run)?.finished ?? started) > started;
+  });
+  if (written !== undefined) return stale(database, written.instance, written.run);
+  if (!['converge', 'destroy'].includes(created.intent.is) || !isAllUses(created)) return undefined;
+  // The other run may have added a role or a host that this plan does not know.
+  const added = [...applied.values()].find(
+    ({ instance, at, bundle }) =>
+      at > started &&
+      bundle !== created.bundle &&
+      !instances.has(instance) &&
+      (created.limit === null || instances.onHost(partsOfInstance(instance).host).length > 0),
+  );
+  return added && stale(database, added.instance, added.run);
+}
+
+function stale(database: Database, instance: InstanceId, run: RunId | undefined): Fault {
+  const operator = run && findRun(database, run)?.operator;
+  const what = operator === undefined ? `${instance} was removed` : `${operator} changed ${instance} in run ${run}`;
+  return {
+    code: 'moved',
+    message: `${what} after this plan was made, so the plan is not applied`,
+    hint: 'check that you have the latest version of the site, and plan again',
+  };
+}

@@ -1,0 +1,15 @@
+import { inWindow, loadSite, type PlanDeps } from '../../plan/index.ts';
+import { commitTogether } from '../../store/commit.ts';
+import { siteChanges } from '../prepare/site-changes.ts';
+import type { RunState } from '../state/state.ts';
+import { appliedChanges } from './applied-changes.ts';
+
+/** Records a plan without changes as applied by `run`, so that later plans, queries and drift checks know its version. */
+export async function recordUnchanged(planning: PlanDeps, run: RunState, plan: RunState): Promise<void> {
+  if (plan.created === null) return;
+  const { database } = planning.services;
+  const loaded = await loadSite(planning, planning.evaluatorOf(plan.created.bundle));
+  const members = plan.instances.values().filter(({ job }) => job === null);
+  await commitTogether(database, ...siteChanges(planning.services, { ...plan, created: run.created }, loaded));
+  await inWindow(members, (member) => commitTogether(database, ...appliedChanges(database, run, member)));
+}

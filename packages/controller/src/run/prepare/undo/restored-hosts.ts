@@ -1,0 +1,60 @@
+import type { HostName, RunEventOf, SiteDocument } from '@rolecall/protocol';
+import { partsOfInstance } from '@rolecall/protocol/id-parts';
+import { isAllUses, type Prepared, type PreparedInstance } from '../../../plan/index.ts';
+import { withinOf } from '../../../plan/site-version.ts';
+import { appliedStates } from '../../../store/applied-state.ts';
+import type { Database } from '../../../store/database.ts';
+import { type SiteHost, siteHostsOf } from '../../../store/host-roles.ts';
+import { findRun } from '../../../store/runs.ts';
+import { declaredHosts, rolesOfUses } from '../site-changes.ts';
+import type { EarlierSite } from './earlier-sites.ts';
+
+type Created = RunEventOf<'created'>;
+
+export interface Rollback {
+  readonly undone: Created;
+  readonly undoneSite: SiteDocument;
+  /** The run before it, and that run's site. */
+  readonly former: Created | undefined;
+  readonly formerSite: Pick<Prepared, 'site' | 'graph'>;
+  readonly earlier: readonly EarlierSite[];
+  readonly members: readonly PreparedInstance[];
+}
+
+const isWhole = (created: Created): boolean =>
+  created.limit === null && withinOf(created) === undefined && isAllUses(created);
+
+/**
+ * Returns the labels and roles that the site's hosts have after a rollback. The previous run speaks for all hosts only if
+ * both runs covered the whole site. Otherwise only the hosts that are rolled back change, each to its own earlier version.
+ */
+export function restoredHosts(database: Database, rollback: Rollback): readonly SiteHost[] {
+  const { undone, undoneSite, former, formerSite, earlier, members } = rollback;
+  const applied = appliedStates(database, undone.site);
+  const started = findRun(database, undone.run)?.started ?? 0;
+  const isLatest = applied.every(({ at }) => at <= started);
+  if (isLatest && isWhole(undone) && (former === undefined || isWhole(former))) return declaredHosts(formerSite);
+
+  const remaining = new Set(applied.map(({ instance }) => instance));
+  for (const { instance, becomes } of members) {
+    if (becomes === null) remaining.delete(instance);
+    else remaining.add(instance);
+  }
+  const usesOn = Map.groupBy([...remaining].map(partsOfInstance), ({ host }) => host);
+  const documents = [undoneSite, ...earlier.map(({ prepared }) => prepared.site)].flatMap(({ uses }) => uses);
+  const restored = new Map(earlier.toReversed().flatMap(entriesOf));
+  const hosts = new Map(siteHostsOf(database, undone.site).map((entry) => [entry.host, entry]));
+  for (const host of new Set(members.map((member) => member.host))) {
+    const [now, before] = [hosts.get(host), restored.get(host)];
+    const uses = (usesOn.get(host) ?? []).map(({ use }) => use);
+    const roles = rolesOfUses(uses, documents, now?.roles ?? []);
+    if (uses.length === 0) hosts.delete(host);
+    else hosts.set(host, { host, labels: (before ?? now)?.labels ?? {}, roles });
+  }
+  return [...hosts.values()];
+}
+
+function entriesOf({ prepared, members }: EarlierSite): readonly (readonly [HostName, SiteHost])[] {
+  const own = new Set(members.map(({ host }) => host));
+  return declaredHosts(prepared).flatMap((entry) => (own.has(entry.host) ? [[entry.host, entry] as const] : []));
+}

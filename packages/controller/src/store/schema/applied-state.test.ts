@@ -1,0 +1,47 @@
+import { driftOf } from '../../drift/drift.ts';
+import { bedForEach } from '../../testing/bed.ts';
+import { driftLines, Versions } from '../../testing/versions.ts';
+import { appliedStateSchema } from './applied-state.ts';
+
+const bed = bedForEach();
+const versions = new Versions(bed);
+const apply = async (version: number, limit: string | null = null, operator = 'ann') =>
+  versions.apply({ ...(await versions.of(version)), limit }, { operator });
+
+/** Takes everything out of the store that the migration adds, and starts a controller on it. */
+async function upgrade(): Promise<void> {
+  bed.controller.database.exec(`
+    DROP TABLE drift_result; DROP TABLE partial_write; DROP TABLE partial_write_before; DROP INDEX applied_mismatch;
+    ALTER TABLE applied DROP COLUMN source_run; ALTER TABLE applied DROP COLUMN bundle;
+    ALTER TABLE applied DROP COLUMN mismatch; ALTER TABLE run DROP COLUMN drift_check;
+    DELETE FROM migration WHERE id = '${appliedStateSchema.id}';`);
+  await bed.end();
+  await bed.open();
+}
+
+test("an upgrade derives each host's version from limited, failed and rolled-back runs", async () => {
+  await apply(1);
+  await apply(2, 'a', 'bob');
+  await versions.rollback((await apply(3)).run);
+  await versions.rollback((await apply(2, 'b')).run);
+  bed.agent('c').behaviour.interrupt = () => ({ after: 1, outcome: 'failed' });
+  await apply(2, 'c');
+  await upgrade();
+  expect(versions.recorded()).toEqual({
+    ...{ 'app@a': '2 by bob', 'app@b': '1 by ann', 'app@c': '1 by ann' },
+    ...{ 'cron@b': '2 by ann', 'cron@c': '2 by ann' },
+  });
+  bed.agent('a').alter('file:/etc/app/only-2');
+  const drift = await versions.drift();
+  expect(driftLines(drift)).toEqual(['app@a update file /etc/app/only-2']);
+  expect(drift?.unknown).toMatchObject([{ host: 'c', use: 'app' }]);
+});
+
+test('an upgrade keeps the drift that the last plan found', async () => {
+  await apply(1);
+  bed.agent('b').alter('file:/etc/cron');
+  await versions.plan(await versions.of(1));
+  await versions.plan(await versions.of(3));
+  await upgrade();
+  expect(driftLines((await driftOf(bed.controller.database))[0])).toEqual(['cron@b update file /etc/cron']);
+});

@@ -1,0 +1,57 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { LiveFleet } from '../browser/live-fleet.ts';
+
+const SITE = join(import.meta.dirname, '../../packages/controller/src/testing/sites/versions.ts');
+
+let fleet: LiveFleet;
+let site: string;
+beforeEach(async () => {
+  fleet = await LiveFleet.open(['a', 'b', 'c', 'd']);
+  site = fleet.site(readFileSync(SITE, 'utf8'));
+}, 120_000);
+afterEach(() => fleet?.close());
+
+const agent = (host: string) => fleet.host(host).agent;
+
+async function apply(...options: readonly string[]): Promise<string> {
+  const { code, stdout, stderr } = await fleet.run('apply', site, '-y', ...options);
+  expect({ code, stderr }).toEqual({ code: 0, stderr });
+  return /^run (\S+) /m.exec(stdout)?.[1] ?? '';
+}
+
+test('a failed run is unknown to drift and doctor, and its printed resume command keeps --set and --limit', async () => {
+  agent('a').behaviour.interrupt = () => ({ after: 1, outcome: 'failed' });
+  const failed = await fleet.run('apply', site, '-y', '--set', 'version=2', '--limit', 'a,b');
+  agent('a').behaviour.interrupt = undefined;
+  const unknown = await fleet.run('drift', '--check');
+  expect(unknown).toMatchObject({ code: 4, stdout: expect.stringMatching(/a app: unknown: run \S+ did not complete/) });
+  expect((await fleet.run('doctor')).stdout).toContain('the drift of shop is unknown on a');
+
+  const printed = /resume with: controller (.*)/.exec(failed.stdout)?.[1] ?? '';
+  expect(await fleet.run(...printed.split(' '), '-y')).toMatchObject({ code: 0 });
+  expect(agent('a').read('file:/etc/app/two')).toContain('version 2');
+  expect(agent('c').has('file:/etc/app/one')).toBe(false);
+
+  agent('a').alter('file:/etc/app/one');
+  fleet.host('b').cut();
+  expect(await fleet.run('drift', '--check')).toMatchObject({ code: 2 + 8 });
+}, 240_000);
+
+test('drift, rollback and destroy report a host that was restored from a snapshot', async () => {
+  await apply('--limit', 'a');
+  const run = await apply('--limit', 'a', '--set', 'version=2');
+  // A real agent starts a new journal when it sees that the controller is ahead.
+  fleet.host('a').cut();
+  agent('a').rewind();
+  await fleet.host('a').link();
+  fleet.host('a').cut();
+  agent('a').forget();
+  await fleet.host('a').link();
+
+  const reported = { code: 4, stdout: expect.stringContaining("the agent's records do not match the controller's") };
+  expect(await fleet.run('drift')).toMatchObject(reported);
+  expect(await fleet.run('rollback', run, '-y')).toMatchObject(reported);
+  expect(await fleet.run('destroy', site, '-y')).toMatchObject(reported);
+  expect(await fleet.run('drift')).toMatchObject({ code: 0, stdout: '' });
+}, 240_000);
