@@ -32,6 +32,7 @@ beforeAll(async () => {
   const created = {
     event: 'created',
     mode: 'plan',
+    intent: { is: 'converge' },
     site: 's',
     operator: 'ann',
     run: 'run-1',

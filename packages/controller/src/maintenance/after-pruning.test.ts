@@ -40,11 +40,13 @@ test('a year later a pruned site can still be backed up, rolled back and changed
   const rollBack = (id: RunId) => run({ bundle: newBundle, intent: { is: 'undo', run: id } });
   await expect(rollBack(applies[3] as RunId)).rejects.toThrow('the history around it has been pruned');
   await expect(bed.controller.apply(overtaken, { bundle: newBundle })).rejects.toThrow('It may have been pruned');
-  expect((await run({ bundle: newBundle, intent: recipe('backup') })).outcome).toMatch(/^(ok|changed)$/);
 
+  const appliedLater = await bed.controller.apply(saved);
+  const events = await bed.controller.finished(appliedLater);
+  expect([all(events, 'finished')[0]?.outcome, live['/setting']]).toEqual(['changed', 'saved']);
+
+  await rollBack(appliedLater);
   const undone = await rollBack(change.id);
   expect([undone.outcome, live['/setting'], appliedOf(database, 'data')]).toEqual(['changed', 'old', before]);
-
-  const events = await bed.controller.finished(await bed.controller.apply(saved));
-  expect([all(events, 'finished')[0]?.outcome, live['/setting']]).toEqual(['changed', 'saved']);
+  expect((await run({ bundle: oldBundle, intent: recipe('backup') })).outcome).toMatch(/^(ok|changed)$/);
 }, 180_000);

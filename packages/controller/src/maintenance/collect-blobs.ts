@@ -12,7 +12,7 @@ const GRACE_MS = DAY_MS;
 
 /**
  * Deletes the blobs that no state, run or grant mentions, and returns how many. A pass only marks such a blob. A later
- * one deletes it after the grace period, unless somebody has stored, read or asked for it since.
+ * one deletes it after the grace period, unless it has been stored, read or looked up since.
  *
  * @param published - The agent's files, which only the running release knows.
  */

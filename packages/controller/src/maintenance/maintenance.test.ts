@@ -41,7 +41,15 @@ const addPlans = (prefix: string, count: number): void =>
     for (let i = 0; i < count; i++) {
       const run = `${prefix}-${i}` as RunId;
       const bundle = blobs.put(Buffer.from(run.repeat(500)));
-      const created = { event: 'created', run, mode: 'plan', site: 's', operator: 'ann', bundle };
+      const created = {
+        event: 'created',
+        run,
+        mode: 'plan',
+        site: 's',
+        operator: 'ann',
+        intent: { is: 'converge' },
+        bundle,
+      };
       commit(
         database,
         ['createRun', created as RunEventOf<'created'>],

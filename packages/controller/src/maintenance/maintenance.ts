@@ -34,7 +34,7 @@ export class Maintenance {
     return this.#lastPass;
   }
 
-  /** Runs a pass. One that is under way may have read an earlier retention, so this waits for it and runs another. */
+  /** Runs a pass. A running pass may have read an earlier retention, so this waits for it and runs another. */
   async prune(): Promise<Output<'data.prune'>> {
     await this.#running?.catch(() => {});
     this.#running ??= this.#pass().finally(() => {

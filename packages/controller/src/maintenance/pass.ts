@@ -7,7 +7,7 @@ export const DAY_MS = 86_400_000;
 /** How many rows one batch reads or deletes. */
 export const BATCH_ROWS = 500;
 
-/** What the steps of one pruning pass share. */
+/** The context of one pruning pass. */
 export interface Pass {
   /** The data folder. */
   readonly data: string;
@@ -37,13 +37,8 @@ export function removeMentioned(names: Set<string>, pattern: RegExp, text: strin
 }
 
 /** Removes from `names` those that the controller's state mentions: applied instances, locks, jobs, packs and so on. */
-export async function removeMentionedInState(
-  pass: Pass,
-  names: Set<string>,
-  pattern: RegExp,
-  ignored: readonly string[] = [],
-): Promise<void> {
-  for (const table of stateTables(pass.database).filter((name) => !ignored.includes(name))) {
+export async function removeMentionedInState(pass: Pass, names: Set<string>, pattern: RegExp): Promise<void> {
+  for (const table of stateTables(pass.database)) {
     for (const text of textsOf(pass.database, table)) removeMentioned(names, pattern, text);
     await pause(pass);
   }

@@ -3,7 +3,7 @@ import { TURN_MS } from '../in-turns.ts';
 import { appliedOf } from '../store/applied.ts';
 import { approvalOf } from '../store/approvals.ts';
 import { commit } from '../store/commit.ts';
-import { artifactVersions, RUN_DETAILS, type RunSummary, runSummariesAfter, runsInUse } from '../store/references.ts';
+import { artifactVersions, type RunSummary, runSummariesAfter, runsInUse } from '../store/references.ts';
 import { BATCH_ROWS, DAY_MS, type Pass, pause, removeMentionedInState } from './pass.ts';
 import { findRollbackHistory } from './rollback-history.ts';
 
@@ -26,7 +26,7 @@ export async function pruneRuns(pass: Pass, before: number): Promise<number> {
   const unneeded = new Set(runs.filter(isExpired).map(({ run }) => run));
   if (unneeded.size === 0) return 0;
 
-  await removeMentionedInState(pass, unneeded, RUN_ID, RUN_DETAILS);
+  await removeMentionedInState(pass, unneeded, RUN_ID);
   for (const run of [...runsInUse(database, before), ...neededByBackups(pass, runs)]) unneeded.delete(run);
   // An open apply reads its plan again after a restart.
   for (const { plan, finished } of runs) if (plan !== null && finished === null) unneeded.delete(plan);
@@ -48,7 +48,7 @@ export async function pruneRuns(pass: Pass, before: number): Promise<number> {
 
   const known = new Set(runs.map(({ run }) => run));
   const expired = new Set(runs.filter(isExpired).map(({ run }) => run));
-  // Somebody has begun to apply, resume or roll back an old run. The next pass takes that into account.
+  // An operator has started to apply, resume or roll back an old run. The next pass takes that into account.
   const isOutdated = (): boolean =>
     runSummariesAfter(database, { started: readAt, run: '' }, -1).some(
       ({ run, plan, resumes, undoes }) =>
@@ -73,7 +73,7 @@ function neededByBackups({ database }: Pass, runs: readonly RunSummary[]): reado
   return runs.filter(({ mode, ticket }) => mode === 'apply' && versions.has(ticket)).map(({ run }) => run);
 }
 
-/** Returns the last plan of an applied site, and the last plans with changes that nobody has overtaken by an apply. */
+/** Returns the last plan of an applied site, and the last plans with changes since its last apply. */
 function latestPlans({ database }: Pass, site: string, runs: readonly RunSummary[]): readonly RunSummary[] {
   const lastApply = runs.findLastIndex(({ mode, intent }) => mode === 'apply' && intent !== 'recipe');
   const applied = new Set(runs.map(({ plan }) => plan));

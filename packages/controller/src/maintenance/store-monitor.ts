@@ -8,7 +8,7 @@ const MAX_AGE_MS = 86_400_000;
 export interface StoreCheck {
   /** When the check began, in milliseconds since 1970. */
   readonly at: number;
-  /** What is wrong, or null if the store is intact. */
+  /** A description of the damage, or null if the store is intact. */
   readonly damage: string | null;
 }
 

@@ -3,8 +3,11 @@ import { statSync } from 'node:fs';
 import { DatabaseSync } from 'node:sqlite';
 import { crc32 } from 'node:zlib';
 
-/** SQLite's result codes for a file that cannot be read as a database: IOERR, CORRUPT and NOTADB. */
-const DAMAGE_CODES: ReadonlySet<number> = new Set([10, 11, 26]);
+/**
+ * SQLite's result codes for a damaged file: CORRUPT, CORRUPT_INDEX, NOTADB, IOERR_READ, IOERR_SHORT_READ and
+ * IOERR_CORRUPTFS. Other I/O errors, such as those of a full disk, are no reason to restore a backup.
+ */
+const DAMAGE_CODES: ReadonlySet<number> = new Set([11, 779, 26, 266, 522, 8458]);
 const BUSY_MS = 5_000;
 const MAX_DETAIL = 200;
 
@@ -52,12 +55,10 @@ export function findEmptyFile(file: string): string | undefined {
   return size === 0 ? 'the file is empty' : undefined;
 }
 
-/** What `findDamage` returns for a valid database that no controller has filled yet. */
+/** The result of `findDamage` for a valid database that no controller has filled yet. */
 export const NO_TABLES = 'it has no tables';
 
-/** Whether SQLite threw this error because of a damaged file. The low byte of an extended code is the primary code. */
-const isDamageError = (error: unknown): boolean =>
-  DAMAGE_CODES.has(((error as { readonly errcode?: number }).errcode ?? 0) & 0xff);
+const isDamageError = (error: unknown): boolean => DAMAGE_CODES.has((error as { errcode?: number }).errcode ?? 0);
 
 function inspect(sqlite: DatabaseSync): string | undefined {
   // Read from the file, because the store of an earlier release has fewer tables and columns.

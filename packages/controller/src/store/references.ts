@@ -15,8 +15,8 @@ const NOT_STATE: ReadonlySet<string> = new Set([
   ...['approval', 'instance_owner', 'blob_grant', 'catalog_artifact'],
 ]);
 
-/** Tables whose rows are deleted with their run. They keep blobs, but not that run. */
-export const RUN_DETAILS: readonly string[] = ['partial_write_before'];
+/** Columns that name the run with which their row is deleted. They do not keep that run. */
+const OWNING_RUN: ReadonlySet<string> = new Set(['partial_write_before.run']);
 
 export const stateTables = (database: Database): readonly string[] =>
   database
@@ -26,7 +26,8 @@ export const stateTables = (database: Database): readonly string[] =>
 /** Yields every text value of a table. */
 export function* textsOf(database: Database, table: string): Iterable<string> {
   for (const row of database.each(`SELECT * FROM "${table}"`)) {
-    for (const value of Object.values(row)) if (typeof value === 'string') yield value;
+    for (const [column, value] of Object.entries(row))
+      if (typeof value === 'string' && !OWNING_RUN.has(`${table}.${column}`)) yield value;
   }
 }
 
@@ -49,7 +50,7 @@ export const eventTextsAfter = (
     limit,
   );
 
-/** What pruning needs to know about a run. */
+/** The fields of a run that pruning reads. */
 export interface RunSummary extends Pick<RunEventOf<'created'>, 'run' | 'site' | 'mode' | 'operator' | 'term'> {
   readonly started: number;
   readonly finished: number | null;

@@ -2,11 +2,11 @@ import type { Migration } from '../migration.ts';
 
 const DEFAULT_RETENTION_MS = 90 * 86_400_000;
 
-/** What pruning needs. Only a store without any history gets the default retention: an upgrade must not delete anything. */
+/** Tables for pruning. Only a store without any history gets the default retention: an upgrade must not delete anything. */
 export const retentionSchema: Migration = {
   id: 'retention-1',
   sql: `
-    -- No row: nobody has chosen yet. NULL: an admin chose to keep everything.
+    -- No row: not set yet. NULL: an admin chose to keep everything.
     CREATE TABLE retention (one INTEGER PRIMARY KEY CHECK (one = 1), keep_ms INTEGER) STRICT;
     INSERT INTO retention SELECT 1, ${DEFAULT_RETENTION_MS}
       WHERE NOT EXISTS (SELECT 1 FROM host) AND NOT EXISTS (SELECT 1 FROM run) AND NOT EXISTS (SELECT 1 FROM audit);
