@@ -172,6 +172,7 @@ export function startAgent(options: AgentOptions): Agent {
   const parts: WorkParts = {
     journal,
     ran,
+    applied: new Map(),
     simulate: options.simulate,
     catalogs: new CatalogStore(
       join(settings.stateFolder, 'catalogs'),

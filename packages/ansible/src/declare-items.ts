@@ -1,6 +1,7 @@
 import { type Declared, declaredAt, kinds } from '@rolecall/roles/declare';
 import type { Item, KindName } from './items.ts';
 import { ansibleModule } from './module-kind/resource.ts';
+import { runsOwnProgram } from './registered.ts';
 
 /** The parameter of each kind that is its key. */
 const KEYS: Readonly<Partial<Record<KindName, string>>> = {
@@ -17,9 +18,11 @@ const KEYS: Readonly<Partial<Record<KindName, string>>> = {
 /** The resource that an item is. @throws RoleError at the item's line where its kind does not take it */
 export function declareItem({ kind, key, params, guard, at }: Item): Declared {
   const onlyIf = guard.shell === undefined ? {} : { onlyIf: ['sh', '-c', guard.shell] };
+  // Ansible runs these programs with write access, and their result may depend on it.
+  const writes = guard.shell !== undefined && runsOwnProgram(guard.shell) ? { guardWrites: true } : {};
   const runOn = guard.changed === undefined ? {} : { runOn: guard.changed };
   const name = KEYS[kind] ?? 'name';
   const own = kind === 'authorizedKey' ? key.replace(/\/.*/, '') : key;
-  const all = { ...params, [name]: own, ...onlyIf, ...runOn };
+  const all = { ...params, [name]: own, ...onlyIf, ...writes, ...runOn };
   return kind === 'ansible.module' ? declaredAt(ansibleModule, all, at) : declaredAt(kinds[kind], all, at);
 }

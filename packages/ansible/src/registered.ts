@@ -126,6 +126,9 @@ export class Registered extends OnHost {
 
 const quiet = (program: readonly string[]): string => `${shellWords(program)} >/dev/null 2>&1`;
 
+/** Whether a condition runs a program of the playbook. Only those have a quoted name. */
+export const runsOwnProgram = (shell: string): boolean => /(\$\(|! )'/.test(shell);
+
 function answered(name: string, { rc, stdout, stderr }: NonNullable<Result['answer']>): unknown {
   const trimmed = stdout.replace(/[\r\n]+$/, '');
   const errors = stderr.replace(/[\r\n]+$/, '');

@@ -26,6 +26,8 @@ export const CatalogResource = z.strictObject({
   remove: Removal.optional(),
   parallel: Parallel.optional(),
   onlyIf: OnlyIf.optional(),
+  /** Its guards run with write access. */
+  guardWrites: z.literal(true).optional(),
   /** The pack that its kind comes in; kinds that came with the agent have none. */
   pack: Sha256.optional(),
   source: Source,

@@ -49,6 +49,8 @@ export const Change = z.strictObject({
   differences: z.array(Difference).max(200),
   /** Why it is kept, where it is. */
   reason: z.string().max(1024).optional(),
+  /** The plan was not approved yet, so it could not check whether this change is needed. `reason` says why. */
+  unknown: z.literal(true).optional(),
   source: Source,
 });
 export type Change = z.infer<typeof Change>;

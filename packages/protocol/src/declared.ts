@@ -12,6 +12,7 @@ export const Declared = z.strictObject({
   remove: Removal.optional(),
   parallel: Parallel.optional(),
   onlyIf: OnlyIf.optional(),
+  guardWrites: z.literal(true).optional(),
   source: Source,
 });
 export type Declared = z.infer<typeof Declared>;

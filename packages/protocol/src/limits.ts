@@ -66,6 +66,9 @@ export const REVISION_OF_DISK_STATE = 9;
 /** How much of one stream of output is stored. Of a longer one, agents keep the start and the end, with a note in between. */
 export const MAX_STREAM_BYTES = 64 * 1024 * 1024;
 
+/** From this revision on, agents know unapproved plans, read-only guards, locked users and exclusive keys. */
+export const REVISION_OF_GUARDS = 9;
+
 /** The most that is typed in one message, in bytes. */
 export const MAX_TYPED_BYTES = 16 * 1024;
 

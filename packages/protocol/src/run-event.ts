@@ -78,6 +78,8 @@ export const RunEvent = z.discriminatedUnion('event', [
     strict: z.boolean(),
     /** A plan that carries each catalog out on a copy of its host. */
     simulate: z.boolean(),
+    /** Planned by an operator who needs approval, so the plan ran only programs that were already applied. */
+    unapproved: z.literal(true).optional(),
     /** Checks of preflight that do not stop it. */
     skips: z.array(PreflightCheck).max(16).optional(),
     /** Members may be stopped although others of their cluster are down. */

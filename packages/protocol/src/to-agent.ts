@@ -57,6 +57,10 @@ export const ToAgent = z.discriminatedUnion('type', [
     sealed,
     /** Carry it out on a copy of the host as well, and tell what that did. */
     simulate: z.boolean(),
+    /** Run no program that is not already applied on this host. */
+    unapproved: z.literal(true).optional(),
+    /** The instance's applied catalog. An apply that changes nothing does not reach the agent's own ledger. */
+    applied: Sha256.optional(),
   }),
   /** Bring the host to what the catalog wants. Sent again after a reconnect; the agent knows a repeat by its id. */
   z.strictObject({

@@ -9,6 +9,8 @@ export type {
   Entry,
   FileGuard,
   FileWrite,
+  Guard,
+  GuardResult,
   Host,
   HostLink,
   Looked,

@@ -10,6 +10,7 @@ export interface Declared<Kind extends string = string> {
   readonly params: JsonObject;
   readonly remove?: Removal;
   readonly onlyIf?: readonly string[];
+  readonly guardWrites?: true;
   readonly source: Source;
 }
 

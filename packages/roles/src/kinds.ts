@@ -38,6 +38,13 @@ export interface CommonOptions {
    * `onlyIf: ['test', '-d', '/srv/old']`.
    */
   readonly onlyIf?: readonly string[];
+  /**
+   * Lets the resource's guard write to the host, also during a plan. Every plan says so. Guards are `onlyIf`, `unless`,
+   * and the `command` of `assert`, `wait` and `reboot`.
+   * @default false: a guard sees a read-only file system with a private /tmp
+   * @example command('pull the image', { argv: ['podman', 'pull', image], unless: ['podman', 'image', 'exists', image], guardWrites: true })
+   */
+  readonly guardWrites?: boolean;
 }
 
 /** A kind of ours, or one that a role brings. */
@@ -59,7 +66,7 @@ export type KindFunction<K extends AnyKind, Key extends string> = (
 /** Checks parameters against their kind and declares the resource at a place. */
 export function declaredAt<K extends AnyKind>(
   kind: K,
-  { remove, onlyIf, ...params }: CommonOptions & Readonly<Record<string, unknown>>,
+  { remove, onlyIf, guardWrites, ...params }: CommonOptions & Readonly<Record<string, unknown>>,
   at: Source,
 ): Declared<K['kind']> {
   if (remove !== undefined && !Removal.safeParse(remove).success) {
@@ -81,7 +88,11 @@ export function declaredAt<K extends AnyKind>(
   const key = kind.key(known.data as never);
   const [secret] = secretsIn(key);
   if (secret !== undefined) throw new RoleError('secret_exposed', `the secret ${secret} names a ${kind.kind}`, { at });
-  const common = { ...(remove === undefined ? {} : { remove }), ...conditionOf(onlyIf, at) };
+  const common = {
+    ...(remove === undefined ? {} : { remove }),
+    ...conditionOf(onlyIf, at),
+    ...writeAccessOf(guardWrites, at),
+  };
   const made = declare({ kind: kind.kind, key, params: plainAt(known.data, at), ...common, source: at });
   noteOwnerless(made, params);
   return made;
@@ -92,6 +103,12 @@ function conditionOf(onlyIf: CommonOptions['onlyIf'], at: Source): Pick<Declared
   const known = OnlyIf.safeParse(onlyIf);
   if (known.success && secretsIn(known.data.join(' ')).length === 0) return { onlyIf: known.data };
   throw new RoleError('bad_resource', '`onlyIf` is a program with its words, and no secret is among them', { at });
+}
+
+function writeAccessOf(guardWrites: unknown, at: Source): Pick<Declared, 'guardWrites'> {
+  if (guardWrites === true) return { guardWrites };
+  if (guardWrites === undefined || guardWrites === false) return {};
+  throw new RoleError('bad_resource', '`guardWrites` must be true or false', { at });
 }
 
 /** Makes a kind a function as roles call it; `name` is the parameter that comes first. For kinds that a role brings, see `defineKind`. */

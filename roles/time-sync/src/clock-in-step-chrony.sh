@@ -4,7 +4,8 @@
 set -eu
 export LC_ALL=C.UTF-8
 # Of chrony's tracking report: 1 and 2 whom it follows (7F7F0101: nobody), 3 how many steps from a real clock, 5 seconds off, 14 leap status.
-chronyc -n -c tracking | awk -F, -v most="$1" -v alone="${2:-}" '
+# Over UDP, because chronyc must create a socket file to use chronyd's own socket, and a guard cannot write.
+chronyc -h 127.0.0.1 -n -c tracking | awk -F, -v most="$1" -v alone="${2:-}" '
 $1 == "7F7F0101" && alone == "" { next }
 $14 != "Not synchronised" && $3 > 0 {
   known = 1

@@ -27,7 +27,7 @@ export function waitingClaims(there: () => KindsHost): void {
   });
 
   test('is done once it held, though it wavers a moment later', async () => {
-    const second = 'seen=$(cat /root/seen || echo 0); echo $((seen + 1)) >/root/seen; [ "$seen" = 1 ]';
+    const second = 'seen=$(cat /tmp/seen || echo 0); echo $((seen + 1)) >/tmp/seen; [ "$seen" = 1 ]';
     const wavers = resource('wait', { name: 'it wavers', command: ['sh', '-c', second], everyMs: 200 });
     expect((await there().apply(wavers)).outcome).toBe('changed');
   });

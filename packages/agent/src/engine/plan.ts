@@ -73,7 +73,7 @@ async function planOne(bound: Bound, reader: BatchReader, found: (found: Observe
 }
 
 /** As many as one message may hold. */
-const MAX_WARNINGS = 100;
+export const MAX_WARNINGS = 100;
 
 function warningsOf({ provider, params, resource, instead }: Bound, found: Observed<object>): readonly Warning[] {
   if (provider.warnings === undefined || instead !== undefined) return [];

@@ -16,6 +16,7 @@ export function readOnlyHost(host: Host, wouldOwe: (service: string) => readonly
     list: (path) => host.list(path),
     readFile: (path, only) => host.readFile(path, only),
     query: (argv, as) => host.query(argv, as),
+    ...(host.guard === undefined ? {} : { guard: host.guard }),
     ...quickWays(host),
     ...(host.facts === undefined ? {} : { facts: () => host.facts?.() ?? Promise.resolve() }),
     ...(host.refusePlace === undefined ? {} : { refusePlace: host.refusePlace }),

@@ -9,9 +9,9 @@ const pattern8 = new RegExp("^https:\\/\\/[\\w.:[\\]-]+$", "u");
 const pattern9 = new RegExp("^[a-z][a-z0-9-]{0,62}(\\.[a-z][a-z0-9-]{0,40})?@[a-z0-9-]{1,63}$", "u");
 const pattern11 = new RegExp("^[A-Za-z0-9._-]+(\\/[A-Za-z0-9._-]+)*$", "u");
 const pattern12 = new RegExp("^$|^(?:[0-9a-zA-Z+/]{4})*(?:(?:[0-9a-zA-Z+/]{2}==)|(?:[0-9a-zA-Z+/]{3}=))?$", "u");
-const pattern13 = new RegExp("^[0-9a-z-]{4,40}\\/[a-z0-9.-]{1,110}@[a-z0-9-]{1,63}\\/(stage|drain|converge|undrain|job)\\/[0-9]{1,6}$", "u");
-const pattern18 = new RegExp("^https?:\\/\\/[^\\s/?#][^\\s]*$", "u");
-const pattern19 = new RegExp("^[a-z_][a-z0-9_-]{0,31}$", "u");
+const pattern14 = new RegExp("^[0-9a-z-]{4,40}\\/[a-z0-9.-]{1,110}@[a-z0-9-]{1,63}\\/(stage|drain|converge|undrain|job)\\/[0-9]{1,6}$", "u");
+const pattern19 = new RegExp("^https?:\\/\\/[^\\s/?#][^\\s]*$", "u");
+const pattern20 = new RegExp("^[a-z_][a-z0-9_-]{0,31}$", "u");
 
 function validate20(data, {instancePath=""}={}){
 let vErrors = null;
@@ -558,7 +558,7 @@ return refuse(validate20, instancePath, lacking(missing3));
 else {
 const _errs59 = errors;
 for(const key3 in data){
-if(!((((((key3 === "type") || (key3 === "id")) || (key3 === "instance")) || (key3 === "catalog")) || (key3 === "sealed")) || (key3 === "simulate"))){
+if(!((((((((key3 === "type") || (key3 === "id")) || (key3 === "instance")) || (key3 === "catalog")) || (key3 === "sealed")) || (key3 === "simulate")) || (key3 === "unapproved")) || (key3 === "applied"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
@@ -779,6 +779,42 @@ var valid12 = _errs79 === errors;
 else {
 var valid12 = true;
 }
+if(valid12){
+if(data.unapproved !== undefined){
+let data27 = data.unapproved;
+const _errs81 = errors;
+if(typeof data27 !== "boolean"){
+return refuse(validate20, instancePath+"/unapproved", texts[22]);
+}
+if(true !== data27){
+return refuse(validate20, instancePath+"/unapproved", texts[2]);
+}
+var valid12 = _errs81 === errors;
+}
+else {
+var valid12 = true;
+}
+if(valid12){
+if(data.applied !== undefined){
+let data28 = data.applied;
+const _errs83 = errors;
+if(errors === _errs83){
+if(typeof data28 === "string"){
+if(!pattern5.test(data28)){
+return refuse(validate20, instancePath+"/applied", "must match pattern \""+"^[0-9a-f]{64}$"+"\"");
+}
+}
+else {
+return refuse(validate20, instancePath+"/applied", texts[1]);
+}
+}
+var valid12 = _errs83 === errors;
+}
+else {
+var valid12 = true;
+}
+}
+}
 }
 }
 }
@@ -796,68 +832,30 @@ props0 = true;
 }
 }
 else if(tag0 === "apply"){
-const _errs81 = errors;
-if(errors === _errs81){
+const _errs85 = errors;
+if(errors === _errs85){
 if(isTable(data)){
 let missing5;
 if(((((((data.type === undefined) && (missing5 = "type")) || ((data.assignment === undefined) && (missing5 = "assignment"))) || ((data.catalog === undefined) && (missing5 = "catalog"))) || ((data.sealed === undefined) && (missing5 = "sealed"))) || ((data.term === undefined) && (missing5 = "term"))) || ((data.notAfter === undefined) && (missing5 = "notAfter"))){
 return refuse(validate20, instancePath, lacking(missing5));
 }
 else {
-const _errs83 = errors;
+const _errs87 = errors;
 for(const key5 in data){
 if(!((((((key5 === "type") || (key5 === "assignment")) || (key5 === "catalog")) || (key5 === "sealed")) || (key5 === "term")) || (key5 === "notAfter"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs83 === errors){
+if(_errs87 === errors){
 if(data.type !== undefined){
-let data27 = data.type;
-const _errs84 = errors;
-if(typeof data27 !== "string"){
+let data29 = data.type;
+const _errs88 = errors;
+if(typeof data29 !== "string"){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("apply" !== data27){
+if("apply" !== data29){
 return refuse(validate20, instancePath+"/type", texts[2]);
-}
-var valid16 = _errs84 === errors;
-}
-else {
-var valid16 = true;
-}
-if(valid16){
-if(data.assignment !== undefined){
-let data28 = data.assignment;
-const _errs86 = errors;
-if(errors === _errs86){
-if(typeof data28 === "string"){
-if(!pattern13.test(data28)){
-return refuse(validate20, instancePath+"/assignment", "must match pattern \""+"^[0-9a-z-]{4,40}\\/[a-z0-9.-]{1,110}@[a-z0-9-]{1,63}\\/(stage|drain|converge|undrain|job)\\/[0-9]{1,6}$"+"\"");
-}
-}
-else {
-return refuse(validate20, instancePath+"/assignment", texts[1]);
-}
-}
-var valid16 = _errs86 === errors;
-}
-else {
-var valid16 = true;
-}
-if(valid16){
-if(data.catalog !== undefined){
-let data29 = data.catalog;
-const _errs88 = errors;
-if(errors === _errs88){
-if(typeof data29 === "string"){
-if(!pattern5.test(data29)){
-return refuse(validate20, instancePath+"/catalog", "must match pattern \""+"^[0-9a-f]{64}$"+"\"");
-}
-}
-else {
-return refuse(validate20, instancePath+"/catalog", texts[1]);
-}
 }
 var valid16 = _errs88 === errors;
 }
@@ -865,45 +863,83 @@ else {
 var valid16 = true;
 }
 if(valid16){
-if(data.sealed !== undefined){
-let data30 = data.sealed;
+if(data.assignment !== undefined){
+let data30 = data.assignment;
 const _errs90 = errors;
 if(errors === _errs90){
-if(Array.isArray(data30)){
-if(data30.length > 200){
+if(typeof data30 === "string"){
+if(!pattern14.test(data30)){
+return refuse(validate20, instancePath+"/assignment", "must match pattern \""+"^[0-9a-z-]{4,40}\\/[a-z0-9.-]{1,110}@[a-z0-9-]{1,63}\\/(stage|drain|converge|undrain|job)\\/[0-9]{1,6}$"+"\"");
+}
+}
+else {
+return refuse(validate20, instancePath+"/assignment", texts[1]);
+}
+}
+var valid16 = _errs90 === errors;
+}
+else {
+var valid16 = true;
+}
+if(valid16){
+if(data.catalog !== undefined){
+let data31 = data.catalog;
+const _errs92 = errors;
+if(errors === _errs92){
+if(typeof data31 === "string"){
+if(!pattern5.test(data31)){
+return refuse(validate20, instancePath+"/catalog", "must match pattern \""+"^[0-9a-f]{64}$"+"\"");
+}
+}
+else {
+return refuse(validate20, instancePath+"/catalog", texts[1]);
+}
+}
+var valid16 = _errs92 === errors;
+}
+else {
+var valid16 = true;
+}
+if(valid16){
+if(data.sealed !== undefined){
+let data32 = data.sealed;
+const _errs94 = errors;
+if(errors === _errs94){
+if(Array.isArray(data32)){
+if(data32.length > 200){
 return refuse(validate20, instancePath+"/sealed", texts[19]);
 }
 else {
 var valid17 = true;
-const len2 = data30.length;
+const len2 = data32.length;
 for(let i2=0; i2<len2; i2++){
-let data31 = data30[i2];
-const _errs92 = errors;
-if(errors === _errs92){
-if(isTable(data31)){
+let data33 = data32[i2];
+const _errs96 = errors;
+if(errors === _errs96){
+if(isTable(data33)){
 let missing6;
-if((((data31.name === undefined) && (missing6 = "name")) || ((data31.version === undefined) && (missing6 = "version"))) || ((data31.box === undefined) && (missing6 = "box"))){
+if((((data33.name === undefined) && (missing6 = "name")) || ((data33.version === undefined) && (missing6 = "version"))) || ((data33.box === undefined) && (missing6 = "box"))){
 return refuse(validate20, instancePath+"/sealed/" + i2, lacking(missing6));
 }
 else {
-const _errs94 = errors;
-for(const key6 in data31){
+const _errs98 = errors;
+for(const key6 in data33){
 if(!(((key6 === "name") || (key6 === "version")) || (key6 === "box"))){
 return refuse(validate20, instancePath+"/sealed/" + i2, texts[0]);
 break;
 }
 }
-if(_errs94 === errors){
-if(data31.name !== undefined){
-let data32 = data31.name;
-const _errs95 = errors;
-if(errors === _errs95){
-if(typeof data32 === "string"){
-if(!pattern11.test(data32)){
+if(_errs98 === errors){
+if(data33.name !== undefined){
+let data34 = data33.name;
+const _errs99 = errors;
+if(errors === _errs99){
+if(typeof data34 === "string"){
+if(!pattern11.test(data34)){
 return refuse(validate20, instancePath+"/sealed/" + i2+"/name", "must match pattern \""+"^[A-Za-z0-9._-]+(\\/[A-Za-z0-9._-]+)*$"+"\"");
 }
 else {
-if(data32.length > 200 && [...data32].length > 200){
+if(data34.length > 200 && [...data34].length > 200){
 return refuse(validate20, instancePath+"/sealed/" + i2+"/name", texts[20]);
 }
 }
@@ -912,47 +948,47 @@ else {
 return refuse(validate20, instancePath+"/sealed/" + i2+"/name", texts[1]);
 }
 }
-var valid18 = _errs95 === errors;
+var valid18 = _errs99 === errors;
 }
 else {
 var valid18 = true;
 }
 if(valid18){
-if(data31.version !== undefined){
-let data33 = data31.version;
-const _errs97 = errors;
-if(!(((typeof data33 == "number") && (!(data33 % 1) && !isNaN(data33))) && (isFinite(data33)))){
+if(data33.version !== undefined){
+let data35 = data33.version;
+const _errs101 = errors;
+if(!(((typeof data35 == "number") && (!(data35 % 1) && !isNaN(data35))) && (isFinite(data35)))){
 return refuse(validate20, instancePath+"/sealed/" + i2+"/version", texts[3]);
 }
-if(errors === _errs97){
-if((typeof data33 == "number") && (isFinite(data33))){
-if(data33 > 9007199254740991 || isNaN(data33)){
+if(errors === _errs101){
+if((typeof data35 == "number") && (isFinite(data35))){
+if(data35 > 9007199254740991 || isNaN(data35)){
 return refuse(validate20, instancePath+"/sealed/" + i2+"/version", texts[4]);
 }
 else {
-if(data33 < 1 || isNaN(data33)){
+if(data35 < 1 || isNaN(data35)){
 return refuse(validate20, instancePath+"/sealed/" + i2+"/version", texts[5]);
 }
 }
 }
 }
-var valid18 = _errs97 === errors;
+var valid18 = _errs101 === errors;
 }
 else {
 var valid18 = true;
 }
 if(valid18){
-if(data31.box !== undefined){
-let data34 = data31.box;
-const _errs99 = errors;
-if(errors === _errs99){
-if(errors === _errs99){
-if(typeof data34 === "string"){
-if(!pattern12.test(data34)){
+if(data33.box !== undefined){
+let data36 = data33.box;
+const _errs103 = errors;
+if(errors === _errs103){
+if(errors === _errs103){
+if(typeof data36 === "string"){
+if(!pattern12.test(data36)){
 return refuse(validate20, instancePath+"/sealed/" + i2+"/box", "must match pattern \""+"^$|^(?:[0-9a-zA-Z+/]{4})*(?:(?:[0-9a-zA-Z+/]{2}==)|(?:[0-9a-zA-Z+/]{3}=))?$"+"\"");
 }
 else {
-if(data34.length > 65536 && [...data34].length > 65536){
+if(data36.length > 65536 && [...data36].length > 65536){
 return refuse(validate20, instancePath+"/sealed/" + i2+"/box", texts[21]);
 }
 }
@@ -962,7 +998,7 @@ return refuse(validate20, instancePath+"/sealed/" + i2+"/box", texts[1]);
 }
 }
 }
-var valid18 = _errs99 === errors;
+var valid18 = _errs103 === errors;
 }
 else {
 var valid18 = true;
@@ -976,7 +1012,7 @@ else {
 return refuse(validate20, instancePath+"/sealed/" + i2, texts[15]);
 }
 }
-var valid17 = _errs92 === errors;
+var valid17 = _errs96 === errors;
 if(!valid17){
 break;
 }
@@ -987,43 +1023,43 @@ else {
 return refuse(validate20, instancePath+"/sealed", texts[11]);
 }
 }
-var valid16 = _errs90 === errors;
+var valid16 = _errs94 === errors;
 }
 else {
 var valid16 = true;
 }
 if(valid16){
 if(data.term !== undefined){
-let data35 = data.term;
-const _errs101 = errors;
-if(!(((typeof data35 == "number") && (!(data35 % 1) && !isNaN(data35))) && (isFinite(data35)))){
+let data37 = data.term;
+const _errs105 = errors;
+if(!(((typeof data37 == "number") && (!(data37 % 1) && !isNaN(data37))) && (isFinite(data37)))){
 return refuse(validate20, instancePath+"/term", texts[3]);
 }
-if(errors === _errs101){
-if((typeof data35 == "number") && (isFinite(data35))){
-if(data35 > 9007199254740991 || isNaN(data35)){
+if(errors === _errs105){
+if((typeof data37 == "number") && (isFinite(data37))){
+if(data37 > 9007199254740991 || isNaN(data37)){
 return refuse(validate20, instancePath+"/term", texts[4]);
 }
 else {
-if(data35 < 0 || isNaN(data35)){
+if(data37 < 0 || isNaN(data37)){
 return refuse(validate20, instancePath+"/term", texts[6]);
 }
 }
 }
 }
-var valid16 = _errs101 === errors;
+var valid16 = _errs105 === errors;
 }
 else {
 var valid16 = true;
 }
 if(valid16){
 if(data.notAfter !== undefined){
-let data36 = data.notAfter;
-const _errs103 = errors;
-if(!((typeof data36 == "number") && (isFinite(data36)))){
+let data38 = data.notAfter;
+const _errs107 = errors;
+if(!((typeof data38 == "number") && (isFinite(data38)))){
 return refuse(validate20, instancePath+"/notAfter", texts[14]);
 }
-var valid16 = _errs103 === errors;
+var valid16 = _errs107 === errors;
 }
 else {
 var valid16 = true;
@@ -1045,43 +1081,43 @@ props0 = true;
 }
 }
 else if(tag0 === "cancel"){
-const _errs105 = errors;
-if(errors === _errs105){
+const _errs109 = errors;
+if(errors === _errs109){
 if(isTable(data)){
 let missing7;
 if(((data.type === undefined) && (missing7 = "type")) || ((data.assignment === undefined) && (missing7 = "assignment"))){
 return refuse(validate20, instancePath, lacking(missing7));
 }
 else {
-const _errs107 = errors;
+const _errs111 = errors;
 for(const key7 in data){
 if(!(((key7 === "type") || (key7 === "assignment")) || (key7 === "kill"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs107 === errors){
+if(_errs111 === errors){
 if(data.type !== undefined){
-let data37 = data.type;
-const _errs108 = errors;
-if(typeof data37 !== "string"){
+let data39 = data.type;
+const _errs112 = errors;
+if(typeof data39 !== "string"){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("cancel" !== data37){
+if("cancel" !== data39){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid20 = _errs108 === errors;
+var valid20 = _errs112 === errors;
 }
 else {
 var valid20 = true;
 }
 if(valid20){
 if(data.assignment !== undefined){
-let data38 = data.assignment;
-const _errs110 = errors;
-if(errors === _errs110){
-if(typeof data38 === "string"){
-if(!pattern13.test(data38)){
+let data40 = data.assignment;
+const _errs114 = errors;
+if(errors === _errs114){
+if(typeof data40 === "string"){
+if(!pattern14.test(data40)){
 return refuse(validate20, instancePath+"/assignment", "must match pattern \""+"^[0-9a-z-]{4,40}\\/[a-z0-9.-]{1,110}@[a-z0-9-]{1,63}\\/(stage|drain|converge|undrain|job)\\/[0-9]{1,6}$"+"\"");
 }
 }
@@ -1089,18 +1125,18 @@ else {
 return refuse(validate20, instancePath+"/assignment", texts[1]);
 }
 }
-var valid20 = _errs110 === errors;
+var valid20 = _errs114 === errors;
 }
 else {
 var valid20 = true;
 }
 if(valid20){
 if(data.kill !== undefined){
-const _errs112 = errors;
+const _errs116 = errors;
 if(typeof data.kill !== "boolean"){
 return refuse(validate20, instancePath+"/kill", texts[22]);
 }
-var valid20 = _errs112 === errors;
+var valid20 = _errs116 === errors;
 }
 else {
 var valid20 = true;
@@ -1119,47 +1155,47 @@ props0 = true;
 }
 }
 else if(tag0 === "question"){
-const _errs114 = errors;
-if(errors === _errs114){
+const _errs118 = errors;
+if(errors === _errs118){
 if(isTable(data)){
 let missing8;
 if(((((data.type === undefined) && (missing8 = "type")) || ((data.id === undefined) && (missing8 = "id"))) || ((data.asks === undefined) && (missing8 = "asks"))) || ((data.sealed === undefined) && (missing8 = "sealed"))){
 return refuse(validate20, instancePath, lacking(missing8));
 }
 else {
-const _errs116 = errors;
+const _errs120 = errors;
 for(const key8 in data){
 if(!((((key8 === "type") || (key8 === "id")) || (key8 === "asks")) || (key8 === "sealed"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs116 === errors){
+if(_errs120 === errors){
 if(data.type !== undefined){
-let data40 = data.type;
-const _errs117 = errors;
-if(typeof data40 !== "string"){
+let data42 = data.type;
+const _errs121 = errors;
+if(typeof data42 !== "string"){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("question" !== data40){
+if("question" !== data42){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid22 = _errs117 === errors;
+var valid22 = _errs121 === errors;
 }
 else {
 var valid22 = true;
 }
 if(valid22){
 if(data.id !== undefined){
-let data41 = data.id;
-const _errs119 = errors;
-if(errors === _errs119){
-if(typeof data41 === "string"){
-if(data41.length > 64 && [...data41].length > 64){
+let data43 = data.id;
+const _errs123 = errors;
+if(errors === _errs123){
+if(typeof data43 === "string"){
+if(data43.length > 64 && [...data43].length > 64){
 return refuse(validate20, instancePath+"/id", texts[17]);
 }
 else {
-if(data41.length < 1){
+if(data43.length < 1){
 return refuse(validate20, instancePath+"/id", texts[18]);
 }
 }
@@ -1168,105 +1204,62 @@ else {
 return refuse(validate20, instancePath+"/id", texts[1]);
 }
 }
-var valid22 = _errs119 === errors;
+var valid22 = _errs123 === errors;
 }
 else {
 var valid22 = true;
 }
 if(valid22){
 if(data.asks !== undefined){
-let data42 = data.asks;
-const _errs121 = errors;
-if(errors === _errs121){
-if(Array.isArray(data42)){
-if(data42.length > 64){
+let data44 = data.asks;
+const _errs125 = errors;
+if(errors === _errs125){
+if(Array.isArray(data44)){
+if(data44.length > 64){
 return refuse(validate20, instancePath+"/asks", texts[23]);
 }
 else {
-if(data42.length < 1){
+if(data44.length < 1){
 return refuse(validate20, instancePath+"/asks", texts[24]);
 }
 else {
 var valid23 = true;
-const len3 = data42.length;
+const len3 = data44.length;
 for(let i3=0; i3<len3; i3++){
-let data43 = data42[i3];
-const _errs123 = errors;
-if(errors === _errs123){
-if(isTable(data43)){
-const tag1 = data43.ask;
+let data45 = data44[i3];
+const _errs127 = errors;
+if(errors === _errs127){
+if(isTable(data45)){
+const tag1 = data45.ask;
 if(typeof tag1 == "string"){
 if(tag1 === "tcp"){
-const _errs126 = errors;
-if(errors === _errs126){
-if(isTable(data43)){
-if(data43.timeoutMs === undefined){
-data43.timeoutMs = 5000;
+const _errs130 = errors;
+if(errors === _errs130){
+if(isTable(data45)){
+if(data45.timeoutMs === undefined){
+data45.timeoutMs = 5000;
 }
 let missing9;
-if(((data43.ask === undefined) && (missing9 = "ask")) || ((data43.port === undefined) && (missing9 = "port"))){
+if(((data45.ask === undefined) && (missing9 = "ask")) || ((data45.port === undefined) && (missing9 = "port"))){
 return refuse(validate20, instancePath+"/asks/" + i3, lacking(missing9));
 }
 else {
-const _errs128 = errors;
-for(const key9 in data43){
+const _errs132 = errors;
+for(const key9 in data45){
 if(!((((key9 === "ask") || (key9 === "host")) || (key9 === "port")) || (key9 === "timeoutMs"))){
 return refuse(validate20, instancePath+"/asks/" + i3, texts[0]);
 break;
 }
 }
-if(_errs128 === errors){
-if(data43.ask !== undefined){
-let data44 = data43.ask;
-const _errs129 = errors;
-if(typeof data44 !== "string"){
+if(_errs132 === errors){
+if(data45.ask !== undefined){
+let data46 = data45.ask;
+const _errs133 = errors;
+if(typeof data46 !== "string"){
 return refuse(validate20, instancePath+"/asks/" + i3+"/ask", texts[1]);
 }
-if("tcp" !== data44){
+if("tcp" !== data46){
 return refuse(validate20, instancePath+"/asks/" + i3+"/ask", texts[2]);
-}
-var valid26 = _errs129 === errors;
-}
-else {
-var valid26 = true;
-}
-if(valid26){
-if(data43.host !== undefined){
-let data45 = data43.host;
-const _errs131 = errors;
-if(errors === _errs131){
-if(typeof data45 === "string"){
-if(data45.length > 255 && [...data45].length > 255){
-return refuse(validate20, instancePath+"/asks/" + i3+"/host", texts[25]);
-}
-}
-else {
-return refuse(validate20, instancePath+"/asks/" + i3+"/host", texts[1]);
-}
-}
-var valid26 = _errs131 === errors;
-}
-else {
-var valid26 = true;
-}
-if(valid26){
-if(data43.port !== undefined){
-let data46 = data43.port;
-const _errs133 = errors;
-if(!(((typeof data46 == "number") && (!(data46 % 1) && !isNaN(data46))) && (isFinite(data46)))){
-return refuse(validate20, instancePath+"/asks/" + i3+"/port", texts[3]);
-}
-if(errors === _errs133){
-if((typeof data46 == "number") && (isFinite(data46))){
-if(data46 > 65535 || isNaN(data46)){
-return refuse(validate20, instancePath+"/asks/" + i3+"/port", texts[26]);
-}
-else {
-if(data46 < 1 || isNaN(data46)){
-return refuse(validate20, instancePath+"/asks/" + i3+"/port", texts[5]);
-}
-}
-}
 }
 var valid26 = _errs133 === errors;
 }
@@ -1274,24 +1267,67 @@ else {
 var valid26 = true;
 }
 if(valid26){
-let data47 = data43.timeoutMs;
+if(data45.host !== undefined){
+let data47 = data45.host;
 const _errs135 = errors;
-if(!(((typeof data47 == "number") && (!(data47 % 1) && !isNaN(data47))) && (isFinite(data47)))){
+if(errors === _errs135){
+if(typeof data47 === "string"){
+if(data47.length > 255 && [...data47].length > 255){
+return refuse(validate20, instancePath+"/asks/" + i3+"/host", texts[25]);
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i3+"/host", texts[1]);
+}
+}
+var valid26 = _errs135 === errors;
+}
+else {
+var valid26 = true;
+}
+if(valid26){
+if(data45.port !== undefined){
+let data48 = data45.port;
+const _errs137 = errors;
+if(!(((typeof data48 == "number") && (!(data48 % 1) && !isNaN(data48))) && (isFinite(data48)))){
+return refuse(validate20, instancePath+"/asks/" + i3+"/port", texts[3]);
+}
+if(errors === _errs137){
+if((typeof data48 == "number") && (isFinite(data48))){
+if(data48 > 65535 || isNaN(data48)){
+return refuse(validate20, instancePath+"/asks/" + i3+"/port", texts[26]);
+}
+else {
+if(data48 < 1 || isNaN(data48)){
+return refuse(validate20, instancePath+"/asks/" + i3+"/port", texts[5]);
+}
+}
+}
+}
+var valid26 = _errs137 === errors;
+}
+else {
+var valid26 = true;
+}
+if(valid26){
+let data49 = data45.timeoutMs;
+const _errs139 = errors;
+if(!(((typeof data49 == "number") && (!(data49 % 1) && !isNaN(data49))) && (isFinite(data49)))){
 return refuse(validate20, instancePath+"/asks/" + i3+"/timeoutMs", texts[3]);
 }
-if(errors === _errs135){
-if((typeof data47 == "number") && (isFinite(data47))){
-if(data47 > 60000 || isNaN(data47)){
+if(errors === _errs139){
+if((typeof data49 == "number") && (isFinite(data49))){
+if(data49 > 60000 || isNaN(data49)){
 return refuse(validate20, instancePath+"/asks/" + i3+"/timeoutMs", texts[27]);
 }
 else {
-if(data47 < 100 || isNaN(data47)){
+if(data49 < 100 || isNaN(data49)){
 return refuse(validate20, instancePath+"/asks/" + i3+"/timeoutMs", texts[28]);
 }
 }
 }
 }
-var valid26 = _errs135 === errors;
+var valid26 = _errs139 === errors;
 }
 }
 }
@@ -1305,50 +1341,50 @@ return refuse(validate20, instancePath+"/asks/" + i3, texts[15]);
 var props1 = true;
 }
 else if(tag1 === "http"){
-const _errs137 = errors;
-if(errors === _errs137){
-if(isTable(data43)){
-if(data43.timeoutMs === undefined){
-data43.timeoutMs = 5000;
+const _errs141 = errors;
+if(errors === _errs141){
+if(isTable(data45)){
+if(data45.timeoutMs === undefined){
+data45.timeoutMs = 5000;
 }
 let missing10;
-if(((data43.ask === undefined) && (missing10 = "ask")) || ((data43.url === undefined) && (missing10 = "url"))){
+if(((data45.ask === undefined) && (missing10 = "ask")) || ((data45.url === undefined) && (missing10 = "url"))){
 return refuse(validate20, instancePath+"/asks/" + i3, lacking(missing10));
 }
 else {
-const _errs139 = errors;
-for(const key10 in data43){
+const _errs143 = errors;
+for(const key10 in data45){
 if(!(((key10 === "ask") || (key10 === "url")) || (key10 === "timeoutMs"))){
 return refuse(validate20, instancePath+"/asks/" + i3, texts[0]);
 break;
 }
 }
-if(_errs139 === errors){
-if(data43.ask !== undefined){
-let data48 = data43.ask;
-const _errs140 = errors;
-if(typeof data48 !== "string"){
+if(_errs143 === errors){
+if(data45.ask !== undefined){
+let data50 = data45.ask;
+const _errs144 = errors;
+if(typeof data50 !== "string"){
 return refuse(validate20, instancePath+"/asks/" + i3+"/ask", texts[1]);
 }
-if("http" !== data48){
+if("http" !== data50){
 return refuse(validate20, instancePath+"/asks/" + i3+"/ask", texts[2]);
 }
-var valid28 = _errs140 === errors;
+var valid28 = _errs144 === errors;
 }
 else {
 var valid28 = true;
 }
 if(valid28){
-if(data43.url !== undefined){
-let data49 = data43.url;
-const _errs142 = errors;
-if(errors === _errs142){
-if(typeof data49 === "string"){
-if(!pattern18.test(data49)){
+if(data45.url !== undefined){
+let data51 = data45.url;
+const _errs146 = errors;
+if(errors === _errs146){
+if(typeof data51 === "string"){
+if(!pattern19.test(data51)){
 return refuse(validate20, instancePath+"/asks/" + i3+"/url", "must match pattern \""+"^https?:\\/\\/[^\\s/?#][^\\s]*$"+"\"");
 }
 else {
-if(data49.length > 2048 && [...data49].length > 2048){
+if(data51.length > 2048 && [...data51].length > 2048){
 return refuse(validate20, instancePath+"/asks/" + i3+"/url", texts[29]);
 }
 }
@@ -1357,30 +1393,30 @@ else {
 return refuse(validate20, instancePath+"/asks/" + i3+"/url", texts[1]);
 }
 }
-var valid28 = _errs142 === errors;
+var valid28 = _errs146 === errors;
 }
 else {
 var valid28 = true;
 }
 if(valid28){
-let data50 = data43.timeoutMs;
-const _errs144 = errors;
-if(!(((typeof data50 == "number") && (!(data50 % 1) && !isNaN(data50))) && (isFinite(data50)))){
+let data52 = data45.timeoutMs;
+const _errs148 = errors;
+if(!(((typeof data52 == "number") && (!(data52 % 1) && !isNaN(data52))) && (isFinite(data52)))){
 return refuse(validate20, instancePath+"/asks/" + i3+"/timeoutMs", texts[3]);
 }
-if(errors === _errs144){
-if((typeof data50 == "number") && (isFinite(data50))){
-if(data50 > 60000 || isNaN(data50)){
+if(errors === _errs148){
+if((typeof data52 == "number") && (isFinite(data52))){
+if(data52 > 60000 || isNaN(data52)){
 return refuse(validate20, instancePath+"/asks/" + i3+"/timeoutMs", texts[27]);
 }
 else {
-if(data50 < 100 || isNaN(data50)){
+if(data52 < 100 || isNaN(data52)){
 return refuse(validate20, instancePath+"/asks/" + i3+"/timeoutMs", texts[28]);
 }
 }
 }
 }
-var valid28 = _errs144 === errors;
+var valid28 = _errs148 === errors;
 }
 }
 }
@@ -1395,43 +1431,43 @@ props1 = true;
 }
 }
 else if(tag1 === "file"){
-const _errs146 = errors;
-if(errors === _errs146){
-if(isTable(data43)){
+const _errs150 = errors;
+if(errors === _errs150){
+if(isTable(data45)){
 let missing11;
-if(((data43.ask === undefined) && (missing11 = "ask")) || ((data43.path === undefined) && (missing11 = "path"))){
+if(((data45.ask === undefined) && (missing11 = "ask")) || ((data45.path === undefined) && (missing11 = "path"))){
 return refuse(validate20, instancePath+"/asks/" + i3, lacking(missing11));
 }
 else {
-const _errs148 = errors;
-for(const key11 in data43){
+const _errs152 = errors;
+for(const key11 in data45){
 if(!(((key11 === "ask") || (key11 === "path")) || (key11 === "as"))){
 return refuse(validate20, instancePath+"/asks/" + i3, texts[0]);
 break;
 }
 }
-if(_errs148 === errors){
-if(data43.ask !== undefined){
-let data51 = data43.ask;
-const _errs149 = errors;
-if(typeof data51 !== "string"){
+if(_errs152 === errors){
+if(data45.ask !== undefined){
+let data53 = data45.ask;
+const _errs153 = errors;
+if(typeof data53 !== "string"){
 return refuse(validate20, instancePath+"/asks/" + i3+"/ask", texts[1]);
 }
-if("file" !== data51){
+if("file" !== data53){
 return refuse(validate20, instancePath+"/asks/" + i3+"/ask", texts[2]);
 }
-var valid30 = _errs149 === errors;
+var valid30 = _errs153 === errors;
 }
 else {
 var valid30 = true;
 }
 if(valid30){
-if(data43.path !== undefined){
-let data52 = data43.path;
-const _errs151 = errors;
-if(errors === _errs151){
-if(typeof data52 === "string"){
-if(data52.length > 4096 && [...data52].length > 4096){
+if(data45.path !== undefined){
+let data54 = data45.path;
+const _errs155 = errors;
+if(errors === _errs155){
+if(typeof data54 === "string"){
+if(data54.length > 4096 && [...data54].length > 4096){
 return refuse(validate20, instancePath+"/asks/" + i3+"/path", texts[30]);
 }
 }
@@ -1439,22 +1475,22 @@ else {
 return refuse(validate20, instancePath+"/asks/" + i3+"/path", texts[1]);
 }
 }
-var valid30 = _errs151 === errors;
+var valid30 = _errs155 === errors;
 }
 else {
 var valid30 = true;
 }
 if(valid30){
-if(data43.as !== undefined){
-let data53 = data43.as;
-const _errs153 = errors;
-if(typeof data53 !== "string"){
+if(data45.as !== undefined){
+let data55 = data45.as;
+const _errs157 = errors;
+if(typeof data55 !== "string"){
 return refuse(validate20, instancePath+"/asks/" + i3+"/as", texts[1]);
 }
-if(!((data53 === "digest") || (data53 === "bytes"))){
+if(!((data55 === "digest") || (data55 === "bytes"))){
 return refuse(validate20, instancePath+"/asks/" + i3+"/as", texts[31]);
 }
-var valid30 = _errs153 === errors;
+var valid30 = _errs157 === errors;
 }
 else {
 var valid30 = true;
@@ -1473,43 +1509,43 @@ props1 = true;
 }
 }
 else if(tag1 === "unit"){
-const _errs155 = errors;
-if(errors === _errs155){
-if(isTable(data43)){
+const _errs159 = errors;
+if(errors === _errs159){
+if(isTable(data45)){
 let missing12;
-if(((data43.ask === undefined) && (missing12 = "ask")) || ((data43.name === undefined) && (missing12 = "name"))){
+if(((data45.ask === undefined) && (missing12 = "ask")) || ((data45.name === undefined) && (missing12 = "name"))){
 return refuse(validate20, instancePath+"/asks/" + i3, lacking(missing12));
 }
 else {
-const _errs157 = errors;
-for(const key12 in data43){
+const _errs161 = errors;
+for(const key12 in data45){
 if(!((key12 === "ask") || (key12 === "name"))){
 return refuse(validate20, instancePath+"/asks/" + i3, texts[0]);
 break;
 }
 }
-if(_errs157 === errors){
-if(data43.ask !== undefined){
-let data54 = data43.ask;
-const _errs158 = errors;
-if(typeof data54 !== "string"){
+if(_errs161 === errors){
+if(data45.ask !== undefined){
+let data56 = data45.ask;
+const _errs162 = errors;
+if(typeof data56 !== "string"){
 return refuse(validate20, instancePath+"/asks/" + i3+"/ask", texts[1]);
 }
-if("unit" !== data54){
+if("unit" !== data56){
 return refuse(validate20, instancePath+"/asks/" + i3+"/ask", texts[2]);
 }
-var valid32 = _errs158 === errors;
+var valid32 = _errs162 === errors;
 }
 else {
 var valid32 = true;
 }
 if(valid32){
-if(data43.name !== undefined){
-let data55 = data43.name;
-const _errs160 = errors;
-if(errors === _errs160){
-if(typeof data55 === "string"){
-if(data55.length > 256 && [...data55].length > 256){
+if(data45.name !== undefined){
+let data57 = data45.name;
+const _errs164 = errors;
+if(errors === _errs164){
+if(typeof data57 === "string"){
+if(data57.length > 256 && [...data57].length > 256){
 return refuse(validate20, instancePath+"/asks/" + i3+"/name", texts[32]);
 }
 }
@@ -1517,7 +1553,7 @@ else {
 return refuse(validate20, instancePath+"/asks/" + i3+"/name", texts[1]);
 }
 }
-var valid32 = _errs160 === errors;
+var valid32 = _errs164 === errors;
 }
 else {
 var valid32 = true;
@@ -1535,76 +1571,33 @@ props1 = true;
 }
 }
 else if(tag1 === "redis"){
-const _errs162 = errors;
-if(errors === _errs162){
-if(isTable(data43)){
-if(data43.timeoutMs === undefined){
-data43.timeoutMs = 5000;
+const _errs166 = errors;
+if(errors === _errs166){
+if(isTable(data45)){
+if(data45.timeoutMs === undefined){
+data45.timeoutMs = 5000;
 }
 let missing13;
-if((((data43.ask === undefined) && (missing13 = "ask")) || ((data43.port === undefined) && (missing13 = "port"))) || ((data43.words === undefined) && (missing13 = "words"))){
+if((((data45.ask === undefined) && (missing13 = "ask")) || ((data45.port === undefined) && (missing13 = "port"))) || ((data45.words === undefined) && (missing13 = "words"))){
 return refuse(validate20, instancePath+"/asks/" + i3, lacking(missing13));
 }
 else {
-const _errs164 = errors;
-for(const key13 in data43){
+const _errs168 = errors;
+for(const key13 in data45){
 if(!((((((key13 === "ask") || (key13 === "host")) || (key13 === "port")) || (key13 === "words")) || (key13 === "password")) || (key13 === "timeoutMs"))){
 return refuse(validate20, instancePath+"/asks/" + i3, texts[0]);
 break;
 }
 }
-if(_errs164 === errors){
-if(data43.ask !== undefined){
-let data56 = data43.ask;
-const _errs165 = errors;
-if(typeof data56 !== "string"){
+if(_errs168 === errors){
+if(data45.ask !== undefined){
+let data58 = data45.ask;
+const _errs169 = errors;
+if(typeof data58 !== "string"){
 return refuse(validate20, instancePath+"/asks/" + i3+"/ask", texts[1]);
 }
-if("redis" !== data56){
+if("redis" !== data58){
 return refuse(validate20, instancePath+"/asks/" + i3+"/ask", texts[2]);
-}
-var valid34 = _errs165 === errors;
-}
-else {
-var valid34 = true;
-}
-if(valid34){
-if(data43.host !== undefined){
-let data57 = data43.host;
-const _errs167 = errors;
-if(errors === _errs167){
-if(typeof data57 === "string"){
-if(data57.length > 255 && [...data57].length > 255){
-return refuse(validate20, instancePath+"/asks/" + i3+"/host", texts[25]);
-}
-}
-else {
-return refuse(validate20, instancePath+"/asks/" + i3+"/host", texts[1]);
-}
-}
-var valid34 = _errs167 === errors;
-}
-else {
-var valid34 = true;
-}
-if(valid34){
-if(data43.port !== undefined){
-let data58 = data43.port;
-const _errs169 = errors;
-if(!(((typeof data58 == "number") && (!(data58 % 1) && !isNaN(data58))) && (isFinite(data58)))){
-return refuse(validate20, instancePath+"/asks/" + i3+"/port", texts[3]);
-}
-if(errors === _errs169){
-if((typeof data58 == "number") && (isFinite(data58))){
-if(data58 > 65535 || isNaN(data58)){
-return refuse(validate20, instancePath+"/asks/" + i3+"/port", texts[26]);
-}
-else {
-if(data58 < 1 || isNaN(data58)){
-return refuse(validate20, instancePath+"/asks/" + i3+"/port", texts[5]);
-}
-}
-}
 }
 var valid34 = _errs169 === errors;
 }
@@ -1612,27 +1605,70 @@ else {
 var valid34 = true;
 }
 if(valid34){
-if(data43.words !== undefined){
-let data59 = data43.words;
+if(data45.host !== undefined){
+let data59 = data45.host;
 const _errs171 = errors;
 if(errors === _errs171){
-if(Array.isArray(data59)){
-if(data59.length > 16){
+if(typeof data59 === "string"){
+if(data59.length > 255 && [...data59].length > 255){
+return refuse(validate20, instancePath+"/asks/" + i3+"/host", texts[25]);
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i3+"/host", texts[1]);
+}
+}
+var valid34 = _errs171 === errors;
+}
+else {
+var valid34 = true;
+}
+if(valid34){
+if(data45.port !== undefined){
+let data60 = data45.port;
+const _errs173 = errors;
+if(!(((typeof data60 == "number") && (!(data60 % 1) && !isNaN(data60))) && (isFinite(data60)))){
+return refuse(validate20, instancePath+"/asks/" + i3+"/port", texts[3]);
+}
+if(errors === _errs173){
+if((typeof data60 == "number") && (isFinite(data60))){
+if(data60 > 65535 || isNaN(data60)){
+return refuse(validate20, instancePath+"/asks/" + i3+"/port", texts[26]);
+}
+else {
+if(data60 < 1 || isNaN(data60)){
+return refuse(validate20, instancePath+"/asks/" + i3+"/port", texts[5]);
+}
+}
+}
+}
+var valid34 = _errs173 === errors;
+}
+else {
+var valid34 = true;
+}
+if(valid34){
+if(data45.words !== undefined){
+let data61 = data45.words;
+const _errs175 = errors;
+if(errors === _errs175){
+if(Array.isArray(data61)){
+if(data61.length > 16){
 return refuse(validate20, instancePath+"/asks/" + i3+"/words", texts[33]);
 }
 else {
-if(data59.length < 1){
+if(data61.length < 1){
 return refuse(validate20, instancePath+"/asks/" + i3+"/words", texts[24]);
 }
 else {
 var valid35 = true;
-const len4 = data59.length;
+const len4 = data61.length;
 for(let i4=0; i4<len4; i4++){
-let data60 = data59[i4];
-const _errs173 = errors;
-if(errors === _errs173){
-if(typeof data60 === "string"){
-if(data60.length > 1024 && [...data60].length > 1024){
+let data62 = data61[i4];
+const _errs177 = errors;
+if(errors === _errs177){
+if(typeof data62 === "string"){
+if(data62.length > 1024 && [...data62].length > 1024){
 return refuse(validate20, instancePath+"/asks/" + i3+"/words/" + i4, texts[34]);
 }
 }
@@ -1640,7 +1676,7 @@ else {
 return refuse(validate20, instancePath+"/asks/" + i3+"/words/" + i4, texts[1]);
 }
 }
-var valid35 = _errs173 === errors;
+var valid35 = _errs177 === errors;
 if(!valid35){
 break;
 }
@@ -1652,18 +1688,18 @@ else {
 return refuse(validate20, instancePath+"/asks/" + i3+"/words", texts[11]);
 }
 }
-var valid34 = _errs171 === errors;
+var valid34 = _errs175 === errors;
 }
 else {
 var valid34 = true;
 }
 if(valid34){
-if(data43.password !== undefined){
-let data61 = data43.password;
-const _errs175 = errors;
-if(errors === _errs175){
-if(typeof data61 === "string"){
-if(data61.length > 1024 && [...data61].length > 1024){
+if(data45.password !== undefined){
+let data63 = data45.password;
+const _errs179 = errors;
+if(errors === _errs179){
+if(typeof data63 === "string"){
+if(data63.length > 1024 && [...data63].length > 1024){
 return refuse(validate20, instancePath+"/asks/" + i3+"/password", texts[34]);
 }
 }
@@ -1671,30 +1707,30 @@ else {
 return refuse(validate20, instancePath+"/asks/" + i3+"/password", texts[1]);
 }
 }
-var valid34 = _errs175 === errors;
+var valid34 = _errs179 === errors;
 }
 else {
 var valid34 = true;
 }
 if(valid34){
-let data62 = data43.timeoutMs;
-const _errs177 = errors;
-if(!(((typeof data62 == "number") && (!(data62 % 1) && !isNaN(data62))) && (isFinite(data62)))){
+let data64 = data45.timeoutMs;
+const _errs181 = errors;
+if(!(((typeof data64 == "number") && (!(data64 % 1) && !isNaN(data64))) && (isFinite(data64)))){
 return refuse(validate20, instancePath+"/asks/" + i3+"/timeoutMs", texts[3]);
 }
-if(errors === _errs177){
-if((typeof data62 == "number") && (isFinite(data62))){
-if(data62 > 60000 || isNaN(data62)){
+if(errors === _errs181){
+if((typeof data64 == "number") && (isFinite(data64))){
+if(data64 > 60000 || isNaN(data64)){
 return refuse(validate20, instancePath+"/asks/" + i3+"/timeoutMs", texts[27]);
 }
 else {
-if(data62 < 100 || isNaN(data62)){
+if(data64 < 100 || isNaN(data64)){
 return refuse(validate20, instancePath+"/asks/" + i3+"/timeoutMs", texts[28]);
 }
 }
 }
 }
-var valid34 = _errs177 === errors;
+var valid34 = _errs181 === errors;
 }
 }
 }
@@ -1712,61 +1748,61 @@ props1 = true;
 }
 }
 else if(tag1 === "command"){
-const _errs179 = errors;
-if(errors === _errs179){
-if(isTable(data43)){
-if(data43.timeoutMs === undefined){
-data43.timeoutMs = 5000;
+const _errs183 = errors;
+if(errors === _errs183){
+if(isTable(data45)){
+if(data45.timeoutMs === undefined){
+data45.timeoutMs = 5000;
 }
 let missing14;
-if(((data43.ask === undefined) && (missing14 = "ask")) || ((data43.argv === undefined) && (missing14 = "argv"))){
+if(((data45.ask === undefined) && (missing14 = "ask")) || ((data45.argv === undefined) && (missing14 = "argv"))){
 return refuse(validate20, instancePath+"/asks/" + i3, lacking(missing14));
 }
 else {
-const _errs181 = errors;
-for(const key14 in data43){
+const _errs185 = errors;
+for(const key14 in data45){
 if(!(((((key14 === "ask") || (key14 === "argv")) || (key14 === "group")) || (key14 === "reads")) || (key14 === "timeoutMs"))){
 return refuse(validate20, instancePath+"/asks/" + i3, texts[0]);
 break;
 }
 }
-if(_errs181 === errors){
-if(data43.ask !== undefined){
-let data63 = data43.ask;
-const _errs182 = errors;
-if(typeof data63 !== "string"){
+if(_errs185 === errors){
+if(data45.ask !== undefined){
+let data65 = data45.ask;
+const _errs186 = errors;
+if(typeof data65 !== "string"){
 return refuse(validate20, instancePath+"/asks/" + i3+"/ask", texts[1]);
 }
-if("command" !== data63){
+if("command" !== data65){
 return refuse(validate20, instancePath+"/asks/" + i3+"/ask", texts[2]);
 }
-var valid37 = _errs182 === errors;
+var valid37 = _errs186 === errors;
 }
 else {
 var valid37 = true;
 }
 if(valid37){
-if(data43.argv !== undefined){
-let data64 = data43.argv;
-const _errs184 = errors;
-if(errors === _errs184){
-if(Array.isArray(data64)){
-if(data64.length > 256){
+if(data45.argv !== undefined){
+let data66 = data45.argv;
+const _errs188 = errors;
+if(errors === _errs188){
+if(Array.isArray(data66)){
+if(data66.length > 256){
 return refuse(validate20, instancePath+"/asks/" + i3+"/argv", texts[35]);
 }
 else {
-if(data64.length < 1){
+if(data66.length < 1){
 return refuse(validate20, instancePath+"/asks/" + i3+"/argv", texts[24]);
 }
 else {
 var valid38 = true;
-const len5 = data64.length;
+const len5 = data66.length;
 for(let i5=0; i5<len5; i5++){
-let data65 = data64[i5];
-const _errs186 = errors;
-if(errors === _errs186){
-if(typeof data65 === "string"){
-if(data65.length > 4096 && [...data65].length > 4096){
+let data67 = data66[i5];
+const _errs190 = errors;
+if(errors === _errs190){
+if(typeof data67 === "string"){
+if(data67.length > 4096 && [...data67].length > 4096){
 return refuse(validate20, instancePath+"/asks/" + i3+"/argv/" + i5, texts[30]);
 }
 }
@@ -1774,7 +1810,7 @@ else {
 return refuse(validate20, instancePath+"/asks/" + i3+"/argv/" + i5, texts[1]);
 }
 }
-var valid38 = _errs186 === errors;
+var valid38 = _errs190 === errors;
 if(!valid38){
 break;
 }
@@ -1786,18 +1822,18 @@ else {
 return refuse(validate20, instancePath+"/asks/" + i3+"/argv", texts[11]);
 }
 }
-var valid37 = _errs184 === errors;
+var valid37 = _errs188 === errors;
 }
 else {
 var valid37 = true;
 }
 if(valid37){
-if(data43.group !== undefined){
-let data66 = data43.group;
-const _errs188 = errors;
-if(errors === _errs188){
-if(typeof data66 === "string"){
-if(!pattern19.test(data66)){
+if(data45.group !== undefined){
+let data68 = data45.group;
+const _errs192 = errors;
+if(errors === _errs192){
+if(typeof data68 === "string"){
+if(!pattern20.test(data68)){
 return refuse(validate20, instancePath+"/asks/" + i3+"/group", "must match pattern \""+"^[a-z_][a-z0-9_-]{0,31}$"+"\"");
 }
 }
@@ -1805,45 +1841,45 @@ else {
 return refuse(validate20, instancePath+"/asks/" + i3+"/group", texts[1]);
 }
 }
-var valid37 = _errs188 === errors;
+var valid37 = _errs192 === errors;
 }
 else {
 var valid37 = true;
 }
 if(valid37){
-if(data43.reads !== undefined){
-let data67 = data43.reads;
-const _errs190 = errors;
-if(typeof data67 !== "string"){
+if(data45.reads !== undefined){
+let data69 = data45.reads;
+const _errs194 = errors;
+if(typeof data69 !== "string"){
 return refuse(validate20, instancePath+"/asks/" + i3+"/reads", texts[1]);
 }
-if("everything" !== data67){
+if("everything" !== data69){
 return refuse(validate20, instancePath+"/asks/" + i3+"/reads", texts[2]);
 }
-var valid37 = _errs190 === errors;
+var valid37 = _errs194 === errors;
 }
 else {
 var valid37 = true;
 }
 if(valid37){
-let data68 = data43.timeoutMs;
-const _errs192 = errors;
-if(!(((typeof data68 == "number") && (!(data68 % 1) && !isNaN(data68))) && (isFinite(data68)))){
+let data70 = data45.timeoutMs;
+const _errs196 = errors;
+if(!(((typeof data70 == "number") && (!(data70 % 1) && !isNaN(data70))) && (isFinite(data70)))){
 return refuse(validate20, instancePath+"/asks/" + i3+"/timeoutMs", texts[3]);
 }
-if(errors === _errs192){
-if((typeof data68 == "number") && (isFinite(data68))){
-if(data68 > 60000 || isNaN(data68)){
+if(errors === _errs196){
+if((typeof data70 == "number") && (isFinite(data70))){
+if(data70 > 60000 || isNaN(data70)){
 return refuse(validate20, instancePath+"/asks/" + i3+"/timeoutMs", texts[27]);
 }
 else {
-if(data68 < 100 || isNaN(data68)){
+if(data70 < 100 || isNaN(data70)){
 return refuse(validate20, instancePath+"/asks/" + i3+"/timeoutMs", texts[28]);
 }
 }
 }
 }
-var valid37 = _errs192 === errors;
+var valid37 = _errs196 === errors;
 }
 }
 }
@@ -1860,28 +1896,28 @@ props1 = true;
 }
 }
 else if(tag1 === "clock"){
-const _errs194 = errors;
-if(errors === _errs194){
-if(isTable(data43)){
+const _errs198 = errors;
+if(errors === _errs198){
+if(isTable(data45)){
 let missing15;
-if((data43.ask === undefined) && (missing15 = "ask")){
+if((data45.ask === undefined) && (missing15 = "ask")){
 return refuse(validate20, instancePath+"/asks/" + i3, lacking(missing15));
 }
 else {
-const _errs196 = errors;
-for(const key15 in data43){
+const _errs200 = errors;
+for(const key15 in data45){
 if(!(key15 === "ask")){
 return refuse(validate20, instancePath+"/asks/" + i3, texts[0]);
 break;
 }
 }
-if(_errs196 === errors){
-if(data43.ask !== undefined){
-let data69 = data43.ask;
-if(typeof data69 !== "string"){
+if(_errs200 === errors){
+if(data45.ask !== undefined){
+let data71 = data45.ask;
+if(typeof data71 !== "string"){
 return refuse(validate20, instancePath+"/asks/" + i3+"/ask", texts[1]);
 }
-if("clock" !== data69){
+if("clock" !== data71){
 return refuse(validate20, instancePath+"/asks/" + i3+"/ask", texts[2]);
 }
 }
@@ -1897,100 +1933,100 @@ props1 = true;
 }
 }
 else if(tag1 === "ports"){
-const _errs199 = errors;
-if(errors === _errs199){
-if(isTable(data43)){
+const _errs203 = errors;
+if(errors === _errs203){
+if(isTable(data45)){
 let missing16;
-if(((data43.ask === undefined) && (missing16 = "ask")) || ((data43.ports === undefined) && (missing16 = "ports"))){
+if(((data45.ask === undefined) && (missing16 = "ask")) || ((data45.ports === undefined) && (missing16 = "ports"))){
 return refuse(validate20, instancePath+"/asks/" + i3, lacking(missing16));
 }
 else {
-const _errs201 = errors;
-for(const key16 in data43){
+const _errs205 = errors;
+for(const key16 in data45){
 if(!((key16 === "ask") || (key16 === "ports"))){
 return refuse(validate20, instancePath+"/asks/" + i3, texts[0]);
 break;
 }
 }
-if(_errs201 === errors){
-if(data43.ask !== undefined){
-let data70 = data43.ask;
-const _errs202 = errors;
-if(typeof data70 !== "string"){
+if(_errs205 === errors){
+if(data45.ask !== undefined){
+let data72 = data45.ask;
+const _errs206 = errors;
+if(typeof data72 !== "string"){
 return refuse(validate20, instancePath+"/asks/" + i3+"/ask", texts[1]);
 }
-if("ports" !== data70){
+if("ports" !== data72){
 return refuse(validate20, instancePath+"/asks/" + i3+"/ask", texts[2]);
 }
-var valid42 = _errs202 === errors;
+var valid42 = _errs206 === errors;
 }
 else {
 var valid42 = true;
 }
 if(valid42){
-if(data43.ports !== undefined){
-let data71 = data43.ports;
-const _errs204 = errors;
-if(errors === _errs204){
-if(Array.isArray(data71)){
-if(data71.length > 256){
+if(data45.ports !== undefined){
+let data73 = data45.ports;
+const _errs208 = errors;
+if(errors === _errs208){
+if(Array.isArray(data73)){
+if(data73.length > 256){
 return refuse(validate20, instancePath+"/asks/" + i3+"/ports", texts[35]);
 }
 else {
 var valid43 = true;
-const len6 = data71.length;
+const len6 = data73.length;
 for(let i6=0; i6<len6; i6++){
-let data72 = data71[i6];
-const _errs206 = errors;
-if(errors === _errs206){
-if(isTable(data72)){
+let data74 = data73[i6];
+const _errs210 = errors;
+if(errors === _errs210){
+if(isTable(data74)){
 let missing17;
-if(((data72.transport === undefined) && (missing17 = "transport")) || ((data72.port === undefined) && (missing17 = "port"))){
+if(((data74.transport === undefined) && (missing17 = "transport")) || ((data74.port === undefined) && (missing17 = "port"))){
 return refuse(validate20, instancePath+"/asks/" + i3+"/ports/" + i6, lacking(missing17));
 }
 else {
-const _errs208 = errors;
-for(const key17 in data72){
+const _errs212 = errors;
+for(const key17 in data74){
 if(!((key17 === "transport") || (key17 === "port"))){
 return refuse(validate20, instancePath+"/asks/" + i3+"/ports/" + i6, texts[0]);
 break;
 }
 }
-if(_errs208 === errors){
-if(data72.transport !== undefined){
-let data73 = data72.transport;
-const _errs209 = errors;
-if(typeof data73 !== "string"){
+if(_errs212 === errors){
+if(data74.transport !== undefined){
+let data75 = data74.transport;
+const _errs213 = errors;
+if(typeof data75 !== "string"){
 return refuse(validate20, instancePath+"/asks/" + i3+"/ports/" + i6+"/transport", texts[1]);
 }
-if(!((data73 === "tcp") || (data73 === "udp"))){
+if(!((data75 === "tcp") || (data75 === "udp"))){
 return refuse(validate20, instancePath+"/asks/" + i3+"/ports/" + i6+"/transport", texts[31]);
 }
-var valid44 = _errs209 === errors;
+var valid44 = _errs213 === errors;
 }
 else {
 var valid44 = true;
 }
 if(valid44){
-if(data72.port !== undefined){
-let data74 = data72.port;
-const _errs211 = errors;
-if(!(((typeof data74 == "number") && (!(data74 % 1) && !isNaN(data74))) && (isFinite(data74)))){
+if(data74.port !== undefined){
+let data76 = data74.port;
+const _errs215 = errors;
+if(!(((typeof data76 == "number") && (!(data76 % 1) && !isNaN(data76))) && (isFinite(data76)))){
 return refuse(validate20, instancePath+"/asks/" + i3+"/ports/" + i6+"/port", texts[3]);
 }
-if(errors === _errs211){
-if((typeof data74 == "number") && (isFinite(data74))){
-if(data74 > 65535 || isNaN(data74)){
+if(errors === _errs215){
+if((typeof data76 == "number") && (isFinite(data76))){
+if(data76 > 65535 || isNaN(data76)){
 return refuse(validate20, instancePath+"/asks/" + i3+"/ports/" + i6+"/port", texts[26]);
 }
 else {
-if(data74 < 1 || isNaN(data74)){
+if(data76 < 1 || isNaN(data76)){
 return refuse(validate20, instancePath+"/asks/" + i3+"/ports/" + i6+"/port", texts[5]);
 }
 }
 }
 }
-var valid44 = _errs211 === errors;
+var valid44 = _errs215 === errors;
 }
 else {
 var valid44 = true;
@@ -2003,7 +2039,7 @@ else {
 return refuse(validate20, instancePath+"/asks/" + i3+"/ports/" + i6, texts[15]);
 }
 }
-var valid43 = _errs206 === errors;
+var valid43 = _errs210 === errors;
 if(!valid43){
 break;
 }
@@ -2014,7 +2050,7 @@ else {
 return refuse(validate20, instancePath+"/asks/" + i3+"/ports", texts[11]);
 }
 }
-var valid42 = _errs204 === errors;
+var valid42 = _errs208 === errors;
 }
 else {
 var valid42 = true;
@@ -2032,50 +2068,50 @@ props1 = true;
 }
 }
 else if(tag1 === "lookup"){
-const _errs213 = errors;
-if(errors === _errs213){
-if(isTable(data43)){
-if(data43.timeoutMs === undefined){
-data43.timeoutMs = 5000;
+const _errs217 = errors;
+if(errors === _errs217){
+if(isTable(data45)){
+if(data45.timeoutMs === undefined){
+data45.timeoutMs = 5000;
 }
 let missing18;
-if(((data43.ask === undefined) && (missing18 = "ask")) || ((data43.name === undefined) && (missing18 = "name"))){
+if(((data45.ask === undefined) && (missing18 = "ask")) || ((data45.name === undefined) && (missing18 = "name"))){
 return refuse(validate20, instancePath+"/asks/" + i3, lacking(missing18));
 }
 else {
-const _errs215 = errors;
-for(const key18 in data43){
+const _errs219 = errors;
+for(const key18 in data45){
 if(!(((key18 === "ask") || (key18 === "name")) || (key18 === "timeoutMs"))){
 return refuse(validate20, instancePath+"/asks/" + i3, texts[0]);
 break;
 }
 }
-if(_errs215 === errors){
-if(data43.ask !== undefined){
-let data75 = data43.ask;
-const _errs216 = errors;
-if(typeof data75 !== "string"){
+if(_errs219 === errors){
+if(data45.ask !== undefined){
+let data77 = data45.ask;
+const _errs220 = errors;
+if(typeof data77 !== "string"){
 return refuse(validate20, instancePath+"/asks/" + i3+"/ask", texts[1]);
 }
-if("lookup" !== data75){
+if("lookup" !== data77){
 return refuse(validate20, instancePath+"/asks/" + i3+"/ask", texts[2]);
 }
-var valid46 = _errs216 === errors;
+var valid46 = _errs220 === errors;
 }
 else {
 var valid46 = true;
 }
 if(valid46){
-if(data43.name !== undefined){
-let data76 = data43.name;
-const _errs218 = errors;
-if(errors === _errs218){
-if(typeof data76 === "string"){
-if(data76.length > 253 && [...data76].length > 253){
+if(data45.name !== undefined){
+let data78 = data45.name;
+const _errs222 = errors;
+if(errors === _errs222){
+if(typeof data78 === "string"){
+if(data78.length > 253 && [...data78].length > 253){
 return refuse(validate20, instancePath+"/asks/" + i3+"/name", texts[36]);
 }
 else {
-if(data76.length < 1){
+if(data78.length < 1){
 return refuse(validate20, instancePath+"/asks/" + i3+"/name", texts[18]);
 }
 }
@@ -2084,30 +2120,30 @@ else {
 return refuse(validate20, instancePath+"/asks/" + i3+"/name", texts[1]);
 }
 }
-var valid46 = _errs218 === errors;
+var valid46 = _errs222 === errors;
 }
 else {
 var valid46 = true;
 }
 if(valid46){
-let data77 = data43.timeoutMs;
-const _errs220 = errors;
-if(!(((typeof data77 == "number") && (!(data77 % 1) && !isNaN(data77))) && (isFinite(data77)))){
+let data79 = data45.timeoutMs;
+const _errs224 = errors;
+if(!(((typeof data79 == "number") && (!(data79 % 1) && !isNaN(data79))) && (isFinite(data79)))){
 return refuse(validate20, instancePath+"/asks/" + i3+"/timeoutMs", texts[3]);
 }
-if(errors === _errs220){
-if((typeof data77 == "number") && (isFinite(data77))){
-if(data77 > 60000 || isNaN(data77)){
+if(errors === _errs224){
+if((typeof data79 == "number") && (isFinite(data79))){
+if(data79 > 60000 || isNaN(data79)){
 return refuse(validate20, instancePath+"/asks/" + i3+"/timeoutMs", texts[27]);
 }
 else {
-if(data77 < 100 || isNaN(data77)){
+if(data79 < 100 || isNaN(data79)){
 return refuse(validate20, instancePath+"/asks/" + i3+"/timeoutMs", texts[28]);
 }
 }
 }
 }
-var valid46 = _errs220 === errors;
+var valid46 = _errs224 === errors;
 }
 }
 }
@@ -2122,69 +2158,30 @@ props1 = true;
 }
 }
 else if(tag1 === "listen"){
-const _errs222 = errors;
-if(errors === _errs222){
-if(isTable(data43)){
+const _errs226 = errors;
+if(errors === _errs226){
+if(isTable(data45)){
 let missing19;
-if(((((data43.ask === undefined) && (missing19 = "ask")) || ((data43.transport === undefined) && (missing19 = "transport"))) || ((data43.port === undefined) && (missing19 = "port"))) || ((data43.forMs === undefined) && (missing19 = "forMs"))){
+if(((((data45.ask === undefined) && (missing19 = "ask")) || ((data45.transport === undefined) && (missing19 = "transport"))) || ((data45.port === undefined) && (missing19 = "port"))) || ((data45.forMs === undefined) && (missing19 = "forMs"))){
 return refuse(validate20, instancePath+"/asks/" + i3, lacking(missing19));
 }
 else {
-const _errs224 = errors;
-for(const key19 in data43){
+const _errs228 = errors;
+for(const key19 in data45){
 if(!((((key19 === "ask") || (key19 === "transport")) || (key19 === "port")) || (key19 === "forMs"))){
 return refuse(validate20, instancePath+"/asks/" + i3, texts[0]);
 break;
 }
 }
-if(_errs224 === errors){
-if(data43.ask !== undefined){
-let data78 = data43.ask;
-const _errs225 = errors;
-if(typeof data78 !== "string"){
+if(_errs228 === errors){
+if(data45.ask !== undefined){
+let data80 = data45.ask;
+const _errs229 = errors;
+if(typeof data80 !== "string"){
 return refuse(validate20, instancePath+"/asks/" + i3+"/ask", texts[1]);
 }
-if("listen" !== data78){
+if("listen" !== data80){
 return refuse(validate20, instancePath+"/asks/" + i3+"/ask", texts[2]);
-}
-var valid48 = _errs225 === errors;
-}
-else {
-var valid48 = true;
-}
-if(valid48){
-if(data43.transport !== undefined){
-let data79 = data43.transport;
-const _errs227 = errors;
-if(typeof data79 !== "string"){
-return refuse(validate20, instancePath+"/asks/" + i3+"/transport", texts[1]);
-}
-if(!((data79 === "tcp") || (data79 === "udp"))){
-return refuse(validate20, instancePath+"/asks/" + i3+"/transport", texts[31]);
-}
-var valid48 = _errs227 === errors;
-}
-else {
-var valid48 = true;
-}
-if(valid48){
-if(data43.port !== undefined){
-let data80 = data43.port;
-const _errs229 = errors;
-if(!(((typeof data80 == "number") && (!(data80 % 1) && !isNaN(data80))) && (isFinite(data80)))){
-return refuse(validate20, instancePath+"/asks/" + i3+"/port", texts[3]);
-}
-if(errors === _errs229){
-if((typeof data80 == "number") && (isFinite(data80))){
-if(data80 > 65535 || isNaN(data80)){
-return refuse(validate20, instancePath+"/asks/" + i3+"/port", texts[26]);
-}
-else {
-if(data80 < 1 || isNaN(data80)){
-return refuse(validate20, instancePath+"/asks/" + i3+"/port", texts[5]);
-}
-}
-}
 }
 var valid48 = _errs229 === errors;
 }
@@ -2192,25 +2189,64 @@ else {
 var valid48 = true;
 }
 if(valid48){
-if(data43.forMs !== undefined){
-let data81 = data43.forMs;
+if(data45.transport !== undefined){
+let data81 = data45.transport;
 const _errs231 = errors;
-if(!(((typeof data81 == "number") && (!(data81 % 1) && !isNaN(data81))) && (isFinite(data81)))){
+if(typeof data81 !== "string"){
+return refuse(validate20, instancePath+"/asks/" + i3+"/transport", texts[1]);
+}
+if(!((data81 === "tcp") || (data81 === "udp"))){
+return refuse(validate20, instancePath+"/asks/" + i3+"/transport", texts[31]);
+}
+var valid48 = _errs231 === errors;
+}
+else {
+var valid48 = true;
+}
+if(valid48){
+if(data45.port !== undefined){
+let data82 = data45.port;
+const _errs233 = errors;
+if(!(((typeof data82 == "number") && (!(data82 % 1) && !isNaN(data82))) && (isFinite(data82)))){
+return refuse(validate20, instancePath+"/asks/" + i3+"/port", texts[3]);
+}
+if(errors === _errs233){
+if((typeof data82 == "number") && (isFinite(data82))){
+if(data82 > 65535 || isNaN(data82)){
+return refuse(validate20, instancePath+"/asks/" + i3+"/port", texts[26]);
+}
+else {
+if(data82 < 1 || isNaN(data82)){
+return refuse(validate20, instancePath+"/asks/" + i3+"/port", texts[5]);
+}
+}
+}
+}
+var valid48 = _errs233 === errors;
+}
+else {
+var valid48 = true;
+}
+if(valid48){
+if(data45.forMs !== undefined){
+let data83 = data45.forMs;
+const _errs235 = errors;
+if(!(((typeof data83 == "number") && (!(data83 % 1) && !isNaN(data83))) && (isFinite(data83)))){
 return refuse(validate20, instancePath+"/asks/" + i3+"/forMs", texts[3]);
 }
-if(errors === _errs231){
-if((typeof data81 == "number") && (isFinite(data81))){
-if(data81 > 60000 || isNaN(data81)){
+if(errors === _errs235){
+if((typeof data83 == "number") && (isFinite(data83))){
+if(data83 > 60000 || isNaN(data83)){
 return refuse(validate20, instancePath+"/asks/" + i3+"/forMs", texts[27]);
 }
 else {
-if(data81 < 100 || isNaN(data81)){
+if(data83 < 100 || isNaN(data83)){
 return refuse(validate20, instancePath+"/asks/" + i3+"/forMs", texts[28]);
 }
 }
 }
 }
-var valid48 = _errs231 === errors;
+var valid48 = _errs235 === errors;
 }
 else {
 var valid48 = true;
@@ -2230,76 +2266,33 @@ props1 = true;
 }
 }
 else if(tag1 === "udp"){
-const _errs233 = errors;
-if(errors === _errs233){
-if(isTable(data43)){
-if(data43.timeoutMs === undefined){
-data43.timeoutMs = 5000;
+const _errs237 = errors;
+if(errors === _errs237){
+if(isTable(data45)){
+if(data45.timeoutMs === undefined){
+data45.timeoutMs = 5000;
 }
 let missing20;
-if((((data43.ask === undefined) && (missing20 = "ask")) || ((data43.host === undefined) && (missing20 = "host"))) || ((data43.port === undefined) && (missing20 = "port"))){
+if((((data45.ask === undefined) && (missing20 = "ask")) || ((data45.host === undefined) && (missing20 = "host"))) || ((data45.port === undefined) && (missing20 = "port"))){
 return refuse(validate20, instancePath+"/asks/" + i3, lacking(missing20));
 }
 else {
-const _errs235 = errors;
-for(const key20 in data43){
+const _errs239 = errors;
+for(const key20 in data45){
 if(!((((key20 === "ask") || (key20 === "host")) || (key20 === "port")) || (key20 === "timeoutMs"))){
 return refuse(validate20, instancePath+"/asks/" + i3, texts[0]);
 break;
 }
 }
-if(_errs235 === errors){
-if(data43.ask !== undefined){
-let data82 = data43.ask;
-const _errs236 = errors;
-if(typeof data82 !== "string"){
+if(_errs239 === errors){
+if(data45.ask !== undefined){
+let data84 = data45.ask;
+const _errs240 = errors;
+if(typeof data84 !== "string"){
 return refuse(validate20, instancePath+"/asks/" + i3+"/ask", texts[1]);
 }
-if("udp" !== data82){
+if("udp" !== data84){
 return refuse(validate20, instancePath+"/asks/" + i3+"/ask", texts[2]);
-}
-var valid50 = _errs236 === errors;
-}
-else {
-var valid50 = true;
-}
-if(valid50){
-if(data43.host !== undefined){
-let data83 = data43.host;
-const _errs238 = errors;
-if(errors === _errs238){
-if(typeof data83 === "string"){
-if(data83.length > 255 && [...data83].length > 255){
-return refuse(validate20, instancePath+"/asks/" + i3+"/host", texts[25]);
-}
-}
-else {
-return refuse(validate20, instancePath+"/asks/" + i3+"/host", texts[1]);
-}
-}
-var valid50 = _errs238 === errors;
-}
-else {
-var valid50 = true;
-}
-if(valid50){
-if(data43.port !== undefined){
-let data84 = data43.port;
-const _errs240 = errors;
-if(!(((typeof data84 == "number") && (!(data84 % 1) && !isNaN(data84))) && (isFinite(data84)))){
-return refuse(validate20, instancePath+"/asks/" + i3+"/port", texts[3]);
-}
-if(errors === _errs240){
-if((typeof data84 == "number") && (isFinite(data84))){
-if(data84 > 65535 || isNaN(data84)){
-return refuse(validate20, instancePath+"/asks/" + i3+"/port", texts[26]);
-}
-else {
-if(data84 < 1 || isNaN(data84)){
-return refuse(validate20, instancePath+"/asks/" + i3+"/port", texts[5]);
-}
-}
-}
 }
 var valid50 = _errs240 === errors;
 }
@@ -2307,24 +2300,67 @@ else {
 var valid50 = true;
 }
 if(valid50){
-let data85 = data43.timeoutMs;
+if(data45.host !== undefined){
+let data85 = data45.host;
 const _errs242 = errors;
-if(!(((typeof data85 == "number") && (!(data85 % 1) && !isNaN(data85))) && (isFinite(data85)))){
+if(errors === _errs242){
+if(typeof data85 === "string"){
+if(data85.length > 255 && [...data85].length > 255){
+return refuse(validate20, instancePath+"/asks/" + i3+"/host", texts[25]);
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i3+"/host", texts[1]);
+}
+}
+var valid50 = _errs242 === errors;
+}
+else {
+var valid50 = true;
+}
+if(valid50){
+if(data45.port !== undefined){
+let data86 = data45.port;
+const _errs244 = errors;
+if(!(((typeof data86 == "number") && (!(data86 % 1) && !isNaN(data86))) && (isFinite(data86)))){
+return refuse(validate20, instancePath+"/asks/" + i3+"/port", texts[3]);
+}
+if(errors === _errs244){
+if((typeof data86 == "number") && (isFinite(data86))){
+if(data86 > 65535 || isNaN(data86)){
+return refuse(validate20, instancePath+"/asks/" + i3+"/port", texts[26]);
+}
+else {
+if(data86 < 1 || isNaN(data86)){
+return refuse(validate20, instancePath+"/asks/" + i3+"/port", texts[5]);
+}
+}
+}
+}
+var valid50 = _errs244 === errors;
+}
+else {
+var valid50 = true;
+}
+if(valid50){
+let data87 = data45.timeoutMs;
+const _errs246 = errors;
+if(!(((typeof data87 == "number") && (!(data87 % 1) && !isNaN(data87))) && (isFinite(data87)))){
 return refuse(validate20, instancePath+"/asks/" + i3+"/timeoutMs", texts[3]);
 }
-if(errors === _errs242){
-if((typeof data85 == "number") && (isFinite(data85))){
-if(data85 > 60000 || isNaN(data85)){
+if(errors === _errs246){
+if((typeof data87 == "number") && (isFinite(data87))){
+if(data87 > 60000 || isNaN(data87)){
 return refuse(validate20, instancePath+"/asks/" + i3+"/timeoutMs", texts[27]);
 }
 else {
-if(data85 < 100 || isNaN(data85)){
+if(data87 < 100 || isNaN(data87)){
 return refuse(validate20, instancePath+"/asks/" + i3+"/timeoutMs", texts[28]);
 }
 }
 }
 }
-var valid50 = _errs242 === errors;
+var valid50 = _errs246 === errors;
 }
 }
 }
@@ -2340,47 +2376,47 @@ props1 = true;
 }
 }
 else if(tag1 === "processes"){
-const _errs244 = errors;
-if(errors === _errs244){
-if(isTable(data43)){
+const _errs248 = errors;
+if(errors === _errs248){
+if(isTable(data45)){
 let missing21;
-if((data43.ask === undefined) && (missing21 = "ask")){
+if((data45.ask === undefined) && (missing21 = "ask")){
 return refuse(validate20, instancePath+"/asks/" + i3, lacking(missing21));
 }
 else {
-const _errs246 = errors;
-for(const key21 in data43){
+const _errs250 = errors;
+for(const key21 in data45){
 if(!(((key21 === "ask") || (key21 === "name")) || (key21 === "arguments"))){
 return refuse(validate20, instancePath+"/asks/" + i3, texts[0]);
 break;
 }
 }
-if(_errs246 === errors){
-if(data43.ask !== undefined){
-let data86 = data43.ask;
-const _errs247 = errors;
-if(typeof data86 !== "string"){
+if(_errs250 === errors){
+if(data45.ask !== undefined){
+let data88 = data45.ask;
+const _errs251 = errors;
+if(typeof data88 !== "string"){
 return refuse(validate20, instancePath+"/asks/" + i3+"/ask", texts[1]);
 }
-if("processes" !== data86){
+if("processes" !== data88){
 return refuse(validate20, instancePath+"/asks/" + i3+"/ask", texts[2]);
 }
-var valid52 = _errs247 === errors;
+var valid52 = _errs251 === errors;
 }
 else {
 var valid52 = true;
 }
 if(valid52){
-if(data43.name !== undefined){
-let data87 = data43.name;
-const _errs249 = errors;
-if(errors === _errs249){
-if(typeof data87 === "string"){
-if(data87.length > 256 && [...data87].length > 256){
+if(data45.name !== undefined){
+let data89 = data45.name;
+const _errs253 = errors;
+if(errors === _errs253){
+if(typeof data89 === "string"){
+if(data89.length > 256 && [...data89].length > 256){
 return refuse(validate20, instancePath+"/asks/" + i3+"/name", texts[32]);
 }
 else {
-if(data87.length < 1){
+if(data89.length < 1){
 return refuse(validate20, instancePath+"/asks/" + i3+"/name", texts[18]);
 }
 }
@@ -2389,18 +2425,18 @@ else {
 return refuse(validate20, instancePath+"/asks/" + i3+"/name", texts[1]);
 }
 }
-var valid52 = _errs249 === errors;
+var valid52 = _errs253 === errors;
 }
 else {
 var valid52 = true;
 }
 if(valid52){
-if(data43.arguments !== undefined){
-const _errs251 = errors;
-if(typeof data43.arguments !== "boolean"){
+if(data45.arguments !== undefined){
+const _errs255 = errors;
+if(typeof data45.arguments !== "boolean"){
 return refuse(validate20, instancePath+"/asks/" + i3+"/arguments", texts[22]);
 }
-var valid52 = _errs251 === errors;
+var valid52 = _errs255 === errors;
 }
 else {
 var valid52 = true;
@@ -2419,56 +2455,56 @@ props1 = true;
 }
 }
 else if(tag1 === "sockets"){
-const _errs253 = errors;
-if(errors === _errs253){
-if(isTable(data43)){
+const _errs257 = errors;
+if(errors === _errs257){
+if(isTable(data45)){
 let missing22;
-if((data43.ask === undefined) && (missing22 = "ask")){
+if((data45.ask === undefined) && (missing22 = "ask")){
 return refuse(validate20, instancePath+"/asks/" + i3, lacking(missing22));
 }
 else {
-const _errs255 = errors;
-for(const key22 in data43){
+const _errs259 = errors;
+for(const key22 in data45){
 if(!((key22 === "ask") || (key22 === "port"))){
 return refuse(validate20, instancePath+"/asks/" + i3, texts[0]);
 break;
 }
 }
-if(_errs255 === errors){
-if(data43.ask !== undefined){
-let data89 = data43.ask;
-const _errs256 = errors;
-if(typeof data89 !== "string"){
+if(_errs259 === errors){
+if(data45.ask !== undefined){
+let data91 = data45.ask;
+const _errs260 = errors;
+if(typeof data91 !== "string"){
 return refuse(validate20, instancePath+"/asks/" + i3+"/ask", texts[1]);
 }
-if("sockets" !== data89){
+if("sockets" !== data91){
 return refuse(validate20, instancePath+"/asks/" + i3+"/ask", texts[2]);
 }
-var valid54 = _errs256 === errors;
+var valid54 = _errs260 === errors;
 }
 else {
 var valid54 = true;
 }
 if(valid54){
-if(data43.port !== undefined){
-let data90 = data43.port;
-const _errs258 = errors;
-if(!(((typeof data90 == "number") && (!(data90 % 1) && !isNaN(data90))) && (isFinite(data90)))){
+if(data45.port !== undefined){
+let data92 = data45.port;
+const _errs262 = errors;
+if(!(((typeof data92 == "number") && (!(data92 % 1) && !isNaN(data92))) && (isFinite(data92)))){
 return refuse(validate20, instancePath+"/asks/" + i3+"/port", texts[3]);
 }
-if(errors === _errs258){
-if((typeof data90 == "number") && (isFinite(data90))){
-if(data90 > 65535 || isNaN(data90)){
+if(errors === _errs262){
+if((typeof data92 == "number") && (isFinite(data92))){
+if(data92 > 65535 || isNaN(data92)){
 return refuse(validate20, instancePath+"/asks/" + i3+"/port", texts[26]);
 }
 else {
-if(data90 < 1 || isNaN(data90)){
+if(data92 < 1 || isNaN(data92)){
 return refuse(validate20, instancePath+"/asks/" + i3+"/port", texts[5]);
 }
 }
 }
 }
-var valid54 = _errs258 === errors;
+var valid54 = _errs262 === errors;
 }
 else {
 var valid54 = true;
@@ -2486,50 +2522,50 @@ props1 = true;
 }
 }
 else if(tag1 === "journal"){
-const _errs260 = errors;
-if(errors === _errs260){
-if(isTable(data43)){
-if(data43.timeoutMs === undefined){
-data43.timeoutMs = 5000;
+const _errs264 = errors;
+if(errors === _errs264){
+if(isTable(data45)){
+if(data45.timeoutMs === undefined){
+data45.timeoutMs = 5000;
 }
 let missing23;
-if((((data43.ask === undefined) && (missing23 = "ask")) || ((data43.unit === undefined) && (missing23 = "unit"))) || ((data43.lines === undefined) && (missing23 = "lines"))){
+if((((data45.ask === undefined) && (missing23 = "ask")) || ((data45.unit === undefined) && (missing23 = "unit"))) || ((data45.lines === undefined) && (missing23 = "lines"))){
 return refuse(validate20, instancePath+"/asks/" + i3, lacking(missing23));
 }
 else {
-const _errs262 = errors;
-for(const key23 in data43){
+const _errs266 = errors;
+for(const key23 in data45){
 if(!(((((key23 === "ask") || (key23 === "unit")) || (key23 === "lines")) || (key23 === "withinMs")) || (key23 === "timeoutMs"))){
 return refuse(validate20, instancePath+"/asks/" + i3, texts[0]);
 break;
 }
 }
-if(_errs262 === errors){
-if(data43.ask !== undefined){
-let data91 = data43.ask;
-const _errs263 = errors;
-if(typeof data91 !== "string"){
+if(_errs266 === errors){
+if(data45.ask !== undefined){
+let data93 = data45.ask;
+const _errs267 = errors;
+if(typeof data93 !== "string"){
 return refuse(validate20, instancePath+"/asks/" + i3+"/ask", texts[1]);
 }
-if("journal" !== data91){
+if("journal" !== data93){
 return refuse(validate20, instancePath+"/asks/" + i3+"/ask", texts[2]);
 }
-var valid56 = _errs263 === errors;
+var valid56 = _errs267 === errors;
 }
 else {
 var valid56 = true;
 }
 if(valid56){
-if(data43.unit !== undefined){
-let data92 = data43.unit;
-const _errs265 = errors;
-if(errors === _errs265){
-if(typeof data92 === "string"){
-if(data92.length > 256 && [...data92].length > 256){
+if(data45.unit !== undefined){
+let data94 = data45.unit;
+const _errs269 = errors;
+if(errors === _errs269){
+if(typeof data94 === "string"){
+if(data94.length > 256 && [...data94].length > 256){
 return refuse(validate20, instancePath+"/asks/" + i3+"/unit", texts[32]);
 }
 else {
-if(data92.length < 1){
+if(data94.length < 1){
 return refuse(validate20, instancePath+"/asks/" + i3+"/unit", texts[18]);
 }
 }
@@ -2538,78 +2574,78 @@ else {
 return refuse(validate20, instancePath+"/asks/" + i3+"/unit", texts[1]);
 }
 }
-var valid56 = _errs265 === errors;
-}
-else {
-var valid56 = true;
-}
-if(valid56){
-if(data43.lines !== undefined){
-let data93 = data43.lines;
-const _errs267 = errors;
-if(!(((typeof data93 == "number") && (!(data93 % 1) && !isNaN(data93))) && (isFinite(data93)))){
-return refuse(validate20, instancePath+"/asks/" + i3+"/lines", texts[3]);
-}
-if(errors === _errs267){
-if((typeof data93 == "number") && (isFinite(data93))){
-if(data93 > 1000 || isNaN(data93)){
-return refuse(validate20, instancePath+"/asks/" + i3+"/lines", texts[37]);
-}
-else {
-if(data93 < 1 || isNaN(data93)){
-return refuse(validate20, instancePath+"/asks/" + i3+"/lines", texts[5]);
-}
-}
-}
-}
-var valid56 = _errs267 === errors;
-}
-else {
-var valid56 = true;
-}
-if(valid56){
-if(data43.withinMs !== undefined){
-let data94 = data43.withinMs;
-const _errs269 = errors;
-if(!(((typeof data94 == "number") && (!(data94 % 1) && !isNaN(data94))) && (isFinite(data94)))){
-return refuse(validate20, instancePath+"/asks/" + i3+"/withinMs", texts[3]);
-}
-if(errors === _errs269){
-if((typeof data94 == "number") && (isFinite(data94))){
-if(data94 > 9007199254740991 || isNaN(data94)){
-return refuse(validate20, instancePath+"/asks/" + i3+"/withinMs", texts[4]);
-}
-else {
-if(data94 < 1000 || isNaN(data94)){
-return refuse(validate20, instancePath+"/asks/" + i3+"/withinMs", texts[13]);
-}
-}
-}
-}
 var valid56 = _errs269 === errors;
 }
 else {
 var valid56 = true;
 }
 if(valid56){
-let data95 = data43.timeoutMs;
+if(data45.lines !== undefined){
+let data95 = data45.lines;
 const _errs271 = errors;
 if(!(((typeof data95 == "number") && (!(data95 % 1) && !isNaN(data95))) && (isFinite(data95)))){
-return refuse(validate20, instancePath+"/asks/" + i3+"/timeoutMs", texts[3]);
+return refuse(validate20, instancePath+"/asks/" + i3+"/lines", texts[3]);
 }
 if(errors === _errs271){
 if((typeof data95 == "number") && (isFinite(data95))){
-if(data95 > 60000 || isNaN(data95)){
-return refuse(validate20, instancePath+"/asks/" + i3+"/timeoutMs", texts[27]);
+if(data95 > 1000 || isNaN(data95)){
+return refuse(validate20, instancePath+"/asks/" + i3+"/lines", texts[37]);
 }
 else {
-if(data95 < 100 || isNaN(data95)){
-return refuse(validate20, instancePath+"/asks/" + i3+"/timeoutMs", texts[28]);
+if(data95 < 1 || isNaN(data95)){
+return refuse(validate20, instancePath+"/asks/" + i3+"/lines", texts[5]);
 }
 }
 }
 }
 var valid56 = _errs271 === errors;
+}
+else {
+var valid56 = true;
+}
+if(valid56){
+if(data45.withinMs !== undefined){
+let data96 = data45.withinMs;
+const _errs273 = errors;
+if(!(((typeof data96 == "number") && (!(data96 % 1) && !isNaN(data96))) && (isFinite(data96)))){
+return refuse(validate20, instancePath+"/asks/" + i3+"/withinMs", texts[3]);
+}
+if(errors === _errs273){
+if((typeof data96 == "number") && (isFinite(data96))){
+if(data96 > 9007199254740991 || isNaN(data96)){
+return refuse(validate20, instancePath+"/asks/" + i3+"/withinMs", texts[4]);
+}
+else {
+if(data96 < 1000 || isNaN(data96)){
+return refuse(validate20, instancePath+"/asks/" + i3+"/withinMs", texts[13]);
+}
+}
+}
+}
+var valid56 = _errs273 === errors;
+}
+else {
+var valid56 = true;
+}
+if(valid56){
+let data97 = data45.timeoutMs;
+const _errs275 = errors;
+if(!(((typeof data97 == "number") && (!(data97 % 1) && !isNaN(data97))) && (isFinite(data97)))){
+return refuse(validate20, instancePath+"/asks/" + i3+"/timeoutMs", texts[3]);
+}
+if(errors === _errs275){
+if((typeof data97 == "number") && (isFinite(data97))){
+if(data97 > 60000 || isNaN(data97)){
+return refuse(validate20, instancePath+"/asks/" + i3+"/timeoutMs", texts[27]);
+}
+else {
+if(data97 < 100 || isNaN(data97)){
+return refuse(validate20, instancePath+"/asks/" + i3+"/timeoutMs", texts[28]);
+}
+}
+}
+}
+var valid56 = _errs275 === errors;
 }
 }
 }
@@ -2637,7 +2673,7 @@ else {
 return refuse(validate20, instancePath+"/asks/" + i3, texts[15]);
 }
 }
-var valid23 = _errs123 === errors;
+var valid23 = _errs127 === errors;
 if(!valid23){
 break;
 }
@@ -2649,51 +2685,51 @@ else {
 return refuse(validate20, instancePath+"/asks", texts[11]);
 }
 }
-var valid22 = _errs121 === errors;
+var valid22 = _errs125 === errors;
 }
 else {
 var valid22 = true;
 }
 if(valid22){
 if(data.sealed !== undefined){
-let data96 = data.sealed;
-const _errs273 = errors;
-if(errors === _errs273){
-if(Array.isArray(data96)){
-if(data96.length > 200){
+let data98 = data.sealed;
+const _errs277 = errors;
+if(errors === _errs277){
+if(Array.isArray(data98)){
+if(data98.length > 200){
 return refuse(validate20, instancePath+"/sealed", texts[19]);
 }
 else {
 var valid57 = true;
-const len7 = data96.length;
+const len7 = data98.length;
 for(let i7=0; i7<len7; i7++){
-let data97 = data96[i7];
-const _errs275 = errors;
-if(errors === _errs275){
-if(isTable(data97)){
+let data99 = data98[i7];
+const _errs279 = errors;
+if(errors === _errs279){
+if(isTable(data99)){
 let missing24;
-if((((data97.name === undefined) && (missing24 = "name")) || ((data97.version === undefined) && (missing24 = "version"))) || ((data97.box === undefined) && (missing24 = "box"))){
+if((((data99.name === undefined) && (missing24 = "name")) || ((data99.version === undefined) && (missing24 = "version"))) || ((data99.box === undefined) && (missing24 = "box"))){
 return refuse(validate20, instancePath+"/sealed/" + i7, lacking(missing24));
 }
 else {
-const _errs277 = errors;
-for(const key24 in data97){
+const _errs281 = errors;
+for(const key24 in data99){
 if(!(((key24 === "name") || (key24 === "version")) || (key24 === "box"))){
 return refuse(validate20, instancePath+"/sealed/" + i7, texts[0]);
 break;
 }
 }
-if(_errs277 === errors){
-if(data97.name !== undefined){
-let data98 = data97.name;
-const _errs278 = errors;
-if(errors === _errs278){
-if(typeof data98 === "string"){
-if(!pattern11.test(data98)){
+if(_errs281 === errors){
+if(data99.name !== undefined){
+let data100 = data99.name;
+const _errs282 = errors;
+if(errors === _errs282){
+if(typeof data100 === "string"){
+if(!pattern11.test(data100)){
 return refuse(validate20, instancePath+"/sealed/" + i7+"/name", "must match pattern \""+"^[A-Za-z0-9._-]+(\\/[A-Za-z0-9._-]+)*$"+"\"");
 }
 else {
-if(data98.length > 200 && [...data98].length > 200){
+if(data100.length > 200 && [...data100].length > 200){
 return refuse(validate20, instancePath+"/sealed/" + i7+"/name", texts[20]);
 }
 }
@@ -2702,47 +2738,47 @@ else {
 return refuse(validate20, instancePath+"/sealed/" + i7+"/name", texts[1]);
 }
 }
-var valid58 = _errs278 === errors;
+var valid58 = _errs282 === errors;
 }
 else {
 var valid58 = true;
 }
 if(valid58){
-if(data97.version !== undefined){
-let data99 = data97.version;
-const _errs280 = errors;
-if(!(((typeof data99 == "number") && (!(data99 % 1) && !isNaN(data99))) && (isFinite(data99)))){
+if(data99.version !== undefined){
+let data101 = data99.version;
+const _errs284 = errors;
+if(!(((typeof data101 == "number") && (!(data101 % 1) && !isNaN(data101))) && (isFinite(data101)))){
 return refuse(validate20, instancePath+"/sealed/" + i7+"/version", texts[3]);
 }
-if(errors === _errs280){
-if((typeof data99 == "number") && (isFinite(data99))){
-if(data99 > 9007199254740991 || isNaN(data99)){
+if(errors === _errs284){
+if((typeof data101 == "number") && (isFinite(data101))){
+if(data101 > 9007199254740991 || isNaN(data101)){
 return refuse(validate20, instancePath+"/sealed/" + i7+"/version", texts[4]);
 }
 else {
-if(data99 < 1 || isNaN(data99)){
+if(data101 < 1 || isNaN(data101)){
 return refuse(validate20, instancePath+"/sealed/" + i7+"/version", texts[5]);
 }
 }
 }
 }
-var valid58 = _errs280 === errors;
+var valid58 = _errs284 === errors;
 }
 else {
 var valid58 = true;
 }
 if(valid58){
-if(data97.box !== undefined){
-let data100 = data97.box;
-const _errs282 = errors;
-if(errors === _errs282){
-if(errors === _errs282){
-if(typeof data100 === "string"){
-if(!pattern12.test(data100)){
+if(data99.box !== undefined){
+let data102 = data99.box;
+const _errs286 = errors;
+if(errors === _errs286){
+if(errors === _errs286){
+if(typeof data102 === "string"){
+if(!pattern12.test(data102)){
 return refuse(validate20, instancePath+"/sealed/" + i7+"/box", "must match pattern \""+"^$|^(?:[0-9a-zA-Z+/]{4})*(?:(?:[0-9a-zA-Z+/]{2}==)|(?:[0-9a-zA-Z+/]{3}=))?$"+"\"");
 }
 else {
-if(data100.length > 65536 && [...data100].length > 65536){
+if(data102.length > 65536 && [...data102].length > 65536){
 return refuse(validate20, instancePath+"/sealed/" + i7+"/box", texts[21]);
 }
 }
@@ -2752,7 +2788,7 @@ return refuse(validate20, instancePath+"/sealed/" + i7+"/box", texts[1]);
 }
 }
 }
-var valid58 = _errs282 === errors;
+var valid58 = _errs286 === errors;
 }
 else {
 var valid58 = true;
@@ -2766,7 +2802,7 @@ else {
 return refuse(validate20, instancePath+"/sealed/" + i7, texts[15]);
 }
 }
-var valid57 = _errs275 === errors;
+var valid57 = _errs279 === errors;
 if(!valid57){
 break;
 }
@@ -2777,7 +2813,7 @@ else {
 return refuse(validate20, instancePath+"/sealed", texts[11]);
 }
 }
-var valid22 = _errs273 === errors;
+var valid22 = _errs277 === errors;
 }
 else {
 var valid22 = true;
@@ -2797,47 +2833,47 @@ props0 = true;
 }
 }
 else if(tag0 === "command"){
-const _errs284 = errors;
-if(errors === _errs284){
+const _errs288 = errors;
+if(errors === _errs288){
 if(isTable(data)){
 let missing25;
 if((((((data.type === undefined) && (missing25 = "type")) || ((data.command === undefined) && (missing25 = "command"))) || ((data.argv === undefined) && (missing25 = "argv"))) || ((data.tty === undefined) && (missing25 = "tty"))) || ((data.timeoutMs === undefined) && (missing25 = "timeoutMs"))){
 return refuse(validate20, instancePath, lacking(missing25));
 }
 else {
-const _errs286 = errors;
+const _errs290 = errors;
 for(const key25 in data){
 if(!(((((((key25 === "type") || (key25 === "command")) || (key25 === "argv")) || (key25 === "tty")) || (key25 === "timeoutMs")) || (key25 === "interactive")) || (key25 === "window"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs286 === errors){
+if(_errs290 === errors){
 if(data.type !== undefined){
-let data101 = data.type;
-const _errs287 = errors;
-if(typeof data101 !== "string"){
+let data103 = data.type;
+const _errs291 = errors;
+if(typeof data103 !== "string"){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("command" !== data101){
+if("command" !== data103){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid60 = _errs287 === errors;
+var valid60 = _errs291 === errors;
 }
 else {
 var valid60 = true;
 }
 if(valid60){
 if(data.command !== undefined){
-let data102 = data.command;
-const _errs289 = errors;
-if(errors === _errs289){
-if(typeof data102 === "string"){
-if(data102.length > 64 && [...data102].length > 64){
+let data104 = data.command;
+const _errs293 = errors;
+if(errors === _errs293){
+if(typeof data104 === "string"){
+if(data104.length > 64 && [...data104].length > 64){
 return refuse(validate20, instancePath+"/command", texts[17]);
 }
 else {
-if(data102.length < 1){
+if(data104.length < 1){
 return refuse(validate20, instancePath+"/command", texts[18]);
 }
 }
@@ -2846,33 +2882,33 @@ else {
 return refuse(validate20, instancePath+"/command", texts[1]);
 }
 }
-var valid60 = _errs289 === errors;
+var valid60 = _errs293 === errors;
 }
 else {
 var valid60 = true;
 }
 if(valid60){
 if(data.argv !== undefined){
-let data103 = data.argv;
-const _errs291 = errors;
-if(errors === _errs291){
-if(Array.isArray(data103)){
-if(data103.length > 256){
+let data105 = data.argv;
+const _errs295 = errors;
+if(errors === _errs295){
+if(Array.isArray(data105)){
+if(data105.length > 256){
 return refuse(validate20, instancePath+"/argv", texts[35]);
 }
 else {
-if(data103.length < 1){
+if(data105.length < 1){
 return refuse(validate20, instancePath+"/argv", texts[24]);
 }
 else {
 var valid61 = true;
-const len8 = data103.length;
+const len8 = data105.length;
 for(let i8=0; i8<len8; i8++){
-let data104 = data103[i8];
-const _errs293 = errors;
-if(errors === _errs293){
-if(typeof data104 === "string"){
-if(data104.length > 65536 && [...data104].length > 65536){
+let data106 = data105[i8];
+const _errs297 = errors;
+if(errors === _errs297){
+if(typeof data106 === "string"){
+if(data106.length > 65536 && [...data106].length > 65536){
 return refuse(validate20, instancePath+"/argv/" + i8, texts[21]);
 }
 }
@@ -2880,7 +2916,7 @@ else {
 return refuse(validate20, instancePath+"/argv/" + i8, texts[1]);
 }
 }
-var valid61 = _errs293 === errors;
+var valid61 = _errs297 === errors;
 if(!valid61){
 break;
 }
@@ -2892,108 +2928,108 @@ else {
 return refuse(validate20, instancePath+"/argv", texts[11]);
 }
 }
-var valid60 = _errs291 === errors;
-}
-else {
-var valid60 = true;
-}
-if(valid60){
-if(data.tty !== undefined){
-const _errs295 = errors;
-if(typeof data.tty !== "boolean"){
-return refuse(validate20, instancePath+"/tty", texts[22]);
-}
 var valid60 = _errs295 === errors;
 }
 else {
 var valid60 = true;
 }
 if(valid60){
+if(data.tty !== undefined){
+const _errs299 = errors;
+if(typeof data.tty !== "boolean"){
+return refuse(validate20, instancePath+"/tty", texts[22]);
+}
+var valid60 = _errs299 === errors;
+}
+else {
+var valid60 = true;
+}
+if(valid60){
 if(data.timeoutMs !== undefined){
-let data106 = data.timeoutMs;
-const _errs297 = errors;
-if(!(((typeof data106 == "number") && (!(data106 % 1) && !isNaN(data106))) && (isFinite(data106)))){
+let data108 = data.timeoutMs;
+const _errs301 = errors;
+if(!(((typeof data108 == "number") && (!(data108 % 1) && !isNaN(data108))) && (isFinite(data108)))){
 return refuse(validate20, instancePath+"/timeoutMs", texts[3]);
 }
-if(errors === _errs297){
-if((typeof data106 == "number") && (isFinite(data106))){
-if(data106 > 86400000 || isNaN(data106)){
+if(errors === _errs301){
+if((typeof data108 == "number") && (isFinite(data108))){
+if(data108 > 86400000 || isNaN(data108)){
 return refuse(validate20, instancePath+"/timeoutMs", texts[40]);
 }
 else {
-if(data106 < 1000 || isNaN(data106)){
+if(data108 < 1000 || isNaN(data108)){
 return refuse(validate20, instancePath+"/timeoutMs", texts[13]);
 }
 }
 }
 }
-var valid60 = _errs297 === errors;
+var valid60 = _errs301 === errors;
 }
 else {
 var valid60 = true;
 }
 if(valid60){
 if(data.interactive !== undefined){
-let data107 = data.interactive;
-const _errs299 = errors;
-if(errors === _errs299){
-if(isTable(data107)){
+let data109 = data.interactive;
+const _errs303 = errors;
+if(errors === _errs303){
+if(isTable(data109)){
 let missing26;
-if(((data107.columns === undefined) && (missing26 = "columns")) || ((data107.rows === undefined) && (missing26 = "rows"))){
+if(((data109.columns === undefined) && (missing26 = "columns")) || ((data109.rows === undefined) && (missing26 = "rows"))){
 return refuse(validate20, instancePath+"/interactive", lacking(missing26));
 }
 else {
-const _errs301 = errors;
-for(const key26 in data107){
+const _errs305 = errors;
+for(const key26 in data109){
 if(!((key26 === "columns") || (key26 === "rows"))){
 return refuse(validate20, instancePath+"/interactive", texts[0]);
 break;
 }
 }
-if(_errs301 === errors){
-if(data107.columns !== undefined){
-let data108 = data107.columns;
-const _errs302 = errors;
-if(!(((typeof data108 == "number") && (!(data108 % 1) && !isNaN(data108))) && (isFinite(data108)))){
+if(_errs305 === errors){
+if(data109.columns !== undefined){
+let data110 = data109.columns;
+const _errs306 = errors;
+if(!(((typeof data110 == "number") && (!(data110 % 1) && !isNaN(data110))) && (isFinite(data110)))){
 return refuse(validate20, instancePath+"/interactive/columns", texts[3]);
 }
-if(errors === _errs302){
-if((typeof data108 == "number") && (isFinite(data108))){
-if(data108 > 1000 || isNaN(data108)){
+if(errors === _errs306){
+if((typeof data110 == "number") && (isFinite(data110))){
+if(data110 > 1000 || isNaN(data110)){
 return refuse(validate20, instancePath+"/interactive/columns", texts[37]);
 }
 else {
-if(data108 < 1 || isNaN(data108)){
+if(data110 < 1 || isNaN(data110)){
 return refuse(validate20, instancePath+"/interactive/columns", texts[5]);
 }
 }
 }
 }
-var valid62 = _errs302 === errors;
+var valid62 = _errs306 === errors;
 }
 else {
 var valid62 = true;
 }
 if(valid62){
-if(data107.rows !== undefined){
-let data109 = data107.rows;
-const _errs304 = errors;
-if(!(((typeof data109 == "number") && (!(data109 % 1) && !isNaN(data109))) && (isFinite(data109)))){
+if(data109.rows !== undefined){
+let data111 = data109.rows;
+const _errs308 = errors;
+if(!(((typeof data111 == "number") && (!(data111 % 1) && !isNaN(data111))) && (isFinite(data111)))){
 return refuse(validate20, instancePath+"/interactive/rows", texts[3]);
 }
-if(errors === _errs304){
-if((typeof data109 == "number") && (isFinite(data109))){
-if(data109 > 1000 || isNaN(data109)){
+if(errors === _errs308){
+if((typeof data111 == "number") && (isFinite(data111))){
+if(data111 > 1000 || isNaN(data111)){
 return refuse(validate20, instancePath+"/interactive/rows", texts[37]);
 }
 else {
-if(data109 < 1 || isNaN(data109)){
+if(data111 < 1 || isNaN(data111)){
 return refuse(validate20, instancePath+"/interactive/rows", texts[5]);
 }
 }
 }
 }
-var valid62 = _errs304 === errors;
+var valid62 = _errs308 === errors;
 }
 else {
 var valid62 = true;
@@ -3006,31 +3042,31 @@ else {
 return refuse(validate20, instancePath+"/interactive", texts[15]);
 }
 }
-var valid60 = _errs299 === errors;
+var valid60 = _errs303 === errors;
 }
 else {
 var valid60 = true;
 }
 if(valid60){
 if(data.window !== undefined){
-let data110 = data.window;
-const _errs306 = errors;
-if(!(((typeof data110 == "number") && (!(data110 % 1) && !isNaN(data110))) && (isFinite(data110)))){
+let data112 = data.window;
+const _errs310 = errors;
+if(!(((typeof data112 == "number") && (!(data112 % 1) && !isNaN(data112))) && (isFinite(data112)))){
 return refuse(validate20, instancePath+"/window", texts[3]);
 }
-if(errors === _errs306){
-if((typeof data110 == "number") && (isFinite(data110))){
-if(data110 > 9007199254740991 || isNaN(data110)){
+if(errors === _errs310){
+if((typeof data112 == "number") && (isFinite(data112))){
+if(data112 > 9007199254740991 || isNaN(data112)){
 return refuse(validate20, instancePath+"/window", texts[4]);
 }
 else {
-if(data110 < 1 || isNaN(data110)){
+if(data112 < 1 || isNaN(data112)){
 return refuse(validate20, instancePath+"/window", texts[5]);
 }
 }
 }
 }
-var valid60 = _errs306 === errors;
+var valid60 = _errs310 === errors;
 }
 else {
 var valid60 = true;
@@ -3053,47 +3089,47 @@ props0 = true;
 }
 }
 else if(tag0 === "outputRead"){
-const _errs308 = errors;
-if(errors === _errs308){
+const _errs312 = errors;
+if(errors === _errs312){
 if(isTable(data)){
 let missing27;
 if(((((data.type === undefined) && (missing27 = "type")) || ((data.command === undefined) && (missing27 = "command"))) || ((data.stream === undefined) && (missing27 = "stream"))) || ((data.bytes === undefined) && (missing27 = "bytes"))){
 return refuse(validate20, instancePath, lacking(missing27));
 }
 else {
-const _errs310 = errors;
+const _errs314 = errors;
 for(const key27 in data){
 if(!((((key27 === "type") || (key27 === "command")) || (key27 === "stream")) || (key27 === "bytes"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs310 === errors){
+if(_errs314 === errors){
 if(data.type !== undefined){
-let data111 = data.type;
-const _errs311 = errors;
-if(typeof data111 !== "string"){
+let data113 = data.type;
+const _errs315 = errors;
+if(typeof data113 !== "string"){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("outputRead" !== data111){
+if("outputRead" !== data113){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid64 = _errs311 === errors;
+var valid64 = _errs315 === errors;
 }
 else {
 var valid64 = true;
 }
 if(valid64){
 if(data.command !== undefined){
-let data112 = data.command;
-const _errs313 = errors;
-if(errors === _errs313){
-if(typeof data112 === "string"){
-if(data112.length > 64 && [...data112].length > 64){
+let data114 = data.command;
+const _errs317 = errors;
+if(errors === _errs317){
+if(typeof data114 === "string"){
+if(data114.length > 64 && [...data114].length > 64){
 return refuse(validate20, instancePath+"/command", texts[17]);
 }
 else {
-if(data112.length < 1){
+if(data114.length < 1){
 return refuse(validate20, instancePath+"/command", texts[18]);
 }
 }
@@ -3102,46 +3138,46 @@ else {
 return refuse(validate20, instancePath+"/command", texts[1]);
 }
 }
-var valid64 = _errs313 === errors;
+var valid64 = _errs317 === errors;
 }
 else {
 var valid64 = true;
 }
 if(valid64){
 if(data.stream !== undefined){
-let data113 = data.stream;
-const _errs315 = errors;
-if(typeof data113 !== "string"){
+let data115 = data.stream;
+const _errs319 = errors;
+if(typeof data115 !== "string"){
 return refuse(validate20, instancePath+"/stream", texts[1]);
 }
-if(!(((data113 === "stdout") || (data113 === "stderr")) || (data113 === "terminal"))){
+if(!(((data115 === "stdout") || (data115 === "stderr")) || (data115 === "terminal"))){
 return refuse(validate20, instancePath+"/stream", texts[31]);
 }
-var valid64 = _errs315 === errors;
+var valid64 = _errs319 === errors;
 }
 else {
 var valid64 = true;
 }
 if(valid64){
 if(data.bytes !== undefined){
-let data114 = data.bytes;
-const _errs317 = errors;
-if(!(((typeof data114 == "number") && (!(data114 % 1) && !isNaN(data114))) && (isFinite(data114)))){
+let data116 = data.bytes;
+const _errs321 = errors;
+if(!(((typeof data116 == "number") && (!(data116 % 1) && !isNaN(data116))) && (isFinite(data116)))){
 return refuse(validate20, instancePath+"/bytes", texts[3]);
 }
-if(errors === _errs317){
-if((typeof data114 == "number") && (isFinite(data114))){
-if(data114 > 9007199254740991 || isNaN(data114)){
+if(errors === _errs321){
+if((typeof data116 == "number") && (isFinite(data116))){
+if(data116 > 9007199254740991 || isNaN(data116)){
 return refuse(validate20, instancePath+"/bytes", texts[4]);
 }
 else {
-if(data114 < 0 || isNaN(data114)){
+if(data116 < 0 || isNaN(data116)){
 return refuse(validate20, instancePath+"/bytes", texts[6]);
 }
 }
 }
 }
-var valid64 = _errs317 === errors;
+var valid64 = _errs321 === errors;
 }
 else {
 var valid64 = true;
@@ -3161,47 +3197,47 @@ props0 = true;
 }
 }
 else if(tag0 === "type"){
-const _errs319 = errors;
-if(errors === _errs319){
+const _errs323 = errors;
+if(errors === _errs323){
 if(isTable(data)){
 let missing28;
 if(((((data.type === undefined) && (missing28 = "type")) || ((data.command === undefined) && (missing28 = "command"))) || ((data.at === undefined) && (missing28 = "at"))) || ((data.bytes === undefined) && (missing28 = "bytes"))){
 return refuse(validate20, instancePath, lacking(missing28));
 }
 else {
-const _errs321 = errors;
+const _errs325 = errors;
 for(const key28 in data){
 if(!(((((key28 === "type") || (key28 === "command")) || (key28 === "at")) || (key28 === "bytes")) || (key28 === "last"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs321 === errors){
+if(_errs325 === errors){
 if(data.type !== undefined){
-let data115 = data.type;
-const _errs322 = errors;
-if(typeof data115 !== "string"){
+let data117 = data.type;
+const _errs326 = errors;
+if(typeof data117 !== "string"){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("type" !== data115){
+if("type" !== data117){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid66 = _errs322 === errors;
+var valid66 = _errs326 === errors;
 }
 else {
 var valid66 = true;
 }
 if(valid66){
 if(data.command !== undefined){
-let data116 = data.command;
-const _errs324 = errors;
-if(errors === _errs324){
-if(typeof data116 === "string"){
-if(data116.length > 64 && [...data116].length > 64){
+let data118 = data.command;
+const _errs328 = errors;
+if(errors === _errs328){
+if(typeof data118 === "string"){
+if(data118.length > 64 && [...data118].length > 64){
 return refuse(validate20, instancePath+"/command", texts[17]);
 }
 else {
-if(data116.length < 1){
+if(data118.length < 1){
 return refuse(validate20, instancePath+"/command", texts[18]);
 }
 }
@@ -3210,47 +3246,47 @@ else {
 return refuse(validate20, instancePath+"/command", texts[1]);
 }
 }
-var valid66 = _errs324 === errors;
+var valid66 = _errs328 === errors;
 }
 else {
 var valid66 = true;
 }
 if(valid66){
 if(data.at !== undefined){
-let data117 = data.at;
-const _errs326 = errors;
-if(!(((typeof data117 == "number") && (!(data117 % 1) && !isNaN(data117))) && (isFinite(data117)))){
+let data119 = data.at;
+const _errs330 = errors;
+if(!(((typeof data119 == "number") && (!(data119 % 1) && !isNaN(data119))) && (isFinite(data119)))){
 return refuse(validate20, instancePath+"/at", texts[3]);
 }
-if(errors === _errs326){
-if((typeof data117 == "number") && (isFinite(data117))){
-if(data117 > 9007199254740991 || isNaN(data117)){
+if(errors === _errs330){
+if((typeof data119 == "number") && (isFinite(data119))){
+if(data119 > 9007199254740991 || isNaN(data119)){
 return refuse(validate20, instancePath+"/at", texts[4]);
 }
 else {
-if(data117 < 0 || isNaN(data117)){
+if(data119 < 0 || isNaN(data119)){
 return refuse(validate20, instancePath+"/at", texts[6]);
 }
 }
 }
 }
-var valid66 = _errs326 === errors;
+var valid66 = _errs330 === errors;
 }
 else {
 var valid66 = true;
 }
 if(valid66){
 if(data.bytes !== undefined){
-let data118 = data.bytes;
-const _errs328 = errors;
-if(errors === _errs328){
-if(errors === _errs328){
-if(typeof data118 === "string"){
-if(!pattern12.test(data118)){
+let data120 = data.bytes;
+const _errs332 = errors;
+if(errors === _errs332){
+if(errors === _errs332){
+if(typeof data120 === "string"){
+if(!pattern12.test(data120)){
 return refuse(validate20, instancePath+"/bytes", "must match pattern \""+"^$|^(?:[0-9a-zA-Z+/]{4})*(?:(?:[0-9a-zA-Z+/]{2}==)|(?:[0-9a-zA-Z+/]{3}=))?$"+"\"");
 }
 else {
-if(data118.length > 21848 && [...data118].length > 21848){
+if(data120.length > 21848 && [...data120].length > 21848){
 return refuse(validate20, instancePath+"/bytes", texts[41]);
 }
 }
@@ -3260,22 +3296,22 @@ return refuse(validate20, instancePath+"/bytes", texts[1]);
 }
 }
 }
-var valid66 = _errs328 === errors;
+var valid66 = _errs332 === errors;
 }
 else {
 var valid66 = true;
 }
 if(valid66){
 if(data.last !== undefined){
-let data119 = data.last;
-const _errs330 = errors;
-if(typeof data119 !== "boolean"){
+let data121 = data.last;
+const _errs334 = errors;
+if(typeof data121 !== "boolean"){
 return refuse(validate20, instancePath+"/last", texts[22]);
 }
-if(true !== data119){
+if(true !== data121){
 return refuse(validate20, instancePath+"/last", texts[2]);
 }
-var valid66 = _errs330 === errors;
+var valid66 = _errs334 === errors;
 }
 else {
 var valid66 = true;
@@ -3296,47 +3332,47 @@ props0 = true;
 }
 }
 else if(tag0 === "resize"){
-const _errs332 = errors;
-if(errors === _errs332){
+const _errs336 = errors;
+if(errors === _errs336){
 if(isTable(data)){
 let missing29;
 if((((data.type === undefined) && (missing29 = "type")) || ((data.command === undefined) && (missing29 = "command"))) || ((data.size === undefined) && (missing29 = "size"))){
 return refuse(validate20, instancePath, lacking(missing29));
 }
 else {
-const _errs334 = errors;
+const _errs338 = errors;
 for(const key29 in data){
 if(!(((key29 === "type") || (key29 === "command")) || (key29 === "size"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs334 === errors){
+if(_errs338 === errors){
 if(data.type !== undefined){
-let data120 = data.type;
-const _errs335 = errors;
-if(typeof data120 !== "string"){
+let data122 = data.type;
+const _errs339 = errors;
+if(typeof data122 !== "string"){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("resize" !== data120){
+if("resize" !== data122){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid68 = _errs335 === errors;
+var valid68 = _errs339 === errors;
 }
 else {
 var valid68 = true;
 }
 if(valid68){
 if(data.command !== undefined){
-let data121 = data.command;
-const _errs337 = errors;
-if(errors === _errs337){
-if(typeof data121 === "string"){
-if(data121.length > 64 && [...data121].length > 64){
+let data123 = data.command;
+const _errs341 = errors;
+if(errors === _errs341){
+if(typeof data123 === "string"){
+if(data123.length > 64 && [...data123].length > 64){
 return refuse(validate20, instancePath+"/command", texts[17]);
 }
 else {
-if(data121.length < 1){
+if(data123.length < 1){
 return refuse(validate20, instancePath+"/command", texts[18]);
 }
 }
@@ -3345,73 +3381,73 @@ else {
 return refuse(validate20, instancePath+"/command", texts[1]);
 }
 }
-var valid68 = _errs337 === errors;
+var valid68 = _errs341 === errors;
 }
 else {
 var valid68 = true;
 }
 if(valid68){
 if(data.size !== undefined){
-let data122 = data.size;
-const _errs339 = errors;
-if(errors === _errs339){
-if(isTable(data122)){
+let data124 = data.size;
+const _errs343 = errors;
+if(errors === _errs343){
+if(isTable(data124)){
 let missing30;
-if(((data122.columns === undefined) && (missing30 = "columns")) || ((data122.rows === undefined) && (missing30 = "rows"))){
+if(((data124.columns === undefined) && (missing30 = "columns")) || ((data124.rows === undefined) && (missing30 = "rows"))){
 return refuse(validate20, instancePath+"/size", lacking(missing30));
 }
 else {
-const _errs341 = errors;
-for(const key30 in data122){
+const _errs345 = errors;
+for(const key30 in data124){
 if(!((key30 === "columns") || (key30 === "rows"))){
 return refuse(validate20, instancePath+"/size", texts[0]);
 break;
 }
 }
-if(_errs341 === errors){
-if(data122.columns !== undefined){
-let data123 = data122.columns;
-const _errs342 = errors;
-if(!(((typeof data123 == "number") && (!(data123 % 1) && !isNaN(data123))) && (isFinite(data123)))){
+if(_errs345 === errors){
+if(data124.columns !== undefined){
+let data125 = data124.columns;
+const _errs346 = errors;
+if(!(((typeof data125 == "number") && (!(data125 % 1) && !isNaN(data125))) && (isFinite(data125)))){
 return refuse(validate20, instancePath+"/size/columns", texts[3]);
 }
-if(errors === _errs342){
-if((typeof data123 == "number") && (isFinite(data123))){
-if(data123 > 1000 || isNaN(data123)){
+if(errors === _errs346){
+if((typeof data125 == "number") && (isFinite(data125))){
+if(data125 > 1000 || isNaN(data125)){
 return refuse(validate20, instancePath+"/size/columns", texts[37]);
 }
 else {
-if(data123 < 1 || isNaN(data123)){
+if(data125 < 1 || isNaN(data125)){
 return refuse(validate20, instancePath+"/size/columns", texts[5]);
 }
 }
 }
 }
-var valid69 = _errs342 === errors;
+var valid69 = _errs346 === errors;
 }
 else {
 var valid69 = true;
 }
 if(valid69){
-if(data122.rows !== undefined){
-let data124 = data122.rows;
-const _errs344 = errors;
-if(!(((typeof data124 == "number") && (!(data124 % 1) && !isNaN(data124))) && (isFinite(data124)))){
+if(data124.rows !== undefined){
+let data126 = data124.rows;
+const _errs348 = errors;
+if(!(((typeof data126 == "number") && (!(data126 % 1) && !isNaN(data126))) && (isFinite(data126)))){
 return refuse(validate20, instancePath+"/size/rows", texts[3]);
 }
-if(errors === _errs344){
-if((typeof data124 == "number") && (isFinite(data124))){
-if(data124 > 1000 || isNaN(data124)){
+if(errors === _errs348){
+if((typeof data126 == "number") && (isFinite(data126))){
+if(data126 > 1000 || isNaN(data126)){
 return refuse(validate20, instancePath+"/size/rows", texts[37]);
 }
 else {
-if(data124 < 1 || isNaN(data124)){
+if(data126 < 1 || isNaN(data126)){
 return refuse(validate20, instancePath+"/size/rows", texts[5]);
 }
 }
 }
 }
-var valid69 = _errs344 === errors;
+var valid69 = _errs348 === errors;
 }
 else {
 var valid69 = true;
@@ -3424,7 +3460,7 @@ else {
 return refuse(validate20, instancePath+"/size", texts[15]);
 }
 }
-var valid68 = _errs339 === errors;
+var valid68 = _errs343 === errors;
 }
 else {
 var valid68 = true;
@@ -3443,47 +3479,47 @@ props0 = true;
 }
 }
 else if(tag0 === "hangUp"){
-const _errs346 = errors;
-if(errors === _errs346){
+const _errs350 = errors;
+if(errors === _errs350){
 if(isTable(data)){
 let missing31;
 if(((data.type === undefined) && (missing31 = "type")) || ((data.command === undefined) && (missing31 = "command"))){
 return refuse(validate20, instancePath, lacking(missing31));
 }
 else {
-const _errs348 = errors;
+const _errs352 = errors;
 for(const key31 in data){
 if(!((key31 === "type") || (key31 === "command"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs348 === errors){
+if(_errs352 === errors){
 if(data.type !== undefined){
-let data125 = data.type;
-const _errs349 = errors;
-if(typeof data125 !== "string"){
+let data127 = data.type;
+const _errs353 = errors;
+if(typeof data127 !== "string"){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("hangUp" !== data125){
+if("hangUp" !== data127){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid71 = _errs349 === errors;
+var valid71 = _errs353 === errors;
 }
 else {
 var valid71 = true;
 }
 if(valid71){
 if(data.command !== undefined){
-let data126 = data.command;
-const _errs351 = errors;
-if(errors === _errs351){
-if(typeof data126 === "string"){
-if(data126.length > 64 && [...data126].length > 64){
+let data128 = data.command;
+const _errs355 = errors;
+if(errors === _errs355){
+if(typeof data128 === "string"){
+if(data128.length > 64 && [...data128].length > 64){
 return refuse(validate20, instancePath+"/command", texts[17]);
 }
 else {
-if(data126.length < 1){
+if(data128.length < 1){
 return refuse(validate20, instancePath+"/command", texts[18]);
 }
 }
@@ -3492,7 +3528,7 @@ else {
 return refuse(validate20, instancePath+"/command", texts[1]);
 }
 }
-var valid71 = _errs351 === errors;
+var valid71 = _errs355 === errors;
 }
 else {
 var valid71 = true;
@@ -3510,28 +3546,28 @@ props0 = true;
 }
 }
 else if(tag0 === "gather"){
-const _errs353 = errors;
-if(errors === _errs353){
+const _errs357 = errors;
+if(errors === _errs357){
 if(isTable(data)){
 let missing32;
 if((data.type === undefined) && (missing32 = "type")){
 return refuse(validate20, instancePath, lacking(missing32));
 }
 else {
-const _errs355 = errors;
+const _errs359 = errors;
 for(const key32 in data){
 if(!(key32 === "type")){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs355 === errors){
+if(_errs359 === errors){
 if(data.type !== undefined){
-let data127 = data.type;
-if(typeof data127 !== "string"){
+let data129 = data.type;
+if(typeof data129 !== "string"){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("gather" !== data127){
+if("gather" !== data129){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
 }
@@ -3547,47 +3583,47 @@ props0 = true;
 }
 }
 else if(tag0 === "outputHeld"){
-const _errs358 = errors;
-if(errors === _errs358){
+const _errs362 = errors;
+if(errors === _errs362){
 if(isTable(data)){
 let missing33;
 if(((((data.type === undefined) && (missing33 = "type")) || ((data.of === undefined) && (missing33 = "of"))) || ((data.stream === undefined) && (missing33 = "stream"))) || ((data.bytes === undefined) && (missing33 = "bytes"))){
 return refuse(validate20, instancePath, lacking(missing33));
 }
 else {
-const _errs360 = errors;
+const _errs364 = errors;
 for(const key33 in data){
 if(!((((key33 === "type") || (key33 === "of")) || (key33 === "stream")) || (key33 === "bytes"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs360 === errors){
+if(_errs364 === errors){
 if(data.type !== undefined){
-let data128 = data.type;
-const _errs361 = errors;
-if(typeof data128 !== "string"){
+let data130 = data.type;
+const _errs365 = errors;
+if(typeof data130 !== "string"){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("outputHeld" !== data128){
+if("outputHeld" !== data130){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid75 = _errs361 === errors;
+var valid75 = _errs365 === errors;
 }
 else {
 var valid75 = true;
 }
 if(valid75){
 if(data.of !== undefined){
-let data129 = data.of;
-const _errs363 = errors;
-if(errors === _errs363){
-if(typeof data129 === "string"){
-if(data129.length > 400 && [...data129].length > 400){
+let data131 = data.of;
+const _errs367 = errors;
+if(errors === _errs367){
+if(typeof data131 === "string"){
+if(data131.length > 400 && [...data131].length > 400){
 return refuse(validate20, instancePath+"/of", texts[42]);
 }
 else {
-if(data129.length < 1){
+if(data131.length < 1){
 return refuse(validate20, instancePath+"/of", texts[18]);
 }
 }
@@ -3596,46 +3632,46 @@ else {
 return refuse(validate20, instancePath+"/of", texts[1]);
 }
 }
-var valid75 = _errs363 === errors;
+var valid75 = _errs367 === errors;
 }
 else {
 var valid75 = true;
 }
 if(valid75){
 if(data.stream !== undefined){
-let data130 = data.stream;
-const _errs365 = errors;
-if(typeof data130 !== "string"){
+let data132 = data.stream;
+const _errs369 = errors;
+if(typeof data132 !== "string"){
 return refuse(validate20, instancePath+"/stream", texts[1]);
 }
-if(!(((data130 === "stdout") || (data130 === "stderr")) || (data130 === "terminal"))){
+if(!(((data132 === "stdout") || (data132 === "stderr")) || (data132 === "terminal"))){
 return refuse(validate20, instancePath+"/stream", texts[31]);
 }
-var valid75 = _errs365 === errors;
+var valid75 = _errs369 === errors;
 }
 else {
 var valid75 = true;
 }
 if(valid75){
 if(data.bytes !== undefined){
-let data131 = data.bytes;
-const _errs367 = errors;
-if(!(((typeof data131 == "number") && (!(data131 % 1) && !isNaN(data131))) && (isFinite(data131)))){
+let data133 = data.bytes;
+const _errs371 = errors;
+if(!(((typeof data133 == "number") && (!(data133 % 1) && !isNaN(data133))) && (isFinite(data133)))){
 return refuse(validate20, instancePath+"/bytes", texts[3]);
 }
-if(errors === _errs367){
-if((typeof data131 == "number") && (isFinite(data131))){
-if(data131 > 9007199254740991 || isNaN(data131)){
+if(errors === _errs371){
+if((typeof data133 == "number") && (isFinite(data133))){
+if(data133 > 9007199254740991 || isNaN(data133)){
 return refuse(validate20, instancePath+"/bytes", texts[4]);
 }
 else {
-if(data131 < 0 || isNaN(data131)){
+if(data133 < 0 || isNaN(data133)){
 return refuse(validate20, instancePath+"/bytes", texts[6]);
 }
 }
 }
 }
-var valid75 = _errs367 === errors;
+var valid75 = _errs371 === errors;
 }
 else {
 var valid75 = true;
@@ -3655,43 +3691,43 @@ props0 = true;
 }
 }
 else if(tag0 === "certificate"){
-const _errs369 = errors;
-if(errors === _errs369){
+const _errs373 = errors;
+if(errors === _errs373){
 if(isTable(data)){
 let missing34;
 if(((data.type === undefined) && (missing34 = "type")) || ((data.certificate === undefined) && (missing34 = "certificate"))){
 return refuse(validate20, instancePath, lacking(missing34));
 }
 else {
-const _errs371 = errors;
+const _errs375 = errors;
 for(const key34 in data){
 if(!((key34 === "type") || (key34 === "certificate"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs371 === errors){
+if(_errs375 === errors){
 if(data.type !== undefined){
-let data132 = data.type;
-const _errs372 = errors;
-if(typeof data132 !== "string"){
+let data134 = data.type;
+const _errs376 = errors;
+if(typeof data134 !== "string"){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("certificate" !== data132){
+if("certificate" !== data134){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid77 = _errs372 === errors;
+var valid77 = _errs376 === errors;
 }
 else {
 var valid77 = true;
 }
 if(valid77){
 if(data.certificate !== undefined){
-let data133 = data.certificate;
-const _errs374 = errors;
-if(errors === _errs374){
-if(typeof data133 === "string"){
-if(data133.length > 8192 && [...data133].length > 8192){
+let data135 = data.certificate;
+const _errs378 = errors;
+if(errors === _errs378){
+if(typeof data135 === "string"){
+if(data135.length > 8192 && [...data135].length > 8192){
 return refuse(validate20, instancePath+"/certificate", texts[43]);
 }
 }
@@ -3699,7 +3735,7 @@ else {
 return refuse(validate20, instancePath+"/certificate", texts[1]);
 }
 }
-var valid77 = _errs374 === errors;
+var valid77 = _errs378 === errors;
 }
 else {
 var valid77 = true;
@@ -3717,68 +3753,30 @@ props0 = true;
 }
 }
 else if(tag0 === "packs"){
-const _errs376 = errors;
-if(errors === _errs376){
+const _errs380 = errors;
+if(errors === _errs380){
 if(isTable(data)){
 let missing35;
 if(((((data.type === undefined) && (missing35 = "type")) || ((data.admitted === undefined) && (missing35 = "admitted"))) || ((data.signature === undefined) && (missing35 = "signature"))) || ((data.certificate === undefined) && (missing35 = "certificate"))){
 return refuse(validate20, instancePath, lacking(missing35));
 }
 else {
-const _errs378 = errors;
+const _errs382 = errors;
 for(const key35 in data){
 if(!((((key35 === "type") || (key35 === "admitted")) || (key35 === "signature")) || (key35 === "certificate"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs378 === errors){
+if(_errs382 === errors){
 if(data.type !== undefined){
-let data134 = data.type;
-const _errs379 = errors;
-if(typeof data134 !== "string"){
+let data136 = data.type;
+const _errs383 = errors;
+if(typeof data136 !== "string"){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("packs" !== data134){
+if("packs" !== data136){
 return refuse(validate20, instancePath+"/type", texts[2]);
-}
-var valid79 = _errs379 === errors;
-}
-else {
-var valid79 = true;
-}
-if(valid79){
-if(data.admitted !== undefined){
-let data135 = data.admitted;
-const _errs381 = errors;
-if(errors === _errs381){
-if(typeof data135 === "string"){
-if(data135.length > 32768 && [...data135].length > 32768){
-return refuse(validate20, instancePath+"/admitted", texts[16]);
-}
-}
-else {
-return refuse(validate20, instancePath+"/admitted", texts[1]);
-}
-}
-var valid79 = _errs381 === errors;
-}
-else {
-var valid79 = true;
-}
-if(valid79){
-if(data.signature !== undefined){
-let data136 = data.signature;
-const _errs383 = errors;
-if(errors === _errs383){
-if(typeof data136 === "string"){
-if(data136.length > 256 && [...data136].length > 256){
-return refuse(validate20, instancePath+"/signature", texts[32]);
-}
-}
-else {
-return refuse(validate20, instancePath+"/signature", texts[1]);
-}
 }
 var valid79 = _errs383 === errors;
 }
@@ -3786,12 +3784,50 @@ else {
 var valid79 = true;
 }
 if(valid79){
-if(data.certificate !== undefined){
-let data137 = data.certificate;
+if(data.admitted !== undefined){
+let data137 = data.admitted;
 const _errs385 = errors;
 if(errors === _errs385){
 if(typeof data137 === "string"){
-if(data137.length > 8192 && [...data137].length > 8192){
+if(data137.length > 32768 && [...data137].length > 32768){
+return refuse(validate20, instancePath+"/admitted", texts[16]);
+}
+}
+else {
+return refuse(validate20, instancePath+"/admitted", texts[1]);
+}
+}
+var valid79 = _errs385 === errors;
+}
+else {
+var valid79 = true;
+}
+if(valid79){
+if(data.signature !== undefined){
+let data138 = data.signature;
+const _errs387 = errors;
+if(errors === _errs387){
+if(typeof data138 === "string"){
+if(data138.length > 256 && [...data138].length > 256){
+return refuse(validate20, instancePath+"/signature", texts[32]);
+}
+}
+else {
+return refuse(validate20, instancePath+"/signature", texts[1]);
+}
+}
+var valid79 = _errs387 === errors;
+}
+else {
+var valid79 = true;
+}
+if(valid79){
+if(data.certificate !== undefined){
+let data139 = data.certificate;
+const _errs389 = errors;
+if(errors === _errs389){
+if(typeof data139 === "string"){
+if(data139.length > 8192 && [...data139].length > 8192){
 return refuse(validate20, instancePath+"/certificate", texts[43]);
 }
 }
@@ -3799,7 +3835,7 @@ else {
 return refuse(validate20, instancePath+"/certificate", texts[1]);
 }
 }
-var valid79 = _errs385 === errors;
+var valid79 = _errs389 === errors;
 }
 else {
 var valid79 = true;
@@ -3819,56 +3855,56 @@ props0 = true;
 }
 }
 else if(tag0 === "goAway"){
-const _errs387 = errors;
-if(errors === _errs387){
+const _errs391 = errors;
+if(errors === _errs391){
 if(isTable(data)){
 let missing36;
 if(((data.type === undefined) && (missing36 = "type")) || ((data.spreadMs === undefined) && (missing36 = "spreadMs"))){
 return refuse(validate20, instancePath, lacking(missing36));
 }
 else {
-const _errs389 = errors;
+const _errs393 = errors;
 for(const key36 in data){
 if(!((key36 === "type") || (key36 === "spreadMs"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs389 === errors){
+if(_errs393 === errors){
 if(data.type !== undefined){
-let data138 = data.type;
-const _errs390 = errors;
-if(typeof data138 !== "string"){
+let data140 = data.type;
+const _errs394 = errors;
+if(typeof data140 !== "string"){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("goAway" !== data138){
+if("goAway" !== data140){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid81 = _errs390 === errors;
+var valid81 = _errs394 === errors;
 }
 else {
 var valid81 = true;
 }
 if(valid81){
 if(data.spreadMs !== undefined){
-let data139 = data.spreadMs;
-const _errs392 = errors;
-if(!(((typeof data139 == "number") && (!(data139 % 1) && !isNaN(data139))) && (isFinite(data139)))){
+let data141 = data.spreadMs;
+const _errs396 = errors;
+if(!(((typeof data141 == "number") && (!(data141 % 1) && !isNaN(data141))) && (isFinite(data141)))){
 return refuse(validate20, instancePath+"/spreadMs", texts[3]);
 }
-if(errors === _errs392){
-if((typeof data139 == "number") && (isFinite(data139))){
-if(data139 > 600000 || isNaN(data139)){
+if(errors === _errs396){
+if((typeof data141 == "number") && (isFinite(data141))){
+if(data141 > 600000 || isNaN(data141)){
 return refuse(validate20, instancePath+"/spreadMs", texts[12]);
 }
 else {
-if(data139 < 0 || isNaN(data139)){
+if(data141 < 0 || isNaN(data141)){
 return refuse(validate20, instancePath+"/spreadMs", texts[6]);
 }
 }
 }
 }
-var valid81 = _errs392 === errors;
+var valid81 = _errs396 === errors;
 }
 else {
 var valid81 = true;
@@ -3902,9 +3938,9 @@ return errors === 0;
 }
 
 export const catalog = validate21;
-const schema32 = {};
-const pattern25 = new RegExp("^[0-9a-z-]{4,40}$", "u");
-const pattern26 = new RegExp("^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}$", "u");
+const schema32 = {"properties":{"resources":{"items":{"properties":{"kind":0,"key":0,"params":0,"remove":0,"parallel":0,"onlyIf":0,"guardWrites":0,"pack":0,"source":0}}}}};
+const pattern26 = new RegExp("^[0-9a-z-]{4,40}$", "u");
+const pattern27 = new RegExp("^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}$", "u");
 const schema33 = {};
 const wrapper0 = {validate: validate22};
 
@@ -4131,7 +4167,7 @@ let valid2 = false;
 const _errs12 = errors;
 if(errors === _errs12){
 if(typeof data4 === "string"){
-if(!pattern25.test(data4)){
+if(!pattern26.test(data4)){
 vErrors = noted(vErrors, instancePath+"/undo", "must match pattern \""+"^[0-9a-z-]{4,40}$"+"\"");
 errors++;
 }
@@ -4196,7 +4232,7 @@ return refuse(validate21, instancePath+"/resources/" + i1, lacking(missing1));
 else {
 const _errs20 = errors;
 for(const key1 in data6){
-if(!((((((((key1 === "kind") || (key1 === "key")) || (key1 === "params")) || (key1 === "remove")) || (key1 === "parallel")) || (key1 === "onlyIf")) || (key1 === "pack")) || (key1 === "source"))){
+if(!(func1.call(schema32.properties.resources.items.properties, key1))){
 return refuse(validate21, instancePath+"/resources/" + i1, texts[0]);
 break;
 }
@@ -4207,7 +4243,7 @@ let data7 = data6.kind;
 const _errs21 = errors;
 if(errors === _errs21){
 if(typeof data7 === "string"){
-if(!pattern26.test(data7)){
+if(!pattern27.test(data7)){
 return refuse(validate21, instancePath+"/resources/" + i1+"/kind", "must match pattern \""+"^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}$"+"\"");
 }
 }
@@ -4378,18 +4414,14 @@ else {
 var valid4 = true;
 }
 if(valid4){
-if(data6.pack !== undefined){
-let data15 = data6.pack;
+if(data6.guardWrites !== undefined){
+let data15 = data6.guardWrites;
 const _errs39 = errors;
-if(errors === _errs39){
-if(typeof data15 === "string"){
-if(!pattern5.test(data15)){
-return refuse(validate21, instancePath+"/resources/" + i1+"/pack", "must match pattern \""+"^[0-9a-f]{64}$"+"\"");
+if(typeof data15 !== "boolean"){
+return refuse(validate21, instancePath+"/resources/" + i1+"/guardWrites", texts[22]);
 }
-}
-else {
-return refuse(validate21, instancePath+"/resources/" + i1+"/pack", texts[1]);
-}
+if(true !== data15){
+return refuse(validate21, instancePath+"/resources/" + i1+"/guardWrites", texts[2]);
 }
 var valid4 = _errs39 === errors;
 }
@@ -4397,59 +4429,54 @@ else {
 var valid4 = true;
 }
 if(valid4){
-if(data6.source !== undefined){
-let data16 = data6.source;
+if(data6.pack !== undefined){
+let data16 = data6.pack;
 const _errs41 = errors;
 if(errors === _errs41){
-if(isTable(data16)){
+if(typeof data16 === "string"){
+if(!pattern5.test(data16)){
+return refuse(validate21, instancePath+"/resources/" + i1+"/pack", "must match pattern \""+"^[0-9a-f]{64}$"+"\"");
+}
+}
+else {
+return refuse(validate21, instancePath+"/resources/" + i1+"/pack", texts[1]);
+}
+}
+var valid4 = _errs41 === errors;
+}
+else {
+var valid4 = true;
+}
+if(valid4){
+if(data6.source !== undefined){
+let data17 = data6.source;
+const _errs43 = errors;
+if(errors === _errs43){
+if(isTable(data17)){
 let missing2;
-if((((data16.file === undefined) && (missing2 = "file")) || ((data16.line === undefined) && (missing2 = "line"))) || ((data16.column === undefined) && (missing2 = "column"))){
+if((((data17.file === undefined) && (missing2 = "file")) || ((data17.line === undefined) && (missing2 = "line"))) || ((data17.column === undefined) && (missing2 = "column"))){
 return refuse(validate21, instancePath+"/resources/" + i1+"/source", lacking(missing2));
 }
 else {
-const _errs43 = errors;
-for(const key4 in data16){
+const _errs45 = errors;
+for(const key4 in data17){
 if(!(((key4 === "file") || (key4 === "line")) || (key4 === "column"))){
 return refuse(validate21, instancePath+"/resources/" + i1+"/source", texts[0]);
 break;
 }
 }
-if(_errs43 === errors){
-if(data16.file !== undefined){
-let data17 = data16.file;
-const _errs44 = errors;
-if(errors === _errs44){
-if(typeof data17 === "string"){
-if(data17.length > 4096 && [...data17].length > 4096){
+if(_errs45 === errors){
+if(data17.file !== undefined){
+let data18 = data17.file;
+const _errs46 = errors;
+if(errors === _errs46){
+if(typeof data18 === "string"){
+if(data18.length > 4096 && [...data18].length > 4096){
 return refuse(validate21, instancePath+"/resources/" + i1+"/source/file", texts[30]);
 }
 }
 else {
 return refuse(validate21, instancePath+"/resources/" + i1+"/source/file", texts[1]);
-}
-}
-var valid8 = _errs44 === errors;
-}
-else {
-var valid8 = true;
-}
-if(valid8){
-if(data16.line !== undefined){
-let data18 = data16.line;
-const _errs46 = errors;
-if(!(((typeof data18 == "number") && (!(data18 % 1) && !isNaN(data18))) && (isFinite(data18)))){
-return refuse(validate21, instancePath+"/resources/" + i1+"/source/line", texts[3]);
-}
-if(errors === _errs46){
-if((typeof data18 == "number") && (isFinite(data18))){
-if(data18 > 9007199254740991 || isNaN(data18)){
-return refuse(validate21, instancePath+"/resources/" + i1+"/source/line", texts[4]);
-}
-else {
-if(data18 < 1 || isNaN(data18)){
-return refuse(validate21, instancePath+"/resources/" + i1+"/source/line", texts[5]);
-}
-}
 }
 }
 var valid8 = _errs46 === errors;
@@ -4458,25 +4485,49 @@ else {
 var valid8 = true;
 }
 if(valid8){
-if(data16.column !== undefined){
-let data19 = data16.column;
+if(data17.line !== undefined){
+let data19 = data17.line;
 const _errs48 = errors;
 if(!(((typeof data19 == "number") && (!(data19 % 1) && !isNaN(data19))) && (isFinite(data19)))){
-return refuse(validate21, instancePath+"/resources/" + i1+"/source/column", texts[3]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/source/line", texts[3]);
 }
 if(errors === _errs48){
 if((typeof data19 == "number") && (isFinite(data19))){
 if(data19 > 9007199254740991 || isNaN(data19)){
-return refuse(validate21, instancePath+"/resources/" + i1+"/source/column", texts[4]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/source/line", texts[4]);
 }
 else {
 if(data19 < 1 || isNaN(data19)){
-return refuse(validate21, instancePath+"/resources/" + i1+"/source/column", texts[5]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/source/line", texts[5]);
 }
 }
 }
 }
 var valid8 = _errs48 === errors;
+}
+else {
+var valid8 = true;
+}
+if(valid8){
+if(data17.column !== undefined){
+let data20 = data17.column;
+const _errs50 = errors;
+if(!(((typeof data20 == "number") && (!(data20 % 1) && !isNaN(data20))) && (isFinite(data20)))){
+return refuse(validate21, instancePath+"/resources/" + i1+"/source/column", texts[3]);
+}
+if(errors === _errs50){
+if((typeof data20 == "number") && (isFinite(data20))){
+if(data20 > 9007199254740991 || isNaN(data20)){
+return refuse(validate21, instancePath+"/resources/" + i1+"/source/column", texts[4]);
+}
+else {
+if(data20 < 1 || isNaN(data20)){
+return refuse(validate21, instancePath+"/resources/" + i1+"/source/column", texts[5]);
+}
+}
+}
+}
+var valid8 = _errs50 === errors;
 }
 else {
 var valid8 = true;
@@ -4490,10 +4541,11 @@ else {
 return refuse(validate21, instancePath+"/resources/" + i1+"/source", texts[15]);
 }
 }
-var valid4 = _errs41 === errors;
+var valid4 = _errs43 === errors;
 }
 else {
 var valid4 = true;
+}
 }
 }
 }
@@ -4527,44 +4579,44 @@ var valid0 = true;
 }
 if(valid0){
 if(data.elsewhere !== undefined){
-let data20 = data.elsewhere;
-const _errs50 = errors;
-if(errors === _errs50){
-if(Array.isArray(data20)){
-if(data20.length > 20000){
+let data21 = data.elsewhere;
+const _errs52 = errors;
+if(errors === _errs52){
+if(Array.isArray(data21)){
+if(data21.length > 20000){
 return refuse(validate21, instancePath+"/elsewhere", texts[47]);
 }
 else {
 var valid9 = true;
-const len3 = data20.length;
+const len3 = data21.length;
 for(let i3=0; i3<len3; i3++){
-let data21 = data20[i3];
-const _errs52 = errors;
-if(errors === _errs52){
-if(isTable(data21)){
+let data22 = data21[i3];
+const _errs54 = errors;
+if(errors === _errs54){
+if(isTable(data22)){
 let missing3;
-if(((data21.id === undefined) && (missing3 = "id")) || ((data21.instance === undefined) && (missing3 = "instance"))){
+if(((data22.id === undefined) && (missing3 = "id")) || ((data22.instance === undefined) && (missing3 = "instance"))){
 return refuse(validate21, instancePath+"/elsewhere/" + i3, lacking(missing3));
 }
 else {
-const _errs54 = errors;
-for(const key5 in data21){
+const _errs56 = errors;
+for(const key5 in data22){
 if(!((key5 === "id") || (key5 === "instance"))){
 return refuse(validate21, instancePath+"/elsewhere/" + i3, texts[0]);
 break;
 }
 }
-if(_errs54 === errors){
-if(data21.id !== undefined){
-let data22 = data21.id;
-const _errs55 = errors;
-if(errors === _errs55){
-if(typeof data22 === "string"){
-if(data22.length > 4200 && [...data22].length > 4200){
+if(_errs56 === errors){
+if(data22.id !== undefined){
+let data23 = data22.id;
+const _errs57 = errors;
+if(errors === _errs57){
+if(typeof data23 === "string"){
+if(data23.length > 4200 && [...data23].length > 4200){
 return refuse(validate21, instancePath+"/elsewhere/" + i3+"/id", texts[48]);
 }
 else {
-if(data22.length < 6 && [...data22].length < 3){
+if(data23.length < 6 && [...data23].length < 3){
 return refuse(validate21, instancePath+"/elsewhere/" + i3+"/id", texts[49]);
 }
 }
@@ -4573,18 +4625,18 @@ else {
 return refuse(validate21, instancePath+"/elsewhere/" + i3+"/id", texts[1]);
 }
 }
-var valid10 = _errs55 === errors;
+var valid10 = _errs57 === errors;
 }
 else {
 var valid10 = true;
 }
 if(valid10){
-if(data21.instance !== undefined){
-let data23 = data21.instance;
-const _errs57 = errors;
-if(errors === _errs57){
-if(typeof data23 === "string"){
-if(!pattern9.test(data23)){
+if(data22.instance !== undefined){
+let data24 = data22.instance;
+const _errs59 = errors;
+if(errors === _errs59){
+if(typeof data24 === "string"){
+if(!pattern9.test(data24)){
 return refuse(validate21, instancePath+"/elsewhere/" + i3+"/instance", "must match pattern \""+"^[a-z][a-z0-9-]{0,62}(\\.[a-z][a-z0-9-]{0,40})?@[a-z0-9-]{1,63}$"+"\"");
 }
 }
@@ -4592,7 +4644,7 @@ else {
 return refuse(validate21, instancePath+"/elsewhere/" + i3+"/instance", texts[1]);
 }
 }
-var valid10 = _errs57 === errors;
+var valid10 = _errs59 === errors;
 }
 else {
 var valid10 = true;
@@ -4605,7 +4657,7 @@ else {
 return refuse(validate21, instancePath+"/elsewhere/" + i3, texts[15]);
 }
 }
-var valid9 = _errs52 === errors;
+var valid9 = _errs54 === errors;
 if(!valid9){
 break;
 }
@@ -4616,18 +4668,18 @@ else {
 return refuse(validate21, instancePath+"/elsewhere", texts[11]);
 }
 }
-var valid0 = _errs50 === errors;
+var valid0 = _errs52 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.prepares !== undefined){
-let data24 = data.prepares;
-const _errs59 = errors;
-if(errors === _errs59){
-if(typeof data24 === "string"){
-if(!pattern5.test(data24)){
+let data25 = data.prepares;
+const _errs61 = errors;
+if(errors === _errs61){
+if(typeof data25 === "string"){
+if(!pattern5.test(data25)){
 return refuse(validate21, instancePath+"/prepares", "must match pattern \""+"^[0-9a-f]{64}$"+"\"");
 }
 }
@@ -4635,51 +4687,51 @@ else {
 return refuse(validate21, instancePath+"/prepares", texts[1]);
 }
 }
-var valid0 = _errs59 === errors;
+var valid0 = _errs61 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.secrets !== undefined){
-let data25 = data.secrets;
-const _errs61 = errors;
-if(errors === _errs61){
-if(Array.isArray(data25)){
-if(data25.length > 1000){
+let data26 = data.secrets;
+const _errs63 = errors;
+if(errors === _errs63){
+if(Array.isArray(data26)){
+if(data26.length > 1000){
 return refuse(validate21, instancePath+"/secrets", texts[50]);
 }
 else {
 var valid11 = true;
-const len4 = data25.length;
+const len4 = data26.length;
 for(let i4=0; i4<len4; i4++){
-let data26 = data25[i4];
-const _errs63 = errors;
-if(errors === _errs63){
-if(isTable(data26)){
+let data27 = data26[i4];
+const _errs65 = errors;
+if(errors === _errs65){
+if(isTable(data27)){
 let missing4;
-if(((data26.name === undefined) && (missing4 = "name")) || ((data26.version === undefined) && (missing4 = "version"))){
+if(((data27.name === undefined) && (missing4 = "name")) || ((data27.version === undefined) && (missing4 = "version"))){
 return refuse(validate21, instancePath+"/secrets/" + i4, lacking(missing4));
 }
 else {
-const _errs65 = errors;
-for(const key6 in data26){
+const _errs67 = errors;
+for(const key6 in data27){
 if(!((key6 === "name") || (key6 === "version"))){
 return refuse(validate21, instancePath+"/secrets/" + i4, texts[0]);
 break;
 }
 }
-if(_errs65 === errors){
-if(data26.name !== undefined){
-let data27 = data26.name;
-const _errs66 = errors;
-if(errors === _errs66){
-if(typeof data27 === "string"){
-if(!pattern11.test(data27)){
+if(_errs67 === errors){
+if(data27.name !== undefined){
+let data28 = data27.name;
+const _errs68 = errors;
+if(errors === _errs68){
+if(typeof data28 === "string"){
+if(!pattern11.test(data28)){
 return refuse(validate21, instancePath+"/secrets/" + i4+"/name", "must match pattern \""+"^[A-Za-z0-9._-]+(\\/[A-Za-z0-9._-]+)*$"+"\"");
 }
 else {
-if(data27.length > 200 && [...data27].length > 200){
+if(data28.length > 200 && [...data28].length > 200){
 return refuse(validate21, instancePath+"/secrets/" + i4+"/name", texts[20]);
 }
 }
@@ -4688,31 +4740,31 @@ else {
 return refuse(validate21, instancePath+"/secrets/" + i4+"/name", texts[1]);
 }
 }
-var valid12 = _errs66 === errors;
+var valid12 = _errs68 === errors;
 }
 else {
 var valid12 = true;
 }
 if(valid12){
-if(data26.version !== undefined){
-let data28 = data26.version;
-const _errs68 = errors;
-if(!(((typeof data28 == "number") && (!(data28 % 1) && !isNaN(data28))) && (isFinite(data28)))){
+if(data27.version !== undefined){
+let data29 = data27.version;
+const _errs70 = errors;
+if(!(((typeof data29 == "number") && (!(data29 % 1) && !isNaN(data29))) && (isFinite(data29)))){
 return refuse(validate21, instancePath+"/secrets/" + i4+"/version", texts[3]);
 }
-if(errors === _errs68){
-if((typeof data28 == "number") && (isFinite(data28))){
-if(data28 > 9007199254740991 || isNaN(data28)){
+if(errors === _errs70){
+if((typeof data29 == "number") && (isFinite(data29))){
+if(data29 > 9007199254740991 || isNaN(data29)){
 return refuse(validate21, instancePath+"/secrets/" + i4+"/version", texts[4]);
 }
 else {
-if(data28 < 1 || isNaN(data28)){
+if(data29 < 1 || isNaN(data29)){
 return refuse(validate21, instancePath+"/secrets/" + i4+"/version", texts[5]);
 }
 }
 }
 }
-var valid12 = _errs68 === errors;
+var valid12 = _errs70 === errors;
 }
 else {
 var valid12 = true;
@@ -4725,7 +4777,7 @@ else {
 return refuse(validate21, instancePath+"/secrets/" + i4, texts[15]);
 }
 }
-var valid11 = _errs63 === errors;
+var valid11 = _errs65 === errors;
 if(!valid11){
 break;
 }
@@ -4736,7 +4788,7 @@ else {
 return refuse(validate21, instancePath+"/secrets", texts[11]);
 }
 }
-var valid0 = _errs61 === errors;
+var valid0 = _errs63 === errors;
 }
 else {
 var valid0 = true;
@@ -4761,7 +4813,7 @@ return errors === 0;
 
 export const params_absent = validate24;
 const schema34 = {};
-const pattern31 = new RegExp("^\\/([^/\\0]+(\\/[^/\\0]+)*)?$", "u");
+const pattern32 = new RegExp("^\\/([^/\\0]+(\\/[^/\\0]+)*)?$", "u");
 
 function validate24(data, {instancePath=""}={}){
 let vErrors = null;
@@ -4789,7 +4841,7 @@ let data0 = data.path;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern31.test(data0)){
+if(!pattern32.test(data0)){
 return refuse(validate24, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
@@ -4827,7 +4879,7 @@ return errors === 0;
 
 export const params_alternatives = validate25;
 const schema35 = {};
-const pattern32 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._+-]*$", "u");
+const pattern33 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._+-]*$", "u");
 
 function validate25(data, {instancePath=""}={}){
 let vErrors = null;
@@ -4852,7 +4904,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern32.test(data0)){
+if(!pattern33.test(data0)){
 return refuse(validate25, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9._+-]*$"+"\"");
 }
 else {
@@ -4876,7 +4928,7 @@ let data1 = data.path;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern31.test(data1)){
+if(!pattern32.test(data1)){
 return refuse(validate25, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
@@ -4908,10 +4960,10 @@ return errors === 0;
 
 export const params_aptRepository = validate26;
 const schema36 = {"properties":{"name":0,"uris":0,"suites":0,"components":0,"types":0,"architectures":0,"key":0,"keyFile":0,"trusted":0}};
-const pattern34 = new RegExp("^[a-z0-9][a-z0-9_-]{0,63}$", "u");
-const pattern35 = new RegExp("^(https?:\\/\\/[^\\s/@]+(\\/\\S*)?|file:\\/\\S*)$", "u");
-const pattern36 = new RegExp("^[A-Za-z0-9._/+~:-]+$", "u");
-const pattern39 = new RegExp("^\\s*-----BEGIN PGP PUBLIC KEY BLOCK-----\\r?\\n[\\s\\S]+-----END PGP PUBLIC KEY BLOCK-----\\s*$", "u");
+const pattern35 = new RegExp("^[a-z0-9][a-z0-9_-]{0,63}$", "u");
+const pattern36 = new RegExp("^(https?:\\/\\/[^\\s/@]+(\\/\\S*)?|file:\\/\\S*)$", "u");
+const pattern37 = new RegExp("^[A-Za-z0-9._/+~:-]+$", "u");
+const pattern40 = new RegExp("^\\s*-----BEGIN PGP PUBLIC KEY BLOCK-----\\r?\\n[\\s\\S]+-----END PGP PUBLIC KEY BLOCK-----\\s*$", "u");
 
 function validate26(data, {instancePath=""}={}){
 let vErrors = null;
@@ -4945,7 +4997,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern34.test(data0)){
+if(!pattern35.test(data0)){
 return refuse(validate26, instancePath+"/name", "must match pattern \""+"^[a-z0-9][a-z0-9_-]{0,63}$"+"\"");
 }
 }
@@ -4979,7 +5031,7 @@ let data2 = data1[i0];
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern35.test(data2)){
+if(!pattern36.test(data2)){
 return refuse(validate26, instancePath+"/uris/" + i0, "must match pattern \""+"^(https?:\\/\\/[^\\s/@]+(\\/\\S*)?|file:\\/\\S*)$"+"\"");
 }
 else {
@@ -5030,7 +5082,7 @@ let data4 = data3[i1];
 const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data4 === "string"){
-if(!pattern36.test(data4)){
+if(!pattern37.test(data4)){
 return refuse(validate26, instancePath+"/suites/" + i1, "must match pattern \""+"^[A-Za-z0-9._/+~:-]+$"+"\"");
 }
 else {
@@ -5076,7 +5128,7 @@ let data6 = data5[i2];
 const _errs14 = errors;
 if(errors === _errs14){
 if(typeof data6 === "string"){
-if(!pattern36.test(data6)){
+if(!pattern37.test(data6)){
 return refuse(validate26, instancePath+"/components/" + i2, "must match pattern \""+"^[A-Za-z0-9._/+~:-]+$"+"\"");
 }
 else {
@@ -5149,7 +5201,7 @@ let data10 = data9[i4];
 const _errs22 = errors;
 if(errors === _errs22){
 if(typeof data10 === "string"){
-if(!pattern36.test(data10)){
+if(!pattern37.test(data10)){
 return refuse(validate26, instancePath+"/architectures/" + i4, "must match pattern \""+"^[A-Za-z0-9._/+~:-]+$"+"\"");
 }
 else {
@@ -5180,7 +5232,7 @@ let data11 = data.key;
 const _errs24 = errors;
 if(errors === _errs24){
 if(typeof data11 === "string"){
-if(!pattern39.test(data11)){
+if(!pattern40.test(data11)){
 return refuse(validate26, instancePath+"/key", "must match pattern \""+"^\\s*-----BEGIN PGP PUBLIC KEY BLOCK-----\\r?\\n[\\s\\S]+-----END PGP PUBLIC KEY BLOCK-----\\s*$"+"\"");
 }
 else {
@@ -5204,7 +5256,7 @@ let data12 = data.keyFile;
 const _errs26 = errors;
 if(errors === _errs26){
 if(typeof data12 === "string"){
-if(!pattern31.test(data12)){
+if(!pattern32.test(data12)){
 return refuse(validate26, instancePath+"/keyFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
@@ -5258,10 +5310,10 @@ return errors === 0;
 
 export const params_artifact = validate27;
 const schema37 = {"properties":{"path":0,"version":0,"sha256":0,"url":0,"headers":0,"format":0,"as":0,"mode":0,"strip":0,"link":0,"keep":0,"previous":0,"owner":0,"group":0,"setuid":0,"maxBytes":0,"maxEntries":0,"timeoutMs":0}};
-const pattern42 = new RegExp("^[A-Za-z0-9_][A-Za-z0-9._+~-]*$", "u");
-const pattern44 = new RegExp("^https?:\\/\\/[^\\s/@]+\\/\\S*$", "u");
-const pattern45 = new RegExp("^[A-Za-z0-9-]{1,100}$", "u");
-const pattern48 = new RegExp("^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$", "u");
+const pattern43 = new RegExp("^[A-Za-z0-9_][A-Za-z0-9._+~-]*$", "u");
+const pattern45 = new RegExp("^https?:\\/\\/[^\\s/@]+\\/\\S*$", "u");
+const pattern46 = new RegExp("^[A-Za-z0-9-]{1,100}$", "u");
+const pattern49 = new RegExp("^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$", "u");
 
 function validate27(data, {instancePath=""}={}){
 let vErrors = null;
@@ -5322,7 +5374,7 @@ let data0 = data.path;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern31.test(data0)){
+if(!pattern32.test(data0)){
 return refuse(validate27, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
@@ -5346,7 +5398,7 @@ let data1 = data.version;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern42.test(data1)){
+if(!pattern43.test(data1)){
 return refuse(validate27, instancePath+"/version", "must match pattern \""+"^[A-Za-z0-9_][A-Za-z0-9._+~-]*$"+"\"");
 }
 else {
@@ -5389,7 +5441,7 @@ let data3 = data.url;
 const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data3 === "string"){
-if(!pattern44.test(data3)){
+if(!pattern45.test(data3)){
 return refuse(validate27, instancePath+"/url", "must match pattern \""+"^https?:\\/\\/[^\\s/@]+\\/\\S*$"+"\"");
 }
 else {
@@ -5416,7 +5468,7 @@ for(const key1 in data4){
 const _errs12 = errors;
 if(errors === _errs12){
 if(typeof key1 === "string"){
-if(!pattern45.test(key1)){
+if(!pattern46.test(key1)){
 vErrors = noted(vErrors, instancePath+"/headers", "must match pattern \""+"^[A-Za-z0-9-]{1,100}$"+"\"");
 errors++;
 }
@@ -5482,7 +5534,7 @@ let data7 = data.as;
 const _errs19 = errors;
 if(errors === _errs19){
 if(typeof data7 === "string"){
-if(!pattern42.test(data7)){
+if(!pattern43.test(data7)){
 return refuse(validate27, instancePath+"/as", "must match pattern \""+"^[A-Za-z0-9_][A-Za-z0-9._+~-]*$"+"\"");
 }
 else {
@@ -5604,7 +5656,7 @@ let data14 = data.owner;
 const _errs33 = errors;
 if(errors === _errs33){
 if(typeof data14 === "string"){
-if(!pattern48.test(data14)){
+if(!pattern49.test(data14)){
 return refuse(validate27, instancePath+"/owner", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
@@ -5618,7 +5670,7 @@ let data15 = data.group;
 const _errs35 = errors;
 if(errors === _errs35){
 if(typeof data15 === "string"){
-if(!pattern48.test(data15)){
+if(!pattern49.test(data15)){
 return refuse(validate27, instancePath+"/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
@@ -5720,7 +5772,7 @@ return errors === 0;
 
 export const params_assert = validate28;
 const schema38 = {"properties":{"name":0,"command":0,"path":0,"fact":0,"equals":0,"atLeast":0,"atMost":0,"contains":0,"warning":0,"hint":0}};
-const pattern51 = new RegExp("^[a-zA-Z]\\w*(\\.\\w+)*$", "u");
+const pattern52 = new RegExp("^[a-zA-Z]\\w*(\\.\\w+)*$", "u");
 
 function validate28(data, {instancePath=""}={}){
 let vErrors = null;
@@ -5815,7 +5867,7 @@ let data3 = data.path;
 const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data3 === "string"){
-if(!pattern31.test(data3)){
+if(!pattern32.test(data3)){
 return refuse(validate28, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
@@ -5839,7 +5891,7 @@ let data4 = data.fact;
 const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data4 === "string"){
-if(!pattern51.test(data4)){
+if(!pattern52.test(data4)){
 return refuse(validate28, instancePath+"/fact", "must match pattern \""+"^[a-zA-Z]\\w*(\\.\\w+)*$"+"\"");
 }
 else {
@@ -6032,9 +6084,9 @@ return errors === 0;
 
 export const params_authorizedKey = validate29;
 const schema39 = {};
-const pattern52 = new RegExp("^[A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?$", "u");
-const pattern53 = new RegExp("^\\s*(ssh-(?:ed25519|rsa|dss)|ecdsa-sha2-nistp(?:256|384|521)|sk-(?:ssh-ed25519|ecdsa-sha2-nistp256)@openssh\\.com)[ \\t]+(AAAA[A-Za-z0-9+/]+={0,2})(?:[ \\t]+([^\\n\\r]*\\S))?\\s*$", "u");
-const pattern54 = new RegExp("^[^\\n\\r]*\\S$", "u");
+const pattern53 = new RegExp("^[A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?$", "u");
+const pattern54 = new RegExp("^\\s*(ssh-(?:ed25519|rsa|dss)|ecdsa-sha2-nistp(?:256|384|521)|sk-(?:ssh-ed25519|ecdsa-sha2-nistp256)@openssh\\.com)[ \\t]+(AAAA[A-Za-z0-9+/]+={0,2})(?:[ \\t]+([^\\n\\r]*\\S))?\\s*$", "u");
+const pattern55 = new RegExp("^[^\\n\\r]*\\S$", "u");
 
 function validate29(data, {instancePath=""}={}){
 let vErrors = null;
@@ -6048,7 +6100,7 @@ return refuse(validate29, instancePath, lacking(missing0));
 else {
 const _errs1 = errors;
 for(const key0 in data){
-if(!(((key0 === "user") || (key0 === "key")) || (key0 === "options"))){
+if(!((((key0 === "user") || (key0 === "key")) || (key0 === "options")) || (key0 === "exclusive"))){
 return refuse(validate29, instancePath, texts[0]);
 break;
 }
@@ -6059,7 +6111,7 @@ let data0 = data.user;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern52.test(data0)){
+if(!pattern53.test(data0)){
 return refuse(validate29, instancePath+"/user", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?$"+"\"");
 }
 }
@@ -6078,7 +6130,7 @@ let data1 = data.key;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern53.test(data1)){
+if(!pattern54.test(data1)){
 return refuse(validate29, instancePath+"/key", "must match pattern \""+"^\\s*(ssh-(?:ed25519|rsa|dss)|ecdsa-sha2-nistp(?:256|384|521)|sk-(?:ssh-ed25519|ecdsa-sha2-nistp256)@openssh\\.com)[ \\t]+(AAAA[A-Za-z0-9+/]+={0,2})(?:[ \\t]+([^\\n\\r]*\\S))?\\s*$"+"\"");
 }
 else {
@@ -6102,7 +6154,7 @@ let data2 = data.options;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern54.test(data2)){
+if(!pattern55.test(data2)){
 return refuse(validate29, instancePath+"/options", "must match pattern \""+"^[^\\n\\r]*\\S$"+"\"");
 }
 else {
@@ -6120,6 +6172,74 @@ var valid0 = _errs6 === errors;
 else {
 var valid0 = true;
 }
+if(valid0){
+if(data.exclusive !== undefined){
+let data3 = data.exclusive;
+const _errs8 = errors;
+if(errors === _errs8){
+if(isTable(data3)){
+if(data3.except === undefined){
+data3.except = [];
+}
+const _errs10 = errors;
+for(const key1 in data3){
+if(!(key1 === "except")){
+return refuse(validate29, instancePath+"/exclusive", texts[0]);
+break;
+}
+}
+if(_errs10 === errors){
+let data4 = data3.except;
+const _errs11 = errors;
+if(errors === _errs11){
+if(Array.isArray(data4)){
+if(data4.length > 100){
+return refuse(validate29, instancePath+"/exclusive/except", texts[58]);
+}
+else {
+var valid2 = true;
+const len0 = data4.length;
+for(let i0=0; i0<len0; i0++){
+let data5 = data4[i0];
+const _errs13 = errors;
+if(errors === _errs13){
+if(typeof data5 === "string"){
+if(!pattern54.test(data5)){
+return refuse(validate29, instancePath+"/exclusive/except/" + i0, "must match pattern \""+"^\\s*(ssh-(?:ed25519|rsa|dss)|ecdsa-sha2-nistp(?:256|384|521)|sk-(?:ssh-ed25519|ecdsa-sha2-nistp256)@openssh\\.com)[ \\t]+(AAAA[A-Za-z0-9+/]+={0,2})(?:[ \\t]+([^\\n\\r]*\\S))?\\s*$"+"\"");
+}
+else {
+if(data5.length > 20000 && [...data5].length > 20000){
+return refuse(validate29, instancePath+"/exclusive/except/" + i0, texts[62]);
+}
+}
+}
+else {
+return refuse(validate29, instancePath+"/exclusive/except/" + i0, texts[1]);
+}
+}
+var valid2 = _errs13 === errors;
+if(!valid2){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate29, instancePath+"/exclusive/except", texts[11]);
+}
+}
+}
+}
+else {
+return refuse(validate29, instancePath+"/exclusive", texts[15]);
+}
+}
+var valid0 = _errs8 === errors;
+}
+else {
+var valid0 = true;
+}
+}
 }
 }
 }
@@ -6135,7 +6255,7 @@ return errors === 0;
 
 export const params_certificate = validate30;
 const schema40 = {"properties":{"path":0,"keyPath":0,"pair":0,"authority":0,"from":0,"trusted":0,"names":0,"usages":0,"keyType":0,"days":0,"renewDays":0,"ports":0,"owner":0,"group":0,"mode":0,"keyMode":0}};
-const pattern57 = new RegExp("^(\\*\\.)?[A-Za-z0-9_:]([A-Za-z0-9._:-]*[A-Za-z0-9])?$", "u");
+const pattern59 = new RegExp("^(\\*\\.)?[A-Za-z0-9_:]([A-Za-z0-9._:-]*[A-Za-z0-9])?$", "u");
 
 function validate30(data, {instancePath=""}={}){
 let vErrors = null;
@@ -6184,7 +6304,7 @@ let data0 = data.path;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern31.test(data0)){
+if(!pattern32.test(data0)){
 return refuse(validate30, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
@@ -6208,7 +6328,7 @@ let data1 = data.keyPath;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern31.test(data1)){
+if(!pattern32.test(data1)){
 return refuse(validate30, instancePath+"/keyPath", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
@@ -6434,7 +6554,7 @@ let data11 = data10[i0];
 const _errs26 = errors;
 if(errors === _errs26){
 if(typeof data11 === "string"){
-if(!pattern57.test(data11)){
+if(!pattern59.test(data11)){
 return refuse(validate30, instancePath+"/names/" + i0, "must match pattern \""+"^(\\*\\.)?[A-Za-z0-9_:]([A-Za-z0-9._:-]*[A-Za-z0-9])?$"+"\"");
 }
 else {
@@ -6600,7 +6720,7 @@ let data19 = data.owner;
 const _errs42 = errors;
 if(errors === _errs42){
 if(typeof data19 === "string"){
-if(!pattern48.test(data19)){
+if(!pattern49.test(data19)){
 return refuse(validate30, instancePath+"/owner", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
@@ -6614,7 +6734,7 @@ let data20 = data.group;
 const _errs44 = errors;
 if(errors === _errs44){
 if(typeof data20 === "string"){
-if(!pattern48.test(data20)){
+if(!pattern49.test(data20)){
 return refuse(validate30, instancePath+"/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
@@ -6689,8 +6809,8 @@ return errors === 0;
 
 export const params_command = validate31;
 const schema41 = {"properties":{"name":0,"argv":0,"unless":0,"runOn":0,"creates":0,"timeoutMs":0,"user":0,"directory":0,"environment":0,"tty":0,"changesNothing":0,"onInterrupted":0}};
-const pattern60 = new RegExp("^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}:.+$", "u");
-const pattern64 = new RegExp("^[A-Za-z_][A-Za-z0-9_]*$", "u");
+const pattern62 = new RegExp("^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}:.+$", "u");
+const pattern66 = new RegExp("^[A-Za-z_][A-Za-z0-9_]*$", "u");
 
 function validate31(data, {instancePath=""}={}){
 let vErrors = null;
@@ -6847,7 +6967,7 @@ let data6 = data5[i2];
 const _errs14 = errors;
 if(errors === _errs14){
 if(typeof data6 === "string"){
-if(!pattern60.test(data6)){
+if(!pattern62.test(data6)){
 return refuse(validate31, instancePath+"/runOn/" + i2, "must match pattern \""+"^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}:.+$"+"\"");
 }
 else {
@@ -6881,7 +7001,7 @@ let data7 = data.creates;
 const _errs16 = errors;
 if(errors === _errs16){
 if(typeof data7 === "string"){
-if(!pattern31.test(data7)){
+if(!pattern32.test(data7)){
 return refuse(validate31, instancePath+"/creates", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
@@ -6924,7 +7044,7 @@ let data9 = data.user;
 const _errs20 = errors;
 if(errors === _errs20){
 if(typeof data9 === "string"){
-if(!pattern48.test(data9)){
+if(!pattern49.test(data9)){
 return refuse(validate31, instancePath+"/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
@@ -6943,7 +7063,7 @@ let data10 = data.directory;
 const _errs22 = errors;
 if(errors === _errs22){
 if(typeof data10 === "string"){
-if(!pattern31.test(data10)){
+if(!pattern32.test(data10)){
 return refuse(validate31, instancePath+"/directory", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
@@ -6971,7 +7091,7 @@ for(const key1 in data11){
 const _errs26 = errors;
 if(errors === _errs26){
 if(typeof key1 === "string"){
-if(!pattern64.test(key1)){
+if(!pattern66.test(key1)){
 vErrors = noted(vErrors, instancePath+"/environment", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_]*$"+"\"");
 errors++;
 }
@@ -7071,14 +7191,14 @@ return errors === 0;
 
 export const params_container = validate32;
 const schema42 = {"properties":{"name":0,"image":0,"archive":0,"engine":0,"command":0,"environment":0,"ports":0,"volumes":0,"network":0,"user":0,"readOnly":0,"options":0,"after":0,"stopSeconds":0}};
-const pattern65 = new RegExp("^[a-z0-9][a-z0-9_-]{0,62}$", "u");
-const pattern66 = new RegExp("^[a-z0-9][a-z0-9.-]*(:[0-9]+)?\\/[a-z0-9._/-]+(:[A-Za-z0-9._-]+)?@sha256:[0-9a-f]{64}$", "u");
-const pattern69 = new RegExp("^[^\\n\\r\\0]*$", "u");
-const pattern73 = new RegExp("^([0-9a-f.:[\\]]+:)?[0-9]{1,5}:[0-9]{1,5}(\\/(tcp|udp))?$", "u");
-const pattern75 = new RegExp("^\\/[^:]*:\\/[^:]*(:[a-zA-Z,]+)?$", "u");
-const pattern77 = new RegExp("^[a-z0-9][a-z0-9_.:-]*$", "u");
-const pattern79 = new RegExp("^[A-Za-z0-9_][A-Za-z0-9_.-]*(:[A-Za-z0-9_][A-Za-z0-9_.-]*)?$", "u");
-const pattern82 = new RegExp("^[A-Za-z0-9:_.\\\\@-]+$", "u");
+const pattern67 = new RegExp("^[a-z0-9][a-z0-9_-]{0,62}$", "u");
+const pattern68 = new RegExp("^[a-z0-9][a-z0-9.-]*(:[0-9]+)?\\/[a-z0-9._/-]+(:[A-Za-z0-9._-]+)?@sha256:[0-9a-f]{64}$", "u");
+const pattern71 = new RegExp("^[^\\n\\r\\0]*$", "u");
+const pattern75 = new RegExp("^([0-9a-f.:[\\]]+:)?[0-9]{1,5}:[0-9]{1,5}(\\/(tcp|udp))?$", "u");
+const pattern77 = new RegExp("^\\/[^:]*:\\/[^:]*(:[a-zA-Z,]+)?$", "u");
+const pattern79 = new RegExp("^[a-z0-9][a-z0-9_.:-]*$", "u");
+const pattern81 = new RegExp("^[A-Za-z0-9_][A-Za-z0-9_.-]*(:[A-Za-z0-9_][A-Za-z0-9_.-]*)?$", "u");
+const pattern84 = new RegExp("^[A-Za-z0-9:_.\\\\@-]+$", "u");
 
 function validate32(data, {instancePath=""}={}){
 let vErrors = null;
@@ -7130,7 +7250,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern65.test(data0)){
+if(!pattern67.test(data0)){
 return refuse(validate32, instancePath+"/name", "must match pattern \""+"^[a-z0-9][a-z0-9_-]{0,62}$"+"\"");
 }
 }
@@ -7149,7 +7269,7 @@ let data1 = data.image;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern66.test(data1)){
+if(!pattern68.test(data1)){
 return refuse(validate32, instancePath+"/image", "must match pattern \""+"^[a-z0-9][a-z0-9.-]*(:[0-9]+)?\\/[a-z0-9._/-]+(:[A-Za-z0-9._-]+)?@sha256:[0-9a-f]{64}$"+"\"");
 }
 else {
@@ -7262,7 +7382,7 @@ let data7 = data6[i0];
 const _errs17 = errors;
 if(errors === _errs17){
 if(typeof data7 === "string"){
-if(!pattern69.test(data7)){
+if(!pattern71.test(data7)){
 return refuse(validate32, instancePath+"/command/" + i0, "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 else {
@@ -7296,7 +7416,7 @@ for(const key2 in data8){
 const _errs21 = errors;
 if(errors === _errs21){
 if(typeof key2 === "string"){
-if(!pattern64.test(key2)){
+if(!pattern66.test(key2)){
 vErrors = noted(vErrors, instancePath+"/environment", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_]*$"+"\"");
 errors++;
 }
@@ -7321,7 +7441,7 @@ let data9 = data8[key3];
 const _errs24 = errors;
 if(errors === _errs24){
 if(typeof data9 === "string"){
-if(!pattern69.test(data9)){
+if(!pattern71.test(data9)){
 return refuse(validate32, instancePath+"/environment/" + key3.replace(/[~/]/g, escaped), "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 else {
@@ -7362,7 +7482,7 @@ let data11 = data10[i1];
 const _errs28 = errors;
 const _errs30 = errors;
 if(typeof data11 === "string"){
-if(!pattern69.test(data11)){
+if(!pattern71.test(data11)){
 return refuse(validate32, instancePath+"/ports/" + i1, "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 }
@@ -7370,7 +7490,7 @@ var valid6 = _errs30 === errors;
 if(valid6){
 const _errs31 = errors;
 if(typeof data11 === "string"){
-if(!pattern73.test(data11)){
+if(!pattern75.test(data11)){
 return refuse(validate32, instancePath+"/ports/" + i1, "must match pattern \""+"^([0-9a-f.:[\\]]+:)?[0-9]{1,5}:[0-9]{1,5}(\\/(tcp|udp))?$"+"\"");
 }
 }
@@ -7414,7 +7534,7 @@ let data13 = data12[i2];
 const _errs34 = errors;
 const _errs36 = errors;
 if(typeof data13 === "string"){
-if(!pattern69.test(data13)){
+if(!pattern71.test(data13)){
 return refuse(validate32, instancePath+"/volumes/" + i2, "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 }
@@ -7422,7 +7542,7 @@ var valid8 = _errs36 === errors;
 if(valid8){
 const _errs37 = errors;
 if(typeof data13 === "string"){
-if(!pattern75.test(data13)){
+if(!pattern77.test(data13)){
 return refuse(validate32, instancePath+"/volumes/" + i2, "must match pattern \""+"^\\/[^:]*:\\/[^:]*(:[a-zA-Z,]+)?$"+"\"");
 }
 }
@@ -7456,7 +7576,7 @@ let data14 = data.network;
 const _errs38 = errors;
 const _errs40 = errors;
 if(typeof data14 === "string"){
-if(!pattern69.test(data14)){
+if(!pattern71.test(data14)){
 return refuse(validate32, instancePath+"/network", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 }
@@ -7464,7 +7584,7 @@ var valid9 = _errs40 === errors;
 if(valid9){
 const _errs41 = errors;
 if(typeof data14 === "string"){
-if(!pattern77.test(data14)){
+if(!pattern79.test(data14)){
 return refuse(validate32, instancePath+"/network", "must match pattern \""+"^[a-z0-9][a-z0-9_.:-]*$"+"\"");
 }
 }
@@ -7491,7 +7611,7 @@ let data15 = data.user;
 const _errs42 = errors;
 const _errs44 = errors;
 if(typeof data15 === "string"){
-if(!pattern69.test(data15)){
+if(!pattern71.test(data15)){
 return refuse(validate32, instancePath+"/user", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 }
@@ -7499,7 +7619,7 @@ var valid10 = _errs44 === errors;
 if(valid10){
 const _errs45 = errors;
 if(typeof data15 === "string"){
-if(!pattern79.test(data15)){
+if(!pattern81.test(data15)){
 return refuse(validate32, instancePath+"/user", "must match pattern \""+"^[A-Za-z0-9_][A-Za-z0-9_.-]*(:[A-Za-z0-9_][A-Za-z0-9_.-]*)?$"+"\"");
 }
 }
@@ -7542,7 +7662,7 @@ let data18 = data17[i3];
 const _errs50 = errors;
 if(errors === _errs50){
 if(typeof data18 === "string"){
-if(!pattern69.test(data18)){
+if(!pattern71.test(data18)){
 return refuse(validate32, instancePath+"/options/" + i3, "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 else {
@@ -7583,7 +7703,7 @@ let data20 = data19[i4];
 const _errs54 = errors;
 const _errs56 = errors;
 if(typeof data20 === "string"){
-if(!pattern69.test(data20)){
+if(!pattern71.test(data20)){
 return refuse(validate32, instancePath+"/after/" + i4, "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 }
@@ -7591,7 +7711,7 @@ var valid13 = _errs56 === errors;
 if(valid13){
 const _errs57 = errors;
 if(typeof data20 === "string"){
-if(!pattern82.test(data20)){
+if(!pattern84.test(data20)){
 return refuse(validate32, instancePath+"/after/" + i4, "must match pattern \""+"^[A-Za-z0-9:_.\\\\@-]+$"+"\"");
 }
 }
@@ -7664,8 +7784,8 @@ return errors === 0;
 
 export const params_cron = validate33;
 const schema43 = {};
-const pattern83 = new RegExp("^[A-Za-z0-9_-]+$", "u");
-const pattern85 = new RegExp("^[^\\n\\r]*$", "u");
+const pattern85 = new RegExp("^[A-Za-z0-9_-]+$", "u");
+const pattern87 = new RegExp("^[^\\n\\r]*$", "u");
 
 function validate33(data, {instancePath=""}={}){
 let vErrors = null;
@@ -7693,7 +7813,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern83.test(data0)){
+if(!pattern85.test(data0)){
 return refuse(validate33, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_-]+$"+"\"");
 }
 else {
@@ -7735,7 +7855,7 @@ let data2 = data.user;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern52.test(data2)){
+if(!pattern53.test(data2)){
 return refuse(validate33, instancePath+"/user", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?$"+"\"");
 }
 }
@@ -7750,7 +7870,7 @@ let data3 = data.command;
 const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data3 === "string"){
-if(!pattern85.test(data3)){
+if(!pattern87.test(data3)){
 return refuse(validate33, instancePath+"/command", "must match pattern \""+"^[^\\n\\r]*$"+"\"");
 }
 else {
@@ -7783,7 +7903,7 @@ for(const key1 in data4){
 const _errs12 = errors;
 if(errors === _errs12){
 if(typeof key1 === "string"){
-if(!pattern64.test(key1)){
+if(!pattern66.test(key1)){
 vErrors = noted(vErrors, instancePath+"/environment", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_]*$"+"\"");
 errors++;
 }
@@ -7808,7 +7928,7 @@ let data5 = data4[key2];
 const _errs15 = errors;
 if(errors === _errs15){
 if(typeof data5 === "string"){
-if(!pattern85.test(data5)){
+if(!pattern87.test(data5)){
 return refuse(validate33, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), "must match pattern \""+"^[^\\n\\r]*$"+"\"");
 }
 else {
@@ -7878,7 +7998,7 @@ let data0 = data.path;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern31.test(data0)){
+if(!pattern32.test(data0)){
 return refuse(validate34, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
@@ -7902,7 +8022,7 @@ let data1 = data.owner;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern48.test(data1)){
+if(!pattern49.test(data1)){
 return refuse(validate34, instancePath+"/owner", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
@@ -7921,7 +8041,7 @@ let data2 = data.group;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern48.test(data2)){
+if(!pattern49.test(data2)){
 return refuse(validate34, instancePath+"/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
@@ -7986,9 +8106,9 @@ return errors === 0;
 
 export const params_dnsRecord = validate35;
 const schema45 = {};
-const pattern91 = new RegExp("^(\\*\\.)?[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?(\\.[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?)+$", "u");
-const pattern92 = new RegExp("^[^\\p{Cc}]*$", "u");
-const pattern93 = new RegExp("^[A-Za-z0-9:][A-Za-z0-9:.-]*$", "u");
+const pattern93 = new RegExp("^(\\*\\.)?[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?(\\.[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?)+$", "u");
+const pattern94 = new RegExp("^[^\\p{Cc}]*$", "u");
+const pattern95 = new RegExp("^[A-Za-z0-9:][A-Za-z0-9:.-]*$", "u");
 
 function validate35(data, {instancePath=""}={}){
 let vErrors = null;
@@ -8022,7 +8142,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern91.test(data0)){
+if(!pattern93.test(data0)){
 return refuse(validate35, instancePath+"/name", "must match pattern \""+"^(\\*\\.)?[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?(\\.[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?)+$"+"\"");
 }
 else {
@@ -8071,7 +8191,7 @@ let data3 = data2[i0];
 const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data3 === "string"){
-if(!pattern92.test(data3)){
+if(!pattern94.test(data3)){
 return refuse(validate35, instancePath+"/values/" + i0, "must match pattern \""+"^[^\\p{Cc}]*$"+"\"");
 }
 else {
@@ -8131,7 +8251,7 @@ let data5 = data.server;
 const _errs12 = errors;
 if(errors === _errs12){
 if(typeof data5 === "string"){
-if(!pattern93.test(data5)){
+if(!pattern95.test(data5)){
 return refuse(validate35, instancePath+"/server", "must match pattern \""+"^[A-Za-z0-9:][A-Za-z0-9:.-]*$"+"\"");
 }
 else {
@@ -8174,7 +8294,7 @@ let data7 = data.keyFile;
 const _errs16 = errors;
 if(errors === _errs16){
 if(typeof data7 === "string"){
-if(!pattern31.test(data7)){
+if(!pattern32.test(data7)){
 return refuse(validate35, instancePath+"/keyFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
@@ -8211,9 +8331,9 @@ return errors === 0;
 
 export const params_file = validate36;
 const schema46 = {"properties":{"path":0,"content":0,"encoding":0,"seed":0,"keys":0,"absentKeys":0,"format":0,"lines":0,"blocks":0,"marks":0,"comment":0,"owner":0,"group":0,"mode":0,"keepOwnership":0,"replacesLink":0,"validate":0}};
-const pattern96 = new RegExp("^[^\\s#]\\S*( \\S+)*$", "u");
-const pattern99 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._:/-]*( [A-Za-z0-9._:/-]+)*$", "u");
-const pattern100 = new RegExp("^[^\\s\\w]+$", "u");
+const pattern98 = new RegExp("^[^\\s#]\\S*( \\S+)*$", "u");
+const pattern101 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._:/-]*( [A-Za-z0-9._:/-]+)*$", "u");
+const pattern102 = new RegExp("^[^\\s\\w]+$", "u");
 
 function validate36(data, {instancePath=""}={}){
 let vErrors = null;
@@ -8241,7 +8361,7 @@ let data0 = data.path;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern31.test(data0)){
+if(!pattern32.test(data0)){
 return refuse(validate36, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
@@ -8317,7 +8437,7 @@ for(const key1 in data4){
 const _errs12 = errors;
 if(errors === _errs12){
 if(typeof key1 === "string"){
-if(!pattern96.test(key1)){
+if(!pattern98.test(key1)){
 vErrors = noted(vErrors, instancePath+"/keys", "must match pattern \""+"^[^\\s#]\\S*( \\S+)*$"+"\"");
 errors++;
 }
@@ -8465,7 +8585,7 @@ let data7 = data6[i0];
 const _errs34 = errors;
 if(errors === _errs34){
 if(typeof data7 === "string"){
-if(!pattern96.test(data7)){
+if(!pattern98.test(data7)){
 return refuse(validate36, instancePath+"/absentKeys/" + i0, "must match pattern \""+"^[^\\s#]\\S*( \\S+)*$"+"\"");
 }
 else {
@@ -8544,7 +8664,7 @@ let data11 = data10.line;
 const _errs43 = errors;
 if(errors === _errs43){
 if(typeof data11 === "string"){
-if(!pattern85.test(data11)){
+if(!pattern87.test(data11)){
 return refuse(validate36, instancePath+"/lines/" + i1+"/line", "must match pattern \""+"^[^\\n\\r]*$"+"\"");
 }
 else {
@@ -8693,7 +8813,7 @@ for(const key5 in data17){
 const _errs57 = errors;
 if(errors === _errs57){
 if(typeof key5 === "string"){
-if(!pattern99.test(key5)){
+if(!pattern101.test(key5)){
 vErrors = noted(vErrors, instancePath+"/blocks", "must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9._:/-]*( [A-Za-z0-9._:/-]+)*$"+"\"");
 errors++;
 }
@@ -8769,7 +8889,7 @@ let data20 = data.comment;
 const _errs64 = errors;
 if(errors === _errs64){
 if(typeof data20 === "string"){
-if(!pattern100.test(data20)){
+if(!pattern102.test(data20)){
 return refuse(validate36, instancePath+"/comment", "must match pattern \""+"^[^\\s\\w]+$"+"\"");
 }
 else {
@@ -8793,7 +8913,7 @@ let data21 = data.owner;
 const _errs66 = errors;
 if(errors === _errs66){
 if(typeof data21 === "string"){
-if(!pattern48.test(data21)){
+if(!pattern49.test(data21)){
 return refuse(validate36, instancePath+"/owner", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
@@ -8812,7 +8932,7 @@ let data22 = data.group;
 const _errs68 = errors;
 if(errors === _errs68){
 if(typeof data22 === "string"){
-if(!pattern48.test(data22)){
+if(!pattern49.test(data22)){
 return refuse(validate36, instancePath+"/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
@@ -8946,7 +9066,7 @@ return errors === 0;
 
 export const params_filesystem = validate37;
 const schema47 = {};
-const pattern104 = new RegExp("^[A-Za-z0-9_.-]{1,12}$", "u");
+const pattern106 = new RegExp("^[A-Za-z0-9_.-]{1,12}$", "u");
 
 function validate37(data, {instancePath=""}={}){
 let vErrors = null;
@@ -8971,7 +9091,7 @@ let data0 = data.device;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern31.test(data0)){
+if(!pattern32.test(data0)){
 return refuse(validate37, instancePath+"/device", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
@@ -9010,7 +9130,7 @@ let data2 = data.label;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern104.test(data2)){
+if(!pattern106.test(data2)){
 return refuse(validate37, instancePath+"/label", "must match pattern \""+"^[A-Za-z0-9_.-]{1,12}$"+"\"");
 }
 }
@@ -9085,10 +9205,10 @@ return errors === 0;
 
 export const params_firewall = validate38;
 const schema48 = {};
-const pattern105 = new RegExp("^[a-z][a-z0-9_]{0,30}$", "u");
-const pattern106 = new RegExp("^\\d{1,5}-\\d{1,5}$", "u");
-const pattern107 = new RegExp("^(\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-fA-F:]*:[0-9a-fA-F:.]*)(\\/\\d{1,3})?$", "u");
-const pattern108 = new RegExp("^[\\w .,:()/-]+$", "u");
+const pattern107 = new RegExp("^[a-z][a-z0-9_]{0,30}$", "u");
+const pattern108 = new RegExp("^\\d{1,5}-\\d{1,5}$", "u");
+const pattern109 = new RegExp("^(\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-fA-F:]*:[0-9a-fA-F:.]*)(\\/\\d{1,3})?$", "u");
+const pattern110 = new RegExp("^[\\w .,:()/-]+$", "u");
 
 function validate38(data, {instancePath=""}={}){
 let vErrors = null;
@@ -9131,7 +9251,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern105.test(data0)){
+if(!pattern107.test(data0)){
 return refuse(validate38, instancePath+"/name", "must match pattern \""+"^[a-z][a-z0-9_]{0,30}$"+"\"");
 }
 }
@@ -9228,7 +9348,7 @@ valid4 = valid4 || _valid0;
 const _errs17 = errors;
 if(errors === _errs17){
 if(typeof data5 === "string"){
-if(!pattern106.test(data5)){
+if(!pattern108.test(data5)){
 vErrors = noted(vErrors, instancePath+"/ingress/" + i0+"/ports/" + i1, "must match pattern \""+"^\\d{1,5}-\\d{1,5}$"+"\"");
 errors++;
 }
@@ -9295,7 +9415,7 @@ let data7 = data6[i2];
 const _errs21 = errors;
 if(errors === _errs21){
 if(typeof data7 === "string"){
-if(!pattern107.test(data7)){
+if(!pattern109.test(data7)){
 return refuse(validate38, instancePath+"/ingress/" + i0+"/peers/" + i2, "must match pattern \""+"^(\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-fA-F:]*:[0-9a-fA-F:.]*)(\\/\\d{1,3})?$"+"\"");
 }
 }
@@ -9336,7 +9456,7 @@ let data9 = data2.comment;
 const _errs25 = errors;
 if(errors === _errs25){
 if(typeof data9 === "string"){
-if(!pattern108.test(data9)){
+if(!pattern110.test(data9)){
 return refuse(validate38, instancePath+"/ingress/" + i0+"/comment", "must match pattern \""+"^[\\w .,:()/-]+$"+"\"");
 }
 else {
@@ -9460,7 +9580,7 @@ valid9 = valid9 || _valid1;
 const _errs40 = errors;
 if(errors === _errs40){
 if(typeof data14 === "string"){
-if(!pattern106.test(data14)){
+if(!pattern108.test(data14)){
 vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/ports/" + i4, "must match pattern \""+"^\\d{1,5}-\\d{1,5}$"+"\"");
 errors++;
 }
@@ -9530,7 +9650,7 @@ let valid11 = false;
 const _errs46 = errors;
 if(errors === _errs46){
 if(typeof data16 === "string"){
-if(!pattern107.test(data16)){
+if(!pattern109.test(data16)){
 vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/peers/" + i5, "must match pattern \""+"^(\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-fA-F:]*:[0-9a-fA-F:.]*)(\\/\\d{1,3})?$"+"\"");
 errors++;
 }
@@ -9603,7 +9723,7 @@ let data18 = data11.comment;
 const _errs52 = errors;
 if(errors === _errs52){
 if(typeof data18 === "string"){
-if(!pattern108.test(data18)){
+if(!pattern110.test(data18)){
 return refuse(validate38, instancePath+"/egress/" + i3+"/comment", "must match pattern \""+"^[\\w .,:()/-]+$"+"\"");
 }
 else {
@@ -9627,7 +9747,7 @@ let data19 = data11.user;
 const _errs54 = errors;
 if(errors === _errs54){
 if(typeof data19 === "string"){
-if(!pattern48.test(data19)){
+if(!pattern49.test(data19)){
 return refuse(validate38, instancePath+"/egress/" + i3+"/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
@@ -9727,7 +9847,7 @@ return errors === 0;
 
 export const params_group = validate39;
 const schema49 = {};
-const pattern113 = new RegExp("^[A-Za-z_][A-Za-z0-9_.-]*\\$?$", "u");
+const pattern115 = new RegExp("^[A-Za-z_][A-Za-z0-9_.-]*\\$?$", "u");
 
 function validate39(data, {instancePath=""}={}){
 let vErrors = null;
@@ -9755,7 +9875,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern113.test(data0)){
+if(!pattern115.test(data0)){
 return refuse(validate39, instancePath+"/name", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]*\\$?$"+"\"");
 }
 else {
@@ -9854,7 +9974,7 @@ let data0 = data.path;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern31.test(data0)){
+if(!pattern32.test(data0)){
 return refuse(validate40, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
@@ -9942,7 +10062,7 @@ let data4 = data.owner;
 const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data4 === "string"){
-if(!pattern48.test(data4)){
+if(!pattern49.test(data4)){
 return refuse(validate40, instancePath+"/owner", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
@@ -9956,7 +10076,7 @@ let data5 = data.group;
 const _errs12 = errors;
 if(errors === _errs12){
 if(typeof data5 === "string"){
-if(!pattern48.test(data5)){
+if(!pattern49.test(data5)){
 return refuse(validate40, instancePath+"/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
@@ -10069,7 +10189,7 @@ return errors === 0;
 
 export const params_hostname = validate41;
 const schema51 = {};
-const pattern117 = new RegExp("^[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?(\\.[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?)*$", "u");
+const pattern119 = new RegExp("^[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?(\\.[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?)*$", "u");
 
 function validate41(data, {instancePath=""}={}){
 let vErrors = null;
@@ -10094,7 +10214,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern117.test(data0)){
+if(!pattern119.test(data0)){
 return refuse(validate41, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?(\\.[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?)*$"+"\"");
 }
 else {
@@ -10121,9 +10241,9 @@ return errors === 0;
 
 export const params_hostsEntry = validate42;
 const schema52 = {};
-const pattern118 = new RegExp("^[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?)*$", "u");
-const pattern119 = new RegExp("^(?:(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])\\.){3}(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])$", "u");
-const pattern120 = new RegExp("^(([0-9a-fA-F]{1,4}:){7}[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,7}:|([0-9a-fA-F]{1,4}:){1,6}:[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,5}(:[0-9a-fA-F]{1,4}){1,2}|([0-9a-fA-F]{1,4}:){1,4}(:[0-9a-fA-F]{1,4}){1,3}|([0-9a-fA-F]{1,4}:){1,3}(:[0-9a-fA-F]{1,4}){1,4}|([0-9a-fA-F]{1,4}:){1,2}(:[0-9a-fA-F]{1,4}){1,5}|[0-9a-fA-F]{1,4}:((:[0-9a-fA-F]{1,4}){1,6})|:((:[0-9a-fA-F]{1,4}){1,7}|:))$", "u");
+const pattern120 = new RegExp("^[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?)*$", "u");
+const pattern121 = new RegExp("^(?:(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])\\.){3}(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])$", "u");
+const pattern122 = new RegExp("^(([0-9a-fA-F]{1,4}:){7}[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,7}:|([0-9a-fA-F]{1,4}:){1,6}:[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,5}(:[0-9a-fA-F]{1,4}){1,2}|([0-9a-fA-F]{1,4}:){1,4}(:[0-9a-fA-F]{1,4}){1,3}|([0-9a-fA-F]{1,4}:){1,3}(:[0-9a-fA-F]{1,4}){1,4}|([0-9a-fA-F]{1,4}:){1,2}(:[0-9a-fA-F]{1,4}){1,5}|[0-9a-fA-F]{1,4}:((:[0-9a-fA-F]{1,4}){1,6})|:((:[0-9a-fA-F]{1,4}){1,7}|:))$", "u");
 
 function validate42(data, {instancePath=""}={}){
 let vErrors = null;
@@ -10151,7 +10271,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern118.test(data0)){
+if(!pattern120.test(data0)){
 return refuse(validate42, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?)*$"+"\"");
 }
 else {
@@ -10182,7 +10302,7 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(errors === _errs8){
 if(typeof data1 === "string"){
-if(!pattern119.test(data1)){
+if(!pattern121.test(data1)){
 vErrors = noted(vErrors, instancePath+"/address", "must match pattern \""+"^(?:(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])\\.){3}(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])$"+"\"");
 errors++;
 }
@@ -10199,7 +10319,7 @@ const _errs10 = errors;
 if(errors === _errs10){
 if(errors === _errs10){
 if(typeof data1 === "string"){
-if(!pattern120.test(data1)){
+if(!pattern122.test(data1)){
 vErrors = noted(vErrors, instancePath+"/address", "must match pattern \""+"^(([0-9a-fA-F]{1,4}:){7}[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,7}:|([0-9a-fA-F]{1,4}:){1,6}:[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,5}(:[0-9a-fA-F]{1,4}){1,2}|([0-9a-fA-F]{1,4}:){1,4}(:[0-9a-fA-F]{1,4}){1,3}|([0-9a-fA-F]{1,4}:){1,3}(:[0-9a-fA-F]{1,4}){1,4}|([0-9a-fA-F]{1,4}:){1,2}(:[0-9a-fA-F]{1,4}){1,5}|[0-9a-fA-F]{1,4}:((:[0-9a-fA-F]{1,4}){1,6})|:((:[0-9a-fA-F]{1,4}){1,7}|:))$"+"\"");
 errors++;
 }
@@ -10253,7 +10373,7 @@ const _errs16 = errors;
 if(errors === _errs16){
 if(errors === _errs16){
 if(typeof data2 === "string"){
-if(!pattern119.test(data2)){
+if(!pattern121.test(data2)){
 vErrors = noted(vErrors, instancePath+"/address/" + i0, "must match pattern \""+"^(?:(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])\\.){3}(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])$"+"\"");
 errors++;
 }
@@ -10270,7 +10390,7 @@ const _errs18 = errors;
 if(errors === _errs18){
 if(errors === _errs18){
 if(typeof data2 === "string"){
-if(!pattern120.test(data2)){
+if(!pattern122.test(data2)){
 vErrors = noted(vErrors, instancePath+"/address/" + i0, "must match pattern \""+"^(([0-9a-fA-F]{1,4}:){7}[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,7}:|([0-9a-fA-F]{1,4}:){1,6}:[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,5}(:[0-9a-fA-F]{1,4}){1,2}|([0-9a-fA-F]{1,4}:){1,4}(:[0-9a-fA-F]{1,4}){1,3}|([0-9a-fA-F]{1,4}:){1,3}(:[0-9a-fA-F]{1,4}){1,4}|([0-9a-fA-F]{1,4}:){1,2}(:[0-9a-fA-F]{1,4}){1,5}|[0-9a-fA-F]{1,4}:((:[0-9a-fA-F]{1,4}){1,6})|:((:[0-9a-fA-F]{1,4}){1,7}|:))$"+"\"");
 errors++;
 }
@@ -10351,7 +10471,7 @@ let data4 = data3[i1];
 const _errs22 = errors;
 if(errors === _errs22){
 if(typeof data4 === "string"){
-if(!pattern118.test(data4)){
+if(!pattern120.test(data4)){
 return refuse(validate42, instancePath+"/aliases/" + i1, "must match pattern \""+"^[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?)*$"+"\"");
 }
 else {
@@ -10453,8 +10573,8 @@ return errors === 0;
 
 export const params_kernelModule = validate44;
 const schema54 = {};
-const pattern124 = new RegExp("^[A-Za-z0-9_-]{1,64}$", "u");
-const pattern126 = new RegExp("^[^\\s\"#\\\\]+$", "u");
+const pattern126 = new RegExp("^[A-Za-z0-9_-]{1,64}$", "u");
+const pattern128 = new RegExp("^[^\\s\"#\\\\]+$", "u");
 
 function validate44(data, {instancePath=""}={}){
 let vErrors = null;
@@ -10482,7 +10602,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern124.test(data0)){
+if(!pattern126.test(data0)){
 return refuse(validate44, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_-]{1,64}$"+"\"");
 }
 }
@@ -10504,7 +10624,7 @@ for(const key1 in data1){
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof key1 === "string"){
-if(!pattern124.test(key1)){
+if(!pattern126.test(key1)){
 vErrors = noted(vErrors, instancePath+"/options", "must match pattern \""+"^[A-Za-z0-9_-]{1,64}$"+"\"");
 errors++;
 }
@@ -10529,7 +10649,7 @@ let data2 = data1[key2];
 const _errs9 = errors;
 if(errors === _errs9){
 if(typeof data2 === "string"){
-if(!pattern126.test(data2)){
+if(!pattern128.test(data2)){
 return refuse(validate44, instancePath+"/options/" + key2.replace(/[~/]/g, escaped), "must match pattern \""+"^[^\\s\"#\\\\]+$"+"\"");
 }
 else {
@@ -10568,7 +10688,7 @@ return errors === 0;
 
 export const params_limits = validate45;
 const schema55 = {};
-const pattern127 = new RegExp("^([@%]?[A-Za-z_][A-Za-z0-9_.-]*\\$?|[@%]?\\d+(:\\d*)?|[@%]?:\\d+|\\*|%)$", "u");
+const pattern129 = new RegExp("^([@%]?[A-Za-z_][A-Za-z0-9_.-]*\\$?|[@%]?\\d+(:\\d*)?|[@%]?:\\d+|\\*|%)$", "u");
 
 function validate45(data, {instancePath=""}={}){
 let vErrors = null;
@@ -10593,7 +10713,7 @@ let data0 = data.domain;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern127.test(data0)){
+if(!pattern129.test(data0)){
 return refuse(validate45, instancePath+"/domain", "must match pattern \""+"^([@%]?[A-Za-z_][A-Za-z0-9_.-]*\\$?|[@%]?\\d+(:\\d*)?|[@%]?:\\d+|\\*|%)$"+"\"");
 }
 else {
@@ -10842,7 +10962,7 @@ let data0 = data.path;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern31.test(data0)){
+if(!pattern32.test(data0)){
 return refuse(validate46, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
@@ -10898,8 +11018,8 @@ return errors === 0;
 
 export const params_locale = validate47;
 const schema57 = {};
-const pattern129 = new RegExp("^([a-z]{2,3}_[A-Z]{2}(\\.[A-Za-z0-9-]+)?(@[a-z]+)?|C\\.UTF-8)$", "u");
-const pattern130 = new RegExp("^[A-Za-z0-9-]+$", "u");
+const pattern131 = new RegExp("^([a-z]{2,3}_[A-Z]{2}(\\.[A-Za-z0-9-]+)?(@[a-z]+)?|C\\.UTF-8)$", "u");
+const pattern132 = new RegExp("^[A-Za-z0-9-]+$", "u");
 
 function validate47(data, {instancePath=""}={}){
 let vErrors = null;
@@ -10930,7 +11050,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern129.test(data0)){
+if(!pattern131.test(data0)){
 return refuse(validate47, instancePath+"/name", "must match pattern \""+"^([a-z]{2,3}_[A-Z]{2}(\\.[A-Za-z0-9-]+)?(@[a-z]+)?|C\\.UTF-8)$"+"\"");
 }
 else {
@@ -10953,7 +11073,7 @@ let data1 = data.charset;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern130.test(data1)){
+if(!pattern132.test(data1)){
 return refuse(validate47, instancePath+"/charset", "must match pattern \""+"^[A-Za-z0-9-]+$"+"\"");
 }
 else {
@@ -10988,8 +11108,8 @@ return errors === 0;
 
 export const params_logRotate = validate48;
 const schema58 = {"properties":{"name":0,"paths":0,"every":0,"keep":0,"size":0,"compress":0,"copyTruncate":0,"create":0,"runAs":0,"afterwards":0}};
-const pattern132 = new RegExp("^\\/[^\\s\"{}\\\\]+$", "u");
-const pattern133 = new RegExp("^\\d{1,12}[kMG]?$", "u");
+const pattern134 = new RegExp("^\\/[^\\s\"{}\\\\]+$", "u");
+const pattern135 = new RegExp("^\\d{1,12}[kMG]?$", "u");
 
 function validate48(data, {instancePath=""}={}){
 let vErrors = null;
@@ -11026,7 +11146,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern83.test(data0)){
+if(!pattern85.test(data0)){
 return refuse(validate48, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_-]+$"+"\"");
 }
 else {
@@ -11065,7 +11185,7 @@ let data2 = data1[i0];
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern132.test(data2)){
+if(!pattern134.test(data2)){
 return refuse(validate48, instancePath+"/paths/" + i0, "must match pattern \""+"^\\/[^\\s\"{}\\\\]+$"+"\"");
 }
 }
@@ -11125,7 +11245,7 @@ let data5 = data.size;
 const _errs12 = errors;
 if(errors === _errs12){
 if(typeof data5 === "string"){
-if(!pattern133.test(data5)){
+if(!pattern135.test(data5)){
 return refuse(validate48, instancePath+"/size", "must match pattern \""+"^\\d{1,12}[kMG]?$"+"\"");
 }
 }
@@ -11198,7 +11318,7 @@ let data10 = data8.owner;
 const _errs23 = errors;
 if(errors === _errs23){
 if(typeof data10 === "string"){
-if(!pattern48.test(data10)){
+if(!pattern49.test(data10)){
 return refuse(validate48, instancePath+"/create/owner", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
@@ -11217,7 +11337,7 @@ let data11 = data8.group;
 const _errs25 = errors;
 if(errors === _errs25){
 if(typeof data11 === "string"){
-if(!pattern48.test(data11)){
+if(!pattern49.test(data11)){
 return refuse(validate48, instancePath+"/create/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
@@ -11268,7 +11388,7 @@ let data13 = data12.user;
 const _errs30 = errors;
 if(errors === _errs30){
 if(typeof data13 === "string"){
-if(!pattern48.test(data13)){
+if(!pattern49.test(data13)){
 return refuse(validate48, instancePath+"/runAs/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
@@ -11287,7 +11407,7 @@ let data14 = data12.group;
 const _errs32 = errors;
 if(errors === _errs32){
 if(typeof data14 === "string"){
-if(!pattern48.test(data14)){
+if(!pattern49.test(data14)){
 return refuse(validate48, instancePath+"/runAs/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
@@ -11330,7 +11450,7 @@ let data16 = data15[i1];
 const _errs36 = errors;
 if(errors === _errs36){
 if(typeof data16 === "string"){
-if(!pattern85.test(data16)){
+if(!pattern87.test(data16)){
 return refuse(validate48, instancePath+"/afterwards/" + i1, "must match pattern \""+"^[^\\n\\r]*$"+"\"");
 }
 else {
@@ -11381,9 +11501,9 @@ return errors === 0;
 
 export const params_mount = validate49;
 const schema59 = {};
-const pattern140 = new RegExp("^[^\\s%]+$", "u");
-const pattern141 = new RegExp("^[a-z0-9._-]{1,32}$", "u");
-const pattern142 = new RegExp("^[^\\s,%]+$", "u");
+const pattern142 = new RegExp("^[^\\s%]+$", "u");
+const pattern143 = new RegExp("^[a-z0-9._-]{1,32}$", "u");
+const pattern144 = new RegExp("^[^\\s,%]+$", "u");
 
 function validate49(data, {instancePath=""}={}){
 let vErrors = null;
@@ -11414,7 +11534,7 @@ let data0 = data.path;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern31.test(data0)){
+if(!pattern32.test(data0)){
 return refuse(validate49, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
@@ -11438,7 +11558,7 @@ let data1 = data.source;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern140.test(data1)){
+if(!pattern142.test(data1)){
 return refuse(validate49, instancePath+"/source", "must match pattern \""+"^[^\\s%]+$"+"\"");
 }
 else {
@@ -11462,7 +11582,7 @@ let data2 = data.type;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern141.test(data2)){
+if(!pattern143.test(data2)){
 return refuse(validate49, instancePath+"/type", "must match pattern \""+"^[a-z0-9._-]{1,32}$"+"\"");
 }
 }
@@ -11491,7 +11611,7 @@ let data4 = data3[i0];
 const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data4 === "string"){
-if(!pattern142.test(data4)){
+if(!pattern144.test(data4)){
 return refuse(validate49, instancePath+"/options/" + i0, "must match pattern \""+"^[^\\s,%]+$"+"\"");
 }
 }
@@ -11534,8 +11654,8 @@ return errors === 0;
 
 export const params_package = validate50;
 const schema60 = {};
-const pattern143 = new RegExp("^[a-z0-9][a-z0-9+.-]*[a-z0-9+.](:[a-z0-9]+)?$", "u");
-const pattern144 = new RegExp("^[A-Za-z0-9.+~:-]+$", "u");
+const pattern145 = new RegExp("^[a-z0-9][a-z0-9+.-]*[a-z0-9+.](:[a-z0-9]+)?$", "u");
+const pattern146 = new RegExp("^[A-Za-z0-9.+~:-]+$", "u");
 
 function validate50(data, {instancePath=""}={}){
 let vErrors = null;
@@ -11563,7 +11683,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern143.test(data0)){
+if(!pattern145.test(data0)){
 return refuse(validate50, instancePath+"/name", "must match pattern \""+"^[a-z0-9][a-z0-9+.-]*[a-z0-9+.](:[a-z0-9]+)?$"+"\"");
 }
 else {
@@ -11587,7 +11707,7 @@ let data1 = data.version;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern144.test(data1)){
+if(!pattern146.test(data1)){
 return refuse(validate50, instancePath+"/version", "must match pattern \""+"^[A-Za-z0-9.+~:-]+$"+"\"");
 }
 else {
@@ -11611,7 +11731,7 @@ let data2 = data.atLeast;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern144.test(data2)){
+if(!pattern146.test(data2)){
 return refuse(validate50, instancePath+"/atLeast", "must match pattern \""+"^[A-Za-z0-9.+~:-]+$"+"\"");
 }
 else {
@@ -11699,7 +11819,7 @@ return errors === 0;
 
 export const params_packageUpdates = validate51;
 const schema61 = {};
-const pattern146 = new RegExp("^[a-z0-9][a-z0-9+.-]*$", "u");
+const pattern148 = new RegExp("^[a-z0-9][a-z0-9+.-]*$", "u");
 
 function validate51(data, {instancePath=""}={}){
 let vErrors = null;
@@ -11745,7 +11865,7 @@ let data2 = data1[i0];
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern146.test(data2)){
+if(!pattern148.test(data2)){
 return refuse(validate51, instancePath+"/except/" + i0, "must match pattern \""+"^[a-z0-9][a-z0-9+.-]*$"+"\"");
 }
 else {
@@ -11783,7 +11903,7 @@ return errors === 0;
 
 export const params_reboot = validate52;
 const schema62 = {};
-const pattern147 = new RegExp("^[A-Za-z0-9][\\w .:+-]*$", "u");
+const pattern149 = new RegExp("^[A-Za-z0-9][\\w .:+-]*$", "u");
 
 function validate52(data, {instancePath=""}={}){
 let vErrors = null;
@@ -11814,7 +11934,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern147.test(data0)){
+if(!pattern149.test(data0)){
 return refuse(validate52, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9][\\w .:+-]*$"+"\"");
 }
 else {
@@ -11848,7 +11968,7 @@ let data2 = data.path;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern31.test(data2)){
+if(!pattern32.test(data2)){
 return refuse(validate52, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
@@ -11972,7 +12092,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern82.test(data0)){
+if(!pattern84.test(data0)){
 return refuse(validate53, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9:_.\\\\@-]+$"+"\"");
 }
 else {
@@ -12036,7 +12156,7 @@ let data5 = data4[i0];
 const _errs12 = errors;
 if(errors === _errs12){
 if(typeof data5 === "string"){
-if(!pattern60.test(data5)){
+if(!pattern62.test(data5)){
 return refuse(validate53, instancePath+"/restartOn/" + i0, "must match pattern \""+"^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}:.+$"+"\"");
 }
 else {
@@ -12077,7 +12197,7 @@ let data7 = data6[i1];
 const _errs16 = errors;
 if(errors === _errs16){
 if(typeof data7 === "string"){
-if(!pattern60.test(data7)){
+if(!pattern62.test(data7)){
 return refuse(validate53, instancePath+"/reloadOn/" + i1, "must match pattern \""+"^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}:.+$"+"\"");
 }
 else {
@@ -12215,7 +12335,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern83.test(data0)){
+if(!pattern85.test(data0)){
 return refuse(validate54, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_-]+$"+"\"");
 }
 else {
@@ -12307,7 +12427,7 @@ valid1 = valid1 || _valid0;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data0 === "string"){
-if(!pattern31.test(data0)){
+if(!pattern32.test(data0)){
 vErrors = noted(vErrors, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 errors++;
 }
@@ -12417,8 +12537,8 @@ return errors === 0;
 
 export const params_sysctl = validate56;
 const schema66 = {};
-const pattern154 = new RegExp("^[A-Za-z0-9_-]+([./][A-Za-z0-9_:.-]+)+$", "u");
-const pattern155 = new RegExp("^[^\\n\\r]*\\S[^\\n\\r]*$", "u");
+const pattern156 = new RegExp("^[A-Za-z0-9_-]+([./][A-Za-z0-9_:.-]+)+$", "u");
+const pattern157 = new RegExp("^[^\\n\\r]*\\S[^\\n\\r]*$", "u");
 
 function validate56(data, {instancePath=""}={}){
 let vErrors = null;
@@ -12443,7 +12563,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern154.test(data0)){
+if(!pattern156.test(data0)){
 return refuse(validate56, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_-]+([./][A-Za-z0-9_:.-]+)+$"+"\"");
 }
 else {
@@ -12467,7 +12587,7 @@ let data1 = data.value;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern155.test(data1)){
+if(!pattern157.test(data1)){
 return refuse(validate56, instancePath+"/value", "must match pattern \""+"^[^\\n\\r]*\\S[^\\n\\r]*$"+"\"");
 }
 else {
@@ -12504,8 +12624,8 @@ return errors === 0;
 
 export const params_timer = validate57;
 const schema67 = {"properties":{"name":0,"argv":0,"calendar":0,"spreadMs":0,"catchUp":0,"user":0,"directory":0,"environmentFile":0,"timeoutMs":0,"mutex":0,"mutexWaitMs":0}};
-const pattern156 = new RegExp("^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$", "u");
-const pattern157 = new RegExp("^[^\\n\\r%]+$", "u");
+const pattern158 = new RegExp("^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$", "u");
+const pattern159 = new RegExp("^[^\\n\\r%]+$", "u");
 
 function validate57(data, {instancePath=""}={}){
 let vErrors = null;
@@ -12542,7 +12662,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern156.test(data0)){
+if(!pattern158.test(data0)){
 return refuse(validate57, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$"+"\"");
 }
 }
@@ -12607,7 +12727,7 @@ let data3 = data.calendar;
 const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data3 === "string"){
-if(!pattern157.test(data3)){
+if(!pattern159.test(data3)){
 return refuse(validate57, instancePath+"/calendar", "must match pattern \""+"^[^\\n\\r%]+$"+"\"");
 }
 else {
@@ -12661,7 +12781,7 @@ let data6 = data.user;
 const _errs14 = errors;
 if(errors === _errs14){
 if(typeof data6 === "string"){
-if(!pattern48.test(data6)){
+if(!pattern49.test(data6)){
 return refuse(validate57, instancePath+"/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
@@ -12680,7 +12800,7 @@ let data7 = data.directory;
 const _errs16 = errors;
 if(errors === _errs16){
 if(typeof data7 === "string"){
-if(!pattern31.test(data7)){
+if(!pattern32.test(data7)){
 return refuse(validate57, instancePath+"/directory", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
@@ -12704,7 +12824,7 @@ let data8 = data.environmentFile;
 const _errs18 = errors;
 if(errors === _errs18){
 if(typeof data8 === "string"){
-if(!pattern31.test(data8)){
+if(!pattern32.test(data8)){
 return refuse(validate57, instancePath+"/environmentFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
@@ -12747,7 +12867,7 @@ let data10 = data.mutex;
 const _errs22 = errors;
 if(errors === _errs22){
 if(typeof data10 === "string"){
-if(!pattern156.test(data10)){
+if(!pattern158.test(data10)){
 return refuse(validate57, instancePath+"/mutex", "must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$"+"\"");
 }
 }
@@ -12802,7 +12922,7 @@ return errors === 0;
 
 export const params_timezone = validate58;
 const schema68 = {};
-const pattern162 = new RegExp("^[A-Za-z0-9_+-]+(\\/[A-Za-z0-9_+-]+)*$", "u");
+const pattern164 = new RegExp("^[A-Za-z0-9_+-]+(\\/[A-Za-z0-9_+-]+)*$", "u");
 
 function validate58(data, {instancePath=""}={}){
 let vErrors = null;
@@ -12827,7 +12947,7 @@ let data0 = data.zone;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern162.test(data0)){
+if(!pattern164.test(data0)){
 return refuse(validate58, instancePath+"/zone", "must match pattern \""+"^[A-Za-z0-9_+-]+(\\/[A-Za-z0-9_+-]+)*$"+"\"");
 }
 else {
@@ -12854,8 +12974,8 @@ return errors === 0;
 
 export const params_unit = validate59;
 const schema69 = {};
-const pattern163 = new RegExp("^[A-Za-z0-9:_.\\\\@-]+\\.(service|socket|mount|automount|swap|target|path|timer|slice)$", "u");
-const pattern164 = new RegExp("^[A-Za-z0-9_.-]+$", "u");
+const pattern165 = new RegExp("^[A-Za-z0-9:_.\\\\@-]+\\.(service|socket|mount|automount|swap|target|path|timer|slice)$", "u");
+const pattern166 = new RegExp("^[A-Za-z0-9_.-]+$", "u");
 
 function validate59(data, {instancePath=""}={}){
 let vErrors = null;
@@ -12880,7 +13000,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern163.test(data0)){
+if(!pattern165.test(data0)){
 return refuse(validate59, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9:_.\\\\@-]+\\.(service|socket|mount|automount|swap|target|path|timer|slice)$"+"\"");
 }
 else {
@@ -12904,7 +13024,7 @@ let data1 = data.dropIn;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern164.test(data1)){
+if(!pattern166.test(data1)){
 return refuse(validate59, instancePath+"/dropIn", "must match pattern \""+"^[A-Za-z0-9_.-]+$"+"\"");
 }
 else {
@@ -12955,8 +13075,8 @@ return errors === 0;
 }
 
 export const params_user = validate60;
-const schema70 = {"properties":{"name":0,"uid":0,"group":0,"groups":0,"append":0,"password":0,"comment":0,"home":0,"shell":0,"system":0,"createHome":0}};
-const pattern168 = new RegExp("^[^:\\n\\r]*$", "u");
+const schema70 = {"properties":{"name":0,"uid":0,"group":0,"groups":0,"append":0,"password":0,"locked":0,"comment":0,"home":0,"shell":0,"system":0,"createHome":0}};
+const pattern170 = new RegExp("^[^:\\n\\r]*$", "u");
 
 function validate60(data, {instancePath=""}={}){
 let vErrors = null;
@@ -12984,7 +13104,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern113.test(data0)){
+if(!pattern115.test(data0)){
 return refuse(validate60, instancePath+"/name", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]*\\$?$"+"\"");
 }
 else {
@@ -13032,7 +13152,7 @@ let data2 = data.group;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern113.test(data2)){
+if(!pattern115.test(data2)){
 return refuse(validate60, instancePath+"/group", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]*\\$?$"+"\"");
 }
 else {
@@ -13067,7 +13187,7 @@ let data4 = data3[i0];
 const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data4 === "string"){
-if(!pattern113.test(data4)){
+if(!pattern115.test(data4)){
 return refuse(validate60, instancePath+"/groups/" + i0, "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]*\\$?$"+"\"");
 }
 else {
@@ -13127,20 +13247,31 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.comment !== undefined){
-let data7 = data.comment;
+if(data.locked !== undefined){
 const _errs16 = errors;
-if(errors === _errs16){
-if(typeof data7 === "string"){
-if(!pattern168.test(data7)){
+if(typeof data.locked !== "boolean"){
+return refuse(validate60, instancePath+"/locked", texts[22]);
+}
+var valid0 = _errs16 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.comment !== undefined){
+let data8 = data.comment;
+const _errs18 = errors;
+if(errors === _errs18){
+if(typeof data8 === "string"){
+if(!pattern170.test(data8)){
 return refuse(validate60, instancePath+"/comment", "must match pattern \""+"^[^:\\n\\r]*$"+"\"");
 }
 else {
-if(data7.length > 200 && [...data7].length > 200){
+if(data8.length > 200 && [...data8].length > 200){
 return refuse(validate60, instancePath+"/comment", texts[20]);
 }
 else {
-if(data7.length < 1){
+if(data8.length < 1){
 return refuse(validate60, instancePath+"/comment", texts[18]);
 }
 }
@@ -13150,22 +13281,22 @@ else {
 return refuse(validate60, instancePath+"/comment", texts[1]);
 }
 }
-var valid0 = _errs16 === errors;
+var valid0 = _errs18 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.home !== undefined){
-let data8 = data.home;
-const _errs18 = errors;
-if(errors === _errs18){
-if(typeof data8 === "string"){
-if(!pattern31.test(data8)){
+let data9 = data.home;
+const _errs20 = errors;
+if(errors === _errs20){
+if(typeof data9 === "string"){
+if(!pattern32.test(data9)){
 return refuse(validate60, instancePath+"/home", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
-if(data8.length > 4096 && [...data8].length > 4096){
+if(data9.length > 4096 && [...data9].length > 4096){
 return refuse(validate60, instancePath+"/home", texts[30]);
 }
 }
@@ -13174,22 +13305,22 @@ else {
 return refuse(validate60, instancePath+"/home", texts[1]);
 }
 }
-var valid0 = _errs18 === errors;
+var valid0 = _errs20 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.shell !== undefined){
-let data9 = data.shell;
-const _errs20 = errors;
-if(errors === _errs20){
-if(typeof data9 === "string"){
-if(!pattern31.test(data9)){
+let data10 = data.shell;
+const _errs22 = errors;
+if(errors === _errs22){
+if(typeof data10 === "string"){
+if(!pattern32.test(data10)){
 return refuse(validate60, instancePath+"/shell", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
-if(data9.length > 4096 && [...data9].length > 4096){
+if(data10.length > 4096 && [...data10].length > 4096){
 return refuse(validate60, instancePath+"/shell", texts[30]);
 }
 }
@@ -13198,27 +13329,28 @@ else {
 return refuse(validate60, instancePath+"/shell", texts[1]);
 }
 }
-var valid0 = _errs20 === errors;
+var valid0 = _errs22 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-const _errs22 = errors;
+const _errs24 = errors;
 if(typeof data.system !== "boolean"){
 return refuse(validate60, instancePath+"/system", texts[22]);
 }
-var valid0 = _errs22 === errors;
+var valid0 = _errs24 === errors;
 if(valid0){
 if(data.createHome !== undefined){
-const _errs24 = errors;
+const _errs26 = errors;
 if(typeof data.createHome !== "boolean"){
 return refuse(validate60, instancePath+"/createHome", texts[22]);
 }
-var valid0 = _errs24 === errors;
+var valid0 = _errs26 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }
@@ -13243,8 +13375,8 @@ return errors === 0;
 
 export const params_wait = validate61;
 const schema71 = {"properties":{"name":0,"port":0,"host":0,"url":0,"status":0,"command":0,"path":0,"timeoutMs":0,"everyMs":0}};
-const pattern171 = new RegExp("^[A-Za-z0-9:_.-]{1,253}$", "u");
-const pattern172 = new RegExp("^https?:\\/\\/[^\\s]+$", "u");
+const pattern173 = new RegExp("^[A-Za-z0-9:_.-]{1,253}$", "u");
+const pattern174 = new RegExp("^https?:\\/\\/[^\\s]+$", "u");
 
 function validate61(data, {instancePath=""}={}){
 let vErrors = null;
@@ -13328,7 +13460,7 @@ let data2 = data.host;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern171.test(data2)){
+if(!pattern173.test(data2)){
 return refuse(validate61, instancePath+"/host", "must match pattern \""+"^[A-Za-z0-9:_.-]{1,253}$"+"\"");
 }
 }
@@ -13343,7 +13475,7 @@ let data3 = data.url;
 const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data3 === "string"){
-if(!pattern172.test(data3)){
+if(!pattern174.test(data3)){
 return refuse(validate61, instancePath+"/url", "must match pattern \""+"^https?:\\/\\/[^\\s]+$"+"\"");
 }
 else {
@@ -13459,7 +13591,7 @@ let data8 = data.path;
 const _errs18 = errors;
 if(errors === _errs18){
 if(typeof data8 === "string"){
-if(!pattern31.test(data8)){
+if(!pattern32.test(data8)){
 return refuse(validate61, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {

@@ -8,6 +8,7 @@ import { makeLink, removeEntry, setAttributes } from './files/make.ts';
 import { makeFolders } from './files/make-folders.ts';
 import { refusePlace } from './files/refuse-place.ts';
 import { writeAll } from './files/write-all.ts';
+import { runReadOnly } from './guard/run-read-only.ts';
 import { network } from './network.ts';
 import type { OwedBook } from './owed.ts';
 import { ParsedFiles } from './parsed-files.ts';
@@ -62,6 +63,7 @@ export const createHost =
       ...effectsWith(accounts, run),
       lookAll: (paths, options) => lookAll(paths, options, { accounts, digests }),
       parsed: async (path, parse) => parsed.get(path, parse),
+      guard: (guard) => runReadOnly(accounts, guard),
       units: askUnits,
       network,
       unpack: (artifact) => unpack(artifact, agent, run),

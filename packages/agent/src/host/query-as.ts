@@ -15,12 +15,13 @@ const words = ({ uid, gid }: User, argv: readonly string[]): readonly string[] =
 
 /**
  * Asks a program as a command would run: as its user, in its folder, with its environment. A user that is not there yet, as in the plan of a role
- * that makes it, can be asked nothing: the answer is that of a program that is not there.
+ * that makes it, can be asked nothing: the answer is that of a program that is not there. `prefix` is a wrapper that runs first, as root.
  */
 export async function queryAs(
   accounts: Accounts,
   argv: readonly string[],
   { user: name = 'root', directory, environment, input }: Asker,
+  prefix: readonly string[] = [],
 ): Promise<Completed> {
   const user = await accounts.user(name).catch((cause: unknown) => {
     if (codeOf(cause) === 'unknown_user') return undefined;
@@ -31,5 +32,5 @@ export async function queryAs(
     return { exitCode: NOT_STARTED, signal: null, timedOut: false, stdout: '', stderr };
   }
   const asked = user.uid === process.geteuid?.() ? argv : words(user, argv);
-  return query(asked, QUERY_TIMEOUT_MS, environmentFor(user, environment), input, directory);
+  return query([...prefix, ...asked], QUERY_TIMEOUT_MS, environmentFor(user, environment), input, directory);
 }

@@ -1,4 +1,4 @@
-import type { FromAgent, Simulation } from '@rolecall/protocol';
+import type { FromAgent, InstanceId, Sha256, Simulation } from '@rolecall/protocol';
 import type { Binding } from '../catalog/bind.ts';
 import type { CatalogStore } from '../catalog/store.ts';
 import type { Commands, OwedLedger } from '../host/contract.ts';
@@ -20,6 +20,8 @@ export type Reply = (message: FromAgent) => Promise<boolean>;
 export interface WorkParts {
   readonly journal: Journal;
   readonly catalogs: CatalogStore;
+  /** By instance, the catalog that the controller named as applied in its latest plan. */
+  readonly applied?: Map<InstanceId, Sha256> | undefined;
   /** What stood there before. */
   readonly priors: PriorStore;
   readonly binding: Binding;

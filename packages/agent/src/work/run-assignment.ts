@@ -15,6 +15,7 @@ import type { WorkParts } from './parts.ts';
 import { whereTheyStand } from './resume.ts';
 import { type SpareDemand, spareDemand } from './spare-runner.ts';
 import { noteBrought, noteBroughtHalfway, prepareStaging } from './staging.ts';
+import { withGuards } from './with-guards.ts';
 
 export type Counts = ReportOf<'finished'>['counts'];
 
@@ -30,13 +31,14 @@ export type Ended =
   | 'stopped';
 
 /** Does one assignment from where it stands to its end. */
-export async function runAssignment(work: ActiveWork, parts: WorkParts, isStopped: () => boolean): Promise<Ended> {
+export async function runAssignment(work: ActiveWork, given: WorkParts, isStopped: () => boolean): Promise<Ended> {
   const { assignment, catalog: hash, sealed } = work.message;
-  const catalog = await fetchWithRetries(() => parts.catalogs.get(hash));
+  const catalog = await fetchWithRetries(() => given.catalogs.get(hash));
+  const { stage } = partsOfAssignment(assignment);
+  const parts = withGuards(given, catalog, stage);
   const task = { catalog, hash, sealed, work: assignment };
   const past = pastOf(task, parts);
   const leftovers = await leftoversAtStart(task, work, past);
-  const { stage } = partsOfAssignment(assignment);
   const isWhole = stage === 'converge';
   const { resources, hide } = await bindWork(task, { past, leftovers, isWhole }, parts);
   const spare = spareDemand(catalog, resources);

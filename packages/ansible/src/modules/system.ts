@@ -68,6 +68,8 @@ const debconf: Module = {
         question,
         value,
       ],
+      // debconf-communicate locks its database, even to read it.
+      guardWrites: true,
       onInterrupted: 'rerun',
     });
     return undefined;

@@ -48,7 +48,7 @@ test('a plan that a colleague approves is applied, and the run and the audit cha
   expect(events.at(-1)).toMatchObject({ outcome: 'changed' });
   expect(createdOf(bed.controller.database, run)).toMatchObject({ operator: 'ann', approvedBy: 'bob', strict: true });
   expect(stateOf(plan)).toMatchObject({ state: 'approved', settledBy: 'bob', run });
-  expect(deeds()).toEqual(['ann approvals.ask', 'bob approvals.approve', 'ann apply']);
+  expect(deeds()).toEqual(['ann plan', 'ann approvals.ask', 'bob approvals.approve', 'ann apply']);
 });
 
 test('nobody approves what they asked for', async () => {

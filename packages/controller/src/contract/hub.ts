@@ -53,6 +53,10 @@ export interface PlanWanted {
   readonly sealed: readonly SealedSecret[];
   /** Carried out on a copy of the host as well. */
   readonly simulate: boolean;
+  /** The agent runs no program that is not already applied on its host. */
+  readonly unapproved?: true;
+  /** The catalog that the instance was last applied with. Its guards count as already applied. */
+  readonly applied?: Sha256 | undefined;
 }
 
 /** The links to all agents. Asking rejects with a `ControllerError`: `unreachable` or `no_answer`. */

@@ -8,6 +8,7 @@ import type { Database } from '../store/database.ts';
 import type { Caller, Handlers, RunVerb } from './handler.ts';
 import type { BlobGrants, Hub, SecretSealer } from './hub.ts';
 import type { SiteScope } from './site-scope.ts';
+import type { UnapprovedPlan } from './unapproved.ts';
 
 /** What a controller lends to those who drive its runs. */
 export interface Services {
@@ -25,6 +26,8 @@ export interface Services {
   readonly scope?: SiteScope;
   readonly audit: Audit;
   readonly log: Logger;
+  /** Set only while planning for an operator who needs approval. */
+  readonly unapproved?: UnapprovedPlan;
   /** Names of the enrolled, unrevoked hosts that an expression selects; with a site also its own that were never enrolled. Those outside `reach` are left out. */
   readonly selectHosts: (expression: string, site?: Labelling, reach?: Reach) => readonly HostName[];
 }

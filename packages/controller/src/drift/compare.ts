@@ -51,7 +51,7 @@ async function planCatalog({ blobs, secrets, hub }: Services, { instance, host }
   const expired = [hash, ...needsOf(blobs, catalog).granted].filter((blob) => !blobs.isGranted(host, blob));
   await Promise.all(expired.map((blob) => blobs.grantTogether(host, blob)));
   const sealed = await secrets.sealVersions(host, catalog.secrets);
-  return hub.plan(host, { instance: catalog.instance, catalog: hash, sealed, simulate: false });
+  return hub.plan(host, { instance: catalog.instance, catalog: hash, sealed, simulate: false, applied: hash });
 }
 
 /** Keeps the changes that mean drift: a declared resource differs, or the guard of a command no longer holds. */

@@ -1,4 +1,13 @@
-import { type Answer, type Ask, REVISION_OF_LOOKING, REVISION_OF_READING } from '@rolecall/protocol';
+import {
+  type Answer,
+  type Ask,
+  REVISION_OF_GUARDS,
+  REVISION_OF_LOOKING,
+  REVISION_OF_READING,
+  type ToAgentOf,
+} from '@rolecall/protocol';
+import type { PlanWanted } from '../contract/hub.ts';
+import { ControllerError } from '../error.ts';
 
 const OF_LOOKING: ReadonlySet<Ask['ask']> = new Set(['processes', 'sockets', 'journal']);
 
@@ -16,3 +25,24 @@ export const asksFor = ({ revision }: { readonly revision: number }, asks: reado
     const { reads: _, ...known } = ask;
     return known;
   });
+
+/**
+ * Returns a plan request as an agent of this revision knows it.
+ * @throws ControllerError `older_agent` if the agent would run the programs of an unapproved plan
+ */
+export function planFor(
+  { host, revision }: { readonly host: string; readonly revision: number },
+  { sealed, applied, ...wanted }: PlanWanted,
+): Omit<ToAgentOf<'plan'>, 'type' | 'id'> {
+  const knowsGuards = revision >= REVISION_OF_GUARDS;
+  if (wanted.unapproved && !knowsGuards) {
+    throw new ControllerError(
+      'older_agent',
+      `The agent of ${host} is too old to plan for an operator who needs approval`,
+      {
+        hint: 'ask an admin to run: controller hosts upgrade',
+      },
+    );
+  }
+  return { ...wanted, sealed: [...sealed], ...(knowsGuards && applied !== undefined && { applied }) };
+}

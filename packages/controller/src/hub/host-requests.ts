@@ -1,6 +1,6 @@
 import type { Answer, Ask, SealedSecret, Sha256 } from '@rolecall/protocol';
 import type { Planned, PlanWanted } from '../contract/hub.ts';
-import { asksFor, isKnownAt, TOO_OLD } from './asks-for.ts';
+import { asksFor, isKnownAt, planFor, TOO_OLD } from './asks-for.ts';
 import { collectPlan } from './collect-plan.ts';
 import { giveCatalog, type SmallCatalog } from './give-catalog.ts';
 import type { Link } from './link.ts';
@@ -42,9 +42,10 @@ export class HostRequests {
     );
   }
 
-  async plan(link: Link, { sealed, ...wanted }: PlanWanted): Promise<Planned> {
+  async plan(link: Link, wanted: PlanWanted): Promise<Planned> {
+    const request = planFor(link, wanted);
     this.give(link, wanted.catalog);
-    const send = (id: string) => link.send({ type: 'plan', id, ...wanted, sealed: [...sealed] });
+    const send = (id: string) => link.send({ type: 'plan', id, ...request });
     return this.#requests.ask<Planned>(link, wanted.simulate ? SIMULATED_MS : PLAN_PART_MS, send, collectPlan());
   }
 

@@ -1,8 +1,9 @@
-import type { HostName } from '@rolecall/protocol';
+import { type HostName, partsOfInstance } from '@rolecall/protocol';
 import { askHost } from '../hub/ask-host.ts';
 import type { PlanDeps } from './deps.ts';
 import { judgeDone, type Work } from './done-question.ts';
 import type { Prepared, PreparedInstance } from './prepared.ts';
+import { whyWithheld } from './withheld.ts';
 
 /** What a host says about whether a job or a step is done. */
 export interface DoneAnswer {
@@ -10,6 +11,8 @@ export interface DoneAnswer {
   readonly why: string;
   /** How far it is, where something moves. */
   readonly done?: number | undefined;
+  /** The host was not asked, because the plan is not approved yet. */
+  readonly withheld?: true;
 }
 
 /** Asks one host whether a job or a step is done. What is not there yet is not done; what nobody can say is unknown. */
@@ -21,6 +24,12 @@ export async function askDone(
   host: HostName,
 ): Promise<DoneAnswer> {
   if (done === null) return { is: 'open', why: 'it has no done-probe' };
+  const source = {
+    bundle: (found.evaluator ?? evaluator).bundle,
+    use: found.context?.use ?? partsOfInstance(found.instance).use,
+  };
+  const withheld = await whyWithheld(services, source, host, done);
+  if (withheld !== undefined) return { is: 'unknown', why: withheld, withheld: true };
   const [answer] = await askHost(services, host, [done]);
   if (answer === undefined) return { is: 'away', why: `${host} is away` };
   if (answer.is === 'unknown') return { is: 'unknown', why: answer.reason };

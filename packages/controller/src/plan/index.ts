@@ -26,3 +26,4 @@ export { notMet, refuseUnmet } from './recipe/unmet.ts';
 export { titleOfWish, wordsOf } from './recipe/words.ts';
 export { withinHosts, withScopes } from './scoped.ts';
 export { stageCatalog } from './stages.ts';
+export { withoutApproval } from './unapproved/limit-planning.ts';

@@ -1,15 +1,17 @@
-import type { Answer, HostName } from '@rolecall/protocol';
+import type { Answer, Ask, HostName } from '@rolecall/protocol';
 import type { Services } from '../contract/services.ts';
+import type { QuestionSource } from '../contract/unapproved.ts';
 import { ControllerError } from '../error.ts';
 import { askHost } from '../hub/ask-host.ts';
 import type { Evaluator } from '../site/evaluator/evaluator.ts';
 import type { UseContext } from './prepared.ts';
+import { UNAPPROVED, whyWithheld } from './withheld.ts';
 
 export type Answers = Record<string, Record<HostName, Answer>>;
 
 /**
  * Asks every linked member what its role observes. Members that are away are left out; an answer that nobody knows stops.
- * @throws ControllerError `not_observed`
+ * @throws ControllerError `not_observed`, `unapproved`
  */
 export async function observe(services: Services, evaluator: Evaluator, context: UseContext): Promise<Answers> {
   const answers: Answers = {};
@@ -18,8 +20,9 @@ export async function observe(services: Services, evaluator: Evaluator, context:
       .filter(({ name }) => services.hub.isLinked(name))
       .map(async ({ name }) => {
         const asks = Object.entries(await evaluator.ask({ call: 'observe', ...context, host: name }));
-        const got = await askHost(
+        const got = await askMember(
           services,
+          { bundle: evaluator.bundle, use: context.use },
           name,
           asks.map(([, ask]) => ask),
         );
@@ -33,6 +36,27 @@ export async function observe(services: Services, evaluator: Evaluator, context:
       }),
   );
   return answers;
+}
+
+/**
+ * A host that joins in an unapproved recipe is assumed to have none of the role's programs. The apply asks it for real,
+ * and stops if the role then decides otherwise.
+ */
+async function askMember(
+  services: Services,
+  source: QuestionSource,
+  host: HostName,
+  asks: readonly Ask[],
+): Promise<readonly (Answer | undefined)[]> {
+  if (services.unapproved === undefined) return askHost(services, host, asks);
+  const reasons = await Promise.all(asks.map((ask) => whyWithheld(services, source, host, ask)));
+  const withheld = reasons.find((reason) => reason !== undefined);
+  if (withheld !== undefined && !(await services.unapproved.isJoining(source, host))) {
+    throw new ControllerError(UNAPPROVED, withheld);
+  }
+  const allowed = asks.filter((_, index) => reasons[index] === undefined);
+  const answers = [...(await askHost(services, host, allowed))];
+  return reasons.map((reason) => (reason === undefined ? answers.shift() : { is: 'absent', reason }));
 }
 
 const notObserved = (use: string, observation: string, host: string, reason: string): ControllerError =>

@@ -1,4 +1,10 @@
-import { type Declared, type HostName, REVISION_OF_MASKS, REVISION_OF_UNSTATED } from '@rolecall/protocol';
+import {
+  type Declared,
+  type HostName,
+  REVISION_OF_GUARDS,
+  REVISION_OF_MASKS,
+  REVISION_OF_UNSTATED,
+} from '@rolecall/protocol';
 import { ControllerError } from '../error.ts';
 
 type Params = Declared['params'];
@@ -39,6 +45,9 @@ const UNKNOWN: Readonly<Record<string, (params: Params) => string | undefined>> 
   locale: ({ name }) => (name === 'C.UTF-8' ? name : undefined),
 };
 
+/** Parameters that agents know since `REVISION_OF_GUARDS`. */
+const UNKNOWN_BEFORE_GUARDS: typeof UNKNOWN = { user: stated('locked'), authorizedKey: stated('exclusive') };
+
 /** Kinds that older agents do not know. */
 const NEW_KINDS: readonly string[] = ['absent', 'packageUpdates'];
 
@@ -48,8 +57,9 @@ export function refuseUnknown(
   revision: number | undefined,
   { kind, key, params, onlyIf, source }: Declared,
 ): void {
-  if (revision === undefined || revision >= REVISION_OF_MASKS) return;
-  const name = NEW_KINDS.includes(kind) ? kind : onlyIf === undefined ? UNKNOWN[kind]?.(params) : 'onlyIf';
+  if (revision === undefined || revision >= REVISION_OF_GUARDS) return;
+  const sinceMasks = NEW_KINDS.includes(kind) ? kind : onlyIf === undefined ? UNKNOWN[kind]?.(params) : 'onlyIf';
+  const name = (revision < REVISION_OF_MASKS ? sinceMasks : undefined) ?? UNKNOWN_BEFORE_GUARDS[kind]?.(params);
   if (name === undefined) return;
   throw new ControllerError(
     'older_agent',
@@ -59,8 +69,15 @@ export function refuseUnknown(
 }
 
 /** A resource as an agent of this revision takes it; an agent that is away is taken for a new one. */
-export function forAgent<R extends Declared>(revision: number | undefined, resource: R): R {
+export function forAgent<R extends Declared>(revision: number | undefined, declared: R): R {
+  const resource = revision !== undefined && revision < REVISION_OF_GUARDS ? withoutWriteAccess(declared) : declared;
   const change = former[resource.kind];
   if (change === undefined || revision === undefined || revision >= REVISION_OF_UNSTATED) return resource;
   return { ...resource, params: change(resource.params) };
+}
+
+/** Older agents let every guard write, and refuse the option. */
+function withoutWriteAccess<R extends Declared>(resource: R): R {
+  const { guardWrites, ...known } = resource;
+  return guardWrites === undefined ? resource : (known as R);
 }

@@ -11,6 +11,7 @@ import { jobsOf } from './jobs.ts';
 import { memberOf } from './members.ts';
 import { fillOutputs, type LastGiven, NotKnownYet } from './outputs.ts';
 import type { PreparedUse, UseContext } from './prepared.ts';
+import { UNAPPROVED } from './withheld.ts';
 
 export interface Known {
   readonly site: SiteDocument;
@@ -115,7 +116,7 @@ const waitsFor = (host: string): Fault => ({
 });
 
 const isUnobserved = (error: unknown): error is ControllerError =>
-  error instanceof ControllerError && error.code === 'not_observed';
+  error instanceof ControllerError && (error.code === 'not_observed' || error.code === UNAPPROVED);
 
 /** What a plan shows for a use that cannot be worked out; whatever is wrong with the site itself stops the plan. */
 function faultFor(error: unknown): Fault {

@@ -2,6 +2,7 @@ import type { EvaluatorAnswer } from '@rolecall/protocol';
 import { askHost } from '../hub/ask-host.ts';
 import type { PlanDeps } from './deps.ts';
 import type { Carried, Prepared, PreparedInstance } from './prepared.ts';
+import { whyWithheld } from './withheld.ts';
 
 /** One round of a probe: asked of the host, judged by the role. A host that is away does not prove anything. */
 export async function probeOf(
@@ -20,6 +21,8 @@ export async function probeOf(
   if (context === null || !parts.includes(probe)) return { holds: true, why: '' };
   const question = await evaluator.ask({ call: probe, ...context, host });
   if (question === null) return { holds: true, why: '' };
+  const withheld = await whyWithheld(deps.services, { bundle: evaluator.bundle, use: context.use }, host, question);
+  if (withheld !== undefined) return { holds: false, why: withheld };
   const [answer] = await askHost(deps.services, host, [question]);
   if (answer === undefined) return { holds: false, why: `${host} is away` };
   return evaluator.ask({ call: 'judge', ...context, host, probe, answer });

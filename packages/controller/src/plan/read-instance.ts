@@ -2,11 +2,13 @@ import type { Change, Fault, RunEventOf, Warning } from '@rolecall/protocol';
 import type { Hub } from '../contract/hub.ts';
 import { whyOffline } from '../contract/why-offline.ts';
 import { ControllerError } from '../error.ts';
+import { appliedCatalog } from '../store/applied.ts';
 import type { PlanDeps } from './deps.ts';
 import { disturbanceOf, sharedReasons } from './disturbance.ts';
 import type { Prepared, PreparedInstance } from './prepared.ts';
 import { readJob } from './read-job.ts';
 import { stageCatalog } from './stages.ts';
+import { UNAPPROVED, unknownRole } from './withheld.ts';
 
 type Planned = RunEventOf<'planned'>;
 
@@ -24,11 +26,14 @@ export async function readInstance(
   const { services } = deps;
   const { instance, host, catalog } = one;
   if (one.job !== null) return readJob(deps, prepared, one, one.job);
+  if (one.why?.code === UNAPPROVED) return unknownRole(prepared, one);
   if (catalog === null) return said(one, one.outcome ?? 'skipped', one.why);
   if (!services.hub.isLinked(host)) return said(one, 'unreachable', notLinked(one, services.hub));
   try {
+    const isUnapproved = services.unapproved?.covers(host) === true;
     const sealed = services.secrets.sealFor(host, one.secrets);
-    const wanted = { instance, catalog, sealed, simulate };
+    const applied = appliedCatalog(services.database, prepared.site.name, instance);
+    const wanted = { instance, catalog, sealed, simulate, applied, ...(isUnapproved && { unapproved: true as const }) };
     const { changes, okCount, warnings, simulated, fault } = await services.hub.plan(host, wanted);
     if (fault !== undefined)
       return { ...said(one, 'failed', fault), changes: [...changes], okCount, warnings: [...warnings] };

@@ -40,6 +40,7 @@ async function readDue(
   if (host === undefined) return { ...planned(instance, null), outcome: 'unreachable', fault: nobody(job) };
   try {
     const answer = await askDone(deps, { evaluator }, found, await workOn(evaluator, found, host), host);
+    if (answer.withheld) return planned(instance, { ...change(job, record, answer.why), unknown: true });
     const open = answer.is === 'open' && done ? `done once with this key, but: ${answer.why}` : answer.why;
     const why = answer.is === 'open' ? open : `asked again when its turn comes: ${answer.why}`;
     return planned(instance, answer.is === 'done' ? null : change(job, record, why));

@@ -17,14 +17,12 @@ import { recordUnchanged } from './drive/record-unchanged.ts';
 import { recover } from './drive/recover.ts';
 import { isRepeat, settleJob } from './drive/settle-job.ts';
 import { membersToVerify } from './drive/verify-clusters.ts';
-import { auditApply, livePreflight } from './prepare/before-apply.ts';
-import { awayEvents, beginningChanges } from './prepare/beginning-changes.ts';
-import { movedOnHosts, movedSince } from './prepare/changed-since-plan.ts';
-import { whyNotRemoveMember } from './prepare/plan-availability.ts';
+import { auditApply } from './prepare/before-apply.ts';
+import { beginApply } from './prepare/begin-apply.ts';
 import { prepareRun } from './prepare/prepare-run.ts';
-import { readPlan } from './prepare/read-plan.ts';
-import { createApply, createPlan, planFor } from './prepare/start.ts';
-import { begunBy, type Limits, makePlanWithin, planningOf } from './prepare/within.ts';
+import { createApply, planFor } from './prepare/start.ts';
+import { startPlan } from './prepare/start-plan.ts';
+import { begunBy, type Limits, planningOf } from './prepare/within.ts';
 import type { Environment } from './schedule/environment.ts';
 import { PATIENCE } from './schedule/patience.ts';
 import { awayInPlan } from './state/away-in-plan.ts';
@@ -158,12 +156,9 @@ export class Runs implements HubListener {
   }
 
   async #startPlan(asked: Request, operator: string, limits: Limits): Promise<RunId> {
-    const made = await makePlanWithin(this.#planning, asked, operator, limits);
-    const { request, prepared } = made;
-    const scope = { within: limits.reach?.where, scopes: limits.scopes };
-    const run = createPlan(this.#services.database, request, prepared.site.name, operator, scope);
+    const { run, read } = await startPlan(this.#planning, asked, operator, limits);
     const log = this.logOf(run);
-    this.#background(log, () => readPlan(planningOf(this.#planning, log.state), log, made));
+    this.#background(log, () => read(log));
     return run;
   }
 
@@ -208,20 +203,10 @@ export class Runs implements HubListener {
     if (created === null) return;
     const planning = planningOf(this.#planning, log.state);
     const prepared = await prepareRun(planning, created, {
-      asked: true,
+      asked: created.unapproved !== true,
       isAway: awayInPlan(planned, this.#services.hub),
     });
-    const strict = log.state.created?.strict === true;
-    const moved =
-      movedSince(planned, prepared) ?? (strict ? await movedOnHosts(planning, planned, prepared) : undefined);
-    const refused =
-      moved ??
-      (await livePreflight(planning, log, prepared))?.toFault() ??
-      (await whyNotRemoveMember(planning, planned, prepared));
-    if (refused !== undefined) return log.append(finishedWith(refused));
-    const changes = beginningChanges(this.#services, { ...planned, created: log.state.created }, prepared);
-    log.appendPlan(created.run, awayEvents(planned, this.#services.hub), ...changes);
-    await this.#drive(log, prepared);
+    if (await beginApply(planning, log, planned, prepared)) await this.#drive(log, prepared);
   }
 
   async #goOn(log: RunLog): Promise<void> {

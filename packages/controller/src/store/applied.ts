@@ -78,6 +78,10 @@ export const appliedOf = (database: Database, site: string): ReadonlyMap<Instanc
       .map(({ instance, catalog }) => [instance, catalog]),
   );
 
+export const appliedCatalog = (database: Database, site: string, instance: InstanceId): Sha256 | undefined =>
+  database.get<{ catalog: Sha256 }>('SELECT catalog FROM applied WHERE site = ? AND instance = ?', site, instance)
+    ?.catalog;
+
 export type AppliedMember = Pick<Applied, 'instance' | 'catalog' | 'run'> & { readonly unproven: 0 | 1 };
 
 /** Returns every applied instance of a site, with the run that last applied it. */

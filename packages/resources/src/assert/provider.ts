@@ -3,6 +3,7 @@ import type { Host } from '../contract/host.ts';
 import type { Provider } from '../contract/provider.ts';
 import { ending, lastLines, succeeded } from '../host/checked.ts';
 import { lookAtFile } from '../host/regular-file.ts';
+import { runGuard } from '../host/run-guard.ts';
 import { brokenRule, factAt } from './fact.ts';
 import type { AssertParams } from './resource.ts';
 
@@ -18,7 +19,7 @@ interface Broken {
 }
 
 async function brokenCommand(host: Host, argv: readonly string[]): Promise<Broken | undefined> {
-  const completed = await host.query(argv);
+  const completed = await runGuard(host, { argv });
   if (succeeded(completed)) return undefined;
   return { why: `${argv[0]} ${ending(completed)}`, command: argv.join(' '), lastLines: lastLines(completed) };
 }
@@ -60,6 +61,7 @@ async function mustHold(host: Host, params: AssertParams): Promise<void> {
 
 /** Assertions: reading one is all there is to it, and fails where it does not hold, in a plan as well. */
 export const assertProvider: Provider<AssertParams, AssertState> = {
+  guardOf: ({ command }) => command && { argv: command },
   want: () => ({ holds: true }),
   async read(host, wanted) {
     for (const params of wanted) await mustHold(host, params);

@@ -1,7 +1,8 @@
-import type { Asker, Host } from '../contract/host.ts';
+import type { Asker, Guard, Host } from '../contract/host.ts';
 import type { Observed, Provider } from '../contract/provider.ts';
 import { commandFailed, runChecked } from '../host/checked.ts';
 import { readEach } from '../host/read-each.ts';
+import { runGuard } from '../host/run-guard.ts';
 import type { CommandParams } from './resource.ts';
 
 export interface CommandState {
@@ -12,14 +13,18 @@ export interface CommandState {
 const askerOf = ({ user, directory, environment }: CommandParams): Asker | undefined =>
   [user, directory, environment].every((one) => one === undefined) ? undefined : { user, directory, environment };
 
+const guardOf = (params: CommandParams): Guard | undefined =>
+  params.unless && { argv: params.unless, as: askerOf(params) };
+
 const isGuarded = ({ unless, creates }: CommandParams): boolean => unless !== undefined || creates !== undefined;
 
 async function guardHolds(host: Host, params: CommandParams): Promise<boolean> {
-  const { name, unless, creates } = params;
+  const { name, creates } = params;
   if (creates !== undefined && (await host.stat(creates)) !== undefined) return true;
-  if (unless === undefined) return false;
-  const completed = await host.query(unless, askerOf(params));
-  if (completed.timedOut) throw commandFailed(`It is unknown whether ${name} is needed`, unless, completed);
+  const guard = guardOf(params);
+  if (guard === undefined) return false;
+  const completed = await runGuard(host, guard);
+  if (completed.timedOut) throw commandFailed(`It is unknown whether ${name} is needed`, guard.argv, completed);
   return completed.exitCode === 0;
 }
 
@@ -51,6 +56,7 @@ export const commandProvider: Provider<CommandParams, CommandState> = {
   warnings: ({ changesNothing, name }, state) =>
     changesNothing && state === undefined ? [`${name} runs at every apply`] : [],
   listensTo: ({ runOn = [] }: CommandParams) => runOn.map((because) => ({ action: 'run', because })),
+  guardOf,
   want: () => ({ done: true }),
   read: (host, wanted) => readEach(wanted, (params) => read(host, params)),
   async write(host, changes) {

@@ -59,6 +59,7 @@ export const command = defineKind({
   notes: [
     'Without `unless`, `creates` or `runOn`, it runs at every apply, and every plan says so.',
     'A guard must be true after the command, or the command has failed.',
+    '`unless` sees a read-only file system with a private /tmp. If it must write, set `guardWrites: true`.',
     'It runs in a transient systemd unit, so it continues when the agent stops or is replaced.',
   ],
 });

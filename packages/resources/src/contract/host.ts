@@ -93,6 +93,20 @@ export interface Completed {
   readonly stderr: string;
 }
 
+/** A site's own program that decides whether a resource has work to do. */
+export interface Guard {
+  readonly argv: readonly string[];
+  readonly as?: Asker | undefined;
+  /** Exit status 0 leads to a change, as with `onlyIf`. By default it means that there is nothing to do. */
+  readonly actsOnSuccess?: true;
+}
+
+/** How a guard ended. */
+export interface GuardResult extends Completed {
+  /** Set if the read-only file system got in the guard's way, for example the guard's own error message. */
+  readonly obstacle?: string | undefined;
+}
+
 /** How an artifact is packed; `file` is not packed at all. */
 export type ArtifactFormat = 'tar' | 'tar.gz' | 'tar.xz' | 'tar.zst' | 'zip' | 'deb' | 'file';
 
@@ -196,6 +210,8 @@ export interface Host {
   removeEntry(path: string): Promise<void>;
   /** A read-only question to a program, run directly with a deadline of 30 s; as root in `/` unless `as` says otherwise. */
   query(argv: readonly string[], as?: Asker): Promise<Completed>;
+  /** Like `query`, on a read-only file system. Omitted by hosts that have none. Call it through `runGuard`. */
+  guard?(guard: Guard): Promise<GuardResult>;
   /** A program that may change things: runs in a transient systemd unit that outlives the agent. */
   run(command: Command): Promise<Completed>;
   /** Fetches and unpacks an artifact, in a unit that outlives the agent: its folder appears whole, or not at all. */

@@ -1,4 +1,4 @@
-import type { Host, Owed } from './host.ts';
+import type { Guard, Host, Owed } from './host.ts';
 import type { Prior } from './prior.ts';
 import type { Shared } from './shared.ts';
 import type { Observed, Write } from './write.ts';
@@ -33,6 +33,8 @@ export interface Provider<Params, State extends object> {
   want(params: Params): Partial<State>;
   /** All resources of one kind at once: one answer each, in their order. Never changes anything. */
   read(host: Host, wanted: readonly Params[]): Promise<readonly Observed<State>[]>;
+  /** Returns the site's own program that `read` runs, if there is one. An unapproved plan must know it in advance. */
+  guardOf?(params: Params): Guard | undefined;
   /** Brings the differing ones to what is wanted, or throws a `ResourceError`. */
   write(host: Host, changes: readonly Write<Params, State>[]): Promise<void>;
   /**

@@ -1,11 +1,12 @@
 import { ResourceError } from '../contract/error.ts';
-import type { Host } from '../contract/host.ts';
+import type { Guard, Host } from '../contract/host.ts';
 import type { Observed, Provider } from '../contract/provider.ts';
 import { commandFailed, runChecked, succeeded } from '../host/checked.ts';
 import { clientsOf } from '../host/clients.ts';
 import { pause } from '../host/pause.ts';
 import { readEach } from '../host/read-each.ts';
 import { textOf } from '../host/regular-file.ts';
+import { runGuard } from '../host/run-guard.ts';
 import type { RebootParams } from './resource.ts';
 
 export interface RebootState {
@@ -25,15 +26,19 @@ const markOf = ({ name }: RebootParams): string => `${FOLDER}/${name.replaceAll(
 
 const bootId = async (host: Host): Promise<string> => ((await textOf(host, BOOT_ID)) ?? '').trim();
 
+const guardOf = ({ command }: RebootParams): Guard | undefined => command && { argv: command, actsOnSuccess: true };
+
 async function isNeeded(host: Host, params: RebootParams): Promise<boolean> {
-  const { name, when, path = REQUIRED, command } = params;
+  const { name, when, path = REQUIRED } = params;
   if (when === 'once') {
     const mark = (await textOf(host, markOf(params)))?.trim();
     return mark === undefined || mark === (await bootId(host));
   }
-  if (command === undefined) return (await host.stat(path)) !== undefined;
-  const completed = await host.query(command);
-  if (completed.timedOut) throw commandFailed(`It is unknown whether the reboot ${name} is needed`, command, completed);
+  const guard = guardOf(params);
+  if (guard === undefined) return (await host.stat(path)) !== undefined;
+  const completed = await runGuard(host, guard);
+  if (completed.timedOut)
+    throw commandFailed(`It is unknown whether the reboot ${name} is needed`, guard.argv, completed);
   return completed.exitCode === 0;
 }
 
@@ -100,6 +105,7 @@ async function restart(host: Host, params: RebootParams): Promise<void> {
 export const rebootProvider: Provider<RebootParams, RebootState> = {
   action: 'run',
   waitsForCommands: true,
+  guardOf,
   want: () => ({ done: true }),
   read: (host, wanted) => readEach(wanted, (params) => read(host, params)),
   async write(host, changes) {

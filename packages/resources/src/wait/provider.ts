@@ -1,8 +1,9 @@
 import { ResourceError } from '../contract/error.ts';
-import type { Host } from '../contract/host.ts';
+import type { Guard, Host } from '../contract/host.ts';
 import type { Observed, Provider } from '../contract/provider.ts';
 import { lastLines, succeeded } from '../host/checked.ts';
 import { readEach } from '../host/read-each.ts';
+import { runGuard } from '../host/run-guard.ts';
 import { loopOf, probeOf, whatIs } from './probe.ts';
 import type { WaitParams } from './resource.ts';
 
@@ -13,9 +14,12 @@ export interface WaitState {
 /** The last look may begin just before the time is over. In ms. */
 const LAST_LOOK_MS = 35_000;
 
+const guardOf = (params: WaitParams): Guard | undefined => params.command && { argv: probeOf(params) };
+
 async function holds(host: Host, params: WaitParams): Promise<boolean> {
   if (params.path !== undefined) return (await host.stat(params.path)) !== undefined;
-  return succeeded(await host.query(probeOf(params)));
+  const guard = guardOf(params);
+  return succeeded(await (guard === undefined ? host.query(probeOf(params)) : runGuard(host, guard)));
 }
 
 async function read(host: Host, params: WaitParams): Promise<Observed<WaitState>> {
@@ -37,6 +41,7 @@ async function wait(host: Host, params: WaitParams): Promise<void> {
 /** Waits: what holds is done; a look that cannot be made counts as one that does not hold yet. */
 export const waitProvider: Provider<WaitParams, WaitState> = {
   action: 'run',
+  guardOf,
   want: () => ({ holds: true }),
   read: (host, wanted) => readEach(wanted, (params) => read(host, params)),
   async write(host, changes) {

@@ -77,7 +77,7 @@ const jobLines = (view: ChangedView, style: Style): readonly string[] =>
 function summary(run: RunView): string {
   const planned = [...run.instances.values()].flatMap((view) => view.planned ?? []);
   const changes = planned.flatMap((one) => one.changes);
-  const count = (action: string) => changes.filter((change) => change.action === action).length;
+  const count = (action: string) => changes.filter((change) => change.action === action && !change.unknown).length;
   const parts = [
     [count('create'), 'to create'],
     [count('update'), 'to change'],
@@ -85,6 +85,7 @@ function summary(run: RunView): string {
     [count('restore'), 'to put back'],
     [count('remove'), 'to remove'],
     [count('keep'), 'kept though no longer declared'],
+    [changes.filter(({ unknown }) => unknown).length, 'unknown until approval'],
   ].flatMap(([n, what]) => (n === 0 ? [] : [`${n} ${what}`]));
   const ok = planned.reduce((sum, one) => sum + one.okCount, 0);
   const unknown = [

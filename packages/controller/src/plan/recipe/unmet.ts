@@ -35,6 +35,7 @@ function refuseAway({ services }: PlanDeps, one: PreparedInstance): void {
 
 async function whyUnmet(deps: PlanDeps, prepared: Prepared, one: PreparedInstance): Promise<string | undefined> {
   const host = whoOf(one).find((name) => deps.services.hub.isLinked(name)) as HostName;
-  const { is, why } = await askDone(deps, prepared, one, await workOn(prepared.evaluator, one, host), host);
-  return is === 'done' ? undefined : why;
+  const { is, why, withheld } = await askDone(deps, prepared, one, await workOn(prepared.evaluator, one, host), host);
+  // The apply checks every requirement again before its first step.
+  return is === 'done' || withheld ? undefined : why;
 }

@@ -112,6 +112,17 @@ function auditedAs(created: RunState['created']): { readonly verb: string; reado
   return { verb: created.intent.recipe, what: `${created.site}: ${titleOfWish(created.intent)}` };
 }
 
+/** Records who made a plan, because it runs guards and questions on hosts. */
+export function auditPlan(
+  audit: Pick<Audit, 'record'>,
+  created: RunState['created'],
+  run: RunId,
+  operator: string,
+): void {
+  const { verb, what } = auditedAs(created);
+  audit.record({ operator, verb: 'plan', subject: `${verb === 'apply' ? '' : `${verb} `}${what} (run ${run})` });
+}
+
 /** Who began an apply, and in spite of which checks. */
 export function auditApply(audit: Pick<Audit, 'record'>, { created }: RunState, run: RunId, operator: string): void {
   const { verb, what } = auditedAs(created);

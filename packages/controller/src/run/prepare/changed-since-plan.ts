@@ -1,7 +1,9 @@
 import type { Fault, RunEventOf } from '@rolecall/protocol';
-import { inWindow, type PlanDeps, type Prepared, readInstance } from '../../plan/index.ts';
+import { inWindow, type PlanDeps, type Prepared, readInstance, withoutApproval } from '../../plan/index.ts';
 import { canonical } from '../../site/canonical.ts';
+import type { InstanceState } from '../state/instance-state.ts';
 import type { RunState } from '../state/state.ts';
+import { hasUnknown } from './complete-plan.ts';
 import { decidedOtherwise } from './decided-otherwise.ts';
 
 /**
@@ -60,7 +62,18 @@ export async function movedOnHosts(
   planned: RunState,
   prepared: Prepared,
 ): Promise<Fault | undefined> {
-  const wanted = prepared.instances.filter(({ instance }) => planned.instances.has(instance));
-  const now = await inWindow(wanted, (instance) => readInstance(planning, prepared, instance));
+  const wanted = prepared.instances.filter(({ instance }) => {
+    const before = planned.instances.get(instance);
+    return before !== undefined && !(planned.created?.unapproved && wasLeftOpen(before));
+  });
+  // Only a reading with the same limits can be compared with an unapproved plan.
+  const limited = withoutApproval(planning, () => true, false);
+  const now = await inWindow(wanted, (node) =>
+    readInstance(hasUnknown(planned.instances.get(node.instance)?.planned) ? limited : planning, prepared, node),
+  );
   return movedOnHost(planned, now);
 }
+
+/** Whether the plan could not work out the instance's role, or one whose outputs it uses. */
+const wasLeftOpen = ({ job, catalog, planned }: InstanceState): boolean =>
+  job === null && catalog === null && (planned?.outcome === 'skipped' || hasUnknown(planned));

@@ -54,7 +54,7 @@ export function refuseDriftCheck({ run, intent }: RunEventOf<'created'>): void {
 /** Begins the row of a plan. */
 export function createPlan(
   database: Database,
-  request: Request,
+  request: Request & { readonly unapproved?: boolean },
   site: string,
   operator: string,
   { within, scopes = [] }: Pick<Begun, 'within' | 'scopes'> = {},
@@ -77,6 +77,7 @@ export function createPlan(
     simulate,
     ...(within === undefined ? {} : { within: [...within] }),
     ...(scopes.length === 0 ? {} : { scopes: [...scopes] }),
+    ...(request.unapproved === true ? { unapproved: true } : {}),
     ...(skips === undefined ? {} : { skips }),
     ...(request.allowDowntime === true ? { allowDowntime: true } : {}),
     ...(restarts === undefined ? {} : { restarts }),

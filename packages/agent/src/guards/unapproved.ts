@@ -1,0 +1,100 @@
+import type { Catalog, CatalogResource, Change, JsonObject, Warning } from '@rolecall/protocol';
+import type { AnyProvider, Guard, Observed } from '@rolecall/resources';
+import type { Binding } from '../catalog/bind.ts';
+import type { Bound } from '../engine/bound.ts';
+import { whyNotParams } from '../wire/decode.ts';
+import { guardKey, guardsOf, packKey } from './programs.ts';
+
+/** A catalog from which every program that is not applied on this host has been taken out. */
+export interface UnapprovedCatalog {
+  readonly catalog: Catalog;
+  readonly binding: Binding;
+  /** Keeps a resource from running its new guard. */
+  restrict(bound: Bound): Bound;
+  /** Marks the change of a resource that could not be checked. */
+  mark(change: Change, bound: Bound | undefined): Change;
+  /** Returns warnings about new programs of resources that have no change: the apply still runs them. */
+  unreported(changed: ReadonlySet<CatalogResource | undefined>): readonly Warning[];
+}
+
+/** Limits for a parameter and a command line in the plan, in characters. */
+const MAX_SHOWN = 2_000;
+const MAX_COMMAND = 300;
+
+const refuse = (): Promise<never> => Promise.reject(new Error('The plan is not approved yet'));
+
+/** A placeholder for a pack, which is not even loaded. The approver sees the resource's parameters. */
+const UNREAD_PACK: AnyProvider = {
+  want: (params: JsonObject) =>
+    Object.fromEntries(
+      Object.entries(params).map(([name, value]) => {
+        const { length } = JSON.stringify(value);
+        return [name, length > MAX_SHOWN ? `(${length} characters)` : value];
+      }),
+    ),
+  read: async (_, wanted) => wanted.map(() => ({ is: 'present', state: {} })),
+  write: refuse,
+  remove: refuse,
+};
+
+/**
+ * Prepares a catalog for a plan that is not approved yet. Where a program would have to decide, the plan assumes that
+ * there is work to do, so the apply never does more than the plan shows.
+ */
+export function withoutNewPrograms(
+  catalog: Catalog,
+  binding: Binding,
+  applied: ReadonlySet<string>,
+): UnapprovedCatalog {
+  const reasons = new Map<CatalogResource, string>();
+  const unreadKinds = new Set<string>();
+  const resources = catalog.resources.map((resource) => {
+    const isNewPack = resource.pack !== undefined && !applied.has(packKey(resource));
+    const newGuard = guardsOf(resource, binding).find((guard) => !applied.has(guardKey(guard, resource)));
+    if (!isNewPack && newGuard === undefined) return resource;
+    // Write access goes by a guard's arguments, so it must not pass to an applied guard that has the same ones.
+    const { onlyIf: _, guardWrites: __, pack, ...plain } = resource;
+    const stripped = pack === undefined || isNewPack ? plain : { ...plain, pack };
+    if (isNewPack) unreadKinds.add(resource.kind);
+    reasons.set(stripped, reasonFor(newGuard));
+    return stripped;
+  });
+  const { checkParams = whyNotParams, providers } = binding;
+  return {
+    catalog: { ...catalog, resources },
+    binding: {
+      ...binding,
+      providers: { ...providers, ...Object.fromEntries([...unreadKinds].map((kind) => [kind, UNREAD_PACK])) },
+      checkParams: (kind, params) => (unreadKinds.has(kind) ? undefined : checkParams(kind, params)),
+    },
+    restrict: (bound) => (reasons.has(bound.resource) ? { ...bound, provider: withoutGuard(bound.provider) } : bound),
+    mark(change, bound) {
+      const reason = bound && reasons.get(bound.resource);
+      return reason === undefined ? change : { ...change, unknown: true, reason };
+    },
+    unreported: (changed) =>
+      [...reasons].flatMap(([resource, sentence]) =>
+        changed.has(resource) ? [] : [{ kind: resource.kind, key: resource.key, sentence }],
+      ),
+  };
+}
+
+function reasonFor(guard: Guard | undefined): string {
+  const what =
+    guard === undefined
+      ? 'its pack with these parameters'
+      : `the guard \`${guard.argv.join(' ').slice(0, MAX_COMMAND)}\``;
+  return `unknown until approval: ${what} is not applied on this host yet`;
+}
+
+/** A resource that cannot be read may still be fine, because its `onlyIf` may exclude it. So that is a change too. */
+function withoutGuard(provider: AnyProvider): AnyProvider {
+  const ABSENT: Observed<object> = { is: 'absent' };
+  return {
+    ...provider,
+    async read(host, wanted) {
+      const found = await provider.read({ ...host, guard: refuse }, wanted).catch(() => wanted.map(() => ABSENT));
+      return found.map((observed) => (observed.is === 'unknown' ? ABSENT : observed));
+    },
+  };
+}

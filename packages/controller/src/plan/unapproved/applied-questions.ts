@@ -1,0 +1,89 @@
+import type { Ask, HostName, InstanceId, Sha256 } from '@rolecall/protocol';
+import { instanceId, partsOfInstance } from '@rolecall/protocol/id-parts';
+import type { QuestionSource } from '../../contract/unapproved.ts';
+import { type AppliedMember, appliedMembers } from '../../store/applied.ts';
+import { ApplyHistory, type PastApply } from '../apply-history.ts';
+import { appliedUse, type UseVersion } from '../availability/applied-use.ts';
+import type { PlanDeps } from '../deps.ts';
+import { presentName } from '../moved-names.ts';
+
+type Command = Extract<Ask, { readonly ask: 'command' }>;
+
+/** Identifies a program by its arguments and its permissions. */
+const keyOf = ({ argv, group, reads }: Command): string => JSON.stringify([argv, group, reads]);
+
+function cached<Key, Value>(cache: Map<Key, Value>, key: Key, compute: () => Value): Value {
+  const value = cache.get(key) ?? compute();
+  cache.set(key, value);
+  return value;
+}
+
+/** Knows which programs the applied version of a role asks its hosts to run. Caches its findings, so use one for each plan. */
+export class AppliedQuestions {
+  readonly #deps: PlanDeps;
+  readonly #history: ApplyHistory;
+  readonly #members = new Map<Sha256, Promise<ReadonlyMap<InstanceId, AppliedMember>>>();
+  readonly #versions = new Map<string, Promise<UseVersion | undefined>>();
+
+  constructor(deps: PlanDeps) {
+    this.#deps = deps;
+    this.#history = new ApplyHistory(deps.services.database);
+  }
+
+  /** Whether the question comes from the very code that is applied on the host, or that code asks the same. */
+  async has(source: QuestionSource, host: HostName, ask: Command): Promise<boolean> {
+    const members = await this.#membersOf(source.bundle);
+    const member = members.get(instanceId(source.use, host));
+    const applied = member && this.#sourceOf(member);
+    if (member === undefined || applied === undefined) return false;
+    if (applied.created.bundle === source.bundle) return true;
+    const { use } = partsOfInstance(member.instance);
+    const version = cached(this.#versions, `${applied.created.run} ${use}`, () =>
+      appliedUse(this.#deps, applied, use, hostsOf(members, source)),
+    );
+    // A site that no longer evaluates proves nothing, so its programs count as new.
+    const asks = await version.then((found) => questionsOf(found, host)).catch(() => []);
+    return asks.some((known) => known?.ask === 'command' && keyOf(known) === keyOf(ask));
+  }
+
+  /** Whether this code is applied on other hosts of the use, while this host has none of it. */
+  async isJoining(source: QuestionSource, host: HostName): Promise<boolean> {
+    const members = await this.#membersOf(source.bundle);
+    if (members.has(instanceId(source.use, host))) return false;
+    return hostsOf(members, source).some((other) => {
+      const member = members.get(instanceId(source.use, other));
+      return member !== undefined && this.#sourceOf(member)?.created.bundle === source.bundle;
+    });
+  }
+
+  #sourceOf({ run, instance }: AppliedMember): PastApply | undefined {
+    return this.#history.sourceOf(run, instance);
+  }
+
+  /** Returns the applied instances of a bundle's site, by the names that they have in that bundle. */
+  #membersOf(bundle: Sha256): Promise<ReadonlyMap<InstanceId, AppliedMember>> {
+    return cached(this.#members, bundle, async () => {
+      const site = await this.#deps.evaluatorOf(bundle).ask({ call: 'site' });
+      const members = appliedMembers(this.#deps.services.database, site.name);
+      return new Map(members.map((member) => [presentName(site, member.instance), member]));
+    });
+  }
+}
+
+const hostsOf = (members: ReadonlyMap<InstanceId, AppliedMember>, { use }: QuestionSource): readonly HostName[] =>
+  [...members.keys()].map(partsOfInstance).flatMap((parts) => (parts.use === use ? [parts.host] : []));
+
+async function questionsOf(version: UseVersion | undefined, host: HostName): Promise<readonly (Ask | null)[]> {
+  if (version?.use.context == null) return [];
+  const { evaluator, use } = version;
+  const { has } = use.role;
+  const asked = { ...version.use.context, host };
+  const observed = has.includes('observe') ? await evaluator.ask({ call: 'observe', ...asked, decided: {} }) : {};
+  const jobs = has.includes('jobs') ? await evaluator.ask({ call: 'jobs', ...asked }) : [];
+  const probes = (['probe', 'clusterProbe'] as const).filter((call) => has.includes(call));
+  return [
+    ...Object.values(observed),
+    ...jobs.map(({ done }) => done),
+    ...(await Promise.all(probes.map((call) => evaluator.ask({ call, ...asked })))),
+  ];
+}

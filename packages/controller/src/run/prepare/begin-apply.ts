@@ -1,0 +1,48 @@
+import type { Fault } from '@rolecall/protocol';
+import type { PlanDeps, Prepared } from '../../plan/index.ts';
+import { finishedWith } from '../state/plan-run.ts';
+import type { RunLog } from '../state/run-log.ts';
+import type { RunState } from '../state/state.ts';
+import { livePreflight } from './before-apply.ts';
+import { awayEvents, beginningChanges } from './beginning-changes.ts';
+import { movedOnHosts, movedSince } from './changed-since-plan.ts';
+import { type CompletedPlan, completePlan } from './complete-plan.ts';
+import { whyNotRemoveMember } from './plan-availability.ts';
+
+/** Writes the plan into the log of its apply, and returns true. If the plan is refused, fails the run and returns false. */
+export async function beginApply(
+  planning: PlanDeps,
+  log: RunLog,
+  planned: RunState,
+  prepared: Prepared,
+): Promise<boolean> {
+  const { services } = planning;
+  const refused = await whyRefused(planning, log, planned, prepared);
+  const { state, events, fault }: CompletedPlan = refused
+    ? { state: planned, fault: refused }
+    : await completePlan(planning, planned, prepared);
+  if (fault !== undefined) {
+    log.append(finishedWith(fault));
+    return false;
+  }
+  const away = awayEvents(state, services.hub);
+  const changes = beginningChanges(services, { ...state, created: log.state.created }, prepared);
+  if (events !== undefined) log.appendAll([...events, ...away], ...changes);
+  else if (planned.created !== null) log.appendPlan(planned.created.run, away, ...changes);
+  return true;
+}
+
+async function whyRefused(
+  planning: PlanDeps,
+  log: RunLog,
+  planned: RunState,
+  prepared: Prepared,
+): Promise<Fault | undefined> {
+  const strict = log.state.created?.strict === true;
+  return (
+    movedSince(planned, prepared) ??
+    (strict ? await movedOnHosts(planning, planned, prepared) : undefined) ??
+    (await livePreflight(planning, log, prepared))?.toFault() ??
+    (await whyNotRemoveMember(planning, planned, prepared))
+  );
+}

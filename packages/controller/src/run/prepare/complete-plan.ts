@@ -1,0 +1,54 @@
+import type { Fault, RunEvent, RunEventOf, UseName } from '@rolecall/protocol';
+import {
+  dangersIn,
+  inWindow,
+  type PlanDeps,
+  type Prepared,
+  type PreparedInstance,
+  readInstance,
+} from '../../plan/index.ts';
+import { appliedOf, unprovenOf } from '../../store/applied.ts';
+import { openingEvents } from '../state/plan-run.ts';
+import { emptyState, type RunState, reduce } from '../state/state.ts';
+import { whyNotPartly } from './partial-change.ts';
+
+/** An unapproved plan, with everything read that it had to leave open. */
+export interface CompletedPlan {
+  /** The events that the apply starts with. Omitted if the plan's events can be copied. */
+  readonly events?: readonly RunEvent[];
+  readonly state: RunState;
+  /** Set if the plan must not be applied after all. */
+  readonly fault?: Fault | undefined;
+}
+
+/** Whether a plan left something open because it was not approved. */
+export const hasUnknown = (planned: RunEventOf<'planned'> | null | undefined): boolean =>
+  planned?.changes.some(({ unknown }) => unknown) === true;
+
+/**
+ * Reads what an unapproved plan left open, now that it is applied. The order of a rollout, its drains and its health
+ * checks all depend on the real changes, so the apply cannot go by the plan's assumptions.
+ */
+export async function completePlan(planning: PlanDeps, plan: RunState, prepared: Prepared): Promise<CompletedPlan> {
+  if (plan.created?.unapproved !== true) return { state: plan };
+  const [{ database }, site] = [planning.services, prepared.site.name];
+  const wasOpen = (use: UseName): boolean =>
+    plan.instances.ofUse(use).some(({ catalog, job }) => job === null && catalog === null);
+  const left = prepared.instances.filter(
+    ({ instance, job }) => plan.instances.has(instance) || (job !== null && wasOpen(job.use)),
+  );
+  const read = async (node: PreparedInstance): Promise<RunEventOf<'planned'>> => {
+    const before = plan.instances.get(node.instance);
+    const isKnown = before?.catalog === node.catalog && !hasUnknown(before.planned);
+    return (isKnown ? before.planned : null) ?? readInstance(planning, prepared, node);
+  };
+  const planned = await inWindow(left, read);
+  const events = [
+    ...openingEvents(prepared, left, appliedOf(database, site), unprovenOf(database, site)),
+    ...planned.flatMap((event) => [event, ...dangersIn(event)]),
+  ];
+  const state = events.reduce<RunState>((run, body) => reduce(run, { body }), { ...emptyState, created: plan.created });
+  const failed = planned.find(({ outcome }) => outcome === 'failed');
+  const fault = failed?.fault && { ...failed.fault, message: `${failed.instance}: ${failed.fault.message}` };
+  return { events, state, fault: fault ?? (await whyNotPartly(planning, state)) };
+}

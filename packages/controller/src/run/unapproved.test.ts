@@ -1,0 +1,121 @@
+import { join } from 'node:path';
+import { jest } from '@jest/globals';
+import { type Input, REVISION_OF_GUARDS, type RunId, type Sha256 } from '@rolecall/protocol';
+import type { PlanWanted } from '../contract/hub.ts';
+import { planFor } from '../hub/asks-for.ts';
+import { bedForEach } from '../testing/bed.ts';
+import { bundleCall } from '../testing/bundle-call.ts';
+import { all } from '../testing/controller.ts';
+import { recipe } from '../testing/database-bed.ts';
+import { planDigest } from './state/plan-digest.ts';
+
+type Request = Partial<Input<'runs.start'>>;
+
+const bed = bedForEach();
+const VERSIONS = { old: {}, setting: { setting: 'two' }, program: { program: 'new', setting: 'two' } };
+const contents = new Map<string, Uint8Array>();
+/** The programs that hosts were asked to run. */
+let ran: Set<string>;
+
+beforeAll(async () => {
+  const path = join(import.meta.dirname, '../testing/sites/asking.ts');
+  for (const [name, options] of Object.entries(VERSIONS))
+    contents.set(name, await bundleCall(path, 'askingSite', options));
+}, 120_000);
+
+beforeEach(async () => {
+  ran = new Set();
+  for (const { behaviour } of bed.agents.values()) {
+    behaviour.answer = (ask) => {
+      if (ask.ask !== 'command') return { is: 'value', value: { active: 'active' } };
+      ran.add(ask.argv.join(' '));
+      return { is: 'value', value: { exitCode: 0, stdout: '', stderr: '' } };
+    };
+  }
+  await bed.controller.finished(await bed.controller.apply(await bed.controller.plan({ bundle: site('old') })));
+  ran.clear();
+}, 120_000);
+afterEach(() => jest.restoreAllMocks());
+
+const site = (name: keyof typeof VERSIONS): Sha256 =>
+  bed.controller.services.blobs.put(contents.get(name) ?? new Uint8Array());
+
+const request = (more: Request): Input<'runs.start'> => ({
+  ...{ mode: 'plan', intent: { is: 'converge' }, bundle: site('old'), limit: null },
+  ...{ plan: null, resumes: null, expects: null, simulate: false, ...more },
+});
+
+async function plan(more: Request, needsApproval = (_: Iterable<string>) => true) {
+  const run = await bed.controller.runs.start(request(more), 'eve', { needsApproval });
+  const events = await bed.controller.finished(run);
+  const unknown = all(events, 'planned').filter(({ changes }) => changes.some((change) => change.unknown));
+  return { run, events, unknown: unknown.map(({ instance }) => instance).toSorted() };
+}
+
+/** Applies a plan as an approval does. */
+async function approve({ run, events }: { run: RunId; events: Parameters<typeof planDigest>[0] }, more: Request) {
+  const apply = request({ ...more, mode: 'apply', plan: run, expects: planDigest(events) });
+  return bed.controller.finished(await bed.controller.runs.start(apply, 'eve'));
+}
+
+test("an unapproved plan runs none of a site's new questions, and reports their results as unknown", async () => {
+  const { events, unknown } = await plan({ bundle: site('program') });
+  expect([...ran].filter((program) => program.startsWith('new'))).toEqual([]);
+  expect(unknown).toEqual([expect.stringMatching(/^app\b.*cache/), 'db@a', 'db@b', 'db@c']);
+  expect(events.at(-1)).toMatchObject({ outcome: 'changed' });
+});
+
+test('an unapproved plan asks what the applied version asks too', async () => {
+  const { unknown } = await plan({ bundle: site('setting') });
+  expect(unknown).toEqual([]);
+  expect([...ran].toSorted()).toEqual(['old cached', 'old done', 'old observe', 'old probe']);
+});
+
+test('after approval the unknown parts are worked out, and the cluster changes in its own order', async () => {
+  const bundle = site('program');
+  const events = await approve(await plan({ bundle }), { bundle });
+  expect(events.at(-1)).toMatchObject({ outcome: 'changed', fault: null });
+  expect(
+    all(events, 'assigned')
+      .map(({ instance }) => instance)
+      .filter((id) => id.startsWith('db@')),
+  ).toEqual(['db@b', 'db@c', 'db@a']);
+  expect([...ran]).toEqual(expect.arrayContaining(['new observe', 'new probe', 'new done', 'new cached']));
+  expect((await plan({ bundle })).unknown).toEqual([]);
+});
+
+test("a recipe's plan asks the questions of the applied site only", async () => {
+  const intent = recipe('decommission', { host: 'c' });
+  await expect(plan({ intent, bundle: site('program') })).rejects.toMatchObject({ code: 'unapproved' });
+  await plan({ intent, bundle: site('setting') });
+  expect([...ran].filter((program) => /new|require/.test(program))).toEqual([]);
+  const planned = await plan({ intent });
+  expect(ran).toContain('old require');
+  expect((await approve(planned, { intent })).at(-1)).toMatchObject({ outcome: 'changed' });
+});
+
+test('agents are told that a plan is unapproved where the operator needs approval, also for patching', async () => {
+  const sent = jest.spyOn(bed.controller.hub, 'plan');
+  const restricted = () => sent.mock.calls.flatMap(([host, { unapproved }]) => (unapproved ? [host] : [])).toSorted();
+  await plan({}, (hosts) => [...hosts].includes('d'));
+  expect(restricted()).toEqual(['d']);
+  sent.mockClear();
+  await plan({ intent: { is: 'patch', only: 'all', reboot: 'needed', atOnce: 1, maxFailed: 1, ticket: null } });
+  expect(restricted()).toEqual(['a', 'b', 'c', 'd']);
+});
+
+test('plans are audited, also refused ones', async () => {
+  const { run } = await plan({});
+  await expect(plan({ intent: recipe('decommission', { host: 'nobody' }) })).rejects.toThrow();
+  expect(bed.controller.services.audit.list(2)).toMatchObject([
+    { operator: 'eve', verb: 'plan', subject: expect.stringContaining('refused') },
+    { operator: 'eve', verb: 'plan', subject: `asking (run ${run})` },
+  ]);
+});
+
+test('an agent that cannot enforce the limit gets no unapproved plan, and no field that it does not know', () => {
+  const wanted = { instance: 'db@a', catalog: site('old'), sealed: [], simulate: false } as unknown as PlanWanted;
+  const old = { host: 'a', revision: REVISION_OF_GUARDS - 1 };
+  expect(() => planFor(old, { ...wanted, unapproved: true })).toThrow(/agent of a is too old/);
+  expect(planFor(old, { ...wanted, applied: wanted.catalog })).toStrictEqual(wanted);
+});
