@@ -119,6 +119,34 @@ describe('time-sync and base on two hosts', () => {
     ]);
   });
 
+  test('a removed admin is locked out despite a key of her own, and exclusive keys remove that key', async () => {
+    const [desk, server] = [fleet.host('srv-1'), fleet.host('srv-2')];
+    const own = ['-i', '/root/own'];
+    const apply = async ({ path }: ChangedSite) => {
+      const done = await cli('apply', path, '-y', '--skip-preflight', 'clocks');
+      expect([done.exitCode, done.exitCode === 0 ? '' : done.stdout + done.stderr]).toEqual([0, '']);
+      return done.stdout;
+    };
+    await out(desk, 'ssh-keygen', '-q', '-t', 'ed25519', '-N', '', '-C', 'ann@home', '-f', '/root/own');
+    const key = (await desk.readFile('/root/own.pub')).trim();
+    await login(['-i', '/root/desk'], `echo '${key}' >>.ssh/authorized_keys`);
+    expect((await login(own, 'id', '-un')).stdout).toBe('ann\n');
+    const session = login(own, 'sleep', '600');
+    await until('ann has a session', async () => (await server.exec(['pgrep', '-u', 'ann', 'sleep'])).exitCode === 0);
+
+    using replaced = site(["name: 'ann'", "name: 'bob'"]);
+    expect(await apply(replaced)).toMatch(/user ann: Locking does not end open sessions.*(session \w+|pid \d+).*srv-2/);
+    expect((await login(own, 'true')).exitCode).not.toBe(0);
+    await out(server, 'pkill', '-u', 'ann', 'sleep');
+    await session;
+
+    using exclusive = site(["name: 'ann',", "name: 'ann', exclusiveKeys: true,"]);
+    expect(await apply(exclusive)).toMatch(/Removes the undeclared key .*ann@home/);
+    expect([(await login(['-i', '/root/desk'], 'true')).exitCode, (await login(own, 'true')).exitCode]).toEqual([
+      0, 255,
+    ]);
+  }, 400_000);
+
   test('a clock that is off stops what comes after it, and the sentence has the measured offset', async () => {
     ntp.ahead = 300;
     using changed = site(["source: 'srv-1' }", "source: 'srv-1', patience: '20s' }"]);

@@ -25,7 +25,12 @@ const SSH: Params['ssh'] = {
   ...{ passwords: false, root: 'key', forwarding: false },
   ...{ maxAuthTries: 4, loginGrace: 30_000, aliveEvery: 300_000 },
 };
-const ann: Params['admins'][number] = { name: 'ann', keys: ['ssh-ed25519 AAAA ann@desk'], sudo: 'none' };
+const ann: Params['admins'][number] = {
+  name: 'ann',
+  keys: ['ssh-ed25519 AAAA ann@desk'],
+  sudo: 'none',
+  exclusiveKeys: false,
+};
 const access = (told: Told, admins: Params['admins'] = [ann], ssh = SSH) =>
   accessTo('a', logins(told), { admins, ssh });
 const BOB = 'user bob yes 0 /bin/bash bob';

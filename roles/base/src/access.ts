@@ -124,12 +124,19 @@ const namesOf = (people: readonly Person[]): readonly string[] => people.map(({ 
  * Works out who can log in before and after, from what sshd itself says.
  * @throws RoleError where nobody could any more, or sshd would not go by the role's file
  */
-export function accessTo(host: string, logins: Logins, { admins, ssh }: Wanted): Access {
+export function accessTo(
+  host: string,
+  logins: Logins,
+  { admins, ssh }: Wanted,
+  locked: readonly string[] = [],
+): Access {
   const listens = listensAt(logins);
   refuseUnread(host, logins, ssh, listens);
   const asAdmins = admins.map((admin) => asAdmin(admin, logins));
   const lists = listsFor(asAdmins, ssh);
-  const others = logins.people.filter(({ name }) => !admins.some((admin) => admin.name === name));
+  const others = logins.people.filter(
+    ({ name }) => !locked.includes(name) && !admins.some((admin) => admin.name === name),
+  );
   const judged = [...asAdmins, ...others].map((one) => withLists(one, ssh, lists));
   const kept = judged.filter((one) => keepsPassword(one, ssh));
   const all = judged.map((one) => (kept.includes(one) ? withPassword(one) : one));

@@ -136,3 +136,36 @@ describe('the role base on a host that people have set up', () => {
     expect(of(on([...FREE, 'ssh ours'], {}, blind), 'guardedFile')).toHaveLength(1);
   });
 });
+
+describe('the role base and earlier admins', () => {
+  const locks = (all: readonly Declared[]) =>
+    of(all, 'user').flatMap(({ key, params }) => (params.locked === undefined ? [] : [`${key} ${params.locked}`]));
+  const record = (all: readonly Declared[]) => all.find(({ key }) => key === '/etc/rolecall-admins')?.params.content;
+
+  test('locks whoever was removed, except root, and remembers that', () => {
+    const all = on([...FREE, 'account admin ann', 'account admin bob', 'account admin root', 'account locked eve']);
+    expect([locks(all), record(all)]).toEqual([['bob true', 'eve true'], 'locked bob\nlocked eve\n']);
+  });
+
+  test('unlocks whoever returns or is in keepUnlocked', () => {
+    const all = on([...FREE, 'account locked ann', 'account locked ci', 'account admin app'], {
+      keepUnlocked: ['ci', 'app'],
+    });
+    expect([locks(all), record(all)]).toEqual([['ann false', 'ci false'], undefined]);
+  });
+
+  test('remembers admins that the sudoers file does not name', () => {
+    expect(record(on(FREE, { admins: [{ ...ann, sudo: 'none' }] }))).toBe('admin ann\n');
+  });
+
+  test('does not count on a removed admin to log in', () => {
+    const logins = [...LOGINS, 'user bob no 1 /bin/bash bob'];
+    expect(() => on([...FREE, 'account admin bob'], { admins: [] }, logins)).toThrow(/nobody could log in/);
+  });
+
+  test('makes the last key of an admin exclusive', () => {
+    const keys = [...ann.keys, 'ssh-ed25519 AAAAlaptop ann@laptop'];
+    const declared = of(on(FREE, { admins: [{ ...ann, keys, exclusiveKeys: true }] }), 'authorizedKey');
+    expect(declared.map(({ params }) => params.exclusive)).toEqual([undefined, { except: ann.keys }]);
+  });
+});

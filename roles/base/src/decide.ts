@@ -1,5 +1,6 @@
 import { type Answers, type Host, RoleError } from '@rolecall/roles';
 import { type Access, accessTo } from './access.ts';
+import { type Locks, locksFor } from './former-admins.ts';
 import { DEFAULTS } from './kernel.ts';
 import { listensAt } from './logins.ts';
 import type { Found } from './look.ts';
@@ -20,7 +21,7 @@ export interface Defaults {
   readonly origins: Origins;
 }
 
-export interface OnHost extends Access, Defaults {
+export interface OnHost extends Access, Defaults, Locks {
   /** Why the role cannot come to this host; others go on without it. */
   readonly refused?: string;
 }
@@ -74,11 +75,11 @@ function refuseSecondFirewall(host: string, { firewall }: There, params: Params)
 }
 
 function onHost(host: string, { there, logins, failed }: Found, params: Params): OnHost {
-  const defaults = { ...UNTOUCHED, ...defaultsOn(there) };
+  const defaults = { ...UNTOUCHED, ...defaultsOn(there), ...locksFor(params, there) };
   if (failed !== undefined) throw new RoleError('bad_params', `${host} cannot tell how people log in there: ${failed}`);
   refuseSecondFirewall(host, there, params);
   if (logins === undefined) return defaults;
-  if (!logins.unread) return { ...defaults, ...accessTo(host, logins, params) };
+  if (!logins.unread) return { ...defaults, ...accessTo(host, logins, params, defaults.lock) };
   // An agent of an older release: a host that has the role already stays as it is.
   if (there.sshOurs) return { ...defaults, ...(logins.refused === undefined ? { listens: listensAt(logins) } : {}) };
   throw new RoleError(

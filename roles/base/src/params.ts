@@ -4,15 +4,19 @@ const port = z.int().min(1).max(65_535);
 const seconds = (least: string) => duration.refine((ms) => ms >= 1_000, `at least ${least}`);
 
 /** Somebody who works on the hosts with an account of their own. */
-const admin = z.strictObject({
-  name: z
-    .string()
-    .regex(/^[A-Za-z_][A-Za-z0-9_.-]{0,31}$/, 'an account is named with letters, digits, "_", "-" and "."'),
-  /** Public keys, as in `.pub` files. */
-  keys: z.array(z.string()).default([]),
-  /** What they may do as root: all of it, with the password of their account or without, or nothing. */
-  sudo: z.enum(['without-password', 'with-password', 'none']).default('without-password'),
-});
+const admin = z
+  .strictObject({
+    name: z
+      .string()
+      .regex(/^[A-Za-z_][A-Za-z0-9_.-]{0,31}$/, 'an account is named with letters, digits, "_", "-" and "."'),
+    /** Public keys, as in `.pub` files. */
+    keys: z.array(z.string()).default([]),
+    /** Removes every other key of the account, also those that the person added. */
+    exclusiveKeys: z.boolean().default(false),
+    /** What they may do as root: all of it, with the password of their account or without, or nothing. */
+    sudo: z.enum(['without-password', 'with-password', 'none']).default('without-password'),
+  })
+  .refine(({ keys, exclusiveKeys }) => !exclusiveKeys || keys.length > 0, '`exclusiveKeys` needs at least one key');
 export type Admin = z.output<typeof admin>;
 
 const ssh = z.object({
@@ -45,6 +49,8 @@ const rule = z.strictObject({
 /** Everything that a site may say about what all of its hosts have in common. */
 export const params = z.object({
   admins: z.array(admin).default([]),
+  /** Accounts that are not locked when they are removed from `admins`, for example because another role uses them. */
+  keepUnlocked: z.array(z.string()).default([]),
   ssh: ssh.prefault({}),
   upgrades: z
     .object({

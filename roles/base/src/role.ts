@@ -73,7 +73,7 @@ export const base = defineRole({
       ...(there === undefined ? [wasAway(host.name)] : []),
       ...place(params),
       // Those who are to get in are known before others are kept out.
-      ...people(params, on.accounts),
+      ...people(params, on),
       ...sshd(params, on.listens.length === 0 ? undefined : on),
       ...packets(params, on),
       ...sessions(params, on),

@@ -38,6 +38,14 @@ done
 
 [ ! -e /etc/ssh/sshd_config.d/00-rolecall.conf ] || echo 'ssh ours'
 
+# Earlier admins who still have an account: see former-admins.ts.
+{
+  tr -d '"' </etc/sudoers.d/rolecall-admins | awk '$2 == "ALL=(ALL:ALL)" { print "admin", $1 }'
+  cat /etc/rolecall-admins || true
+} 2>/dev/null | while read -r state name; do
+  if cut -d : -f 1 /etc/passwd | grep -qxF -- "$name"; then echo "account $state $name"; fi
+done
+
 # Who else decides what comes in. Nothing is said once this role's rules are there, since somebody wanted both then.
 starts() { find /etc/systemd/system -path "*.wants/$1.service" 2>/dev/null | grep -q .; }
 if [ ! -e /etc/rolecall-firewall/base.nft ]; then

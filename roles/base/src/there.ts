@@ -15,6 +15,8 @@ export interface There {
   readonly upgradesOff: boolean;
   /** Whether the role's settings of sshd are there. */
   readonly sshOurs: boolean;
+  /** Accounts that the role has made admins, and those that it has locked since. Omitted if there are none. */
+  readonly accounts?: { readonly admins: readonly string[]; readonly locked: readonly string[] };
   /** Another program that decides what comes in. */
   readonly firewall?: string;
   /** From where packages are upgraded by themselves, by the name of apt's list. */
@@ -31,7 +33,9 @@ export function readThere(text: string): There {
   const apt = of('apt').map(([name = '', ...value]) => ({ name, value: value.join(' ') }));
   const listed = apt.filter(({ name }) => name.startsWith('Unattended-Upgrade::'));
   const [firewall] = firsts('firewall');
+  const accounts = (state: string) => of('account').flatMap(([found, name]) => (found === state ? (name ?? []) : []));
   return {
+    ...(of('account').length > 0 && { accounts: { admins: accounts('admin'), locked: accounts('locked') } }),
     sshOurs: firsts('ssh').includes('ours'),
     ...(firewall === undefined ? {} : { firewall }),
     journal: journal.includes('ours') ? 'ours' : journal.length > 0 ? 'kept' : 'free',

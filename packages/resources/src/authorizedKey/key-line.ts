@@ -41,3 +41,27 @@ export const removeKeyLine = (text: string, blob: string): string => {
   const isIt = isOf(blob);
   return textOf(linesOf(text).filter((line) => !isIt(line)));
 };
+
+/** The key of a line. Its options and its comment may contain text that looks like another key. */
+const keyIn = (line: string): string | undefined =>
+  line
+    .replace(/"(?:[^"\\]|\\.)*"/g, '')
+    .split(BLANKS)
+    .find((word) => word.startsWith('AAAA'));
+
+const isOther = (allowed: readonly string[], { text }: TextLine): boolean =>
+  !/^[ \t\r]*(#|$)/.test(text) && !allowed.includes(keyIn(text) ?? '');
+
+/** Returns the lines with any key but the allowed ones. */
+export const otherKeyLines = (text: string, allowed: readonly string[]): readonly string[] =>
+  linesOf(text).flatMap((line) => (isOther(allowed, line) ? [line.text] : []));
+
+export const removeOtherKeys = (text: string, allowed: readonly string[]): string =>
+  textOf(linesOf(text).filter((line) => !isOther(allowed, line)));
+
+/** Returns the text with those of the lines appended that it does not have. */
+export function addLines(text: string, added: readonly string[]): string {
+  const lines = linesOf(text);
+  const missing = added.filter((line) => !lines.some((there) => there.text === line));
+  return textOf([...ended(lines), ...missing.map((line) => ({ text: line, end: endOf(lines) }))]);
+}

@@ -7,13 +7,24 @@ import { bytesIn, textIn } from '../host/kept-bytes.ts';
 import { folderOf, modeText } from '../host/paths.ts';
 import { readEach } from '../host/read-each.ts';
 import { insteadOf, needFolder } from '../host/regular-file.ts';
-import { blobOf, keyLine, oneLine, removeKeyLine, setKeyLine } from './key-line.ts';
+import {
+  addLines,
+  blobOf,
+  keyLine,
+  oneLine,
+  otherKeyLines,
+  removeKeyLine,
+  removeOtherKeys,
+  setKeyLine,
+} from './key-line.ts';
 import type { AuthorizedKeyParams } from './resource.ts';
 
 export interface AuthorizedKeyState {
   readonly line: string;
   /** Of the file; sshd passes over one that others may write to. */
   readonly mode: string;
+  /** The lines that `exclusive` removes. */
+  readonly otherKeys?: readonly string[];
 }
 
 const FILE_MODE = 0o600;
@@ -27,12 +38,26 @@ const accountOf = async (host: Host, user: string): Promise<Account | undefined>
   (await readAccounts(host)).find(({ name }) => name === user);
 
 /** The text of the file, which its user could replace by anything at any time: only what is the user's own is read. */
-async function textOf(host: Host, account: Account): Promise<string | undefined> {
-  const path = pathOf(account);
+async function textOf(host: Host, account: Account, path = pathOf(account)): Promise<string | undefined> {
   const entry = await host.stat(path);
   if (entry === undefined) return undefined;
   if (entry.type !== 'file') throw new ResourceError('not_a_file', insteadOf('a regular file', path, entry));
   return textIn(await host.readFile(path, { sole: true, owner: account.name }));
+}
+
+const allowedBy = ({ key, exclusive }: AuthorizedKeyParams): readonly string[] =>
+  [key, ...(exclusive?.except ?? [])].map(blobOf);
+
+/** By path, the lines that `exclusive` removes. By default sshd also reads authorized_keys2. */
+async function otherKeysOf(host: Host, params: AuthorizedKeyParams): Promise<Record<string, string[]>> {
+  const account = params.exclusive && (await accountOf(host, params.user));
+  if (account === undefined) return {};
+  const found: Record<string, string[]> = {};
+  for (const path of [pathOf(account), `${pathOf(account)}2`]) {
+    const lines = otherKeyLines((await textOf(host, account, path)) ?? '', allowedBy(params));
+    if (lines.length > 0) found[path] = [...lines];
+  }
+  return found;
 }
 
 async function read(host: Host, params: AuthorizedKeyParams): Promise<Observed<AuthorizedKeyState>> {
@@ -41,8 +66,9 @@ async function read(host: Host, params: AuthorizedKeyParams): Promise<Observed<A
   const text = account && (await textOf(host, account));
   const line = text === undefined ? undefined : keyLine(text, blobOf(params.key));
   if (account === undefined || line === undefined) return { is: 'absent' };
+  const others = params.exclusive && { otherKeys: Object.values(await otherKeysOf(host, params)).flat() };
   const mode = (await host.stat(pathOf(account)))?.mode ?? FILE_MODE;
-  return { is: 'present', state: { line, mode: modeText(mode) } };
+  return { is: 'present', state: { line, mode: modeText(mode), ...others } };
 }
 
 async function ownerOf(
@@ -53,8 +79,7 @@ async function ownerOf(
   return { owner: name, group };
 }
 
-async function put(host: Host, account: Account, text: string): Promise<void> {
-  const path = pathOf(account);
+async function put(host: Host, account: Account, text: string, path = pathOf(account)): Promise<void> {
   const owned = await ownerOf(host, account);
   if ((await host.stat(folderOf(path))) === undefined) {
     await needFolder(host, folderOf(path));
@@ -77,6 +102,11 @@ async function setLine(host: Host, { user, key }: AuthorizedKeyParams, line: str
   if (text === undefined || keyLine(text, blobOf(key)) === undefined) return;
   const left = removeKeyLine(text, blobOf(key));
   await (left.trim() === '' ? host.removeEntry(pathOf(account)) : put(host, account, left));
+}
+
+async function rewrite(host: Host, user: string, path: string, change: (text: string) => string): Promise<void> {
+  const account = await accountOf(host, user);
+  if (account !== undefined) await put(host, account, change((await textOf(host, account, path)) ?? ''), path);
 }
 
 /** What holds the line: the mode of the file, where there is one, and whether its folder holds that alone. */
@@ -107,22 +137,40 @@ async function restoreAround(host: Host, params: AuthorizedKeyParams, { mode, al
 /** Keys of users, each a line in a file that the user owns. */
 export const authorizedKeyProvider: Provider<AuthorizedKeyParams, AuthorizedKeyState> = {
   simulates: true,
-  want: (params) => ({ line: wantedLine(params), mode: modeText(FILE_MODE) }),
+  want: (params) => ({
+    line: wantedLine(params),
+    mode: modeText(FILE_MODE),
+    ...(params.exclusive && { otherKeys: [] }),
+  }),
   read: (host, wanted) => readEach(wanted, (params) => read(host, params)),
   async write(host, changes) {
-    for (const { params } of changes) await setLine(host, params, wantedLine(params));
+    for (const { params } of changes) {
+      await setLine(host, params, wantedLine(params));
+      for (const path of Object.keys(await otherKeysOf(host, params))) {
+        await rewrite(host, params.user, path, (text) => removeOtherKeys(text, allowedBy(params)));
+      }
+    }
+  },
+  // A key that is new shows no differences, so the plan would not mention what it replaces.
+  async affects(host, { params, going }) {
+    const lines = going ? [] : Object.values(await otherKeysOf(host, params)).flat();
+    return lines.map((line) => `Removes the undeclared key ${line.replace(/AAAA\S+(\S{12})/, '…$1')}`);
   },
   remove: (host, params) => setLine(host, params, undefined),
   // The line alone: the whole file would be kept where its user could not take back a key of their own.
   async capture(host, params) {
     const found = await read(host, params);
     const line = found.is === 'present' ? found.state.line : null;
-    return { state: { line, ...(await aroundLine(host, params)) } };
+    const others = params.exclusive && { otherKeys: await otherKeysOf(host, params) };
+    return { state: { line, ...others, ...(await aroundLine(host, params)) } };
   },
   async restore(host, params, { state = {} }) {
     const line = typeof state.line === 'string' ? state.line : undefined;
     const found = await read(host, params);
     if ((found.is === 'present' ? found.state.line : undefined) !== line) await setLine(host, params, line);
+    for (const [path, lines] of Object.entries((state.otherKeys ?? {}) as Record<string, string[]>)) {
+      await rewrite(host, params.user, path, (text) => addLines(text, lines));
+    }
     await restoreAround(host, params, state);
   },
 };

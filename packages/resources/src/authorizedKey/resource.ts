@@ -32,13 +32,22 @@ export const authorizedKey = defineKind({
       .refine((options) => balanced(options), 'the quotes of the options do not match, or blanks stand outside of them')
       .optional()
       .describe('Options for the key, as in sshd(8): `from="10.0.0.0/8",no-pty`.'),
+    exclusive: z
+      .strictObject({
+        except: z.array(z.string().max(20_000).regex(PUBLIC_KEY, 'must be a public key')).max(100).default([]),
+      })
+      .optional()
+      .describe(
+        'Removes all other keys of the user, except the public keys in `except`. `{}` leaves only this key. Default: other keys stay.',
+      ),
   }),
   key: ({ user, key }) => `${user}/SHA256:${fingerprint(key)}`,
   example: `authorizedKey('deploy', { key: 'ssh-ed25519 AAAAC3Nza… deploy@ci', options: 'no-pty' })`,
   holdsData: false,
   notes: [
     'The user must exist in /etc/passwd by then. ~/.ssh (0700) and the file (0600) are created if needed, and belong to the user.',
-    'Other keys, comments and their order stay. Duplicate lines with this key are removed.',
+    'Without `exclusive`, other keys stay. Comments and the order always do. Duplicate lines with this key are removed.',
+    '`exclusive` also removes keys from ~/.ssh/authorized_keys2, which sshd reads too. It removes the keys of other roles, unless they are in `except`.',
     'The user owns that folder. So the file is read and written only if it is a regular file of the user, with no other name, and not behind a link. Anything else is left alone, and reported.',
     'It has no effect if sshd uses another `AuthorizedKeysFile`.',
   ],

@@ -7,6 +7,7 @@ interface Declared {
   readonly groups?: readonly string[] | undefined;
   readonly append?: boolean | undefined;
   readonly password?: string | undefined;
+  readonly locked?: boolean | undefined;
   readonly home?: string | undefined;
   readonly shell?: string | undefined;
   readonly system?: boolean | undefined;
@@ -22,7 +23,7 @@ const madeWith = ({ system = false, createHome = !system, home }: Declared) => (
 
 /** What two roles want of one user that cannot be both; nothing where each states something else, or adds groups of its own. */
 export function clashOf(one: Declared, other: Declared): string | undefined {
-  const stated = statedOtherwise(one, other, ['uid', 'group', 'password', 'home', 'shell']);
+  const stated = statedOtherwise(one, other, ['uid', 'group', 'password', 'locked', 'home', 'shell']);
   if (stated !== undefined) return `\`${stated}\``;
   // Either may come first and make the user, which must be the same one.
   const [made, madeByOther] = [madeWith(one), madeWith(other)];

@@ -7,6 +7,7 @@ import { ACCOUNT_LIMIT, type Account, type GroupEntry, readAccounts, readGroups 
 import { runChecked, runInTurn } from '../host/checked.ts';
 import { needOwnPath } from '../host/own-path.ts';
 import { readTogether } from '../host/read-each.ts';
+import { expiryFor, lockedUsers, sessionsAfterLock } from './lock.ts';
 import { keepsOut, loginsOf } from './logins.ts';
 import { passwordsOf, setPasswords, standingOf } from './passwords.ts';
 import type { UserParams } from './resource.ts';
@@ -23,6 +24,8 @@ export interface UserState {
   readonly comment?: string;
   /** How its password stands to the declared one: no hash is ever shown. */
   readonly password?: 'as declared' | 'another' | 'none';
+  /** Read only if it is declared. */
+  readonly locked?: boolean;
 }
 
 function stateOf(account: Account | undefined, all: readonly GroupEntry[]): Observed<UserState> {
@@ -50,6 +53,7 @@ async function read(host: Host, wanted: readonly UserWish[]): Promise<readonly O
   const [accounts, groups] = [await readAccounts(host), await readGroups(host)];
   const byName = new Map(accounts.map((account) => [account.name, account]));
   const hashes = wanted.some(({ password }) => password !== undefined) ? await passwordsOf(host) : new Map();
+  const locked = wanted.some((params) => params.locked !== undefined) ? await lockedUsers(host) : new Set();
   return wanted.map((params) => {
     const found = stateOf(byName.get(params.name), groups);
     const { password, append, groups: named = [], leaves = [], onlyLeaves } = params;
@@ -57,13 +61,14 @@ async function read(host: Host, wanted: readonly UserWish[]): Promise<readonly O
     if (found.is !== 'present') return found;
     const own = append ? { groups: found.state.groups.filter((group) => [...named, ...leaves].includes(group)) } : {};
     const shown = password === undefined ? {} : { password: standingOf(hashes.get(params.name), password) };
-    return { is: 'present', state: { ...found.state, ...own, ...shown } };
+    const lock = params.locked === undefined ? {} : { locked: locked.has(params.name) };
+    return { is: 'present', state: { ...found.state, ...own, ...shown, ...lock } };
   });
 }
 
-function want({ name, uid, group, groups, home, shell, comment, password }: UserParams): Partial<UserState> {
+function want({ name, uid, group, groups, home, shell, comment, password, locked }: UserParams): Partial<UserState> {
   const wanted = {
-    ...{ name, uid, group, groups: groups && [...new Set(groups)].sort(), home, shell, comment },
+    ...{ name, uid, group, groups: groups && [...new Set(groups)].sort(), home, shell, comment, locked },
     password: password === undefined ? undefined : 'as declared',
   };
   return Object.fromEntries(Object.entries(wanted).filter(([, value]) => value !== undefined));
@@ -73,13 +78,14 @@ const option = (name: string, value: string | number | undefined): readonly stri
   value === undefined ? [] : [name, String(value)];
 
 /** Words for useradd and usermod alike. */
-const properties = ({ uid, group, groups, home, shell, comment }: Partial<UserState>): string[] => [
+const properties = ({ uid, group, groups, home, shell, comment, locked }: Partial<UserState>): string[] => [
   ...option('--uid', uid),
   ...option('--gid', group),
   ...option('--groups', groups?.join(',')),
   ...option('--home-dir', home),
   ...option('--shell', shell),
   ...option('--comment', comment),
+  ...option('--expiredate', expiryFor(locked)),
 ];
 
 function addition(params: UserParams, groups: readonly GroupEntry[]): readonly string[] {
@@ -201,7 +207,8 @@ export const userProvider: Provider<UserParams, UserState> = {
   runsCommands: true,
   shared: sharedGroups,
   holdsData: true,
-  async affects(host, { params: { shell }, state, going }) {
+  async affects(host, { params: { name, shell, locked }, state, going }) {
+    if (!going && locked === true && state?.locked === false) return [await sessionsAfterLock(host, name)];
     const isShut = shell !== undefined && keepsOut(shell) && !keepsOut(state?.shell ?? shell);
     return state !== undefined && (going || isShut) ? loginsOf(host, state) : [];
   },

@@ -45,6 +45,12 @@ export const user = defineKind({
         .describe(
           'The hash of the password, as in /etc/shadow, preferably from a secret. `!` locks the password. Default: not managed. Plans never show a hash.',
         ),
+      locked: z
+        .boolean()
+        .optional()
+        .describe(
+          'Expires the account, which refuses every login, also with a key. `false` lifts that again. Default: not managed.',
+        ),
       comment: z
         .string()
         .min(1)
@@ -79,6 +85,7 @@ export const user = defineKind({
     'Removing a user keeps the home directory.',
     'A rollback does not change the password, because old hashes are not kept.',
     'Plans name the logins that end when a user is removed, or gets a shell such as /usr/sbin/nologin.',
+    'Locking replaces an expiry date, and keeps the password and the keys. Open sessions continue, and the plan names them.',
     'The number and home of a user with running programs cannot change. usermod says so.',
   ],
 });

@@ -1,0 +1,53 @@
+import type { Host } from '../contract/host.ts';
+import { succeeded } from '../host/checked.ts';
+import { textAt } from '../host/text-at.ts';
+
+/** Expiry dates as usermod takes them, in days since 1970. Unlike a locked password, an expired account also stops SSH keys. */
+const EXPIRED = '1';
+const NEVER = '-1';
+
+/** The plan names this many sessions or processes. */
+const MAX_NAMED = 8;
+
+export const expiryFor = (locked: boolean | undefined): string | undefined =>
+  locked === undefined ? undefined : locked ? EXPIRED : NEVER;
+
+/** Returns the names of the locked users in /etc/shadow. */
+export async function lockedUsers(host: Host): Promise<ReadonlySet<string>> {
+  const entries = ((await textAt(host, '/etc/shadow')) ?? '').split('\n').map((line) => line.split(':'));
+  return new Set(entries.flatMap((fields) => (fields[7] === EXPIRED ? [fields[0] ?? ''] : [])));
+}
+
+const rowsOf = (text: string): readonly (readonly string[])[] =>
+  text.split('\n').flatMap((line) => (line.trim() === '' ? [] : [line.trim().split(/\s+/)]));
+
+const listOf = (named: readonly string[], total: number): string =>
+  `${named.join(', ')}${total > named.length ? ` and ${total - named.length} more` : ''}`;
+
+async function describeSession(host: Host, id: string): Promise<string> {
+  const { stdout } = await host.query(['loginctl', 'show-session', id, '--property=TTY', '--property=RemoteHost']);
+  const [tty, from] = [/^TTY=(.+)$/m.exec(stdout)?.[1], /^RemoteHost=(.+)$/m.exec(stdout)?.[1]];
+  return `session ${id}${tty === undefined ? '' : ` on ${tty}`}${from === undefined ? '' : ` from ${from}`}`;
+}
+
+/** Returns what a plan says about locking a user: the sessions that go on. */
+export async function sessionsAfterLock(host: Host, name: string): Promise<string> {
+  const listed = await host.query(['loginctl', 'list-sessions', '--no-legend']);
+  const ids = rowsOf(succeeded(listed) ? listed.stdout : '').flatMap(([id = '', , user]) =>
+    user === name ? [id] : [],
+  );
+  if (ids.length === 0) return processesAfterLock(host, name);
+  const sessions = await Promise.all(ids.slice(0, MAX_NAMED).map((id) => describeSession(host, id)));
+  return `Locking does not end open sessions: ${listOf(sessions, ids.length)}. End them with: loginctl terminate-user ${name}`;
+}
+
+/** logind knows no sessions on hosts without pam_systemd, and none for what a user left running. */
+async function processesAfterLock(host: Host, name: string): Promise<string> {
+  const listed = await host.query(['pgrep', '--list-name', '--uid', name]);
+  if (listed.exitCode === 1) return 'The account will be locked. It has no open sessions';
+  if (!succeeded(listed))
+    return 'The account will be locked. Its open sessions could not be listed, because pgrep failed';
+  const processes = rowsOf(listed.stdout).map(([pid, ...program]) => `${program.join(' ')} (pid ${pid})`);
+  const named = listOf(processes.slice(0, MAX_NAMED), processes.length);
+  return `Locking does not end open sessions or running programs: ${named}. End them with: pkill --uid ${name}`;
+}
