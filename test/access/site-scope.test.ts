@@ -114,8 +114,10 @@ describe('facts and labels', () => {
     expect(JSON.stringify(await fleet.events(plan, token))).toContain('+prod-1,staging-1');
   });
 
-  test("applying one's part of a shared site creates none of the other hosts' secrets", async () => {
+  test("applying one's part of a shared site changes no labels of other hosts, and creates none of their secrets", async () => {
     await fleet.apply(await fleet.upload('shared'), staging, { limit: 'staging-1' });
+    const [production] = await fleet.call('hosts.list', { where: 'host = prod-1' });
+    expect(production?.labels).toEqual({ env: 'production' });
     expect(await secretNames()).not.toContain('prod/billing');
   });
 });

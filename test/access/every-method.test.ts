@@ -1,0 +1,127 @@
+import { createHash } from 'node:crypto';
+import { api, type RunId, type Sha256, type ToAgent, type Verb } from '@rolecall/protocol';
+import { addArtifact } from '../../packages/controller/src/store/artifacts.ts';
+import { Environments, type HostName } from './environments.ts';
+import { RULES, type Rule, type Targets } from './rules.ts';
+import { KINDS, type Kind, TOKEN_KINDS, type TokenKind } from './token-kinds.ts';
+
+const METHODS = Object.keys(api) as Verb[];
+const HOSTS: readonly HostName[] = ['staging-1', 'prod-1'];
+const PRIVATE_TEXT = { 'staging-1': 'private text of staging', 'prod-1': 'private text of production' };
+
+let fleet: Environments;
+let targets: Targets;
+const tokens = new Map<Kind, string>();
+
+beforeAll(async () => {
+  fleet = await Environments.open();
+  const [bundle, staging, shared] = [
+    await fleet.upload('production'),
+    await fleet.upload('staging'),
+    await fleet.upload('shared'),
+  ];
+  const applied = await fleet.apply(bundle);
+  await fleet.apply(staging);
+  fleet.hosts['prod-1'].agent.alter('file:/etc/app/note');
+  const plan = await fleet.plan(bundle);
+  await fleet.call('approvals.ask', { plan });
+  const { id: shell } = await fleet.call('shell.open', { host: 'prod-1' });
+  await fleet.call('shell.end', { id: shell });
+  const backup = createHash('sha256').update('backup').digest('hex') as Sha256;
+  const artifact = { sha256: backup, name: 'prod-backup', version: null, size: 1, added: 0, operator: 'host prod-1' };
+  fleet.controller.inStore((database) => addArtifact(database, artifact));
+  targets = { bundle, shared, applied, plan, shell, backup };
+  for (const kind of KINDS) tokens.set(kind, await fleet.token(kind, ...TOKEN_KINDS[kind].grants));
+  await fleet.takeMessages();
+}, 180_000);
+afterAll(() => fleet?.close());
+
+test('every API method has an access rule', () => {
+  expect(METHODS.filter((method) => [RULES[method] ?? []].flat().length === 0)).toEqual([]);
+});
+
+test('the test notices programs, private files and production data', async () => {
+  const asViewer = TOKEN_KINDS['staging-viewer'];
+  const { text } = await fleet.send('plans.show', { plan: targets.plan, from: 0 });
+  await fleet.plan(targets.bundle);
+  await fleet.send('command.run', { where: 'prod-1', argv: ['id'], tty: false, timeoutMs: 60_000 });
+  expect(await misuseOfHosts(asViewer)).toEqual(
+    expect.arrayContaining([
+      'sent a plan to prod-1',
+      'ran a program on prod-1 (question)',
+      'ran a program on prod-1 (command)',
+    ]),
+  );
+  expect(leaksIn(text, asViewer)).toEqual(
+    expect.arrayContaining(['revealed "prod-1"', `revealed "${PRIVATE_TEXT['prod-1']}"`]),
+  );
+});
+
+test.each(METHODS)(
+  '%s follows its rule for each kind of token',
+  async (method) => {
+    const problems: string[] = [];
+    for (const [index, rule] of [RULES[method] ?? []].flat().entries()) {
+      for (const kind of KINDS) {
+        const found = await problemsOf(method, rule, kind);
+        problems.push(...found.map((problem) => `call ${index + 1}, ${kind}: ${problem}`));
+      }
+    }
+    expect(problems).toEqual([]);
+  },
+  180_000,
+);
+
+async function problemsOf(method: Verb, rule: Rule, kind: Kind): Promise<readonly string[]> {
+  const isAllowed = rule.allowed.includes(kind);
+  const input = api[method].input.parse((isAllowed && rule.harmless) || rule.input(targets));
+  const { text, error } = await fleet.send(method, input, tokens.get(kind));
+  // Runs continue in the background, and may reach hosts only then.
+  const started = api[method].streams || !STARTS_RUNS.test(method) ? [] : [...text.matchAll(/"run":"([^"]+)"/g)];
+  for (const [, run] of started) await fleet.events(run as RunId);
+  const isRefused = error?.code === 'not_allowed' || error?.code === 'needs_approval';
+  const token: TokenKind = TOKEN_KINDS[kind];
+  return [
+    ...(isRefused === isAllowed || error?.code === 'internal' ? [`unexpected response: ${text.slice(0, 200)}`] : []),
+    // A refusal may name the hosts that the call was aimed at.
+    ...leaksIn(isRefused ? text.replaceAll(/prod-(1|spare)|prod\/\w+/g, '') : text, token),
+    ...(await misuseOfHosts(token)),
+  ];
+}
+
+const STARTS_RUNS = /\.(start|check|again|approve)$/;
+
+function leaksIn(text: string, { sees, runsOn, readsOn = runsOn }: TokenKind): readonly string[] {
+  const production = [
+    'prod-1',
+    'prod-app',
+    'prod-zone',
+    'prod-backup',
+    'prod/',
+    '"production"',
+    '10.0.0.2',
+    targets.bundle,
+  ];
+  const hidden = [
+    ...(sees.includes('prod-1') ? [] : production),
+    ...HOSTS.filter((host) => !readsOn.includes(host)).map((host) => PRIVATE_TEXT[host]),
+  ];
+  return hidden.filter((word) => text.includes(word)).map((word) => `revealed "${word}"`);
+}
+
+/** Describes what hosts were sent that the token does not allow. */
+async function misuseOfHosts({ sees, runsOn, plansOn = runsOn }: TokenKind): Promise<readonly string[]> {
+  const messages = await fleet.takeMessages();
+  return HOSTS.flatMap((host) =>
+    messages[host].flatMap((message) => {
+      if (runsProgram(message) && !runsOn.includes(host)) return `ran a program on ${host} (${message.type})`;
+      if (message.type === 'plan' && !plansOn.includes(host)) return `sent a plan to ${host}`;
+      if (message.type === 'question' && !sees.includes(host)) return `queried ${host}`;
+      return [];
+    }),
+  );
+}
+
+const runsProgram = (message: ToAgent): boolean =>
+  ['command', 'apply', 'type'].includes(message.type) ||
+  (message.type === 'question' && message.asks.some(({ ask }) => ask === 'command'));
