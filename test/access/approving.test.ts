@@ -40,7 +40,9 @@ describe('private files', () => {
   test('the code of an unapproved site cannot read them, unless its operator may', async () => {
     fileHasMode(0o600);
     try {
-      await expect(fleet.plan(bundle, junior)).rejects.toThrow('ann may not read /etc/settings on staging-1');
+      const events = JSON.stringify(await fleet.events(await fleet.plan(bundle, junior)));
+      expect(events).toContain('unknown until approval: ann may not read /etc/settings on staging-1');
+      expect(events).not.toContain('CANARY');
       const reader = await fleet.token('reader', { access: 'operate', approval: true, readFiles: true });
       expect(JSON.stringify(await fleet.events(await fleet.plan(bundle, reader), reader))).toContain('CANARY');
     } finally {

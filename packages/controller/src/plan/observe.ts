@@ -5,6 +5,7 @@ import { ControllerError } from '../error.ts';
 import { askHost } from '../hub/ask-host.ts';
 import type { Evaluator } from '../site/evaluator/evaluator.ts';
 import type { UseContext } from './prepared.ts';
+import { isPrivateAnswer } from './private-files.ts';
 import { UNAPPROVED, whyWithheld } from './withheld.ts';
 
 export type Answers = Record<string, Record<HostName, Answer>>;
@@ -29,6 +30,8 @@ export async function observe(services: Services, evaluator: Evaluator, context:
         for (const [i, [observation]] of asks.entries()) {
           const answer = got[i];
           if (answer === undefined) continue;
+          if (answer.is === 'unknown' && isPrivateAnswer(answer) && services.unapproved?.covers(name))
+            throw new ControllerError(UNAPPROVED, `unknown until approval: ${answer.reason.slice(0, 800)}`);
           if (answer.is === 'unknown') throw notObserved(context.use, observation, name, answer.reason);
           answers[observation] ??= {};
           answers[observation][name] = answer;

@@ -6,6 +6,11 @@ import type { PlanDeps } from './deps.ts';
 
 const OTHERS_MAY_READ = 0o004;
 
+const replacements = new WeakSet<Answer>();
+
+/** Whether an answer is unknown only because the operator may not read the file. */
+export const isPrivateAnswer = (answer: Answer): boolean => replacements.has(answer);
+
 /**
  * Keeps private file contents from the code of a site that is only being planned. That code could otherwise show them
  * to its author, for example in the name of a resource.
@@ -35,7 +40,9 @@ function filtered(operator: string, host: HostName, ask: Ask | undefined, answer
   const subject = ask !== undefined && answer.is === 'value' ? privateSubject(ask, answer.value) : undefined;
   if (subject === undefined) return answer;
   const { message, hint } = missingRight(operator, `read ${subject} on ${host}`, '--read-files');
-  return { is: 'unknown', reason: `${message}; ${hint}` };
+  const replacement: Answer = { is: 'unknown', reason: `${message} (${hint})` };
+  replacements.add(replacement);
+  return replacement;
 }
 
 /** Names what the answer reveals, or returns undefined if every user of the host could read it. */
