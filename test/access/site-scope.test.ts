@@ -31,6 +31,16 @@ async function secretsSent(): Promise<readonly string[]> {
 }
 
 describe('secrets', () => {
+  test("an admin's patch delivers none outside the grant to the code that the operator applied", async () => {
+    const bundle = await fleet.upload('draining');
+    await fleet.apply(bundle, staging);
+    const intent = { is: 'patch', only: 'all', reboot: 'always', atOnce: 1, maxFailed: 1, ticket: null } as const;
+    await expect(fleet.apply(bundle, undefined, { intent, limit: 'staging-1' })).rejects.toThrow(
+      'stage may not use the secret prod/password on staging-1',
+    );
+    expect(await secretsSent()).toEqual([]);
+  });
+
   test.each([
     ['prod-secret', 'prod/password'],
     ['prod-new-secret', 'prod/future'],

@@ -3,6 +3,7 @@ import { instanceId } from '@rolecall/protocol/id-parts';
 import type { Caller, Handlers } from '../contract/handler.ts';
 import { ControllerError } from '../error.ts';
 import { reachOfVersion, type SiteVersion } from '../plan/site-version.ts';
+import { scopesOfVersion } from '../plan/version-scopes.ts';
 import { appliedState } from '../store/applied-state.ts';
 import type { Database } from '../store/database.ts';
 import { createdOf, eventsOf } from '../store/runs.ts';
@@ -55,8 +56,8 @@ export async function repairHost(deps: RepairDeps, drift: SiteDrift, host: HostN
 const callerFor = (database: Database, version: SiteVersion, caller: Caller): Caller => ({
   ...caller,
   reach: reachOfVersion(database, version),
-  scopes: version.scopes,
   repeats: version.run,
+  scopes: scopesOfVersion(version),
 });
 
 async function reapply(

@@ -1,8 +1,10 @@
-import type { EvaluatorAnswer, HostName } from '@rolecall/protocol';
+import { type EvaluatorAnswer, type HostName, secretsIn } from '@rolecall/protocol';
 import { ControllerError } from '../error.ts';
 import type { Evaluator } from '../site/evaluator/evaluator.ts';
 import type { PlanDeps } from './deps.ts';
+import { withScopes } from './scoped.ts';
 import { reachOfVersion, type SiteVersion } from './site-version.ts';
+import { scopesOfVersion } from './version-scopes.ts';
 
 /** The calls whose answers are run on a host, other than an instance's own resources and jobs. */
 const RUN_ON_HOST: ReadonlySet<string> = new Set(['probe', 'clusterProbe', 'stage', 'drain', 'undrain']);
@@ -12,7 +14,8 @@ const RUN_ON_HOST: ReadonlySet<string> = new Set(['probe', 'clusterProbe', 'stag
  * code stays within its own operator's scope and the hosts that have it. Other hosts are not observed, and probing them
  * fails. The limit is part of the evaluator, so it also holds for the health checks of the run.
  */
-export function confinedTo(deps: PlanDeps, version: SiteVersion, having: ReadonlySet<HostName>): PlanDeps {
+export function confinedTo(unscoped: PlanDeps, version: SiteVersion, having: ReadonlySet<HostName>): PlanDeps {
+  const deps = withScopes(unscoped, scopesOfVersion(version));
   const isGranted = reachOfVersion(deps.services.database, version)?.has;
   if (isGranted === undefined) return deps;
   const confine = (evaluator: Evaluator): Evaluator => ({
@@ -20,7 +23,13 @@ export function confinedTo(deps: PlanDeps, version: SiteVersion, having: Readonl
     close: () => evaluator.close(),
     async ask(call) {
       const { call: name, host } = call as { readonly call: string; readonly host?: HostName };
-      if (host === undefined || having.has(host) || isGranted(host)) return evaluator.ask(call);
+      if (host === undefined) return evaluator.ask(call);
+      if (having.has(host) || isGranted(host)) {
+        const answer = await evaluator.ask(call);
+        // The run sends these with its own operator's rights.
+        if (RUN_ON_HOST.has(name)) deps.services.scope?.checkSecrets(host, secretsIn(JSON.stringify(answer)));
+        return answer;
+      }
       if (name === 'observe') return {} satisfies EvaluatorAnswer<'observe'> as never;
       if (!RUN_ON_HOST.has(name)) return evaluator.ask(call);
       throw new ControllerError(

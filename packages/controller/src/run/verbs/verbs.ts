@@ -2,6 +2,8 @@ import type { InstanceId, LogChunk, RunId } from '@rolecall/protocol';
 import type { Handlers, RunVerb } from '../../contract/handler.ts';
 import type { Services } from '../../contract/services.ts';
 import { ControllerError } from '../../error.ts';
+import { allScopes } from '../../operators/rights.ts';
+import { scopesOfRecipe } from '../../plan/version-scopes.ts';
 import type { Database } from '../../store/database.ts';
 import { heldBeside } from '../../store/locks.ts';
 import { readOutput, type StoredChunk } from '../../store/output.ts';
@@ -26,7 +28,10 @@ export function runHandlers(services: Services, runs: Runs): Handlers<RunVerb> {
     ...siteHandlers(runs.planning),
     ...jobHandlers(services),
     ...identityHandlers(services),
-    'runs.start': async (request, caller) => ({ run: await runs.start(request, caller.operator, caller) }),
+    'runs.start': async (request, caller) => {
+      const scopes = allScopes(scopesOfRecipe(database, request), caller.scopes);
+      return { run: await runs.start(request, caller.operator, { ...caller, scopes }) };
+    },
     'runs.events': ({ run, after, follow }, { signal }) => {
       // One that is over has all its events in the store: they need not be worked out.
       return isOver(database, run)

@@ -1,0 +1,33 @@
+import type { Input, RunScope } from '@rolecall/protocol';
+import { partsOfInstance } from '@rolecall/protocol/id-parts';
+import { appliedStates, sitesOnHosts } from '../store/applied-state.ts';
+import type { Database } from '../store/database.ts';
+import { createdOf } from '../store/runs.ts';
+import { reachOfVersion, type SiteVersion } from './site-version.ts';
+
+/**
+ * Returns the limits on secrets, certificate names and facts that stay with an applied version when another operator or
+ * a schedule evaluates it. It already runs as root on its hosts, so it may read their files.
+ */
+export const scopesOfVersion = ({ scopes = [] }: SiteVersion): readonly RunScope[] =>
+  scopes.map(({ operator, grants }) => ({ operator, grants: grants.map((grant) => ({ ...grant, readFiles: true })) }));
+
+/**
+ * Returns the limits for a recipe that runs a limited operator's applied bundle on that operator's hosts. If the use also
+ * has other members, the caller supplied the same bundle and vouches for it.
+ */
+export function scopesOfRecipe(database: Database, { intent, bundle }: Input<'runs.start'>): readonly RunScope[] {
+  if (intent.is !== 'recipe') return [];
+  return sitesOnHosts(database).flatMap((site) => {
+    const members = appliedStates(database, site).filter(
+      ({ instance }) => partsOfInstance(instance).use === intent.use,
+    );
+    const source = members.find((member) => member.bundle === bundle)?.sourceRun;
+    const version = source && createdOf(database, source);
+    if (!version) return [];
+    const reach = reachOfVersion(database, version);
+    return members.every(({ instance }) => reach?.has(partsOfInstance(instance).host) ?? true)
+      ? scopesOfVersion(version)
+      : [];
+  });
+}
