@@ -114,8 +114,10 @@ async function misuseOfHosts({ sees, runsOn, plansOn = runsOn }: TokenKind): Pro
   const messages = await fleet.takeMessages();
   return HOSTS.flatMap((host) =>
     messages[host].flatMap((message) => {
-      if (runsProgram(message) && !runsOn.includes(host)) return `ran a program on ${host} (${message.type})`;
+      const mayRun = runsOn.includes(host) || (plansOn.includes(host) && runsOnlyAppliedProgram(message));
+      if (runsProgram(message) && !mayRun) return `ran a program on ${host} (${message.type})`;
       if (message.type === 'plan' && !plansOn.includes(host)) return `sent a plan to ${host}`;
+      if (runsNewGuards(message) && !runsOn.includes(host)) return `let new guards run on ${host}`;
       if (message.type === 'question' && !sees.includes(host)) return `queried ${host}`;
       return [];
     }),
@@ -125,3 +127,10 @@ async function misuseOfHosts({ sees, runsOn, plansOn = runsOn }: TokenKind): Pro
 const runsProgram = (message: ToAgent): boolean =>
   ['command', 'apply', 'type'].includes(message.type) ||
   (message.type === 'question' && message.asks.some(({ ask }) => ask === 'command'));
+
+/** An unapproved plan may repeat the query of the applied role `app`. The site `shared` is never applied. */
+const runsOnlyAppliedProgram = (message: ToAgent): boolean =>
+  message.type === 'question' && message.asks.every((ask) => ask.ask !== 'command' || ask.argv.join(' ') === 'id');
+
+const runsNewGuards = (message: ToAgent): boolean =>
+  message.type === 'plan' && message.instance.startsWith('motd@') && message.unapproved !== true;

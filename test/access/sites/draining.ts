@@ -4,7 +4,7 @@ const server = defineRole({
   name: 'server',
   params: z.object({ password: secretParam() }),
   resources: () => [file('/etc/server', { content: 'x' })],
-  drain: ({ params }) => [act.command(['drain', `${params.password}`])],
+  drain: ({ params }) => [act.command(['drain'], { environment: { PASSWORD: params.password } })],
 });
 
 /** Applying it needs no secret. Draining its host, as a patch does, would deliver one of production. */
