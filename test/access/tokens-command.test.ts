@@ -1,0 +1,18 @@
+import { LiveFleet } from '../browser/live-fleet.ts';
+
+test('tokens update grants rights to an existing token, and keeps its limits', async () => {
+  const fleet = await LiveFleet.open([]);
+  try {
+    await fleet.live.call('secrets.set', { name: 'staging/db', value: btoa('a value') });
+    const created = await fleet.run('tokens', 'create', 'ci', '--role', 'operate', '--on', 'host = a', '--approve');
+    const listed = () => fleet.live.call('secrets.list', {}, created.stdout.trim());
+    expect(await listed()).toEqual([]);
+    expect(await fleet.run('tokens', 'update', 'ci', '--secrets', 'staging/*', '--read-files')).toMatchObject({
+      code: 0,
+      stdout: 'ci may operate on host = a, secrets staging/*, approves plans, reads files\n',
+    });
+    expect(await listed()).toMatchObject([{ name: 'staging/db' }]);
+  } finally {
+    await fleet.close();
+  }
+}, 120_000);
