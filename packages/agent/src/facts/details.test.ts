@@ -405,6 +405,13 @@ describe('facts of its owners', () => {
     expect(asked).toContainEqual(['env', '/tmp/facts.d/asked']);
   });
 
+  test('an indented line with a colon continues the value above it', async () => {
+    put('apt.fact', '[a]\nmirrors =\n  http://one\n  http://two\ntier: gold\n[b]\n  rack: 1\n  row: 2\n');
+    expect((await gather()).local).toEqual({
+      apt: { a: { mirrors: 'http://one\nhttp://two', tier: 'gold' }, b: { rack: '1', row: '2' } },
+    });
+  });
+
   test('one that cannot be taken says why, and the others are there', async () => {
     put('broken.json', '{ "a": ');
     put('deep.json', `${'{"a":'.repeat(40)}1${'}'.repeat(40)}`);

@@ -39,19 +39,23 @@ function linesIn(text: string, path: string): Json {
   let section: Map<string, Json> | undefined;
   const sections = new Map<string, Map<string, Json>>();
   let lastKey: string | undefined;
+  let lastIndent = 0;
   for (const [i, written] of text.split('\n').entries()) {
     const line = written.replace(TRAILING_COMMENT, '').trim();
     if (/^([#;]|$)/.test(line)) continue;
     const title = /^\[(.+)\]$/.exec(line)?.[1];
-    // Outside a section, `key: value` is more likely YAML, whose nesting would be lost.
-    const [, key, value = ''] =
-      (section === undefined ? /^([^=:#;[]+)=(.*)$/s : /^([^=:#;[]+)[=:](.*)$/s).exec(line) ?? [];
+    const indent = written.search(/\S/);
+    // Outside a section, `key: value` is more likely YAML, whose nesting would be lost. Indented below a key, a line
+    // with a colon continues that key's value, as in a list of URLs.
+    const allowsColon = section !== undefined && (lastKey === undefined || indent <= lastIndent);
+    const [, key, value = ''] = (allowsColon ? /^([^=:#;[]+)[=:](.*)$/s : /^([^=:#;[]+)=(.*)$/s).exec(line) ?? [];
     if (title !== undefined) {
       section = sections.get(title) ?? new Map();
       sections.set(title, section);
       lastKey = undefined;
     } else if (key !== undefined) {
       lastKey = key.trim();
+      lastIndent = indent;
       (section ?? top).set(lastKey, value.trim());
     } else if (section !== undefined && lastKey !== undefined && /^\s/.test(written)) {
       section.set(lastKey, `${section.get(lastKey)}\n${line}`.trim());
