@@ -101,6 +101,14 @@ test.each(DAMAGES.filter(([name]) => name !== 'is missing'))('a store that %s is
   await expect(backUp(data)).rejects.toMatchObject(REFUSAL);
 });
 
+test('an intact store on a full disk is not called damaged', async () => {
+  const { data } = copyOfData();
+  // With this limit on file sizes, SQLite cannot create its shared-memory file.
+  const limited = ['-c', 'ulimit -f 1 && exec "$@"', 'sh', process.execPath, BIN, 'data', 'compact', '--data', data];
+  await expect(run('sh', limited)).rejects.toMatchObject({ stderr: expect.stringContaining('Free some space') });
+  await startOn(data);
+}, 60_000);
+
 test('a controller with hosts does not start without the key of its authority', async () => {
   const { data } = copyOfData();
   rmSync(join(data, 'ca'), { recursive: true });

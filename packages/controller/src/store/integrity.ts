@@ -2,12 +2,15 @@ import { createHash } from 'node:crypto';
 import { statSync } from 'node:fs';
 import { DatabaseSync } from 'node:sqlite';
 import { crc32 } from 'node:zlib';
+import { ControllerError } from '../error.ts';
 
 /**
  * SQLite's result codes for a damaged file: CORRUPT, CORRUPT_INDEX, NOTADB, IOERR_READ, IOERR_SHORT_READ and
  * IOERR_CORRUPTFS. Other I/O errors, such as those of a full disk, are no reason to restore a backup.
  */
 const DAMAGE_CODES: ReadonlySet<number> = new Set([11, 779, 26, 266, 522, 8458]);
+/** IOERR_SHMSIZE. Even a reader creates a shared-memory file next to the store, which fails on a full disk. */
+const NO_ROOM_CODE = 4874;
 const BUSY_MS = 5_000;
 const MAX_DETAIL = 200;
 
@@ -42,7 +45,11 @@ export function findDamage(file: string): string | undefined {
     return inspect(sqlite);
   } catch (error) {
     if (isDamageError(error)) return (error as Error).message;
-    throw error;
+    if ((error as { errcode?: number }).errcode !== NO_ROOM_CODE) throw error;
+    throw new ControllerError('disk_full', `Cannot open ${file}: its disk is full`, {
+      hint: 'Free some space on that disk, and try again.',
+      cause: error,
+    });
   } finally {
     sqlite.close();
   }
