@@ -51,6 +51,7 @@ beforeAll(async () => {
     takeLease(database, 's', RUN);
     createRun(database, {
       event: 'created',
+      intent: { is: 'converge' },
       mode: 'apply',
       site: 's',
       operator: 'ann',

@@ -51,7 +51,14 @@ test('facts that changed are told with their former values, and not what a host 
 });
 
 test('what an apply changed is told with its run, and whether it put something back', () => {
-  createRun(database, { event: 'created', run: 'r-1', mode: 'apply', site: 'shop', operator: 'ann' } as never);
+  createRun(database, {
+    event: 'created',
+    intent: { is: 'converge' },
+    run: 'r-1',
+    mode: 'apply',
+    site: 'shop',
+    operator: 'ann',
+  } as never);
   const change = { index: 3, kind: 'file', key: '/etc/app.conf', action: 'update', differences: [], source } as never;
   const instance = 'conf@db-1' as InstanceId;
   noteMade(database, { run: 'r-1' as RunId, instance, change, outcome: 'changed', durationMs: 5, corrects: true });

@@ -17,6 +17,7 @@ function termOfNext(site = 's'): number {
   const term = takeLease(database, site, run);
   createRun(database, {
     event: 'created',
+    intent: { is: 'converge' },
     mode: 'apply',
     site,
     operator: 'ann',

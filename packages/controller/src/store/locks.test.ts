@@ -20,7 +20,7 @@ const by = (run: RunId, holder: InstanceId, site = 's'): Holder => ({ site, run,
 let database: Database;
 beforeEach(() => {
   database = new Database(':memory:');
-  const created = { event: 'created', mode: 'apply', site: 's', operator: 'ann' };
+  const created = { event: 'created', intent: { is: 'converge' }, mode: 'apply', site: 's', operator: 'ann' };
   for (const run of [first, second]) createRun(database, { ...created, run } as unknown as RunEventOf<'created'>);
 });
 afterEach(() => database.close());

@@ -5,7 +5,14 @@ import { createRun, listRuns, type RunFilter } from './runs.ts';
 const database = new Database(':memory:');
 const SITES = ['shop', 'search', 'shop'];
 for (const [i, site] of SITES.entries()) {
-  const created = { event: 'created', run: `r-${i}`, mode: i === 2 ? 'plan' : 'apply', site, operator: 'ann' };
+  const created = {
+    event: 'created',
+    intent: { is: 'converge' },
+    run: `r-${i}`,
+    mode: i === 2 ? 'plan' : 'apply',
+    site,
+    operator: 'ann',
+  };
   createRun(database, created as unknown as RunEventOf<'created'>);
 }
 const listed = (filter: object, limit = 9) => listRuns(database, limit, filter as RunFilter).map(({ run }) => run);

@@ -16,7 +16,14 @@ const recall = (host: string) => recallJobs({ database, hub: hub as never }, hos
 beforeEach(() => {
   database = new Database(':memory:');
   sent = [];
-  createRun(database, { event: 'created', mode: 'apply', site: 's', operator: 'ann', run } as never);
+  createRun(database, {
+    event: 'created',
+    intent: { is: 'converge' },
+    mode: 'apply',
+    site: 's',
+    operator: 'ann',
+    run,
+  } as never);
   jobBegins(database, { site: 's', use: 'db', job: 'schema', key: null, run, host: 'a', assignment } as never);
   const node = {
     instance: 'db.schema@-',
