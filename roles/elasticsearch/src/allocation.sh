@@ -17,11 +17,17 @@ change() {
 }
 
 is_held() { [ "$(field "$1" cluster.routing.allocation.enable)" = primaries ]; }
-# Stops the creation of replicas, and records when another node may undo that.
+# Stops the creation of replicas, and records who did, and when another node may undo that.
 hold() {
-  change "\"cluster.routing.allocation.enable\":\"primaries\",\"cluster.metadata.rolecall_held_until\":\"$(($(date +%s) + absence))\""
+  change "\"cluster.routing.allocation.enable\":\"primaries\",\"cluster.metadata.rolecall_held_until\":\"$(($(date +%s) + absence))\",\"cluster.metadata.rolecall_held_by\":\"$name\""
 }
-release() { change '"cluster.routing.allocation.enable":null,"cluster.metadata.rolecall_held_until":null'; }
+release() { change '"cluster.routing.allocation.enable":null,"cluster.metadata.rolecall_held_until":null,"cluster.metadata.rolecall_held_by":null'; }
+# Runs after every start. A rollback or a reboot runs no command of the role before the cluster must be green again.
+returned() {
+  await is_in_cluster 'did not join its cluster'
+  read_settings "$here"
+  [ "$(field "$current" cluster.metadata.rolecall_held_by)" != "$name" ] || release
+}
 lapse() {
   reply=$(settings "$here" 2>/dev/null) || return 0
   end=$(field "$reply" cluster.metadata.rolecall_held_until)

@@ -1,7 +1,18 @@
 import { type Host, hostPort } from '@rolecall/roles';
 import { heapMiB } from './heap.ts';
 import { type Params, repositoriesOf } from './params.ts';
-import { ACCOUNT, CONFIG, FOUNDING, INDICES, LOGS, MEMBER, MEMBER_OF, programsOf, TLS } from './places.ts';
+import {
+  ACCOUNT,
+  CONFIG,
+  FOUNDING,
+  INDICES,
+  LOGS,
+  MEMBER,
+  MEMBER_OF,
+  programsOf,
+  RETURNED_UNIT,
+  TLS,
+} from './places.ts';
 import { products } from './product.ts';
 
 export const productOf = ({ server }: Params) => products[server.product];
@@ -189,10 +200,22 @@ export const memberSettings = (host: Host, peers: readonly Host[], params: Param
  */
 export const bootText = (params: Params): string => `[Unit]
 RequiresMountsFor=${params.data}
+Wants=${RETURNED_UNIT}
 
 [Service]
 ReadWritePaths=
 ReadWritePaths=-${params.data} ${otherWritablePaths(params)}
+`;
+
+/** Lets the cluster allocate replicas again once a drained node has rejoined. */
+export const returnedText = (): string => `[Unit]
+Description=Resume shard allocation after this Elasticsearch node has rejoined
+After=elasticsearch.service
+
+[Service]
+Type=exec
+User=${ACCOUNT}
+ExecStart=${task('returned').join(' ')}
 `;
 
 /** The body of the request that creates an index. */

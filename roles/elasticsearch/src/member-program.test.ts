@@ -10,6 +10,10 @@ const node = fakeNode();
 const { member, set } = node;
 const hasData = () => mkdirSync(join(node.folder, 'data', '_state'));
 
+const RELEASE =
+  '/_cluster/settings {"persistent":{"cluster.routing.allocation.enable":null,' +
+  '"cluster.metadata.rolecall_held_until":null,"cluster.metadata.rolecall_held_by":null}}';
+
 describe('the program on a node', () => {
   test('is one that a shell can read', () => {
     const checked = spawnSync('sh', ['-n'], { input: MEMBER_PROGRAM, encoding: 'utf8' });
@@ -241,10 +245,23 @@ describe('the program on a node', () => {
     expect(node.put).toEqual([]);
     heldUntil(-1);
     expect((await member('lapse')).exitCode).toBe(0);
-    const released = '"cluster.routing.allocation.enable":null,"cluster.metadata.rolecall_held_until":null';
-    expect(node.put).toEqual([`/_cluster/settings {"persistent":{${released}}}`]);
+    expect(node.put).toEqual([RELEASE]);
     delete node.answers['GET /_cluster/settings'];
     expect(await member('lapse')).toMatchObject({ exitCode: 0, stderr: '' });
+  });
+
+  test('resumes allocation after a start, but only if this node was the one that stopped it', async () => {
+    node.answers['GET /_cluster/state/version'] = '{"cluster_name":"one","cluster_uuid":"Q-_1"}';
+    const startAfterHoldBy = async (name: string) => {
+      const persistent = {
+        'cluster.routing.allocation.enable': 'primaries',
+        'cluster.metadata.rolecall_held_by': name,
+      };
+      node.answers['GET /_cluster/settings'] = JSON.stringify({ persistent });
+      return [(await member('returned')).exitCode, node.put];
+    };
+    expect(await startAfterHoldBy('es-2')).toEqual([0, []]);
+    expect(await startAfterHoldBy('es-1')).toEqual([0, [RELEASE]]);
   });
 
   test('says what it sees in words that the role reads', async () => {

@@ -8,6 +8,7 @@
 #   answers, await-answer               the same for a cluster that has no master yet
 #   drain NODES, undrain                prepares to stop this node once that many nodes have all copies; undoes that
 #   lapse                               undoes it for a node that did not return in time
+#   returned                            undoes it once this node has rejoined
 #   look, joined                        what the node sees; whether it is in a cluster
 #   whole NODES [moved], wait-whole     whether that many nodes have all copies, and the progress; waits for that
 #   lost NODE URL                       whether a node has left the cluster and does not answer
@@ -71,7 +72,7 @@ case "$task" in
   indexed) joined && [ -z "$(missing)" ] ;;
   keystore-made) keystore_made ;;
   make-keystore) make_keystore ;;
-  settled | answers | lapse | look | joined | reinstate | index) "$task" ;;
+  settled | answers | lapse | returned | look | joined | reinstate | index) "$task" ;;
   drain | rejoin | lost | empty | emptied | admit | admitted | retire) "$task" "${1:?$task needs an argument}" ${2:+"$2"} ;;
   *) die "usage: elasticsearch-member TASK. The comments in $0 list the tasks" ;;
 esac

@@ -25,3 +25,5 @@ export const ACCOUNT = 'elasticsearch';
 export const LONGEST_MS = 7 * 24 * 3_600_000;
 /** The folder of one version: a running server goes on reading its own while another one is brought. */
 export const programsOf = (version: string): string => `${RELEASES}/${version}`;
+
+export const RETURNED_UNIT = 'elasticsearch-returned.service';

@@ -26,6 +26,7 @@ import {
   jvmOptions,
   LOGGING,
   memberSettings,
+  returnedText,
   securityOf,
   seedHosts,
   serverSettings,
@@ -47,6 +48,7 @@ import {
   MEMBER_SETTINGS,
   PASSWORD,
   RELEASES,
+  RETURNED_UNIT,
   TLS,
 } from './places.ts';
 import type { Decision } from './topology.ts';
@@ -216,7 +218,7 @@ export function resources(context: Context): readonly Declared[] {
     ...keystore(params),
     daemon,
     unit('elasticsearch.service', { dropIn: 'rolecall-boot', content: bootText(params) }),
-    ...(peers.length > 1 ? [lapse(), reinstate()] : []),
+    ...(peers.length > 1 ? [lapse(), unit(RETURNED_UNIT, { content: returnedText() }), reinstate()] : []),
     ...guard.before,
     command('come into the cluster of Elasticsearch', {
       argv: task('take-part', way(host, params, decided)),
