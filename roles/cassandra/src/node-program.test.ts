@@ -95,6 +95,13 @@ describe('a member', () => {
     expect(told().filter((line) => line === 'systemctl restart cassandra')).toHaveLength(restarts);
   });
 
+  test('is neither flushed nor drained after a disk error, because both would hang', () => {
+    host.program(CQL, 'exit 1');
+    host.says(NODETOOL, "statusgossip) echo 'not running' ;;", ring({ '10.0.0.1': 'UN' }), version('4.1.10'));
+    expect(run('out', '5.0.9').status).toBe(0);
+    expect(told().filter((line) => line.startsWith('nodetool'))).toEqual(['nodetool statusgossip']);
+  });
+
   test('is drained while all others are up', () => {
     host.says(NODETOOL, ring({ '10.0.0.1': 'UN', '10.0.0.2': 'UN' }), version('5.0.9'));
     expect(run('out', '5.0.9').status).toBe(0);

@@ -247,6 +247,8 @@ out() {
   # After a start of its host: what is to be kept before another version comes is asked of the server.
   [ "$(systemctl is-active cassandra)" != activating ] || within "$start_within" runs || :
   runs || return 0
+  # After a disk error, a snapshot or a drain never ends. cassandra-upgrade takes the snapshot before the next start.
+  ! has_withdrawn || return 0
   # One that came back a moment ago may not be up yet as this one sees it.
   end=$(($(date +%s) + ${patience:-60}))
   while :; do
