@@ -120,7 +120,7 @@ export class AdHocCommands implements HubListener {
   }
 
   #acknowledge(host: HostName, command: string, stream: OutputStream, bytes: number): void {
-    if (this.#canStream(host)) this.#parts.hub.send(host, { type: 'outputRead', command, stream, bytes });
+    this.#parts.hub.send(host, { type: 'outputRead', command, stream, bytes });
   }
 
   #canStream(host: HostName): boolean {

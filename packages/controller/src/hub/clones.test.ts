@@ -1,4 +1,4 @@
-import type { CommandEvent, HostRow, Output } from '@rolecall/protocol';
+import { type CommandEvent, encodeOutput, type HostRow, type Output, REVISION } from '@rolecall/protocol';
 import { examineMachines } from '../cli/doctor-machines.ts';
 import { hostState } from '../cli/views/host-state.ts';
 import { enrolled, HELLO, RawLink } from '../testing/live-agent.ts';
@@ -39,6 +39,19 @@ test('two machines with one certificate get no work, and both addresses are name
   const findings = examineMachines(await live.call<Output<'status'>>('status', {}), [await row()]);
   expect(findings.map(({ what }) => what)).toContain(PROBLEM);
   expect(await live.call('audit.list', { limit: 10, verb: 'link.cloned' })).toHaveLength(1);
+});
+
+test('a command that was running when the clone appeared can still finish', async () => {
+  await start();
+  const original = await RawLink.greeted(live, identity, { revision: REVISION });
+  const body = JSON.stringify({ where: 'h1', argv: ['hostname'], tty: false, timeoutMs: 600_000 });
+  const answer = live.ask('POST', '/api/command.run', { headers: { authorization: `Bearer ${live.operator}` }, body });
+  const { command } = await original.next('command');
+  await connectClone();
+  original.sendBytes(encodeOutput({ of: command, stream: 'stdout', offset: 0, bytes: Buffer.from('h1') }));
+  expect(await original.next('outputRead')).toMatchObject({ command, bytes: 2 });
+  original.send({ type: 'report', seq: 1, body: { report: 'command', command, exitCode: 0, signal: null, bytes: 2 } });
+  expect((await answer).text).toContain('"exitCode":0,"signal":null,"fault":null');
 });
 
 test('the first machine to reach a restarted controller gets no work either', async () => {

@@ -1,4 +1,4 @@
-import { type FromAgentOf, type HostName, REVISION, REVISION_OF_PACKS } from '@rolecall/protocol';
+import { type FromAgentOf, type HostName, REVISION } from '@rolecall/protocol';
 import { cloneProblem } from '@rolecall/protocol/clone-text';
 import type { RawData, WebSocket } from 'ws';
 import { HOST_DAYS } from '../ca/issue.ts';
@@ -14,6 +14,7 @@ import { CLOSE } from './close-code.ts';
 import { commonRevision, greet } from './greet.ts';
 import { HostRequests } from './host-requests.ts';
 import { Link } from './link.ts';
+import { MIN_REVISION } from './min-revision.ts';
 import type { Arrival, HubOptions } from './options.ts';
 import { paceFor } from './pace.ts';
 import { readerOf } from './reader.ts';
@@ -100,8 +101,9 @@ export class AgentHub implements Hub {
   }
 
   send(host: HostName, message: Parameters<Hub['send']>[1]): boolean {
-    const link = this.#linkOf(host);
-    if (link === undefined || (message.type === 'packs' && link.revision < REVISION_OF_PACKS)) return false;
+    // A command that started before a clone was detected needs its acknowledgements in order to end.
+    const link = message.type === 'outputRead' ? this.#admissions.links.get(host) : this.#linkOf(host);
+    if (link === undefined || !link.isOpen || link.revision < (MIN_REVISION[message.type] ?? 1)) return false;
     if (message.type === 'apply') this.#hostRequests.give(link, message.catalog);
     link.send(message);
     return true;
