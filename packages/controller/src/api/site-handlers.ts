@@ -33,7 +33,10 @@ export function siteHandlers(
       const part = { skips, allowDowntime, restarts, tags, skipTags, parameters };
       // It is still the first operator's code, so their limits stay.
       const scopes = allScopes(created.scopes, caller.scopes);
-      return start({ mode: 'plan', intent, bundle, limit, resumes, ...part, ...nothing }, { ...caller, scopes });
+      // Planning again is not an approval.
+      const isUnapproved = created.unapproved === true && created.approvedBy === undefined;
+      const limited = { ...caller, scopes, ...(isUnapproved && { needsApproval: () => true }) };
+      return start({ mode: 'plan', intent, bundle, limit, resumes, ...part, ...nothing }, limited);
     },
   };
 }

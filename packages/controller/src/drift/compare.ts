@@ -41,7 +41,7 @@ export async function compare(services: Services, target: Target): Promise<Compa
   }
 }
 
-async function planCatalog({ blobs, secrets, hub }: Services, { instance, host }: Target, hash: Sha256) {
+async function planCatalog({ blobs, secrets, hub }: Services, { instance, host, applied }: Target, hash: Sha256) {
   const bytes = blobs.get(hash);
   if (bytes === undefined) {
     throw new ControllerError('no_catalog', `the controller no longer has the catalog of ${instance}; apply its site`);
@@ -51,7 +51,14 @@ async function planCatalog({ blobs, secrets, hub }: Services, { instance, host }
   const expired = [hash, ...needsOf(blobs, catalog).granted].filter((blob) => !blobs.isGranted(host, blob));
   await Promise.all(expired.map((blob) => blobs.grantTogether(host, blob)));
   const sealed = await secrets.sealVersions(host, catalog.secrets);
-  return hub.plan(host, { instance: catalog.instance, catalog: hash, sealed, simulate: false, applied: hash });
+  // The guards of a failed run are not applied, so they get no write access.
+  return hub.plan(host, {
+    instance: catalog.instance,
+    catalog: hash,
+    sealed,
+    simulate: false,
+    applied: applied?.catalog,
+  });
 }
 
 /** Keeps the changes that mean drift: a declared resource differs, or the guard of a command no longer holds. */

@@ -2,8 +2,8 @@ import { type EvaluatorAnswer, type HostName, secretsIn } from '@rolecall/protoc
 import { ControllerError } from '../error.ts';
 import type { Evaluator } from '../site/evaluator/evaluator.ts';
 import type { PlanDeps } from './deps.ts';
-import { withScopes } from './scoped.ts';
-import { reachOfVersion, type SiteVersion } from './site-version.ts';
+import { withinHosts, withScopes } from './scoped.ts';
+import { reachOfVersion, type SiteVersion, withinOf } from './site-version.ts';
 import { scopesOfVersion } from './version-scopes.ts';
 
 /** The calls whose answers are run on a host, other than an instance's own resources and jobs. */
@@ -16,18 +16,19 @@ const RUN_ON_HOST: ReadonlySet<string> = new Set(['probe', 'clusterProbe', 'stag
  */
 export function confinedTo(unscoped: PlanDeps, version: SiteVersion, having: ReadonlySet<HostName>): PlanDeps {
   const deps = withScopes(unscoped, scopesOfVersion(version));
-  const isGranted = reachOfVersion(deps.services.database, version)?.has;
-  if (isGranted === undefined) return deps;
+  const reach = reachOfVersion(deps.services.database, version);
+  if (reach === undefined && deps === unscoped) return deps;
   const confine = (evaluator: Evaluator): Evaluator => ({
     bundle: evaluator.bundle,
     close: () => evaluator.close(),
     async ask(call) {
       const { call: name, host } = call as { readonly call: string; readonly host?: HostName };
       if (host === undefined) return evaluator.ask(call);
-      if (having.has(host) || isGranted(host)) {
+      if (having.has(host) || (reach?.has(host) ?? true)) {
         const answer = await evaluator.ask(call);
         // The run sends these with its own operator's rights.
-        if (RUN_ON_HOST.has(name)) deps.services.scope?.checkSecrets(host, secretsIn(JSON.stringify(answer)));
+        const isSent = name === 'observe' || RUN_ON_HOST.has(name);
+        if (isSent) deps.services.scope?.checkSecrets(host, secretsIn(JSON.stringify(answer)));
         return answer;
       }
       if (name === 'observe') return {} satisfies EvaluatorAnswer<'observe'> as never;
@@ -40,3 +41,7 @@ export function confinedTo(unscoped: PlanDeps, version: SiteVersion, having: Rea
   });
   return { ...deps, evaluatorOf: (bundle) => confine(deps.evaluatorOf(bundle)) };
 }
+
+/** Returns planning for the preflight of an applied version, which queries every host that its site lists. */
+export const withLimitsOf = (deps: PlanDeps, version: SiteVersion): PlanDeps =>
+  withinHosts(withScopes(deps, scopesOfVersion(version)), version.operator, withinOf(version));

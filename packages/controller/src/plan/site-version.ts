@@ -1,4 +1,5 @@
 import type { RunEventOf } from '@rolecall/protocol';
+import { runsCode } from '@rolecall/protocol/grant-rights';
 import { reachOf } from '../operators/reach.ts';
 import type { Reach } from '../query/reach.ts';
 import { applyOfBundle } from '../store/applied-state.ts';
@@ -16,9 +17,19 @@ export function versionOf(database: Database, created: RunEventOf<'created'>): S
   return original === undefined ? created : versionOf(database, original);
 }
 
+/**
+ * For an apply that nobody approved although its operator needs approval on some hosts, returns the expressions for the
+ * other hosts. Undefined for any other run.
+ */
+export function approvalFreeOf({ operator, needsApproval, approvedBy, scopes }: SiteVersion): string[] | undefined {
+  if (needsApproval !== true || approvedBy !== undefined) return undefined;
+  const free = scopes?.findLast((scope) => scope.operator === operator)?.grants.filter(runsCode);
+  return free?.every(({ where }) => where !== undefined) ? free.flatMap(({ where }) => where ?? []) : undefined;
+}
+
 /** Returns the expressions that limited a run. A plan that another operator made again keeps them in its scopes. */
-export const withinOf = ({ within, scopes }: SiteVersion): readonly string[] | undefined =>
-  scopes?.find((scope) => scope.within !== undefined)?.within ?? within;
+export const withinOf = (version: SiteVersion): readonly string[] | undefined =>
+  approvalFreeOf(version) ?? version.scopes?.find((scope) => scope.within !== undefined)?.within ?? version.within;
 
 /** Returns the hosts to which the operator of a run was limited, or undefined if there was no limit. */
 export function reachOfVersion(database: Database, version: SiteVersion): Reach | undefined {

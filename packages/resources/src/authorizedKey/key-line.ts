@@ -42,10 +42,11 @@ export const removeKeyLine = (text: string, blob: string): string => {
   return textOf(linesOf(text).filter((line) => !isIt(line)));
 };
 
-/** The key of a line. Its options and its comment may contain text that looks like another key. */
+/** The key of a line. Its options and its comment may contain text that looks like another key. sshd knows no escape but `\"`. */
 const keyIn = (line: string): string | undefined =>
   line
-    .replace(/"(?:[^"\\]|\\.)*"/g, '')
+    .replace(/\\"/g, '')
+    .replace(/"[^"]*"/g, '')
     .split(BLANKS)
     .find((word) => word.startsWith('AAAA'));
 

@@ -3,12 +3,14 @@ import { buildGraph } from '../../graph/build-graph.ts';
 import { neededFor } from '../../graph/references.ts';
 import type { Evaluator } from '../../site/evaluator/evaluator.ts';
 import type { PastApply } from '../apply-history.ts';
+import { confinedTo } from '../confined.ts';
 import type { PlanDeps } from '../deps.ts';
 import { labelsFor, saidBy } from '../members.ts';
 import { lastGiven } from '../outputs.ts';
 import { prepareUse } from '../prepare-use.ts';
 import type { PreparedUse } from '../prepared.ts';
 import { withMembers } from '../recipe/concerned.ts';
+import { versionOf } from '../site-version.ts';
 
 /** One version of a use, with the evaluator of the site that declares it. */
 export interface UseVersion {
@@ -21,11 +23,12 @@ export interface UseVersion {
  * because a recipe adds members that its site does not list yet.
  */
 export async function appliedUse(
-  deps: PlanDeps,
+  unscoped: PlanDeps,
   { created, decided }: PastApply,
   name: UseName,
   members: readonly HostName[],
 ): Promise<UseVersion | undefined> {
+  const deps = confinedTo(unscoped, versionOf(unscoped.services.database, created), new Set(members));
   const { services } = deps;
   const evaluator = deps.evaluatorOf(created.bundle);
   const written = await evaluator.ask({ call: 'site' });

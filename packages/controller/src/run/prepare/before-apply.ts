@@ -1,6 +1,7 @@
 import type { Input, PreflightFinding, RecipeWish, RunId, SiteDocument } from '@rolecall/protocol';
 import type { Audit } from '../../audit/audit.ts';
 import type { ControllerError } from '../../error.ts';
+import { withLimitsOf } from '../../plan/confined.ts';
 import { chosenIn, type Part, type PlanDeps, type Prepared, titleOfWish } from '../../plan/index.ts';
 import {
   bringsRepository,
@@ -72,8 +73,9 @@ export async function livePreflight(
   if (created?.intent.is === 'recipe') return lookAtRecipe(planning, log, prepared, wishOf(created.intent));
   if (created === null) return undefined;
   const findings: PreflightFinding[] = [];
-  for (const part of created.intent.is === 'converge' ? [created] : (prepared.restores ?? [])) {
-    findings.push(...(await liveFindings(planning, prepared, part)));
+  if (created.intent.is === 'converge') findings.push(...(await liveFindings(planning, prepared, created)));
+  for (const part of prepared.restores ?? []) {
+    findings.push(...(await liveFindings(withLimitsOf(planning, part.version), prepared, part)));
   }
   if (findings.length > 0) log.append({ event: 'preflight', findings });
   return refusalOf(findings, created.skips ?? []);

@@ -8,6 +8,7 @@ import { appliedOf } from '../../store/applied.ts';
 import type { Database } from '../../store/database.ts';
 import { findHost } from '../../store/hosts.ts';
 import { hostsOfRun } from '../../store/runs.ts';
+import { asResumed, resumedRuns } from '../state/resume.ts';
 import { hostsOf } from './start.ts';
 
 /**
@@ -15,13 +16,11 @@ import { hostsOf } from './start.ts';
  * those hosts, and would name only the first one.
  * @throws ControllerError `not_allowed`
  */
-export async function checkRequestInScope(
-  planning: PlanDeps,
-  request: Input<'runs.start'>,
-  reach: Reach,
-): Promise<void> {
-  const { intent, bundle, limit } = request;
+export async function checkRequestInScope(planning: PlanDeps, asked: Input<'runs.start'>, reach: Reach): Promise<void> {
   const { database, selectHosts } = planning.services;
+  const resumed = asked.intent.is === 'converge' && asked.resumes !== null ? resumedRuns(database, asked.resumes) : [];
+  const request = asResumed(asked, resumed.at(-1)?.created);
+  const { intent, bundle, limit } = request;
   if (intent.is === 'recipe') reach.check([intent.host ?? [], intent.to ?? [], intent.on ?? []].flat());
   if (intent.is === 'undo') reach.check(hostsOfRun(database, intent.run));
   if (intent.is === 'patch') reach.check(selectHosts(limit ?? '*'));

@@ -43,6 +43,8 @@ export async function completePlan(planning: PlanDeps, plan: RunState, prepared:
     return (isKnown ? before.planned : null) ?? readInstance(planning, prepared, node);
   };
   const planned = await inWindow(left, read);
+  const open = planned.find(hasUnknown);
+  if (open !== undefined) return { state: plan, fault: stillUnapproved(open) };
   const events = [
     ...openingEvents(prepared, left, appliedOf(database, site), unprovenOf(database, site)),
     ...planned.flatMap((event) => [event, ...dangersIn(event)]),
@@ -52,3 +54,9 @@ export async function completePlan(planning: PlanDeps, plan: RunState, prepared:
   const fault = failed?.fault && { ...failed.fault, message: `${failed.instance}: ${failed.fault.message}` };
   return { events, state, fault: fault ?? (await whyNotPartly(planning, state)) };
 }
+
+const stillUnapproved = ({ instance }: RunEventOf<'planned'>): Fault => ({
+  code: 'needs_approval',
+  message: `${instance} depends on a new query to a host on which you need approval, so the plan is not applied`,
+  hint: 'plan again with --ask-approval',
+});

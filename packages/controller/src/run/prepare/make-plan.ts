@@ -1,4 +1,5 @@
 import type { Input } from '@rolecall/protocol';
+import { withLimitsOf } from '../../plan/confined.ts';
 import {
   type PlanDeps,
   type Prepared,
@@ -47,7 +48,7 @@ export async function makePlan(planning: PlanDeps, asked: Input<'runs.start'>, r
   await refuseUnfit(planning, request);
   const prepared = await prepareRun(planning, request);
   for (const part of prepared.restores ?? [])
-    await refuseUnfit(planning, { ...asked, ...part, intent: { is: 'converge' } });
+    await refuseUnfit(withLimitsOf(planning, part.version), { ...asked, ...part, intent: { is: 'converge' } });
   checkLimit(planning, request.limit, reach, prepared.site);
   refuseNobody(planning, request, prepared);
   refuseOthers(planning.services, prepared.site, prepared.instances);

@@ -2,7 +2,7 @@ import type { HostName, RunEventOf, SiteDocument } from '@rolecall/protocol';
 import { instanceId, partsOfInstance } from '@rolecall/protocol/id-parts';
 import type { Services } from '../../contract/services.ts';
 import { isAllUses, type Prepared } from '../../plan/index.ts';
-import { reachOfVersion } from '../../plan/site-version.ts';
+import { reachOfVersion, withinOf } from '../../plan/site-version.ts';
 import { appliedOf } from '../../store/applied.ts';
 import type { Change } from '../../store/commit.ts';
 import type { Database } from '../../store/database.ts';
@@ -32,7 +32,8 @@ export function siteChanges(
   const kept = before.filter(({ host }) => covers?.(host) === false);
   const mode = site.wants?.mode;
   // The mode belongs to the whole site, so a limited operator sets it only if no other host depends on it.
-  const setsMode = mode !== undefined && (kept.length === 0 || run.created?.within === undefined);
+  const setsMode =
+    mode !== undefined && (kept.length === 0 || run.created === null || withinOf(run.created) === undefined);
   return [
     ['setSiteHosts', site.name, [...kept, ...updated.filter(({ host }) => covers?.(host) ?? true)]],
     ...(setsMode ? [['noteMode', site.name, mode] as const] : []),

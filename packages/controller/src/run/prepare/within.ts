@@ -2,7 +2,8 @@ import type { Input } from '@rolecall/protocol';
 import type { Caller } from '../../contract/handler.ts';
 import { refuseUnapproved } from '../../operators/needs-approval.ts';
 import { allScopes } from '../../operators/rights.ts';
-import { type PlanDeps, withinHosts, withoutPrivateFiles, withScopes } from '../../plan/index.ts';
+import { type PlanDeps, withinHosts, withoutApproval, withoutPrivateFiles, withScopes } from '../../plan/index.ts';
+import { approvalFreeOf, reachOfVersion } from '../../plan/site-version.ts';
 import type { RunState } from '../state/state.ts';
 import { checkPlanInScope, checkRequestInScope } from './check-scope.ts';
 import { makePlan, type PlanMade } from './make-plan.ts';
@@ -45,5 +46,10 @@ export function begunBy(
 export function planningOf(planning: PlanDeps, { created }: Pick<RunState, 'created'>): PlanDeps {
   if (created === null) return planning;
   const scoped = withScopes(withinHosts(planning, created.operator, created.within), created.scopes);
-  return created.mode === 'plan' ? withoutPrivateFiles(scoped, created.scopes) : scoped;
+  if (created.mode === 'plan') return withoutPrivateFiles(scoped, created.scopes);
+  if (approvalFreeOf(created) === undefined) return scoped;
+  // The apply changes only hosts that need no approval, but its roles also query their members outside --limit.
+  const free = reachOfVersion(planning.services.database, created);
+  const limited = withoutApproval(scoped, (host) => free?.has(host) === false, false);
+  return withoutPrivateFiles(limited, created.scopes);
 }

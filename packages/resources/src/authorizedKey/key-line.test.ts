@@ -1,0 +1,10 @@
+import { otherKeyLines } from './key-line.ts';
+
+test.each([
+  'ssh-ed25519 AAAAother AAAAallowed',
+  'command="echo AAAAallowed " ssh-ed25519 AAAAother',
+  String.raw`command="echo \" AAAAallowed " ssh-ed25519 AAAAother`,
+  String.raw`command="echo \\" AAAAallowed " ssh-ed25519 AAAAother`,
+])('a line that only mentions an allowed key has another key: %s', (line) => {
+  expect(otherKeyLines(`ssh-ed25519 AAAAallowed\n${line}\n`, ['AAAAallowed'])).toEqual([line]);
+});
