@@ -1,0 +1,94 @@
+import { join } from 'node:path';
+import type { Catalog, Change, Facts, HostId, HostName, RunId } from '@rolecall/protocol';
+import { makeSealingKeys } from '@rolecall/protocol/sealed-box';
+import type { Blobs } from '../../packages/controller/src/blobs/blobs.ts';
+import { createDriftCheck } from '../../packages/controller/src/run/applied/drift-check.ts';
+import { hashOf } from '../../packages/controller/src/site/bundle/hash.ts';
+import { commit } from '../../packages/controller/src/store/commit.ts';
+import { Database } from '../../packages/controller/src/store/database.ts';
+import { findRun } from '../../packages/controller/src/store/runs.ts';
+import { openController, type TestController, type World } from '../../packages/controller/src/testing/controller.ts';
+import { FakeAgent } from '../../packages/controller/src/testing/fake-agent.ts';
+import type { Prunable } from '../../packages/controller/src/testing/pruning.ts';
+import { SITE } from './site.ts';
+
+const DIFF_CHARACTERS = 250;
+
+/** Reports each change with a diff of the size that one edited line gives. */
+class DiffingAgent extends FakeAgent {
+  override compare(catalog: Catalog): readonly Change[] {
+    return super.compare(catalog).map((change) => {
+      const diff = String(catalog.resources[change.index]?.params.content).slice(0, DIFF_CHARACTERS);
+      return { ...change, differences: [{ how: 'text', property: 'content', diff, cut: false }] };
+    });
+  }
+}
+
+/** The controller's real planner, runs and store, with simulated hosts. */
+export class SimulatedFleet {
+  readonly #controller: TestController;
+  readonly prunable: Prunable;
+
+  private constructor(controller: TestController) {
+    const { data, database, blobs } = controller.services;
+    this.#controller = controller;
+    this.prunable = { data, database, blobs: blobs as Blobs };
+    // Simulated hosts only change by an apply, so a clean result for a catalog holds until the next one.
+    const plan = controller.hub.plan.bind(controller.hub);
+    const clean = new Map<string, { readonly catalog: string; readonly result: Awaited<ReturnType<typeof plan>> }>();
+    controller.hub.plan = async (host, wanted) => {
+      const known = clean.get(wanted.instance);
+      const result = known?.catalog === wanted.catalog ? known.result : await plan(host, wanted);
+      if (result.changes.length === 0) clean.set(wanted.instance, { catalog: wanted.catalog, result });
+      return result;
+    };
+  }
+
+  static async open(data: string, hosts: readonly HostName[], keepMs: number): Promise<SimulatedFleet> {
+    const file = join(data, 'store.db');
+    const database = new Database(file);
+    commit(database, ['setRetention', keepMs], ...hosts.flatMap(enrolment));
+    database.close();
+    const agents = new Map(hosts.map((host) => [host, new DiffingAgent(host)]));
+    const world = { folder: data, keepAnswers: () => {} } as unknown as World;
+    return new SimulatedFleet(await openController(world, file, agents, { linked: hosts }));
+  }
+
+  async apply(content: Uint8Array): Promise<void> {
+    const { runs, services, apply } = this.#controller;
+    const request = { intent: { is: 'converge' }, limit: null, plan: null, resumes: null, expects: null } as const;
+    const plan = await runs.start(
+      { ...request, mode: 'plan', bundle: services.blobs.put(content), simulate: false },
+      'ann',
+    );
+    await this.#expect(plan, 'changed');
+    await this.#expect(await apply(plan), 'changed');
+  }
+
+  async checkDrift(): Promise<void> {
+    const { runs, services } = this.#controller;
+    const caller = { operator: 'schedule', access: 'operate', signal: new AbortController().signal } as const;
+    await this.#expect(runs.launch(createDriftCheck(services, SITE, caller)), 'ok');
+  }
+
+  close(): Promise<void> {
+    return this.#controller.close();
+  }
+
+  async #expect(run: RunId, outcome: string): Promise<void> {
+    const { runs, database } = this.#controller;
+    let last: unknown;
+    for await (last of runs.logOf(run).events(0, true, new AbortController().signal));
+    if (findRun(database, run)?.outcome !== outcome) throw new Error(`Run ${run} ended with ${JSON.stringify(last)}`);
+  }
+}
+
+function enrolment(host: HostName, index: number) {
+  const identity = { id: host as string as HostId, serial: host, notAfter: 0, sealingKey: makeSealingKeys().publicKey };
+  const facts = { hostname: host, cpu: { unknown: 'x' }, mem: { unknown: 'x' }, net: { unknown: 'x' }, mounts: [] };
+  return [
+    ['enrolHost', host, {}, identity],
+    ['noteAddress', host, `10.0.${index >> 8}.${index & 255}`],
+    ['putFacts', host, hashOf(host), facts as unknown as Facts],
+  ] as const;
+}
