@@ -83,6 +83,6 @@ describe('approving', () => {
     const { plan } = await requested();
     const { digest } = await fleet.call('plans.show', { plan, from: Number.MAX_SAFE_INTEGER }, reviewer);
     const { run } = await fleet.call('approvals.approve', { plan, digest }, reviewer);
-    expect((await fleet.events(run)).at(-1)).toMatchObject({ event: 'finished', outcome: 'changed' });
+    expect((await fleet.events(run, reviewer)).at(-1)).toMatchObject({ event: 'finished', outcome: 'changed' });
   });
 });

@@ -4,7 +4,7 @@ import { ControllerError } from '../error.ts';
 import type { Reach } from '../query/reach.ts';
 import { appliedOf } from '../store/applied.ts';
 import type { Database } from '../store/database.ts';
-import { findRun, hostsOfRun } from '../store/runs.ts';
+import { createdOf, findRun, hostsOfRun } from '../store/runs.ts';
 
 /** Who looks, and the hosts to which that is limited. */
 export interface Limited {
@@ -23,11 +23,15 @@ const remembered = new WeakMap<
 >();
 
 /**
- * Whether somebody may see a run: with one host outside, what the others were given may tell of it. Until its hosts are known, only who began it sees it.
+ * Whether an operator may see a run. That needs all its hosts, because one host's catalog can reveal another's data.
+ * Until the hosts are known, a run is visible to its operator, and an apply also to those who may see its plan.
  */
-export function seesRun({ database, operator, reach }: Limited, run: RunId): boolean {
-  const hosts = hostsOf(database, run);
-  return hosts.length === 0 ? findRun(database, run)?.operator === operator : hosts.every((host) => reach.has(host));
+export function seesRun(by: Limited, run: RunId): boolean {
+  const hosts = hostsOf(by.database, run);
+  if (hosts.length > 0) return hosts.every((host) => by.reach.has(host));
+  if (findRun(by.database, run)?.operator === by.operator) return true;
+  const plan = createdOf(by.database, run)?.plan;
+  return plan != null && seesRun(by, plan);
 }
 
 /** Every host on which something of a site is applied. */
