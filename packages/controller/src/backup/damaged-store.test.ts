@@ -109,11 +109,11 @@ test('an intact store on a full disk is not called damaged', async () => {
   await startOn(data);
 }, 60_000);
 
-test('a controller with hosts does not start without the key of its authority', async () => {
+test.each(['ca', 'services-ca'])('a controller with hosts does not start without the authority in %s', async (name) => {
   const { data } = copyOfData();
-  rmSync(join(data, 'ca'), { recursive: true });
+  rmSync(join(data, name), { recursive: true });
   await expect(startOn(data)).rejects.toMatchObject({ code: 'missing_key' });
-  expect(existsSync(join(data, 'ca'))).toBe(false);
+  expect(existsSync(join(data, name))).toBe(false);
 });
 
 test('a first start that was interrupted before it created keys starts again', async () => {

@@ -8,6 +8,9 @@ import { findDamage, findEmptyFile, NO_TABLES } from './integrity.ts';
 /** A controller creates these after its store, so each of them proves that there was a store. */
 const KEY_FILES = ['ca/ca.key', 'secrets.key', 'operator.token'];
 
+/** A new authority would lock out every host, or split the clusters that trust it, and the controller would look healthy. */
+const AUTHORITY_FILES = ['ca/ca.key', 'services-ca/signing'];
+
 /**
  * Verifies and opens the store of a data folder, or creates one if no controller has run there.
  * @throws ControllerError `damaged_store`, `missing_key`
@@ -19,10 +22,10 @@ export function openStore(data: string): Database {
   const isNew = keys.length === 0 && (damage === NO_TABLES || findEmptyFile(file) !== undefined);
   if (damage !== undefined && !isNew) throw damagedStore(data, damage);
   const database = new Database(file);
-  // A new authority would lock out every host, and the controller would look healthy.
-  if (keys.length > 0 && !keys.includes('ca/ca.key') && database.get('SELECT 1 FROM identity') !== undefined) {
+  const missing = AUTHORITY_FILES.map((name) => join(data, name)).find((path) => !existsSync(path));
+  if (keys.length > 0 && missing !== undefined && database.get('SELECT 1 FROM identity') !== undefined) {
     database.close();
-    throw new ControllerError('missing_key', `${join(data, 'ca/ca.key')} is missing, and enrolled hosts depend on it`, {
+    throw new ControllerError('missing_key', `${missing} is missing, and enrolled hosts depend on it`, {
       hint: `Put the file back, or restore a backup. ${restoreHint(data)}`,
     });
   }
