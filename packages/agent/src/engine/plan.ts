@@ -1,4 +1,5 @@
 import type { Change, Fault, Warning } from '@rolecall/protocol';
+import { limitWarnings, MAX_WARNINGS } from '@rolecall/protocol/limit-warnings';
 import type { DeclaredFolder, Host, Observed, Owed } from '@rolecall/resources';
 import { advance, isRoutine, type Phase, readOne } from './advance.ts';
 import { affectedBy } from './affected.ts';
@@ -47,14 +48,14 @@ export async function planCatalog(resources: readonly Bound[], host: Host, tell:
     const folder = bound.provider.folder?.(bound.params);
     if (folder !== undefined) folders.set(folder.path, folder);
     if (phase.at !== 'writing' || change === undefined) continue;
-    if (affected.length < MAX_WARNINGS) {
+    if (affected.length <= MAX_WARNINGS) {
       affected.push(...(await foreseen(bound, phase.found, folders)), ...(await affectedBy(bound, phase.found)));
     }
     for (const { service, action } of listeners.get(idOf(bound)) ?? []) {
       wouldOwe.set(service, [...(wouldOwe.get(service) ?? []), { action, because: idOf(bound) }]);
     }
   }
-  return { okCount, warnings: [...affected, ...warnings].slice(0, MAX_WARNINGS), fault };
+  return { okCount, warnings: limitWarnings([...affected, ...warnings]), fault };
 }
 
 /** What is to be done, or said. */
@@ -71,9 +72,6 @@ async function planOne(bound: Bound, reader: BatchReader, found: (found: Observe
     return observed;
   });
 }
-
-/** As many as one message may hold. */
-export const MAX_WARNINGS = 100;
 
 function warningsOf({ provider, params, resource, instead }: Bound, found: Observed<object>): readonly Warning[] {
   if (provider.warnings === undefined || instead !== undefined) return [];

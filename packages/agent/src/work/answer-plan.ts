@@ -7,10 +7,11 @@ import type {
   Simulation,
   ToAgentOf,
 } from '@rolecall/protocol';
+import { limitWarnings } from '@rolecall/protocol/limit-warnings';
 import { fetchWithRetries } from '../catalog/fetch-with-retries.ts';
 import type { Bound } from '../engine/bound.ts';
 import { faultOf } from '../engine/fault.ts';
-import { MAX_WARNINGS, planCatalog } from '../engine/plan.ts';
+import { planCatalog } from '../engine/plan.ts';
 import { AgentError } from '../error.ts';
 import type { SimulationRequest } from '../simulate/request.ts';
 import { bindPlan } from './bind-plan.ts';
@@ -51,7 +52,7 @@ export async function answerPlan(message: ToAgentOf<'plan'>, parts: WorkParts, r
       await tellSimulation(simulation, (simulated) => send({ simulated }));
     }
     const unchecked = unapproved?.unreported(new Set([...changing].map((index) => resources[index]?.resource))) ?? [];
-    const all = [...unchecked, ...warnings, ...writeAccess.warnings(catalog.resources)].slice(0, MAX_WARNINGS);
+    const all = limitWarnings([...unchecked, ...warnings, ...writeAccess.warnings(catalog.resources)]);
     await send({ okCount, last: true, warnings: all, ...(fault === undefined ? {} : { fault }) });
   } catch (thrown) {
     await reply({ ...part, last: true, fault: faultOf(thrown) });

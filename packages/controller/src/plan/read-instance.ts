@@ -1,4 +1,5 @@
 import type { Change, Fault, RunEventOf, Warning } from '@rolecall/protocol';
+import { limitWarnings } from '@rolecall/protocol/limit-warnings';
 import type { Hub } from '../contract/hub.ts';
 import { whyOffline } from '../contract/why-offline.ts';
 import { ControllerError } from '../error.ts';
@@ -12,8 +13,7 @@ import { UNAPPROVED, unknownRole } from './withheld.ts';
 
 type Planned = RunEventOf<'planned'>;
 
-/** Limits of the `planned` event. */
-const MAX_WARNINGS = 100;
+/** A limit of the `planned` event. */
 const MAX_SENTENCE = 500;
 
 /** Lets one host read and compare. Whatever goes wrong is an outcome of this instance, never an error of the plan. */
@@ -46,7 +46,7 @@ export async function readInstance(
       okCount,
       drains,
       simulated,
-      warnings: [...restartWarning(one, changes), ...warnings].slice(0, MAX_WARNINGS),
+      warnings: limitWarnings([...restartWarning(one, changes), ...warnings]),
     };
     return { event: 'planned', instance, outcome, ...found, fault: null };
   } catch (error) {
