@@ -1,6 +1,7 @@
 import type { AssignmentId, CatalogResource, JsonObject, ToAgentOf } from '@rolecall/protocol';
 import type { Completed } from '@rolecall/resources';
 import { providers } from '@rolecall/resources/providers';
+import { OLD_KERNEL } from '../host/guard/sandbox.ts';
 import { resource } from '../testing/memory.ts';
 import { notePack, signedList } from '../testing/packs.ts';
 import { TestSite } from '../testing/site.ts';
@@ -29,6 +30,7 @@ beforeEach(async () => {
       },
       guard: async ({ argv }) => {
         ran.push(`read-only ${argv.at(-1)}`);
+        if (argv.at(-1) === 'on-old-kernel') return { ...PASSED, exitCode: 126, obstacle: `${OLD_KERNEL}: ENOSYS` };
         return writers.includes(argv.at(-1) ?? '') ? DENIED : PASSED;
       },
     }),
@@ -157,6 +159,13 @@ describe('a guard that fails on the read-only file system', () => {
       ],
     });
     expect(ran).toEqual(['read-only stamp', 'writable stamp']);
+  });
+
+  test('has write access on a kernel without read-only mounts, and the plan says so', async () => {
+    expect(await plan([command('on-old-kernel')])).toMatchObject({
+      okCount: 1,
+      warnings: [{ sentence: expect.stringMatching(/ran with write access.*Linux 5\.12/) }],
+    });
   });
 
   test('may write with guardWrites, and the plan says so', async () => {

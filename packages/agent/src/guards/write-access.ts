@@ -3,6 +3,7 @@ import type { Guard, GuardResult, Host } from '@rolecall/resources';
 import { isObstructed } from '@rolecall/resources/run-guard';
 import { redact } from '../engine/fault.ts';
 import type { HostFor } from '../host/contract.ts';
+import { OLD_KERNEL } from '../host/guard/sandbox.ts';
 import type { KnownKinds } from '../packs/provider-of.ts';
 import { argvKey, guardsOf } from './programs.ts';
 
@@ -61,6 +62,10 @@ export class GuardWriteAccess {
     const result = await host.guard(guard);
     if (result.obstacle === undefined) return result;
     const key = argvKey(guard);
+    if (result.obstacle.startsWith(OLD_KERNEL)) {
+      this.#sentences.set(key, `Its guard ran with write access, because ${OLD_KERNEL}`);
+      return host.query(guard.argv, guard.as);
+    }
     const warn = (sentence: string): void => {
       this.#sentences.set(key, redact(`${sentence} (${result.obstacle}). ${ADVICE}`, hide).slice(0, MAX_SENTENCE));
     };

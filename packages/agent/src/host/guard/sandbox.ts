@@ -7,6 +7,9 @@ const SYSTEM_CALLS: Readonly<Record<string, readonly string[]>> = {
 /** Begins the message on standard error if the program was not started in the sandbox. */
 export const NOT_STARTED = 'rolecall: not started: ';
 
+/** Follows {@link NOT_STARTED} if the kernel lacks mount_setattr(2). */
+export const OLD_KERNEL = 'read-only mounts need Linux 5.12';
+
 /** Begins the message on standard error if the tracer saw a write that the read-only file system refused. */
 export const WRITE_REFUSED = 'rolecall: write refused: ';
 
@@ -20,6 +23,7 @@ export const WRITE_REFUSED = 'rolecall: write refused: ';
 const ENTER = String.raw`
 my ($unshare, $mount, $ptrace, $mount_setattr) = ((map { 0 + $_ } splice @ARGV, 0, 3), 442);
 my ($NEWNS, $BIND, $REC, $SLAVE, $AT_CWD, $AT_RECURSIVE, $RDONLY, $ENOENT) = (0x20000, 0x1000, 0x4000, 0x80000, -100, 0x8000, 1, 2);
+my $ENOSYS = 38;
 sub fail { print STDERR "${NOT_STARTED}$_[0]: $!\n"; exit 126 }
 sub mount { my @args = @_; syscall($mount, @args) == 0 }
 sub set_attributes {
@@ -37,7 +41,7 @@ my $directory = readlink '/proc/self/cwd';
 syscall($unshare, $NEWNS) == 0 or fail 'cannot create a mount namespace';
 mount(0, '/', 0, $REC | $SLAVE, 0) or fail 'cannot detach the mounts from the host';
 mount('/proc/sys', '/proc/sys', 0, $BIND | $REC, 0) or fail 'cannot mount /proc/sys';
-set_attributes('/', $AT_RECURSIVE, $RDONLY, 0) or fail 'cannot make the mounts read-only, which needs Linux 5.12';
+set_attributes('/', $AT_RECURSIVE, $RDONLY, 0) or fail($! == $ENOSYS ? '${OLD_KERNEL}' : 'cannot make the mounts read-only');
 set_attributes('/proc', 0, 0, $RDONLY);
 # From here on, the working directory is the only way to the host's /tmp.
 chdir '/tmp' and mount('tmpfs', '/tmp', 'tmpfs', 0, 'size=256m') and mkdir '/tmp/upper' and mkdir '/tmp/work'
