@@ -55,3 +55,20 @@ test('drift, rollback and destroy report a host that was restored from a snapsho
   expect(await fleet.run('destroy', site, '-y')).toMatchObject(reported);
   expect(await fleet.run('drift')).toMatchObject({ code: 0, stdout: '' });
 }, 240_000);
+
+test('drift and rollback report a host that is ahead of a restored controller, until the next apply', async () => {
+  await apply('--limit', 'a');
+  const run = await apply('--limit', 'a', '--set', 'version=2');
+  fleet.host('a').cut();
+  agent('a').skipAhead();
+  await fleet.host('a').link();
+
+  const reported = { code: 4, stdout: expect.stringContaining('a backup of the controller') };
+  expect(await fleet.run('drift', '--check')).toMatchObject(reported);
+  await apply('--limit', 'a', '--set', 'version=2');
+  expect(await fleet.run('drift', '--check')).toMatchObject({ code: 0 });
+  fleet.host('a').cut();
+  agent('a').skipAhead();
+  await fleet.host('a').link();
+  expect(await fleet.run('rollback', run, '-y')).toMatchObject(reported);
+}, 240_000);

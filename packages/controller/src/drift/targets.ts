@@ -45,7 +45,7 @@ export const changingRun = (database: Database, { writes }: Target): RunId | und
   [...new Set(writes.map(({ run }) => run))].find((run) => findRun(database, run)?.finished === null);
 
 export const MISMATCH =
-  "the agent's records do not match the controller's, as after restoring the host from a snapshot";
+  "the agent's records do not match the controller's, as after restoring a snapshot of the host or a backup of the controller";
 
 /** Returns why the instance does not have one known version of its site, whatever a check finds. */
 export function whyUnsettled(database: Database, target: Target): string | undefined {

@@ -77,7 +77,8 @@ function resumeFrom(database: Database, link: Link, hello: FromAgentOf<'hello'>)
 
 /**
  * Notices an agent that has forgotten work, as on a host that was restored from a snapshot. Its journal then ends before
- * reports that are stored here, or it is another journal.
+ * reports that are stored here, or it is another journal. Also notices a store that was restored from a backup: it lacks
+ * reports that the agent has had acknowledged, so the host may have a newer version than the one recorded here.
  */
 function mismatchChanges(
   database: Database,
@@ -86,7 +87,7 @@ function mismatchChanges(
   hello: FromAgentOf<'hello'>,
 ): readonly Change[] {
   const isSameJournal = known.epoch === hello.epoch;
-  if (isSameJournal && hello.lastSeq >= known.seq) return [];
+  if (isSameJournal && hello.lastSeq >= known.seq && hello.firstUnacknowledged <= known.seq + 1) return [];
   // A host that was rebuilt and enrolled again starts a new journal, and has nothing left of earlier applies.
   const isNewJournal = !isSameJournal && hello.firstUnacknowledged === 1;
   return [['markMismatch', host, isNewJournal ? enrolledAt(database, host) : 0]];

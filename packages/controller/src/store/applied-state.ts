@@ -15,7 +15,7 @@ export interface AppliedState {
    */
   readonly sourceRun: RunId | null;
   readonly bundle: Sha256 | null;
-  /** 1 if the agent has since come back with older records or none, for example from a snapshot. */
+  /** 1 if the agent has since come back with other records, for example after one side was restored. */
   readonly mismatch: 0 | 1;
 }
 

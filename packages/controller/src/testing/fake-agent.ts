@@ -163,6 +163,12 @@ export class FakeAgent {
     this.#seq = 0;
   }
 
+  /** Acts as if another controller had acknowledged further reports, as after this one's restore from a backup. */
+  skipAhead(): void {
+    this.#kept.length = 0;
+    this.#seq += 5;
+  }
+
   /** Begins a new journal, and with it forgets what was not acknowledged. */
   forget(): void {
     this.#kept.length = 0;
