@@ -34,20 +34,19 @@ export const backupRoute = () => {
       const withoutArtifacts = request.url?.endsWith('?without=artifacts') === true;
       const content = backupOf(data, { release: version, url, withoutArtifacts, madeAgain });
       const forget = operators.onEnd(operator, () => request.socket.destroy());
+      // `doctor` reads these entries to tell when the last backup succeeded.
+      const entry = { operator: operator.name, subject: withoutArtifacts ? 'all but artifacts' : 'all' };
       try {
-        // What is refused before the first byte is an answer in words.
-        const first = await content.next();
-        // `doctor` reads these entries to tell when the last backup succeeded.
-        const entry = { operator: operator.name, subject: withoutArtifacts ? 'all but artifacts' : 'all' };
+        // Before the snapshot, so that a restored controller has the entry too.
         audit.record({ ...entry, verb: 'data.backup' });
+        // An error before the first byte can still be sent as a response.
+        const first = await content.next();
         response.writeHead(200, { 'content-type': 'application/x-tar' });
         response.setTimeout(STALLED_MS, () => response.destroy());
-        await pipeline(Readable.from(after(first, content), { objectMode: false }), response).catch(
-          (error: unknown) => {
-            audit.record({ ...entry, verb: 'data.backup.failed' });
-            throw error;
-          },
-        );
+        await pipeline(Readable.from(after(first, content), { objectMode: false }), response);
+      } catch (error) {
+        audit.record({ ...entry, verb: 'data.backup.failed' });
+        throw error;
       } finally {
         // Also where nobody was there any longer to read it.
         await content.return(undefined);
