@@ -41,7 +41,8 @@ export async function main(typed: readonly string[]): Promise<void> {
 /** Who reads has seen enough, as `head` has after ten lines. */
 function leaveWithReader(error: NodeJS.ErrnoException): never {
   if (error.code === 'EPIPE') process.exit(EXIT.interrupted);
-  throw error;
+  process.stderr.write(`error: the output is incomplete, because it could not be written: ${error.message}\n`);
+  process.exit(EXIT.refused);
 }
 
 /** Nobody reads messages any longer: what goes on does so without them. */

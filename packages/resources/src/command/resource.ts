@@ -43,7 +43,9 @@ export const command = defineKind({
     onInterrupted: z
       .enum(['rerun', 'fail'])
       .default('fail')
-      .describe('What to do if the host loses power in the middle: run it again, or fail and let a person look.'),
+      .describe(
+        'What to do if the host loses power in the middle: run it again, or fail. With `unless` or `creates`, the guard decides instead.',
+      ),
   }),
   key: ({ name }) => name,
   actsOn: ['runOn'],

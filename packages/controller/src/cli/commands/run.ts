@@ -42,11 +42,16 @@ async function runOnHosts(context: Context, where: string, argv: readonly string
   const hosts = new Set<string>();
   let exit = 0;
   const input = { where, argv: [...argv], tty: options.tty === true, timeoutMs };
-  for await (const event of client.stream('command.run', input)) {
-    hosts.add(event.host);
-    // Another host may have begun to match since the check.
-    if (options.raw === true && hosts.size > 1) throw tooManyHosts(where, hosts.size);
-    exit |= await printer.print(event);
+  try {
+    for await (const event of client.stream('command.run', input)) {
+      hosts.add(event.host);
+      // Another host may have begun to match since the check.
+      if (options.raw === true && hosts.size > 1) throw tooManyHosts(where, hosts.size);
+      exit |= await printer.print(event);
+    }
+  } catch (error) {
+    if (hosts.size > 0) context.stderr.write('The output is incomplete, and the command may still be running.\n');
+    throw error;
   }
   if (hosts.size === 0)
     throw new ControllerError('no_host', `no host matches "${where}"`, { hint: 'controller hosts lists them' });
