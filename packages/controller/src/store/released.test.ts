@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { RunEvent } from '@rolecall/protocol';
 import { Audit } from '../audit/audit.ts';
+import { Blobs } from '../blobs/blobs.ts';
 import { driftOf } from '../drift/drift.ts';
 import { appliedOf } from './applied.ts';
 import { appliedStates } from './applied-state.ts';
@@ -16,29 +17,42 @@ import { createdOf, eventsOf, listRuns } from './runs.ts';
 import { currentSecrets } from './secrets.ts';
 import { openTokens } from './tokens.ts';
 
-/** Written by release 0.1.0: four hosts, a plan and its apply. */
-const RELEASED = readFileSync(new URL('./fixtures/0.1.0.sql', import.meta.url), 'utf8');
-
-test('a store that release 0.1.0 wrote opens whole', async () => {
+/** Opens a store that an earlier release wrote, and checks that every table still has its rows. */
+async function withStore(fixture: string, check: (database: Database, folder: string) => Promise<void>): Promise<void> {
+  const dump = readFileSync(new URL(`./fixtures/${fixture}.sql`, import.meta.url), 'utf8');
   const folder = mkdtempSync(join(tmpdir(), 'rolecall-released-'));
   const file = join(folder, 'store.db');
   const before = new DatabaseSync(file);
-  before.exec(RELEASED);
+  before.exec(dump);
   before.close();
   const database = new Database(file);
   try {
-    const written = [...RELEASED.matchAll(/^INSERT INTO "(\w+)"/gm)].map(([, table = '']) => table);
-    for (const [table, rows] of Map.groupBy(written, (one) => one)) {
+    const written = [...dump.matchAll(/^INSERT INTO "(\w+)"/gm)].map(([, table = '']) => table);
+    // Evaluations are a cache, which is rebuilt.
+    for (const [table, rows] of Map.groupBy(
+      written.filter((name) => name !== 'evaluation'),
+      (name) => name,
+    )) {
       const count = database.get<{ n: number }>(`SELECT count(*) AS n FROM "${table}"`)?.n ?? 0;
       expect({ table, isWhole: count >= rows.length }).toEqual({ table, isWhole: true });
     }
+    for (const { run } of listRuns(database, 9))
+      for (const { body } of eventsOf(database, run)) expect(RunEvent.safeParse(body).error).toBeUndefined();
+    await check(database, folder);
+  } finally {
+    database.close();
+    rmSync(folder, { recursive: true });
+  }
+}
+
+// Four hosts, a plan and its apply.
+test('a store that release 0.1.0 wrote opens whole', () =>
+  withStore('0.1.0', async (database) => {
     expect(listHosts(database).map(({ name }) => name)).toEqual(['a', 'b', 'c', 'd']);
     expect(listRuns(database, 9).map(({ mode, outcome }) => [mode, outcome])).toEqual([
       ['apply', 'changed'],
       ['plan', 'changed'],
     ]);
-    for (const { run } of listRuns(database, 9))
-      for (const { body } of eventsOf(database, run)) expect(RunEvent.safeParse(body).error).toBeUndefined();
     expect(appliedOf(database, 'fleet').size).toBe(6);
     const [apply] = listRuns(database, 1);
     const version = { sourceRun: apply?.run, bundle: apply && createdOf(database, apply.run)?.bundle, mismatch: 0 };
@@ -50,8 +64,28 @@ test('a store that release 0.1.0 wrote opens whole', async () => {
     expect(operatorNamed(database, 'ops')).toMatchObject({ access: 'operate', revoked: null });
     expect(openTokens(database, 0)).toMatchObject([{ labels: { tier: 'web' }, usesLeft: 3 }]);
     expect(await new Audit(database).verify()).toMatchObject({ rows: 2, broken: null });
-  } finally {
-    database.close();
-    rmSync(folder, { recursive: true });
-  }
-});
+  }));
+
+// Written by commit 959e3e63: an apply on four hosts, and then another version with `--limit a`.
+test('a store of format 2 opens whole, and each host keeps the version that it got', () =>
+  withStore('format-2', async (database, folder) => {
+    const [limited, whole] = listRuns(database, 9)
+      .filter(({ mode }) => mode === 'apply')
+      .map(({ run }) => createdOf(database, run)?.bundle);
+    expect(limited).not.toBe(whole);
+    expect(
+      Object.fromEntries(appliedStates(database, 'fleet').map(({ instance, bundle }) => [instance, bundle])),
+    ).toEqual({
+      'store@a': limited,
+      'page@a': limited,
+      'store@b': whole,
+      'store@c': whole,
+      'web@d': whole,
+      'lone@d': whole,
+    });
+    const blobs = new Blobs(database, join(folder, 'blobs'));
+    for (const { instance, catalog } of appliedStates(database, 'fleet')) {
+      expect(JSON.parse(Buffer.from(blobs.get(catalog) ?? []).toString())).toMatchObject({ instance });
+    }
+    expect(await new Audit(database).verify()).toMatchObject({ rows: 2, broken: null });
+  }));
