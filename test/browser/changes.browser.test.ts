@@ -103,6 +103,7 @@ test('newer changes are announced, and do not move what is read', async () => {
   await page.getByRole('link', { name: 'Changes', exact: true }).click();
   const first = rowOf('').first();
   await first.click();
+  await page.locator('details[open]').getByText('Show the run').waitFor();
   const before = await page.locator('details[open]').textContent();
   await apply(91);
   const newer = page.getByRole('button', { name: /newer change/ });
