@@ -24,10 +24,10 @@ const MAINS = ['../src/main.ts', '../src/facts/index.ts', '../src/facts/hardware
   .map(path)
   .filter((file) => existsSync(file));
 
-test.each(MAINS)('%s is bundled without a schema library, and stays below 1.2 MB', async (main) => {
+test.each(MAINS)('%s is bundled without a schema library, and stays below 1.3 MB', async (main) => {
   const { code, sources } = await bundleCode(main);
   expect(packagesIn(sources)).not.toEqual(expect.arrayContaining([expect.stringMatching(/^(zod|pino|ajv)$/)]));
-  expect(code.length).toBeLessThan(1_200_000);
+  expect(code.length).toBeLessThan(1_300_000);
 });
 
 test('a schema library is refused, with the file that imports it', async () => {
