@@ -145,3 +145,24 @@ describe('a cluster', () => {
     expect(await keysOn(cluster)).toEqual(before);
   }, 900_000);
 });
+
+describe('a new replica', () => {
+  startWith(3);
+
+  test('that got its first copy from another replica then follows the primary', async () => {
+    const primary = cluster.fleet.host(await primaryOf(cluster));
+    const [between, newcomer] = cluster.hosts.filter(({ name }) => name !== primary.name);
+    if (between === undefined || newcomer === undefined) throw new Error('the cluster needs two replicas');
+    // The sentinels would not know this replica, so they must not correct it here.
+    for (const host of cluster.hosts) await out(host, 'systemctl', 'stop', 'redis-sentinel');
+    await ask(newcomer.address, SERVER, 'REPLICAOF', between.address, `${SERVER}`);
+    await newcomer.writeFile('/var/lib/redis-unsynced', '\n');
+    await out(newcomer, 'systemctl', 'start', 'redis-first-sync');
+    await until(
+      'the copy is complete',
+      async () => (await newcomer.exec(['test', '-e', '/var/lib/redis-unsynced'])).exitCode === 1,
+    );
+    expect(await ask(newcomer.address, SERVER, 'INFO', 'replication')).toContain(`master_host:${primary.address}\r`);
+    expect(await keysOn(cluster)).toEqual([KEYS, KEYS, KEYS]);
+  }, 300_000);
+});

@@ -95,10 +95,19 @@ is_synced() {
   info=$(ask info 2>/dev/null)
   is_on_disk && case "$(field "$info" role) $(field "$info" master_link_status)" in 'slave up' | 'master ') ;; *) false ;; esac
 }
+# If this member follows another replica, points it at the primary and succeeds. That happens if a failover comes before
+# it has connected. Sentinel only finds the direct replicas of a primary, so it would never correct this.
+skip_to_primary() {
+  [ "$(field "$info" role)" = slave ] || return 1
+  theirs=$(ask_at "$(field "$info" master_host)" "$port" info replication)
+  beyond=$(field "$theirs" master_host)
+  others | grep -qxF -- "$beyond" && [ "$(field "$(ask_at "$beyond" "$port" info replication)" role)" = master ] &&
+    follow "$beyond" && ask replicaof "$beyond" "$port" >/dev/null
+}
 first_sync() {
   while [ -e "$unsynced" ]; do
     case "$(systemctl is-active redis-server)" in inactive | failed) return 0 ;; esac
-    if is_synced; then
+    if is_synced && ! skip_to_primary; then
       priority=$(cat "$unsynced")
       # The server first: Sentinel may make it rewrite the file at any time.
       ask config set replica-priority "${priority:-100}" >/dev/null && unmark && return 0
