@@ -95,14 +95,11 @@ is_synced() {
   info=$(ask info 2>/dev/null)
   is_on_disk && case "$(field "$info" role) $(field "$info" master_link_status)" in 'slave up' | 'master ') ;; *) false ;; esac
 }
-# If this member follows another replica, points it at the primary and succeeds. That happens if a failover comes before
-# it has connected. Sentinel only finds the direct replicas of a primary, so it would never correct this.
+# If a failover has replaced the server that this member follows, points it at the new primary and succeeds. Sentinel
+# cannot do that for a replica that had not connected yet, because it only learns of replicas from the primary.
 skip_to_primary() {
-  [ "$(field "$info" role)" = slave ] || return 1
-  theirs=$(ask_at "$(field "$info" master_host)" "$port" info replication)
-  beyond=$(field "$theirs" master_host)
-  others | grep -qxF -- "$beyond" && [ "$(field "$(ask_at "$beyond" "$port" info replication)" role)" = master ] &&
-    follow "$beyond" && ask replicaof "$beyond" "$port" >/dev/null
+  [ "$(field "$info" role)" = slave ] && latest=$(other_primary) && [ "$latest" != "$(field "$info" master_host)" ] &&
+    follow "$latest" && ask replicaof "$latest" "$port" >/dev/null
 }
 first_sync() {
   while [ -e "$unsynced" ]; do
