@@ -12,6 +12,7 @@ test.each<[string, string, unknown]>([
   ['a list over several lines', "a: ['/x',\n  /y]", ['/x', '/y']],
   ['JSON', 'a: [{"b":"1,2","c":{"d":true}}]', [{ b: '1,2', c: { d: true } }]],
   ['an address in braces', 'a: {seeds: 10.0.0.1:7000, b: two words}', { seeds: '10.0.0.1:7000', b: 'two words' }],
+  ['punctuation in quotes after a space', `a: [{b: "1,2"}, 'c: [d]']`, [{ b: '1,2' }, 'c: [d]']],
   ['nested lists and maps', 'a:\n  - b: x\n    c:\n      - d: "1"', [{ b: 'x', c: [{ d: '1' }] }]],
   ['the last of two values', 'a: 1\na: 2', 2],
 ])('reads %s', (_, text, value) => {

@@ -7,7 +7,8 @@ interface Line {
 
 const QUOTED = String.raw`"(?:[^"\\]|\\.)*"|'(?:[^']|'')*'`;
 const KEY = new RegExp(String.raw`^(${QUOTED}|[\w.-]+)\s*:(?:\s+(.*))?$`);
-const FLOW_TOKEN = new RegExp(String.raw`${QUOTED}|[[\]{},:]|(?:[^\s[\]{},:]|:(?![\s[{"'])| +(?=[^\s[\]{},:]))+`, 'g');
+const PLAIN = String.raw`(?! )(?:[^\s[\]{},:]|:(?![\s[{"'])| +(?=[^\s[\]{},:]))+`;
+const FLOW_TOKEN = new RegExp(String.raw`${QUOTED}|[[\]{},:]|${PLAIN}`, 'g');
 const COMMENT = new RegExp(String.raw`((?<=^|[\s[{,:])(?:${QUOTED}))|(?:^|\s)#.*`, 'g');
 
 function unsupported(text: string): never {
@@ -44,7 +45,7 @@ function flow(tokens: string[]): unknown {
 /** Parses the value that starts with `text`. One in brackets may continue on the following lines. */
 function inline(text: string, lines: Line[]): unknown {
   if (!/^[[{]/.test(text)) return scalar(text);
-  const tokensOf = (part: string): string[] => (part.match(FLOW_TOKEN) ?? []).map((token) => token.trim());
+  const tokensOf = (part: string): string[] => part.match(FLOW_TOKEN) ?? [];
   const tokens = tokensOf(text);
   const count = (...marks: readonly string[]): number => tokens.filter((token) => marks.includes(token)).length;
   while (count('[', '{') > count(']', '}')) tokens.push(...tokensOf(lines.shift()?.text ?? unsupported(text)));

@@ -15,6 +15,10 @@ const IMPLICIT_SETTINGS =
 export const same = (left: unknown, other: unknown): boolean =>
   [left].flat().map(String).join() === [other].flat().map(String).join();
 
+/** The server turns compression off by itself when it serves HTTPS. */
+const isHttpsDefault = (name: string, settings: ExistingNodeInfo['settings']): boolean =>
+  name === 'http.compression' && settings[name] === 'false' && settings['xpack.security.http.ssl.enabled'] === 'true';
+
 /** Returns the node's settings that would be lost because the site does not declare them. */
 const lost = (settings: ExistingNodeInfo['settings'], params: Params): Readonly<Record<string, Setting>> =>
   Object.fromEntries(
@@ -23,6 +27,7 @@ const lost = (settings: ExistingNodeInfo['settings'], params: Params): Readonly<
         value.length > 0 &&
         !OWNED.test(name) &&
         !IMPLICIT_SETTINGS.test(name) &&
+        !isHttpsDefault(name, settings) &&
         !isRoleSetting(name, params) &&
         !(name in params.settings && same(params.settings[name], value)),
     ),
