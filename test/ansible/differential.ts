@@ -72,7 +72,7 @@ export interface Comparison {
 export async function compareWithAnsible(folder: string, seeds: readonly number[]): Promise<Comparison> {
   const projects = seeds.map((seed) => new RandomProject(seed));
   writeProject(folder, {
-    'ansible.cfg': '[defaults]\ninventory = hosts\nremote_user = login\n',
+    'ansible.cfg': '[defaults]\ninventory = hosts\nremote_user = login\ninternal_poll_interval = 0.01\n',
     hosts: projects
       .map(({ name, hosts, delegate }) => `[others]\n${delegate}\n[${name}]\n${hosts.join('\n')}\n`)
       .join(''),

@@ -12,8 +12,9 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { importProject } from '@rolecall/ansible/convert';
+import { formatImport, importProject } from '@rolecall/ansible/convert';
 import { checkTypes } from '@rolecall/compiler/check-types';
+import type { Json } from '@rolecall/protocol';
 import type { Host } from '@rolecall/roles/provider';
 import { type Resource, resourcesIn } from './model.ts';
 import { TestAgent } from './model-host.ts';
@@ -23,7 +24,12 @@ class LoopbackHost extends TestAgent {
   /** The output that a run's log would show. */
   log = '';
 
-  protected applyBuiltIn({ kind, params: { argv, unless } }: Resource): boolean {
+  protected applyBuiltIn({ kind, key, params: { argv, unless, content, encoding, mode } }: Resource): boolean {
+    if (kind === 'file') {
+      const isChanged = !existsSync(key) || readFileSync(key, encoding ?? 'utf8') !== content;
+      writeFileSync(key, content, { mode, encoding });
+      return isChanged;
+    }
     if (kind !== 'command') throw new Error(`unexpected resource of kind ${kind}`);
     if (unless !== undefined && spawnSync(unless[0], unless.slice(1)).status === 0) return false;
     execFileSync(argv[0], argv.slice(1));
@@ -51,7 +57,7 @@ class LoopbackHost extends TestAgent {
 
 const contentsOf = (dir: string) =>
   Object.fromEntries(
-    readdirSync(dir).map((name) => [name, [statSync(join(dir, name)).mode, readFileSync(join(dir, name), 'utf8')]]),
+    readdirSync(dir).map((name) => [name, [statSync(join(dir, name)).mode, readFileSync(join(dir, name), 'latin1')]]),
   );
 
 function runPlaybook(project: string, vars: object): void {
@@ -88,19 +94,25 @@ export async function checkHostTasks(project: string): Promise<void> {
     expect(findings.differences.map(({ what }) => what)).toContainEqual(
       expect.stringContaining('steps of a procedure'),
     );
+    await formatImport(into);
     expect(await checkTypes(join(into, 'site.ts'))).toEqual([]);
     const resourcesOf = resourcesIn((await import(join(into, 'site.ts'))).default);
     const host = new LoopbackHost();
-    const apply = (vars: Readonly<Record<string, number>>) => {
+    const apply = (vars: Readonly<Record<string, Json>>) => {
       const text = JSON.stringify(resourcesOf('web1', { ...vars, dir: ours }));
       return host.applyAll(JSON.parse(text.replace(/\/(run|var\/lib)\/rolecall-ansible/g, join(scratch, 'state'))));
     };
     for (const release of [1, 1, 2]) {
-      runPlaybook(project, { release, dir: theirs });
-      await apply({ release });
+      // That role keeps no state, so one run of it is enough.
+      const vars = { release, reads_project: release === 2 };
+      runPlaybook(project, { ...vars, dir: theirs });
+      await apply(vars);
       expect(contentsOf(ours)).toEqual(contentsOf(theirs));
     }
     expect(contentsOf(ours).label?.[1]).toBe('script got 1.2, 42, nobody green 1.2, 2, 1\n');
+    expect(Object.keys(contentsOf(ours))).toEqual(expect.arrayContaining(['b.conf.j2', 'ann.pub', 'host-filters']));
+    expect(() => apply({ rolecall_confirmed: [] })).toThrow("add 'is-the-backup-done' to");
+    expect(() => apply({ snippet_path: 'elsewhere' })).toThrow('elsewhere was not imported');
     await expect(apply({ release: 2, status: 1 })).rejects.toThrow(
       /^Fail on request failed; `no_log` hides the reason$/,
     );

@@ -45,7 +45,7 @@ beforeAll(async () => {
 afterAll(async () => {
   process.env.PATH = path;
   await hosts?.remove();
-  rmSync(project, { recursive: true, force: true });
+  if (project !== undefined) rmSync(project, { recursive: true, force: true });
 });
 
 test('host tasks use results, trigger handlers only after a change, and hide what has no_log', async () => {
@@ -65,6 +65,8 @@ test('host tasks use results, trigger handlers only after a change, and hide wha
   expect(await read('app/label')).toBe('script got 1.1, 42, nobody green 1.1, 2, 1\n');
   expect(await read('app/notes')).toBe('release 1.1\n- a\n- {{ 1 + 1 }}\n');
   expect(await read('app/log')).toBe('rescued 3\nalways\nhandled\nrescued 3\nalways\n');
+  expect(await read('app/b.conf.j2')).toBe('b plain\n');
+  expect(await read('app/host-filters')).toContain('["a", ["b"]] plain');
   expect(await read('notes')).toBe('changed\nunchanged\n');
   expect(await read('password')).toBe('CORRECT HORSE BATTERY STAPLE');
   expect(await out(fleet.host('web1'), 'cat', '/srv/members')).toBe('web1 1\nweb2 1\n');

@@ -1,9 +1,10 @@
-import { execFileSync, spawnSync } from 'node:child_process';
+import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { convertProject, importProject, KEYWORDS, loadProject } from '@rolecall/ansible/convert';
+import { convertProject, formatImport, importProject, loadProject } from '@rolecall/ansible/convert';
 import { checkTypes } from '@rolecall/compiler/check-types';
 import { evaluate } from '@rolecall/roles/testing';
+import { checkDecisions } from './decision-checks.ts';
 import { compareWithAnsible, writeProject } from './differential.ts';
 import { checkHostTasks } from './host-task-checks.ts';
 import { installAnsible } from './install.ts';
@@ -28,15 +29,18 @@ const PROJECT = {
 - { import_playbook: web.yml, vars: { colour: green } }
 - { import_playbook: other.yml, when: release == '1' }
 - { hosts: web, tags: never, tasks: [{ command: wipe }] }
+- { hosts: web, tags: slow, tasks: [{ command: wipe }] }
 `,
   'playbooks/web.yml': `
 - name: Configure
   hosts: web
   serial: [1, 50%]
+  max_fail_percentage: 0
   vars_files: ["vars/{{ stage }}.yml", "vars/os-{{ ansible_os_family }}.yml", vault.yml]
   roles: [hosts]
   tasks:
     - { template: { src: a.j2, dest: /srv/a }, run_once: true }
+    - { block: [{ command: wipe, tags: always }], tags: [other, slow] }
 `,
   'playbooks/other.yml': '- { name: Configure, hosts: web, tasks: [{ command: other }] }',
 };
@@ -164,17 +168,7 @@ export function checkImportWith(version: string, seeds: readonly number[]): void
     rmSync(folder, { recursive: true, force: true });
   });
 
-  test('every keyword that ansible-doc lists has a decision', () => {
-    const env = { ...process.env, LC_ALL: 'C.UTF-8' };
-    const listed = execFileSync('ansible-doc', ['-t', 'keyword', '-l', '-j'], {
-      env,
-      encoding: 'utf8',
-      stdio: ['ignore', 'pipe', 'ignore'],
-    });
-    const names = Object.keys(JSON.parse(listed));
-    expect(names).toContain('become_user');
-    expect(names.filter((name) => !Object.hasOwn(KEYWORDS, name))).toEqual([]);
-  });
+  test('every keyword and filter that ansible-doc lists has a decision', checkDecisions);
 
   test('a project keeps its settings, variables and host order, and compiles', () =>
     checkProject(join(folder, 'project')));
@@ -238,6 +232,7 @@ async function checkProject(project: string): Promise<void> {
     playbook: join(project, 'playbooks/site.yml'),
     vaultPasswordFile: join(fixture, 'vault-password'),
     extraVars: ['release=2'],
+    skipTags: 'slow,unused',
     into,
     withModules: true,
   });
@@ -245,10 +240,13 @@ async function checkProject(project: string): Promise<void> {
   expect(findings.warnings.join('\n')).toContain('second.yml');
   expect(roles[0]?.templates.same).toBe(1);
   expect(secrets).toEqual([{ name: 'ansible/store-password', value: 'correct horse battery staple' }]);
+  await formatImport(into);
   expect(spawnSync('grep', ['-r', 'battery', into]).status).toBe(1);
   expect(await checkTypes(join(into, 'site.ts'))).toEqual([]);
   const { default: site } = await import(join(into, 'site.ts'));
-  expect(evaluate(site)({ call: 'site' })).toMatchObject({ uses: [{ rollout: { batch: [1, '50%'] } }, {}] });
+  expect(evaluate(site)({ call: 'site' })).toMatchObject({
+    uses: [{ rollout: { batch: [1, '50%'], maxFailed: 1 } }, {}],
+  });
   const resourcesOf = resourcesIn(site);
   const [module, ...files] = resourcesOf('web2');
   expect(files.map(({ params }) => params.content)).toEqual([

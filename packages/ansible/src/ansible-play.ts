@@ -3,7 +3,7 @@ import { placeOf } from '@rolecall/roles/declare';
 import type { Vars } from './handlers.ts';
 import { JinjaError } from './jinja/error.ts';
 import { type Dict, textOf } from './jinja/values.ts';
-import type { Keywords } from './keywords.ts';
+import { type Keywords, loginVariables } from './keywords.ts';
 import type { Delegation } from './parts.ts';
 import { playItems } from './play-resources.ts';
 import { defineConverted } from './role.ts';
@@ -35,6 +35,8 @@ export interface AnsiblePlay
       | 'modules'
       | 'hostTasks'
       | 'filters'
+      | 'project'
+      | 'playbook_dir'
       | 'delegations'
       | 'includes'
       | 'reads'
@@ -117,6 +119,7 @@ function runPlay(play: AnsiblePlay, t: Play, { variables, runner, hostTasks, sco
     run_once,
     timeout,
   });
+  if (remote_user !== undefined) variables.add(loginVariables(remote_user), 'play defaults');
   variables.add(play.vars ?? {}, 'play vars');
   for (const role of [...roles.map((entry) => entry.role), ...imports]) scopes.expose(role);
   variables.add(play.sharedVars ?? {}, 'exposed role vars');

@@ -1,4 +1,5 @@
 import type { HostTask, RecoverableBlock } from './host-task/host-task.ts';
+import type { LocalTask } from './local-tasks.ts';
 import type { COMMANDS, ModuleName } from './modules/index.ts';
 import type { ModuleParams } from './modules/values.ts';
 import type { TaskOptions } from './role-assets.ts';
@@ -15,6 +16,8 @@ export type Calls = {
 /** The calls for tasks that the host evaluates, or that run on another host. */
 export interface HostCalls {
   readonly onHost: (name: string, task: HostTask) => void;
+  /** Runs `stat` or `find` during the plan, on the files of the project. */
+  readonly inProject: (task: LocalTask) => void;
   /** Evaluates conditions once on the host, as for an include. All the tasks in `then` must be host tasks. */
   readonly whenOnHost: (conditions: readonly string[], then: () => void) => void;
   /** Declares a block with `rescue` or `always`. */

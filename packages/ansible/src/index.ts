@@ -3,6 +3,8 @@ export type { Vars } from './handlers.ts';
 export type { HostTask, RecoverableBlock } from './host-task/host-task.ts';
 export { omit, textOf } from './jinja/values.ts';
 export type { Keywords } from './keywords.ts';
+export type { LocalTask } from './local-tasks.ts';
+export type { ProjectFiles } from './project.ts';
 export { ansibleRole } from './role.ts';
 export type { RoleEntry, TaskOptions } from './role-assets.ts';
 export type { AnsibleRole, Filters } from './role-definition.ts';

@@ -1,6 +1,6 @@
 import { type Dict, isDict, isList } from './jinja/values.ts';
 import { type ModuleParams, text, yes } from './modules/values.ts';
-import type { Variables } from './variables.ts';
+import { Implied, type Variables } from './variables.ts';
 
 /** Keywords that tasks inherit from their play, role, block or import. Jinja in them is evaluated for each task. */
 export interface Keywords {
@@ -46,12 +46,22 @@ export function inherit(
  * `become_user` has no effect without `become`.
  */
 function userOf(keywords: ModuleParams, variables: Variables): string | undefined {
-  const all = { ...keywords, ...Object.fromEntries(USER_VARIABLES.map((name) => [name, variables.get(name)])) };
-  const user = yes(all, 'ansible_become', 'become')
-    ? text(all, 'ansible_become_user', 'become_user')
-    : text(all, 'ansible_ssh_user', 'ansible_user', 'remote_user');
+  // Only read the variables that matter, because the others may be unknown until the task runs.
+  const withVariables = (...names: readonly string[]): ModuleParams => {
+    const isSet = (name: string) => !(variables.raw(name) instanceof Implied);
+    return { ...keywords, ...Object.fromEntries(names.filter(isSet).map((name) => [name, variables.get(name)])) };
+  };
+  const user = yes(withVariables('ansible_become'), 'ansible_become', 'become')
+    ? text(withVariables('ansible_become_user'), 'ansible_become_user', 'become_user')
+    : text(withVariables('ansible_ssh_user', 'ansible_user'), 'ansible_ssh_user', 'ansible_user', 'remote_user');
   return user === 'root' ? undefined : user;
 }
+
+/** Ansible also exposes a play's `remote_user` as variables. Unlike those of the inventory, they override no keyword. */
+export const loginVariables = (user: unknown): Dict => ({
+  ansible_user: new Implied(user),
+  ansible_ssh_user: new Implied(user),
+});
 
 /** The connection variables that decide which user runs a task. */
 export const USER_VARIABLES: readonly string[] = [

@@ -1,13 +1,15 @@
+import { requireTextFile } from './binary-files.ts';
 import { JinjaError } from './jinja/error.ts';
 import { Callable, type Dict, isDict, isList, textOf } from './jinja/values.ts';
 import { itemsFor } from './loops.ts';
 import type { RoleAssets } from './role-assets.ts';
+import { lookUpFile } from './sources.ts';
 import type { Variables } from './variables.ts';
 
 /** The data that lookups can access. */
 export interface Found {
   readonly variables: () => Variables;
-  readonly role: () => Pick<RoleAssets, 'file' | 'files' | 'variables'>;
+  readonly role: () => Pick<RoleAssets, 'file' | 'files' | 'variables' | 'project'>;
 }
 
 /**
@@ -40,13 +42,9 @@ const LOOKUPS: Readonly<Record<string, Lookup>> = {
       .filter((name) => patterns.some((pattern) => pattern.test(name)));
   },
   file: (terms, _, { role }) =>
-    terms.map((term) =>
-      role()
-        .file(`files/${textOf(term)}`)
-        .trimEnd(),
-    ),
+    terms.map((term) => requireTextFile(lookUpFile('files', textOf(term), role()), textOf(term)).trimEnd()),
   template: (terms, _, { role, variables }) =>
-    terms.map((term) => variables().render(role().file(`templates/${textOf(term)}`))),
+    terms.map((term) => variables().render(lookUpFile('templates', textOf(term), role()))),
   first_found: (terms, named, { role }) => {
     const options = terms.find(isDict) ?? {};
     const files = terms.filter((term) => !isDict(term)).flat();
@@ -62,7 +60,9 @@ function runLookup([type, ...terms]: readonly unknown[], { errors, wantlist: _, 
     // Every `with_*` loop is also a lookup.
     return itemsFor(`with_${name}`, terms.length === 1 ? terms[0] : terms, found.role());
   } catch (error) {
-    if (error instanceof JinjaError && errors === 'ignore') return [];
+    // Ansible may succeed where we cannot run the lookup, so that is not an error to ignore.
+    const isOurs = error instanceof JinjaError && error.code === 'unsupported' && found.role().project !== undefined;
+    if (error instanceof JinjaError && errors === 'ignore' && !isOurs) return [];
     throw error;
   }
 }

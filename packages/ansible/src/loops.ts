@@ -3,9 +3,10 @@ import { JinjaError } from './jinja/error.ts';
 import { listFilters } from './jinja/filters/lists.ts';
 import { ansibleEngine } from './jinja/index.ts';
 import { assertKnown, isDict, isList, itemsOf, textOf } from './jinja/values.ts';
+import { PLAYBOOK } from './project.ts';
 import type { RoleAssets } from './role-assets.ts';
 
-type Files = Pick<RoleAssets, 'files' | 'variables'>;
+type Files = Pick<RoleAssets, 'files' | 'variables' | 'project'>;
 
 const engine = ansibleEngine();
 const applyFilter = (name: string, value: unknown, ...args: readonly unknown[]): readonly unknown[] =>
@@ -38,25 +39,32 @@ const withinRole = (path: string): string =>
     .replace(/^(\/roles\/[^/]+\/)?((templates|files|tasks|vars)\/)?/, '');
 
 /** Returns the first of several files that exists in the role. */
-function firstFound(over: unknown, { files, variables }: Files): readonly unknown[] {
+function firstFound(over: unknown, { files, variables, project }: Files): readonly unknown[] {
   const options = isDict(over) ? over : isList(over) && isDict(over[0]) ? over[0] : undefined;
   const names = (options === undefined ? flattenOnce(over) : itemsOf(options.files ?? [])).map(textOf);
   const all = ['templates', 'files', 'tasks'].flatMap(files).map((name) => name.replace(/^[^/]*\//, ''));
   const folders = options?.paths === undefined ? [] : listOf(options.paths).map(textOf);
-  const candidates = names.flatMap((name) => [...folders.map((folder) => `${folder}/${name}`), name]).map(withinRole);
-  const found = candidates.find((name) => all.includes(name) || Object.hasOwn(variables, name));
-  if (found !== undefined) return [found];
+  const candidates = names.flatMap((name) => [...folders.map((folder) => `${folder}/${name}`), name]);
+  for (const path of candidates) {
+    const [name, normal] = [withinRole(path), posix.normalize(path)];
+    if (project !== undefined && normal.startsWith(`${PLAYBOOK}/`) && project.kindOf(normal) === 'file')
+      return [normal];
+    if (all.includes(name) || Object.hasOwn(variables, name)) return [name];
+  }
   if (options?.skip === true) return [];
   throw new JinjaError('value', `none of these files exist: ${names.join(', ')}`);
 }
 
-function matching(patterns: readonly unknown[], { files }: Files): readonly unknown[] {
+function matching(patterns: readonly unknown[], { files, project }: Files): readonly unknown[] {
   const all = files('files').map((name) => name.replace(/^files\//, ''));
   return patterns.flatMap((pattern) => {
-    const parts = textOf(pattern)
+    const parts = (project === undefined ? textOf(pattern) : textOf(pattern).replace(/^(\/roles\/[^/]+\/)?files\//, ''))
       .split('*')
       .map((part) => part.replace(/[\\^$.|?+()[\]{}]/g, '\\$&'));
-    return all.filter((name) => new RegExp(`^${parts.join('[^/]*')}$`).test(name));
+    const own = all.filter((name) => new RegExp(`^${parts.join('[^/]*')}$`).test(name));
+    return own.length > 0 || project === undefined || textOf(pattern).startsWith('/roles/')
+      ? own
+      : project.glob(textOf(pattern));
   });
 }
 

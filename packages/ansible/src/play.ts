@@ -3,6 +3,8 @@ import { type Calls, type Command, type HostCalls, titleOf } from './calls.ts';
 import { conditionCalls } from './condition-calls.ts';
 import type { Place } from './items.ts';
 import { JinjaError } from './jinja/error.ts';
+import { namesInCondition } from './jinja/names.ts';
+import { runLocalTask } from './local-tasks.ts';
 import { COMMANDS, type ModuleName, modules } from './modules/index.ts';
 import type { ModuleParams } from './modules/values.ts';
 import type { TaskOptions } from './role-assets.ts';
@@ -27,7 +29,7 @@ export function playOf(state: PlayState): Play {
   );
 }
 
-function hostCalls({ runner, hostTasks, parts }: PlayState): HostCalls {
+function hostCalls({ runner, hostTasks, parts, variables, current }: PlayState): HostCalls {
   const located = <Args extends readonly unknown[]>(work: (at: Place, ...args: Args) => void) => {
     const call = (...args: Args): void => {
       const at = placeOf(call);
@@ -37,6 +39,12 @@ function hostCalls({ runner, hostTasks, parts }: PlayState): HostCalls {
   };
   return {
     onHost: located((at, name, task) => hostTasks.run(name, task, at)),
+    inProject: located((_, task) => {
+      runner.assertPlanned(task.module);
+      if (runner.isGuarded)
+        throw new JinjaError('on_host', `a local ${task.module} cannot depend on a result or a change`);
+      runLocalTask(task, variables, current.role, !runner.isSkipped);
+    }),
     whenOnHost: located((at, conditions, then) => hostTasks.when(conditions, then, at)),
     recover: located((at, block) => hostTasks.recover(block, at)),
     delegate: located((_, { id, to }, then) => {
@@ -45,6 +53,9 @@ function hostCalls({ runner, hostTasks, parts }: PlayState): HostCalls {
       parts.delegate(id, () => runner.withKeywords({ delegate_to: to }, then));
     }),
     skippedUnless: located((_, when, names) => {
+      // Skipping one task can make the condition true for the next, so the host must evaluate it for each.
+      const read = variables.closure(when.flatMap(namesInCondition));
+      hostTasks.record(names.filter((name) => read.has(name)));
       let isReached = false;
       runner.withKeywords({ when }, () => {
         isReached = true;

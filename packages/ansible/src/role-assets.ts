@@ -1,6 +1,7 @@
 import type { Handler, Vars } from './handlers.ts';
 import type { Dict } from './jinja/values.ts';
 import type { Keywords } from './keywords.ts';
+import type { Project } from './project.ts';
 import type { Result } from './registered.ts';
 
 /** An Ansible module, packed with all its imports. */
@@ -18,6 +19,8 @@ export interface RoleAssets<Play = never> {
   readonly variables: Readonly<Record<string, Dict>>;
   readonly file: (name: string) => string;
   readonly files: (folder: string) => readonly string[];
+  /** The files next to the playbook, if the play reads any. */
+  readonly project?: Project | undefined;
   readonly handlers: Readonly<Record<string, Handler<Play>>>;
   /** Returns a packed Ansible module. */
   readonly packed: (name: string) => Packed;

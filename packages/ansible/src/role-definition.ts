@@ -1,7 +1,10 @@
 import { RoleError } from '@rolecall/roles';
+import { readStored, withoutBinarySuffix } from './binary-files.ts';
 import type { Handler, Vars } from './handlers.ts';
+import { JinjaError } from './jinja/error.ts';
 import type { Dict } from './jinja/values.ts';
 import type { Delegation } from './parts.ts';
+import type { Project, ProjectFiles } from './project.ts';
 import type { Included, RoleAssets, RoleEntry } from './role-assets.ts';
 import type { Play } from './tasks.ts';
 
@@ -44,6 +47,10 @@ export interface AnsibleRole {
   readonly hostTasks?: true;
   /** Jinja filters that Rolecall lacks. Inside a play, only the play's filters apply. */
   readonly filters?: Filters;
+  /** The files outside of roles that a play reads, and the playbook's directory among them. */
+  readonly project?: ProjectFiles;
+  /** @default '.' */
+  readonly playbook_dir?: string;
   /** The tasks of a play that have `delegate_to`, in the order in which they run. */
   readonly delegations?: readonly Delegation[];
   /** Roles that this role includes. */
@@ -77,18 +84,29 @@ export const withIncluded = (role: AnsibleRole): readonly AnsibleRole[] => [
   ),
 ];
 
-export const assetsOf = (role: AnsibleRole): RoleAssets<Play> => ({
+/** Roles without `format: 2` keep reading a missing file as an empty one. */
+function storedFile({ format, templates, files }: AnsibleRole, name: string): string {
+  const read = name.startsWith('templates/') ? templates : files;
+  if (read !== undefined) return read(name.replace(/^\w+\//, ''));
+  if (format === undefined) return '';
+  throw new JinjaError('value', `the file ${name} does not exist`);
+}
+
+export const assetsOf = (role: AnsibleRole, project?: Project): RoleAssets<Play> => ({
+  project,
   name: role.role_name ?? role.name,
   variables: role.variables ?? {},
-  file: (name) => (name.startsWith('templates/') ? role.templates : role.files)?.(name.replace(/^\w+\//, '')) ?? '',
+  file: (name) => readStored(name, role.names?.() ?? [], (stored) => storedFile(role, stored)),
   files: (folder) =>
-    [...(role.names?.() ?? []), ...(role.taskFiles ?? [])].filter((name) => name.startsWith(`${folder}/`)),
+    [...(role.names?.() ?? []), ...(role.taskFiles ?? [])]
+      .filter((name) => name.startsWith(`${folder}/`))
+      .map(withoutBinarySuffix),
   handlers: role.handlers ?? {},
   packed: (name) => JSON.parse(role.modules?.(`${name}.json`) ?? '{}'),
 });
 
-export const includedOf = (role: AnsibleRole): Included<Play> => ({
-  role: assetsOf(role),
+export const includedOf = (role: AnsibleRole, project?: Project): Included<Play> => ({
+  role: assetsOf(role, project),
   defaults: role.defaults ?? {},
   vars: role.vars ?? {},
   tasks: role.tasks,

@@ -7,12 +7,14 @@ import { ansibleTask } from './host-task/resource.ts';
 import { addHostVariables, type HostContext, params, playHosts } from './host-variables.ts';
 import type { Item } from './items.ts';
 import { JinjaError } from './jinja/error.ts';
+import { HOST_VALUE } from './jinja/host-filters.ts';
 import { ansibleEngine } from './jinja/index.ts';
 import { templateOf } from './jinja/parse-cache.ts';
 import { includedTemplate, lookups } from './lookups.ts';
 import { ansibleModule } from './module-kind/resource.ts';
 import { Parts } from './parts.ts';
 import { playOf } from './play.ts';
+import { diskOf, Project } from './project.ts';
 import type { Result } from './registered.ts';
 import type { Readings } from './role-assets.ts';
 import { type AnsibleRole, assetsOf, definitionOf, definitions, includedOf, withIncluded } from './role-definition.ts';
@@ -33,7 +35,9 @@ type Start = (t: Play, state: PlayState) => void;
 function run(role: AnsibleRole, start: Start, info: HostInfo): Play {
   const { host, answers = {}, note } = info;
   const isLegacy = role.format === undefined;
-  const current = { role: assetsOf(role), include: (included: object) => includedOf(definitionOf(included)) };
+  const project = role.project && new Project(diskOf(role.project), role.playbook_dir);
+  const include = (included: object) => includedOf(definitionOf(included), project);
+  const current = { role: assetsOf(role, project), include };
   const engine = ansibleEngine(
     (name) => templateOf(current.role.file(includedTemplate(name, current.role.files('templates')))),
     lookups({ variables: () => variables, role: () => current.role }),
@@ -57,7 +61,7 @@ function run(role: AnsibleRole, start: Start, info: HostInfo): Play {
   });
   const scopes = isLegacy ? undefined : new RoleScopes<Play>(variables, current, runner);
   const hostTasks = new HostTasks(variables, runner, current);
-  if (withIncluded(role).some((member) => member.hostTasks)) hostTasks.record(['ansible_date_time']);
+  if (withIncluded(role).some((member) => member.hostTasks)) hostTasks.record(['ansible_date_time', HOST_VALUE]);
   const state = { variables, current, runner, hostTasks, parts, scopes };
   const t = playOf(state);
   start(t, state);

@@ -32,7 +32,7 @@ export interface RunnerOptions {
   /** True on the host that runs `run_once` tasks. */
   readonly isFirstHost: boolean;
   /** Returns the role whose tasks are currently running. */
-  readonly role: () => Pick<RoleAssets, 'name' | 'file' | 'files'>;
+  readonly role: () => Pick<RoleAssets, 'name' | 'file' | 'files' | 'project'>;
   readonly notify: (topic: string, ids: readonly string[]) => void;
 }
 
@@ -225,6 +225,7 @@ export class TaskRunner {
       isTriggered: this.#guard.changed !== undefined,
       file: role().file,
       files: role().files,
+      project: role().project,
       add: isLegacy ? add : asTaskUser(add, options),
       where: (shell, then) => this.withGuard({ shell }, then),
     };

@@ -223,7 +223,8 @@ export class Tasks {
   /** Loads the variables from a file in `vars/`. */
   include_vars(file: unknown, as?: string): void {
     const name = textOf(file).replace(/^.*vars\/|^.*\/(?=defaults\/)/, '');
-    const values = this.#role.variables[name] ?? this.#role.variables[`${name}.yml`];
+    const { project, variables } = this.#role;
+    const values = project?.variables(textOf(file)) ?? variables[name] ?? variables[`${name}.yml`];
     if (values !== undefined) {
       this.#runner.at(placeOf(this.include_vars), () =>
         this.#assign('include_vars', () => (as === undefined ? values : { [as]: values })),

@@ -3,7 +3,7 @@ import { JinjaError } from './jinja/error.ts';
 import { evaluate } from './jinja/evaluate.ts';
 import { hasFilter } from './jinja/index.ts';
 import { namesInTexts } from './jinja/names.ts';
-import type { Part } from './jinja/nodes.ts';
+import type { Expression, Part } from './jinja/nodes.ts';
 import { templateOf, textParts } from './jinja/parse-cache.ts';
 import { readExpression } from './jinja/read-template.ts';
 import { render } from './jinja/render.ts';
@@ -15,6 +15,15 @@ const MAX_DEPTH = 100;
 
 /** A value whose text is data, such as a command's output. It is never evaluated as Jinja. */
 export class Literal {
+  readonly value: unknown;
+
+  constructor(value: unknown) {
+    this.value = value;
+  }
+}
+
+/** The unevaluated value of a variable that only mirrors a keyword. */
+export class Implied {
   readonly value: unknown;
 
   constructor(value: unknown) {
@@ -189,6 +198,7 @@ export class Variables implements Names {
   fill(value: unknown): unknown {
     if (typeof value === 'string') return isTemplate(value) ? this.#fillText(value) : value;
     if (value instanceof Literal) return value.value;
+    if (value instanceof Implied) return this.fill(value.value);
     if (isList(value)) return value.map((item) => this.fill(item));
     if (!isDict(value)) return value;
     return Object.fromEntries(Object.entries(value).map(([name, item]) => [name, this.fill(item)]));
@@ -210,6 +220,11 @@ export class Variables implements Names {
   /** Evaluates the contents of a playbook's `{{ }}`. */
   evaluate(expression: string): unknown {
     return evaluate(readExpression(expression, true), this, this.#engine);
+  }
+
+  /** Evaluates a parsed expression. */
+  compute(node: Expression): unknown {
+    return evaluate(node, this, this.#engine);
   }
 
   /** Renders a template. */

@@ -141,6 +141,7 @@ export function compareTemplates(
     const results = variables.flatMap((hostVars, host) => {
       const [text, actual] = [rendered?.[i]?.[host], renderWithOurEngine(role, name, hostVars)];
       if (hasOwnFilters && actual instanceof JinjaError && actual.message.startsWith('unknown filter')) return [];
+      if (hasOwnFilters && actual instanceof JinjaError && actual.code === 'on_host') return [];
       if (typeof text === 'string') return [difference(text, actual)];
       // A custom filter is missing regardless of the task context.
       return actual instanceof JinjaError && actual.code === 'unsupported' ? [actual.message] : [];

@@ -50,6 +50,8 @@ export interface Usage {
   readonly plan?: HostTaskDecisions;
   /** Undefined for a role that is imported without its project. */
   readonly delegations?: Record<'idOf' | 'reasonFor', (entry: Entry) => string | undefined>;
+  /** See `LocalReads`. Undefined for a role that is imported without its project. */
+  readonly localReads?: { reasonFor(entry: Entry): string | undefined; isResolved(entry: Entry): boolean };
   /** Returns true if a `run_once` task may be reached by other hosts and not by the first. */
   readonly mayMissFirstHost?: (entry: Entry) => boolean;
   readonly surroundingsOf: (entry: Entry, level: Level) => Surroundings;

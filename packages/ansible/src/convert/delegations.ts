@@ -11,9 +11,10 @@ import type { Entry, Task } from './read-task.ts';
 import { forEachItem, tryFill } from './subjects.ts';
 import { ancestorsOf, descendantsOf, type TaskNode } from './task-graph.ts';
 
-/** Returns true if it makes no difference where a task runs, because it only works on variables. */
+/** Returns true if it makes no difference where a task runs, because it only works on variables or the project's files. */
 export const runsAnywhere = (task: Task | undefined): boolean =>
-  /^(set_fact|fail|assert|pause)$/.test(task?.module ?? '') && isNo(task?.keywords.delegate_facts ?? false);
+  (task?.isLocal || /^(set_fact|fail|assert|pause)$/.test(task?.module ?? '')) &&
+  isNo(task?.keywords.delegate_facts ?? false);
 
 const isDelegated = ({ entry, task }: TaskNode): boolean =>
   entry.delegate_to !== undefined &&

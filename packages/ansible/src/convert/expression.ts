@@ -31,6 +31,14 @@ export const literal = (text: string): string => {
   return text.includes("'") && !text.includes('"') ? `"${inner}"` : `'${inner.replaceAll("'", "\\'")}'`;
 };
 
+/** Longer strings with line breaks are written with one line of code for each of their lines. */
+const MAX_INLINE_TEXT = 80;
+
+const joinedLines = (text: string, codeOf: (line: string) => string): string =>
+  text.length > MAX_INLINE_TEXT && /\n./.test(text)
+    ? `[${text.split('\n').map(codeOf).join(', ')}].join('\\n')`
+    : codeOf(text);
+
 /** Translates an expression to TypeScript. Returns undefined if there is no exact equivalent. */
 export function simpleExpression(node: Expression, locals: Locals): string | undefined {
   switch (node.is) {
@@ -68,11 +76,11 @@ export function expressionCode(source: string, locals: Locals): string {
 
 /** Generates code for a string that may contain Jinja. */
 function textCode(text: string, locals: Locals): string {
-  if (!/\{[{%#]/.test(text)) return literal(text);
+  if (!/\{[{%#]/.test(text)) return joinedLines(text, literal);
   const parts = textParts(text);
   const [only] = parts;
   if (parts.length === 1 && only?.is === 'print') return expressionCode(only.code, locals);
-  if (parts.some(({ is }) => is !== 'text' && is !== 'print')) return `t.fill(${literal(text)})`;
+  if (parts.some(({ is }) => is !== 'text' && is !== 'print')) return `t.fill(${joinedLines(text, literal)})`;
   const filled = parts.map((part) => {
     if (part.is === 'text') return part.text.replace(/[\\`]|\$\{/g, '\\$&').replaceAll('\n', '\\n');
     return part.is === 'print' ? `\${${expressionCode(part.code, locals)}}` : '';
@@ -122,7 +130,7 @@ export class SourceCode {
 }
 
 /** Returns `name: `, or nothing for a shorthand property. */
-const labelOf = (name: string, value: unknown): string =>
+export const labelOf = (name: string, value: unknown): string =>
   value instanceof SourceCode && value.code === name ? '' : `${key(name)}: `;
 
 /** Writes `before`, a literal for a value, and `after`. Lists and objects that are too long get one entry per line. */
@@ -145,7 +153,7 @@ export function writeData(code: Code, before: string, value: unknown, after: str
 
 /** Generates a literal for a value. Jinja in its strings is kept verbatim, to be evaluated later. */
 export function dataCode(value: unknown, name = ''): string {
-  if (typeof value === 'string') return literal(value);
+  if (typeof value === 'string') return joinedLines(value, literal);
   if (value instanceof Float) return literal(value.toJSON());
   if (value instanceof SourceCode) return value.code;
   if (value instanceof VaultText) return `todo('encrypted with ansible-vault: pass it from the site with secret()')`;

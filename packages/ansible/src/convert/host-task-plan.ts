@@ -1,7 +1,8 @@
+import { HOST_VALUE } from '../jinja/host-filters.ts';
 import type { Dict } from '../jinja/values.ts';
 import { HostTaskReasons, isOn } from './host-task-reasons.ts';
 import { outcomeReason, READ_ONLY_MODULES } from './module-categories.ts';
-import type { Entry } from './read-task.ts';
+import { type Entry, isPlanned } from './read-task.ts';
 import { type Claim, claimsOf, contradict } from './subjects.ts';
 import { descendantsOf, type TaskGraph, type TaskNode } from './task-graph.ts';
 import { setBy, VariableFlow } from './variable-flow.ts';
@@ -45,7 +46,13 @@ function claimPairs(roots: readonly Root[]): readonly (readonly [PlacedClaim, Pl
  */
 export class HostTaskPlan {
   /** The variables that host tasks set and others read. */
-  readonly recorded = new Set(['ansible_date_time', 'date_time', 'ansible_failed_result', 'ansible_failed_task']);
+  readonly recorded = new Set([
+    'ansible_date_time',
+    'date_time',
+    'ansible_failed_result',
+    'ansible_failed_task',
+    HOST_VALUE,
+  ]);
   readonly flow: VariableFlow;
   readonly #graph: TaskGraph;
   readonly #rules: HostTaskReasons;
@@ -104,11 +111,15 @@ export class HostTaskPlan {
   resultOfOtherHost(entry: Entry): string | undefined {
     const node = this.#graph.nodeOf(entry);
     if (node === undefined || isOn(node, 'run_once')) return undefined;
+    // Each host computes a fact on its own, so a random one would not be the same on all.
     const isOnce = (producer: TaskNode) =>
-      producer.task?.module !== 'set_fact' && isOn(producer, 'run_once') && producer.entry.delegate_to === undefined;
+      isOn(producer, 'run_once') &&
+      (isPlanned(producer.task)
+        ? this.flow.namesOf(producer.entry).includes(HOST_VALUE)
+        : producer.entry.delegate_to === undefined);
     return this.flow
       .namesOf(entry)
-      .find((name) => this.flow.isResult(name) && this.flow.producersOf(name).every(isOnce));
+      .find((name) => this.flow.producersOf(name).length > 0 && this.flow.producersOf(name).every(isOnce));
   }
 
   #require(node: TaskNode, reason: string | undefined): void {

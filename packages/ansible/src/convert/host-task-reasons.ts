@@ -11,7 +11,7 @@ import {
   outcomeReason,
   READ_ONLY_MODULES,
 } from './module-categories.ts';
-import type { Task } from './read-task.ts';
+import { isPlanned, type Task } from './read-task.ts';
 import { memberReason, membersRead } from './results.ts';
 import { ancestorsOf, conditionsIn, namesInOutcomeOf, type TaskNode } from './task-graph.ts';
 import type { VariableFlow } from './variable-flow.ts';
@@ -76,8 +76,8 @@ export class HostTaskReasons {
       return 'its block has `rescue` or `always`';
     if (module === 'script' || module === 'getent') return `no resource does what ${module} does`;
     if (isOn(node, 'no_log') && !SHOWS_NO_VALUES.test(module) && !isIdle) return '`no_log` must hide its values';
-    if (usesHome(node, task)) return 'its path starts with ~';
-    if (module === 'set_fact' && isGuarded) return 'only the host can evaluate its condition';
+    if (usesHome(node, task) && !task.isLocal) return 'its path starts with ~';
+    if (isPlanned(task) && isGuarded) return 'only the host can evaluate its condition';
     const canBeTriggered =
       (isCommand(module) || CAN_BE_TRIGGERED.test(module)) && noEquivalentReason(task) === undefined;
     if (isTriggered && !canBeTriggered && !isIdle) return 'it runs in response to a change';
@@ -105,7 +105,7 @@ export class HostTaskReasons {
 
   /** Returns true if a guard can find out these members of a task's result. */
   #provides({ task, entry }: TaskNode, name: string, members: readonly string[]): boolean {
-    if (task === undefined || task.module === 'set_fact') return true;
+    if (task === undefined || isPlanned(task)) return true;
     if (entry.delegate_to !== undefined || (loopKeyword(entry) !== undefined && isReadOnlyCommand(task))) return false;
     return members
       .filter((member) => this.#isLate(name) || CHANGE.test(member))
@@ -119,7 +119,7 @@ export class HostTaskReasons {
     const members = membersRead(text, name);
     const isExact = (producer: TaskNode) =>
       producer.task !== undefined &&
-      producer.task.module !== 'set_fact' &&
+      !isPlanned(producer.task) &&
       !isReadOnlyCommand(producer.task) &&
       this.#provides(producer, name, members);
     return (

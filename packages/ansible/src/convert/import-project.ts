@@ -7,6 +7,7 @@ import type { Usage } from './context.ts';
 import { missingFilters, writeFilters } from './custom-filters.ts';
 import { convertInto, type ImportedRole, type ImportOptions } from './import-role.ts';
 import { type AnsibleCall, type LoadedProject, loadProject } from './load-project.ts';
+import { LocalReads } from './local-reads.ts';
 import { type PackedModule, packModules } from './own-modules.ts';
 import { type ProjectTasks, planProject, sharedFacts, valuesOf, withPlan } from './plan-host-tasks.ts';
 import { type PlayContents, problemsOf, sharesHosts } from './play-problems.ts';
@@ -15,17 +16,17 @@ import { type ProjectRole, ProjectRoles } from './project-roles.ts';
 import { playFolder, type ReadPlay, readPlay } from './read-play.ts';
 import { type Finding, type Findings, findingsOf, writeReport } from './report.ts';
 import type { RoleFolder } from './role-folder.ts';
-import { roleNameOf, uniqueName, variableOf } from './role-names.ts';
+import { uniqueName, variableOf } from './role-names.ts';
 import type { RoleOptions } from './role-writer.ts';
-import { rolloutBatches } from './rollout.ts';
+import { rolloutOf } from './rollout.ts';
 import { type FoundSecret, Secrets } from './secrets.ts';
-import { defaultKeywords, settingVariables } from './settings.ts';
+import { defaultKeywords, isFatalByDefault, settingVariables } from './settings.ts';
 import { mayMissFirstHost, type TaskNode } from './task-graph.ts';
 import { entriesOf, usageOf } from './usage.ts';
 import { jinjaFilesOf, specialVariablesIn } from './variable-checks.ts';
 import { VarsModules } from './vars-modules.ts';
 import { hostNames, writeInventory } from './write-inventory.ts';
-import { loginUserWarning, verdictsOnPlay, writePlay } from './write-play.ts';
+import { loginUserWarning, playNameOf, verdictsOnPlay, writePlay } from './write-play.ts';
 import { dependenciesOf, writeRole } from './write-role.ts';
 import { readRoleEntries } from './write-role-entries.ts';
 import { type SiteInput, writeSite } from './write-site.ts';
@@ -56,19 +57,13 @@ export const convertProject = (project: LoadedProject, options: ProjectOptions):
 
 const roleEntriesOf = ({ entry, file, path }: ReadPlay) => readRoleEntries(entry.roles, file, path);
 
-function titleOf(play: ReadPlay): string {
-  const roles = roleEntriesOf(play).map(({ name }) => name);
-  return String(
-    play.entry.name ?? `${roles.slice(0, 3).join(' ') || 'tasks'} on ${[play.entry.hosts].flat().join(',')}`,
-  );
-}
-
 class ProjectImport {
   readonly #project: LoadedProject;
   readonly #options: ProjectOptions;
   readonly #roles: ProjectRoles;
   readonly #readPlays: readonly ReadPlay[];
   readonly #tasks: ProjectTasks;
+  readonly #localReads: LocalReads;
   readonly #filters: ReadonlyMap<string, Finding>;
   readonly #hostVars: ReadonlyMap<string, Dict>;
   readonly #secrets = new Secrets();
@@ -90,6 +85,11 @@ class ProjectImport {
     this.#left.push(...checkParsing(this.#readPlays, this.#roles, options.folder));
     this.#differences.push(...replacePasswordLookups(project, this.#readPlays, this.#roles, this.#secrets));
     this.#tasks = planProject(project, this.#readPlays, this.#roles);
+    this.#localReads = new LocalReads(options.folder, options.into, this.#tasks.plan.flow, this.#tasks.definitions);
+    for (const [play, root] of this.#tasks.roots) {
+      const values = play.loaded.hosts.map((host) => valuesOf(project, play, this.#roles, host));
+      this.#localReads.add({ root, directory: play.loaded.directory, values });
+    }
     const roleOf = ({ source }: TaskNode) =>
       this.#roles.all.find(({ folder }) => folder.folder === source.folder)?.name;
     this.#filters = missingFilters(this.#tasks, (node) => roleOf(node) ?? 'site');
@@ -104,6 +104,7 @@ class ProjectImport {
     this.#left.push(...settings.left, ...this.#filters.values());
     this.#differences.push(...settings.differences);
     if (this.#filters.size > 0) writeFilters(into, this.#filters);
+    if (this.#localReads.isUsed) this.#differences.push(...this.#localReads.copy.write());
     for (const play of plays) this.#convertPlay(play);
     const names = hostNames(project.hosts.map(({ name }) => name));
     writeFileSync(join(into, 'inventory.ts'), writeInventory(project, this.#secrets, names));
@@ -141,12 +142,17 @@ class ProjectImport {
       ...roleEntries.flatMap(({ keywords, params }) => [keywords, { vars: params }]),
     ];
     const own = usageOf([...related, ...folders].flatMap(entriesOf), containers);
-    const surroundingsOf: Usage['surroundingsOf'] = (...args) => ({ ...own.surroundingsOf(...args), hasSite: true });
     const { graph, delegations } = this.#tasks;
+    const surroundingsOf: Usage['surroundingsOf'] = (entry, level) => {
+      // The only blocks outside the graph are those that wrap a handler.
+      const isHandler = graph.nodeOf(entry)?.isHandler ?? level === 'block';
+      return { ...own.surroundingsOf(entry, level), hasSite: true, skipTags: isHandler ? [] : this.#project.skipTags };
+    };
     const usage = {
       ...own,
       surroundingsOf,
       delegations,
+      localReads: this.#localReads,
       mayMissFirstHost: (entry: Dict) => mayMissFirstHost(graph.nodeOf(entry)),
     };
     return this.#options.withModules ? withPlan(usage, this.#tasks.plan) : usage;
@@ -178,14 +184,14 @@ class ProjectImport {
     }
     const isTaken = (name: string) =>
       [...this.#plays, ...this.#roles.all].some((other) => variableOf(other.name) === variableOf(name));
-    const name = uniqueName(roleNameOf(titleOf(play)), isTaken);
+    const name = uniqueName(playNameOf(play), isTaken);
     const folder = playFolder(play, this.#options.folder, join(this.#options.into, 'plays', name));
     const roles = this.#roles.of(play);
     const contents = { play, folders: [folder, ...roles.map((role) => role.folder)] };
     const convertedRoles = roles.map((role) => this.#convertRole(role, play, usage));
     const converted = this.#writePlay(name, contents, folder, convertedRoles, usage);
-    const batches = rolloutBatches(root, loaded.hosts.length);
-    this.#plays.push({ ...contents, name, at, pattern, batches, hosts: loaded.hosts, converted });
+    const rollout = rolloutOf(root, loaded.hosts.length, isFatalByDefault(this.#project));
+    this.#plays.push({ ...contents, name, at, pattern, rollout, hosts: loaded.hosts, converted });
   }
 
   #writePlay(
@@ -214,6 +220,7 @@ class ProjectImport {
       delegations: this.#tasks.delegations
         .of(root)
         .map(({ id, hosts }) => ({ id, hosts: hosts.map((host) => names.get(host) ?? host) })),
+      projectDirectory: this.#localReads.directoryOf(root),
       hasFilters: this.#filters.size > 0,
       name,
       play,

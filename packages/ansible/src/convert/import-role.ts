@@ -2,6 +2,7 @@ import { cpSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { Dict } from '../jinja/values.ts';
 import { type ComparedTemplates, compareTemplates } from './compare-templates.ts';
+import { encodeBinaries } from './encode-binaries.ts';
 import { type PackedModule, packModules } from './own-modules.ts';
 import { planRole, withPlan } from './plan-host-tasks.ts';
 import { missingHandlers } from './play-problems.ts';
@@ -74,6 +75,7 @@ export function convertInto(
     if (existsSync(join(role.folder, part)))
       cpSync(join(role.folder, part), join(into, part), { recursive: true, dereference: true });
   }
+  for (const part of ['templates', 'files']) encodeBinaries(join(into, part));
   for (const module of [...needed].filter((name) => packingError(name) === undefined)) {
     mkdirSync(join(into, 'modules'), { recursive: true });
     writeFileSync(join(into, 'modules', `${module}.json`), JSON.stringify(packed[module]));

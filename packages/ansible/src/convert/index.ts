@@ -1,4 +1,6 @@
+export { hasFilter } from '../jinja/index.ts';
 export type { Difference, Outcome } from './context.ts';
+export { formatImport } from './format.ts';
 export { convertProject, type ImportedProject, importProject } from './import-project.ts';
 export { type ImportedRole, importRole } from './import-role.ts';
 export { KEYWORDS } from './keywords.ts';

@@ -19,6 +19,8 @@ export interface Surroundings {
   readonly hasHostTasks?: boolean;
   /** True if the import also writes the site, and with it the rollouts. */
   readonly hasSite?: boolean;
+  /** The tags to skip. They do not apply to handlers. */
+  readonly skipTags?: readonly string[];
   /** Returns true if something inside or around the entry may be tagged `always`. */
   readonly mayRunAlways: () => boolean;
   /** Returns true if something inside the entry may have `check_mode: false`. */
@@ -50,8 +52,12 @@ const unlessOneOf =
 export const tagsOf = (tags: unknown): readonly string[] =>
   [tags ?? []].flat().flatMap((tag) => (/\{\{/.test(String(tag)) ? [String(tag)] : String(tag).split(/\s*,\s*/)));
 
-const tags: Rule = (value, { mayRunAlways }) => {
+const tags: Rule = (value, { mayRunAlways, skipTags = [] }) => {
   const all = tagsOf(value);
+  const skipped = all.find((tag) => skipTags.includes(tag));
+  if (skipped !== undefined) return { is: 'omitted', why: `omitted, because the tag ${skipped} is skipped` };
+  if (skipTags.length > 0 && all.some((tag) => tag.includes('{{')))
+    return left('its `tags` come from a variable, and may be skipped');
   if (all.some((tag) => tag.includes('{{'))) return differs('`tags` from a variable are ignored, including `never`');
   if (!all.includes('never') || all.includes('always')) return undefined;
   if (mayRunAlways()) return left('it is tagged `never`, but the tag `always` may override that');
@@ -69,7 +75,7 @@ const serial: Rule = (value) => {
   if (isNo(value)) return undefined;
   if (batchesOf(value) === undefined) return left('`serial` is not a number or a percentage: set `rollout` in site.ts');
   return differs(
-    '`serial` becomes a rollout: it stops at the first failure, its batches can have other hosts in another order, ' +
+    '`serial` becomes a rollout: without `max_fail_percentage` it stops at the first failure, its batches can have other hosts in another order, ' +
       'and `run_once` and `ansible_play_batch` refer to the whole play',
   );
 };
@@ -80,6 +86,16 @@ const throttle: Rule = (value, { hasSite }) => {
     return left('`throttle`: all hosts would run it at once. Set `rollout` in the site');
   return differs(
     '`throttle` becomes a rollout of the whole play: it stops at the first failure, and a task that waits for a later host times out',
+  );
+};
+
+export const ANY_ERRORS_FATAL =
+  '`any_errors_fatal` becomes a rollout that stops the run at the first failure. Hosts that have begun the play finish it: set `batch` to limit how many';
+
+const anyErrorsFatal: Rule = (value, { hasSite }) => {
+  if (isNo(value)) return undefined;
+  return differs(
+    hasSite ? ANY_ERRORS_FATAL : '`any_errors_fatal` is lost: set `rollout: { maxFailed: 1 }` in the site',
   );
 };
 
@@ -120,7 +136,7 @@ export const KEYWORDS: Readonly<Record<string, Rule>> = {
   accelerate_port: () => left('`accelerate_port`'),
   action: converted,
   always: (_, { hasHostTasks }) => (hasHostTasks ? undefined : differs('`always` tasks do not run after a failure')),
-  any_errors_fatal: unlessOff(differs('`any_errors_fatal` is lost: other hosts finish the play when one fails')),
+  any_errors_fatal: anyErrorsFatal,
   args: (value) => (isDict(value) || value === null ? undefined : left('`args` from a variable')),
   async: (value, { entry }) =>
     !isNo(value) && entry.poll !== undefined && !(Number(entry.poll) > 0)
@@ -158,7 +174,10 @@ export const KEYWORDS: Readonly<Record<string, Rule>> = {
   loop: converted,
   loop_control: loopControl,
   max_fail_percentage: () =>
-    differs('`max_fail_percentage`: after the first failure no further batch starts, and the current one finishes'),
+    differs(
+      '`max_fail_percentage` becomes `maxFailed` of a rollout, which counts the failures of all batches together. ' +
+        'Hosts that have begun the play finish it, and later plays do not start after any failure',
+    ),
   module_defaults: () => left('`module_defaults`'),
   name: converted,
   no_log: noLog,

@@ -5,6 +5,7 @@ import type { Context, Place } from './context.ts';
 import { dataCode, key, literal, valueCode } from './expression.ts';
 import { isYes } from './keywords.ts';
 import { conditionsOf } from './names.ts';
+import { CONFIRMED, promptOf } from './prompts.ts';
 import type { Entry } from './read-task.ts';
 
 /** Generates the code for a task. Returns the reason if the task can't be converted. */
@@ -108,8 +109,13 @@ export const LANGUAGE: Readonly<Record<string, Write>> = {
     }
     return undefined;
   },
-  pause({ seconds, minutes }, code, { locals }) {
-    if (seconds === undefined && minutes === undefined) return 'interactive prompts are not supported';
+  pause(given, code, { locals }) {
+    const [{ seconds, minutes }, prompt] = [given, promptOf(given)];
+    if (prompt !== undefined) {
+      const isConfirmed = `t.contains(t.get('${CONFIRMED}', []), '${prompt.id}')`;
+      code.line(`if (!${isConfirmed}) t.fail(${valueCode(prompt.message, locals)});`);
+      return undefined;
+    }
     const time = valueCode(seconds === undefined ? `${minutes}m` : seconds, locals);
     code.line(`t.command('pause', { argv: ['sleep', ${time}] }, { changed_when: false });`);
     return undefined;

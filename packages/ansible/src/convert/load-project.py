@@ -242,6 +242,7 @@ try:
             for group in sort_groups(inventory.groups.values())
         ],
         "plays": [describe_play(play) for play in plays],
+        "skipTags": sorted(map(str, context.CLIARGS["skip_tags"])),
         "extra": variables(manager.extra_vars),
     }
 except AnsibleError as error:

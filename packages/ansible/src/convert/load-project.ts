@@ -19,6 +19,8 @@ export interface AnsibleCall {
   readonly vaultPasswordFile?: string | undefined;
   /** The values of `--extra-vars`. */
   readonly extraVars?: readonly string[] | undefined;
+  /** The value of `--skip-tags`. */
+  readonly skipTags?: string | undefined;
 }
 
 /** A string that Ansible has decrypted. `text` is the plain text. */
@@ -82,6 +84,8 @@ export interface LoadedProject {
   readonly groups: readonly { readonly name: string; readonly hosts: readonly string[]; readonly vars: Dict }[];
   readonly plays: readonly LoadedPlay[];
   readonly extra: Dict;
+  /** From the command line and the settings. */
+  readonly skipTags: readonly string[];
   readonly warnings: readonly string[];
 }
 
@@ -137,11 +141,13 @@ export function loadProject({
   inventory,
   vaultPasswordFile,
   extraVars = [],
+  skipTags,
 }: AnsibleCall): LoadedProject {
   const args = [
     resolve(playbook),
     ...(inventory === undefined ? [] : ['--inventory', inventory]),
     ...(vaultPasswordFile === undefined ? [] : ['--vault-password-file', vaultPasswordFile]),
+    ...(skipTags === undefined ? [] : [`--skip-tags=${skipTags}`]),
     ...extraVars.map((values) => `--extra-vars=${values}`),
   ];
   const { status, output, stderr, error } = spawnSync(checkedPython(), [LOAD, ...args], {
@@ -154,5 +160,8 @@ export function loadProject({
   });
   const loaded = status === 0 ? JSON.parse(output[3] ?? '', revive) : { error: error?.message ?? lastLines(stderr) };
   if (loaded.error !== undefined) throw new UnreadableFile(`Ansible cannot load ${playbook}: ${loaded.error}`);
+  const special = (loaded.skipTags as readonly string[]).find((tag) => /^(all|(un)?tagged)$/.test(tag));
+  if (special !== undefined)
+    throw new UnreadableFile(`cannot skip the tag "${special}": name the tags to skip instead`);
   return { ...loaded, warnings: warningsIn(stderr) };
 }

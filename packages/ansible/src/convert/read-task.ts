@@ -16,6 +16,8 @@ export interface Task {
   readonly keywords: Entry;
   /** True if `changed_when: false` was added, because the task registers the output of a program such as `cat`. */
   readonly isAssumedReadOnly?: boolean;
+  /** True for a `stat` or `find` on the machine that runs Ansible. Like a fact, its result is known to the plan. */
+  readonly isLocal?: boolean;
 }
 
 /** Modules whose string argument is free-form rather than `name=value` pairs. */
@@ -70,9 +72,18 @@ function parseParams(module: string, written: unknown): Entry {
   return parseKeyValues(written, FREE_FORM.includes(module) ? COMMAND_PARAMS : undefined);
 }
 
+const isLocalRead = ({ module, keywords: { delegate_to: host, connection, register } }: Task): boolean =>
+  /^(stat|find)$/.test(module) &&
+  typeof register === 'string' &&
+  (host === undefined ? connection === 'local' : /^(localhost|127\.0\.0\.1)$/.test(String(host)));
+
+/** Returns true if the plan computes the variables that a task sets, unless they depend on the host. */
+export const isPlanned = (task: Task | undefined): boolean => task?.module === 'set_fact' || task?.isLocal === true;
+
 /** Parses a task. Returns undefined if it has no module. */
 export function readTask(entry: Entry): Task | undefined {
   const task = parseTask(entry);
+  if (task !== undefined && parsedActions.has(entry) && isLocalRead(task)) return { ...task, isLocal: true };
   if (task === undefined || !['command', 'shell', 'raw'].includes(task.module)) return task;
   const { register, changed_when: changed, notify } = task.keywords;
   const { _raw_params: text, cmd = text, creates, removes } = task.given;

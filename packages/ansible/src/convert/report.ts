@@ -56,7 +56,7 @@ const ALWAYS_DIFFERENT = [
   'Tasks that manage the same file, package, user or service become one resource, at the position of the first.',
   'A handler that was notified before a failure runs at the next apply.',
   'A file that a task manages as a non-root user belongs to that user, unless the task sets `owner`.',
-  'Tags select nothing. All tasks run, as they do without `--tags`.',
+  'An apply cannot select tasks by tag. Only the import can leave some out, with `--skip-tags`.',
   'Commands run without a login session, and programs that they leave in the background are stopped. As root they start in /root, and as another user in /.',
   'Deleting a task from the site removes what it created.',
 ];

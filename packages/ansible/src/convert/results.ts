@@ -52,7 +52,7 @@ export class Results {
   }
 
   record(task: Task): void {
-    if (typeof task.keywords.register === 'string') this.#latest.set(task.keywords.register, task);
+    if (typeof task.keywords.register === 'string' && !task.isLocal) this.#latest.set(task.keywords.register, task);
   }
 
   /** Returns the tasks that may have registered a name. If this file has not done so yet, any task may have. */

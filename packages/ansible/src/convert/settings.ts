@@ -1,17 +1,17 @@
 import { existsSync } from 'node:fs';
 import { relative } from 'node:path';
 import type { Dict } from '../jinja/values.ts';
-import { isNo, type Verdict } from './keywords.ts';
+import { ANY_ERRORS_FATAL, isNo, type Verdict } from './keywords.ts';
 import type { LoadedProject, Setting } from './load-project.ts';
 import { readProjectFile } from './read-yaml.ts';
 
 /** Settings that Ansible has already applied while loading the project, or that the generated code implements. */
 const CONVERTED =
-  /^(CONFIG_FILE|ANSIBLE_HOME|DEFAULT_(HOST_LIST|ROLES_PATH|VAULT_.*|ASK_VAULT_PASS|BECOME|BECOME_USER|EXECUTABLE|REMOTE_USER|VARS_PLUGIN_PATH|INVENTORY_PLUGIN_PATH)|COLLECTIONS_.*|INVENTORY_.*|VARIABLE_(PRECEDENCE|PLUGINS_ENABLED)|TRANSFORM_INVALID_GROUP_CHARS|HOST_PATTERN_MISMATCH|YAML_FILENAME_EXTENSIONS)$/;
+  /^(CONFIG_FILE|ANSIBLE_HOME|DEFAULT_(HOST_LIST|ROLES_PATH|VAULT_.*|ASK_VAULT_PASS|BECOME|BECOME_USER|EXECUTABLE|REMOTE_USER|VARS_PLUGIN_PATH|INVENTORY_PLUGIN_PATH)|COLLECTIONS_.*|INVENTORY_.*|VARIABLE_(PRECEDENCE|PLUGINS_ENABLED)|TRANSFORM_INVALID_GROUP_CHARS|HOST_PATTERN_MISMATCH|TAGS_SKIP|YAML_FILENAME_EXTENSIONS)$/;
 
 /** Settings that only affect how Ansible connects, caches, logs or prints. */
 const IRRELEVANT =
-  /^(ANSIBLE_(NOCOLOR|NOCOWS|FORCE_COLOR|COW_.*|PIPELINING)|DEFAULT_(ASK_PASS|BECOME_ASK_PASS|CALLBACK_PLUGIN_PATH|STDOUT_CALLBACK|LOAD_CALLBACK_PLUGINS|GATHER.*|LOCAL_TMP|LOG_.*|PRIVATE_KEY_FILE|REMOTE_PORT|TIMEOUT|VERBOSITY|.*POLL_INTERVAL|STRATEGY_PLUGIN_PATH|KEEP_REMOTE_FILES)|(CACHE_PLUGIN|CALLBACK|COLOR|DIFF|DISPLAY|GALAXY|INTERPRETER_PYTHON|PARAMIKO|PERSISTENT|RETRY_FILES|SHOW).*|.*_WARNINGS?|HOST_KEY_CHECKING|EDITOR|PAGER|DUPLICATE_YAML_DICT_KEY|INJECT_FACTS_AS_VARS)$/;
+  /^(ANSIBLE_(NOCOLOR|NOCOWS|FORCE_COLOR|COW_.*|PIPELINING)|DEFAULT_(ASK_PASS|BECOME_ASK_PASS|STDOUT_CALLBACK|LOAD_CALLBACK_PLUGINS|GATHER.*|LOCAL_TMP|LOG_.*|PRIVATE_KEY_FILE|REMOTE_PORT|TIMEOUT|VERBOSITY|.*POLL_INTERVAL|STRATEGY_PLUGIN_PATH|KEEP_REMOTE_FILES)|(CACHE_PLUGIN|CALLBACK|COLOR|DIFF|DISPLAY|GALAXY|INTERPRETER_PYTHON|PARAMIKO|PERSISTENT|RETRY_FILES|SHOW).*|.*_WARNINGS?|HOST_KEY_CHECKING|EDITOR|PAGER|DUPLICATE_YAML_DICT_KEY|INJECT_FACTS_AS_VARS)$/;
 
 const isOneOf =
   (...values: readonly string[]) =>
@@ -32,12 +32,12 @@ const UNSUPPORTED: Readonly<Record<string, (value: unknown) => boolean>> = {
   DEFAULT_UNDEFINED_VAR_BEHAVIOR: isOneOf('true'),
   PLAYBOOK_VARS_ROOT: isOneOf('top'),
   TAGS_RUN: isOneOf('', 'all'),
-  TAGS_SKIP: isOneOf(''),
 };
 
 /** Returns the verdict for a changed setting. Undefined means that nothing is lost. */
 export function verdictOnSetting({ name, value }: Setting): Verdict | undefined {
   if (CONVERTED.test(name) || IRRELEVANT.test(name)) return undefined;
+  if (name === 'ANY_ERRORS_FATAL') return isNo(value) ? undefined : { is: 'differs', why: ANY_ERRORS_FATAL };
   const isHarmless = UNSUPPORTED[name];
   if (isHarmless === undefined) return { is: 'differs', why: `the setting ${name} is not applied` };
   return isHarmless(value) ? undefined : { is: 'left', why: `the setting ${name} = ${value} is not supported` };
@@ -49,7 +49,6 @@ const KEYS: Readonly<Record<string, string>> = {
   DEFAULT_MODULE_PATH: 'library',
   DEFAULT_UNDEFINED_VAR_BEHAVIOR: 'error_on_undefined_vars',
   TAGS_RUN: 'run',
-  TAGS_SKIP: 'skip',
 };
 
 /** Returns `ansible.cfg:3`, or the environment variable that a setting comes from. */
@@ -66,6 +65,9 @@ const named = ({ settings }: LoadedProject, names: Readonly<Record<string, strin
 /** Returns the settings that act as keywords of every play. */
 export const defaultKeywords = (project: LoadedProject): Dict =>
   named(project, { DEFAULT_BECOME: 'become', DEFAULT_BECOME_USER: 'become_user', DEFAULT_REMOTE_USER: 'remote_user' });
+
+export const isFatalByDefault = ({ settings }: LoadedProject): boolean =>
+  settings.some(({ name, value }) => name === 'ANY_ERRORS_FATAL' && !isNo(value));
 
 /** Returns the variables that describe the user's Ansible. */
 export function settingVariables(project: LoadedProject): Dict {

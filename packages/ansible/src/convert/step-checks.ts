@@ -1,5 +1,6 @@
+import { HOST_VALUE } from '../jinja/host-filters.ts';
 import { hasFilter } from '../jinja/index.ts';
-import { filtersIn, inTexts, namesInTexts } from '../jinja/names.ts';
+import { filtersIn, inTexts, namesIn, namesInTexts } from '../jinja/names.ts';
 import { isDict } from '../jinja/values.ts';
 import type { Context } from './context.ts';
 import { runsAnywhere } from './delegations.ts';
@@ -12,6 +13,9 @@ import { type Entry, FREE_FORM, type Task } from './read-task.ts';
 import { hasVault } from './read-yaml.ts';
 import type { Results } from './results.ts';
 import { hostTaskReason } from './write-host-task.ts';
+
+const needsHost = (entry: Entry): boolean =>
+  [...namesInTexts(entry), ...namesIn(conditionsOf(entry.when))].includes(HOST_VALUE);
 
 export function levelOf(task: Task | undefined): Level {
   if (task === undefined) return 'block';
@@ -67,11 +71,8 @@ export class StepChecks {
     if (task === undefined) return plan ? undefined : this.#results.reason(entry, task);
     if ('_variable_params' in task.given || ('_raw_params' in task.given && !FREE_FORM.includes(task.module)))
       return 'its arguments come from a variable';
-    const source = String(task.given.src ?? task.given.file ?? task.given._raw_params);
-    if (/^(template|copy|include.*|import_tasks)$/.test(task.module) && this.#context.lacksPlaybookFile(source))
-      return "a role cannot use the playbook's files: move the file into the role";
-    if (task.module === 'include_vars' && this.#context.lacksPlaybookFile(JSON.stringify(entry)))
-      return "a role cannot use the playbook's files: move the file into the role";
+    if (task.isLocal) return this.#localReason(entry, task);
+    if (this.#lacksFile(entry, task)) return "a role cannot use the playbook's files: move the file into the role";
     if (task.module === 'getent' && !plan) return 'getent sets facts that are only known on the host';
     const keyword = loopKeyword(entry);
     const filters = [
@@ -82,6 +83,7 @@ export class StepChecks {
     const unknownFilter = this.#context.usage.delegations ? undefined : filters.find((name) => !hasFilter(name));
     const general =
       (unknownFilter && `unknown filter ${unknownFilter}`) ??
+      (!plan && needsHost(entry) ? `it needs ${HOST_VALUE}` : undefined) ??
       this.#context.sourceError(task.module, String(task.given.remote_src ? '' : (task.given.src ?? '')));
     if (general !== undefined) return general;
     if (plan?.reasonFor(entry) !== undefined) {
@@ -94,6 +96,20 @@ export class StepChecks {
       (plan ? undefined : this.#results.reason(entry, task)) ??
       this.#moduleReason(task) ??
       (plan ? undefined : this.#procedures.reason(task, at, scope))
+    );
+  }
+
+  #localReason(entry: Entry, task: Task): string | undefined {
+    const { plan, localReads } = this.#context.usage;
+    const why = localReads?.reasonFor(entry) ?? outcomeReason(task) ?? plan?.reasonFor(entry);
+    return why && `it runs on the machine that runs Ansible, and a plan cannot answer it: ${why}`;
+  }
+
+  #lacksFile(entry: Entry, { module, given }: Task): boolean {
+    const { usage, lacksPlaybookFile } = this.#context;
+    if (!/^(template|copy|include.*|import_tasks)$/.test(module) || usage.localReads?.isResolved(entry)) return false;
+    return lacksPlaybookFile(
+      module === 'include_vars' ? JSON.stringify(entry) : String(given.src ?? given.file ?? given._raw_params),
     );
   }
 

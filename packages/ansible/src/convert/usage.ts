@@ -31,10 +31,12 @@ const isInclude = (entry: Entry): boolean => /^(include|import)(_role|_tasks)?$/
  * @param containers all plays and role entries
  */
 export function usageOf(entries: readonly Entry[], containers: readonly Entry[] = []): Usage {
-  const tasks = entries.flatMap((entry) => readTask(entry) ?? []);
+  const all = entries.flatMap((entry) => readTask(entry) ?? []);
+  const tasks = all.filter(({ isLocal }) => !isLocal);
   const reads = readsIn(entries);
   const registered = registeredIn(tasks, reads);
   const facts = new Set(tasks.flatMap(({ module, given }) => (module === 'set_fact' ? Object.keys(given) : [])));
+  for (const { isLocal, keywords } of all) if (isLocal) facts.add(String(keywords.register));
   const entryPoints = new Map<string, Set<string>>();
   for (const { given } of tasks.filter(isRoleInclude)) {
     const [role, file] = [String(given.name ?? given.role), given.tasks_from];
@@ -108,7 +110,10 @@ function readsIn(entries: readonly Entry[]): ReadonlySet<string> {
   const probes = entries.filter((entry) => {
     const task = readTask(entry);
     return (
-      task !== undefined && loopKeyword(entry) === undefined && (isReadOnlyCommand(task) || usesStatAttributes(task))
+      task !== undefined &&
+      !task.isLocal &&
+      loopKeyword(entry) === undefined &&
+      (isReadOnlyCommand(task) || usesStatAttributes(task))
     );
   });
   // Each name has one answer, so tasks that share a name would get each other's output.

@@ -60,6 +60,10 @@ const SPECIAL: readonly (readonly [RegExp, string])[] = [
     /\b(?:lookup|query|q)\(\s*['"](?:ansible\.builtin\.)?(pipe|url|lines|password|ini|csvfile|random_choice|dig)['"]/,
     'a plan fails if it needs this `$1` lookup, unless the import has made it a secret',
   ],
+  [
+    /\b(?:lookup|query|q)\(\s*['"](?:ansible\.builtin\.)?file['"],\s*['"][~/]/,
+    'a plan cannot read this file on your machine, unless the import has copied it to project/',
+  ],
   [/\b(ansible_user_(id|dir))\b/, '`$1` is always that of root'],
   [
     /lookup\(\s*['"](ansible\.builtin\.)?env['"]/,

@@ -1,7 +1,7 @@
 import { namesIn, namesInTexts } from '../jinja/names.ts';
 import { type Dict, isDict } from '../jinja/values.ts';
 import { NO_OP_MODULES } from './module-categories.ts';
-import type { Entry, Task } from './read-task.ts';
+import { type Entry, isPlanned, type Task } from './read-task.ts';
 import {
   ancestorsOf,
   conditionsIn,
@@ -84,7 +84,7 @@ export class VariableFlow {
 
   /** Returns true if a module sets the variable, as opposed to `set_fact` or a file. */
   isResult(name: string): boolean {
-    return this.producersOf(name).some(({ task }) => task?.module !== 'set_fact');
+    return this.producersOf(name).some(({ task }) => !isPlanned(task));
   }
 
   isRead(name: string): boolean {

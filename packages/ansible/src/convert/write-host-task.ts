@@ -1,6 +1,7 @@
 import { READ_ONLY } from '../host-task/host-tasks.ts';
 import { namesInTexts } from '../jinja/names.ts';
 import { isDict } from '../jinja/values.ts';
+import type { LocalTask } from '../local-tasks.ts';
 import { EVALUATED, moduleToRun } from '../modules/module-arguments.ts';
 import type { Code } from './code.ts';
 import type { Context, HostTaskDecisions } from './context.ts';
@@ -8,6 +9,7 @@ import { literal, writeData } from './expression.ts';
 import { inheritedFrom, isNo, isYes } from './keywords.ts';
 import { loopKeyword } from './loop.ts';
 import { conditionsOf } from './names.ts';
+import { CONFIRMED, promptOf } from './prompts.ts';
 import type { Entry, Task } from './read-task.ts';
 import { factsSetBy } from './variable-flow.ts';
 
@@ -40,8 +42,10 @@ export function hostTaskReason(
   if (NOT_ON_HOST.test(module)) return `module ${module} has no equivalent`;
   if (module === 'include_vars' || module === 'meta')
     return `${module} cannot run as a host task, but ${plan.reasonFor(entry)}`;
-  if (module === 'pause' && (given.seconds ?? given.minutes) === undefined)
-    return 'interactive prompts are not supported';
+  if (module === 'pause' && promptOf(given) !== undefined) {
+    const isHandled = /rescue|later task reads/.test(plan.reasonFor(entry) ?? '');
+    return isHandled ? `an apply cannot ask for input, and ${plan.reasonFor(entry)}` : undefined;
+  }
   if (factsSetBy(task).some((name) => name.includes('{{'))) return 'the name of the variable is only known on the host';
   const error = EVALUATED.includes(module) ? undefined : context.packingError(moduleToRun(nameOf(task)));
   return (
@@ -52,21 +56,37 @@ export function hostTaskReason(
 const textsOf = (conditions: unknown): readonly string[] | undefined =>
   conditions === undefined ? undefined : conditionsOf(conditions).map(({ text }) => text);
 
-/** Writes a call of `t.onHost`. Its Jinja stays as it is. */
-export function writeHostTask(code: Code, title: string, entry: Entry, task: Task, plan: HostTaskDecisions): void {
-  const { module, given, keywords } = task;
+/** Returns what host tasks and local tasks have in common. Their Jinja stays as it is. */
+export function taskData(entry: Entry, task: Task): LocalTask {
   const keyword = loopKeyword(entry);
   const control = isDict(entry.loop_control) ? entry.loop_control : {};
-  const { cacheable: _, ...facts } = given;
-  const data = {
+  return withoutEmpty({
     module: nameOf(task),
-    args: module === 'assert' ? { ...given, that: textsOf(given.that ?? []) } : module === 'set_fact' ? facts : given,
+    args: task.given,
     when: textsOf(entry.when),
     loop: keyword && entry[keyword],
     loop_with: keyword === 'loop' ? undefined : keyword,
     loop_var: control.loop_var,
+    register: task.keywords.register,
+  }) as LocalTask;
+}
+
+function withoutEmpty(data: Entry): Entry {
+  const isSet = ([name, value]: readonly [string, unknown]) =>
+    value !== undefined && !(Array.isArray(value) && value.length === 0 && name !== 'loop');
+  return Object.fromEntries(Object.entries(data).filter(isSet));
+}
+
+/** Writes a call of `t.onHost`. */
+export function writeHostTask(code: Code, title: string, entry: Entry, task: Task, plan: HostTaskDecisions): void {
+  const { module, given, keywords } = task;
+  const control = isDict(entry.loop_control) ? entry.loop_control : {};
+  const { cacheable: _, ...facts } = given;
+  const prompt = module === 'pause' ? promptOf(given) : undefined;
+  const data = {
+    ...taskData(entry, task),
+    args: module === 'assert' ? { ...given, that: textsOf(given.that ?? []) } : module === 'set_fact' ? facts : given,
     index_var: control.index_var,
-    register: keywords.register,
     sets: module === 'set_fact' ? [] : factsSetBy(task),
     watches: plan.watchedBy(entry),
     changed_when: task.isAssumedReadOnly ? undefined : textsOf(keywords.changed_when),
@@ -77,8 +97,12 @@ export function writeHostTask(code: Code, title: string, entry: Entry, task: Tas
     ...inheritedFrom(keywords),
     timeout: keywords.timeout ?? (keywords.async || undefined),
     readOnly: (task.isAssumedReadOnly && !READ_ONLY.test(module)) || undefined,
+    ...(prompt && {
+      module: 'fail',
+      args: { msg: prompt.message },
+      when: [...(textsOf(entry.when) ?? []), `'${prompt.id}' not in ${CONFIRMED} | default([])`],
+      ignore_errors: false,
+    }),
   };
-  const isSet = ([name, value]: readonly [string, unknown]) =>
-    value !== undefined && !(Array.isArray(value) && value.length === 0 && name !== 'loop');
-  writeData(code, `t.onHost(${literal(title)}, `, Object.fromEntries(Object.entries(data).filter(isSet)), ');');
+  writeData(code, `t.onHost(${literal(title)}, `, withoutEmpty(data), ');');
 }

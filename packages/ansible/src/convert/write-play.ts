@@ -1,13 +1,13 @@
 import { type Dict, isDict } from '../jinja/values.ts';
 import type { Delegation } from '../parts.ts';
 import { Code } from './code.ts';
-import { literal, SourceCode, writeData } from './expression.ts';
+import { labelOf, literal, SourceCode, writeData } from './expression.ts';
 import { inheritedFrom, isYes, verdictsOn } from './keywords.ts';
 import type { LoadedVarsFile } from './load-project.ts';
 import { conditionsOf } from './names.ts';
 import { type ReadPlay, SECTIONS } from './read-play.ts';
 import type { RoleFolder } from './role-folder.ts';
-import { variableOf } from './role-names.ts';
+import { roleNameOf, variableOf } from './role-names.ts';
 import { type ConvertedRole, type RoleOptions, RoleWriter } from './role-writer.ts';
 import { handlersIn, writeHandlers } from './write-handlers.ts';
 import { readRoleEntries, writeRoleEntries } from './write-role-entries.ts';
@@ -28,10 +28,23 @@ export interface PlayInput {
   readonly delegations: readonly Delegation[];
   /** True if the site has a filters.ts. */
   readonly hasFilters: boolean;
+  /** The playbook's directory in the project, if the play needs project.ts. */
+  readonly projectDirectory: string | undefined;
   /** Returns the identifier and import statement of the module for a file in `vars_files`. */
   readonly varsModule: (path: string) => { readonly variable: string; readonly statement: string };
   /** The reasons why the play cannot run as it is. */
   readonly problems: readonly { readonly at: string; readonly why: string }[];
+}
+
+const MAX_NAME_LENGTH = 40;
+
+/** Derives a play's name from its title, or from its roles and hosts. A long title ends after a whole word. */
+export function playNameOf({ entry, file, path }: ReadPlay): string {
+  const roles = readRoleEntries(entry.roles, file, path).map(({ name }) => name);
+  const hosts = [entry.hosts].flat().join(',');
+  const name = roleNameOf(String(entry.name ?? `${roles.slice(0, 3).join(' ') || 'tasks'} on ${hosts}`));
+  if (name.length <= MAX_NAME_LENGTH) return name;
+  return name.slice(0, MAX_NAME_LENGTH + 1).replace(/(-(a|and|for|in|of|on|the|to|with))*-[^-]*$/, '');
 }
 
 export const playVariable = (name: string): string => variableOf(`${name} play`);
@@ -52,7 +65,7 @@ export function verdictsOnPlay(
 
 /** Converts a play. @throws UnreadableFile */
 export function writePlay(input: PlayInput, options: RoleOptions): ConvertedRole {
-  const { name, play, folder } = input;
+  const { name, play, folder, projectDirectory } = input;
   const { entry, file, path, at, loaded } = play;
   const writer = new RoleWriter(folder, '', options);
   const { context } = writer;
@@ -75,6 +88,7 @@ export function writePlay(input: PlayInput, options: RoleOptions): ConvertedRole
   writeHandlers(steps, handlers, context, writer.locals);
   const functions = writer.functions();
   const statements = new Set(input.hasFilters ? ["import { filters } from '../../filters.ts';"] : []);
+  if (projectDirectory !== undefined) statements.add("import { project } from '../../project.ts';");
   const data = {
     todo: problems.map((problem) => new SourceCode(`todo(${literal(`${problem.at}: ${problem.why}`)})`)),
     when: conditionsOf(loaded.when).map(({ text }) => text),
@@ -91,6 +105,8 @@ export function writePlay(input: PlayInput, options: RoleOptions): ConvertedRole
       .map((role) => new SourceCode(role)),
     delegations: input.delegations,
     ...(input.hasFilters && { filters: new SourceCode('filters') }),
+    ...(projectDirectory !== undefined && { project: new SourceCode('project') }),
+    ...((projectDirectory ?? '.') !== '.' && { playbook_dir: projectDirectory }),
     factsFrom: input.factsFrom ?? {},
     ...(input.sharesFacts && { sharesFacts: true }),
     ...(input.prefixCommands && { prefixCommands: true }),
@@ -100,7 +116,7 @@ export function writePlay(input: PlayInput, options: RoleOptions): ConvertedRole
     code.line(`name: ${literal(name)},`);
     for (const [property, value] of Object.entries(data)) {
       const isEmpty = (Array.isArray(value) || isDict(value)) && Object.keys(value).length === 0;
-      if (!isEmpty) writeData(code, `${property}: `, value, ',');
+      if (!isEmpty) writeData(code, labelOf(property, value), value, ',');
     }
     writer.assets(code, [steps.text(), ...functions].join(''));
     code.lines(steps.text());

@@ -4,6 +4,7 @@ import { dataCode, key, literal, writeData } from './expression.ts';
 import type { LoadedProject } from './load-project.ts';
 import type { Finding } from './report.ts';
 import { roleNameOf, variableOf } from './role-names.ts';
+import type { PlayRollout } from './rollout.ts';
 import { playVariable } from './write-play.ts';
 
 export interface SiteInput {
@@ -18,8 +19,7 @@ export interface SiteInput {
     readonly name: string;
     readonly at: string;
     readonly pattern: string;
-    /** The batch sizes of its rollout, if it has one. */
-    readonly batches: readonly (number | string)[] | undefined;
+    readonly rollout: PlayRollout | undefined;
     readonly hosts: readonly string[];
   }[];
 }
@@ -73,12 +73,10 @@ function writeUse(code: Code, index: number, { plays, groups, names }: SiteInput
     list = variableOf(`${play.name} hosts`);
     writeData(code, `const ${list} = `, hosts, ';');
   }
-  const { batches } = play;
+  const { rollout } = play;
   const options: Entries = [
     ...(previous === undefined ? [] : [['after', `[${useOf(previous.name)}]`] as const]),
-    ...(batches === undefined
-      ? []
-      : [['rollout', dataCode({ batch: batches.length === 1 ? batches[0] : batches })] as const]),
+    ...(rollout === undefined ? [] : [['rollout', dataCode(rollout)] as const]),
   ];
   const parameters = isInOrder ? 'inventory' : `{ ...inventory, order: ${list} }`;
   code.call(`${next === undefined ? '' : `const ${useOf(play.name)} = `}${playVariable(play.name)}.on`, [

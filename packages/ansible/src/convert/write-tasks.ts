@@ -3,7 +3,7 @@ import { namesIn } from '../jinja/names.ts';
 import { isDict, isList } from '../jinja/values.ts';
 import type { Code } from './code.ts';
 import type { Context, Outcome, Place } from './context.ts';
-import { dataCode, entriesCode, literal } from './expression.ts';
+import { dataCode, entriesCode, literal, writeData } from './expression.ts';
 import { inheritedFrom, isNo } from './keywords.ts';
 import { LANGUAGE } from './language.ts';
 import {
@@ -17,17 +17,20 @@ import {
 import { type Condition, conditionsOf } from './names.ts';
 import { isForOtherSystems } from './on-debian.ts';
 import { parameterDifferences } from './parameters.ts';
+import { PROMPT_DIFFERENCE, promptOf } from './prompts.ts';
 import { type Entry, readTask, type Task } from './read-task.ts';
 import { Results } from './results.ts';
 import { levelOf, type Step, StepChecks } from './step-checks.ts';
 import { SET_INSIDE } from './usage.ts';
-import { writeHostTask } from './write-host-task.ts';
+import { taskData, writeHostTask } from './write-host-task.ts';
 import { ScopeWriter } from './write-scope.ts';
 
 /** The condition that implements `run_once` for an include, whose tasks do not inherit the keyword. */
 const IS_FIRST_HOST = 'inventory_hostname == ansible_play_hosts[0]';
 
 const FIRST_HOST_ONLY = '`run_once` only runs it on the first host of the play, even if only other hosts reach it';
+const FROM_PROJECT =
+  "it reads the site's project.ts and project/ instead of the Ansible project. Templates there were not compared with Ansible's output";
 const DELEGATED =
   '`delegate_to` splits the play into parts that wait for each other, but a host that skips the enclosing block or role does not wait. The task runs as the user of the host that delegates it';
 
@@ -75,7 +78,10 @@ export class TaskWriter {
     const [first] = verdicts;
     const isOnHost = this.#context.usage.plan?.reasonFor(entry) !== undefined;
     const isDropped =
-      task !== undefined && !isOnHost && (READ_ONLY_MODULES.test(task.module) || NO_OP_MODULES.includes(task.module));
+      task !== undefined &&
+      !isOnHost &&
+      !task.isLocal &&
+      (READ_ONLY_MODULES.test(task.module) || NO_OP_MODULES.includes(task.module));
     if (isDropped && task.module !== 'getent' && outcomeReason(task) === undefined) {
       this.#told(step, NO_OP_MODULES.includes(task.module) ? 'language' : 'only looks');
       if (task.module === 'validate_argument_spec') this.#context.differs(at, 'the arguments are not validated');
@@ -93,9 +99,13 @@ export class TaskWriter {
     }
     const id = this.#context.usage.delegations?.idOf(entry);
     if (first?.is !== 'omitted') {
-      this.#scopes.call('t.delegate', id === undefined ? {} : { id, to: entry.delegate_to }, () =>
-        isOnHost && step.level === 'task' ? this.#hostTask(step) : this.#write(step, conditions, place, scope),
-      );
+      if (task?.module === 'pause' && promptOf(task.given)) this.#context.differs(at, PROMPT_DIFFERENCE);
+      if (task?.isLocal || this.#context.usage.localReads?.isResolved(entry)) this.#context.differs(at, FROM_PROJECT);
+      this.#scopes.call('t.delegate', id === undefined ? {} : { id, to: entry.delegate_to }, () => {
+        if (task?.isLocal) this.#localTask(step, task);
+        else if (isOnHost && step.level === 'task') this.#hostTask(step);
+        else this.#write(step, conditions, place, scope);
+      });
       if (this.#context.usage.mayMissFirstHost?.(entry)) this.#context.differs(at, FIRST_HOST_ONLY);
       if (id !== undefined) this.#context.differs(at, DELEGATED);
     }
@@ -111,6 +121,13 @@ export class TaskWriter {
     );
     this.#notifies(at, entry.notify);
     this.#context.told({ at, name: title, is: 'on the host', why: String(plan.reasonFor(entry)) });
+  }
+
+  #localTask(step: Step, task: Task): void {
+    const { entry } = step;
+    const write = () => writeData(this.#code, 't.inProject(', taskData(entry, task), ');');
+    this.#scopes.call('t.with', isDict(entry.vars) ? entry.vars : {}, write);
+    this.#told(step, 'language');
   }
 
   #write(step: Step, conditions: readonly Condition[], outer: Place, scope: string): void {

@@ -1,10 +1,13 @@
 import { JinjaError } from '../jinja/error.ts';
-import { namesInCondition, namesInTemplate, namesInTexts } from '../jinja/names.ts';
+import { given } from '../jinja/evaluate.ts';
+import { filtersIn, lookupsIn, namesIn } from '../jinja/names.ts';
+import { templateOf, textParts } from '../jinja/parse-cache.ts';
+import { readExpression } from '../jinja/read-template.ts';
 import { type Dict, isDict, isList, OnHost } from '../jinja/values.ts';
 import { known } from '../modules/values.ts';
 import { HostCondition, Registered } from '../registered.ts';
-import { Literal, Recorded, type Variables } from '../variables.ts';
-import { type Call, encode, mapChildren } from './spec.ts';
+import { Implied, Literal, Recorded, type Variables } from '../variables.ts';
+import { type Call, encode, lookupKey, mapChildren } from './spec.ts';
 
 /** Returns true if any of the variables is recorded on the host, or refers to a recorded variable. */
 export function readsRecorded(names: readonly string[], variables: Variables): boolean {
@@ -23,6 +26,7 @@ function watchedIds(value: unknown): readonly string[] | undefined {
 export class CallBuilder {
   readonly #variables: Variables;
   readonly #values: Record<string, unknown> = {};
+  readonly #lookups: Record<string, unknown> = {};
   readonly #facts = new Set<string>();
   readonly #watches: Record<string, readonly string[]> = {};
   readonly #seen = new Set<string>();
@@ -42,48 +46,59 @@ export class CallBuilder {
   /** Returns a value in the format of `encode`, with Jinja only where the host must evaluate it. */
   value(raw: unknown): unknown {
     if (raw instanceof Literal) return encode(raw.value);
+    if (raw instanceof Implied) return this.value(raw.value);
     if (isList(raw) || isDict(raw)) return mapChildren(raw, (child) => this.value(child));
     if (typeof raw !== 'string') return encode(raw);
-    return this.#evaluateOrSend(raw, namesInTexts(raw), () => this.#variables.fill(raw));
+    return this.#evaluateOrSend(raw, /\{[{%]/.test(raw) ? textParts(raw) : [], () => this.#variables.fill(raw));
   }
 
   /** Like `value`, for the text of a template. */
   template(text: string): unknown {
-    const result = this.#evaluateOrSend(text, namesInTemplate(text), () => this.#variables.render(text));
+    const result = this.#evaluateOrSend(text, templateOf(text), () => this.#variables.render(text));
     return result === text || typeof result !== 'string' ? result : { $text: result };
   }
 
-  #evaluateOrSend(text: string, names: readonly string[], evaluate: () => unknown): unknown {
+  #evaluateOrSend(text: string, parsed: unknown, evaluate: () => unknown): unknown {
     try {
-      if (!this.isOnHost(names)) return encode(known(evaluate()));
+      if (!this.isOnHost(namesIn(parsed))) return encode(known(evaluate()));
     } catch (error) {
       // The host has the secrets, and it only needs the other values if the task is not skipped.
       if (!(error instanceof JinjaError) || error.code === 'unsupported' || error.code === 'syntax') throw error;
     }
-    this.#send(text, names);
+    this.#send(text, parsed);
     return text;
   }
 
   conditions(conditions: readonly string[]): readonly string[] {
-    for (const condition of conditions) this.#send(condition, namesInCondition(condition));
+    for (const condition of conditions) this.#send(condition, readExpression(condition));
     return conditions;
   }
 
   /** Sends a variable to the host even if no expression mentions it. */
   variable(name: string): void {
-    this.#send(name, [name]);
+    this.#send(name, { is: 'name', name });
   }
 
-  #send(text: string, names: readonly string[]): void {
-    const lookup = names.find(
-      (name) => ['lookup', 'query', 'q', 'vars'].includes(name) && new RegExp(`\\b${name}\\s*[([]`).test(text),
-    );
-    if (lookup !== undefined) {
-      throw new JinjaError('unsupported', `\`${lookup}\` is not available on the host: move it into a variable`);
+  /** The host has none of the role's files, so the plan runs the lookups and sends their results. */
+  #addLookups(parsed: unknown): void {
+    for (const call of lookupsIn(parsed)) {
+      const name = namesIn(call.of)[0] ?? '';
+      try {
+        const key = lookupKey(name, ...given(call.args, (argument) => known(this.#variables.compute(argument))));
+        this.#lookups[key] = known(this.#variables.compute(call));
+      } catch (error) {
+        if (!(error instanceof JinjaError)) throw error;
+        throw new JinjaError('unsupported', `the plan must run this \`${name}\` for the host, but ${error.message}`);
+      }
     }
-    const filter = [...text.matchAll(/\|\s*(\w+)/g)]
-      .map((match) => match[1])
-      .find((name) => this.#variables.isCustomFilter(name ?? ''));
+  }
+
+  #send(text: string, parsed: unknown): void {
+    const names = namesIn(parsed);
+    if (names.includes('vars') && /\bvars\s*\[/.test(text))
+      throw new JinjaError('unsupported', '`vars` is not available on the host: move it into a variable');
+    this.#addLookups(parsed);
+    const filter = filtersIn(parsed).find((name) => this.#variables.isCustomFilter(name));
     if (filter !== undefined) {
       throw new JinjaError('unsupported', `the filter ${filter} is not available on the host: move it into a variable`);
     }
@@ -133,9 +148,10 @@ export class CallBuilder {
     );
   }
 
-  finish(): Pick<Call, 'variables' | 'facts' | 'watches'> {
+  finish(): Pick<Call, 'variables' | 'lookups' | 'facts' | 'watches'> {
     const hostvars = this.#seen.has('hostvars') ? { hostvars: this.#hostvars() } : {};
-    return { variables: { ...this.#values, ...hostvars }, facts: [...this.#facts], watches: this.#watches };
+    const lookups = Object.keys(this.#lookups).length === 0 ? {} : { lookups: encode(this.#lookups) };
+    return { variables: { ...this.#values, ...hostvars }, ...lookups, facts: [...this.#facts], watches: this.#watches };
   }
 }
 

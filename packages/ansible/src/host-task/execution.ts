@@ -1,9 +1,9 @@
 import { JinjaError } from '../jinja/error.ts';
-import { ansibleEngine } from '../jinja/index.ts';
 import { assertKnown, type Dict, Float, isDict, isList, omit, textOf } from '../jinja/values.ts';
 import { itemsFor } from '../loops.ts';
 import { argumentsFor, contentOf, moduleToRun } from '../modules/module-arguments.ts';
 import { factValue, Literal, Variables } from '../variables.ts';
+import { hostEngine } from './host-engine.ts';
 import { FILE_PLACEHOLDER, type ModuleRequest } from './run-module.ts';
 import { type Call, decode, type TaskSpec } from './spec.ts';
 
@@ -77,7 +77,7 @@ export class Execution {
   }
 
   #variables(call: Call, scope: Dict): Variables {
-    const variables = new Variables(ansibleEngine());
+    const variables = new Variables(hostEngine(new Variables(hostEngine()).fill(decode(call.lookups ?? {})) as Dict));
     const planned = decode(call.variables) as Dict;
     const isSet = (name: string) => Object.hasOwn(this.facts, name);
     const facts = [...call.facts, ...this.#own].filter(isSet).map((name) => [name, this.facts[name]]);

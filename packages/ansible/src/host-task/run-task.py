@@ -15,6 +15,7 @@ import traceback
 # An agent that restarts during a task takes the exit code 0 for success, without evaluating the result.
 EXIT_CODE = 75
 FILE_PLACEHOLDER = "\ue002file\ue002"
+BINARY_MARKER = "\ue002base64\ue002"
 
 
 def become(name):
@@ -35,7 +36,9 @@ def run(request, folder):
     archive = write(os.path.join(folder, "module.zip"), base64.b64decode(request["code"]), 0o600)
     arguments = json.dumps({"ANSIBLE_MODULE_ARGS": request["arguments"]})
     if request.get("file") is not None:
-        path = write(os.path.join(folder, "file"), request["file"].encode(), 0o700)
+        text = request["file"]
+        content = base64.b64decode(text[len(BINARY_MARKER) :]) if text.startswith(BINARY_MARKER) else text.encode()
+        path = write(os.path.join(folder, "file"), content, 0o700)
         arguments = arguments.replace(json.dumps(FILE_PLACEHOLDER)[1:-1], path)
     sys.path.insert(0, archive)
     sys.argv = [request["module"]]

@@ -2,10 +2,10 @@ import { JinjaError } from '../jinja/error.ts';
 import { namesInCondition, namesInTexts } from '../jinja/names.ts';
 import { type Dict, isList, itemsOf, textOf } from '../jinja/values.ts';
 import { itemsFor } from '../loops.ts';
-import { readRoleFile } from '../modules/files.ts';
 import { NO_TIMEOUT_SECONDS } from '../modules/task-user.ts';
 import { known, type ModuleParams, text, yes } from '../modules/values.ts';
 import type { RoleAssets } from '../role-assets.ts';
+import { readRoleFile } from '../sources.ts';
 import { Literal, Recorded, type Variables } from '../variables.ts';
 import { CallBuilder } from './call-builder.ts';
 import type { HostTask } from './host-task.ts';
@@ -14,7 +14,7 @@ import type { Call, TaskSpec } from './spec.ts';
 /** The context of a host task in its play. */
 export interface TaskScope {
   readonly variables: Variables;
-  readonly role: Pick<RoleAssets, 'file' | 'files' | 'variables'>;
+  readonly role: Pick<RoleAssets, 'file' | 'files' | 'variables' | 'project'>;
   /** The inherited conditions that only the host can evaluate. */
   readonly conditions: readonly string[];
   /** The environments of the enclosing play, roles and blocks. */

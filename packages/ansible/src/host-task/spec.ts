@@ -13,6 +13,8 @@ export interface Call {
   readonly file?: unknown;
   /** The variables that the task mentions. */
   readonly variables: Dict;
+  /** The results of its lookups, by `lookupKey`. */
+  readonly lookups?: unknown;
   /** The variables that an earlier task may have set on the host. Their value in `variables` is the fallback. */
   readonly facts: readonly string[];
   /** Results of ordinary resources, of which only `changed` is known: their IDs by `register` name. */
@@ -49,6 +51,10 @@ export interface TaskSpec {
   /** The flag that a failure sets instead of stopping the host, inside a block with `rescue` or `always`. */
   readonly catches?: string | undefined;
 }
+
+/** Identifies a call of `lookup` or `query` by its arguments. */
+export const lookupKey = (name: string, positional: readonly unknown[], named: Dict): string =>
+  JSON.stringify([name === 'lookup', positional, named]);
 
 /** Converts an evaluated value to JSON, such that the host does not evaluate it again. */
 export function encode(value: unknown): unknown {

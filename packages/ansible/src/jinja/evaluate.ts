@@ -21,6 +21,7 @@ import {
   numberIn,
   order,
   representation,
+  TimeValue,
   textOf,
   Undefined,
 } from './values.ts';
@@ -175,6 +176,7 @@ function calculate(sign: Arithmetic, left: unknown, right: unknown): unknown {
     if (typeof right === 'string' || isSecret(right)) return `${left}${right}`;
   }
   if (sign === '+' && isList(left) && isList(right)) return [...left, ...right];
+  if (sign === '-' && left instanceof TimeValue && right instanceof TimeValue) return left.minus(right);
   if (sign === '%' && typeof left === 'string') return formatted(left, isList(right) ? right : [right]);
   if (sign === '*' && typeof left === 'string' && typeof right === 'number') return left.repeat(Math.max(0, right));
   if (sign === '*' && isList(left) && typeof right === 'number') return Array(Math.max(0, right)).fill(left).flat();

@@ -1,4 +1,5 @@
 import { JinjaError } from './error.ts';
+import { refuseInPlan } from './host-filters.ts';
 import { Callable, isDict, itemsOf, Namespace, numberIn, omit } from './values.ts';
 
 function range(positional: readonly unknown[]): readonly number[] {
@@ -39,5 +40,6 @@ export const functions: Readonly<Record<string, unknown>> = {
   namespace: new Callable((_, named) => new Namespace(named)),
   joiner: new Callable(([separator], named) => joiner(separator ?? named.sep)),
   cycler: new Callable(cycler),
+  now: new Callable(() => refuseInPlan('now()')),
   omit,
 };

@@ -2,9 +2,13 @@ import type { Engine } from './engine.ts';
 import { collectionFilters } from './filters/collections.ts';
 import { dataFilters } from './filters/data.ts';
 import { listFilters } from './filters/lists.ts';
+import { locationFilters } from './filters/locations.ts';
+import { markupFilters } from './filters/markup.ts';
 import { choiceFilters, numberFilters, pathFilters } from './filters/paths-and-numbers.ts';
+import { randomFilters } from './filters/random.ts';
 import { textFilters } from './filters/text.ts';
 import { functions } from './functions.ts';
+import { hostFilterStubs } from './host-filters.ts';
 import type { Part } from './nodes.ts';
 import { Scope } from './scope.ts';
 import { tests } from './tests.ts';
@@ -17,6 +21,10 @@ const filters: Engine['filters'] = {
   ...pathFilters,
   ...numberFilters,
   ...choiceFilters,
+  ...locationFilters,
+  ...markupFilters,
+  ...randomFilters(false),
+  ...hostFilterStubs,
   d: choiceFilters.default as Engine['filters'][string],
 };
 

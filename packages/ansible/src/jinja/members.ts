@@ -10,6 +10,7 @@ import {
   numberIn,
   OnHost,
   representation,
+  TimeValue,
   textOf,
   Undefined,
 } from './values.ts';
@@ -39,7 +40,7 @@ function lookUp(value: unknown, key: unknown): unknown {
   assertNotSecret(value, 'accessing an attribute or item');
   const missing = new Undefined(labelOf('the value', key));
   if (value instanceof Namespace) return value.values[textOf(key)] ?? missing;
-  if (value instanceof Callable) return value.members[textOf(key)] ?? missing;
+  if (value instanceof Callable || value instanceof TimeValue) return value.members[textOf(key)] ?? missing;
   if (isDict(value)) {
     const name = textOf(key);
     return Object.hasOwn(value, name) && value[name] !== undefined ? value[name] : missing;

@@ -1,4 +1,5 @@
 import { JinjaError } from './error.ts';
+import { HOST_VALUE, needsHost } from './host-filters.ts';
 import type { Expression } from './nodes.ts';
 import { templateOf, textParts } from './parse-cache.ts';
 import { readExpression } from './read-template.ts';
@@ -9,7 +10,8 @@ export function namesIn(node: unknown): readonly string[] {
   if (typeof node !== 'object' || node === null) return [];
   const fact = 'is' in node ? factIn(node as Expression) : undefined;
   const own = 'is' in node && node.is === 'name' && 'name' in node ? [String(node.name)] : (fact ?? []);
-  return [...own, ...Object.values(node).flatMap(namesIn)];
+  const computed = 'is' in node && needsHost(node as Expression) ? [HOST_VALUE] : [];
+  return [...own, ...computed, ...Object.values(node).flatMap(namesIn)];
 }
 
 /** Returns the fact that an expression accesses, such as `services` for `ansible_facts.services`. */
@@ -19,6 +21,14 @@ export function factIn(node: Expression): string[] | undefined {
   }
   if (node.is === 'attribute') return [node.name];
   return node.key.is === 'literal' ? [String(node.key.value)] : undefined;
+}
+
+/** Returns the calls of `lookup`, `query` and `q` in an expression. */
+export function lookupsIn(node: unknown): readonly Extract<Expression, { is: 'call' }>[] {
+  if (typeof node !== 'object' || node === null) return [];
+  const call = node as Expression;
+  const isLookup = call.is === 'call' && call.of.is === 'name' && /^(lookup|query|q)$/.test(call.of.name);
+  return isLookup ? [call] : Object.values(node).flatMap(lookupsIn);
 }
 
 /** Returns the names of the filters that an expression uses. */

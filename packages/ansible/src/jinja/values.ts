@@ -36,6 +36,14 @@ export class Callable {
   }
 }
 
+/** A date or a length of time. `toJSON` returns the text that Python prints for it. */
+export abstract class TimeValue {
+  abstract readonly ms: number;
+  abstract readonly members: Readonly<Record<string, unknown>>;
+  abstract toJSON(): string;
+  abstract minus(other: TimeValue): TimeValue;
+}
+
 /** The result of `namespace()`. It is the only object whose attributes a template can set. */
 export class Namespace {
   readonly values: Record<string, unknown>;
@@ -141,6 +149,7 @@ export function representation(value: unknown): string {
       .join(', ')}}`;
   }
   if (value === omit) return '__omit__';
+  if (value instanceof TimeValue) return value.toJSON();
   throw new JinjaError('value', 'cannot convert a function to a string');
 }
 
@@ -165,6 +174,7 @@ export function isEqual(left: unknown, right: unknown): boolean {
   if (secretIn(left) !== undefined || secretIn(right) !== undefined) return isEqualSecret(left, right);
   const numbers = [numberIn(left), numberIn(right)];
   if (numbers[0] !== undefined && numbers[1] !== undefined) return numbers[0] === numbers[1];
+  if (left instanceof TimeValue && right instanceof TimeValue) return left.ms === right.ms;
   if (isList(left) && isList(right)) {
     return left.length === right.length && left.every((item, i) => isEqual(item, right[i]));
   }
@@ -199,6 +209,7 @@ export function order(left: unknown, right: unknown): number {
   assertNotSecret(right, 'the comparison');
   const numbers = [numberIn(left), numberIn(right)];
   if (numbers[0] !== undefined && numbers[1] !== undefined) return numbers[0] - numbers[1];
+  if (left instanceof TimeValue && right instanceof TimeValue) return left.ms - right.ms;
   if (typeof left === 'string' && typeof right === 'string') return left < right ? -1 : Number(left > right);
   if (isList(left) && isList(right)) {
     const at = left.findIndex((item, i) => i >= right.length || !isEqual(item, right[i]));

@@ -1,7 +1,9 @@
 import { posix } from 'node:path';
+import { contentParams } from '../binary-files.ts';
 import { JinjaError } from '../jinja/error.ts';
 import { textOf } from '../jinja/values.ts';
 import { quoted, type Result, STAT_FORMAT } from '../registered.ts';
+import { projectSource, readRoleFile, withoutRoot } from '../sources.ts';
 import type { Module, ModuleContext } from './module.ts';
 import { contentOf } from './module-arguments.ts';
 import { type ModuleParams, ownership, relativeMode, requireText, text, validation, yes } from './values.ts';
@@ -45,21 +47,6 @@ function declareFile(given: ModuleParams, path: string, { add, where }: ModuleCo
   else write();
 }
 
-/** Removes a leading `role_path`, `playbook_dir` or relative directory. */
-const withoutRoot = (path: string): string => path.replace(/^(\/roles\/[^/]+\/|\/playbook\/)?(\.\.?\/)*/, '');
-
-/** Reads a file of the role. Looks in `dir` first, then tries the name as a path from the role's root. */
-export function readRoleFile(
-  dir: string,
-  rawPath: string,
-  { file, files }: Pick<ModuleContext, 'file' | 'files'>,
-): string {
-  const name = withoutRoot(rawPath);
-  const known = [...files('templates'), ...files('files')];
-  const path = [`${dir}/${name}`, name].find((candidate) => known.includes(candidate)) ?? `${dir}/${name}`;
-  return file(path);
-}
-
 const template: Module = {
   accepts: [
     ...['src', 'dest', 'force', 'validate', 'newline_sequence', 'trim_blocks', 'lstrip_blocks', 'backup'],
@@ -93,7 +80,7 @@ function copyDirectory(source: string, given: ModuleParams, around: ModuleContex
     around.add('directory', pathOf(posix.join(dir, subdir)), { ...owners, parents: true });
   }
   for (const name of names) {
-    declareFile(given, posix.join(dir, `${base}${name.slice(start.length)}`), around, { content: around.file(name) });
+    declareFile(given, posix.join(dir, `${base}${name.slice(start.length)}`), around, contentParams(around.file(name)));
   }
 }
 
@@ -107,10 +94,16 @@ const copy: Module = {
       declareFile(given, pathOf(requireText(given, 'dest')), around, { content: contentOf(given.content) });
     } else if (source === undefined) throw new JinjaError('value', '`src` or `content` is required');
     else if (
+      projectSource('files', requireText(given, 'src'), around) !== undefined ||
       around.files('files').includes(`files/${source}`) ||
       [...around.files('files'), ...around.files('templates')].includes(source)
     ) {
-      declareFile(given, destination(given, source), around, { content: readRoleFile('files', source, around) });
+      declareFile(
+        given,
+        destination(given, source),
+        around,
+        contentParams(readRoleFile('files', requireText(given, 'src'), around)),
+      );
     } else copyDirectory(source, given, around);
     return undefined;
   },

@@ -1,4 +1,5 @@
 import type { Item } from '../items.ts';
+import type { Project } from '../project.ts';
 import type { Result } from '../registered.ts';
 import type { Variables } from '../variables.ts';
 import type { ModuleParams } from './values.ts';
@@ -18,6 +19,7 @@ export interface ModuleContext {
   readonly file: (name: string) => string;
   /** Lists the files in one of the role's directories. */
   readonly files: (folder: string) => readonly string[];
+  readonly project?: Project | undefined;
   /** Adds a resource to the role. Returns false if an earlier task has already declared exactly the same. */
   readonly add: (kind: Item['kind'], key: string, params?: ModuleParams) => boolean;
   /** Guards the resources added by `then` with a shell condition that runs on the host. */

@@ -14,6 +14,7 @@ interface Options {
   readonly inventory?: string;
   readonly vaultPasswordFile?: string;
   readonly extraVars?: readonly string[];
+  readonly skipTags?: string;
   readonly modules: boolean;
 }
 
@@ -31,6 +32,7 @@ export const define: Define = (command, context) => {
       'extra variables, as for ansible-playbook: NAME=VALUE, JSON or @FILE (repeatable)',
       (values: string, earlier: readonly string[] = []) => [...earlier, values],
     )
+    .option('--skip-tags <tags>', 'leave out the plays and tasks with these tags, as for ansible-playbook')
     .option('--no-modules', 'do not fall back to Ansible modules for tasks that have no equivalent resource')
     .action(async (folder: string, options: Options) => {
       const found = statSync(folder, { throwIfNoEntry: false });
@@ -46,11 +48,12 @@ export const define: Define = (command, context) => {
       const convert = await import('@rolecall/ansible/convert');
       try {
         if (isRole(project)) {
-          if (options.extraVars !== undefined)
-            throw new ControllerError('usage', '--extra-vars requires a playbook, not a role');
+          if ((options.extraVars ?? options.skipTags) !== undefined)
+            throw new ControllerError('usage', '--extra-vars and --skip-tags require a playbook, not a role');
           const role = convert.importRole(project, basename(resolve(project)), into, { withModules: options.modules });
           const next = `assign it to hosts in a site, for example ${role.variable}.on(['web-1'], { vars: {} })`;
           const findings = convert.findingsOf([role]);
+          await convert.formatImport(into);
           convert.writeReport(into, [role], findings);
           context.stdout.write(importSummary([role], findings, shownPath(into, 'role.ts'), next));
           return;
@@ -65,8 +68,10 @@ export const define: Define = (command, context) => {
           extraVars: options.extraVars?.map((values) =>
             values.startsWith('@') ? `@${resolve(values.slice(1))}` : values,
           ),
+          skipTags: options.skipTags,
           withModules: options.modules,
         });
+        await convert.formatImport(into);
         await storeSecrets(imported.secrets, context);
         const site = shownPath(into, 'site.ts');
         context.stdout.write(

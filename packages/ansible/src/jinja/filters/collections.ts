@@ -23,6 +23,15 @@ function selections(items: readonly unknown[], size: number, isOrdered: boolean)
 export const collectionFilters: Readonly<Record<string, Applied>> = {
   combinations: (value, [size]) => selections(itemsOf(value), numberIn(size) ?? 0, false),
   permutations: (value, [size]) => selections(itemsOf(value), numberIn(size) ?? itemsOf(value).length, true),
+  slice: (value, [count, filler], named) => {
+    const [items, slices, fill] = [itemsOf(value), numberIn(named.slices ?? count) ?? 1, named.fill_with ?? filler];
+    const [size, longer] = [Math.floor(items.length / slices), items.length % slices];
+    const startOf = (index: number) => index * size + Math.min(index, longer);
+    return Array.from({ length: slices }, (_, i) => [
+      ...items.slice(startOf(i), startOf(i + 1)),
+      ...(fill !== undefined && fill !== null && i >= longer ? [fill] : []),
+    ]);
+  },
   rekey_on_member: (value, [member, duplicates = 'error'], named) => {
     const name = textOf(named.key ?? member);
     const result = new Map<string, unknown>();

@@ -124,12 +124,6 @@ export const choiceFilters: Readonly<Record<string, Applied>> = {
     throw new JinjaError('undefined', `mandatory variable ${value.label} is undefined`);
   },
   ternary: (value, [yes, no, ofNone]) => (value === null && ofNone !== undefined ? ofNone : isTrue(value) ? yes : no),
-  random: () => {
-    throw new JinjaError('unsupported', 'random is not supported: its result would change on every plan');
-  },
-  shuffle: () => {
-    throw new JinjaError('unsupported', 'shuffle is not supported: its result would change on every plan');
-  },
   attr: (value, [name]) => itemsOf([value]).map((object) => (object as Record<string, unknown>)[textOf(name)])[0],
   undef: (_, [hint = 'it']) => new Undefined(textOf(hint)),
   omit: () => omit,
@@ -148,4 +142,4 @@ const ESCAPED: Readonly<Record<string, string>> = {
   '"': '&#34;',
   "'": '&#39;',
 };
-const escaped = (text: string): string => text.replace(/[&<>"']/g, (char) => ESCAPED[char] ?? char);
+export const escaped = (text: string): string => text.replace(/[&<>"']/g, (char) => ESCAPED[char] ?? char);

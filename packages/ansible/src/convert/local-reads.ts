@@ -1,0 +1,195 @@
+import { readFileSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import { JinjaError } from '../jinja/error.ts';
+import { ansibleEngine } from '../jinja/index.ts';
+import { lookupsIn, namesIn } from '../jinja/names.ts';
+import { templateOf } from '../jinja/parse-cache.ts';
+import { type Dict, isDict, itemsOf, textOf } from '../jinja/values.ts';
+import { runLocalTask } from '../local-tasks.ts';
+import { lookups } from '../lookups.ts';
+import { itemsFor } from '../loops.ts';
+import { PLAYBOOK, Project } from '../project.ts';
+import type { RoleAssets } from '../role-assets.ts';
+import { projectSource, readRoleFile } from '../sources.ts';
+import { Literal, Variables } from '../variables.ts';
+import { loopKeyword } from './loop.ts';
+import { ProjectCopy } from './project-copy.ts';
+import type { Entry } from './read-task.ts';
+import { filesBelow, PLAYBOOK_DIR } from './role-folder.ts';
+import { tryFill } from './subjects.ts';
+import { ancestorsOf, descendantsOf, inTemplatesOf, type Source, type TaskNode } from './task-graph.ts';
+import type { VariableFlow } from './variable-flow.ts';
+import { taskData } from './write-host-task.ts';
+
+const READS_FILES = /\b(lookup|query|q)\(\s*\\?['"][\w.]*(file|template|first_found)|"with_(fileglob|first_found)"/;
+const SOURCE_FOLDERS: Readonly<Record<string, string>> = { template: 'templates', copy: 'files' };
+
+/** A play, with the variables that its files define for each host. */
+interface Play {
+  readonly root: TaskNode;
+  readonly directory: string;
+  readonly values: readonly Dict[];
+}
+
+type Assets = Pick<RoleAssets, 'file' | 'files' | 'variables'> & { readonly project: Project };
+
+function attempt(work: () => void): string | undefined {
+  try {
+    work();
+    return undefined;
+  } catch (error) {
+    if (error instanceof JinjaError) return error.message;
+    throw error;
+  }
+}
+
+/**
+ * Finds the files of the project that plays read on the machine that runs Ansible. It evaluates the tasks with the
+ * project's variables, and ignores conditions. If it misses a file, the plan fails and names it.
+ */
+export class LocalReads {
+  readonly copy: ProjectCopy;
+  readonly #folder: string;
+  readonly #flow: VariableFlow;
+  /** The variables whose definitions read files. */
+  readonly #readers: ReadonlySet<string>;
+  readonly #reasons = new Map<Entry, string>();
+  readonly #resolved = new Set<Entry>();
+  readonly #directories = new Map<TaskNode, string>();
+  readonly #names = new Map<string, readonly string[]>();
+
+  constructor(folder: string, into: string, flow: VariableFlow, definitions: readonly Dict[]) {
+    this.copy = new ProjectCopy(folder, into);
+    this.#folder = folder;
+    this.#flow = flow;
+    const readers = definitions
+      .flatMap(Object.entries)
+      .filter(([, value]) => READS_FILES.test(JSON.stringify(value) ?? ''));
+    this.#readers = new Set(readers.map(([name]) => name));
+  }
+
+  /** Returns the reason why a local `stat` or `find` cannot be answered from the project, if any. */
+  reasonFor(entry: Entry): string | undefined {
+    return this.#reasons.get(entry);
+  }
+
+  /** Returns true if the task's source or variables were found in the project. */
+  isResolved(entry: Entry): boolean {
+    return this.#resolved.has(entry);
+  }
+
+  /** Returns the playbook's directory in the project, or undefined if the play reads no files there. */
+  directoryOf(root: TaskNode): string | undefined {
+    return this.#directories.get(root);
+  }
+
+  get isUsed(): boolean {
+    return this.#directories.size > 0;
+  }
+
+  add({ root, directory, values }: Play): void {
+    const nodes = [...descendantsOf(root)].filter((node) => node.task?.module === 'set_fact' || this.#mayRead(node));
+    if (!nodes.some((node) => this.#mayRead(node))) return;
+    const project = new Project(this.copy, relative(this.#folder, directory) || '.');
+    for (const own of values) {
+      let role = this.#assetsOf(root.source, project);
+      const engine = ansibleEngine(undefined, lookups({ variables: () => variables, role: () => role }));
+      const variables: Variables = new Variables(engine);
+      variables.add({ ...own, playbook_dir: PLAYBOOK }, 'inventory');
+      for (const node of nodes) {
+        role = this.#assetsOf(node.source, project);
+        const scoped = [node, ...ancestorsOf(node)]
+          .toReversed()
+          .map(({ entry }) => (isDict(entry.vars) ? entry.vars : {}));
+        const restore = variables.add(Object.assign({ role_path: '/roles/role' }, ...scoped.slice(1)), 'task vars');
+        this.#evaluate(node, variables, role);
+        restore();
+      }
+    }
+    const needsProject = (node: TaskNode) => this.isResolved(node.entry) || node.task?.isLocal || this.#looksUp(node);
+    if (nodes.some(needsProject)) this.#directories.set(root, relative(this.#folder, directory) || '.');
+  }
+
+  #looksUp(node: TaskNode): boolean {
+    const { entry } = node;
+    return (
+      READS_FILES.test(JSON.stringify(entry)) ||
+      inTemplatesOf(node, namesIn).some((name) => /^(lookup|query|q)$/.test(name)) ||
+      this.#flow.namesOf(entry).some((name) => this.#readers.has(name))
+    );
+  }
+
+  #mayRead(node: TaskNode): boolean {
+    const { task, isLeaf } = node;
+    if (task === undefined || !isLeaf) return false;
+    const hasVariableSource =
+      task.module in SOURCE_FOLDERS && /\{\{/.test(String(task.given.src).replace(PLAYBOOK_DIR, ''));
+    return task.isLocal === true || task.module === 'include_vars' || hasVariableSource || this.#looksUp(node);
+  }
+
+  #assetsOf({ folder }: Source, project: Project): Assets {
+    const files = (part: string): readonly string[] => {
+      const path = join(folder, part);
+      if (!this.#names.has(path))
+        this.#names.set(
+          path,
+          filesBelow(path).map((name) => `${part}/${name}`),
+        );
+      return this.#names.get(path) ?? [];
+    };
+    const file = (name: string): string => {
+      if (files(name.replace(/\/.*/, '')).includes(name)) return readFileSync(join(folder, name), 'utf8');
+      throw new JinjaError('value', `${name} not found`);
+    };
+    return { file, files, variables: {}, project };
+  }
+
+  #evaluate(node: TaskNode, variables: Variables, role: Assets): void {
+    const { entry, task } = node;
+    if (task === undefined) return;
+    if (task.isLocal) {
+      // A condition that is false today may be true in a later plan, so look at the files in any case.
+      const why = attempt(() => runLocalTask({ ...taskData(entry, task), when: [] }, variables, role));
+      if (why !== undefined) this.#reasons.set(entry, why);
+      return;
+    }
+    const keyword = loopKeyword(entry);
+    const forItem = (item: unknown): void => {
+      const name = String((entry.loop_control as Dict | undefined)?.loop_var ?? 'item');
+      const restore = variables.add(item === undefined ? {} : { [name]: new Literal(item) }, 'scoped built in');
+      attempt(() => this.#evaluateOnce(node, variables, role));
+      restore();
+    };
+    attempt(() => {
+      const over = keyword && variables.fill(entry[keyword]);
+      const items =
+        keyword === undefined ? [undefined] : keyword === 'loop' ? itemsOf(over) : itemsFor(keyword, over, role);
+      for (const item of items) forItem(item);
+    });
+  }
+
+  #evaluateOnce(node: TaskNode, variables: Variables, role: Assets): void {
+    const { entry } = node;
+    const { module = '', given = {} } = node.task ?? {};
+    for (const name of this.#flow.namesOf(entry)) if (this.#readers.has(name)) tryFill(variables, `{{ ${name} }}`);
+    const args = Object.fromEntries(Object.entries(given).map(([name, value]) => [name, tryFill(variables, value)]));
+    const folder = SOURCE_FOLDERS[module];
+    if (module === 'set_fact') {
+      variables.add(
+        Object.fromEntries(Object.entries(args).map(([name, value]) => [name, new Literal(value)])),
+        'set_fact',
+      );
+    } else if (module === 'include_vars') {
+      const path = textOf(args.file ?? args._raw_params ?? '');
+      const values = path.startsWith(`${PLAYBOOK}/`) ? role.project.variables(path) : undefined;
+      if (values !== undefined) this.#resolved.add(entry);
+      variables.add(values ?? {}, 'include_vars');
+    } else if (folder !== undefined && !args.remote_src && args.src !== undefined) {
+      const source = textOf(args.src);
+      const text = readRoleFile(folder, source, role);
+      if (projectSource(folder, source, role) !== undefined) this.#resolved.add(entry);
+      for (const call of module === 'template' ? lookupsIn(templateOf(text)) : [])
+        attempt(() => variables.compute(call));
+    }
+  }
+}

@@ -1,0 +1,32 @@
+import type { Engine } from './engine.ts';
+import { JinjaError } from './error.ts';
+import type { Expression } from './nodes.ts';
+
+/**
+ * The filters that only hosts evaluate. They depend on the clock or the time zone, usually get a secret or a result, or
+ * need a library that sites cannot load.
+ */
+const HOST_FILTERS = ['from_yaml', 'from_yaml_all', 'password_hash', 'strftime', 'to_datetime'];
+
+/** An expression that needs the host counts as reading this variable, so that it is tracked like a task's result. */
+export const HOST_VALUE = 'a value that the host computes, such as a date, a password hash or a random number';
+
+/** Returns true if only a host can evaluate this node, even if its operands are known. */
+export function needsHost(node: Expression): boolean {
+  if (node.is === 'call') return node.of.is === 'name' && node.of.name === 'now';
+  if (node.is !== 'filter') return false;
+  const { positional, named } = node.args;
+  const [first] = positional;
+  const name = node.name === 'map' && first?.is === 'literal' ? String(first.value).replace(/.*\./, '') : node.name;
+  if (name !== 'random' && name !== 'shuffle') return HOST_FILTERS.includes(name);
+  return named.seed === undefined && positional.length < (name === 'random' ? 3 : 1);
+}
+
+export function refuseInPlan(name: string): never {
+  throw new JinjaError('on_host', `${name} is only available on the host: use t.onHost`);
+}
+
+/** What a plan has in place of the host's filters. */
+export const hostFilterStubs: Engine['filters'] = Object.fromEntries(
+  HOST_FILTERS.map((name) => [name, () => refuseInPlan(`the ${name} filter`)]),
+);
