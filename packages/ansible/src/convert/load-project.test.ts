@@ -16,7 +16,8 @@ test.each([
   ['DEFAULT_HASH_BEHAVIOUR', 'replace', undefined],
   ['DEFAULT_HASH_BEHAVIOUR', 'merge', 'left'],
   ['DEFAULT_MANAGED_STR', 'Written on %Y', 'left'],
-  ['TAGS_SKIP', ['slow'], 'left'],
+  ['TAGS_SKIP', ['slow'], undefined],
+  ['TAGS_RUN', ['slow'], 'left'],
   ['A_FUTURE_SETTING', 1, 'differs'],
 ])('the verdict for %s = %s is %s', (name, value, verdict) => {
   expect(verdictOnSetting({ name, value, origin: 'ansible.cfg' })?.is).toBe(verdict);

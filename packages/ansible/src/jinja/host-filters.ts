@@ -2,11 +2,8 @@ import type { Engine } from './engine.ts';
 import { JinjaError } from './error.ts';
 import type { Expression } from './nodes.ts';
 
-/**
- * The filters that only hosts evaluate. They depend on the clock or the time zone, usually get a secret or a result, or
- * need a library that sites cannot load.
- */
-const HOST_FILTERS = ['from_yaml', 'from_yaml_all', 'password_hash', 'strftime', 'to_datetime'];
+/** The filters that only hosts evaluate, because they depend on the clock or the time zone, or usually get a secret. */
+const HOST_FILTERS = ['password_hash', 'strftime', 'to_datetime'];
 
 /** An expression that needs the host counts as reading this variable, so that it is tracked like a task's result. */
 export const HOST_VALUE = 'a value that the host computes, such as a date, a password hash or a random number';

@@ -1,6 +1,7 @@
 import type { Engine } from './engine.ts';
 import { collectionFilters } from './filters/collections.ts';
 import { dataFilters } from './filters/data.ts';
+import { yamlFilters } from './filters/from-yaml.ts';
 import { listFilters } from './filters/lists.ts';
 import { locationFilters } from './filters/locations.ts';
 import { markupFilters } from './filters/markup.ts';
@@ -23,6 +24,7 @@ const filters: Engine['filters'] = {
   ...choiceFilters,
   ...locationFilters,
   ...markupFilters,
+  ...yamlFilters,
   ...randomFilters(false),
   ...hostFilterStubs,
   d: choiceFilters.default as Engine['filters'][string],
