@@ -13,7 +13,6 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { formatImport, importProject } from '@rolecall/ansible/convert';
-import { checkTypes } from '@rolecall/compiler/check-types';
 import type { Json } from '@rolecall/protocol';
 import type { Host } from '@rolecall/roles/provider';
 import { type Resource, resourcesIn } from './model.ts';
@@ -77,6 +76,15 @@ function runPlaybook(project: string, vars: object): void {
   if (status !== 0) throw new Error(`ansible-playbook failed: ${stdout.slice(-2000)}`);
 }
 
+const CONTROLLER = join(import.meta.dirname, '../../packages/controller/bin/controller.js');
+
+/** Checks the types, and that the site and the provider of host tasks can be bundled within their limits. */
+function validate(site: string, scratch: string) {
+  const args = [CONTROLLER, '--data', join(scratch, 'controller'), 'validate', site];
+  const { status, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8', timeout: 300_000 });
+  return { status: status === 0 ? 0 : stderr };
+}
+
 /** Runs the project in host-tasks/ with Ansible and as a site, three times each, and compares the files. Requires root. */
 export async function checkHostTasks(project: string): Promise<void> {
   const [into, scratch] = [join(project, 'rolecall'), mkdtempSync(join(tmpdir(), 'host-tasks-'))];
@@ -95,7 +103,7 @@ export async function checkHostTasks(project: string): Promise<void> {
       expect.stringContaining('steps of a procedure'),
     );
     await formatImport(into);
-    expect(await checkTypes(join(into, 'site.ts'))).toEqual([]);
+    expect(validate(join(into, 'site.ts'), scratch)).toMatchObject({ status: 0 });
     const resourcesOf = resourcesIn((await import(join(into, 'site.ts'))).default);
     const host = new LoopbackHost();
     const apply = (vars: Readonly<Record<string, Json>>) => {

@@ -53,10 +53,11 @@ test('host tasks use results, trigger handlers only after a change, and hide wha
   for (const host of fleet.lab.hosts) await out(host, 'mkdir', '-p', '/srv/app');
   const vault = ['--vault-password-file', join(FIXTURE, 'vault-password')];
   await succeed(fleet, ['import', 'ansible', project, '-e', 'release=1 dir=/srv/app', ...vault]);
-  const refused = await fleet.cli(['plan', site]);
-  const packs = new Set(refused.stderr.match(/(?<=packs trust )[0-9a-f]{64}/g));
-  expect([packs.size, refused.stderr]).toEqual([1, expect.stringContaining('ansible.task')]);
-  for (const pack of packs) await succeed(fleet, ['packs', 'trust', pack]);
+  for (const kind of ['ansible.module', 'ansible.task']) {
+    const { stderr } = await fleet.cli(['plan', site]);
+    expect(stderr).toContain(`uses kind ${kind} from pack`);
+    await succeed(fleet, ['packs', 'trust', /(?<=packs trust )[0-9a-f]{64}/.exec(stderr)?.[0] ?? '']);
+  }
   const runs = [await succeed(fleet, ['plan', site, '--diff'])];
   expect(await out(fleet.host('web1'), 'ls', '/srv/app')).toBe('');
   for (let i = 0; i < 2; i++) runs.push(await succeed(fleet, ['apply', site, '-y', '-v']));

@@ -67,10 +67,13 @@ const PLACED = {
   'credentials/db': 'from-a-file salt=abc\n',
   'shared/tasks.yml': '- shell: >\n    echo shared',
   'shared/a.j2': '{{ inventory_hostname | shout }} {{ db_password }}\n',
+  'shared/b.j2': "{{ '10.0.0.1' | ipaddr('revdns') }}",
   'roles/app/defaults/main.yml': `db_password: "{{ lookup('password', playbook_dir + '/credentials/db') }}"`,
   'roles/app/tasks/main.yml': `
 - import_tasks: "{{ playbook_dir }}/shared/tasks.yml"
 - { template: { src: shared/a.j2, dest: /srv/a }, throttle: 1 }
+- { command: "login {{ db_password }}" }
+- { template: { src: "{{ item.src }}", dest: /srv/b }, loop: [{ src: shared/b.j2 }], when: false }
 `,
   'site.yml': `
 - { hosts: localhost, tasks: [{ assert: { that: groups.web | length == 2 } }] }
@@ -96,6 +99,7 @@ async function checkPlacement(project: string): Promise<void> {
   });
   expect(findings.left.map(({ at, what }) => `${at} ${what}`)).toEqual([
     expect.stringContaining('tasks/main.yml:3 the filter shout'),
+    expect.stringContaining('tasks/main.yml:5 the filter ipaddr'),
     expect.stringContaining('site.yml:8 `delegate_to`: it is the machine that runs Ansible'),
     expect.stringContaining('site.yml:9 `delegate_to`: its result result would only be known on the other host'),
   ]);
@@ -103,6 +107,7 @@ async function checkPlacement(project: string): Promise<void> {
   const edit = (path: string, from: RegExp, to: string) =>
     writeFileSync(join(into, path), readFileSync(join(into, path), 'utf8').replace(from, to));
   edit('filters.ts', /todo\(.*\)/, '(value) => value.toUpperCase()');
+  edit('filters.ts', /todo\(.*\)/, 'String');
   edit('plays/join/play.ts', /t\.todo\(.*/g, '');
   expect(await checkTypes(join(into, 'site.ts'))).toEqual([]);
   const { default: site } = await import(join(into, 'site.ts'));
@@ -119,7 +124,8 @@ async function checkPlacement(project: string): Promise<void> {
     'add web1 to host proxy',
     'add web2 to host proxy',
   ]);
-  const [shared, file] = resourcesOf('web1');
+  const [, shared, file, login] = resourcesOf('web1');
+  expect(login?.kind).toBe('ansible.task');
   expect([shared?.params.argv.at(-1), file?.params.content]).toEqual([
     'echo shared',
     expect.stringMatching(/^WEB1 .*db-password/),

@@ -27,6 +27,14 @@ function roleWith(tasks: string): readonly [string, string, string] {
 
 const outcomesOf = (tasks: string) => importRole(...roleWith(tasks), OPTIONS).outcomes.map(({ is, why }) => why ?? is);
 
+test('a command that switches users is not run before the plan', () => {
+  const tasks = `
+- { command: sudo -u postgres psql -tc "select 1", register: one, changed_when: false }
+- { copy: { dest: /srv/one, content: "{{ one.stdout }}" } }
+`;
+  expect(outcomesOf(tasks)).toEqual(['a later task reads one', 'it reads one']);
+});
+
 test('only the tasks that exchange a result become host tasks', () => {
   const tasks = `
 - { apt: { name: git } }

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { hasFilter } from '../jinja/index.ts';
-import { filtersIn, inTexts } from '../jinja/names.ts';
+import { missingFiltersIn } from '../jinja/index.ts';
+import { inTexts } from '../jinja/names.ts';
 import { Code } from './code.ts';
 import { key, literal } from './expression.ts';
 import { NO_OP_MODULES } from './module-categories.ts';
@@ -19,11 +19,11 @@ export function missingFilters(
     const { name: _, ...keywords } = node.task?.keywords ?? { vars: node.entry.vars };
     const values = plan.flow.namesOf(node.entry).flatMap((name) => definitions.map((own) => own[name]));
     const filters = [
-      ...inTexts([node.task?.given, keywords, values], filtersIn),
-      ...filtersIn(conditionsIn(node).map((condition) => condition.node)),
-      ...inTemplatesOf(node, filtersIn),
+      ...inTexts([node.task?.given, keywords, values], missingFiltersIn),
+      ...missingFiltersIn(conditionsIn(node).map((condition) => condition.node)),
+      ...inTemplatesOf(node, missingFiltersIn),
     ];
-    for (const filter of filters.filter((name) => !hasFilter(name) && !found.has(name)))
+    for (const filter of filters.filter((name) => !found.has(name)))
       found.set(filter, {
         role: roleOf(node),
         at: node.at,

@@ -76,6 +76,9 @@ export class HostTaskReasons {
       return 'its block has `rescue` or `always`';
     if (module === 'script' || module === 'getent') return `no resource does what ${module} does`;
     if (isOn(node, 'no_log') && !SHOWS_NO_VALUES.test(module) && !isIdle) return '`no_log` must hide its values';
+    // A `command` resource rejects that, because the host's other users can see it, as they could under Ansible.
+    if (isCommand(module) && this.#flow.hasSecret([task.given, entry[loopKeyword(entry) ?? '']]))
+      return 'its command line has a secret, which other users of the host can see';
     if (usesHome(node, task) && !task.isLocal) return 'its path starts with ~';
     if (isPlanned(task) && isGuarded) return 'only the host can evaluate its condition';
     const canBeTriggered =

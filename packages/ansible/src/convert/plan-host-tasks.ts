@@ -6,6 +6,7 @@ import type { LoadedProject } from './load-project.ts';
 import { sharesHosts } from './play-problems.ts';
 import type { ProjectRole, ProjectRoles } from './project-roles.ts';
 import type { ReadPlay } from './read-play.ts';
+import type { Entry, Task } from './read-task.ts';
 import type { RoleFolder } from './role-folder.ts';
 import { type Source, TaskGraph, type TaskNode } from './task-graph.ts';
 import { entriesOf, usageOf } from './usage.ts';
@@ -29,6 +30,13 @@ const definitionsOf = (role: RoleFolder): readonly Dict[] => [
   ...Object.values(role.variables),
   ...dependenciesOf(role).map(({ params }) => params),
 ];
+
+/** Returns the results that can be read before a plan. That happens without privileges, so `sudo` and `su` would fail. */
+function readableIn(entries: readonly Entry[]): ReadonlySet<string> {
+  const { reads, registeredBy } = usageOf(entries);
+  const switchesUser = ({ given }: Task) => /(^|\W|\\n)(sudo|su|runuser)[\s"]/.test(JSON.stringify(given));
+  return new Set([...reads].filter((name) => !registeredBy(name).some(switchesUser)));
+}
 
 const varsFilesOf = ({ loaded }: ReadPlay): readonly Dict[] =>
   loaded.varsFiles.flatMap(({ files }) => Object.values(files).map(({ vars }) => vars));
@@ -79,10 +87,11 @@ export function planProject(project: LoadedProject, plays: readonly ReadPlay[], 
   const folders = roles.all.map(({ folder }) => folder);
   const definitions = [
     ...project.hosts.map(({ vars }) => vars),
+    project.extra,
     ...plays.flatMap(ownVariablesOf),
     ...folders.flatMap(definitionsOf),
   ];
-  const { reads } = usageOf([...plays, ...folders].flatMap(entriesOf));
+  const reads = readableIn([...plays, ...folders].flatMap(entriesOf));
   const plan = new HostTaskPlan({ graph, roots, definitions, reads });
   const delegating = roots.map(({ play, node, hosts }) => ({
     node,
@@ -103,7 +112,7 @@ export function planRole(role: RoleFolder): HostTaskPlan {
   const graph = new TaskGraph();
   const node = graph.addRoot({ ...role, roles: [], roleNamed: () => undefined }, {}, 'tasks/main.yml:1', false);
   const roots = [{ node, hosts: [], values: { ...role.defaults, ...role.vars } }];
-  return new HostTaskPlan({ graph, roots, definitions: definitionsOf(role), reads: usageOf(entriesOf(role)).reads });
+  return new HostTaskPlan({ graph, roots, definitions: definitionsOf(role), reads: readableIn(entriesOf(role)) });
 }
 
 /** Returns the usage without the results that are recorded on the host, which only host tasks read. */

@@ -1,6 +1,6 @@
 import { HOST_VALUE } from '../jinja/host-filters.ts';
-import { hasFilter } from '../jinja/index.ts';
-import { filtersIn, inTexts, namesIn, namesInTexts } from '../jinja/names.ts';
+import { missingFiltersIn } from '../jinja/index.ts';
+import { inTexts, namesIn, namesInTexts } from '../jinja/names.ts';
 import { isDict } from '../jinja/values.ts';
 import type { Context } from './context.ts';
 import { runsAnywhere } from './delegations.ts';
@@ -76,11 +76,11 @@ export class StepChecks {
     if (task.module === 'getent' && !plan) return 'getent sets facts that are only known on the host';
     const keyword = loopKeyword(entry);
     const filters = [
-      ...inTexts([task.given, entry.vars, keyword && entry[keyword]], filtersIn),
-      ...conditionsOf(entry.when).flatMap(({ node }) => filtersIn(node)),
+      ...inTexts([task.given, entry.vars, keyword && entry[keyword]], missingFiltersIn),
+      ...conditionsOf(entry.when).flatMap(({ node }) => missingFiltersIn(node)),
     ];
     // A site has filters.ts for them.
-    const unknownFilter = this.#context.usage.delegations ? undefined : filters.find((name) => !hasFilter(name));
+    const unknownFilter = this.#context.usage.delegations ? undefined : filters[0];
     const general =
       (unknownFilter && `unknown filter ${unknownFilter}`) ??
       (!plan && needsHost(entry) ? `it needs ${HOST_VALUE}` : undefined) ??

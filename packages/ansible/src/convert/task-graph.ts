@@ -185,6 +185,9 @@ function reachable(node: TaskNode, next: (node: TaskNode) => readonly TaskNode[]
 export const descendantsOf = (node: TaskNode): ReadonlySet<TaskNode> => reachable(node, ({ children }) => children);
 export const ancestorsOf = (node: TaskNode): ReadonlySet<TaskNode> => reachable(node, ({ parents }) => parents);
 
+const stringsIn = (value: unknown): readonly string[] =>
+  typeof value === 'string' ? [value] : isList(value) || isDict(value) ? Object.values(value).flatMap(stringsIn) : [];
+
 /** Applies `find` to the templates that a task may render. */
 export function inTemplatesOf(
   { entry, task, source }: TaskNode,
@@ -193,9 +196,11 @@ export function inTemplatesOf(
   if (task?.module !== 'template') return [];
   const [name, folder] = [String(task.given.src), join(source.folder, 'templates')];
   const places = [source.folder, source.directory ?? []].flat().flatMap((place) => [place, join(place, 'templates')]);
+  // With `src: "{{ item.src }}"`, the loop may name files anywhere in the project.
+  const inLoop = name.includes('{{') ? stringsIn(entry[loopKeyword(entry) ?? '']) : [];
   const files = [
     ...filesBelow(folder).map((file) => join(folder, file)),
-    ...places.map((place) => resolve(place, name.replace(PLAYBOOK_DIR, ''))),
+    ...places.flatMap((place) => [name, ...inLoop].map((path) => resolve(place, path.replace(PLAYBOOK_DIR, '')))),
   ];
   const possible = files.filter(
     (file) =>

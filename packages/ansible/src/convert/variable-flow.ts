@@ -2,6 +2,8 @@ import { namesIn, namesInTexts } from '../jinja/names.ts';
 import { type Dict, isDict } from '../jinja/values.ts';
 import { NO_OP_MODULES } from './module-categories.ts';
 import { type Entry, isPlanned, type Task } from './read-task.ts';
+import { hasVault } from './read-yaml.ts';
+import { PLAY_SECRETS } from './secrets.ts';
 import {
   ancestorsOf,
   conditionsIn,
@@ -37,6 +39,7 @@ export class VariableFlow {
   readonly #producers = new Map<string, TaskNode[]>();
   readonly #inValues = new Map<Entry, readonly string[]>();
   readonly #names = new Map<Entry, readonly string[]>();
+  readonly #secrets = new Set<string>();
   readonly #read: ReadonlySet<string>;
 
   /** @param definitions every dictionary of variables, apart from the `vars` of tasks and role entries */
@@ -44,6 +47,7 @@ export class VariableFlow {
     const own = graph.nodes.flatMap(({ entry }) => (isDict(entry.vars) ? [entry.vars] : []));
     for (const [name, value] of [...definitions, ...own].flatMap(Object.entries))
       this.#references.set(name, [...new Set([...this.referencesOf(name), ...namesInTexts(value)])]);
+    for (const [name, value] of definitions.flatMap(Object.entries)) if (hasVault(value)) this.#secrets.add(name);
     this.nodes = graph.nodes.filter((node) => !isDropped(node));
     for (const node of this.nodes) {
       for (const name of setBy(node)) this.#producers.set(name, [...this.producersOf(name), node]);
@@ -85,6 +89,16 @@ export class VariableFlow {
   /** Returns true if a module sets the variable, as opposed to `set_fact` or a file. */
   isResult(name: string): boolean {
     return this.producersOf(name).some(({ task }) => !isPlanned(task));
+  }
+
+  /** Returns true if a value may be, or contain, a secret, even through facts. */
+  hasSecret(value: unknown): boolean {
+    const names = new Set(this.closure(namesInTexts(value)));
+    // Iterating a Set also visits entries that are added during the loop.
+    for (const name of names)
+      for (const { entry, task } of this.producersOf(name))
+        for (const other of isPlanned(task) ? this.namesInValuesOf(entry) : []) names.add(other);
+    return [...names].some((name) => name === PLAY_SECRETS || this.#secrets.has(name));
   }
 
   isRead(name: string): boolean {

@@ -2,6 +2,7 @@ import { JinjaError } from '../jinja/error.ts';
 import { namesInCondition, namesInTexts } from '../jinja/names.ts';
 import { type Dict, isList, itemsOf, textOf } from '../jinja/values.ts';
 import { itemsFor } from '../loops.ts';
+import { EVALUATED } from '../modules/module-arguments.ts';
 import { NO_TIMEOUT_SECONDS } from '../modules/task-user.ts';
 import { known, type ModuleParams, text, yes } from '../modules/values.ts';
 import type { RoleAssets } from '../role-assets.ts';
@@ -66,7 +67,7 @@ function callOf(task: HostTask, scope: TaskScope, builder: CallBuilder): Call {
       ? { ...(builder.value(others) as Dict), $keys: undefined, that: builder.conditions(that as readonly string[]) }
       : builder.value(shell ? { executable: shell, ...args } : args),
     environment: builder.value([...scope.environments, task.environment].filter((level) => level !== undefined)),
-    user: text(scope.keywords(), 'become_user'),
+    user: EVALUATED.includes(shortName(task.module)) ? undefined : text(scope.keywords(), 'become_user'),
     file: fileOf(task, scope, builder),
     ...builder.finish(),
   };

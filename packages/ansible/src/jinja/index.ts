@@ -1,4 +1,5 @@
 import type { Engine } from './engine.ts';
+import { ipaddr, isAddressQuery } from './filters/addresses.ts';
 import { collectionFilters } from './filters/collections.ts';
 import { dataFilters } from './filters/data.ts';
 import { yamlFilters } from './filters/from-yaml.ts';
@@ -10,7 +11,7 @@ import { randomFilters } from './filters/random.ts';
 import { textFilters } from './filters/text.ts';
 import { functions } from './functions.ts';
 import { hostFilterStubs } from './host-filters.ts';
-import type { Part } from './nodes.ts';
+import type { Expression, Part } from './nodes.ts';
 import { Scope } from './scope.ts';
 import { tests } from './tests.ts';
 
@@ -25,12 +26,25 @@ const filters: Engine['filters'] = {
   ...locationFilters,
   ...markupFilters,
   ...yamlFilters,
+  ipaddr,
   ...randomFilters(false),
   ...hostFilterStubs,
   d: choiceFilters.default as Engine['filters'][string],
 };
 
 export const hasFilter = (name: string): boolean => Object.hasOwn(filters, name.replace(/^ansible\.builtin\./, ''));
+
+/** Returns the filters in an expression that we lack, or lack for these arguments. */
+export function missingFiltersIn(node: unknown): readonly string[] {
+  if (typeof node !== 'object' || node === null) return [];
+  const inside = Object.values(node).flatMap(missingFiltersIn);
+  const call = node as Expression;
+  if (call.is !== 'filter') return inside;
+  const [query] = call.args.positional;
+  const isAvailable =
+    call.name === 'ipaddr' ? query?.is === 'literal' && isAddressQuery(query.value) : hasFilter(call.name);
+  return isAvailable ? inside : [call.name, ...inside];
+}
 
 /**
  * Creates an Ansible-compatible Jinja engine. `load` resolves included templates, and `extraGlobals` adds global

@@ -21,6 +21,18 @@ test.each<[string, string]>(cases)('renders %j like Ansible', (template, expecte
   expect(render(template)).toBe(expected);
 });
 
+// The results of ansible.utils.
+test.each([
+  ['10.1.1.11', '10.1.1.11 255.255.255.255 10.1.1.11 32 1 10.1.1.11/32 '],
+  ['10.1.1.11/24', '10.1.1.11 255.255.255.0 10.1.1.0 24 256 10.1.1.0/24 '],
+  ['10.1.1.0/24', '- 255.255.255.0 10.1.1.0 24 256 10.1.1.0/24 '],
+  ['10.1.1.0/31', '10.1.1.0 255.255.255.254 10.1.1.0 31 2 10.1.1.0/31 '],
+])('ipaddr answers queries about %s', (address, expected) => {
+  const queries = ['address', 'netmask', 'network', 'prefix', 'size', 'subnet'];
+  const template = "{% for query in queries %}{{ address | ipaddr(query) or '-' }} {% endfor %}";
+  expect(render(template, { address, queries })).toBe(expected);
+});
+
 describe('templates', () => {
   test('report an undefined name with its line', () => {
     expect(() => render('a\n{{ users[0].nope.more }}')).toThrow(

@@ -70,8 +70,12 @@ const template: Module = {
 function copyDirectory(source: string, given: ModuleParams, around: ModuleContext): void {
   const dir = pathOf(requireText(given, 'dest'));
   const base = source.endsWith('/') ? '' : `${posix.basename(source)}/`;
-  const start = `files/${source.replace(/^files\//, '').replace(/\/$/, '')}/`;
-  const names = around.files('files').filter((name) => name.startsWith(start));
+  const below = (prefix: string) =>
+    around.files(prefix.replace(/\/.*/, '')).filter((name) => name.startsWith(prefix));
+  const path = `${source.replace(/^files\//, '').replace(/\/$/, '')}/`;
+  // Ansible also tries the source as a path from the role's root.
+  const start = path.startsWith('templates/') && below(`files/${path}`).length === 0 ? path : `files/${path}`;
+  const names = below(start);
   if (names.length === 0) throw new JinjaError('value', `${source} not found in files/`);
   const dirs = new Set(names.flatMap((name) => posix.dirname(`${base}${name.slice(start.length)}`)));
   for (const subdir of ['.', ...dirs].filter((subdir, i, all) => all.indexOf(subdir) === i)) {

@@ -9,7 +9,7 @@ import {
   nullYaml11Tag,
   Schema,
   YAMLException,
-} from 'js-yaml';
+} from 'js-yaml/browser';
 import type { Applied } from '../engine.ts';
 import { JinjaError } from '../error.ts';
 import { assertKnown, floatOf } from '../values.ts';
