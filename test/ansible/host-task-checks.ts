@@ -56,7 +56,10 @@ class LoopbackHost extends TestAgent {
 
 const contentsOf = (dir: string) =>
   Object.fromEntries(
-    readdirSync(dir).map((name) => [name, [statSync(join(dir, name)).mode, readFileSync(join(dir, name), 'latin1')]]),
+    readdirSync(dir, { recursive: true, encoding: 'utf8' }).map((name) => {
+      const stat = statSync(join(dir, name));
+      return [name, [stat.mode, stat.isFile() && readFileSync(join(dir, name), 'latin1'), stat.uid, stat.gid]];
+    }),
   );
 
 function runPlaybook(project: string, vars: object): void {
@@ -80,7 +83,7 @@ const CONTROLLER = join(import.meta.dirname, '../../packages/controller/bin/cont
 
 /** Checks the types, and that the site and the provider of host tasks can be bundled within their limits. */
 function validate(site: string, scratch: string) {
-  const args = [CONTROLLER, '--data', join(scratch, 'controller'), 'validate', site];
+  const args = [CONTROLLER, 'validate', site];
   const { status, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8', timeout: 300_000 });
   return { status: status === 0 ? 0 : stderr };
 }
@@ -118,7 +121,9 @@ export async function checkHostTasks(project: string): Promise<void> {
       expect(contentsOf(ours)).toEqual(contentsOf(theirs));
     }
     expect(contentsOf(ours).label?.[1]).toBe('script got 1.2, 42, nobody green 1.2, 2, 1\n');
-    expect(Object.keys(contentsOf(ours))).toEqual(expect.arrayContaining(['b.conf.j2', 'ann.pub', 'host-filters']));
+    expect(Object.keys(contentsOf(ours))).toEqual(
+      expect.arrayContaining(['b.conf.j2', 'ann.pub', 'host-filters', 'tree/.hidden', 'contents/a/b/c.txt']),
+    );
     expect(() => apply({ rolecall_confirmed: [] })).toThrow("add 'is-the-backup-done' to");
     expect(() => apply({ snippet_path: 'elsewhere' })).toThrow('elsewhere was not imported');
     await expect(apply({ release: 2, status: 1 })).rejects.toThrow(

@@ -1,3 +1,4 @@
+import { posix } from 'node:path';
 import { requireTextFile } from './binary-files.ts';
 import { PLAYBOOK, type Project } from './project.ts';
 import type { RoleAssets } from './role-assets.ts';
@@ -20,6 +21,9 @@ export function projectSource(folder: string, path: string, assets: Assets): str
   return project.placesOf(folder, path).find((place) => project.knows(place) && project.kindOf(place) === 'file');
 }
 
+export const hasRoleFile = (folder: string, path: string, assets: Assets): boolean =>
+  (projectSource(folder, path, assets) ?? inRole(folder, path, assets)) !== undefined;
+
 /** Reads a task's source. Looks in `folder` first, then tries the name as a path from the role's root. */
 export function readRoleFile(folder: string, path: string, assets: Assets): string {
   const found = projectSource(folder, path, assets);
@@ -34,6 +38,25 @@ export function readRoleFile(folder: string, path: string, assets: Assets): stri
 export function lookUpFile(folder: string, path: string, assets: Assets): string {
   const { project } = assets;
   if (project === undefined) return assets.file(`${folder}/${path}`);
-  const isFound = projectSource(folder, path, assets) ?? inRole(folder, path, assets);
-  return isFound ? readRoleFile(folder, path, assets) : project.text(project.placesOf(folder, path).at(-1) ?? path);
+  return hasRoleFile(folder, path, assets)
+    ? readRoleFile(folder, path, assets)
+    : project.text(project.placesOf(folder, path).at(-1) ?? path);
+}
+
+/**
+ * Reads the source of a `copy` task if it is a directory of the role, and returns undefined otherwise. The keys are
+ * paths below `dest`. As with rsync, they start with the directory's name unless `path` ends with a slash.
+ */
+export function readRoleDirectory(path: string, assets: Assets): ReadonlyMap<string, string> | undefined {
+  if (hasRoleFile('files', path, assets)) return undefined;
+  const source = withoutRoot(path);
+  const base = source.endsWith('/') ? '' : `${posix.basename(source)}/`;
+  const known = [...assets.files('files'), ...assets.files('templates')];
+  // Ansible also tries the source as a path from the role's root.
+  const start = [posix.join('files', source, '/'), posix.join(source, '/')].find((prefix) =>
+    known.some((name) => name.startsWith(prefix)),
+  );
+  if (start === undefined) return undefined;
+  const names = known.filter((name) => name.startsWith(start));
+  return new Map(names.map((name) => [`${base}${name.slice(start.length)}`, assets.file(name)]));
 }

@@ -2,7 +2,7 @@ import { READ_ONLY } from '../host-task/host-tasks.ts';
 import { namesInTexts } from '../jinja/names.ts';
 import { isDict } from '../jinja/values.ts';
 import type { LocalTask } from '../local-tasks.ts';
-import { EVALUATED, moduleToRun } from '../modules/module-arguments.ts';
+import { EVALUATED, moduleToRun, setsDirectories } from '../modules/module-arguments.ts';
 import type { Code } from './code.ts';
 import type { Context, HostTaskDecisions } from './context.ts';
 import { literal, writeData } from './expression.ts';
@@ -47,7 +47,9 @@ export function hostTaskReason(
     return isHandled ? `an apply cannot ask for input, and ${plan.reasonFor(entry)}` : undefined;
   }
   if (factsSetBy(task).some((name) => name.includes('{{'))) return 'the name of the variable is only known on the host';
-  const error = EVALUATED.includes(module) ? undefined : context.packingError(moduleToRun(nameOf(task)));
+  const mayNeedFile = module === 'copy' && given.src !== undefined && setsDirectories(given);
+  const names = EVALUATED.includes(module) ? [] : [moduleToRun(nameOf(task)), ...(mayNeedFile ? ['file'] : [])];
+  const error = names.map((name) => context.packingError(name)).find((reason) => reason !== undefined);
   return (
     fileReason(task, plan) ?? (error && `${plan.reasonFor(entry)}, and the Ansible module cannot be used: ${error}`)
   );

@@ -3,6 +3,7 @@ import { assertKnown, type Dict, Float, isDict, isList, omit, textOf } from '../
 import { itemsFor } from '../loops.ts';
 import { argumentsFor, contentOf, moduleToRun } from '../modules/module-arguments.ts';
 import { factValue, Literal, Variables } from '../variables.ts';
+import { copyDirectory } from './copy-directory.ts';
 import { hostEngine } from './host-engine.ts';
 import { FILE_PLACEHOLDER, type ModuleRequest } from './run-module.ts';
 import { type Call, decode, type TaskSpec } from './spec.ts';
@@ -152,19 +153,21 @@ export class Execution {
     const given = module === 'copy' && content !== undefined ? content : rendered;
     const file = given === undefined ? undefined : contentOf(given);
     const environment = (evaluated(variables, call.environment) as readonly unknown[]).flat().filter(isDict);
-    return this.#effects
-      .run({
-        module: moduleToRun(module),
-        args: plainJson(argumentsFor(module, all, file === undefined ? undefined : FILE_PLACEHOLDER)) as Dict,
-        environment: Object.fromEntries(
-          environment.flatMap(Object.entries).map(([name, value]) => [name, textOf(value)]),
-        ),
-        user: call.user,
-        file,
-        noLog,
-        timeoutMs,
-      })
-      .then((result) => (module === 'pause' ? { ...result, changed: false } : result));
+    const hasFile = (file ?? call.directory) !== undefined;
+    const request = {
+      module: moduleToRun(module),
+      args: plainJson(argumentsFor(module, all, hasFile ? FILE_PLACEHOLDER : undefined)) as Dict,
+      environment: Object.fromEntries(
+        environment.flatMap(Object.entries).map(([name, value]) => [name, textOf(value)]),
+      ),
+      user: call.user,
+      file,
+      noLog,
+      timeoutMs,
+    };
+    if (call.directory !== undefined) return copyDirectory(call.directory, request, this.#effects.run);
+    const result = await this.#effects.run(request);
+    return module === 'pause' ? { ...result, changed: false } : result;
   }
 }
 

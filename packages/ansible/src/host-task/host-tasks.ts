@@ -1,7 +1,7 @@
 import type { Place } from '../items.ts';
 import { JinjaError } from '../jinja/error.ts';
 import type { Dict } from '../jinja/values.ts';
-import { EVALUATED, moduleToRun } from '../modules/module-arguments.ts';
+import { EVALUATED, moduleToRun, setsDirectories } from '../modules/module-arguments.ts';
 import { notified, yes } from '../modules/values.ts';
 import { HostMember } from '../registered.ts';
 import type { Current } from '../role-assets.ts';
@@ -73,7 +73,9 @@ export class HostTasks {
     const spec = { ...specOf(task, scope, options), ...this.#recovery };
     if (spec.calls.length > 0 && spec.calls.every(({ when }) => when[0] === 'false') && register === undefined) return;
     const topics = notified(options);
-    const packed = EVALUATED.includes(spec.module) ? {} : { [moduleToRun(module)]: role.packed(moduleToRun(module)) };
+    const needsFile = setsDirectories(args) && spec.calls.some(({ directory }) => directory !== undefined);
+    const names = EVALUATED.includes(spec.module) ? [] : [moduleToRun(module), ...(needsFile ? ['file'] : [])];
+    const packed = Object.fromEntries(names.map((needed) => [needed, role.packed(needed)]));
     const changesNothing =
       READ_ONLY.test(spec.module) || task.readOnly === true || String(task.changed_when) === 'false';
     runner.addHostTask(name, { spec, packed, changesNothing, topics }, options, at);

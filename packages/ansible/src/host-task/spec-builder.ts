@@ -6,7 +6,7 @@ import { EVALUATED } from '../modules/module-arguments.ts';
 import { NO_TIMEOUT_SECONDS } from '../modules/task-user.ts';
 import { known, type ModuleParams, text, yes } from '../modules/values.ts';
 import type { RoleAssets } from '../role-assets.ts';
-import { readRoleFile } from '../sources.ts';
+import { readRoleDirectory, readRoleFile } from '../sources.ts';
 import { Literal, Recorded, type Variables } from '../variables.ts';
 import { CallBuilder } from './call-builder.ts';
 import type { HostTask } from './host-task.ts';
@@ -39,17 +39,24 @@ function isSkipped(conditions: readonly string[], variables: Variables): boolean
   });
 }
 
-function fileOf({ module: name, args = {} }: HostTask, { variables, role }: TaskScope, builder: CallBuilder): unknown {
+function sourceOf(
+  { module: name, args = {} }: HostTask,
+  { variables, role }: TaskScope,
+  builder: CallBuilder,
+): Pick<Call, 'file' | 'directory'> {
   const module = shortName(name);
   const fill = (value: unknown) => known(variables.fill(value));
   const isLocal = module === 'template' || (module === 'copy' && !yes({ remote: fill(args.remote_src) }, 'remote'));
   const source = module === 'script' ? String(args._raw_params ?? args.cmd).match(/(\{\{.*?\}\}|\S)+/)?.[0] : args.src;
-  if ((!isLocal && module !== 'script') || source === undefined) return undefined;
+  if ((!isLocal && module !== 'script') || source === undefined) return {};
   const path = textOf(fill(source));
-  if (module !== 'template') return { $text: readRoleFile('files', path, role) };
+  const directory = module === 'copy' ? readRoleDirectory(path, role) : undefined;
+  if (directory !== undefined) return { directory: [...directory] };
+  if (module !== 'template') return { file: { $text: readRoleFile('files', path, role) } };
   const options = ['trim_blocks', 'lstrip_blocks'].filter((option) => args[option] !== undefined);
   const header = options.map((option) => `${option}: ${yes({ option: fill(args[option]) }, 'option')}`).join(', ');
-  return builder.template(`${header === '' ? '' : `#jinja2: ${header}\n`}${readRoleFile('templates', path, role)}`);
+  const template = readRoleFile('templates', path, role);
+  return { file: builder.template(header === '' ? template : `#jinja2: ${header}\n${template}`) };
 }
 
 function callOf(task: HostTask, scope: TaskScope, builder: CallBuilder): Call {
@@ -68,7 +75,7 @@ function callOf(task: HostTask, scope: TaskScope, builder: CallBuilder): Call {
       : builder.value(shell ? { executable: shell, ...args } : args),
     environment: builder.value([...scope.environments, task.environment].filter((level) => level !== undefined)),
     user: EVALUATED.includes(shortName(task.module)) ? undefined : text(scope.keywords(), 'become_user'),
-    file: fileOf(task, scope, builder),
+    ...sourceOf(task, scope, builder),
     ...builder.finish(),
   };
 }

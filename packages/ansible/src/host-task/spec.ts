@@ -11,6 +11,8 @@ export interface Call {
   readonly user?: string | undefined;
   /** The content of a role's file, or the text of its template. */
   readonly file?: unknown;
+  /** The files of a directory that `copy` copies: their paths below `dest`, and their contents. */
+  readonly directory?: readonly (readonly [path: string, content: string])[] | undefined;
   /** The variables that the task mentions. */
   readonly variables: Dict;
   /** The results of its lookups, by `lookupKey`. */

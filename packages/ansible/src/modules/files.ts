@@ -3,9 +3,9 @@ import { contentParams } from '../binary-files.ts';
 import { JinjaError } from '../jinja/error.ts';
 import { textOf } from '../jinja/values.ts';
 import { quoted, type Result, STAT_FORMAT } from '../registered.ts';
-import { projectSource, readRoleFile, withoutRoot } from '../sources.ts';
+import { hasRoleFile, readRoleDirectory, readRoleFile } from '../sources.ts';
 import type { Module, ModuleContext } from './module.ts';
-import { contentOf } from './module-arguments.ts';
+import { contentOf, directoriesOf } from './module-arguments.ts';
 import { type ModuleParams, ownership, relativeMode, requireText, text, validation, yes } from './values.ts';
 
 const OWNERSHIP = ['owner', 'group', 'mode'];
@@ -67,51 +67,36 @@ const template: Module = {
   },
 };
 
-function copyDirectory(source: string, given: ModuleParams, around: ModuleContext): void {
+function copyDirectory(files: ReadonlyMap<string, string>, given: ModuleParams, around: ModuleContext): void {
   const dir = pathOf(requireText(given, 'dest'));
-  const base = source.endsWith('/') ? '' : `${posix.basename(source)}/`;
-  const below = (prefix: string) =>
-    around.files(prefix.replace(/\/.*/, '')).filter((name) => name.startsWith(prefix));
-  const path = `${source.replace(/^files\//, '').replace(/\/$/, '')}/`;
-  // Ansible also tries the source as a path from the role's root.
-  const start = path.startsWith('templates/') && below(`files/${path}`).length === 0 ? path : `files/${path}`;
-  const names = below(start);
-  if (names.length === 0) throw new JinjaError('value', `${source} not found in files/`);
-  const dirs = new Set(names.flatMap((name) => posix.dirname(`${base}${name.slice(start.length)}`)));
-  for (const subdir of ['.', ...dirs].filter((subdir, i, all) => all.indexOf(subdir) === i)) {
-    // Ansible gives the directories that it creates below `dest` the task's owner and group.
+  const names = [...files.keys()];
+  const subdirs = around.isLegacy ? names.map((name) => posix.dirname(name)) : directoriesOf(names);
+  for (const subdir of new Set(['.', ...subdirs])) {
+    // Ansible gives the directories below `dest` the task's owner and group.
     const owners = around.isLegacy || subdir === '.' ? {} : ownership({ ...given, mode: undefined });
     around.add('directory', pathOf(posix.join(dir, subdir)), { ...owners, parents: true });
   }
-  for (const name of names) {
-    declareFile(given, posix.join(dir, `${base}${name.slice(start.length)}`), around, contentParams(around.file(name)));
-  }
+  for (const [name, content] of files) declareFile(given, posix.join(dir, name), around, contentParams(content));
 }
 
 const copy: Module = {
   accepts: ['src', 'dest', 'content', 'force', 'validate', 'backup', 'remote_src', ...OWNERSHIP, ...WITHOUT_EFFECT],
   run(given, around) {
-    const rawSource = text(given, 'src');
-    const source = rawSource && withoutRoot(rawSource);
+    const source = text(given, 'src');
     if (yes(given, 'remote_src')) copyOnHost(requireText(given, 'src'), given, around);
-    else if (given.content !== undefined && source === undefined) {
-      declareFile(given, pathOf(requireText(given, 'dest')), around, { content: contentOf(given.content) });
-    } else if (source === undefined) throw new JinjaError('value', '`src` or `content` is required');
-    else if (
-      projectSource('files', requireText(given, 'src'), around) !== undefined ||
-      around.files('files').includes(`files/${source}`) ||
-      [...around.files('files'), ...around.files('templates')].includes(source)
-    ) {
-      declareFile(
-        given,
-        destination(given, source),
-        around,
-        contentParams(readRoleFile('files', requireText(given, 'src'), around)),
-      );
-    } else copyDirectory(source, given, around);
+    else if (source !== undefined) copyFromRole(source, given, around);
+    else if (given.content === undefined) throw new JinjaError('value', '`src` or `content` is required');
+    else declareFile(given, pathOf(requireText(given, 'dest')), around, { content: contentOf(given.content) });
     return undefined;
   },
 };
+
+function copyFromRole(source: string, given: ModuleParams, around: ModuleContext): void {
+  const files = readRoleDirectory(source, around);
+  if (files !== undefined) copyDirectory(files, given, around);
+  else if (!hasRoleFile('files', source, around)) throw new JinjaError('value', `${source} not found in files/`);
+  else declareFile(given, destination(given, source), around, contentParams(readRoleFile('files', source, around)));
+}
 
 /** Copies a file on the host, unless the destination is already identical. */
 function copyOnHost(source: string, given: ModuleParams, { add, name }: ModuleContext): void {

@@ -41,6 +41,14 @@ function copy(args: Dict, file: string): Dict {
   return { ...plain, src: file, ...source };
 }
 
+/** Returns true if `copy` sets attributes of the directories that it copies, which takes the module `file`. */
+export const setsDirectories = (args: Dict): boolean => (args.owner ?? args.group ?? args.directory_mode) !== undefined;
+
+/** Returns the directories that hold the files at these relative paths, with parents before their children. */
+export const directoriesOf = (paths: readonly string[]): readonly string[] => [
+  ...new Set(paths.flatMap((path) => [...path.matchAll(/\//g)].map(({ index }) => path.slice(0, index)))),
+];
+
 /** Returns the content of `copy`. Ansible writes lists and dictionaries as JSON. */
 export const contentOf = (value: unknown): string =>
   isList(value) || isDict(value) ? JSON.stringify(value) : value === null ? '' : textOf(value);

@@ -22,3 +22,8 @@
 - copy: { src: logo.bin, dest: "{{ dir }}/", mode: "0644" }
 - copy: { src: logo.bin, dest: "{{ dir }}/hidden.bin", mode: "0644" }
   no_log: true
+- copy: { src: tree, dest: "{{ dir }}", mode: "0640", group: daemon, directory_mode: "0750" }
+  register: tree
+  no_log: true
+- copy: { src: tree/, dest: "{{ dir }}/contents", mode: "0644" }
+  when: tree.dest == dir ~ '/' and tree is changed
