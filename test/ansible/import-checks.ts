@@ -73,7 +73,7 @@ const PLACED = {
 - import_tasks: "{{ playbook_dir }}/shared/tasks.yml"
 - { template: { src: shared/a.j2, dest: /srv/a }, throttle: 1 }
 - { command: "login {{ db_password }}" }
-- { template: { src: "{{ item.src }}", dest: /srv/b }, loop: [{ src: shared/b.j2 }], when: false }
+- { template: { src: "{{ item.src }}", dest: /srv/b }, loop: [{ src: shared/b.j2 }], when: with_b is defined }
 `,
   'site.yml': `
 - { hosts: localhost, tasks: [{ assert: { that: groups.web | length == 2 } }] }
