@@ -57,7 +57,7 @@ function userOf(keywords: ModuleParams, variables: Variables): string | undefine
   return user === 'root' ? undefined : user;
 }
 
-/** Ansible also exposes a play's `remote_user` as variables. Unlike those of the inventory, they override no keyword. */
+/** Ansible also exposes a play's `remote_user` as variables. Unlike inventory variables, they override no keyword. */
 export const loginVariables = (user: unknown): Dict => ({
   ansible_user: new Implied(user),
   ansible_ssh_user: new Implied(user),

@@ -144,7 +144,7 @@ class ProjectImport {
     const own = usageOf([...related, ...folders].flatMap(entriesOf), containers);
     const { graph, delegations } = this.#tasks;
     const surroundingsOf: Usage['surroundingsOf'] = (entry, level) => {
-      // The only blocks outside the graph are those that wrap a handler.
+      // A block is only outside the graph if it wraps a handler.
       const isHandler = graph.nodeOf(entry)?.isHandler ?? level === 'block';
       return { ...own.surroundingsOf(entry, level), hasSite: true, skipTags: isHandler ? [] : this.#project.skipTags };
     };

@@ -90,7 +90,7 @@ const throttle: Rule = (value, { hasSite }) => {
 };
 
 export const ANY_ERRORS_FATAL =
-  '`any_errors_fatal` becomes a rollout that stops the run at the first failure. Hosts that have begun the play finish it: set `batch` to limit how many';
+  '`any_errors_fatal` becomes a rollout that stops the run at the first failure. Hosts that have started the play finish it: set `batch` to limit how many';
 
 const anyErrorsFatal: Rule = (value, { hasSite }) => {
   if (isNo(value)) return undefined;
@@ -176,7 +176,7 @@ export const KEYWORDS: Readonly<Record<string, Rule>> = {
   max_fail_percentage: () =>
     differs(
       '`max_fail_percentage` becomes `maxFailed` of a rollout, which counts the failures of all batches together. ' +
-        'Hosts that have begun the play finish it, and later plays do not start after any failure',
+        'Hosts that have started the play finish it, and later plays do not start after any failure',
     ),
   module_defaults: () => left('`module_defaults`'),
   name: converted,

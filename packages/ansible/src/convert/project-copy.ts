@@ -14,7 +14,7 @@ import { dictIn } from './role-folder.ts';
 /** The most files that a site can bundle from one directory. */
 const MAX_FILES = 1000;
 
-/** Reads the project's real files, and records what a plan will need of them. */
+/** Reads the project's real files, and records the ones that plans will need. */
 export class ProjectCopy implements Disk {
   readonly copied = new Set<string>();
   readonly loaded: Record<string, Dict> = {};

@@ -3,7 +3,7 @@ import type { Entry } from './read-task.ts';
 /** The variable that lists the prompts which the user has confirmed in advance, since an apply cannot ask. */
 export const CONFIRMED = 'rolecall_confirmed';
 
-export const PROMPT_DIFFERENCE = `an apply cannot wait at a prompt: it fails if it reaches this one, unless ${CONFIRMED} lists it. It then goes on at once`;
+export const PROMPT_DIFFERENCE = `an apply cannot wait at a prompt: it fails if it reaches this one, unless ${CONFIRMED} lists it. It then continues at once`;
 
 /** Returns the ID and the error message for a `pause` that waits for the user, or undefined if it only sleeps. */
 export function promptOf({ seconds, minutes, prompt = 'Continue?' }: Entry) {

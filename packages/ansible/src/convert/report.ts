@@ -58,7 +58,7 @@ const ALWAYS_DIFFERENT = [
   'A file that a task manages as a non-root user belongs to that user, unless the task sets `owner`.',
   'An apply cannot select tasks by tag. Only the import can leave some out, with `--skip-tags`.',
   'Commands run without a login session, and programs that they leave in the background are stopped. As root they start in /root, and as another user in /.',
-  'Deleting a task from the site removes what it created.',
+  'Deleting a task from the site removes the resources that it created.',
 ];
 
 const CONVERSIONS: Readonly<Record<Exclude<Outcome['is'], 'left'>, string>> = {

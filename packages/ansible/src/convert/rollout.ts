@@ -30,7 +30,7 @@ export function rolloutOf(play: TaskNode, hostCount: number, isFatalByDefault = 
   const batch = batches && { batch: batches.length === 1 ? (batches[0] ?? 1) : batches };
   if ([isFatal, ...valuesOf('any_errors_fatal')].some((value) => !isNo(value))) return { ...batch, maxFailed: 1 };
   if (percentage === undefined || percentage === null) return batch;
-  // Ansible counts the failures of each batch, and a rollout those of all. The smallest batch gives the safe limit.
+  // Ansible counts failures per batch, but a rollout counts them in total. The smallest batch gives the safe limit.
   const smallest = Math.min(hostCount, ...(sizes ?? []).map(countOf));
   const tolerated = Math.floor((smallest * (Number.parseFloat(String(percentage)) || 0)) / 100);
   return { ...batch, maxFailed: Math.max(1, Math.min(tolerated + 1, smallest)) };

@@ -23,7 +23,7 @@ export function refuseInPlan(name: string): never {
   throw new JinjaError('on_host', `${name} is only available on the host: use t.onHost`);
 }
 
-/** What a plan has in place of the host's filters. */
+/** Placeholders for the host's filters during a plan. */
 export const hostFilterStubs: Engine['filters'] = Object.fromEntries(
   HOST_FILTERS.map((name) => [name, () => refuseInPlan(`the ${name} filter`)]),
 );

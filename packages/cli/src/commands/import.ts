@@ -32,7 +32,7 @@ export const define: Define = (command, context) => {
       'extra variables, as for ansible-playbook: NAME=VALUE, JSON or @FILE (repeatable)',
       (values: string, earlier: readonly string[] = []) => [...earlier, values],
     )
-    .option('--skip-tags <tags>', 'leave out the plays and tasks with these tags, as for ansible-playbook')
+    .option('--skip-tags <tags>', 'omit the plays and tasks with these tags, as for ansible-playbook')
     .option('--no-modules', 'do not fall back to Ansible modules for tasks that have no equivalent resource')
     .action(async (folder: string, options: Options) => {
       const found = statSync(folder, { throwIfNoEntry: false });
