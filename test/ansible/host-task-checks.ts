@@ -82,7 +82,7 @@ function runPlaybook(project: string, vars: object): void {
 const CONTROLLER = join(import.meta.dirname, '../../packages/controller/bin/controller.js');
 
 /** Checks the types, and that the site and the provider of host tasks can be bundled within their limits. */
-function validate(site: string, scratch: string) {
+function validate(site: string) {
   const args = [CONTROLLER, 'validate', site];
   const { status, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8', timeout: 300_000 });
   return { status: status === 0 ? 0 : stderr };
@@ -106,7 +106,7 @@ export async function checkHostTasks(project: string): Promise<void> {
       expect.stringContaining('steps of a procedure'),
     );
     await formatImport(into);
-    expect(validate(join(into, 'site.ts'), scratch)).toMatchObject({ status: 0 });
+    expect(validate(join(into, 'site.ts'))).toMatchObject({ status: 0 });
     const resourcesOf = resourcesIn((await import(join(into, 'site.ts'))).default);
     const host = new LoopbackHost();
     const apply = (vars: Readonly<Record<string, Json>>) => {
