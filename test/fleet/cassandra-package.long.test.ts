@@ -19,6 +19,7 @@ let ring = '';
 
 const MEMBERS = ['db-1', 'db-2'] as const;
 const LIMIT_MS = 1_800_000;
+const ADMIN_PASSWORD = 'password-of-the-superuser';
 const LOGIN = "user: 'cassandra', password: secret('admin'),";
 const first = () => fleet.host('db-1');
 const onEach = (...argv: readonly string[]) => Promise.all(MEMBERS.map((name) => out(fleet.host(name), ...argv)));
@@ -81,8 +82,12 @@ test(
 test(
   'takes over with the same ring, holds the package, and then has nothing to do',
   async () => {
-    await setSecret('admin', 'cassandra');
-    await first().writeFile('/etc/cassandra/login', 'user cassandra\npassword cassandra\n');
+    const logInWith = (password: string) =>
+      first().writeFile('/etc/cassandra/login', `user cassandra\npassword ${password}\n`);
+    await logInWith('cassandra');
+    await cql(first(), [`ALTER ROLE cassandra WITH PASSWORD = '${ADMIN_PASSWORD}'`]);
+    await logInWith(ADMIN_PASSWORD);
+    await setSecret('admin', ADMIN_PASSWORD);
     await cql(first(), [
       "CREATE KEYSPACE IF NOT EXISTS app WITH replication = {'class': 'NetworkTopologyStrategy', 'eu-west': 2}",
     ]);

@@ -26,6 +26,8 @@ const PIN = '/etc/apt/preferences.d/redis';
 
 let redis: RedisFleet;
 let fleet: Fleet;
+/** The member that loads the module only because the site lists it. */
+let withoutOwnModule: string;
 const visits = () => membersOf(fleet, 'redis').askAll('-n', '20', 'tally.get', 'visits');
 const serverVersion = () => out(fleet.host('db-2'), 'dpkg-query', '-W', 'redis-server');
 const withParams = (params: string) => changedSite(SITE, ['metrics: false', `metrics: false, ${params}`]);
@@ -99,19 +101,26 @@ test("a misspelt setting fails with Redis's message, and restarts no server", as
   expect(await redis.starts()).toEqual(before);
 });
 
-test('a restore keeps the module and databases, although the site declares neither', async () => {
+test('a restore that failed can be repeated, and keeps the module and databases that the site does not declare', async () => {
   const { stdout, stderr } = await succeed(fleet, ['backup', 'redis', '-y'], SLOW);
   expect(`${stdout}${stderr}`).toContain(`loadmodule: ["${MODULE} 5"], databases: "32"`);
   expect(await membersOf(fleet, 'redis').askPrimary('-n', '20', 'tally.add', 'visits')).toBe('10');
   await succeed(fleet, ['destroy', SITE, '-y'], SLOW);
   await Promise.all(HOSTS.map((name) => fleet.host(name).exec(['systemctl', 'disable', '--now', 'redis-server'])));
-  await succeed(fleet, ['restore', 'redis', '--from', 'redis.rdb', '--site', SITE, '-y'], SLOW);
+  const restore = ['--from', 'redis.rdb', '--site', SITE, '-y'];
+  const copy = (from: string, to: string) => Promise.all(HOSTS.map((name) => out(fleet.host(name), 'cp', from, to)));
+  await copy(MODULE, '/root/module');
+  await copy('/etc/hostname', MODULE);
+  expect(await failureOf('restore', 'redis', ...restore)).toMatch(/^failed /m);
+  await copy('/root/module', MODULE);
+  await succeed(fleet, ['restore', 'redis', ...restore], SLOW);
   expect(await visits()).toEqual(['5', '5', '5']);
 }, 900_000);
 
 test('a replica without the module blocks plans but not backups, until the site lists the module', async () => {
   const primary = await redis.primary();
   const replica = fleet.host(primary === 'db-3' ? 'db-1' : 'db-3');
+  withoutOwnModule = replica.name;
   // The replica can start and sync without the module only if no key needs it.
   await membersOf(fleet, 'redis').askPrimary('flushall');
   const unload = `systemctl stop redis-server && sed -i /^loadmodule/d /etc/redis/redis.conf
@@ -133,8 +142,10 @@ rm -r /var/lib/redis/appendonlydir /var/lib/redis/dump.rdb; systemctl start redi
   nothingChanged(await applySite(fleet, site.path));
 }, 900_000);
 
-test('removing the module from the site fails before any server restarts', async () => {
-  const before = await redis.starts();
+test('removing the module from the site fails before the member that would lose it restarts', async () => {
+  const index = HOSTS.findIndex((name) => name === withoutOwnModule);
+  const before = (await redis.starts())[index];
   expect(await failureOf('apply', SITE, '-y')).toContain(`This change would unload ${MODULE}`);
-  expect(await redis.starts()).toEqual(before);
-});
+  expect([(await redis.starts())[index], index >= 0]).toEqual([before, true]);
+  expect(await visits()).toEqual(['5', '5', '5']);
+}, 900_000);

@@ -64,7 +64,8 @@ function recreate(context: Context & Members, options: { readonly noReturn?: str
         ask: ask.file(DATABASE, { absent: 'holds', until: () => `stop etcd there and move ${DATA}/member away` }),
       }),
     ),
-    step.run('fetch', `download the snapshot to ${first.name}`, {
+    // With the checksum in its name, the step runs again if the recipe is resumed with another backup.
+    step.run(`fetch-${from.slice(0, 12)}`, `download the snapshot to ${first.name}`, {
       on: first,
       run: [act.fetch(from, RESTORED)],
       fetches: [from],

@@ -93,7 +93,13 @@ function restoreSteps(context: Context, isDrill: boolean): readonly Step[] {
       }),
     }),
     ...(from
-      ? [step.run('fetch', 'download the backup', { on, run: [act.fetch(from, archive)], fetches: [from] })]
+      ? [
+          step.run(`fetch-${from.slice(0, 12)}`, 'download the backup', {
+            on,
+            run: [act.fetch(from, archive)],
+            fetches: [from],
+          }),
+        ]
       : []),
     ...(isDrill ? [] : [setAside]),
     step.apply(`restore ${use}`, on, { params: { restoring: { time, archive, isDrill } } }),

@@ -20,6 +20,8 @@ export interface Server {
   /** Memory in use and the memory limit, in bytes. A limit of 0 means unlimited. */
   readonly used: number;
   readonly limit: number;
+  /** The eviction policy, unless it is `noeviction`. */
+  readonly evicts?: string;
   readonly process: number;
   readonly program: string;
   readonly loading: boolean;
@@ -103,6 +105,7 @@ export function readServer(reply: RedisReply): Server | undefined {
     ...(highestDatabase > 0 && { highestDatabase }),
     used: Number(value('used_memory')),
     limit: Number(value('maxmemory')),
+    ...(['', 'noeviction'].includes(value('maxmemory_policy')) ? {} : { evicts: value('maxmemory_policy') }),
     process: Number(value('process_id')),
     program: value('executable'),
     loading: value('loading') === '1',

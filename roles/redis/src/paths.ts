@@ -12,7 +12,7 @@ export const DATA = '/var/lib/redis';
 export const PACKAGED_MODULES = '/usr/lib/redis/modules/';
 export const BACKUPS = '/var/backups/redis';
 /** The backup that a restore starts from. */
-export const RESTORED = '/var/backups/redis-restored.rdb';
+export const restoredPath = (sha256: string): string => `/var/backups/redis-restored-${sha256.slice(0, 12)}.rdb`;
 export const FOLDER = '/usr/local/lib/rolecall';
 export const MEMBER = `${FOLDER}/redis-member`;
 export const MEMBER_SETTINGS = `${FOLDER}/redis-member.conf`;

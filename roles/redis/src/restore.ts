@@ -14,7 +14,7 @@ import { readFound, readState } from './answers.ts';
 import { ENGINES, type Engine, renamer } from './engines.ts';
 import { task } from './member.ts';
 import type { Params } from './params.ts';
-import { RESTORED, USERS } from './paths.ts';
+import { restoredPath, USERS } from './paths.ts';
 import { FIND_EXISTING_PROGRAM } from './programs.ts';
 import type { Decision } from './topology.ts';
 
@@ -45,6 +45,8 @@ const requireUnused = (engine: Engine, host: Host, index: number): readonly Step
   }),
 ];
 
+const testPath = (...args: readonly string[]) => ask.command(['test', ...args], { reads: 'everything' });
+
 const waitForReplicas = (engine: Engine, members: readonly Host[]): Step =>
   step.wait('whole', `all ${members.length} members have the data`, {
     on: members,
@@ -73,13 +75,15 @@ export function restore({
   const first = members.find(({ address }) => address === decided.primary) ?? members[0];
   if (first === undefined) throw new RoleError('bad_params', `${use} is not assigned to any host`);
   const others = members.filter(({ name }) => name !== first.name);
-  const restored = renamer(engine)(RESTORED);
+  const restored = renamer(engine)(restoredPath(from));
   return {
     steps: [
       ...members.flatMap((host, index) => requireUnused(engine, host, index)),
       step.run('fetch', `download the backup to ${first.name}`, {
         on: first,
         run: [act.fetch(from, restored)],
+        // A failed run removes the copy, so a resumed run must fetch it again.
+        done: testPath('-e', restored),
         fetches: [from],
       }),
       step.apply(`recreate ${use} from the backup`, first, {
@@ -94,6 +98,7 @@ export function restore({
       step.run('tidy', 'remove the copy of the backup', {
         on: first,
         run: [act.command(['rm', '-f', restored, `${restored}.part`])],
+        done: testPath('!', '-e', restored, '-a', '!', '-e', `${restored}.part`),
       }),
     ],
   };

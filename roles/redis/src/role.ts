@@ -21,6 +21,7 @@ import {
   replyFromCli,
 } from './answers.ts';
 import { minReplicasFor, quorumOf, readLimit, type Settled } from './config.ts';
+import { askRenamed, configWarnings } from './config-warnings.ts';
 import { type Engine, minPackageVersion, renamer } from './engines.ts';
 import { EXPORTER, EXPORTER_PORT, exporter } from './exporter.ts';
 import { askInstallation } from './installation.ts';
@@ -103,7 +104,7 @@ function decideCluster(params: Params, { peers, record }: View, answers: Observe
     decideMismatch(params, answers, primary),
     decideUpgrades(engine, answers),
   ];
-  const warnings = parts.flatMap((part) => part.warnings ?? []);
+  const warnings = [...parts.flatMap((part) => part.warnings ?? []), ...configWarnings(params, answers)];
   return Object.assign({}, decision, ...parts, warnings.length > 0 && { warnings });
 }
 
@@ -197,6 +198,7 @@ const defineEngine = (engine: Engine, instead: (params: Readonly<Record<string, 
         ),
       databases: ({ params }) => queryRedis('server', ['CONFIG', 'GET', 'databases'], params, readDatabases),
       installation: ({ params }) => askInstallation(engine, (declaredModules(params) ?? []).map(pathOf)),
+      renamed: () => askRenamed(engine),
       limit: ({ params }) =>
         params.maxMemory === undefined ? ask.file(renamer(engine)(MEMBER_SETTINGS), { parse: readLimit }) : null,
     },

@@ -1,0 +1,22 @@
+import { readServer } from './answers.ts';
+import { configWarnings } from './config-warnings.ts';
+
+const on = (value: unknown) => ({ 'db-1': { is: 'value', value } });
+const warnings = (maxMemoryPolicy: string, policy: string, renamed: readonly string[] = []) =>
+  configWarnings(
+    { maxMemoryPolicy } as never,
+    { server: on(readServer(`role:master\r\nmaxmemory_policy:${policy}\r\n`)), renamed: on(renamed) } as never,
+  );
+
+test('warns if a cache would start to reject writes', () => {
+  expect(warnings('noeviction', 'allkeys-lru')).toEqual([expect.stringContaining("maxMemoryPolicy: 'allkeys-lru'")]);
+  expect(warnings('allkeys-lru', 'allkeys-lru')).toEqual([]);
+  expect(warnings('noeviction', 'noeviction')).toEqual([]);
+});
+
+test('warns only about renamed commands that the cluster needs', () => {
+  expect(warnings('noeviction', 'noeviction', ['flushall', 'bgsave'])).toEqual([
+    expect.stringContaining('db-1 renames BGSAVE, so'),
+  ]);
+  expect(warnings('noeviction', 'noeviction', ['flushall'])).toEqual([]);
+});
