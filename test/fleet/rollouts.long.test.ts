@@ -185,11 +185,14 @@ test(
     await offer('1');
     await onServers('apt-get', 'install', '-y', '-q', 'tool');
 
-    await offer('2', 'systemd-run --on-active=10 --timer-property=AccuracySec=1 systemctl kill --signal=KILL shop');
+    // It crashes repeatedly, because a slow machine may begin the soak only after the first crash.
+    const timer = '--unit=crash --on-active=10 --on-unit-active=10 --timer-property=AccuracySec=1';
+    await offer('2', `systemd-run ${timer} systemctl kill --signal=KILL shop`);
     const stopped = await patch();
     expect([stopped.exitCode, stopped.stdout]).toEqual([4, expect.stringContaining('shop.service restarted')]);
     expect(await versions()).toEqual(['tool\t2\n', 'tool\t1\n', 'tool\t1\n']);
 
+    await out(fleet.host('web-1'), 'systemctl', 'stop', 'crash.timer');
     await offer('3');
     expect(await patch()).toMatchObject({ exitCode: 0 });
     expect(await versions()).toEqual(SERVERS.map(() => 'tool\t3\n'));
