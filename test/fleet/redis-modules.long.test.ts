@@ -143,7 +143,7 @@ rm -r /var/lib/redis/appendonlydir /var/lib/redis/dump.rdb; systemctl start redi
 }, 900_000);
 
 test('removing the module from the site fails before the member that would lose it restarts', async () => {
-  const index = HOSTS.findIndex((name) => name === withoutOwnModule);
+  const index = (HOSTS as readonly string[]).indexOf(withoutOwnModule);
   const before = (await redis.starts())[index];
   expect(await failureOf('apply', SITE, '-y')).toContain(`This change would unload ${MODULE}`);
   expect([(await redis.starts())[index], index >= 0]).toEqual([before, true]);

@@ -108,7 +108,7 @@ describe('etcd recipes', () => {
       'require restore-empty-1',
       'require restore-empty-2',
       'require restore-empty-3',
-      'run restore-fetch',
+      'run restore-fetch-bbbbbbbbbbbb',
       'apply kv-1',
       'apply kv-2,kv-3',
       'wait restore-whole',
@@ -134,7 +134,7 @@ describe('etcd recipes', () => {
     const drill = recipe(['kv-1'], { recipe: 'drill', given });
     expect(stepSummaries(drill.steps)).toEqual([
       'require drill-empty-1',
-      'run drill-fetch',
+      'run drill-fetch-bbbbbbbbbbbb',
       'apply kv-1',
       'wait drill-whole',
       'run drill-compare',
