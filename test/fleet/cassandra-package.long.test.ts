@@ -108,11 +108,11 @@ test(
   'upgrades to 4.0 once the site keeps the old TLS port open',
   async () => {
     const upgrade = async () => ['upgrade', 'cassandra', '--site', await site('4.0')];
-    expect(await refusal(fleet, ...(await upgrade()))).toContain('Cassandra 4.0 no longer has request_scheduler');
-    params = params.replace(/request_scheduler: "[^"]*",?/, '');
     params = params.replace('internode_encryption:', 'enable_legacy_ssl_storage_port: false, internode_encryption:');
     expect(await refusal(fleet, ...(await upgrade()))).toContain('add enable_legacy_ssl_storage_port: true');
     params = params.replace('storage_port: false', 'storage_port: true');
+    expect(await refusal(fleet, ...(await upgrade()))).toContain('Cassandra 4.0 no longer has request_scheduler');
+    params = params.replace(/request_scheduler: "[^"]*",?/, '');
     await operate(fleet, ...(await upgrade()));
     expect(await ringOf(first())).toEqual(MEMBERS.map((name) => `UN ${fleet.host(name).address}`));
     expect(await countRows(first(), 'app.t', 'ALL')).toBe(300);
