@@ -1,11 +1,11 @@
 import { spawnSync } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { importProject } from '@rolecall/ansible/convert';
 import { resourcesIn } from './model.ts';
 import { ModelHost } from './model-host.ts';
-import { RandomProject } from './random-project.ts';
+import type { RandomProject } from './random-project.ts';
 
 /** Writes files, given as contents by path. Anything but a string is written as YAML in flow style. */
 export function writeProject(folder: string, files: Readonly<Record<string, unknown>>): void {
@@ -53,6 +53,26 @@ function unlessRefused<Value>(evaluate: () => Value): Value | undefined {
   }
 }
 
+/** A `todo` in one play would keep the whole site from loading. Returns the findings whose `todo` was removed. */
+function removePlayTodos(into: string, left: readonly Finding[]): readonly Finding[] {
+  const plays = left.filter(({ what }) => what.startsWith('Ansible overrides')).map(({ role }) => role);
+  for (const file of plays.map((play) => join(into, 'plays', play, 'play.ts')))
+    writeFileSync(file, readFileSync(file, 'utf8').replace(/^ *todo: \[(.*|\n[\s\S]*?^ *)\],$/m, ''));
+  return left.filter(({ role, what }) => plays.includes(role) && /^Ansible (overrides|gives)/.test(what));
+}
+
+type Finding = ReturnType<typeof importProject>['findings']['left'][number];
+
+type Project = Pick<RandomProject, 'name' | 'hosts' | 'delegate' | 'files'>;
+
+/** Returns the fixed project in edge-cases/. */
+export function edgeCases(): Project {
+  const folder = join(import.meta.dirname, 'edge-cases');
+  const paths = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((path) => path.endsWith('.yml'));
+  const files = Object.fromEntries(paths.map((path) => [path, readFileSync(join(folder, path), 'utf8')]));
+  return { name: 'edge', hosts: files['edge.yml']?.match(/(?<=hosts: )\S+/g) ?? [], delegate: 'edge-0', files };
+}
+
 export interface Comparison {
   /** The number of events that Ansible recorded. */
   readonly events: number;
@@ -66,11 +86,10 @@ export interface Comparison {
 }
 
 /**
- * Runs random projects with the Ansible on the PATH and as an imported site, changes a variable, and runs both again.
+ * Runs projects with the Ansible on the PATH and as an imported site, changes a variable, and runs both again.
  * `folder` must be inside the repository, so that the site's imports resolve.
  */
-export async function compareWithAnsible(folder: string, seeds: readonly number[]): Promise<Comparison> {
-  const projects = seeds.map((seed) => new RandomProject(seed));
+export async function compareWithAnsible(folder: string, projects: readonly Project[]): Promise<Comparison> {
   writeProject(folder, {
     'ansible.cfg': '[defaults]\ninventory = hosts\nremote_user = login\ninternal_poll_interval = 0.01\n',
     hosts: projects
@@ -82,6 +101,7 @@ export async function compareWithAnsible(folder: string, seeds: readonly number[
   });
   const into = join(folder, 'rolecall');
   const { findings, roles } = importProject({ folder, playbook: join(folder, 'site.yml'), into, withModules: true });
+  const refused = removePlayTodos(into, findings.left);
   const resourcesOf = resourcesIn((await import(join(into, 'site.ts'))).default);
   const projectOf = (name: string): string => name.replace(/-.*/, '');
   const mayDiffer = findings.differences.filter(({ what }) =>
@@ -104,7 +124,7 @@ export async function compareWithAnsible(folder: string, seeds: readonly number[
       }
       const [theirs, ours] = [recorded(name), await model.apply(resources).catch((error) => [String(error)])];
       const index = [...theirs, undefined].findIndex((event, i) => !isDeepStrictEqual(event, ours[i]));
-      if (index !== -1 && mayDiffer.some(({ role }) => projectOf(role) === projectOf(name)))
+      if (index !== -1 && [...mayDiffer, ...refused].some(({ role }) => projectOf(role) === projectOf(name)))
         reported.add(projectOf(name));
       else if (index !== -1)
         differences.push({ host: name, release, index, ansible: theirs[index], rolecall: ours[index] });
@@ -115,7 +135,9 @@ export async function compareWithAnsible(folder: string, seeds: readonly number[
     events,
     reported: [...reported],
     hostTasks: roles.flatMap(({ outcomes }) => outcomes).filter(({ is }) => is === 'on the host').length,
-    left: findings.left.map(({ role, at, what }) => `${role} ${at}: ${what}`),
+    left: findings.left
+      .filter((finding) => !refused.includes(finding))
+      .map(({ role, at, what }) => `${role} ${at}: ${what}`),
     differences,
   };
 }

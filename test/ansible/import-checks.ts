@@ -5,10 +5,12 @@ import { convertProject, formatImport, importProject, loadProject } from '@rolec
 import { checkTypes } from '@rolecall/compiler/check-types';
 import { evaluate } from '@rolecall/roles/testing';
 import { checkDecisions } from './decision-checks.ts';
-import { compareWithAnsible, writeProject } from './differential.ts';
+import { compareWithAnsible, edgeCases, writeProject } from './differential.ts';
 import { checkHostTasks } from './host-task-checks.ts';
 import { installAnsible } from './install.ts';
 import { resourcesIn } from './model.ts';
+import { RandomProject } from './random-project.ts';
+import { checkReports } from './report-checks.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
 
@@ -43,21 +45,6 @@ const PROJECT = {
     - { block: [{ command: wipe, tags: always }], tags: [other, slow] }
 `,
   'playbooks/other.yml': '- { name: Configure, hosts: web, tasks: [{ command: other }] }',
-};
-
-const UNSUPPORTED = {
-  'ansible.cfg': '[defaults]\ninventory = hosts\nhash_behaviour = merge\n',
-  hosts: 'web1\n',
-  'site.yml': `- hosts: all
-  tasks: [{ set_fact: { port: 1 } }]
-- hosts: all
-  vars_prompt: [{ name: release }]
-  vars_files: [missing.yml]
-  module_defaults: { command: { chdir: / } }
-  tasks: [{ command: "echo {{ port | default(2) }}", notify: restart }]
-- hosts: localhost
-  tasks: [{ command: a }]
-`,
 };
 
 const PLACED = {
@@ -155,7 +142,7 @@ function checkDisagreement(project: string): void {
 }
 
 /** Defines the tests that every supported release of ansible-core must pass. They install it, and need no hosts. */
-export function checkImportWith(version: string, seeds: readonly number[]): void {
+export function checkImportWith(version: string, seeds: readonly number[], withEdgeCases = false): void {
   const { PATH: path, XDG_CACHE_HOME: cache } = process.env;
   let folder: string;
 
@@ -185,31 +172,7 @@ export function checkImportWith(version: string, seeds: readonly number[]): void
   test('a difference from what Ansible has parsed or compiled is reported', () =>
     checkDisagreement(join(folder, 'disagreement')));
 
-  test('what cannot be converted is reported with file and line', async () => {
-    const project = join(folder, 'unsupported');
-    writeProject(project, UNSUPPORTED);
-    const into = join(project, 'rolecall');
-    const { findings } = importProject({
-      folder: project,
-      playbook: join(project, 'site.yml'),
-      into,
-      withModules: false,
-    });
-    expect(findings.left.map(({ at, what }) => `${at} ${what}`)).toEqual(
-      [
-        'ansible.cfg:3 the setting DEFAULT_HASH_BEHAVIOUR',
-        'site.yml:8 the play runs on localhost',
-        'site.yml:6 `module_defaults`',
-        'site.yml:4 `vars_prompt`',
-        'site.yml:5 `vars_files`',
-        'site.yml:7 notifies "restart"',
-        'site.yml:3 it reads port',
-      ].map((text) => expect.stringContaining(text)),
-    );
-    expect(readFileSync(join(into, 'IMPORT.md'), 'utf8')).toContain('| site.yml:6 | `module_defaults` |');
-    const errors = await checkTypes(join(into, 'site.ts'));
-    expect(errors.map(({ message }) => message)).toEqual(findings.left.map(() => expect.stringContaining("'never'")));
-  });
+  test('what cannot be converted is reported with file and line', () => checkReports(join(folder, 'unsupported')));
 
   test(
     'host tasks leave the same files as Ansible does, with the real modules',
@@ -218,7 +181,11 @@ export function checkImportWith(version: string, seeds: readonly number[]): void
   );
 
   test('random projects do the same as under Ansible, before and after a variable changes', async () => {
-    const { events, hostTasks, reported, left, differences } = await compareWithAnsible(join(folder, 'random'), seeds);
+    const projects = seeds.map((seed) => new RandomProject(seed));
+    const { events, hostTasks, reported, left, differences } = await compareWithAnsible(
+      join(folder, 'random'),
+      projects,
+    );
     expect({ left: left.filter((line) => !/meta cannot run as a host task/.test(line)), differences }).toEqual({
       left: [],
       differences: [],
@@ -227,6 +194,14 @@ export function checkImportWith(version: string, seeds: readonly number[]): void
     expect(reported.length).toBeLessThanOrEqual(seeds.length / 4);
     expect(events).toBeGreaterThan(seeds.length * 10);
   }, 3_600_000);
+
+  if (withEdgeCases) {
+    test('loops, types and results of skipped tasks are the same as under Ansible', async () => {
+      const { events, ...rest } = await compareWithAnsible(join(folder, 'edge-cases'), [edgeCases()]);
+      expect(rest).toMatchObject({ reported: [], left: [], differences: [] });
+      expect(events).toBeGreaterThan(100);
+    }, 1_800_000);
+  }
 }
 
 async function checkProject(project: string): Promise<void> {

@@ -98,7 +98,7 @@ export class RandomProject {
 
   /** `firstRole` is the lowest role that may be included, which rules out cycles. */
   #task(directory: string, firstRole: number, depth: number): Entry {
-    const kinds = ['shell', 'shell', 'loop', 'copy', 'copy', 'fact', 'flush', 'once', 'result', 'result'];
+    const kinds = ['shell', 'shell', 'loop', 'copy', 'copy', 'fact', 'flush', 'once', 'result', 'result', 'watch'];
     const kind = this.#pick([
       ...kinds,
       ...(depth < 2 ? ['block', 'block', 'rescue', 'file', ...(firstRole < ROLES ? ['role'] : [])] : []),
@@ -121,6 +121,8 @@ export class RandomProject {
         return { set_fact: { [this.#pick(this.#names)]: `fact${this.#count++}` }, ...this.#condition() };
       case 'result':
         return { block: this.#some(2, 3, () => this.#step()), ...this.#inherited(), ...this.#onResult(0.2) };
+      case 'watch':
+        return { block: this.#watched(), ...this.#inherited() };
       case 'rescue':
         return { ...this.#recovery(0), ...this.#inherited() };
       case 'flush':
@@ -177,6 +179,18 @@ export class RandomProject {
       { set_fact: { [`${this.name}_fact`]: `is-${output}` } },
     ]);
     return { ...own, ...this.#keywords(), ...this.#onResult(own.loop === undefined ? 0.3 : 0) };
+  }
+
+  /** Returns tasks that register under one name, and one that only reads `changed`. They need no host task. */
+  #watched(): readonly Entry[] {
+    const register = `${this.name}_w`;
+    const copy = (): Entry => {
+      const loop = this.#maybe(0.3, () => ({ loop: this.#pick([[], [1, 2]]) }));
+      const dest = `/srv/${this.#count++}${loop.loop === undefined ? '' : '-{{ item }}'}`;
+      const task = { copy: { dest, content: this.#pick(['fixed', 'release {{ release }}']) }, register, ...loop };
+      return { ...(this.#random() < 0.3 ? { block: [task] } : task), ...this.#condition() };
+    };
+    return [...this.#some(1, 2, copy), { ...this.#shell(), when: `${register}.changed` }];
   }
 
   /** Returns a block that may fail. Only an inner one may leave a failure unhandled. */

@@ -9,6 +9,7 @@ describe.each(SUPPORTED_VERSIONS.map((version, index) => [version, index] as con
     checkImportWith(
       version,
       Array.from({ length: SEEDS_PER_VERSION }, (_, i) => index * SEEDS_PER_VERSION + i + 1),
+      true,
     );
   },
 );

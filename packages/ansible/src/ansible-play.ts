@@ -45,7 +45,7 @@ export interface AnsiblePlay
   /** The keywords that the import could not convert. Resolve and delete each entry. */
   readonly todo?: readonly never[];
   readonly vars_files?: readonly VarsFile[];
-  /** Variables of role entries that the whole play sees, as it does in ansible-core 2.14. */
+  /** The `vars` of `import_role` tasks, which the whole play sees in ansible-core 2.14. */
   readonly sharedVars?: Dict;
   /** The roles that tasks import with `import_role`. The whole play sees their variables and handlers. */
   readonly imports?: readonly object[];
@@ -121,7 +121,7 @@ function runPlay(play: AnsiblePlay, t: Play, { variables, runner, hostTasks, sco
   });
   if (remote_user !== undefined) variables.add(loginVariables(remote_user), 'play defaults');
   variables.add(play.vars ?? {}, 'play vars');
-  for (const role of [...roles.map((entry) => entry.role), ...imports]) scopes.expose(role);
+  for (const entry of [...roles, ...imports.map((role) => ({ role }))]) scopes.expose(entry);
   variables.add(play.sharedVars ?? {}, 'exposed role vars');
   for (const file of play.vars_files ?? []) variables.add(valuesOf(file, variables), 'play vars');
   hostTasks.record(play.factsFrom?.names ?? []);

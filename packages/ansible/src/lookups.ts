@@ -1,7 +1,7 @@
 import { requireTextFile } from './binary-files.ts';
 import { JinjaError } from './jinja/error.ts';
 import { Callable, type Dict, isDict, isList, textOf } from './jinja/values.ts';
-import { itemsFor } from './loops.ts';
+import { itemsFor, LOOP_NAMES } from './loops.ts';
 import type { RoleAssets } from './role-assets.ts';
 import { lookUpFile } from './sources.ts';
 import type { Variables } from './variables.ts';
@@ -51,6 +51,8 @@ const LOOKUPS: Readonly<Record<string, Lookup>> = {
     return itemsFor('with_first_found', { files, ...options, ...named }, role());
   },
 };
+
+export const LOOKUP_NAMES: readonly string[] = [...Object.keys(LOOKUPS), ...LOOP_NAMES];
 
 function runLookup([type, ...terms]: readonly unknown[], { errors, wantlist: _, ...named }: Dict, found: Found) {
   const name = textOf(type).replace(/^ansible\.builtin\./, '');

@@ -3,8 +3,10 @@ import { JinjaError } from './jinja/error.ts';
 import { listFilters } from './jinja/filters/lists.ts';
 import { ansibleEngine } from './jinja/index.ts';
 import { assertKnown, isDict, isList, itemsOf, textOf } from './jinja/values.ts';
-import { PLAYBOOK } from './project.ts';
+import { globPattern, PLAYBOOK } from './project.ts';
 import type { RoleAssets } from './role-assets.ts';
+import { sequence } from './sequence.ts';
+import { parseLiteral } from './templated-types.ts';
 
 type Files = Pick<RoleAssets, 'files' | 'variables' | 'project'>;
 
@@ -17,18 +19,19 @@ const listOf = (value: unknown): readonly unknown[] => (isList(value) ? value : 
 /** `with_items` flattens one level. */
 const flattenOnce = (value: unknown): readonly unknown[] => listOf(value).flat();
 
-function sequence(text: string): readonly unknown[] {
-  const word = (name: string) => new RegExp(`\\b${name}=(\\S+)`).exec(text)?.[1];
-  const [start, step] = [Number(word('start') ?? 1), Number(word('stride') ?? 1)];
-  const end = word('end') === undefined ? start + (Number(word('count') ?? 0) - 1) * step : Number(word('end'));
-  const format = word('format') ?? '%d';
-  const length = Math.max(0, Math.floor((end - start) / step) + 1);
-  return Array.from({ length }, (_, i) => {
-    const value = start + i * step;
-    return format.replace(/%(0?)(\d*)([dx])/, (_whole, zero, width, type) =>
-      value.toString(type === 'x' ? 16 : 10).padStart(Number(width), zero === '' ? ' ' : '0'),
-    );
-  });
+function entriesOf(value: unknown): readonly unknown[] {
+  assertKnown(value);
+  if (!isDict(value)) throw new JinjaError('value', '`with_dict` requires a dictionary');
+  return Object.entries(value).map(([key, item]) => ({ key, value: item }));
+}
+
+/** Returns the items of `loop`. A string such as `['a', 'b']` from `-e` or an INI inventory counts as a list. */
+export function loopItems(over: unknown, isLegacy: boolean): readonly unknown[] {
+  if (isLegacy) return isDict(over) ? Object.entries(over) : itemsOf(over);
+  assertKnown(over);
+  const items = typeof over === 'string' ? parseLiteral(over) : over;
+  if (!isList(items)) throw new JinjaError('value', '`loop` requires a list');
+  return items;
 }
 
 /** Makes a path such as `{{ role_path }}/vars/os/Debian.yml` relative to its directory in the role. */
@@ -55,25 +58,34 @@ function firstFound(over: unknown, { files, variables, project }: Files): readon
   throw new JinjaError('value', `none of these files exist: ${names.join(', ')}`);
 }
 
-function matching(patterns: readonly unknown[], { files, project }: Files): readonly unknown[] {
+function matching(patterns: readonly unknown[], { files, project }: Files, isLegacy: boolean): readonly unknown[] {
   const all = files('files').map((name) => name.replace(/^files\//, ''));
   return patterns.flatMap((pattern) => {
-    const parts = (project === undefined ? textOf(pattern) : textOf(pattern).replace(/^(\/roles\/[^/]+\/)?files\//, ''))
-      .split('*')
-      .map((part) => part.replace(/[\\^$.|?+()[\]{}]/g, '\\$&'));
-    const own = all.filter((name) => new RegExp(`^${parts.join('[^/]*')}$`).test(name));
+    const path = project === undefined ? textOf(pattern) : textOf(pattern).replace(/^(\/roles\/[^/]+\/)?files\//, '');
+    // Earlier imports only knew `*`.
+    const parts = (isLegacy ? path.replace(/[?[]/g, '[$&]') : path).split('/').map(globPattern);
+    const matches = (segments: readonly string[]) =>
+      segments.length === parts.length && segments.every((segment, i) => parts[i]?.test(segment));
+    const own = all.filter((name) => matches(name.split('/')));
     return own.length > 0 || project === undefined || textOf(pattern).startsWith('/roles/')
       ? own
       : project.glob(textOf(pattern));
   });
 }
 
+/** The `with_*` loops that `itemsFor` supports. */
+export const LOOP_NAMES: readonly string[] =
+  'items list flattened dict indexed_items nested cartesian together subelements sequence first_found fileglob'.split(
+    ' ',
+  );
+
 /**
  * Returns the items of a `with_*` loop.
  * @throws JinjaError if the loop isn't supported
  */
-export function itemsFor(word: string, over: unknown, files: Files): readonly unknown[] {
-  assertKnown(over);
+export function itemsFor(word: string, given: unknown, files: Files, isLegacy = false): readonly unknown[] {
+  assertKnown(given);
+  const over = typeof given === 'string' && !isLegacy ? parseLiteral(given) : given;
   switch (word) {
     case 'with_items':
       return flattenOnce(over);
@@ -82,7 +94,7 @@ export function itemsFor(word: string, over: unknown, files: Files): readonly un
     case 'with_flattened':
       return applyFilter('flatten', listOf(over));
     case 'with_dict':
-      return Object.entries(isDict(over) ? over : {}).map(([key, value]) => ({ key, value }));
+      return isLegacy && !isDict(over) ? [] : listOf(over).flatMap(entriesOf);
     case 'with_indexed_items':
       return flattenOnce(over).map((item, i) => [i, item]);
     case 'with_nested':
@@ -99,11 +111,11 @@ export function itemsFor(word: string, over: unknown, files: Files): readonly un
       return applyFilter('subelements', list, name, options);
     }
     case 'with_sequence':
-      return sequence(textOf(over));
+      return isLegacy ? sequence(textOf(over), true) : listOf(over).flatMap((term) => sequence(textOf(term), false));
     case 'with_first_found':
       return firstFound(over, files);
     case 'with_fileglob':
-      return matching(listOf(over), files);
+      return matching(listOf(over), files, isLegacy);
     default:
       throw new JinjaError('unsupported', `\`${word}\``);
   }

@@ -60,7 +60,8 @@ function hostCalls({ runner, hostTasks, parts, variables, current }: PlayState):
       runner.withKeywords({ when }, () => {
         isReached = true;
       });
-      if (!isReached) hostTasks.skip(names);
+      if (!isReached) runner.results.skip(names);
     }),
+    register: located((_, { name, hasLoop = false }, task) => runner.results.collect(name, hasLoop, task)),
   };
 }

@@ -53,6 +53,8 @@ export interface RoleEntry extends Keywords {
   readonly vars?: Dict;
   /** Role parameters. They take precedence over `vars` and over facts. */
   readonly params?: Dict;
+  /** The results that the role's tasks register. If `when` is false, they say that their tasks were skipped. */
+  readonly registers?: readonly string[];
   /** Tags select nothing here, but Ansible runs a role again if they differ. */
   readonly tags?: readonly string[];
 }

@@ -41,12 +41,17 @@ export class RoleScopes<Play> {
   }
 
   /** Makes a role's defaults and variables visible to the rest of the play. */
-  expose(role: object): void {
-    const included = this.#current.include(role);
-    for (const { defaults, vars } of [...this.#dependenciesOf(included), included]) {
+  expose(entry: RoleEntry): void {
+    const included = this.#current.include(entry.role);
+    for (const { defaults } of [...this.#dependenciesOf(included), included])
       this.#variables.add(defaults, 'play defaults');
-      this.#variables.add(vars, 'exposed role vars');
-    }
+    this.#variables.add(this.#exportsOf(entry), 'exposed role vars');
+  }
+
+  /** Returns the variables that a role shares. In ansible-core 2.14, they include the `vars` of its entry. */
+  #exportsOf({ role, vars: entryVars = {} }: RoleEntry): Dict {
+    const { dependencies, vars } = this.#current.include(role);
+    return merge([...dependencies.map((entry) => this.#exportsOf(entry)), this.#isVersion14 ? entryVars : {}, vars]);
   }
 
   /** Adds the handlers of a role and its dependencies to the play. */
@@ -74,7 +79,7 @@ export class RoleScopes<Play> {
   import(role: object): void {
     const reserved = this.#imports.get(role);
     if (reserved === undefined) {
-      this.expose(role);
+      this.expose({ role });
       this.loadHandlers({ role });
     } else if (reserved.wasNotified) {
       throw new JinjaError('unsupported', 'a handler of this role is due before its import: import the role earlier');
@@ -153,7 +158,9 @@ export class RoleScopes<Play> {
     const signature = JSON.stringify([entry.params, entry.vars, entry.when, entry.tags]);
     const completed = this.#completed.get(role) ?? new Set();
     this.#completed.set(role, completed);
+    let isReached = false;
     this.#enter({ included, entry }, () => {
+      isReached = true;
       for (const dependency of included.dependencies) this.run(dependency, true, (other) => tasks(other, false));
       if (once && !included.allowsDuplicates && completed.has(signature)) return;
       // A role whose tasks were all skipped does not count as having run.
@@ -161,6 +168,7 @@ export class RoleScopes<Play> {
       tasks(included, true);
       if (once && this.#runner.taskCount > count) completed.add(signature);
     });
+    if (!isReached) this.#runner.results.skip(entry.registers ?? []);
   }
 
   #enterAll([link, ...rest]: readonly Link<Play>[], work: () => void): void {
@@ -170,12 +178,12 @@ export class RoleScopes<Play> {
 
   #enter(link: Link<Play>, work: () => void): void {
     const { included, entry } = link;
-    const { vars = {}, params = {}, tags: _, ...keywords } = entry;
-    const dependencies = this.#dependenciesOf(included);
-    const defaults = [...dependencies, ...this.#chain.map((parent) => parent.included), included];
+    const { vars = {}, params = {}, tags: _, registers: __, ...keywords } = entry;
+    const exported = included.dependencies.map((dependency) => this.#exportsOf(dependency));
+    const defaults = [...this.#dependenciesOf(included), ...this.#chain.map((parent) => parent.included), included];
     const restores = [
       this.#variables.add(merge(defaults.map((role) => role.defaults)), 'role defaults'),
-      this.#variables.add(merge([...dependencies.map((role) => role.vars), included.vars, vars]), 'role vars'),
+      this.#variables.add(merge([...exported, included.vars, vars]), 'role vars'),
       this.#variables.add(params, 'role params'),
       this.#variables.add(
         { role_name: included.role.name, role_path: `/roles/${included.role.name}` },

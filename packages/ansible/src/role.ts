@@ -10,6 +10,7 @@ import { JinjaError } from './jinja/error.ts';
 import { HOST_VALUE } from './jinja/host-filters.ts';
 import { ansibleEngine } from './jinja/index.ts';
 import { templateOf } from './jinja/parse-cache.ts';
+import { assertKnown } from './jinja/values.ts';
 import { includedTemplate, lookups } from './lookups.ts';
 import { ansibleModule } from './module-kind/resource.ts';
 import { Parts } from './parts.ts';
@@ -17,7 +18,15 @@ import { playOf } from './play.ts';
 import { diskOf, Project } from './project.ts';
 import type { Result } from './registered.ts';
 import type { Readings } from './role-assets.ts';
-import { type AnsibleRole, assetsOf, definitionOf, definitions, includedOf, withIncluded } from './role-definition.ts';
+import {
+  type AnsibleRole,
+  assetsOf,
+  definitionOf,
+  definitions,
+  type Filters,
+  includedOf,
+  withIncluded,
+} from './role-definition.ts';
 import { RoleScopes } from './role-scopes.ts';
 import { TaskRunner } from './task-runner.ts';
 import type { Play, PlayState } from './tasks.ts';
@@ -32,6 +41,18 @@ interface HostInfo extends HostContext {
 /** Runs the tasks of a role or play. */
 type Start = (t: Play, state: PlayState) => void;
 
+/** Rejects an undefined value as the built-in filters do, so that it never reaches the user's code. */
+function withDefinedInput(filters: Filters): Filters {
+  const checked = Object.entries(filters).map(([name, filter]): [string, Filters[string]] => [
+    name,
+    (value, positional, named) => {
+      assertKnown(value);
+      return filter(value, positional, named);
+    },
+  ]);
+  return Object.fromEntries(checked);
+}
+
 function run(role: AnsibleRole, start: Start, info: HostInfo): Play {
   const { host, answers = {}, note } = info;
   const isLegacy = role.format === undefined;
@@ -41,7 +62,7 @@ function run(role: AnsibleRole, start: Start, info: HostInfo): Play {
   const engine = ansibleEngine(
     (name) => templateOf(current.role.file(includedTemplate(name, current.role.files('templates')))),
     lookups({ variables: () => variables, role: () => current.role }),
-    role.filters,
+    role.filters && withDefinedInput(role.filters),
   );
   const parts = new Parts(role.delegations ?? []);
   const variables: Variables = new Variables(engine, isLegacy);
@@ -147,7 +168,7 @@ export function ansibleRole(role: AnsibleRole) {
     }
     // Without a play, assume the settings that nearly all plays use.
     runner.withKeywords({ become: true }, () => {
-      scopes.expose(defined);
+      scopes.expose({ role: defined });
       scopes.loadHandlers({ role: defined });
       scopes.run({ role: defined }, true, ({ tasks }) => tasks(t, t.vars));
       t.flush_handlers();

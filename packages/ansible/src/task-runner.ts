@@ -9,15 +9,16 @@ import type { Engine } from './jinja/engine.ts';
 import { JinjaError } from './jinja/error.ts';
 import { namesInCondition } from './jinja/names.ts';
 import { readExpression } from './jinja/read-template.ts';
-import { isDict, isList } from './jinja/values.ts';
+import { isDict } from './jinja/values.ts';
 import { inherit, type Keywords } from './keywords.ts';
 import type { Module, ModuleContext } from './modules/module.ts';
 import { asTaskUser } from './modules/task-user.ts';
 import { known, type ModuleParams, notified, text, without, yes } from './modules/values.ts';
 import type { Parts } from './parts.ts';
-import { type Guard, HostMember, Registered, type Result } from './registered.ts';
+import { type Guard, HostMember } from './registered.ts';
 import type { Readings, RoleAssets } from './role-assets.ts';
-import { Recorded, type Variables } from './variables.ts';
+import { TaskResults } from './task-results.ts';
+import type { Variables } from './variables.ts';
 
 /** The state of the play that a `TaskRunner` depends on. */
 export interface RunnerOptions {
@@ -43,6 +44,7 @@ export class TaskRunner {
   readonly loopItems: unknown[] = [];
   /** The number of tasks so far that were not skipped. */
   taskCount = 0;
+  readonly results: TaskResults;
   readonly #options: RunnerOptions;
   #guard: Guard = {};
   /** The keywords of the enclosing play, roles and blocks, innermost last. */
@@ -50,6 +52,7 @@ export class TaskRunner {
 
   constructor(options: RunnerOptions) {
     this.#options = options;
+    this.results = new TaskResults(options.variables, options.isLegacy);
   }
 
   /** True if only the host can tell whether the current task runs. */
@@ -190,7 +193,10 @@ export class TaskRunner {
 
   run(module: Module, name: string, given: ModuleParams, own: ModuleParams, at: Place): void {
     const { variables, readings, isLegacy } = this.#options;
-    if (this.isSkipped) return;
+    if (this.isSkipped) {
+      if (typeof own.register === 'string') this.results.skip([own.register]);
+      return;
+    }
     this.assertPlanned(name);
     const options = isLegacy ? without(known(own)) : inherit(this.#levels, without(known(own)), variables);
     const register = typeof options.register === 'string' ? options.register : undefined;
@@ -209,7 +215,11 @@ export class TaskRunner {
     if (register === undefined) return;
     if (isAsked && result?.program !== undefined) readings.note?.(register, result.program);
     const answer = readings.answers[register];
-    this.#register(register, { ids, isAsked, answer, item: this.loopItems.at(-1), ...result });
+    this.results.add(
+      register,
+      { ids, isAsked, answer, item: this.loopItems.at(-1), ...result },
+      this.loopItems.length > 0,
+    );
   }
 
   #contextFor(name: string, options: ModuleParams, at: Place): ModuleContext {
@@ -236,21 +246,6 @@ export class TaskRunner {
     if ((delegate === undefined) !== (part % 2 === 0))
       throw new JinjaError('unsupported', '`delegate_to` and t.delegate must be used together');
     return part === 0 ? {} : { part, delegate };
-  }
-
-  #register(name: string, result: Result): void {
-    const { variables } = this.#options;
-    const registered = new Registered(name, result);
-    if (this.loopItems.length === 0) {
-      variables.add({ [name]: registered }, 'set_fact');
-      return;
-    }
-    const previous = variables.raw(name) instanceof Recorded ? undefined : variables.get(name);
-    const results = [...(isDict(previous) && isList(previous.results) ? previous.results : []), registered];
-    // A loop has changed if any of its items has.
-    const ids = results.flatMap((entry) => (entry instanceof Registered ? entry.ids : []));
-    const whole = this.#options.isLegacy ? registered : new Registered(name, { ids });
-    variables.add({ [name]: { results, changed: whole.member('changed') } }, 'set_fact');
   }
 
   /** Appends the loop item to the name, because all iterations share one task name. */

@@ -6,10 +6,10 @@ import { afterChanges, type Handler, handle, joined, type Vars } from './handler
 import type { HostTasks } from './host-task/host-tasks.ts';
 import type { Item, Place } from './items.ts';
 import { JinjaError } from './jinja/error.ts';
-import { type Dict, isDict, itemsOf, textOf } from './jinja/values.ts';
+import { type Dict, textOf } from './jinja/values.ts';
 import type { Keywords } from './keywords.ts';
 import { includeLegacyRole } from './legacy-include.ts';
-import { itemsFor } from './loops.ts';
+import { itemsFor, loopItems } from './loops.ts';
 import { type ModuleName, modules } from './modules/index.ts';
 import { ownModule } from './modules/own-module.ts';
 import type { ModuleParams } from './modules/values.ts';
@@ -103,7 +103,7 @@ export class Tasks {
 
   /** Iterates over a list, and exposes each item to expressions as `name`. */
   *loop(over: unknown, name = 'item', index?: string): Generator<Item['params'][string] & Vars[string]> {
-    const items = this.#runner.at(placeOf(this.loop), () => (isDict(over) ? Object.entries(over) : itemsOf(over)));
+    const items = this.#runner.at(placeOf(this.loop), () => loopItems(over, this.#scopes === undefined));
     for (const [i, item] of items.entries()) {
       const restore = this.#variables.add(
         { [name]: item, ...(index === undefined ? {} : { [index]: i }) },
@@ -155,7 +155,7 @@ export class Tasks {
 
   /** Returns the items of a `with_*` loop, such as `with_dict`. */
   items(keyword: string, over: unknown): readonly unknown[] {
-    return this.#runner.at(placeOf(this.items), () => itemsFor(keyword, over, this.#role));
+    return this.#runner.at(placeOf(this.items), () => itemsFor(keyword, over, this.#role, this.#scopes === undefined));
   }
 
   /** Runs a task file whose name depends on variables. */
@@ -174,7 +174,7 @@ export class Tasks {
   /** Runs another role's tasks, with that role's variables, templates and handlers. */
   include_role(role: object, options: IncludeOptions = {}): void {
     this.#runRole(role, options, placeOf(this.include_role), (scopes) => {
-      if (options.public) scopes.expose(role);
+      if (options.public) scopes.expose({ role });
       scopes.loadHandlers({ role });
     });
   }

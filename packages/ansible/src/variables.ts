@@ -8,7 +8,8 @@ import { templateOf, textParts } from './jinja/parse-cache.ts';
 import { readExpression } from './jinja/read-template.ts';
 import { render } from './jinja/render.ts';
 import type { Names } from './jinja/scope.ts';
-import { type Dict, isDict, isList, isTrue, Undefined } from './jinja/values.ts';
+import { type Dict, Float, isDict, isList, isTrue, textOf, Undefined } from './jinja/values.ts';
+import { hasOwnText, isFloatConstant, parseLiteral } from './templated-types.ts';
 
 /** Maximum depth of variables that refer to other variables. */
 const MAX_DEPTH = 100;
@@ -88,12 +89,17 @@ export class Variables implements Names {
   #layers: Layer[] = [];
   readonly #engine: Engine;
   readonly #isLegacy: boolean;
+  readonly #minorVersion: number | undefined;
   /** Evaluated values. Cleared whenever a variable changes. */
   readonly #cache = new Map<string, unknown>();
   #depth = 0;
 
-  /** With `isLegacy`, all sources other than defaults have the same precedence, so the latest value wins. */
-  constructor(engine: Engine, isLegacy = false) {
+  /**
+   * @param isLegacy gives all sources other than defaults the same precedence, so the latest value wins
+   * @param minorVersion replaces the one in `ansible_version`
+   */
+  constructor(engine: Engine, isLegacy = false, minorVersion?: number) {
+    this.#minorVersion = minorVersion;
     this.#engine = engine;
     this.#isLegacy = isLegacy;
   }
@@ -142,8 +148,8 @@ export class Variables implements Names {
 
   /** The minor version of the ansible-core release that the project was imported with. */
   get minorVersion(): number {
-    const version = this.get('ansible_version');
-    return isDict(version) ? Number(version.minor) : Number.NaN;
+    const version = this.raw('ansible_version');
+    return this.#minorVersion ?? (isDict(version) ? Number(version.minor) : Number.NaN);
   }
 
   isCustomFilter(name: string): boolean {
@@ -210,11 +216,24 @@ export class Variables implements Names {
     try {
       const parts = textParts(text);
       const [only] = parts;
-      if (parts.length === 1 && only?.is === 'print') return evaluate(only.value, this, this.#engine) ?? '';
-      return parseLiteral(this.#renderKeepingNewlines(text, textParts));
+      if (parts.length === 1 && only?.is === 'print') return this.#fillExpression(only.value, text);
+      const rendered = this.#renderKeepingNewlines(text, textParts);
+      return this.minorVersion >= 19 && hasOwnText(text) ? rendered : parseLiteral(rendered);
     } finally {
       this.#depth--;
     }
+  }
+
+  /**
+   * In ansible-core 2.14 and 2.16, a number becomes a string unless the template only names a variable that holds it.
+   * A role that was imported alone has no known version, and keeps its numbers.
+   */
+  #fillExpression(node: Expression, text: string): unknown {
+    const value = evaluate(node, this, this.#engine) ?? (this.minorVersion >= 19 ? null : '');
+    const isNumber = typeof value === 'number' || value instanceof Float;
+    if (!isNumber || this.#isLegacy || ![14, 16].includes(this.minorVersion)) return value;
+    const source = node.is === 'name' ? this.raw(node.name) : text;
+    return typeof source !== 'string' || isFloatConstant(source) ? value : textOf(value);
   }
 
   /** Evaluates the contents of a playbook's `{{ }}`. */
@@ -240,21 +259,3 @@ export class Variables implements Names {
 }
 
 const lineBreaksAtEnd = (text: string): number => text.length - text.replace(/\n+$/, '').length;
-
-const NO_NAMES: Names = { get: () => undefined };
-
-/** Like Ansible, converts a string that looks like a list, dictionary or boolean to that type. */
-function parseLiteral(text: string): unknown {
-  if (!/^[[{]|^(True|False)$/.test(text)) return text;
-  try {
-    return evaluate(readExpression(text), NO_NAMES, {
-      filters: {},
-      tests: {},
-      globals: NO_NAMES,
-      load: () => undefined,
-    });
-  } catch (error) {
-    if (error instanceof JinjaError) return text;
-    throw error;
-  }
-}

@@ -15,6 +15,7 @@ import type { Secrets } from './secrets.ts';
 import { locationOf, verdictOnSetting } from './settings.ts';
 import { tryFill } from './subjects.ts';
 import { conditionsIn, descendantsOf, type TaskNode } from './task-graph.ts';
+import { specialVariablesIn } from './variable-checks.ts';
 
 /** Returns the findings about Ansible's settings and connections. */
 export function checkSettings(project: LoadedProject, folder: string): Record<'left' | 'differences', Finding[]> {
@@ -37,6 +38,19 @@ export function checkSettings(project: LoadedProject, folder: string): Record<'l
     found.differences.push({ role: 'site', at: `host ${name}`, what });
   }
   return found;
+}
+
+/** Reports the lookups and built-in variables that behave differently, in the inventory's files and in `vars_files`. */
+export function checkVariableFiles({ files, plays }: LoadedProject, folder: string): readonly Finding[] {
+  const varsFiles = plays.flatMap((play) => play.varsFiles.flatMap((entry) => Object.values(entry.files)));
+  const paths = files.filter(
+    (file) => /\/(group|host)_vars\//.test(file) || varsFiles.some(({ path }) => path === file),
+  );
+  const found = specialVariablesIn(
+    folder,
+    paths.map((path) => relative(folder, path)),
+  );
+  return found.map((difference) => ({ role: 'site', ...difference }));
 }
 
 /** Has Ansible parse the files of all plays and roles. Returns the places where it reads something else than we do. */

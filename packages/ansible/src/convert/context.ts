@@ -29,6 +29,7 @@ export interface HostTaskDecisions {
   reasonFor(entry: Entry): string | undefined;
   watchedBy(entry: Entry): readonly string[];
   registeredInside(entry: Entry): readonly string[];
+  conditionReason(entry: Entry): string | undefined;
   resultOfOtherHost(entry: Entry): string | undefined;
 }
 

@@ -154,7 +154,7 @@ export function writeData(code: Code, before: string, value: unknown, after: str
 /** Generates a literal for a value. Jinja in its strings is kept verbatim, to be evaluated later. */
 export function dataCode(value: unknown, name = ''): string {
   if (typeof value === 'string') return joinedLines(value, literal);
-  if (value instanceof Float) return literal(value.toJSON());
+  if (value instanceof Float) return literal(`{{ ${value.toJSON()} }}`);
   if (value instanceof SourceCode) return value.code;
   if (value instanceof VaultText) return `todo('encrypted with ansible-vault: pass it from the site with secret()')`;
   if (isMode(value, name)) return `0o${value.toString(8)}`;

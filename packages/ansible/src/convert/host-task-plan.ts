@@ -1,6 +1,8 @@
 import { HOST_VALUE } from '../jinja/host-filters.ts';
 import type { Dict } from '../jinja/values.ts';
 import { HostTaskReasons, isOn } from './host-task-reasons.ts';
+import { READS_INNER_ITEM, readsInnerItem } from './item-conditions.ts';
+import { tagsOf } from './keywords.ts';
 import { outcomeReason, READ_ONLY_MODULES } from './module-categories.ts';
 import { type Entry, isPlanned } from './read-task.ts';
 import { type Claim, claimsOf, contradict } from './subjects.ts';
@@ -69,6 +71,10 @@ export class HostTaskPlan {
       for (const name of earlier.flatMap(({ node }) => this.flow.factsBetween(node, later.node)))
         this.recorded.add(name);
     }
+    // Ansible evaluates an inherited condition for each task, so it sees the results of the earlier ones.
+    for (const { entry } of this.flow.nodes.filter(({ isLeaf }) => !isLeaf))
+      for (const name of this.registeredInside(entry))
+        if (this.flow.namesOf(entry).includes(name)) this.recorded.add(name);
     const pairs = claimPairs(roots);
     for (const [earlier, later] of pairs.filter((pair) => this.#isProcedure(...pair))) {
       for (const { node } of [earlier, later]) this.#require(node, `several tasks change ${later.subject} in turn`);
@@ -89,6 +95,12 @@ export class HostTaskPlan {
     return this.#reasons.get(entry);
   }
 
+  /** Returns the reason why the condition of an import or role entry cannot be evaluated before its tasks, if any. */
+  conditionReason(entry: Entry): string | undefined {
+    const node = this.#graph.nodeOf(entry);
+    return node !== undefined && readsInnerItem(node, this.flow) ? READS_INNER_ITEM : undefined;
+  }
+
   /** Returns true if only the host knows a variable. */
   isFromHost(name: string): boolean {
     return this.flow.isResult(name) || (this.recorded.has(name) && this.flow.producersOf(name).length > 0);
@@ -99,12 +111,18 @@ export class HostTaskPlan {
     return this.flow.namesOf(entry).filter((name) => this.flow.isResult(name) && !this.recorded.has(name));
   }
 
-  /** Returns the recorded results that the tasks of a block or import register, even if it is skipped. */
+  /** Returns the results that the tasks of a block, import or role register even if it is skipped, and that are read. */
   registeredInside(entry: Entry): readonly string[] {
-    const inside = (node: TaskNode): readonly unknown[] =>
-      /^include_/.test(node.task?.module ?? '') ? [] : [node.entry.register, ...node.children.flatMap(inside)];
+    const inside = ({ entry: own, task, children }: TaskNode): readonly unknown[] => {
+      if (/^include_/.test(task?.module ?? '') || tagsOf(own.tags).includes('never')) return [];
+      // Nothing fails in a skipped block, so its `rescue` is never reached.
+      const reached = children.filter((child) => ![own.rescue].flat().includes(child.entry));
+      return [own.register, ...reached.flatMap(inside)];
+    };
     const node = this.#graph.nodeOf(entry);
-    return [...new Set(node && inside(node))].map(String).filter((name) => this.recorded.has(name));
+    return [...new Set(node && inside(node))]
+      .map(String)
+      .filter((name) => this.recorded.has(name) || this.flow.isRead(name));
   }
 
   /** Returns a result that a task reads although only the host of a `run_once` task has it. */

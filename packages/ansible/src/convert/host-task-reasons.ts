@@ -107,8 +107,10 @@ export class HostTaskReasons {
   }
 
   /** Returns true if a guard can find out these members of a task's result. */
-  #provides({ task, entry }: TaskNode, name: string, members: readonly string[]): boolean {
+  #provides(producer: TaskNode, name: string, members: readonly string[]): boolean {
+    const { task, entry } = producer;
     if (task === undefined || isPlanned(task)) return true;
+    if (members.some((member) => /^skip/.test(member)) && this.dependence(producer).isGuarded) return false;
     if (entry.delegate_to !== undefined || (loopKeyword(entry) !== undefined && isReadOnlyCommand(task))) return false;
     return members
       .filter((member) => this.#isLate(name) || CHANGE.test(member))

@@ -1,8 +1,15 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { type Dict, isDict } from '../jinja/values.ts';
+import type { Dict } from '../jinja/values.ts';
 import { differenceFromCompiled } from './check-compiled.ts';
-import { checkParsing, checkSettings, onlyHasPassingChecks, replacePasswordLookups } from './check-project.ts';
+import { checkNumbers } from './check-numbers.ts';
+import {
+  checkParsing,
+  checkSettings,
+  checkVariableFiles,
+  onlyHasPassingChecks,
+  replacePasswordLookups,
+} from './check-project.ts';
 import type { Usage } from './context.ts';
 import { missingFilters, writeFilters } from './custom-filters.ts';
 import { convertInto, type ImportedRole, type ImportOptions } from './import-role.ts';
@@ -16,6 +23,7 @@ import { type ProjectRole, ProjectRoles } from './project-roles.ts';
 import { playFolder, type ReadPlay, readPlay } from './read-play.ts';
 import { type Finding, type Findings, findingsOf, writeReport } from './report.ts';
 import type { RoleFolder } from './role-folder.ts';
+import { overriddenDependencies, roleImportsIn } from './role-includes.ts';
 import { uniqueName, variableOf } from './role-names.ts';
 import type { RoleOptions } from './role-writer.ts';
 import { rolloutOf } from './rollout.ts';
@@ -83,6 +91,8 @@ class ProjectImport {
     // Read all roles before writing anything, so that an unreadable file leaves the output directory empty.
     for (const play of this.#readPlays) this.#roles.of(play);
     this.#left.push(...checkParsing(this.#readPlays, this.#roles, options.folder));
+    this.#differences.push(...checkNumbers(project, this.#readPlays, this.#roles, options.folder));
+    this.#differences.push(...checkVariableFiles(project, options.folder));
     this.#differences.push(...replacePasswordLookups(project, this.#readPlays, this.#roles, this.#secrets));
     this.#tasks = planProject(project, this.#readPlays, this.#roles);
     this.#localReads = new LocalReads(options.folder, options.into, this.#tasks.plan.flow, this.#tasks.definitions);
@@ -210,11 +220,8 @@ class ProjectImport {
     }));
     const warning = loginUserWarning(play, defaults, hosts);
     if (warning !== undefined) this.#differences.push({ role: name, at: play.at, what: warning });
-    const entries = [...this.#roles.of(play).flatMap((role) => dependenciesOf(role.folder)), ...roleEntriesOf(play)];
-    const entryVars = entries.map((entry) =>
-      this.#entryVars(entry.name, isDict(entry.keywords.vars) ? entry.keywords.vars : {}, play),
-    );
     const [root, names] = [this.#tasks.roots.get(play) as TaskNode, hostNames([...this.#hostVars.keys()])];
+    const entryVars = roleImportsIn(root).map(({ name: role, vars }) => this.#entryVars(role, vars, play));
     const mismatch = differenceFromCompiled(root, play.loaded, defaults);
     const input = {
       delegations: this.#tasks.delegations
@@ -235,10 +242,8 @@ class ProjectImport {
     const write = (options: RoleOptions) => {
       const converted = [writePlay({ ...input, problems: [] }, options), ...roles];
       const problems = problemsOf(contents, this.#plays, converted, this.#project, usage.plan !== undefined);
-      return writePlay(
-        { ...input, problems: [...problems, ...(mismatch ? [{ at: play.at, why: mismatch }] : [])] },
-        options,
-      );
+      const reasons = [...overriddenDependencies(root), ...(mismatch ? [mismatch] : [])];
+      return writePlay({ ...input, problems: [...problems, ...reasons.map((why) => ({ at: play.at, why }))] }, options);
     };
     const converted = convertInto(folder, join(folder.folder, 'play.ts'), this.#importOptions(play, usage), write);
     const playbook = this.#plays.some((other) => other.play.path === play.path) ? [] : [play.path];

@@ -1,4 +1,5 @@
 import { namesIn, namesInTexts } from '../jinja/names.ts';
+import { Float, isDict, isList } from '../jinja/values.ts';
 import type { Code } from './code.ts';
 import { conditionCode } from './condition-code.ts';
 import type { Context, Place } from './context.ts';
@@ -63,6 +64,12 @@ const includedRole =
     return undefined;
   };
 
+/** Returns true if a value has a part whose type depends on how Ansible evaluates it, so that it must stay Jinja. */
+const mayBeNumber = (value: unknown): boolean =>
+  isList(value) || isDict(value)
+    ? Object.values(value).some(mayBeNumber)
+    : value instanceof Float || /^\{\{((?!\}\}).)*\}\}$/s.test(String(value));
+
 const HARMLESS = ['flush_handlers', 'noop', 'reset_connection'];
 
 const GUARDED = 'it depends on a condition that only the host can evaluate';
@@ -88,7 +95,7 @@ export const LANGUAGE: Readonly<Record<string, Write>> = {
     const entries = Object.entries(values).map(([name, value]) => {
       const isOnHost = namesInTexts(value).some((variable) => locals.onHost.has(variable));
       const property = name.includes('{{') ? `[${valueCode(name, locals)}]` : key(name);
-      return [property, isOnHost ? dataCode(value) : valueCode(value, locals)] as const;
+      return [property, isOnHost || mayBeNumber(value) ? dataCode(value) : valueCode(value, locals)] as const;
     });
     code.call('t.set_fact', [entries]);
     return undefined;

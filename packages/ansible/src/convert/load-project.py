@@ -43,6 +43,7 @@ MAGIC = set(
 )
 
 encrypted_names = set()
+plain_files = set()
 load_from_file = DataLoader.load_from_file
 
 
@@ -50,7 +51,9 @@ def load_and_record_encryption(self, file_name, *args, **kwargs):
     """Ansible does not remember which variables came from an encrypted file."""
     data = load_from_file(self, file_name, *args, **kwargs)
     with open(self.path_dwim(file_name), "rb") as file:
-        if file.read(14) == b"$ANSIBLE_VAULT" and isinstance(data, Mapping):
+        if file.read(14) != b"$ANSIBLE_VAULT":
+            plain_files.add(os.path.abspath(file.name))
+        elif isinstance(data, Mapping):
             encrypted_names.update(str(name) for name in data)
             encrypted_names.update(nested_variable_names(data))
     return data
@@ -78,6 +81,8 @@ def plain(value, is_secret=False):
         return [plain(item, is_secret) for item in value]
     if isinstance(value, float):
         return {"$float": repr(float(value))}
+    if isinstance(value, int) and abs(value) >= 2**53:  # JavaScript would round it.
+        return str(int(value))
     if value is None or isinstance(value, (bool, int)):
         return value
     if is_secret:
@@ -242,6 +247,7 @@ try:
             for group in sort_groups(inventory.groups.values())
         ],
         "plays": [describe_play(play) for play in plays],
+        "files": sorted(plain_files),
         "skipTags": sorted(map(str, context.CLIARGS["skip_tags"])),
         "extra": variables(manager.extra_vars),
     }

@@ -83,6 +83,8 @@ export interface LoadedProject {
   /** From the lowest precedence to the highest. */
   readonly groups: readonly { readonly name: string; readonly hosts: readonly string[]; readonly vars: Dict }[];
   readonly plays: readonly LoadedPlay[];
+  /** The YAML files that Ansible has read, apart from encrypted ones. */
+  readonly files: readonly string[];
   readonly extra: Dict;
   /** From the command line and the settings. */
   readonly skipTags: readonly string[];

@@ -21,6 +21,10 @@ export interface Loop {
 export const loopKeyword = (entry: Entry): string | undefined =>
   Object.keys(entry).find((name) => name === 'loop' || name.startsWith('with_'));
 
+/** Returns true if a task with a loop may notify other handlers for each item. */
+export const notifiesByItem = (entry: Entry): boolean =>
+  loopKeyword(entry) !== undefined && namesInTexts(entry.notify).length > 0;
+
 /**
  * Generates the code for a task's loop.
  * @throws JinjaError

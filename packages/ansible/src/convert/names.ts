@@ -1,3 +1,4 @@
+import { JinjaError } from '../jinja/error.ts';
 import type { Expression } from '../jinja/nodes.ts';
 import { readExpression } from '../jinja/read-template.ts';
 import { isList } from '../jinja/values.ts';
@@ -30,6 +31,8 @@ export function conditionsOf(when: unknown): readonly Condition[] {
       .replace(/\s*\n\s*/g, ' ')
       .trim()
       .replace(STRING, withoutEmbeddedJinja);
+    if (text.replace(STRING, '').includes('{{'))
+      throw new JinjaError('unsupported', 'a condition has {{ }} in the middle: use the variable without the braces');
     return { text, node: readExpression(text) };
   });
 }

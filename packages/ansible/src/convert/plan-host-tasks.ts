@@ -2,6 +2,7 @@ import type { Dict } from '../jinja/values.ts';
 import type { Usage } from './context.ts';
 import { Delegations } from './delegations.ts';
 import { HostTaskPlan } from './host-task-plan.ts';
+import { moveItemConditions } from './item-conditions.ts';
 import type { LoadedProject } from './load-project.ts';
 import { sharesHosts } from './play-problems.ts';
 import type { ProjectRole, ProjectRoles } from './project-roles.ts';
@@ -93,6 +94,7 @@ export function planProject(project: LoadedProject, plays: readonly ReadPlay[], 
   ];
   const reads = readableIn([...plays, ...folders].flatMap(entriesOf));
   const plan = new HostTaskPlan({ graph, roots, definitions, reads });
+  if (moveItemConditions(plan.flow)) return planProject(project, plays, roles);
   const delegating = roots.map(({ play, node, hosts }) => ({
     node,
     hosts,
@@ -112,7 +114,8 @@ export function planRole(role: RoleFolder): HostTaskPlan {
   const graph = new TaskGraph();
   const node = graph.addRoot({ ...role, roles: [], roleNamed: () => undefined }, {}, 'tasks/main.yml:1', false);
   const roots = [{ node, hosts: [], values: { ...role.defaults, ...role.vars } }];
-  return new HostTaskPlan({ graph, roots, definitions: definitionsOf(role), reads: readableIn(entriesOf(role)) });
+  const plan = new HostTaskPlan({ graph, roots, definitions: definitionsOf(role), reads: readableIn(entriesOf(role)) });
+  return moveItemConditions(plan.flow) ? planRole(role) : plan;
 }
 
 /** Returns the usage without the results that are recorded on the host, which only host tasks read. */

@@ -35,6 +35,8 @@ def plain(value):
         return [plain(item) for item in value]
     if isinstance(value, float):
         return {"$float": repr(float(value))}
+    if isinstance(value, int) and abs(value) >= 2**53:  # JavaScript would round it.
+        return str(int(value))
     if value is None or isinstance(value, (bool, int)):
         return value
     return {"$unsafe": str(value)} if isinstance(value, str) and not is_trusted_as_template(value) else str(value)

@@ -39,6 +39,7 @@ function scalarOf({ value, source = '', tag }: Scalar): unknown {
   if (typeof value === 'boolean' && /^[yn]$/i.test(source)) return source;
   if (value instanceof Date) return source;
   if (typeof value === 'bigint') return Number(value);
+  if (typeof value === 'number' && /^-?[1-9]\d*$/.test(source) && !Number.isSafeInteger(value)) return source;
   if (typeof value === 'number' && Number.isInteger(value) && /[.eE]/.test(source) && !/^0x/i.test(source))
     return new Float(value);
   return value;

@@ -58,6 +58,8 @@ const ALWAYS_DIFFERENT = [
   'A file that a task manages as a non-root user belongs to that user, unless the task sets `owner`.',
   'An apply cannot select tasks by tag. Only the import can leave some out, with `--skip-tags`.',
   'Commands run without a login session, and programs that they leave in the background are stopped. As root they start in /root, and as another user in /.',
+  'Before 2.19, Ansible turns a string that looks like a list or dictionary into one, and writes it back in its own format. The site only does that for loops and for variables that are assembled from several parts. Elsewhere, use `from_json`.',
+  'Facts are always available, even with `gather_facts: false`.',
   'Deleting a task from the site removes the resources that it created.',
 ];
 

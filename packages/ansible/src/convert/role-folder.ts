@@ -103,3 +103,10 @@ export function readRole(folder: string): RoleFolder {
     meta,
   };
 }
+
+/** Returns the relative path of an empty directory below `path`, if there is one. */
+export function emptyDirectoryIn(path: string): string | undefined {
+  const isDirectory = (other: string) => statSync(other, { throwIfNoEntry: false })?.isDirectory() === true;
+  const names = isDirectory(path) ? readdirSync(path, { recursive: true, encoding: 'utf8' }) : [];
+  return names.find((name) => isDirectory(join(path, name)) && readdirSync(join(path, name)).length === 0);
+}

@@ -7,7 +7,7 @@ import { mayResolveTo } from './names.ts';
 import { isNamedForOtherSystem } from './on-debian.ts';
 import { type Entry, readTask } from './read-task.ts';
 import { hasVault, type YamlFile } from './read-yaml.ts';
-import { filesBelow, lacksPlaybookFile, type RoleFolder } from './role-folder.ts';
+import { emptyDirectoryIn, filesBelow, lacksPlaybookFile, type RoleFolder } from './role-folder.ts';
 import { functionName, uniqueName, variableOf } from './role-names.ts';
 import { entriesOf, usageOf } from './usage.ts';
 import { TaskWriter } from './write-tasks.ts';
@@ -230,6 +230,8 @@ function sourceError(
     (file) => mayResolveTo(name, file) || file.startsWith(`${name.replace(/\/$/, '')}/`),
   );
   if (files.length === 0 && !name.includes('{{')) return `${source} not found in ${folder}/`;
+  const empty = module === 'copy' ? emptyDirectoryIn(join(role.assets ?? role.folder, folder, name)) : undefined;
+  if (empty !== undefined) return `a site cannot hold the empty directory ${empty}: create it with a \`file\` task`;
   const encrypted = files.find(
     (file) =>
       readFileSync(join(role.assets ?? role.folder, folder, file))

@@ -2,6 +2,7 @@ import { HOST_VALUE } from '../jinja/host-filters.ts';
 import { missingFiltersIn } from '../jinja/index.ts';
 import { inTexts, namesIn, namesInTexts } from '../jinja/names.ts';
 import { isDict } from '../jinja/values.ts';
+import { LOOP_NAMES } from '../loops.ts';
 import type { Context } from './context.ts';
 import { runsAnywhere } from './delegations.ts';
 import { isTaskKeyword, type Level, type Verdict, verdictsOn } from './keywords.ts';
@@ -66,6 +67,9 @@ export class StepChecks {
   /** Returns the reason why a step can't be converted, apart from its keywords. */
   reason({ entry, task, level, at }: Step, scope: string): string | undefined {
     if (hasVault([entry.vars, entry.environment])) return 'values encrypted with ansible-vault are not supported';
+    const keyword = loopKeyword(entry);
+    if (keyword?.startsWith('with_') && !LOOP_NAMES.includes(keyword.slice('with_'.length)))
+      return `\`${keyword}\` needs a lookup that is not available: compute the items in TypeScript`;
     const { plan } = this.#context.usage;
     if (task === undefined && entry.block === undefined) return 'the task has no module';
     if (task === undefined) return plan ? undefined : this.#results.reason(entry, task);
@@ -74,7 +78,6 @@ export class StepChecks {
     if (task.isLocal) return this.#localReason(entry, task);
     if (this.#lacksFile(entry, task)) return "a role cannot use the playbook's files: move the file into the role";
     if (task.module === 'getent' && !plan) return 'getent sets facts that are only known on the host';
-    const keyword = loopKeyword(entry);
     const filters = [
       ...inTexts([task.given, entry.vars, keyword && entry[keyword]], missingFiltersIn),
       ...conditionsOf(entry.when).flatMap(({ node }) => missingFiltersIn(node)),
@@ -82,6 +85,7 @@ export class StepChecks {
     // A site has filters.ts for them.
     const unknownFilter = this.#context.usage.delegations ? undefined : filters[0];
     const general =
+      plan?.conditionReason(entry) ??
       (unknownFilter && `unknown filter ${unknownFilter}`) ??
       (!plan && needsHost(entry) ? `it needs ${HOST_VALUE}` : undefined) ??
       this.#context.sourceError(task.module, String(task.given.remote_src ? '' : (task.given.src ?? '')));

@@ -19,7 +19,12 @@ export interface Source extends Pick<RoleFolder, 'folder' | 'tasks'> {
   /** The playbook's directory, where Ansible also looks for a role's templates. */
   readonly directory?: string;
   /** The entries of `dependencies` or `roles`. */
-  readonly roles: readonly { readonly name: string; readonly keywords: Entry; readonly at: string }[];
+  readonly roles: readonly {
+    readonly name: string;
+    readonly keywords: Entry;
+    readonly at: string;
+    readonly item: unknown;
+  }[];
 }
 
 /** A task, block, include or role entry. Each appears once, however often it runs. */
@@ -54,13 +59,14 @@ export function parsedConditions(when: unknown): readonly Condition[] {
 /** Links the tasks of a project across blocks, included files and roles. */
 export class TaskGraph {
   readonly #nodes = new Map<Entry, TaskNode>();
+  readonly #roleEntries = new Map<unknown, TaskNode>();
 
   get nodes(): readonly TaskNode[] {
     return [...this.#nodes.values()];
   }
 
   nodeOf(entry: Entry): TaskNode | undefined {
-    return this.#nodes.get(entry);
+    return this.#nodes.get(entry) ?? this.#roleEntries.get(entry);
   }
 
   /** Adds a play or a single role, with everything that it may run. Handlers come last. */
@@ -101,7 +107,7 @@ export class TaskGraph {
   }
 
   #roles(source: Source): readonly TaskNode[] {
-    return source.roles.map(({ name, keywords: entry, at }) => {
+    return source.roles.map(({ name, keywords: entry, at, item }) => {
       const known = this.#nodes.get(entry);
       if (known !== undefined) return known;
       const role = source.roleNamed(name);
@@ -113,6 +119,7 @@ export class TaskGraph {
         isHandler: false,
         isLeaf: false,
       });
+      this.#roleEntries.set(item, node);
       if (role !== undefined) link(node, this.#role(role, 'main'));
       return node;
     });

@@ -1,5 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { LOOKUP_NAMES } from '../lookups.ts';
 import type { Difference } from './context.ts';
 import { readTask } from './read-task.ts';
 import { filesBelow, type RoleFolder } from './role-folder.ts';
@@ -57,7 +58,9 @@ const SPECIAL: readonly (readonly [RegExp, string])[] = [
     'the fact `$1` may be missing or incomplete',
   ],
   [
-    /\b(?:lookup|query|q)\(\s*['"](?:ansible\.builtin\.)?(pipe|url|lines|password|ini|csvfile|random_choice|dig)['"]/,
+    new RegExp(
+      `\\b(?:lookup|query|q)\\(\\s*['"](?!(?:ansible\\.builtin\\.)?(?:${LOOKUP_NAMES.join('|')})['"])([\\w.]+)['"]`,
+    ),
     'a plan fails if it needs this `$1` lookup, unless the import has made it a secret',
   ],
   [

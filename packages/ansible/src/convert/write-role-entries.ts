@@ -25,6 +25,8 @@ export interface ReadRoleEntry {
   readonly keywords: Entry;
   readonly params: Entry;
   readonly at: string;
+  /** The entry as it was parsed. Unlike `keywords`, it is the same object each time that the list is read. */
+  readonly item: unknown;
 }
 
 export function readRoleEntries(list: unknown, file: YamlFile, path: string): readonly ReadRoleEntry[] {
@@ -39,6 +41,7 @@ export function readRoleEntries(list: unknown, file: YamlFile, path: string): re
       keywords,
       params: part(false),
       at: `${path}:${line}`,
+      item,
     };
   });
 }
@@ -66,14 +69,20 @@ export function writeRoleEntries(
 }
 
 /** Returns the reason if the entry can't be converted. */
-function writeEntry(code: Code, { name, keywords, params, at }: ReadRoleEntry, context: Context): string | undefined {
+function writeEntry(
+  code: Code,
+  { name, keywords, params, at, item }: ReadRoleEntry,
+  context: Context,
+): string | undefined {
   const conditions = conditionsOf(keywords.when);
   const verdicts = verdictsOn(context.usage.surroundingsOf(keywords, 'role'));
   const role = context.roleOf(name);
   if (role === undefined) return `role ${name} is not part of this import`;
   const left =
     verdicts.find(({ is }) => is === 'left')?.why ??
-    (context.usage.plan ? undefined : new Results(context).reason(keywords, undefined));
+    (context.usage.plan
+      ? context.usage.plan.conditionReason(item as Entry)
+      : new Results(context).reason(keywords, undefined));
   const isOmitted = verdicts[0]?.is === 'omitted';
   if (left !== undefined && !isOmitted && !conditions.some(({ node }) => isForOtherSystems(node))) return left;
   for (const { is, why } of verdicts) if (is !== 'left') context.differs(at, why);
@@ -85,6 +94,7 @@ function writeEntry(code: Code, { name, keywords, params, at }: ReadRoleEntry, c
     // A role that does not run still provides its variables and handlers to the play.
     when: isOmitted ? ['false'] : conditions.map(({ text }) => text),
     ...inheritedFrom(keywords),
+    registers: isOmitted || conditions.length === 0 ? [] : (context.usage.plan?.registeredInside(item as Entry) ?? []),
     tags: tagsOf(keywords.tags),
     vars: context.entryVars(name, isDict(keywords.vars) ? keywords.vars : {}),
     params,

@@ -6,6 +6,7 @@ import type { Context, Outcome, Place } from './context.ts';
 import { dataCode, entriesCode, literal, writeData } from './expression.ts';
 import { inheritedFrom, isNo } from './keywords.ts';
 import { LANGUAGE } from './language.ts';
+import { loopKeyword, notifiesByItem } from './loop.ts';
 import {
   isCommand,
   isReadOnlyCommand,
@@ -21,7 +22,8 @@ import { PROMPT_DIFFERENCE, promptOf } from './prompts.ts';
 import { type Entry, readTask, type Task } from './read-task.ts';
 import { Results } from './results.ts';
 import { levelOf, type Step, StepChecks } from './step-checks.ts';
-import { SET_INSIDE } from './usage.ts';
+import { optionsOf } from './task-options.ts';
+import { entriesIn, SET_INSIDE } from './usage.ts';
 import { taskData, writeHostTask } from './write-host-task.ts';
 import { ScopeWriter } from './write-scope.ts';
 
@@ -33,6 +35,8 @@ const FROM_PROJECT =
   "it reads the site's project.ts and project/ instead of the Ansible project. Templates there were not compared with Ansible's output";
 const DELEGATED =
   '`delegate_to` splits the play into parts that wait for each other, but a host that skips the enclosing block or role does not wait. The task runs as the user of the host that delegates it';
+const NOTIFIES_BY_ITEM =
+  '`notify` depends on the loop item. Only the items that change notify their handlers, but Ansible can notify the handlers of all items';
 
 /** Generates the code for a list of tasks, in order. */
 export class TaskWriter {
@@ -72,6 +76,7 @@ export class TaskWriter {
     const conditions = conditionsOf(entry.when);
     if (conditions.some((condition) => isForOtherSystems(condition.node))) {
       if (task !== undefined) this.#told(step, 'other system');
+      this.#skipResults(step);
       return;
     }
     const verdicts = this.#checks.verdicts(step);
@@ -82,6 +87,8 @@ export class TaskWriter {
       !isOnHost &&
       !task.isLocal &&
       (READ_ONLY_MODULES.test(task.module) || NO_OP_MODULES.includes(task.module));
+    if (isDropped && task.module === 'debug' && this.#context.usage.plan?.flow.isRead(String(entry.register)))
+      throw new JinjaError('unsupported', '`debug` is omitted: use t.set_fact');
     if (isDropped && task.module !== 'getent' && outcomeReason(task) === undefined) {
       this.#told(step, NO_OP_MODULES.includes(task.module) ? 'language' : 'only looks');
       if (task.module === 'validate_argument_spec') this.#context.differs(at, 'the arguments are not validated');
@@ -104,12 +111,30 @@ export class TaskWriter {
       this.#scopes.call('t.delegate', id === undefined ? {} : { id, to: entry.delegate_to }, () => {
         if (task?.isLocal) this.#localTask(step, task);
         else if (isOnHost && step.level === 'task') this.#hostTask(step);
-        else this.#write(step, conditions, place, scope);
+        else this.#scopes.call('t.register', this.#resultOf(step), () => this.#write(step, conditions, place, scope));
       });
       if (this.#context.usage.mayMissFirstHost?.(entry)) this.#context.differs(at, FIRST_HOST_ONLY);
       if (id !== undefined) this.#context.differs(at, DELEGATED);
+      if (notifiesByItem(entry)) this.#context.differs(at, NOTIFIES_BY_ITEM);
     }
     for (const { why } of verdicts) this.#context.differs(at, why);
+  }
+
+  #isRead = (name: unknown): name is string =>
+    typeof name === 'string' && (this.#context.usage.plan?.flow.isRead(name) ?? true);
+
+  /** Registers the results of a task or block for another operating system as skipped. */
+  #skipResults({ entry, level }: Step): void {
+    const names =
+      level === 'include' ? [] : [...entriesIn([entry])].map(({ register }) => register).filter(this.#isRead);
+    if (names.length > 0) this.#code.call('t.skippedUnless', [dataCode(['false']), dataCode([...new Set(names)])]);
+  }
+
+  /** Returns the argument of `t.register`, which is empty if the task always runs exactly once. */
+  #resultOf({ entry, level }: Step): Entry {
+    const [name, hasLoop] = [entry.register, loopKeyword(entry) !== undefined];
+    const isNeeded = level === 'task' && this.#isRead(name) && (hasLoop || entry.when !== undefined);
+    return isNeeded ? { name, ...(hasLoop && { hasLoop }) } : {};
   }
 
   #hostTask({ entry, task, title, at }: Step): void {
@@ -251,18 +276,3 @@ export class TaskWriter {
 }
 
 const WRITES_FILES = /^(file|copy|template|lineinfile|blockinfile|sysctl|apt_repository)$/;
-
-function optionsOf({ keywords }: Task, isCommandResource: boolean): Entry {
-  const { register, changed_when: changed, failed_when: failed, until, retries, delay } = keywords;
-  const isRetried = isCommandResource && (until ?? retries) !== undefined;
-  const options = {
-    ...inheritedFrom(keywords),
-    register,
-    changed_when: changed === false ? false : undefined,
-    failed_when: failed === undefined || failed === false ? failed : conditionsOf(failed).map(({ text }) => text),
-    timeout: keywords.timeout ?? (keywords.async || undefined),
-    retries: isRetried ? (retries ?? 3) : undefined,
-    delay: isRetried ? (delay ?? 5) : undefined,
-  };
-  return Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined));
-}

@@ -1,7 +1,7 @@
 import { JinjaError } from '../jinja/error.ts';
-import { assertKnown, type Dict, Float, isDict, isList, omit, textOf } from '../jinja/values.ts';
-import { itemsFor } from '../loops.ts';
-import { argumentsFor, contentOf, moduleToRun } from '../modules/module-arguments.ts';
+import { assertKnown, type Dict, isDict, isList, omit, textOf } from '../jinja/values.ts';
+import { itemsFor, loopItems } from '../loops.ts';
+import { argumentsFor, contentOf, floatsAsText, moduleToRun } from '../modules/module-arguments.ts';
 import { factValue, Literal, Variables } from '../variables.ts';
 import { copyDirectory } from './copy-directory.ts';
 import { hostEngine } from './host-engine.ts';
@@ -67,8 +67,7 @@ export class Execution {
     const variables = this.#variables(call, {});
     try {
       const over = evaluated(variables, loop.over);
-      const items = loop.keyword === 'loop' ? over : itemsFor(loop.keyword, over, NO_FILES);
-      if (!isList(items)) throw new JinjaError('value', '`loop` requires a list');
+      const items = loop.keyword === 'loop' ? loopItems(over, false) : itemsFor(loop.keyword, over, NO_FILES);
       return items.map((item) => [call, item]);
     } catch (error) {
       // A false condition may be there to protect against an undefined list.
@@ -78,7 +77,8 @@ export class Execution {
   }
 
   #variables(call: Call, scope: Dict): Variables {
-    const variables = new Variables(hostEngine(new Variables(hostEngine()).fill(decode(call.lookups ?? {})) as Dict));
+    const engine = hostEngine(new Variables(hostEngine()).fill(decode(call.lookups ?? {})) as Dict);
+    const variables = new Variables(engine, false, this.#task.minorVersion);
     const planned = decode(call.variables) as Dict;
     const isSet = (name: string) => Object.hasOwn(this.facts, name);
     const facts = [...call.facts, ...this.#own].filter(isSet).map((name) => [name, this.facts[name]]);
@@ -106,7 +106,7 @@ export class Execution {
       if (retry === undefined) return result;
       const isDone = retry.until.length === 0 ? !result.failed : holds(this.#variables(call, scope), retry.until);
       if (isDone) return result;
-      if (attempts > retry.times) return { ...result, failed: true };
+      if (attempts > retry.times) return { ...result, failed: true, attempts: retry.times };
       await this.#effects.sleep(retry.delayMs);
     }
   }
@@ -139,13 +139,13 @@ export class Execution {
   }
 
   async #invoke(call: Call, variables: Variables): Promise<Dict> {
-    const { module, noLog, timeoutMs, convertsBooleans } = this.#task;
+    const { module, noLog, timeoutMs, minorVersion } = this.#task;
     if (module === 'assert') return assertion(decode(call.args) as Dict, variables);
     const { content, ...args } = evaluated(variables, call.args) as Dict;
     const all = content === undefined ? args : { content, ...args };
     if (module === 'fail') return { failed: true, msg: args.msg ?? 'Failed as requested from task' };
     if (module === 'set_fact') {
-      const entries = Object.entries(all).map(([name, value]) => [name, factValue(value, convertsBooleans)]);
+      const entries = Object.entries(all).map(([name, value]) => [name, factValue(value, minorVersion < 19)]);
       return { ansible_facts: Object.fromEntries(entries) };
     }
     const source = decode(call.file);
@@ -156,7 +156,7 @@ export class Execution {
     const hasFile = (file ?? call.directory) !== undefined;
     const request = {
       module: moduleToRun(module),
-      args: plainJson(argumentsFor(module, all, hasFile ? FILE_PLACEHOLDER : undefined)) as Dict,
+      args: floatsAsText(argumentsFor(module, all, hasFile ? FILE_PLACEHOLDER : undefined)) as Dict,
       environment: Object.fromEntries(
         environment.flatMap(Object.entries).map(([name, value]) => [name, textOf(value)]),
       ),
@@ -185,12 +185,6 @@ function evaluated(variables: Variables, encoded: unknown): unknown {
     );
   };
   return complete(variables.fill(decode(encoded)));
-}
-
-function plainJson(value: unknown): unknown {
-  if (value instanceof Float) return value.value;
-  if (isList(value)) return value.map(plainJson);
-  return isDict(value) ? Object.fromEntries(Object.entries(value).map(([key, item]) => [key, plainJson(item)])) : value;
 }
 
 function assertion({ that, fail_msg: message, msg = message }: Dict, variables: Variables): Dict {

@@ -1,12 +1,11 @@
 import type { Place } from '../items.ts';
 import { JinjaError } from '../jinja/error.ts';
-import type { Dict } from '../jinja/values.ts';
 import { EVALUATED, moduleToRun, setsDirectories } from '../modules/module-arguments.ts';
 import { notified, yes } from '../modules/values.ts';
 import { HostMember } from '../registered.ts';
 import type { Current } from '../role-assets.ts';
 import type { TaskRunner } from '../task-runner.ts';
-import { Literal, Recorded, type Variables } from '../variables.ts';
+import { Recorded, type Variables } from '../variables.ts';
 import type { HostTask, RecoverableBlock } from './host-task.ts';
 import type { TaskSpec } from './spec.ts';
 import { specOf } from './spec-builder.ts';
@@ -14,8 +13,6 @@ import { specOf } from './spec-builder.ts';
 /** Modules that change nothing on the host. */
 export const READ_ONLY =
   /^(set_fact|fail|assert|pause|wait_for|stat|find|slurp|getent|.*_facts|.*_info|(community\.postgresql\.)?postgresql_ping)$/;
-
-const SKIPPED: Dict = { changed: false, failed: false, skipped: true };
 
 /** Declares the tasks that the host evaluates, and tracks which variables they set there. */
 export class HostTasks {
@@ -41,20 +38,15 @@ export class HostTasks {
     this.#variables.add(Object.fromEntries(recorded), 'set_fact');
   }
 
-  /** Registers the results of tasks that a condition skips. */
-  skip(names: readonly string[]): void {
-    this.#variables.add(Object.fromEntries(names.map((name) => [name, new Literal(SKIPPED)])), 'set_fact');
-  }
-
   run(name: string, task: HostTask, at: Place): void {
     const [runner, variables, { role }] = [this.#runner, this.#variables, this.#current];
     const { module, register, args = {}, sets = [], when: _, environment: __, ...own } = task;
     const registered = register === undefined ? [] : [register];
     if (runner.isSkipped) {
-      this.skip(registered);
+      runner.results.skip(registered);
       return;
     }
-    this.skip((task.watches ?? []).filter((watched) => variables.raw(watched) === undefined));
+    runner.results.skip((task.watches ?? []).filter((watched) => variables.raw(watched) === undefined));
     const keywords = (...names: readonly string[]) => runner.keywords(own, names);
     const options = keywords('delegate_to', 'ignore_errors', 'no_log', 'notify', 'run_once', 'timeout');
     // As elsewhere, each host computes its own facts.

@@ -123,20 +123,20 @@ function loopOf(task: HostTask, scope: TaskScope): Pick<TaskSpec, 'calls' | 'loo
 export function specOf(task: HostTask, scope: TaskScope, keywords: ModuleParams): Omit<TaskSpec, 'flags'> {
   const { variables } = scope;
   const number = (value: unknown, fallback: number) => Number(textOf(variables.fill(value ?? fallback)));
-  // ansible-core 2.14 ignores `retries` without `until`.
+  // ansible-core 2.14 ignores `retries` without `until`. All versions ignore `until` with `retries: 0`.
   const isRetried = task.until !== undefined || (task.retries !== undefined && variables.minorVersion > 15);
+  const times = number(task.retries, 3);
   return {
     module: shortName(task.module),
     ...loopOf(task, scope),
     register: task.register,
     failedWhen: task.failed_when,
     changedWhen: task.changed_when,
-    retry: isRetried
-      ? { until: task.until ?? [], times: number(task.retries, 3), delayMs: number(task.delay, 5) * 1000 }
-      : undefined,
+    retry:
+      isRetried && times > 0 ? { until: task.until ?? [], times, delayMs: number(task.delay, 5) * 1000 } : undefined,
     ignoreErrors: yes(keywords, 'ignore_errors') === true,
     noLog: yes(keywords, 'no_log') === true,
     timeoutMs: (Number(text(keywords, 'timeout')) || NO_TIMEOUT_SECONDS) * 1000,
-    convertsBooleans: variables.minorVersion < 19,
+    minorVersion: variables.minorVersion,
   };
 }

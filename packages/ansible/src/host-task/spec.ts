@@ -44,8 +44,8 @@ export interface TaskSpec {
   readonly ignoreErrors: boolean;
   readonly noLog: boolean;
   readonly timeoutMs: number;
-  /** Before ansible-core 2.19, `set_fact` turns "yes", "no", "true" and "false" into booleans. */
-  readonly convertsBooleans: boolean;
+  /** The minor version of ansible-core, which decides the types of facts and templated values. */
+  readonly minorVersion: number;
   /** A shell condition. If it fails, the task is skipped. */
   readonly guard?: string | undefined;
   /** The task is only reached if these failure flags are set (true) or not set (false). */

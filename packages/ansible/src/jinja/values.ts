@@ -126,8 +126,12 @@ function numberText(value: number | Float): string {
   return Number.isInteger(value) ? value.toString() : pythonExponent(value);
 }
 
-/** JavaScript writes `1e-7`, but Python writes `1e-07`. */
-const pythonExponent = (value: number): string => value.toString().replace(/e([+-])(\d)$/, 'e$10$2');
+/** Python uses an exponent sooner than JavaScript does, and gives it two digits: `1e-05`. */
+const pythonExponent = (value: number): string =>
+  (Math.abs(value) < 1e-4 || Math.abs(value) >= 1e16 ? value.toExponential() : value.toString()).replace(
+    /e([+-])(\d)$/,
+    'e$10$2',
+  );
 
 /** Python's `str(value)`. */
 export function textOf(value: unknown): string {

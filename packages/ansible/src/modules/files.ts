@@ -1,7 +1,7 @@
 import { posix } from 'node:path';
 import { contentParams } from '../binary-files.ts';
 import { JinjaError } from '../jinja/error.ts';
-import { textOf } from '../jinja/values.ts';
+import { isDict, isList, textOf } from '../jinja/values.ts';
 import { quoted, type Result, STAT_FORMAT } from '../registered.ts';
 import { hasRoleFile, readRoleDirectory, readRoleFile } from '../sources.ts';
 import type { Module, ModuleContext } from './module.ts';
@@ -79,6 +79,10 @@ function copyDirectory(files: ReadonlyMap<string, string>, given: ModuleParams, 
   for (const [name, content] of files) declareFile(given, posix.join(dir, name), around, contentParams(content));
 }
 
+/** Earlier imports wrote JSON without spaces, and their files must not change. */
+const inlineContent = (content: unknown, { isLegacy }: ModuleContext): string =>
+  isLegacy && (isList(content) || isDict(content)) ? JSON.stringify(content) : contentOf(content);
+
 const copy: Module = {
   accepts: ['src', 'dest', 'content', 'force', 'validate', 'backup', 'remote_src', ...OWNERSHIP, ...WITHOUT_EFFECT],
   run(given, around) {
@@ -86,7 +90,8 @@ const copy: Module = {
     if (yes(given, 'remote_src')) copyOnHost(requireText(given, 'src'), given, around);
     else if (source !== undefined) copyFromRole(source, given, around);
     else if (given.content === undefined) throw new JinjaError('value', '`src` or `content` is required');
-    else declareFile(given, pathOf(requireText(given, 'dest')), around, { content: contentOf(given.content) });
+    else
+      declareFile(given, pathOf(requireText(given, 'dest')), around, { content: inlineContent(given.content, around) });
     return undefined;
   },
 };

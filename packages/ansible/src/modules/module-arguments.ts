@@ -1,5 +1,6 @@
 import { JinjaError } from '../jinja/error.ts';
-import { type Dict, isDict, isList, textOf } from '../jinja/values.ts';
+import { json } from '../jinja/filters/data.ts';
+import { type Dict, Float, isDict, isList, textOf } from '../jinja/values.ts';
 
 /** The modules that are action plugins, with the module that each of them runs on the host. */
 const RUNS: Readonly<Record<string, string>> = {
@@ -49,9 +50,17 @@ export const directoriesOf = (paths: readonly string[]): readonly string[] => [
   ...new Set(paths.flatMap((path) => [...path.matchAll(/\//g)].map(({ index }) => path.slice(0, index)))),
 ];
 
+/** JSON would turn `8.0` into `8`. Modules accept a string wherever they accept a float. */
+export function floatsAsText(value: unknown): unknown {
+  if (value instanceof Float) return textOf(value);
+  if (isList(value)) return value.map(floatsAsText);
+  if (!isDict(value)) return value;
+  return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, floatsAsText(item)]));
+}
+
 /** Returns the content of `copy`. Ansible writes lists and dictionaries as JSON. */
 export const contentOf = (value: unknown): string =>
-  isList(value) || isDict(value) ? JSON.stringify(value) : value === null ? '' : textOf(value);
+  isList(value) || isDict(value) ? json(value, undefined, false) : value === null ? '' : textOf(value);
 
 /**
  * Translates a task's arguments for the module that runs on the host, as Ansible's action plugins do.

@@ -2,6 +2,7 @@ import { programText } from '@rolecall/roles';
 import { isDict, textOf } from '../jinja/values.ts';
 import type { Packed } from '../role-assets.ts';
 import type { Module } from './module.ts';
+import { floatsAsText } from './module-arguments.ts';
 import { isGiven, type ModuleParams, text } from './values.ts';
 
 const LAUNCHER = programText(new URL('../module-kind/run-module.py', import.meta.url));
@@ -20,7 +21,7 @@ export const ownModule =
     add('ansible.module', name, {
       ...packed(module),
       launcher: LAUNCHER,
-      arguments: /^(ansible\.(builtin|legacy)\.)?command$/.test(module) ? commandArguments(given) : given,
+      arguments: floatsAsText(/^(ansible\.(builtin|legacy)\.)?command$/.test(module) ? commandArguments(given) : given),
       ...(user === undefined || user === 'root' ? {} : { user }),
       ...(variables.length === 0
         ? {}

@@ -19,7 +19,7 @@ import {
 import { yamlText } from './yaml-text.ts';
 
 /** Serializes like Python's `json.dumps`. */
-function json(value: unknown, indent: number | undefined, sortKeys: boolean, depth = 0): string {
+export function json(value: unknown, indent: number | undefined, sortKeys: boolean, depth = 0): string {
   assertNotSecret(value, 'converting to JSON');
   const lineBreak = indent === undefined ? '' : `\n${' '.repeat(indent * (depth + 1))}`;
   const end = indent === undefined ? '' : `\n${' '.repeat(indent * depth)}`;

@@ -1,0 +1,2 @@
+- { copy: { dest: "/srv/{{ o }}", content: "{{ release if o == 'a' else 0 }}x" }, register: r10 }
+- { shell: "echo {{ o }}", when: r10.changed }

@@ -1,0 +1,2 @@
+- { copy: { dest: "/srv/{{ item }}", content: "v{{ release }}" }, register: r11, when: item == 'a' }
+- { shell: "echo {{ item }}", when: r11.changed }

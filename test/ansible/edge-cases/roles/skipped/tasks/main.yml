@@ -1,0 +1,1 @@
+- { copy: { dest: /srv/b, content: v }, register: r21 }
