@@ -96,3 +96,10 @@ test.each([
     expect.objectContaining({ at: 'tasks/main.yml:1', what: expect.stringContaining(text) }),
   );
 });
+
+test('a condition that reads the item through a variable is evaluated for each item', async () => {
+  const files = { 'defaults/main.yml': `is_wanted: "{{ item | default('a') != 'a' }}"` };
+  expect(await commandsOf('[{ command: "echo {{ item }}", loop: [a, b], when: is_wanted }]', {}, files)).toEqual([
+    'echo b',
+  ]);
+});

@@ -24,7 +24,7 @@ export interface Difference {
 
 /** The questions that code generation asks a `HostTaskPlan`, which documents them. */
 export interface HostTaskDecisions {
-  readonly flow: { isRead(name: string): boolean };
+  readonly flow: { isRead(name: string): boolean; closure(names: readonly string[]): readonly string[] };
   readsRecorded(names: readonly string[]): boolean;
   reasonFor(entry: Entry): string | undefined;
   watchedBy(entry: Entry): readonly string[];

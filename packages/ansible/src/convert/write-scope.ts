@@ -2,6 +2,7 @@ import { namesIn } from '../jinja/names.ts';
 import { isDict } from '../jinja/values.ts';
 import type { Code } from './code.ts';
 import { conditionCode, grouped } from './condition-code.ts';
+import type { Usage } from './context.ts';
 import { type Locals, literal, writeData } from './expression.ts';
 import { loopOf, within } from './loop.ts';
 import type { Condition } from './names.ts';
@@ -12,12 +13,14 @@ import type { Entry } from './read-task.ts';
 export class ScopeWriter {
   readonly #code: Code;
   readonly #registered: ReadonlySet<string>;
+  readonly #mayRead: (names: readonly string[], name: string) => boolean;
   /** Variables of enclosing loops over task results. Their values are only known on the host. */
   readonly #itemsOnHost: string[] = [];
 
-  constructor(code: Code, registered: ReadonlySet<string>) {
+  constructor(code: Code, { registered, plan }: Usage) {
     this.#code = code;
     this.#registered = registered;
+    this.#mayRead = (names, name) => (plan?.flow.closure(names) ?? names).includes(name);
   }
 
   /**
@@ -48,7 +51,9 @@ export class ScopeWriter {
       return;
     }
     // Conditions that don't use the item go outside the loop, because they may guard whether the list exists.
-    const firstPerItem = conditions.findIndex(({ node }) => namesIn(node).some((name) => loop.names.includes(name)));
+    const firstPerItem = conditions.findIndex(({ node }) =>
+      loop.names.some((name) => this.#mayRead(namesIn(node), name)),
+    );
     const split = firstPerItem === -1 ? conditions.length : firstPerItem;
     this.when(conditions.slice(0, split), locals, () => {
       const isOnHost = loop.reads.some((name) => this.#registered.has(name));

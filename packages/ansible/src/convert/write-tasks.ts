@@ -49,7 +49,7 @@ export class TaskWriter {
   constructor(code: Code, context: Context) {
     this.#code = code;
     this.#context = context;
-    this.#scopes = new ScopeWriter(code, context.usage.registered);
+    this.#scopes = new ScopeWriter(code, context.usage);
     this.#results = new Results(context);
     this.#checks = new StepChecks(context, this.#results);
   }
