@@ -70,7 +70,7 @@ export function edgeCases(): Project {
   const folder = join(import.meta.dirname, 'edge-cases');
   const paths = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((path) => path.endsWith('.yml'));
   const files = Object.fromEntries(paths.map((path) => [path, readFileSync(join(folder, path), 'utf8')]));
-  return { name: 'edge', hosts: files['edge.yml']?.match(/(?<=hosts: )\S+/g) ?? [], delegate: 'edge-0', files };
+  return { name: 'edge', hosts: [...new Set(files['edge.yml']?.match(/(?<=hosts: )\S+/g))], delegate: 'edge-0', files };
 }
 
 export interface Comparison {

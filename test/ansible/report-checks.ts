@@ -10,6 +10,7 @@ const UNSUPPORTED = {
   'group_vars/all.yml': `ports: { 443: https, 80: http }
 shmmax: 18446744073692774399
 token: "{{ lookup('community.hashi_vault.hashi_vault', 'app') }}"
+packages: { "php{{ version }}": present }
 `,
   'roles/app/meta/main.yml': 'dependencies: [{ role: base, become_user: app }]',
   'roles/base/tasks/main.yml': '- command: a',
@@ -50,6 +51,7 @@ export async function checkReports(project: string): Promise<void> {
   );
   expect(findings.differences.filter(({ at }) => at.startsWith('group_vars'))).toMatchObject([
     { at: 'group_vars/all.yml:1', what: expect.stringContaining('numbers as keys') },
+    { at: 'group_vars/all.yml:4', what: expect.stringContaining('key with Jinja') },
     { at: 'group_vars/all.yml:2', what: expect.stringContaining('2^53') },
     { at: 'group_vars/all.yml:3', what: expect.stringContaining('hashi_vault` lookup') },
   ]);

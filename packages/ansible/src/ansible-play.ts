@@ -125,6 +125,7 @@ function runPlay(play: AnsiblePlay, t: Play, { variables, runner, hostTasks, sco
   variables.add(play.sharedVars ?? {}, 'exposed role vars');
   for (const file of play.vars_files ?? []) variables.add(valuesOf(file, variables), 'play vars');
   hostTasks.record(play.factsFrom?.names ?? []);
+  hostTasks.sharesFacts = play.sharesFacts === true;
   const section = (work: () => void): void => {
     runner.withKeywords({ when }, work);
     t.flush_handlers();

@@ -52,7 +52,7 @@ function hostCalls({ runner, hostTasks, parts, variables, current }: PlayState):
       if (runner.isGuarded) throw new JinjaError('on_host', 'a delegated task cannot depend on a result or a change');
       parts.delegate(id, () => runner.withKeywords({ delegate_to: to }, then));
     }),
-    skippedUnless: located((_, when, names) => {
+    skippedUnless: located((at, when, names) => {
       // Skipping one task can make the condition true for the next, so the host must evaluate it for each.
       const read = variables.closure(when.flatMap(namesInCondition));
       hostTasks.record(names.filter((name) => read.has(name)));
@@ -60,7 +60,7 @@ function hostCalls({ runner, hostTasks, parts, variables, current }: PlayState):
       runner.withKeywords({ when }, () => {
         isReached = true;
       });
-      if (!isReached) runner.results.skip(names);
+      if (!isReached) hostTasks.skip(names, at);
     }),
     register: located((_, { name, hasLoop = false }, task) => runner.results.collect(name, hasLoop, task)),
   };

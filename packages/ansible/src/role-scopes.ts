@@ -26,6 +26,7 @@ export class RoleScopes<Play> {
   readonly #variables: Variables;
   readonly #current: Current<Play>;
   readonly #runner: TaskRunner;
+  readonly #skipResults: (names: readonly string[]) => void;
   /** The entries that have run, so that a shared dependency runs only once. */
   readonly #completed = new Map<object, Set<string>>();
   readonly #notifications: (readonly [topic: string, ids: readonly string[]])[] = [];
@@ -34,7 +35,13 @@ export class RoleScopes<Play> {
   /** The roles that are running, innermost last. */
   #chain: readonly Link<Play>[] = [];
 
-  constructor(variables: Variables, current: Current<Play>, runner: TaskRunner) {
+  constructor(
+    variables: Variables,
+    current: Current<Play>,
+    runner: TaskRunner,
+    skipResults: (names: readonly string[]) => void,
+  ) {
+    this.#skipResults = skipResults;
     this.#variables = variables;
     this.#current = current;
     this.#runner = runner;
@@ -168,7 +175,7 @@ export class RoleScopes<Play> {
       tasks(included, true);
       if (once && this.#runner.taskCount > count) completed.add(signature);
     });
-    if (!isReached) this.#runner.results.skip(entry.registers ?? []);
+    if (!isReached) this.#skipResults(entry.registers ?? []);
   }
 
   #enterAll([link, ...rest]: readonly Link<Play>[], work: () => void): void {

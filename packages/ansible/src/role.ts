@@ -80,8 +80,9 @@ function run(role: AnsibleRole, start: Start, info: HostInfo): Play {
     role: () => current.role,
     notify: (topic, ids) => scopes?.notify(topic, ids),
   });
-  const scopes = isLegacy ? undefined : new RoleScopes<Play>(variables, current, runner);
   const hostTasks = new HostTasks(variables, runner, current);
+  const skipResults = (names: readonly string[]): void => hostTasks.skip(names, placeOf(skipResults));
+  const scopes = isLegacy ? undefined : new RoleScopes<Play>(variables, current, runner, skipResults);
   if (withIncluded(role).some((member) => member.hostTasks)) hostTasks.record(['ansible_date_time', HOST_VALUE]);
   const state = { variables, current, runner, hostTasks, parts, scopes };
   const t = playOf(state);

@@ -114,7 +114,6 @@ export class TaskRunner {
 
   /** Adds a host task. If it notifies handlers, a command after it passes on whether it has changed anything. */
   addHostTask(name: string, data: HostTaskData, options: ModuleParams, at: Place): void {
-    this.taskCount++;
     const item = {
       kind: 'ansible.task',
       key: this.#titled(name),

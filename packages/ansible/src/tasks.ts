@@ -19,7 +19,7 @@ import { HostCondition } from './registered.ts';
 import type { Current, IncludeOptions, RoleAssets, TaskOptions } from './role-assets.ts';
 import type { RoleScopes } from './role-scopes.ts';
 import type { TaskRunner } from './task-runner.ts';
-import { factValue, type Variables } from './variables.ts';
+import { asData, factValue, type Variables } from './variables.ts';
 
 /** The API that a converted role's tasks are written against. */
 export type Play = Tasks & Calls & HostCalls & ConditionCalls;
@@ -104,11 +104,10 @@ export class Tasks {
   /** Iterates over a list, and exposes each item to expressions as `name`. */
   *loop(over: unknown, name = 'item', index?: string): Generator<Item['params'][string] & Vars[string]> {
     const items = this.#runner.at(placeOf(this.loop), () => loopItems(over, this.#scopes === undefined));
-    for (const [i, item] of items.entries()) {
-      const restore = this.#variables.add(
-        { [name]: item, ...(index === undefined ? {} : { [index]: i }) },
-        'scoped built in',
-      );
+    for (const [i, raw] of items.entries()) {
+      const item = this.#runner.at(placeOf(this.loop), () => this.#variables.fillKeys(raw));
+      const values = { [name]: this.#asData(item), ...(index === undefined ? {} : { [index]: i }) };
+      const restore = this.#variables.add(values, 'scoped built in');
       this.#runner.loopItems.push(item);
       try {
         yield item;
@@ -122,13 +121,13 @@ export class Tasks {
   /** Sets variables. Their templates are evaluated immediately. */
   set_fact(values: Dict): void {
     const converts = this.#scopes !== undefined && this.#variables.minorVersion < 19;
-    this.#runner.at(placeOf(this.set_fact), () =>
-      this.#assign('set_fact', () =>
-        Object.fromEntries(
-          Object.entries(values).map(([name, value]) => [name, factValue(this.#resolveFact(value), converts)]),
-        ),
-      ),
-    );
+    const stored = (value: unknown) => this.#asData(factValue(this.#resolveFact(value), converts));
+    const entries = () => Object.entries(values).map(([name, value]) => [name, stored(value)]);
+    this.#runner.at(placeOf(this.set_fact), () => this.#assign('set_fact', () => Object.fromEntries(entries())));
+  }
+
+  #asData(value: unknown): unknown {
+    return this.#scopes === undefined ? value : asData(value);
   }
 
   #assign(source: 'set_fact' | 'include_vars', values: () => Dict): void {

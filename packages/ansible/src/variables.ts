@@ -46,7 +46,11 @@ export class Recorded {
 export const factValue = (value: unknown, convertsBooleans: boolean): unknown =>
   convertsBooleans && typeof value === 'string' && /^(yes|no|true|false)$/i.test(value) ? /^[yt]/i.test(value) : value;
 
-const isTemplate = (text: string): boolean => /\{[{%#]/.test(text);
+export const isTemplate = (text: string): boolean => /\{[{%#]/.test(text);
+
+/** Protects a value that has been evaluated from being evaluated again when it is read as a variable. */
+export const asData = (value: unknown): unknown =>
+  (typeof value === 'string' ? isTemplate(value) : isList(value) || isDict(value)) ? new Literal(value) : value;
 
 /** The sources of variables, from the lowest precedence to the highest. */
 const SOURCES = [
@@ -92,6 +96,8 @@ export class Variables implements Names {
   readonly #minorVersion: number | undefined;
   /** Evaluated values. Cleared whenever a variable changes. */
   readonly #cache = new Map<string, unknown>();
+  /** The keys with Jinja of the dictionaries that have been read. */
+  readonly #templatedKeys = new Set<unknown>();
   #depth = 0;
 
   /**
@@ -207,7 +213,16 @@ export class Variables implements Names {
     if (value instanceof Implied) return this.fill(value.value);
     if (isList(value)) return value.map((item) => this.fill(item));
     if (!isDict(value)) return value;
+    for (const key of Object.keys(value)) if (isTemplate(key)) this.#templatedKeys.add(key);
     return Object.fromEntries(Object.entries(value).map(([name, item]) => [name, this.fill(item)]));
+  }
+
+  /** Ansible only evaluates the Jinja in a dictionary's key once the key has become a loop item, or a part of one. */
+  fillKeys(item: unknown): unknown {
+    if (this.#isLegacy || this.#templatedKeys.size === 0) return item;
+    if (this.#templatedKeys.has(item)) return this.fill(item);
+    if (isList(item)) return item.map((part) => this.fillKeys(part));
+    return isDict(item) && this.#templatedKeys.has(item.key) ? { ...item, key: this.fill(item.key) } : item;
   }
 
   #fillText(text: string): unknown {

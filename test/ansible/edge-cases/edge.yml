@@ -91,7 +91,17 @@
   hosts: edge-9
   gather_facts: false
   become: true
-  vars: { s: main, a: "[{{ s }}]", j: '{"a": {{ 1 }}}', n: 5, m: "{{ n }}", o: "{{ m }}", ip: "[{{ 1 }}+1]", l: "{% if n %}{{ [1] }}{% endif %}" }
+  vars:
+    {
+      s: main,
+      a: "[{{ s }}]",
+      j: '{"a": {{ 1 }}}',
+      n: 5,
+      m: "{{ n }}",
+      o: "{{ m }}",
+      ip: "[{{ 1 }}+1]",
+      l: "{% if n %}{{ [1] }}{% endif %}",
+    }
   tasks:
     - shell: "echo {{ a }} {{ j }} {{ m is string }} {{ o is string }} {{ ip }} {{ l is string }}"
 
@@ -280,3 +290,52 @@
   tasks:
     - block: [{ shell: "echo {{ item }}", loop: [a, b] }]
       when: is_wanted
+
+- name: A skipped block replaces a result that the host has
+  hosts: edge-30
+  gather_facts: false
+  become: true
+  tasks:
+    - { shell: echo a b, register: r25, no_log: true }
+    - { block: [{ shell: echo c, register: r25 }], when: release == 9 }
+    - { shell: echo d, register: r25, when: r25 is changed }
+    - { shell: "echo {{ r25 is skipped }}" }
+
+- name: A rescue or an include that is not reached replaces no result
+  hosts: edge-31
+  gather_facts: false
+  become: true
+  tasks:
+    - { shell: echo a b, register: r27 }
+    - block: [{ shell: echo fine }]
+      rescue: [{ block: [{ shell: echo c, register: r27 }], when: release == 9 }]
+    - { include_tasks: registers.yml, when: "'z' in r27.stdout" }
+    - { shell: "echo {{ r27.stdout_lines }}" }
+
+- name: A skipped result for a later play
+  hosts: edge-32
+  gather_facts: false
+  become: true
+  tasks:
+    - { block: [{ shell: echo c, register: r28 }], when: release == 9 }
+
+- name: The later play
+  hosts: edge-32
+  gather_facts: false
+  become: true
+  tasks:
+    - { shell: "echo {{ r28 is defined }}" }
+
+- name: Jinja in keys is evaluated in loop items, and unsafe text never
+  hosts: edge-33
+  gather_facts: false
+  become: true
+  vars: { v: 8, keyed: { "php{{ v }}-cli": a, plain: b }, unsafe: [!unsafe "a{{ v }}"] }
+  tasks:
+    - { shell: "echo {{ item.key }}", loop: "{{ keyed | dict2items }}" }
+    - { shell: "echo {{ item | upper }}", loop: "{{ keyed.keys() | list }}" }
+    - { shell: "echo {{ item.key }}", loop: "{{ keyed | dict2items }}", no_log: true }
+    - { shell: "echo {{ keyed | first }}" }
+    - { shell: "echo {{ item | upper }}", loop: "{{ unsafe }}" }
+    - { set_fact: { copied: "{{ unsafe[0] }}" } }
+    - { shell: "echo {{ copied }}" }

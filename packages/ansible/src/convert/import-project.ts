@@ -2,7 +2,6 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import type { Dict } from '../jinja/values.ts';
 import { differenceFromCompiled } from './check-compiled.ts';
-import { checkNumbers } from './check-numbers.ts';
 import {
   checkParsing,
   checkSettings,
@@ -10,6 +9,7 @@ import {
   onlyHasPassingChecks,
   replacePasswordLookups,
 } from './check-project.ts';
+import { checkValues } from './check-values.ts';
 import type { Usage } from './context.ts';
 import { missingFilters, writeFilters } from './custom-filters.ts';
 import { convertInto, type ImportedRole, type ImportOptions } from './import-role.ts';
@@ -91,7 +91,7 @@ class ProjectImport {
     // Read all roles before writing anything, so that an unreadable file leaves the output directory empty.
     for (const play of this.#readPlays) this.#roles.of(play);
     this.#left.push(...checkParsing(this.#readPlays, this.#roles, options.folder));
-    this.#differences.push(...checkNumbers(project, this.#readPlays, this.#roles, options.folder));
+    this.#differences.push(...checkValues(project, this.#readPlays, this.#roles, options.folder));
     this.#differences.push(...checkVariableFiles(project, options.folder));
     this.#differences.push(...replacePasswordLookups(project, this.#readPlays, this.#roles, this.#secrets));
     this.#tasks = planProject(project, this.#readPlays, this.#roles);

@@ -68,7 +68,7 @@ export class Execution {
     try {
       const over = evaluated(variables, loop.over);
       const items = loop.keyword === 'loop' ? loopItems(over, false) : itemsFor(loop.keyword, over, NO_FILES);
-      return items.map((item) => [call, item]);
+      return items.map((item) => [call, variables.fillKeys(item)]);
     } catch (error) {
       // A false condition may be there to protect against an undefined list.
       if (error instanceof JinjaError && error.code === 'undefined' && !holds(variables, call.when)) return [];

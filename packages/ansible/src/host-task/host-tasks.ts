@@ -21,7 +21,11 @@ export class HostTasks {
   readonly #current: Pick<Current<never>, 'role'>;
   /** The state of the enclosing blocks that handle failures. */
   #recovery: Pick<TaskSpec, 'flags' | 'catches'> = { flags: {} };
+  /** The facts that are set if the host has reached the enclosing includes. */
+  #includes: TaskSpec['flags'] = {};
   #count = 0;
+  /** True if a later play reads this one's results. */
+  sharesFacts = false;
 
   constructor(variables: Variables, runner: TaskRunner, current: Pick<Current<never>, 'role'>) {
     this.#variables = variables;
@@ -38,12 +42,28 @@ export class HostTasks {
     this.#variables.add(Object.fromEntries(recorded), 'set_fact');
   }
 
+  /** Registers results as skipped. The host does so too if it may hold an earlier result, or may not get this far. */
+  skip(names: readonly string[], at: Place): void {
+    const [runner, variables, { role }] = [this.#runner, this.#variables, this.#current];
+    const scope = { variables, role, conditions: [], environments: [], keywords: () => ({}) };
+    const flags = { ...this.#recovery.flags, ...this.#includes };
+    for (const register of names) {
+      const isOnHost = variables.raw(register, 'set_fact') instanceof Recorded || Object.keys(flags).length > 0;
+      if (isOnHost) this.record([register]);
+      else runner.results.skip([register]);
+      if (!isOnHost && !this.sharesFacts) continue;
+      const spec = { ...specOf({ module: 'set_fact', when: ['false'], register }, scope, {}), flags };
+      const data = { spec, packed: {}, changesNothing: true, topics: [] };
+      runner.addHostTask(`register ${register} as skipped`, data, runner.keywords({}, ['delegate_to']), at);
+    }
+  }
+
   run(name: string, task: HostTask, at: Place): void {
     const [runner, variables, { role }] = [this.#runner, this.#variables, this.#current];
     const { module, register, args = {}, sets = [], when: _, environment: __, ...own } = task;
     const registered = register === undefined ? [] : [register];
     if (runner.isSkipped) {
-      runner.results.skip(registered);
+      this.skip(registered, at);
       return;
     }
     runner.results.skip((task.watches ?? []).filter((watched) => variables.raw(watched) === undefined));
@@ -62,8 +82,11 @@ export class HostTasks {
       ...runner.hostScope,
       keywords: () => keywords('become', 'become_user', 'remote_user'),
     };
-    const spec = { ...specOf(task, scope, options), ...this.#recovery };
-    if (spec.calls.length > 0 && spec.calls.every(({ when }) => when[0] === 'false') && register === undefined) return;
+    const flags = { ...this.#recovery.flags, ...this.#includes };
+    const spec = { ...specOf(task, scope, options), ...this.#recovery, flags };
+    const isSkipped = spec.calls.length > 0 && spec.calls.every(({ when }) => when[0] === 'false');
+    if (isSkipped && register === undefined) return;
+    if (!isSkipped) runner.taskCount++;
     const topics = notified(options);
     const needsFile = setsDirectories(args) && spec.calls.some(({ directory }) => directory !== undefined);
     const names = EVALUATED.includes(spec.module) ? [] : [moduleToRun(module), ...(needsFile ? ['file'] : [])];
@@ -78,7 +101,14 @@ export class HostTasks {
     const fact = this.#newFact('include');
     const name = `check ${conditions.join(' and ')}`.slice(0, 150);
     this.run(name, { module: 'set_fact', args: { [fact]: true }, when: conditions, notify: [] }, at);
-    this.#runner.withKeywords({ when: [`${fact} is defined`] }, then);
+    // Unlike the tasks of a skipped block, those of a skipped include register nothing.
+    const previous = this.#includes;
+    this.#includes = { ...previous, [fact]: true };
+    try {
+      this.#runner.withKeywords({ when: [`${fact} is defined`] }, then);
+    } finally {
+      this.#includes = previous;
+    }
   }
 
   recover({ block, rescue, always }: RecoverableBlock, at: Place): void {

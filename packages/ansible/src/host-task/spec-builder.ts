@@ -112,7 +112,10 @@ function loopOf(task: HostTask, scope: TaskScope): Pick<TaskSpec, 'calls' | 'loo
   };
   const items = itemsIn(task, scope);
   if (items !== undefined)
-    return { loop, calls: items.map((item, i) => callWith(new Literal(item), i, new CallBuilder(variables))) };
+    return {
+      loop,
+      calls: items.map((item, i) => callWith(new Literal(variables.fillKeys(item)), i, new CallBuilder(variables))),
+    };
   const builder = new CallBuilder(variables);
   const over = builder.value(task.loop);
   const call = callWith(new Recorded(undefined), new Recorded(undefined), builder);

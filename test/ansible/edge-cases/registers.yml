@@ -1,0 +1,1 @@
+- { shell: echo c d, register: r27 }
