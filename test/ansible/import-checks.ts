@@ -18,10 +18,13 @@ const PROJECT = {
   'ansible.cfg': '[defaults]\ninventory = inventory\nansible_managed = Ours\n[privilege_escalation]\nbecome = true\n',
   'inventory/first': '[web]\nweb2.example.test\nweb1.example.test\n',
   'inventory/second.yml': 'web:\n\thosts:\n',
-  'playbooks/group_vars/web.yml': 'stage: live\rliteral: !unsafe "{{ a }}"\r',
+  'playbooks/group_vars/web.yml':
+    'ansible_ssh_port: 2222\ransible_ssh_pass: battery\rstage: live\rliteral: !unsafe "{{ a }}"\r',
   'playbooks/vars/live.yml': 'database: test_db',
   'playbooks/vars/os-Debian.yml': 'database: live_db',
-  'playbooks/templates/a.j2': '{{ ansible_managed }} {{ database }} {{ colour }} {{ release }} {{ literal }}\n',
+  'playbooks/templates/a.j2':
+    '{{ ansible_managed }} {{ database }} {{ colour }} {{ release }} {{ literal }} {{ ansible_ssh_port }}\n',
+  'playbooks/roles/hosts/meta/argument_specs.yml': 'argument_specs: { main: { options: { a: { type: str } } } }',
   'playbooks/roles/hosts/tasks/main.yml': `
 - { command: { cmd: cat, stdin: a } }
 - { set_fact: { "{{ stage }}_port": 80 } }
@@ -43,6 +46,7 @@ const PROJECT = {
   tasks:
     - { template: { src: a.j2, dest: /srv/a }, run_once: true }
     - { block: [{ command: wipe, tags: always }], tags: [other, slow] }
+    - { command: c, when: store_password == 'a' }
 `,
   'playbooks/other.yml': '- { name: Configure, hosts: web, tasks: [{ command: other }] }',
 };
@@ -229,10 +233,12 @@ async function checkProject(project: string): Promise<void> {
     uses: [{ rollout: { batch: [1, '50%'], maxFailed: 1 } }, {}],
   });
   const resourcesOf = resourcesIn(site);
-  const [module, ...files] = resourcesOf('web2');
+  const [, module, ...others] = resourcesOf('web2');
+  const files = others.slice(0, -1);
+  expect(others.at(-1)?.params.task.calls[0].when).toEqual(["store_password == 'a'"]);
   expect(files.map(({ params }) => params.content)).toEqual([
     expect.stringContaining('ansible/store-password'),
-    'Ours live_db green 2 {{ a }}\n',
+    'Ours live_db green 2 {{ a }} 2222\n',
   ]);
   expect(resourcesOf('web1').map(({ key }) => key)).not.toContain('/srv/a');
   // The packed module runs without Ansible on the path.

@@ -5,7 +5,7 @@ import { checkTypes } from '@rolecall/compiler/check-types';
 import { writeProject } from './differential.ts';
 
 const UNSUPPORTED = {
-  'ansible.cfg': '[defaults]\ninventory = hosts\nhash_behaviour = merge\n',
+  'ansible.cfg': '[defaults]\ninventory = hosts\nhash_behaviour = merge\n[sudo_become_plugin]\nuser = db\n',
   hosts: 'web1\n',
   'group_vars/all.yml': `ports: { 443: https, 80: http }
 shmmax: 18446744073692774399
@@ -40,6 +40,7 @@ export async function checkReports(project: string): Promise<void> {
   expect(findings.left.map(({ at, what }) => `${at} ${what}`)).toEqual(
     [
       'ansible.cfg:3 the setting DEFAULT_HASH_BEHAVIOUR',
+      'ansible.cfg:5 the setting sudo_become_plugin.user',
       'site.yml:8 the play runs on localhost',
       'site.yml:6 `module_defaults`',
       'site.yml:4 `vars_prompt`',

@@ -45,3 +45,7 @@ export interface Item {
 
 /** Returns the `KIND:KEY` ID by which resources refer to each other. */
 export const idOf = ({ kind, key }: Pick<Item, 'kind' | 'key'>): string => `${kind}:${key}`;
+
+/** Returns true if the item is identified only by its task name. */
+export const isNamed = ({ kind }: Item): boolean =>
+  ['command', 'wait', 'ansible.module', 'ansible.task'].includes(kind);

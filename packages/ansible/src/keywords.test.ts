@@ -185,7 +185,8 @@ describe('commands', () => {
 - { stat: { path: /etc/a }, register: a }
 - assert: { that: a.stat.exists, msg: it is missing }
 `);
-    expect(list).toMatchObject([{ key: 'fail: it is missing', onlyIf: ['sh', '-c', "! { [ -e '/etc/a' ]; }"] }]);
+    const onlyIf = ['sh', '-c', "! { [ -e '/etc/a' -o -L '/etc/a' ]; }"];
+    expect(list).toMatchObject([{ key: 'fail: it is missing', onlyIf }]);
     expect(list.map(runCommand)).toEqual([1]);
   });
 });

@@ -1,10 +1,10 @@
 import { requireTextFile } from './binary-files.ts';
 import { JinjaError } from './jinja/error.ts';
-import { Callable, type Dict, isDict, isList, textOf } from './jinja/values.ts';
+import { Callable, type Dict, isDict, isList, isTrue, textOf } from './jinja/values.ts';
 import { itemsFor, LOOP_NAMES } from './loops.ts';
 import type { RoleAssets } from './role-assets.ts';
 import { lookUpFile } from './sources.ts';
-import type { Variables } from './variables.ts';
+import { asData, type Variables } from './variables.ts';
 
 /** The data that lookups can access. */
 export interface Found {
@@ -31,8 +31,9 @@ const LOOKUPS: Readonly<Record<string, Lookup>> = {
     }),
   vars: (terms, named, { variables }) =>
     terms.map((term) => {
-      const value = variables().get(textOf(term)) ?? named.default;
+      const value = variables().get(textOf(term));
       if (value !== undefined) return value;
+      if (named.default !== undefined) return named.default;
       throw new JinjaError('value', `variable ${textOf(term)} is undefined`);
     }),
   varnames: (terms, _, { variables }) => {
@@ -41,10 +42,23 @@ const LOOKUPS: Readonly<Record<string, Lookup>> = {
       .names()
       .filter((name) => patterns.some((pattern) => pattern.test(name)));
   },
-  file: (terms, _, { role }) =>
-    terms.map((term) => requireTextFile(lookUpFile('files', textOf(term), role()), textOf(term)).trimEnd()),
-  template: (terms, _, { role, variables }) =>
-    terms.map((term) => variables().render(lookUpFile('templates', textOf(term), role()))),
+  file: (terms, { lstrip = false, rstrip = true }, { role }) =>
+    terms
+      .map((term) => requireTextFile(lookUpFile('files', textOf(term), role()), textOf(term)))
+      .map((text) => (isTrue(lstrip) ? text.trimStart() : text))
+      .map((text) => (isTrue(rstrip) ? text.trimEnd() : text)),
+  template: (terms, { template_vars: own = {}, ...named }, { role, variables }) => {
+    const option = Object.keys(named).find((name) => name.endsWith('_string'));
+    if (option !== undefined)
+      throw new JinjaError('unsupported', `\`${option}\` of the template lookup is not supported`);
+    const values = Object.entries(own as Dict).map(([name, value]) => [name, asData(value)]);
+    const restore = variables().add(Object.fromEntries(values), 'scoped built in');
+    try {
+      return terms.map((term) => variables().render(lookUpFile('templates', textOf(term), role())));
+    } finally {
+      restore();
+    }
+  },
   first_found: (terms, named, { role }) => {
     const options = terms.find(isDict) ?? {};
     const files = terms.filter((term) => !isDict(term)).flat();

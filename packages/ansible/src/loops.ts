@@ -42,12 +42,14 @@ const withinRole = (path: string): string =>
     .replace(/^(\/roles\/[^/]+\/)?((templates|files|tasks|vars)\/)?/, '');
 
 /** Returns the first of several files that exists in the role. */
-function firstFound(over: unknown, { files, variables, project }: Files): readonly unknown[] {
+function firstFound(over: unknown, { files, variables, project }: Files, isLegacy: boolean): readonly unknown[] {
   const options = isDict(over) ? over : isList(over) && isDict(over[0]) ? over[0] : undefined;
   const names = (options === undefined ? flattenOnce(over) : itemsOf(options.files ?? [])).map(textOf);
   const all = ['templates', 'files', 'tasks'].flatMap(files).map((name) => name.replace(/^[^/]*\//, ''));
   const folders = options?.paths === undefined ? [] : listOf(options.paths).map(textOf);
-  const candidates = names.flatMap((name) => [...folders.map((folder) => `${folder}/${name}`), name]);
+  const candidates = isLegacy
+    ? names.flatMap((name) => [...folders.map((folder) => `${folder}/${name}`), name])
+    : [...folders.flatMap((folder) => names.map((name) => `${folder}/${name}`)), ...names];
   for (const path of candidates) {
     const [name, normal] = [withinRole(path), posix.normalize(path)];
     if (project !== undefined && normal.startsWith(`${PLAYBOOK}/`) && project.kindOf(normal) === 'file')
@@ -113,7 +115,7 @@ export function itemsFor(word: string, given: unknown, files: Files, isLegacy = 
     case 'with_sequence':
       return isLegacy ? sequence(textOf(over), true) : listOf(over).flatMap((term) => sequence(textOf(term), false));
     case 'with_first_found':
-      return firstFound(over, files);
+      return firstFound(over, files, isLegacy);
     case 'with_fileglob':
       return matching(listOf(over), files, isLegacy);
     default:

@@ -2,10 +2,9 @@ import { RoleError } from '@rolecall/roles';
 import { joined } from './handlers.ts';
 import { withHostTasks, withIds } from './host-task/items.ts';
 import { type HostContext, playHosts } from './host-variables.ts';
-import { type Item, idOf, type Place } from './items.ts';
+import { type Item, idOf, isNamed, type Place } from './items.ts';
 import { type Delegation, ownPart } from './parts.ts';
 import { rejectProcedures } from './procedures.ts';
-import { isNamed } from './task-runner.ts';
 
 /** The properties of an `AnsiblePlay` that decide where its items go. */
 interface PlayLayout {

@@ -48,7 +48,7 @@ test('resolves first_found with task variables in the file names', async () => {
 });
 
 test('lets a template include a sibling template', async () => {
-  const list = await resourcesOf('- template: { src: etc/app/a.j2, dest: ~/a, mode: u=rw }', {
+  const list = await resourcesOf('- template: { src: etc/app/a.j2, dest: ~/a, mode: "u=rw,go=" }', {
     'templates/etc/app/a.j2': "a {% include 'b.j2' %}",
     'templates/etc/app/b.j2': "{{ lookup('file', 'c') }}",
     'files/c': 'c\n',

@@ -69,6 +69,8 @@ export interface Result {
   readonly ids: readonly string[];
   /** A read-only command that is safe to run again. */
   readonly program?: readonly string[] | undefined;
+  /** True for a `stat` that does not follow symbolic links. */
+  readonly seesLinks?: boolean;
   /** The path given to `stat`. */
   readonly path?: string | undefined;
   /** The current loop item. */
@@ -112,7 +114,7 @@ export class Registered extends OnHost {
         if (path !== undefined && this.#result.isAsked) {
           return answer === undefined ? new HostMember(label, this.#hint()) : statOf(answer);
         }
-        return path === undefined ? new Undefined(label) : new Stat(label, path);
+        return path === undefined ? new Undefined(label) : new Stat(label, path, this.#result.seesLinks === true);
       case 'failed':
         if (this.#result.mayHaveFailed) return new HostMember(label);
         if (this.#result.neverFails) return false;
@@ -184,18 +186,22 @@ const STAT_TESTS: Readonly<Record<string, string>> = {
 class Stat extends OnHost {
   readonly label: string;
   readonly #path: string;
+  readonly #seesLinks: boolean;
 
-  constructor(label: string, path: string) {
+  constructor(label: string, path: string, seesLinks: boolean) {
     super();
     this.label = label;
     this.#path = path;
+    this.#seesLinks = seesLinks;
   }
 
   member(name: string): unknown {
     const label = `${this.label}.${name}`;
     const test = STAT_TESTS[name];
-    if (test !== undefined) return new HostCondition(label, { shell: `[ ${test} ${quoted(this.#path)} ]` });
-    const format = { size: '%s', mode: '0%a', pw_name: '%U', gr_name: '%G' }[name];
+    const link = this.#seesLinks ? { exists: '-o', isdir: '-a !', isreg: '-a !' }[name] : undefined;
+    const linkTest = link === undefined ? '' : ` ${link} -L ${quoted(this.#path)}`;
+    if (test !== undefined) return new HostCondition(label, { shell: `[ ${test} ${quoted(this.#path)}${linkTest} ]` });
+    const format = { size: '%s', mode: this.#seesLinks ? '%04a' : '0%a', pw_name: '%U', gr_name: '%G' }[name];
     return format === undefined
       ? new HostMember(label)
       : new HostValue(label, `"$(stat -c ${quoted(format)} ${quoted(this.#path)} 2>/dev/null)"`);

@@ -87,7 +87,10 @@ export const withIncluded = (role: AnsibleRole): readonly AnsibleRole[] => [
 /** Roles without `format: 2` keep reading a missing file as an empty one. */
 function storedFile({ format, templates, files }: AnsibleRole, name: string): string {
   const read = name.startsWith('templates/') ? templates : files;
-  if (read !== undefined) return read(name.replace(/^\w+\//, ''));
+  const content = read?.(name.replace(/^\w+\//, ''));
+  if (format !== undefined && content?.startsWith('$ANSIBLE_VAULT'))
+    throw new JinjaError('unsupported', `${name} is encrypted with ansible-vault: store its content as a secret`);
+  if (content !== undefined) return content;
   if (format === undefined) return '';
   throw new JinjaError('value', `the file ${name} does not exist`);
 }

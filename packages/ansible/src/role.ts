@@ -63,6 +63,7 @@ function run(role: AnsibleRole, start: Start, info: HostInfo): Play {
     (name) => templateOf(current.role.file(includedTemplate(name, current.role.files('templates')))),
     lookups({ variables: () => variables, role: () => current.role }),
     role.filters && withDefinedInput(role.filters),
+    isLegacy,
   );
   const parts = new Parts(role.delegations ?? []);
   const variables: Variables = new Variables(engine, isLegacy);

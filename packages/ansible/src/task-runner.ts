@@ -4,18 +4,20 @@ import { both, evaluateCondition, type Judged } from './condition.ts';
 import { readsRecorded } from './host-task/call-builder.ts';
 import { type HostTaskData, markerPath, relayParams } from './host-task/items.ts';
 import type { TaskScope } from './host-task/spec-builder.ts';
-import { type Item, idOf, type Place } from './items.ts';
+import { type Item, idOf, isNamed, type Place } from './items.ts';
 import type { Engine } from './jinja/engine.ts';
 import { JinjaError } from './jinja/error.ts';
 import { namesInCondition } from './jinja/names.ts';
 import { readExpression } from './jinja/read-template.ts';
 import { isDict } from './jinja/values.ts';
 import { inherit, type Keywords } from './keywords.ts';
+import { checkArguments } from './modules/checks.ts';
 import type { Module, ModuleContext } from './modules/module.ts';
 import { asTaskUser } from './modules/task-user.ts';
 import { known, type ModuleParams, notified, text, without, yes } from './modules/values.ts';
 import type { Parts } from './parts.ts';
 import { type Guard, HostMember } from './registered.ts';
+import { afterEarlier } from './repeats.ts';
 import type { Readings, RoleAssets } from './role-assets.ts';
 import { TaskResults } from './task-results.ts';
 import type { Variables } from './variables.ts';
@@ -204,6 +206,7 @@ export class TaskRunner {
       if (register !== undefined) variables.add({ [register]: result }, 'set_fact');
       return;
     }
+    if (!isLegacy) checkArguments(name, module, given, own);
     this.taskCount++;
     const startIndex = this.items.length;
     const isAsked = register !== undefined && readings.names.includes(register);
@@ -224,8 +227,10 @@ export class TaskRunner {
   #contextFor(name: string, options: ModuleParams, at: Place): ModuleContext {
     const { variables, isLegacy, role } = this.#options;
     const notify = isLegacy ? notified(options) : [];
-    const add: ModuleContext['add'] = (kind, key, params = {}) =>
-      this.#add({ kind, key, params, guard: this.#guard, at, notify, ...this.#placeOf(options) });
+    const add: ModuleContext['add'] = (kind, key, params = {}) => {
+      const item: Item = { kind, key, params, guard: this.#guard, at, notify, ...this.#placeOf(options) };
+      return (isLegacy ? [item] : afterEarlier(item, this.items)).map((each) => this.#add(each)).includes(true);
+    };
     return {
       name: this.#titled(name),
       options,
@@ -264,11 +269,9 @@ export class TaskRunner {
   }
 
   #uniqueKey(item: Item): string {
+    if (this.#options.isLegacy && item.kind === 'wait') return item.key;
     const isTaken = isNamed(item) && this.items.some((existing) => idOf(existing) === idOf(item));
     const count = this.items.filter((existing) => isNamed(existing) && existing.key.startsWith(item.key)).length + 1;
     return isTaken ? `${item.key} (${count})` : item.key;
   }
 }
-
-/** Returns true if the item is identified only by its task name. */
-export const isNamed = ({ kind }: Item): boolean => ['command', 'ansible.module', 'ansible.task'].includes(kind);

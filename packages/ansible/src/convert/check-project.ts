@@ -37,6 +37,14 @@ export function checkSettings(project: LoadedProject, folder: string): Record<'l
     const what = `it uses the connection ${connection}, but its tasks now run on the host that enrolls under this name`;
     found.differences.push({ role: 'site', at: `host ${name}`, what });
   }
+  const firstHosts = new Map(
+    project.hosts.toReversed().flatMap(({ name, vars }) => Object.keys(vars).map((variable) => [variable, name])),
+  );
+  for (const [variable, host] of firstHosts) {
+    if (!/^ansible_(become_(flags|exe|method)|(sudo|su)_(user|flags|exe)|python_interpreter)$/.test(variable)) continue;
+    const finding = { role: 'site', at: `host ${host}`, what: `the variable ${variable} is not applied` };
+    found[variable.endsWith('_user') ? 'left' : 'differences'].push(finding);
+  }
   return found;
 }
 

@@ -44,7 +44,10 @@ function comparison({ first, rest }: Extract<Expression, { is: 'compare' }>, loc
   if (first.is === 'literal' && second.is === 'literal') return undefined;
   const isNumeric = isNumber(first) && isNumber(second);
   if (operator !== '==' && operator !== '!=') return isNumeric ? `${left} ${operator} ${right}` : undefined;
-  const isText = second.is === 'literal' && typeof second.value === 'string' && !isNumber(first) && first.is !== 'list';
+  // Other values may be secrets or missing attributes, which `t.equals` rejects.
+  const isFact =
+    first.is === 'name' && /^(inventory_hostname|ansible_(distribution|os_family|architecture))/.test(first.name);
+  const isText = isFact && second.is === 'literal' && typeof second.value === 'string';
   if (isNumeric || isText) return `${left} ${operator}= ${right}`;
   return `${operator === '==' ? '' : '!'}t.equals(${left}, ${right})`;
 }

@@ -70,7 +70,7 @@ describe('a converted role', () => {
     const list = await resources('common');
     expect(find(list, 'command:Warn about it')).toMatchObject({
       params: { argv: ['logger', 'there is a legacy.conf'] },
-      onlyIf: ['sh', '-c', "[ -e '/etc/legacy.conf' ]"],
+      onlyIf: ['sh', '-c', "[ -e '/etc/legacy.conf' -o -L '/etc/legacy.conf' ]"],
     });
   });
 

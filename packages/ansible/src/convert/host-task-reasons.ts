@@ -11,6 +11,7 @@ import {
   outcomeReason,
   READ_ONLY_MODULES,
 } from './module-categories.ts';
+import { unsupportedParameter } from './parameters.ts';
 import { isPlanned, type Task } from './read-task.ts';
 import { memberReason, membersRead } from './results.ts';
 import { ancestorsOf, conditionsIn, namesInOutcomeOf, type TaskNode } from './task-graph.ts';
@@ -31,6 +32,16 @@ function usesHome(node: TaskNode, { module, given }: Task): boolean {
     path.startsWith('~') &&
     (module.endsWith('infile') || /^~[^/]/.test(path) || isOn(node, 'become_user'))
   );
+}
+
+/** A resource notifies whenever it has done something, but Ansible goes by the task's outcome. */
+function notifyReason(node: TaskNode, { module, keywords }: Task): string | undefined {
+  if (!isOn(node, 'notify') || NO_OP_MODULES.includes(module)) return undefined;
+  if (isCommand(module) && isOn(node, 'ignore_errors')) return '`ignore_errors` combined with `notify`';
+  const changed = keywords.changed_when ?? false;
+  return changed === false || (changed === true && isCommand(module))
+    ? undefined
+    : '`changed_when` combined with `notify`';
 }
 
 /** Modules whose resources show no values in plans and logs, so that `no_log` has nothing to hide. */
@@ -68,6 +79,8 @@ export class HostTaskReasons {
   /** Returns why the host must evaluate a task, or the conditions of a block or include. */
   reasonFor(node: TaskNode): string | undefined {
     const { entry, task, isLeaf } = node;
+    if (!NO_OP_MODULES.includes(task?.module ?? '') && this.#comparesSecret(node))
+      return 'its condition reads a secret';
     if (task === undefined || !isLeaf) return this.#resultReason(node);
     const { module } = task;
     const { isGuarded, isTriggered } = this.dependence(node);
@@ -84,9 +97,18 @@ export class HostTaskReasons {
     const canBeTriggered =
       (isCommand(module) || CAN_BE_TRIGGERED.test(module)) && noEquivalentReason(task) === undefined;
     if (isTriggered && !canBeTriggered && !isIdle) return 'it runs in response to a change';
-    const outcome = outcomeReason(task);
+    const outcome = outcomeReason(task) ?? notifyReason(node, task);
     if (outcome !== undefined) return `it has ${outcome.replace(/:.*/, '')}`;
+    const parameter = /^(copy|template)$/.test(module) ? unsupportedParameter(module, task.given) : undefined;
+    if (parameter !== undefined && /^`(mode: |validate|force)/.test(parameter)) return `it has ${parameter}`;
     return isIdle && entry.register === undefined ? undefined : this.#resultReason(node);
+  }
+
+  /** A plan knows that a secret is defined and not empty, but nothing else about it. */
+  #comparesSecret({ conditions }: TaskNode): boolean {
+    return conditions.some(
+      ({ text }) => /[!=]= *['"][^'"]|\| *(bool|int)\b/.test(text) && this.#flow.hasSecret([`{{ ${text} }}`]),
+    );
   }
 
   #resultReason(node: TaskNode): string | undefined {

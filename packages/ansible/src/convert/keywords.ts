@@ -29,8 +29,8 @@ export interface Surroundings {
 
 type Rule = (value: unknown, surroundings: Surroundings) => Verdict | undefined;
 
-export const isYes = (value: unknown): boolean => /^(yes|true|on|1)$/i.test(String(value));
-export const isNo = (value: unknown): boolean => value === null || /^(no|false|off|0)$/i.test(String(value));
+export const isYes = (value: unknown): boolean => /^(y|yes|t|true|on|1)$/i.test(String(value));
+export const isNo = (value: unknown): boolean => value === null || /^(n|no|f|false|off|0)$/i.test(String(value));
 
 const left = (why: string): Verdict => ({ is: 'left', why });
 const differs = (why: string): Verdict => ({ is: 'differs', why });

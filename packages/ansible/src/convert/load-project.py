@@ -3,6 +3,7 @@
 Takes the arguments of ansible-playbook. Writes JSON to file descriptor 3, because inventory plugins may print to stdout.
 load-project.ts describes the result.
 """
+import configparser
 import glob
 import json
 import os
@@ -175,7 +176,7 @@ def compiled_tasks(items):
     for item in items:
         if isinstance(item, Block):
             yield from compiled_tasks(item.block + item.rescue + item.always)
-        elif not item.implicit:
+        elif not item.implicit and not str(item.name).startswith("Validating arguments against arg spec"):
             keywords = {name: plain(getattr(item, name)) for name in INHERITED}
             yield {"name": plain(item._ds.get("name")), "module": str(item.action), "keywords": keywords, "imports": list(imports_of(item))}
 
@@ -217,6 +218,13 @@ def changed_settings():
             continue
         if origin is not None and origin != "default":
             yield {"name": name, "value": plain(value) if not isinstance(value, str) else str(value), "origin": str(origin)}
+    # The settings of become plugins can be passwords, so their values are left out.
+    config = configparser.RawConfigParser(strict=False)
+    config.read(C.CONFIG_FILE or [], encoding="utf-8")
+    for section in filter(lambda name: name.endswith("_become_plugin"), config.sections()):
+        yield from ({"name": f"{section}.{key}", "value": "", "origin": str(C.CONFIG_FILE)} for key in config[section])
+    for name in filter(re.compile("ANSIBLE_SU(DO)?_").match, os.environ):
+        yield {"name": name, "value": "", "origin": f"env: {name}"}
 
 
 TRUSTED = {"trusted_as_template": True} if "trusted_as_template" in load_from_file.__code__.co_varnames else {}

@@ -29,7 +29,8 @@ const isUntilSuccess = (until: unknown): boolean =>
 /** Returns the reason why a task's way to decide success or change can't be converted, or undefined if it can. */
 export function outcomeReason({ module, keywords }: Task): string | undefined {
   const { failed_when: failed, ignore_errors: ignored, until, changed_when: changed, notify } = keywords;
-  if (until !== undefined && !isUntilSuccess(until)) return '`until`';
+  const isAboutItself = String(until).match(/\w+/g)?.includes(String(keywords.register));
+  if (until !== undefined && (!isUntilSuccess(until) || !isAboutItself || failed === false)) return '`until`';
   const hasNoResource = module in LANGUAGE || NO_OP_MODULES.includes(module) || READ_ONLY_MODULES.test(module);
   if (changed !== undefined && changed !== false && notify !== undefined && !(changed === true && isCommand(module)))
     return '`changed_when` combined with `notify`';

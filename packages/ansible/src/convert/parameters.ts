@@ -1,3 +1,4 @@
+import { isPartialMode } from '../modules/checks.ts';
 import { isNo, isYes } from './keywords.ts';
 import type { Entry } from './read-task.ts';
 
@@ -12,8 +13,17 @@ const isNot =
   (value) =>
     !harmless.includes(String(value));
 
+const hasVersionPattern = ({ name, pkg }: Entry): boolean => /=[^"]*\*/.test(JSON.stringify([name, pkg]));
+const isPlainInstall = (given: Entry): boolean =>
+  /^(present|installed)$/.test(String(given.state ?? 'present')) && !hasVersionPattern(given);
+
 const SELINUX = { setype: isSet, seuser: isSet, serole: isSet, selevel: isSet };
 const APT = {
+  name: (value: unknown) => /[<>]=/.test(JSON.stringify(value).replace(/\{[{%].*?[%}]\}/g, '')),
+  default_release: (_: unknown, given: Entry) =>
+    !isPlainInstall(given) || (given.install_recommends ?? given.policy_rc_d) !== undefined,
+  policy_rc_d: (value: unknown, given: Entry) => !isPlainInstall(given) || String(value) !== '101',
+  install_recommends: (_: unknown, given: Entry) => hasVersionPattern(given),
   purge: isOn,
   force: isOn,
   autoclean: isOn,
@@ -34,11 +44,17 @@ const UNSUPPORTED: Readonly<Record<string, Readonly<Record<string, IsUsed>>>> = 
   blockinfile: { marker_begin: isSet, marker_end: isSet, insertbefore: isSet, insertafter: isNot('EOF') },
   copy: {
     decrypt: isOff,
+    validate: (_, given) => !isNo(given.remote_src ?? false),
     force: (value, given) => isOff(value, given) && isYes(given.remote_src),
     mode: (value) => value === 'preserve',
   },
   debconf: { unseen: isOn },
-  file: { state: (value) => value === 'hard', access_time: isNot('preserve'), modification_time: isNot('preserve') },
+  file: {
+    recurse: (value, given) => isOn(value, given) && given.state === undefined,
+    state: (value) => value === 'hard',
+    access_time: isNot('preserve'),
+    modification_time: isNot('preserve'),
+  },
   get_url: { validate_certs: isOff, use_proxy: isOff, http_agent: isSet },
   group: { local: isOn, force: isOn },
   lineinfile: { firstmatch: isOn },
@@ -51,12 +67,19 @@ const UNSUPPORTED: Readonly<Record<string, Readonly<Record<string, IsUsed>>>> = 
   template: { newline_sequence: isNot('\n', '\\n'), mode: (value) => value === 'preserve' },
   timezone: { hwclock: isSet },
   unarchive: { validate_certs: isOff },
-  user: { non_unique: isOn, move_home: isOn, local: isOn, password_lock: isOff },
+  user: {
+    non_unique: isOn,
+    move_home: isOn,
+    local: isOn,
+    password_lock: isSet,
+    update_password: (value, { password }) => value !== 'always' && password !== undefined,
+  },
   wait_for: { state: isNot('started', 'present'), timeout: (_, { port, path }) => (port ?? path) === undefined },
 };
 
 /** Returns the reason why a task's parameters have no equivalent resource, or undefined if they have one. */
 export function unsupportedParameter(module: string, given: Entry): string | undefined {
+  if (isPartialMode(given)) return `\`mode: ${given.mode}\` of ${module}`;
   const found = Object.entries(UNSUPPORTED[module] ?? {}).find(
     ([name, isUsed]) => given[name] !== undefined && isUsed(given[name], given),
   );
@@ -95,6 +118,10 @@ export function parameterDifferences(module: string, given: Entry): readonly str
       /^(line|block)infile$/.test(module) && !isYes(given.create) && given.state !== 'absent',
     '`state: touch` creates the file, but does not update its times or report a change': given.state === 'touch',
     'the owner and group of a link are not set': given.state === 'link' && (given.owner ?? given.group) !== undefined,
+    'if the path is a symbolic link, the owner and mode of its target are not set':
+      module === 'file' && (given.state ?? given.src ?? 'file') === 'file' && given.follow === undefined,
+    'a file that exists is not downloaded again, even if the server has a newer one':
+      module === 'get_url' && (given.checksum ?? given.sha256sum) === undefined,
     'the kernel module is also loaded at boot': module === 'modprobe' && given.persistent !== 'present',
     'the owner and mode apply to the whole destination directory':
       module === 'unarchive' && (given.owner ?? given.group ?? given.mode) !== undefined,

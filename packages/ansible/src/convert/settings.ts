@@ -38,6 +38,8 @@ const UNSUPPORTED: Readonly<Record<string, (value: unknown) => boolean>> = {
 export function verdictOnSetting({ name, value }: Setting): Verdict | undefined {
   if (CONVERTED.test(name) || IRRELEVANT.test(name)) return undefined;
   if (name === 'ANY_ERRORS_FATAL') return isNo(value) ? undefined : { is: 'differs', why: ANY_ERRORS_FATAL };
+  if (/_become_plugin\.user$|^ANSIBLE_SU(DO)?_USER$/.test(name))
+    return { is: 'left', why: `the setting ${name} is not supported: use become_user` };
   const isHarmless = UNSUPPORTED[name];
   if (isHarmless === undefined) return { is: 'differs', why: `the setting ${name} is not applied` };
   return isHarmless(value) ? undefined : { is: 'left', why: `the setting ${name} = ${value} is not supported` };
@@ -54,7 +56,7 @@ const KEYS: Readonly<Record<string, string>> = {
 /** Returns `ansible.cfg:3`, or the environment variable that a setting comes from. */
 export function locationOf({ name, origin }: Setting, project: string): string {
   if (!existsSync(origin)) return origin;
-  const key = KEYS[name] ?? name.replace(/^DEFAULT_/, '').replace(/_PLUGIN_PATH$/, '_plugins');
+  const key = KEYS[name] ?? name.replace(/^DEFAULT_|.*\./, '').replace(/_PLUGIN_PATH$/, '_plugins');
   const lines = readProjectFile(origin).split('\n');
   return `${relative(project, origin)}:${Math.max(1, lines.findIndex((line) => new RegExp(`^\\s*${key}\\s*[=:]`, 'i').test(line)) + 1)}`;
 }

@@ -67,6 +67,15 @@ const SPECIAL: readonly (readonly [RegExp, string])[] = [
     /\b(?:lookup|query|q)\(\s*['"](?:ansible\.builtin\.)?file['"],\s*['"][~/]/,
     'a plan cannot read this file on your machine, unless the import has copied it to project/',
   ],
+  [/\bansible_(?:facts\W+)?(distribution_version)\b/, 'the fact `$1` has no minor version on Debian'],
+  [/\bansible_(?:facts\W+)?(fqdn|domain)\b/, 'the fact `$1` comes from the host name, without a DNS lookup'],
+  [/\bansible_(?:facts\W+)?(default_ipv6)\b/, 'the fact `$1` is empty'],
+  [
+    /(?<![\w.])(packages|services)\s*(?:is (?:not |un)?defined|\|\s*d(?:efault)?\()/,
+    '`$1` is always defined: unless you set it, it is the list that `package_facts` or `service_facts` gathers',
+  ],
+  [/\bis (?:not )?version(?:_compare)?\(.*\b(version_type)\b/, '`$1` is not supported, so a plan that needs it fails'],
+  [/^argument_specs:/, 'the arguments of the role are not validated'],
   [/\b(ansible_user_(id|dir))\b/, '`$1` is always that of root'],
   [
     /lookup\(\s*['"](ansible\.builtin\.)?env['"]/,
@@ -80,6 +89,9 @@ export function specialVariablesIn(directory: string, paths: readonly string[]):
     .filter((path) => existsSync(join(directory, path)))
     .flatMap((path) => {
       const lines = readFileSync(join(directory, path), 'utf8').split('\n');
+      if (/^(files|templates)\//.test(path) && lines[0]?.startsWith('$ANSIBLE_VAULT'))
+        return [{ at: `${path}:1`, what: 'the file is encrypted, so a plan that reads it fails: use a secret' }];
+      if (path.startsWith('files/')) return [];
       return SPECIAL.flatMap(([pattern, what]) => {
         const index = lines.findIndex((line) => pattern.test(line) && !/^\s*#[^{]*$/.test(line));
         const name = pattern.exec(lines[index] ?? '')?.[1] ?? '';
@@ -88,9 +100,11 @@ export function specialVariablesIn(directory: string, paths: readonly string[]):
     });
 }
 
-/** Returns the files of a role that can contain Jinja. */
+/** Returns the files of a role for `specialVariablesIn`. */
 export const jinjaFilesOf = (role: RoleFolder): readonly string[] => [
   ...role.tasks.keys(),
-  ...['defaults', 'vars'].flatMap((part) => filesBelow(join(role.folder, part)).map((name) => `${part}/${name}`)),
+  ...['defaults', 'vars', 'meta', 'files'].flatMap((part) =>
+    filesBelow(join(role.folder, part)).map((name) => `${part}/${name}`),
+  ),
   ...templatesOf(role),
 ];

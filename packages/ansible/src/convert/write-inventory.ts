@@ -1,6 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Dict } from '../jinja/values.ts';
-import { USER_VARIABLES } from '../keywords.ts';
 import { Code } from './code.ts';
 import { SourceCode, writeData } from './expression.ts';
 import type { LoadedProject } from './load-project.ts';
@@ -16,13 +15,11 @@ export function hostNames(hosts: readonly string[]): ReadonlyMap<string, string>
   return new Map(hosts.map((host) => [host, byShortName.get(short(host))?.length === 1 ? short(host) : full(host)]));
 }
 
-/** Matches Ansible's connection settings, which don't apply here and may hold passwords. */
-const CONNECTION = /^ansible_(password|connection|ssh_|become|python_interpreter|shell_type|private_key|sudo|remote)/;
+/** Matches the connection settings that may hold credentials. Others stay, since tasks read `ansible_ssh_port` and the like. */
+const CONNECTION = /^ansible_(connection|(\w+_)?(pass|password|passphrase|private_key)|(ssh|scp|sftp)_\w*args)$/;
 
 const withoutConnection = (values: Dict): Dict =>
-  Object.fromEntries(
-    Object.entries(values).filter(([name]) => !CONNECTION.test(name) || USER_VARIABLES.includes(name)),
-  );
+  Object.fromEntries(Object.entries(values).filter(([name]) => !CONNECTION.test(name)));
 
 const nonEmpty = (entries: readonly (readonly [string, Dict])[]): Dict =>
   Object.fromEntries(entries.filter(([, values]) => Object.keys(values).length > 0));

@@ -91,6 +91,8 @@ export class TaskWriter {
       throw new JinjaError('unsupported', '`debug` is omitted: use t.set_fact');
     if (isDropped && task.module !== 'getent' && outcomeReason(task) === undefined) {
       this.#told(step, NO_OP_MODULES.includes(task.module) ? 'language' : 'only looks');
+      if (task.module === 'debug' && /\b(mandatory|undef)\b/.test(JSON.stringify(task.given)))
+        this.#context.differs(at, '`debug` is omitted, so it cannot stop the play: use `assert`');
       if (task.module === 'validate_argument_spec') this.#context.differs(at, 'the arguments are not validated');
       return;
     }

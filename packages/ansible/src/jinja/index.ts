@@ -13,6 +13,7 @@ import { functions } from './functions.ts';
 import { hostFilterStubs } from './host-filters.ts';
 import type { Expression, Part } from './nodes.ts';
 import { Scope } from './scope.ts';
+import { withSignatures } from './signatures.ts';
 import { tests } from './tests.ts';
 
 const filters: Engine['filters'] = {
@@ -32,6 +33,8 @@ const filters: Engine['filters'] = {
   d: choiceFilters.default as Engine['filters'][string],
 };
 
+const strict = { filters: withSignatures(filters), tests: withSignatures(tests) };
+
 export const hasFilter = (name: string): boolean => Object.hasOwn(filters, name.replace(/^ansible\.builtin\./, ''));
 
 /** Returns the filters in an expression that we lack, or lack for these arguments. */
@@ -48,15 +51,19 @@ export function missingFiltersIn(node: unknown): readonly string[] {
 
 /**
  * Creates an Ansible-compatible Jinja engine. `load` resolves included templates, and `extraGlobals` adds global
- * functions.
+ * functions. With `isLenient`, arguments that we do not implement are ignored, as roles without `format: 2` expect.
  */
 export const ansibleEngine = (
   load: (name: string) => readonly Part[] | undefined = () => undefined,
   extraGlobals: Readonly<Record<string, unknown>> = {},
   extraFilters?: Engine['filters'],
-): Engine => ({
-  filters: extraFilters === undefined ? filters : { ...filters, ...extraFilters },
-  tests,
-  load,
-  globals: new Scope(undefined, { ...functions, ...extraGlobals }),
-});
+  isLenient = false,
+): Engine => {
+  const own = isLenient ? { filters, tests } : strict;
+  return {
+    filters: extraFilters === undefined ? own.filters : { ...own.filters, ...extraFilters },
+    tests: own.tests,
+    load,
+    globals: new Scope(undefined, { ...functions, ...extraGlobals }),
+  };
+};

@@ -51,6 +51,7 @@ export function expressionOf(pattern: string, flags = ''): RegExp {
 export const replacementOf = (text: string): string =>
   text
     .replaceAll('$', '$$$$')
+    .replaceAll('\\g<0>', '$$&')
     .replace(/\\g<(\w+)>/g, (_, name) => (/^\d+$/.test(name) ? `$${name}` : `$<${name}>`))
     .replace(/\\(\d)/g, '$$$1')
-    .replace(/\\n/g, '\n');
+    .replace(/\\([nt\\])/g, (_, char: string) => ({ n: '\n', t: '\t' })[char] ?? char);

@@ -63,8 +63,8 @@ const search =
       `${named.ignorecase === true ? 'i' : ''}${named.multiline === true ? 'm' : ''}`,
     ).test(textOf(value));
 
-/** Anchors a pattern as `^(?:…)`, keeping any inline flags in front. */
-const anchored = (pattern: string): string => pattern.replace(/^(\(\?[a-zA-Z]+\))?([\s\S]*)$/, '$1^(?:$2)');
+/** Anchors a pattern at the start of the text, keeping any inline flags in front. */
+const anchored = (pattern: string): string => pattern.replace(/^(\(\?[a-zA-Z]+\))?([\s\S]*)$/, '$1\\A(?:$2)');
 
 /** Tests a member of a task's result. Like Ansible's, a loop's result has `changed` for all of its items. */
 const outcome =

@@ -1,5 +1,7 @@
+import { posix } from 'node:path';
 import { programText } from '@rolecall/roles';
 import { JinjaError } from '../jinja/error.ts';
+import { quoted } from '../registered.ts';
 import { attributes } from './files.ts';
 import type { Module } from './module.ts';
 import { list, type ModuleParams, ownership, requireText, text, yes } from './values.ts';
@@ -12,8 +14,8 @@ const getUrl: Module = {
     ...['url', 'dest', 'checksum', 'sha256sum', 'mode', 'owner', 'group', 'force', 'timeout', 'tmp_dest', 'backup'],
     ...['validate_certs', 'use_proxy', 'http_agent'],
   ],
-  unlike: (given) => (isYes(given.force) ? 'get_url with `force`' : undefined),
-  run(given, { add, name }) {
+  unlike: (given) => (/^(no|false|0)$/i.test(String(given.force ?? false)) ? undefined : 'get_url with `force`'),
+  run(given, { add, name, where, isLegacy }) {
     const [url, path] = [requireText(given, 'url'), requireText(given, 'dest')];
     const legacySha256 = text(given, 'sha256sum');
     const checksum = text(given, 'checksum') ?? (legacySha256 === undefined ? '' : `sha256:${legacySha256}`);
@@ -24,7 +26,13 @@ const getUrl: Module = {
       unless: ['sh', '-c', FETCH, 'fetch', 'check', ...args],
       onInterrupted: 'rerun',
     });
-    if (Object.keys(ownership(given)).length > 0 && !path.endsWith('/')) attributes(path, given, add, name, false);
+    const setAttributes = (file: string) => attributes(file, given, add, name, false);
+    if (!isLegacy) {
+      // Only the host knows whether `dest` is a directory.
+      const inside = posix.join(path, posix.basename(url.replace(/\?.*/, '')));
+      where(`[ -d ${quoted(path)} ]`, () => setAttributes(inside));
+      if (!path.endsWith('/')) where(`[ ! -d ${quoted(path)} ]`, () => setAttributes(path));
+    } else if (Object.keys(ownership(given)).length > 0 && !path.endsWith('/')) setAttributes(path);
     return { path };
   },
 };

@@ -240,9 +240,11 @@ const stat: Module = {
     'checksum_algorithm',
     'get_md5',
   ],
-  run(given, { options }): Omit<Result, 'ids'> {
+  run(given, { options, isLegacy }): Omit<Result, 'ids'> {
     const path = posix.normalize(requireText(given, 'path', 'dest', 'name'));
-    return options.isAsked === true ? { path, program: ['stat', STAT_FORMAT, path] } : { path };
+    const follow = !isLegacy && yes(given, 'follow') ? ['--dereference'] : [];
+    if (options.isAsked === true) return { path, program: ['stat', ...follow, STAT_FORMAT, path] };
+    return { path, seesLinks: !isLegacy && follow.length === 0 };
   },
 };
 

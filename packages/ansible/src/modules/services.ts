@@ -1,4 +1,5 @@
 import { JinjaError } from '../jinja/error.ts';
+import { serviceCheck } from '../repeats.ts';
 import type { Module, ModuleContext } from './module.ts';
 import { type ModuleParams, requireText, text, yes } from './values.ts';
 
@@ -37,7 +38,8 @@ function declareActions(given: ModuleParams, { add, isTriggered }: ModuleContext
     const desired = Object.entries({ enabled, masked, running }).filter(([, value]) => value !== undefined);
     if (desired.length > 0) add('service', unitOf(name), Object.fromEntries(desired));
   }
-  if (verb !== undefined && running === undefined) systemctl([verb, name]);
+  if (verb === undefined || running !== undefined) return;
+  systemctl([verb, name], /^(start|stop)$/.test(verb) ? { unless: serviceCheck(name, verb === 'start') } : {});
 }
 
 const service: Module = {

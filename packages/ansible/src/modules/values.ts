@@ -27,7 +27,7 @@ export function requireText(given: ModuleParams, ...names: readonly string[]): s
 
 export function yes(given: ModuleParams, ...names: readonly string[]): boolean | undefined {
   const value = first(given, ...names);
-  return value === undefined ? undefined : isTrue(toBoolean(value));
+  return value === undefined ? undefined : /^[yt]$/i.test(String(value)) || isTrue(toBoolean(value));
 }
 
 /** Returns a list parameter, which may also be written as a comma-separated string. */

@@ -43,7 +43,8 @@ function merged(base: unknown, other: unknown, recursive: boolean, lists: string
   if (isDict(base) && isDict(other)) {
     const both = { ...base };
     for (const [name, value] of Object.entries(other)) {
-      both[name] = recursive && Object.hasOwn(base, name) ? merged(base[name], value, recursive, lists) : value;
+      const isMerged = Object.hasOwn(base, name) && (recursive || isList(value));
+      both[name] = isMerged ? merged(base[name], value, recursive, lists) : value;
     }
     return both;
   }
@@ -90,12 +91,8 @@ function uuid(namespace: string, name: string): string {
 export const dataFilters: Readonly<Record<string, Applied>> = {
   combine: (value, others, named) => {
     const recursive = isTrue(named.recursive ?? false);
-    return others
-      .flatMap((other) => (isList(other) ? other : [other]))
-      .reduce(
-        (all, other) => merged(all, requireDict(other), recursive, textOf(named.list_merge ?? 'replace')),
-        requireDict(value),
-      );
+    const lists = textOf(named.list_merge ?? 'replace');
+    return [value, ...others].flat().reduce((all, other) => merged(all, requireDict(other), recursive, lists), {});
   },
   dict2items: (value, [key = 'key', item = 'value'], named) =>
     Object.entries(requireDict(value)).map(([name, entry]) => ({

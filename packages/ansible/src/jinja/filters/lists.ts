@@ -78,6 +78,11 @@ const selectBy =
     return itemsOf(value).filter((item) => test(attributeIn(item, attribute)) === isKept);
   };
 
+function itemAt(value: unknown, index: number, which: string): unknown {
+  const items = itemsOf(value);
+  return items.length === 0 ? new Undefined(`the ${which} item of an empty list`) : items.at(index);
+}
+
 const map: Applied = (value, [name, ...args], named, engine) => {
   if (name === undefined) {
     return itemsOf(value).map((item) => {
@@ -139,8 +144,8 @@ export const listFilters: Readonly<Record<string, Applied>> = {
   length: lengthOf,
   count: lengthOf,
   list: (value) => (value instanceof Undefined ? [] : [...itemsOf(value)]),
-  first: (value) => itemsOf(value)[0] ?? new Undefined('the first item of an empty list'),
-  last: (value) => itemsOf(value).at(-1) ?? new Undefined('the last item of an empty list'),
+  first: (value) => itemAt(value, 0, 'first'),
+  last: (value) => itemAt(value, -1, 'last'),
   join: (value, [sign = '', attribute], named) => joined(value, named.d ?? sign, named.attribute ?? attribute),
   sort,
   reverse: (value) => (typeof value === 'string' ? [...value].reverse().join('') : [...itemsOf(value)].reverse()),

@@ -13,6 +13,8 @@ const onText =
 const flagsOf = (ignoreCase: unknown, multiline: unknown): string =>
   `${ignoreCase === true ? 'i' : ''}${multiline === true ? 'm' : ''}`;
 
+const everywhere = (pattern: RegExp): RegExp => new RegExp(pattern, `g${pattern.flags}`);
+
 function indented(text: string, width: string, first: boolean, blank: boolean): string {
   const [start = '', ...rest] = text.split('\n');
   const lines = rest.map((line) => (line === '' && !blank ? line : width + line));
@@ -129,7 +131,7 @@ export const textFilters: Readonly<Record<string, Applied>> = {
   format: (value, positional, named) =>
     formatted(textOf(value), Object.keys(named).length === 0 ? positional : [named]),
   split: (value, [separator, max]) => split(textOf(value), separator, max),
-  quote: onText(quote),
+  quote: (value) => quote(value === null ? '' : textOf(value)),
   comment: (value, [style = 'plain'], named) => comment(textOf(value), textOf(style), named),
   urlencode: (value) => {
     if (typeof value === 'string') return encoded(value);
@@ -141,7 +143,7 @@ export const textFilters: Readonly<Record<string, Applied>> = {
   },
   regex_replace: (value, [pattern = '', to = ''], { ignorecase, multiline }) =>
     textOf(value).replace(
-      new RegExp(expressionOf(textOf(pattern), flagsOf(ignorecase, multiline)), `gu${flagsOf(ignorecase, multiline)}`),
+      everywhere(expressionOf(textOf(pattern), flagsOf(ignorecase, multiline))),
       replacementOf(textOf(to)),
     ),
   regex_search: (value, [pattern, ...groups], { ignorecase, multiline }) => {
@@ -157,7 +159,7 @@ export const textFilters: Readonly<Record<string, Applied>> = {
   },
   regex_findall: (value, [pattern], { ignorecase, multiline }) => {
     const flags = flagsOf(ignorecase, multiline);
-    const all = textOf(value).matchAll(new RegExp(expressionOf(textOf(pattern), flags), `gu${flags}`));
+    const all = textOf(value).matchAll(everywhere(expressionOf(textOf(pattern), flags)));
     return [...all].map(([whole, ...groups]) => (groups.length > 1 ? groups : (groups[0] ?? whole)));
   },
   regex_escape: onText((text) => text.replace(/[\\^$.*+?()[\]{}|\-#&~\s]/g, '\\$&')),

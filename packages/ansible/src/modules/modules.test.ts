@@ -1,0 +1,118 @@
+import { spawnSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import { declaredBy, writeFiles } from '../testing/declared.ts';
+
+const CACHE = join(import.meta.dirname, '../../../../.cache');
+let dir: string;
+// Write inside the repository, so that the generated code can resolve its imports.
+beforeAll(() => {
+  mkdirSync(CACHE, { recursive: true });
+  dir = mkdtempSync(join(CACHE, 'modules-'));
+});
+afterAll(() => rmSync(dir, { recursive: true, force: true }));
+
+const OPTIONS = {
+  withModules: true,
+  pack: (names: readonly string[]) => Object.fromEntries(names.map((module) => [module, { module, code: '' }])),
+};
+
+let count = 0;
+function resourcesOf(tasks: string, vars = {}, files = {}) {
+  const name = `role${count++}`;
+  const handlers = '[{ name: restart, command: restart }]';
+  writeFiles(join(dir, name), { 'tasks/main.yml': `[${tasks}]`, 'handlers/main.yml': handlers, ...files });
+  return declaredBy(join(dir, name), name, join(dir, `${name}-converted`), vars, {}, OPTIONS);
+}
+
+const STARTED = '{ service: { name: app, state: started } }';
+const REMOVED = '{ file: { path: /srv/work, state: absent } }';
+
+test.each([
+  ['{ wait_for: { port: 1 } }, { command: a }, { wait_for: { port: 1 } }', ['wait', 'a', 'wait']],
+  [`${STARTED}, { command: a }, ${STARTED}`, ['service', 'a', 'systemctl start app']],
+  [`${STARTED}, ${REMOVED}, ${STARTED}`, ['service', 'absent']],
+  [`{ service: { name: app, enabled: true } }, ${REMOVED}, ${STARTED}`, ['service', 'absent', 'systemctl start app']],
+  [`${REMOVED}, { command: a }, ${REMOVED}`, ['absent', 'a', 'rm -rf --one-file-system -- /srv/work']],
+])('a repeated task keeps its position: %s', async (tasks, steps) => {
+  expect((await resourcesOf(tasks)).map(({ kind, params }) => params.argv?.join(' ') ?? kind)).toEqual(steps);
+});
+
+test('several tasks add to the groups of a user', async () => {
+  const first = '{ user: { name: app, groups: sudo, append: true, create_home: false } }';
+  const [user] = await resourcesOf(
+    `${first}, { user: { name: app } }, { user: { name: app, groups: docker, append: y } }`,
+  );
+  expect(user?.params).toMatchObject({ groups: ['sudo', 'docker'], append: true, createHome: false });
+});
+
+test.each([
+  ['{ file: { path: /srv/a, state: directory, mode: "o=" } }', 'ansible.module'],
+  ['{ file: { path: /srv/a, state: directory, recurse: true, mode: "u=rwX,go=rX" } }', 'ansible.module'],
+  ['{ file: { path: /srv/a, state: directory, mode: "u=rwX,go=rX" } }', 'directory'],
+  ['{ file: { path: /srv/a, owner: app, recurse: true } }', 'ansible.module'],
+  ['{ user: { name: app, password_lock: true } }', 'ansible.module'],
+  ['{ user: { name: app, password: x, update_password: on_create } }', 'ansible.module'],
+  ['{ apt: { name: a, state: latest, default_release: b } }', 'ansible.module'],
+  ['{ apt: { name: "a>=7" } }', 'ansible.module'],
+  ['{ get_url: { url: "http://localhost/a", dest: /srv/a, force: "{{ true }}" } }', 'ansible.module'],
+  ['{ copy: { dest: /srv/a, content: a, mode: u=rwx } }', 'ansible.task'],
+  ['{ copy: { src: /srv/a, dest: /srv/b, remote_src: true, validate: "check %s" } }', 'ansible.task'],
+  ['{ command: a, ignore_errors: true, notify: restart }', 'ansible.task'],
+  ['{ notify: restart, block: [{ command: a, register: r, changed_when: r.stdout }] }', 'ansible.task'],
+  ['{ command: a, register: r, until: r.rc == 0, failed_when: false }', 'ansible.task'],
+])('%s becomes %s', async (task, kind) => {
+  expect((await resourcesOf(task))[0]?.kind).toBe(kind);
+});
+
+test.each([
+  [`{ command: a, when: "app.env != 'live'" }`, 'undefined'],
+  ['{ copy: { dest: /srv/a, content: a, mode: "{{ app.mode }}" } }', '`mode` of "copy /srv/a" reads an attribute'],
+  ['{ command: "a {{ app.env }}" }', 'undefined'],
+  ['{ copy: { dest: /srv/a, content: a, mode: "{{ app.partial }}" } }', "depends on the file's current mode"],
+  [`{ command: "a {{ lookup('file', 'key') }}" }`, 'encrypted with ansible-vault'],
+  [`{ command: "a {{ app | to_json(ensure_ascii=false) }}" }`, 'argument ensure_ascii of to_json'],
+  [`{ command: a, when: "'no' is truthy(true)" }`, 'argument 1 of truthy'],
+])('the plan rejects %s', async (task, message) => {
+  const files = { 'files/key': '$ANSIBLE_VAULT;1.1;AES256\n00\n' };
+  await expect(resourcesOf(task, { app: { partial: 'o=' } }, files)).rejects.toThrow(message);
+});
+
+test.each([
+  ["{'a': [1]} | combine({'a': [2]}, list_merge='append') | to_json", '{"a": [1, 2]}'],
+  ["[{'a': 1}, {'b': 2}] | combine | join", 'ab'],
+  ["'Abc' | regex_replace('(?i)a', 'x')", 'xbc'],
+  ["'Abc' | regex_replace('a', 'x', true)", 'xbc'],
+  ["'aaa' | replace('a', 'b', count=1)", 'baa'],
+  ["'a,b,c' | split(sep=',', maxsplit=1) | last", 'b,c'],
+  ["lookup('template', 'a.j2', template_vars={'who': 'inner'})", 'inner'],
+  ["lookup('file', 'a', rstrip=false)", 'a '],
+  ["lookup('first_found', files=['b.yml', 'a.yml'], paths=['vars/x', 'vars/y'])", 'x/a.yml'],
+])('%s is %s', async (expression, text) => {
+  const files = { 'templates/a.j2': '{{ who }}', 'files/a': 'a ', 'vars/x/a.yml': 'a: 1', 'vars/y/b.yml': 'a: 2' };
+  const content = JSON.stringify(`= {{ ${expression} }}`);
+  const [file] = await resourcesOf(`{ copy: { dest: /srv/a, content: ${content} } }`, { who: 'outer' }, files);
+  expect(file?.params.content).toBe(`= ${text}`);
+});
+
+const passes = ([program, ...args]: readonly string[] = ['true']) => spawnSync(String(program), args).status === 0;
+
+test('get_url sets the mode of the file, not of the directory that it is downloaded to', async () => {
+  const list = await resourcesOf(`{ get_url: { url: "http://localhost/a?b", dest: "${dir}", mode: "0644" } }`);
+  expect(list.filter(({ onlyIf }) => passes(onlyIf)).map(({ key }) => key)).toEqual([
+    `download ${dir}`,
+    `owner and mode of ${dir}/a`,
+  ]);
+});
+
+test.each([
+  ['isdir', '.', false, false],
+  ['isdir', '.', true, true],
+  ['exists', 'missing', false, true],
+])('%s of a link to %s with follow: %s', async (member, target, follow, expected) => {
+  const link = join(dir, `link${count}`);
+  symlinkSync(target, link);
+  const stat = `{ stat: { path: "${link}", follow: ${follow} }, register: s }`;
+  const [command] = await resourcesOf(`${stat}, { command: a, when: s.stat.${member} }`);
+  expect(passes(command?.onlyIf)).toBe(expected);
+});
