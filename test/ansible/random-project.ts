@@ -181,7 +181,7 @@ export class RandomProject {
     return { ...own, ...this.#keywords(), ...this.#onResult(own.loop === undefined ? 0.3 : 0) };
   }
 
-  /** Returns tasks that register under one name, and one that only reads `changed`. They need no host task. */
+  /** Returns tasks that register under one name, and a task that only reads `changed`. None runs as a host task. */
   #watched(): readonly Entry[] {
     const register = `${this.name}_w`;
     const copy = (): Entry => {

@@ -26,7 +26,7 @@ export interface HostCalls {
   readonly delegate: (target: { readonly id: string; readonly to: string }, then: () => void) => void;
   /** Registers these results as skipped, if a plan finds one of the conditions false. */
   readonly skippedUnless: (conditions: readonly string[], names: readonly string[]) => void;
-  /** Wraps a task with its conditions and loop. Its result then covers all items, or says that the task was skipped. */
+  /** Wraps a task with its conditions and loop. Its result then covers all items, or is marked as skipped. */
   readonly register: (result: { readonly name: string; readonly hasLoop?: boolean }, task: () => void) => void;
 }
 

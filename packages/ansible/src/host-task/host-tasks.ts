@@ -101,7 +101,7 @@ export class HostTasks {
     const fact = this.#newFact('include');
     const name = `check ${conditions.join(' and ')}`.slice(0, 150);
     this.run(name, { module: 'set_fact', args: { [fact]: true }, when: conditions, notify: [] }, at);
-    // Unlike the tasks of a skipped block, those of a skipped include register nothing.
+    // The tasks of a skipped block register their results, but the tasks of a skipped include do not.
     const previous = this.#includes;
     this.#includes = { ...previous, [fact]: true };
     try {

@@ -49,9 +49,11 @@ export function expressionOf(pattern: string, flags = ''): RegExp {
 
 /** Translates `\1` and `\g<name>` in a Python replacement string to JavaScript syntax. */
 export const replacementOf = (text: string): string =>
-  text
-    .replaceAll('$', '$$$$')
-    .replaceAll('\\g<0>', '$$&')
-    .replace(/\\g<(\w+)>/g, (_, name) => (/^\d+$/.test(name) ? `$${name}` : `$<${name}>`))
-    .replace(/\\(\d)/g, '$$$1')
-    .replace(/\\([nt\\])/g, (_, char: string) => ({ n: '\n', t: '\t' })[char] ?? char);
+  // A single pass keeps an escaped backslash from starting another escape.
+  text.replaceAll('$', '$$$$').replace(/\\(?:g<(\w+)>|([1-9]\d?)|([nrt\\]))/g, (_, name, number, char) => {
+    if (char !== undefined) return { n: '\n', r: '\r', t: '\t' }[char as string] ?? char;
+    const group: string = name ?? number;
+    if (!/^\d+$/.test(group)) return `$<${group}>`;
+    // With two digits, a digit that follows cannot become part of the number.
+    return Number(group) === 0 ? '$&' : `$${group.padStart(2, '0')}`;
+  });

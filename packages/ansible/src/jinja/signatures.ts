@@ -99,6 +99,6 @@ function bound(name: string, implementation: Applied): Applied {
   };
 }
 
-/** Makes filters or tests take their arguments by position or name, and reject those that we do not implement. */
+/** Makes filters or tests take their arguments by position or name, and reject unsupported arguments. */
 export const withSignatures = (all: Readonly<Record<string, Applied>>): Readonly<Record<string, Applied>> =>
   Object.fromEntries(Object.entries(all).map(([name, own]) => [name, UNCHECKED.test(name) ? own : bound(name, own)]));
