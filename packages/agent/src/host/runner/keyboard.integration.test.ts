@@ -43,7 +43,8 @@ const result = (): StepResult => JSON.parse(readFileSync(join(dir, 'spool', 'res
 /** Connects to the keyboard socket as an agent. */
 async function agent(): Promise<{ say(said: Keystrokes): void; heard: InputAck[]; socket: Socket }> {
   const path = join(dir, 'keyboard');
-  await until(() => existsSync(path));
+  // The file appears before the socket listens. The runner sets its mode afterwards.
+  await until(() => existsSync(path) && (statSync(path).mode & 0o777) === 0o600);
   const socket = connect(path);
   const heard: InputAck[] = [];
   createInterface({ input: socket }).on('line', (line) => heard.push(JSON.parse(line)));
