@@ -85,7 +85,7 @@ test('all steps of a procedure run in order, but alternatives stay resources', (
 
 test("a path in a user's home is resolved on the host", () => {
   const tasks = '[{ copy: { dest: ~/a, content: a }, become_user: app }, { command: make chdir=~/src }]';
-  expect(outcomesOf(tasks)).toEqual(['its path starts with ~', 'its path starts with ~']);
+  expect(outcomesOf(tasks)).toEqual(Array(2).fill('its path depends on the home of a user'));
 });
 
 test('no_log reaches the tasks of an include through apply', () => {

@@ -25,7 +25,7 @@ export const isOn = (node: TaskNode, keyword: string): boolean =>
 
 /** Only the host knows where a user's home is. Resources for files assume that of root. */
 function usesHome(node: TaskNode, { module, given }: Task): boolean {
-  if (isCommand(module)) return String(given.chdir).startsWith('~');
+  if (isCommand(module)) return /^[^/{]/.test(String(given.chdir ?? ''));
   const path = String(given.dest ?? given.path);
   return (
     /^(file|copy|template|stat|lineinfile|blockinfile)$/.test(module) &&
@@ -92,7 +92,8 @@ export class HostTaskReasons {
     // A `command` resource rejects that, because the host's other users can see it, as they could under Ansible.
     if (isCommand(module) && this.#flow.hasSecret([task.given, entry[loopKeyword(entry) ?? '']]))
       return 'its command line has a secret, which other users of the host can see';
-    if (usesHome(node, task) && !task.isLocal) return 'its path starts with ~';
+    if (module === 'lineinfile' && String(task.given.line).includes('\n')) return 'its line has a line break';
+    if (usesHome(node, task) && !task.isLocal) return 'its path depends on the home of a user';
     if (isPlanned(task) && isGuarded) return 'only the host can evaluate its condition';
     const canBeTriggered =
       (isCommand(module) || CAN_BE_TRIGGERED.test(module)) && noEquivalentReason(task) === undefined;

@@ -1,5 +1,5 @@
 import { HOST_VALUE } from '../jinja/host-filters.ts';
-import { missingFiltersIn } from '../jinja/index.ts';
+import { argumentErrorsIn, missingFiltersIn } from '../jinja/index.ts';
 import { inTexts, namesIn, namesInTexts } from '../jinja/names.ts';
 import { isDict } from '../jinja/values.ts';
 import { LOOP_NAMES } from '../loops.ts';
@@ -86,6 +86,8 @@ export class StepChecks {
     const unknownFilter = this.#context.usage.delegations ? undefined : filters[0];
     const general =
       plan?.conditionReason(entry) ??
+      inTexts([task.given, entry.vars, keyword && entry[keyword]], argumentErrorsIn)[0] ??
+      argumentErrorsIn(conditionsOf(entry.when).map(({ node }) => node))[0] ??
       (unknownFilter && `unknown filter ${unknownFilter}`) ??
       (!plan && needsHost(entry) ? `it needs ${HOST_VALUE}` : undefined) ??
       this.#context.sourceError(task.module, String(task.given.remote_src ? '' : (task.given.src ?? '')));

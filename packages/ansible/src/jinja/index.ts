@@ -13,7 +13,7 @@ import { functions } from './functions.ts';
 import { hostFilterStubs } from './host-filters.ts';
 import type { Expression, Part } from './nodes.ts';
 import { Scope } from './scope.ts';
-import { withSignatures } from './signatures.ts';
+import { argumentError, withSignatures } from './signatures.ts';
 import { tests } from './tests.ts';
 
 const filters: Engine['filters'] = {
@@ -47,6 +47,16 @@ export function missingFiltersIn(node: unknown): readonly string[] {
   const isAvailable =
     call.name === 'ipaddr' ? query?.is === 'literal' && isAddressQuery(query.value) : hasFilter(call.name);
   return isAvailable ? inside : [call.name, ...inside];
+}
+
+/** Returns an error message for each call of a built-in filter or test with an argument that we lack. */
+export function argumentErrorsIn(node: unknown): readonly string[] {
+  if (typeof node !== 'object' || node === null) return [];
+  const inside = Object.values(node).flatMap(argumentErrorsIn);
+  const call = node as Expression;
+  if (call.is !== 'test' && (call.is !== 'filter' || !hasFilter(call.name) || call.name === 'ipaddr')) return inside;
+  const error = argumentError(call.name, call.args.positional.length, Object.keys(call.args.named));
+  return error === undefined ? inside : [error, ...inside];
 }
 
 /**

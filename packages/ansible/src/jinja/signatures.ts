@@ -74,14 +74,26 @@ const SIGNATURES: Readonly<Record<string, string>> = {
 /** These pass their arguments on, or only run on a host. */
 const UNCHECKED = /^(map|select|reject|selectattr|rejectattr|format|password_hash|strftime|to_datetime)$/;
 
-function bound(name: string, implementation: Applied): Applied {
-  const parameters = (SIGNATURES[name] ?? '...').split(' ').filter(Boolean);
+function signatureOf(name: string): { readonly parameters: readonly string[]; readonly ordered: readonly string[] } {
+  const parameters = (Object.hasOwn(SIGNATURES, name) ? String(SIGNATURES[name]) : '...').split(' ').filter(Boolean);
   const end = parameters.findIndex((parameter) => parameter === '*' || parameter === '...');
-  const ordered = end === -1 ? parameters : parameters.slice(0, end);
+  return { parameters, ordered: end === -1 ? parameters : parameters.slice(0, end) };
+}
+
+/** Returns an error message if a built-in filter or test is called with an argument that we do not implement. */
+export function argumentError(name: string, positionalCount: number, names: readonly string[]): string | undefined {
+  if (UNCHECKED.test(name)) return undefined;
+  const { parameters, ordered } = signatureOf(name);
+  const isTooLong = !parameters.includes('...') && positionalCount > ordered.length;
+  const unknown = isTooLong ? ordered.length + 1 : names.find((key) => !parameters.includes(key));
+  return unknown === undefined ? undefined : `argument ${unknown} of ${name} is not supported`;
+}
+
+function bound(name: string, implementation: Applied): Applied {
+  const { ordered } = signatureOf(name);
   return (value, positional, named, engine) => {
-    const isTooLong = !parameters.includes('...') && positional.length > ordered.length;
-    const unknown = isTooLong ? ordered.length + 1 : Object.keys(named).find((key) => !parameters.includes(key));
-    if (unknown !== undefined) throw new JinjaError('unsupported', `argument ${unknown} of ${name} is not supported`);
+    const error = argumentError(name, positional.length, Object.keys(named));
+    if (error !== undefined) throw new JinjaError('unsupported', error);
     if (name === 'to_yaml' && named.default_flow_style === true)
       throw new JinjaError('unsupported', 'default_flow_style=true of to_yaml is not supported');
     // Implementations read some parameters by position and others by name.

@@ -1,3 +1,4 @@
+import { posix } from 'node:path';
 import { programText } from '@rolecall/roles';
 import { JinjaError } from '../jinja/error.ts';
 import { isList, textOf } from '../jinja/values.ts';
@@ -31,7 +32,7 @@ function run(argv: readonly string[], given: ModuleParams, around: ModuleContext
     add('command', name, {
       argv: isIgnored || neverFails ? ['sh', '-c', '"$@" || :', 'may fail', ...retried] : retried,
       ...((dir ?? user) === undefined ? { directory: '/root' } : {}),
-      ...(dir === undefined ? {} : { directory: dir }),
+      ...(dir === undefined ? {} : { directory: posix.normalize(dir).replace(/(.)\/$/, '$1') }),
       ...(options.changed_when === false ? { changesNothing: true } : {}),
     });
   // The `creates` of a resource must exist after the command has run, which Ansible does not require.

@@ -58,6 +58,9 @@ test.each([
   ['{ get_url: { url: "http://localhost/a", dest: /srv/a, force: "{{ true }}" } }', 'ansible.module'],
   ['{ copy: { dest: /srv/a, content: a, mode: u=rwx } }', 'ansible.task'],
   ['{ copy: { src: /srv/a, dest: /srv/b, remote_src: true, validate: "check %s" } }', 'ansible.task'],
+  ['{ command: a, args: { chdir: /srv/a/ } }', 'command'],
+  ['{ command: a, args: { chdir: $HOME/a } }', 'ansible.task'],
+  ['{ lineinfile: { path: /srv/a, line: "a\\nb" } }', 'ansible.task'],
   ['{ command: a, ignore_errors: true, notify: restart }', 'ansible.task'],
   ['{ notify: restart, block: [{ command: a, register: r, changed_when: r.stdout }] }', 'ansible.task'],
   ['{ command: a, register: r, until: r.rc == 0, failed_when: false }', 'ansible.task'],
@@ -72,7 +75,7 @@ test.each([
   ['{ copy: { dest: /srv/a, content: a, mode: "{{ app.partial }}" } }', "depends on the file's current mode"],
   [`{ command: "a {{ lookup('file', 'key') }}" }`, 'encrypted with ansible-vault'],
   [`{ command: "a {{ app | to_json(ensure_ascii=false) }}" }`, 'argument ensure_ascii of to_json'],
-  [`{ command: a, when: "'no' is truthy(true)" }`, 'argument 1 of truthy'],
+  [`{ command: a, when: "'no' is truthy(true)" }`, 'not converted: tasks/main.yml:1: command: argument 1 of truthy'],
 ])('the plan rejects %s', async (task, message) => {
   const files = { 'files/key': '$ANSIBLE_VAULT;1.1;AES256\n00\n' };
   await expect(resourcesOf(task, { app: { partial: 'o=' } }, files)).rejects.toThrow(message);
@@ -83,6 +86,9 @@ test.each([
   ["[{'a': 1}, {'b': 2}] | combine | join", 'ab'],
   ["'Abc' | regex_replace('(?i)a', 'x')", 'xbc'],
   ["'Abc' | regex_replace('a', 'x', true)", 'xbc'],
+  ["{'q': 'a b/'} | urlencode", 'q=a+b%2F'],
+  ["'a/b/' | normpath", 'a/b'],
+  ["'0x1F' | int(0, 0)", '31'],
   ["'aaa' | replace('a', 'b', count=1)", 'baa'],
   ["'a,b,c' | split(sep=',', maxsplit=1) | last", 'b,c'],
   ["lookup('template', 'a.j2', template_vars={'who': 'inner'})", 'inner'],

@@ -21,7 +21,8 @@ function toInteger(value: unknown, fallback: unknown, base: number): unknown {
   if (typeof value !== 'string') return fallback;
   const text = value.trim().replaceAll('_', '');
   if (base !== 10) {
-    const parsed = Number.parseInt(text.replace(/^0[xob]/i, ''), base);
+    const prefixBase = { '0x': 16, '0o': 8, '0b': 2 }[text.slice(0, 2).toLowerCase()] ?? 10;
+    const parsed = Number.parseInt(text.replace(/^0[xob]/i, ''), base || prefixBase);
     return Number.isNaN(parsed) ? fallback : parsed;
   }
   return /^[+-]?(\d+(\.\d*)?|\.\d+)(e[+-]?\d+)?$/i.test(text) ? Math.trunc(Number(text)) : fallback;
@@ -95,7 +96,7 @@ export const pathFilters: Readonly<Record<string, Applied>> = {
       .map(textOf)
       .reduce((path, part) => (part.startsWith('/') || path === '' ? part : `${path.replace(/\/$/, '')}/${part}`), ''),
   relpath: (value, [from = '.']) => posix.relative(textOf(from), textOf(value)),
-  normpath: (value) => posix.normalize(textOf(value)),
+  normpath: (value) => posix.normalize(textOf(value)).replace(/(.)\/$/, '$1'),
 };
 
 export const numberFilters: Readonly<Record<string, Applied>> = {

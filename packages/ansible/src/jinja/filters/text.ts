@@ -61,6 +61,8 @@ const encoded = (text: string): string =>
     .replace(/[!'()*]/g, (char) => `%${char.charCodeAt(0).toString(16).toUpperCase()}`)
     .replaceAll('%2F', '/');
 
+const formEncoded = (value: unknown): string => encoded(textOf(value)).replaceAll('/', '%2F').replaceAll('%20', '+');
+
 function wrapped(text: string, width: number, breaksWords: boolean): string {
   const lines: string[] = [];
   for (const line of text.split('\n')) {
@@ -137,9 +139,7 @@ export const textFilters: Readonly<Record<string, Applied>> = {
     if (typeof value === 'string') return encoded(value);
     const entries = isDict(value) ? Object.entries(value) : isList(value) ? value.map((pair) => itemsOf(pair)) : [];
     if (entries.length === 0) return encoded(textOf(value));
-    return entries
-      .map(([name, item]) => `${encodeURIComponent(textOf(name))}=${encodeURIComponent(textOf(item))}`)
-      .join('&');
+    return entries.map(([name, item]) => `${formEncoded(name)}=${formEncoded(item)}`).join('&');
   },
   regex_replace: (value, [pattern = '', to = ''], { ignorecase, multiline }) =>
     textOf(value).replace(
