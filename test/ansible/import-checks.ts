@@ -20,6 +20,7 @@ const PROJECT = {
   'inventory/second.yml': 'web:\n\thosts:\n',
   'playbooks/group_vars/web.yml':
     'ansible_ssh_port: 2222\ransible_ssh_pass: battery\rstage: live\rliteral: !unsafe "{{ a }}"\r',
+  'playbooks/pin.yml': 'pin: 1234',
   'playbooks/vars/live.yml': 'database: test_db',
   'playbooks/vars/os-Debian.yml': 'database: live_db',
   'playbooks/templates/a.j2':
@@ -41,7 +42,8 @@ const PROJECT = {
   hosts: web
   serial: [1, 50%]
   max_fail_percentage: 0
-  vars_files: ["vars/{{ stage }}.yml", "vars/os-{{ ansible_os_family }}.yml", vault.yml]
+  vars_prompt: [{ name: token }, { name: release, private: false }]
+  vars_files: [pin.yml, "vars/{{ stage }}.yml", "vars/os-{{ ansible_os_family }}.yml", vault.yml]
   roles: [hosts]
   tasks:
     - { template: { src: a.j2, dest: /srv/a }, run_once: true }
@@ -212,11 +214,15 @@ async function checkProject(project: string): Promise<void> {
   const [into, fixture] = [join(project, 'rolecall'), join(import.meta.dirname, 'project')];
   writeProject(project, PROJECT);
   cpSync(join(fixture, 'group_vars/all/vault.yml'), join(project, 'playbooks/vault.yml'));
+  const encrypt = ['encrypt', '--vault-password-file', join(fixture, 'vault-password'), 'playbooks/pin.yml'];
+  expect(spawnSync('ansible-vault', encrypt, { cwd: project, env: { ...process.env, LC_ALL: 'C.UTF-8' } }).status).toBe(
+    0,
+  );
   const { findings, secrets, roles } = importProject({
     folder: project,
     playbook: join(project, 'playbooks/site.yml'),
     vaultPasswordFile: join(fixture, 'vault-password'),
-    extraVars: ['release=2'],
+    extraVars: ['release=2', 'token=battery-token'],
     skipTags: 'slow,unused',
     into,
     withModules: true,
@@ -224,7 +230,14 @@ async function checkProject(project: string): Promise<void> {
   expect(findings.left).toEqual([]);
   expect(findings.warnings.join('\n')).toContain('second.yml');
   expect(roles[0]?.templates.same).toBe(1);
-  expect(secrets).toEqual([{ name: 'ansible/store-password', value: 'correct horse battery staple' }]);
+  expect(secrets).toEqual([
+    { name: 'ansible/store-password', value: 'correct horse battery staple' },
+    { name: 'ansible/token', value: 'battery-token' },
+  ]);
+  expect(findings.differences[0]).toMatchObject({
+    at: 'playbooks/pin.yml',
+    what: expect.stringMatching(/^pin .* plain text/),
+  });
   await formatImport(into);
   expect(spawnSync('grep', ['-r', 'battery', into]).status).toBe(1);
   expect(await checkTypes(join(into, 'site.ts'))).toEqual([]);

@@ -88,6 +88,20 @@ test("a path in a user's home is resolved on the host", () => {
   expect(outcomesOf(tasks)).toEqual(Array(2).fill('its path depends on the home of a user'));
 });
 
+test('an edit that moves to an earlier task for the same file is reported', () => {
+  const tasks = `- { lineinfile: { path: /a, line: a, create: true } }
+- { lineinfile: { path: /a, line: b, create: true } }
+- { command: a }
+- { lineinfile: { path: /a, line: c, create: true, validate: check %s } }
+`;
+  expect(importRole(...roleWith(tasks), OPTIONS).differences).toEqual([
+    {
+      at: 'tasks/main.yml:4',
+      what: 'it edits /a together with the task at tasks/main.yml:1, so it runs before the tasks between them, and one `validate` checks the changes of both',
+    },
+  ]);
+});
+
 test('no_log reaches the tasks of an include through apply', () => {
   const role = roleWith('[{ include_tasks: { file: inner.yml, apply: { no_log: true } } }]');
   writeFiles(role[0], { 'tasks/inner.yml': '- command: login secret' });

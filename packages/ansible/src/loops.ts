@@ -102,7 +102,11 @@ export function itemsFor(word: string, given: unknown, files: Files, isLegacy = 
     case 'with_nested':
     case 'with_cartesian': {
       const [first, ...rest] = itemsOf(over).map(listOf);
-      return applyFilter('product', first ?? [], ...rest);
+      const rows = applyFilter('product', first ?? [], ...rest);
+      if (isLegacy) return rows;
+      if (word === 'with_cartesian' || rest.length === 0) return rows.map(flattenOnce);
+      // Ansible flattens a row by one level whenever it adds a column, and once more at the end.
+      return rows.map((row) => flattenOnce(listOf(row).reduce((left, right) => [left, right].flat())));
     }
     case 'with_together': {
       const [first, ...rest] = itemsOf(over).map(listOf);
@@ -110,7 +114,9 @@ export function itemsFor(word: string, given: unknown, files: Files, isLegacy = 
     }
     case 'with_subelements': {
       const [list, name, options] = itemsOf(over);
-      return applyFilter('subelements', list, name, options);
+      // Ansible leaves out the results of skipped tasks.
+      const isKept = (item: unknown) => isLegacy || !isDict(item) || (item.skipped ?? false) === false;
+      return applyFilter('subelements', isList(list) ? list.filter(isKept) : list, name, options);
     }
     case 'with_sequence':
       return isLegacy ? sequence(textOf(over), true) : listOf(over).flatMap((term) => sequence(textOf(term), false));

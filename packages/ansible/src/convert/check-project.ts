@@ -49,7 +49,7 @@ export function checkSettings(project: LoadedProject, folder: string): Record<'l
 }
 
 /** Reports the lookups and built-in variables that behave differently, in the inventory's files and in `vars_files`. */
-export function checkVariableFiles({ files, plays }: LoadedProject, folder: string): readonly Finding[] {
+export function checkVariableFiles({ files, plays, exposed }: LoadedProject, folder: string): readonly Finding[] {
   const varsFiles = plays.flatMap((play) => play.varsFiles.flatMap((entry) => Object.values(entry.files)));
   const paths = files.filter(
     (file) => /\/(group|host)_vars\//.test(file) || varsFiles.some(({ path }) => path === file),
@@ -58,7 +58,11 @@ export function checkVariableFiles({ files, plays }: LoadedProject, folder: stri
     folder,
     paths.map((path) => relative(folder, path)),
   );
-  return found.map((difference) => ({ role: 'site', ...difference }));
+  const inPlainText = Object.entries(exposed).map(([name, file]) => ({
+    at: relative(folder, file),
+    what: `${name} is encrypted, but its numbers, booleans and dictionary keys are written to the site in plain text`,
+  }));
+  return [...inPlainText, ...found].map((difference) => ({ role: 'site', ...difference }));
 }
 
 /** Has Ansible parse the files of all plays and roles. Returns the places where it reads something else than we do. */

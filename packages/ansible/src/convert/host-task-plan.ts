@@ -3,9 +3,10 @@ import type { Dict } from '../jinja/values.ts';
 import { HostTaskReasons, isOn } from './host-task-reasons.ts';
 import { READS_INNER_ITEM, readsInnerItem } from './item-conditions.ts';
 import { tagsOf } from './keywords.ts';
+import { mergeDifference } from './merged-tasks.ts';
 import { outcomeReason, READ_ONLY_MODULES } from './module-categories.ts';
 import { type Entry, isPlanned } from './read-task.ts';
-import { type Claim, claimsOf, contradict } from './subjects.ts';
+import { type Claim, claimsOf, contradict, haveConflictingLines } from './subjects.ts';
 import { descendantsOf, type TaskGraph, type TaskNode } from './task-graph.ts';
 import { setBy, VariableFlow } from './variable-flow.ts';
 
@@ -39,7 +40,8 @@ function claimPairs(roots: readonly Root[]): readonly (readonly [PlacedClaim, Pl
   );
   return [...Map.groupBy(all, ({ subject }) => subject).values()]
     .flatMap((claims) => claims.flatMap((later, i) => claims.slice(0, i).map((earlier) => [earlier, later] as const)))
-    .filter(([earlier, later]) => earlier.node !== later.node && overlap(earlier.root, later.root));
+    .filter(([earlier, later]) => earlier.node !== later.node || haveConflictingLines(earlier, later))
+    .filter(([earlier, later]) => overlap(earlier.root, later.root));
 }
 
 /**
@@ -60,6 +62,7 @@ export class HostTaskPlan {
   readonly #rules: HostTaskReasons;
   /** For a task, why it runs on the host. For a block, include or role, why the host evaluates its conditions. */
   readonly #reasons = new Map<Entry, string>();
+  readonly #merges = new Map<Entry, string>();
 
   constructor({ graph, roots, definitions, reads }: PlanInput) {
     this.#graph = graph;
@@ -84,6 +87,18 @@ export class HostTaskPlan {
       ([earlier, later]) => earlier.state !== later.state || earlier.subject.startsWith('/'),
     );
     this.#spread(related.map((pair) => pair.map(({ node }) => node)));
+    const orders = new Map(roots.map((root) => [root, [...descendantsOf(root.node)]]));
+    for (const [earlier, later] of pairs.filter(([{ root }, other]) => root === other.root)) {
+      const order = orders.get(later.root) ?? [];
+      const between = order.slice(order.indexOf(earlier.node) + 1, order.indexOf(later.node));
+      const difference = this.#merges.get(later.node.entry) ?? mergeDifference(earlier, later, between);
+      if (difference !== undefined) this.#merges.set(later.node.entry, difference);
+    }
+  }
+
+  /** Returns how a task behaves differently because it is merged with an earlier one, unless it is a host task. */
+  mergeDifferenceOf(entry: Entry): string | undefined {
+    return this.#reasons.has(entry) ? undefined : this.#merges.get(entry);
   }
 
   readsRecorded(names: readonly string[]): boolean {

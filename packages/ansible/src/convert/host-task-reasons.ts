@@ -34,6 +34,15 @@ function usesHome(node: TaskNode, { module, given }: Task): boolean {
   );
 }
 
+/** Ansible's modules expand environment variables in their paths. */
+const hasVariableInPath = ({ module, given }: Task): boolean =>
+  [
+    given.chdir,
+    ...(/^(file|copy|template|stat|lineinfile|blockinfile|get_url|unarchive)$/.test(module)
+      ? [given.dest, given.path]
+      : []),
+  ].some((path) => /\$\{?[A-Za-z_]/.test(String(path).replace(/\{\{.*?\}\}/g, ' ')));
+
 /** A resource notifies whenever it has done something, but Ansible goes by the task's outcome. */
 function notifyReason(node: TaskNode, { module, keywords }: Task): string | undefined {
   if (!isOn(node, 'notify') || NO_OP_MODULES.includes(module)) return undefined;
@@ -94,6 +103,7 @@ export class HostTaskReasons {
       return 'its command line has a secret, which other users of the host can see';
     if (module === 'lineinfile' && String(task.given.line).includes('\n')) return 'its line has a line break';
     if (usesHome(node, task) && !task.isLocal) return 'its path depends on the home of a user';
+    if (hasVariableInPath(task) && !task.isLocal) return 'its path has an environment variable';
     if (isPlanned(task) && isGuarded) return 'only the host can evaluate its condition';
     const canBeTriggered =
       (isCommand(module) || CAN_BE_TRIGGERED.test(module)) && noEquivalentReason(task) === undefined;

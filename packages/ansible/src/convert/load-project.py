@@ -18,6 +18,7 @@ from ansible import constants as C
 from ansible import context
 from ansible.errors import AnsibleError, AnsibleUndefinedVariable
 from ansible.inventory.helpers import sort_groups
+from ansible.module_utils.parsing.convert_bool import boolean
 from ansible.parsing.dataloader import DataLoader
 from ansible.playbook import Playbook
 from ansible.playbook.block import Block
@@ -45,6 +46,8 @@ MAGIC = set(
 
 encrypted_names = set()
 plain_files = set()
+# The variables of encrypted files that hold more than strings, with their file.
+exposed = {}
 load_from_file = DataLoader.load_from_file
 
 
@@ -57,7 +60,19 @@ def load_and_record_encryption(self, file_name, *args, **kwargs):
         elif isinstance(data, Mapping):
             encrypted_names.update(str(name) for name in data)
             encrypted_names.update(nested_variable_names(data))
+            exposed.update({str(name): os.path.abspath(file.name) for name in data if has_more_than_strings(data[name])})
     return data
+
+
+def has_more_than_strings(value):
+    if isinstance(value, list):
+        return any(map(has_more_than_strings, value))
+    return isinstance(value, (Mapping, int, float))
+
+
+def private_prompts(plays):
+    for play in plays:
+        yield from (str(prompt["name"]) for prompt in play.vars_prompt or [] if boolean(prompt.get("private", True), strict=False))
 
 
 def nested_variable_names(data):
@@ -240,6 +255,7 @@ try:
     loader, inventory, manager = cli._play_prereqs()
     plays = Playbook.load(playbook_path, variable_manager=manager, loader=loader).get_plays()
     loader.set_basedir(base)
+    encrypted_names.update(name for name in private_prompts(plays) if name in manager.extra_vars)
     all_hosts = inventory.get_hosts("all")
     # Read everything before converting it, so that all encrypted names are known.
     raw_vars = {host.name: without_extra(host_variables(host)) for host in all_hosts}
@@ -256,6 +272,7 @@ try:
         ],
         "plays": [describe_play(play) for play in plays],
         "files": sorted(plain_files),
+        "exposed": exposed,
         "skipTags": sorted(map(str, context.CLIARGS["skip_tags"])),
         "extra": variables(manager.extra_vars),
     }

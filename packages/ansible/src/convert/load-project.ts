@@ -85,6 +85,8 @@ export interface LoadedProject {
   readonly plays: readonly LoadedPlay[];
   /** The YAML files that Ansible has read, apart from encrypted ones. */
   readonly files: readonly string[];
+  /** The variables of encrypted files that hold numbers, booleans or dictionaries, with their file. */
+  readonly exposed: Readonly<Record<string, string>>;
   readonly extra: Dict;
   /** From the command line and the settings. */
   readonly skipTags: readonly string[];

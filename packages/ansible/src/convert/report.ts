@@ -39,7 +39,7 @@ export function findingsOf(roles: readonly ConvertedRole[], project: Partial<Fin
   );
   // Omitted tasks and exposed values come first, because only the first differences are printed.
   const isUrgent = ({ what }: Finding) =>
-    Number(/^omitted|of a procedure|no_log` is lost|any_errors_fatal|as root/.test(what));
+    Number(/^omitted|of a procedure|no_log` is lost|any_errors_fatal|as root|in plain text/.test(what));
   const unique = new Map(
     [...(project.differences ?? []), ...differences].map((finding) => [JSON.stringify(finding), finding]),
   );
@@ -59,6 +59,7 @@ const ALWAYS_DIFFERENT = [
   'An apply cannot select tasks by tag. Only the import can leave some out, with `--skip-tags`.',
   'Commands run without a login session, and programs that they leave in the background are stopped. As root they start in /root, and as another user in /.',
   'Before 2.19, Ansible turns a string that looks like a list or dictionary into one, and writes it back in its own format. The site only does that for loops and for variables that are assembled from several parts. Elsewhere, use `from_json`.',
+  "Packages are installed with their recommendations, whatever the host's apt configuration says, unless the task sets `install_recommends`.",
   'Facts are always available, even with `gather_facts: false`.',
   'Deleting a task from the site removes the resources that it created.',
 ];

@@ -2,8 +2,10 @@ import { posix } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { JinjaError } from '../jinja/error.ts';
 import { ansibleEngine } from '../jinja/index.ts';
+import { expressionOf } from '../jinja/regular-expression.ts';
 import { type Dict, isList, textOf } from '../jinja/values.ts';
 import { itemsFor } from '../loops.ts';
+import { KNOWN_DIRECTORY } from '../modules/files.ts';
 import { Variables } from '../variables.ts';
 import { loopKeyword } from './loop.ts';
 import { ancestorsOf, type TaskNode } from './task-graph.ts';
@@ -14,6 +16,14 @@ export interface Claim {
   readonly subject: string;
   /** Such as `started`, `absent`, `content` or `lines`. Undefined if the task only sets attributes. */
   readonly state: string | undefined;
+  /** Set for `lineinfile`. */
+  readonly edit?: LineEdit;
+}
+
+interface LineEdit {
+  readonly line: string | undefined;
+  readonly pattern: string | undefined;
+  readonly isAbsent: boolean;
 }
 
 /** Evaluates a value with the project's variables. Returns undefined if that needs more. */
@@ -69,7 +79,8 @@ function claimOf(
   if (module === 'file')
     return [[path.replace(/(.)\/$/, '$1'), state === 'touch' ? 'lines' : state === 'file' ? undefined : state]];
   if (module !== 'copy' && module !== 'template') return [];
-  return [[path.endsWith('/') ? `${path}${posix.basename(text(given.src))}` : path, 'content']];
+  const isDirectory = path.endsWith('/') || KNOWN_DIRECTORY.test(path);
+  return [[isDirectory ? posix.join(path, posix.basename(text(given.src))) : path, 'content']];
 }
 
 /** Returns a task's claims, as far as the variables in the project's files determine them. */
@@ -78,23 +89,49 @@ export function claimsOf(node: TaskNode, values: Dict): readonly Claim[] {
   if (task === undefined) return [];
   return forEachItem(node, values, (variables) => {
     const text = (value: unknown) => String(tryFill(variables, value, textOf) ?? value);
-    return claimOf(task.module, task.given, text);
+    const { line, value, regexp, regex, state } = task.given;
+    const [own, pattern] = [line ?? value, regexp ?? regex].map((given) => (given == null ? undefined : text(given)));
+    const edit = task.module === 'lineinfile' && { edit: { line: own, pattern, isAbsent: text(state) === 'absent' } };
+    return claimOf(task.module, task.given, text).map(([subject, state]) => ({ node, subject, state, ...edit }));
   })
     .flat()
     .filter(
-      ([subject]) =>
+      ({ subject }) =>
         !/\{\{[^}]*\bitem\b|^package item$/.test(subject) &&
         !(subject.startsWith('package') && JSON.stringify(task.given).includes('{{') && /_/.test(subject)),
-    )
-    .map(([subject, state]) => ({ node, subject, state }));
+    );
 }
+
+/** Returns true if an edit would remove or replace the line that another adds, which one resource cannot express. */
+function undoes(edit: LineEdit | undefined, other: LineEdit | undefined): boolean {
+  if (edit === undefined || other?.line === undefined || other.isAbsent) return false;
+  if (edit.pattern === undefined) return edit.isAbsent && edit.line === other.line;
+  // Of two lines with the same pattern, the later one wins.
+  if (!edit.isAbsent && edit.pattern === other.pattern) return false;
+  try {
+    return expressionOf(edit.pattern).test(other.line);
+  } catch (error) {
+    if (error instanceof JinjaError) return false;
+    throw error;
+  }
+}
+
+export const haveConflictingLines = ({ edit }: Claim, other: Claim): boolean =>
+  undoes(edit, other.edit) || undoes(other.edit, edit);
 
 const conditionsAround = (node: TaskNode): readonly string[] =>
   [node, ...ancestorsOf(node)].flatMap(({ conditions }) => conditions.map(({ text }) => text));
 
-/** Returns true if one resource cannot stand for both tasks. Tasks that each have a condition of their own may be alternatives. */
+/** Tasks that each have a condition of their own may be alternatives. */
+function mayBothRun(one: Claim, other: Claim): boolean {
+  const [first, second] = [conditionsAround(one.node), conditionsAround(other.node)];
+  return first.every((text) => second.includes(text)) || second.every((text) => first.includes(text));
+}
+
+/** Returns true if one resource cannot stand for both tasks. */
 export function contradict(one: Claim, other: Claim, isSamePlay: boolean): boolean {
-  if (one.state === 'lines' && other.state === 'lines') return false;
+  if (one.state === 'lines' && other.state === 'lines')
+    return haveConflictingLines(one, other) && mayBothRun(one, other);
   if (!isSamePlay)
     return !isDeepStrictEqual(
       [one.node.task?.module, one.node.task?.given],
@@ -106,6 +143,5 @@ export function contradict(one: Claim, other: Claim, isSamePlay: boolean): boole
     (one.state !== 'content' || isDeepStrictEqual(one.node.task?.given, other.node.task?.given))
   )
     return false;
-  const [first, second] = [conditionsAround(one.node), conditionsAround(other.node)];
-  return first.every((text) => second.includes(text)) || second.every((text) => first.includes(text));
+  return mayBothRun(one, other);
 }

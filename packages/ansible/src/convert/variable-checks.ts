@@ -75,7 +75,6 @@ const SPECIAL: readonly (readonly [RegExp, string])[] = [
     '`$1` is always defined: unless you set it, it is the list that `package_facts` or `service_facts` gathers',
   ],
   [/\bis (?:not )?version(?:_compare)?\(.*\b(version_type)\b/, '`$1` is not supported, so a plan that needs it fails'],
-  [/^argument_specs:/, 'the arguments of the role are not validated'],
   [/\b(ansible_user_(id|dir))\b/, '`$1` is always that of root'],
   [
     /lookup\(\s*['"](ansible\.builtin\.)?env['"]/,

@@ -1,3 +1,4 @@
+import { withCorrections } from './corrections.ts';
 import type { Engine } from './engine.ts';
 import { ipaddr, isAddressQuery } from './filters/addresses.ts';
 import { collectionFilters } from './filters/collections.ts';
@@ -33,7 +34,7 @@ const filters: Engine['filters'] = {
   d: choiceFilters.default as Engine['filters'][string],
 };
 
-const strict = { filters: withSignatures(filters), tests: withSignatures(tests) };
+const strict = { filters: withSignatures(withCorrections(filters)), tests: withSignatures(withCorrections(tests)) };
 
 export const hasFilter = (name: string): boolean => Object.hasOwn(filters, name.replace(/^ansible\.builtin\./, ''));
 

@@ -26,10 +26,15 @@ function pathOf(rawPath: string): string {
   throw new JinjaError('unsupported', `${rawPath} is not an absolute path`);
 }
 
-/** Returns the destination path. A trailing slash appends the source's file name. */
+/** Directories of every host, and the drop-in directories of common packages. */
+export const KNOWN_DIRECTORY =
+  /^(\/(etc|home|opt|root|srv|tmp|var\/tmp)|(\/usr(\/local)?)?\/s?bin|\/etc\/(default|systemd\/system|cron\.(hourly|daily|weekly|monthly)|(cron|init|logrotate|profile|sudoers|sysctl|.+\/[\w.]*(conf|config|list))\.d))$/;
+
+/** Returns the destination path. If that is a directory, appends the source's file name. */
 const destination = (given: ModuleParams, source: string): string => {
   const rawPath = requireText(given, 'dest', 'path', 'name');
-  return pathOf(rawPath.endsWith('/') ? `${rawPath}${posix.basename(source)}` : rawPath);
+  const isDirectory = rawPath.endsWith('/') || KNOWN_DIRECTORY.test(rawPath);
+  return pathOf(isDirectory ? `${rawPath}/${posix.basename(source)}` : rawPath);
 };
 
 /** Declares a file. With `force: false`, it is only written if it doesn't exist. */

@@ -25,6 +25,7 @@ function resourcesOf(tasks: string, vars = {}, files = {}) {
   return declaredBy(join(dir, name), name, join(dir, `${name}-converted`), vars, {}, OPTIONS);
 }
 
+const line = (parameters: string) => `{ lineinfile: { path: /srv/a, ${parameters} } }`;
 const STARTED = '{ service: { name: app, state: started } }';
 const REMOVED = '{ file: { path: /srv/work, state: absent } }';
 
@@ -60,7 +61,11 @@ test.each([
   ['{ copy: { src: /srv/a, dest: /srv/b, remote_src: true, validate: "check %s" } }', 'ansible.task'],
   ['{ command: a, args: { chdir: /srv/a/ } }', 'command'],
   ['{ command: a, args: { chdir: $HOME/a } }', 'ansible.task'],
+  ['{ file: { path: /home/$USER/a, state: directory } }', 'ansible.task'],
   ['{ lineinfile: { path: /srv/a, line: "a\\nb" } }', 'ansible.task'],
+  [`${line('regexp: "^#?Port", state: absent')}, ${line('regexp: ^Port, line: Port 22')}`, 'ansible.task'],
+  [`${line('regexp: ^Port, line: Port 22')}, ${line('regexp: ^User, line: User a')}`, 'file'],
+  ['{ lineinfile: { path: /srv/a, regexp: "^{{ item }}", line: "{{ item }} 1" }, loop: [a, ab] }', 'ansible.task'],
   ['{ command: a, ignore_errors: true, notify: restart }', 'ansible.task'],
   ['{ notify: restart, block: [{ command: a, register: r, changed_when: r.stdout }] }', 'ansible.task'],
   ['{ command: a, register: r, until: r.rc == 0, failed_when: false }', 'ansible.task'],
@@ -72,6 +77,9 @@ test.each([
   [`{ command: a, when: "app.env != 'live'" }`, 'undefined'],
   ['{ copy: { dest: /srv/a, content: a, mode: "{{ app.mode }}" } }', '`mode` of "copy /srv/a" reads an attribute'],
   ['{ command: "a {{ app.env }}" }', 'undefined'],
+  [`{ command: a, when: "item.env != 'live'", loop: [{ name: a }] }`, 'undefined'],
+  ['{ command: "a {{ missing | list }}" }', 'missing is undefined'],
+  ['{ service: { name: a, enabled: ture } }', '`enabled` of "service a" is not a valid boolean'],
   ['{ copy: { dest: /srv/a, content: a, mode: "{{ app.partial }}" } }', "depends on the file's current mode"],
   [`{ command: "a {{ lookup('file', 'key') }}" }`, 'encrypted with ansible-vault'],
   [`{ command: "a {{ app | to_json(ensure_ascii=false) }}" }`, 'argument ensure_ascii of to_json'],
@@ -87,6 +95,16 @@ test.each([
   ["'Abc' | regex_replace('(?i)a', 'x')", 'xbc'],
   ["'Abc' | regex_replace('a', 'x', true)", 'xbc'],
   ["{'q': 'a b/'} | urlencode", 'q=a+b%2F'],
+  ['5 | round', '5'],
+  ["query('subelements', [{'a': [1]}, {'skipped': true}], 'a') | length", '1'],
+  ["5 | round(0, 'ceil')", '5.0'],
+  ['5.2 | round', '5.0'],
+  ["'[1.0, 1]' | from_json | to_json", '[1.0, 1]'],
+  ["[{'k': 'b'}, {'k': 'A'}, {'k': 'a'}] | groupby('k') | map('first') | join", 'Ab'],
+  ["[{'k': 'A'}, {'k': 'a'}] | groupby('k') | first | last | length", '2'],
+  ["lookup('file', 'b', rstrip=false) is match('b$')", 'True'],
+  ["'a$b' | regex_replace('[$]b$', '')", 'a'],
+  ["query('nested', [[1, 2]], ['a']) | to_json", '[[1, 2, "a"]]'],
   ["'a/b/' | normpath", 'a/b'],
   ["'0x1F' | int(0, 0)", '31'],
   ["'aaa' | replace('a', 'b', count=1)", 'baa'],
@@ -95,10 +113,24 @@ test.each([
   ["lookup('file', 'a', rstrip=false)", 'a '],
   ["lookup('first_found', files=['b.yml', 'a.yml'], paths=['vars/x', 'vars/y'])", 'x/a.yml'],
 ])('%s is %s', async (expression, text) => {
-  const files = { 'templates/a.j2': '{{ who }}', 'files/a': 'a ', 'vars/x/a.yml': 'a: 1', 'vars/y/b.yml': 'a: 2' };
+  const files = {
+    'templates/a.j2': '{{ who }}',
+    'files/a': 'a ',
+    'files/b': 'b\n',
+    'vars/x/a.yml': 'a: 1',
+    'vars/y/b.yml': 'a: 2',
+  };
   const content = JSON.stringify(`= {{ ${expression} }}`);
   const [file] = await resourcesOf(`{ copy: { dest: /srv/a, content: ${content} } }`, { who: 'outer' }, files);
   expect(file?.params.content).toBe(`= ${text}`);
+});
+
+test.each([
+  ['/opt', '/opt/a'],
+  ['/etc/nginx/conf.d', '/etc/nginx/conf.d/a'],
+  ['/opt/b', '/opt/b'],
+])('a copy to %s writes %s', async (dest, path) => {
+  expect((await resourcesOf(`{ copy: { src: a, dest: ${dest} } }`, {}, { 'files/a': 'a' }))[0]?.key).toBe(path);
 });
 
 const passes = ([program, ...args]: readonly string[] = ['true']) => spawnSync(String(program), args).status === 0;
