@@ -89,6 +89,7 @@ export const RULES: { readonly [Method in Verb]?: Rule | readonly Rule[] } = {
     rule([...ROOT, 'staging-operator', 'staging-admin'], command('address = 10.0.0.2 or host = staging-1')),
   ],
   'enroll.create': rule(ADMIN, { labels: {}, ttlMs: 1_000, uses: 1 }),
+  'enroll.identify': rule(ADMINS, { hostId: 'none' }),
   'enroll.list': rule(ADMINS),
   'enroll.revoke': rule(ADMINS, { id: 'none' }),
 

@@ -71,7 +71,7 @@ export const commands: readonly Listed[] = [
   ...inGroup('Manage hosts:', [
     {
       name: 'enroll',
-      summary: 'print a command that enrols a host',
+      summary: 'enrol hosts through SSH, or print a command that enrols one',
       load: () => import('./commands/enroll.ts'),
     },
     {

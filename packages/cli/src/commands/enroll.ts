@@ -1,6 +1,7 @@
 import type { HostName, Output } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Define } from '../define.ts';
+import { addSshOptions, refuseSshOptions, type SshOptions } from '../enroll/ssh-options.ts';
 import { listing } from '../list.ts';
 import { openClient } from '../open.ts';
 import { durationWithin } from '../options/duration.ts';
@@ -8,7 +9,7 @@ import { parseLabels } from '../options/labels.ts';
 import { wholeNumber } from '../options/whole-number.ts';
 import { table } from '../views/table.ts';
 
-interface Options {
+interface Options extends SshOptions {
   readonly host?: string;
   readonly label: readonly string[];
   readonly ttl?: string;
@@ -21,9 +22,15 @@ const LINE_TTL = '1h';
 const CLOUD_INIT_TTL = '1d';
 const MAX_TTL = '30d';
 
+const EXAMPLES = `
+Examples:
+  controller enroll --ssh web-1 deploy@db-1      # install the agent through SSH
+  controller enroll --ssh --inventory hosts.ini  # the same for an Ansible inventory
+  controller enroll --host db-1                  # print a command to paste on db-1`;
+
 /**
- * `controller enroll`: prints the command that enrolls a host, or cloud-init user data. `list` and `revoke` manage
- * issued tokens.
+ * `controller enroll`: enrolls hosts through SSH, or prints a command or cloud-init user data that does. `list` and
+ * `revoke` manage issued tokens.
  */
 export const define: Define = (command, context) => {
   command
@@ -34,8 +41,16 @@ export const define: Define = (command, context) => {
       `token lifetime, at most ${MAX_TTL} (default: ${LINE_TTL}, or ${CLOUD_INIT_TTL} with --cloud-init; VMs must boot within this time)`,
     )
     .option('--uses <count>', 'number of hosts that can use the token', '1')
-    .option('--cloud-init', 'print user data for VMs that enrol themselves on their first boot')
+    .option('--cloud-init', 'print user data for VMs that enrol themselves on their first boot');
+  addSshOptions(command)
+    .addHelpText('after', EXAMPLES)
     .action(async (options: Options) => {
+      if (options.ssh !== undefined) {
+        const { enrollOverSsh } = await import('../enroll/enroll-over-ssh.ts');
+        process.exitCode = await enrollOverSsh(context, options);
+        return;
+      }
+      refuseSshOptions(command);
       const uses = wholeNumber('--uses', options.uses, 10_000);
       if (options.cloudInit && options.host !== undefined && uses > 1) throw sharedNameError();
       const { line, cloudInit, id, expires } = await openClient(context).call('enroll.create', {

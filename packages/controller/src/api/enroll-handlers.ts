@@ -1,8 +1,9 @@
 import { cloudInitDocument } from '../agents/enroll/cloud-init.ts';
-import { joinLine } from '../agents/enroll/script.ts';
-import { makeToken } from '../agents/enroll/tokens.ts';
+import { joinLine, joinScript } from '../agents/enroll/script.ts';
+import { makeToken, openToken } from '../agents/enroll/tokens.ts';
 import type { Handlers } from '../contract/handler.ts';
 import { commit } from '../store/commit.ts';
+import { formerHostOfIdentity, hostOfIdentity } from '../store/hosts.ts';
 import { openTokens } from '../store/tokens.ts';
 import type { Parts } from './parts.ts';
 
@@ -11,14 +12,24 @@ export const enrollHandlers = ({
   database,
   url,
   hostCa,
-}: Parts): Handlers<'enroll.create' | 'enroll.list' | 'enroll.revoke'> => ({
-  'enroll.create': ({ host, labels, ttlMs, uses, cloudInit }, { operator }) => {
+  agentFiles,
+}: Parts): Handlers<'enroll.create' | 'enroll.identify' | 'enroll.list' | 'enroll.revoke'> => ({
+  'enroll.create': async ({ host, labels, ttlMs, uses, cloudInit, script }, { operator }) => {
+    const files = script && (await agentFiles());
     const { id, token, expires } = makeToken(database, { host: host ?? null, labels, ttlMs, uses }, (made) => [
       ['recordDeed', { operator, verb: 'enroll.create', subject: `token ${made} for ${host ?? 'any host'}` }],
     ]);
-    const made = { id, expires, line: joinLine({ url, pin: hostCa.pin }, token) };
+    const { pin, certificate: ca } = hostCa;
+    const made = {
+      ...{ id, expires, line: joinLine({ url, pin }, token) },
+      ...(files && { script: joinScript({ url, pin, ca, files }, token, openToken(database, token)) }),
+    };
     if (cloudInit === undefined) return made;
-    return { ...made, cloudInit: cloudInitDocument({ url, pin: hostCa.pin }, { id, token, expires, uses }) };
+    return { ...made, cloudInit: cloudInitDocument({ url, pin }, { id, token, expires, uses }) };
+  },
+  'enroll.identify': ({ hostId }) => {
+    const host = formerHostOfIdentity(database, hostId) ?? null;
+    return { host, superseded: host !== null && hostOfIdentity(database, hostId) === undefined };
   },
   'enroll.list': () =>
     openTokens(database, Date.now()).map(({ id, host, expires, usesLeft }) => ({ id, host, expires, usesLeft })),

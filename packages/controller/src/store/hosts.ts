@@ -162,3 +162,7 @@ export const sealingKeyOf = (database: Database, name: HostName): string | undef
 /** Returns the host with this identity, unless the identity has been superseded. */
 export const hostOfIdentity = (database: Database, id: string): HostName | undefined =>
   database.get<{ host: HostName }>('SELECT host FROM identity WHERE id = ? AND superseded IS NULL', id)?.host;
+
+/** Returns the host that has or once had this identity. */
+export const formerHostOfIdentity = (database: Database, id: string): HostName | undefined =>
+  database.get<{ host: HostName }>('SELECT host FROM identity WHERE id = ?', id)?.host;

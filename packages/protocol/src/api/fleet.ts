@@ -187,8 +187,22 @@ export const fleetRoutes = {
       uses: z.int().min(1).max(10_000),
       /** Also returns cloud-init user data for VMs. */
       cloudInit: z.literal(true).optional(),
+      /** Also returns the script that `line` downloads. */
+      script: z.literal(true).optional(),
     }),
-    z.strictObject({ id: z.string(), line: z.string(), expires: z.number(), cloudInit: z.string().optional() }),
+    z.strictObject({
+      id: z.string(),
+      line: z.string(),
+      expires: z.number(),
+      cloudInit: z.string().optional(),
+      script: z.string().optional(),
+    }),
+  ),
+  /** Looks up the id in an agent's settings. `host` is `null` if this controller did not issue it. */
+  'enroll.identify': answers(
+    'admin',
+    z.strictObject({ hostId: z.string().max(64) }),
+    z.strictObject({ host: HostName.nullable(), superseded: z.boolean() }),
   ),
   'enroll.list': answers(
     'admin',

@@ -140,6 +140,7 @@ export const HOST_LIMITS: { readonly [V in Verb]?: HostLimit<V> } = {
   'facts.paths': selfScoped,
   overview: selfScoped,
   'enroll.create': fleetWide,
+  'enroll.identify': fleetWide,
   'enroll.list': fleetWide,
   'enroll.revoke': fleetWide,
 

@@ -1,0 +1,49 @@
+import { ControllerError } from '@rolecall/protocol/controller-error';
+import { type Command, Option } from 'commander';
+
+export interface SshOptions {
+  /** `true` if no hosts follow the flag. */
+  readonly ssh?: true | readonly string[];
+  readonly inventory?: readonly string[];
+  readonly limit?: string;
+  readonly vaultPasswordFile?: string;
+  readonly user?: string;
+  readonly sshConfig?: string;
+  readonly acceptNewHostKeys?: true;
+  readonly askPassword?: true;
+  readonly askSudoPassword?: true;
+  readonly sudoPasswordFile?: string;
+  readonly replace?: true;
+  readonly parallel: string;
+  readonly json?: true;
+}
+
+/** The options that apply only with `--ssh`. */
+const sshOnlyOptions = (): readonly Option[] => [
+  new Option('-i, --inventory <path>', 'enrol the hosts of an Ansible inventory; may be repeated')
+    .argParser((path: string, earlier: readonly string[] = []) => [...earlier, path])
+    .conflicts('host'),
+  new Option('-l, --limit <pattern>', 'only the hosts of the inventory that match an Ansible pattern'),
+  new Option('--vault-password-file <file>', 'the Ansible Vault password file for the inventory'),
+  new Option('-u, --user <name>', 'SSH user for hosts that do not specify one'),
+  new Option('--ssh-config <file>', 'SSH configuration file to use instead of ~/.ssh/config'),
+  new Option('--accept-new-host-keys', 'trust unknown SSH host keys; changed keys are still rejected'),
+  new Option('-k, --ask-password', 'prompt for the SSH password'),
+  new Option('-K, --ask-sudo-password', 'prompt for the sudo password').conflicts('sudoPasswordFile'),
+  new Option('--sudo-password-file <file>', 'read the sudo password from a file'),
+  new Option('--replace', 'give a new identity to hosts that were rebuilt, revoked or enrolled elsewhere'),
+  new Option('--parallel <count>', 'number of hosts to enrol at a time').default('10'),
+  new Option('--json', 'print the results as JSON'),
+];
+
+export function addSshOptions(command: Command): Command {
+  const ssh = new Option('--ssh [hosts...]', 'install the agent through SSH, on these hosts or those of --inventory');
+  for (const option of [ssh.conflicts(['cloudInit', 'uses', 'ttl']), ...sshOnlyOptions()]) command.addOption(option);
+  return command;
+}
+
+/** @throws ControllerError if the command was given an option that has no effect without `--ssh` */
+export function refuseSshOptions(command: Command): void {
+  const given = sshOnlyOptions().find((option) => command.getOptionValueSource(option.attributeName()) === 'cli');
+  if (given !== undefined) throw new ControllerError('usage', `${given.long} requires --ssh`);
+}

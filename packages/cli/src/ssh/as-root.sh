@@ -1,0 +1,40 @@
+#!/bin/sh
+# Runs $script as root. The caller sets $script and $password. Both travel only through pipes and shell builtins, so
+# they appear in no process list.
+# shellcheck disable=SC2154,SC2016
+
+rolecall_as_root() {
+  fail() {
+    printf 'rolecall: %s\n' "$*" >&2
+    exit 1
+  }
+  # Skips the password if sudo did not read it, so that it can never run as a command.
+  shell='while read -r line; do [ "$line" != rolecall-script ] || exec sh; done'
+  feed() { printf '%s\nrolecall-script\n%s\n' "$1" "$script"; }
+
+  echo rolecall-connected
+  if [ "$(id -u)" = 0 ]; then
+    feed '' | sh -c "$shell"
+    return
+  fi
+  command -v sudo >/dev/null || fail "sudo is not installed; install it, or connect as root"
+  if refusal=$(LC_ALL=C sudo -n sh -c : 2>&1); then
+    feed '' | sudo -n sh -c "$shell"
+    return
+  fi
+  if [ -n "$password" ]; then
+    # Try the password alone first. Otherwise sudo would take the script's lines for more attempts, and lock the account.
+    if refusal=$(printf '%s\n' "$password" | LC_ALL=C sudo -S -p '' sh -c : 2>&1); then
+      feed "$password" | sudo -S -p '' sh -c "$shell"
+      return
+    fi
+  fi
+  case $refusal in
+    *'incorrect password'* | *'Sorry, try again'* | *'Authentication failed'*) fail "wrong sudo password for $(id -un)" ;;
+    *'password is required'* | *'authentication is required'*)
+      fail "sudo needs a password for $(id -un); add --ask-sudo-password or --sudo-password-file" ;;
+    *) fail "sudo refused $(id -un): $(printf '%s\n' "$refusal" | tail -n 1)" ;;
+  esac
+} </dev/null
+
+{ rolecall_as_root; }

@@ -1,0 +1,6 @@
+#!/bin/sh
+# Answers the password prompt of ssh. Declines every other prompt, such as the one for an unknown host key.
+case $1 in
+  *[Pp]assword*) printf '%s\n' "$ROLECALL_SSH_PASSWORD" ;;
+  *) exit 1 ;;
+esac

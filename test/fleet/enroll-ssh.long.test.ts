@@ -1,0 +1,141 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { installAnsible } from '../ansible/install.ts';
+import { type Lab, type LabHost, startLab } from '../lab/lab.ts';
+import { run, runOrThrow } from '../lab/machine/command.ts';
+import { type ControllerProcess, startControllerProcess } from './harness/controller-process.ts';
+import { out, until } from './harness/fleet.ts';
+
+const BIN = join(import.meta.dirname, '../../packages/controller/bin/controller.js');
+const PASSWORD = `it's a $ecret`;
+const PACKAGES = ['openssh-server', 'sudo'];
+const PLAYBOOK = `- hosts: web_servers
+  become: true
+  tasks:
+    - copy: { dest: /etc/greeting, content: hello, mode: '0644' }
+`;
+
+let lab: Lab;
+let controller: ControllerProcess;
+let project: string;
+let ansible: string;
+
+const write = (name: string, text: string) => writeFileSync(join(project, name), text);
+const cli = (...args: readonly string[]) =>
+  run(
+    [
+      'env',
+      '-C',
+      project,
+      `PATH=${ansible}:${process.env.PATH}`,
+      process.execPath,
+      BIN,
+      '--data',
+      controller.data,
+      ...args,
+    ],
+    { timeoutMs: 300_000 },
+  );
+const enroll = (...args: readonly string[]) => cli('enroll', '--ssh', '--inventory', 'hosts.ini', ...args);
+const hosts = async (): Promise<{ name: string; linked: boolean }[]> =>
+  JSON.parse((await cli('hosts', '--json')).stdout).hosts;
+
+async function prepare(host: LabHost, publicKey: string): Promise<void> {
+  await out(host, 'apt-get', 'install', '-y', '-q', '--no-install-recommends', ...PACKAGES);
+  await out(host, 'useradd', '--create-home', '--groups', 'sudo', 'deploy');
+  await host.exec(['chpasswd'], { input: `deploy:${PASSWORD}\n` });
+  await host.writeFile('/root/.ssh/authorized_keys', publicKey, '600');
+  // The login to db-1 needs the password.
+  if (host.name !== 'db-1') await host.writeFile('/home/deploy/.ssh/authorized_keys', publicKey, '644');
+  await out(host, 'chown', '-R', 'deploy', '/home/deploy');
+  await out(host, 'systemctl', 'start', 'ssh');
+}
+
+beforeAll(async () => {
+  ansible = installAnsible('2.19');
+  project = mkdtempSync(join(tmpdir(), 'enroll-ssh-'));
+  await runOrThrow(['ssh-keygen', '-q', '-t', 'ed25519', '-N', '', '-f', join(project, 'key')]);
+  lab = await startLab({ hosts: ['jump', 'web-1', 'db-1'], cachedPackages: PACKAGES });
+  const prepared = Promise.all(lab.hosts.map((host) => prepare(host, readFileSync(join(project, 'key.pub'), 'utf8'))));
+  [controller] = await Promise.all([startControllerProcess(lab.gateway), prepared]);
+  const address = (name: string) => lab.host(name).address;
+  write('known_hosts', await runOrThrow(['ssh-keyscan', ...lab.hosts.map((host) => host.address)]));
+  write(
+    'ssh_config',
+    `IdentityFile ${project}/key\nIdentityAgent none\nUserKnownHostsFile ${project}/known_hosts
+Host jump\n  HostName ${address('jump')}\n  User root\n`,
+  );
+  write('ansible.cfg', `[defaults]\nremote_user = deploy\n[ssh_connection]\nssh_args = -F ${project}/ssh_config\n`);
+  write(
+    'hosts.ini',
+    `jump ansible_user=root
+db-1 ansible_host=${address('db-1')} ansible_password="${PASSWORD}" ansible_become_password="{{ ansible_password }}"
+closed ansible_host=${address('jump')} ansible_port=2222
+[web_servers]
+web-1.example.net ansible_host=${address('web-1')} ansible_ssh_common_args="-J jump"
+`,
+  );
+  write('site.yml', PLAYBOOK);
+  write('right', `${PASSWORD}\n`);
+  write('wrong', 'nope\n');
+}, 900_000);
+
+afterAll(async () => {
+  await controller?.remove();
+  await lab?.remove();
+  rmSync(project, { recursive: true, force: true });
+});
+
+test('a wrong sudo password and an unreachable host do not stop the other hosts', async () => {
+  const { stdout, exitCode } = await enroll('--sudo-password-file', 'wrong');
+  expect(stdout).toMatch(/^web-1.example.net +failed +wrong sudo password for deploy$/m);
+  expect(stdout).toMatch(/^closed +unreachable +.*Connection refused$/m);
+  expect(stdout).toContain('Hosts: 2 enrolled, 1 failed, 1 unreachable.');
+  expect(exitCode).toBe(12);
+});
+
+test('a second run enrolls the host behind the jump host, and leaves the others alone', async () => {
+  const agentOfDb = () => out(lab.host('db-1'), 'systemctl', 'show', '-p', 'InvocationID', 'rolecall-agent');
+  const before = await agentOfDb();
+  const result = await enroll('--sudo-password-file', 'right', '--limit', '!closed');
+  expect(result).toMatchObject({ exitCode: 0, stdout: 'Hosts: 1 enrolled, 2 unchanged.\n' });
+  expect(await agentOfDb()).toBe(before);
+  expect(await hosts()).toMatchObject([
+    { name: 'db-1', linked: true },
+    { name: 'jump', linked: true },
+    { name: 'web-1', linked: true, labels: { 'web-servers': 'yes' } },
+  ]);
+  // sudo logs the arguments of each command.
+  const journal = await out(lab.host('web-1'), 'journalctl', '--no-pager');
+  expect(journal).toContain('COMMAND=');
+  expect(journal).not.toMatch(/rcj_|\$ecret/);
+});
+
+test("the README's other two commands lead to a plan", async () => {
+  expect(await cli('import', 'ansible', '.', '-i', 'hosts.ini')).toMatchObject({ exitCode: 0 });
+  expect(await cli('plan', 'rolecall/site.ts')).toMatchObject({
+    exitCode: 0,
+    stdout: expect.stringContaining('/etc/greeting'),
+  });
+});
+
+test('a stopped agent is started, and keeps its key', async () => {
+  const key = () => out(lab.host('jump'), 'sha256sum', '/etc/rolecall/agent.key');
+  const before = await key();
+  await out(lab.host('jump'), 'systemctl', 'stop', 'rolecall-agent');
+  await until('jump is offline', async () => (await hosts()).some(({ linked }) => !linked));
+  const result = await cli('enroll', '--ssh', 'jump', '--ssh-config', 'ssh_config');
+  expect(result).toMatchObject({ exitCode: 0, stdout: 'Hosts: 1 updated.\n' });
+  expect(await key()).toBe(before);
+});
+
+test('an unknown host key is accepted only on request, and a changed one never', async () => {
+  const enrollJump = (...args: readonly string[]) =>
+    cli('enroll', '--ssh', 'jump', '--ssh-config', 'ssh_config', ...args);
+  write('known_hosts', '');
+  expect((await enrollJump()).stdout).toContain('unknown SSH host key');
+  expect((await enrollJump('--accept-new-host-keys')).stdout).toBe('Hosts: 1 unchanged.\n');
+  write('known_hosts', `${lab.host('jump').address} ${readFileSync(join(project, 'key.pub'), 'utf8')}`);
+  expect((await enrollJump('--accept-new-host-keys')).stdout).toContain('the SSH host key has changed');
+});
