@@ -71,11 +71,11 @@ Host jump\n  HostName ${address('jump')}\n  User root\n`,
     'hosts.ini',
     `jump ansible_user=root
 db-1 ansible_host=${address('db-1')} ansible_password="${PASSWORD}" ansible_become_password="{{ ansible_password }}"
-closed ansible_host=${address('jump')} ansible_port=2222
 [web_servers]
 web-1.example.net ansible_host=${address('web-1')} ansible_ssh_common_args="-J jump"
 `,
   );
+  write('closed.ini', `closed ansible_host=${address('jump')} ansible_port=2222\n`);
   write('site.yml', PLAYBOOK);
   write('right', `${PASSWORD}\n`);
   write('wrong', 'nope\n');
@@ -88,7 +88,7 @@ afterAll(async () => {
 });
 
 test('a wrong sudo password and an unreachable host do not stop the other hosts', async () => {
-  const { stdout, exitCode } = await enroll('--sudo-password-file', 'wrong');
+  const { stdout, exitCode } = await enroll('--sudo-password-file', 'wrong', '-i', 'closed.ini');
   expect(stdout).toMatch(/^web-1.example.net +failed +wrong sudo password for deploy$/m);
   expect(stdout).toMatch(/^closed +unreachable +.*Connection refused$/m);
   expect(stdout).toContain('Hosts: 2 enrolled, 1 failed, 1 unreachable.');
@@ -98,7 +98,7 @@ test('a wrong sudo password and an unreachable host do not stop the other hosts'
 test('a second run enrolls the host behind the jump host, and leaves the others alone', async () => {
   const agentOfDb = () => out(lab.host('db-1'), 'systemctl', 'show', '-p', 'InvocationID', 'rolecall-agent');
   const before = await agentOfDb();
-  const result = await enroll('--sudo-password-file', 'right', '--limit', '!closed');
+  const result = await enroll('--sudo-password-file', 'right', '-i', 'closed.ini', '--limit', '!closed');
   expect(result).toMatchObject({ exitCode: 0, stdout: 'Hosts: 1 enrolled, 2 unchanged.\n' });
   expect(await agentOfDb()).toBe(before);
   expect(await hosts()).toMatchObject([
@@ -117,6 +117,7 @@ test("the README's other two commands lead to a plan", async () => {
   expect(await cli('plan', 'rolecall/site.ts')).toMatchObject({
     exitCode: 0,
     stdout: expect.stringContaining('/etc/greeting'),
+    stderr: expect.not.stringContaining('error'),
   });
 });
 

@@ -1,6 +1,6 @@
 import type { HostRow, Output } from '@rolecall/protocol';
 
-/** What is known about a machine that should become the host `name`. */
+/** The state of a machine that should become the host `name`. */
 export interface Situation {
   readonly name: string;
   /** The controller's record of that name. */

@@ -23,7 +23,7 @@ export interface Batch {
 }
 
 export interface HostResult {
-  /** What the user or the inventory calls the machine. */
+  /** The machine's name on the command line or in the inventory. */
   readonly target: string;
   readonly host: string | null;
   readonly outcome: 'enrolled' | 'updated' | 'unchanged' | 'failed' | 'unreachable';

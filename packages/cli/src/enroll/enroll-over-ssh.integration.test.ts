@@ -6,7 +6,7 @@ import { LiveController } from '../../../controller/src/testing/live-controller.
 
 const BIN = join(import.meta.dirname, '../../../controller/bin/controller.js');
 
-/** Records its input instead of running it, and answers for a host that depends on the destination. */
+/** Records its input instead of running it, and prints the output of a host with that name. */
 const SSH = `#!/bin/sh
 cd "$(dirname "$0")"
 while [ "$1" != -- ]; do shift; done

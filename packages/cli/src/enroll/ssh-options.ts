@@ -37,7 +37,10 @@ const sshOnlyOptions = (): readonly Option[] => [
 ];
 
 export function addSshOptions(command: Command): Command {
-  const ssh = new Option('--ssh [hosts...]', 'install the agent through SSH, on these hosts or those of --inventory');
+  const ssh = new Option(
+    '--ssh [hosts...]',
+    'install the agent through SSH, on these hosts or the hosts of --inventory',
+  );
   for (const option of [ssh.conflicts(['cloudInit', 'uses', 'ttl']), ...sshOnlyOptions()]) command.addOption(option);
   return command;
 }

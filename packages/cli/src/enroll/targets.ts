@@ -10,7 +10,7 @@ import type { SshOptions } from './ssh-options.ts';
 
 /** A machine to enroll. */
 export interface Target {
-  /** What the user or the inventory calls it. */
+  /** The machine's name on the command line or in the inventory. */
   readonly title: string;
   /** Undefined for a bare IP address. The machine's hostname is used then. */
   readonly name: string | undefined;

@@ -51,7 +51,7 @@ export async function runAsRoot(login: SshLogin, script: string, timeoutMs: numb
   }
 }
 
-/** For each option, ssh uses the first value. The user can override only those that follow `args`. */
+/** For each option, ssh uses the first value. The user can override only the options after `args`. */
 const argumentsOf = ({ destination, args, password }: SshLogin): string[] => [
   ...['-T', '-o', 'ControlMaster=no', '-o', 'RemoteCommand=none', '-o', 'ClearAllForwardings=yes'],
   ...['-o', `BatchMode=${password === undefined ? 'yes' : 'no'}`, '-o', 'NumberOfPasswordPrompts=1'],
