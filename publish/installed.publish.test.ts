@@ -33,6 +33,11 @@ test('publishes JavaScript with declarations and every entry point', () => {
   }
 });
 
+test('keeps the password helper for ssh executable', () => {
+  const askpass = join(installed.site, 'node_modules/@rolecall/cli/src/ssh/askpass.sh');
+  expect(installed.run('env', 'ROLECALL_SSH_PASSWORD=secret', askpass, 'Password:').stdout).toBe('secret\n');
+});
+
 test('validates a site, from type check to evaluation', () => {
   const result = installed.run('npx', 'controller', 'validate', 'site.ts');
   expect(result).toMatchObject({ status: 0, stdout: 'small: 3 hosts, 2 role uses; no errors\n' });
