@@ -137,3 +137,8 @@ describe('repairs', () => {
     ]);
   });
 });
+
+test('accepts any cluster name that a running cluster may have, but no line break', () => {
+  expect(given({ cluster: "Bob's Shop: prod" }).cluster).toBe("Bob's Shop: prod");
+  expect(() => given({ cluster: 'one\nrack=other' })).toThrow('one line');
+});

@@ -47,11 +47,22 @@ export function encryptionSettings(params: Params): Options {
   return { server_encryption_options: { ...both, ...(readsPem(params) ? PEM_FILES : KEYSTORES) } };
 }
 
-/** Returns the port on which a member accepts connections from the others. */
-export function peerPort(params: Params): number {
-  const isSeparate = seriesOf(params).lacks.includes('one-port') && !params.internodeTls;
-  if (!isSeparate || serverEncryption(params).internode_encryption !== 'all') return params.ports.peer;
-  return Number(params.settings.ssl_storage_port ?? 7001);
+/** Whether a member of 4.x keeps `ssl_storage_port` open for members on 3.11. */
+export function hasLegacyTlsPort(params: WithSettings): boolean {
+  const { enable_legacy_ssl_storage_port: old, legacy_ssl_storage_port_enabled: renamed } = serverEncryption(params);
+  return old === true || renamed === true;
+}
+
+/**
+ * Returns the ports on which the other members may try to reach this one. They choose by the version that they last saw
+ * it run, so a member that has just left 3.11 is still called on `ssl_storage_port`.
+ */
+export function peerPorts(params: Params): readonly number[] {
+  const { internodeTls, ports, settings } = params;
+  const isEncrypted = internodeTls || encryptsInternode(serverEncryption(params));
+  const hasTlsPort = isEncrypted && (seriesOf(params).lacks.includes('one-port') || hasLegacyTlsPort(params));
+  const tlsPort = Number(settings.ssl_storage_port ?? (internodeTls ? ports.peer : 7001));
+  return hasTlsPort && tlsPort !== ports.peer ? [ports.peer, tlsPort] : [ports.peer];
 }
 
 /** Declares openssl if the scripts need it, for keystores or for TLS on the client port. */

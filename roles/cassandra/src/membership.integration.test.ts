@@ -89,18 +89,31 @@ describe('a replacement', () => {
   });
 });
 
-test('waiting members confirm each other but not a replaced host', async () => {
-  const probe = createServer().listen(0, '127.0.0.1');
-  await once(probe, 'listening');
-  const port = `${(probe.address() as AddressInfo).port}`;
-  probe.close();
-  const waits = async (own: string, ...peers: readonly string[]) => {
-    const program = join(import.meta.dirname, 'await-peer.pl');
-    const [status] = await once(spawn('perl', [program, own, port, '4', ...peers]), 'exit');
-    return status;
-  };
+describe('waiting for a peer', () => {
   const [first, second, replaced] = ['127.0.0.11', '127.0.0.12', '127.0.0.13'];
-  expect(await Promise.all([waits(first, second), waits(second, first), waits(replaced, first, second)])).toEqual([
-    0, 0, 1,
-  ]);
+
+  async function freePorts(count: number): Promise<number[]> {
+    const probes = Array.from({ length: count }, () => createServer().listen(0, '127.0.0.1'));
+    await Promise.all(probes.map((probe) => once(probe, 'listening')));
+    const ports = probes.map((probe) => (probe.address() as AddressInfo).port);
+    for (const probe of probes) probe.close();
+    return ports;
+  }
+
+  async function waits(own: string, ports: readonly number[], ...peers: readonly string[]) {
+    const program = join(import.meta.dirname, 'await-peer.pl');
+    const [status] = await once(spawn('perl', [program, own, ports.join(','), '4', ...peers]), 'exit');
+    return status;
+  }
+
+  test('members confirm each other but not a replaced host', async () => {
+    const ports = await freePorts(1);
+    const all = [waits(first, ports, second), waits(second, ports, first), waits(replaced, ports, first, second)];
+    expect(await Promise.all(all)).toEqual([0, 0, 1]);
+  });
+
+  test('a call on the TLS port of 3.11 counts', async () => {
+    const ports = await freePorts(2);
+    expect(await Promise.all([waits(first, ports, second), waits(second, ports.slice(1), first)])).toEqual([0, 0]);
+  });
 });

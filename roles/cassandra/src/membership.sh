@@ -51,7 +51,7 @@ ask() {
   if is_allowed; then rm -f "$allowed"; exit "$UNPROVEN"; fi
   # No member accepts a login without a quorum, for example after a power cut.
   # shellcheck disable=SC2046 # One argument for each address.
-  if timeout 18 /usr/local/lib/rolecall/cassandra-await-peer "$address" "$peer_port" 12 $(others); then exit "$UNPROVEN"; fi
+  if timeout 18 /usr/local/lib/rolecall/cassandra-await-peer "$address" "$peer_ports" 12 $(others); then exit "$UNPROVEN"; fi
   answer "$WAIT" "no other member has confirmed that $address was not replaced. Start another member, or run controller apply"
 }
 

@@ -1,7 +1,7 @@
 import type { Host } from '@rolecall/roles';
 import { expandAddress } from './addresses.ts';
 import { copiesOf, systemReplication } from './config.ts';
-import { peerPort, requiresClientTls } from './encryption.ts';
+import { peerPorts, requiresClientTls } from './encryption.ts';
 import { DEFAULT_DIRECTORIES, type Params } from './params.ts';
 import { rackOf, tokenAllocationFactor } from './racks.ts';
 import { seriesOf } from './versions.ts';
@@ -33,7 +33,8 @@ export const nodeSettings = (
     listed: expandAddress(host.address),
     members: peers.length,
     peers: peers.map(({ address }) => address).join(','),
-    peer_port: peerPort(params),
+    peer_port: params.ports.peer,
+    peer_ports: peerPorts(params).join(','),
     datacenter: params.datacenter,
     copies: copiesOf(systemReplication(params), peers),
     evened_out: tokenAllocationFactor(peers, params),

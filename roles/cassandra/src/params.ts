@@ -63,7 +63,7 @@ export const params = z.object({
    */
   cluster: z
     .string()
-    .regex(/^[A-Za-z0-9][A-Za-z0-9._ -]{0,99}$/, 'a cluster name may only contain letters, digits, spaces and "._-"')
+    .regex(/^(?! )\P{C}{1,100}(?<! )$/u, 'must be one line of at most 100 characters, without spaces at its ends')
     .default('cassandra'),
   datacenter: z
     .string()

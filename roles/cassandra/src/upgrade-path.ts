@@ -1,5 +1,5 @@
 import { type Answers, type Host, refuse, valuesByHost } from '@rolecall/roles';
-import { encryptsInternode, serverEncryption } from './encryption.ts';
+import { encryptsInternode, hasLegacyTlsPort, serverEncryption } from './encryption.ts';
 import type { Params } from './params.ts';
 import type { HostState } from './survey.ts';
 import { anyOf, compareVersions, SERIES, type Series, seriesName, seriesOf } from './versions.ts';
@@ -58,8 +58,7 @@ function checkMixedCluster(from: string, params: Params): void {
     refuse(`remove storage_compatibility_mode from \`settings\` while members run ${from}: the upgrade sets it`);
   }
   if (seriesName(from) !== '3.11') return;
-  const { enable_legacy_ssl_storage_port: old, legacy_ssl_storage_port_enabled: renamed } = serverEncryption(params);
-  if (!params.internodeTls && encryptsInternode(serverEncryption(params)) && old !== true && renamed !== true) {
+  if (!params.internodeTls && encryptsInternode(serverEncryption(params)) && !hasLegacyTlsPort(params)) {
     refuse(
       'members on 3.11 connect to ssl_storage_port: add enable_legacy_ssl_storage_port: true to ' +
         'settings.server_encryption_options for the upgrade',
