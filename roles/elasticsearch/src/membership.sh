@@ -37,11 +37,15 @@ settled() {
   [ -e "$member_of" ] && [ ! -e "$founding" ] && joined 2>/dev/null && reply=$(settings "$here") && ! is_held "$reply"
 }
 
+restarts() { count=$(systemctl show --property=NRestarts --value elasticsearch 2>/dev/null) || :; echo "${count:-0}"; }
+
 # usage: await CHECK FAILURE
 await() {
-  end=$(($(date +%s) + 300))
+  end=$(($(date +%s) + 300)) first_restarts=$(restarts)
   until "$1" >/dev/null 2>&1; do
     [ "$(date +%s)" -lt "$end" ] || die "$name $2 within five minutes: see journalctl -u elasticsearch"
+    # A server that rejects its settings restarts forever.
+    [ "$(restarts)" -lt $((first_restarts + 3)) ] || die "$name keeps crashing: $(journalctl -u elasticsearch -n 200 -o cat | grep -iE 'error|exception' | tail -n 3)"
     sleep 2
   done
 }

@@ -20,6 +20,8 @@ inspect_index() {
   [ "$major" != 6 ] || die "this command needs Elasticsearch 7 or later. For an index from version 5, use POST /_reindex"
   new=${old%-reindexed-v[0-9]*}-reindexed-v$major
   [ "$new" != "$old" ] || { echo "$old has already been reindexed."; exit 0; }
+  state=$(call GET "/_cat/indices/$old?h=status")
+  case "$state" in *close*) die "$old is closed. Open it first with POST /$old/_open, or delete it" ;; esac
   for part in aliases mappings settings; do
     members_at 2 <"$work/index" | sed -n "s/^\"$part\"://p" >"$work/$part"
     [ -s "$work/$part" ] || die "the cluster did not report the $part of $old"
