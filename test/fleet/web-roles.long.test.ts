@@ -59,8 +59,9 @@ describe('nginx on a host with hand-made sites', () => {
 
   longTest('adds its sites without a failed request, and the hand-made one stays the default', async () => {
     using load = startHttpLoad(`http://${web().address}/`, { host: 'mine.test', keepAlive: false, clients: 1 });
-    await apply('nginx', { sites, metrics: true });
+    expect((await apply('nginx', { sites, metrics: true })).stdout).toContain('does not listen on IPv6 port 80');
     expect(Object.keys(await load.stop())).toEqual(['mine']);
+    expect((await out(web(), 'ss', '-Hltn6')).match(/:(80|443) /g)).toEqual([':443 ']);
     expect([await page('other.test'), await page('docs.test')]).toEqual(['mine 200', 'docs 200']);
     expect(await page('docs.test', '/.env')).toMatch(/ 404$/);
     expect(await page('docs.test', '/old/a?b')).toMatch(/ 308https:\/\/new.test\/old\/a\?b$/);
@@ -73,6 +74,10 @@ describe('nginx on a host with hand-made sites', () => {
     expect(await applyFails('nginx', { sites, raw: 'nonsense on;' })).toContain('unknown directive "nonsense"');
     const taken = { ...sites, mine: { names: ['mine.test'], files: '/srv/docs' } };
     expect(await applyFails('nginx', { sites: taken })).toContain('Two sites have the name mine.test');
+    await web().writeFile('/etc/nginx/sites-enabled/zzz', 'server { listen 8080; return 200 last; }');
+    const shared = { ...sites, more: { names: ['more.test'], port: 8080 } };
+    expect(await applyFails('nginx', { sites: shared })).toContain('zzz would no longer be the default for 8080');
+    await out(web(), 'rm', '/etc/nginx/sites-enabled/zzz');
     await web().writeFile('/etc/nginx/conf.d/bound.conf', `server { listen ${web().address}:80; }`);
     await apply('nginx', { sites });
     expect(await curl('-H', 'Host: docs.test', web().address)).toBe('docs');

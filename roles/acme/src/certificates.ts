@@ -71,6 +71,13 @@ function settingsText(context: AcmeContext): string {
     .join('');
 }
 
+/** Returns the packages that a host needs. They are part of `acmeResources`. */
+export function acmePackages(context: AcmeContext): readonly Declared[] {
+  const { params, peers, host } = context;
+  const issuing = issuerOf(context).name === host.name ? ['lego', ...(params.dns ? ['bind9-dnsutils'] : [])] : [];
+  return ['openssl', ...issuing, ...(peers.length > 1 ? ['socat'] : [])].map((name) => pkg(name));
+}
+
 /**
  * Returns the resources that keep the certificates up to date. Afterwards, each certificate's file exists, though it
  * may hold a self-signed placeholder until the jobs of `acmeJobs` have run.
@@ -79,19 +86,15 @@ export function acmeResources(context: AcmeContext): readonly Declared[] {
   validate(context);
   const { use, params, peers, host } = context;
   const [path, isIssuer] = [directoryOf(use), issuerOf(context).name === host.name];
-  const { dns } = params;
-  const dnsResources = dns && [
-    pkg('bind9-dnsutils'),
-    file(`${path}/dns.key`, { content: `${dns.key}\n`, mode: 0o600 }),
-  ];
+  const dns = isIssuer ? params.dns : undefined;
   return [
-    pkg('openssl'),
+    ...acmePackages(context),
     ...(params.group === undefined ? [group(OWN_GROUP, { system: true, remove: 'keep' })] : []),
     directory(path, { parents: true }),
     directory('/usr/local/lib/rolecall'),
     file(PROGRAM, { content: PROGRAM_TEXT, mode: 0o755 }),
     file(`${path}/settings`, { content: settingsText(context) }),
-    ...(isIssuer ? [pkg('lego'), ...(dnsResources ?? [])] : []),
+    ...(dns === undefined ? [] : [file(`${path}/dns.key`, { content: `${dns.key}\n`, mode: 0o600 })]),
     ...(peers.length > 1
       ? sharingResources({ use, isIssuer, port: params.sharePort, group: params.group ?? OWN_GROUP })
       : []),

@@ -1,4 +1,4 @@
-import { certificate, type Declared, file, pkg, service, servicesAuthority, unit } from '@rolecall/roles';
+import { certificate, type Declared, file, service, servicesAuthority, unit } from '@rolecall/roles';
 import { directoryOf, PROGRAM } from './paths.ts';
 
 interface Sharing {
@@ -37,7 +37,7 @@ export function sharingResources(sharing: Sharing): readonly Declared[] {
     ...{ keyPath: `${path}/peer.key`, names: [peerName(use)], from: 'controller', usages: ['server', 'client'] },
     ...{ group, keyMode: 0o640 },
   });
-  if (!isIssuer) return [pkg('socat'), authority, identity];
+  if (!isIssuer) return [authority, identity];
   const name = `rolecall-acme-${use}-share.service`;
   // The port is in the unit only so that changing it restarts the service.
   const definition = unit(name, { content: `# Port ${port}\n${unitText(sharing)}` });
@@ -45,5 +45,5 @@ export function sharingResources(sharing: Sharing): readonly Declared[] {
     ...{ enabled: true, running: true, reloadOn: [definition, authority, identity] },
     reloadCommand: ['systemctl', 'restart', name],
   });
-  return [pkg('socat'), authority, identity, definition, running];
+  return [authority, identity, definition, running];
 }

@@ -5,7 +5,7 @@ import type { Location, Params, Site } from './params.ts';
 export interface ConfigContext {
   readonly use: string;
   readonly params: Params;
-  readonly hasIpv6: boolean;
+  readonly ipv6Ports: readonly number[];
   /** The `address:port` pairs that hand-made sites listen on. */
   readonly bound: readonly string[];
   /** The server that answers HTTP-01 challenges, as `address:port`. */
@@ -75,11 +75,11 @@ function tlsLines(use: string, name: string, tls: NonNullable<Site['tls']>): Lin
   return [`ssl_certificate ${certificate};`, `ssl_certificate_key ${key};`, ...TLS_DEFAULTS];
 }
 
-function siteLines({ use, hasIpv6, bound, challenges }: ConfigContext, name: string, site: Site): Lines {
+function siteLines({ use, ipv6Ports, bound, challenges }: ConfigContext, name: string, site: Site): Lines {
   const { names, tls, port, tlsPort } = site;
   const head = (port: number, flags = ''): Lines => [
     ...bound.filter((pair) => pair.endsWith(`:${port}`)).map((pair) => `listen ${pair}${flags};`),
-    ...['', ...(hasIpv6 ? ['[::]:'] : [])].map(
+    ...['', ...(ipv6Ports.includes(port) ? ['[::]:'] : [])].map(
       (any) => `listen ${any}${port}${flags}${site.default ? ' default_server' : ''};`,
     ),
     `server_name ${names.join(' ')};`,

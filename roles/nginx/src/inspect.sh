@@ -9,6 +9,15 @@ done
 # For its address, `listen ADDRESS:PORT` hides every site that only has `listen PORT`.
 grep -RhsoE --exclude='zz-rolecall-*' '^[^#]*\blisten\s+[0-9]+(\.[0-9]+){3}:[0-9]+' /etc/nginx/nginx.conf /etc/nginx/sites-enabled \
   /etc/nginx/conf.d | awk '$NF !~ /^(127\.|0\.0\.0\.0:)/ { print "listen=" $NF }' | sort -u
+# The ports of other sites. Those of the package's default site are marked, because the role may disable it.
+grep -RsoE --exclude='zz-rolecall-*' '^[^#]*\blisten\s+[^#]*' /etc/nginx/nginx.conf /etc/nginx/sites-enabled /etc/nginx/conf.d | awk '{
+  mark = /^\/etc\/nginx\/sites-enabled\/default:/ ? "default-" : ""
+  for (text = $0; match(text, /listen[ \t]+[^ \t;]+/); text = substr(text, RSTART + RLENGTH)) {
+    address = substr(text, RSTART, RLENGTH); sub(/^listen[ \t]+/, "", address)
+    port = address; sub(/.*:/, "", port)
+    if (port ~ /^[0-9]+$/ && address !~ /^(127\.|localhost|\[::1\])/) print mark (address ~ /^\[/ ? "ipv6=" : "ipv4=") port
+  }
+}' | sort -u
 default=/etc/nginx/sites-available/default
 shipped=$(dpkg-query -W -f '${Conffiles}\n' nginx-common 2>/dev/null | awk -v path=$default '$1 == path { print $2 }')
 if [ -e /etc/nginx/sites-enabled/default ] && [ "$(md5sum </etc/nginx/sites-enabled/default)" != "$shipped  -" ]; then

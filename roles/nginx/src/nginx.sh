@@ -23,6 +23,25 @@ refuse_hidden_sites() {
   done
 }
 
+# usage: refuse_new_default ALL OLD_ADDRESSES
+# Without default_server, the first site on an address gets the requests for unknown names.
+refuse_new_default() {
+  local problem
+  problem=$(awk -v own="$path" -v old=" $2 " '
+    /^# configuration file .*:$/ { file = substr($0, 22, length($0) - 22) }
+    { sub(/#.*/, "") }
+    { for (text = $0; match(text, /(^|[ \t;{])listen[ \t]+[^;]+/); text = substr(text, RSTART + RLENGTH)) {
+        directive = substr(text, RSTART + 1, RLENGTH - 1); split(directive, words); address = words[2]
+        sub(/^(\*|0\.0\.0\.0):/, "", address)
+        if (directive ~ /[ \t]default/) chosen[address] = 1
+        if (!(address in first)) first[address] = file
+        if (file !~ /\/zz-rolecall-/ && !(address in other)) other[address] = file
+    } }
+    END { for (address in other) if (first[address] == own && !(address in chosen) && !index(old, " " address " "))
+      print "The site in " other[address] " would no longer be the default for " address ". Add default_server to its listen directive, or set `default` on one of ours." }' <<<"$1")
+  [ -z "$problem" ] || fail "$problem"
+}
+
 # nginx only warns about these, and ignores one of the sites.
 refuse_taken_names() {
   local name
@@ -49,11 +68,13 @@ validate)
   unshare --mount "$0" validate-mounted "$path" "$scratch"
   ;;
 validate-mounted)
+  old=$({ cat "$path" 2>/dev/null || true; } | listeners | xargs)
   mount --bind "$3/sites" "${path%/*}"
   all=$(nginx -T 2>"$3/errors") || fail "$(cat "$3/errors")"
   grep -qxF "# configuration file $path:" <<<"$all" || fail "/etc/nginx/nginx.conf does not include $path."
   refuse_taken_names "$3/errors"
   refuse_hidden_sites "$all"
+  refuse_new_default "$all" "$old"
   ;;
 reload)
   digest=$(sed -n 's|.*location = /configuration { return 200 \([0-9a-f]*\); }$|\1|p' "$path")

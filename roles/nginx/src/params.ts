@@ -79,6 +79,8 @@ export const params = z
     sites: z.record(certificateName, site).default({}),
     /** The account for sites with `tls: 'acme'`. */
     acme: accountParams.extend({ httpPort: port.default(8402) }).optional(),
+    /** Whether the sites also listen on IPv6. By default they do, except on ports where other sites have only IPv4. */
+    ipv6: z.boolean().optional(),
     /** Runs the Prometheus exporter on port 9113. */
     metrics: z.boolean().default(false),
     /**

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { type AcmeContext, acmeJobs, acmeResources, issuerOf } from '@rolecall/acme';
+import { type AcmeContext, acmeJobs, acmePackages, acmeResources, issuerOf } from '@rolecall/acme';
 import {
   type Answers,
   absent,
@@ -20,6 +20,7 @@ import {
   valuesByHost,
 } from '@rolecall/roles';
 import { ownCertificate, sitesText, withStatus } from './config.ts';
+import { type Findings, ipv4OnlyPorts, ipv6Ports, replacesDefault, valuesOf } from './listeners.ts';
 import { type Params, params } from './params.ts';
 
 const PROGRAM = '/usr/local/lib/rolecall/nginx';
@@ -30,17 +31,33 @@ const EXPORTER_PORT = 9113;
 
 interface Decision {
   /** The output of inspect.sh, for each host that could be inspected. */
-  readonly found: Readonly<Record<string, readonly string[]>>;
+  readonly found: Readonly<Record<string, Findings>>;
+  readonly warnings: readonly string[];
 }
 type Context = HostContext<Params> & { readonly decided: Decision };
 
-function decide({ answers }: { readonly answers: { readonly setup: Answers<readonly string[]> } }): Decision {
+function ipv6Warnings(options: Params, host: string, facts: Findings): readonly string[] {
+  if (options.ipv6 !== undefined || !facts.includes('ipv6')) return [];
+  return ipv4OnlyPorts(options, facts).map(
+    (port) =>
+      `nginx on ${host} does not listen on IPv6 port ${port}, because hand-made sites there have only IPv4. Add \`listen [::]:${port}\` to them, or set \`ipv6\``,
+  );
+}
+
+function decide({
+  params: options,
+  answers,
+}: {
+  readonly params: Params;
+  readonly answers: { readonly setup: Answers<Findings> };
+}): Decision {
   const found = valuesByHost(answers.setup);
   for (const [host, facts] of found) {
-    const program = facts.find((fact) => fact.startsWith('foreign='))?.slice('foreign='.length);
+    const program = valuesOf(facts, 'foreign')[0];
     if (program !== undefined) refuse(`${host} has an nginx that is not from a package: ${program}. Remove it first`);
   }
-  return { found: Object.fromEntries(found) };
+  const warnings = [...found].flatMap(([host, facts]) => ipv6Warnings(options, host, facts));
+  return { found: Object.fromEntries(found), warnings };
 }
 
 /** Returns undefined if no site uses ACME. */
@@ -57,8 +74,8 @@ function configOf(context: Context): { readonly text: string; readonly digest: s
   const acme = acmeOf(context);
   const challenges = acme && !acme.params.dns ? hostPort(issuerOf(acme).address, acme.params.httpPort) : undefined;
   const facts = decided.found[host.name] ?? [];
-  const bound = facts.flatMap((fact) => /^listen=(.+)/.exec(fact)?.[1] ?? []);
-  const sites = sitesText({ use, params: options, hasIpv6: facts.includes('ipv6'), bound, challenges });
+  const bound = valuesOf(facts, 'listen');
+  const sites = sitesText({ use, params: options, ipv6Ports: ipv6Ports(options, facts), bound, challenges });
   const digest = createHash('sha256').update(sites).digest('hex').slice(0, 16);
   return { text: withStatus(sites, options.statusPort, digest), digest };
 }
@@ -81,6 +98,12 @@ function exporterResources({ statusPort }: Params): readonly Declared[] {
   ];
 }
 
+/** One run of apt installs these on all hosts at once, before the rollout. */
+function packages(context: HostContext<Params>): readonly Declared[] {
+  const acme = acmeOf(context);
+  return [pkg('nginx', { start: false }), ...(acme === undefined ? [] : acmePackages(acme))];
+}
+
 function resources(context: Context): readonly Declared[] {
   const { use, params: options, host, decided } = context;
   const facts = decided.found[host.name];
@@ -98,8 +121,6 @@ function resources(context: Context): readonly Declared[] {
     validate: [PROGRAM, 'validate', path, '{}'],
   });
   const certificates = ownCertificates(context);
-  const replacesDefault =
-    Object.values(options.sites).some((site) => site.default) && !facts.includes('edited-default');
   return [
     pkg('nginx', { start: false }),
     ...afterRemoval(`${use}-after-removal`, ['systemctl', '--no-block', 'try-reload-or-restart', 'nginx']),
@@ -107,7 +128,7 @@ function resources(context: Context): readonly Declared[] {
     file(PROGRAM, { content: PROGRAM_TEXT, mode: 0o755 }),
     ...(acme === undefined ? [] : acmeResources(acme).filter(({ key }) => key !== '/usr/local/lib/rolecall')),
     ...(certificates.length === 0 ? [] : [directory('/etc/nginx/rolecall'), ...certificates]),
-    ...(replacesDefault ? [absent('/etc/nginx/sites-enabled/default')] : []),
+    ...(replacesDefault(options, facts) ? [absent('/etc/nginx/sites-enabled/default')] : []),
     config,
     service('nginx', {
       ...{ enabled: true, running: true, reloadOn: [config, ...certificates] },
@@ -130,6 +151,7 @@ export const nginx = defineRole({
       }),
   },
   decide,
+  stage: (context) => (context.host.name in context.decided.found ? packages(context) : []),
   resources,
   probe: (context) =>
     ask.http(`http://127.0.0.1:${context.params.statusPort}/configuration`, {
