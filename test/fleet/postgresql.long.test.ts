@@ -85,6 +85,19 @@ longTest('a take-over keeps the data, the settings and the running server', asyn
   expect((await apply({ ...BASE, metrics: true })).stdout).not.toMatch(/ changed(=|$| in)/m);
 });
 
+longTest('refuses a new owner, and reports clients that a hand-made rule rejects', async () => {
+  expect(await applyFails({ databases: { old: { password: PASSWORD } } })).toContain(
+    'old belongs to postgres, not old',
+  );
+  const remote = { ...BASE, users: { reports: { ...BASE.users.reports, clients: ['192.0.2.8/30', '2001:db8::1'] } } };
+  const [hba, reject] = ['/etc/postgresql/15/main/pg_hba.conf', 'host all all 192.0.2.0/24 reject'];
+  await runScript(db(), `sed -i '1i ${reject}' ${hba}`);
+  expect(await applyFails(remote)).toContain('reports cannot connect to old from 192.0.2.8, because line 1 rejects');
+  await runScript(db(), `sed -i -e 1d -e '$a ${reject}' ${hba}`);
+  await apply(remote);
+  await apply(BASE);
+});
+
 longTest('a setting is reloaded or restarted as it requires', async () => {
   const before = await startedAt();
   await apply({ ...BASE, settings: { work_mem: '9MB' } });

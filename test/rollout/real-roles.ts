@@ -4,6 +4,7 @@ import { base } from '@rolecall/base';
 import { cassandra } from '@rolecall/cassandra';
 import { controlPlane } from '@rolecall/control-plane';
 import { debconf } from '@rolecall/debconf';
+import { docker } from '@rolecall/docker';
 import { elasticsearch } from '@rolecall/elasticsearch';
 import { etcd } from '@rolecall/etcd';
 import { java } from '@rolecall/java';
@@ -11,6 +12,7 @@ import { kubelet } from '@rolecall/kubelet';
 import { kubernetesObjects } from '@rolecall/kubernetes-objects';
 import { loadBalancer } from '@rolecall/load-balancer';
 import { logShipping } from '@rolecall/log-shipping';
+import { mariadb } from '@rolecall/mariadb';
 import { minio } from '@rolecall/minio';
 import { nginx } from '@rolecall/nginx';
 import { nodeExporter } from '@rolecall/node-exporter';
@@ -23,12 +25,13 @@ import { defineServiceSet } from '@rolecall/service-set';
 import { sft } from '@rolecall/sft';
 import { timeSync } from '@rolecall/time-sync';
 import { waku } from '@rolecall/waku';
+import { wireguard } from '@rolecall/wireguard';
 
 const serviceSet = defineServiceSet({ name: 'service-set', settings: z.object({}), services: { api: {} } } as never);
 
 const ROLES = {
   ...{ base, cassandra, debconf, elasticsearch, etcd, java, kubelet, minio, prometheus, redis, restund, sft, waku },
-  ...{ acme, app, nginx, postgresql },
+  ...{ acme, app, docker, mariadb, nginx, postgresql, wireguard },
   'control-plane': controlPlane,
   'kubernetes-objects': kubernetesObjects,
   'load-balancer': loadBalancer,

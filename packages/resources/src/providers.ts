@@ -6,6 +6,7 @@ import { assertProvider } from './assert/provider.ts';
 import { authorizedKeyProvider } from './authorizedKey/provider.ts';
 import { certificateProvider } from './certificate/provider.ts';
 import { commandProvider } from './command/provider.ts';
+import { composeProvider } from './compose/provider.ts';
 import { containerProvider } from './container/provider.ts';
 import type { AnyProvider } from './contract/provider.ts';
 import { cronProvider } from './cron/provider.ts';
@@ -27,6 +28,9 @@ import { linkProvider } from './link/provider.ts';
 import { localeProvider } from './locale/provider.ts';
 import { logRotateProvider } from './logRotate/provider.ts';
 import { mountProvider } from './mount/provider.ts';
+import { mysqlDatabaseProvider } from './mysqlDatabase/provider.ts';
+import { mysqlGrantProvider } from './mysqlGrant/provider.ts';
+import { mysqlUserProvider } from './mysqlUser/provider.ts';
 import { packageProvider } from './package/provider.ts';
 import { packageUpdatesProvider } from './packageUpdates/provider.ts';
 import { postgresDatabaseProvider } from './postgresDatabase/provider.ts';
@@ -53,6 +57,9 @@ export const providers: Readonly<Record<KnownKind, AnyProvider>> = {
   guardedFile: guardedFileProvider,
   swap: swapProvider,
   mount: mountProvider,
+  mysqlDatabase: mysqlDatabaseProvider,
+  mysqlGrant: mysqlGrantProvider,
+  mysqlUser: mysqlUserProvider,
   filesystem: filesystemProvider,
   kernelModule: kernelModuleProvider,
   hugepages: hugepagesProvider,
@@ -76,6 +83,7 @@ export const providers: Readonly<Record<KnownKind, AnyProvider>> = {
   timezone: timezoneProvider,
   certificate: certificateProvider,
   command: commandProvider,
+  compose: composeProvider,
   container: containerProvider,
   directory: directoryProvider,
   dnsRecord: dnsRecordProvider,

@@ -217,6 +217,14 @@ export const postgresDatabase = kindFunction(kinds.postgresDatabase, 'name');
 export const postgresExtension = kindFunction(kinds.postgresExtension, 'name');
 /** One privilege of a PostgreSQL user, or its membership in a role. */
 export const postgresGrant = kindFunction(kinds.postgresGrant, 'user');
+/** A MariaDB or MySQL account. */
+export const mysqlUser = kindFunction(kinds.mysqlUser, 'name');
+/** A MariaDB or MySQL database. */
+export const mysqlDatabase = kindFunction(kinds.mysqlDatabase, 'name');
+/** The privileges of a MariaDB or MySQL account on one database, or on the server. */
+export const mysqlGrant = kindFunction(kinds.mysqlGrant, 'user');
+/** A Docker Compose project whose containers are running. */
+export const compose = kindFunction(kinds.compose, 'name');
 /** A container as a systemd unit. A `service` with the same name runs it. */
 export const container = kindFunction(kinds.container, 'name');
 /** Runs a command, unless its guards show that there is nothing to do. */

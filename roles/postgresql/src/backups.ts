@@ -1,4 +1,4 @@
-import { act, ask, check, command, type Declared, directory, file, type Job, pkg, timer } from '@rolecall/roles';
+import { act, ask, check, command, type Declared, directory, file, type Job, timer } from '@rolecall/roles';
 import type { Backups } from './params.ts';
 import { task } from './program.ts';
 import { backupConfig, type Server } from './settings.ts';
@@ -10,7 +10,12 @@ const OWNER = { owner: 'postgres', group: 'postgres' } as const;
 export const isLocal = ({ options }: Backups): boolean =>
   options['repo1-host'] === undefined && ['posix', 'cifs'].includes(`${options['repo1-type'] ?? 'posix'}`);
 
-function configText({ use, decided }: Server, { path, keep, options }: Backups): string {
+interface Archived {
+  readonly use: string;
+  readonly decided: { readonly data: string; readonly port: number };
+}
+
+function configText({ use, decided }: Archived, { path, keep, options }: Backups): string {
   const all = {
     'repo1-path': path,
     'repo1-retention-full': keep,
@@ -23,29 +28,30 @@ function configText({ use, decided }: Server, { path, keep, options }: Backups):
 }
 
 /** Returns what the server needs before it can archive or restore anything. */
-export const repositoryResources = (server: Server, backups: Backups): readonly Declared[] => [
-  pkg('pgbackrest'),
+export const repositoryResources = (server: Archived, backups: Backups): readonly Declared[] => [
   directory('/etc/pgbackrest'),
   file(backupConfig(server.use), { content: configText(server, backups), ...OWNER, mode: 0o600 }),
   ...(isLocal(backups) ? [directory(backups.path, { ...OWNER, mode: 0o750 })] : []),
 ];
 
-/** Returns the resources that start archiving, and schedule the backups. */
-export function scheduleResources(server: Server, { full, differential }: Backups): readonly Declared[] {
-  const schedule = (type: string, calendar: string): Declared =>
-    timer(`${server.use}-backup-${type}`, {
-      ...{ argv: task(server, 'backup', type), calendar, spreadMs: 1_800_000, catchUp: true },
-      ...{ mutex: `${server.use}-backup`, mutexWaitMs: BACKUP_DEADLINE_MS / 2 },
-    });
-  return [
-    command('create the backup repository', {
-      argv: task(server, 'create-stanza'),
-      unless: task(server, 'has-stanza'),
+/** Schedules the backups. `argvOf` returns the command for a type of backup. */
+export const backupTimers = (
+  use: string,
+  { full, differential }: Backups,
+  argvOf: (type: string) => string[],
+): readonly Declared[] =>
+  Object.entries({ full, diff: differential }).map(([type, calendar]) =>
+    timer(`${use}-backup-${type}`, {
+      ...{ argv: argvOf(type), calendar, spreadMs: 1_800_000, catchUp: true },
+      ...{ mutex: `${use}-backup`, mutexWaitMs: BACKUP_DEADLINE_MS / 2 },
     }),
-    schedule('full', full),
-    schedule('diff', differential),
-  ];
-}
+  );
+
+/** Returns the resources that start archiving, and schedule the backups. */
+export const scheduleResources = (server: Server, backups: Backups): readonly Declared[] => [
+  command('create the backup repository', { argv: task(server, 'create-stanza'), unless: task(server, 'has-stanza') }),
+  ...backupTimers(server.use, backups, (type) => task(server, 'backup', type)),
+];
 
 /** Archived WAL is useless without a backup, so the first one does not wait for the schedule. */
 export const firstBackup = (server: Server): Job =>

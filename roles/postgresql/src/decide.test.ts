@@ -1,6 +1,6 @@
 import { decide } from './decide.ts';
 import { params } from './params.ts';
-import { hbaLines, settingLines } from './settings.ts';
+import { hbaLines, settingLines, settingsOf } from './settings.ts';
 
 const host = { name: 'db-1', address: '10.0.0.1', labels: {}, facts: {} };
 const HAND_MADE = 'default 15\ncluster 15 main 5433 /srv/pg';
@@ -22,7 +22,13 @@ test('a use that has had data does not start empty unless the site says so', () 
 });
 
 test.each([
-  ['another version', HAND_MADE, { version: 17 }, /has PostgreSQL 15\/main, not 17/],
+  ['an earlier version', HAND_MADE, { version: 14 }, /cannot be downgraded to 14/],
+  [
+    'the cluster that an upgrade left',
+    `${HAND_MADE}\ndisabled 15 main\ncluster 17 main 5432 /new`,
+    { version: 15 },
+    /is in PostgreSQL 17/,
+  ],
   ['another port', HAND_MADE, { port: 5432 }, /has the port 5433/],
   ['two clusters', `${HAND_MADE}\ncluster 13 main 5432 /old`, {}, /several PostgreSQL clusters/],
   ['a standby', `${HAND_MADE}\nstandby 15 main`, {}, /is a standby/],
@@ -36,13 +42,15 @@ test('clients need a restart only if the server listens locally', () => {
   const given = { databases: { shop: { clients: ['10.0.0.2', 'fd00::/8'] } }, settings: { search_path: "a'b" } };
   const linesFor = (listen: string) =>
     settingLines(
-      {
-        use: 'postgresql',
-        params: params.parse(given),
-        host,
-        decided: decideFor(`${HAND_MADE}\nlisten_addresses 15 main ${listen}`),
-      },
-      undefined,
+      settingsOf(
+        {
+          use: 'postgresql',
+          params: params.parse(given),
+          host,
+          decided: decideFor(`${HAND_MADE}\nlisten_addresses 15 main ${listen}`),
+        },
+        undefined,
+      ),
     );
   expect(linesFor('*')).toEqual({ restart: [], reload: ["search_path = 'a''b'\n"] });
   expect(linesFor('localhost,10.0.0.1').restart).toEqual([]);
@@ -51,4 +59,13 @@ test('clients need a restart only if the server listens locally', () => {
     'host "shop" "shop" 10.0.0.2/32 md5',
     'host "shop" "shop" fd00::/8 md5',
   ]);
+});
+
+test('a later version is an upgrade into another directory, until the copy is complete', () => {
+  const old = 'cluster 15 main 5432 /srv/pg/15/main';
+  const copied = `${old}\ncluster 17 main 5432 /srv/pg/17/main\ndisabled 15 main`;
+  const pending = { version: 17, port: 5432, data: '/srv/pg/17/main', upgradeFrom: { version: 15 } };
+  expect(decideFor(old, { version: 17 })).toMatchObject(pending);
+  expect(decideFor(`${copied}\nupgrading 17 main`, { version: 17 })).toMatchObject(pending);
+  expect(decideFor(copied, {})).toMatchObject({ version: 17, upgradeFrom: null });
 });

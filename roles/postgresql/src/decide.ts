@@ -21,6 +21,8 @@ export interface Decision extends Cluster {
   readonly isLost: boolean;
   /** A restore was interrupted or failed, so the data directory must not be started as it is. */
   readonly isHalfRestored: boolean;
+  /** The cluster that has the data, if the site asks for a later major version. */
+  readonly upgradeFrom: Cluster | null;
   readonly warnings: readonly string[];
 }
 
@@ -40,19 +42,41 @@ const linesOf = (found: Found, word: string): Found =>
   found.filter(([first]) => first === word).map((line) => line.slice(1));
 
 function existingCluster({ params, host }: Situation, found: Found): Cluster | undefined {
+  // The target of an unfinished upgrade has no usable data.
+  const isUnfinished = (version = '', name = ''): boolean =>
+    linesOf(found, 'upgrading').some((line) => line[0] === version && line[1] === name);
   const clusters = linesOf(found, 'cluster')
+    .filter(([version, name]) => !isUnfinished(version, name))
     .map(([version, name = '', port, data = '']) => ({ version: Number(version), name, port: Number(port), data }))
     .filter(({ name }) => (params.cluster ?? name) === name);
-  const matching = clusters.filter(({ version }) => (params.version ?? version) === version);
   const all = clusters.map(({ version, name }) => `${version}/${name}`).join(', ');
+  // pg_upgradecluster leaves the old cluster in place, and disables it.
+  const isSuperseded = ({ version, name }: Cluster): boolean =>
+    linesOf(found, 'disabled').some((line) => line[0] === `${version}` && line[1] === name) &&
+    clusters.some((other) => other.name === name && other.version > version);
+  const current = clusters.filter((cluster) => !isSuperseded(cluster));
+  const exact = current.filter(({ version }) => (params.version ?? version) === version);
+  const matching = exact.length > 0 ? exact : current.filter(({ version }) => version < (params.version ?? 0));
   if (matching.length > 1)
     refuse(`${host.name} has several PostgreSQL clusters: ${all}. Choose one with \`version\` and \`cluster\``);
   if (matching.length === 0 && clusters.length > 0) {
+    const newest = Math.max(...current.map(({ version }) => version));
     refuse(
-      `${host.name} has PostgreSQL ${all}, not ${params.version}. Upgrade it with pg_upgradecluster first, or change \`version\``,
+      `The data on ${host.name} is in PostgreSQL ${newest}, and cannot be downgraded to ${params.version}. Change \`version\``,
     );
   }
   return matching[0];
+}
+
+/** An upgrade copies the data, so the new cluster needs a directory of its own. */
+function upgraded({ params: { version, data }, host }: Situation, old: Cluster): Cluster | undefined {
+  if (version === undefined || version === old.version) return undefined;
+  if (data === old.data)
+    refuse(
+      `PostgreSQL ${version} on ${host.name} needs another data directory than ${old.data}. Change or omit \`data\``,
+    );
+  const renamed = old.data.replace(new RegExp(`(?<=[/-])${old.version}(?=/|$)`), `${version}`);
+  return { ...old, version, data: data ?? (renamed === old.data ? `${old.data}-${version}` : renamed) };
 }
 
 function refuseTakeOver({ params, host }: Situation, cluster: Cluster, has: (fact: string) => boolean): void {
@@ -95,17 +119,22 @@ export function decide(situation: Situation, answer: Answered<Found> | undefined
   const factOf = (word: string) =>
     linesOf(found, word).find(([version, name]) => version === `${cluster.version}` && name === cluster.name);
   const has = (word: string): boolean => factOf(word) !== undefined;
-  if (existing !== undefined) refuseTakeOver(situation, existing, has);
+  const target = existing && upgraded(situation, existing);
+  if (existing !== undefined) refuseTakeOver(situation, { ...existing, data: (target ?? existing).data }, has);
+  const hbaFile = factOf('hba_file')?.[2] || `${configOf(cluster)}/pg_hba.conf`;
   const listens = factOf('listen_addresses')?.[2]?.split(',') ?? [];
   return {
-    ...cluster,
-    hbaFile: factOf('hba_file')?.[2] || `${configOf(cluster)}/pg_hba.conf`,
+    ...(target ?? cluster),
+    upgradeFrom: target === undefined ? null : cluster,
+    hbaFile: target === undefined ? hbaFile : `${configOf(target)}/pg_hba.conf`,
     isTuned: params.tune ?? (existing === undefined || has('tuned')),
     isReachable: !has('listens-by-role') && listens.some((address) => ['*', '0.0.0.0', host.address].includes(address)),
     hasRestartFile: has('restart-file'),
     isLost: existing === undefined && appliedOn.length > 0 && !params.replace.includes(host.name),
     isHalfRestored: has('restoring'),
     warnings:
-      cluster.version <= 14 ? [`Upstream no longer maintains PostgreSQL ${cluster.version}, which ${use} runs`] : [],
+      cluster.version <= 14 && target === undefined
+        ? [`Upstream no longer maintains PostgreSQL ${cluster.version}, which ${use} runs`]
+        : [],
   };
 }

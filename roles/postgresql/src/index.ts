@@ -1,1 +1,2 @@
+export { patroni } from './patroni/role.ts';
 export { postgresql } from './role.ts';

@@ -2,7 +2,7 @@
 # Prints this host's PostgreSQL clusters, one fact per line. It does not connect to them.
 set -u
 apt-cache depends postgresql 2>/dev/null | sed -n 's/^ *Depends: <\?postgresql-\([0-9]*\)>\?$/default \1/p'
-if systemctl is-active --quiet patroni; then echo 'foreign Patroni manages it'; fi
+if pgrep -x patroni >/dev/null; then echo 'foreign Patroni manages it'; fi
 
 declare -A known
 if command -v pg_lsclusters >/dev/null; then
@@ -14,6 +14,8 @@ if command -v pg_lsclusters >/dev/null; then
     echo "cluster $version $name $port $data"
     if [[ $status == *recovery* ]] && [ -e "$data/standby.signal" ]; then echo "standby $version $name"; fi
     if [ -e "$data.restoring" ]; then echo "restoring $version $name"; fi
+    if [ -e "$data.upgrading" ]; then echo "upgrading $version $name"; fi
+    if grep -qsE '^\s*(manual|disabled)' "$config/start.conf"; then echo "disabled $version $name"; fi
     if grep -qs '^# tuned' "$config/conf.d/zz-rolecall.conf"; then echo "tuned $version $name"; fi
     if [ -e "$config/conf.d/zz-rolecall-restart.conf" ]; then echo "restart-file $version $name"; fi
     if grep -qs '^listen_addresses' "$config/conf.d/zz-rolecall-restart.conf"; then echo "listens-by-role $version $name"; fi

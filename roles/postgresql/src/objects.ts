@@ -1,13 +1,21 @@
 import { type Declared, postgresDatabase, postgresExtension, postgresGrant, postgresUser } from '@rolecall/roles';
-import type { Params } from './params.ts';
+import type { Common } from './params.ts';
 
 const TABLE_PRIVILEGES = { read: ['SELECT'], write: ['SELECT', 'INSERT', 'UPDATE', 'DELETE'] } as const;
 
-/** Returns the users, databases, extensions and grants that the site declares. */
-export function objectResources({ databases, users }: Params, port: number): readonly Declared[] {
-  const server = { port };
-  // Taking access away in the site must take it away, even if the user had it before the role.
-  const options = { server, remove: 'always' } as const;
+/** The local server, or an entry of pg_service.conf that leads to a cluster's primary. */
+export type Connection = { readonly port: number } | { readonly service: string };
+
+/**
+ * Returns the users, databases, extensions and grants that the site declares. With `always`, taking access away in the
+ * site revokes it, even if the user had it before the role.
+ */
+export function objectResources(
+  { databases, users }: Common,
+  server: Connection,
+  remove: 'always' | 'keep',
+): readonly Declared[] {
+  const options = { server, remove };
   const grants = (user: string, database: string, access: 'read' | 'write'): readonly Declared[] => [
     postgresGrant(user, { privilege: 'CONNECT', on: 'database', database, ...options }),
     ...TABLE_PRIVILEGES[access].map((privilege) =>
@@ -20,7 +28,12 @@ export function objectResources({ databases, users }: Params, port: number): rea
       password === undefined ? [] : postgresUser(name, { password, server }),
     ),
     ...Object.entries(databases).flatMap(([name, { password, owner, encoding, locale, extensions }]) => [
-      postgresDatabase(name, { owner: password === undefined ? owner : name, encoding, locale, server }),
+      postgresDatabase(name, {
+        ...(password === undefined ? { owner } : { owner: name, changeOwner: false }),
+        encoding,
+        locale,
+        server,
+      }),
       ...extensions.map((extension) => postgresExtension(extension, { database: name, server })),
     ]),
     ...Object.entries(users).flatMap(([name, user]) =>

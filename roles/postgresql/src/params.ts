@@ -2,7 +2,7 @@ import { secretParam, z } from '@rolecall/roles';
 
 /** Other names would need quoting in pg_hba.conf. */
 const name = z.string().regex(/^[A-Za-z_][\w-]{0,62}$/, 'use at most 63 letters, digits, "_" and "-"');
-const path = z.string().regex(/^(\/[\w.@+-]+)+$/, 'expected an absolute path of letters, digits and "_.@+-"');
+export const path = z.string().regex(/^(\/[\w.@+-]+)+$/, 'expected an absolute path of letters, digits and "_.@+-"');
 const singleLine = z.string().regex(/^[^\n\r]*$/, 'must not contain a line break');
 const clients = z.array(z.union([z.ipv4(), z.ipv6(), z.cidrv4(), z.cidrv6()], 'expected an IP address or network'));
 
@@ -26,7 +26,7 @@ const user = z.strictObject({
   clients: clients.default([]),
 });
 
-const backups = z.strictObject({
+export const backups = z.strictObject({
   /**
    * The directory of the pgBackRest repository.
    * @default '/var/lib/pgbackrest'
@@ -55,49 +55,59 @@ export type Backups = z.output<typeof backups>;
 /** These have parameters of their own, or belong to Debian's tools. */
 const RESERVED = /^(port|data_directory|config_file|hba_file|ident_file|external_pid_file|include.*)$/;
 
-export const params = z
-  .object({
-    /** The major version. Defaults to that of the existing cluster, or else the distribution's. */
-    version: z.int().min(13).max(18).optional(),
-    /** The name of Debian's cluster. Defaults to the only one on the host, or else `main`. */
-    cluster: z
-      .string()
-      .regex(/^[a-z][a-z0-9_]*$/)
-      .optional(),
-    /** The data directory. Defaults to that of the existing cluster, or else Debian's. It cannot change. */
-    data: path.optional(),
-    /** Defaults to that of the existing cluster, or else 5432. It cannot change. */
-    port: z.int().min(1_024).max(65_535).optional(),
-    databases: z
-      .record(
-        name,
-        database.refine(({ password, owner }) => !password || !owner, 'set either `password` or `owner`'),
-      )
-      .default({}),
-    users: z.record(name, user).default({}),
-    /** Sizes memory and parallelism for a host that runs little else. By default, only new clusters are tuned. */
-    tune: z.boolean().optional(),
-    /** Settings of postgresql.conf. */
-    settings: z
-      .record(
-        z.string().regex(/^[a-z_][a-z0-9_.]*$/, 'write the name in lowercase'),
-        z.union([singleLine, z.number(), z.boolean()]),
-      )
-      .refine((all) => !Object.keys(all).some((key) => RESERVED.test(key)), 'cannot set the port, paths or includes')
-      .default({}),
-    /** More lines for pg_hba.conf. */
-    hba: z.array(singleLine).default([]),
-    /** Archives changes and takes backups with pgBackRest. `{}` uses the defaults. */
-    backups: backups.optional(),
-    /** Runs the Prometheus exporter on port 9187. */
-    metrics: z.boolean().default(false),
-    /** A host that may start with an empty cluster, although the use has had data before. */
-    replace: z.array(z.string()).default([]),
-    /** Set by `controller restore` and `drill`. */
-    restoring: z.strictObject({ time: z.string(), archive: z.string(), isDrill: z.boolean() }).optional(),
-  })
-  .refine(({ databases, users }) => !Object.keys(users).some((key) => databases[key]?.password), {
-    path: ['users'],
-    message: 'a database with a `password` already declares the user of the same name',
-  });
+const shape = {
+  /** The major version. Defaults to that of the existing cluster, or else the distribution's. */
+  version: z.int().min(13).max(18).optional(),
+  /** The name of Debian's cluster. Defaults to the only one on the host, or else `main`. */
+  cluster: z
+    .string()
+    .regex(/^[a-z][a-z0-9_]*$/)
+    .optional(),
+  /** The data directory. Defaults to that of the existing cluster, or else Debian's. It cannot change. */
+  data: path.optional(),
+  /** Defaults to that of the existing cluster, or else 5432. It cannot change. */
+  port: z.int().min(1_024).max(65_535).optional(),
+  databases: z
+    .record(
+      name,
+      database.refine(({ password, owner }) => !password || !owner, 'set either `password` or `owner`'),
+    )
+    .default({}),
+  users: z.record(name, user).default({}),
+  /** Sizes memory and parallelism for a host that runs little else. By default, only new clusters are tuned. */
+  tune: z.boolean().optional(),
+  /** Settings of postgresql.conf. */
+  settings: z
+    .record(
+      z.string().regex(/^[a-z_][a-z0-9_.]*$/, 'write the name in lowercase'),
+      z.union([singleLine, z.number(), z.boolean()]),
+    )
+    .refine((all) => !Object.keys(all).some((key) => RESERVED.test(key)), 'cannot set the port, paths or includes')
+    .default({}),
+  /** More lines for pg_hba.conf. */
+  hba: z.array(singleLine).default([]),
+  /** Archives changes and takes backups with pgBackRest. `{}` uses the defaults. */
+  backups: backups.optional(),
+  /** Runs the Prometheus exporter on port 9187. */
+  metrics: z.boolean().default(false),
+  /** A host that may start with an empty cluster, although the use has had data before. */
+  replace: z.array(z.string()).default([]),
+  /** Set by `controller upgrade`. */
+  upgrading: z.boolean().optional(),
+  /** Set by `controller restore` and `drill`. */
+  restoring: z.strictObject({ time: z.string(), archive: z.string(), isDrill: z.boolean() }).optional(),
+};
+
+/** The parameters that a single server and a Patroni cluster share. */
+export const common = z.object(shape).pick({ databases: true, users: true, settings: true, hba: true, metrics: true });
+export type Common = z.output<typeof common>;
+
+export const hasDistinctUsers = ({ databases, users }: Common): boolean =>
+  !Object.keys(users).some((key) => databases[key]?.password);
+export const DISTINCT_USERS = {
+  path: ['users'],
+  message: 'a database with a `password` already declares the user of the same name',
+};
+
+export const params = z.object(shape).refine(hasDistinctUsers, DISTINCT_USERS);
 export type Params = z.output<typeof params>;

@@ -48,6 +48,27 @@ verify_settings() {
   [ -z "$problems" ] || fail "$problems"
 }
 
+# The first matching rule wins, so the role's rules have no effect behind a hand-made `reject` that covers them.
+verify_rules() {
+  local file lines problems
+  file=$(sql 'SHOW hba_file')
+  lines=$(sed -n "/^# BEGIN rolecall $use\$/,/^# END rolecall $use\$/=" "$file" | paste -sd ,)
+  [ -n "$lines" ] || return 0
+  problems=$(sql "WITH rule AS (SELECT *, row_number() OVER () AS place FROM pg_hba_file_rules WHERE type = 'host')
+    SELECT format('%s cannot connect to %s from %s, because line %s rejects it first.',
+      own.user_name[1], own.database[1], own.address, first.line_number)
+    FROM rule own, LATERAL (SELECT * FROM rule other WHERE other.place < own.place
+      AND other.database && (own.database || 'all'::text) AND other.user_name && (own.user_name || 'all'::text)
+      AND CASE WHEN other.netmask IS NULL OR own.netmask IS NULL THEN other.address = 'all'
+        WHEN family(other.netmask::inet) <> family(own.netmask::inet) THEN false
+        ELSE other.netmask::inet <= own.netmask::inet
+          AND own.address::inet & other.netmask::inet = other.address::inet & other.netmask::inet END
+      ORDER BY other.place LIMIT 1) first
+    WHERE own.line_number IN ($lines) AND own.auth_method <> 'reject'
+      AND first.auth_method = 'reject' AND first.line_number NOT IN ($lines)")
+  [ -z "$problems" ] || fail "$problems In $file, move that line below the block of Rolecall."
+}
+
 create() {
   pg_createcluster --locale C.UTF-8 --port "$port" --datadir "$data" "$version" "$cluster" -- --data-checksums
   systemctl daemon-reload
@@ -108,13 +129,70 @@ restore() {
   done
 }
 
+# usage: check_upgradable OLD-CONFIG
+check_upgradable() {
+  local problems
+  problems=$(sql "SELECT 'An upgrade would drop the replication slot ' || slot_name FROM pg_replication_slots;
+    SELECT 'An upgrade would cut off the replica ' || coalesce(host(client_addr), application_name) FROM pg_stat_replication;
+    SELECT 'An upgrade would stop the subscription ' || subname FROM pg_subscription;
+    SELECT 'Move ' || setting || ' to $1/pg_hba.conf first' FROM pg_settings WHERE name = 'hba_file' AND setting <> '$1/pg_hba.conf'")
+  [ -z "$problems" ] || fail "$problems"
+}
+
+# usage: copy_own_files OLD-CONFIG
+# pg_upgradecluster leaves these behind. Fails if the new server rejects them, or if they lead it to the old data.
+copy_own_files() {
+  local found
+  cp -a "$1/conf.d" "$1/environment" "$config/" || return
+  found=$(as_postgres "$bin/postgres" -C data_directory --config-file="$config/postgresql.conf") || return
+  [ "$found" -ef "$data" ] || { echo "Move data_directory from $1/conf.d to postgresql.conf." >&2 && return 1; }
+}
+
+# usage: upgrade OLD-VERSION
+# The marker has the old start.conf and port, and exists until the copy is complete. Neither server starts at boot until
+# then, so the new one has had no clients, and a remainder can be dropped.
+upgrade() {
+  local old=/etc/postgresql/$1/$cluster marker=$data.upgrading start first_port
+  undo() {
+    if [ -e "$config" ]; then pg_dropcluster --stop "$version" "$cluster"; fi
+    first_port=$(sed -n '1s/^# port //p' "$marker")
+    pg_conftool "$1" "$cluster" set port "$first_port"
+    sed 1d "$marker" >"$old/start.conf"
+    rm -rf --one-file-system "$data" "$marker"
+  }
+  if [ -e "$marker" ]; then undo "$1"; fi
+  [ -z "$(ls -A "$data" 2>/dev/null)" ] || fail "$data is not empty. Move it away first."
+  # pg_upgradecluster reads the encoding and the locale from the running server.
+  systemctl start "postgresql@$1-$cluster"
+  [ "${first_port:-$port}" = "$port" ] || fail "The interrupted upgrade was undone, and the port is $first_port again. Repeat the upgrade."
+  check_upgradable "$old"
+  [ -d "${data%/*}" ] || install -d -o postgres -g postgres "${data%/*}"
+  start=$(cat "$old/start.conf")
+  printf '# port %s\n%s\n' "$port" "$start" >"$marker.new"
+  sync "$marker.new"
+  mv "$marker.new" "$marker"
+  echo manual >"$old/start.conf"
+  sync "${data%/*}" "$old/start.conf"
+  if ! { pg_upgradecluster --method=upgrade --no-start -v "$version" "$1" "$cluster" "$data" && copy_own_files "$old"; }; then
+    undo "$1"
+    systemctl start "postgresql@$1-$cluster"
+    fail "$(tail -qn 10 "/var/log/postgresql/pg_upgradecluster-$1-$version-$cluster".*/{,*/*/,*/*/*/}*.txt 2>/dev/null)
+The upgrade failed, and PostgreSQL $1 is running again."
+  fi
+  sync -f "$data" "$config"
+  rm "$marker"
+  sync "${data%/*}"
+  echo "$start" >"$config/start.conf"
+  systemctl daemon-reload
+}
+
 # Reads every table, which also verifies the checksums of its pages.
 count_rows() {
   local database
   sql 'SELECT datname FROM pg_database WHERE datallowconn' | while read -r database; do
     sql "SELECT 'SELECT count(*) FROM ONLY ' || oid::regclass FROM pg_class WHERE relkind = 'r' AND relpersistence = 'p'
       AND relnamespace NOT IN ('pg_catalog'::regnamespace, 'information_schema'::regnamespace) \\gexec" "$database"
-  done | awk '{ rows += $1 } END { printf "restore verified: %.0f rows in %d tables\n", rows, NR }'
+  done | awk -v what="$1" '{ rows += $1 } END { printf "%s verified: %.0f rows in %d tables\n", what, rows, NR }'
 }
 
 # Prints the last number with this name in pgBackRest's list of clusters and backups.
@@ -124,7 +202,10 @@ case $task in
 create) create ;;
 create-without-data) create_without_data ;;
 validate) validate "$@" ;;
-verify-settings) verify_settings "$1" ;;
+verify-settings)
+  verify_settings "$1"
+  verify_rules
+  ;;
 has-stanza) [ "$(newest system-id)" = "$("$bin/pg_controldata" "$data" | awk '/system identifier/ { print $NF }')" ] ;;
 # After an upgrade or a fresh start, the repository belongs to another cluster. Its backups stay until they expire.
 create-stanza) { backrest stanza-create || backrest stanza-upgrade; } && touch "$backup_config" ;;
@@ -136,7 +217,10 @@ pack) (umask 077 && as_postgres tar -c -C "$1" "backup/$use" "archive/$use" >"$2
 set-aside) set_aside ;;
 restored) [ ! -e "$restoring" ] && [ -e "$data/PG_VERSION" ] ;;
 restore) restore "$@" ;;
-count-rows) count_rows ;;
+count-rows) count_rows "${1:-restore}" ;;
+upgrade) upgrade "$1" ;;
+upgraded) [ -e "$config/postgresql.conf" ] && [ ! -e "$data.upgrading" ] ;;
+analyze) as_postgres "$bin/vacuumdb" -p "$port" --all --analyze-in-stages ;;
 drop-drill)
   systemctl stop "$unit" || true
   if [ -e "$config" ]; then pg_dropcluster "$version" "$cluster"; fi

@@ -19,16 +19,21 @@ import type { Server } from './settings.ts';
 type Context = RecipeContext<Params, Decision> & Members;
 
 export const DRILL_REPOSITORY = '/var/lib/pgbackrest-drill';
-const RESTORABLE = programText(new URL('./restorable.sh', import.meta.url));
+export const RESTORABLE = programText(new URL('./restorable.sh', import.meta.url));
+const HAS_ROOM = programText(new URL('./has-room.sh', import.meta.url));
 const TIME = /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:\d\d(?:\.\d{1,6})?)(Z|[+-]\d\d(?::\d\d)?)$/;
 
-const serverOf = (context: Context): Server => ({ ...context, host: bootstrapNode(context.members) });
+/** Returns the server that has the data now, even if the site asks for a later version. */
+const serverOf = ({ use, params, members, decided }: Context): Server => ({
+  ...{ use, params, host: bootstrapNode(members) },
+  decided: { ...decided, ...decided.upgradeFrom },
+});
 const backupsOf = ({ use, params }: Context): Backups =>
   params.backups ?? refuse(`${use} has no \`backups\` in the site`);
 const archiveOf = ({ use }: Context): string => `/var/lib/postgresql/${use}-backups.tar`;
 
-const takeBackup = (server: Server, ...options: readonly string[]): Step =>
-  step.run('backup', 'take a full backup', {
+const takeBackup = (server: Server, name = 'backup', ...options: readonly string[]): Step =>
+  step.run(name, 'take a full backup', {
     on: server.host,
     run: [
       act.command(task(server, 'backup', 'full', ...options), {
@@ -60,7 +65,7 @@ const tidy = (context: Context): Step =>
   });
 
 /** Returns the target time in a format that PostgreSQL, pgBackRest and date all accept, or '' for the latest. */
-function timeOf({ given }: Context): string {
+export function timeOf({ given }: Pick<Context, 'given'>): string {
   const unknown = Object.keys(given).find((key) => !/^(time|from|part-\d+)$/.test(key));
   if (unknown !== undefined) refuse(`Unknown option --with ${unknown}. PostgreSQL takes only --with time=…`);
   if (given.time === undefined) return '';
@@ -72,6 +77,10 @@ function timeOf({ given }: Context): string {
 function restoreSteps(context: Context, isDrill: boolean): readonly Step[] {
   const [server, backups, time] = [serverOf(context), backupsOf(context), timeOf(context)];
   const { use, given, decided } = context;
+  if (decided.upgradeFrom !== null)
+    refuse(
+      `${server.host.name} has PostgreSQL ${decided.upgradeFrom.version}. Set \`version\` to that before you restore`,
+    );
   const on = server.host;
   const from = given.from && (/^[0-9a-f]{64}$/.exec(given.from)?.[0] ?? refuse('--from must name a backup'));
   if (!from && isLocal(backups) && isDrill)
@@ -105,7 +114,7 @@ function restoreSteps(context: Context, isDrill: boolean): readonly Step[] {
     step.apply(`restore ${use}`, on, { params: { restoring: { time, archive, isDrill } } }),
     tidy(context),
     // The operator may want to try another time, which needs the older backups.
-    ...(isDrill ? [] : [takeBackup(server, '--no-expire-auto')]),
+    ...(isDrill ? [] : [takeBackup(server, 'backup', '--no-expire-auto')]),
     step.run('count', 'read every table', {
       on,
       run: [act.command(task(server, 'count-rows'), { name: 'count the rows', deadline: BACKUP_DEADLINE_MS })],
@@ -130,3 +139,42 @@ export const drill = (context: Context): Recipe => ({
     }),
   ],
 });
+
+/** Copies the data into a cluster of the site's major version. The old cluster stays on the host, stopped. */
+export function upgrade(context: Context): Recipe {
+  const { use, params, decided, begun } = context;
+  const [old, from] = [serverOf(context), decided.upgradeFrom];
+  if (from === null && !begun)
+    refuse(
+      `${use} already has PostgreSQL ${decided.version}. Raise \`version\`, or run controller patch for a minor upgrade`,
+    );
+  const [on, server] = [old.host, { ...old, decided }];
+  const hasBackups = params.backups !== undefined;
+  const hasRoom = step.require('room', 'the disk has room for a copy of the data', {
+    on,
+    ask: ask.command(['bash', '-c', HAS_ROOM, 'has-room', old.decided.data, decided.data], {
+      ...{ reads: 'everything', timeoutMs: 30_000 },
+      until: ({ exitCode, stderr }) => exitCode === 0 || stderr.trim(),
+    }),
+  });
+  return {
+    steps: [
+      ...(from === null ? [] : [hasRoom, ...(hasBackups ? [takeBackup(old, 'backup-before')] : [])]),
+      step.apply(`upgrade ${use} to PostgreSQL ${decided.version}`, on, {
+        params: { upgrading: true },
+        noReturn: `${use} is down while its data is copied. Later writes go only to PostgreSQL ${decided.version}`,
+      }),
+      step.run('analyze', 'rebuild the statistics, and read every table', {
+        on,
+        run: ['analyze', 'count-rows'].map((name) =>
+          act.command(task(server, name, 'upgrade'), { name, deadline: BACKUP_DEADLINE_MS }),
+        ),
+      }),
+      ...(hasBackups ? [takeBackup(server, 'backup-after', '--no-expire-auto')] : []),
+    ],
+    notes:
+      from === null
+        ? []
+        : [`the old data stays in ${from.data} until you run pg_dropcluster ${from.version} ${from.name}`],
+  };
+}

@@ -1,23 +1,12 @@
-import {
-  afterRemoval,
-  assert,
-  command,
-  type Declared,
-  directory,
-  file,
-  pkg,
-  postgresGrant,
-  postgresUser,
-  requireFact,
-  service,
-} from '@rolecall/roles';
+import { afterRemoval, assert, command, type Declared, directory, file, requireFact, service } from '@rolecall/roles';
 import { BACKUP_DEADLINE_MS, repositoryResources, scheduleResources } from './backups.ts';
 import { configOf } from './decide.ts';
+import { exporterResources } from './exporter.ts';
 import { objectResources } from './objects.ts';
+import { packageResources } from './packages.ts';
 import { PROGRAM, PROGRAM_TEXT, task } from './program.ts';
-import { hbaLines, type Server, settingLines } from './settings.ts';
+import { hbaLines, type Server, settingLines, settingsOf } from './settings.ts';
 
-const EXPORTER = 'prometheus-postgres-exporter';
 /** Removing the role must leave a server that still starts, and whose data can still be read. */
 const KEPT = { remove: 'keep' } as const;
 const HEADER = '# Managed by Rolecall. Changes are overwritten.\n';
@@ -26,18 +15,19 @@ function installResources(server: Server): readonly Declared[] {
   const { params, decided } = server;
   const create = params.restoring === undefined ? 'create' : 'create-without-data';
   return [
-    pkg('postgresql-common', KEPT),
-    // The package would create a cluster in the default directory, with the system's locale.
-    file('/etc/postgresql-common/createcluster.conf', {
-      lines: [{ line: 'create_main_cluster = false', match: '^#?\\s*create_main_cluster\\b' }],
-    }),
-    pkg(`postgresql-${decided.version}`, KEPT),
+    ...packageResources(decided.version, params.backups !== undefined),
     directory('/usr/local/lib/rolecall'),
     file(PROGRAM, { content: PROGRAM_TEXT, mode: 0o755 }),
-    command(`create the cluster ${decided.version}/${decided.name}`, {
-      argv: task(server, create),
-      creates: `${configOf(decided)}/postgresql.conf`,
-    }),
+    decided.upgradeFrom === null
+      ? command(`create the cluster ${decided.version}/${decided.name}`, {
+          argv: task(server, create),
+          creates: `${configOf(decided)}/postgresql.conf`,
+        })
+      : command(`upgrade the cluster ${decided.name} to ${decided.version}`, {
+          argv: task(server, 'upgrade', `${decided.upgradeFrom.version}`),
+          unless: task(server, 'upgraded'),
+          timeoutMs: BACKUP_DEADLINE_MS,
+        }),
   ];
 }
 
@@ -47,7 +37,7 @@ function memoryOf({ host, decided }: Server): number | undefined {
 
 function serverResources(server: Server): readonly Declared[] {
   const { params, decided } = server;
-  const lines = settingLines(server, memoryOf(server));
+  const lines = settingLines(settingsOf(server, memoryOf(server)));
   const settingsFile = (name: string, content: readonly string[]): Declared =>
     file(`${configOf(decided)}/conf.d/${name}.conf`, {
       ...{ content: HEADER + content.join(''), owner: 'postgres', group: 'postgres', mode: 0o640 },
@@ -85,18 +75,6 @@ function restoreResources(server: Server): readonly Declared[] {
   return [command('restore the backup', { argv, unless: task(server, 'restored'), timeoutMs: BACKUP_DEADLINE_MS })];
 }
 
-function exporterResources({ decided: { port } }: Server): readonly Declared[] {
-  const source = `user=prometheus host=/run/postgresql port=${port} dbname=postgres`;
-  const settings = file(`/etc/default/${EXPORTER}`, { format: 'equals', keys: { DATA_SOURCE_NAME: source } });
-  return [
-    postgresUser('prometheus', { server: { port } }),
-    postgresGrant('prometheus', { role: 'pg_monitor', server: { port } }),
-    pkg(EXPORTER, { start: false }),
-    settings,
-    service(EXPORTER, { enabled: true, running: true, restartOn: [settings] }),
-  ];
-}
-
 export function resources(server: Server): readonly Declared[] {
   const { use, params, host, decided } = server;
   const { backups, restoring } = params;
@@ -108,6 +86,10 @@ export function resources(server: Server): readonly Declared[] {
     const hint = `Run "controller restore ${use}" again, or put the previous data back and delete ${decided.data}.restoring.`;
     return [assert(`the restore of ${use} has finished`, { command: ['false'], hint })];
   }
+  if (decided.upgradeFrom !== null && params.upgrading !== true) {
+    const hint = `It has ${decided.upgradeFrom.version}. Run "controller upgrade ${use} --site SITE", which stops the server while it copies the data.`;
+    return [assert(`${host.name} has PostgreSQL ${decided.version}`, { command: ['false'], hint })];
+  }
   const running = [
     ...installResources(server),
     ...(backups ? repositoryResources(server, backups) : []),
@@ -117,7 +99,7 @@ export function resources(server: Server): readonly Declared[] {
   return [
     ...running,
     ...(backups ? scheduleResources(server, backups) : []),
-    ...objectResources(params, decided.port),
-    ...(params.metrics ? exporterResources(server) : []),
+    ...objectResources(params, { port: decided.port }, 'always'),
+    ...(params.metrics ? exporterResources(decided.port, { port: decided.port }) : []),
   ];
 }

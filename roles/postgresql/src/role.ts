@@ -1,12 +1,12 @@
 import { ask, bootstrapNode, defineRole, programText } from '@rolecall/roles';
 import { firstBackup, isLocal } from './backups.ts';
 import { decide, type Found } from './decide.ts';
+import { EXPORTER_PORT } from './exporter.ts';
 import { params } from './params.ts';
-import { backup, DRILL_REPOSITORY, drill, restore } from './recipes.ts';
+import { backup, DRILL_REPOSITORY, drill, restore, upgrade } from './recipes.ts';
 import { resources } from './resources.ts';
 
 const INSPECT = programText(new URL('./inspect.sh', import.meta.url));
-const EXPORTER_PORT = 9187;
 const DRILL_PORT = 54_320;
 
 /** Runs one PostgreSQL server from the distribution's packages, with its databases, users and backups. */
@@ -28,17 +28,20 @@ export const postgresql = defineRole({
     return decide({ ...context, host }, answers.setup?.[host.name]);
   },
   resources,
-  probe: ({ decided: { version, port } }) =>
-    ask.command([`/usr/lib/postgresql/${version}/bin/pg_isready`, `--port=${port}`, '--username=postgres']),
+  probe: ({ decided: { version, port, upgradeFrom } }) =>
+    ask.command([
+      `/usr/lib/postgresql/${upgradeFrom?.version ?? version}/bin/pg_isready`,
+      `--port=${port}`,
+      '--username=postgres',
+    ]),
   jobs: (server) => (server.params.backups === undefined ? [] : [firstBackup(server)]),
-  recipes: { backup, restore, drill },
+  recipes: { backup, restore, drill, upgrade },
   // The drill's cluster has a name and a port of its own, so that it never collides with an existing cluster.
   drillParams: ({ params: { backups } }) => ({
     ...{ cluster: 'rolecall_drill', port: DRILL_PORT, data: '/var/lib/postgresql/rolecall_drill', tune: false },
     ...(backups && isLocal(backups) && { backups: { ...backups, path: DRILL_REPOSITORY } }),
   }),
   cannot: {
-    upgrade: 'run pg_upgradecluster on the host, drop the old cluster, and apply the site',
     move: 'assign the role to the new host, and run controller restore',
     replace: 'run controller restore',
   },

@@ -1,6 +1,6 @@
 import type { Host } from '@rolecall/roles';
 import type { Decision } from './decide.ts';
-import type { Params } from './params.ts';
+import type { Common, Params } from './params.ts';
 
 export interface Server {
   readonly use: string;
@@ -9,7 +9,7 @@ export interface Server {
   readonly decided: Decision;
 }
 
-type Settings = Readonly<Record<string, string | number | boolean>>;
+export type Settings = Readonly<Record<string, string | number | boolean>>;
 
 /** The settings with the context `postmaster` in PostgreSQL 13 to 18. */
 const NEEDS_RESTART = new Set(
@@ -31,10 +31,16 @@ const needsRestart = (name: string): boolean => NEEDS_RESTART.has(name) || name.
 
 export const backupConfig = (use: string): string => `/etc/pgbackrest/rolecall-${use}.conf`;
 
+export const archiveSettings = (use: string): Settings => ({
+  archive_mode: 'on',
+  archive_command: `pgbackrest --config=${backupConfig(use)} --stanza=${use} archive-push %p`,
+  archive_timeout: '1min',
+});
+
 const MIB = 1024 ** 2;
 
 /** Memory is rounded, because the kernel reports slightly different totals, and a new value means a restart. */
-function tunedSettings(totalBytes: number, maxConnections: number): Settings {
+export function tunedSettings(totalBytes: number, maxConnections: number): Settings {
   const memory = Math.max(1, Math.round(totalBytes / (512 * MIB))) * 512;
   return {
     shared_buffers: `${Math.min(memory / 4, 16_384)}MB`,
@@ -47,26 +53,19 @@ function tunedSettings(totalBytes: number, maxConnections: number): Settings {
 const hasClients = ({ databases, users, hba }: Params): boolean =>
   hba.length > 0 || [...Object.values(databases), ...Object.values(users)].some(({ clients }) => clients.length > 0);
 
-function settingsOf({ use, params, decided }: Server, memoryBytes: number | undefined): Settings {
+export function settingsOf({ use, params, decided }: Server, memoryBytes: number | undefined): Settings {
   const archives = params.backups !== undefined && params.restoring?.isDrill !== true;
   return {
     ...(memoryBytes !== undefined && tunedSettings(memoryBytes, Number(params.settings.max_connections) || 100)),
     ...(hasClients(params) && !decided.isReachable && { listen_addresses: '*' }),
-    ...(archives && {
-      archive_mode: 'on',
-      archive_command: `pgbackrest --config=${backupConfig(use)} --stanza=${use} archive-push %p`,
-      archive_timeout: '1min',
-    }),
+    ...(archives && archiveSettings(use)),
     ...params.settings,
   };
 }
 
 /** Returns the lines of postgresql.conf that need a restart, and those that a reload applies. */
-export function settingLines(
-  server: Server,
-  memoryBytes: number | undefined,
-): Record<'restart' | 'reload', readonly string[]> {
-  const entries = Object.entries(settingsOf(server, memoryBytes));
+export function settingLines(settings: Settings): Record<'restart' | 'reload', readonly string[]> {
+  const entries = Object.entries(settings);
   const linesFor = (restart: boolean): readonly string[] =>
     entries.flatMap(([name, value]) =>
       needsRestart(name) === restart ? `${name} = '${`${value}`.replace(/['\\]/g, '$&$&')}'\n` : [],
@@ -75,7 +74,7 @@ export function settingLines(
 }
 
 /** Returns the role's lines of pg_hba.conf. The method `md5` uses SCRAM for every user whose password has that hash. */
-export function hbaLines({ databases, users, hba }: Params): readonly string[] {
+export function hbaLines({ databases, users, hba }: Common): readonly string[] {
   const allow = (database: string, user: string, clients: readonly string[]): readonly string[] =>
     clients.map((client) => {
       const network = client.includes('/') ? client : `${client}/${client.includes(':') ? 128 : 32}`;

@@ -21,6 +21,7 @@ export const CASES: readonly ContractCase[] = [
 ];
 
 const NEEDS_KERNEL = 'It needs its own kernel, so the VM suite covers it.';
+const TWO_SERVERS = 'It must work with MariaDB and with MySQL, which mysql-kinds.long covers.';
 const NO_STATE = 'It leaves nothing on the host to check.';
 
 /** Kinds without a case, and why. */
@@ -34,6 +35,10 @@ export const EXEMPT_KINDS: Readonly<Partial<Record<KnownKind, string>>> = {
   reboot: NEEDS_KERNEL,
   swap: NEEDS_KERNEL,
   sysctl: NEEDS_KERNEL,
+  compose: 'It needs Compose 2, which Debian 12 lacks. docker.long covers it.',
+  mysqlDatabase: TWO_SERVERS,
+  mysqlGrant: TWO_SERVERS,
+  mysqlUser: TWO_SERVERS,
   firewall: 'It must be checked from a second host, which the firewall suite does.',
   packageUpdates: 'It would upgrade the packages that the other cases depend on. The patch suites cover it.',
 };
@@ -57,6 +62,7 @@ export const EXEMPT_PARAMETERS: Readonly<Record<`${KnownKind}.${string}`, string
   'git.user': FIXED_OWNER,
   'pythonEnv.user': FIXED_OWNER,
   'pythonEnv.python': 'The host has only one interpreter.',
+  'postgresDatabase.changeOwner': 'It only refuses a change, which postgresql.long covers.',
   'postgresDatabase.encoding': 'It cannot change.',
   'postgresDatabase.locale': 'It cannot change.',
   'postgresGrant.role': 'It is part of the key. One case has it.',

@@ -21,6 +21,8 @@ export interface FleetOptions {
   readonly ubuntu?: readonly string[];
   /** Boots `hosts` as virtual machines. */
   readonly vm?: boolean;
+  /** More hosts, which are containers even with `vm`. */
+  readonly containers?: readonly string[];
 }
 
 /** Boots hosts, starts a controller, and enrolls the hosts. */
@@ -30,10 +32,12 @@ export async function startFleet({
   cachedPackages = [],
   ubuntu = [],
   vm = false,
+  containers = [],
 }: FleetOptions): Promise<Fleet> {
   const lab = await startLab({ hosts, cachedPackages, vm, ...(suite && { suite }) });
   try {
     if (ubuntu.length > 0) await lab.addHosts(ubuntu, { suite: 'noble', cachedPackages });
+    if (containers.length > 0) await lab.addHosts(containers, { cachedPackages, vm: false });
     const controller = await startControllerProcess(lab.gateway);
     const remove = async () => {
       await controller.remove();

@@ -40,9 +40,9 @@ async function provideWheels(hosts: readonly LabHost[]): Promise<void> {
 }
 
 /** Boots the example's hosts and the servers that it needs. Names resolve to web-2, which is not the ACME issuer. */
-export async function startThreeTier(): Promise<ThreeTier> {
+export async function startThreeTier(morePackages: readonly string[] = []): Promise<ThreeTier> {
   const hosts = [...WEB_HOSTS, 'db-1', 'services'];
-  const fleet = await startFleet({ hosts, cachedPackages: [...PACKAGES, ...WEB_SERVICE_PACKAGES] });
+  const fleet = await startFleet({ hosts, cachedPackages: [...PACKAGES, ...WEB_SERVICE_PACKAGES, ...morePackages] });
   try {
     const [server, web] = [fleet.host('services'), WEB_HOSTS.map(fleet.host)];
     const [root] = await Promise.all([startWebServices(server, fleet.host('web-2'), web), provideWheels(web)]);

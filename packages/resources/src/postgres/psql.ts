@@ -1,7 +1,7 @@
-import { ResourceError } from '../contract/error.ts';
 import type { Asker, Completed, Host } from '../contract/host.ts';
 import type { Observed } from '../contract/provider.ts';
 import { commandFailed, lastLines, runChecked, succeeded } from '../host/checked.ts';
+import { type OnServer, stateIfReached, unreachable } from '../host/on-server.ts';
 import type { PostgresServer } from './schema.ts';
 
 /** The server and database for a statement. `database` defaults to `postgres`. */
@@ -30,7 +30,12 @@ export const literal = (text: string): string => `E'${text.replace(/['\\]/g, '$&
 function contextOf({ server = {}, database = 'postgres' }: Connection, sql: string): Asker {
   const variables = {
     ...{ PGHOST: server.host, PGPORT: `${server.port ?? 5432}`, PGUSER: server.user ?? 'postgres' },
-    ...{ PGPASSFILE: server.passwordFile, PGSSLMODE: server.sslMode, PGSSLROOTCERT: server.authority },
+    ...{
+      PGPASSFILE: server.passwordFile,
+      PGSSLMODE: server.sslMode,
+      PGSSLROOTCERT: server.authority,
+      PGSERVICE: server.service,
+    },
     ...{ PGDATABASE: database, PGCONNECT_TIMEOUT: '10', PGCLIENTENCODING: 'UTF8' },
   };
   const entries = Object.entries(variables).filter((entry): entry is [string, string] => entry[1] !== undefined);
@@ -53,9 +58,6 @@ export function logIn(host: Host, { server }: Connection, user: string, password
   return host.query(PSQL, { environment: { ...environment, PGPASSWORD: password }, input: '' });
 }
 
-/** The state of an object on a server. `connection` is `ok`, or the reason that the query could not run. */
-export type OnServer<State> = Partial<State> & { readonly connection: string };
-
 /** Runs a query that returns at most one row. No row, or no such database, means that the resource is absent. */
 export async function readRow<Row>(
   host: Host,
@@ -63,7 +65,6 @@ export async function readRow<Row>(
   query: string,
 ): Promise<Observed<OnServer<Row>>> {
   const context = contextOf(connection, `SELECT row_to_json(result) FROM (${query}) AS result;`);
-  const unreachable = (reason: string) => ({ is: 'present', state: { connection: reason } as OnServer<Row> }) as const;
   if ((await host.stat('/usr/bin/psql')) === undefined) return unreachable('unknown until psql is installed');
   const completed = await host.query(PSQL, context);
   if (succeeded(completed)) {
@@ -78,11 +79,5 @@ export async function readRow<Row>(
 }
 
 /** Returns the state, or undefined if the resource is absent. Throws if the server could not be reached. */
-export function requireReached<Row>(found: Observed<OnServer<Row>>): Partial<Row> | undefined {
-  if (found.is === 'absent') return undefined;
-  const reason = found.is === 'unknown' ? found.reason : found.state.connection;
-  if (found.is === 'present' && reason === 'ok') return found.state;
-  throw new ResourceError('unreachable', `Cannot connect to PostgreSQL: ${reason}`, {
-    hint: 'Check that the server runs, that psql is installed, and the `server` parameter.',
-  });
-}
+export const requireReached = <Row>(found: Observed<OnServer<Row>>): Partial<Row> | undefined =>
+  stateIfReached(found, 'PostgreSQL', 'psql');

@@ -22,6 +22,9 @@ export const postgresServer = z
       .optional()
       .describe('As in libpq. Default: `prefer`.'),
     authority: absolutePath.optional().describe("A file with the CA of the server's certificate."),
+    service: postgresName
+      .optional()
+      .describe("An entry of libpq's `pg_service.conf`. It overrides the other settings."),
   })
   .optional()
   .describe('The server. Default: the one on this host, as the system user postgres.');

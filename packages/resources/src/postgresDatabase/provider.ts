@@ -1,8 +1,9 @@
 import { ResourceError } from '../contract/error.ts';
 import type { Host } from '../contract/host.ts';
 import type { Provider } from '../contract/provider.ts';
+import type { OnServer } from '../host/on-server.ts';
 import { readEach } from '../host/read-each.ts';
-import { identifier, literal, type OnServer, readRow, requireReached, runSql } from '../postgres/psql.ts';
+import { identifier, literal, readRow, requireReached, runSql } from '../postgres/psql.ts';
 import type { PostgresDatabaseParams } from './resource.ts';
 
 interface Database {
@@ -29,6 +30,18 @@ function refuseRecreation(params: PostgresDatabaseParams, state: Partial<Databas
   }
 }
 
+function refuseNewOwner({ name, owner, changeOwner }: PostgresDatabaseParams, state: Partial<Database>): void {
+  if (changeOwner !== false || owner === undefined || state.owner === undefined || owner === state.owner) return;
+  throw new ResourceError('immutable', `The database ${name} belongs to ${state.owner}, not ${owner}.`, {
+    hint: `A new owner could not read its tables. Keep the owner with \`owner: '${state.owner}'\`, or hand over the database and its tables with psql first.`,
+  });
+}
+
+function refuseUnsafeChange(params: PostgresDatabaseParams, state: Partial<Database>): void {
+  refuseRecreation(params, state);
+  refuseNewOwner(params, state);
+}
+
 function createSql({ name, owner, encoding, locale }: PostgresDatabaseParams): string {
   const options = [
     owner && `OWNER ${identifier(owner)}`,
@@ -44,7 +57,7 @@ async function write(host: Host, params: PostgresDatabaseParams): Promise<void> 
   const what = `Failed to set up the database ${name}`;
   const state = requireReached(await read(host, params));
   if (state === undefined) return runSql(host, what, params, createSql(params));
-  refuseRecreation(params, state);
+  refuseUnsafeChange(params, state);
   if (owner === undefined || owner === state.owner) return;
   await runSql(host, what, params, `ALTER DATABASE ${identifier(name)} OWNER TO ${identifier(owner)};`);
 }
@@ -63,7 +76,7 @@ export const postgresDatabaseProvider: Provider<PostgresDatabaseParams, OnServer
     for (const { params } of changes) await write(host, params);
   },
   async foresee(_, { params, found }) {
-    if (found.is === 'present') refuseRecreation(params, found.state);
+    if (found.is === 'present') refuseUnsafeChange(params, found.state);
   },
   footprint: () => ({ paths: [] }),
   remove: (host, params) =>
@@ -72,7 +85,8 @@ export const postgresDatabaseProvider: Provider<PostgresDatabaseParams, OnServer
   keptByUndo: ({ state }) => (state?.owner === null ? 'it may hold data' : undefined),
   async restore(host, params, { state: { owner } = {} }) {
     if (typeof owner !== 'string') return;
-    if (requireReached(await read(host, params)) !== undefined) return write(host, { ...params, owner });
+    if (requireReached(await read(host, params)) !== undefined)
+      return write(host, { ...params, owner, changeOwner: true });
     throw new ResourceError('no_prior', `The database ${params.name} was dropped. Restore it from a backup.`);
   },
 };

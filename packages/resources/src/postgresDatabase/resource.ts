@@ -8,6 +8,10 @@ export const postgresDatabase = defineKind({
   params: z.strictObject({
     name: postgresName.describe('The name. This is its key.'),
     owner: postgresName.optional().describe('The user that owns it. Default: the administrator, and not managed.'),
+    changeOwner: z
+      .boolean()
+      .optional()
+      .describe('With `false`, an existing database that has another owner is an error. Default: `true`.'),
     encoding: z
       .string()
       .regex(/^[A-Z][A-Z0-9_]{1,20}$/, 'must be an encoding as PostgreSQL prints it, such as UTF8')

@@ -1,7 +1,8 @@
 import type { Host } from '../contract/host.ts';
 import type { Provider } from '../contract/provider.ts';
+import type { OnServer } from '../host/on-server.ts';
 import { readEach } from '../host/read-each.ts';
-import { identifier, literal, type OnServer, readRow, requireReached, runSql } from '../postgres/psql.ts';
+import { identifier, literal, readRow, requireReached, runSql } from '../postgres/psql.ts';
 import type { PostgresExtensionParams } from './resource.ts';
 
 interface Extension {

@@ -1,7 +1,8 @@
 import type { Host } from '../contract/host.ts';
 import type { Provider } from '../contract/provider.ts';
+import type { OnServer } from '../host/on-server.ts';
 import { readEach } from '../host/read-each.ts';
-import { type OnServer, readRow, requireReached, runSql } from '../postgres/psql.ts';
+import { readRow, requireReached, runSql } from '../postgres/psql.ts';
 import type { PostgresGrantParams } from './resource.ts';
 import { targetsQuery } from './targets.ts';
 

@@ -2,15 +2,18 @@ import { ResourceError } from '../contract/error.ts';
 import type { Host } from '../contract/host.ts';
 import type { Observed, Provider } from '../contract/provider.ts';
 import { lastLines, succeeded } from '../host/checked.ts';
+import { digestOf, oldHashesIn } from '../host/old-hashes.ts';
+import type { OnServer } from '../host/on-server.ts';
 import { readEach } from '../host/read-each.ts';
-import { identifier, literal, logIn, type OnServer, readRow, requireReached, runSql } from '../postgres/psql.ts';
-import { digestOf, keepHash, keptHash } from './old-hashes.ts';
+import { identifier, literal, logIn, readRow, requireReached, runSql } from '../postgres/psql.ts';
 import { matchesHash, scramHash } from './password.ts';
 import type { PostgresUserParams } from './resource.ts';
 
 const KEYWORDS = { login: 'LOGIN', superuser: 'SUPERUSER', createDatabases: 'CREATEDB', replication: 'REPLICATION' };
 type Attribute = keyof typeof KEYWORDS;
 const ATTRIBUTES = Object.keys(KEYWORDS) as readonly Attribute[];
+
+const oldHashes = oldHashesIn('/var/lib/rolecall-postgres-users');
 
 type Attributes = Readonly<Record<Attribute, boolean>>;
 export type PostgresUserState = OnServer<Attributes & { readonly password: 'as declared' | 'another' }>;
@@ -60,7 +63,7 @@ async function write(host: Host, params: PostgresUserParams): Promise<void> {
   });
   if (password !== undefined && state?.password !== 'as declared') {
     const seesHashes = requireReached(await readAttributes(host, params))?.seesHashes;
-    if (seesHashes) await keepHash(host, name, await hashOf(host, params));
+    if (seesHashes) await oldHashes.keep(host, name, await hashOf(host, params));
     options.push(`PASSWORD '${scramHash(password)}'`);
   }
   const sql = `${state === undefined ? 'CREATE' : 'ALTER'} ROLE ${identifier(name)} ${options.join(' ')};`;
@@ -73,7 +76,7 @@ const attributesIn = (source: Partial<Record<Attribute, unknown>>): Partial<Attr
 async function restorePassword(host: Host, params: PostgresUserParams, digest: string): Promise<void> {
   const { name } = params;
   if (digest === digestOf(await hashOf(host, params))) return;
-  const hash = digest === digestOf('') ? '' : await keptHash(host, name, digest);
+  const hash = digest === digestOf('') ? '' : await oldHashes.find(host, name, digest);
   if (hash === undefined) {
     throw new ResourceError('no_prior', `The previous password of ${name} is no longer kept. Set the secret again.`);
   }

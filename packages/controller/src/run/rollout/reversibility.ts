@@ -9,7 +9,14 @@ import type { InstanceState } from '../state/instance-state.ts';
 import type { RunState } from '../state/state.ts';
 
 /** Kinds that determine which version of a program runs. */
-const PROGRAM_KINDS: ReadonlySet<string> = new Set(['package', 'packageUpdates', 'artifact', 'container', 'link']);
+const PROGRAM_KINDS: ReadonlySet<string> = new Set([
+  'package',
+  'packageUpdates',
+  'artifact',
+  'container',
+  'compose',
+  'link',
+]);
 
 const storesData = (role: RoleDocument): boolean =>
   role.storesData === true || (role.recipes ?? []).length + (role.identity ?? []).length > 0;

@@ -7768,18 +7768,199 @@ validate31.errors = vErrors;
 return errors === 0;
 }
 
-export const params_container = validate32;
-const schema42 = {"properties":{"name":0,"image":0,"archive":0,"engine":0,"command":0,"environment":0,"ports":0,"volumes":0,"network":0,"user":0,"readOnly":0,"options":0,"after":0,"stopSeconds":0}};
+export const params_compose = validate32;
+const schema42 = {};
 const pattern67 = new RegExp("^[a-z0-9][a-z0-9_-]{0,62}$", "u");
-const pattern68 = new RegExp("^[a-z0-9][a-z0-9.-]*(:[0-9]+)?\\/[a-z0-9._/-]+(:[A-Za-z0-9._-]+)?@sha256:[0-9a-f]{64}$", "u");
-const pattern71 = new RegExp("^[^\\n\\r\\0]*$", "u");
-const pattern75 = new RegExp("^([0-9a-f.:[\\]]+:)?[0-9]{1,5}:[0-9]{1,5}(\\/(tcp|udp))?$", "u");
-const pattern77 = new RegExp("^\\/[^:]*:\\/[^:]*(:[a-zA-Z,]+)?$", "u");
-const pattern79 = new RegExp("^[a-z0-9][a-z0-9_.:-]*$", "u");
-const pattern81 = new RegExp("^[A-Za-z0-9_][A-Za-z0-9_.-]*(:[A-Za-z0-9_][A-Za-z0-9_.-]*)?$", "u");
-const pattern84 = new RegExp("^[A-Za-z0-9:_.\\\\@-]+$", "u");
 
 function validate32(data, {instancePath=""}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(isTable(data)){
+if(data.environment === undefined){
+data.environment = {};
+}
+if(data.timeoutMs === undefined){
+data.timeoutMs = 300000;
+}
+let missing0;
+if((((data.name === undefined) && (missing0 = "name")) || ((data.content === undefined) && (missing0 = "content"))) || ((data.directory === undefined) && (missing0 = "directory"))){
+return refuse(validate32, instancePath, lacking(missing0));
+}
+else {
+const _errs1 = errors;
+for(const key0 in data){
+if(!(((((key0 === "name") || (key0 === "content")) || (key0 === "directory")) || (key0 === "environment")) || (key0 === "timeoutMs"))){
+return refuse(validate32, instancePath, texts[0]);
+break;
+}
+}
+if(_errs1 === errors){
+if(data.name !== undefined){
+let data0 = data.name;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern67.test(data0)){
+return refuse(validate32, instancePath+"/name", "must match pattern \""+"^[a-z0-9][a-z0-9_-]{0,62}$"+"\"");
+}
+}
+else {
+return refuse(validate32, instancePath+"/name", texts[1]);
+}
+}
+var valid0 = _errs2 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.content !== undefined){
+let data1 = data.content;
+const _errs4 = errors;
+if(errors === _errs4){
+if(typeof data1 === "string"){
+if(data1.length > 100000 && [...data1].length > 100000){
+return refuse(validate32, instancePath+"/content", texts[66]);
+}
+else {
+if(data1.length < 1){
+return refuse(validate32, instancePath+"/content", texts[18]);
+}
+}
+}
+else {
+return refuse(validate32, instancePath+"/content", texts[1]);
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.directory !== undefined){
+let data2 = data.directory;
+const _errs6 = errors;
+if(errors === _errs6){
+if(typeof data2 === "string"){
+if(!pattern32.test(data2)){
+return refuse(validate32, instancePath+"/directory", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+}
+else {
+if(data2.length > 4096 && [...data2].length > 4096){
+return refuse(validate32, instancePath+"/directory", texts[34]);
+}
+}
+}
+else {
+return refuse(validate32, instancePath+"/directory", texts[1]);
+}
+}
+var valid0 = _errs6 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+let data3 = data.environment;
+const _errs8 = errors;
+if(errors === _errs8){
+if(isTable(data3)){
+for(const key1 in data3){
+const _errs10 = errors;
+if(errors === _errs10){
+if(typeof key1 === "string"){
+if(!pattern66.test(key1)){
+vErrors = noted(vErrors, instancePath+"/environment", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_]*$"+"\"");
+errors++;
+}
+}
+else {
+vErrors = noted(vErrors, instancePath+"/environment", texts[1]);
+errors++;
+}
+}
+var valid1 = _errs10 === errors;
+if(!valid1){
+vErrors = noted(vErrors, instancePath+"/environment", texts[50]);
+errors++;
+validate32.errors = vErrors;
+return false;
+break;
+}
+}
+if(valid1){
+for(const key2 in data3){
+let data4 = data3[key2];
+const _errs13 = errors;
+if(errors === _errs13){
+if(typeof data4 === "string"){
+if(data4.length > 65536 && [...data4].length > 65536){
+return refuse(validate32, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[21]);
+}
+}
+else {
+return refuse(validate32, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[1]);
+}
+}
+var valid2 = _errs13 === errors;
+if(!valid2){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate32, instancePath+"/environment", texts[15]);
+}
+}
+var valid0 = _errs8 === errors;
+if(valid0){
+let data5 = data.timeoutMs;
+const _errs15 = errors;
+if(!(((typeof data5 == "number") && (!(data5 % 1) && !isNaN(data5))) && (isFinite(data5)))){
+return refuse(validate32, instancePath+"/timeoutMs", texts[3]);
+}
+if(errors === _errs15){
+if((typeof data5 == "number") && (isFinite(data5))){
+if(data5 > 86400000 || isNaN(data5)){
+return refuse(validate32, instancePath+"/timeoutMs", texts[44]);
+}
+else {
+if(data5 < 1000 || isNaN(data5)){
+return refuse(validate32, instancePath+"/timeoutMs", texts[13]);
+}
+}
+}
+}
+var valid0 = _errs15 === errors;
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate32, instancePath, texts[15]);
+}
+}
+validate32.errors = vErrors;
+return errors === 0;
+}
+
+export const params_container = validate33;
+const schema43 = {"properties":{"name":0,"image":0,"archive":0,"engine":0,"command":0,"environment":0,"ports":0,"volumes":0,"network":0,"user":0,"readOnly":0,"options":0,"after":0,"stopSeconds":0}};
+const pattern71 = new RegExp("^[a-z0-9][a-z0-9.-]*(:[0-9]+)?\\/[a-z0-9._/-]+(:[A-Za-z0-9._-]+)?@sha256:[0-9a-f]{64}$", "u");
+const pattern74 = new RegExp("^[^\\n\\r\\0]*$", "u");
+const pattern78 = new RegExp("^([0-9a-f.:[\\]]+:)?[0-9]{1,5}:[0-9]{1,5}(\\/(tcp|udp))?$", "u");
+const pattern80 = new RegExp("^\\/[^:]*:\\/[^:]*(:[a-zA-Z,]+)?$", "u");
+const pattern82 = new RegExp("^[a-z0-9][a-z0-9_.:-]*$", "u");
+const pattern84 = new RegExp("^[A-Za-z0-9_][A-Za-z0-9_.-]*(:[A-Za-z0-9_][A-Za-z0-9_.-]*)?$", "u");
+const pattern87 = new RegExp("^[A-Za-z0-9:_.\\\\@-]+$", "u");
+
+function validate33(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -7813,13 +7994,13 @@ data.stopSeconds = 30;
 }
 let missing0;
 if(((data.name === undefined) && (missing0 = "name")) || ((data.image === undefined) && (missing0 = "image"))){
-return refuse(validate32, instancePath, lacking(missing0));
+return refuse(validate33, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
-if(!(func1.call(schema42.properties, key0))){
-return refuse(validate32, instancePath, texts[0]);
+if(!(func1.call(schema43.properties, key0))){
+return refuse(validate33, instancePath, texts[0]);
 break;
 }
 }
@@ -7830,11 +8011,11 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern67.test(data0)){
-return refuse(validate32, instancePath+"/name", "must match pattern \""+"^[a-z0-9][a-z0-9_-]{0,62}$"+"\"");
+return refuse(validate33, instancePath+"/name", "must match pattern \""+"^[a-z0-9][a-z0-9_-]{0,62}$"+"\"");
 }
 }
 else {
-return refuse(validate32, instancePath+"/name", texts[1]);
+return refuse(validate33, instancePath+"/name", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -7848,17 +8029,17 @@ let data1 = data.image;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern68.test(data1)){
-return refuse(validate32, instancePath+"/image", "must match pattern \""+"^[a-z0-9][a-z0-9.-]*(:[0-9]+)?\\/[a-z0-9._/-]+(:[A-Za-z0-9._-]+)?@sha256:[0-9a-f]{64}$"+"\"");
+if(!pattern71.test(data1)){
+return refuse(validate33, instancePath+"/image", "must match pattern \""+"^[a-z0-9][a-z0-9.-]*(:[0-9]+)?\\/[a-z0-9._/-]+(:[A-Za-z0-9._-]+)?@sha256:[0-9a-f]{64}$"+"\"");
 }
 else {
 if(data1.length > 1024 && [...data1].length > 1024){
-return refuse(validate32, instancePath+"/image", texts[38]);
+return refuse(validate33, instancePath+"/image", texts[38]);
 }
 }
 }
 else {
-return refuse(validate32, instancePath+"/image", texts[1]);
+return refuse(validate33, instancePath+"/image", texts[1]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -7874,13 +8055,13 @@ if(errors === _errs6){
 if(isTable(data2)){
 let missing1;
 if((data2.sha256 === undefined) && (missing1 = "sha256")){
-return refuse(validate32, instancePath+"/archive", lacking(missing1));
+return refuse(validate33, instancePath+"/archive", lacking(missing1));
 }
 else {
 const _errs8 = errors;
 for(const key1 in data2){
 if(!((key1 === "sha256") || (key1 === "id"))){
-return refuse(validate32, instancePath+"/archive", texts[0]);
+return refuse(validate33, instancePath+"/archive", texts[0]);
 break;
 }
 }
@@ -7891,11 +8072,11 @@ const _errs9 = errors;
 if(errors === _errs9){
 if(typeof data3 === "string"){
 if(!pattern5.test(data3)){
-return refuse(validate32, instancePath+"/archive/sha256", "must match pattern \""+"^[0-9a-f]{64}$"+"\"");
+return refuse(validate33, instancePath+"/archive/sha256", "must match pattern \""+"^[0-9a-f]{64}$"+"\"");
 }
 }
 else {
-return refuse(validate32, instancePath+"/archive/sha256", texts[1]);
+return refuse(validate33, instancePath+"/archive/sha256", texts[1]);
 }
 }
 var valid1 = _errs9 === errors;
@@ -7910,11 +8091,11 @@ const _errs11 = errors;
 if(errors === _errs11){
 if(typeof data4 === "string"){
 if(!pattern5.test(data4)){
-return refuse(validate32, instancePath+"/archive/id", "must match pattern \""+"^[0-9a-f]{64}$"+"\"");
+return refuse(validate33, instancePath+"/archive/id", "must match pattern \""+"^[0-9a-f]{64}$"+"\"");
 }
 }
 else {
-return refuse(validate32, instancePath+"/archive/id", texts[1]);
+return refuse(validate33, instancePath+"/archive/id", texts[1]);
 }
 }
 var valid1 = _errs11 === errors;
@@ -7927,7 +8108,7 @@ var valid1 = true;
 }
 }
 else {
-return refuse(validate32, instancePath+"/archive", texts[15]);
+return refuse(validate33, instancePath+"/archive", texts[15]);
 }
 }
 var valid0 = _errs6 === errors;
@@ -7939,10 +8120,10 @@ if(valid0){
 let data5 = data.engine;
 const _errs13 = errors;
 if(typeof data5 !== "string"){
-return refuse(validate32, instancePath+"/engine", texts[1]);
+return refuse(validate33, instancePath+"/engine", texts[1]);
 }
 if(!((data5 === "podman") || (data5 === "docker"))){
-return refuse(validate32, instancePath+"/engine", texts[35]);
+return refuse(validate33, instancePath+"/engine", texts[35]);
 }
 var valid0 = _errs13 === errors;
 if(valid0){
@@ -7951,7 +8132,7 @@ const _errs15 = errors;
 if(errors === _errs15){
 if(Array.isArray(data6)){
 if(data6.length > 256){
-return refuse(validate32, instancePath+"/command", texts[39]);
+return refuse(validate33, instancePath+"/command", texts[39]);
 }
 else {
 var valid2 = true;
@@ -7961,17 +8142,17 @@ let data7 = data6[i0];
 const _errs17 = errors;
 if(errors === _errs17){
 if(typeof data7 === "string"){
-if(!pattern71.test(data7)){
-return refuse(validate32, instancePath+"/command/" + i0, "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(!pattern74.test(data7)){
+return refuse(validate33, instancePath+"/command/" + i0, "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 else {
 if(data7.length > 4096 && [...data7].length > 4096){
-return refuse(validate32, instancePath+"/command/" + i0, texts[34]);
+return refuse(validate33, instancePath+"/command/" + i0, texts[34]);
 }
 }
 }
 else {
-return refuse(validate32, instancePath+"/command/" + i0, texts[1]);
+return refuse(validate33, instancePath+"/command/" + i0, texts[1]);
 }
 }
 var valid2 = _errs17 === errors;
@@ -7982,7 +8163,7 @@ break;
 }
 }
 else {
-return refuse(validate32, instancePath+"/command", texts[11]);
+return refuse(validate33, instancePath+"/command", texts[11]);
 }
 }
 var valid0 = _errs15 === errors;
@@ -8009,7 +8190,7 @@ var valid3 = _errs21 === errors;
 if(!valid3){
 vErrors = noted(vErrors, instancePath+"/environment", texts[50]);
 errors++;
-validate32.errors = vErrors;
+validate33.errors = vErrors;
 return false;
 break;
 }
@@ -8020,17 +8201,17 @@ let data9 = data8[key3];
 const _errs24 = errors;
 if(errors === _errs24){
 if(typeof data9 === "string"){
-if(!pattern71.test(data9)){
-return refuse(validate32, instancePath+"/environment/" + key3.replace(/[~/]/g, escaped), "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(!pattern74.test(data9)){
+return refuse(validate33, instancePath+"/environment/" + key3.replace(/[~/]/g, escaped), "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 else {
 if(data9.length > 32768 && [...data9].length > 32768){
-return refuse(validate32, instancePath+"/environment/" + key3.replace(/[~/]/g, escaped), texts[16]);
+return refuse(validate33, instancePath+"/environment/" + key3.replace(/[~/]/g, escaped), texts[16]);
 }
 }
 }
 else {
-return refuse(validate32, instancePath+"/environment/" + key3.replace(/[~/]/g, escaped), texts[1]);
+return refuse(validate33, instancePath+"/environment/" + key3.replace(/[~/]/g, escaped), texts[1]);
 }
 }
 var valid4 = _errs24 === errors;
@@ -8041,7 +8222,7 @@ break;
 }
 }
 else {
-return refuse(validate32, instancePath+"/environment", texts[15]);
+return refuse(validate33, instancePath+"/environment", texts[15]);
 }
 }
 var valid0 = _errs19 === errors;
@@ -8051,7 +8232,7 @@ const _errs26 = errors;
 if(errors === _errs26){
 if(Array.isArray(data10)){
 if(data10.length > 100){
-return refuse(validate32, instancePath+"/ports", texts[61]);
+return refuse(validate33, instancePath+"/ports", texts[61]);
 }
 else {
 var valid5 = true;
@@ -8061,16 +8242,16 @@ let data11 = data10[i1];
 const _errs28 = errors;
 const _errs30 = errors;
 if(typeof data11 === "string"){
-if(!pattern71.test(data11)){
-return refuse(validate32, instancePath+"/ports/" + i1, "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(!pattern74.test(data11)){
+return refuse(validate33, instancePath+"/ports/" + i1, "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 }
 var valid6 = _errs30 === errors;
 if(valid6){
 const _errs31 = errors;
 if(typeof data11 === "string"){
-if(!pattern75.test(data11)){
-return refuse(validate32, instancePath+"/ports/" + i1, "must match pattern \""+"^([0-9a-f.:[\\]]+:)?[0-9]{1,5}:[0-9]{1,5}(\\/(tcp|udp))?$"+"\"");
+if(!pattern78.test(data11)){
+return refuse(validate33, instancePath+"/ports/" + i1, "must match pattern \""+"^([0-9a-f.:[\\]]+:)?[0-9]{1,5}:[0-9]{1,5}(\\/(tcp|udp))?$"+"\"");
 }
 }
 var valid6 = _errs31 === errors;
@@ -8078,11 +8259,11 @@ var valid6 = _errs31 === errors;
 if(errors === _errs28){
 if(typeof data11 === "string"){
 if(data11.length > 4096 && [...data11].length > 4096){
-return refuse(validate32, instancePath+"/ports/" + i1, texts[34]);
+return refuse(validate33, instancePath+"/ports/" + i1, texts[34]);
 }
 }
 else {
-return refuse(validate32, instancePath+"/ports/" + i1, texts[1]);
+return refuse(validate33, instancePath+"/ports/" + i1, texts[1]);
 }
 }
 var valid5 = _errs28 === errors;
@@ -8093,7 +8274,7 @@ break;
 }
 }
 else {
-return refuse(validate32, instancePath+"/ports", texts[11]);
+return refuse(validate33, instancePath+"/ports", texts[11]);
 }
 }
 var valid0 = _errs26 === errors;
@@ -8103,7 +8284,7 @@ const _errs32 = errors;
 if(errors === _errs32){
 if(Array.isArray(data12)){
 if(data12.length > 100){
-return refuse(validate32, instancePath+"/volumes", texts[61]);
+return refuse(validate33, instancePath+"/volumes", texts[61]);
 }
 else {
 var valid7 = true;
@@ -8113,16 +8294,16 @@ let data13 = data12[i2];
 const _errs34 = errors;
 const _errs36 = errors;
 if(typeof data13 === "string"){
-if(!pattern71.test(data13)){
-return refuse(validate32, instancePath+"/volumes/" + i2, "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(!pattern74.test(data13)){
+return refuse(validate33, instancePath+"/volumes/" + i2, "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 }
 var valid8 = _errs36 === errors;
 if(valid8){
 const _errs37 = errors;
 if(typeof data13 === "string"){
-if(!pattern77.test(data13)){
-return refuse(validate32, instancePath+"/volumes/" + i2, "must match pattern \""+"^\\/[^:]*:\\/[^:]*(:[a-zA-Z,]+)?$"+"\"");
+if(!pattern80.test(data13)){
+return refuse(validate33, instancePath+"/volumes/" + i2, "must match pattern \""+"^\\/[^:]*:\\/[^:]*(:[a-zA-Z,]+)?$"+"\"");
 }
 }
 var valid8 = _errs37 === errors;
@@ -8130,11 +8311,11 @@ var valid8 = _errs37 === errors;
 if(errors === _errs34){
 if(typeof data13 === "string"){
 if(data13.length > 4096 && [...data13].length > 4096){
-return refuse(validate32, instancePath+"/volumes/" + i2, texts[34]);
+return refuse(validate33, instancePath+"/volumes/" + i2, texts[34]);
 }
 }
 else {
-return refuse(validate32, instancePath+"/volumes/" + i2, texts[1]);
+return refuse(validate33, instancePath+"/volumes/" + i2, texts[1]);
 }
 }
 var valid7 = _errs34 === errors;
@@ -8145,7 +8326,7 @@ break;
 }
 }
 else {
-return refuse(validate32, instancePath+"/volumes", texts[11]);
+return refuse(validate33, instancePath+"/volumes", texts[11]);
 }
 }
 var valid0 = _errs32 === errors;
@@ -8155,16 +8336,16 @@ let data14 = data.network;
 const _errs38 = errors;
 const _errs40 = errors;
 if(typeof data14 === "string"){
-if(!pattern71.test(data14)){
-return refuse(validate32, instancePath+"/network", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(!pattern74.test(data14)){
+return refuse(validate33, instancePath+"/network", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 }
 var valid9 = _errs40 === errors;
 if(valid9){
 const _errs41 = errors;
 if(typeof data14 === "string"){
-if(!pattern79.test(data14)){
-return refuse(validate32, instancePath+"/network", "must match pattern \""+"^[a-z0-9][a-z0-9_.:-]*$"+"\"");
+if(!pattern82.test(data14)){
+return refuse(validate33, instancePath+"/network", "must match pattern \""+"^[a-z0-9][a-z0-9_.:-]*$"+"\"");
 }
 }
 var valid9 = _errs41 === errors;
@@ -8172,11 +8353,11 @@ var valid9 = _errs41 === errors;
 if(errors === _errs38){
 if(typeof data14 === "string"){
 if(data14.length > 4096 && [...data14].length > 4096){
-return refuse(validate32, instancePath+"/network", texts[34]);
+return refuse(validate33, instancePath+"/network", texts[34]);
 }
 }
 else {
-return refuse(validate32, instancePath+"/network", texts[1]);
+return refuse(validate33, instancePath+"/network", texts[1]);
 }
 }
 var valid0 = _errs38 === errors;
@@ -8190,16 +8371,16 @@ let data15 = data.user;
 const _errs42 = errors;
 const _errs44 = errors;
 if(typeof data15 === "string"){
-if(!pattern71.test(data15)){
-return refuse(validate32, instancePath+"/user", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(!pattern74.test(data15)){
+return refuse(validate33, instancePath+"/user", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 }
 var valid10 = _errs44 === errors;
 if(valid10){
 const _errs45 = errors;
 if(typeof data15 === "string"){
-if(!pattern81.test(data15)){
-return refuse(validate32, instancePath+"/user", "must match pattern \""+"^[A-Za-z0-9_][A-Za-z0-9_.-]*(:[A-Za-z0-9_][A-Za-z0-9_.-]*)?$"+"\"");
+if(!pattern84.test(data15)){
+return refuse(validate33, instancePath+"/user", "must match pattern \""+"^[A-Za-z0-9_][A-Za-z0-9_.-]*(:[A-Za-z0-9_][A-Za-z0-9_.-]*)?$"+"\"");
 }
 }
 var valid10 = _errs45 === errors;
@@ -8207,11 +8388,11 @@ var valid10 = _errs45 === errors;
 if(errors === _errs42){
 if(typeof data15 === "string"){
 if(data15.length > 4096 && [...data15].length > 4096){
-return refuse(validate32, instancePath+"/user", texts[34]);
+return refuse(validate33, instancePath+"/user", texts[34]);
 }
 }
 else {
-return refuse(validate32, instancePath+"/user", texts[1]);
+return refuse(validate33, instancePath+"/user", texts[1]);
 }
 }
 var valid0 = _errs42 === errors;
@@ -8222,7 +8403,7 @@ var valid0 = true;
 if(valid0){
 const _errs46 = errors;
 if(typeof data.readOnly !== "boolean"){
-return refuse(validate32, instancePath+"/readOnly", texts[22]);
+return refuse(validate33, instancePath+"/readOnly", texts[22]);
 }
 var valid0 = _errs46 === errors;
 if(valid0){
@@ -8231,7 +8412,7 @@ const _errs48 = errors;
 if(errors === _errs48){
 if(Array.isArray(data17)){
 if(data17.length > 100){
-return refuse(validate32, instancePath+"/options", texts[61]);
+return refuse(validate33, instancePath+"/options", texts[61]);
 }
 else {
 var valid11 = true;
@@ -8241,17 +8422,17 @@ let data18 = data17[i3];
 const _errs50 = errors;
 if(errors === _errs50){
 if(typeof data18 === "string"){
-if(!pattern71.test(data18)){
-return refuse(validate32, instancePath+"/options/" + i3, "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(!pattern74.test(data18)){
+return refuse(validate33, instancePath+"/options/" + i3, "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 else {
 if(data18.length > 4096 && [...data18].length > 4096){
-return refuse(validate32, instancePath+"/options/" + i3, texts[34]);
+return refuse(validate33, instancePath+"/options/" + i3, texts[34]);
 }
 }
 }
 else {
-return refuse(validate32, instancePath+"/options/" + i3, texts[1]);
+return refuse(validate33, instancePath+"/options/" + i3, texts[1]);
 }
 }
 var valid11 = _errs50 === errors;
@@ -8262,7 +8443,7 @@ break;
 }
 }
 else {
-return refuse(validate32, instancePath+"/options", texts[11]);
+return refuse(validate33, instancePath+"/options", texts[11]);
 }
 }
 var valid0 = _errs48 === errors;
@@ -8272,7 +8453,7 @@ const _errs52 = errors;
 if(errors === _errs52){
 if(Array.isArray(data19)){
 if(data19.length > 50){
-return refuse(validate32, instancePath+"/after", texts[56]);
+return refuse(validate33, instancePath+"/after", texts[56]);
 }
 else {
 var valid12 = true;
@@ -8282,16 +8463,16 @@ let data20 = data19[i4];
 const _errs54 = errors;
 const _errs56 = errors;
 if(typeof data20 === "string"){
-if(!pattern71.test(data20)){
-return refuse(validate32, instancePath+"/after/" + i4, "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(!pattern74.test(data20)){
+return refuse(validate33, instancePath+"/after/" + i4, "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 }
 var valid13 = _errs56 === errors;
 if(valid13){
 const _errs57 = errors;
 if(typeof data20 === "string"){
-if(!pattern84.test(data20)){
-return refuse(validate32, instancePath+"/after/" + i4, "must match pattern \""+"^[A-Za-z0-9:_.\\\\@-]+$"+"\"");
+if(!pattern87.test(data20)){
+return refuse(validate33, instancePath+"/after/" + i4, "must match pattern \""+"^[A-Za-z0-9:_.\\\\@-]+$"+"\"");
 }
 }
 var valid13 = _errs57 === errors;
@@ -8299,11 +8480,11 @@ var valid13 = _errs57 === errors;
 if(errors === _errs54){
 if(typeof data20 === "string"){
 if(data20.length > 4096 && [...data20].length > 4096){
-return refuse(validate32, instancePath+"/after/" + i4, texts[34]);
+return refuse(validate33, instancePath+"/after/" + i4, texts[34]);
 }
 }
 else {
-return refuse(validate32, instancePath+"/after/" + i4, texts[1]);
+return refuse(validate33, instancePath+"/after/" + i4, texts[1]);
 }
 }
 var valid12 = _errs54 === errors;
@@ -8314,7 +8495,7 @@ break;
 }
 }
 else {
-return refuse(validate32, instancePath+"/after", texts[11]);
+return refuse(validate33, instancePath+"/after", texts[11]);
 }
 }
 var valid0 = _errs52 === errors;
@@ -8322,16 +8503,16 @@ if(valid0){
 let data21 = data.stopSeconds;
 const _errs58 = errors;
 if(!(((typeof data21 == "number") && (!(data21 % 1) && !isNaN(data21))) && (isFinite(data21)))){
-return refuse(validate32, instancePath+"/stopSeconds", texts[3]);
+return refuse(validate33, instancePath+"/stopSeconds", texts[3]);
 }
 if(errors === _errs58){
 if((typeof data21 == "number") && (isFinite(data21))){
 if(data21 > 86400 || isNaN(data21)){
-return refuse(validate32, instancePath+"/stopSeconds", texts[70]);
+return refuse(validate33, instancePath+"/stopSeconds", texts[70]);
 }
 else {
 if(data21 < 1 || isNaN(data21)){
-return refuse(validate32, instancePath+"/stopSeconds", texts[5]);
+return refuse(validate33, instancePath+"/stopSeconds", texts[5]);
 }
 }
 }
@@ -8354,19 +8535,19 @@ var valid0 = _errs58 === errors;
 }
 }
 else {
-return refuse(validate32, instancePath, texts[15]);
+return refuse(validate33, instancePath, texts[15]);
 }
 }
-validate32.errors = vErrors;
+validate33.errors = vErrors;
 return errors === 0;
 }
 
-export const params_cron = validate33;
-const schema43 = {};
-const pattern85 = new RegExp("^[A-Za-z0-9_-]+$", "u");
-const pattern87 = new RegExp("^[^\\n\\r]*$", "u");
+export const params_cron = validate34;
+const schema44 = {};
+const pattern88 = new RegExp("^[A-Za-z0-9_-]+$", "u");
+const pattern90 = new RegExp("^[^\\n\\r]*$", "u");
 
-function validate33(data, {instancePath=""}={}){
+function validate34(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -8376,13 +8557,13 @@ data.user = "root";
 }
 let missing0;
 if((((data.name === undefined) && (missing0 = "name")) || ((data.schedule === undefined) && (missing0 = "schedule"))) || ((data.command === undefined) && (missing0 = "command"))){
-return refuse(validate33, instancePath, lacking(missing0));
+return refuse(validate34, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!(((((key0 === "name") || (key0 === "schedule")) || (key0 === "user")) || (key0 === "command")) || (key0 === "environment"))){
-return refuse(validate33, instancePath, texts[0]);
+return refuse(validate34, instancePath, texts[0]);
 break;
 }
 }
@@ -8392,17 +8573,17 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern85.test(data0)){
-return refuse(validate33, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_-]+$"+"\"");
+if(!pattern88.test(data0)){
+return refuse(validate34, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_-]+$"+"\"");
 }
 else {
 if(data0.length > 100 && [...data0].length > 100){
-return refuse(validate33, instancePath+"/name", texts[54]);
+return refuse(validate34, instancePath+"/name", texts[54]);
 }
 }
 }
 else {
-return refuse(validate33, instancePath+"/name", texts[1]);
+return refuse(validate34, instancePath+"/name", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -8417,11 +8598,11 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(data1.length > 200 && [...data1].length > 200){
-return refuse(validate33, instancePath+"/schedule", texts[20]);
+return refuse(validate34, instancePath+"/schedule", texts[20]);
 }
 }
 else {
-return refuse(validate33, instancePath+"/schedule", texts[1]);
+return refuse(validate34, instancePath+"/schedule", texts[1]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -8435,11 +8616,11 @@ const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
 if(!pattern53.test(data2)){
-return refuse(validate33, instancePath+"/user", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?$"+"\"");
+return refuse(validate34, instancePath+"/user", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?$"+"\"");
 }
 }
 else {
-return refuse(validate33, instancePath+"/user", texts[1]);
+return refuse(validate34, instancePath+"/user", texts[1]);
 }
 }
 var valid0 = _errs6 === errors;
@@ -8449,22 +8630,22 @@ let data3 = data.command;
 const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data3 === "string"){
-if(!pattern87.test(data3)){
-return refuse(validate33, instancePath+"/command", "must match pattern \""+"^[^\\n\\r]*$"+"\"");
+if(!pattern90.test(data3)){
+return refuse(validate34, instancePath+"/command", "must match pattern \""+"^[^\\n\\r]*$"+"\"");
 }
 else {
 if(data3.length > 5000 && [...data3].length > 5000){
-return refuse(validate33, instancePath+"/command", texts[65]);
+return refuse(validate34, instancePath+"/command", texts[65]);
 }
 else {
 if(data3.length < 1){
-return refuse(validate33, instancePath+"/command", texts[18]);
+return refuse(validate34, instancePath+"/command", texts[18]);
 }
 }
 }
 }
 else {
-return refuse(validate33, instancePath+"/command", texts[1]);
+return refuse(validate34, instancePath+"/command", texts[1]);
 }
 }
 var valid0 = _errs8 === errors;
@@ -8496,7 +8677,7 @@ var valid1 = _errs12 === errors;
 if(!valid1){
 vErrors = noted(vErrors, instancePath+"/environment", texts[50]);
 errors++;
-validate33.errors = vErrors;
+validate34.errors = vErrors;
 return false;
 break;
 }
@@ -8507,17 +8688,17 @@ let data5 = data4[key2];
 const _errs15 = errors;
 if(errors === _errs15){
 if(typeof data5 === "string"){
-if(!pattern87.test(data5)){
-return refuse(validate33, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), "must match pattern \""+"^[^\\n\\r]*$"+"\"");
+if(!pattern90.test(data5)){
+return refuse(validate34, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), "must match pattern \""+"^[^\\n\\r]*$"+"\"");
 }
 else {
 if(data5.length > 1000 && [...data5].length > 1000){
-return refuse(validate33, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[71]);
+return refuse(validate34, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[71]);
 }
 }
 }
 else {
-return refuse(validate33, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[1]);
+return refuse(validate34, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[1]);
 }
 }
 var valid2 = _errs15 === errors;
@@ -8528,140 +8709,8 @@ break;
 }
 }
 else {
-return refuse(validate33, instancePath+"/environment", texts[15]);
+return refuse(validate34, instancePath+"/environment", texts[15]);
 }
-}
-var valid0 = _errs10 === errors;
-}
-else {
-var valid0 = true;
-}
-}
-}
-}
-}
-}
-}
-}
-else {
-return refuse(validate33, instancePath, texts[15]);
-}
-}
-validate33.errors = vErrors;
-return errors === 0;
-}
-
-export const params_directory = validate34;
-const schema44 = {};
-
-function validate34(data, {instancePath=""}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(isTable(data)){
-let missing0;
-if((data.path === undefined) && (missing0 = "path")){
-return refuse(validate34, instancePath, lacking(missing0));
-}
-else {
-const _errs1 = errors;
-for(const key0 in data){
-if(!(((((key0 === "path") || (key0 === "owner")) || (key0 === "group")) || (key0 === "mode")) || (key0 === "parents"))){
-return refuse(validate34, instancePath, texts[0]);
-break;
-}
-}
-if(_errs1 === errors){
-if(data.path !== undefined){
-let data0 = data.path;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern32.test(data0)){
-return refuse(validate34, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
-}
-else {
-if(data0.length > 4096 && [...data0].length > 4096){
-return refuse(validate34, instancePath+"/path", texts[34]);
-}
-}
-}
-else {
-return refuse(validate34, instancePath+"/path", texts[1]);
-}
-}
-var valid0 = _errs2 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.owner !== undefined){
-let data1 = data.owner;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern49.test(data1)){
-return refuse(validate34, instancePath+"/owner", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
-}
-}
-else {
-return refuse(validate34, instancePath+"/owner", texts[1]);
-}
-}
-var valid0 = _errs4 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.group !== undefined){
-let data2 = data.group;
-const _errs6 = errors;
-if(errors === _errs6){
-if(typeof data2 === "string"){
-if(!pattern49.test(data2)){
-return refuse(validate34, instancePath+"/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
-}
-}
-else {
-return refuse(validate34, instancePath+"/group", texts[1]);
-}
-}
-var valid0 = _errs6 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.mode !== undefined){
-let data3 = data.mode;
-const _errs8 = errors;
-if(!(((typeof data3 == "number") && (!(data3 % 1) && !isNaN(data3))) && (isFinite(data3)))){
-return refuse(validate34, instancePath+"/mode", texts[3]);
-}
-if(errors === _errs8){
-if((typeof data3 == "number") && (isFinite(data3))){
-if(data3 > 4095 || isNaN(data3)){
-return refuse(validate34, instancePath+"/mode", texts[58]);
-}
-else {
-if(data3 < 0 || isNaN(data3)){
-return refuse(validate34, instancePath+"/mode", texts[6]);
-}
-}
-}
-}
-var valid0 = _errs8 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.parents !== undefined){
-const _errs10 = errors;
-if(typeof data.parents !== "boolean"){
-return refuse(validate34, instancePath+"/parents", texts[22]);
 }
 var valid0 = _errs10 === errors;
 }
@@ -8683,13 +8732,145 @@ validate34.errors = vErrors;
 return errors === 0;
 }
 
-export const params_dnsRecord = validate35;
+export const params_directory = validate35;
 const schema45 = {};
-const pattern93 = new RegExp("^(\\*\\.)?[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?(\\.[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?)+$", "u");
-const pattern94 = new RegExp("^[^\\p{Cc}]*$", "u");
-const pattern95 = new RegExp("^[A-Za-z0-9:][A-Za-z0-9:.-]*$", "u");
 
 function validate35(data, {instancePath=""}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(isTable(data)){
+let missing0;
+if((data.path === undefined) && (missing0 = "path")){
+return refuse(validate35, instancePath, lacking(missing0));
+}
+else {
+const _errs1 = errors;
+for(const key0 in data){
+if(!(((((key0 === "path") || (key0 === "owner")) || (key0 === "group")) || (key0 === "mode")) || (key0 === "parents"))){
+return refuse(validate35, instancePath, texts[0]);
+break;
+}
+}
+if(_errs1 === errors){
+if(data.path !== undefined){
+let data0 = data.path;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern32.test(data0)){
+return refuse(validate35, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+}
+else {
+if(data0.length > 4096 && [...data0].length > 4096){
+return refuse(validate35, instancePath+"/path", texts[34]);
+}
+}
+}
+else {
+return refuse(validate35, instancePath+"/path", texts[1]);
+}
+}
+var valid0 = _errs2 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.owner !== undefined){
+let data1 = data.owner;
+const _errs4 = errors;
+if(errors === _errs4){
+if(typeof data1 === "string"){
+if(!pattern49.test(data1)){
+return refuse(validate35, instancePath+"/owner", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+}
+}
+else {
+return refuse(validate35, instancePath+"/owner", texts[1]);
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.group !== undefined){
+let data2 = data.group;
+const _errs6 = errors;
+if(errors === _errs6){
+if(typeof data2 === "string"){
+if(!pattern49.test(data2)){
+return refuse(validate35, instancePath+"/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+}
+}
+else {
+return refuse(validate35, instancePath+"/group", texts[1]);
+}
+}
+var valid0 = _errs6 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.mode !== undefined){
+let data3 = data.mode;
+const _errs8 = errors;
+if(!(((typeof data3 == "number") && (!(data3 % 1) && !isNaN(data3))) && (isFinite(data3)))){
+return refuse(validate35, instancePath+"/mode", texts[3]);
+}
+if(errors === _errs8){
+if((typeof data3 == "number") && (isFinite(data3))){
+if(data3 > 4095 || isNaN(data3)){
+return refuse(validate35, instancePath+"/mode", texts[58]);
+}
+else {
+if(data3 < 0 || isNaN(data3)){
+return refuse(validate35, instancePath+"/mode", texts[6]);
+}
+}
+}
+}
+var valid0 = _errs8 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.parents !== undefined){
+const _errs10 = errors;
+if(typeof data.parents !== "boolean"){
+return refuse(validate35, instancePath+"/parents", texts[22]);
+}
+var valid0 = _errs10 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate35, instancePath, texts[15]);
+}
+}
+validate35.errors = vErrors;
+return errors === 0;
+}
+
+export const params_dnsRecord = validate36;
+const schema46 = {};
+const pattern96 = new RegExp("^(\\*\\.)?[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?(\\.[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?)+$", "u");
+const pattern97 = new RegExp("^[^\\p{Cc}]*$", "u");
+const pattern98 = new RegExp("^[A-Za-z0-9:][A-Za-z0-9:.-]*$", "u");
+
+function validate36(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -8705,13 +8886,13 @@ data.port = 53;
 }
 let missing0;
 if((((data.name === undefined) && (missing0 = "name")) || ((data.values === undefined) && (missing0 = "values"))) || ((data.server === undefined) && (missing0 = "server"))){
-return refuse(validate35, instancePath, lacking(missing0));
+return refuse(validate36, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!(((((((key0 === "name") || (key0 === "type")) || (key0 === "values")) || (key0 === "ttl")) || (key0 === "server")) || (key0 === "port")) || (key0 === "keyFile"))){
-return refuse(validate35, instancePath, texts[0]);
+return refuse(validate36, instancePath, texts[0]);
 break;
 }
 }
@@ -8721,17 +8902,17 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern93.test(data0)){
-return refuse(validate35, instancePath+"/name", "must match pattern \""+"^(\\*\\.)?[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?(\\.[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?)+$"+"\"");
+if(!pattern96.test(data0)){
+return refuse(validate36, instancePath+"/name", "must match pattern \""+"^(\\*\\.)?[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?(\\.[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?)+$"+"\"");
 }
 else {
 if(data0.length > 253 && [...data0].length > 253){
-return refuse(validate35, instancePath+"/name", texts[40]);
+return refuse(validate36, instancePath+"/name", texts[40]);
 }
 }
 }
 else {
-return refuse(validate35, instancePath+"/name", texts[1]);
+return refuse(validate36, instancePath+"/name", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -8743,10 +8924,10 @@ if(valid0){
 let data1 = data.type;
 const _errs4 = errors;
 if(typeof data1 !== "string"){
-return refuse(validate35, instancePath+"/type", texts[1]);
+return refuse(validate36, instancePath+"/type", texts[1]);
 }
 if(!(((((((((data1 === "A") || (data1 === "AAAA")) || (data1 === "CAA")) || (data1 === "CNAME")) || (data1 === "MX")) || (data1 === "NS")) || (data1 === "PTR")) || (data1 === "SRV")) || (data1 === "TXT"))){
-return refuse(validate35, instancePath+"/type", texts[35]);
+return refuse(validate36, instancePath+"/type", texts[35]);
 }
 var valid0 = _errs4 === errors;
 if(valid0){
@@ -8756,11 +8937,11 @@ const _errs6 = errors;
 if(errors === _errs6){
 if(Array.isArray(data2)){
 if(data2.length > 100){
-return refuse(validate35, instancePath+"/values", texts[61]);
+return refuse(validate36, instancePath+"/values", texts[61]);
 }
 else {
 if(data2.length < 1){
-return refuse(validate35, instancePath+"/values", texts[28]);
+return refuse(validate36, instancePath+"/values", texts[28]);
 }
 else {
 var valid1 = true;
@@ -8770,22 +8951,22 @@ let data3 = data2[i0];
 const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data3 === "string"){
-if(!pattern94.test(data3)){
-return refuse(validate35, instancePath+"/values/" + i0, "must match pattern \""+"^[^\\p{Cc}]*$"+"\"");
+if(!pattern97.test(data3)){
+return refuse(validate36, instancePath+"/values/" + i0, "must match pattern \""+"^[^\\p{Cc}]*$"+"\"");
 }
 else {
 if(data3.length > 4000 && [...data3].length > 4000){
-return refuse(validate35, instancePath+"/values/" + i0, texts[72]);
+return refuse(validate36, instancePath+"/values/" + i0, texts[72]);
 }
 else {
 if(data3.length < 1){
-return refuse(validate35, instancePath+"/values/" + i0, texts[18]);
+return refuse(validate36, instancePath+"/values/" + i0, texts[18]);
 }
 }
 }
 }
 else {
-return refuse(validate35, instancePath+"/values/" + i0, texts[1]);
+return refuse(validate36, instancePath+"/values/" + i0, texts[1]);
 }
 }
 var valid1 = _errs8 === errors;
@@ -8797,7 +8978,7 @@ break;
 }
 }
 else {
-return refuse(validate35, instancePath+"/values", texts[11]);
+return refuse(validate36, instancePath+"/values", texts[11]);
 }
 }
 var valid0 = _errs6 === errors;
@@ -8809,16 +8990,16 @@ if(valid0){
 let data4 = data.ttl;
 const _errs10 = errors;
 if(!(((typeof data4 == "number") && (!(data4 % 1) && !isNaN(data4))) && (isFinite(data4)))){
-return refuse(validate35, instancePath+"/ttl", texts[3]);
+return refuse(validate36, instancePath+"/ttl", texts[3]);
 }
 if(errors === _errs10){
 if((typeof data4 == "number") && (isFinite(data4))){
 if(data4 > 2147483647 || isNaN(data4)){
-return refuse(validate35, instancePath+"/ttl", texts[73]);
+return refuse(validate36, instancePath+"/ttl", texts[73]);
 }
 else {
 if(data4 < 0 || isNaN(data4)){
-return refuse(validate35, instancePath+"/ttl", texts[6]);
+return refuse(validate36, instancePath+"/ttl", texts[6]);
 }
 }
 }
@@ -8830,17 +9011,17 @@ let data5 = data.server;
 const _errs12 = errors;
 if(errors === _errs12){
 if(typeof data5 === "string"){
-if(!pattern95.test(data5)){
-return refuse(validate35, instancePath+"/server", "must match pattern \""+"^[A-Za-z0-9:][A-Za-z0-9:.-]*$"+"\"");
+if(!pattern98.test(data5)){
+return refuse(validate36, instancePath+"/server", "must match pattern \""+"^[A-Za-z0-9:][A-Za-z0-9:.-]*$"+"\"");
 }
 else {
 if(data5.length > 253 && [...data5].length > 253){
-return refuse(validate35, instancePath+"/server", texts[40]);
+return refuse(validate36, instancePath+"/server", texts[40]);
 }
 }
 }
 else {
-return refuse(validate35, instancePath+"/server", texts[1]);
+return refuse(validate36, instancePath+"/server", texts[1]);
 }
 }
 var valid0 = _errs12 === errors;
@@ -8852,16 +9033,16 @@ if(valid0){
 let data6 = data.port;
 const _errs14 = errors;
 if(!(((typeof data6 == "number") && (!(data6 % 1) && !isNaN(data6))) && (isFinite(data6)))){
-return refuse(validate35, instancePath+"/port", texts[3]);
+return refuse(validate36, instancePath+"/port", texts[3]);
 }
 if(errors === _errs14){
 if((typeof data6 == "number") && (isFinite(data6))){
 if(data6 > 65535 || isNaN(data6)){
-return refuse(validate35, instancePath+"/port", texts[30]);
+return refuse(validate36, instancePath+"/port", texts[30]);
 }
 else {
 if(data6 < 1 || isNaN(data6)){
-return refuse(validate35, instancePath+"/port", texts[5]);
+return refuse(validate36, instancePath+"/port", texts[5]);
 }
 }
 }
@@ -8874,16 +9055,16 @@ const _errs16 = errors;
 if(errors === _errs16){
 if(typeof data7 === "string"){
 if(!pattern32.test(data7)){
-return refuse(validate35, instancePath+"/keyFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+return refuse(validate36, instancePath+"/keyFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data7.length > 4096 && [...data7].length > 4096){
-return refuse(validate35, instancePath+"/keyFile", texts[34]);
+return refuse(validate36, instancePath+"/keyFile", texts[34]);
 }
 }
 }
 else {
-return refuse(validate35, instancePath+"/keyFile", texts[1]);
+return refuse(validate36, instancePath+"/keyFile", texts[1]);
 }
 }
 var valid0 = _errs16 === errors;
@@ -8901,20 +9082,20 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate35, instancePath, texts[15]);
+return refuse(validate36, instancePath, texts[15]);
 }
 }
-validate35.errors = vErrors;
+validate36.errors = vErrors;
 return errors === 0;
 }
 
-export const params_file = validate36;
-const schema46 = {"properties":{"path":0,"content":0,"encoding":0,"seed":0,"keys":0,"absentKeys":0,"format":0,"lines":0,"blocks":0,"marks":0,"comment":0,"owner":0,"group":0,"mode":0,"keepOwnership":0,"replacesLink":0,"validate":0}};
-const pattern98 = new RegExp("^[^\\s#]\\S*( \\S+)*$", "u");
-const pattern101 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._:/-]*( [A-Za-z0-9._:/-]+)*$", "u");
-const pattern102 = new RegExp("^[^\\s\\w]+$", "u");
+export const params_file = validate37;
+const schema47 = {"properties":{"path":0,"content":0,"encoding":0,"seed":0,"keys":0,"absentKeys":0,"format":0,"lines":0,"blocks":0,"marks":0,"comment":0,"owner":0,"group":0,"mode":0,"keepOwnership":0,"replacesLink":0,"validate":0}};
+const pattern101 = new RegExp("^[^\\s#]\\S*( \\S+)*$", "u");
+const pattern104 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._:/-]*( [A-Za-z0-9._:/-]+)*$", "u");
+const pattern105 = new RegExp("^[^\\s\\w]+$", "u");
 
-function validate36(data, {instancePath=""}={}){
+function validate37(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -8924,13 +9105,13 @@ data.encoding = "utf8";
 }
 let missing0;
 if((data.path === undefined) && (missing0 = "path")){
-return refuse(validate36, instancePath, lacking(missing0));
+return refuse(validate37, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
-if(!(func1.call(schema46.properties, key0))){
-return refuse(validate36, instancePath, texts[0]);
+if(!(func1.call(schema47.properties, key0))){
+return refuse(validate37, instancePath, texts[0]);
 break;
 }
 }
@@ -8941,16 +9122,16 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern32.test(data0)){
-return refuse(validate36, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+return refuse(validate37, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data0.length > 4096 && [...data0].length > 4096){
-return refuse(validate36, instancePath+"/path", texts[34]);
+return refuse(validate37, instancePath+"/path", texts[34]);
 }
 }
 }
 else {
-return refuse(validate36, instancePath+"/path", texts[1]);
+return refuse(validate37, instancePath+"/path", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -8965,11 +9146,11 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(data1.length > 8000000 && [...data1].length > 8000000){
-return refuse(validate36, instancePath+"/content", texts[74]);
+return refuse(validate37, instancePath+"/content", texts[74]);
 }
 }
 else {
-return refuse(validate36, instancePath+"/content", texts[1]);
+return refuse(validate37, instancePath+"/content", texts[1]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -8981,10 +9162,10 @@ if(valid0){
 let data2 = data.encoding;
 const _errs6 = errors;
 if(typeof data2 !== "string"){
-return refuse(validate36, instancePath+"/encoding", texts[1]);
+return refuse(validate37, instancePath+"/encoding", texts[1]);
 }
 if(!((data2 === "utf8") || (data2 === "base64"))){
-return refuse(validate36, instancePath+"/encoding", texts[35]);
+return refuse(validate37, instancePath+"/encoding", texts[35]);
 }
 var valid0 = _errs6 === errors;
 if(valid0){
@@ -8994,11 +9175,11 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data3 === "string"){
 if(data3.length > 8000000 && [...data3].length > 8000000){
-return refuse(validate36, instancePath+"/seed", texts[74]);
+return refuse(validate37, instancePath+"/seed", texts[74]);
 }
 }
 else {
-return refuse(validate36, instancePath+"/seed", texts[1]);
+return refuse(validate37, instancePath+"/seed", texts[1]);
 }
 }
 var valid0 = _errs8 === errors;
@@ -9016,7 +9197,7 @@ for(const key1 in data4){
 const _errs12 = errors;
 if(errors === _errs12){
 if(typeof key1 === "string"){
-if(!pattern98.test(key1)){
+if(!pattern101.test(key1)){
 vErrors = noted(vErrors, instancePath+"/keys", "must match pattern \""+"^[^\\s#]\\S*( \\S+)*$"+"\"");
 errors++;
 }
@@ -9042,7 +9223,7 @@ var valid1 = _errs12 === errors;
 if(!valid1){
 vErrors = noted(vErrors, instancePath+"/keys", texts[50]);
 errors++;
-validate36.errors = vErrors;
+validate37.errors = vErrors;
 return false;
 break;
 }
@@ -9117,7 +9298,7 @@ valid3 = valid3 || _valid0;
 if(!valid3){
 vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), texts[8]);
 errors++;
-validate36.errors = vErrors;
+validate37.errors = vErrors;
 return false;
 }
 else {
@@ -9139,7 +9320,7 @@ break;
 }
 }
 else {
-return refuse(validate36, instancePath+"/keys", texts[15]);
+return refuse(validate37, instancePath+"/keys", texts[15]);
 }
 }
 var valid0 = _errs10 === errors;
@@ -9154,7 +9335,7 @@ const _errs32 = errors;
 if(errors === _errs32){
 if(Array.isArray(data6)){
 if(data6.length > 1000){
-return refuse(validate36, instancePath+"/absentKeys", texts[23]);
+return refuse(validate37, instancePath+"/absentKeys", texts[23]);
 }
 else {
 var valid5 = true;
@@ -9164,22 +9345,22 @@ let data7 = data6[i0];
 const _errs34 = errors;
 if(errors === _errs34){
 if(typeof data7 === "string"){
-if(!pattern98.test(data7)){
-return refuse(validate36, instancePath+"/absentKeys/" + i0, "must match pattern \""+"^[^\\s#]\\S*( \\S+)*$"+"\"");
+if(!pattern101.test(data7)){
+return refuse(validate37, instancePath+"/absentKeys/" + i0, "must match pattern \""+"^[^\\s#]\\S*( \\S+)*$"+"\"");
 }
 else {
 if(data7.length > 256 && [...data7].length > 256){
-return refuse(validate36, instancePath+"/absentKeys/" + i0, texts[36]);
+return refuse(validate37, instancePath+"/absentKeys/" + i0, texts[36]);
 }
 else {
 if(data7.length < 1){
-return refuse(validate36, instancePath+"/absentKeys/" + i0, texts[18]);
+return refuse(validate37, instancePath+"/absentKeys/" + i0, texts[18]);
 }
 }
 }
 }
 else {
-return refuse(validate36, instancePath+"/absentKeys/" + i0, texts[1]);
+return refuse(validate37, instancePath+"/absentKeys/" + i0, texts[1]);
 }
 }
 var valid5 = _errs34 === errors;
@@ -9190,7 +9371,7 @@ break;
 }
 }
 else {
-return refuse(validate36, instancePath+"/absentKeys", texts[11]);
+return refuse(validate37, instancePath+"/absentKeys", texts[11]);
 }
 }
 var valid0 = _errs32 === errors;
@@ -9203,10 +9384,10 @@ if(data.format !== undefined){
 let data8 = data.format;
 const _errs36 = errors;
 if(typeof data8 !== "string"){
-return refuse(validate36, instancePath+"/format", texts[1]);
+return refuse(validate37, instancePath+"/format", texts[1]);
 }
 if(!((((((data8 === "redis") || (data8 === "equals")) || (data8 === "space")) || (data8 === "ini")) || (data8 === "yaml")) || (data8 === "json"))){
-return refuse(validate36, instancePath+"/format", texts[35]);
+return refuse(validate37, instancePath+"/format", texts[35]);
 }
 var valid0 = _errs36 === errors;
 }
@@ -9220,7 +9401,7 @@ const _errs38 = errors;
 if(errors === _errs38){
 if(Array.isArray(data9)){
 if(data9.length > 1000){
-return refuse(validate36, instancePath+"/lines", texts[23]);
+return refuse(validate37, instancePath+"/lines", texts[23]);
 }
 else {
 var valid6 = true;
@@ -9233,7 +9414,7 @@ if(isTable(data10)){
 const _errs42 = errors;
 for(const key4 in data10){
 if(!((((((key4 === "line") || (key4 === "match")) || (key4 === "absent")) || (key4 === "after")) || (key4 === "before")) || (key4 === "last"))){
-return refuse(validate36, instancePath+"/lines/" + i1, texts[0]);
+return refuse(validate37, instancePath+"/lines/" + i1, texts[0]);
 break;
 }
 }
@@ -9243,17 +9424,17 @@ let data11 = data10.line;
 const _errs43 = errors;
 if(errors === _errs43){
 if(typeof data11 === "string"){
-if(!pattern87.test(data11)){
-return refuse(validate36, instancePath+"/lines/" + i1+"/line", "must match pattern \""+"^[^\\n\\r]*$"+"\"");
+if(!pattern90.test(data11)){
+return refuse(validate37, instancePath+"/lines/" + i1+"/line", "must match pattern \""+"^[^\\n\\r]*$"+"\"");
 }
 else {
 if(data11.length > 10000 && [...data11].length > 10000){
-return refuse(validate36, instancePath+"/lines/" + i1+"/line", texts[75]);
+return refuse(validate37, instancePath+"/lines/" + i1+"/line", texts[75]);
 }
 }
 }
 else {
-return refuse(validate36, instancePath+"/lines/" + i1+"/line", texts[1]);
+return refuse(validate37, instancePath+"/lines/" + i1+"/line", texts[1]);
 }
 }
 var valid7 = _errs43 === errors;
@@ -9268,16 +9449,16 @@ const _errs45 = errors;
 if(errors === _errs45){
 if(typeof data12 === "string"){
 if(data12.length > 1000 && [...data12].length > 1000){
-return refuse(validate36, instancePath+"/lines/" + i1+"/match", texts[71]);
+return refuse(validate37, instancePath+"/lines/" + i1+"/match", texts[71]);
 }
 else {
 if(data12.length < 1){
-return refuse(validate36, instancePath+"/lines/" + i1+"/match", texts[18]);
+return refuse(validate37, instancePath+"/lines/" + i1+"/match", texts[18]);
 }
 }
 }
 else {
-return refuse(validate36, instancePath+"/lines/" + i1+"/match", texts[1]);
+return refuse(validate37, instancePath+"/lines/" + i1+"/match", texts[1]);
 }
 }
 var valid7 = _errs45 === errors;
@@ -9289,7 +9470,7 @@ if(valid7){
 if(data10.absent !== undefined){
 const _errs47 = errors;
 if(typeof data10.absent !== "boolean"){
-return refuse(validate36, instancePath+"/lines/" + i1+"/absent", texts[22]);
+return refuse(validate37, instancePath+"/lines/" + i1+"/absent", texts[22]);
 }
 var valid7 = _errs47 === errors;
 }
@@ -9303,16 +9484,16 @@ const _errs49 = errors;
 if(errors === _errs49){
 if(typeof data14 === "string"){
 if(data14.length > 1000 && [...data14].length > 1000){
-return refuse(validate36, instancePath+"/lines/" + i1+"/after", texts[71]);
+return refuse(validate37, instancePath+"/lines/" + i1+"/after", texts[71]);
 }
 else {
 if(data14.length < 1){
-return refuse(validate36, instancePath+"/lines/" + i1+"/after", texts[18]);
+return refuse(validate37, instancePath+"/lines/" + i1+"/after", texts[18]);
 }
 }
 }
 else {
-return refuse(validate36, instancePath+"/lines/" + i1+"/after", texts[1]);
+return refuse(validate37, instancePath+"/lines/" + i1+"/after", texts[1]);
 }
 }
 var valid7 = _errs49 === errors;
@@ -9327,16 +9508,16 @@ const _errs51 = errors;
 if(errors === _errs51){
 if(typeof data15 === "string"){
 if(data15.length > 1000 && [...data15].length > 1000){
-return refuse(validate36, instancePath+"/lines/" + i1+"/before", texts[71]);
+return refuse(validate37, instancePath+"/lines/" + i1+"/before", texts[71]);
 }
 else {
 if(data15.length < 1){
-return refuse(validate36, instancePath+"/lines/" + i1+"/before", texts[18]);
+return refuse(validate37, instancePath+"/lines/" + i1+"/before", texts[18]);
 }
 }
 }
 else {
-return refuse(validate36, instancePath+"/lines/" + i1+"/before", texts[1]);
+return refuse(validate37, instancePath+"/lines/" + i1+"/before", texts[1]);
 }
 }
 var valid7 = _errs51 === errors;
@@ -9348,7 +9529,7 @@ if(valid7){
 if(data10.last !== undefined){
 const _errs53 = errors;
 if(typeof data10.last !== "boolean"){
-return refuse(validate36, instancePath+"/lines/" + i1+"/last", texts[22]);
+return refuse(validate37, instancePath+"/lines/" + i1+"/last", texts[22]);
 }
 var valid7 = _errs53 === errors;
 }
@@ -9363,7 +9544,7 @@ var valid7 = true;
 }
 }
 else {
-return refuse(validate36, instancePath+"/lines/" + i1, texts[15]);
+return refuse(validate37, instancePath+"/lines/" + i1, texts[15]);
 }
 }
 var valid6 = _errs40 === errors;
@@ -9374,7 +9555,7 @@ break;
 }
 }
 else {
-return refuse(validate36, instancePath+"/lines", texts[11]);
+return refuse(validate37, instancePath+"/lines", texts[11]);
 }
 }
 var valid0 = _errs38 === errors;
@@ -9392,7 +9573,7 @@ for(const key5 in data17){
 const _errs57 = errors;
 if(errors === _errs57){
 if(typeof key5 === "string"){
-if(!pattern101.test(key5)){
+if(!pattern104.test(key5)){
 vErrors = noted(vErrors, instancePath+"/blocks", "must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9._:/-]*( [A-Za-z0-9._:/-]+)*$"+"\"");
 errors++;
 }
@@ -9412,7 +9593,7 @@ var valid8 = _errs57 === errors;
 if(!valid8){
 vErrors = noted(vErrors, instancePath+"/blocks", texts[50]);
 errors++;
-validate36.errors = vErrors;
+validate37.errors = vErrors;
 return false;
 break;
 }
@@ -9424,11 +9605,11 @@ const _errs60 = errors;
 if(errors === _errs60){
 if(typeof data18 === "string"){
 if(data18.length > 1000000 && [...data18].length > 1000000){
-return refuse(validate36, instancePath+"/blocks/" + key6.replace(/[~/]/g, escaped), texts[76]);
+return refuse(validate37, instancePath+"/blocks/" + key6.replace(/[~/]/g, escaped), texts[76]);
 }
 }
 else {
-return refuse(validate36, instancePath+"/blocks/" + key6.replace(/[~/]/g, escaped), texts[1]);
+return refuse(validate37, instancePath+"/blocks/" + key6.replace(/[~/]/g, escaped), texts[1]);
 }
 }
 var valid9 = _errs60 === errors;
@@ -9439,7 +9620,7 @@ break;
 }
 }
 else {
-return refuse(validate36, instancePath+"/blocks", texts[15]);
+return refuse(validate37, instancePath+"/blocks", texts[15]);
 }
 }
 var valid0 = _errs55 === errors;
@@ -9452,10 +9633,10 @@ if(data.marks !== undefined){
 let data19 = data.marks;
 const _errs62 = errors;
 if(typeof data19 !== "string"){
-return refuse(validate36, instancePath+"/marks", texts[1]);
+return refuse(validate37, instancePath+"/marks", texts[1]);
 }
 if(!((data19 === "rolecall") || (data19 === "plain"))){
-return refuse(validate36, instancePath+"/marks", texts[35]);
+return refuse(validate37, instancePath+"/marks", texts[35]);
 }
 var valid0 = _errs62 === errors;
 }
@@ -9468,17 +9649,17 @@ let data20 = data.comment;
 const _errs64 = errors;
 if(errors === _errs64){
 if(typeof data20 === "string"){
-if(!pattern102.test(data20)){
-return refuse(validate36, instancePath+"/comment", "must match pattern \""+"^[^\\s\\w]+$"+"\"");
+if(!pattern105.test(data20)){
+return refuse(validate37, instancePath+"/comment", "must match pattern \""+"^[^\\s\\w]+$"+"\"");
 }
 else {
 if(data20.length > 10 && [...data20].length > 10){
-return refuse(validate36, instancePath+"/comment", texts[77]);
+return refuse(validate37, instancePath+"/comment", texts[77]);
 }
 }
 }
 else {
-return refuse(validate36, instancePath+"/comment", texts[1]);
+return refuse(validate37, instancePath+"/comment", texts[1]);
 }
 }
 var valid0 = _errs64 === errors;
@@ -9493,11 +9674,11 @@ const _errs66 = errors;
 if(errors === _errs66){
 if(typeof data21 === "string"){
 if(!pattern49.test(data21)){
-return refuse(validate36, instancePath+"/owner", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+return refuse(validate37, instancePath+"/owner", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
 else {
-return refuse(validate36, instancePath+"/owner", texts[1]);
+return refuse(validate37, instancePath+"/owner", texts[1]);
 }
 }
 var valid0 = _errs66 === errors;
@@ -9512,11 +9693,11 @@ const _errs68 = errors;
 if(errors === _errs68){
 if(typeof data22 === "string"){
 if(!pattern49.test(data22)){
-return refuse(validate36, instancePath+"/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+return refuse(validate37, instancePath+"/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
 else {
-return refuse(validate36, instancePath+"/group", texts[1]);
+return refuse(validate37, instancePath+"/group", texts[1]);
 }
 }
 var valid0 = _errs68 === errors;
@@ -9529,16 +9710,16 @@ if(data.mode !== undefined){
 let data23 = data.mode;
 const _errs70 = errors;
 if(!(((typeof data23 == "number") && (!(data23 % 1) && !isNaN(data23))) && (isFinite(data23)))){
-return refuse(validate36, instancePath+"/mode", texts[3]);
+return refuse(validate37, instancePath+"/mode", texts[3]);
 }
 if(errors === _errs70){
 if((typeof data23 == "number") && (isFinite(data23))){
 if(data23 > 4095 || isNaN(data23)){
-return refuse(validate36, instancePath+"/mode", texts[58]);
+return refuse(validate37, instancePath+"/mode", texts[58]);
 }
 else {
 if(data23 < 0 || isNaN(data23)){
-return refuse(validate36, instancePath+"/mode", texts[6]);
+return refuse(validate37, instancePath+"/mode", texts[6]);
 }
 }
 }
@@ -9552,7 +9733,7 @@ if(valid0){
 if(data.keepOwnership !== undefined){
 const _errs72 = errors;
 if(typeof data.keepOwnership !== "boolean"){
-return refuse(validate36, instancePath+"/keepOwnership", texts[22]);
+return refuse(validate37, instancePath+"/keepOwnership", texts[22]);
 }
 var valid0 = _errs72 === errors;
 }
@@ -9563,7 +9744,7 @@ if(valid0){
 if(data.replacesLink !== undefined){
 const _errs74 = errors;
 if(typeof data.replacesLink !== "boolean"){
-return refuse(validate36, instancePath+"/replacesLink", texts[22]);
+return refuse(validate37, instancePath+"/replacesLink", texts[22]);
 }
 var valid0 = _errs74 === errors;
 }
@@ -9577,11 +9758,11 @@ const _errs76 = errors;
 if(errors === _errs76){
 if(Array.isArray(data26)){
 if(data26.length > 256){
-return refuse(validate36, instancePath+"/validate", texts[39]);
+return refuse(validate37, instancePath+"/validate", texts[39]);
 }
 else {
 if(data26.length < 1){
-return refuse(validate36, instancePath+"/validate", texts[28]);
+return refuse(validate37, instancePath+"/validate", texts[28]);
 }
 else {
 var valid10 = true;
@@ -9592,11 +9773,11 @@ const _errs78 = errors;
 if(errors === _errs78){
 if(typeof data27 === "string"){
 if(data27.length > 65536 && [...data27].length > 65536){
-return refuse(validate36, instancePath+"/validate/" + i2, texts[21]);
+return refuse(validate37, instancePath+"/validate/" + i2, texts[21]);
 }
 }
 else {
-return refuse(validate36, instancePath+"/validate/" + i2, texts[1]);
+return refuse(validate37, instancePath+"/validate/" + i2, texts[1]);
 }
 }
 var valid10 = _errs78 === errors;
@@ -9608,7 +9789,7 @@ break;
 }
 }
 else {
-return refuse(validate36, instancePath+"/validate", texts[11]);
+return refuse(validate37, instancePath+"/validate", texts[11]);
 }
 }
 var valid0 = _errs76 === errors;
@@ -9636,31 +9817,31 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate36, instancePath, texts[15]);
+return refuse(validate37, instancePath, texts[15]);
 }
 }
-validate36.errors = vErrors;
+validate37.errors = vErrors;
 return errors === 0;
 }
 
-export const params_filesystem = validate37;
-const schema47 = {};
-const pattern106 = new RegExp("^[A-Za-z0-9_.-]{1,12}$", "u");
+export const params_filesystem = validate38;
+const schema48 = {};
+const pattern109 = new RegExp("^[A-Za-z0-9_.-]{1,12}$", "u");
 
-function validate37(data, {instancePath=""}={}){
+function validate38(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
 let missing0;
 if(((data.device === undefined) && (missing0 = "device")) || ((data.type === undefined) && (missing0 = "type"))){
-return refuse(validate37, instancePath, lacking(missing0));
+return refuse(validate38, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!(((((key0 === "device") || (key0 === "type")) || (key0 === "label")) || (key0 === "options")) || (key0 === "grow"))){
-return refuse(validate37, instancePath, texts[0]);
+return refuse(validate38, instancePath, texts[0]);
 break;
 }
 }
@@ -9671,16 +9852,16 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern32.test(data0)){
-return refuse(validate37, instancePath+"/device", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+return refuse(validate38, instancePath+"/device", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data0.length > 4096 && [...data0].length > 4096){
-return refuse(validate37, instancePath+"/device", texts[34]);
+return refuse(validate38, instancePath+"/device", texts[34]);
 }
 }
 }
 else {
-return refuse(validate37, instancePath+"/device", texts[1]);
+return refuse(validate38, instancePath+"/device", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -9693,10 +9874,10 @@ if(data.type !== undefined){
 let data1 = data.type;
 const _errs4 = errors;
 if(typeof data1 !== "string"){
-return refuse(validate37, instancePath+"/type", texts[1]);
+return refuse(validate38, instancePath+"/type", texts[1]);
 }
 if(!(((data1 === "ext4") || (data1 === "xfs")) || (data1 === "btrfs"))){
-return refuse(validate37, instancePath+"/type", texts[35]);
+return refuse(validate38, instancePath+"/type", texts[35]);
 }
 var valid0 = _errs4 === errors;
 }
@@ -9709,12 +9890,12 @@ let data2 = data.label;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern106.test(data2)){
-return refuse(validate37, instancePath+"/label", "must match pattern \""+"^[A-Za-z0-9_.-]{1,12}$"+"\"");
+if(!pattern109.test(data2)){
+return refuse(validate38, instancePath+"/label", "must match pattern \""+"^[A-Za-z0-9_.-]{1,12}$"+"\"");
 }
 }
 else {
-return refuse(validate37, instancePath+"/label", texts[1]);
+return refuse(validate38, instancePath+"/label", texts[1]);
 }
 }
 var valid0 = _errs6 === errors;
@@ -9729,11 +9910,11 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(Array.isArray(data3)){
 if(data3.length > 256){
-return refuse(validate37, instancePath+"/options", texts[39]);
+return refuse(validate38, instancePath+"/options", texts[39]);
 }
 else {
 if(data3.length < 1){
-return refuse(validate37, instancePath+"/options", texts[28]);
+return refuse(validate38, instancePath+"/options", texts[28]);
 }
 else {
 var valid1 = true;
@@ -9744,11 +9925,11 @@ const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data4 === "string"){
 if(data4.length > 65536 && [...data4].length > 65536){
-return refuse(validate37, instancePath+"/options/" + i0, texts[21]);
+return refuse(validate38, instancePath+"/options/" + i0, texts[21]);
 }
 }
 else {
-return refuse(validate37, instancePath+"/options/" + i0, texts[1]);
+return refuse(validate38, instancePath+"/options/" + i0, texts[1]);
 }
 }
 var valid1 = _errs10 === errors;
@@ -9760,7 +9941,7 @@ break;
 }
 }
 else {
-return refuse(validate37, instancePath+"/options", texts[11]);
+return refuse(validate38, instancePath+"/options", texts[11]);
 }
 }
 var valid0 = _errs8 === errors;
@@ -9772,7 +9953,7 @@ if(valid0){
 if(data.grow !== undefined){
 const _errs12 = errors;
 if(typeof data.grow !== "boolean"){
-return refuse(validate37, instancePath+"/grow", texts[22]);
+return refuse(validate38, instancePath+"/grow", texts[22]);
 }
 var valid0 = _errs12 === errors;
 }
@@ -9787,21 +9968,21 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate37, instancePath, texts[15]);
+return refuse(validate38, instancePath, texts[15]);
 }
 }
-validate37.errors = vErrors;
+validate38.errors = vErrors;
 return errors === 0;
 }
 
-export const params_firewall = validate38;
-const schema48 = {};
-const pattern107 = new RegExp("^[a-z][a-z0-9_]{0,30}$", "u");
-const pattern108 = new RegExp("^\\d{1,5}-\\d{1,5}$", "u");
-const pattern109 = new RegExp("^(\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-fA-F:]*:[0-9a-fA-F:.]*)(\\/\\d{1,3})?$", "u");
-const pattern110 = new RegExp("^[\\w .,:()/-]+$", "u");
+export const params_firewall = validate39;
+const schema49 = {};
+const pattern110 = new RegExp("^[a-z][a-z0-9_]{0,30}$", "u");
+const pattern111 = new RegExp("^\\d{1,5}-\\d{1,5}$", "u");
+const pattern112 = new RegExp("^(\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-fA-F:]*:[0-9a-fA-F:.]*)(\\/\\d{1,3})?$", "u");
+const pattern113 = new RegExp("^[\\w .,:()/-]+$", "u");
 
-function validate38(data, {instancePath=""}={}){
+function validate39(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -9826,13 +10007,13 @@ data.undoAfterMs = 60000;
 }
 let missing0;
 if((data.name === undefined) && (missing0 = "name")){
-return refuse(validate38, instancePath, lacking(missing0));
+return refuse(validate39, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!((((((((key0 === "name") || (key0 === "ingress")) || (key0 === "egress")) || (key0 === "ingressPolicy")) || (key0 === "publishedPorts")) || (key0 === "egressPolicy")) || (key0 === "allowController")) || (key0 === "undoAfterMs"))){
-return refuse(validate38, instancePath, texts[0]);
+return refuse(validate39, instancePath, texts[0]);
 break;
 }
 }
@@ -9842,12 +10023,12 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern107.test(data0)){
-return refuse(validate38, instancePath+"/name", "must match pattern \""+"^[a-z][a-z0-9_]{0,30}$"+"\"");
+if(!pattern110.test(data0)){
+return refuse(validate39, instancePath+"/name", "must match pattern \""+"^[a-z][a-z0-9_]{0,30}$"+"\"");
 }
 }
 else {
-return refuse(validate38, instancePath+"/name", texts[1]);
+return refuse(validate39, instancePath+"/name", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -9861,7 +10042,7 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(Array.isArray(data1)){
 if(data1.length > 1000){
-return refuse(validate38, instancePath+"/ingress", texts[23]);
+return refuse(validate39, instancePath+"/ingress", texts[23]);
 }
 else {
 var valid1 = true;
@@ -9880,7 +10061,7 @@ data2.action = "accept";
 const _errs8 = errors;
 for(const key1 in data2){
 if(!(((((key1 === "protocol") || (key1 === "ports")) || (key1 === "peers")) || (key1 === "action")) || (key1 === "comment"))){
-return refuse(validate38, instancePath+"/ingress/" + i0, texts[0]);
+return refuse(validate39, instancePath+"/ingress/" + i0, texts[0]);
 break;
 }
 }
@@ -9888,10 +10069,10 @@ if(_errs8 === errors){
 let data3 = data2.protocol;
 const _errs9 = errors;
 if(typeof data3 !== "string"){
-return refuse(validate38, instancePath+"/ingress/" + i0+"/protocol", texts[1]);
+return refuse(validate39, instancePath+"/ingress/" + i0+"/protocol", texts[1]);
 }
 if(!(((data3 === "tcp") || (data3 === "udp")) || (data3 === "any"))){
-return refuse(validate38, instancePath+"/ingress/" + i0+"/protocol", texts[35]);
+return refuse(validate39, instancePath+"/ingress/" + i0+"/protocol", texts[35]);
 }
 var valid2 = _errs9 === errors;
 if(valid2){
@@ -9901,11 +10082,11 @@ const _errs11 = errors;
 if(errors === _errs11){
 if(Array.isArray(data4)){
 if(data4.length > 100){
-return refuse(validate38, instancePath+"/ingress/" + i0+"/ports", texts[61]);
+return refuse(validate39, instancePath+"/ingress/" + i0+"/ports", texts[61]);
 }
 else {
 if(data4.length < 1){
-return refuse(validate38, instancePath+"/ingress/" + i0+"/ports", texts[28]);
+return refuse(validate39, instancePath+"/ingress/" + i0+"/ports", texts[28]);
 }
 else {
 var valid3 = true;
@@ -9939,7 +10120,7 @@ valid4 = valid4 || _valid0;
 const _errs17 = errors;
 if(errors === _errs17){
 if(typeof data5 === "string"){
-if(!pattern108.test(data5)){
+if(!pattern111.test(data5)){
 vErrors = noted(vErrors, instancePath+"/ingress/" + i0+"/ports/" + i1, "must match pattern \""+"^\\d{1,5}-\\d{1,5}$"+"\"");
 errors++;
 }
@@ -9954,7 +10135,7 @@ valid4 = valid4 || _valid0;
 if(!valid4){
 vErrors = noted(vErrors, instancePath+"/ingress/" + i0+"/ports/" + i1, texts[8]);
 errors++;
-validate38.errors = vErrors;
+validate39.errors = vErrors;
 return false;
 }
 else {
@@ -9977,7 +10158,7 @@ break;
 }
 }
 else {
-return refuse(validate38, instancePath+"/ingress/" + i0+"/ports", texts[11]);
+return refuse(validate39, instancePath+"/ingress/" + i0+"/ports", texts[11]);
 }
 }
 var valid2 = _errs11 === errors;
@@ -9992,11 +10173,11 @@ const _errs19 = errors;
 if(errors === _errs19){
 if(Array.isArray(data6)){
 if(data6.length > 1000){
-return refuse(validate38, instancePath+"/ingress/" + i0+"/peers", texts[23]);
+return refuse(validate39, instancePath+"/ingress/" + i0+"/peers", texts[23]);
 }
 else {
 if(data6.length < 1){
-return refuse(validate38, instancePath+"/ingress/" + i0+"/peers", texts[28]);
+return refuse(validate39, instancePath+"/ingress/" + i0+"/peers", texts[28]);
 }
 else {
 var valid5 = true;
@@ -10006,12 +10187,12 @@ let data7 = data6[i2];
 const _errs21 = errors;
 if(errors === _errs21){
 if(typeof data7 === "string"){
-if(!pattern109.test(data7)){
-return refuse(validate38, instancePath+"/ingress/" + i0+"/peers/" + i2, "must match pattern \""+"^(\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-fA-F:]*:[0-9a-fA-F:.]*)(\\/\\d{1,3})?$"+"\"");
+if(!pattern112.test(data7)){
+return refuse(validate39, instancePath+"/ingress/" + i0+"/peers/" + i2, "must match pattern \""+"^(\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-fA-F:]*:[0-9a-fA-F:.]*)(\\/\\d{1,3})?$"+"\"");
 }
 }
 else {
-return refuse(validate38, instancePath+"/ingress/" + i0+"/peers/" + i2, texts[1]);
+return refuse(validate39, instancePath+"/ingress/" + i0+"/peers/" + i2, texts[1]);
 }
 }
 var valid5 = _errs21 === errors;
@@ -10023,7 +10204,7 @@ break;
 }
 }
 else {
-return refuse(validate38, instancePath+"/ingress/" + i0+"/peers", texts[11]);
+return refuse(validate39, instancePath+"/ingress/" + i0+"/peers", texts[11]);
 }
 }
 var valid2 = _errs19 === errors;
@@ -10035,10 +10216,10 @@ if(valid2){
 let data8 = data2.action;
 const _errs23 = errors;
 if(typeof data8 !== "string"){
-return refuse(validate38, instancePath+"/ingress/" + i0+"/action", texts[1]);
+return refuse(validate39, instancePath+"/ingress/" + i0+"/action", texts[1]);
 }
 if(!(((data8 === "accept") || (data8 === "drop")) || (data8 === "reject"))){
-return refuse(validate38, instancePath+"/ingress/" + i0+"/action", texts[35]);
+return refuse(validate39, instancePath+"/ingress/" + i0+"/action", texts[35]);
 }
 var valid2 = _errs23 === errors;
 if(valid2){
@@ -10047,17 +10228,17 @@ let data9 = data2.comment;
 const _errs25 = errors;
 if(errors === _errs25){
 if(typeof data9 === "string"){
-if(!pattern110.test(data9)){
-return refuse(validate38, instancePath+"/ingress/" + i0+"/comment", "must match pattern \""+"^[\\w .,:()/-]+$"+"\"");
+if(!pattern113.test(data9)){
+return refuse(validate39, instancePath+"/ingress/" + i0+"/comment", "must match pattern \""+"^[\\w .,:()/-]+$"+"\"");
 }
 else {
 if(data9.length > 100 && [...data9].length > 100){
-return refuse(validate38, instancePath+"/ingress/" + i0+"/comment", texts[54]);
+return refuse(validate39, instancePath+"/ingress/" + i0+"/comment", texts[54]);
 }
 }
 }
 else {
-return refuse(validate38, instancePath+"/ingress/" + i0+"/comment", texts[1]);
+return refuse(validate39, instancePath+"/ingress/" + i0+"/comment", texts[1]);
 }
 }
 var valid2 = _errs25 === errors;
@@ -10072,7 +10253,7 @@ var valid2 = true;
 }
 }
 else {
-return refuse(validate38, instancePath+"/ingress/" + i0, texts[15]);
+return refuse(validate39, instancePath+"/ingress/" + i0, texts[15]);
 }
 }
 var valid1 = _errs6 === errors;
@@ -10083,7 +10264,7 @@ break;
 }
 }
 else {
-return refuse(validate38, instancePath+"/ingress", texts[11]);
+return refuse(validate39, instancePath+"/ingress", texts[11]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -10093,7 +10274,7 @@ const _errs27 = errors;
 if(errors === _errs27){
 if(Array.isArray(data10)){
 if(data10.length > 1000){
-return refuse(validate38, instancePath+"/egress", texts[23]);
+return refuse(validate39, instancePath+"/egress", texts[23]);
 }
 else {
 var valid6 = true;
@@ -10112,7 +10293,7 @@ data11.action = "accept";
 const _errs31 = errors;
 for(const key2 in data11){
 if(!((((((key2 === "protocol") || (key2 === "ports")) || (key2 === "peers")) || (key2 === "action")) || (key2 === "comment")) || (key2 === "user"))){
-return refuse(validate38, instancePath+"/egress/" + i3, texts[0]);
+return refuse(validate39, instancePath+"/egress/" + i3, texts[0]);
 break;
 }
 }
@@ -10120,10 +10301,10 @@ if(_errs31 === errors){
 let data12 = data11.protocol;
 const _errs32 = errors;
 if(typeof data12 !== "string"){
-return refuse(validate38, instancePath+"/egress/" + i3+"/protocol", texts[1]);
+return refuse(validate39, instancePath+"/egress/" + i3+"/protocol", texts[1]);
 }
 if(!(((data12 === "tcp") || (data12 === "udp")) || (data12 === "any"))){
-return refuse(validate38, instancePath+"/egress/" + i3+"/protocol", texts[35]);
+return refuse(validate39, instancePath+"/egress/" + i3+"/protocol", texts[35]);
 }
 var valid7 = _errs32 === errors;
 if(valid7){
@@ -10133,11 +10314,11 @@ const _errs34 = errors;
 if(errors === _errs34){
 if(Array.isArray(data13)){
 if(data13.length > 100){
-return refuse(validate38, instancePath+"/egress/" + i3+"/ports", texts[61]);
+return refuse(validate39, instancePath+"/egress/" + i3+"/ports", texts[61]);
 }
 else {
 if(data13.length < 1){
-return refuse(validate38, instancePath+"/egress/" + i3+"/ports", texts[28]);
+return refuse(validate39, instancePath+"/egress/" + i3+"/ports", texts[28]);
 }
 else {
 var valid8 = true;
@@ -10171,7 +10352,7 @@ valid9 = valid9 || _valid1;
 const _errs40 = errors;
 if(errors === _errs40){
 if(typeof data14 === "string"){
-if(!pattern108.test(data14)){
+if(!pattern111.test(data14)){
 vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/ports/" + i4, "must match pattern \""+"^\\d{1,5}-\\d{1,5}$"+"\"");
 errors++;
 }
@@ -10186,7 +10367,7 @@ valid9 = valid9 || _valid1;
 if(!valid9){
 vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/ports/" + i4, texts[8]);
 errors++;
-validate38.errors = vErrors;
+validate39.errors = vErrors;
 return false;
 }
 else {
@@ -10209,7 +10390,7 @@ break;
 }
 }
 else {
-return refuse(validate38, instancePath+"/egress/" + i3+"/ports", texts[11]);
+return refuse(validate39, instancePath+"/egress/" + i3+"/ports", texts[11]);
 }
 }
 var valid7 = _errs34 === errors;
@@ -10224,11 +10405,11 @@ const _errs42 = errors;
 if(errors === _errs42){
 if(Array.isArray(data15)){
 if(data15.length > 1000){
-return refuse(validate38, instancePath+"/egress/" + i3+"/peers", texts[23]);
+return refuse(validate39, instancePath+"/egress/" + i3+"/peers", texts[23]);
 }
 else {
 if(data15.length < 1){
-return refuse(validate38, instancePath+"/egress/" + i3+"/peers", texts[28]);
+return refuse(validate39, instancePath+"/egress/" + i3+"/peers", texts[28]);
 }
 else {
 var valid10 = true;
@@ -10241,7 +10422,7 @@ let valid11 = false;
 const _errs46 = errors;
 if(errors === _errs46){
 if(typeof data16 === "string"){
-if(!pattern109.test(data16)){
+if(!pattern112.test(data16)){
 vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/peers/" + i5, "must match pattern \""+"^(\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-fA-F:]*:[0-9a-fA-F:.]*)(\\/\\d{1,3})?$"+"\"");
 errors++;
 }
@@ -10267,7 +10448,7 @@ valid11 = valid11 || _valid2;
 if(!valid11){
 vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/peers/" + i5, texts[8]);
 errors++;
-validate38.errors = vErrors;
+validate39.errors = vErrors;
 return false;
 }
 else {
@@ -10290,7 +10471,7 @@ break;
 }
 }
 else {
-return refuse(validate38, instancePath+"/egress/" + i3+"/peers", texts[11]);
+return refuse(validate39, instancePath+"/egress/" + i3+"/peers", texts[11]);
 }
 }
 var valid7 = _errs42 === errors;
@@ -10302,10 +10483,10 @@ if(valid7){
 let data17 = data11.action;
 const _errs50 = errors;
 if(typeof data17 !== "string"){
-return refuse(validate38, instancePath+"/egress/" + i3+"/action", texts[1]);
+return refuse(validate39, instancePath+"/egress/" + i3+"/action", texts[1]);
 }
 if(!(((data17 === "accept") || (data17 === "drop")) || (data17 === "reject"))){
-return refuse(validate38, instancePath+"/egress/" + i3+"/action", texts[35]);
+return refuse(validate39, instancePath+"/egress/" + i3+"/action", texts[35]);
 }
 var valid7 = _errs50 === errors;
 if(valid7){
@@ -10314,17 +10495,17 @@ let data18 = data11.comment;
 const _errs52 = errors;
 if(errors === _errs52){
 if(typeof data18 === "string"){
-if(!pattern110.test(data18)){
-return refuse(validate38, instancePath+"/egress/" + i3+"/comment", "must match pattern \""+"^[\\w .,:()/-]+$"+"\"");
+if(!pattern113.test(data18)){
+return refuse(validate39, instancePath+"/egress/" + i3+"/comment", "must match pattern \""+"^[\\w .,:()/-]+$"+"\"");
 }
 else {
 if(data18.length > 100 && [...data18].length > 100){
-return refuse(validate38, instancePath+"/egress/" + i3+"/comment", texts[54]);
+return refuse(validate39, instancePath+"/egress/" + i3+"/comment", texts[54]);
 }
 }
 }
 else {
-return refuse(validate38, instancePath+"/egress/" + i3+"/comment", texts[1]);
+return refuse(validate39, instancePath+"/egress/" + i3+"/comment", texts[1]);
 }
 }
 var valid7 = _errs52 === errors;
@@ -10339,11 +10520,11 @@ const _errs54 = errors;
 if(errors === _errs54){
 if(typeof data19 === "string"){
 if(!pattern49.test(data19)){
-return refuse(validate38, instancePath+"/egress/" + i3+"/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+return refuse(validate39, instancePath+"/egress/" + i3+"/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
 else {
-return refuse(validate38, instancePath+"/egress/" + i3+"/user", texts[1]);
+return refuse(validate39, instancePath+"/egress/" + i3+"/user", texts[1]);
 }
 }
 var valid7 = _errs54 === errors;
@@ -10359,7 +10540,7 @@ var valid7 = true;
 }
 }
 else {
-return refuse(validate38, instancePath+"/egress/" + i3, texts[15]);
+return refuse(validate39, instancePath+"/egress/" + i3, texts[15]);
 }
 }
 var valid6 = _errs29 === errors;
@@ -10370,7 +10551,7 @@ break;
 }
 }
 else {
-return refuse(validate38, instancePath+"/egress", texts[11]);
+return refuse(validate39, instancePath+"/egress", texts[11]);
 }
 }
 var valid0 = _errs27 === errors;
@@ -10378,10 +10559,10 @@ if(valid0){
 let data20 = data.ingressPolicy;
 const _errs56 = errors;
 if(typeof data20 !== "string"){
-return refuse(validate38, instancePath+"/ingressPolicy", texts[1]);
+return refuse(validate39, instancePath+"/ingressPolicy", texts[1]);
 }
 if(!((data20 === "accept") || (data20 === "drop"))){
-return refuse(validate38, instancePath+"/ingressPolicy", texts[35]);
+return refuse(validate39, instancePath+"/ingressPolicy", texts[35]);
 }
 var valid0 = _errs56 === errors;
 if(valid0){
@@ -10389,10 +10570,10 @@ if(data.publishedPorts !== undefined){
 let data21 = data.publishedPorts;
 const _errs58 = errors;
 if(typeof data21 !== "string"){
-return refuse(validate38, instancePath+"/publishedPorts", texts[1]);
+return refuse(validate39, instancePath+"/publishedPorts", texts[1]);
 }
 if(!((data21 === "filter") || (data21 === "open"))){
-return refuse(validate38, instancePath+"/publishedPorts", texts[35]);
+return refuse(validate39, instancePath+"/publishedPorts", texts[35]);
 }
 var valid0 = _errs58 === errors;
 }
@@ -10403,32 +10584,32 @@ if(valid0){
 let data22 = data.egressPolicy;
 const _errs60 = errors;
 if(typeof data22 !== "string"){
-return refuse(validate38, instancePath+"/egressPolicy", texts[1]);
+return refuse(validate39, instancePath+"/egressPolicy", texts[1]);
 }
 if(!((data22 === "accept") || (data22 === "drop"))){
-return refuse(validate38, instancePath+"/egressPolicy", texts[35]);
+return refuse(validate39, instancePath+"/egressPolicy", texts[35]);
 }
 var valid0 = _errs60 === errors;
 if(valid0){
 const _errs62 = errors;
 if(typeof data.allowController !== "boolean"){
-return refuse(validate38, instancePath+"/allowController", texts[22]);
+return refuse(validate39, instancePath+"/allowController", texts[22]);
 }
 var valid0 = _errs62 === errors;
 if(valid0){
 let data24 = data.undoAfterMs;
 const _errs64 = errors;
 if(!(((typeof data24 == "number") && (!(data24 % 1) && !isNaN(data24))) && (isFinite(data24)))){
-return refuse(validate38, instancePath+"/undoAfterMs", texts[3]);
+return refuse(validate39, instancePath+"/undoAfterMs", texts[3]);
 }
 if(errors === _errs64){
 if((typeof data24 == "number") && (isFinite(data24))){
 if(data24 > 600000 || isNaN(data24)){
-return refuse(validate38, instancePath+"/undoAfterMs", texts[12]);
+return refuse(validate39, instancePath+"/undoAfterMs", texts[12]);
 }
 else {
 if(data24 < 10000 || isNaN(data24)){
-return refuse(validate38, instancePath+"/undoAfterMs", texts[78]);
+return refuse(validate39, instancePath+"/undoAfterMs", texts[78]);
 }
 }
 }
@@ -10445,32 +10626,32 @@ var valid0 = _errs64 === errors;
 }
 }
 else {
-return refuse(validate38, instancePath, texts[15]);
+return refuse(validate39, instancePath, texts[15]);
 }
 }
-validate38.errors = vErrors;
+validate39.errors = vErrors;
 return errors === 0;
 }
 
-export const params_git = validate39;
-const schema49 = {};
-const pattern116 = new RegExp("^[^-\\s][^\\n\\r\\0]*$", "u");
-const pattern117 = new RegExp("^[\\w][\\w.+/@-]*$", "u");
+export const params_git = validate40;
+const schema50 = {};
+const pattern119 = new RegExp("^[^-\\s][^\\n\\r\\0]*$", "u");
+const pattern120 = new RegExp("^[\\w][\\w.+/@-]*$", "u");
 
-function validate39(data, {instancePath=""}={}){
+function validate40(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
 let missing0;
 if((((data.path === undefined) && (missing0 = "path")) || ((data.repository === undefined) && (missing0 = "repository"))) || ((data.ref === undefined) && (missing0 = "ref"))){
-return refuse(validate39, instancePath, lacking(missing0));
+return refuse(validate40, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!((((((key0 === "path") || (key0 === "repository")) || (key0 === "ref")) || (key0 === "depth")) || (key0 === "user")) || (key0 === "environment"))){
-return refuse(validate39, instancePath, texts[0]);
+return refuse(validate40, instancePath, texts[0]);
 break;
 }
 }
@@ -10481,16 +10662,16 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern32.test(data0)){
-return refuse(validate39, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+return refuse(validate40, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data0.length > 4096 && [...data0].length > 4096){
-return refuse(validate39, instancePath+"/path", texts[34]);
+return refuse(validate40, instancePath+"/path", texts[34]);
 }
 }
 }
 else {
-return refuse(validate39, instancePath+"/path", texts[1]);
+return refuse(validate40, instancePath+"/path", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -10504,17 +10685,17 @@ let data1 = data.repository;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern116.test(data1)){
-return refuse(validate39, instancePath+"/repository", "must match pattern \""+"^[^-\\s][^\\n\\r\\0]*$"+"\"");
+if(!pattern119.test(data1)){
+return refuse(validate40, instancePath+"/repository", "must match pattern \""+"^[^-\\s][^\\n\\r\\0]*$"+"\"");
 }
 else {
 if(data1.length > 2048 && [...data1].length > 2048){
-return refuse(validate39, instancePath+"/repository", texts[33]);
+return refuse(validate40, instancePath+"/repository", texts[33]);
 }
 }
 }
 else {
-return refuse(validate39, instancePath+"/repository", texts[1]);
+return refuse(validate40, instancePath+"/repository", texts[1]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -10528,17 +10709,17 @@ let data2 = data.ref;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern117.test(data2)){
-return refuse(validate39, instancePath+"/ref", "must match pattern \""+"^[\\w][\\w.+/@-]*$"+"\"");
+if(!pattern120.test(data2)){
+return refuse(validate40, instancePath+"/ref", "must match pattern \""+"^[\\w][\\w.+/@-]*$"+"\"");
 }
 else {
 if(data2.length > 255 && [...data2].length > 255){
-return refuse(validate39, instancePath+"/ref", texts[29]);
+return refuse(validate40, instancePath+"/ref", texts[29]);
 }
 }
 }
 else {
-return refuse(validate39, instancePath+"/ref", texts[1]);
+return refuse(validate40, instancePath+"/ref", texts[1]);
 }
 }
 var valid0 = _errs6 === errors;
@@ -10551,16 +10732,16 @@ if(data.depth !== undefined){
 let data3 = data.depth;
 const _errs8 = errors;
 if(!(((typeof data3 == "number") && (!(data3 % 1) && !isNaN(data3))) && (isFinite(data3)))){
-return refuse(validate39, instancePath+"/depth", texts[3]);
+return refuse(validate40, instancePath+"/depth", texts[3]);
 }
 if(errors === _errs8){
 if((typeof data3 == "number") && (isFinite(data3))){
 if(data3 > 9007199254740991 || isNaN(data3)){
-return refuse(validate39, instancePath+"/depth", texts[4]);
+return refuse(validate40, instancePath+"/depth", texts[4]);
 }
 else {
 if(data3 < 1 || isNaN(data3)){
-return refuse(validate39, instancePath+"/depth", texts[5]);
+return refuse(validate40, instancePath+"/depth", texts[5]);
 }
 }
 }
@@ -10577,11 +10758,11 @@ const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data4 === "string"){
 if(!pattern49.test(data4)){
-return refuse(validate39, instancePath+"/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+return refuse(validate40, instancePath+"/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
 else {
-return refuse(validate39, instancePath+"/user", texts[1]);
+return refuse(validate40, instancePath+"/user", texts[1]);
 }
 }
 var valid0 = _errs10 === errors;
@@ -10613,7 +10794,7 @@ var valid1 = _errs14 === errors;
 if(!valid1){
 vErrors = noted(vErrors, instancePath+"/environment", texts[50]);
 errors++;
-validate39.errors = vErrors;
+validate40.errors = vErrors;
 return false;
 break;
 }
@@ -10625,11 +10806,11 @@ const _errs17 = errors;
 if(errors === _errs17){
 if(typeof data6 === "string"){
 if(data6.length > 65536 && [...data6].length > 65536){
-return refuse(validate39, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[21]);
+return refuse(validate40, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[21]);
 }
 }
 else {
-return refuse(validate39, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[1]);
+return refuse(validate40, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[1]);
 }
 }
 var valid2 = _errs17 === errors;
@@ -10640,7 +10821,7 @@ break;
 }
 }
 else {
-return refuse(validate39, instancePath+"/environment", texts[15]);
+return refuse(validate40, instancePath+"/environment", texts[15]);
 }
 }
 var valid0 = _errs12 === errors;
@@ -10657,18 +10838,18 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate39, instancePath, texts[15]);
+return refuse(validate40, instancePath, texts[15]);
 }
 }
-validate39.errors = vErrors;
+validate40.errors = vErrors;
 return errors === 0;
 }
 
-export const params_group = validate40;
-const schema50 = {};
-const pattern120 = new RegExp("^[A-Za-z_][A-Za-z0-9_.-]*\\$?$", "u");
+export const params_group = validate41;
+const schema51 = {};
+const pattern123 = new RegExp("^[A-Za-z_][A-Za-z0-9_.-]*\\$?$", "u");
 
-function validate40(data, {instancePath=""}={}){
+function validate41(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -10678,13 +10859,13 @@ data.system = false;
 }
 let missing0;
 if((data.name === undefined) && (missing0 = "name")){
-return refuse(validate40, instancePath, lacking(missing0));
+return refuse(validate41, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!(((key0 === "name") || (key0 === "gid")) || (key0 === "system"))){
-return refuse(validate40, instancePath, texts[0]);
+return refuse(validate41, instancePath, texts[0]);
 break;
 }
 }
@@ -10694,17 +10875,17 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern120.test(data0)){
-return refuse(validate40, instancePath+"/name", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]*\\$?$"+"\"");
+if(!pattern123.test(data0)){
+return refuse(validate41, instancePath+"/name", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]*\\$?$"+"\"");
 }
 else {
 if(data0.length > 32 && [...data0].length > 32){
-return refuse(validate40, instancePath+"/name", texts[79]);
+return refuse(validate41, instancePath+"/name", texts[79]);
 }
 }
 }
 else {
-return refuse(validate40, instancePath+"/name", texts[1]);
+return refuse(validate41, instancePath+"/name", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -10717,16 +10898,16 @@ if(data.gid !== undefined){
 let data1 = data.gid;
 const _errs4 = errors;
 if(!(((typeof data1 == "number") && (!(data1 % 1) && !isNaN(data1))) && (isFinite(data1)))){
-return refuse(validate40, instancePath+"/gid", texts[3]);
+return refuse(validate41, instancePath+"/gid", texts[3]);
 }
 if(errors === _errs4){
 if((typeof data1 == "number") && (isFinite(data1))){
 if(data1 > 4294967294 || isNaN(data1)){
-return refuse(validate40, instancePath+"/gid", texts[80]);
+return refuse(validate41, instancePath+"/gid", texts[80]);
 }
 else {
 if(data1 < 0 || isNaN(data1)){
-return refuse(validate40, instancePath+"/gid", texts[6]);
+return refuse(validate41, instancePath+"/gid", texts[6]);
 }
 }
 }
@@ -10739,7 +10920,7 @@ var valid0 = true;
 if(valid0){
 const _errs6 = errors;
 if(typeof data.system !== "boolean"){
-return refuse(validate40, instancePath+"/system", texts[22]);
+return refuse(validate41, instancePath+"/system", texts[22]);
 }
 var valid0 = _errs6 === errors;
 }
@@ -10748,17 +10929,17 @@ var valid0 = _errs6 === errors;
 }
 }
 else {
-return refuse(validate40, instancePath, texts[15]);
+return refuse(validate41, instancePath, texts[15]);
 }
 }
-validate40.errors = vErrors;
+validate41.errors = vErrors;
 return errors === 0;
 }
 
-export const params_guardedFile = validate41;
-const schema51 = {};
+export const params_guardedFile = validate42;
+const schema52 = {};
 
-function validate41(data, {instancePath=""}={}){
+function validate42(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -10777,13 +10958,13 @@ data.undoAfterMs = 60000;
 }
 let missing0;
 if((((data.path === undefined) && (missing0 = "path")) || ((data.content === undefined) && (missing0 = "content"))) || ((data.apply === undefined) && (missing0 = "apply"))){
-return refuse(validate41, instancePath, lacking(missing0));
+return refuse(validate42, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!((((((((key0 === "path") || (key0 === "content")) || (key0 === "apply")) || (key0 === "owner")) || (key0 === "group")) || (key0 === "mode")) || (key0 === "validate")) || (key0 === "undoAfterMs"))){
-return refuse(validate41, instancePath, texts[0]);
+return refuse(validate42, instancePath, texts[0]);
 break;
 }
 }
@@ -10794,16 +10975,16 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern32.test(data0)){
-return refuse(validate41, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+return refuse(validate42, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data0.length > 4096 && [...data0].length > 4096){
-return refuse(validate41, instancePath+"/path", texts[34]);
+return refuse(validate42, instancePath+"/path", texts[34]);
 }
 }
 }
 else {
-return refuse(validate41, instancePath+"/path", texts[1]);
+return refuse(validate42, instancePath+"/path", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -10818,11 +10999,11 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(data1.length > 1000000 && [...data1].length > 1000000){
-return refuse(validate41, instancePath+"/content", texts[76]);
+return refuse(validate42, instancePath+"/content", texts[76]);
 }
 }
 else {
-return refuse(validate41, instancePath+"/content", texts[1]);
+return refuse(validate42, instancePath+"/content", texts[1]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -10837,11 +11018,11 @@ const _errs6 = errors;
 if(errors === _errs6){
 if(Array.isArray(data2)){
 if(data2.length > 256){
-return refuse(validate41, instancePath+"/apply", texts[39]);
+return refuse(validate42, instancePath+"/apply", texts[39]);
 }
 else {
 if(data2.length < 1){
-return refuse(validate41, instancePath+"/apply", texts[28]);
+return refuse(validate42, instancePath+"/apply", texts[28]);
 }
 else {
 var valid1 = true;
@@ -10852,11 +11033,11 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data3 === "string"){
 if(data3.length > 65536 && [...data3].length > 65536){
-return refuse(validate41, instancePath+"/apply/" + i0, texts[21]);
+return refuse(validate42, instancePath+"/apply/" + i0, texts[21]);
 }
 }
 else {
-return refuse(validate41, instancePath+"/apply/" + i0, texts[1]);
+return refuse(validate42, instancePath+"/apply/" + i0, texts[1]);
 }
 }
 var valid1 = _errs8 === errors;
@@ -10868,7 +11049,7 @@ break;
 }
 }
 else {
-return refuse(validate41, instancePath+"/apply", texts[11]);
+return refuse(validate42, instancePath+"/apply", texts[11]);
 }
 }
 var valid0 = _errs6 === errors;
@@ -10882,11 +11063,11 @@ const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data4 === "string"){
 if(!pattern49.test(data4)){
-return refuse(validate41, instancePath+"/owner", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+return refuse(validate42, instancePath+"/owner", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
 else {
-return refuse(validate41, instancePath+"/owner", texts[1]);
+return refuse(validate42, instancePath+"/owner", texts[1]);
 }
 }
 var valid0 = _errs10 === errors;
@@ -10896,11 +11077,11 @@ const _errs12 = errors;
 if(errors === _errs12){
 if(typeof data5 === "string"){
 if(!pattern49.test(data5)){
-return refuse(validate41, instancePath+"/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+return refuse(validate42, instancePath+"/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
 else {
-return refuse(validate41, instancePath+"/group", texts[1]);
+return refuse(validate42, instancePath+"/group", texts[1]);
 }
 }
 var valid0 = _errs12 === errors;
@@ -10908,16 +11089,16 @@ if(valid0){
 let data6 = data.mode;
 const _errs14 = errors;
 if(!(((typeof data6 == "number") && (!(data6 % 1) && !isNaN(data6))) && (isFinite(data6)))){
-return refuse(validate41, instancePath+"/mode", texts[3]);
+return refuse(validate42, instancePath+"/mode", texts[3]);
 }
 if(errors === _errs14){
 if((typeof data6 == "number") && (isFinite(data6))){
 if(data6 > 4095 || isNaN(data6)){
-return refuse(validate41, instancePath+"/mode", texts[58]);
+return refuse(validate42, instancePath+"/mode", texts[58]);
 }
 else {
 if(data6 < 0 || isNaN(data6)){
-return refuse(validate41, instancePath+"/mode", texts[6]);
+return refuse(validate42, instancePath+"/mode", texts[6]);
 }
 }
 }
@@ -10930,11 +11111,11 @@ const _errs16 = errors;
 if(errors === _errs16){
 if(Array.isArray(data7)){
 if(data7.length > 256){
-return refuse(validate41, instancePath+"/validate", texts[39]);
+return refuse(validate42, instancePath+"/validate", texts[39]);
 }
 else {
 if(data7.length < 1){
-return refuse(validate41, instancePath+"/validate", texts[28]);
+return refuse(validate42, instancePath+"/validate", texts[28]);
 }
 else {
 var valid2 = true;
@@ -10945,11 +11126,11 @@ const _errs18 = errors;
 if(errors === _errs18){
 if(typeof data8 === "string"){
 if(data8.length > 65536 && [...data8].length > 65536){
-return refuse(validate41, instancePath+"/validate/" + i1, texts[21]);
+return refuse(validate42, instancePath+"/validate/" + i1, texts[21]);
 }
 }
 else {
-return refuse(validate41, instancePath+"/validate/" + i1, texts[1]);
+return refuse(validate42, instancePath+"/validate/" + i1, texts[1]);
 }
 }
 var valid2 = _errs18 === errors;
@@ -10961,7 +11142,7 @@ break;
 }
 }
 else {
-return refuse(validate41, instancePath+"/validate", texts[11]);
+return refuse(validate42, instancePath+"/validate", texts[11]);
 }
 }
 var valid0 = _errs16 === errors;
@@ -10973,16 +11154,16 @@ if(valid0){
 let data9 = data.undoAfterMs;
 const _errs20 = errors;
 if(!(((typeof data9 == "number") && (!(data9 % 1) && !isNaN(data9))) && (isFinite(data9)))){
-return refuse(validate41, instancePath+"/undoAfterMs", texts[3]);
+return refuse(validate42, instancePath+"/undoAfterMs", texts[3]);
 }
 if(errors === _errs20){
 if((typeof data9 == "number") && (isFinite(data9))){
 if(data9 > 600000 || isNaN(data9)){
-return refuse(validate41, instancePath+"/undoAfterMs", texts[12]);
+return refuse(validate42, instancePath+"/undoAfterMs", texts[12]);
 }
 else {
 if(data9 < 10000 || isNaN(data9)){
-return refuse(validate41, instancePath+"/undoAfterMs", texts[78]);
+return refuse(validate42, instancePath+"/undoAfterMs", texts[78]);
 }
 }
 }
@@ -10999,58 +11180,6 @@ var valid0 = _errs20 === errors;
 }
 }
 else {
-return refuse(validate41, instancePath, texts[15]);
-}
-}
-validate41.errors = vErrors;
-return errors === 0;
-}
-
-export const params_hostname = validate42;
-const schema52 = {};
-const pattern124 = new RegExp("^[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?(\\.[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?)*$", "u");
-
-function validate42(data, {instancePath=""}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(isTable(data)){
-let missing0;
-if((data.name === undefined) && (missing0 = "name")){
-return refuse(validate42, instancePath, lacking(missing0));
-}
-else {
-const _errs1 = errors;
-for(const key0 in data){
-if(!(key0 === "name")){
-return refuse(validate42, instancePath, texts[0]);
-break;
-}
-}
-if(_errs1 === errors){
-if(data.name !== undefined){
-let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern124.test(data0)){
-return refuse(validate42, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?(\\.[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?)*$"+"\"");
-}
-else {
-if(data0.length > 64 && [...data0].length > 64){
-return refuse(validate42, instancePath+"/name", texts[17]);
-}
-}
-}
-else {
-return refuse(validate42, instancePath+"/name", texts[1]);
-}
-}
-}
-}
-}
-}
-else {
 return refuse(validate42, instancePath, texts[15]);
 }
 }
@@ -11058,28 +11187,23 @@ validate42.errors = vErrors;
 return errors === 0;
 }
 
-export const params_hostsEntry = validate43;
+export const params_hostname = validate43;
 const schema53 = {};
-const pattern125 = new RegExp("^[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?)*$", "u");
-const pattern126 = new RegExp("^(?:(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])\\.){3}(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])$", "u");
-const pattern127 = new RegExp("^(([0-9a-fA-F]{1,4}:){7}[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,7}:|([0-9a-fA-F]{1,4}:){1,6}:[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,5}(:[0-9a-fA-F]{1,4}){1,2}|([0-9a-fA-F]{1,4}:){1,4}(:[0-9a-fA-F]{1,4}){1,3}|([0-9a-fA-F]{1,4}:){1,3}(:[0-9a-fA-F]{1,4}){1,4}|([0-9a-fA-F]{1,4}:){1,2}(:[0-9a-fA-F]{1,4}){1,5}|[0-9a-fA-F]{1,4}:((:[0-9a-fA-F]{1,4}){1,6})|:((:[0-9a-fA-F]{1,4}){1,7}|:))$", "u");
+const pattern127 = new RegExp("^[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?(\\.[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?)*$", "u");
 
 function validate43(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
-if(data.aliases === undefined){
-data.aliases = [];
-}
 let missing0;
-if(((data.name === undefined) && (missing0 = "name")) || ((data.address === undefined) && (missing0 = "address"))){
+if((data.name === undefined) && (missing0 = "name")){
 return refuse(validate43, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
-if(!(((key0 === "name") || (key0 === "address")) || (key0 === "aliases"))){
+if(!(key0 === "name")){
 return refuse(validate43, instancePath, texts[0]);
 break;
 }
@@ -11090,17 +11214,74 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern125.test(data0)){
-return refuse(validate43, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?)*$"+"\"");
+if(!pattern127.test(data0)){
+return refuse(validate43, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?(\\.[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?)*$"+"\"");
 }
 else {
-if(data0.length > 253 && [...data0].length > 253){
-return refuse(validate43, instancePath+"/name", texts[40]);
+if(data0.length > 64 && [...data0].length > 64){
+return refuse(validate43, instancePath+"/name", texts[17]);
 }
 }
 }
 else {
 return refuse(validate43, instancePath+"/name", texts[1]);
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate43, instancePath, texts[15]);
+}
+}
+validate43.errors = vErrors;
+return errors === 0;
+}
+
+export const params_hostsEntry = validate44;
+const schema54 = {};
+const pattern128 = new RegExp("^[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?)*$", "u");
+const pattern129 = new RegExp("^(?:(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])\\.){3}(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])$", "u");
+const pattern130 = new RegExp("^(([0-9a-fA-F]{1,4}:){7}[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,7}:|([0-9a-fA-F]{1,4}:){1,6}:[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,5}(:[0-9a-fA-F]{1,4}){1,2}|([0-9a-fA-F]{1,4}:){1,4}(:[0-9a-fA-F]{1,4}){1,3}|([0-9a-fA-F]{1,4}:){1,3}(:[0-9a-fA-F]{1,4}){1,4}|([0-9a-fA-F]{1,4}:){1,2}(:[0-9a-fA-F]{1,4}){1,5}|[0-9a-fA-F]{1,4}:((:[0-9a-fA-F]{1,4}){1,6})|:((:[0-9a-fA-F]{1,4}){1,7}|:))$", "u");
+
+function validate44(data, {instancePath=""}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(isTable(data)){
+if(data.aliases === undefined){
+data.aliases = [];
+}
+let missing0;
+if(((data.name === undefined) && (missing0 = "name")) || ((data.address === undefined) && (missing0 = "address"))){
+return refuse(validate44, instancePath, lacking(missing0));
+}
+else {
+const _errs1 = errors;
+for(const key0 in data){
+if(!(((key0 === "name") || (key0 === "address")) || (key0 === "aliases"))){
+return refuse(validate44, instancePath, texts[0]);
+break;
+}
+}
+if(_errs1 === errors){
+if(data.name !== undefined){
+let data0 = data.name;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern128.test(data0)){
+return refuse(validate44, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?)*$"+"\"");
+}
+else {
+if(data0.length > 253 && [...data0].length > 253){
+return refuse(validate44, instancePath+"/name", texts[40]);
+}
+}
+}
+else {
+return refuse(validate44, instancePath+"/name", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -11121,7 +11302,7 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(errors === _errs8){
 if(typeof data1 === "string"){
-if(!pattern126.test(data1)){
+if(!pattern129.test(data1)){
 vErrors = noted(vErrors, instancePath+"/address", "must match pattern \""+"^(?:(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])\\.){3}(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])$"+"\"");
 errors++;
 }
@@ -11138,7 +11319,7 @@ const _errs10 = errors;
 if(errors === _errs10){
 if(errors === _errs10){
 if(typeof data1 === "string"){
-if(!pattern127.test(data1)){
+if(!pattern130.test(data1)){
 vErrors = noted(vErrors, instancePath+"/address", "must match pattern \""+"^(([0-9a-fA-F]{1,4}:){7}[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,7}:|([0-9a-fA-F]{1,4}:){1,6}:[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,5}(:[0-9a-fA-F]{1,4}){1,2}|([0-9a-fA-F]{1,4}:){1,4}(:[0-9a-fA-F]{1,4}){1,3}|([0-9a-fA-F]{1,4}:){1,3}(:[0-9a-fA-F]{1,4}){1,4}|([0-9a-fA-F]{1,4}:){1,2}(:[0-9a-fA-F]{1,4}){1,5}|[0-9a-fA-F]{1,4}:((:[0-9a-fA-F]{1,4}){1,6})|:((:[0-9a-fA-F]{1,4}){1,7}|:))$"+"\"");
 errors++;
 }
@@ -11192,7 +11373,7 @@ const _errs16 = errors;
 if(errors === _errs16){
 if(errors === _errs16){
 if(typeof data2 === "string"){
-if(!pattern126.test(data2)){
+if(!pattern129.test(data2)){
 vErrors = noted(vErrors, instancePath+"/address/" + i0, "must match pattern \""+"^(?:(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])\\.){3}(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])$"+"\"");
 errors++;
 }
@@ -11209,7 +11390,7 @@ const _errs18 = errors;
 if(errors === _errs18){
 if(errors === _errs18){
 if(typeof data2 === "string"){
-if(!pattern127.test(data2)){
+if(!pattern130.test(data2)){
 vErrors = noted(vErrors, instancePath+"/address/" + i0, "must match pattern \""+"^(([0-9a-fA-F]{1,4}:){7}[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,7}:|([0-9a-fA-F]{1,4}:){1,6}:[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,5}(:[0-9a-fA-F]{1,4}){1,2}|([0-9a-fA-F]{1,4}:){1,4}(:[0-9a-fA-F]{1,4}){1,3}|([0-9a-fA-F]{1,4}:){1,3}(:[0-9a-fA-F]{1,4}){1,4}|([0-9a-fA-F]{1,4}:){1,2}(:[0-9a-fA-F]{1,4}){1,5}|[0-9a-fA-F]{1,4}:((:[0-9a-fA-F]{1,4}){1,6})|:((:[0-9a-fA-F]{1,4}){1,7}|:))$"+"\"");
 errors++;
 }
@@ -11255,7 +11436,7 @@ valid1 = valid1 || _valid0;
 if(!valid1){
 vErrors = noted(vErrors, instancePath+"/address", texts[8]);
 errors++;
-validate43.errors = vErrors;
+validate44.errors = vErrors;
 return false;
 }
 else {
@@ -11280,7 +11461,7 @@ const _errs20 = errors;
 if(errors === _errs20){
 if(Array.isArray(data3)){
 if(data3.length > 50){
-return refuse(validate43, instancePath+"/aliases", texts[56]);
+return refuse(validate44, instancePath+"/aliases", texts[56]);
 }
 else {
 var valid5 = true;
@@ -11290,17 +11471,17 @@ let data4 = data3[i1];
 const _errs22 = errors;
 if(errors === _errs22){
 if(typeof data4 === "string"){
-if(!pattern125.test(data4)){
-return refuse(validate43, instancePath+"/aliases/" + i1, "must match pattern \""+"^[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?)*$"+"\"");
+if(!pattern128.test(data4)){
+return refuse(validate44, instancePath+"/aliases/" + i1, "must match pattern \""+"^[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?)*$"+"\"");
 }
 else {
 if(data4.length > 253 && [...data4].length > 253){
-return refuse(validate43, instancePath+"/aliases/" + i1, texts[40]);
+return refuse(validate44, instancePath+"/aliases/" + i1, texts[40]);
 }
 }
 }
 else {
-return refuse(validate43, instancePath+"/aliases/" + i1, texts[1]);
+return refuse(validate44, instancePath+"/aliases/" + i1, texts[1]);
 }
 }
 var valid5 = _errs22 === errors;
@@ -11311,72 +11492,10 @@ break;
 }
 }
 else {
-return refuse(validate43, instancePath+"/aliases", texts[11]);
+return refuse(validate44, instancePath+"/aliases", texts[11]);
 }
 }
 var valid0 = _errs20 === errors;
-}
-}
-}
-}
-}
-else {
-return refuse(validate43, instancePath, texts[15]);
-}
-}
-validate43.errors = vErrors;
-return errors === 0;
-}
-
-export const params_hugepages = validate44;
-const schema54 = {};
-
-function validate44(data, {instancePath=""}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(isTable(data)){
-let missing0;
-if((data.enabled === undefined) && (missing0 = "enabled")){
-return refuse(validate44, instancePath, lacking(missing0));
-}
-else {
-const _errs1 = errors;
-for(const key0 in data){
-if(!((key0 === "enabled") || (key0 === "defrag"))){
-return refuse(validate44, instancePath, texts[0]);
-break;
-}
-}
-if(_errs1 === errors){
-if(data.enabled !== undefined){
-let data0 = data.enabled;
-const _errs2 = errors;
-if(typeof data0 !== "string"){
-return refuse(validate44, instancePath+"/enabled", texts[1]);
-}
-if(!(((data0 === "always") || (data0 === "madvise")) || (data0 === "never"))){
-return refuse(validate44, instancePath+"/enabled", texts[35]);
-}
-var valid0 = _errs2 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.defrag !== undefined){
-let data1 = data.defrag;
-const _errs4 = errors;
-if(typeof data1 !== "string"){
-return refuse(validate44, instancePath+"/defrag", texts[1]);
-}
-if(!(((((data1 === "always") || (data1 === "defer")) || (data1 === "defer+madvise")) || (data1 === "madvise")) || (data1 === "never"))){
-return refuse(validate44, instancePath+"/defrag", texts[35]);
-}
-var valid0 = _errs4 === errors;
-}
-else {
-var valid0 = true;
 }
 }
 }
@@ -11390,12 +11509,74 @@ validate44.errors = vErrors;
 return errors === 0;
 }
 
-export const params_kernelModule = validate45;
+export const params_hugepages = validate45;
 const schema55 = {};
-const pattern131 = new RegExp("^[A-Za-z0-9_-]{1,64}$", "u");
-const pattern133 = new RegExp("^[^\\s\"#\\\\]+$", "u");
 
 function validate45(data, {instancePath=""}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(isTable(data)){
+let missing0;
+if((data.enabled === undefined) && (missing0 = "enabled")){
+return refuse(validate45, instancePath, lacking(missing0));
+}
+else {
+const _errs1 = errors;
+for(const key0 in data){
+if(!((key0 === "enabled") || (key0 === "defrag"))){
+return refuse(validate45, instancePath, texts[0]);
+break;
+}
+}
+if(_errs1 === errors){
+if(data.enabled !== undefined){
+let data0 = data.enabled;
+const _errs2 = errors;
+if(typeof data0 !== "string"){
+return refuse(validate45, instancePath+"/enabled", texts[1]);
+}
+if(!(((data0 === "always") || (data0 === "madvise")) || (data0 === "never"))){
+return refuse(validate45, instancePath+"/enabled", texts[35]);
+}
+var valid0 = _errs2 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.defrag !== undefined){
+let data1 = data.defrag;
+const _errs4 = errors;
+if(typeof data1 !== "string"){
+return refuse(validate45, instancePath+"/defrag", texts[1]);
+}
+if(!(((((data1 === "always") || (data1 === "defer")) || (data1 === "defer+madvise")) || (data1 === "madvise")) || (data1 === "never"))){
+return refuse(validate45, instancePath+"/defrag", texts[35]);
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+else {
+return refuse(validate45, instancePath, texts[15]);
+}
+}
+validate45.errors = vErrors;
+return errors === 0;
+}
+
+export const params_kernelModule = validate46;
+const schema56 = {};
+const pattern134 = new RegExp("^[A-Za-z0-9_-]{1,64}$", "u");
+const pattern136 = new RegExp("^[^\\s\"#\\\\]+$", "u");
+
+function validate46(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -11405,13 +11586,13 @@ data.options = {};
 }
 let missing0;
 if((data.name === undefined) && (missing0 = "name")){
-return refuse(validate45, instancePath, lacking(missing0));
+return refuse(validate46, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!(((key0 === "name") || (key0 === "options")) || (key0 === "blacklist"))){
-return refuse(validate45, instancePath, texts[0]);
+return refuse(validate46, instancePath, texts[0]);
 break;
 }
 }
@@ -11421,12 +11602,12 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern131.test(data0)){
-return refuse(validate45, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_-]{1,64}$"+"\"");
+if(!pattern134.test(data0)){
+return refuse(validate46, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_-]{1,64}$"+"\"");
 }
 }
 else {
-return refuse(validate45, instancePath+"/name", texts[1]);
+return refuse(validate46, instancePath+"/name", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -11443,7 +11624,7 @@ for(const key1 in data1){
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof key1 === "string"){
-if(!pattern131.test(key1)){
+if(!pattern134.test(key1)){
 vErrors = noted(vErrors, instancePath+"/options", "must match pattern \""+"^[A-Za-z0-9_-]{1,64}$"+"\"");
 errors++;
 }
@@ -11457,7 +11638,7 @@ var valid1 = _errs6 === errors;
 if(!valid1){
 vErrors = noted(vErrors, instancePath+"/options", texts[50]);
 errors++;
-validate45.errors = vErrors;
+validate46.errors = vErrors;
 return false;
 break;
 }
@@ -11468,17 +11649,17 @@ let data2 = data1[key2];
 const _errs9 = errors;
 if(errors === _errs9){
 if(typeof data2 === "string"){
-if(!pattern133.test(data2)){
-return refuse(validate45, instancePath+"/options/" + key2.replace(/[~/]/g, escaped), "must match pattern \""+"^[^\\s\"#\\\\]+$"+"\"");
+if(!pattern136.test(data2)){
+return refuse(validate46, instancePath+"/options/" + key2.replace(/[~/]/g, escaped), "must match pattern \""+"^[^\\s\"#\\\\]+$"+"\"");
 }
 else {
 if(data2.length > 1024 && [...data2].length > 1024){
-return refuse(validate45, instancePath+"/options/" + key2.replace(/[~/]/g, escaped), texts[38]);
+return refuse(validate46, instancePath+"/options/" + key2.replace(/[~/]/g, escaped), texts[38]);
 }
 }
 }
 else {
-return refuse(validate45, instancePath+"/options/" + key2.replace(/[~/]/g, escaped), texts[1]);
+return refuse(validate46, instancePath+"/options/" + key2.replace(/[~/]/g, escaped), texts[1]);
 }
 }
 var valid2 = _errs9 === errors;
@@ -11489,7 +11670,7 @@ break;
 }
 }
 else {
-return refuse(validate45, instancePath+"/options", texts[15]);
+return refuse(validate46, instancePath+"/options", texts[15]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -11497,7 +11678,7 @@ if(valid0){
 if(data.blacklist !== undefined){
 const _errs11 = errors;
 if(typeof data.blacklist !== "boolean"){
-return refuse(validate45, instancePath+"/blacklist", texts[22]);
+return refuse(validate46, instancePath+"/blacklist", texts[22]);
 }
 var valid0 = _errs11 === errors;
 }
@@ -11510,31 +11691,31 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate45, instancePath, texts[15]);
+return refuse(validate46, instancePath, texts[15]);
 }
 }
-validate45.errors = vErrors;
+validate46.errors = vErrors;
 return errors === 0;
 }
 
-export const params_limits = validate46;
-const schema56 = {};
-const pattern134 = new RegExp("^([@%]?[A-Za-z_][A-Za-z0-9_.-]*\\$?|[@%]?\\d+(:\\d*)?|[@%]?:\\d+|\\*|%)$", "u");
+export const params_limits = validate47;
+const schema57 = {};
+const pattern137 = new RegExp("^([@%]?[A-Za-z_][A-Za-z0-9_.-]*\\$?|[@%]?\\d+(:\\d*)?|[@%]?:\\d+|\\*|%)$", "u");
 
-function validate46(data, {instancePath=""}={}){
+function validate47(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
 let missing0;
 if((data.domain === undefined) && (missing0 = "domain")){
-return refuse(validate46, instancePath, lacking(missing0));
+return refuse(validate47, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!(((key0 === "domain") || (key0 === "soft")) || (key0 === "hard"))){
-return refuse(validate46, instancePath, texts[0]);
+return refuse(validate47, instancePath, texts[0]);
 break;
 }
 }
@@ -11544,17 +11725,17 @@ let data0 = data.domain;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern134.test(data0)){
-return refuse(validate46, instancePath+"/domain", "must match pattern \""+"^([@%]?[A-Za-z_][A-Za-z0-9_.-]*\\$?|[@%]?\\d+(:\\d*)?|[@%]?:\\d+|\\*|%)$"+"\"");
+if(!pattern137.test(data0)){
+return refuse(validate47, instancePath+"/domain", "must match pattern \""+"^([@%]?[A-Za-z_][A-Za-z0-9_.-]*\\$?|[@%]?\\d+(:\\d*)?|[@%]?:\\d+|\\*|%)$"+"\"");
 }
 else {
 if(data0.length > 100 && [...data0].length > 100){
-return refuse(validate46, instancePath+"/domain", texts[54]);
+return refuse(validate47, instancePath+"/domain", texts[54]);
 }
 }
 }
 else {
-return refuse(validate46, instancePath+"/domain", texts[1]);
+return refuse(validate47, instancePath+"/domain", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -11582,7 +11763,7 @@ var valid1 = _errs6 === errors;
 if(!valid1){
 vErrors = noted(vErrors, instancePath+"/soft", texts[50]);
 errors++;
-validate46.errors = vErrors;
+validate47.errors = vErrors;
 return false;
 break;
 }
@@ -11628,7 +11809,7 @@ valid3 = valid3 || _valid0;
 if(!valid3){
 vErrors = noted(vErrors, instancePath+"/soft/" + key2.replace(/[~/]/g, escaped), texts[8]);
 errors++;
-validate46.errors = vErrors;
+validate47.errors = vErrors;
 return false;
 }
 else {
@@ -11650,7 +11831,7 @@ break;
 }
 }
 else {
-return refuse(validate46, instancePath+"/soft", texts[15]);
+return refuse(validate47, instancePath+"/soft", texts[15]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -11678,7 +11859,7 @@ var valid4 = _errs17 === errors;
 if(!valid4){
 vErrors = noted(vErrors, instancePath+"/hard", texts[50]);
 errors++;
-validate46.errors = vErrors;
+validate47.errors = vErrors;
 return false;
 break;
 }
@@ -11724,7 +11905,7 @@ valid6 = valid6 || _valid1;
 if(!valid6){
 vErrors = noted(vErrors, instancePath+"/hard/" + key4.replace(/[~/]/g, escaped), texts[8]);
 errors++;
-validate46.errors = vErrors;
+validate47.errors = vErrors;
 return false;
 }
 else {
@@ -11746,7 +11927,7 @@ break;
 }
 }
 else {
-return refuse(validate46, instancePath+"/hard", texts[15]);
+return refuse(validate47, instancePath+"/hard", texts[15]);
 }
 }
 var valid0 = _errs15 === errors;
@@ -11760,30 +11941,30 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate46, instancePath, texts[15]);
+return refuse(validate47, instancePath, texts[15]);
 }
 }
-validate46.errors = vErrors;
+validate47.errors = vErrors;
 return errors === 0;
 }
 
-export const params_link = validate47;
-const schema57 = {};
+export const params_link = validate48;
+const schema58 = {};
 
-function validate47(data, {instancePath=""}={}){
+function validate48(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
 let missing0;
 if(((data.path === undefined) && (missing0 = "path")) || ((data.target === undefined) && (missing0 = "target"))){
-return refuse(validate47, instancePath, lacking(missing0));
+return refuse(validate48, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!((key0 === "path") || (key0 === "target"))){
-return refuse(validate47, instancePath, texts[0]);
+return refuse(validate48, instancePath, texts[0]);
 break;
 }
 }
@@ -11794,16 +11975,16 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern32.test(data0)){
-return refuse(validate47, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+return refuse(validate48, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data0.length > 4096 && [...data0].length > 4096){
-return refuse(validate47, instancePath+"/path", texts[34]);
+return refuse(validate48, instancePath+"/path", texts[34]);
 }
 }
 }
 else {
-return refuse(validate47, instancePath+"/path", texts[1]);
+return refuse(validate48, instancePath+"/path", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -11818,112 +11999,22 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(data1.length > 4095 && [...data1].length > 4095){
-return refuse(validate47, instancePath+"/target", texts[82]);
+return refuse(validate48, instancePath+"/target", texts[82]);
 }
 else {
 if(data1.length < 1){
-return refuse(validate47, instancePath+"/target", texts[18]);
+return refuse(validate48, instancePath+"/target", texts[18]);
 }
 }
 }
 else {
-return refuse(validate47, instancePath+"/target", texts[1]);
+return refuse(validate48, instancePath+"/target", texts[1]);
 }
 }
 var valid0 = _errs4 === errors;
 }
 else {
 var valid0 = true;
-}
-}
-}
-}
-}
-else {
-return refuse(validate47, instancePath, texts[15]);
-}
-}
-validate47.errors = vErrors;
-return errors === 0;
-}
-
-export const params_locale = validate48;
-const schema58 = {};
-const pattern136 = new RegExp("^([a-z]{2,3}_[A-Z]{2}(\\.[A-Za-z0-9-]+)?(@[a-z]+)?|C\\.UTF-8)$", "u");
-const pattern137 = new RegExp("^[A-Za-z0-9-]+$", "u");
-
-function validate48(data, {instancePath=""}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(isTable(data)){
-if(data.charset === undefined){
-data.charset = "UTF-8";
-}
-if(data.default === undefined){
-data.default = false;
-}
-let missing0;
-if((data.name === undefined) && (missing0 = "name")){
-return refuse(validate48, instancePath, lacking(missing0));
-}
-else {
-const _errs1 = errors;
-for(const key0 in data){
-if(!(((key0 === "name") || (key0 === "charset")) || (key0 === "default"))){
-return refuse(validate48, instancePath, texts[0]);
-break;
-}
-}
-if(_errs1 === errors){
-if(data.name !== undefined){
-let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern136.test(data0)){
-return refuse(validate48, instancePath+"/name", "must match pattern \""+"^([a-z]{2,3}_[A-Z]{2}(\\.[A-Za-z0-9-]+)?(@[a-z]+)?|C\\.UTF-8)$"+"\"");
-}
-else {
-if(data0.length > 60 && [...data0].length > 60){
-return refuse(validate48, instancePath+"/name", texts[83]);
-}
-}
-}
-else {
-return refuse(validate48, instancePath+"/name", texts[1]);
-}
-}
-var valid0 = _errs2 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-let data1 = data.charset;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern137.test(data1)){
-return refuse(validate48, instancePath+"/charset", "must match pattern \""+"^[A-Za-z0-9-]+$"+"\"");
-}
-else {
-if(data1.length > 30 && [...data1].length > 30){
-return refuse(validate48, instancePath+"/charset", texts[84]);
-}
-}
-}
-else {
-return refuse(validate48, instancePath+"/charset", texts[1]);
-}
-}
-var valid0 = _errs4 === errors;
-if(valid0){
-const _errs6 = errors;
-if(typeof data.default !== "boolean"){
-return refuse(validate48, instancePath+"/default", texts[22]);
-}
-var valid0 = _errs6 === errors;
 }
 }
 }
@@ -11937,12 +12028,102 @@ validate48.errors = vErrors;
 return errors === 0;
 }
 
-export const params_logRotate = validate49;
-const schema59 = {"properties":{"name":0,"paths":0,"every":0,"keep":0,"size":0,"compress":0,"copyTruncate":0,"create":0,"runAs":0,"afterwards":0}};
-const pattern139 = new RegExp("^\\/[^\\s\"{}\\\\]+$", "u");
-const pattern140 = new RegExp("^\\d{1,12}[kMG]?$", "u");
+export const params_locale = validate49;
+const schema59 = {};
+const pattern139 = new RegExp("^([a-z]{2,3}_[A-Z]{2}(\\.[A-Za-z0-9-]+)?(@[a-z]+)?|C\\.UTF-8)$", "u");
+const pattern140 = new RegExp("^[A-Za-z0-9-]+$", "u");
 
 function validate49(data, {instancePath=""}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(isTable(data)){
+if(data.charset === undefined){
+data.charset = "UTF-8";
+}
+if(data.default === undefined){
+data.default = false;
+}
+let missing0;
+if((data.name === undefined) && (missing0 = "name")){
+return refuse(validate49, instancePath, lacking(missing0));
+}
+else {
+const _errs1 = errors;
+for(const key0 in data){
+if(!(((key0 === "name") || (key0 === "charset")) || (key0 === "default"))){
+return refuse(validate49, instancePath, texts[0]);
+break;
+}
+}
+if(_errs1 === errors){
+if(data.name !== undefined){
+let data0 = data.name;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern139.test(data0)){
+return refuse(validate49, instancePath+"/name", "must match pattern \""+"^([a-z]{2,3}_[A-Z]{2}(\\.[A-Za-z0-9-]+)?(@[a-z]+)?|C\\.UTF-8)$"+"\"");
+}
+else {
+if(data0.length > 60 && [...data0].length > 60){
+return refuse(validate49, instancePath+"/name", texts[83]);
+}
+}
+}
+else {
+return refuse(validate49, instancePath+"/name", texts[1]);
+}
+}
+var valid0 = _errs2 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+let data1 = data.charset;
+const _errs4 = errors;
+if(errors === _errs4){
+if(typeof data1 === "string"){
+if(!pattern140.test(data1)){
+return refuse(validate49, instancePath+"/charset", "must match pattern \""+"^[A-Za-z0-9-]+$"+"\"");
+}
+else {
+if(data1.length > 30 && [...data1].length > 30){
+return refuse(validate49, instancePath+"/charset", texts[84]);
+}
+}
+}
+else {
+return refuse(validate49, instancePath+"/charset", texts[1]);
+}
+}
+var valid0 = _errs4 === errors;
+if(valid0){
+const _errs6 = errors;
+if(typeof data.default !== "boolean"){
+return refuse(validate49, instancePath+"/default", texts[22]);
+}
+var valid0 = _errs6 === errors;
+}
+}
+}
+}
+}
+else {
+return refuse(validate49, instancePath, texts[15]);
+}
+}
+validate49.errors = vErrors;
+return errors === 0;
+}
+
+export const params_logRotate = validate50;
+const schema60 = {"properties":{"name":0,"paths":0,"every":0,"keep":0,"size":0,"compress":0,"copyTruncate":0,"create":0,"runAs":0,"afterwards":0}};
+const pattern142 = new RegExp("^\\/[^\\s\"{}\\\\]+$", "u");
+const pattern143 = new RegExp("^\\d{1,12}[kMG]?$", "u");
+
+function validate50(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -11961,13 +12142,13 @@ data.copyTruncate = false;
 }
 let missing0;
 if(((data.name === undefined) && (missing0 = "name")) || ((data.paths === undefined) && (missing0 = "paths"))){
-return refuse(validate49, instancePath, lacking(missing0));
+return refuse(validate50, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
-if(!(func1.call(schema59.properties, key0))){
-return refuse(validate49, instancePath, texts[0]);
+if(!(func1.call(schema60.properties, key0))){
+return refuse(validate50, instancePath, texts[0]);
 break;
 }
 }
@@ -11977,17 +12158,17 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern85.test(data0)){
-return refuse(validate49, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_-]+$"+"\"");
+if(!pattern88.test(data0)){
+return refuse(validate50, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_-]+$"+"\"");
 }
 else {
 if(data0.length > 100 && [...data0].length > 100){
-return refuse(validate49, instancePath+"/name", texts[54]);
+return refuse(validate50, instancePath+"/name", texts[54]);
 }
 }
 }
 else {
-return refuse(validate49, instancePath+"/name", texts[1]);
+return refuse(validate50, instancePath+"/name", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -12002,11 +12183,11 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(Array.isArray(data1)){
 if(data1.length > 100){
-return refuse(validate49, instancePath+"/paths", texts[61]);
+return refuse(validate50, instancePath+"/paths", texts[61]);
 }
 else {
 if(data1.length < 1){
-return refuse(validate49, instancePath+"/paths", texts[28]);
+return refuse(validate50, instancePath+"/paths", texts[28]);
 }
 else {
 var valid1 = true;
@@ -12016,12 +12197,12 @@ let data2 = data1[i0];
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern139.test(data2)){
-return refuse(validate49, instancePath+"/paths/" + i0, "must match pattern \""+"^\\/[^\\s\"{}\\\\]+$"+"\"");
+if(!pattern142.test(data2)){
+return refuse(validate50, instancePath+"/paths/" + i0, "must match pattern \""+"^\\/[^\\s\"{}\\\\]+$"+"\"");
 }
 }
 else {
-return refuse(validate49, instancePath+"/paths/" + i0, texts[1]);
+return refuse(validate50, instancePath+"/paths/" + i0, texts[1]);
 }
 }
 var valid1 = _errs6 === errors;
@@ -12033,7 +12214,7 @@ break;
 }
 }
 else {
-return refuse(validate49, instancePath+"/paths", texts[11]);
+return refuse(validate50, instancePath+"/paths", texts[11]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -12045,26 +12226,26 @@ if(valid0){
 let data3 = data.every;
 const _errs8 = errors;
 if(typeof data3 !== "string"){
-return refuse(validate49, instancePath+"/every", texts[1]);
+return refuse(validate50, instancePath+"/every", texts[1]);
 }
 if(!(((((data3 === "hourly") || (data3 === "daily")) || (data3 === "weekly")) || (data3 === "monthly")) || (data3 === "yearly"))){
-return refuse(validate49, instancePath+"/every", texts[35]);
+return refuse(validate50, instancePath+"/every", texts[35]);
 }
 var valid0 = _errs8 === errors;
 if(valid0){
 let data4 = data.keep;
 const _errs10 = errors;
 if(!(((typeof data4 == "number") && (!(data4 % 1) && !isNaN(data4))) && (isFinite(data4)))){
-return refuse(validate49, instancePath+"/keep", texts[3]);
+return refuse(validate50, instancePath+"/keep", texts[3]);
 }
 if(errors === _errs10){
 if((typeof data4 == "number") && (isFinite(data4))){
 if(data4 > 10000 || isNaN(data4)){
-return refuse(validate49, instancePath+"/keep", texts[85]);
+return refuse(validate50, instancePath+"/keep", texts[85]);
 }
 else {
 if(data4 < 0 || isNaN(data4)){
-return refuse(validate49, instancePath+"/keep", texts[6]);
+return refuse(validate50, instancePath+"/keep", texts[6]);
 }
 }
 }
@@ -12076,12 +12257,12 @@ let data5 = data.size;
 const _errs12 = errors;
 if(errors === _errs12){
 if(typeof data5 === "string"){
-if(!pattern140.test(data5)){
-return refuse(validate49, instancePath+"/size", "must match pattern \""+"^\\d{1,12}[kMG]?$"+"\"");
+if(!pattern143.test(data5)){
+return refuse(validate50, instancePath+"/size", "must match pattern \""+"^\\d{1,12}[kMG]?$"+"\"");
 }
 }
 else {
-return refuse(validate49, instancePath+"/size", texts[1]);
+return refuse(validate50, instancePath+"/size", texts[1]);
 }
 }
 var valid0 = _errs12 === errors;
@@ -12092,13 +12273,13 @@ var valid0 = true;
 if(valid0){
 const _errs14 = errors;
 if(typeof data.compress !== "boolean"){
-return refuse(validate49, instancePath+"/compress", texts[22]);
+return refuse(validate50, instancePath+"/compress", texts[22]);
 }
 var valid0 = _errs14 === errors;
 if(valid0){
 const _errs16 = errors;
 if(typeof data.copyTruncate !== "boolean"){
-return refuse(validate49, instancePath+"/copyTruncate", texts[22]);
+return refuse(validate50, instancePath+"/copyTruncate", texts[22]);
 }
 var valid0 = _errs16 === errors;
 if(valid0){
@@ -12109,13 +12290,13 @@ if(errors === _errs18){
 if(isTable(data8)){
 let missing1;
 if((((data8.mode === undefined) && (missing1 = "mode")) || ((data8.owner === undefined) && (missing1 = "owner"))) || ((data8.group === undefined) && (missing1 = "group"))){
-return refuse(validate49, instancePath+"/create", lacking(missing1));
+return refuse(validate50, instancePath+"/create", lacking(missing1));
 }
 else {
 const _errs20 = errors;
 for(const key1 in data8){
 if(!(((key1 === "mode") || (key1 === "owner")) || (key1 === "group"))){
-return refuse(validate49, instancePath+"/create", texts[0]);
+return refuse(validate50, instancePath+"/create", texts[0]);
 break;
 }
 }
@@ -12124,16 +12305,16 @@ if(data8.mode !== undefined){
 let data9 = data8.mode;
 const _errs21 = errors;
 if(!(((typeof data9 == "number") && (!(data9 % 1) && !isNaN(data9))) && (isFinite(data9)))){
-return refuse(validate49, instancePath+"/create/mode", texts[3]);
+return refuse(validate50, instancePath+"/create/mode", texts[3]);
 }
 if(errors === _errs21){
 if((typeof data9 == "number") && (isFinite(data9))){
 if(data9 > 4095 || isNaN(data9)){
-return refuse(validate49, instancePath+"/create/mode", texts[58]);
+return refuse(validate50, instancePath+"/create/mode", texts[58]);
 }
 else {
 if(data9 < 0 || isNaN(data9)){
-return refuse(validate49, instancePath+"/create/mode", texts[6]);
+return refuse(validate50, instancePath+"/create/mode", texts[6]);
 }
 }
 }
@@ -12150,11 +12331,11 @@ const _errs23 = errors;
 if(errors === _errs23){
 if(typeof data10 === "string"){
 if(!pattern49.test(data10)){
-return refuse(validate49, instancePath+"/create/owner", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+return refuse(validate50, instancePath+"/create/owner", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
 else {
-return refuse(validate49, instancePath+"/create/owner", texts[1]);
+return refuse(validate50, instancePath+"/create/owner", texts[1]);
 }
 }
 var valid2 = _errs23 === errors;
@@ -12169,11 +12350,11 @@ const _errs25 = errors;
 if(errors === _errs25){
 if(typeof data11 === "string"){
 if(!pattern49.test(data11)){
-return refuse(validate49, instancePath+"/create/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+return refuse(validate50, instancePath+"/create/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
 else {
-return refuse(validate49, instancePath+"/create/group", texts[1]);
+return refuse(validate50, instancePath+"/create/group", texts[1]);
 }
 }
 var valid2 = _errs25 === errors;
@@ -12187,7 +12368,7 @@ var valid2 = true;
 }
 }
 else {
-return refuse(validate49, instancePath+"/create", texts[15]);
+return refuse(validate50, instancePath+"/create", texts[15]);
 }
 }
 var valid0 = _errs18 === errors;
@@ -12203,13 +12384,13 @@ if(errors === _errs27){
 if(isTable(data12)){
 let missing2;
 if(((data12.user === undefined) && (missing2 = "user")) || ((data12.group === undefined) && (missing2 = "group"))){
-return refuse(validate49, instancePath+"/runAs", lacking(missing2));
+return refuse(validate50, instancePath+"/runAs", lacking(missing2));
 }
 else {
 const _errs29 = errors;
 for(const key2 in data12){
 if(!((key2 === "user") || (key2 === "group"))){
-return refuse(validate49, instancePath+"/runAs", texts[0]);
+return refuse(validate50, instancePath+"/runAs", texts[0]);
 break;
 }
 }
@@ -12220,11 +12401,11 @@ const _errs30 = errors;
 if(errors === _errs30){
 if(typeof data13 === "string"){
 if(!pattern49.test(data13)){
-return refuse(validate49, instancePath+"/runAs/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+return refuse(validate50, instancePath+"/runAs/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
 else {
-return refuse(validate49, instancePath+"/runAs/user", texts[1]);
+return refuse(validate50, instancePath+"/runAs/user", texts[1]);
 }
 }
 var valid3 = _errs30 === errors;
@@ -12239,11 +12420,11 @@ const _errs32 = errors;
 if(errors === _errs32){
 if(typeof data14 === "string"){
 if(!pattern49.test(data14)){
-return refuse(validate49, instancePath+"/runAs/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+return refuse(validate50, instancePath+"/runAs/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
 else {
-return refuse(validate49, instancePath+"/runAs/group", texts[1]);
+return refuse(validate50, instancePath+"/runAs/group", texts[1]);
 }
 }
 var valid3 = _errs32 === errors;
@@ -12256,7 +12437,7 @@ var valid3 = true;
 }
 }
 else {
-return refuse(validate49, instancePath+"/runAs", texts[15]);
+return refuse(validate50, instancePath+"/runAs", texts[15]);
 }
 }
 var valid0 = _errs27 === errors;
@@ -12271,7 +12452,7 @@ const _errs34 = errors;
 if(errors === _errs34){
 if(Array.isArray(data15)){
 if(data15.length > 50){
-return refuse(validate49, instancePath+"/afterwards", texts[56]);
+return refuse(validate50, instancePath+"/afterwards", texts[56]);
 }
 else {
 var valid4 = true;
@@ -12281,17 +12462,17 @@ let data16 = data15[i1];
 const _errs36 = errors;
 if(errors === _errs36){
 if(typeof data16 === "string"){
-if(!pattern87.test(data16)){
-return refuse(validate49, instancePath+"/afterwards/" + i1, "must match pattern \""+"^[^\\n\\r]*$"+"\"");
+if(!pattern90.test(data16)){
+return refuse(validate50, instancePath+"/afterwards/" + i1, "must match pattern \""+"^[^\\n\\r]*$"+"\"");
 }
 else {
 if(data16.length > 5000 && [...data16].length > 5000){
-return refuse(validate49, instancePath+"/afterwards/" + i1, texts[65]);
+return refuse(validate50, instancePath+"/afterwards/" + i1, texts[65]);
 }
 }
 }
 else {
-return refuse(validate49, instancePath+"/afterwards/" + i1, texts[1]);
+return refuse(validate50, instancePath+"/afterwards/" + i1, texts[1]);
 }
 }
 var valid4 = _errs36 === errors;
@@ -12302,7 +12483,7 @@ break;
 }
 }
 else {
-return refuse(validate49, instancePath+"/afterwards", texts[11]);
+return refuse(validate50, instancePath+"/afterwards", texts[11]);
 }
 }
 var valid0 = _errs34 === errors;
@@ -12323,20 +12504,20 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate49, instancePath, texts[15]);
+return refuse(validate50, instancePath, texts[15]);
 }
 }
-validate49.errors = vErrors;
+validate50.errors = vErrors;
 return errors === 0;
 }
 
-export const params_mount = validate50;
-const schema60 = {};
-const pattern147 = new RegExp("^[^\\s%]+$", "u");
-const pattern148 = new RegExp("^[a-z0-9._-]{1,32}$", "u");
-const pattern149 = new RegExp("^[^\\s,%]+$", "u");
+export const params_mount = validate51;
+const schema61 = {};
+const pattern150 = new RegExp("^[^\\s%]+$", "u");
+const pattern151 = new RegExp("^[a-z0-9._-]{1,32}$", "u");
+const pattern152 = new RegExp("^[^\\s,%]+$", "u");
 
-function validate50(data, {instancePath=""}={}){
+function validate51(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -12349,13 +12530,13 @@ data.nofail = false;
 }
 let missing0;
 if((((data.path === undefined) && (missing0 = "path")) || ((data.source === undefined) && (missing0 = "source"))) || ((data.type === undefined) && (missing0 = "type"))){
-return refuse(validate50, instancePath, lacking(missing0));
+return refuse(validate51, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!(((((key0 === "path") || (key0 === "source")) || (key0 === "type")) || (key0 === "options")) || (key0 === "nofail"))){
-return refuse(validate50, instancePath, texts[0]);
+return refuse(validate51, instancePath, texts[0]);
 break;
 }
 }
@@ -12366,16 +12547,16 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern32.test(data0)){
-return refuse(validate50, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+return refuse(validate51, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data0.length > 4096 && [...data0].length > 4096){
-return refuse(validate50, instancePath+"/path", texts[34]);
+return refuse(validate51, instancePath+"/path", texts[34]);
 }
 }
 }
 else {
-return refuse(validate50, instancePath+"/path", texts[1]);
+return refuse(validate51, instancePath+"/path", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -12389,17 +12570,17 @@ let data1 = data.source;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern147.test(data1)){
-return refuse(validate50, instancePath+"/source", "must match pattern \""+"^[^\\s%]+$"+"\"");
+if(!pattern150.test(data1)){
+return refuse(validate51, instancePath+"/source", "must match pattern \""+"^[^\\s%]+$"+"\"");
 }
 else {
 if(data1.length > 4096 && [...data1].length > 4096){
-return refuse(validate50, instancePath+"/source", texts[34]);
+return refuse(validate51, instancePath+"/source", texts[34]);
 }
 }
 }
 else {
-return refuse(validate50, instancePath+"/source", texts[1]);
+return refuse(validate51, instancePath+"/source", texts[1]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -12413,12 +12594,12 @@ let data2 = data.type;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern148.test(data2)){
-return refuse(validate50, instancePath+"/type", "must match pattern \""+"^[a-z0-9._-]{1,32}$"+"\"");
+if(!pattern151.test(data2)){
+return refuse(validate51, instancePath+"/type", "must match pattern \""+"^[a-z0-9._-]{1,32}$"+"\"");
 }
 }
 else {
-return refuse(validate50, instancePath+"/type", texts[1]);
+return refuse(validate51, instancePath+"/type", texts[1]);
 }
 }
 var valid0 = _errs6 === errors;
@@ -12432,7 +12613,7 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(Array.isArray(data3)){
 if(data3.length > 64){
-return refuse(validate50, instancePath+"/options", texts[27]);
+return refuse(validate51, instancePath+"/options", texts[27]);
 }
 else {
 var valid1 = true;
@@ -12442,12 +12623,12 @@ let data4 = data3[i0];
 const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data4 === "string"){
-if(!pattern149.test(data4)){
-return refuse(validate50, instancePath+"/options/" + i0, "must match pattern \""+"^[^\\s,%]+$"+"\"");
+if(!pattern152.test(data4)){
+return refuse(validate51, instancePath+"/options/" + i0, "must match pattern \""+"^[^\\s,%]+$"+"\"");
 }
 }
 else {
-return refuse(validate50, instancePath+"/options/" + i0, texts[1]);
+return refuse(validate51, instancePath+"/options/" + i0, texts[1]);
 }
 }
 var valid1 = _errs10 === errors;
@@ -12458,228 +12639,16 @@ break;
 }
 }
 else {
-return refuse(validate50, instancePath+"/options", texts[11]);
+return refuse(validate51, instancePath+"/options", texts[11]);
 }
 }
 var valid0 = _errs8 === errors;
 if(valid0){
 const _errs12 = errors;
 if(typeof data.nofail !== "boolean"){
-return refuse(validate50, instancePath+"/nofail", texts[22]);
+return refuse(validate51, instancePath+"/nofail", texts[22]);
 }
 var valid0 = _errs12 === errors;
-}
-}
-}
-}
-}
-}
-}
-else {
-return refuse(validate50, instancePath, texts[15]);
-}
-}
-validate50.errors = vErrors;
-return errors === 0;
-}
-
-export const params_package = validate51;
-const schema61 = {"properties":{"name":0,"version":0,"atLeast":0,"newest":0,"absent":0,"replaces":0,"recommends":0,"hold":0,"start":0}};
-const pattern150 = new RegExp("^[a-z0-9][a-z0-9+.-]*[a-z0-9+.](:[a-z0-9]+)?$", "u");
-const pattern151 = new RegExp("^[A-Za-z0-9.+~:-]+$", "u");
-
-function validate51(data, {instancePath=""}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(isTable(data)){
-if(data.start === undefined){
-data.start = true;
-}
-let missing0;
-if((data.name === undefined) && (missing0 = "name")){
-return refuse(validate51, instancePath, lacking(missing0));
-}
-else {
-const _errs1 = errors;
-for(const key0 in data){
-if(!(func1.call(schema61.properties, key0))){
-return refuse(validate51, instancePath, texts[0]);
-break;
-}
-}
-if(_errs1 === errors){
-if(data.name !== undefined){
-let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern150.test(data0)){
-return refuse(validate51, instancePath+"/name", "must match pattern \""+"^[a-z0-9][a-z0-9+.-]*[a-z0-9+.](:[a-z0-9]+)?$"+"\"");
-}
-else {
-if(data0.length > 200 && [...data0].length > 200){
-return refuse(validate51, instancePath+"/name", texts[20]);
-}
-}
-}
-else {
-return refuse(validate51, instancePath+"/name", texts[1]);
-}
-}
-var valid0 = _errs2 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.version !== undefined){
-let data1 = data.version;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern151.test(data1)){
-return refuse(validate51, instancePath+"/version", "must match pattern \""+"^[A-Za-z0-9.+~:-]+$"+"\"");
-}
-else {
-if(data1.length > 200 && [...data1].length > 200){
-return refuse(validate51, instancePath+"/version", texts[20]);
-}
-}
-}
-else {
-return refuse(validate51, instancePath+"/version", texts[1]);
-}
-}
-var valid0 = _errs4 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.atLeast !== undefined){
-let data2 = data.atLeast;
-const _errs6 = errors;
-if(errors === _errs6){
-if(typeof data2 === "string"){
-if(!pattern151.test(data2)){
-return refuse(validate51, instancePath+"/atLeast", "must match pattern \""+"^[A-Za-z0-9.+~:-]+$"+"\"");
-}
-else {
-if(data2.length > 200 && [...data2].length > 200){
-return refuse(validate51, instancePath+"/atLeast", texts[20]);
-}
-}
-}
-else {
-return refuse(validate51, instancePath+"/atLeast", texts[1]);
-}
-}
-var valid0 = _errs6 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.newest !== undefined){
-const _errs8 = errors;
-if(typeof data.newest !== "boolean"){
-return refuse(validate51, instancePath+"/newest", texts[22]);
-}
-var valid0 = _errs8 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.absent !== undefined){
-const _errs10 = errors;
-if(typeof data.absent !== "boolean"){
-return refuse(validate51, instancePath+"/absent", texts[22]);
-}
-var valid0 = _errs10 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.replaces !== undefined){
-let data5 = data.replaces;
-const _errs12 = errors;
-if(errors === _errs12){
-if(Array.isArray(data5)){
-if(data5.length > 100){
-return refuse(validate51, instancePath+"/replaces", texts[61]);
-}
-else {
-var valid1 = true;
-const len0 = data5.length;
-for(let i0=0; i0<len0; i0++){
-let data6 = data5[i0];
-const _errs14 = errors;
-if(errors === _errs14){
-if(typeof data6 === "string"){
-if(!pattern150.test(data6)){
-return refuse(validate51, instancePath+"/replaces/" + i0, "must match pattern \""+"^[a-z0-9][a-z0-9+.-]*[a-z0-9+.](:[a-z0-9]+)?$"+"\"");
-}
-else {
-if(data6.length > 200 && [...data6].length > 200){
-return refuse(validate51, instancePath+"/replaces/" + i0, texts[20]);
-}
-}
-}
-else {
-return refuse(validate51, instancePath+"/replaces/" + i0, texts[1]);
-}
-}
-var valid1 = _errs14 === errors;
-if(!valid1){
-break;
-}
-}
-}
-}
-else {
-return refuse(validate51, instancePath+"/replaces", texts[11]);
-}
-}
-var valid0 = _errs12 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.recommends !== undefined){
-const _errs16 = errors;
-if(typeof data.recommends !== "boolean"){
-return refuse(validate51, instancePath+"/recommends", texts[22]);
-}
-var valid0 = _errs16 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.hold !== undefined){
-const _errs18 = errors;
-if(typeof data.hold !== "boolean"){
-return refuse(validate51, instancePath+"/hold", texts[22]);
-}
-var valid0 = _errs18 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-const _errs20 = errors;
-if(typeof data.start !== "boolean"){
-return refuse(validate51, instancePath+"/start", texts[22]);
-}
-var valid0 = _errs20 === errors;
-}
-}
-}
-}
 }
 }
 }
@@ -12695,79 +12664,196 @@ validate51.errors = vErrors;
 return errors === 0;
 }
 
-export const params_packageUpdates = validate52;
+export const params_mysqlDatabase = validate52;
 const schema62 = {};
-const pattern154 = new RegExp("^[a-z0-9][a-z0-9+.-]*$", "u");
+const pattern153 = new RegExp("^[^\\n\\r\\t\\0]*$", "u");
+const pattern154 = new RegExp("^[a-z0-9_]{1,64}$", "u");
 
 function validate52(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
-if(data.only === undefined){
-data.only = "all";
+let missing0;
+if((data.name === undefined) && (missing0 = "name")){
+return refuse(validate52, instancePath, lacking(missing0));
 }
-if(data.except === undefined){
-data.except = [];
-}
+else {
 const _errs1 = errors;
 for(const key0 in data){
-if(!((key0 === "only") || (key0 === "except"))){
+if(!((((key0 === "name") || (key0 === "characterSet")) || (key0 === "collation")) || (key0 === "server"))){
 return refuse(validate52, instancePath, texts[0]);
 break;
 }
 }
 if(_errs1 === errors){
-let data0 = data.only;
+if(data.name !== undefined){
+let data0 = data.name;
 const _errs2 = errors;
-if(typeof data0 !== "string"){
-return refuse(validate52, instancePath+"/only", texts[1]);
-}
-if(!((data0 === "all") || (data0 === "security"))){
-return refuse(validate52, instancePath+"/only", texts[35]);
-}
-var valid0 = _errs2 === errors;
-if(valid0){
-let data1 = data.except;
-const _errs4 = errors;
-if(errors === _errs4){
-if(Array.isArray(data1)){
-if(data1.length > 1000){
-return refuse(validate52, instancePath+"/except", texts[23]);
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern153.test(data0)){
+return refuse(validate52, instancePath+"/name", "must match pattern \""+"^[^\\n\\r\\t\\0]*$"+"\"");
 }
 else {
-var valid1 = true;
-const len0 = data1.length;
-for(let i0=0; i0<len0; i0++){
-let data2 = data1[i0];
+if(data0.length > 64 && [...data0].length > 64){
+return refuse(validate52, instancePath+"/name", texts[17]);
+}
+else {
+if(data0.length < 1){
+return refuse(validate52, instancePath+"/name", texts[18]);
+}
+}
+}
+}
+else {
+return refuse(validate52, instancePath+"/name", texts[1]);
+}
+}
+var valid0 = _errs2 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.characterSet !== undefined){
+let data1 = data.characterSet;
+const _errs4 = errors;
+if(errors === _errs4){
+if(typeof data1 === "string"){
+if(!pattern154.test(data1)){
+return refuse(validate52, instancePath+"/characterSet", "must match pattern \""+"^[a-z0-9_]{1,64}$"+"\"");
+}
+}
+else {
+return refuse(validate52, instancePath+"/characterSet", texts[1]);
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.collation !== undefined){
+let data2 = data.collation;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
 if(!pattern154.test(data2)){
-return refuse(validate52, instancePath+"/except/" + i0, "must match pattern \""+"^[a-z0-9][a-z0-9+.-]*$"+"\"");
-}
-else {
-if(data2.length > 200 && [...data2].length > 200){
-return refuse(validate52, instancePath+"/except/" + i0, texts[20]);
-}
+return refuse(validate52, instancePath+"/collation", "must match pattern \""+"^[a-z0-9_]{1,64}$"+"\"");
 }
 }
 else {
-return refuse(validate52, instancePath+"/except/" + i0, texts[1]);
+return refuse(validate52, instancePath+"/collation", texts[1]);
 }
 }
-var valid1 = _errs6 === errors;
-if(!valid1){
+var valid0 = _errs6 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.server !== undefined){
+let data3 = data.server;
+const _errs8 = errors;
+if(errors === _errs8){
+if(isTable(data3)){
+const _errs10 = errors;
+for(const key1 in data3){
+if(!(((key1 === "host") || (key1 === "port")) || (key1 === "optionFile"))){
+return refuse(validate52, instancePath+"/server", texts[0]);
 break;
 }
 }
+if(_errs10 === errors){
+if(data3.host !== undefined){
+let data4 = data3.host;
+const _errs11 = errors;
+if(errors === _errs11){
+if(typeof data4 === "string"){
+if(data4.length > 255 && [...data4].length > 255){
+return refuse(validate52, instancePath+"/server/host", texts[29]);
+}
+else {
+if(data4.length < 1){
+return refuse(validate52, instancePath+"/server/host", texts[18]);
+}
 }
 }
 else {
-return refuse(validate52, instancePath+"/except", texts[11]);
+return refuse(validate52, instancePath+"/server/host", texts[1]);
 }
 }
-var valid0 = _errs4 === errors;
+var valid1 = _errs11 === errors;
+}
+else {
+var valid1 = true;
+}
+if(valid1){
+if(data3.port !== undefined){
+let data5 = data3.port;
+const _errs13 = errors;
+if(!(((typeof data5 == "number") && (!(data5 % 1) && !isNaN(data5))) && (isFinite(data5)))){
+return refuse(validate52, instancePath+"/server/port", texts[3]);
+}
+if(errors === _errs13){
+if((typeof data5 == "number") && (isFinite(data5))){
+if(data5 > 65535 || isNaN(data5)){
+return refuse(validate52, instancePath+"/server/port", texts[30]);
+}
+else {
+if(data5 < 1 || isNaN(data5)){
+return refuse(validate52, instancePath+"/server/port", texts[5]);
+}
+}
+}
+}
+var valid1 = _errs13 === errors;
+}
+else {
+var valid1 = true;
+}
+if(valid1){
+if(data3.optionFile !== undefined){
+let data6 = data3.optionFile;
+const _errs15 = errors;
+if(errors === _errs15){
+if(typeof data6 === "string"){
+if(!pattern32.test(data6)){
+return refuse(validate52, instancePath+"/server/optionFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+}
+else {
+if(data6.length > 4096 && [...data6].length > 4096){
+return refuse(validate52, instancePath+"/server/optionFile", texts[34]);
+}
+}
+}
+else {
+return refuse(validate52, instancePath+"/server/optionFile", texts[1]);
+}
+}
+var valid1 = _errs15 === errors;
+}
+else {
+var valid1 = true;
+}
+}
+}
+}
+}
+else {
+return refuse(validate52, instancePath+"/server", texts[15]);
+}
+}
+var valid0 = _errs8 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
 }
 }
 }
@@ -12779,49 +12865,53 @@ validate52.errors = vErrors;
 return errors === 0;
 }
 
-export const params_postgresDatabase = validate53;
+export const params_mysqlGrant = validate53;
 const schema63 = {};
-const pattern157 = new RegExp("^[A-Z][A-Z0-9_]{1,20}$", "u");
+const pattern158 = new RegExp("^[a-z0-9%_.:/-]{1,255}$", "u");
+const pattern160 = new RegExp("^(?!USAGE$|GRANT OPTION$|ALL )[A-Z_]+( [A-Z]+){0,3}$", "u");
 
 function validate53(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
+if(data.from === undefined){
+data.from = "localhost";
+}
 let missing0;
-if((data.name === undefined) && (missing0 = "name")){
+if((((data.user === undefined) && (missing0 = "user")) || ((data.database === undefined) && (missing0 = "database"))) || ((data.privileges === undefined) && (missing0 = "privileges"))){
 return refuse(validate53, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
-if(!(((((key0 === "name") || (key0 === "owner")) || (key0 === "encoding")) || (key0 === "locale")) || (key0 === "server"))){
+if(!(((((key0 === "user") || (key0 === "from")) || (key0 === "database")) || (key0 === "privileges")) || (key0 === "server"))){
 return refuse(validate53, instancePath, texts[0]);
 break;
 }
 }
 if(_errs1 === errors){
-if(data.name !== undefined){
-let data0 = data.name;
+if(data.user !== undefined){
+let data0 = data.user;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern71.test(data0)){
-return refuse(validate53, instancePath+"/name", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(!pattern153.test(data0)){
+return refuse(validate53, instancePath+"/user", "must match pattern \""+"^[^\\n\\r\\t\\0]*$"+"\"");
 }
 else {
-if(data0.length > 63 && [...data0].length > 63){
-return refuse(validate53, instancePath+"/name", texts[86]);
+if(data0.length > 80 && [...data0].length > 80){
+return refuse(validate53, instancePath+"/user", texts[86]);
 }
 else {
 if(data0.length < 1){
-return refuse(validate53, instancePath+"/name", texts[18]);
+return refuse(validate53, instancePath+"/user", texts[18]);
 }
 }
 }
 }
 else {
-return refuse(validate53, instancePath+"/name", texts[1]);
+return refuse(validate53, instancePath+"/user", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -12830,46 +12920,41 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.owner !== undefined){
-let data1 = data.owner;
+let data1 = data.from;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern71.test(data1)){
-return refuse(validate53, instancePath+"/owner", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
-}
-else {
-if(data1.length > 63 && [...data1].length > 63){
-return refuse(validate53, instancePath+"/owner", texts[86]);
-}
-else {
-if(data1.length < 1){
-return refuse(validate53, instancePath+"/owner", texts[18]);
-}
-}
+if(!pattern158.test(data1)){
+return refuse(validate53, instancePath+"/from", "must match pattern \""+"^[a-z0-9%_.:/-]{1,255}$"+"\"");
 }
 }
 else {
-return refuse(validate53, instancePath+"/owner", texts[1]);
+return refuse(validate53, instancePath+"/from", texts[1]);
 }
 }
 var valid0 = _errs4 === errors;
-}
-else {
-var valid0 = true;
-}
 if(valid0){
-if(data.encoding !== undefined){
-let data2 = data.encoding;
+if(data.database !== undefined){
+let data2 = data.database;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern157.test(data2)){
-return refuse(validate53, instancePath+"/encoding", "must match pattern \""+"^[A-Z][A-Z0-9_]{1,20}$"+"\"");
+if(!pattern153.test(data2)){
+return refuse(validate53, instancePath+"/database", "must match pattern \""+"^[^\\n\\r\\t\\0]*$"+"\"");
+}
+else {
+if(data2.length > 64 && [...data2].length > 64){
+return refuse(validate53, instancePath+"/database", texts[17]);
+}
+else {
+if(data2.length < 1){
+return refuse(validate53, instancePath+"/database", texts[18]);
+}
+}
 }
 }
 else {
-return refuse(validate53, instancePath+"/encoding", texts[1]);
+return refuse(validate53, instancePath+"/database", texts[1]);
 }
 }
 var valid0 = _errs6 === errors;
@@ -12878,27 +12963,44 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.locale !== undefined){
-let data3 = data.locale;
+if(data.privileges !== undefined){
+let data3 = data.privileges;
 const _errs8 = errors;
 if(errors === _errs8){
-if(typeof data3 === "string"){
-if(!pattern71.test(data3)){
-return refuse(validate53, instancePath+"/locale", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
-}
-else {
-if(data3.length > 63 && [...data3].length > 63){
-return refuse(validate53, instancePath+"/locale", texts[86]);
+if(Array.isArray(data3)){
+if(data3.length > 100){
+return refuse(validate53, instancePath+"/privileges", texts[61]);
 }
 else {
 if(data3.length < 1){
-return refuse(validate53, instancePath+"/locale", texts[18]);
+return refuse(validate53, instancePath+"/privileges", texts[28]);
+}
+else {
+var valid1 = true;
+const len0 = data3.length;
+for(let i0=0; i0<len0; i0++){
+let data4 = data3[i0];
+const _errs10 = errors;
+if(errors === _errs10){
+if(typeof data4 === "string"){
+if(!pattern160.test(data4)){
+return refuse(validate53, instancePath+"/privileges/" + i0, "must match pattern \""+"^(?!USAGE$|GRANT OPTION$|ALL )[A-Z_]+( [A-Z]+){0,3}$"+"\"");
+}
+}
+else {
+return refuse(validate53, instancePath+"/privileges/" + i0, texts[1]);
+}
+}
+var valid1 = _errs10 === errors;
+if(!valid1){
+break;
+}
 }
 }
 }
 }
 else {
-return refuse(validate53, instancePath+"/locale", texts[1]);
+return refuse(validate53, instancePath+"/privileges", texts[11]);
 }
 }
 var valid0 = _errs8 === errors;
@@ -12908,28 +13010,28 @@ var valid0 = true;
 }
 if(valid0){
 if(data.server !== undefined){
-let data4 = data.server;
-const _errs10 = errors;
-if(errors === _errs10){
-if(isTable(data4)){
+let data5 = data.server;
 const _errs12 = errors;
-for(const key1 in data4){
-if(!((((((key1 === "host") || (key1 === "port")) || (key1 === "user")) || (key1 === "passwordFile")) || (key1 === "sslMode")) || (key1 === "authority"))){
+if(errors === _errs12){
+if(isTable(data5)){
+const _errs14 = errors;
+for(const key1 in data5){
+if(!(((key1 === "host") || (key1 === "port")) || (key1 === "optionFile"))){
 return refuse(validate53, instancePath+"/server", texts[0]);
 break;
 }
 }
-if(_errs12 === errors){
-if(data4.host !== undefined){
-let data5 = data4.host;
-const _errs13 = errors;
-if(errors === _errs13){
-if(typeof data5 === "string"){
-if(data5.length > 255 && [...data5].length > 255){
+if(_errs14 === errors){
+if(data5.host !== undefined){
+let data6 = data5.host;
+const _errs15 = errors;
+if(errors === _errs15){
+if(typeof data6 === "string"){
+if(data6.length > 255 && [...data6].length > 255){
 return refuse(validate53, instancePath+"/server/host", texts[29]);
 }
 else {
-if(data5.length < 1){
+if(data6.length < 1){
 return refuse(validate53, instancePath+"/server/host", texts[18]);
 }
 }
@@ -12938,129 +13040,58 @@ else {
 return refuse(validate53, instancePath+"/server/host", texts[1]);
 }
 }
-var valid1 = _errs13 === errors;
+var valid2 = _errs15 === errors;
 }
 else {
-var valid1 = true;
+var valid2 = true;
 }
-if(valid1){
-if(data4.port !== undefined){
-let data6 = data4.port;
-const _errs15 = errors;
-if(!(((typeof data6 == "number") && (!(data6 % 1) && !isNaN(data6))) && (isFinite(data6)))){
+if(valid2){
+if(data5.port !== undefined){
+let data7 = data5.port;
+const _errs17 = errors;
+if(!(((typeof data7 == "number") && (!(data7 % 1) && !isNaN(data7))) && (isFinite(data7)))){
 return refuse(validate53, instancePath+"/server/port", texts[3]);
 }
-if(errors === _errs15){
-if((typeof data6 == "number") && (isFinite(data6))){
-if(data6 > 65535 || isNaN(data6)){
+if(errors === _errs17){
+if((typeof data7 == "number") && (isFinite(data7))){
+if(data7 > 65535 || isNaN(data7)){
 return refuse(validate53, instancePath+"/server/port", texts[30]);
 }
 else {
-if(data6 < 1 || isNaN(data6)){
+if(data7 < 1 || isNaN(data7)){
 return refuse(validate53, instancePath+"/server/port", texts[5]);
 }
 }
 }
 }
-var valid1 = _errs15 === errors;
+var valid2 = _errs17 === errors;
 }
 else {
-var valid1 = true;
+var valid2 = true;
 }
-if(valid1){
-if(data4.user !== undefined){
-let data7 = data4.user;
-const _errs17 = errors;
-if(errors === _errs17){
-if(typeof data7 === "string"){
-if(!pattern71.test(data7)){
-return refuse(validate53, instancePath+"/server/user", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
-}
-else {
-if(data7.length > 63 && [...data7].length > 63){
-return refuse(validate53, instancePath+"/server/user", texts[86]);
-}
-else {
-if(data7.length < 1){
-return refuse(validate53, instancePath+"/server/user", texts[18]);
-}
-}
-}
-}
-else {
-return refuse(validate53, instancePath+"/server/user", texts[1]);
-}
-}
-var valid1 = _errs17 === errors;
-}
-else {
-var valid1 = true;
-}
-if(valid1){
-if(data4.passwordFile !== undefined){
-let data8 = data4.passwordFile;
+if(valid2){
+if(data5.optionFile !== undefined){
+let data8 = data5.optionFile;
 const _errs19 = errors;
 if(errors === _errs19){
 if(typeof data8 === "string"){
 if(!pattern32.test(data8)){
-return refuse(validate53, instancePath+"/server/passwordFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+return refuse(validate53, instancePath+"/server/optionFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data8.length > 4096 && [...data8].length > 4096){
-return refuse(validate53, instancePath+"/server/passwordFile", texts[34]);
+return refuse(validate53, instancePath+"/server/optionFile", texts[34]);
 }
 }
 }
 else {
-return refuse(validate53, instancePath+"/server/passwordFile", texts[1]);
+return refuse(validate53, instancePath+"/server/optionFile", texts[1]);
 }
 }
-var valid1 = _errs19 === errors;
-}
-else {
-var valid1 = true;
-}
-if(valid1){
-if(data4.sslMode !== undefined){
-let data9 = data4.sslMode;
-const _errs21 = errors;
-if(typeof data9 !== "string"){
-return refuse(validate53, instancePath+"/server/sslMode", texts[1]);
-}
-if(!(((((data9 === "disable") || (data9 === "prefer")) || (data9 === "require")) || (data9 === "verify-ca")) || (data9 === "verify-full"))){
-return refuse(validate53, instancePath+"/server/sslMode", texts[35]);
-}
-var valid1 = _errs21 === errors;
+var valid2 = _errs19 === errors;
 }
 else {
-var valid1 = true;
-}
-if(valid1){
-if(data4.authority !== undefined){
-let data10 = data4.authority;
-const _errs23 = errors;
-if(errors === _errs23){
-if(typeof data10 === "string"){
-if(!pattern32.test(data10)){
-return refuse(validate53, instancePath+"/server/authority", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
-}
-else {
-if(data10.length > 4096 && [...data10].length > 4096){
-return refuse(validate53, instancePath+"/server/authority", texts[34]);
-}
-}
-}
-else {
-return refuse(validate53, instancePath+"/server/authority", texts[1]);
-}
-}
-var valid1 = _errs23 === errors;
-}
-else {
-var valid1 = true;
-}
-}
-}
+var valid2 = true;
 }
 }
 }
@@ -13070,7 +13101,7 @@ else {
 return refuse(validate53, instancePath+"/server", texts[15]);
 }
 }
-var valid0 = _errs10 === errors;
+var valid0 = _errs12 === errors;
 }
 else {
 var valid0 = true;
@@ -13090,7 +13121,7 @@ validate53.errors = vErrors;
 return errors === 0;
 }
 
-export const params_postgresExtension = validate54;
+export const params_mysqlUser = validate54;
 const schema64 = {};
 
 function validate54(data, {instancePath=""}={}){
@@ -13098,14 +13129,17 @@ let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
+if(data.from === undefined){
+data.from = "localhost";
+}
 let missing0;
-if(((data.name === undefined) && (missing0 = "name")) || ((data.database === undefined) && (missing0 = "database"))){
+if((data.name === undefined) && (missing0 = "name")){
 return refuse(validate54, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
-if(!((((key0 === "name") || (key0 === "database")) || (key0 === "version")) || (key0 === "server"))){
+if(!(((((key0 === "name") || (key0 === "from")) || (key0 === "password")) || (key0 === "socket")) || (key0 === "server"))){
 return refuse(validate54, instancePath, texts[0]);
 break;
 }
@@ -13116,11 +13150,11 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern71.test(data0)){
-return refuse(validate54, instancePath+"/name", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(!pattern153.test(data0)){
+return refuse(validate54, instancePath+"/name", "must match pattern \""+"^[^\\n\\r\\t\\0]*$"+"\"");
 }
 else {
-if(data0.length > 63 && [...data0].length > 63){
+if(data0.length > 80 && [...data0].length > 80){
 return refuse(validate54, instancePath+"/name", texts[86]);
 }
 else {
@@ -13140,56 +13174,36 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.database !== undefined){
-let data1 = data.database;
+let data1 = data.from;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern71.test(data1)){
-return refuse(validate54, instancePath+"/database", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
-}
-else {
-if(data1.length > 63 && [...data1].length > 63){
-return refuse(validate54, instancePath+"/database", texts[86]);
-}
-else {
-if(data1.length < 1){
-return refuse(validate54, instancePath+"/database", texts[18]);
-}
-}
+if(!pattern158.test(data1)){
+return refuse(validate54, instancePath+"/from", "must match pattern \""+"^[a-z0-9%_.:/-]{1,255}$"+"\"");
 }
 }
 else {
-return refuse(validate54, instancePath+"/database", texts[1]);
+return refuse(validate54, instancePath+"/from", texts[1]);
 }
 }
 var valid0 = _errs4 === errors;
-}
-else {
-var valid0 = true;
-}
 if(valid0){
-if(data.version !== undefined){
-let data2 = data.version;
+if(data.password !== undefined){
+let data2 = data.password;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern71.test(data2)){
-return refuse(validate54, instancePath+"/version", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
-}
-else {
-if(data2.length > 63 && [...data2].length > 63){
-return refuse(validate54, instancePath+"/version", texts[86]);
+if(data2.length > 256 && [...data2].length > 256){
+return refuse(validate54, instancePath+"/password", texts[36]);
 }
 else {
 if(data2.length < 1){
-return refuse(validate54, instancePath+"/version", texts[18]);
-}
+return refuse(validate54, instancePath+"/password", texts[18]);
 }
 }
 }
 else {
-return refuse(validate54, instancePath+"/version", texts[1]);
+return refuse(validate54, instancePath+"/password", texts[1]);
 }
 }
 var valid0 = _errs6 === errors;
@@ -13198,29 +13212,44 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.server !== undefined){
-let data3 = data.server;
+if(data.socket !== undefined){
+let data3 = data.socket;
 const _errs8 = errors;
-if(errors === _errs8){
-if(isTable(data3)){
+if(typeof data3 !== "boolean"){
+return refuse(validate54, instancePath+"/socket", texts[22]);
+}
+if(true !== data3){
+return refuse(validate54, instancePath+"/socket", texts[2]);
+}
+var valid0 = _errs8 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.server !== undefined){
+let data4 = data.server;
 const _errs10 = errors;
-for(const key1 in data3){
-if(!((((((key1 === "host") || (key1 === "port")) || (key1 === "user")) || (key1 === "passwordFile")) || (key1 === "sslMode")) || (key1 === "authority"))){
+if(errors === _errs10){
+if(isTable(data4)){
+const _errs12 = errors;
+for(const key1 in data4){
+if(!(((key1 === "host") || (key1 === "port")) || (key1 === "optionFile"))){
 return refuse(validate54, instancePath+"/server", texts[0]);
 break;
 }
 }
-if(_errs10 === errors){
-if(data3.host !== undefined){
-let data4 = data3.host;
-const _errs11 = errors;
-if(errors === _errs11){
-if(typeof data4 === "string"){
-if(data4.length > 255 && [...data4].length > 255){
+if(_errs12 === errors){
+if(data4.host !== undefined){
+let data5 = data4.host;
+const _errs13 = errors;
+if(errors === _errs13){
+if(typeof data5 === "string"){
+if(data5.length > 255 && [...data5].length > 255){
 return refuse(validate54, instancePath+"/server/host", texts[29]);
 }
 else {
-if(data4.length < 1){
+if(data5.length < 1){
 return refuse(validate54, instancePath+"/server/host", texts[18]);
 }
 }
@@ -13229,57 +13258,28 @@ else {
 return refuse(validate54, instancePath+"/server/host", texts[1]);
 }
 }
-var valid1 = _errs11 === errors;
-}
-else {
-var valid1 = true;
-}
-if(valid1){
-if(data3.port !== undefined){
-let data5 = data3.port;
-const _errs13 = errors;
-if(!(((typeof data5 == "number") && (!(data5 % 1) && !isNaN(data5))) && (isFinite(data5)))){
-return refuse(validate54, instancePath+"/server/port", texts[3]);
-}
-if(errors === _errs13){
-if((typeof data5 == "number") && (isFinite(data5))){
-if(data5 > 65535 || isNaN(data5)){
-return refuse(validate54, instancePath+"/server/port", texts[30]);
-}
-else {
-if(data5 < 1 || isNaN(data5)){
-return refuse(validate54, instancePath+"/server/port", texts[5]);
-}
-}
-}
-}
 var valid1 = _errs13 === errors;
 }
 else {
 var valid1 = true;
 }
 if(valid1){
-if(data3.user !== undefined){
-let data6 = data3.user;
+if(data4.port !== undefined){
+let data6 = data4.port;
 const _errs15 = errors;
+if(!(((typeof data6 == "number") && (!(data6 % 1) && !isNaN(data6))) && (isFinite(data6)))){
+return refuse(validate54, instancePath+"/server/port", texts[3]);
+}
 if(errors === _errs15){
-if(typeof data6 === "string"){
-if(!pattern71.test(data6)){
-return refuse(validate54, instancePath+"/server/user", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if((typeof data6 == "number") && (isFinite(data6))){
+if(data6 > 65535 || isNaN(data6)){
+return refuse(validate54, instancePath+"/server/port", texts[30]);
 }
 else {
-if(data6.length > 63 && [...data6].length > 63){
-return refuse(validate54, instancePath+"/server/user", texts[86]);
-}
-else {
-if(data6.length < 1){
-return refuse(validate54, instancePath+"/server/user", texts[18]);
+if(data6 < 1 || isNaN(data6)){
+return refuse(validate54, instancePath+"/server/port", texts[5]);
 }
 }
-}
-}
-else {
-return refuse(validate54, instancePath+"/server/user", texts[1]);
 }
 }
 var valid1 = _errs15 === errors;
@@ -13288,70 +13288,28 @@ else {
 var valid1 = true;
 }
 if(valid1){
-if(data3.passwordFile !== undefined){
-let data7 = data3.passwordFile;
+if(data4.optionFile !== undefined){
+let data7 = data4.optionFile;
 const _errs17 = errors;
 if(errors === _errs17){
 if(typeof data7 === "string"){
 if(!pattern32.test(data7)){
-return refuse(validate54, instancePath+"/server/passwordFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+return refuse(validate54, instancePath+"/server/optionFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data7.length > 4096 && [...data7].length > 4096){
-return refuse(validate54, instancePath+"/server/passwordFile", texts[34]);
+return refuse(validate54, instancePath+"/server/optionFile", texts[34]);
 }
 }
 }
 else {
-return refuse(validate54, instancePath+"/server/passwordFile", texts[1]);
+return refuse(validate54, instancePath+"/server/optionFile", texts[1]);
 }
 }
 var valid1 = _errs17 === errors;
 }
 else {
 var valid1 = true;
-}
-if(valid1){
-if(data3.sslMode !== undefined){
-let data8 = data3.sslMode;
-const _errs19 = errors;
-if(typeof data8 !== "string"){
-return refuse(validate54, instancePath+"/server/sslMode", texts[1]);
-}
-if(!(((((data8 === "disable") || (data8 === "prefer")) || (data8 === "require")) || (data8 === "verify-ca")) || (data8 === "verify-full"))){
-return refuse(validate54, instancePath+"/server/sslMode", texts[35]);
-}
-var valid1 = _errs19 === errors;
-}
-else {
-var valid1 = true;
-}
-if(valid1){
-if(data3.authority !== undefined){
-let data9 = data3.authority;
-const _errs21 = errors;
-if(errors === _errs21){
-if(typeof data9 === "string"){
-if(!pattern32.test(data9)){
-return refuse(validate54, instancePath+"/server/authority", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
-}
-else {
-if(data9.length > 4096 && [...data9].length > 4096){
-return refuse(validate54, instancePath+"/server/authority", texts[34]);
-}
-}
-}
-else {
-return refuse(validate54, instancePath+"/server/authority", texts[1]);
-}
-}
-var valid1 = _errs21 === errors;
-}
-else {
-var valid1 = true;
-}
-}
-}
 }
 }
 }
@@ -13361,10 +13319,11 @@ else {
 return refuse(validate54, instancePath+"/server", texts[15]);
 }
 }
-var valid0 = _errs8 === errors;
+var valid0 = _errs10 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }
@@ -13380,51 +13339,48 @@ validate54.errors = vErrors;
 return errors === 0;
 }
 
-export const params_postgresGrant = validate55;
-const schema65 = {};
+export const params_package = validate55;
+const schema65 = {"properties":{"name":0,"version":0,"atLeast":0,"newest":0,"absent":0,"replaces":0,"recommends":0,"hold":0,"start":0}};
+const pattern165 = new RegExp("^[a-z0-9][a-z0-9+.-]*[a-z0-9+.](:[a-z0-9]+)?$", "u");
+const pattern166 = new RegExp("^[A-Za-z0-9.+~:-]+$", "u");
 
 function validate55(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
-if(data.schema === undefined){
-data.schema = "public";
+if(data.start === undefined){
+data.start = true;
 }
 let missing0;
-if((data.user === undefined) && (missing0 = "user")){
+if((data.name === undefined) && (missing0 = "name")){
 return refuse(validate55, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
-if(!(((((((key0 === "user") || (key0 === "privilege")) || (key0 === "on")) || (key0 === "database")) || (key0 === "schema")) || (key0 === "role")) || (key0 === "server"))){
+if(!(func1.call(schema65.properties, key0))){
 return refuse(validate55, instancePath, texts[0]);
 break;
 }
 }
 if(_errs1 === errors){
-if(data.user !== undefined){
-let data0 = data.user;
+if(data.name !== undefined){
+let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern71.test(data0)){
-return refuse(validate55, instancePath+"/user", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(!pattern165.test(data0)){
+return refuse(validate55, instancePath+"/name", "must match pattern \""+"^[a-z0-9][a-z0-9+.-]*[a-z0-9+.](:[a-z0-9]+)?$"+"\"");
 }
 else {
-if(data0.length > 63 && [...data0].length > 63){
-return refuse(validate55, instancePath+"/user", texts[86]);
-}
-else {
-if(data0.length < 1){
-return refuse(validate55, instancePath+"/user", texts[18]);
-}
+if(data0.length > 200 && [...data0].length > 200){
+return refuse(validate55, instancePath+"/name", texts[20]);
 }
 }
 }
 else {
-return refuse(validate55, instancePath+"/user", texts[1]);
+return refuse(validate55, instancePath+"/name", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -13433,14 +13389,23 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.privilege !== undefined){
-let data1 = data.privilege;
+if(data.version !== undefined){
+let data1 = data.version;
 const _errs4 = errors;
-if(typeof data1 !== "string"){
-return refuse(validate55, instancePath+"/privilege", texts[1]);
+if(errors === _errs4){
+if(typeof data1 === "string"){
+if(!pattern166.test(data1)){
+return refuse(validate55, instancePath+"/version", "must match pattern \""+"^[A-Za-z0-9.+~:-]+$"+"\"");
 }
-if(!(((((((((((data1 === "CONNECT") || (data1 === "CREATE")) || (data1 === "TEMPORARY")) || (data1 === "USAGE")) || (data1 === "SELECT")) || (data1 === "INSERT")) || (data1 === "UPDATE")) || (data1 === "DELETE")) || (data1 === "TRUNCATE")) || (data1 === "REFERENCES")) || (data1 === "TRIGGER"))){
-return refuse(validate55, instancePath+"/privilege", texts[35]);
+else {
+if(data1.length > 200 && [...data1].length > 200){
+return refuse(validate55, instancePath+"/version", texts[20]);
+}
+}
+}
+else {
+return refuse(validate55, instancePath+"/version", texts[1]);
+}
 }
 var valid0 = _errs4 === errors;
 }
@@ -13448,14 +13413,23 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.on !== undefined){
-let data2 = data.on;
+if(data.atLeast !== undefined){
+let data2 = data.atLeast;
 const _errs6 = errors;
-if(typeof data2 !== "string"){
-return refuse(validate55, instancePath+"/on", texts[1]);
+if(errors === _errs6){
+if(typeof data2 === "string"){
+if(!pattern166.test(data2)){
+return refuse(validate55, instancePath+"/atLeast", "must match pattern \""+"^[A-Za-z0-9.+~:-]+$"+"\"");
 }
-if(!((((data2 === "database") || (data2 === "schema")) || (data2 === "tables")) || (data2 === "sequences"))){
-return refuse(validate55, instancePath+"/on", texts[35]);
+else {
+if(data2.length > 200 && [...data2].length > 200){
+return refuse(validate55, instancePath+"/atLeast", texts[20]);
+}
+}
+}
+else {
+return refuse(validate55, instancePath+"/atLeast", texts[1]);
+}
 }
 var valid0 = _errs6 === errors;
 }
@@ -13463,28 +13437,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.database !== undefined){
-let data3 = data.database;
+if(data.newest !== undefined){
 const _errs8 = errors;
-if(errors === _errs8){
-if(typeof data3 === "string"){
-if(!pattern71.test(data3)){
-return refuse(validate55, instancePath+"/database", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
-}
-else {
-if(data3.length > 63 && [...data3].length > 63){
-return refuse(validate55, instancePath+"/database", texts[86]);
-}
-else {
-if(data3.length < 1){
-return refuse(validate55, instancePath+"/database", texts[18]);
-}
-}
-}
-}
-else {
-return refuse(validate55, instancePath+"/database", texts[1]);
-}
+if(typeof data.newest !== "boolean"){
+return refuse(validate55, instancePath+"/newest", texts[22]);
 }
 var valid0 = _errs8 === errors;
 }
@@ -13492,51 +13448,55 @@ else {
 var valid0 = true;
 }
 if(valid0){
-let data4 = data.schema;
+if(data.absent !== undefined){
 const _errs10 = errors;
-if(errors === _errs10){
-if(typeof data4 === "string"){
-if(!pattern71.test(data4)){
-return refuse(validate55, instancePath+"/schema", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
-}
-else {
-if(data4.length > 63 && [...data4].length > 63){
-return refuse(validate55, instancePath+"/schema", texts[86]);
-}
-else {
-if(data4.length < 1){
-return refuse(validate55, instancePath+"/schema", texts[18]);
-}
-}
-}
-}
-else {
-return refuse(validate55, instancePath+"/schema", texts[1]);
-}
+if(typeof data.absent !== "boolean"){
+return refuse(validate55, instancePath+"/absent", texts[22]);
 }
 var valid0 = _errs10 === errors;
+}
+else {
+var valid0 = true;
+}
 if(valid0){
-if(data.role !== undefined){
-let data5 = data.role;
+if(data.replaces !== undefined){
+let data5 = data.replaces;
 const _errs12 = errors;
 if(errors === _errs12){
-if(typeof data5 === "string"){
-if(!pattern71.test(data5)){
-return refuse(validate55, instancePath+"/role", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(Array.isArray(data5)){
+if(data5.length > 100){
+return refuse(validate55, instancePath+"/replaces", texts[61]);
 }
 else {
-if(data5.length > 63 && [...data5].length > 63){
-return refuse(validate55, instancePath+"/role", texts[86]);
+var valid1 = true;
+const len0 = data5.length;
+for(let i0=0; i0<len0; i0++){
+let data6 = data5[i0];
+const _errs14 = errors;
+if(errors === _errs14){
+if(typeof data6 === "string"){
+if(!pattern165.test(data6)){
+return refuse(validate55, instancePath+"/replaces/" + i0, "must match pattern \""+"^[a-z0-9][a-z0-9+.-]*[a-z0-9+.](:[a-z0-9]+)?$"+"\"");
 }
 else {
-if(data5.length < 1){
-return refuse(validate55, instancePath+"/role", texts[18]);
+if(data6.length > 200 && [...data6].length > 200){
+return refuse(validate55, instancePath+"/replaces/" + i0, texts[20]);
+}
+}
+}
+else {
+return refuse(validate55, instancePath+"/replaces/" + i0, texts[1]);
+}
+}
+var valid1 = _errs14 === errors;
+if(!valid1){
+break;
 }
 }
 }
 }
 else {
-return refuse(validate55, instancePath+"/role", texts[1]);
+return refuse(validate55, instancePath+"/replaces", texts[11]);
 }
 }
 var valid0 = _errs12 === errors;
@@ -13545,173 +13505,34 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.server !== undefined){
-let data6 = data.server;
-const _errs14 = errors;
-if(errors === _errs14){
-if(isTable(data6)){
+if(data.recommends !== undefined){
 const _errs16 = errors;
-for(const key1 in data6){
-if(!((((((key1 === "host") || (key1 === "port")) || (key1 === "user")) || (key1 === "passwordFile")) || (key1 === "sslMode")) || (key1 === "authority"))){
-return refuse(validate55, instancePath+"/server", texts[0]);
-break;
+if(typeof data.recommends !== "boolean"){
+return refuse(validate55, instancePath+"/recommends", texts[22]);
 }
-}
-if(_errs16 === errors){
-if(data6.host !== undefined){
-let data7 = data6.host;
-const _errs17 = errors;
-if(errors === _errs17){
-if(typeof data7 === "string"){
-if(data7.length > 255 && [...data7].length > 255){
-return refuse(validate55, instancePath+"/server/host", texts[29]);
-}
-else {
-if(data7.length < 1){
-return refuse(validate55, instancePath+"/server/host", texts[18]);
-}
-}
-}
-else {
-return refuse(validate55, instancePath+"/server/host", texts[1]);
-}
-}
-var valid1 = _errs17 === errors;
-}
-else {
-var valid1 = true;
-}
-if(valid1){
-if(data6.port !== undefined){
-let data8 = data6.port;
-const _errs19 = errors;
-if(!(((typeof data8 == "number") && (!(data8 % 1) && !isNaN(data8))) && (isFinite(data8)))){
-return refuse(validate55, instancePath+"/server/port", texts[3]);
-}
-if(errors === _errs19){
-if((typeof data8 == "number") && (isFinite(data8))){
-if(data8 > 65535 || isNaN(data8)){
-return refuse(validate55, instancePath+"/server/port", texts[30]);
-}
-else {
-if(data8 < 1 || isNaN(data8)){
-return refuse(validate55, instancePath+"/server/port", texts[5]);
-}
-}
-}
-}
-var valid1 = _errs19 === errors;
-}
-else {
-var valid1 = true;
-}
-if(valid1){
-if(data6.user !== undefined){
-let data9 = data6.user;
-const _errs21 = errors;
-if(errors === _errs21){
-if(typeof data9 === "string"){
-if(!pattern71.test(data9)){
-return refuse(validate55, instancePath+"/server/user", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
-}
-else {
-if(data9.length > 63 && [...data9].length > 63){
-return refuse(validate55, instancePath+"/server/user", texts[86]);
-}
-else {
-if(data9.length < 1){
-return refuse(validate55, instancePath+"/server/user", texts[18]);
-}
-}
-}
-}
-else {
-return refuse(validate55, instancePath+"/server/user", texts[1]);
-}
-}
-var valid1 = _errs21 === errors;
-}
-else {
-var valid1 = true;
-}
-if(valid1){
-if(data6.passwordFile !== undefined){
-let data10 = data6.passwordFile;
-const _errs23 = errors;
-if(errors === _errs23){
-if(typeof data10 === "string"){
-if(!pattern32.test(data10)){
-return refuse(validate55, instancePath+"/server/passwordFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
-}
-else {
-if(data10.length > 4096 && [...data10].length > 4096){
-return refuse(validate55, instancePath+"/server/passwordFile", texts[34]);
-}
-}
-}
-else {
-return refuse(validate55, instancePath+"/server/passwordFile", texts[1]);
-}
-}
-var valid1 = _errs23 === errors;
-}
-else {
-var valid1 = true;
-}
-if(valid1){
-if(data6.sslMode !== undefined){
-let data11 = data6.sslMode;
-const _errs25 = errors;
-if(typeof data11 !== "string"){
-return refuse(validate55, instancePath+"/server/sslMode", texts[1]);
-}
-if(!(((((data11 === "disable") || (data11 === "prefer")) || (data11 === "require")) || (data11 === "verify-ca")) || (data11 === "verify-full"))){
-return refuse(validate55, instancePath+"/server/sslMode", texts[35]);
-}
-var valid1 = _errs25 === errors;
-}
-else {
-var valid1 = true;
-}
-if(valid1){
-if(data6.authority !== undefined){
-let data12 = data6.authority;
-const _errs27 = errors;
-if(errors === _errs27){
-if(typeof data12 === "string"){
-if(!pattern32.test(data12)){
-return refuse(validate55, instancePath+"/server/authority", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
-}
-else {
-if(data12.length > 4096 && [...data12].length > 4096){
-return refuse(validate55, instancePath+"/server/authority", texts[34]);
-}
-}
-}
-else {
-return refuse(validate55, instancePath+"/server/authority", texts[1]);
-}
-}
-var valid1 = _errs27 === errors;
-}
-else {
-var valid1 = true;
-}
-}
-}
-}
-}
-}
-}
-}
-else {
-return refuse(validate55, instancePath+"/server", texts[15]);
-}
-}
-var valid0 = _errs14 === errors;
+var valid0 = _errs16 === errors;
 }
 else {
 var valid0 = true;
+}
+if(valid0){
+if(data.hold !== undefined){
+const _errs18 = errors;
+if(typeof data.hold !== "boolean"){
+return refuse(validate55, instancePath+"/hold", texts[22]);
+}
+var valid0 = _errs18 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+const _errs20 = errors;
+if(typeof data.start !== "boolean"){
+return refuse(validate55, instancePath+"/start", texts[22]);
+}
+var valid0 = _errs20 === errors;
+}
 }
 }
 }
@@ -13730,26 +13551,108 @@ validate55.errors = vErrors;
 return errors === 0;
 }
 
-export const params_postgresUser = validate56;
+export const params_packageUpdates = validate56;
 const schema66 = {};
+const pattern169 = new RegExp("^[a-z0-9][a-z0-9+.-]*$", "u");
 
 function validate56(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
-if(data.login === undefined){
-data.login = true;
+if(data.only === undefined){
+data.only = "all";
 }
+if(data.except === undefined){
+data.except = [];
+}
+const _errs1 = errors;
+for(const key0 in data){
+if(!((key0 === "only") || (key0 === "except"))){
+return refuse(validate56, instancePath, texts[0]);
+break;
+}
+}
+if(_errs1 === errors){
+let data0 = data.only;
+const _errs2 = errors;
+if(typeof data0 !== "string"){
+return refuse(validate56, instancePath+"/only", texts[1]);
+}
+if(!((data0 === "all") || (data0 === "security"))){
+return refuse(validate56, instancePath+"/only", texts[35]);
+}
+var valid0 = _errs2 === errors;
+if(valid0){
+let data1 = data.except;
+const _errs4 = errors;
+if(errors === _errs4){
+if(Array.isArray(data1)){
+if(data1.length > 1000){
+return refuse(validate56, instancePath+"/except", texts[23]);
+}
+else {
+var valid1 = true;
+const len0 = data1.length;
+for(let i0=0; i0<len0; i0++){
+let data2 = data1[i0];
+const _errs6 = errors;
+if(errors === _errs6){
+if(typeof data2 === "string"){
+if(!pattern169.test(data2)){
+return refuse(validate56, instancePath+"/except/" + i0, "must match pattern \""+"^[a-z0-9][a-z0-9+.-]*$"+"\"");
+}
+else {
+if(data2.length > 200 && [...data2].length > 200){
+return refuse(validate56, instancePath+"/except/" + i0, texts[20]);
+}
+}
+}
+else {
+return refuse(validate56, instancePath+"/except/" + i0, texts[1]);
+}
+}
+var valid1 = _errs6 === errors;
+if(!valid1){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate56, instancePath+"/except", texts[11]);
+}
+}
+var valid0 = _errs4 === errors;
+}
+}
+}
+else {
+return refuse(validate56, instancePath, texts[15]);
+}
+}
+validate56.errors = vErrors;
+return errors === 0;
+}
+
+export const params_postgresDatabase = validate57;
+const schema67 = {};
+const pattern172 = new RegExp("^[A-Z][A-Z0-9_]{1,20}$", "u");
+
+function validate57(data, {instancePath=""}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(isTable(data)){
 let missing0;
 if((data.name === undefined) && (missing0 = "name")){
-return refuse(validate56, instancePath, lacking(missing0));
+return refuse(validate57, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
-if(!(((((((key0 === "name") || (key0 === "password")) || (key0 === "login")) || (key0 === "superuser")) || (key0 === "createDatabases")) || (key0 === "replication")) || (key0 === "server"))){
-return refuse(validate56, instancePath, texts[0]);
+if(!((((((key0 === "name") || (key0 === "owner")) || (key0 === "changeOwner")) || (key0 === "encoding")) || (key0 === "locale")) || (key0 === "server"))){
+return refuse(validate57, instancePath, texts[0]);
 break;
 }
 }
@@ -13759,22 +13662,22 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern71.test(data0)){
-return refuse(validate56, instancePath+"/name", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(!pattern74.test(data0)){
+return refuse(validate57, instancePath+"/name", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 else {
 if(data0.length > 63 && [...data0].length > 63){
-return refuse(validate56, instancePath+"/name", texts[86]);
+return refuse(validate57, instancePath+"/name", texts[87]);
 }
 else {
 if(data0.length < 1){
-return refuse(validate56, instancePath+"/name", texts[18]);
+return refuse(validate57, instancePath+"/name", texts[18]);
 }
 }
 }
 }
 else {
-return refuse(validate56, instancePath+"/name", texts[1]);
+return refuse(validate57, instancePath+"/name", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -13783,22 +13686,27 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.password !== undefined){
-let data1 = data.password;
+if(data.owner !== undefined){
+let data1 = data.owner;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(data1.length > 1024 && [...data1].length > 1024){
-return refuse(validate56, instancePath+"/password", texts[38]);
+if(!pattern74.test(data1)){
+return refuse(validate57, instancePath+"/owner", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+}
+else {
+if(data1.length > 63 && [...data1].length > 63){
+return refuse(validate57, instancePath+"/owner", texts[87]);
 }
 else {
 if(data1.length < 1){
-return refuse(validate56, instancePath+"/password", texts[18]);
+return refuse(validate57, instancePath+"/owner", texts[18]);
+}
 }
 }
 }
 else {
-return refuse(validate56, instancePath+"/password", texts[1]);
+return refuse(validate57, instancePath+"/owner", texts[1]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -13807,16 +13715,29 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data.changeOwner !== undefined){
 const _errs6 = errors;
-if(typeof data.login !== "boolean"){
-return refuse(validate56, instancePath+"/login", texts[22]);
+if(typeof data.changeOwner !== "boolean"){
+return refuse(validate57, instancePath+"/changeOwner", texts[22]);
 }
 var valid0 = _errs6 === errors;
+}
+else {
+var valid0 = true;
+}
 if(valid0){
-if(data.superuser !== undefined){
+if(data.encoding !== undefined){
+let data3 = data.encoding;
 const _errs8 = errors;
-if(typeof data.superuser !== "boolean"){
-return refuse(validate56, instancePath+"/superuser", texts[22]);
+if(errors === _errs8){
+if(typeof data3 === "string"){
+if(!pattern172.test(data3)){
+return refuse(validate57, instancePath+"/encoding", "must match pattern \""+"^[A-Z][A-Z0-9_]{1,20}$"+"\"");
+}
+}
+else {
+return refuse(validate57, instancePath+"/encoding", texts[1]);
+}
 }
 var valid0 = _errs8 === errors;
 }
@@ -13824,10 +13745,28 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.createDatabases !== undefined){
+if(data.locale !== undefined){
+let data4 = data.locale;
 const _errs10 = errors;
-if(typeof data.createDatabases !== "boolean"){
-return refuse(validate56, instancePath+"/createDatabases", texts[22]);
+if(errors === _errs10){
+if(typeof data4 === "string"){
+if(!pattern74.test(data4)){
+return refuse(validate57, instancePath+"/locale", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+}
+else {
+if(data4.length > 63 && [...data4].length > 63){
+return refuse(validate57, instancePath+"/locale", texts[87]);
+}
+else {
+if(data4.length < 1){
+return refuse(validate57, instancePath+"/locale", texts[18]);
+}
+}
+}
+}
+else {
+return refuse(validate57, instancePath+"/locale", texts[1]);
+}
 }
 var valid0 = _errs10 === errors;
 }
@@ -13835,10 +13774,698 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.replication !== undefined){
+if(data.server !== undefined){
+let data5 = data.server;
 const _errs12 = errors;
-if(typeof data.replication !== "boolean"){
-return refuse(validate56, instancePath+"/replication", texts[22]);
+if(errors === _errs12){
+if(isTable(data5)){
+const _errs14 = errors;
+for(const key1 in data5){
+if(!(((((((key1 === "host") || (key1 === "port")) || (key1 === "user")) || (key1 === "passwordFile")) || (key1 === "sslMode")) || (key1 === "authority")) || (key1 === "service"))){
+return refuse(validate57, instancePath+"/server", texts[0]);
+break;
+}
+}
+if(_errs14 === errors){
+if(data5.host !== undefined){
+let data6 = data5.host;
+const _errs15 = errors;
+if(errors === _errs15){
+if(typeof data6 === "string"){
+if(data6.length > 255 && [...data6].length > 255){
+return refuse(validate57, instancePath+"/server/host", texts[29]);
+}
+else {
+if(data6.length < 1){
+return refuse(validate57, instancePath+"/server/host", texts[18]);
+}
+}
+}
+else {
+return refuse(validate57, instancePath+"/server/host", texts[1]);
+}
+}
+var valid1 = _errs15 === errors;
+}
+else {
+var valid1 = true;
+}
+if(valid1){
+if(data5.port !== undefined){
+let data7 = data5.port;
+const _errs17 = errors;
+if(!(((typeof data7 == "number") && (!(data7 % 1) && !isNaN(data7))) && (isFinite(data7)))){
+return refuse(validate57, instancePath+"/server/port", texts[3]);
+}
+if(errors === _errs17){
+if((typeof data7 == "number") && (isFinite(data7))){
+if(data7 > 65535 || isNaN(data7)){
+return refuse(validate57, instancePath+"/server/port", texts[30]);
+}
+else {
+if(data7 < 1 || isNaN(data7)){
+return refuse(validate57, instancePath+"/server/port", texts[5]);
+}
+}
+}
+}
+var valid1 = _errs17 === errors;
+}
+else {
+var valid1 = true;
+}
+if(valid1){
+if(data5.user !== undefined){
+let data8 = data5.user;
+const _errs19 = errors;
+if(errors === _errs19){
+if(typeof data8 === "string"){
+if(!pattern74.test(data8)){
+return refuse(validate57, instancePath+"/server/user", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+}
+else {
+if(data8.length > 63 && [...data8].length > 63){
+return refuse(validate57, instancePath+"/server/user", texts[87]);
+}
+else {
+if(data8.length < 1){
+return refuse(validate57, instancePath+"/server/user", texts[18]);
+}
+}
+}
+}
+else {
+return refuse(validate57, instancePath+"/server/user", texts[1]);
+}
+}
+var valid1 = _errs19 === errors;
+}
+else {
+var valid1 = true;
+}
+if(valid1){
+if(data5.passwordFile !== undefined){
+let data9 = data5.passwordFile;
+const _errs21 = errors;
+if(errors === _errs21){
+if(typeof data9 === "string"){
+if(!pattern32.test(data9)){
+return refuse(validate57, instancePath+"/server/passwordFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+}
+else {
+if(data9.length > 4096 && [...data9].length > 4096){
+return refuse(validate57, instancePath+"/server/passwordFile", texts[34]);
+}
+}
+}
+else {
+return refuse(validate57, instancePath+"/server/passwordFile", texts[1]);
+}
+}
+var valid1 = _errs21 === errors;
+}
+else {
+var valid1 = true;
+}
+if(valid1){
+if(data5.sslMode !== undefined){
+let data10 = data5.sslMode;
+const _errs23 = errors;
+if(typeof data10 !== "string"){
+return refuse(validate57, instancePath+"/server/sslMode", texts[1]);
+}
+if(!(((((data10 === "disable") || (data10 === "prefer")) || (data10 === "require")) || (data10 === "verify-ca")) || (data10 === "verify-full"))){
+return refuse(validate57, instancePath+"/server/sslMode", texts[35]);
+}
+var valid1 = _errs23 === errors;
+}
+else {
+var valid1 = true;
+}
+if(valid1){
+if(data5.authority !== undefined){
+let data11 = data5.authority;
+const _errs25 = errors;
+if(errors === _errs25){
+if(typeof data11 === "string"){
+if(!pattern32.test(data11)){
+return refuse(validate57, instancePath+"/server/authority", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+}
+else {
+if(data11.length > 4096 && [...data11].length > 4096){
+return refuse(validate57, instancePath+"/server/authority", texts[34]);
+}
+}
+}
+else {
+return refuse(validate57, instancePath+"/server/authority", texts[1]);
+}
+}
+var valid1 = _errs25 === errors;
+}
+else {
+var valid1 = true;
+}
+if(valid1){
+if(data5.service !== undefined){
+let data12 = data5.service;
+const _errs27 = errors;
+if(errors === _errs27){
+if(typeof data12 === "string"){
+if(!pattern74.test(data12)){
+return refuse(validate57, instancePath+"/server/service", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+}
+else {
+if(data12.length > 63 && [...data12].length > 63){
+return refuse(validate57, instancePath+"/server/service", texts[87]);
+}
+else {
+if(data12.length < 1){
+return refuse(validate57, instancePath+"/server/service", texts[18]);
+}
+}
+}
+}
+else {
+return refuse(validate57, instancePath+"/server/service", texts[1]);
+}
+}
+var valid1 = _errs27 === errors;
+}
+else {
+var valid1 = true;
+}
+}
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate57, instancePath+"/server", texts[15]);
+}
+}
+var valid0 = _errs12 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate57, instancePath, texts[15]);
+}
+}
+validate57.errors = vErrors;
+return errors === 0;
+}
+
+export const params_postgresExtension = validate58;
+const schema68 = {};
+
+function validate58(data, {instancePath=""}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(isTable(data)){
+let missing0;
+if(((data.name === undefined) && (missing0 = "name")) || ((data.database === undefined) && (missing0 = "database"))){
+return refuse(validate58, instancePath, lacking(missing0));
+}
+else {
+const _errs1 = errors;
+for(const key0 in data){
+if(!((((key0 === "name") || (key0 === "database")) || (key0 === "version")) || (key0 === "server"))){
+return refuse(validate58, instancePath, texts[0]);
+break;
+}
+}
+if(_errs1 === errors){
+if(data.name !== undefined){
+let data0 = data.name;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern74.test(data0)){
+return refuse(validate58, instancePath+"/name", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+}
+else {
+if(data0.length > 63 && [...data0].length > 63){
+return refuse(validate58, instancePath+"/name", texts[87]);
+}
+else {
+if(data0.length < 1){
+return refuse(validate58, instancePath+"/name", texts[18]);
+}
+}
+}
+}
+else {
+return refuse(validate58, instancePath+"/name", texts[1]);
+}
+}
+var valid0 = _errs2 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.database !== undefined){
+let data1 = data.database;
+const _errs4 = errors;
+if(errors === _errs4){
+if(typeof data1 === "string"){
+if(!pattern74.test(data1)){
+return refuse(validate58, instancePath+"/database", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+}
+else {
+if(data1.length > 63 && [...data1].length > 63){
+return refuse(validate58, instancePath+"/database", texts[87]);
+}
+else {
+if(data1.length < 1){
+return refuse(validate58, instancePath+"/database", texts[18]);
+}
+}
+}
+}
+else {
+return refuse(validate58, instancePath+"/database", texts[1]);
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.version !== undefined){
+let data2 = data.version;
+const _errs6 = errors;
+if(errors === _errs6){
+if(typeof data2 === "string"){
+if(!pattern74.test(data2)){
+return refuse(validate58, instancePath+"/version", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+}
+else {
+if(data2.length > 63 && [...data2].length > 63){
+return refuse(validate58, instancePath+"/version", texts[87]);
+}
+else {
+if(data2.length < 1){
+return refuse(validate58, instancePath+"/version", texts[18]);
+}
+}
+}
+}
+else {
+return refuse(validate58, instancePath+"/version", texts[1]);
+}
+}
+var valid0 = _errs6 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.server !== undefined){
+let data3 = data.server;
+const _errs8 = errors;
+if(errors === _errs8){
+if(isTable(data3)){
+const _errs10 = errors;
+for(const key1 in data3){
+if(!(((((((key1 === "host") || (key1 === "port")) || (key1 === "user")) || (key1 === "passwordFile")) || (key1 === "sslMode")) || (key1 === "authority")) || (key1 === "service"))){
+return refuse(validate58, instancePath+"/server", texts[0]);
+break;
+}
+}
+if(_errs10 === errors){
+if(data3.host !== undefined){
+let data4 = data3.host;
+const _errs11 = errors;
+if(errors === _errs11){
+if(typeof data4 === "string"){
+if(data4.length > 255 && [...data4].length > 255){
+return refuse(validate58, instancePath+"/server/host", texts[29]);
+}
+else {
+if(data4.length < 1){
+return refuse(validate58, instancePath+"/server/host", texts[18]);
+}
+}
+}
+else {
+return refuse(validate58, instancePath+"/server/host", texts[1]);
+}
+}
+var valid1 = _errs11 === errors;
+}
+else {
+var valid1 = true;
+}
+if(valid1){
+if(data3.port !== undefined){
+let data5 = data3.port;
+const _errs13 = errors;
+if(!(((typeof data5 == "number") && (!(data5 % 1) && !isNaN(data5))) && (isFinite(data5)))){
+return refuse(validate58, instancePath+"/server/port", texts[3]);
+}
+if(errors === _errs13){
+if((typeof data5 == "number") && (isFinite(data5))){
+if(data5 > 65535 || isNaN(data5)){
+return refuse(validate58, instancePath+"/server/port", texts[30]);
+}
+else {
+if(data5 < 1 || isNaN(data5)){
+return refuse(validate58, instancePath+"/server/port", texts[5]);
+}
+}
+}
+}
+var valid1 = _errs13 === errors;
+}
+else {
+var valid1 = true;
+}
+if(valid1){
+if(data3.user !== undefined){
+let data6 = data3.user;
+const _errs15 = errors;
+if(errors === _errs15){
+if(typeof data6 === "string"){
+if(!pattern74.test(data6)){
+return refuse(validate58, instancePath+"/server/user", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+}
+else {
+if(data6.length > 63 && [...data6].length > 63){
+return refuse(validate58, instancePath+"/server/user", texts[87]);
+}
+else {
+if(data6.length < 1){
+return refuse(validate58, instancePath+"/server/user", texts[18]);
+}
+}
+}
+}
+else {
+return refuse(validate58, instancePath+"/server/user", texts[1]);
+}
+}
+var valid1 = _errs15 === errors;
+}
+else {
+var valid1 = true;
+}
+if(valid1){
+if(data3.passwordFile !== undefined){
+let data7 = data3.passwordFile;
+const _errs17 = errors;
+if(errors === _errs17){
+if(typeof data7 === "string"){
+if(!pattern32.test(data7)){
+return refuse(validate58, instancePath+"/server/passwordFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+}
+else {
+if(data7.length > 4096 && [...data7].length > 4096){
+return refuse(validate58, instancePath+"/server/passwordFile", texts[34]);
+}
+}
+}
+else {
+return refuse(validate58, instancePath+"/server/passwordFile", texts[1]);
+}
+}
+var valid1 = _errs17 === errors;
+}
+else {
+var valid1 = true;
+}
+if(valid1){
+if(data3.sslMode !== undefined){
+let data8 = data3.sslMode;
+const _errs19 = errors;
+if(typeof data8 !== "string"){
+return refuse(validate58, instancePath+"/server/sslMode", texts[1]);
+}
+if(!(((((data8 === "disable") || (data8 === "prefer")) || (data8 === "require")) || (data8 === "verify-ca")) || (data8 === "verify-full"))){
+return refuse(validate58, instancePath+"/server/sslMode", texts[35]);
+}
+var valid1 = _errs19 === errors;
+}
+else {
+var valid1 = true;
+}
+if(valid1){
+if(data3.authority !== undefined){
+let data9 = data3.authority;
+const _errs21 = errors;
+if(errors === _errs21){
+if(typeof data9 === "string"){
+if(!pattern32.test(data9)){
+return refuse(validate58, instancePath+"/server/authority", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+}
+else {
+if(data9.length > 4096 && [...data9].length > 4096){
+return refuse(validate58, instancePath+"/server/authority", texts[34]);
+}
+}
+}
+else {
+return refuse(validate58, instancePath+"/server/authority", texts[1]);
+}
+}
+var valid1 = _errs21 === errors;
+}
+else {
+var valid1 = true;
+}
+if(valid1){
+if(data3.service !== undefined){
+let data10 = data3.service;
+const _errs23 = errors;
+if(errors === _errs23){
+if(typeof data10 === "string"){
+if(!pattern74.test(data10)){
+return refuse(validate58, instancePath+"/server/service", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+}
+else {
+if(data10.length > 63 && [...data10].length > 63){
+return refuse(validate58, instancePath+"/server/service", texts[87]);
+}
+else {
+if(data10.length < 1){
+return refuse(validate58, instancePath+"/server/service", texts[18]);
+}
+}
+}
+}
+else {
+return refuse(validate58, instancePath+"/server/service", texts[1]);
+}
+}
+var valid1 = _errs23 === errors;
+}
+else {
+var valid1 = true;
+}
+}
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate58, instancePath+"/server", texts[15]);
+}
+}
+var valid0 = _errs8 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate58, instancePath, texts[15]);
+}
+}
+validate58.errors = vErrors;
+return errors === 0;
+}
+
+export const params_postgresGrant = validate59;
+const schema69 = {};
+
+function validate59(data, {instancePath=""}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(isTable(data)){
+if(data.schema === undefined){
+data.schema = "public";
+}
+let missing0;
+if((data.user === undefined) && (missing0 = "user")){
+return refuse(validate59, instancePath, lacking(missing0));
+}
+else {
+const _errs1 = errors;
+for(const key0 in data){
+if(!(((((((key0 === "user") || (key0 === "privilege")) || (key0 === "on")) || (key0 === "database")) || (key0 === "schema")) || (key0 === "role")) || (key0 === "server"))){
+return refuse(validate59, instancePath, texts[0]);
+break;
+}
+}
+if(_errs1 === errors){
+if(data.user !== undefined){
+let data0 = data.user;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern74.test(data0)){
+return refuse(validate59, instancePath+"/user", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+}
+else {
+if(data0.length > 63 && [...data0].length > 63){
+return refuse(validate59, instancePath+"/user", texts[87]);
+}
+else {
+if(data0.length < 1){
+return refuse(validate59, instancePath+"/user", texts[18]);
+}
+}
+}
+}
+else {
+return refuse(validate59, instancePath+"/user", texts[1]);
+}
+}
+var valid0 = _errs2 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.privilege !== undefined){
+let data1 = data.privilege;
+const _errs4 = errors;
+if(typeof data1 !== "string"){
+return refuse(validate59, instancePath+"/privilege", texts[1]);
+}
+if(!(((((((((((data1 === "CONNECT") || (data1 === "CREATE")) || (data1 === "TEMPORARY")) || (data1 === "USAGE")) || (data1 === "SELECT")) || (data1 === "INSERT")) || (data1 === "UPDATE")) || (data1 === "DELETE")) || (data1 === "TRUNCATE")) || (data1 === "REFERENCES")) || (data1 === "TRIGGER"))){
+return refuse(validate59, instancePath+"/privilege", texts[35]);
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.on !== undefined){
+let data2 = data.on;
+const _errs6 = errors;
+if(typeof data2 !== "string"){
+return refuse(validate59, instancePath+"/on", texts[1]);
+}
+if(!((((data2 === "database") || (data2 === "schema")) || (data2 === "tables")) || (data2 === "sequences"))){
+return refuse(validate59, instancePath+"/on", texts[35]);
+}
+var valid0 = _errs6 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.database !== undefined){
+let data3 = data.database;
+const _errs8 = errors;
+if(errors === _errs8){
+if(typeof data3 === "string"){
+if(!pattern74.test(data3)){
+return refuse(validate59, instancePath+"/database", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+}
+else {
+if(data3.length > 63 && [...data3].length > 63){
+return refuse(validate59, instancePath+"/database", texts[87]);
+}
+else {
+if(data3.length < 1){
+return refuse(validate59, instancePath+"/database", texts[18]);
+}
+}
+}
+}
+else {
+return refuse(validate59, instancePath+"/database", texts[1]);
+}
+}
+var valid0 = _errs8 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+let data4 = data.schema;
+const _errs10 = errors;
+if(errors === _errs10){
+if(typeof data4 === "string"){
+if(!pattern74.test(data4)){
+return refuse(validate59, instancePath+"/schema", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+}
+else {
+if(data4.length > 63 && [...data4].length > 63){
+return refuse(validate59, instancePath+"/schema", texts[87]);
+}
+else {
+if(data4.length < 1){
+return refuse(validate59, instancePath+"/schema", texts[18]);
+}
+}
+}
+}
+else {
+return refuse(validate59, instancePath+"/schema", texts[1]);
+}
+}
+var valid0 = _errs10 === errors;
+if(valid0){
+if(data.role !== undefined){
+let data5 = data.role;
+const _errs12 = errors;
+if(errors === _errs12){
+if(typeof data5 === "string"){
+if(!pattern74.test(data5)){
+return refuse(validate59, instancePath+"/role", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+}
+else {
+if(data5.length > 63 && [...data5].length > 63){
+return refuse(validate59, instancePath+"/role", texts[87]);
+}
+else {
+if(data5.length < 1){
+return refuse(validate59, instancePath+"/role", texts[18]);
+}
+}
+}
+}
+else {
+return refuse(validate59, instancePath+"/role", texts[1]);
+}
 }
 var valid0 = _errs12 === errors;
 }
@@ -13853,8 +14480,8 @@ if(errors === _errs14){
 if(isTable(data6)){
 const _errs16 = errors;
 for(const key1 in data6){
-if(!((((((key1 === "host") || (key1 === "port")) || (key1 === "user")) || (key1 === "passwordFile")) || (key1 === "sslMode")) || (key1 === "authority"))){
-return refuse(validate56, instancePath+"/server", texts[0]);
+if(!(((((((key1 === "host") || (key1 === "port")) || (key1 === "user")) || (key1 === "passwordFile")) || (key1 === "sslMode")) || (key1 === "authority")) || (key1 === "service"))){
+return refuse(validate59, instancePath+"/server", texts[0]);
 break;
 }
 }
@@ -13865,16 +14492,16 @@ const _errs17 = errors;
 if(errors === _errs17){
 if(typeof data7 === "string"){
 if(data7.length > 255 && [...data7].length > 255){
-return refuse(validate56, instancePath+"/server/host", texts[29]);
+return refuse(validate59, instancePath+"/server/host", texts[29]);
 }
 else {
 if(data7.length < 1){
-return refuse(validate56, instancePath+"/server/host", texts[18]);
+return refuse(validate59, instancePath+"/server/host", texts[18]);
 }
 }
 }
 else {
-return refuse(validate56, instancePath+"/server/host", texts[1]);
+return refuse(validate59, instancePath+"/server/host", texts[1]);
 }
 }
 var valid1 = _errs17 === errors;
@@ -13887,16 +14514,16 @@ if(data6.port !== undefined){
 let data8 = data6.port;
 const _errs19 = errors;
 if(!(((typeof data8 == "number") && (!(data8 % 1) && !isNaN(data8))) && (isFinite(data8)))){
-return refuse(validate56, instancePath+"/server/port", texts[3]);
+return refuse(validate59, instancePath+"/server/port", texts[3]);
 }
 if(errors === _errs19){
 if((typeof data8 == "number") && (isFinite(data8))){
 if(data8 > 65535 || isNaN(data8)){
-return refuse(validate56, instancePath+"/server/port", texts[30]);
+return refuse(validate59, instancePath+"/server/port", texts[30]);
 }
 else {
 if(data8 < 1 || isNaN(data8)){
-return refuse(validate56, instancePath+"/server/port", texts[5]);
+return refuse(validate59, instancePath+"/server/port", texts[5]);
 }
 }
 }
@@ -13912,22 +14539,22 @@ let data9 = data6.user;
 const _errs21 = errors;
 if(errors === _errs21){
 if(typeof data9 === "string"){
-if(!pattern71.test(data9)){
-return refuse(validate56, instancePath+"/server/user", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(!pattern74.test(data9)){
+return refuse(validate59, instancePath+"/server/user", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 else {
 if(data9.length > 63 && [...data9].length > 63){
-return refuse(validate56, instancePath+"/server/user", texts[86]);
+return refuse(validate59, instancePath+"/server/user", texts[87]);
 }
 else {
 if(data9.length < 1){
-return refuse(validate56, instancePath+"/server/user", texts[18]);
+return refuse(validate59, instancePath+"/server/user", texts[18]);
 }
 }
 }
 }
 else {
-return refuse(validate56, instancePath+"/server/user", texts[1]);
+return refuse(validate59, instancePath+"/server/user", texts[1]);
 }
 }
 var valid1 = _errs21 === errors;
@@ -13942,16 +14569,16 @@ const _errs23 = errors;
 if(errors === _errs23){
 if(typeof data10 === "string"){
 if(!pattern32.test(data10)){
-return refuse(validate56, instancePath+"/server/passwordFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+return refuse(validate59, instancePath+"/server/passwordFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data10.length > 4096 && [...data10].length > 4096){
-return refuse(validate56, instancePath+"/server/passwordFile", texts[34]);
+return refuse(validate59, instancePath+"/server/passwordFile", texts[34]);
 }
 }
 }
 else {
-return refuse(validate56, instancePath+"/server/passwordFile", texts[1]);
+return refuse(validate59, instancePath+"/server/passwordFile", texts[1]);
 }
 }
 var valid1 = _errs23 === errors;
@@ -13964,10 +14591,10 @@ if(data6.sslMode !== undefined){
 let data11 = data6.sslMode;
 const _errs25 = errors;
 if(typeof data11 !== "string"){
-return refuse(validate56, instancePath+"/server/sslMode", texts[1]);
+return refuse(validate59, instancePath+"/server/sslMode", texts[1]);
 }
 if(!(((((data11 === "disable") || (data11 === "prefer")) || (data11 === "require")) || (data11 === "verify-ca")) || (data11 === "verify-full"))){
-return refuse(validate56, instancePath+"/server/sslMode", texts[35]);
+return refuse(validate59, instancePath+"/server/sslMode", texts[35]);
 }
 var valid1 = _errs25 === errors;
 }
@@ -13981,19 +14608,48 @@ const _errs27 = errors;
 if(errors === _errs27){
 if(typeof data12 === "string"){
 if(!pattern32.test(data12)){
-return refuse(validate56, instancePath+"/server/authority", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+return refuse(validate59, instancePath+"/server/authority", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data12.length > 4096 && [...data12].length > 4096){
-return refuse(validate56, instancePath+"/server/authority", texts[34]);
+return refuse(validate59, instancePath+"/server/authority", texts[34]);
 }
 }
 }
 else {
-return refuse(validate56, instancePath+"/server/authority", texts[1]);
+return refuse(validate59, instancePath+"/server/authority", texts[1]);
 }
 }
 var valid1 = _errs27 === errors;
+}
+else {
+var valid1 = true;
+}
+if(valid1){
+if(data6.service !== undefined){
+let data13 = data6.service;
+const _errs29 = errors;
+if(errors === _errs29){
+if(typeof data13 === "string"){
+if(!pattern74.test(data13)){
+return refuse(validate59, instancePath+"/server/service", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+}
+else {
+if(data13.length > 63 && [...data13].length > 63){
+return refuse(validate59, instancePath+"/server/service", texts[87]);
+}
+else {
+if(data13.length < 1){
+return refuse(validate59, instancePath+"/server/service", texts[18]);
+}
+}
+}
+}
+else {
+return refuse(validate59, instancePath+"/server/service", texts[1]);
+}
+}
+var valid1 = _errs29 === errors;
 }
 else {
 var valid1 = true;
@@ -14005,8 +14661,9 @@ var valid1 = true;
 }
 }
 }
+}
 else {
-return refuse(validate56, instancePath+"/server", texts[15]);
+return refuse(validate59, instancePath+"/server", texts[15]);
 }
 }
 var valid0 = _errs14 === errors;
@@ -14024,17 +14681,348 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate56, instancePath, texts[15]);
+return refuse(validate59, instancePath, texts[15]);
 }
 }
-validate56.errors = vErrors;
+validate59.errors = vErrors;
 return errors === 0;
 }
 
-export const params_pythonEnv = validate57;
-const schema67 = {};
+export const params_postgresUser = validate60;
+const schema70 = {};
 
-function validate57(data, {instancePath=""}={}){
+function validate60(data, {instancePath=""}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(isTable(data)){
+if(data.login === undefined){
+data.login = true;
+}
+let missing0;
+if((data.name === undefined) && (missing0 = "name")){
+return refuse(validate60, instancePath, lacking(missing0));
+}
+else {
+const _errs1 = errors;
+for(const key0 in data){
+if(!(((((((key0 === "name") || (key0 === "password")) || (key0 === "login")) || (key0 === "superuser")) || (key0 === "createDatabases")) || (key0 === "replication")) || (key0 === "server"))){
+return refuse(validate60, instancePath, texts[0]);
+break;
+}
+}
+if(_errs1 === errors){
+if(data.name !== undefined){
+let data0 = data.name;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern74.test(data0)){
+return refuse(validate60, instancePath+"/name", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+}
+else {
+if(data0.length > 63 && [...data0].length > 63){
+return refuse(validate60, instancePath+"/name", texts[87]);
+}
+else {
+if(data0.length < 1){
+return refuse(validate60, instancePath+"/name", texts[18]);
+}
+}
+}
+}
+else {
+return refuse(validate60, instancePath+"/name", texts[1]);
+}
+}
+var valid0 = _errs2 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.password !== undefined){
+let data1 = data.password;
+const _errs4 = errors;
+if(errors === _errs4){
+if(typeof data1 === "string"){
+if(data1.length > 1024 && [...data1].length > 1024){
+return refuse(validate60, instancePath+"/password", texts[38]);
+}
+else {
+if(data1.length < 1){
+return refuse(validate60, instancePath+"/password", texts[18]);
+}
+}
+}
+else {
+return refuse(validate60, instancePath+"/password", texts[1]);
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+const _errs6 = errors;
+if(typeof data.login !== "boolean"){
+return refuse(validate60, instancePath+"/login", texts[22]);
+}
+var valid0 = _errs6 === errors;
+if(valid0){
+if(data.superuser !== undefined){
+const _errs8 = errors;
+if(typeof data.superuser !== "boolean"){
+return refuse(validate60, instancePath+"/superuser", texts[22]);
+}
+var valid0 = _errs8 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.createDatabases !== undefined){
+const _errs10 = errors;
+if(typeof data.createDatabases !== "boolean"){
+return refuse(validate60, instancePath+"/createDatabases", texts[22]);
+}
+var valid0 = _errs10 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.replication !== undefined){
+const _errs12 = errors;
+if(typeof data.replication !== "boolean"){
+return refuse(validate60, instancePath+"/replication", texts[22]);
+}
+var valid0 = _errs12 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.server !== undefined){
+let data6 = data.server;
+const _errs14 = errors;
+if(errors === _errs14){
+if(isTable(data6)){
+const _errs16 = errors;
+for(const key1 in data6){
+if(!(((((((key1 === "host") || (key1 === "port")) || (key1 === "user")) || (key1 === "passwordFile")) || (key1 === "sslMode")) || (key1 === "authority")) || (key1 === "service"))){
+return refuse(validate60, instancePath+"/server", texts[0]);
+break;
+}
+}
+if(_errs16 === errors){
+if(data6.host !== undefined){
+let data7 = data6.host;
+const _errs17 = errors;
+if(errors === _errs17){
+if(typeof data7 === "string"){
+if(data7.length > 255 && [...data7].length > 255){
+return refuse(validate60, instancePath+"/server/host", texts[29]);
+}
+else {
+if(data7.length < 1){
+return refuse(validate60, instancePath+"/server/host", texts[18]);
+}
+}
+}
+else {
+return refuse(validate60, instancePath+"/server/host", texts[1]);
+}
+}
+var valid1 = _errs17 === errors;
+}
+else {
+var valid1 = true;
+}
+if(valid1){
+if(data6.port !== undefined){
+let data8 = data6.port;
+const _errs19 = errors;
+if(!(((typeof data8 == "number") && (!(data8 % 1) && !isNaN(data8))) && (isFinite(data8)))){
+return refuse(validate60, instancePath+"/server/port", texts[3]);
+}
+if(errors === _errs19){
+if((typeof data8 == "number") && (isFinite(data8))){
+if(data8 > 65535 || isNaN(data8)){
+return refuse(validate60, instancePath+"/server/port", texts[30]);
+}
+else {
+if(data8 < 1 || isNaN(data8)){
+return refuse(validate60, instancePath+"/server/port", texts[5]);
+}
+}
+}
+}
+var valid1 = _errs19 === errors;
+}
+else {
+var valid1 = true;
+}
+if(valid1){
+if(data6.user !== undefined){
+let data9 = data6.user;
+const _errs21 = errors;
+if(errors === _errs21){
+if(typeof data9 === "string"){
+if(!pattern74.test(data9)){
+return refuse(validate60, instancePath+"/server/user", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+}
+else {
+if(data9.length > 63 && [...data9].length > 63){
+return refuse(validate60, instancePath+"/server/user", texts[87]);
+}
+else {
+if(data9.length < 1){
+return refuse(validate60, instancePath+"/server/user", texts[18]);
+}
+}
+}
+}
+else {
+return refuse(validate60, instancePath+"/server/user", texts[1]);
+}
+}
+var valid1 = _errs21 === errors;
+}
+else {
+var valid1 = true;
+}
+if(valid1){
+if(data6.passwordFile !== undefined){
+let data10 = data6.passwordFile;
+const _errs23 = errors;
+if(errors === _errs23){
+if(typeof data10 === "string"){
+if(!pattern32.test(data10)){
+return refuse(validate60, instancePath+"/server/passwordFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+}
+else {
+if(data10.length > 4096 && [...data10].length > 4096){
+return refuse(validate60, instancePath+"/server/passwordFile", texts[34]);
+}
+}
+}
+else {
+return refuse(validate60, instancePath+"/server/passwordFile", texts[1]);
+}
+}
+var valid1 = _errs23 === errors;
+}
+else {
+var valid1 = true;
+}
+if(valid1){
+if(data6.sslMode !== undefined){
+let data11 = data6.sslMode;
+const _errs25 = errors;
+if(typeof data11 !== "string"){
+return refuse(validate60, instancePath+"/server/sslMode", texts[1]);
+}
+if(!(((((data11 === "disable") || (data11 === "prefer")) || (data11 === "require")) || (data11 === "verify-ca")) || (data11 === "verify-full"))){
+return refuse(validate60, instancePath+"/server/sslMode", texts[35]);
+}
+var valid1 = _errs25 === errors;
+}
+else {
+var valid1 = true;
+}
+if(valid1){
+if(data6.authority !== undefined){
+let data12 = data6.authority;
+const _errs27 = errors;
+if(errors === _errs27){
+if(typeof data12 === "string"){
+if(!pattern32.test(data12)){
+return refuse(validate60, instancePath+"/server/authority", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+}
+else {
+if(data12.length > 4096 && [...data12].length > 4096){
+return refuse(validate60, instancePath+"/server/authority", texts[34]);
+}
+}
+}
+else {
+return refuse(validate60, instancePath+"/server/authority", texts[1]);
+}
+}
+var valid1 = _errs27 === errors;
+}
+else {
+var valid1 = true;
+}
+if(valid1){
+if(data6.service !== undefined){
+let data13 = data6.service;
+const _errs29 = errors;
+if(errors === _errs29){
+if(typeof data13 === "string"){
+if(!pattern74.test(data13)){
+return refuse(validate60, instancePath+"/server/service", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+}
+else {
+if(data13.length > 63 && [...data13].length > 63){
+return refuse(validate60, instancePath+"/server/service", texts[87]);
+}
+else {
+if(data13.length < 1){
+return refuse(validate60, instancePath+"/server/service", texts[18]);
+}
+}
+}
+}
+else {
+return refuse(validate60, instancePath+"/server/service", texts[1]);
+}
+}
+var valid1 = _errs29 === errors;
+}
+else {
+var valid1 = true;
+}
+}
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate60, instancePath+"/server", texts[15]);
+}
+}
+var valid0 = _errs14 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate60, instancePath, texts[15]);
+}
+}
+validate60.errors = vErrors;
+return errors === 0;
+}
+
+export const params_pythonEnv = validate61;
+const schema71 = {};
+
+function validate61(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -14047,13 +15035,13 @@ data.python = "/usr/bin/python3";
 }
 let missing0;
 if((data.path === undefined) && (missing0 = "path")){
-return refuse(validate57, instancePath, lacking(missing0));
+return refuse(validate61, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!((((((key0 === "path") || (key0 === "packages")) || (key0 === "requirements")) || (key0 === "python")) || (key0 === "user")) || (key0 === "environment"))){
-return refuse(validate57, instancePath, texts[0]);
+return refuse(validate61, instancePath, texts[0]);
 break;
 }
 }
@@ -14064,16 +15052,16 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern32.test(data0)){
-return refuse(validate57, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+return refuse(validate61, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data0.length > 4096 && [...data0].length > 4096){
-return refuse(validate57, instancePath+"/path", texts[34]);
+return refuse(validate61, instancePath+"/path", texts[34]);
 }
 }
 }
 else {
-return refuse(validate57, instancePath+"/path", texts[1]);
+return refuse(validate61, instancePath+"/path", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -14087,7 +15075,7 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(Array.isArray(data1)){
 if(data1.length > 200){
-return refuse(validate57, instancePath+"/packages", texts[19]);
+return refuse(validate61, instancePath+"/packages", texts[19]);
 }
 else {
 var valid1 = true;
@@ -14097,17 +15085,17 @@ let data2 = data1[i0];
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern116.test(data2)){
-return refuse(validate57, instancePath+"/packages/" + i0, "must match pattern \""+"^[^-\\s][^\\n\\r\\0]*$"+"\"");
+if(!pattern119.test(data2)){
+return refuse(validate61, instancePath+"/packages/" + i0, "must match pattern \""+"^[^-\\s][^\\n\\r\\0]*$"+"\"");
 }
 else {
 if(data2.length > 1024 && [...data2].length > 1024){
-return refuse(validate57, instancePath+"/packages/" + i0, texts[38]);
+return refuse(validate61, instancePath+"/packages/" + i0, texts[38]);
 }
 }
 }
 else {
-return refuse(validate57, instancePath+"/packages/" + i0, texts[1]);
+return refuse(validate61, instancePath+"/packages/" + i0, texts[1]);
 }
 }
 var valid1 = _errs6 === errors;
@@ -14118,7 +15106,7 @@ break;
 }
 }
 else {
-return refuse(validate57, instancePath+"/packages", texts[11]);
+return refuse(validate61, instancePath+"/packages", texts[11]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -14129,16 +15117,16 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data3 === "string"){
 if(!pattern32.test(data3)){
-return refuse(validate57, instancePath+"/requirements", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+return refuse(validate61, instancePath+"/requirements", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data3.length > 4096 && [...data3].length > 4096){
-return refuse(validate57, instancePath+"/requirements", texts[34]);
+return refuse(validate61, instancePath+"/requirements", texts[34]);
 }
 }
 }
 else {
-return refuse(validate57, instancePath+"/requirements", texts[1]);
+return refuse(validate61, instancePath+"/requirements", texts[1]);
 }
 }
 var valid0 = _errs8 === errors;
@@ -14152,16 +15140,16 @@ const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data4 === "string"){
 if(!pattern32.test(data4)){
-return refuse(validate57, instancePath+"/python", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+return refuse(validate61, instancePath+"/python", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data4.length > 4096 && [...data4].length > 4096){
-return refuse(validate57, instancePath+"/python", texts[34]);
+return refuse(validate61, instancePath+"/python", texts[34]);
 }
 }
 }
 else {
-return refuse(validate57, instancePath+"/python", texts[1]);
+return refuse(validate61, instancePath+"/python", texts[1]);
 }
 }
 var valid0 = _errs10 === errors;
@@ -14172,11 +15160,11 @@ const _errs12 = errors;
 if(errors === _errs12){
 if(typeof data5 === "string"){
 if(!pattern49.test(data5)){
-return refuse(validate57, instancePath+"/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+return refuse(validate61, instancePath+"/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
 else {
-return refuse(validate57, instancePath+"/user", texts[1]);
+return refuse(validate61, instancePath+"/user", texts[1]);
 }
 }
 var valid0 = _errs12 === errors;
@@ -14208,7 +15196,7 @@ var valid2 = _errs16 === errors;
 if(!valid2){
 vErrors = noted(vErrors, instancePath+"/environment", texts[50]);
 errors++;
-validate57.errors = vErrors;
+validate61.errors = vErrors;
 return false;
 break;
 }
@@ -14220,11 +15208,11 @@ const _errs19 = errors;
 if(errors === _errs19){
 if(typeof data7 === "string"){
 if(data7.length > 65536 && [...data7].length > 65536){
-return refuse(validate57, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[21]);
+return refuse(validate61, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[21]);
 }
 }
 else {
-return refuse(validate57, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[1]);
+return refuse(validate61, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[1]);
 }
 }
 var valid3 = _errs19 === errors;
@@ -14235,7 +15223,7 @@ break;
 }
 }
 else {
-return refuse(validate57, instancePath+"/environment", texts[15]);
+return refuse(validate61, instancePath+"/environment", texts[15]);
 }
 }
 var valid0 = _errs14 === errors;
@@ -14252,18 +15240,18 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate57, instancePath, texts[15]);
+return refuse(validate61, instancePath, texts[15]);
 }
 }
-validate57.errors = vErrors;
+validate61.errors = vErrors;
 return errors === 0;
 }
 
-export const params_reboot = validate58;
-const schema68 = {};
-const pattern185 = new RegExp("^[A-Za-z0-9][\\w .:+-]*$", "u");
+export const params_reboot = validate62;
+const schema72 = {};
+const pattern204 = new RegExp("^[A-Za-z0-9][\\w .:+-]*$", "u");
 
-function validate58(data, {instancePath=""}={}){
+function validate62(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -14276,13 +15264,13 @@ data.quietWithinMs = 600000;
 }
 let missing0;
 if((data.name === undefined) && (missing0 = "name")){
-return refuse(validate58, instancePath, lacking(missing0));
+return refuse(validate62, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!(((((key0 === "name") || (key0 === "when")) || (key0 === "path")) || (key0 === "command")) || (key0 === "quietWithinMs"))){
-return refuse(validate58, instancePath, texts[0]);
+return refuse(validate62, instancePath, texts[0]);
 break;
 }
 }
@@ -14292,17 +15280,17 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern185.test(data0)){
-return refuse(validate58, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9][\\w .:+-]*$"+"\"");
+if(!pattern204.test(data0)){
+return refuse(validate62, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9][\\w .:+-]*$"+"\"");
 }
 else {
 if(data0.length > 200 && [...data0].length > 200){
-return refuse(validate58, instancePath+"/name", texts[20]);
+return refuse(validate62, instancePath+"/name", texts[20]);
 }
 }
 }
 else {
-return refuse(validate58, instancePath+"/name", texts[1]);
+return refuse(validate62, instancePath+"/name", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -14314,10 +15302,10 @@ if(valid0){
 let data1 = data.when;
 const _errs4 = errors;
 if(typeof data1 !== "string"){
-return refuse(validate58, instancePath+"/when", texts[1]);
+return refuse(validate62, instancePath+"/when", texts[1]);
 }
 if(!((data1 === "required") || (data1 === "once"))){
-return refuse(validate58, instancePath+"/when", texts[35]);
+return refuse(validate62, instancePath+"/when", texts[35]);
 }
 var valid0 = _errs4 === errors;
 if(valid0){
@@ -14327,16 +15315,16 @@ const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
 if(!pattern32.test(data2)){
-return refuse(validate58, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+return refuse(validate62, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data2.length > 4096 && [...data2].length > 4096){
-return refuse(validate58, instancePath+"/path", texts[34]);
+return refuse(validate62, instancePath+"/path", texts[34]);
 }
 }
 }
 else {
-return refuse(validate58, instancePath+"/path", texts[1]);
+return refuse(validate62, instancePath+"/path", texts[1]);
 }
 }
 var valid0 = _errs6 === errors;
@@ -14351,11 +15339,11 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(Array.isArray(data3)){
 if(data3.length > 256){
-return refuse(validate58, instancePath+"/command", texts[39]);
+return refuse(validate62, instancePath+"/command", texts[39]);
 }
 else {
 if(data3.length < 1){
-return refuse(validate58, instancePath+"/command", texts[28]);
+return refuse(validate62, instancePath+"/command", texts[28]);
 }
 else {
 var valid1 = true;
@@ -14366,11 +15354,11 @@ const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data4 === "string"){
 if(data4.length > 65536 && [...data4].length > 65536){
-return refuse(validate58, instancePath+"/command/" + i0, texts[21]);
+return refuse(validate62, instancePath+"/command/" + i0, texts[21]);
 }
 }
 else {
-return refuse(validate58, instancePath+"/command/" + i0, texts[1]);
+return refuse(validate62, instancePath+"/command/" + i0, texts[1]);
 }
 }
 var valid1 = _errs10 === errors;
@@ -14382,7 +15370,7 @@ break;
 }
 }
 else {
-return refuse(validate58, instancePath+"/command", texts[11]);
+return refuse(validate62, instancePath+"/command", texts[11]);
 }
 }
 var valid0 = _errs8 === errors;
@@ -14394,16 +15382,16 @@ if(valid0){
 let data5 = data.quietWithinMs;
 const _errs12 = errors;
 if(!(((typeof data5 == "number") && (!(data5 % 1) && !isNaN(data5))) && (isFinite(data5)))){
-return refuse(validate58, instancePath+"/quietWithinMs", texts[3]);
+return refuse(validate62, instancePath+"/quietWithinMs", texts[3]);
 }
 if(errors === _errs12){
 if((typeof data5 == "number") && (isFinite(data5))){
 if(data5 > 86400000 || isNaN(data5)){
-return refuse(validate58, instancePath+"/quietWithinMs", texts[44]);
+return refuse(validate62, instancePath+"/quietWithinMs", texts[44]);
 }
 else {
 if(data5 < 0 || isNaN(data5)){
-return refuse(validate58, instancePath+"/quietWithinMs", texts[6]);
+return refuse(validate62, instancePath+"/quietWithinMs", texts[6]);
 }
 }
 }
@@ -14417,30 +15405,30 @@ var valid0 = _errs12 === errors;
 }
 }
 else {
-return refuse(validate58, instancePath, texts[15]);
+return refuse(validate62, instancePath, texts[15]);
 }
 }
-validate58.errors = vErrors;
+validate62.errors = vErrors;
 return errors === 0;
 }
 
-export const params_service = validate59;
-const schema69 = {};
+export const params_service = validate63;
+const schema73 = {};
 
-function validate59(data, {instancePath=""}={}){
+function validate63(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
 let missing0;
 if((data.name === undefined) && (missing0 = "name")){
-return refuse(validate59, instancePath, lacking(missing0));
+return refuse(validate63, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!((((((((key0 === "name") || (key0 === "enabled")) || (key0 === "running")) || (key0 === "masked")) || (key0 === "restartOn")) || (key0 === "reloadOn")) || (key0 === "reloadCommand")) || (key0 === "restart"))){
-return refuse(validate59, instancePath, texts[0]);
+return refuse(validate63, instancePath, texts[0]);
 break;
 }
 }
@@ -14450,17 +15438,17 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern84.test(data0)){
-return refuse(validate59, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9:_.\\\\@-]+$"+"\"");
+if(!pattern87.test(data0)){
+return refuse(validate63, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9:_.\\\\@-]+$"+"\"");
 }
 else {
 if(data0.length > 200 && [...data0].length > 200){
-return refuse(validate59, instancePath+"/name", texts[20]);
+return refuse(validate63, instancePath+"/name", texts[20]);
 }
 }
 }
 else {
-return refuse(validate59, instancePath+"/name", texts[1]);
+return refuse(validate63, instancePath+"/name", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -14472,7 +15460,7 @@ if(valid0){
 if(data.enabled !== undefined){
 const _errs4 = errors;
 if(typeof data.enabled !== "boolean"){
-return refuse(validate59, instancePath+"/enabled", texts[22]);
+return refuse(validate63, instancePath+"/enabled", texts[22]);
 }
 var valid0 = _errs4 === errors;
 }
@@ -14483,7 +15471,7 @@ if(valid0){
 if(data.running !== undefined){
 const _errs6 = errors;
 if(typeof data.running !== "boolean"){
-return refuse(validate59, instancePath+"/running", texts[22]);
+return refuse(validate63, instancePath+"/running", texts[22]);
 }
 var valid0 = _errs6 === errors;
 }
@@ -14494,7 +15482,7 @@ if(valid0){
 if(data.masked !== undefined){
 const _errs8 = errors;
 if(typeof data.masked !== "boolean"){
-return refuse(validate59, instancePath+"/masked", texts[22]);
+return refuse(validate63, instancePath+"/masked", texts[22]);
 }
 var valid0 = _errs8 === errors;
 }
@@ -14515,16 +15503,16 @@ const _errs12 = errors;
 if(errors === _errs12){
 if(typeof data5 === "string"){
 if(!pattern62.test(data5)){
-return refuse(validate59, instancePath+"/restartOn/" + i0, "must match pattern \""+"^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}:.+$"+"\"");
+return refuse(validate63, instancePath+"/restartOn/" + i0, "must match pattern \""+"^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}:.+$"+"\"");
 }
 else {
 if(data5.length > 4200 && [...data5].length > 4200){
-return refuse(validate59, instancePath+"/restartOn/" + i0, texts[52]);
+return refuse(validate63, instancePath+"/restartOn/" + i0, texts[52]);
 }
 }
 }
 else {
-return refuse(validate59, instancePath+"/restartOn/" + i0, texts[1]);
+return refuse(validate63, instancePath+"/restartOn/" + i0, texts[1]);
 }
 }
 var valid1 = _errs12 === errors;
@@ -14534,7 +15522,7 @@ break;
 }
 }
 else {
-return refuse(validate59, instancePath+"/restartOn", texts[11]);
+return refuse(validate63, instancePath+"/restartOn", texts[11]);
 }
 }
 var valid0 = _errs10 === errors;
@@ -14556,16 +15544,16 @@ const _errs16 = errors;
 if(errors === _errs16){
 if(typeof data7 === "string"){
 if(!pattern62.test(data7)){
-return refuse(validate59, instancePath+"/reloadOn/" + i1, "must match pattern \""+"^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}:.+$"+"\"");
+return refuse(validate63, instancePath+"/reloadOn/" + i1, "must match pattern \""+"^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}:.+$"+"\"");
 }
 else {
 if(data7.length > 4200 && [...data7].length > 4200){
-return refuse(validate59, instancePath+"/reloadOn/" + i1, texts[52]);
+return refuse(validate63, instancePath+"/reloadOn/" + i1, texts[52]);
 }
 }
 }
 else {
-return refuse(validate59, instancePath+"/reloadOn/" + i1, texts[1]);
+return refuse(validate63, instancePath+"/reloadOn/" + i1, texts[1]);
 }
 }
 var valid2 = _errs16 === errors;
@@ -14575,7 +15563,7 @@ break;
 }
 }
 else {
-return refuse(validate59, instancePath+"/reloadOn", texts[11]);
+return refuse(validate63, instancePath+"/reloadOn", texts[11]);
 }
 }
 var valid0 = _errs14 === errors;
@@ -14590,11 +15578,11 @@ const _errs18 = errors;
 if(errors === _errs18){
 if(Array.isArray(data8)){
 if(data8.length > 64){
-return refuse(validate59, instancePath+"/reloadCommand", texts[27]);
+return refuse(validate63, instancePath+"/reloadCommand", texts[27]);
 }
 else {
 if(data8.length < 1){
-return refuse(validate59, instancePath+"/reloadCommand", texts[28]);
+return refuse(validate63, instancePath+"/reloadCommand", texts[28]);
 }
 else {
 var valid3 = true;
@@ -14605,16 +15593,16 @@ const _errs20 = errors;
 if(errors === _errs20){
 if(typeof data9 === "string"){
 if(data9.length > 4096 && [...data9].length > 4096){
-return refuse(validate59, instancePath+"/reloadCommand/" + i2, texts[34]);
+return refuse(validate63, instancePath+"/reloadCommand/" + i2, texts[34]);
 }
 else {
 if(data9.length < 1){
-return refuse(validate59, instancePath+"/reloadCommand/" + i2, texts[18]);
+return refuse(validate63, instancePath+"/reloadCommand/" + i2, texts[18]);
 }
 }
 }
 else {
-return refuse(validate59, instancePath+"/reloadCommand/" + i2, texts[1]);
+return refuse(validate63, instancePath+"/reloadCommand/" + i2, texts[1]);
 }
 }
 var valid3 = _errs20 === errors;
@@ -14626,7 +15614,7 @@ break;
 }
 }
 else {
-return refuse(validate59, instancePath+"/reloadCommand", texts[11]);
+return refuse(validate63, instancePath+"/reloadCommand", texts[11]);
 }
 }
 var valid0 = _errs18 === errors;
@@ -14639,10 +15627,10 @@ if(data.restart !== undefined){
 let data10 = data.restart;
 const _errs22 = errors;
 if(typeof data10 !== "string"){
-return refuse(validate59, instancePath+"/restart", texts[1]);
+return refuse(validate63, instancePath+"/restart", texts[1]);
 }
 if(!((data10 === "now") || (data10 === "later"))){
-return refuse(validate59, instancePath+"/restart", texts[35]);
+return refuse(validate63, instancePath+"/restart", texts[35]);
 }
 var valid0 = _errs22 === errors;
 }
@@ -14660,30 +15648,30 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate59, instancePath, texts[15]);
+return refuse(validate63, instancePath, texts[15]);
 }
 }
-validate59.errors = vErrors;
+validate63.errors = vErrors;
 return errors === 0;
 }
 
-export const params_sudoers = validate60;
-const schema70 = {};
+export const params_sudoers = validate64;
+const schema74 = {};
 
-function validate60(data, {instancePath=""}={}){
+function validate64(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
 let missing0;
 if(((data.name === undefined) && (missing0 = "name")) || ((data.content === undefined) && (missing0 = "content"))){
-return refuse(validate60, instancePath, lacking(missing0));
+return refuse(validate64, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!((key0 === "name") || (key0 === "content"))){
-return refuse(validate60, instancePath, texts[0]);
+return refuse(validate64, instancePath, texts[0]);
 break;
 }
 }
@@ -14693,17 +15681,17 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern85.test(data0)){
-return refuse(validate60, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_-]+$"+"\"");
+if(!pattern88.test(data0)){
+return refuse(validate64, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_-]+$"+"\"");
 }
 else {
 if(data0.length > 100 && [...data0].length > 100){
-return refuse(validate60, instancePath+"/name", texts[54]);
+return refuse(validate64, instancePath+"/name", texts[54]);
 }
 }
 }
 else {
-return refuse(validate60, instancePath+"/name", texts[1]);
+return refuse(validate64, instancePath+"/name", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -14718,11 +15706,11 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(data1.length > 1000000 && [...data1].length > 1000000){
-return refuse(validate60, instancePath+"/content", texts[76]);
+return refuse(validate64, instancePath+"/content", texts[76]);
 }
 }
 else {
-return refuse(validate60, instancePath+"/content", texts[1]);
+return refuse(validate64, instancePath+"/content", texts[1]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -14735,17 +15723,17 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate60, instancePath, texts[15]);
+return refuse(validate64, instancePath, texts[15]);
 }
 }
-validate60.errors = vErrors;
+validate64.errors = vErrors;
 return errors === 0;
 }
 
-export const params_swap = validate61;
-const schema71 = {};
+export const params_swap = validate65;
+const schema75 = {};
 
-function validate61(data, {instancePath=""}={}){
+function validate65(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -14755,13 +15743,13 @@ data.on = true;
 }
 let missing0;
 if((data.path === undefined) && (missing0 = "path")){
-return refuse(validate61, instancePath, lacking(missing0));
+return refuse(validate65, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!((((key0 === "path") || (key0 === "on")) || (key0 === "sizeMiB")) || (key0 === "priority"))){
-return refuse(validate61, instancePath, texts[0]);
+return refuse(validate65, instancePath, texts[0]);
 break;
 }
 }
@@ -14806,7 +15794,7 @@ valid1 = valid1 || _valid0;
 if(!valid1){
 vErrors = noted(vErrors, instancePath+"/path", texts[8]);
 errors++;
-validate61.errors = vErrors;
+validate65.errors = vErrors;
 return false;
 }
 else {
@@ -14828,7 +15816,7 @@ var valid0 = true;
 if(valid0){
 const _errs8 = errors;
 if(typeof data.on !== "boolean"){
-return refuse(validate61, instancePath+"/on", texts[22]);
+return refuse(validate65, instancePath+"/on", texts[22]);
 }
 var valid0 = _errs8 === errors;
 if(valid0){
@@ -14836,16 +15824,16 @@ if(data.sizeMiB !== undefined){
 let data2 = data.sizeMiB;
 const _errs10 = errors;
 if(!(((typeof data2 == "number") && (!(data2 % 1) && !isNaN(data2))) && (isFinite(data2)))){
-return refuse(validate61, instancePath+"/sizeMiB", texts[3]);
+return refuse(validate65, instancePath+"/sizeMiB", texts[3]);
 }
 if(errors === _errs10){
 if((typeof data2 == "number") && (isFinite(data2))){
 if(data2 > 1048576 || isNaN(data2)){
-return refuse(validate61, instancePath+"/sizeMiB", texts[87]);
+return refuse(validate65, instancePath+"/sizeMiB", texts[88]);
 }
 else {
 if(data2 < 1 || isNaN(data2)){
-return refuse(validate61, instancePath+"/sizeMiB", texts[5]);
+return refuse(validate65, instancePath+"/sizeMiB", texts[5]);
 }
 }
 }
@@ -14860,16 +15848,16 @@ if(data.priority !== undefined){
 let data3 = data.priority;
 const _errs12 = errors;
 if(!(((typeof data3 == "number") && (!(data3 % 1) && !isNaN(data3))) && (isFinite(data3)))){
-return refuse(validate61, instancePath+"/priority", texts[3]);
+return refuse(validate65, instancePath+"/priority", texts[3]);
 }
 if(errors === _errs12){
 if((typeof data3 == "number") && (isFinite(data3))){
 if(data3 > 32767 || isNaN(data3)){
-return refuse(validate61, instancePath+"/priority", texts[88]);
+return refuse(validate65, instancePath+"/priority", texts[89]);
 }
 else {
 if(data3 < 0 || isNaN(data3)){
-return refuse(validate61, instancePath+"/priority", texts[6]);
+return refuse(validate65, instancePath+"/priority", texts[6]);
 }
 }
 }
@@ -14886,32 +15874,32 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate61, instancePath, texts[15]);
+return refuse(validate65, instancePath, texts[15]);
 }
 }
-validate61.errors = vErrors;
+validate65.errors = vErrors;
 return errors === 0;
 }
 
-export const params_sysctl = validate62;
-const schema72 = {};
-const pattern192 = new RegExp("^[A-Za-z0-9_-]+([./][A-Za-z0-9_:.-]+)+$", "u");
-const pattern193 = new RegExp("^[^\\n\\r]*\\S[^\\n\\r]*$", "u");
+export const params_sysctl = validate66;
+const schema76 = {};
+const pattern211 = new RegExp("^[A-Za-z0-9_-]+([./][A-Za-z0-9_:.-]+)+$", "u");
+const pattern212 = new RegExp("^[^\\n\\r]*\\S[^\\n\\r]*$", "u");
 
-function validate62(data, {instancePath=""}={}){
+function validate66(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
 let missing0;
 if(((data.name === undefined) && (missing0 = "name")) || ((data.value === undefined) && (missing0 = "value"))){
-return refuse(validate62, instancePath, lacking(missing0));
+return refuse(validate66, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!((key0 === "name") || (key0 === "value"))){
-return refuse(validate62, instancePath, texts[0]);
+return refuse(validate66, instancePath, texts[0]);
 break;
 }
 }
@@ -14921,17 +15909,17 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern192.test(data0)){
-return refuse(validate62, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_-]+([./][A-Za-z0-9_:.-]+)+$"+"\"");
+if(!pattern211.test(data0)){
+return refuse(validate66, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_-]+([./][A-Za-z0-9_:.-]+)+$"+"\"");
 }
 else {
 if(data0.length > 200 && [...data0].length > 200){
-return refuse(validate62, instancePath+"/name", texts[20]);
+return refuse(validate66, instancePath+"/name", texts[20]);
 }
 }
 }
 else {
-return refuse(validate62, instancePath+"/name", texts[1]);
+return refuse(validate66, instancePath+"/name", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -14945,22 +15933,22 @@ let data1 = data.value;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern193.test(data1)){
-return refuse(validate62, instancePath+"/value", "must match pattern \""+"^[^\\n\\r]*\\S[^\\n\\r]*$"+"\"");
+if(!pattern212.test(data1)){
+return refuse(validate66, instancePath+"/value", "must match pattern \""+"^[^\\n\\r]*\\S[^\\n\\r]*$"+"\"");
 }
 else {
 if(data1.length > 4096 && [...data1].length > 4096){
-return refuse(validate62, instancePath+"/value", texts[34]);
+return refuse(validate66, instancePath+"/value", texts[34]);
 }
 else {
 if(data1.length < 1){
-return refuse(validate62, instancePath+"/value", texts[18]);
+return refuse(validate66, instancePath+"/value", texts[18]);
 }
 }
 }
 }
 else {
-return refuse(validate62, instancePath+"/value", texts[1]);
+return refuse(validate66, instancePath+"/value", texts[1]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -14973,19 +15961,19 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate62, instancePath, texts[15]);
+return refuse(validate66, instancePath, texts[15]);
 }
 }
-validate62.errors = vErrors;
+validate66.errors = vErrors;
 return errors === 0;
 }
 
-export const params_timer = validate63;
-const schema73 = {"properties":{"name":0,"argv":0,"calendar":0,"spreadMs":0,"catchUp":0,"user":0,"directory":0,"environmentFile":0,"timeoutMs":0,"mutex":0,"mutexWaitMs":0}};
-const pattern194 = new RegExp("^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$", "u");
-const pattern195 = new RegExp("^[^\\n\\r%]+$", "u");
+export const params_timer = validate67;
+const schema77 = {"properties":{"name":0,"argv":0,"calendar":0,"spreadMs":0,"catchUp":0,"user":0,"directory":0,"environmentFile":0,"timeoutMs":0,"mutex":0,"mutexWaitMs":0}};
+const pattern213 = new RegExp("^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$", "u");
+const pattern214 = new RegExp("^[^\\n\\r%]+$", "u");
 
-function validate63(data, {instancePath=""}={}){
+function validate67(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -15004,13 +15992,13 @@ data.mutexWaitMs = 3600000;
 }
 let missing0;
 if((((data.name === undefined) && (missing0 = "name")) || ((data.argv === undefined) && (missing0 = "argv"))) || ((data.calendar === undefined) && (missing0 = "calendar"))){
-return refuse(validate63, instancePath, lacking(missing0));
+return refuse(validate67, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
-if(!(func1.call(schema73.properties, key0))){
-return refuse(validate63, instancePath, texts[0]);
+if(!(func1.call(schema77.properties, key0))){
+return refuse(validate67, instancePath, texts[0]);
 break;
 }
 }
@@ -15020,12 +16008,12 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern194.test(data0)){
-return refuse(validate63, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$"+"\"");
+if(!pattern213.test(data0)){
+return refuse(validate67, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$"+"\"");
 }
 }
 else {
-return refuse(validate63, instancePath+"/name", texts[1]);
+return refuse(validate67, instancePath+"/name", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -15040,11 +16028,11 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(Array.isArray(data1)){
 if(data1.length > 256){
-return refuse(validate63, instancePath+"/argv", texts[39]);
+return refuse(validate67, instancePath+"/argv", texts[39]);
 }
 else {
 if(data1.length < 1){
-return refuse(validate63, instancePath+"/argv", texts[28]);
+return refuse(validate67, instancePath+"/argv", texts[28]);
 }
 else {
 var valid1 = true;
@@ -15055,11 +16043,11 @@ const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
 if(data2.length > 65536 && [...data2].length > 65536){
-return refuse(validate63, instancePath+"/argv/" + i0, texts[21]);
+return refuse(validate67, instancePath+"/argv/" + i0, texts[21]);
 }
 }
 else {
-return refuse(validate63, instancePath+"/argv/" + i0, texts[1]);
+return refuse(validate67, instancePath+"/argv/" + i0, texts[1]);
 }
 }
 var valid1 = _errs6 === errors;
@@ -15071,7 +16059,7 @@ break;
 }
 }
 else {
-return refuse(validate63, instancePath+"/argv", texts[11]);
+return refuse(validate67, instancePath+"/argv", texts[11]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -15085,22 +16073,22 @@ let data3 = data.calendar;
 const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data3 === "string"){
-if(!pattern195.test(data3)){
-return refuse(validate63, instancePath+"/calendar", "must match pattern \""+"^[^\\n\\r%]+$"+"\"");
+if(!pattern214.test(data3)){
+return refuse(validate67, instancePath+"/calendar", "must match pattern \""+"^[^\\n\\r%]+$"+"\"");
 }
 else {
 if(data3.length > 200 && [...data3].length > 200){
-return refuse(validate63, instancePath+"/calendar", texts[20]);
+return refuse(validate67, instancePath+"/calendar", texts[20]);
 }
 else {
 if(data3.length < 1){
-return refuse(validate63, instancePath+"/calendar", texts[18]);
+return refuse(validate67, instancePath+"/calendar", texts[18]);
 }
 }
 }
 }
 else {
-return refuse(validate63, instancePath+"/calendar", texts[1]);
+return refuse(validate67, instancePath+"/calendar", texts[1]);
 }
 }
 var valid0 = _errs8 === errors;
@@ -15112,16 +16100,16 @@ if(valid0){
 let data4 = data.spreadMs;
 const _errs10 = errors;
 if(!(((typeof data4 == "number") && (!(data4 % 1) && !isNaN(data4))) && (isFinite(data4)))){
-return refuse(validate63, instancePath+"/spreadMs", texts[3]);
+return refuse(validate67, instancePath+"/spreadMs", texts[3]);
 }
 if(errors === _errs10){
 if((typeof data4 == "number") && (isFinite(data4))){
 if(data4 > 2678400000 || isNaN(data4)){
-return refuse(validate63, instancePath+"/spreadMs", texts[89]);
+return refuse(validate67, instancePath+"/spreadMs", texts[90]);
 }
 else {
 if(data4 < 0 || isNaN(data4)){
-return refuse(validate63, instancePath+"/spreadMs", texts[6]);
+return refuse(validate67, instancePath+"/spreadMs", texts[6]);
 }
 }
 }
@@ -15130,7 +16118,7 @@ var valid0 = _errs10 === errors;
 if(valid0){
 const _errs12 = errors;
 if(typeof data.catchUp !== "boolean"){
-return refuse(validate63, instancePath+"/catchUp", texts[22]);
+return refuse(validate67, instancePath+"/catchUp", texts[22]);
 }
 var valid0 = _errs12 === errors;
 if(valid0){
@@ -15140,11 +16128,11 @@ const _errs14 = errors;
 if(errors === _errs14){
 if(typeof data6 === "string"){
 if(!pattern49.test(data6)){
-return refuse(validate63, instancePath+"/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+return refuse(validate67, instancePath+"/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
 else {
-return refuse(validate63, instancePath+"/user", texts[1]);
+return refuse(validate67, instancePath+"/user", texts[1]);
 }
 }
 var valid0 = _errs14 === errors;
@@ -15159,16 +16147,16 @@ const _errs16 = errors;
 if(errors === _errs16){
 if(typeof data7 === "string"){
 if(!pattern32.test(data7)){
-return refuse(validate63, instancePath+"/directory", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+return refuse(validate67, instancePath+"/directory", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data7.length > 4096 && [...data7].length > 4096){
-return refuse(validate63, instancePath+"/directory", texts[34]);
+return refuse(validate67, instancePath+"/directory", texts[34]);
 }
 }
 }
 else {
-return refuse(validate63, instancePath+"/directory", texts[1]);
+return refuse(validate67, instancePath+"/directory", texts[1]);
 }
 }
 var valid0 = _errs16 === errors;
@@ -15183,16 +16171,16 @@ const _errs18 = errors;
 if(errors === _errs18){
 if(typeof data8 === "string"){
 if(!pattern32.test(data8)){
-return refuse(validate63, instancePath+"/environmentFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+return refuse(validate67, instancePath+"/environmentFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data8.length > 4096 && [...data8].length > 4096){
-return refuse(validate63, instancePath+"/environmentFile", texts[34]);
+return refuse(validate67, instancePath+"/environmentFile", texts[34]);
 }
 }
 }
 else {
-return refuse(validate63, instancePath+"/environmentFile", texts[1]);
+return refuse(validate67, instancePath+"/environmentFile", texts[1]);
 }
 }
 var valid0 = _errs18 === errors;
@@ -15204,16 +16192,16 @@ if(valid0){
 let data9 = data.timeoutMs;
 const _errs20 = errors;
 if(!(((typeof data9 == "number") && (!(data9 % 1) && !isNaN(data9))) && (isFinite(data9)))){
-return refuse(validate63, instancePath+"/timeoutMs", texts[3]);
+return refuse(validate67, instancePath+"/timeoutMs", texts[3]);
 }
 if(errors === _errs20){
 if((typeof data9 == "number") && (isFinite(data9))){
 if(data9 > 2678400000 || isNaN(data9)){
-return refuse(validate63, instancePath+"/timeoutMs", texts[89]);
+return refuse(validate67, instancePath+"/timeoutMs", texts[90]);
 }
 else {
 if(data9 < 1000 || isNaN(data9)){
-return refuse(validate63, instancePath+"/timeoutMs", texts[13]);
+return refuse(validate67, instancePath+"/timeoutMs", texts[13]);
 }
 }
 }
@@ -15225,12 +16213,12 @@ let data10 = data.mutex;
 const _errs22 = errors;
 if(errors === _errs22){
 if(typeof data10 === "string"){
-if(!pattern194.test(data10)){
-return refuse(validate63, instancePath+"/mutex", "must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$"+"\"");
+if(!pattern213.test(data10)){
+return refuse(validate67, instancePath+"/mutex", "must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$"+"\"");
 }
 }
 else {
-return refuse(validate63, instancePath+"/mutex", texts[1]);
+return refuse(validate67, instancePath+"/mutex", texts[1]);
 }
 }
 var valid0 = _errs22 === errors;
@@ -15242,16 +16230,16 @@ if(valid0){
 let data11 = data.mutexWaitMs;
 const _errs24 = errors;
 if(!(((typeof data11 == "number") && (!(data11 % 1) && !isNaN(data11))) && (isFinite(data11)))){
-return refuse(validate63, instancePath+"/mutexWaitMs", texts[3]);
+return refuse(validate67, instancePath+"/mutexWaitMs", texts[3]);
 }
 if(errors === _errs24){
 if((typeof data11 == "number") && (isFinite(data11))){
 if(data11 > 2678400000 || isNaN(data11)){
-return refuse(validate63, instancePath+"/mutexWaitMs", texts[89]);
+return refuse(validate67, instancePath+"/mutexWaitMs", texts[90]);
 }
 else {
 if(data11 < 0 || isNaN(data11)){
-return refuse(validate63, instancePath+"/mutexWaitMs", texts[6]);
+return refuse(validate67, instancePath+"/mutexWaitMs", texts[6]);
 }
 }
 }
@@ -15271,31 +16259,31 @@ var valid0 = _errs24 === errors;
 }
 }
 else {
-return refuse(validate63, instancePath, texts[15]);
+return refuse(validate67, instancePath, texts[15]);
 }
 }
-validate63.errors = vErrors;
+validate67.errors = vErrors;
 return errors === 0;
 }
 
-export const params_timezone = validate64;
-const schema74 = {};
-const pattern200 = new RegExp("^[A-Za-z0-9_+-]+(\\/[A-Za-z0-9_+-]+)*$", "u");
+export const params_timezone = validate68;
+const schema78 = {};
+const pattern219 = new RegExp("^[A-Za-z0-9_+-]+(\\/[A-Za-z0-9_+-]+)*$", "u");
 
-function validate64(data, {instancePath=""}={}){
+function validate68(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
 let missing0;
 if((data.zone === undefined) && (missing0 = "zone")){
-return refuse(validate64, instancePath, lacking(missing0));
+return refuse(validate68, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!(key0 === "zone")){
-return refuse(validate64, instancePath, texts[0]);
+return refuse(validate68, instancePath, texts[0]);
 break;
 }
 }
@@ -15305,17 +16293,17 @@ let data0 = data.zone;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern200.test(data0)){
-return refuse(validate64, instancePath+"/zone", "must match pattern \""+"^[A-Za-z0-9_+-]+(\\/[A-Za-z0-9_+-]+)*$"+"\"");
+if(!pattern219.test(data0)){
+return refuse(validate68, instancePath+"/zone", "must match pattern \""+"^[A-Za-z0-9_+-]+(\\/[A-Za-z0-9_+-]+)*$"+"\"");
 }
 else {
 if(data0.length > 100 && [...data0].length > 100){
-return refuse(validate64, instancePath+"/zone", texts[54]);
+return refuse(validate68, instancePath+"/zone", texts[54]);
 }
 }
 }
 else {
-return refuse(validate64, instancePath+"/zone", texts[1]);
+return refuse(validate68, instancePath+"/zone", texts[1]);
 }
 }
 }
@@ -15323,32 +16311,32 @@ return refuse(validate64, instancePath+"/zone", texts[1]);
 }
 }
 else {
-return refuse(validate64, instancePath, texts[15]);
+return refuse(validate68, instancePath, texts[15]);
 }
 }
-validate64.errors = vErrors;
+validate68.errors = vErrors;
 return errors === 0;
 }
 
-export const params_unit = validate65;
-const schema75 = {};
-const pattern201 = new RegExp("^[A-Za-z0-9:_.\\\\@-]+\\.(service|socket|mount|automount|swap|target|path|timer|slice)$", "u");
-const pattern202 = new RegExp("^[A-Za-z0-9_.-]+$", "u");
+export const params_unit = validate69;
+const schema79 = {};
+const pattern220 = new RegExp("^[A-Za-z0-9:_.\\\\@-]+\\.(service|socket|mount|automount|swap|target|path|timer|slice)$", "u");
+const pattern221 = new RegExp("^[A-Za-z0-9_.-]+$", "u");
 
-function validate65(data, {instancePath=""}={}){
+function validate69(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
 let missing0;
 if(((data.name === undefined) && (missing0 = "name")) || ((data.content === undefined) && (missing0 = "content"))){
-return refuse(validate65, instancePath, lacking(missing0));
+return refuse(validate69, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!(((key0 === "name") || (key0 === "dropIn")) || (key0 === "content"))){
-return refuse(validate65, instancePath, texts[0]);
+return refuse(validate69, instancePath, texts[0]);
 break;
 }
 }
@@ -15358,17 +16346,17 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern201.test(data0)){
-return refuse(validate65, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9:_.\\\\@-]+\\.(service|socket|mount|automount|swap|target|path|timer|slice)$"+"\"");
+if(!pattern220.test(data0)){
+return refuse(validate69, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9:_.\\\\@-]+\\.(service|socket|mount|automount|swap|target|path|timer|slice)$"+"\"");
 }
 else {
 if(data0.length > 200 && [...data0].length > 200){
-return refuse(validate65, instancePath+"/name", texts[20]);
+return refuse(validate69, instancePath+"/name", texts[20]);
 }
 }
 }
 else {
-return refuse(validate65, instancePath+"/name", texts[1]);
+return refuse(validate69, instancePath+"/name", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -15382,17 +16370,17 @@ let data1 = data.dropIn;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern202.test(data1)){
-return refuse(validate65, instancePath+"/dropIn", "must match pattern \""+"^[A-Za-z0-9_.-]+$"+"\"");
+if(!pattern221.test(data1)){
+return refuse(validate69, instancePath+"/dropIn", "must match pattern \""+"^[A-Za-z0-9_.-]+$"+"\"");
 }
 else {
 if(data1.length > 200 && [...data1].length > 200){
-return refuse(validate65, instancePath+"/dropIn", texts[20]);
+return refuse(validate69, instancePath+"/dropIn", texts[20]);
 }
 }
 }
 else {
-return refuse(validate65, instancePath+"/dropIn", texts[1]);
+return refuse(validate69, instancePath+"/dropIn", texts[1]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -15407,11 +16395,11 @@ const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
 if(data2.length > 1000000 && [...data2].length > 1000000){
-return refuse(validate65, instancePath+"/content", texts[76]);
+return refuse(validate69, instancePath+"/content", texts[76]);
 }
 }
 else {
-return refuse(validate65, instancePath+"/content", texts[1]);
+return refuse(validate69, instancePath+"/content", texts[1]);
 }
 }
 var valid0 = _errs6 === errors;
@@ -15425,18 +16413,18 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate65, instancePath, texts[15]);
+return refuse(validate69, instancePath, texts[15]);
 }
 }
-validate65.errors = vErrors;
+validate69.errors = vErrors;
 return errors === 0;
 }
 
-export const params_user = validate66;
-const schema76 = {"properties":{"name":0,"uid":0,"group":0,"groups":0,"append":0,"password":0,"locked":0,"comment":0,"home":0,"shell":0,"system":0,"createHome":0}};
-const pattern206 = new RegExp("^[^:\\n\\r]*$", "u");
+export const params_user = validate70;
+const schema80 = {"properties":{"name":0,"uid":0,"group":0,"groups":0,"append":0,"password":0,"locked":0,"comment":0,"home":0,"shell":0,"system":0,"createHome":0}};
+const pattern225 = new RegExp("^[^:\\n\\r]*$", "u");
 
-function validate66(data, {instancePath=""}={}){
+function validate70(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -15446,13 +16434,13 @@ data.system = false;
 }
 let missing0;
 if((data.name === undefined) && (missing0 = "name")){
-return refuse(validate66, instancePath, lacking(missing0));
+return refuse(validate70, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
-if(!(func1.call(schema76.properties, key0))){
-return refuse(validate66, instancePath, texts[0]);
+if(!(func1.call(schema80.properties, key0))){
+return refuse(validate70, instancePath, texts[0]);
 break;
 }
 }
@@ -15462,17 +16450,17 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern120.test(data0)){
-return refuse(validate66, instancePath+"/name", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]*\\$?$"+"\"");
+if(!pattern123.test(data0)){
+return refuse(validate70, instancePath+"/name", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]*\\$?$"+"\"");
 }
 else {
 if(data0.length > 32 && [...data0].length > 32){
-return refuse(validate66, instancePath+"/name", texts[79]);
+return refuse(validate70, instancePath+"/name", texts[79]);
 }
 }
 }
 else {
-return refuse(validate66, instancePath+"/name", texts[1]);
+return refuse(validate70, instancePath+"/name", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -15485,16 +16473,16 @@ if(data.uid !== undefined){
 let data1 = data.uid;
 const _errs4 = errors;
 if(!(((typeof data1 == "number") && (!(data1 % 1) && !isNaN(data1))) && (isFinite(data1)))){
-return refuse(validate66, instancePath+"/uid", texts[3]);
+return refuse(validate70, instancePath+"/uid", texts[3]);
 }
 if(errors === _errs4){
 if((typeof data1 == "number") && (isFinite(data1))){
 if(data1 > 4294967294 || isNaN(data1)){
-return refuse(validate66, instancePath+"/uid", texts[80]);
+return refuse(validate70, instancePath+"/uid", texts[80]);
 }
 else {
 if(data1 < 0 || isNaN(data1)){
-return refuse(validate66, instancePath+"/uid", texts[6]);
+return refuse(validate70, instancePath+"/uid", texts[6]);
 }
 }
 }
@@ -15510,17 +16498,17 @@ let data2 = data.group;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern120.test(data2)){
-return refuse(validate66, instancePath+"/group", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]*\\$?$"+"\"");
+if(!pattern123.test(data2)){
+return refuse(validate70, instancePath+"/group", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]*\\$?$"+"\"");
 }
 else {
 if(data2.length > 32 && [...data2].length > 32){
-return refuse(validate66, instancePath+"/group", texts[79]);
+return refuse(validate70, instancePath+"/group", texts[79]);
 }
 }
 }
 else {
-return refuse(validate66, instancePath+"/group", texts[1]);
+return refuse(validate70, instancePath+"/group", texts[1]);
 }
 }
 var valid0 = _errs6 === errors;
@@ -15535,7 +16523,7 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(Array.isArray(data3)){
 if(data3.length > 100){
-return refuse(validate66, instancePath+"/groups", texts[61]);
+return refuse(validate70, instancePath+"/groups", texts[61]);
 }
 else {
 var valid1 = true;
@@ -15545,17 +16533,17 @@ let data4 = data3[i0];
 const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data4 === "string"){
-if(!pattern120.test(data4)){
-return refuse(validate66, instancePath+"/groups/" + i0, "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]*\\$?$"+"\"");
+if(!pattern123.test(data4)){
+return refuse(validate70, instancePath+"/groups/" + i0, "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]*\\$?$"+"\"");
 }
 else {
 if(data4.length > 32 && [...data4].length > 32){
-return refuse(validate66, instancePath+"/groups/" + i0, texts[79]);
+return refuse(validate70, instancePath+"/groups/" + i0, texts[79]);
 }
 }
 }
 else {
-return refuse(validate66, instancePath+"/groups/" + i0, texts[1]);
+return refuse(validate70, instancePath+"/groups/" + i0, texts[1]);
 }
 }
 var valid1 = _errs10 === errors;
@@ -15566,7 +16554,7 @@ break;
 }
 }
 else {
-return refuse(validate66, instancePath+"/groups", texts[11]);
+return refuse(validate70, instancePath+"/groups", texts[11]);
 }
 }
 var valid0 = _errs8 === errors;
@@ -15578,7 +16566,7 @@ if(valid0){
 if(data.append !== undefined){
 const _errs12 = errors;
 if(typeof data.append !== "boolean"){
-return refuse(validate66, instancePath+"/append", texts[22]);
+return refuse(validate70, instancePath+"/append", texts[22]);
 }
 var valid0 = _errs12 === errors;
 }
@@ -15592,11 +16580,11 @@ const _errs14 = errors;
 if(errors === _errs14){
 if(typeof data6 === "string"){
 if(data6.length > 2000 && [...data6].length > 2000){
-return refuse(validate66, instancePath+"/password", texts[90]);
+return refuse(validate70, instancePath+"/password", texts[91]);
 }
 }
 else {
-return refuse(validate66, instancePath+"/password", texts[1]);
+return refuse(validate70, instancePath+"/password", texts[1]);
 }
 }
 var valid0 = _errs14 === errors;
@@ -15608,7 +16596,7 @@ if(valid0){
 if(data.locked !== undefined){
 const _errs16 = errors;
 if(typeof data.locked !== "boolean"){
-return refuse(validate66, instancePath+"/locked", texts[22]);
+return refuse(validate70, instancePath+"/locked", texts[22]);
 }
 var valid0 = _errs16 === errors;
 }
@@ -15621,22 +16609,22 @@ let data8 = data.comment;
 const _errs18 = errors;
 if(errors === _errs18){
 if(typeof data8 === "string"){
-if(!pattern206.test(data8)){
-return refuse(validate66, instancePath+"/comment", "must match pattern \""+"^[^:\\n\\r]*$"+"\"");
+if(!pattern225.test(data8)){
+return refuse(validate70, instancePath+"/comment", "must match pattern \""+"^[^:\\n\\r]*$"+"\"");
 }
 else {
 if(data8.length > 200 && [...data8].length > 200){
-return refuse(validate66, instancePath+"/comment", texts[20]);
+return refuse(validate70, instancePath+"/comment", texts[20]);
 }
 else {
 if(data8.length < 1){
-return refuse(validate66, instancePath+"/comment", texts[18]);
+return refuse(validate70, instancePath+"/comment", texts[18]);
 }
 }
 }
 }
 else {
-return refuse(validate66, instancePath+"/comment", texts[1]);
+return refuse(validate70, instancePath+"/comment", texts[1]);
 }
 }
 var valid0 = _errs18 === errors;
@@ -15651,16 +16639,16 @@ const _errs20 = errors;
 if(errors === _errs20){
 if(typeof data9 === "string"){
 if(!pattern32.test(data9)){
-return refuse(validate66, instancePath+"/home", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+return refuse(validate70, instancePath+"/home", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data9.length > 4096 && [...data9].length > 4096){
-return refuse(validate66, instancePath+"/home", texts[34]);
+return refuse(validate70, instancePath+"/home", texts[34]);
 }
 }
 }
 else {
-return refuse(validate66, instancePath+"/home", texts[1]);
+return refuse(validate70, instancePath+"/home", texts[1]);
 }
 }
 var valid0 = _errs20 === errors;
@@ -15675,16 +16663,16 @@ const _errs22 = errors;
 if(errors === _errs22){
 if(typeof data10 === "string"){
 if(!pattern32.test(data10)){
-return refuse(validate66, instancePath+"/shell", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+return refuse(validate70, instancePath+"/shell", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data10.length > 4096 && [...data10].length > 4096){
-return refuse(validate66, instancePath+"/shell", texts[34]);
+return refuse(validate70, instancePath+"/shell", texts[34]);
 }
 }
 }
 else {
-return refuse(validate66, instancePath+"/shell", texts[1]);
+return refuse(validate70, instancePath+"/shell", texts[1]);
 }
 }
 var valid0 = _errs22 === errors;
@@ -15695,14 +16683,14 @@ var valid0 = true;
 if(valid0){
 const _errs24 = errors;
 if(typeof data.system !== "boolean"){
-return refuse(validate66, instancePath+"/system", texts[22]);
+return refuse(validate70, instancePath+"/system", texts[22]);
 }
 var valid0 = _errs24 === errors;
 if(valid0){
 if(data.createHome !== undefined){
 const _errs26 = errors;
 if(typeof data.createHome !== "boolean"){
-return refuse(validate66, instancePath+"/createHome", texts[22]);
+return refuse(validate70, instancePath+"/createHome", texts[22]);
 }
 var valid0 = _errs26 === errors;
 }
@@ -15724,19 +16712,19 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate66, instancePath, texts[15]);
+return refuse(validate70, instancePath, texts[15]);
 }
 }
-validate66.errors = vErrors;
+validate70.errors = vErrors;
 return errors === 0;
 }
 
-export const params_wait = validate67;
-const schema77 = {"properties":{"name":0,"port":0,"host":0,"url":0,"status":0,"command":0,"path":0,"timeoutMs":0,"everyMs":0}};
-const pattern209 = new RegExp("^[A-Za-z0-9:_.-]{1,253}$", "u");
-const pattern210 = new RegExp("^https?:\\/\\/[^\\s]+$", "u");
+export const params_wait = validate71;
+const schema81 = {"properties":{"name":0,"port":0,"host":0,"url":0,"status":0,"command":0,"path":0,"timeoutMs":0,"everyMs":0}};
+const pattern228 = new RegExp("^[A-Za-z0-9:_.-]{1,253}$", "u");
+const pattern229 = new RegExp("^https?:\\/\\/[^\\s]+$", "u");
 
-function validate67(data, {instancePath=""}={}){
+function validate71(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -15755,13 +16743,13 @@ data.everyMs = 1000;
 }
 let missing0;
 if((data.name === undefined) && (missing0 = "name")){
-return refuse(validate67, instancePath, lacking(missing0));
+return refuse(validate71, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
-if(!(func1.call(schema77.properties, key0))){
-return refuse(validate67, instancePath, texts[0]);
+if(!(func1.call(schema81.properties, key0))){
+return refuse(validate71, instancePath, texts[0]);
 break;
 }
 }
@@ -15772,16 +16760,16 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(data0.length > 200 && [...data0].length > 200){
-return refuse(validate67, instancePath+"/name", texts[20]);
+return refuse(validate71, instancePath+"/name", texts[20]);
 }
 else {
 if(data0.length < 1){
-return refuse(validate67, instancePath+"/name", texts[18]);
+return refuse(validate71, instancePath+"/name", texts[18]);
 }
 }
 }
 else {
-return refuse(validate67, instancePath+"/name", texts[1]);
+return refuse(validate71, instancePath+"/name", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -15794,16 +16782,16 @@ if(data.port !== undefined){
 let data1 = data.port;
 const _errs4 = errors;
 if(!(((typeof data1 == "number") && (!(data1 % 1) && !isNaN(data1))) && (isFinite(data1)))){
-return refuse(validate67, instancePath+"/port", texts[3]);
+return refuse(validate71, instancePath+"/port", texts[3]);
 }
 if(errors === _errs4){
 if((typeof data1 == "number") && (isFinite(data1))){
 if(data1 > 65535 || isNaN(data1)){
-return refuse(validate67, instancePath+"/port", texts[30]);
+return refuse(validate71, instancePath+"/port", texts[30]);
 }
 else {
 if(data1 < 1 || isNaN(data1)){
-return refuse(validate67, instancePath+"/port", texts[5]);
+return refuse(validate71, instancePath+"/port", texts[5]);
 }
 }
 }
@@ -15818,12 +16806,12 @@ let data2 = data.host;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern209.test(data2)){
-return refuse(validate67, instancePath+"/host", "must match pattern \""+"^[A-Za-z0-9:_.-]{1,253}$"+"\"");
+if(!pattern228.test(data2)){
+return refuse(validate71, instancePath+"/host", "must match pattern \""+"^[A-Za-z0-9:_.-]{1,253}$"+"\"");
 }
 }
 else {
-return refuse(validate67, instancePath+"/host", texts[1]);
+return refuse(validate71, instancePath+"/host", texts[1]);
 }
 }
 var valid0 = _errs6 === errors;
@@ -15833,17 +16821,17 @@ let data3 = data.url;
 const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data3 === "string"){
-if(!pattern210.test(data3)){
-return refuse(validate67, instancePath+"/url", "must match pattern \""+"^https?:\\/\\/[^\\s]+$"+"\"");
+if(!pattern229.test(data3)){
+return refuse(validate71, instancePath+"/url", "must match pattern \""+"^https?:\\/\\/[^\\s]+$"+"\"");
 }
 else {
 if(data3.length > 2048 && [...data3].length > 2048){
-return refuse(validate67, instancePath+"/url", texts[33]);
+return refuse(validate71, instancePath+"/url", texts[33]);
 }
 }
 }
 else {
-return refuse(validate67, instancePath+"/url", texts[1]);
+return refuse(validate71, instancePath+"/url", texts[1]);
 }
 }
 var valid0 = _errs8 === errors;
@@ -15857,11 +16845,11 @@ const _errs10 = errors;
 if(errors === _errs10){
 if(Array.isArray(data4)){
 if(data4.length > 20){
-return refuse(validate67, instancePath+"/status", texts[55]);
+return refuse(validate71, instancePath+"/status", texts[55]);
 }
 else {
 if(data4.length < 1){
-return refuse(validate67, instancePath+"/status", texts[28]);
+return refuse(validate71, instancePath+"/status", texts[28]);
 }
 else {
 var valid1 = true;
@@ -15870,16 +16858,16 @@ for(let i0=0; i0<len0; i0++){
 let data5 = data4[i0];
 const _errs12 = errors;
 if(!(((typeof data5 == "number") && (!(data5 % 1) && !isNaN(data5))) && (isFinite(data5)))){
-return refuse(validate67, instancePath+"/status/" + i0, texts[3]);
+return refuse(validate71, instancePath+"/status/" + i0, texts[3]);
 }
 if(errors === _errs12){
 if((typeof data5 == "number") && (isFinite(data5))){
 if(data5 > 599 || isNaN(data5)){
-return refuse(validate67, instancePath+"/status/" + i0, texts[91]);
+return refuse(validate71, instancePath+"/status/" + i0, texts[92]);
 }
 else {
 if(data5 < 100 || isNaN(data5)){
-return refuse(validate67, instancePath+"/status/" + i0, texts[32]);
+return refuse(validate71, instancePath+"/status/" + i0, texts[32]);
 }
 }
 }
@@ -15893,7 +16881,7 @@ break;
 }
 }
 else {
-return refuse(validate67, instancePath+"/status", texts[11]);
+return refuse(validate71, instancePath+"/status", texts[11]);
 }
 }
 var valid0 = _errs10 === errors;
@@ -15904,11 +16892,11 @@ const _errs14 = errors;
 if(errors === _errs14){
 if(Array.isArray(data6)){
 if(data6.length > 256){
-return refuse(validate67, instancePath+"/command", texts[39]);
+return refuse(validate71, instancePath+"/command", texts[39]);
 }
 else {
 if(data6.length < 1){
-return refuse(validate67, instancePath+"/command", texts[28]);
+return refuse(validate71, instancePath+"/command", texts[28]);
 }
 else {
 var valid2 = true;
@@ -15919,11 +16907,11 @@ const _errs16 = errors;
 if(errors === _errs16){
 if(typeof data7 === "string"){
 if(data7.length > 65536 && [...data7].length > 65536){
-return refuse(validate67, instancePath+"/command/" + i1, texts[21]);
+return refuse(validate71, instancePath+"/command/" + i1, texts[21]);
 }
 }
 else {
-return refuse(validate67, instancePath+"/command/" + i1, texts[1]);
+return refuse(validate71, instancePath+"/command/" + i1, texts[1]);
 }
 }
 var valid2 = _errs16 === errors;
@@ -15935,7 +16923,7 @@ break;
 }
 }
 else {
-return refuse(validate67, instancePath+"/command", texts[11]);
+return refuse(validate71, instancePath+"/command", texts[11]);
 }
 }
 var valid0 = _errs14 === errors;
@@ -15950,16 +16938,16 @@ const _errs18 = errors;
 if(errors === _errs18){
 if(typeof data8 === "string"){
 if(!pattern32.test(data8)){
-return refuse(validate67, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+return refuse(validate71, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data8.length > 4096 && [...data8].length > 4096){
-return refuse(validate67, instancePath+"/path", texts[34]);
+return refuse(validate71, instancePath+"/path", texts[34]);
 }
 }
 }
 else {
-return refuse(validate67, instancePath+"/path", texts[1]);
+return refuse(validate71, instancePath+"/path", texts[1]);
 }
 }
 var valid0 = _errs18 === errors;
@@ -15971,16 +16959,16 @@ if(valid0){
 let data9 = data.timeoutMs;
 const _errs20 = errors;
 if(!(((typeof data9 == "number") && (!(data9 % 1) && !isNaN(data9))) && (isFinite(data9)))){
-return refuse(validate67, instancePath+"/timeoutMs", texts[3]);
+return refuse(validate71, instancePath+"/timeoutMs", texts[3]);
 }
 if(errors === _errs20){
 if((typeof data9 == "number") && (isFinite(data9))){
 if(data9 > 86400000 || isNaN(data9)){
-return refuse(validate67, instancePath+"/timeoutMs", texts[44]);
+return refuse(validate71, instancePath+"/timeoutMs", texts[44]);
 }
 else {
 if(data9 < 1000 || isNaN(data9)){
-return refuse(validate67, instancePath+"/timeoutMs", texts[13]);
+return refuse(validate71, instancePath+"/timeoutMs", texts[13]);
 }
 }
 }
@@ -15990,16 +16978,16 @@ if(valid0){
 let data10 = data.everyMs;
 const _errs22 = errors;
 if(!(((typeof data10 == "number") && (!(data10 % 1) && !isNaN(data10))) && (isFinite(data10)))){
-return refuse(validate67, instancePath+"/everyMs", texts[3]);
+return refuse(validate71, instancePath+"/everyMs", texts[3]);
 }
 if(errors === _errs22){
 if((typeof data10 == "number") && (isFinite(data10))){
 if(data10 > 600000 || isNaN(data10)){
-return refuse(validate67, instancePath+"/everyMs", texts[12]);
+return refuse(validate71, instancePath+"/everyMs", texts[12]);
 }
 else {
 if(data10 < 100 || isNaN(data10)){
-return refuse(validate67, instancePath+"/everyMs", texts[32]);
+return refuse(validate71, instancePath+"/everyMs", texts[32]);
 }
 }
 }
@@ -16017,10 +17005,10 @@ var valid0 = _errs22 === errors;
 }
 }
 else {
-return refuse(validate67, instancePath, texts[15]);
+return refuse(validate71, instancePath, texts[15]);
 }
 }
-validate67.errors = vErrors;
+validate71.errors = vErrors;
 return errors === 0;
 }
 
@@ -16127,6 +17115,7 @@ const texts = [
 "must NOT have more than 60 characters",
 "must NOT have more than 30 characters",
 "must be <= 10000",
+"must NOT have more than 80 characters",
 "must NOT have more than 63 characters",
 "must be <= 1048576",
 "must be <= 32767",
@@ -16136,4 +17125,4 @@ const texts = [
 ];
 
 export const messageTypes = ["welcome","acknowledge","catalog","plan","apply","cancel","question","command","outputRead","type","resize","hangUp","gather","outputHeld","certificate","packs","goAway"];
-export const params = { absent: params_absent, alternatives: params_alternatives, aptRepository: params_aptRepository, artifact: params_artifact, assert: params_assert, authorizedKey: params_authorizedKey, certificate: params_certificate, command: params_command, container: params_container, cron: params_cron, directory: params_directory, dnsRecord: params_dnsRecord, file: params_file, filesystem: params_filesystem, firewall: params_firewall, git: params_git, group: params_group, guardedFile: params_guardedFile, hostname: params_hostname, hostsEntry: params_hostsEntry, hugepages: params_hugepages, kernelModule: params_kernelModule, limits: params_limits, link: params_link, locale: params_locale, logRotate: params_logRotate, mount: params_mount, package: params_package, packageUpdates: params_packageUpdates, postgresDatabase: params_postgresDatabase, postgresExtension: params_postgresExtension, postgresGrant: params_postgresGrant, postgresUser: params_postgresUser, pythonEnv: params_pythonEnv, reboot: params_reboot, service: params_service, sudoers: params_sudoers, swap: params_swap, sysctl: params_sysctl, timer: params_timer, timezone: params_timezone, unit: params_unit, user: params_user, wait: params_wait };
+export const params = { absent: params_absent, alternatives: params_alternatives, aptRepository: params_aptRepository, artifact: params_artifact, assert: params_assert, authorizedKey: params_authorizedKey, certificate: params_certificate, command: params_command, compose: params_compose, container: params_container, cron: params_cron, directory: params_directory, dnsRecord: params_dnsRecord, file: params_file, filesystem: params_filesystem, firewall: params_firewall, git: params_git, group: params_group, guardedFile: params_guardedFile, hostname: params_hostname, hostsEntry: params_hostsEntry, hugepages: params_hugepages, kernelModule: params_kernelModule, limits: params_limits, link: params_link, locale: params_locale, logRotate: params_logRotate, mount: params_mount, mysqlDatabase: params_mysqlDatabase, mysqlGrant: params_mysqlGrant, mysqlUser: params_mysqlUser, package: params_package, packageUpdates: params_packageUpdates, postgresDatabase: params_postgresDatabase, postgresExtension: params_postgresExtension, postgresGrant: params_postgresGrant, postgresUser: params_postgresUser, pythonEnv: params_pythonEnv, reboot: params_reboot, service: params_service, sudoers: params_sudoers, swap: params_swap, sysctl: params_sysctl, timer: params_timer, timezone: params_timezone, unit: params_unit, user: params_user, wait: params_wait };

@@ -1,0 +1,53 @@
+import { changesOf, describe as describeChange, detachedVolumes, lostMounts, type Project } from './changes.ts';
+import type { Container, Model } from './model.ts';
+
+const RUNNING: Container = {
+  ...{ id: 'c1', name: 'shop-db-1', service: 'db', hash: 'h', directory: '/opt/shop', imageId: 'i' },
+  ...{ status: 'running', exitCode: 0, health: '', restarts: 0, mounts: [] },
+};
+const STOPPED = { ...RUNNING, status: 'exited' };
+
+function projectOf(model: Model, container: Container, previous: object = {}): Project {
+  const desired = { model, directory: '/opt/shop', hashes: { db: 'h' }, images: { db: { id: 'i' } } };
+  return { desired, containers: [container], previous: { ...desired, id: 'r', labels: {}, outdated: [], ...previous } };
+}
+const withDb = (db: object = {}, rest: object = {}): Model => ({ services: { db: { image: 'db', ...db } }, ...rest });
+const plan = (...args: Parameters<typeof projectOf>) => changesOf(projectOf(...args)).map(describeChange);
+
+test('a running container that matches needs nothing', () => {
+  expect(plan(withDb(), RUNNING)).toEqual([]);
+});
+
+test.each([undefined, 'on-failure', 'always'])('a server that exited with 0 is started (restart: %s)', (restart) => {
+  expect(plan(withDb({ restart }), STOPPED)).toEqual(['start db (exited with 0)']);
+});
+
+test('a service that is meant to end is not run again', () => {
+  expect(plan(withDb({ restart: 'no' }), STOPPED)).toEqual([]);
+  const web = { image: 'db', scale: 0, depends_on: { db: { condition: 'service_completed_successfully' } } };
+  expect(plan({ services: { ...withDb().services, web } }, STOPPED)).toEqual([]);
+});
+
+test("a changed config recreates the container, although Compose's checksum is the same", () => {
+  const withConfig = (content: string) => withDb({ configs: [{ source: 'c' }] }, { configs: { c: { content } } });
+  expect(plan(withConfig('new'), RUNNING, { model: withConfig('old') })).toEqual(['recreate db (changed configs)']);
+  expect(plan(withConfig('new'), RUNNING, { outdated: ['c1'] })).toEqual([
+    'recreate db (an earlier apply failed first)',
+  ]);
+});
+
+test('warns about a directory that is no longer mounted, but not about the file of a secret', () => {
+  const mounts = [
+    { source: '/opt/shop/data', target: '/data' },
+    { source: '/opt/shop/password', target: '/run/secrets/password' },
+  ];
+  const project = projectOf(withDb({ secrets: [{ source: 'password' }] }), { ...RUNNING, hash: 'old', mounts });
+  expect(lostMounts(project, changesOf(project))).toEqual([
+    'shop-db-1 will no longer have the data of /opt/shop/data in /data',
+  ]);
+});
+
+test('names the anonymous volumes that a removal detaches', () => {
+  const mounts = ['a'.repeat(64), 'shop_data'].map((source) => ({ source, target: '/data' }));
+  expect(detachedVolumes([{ ...RUNNING, mounts }])).toEqual([expect.stringContaining('a'.repeat(64))]);
+});

@@ -1,0 +1,105 @@
+import { randomBytes } from 'node:crypto';
+import { ResourceError } from '../contract/error.ts';
+import type { Host } from '../contract/host.ts';
+import type { Observed, Provider } from '../contract/provider.ts';
+import { readEach, reasonOf } from '../host/read-each.ts';
+import { changesOf, describe, detachedVolumes, lostMounts, type Project } from './changes.ts';
+import { containersOf, resolveProject, run } from './docker.ts';
+import type { ComposeParams } from './resource.ts';
+import { revisionsOf } from './revisions.ts';
+import { up } from './up.ts';
+
+export interface ComposeState {
+  /** `up to date`, what must be done to them, or why that is unknown. */
+  readonly containers: string;
+  /** False for a project that was started by hand. A rollback needs a recorded revision. */
+  readonly recorded: boolean;
+  /** Never compared. */
+  readonly warnings: readonly string[];
+}
+
+const UP_TO_DATE = 'up to date';
+/** The revision in a snapshot of a project that was started by hand. */
+const BY_HAND = 'started by hand';
+
+const hasDocker = async (host: Host): Promise<boolean> => (await host.stat('/usr/bin/docker')) !== undefined;
+
+async function projectOf(host: Host, params: ComposeParams): Promise<Project> {
+  const [containers, [previous]] = [await containersOf(host, params.name), await revisionsOf(host, params.name)];
+  return { containers, previous, desired: await resolveProject(host, params) };
+}
+
+/** Relative paths would point to new, empty directories. */
+async function refuseOtherDirectory(host: Host, { name, directory }: ComposeParams): Promise<void> {
+  if ((await revisionsOf(host, name)).length > 0) return;
+  const other = (await containersOf(host, name)).find((container) => container.directory !== directory)?.directory;
+  if (other === undefined) return;
+  throw new ResourceError('immutable', `The project ${name} was started in ${other}, not in ${directory}.`, {
+    hint: `Set \`directory\` to ${other}.`,
+  });
+}
+
+async function read(host: Host, params: ComposeParams): Promise<Observed<ComposeState>> {
+  if (!(await hasDocker(host))) return { is: 'absent' };
+  const recorded = (await revisionsOf(host, params.name)).length > 0;
+  try {
+    if ((await containersOf(host, params.name)).length === 0) return { is: 'absent' };
+    const project = await projectOf(host, params);
+    const changes = changesOf(project);
+    const known = { ...project.previous?.model.services, ...project.desired.model.services };
+    const strays = project.containers.filter(({ service }) => !(service in known));
+    const warnings = [
+      ...lostMounts(project, changes),
+      ...strays.map(({ name }) => `${name} is not in the file, and is left alone`),
+    ];
+    return { is: 'present', state: { containers: changes.map(describe).join('; ') || UP_TO_DATE, recorded, warnings } };
+  } catch (error) {
+    return { is: 'present', state: { containers: `unknown: ${reasonOf(error)}`, recorded, warnings: [] } };
+  }
+}
+
+async function down(host: Host, { name }: ComposeParams): Promise<void> {
+  const argv = ['docker', 'compose', '--ansi=never', `--project-name=${name}`, 'down'];
+  if (await hasDocker(host)) await run(host, `Failed to stop the project ${name}`, argv);
+}
+
+/** Manages projects with the host's own `docker compose`. */
+export const composeProvider: Provider<ComposeParams, ComposeState> = {
+  want: () => ({ containers: UP_TO_DATE, recorded: true }),
+  read: (host, resources) => readEach(resources, (params) => read(host, params)),
+  async write(host, changes) {
+    for (const { params } of changes) {
+      await refuseOtherDirectory(host, params);
+      await up(host, params, await resolveProject(host, params), randomBytes(6).toString('hex'));
+    }
+  },
+  async foresee(host, { params, found }) {
+    if (found.is === 'present' && !found.state.containers.startsWith('unknown'))
+      await refuseOtherDirectory(host, params);
+  },
+  async affects(host, { params, state, going, back }) {
+    if (going && (await hasDocker(host))) return containersOf(host, params.name).then(detachedVolumes, () => []);
+    if (state !== undefined || going || back !== undefined) return [];
+    if (!(await hasDocker(host))) return ['the containers are unknown until Docker is installed'];
+    return projectOf(host, params).then(
+      (project) => changesOf(project).map(describe),
+      (error: unknown) => [`the containers are unknown: ${reasonOf(error)}`],
+    );
+  },
+  warnings: (_, state) => state?.warnings ?? [],
+  footprint: () => ({ paths: [] }),
+  remove: down,
+  async capture(host, { name }) {
+    const exists = (await hasDocker(host)) && (await containersOf(host, name)).length > 0;
+    return { state: { revision: exists ? ((await revisionsOf(host, name))[0]?.id ?? BY_HAND) : null } };
+  },
+  keptByUndo: ({ state }) => (state?.revision === BY_HAND ? 'it was started by hand, from an unknown file' : undefined),
+  restoresLast: ({ state }) => state?.revision !== null,
+  async restore(host, params, { state }) {
+    if (state?.revision === null) return down(host, params);
+    const revision = (await revisionsOf(host, params.name)).find(({ id }) => id === state?.revision);
+    if (revision === undefined)
+      throw new ResourceError('no_prior', `That version of ${params.name} is no longer kept.`);
+    await up(host, params, revision, revision.id);
+  },
+};

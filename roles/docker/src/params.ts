@@ -1,0 +1,40 @@
+import { duration, releaseParam, secretParam, z } from '@rolecall/roles';
+
+const project = z.strictObject({
+  /** The Compose file, as text or as an object. */
+  compose: z.union([z.string(), z.record(z.string(), z.unknown())]),
+  /** Values for the variables in the file. */
+  environment: z.record(z.string(), z.union([secretParam(), z.string(), z.number()])).default({}),
+  /** The directory for relative paths. Defaults to `/opt/NAME`. */
+  directory: z.string().optional(),
+  /**
+   * How long the containers may take to become healthy.
+   * @default '5m'
+   */
+  timeout: duration.prefault('5m'),
+});
+
+export const params = z.object({
+  /** Keys of daemon.json. */
+  settings: z
+    .record(z.string().regex(/^[a-z0-9-]+$/), z.json())
+    .refine(
+      (all) => !('hosts' in all),
+      "`hosts` conflicts with the options in Docker's unit. Use a drop-in for docker.socket",
+    )
+    .default({}),
+  /** Logins for root, by registry. Docker Hub is `docker.io`. */
+  registries: z
+    .record(
+      z.string().regex(/^[\w.-]+(:\d+)?$/, 'expected HOST or HOST:PORT'),
+      z.strictObject({ user: z.string(), password: secretParam() }),
+    )
+    .default({}),
+  /** Compose projects by name. */
+  projects: z.record(z.string(), project).default({}),
+  /** Compose's executable, for systems without a package of Compose 2. */
+  compose: releaseParam.pick({ version: true, sha256: true, url: true }).optional(),
+  /** Serves the engine's metrics on port 9323. */
+  metrics: z.boolean().default(false),
+});
+export type Params = z.output<typeof params>;

@@ -1,0 +1,132 @@
+import {
+  artifact,
+  ask,
+  assert,
+  compose,
+  type Declared,
+  defineRole,
+  directory,
+  file,
+  type HostContext,
+  link,
+  pkg,
+  programText,
+  refuse,
+  requireFact,
+  service,
+} from '@rolecall/roles';
+import { type Decision, decide, type Engine, METRICS_PORT, needingRestart } from './engine.ts';
+import { type Params, params } from './params.ts';
+
+type Context = HostContext<Params> & { readonly decided: Decision };
+
+const INSPECT = programText(new URL('./inspect.sh', import.meta.url));
+const VALIDATE = programText(new URL('./validate.sh', import.meta.url));
+const PLUGINS = '/usr/local/lib/docker/cli-plugins';
+/** Other containers may need the engine, and its data is only reachable with the same settings. */
+const KEPT = { remove: 'keep' } as const;
+
+function composeResources({ host, params: options }: Context, engine: Engine): readonly Declared[] {
+  if (options.compose !== undefined) {
+    return [
+      artifact('/opt/docker-compose', { ...options.compose, format: 'file', ...KEPT }),
+      directory('/usr/local/lib/docker', KEPT),
+      directory(PLUGINS, KEPT),
+      link(`${PLUGINS}/docker-compose`, { target: '/opt/docker-compose/current/docker-compose', ...KEPT }),
+    ];
+  }
+  if (Object.keys(options.projects).length === 0) return [];
+  const { id, version } = requireFact(host.facts.os);
+  if (engine.isVendors) return engine.hasCompose ? [] : [pkg('docker-compose-plugin', KEPT)];
+  if (id === 'ubuntu') return [pkg('docker-compose-v2', KEPT)];
+  if (Number(version) !== 12) return [pkg('docker-compose', KEPT)];
+  return engine.hasCompose
+    ? []
+    : refuse(`Debian 12 on ${host.name} has no package of Compose 2. Set \`compose\` to its release`);
+}
+
+function engineResources(
+  { host }: Context,
+  { isVendors, isOurs, settings, tracksRestarts }: Engine,
+): readonly Declared[] {
+  const { id, version } = requireFact(host.facts.os);
+  const packages = isVendors ? [] : ['docker.io', ...(id === 'debian' && Number(version) !== 12 ? ['docker-cli'] : [])];
+  const validate = ['bash', '-c', VALIDATE, 'validate', '{}'];
+  const keys = settings as Readonly<Record<string, never>>;
+  const reloadOn =
+    Object.keys(keys).length === 0
+      ? []
+      : [file('/etc/docker/daemon.json', { format: 'json', keys, validate, ...KEPT })];
+  // daemon.json has both kinds of settings, so a file with only the restart settings triggers the restart.
+  const content = `${JSON.stringify(needingRestart(settings))}\n`;
+  const restartOn = tracksRestarts ? [file('/etc/docker/rolecall-restart.json', { content, mode: 0o600 })] : [];
+  return [
+    directory('/etc/docker', KEPT),
+    ...(isOurs
+      ? [file('/etc/docker/rolecall-defaults', { content: "This engine has Rolecall's default settings.\n", ...KEPT })]
+      : []),
+    // On its first start, the engine creates its data directory and changes the firewall.
+    ...packages.map((name) => pkg(name, { start: false, ...KEPT })),
+    ...reloadOn,
+    ...restartOn,
+    service('docker', { enabled: true, running: true, restartOn, reloadOn, ...KEPT }),
+  ];
+}
+
+function loginResources({ registries }: Params): readonly Declared[] {
+  const entries = Object.entries(registries).map(([registry, { user, password }]) => [
+    `/auths/${registry === 'docker.io' ? 'https:~1~1index.docker.io~1v1~1' : registry}`,
+    { username: user, password: `${password}` },
+  ]);
+  if (entries.length === 0) return [];
+  return [
+    directory('/root/.docker', { mode: 0o700 }),
+    file('/root/.docker/config.json', { format: 'json', keys: Object.fromEntries(entries), mode: 0o600 }),
+  ];
+}
+
+const projectResources = ({ projects }: Params): readonly Declared[] =>
+  Object.entries(projects).flatMap(([name, project]) => [
+    compose(name, {
+      content: typeof project.compose === 'string' ? project.compose : JSON.stringify(project.compose),
+      directory: project.directory ?? `/opt/${name}`,
+      environment: Object.fromEntries(Object.entries(project.environment).map(([key, value]) => [key, `${value}`])),
+      timeoutMs: project.timeout,
+    }),
+  ]);
+
+function resources(context: Context): readonly Declared[] {
+  const engine = context.decided.engines[context.host.name];
+  if (engine === undefined) {
+    const hint = 'The host did not respond during planning. Apply again.';
+    return [assert('the existing Docker was inspected during planning', { command: ['false'], hint })];
+  }
+  return [
+    ...engineResources(context, engine),
+    ...composeResources(context, engine),
+    ...loginResources(context.params),
+    ...projectResources(context.params),
+  ];
+}
+
+/** Runs the Docker engine with its settings, registry logins and Compose projects. */
+export const docker = defineRole({
+  name: 'docker',
+  params,
+  storesData: true,
+  observe: {
+    setup: () =>
+      ask.command(['bash', '-c', INSPECT], {
+        ...{ reads: 'everything', timeoutMs: 30_000 },
+        parse: ({ exitCode, stdout }): readonly string[] | undefined =>
+          exitCode === 0 ? stdout.split('\n') : undefined,
+      }),
+  },
+  decide: ({ params: options, peers, answers }) => decide(options, peers, answers.setup),
+  resources,
+  probe: () => ask.unit('docker.service'),
+  outputs: ({ params: { metrics }, host: { address } }) => ({
+    address,
+    metrics: metrics ? { job: 'docker', address, port: METRICS_PORT } : null,
+  }),
+});

@@ -1,0 +1,66 @@
+import { type Answered, type Host, refuse } from '@rolecall/roles';
+import type { Params } from './params.ts';
+
+/** The lines that inspect.sh printed, each split into words. */
+export type Found = readonly (readonly string[])[];
+
+export interface Decision {
+  readonly data: string;
+  readonly port: number;
+  /** Whether the role's own file sets the data directory and the port, because the role created the server. */
+  readonly isOurs: boolean;
+  readonly hasOwnFile: boolean;
+  readonly isTuned: boolean;
+  /** Whether the host's own configuration already listens on the host's address. */
+  readonly isReachable: boolean;
+  /** The server had data, and its data directory is empty now. */
+  readonly isLost: boolean;
+  readonly isHalfRestored: boolean;
+}
+
+export interface Server {
+  readonly use: string;
+  readonly params: Params;
+  readonly host: Host;
+  readonly decided: Decision;
+}
+
+export const DEFAULT_DATA = '/var/lib/mysql';
+
+export const hasRemoteClients = ({ databases, users }: Params): boolean =>
+  [...Object.values(databases), ...Object.values(users)].some(({ clients }) =>
+    clients.some((client) => client !== 'localhost'),
+  );
+
+/** Finds the server's data directory and port, and refuses an unsafe take-over. */
+export function decide(params: Params, host: Host, wasApplied: boolean, answer: Answered<Found> | undefined): Decision {
+  if (answer?.is !== 'value')
+    return refuse(`Cannot inspect MariaDB on ${host.name}: ${answer?.reason ?? 'it did not respond'}`);
+  const fact = (word: string) => answer.value.find(([first]) => first === word)?.slice(1);
+  const has = (word: string): boolean => fact(word) !== undefined;
+  const owns = (setting: string): boolean => answer.value.some(([word, name]) => word === 'own' && name === setting);
+  const where = `MariaDB on ${host.name}`;
+  if (has('foreign'))
+    refuse(`The database server on ${host.name} cannot be taken over, because ${fact('foreign')?.join(' ')}`);
+  if (has('no-network') && hasRemoteClients(params))
+    refuse(`${where} has skip-networking, so \`clients\` cannot reach it. Remove that option`);
+  if (has('scattered') && (params.backups ?? params.restoring) !== undefined)
+    refuse(`${where} keeps InnoDB files outside its data directory, which \`backups\` cannot restore`);
+  const [data = params.data ?? DEFAULT_DATA, port = params.port ?? 3306] = fact('server') ?? [];
+  if ((params.data ?? data) !== data)
+    refuse(`${where} has the data directory ${data}, not ${params.data}. Move it on the host first, or omit \`data\``);
+  if ((params.port ?? Number(port)) !== Number(port))
+    refuse(`${where} has the port ${port}, not ${params.port}. Change it on the host first, or omit \`port\``);
+  const isNew = !has('server');
+  const addresses = fact('address')?.[0]?.split(',') ?? [];
+  // A hand-made server without data probably has a disk that is not mounted.
+  const hadData = wasApplied || (!isNew && !owns('datadir'));
+  return {
+    ...{ data, port: Number(port), isOurs: isNew || owns('datadir'), hasOwnFile: has('own-file') },
+    isTuned: params.tune ?? (isNew || has('tuned')),
+    isReachable:
+      !owns('bind_address') && addresses.some((address) => ['*', '::', '0.0.0.0', host.address].includes(address)),
+    isLost: hadData && !has('has-data') && !params.replace.includes(host.name),
+    isHalfRestored: has('restoring'),
+  };
+}

@@ -1,0 +1,43 @@
+#!/bin/bash
+# usage: inspect DATA
+#
+# Prints this host's MariaDB, one fact per line. It does not connect to it. DATA is where a new server would be created.
+set -u
+own=/etc/mysql/mariadb.conf.d/zz-rolecall.cnf
+if dpkg-query -W -f '${db:Status-Status}\n' 'mysql-server*' 'mysql-community-server*' 'percona-*server*' 2>/dev/null | grep -qx installed; then
+  echo 'foreign it is MySQL, which installing MariaDB would replace'
+fi
+is_running() {
+  for pid in $(pgrep -x 'mysqld|mariadbd'); do
+    grep -qsE 'docker|libpod|kubepods|lxc|machine\.slice' "/proc/$pid/cgroup" || return 0
+  done
+  return 1
+}
+data=$1
+if [ -x /usr/sbin/mariadbd ]; then
+  options=$(my_print_defaults --mysqld) || exit 1
+  option() { sed -n "s/^--\(loose[-_]\)\?$1=//p" <<<"$options" | tail -n 1; }
+  # Without its unit, only the package for drills is installed. systemctl cannot reach systemd from a query.
+  if [ -e "$own" ] || [ -e /lib/systemd/system/mariadb.service ] || is_running; then
+    data=$(option datadir)
+    data=${data:-/var/lib/mysql} port=$(option port) address=$(option 'bind[-_]address')
+    echo "server ${data%/} ${port:-3306}"
+    echo "address ${address:-*}"
+  fi
+  if grep -qE '^--skip[-_]networking(=1|=on)?$' <<<"$options"; then echo no-network; fi
+  if grep -qiE '^--wsrep[-_]on(=1|=on)?$' <<<"$options"; then echo 'foreign it is a member of a Galera cluster'; fi
+  if { cat /etc/systemd/system/mariadb.service{,.d/*.conf} | grep -v '^ *#'; } 2>/dev/null | grep -qE -- '--(datadir|port|defaults-[a-z-]*)\b'; then
+    echo 'foreign its unit sets --datadir, --port or an option file. Move that to /etc/mysql'
+  fi
+  if compgen -G "$data/master*.info" >/dev/null; then echo 'foreign it is a replica'; fi
+  if grep -qE '^--innodb[-_](data[-_]home[-_]dir|log[-_]group[-_]home[-_]dir|undo[-_]directory)=' <<<"$options"; then echo scattered; fi
+elif is_running; then
+  echo 'foreign it is not from a package'
+fi
+if [ -d "$data/mysql" ]; then echo has-data; fi
+if [ -e "$(readlink -m "$data").restoring" ]; then echo restoring; fi
+if [ -e "$own" ]; then
+  echo own-file
+  sed -nE 's/^(datadir|port|bind_address) =.*/own \1/p; s/^# tuned$/tuned/p' "$own"
+fi
+exit 0

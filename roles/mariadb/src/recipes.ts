@@ -1,0 +1,82 @@
+import {
+  act,
+  bootstrapNode,
+  type Members,
+  type Recipe,
+  type RecipeContext,
+  refuse,
+  type Step,
+  step,
+} from '@rolecall/roles';
+import type { Decision, Server } from './decide.ts';
+import type { Params } from './params.ts';
+import { ARCHIVE, BACKUP_DEADLINE_MS, task } from './program.ts';
+
+type Context = RecipeContext<Params, Decision> & Members;
+
+const LONG = { deadline: BACKUP_DEADLINE_MS };
+
+const serverOf = (context: Context): Server => ({ ...context, host: bootstrapNode(context.members) });
+
+const tidy = ({ members }: Context): Step =>
+  step.run('tidy', 'delete the temporary archive', { on: members, run: [act.command(['rm', '-f', ARCHIVE])] });
+
+/** Takes a backup of the running server, and copies it to the controller. */
+export function backup(context: Context): Recipe {
+  const [server, name] = [serverOf(context), `${context.use}.xb.zst`];
+  // A file of its own, so that a backup never replaces the archive of an unfinished restore.
+  const path = `${ARCHIVE}.outgoing`;
+  const run = [
+    act.command(task(server, 'backup', path), { name: 'take a backup', ...LONG }),
+    act.keep(path, name, LONG),
+  ];
+  return {
+    steps: [step.run('backup', 'take a backup, and copy it to the controller', { on: server.host, run, keeps: name })],
+    finally: [
+      step.run('tidy', 'delete the temporary archive', { on: server.host, run: [act.command(['rm', '-f', path])] }),
+    ],
+  };
+}
+
+function fetch({ given, members, use }: Context): Step {
+  const unknown = Object.keys(given).find((key) => !/^(from|part-\d+)$/.test(key));
+  if (unknown !== undefined) refuse(`Unknown option --with ${unknown}. MariaDB restores only whole backups`);
+  const from =
+    /^[0-9a-f]{64}$/.exec(given.from ?? '')?.[0] ?? refuse(`Use --from to name a backup, such as ${use}.xb.zst`);
+  // With the checksum in its name, the step runs again if the recipe is resumed with another backup.
+  return step.run(`fetch-${from.slice(0, 12)}`, 'download the backup', {
+    on: members,
+    run: [act.fetch(from, ARCHIVE, LONG)],
+    fetches: [from],
+  });
+}
+
+export function restore(context: Context): Recipe {
+  const server = serverOf(context);
+  const noReturn = `${context.use} goes back to the backup. The present data stays in ${context.decided.data}.before-restore-DATE`;
+  return {
+    steps: [
+      fetch(context),
+      step.apply(`restore ${context.use}`, server.host, { params: { restoring: 'restore' }, noReturn }),
+      step.run('count', 'read every table', {
+        on: server.host,
+        run: [act.command(task(server, 'count-rows'), { name: 'count the rows', ...LONG })],
+      }),
+    ],
+  };
+}
+
+export function drill(context: Context): Recipe {
+  const server = serverOf(context);
+  return {
+    steps: [
+      fetch(context),
+      step.apply('install MariaDB', server.host, { params: { restoring: 'drill' } }),
+      step.run('count', 'restore the backup into a temporary server, and read every table', {
+        on: server.host,
+        run: [act.command(task(server, 'drill', ARCHIVE), { name: 'count the rows', ...LONG })],
+      }),
+    ],
+    finally: [tidy(context)],
+  };
+}

@@ -1,0 +1,139 @@
+import {
+  assert,
+  command,
+  type Declared,
+  directory,
+  file,
+  mysqlGrant,
+  mysqlUser,
+  pkg,
+  requireFact,
+  service,
+  timer,
+} from '@rolecall/roles';
+import { hasRemoteClients, type Server } from './decide.ts';
+import { objectResources } from './objects.ts';
+import { ARCHIVE, BACKUP_DEADLINE_MS, PROGRAM, PROGRAM_TEXT, task } from './program.ts';
+
+const EXPORTER = 'prometheus-mysqld-exporter';
+const MIB = 1024 ** 2;
+/** Removing the role must leave a server that still starts, and whose data can still be read. */
+const KEPT = { remove: 'keep' } as const;
+
+/** Memory is rounded, because the kernel reports slightly different totals, and a new value means a restart. */
+const bufferPoolOf = ({ host }: Server): string =>
+  `${Math.max(1, Math.round(requireFact(host.facts.mem).total / (512 * MIB))) * 256}M`;
+
+function settingLines(server: Server): readonly string[] {
+  const { params, decided } = server;
+  const settings = {
+    ...(decided.isOurs && { datadir: decided.data, port: decided.port }),
+    ...(decided.isTuned && { innodb_buffer_pool_size: bufferPoolOf(server) }),
+    ...(hasRemoteClients(params) && !decided.isReachable && { bind_address: '*' }),
+    ...params.settings,
+  };
+  const textOf = (value: string | number | boolean): string =>
+    typeof value === 'string' ? `"${value.replace(/["\\]/g, '\\$&')}"` : `${Number(value)}`;
+  return [
+    ...(decided.isTuned ? ['# tuned'] : []),
+    ...Object.entries(settings).map(([name, value]) =>
+      // This option takes a file name, so 0 would turn the log on.
+      name === 'log_bin' && typeof value === 'boolean'
+        ? `${value ? '' : 'skip_'}log_bin`
+        : `${name} = ${textOf(value)}`,
+    ),
+  ];
+}
+
+function toolResources({ params, host }: Server): readonly Declared[] {
+  const suffix = requireFact(host.facts.os).version === '22.04' ? '-10.6' : '';
+  return [
+    pkg(`mariadb-server-core${suffix}`, KEPT),
+    ...['mariadb-backup', 'zstd'].map((name) => pkg(name, params.restoring === 'drill' ? {} : KEPT)),
+    directory('/usr/local/lib/rolecall'),
+    file(PROGRAM, { content: PROGRAM_TEXT, mode: 0o755 }),
+  ];
+}
+
+function serverResources(server: Server): readonly Declared[] {
+  const { params, decided } = server;
+  const lines = settingLines(server);
+  const content = ['# Managed by Rolecall. Changes are overwritten.', '[mysqld]', ...lines, ''].join('\n');
+  // Creating this file restarts the server, and deleting it would not.
+  const restartOn =
+    lines.length > 0 || decided.hasOwnFile
+      ? [
+          file('/etc/mysql/mariadb.conf.d/zz-rolecall.cnf', {
+            content,
+            validate: task(server, 'validate', '{}'),
+            ...KEPT,
+          }),
+        ]
+      : [];
+  const verify = task(server, 'verify-settings');
+  const fill =
+    params.restoring === undefined
+      ? command('create the system tables', { argv: task(server, 'create'), creates: `${decided.data}/mysql` })
+      : command('restore the backup', {
+          argv: task(server, 'restore', ARCHIVE),
+          unless: task(server, 'restored', ARCHIVE),
+          timeoutMs: BACKUP_DEADLINE_MS,
+        });
+  return [
+    // The settings come before the server's package, which initializes the data directory that they name.
+    ...restartOn,
+    pkg('mariadb-server', { start: false, ...KEPT }),
+    ...(lines.length === 0 ? [] : [command('check that the settings are in effect', { argv: verify, unless: verify })]),
+    fill,
+    service('mariadb', { enabled: true, running: true, restartOn }),
+  ];
+}
+
+function backupResources(server: Server): readonly Declared[] {
+  const { backups } = server.params;
+  if (backups === undefined) return [];
+  const argv = task(server, 'scheduled-backup', backups.path, `${backups.keep}`);
+  return [
+    directory(backups.path, { mode: 0o700, ...KEPT }),
+    timer(`${server.use}-backup`, { argv, calendar: backups.calendar, spreadMs: 1_800_000, catchUp: true }),
+  ];
+}
+
+function exporterResources(): readonly Declared[] {
+  // Older exporters insist on a password, which a socket login ignores.
+  const login = file('/etc/mysql/rolecall-exporter.cnf', {
+    content: '[client]\nuser = prometheus\npassword = unused\nsocket = /run/mysqld/mysqld.sock\n',
+  });
+  const settings = file(`/etc/default/${EXPORTER}`, {
+    format: 'equals',
+    keys: { ARGS: `--config.my-cnf=${login.key}` },
+  });
+  return [
+    mysqlUser('prometheus', { socket: true }),
+    mysqlGrant('prometheus', { database: '*', privileges: ['PROCESS', 'BINLOG MONITOR', 'SLAVE MONITOR'] }),
+    pkg(EXPORTER, { start: false }),
+    login,
+    settings,
+    service(EXPORTER, { enabled: true, running: true, restartOn: [login, settings] }),
+  ];
+}
+
+export function resources(server: Server): readonly Declared[] {
+  const { use, params, host, decided } = server;
+  if (params.restoring === 'drill') return [...toolResources(server), pkg('mariadb-server', { start: false })];
+  if (decided.isHalfRestored && params.restoring === undefined) {
+    const hint = `Run "controller restore ${use}" again, or put the previous data back and delete ${decided.data}.restoring.`;
+    return [assert(`the restore of ${use} has finished`, { command: ['false'], hint })];
+  }
+  if (decided.isLost && params.restoring === undefined) {
+    const hint = `Mount ${decided.data}, run "controller restore ${use}", or add ${host.name} to \`replace\` to start without data.`;
+    return [assert(`${host.name} has the data of ${use}`, { command: ['false'], hint })];
+  }
+  return [
+    ...toolResources(server),
+    ...serverResources(server),
+    ...backupResources(server),
+    ...objectResources(params),
+    ...(params.metrics ? exporterResources() : []),
+  ];
+}

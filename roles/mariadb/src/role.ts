@@ -1,0 +1,58 @@
+import { act, ask, bootstrapNode, check, defineRole, type Job, programText } from '@rolecall/roles';
+import { DEFAULT_DATA, decide, type Found, type Server } from './decide.ts';
+import { params } from './params.ts';
+import { BACKUP_DEADLINE_MS, task } from './program.ts';
+import { backup, drill, restore } from './recipes.ts';
+import { resources } from './resources.ts';
+
+const INSPECT = programText(new URL('./inspect.sh', import.meta.url));
+const EXPORTER_PORT = 9104;
+
+/** The first backup does not wait for the schedule, so that a backup that cannot work fails the apply. */
+function jobs(server: Server): readonly Job[] {
+  const { backups } = server.params;
+  if (backups === undefined) return [];
+  const argv = task(server, 'scheduled-backup', backups.path, `${backups.keep}`);
+  return [
+    check('first-backup', {
+      lock: 'heavy',
+      done: ask.command(task(server, 'has-backup', backups.path), { reads: 'everything' }),
+      run: [act.command(argv, { name: 'take a backup', deadline: BACKUP_DEADLINE_MS })],
+    }),
+  ];
+}
+
+/** Runs one MariaDB server from the distribution's packages, with its databases, users and backups. */
+export const mariadb = defineRole({
+  name: 'mariadb',
+  params,
+  needs: { memory: '512MiB' },
+  cluster: { sizes: [1] },
+  observe: {
+    setup: ({ params: { data = DEFAULT_DATA } }) =>
+      ask.command(['bash', '-c', INSPECT, 'inspect', data], {
+        ...{ reads: 'everything', timeoutMs: 30_000 },
+        parse: ({ exitCode, stdout }): Found | undefined =>
+          exitCode === 0 ? stdout.split('\n').map((line) => line.split(' ')) : undefined,
+      }),
+  },
+  decide: ({ params: options, peers, answers, appliedOn }) => {
+    const host = bootstrapNode(peers);
+    return decide(options, host, appliedOn.length > 0, answers.setup?.[host.name]);
+  },
+  resources,
+  // The server answers a ping even if it rejects the login.
+  probe: ({ params: { restoring } }) =>
+    restoring === 'drill' ? null : ask.command(['mariadb-admin', '--silent', 'ping'], { timeoutMs: 15_000 }),
+  jobs,
+  recipes: { backup, restore, drill },
+  cannot: {
+    upgrade: "MariaDB is upgraded with the distribution's packages: take a backup, and run controller patch",
+    move: 'assign the role to the new host, and run controller restore',
+    replace: 'run controller restore',
+  },
+  outputs: ({ params: { metrics }, host: { address }, decided: { port } }) => ({
+    ...{ address, port },
+    metrics: metrics ? { job: 'mariadb', address, port: EXPORTER_PORT } : null,
+  }),
+});

@@ -1,0 +1,12 @@
+#!/bin/bash
+# usage: has-room OLD-DATA NEW-DATA
+set -eu -o pipefail
+parent=$2
+until [ -e "$parent" ]; do parent=$(dirname "$parent"); done
+# du fails if a file vanishes while it runs.
+needed=$(du -smL "$1" 2>/dev/null | cut -f 1) || true
+free=$(df -m --output=avail "$parent" | tail -n 1 | xargs)
+if [ "$free" -le "$((${needed:?} * 11 / 10))" ]; then
+  echo "The data has $needed MiB, and $parent has $free MiB free." >&2
+  exit 1
+fi

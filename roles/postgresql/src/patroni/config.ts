@@ -1,0 +1,102 @@
+import { type Host, type HostContext, hostPort, requireFact } from '@rolecall/roles';
+import { archiveSettings, hbaLines, type Settings, tunedSettings } from '../settings.ts';
+import type { Decision } from './decide.ts';
+import type { Params } from './params.ts';
+
+export type Member = HostContext<Params> & { readonly decided: Decision };
+
+export const CONFIG = '/etc/patroni';
+export const TLS = { authority: `${CONFIG}/ca.crt`, certificate: `${CONFIG}/member.crt`, key: `${CONFIG}/member.key` };
+/** The common name of every member's certificate. It logs in as postgres, so that no password needs to be rotated. */
+export const memberName = (use: string): string => `${use}.patroni.internal`;
+
+/** These must be equal on all members, so Patroni takes them only from etcd. */
+const SHARED =
+  /^(wal_level|wal_keep_size|track_commit_timestamp|max_(connections|wal_senders|prepared_transactions|locks_per_transaction|replication_slots|worker_processes))$/;
+export const isShared = (name: string): boolean => SHARED.test(name);
+
+const TLS_CLIENT = { sslmode: 'verify-full', sslrootcert: TLS.authority, sslcert: TLS.certificate, sslkey: TLS.key };
+
+export const settingsOf = ({ use, params, host }: Member): Settings => ({
+  ...(params.tune && tunedSettings(requireFact(host.facts.mem).total, Number(params.settings.max_connections) || 100)),
+  ...{ ssl: 'on', ssl_ca_file: TLS.authority, ssl_cert_file: TLS.certificate, ssl_key_file: TLS.key },
+  // The replication slot of a member that stays down would fill the disk.
+  max_slot_wal_keep_size: '10GB',
+  ...(params.backups !== undefined && archiveSettings(use)),
+  ...params.settings,
+});
+
+/** Returns the configuration that Patroni keeps in etcd. 20 s is the shortest lease that Patroni allows. */
+export const dynamicConfig = ({ synchronous, settings, patroni }: Params): object => ({
+  ...{ ttl: 20, loop_wait: 2, retry_timeout: 8, failsafe_mode: true },
+  ...{ synchronous_mode: synchronous, synchronous_mode_strict: synchronous },
+  ...patroni,
+  postgresql: {
+    use_pg_rewind: true,
+    parameters: {
+      wal_level: 'replica',
+      ...Object.fromEntries(Object.entries(settings).filter(([name]) => isShared(name))),
+    },
+  },
+});
+
+/** There is no `bootstrap` section, so a member without data can only copy it from the primary. */
+export function patroniConfig({ use, params, host, decided }: Member): object {
+  const { version, port, apiPort, etcd } = params;
+  const login = { username: 'postgres', ...TLS_CLIENT };
+  return {
+    ...{ scope: use, name: host.name, namespace: '/patroni', watchdog: { mode: 'off' } },
+    restapi: {
+      ...{ listen: hostPort(host.address, apiPort), connect_address: hostPort(host.address, apiPort) },
+      ...{
+        cafile: TLS.authority,
+        certfile: TLS.certificate,
+        keyfile: TLS.key,
+        verify_client: 'optional',
+        allowlist_include_members: true,
+      },
+    },
+    ctl: { cacert: TLS.authority, certfile: TLS.certificate, keyfile: TLS.key },
+    etcd3: {
+      ...{ protocol: 'https', hosts: etcd.endpoints.map((url) => url.replace(/^https:\/\/|\/$/g, '')) },
+      ...{ cacert: TLS.authority, cert: TLS.certificate, key: TLS.key },
+    },
+    postgresql: {
+      ...{ listen: `*:${port}`, connect_address: hostPort(host.address, port), use_unix_socket: true },
+      ...{
+        data_dir: decided.data,
+        bin_dir: `/usr/lib/postgresql/${version}/bin`,
+        custom_conf: `${CONFIG}/postgresql.conf`,
+      },
+      authentication: { superuser: login, replication: login },
+      basebackup: { checkpoint: 'fast' },
+      parameters: {
+        unix_socket_directories: '/var/run/postgresql',
+        hba_file: `${CONFIG}/pg_hba.conf`,
+        ident_file: `${CONFIG}/pg_ident.conf`,
+      },
+    },
+  };
+}
+
+export function hbaText({ params, peers }: Member): string {
+  const networks = [...peers.map(({ address }) => address), '127.0.0.1', '::1'].map(
+    (address) => `${address}/${address.includes(':') ? 128 : 32}`,
+  );
+  const members = networks.flatMap((network) =>
+    ['all', 'replication'].map((database) => `hostssl ${database} postgres ${network} cert map=members`),
+  );
+  return [...['local all all peer', 'local replication postgres peer'], ...members, ...hbaLines(params), ''].join('\n');
+}
+
+/** Returns an entry for pg_service.conf that leads to whichever member is the primary. */
+export function serviceEntry(use: string, port: number, members: readonly Host[]): string {
+  const options = {
+    host: members.map(({ address }) => address).join(','),
+    port,
+    target_session_attrs: 'read-write',
+    connect_timeout: 3,
+    ...TLS_CLIENT,
+  };
+  return [`[${use}]`, ...Object.entries(options).map(([name, value]) => `${name}=${value}`)].join('\n');
+}

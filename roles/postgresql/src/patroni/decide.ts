@@ -1,0 +1,41 @@
+import { type Answers, bootstrapNode, type ClusterContext, refuse, valuesByHost } from '@rolecall/roles';
+import type { Params } from './params.ts';
+
+export interface Decision {
+  readonly data: string;
+  readonly port: number;
+  /** The member that runs initdb, or null if the cluster has ever had data. No other member can create one. */
+  readonly creator: string | null;
+  readonly primary: string | null;
+  /** No member has data, although the cluster has had some. */
+  readonly isLost: boolean;
+  readonly isHalfRestored: boolean;
+}
+
+export const directoryOf = ({ use, params }: Pick<ClusterContext<Params>, 'use' | 'params'>): string =>
+  params.directory ?? `/var/lib/postgresql/${use}`;
+
+/** Decides from the lines that inspect.sh printed on each member. */
+export function decide(context: ClusterContext<Params>, answers: Answers<readonly string[]>): Decision {
+  const { params, peers, record } = context;
+  const found = valuesByHost(answers);
+  const hostsWith = (fact: string): readonly string[] =>
+    found.flatMap(([host, lines]) => (lines.includes(fact) ? host : []));
+  for (const [host, lines] of found) {
+    const reason = lines.find((line) => line.startsWith('foreign '))?.slice('foreign '.length);
+    if (reason !== undefined) refuse(`${host} cannot be a member of ${context.use}, because ${reason}`);
+  }
+  const silent = peers.find(({ name }) => answers[name]?.is !== 'value');
+  const isEmpty = hostsWith('has-data').length === 0;
+  if (record?.formed !== true && isEmpty && silent !== undefined)
+    refuse(`Cannot create ${context.use} until ${silent.name} has been inspected, because it may have data`);
+  return {
+    data: `${directoryOf(context)}/data`,
+    port: params.port,
+    creator:
+      isEmpty && record?.formed !== true && hostsWith('was-member').length === 0 ? bootstrapNode(peers).name : null,
+    primary: hostsWith('primary')[0] ?? null,
+    isLost: isEmpty && silent === undefined && (record?.formed === true || hostsWith('was-member').length > 0),
+    isHalfRestored: hostsWith('restoring').length > 0,
+  };
+}

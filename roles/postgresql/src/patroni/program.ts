@@ -1,0 +1,23 @@
+import { programText } from '@rolecall/roles';
+import { directoryOf } from './decide.ts';
+import type { Params } from './params.ts';
+
+type Context = { readonly use: string; readonly params: Params };
+
+export const PROGRAM = '/usr/local/lib/rolecall/patroni';
+export const PROGRAM_TEXT = programText(new URL('./patroni.sh', import.meta.url));
+const INSPECT = programText(new URL('./inspect.sh', import.meta.url));
+
+const argumentsOf = (context: Context): readonly string[] => [
+  ...[context.use, `${context.params.version}`, `${context.params.port}`, `${directoryOf(context)}/data`],
+];
+
+/** Returns the command for a task of the role's program. */
+export const task = (context: Context, ...args: readonly string[]): string[] => [
+  PROGRAM,
+  ...argumentsOf(context),
+  ...args,
+];
+
+/** Returns the command that inspects a host, which may not have the program yet. */
+export const inspection = (context: Context): string[] => ['bash', '-c', INSPECT, 'inspect', ...argumentsOf(context)];

@@ -1,0 +1,145 @@
+import { act, ask, check, defineRole, hostPort, type Job, replicasFirst } from '@rolecall/roles';
+import { BACKUP_DEADLINE_MS } from '../backups.ts';
+import { EXPORTER_PORT } from '../exporter.ts';
+import { type Member, TLS } from './config.ts';
+import { decide, directoryOf } from './decide.ts';
+import { params } from './params.ts';
+import { inspection, task } from './program.ts';
+import { backup, restore } from './recipes.ts';
+import { resources, stage } from './resources.ts';
+
+const QUERY = { reads: 'everything', timeoutMs: 30_000 } as const;
+
+interface Status {
+  readonly state?: string;
+  readonly role?: string;
+}
+
+const api = ({ host, params: { apiPort } }: Member, path: string): readonly string[] => [
+  ...[
+    'curl',
+    '--silent',
+    '--show-error',
+    '--noproxy',
+    '*',
+    '--cacert',
+    TLS.authority,
+    `https://${hostPort(host.address, apiPort)}${path}`,
+  ],
+];
+
+/** A member that has just restarted must have caught up before the next one stops. */
+function checkCluster({ host, params: { synchronous } }: Member, text: string): true | string {
+  const members: readonly (Status & { readonly name: string; readonly lag?: unknown })[] =
+    JSON.parse(text || '{}').members ?? [];
+  const self = members.find(({ name }) => name === host.name);
+  if (!members.some(({ role }) => role === 'leader')) return 'the cluster has no primary';
+  if (self?.role === 'leader') return true;
+  if (typeof self?.lag !== 'number' || self.lag > 16 * 1024 ** 2)
+    return `${host.name} has not caught up with the primary`;
+  return !synchronous || members.some(({ role }) => role === 'sync_standby') || 'no replica is synchronous yet';
+}
+
+function jobs(member: Member): readonly Job[] {
+  const {
+    params: { backups },
+    peers,
+  } = member;
+  const settings = check('settings', {
+    lock: 'maintenance',
+    done: ask.command(task(member, 'is-settled'), QUERY),
+    run: [
+      act.command(task(member, 'finish-settings'), {
+        name: 'publish the shared settings, and finish pending restarts',
+        deadline: '1h',
+      }),
+    ],
+  });
+  if (backups === undefined) return [settings];
+  const done = ask.command(task(member, 'has-backup'), {
+    ...QUERY,
+    until: ({ exitCode }) => exitCode === 0 || `this member sees no backup. All members must share the repository`,
+  });
+  const run = [
+    act.command(task(member, 'backup', 'full'), {
+      name: 'take a full backup on the primary',
+      deadline: BACKUP_DEADLINE_MS,
+    }),
+  ];
+  // The primary goes first. The others then prove that they see its backup, as they must after a failover.
+  const names = replicasFirst(
+    peers.map(({ name }) => name),
+    member.decided.primary ?? member.decided.creator ?? '',
+  ).toReversed();
+  return [
+    settings,
+    ...names.map((host, index) => check(`backup-${index + 1}`, { on: { host }, lock: 'heavy', done, run })),
+  ];
+}
+
+/** Runs PostgreSQL on three to five hosts, with automatic failover through Patroni and etcd. */
+export const patroni = defineRole({
+  name: 'patroni',
+  params,
+  needs: {
+    memory: '512MiB',
+    listens: [
+      { name: 'postgresql', port: 5432, param: 'port', unit: 'patroni.service', from: ['members'] },
+      { name: 'api', port: 8008, param: 'apiPort', unit: 'patroni.service', from: ['members'] },
+    ],
+  },
+  cluster: { sizes: [3, 4, 5], apartBy: 'server', maxUnavailable: 1 },
+  observe: {
+    setup: (context) =>
+      ask.command(inspection(context), {
+        ...QUERY,
+        parse: ({ exitCode, stdout }): readonly string[] | undefined =>
+          exitCode === 0 ? stdout.split('\n') : undefined,
+      }),
+  },
+  decide: ({ answers, ...context }) => decide(context, answers.setup),
+  // A member without data can only start after the member with the data.
+  order: ({ instances, record, decided: { primary, creator } }) =>
+    record?.formed === true
+      ? replicasFirst(instances, primary ?? '')
+      : replicasFirst(instances.toReversed(), primary ?? creator ?? '').toReversed(),
+  frozen: (context) => ({
+    version: context.params.version,
+    directory: directoryOf(context),
+    port: context.params.port,
+    'API port': context.params.apiPort,
+  }),
+  stage,
+  drain: (member) =>
+    member.record?.formed === true && member.params.restoring === undefined
+      ? [
+          act.command(task(member, 'hand-over'), {
+            name: 'switch over to a replica',
+            unless: task(member, 'is-replica'),
+          }),
+        ]
+      : [],
+  resources,
+  probe: (member) =>
+    ask.command(api(member, '/health'), {
+      until: ({ stdout, stderr }) => {
+        const { state = stderr.trim() }: Status = JSON.parse(stdout || '{}');
+        return state === 'running' || `PostgreSQL is not running: ${state}`;
+      },
+    }),
+  clusterProbe: (member) =>
+    ask.command(api(member, '/cluster'), { until: ({ stdout }) => checkCluster(member, stdout) }),
+  jobs,
+  recipes: { backup, restore },
+  cannot: {
+    upgrade: 'create a cluster with the new version, and move the data with pg_dump or logical replication',
+    move: 'add the new host to the site and apply, then remove the old one and apply',
+    replace: 'put the new host in its place in the site, and apply. It copies the data from the primary',
+    decommission: 'remove the host from the site, and apply',
+  },
+  outputs: ({ params: { metrics, port }, host: { address } }) => ({
+    ...{ address, port },
+    metrics: metrics ? { job: 'postgresql', address, port: EXPORTER_PORT } : null,
+  }),
+  clusterOutputs: ({ params: { port }, peers }) => ({ hosts: peers.map(({ address }) => address).join(','), port }),
+});

@@ -1,0 +1,1 @@
+export { wireguard } from './role.ts';

@@ -1,0 +1,8 @@
+import { programText } from '@rolecall/roles';
+
+export const PROGRAM = '/usr/local/lib/rolecall/wireguard';
+export const PROGRAM_TEXT = programText(new URL('./wireguard.sh', import.meta.url));
+/** The first line of the files that the role writes. */
+export const HEADER = '# Managed by Rolecall. Changes are overwritten.';
+
+export const task = (name: string, ...args: readonly string[]): string[] => [PROGRAM, name, ...args];
