@@ -4,9 +4,9 @@ import type { Peer, Target } from './peer.ts';
 import { installOnHost, versionOf, virtualEnvironment } from './tools.ts';
 import { plainFiles, type Workload } from './workload.ts';
 
-const environmentWith = () => virtualEnvironment('ansible', ['ansible-core', 'mitogen']);
+export const ansibleEnvironment = (): Promise<string> => virtualEnvironment('ansible', ['ansible-core', 'mitogen']);
 
-const settings: Readonly<Record<string, string>> = {
+export const ansibleSettings: Readonly<Record<string, string>> = {
   ANSIBLE_HOST_KEY_CHECKING: 'False',
   ANSIBLE_PIPELINING: 'True',
   ANSIBLE_NOCOLOR: '1',
@@ -19,7 +19,7 @@ export const ansible: Peer = {
   name: 'Ansible',
   note: 'ansible-core from PyPI, over ssh, pipelining on',
   hostPackages: ['python3', 'python3-apt'],
-  fetch: async () => versionOf(await environmentWith(), 'ansible-core'),
+  fetch: async () => versionOf(await ansibleEnvironment(), 'ansible-core'),
   prepare: async (target) => ready(target, {}),
 };
 
@@ -27,9 +27,9 @@ export const mitogen: Peer = {
   name: 'Ansible with mitogen',
   note: 'the same with the mitogen_linear strategy',
   hostPackages: ansible.hostPackages,
-  fetch: async () => versionOf(await environmentWith(), 'mitogen'),
+  fetch: async () => versionOf(await ansibleEnvironment(), 'mitogen'),
   prepare: async (target) => {
-    const bin = await environmentWith();
+    const bin = await ansibleEnvironment();
     const home = join(bin, '..');
     const [plugins] = globSync('lib/python3*/site-packages/ansible_mitogen/plugins/strategy', { cwd: home });
     if (plugins === undefined) throw new Error(`cannot find the mitogen strategy plugin in ${home}`);
@@ -41,12 +41,12 @@ async function ready({ host, folder, key, load }: Target, extraEnvironment: Read
   await installOnHost(host, ansible.hostPackages);
   const playbook = join(folder, 'site.json');
   writeFileSync(playbook, JSON.stringify([{ hosts: 'all', gather_facts: true, tasks: tasks(load) }]));
-  const bin = await environmentWith();
+  const bin = await ansibleEnvironment();
   const argv = [join(bin, 'ansible-playbook'), '-i', `${host.address},`, '-u', 'root', '--private-key', key, playbook];
   return {
     where: 'here',
     argv,
-    environment: { ...settings, ...extraEnvironment, ANSIBLE_HOME: folder, HOME: folder },
+    environment: { ...ansibleSettings, ...extraEnvironment, ANSIBLE_HOME: folder, HOME: folder },
   } as const;
 }
 
