@@ -37,7 +37,7 @@ function usesHome(node: TaskNode, { module, given }: Task): boolean {
 /** Ansible's modules expand environment variables in their paths. */
 const hasVariableInPath = ({ module, given }: Task): boolean =>
   [
-    given.chdir,
+    ...[given.chdir, given.creates, given.removes],
     ...(/^(file|copy|template|stat|lineinfile|blockinfile|get_url|unarchive)$/.test(module)
       ? [given.dest, given.path]
       : []),

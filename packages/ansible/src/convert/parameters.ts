@@ -17,6 +17,11 @@ const hasVersionPattern = ({ name, pkg }: Entry): boolean => /=[^"]*\*/.test(JSO
 const isPlainInstall = (given: Entry): boolean =>
   /^(present|installed)$/.test(String(given.state ?? 'present')) && !hasVersionPattern(given);
 
+const isRemote: IsUsed = (_, given) => isYes(given.remote_src);
+const hasOtherOptions: IsUsed = (value) =>
+  [value].flat().some((option) => !/^--strip-components=\d+$/.test(String(option)));
+const isUrl: IsUsed = (value) => /^(https?|file):\/\//.test(String(value));
+
 const SELINUX = { setype: isSet, seuser: isSet, serole: isSet, selevel: isSet };
 const APT = {
   name: (value: unknown) => /[<>]=/.test(JSON.stringify(value).replace(/\{[{%].*?[%}]\}/g, '')),
@@ -39,8 +44,15 @@ const SERVICE = { pattern: isSet, arguments: isSet, args: isSet, runlevel: isSet
 const UNSUPPORTED: Readonly<Record<string, Readonly<Record<string, IsUsed>>>> = {
   alternatives: { link: isSet, priority: isSet },
   apt: APT,
-  apt_repository: { codename: isSet },
-  authorized_key: { comment: isSet, manage_dir: isOff, exclusive: isOn, path: isSet, state: isNot('present') },
+  apt_repository: { codename: isSet, state: (value) => value === 'absent' },
+  authorized_key: {
+    key: isUrl,
+    comment: isSet,
+    manage_dir: isOff,
+    exclusive: isOn,
+    path: isSet,
+    state: isNot('present'),
+  },
   blockinfile: { marker_begin: isSet, marker_end: isSet, insertbefore: isSet, insertafter: isNot('EOF') },
   copy: {
     decrypt: isOff,
@@ -48,7 +60,7 @@ const UNSUPPORTED: Readonly<Record<string, Readonly<Record<string, IsUsed>>>> = 
     force: (value, given) => isOff(value, given) && isYes(given.remote_src),
     mode: (value) => value === 'preserve',
   },
-  debconf: { unseen: isOn },
+  debconf: { unseen: isOn, vtype: (value) => value === 'multiselect' },
   file: {
     recurse: (value, given) => isOn(value, given) && given.state === undefined,
     state: (value) => value === 'hard',
@@ -66,7 +78,7 @@ const UNSUPPORTED: Readonly<Record<string, Readonly<Record<string, IsUsed>>>> = 
   systemd_service: SERVICE,
   template: { newline_sequence: isNot('\n', '\\n'), mode: (value) => value === 'preserve' },
   timezone: { hwclock: isSet },
-  unarchive: { validate_certs: isOff },
+  unarchive: { validate_certs: isOff, owner: isRemote, group: isRemote, mode: isRemote, extra_opts: hasOtherOptions },
   user: {
     non_unique: isOn,
     move_home: isOn,

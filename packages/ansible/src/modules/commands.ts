@@ -36,8 +36,7 @@ function run(argv: readonly string[], given: ModuleParams, around: ModuleContext
       ...(options.changed_when === false ? { changesNothing: true } : {}),
     });
   // The `creates` of a resource must exist after the command has run, which Ansible does not require.
-  const exists = (path: string) =>
-    `{ cd ${dir === undefined ? globOf('~', user) : quoted(dir)} 2>/dev/null; ls -d -- ${globOf(path, user)}; } >/dev/null 2>&1`;
+  const exists = (path: string) => pathExists(path, user, dir);
   const conditions = [
     ...(removes === undefined ? [] : [exists(removes)]),
     ...(creates === undefined ? [] : [`! ${exists(creates)}`]),
@@ -56,6 +55,10 @@ function run(argv: readonly string[], given: ModuleParams, around: ModuleContext
   const hasCondition = options.failed_when !== undefined && !neverFails;
   return { program, neverFails: neverFails || !isIgnored, mayHaveFailed: isIgnored && hasCondition };
 }
+
+/** Returns a shell condition that holds if a glob matches. A relative one starts from `dir`, or the user's home. */
+export const pathExists = (path: string, user?: string, dir?: string): string =>
+  `{ cd ${dir === undefined ? globOf('~', user) : quoted(dir)} 2>/dev/null; ls -d -- ${globOf(path, user)}; } >/dev/null 2>&1`;
 
 /** Escapes a glob for the shell, and lets it expand a leading `~` to the home of the task's user. */
 function globOf(path: string, user = 'root'): string {

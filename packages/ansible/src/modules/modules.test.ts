@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { declaredBy, writeFiles } from '../testing/declared.ts';
 
@@ -55,6 +55,9 @@ test.each([
   ['{ user: { name: app, password_lock: true } }', 'ansible.module'],
   ['{ user: { name: app, password: x, update_password: on_create } }', 'ansible.module'],
   ['{ apt: { name: a, state: latest, default_release: b } }', 'ansible.module'],
+  ['{ apt_repository: { repo: deb http://localhost/ a main, state: absent } }', 'ansible.module'],
+  ['{ authorized_key: { user: app, key: "https://localhost/app.keys" } }', 'ansible.module'],
+  ['{ command: a, args: { creates: $HOME/a } }', 'ansible.task'],
   ['{ apt: { name: "a>=7" } }', 'ansible.module'],
   ['{ get_url: { url: "http://localhost/a", dest: /srv/a, force: "{{ true }}" } }', 'ansible.module'],
   ['{ copy: { dest: /srv/a, content: a, mode: u=rwx } }', 'ansible.task'],
@@ -141,6 +144,31 @@ test('get_url sets the mode of the file, not of the directory that it is downloa
     `download ${dir}`,
     `owner and mode of ${dir}/a`,
   ]);
+});
+
+test('get_url keeps the mode of a file that it replaces', async () => {
+  const [source, dest] = [join(dir, 'new-key'), join(dir, 'key')];
+  writeFileSync(source, 'new');
+  writeFileSync(dest, 'old', { mode: 0o600 });
+  const [download] = await resourcesOf(`{ get_url: { url: "file://${source}", dest: "${dest}" } }`);
+  expect(passes(download?.params.argv)).toBe(true);
+  expect([readFileSync(dest, 'utf8'), statSync(dest).mode & 0o777]).toEqual(['new', 0o600]);
+});
+
+test.each([
+  ['.', false],
+  ['missing', true],
+])("Ansible's unarchive only sets the owner of what it extracts, and obeys `creates: %s`", async (name, runs) => {
+  const given = `src: /a.tgz, dest: /usr/local, remote_src: true, owner: app, creates: "${join(dir, name)}"`;
+  const list = await resourcesOf(`{ unarchive: { ${given} } }`);
+  expect(list.map(({ kind, onlyIf }) => [kind, passes(onlyIf)])).toEqual([['ansible.module', runs]]);
+});
+
+test.each([
+  ['{ sysctl: { name: net.ipv4.ip_forward, value: yes } }', 'net.ipv4.ip_forward=1'],
+  ['{ debconf: { name: a, question: a/b, vtype: boolean, value: true } }', 'a a/b boolean true'],
+])('%s writes the boolean as its program expects it', async (task, text) => {
+  expect((await resourcesOf(task)).at(-1)?.params.argv).toContain(text);
 });
 
 test.each([

@@ -2,11 +2,19 @@ import { JinjaError } from '../jinja/error.ts';
 import type { Module } from './module.ts';
 import { requireText, text, yes } from './values.ts';
 
+/** Ansible writes boolean words as numbers. */
+const sysctlValue = (value: string): string =>
+  value
+    .replace(/^(y|yes|on|true|t)$/i, '1')
+    .replace(/^(n|no|off|false|f)$/i, '0')
+    .trim();
+
 const sysctl: Module = {
   accepts: ['name', 'key', 'value', 'val', 'state', 'sysctl_set', 'reload', 'ignoreerrors', 'sysctl_file'],
-  run(given, { add }) {
+  run(given, { add, isLegacy }) {
     if (text(given, 'state') === 'absent') throw new JinjaError('unsupported', 'removing a sysctl is not supported');
-    const [name, value] = [requireText(given, 'name', 'key'), requireText(given, 'value', 'val')];
+    const [name, written] = [requireText(given, 'name', 'key'), requireText(given, 'value', 'val')];
+    const value = isLegacy ? written : sysctlValue(written);
     const file = text(given, 'sysctl_file') ?? '/etc/sysctl.conf';
     const match = `^\\s*${name.replaceAll('.', '[.]')}\\s*=`;
     add('file', file, { lines: [{ line: `${name}=${value}`, match, last: true }] });
@@ -49,12 +57,14 @@ const localeGen: Module = {
 
 const debconf: Module = {
   accepts: ['name', 'pkg', 'question', 'setting', 'selection', 'value', 'answer', 'vtype', 'unseen'],
-  run(given, { add }) {
+  run(given, { add, isLegacy }) {
     const [owner, question] = [
       requireText(given, 'name', 'pkg'),
       requireText(given, 'question', 'selection', 'setting'),
     ];
-    const [value, type] = [text(given, 'value', 'answer') ?? '', text(given, 'vtype') ?? 'string'];
+    const [written, type] = [text(given, 'value', 'answer') ?? '', text(given, 'vtype') ?? 'string'];
+    // Packages compare the answer with `true`, and a YAML boolean prints as `True`.
+    const value = type === 'boolean' && !isLegacy ? written.toLowerCase() : written;
     add('command', `the answer to ${question}`, {
       argv: [
         'sh',
