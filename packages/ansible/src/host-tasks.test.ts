@@ -102,6 +102,18 @@ test('an edit that moves to an earlier task for the same file is reported', () =
   ]);
 });
 
+test("a file of root in a user's directory keeps its owner, or is reported", () => {
+  const tasks = `- { file: { path: /srv/app, state: directory, owner: app } }
+- { copy: { dest: /srv/app/a, content: a, mode: "0644" } }
+- { copy: { dest: /srv/app/b, content: a, mode: "0600" } }
+- { copy: { dest: /srv/app/c, content: a, owner: root } }
+- { copy: { dest: /srv/app/d, content: a, owner: app } }
+`;
+  const { outcomes, differences } = importRole(...roleWith(tasks), OPTIONS);
+  expect(outcomes.map(({ is }) => is)).toEqual(['converted', 'converted', 'on the host', 'on the host', 'converted']);
+  expect(differences).toEqual([{ at: 'tasks/main.yml:2', what: expect.stringContaining('/srv/app/a belongs to app') }]);
+});
+
 test('no_log reaches the tasks of an include through apply', () => {
   const role = roleWith('[{ include_tasks: { file: inner.yml, apply: { no_log: true } } }]');
   writeFiles(role[0], { 'tasks/inner.yml': '- command: login secret' });

@@ -31,7 +31,7 @@ export interface HostTaskDecisions {
   registeredInside(entry: Entry): readonly string[];
   conditionReason(entry: Entry): string | undefined;
   resultOfOtherHost(entry: Entry): string | undefined;
-  mergeDifferenceOf(entry: Entry): string | undefined;
+  differenceOf(entry: Entry): string | undefined;
 }
 
 /** Facts about all tasks of a play and its roles that affect the conversion of a single task. */

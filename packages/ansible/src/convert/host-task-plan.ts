@@ -1,5 +1,6 @@
 import { HOST_VALUE } from '../jinja/host-filters.ts';
 import type { Dict } from '../jinja/values.ts';
+import { type ForeignFile, foreignFiles } from './directory-owners.ts';
 import { HostTaskReasons, isOn } from './host-task-reasons.ts';
 import { READS_INNER_ITEM, readsInnerItem } from './item-conditions.ts';
 import { tagsOf } from './keywords.ts';
@@ -31,13 +32,13 @@ const overlap = (one: Root, other: Root): boolean =>
 
 type PlacedClaim = Claim & { readonly root: Root };
 
+const claimsIn = (root: Root): readonly PlacedClaim[] =>
+  [...descendantsOf(root.node)]
+    .filter(({ isHandler, isLeaf }) => isLeaf && !isHandler)
+    .flatMap((node) => claimsOf(node, root.values).map((claim) => ({ ...claim, root })));
+
 /** Returns the pairs of tasks that manage the same thing on a host. */
-function claimPairs(roots: readonly Root[]): readonly (readonly [PlacedClaim, PlacedClaim])[] {
-  const all = roots.flatMap((root) =>
-    [...descendantsOf(root.node)]
-      .filter(({ isHandler, isLeaf }) => isLeaf && !isHandler)
-      .flatMap((node) => claimsOf(node, root.values).map((claim) => ({ ...claim, root }))),
-  );
+function claimPairs(all: readonly PlacedClaim[]): readonly (readonly [PlacedClaim, PlacedClaim])[] {
   return [...Map.groupBy(all, ({ subject }) => subject).values()]
     .flatMap((claims) => claims.flatMap((later, i) => claims.slice(0, i).map((earlier) => [earlier, later] as const)))
     .filter(([earlier, later]) => earlier.node !== later.node || haveConflictingLines(earlier, later))
@@ -62,7 +63,7 @@ export class HostTaskPlan {
   readonly #rules: HostTaskReasons;
   /** For a task, why it runs on the host. For a block, include or role, why the host evaluates its conditions. */
   readonly #reasons = new Map<Entry, string>();
-  readonly #merges = new Map<Entry, string>();
+  readonly #differences = new Map<Entry, string>();
 
   constructor({ graph, roots, definitions, reads }: PlanInput) {
     this.#graph = graph;
@@ -78,7 +79,9 @@ export class HostTaskPlan {
     for (const { entry } of this.flow.nodes.filter(({ isLeaf }) => !isLeaf))
       for (const name of this.registeredInside(entry))
         if (this.flow.namesOf(entry).includes(name)) this.recorded.add(name);
-    const pairs = claimPairs(roots);
+    const claims = roots.map(claimsIn);
+    for (const file of claims.flatMap(foreignFiles)) this.#placeForeignFile(file);
+    const pairs = claimPairs(claims.flat());
     for (const [earlier, later] of pairs.filter((pair) => this.#isProcedure(...pair))) {
       for (const { node } of [earlier, later]) this.#require(node, `several tasks change ${later.subject} in turn`);
     }
@@ -91,14 +94,14 @@ export class HostTaskPlan {
     for (const [earlier, later] of pairs.filter(([{ root }, other]) => root === other.root)) {
       const order = orders.get(later.root) ?? [];
       const between = order.slice(order.indexOf(earlier.node) + 1, order.indexOf(later.node));
-      const difference = this.#merges.get(later.node.entry) ?? mergeDifference(earlier, later, between);
-      if (difference !== undefined) this.#merges.set(later.node.entry, difference);
+      const difference = this.#differences.get(later.node.entry) ?? mergeDifference(earlier, later, between);
+      if (difference !== undefined) this.#differences.set(later.node.entry, difference);
     }
   }
 
-  /** Returns how a task behaves differently because it is merged with an earlier one, unless it is a host task. */
-  mergeDifferenceOf(entry: Entry): string | undefined {
-    return this.#reasons.has(entry) ? undefined : this.#merges.get(entry);
+  /** Returns how a task behaves differently because of an earlier task, unless it is a host task. */
+  differenceOf(entry: Entry): string | undefined {
+    return this.#reasons.has(entry) ? undefined : this.#differences.get(entry);
   }
 
   readsRecorded(names: readonly string[]): boolean {
@@ -157,6 +160,11 @@ export class HostTaskPlan {
 
   #require(node: TaskNode, reason: string | undefined): void {
     if (reason !== undefined && !this.#reasons.has(node.entry)) this.#reasons.set(node.entry, reason);
+  }
+
+  #placeForeignFile({ claim: { node, subject }, needsRoot, directoryOwner: owner }: ForeignFile): void {
+    if (needsRoot) this.#require(node, `root must own ${subject}, in a directory of ${owner}`);
+    else this.#differences.set(node.entry, `${subject} belongs to ${owner}, who owns its directory, and not to root`);
   }
 
   #isProcedure(earlier: PlacedClaim, later: PlacedClaim): boolean {

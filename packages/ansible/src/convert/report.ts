@@ -56,6 +56,7 @@ const ALWAYS_DIFFERENT = [
   'Tasks that manage the same file, package, user or service become one resource, at the position of the first.',
   'A handler that was notified before a failure runs at the next apply.',
   'A file that a task manages as a non-root user belongs to that user, unless the task sets `owner`.',
+  'A file without `owner` belongs to the owner of its directory, if the play sets that. In any other directory of a user, the plan rejects a file of root.',
   'An apply cannot select tasks by tag. Only the import can leave some out, with `--skip-tags`.',
   'Commands run without a login session, and programs that they leave in the background are stopped. As root they start in /root, and as another user in /.',
   'Before 2.19, Ansible turns a string that looks like a list or dictionary into one, and writes it back in its own format. The site only does that for loops and for variables that are assembled from several parts. Elsewhere, use `from_json`.',

@@ -18,6 +18,11 @@ export interface Claim {
   readonly state: string | undefined;
   /** Set for `lineinfile`. */
   readonly edit?: LineEdit;
+  readonly attributes?: {
+    readonly owner?: string | undefined;
+    readonly group?: string | undefined;
+    readonly mode?: unknown;
+  };
 }
 
 interface LineEdit {
@@ -92,7 +97,10 @@ export function claimsOf(node: TaskNode, values: Dict): readonly Claim[] {
     const { line, value, regexp, regex, state } = task.given;
     const [own, pattern] = [line ?? value, regexp ?? regex].map((given) => (given == null ? undefined : text(given)));
     const edit = task.module === 'lineinfile' && { edit: { line: own, pattern, isAbsent: text(state) === 'absent' } };
-    return claimOf(task.module, task.given, text).map(([subject, state]) => ({ node, subject, state, ...edit }));
+    const [owner, group] = [task.given.owner, task.given.group].map((name) => (name == null ? undefined : text(name)));
+    const attributes = { owner, group, mode: tryFill(variables, task.given.mode ?? null) ?? task.given.mode };
+    const claims = claimOf(task.module, task.given, text);
+    return claims.map(([subject, state]) => ({ node, subject, state, attributes, ...edit }));
   })
     .flat()
     .filter(

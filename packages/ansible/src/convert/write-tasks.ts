@@ -118,8 +118,8 @@ export class TaskWriter {
       if (this.#context.usage.mayMissFirstHost?.(entry)) this.#context.differs(at, FIRST_HOST_ONLY);
       if (id !== undefined) this.#context.differs(at, DELEGATED);
       if (notifiesByItem(entry)) this.#context.differs(at, NOTIFIES_BY_ITEM);
-      const merged = this.#context.usage.plan?.mergeDifferenceOf(entry);
-      if (merged !== undefined) this.#context.differs(at, merged);
+      const difference = this.#context.usage.plan?.differenceOf(entry);
+      if (difference !== undefined) this.#context.differs(at, difference);
     }
     for (const { why } of verdicts) this.#context.differs(at, why);
   }
