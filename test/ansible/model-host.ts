@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { provider } from '@rolecall/ansible/host-task';
 import type { Host } from '@rolecall/roles/provider';
 import type { Resource } from './model.ts';
@@ -34,8 +35,8 @@ export abstract class TestAgent {
       settle: async (id) => void this.#owed.delete(id),
     } satisfies Partial<Host> as Partial<Host> as Host;
     const [found] = await provider.read(host, [params]);
-    if (found?.is === 'absent') await provider.write(host, [{ params, found }]);
-    return found?.is === 'absent';
+    if (found?.is !== 'absent') return false;
+    return !isDeepStrictEqual(await provider.write(host, [{ params, found }]), { changed: false });
   }
 }
 

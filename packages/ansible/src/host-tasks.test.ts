@@ -83,6 +83,18 @@ test('all steps of a procedure run in order, but alternatives stay resources', (
   ]);
 });
 
+test.each(['found.stat.exists', '1 < 2'])(
+  'a stop if %s and a start under another condition are a procedure',
+  (when) => {
+    const tasks = `
+- { stat: { path: /a }, register: found }
+- { service: { name: app, state: stopped }, when: ${when} }
+- { service: { name: app, state: started }, when: 2 < 3 }
+`;
+    expect(outcomesOf(tasks).at(-1)).toBe('several tasks change service app in turn');
+  },
+);
+
 test("a path in a user's home is resolved on the host", () => {
   const tasks = '[{ copy: { dest: ~/a, content: a }, become_user: app }, { command: make chdir=~/src }]';
   expect(outcomesOf(tasks)).toEqual(Array(2).fill('its path depends on the home of a user'));

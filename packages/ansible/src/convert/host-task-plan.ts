@@ -172,8 +172,9 @@ export class HostTaskPlan {
     const isOneUse = earlier.root === later.root && !pair.some(({ node }) => isOn(node, 'delegate_to'));
     // A resource has one guard.
     const hasTwoGuards =
-      pair.every(({ state, subject }) => state !== undefined && subject.startsWith('/')) &&
-      pair.some(({ node }) => this.#rules.dependence(node).isGuarded);
+      pair.every(
+        ({ state, subject }) => state !== undefined && (subject.startsWith('/') || earlier.state !== later.state),
+      ) && pair.some(({ node }) => this.#rules.dependence(node).isGuarded);
     return hasTwoGuards || contradict(earlier, later, isOneUse);
   }
 

@@ -16,6 +16,8 @@ export interface Claim {
   readonly subject: string;
   /** Such as `started`, `absent`, `content` or `lines`. Undefined if the task only sets attributes. */
   readonly state: string | undefined;
+  /** Returns true if the task's conditions hold with the project's variables. */
+  readonly isKnownToRun: () => boolean;
   /** Set for `lineinfile`. */
   readonly edit?: LineEdit;
   readonly attributes?: {
@@ -99,8 +101,10 @@ export function claimsOf(node: TaskNode, values: Dict): readonly Claim[] {
     const edit = task.module === 'lineinfile' && { edit: { line: own, pattern, isAbsent: text(state) === 'absent' } };
     const [owner, group] = [task.given.owner, task.given.group].map((name) => (name == null ? undefined : text(name)));
     const attributes = { owner, group, mode: tryFill(variables, task.given.mode ?? null) ?? task.given.mode };
+    const holds = (condition: string) => tryFill(variables, `{{ true if (${condition}) else false }}`) === true;
+    const isKnownToRun = () => conditionsAround(node).every(holds);
     const claims = claimOf(task.module, task.given, text);
-    return claims.map(([subject, state]) => ({ node, subject, state, attributes, ...edit }));
+    return claims.map(([subject, state]) => ({ node, subject, state, attributes, isKnownToRun, ...edit }));
   })
     .flat()
     .filter(
@@ -130,8 +134,9 @@ export const haveConflictingLines = ({ edit }: Claim, other: Claim): boolean =>
 const conditionsAround = (node: TaskNode): readonly string[] =>
   [node, ...ancestorsOf(node)].flatMap(({ conditions }) => conditions.map(({ text }) => text));
 
-/** Tasks that each have a condition of their own may be alternatives. */
+/** Tasks that each have a condition of their own may be alternatives, unless both conditions hold today. */
 function mayBothRun(one: Claim, other: Claim): boolean {
+  if (one.isKnownToRun() && other.isKnownToRun()) return true;
   const [first, second] = [conditionsAround(one.node), conditionsAround(other.node)];
   return first.every((text) => second.includes(text)) || second.every((text) => first.includes(text));
 }

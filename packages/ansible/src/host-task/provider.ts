@@ -52,15 +52,19 @@ function failure(name: string, result: Dict, { noLog }: TaskSpec): ResourceError
   return new ResourceError('command_failed', `${name} failed: ${detail}`, { hint, lastLines: lastLines.map(String) });
 }
 
-/** Returns a warning if the task has failed without stopping the host. */
-async function runTask(host: Host, params: Params, task: TaskSpec): Promise<string | undefined> {
+const UNCHANGED = { changed: false } as const;
+
+/** A string is a warning that the task has failed without stopping the host. Undefined means that it made a change. */
+type Outcome = string | typeof UNCHANGED | undefined;
+
+async function runTask(host: Host, params: Params, task: TaskSpec): Promise<Outcome> {
   const { name, directory, play, runOn, marker } = params;
   const store = new Store(host, directory, play);
   const [facts, changed] = [await store.facts(), await changesOf(host, params)];
   const settle = async () => params.follows && (await host.settle(idOf(params)));
   if (Object.entries(task.flags).some(([flag, isSet]) => Object.hasOwn(facts, flag) !== isSet)) {
     await settle();
-    return undefined;
+    return UNCHANGED;
   }
   const execution = new Execution(task, facts, { run: (request) => runModule(host, store, request), sleep, changed });
   const isDue = (runOn?.some((id) => changed.includes(id)) ?? true) && (await passesGuard(host, task, name));
@@ -76,10 +80,11 @@ async function runTask(host: Host, params: Params, task: TaskSpec): Promise<stri
   if (marker !== undefined && result.changed === true && error === undefined) await writePrivate(host, marker, '');
   await store.saveFacts(execution.facts);
   await settle();
-  return error && `${error.message} (${isFatal ? 'handled by its block' : 'ignored'})`;
+  if (error !== undefined) return `${error.message} (${isFatal ? 'handled by its block' : 'ignored'})`;
+  return result.changed === true ? undefined : UNCHANGED;
 }
 
-async function write(host: Host, params: Params): Promise<string | undefined> {
+async function write(host: Host, params: Params): Promise<Outcome> {
   const task = params.task as unknown as TaskSpec;
   try {
     return params.start === undefined
@@ -110,9 +115,10 @@ export const provider: Provider<Params, { readonly done: boolean }> = {
       (await isIdle(host, params)) ? { is: 'present', state: { done: true } } : { is: 'absent' },
     ),
   async write(host, changes) {
-    let warning: string | undefined;
-    for (const { params } of changes) warning = (await write(host, params)) ?? warning;
-    return warning;
+    const outcomes: Outcome[] = [];
+    for (const { params } of changes) outcomes.push(await write(host, params));
+    const warning = outcomes.findLast((outcome) => typeof outcome === 'string');
+    return warning ?? (outcomes.includes(undefined) ? undefined : UNCHANGED);
   },
   /** A task's effects can't be undone. */
   async remove() {},

@@ -2,15 +2,19 @@
 
 Standard input is JSON; run-module.ts describes it. The result goes to a file, because output is copied to the run's log.
 """
-import base64
-import json
-import os
-import pwd
-import runpy
-import shutil
 import sys
-import tempfile
-import traceback
+
+try:
+    import base64
+    import json
+    import os
+    import pwd
+    import runpy
+    import shutil
+    import tempfile
+    import traceback
+except ImportError as error:
+    sys.exit(f"Ansible modules need Python's standard library, but {error.name} is missing: install the package python3")
 
 # An agent that restarts during a task takes the exit code 0 for success, without evaluating the result.
 EXIT_CODE = 75

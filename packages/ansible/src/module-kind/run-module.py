@@ -2,13 +2,17 @@
 
 The input is JSON with `zip` (the module and its imports, in base64), `name` (its Python module name) and `arguments`.
 """
-import base64
-import json
-import os
-import runpy
-import shutil
 import sys
-import tempfile
+
+try:
+    import base64
+    import json
+    import os
+    import runpy
+    import shutil
+    import tempfile
+except ImportError as error:
+    sys.exit(f"Ansible modules need Python's standard library, but {error.name} is missing: install the package python3")
 
 asked = json.load(sys.stdin)
 folder = tempfile.mkdtemp(prefix="rolecall-module-")

@@ -134,6 +134,9 @@ function importSummary(roles: ImportedProject['roles'], findings: Findings, writ
   const { left, differences, warnings } = findings;
   const report = join(dirname(written), 'IMPORT.md');
   const shown = differences.slice(0, MAX_DIFFERENCES).map(({ role, at, what }) => `  ${role} ${at}: ${what}\n`);
+  const usesPacks = roles.some(({ outcomes }) =>
+    outcomes.some(({ is }) => is === 'by its module' || is === 'on the host'),
+  );
   const hidden = differences.length - shown.length;
   const end =
     left.length === 0
@@ -145,12 +148,16 @@ function importSummary(roles: ImportedProject['roles'], findings: Findings, writ
     shown.length === 0
       ? ''
       : `These behave differently than in Ansible:\n${shown.join('')}${hidden === 0 ? '' : `  and ${hidden} more\n`}\n`,
+    usesPacks ? `${PACKS_NOTE}\n` : '',
     `Read ${report} before the first apply.\n`,
     end,
   ].join('');
 }
 
 const MAX_DIFFERENCES = 20;
+
+const PACKS_NOTE =
+  'Ansible modules and host tasks need the package python3 on the hosts. Each of the two also needs a pack that an admin trusts: the plan prints the command.';
 
 /** Summarizes whether the templates render the same as with the user's own Ansible. */
 function templateSummary(roles: ImportedProject['roles']): string {

@@ -40,7 +40,8 @@ export interface Provider<Params, State extends object> {
   guardOf?(params: Params): Guard | undefined;
   /**
    * Brings the differing resources to their desired state, or throws a `ResourceError`. Unless `together` is set, it may
-   * resolve to a string, which the result shows as a warning.
+   * resolve to a string, which the result shows as a warning. An action that is not `provable` may resolve to
+   * `{ changed: false }` if it found nothing to do.
    */
   write(host: Host, changes: readonly Write<Params, State>[]): Promise<unknown>;
   /**

@@ -47,10 +47,14 @@ async function write(
   const reason = instead?.do === 'restore' ? await instead.whyKeep?.(host) : undefined;
   if (reason !== undefined)
     return { at: 'done', outcome: 'ok', change: { ...planned, action: 'keep', differences: [], reason } };
-  const change = withWarning(planned, await provider.write(host, [{ params, found }]), bound);
-  if (isRoutine(bound)) return { at: 'done', outcome: 'ok', change };
+  const result = await provider.write(host, [{ params, found }]);
+  const change = withWarning(planned, result, bound);
+  if (isRoutine(bound) || (!isVerifiable(bound) && isUnchanged(result))) return { at: 'done', outcome: 'ok', change };
   return isVerifiable(bound) ? { at: 'verifying', change } : changed(change);
 }
+
+const isUnchanged = (result: unknown): boolean =>
+  typeof result === 'object' && result !== null && 'changed' in result && result.changed === false;
 
 /** Adds the warning that a provider's `write` returned, if any. */
 const withWarning = (change: Change, warning: unknown, { hide }: BoundResource): Change =>

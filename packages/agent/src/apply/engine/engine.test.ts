@@ -3,7 +3,7 @@ import type { Host } from '@rolecall/resources';
 import fc from 'fast-check';
 import { bindTo, MemoryHost, resource } from '../../testing/memory.ts';
 import { planned } from '../../testing/planned.ts';
-import type { Phase } from './advance.ts';
+import { advance, type Phase, readOne } from './advance.ts';
 import { type Applied, applyCatalog } from './apply.ts';
 
 const setting = (name: string, value = 'on') => resource('setting', name, { value });
@@ -61,6 +61,17 @@ test('writes the resources that differ and only counts the others', async () => 
   });
   expect(reported).toEqual(['changed b']);
   expect(memory.log).toEqual(['journal b', 'set b']);
+});
+
+test.each([
+  [{ changed: false }, 'ok'],
+  [undefined, 'changed'],
+])('an action that returns %j is %s', async (result, outcome) => {
+  const [found] = bindTo(new MemoryHost(), [setting('a')]);
+  if (found === undefined) throw new Error('the resource was not bound');
+  const bound = { ...found, provider: { ...found.provider, provable: () => false, write: async () => result } };
+  const writing = await advance({ at: 'reading' }, bound, readOne);
+  expect(await advance(writing, bound, readOne)).toMatchObject({ at: 'done', outcome });
 });
 
 test('a plan includes warnings even for unchanged resources', async () => {
