@@ -16,6 +16,7 @@ const DELEGATING_PLAY = `
       notify: note
     - lineinfile: { path: /srv/members, line: "{{ inventory_hostname }} {{ release }}", create: true }
       delegate_to: web1
+    - { command: 'true', run_once: true }
     - shell: echo unchanged >> /srv/notes
       when: written is not changed
     - shell: echo {{ store_password | upper }}
@@ -62,6 +63,7 @@ test('host tasks use results, trigger handlers only after a change, and hide wha
   expect(await out(fleet.host('web1'), 'ls', '/srv/app')).toBe('');
   for (let i = 0; i < 2; i++) runs.push(await succeed(fleet, ['apply', site, '-y', '-v']));
   for (const { stdout, stderr } of runs) expect(`${stdout}${stderr}`).not.toContain('hidden-token');
+  expect((await succeed(fleet, ['plan', site, '--limit', 'web2'])).stdout).toContain('`run_once` tasks only run');
   const second = runs.at(-1)?.stdout ?? '';
   expect(second).toMatch(/ansible\.task Find the version changed/);
   expect(second).not.toMatch(/ansible\.task Write a token without showing it changed/);

@@ -244,6 +244,7 @@ async function checkProject(project: string): Promise<void> {
   const { default: site } = await import(join(into, 'site.ts'));
   expect(evaluate(site)({ call: 'site' })).toMatchObject({
     uses: [{ rollout: { batch: [1, '50%'], maxFailed: 1 } }, {}],
+    roles: expect.arrayContaining([expect.objectContaining({ limitWarning: expect.stringContaining('run_once') })]),
   });
   const resourcesOf = resourcesIn(site);
   const [, module, ...others] = resourcesOf('web2');

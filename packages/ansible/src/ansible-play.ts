@@ -34,6 +34,7 @@ export interface AnsiblePlay
       | 'taskFiles'
       | 'modules'
       | 'hostTasks'
+      | 'runsOnce'
       | 'filters'
       | 'project'
       | 'playbook_dir'
@@ -78,8 +79,12 @@ export function todo(what: never): never {
 export function ansiblePlay(play: AnsiblePlay) {
   const at = placeOf(ansiblePlay);
   const includes = [...(play.includes ?? []), ...(play.imports ?? []), ...(play.roles ?? []).map(({ role }) => role)];
+  const implied = {
+    ...(play.sharesFacts && { hostTasks: true }),
+    ...(play.run_once ? { runsOnce: true as const } : {}),
+  } as const;
   const role = defineConverted(
-    { ...play, ...(play.sharesFacts && { hostTasks: true }), format: 2, includes, tasks: () => {} },
+    { ...play, ...implied, format: 2, includes, tasks: () => {} },
     (t, state) => state.runner.at(at, () => runPlay(play, t, state)),
     (itemsOf, context) => playItems(play, itemsOf, context, at),
   );

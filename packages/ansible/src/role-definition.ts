@@ -26,6 +26,8 @@ export interface AnsibleRole {
    * declaring the resources that they always have.
    */
   readonly format?: 2;
+  /** Set if a task has `run_once`, so that plans with `--limit` warn about it. */
+  readonly runsOnce?: true;
   /** The role's name in Ansible, if it differs from `name`. */
   readonly role_name?: string;
   /** `defaults/main.yml` */

@@ -117,6 +117,9 @@ const questionOf = (argv: readonly string[]) =>
 /** Returns the items to declare on a host. `itemsOf` evaluates the tasks for any of the play's hosts. */
 type Complete = (itemsOf: (host: string) => readonly Item[], context: HostContext) => readonly Item[];
 
+const RUN_ONCE_WARNING =
+  '`run_once` tasks only run on the first host of the play, so they are skipped unless --limit includes that host';
+
 /** Defines a Rolecall role that runs a converted role or play on each of its hosts. */
 export function defineConverted(role: AnsibleRole, start: Start, complete: Complete) {
   const all = withIncluded(role);
@@ -130,6 +133,7 @@ export function defineConverted(role: AnsibleRole, start: Start, complete: Compl
     name: role.name,
     params,
     ...(kinds.length === 0 ? {} : { kinds }),
+    ...(all.some(({ runsOnce }) => runsOnce) && { limitWarning: RUN_ONCE_WARNING }),
     observe: Object.fromEntries(
       reads.map((name, i) => [
         `read${i}`,

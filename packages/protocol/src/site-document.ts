@@ -98,6 +98,8 @@ export const RoleDocument = z.strictObject({
   declaredOnly: z.literal(true).optional(),
   /** Drift is repaired automatically when it is detected. */
   repairsDrift: z.literal(true).optional(),
+  /** A note for plans that are limited to some of the role's hosts. */
+  limitWarning: z.string().max(500).optional(),
   has: z.array(RolePart),
   /** The role's recipes. Omitted if there are none. */
   recipes: z.array(RecipeName).optional(),

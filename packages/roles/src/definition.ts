@@ -75,6 +75,11 @@ export interface Definition<
    */
   readonly repairsDrift?: true;
   /**
+   * A note for plans whose `--limit` selects only some of the role's hosts. At most 500 characters.
+   * @example 'Only the first host migrates the database.'
+   */
+  readonly limitWarning?: string;
+  /**
    * Files that a member generates once and that identify it, such as a node key or ID. The controller backs them up
    * once the member is up. If one later disappears or changes, every plan fails until an operator resolves it.
    */
@@ -184,6 +189,7 @@ export interface ErasedDefinition {
   readonly rollout?: RolloutInput;
   readonly storesData?: true;
   readonly repairsDrift?: true;
+  readonly limitWarning?: string;
   readonly identity?: readonly string[];
   readonly kinds?: readonly AnyKindInput[];
   /** Set by `declareRole`. */

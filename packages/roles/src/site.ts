@@ -145,6 +145,7 @@ const roleDocument = ({ definition, source }: KnownRole) => ({
   ...(definition.identity === undefined ? {} : { identity: identityOf(definition.identity, source) }),
   ...(definition.declaredOnly === undefined ? {} : { declaredOnly: definition.declaredOnly }),
   ...(definition.repairsDrift === undefined ? {} : { repairsDrift: definition.repairsDrift }),
+  ...(definition.limitWarning === undefined ? {} : { limitWarning: definition.limitWarning }),
   ...(definition.storesData === undefined ? {} : { storesData: definition.storesData }),
   has: definedParts(definition),
   ...(definition.recipes && { recipes: RecipeName.options.filter((name) => definition.recipes?.[name] !== undefined) }),

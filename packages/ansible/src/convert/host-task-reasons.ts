@@ -57,6 +57,8 @@ function notifyReason(node: TaskNode, { module, keywords }: Task): string | unde
 const SHOWS_NO_VALUES = /^(apt|package|service|systemd.*|file|stat|group|set_fact|include_vars|meta)$/;
 /** Modules that become commands, which a change can trigger. */
 const CAN_BE_TRIGGERED = /^(service|systemd.*|fail|assert|pause|stat|meta|include_vars)$/;
+/** Ansible edits the target of a link, whereas a `file` resource refuses to. */
+const USUAL_LINK = /^\/etc\/(resolv\.conf$|.*-enabled\/)/;
 const CHANGE = /^changed?$/;
 
 /** Finds the tasks that no ordinary resource can stand for, whatever the other tasks become. */
@@ -102,6 +104,8 @@ export class HostTaskReasons {
     if (isCommand(module) && this.#flow.hasSecret([task.given, entry[loopKeyword(entry) ?? '']]))
       return 'its command line has a secret, which other users of the host can see';
     if (module === 'lineinfile' && String(task.given.line).includes('\n')) return 'its line has a line break';
+    if (module.endsWith('infile') && USUAL_LINK.test(String(task.given.path ?? task.given.dest)))
+      return 'its path is usually a symbolic link';
     if (usesHome(node, task) && !task.isLocal) return 'its path depends on the home of a user';
     if (hasVariableInPath(task) && !task.isLocal) return 'its path has an environment variable';
     if (isPlanned(task) && isGuarded) return 'only the host can evaluate its condition';

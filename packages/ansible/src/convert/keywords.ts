@@ -192,7 +192,11 @@ export const KEYWORDS: Readonly<Record<string, Rule>> = {
   rescue: (_, { hasHostTasks }) => (hasHostTasks ? undefined : left('a block with `rescue`')),
   retries: converted,
   roles: converted,
-  run_once: unlessOff(differs('the other hosts do not wait for `run_once` tasks, and compute their own facts')),
+  run_once: unlessOff(
+    differs(
+      'the other hosts do not wait for `run_once` tasks, and compute their own facts. With --limit, the tasks are skipped unless it includes the first host',
+    ),
+  ),
   serial,
   strategy: unlessOneOf(
     ['linear', 'free', 'host_pinned', 'debug', 'mitogen_linear', 'mitogen_free'],

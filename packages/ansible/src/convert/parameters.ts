@@ -104,7 +104,10 @@ const each = (names: Readonly<Record<string, IsUsed>>, what: string) =>
 /** Parameters of any converted module that are dropped, with the consequence. */
 const DROPPED: readonly (readonly [name: string, isUsed: IsUsed, what: string])[] = [
   ...each(SELINUX, 'SELinux labels are not set'),
-  ...each({ backup: isOn }, '`backup` leaves no copy next to the file: use controller rollback'),
+  ...each(
+    { backup: isOn },
+    '`backup` leaves no copy next to the file: controller rollback restores the file, but runs no handlers',
+  ),
   ...each(
     { update_cache: isOn, 'update-cache': isOn, cache_valid_time: isSet },
     'package lists are refreshed when Rolecall needs them, not by this task',

@@ -57,6 +57,8 @@ const ALWAYS_DIFFERENT = [
   'A handler that was notified before a failure runs at the next apply.',
   'A file that a task manages as a non-root user belongs to that user, unless the task sets `owner`.',
   'A file without `owner` belongs to the owner of its directory, if the play sets that. In any other directory of a user, the plan rejects a file of root.',
+  'A rollback restores files, but runs no handlers, so services keep their new configuration. To go back, restore the variables and apply.',
+  'The plan rejects `lineinfile` and `blockinfile` on a symbolic link, and `copy` and `template` to a directory that is not standard and has no final `/`. Name the file itself.',
   'An apply cannot select tasks by tag. Only the import can leave some out, with `--skip-tags`.',
   'Commands run without a login session, and programs that they leave in the background are stopped. As root they start in /root, and as another user in /.',
   'Before 2.19, Ansible turns a string that looks like a list or dictionary into one, and writes it back in its own format. The site only does that for loops and for variables that are assembled from several parts. Elsewhere, use `from_json`.',

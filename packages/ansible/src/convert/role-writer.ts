@@ -146,6 +146,7 @@ export class RoleWriter {
       code.line(`names: () => [${folders.map((dir) => `...fileNames('${dir}/**')`).join(', ')}],`);
     if (this.#usesModules) code.line(reader('modules'));
     if (/\bt\.(onHost|whenOnHost|recover)\(/.test(body)) code.line('hostTasks: true,');
+    if (/\brun_once: (?!false)|ansible_play_hosts\[0\]/.test(body)) code.line('runsOnce: true,');
     const isFirstFound = (entry: Entry) =>
       /include|import_tasks/.test(readTask(entry)?.module ?? '') && /first_found/.test(JSON.stringify(entry));
     const taskFiles = [...role.tasks.keys()].filter(

@@ -64,6 +64,7 @@ test.each([
   ['{ copy: { src: /srv/a, dest: /srv/b, remote_src: true, validate: "check %s" } }', 'ansible.task'],
   ['{ command: a, args: { chdir: /srv/a/ } }', 'command'],
   ['{ command: a, args: { chdir: $HOME/a } }', 'ansible.task'],
+  ['{ lineinfile: { path: /etc/resolv.conf, line: a } }', 'ansible.task'],
   ['{ file: { path: /home/$USER/a, state: directory } }', 'ansible.task'],
   ['{ lineinfile: { path: /srv/a, line: "a\\nb" } }', 'ansible.task'],
   [`${line('regexp: "^#?Port", state: absent')}, ${line('regexp: ^Port, line: Port 22')}`, 'ansible.task'],

@@ -29,6 +29,7 @@ import { handOverResources } from './handover.ts';
 import { indexOfHost } from './host-index.ts';
 import { inheritedFrom, refuseCopied, refuseLost, withRestored } from './identity.ts';
 import { prepareJobs, refuseUnknownJobs } from './jobs.ts';
+import { limitNotes } from './limit-notes.ts';
 import { makeSecrets } from './make-secrets.ts';
 import { mapWithConcurrency } from './map-with-concurrency.ts';
 import { factsAccessorFor, labelsFor } from './members.ts';
@@ -140,7 +141,8 @@ export async function prepare(deps: PlanDeps, request: PrepareRequest): Promise<
   const isSelected = ({ instance }: PreparedInstance) => isChosen(partsOfInstance(presentName(site, instance)).use);
   const gone = former.gone.filter((removed) => (limited?.has(removed.host) ?? true) && isSelected(removed));
   const all = handOverResources(services, site.name, claims, [...instances, ...gone]);
-  const notes = [...former.notes, ...declaredOnly(site, graph), ...roleWarnings(decisions)];
+  const chosen = [...uses.values()].filter(({ use }) => isChosen(use));
+  const notes = [former.notes, declaredOnly(site, graph), roleWarnings(decisions), limitNotes(chosen, limited)].flat();
   const unselectedPackages = unselected.packages ?? new Map();
   return { site, graph, evaluator, uses, decisions, notes, unselectedPackages, instances: scopeLocks(site, all) };
 }

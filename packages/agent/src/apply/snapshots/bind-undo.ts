@@ -45,7 +45,11 @@ async function bindOne(
     place,
     instead: { do: 'keep', reason },
   });
-  if (prior === null || !isUndoable(provider)) return kept(`${resource.kind} resources cannot be rolled back`);
+  if (prior === null || !isUndoable(provider)) {
+    const advice =
+      'runOn' in resource.params ? '. A change triggered it, so run it by hand if the restored state needs it too' : '';
+    return kept(`${resource.kind} resources cannot be rolled back${advice}`);
+  }
   const reason = provider.keptByUndo?.(prior);
   if (reason !== undefined) return kept(reason);
   const bound = bindWithoutSecrets(resource, index, provider, context);

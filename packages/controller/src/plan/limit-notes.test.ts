@@ -1,0 +1,17 @@
+import type { HostName } from '@rolecall/protocol';
+import { limitNotes } from './limit-notes.ts';
+
+const hosts = ['a', 'b'] as HostName[];
+const USES = [
+  { use: 'app', role: { limitWarning: 'only a migrates' }, hosts },
+  { use: 'web', role: {}, hosts },
+];
+
+test.each([
+  [undefined, []],
+  [['a', 'b'], []],
+  [['c'], []],
+  [['b'], [{ event: 'noted', about: 'app', note: 'only a migrates' }]],
+])('a limit to %j has the notes %j', (limit, notes) => {
+  expect(limitNotes(USES, limit && new Set(limit as HostName[]))).toEqual(notes);
+});
