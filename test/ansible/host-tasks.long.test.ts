@@ -61,7 +61,7 @@ test('host tasks use results, trigger handlers only after a change, and hide wha
   }
   const runs = [await succeed(fleet, ['plan', site, '--diff'])];
   expect(await out(fleet.host('web1'), 'ls', '/srv/app')).toBe('');
-  for (let i = 0; i < 2; i++) runs.push(await succeed(fleet, ['apply', site, '-y', '-v']));
+  for (const flags of [['-v'], []]) runs.push(await succeed(fleet, ['apply', site, '-y', ...flags]));
   for (const { stdout, stderr } of runs) expect(`${stdout}${stderr}`).not.toContain('hidden-token');
   expect((await succeed(fleet, ['plan', site, '--limit', 'web2'])).stdout).toContain('`run_once` tasks only run');
   const second = runs.at(-1)?.stdout ?? '';

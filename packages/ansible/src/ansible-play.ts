@@ -80,7 +80,7 @@ export function ansiblePlay(play: AnsiblePlay) {
   const at = placeOf(ansiblePlay);
   const includes = [...(play.includes ?? []), ...(play.imports ?? []), ...(play.roles ?? []).map(({ role }) => role)];
   const implied = {
-    ...(play.sharesFacts && { hostTasks: true }),
+    ...(play.sharesFacts && { hostTasks: true as const }),
     ...(play.run_once ? { runsOnce: true as const } : {}),
   } as const;
   const role = defineConverted(

@@ -70,6 +70,22 @@ test.each([
   expect(outcomesOf(`[{ stat: { path: /a }, register: found }, { command: b, when: "${when}" }]`)[1]).toBe(outcome);
 });
 
+test.each([
+  ['{ command: a }, { command: b, when: found.stat.exists }', true],
+  ['{ command: a, when: found.stat.exists }, { command: b, when: found.stat.exists }', true],
+  ['{ block: [{ command: a }, { command: b }], when: found.stat.exists }', true],
+  ['{ command: a, loop: [1, 2], when: found.stat.exists }', true],
+  ['{ set_fact: { a: 1 } }, { block: [{ command: b }], when: found.stat.exists }, { command: c }', false],
+])('a result is recorded if the host can change before it is read: %s', (tasks, isRecorded) => {
+  const [outcome] = outcomesOf(`[{ stat: { path: /a }, register: found }, ${tasks}]`);
+  expect(outcome).toBe(isRecorded ? 'a later task reads found' : 'only looks');
+});
+
+test('the resources of a task are kept when its condition turns false', async () => {
+  const role = roleWith('[{ apt: { name: tree } }, { copy: { dest: /srv/a, content: a, force: false } }]');
+  expect(await declaredBy(...role)).toMatchObject([{ remove: 'keep' }, { remove: 'keep' }]);
+});
+
 test('all steps of a procedure run in order, but alternatives stay resources', () => {
   const service = (state: string, more = '') => `- { service: { name: app, state: ${state} }${more} }\n`;
   expect(outcomesOf(`${service('stopped')}- command: upgrade\n${service('started')}`)).toEqual([

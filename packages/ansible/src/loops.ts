@@ -114,7 +114,7 @@ export function itemsFor(word: string, given: unknown, files: Files, isLegacy = 
     }
     case 'with_subelements': {
       const [list, name, options] = itemsOf(over);
-      // Ansible leaves out the results of skipped tasks.
+      // Ansible omits the results of skipped tasks.
       const isKept = (item: unknown) => isLegacy || !isDict(item) || (item.skipped ?? false) === false;
       return applyFilter('subelements', isList(list) ? list.filter(isKept) : list, name, options);
     }

@@ -5,7 +5,7 @@ import { HostTasks } from './host-task/host-tasks.ts';
 import { withHostTasks } from './host-task/items.ts';
 import { ansibleTask } from './host-task/resource.ts';
 import { addHostVariables, type HostContext, params, playHosts } from './host-variables.ts';
-import type { Item } from './items.ts';
+import { type Item, isNamed } from './items.ts';
 import { JinjaError } from './jinja/error.ts';
 import { HOST_VALUE } from './jinja/host-filters.ts';
 import { ansibleEngine } from './jinja/index.ts';
@@ -117,6 +117,10 @@ const questionOf = (argv: readonly string[]) =>
 /** Returns the items to declare on a host. `itemsOf` evaluates the tasks for any of the play's hosts. */
 type Complete = (itemsOf: (host: string) => readonly Item[], context: HostContext) => readonly Item[];
 
+/** Ansible undoes nothing when a condition turns false or a loop gets shorter. */
+const keptWhenSkipped = (item: Item): Item =>
+  isNamed(item) ? item : { ...item, params: { ...item.params, remove: 'keep' } };
+
 const RUN_ONCE_WARNING =
   '`run_once` tasks only run on the first host of the play, so they are skipped unless --limit includes that host';
 
@@ -159,7 +163,8 @@ export function defineConverted(role: AnsibleRole, start: Start, complete: Compl
         const member = name === host.name ? host : (peers.find((peer) => peer.name === name) ?? host);
         return run(role, start, { host: member, peers, params: given, answers }).finish();
       };
-      return complete(itemsOf, { host, peers, params: given }).map(declareItem);
+      const items = complete(itemsOf, { host, peers, params: given });
+      return (role.format === undefined ? items : items.map(keptWhenSkipped)).map(declareItem);
     },
   });
 }

@@ -7,6 +7,7 @@ import { tagsOf } from './keywords.ts';
 import { mergeDifference } from './merged-tasks.ts';
 import { outcomeReason, READ_ONLY_MODULES } from './module-categories.ts';
 import { type Entry, isPlanned } from './read-task.ts';
+import { staleResults } from './stale-results.ts';
 import { type Claim, claimsOf, contradict, haveConflictingLines } from './subjects.ts';
 import { descendantsOf, type TaskGraph, type TaskNode } from './task-graph.ts';
 import { setBy, VariableFlow } from './variable-flow.ts';
@@ -79,6 +80,7 @@ export class HostTaskPlan {
     for (const { entry } of this.flow.nodes.filter(({ isLeaf }) => !isLeaf))
       for (const name of this.registeredInside(entry))
         if (this.flow.namesOf(entry).includes(name)) this.recorded.add(name);
+    for (const name of roots.flatMap(({ node }) => staleResults(node))) if (!reads.has(name)) this.recorded.add(name);
     const claims = roots.map(claimsIn);
     for (const file of claims.flatMap(foreignFiles)) this.#placeForeignFile(file);
     const pairs = claimPairs(claims.flat());

@@ -106,6 +106,12 @@ export class HostTaskReasons {
     if (module === 'lineinfile' && String(task.given.line).includes('\n')) return 'its line has a line break';
     if (module.endsWith('infile') && USUAL_LINK.test(String(task.given.path ?? task.given.dest)))
       return 'its path is usually a symbolic link';
+    if (
+      module === 'unarchive' &&
+      isNo(task.given.copy ?? true) &&
+      /"(owner|group|mode)":/.test(JSON.stringify(task.given))
+    )
+      return 'only its module can set the permissions of the extracted files';
     if (usesHome(node, task) && !task.isLocal) return 'its path depends on the home of a user';
     if (hasVariableInPath(task) && !task.isLocal) return 'its path has an environment variable';
     if (isPlanned(task) && isGuarded) return 'only the host can evaluate its condition';

@@ -59,12 +59,15 @@ const ALWAYS_DIFFERENT = [
   'A file without `owner` belongs to the owner of its directory, if the play sets that. In any other directory of a user, the plan rejects a file of root.',
   'A rollback restores files, but runs no handlers, so services keep their new configuration. To go back, restore the variables and apply.',
   'The plan rejects `lineinfile` and `blockinfile` on a symbolic link, and `copy` and `template` to a directory that is not standard and has no final `/`. Name the file itself.',
+  'The agent refuses to write into a directory that other regular users can change, and to replace a file with several hard links. The plan warns about it. Use `t.onHost` for such a task.',
+  'A new file or directory does not get the group of a setgid directory, unless the task sets `group`.',
+  "Commands and modules run with LC_ALL=C.UTF-8 instead of the host's locale. Set LC_ALL in `environment` for programs such as initdb.",
   'An apply cannot select tasks by tag. Only the import can leave some out, with `--skip-tags`.',
   'Commands run without a login session, and programs that they leave in the background are stopped. As root they start in /root, and as another user in /.',
   'Before 2.19, Ansible turns a string that looks like a list or dictionary into one, and writes it back in its own format. The site only does that for loops and for variables that are assembled from several parts. Elsewhere, use `from_json`.',
   "Packages are installed with their recommendations, whatever the host's apt configuration says, unless the task sets `install_recommends`.",
   'Facts are always available, even with `gather_facts: false`.',
-  'Deleting a task from the site removes the resources that it created.',
+  'As in Ansible, deleting or skipping a task removes nothing from the hosts. Neither does `controller destroy`.',
 ];
 
 const CONVERSIONS: Readonly<Record<Exclude<Outcome['is'], 'left'>, string>> = {

@@ -159,7 +159,7 @@ test('get_url keeps the mode of a file that it replaces', async () => {
 test.each([
   ['.', false],
   ['missing', true],
-])("Ansible's unarchive only sets the owner of what it extracts, and obeys `creates: %s`", async (name, runs) => {
+])("Ansible's unarchive only sets the owner of extracted files, and obeys `creates: %s`", async (name, runs) => {
   const given = `src: /a.tgz, dest: /usr/local, remote_src: true, owner: app, creates: "${join(dir, name)}"`;
   const list = await resourcesOf(`{ unarchive: { ${given} } }`);
   expect(list.map(({ kind, onlyIf }) => [kind, passes(onlyIf)])).toEqual([['ansible.module', runs]]);
