@@ -45,7 +45,7 @@ backup() {
     rm -f "$1.part"
     fail "$(tail -n 20 <<<"$log")"
   }
-  grep -iE 'warning|error' <<<"$log" >&2 || true
+  grep -iwE 'warning|error' <<<"$log" >&2 || true
   sync "$1.part"
   mv "$1.part" "$1"
 }

@@ -9,7 +9,7 @@ done
 # For its address, `listen ADDRESS:PORT` hides every site that only has `listen PORT`.
 grep -RhsoE --exclude='zz-rolecall-*' '^[^#]*\blisten\s+[0-9]+(\.[0-9]+){3}:[0-9]+' /etc/nginx/nginx.conf /etc/nginx/sites-enabled \
   /etc/nginx/conf.d | awk '$NF !~ /^(127\.|0\.0\.0\.0:)/ { print "listen=" $NF }' | sort -u
-# The ports of other sites. Those of the package's default site are marked, because the role may disable it.
+# The ports of other sites. The package's default site is marked, because the role may disable it.
 grep -RsoE --exclude='zz-rolecall-*' '^[^#]*\blisten\s+[^#]*' /etc/nginx/nginx.conf /etc/nginx/sites-enabled /etc/nginx/conf.d | awk '{
   mark = /^\/etc\/nginx\/sites-enabled\/default:/ ? "default-" : ""
   for (text = $0; match(text, /listen[ \t]+[^ \t;]+/); text = substr(text, RSTART + RLENGTH)) {

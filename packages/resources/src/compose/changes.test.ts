@@ -51,3 +51,11 @@ test('names the anonymous volumes that a removal detaches', () => {
   const mounts = ['a'.repeat(64), 'shop_data'].map((source) => ({ source, target: '/data' }));
   expect(detachedVolumes([{ ...RUNNING, mounts }])).toEqual([expect.stringContaining('a'.repeat(64))]);
 });
+
+test('warns that a renamed service leaves its anonymous volume behind', () => {
+  const mounts = [{ source: 'a'.repeat(64), target: '/data' }];
+  const project = projectOf({ services: { pg: { image: 'db' } } }, { ...RUNNING, mounts }, { model: withDb() });
+  expect(lostMounts(project, changesOf(project))).toEqual([
+    expect.stringContaining('which no new container will mount'),
+  ]);
+});

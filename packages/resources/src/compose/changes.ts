@@ -117,12 +117,13 @@ export const detachedVolumes = (containers: readonly Container[]): readonly stri
       .map(({ source, target }) => `${name} has ${target} in the volume ${source}, which no new container will mount`),
   );
 
-/** Returns a warning for each volume or directory that a recreated container would no longer mount. */
+/** Returns a warning for each volume or directory that a recreated or removed container would leave behind. */
 export function lostMounts({ desired: { model }, containers }: Project, changes: readonly Change[]): readonly string[] {
-  const recreated = containers.filter(({ service }) =>
-    changes.some((change) => change.service === service && change.action === 'recreate'),
-  );
-  return recreated.flatMap(({ name, service, mounts }) => {
+  const containersTo = (action: Change['action']): readonly Container[] =>
+    containers.filter(({ service }) =>
+      changes.some((change) => change.service === service && change.action === action),
+    );
+  const lost = containersTo('recreate').flatMap(({ name, service, mounts }) => {
     const { volumes = [], configs = [], secrets = [], volumes_from } = model.services[service] ?? {};
     const files = [
       ...configs.map(({ source, target = source }) => posix.resolve('/', target)),
@@ -139,4 +140,6 @@ export function lostMounts({ desired: { model }, containers }: Project, changes:
         : `${name} will no longer have the data of ${source} in ${target}`;
     });
   });
+  // A renamed service is removed, and its successor starts with empty anonymous volumes.
+  return [...lost, ...detachedVolumes(containersTo('remove'))];
 }
