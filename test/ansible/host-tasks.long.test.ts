@@ -76,4 +76,12 @@ test('host tasks use results, trigger handlers only after a change, and hide wha
   expect(await out(fleet.host('web1'), 'cat', '/srv/members')).toBe('web1 1\nweb2 1\n');
   expect((await fleet.host('web2').exec(['test', '-e', '/srv/members'])).exitCode).toBe(1);
   expect(await out(fleet.host('web2'), 'systemctl', '--failed', '--no-legend')).not.toContain('rolecall');
+  const { instances }: { instances: { done: { outcome: string; change: { key: string } }[] }[] } = JSON.parse(
+    (await succeed(fleet, ['apply', site, '-y', '--limit', 'web1', '--json'])).stdout,
+  );
+  const changed = instances
+    .flatMap(({ done }) => done)
+    .flatMap(({ outcome, change }) => (outcome === 'changed' ? change.key : []));
+  expect(changed).toContain('Find the version');
+  expect(changed).not.toContain('Write a token without showing it');
 }, 1_800_000);
