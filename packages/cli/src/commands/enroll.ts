@@ -34,6 +34,8 @@ Examples:
  */
 export const define: Define = (command, context) => {
   command
+    // `enroll list` has a --json of its own.
+    .enablePositionalOptions()
     .option('--host <name>', "name for the host (default: the machine's hostname, if not taken)")
     .option('--label <key=value>', 'a label to add to the host; may be repeated', collect, [])
     .option(
