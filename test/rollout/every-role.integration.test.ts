@@ -19,6 +19,7 @@ const EXPECTED: Readonly<Record<string, 'stateful' | 'rolling' | 'independent'>>
   cassandra: 'stateful',
   'control-plane': 'stateful',
   debconf: 'independent',
+  docker: 'independent',
   elasticsearch: 'stateful',
   etcd: 'stateful',
   java: 'independent',
@@ -26,6 +27,7 @@ const EXPECTED: Readonly<Record<string, 'stateful' | 'rolling' | 'independent'>>
   'kubernetes-objects': 'independent',
   'load-balancer': 'rolling',
   'log-shipping': 'independent',
+  mariadb: 'stateful',
   minio: 'stateful',
   nginx: 'independent',
   'node-exporter': 'independent',
@@ -37,6 +39,8 @@ const EXPECTED: Readonly<Record<string, 'stateful' | 'rolling' | 'independent'>>
   sft: 'stateful',
   'time-sync': 'independent',
   waku: 'stateful',
+  wireguard: 'independent',
+  'wireguard-keys': 'independent',
 };
 
 const FOLDERS = Object.keys(EXPECTED);
@@ -85,7 +89,8 @@ beforeEach(async () => {
 }, TIMEOUT_MS);
 
 test('every directory in roles/ has an entry here and in real-roles.ts', () => {
-  const folders = readdirSync(join(import.meta.dirname, '../../roles')).sort();
+  // wireguard adds a second use.
+  const folders = [...readdirSync(join(import.meta.dirname, '../../roles')), 'wireguard-keys'].sort();
   expect([FOLDERS, Object.keys(roles).sort()]).toEqual([folders, folders]);
 });
 
