@@ -88,6 +88,28 @@ longTest('a restore gives the rows of the backup, and a damaged backup stops no 
   expect(await outputOf(fleet, ...apply(params))).not.toMatch(CHANGED);
 });
 
+longTest('a resumed restore fails if the previous data was put back', async () => {
+  const params = { ...BASE, backups: { keep: 1 } };
+  const restore = recipe('restore', params, '--from', 'mariadb.xb.zst');
+  await sql('delete from old.orders where id > 10');
+  await runScript(
+    db(),
+    `rm -r /srv/mysql.before-restore-*; mkdir -p /run/systemd/system/mariadb.service.d; cd /run/systemd/system/mariadb.service.d
+    printf '[Service]\\nExecStartPre=/bin/false\\n' >broken.conf; systemctl daemon-reload`,
+  );
+  await failureOf(fleet, ...restore);
+  await runScript(
+    db(),
+    `rm /run/systemd/system/mariadb.service.d/broken.conf; systemctl daemon-reload; systemctl stop mariadb
+    rm -r /srv/mysql; mv /srv/mysql.before-restore-* /srv/mysql; systemctl reset-failed; systemctl start mariadb`,
+  );
+  expect(await failureOf(fleet, ...restore)).toContain('Nothing was restored');
+  const { locks }: { locks: { name: string }[] } = JSON.parse(await outputOf(fleet, 'locks', '--json'));
+  for (const { name } of locks) await outputOf(fleet, 'locks', 'release', name);
+  await outputOf(fleet, ...restore);
+  expect(await rows()).toBe('1000\t500500');
+});
+
 longTest('a drill reads every row on another host, and leaves no copy there', async () => {
   const output = await outputOf(fleet, ...recipe('drill', BASE, '--from', 'mariadb.xb.zst', '--on', 'spare-1'));
   expect(output).toContain('restore verified: 1001 rows in 2 tables');

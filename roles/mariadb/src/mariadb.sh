@@ -6,6 +6,8 @@ shift 2
 own=/etc/mysql/mariadb.conf.d/zz-rolecall.cnf
 # Exists while the data directory is being exchanged.
 restoring=$data.restoring
+# Has the inode of the previous data directory, until the restore has been verified.
+replaced=$data.replaced
 export HOME=/root
 cd /
 
@@ -105,12 +107,21 @@ restore() {
   touch "$restoring"
   systemctl stop mariadb
   if [ -e "$data" ]; then
+    stat -c %i "$data" >"$replaced"
     mv -T "$data" "$aside"
     echo "The previous data is in $aside."
   fi
   mv -T "$data.unpacked" "$data"
   sync -f "$data"
   rm "$restoring" "$1"
+}
+
+# A resumed recipe skips its finished steps, even if the previous data was put back by hand.
+verify_replaced() {
+  [ -e "$replaced" ] || return 0
+  [ "$(cat "$replaced")" != "$(stat -c %i "$data")" ] ||
+    fail "Nothing was restored: $data is the previous data again. Release the locks of this restore (controller locks), and start a new one."
+  rm "$replaced"
 }
 
 # usage: count_rows [CLIENT-OPTION…]
@@ -146,7 +157,11 @@ scheduled-backup) scheduled_backup "$@" ;;
 has-backup) compgen -G "$1/mariadb-*Z.xb.zst" >/dev/null ;;
 restore) restore "$1" ;;
 restored) [ ! -e "$1" ] && [ ! -e "$restoring" ] && [ -d "$data/mysql" ] ;;
-count-rows) { [ "$(sql <<<'SELECT @@datadir')" -ef "$data" ] || fail "The running server does not use $data."; } && count_rows ;;
+count-rows)
+  [ "$(sql <<<'SELECT @@datadir')" -ef "$data" ] || fail "The running server does not use $data."
+  verify_replaced
+  count_rows
+  ;;
 drill) drill "$1" ;;
 *) exit 64 ;;
 esac

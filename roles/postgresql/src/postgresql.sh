@@ -9,6 +9,8 @@ backup_config=/etc/pgbackrest/rolecall-$use.conf
 unit=postgresql@$version-$cluster
 # Exists from the start of a restore until the server has recovered.
 restoring=$data.restoring
+# Has the inode of the previous data directory, until the restore has been verified.
+replaced=$data.replaced
 cd /
 
 fail() {
@@ -87,6 +89,8 @@ archive_everything() {
   if "$bin/pg_isready" -q -p "$port"; then
     sql 'SELECT txid_current()' >/dev/null
     backrest check || echo 'The latest changes could not be archived.' >&2
+  else
+    echo 'PostgreSQL is not running. Changes that it had not archived will only be in the previous data.' >&2
   fi
 }
 
@@ -99,6 +103,7 @@ set_aside() {
   systemctl stop "$unit"
   if has_data || { [ -e "$data" ] && [ ! -e "$restoring" ]; }; then
     aside=$data.before-restore-$(date +%Y%m%dT%H%M%S)
+    stat -c %i "$data" >"$replaced"
     mv -T "$data" "$aside"
     echo "The previous data is in $aside."
   fi
@@ -127,6 +132,14 @@ restore() {
   for setting in recovery_target_time recovery_target_{action,timeline} restore_command hot_standby; do
     sql "ALTER SYSTEM RESET $setting"
   done
+}
+
+# A resumed recipe skips its finished steps, even if the previous data was put back by hand.
+verify_replaced() {
+  [ -e "$replaced" ] || return 0
+  [ "$(cat "$replaced")" != "$(stat -c %i "$data")" ] ||
+    fail "Nothing was restored: $data is the previous data again. Release the locks of this restore (controller locks), and start a new one."
+  rm "$replaced"
 }
 
 # usage: check_upgradable OLD-CONFIG
@@ -217,7 +230,10 @@ pack) (umask 077 && as_postgres tar -c -C "$1" "backup/$use" "archive/$use" >"$2
 set-aside) set_aside ;;
 restored) [ ! -e "$restoring" ] && [ -e "$data/PG_VERSION" ] ;;
 restore) restore "$@" ;;
-count-rows) count_rows "${1:-restore}" ;;
+count-rows)
+  verify_replaced
+  count_rows "${1:-restore}"
+  ;;
 upgrade) upgrade "$1" ;;
 upgraded) [ -e "$config/postgresql.conf" ] && [ ! -e "$data.upgrading" ] ;;
 analyze) as_postgres "$bin/vacuumdb" -p "$port" --all --analyze-in-stages ;;
