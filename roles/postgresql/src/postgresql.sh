@@ -88,7 +88,7 @@ create_without_data() {
 archive_everything() {
   if "$bin/pg_isready" -q -p "$port"; then
     sql 'SELECT txid_current()' >/dev/null
-    backrest check || echo 'The latest changes could not be archived.' >&2
+    backrest check || fail 'The latest changes could not be archived. Repair the archive, or stop PostgreSQL to restore without them.'
   else
     echo 'PostgreSQL is not running. Changes that it had not archived will only be in the previous data.' >&2
   fi
