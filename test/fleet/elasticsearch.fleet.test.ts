@@ -1,7 +1,9 @@
+import type { LabHost } from '../lab/lab.ts';
 import type { CommandResult } from '../lab/machine/command.ts';
 import { nothingDiffersAfterBoot } from './harness/boot.ts';
 import type { ChangedSite } from './harness/changed-site.ts';
 import { type ElasticsearchFleet, NODES, startElasticsearchFleet } from './harness/elasticsearch-fleet.ts';
+import { out, until } from './harness/fleet.ts';
 import { snapshot } from './harness/snapshot.ts';
 
 /** Runs the Elasticsearch example on three real hosts. */
@@ -9,7 +11,16 @@ let search: ElasticsearchFleet;
 let example: ChangedSite;
 let first: CommandResult;
 
-const snapshots = () => Promise.all(search.fleet.lab.hosts.map(snapshot));
+/** After a start, the helper that resumes shard allocation ends by itself, which must not count as a change. */
+async function settledSnapshot(host: LabHost): Promise<string> {
+  await until('elasticsearch-returned has ended', async () => {
+    const state = await out(host, 'systemctl', 'show', '--value', '-p', 'ActiveState', 'elasticsearch-returned');
+    return state.trim() === 'inactive';
+  });
+  return snapshot(host);
+}
+
+const snapshots = () => Promise.all(search.fleet.lab.hosts.map(settledSnapshot));
 
 beforeAll(async () => {
   search = await startElasticsearchFleet();
