@@ -155,3 +155,20 @@ longTest('a restore to a point in time gives exactly the rows of that moment on 
   expect(await onAll(digest)).toEqual([rows, rows, rows]);
   expect(await outputOf(fleet, ...apply())).not.toMatch(CHANGED);
 });
+
+longTest('a restore leaves out the latest changes only on request', async () => {
+  const restore = ['restore', 'patroni', '--site', SITE, '-y', ...settings];
+  const everywhere = (script: string) => Promise.all(MEMBERS.map((name) => runScript(fleet.host(name), script)));
+  const count = 'select count(*) from orders';
+  const rows = await sql(count);
+  await everywhere(
+    'mv /etc/pgbackrest/rolecall-patroni.conf /root/; sed "s/^pg1-port=.*/pg1-port=9/" /root/rolecall-patroni.conf >/etc/pgbackrest/rolecall-patroni.conf',
+  );
+  expect(await failureOf(fleet, ...restore)).toContain('The latest changes could not be archived');
+  expect(await onAll(count)).toEqual([rows, rows, rows]);
+  await everywhere('mv /root/rolecall-patroni.conf /etc/pgbackrest/; systemctl stop patroni');
+  expect(await failureOf(fleet, ...restore)).toContain('patroni has no primary');
+  await outputOf(fleet, ...restore, '--with', 'unarchived=discard');
+  await untilReplicated();
+  expect(await onAll(count)).toEqual([rows, rows, rows]);
+});

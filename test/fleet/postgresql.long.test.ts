@@ -153,6 +153,60 @@ longTest('a restore to a point in time gives exactly the rows of that moment', a
   expect((await apply(BACKED_UP)).stdout).not.toMatch(/ changed(=|$| in)/m);
 });
 
+const restoreFails = () => failureOf(['restore', 'postgresql', '--site', SITE], BACKED_UP);
+const releaseLocks = async () => {
+  const { stdout } = await succeed(fleet, ['locks', '--json']);
+  for (const { name } of JSON.parse(stdout).locks) await succeed(fleet, ['locks', 'release', name]);
+};
+
+longTest(
+  'a restore of a crashed server has the changes that were not archived, and keeps a linked pg_wal',
+  async () => {
+    await runScript(
+      db(),
+      `rm -r /srv/data/pg.before-restore-*; systemctl stop postgresql@15-main
+    mv /srv/data/pg/pg_wal /srv/wal; ln -s /srv/wal /srv/data/pg/pg_wal; echo mine >/srv/wal/notes
+    systemctl start postgresql@15-main; chmod -R a-w /var/lib/pgbackrest/archive`,
+    );
+    await sql('insert into orders values (2001); select pg_switch_wal()');
+    await sql('insert into orders values (2002)');
+    const before = await startedAt();
+    expect(await restoreFails()).toContain('The latest changes could not be archived');
+    expect([await rows(), await startedAt()]).toEqual(['2002|2005003', before]);
+
+    await runScript(db(), 'pg_ctlcluster 15 main stop -m immediate; chmod -R u+w /var/lib/pgbackrest/archive');
+    await recipe('restore');
+    expect(await rows()).toBe('2002|2005003');
+    expect(await out(db(), 'sh', '-c', 'readlink /srv/data/pg/pg_wal; cat /srv/wal/notes')).toBe('/srv/wal\nmine\n');
+    const previous = `cd /; data=$(echo /srv/data/pg.before-restore-*); touch $data/pg_hba.conf $data/postgresql.conf
+    echo 'select count(*) from orders' | runuser -u postgres -- /usr/lib/postgresql/15/bin/postgres --single -D $data old`;
+    expect(await out(db(), 'sh', '-c', previous)).toContain('count = "2002"');
+    await sql('delete from orders where id > 2000');
+  },
+);
+
+longTest('a restore fails at a gap in the archive, and also if the previous data is put back', async () => {
+  await runScript(db(), 'rm -r /srv/data/pg.before-restore-*');
+  await sql('create table marks (id int)');
+  const lost = await sql('select pg_walfile_name(pg_switch_wal())');
+  await until(
+    'the segment is archived',
+    async () => (await sql('select last_archived_wal from pg_stat_archiver')) >= lost,
+  );
+  await sql('drop table marks');
+  await runScript(db(), `find /var/lib/pgbackrest/archive -name '${lost}-*' -delete`);
+  expect(await restoreFails()).toContain('The latest changes are missing');
+
+  await runScript(
+    db(),
+    `systemctl stop postgresql@15-main; rm -r /srv/data/pg; mv /srv/data/pg.before-restore-* /srv/data/pg
+    systemctl start postgresql@15-main`,
+  );
+  expect(await restoreFails()).toContain('Nothing was restored');
+  await releaseLocks();
+  expect(await rows()).toBe('2000|2001000');
+});
+
 longTest('a drill reads every row on another host, and leaves no data there', async () => {
   await recipe('backup');
   const { stdout, stderr } = await recipe('drill', '--from', 'postgresql.tar', '--on', 'spare-1');

@@ -1,5 +1,6 @@
 #!/bin/bash
 # usage: postgresql USE VERSION CLUSTER PORT DATA TASK [ARGUMENT…]
+# shellcheck disable=SC2034 # restore.sh uses these variables too.
 set -eu -o pipefail
 use=$1 version=$2 cluster=$3 port=$4 data=$5 task=$6
 shift 6
@@ -9,7 +10,7 @@ backup_config=/etc/pgbackrest/rolecall-$use.conf
 unit=postgresql@$version-$cluster
 # Exists from the start of a restore until the server has recovered.
 restoring=$data.restoring
-# Has the inode of the previous data directory, until the restore has been verified.
+# Until the restore has been verified, has the previous data's inode, its new path, and the target of its pg_wal link.
 replaced=$data.replaced
 cd /
 
@@ -82,64 +83,6 @@ create_without_data() {
   create
   touch "$restoring"
   find "$data" -mindepth 1 -delete
-}
-
-# A recovery only ends at a time if a later transaction is in the archive.
-archive_everything() {
-  if "$bin/pg_isready" -q -p "$port"; then
-    sql 'SELECT txid_current()' >/dev/null
-    backrest check || fail 'The latest changes could not be archived. Repair the archive, or stop PostgreSQL to restore without them.'
-  else
-    echo 'PostgreSQL is not running. Changes that it had not archived will only be in the previous data.' >&2
-  fi
-}
-
-# The remains of a failed restore either lack pg_control, which pgBackRest writes last, or are still recovering.
-has_data() { [ -e "$data/global/pg_control" ] && ! { [ -e "$restoring" ] && [ -e "$data/recovery.signal" ]; }; }
-
-set_aside() {
-  [ -e "$config/postgresql.conf" ] || return 0
-  if has_data; then archive_everything; fi
-  systemctl stop "$unit"
-  if has_data || { [ -e "$data" ] && [ ! -e "$restoring" ]; }; then
-    aside=$data.before-restore-$(date +%Y%m%dT%H%M%S)
-    stat -c %i "$data" >"$replaced"
-    mv -T "$data" "$aside"
-    echo "The previous data is in $aside."
-  fi
-  touch "$restoring"
-}
-
-# usage: restore TIME ARCHIVE REPOSITORY
-restore() {
-  local target=()
-  # Each restore is followed by a full backup, so the last backup before a time is on the timeline that was live then.
-  [ -z "$1" ] || target=(--type=time --target="$1" --target-action=promote --target-timeline=current)
-  if has_data || [ ! -e "$restoring" ]; then fail "$data was not moved aside. Start a new restore."; fi
-  if [ -n "$2" ]; then as_postgres tar -x -C "$3" <"$2"; fi
-  systemctl stop "$unit"
-  rm -rf --one-file-system "$data"
-  install -d -o postgres -g postgres -m 700 "$data"
-  # A hot standby refuses to recover if settings such as max_connections are lower than they were.
-  backrest --log-level-console=info --recovery-option=hot_standby=off "${target[@]}" restore
-  systemctl start "$unit" || true
-  until [ "$(sql 'SELECT pg_is_in_recovery()' 2>/dev/null)" = f ]; do
-    as_postgres "$bin/pg_ctl" -s -D "$data" status >/dev/null ||
-      fail "$(tail -n 15 "/var/log/postgresql/postgresql-$version-$cluster.log")"
-    sleep 1
-  done
-  rm "$restoring"
-  for setting in recovery_target_time recovery_target_{action,timeline} restore_command hot_standby; do
-    sql "ALTER SYSTEM RESET $setting"
-  done
-}
-
-# A resumed recipe skips its finished steps, even if the previous data was put back by hand.
-verify_replaced() {
-  [ -e "$replaced" ] || return 0
-  [ "$(cat "$replaced")" != "$(stat -c %i "$data")" ] ||
-    fail "Nothing was restored: $data is the previous data again. Release the locks of this restore (controller locks), and start a new one."
-  rm "$replaced"
 }
 
 # usage: check_upgradable OLD-CONFIG

@@ -2,7 +2,12 @@ import { programText } from '@rolecall/roles';
 import type { Server } from './settings.ts';
 
 export const PROGRAM = '/usr/local/lib/rolecall/postgresql';
-export const PROGRAM_TEXT = programText(new URL('./postgresql.sh', import.meta.url));
+export const VERIFY_REPLACED = programText(new URL('./verify-replaced.sh', import.meta.url));
+export const PROGRAM_TEXT = [
+  VERIFY_REPLACED,
+  programText(new URL('./restore.sh', import.meta.url)),
+  programText(new URL('./postgresql.sh', import.meta.url)),
+].join('\n');
 
 const argumentsOf = ({ use, decided: { version, name, port, data } }: Server): readonly string[] => [
   ...[use, `${version}`, name, `${port}`, data],

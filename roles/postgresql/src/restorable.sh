@@ -12,6 +12,7 @@ fail() {
 }
 
 ! mountpoint -q "$data" || fail "$data is a mount point, so it cannot be moved aside."
+[ -L "$data/pg_wal" ] || ! mountpoint -q "$data/pg_wal" || fail "$data/pg_wal is a mount point. Mount it elsewhere, and link to it."
 [ -z "$(ls -A "$data/pg_tblspc" 2>/dev/null)" ] || fail 'A cluster with tablespaces can only be restored on another host.'
 if [ -n "$time" ]; then
   seconds=$(date -d "$time" +%s)

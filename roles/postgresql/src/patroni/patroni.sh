@@ -8,6 +8,8 @@ config=/etc/patroni
 backup_config=/etc/pgbackrest/rolecall-$use.conf
 # Exists on the member that restores, until it has recovered.
 restoring=$data.restoring
+# Has the inode of the previous data directory, until the restore has been verified.
+replaced=$data.replaced
 cd /
 
 fail() {
@@ -146,7 +148,7 @@ backup() {
 archive_everything() {
   "$bin/pg_isready" -q -p "$port" && is_primary || return 0
   sql 'SET synchronous_commit = local; SELECT txid_current()' >/dev/null
-  backrest check || echo 'The latest changes could not be archived.' >&2
+  backrest check || fail 'The latest changes could not be archived. Repair the archive, and repeat the restore.'
 }
 
 set_aside() {
@@ -156,6 +158,7 @@ set_aside() {
   if [ -e "$data/postmaster.pid" ]; then as_postgres "$bin/pg_ctl" -s -D "$data" -m fast stop || true; fi
   aside=$data.before-restore-$(date +%Y%m%dT%H%M%S)
   if [ -e "$data" ]; then
+    stat -c %i "$data" >"$replaced"
     mv -T "$data" "$aside"
     echo "The previous data is in $aside."
   fi
@@ -199,6 +202,7 @@ recover() {
 
 # usage: restore TIME
 restore() {
+  ! has_data || fail "$data has data again. Release the locks of this restore (controller locks), and start a new one."
   recover "$data.new" "$1"
   for setting in recovery_target_time recovery_target_{action,timeline} restore_command; do sql "ALTER SYSTEM RESET $setting" "$private"; done
   as_postgres "$bin/pg_ctl" -s -D "$data.new" -m fast stop
@@ -240,9 +244,13 @@ backup) backup "$@" ;;
 backup-primary) { is_primary || fail 'This member is no longer the primary. Try again.'; } && backup "$@" ;;
 has-backup) has_stanza && [ -n "$(newest stop)" ] ;;
 archive) archive_everything ;;
+no-primary)
+  fail "$use has no primary, so its latest changes may not be in the archive. Start a member, or add --with unarchived=discard."
+  ;;
 set-aside) set_aside ;;
 restore) restore "$1" ;;
 release) rm -f "$restoring" ;;
+verify-replaced) verify_replaced ;;
 count-rows) count_rows ;;
 *) exit 64 ;;
 esac

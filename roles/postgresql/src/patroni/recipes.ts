@@ -38,10 +38,22 @@ export function backup(context: Context): Recipe {
   return { steps: [takeBackup(context, primary ?? refuse(`${context.use} has no primary`))] };
 }
 
+/** Without a time, a restore ends silently where the archive does. With one, it fails if the archive ends earlier. */
+function archiveSteps(context: Context, primary: Host | undefined, time: string): readonly Step[] {
+  const { unarchived } = context.given;
+  if (unarchived !== undefined && unarchived !== 'discard') refuse('The only value of --with unarchived is discard');
+  if (primary === undefined && (time !== '' || unarchived !== undefined)) return [];
+  const action = run(context, primary === undefined ? 'no-primary' : 'archive');
+  return [
+    step.run('archive', 'archive the latest changes', { on: primary ?? bootstrapNode(context.members), run: [action] }),
+  ];
+}
+
 /** Restores one member, and has the others copy it. Patroni cannot start on a member until its marker is removed. */
 export function restore(context: Context): Recipe {
   const { use, members, decided } = context;
-  const [repository, time, first] = [requireBackups(context), timeOf(context), bootstrapNode(members)];
+  const { unarchived: _, ...given } = context.given;
+  const [repository, time, first] = [requireBackups(context), timeOf({ given }), bootstrapNode(members)];
   const others = members.filter(({ name }) => name !== first.name);
   const primary = members.find(({ name }) => name === decided.primary);
   // The primary stops last, so that no replica is promoted and starts another timeline.
@@ -57,6 +69,7 @@ export function restore(context: Context): Recipe {
           until: ({ exitCode, stderr }) => exitCode === 0 || stderr.trim(),
         }),
       }),
+      ...archiveSteps(context, primary, time),
       // With the time in their names, the steps run again if the recipe is resumed with another time.
       ...stopping.map((on) =>
         step.run(`stop-${members.indexOf(on) + 1}-${suffix}0`, `stop ${on.name}, and move its data aside`, {
@@ -77,6 +90,10 @@ export function restore(context: Context): Recipe {
       step.run('settle', 'publish the shared settings', { on: first, run: [run(context, 'finish-settings')] }),
       // The operator may want to try another time, which needs the older backups.
       takeBackup(context, first, '--no-expire-auto'),
+      step.run('replaced', 'check that no member has its previous data', {
+        on: members,
+        run: [run(context, 'verify-replaced')],
+      }),
       step.run('count', 'read every table', { on: first, run: [run(context, 'count-rows')] }),
     ],
   };
