@@ -165,6 +165,29 @@ describe('app', () => {
     expect(await curl('localhost:3000')).toBe('one');
   });
 
+  longTest('a failed migration deletes no release, and a rollback to a deleted one is refused', async () => {
+    const deploy = async (text: string) => {
+      await commitFiles(services(), 'app', { 'server.js': server(`'${text}'`) });
+      return /^run (\S+) changed/m.exec((await apply('app', { ...fromGit, keep: 2 })).stdout)?.[1] ?? '';
+    };
+    await deploy('six');
+    const seven = await deploy('seven');
+    const eight = await deploy('eight');
+    await succeed(fleet, ['rollback', eight, '-y']);
+    const refused = await fleet.cli(['rollback', seven, '-y']);
+    expect(refused.stdout + refused.stderr).toMatch(
+      /Cannot roll back: \/opt\/app\/current would point at \S+, which does not/,
+    );
+    expect([refused.exitCode === 0, await curl('localhost:3000')]).toEqual([false, 'seven']);
+
+    const before = await releases();
+    await commitFiles(services(), 'app', { 'server.js': server("'nine'") });
+    await applyFails('app', { ...fromGit, keep: 2, migrate: { command: ['false'] } });
+    expect(await releases()).toEqual(expect.arrayContaining(before));
+    await succeed(fleet, ['rollback', await deploy('ten'), '-y']);
+    expect([await curl('localhost:3000'), (await releases()).length]).toEqual(['seven', 2]);
+  });
+
   longTest('builds an archive with npm, and prunes all but the newest releases and the running one', async () => {
     await installQuietly(web(), ['npm']);
     await runScript(
@@ -189,6 +212,8 @@ describe('app', () => {
     expect(await curl('localhost:3000')).toBe('three');
     await apply('app', from('5'));
     expect((await apply('app', from('5'))).stdout).not.toMatch(/ changed(=|$| in)/m);
-    expect(await releases()).toEqual(['3', '4', '5'].map((version) => expect.stringMatching(`^${version}-`)));
+    const kept = await releases();
+    expect(kept).toHaveLength(3);
+    expect(kept.filter((name) => /^\d-/.test(name)).map((name) => name[0])).toEqual(['3', '5']);
   });
 });

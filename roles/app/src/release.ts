@@ -69,14 +69,13 @@ function buildResources({ use, params, decided: { release } }: Deployment): read
 
 /** Returns the resources that put a release on a host, next to the running release. */
 export function releaseResources(deployment: Deployment): readonly Declared[] {
-  const { use, params, decided } = deployment;
+  const { use, params } = deployment;
   const packages = [
     ...(params.git === undefined ? [] : ['git', 'ca-certificates']),
     // Plans run ssh as a temporary user, whose name it can only look up with libnss-systemd.
     ...(params.git?.ssh === undefined ? [] : ['openssh-client', 'libnss-systemd']),
     ...(params.requirements === undefined ? [] : ['python3-venv']),
   ];
-  const pruning = [rootOf(use), `${params.keep}`, decided.release];
   return [
     ...[...new Set([...packages, ...params.packages])].map((name) => pkg(name)),
     user(use, { system: true, home: dataOf(use) }),
@@ -89,9 +88,5 @@ export function releaseResources(deployment: Deployment): readonly Declared[] {
     ...sshResources(deployment),
     ...codeResources(deployment),
     ...buildResources(deployment),
-    command(`delete old releases of ${use}`, {
-      argv: [PROGRAM, 'prune', ...pruning],
-      unless: [PROGRAM, 'pruned', ...pruning],
-    }),
   ];
 }

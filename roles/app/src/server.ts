@@ -18,6 +18,7 @@ After=network-online.target${params.socket ? ` ${use}.socket\nRequires=${use}.so
 Wants=network-online.target
 
 [Service]
+ExecStartPre=-+/usr/bin/touch ${rootOf(use)}/releases/.started-${decided.release}
 ExecStart=/usr/bin/env ${execWords(params.command)}
 WorkingDirectory=${release}
 Environment=PATH=${searchPath(release)}
@@ -53,7 +54,13 @@ export function serverResources(deployment: Deployment): readonly Declared[] {
   const sockets = params.socket ? [unit(`${use}.socket`, { content: socketText(deployment) })] : [];
   const listening = [use, params.socket ? `${params.port}` : 'none'];
   const definition = unit(`${use}.service`, { content: serviceText(deployment) });
+  const pruning = [rootOf(use), `${params.keep}`, decided.release];
   return [
+    // Pruning follows the migration, which may fail, and precedes the switch, while `current` is the release to keep.
+    command(`delete old releases of ${use}`, {
+      argv: [PROGRAM, 'prune', ...pruning],
+      unless: [PROGRAM, 'pruned', ...pruning],
+    }),
     ...environment,
     ...sockets,
     definition,
@@ -62,7 +69,7 @@ export function serverResources(deployment: Deployment): readonly Declared[] {
       argv: [PROGRAM, 'release', ...listening],
       unless: [PROGRAM, 'listens', ...listening],
     }),
-    link(`${rootOf(use)}/current`, { target: releasePath(use, decided.release) }),
+    link(`${rootOf(use)}/current`, { target: releasePath(use, decided.release), requireTarget: true }),
     service(use, {
       enabled: true,
       running: true,

@@ -55,6 +55,7 @@ export const EXEMPT_PARAMETERS: Readonly<Record<`${KnownKind}.${string}`, string
   'command.timeoutMs': ONLY_ON_FAILURE,
   'command.onInterrupted': ONLY_ON_FAILURE,
   'guardedFile.undoAfterMs': ONLY_ON_FAILURE,
+  'link.requireTarget': ONLY_ON_FAILURE,
   'certificate.trusted': 'The controller fills it in.',
   'certificate.renewDays': 'It only takes effect as time passes.',
   'certificate.ports': 'It only adds warnings.',

@@ -108,6 +108,8 @@ export interface Provider<Params, State extends object> {
    * restore it.
    */
   keptByUndo?(prior: Prior): string | undefined;
+  /** Returns an error message if restoring the snapshot would break the host now. The rollback then fails its plan. */
+  checkRestore?(host: Host, params: Params, prior: Prior): Promise<string | undefined>;
   /**
    * Returns true if this should be restored after everything else. For example, a service needs its files before it can
    * run again.

@@ -17,6 +17,10 @@ export const link = defineKind({
         'must not contain a secret, because link targets are displayed',
       )
       .describe('The target, as written into the link. It need not exist.'),
+    requireTarget: z
+      .boolean()
+      .optional()
+      .describe('Refuse to point the link at a path that does not exist, even in a rollback.'),
   }),
   key: ({ path }) => path,
   alongside: ({ path }) => ({ paths: [path] }),

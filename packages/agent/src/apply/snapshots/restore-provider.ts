@@ -1,4 +1,5 @@
 import type { AnyProvider, Host, Observed, Prior } from '@rolecall/resources';
+import { ResourceError } from '@rolecall/resources/error';
 import { snapshotProperties } from './snapshot-properties.ts';
 
 /** A provider that supports undo. */
@@ -16,6 +17,12 @@ export function restoreProvider(provider: Undoable, prior: Prior, key: string): 
   const { properties, texts } = snapshotProperties(prior);
   const owed = provider.listensTo === undefined ? {} : { owed: [] };
   const observe = async (host: Host, params: unknown): Promise<Observed<object>> => {
+    const problem = await provider.checkRestore?.(host, params, prior);
+    if (problem !== undefined) {
+      throw new ResourceError('not_undoable', `Cannot roll back: ${problem}`, {
+        hint: 'restore the previous values in the site and apply it',
+      });
+    }
     const now = snapshotProperties(await provider.capture(host, params), prior);
     const due = provider.listensTo === undefined ? {} : { owed: await pendingFor(host, key) };
     return { is: 'present', state: { ...now.properties, ...due, there: await exists(provider, host, params) } };

@@ -11963,7 +11963,7 @@ return refuse(validate48, instancePath, lacking(missing0));
 else {
 const _errs1 = errors;
 for(const key0 in data){
-if(!((key0 === "path") || (key0 === "target"))){
+if(!(((key0 === "path") || (key0 === "target")) || (key0 === "requireTarget"))){
 return refuse(validate48, instancePath, texts[0]);
 break;
 }
@@ -12015,6 +12015,18 @@ var valid0 = _errs4 === errors;
 }
 else {
 var valid0 = true;
+}
+if(valid0){
+if(data.requireTarget !== undefined){
+const _errs6 = errors;
+if(typeof data.requireTarget !== "boolean"){
+return refuse(validate48, instancePath+"/requireTarget", texts[22]);
+}
+var valid0 = _errs6 === errors;
+}
+else {
+var valid0 = true;
+}
 }
 }
 }
