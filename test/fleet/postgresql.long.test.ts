@@ -154,6 +154,7 @@ longTest('a restore to a point in time gives exactly the rows of that moment', a
 });
 
 const restoreFails = () => failureOf(['restore', 'postgresql', '--site', SITE], BACKED_UP);
+const crash = () => runScript(db(), 'pg_ctlcluster 15 main stop -m immediate');
 const releaseLocks = async () => {
   const { stdout } = await succeed(fleet, ['locks', '--json']);
   for (const { name } of JSON.parse(stdout).locks) await succeed(fleet, ['locks', 'release', name]);
@@ -174,7 +175,14 @@ longTest(
     expect(await restoreFails()).toContain('The latest changes could not be archived');
     expect([await rows(), await startedAt()]).toEqual(['2002|2005003', before]);
 
-    await runScript(db(), 'pg_ctlcluster 15 main stop -m immediate; chmod -R u+w /var/lib/pgbackrest/archive');
+    await crash();
+    await runScript(db(), 'chmod -R u+w /var/lib/pgbackrest/archive; mv /srv/wal /srv/unmounted');
+    expect(await restoreFails()).toContain('pg_wal lacks the latest changes');
+    // As if the repository had lost a segment after reporting it as archived.
+    await runScript(
+      db(),
+      'mv /srv/unmounted /srv/wal; cd /srv/wal/archive_status; for f in *.ready; do mv $f $(basename $f ready)done; done',
+    );
     await recipe('restore');
     expect(await rows()).toBe('2002|2005003');
     expect(await out(db(), 'sh', '-c', 'readlink /srv/data/pg/pg_wal; cat /srv/wal/notes')).toBe('/srv/wal\nmine\n');
@@ -194,8 +202,10 @@ longTest('a restore fails at a gap in the archive, and also if the previous data
     async () => (await sql('select last_archived_wal from pg_stat_archiver')) >= lost,
   );
   await sql('drop table marks');
+  // Each checkpoint recycles the segments before it, so the previous data no longer has the lost one.
+  for (const _ of [1, 2]) await sql('select txid_current(), pg_switch_wal(); checkpoint');
   await runScript(db(), `find /var/lib/pgbackrest/archive -name '${lost}-*' -delete`);
-  expect(await restoreFails()).toContain('The latest changes are missing');
+  for (const _ of ['first', 'repeated']) expect(await restoreFails()).toContain('The latest changes are missing');
 
   await runScript(
     db(),
@@ -205,6 +215,20 @@ longTest('a restore fails at a gap in the archive, and also if the previous data
   expect(await restoreFails()).toContain('Nothing was restored');
   await releaseLocks();
   expect(await rows()).toBe('2000|2001000');
+});
+
+longTest('a failed restore that is repeated with a time restores that time', async () => {
+  await recipe('backup');
+  await sql('insert into orders values (2001)');
+  const time = await now();
+  await sql('delete from orders where id = 2001');
+  await runScript(db(), 'chmod -R a-w /var/lib/pgbackrest/backup');
+  expect(await restoreFails()).toContain('take a full backup');
+  expect(await rows()).toBe('2000|2001000');
+  await runScript(db(), 'chmod -R u+w /var/lib/pgbackrest/backup');
+  await recipe('restore', '--with', `time=${time}`);
+  expect(await rows()).toBe('2001|2003001');
+  await sql('delete from orders where id = 2001');
 });
 
 longTest('a drill reads every row on another host, and leaves no data there', async () => {

@@ -10,8 +10,10 @@ backup_config=/etc/pgbackrest/rolecall-$use.conf
 unit=postgresql@$version-$cluster
 # Exists from the start of a restore until the server has recovered.
 restoring=$data.restoring
-# Until the restore has been verified, has the previous data's inode, its new path, and the target of its pg_wal link.
+# Until the restore has been verified, has the previous data's identity, its new path, and the target of its pg_wal link.
 replaced=$data.replaced
+# Until then, has the target of the last recovery, and a message if changes are missing.
+outcome=$data.recovered
 cd /
 
 fail() {
@@ -170,20 +172,23 @@ has-backup) [ "$(newest stop)" -ge "$(stat -c %Y "$backup_config")" ] 2>/dev/nul
 backup) backrest --log-level-console=info --type="$1" "${@:2}" backup ;;
 # WAL that arrives meanwhile is not needed, so tar may find that a directory has changed.
 pack) (umask 077 && as_postgres tar -c -C "$1" "backup/$use" "archive/$use" >"$2") || [ $? = 1 ] ;;
-set-aside) set_aside ;;
+set-aside) set_aside "$1" ;;
 restored) [ ! -e "$restoring" ] && [ -e "$data/PG_VERSION" ] ;;
 restore) restore "$@" ;;
-count-rows)
-  verify_replaced
-  count_rows "${1:-restore}"
+verify-restore) verify_restore "$@" ;;
+finish-restore)
+  verify_restore "$@"
+  count_rows restore
+  rm -f "$replaced" "$outcome"
   ;;
+count-rows) count_rows "$1" ;;
 upgrade) upgrade "$1" ;;
 upgraded) [ -e "$config/postgresql.conf" ] && [ ! -e "$data.upgrading" ] ;;
 analyze) as_postgres "$bin/vacuumdb" -p "$port" --all --analyze-in-stages ;;
 drop-drill)
   systemctl stop "$unit" || true
   if [ -e "$config" ]; then pg_dropcluster "$version" "$cluster"; fi
-  rm -rf --one-file-system "$restoring" "$1"
+  rm -rf --one-file-system "$restoring" "$outcome" "$1"
   ;;
 *) exit 64 ;;
 esac

@@ -2,9 +2,9 @@ import { programText } from '@rolecall/roles';
 import type { Server } from './settings.ts';
 
 export const PROGRAM = '/usr/local/lib/rolecall/postgresql';
-export const VERIFY_REPLACED = programText(new URL('./verify-replaced.sh', import.meta.url));
+export const PREVIOUS_DATA = programText(new URL('./previous-data.sh', import.meta.url));
 export const PROGRAM_TEXT = [
-  VERIFY_REPLACED,
+  PREVIOUS_DATA,
   programText(new URL('./restore.sh', import.meta.url)),
   programText(new URL('./postgresql.sh', import.meta.url)),
 ].join('\n');

@@ -1,7 +1,9 @@
+import { createHash } from 'node:crypto';
 import {
   act,
   ask,
   bootstrapNode,
+  type Host,
   type Members,
   programText,
   type Recipe,
@@ -66,13 +68,33 @@ const tidy = (context: Context): Step =>
 
 /** Returns the target time in a format that PostgreSQL, pgBackRest and date all accept, or '' for the latest. */
 export function timeOf({ given }: Pick<Context, 'given'>): string {
-  const unknown = Object.keys(given).find((key) => !/^(time|from|part-\d+)$/.test(key));
-  if (unknown !== undefined) refuse(`Unknown option --with ${unknown}. PostgreSQL takes only --with time=…`);
+  const unknown = Object.keys(given).find((key) => !/^(time|unarchived|from|part-\d+)$/.test(key));
+  if (unknown !== undefined)
+    refuse(`Unknown option --with ${unknown}. PostgreSQL takes only time=… and unarchived=discard`);
   if (given.time === undefined) return '';
   const [, day, time, zone] =
     TIME.exec(given.time) ?? refuse(`Invalid time "${given.time}". Use, for example, 2027-03-01T14:30:00Z`);
   return `${day} ${time}${zone === 'Z' ? '+00' : zone}`;
 }
+
+/** Returns `discard` if the operator accepts losing changes that are not in the archive. */
+export function unarchivedOf({ given: { unarchived } }: Pick<Context, 'given'>): 'keep' | 'discard' {
+  if (unarchived === undefined) return 'keep';
+  return unarchived === 'discard' ? unarchived : refuse('The only value of --with unarchived is discard');
+}
+
+/** With this in their names, steps run again if the recipe is resumed with another time or backup. */
+export const targetId = (time: string, from = ''): string =>
+  createHash('sha256').update(`${time} ${from}`).digest('hex').slice(0, 8);
+
+const restorable = ({ use, decided }: Context, on: Host, ...args: readonly string[]): Step =>
+  step.require('restorable', 'the backup can be restored here', {
+    on,
+    ask: ask.command(['bash', '-c', RESTORABLE, 'restorable', use, decided.data, ...args], {
+      ...{ reads: 'everything', timeoutMs: 30_000 },
+      until: ({ exitCode, stderr }) => exitCode === 0 || stderr.trim(),
+    }),
+  });
 
 function restoreSteps(context: Context, isDrill: boolean): readonly Step[] {
   const [server, backups, time] = [serverOf(context), backupsOf(context), timeOf(context)];
@@ -86,21 +108,17 @@ function restoreSteps(context: Context, isDrill: boolean): readonly Step[] {
   if (!from && isLocal(backups) && isDrill)
     refuse(`Use --from to name a copy that \`controller backup ${use}\` has made`);
   const archive = from ? archiveOf(context) : '';
-  const until = ({ exitCode, stderr }: { exitCode: number; stderr: string }) => exitCode === 0 || stderr.trim();
-  const setAside = step.run('set-aside', 'stop the server, and move its data aside', {
+  const unarchived = unarchivedOf(context);
+  const target = targetId(time, from);
+  const verify = (name: string, label: string) =>
+    act.command(task(server, name, time, archive, unarchived), { name: label, deadline: BACKUP_DEADLINE_MS });
+  const setAside = step.run(`set-aside-${target}`, 'stop the server, and move its data aside', {
     on,
-    run: [act.command(inlineTask(server, 'set-aside'), { name: 'move the data aside', deadline: '1h' })],
+    run: [act.command(inlineTask(server, 'set-aside', unarchived), { name: 'move the data aside', deadline: '1h' })],
     noReturn: `${use} goes back to ${time || 'the end of its archive'}. The present data stays in ${decided.data}.before-restore-DATE`,
   });
   return [
-    step.require('restorable', 'the backup can be restored here', {
-      on,
-      ask: ask.command(['bash', '-c', RESTORABLE, 'restorable', use, decided.data, backups.path, time, archive], {
-        reads: 'everything',
-        timeoutMs: 30_000,
-        until,
-      }),
-    }),
+    restorable(context, on, backups.path, time, archive),
     ...(from
       ? [
           step.run(`fetch-${from.slice(0, 12)}`, 'download the backup', {
@@ -113,12 +131,10 @@ function restoreSteps(context: Context, isDrill: boolean): readonly Step[] {
     ...(isDrill ? [] : [setAside]),
     step.apply(`restore ${use}`, on, { params: { restoring: { time, archive, isDrill } } }),
     tidy(context),
+    step.run(`verify-${target}`, 'check the result', { on, run: [verify('verify-restore', 'check the result')] }),
     // The operator may want to try another time, which needs the older backups.
-    ...(isDrill ? [] : [takeBackup(server, 'backup', '--no-expire-auto')]),
-    step.run('count', 'read every table', {
-      on,
-      run: [act.command(task(server, 'count-rows'), { name: 'count the rows', deadline: BACKUP_DEADLINE_MS })],
-    }),
+    ...(isDrill ? [] : [takeBackup(server, `backup-${target}`, '--no-expire-auto')]),
+    step.run('count', 'read every table', { on, run: [verify('finish-restore', 'count the rows')] }),
   ];
 }
 

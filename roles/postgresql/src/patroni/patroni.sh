@@ -8,7 +8,7 @@ config=/etc/patroni
 backup_config=/etc/pgbackrest/rolecall-$use.conf
 # Exists on the member that restores, until it has recovered.
 restoring=$data.restoring
-# Has the inode of the previous data directory, until the restore has been verified.
+# Until the restore has been verified, has the previous data's identity and its new path.
 replaced=$data.replaced
 cd /
 
@@ -146,9 +146,10 @@ backup() {
 
 # A recovery only ends at a time if a later transaction is in the archive.
 archive_everything() {
-  "$bin/pg_isready" -q -p "$port" && is_primary || return 0
+  local way_out='To restore without them, add --with unarchived=discard.'
+  is_primary 2>/dev/null || fail "$use has no primary that could archive its latest changes. Start a member. $way_out"
   sql 'SET synchronous_commit = local; SELECT txid_current()' >/dev/null
-  backrest check || fail 'The latest changes could not be archived. Repair the archive, and repeat the restore.'
+  backrest check || fail "The latest changes could not be archived. Repair the archive. $way_out"
 }
 
 set_aside() {
@@ -158,7 +159,7 @@ set_aside() {
   if [ -e "$data/postmaster.pid" ]; then as_postgres "$bin/pg_ctl" -s -D "$data" -m fast stop || true; fi
   aside=$data.before-restore-$(date +%Y%m%dT%H%M%S)
   if [ -e "$data" ]; then
-    stat -c %i "$data" >"$replaced"
+    printf '%s\n' "$(identity_of "$data")" "$aside" >"$replaced"
     mv -T "$data" "$aside"
     echo "The previous data is in $aside."
   fi
@@ -200,12 +201,16 @@ recover() {
   done
 }
 
-# usage: restore TIME
+# usage: restore TIME keep|discard
 restore() {
+  local replayed gap=''
   ! has_data || fail "$data has data again. Release the locks of this restore (controller locks), and start a new one."
   recover "$data.new" "$1"
   for setting in recovery_target_time recovery_target_{action,timeline} restore_command; do sql "ALTER SYSTEM RESET $setting" "$private"; done
+  replayed=$(sql 'SELECT pg_last_wal_replay_lsn()' "$private")
   as_postgres "$bin/pg_ctl" -s -D "$data.new" -m fast stop
+  if [ -z "$1" ] && [ "$2" = keep ]; then gap=$(find_gap "$(sed -n 2p "$replaced" 2>/dev/null)" "$data.new" "$replayed"); fi
+  [ -z "$gap" ] || fail "$gap"
   rm "$data.new"/recovery{.log,-hba.conf}
   seed_config "$data.new"
   for _ in {1..60}; do
@@ -244,13 +249,10 @@ backup) backup "$@" ;;
 backup-primary) { is_primary || fail 'This member is no longer the primary. Try again.'; } && backup "$@" ;;
 has-backup) has_stanza && [ -n "$(newest stop)" ] ;;
 archive) archive_everything ;;
-no-primary)
-  fail "$use has no primary, so its latest changes may not be in the archive. Start a member, or add --with unarchived=discard."
-  ;;
 set-aside) set_aside ;;
-restore) restore "$1" ;;
+restore) restore "$1" "$2" ;;
 release) rm -f "$restoring" ;;
-verify-replaced) verify_replaced ;;
+verify-replaced) verify_replaced && rm -f "$replaced" ;;
 count-rows) count_rows ;;
 *) exit 64 ;;
 esac

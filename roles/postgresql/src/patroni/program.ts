@@ -1,12 +1,12 @@
 import { programText } from '@rolecall/roles';
-import { VERIFY_REPLACED } from '../program.ts';
+import { PREVIOUS_DATA } from '../program.ts';
 import { directoryOf } from './decide.ts';
 import type { Params } from './params.ts';
 
 type Context = { readonly use: string; readonly params: Params };
 
 export const PROGRAM = '/usr/local/lib/rolecall/patroni';
-export const PROGRAM_TEXT = `${VERIFY_REPLACED}\n${programText(new URL('./patroni.sh', import.meta.url))}`;
+export const PROGRAM_TEXT = `${PREVIOUS_DATA}\n${programText(new URL('./patroni.sh', import.meta.url))}`;
 const INSPECT = programText(new URL('./inspect.sh', import.meta.url));
 
 const argumentsOf = (context: Context): readonly string[] => [
