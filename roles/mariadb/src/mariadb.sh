@@ -107,7 +107,7 @@ restore() {
   touch "$restoring"
   systemctl stop mariadb
   if [ -e "$data" ]; then
-    stat -c %i "$data" >"$replaced"
+    stat -c '%i %W' "$data" >"$replaced"
     mv -T "$data" "$aside"
     echo "The previous data is in $aside."
   fi
@@ -119,7 +119,7 @@ restore() {
 # A resumed recipe skips its finished steps, even if the previous data was put back by hand.
 verify_replaced() {
   [ -e "$replaced" ] || return 0
-  [ "$(cat "$replaced")" != "$(stat -c %i "$data")" ] ||
+  [ "$(cat "$replaced")" != "$(stat -c '%i %W' "$data")" ] ||
     fail "Nothing was restored: $data is the previous data again. Release the locks of this restore (controller locks), and start a new one."
   rm "$replaced"
 }
