@@ -68,6 +68,7 @@ export const RULES: { readonly [Method in Verb]?: Rule | readonly Rule[] } = {
   ],
   'hosts.upgrade': rule(ADMIN, { where: '*', wave: 1 }, { where: 'not host exists', wave: 1 }),
   'hosts.revoke': rule(ADMINS, { host }, spare),
+  'hosts.expire': rule(ADMINS, { hosts: [] }),
   'hosts.remove': rule(ADMIN, { host }, { host: 'no-such-host' }),
   'facts.get': rule(VIEWERS, { host }),
   'facts.history': rule(VIEWERS, { host, since: 0, most: 100 }),

@@ -157,6 +157,7 @@ export { certificateRenewalText, SERVICES_AUTHORITY, serviceCertificateText } fr
 export { showSource } from './show-source.ts';
 export { FileEffect, PackageEffect, Simulation } from './simulation.ts';
 export {
+  AddressesReference,
   ALL_AT_ONCE,
   HostReference,
   Member,

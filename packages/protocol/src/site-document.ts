@@ -35,6 +35,15 @@ export const HostReference = z.strictObject({
 });
 export type HostReference = z.infer<typeof HostReference>;
 
+/** A reference to the addresses of the site's hosts that have these labels. It doesn't create a dependency. */
+export const AddressesReference = z.strictObject({
+  $addresses: z.strictObject({
+    labels: z.record(z.string().max(63), z.string().max(255)),
+    network: z.string().max(256).optional(),
+  }),
+});
+export type AddressesReference = z.infer<typeof AddressesReference>;
+
 /** A string with embedded references: `{ "$text": ["http://", { "$host": … }, ":80"] }`. */
 export const TextWithValues = z.strictObject({
   $text: z.array(z.union([z.string(), OutputReference, HostReference])).max(1_000),
@@ -147,6 +156,11 @@ export const SiteDocument = z.strictObject({
       source: Source,
     }),
   ),
+  /** Queries for more hosts. A plan adds the enrolled hosts that match to `hosts`. */
+  enrolled: z
+    .array(z.strictObject({ query: z.string().max(4096), automatic: z.boolean(), source: Source }))
+    .max(64)
+    .optional(),
   roles: z.array(RoleDocument).max(1_000),
   uses: z.array(UseDocument).max(1_000),
   /** Renames, from old name to new. The new name takes over whatever was written under the old one. */

@@ -30,6 +30,7 @@ export type { Declared } from './declared.ts';
 export { argsIn, flagIn, withArgs, withFlag } from './default-args.ts';
 export type { ClusterInput, Definition } from './definition.ts';
 export { founder, known, type Moving, moving, type Noted, noted, withoutData } from './deprecated.ts';
+export { type EnrolledOptions, enrolled } from './enrolled.ts';
 export { environmentFile } from './environment-file.ts';
 export { RoleError, refuse } from './error.ts';
 export { defineFact, type FactInput, fact } from './fact.ts';

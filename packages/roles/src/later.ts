@@ -1,4 +1,11 @@
-import type { HostReference, JobName, OutputReference, TextWithValues, UseName } from '@rolecall/protocol';
+import type {
+  AddressesReference,
+  HostReference,
+  JobName,
+  OutputReference,
+  TextWithValues,
+  UseName,
+} from '@rolecall/protocol';
 import { RoleError } from './error.ts';
 import type { Secret } from './secret.ts';
 
@@ -44,10 +51,10 @@ export type LaterParams<T> = { readonly [K in keyof T]: Later<T[K]> };
 /** The source of a deferred value. */
 type Reference = OutputReference | HostReference;
 
-const references = new WeakMap<object, Reference>();
+const references = new WeakMap<object, Reference | AddressesReference>();
 
 /** Returns the source of a deferred value (an output or a host property), or undefined for any other object. */
-export const referenceOf = (value: object): Reference | undefined => references.get(value);
+export const referenceOf = (value: object): Reference | AddressesReference | undefined => references.get(value);
 
 const withKey = (from: Reference, key: string): Reference =>
   '$host' in from
@@ -110,6 +117,19 @@ export function refTo<T>(from: Reference): Ref<T> {
   const ref = new Proxy(target, { get: (_, key) => getProperty(target, key) });
   references.set(ref, from);
   return ref as Ref<T>;
+}
+
+/** Creates a reference to a list of addresses. Its length is not known yet, so it can only be passed on whole. */
+export function addressesTo($addresses: AddressesReference['$addresses']): Ref<readonly string[]> {
+  const ref = new Proxy(Object.freeze({}), {
+    get(_, key) {
+      if (typeof key === 'symbol' && key !== Symbol.toPrimitive && key !== Symbol.iterator) return undefined;
+      if (key === 'toJSON') return () => ({ $addresses });
+      throw new RoleError('bad_site', 'the result of addresses() is not known yet: pass it whole as a role parameter');
+    },
+  });
+  references.set(ref, { $addresses });
+  return ref as Ref<readonly string[]>;
 }
 
 const outputTo = <T>($output: OutputReference['$output']): Ref<T> => refTo({ $output });

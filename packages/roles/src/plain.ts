@@ -19,9 +19,10 @@ function leaf(value: unknown, path: readonly string[]): Json {
 
 /** Returns the plain form of an output, secret or declared resource, or undefined for other objects. */
 function plainForm(value: object): Json | undefined {
+  const reference = referenceOf(value);
+  if (reference !== undefined) return reference as Json;
   if (value instanceof Secret) return value.toString();
-  if (isDeclared(value)) return resourceId(value.kind, value.key);
-  return referenceOf(value);
+  return isDeclared(value) ? resourceId(value.kind, value.key) : undefined;
 }
 
 function plainContainer(value: object, path: readonly string[]): Json {

@@ -13,6 +13,7 @@ import type { z } from 'zod';
 import { withBackends } from './backends.ts';
 import { broughtKind } from './custom-kind.ts';
 import type { ClusterInput, ErasedDefinition } from './definition.ts';
+import { enrolledOf } from './enrolled.ts';
 import { RoleError } from './error.ts';
 import { refTo } from './later.ts';
 import { needsOf } from './needs.ts';
@@ -54,6 +55,7 @@ export interface SiteInput<Parameters extends z.ZodObject = NoParameters> extend
    * version=1.4`. They are stored in saved plans, so do not use them for secrets.
    */
   readonly parameters?: Parameters;
+  /** The hosts by name. Spread `enrolled(…)` into it for hosts that come and go. */
   readonly hosts: Readonly<Record<string, HostInput>>;
   /**
    * CIDR ranges by name, for `host.addressIn('private')`. By default, `private` covers RFC 1918 and similar ranges, and
@@ -212,6 +214,7 @@ function documentOf(site: Site, collected: Collected): SiteDocument {
   const known = SiteDocument.safeParse({
     name: site.input.name,
     hosts: hostDocuments(site),
+    ...enrolledOf(site.input.hosts),
     roles: [...collected.roles.values()].map(roleDocument),
     uses: [...collected.uses.values()].map(useDocument),
     moved: { uses: { ...site.input.moved?.uses }, hosts: { ...site.input.moved?.hosts } },

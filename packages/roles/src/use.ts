@@ -1,7 +1,7 @@
 import { type JsonObject, SecretName, type Selector, type SiteDocument, type Source } from '@rolecall/protocol';
 import type { ErasedDefinition } from './definition.ts';
 import { RoleError } from './error.ts';
-import { type Ref, withInterpolation } from './later.ts';
+import { addressesTo, type Ref, withInterpolation } from './later.ts';
 import { placeOf } from './place.ts';
 import type { RolloutInput } from './rollout.ts';
 import { Secret } from './secret.ts';
@@ -87,18 +87,30 @@ export interface SiteContext<Parameters = object> {
   readonly secret: typeof secret;
   /** Returns a reference to one of the site's hosts, e.g. `host('db-1').address`. */
   readonly host: (name: string) => HostRef;
+  /**
+   * Returns a reference to the addresses of the site's hosts that have these labels, sorted by host name.
+   * @example
+   *   addresses(label('tier', 'web'), 'private')
+   */
+  readonly addresses: (hosts: Labelled, network?: string) => Ref<readonly string[]>;
   /** The site's parameters, with defaults applied. */
   readonly parameters: Parameters;
 }
 
+const addresses: SiteContext['addresses'] = ({ labels }, network) =>
+  addressesTo({ labels: { ...labels }, ...(network === undefined ? {} : { network }) });
+
 let collecting: Collected | undefined;
 
 /** Runs a site's `use` and returns what it declared. */
-export function collect(use: (context: SiteContext) => void, context: Omit<SiteContext, 'secret'>): Collected {
+export function collect(
+  use: (context: SiteContext) => void,
+  context: Omit<SiteContext, 'secret' | 'addresses'>,
+): Collected {
   const collected: Collected = { roles: new Map(), uses: new Map(), secrets: new Map() };
   collecting = collected;
   try {
-    withInterpolation(() => use({ secret, ...context }));
+    withInterpolation(() => use({ secret, addresses, ...context }));
   } finally {
     collecting = undefined;
   }

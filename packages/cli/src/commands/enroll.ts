@@ -15,6 +15,8 @@ interface Options extends SshOptions {
   readonly ttl?: string;
   readonly cloudInit?: true;
   readonly uses: string;
+  readonly automatic?: true;
+  readonly expireAfter?: string;
 }
 
 const LINE_TTL = '1h';
@@ -42,6 +44,8 @@ export const define: Define = (command, context) => {
       '--ttl <duration>',
       `token lifetime, at most ${MAX_TTL} (default: ${LINE_TTL}, or ${CLOUD_INIT_TTL} with --cloud-init; VMs must boot within this time)`,
     )
+    .option('--automatic', 'let sites that opt in configure these hosts without an operator')
+    .option('--expire-after <duration>', 'revoke each host once it has been offline for this long')
     .option('--uses <count>', 'number of hosts that can use the token', '1')
     .option('--cloud-init', 'print user data for VMs that enrol themselves on their first boot');
   addSshOptions(command)
@@ -60,6 +64,10 @@ export const define: Define = (command, context) => {
         labels: parseLabels(options.label),
         ttlMs: durationWithin('--ttl', options.ttl ?? (options.cloudInit ? CLOUD_INIT_TTL : LINE_TTL), '1s', MAX_TTL),
         uses,
+        ...(options.automatic && { automatic: true }),
+        ...(options.expireAfter !== undefined && {
+          expireAfterMs: durationWithin('--expire-after', options.expireAfter, '1s', '365d'),
+        }),
         ...(options.cloudInit ? { cloudInit: true } : {}),
       });
       context.stdout.write(cloudInit ?? `${line}\n`);

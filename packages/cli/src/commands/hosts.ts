@@ -2,6 +2,7 @@ import type { HostName, HostRow, UpgradeEvent } from '@rolecall/protocol';
 import { confirm } from '../confirm.ts';
 import type { Context } from '../context.ts';
 import type { Define } from '../define.ts';
+import { expireHosts } from '../enroll/expire-hosts.ts';
 import { EXIT } from '../exit.ts';
 import { listing } from '../list.ts';
 import { openClient } from '../open.ts';
@@ -46,6 +47,11 @@ export const define: Define = (command, context) => {
         context.stdout.write(`uninstalled the agent from ${host}\n`);
       }
     });
+  command
+    .command('expire')
+    .description('revoke the ephemeral hosts that are due, even if most of them are offline')
+    .option('-y, --yes', 'skip the confirmation prompt')
+    .action(({ yes }: { readonly yes?: boolean }) => expireHosts(context, yes === true));
   command
     .command('label <host> <change...>')
     .description('set labels (key=value) or remove them (key-); takes effect with the next plan')

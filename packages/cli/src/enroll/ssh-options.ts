@@ -41,7 +41,8 @@ export function addSshOptions(command: Command): Command {
     '--ssh [hosts...]',
     'install the agent through SSH, on these hosts or the hosts of --inventory',
   );
-  for (const option of [ssh.conflicts(['cloudInit', 'uses', 'ttl']), ...sshOnlyOptions()]) command.addOption(option);
+  for (const option of [ssh.conflicts(['cloudInit', 'uses', 'ttl', 'automatic', 'expireAfter']), ...sshOnlyOptions()])
+    command.addOption(option);
   return command;
 }
 

@@ -1,4 +1,4 @@
-import { MAX_BLOB_BYTES } from '@rolecall/protocol';
+import { HostName, MAX_BLOB_BYTES } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { z } from 'zod';
 
@@ -21,6 +21,8 @@ const Archive = z.strictObject({
    * time.
    */
   keeps: z.literal(true).optional(),
+  /** The hosts that `enrolled()` selected, sorted. The controller adds them when it plans. */
+  enrolled: z.array(HostName).max(100_000).optional(),
 });
 export type Archive = z.infer<typeof Archive>;
 

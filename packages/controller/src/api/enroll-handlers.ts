@@ -14,9 +14,10 @@ export const enrollHandlers = ({
   hostCa,
   agentFiles,
 }: Parts): Handlers<'enroll.create' | 'enroll.identify' | 'enroll.list' | 'enroll.revoke'> => ({
-  'enroll.create': async ({ host, labels, ttlMs, uses, cloudInit, script }, { operator }) => {
+  'enroll.create': async ({ host, labels, ttlMs, uses, cloudInit, script, automatic, expireAfterMs }, { operator }) => {
+    const policy = { automatic: automatic === true, expireAfterMs: expireAfterMs ?? null };
     const files = script && (await agentFiles());
-    const { id, token, expires } = makeToken(database, { host: host ?? null, labels, ttlMs, uses }, (made) => [
+    const { id, token, expires } = makeToken(database, { host: host ?? null, labels, ttlMs, uses, policy }, (made) => [
       ['recordDeed', { operator, verb: 'enroll.create', subject: `token ${made} for ${host ?? 'any host'}` }],
     ]);
     const { pin, certificate: ca } = hostCa;

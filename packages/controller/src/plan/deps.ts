@@ -43,7 +43,8 @@ export function openPlanDeps(services: Services): PlanDeps & { close(): Promise<
   };
 }
 
-function contentOf({ blobs }: Services, bundle: Sha256): Uint8Array {
+/** @throws ControllerError `no_bundle` */
+export function contentOf({ blobs }: Pick<Services, 'blobs'>, bundle: Sha256): Uint8Array {
   const content = blobs.get(bundle);
   if (content !== undefined) return content;
   throw noBundle(bundle);

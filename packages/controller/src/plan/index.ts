@@ -9,6 +9,7 @@ export { decideAgain } from './decide.ts';
 export { openPlanDeps, type PlanDeps } from './deps.ts';
 export { prepareDestroy } from './destroy.ts';
 export { dangersIn, disturbanceOf } from './disturbance.ts';
+export { withEnrolledHosts } from './enrolled-hosts.ts';
 export { identityPaths } from './identity.ts';
 export { recordOfJob, storeJob } from './jobs.ts';
 export { mapWithConcurrency } from './map-with-concurrency.ts';

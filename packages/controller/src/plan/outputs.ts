@@ -1,4 +1,5 @@
 import {
+  AddressesReference,
   type HostName,
   HostReference,
   type Json,
@@ -14,6 +15,7 @@ import { appliedOutput } from '../store/applied.ts';
 import type { Database } from '../store/database.ts';
 import type { Evaluator } from './evaluator/evaluator.ts';
 import { asReference, type Reference } from './graph/references.ts';
+import { selectHosts } from './graph/select-hosts.ts';
 import { jobOutputsOf } from './jobs.ts';
 import type { PreparedUse, UseContext } from './prepared.ts';
 
@@ -44,6 +46,7 @@ interface ResolveContext {
   readonly given: LastGiven;
   /** Returns a host of the site as roles see it, or undefined if it has never connected. */
   memberOf(host: HostName): Member | undefined;
+  labelsOf(host: HostName): Readonly<Record<string, string>>;
 }
 
 /**
@@ -53,7 +56,7 @@ interface ResolveContext {
 export async function fillOutputs(
   database: Database,
   evaluator: Evaluator,
-  { site, uses, given, memberOf }: ResolveContext,
+  { site, uses, given, memberOf, labelsOf }: ResolveContext,
   params: JsonObject,
 ): Promise<JsonObject> {
   return (await fill(params)) as JsonObject;
@@ -67,6 +70,10 @@ export async function fillOutputs(
     if (Object.hasOwn(value, '$host')) {
       const { success, data } = HostReference.safeParse(value);
       if (success) return hostValue(evaluator, { site, memberOf }, data.$host);
+    }
+    if (Object.hasOwn(value, '$addresses')) {
+      const { success, data } = AddressesReference.safeParse(value);
+      if (success) return addressesOf(evaluator, { site, memberOf, labelsOf }, data.$addresses);
     }
     if (Object.hasOwn(value, '$text')) {
       const { success, data } = TextWithValues.safeParse(value);
@@ -136,6 +143,24 @@ async function hostValue(
   if (key === 'addressIn' || (address === undefined && key !== 'name'))
     throw new NotKnownYet(`${name} reports its facts`);
   return path.reduce<Json>(propertyOf, { name, address: address ?? null, labels });
+}
+
+/** An empty list could lock every client out, so a label that matches no host is an error. */
+function addressesOf(
+  evaluator: Evaluator,
+  context: Pick<ResolveContext, 'site' | 'memberOf' | 'labelsOf'>,
+  { labels, network }: AddressesReference['$addresses'],
+): Promise<Json> {
+  const hosts = selectHosts({ by: 'label', labels }, context);
+  if (hosts.length === 0) {
+    const wanted = Object.entries(labels).map(([name, value]) => `${name}=${value}`);
+    throw new ControllerError(
+      'nothing_selected',
+      `addresses(): no host of the site is labelled ${wanted.join(' and ')}`,
+    );
+  }
+  const path = network === undefined ? ['address'] : ['addressIn', network];
+  return Promise.all(hosts.map((name) => hostValue(evaluator, context, { name, path })));
 }
 
 /** Concatenates the parts of an interpolated string. Throws if any part is not a scalar. */

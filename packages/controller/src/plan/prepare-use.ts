@@ -8,7 +8,7 @@ import type { Evaluator } from './evaluator/evaluator.ts';
 import { formsCluster } from './graph/forms-cluster.ts';
 import type { Graph } from './graph/graph.ts';
 import { jobsOf } from './jobs.ts';
-import { memberOf } from './members.ts';
+import { labelsFor, memberOf } from './members.ts';
 import { fillOutputs, type LastGiven, NotKnownYet } from './outputs.ts';
 import type { PreparedUse, UseContext } from './prepared.ts';
 import { UNAPPROVED } from './withheld.ts';
@@ -93,7 +93,11 @@ async function paramsOf(
     params: await fillOutputs(
       deps.services.database,
       evaluator,
-      { ...known, memberOf: (host) => memberOf(deps.services, known.site, host, known.like) },
+      {
+        ...known,
+        memberOf: (host) => memberOf(deps.services, known.site, host, known.like),
+        labelsOf: (host) => labelsFor(deps.services, known.site, host),
+      },
       written,
     ),
   });

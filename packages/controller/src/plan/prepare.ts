@@ -20,6 +20,7 @@ import { nextTurn } from '../time-slicing.ts';
 import { storeCatalogTogether } from './catalog.ts';
 import { Claims } from './conflicts.ts';
 import type { PlanDeps } from './deps.ts';
+import { unlistedHostNotes } from './enrolled-hosts.ts';
 import type { Evaluator } from './evaluator/evaluator.ts';
 import { frozenOn, rejectFrozenChanges } from './frozen.ts';
 import { buildGraph } from './graph/build-graph.ts';
@@ -142,7 +143,8 @@ export async function prepare(deps: PlanDeps, request: PrepareRequest): Promise<
   const gone = former.gone.filter((removed) => (limited?.has(removed.host) ?? true) && isSelected(removed));
   const all = handOverResources(services, site.name, claims, [...instances, ...gone]);
   const chosen = [...uses.values()].filter(({ use }) => isChosen(use));
-  const notes = [former.notes, declaredOnly(site, graph), roleWarnings(decisions), limitNotes(chosen, limited)].flat();
+  const siteNotes = [former.notes, declaredOnly(site, graph), unlistedHostNotes(services, site)].flat();
+  const notes = [...siteNotes, ...roleWarnings(decisions), ...limitNotes(chosen, limited)];
   const unselectedPackages = unselected.packages ?? new Map();
   return { site, graph, evaluator, uses, decisions, notes, unselectedPackages, instances: scopeLocks(site, all) };
 }

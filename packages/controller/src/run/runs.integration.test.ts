@@ -91,9 +91,8 @@ describe('a run', () => {
   });
 
   test("is rejected while another site's run is changing one of its hosts", async () => {
-    const { database } = bed.controller;
     const bundle = bed.controller.services.blobs.put(await contentOf('sharing'));
-    const other = await planFor(database, {
+    const other = await planFor(bed.controller.services, {
       mode: 'apply',
       intent: { is: 'converge' },
       bundle,

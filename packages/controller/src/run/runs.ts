@@ -181,8 +181,8 @@ export class Runs implements HubListener {
   }
 
   async #startApply(request: Request, operator: string, limits: Limits): Promise<RunId> {
-    const { database, audit } = this.#services;
-    const planned = await planFor(database, request);
+    const { audit } = this.#services;
+    const planned = await planFor(this.#services, request);
     const run = createApply(this.#services, planned, authorizeApply(planned, request, operator, limits));
     auditApply(audit, planned, run, operator);
     this.#launchApply(this.logOf(run), planned);

@@ -51,6 +51,7 @@ import { CertificateNotes } from '../pki/renewal/notes.ts';
 import { Renewals } from '../pki/renewal/renewals.ts';
 import { classifyHosts, selectHosts } from '../query/select.ts';
 import { controllerVersion } from '../release.ts';
+import { watchHosts } from '../run/automatic/watch.ts';
 import { watchDrift } from '../run/drift/watch.ts';
 import { watchCertificates } from '../run/notify/certificates.ts';
 import { watchFailures } from '../run/notify/failed-runs.ts';
@@ -225,8 +226,12 @@ async function start(
     ...siteHandlers(parts, plans, runs.handlers['runs.start']),
     ...approvalHandlers(parts, plans, runs.handlers['runs.start']),
   };
+  const notify = options.notify === undefined ? () => {} : notifyBy(options.notify, log);
+  const hostWatch = watchHosts({ planning: runs.planning, verbs: runs.handlers }, notify);
+  opened.defer(hostWatch.stop);
   const handlers = {
     ...runMethods,
+    ...hostWatch.handlers,
     ...fleetHandlers(parts, commands, new AgentUpgrades(parts, commands)),
     ...hostHandlers(parts),
     ...historyHandlers(parts),
@@ -250,7 +255,6 @@ async function start(
     ...webHandlers(parts),
     ...shellHandlers(parts, shells),
   };
-  const notify = options.notify === undefined ? () => {} : notifyBy(options.notify, log);
   if (options.notify !== undefined) {
     const viewer = { operator: 'schedule', access: 'view', signal: new AbortController().signal } as const;
     opened.defer(watchFailures(database, notify));

@@ -18,6 +18,7 @@ import { factHistorySchema, hostHistorySchema } from './schema/fact-history.ts';
 import { factsSchema } from './schema/facts.ts';
 import { grantSchema } from './schema/grants.ts';
 import { changedHostSchema, hostEventSchema } from './schema/host-events.ts';
+import { hostPolicySchema } from './schema/host-policies.ts';
 import { hostsSchema } from './schema/hosts.ts';
 import { identitySchema } from './schema/identities.ts';
 import { instanceOwnerSchema } from './schema/instance-owners.ts';
@@ -89,4 +90,5 @@ export const migrations: readonly Migration[] = [
   cloneSchema,
   appliedStateSchema,
   earlierJobKeysSchema,
+  hostPolicySchema,
 ];

@@ -1,5 +1,6 @@
 import type { HostName } from '@rolecall/protocol';
 import type { Database } from './database.ts';
+import { type HostPolicy, NO_POLICY } from './host-policies.ts';
 
 /** A stored enrollment token. Only the token's hash is stored. */
 export interface StoredToken {
@@ -10,6 +11,7 @@ export interface StoredToken {
   readonly expires: number;
   readonly usesLeft: number;
   readonly revoked: boolean;
+  readonly policy: HostPolicy;
 }
 
 interface TokenRow {
@@ -19,6 +21,8 @@ interface TokenRow {
   readonly expires: number;
   readonly uses_left: number;
   readonly revoked: number | null;
+  readonly automatic: number;
+  readonly expire_after_ms: number | null;
 }
 
 const asToken = (row: TokenRow): StoredToken => ({
@@ -28,17 +32,26 @@ const asToken = (row: TokenRow): StoredToken => ({
   expires: row.expires,
   usesLeft: row.uses_left,
   revoked: row.revoked !== null,
+  policy: { automatic: row.automatic === 1, expireAfterMs: row.expire_after_ms },
 });
 
-export const addToken = (database: Database, hash: string, token: Omit<StoredToken, 'revoked'>): number =>
+export const addToken = (
+  database: Database,
+  hash: string,
+  token: Omit<StoredToken, 'revoked' | 'policy'>,
+  policy: HostPolicy = NO_POLICY,
+): number =>
   database.run(
-    'INSERT INTO enroll_token (id, hash, host, labels, expires, uses_left) VALUES (?, ?, ?, ?, ?, ?)',
+    `INSERT INTO enroll_token (id, hash, host, labels, expires, uses_left, automatic, expire_after_ms)
+     VALUES (?, ?, ?, ?, ?, ?, ?, ?)`,
     token.id,
     hash,
     token.host,
     JSON.stringify(token.labels),
     token.expires,
     token.usesLeft,
+    Number(policy.automatic),
+    policy.expireAfterMs,
   );
 
 export function findToken(database: Database, hash: string): StoredToken | undefined {

@@ -121,7 +121,8 @@ export async function openController(
     serviceCa: { bundle: 'the certificates of the authority\n' },
     audit: new Audit(database),
     log: pino({ level: 'silent' }),
-    selectHosts: (query, site) => selectHosts(database, () => true, query, site).map(({ host }) => host.name),
+    selectHosts: (query, site) =>
+      selectHosts(database, (host) => hub.isLinked(host), query, site).map(({ host }) => host.name),
   };
   const runs = new Runs(services, pace);
   runs.resume();

@@ -107,6 +107,12 @@ const Labels = z.record(z.string().min(1).max(63), z.string().max(255));
 export const fleetRoutes = {
   'hosts.list': answers('view', z.strictObject({ where: Expression.optional() }), z.array(HostRow)),
   'hosts.revoke': answers('admin', z.strictObject({ host: HostName }), z.strictObject({ revoked: z.boolean() })),
+  /** Expires those of `hosts` that are due, even if most ephemeral hosts are offline. Returns the hosts that are still due. */
+  'hosts.expire': answers(
+    'admin',
+    z.strictObject({ hosts: z.array(HostName).max(20_000) }),
+    z.strictObject({ expired: z.array(HostName), due: z.array(HostName) }),
+  ),
   /** Uninstalls the agent and revokes the host. Applied resources stay in place. */
   'hosts.remove': answers('admin', z.strictObject({ host: HostName }), z.strictObject({ host: HostName })),
   /** Sets and removes labels, leaving the others unchanged. Returns the resulting labels. */
@@ -185,6 +191,14 @@ export const fleetRoutes = {
         .min(1_000)
         .max(30 * 86_400_000),
       uses: z.int().min(1).max(10_000),
+      /** Lets sites configure these hosts without an operator. */
+      automatic: z.literal(true).optional(),
+      /** Makes the hosts ephemeral: they are revoked once they have been offline for this long. */
+      expireAfterMs: z
+        .int()
+        .min(1_000)
+        .max(365 * 86_400_000)
+        .optional(),
       /** Also returns cloud-init user data for VMs. */
       cloudInit: z.literal(true).optional(),
       /** Also returns the script that `line` downloads. */

@@ -18,7 +18,7 @@ export const SECTIONS: readonly Section[] = [
     names: names(
       'defineSite SiteInput Site SiteContext HostInput label where Where',
       'RolloutInput WindowInput FreezeInput',
-      'fromTerraform TerraformOptions TerraformMachine',
+      'enrolled EnrolledOptions fromTerraform TerraformOptions TerraformMachine',
     ),
   },
   {

@@ -74,6 +74,7 @@ function record(
     database,
     ['spendToken', token.id],
     ['enrolHost', host, token.labels, { id: hostId, sealingKey: request.sealingKey, ...issued }],
+    ['setHostPolicy', host, token.policy],
     ['recordEnrollResponse', token.id, keyHash(request), JSON.stringify(response)],
     ['recordDeed', { operator: `host ${host}`, verb: 'enrol', subject: `token ${token.id}, id ${hostId}` }],
   );

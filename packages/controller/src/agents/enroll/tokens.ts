@@ -3,6 +3,7 @@ import type { HostName } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { commit, type StoreWrite } from '../../store/commit.ts';
 import type { Database } from '../../store/database.ts';
+import { type HostPolicy, NO_POLICY } from '../../store/host-policies.ts';
 import { findToken, type StoredToken } from '../../store/tokens.ts';
 
 /** Lets secret scanners recognize leaked tokens. */
@@ -17,15 +18,21 @@ export const hashOfToken = (token: string): string => createHash('sha256').updat
  */
 export function makeToken(
   database: Database,
-  options: { host: HostName | null; labels: Readonly<Record<string, string>>; ttlMs: number; uses: number },
+  options: {
+    host: HostName | null;
+    labels: Readonly<Record<string, string>>;
+    ttlMs: number;
+    uses: number;
+    policy?: HostPolicy;
+  },
   extraChanges: (id: string) => readonly StoreWrite[] = () => [],
 ): { readonly id: string; readonly token: string; readonly expires: number } {
   const token = `${PREFIX}${randomBytes(32).toString('base64url')}`;
   const id = randomUUID().slice(0, 8);
   const expires = Date.now() + options.ttlMs;
-  const { host, labels, uses } = options;
+  const { host, labels, uses, policy = NO_POLICY } = options;
   const stored = { id, host, labels, expires, usesLeft: uses };
-  commit(database, ['addToken', hashOfToken(token), stored], ...extraChanges(id));
+  commit(database, ['addToken', hashOfToken(token), stored, policy], ...extraChanges(id));
   return { id, token, expires };
 }
 

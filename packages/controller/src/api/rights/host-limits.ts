@@ -117,6 +117,7 @@ export const HOST_LIMITS: { readonly [V in Verb]?: HostLimit<V> } = {
   'web.ticket': unscoped,
   'hosts.list': selfScoped,
   'hosts.revoke': onHosts(({ host }) => [host]),
+  'hosts.expire': fleetWide,
   'hosts.remove': onHosts(({ host }) => [host]),
   'hosts.label': (input, next, { database, operator, reach }) => {
     reach.check([input.host]);

@@ -3,7 +3,15 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Handlers } from '../../contract/handler.ts';
 import { contentsOf } from '../../plan/contents.ts';
 import type { Graph } from '../../plan/graph/graph.ts';
-import { checkSite, loadSite, type PlanDeps, prepare, refuseOthers, withScopes } from '../../plan/index.ts';
+import {
+  checkSite,
+  loadSite,
+  type PlanDeps,
+  prepare,
+  refuseOthers,
+  withEnrolledHosts,
+  withScopes,
+} from '../../plan/index.ts';
 import { runPreflight } from '../../plan/preflight/index.ts';
 import { checkStoredPreflight } from '../../run/prepare/before-apply.ts';
 import { checkRollouts } from '../../run/prepare/plan-rollouts.ts';
@@ -20,10 +28,11 @@ export const siteHandlers = (
     evaluated.catch(() => {});
     return {};
   },
-  'site.validate': async ({ bundle, skips = [] }, { scopes, reach }) => {
+  'site.validate': async ({ bundle: uploaded, skips = [] }, { scopes, reach }) => {
     const planning = withScopes(unscoped, scopes);
     let site: SiteDocument | null = null;
     try {
+      const bundle = await withEnrolledHosts(planning, uploaded);
       const checked = await checkSite(planning, planning.evaluatorOf(bundle));
       site = checked.site;
       reach?.check(Object.keys(site.hosts));
@@ -37,16 +46,20 @@ export const siteHandlers = (
       return { site, findings: [findingOf(error)] };
     }
   },
-  'site.contents': ({ bundle, like }, { scopes }) => contentsOf(withScopes(unscoped, scopes), bundle, like),
+  'site.contents': async ({ bundle, like }, { scopes }) => {
+    const planning = withScopes(unscoped, scopes);
+    return contentsOf(planning, await withEnrolledHosts(planning, bundle), like);
+  },
   'site.preflight': async ({ bundle, measured }, { scopes }) => {
     const planning = withScopes(unscoped, scopes);
-    const { findings, ...found } = await runPreflight(planning, planning.evaluatorOf(bundle), measured ?? 'live');
+    const evaluator = planning.evaluatorOf(await withEnrolledHosts(planning, bundle));
+    const { findings, ...found } = await runPreflight(planning, evaluator, measured ?? 'live');
     return { ...found, findings: [...findings] };
   },
   'site.graph': async ({ bundle }, { scopes }) => {
     const planning = withScopes(unscoped, scopes);
     try {
-      const { graph } = await loadSite(planning, planning.evaluatorOf(bundle));
+      const { graph } = await loadSite(planning, planning.evaluatorOf(await withEnrolledHosts(planning, bundle)));
       const nodes = [...graph.nodes.values()].flatMap((node) =>
         node.is === 'instance'
           ? [{ instance: node.id, after: expandBarriers(graph, node.after), source: node.source }]

@@ -17,6 +17,7 @@ import type { Evaluations } from '../../store/evaluations.ts';
 import { describeEnd, refusal } from './exit-reason.ts';
 import { LIMITS, type Limits } from './limits.ts';
 import { mapSources } from './map-sources.ts';
+import { codeOf, withPinnedHosts } from './pinned-hosts.ts';
 import { EvaluatorProcess, type Reply } from './process.ts';
 import { type Divided, splitSharedParts } from './shared-parts.ts';
 import { isLibraryCode, SourceLocations } from './source-locations.ts';
@@ -54,6 +55,8 @@ export function openEvaluator(
 
 class TwoProcesses implements Evaluator {
   readonly bundle: Sha256;
+  /** Results are cached under this hash, so that they survive a change of the pinned hosts. */
+  readonly #code: Sha256;
   readonly #archive: Archive;
   readonly #root: string;
   readonly #cache: Evaluations;
@@ -70,6 +73,7 @@ class TwoProcesses implements Evaluator {
   constructor(archive: Archive, bundle: Sha256, root: string, known: Evaluations, limits: Limits) {
     this.#archive = archive;
     this.bundle = bundle;
+    this.#code = archive.enrolled === undefined ? bundle : codeOf(archive);
     this.#root = root;
     this.#cache = known;
     this.#limits = limits;
@@ -77,7 +81,10 @@ class TwoProcesses implements Evaluator {
   }
 
   async ask<C extends CallName>(call: EvaluatorCallOf<C>): Promise<EvaluatorAnswer<C>> {
-    return (await this.#pointAtUse(call, await this.#cached(call))) as EvaluatorAnswer<C>;
+    const answer = await this.#pointAtUse(call, await this.#cached(call));
+    return (
+      call.call === 'site' ? withPinnedHosts(answer as SiteDocument, this.#archive) : answer
+    ) as EvaluatorAnswer<C>;
   }
 
   /** Replaces locations in an installed role, which the author cannot edit, with the line that uses the role. */
@@ -97,7 +104,7 @@ class TwoProcesses implements Evaluator {
 
   async #cached(call: EvaluatorCall): Promise<Json> {
     const divided = await splitSharedParts(call);
-    const key = hashOf(canonical([this.bundle, divided.brief, divided.shared]));
+    const key = hashOf(canonical([this.#code, divided.brief, divided.shared]));
     const known = this.#cache.find(key);
     if (known !== undefined) return this.#recordUses(call.call, known);
     return this.#inFlight.get(key) ?? this.#evaluate(call, divided, key);
@@ -154,7 +161,7 @@ class TwoProcesses implements Evaluator {
 
   #processes(): readonly [EvaluatorProcess, EvaluatorProcess] {
     if (this.#pair === undefined) {
-      const folder = unpack(this.#root, this.bundle, this.#archive);
+      const folder = unpack(this.#root, this.#code, this.#archive);
       const start = () => new EvaluatorProcess(folder, this.#archive.entry, this.#limits);
       this.#pair = [start(), start()];
     }

@@ -1,4 +1,4 @@
-import type { Json, OutputReference, SiteDocument, UseName } from '@rolecall/protocol';
+import type { AddressesReference, Json, OutputReference, SiteDocument, UseName } from '@rolecall/protocol';
 
 export type Reference = OutputReference['$output'];
 
@@ -20,6 +20,13 @@ export function referencesIn(value: Json): readonly Reference[] {
     else if (typeof next === 'object' && next !== null) stack.push(...Object.values(next));
   }
   return found;
+}
+
+/** Returns the labels of each `addresses()` nested in a value. */
+export function addressLabelsIn(value: Json): readonly AddressesReference['$addresses']['labels'][] {
+  if (typeof value !== 'object' || value === null) return [];
+  const { $addresses } = value as Partial<AddressesReference>;
+  return $addresses?.labels === undefined ? Object.values(value).flatMap(addressLabelsIn) : [$addresses.labels];
 }
 
 /** Returns a use and all uses whose outputs it needs, directly or not. */

@@ -6,7 +6,7 @@ import type { SiteHosts } from './graph.ts';
  */
 export function selectHosts(
   selector: Exclude<Selector, { readonly by: 'facts' }>,
-  { site, labelsOf }: SiteHosts,
+  { site, labelsOf }: Pick<SiteHosts, 'site' | 'labelsOf'>,
 ): readonly HostName[] {
   const declared = Object.keys(site.hosts) as HostName[];
   const chosen = selector.by === 'name' ? named(selector.hosts) : labelled(selector.labels, labelsOf);

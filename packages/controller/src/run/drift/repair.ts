@@ -79,10 +79,15 @@ async function reapply(
   await waitForRun(deps, run, caller);
 }
 
+/** Returns why a plan's maintenance window is closed, or undefined if it is open. */
+export function whyPlanMustWait(database: Database, plan: RunId): string | undefined {
+  const calendars = eventsOf(database, plan).flatMap(({ body }) => (body.event === 'rollout' ? body.calendars : []));
+  return calendars.flatMap((calendar) => whyClosed(calendar, Date.now()) ?? [])[0];
+}
+
 /** A repair that waited for a window would block every other apply of its site until then. */
 function refuseClosedCalendar(database: Database, plan: RunId): void {
-  const calendars = eventsOf(database, plan).flatMap(({ body }) => (body.event === 'rollout' ? body.calendars : []));
-  const [why] = calendars.flatMap((calendar) => whyClosed(calendar, Date.now()) ?? []);
+  const why = whyPlanMustWait(database, plan);
   if (why !== undefined) throw new ControllerError('not_repairable', `The drift was not repaired, because ${why}`);
 }
 

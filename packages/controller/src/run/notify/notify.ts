@@ -9,6 +9,8 @@ const MAX_QUEUED = 1_000;
 /** An event that operators should be notified of. */
 export type Notice =
   | { readonly event: 'run-failed'; readonly site: string; readonly run: string; readonly outcome: string }
+  | { readonly event: 'automatic-blocked'; readonly site: string; readonly why: string }
+  | { readonly event: 'expiry-blocked'; readonly why: string }
   | { readonly event: 'certificate'; readonly host: string; readonly path: string; readonly why: string }
   | {
       readonly event: 'drift-unknown';

@@ -1,6 +1,7 @@
 import type { HostName, Input, RunEventOf, RunId, RunScope, SiteDocument } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Services } from '../../contract/services.ts';
+import { partsOfBundle } from '../../plan/enrolled-hosts.ts';
 import { refuseOthers } from '../../plan/index.ts';
 import { commit, type StoreWrite } from '../../store/commit.ts';
 import type { Database } from '../../store/database.ts';
@@ -15,7 +16,10 @@ import type { RunState } from '../state/state.ts';
 type Request = Input<'runs.start'>;
 
 /** Loads the plan that an apply refers to, and checks that it can be applied. */
-export async function planFor(database: Database, request: Request): Promise<RunState> {
+export async function planFor(
+  { database, blobs }: Pick<Services, 'database' | 'blobs'>,
+  request: Request,
+): Promise<RunState> {
   const { plan, bundle, expects } = request;
   const state = plan === null ? undefined : await readState(database, plan);
   if (plan !== null && findRun(database, plan) === undefined) throw unknownPlan(plan);
@@ -28,7 +32,8 @@ export async function planFor(database: Database, request: Request): Promise<Run
   if (state.finished === null) throw new ControllerError('no_plan', `plan ${plan} has not finished yet`);
   if (state.finished.outcome === 'failed')
     throw new ControllerError('no_plan', `plan ${plan} failed, so it cannot be applied`);
-  if (state.created.bundle !== bundle)
+  const planned = state.created.bundle;
+  if (planned !== bundle && !(blobs.has(planned) && partsOfBundle({ blobs }, planned).code === bundle))
     throw new ControllerError('no_plan', `plan ${plan} was created for a different version of the site`);
   if (expects !== null && planDigest(eventsOf(database, plan).map(({ body }) => body)) !== expects) {
     throw new ControllerError('no_plan', `the saved plan does not match plan ${plan} on this controller`, {

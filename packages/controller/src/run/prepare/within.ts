@@ -2,7 +2,14 @@ import type { Input } from '@rolecall/protocol';
 import { refuseUnapproved } from '../../auth/operators/needs-approval.ts';
 import { allScopes } from '../../auth/operators/rights.ts';
 import type { Caller } from '../../contract/handler.ts';
-import { type PlanDeps, withinHosts, withoutApproval, withoutPrivateFiles, withScopes } from '../../plan/index.ts';
+import {
+  type PlanDeps,
+  withEnrolledHosts,
+  withinHosts,
+  withoutApproval,
+  withoutPrivateFiles,
+  withScopes,
+} from '../../plan/index.ts';
 import { approvalFreeOf, reachOfVersion } from '../../plan/site-version.ts';
 import type { RunState } from '../state/state.ts';
 import { checkPlanInScope, checkRequestInScope } from './check-scope.ts';
@@ -23,8 +30,10 @@ export async function makePlanWithin(
   { reach, scopes }: Limits,
 ): Promise<PlanMade> {
   const scoped = withoutPrivateFiles(withScopes(withinHosts(planning, operator, reach?.where), scopes), scopes);
-  if (reach !== undefined) await checkRequestInScope(scoped, input, reach);
-  const made = await makePlan(scoped, input, reach);
+  const hasSite = ['converge', 'destroy', 'recipe'].includes(input.intent.is);
+  const request = hasSite ? { ...input, bundle: await withEnrolledHosts(scoped, input.bundle) } : input;
+  if (reach !== undefined) await checkRequestInScope(scoped, request, reach);
+  const made = await makePlan(scoped, request, reach);
   if (reach !== undefined) checkPlanInScope(planning.services.database, made.prepared, operator, reach);
   return made;
 }

@@ -18,7 +18,7 @@ const PROGRAM_KINDS: ReadonlySet<string> = new Set([
   'link',
 ]);
 
-const storesData = (role: RoleDocument): boolean =>
+export const storesData = (role: RoleDocument): boolean =>
   role.storesData === true || (role.recipes ?? []).length + (role.identity ?? []).length > 0;
 
 /**

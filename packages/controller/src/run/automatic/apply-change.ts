@@ -1,0 +1,82 @@
+import type { HostName, RunId, Sha256, Tag } from '@rolecall/protocol';
+import { ControllerError } from '@rolecall/protocol/controller-error';
+import type { Caller } from '../../contract/handler.ts';
+import { reachOfVersion } from '../../plan/site-version.ts';
+import { scopesOfVersion } from '../../plan/version-scopes.ts';
+import { waitForRun, whyPlanMustWait } from '../drift/repair.ts';
+import { stateOf } from '../state/plan-run.ts';
+import type { RunState } from '../state/state.ts';
+import type { Change } from './change.ts';
+import { type AutomaticDeps, OPERATOR } from './deps.ts';
+
+const blocked = (message: string): ControllerError => new ControllerError('not_automatic', message);
+
+/** Offline hosts are brought up to date when they return, so that the apply does not wait for them. */
+const limitWithout = (hosts: ReadonlySet<HostName>): string =>
+  ['linked = true', ...[...hosts].map((host) => `host != ${host}`)].join(' and ');
+
+/** Starts runs with the limits of the version's operator, and waits for them. */
+function runnerFor(deps: AutomaticDeps, { version, uses, excluded }: Change) {
+  const { database } = deps.planning.services;
+  const limits = { reach: reachOfVersion(database, version), scopes: scopesOfVersion(version) };
+  const caller: Caller = { operator: OPERATOR, access: 'operate', signal: deps.signal, ...limits };
+  const { parameters } = version;
+  const request = {
+    ...{ intent: { is: 'converge' as const }, resumes: null, expects: null, simulate: false },
+    ...{ limit: limitWithout(excluded), tags: [...uses] as string[] as Tag[], ...(parameters && { parameters }) },
+  };
+  return async (bundle: Sha256, plan: RunId | null): Promise<RunState & { readonly run: RunId }> => {
+    const { run } = await deps.verbs['runs.start']({ ...request, bundle, plan, mode: plan ? 'apply' : 'plan' }, caller);
+    await waitForRun(deps, run, caller);
+    deps.signal.throwIfAborted();
+    return { ...stateOf(database, run), run };
+  };
+}
+
+/** A moved branch, a changed secret or drift must not reach the other hosts just because one has come or gone. */
+function refusePendingChanges(plan: RunState & { readonly run: RunId }, { baseline }: Change): void {
+  const pending = plan.instances
+    .values()
+    .find(({ instance, planned }) => baseline.instances.has(instance) && planned?.outcome !== 'ok');
+  if (pending === undefined) return;
+  throw blocked(`${pending.instance} is not up to date (see plan ${plan.run}). Apply the site`);
+}
+
+/** A tag also selects other uses of a role with that name. */
+function refuseOtherWork({ instances }: RunState, { uses }: Change): void {
+  const other = instances.values().find(({ use, gone, job }) => gone || (job === null && !uses.has(use)));
+  if (other === undefined) return;
+  throw blocked(`the apply would also ${other.gone ? 'remove' : 'change'} ${other.instance}. Apply the site`);
+}
+
+const failedHostsOf = ({ instances }: RunState): readonly HostName[] =>
+  instances
+    .values()
+    .filter(({ job, outcome, planned }) => job === null && (outcome ?? planned?.outcome) === 'failed')
+    .map(({ host }) => host);
+
+/** Why a change did not go through. */
+export interface Failure {
+  readonly why: string;
+  readonly hosts: readonly HostName[];
+}
+
+const failureOf = (state: RunState & { readonly run: RunId }): Failure | undefined =>
+  ['ok', 'changed'].includes(state.finished?.outcome ?? '')
+    ? undefined
+    : { why: `run ${state.run} ended with the outcome ${state.finished?.outcome}`, hosts: failedHostsOf(state) };
+
+/**
+ * Plans and applies a change. Returns undefined if it succeeded.
+ * @throws ControllerError if the change needs an operator
+ */
+export async function applyChange(deps: AutomaticDeps, change: Change): Promise<Failure | undefined> {
+  const run = runnerFor(deps, change);
+  if (change.baseline.instances.size > 0) refusePendingChanges(await run(change.baseline.bundle, null), change);
+  const plan = await run(change.bundle, null);
+  if (plan.finished?.outcome === 'failed') return failureOf(plan);
+  refuseOtherWork(plan, change);
+  const closed = whyPlanMustWait(deps.planning.services.database, plan.run);
+  if (closed !== undefined) throw blocked(closed);
+  return failureOf(await run(change.bundle, plan.run));
+}

@@ -1,0 +1,171 @@
+import { jest } from '@jest/globals';
+import type { HostName, Tag } from '@rolecall/protocol';
+import { runHandlers } from '../../api/runs/handlers.ts';
+import { appliedOn } from '../../store/applied.ts';
+import { commit } from '../../store/commit.ts';
+import { findHost } from '../../store/hosts.ts';
+import { listRuns } from '../../store/runs.ts';
+import { bedForEach } from '../../testing/bed.ts';
+import { Elastic, WEB } from '../../testing/elastic.ts';
+import { Automation } from './automation.ts';
+
+const HOUR = 3_600_000;
+const bed = bedForEach();
+const site = new Elastic(bed);
+
+let automation: Automation;
+let reasons: string[];
+let skippedMs: number;
+
+const backends = () => site.read('a', '/etc/balancer')?.replace(/ 10\..*/, '');
+const runCount = () => listRuns(bed.controller.database, 1_000).length;
+const isRevoked = (host: string) => findHost(bed.controller.database, host)?.revoked;
+const unlink = (...hosts: readonly string[]) => {
+  for (const host of hosts) bed.controller.hub.unlink(host as HostName);
+};
+
+async function passAfter(ms: number): Promise<void> {
+  skippedMs += ms;
+  await automation.pass();
+}
+
+async function expectIdle(): Promise<void> {
+  const before = runCount();
+  await passAfter(HOUR);
+  expect(runCount()).toBe(before);
+}
+
+beforeEach(async () => {
+  const now = Date.now;
+  skippedMs = 0;
+  jest.spyOn(Date, 'now').mockImplementation(() => now() + skippedMs);
+  const { services, runs } = bed.controller;
+  const deps = { planning: runs.planning, verbs: runHandlers(services, runs), signal: new AbortController().signal };
+  reasons = [];
+  automation = new Automation(deps, (notice) => reasons.push('why' in notice ? notice.why : ''));
+  site.enroll('b');
+  await site.apply(1);
+});
+
+afterEach(() => {
+  jest.restoreAllMocks();
+});
+
+describe('a new host', () => {
+  test('gets the applied version, and joins the back ends', async () => {
+    await site.apply(2);
+    await site.versions.plan(await site.of(3));
+    site.enroll('c');
+    await automation.pass();
+    expect([reasons, backends(), site.read('c', '/etc/web')]).toEqual([[], 'b c', '2']);
+    await expectIdle();
+    expect((await site.apply(2)).outcome).toBe('ok');
+  });
+
+  test.each([
+    ['its token is not marked', WEB, false],
+    ['its group has not opted in', { env: 'manual', tier: 'web' }, true],
+    ['no use selects it', { env: 'production' }, true],
+  ])('is left alone if %s', async (_, labels, automatic) => {
+    site.enroll('c', labels, automatic);
+    await expectIdle();
+    expect(reasons).toEqual([]);
+  });
+
+  test('never becomes a member of a role with state', async () => {
+    site.enroll('c', { ...WEB, stores: 'yes' });
+    site.enroll('d');
+    await automation.pass();
+    await expectIdle();
+    expect([backends(), bed.agent('c').executed]).toEqual(['b d', []]);
+    expect(new Set(reasons)).toEqual(new Set(['c was not added, because db has state. Apply the site to add it']));
+  });
+
+  test('waits while the hosts that would be applied have changes of their own', async () => {
+    bed.agent('b').alter('file:/etc/web');
+    site.enroll('c');
+    await automation.pass();
+    await passAfter(HOUR);
+    expect([backends(), reasons]).toEqual(['b', [expect.stringContaining('web@b is not up to date')]]);
+    await site.apply(1, { limit: 'b', tags: ['web' as Tag] });
+    await automation.pass();
+    expect(backends()).toBe('b c');
+  });
+
+  test('does not spread a version that is only partly applied', async () => {
+    await site.apply(2, { limit: 'b' });
+    site.enroll('c');
+    await expectIdle();
+    expect(reasons).toEqual([expect.stringContaining('balancer@a must change too, but it has another version')]);
+  });
+
+  test('does not get the version of an operator whose access does not cover it', async () => {
+    await site.apply(2, { limit: 'b' }, site.versions.limitedTo('host = b'));
+    site.enroll('c');
+    await automation.pass();
+    expect([site.read('b', '/etc/web'), site.read('c', '/etc/web'), backends()]).toEqual(['2', '1', 'b c']);
+  });
+
+  test('that keeps failing is left out, and the others join', async () => {
+    bed.agent('c').behaviour.fault = () => ({ code: 'command_failed', message: 'no space left' });
+    site.enroll('c');
+    site.enroll('d');
+    for (let round = 0; round < 4; round++) await passAfter(HOUR);
+    expect([backends(), reasons]).toEqual(['b d', expect.arrayContaining([expect.stringContaining('c has failed 3')])]);
+    await expectIdle();
+  });
+
+  test('reaches a load balancer that was offline, once it returns', async () => {
+    unlink('a');
+    site.enroll('c');
+    await automation.pass();
+    await expectIdle();
+    bed.controller.hub.link('a' as HostName);
+    await automation.pass();
+    expect([reasons, backends()]).toEqual([[], 'b c']);
+  });
+});
+
+describe('a host that is gone', () => {
+  beforeEach(async () => {
+    for (const host of ['b', 'c', 'd']) site.enroll(host, WEB, true, HOUR);
+    await automation.pass();
+  });
+
+  test('leaves the back ends when it expires', async () => {
+    unlink('c');
+    await passAfter(HOUR / 2);
+    expect([backends(), isRevoked('c')]).toEqual(['b c d', false]);
+    await passAfter(HOUR);
+    expect([reasons, backends(), isRevoked('c')]).toEqual([[], 'b d', true]);
+    expect(appliedOn(bed.controller.database, 'c')).toEqual([]);
+    await expectIdle();
+  });
+
+  test('leaves them when it is revoked', async () => {
+    commit(bed.controller.database, ['revokeHost', 'c' as HostName]);
+    unlink('c');
+    await automation.pass();
+    expect([reasons, backends()]).toEqual([[], 'b d']);
+    await expectIdle();
+  });
+
+  test('does not expire while it has a role with state', async () => {
+    site.enroll('c', { ...WEB, stores: 'yes' }, true, HOUR);
+    await site.apply(1);
+    unlink('c');
+    await expectIdle();
+    expect([isRevoked('c'), reasons]).toEqual([false, [expect.stringContaining('db@c has state')]]);
+  });
+
+  test('does not expire with most of the others, until an operator confirms it', async () => {
+    unlink('b', 'c', 'd');
+    await expectIdle();
+    expect([isRevoked('c'), reasons]).toEqual([false, [expect.stringContaining('controller hosts expire')]]);
+    expect(await automation.confirmExpiry(['a', 'c'] as HostName[], 'ann')).toEqual({
+      expired: ['c'],
+      due: ['b', 'd'],
+    });
+    expect(['a', 'b', 'c'].map(isRevoked)).toEqual([false, false, true]);
+  });
+});

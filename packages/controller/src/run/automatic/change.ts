@@ -1,0 +1,123 @@
+import type { HostName, InstanceId, Sha256, UseName } from '@rolecall/protocol';
+import { instanceId, partsOfInstance } from '@rolecall/protocol/id-parts';
+import { pinHosts } from '../../plan/enrolled-hosts.ts';
+import { labelsFor } from '../../plan/members.ts';
+import type { SiteVersion } from '../../plan/site-version.ts';
+import { unappliedInstances } from '../../store/instance-owners.ts';
+import { type Affected, affectedBetween, type LoadedSite, loadBundle } from './affected.ts';
+import type { AutomaticDeps } from './deps.ts';
+import { type Hosts, membershipOf } from './membership.ts';
+import type { AppliedSite, Candidate } from './versions.ts';
+
+/** An apply that adds and removes hosts, and updates what depends on them. */
+export interface Change {
+  readonly version: SiteVersion;
+  readonly bundle: Sha256;
+  readonly joining: ReadonlySet<HostName>;
+  readonly uses: ReadonlySet<UseName>;
+  /** Connected hosts that the apply must leave alone. */
+  readonly excluded: ReadonlySet<HostName>;
+  /** A bundle under which these instances must have nothing to change, or the apply would do more than add and remove. */
+  readonly baseline: { readonly bundle: Sha256; readonly instances: ReadonlySet<InstanceId> };
+}
+
+/** An applied instance that stays in the site. */
+interface Existing {
+  readonly instance: InstanceId;
+  readonly use: UseName;
+  readonly host: HostName;
+  /** The hosts that it was applied with. Undefined if it has other code, or the version's operator had no access to it. */
+  readonly appliedWith: LoadedSite | undefined;
+}
+
+async function existingIn(
+  deps: AutomaticDeps,
+  applied: AppliedSite,
+  { version, covers }: Candidate,
+  target: LoadedSite,
+): Promise<readonly Existing[]> {
+  const { code } = applied.partsOf(version.bundle);
+  const staying = applied.states.filter(({ instance }) => target.graph.nodes.has(instance));
+  const existing: Existing[][] = [];
+  for (const [bundle, states] of Map.groupBy(staying, (state) => state.bundle)) {
+    const loaded =
+      bundle !== null && applied.partsOf(bundle).code === code ? await loadBundle(deps, bundle) : undefined;
+    existing.push(
+      states.map(({ instance }) => {
+        const { use, host } = partsOfInstance(instance);
+        return { instance, use, host, appliedWith: covers(host) ? loaded : undefined };
+      }),
+    );
+  }
+  return existing.flat();
+}
+
+/** Returns a function that compares other sets of hosts with `after`, each only once. */
+function comparingWith({ planning }: AutomaticDeps, after: LoadedSite): (before: LoadedSite) => Affected {
+  const known = new Map<LoadedSite, Affected>();
+  return (before) => {
+    const affected =
+      known.get(before) ?? affectedBetween(before, after, (host) => labelsFor(planning.services, after.site, host));
+    known.set(before, affected);
+    return affected;
+  };
+}
+
+/** Returns the hosts that have left the site, or that lack one of the uses. Those are left for an operator. */
+function unfinishedHosts(
+  { planning }: AutomaticDeps,
+  applied: AppliedSite,
+  { site, graph }: LoadedSite,
+  uses: Iterable<UseName>,
+): readonly HostName[] {
+  const known = new Set(applied.states.map(({ instance }) => instance));
+  const begun = unappliedInstances(planning.services.database, applied.name).map(({ instance }) => instance);
+  return [
+    ...[...known, ...begun]
+      .map((instance) => partsOfInstance(instance).host)
+      .filter((host) => !Object.hasOwn(site.hosts, host)),
+    ...[...uses].flatMap((use) => (graph.hosts.get(use) ?? []).filter((host) => !known.has(instanceId(use, host)))),
+  ];
+}
+
+/** Returns the apply that a version needs for these hosts, or undefined if it needs none or is blocked. */
+export async function changeFor(
+  deps: AutomaticDeps,
+  applied: AppliedSite,
+  candidate: Candidate,
+  hosts: Hosts,
+): Promise<Change | undefined> {
+  const { services } = deps.planning;
+  const { version } = candidate;
+  const membership = await membershipOf(deps, applied, candidate, hosts);
+  const joining = new Set(membership.joining);
+  const bundle = pinHosts(services, version.bundle, [...membership.staying, ...joining]);
+  const baseline = pinHosts(services, version.bundle, membership.settled);
+  const [target, settled] = [await loadBundle(deps, bundle), await loadBundle(deps, baseline)];
+  const [toTarget, toSettled] = [comparingWith(deps, target), comparingWith(deps, settled)];
+  const existing = (await existingIn(deps, applied, candidate, target)).filter(({ host }) => !joining.has(host));
+  const { resized, dependent } = toTarget(settled);
+  // These missed an earlier change, or still have a host that was revoked.
+  const outdated = existing.filter(({ use, host, appliedWith }) => {
+    const affected = appliedWith && toTarget(appliedWith);
+    return services.hub.isLinked(host) && (affected?.resized.has(use) || affected?.dependent.has(use));
+  });
+  const uses = new Set([...resized, ...dependent, ...outdated.map(({ use }) => use)]);
+  if (uses.size === 0) return undefined;
+  const involved = existing.filter(({ use }) => uses.has(use));
+  const foreign = involved.filter(({ appliedWith }) => appliedWith === undefined);
+  const blocking = foreign.find(({ use }) => dependent.has(use));
+  if (blocking !== undefined) {
+    const why = `${blocking.instance} must change too, but it has another version of the site, or is outside the access of that version's operator. Apply the site`;
+    deps.report({ event: 'automatic-blocked', site: applied.name, why });
+    return undefined;
+  }
+  const excluded = [...foreign.map(({ host }) => host), ...unfinishedHosts(deps, applied, target, uses)];
+  // An outdated dependent differs from the baseline for that reason alone.
+  const compared = involved.filter(({ use, appliedWith }) => appliedWith && !toSettled(appliedWith).dependent.has(use));
+  return {
+    ...{ version, bundle, uses, joining },
+    excluded: new Set(excluded.filter((host) => !joining.has(host) && services.hub.isLinked(host))),
+    baseline: { bundle: baseline, instances: new Set(compared.map(({ instance }) => instance)) },
+  };
+}

@@ -1,0 +1,81 @@
+import type { HostName, Sha256 } from '@rolecall/protocol';
+import { partsOfInstance } from '@rolecall/protocol/id-parts';
+import { matcherOf, pinHosts } from '../../plan/enrolled-hosts.ts';
+import { factsOf } from '../../store/facts.ts';
+import { listHosts } from '../../store/hosts.ts';
+import { loadBundle, statefulUseOn } from './affected.ts';
+import type { AutomaticDeps } from './deps.ts';
+import type { AppliedSite, Candidate } from './versions.ts';
+
+/** The automatic hosts that one version of a site is responsible for. */
+export interface Hosts {
+  /** When each of them last enrolled. */
+  readonly automatic: ReadonlyMap<HostName, number>;
+  /** Hosts that are about to be revoked. */
+  readonly expiring: ReadonlySet<HostName>;
+  /** Hosts that have failed too often to be tried again. */
+  readonly givenUp: ReadonlySet<HostName>;
+}
+
+export interface Membership {
+  /** The pinned hosts that are configured and not revoked. */
+  readonly settled: readonly HostName[];
+  /** Those of them that are not about to expire. */
+  readonly staying: readonly HostName[];
+  readonly joining: readonly HostName[];
+}
+
+/** Returns the hosts that `enrolled()` should stand for in the next version. */
+export async function membershipOf(
+  deps: AutomaticDeps,
+  applied: AppliedSite,
+  { version }: Candidate,
+  { automatic, expiring, givenUp }: Hosts,
+): Promise<Membership> {
+  const { services } = deps.planning;
+  const pinned = new Set(applied.partsOf(version.bundle).pinned);
+  const current = await loadBundle(deps, version.bundle);
+  const matches = matcherOf((current.site.enrolled ?? []).filter((group) => group.automatic));
+  // A host that took the name of an earlier one has none of its roles.
+  const configured = new Set(
+    applied.states
+      .map(({ instance, at }) => ({ host: partsOfInstance(instance).host, at }))
+      .filter(({ host, at }) => at >= (automatic.get(host) ?? 0))
+      .map(({ host }) => host),
+  );
+  const selected = listHosts(services.database, [...automatic.keys()]).filter((host) =>
+    matches({ ...host, revoked: false }),
+  );
+  const withRoles = new Set([...current.graph.hosts.values()].flat());
+  const isNew = (host: HostName): boolean => !pinned.has(host) || (withRoles.has(host) && !configured.has(host));
+  const isFree = (host: HostName): boolean => statefulUseOn(current, host) === undefined;
+  const unsettled = new Set(
+    selected.filter(({ name, revoked }) => (revoked || isNew(name)) && isFree(name)).map(({ name }) => name),
+  );
+  const leaving = new Set(selected.map(({ name }) => name).filter((host) => expiring.has(host) && isFree(host)));
+  const settled = [...pinned].filter((host) => !unsettled.has(host));
+  const joining = selected
+    .filter(({ name, revoked }) => !revoked && unsettled.has(name) && !givenUp.has(name))
+    .map(({ name }) => name)
+    .filter((host) => services.hub.isLinked(host) && factsOf(services.database, host) !== undefined);
+  const staying = settled.filter((host) => !leaving.has(host));
+  return { settled, staying, joining: await withoutStateful(deps, version.bundle, staying, joining) };
+}
+
+/** Leaves out the hosts that would become members of a stateful use. */
+async function withoutStateful(
+  deps: AutomaticDeps,
+  bundle: Sha256,
+  staying: readonly HostName[],
+  joining: readonly HostName[],
+): Promise<readonly HostName[]> {
+  if (joining.length === 0) return joining;
+  const loaded = await loadBundle(deps, pinHosts(deps.planning.services, bundle, [...staying, ...joining]));
+  return joining.filter((host) => {
+    const use = statefulUseOn(loaded, host);
+    if (use === undefined) return true;
+    const why = `${host} was not added, because ${use} has state. Apply the site to add it`;
+    deps.report({ event: 'automatic-blocked', site: loaded.site.name, why });
+    return false;
+  });
+}

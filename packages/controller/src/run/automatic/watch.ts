@@ -1,0 +1,35 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Handlers } from '../../contract/handler.ts';
+import type { Notify } from '../notify/notify.ts';
+import { Automation } from './automation.ts';
+import type { AutomaticDeps } from './deps.ts';
+
+const EVERY_MS = 10_000;
+
+export interface HostWatch {
+  readonly handlers: Handlers<'hosts.expire'>;
+  stop(): Promise<void>;
+}
+
+/** Looks for hosts that have come or gone, until it is stopped. */
+export function watchHosts(deps: Pick<AutomaticDeps, 'planning' | 'verbs'>, notify: Notify): HostWatch {
+  const stopping = new AbortController();
+  const { signal } = stopping;
+  const automation = new Automation({ ...deps, signal }, notify);
+  const loop = async (): Promise<void> => {
+    while (await sleep(EVERY_MS, true, { signal }).catch(() => false)) {
+      await automation.pass().catch((error: unknown) => {
+        if (!signal.aborted)
+          deps.planning.services.log.error({ err: error }, 'Could not check for new and expired hosts');
+      });
+    }
+  };
+  const ended = loop();
+  return {
+    handlers: { 'hosts.expire': ({ hosts }, { operator }) => automation.confirmExpiry(hosts, operator) },
+    stop: () => {
+      stopping.abort();
+      return ended;
+    },
+  };
+}

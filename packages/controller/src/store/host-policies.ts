@@ -1,0 +1,59 @@
+import type { HostName, InstanceId, RunId } from '@rolecall/protocol';
+import type { Database } from './database.ts';
+
+/** What may happen to a host without an operator. */
+export interface HostPolicy {
+  /** Whether a site may add the host by itself, and remove it once it is revoked. */
+  readonly automatic: boolean;
+  /** The host is revoked once it has been offline for this long. */
+  readonly expireAfterMs: number | null;
+}
+
+export const NO_POLICY: HostPolicy = { automatic: false, expireAfterMs: null };
+
+/** Replaces a host's policy, so that a host that is enrolled again does not inherit one. */
+export function setHostPolicy(database: Database, host: HostName, { automatic, expireAfterMs }: HostPolicy): void {
+  database.run('DELETE FROM host_policy WHERE host = ?', host);
+  if (automatic || expireAfterMs !== null)
+    database.run('INSERT INTO host_policy VALUES (?, ?, ?)', host, Number(automatic), expireAfterMs);
+}
+
+/** Returns the automatic hosts, including revoked ones, and when each last enrolled. */
+export const automaticHosts = (database: Database): ReadonlyMap<HostName, number> =>
+  new Map(
+    database
+      .all<{ host: HostName; enrolled: number }>(
+        'SELECT host, enrolled FROM host_policy JOIN host ON name = host WHERE automatic = 1',
+      )
+      .map(({ host, enrolled }) => [host, enrolled]),
+  );
+
+export interface EphemeralHost {
+  readonly host: HostName;
+  readonly expireAfterMs: number;
+  /** When it was last connected or enrolled, in epoch milliseconds. */
+  readonly lastSeen: number;
+}
+
+export const ephemeralHosts = (database: Database): readonly EphemeralHost[] =>
+  database.all(
+    `SELECT host, expire_after_ms AS expireAfterMs, max(enrolled, coalesce(last_seen, 0)) AS lastSeen
+     FROM host_policy JOIN host ON name = host WHERE expire_after_ms IS NOT NULL AND revoked IS NULL ORDER BY host`,
+  );
+
+export interface EphemeralInstance {
+  readonly site: string;
+  readonly instance: InstanceId;
+  readonly host: HostName;
+  /** The run that first sent it to the host. */
+  readonly run: RunId;
+  readonly revoked: 0 | 1;
+}
+
+/** Returns what sites have put on ephemeral hosts, even if only in a failed run. */
+export const ephemeralInstances = (database: Database): readonly EphemeralInstance[] =>
+  database.all(
+    `SELECT site, instance, run, name AS host, revoked IS NOT NULL AS revoked FROM instance_owner
+     JOIN host ON name = substr(instance, instr(instance, '@') + 1)
+     JOIN host_policy ON host_policy.host = name WHERE expire_after_ms IS NOT NULL`,
+  );

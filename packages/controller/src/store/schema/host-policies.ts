@@ -1,0 +1,10 @@
+import type { Migration } from '../migration.ts';
+
+/** What may happen to a host without an operator. A host gets its policy from the token that enrolls it. */
+export const hostPolicySchema: Migration = {
+  id: 'host-policies-1',
+  sql: `
+    ALTER TABLE enroll_token ADD COLUMN automatic INTEGER NOT NULL DEFAULT 0;
+    ALTER TABLE enroll_token ADD COLUMN expire_after_ms INTEGER;
+    CREATE TABLE host_policy (host TEXT PRIMARY KEY, automatic INTEGER NOT NULL, expire_after_ms INTEGER) STRICT;`,
+};

@@ -1,0 +1,38 @@
+import { defineRole, defineSite, enrolled, file, label, z } from '@rolecall/roles';
+
+const web = defineRole({
+  name: 'web',
+  params: z.object({ version: z.number() }),
+  cluster: { maxUnavailable: 1 },
+  resources: ({ params }) => [file('/etc/web', { content: `${params.version}` })],
+  outputs: ({ host }) => host.name,
+});
+
+const balancer = defineRole({
+  name: 'balancer',
+  params: z.object({ backends: z.array(z.string()), allowed: z.array(z.string()) }),
+  resources: ({ params }) => [file('/etc/balancer', { content: [...params.backends, ...params.allowed].join(' ') })],
+});
+
+const db = defineRole({
+  name: 'db',
+  params: z.object({}),
+  storesData: true,
+  resources: () => [file('/etc/db', { content: '' })],
+});
+
+/** The host `a` is in front of the hosts that are enrolled with `tier=web`. */
+export default defineSite({
+  name: 'shop',
+  parameters: z.object({ version: z.number().default(1) }),
+  hosts: {
+    a: { labels: { stores: 'yes' } },
+    ...enrolled('label.env = production', { automatic: true }),
+    ...enrolled('label.env = manual'),
+  },
+  use: ({ parameters: { version }, addresses }) => {
+    const servers = web.on(label('tier', 'web'), { version });
+    balancer.on(['a'], { backends: servers.outputs, allowed: addresses(label('tier', 'web')) });
+    db.on(label('stores', 'yes'), {});
+  },
+});
