@@ -2,16 +2,19 @@ import { decodeArchive } from '@rolecall/compiler/archive';
 import { encodeArchive } from '@rolecall/compiler/encode-archive';
 import type { HostName, RunEventOf, Sha256, SiteDocument } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import type { Services } from '../contract/services.ts';
 import { evaluate } from '../query/evaluate.ts';
 import type { Expression } from '../query/expression.ts';
 import { isNameOrLabel } from '../query/names-only.ts';
 import { pathNodesIn } from '../query/path-nodes.ts';
 import { checkedQuery, nested } from '../query/select.ts';
+import { appliedOf } from '../store/applied.ts';
 import { hostsOfSite, rolesOfHosts } from '../store/host-roles.ts';
 import { listHosts, type StoredHost } from '../store/hosts.ts';
 import { contentOf, type PlanDeps } from './deps.ts';
 import { codeOf } from './evaluator/pinned-hosts.ts';
+import { isStateful } from './stateful.ts';
 
 type Group = NonNullable<SiteDocument['enrolled']>[number];
 type Store = Pick<Services, 'blobs'>;
@@ -35,13 +38,17 @@ export function pinHosts(store: Store, bundle: Sha256, hosts: Iterable<HostName>
 }
 
 /** A host reports its own facts, so they must not decide which site's secrets it gets. */
-function expressionOf({ query, source: at }: Group): Expression {
+function expressionOf({ query, automatic, source: at }: Group): Expression {
   let expression: Expression;
   try {
     expression = checkedQuery(query);
   } catch (error) {
     if (!(error instanceof ControllerError)) throw error;
     throw new ControllerError('bad_query', `enrolled(): ${error.message}`, { at, cause: error });
+  }
+  if (automatic && pathNodesIn(expression).some(({ path }) => path === 'host')) {
+    const message = 'enrolled() with `automatic` can only select by labels, because a host may choose its own name';
+    throw new ControllerError('bad_selection', message, { at });
   }
   const fact = pathNodesIn(expression).find(({ path }) => !isNameOrLabel(path));
   if (fact === undefined) return expression;
@@ -72,12 +79,20 @@ export async function withEnrolledHosts(deps: PlanDeps, bundle: Sha256): Promise
   const { services } = deps;
   const site = await deps.evaluatorOf(bundle).ask({ call: 'site' });
   if (site.enrolled === undefined || partsOfBundle(services, bundle).pinned !== undefined) return bundle;
-  // Leaving out a current host that the operator cannot see would remove it from the site.
+  const matches = matcherOf(site.enrolled);
   const current = new Set(hostsOfSite(services.database, site.name));
+  const members = [...appliedOf(services.database, site.name).keys()].map(partsOfInstance);
+  const withState = new Set(members.filter(({ use }) => isStateful(site, use)).map(({ host }) => host));
+  const isSelected = (host: StoredHost): boolean => {
+    // The query must neither remove a host that the operator cannot see, nor reveal its labels.
+    if (services.scope?.sees(host.name) === false)
+      return current.has(host.name) && (!host.revoked || withState.has(host.name));
+    // A member with state must be replaced or decommissioned, even if it was revoked.
+    return matches(withState.has(host.name) ? { ...host, revoked: false } : host);
+  };
   const hosts = listHosts(services.database)
-    .filter(matcherOf(site.enrolled))
-    .map(({ name }) => name)
-    .filter((name) => current.has(name) || (services.scope?.sees(name) ?? true));
+    .filter(isSelected)
+    .map(({ name }) => name);
   return pinHosts(services, bundle, hosts);
 }
 

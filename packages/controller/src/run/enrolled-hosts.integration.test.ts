@@ -18,6 +18,14 @@ test('a site gets the hosts that match, and their addresses', async () => {
   expect(backends()).toBe('b 10.0.0.2');
 });
 
+test('a revoked member with state stays in the site', async () => {
+  site.enroll('b');
+  site.enroll('c', { env: 'production', stores: 'yes' });
+  await site.apply(1);
+  commit(bed.controller.database, ['revokeHost', 'c' as never]);
+  expect((await site.apply(1)).outcome).toBe('unreachable');
+});
+
 test('an apply keeps the hosts of its plan, and accepts the bundle that the client uploaded', async () => {
   site.enroll('b');
   const { bundle } = await site.of(1);

@@ -227,7 +227,7 @@ async function start(
     ...approvalHandlers(parts, plans, runs.handlers['runs.start']),
   };
   const notify = options.notify === undefined ? () => {} : notifyBy(options.notify, log);
-  const hostWatch = watchHosts({ planning: runs.planning, verbs: runs.handlers }, notify);
+  const hostWatch = watchHosts({ ...runs, verbs: runs.handlers }, notify);
   opened.defer(hostWatch.stop);
   const handlers = {
     ...runMethods,

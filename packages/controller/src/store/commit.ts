@@ -25,7 +25,7 @@ import { recordDrift, recordNotified } from './drift-results.ts';
 import { recordDrill } from './drills.ts';
 import { dropEvaluations } from './evaluations.ts';
 import { putFacts } from './facts.ts';
-import { setHostPolicy } from './host-policies.ts';
+import { keepAutomaticVersions, setHostPolicy } from './host-policies.ts';
 import { setSiteHosts } from './host-roles.ts';
 import { enrolHost, recordHostAddress, recordHostConnection, recordLastSeen, revokeHost, setLabels } from './hosts.ts';
 import { forgetIdentity, markIdentitiesRestored, markIdentityForRestore, recordIdentityFile } from './identities.ts';
@@ -73,7 +73,7 @@ const WRITES = {
   ...{ addSession, dropSession, dropSessionsBefore, touchSession },
   ...{ createRun, appendEvents, copyEvents, recordAppliedChange, advanceTermAfterRestore, recordHostTerm, setLease },
   ...{ addShell, addShellSize },
-  ...{ recordClones, forgetClones, setHostPolicy },
+  ...{ recordClones, forgetClones, setHostPolicy, keepAutomaticVersions },
   ...{ jobAccepted, recordJobStart, recordJobEnd, jobFoundDone, recordJobOutput, renameJobs, recordDrill },
   ...{ breakLock, claimLocks, dropKept, dropLocks, keepLocks, releaseLocks },
   ...{ clusterFormed, forgetCluster, recordClusterBootstrap, forgetDepartedMember, recordDepartedMember },

@@ -18,6 +18,18 @@ export function setHostPolicy(database: Database, host: HostName, { automatic, e
     database.run('INSERT INTO host_policy VALUES (?, ?, ?)', host, Number(automatic), expireAfterMs);
 }
 
+export const hasPolicy = (database: Database, host: HostName): boolean =>
+  database.get('SELECT 1 FROM host_policy WHERE host = ?', host) !== undefined;
+
+/** Keeps the applies that automatic changes build on from being pruned, although no instance may refer to them. */
+export function keepAutomaticVersions(database: Database, site: string, runs: readonly RunId[]): void {
+  database.run('DELETE FROM automatic_version WHERE site = ?', site);
+  for (const run of runs) database.run('INSERT INTO automatic_version VALUES (?, ?)', site, run);
+}
+
+export const automaticVersions = (database: Database): readonly { readonly site: string; readonly run: RunId }[] =>
+  database.all('SELECT site, run FROM automatic_version ORDER BY rowid');
+
 /** Returns the automatic hosts, including revoked ones, and when each last enrolled. */
 export const automaticHosts = (database: Database): ReadonlyMap<HostName, number> =>
   new Map(
@@ -30,6 +42,8 @@ export const automaticHosts = (database: Database): ReadonlyMap<HostName, number
 
 export interface EphemeralHost {
   readonly host: HostName;
+  /** Its labels as JSON. Hosts with the same labels are likely to share a network. */
+  readonly group: string;
   readonly expireAfterMs: number;
   /** When it was last connected or enrolled, in epoch milliseconds. */
   readonly lastSeen: number;
@@ -37,7 +51,7 @@ export interface EphemeralHost {
 
 export const ephemeralHosts = (database: Database): readonly EphemeralHost[] =>
   database.all(
-    `SELECT host, expire_after_ms AS expireAfterMs, max(enrolled, coalesce(last_seen, 0)) AS lastSeen
+    `SELECT host, labels AS "group", expire_after_ms AS expireAfterMs, max(enrolled, coalesce(last_seen, 0)) AS lastSeen
      FROM host_policy JOIN host ON name = host WHERE expire_after_ms IS NOT NULL AND revoked IS NULL ORDER BY host`,
   );
 

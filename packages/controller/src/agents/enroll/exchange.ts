@@ -5,6 +5,7 @@ import type { HostCa } from '../../pki/ca/host-ca.ts';
 import type { Audit } from '../../store/audit-log/audit.ts';
 import { commit } from '../../store/commit.ts';
 import type { Database } from '../../store/database.ts';
+import { hasPolicy } from '../../store/host-policies.ts';
 import { findHost } from '../../store/hosts.ts';
 import { storedEnrollResponse } from '../../store/tokens.ts';
 import { checkProof, claimedName, type EnrolRequest, keyHash } from './request.ts';
@@ -70,10 +71,13 @@ function record(
   if (token.usesLeft === 0) throw refused('used_token', 'this token has no uses left');
   const host = token.host ?? freeName(database, request.hostname);
   const response = { hostId, host, certificate: issued.pem, ca: hostCa.certificate };
+  // Clouds reuse names. The labels of an earlier host must not give this one its roles and secrets.
+  const startsAfresh = token.host === null && (token.policy.automatic || hasPolicy(database, host));
   commit(
     database,
     ['spendToken', token.id],
     ['enrolHost', host, token.labels, { id: hostId, sealingKey: request.sealingKey, ...issued }],
+    ...(startsAfresh ? [['setLabels', host, token.labels] as const] : []),
     ['setHostPolicy', host, token.policy],
     ['recordEnrollResponse', token.id, keyHash(request), JSON.stringify(response)],
     ['recordDeed', { operator: `host ${host}`, verb: 'enrol', subject: `token ${token.id}, id ${hostId}` }],

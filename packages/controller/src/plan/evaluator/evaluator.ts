@@ -161,7 +161,7 @@ class TwoProcesses implements Evaluator {
 
   #processes(): readonly [EvaluatorProcess, EvaluatorProcess] {
     if (this.#pair === undefined) {
-      const folder = unpack(this.#root, this.#code, this.#archive);
+      const folder = unpack(this.#root, this.bundle, this.#archive);
       const start = () => new EvaluatorProcess(folder, this.#archive.entry, this.#limits);
       this.#pair = [start(), start()];
     }

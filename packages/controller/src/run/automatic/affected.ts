@@ -1,8 +1,8 @@
-import type { HostName, RoleDocument, Sha256, SiteDocument, UseName } from '@rolecall/protocol';
+import type { HostName, Sha256, SiteDocument, UseName } from '@rolecall/protocol';
 import type { Graph } from '../../plan/graph/graph.ts';
 import { addressLabelsIn, neededFor } from '../../plan/graph/references.ts';
 import { checkSite } from '../../plan/index.ts';
-import { storesData } from '../rollout/reversibility.ts';
+import { isStateful } from '../../plan/stateful.ts';
 import type { AutomaticDeps } from './deps.ts';
 
 export interface LoadedSite {
@@ -14,16 +14,6 @@ export const loadBundle = ({ planning }: AutomaticDeps, bundle: Sha256): Promise
   checkSite(planning, planning.evaluatorOf(bundle));
 
 type LabelsOf = (host: HostName) => Readonly<Record<string, string>>;
-
-const hasState = (role: RoleDocument): boolean =>
-  storesData(role) || role.cluster.together || role.has.includes('clusterProbe') || role.has.includes('frozen');
-
-/** Whether only an operator may add or remove the members of a use. That includes a use that the site does not have. */
-export function isStateful(site: SiteDocument, use: UseName): boolean {
-  const name = site.uses.find((other) => other.use === use)?.role;
-  const role = site.roles.find((other) => other.name === name);
-  return role === undefined || hasState(role);
-}
 
 /** Returns a stateful use that has the host as a member, if there is one. */
 export const statefulUseOn = ({ site, graph }: LoadedSite, host: HostName): UseName | undefined =>

@@ -1,15 +1,15 @@
 import type { HostName, RunId, Sha256, Tag } from '@rolecall/protocol';
-import { ControllerError } from '@rolecall/protocol/controller-error';
+import { instanceId } from '@rolecall/protocol/id-parts';
 import type { Caller } from '../../contract/handler.ts';
 import { reachOfVersion } from '../../plan/site-version.ts';
 import { scopesOfVersion } from '../../plan/version-scopes.ts';
+import { eventsOf } from '../../store/runs.ts';
+import { siteDrift } from '../drift/drift.ts';
 import { waitForRun, whyPlanMustWait } from '../drift/repair.ts';
 import { stateOf } from '../state/plan-run.ts';
 import type { RunState } from '../state/state.ts';
 import type { Change } from './change.ts';
-import { type AutomaticDeps, OPERATOR } from './deps.ts';
-
-const blocked = (message: string): ControllerError => new ControllerError('not_automatic', message);
+import { type AutomaticDeps, blocked, OPERATOR } from './deps.ts';
 
 /** Offline hosts are brought up to date when they return, so that the apply does not wait for them. */
 const limitWithout = (hosts: ReadonlySet<HostName>): string =>
@@ -37,9 +37,24 @@ function runnerFor(deps: AutomaticDeps, { version, uses, excluded }: Change) {
 function refusePendingChanges(plan: RunState & { readonly run: RunId }, { baseline }: Change): void {
   const pending = plan.instances
     .values()
-    .find(({ instance, planned }) => baseline.instances.has(instance) && planned?.outcome !== 'ok');
+    .find(({ instance, job, planned }) =>
+      job === null ? baseline.instances.has(instance) && planned?.outcome !== 'ok' : planned?.outcome === 'changed',
+    );
+  if (plan.finished?.fault != null) throw blocked(`plan ${plan.run} failed: ${plan.finished.fault.message}`);
   if (pending === undefined) return;
   throw blocked(`${pending.instance} is not up to date (see plan ${plan.run}). Apply the site`);
+}
+
+async function refuseDrift(deps: AutomaticDeps, { version, outdated }: Change): Promise<void> {
+  const { database, hub } = deps.planning.services;
+  const caller: Caller = { operator: OPERATOR, access: 'operate', signal: deps.signal };
+  await waitForRun(deps, deps.checkDrift(version.site, caller), caller);
+  const { drifted = [], unknown = [] } = (await siteDrift(database, version.site)) ?? {};
+  const found = [...drifted, ...unknown].find(
+    ({ use, host }) => hub.isLinked(host) && outdated.has(instanceId(use, host)),
+  );
+  if (found === undefined) return;
+  throw blocked(`${instanceId(found.use, found.host)} has drifted, or could not be checked. Apply the site`);
 }
 
 /** A tag also selects other uses of a role with that name. */
@@ -73,10 +88,14 @@ const failureOf = (state: RunState & { readonly run: RunId }): Failure | undefin
 export async function applyChange(deps: AutomaticDeps, change: Change): Promise<Failure | undefined> {
   const run = runnerFor(deps, change);
   if (change.baseline.instances.size > 0) refusePendingChanges(await run(change.baseline.bundle, null), change);
+  if (change.outdated.size > 0) await refuseDrift(deps, change);
   const plan = await run(change.bundle, null);
   if (plan.finished?.outcome === 'failed') return failureOf(plan);
   refuseOtherWork(plan, change);
-  const closed = whyPlanMustWait(deps.planning.services.database, plan.run);
+  const { database } = deps.planning.services;
+  if (eventsOf(database, plan.run).some(({ body }) => body.event === 'rollout' && body.gateAt !== null))
+    throw blocked('the rollout has a manual gate. Apply the site');
+  const closed = whyPlanMustWait(database, plan.run);
   if (closed !== undefined) throw blocked(closed);
   return failureOf(await run(change.bundle, plan.run));
 }

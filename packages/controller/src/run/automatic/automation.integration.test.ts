@@ -1,12 +1,14 @@
 import { jest } from '@jest/globals';
 import type { HostName, Tag } from '@rolecall/protocol';
 import { runHandlers } from '../../api/runs/handlers.ts';
+import type { Caller } from '../../contract/handler.ts';
 import { appliedOn } from '../../store/applied.ts';
 import { commit } from '../../store/commit.ts';
 import { findHost } from '../../store/hosts.ts';
 import { listRuns } from '../../store/runs.ts';
 import { bedForEach } from '../../testing/bed.ts';
 import { Elastic, WEB } from '../../testing/elastic.ts';
+import { createDriftCheck } from '../applied/drift-check.ts';
 import { Automation } from './automation.ts';
 
 const HOUR = 3_600_000;
@@ -42,7 +44,8 @@ beforeEach(async () => {
   const { services, runs } = bed.controller;
   const deps = { planning: runs.planning, verbs: runHandlers(services, runs), signal: new AbortController().signal };
   reasons = [];
-  automation = new Automation(deps, (notice) => reasons.push('why' in notice ? notice.why : ''));
+  const checkDrift = (name: string, caller: Caller) => runs.launch(createDriftCheck(services, name, caller));
+  automation = new Automation({ ...deps, checkDrift }, (notice) => reasons.push('why' in notice ? notice.why : ''));
   site.enroll('b');
   await site.apply(1);
 });
@@ -87,16 +90,51 @@ describe('a new host', () => {
     await automation.pass();
     await passAfter(HOUR);
     expect([backends(), reasons]).toEqual(['b', [expect.stringContaining('web@b is not up to date')]]);
-    await site.apply(1, { limit: 'b', tags: ['web' as Tag] });
-    await automation.pass();
+    await site.apply(1, { limit: 'b' });
+    await passAfter(HOUR);
     expect(backends()).toBe('b c');
   });
 
-  test('does not spread a version that is only partly applied', async () => {
+  test('does not get the version of a canary', async () => {
     await site.apply(2, { limit: 'b' });
     site.enroll('c');
+    await automation.pass();
+    expect([site.read('b', '/etc/web'), site.read('c', '/etc/web'), backends()]).toEqual(['2', '1', 'b c']);
+  });
+
+  test('waits if a version was applied to only some roles', async () => {
+    await site.apply(2, { tags: ['web' as Tag] });
+    site.enroll('c');
     await expectIdle();
-    expect(reasons).toEqual([expect.stringContaining('balancer@a must change too, but it has another version')]);
+    expect(reasons).toEqual([expect.stringContaining('web@b has another version')]);
+  });
+
+  test('does not bring back a site that was destroyed', async () => {
+    await site.apply(1, { intent: { is: 'destroy' }, limit: 'b' });
+    await expectIdle();
+    expect([site.read('b', '/etc/web'), reasons]).toEqual([undefined, [expect.stringContaining('destroyed roles')]]);
+  });
+
+  test('cannot claim the name of a host that the site lists', async () => {
+    site.enroll('a');
+    await expectIdle();
+  });
+
+  test('keeps a rollback from leaving it behind', async () => {
+    const { run } = await site.apply(2);
+    site.enroll('c');
+    await automation.pass();
+    await expect(site.versions.rollback(run)).rejects.toThrow(`c joined after run ${run}`);
+  });
+
+  test("joins next to the new hosts of another operator's version", async () => {
+    for (const host of ['c', 'd'])
+      await site.apply(1, { limit: `a,${host}` }, site.versions.limitedTo(`host = a or host = ${host}`));
+    site.enroll('c');
+    site.enroll('d');
+    for (let round = 0; round < 2; round++) await automation.pass();
+    expect(backends()).toBe('b c d');
+    await expectIdle();
   });
 
   test('does not get the version of an operator whose access does not cover it', async () => {
@@ -148,6 +186,25 @@ describe('a host that is gone', () => {
     await automation.pass();
     expect([reasons, backends()]).toEqual([[], 'b d']);
     await expectIdle();
+  });
+
+  test('does not cause drift to be overwritten, whether it expires or is revoked', async () => {
+    bed.agent('a').alter('file:/etc/balancer');
+    const before = bed.agent('a').executed.length;
+    unlink('c');
+    for (let round = 0; round < 2; round++) await passAfter(HOUR);
+    expect(isRevoked('c')).toBe(false);
+    commit(bed.controller.database, ['revokeHost', 'c' as HostName]);
+    await passAfter(HOUR);
+    expect([bed.agent('a').executed.length, reasons.at(-1)]).toEqual([before, expect.stringContaining('has drifted')]);
+  });
+
+  test('gets time to reconnect when an outage ends', async () => {
+    unlink('b', 'c', 'd');
+    await passAfter(2 * HOUR);
+    bed.controller.hub.link('b' as HostName);
+    await passAfter(HOUR / 2);
+    expect(['c', 'd'].map(isRevoked)).toEqual([false, false]);
   });
 
   test('does not expire while it has a role with state', async () => {

@@ -2,13 +2,15 @@ import type { HostName, Output } from '@rolecall/protocol';
 import { faultOf } from '../../fault.ts';
 import { isOfDrill } from '../../plan/index.ts';
 import { sitesOnHosts } from '../../store/applied-state.ts';
-import { automaticHosts } from '../../store/host-policies.ts';
+import { automaticHosts, automaticVersions } from '../../store/host-policies.ts';
+import { hostsOfSite } from '../../store/host-roles.ts';
 import { openRuns } from '../../store/runs.ts';
 import type { Notify } from '../notify/notify.ts';
 import { applyChange, type Failure } from './apply-change.ts';
 import { type Change, changeFor } from './change.ts';
 import { type AutomaticDeps, OPERATOR } from './deps.ts';
 import { dueHosts, expire, forgetExpired } from './expiry.ts';
+import { hostsByVersion, refuseAfterRemoval } from './responsibility.ts';
 import { AppliedSite } from './versions.ts';
 
 /** A new host that fails this often is left out, so that it does not hold up the others. */
@@ -21,6 +23,8 @@ const MAX_REMEMBERED = 10_000;
 export class Automation {
   readonly #deps: AutomaticDeps;
   readonly #started = Date.now();
+  /** When most hosts were last offline. Agents need a while to reconnect after that. */
+  #lastOutage: number | undefined;
   readonly #reported = new Set<string>();
   /** Failed attempts, by host and time of enrollment. */
   readonly #attempts = new Map<string, number>();
@@ -45,24 +49,42 @@ export class Automation {
     const { database } = deps.planning.services;
     for (const memory of [this.#reported, this.#attempts, this.#retries])
       if (memory.size > MAX_REMEMBERED) memory.clear();
-    const due = await dueHosts(deps, this.#started);
-    if (due.isMassExpiry && due.hosts.length > 0) {
-      const why = 'most ephemeral hosts are offline, so none expires. If they are gone, run: controller hosts expire';
-      deps.report({ event: 'expiry-blocked', why });
-    }
-    const expiring = due.isMassExpiry ? [] : due.hosts;
+    const expiring = new Set(await this.#expiring());
     const automatic = automaticHosts(database);
-    for (const site of automatic.size === 0 ? [] : sitesOnHosts(database).filter((name) => !isOfDrill(name))) {
-      if (openRuns(database).some((open) => open.mode === 'apply' && open.site === site)) continue;
-      await this.#update(new AppliedSite(deps.planning.services, site), automatic, new Set(expiring)).catch(
-        (error: unknown) => {
-          deps.signal.throwIfAborted();
-          deps.report({ event: 'automatic-blocked', site, why: faultOf(error).message });
-        },
-      );
+    const isApplying = (site?: string) =>
+      openRuns(database).some((open) => open.mode === 'apply' && open.site === (site ?? open.site));
+    const sites = new Set([...sitesOnHosts(database), ...automaticVersions(database).map(({ site }) => site)]);
+    const stillUsed = new Set<string>();
+    for (const site of automatic.size === 0 ? [] : [...sites].filter((name) => !isOfDrill(name))) {
+      const isUpToDate =
+        !isApplying(site) &&
+        (await this.#update(new AppliedSite(deps.planning.services, site), automatic, expiring).catch(
+          (error: unknown) => {
+            deps.signal.throwIfAborted();
+            deps.report({ event: 'automatic-blocked', site, why: faultOf(error).message });
+            return false;
+          },
+        ));
+      if (!isUpToDate) for (const host of hostsOfSite(database, site)) stillUsed.add(host);
     }
-    expire(deps, expiring, OPERATOR);
-    await forgetExpired(deps);
+    // A host may have been back in the meantime.
+    const due = (await this.#expiring()).filter((host) => expiring.has(host));
+    expire(
+      deps,
+      due.filter((host) => !(automatic.has(host) && stillUsed.has(host))),
+      OPERATOR,
+    );
+    if (!isApplying()) await forgetExpired(deps);
+  }
+
+  async #expiring(): Promise<readonly HostName[]> {
+    const all = await dueHosts(this.#deps, this.#started);
+    if (!all.isMassExpiry)
+      return this.#lastOutage === undefined ? all.hosts : (await dueHosts(this.#deps, this.#lastOutage)).hosts;
+    this.#lastOutage = Date.now();
+    const why = 'many ephemeral hosts are offline, so none expires. If they are gone, run: controller hosts expire';
+    if (all.hosts.length > 0) this.#deps.report({ event: 'expiry-blocked', why });
+    return [];
   }
 
   /** Expires those of `hosts` that are due, however many hosts are offline. */
@@ -76,31 +98,36 @@ export class Automation {
     return { expired: [...expired], due: due.filter((host) => !confirmed.has(host)) };
   }
 
+  /** Returns false if a change is still due. */
   async #update(
     applied: AppliedSite,
     all: ReadonlyMap<HostName, number>,
     expiring: ReadonlySet<HostName>,
-  ): Promise<void> {
-    const candidates = applied.candidates();
-    for (const [candidate, entries] of Map.groupBy(all, ([host]) => candidates.find(({ covers }) => covers(host)))) {
-      if (candidate === undefined) continue;
-      const site = await this.#deps.planning.evaluatorOf(candidate.version.bundle).ask({ call: 'site' });
-      if (site.enrolled?.some((group) => group.automatic) !== true) continue;
-      const automatic = new Map(entries);
+  ): Promise<boolean> {
+    let isUpToDate = true;
+    for (const [candidate, automatic] of await hostsByVersion(this.#deps, applied, all)) {
       const givenUp = new Set(
-        entries.filter((entry) => (this.#attempts.get(entry.join()) ?? 0) >= MAX_ATTEMPTS).map(([host]) => host),
+        [...automatic].filter((entry) => (this.#attempts.get(entry.join()) ?? 0) >= MAX_ATTEMPTS).map(([host]) => host),
       );
       const change = await changeFor(this.#deps, applied, candidate, { automatic, expiring, givenUp });
+      if (change === undefined) continue;
+      refuseAfterRemoval(applied);
+      const result = await this.#try(applied.name, change, automatic);
       // An apply makes `applied` outdated, so other versions wait for the next pass.
-      if (change !== undefined && (await this.#try(applied.name, change, automatic))) return;
+      if (result !== 'waiting') return isUpToDate && result === 'applied';
+      isUpToDate = false;
     }
+    return isUpToDate;
   }
 
-  /** Returns false if the change has failed recently, and is not tried yet. */
-  async #try(site: string, change: Change, enrolled: ReadonlyMap<HostName, number>): Promise<boolean> {
-    const key = `${change.bundle} ${change.version.operator === OPERATOR ? '' : change.version.run}`;
+  async #try(
+    site: string,
+    change: Change,
+    enrolled: ReadonlyMap<HostName, number>,
+  ): Promise<'waiting' | 'applied' | 'failed'> {
+    const key = `${change.bundle} ${change.version.run}`;
     const retry = this.#retries.get(key);
-    if (retry !== undefined && Date.now() < retry.at) return false;
+    if (retry !== undefined && Date.now() < retry.at) return 'waiting';
     const failure = await applyChange(this.#deps, change).catch((error: unknown): Failure => {
       this.#deps.signal.throwIfAborted();
       return { why: faultOf(error).message, hosts: [] };
@@ -108,7 +135,7 @@ export class Automation {
     if (failure === undefined) {
       this.#retries.delete(key);
       this.#reported.clear();
-      return true;
+      return 'applied';
     }
     const delayMs = retry === undefined ? FIRST_RETRY_MS : Math.min(2 * retry.delayMs, LAST_RETRY_MS);
     this.#retries.set(key, { at: Date.now() + delayMs, delayMs });
@@ -120,6 +147,6 @@ export class Automation {
       const why = `${host} has failed ${MAX_ATTEMPTS} times, and is left out. Fix the cause, and apply the site`;
       if (attempts === MAX_ATTEMPTS) this.#deps.report({ event: 'automatic-blocked', site, why });
     }
-    return true;
+    return 'failed';
   }
 }

@@ -5,7 +5,7 @@ import { labelsFor } from '../../plan/members.ts';
 import type { SiteVersion } from '../../plan/site-version.ts';
 import { unappliedInstances } from '../../store/instance-owners.ts';
 import { type Affected, affectedBetween, type LoadedSite, loadBundle } from './affected.ts';
-import type { AutomaticDeps } from './deps.ts';
+import { type AutomaticDeps, blocked } from './deps.ts';
 import { type Hosts, membershipOf } from './membership.ts';
 import type { AppliedSite, Candidate } from './versions.ts';
 
@@ -17,6 +17,8 @@ export interface Change {
   readonly uses: ReadonlySet<UseName>;
   /** Connected hosts that the apply must leave alone. */
   readonly excluded: ReadonlySet<HostName>;
+  /** Instances that were applied with other hosts than the baseline has, so that they can only be checked for drift. */
+  readonly outdated: ReadonlySet<InstanceId>;
   /** A bundle under which these instances must have nothing to change, or the apply would do more than add and remove. */
   readonly baseline: { readonly bundle: Sha256; readonly instances: ReadonlySet<InstanceId> };
 }
@@ -33,7 +35,7 @@ interface Existing {
 async function existingIn(
   deps: AutomaticDeps,
   applied: AppliedSite,
-  { version, covers }: Candidate,
+  { version, allows }: Candidate,
   target: LoadedSite,
 ): Promise<readonly Existing[]> {
   const { code } = applied.partsOf(version.bundle);
@@ -45,7 +47,7 @@ async function existingIn(
     existing.push(
       states.map(({ instance }) => {
         const { use, host } = partsOfInstance(instance);
-        return { instance, use, host, appliedWith: covers(host) ? loaded : undefined };
+        return { instance, use, host, appliedWith: allows(host) ? loaded : undefined };
       }),
     );
   }
@@ -80,7 +82,10 @@ function unfinishedHosts(
   ];
 }
 
-/** Returns the apply that a version needs for these hosts, or undefined if it needs none or is blocked. */
+/**
+ * Returns the apply that a version needs for these hosts, or undefined if it needs none.
+ * @throws ControllerError if an operator must apply the site
+ */
 export async function changeFor(
   deps: AutomaticDeps,
   applied: AppliedSite,
@@ -106,18 +111,22 @@ export async function changeFor(
   if (uses.size === 0) return undefined;
   const involved = existing.filter(({ use }) => uses.has(use));
   const foreign = involved.filter(({ appliedWith }) => appliedWith === undefined);
-  const blocking = foreign.find(({ use }) => dependent.has(use));
+  // A member with another version is only expected if a later apply was limited to it, such as a canary.
+  const blocking = foreign.find(({ use, host }) => dependent.has(use) || applied.candidateFor(host) === candidate);
   if (blocking !== undefined) {
-    const why = `${blocking.instance} must change too, but it has another version of the site, or is outside the access of that version's operator. Apply the site`;
-    deps.report({ event: 'automatic-blocked', site: applied.name, why });
-    return undefined;
+    throw blocked(
+      `${blocking.instance} has another version of the site than run ${version.run}, or is outside the access of ${version.operator}. Apply the site`,
+    );
   }
   const excluded = [...foreign.map(({ host }) => host), ...unfinishedHosts(deps, applied, target, uses)];
   // An outdated dependent differs from the baseline for that reason alone.
-  const compared = involved.filter(({ use, appliedWith }) => appliedWith && !toSettled(appliedWith).dependent.has(use));
+  const isOutdated = ({ use, appliedWith }: Existing): boolean =>
+    appliedWith !== undefined && toSettled(appliedWith).dependent.has(use);
+  const compared = involved.filter((found) => found.appliedWith !== undefined && !isOutdated(found));
   return {
     ...{ version, bundle, uses, joining },
     excluded: new Set(excluded.filter((host) => !joining.has(host) && services.hub.isLinked(host))),
+    outdated: new Set(involved.filter(isOutdated).map(({ instance }) => instance)),
     baseline: { bundle: baseline, instances: new Set(compared.map(({ instance }) => instance)) },
   };
 }

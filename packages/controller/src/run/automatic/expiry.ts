@@ -1,5 +1,6 @@
 import type { HostName } from '@rolecall/protocol';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
+import { isStateful } from '../../plan/stateful.ts';
 import { appliedState } from '../../store/applied-state.ts';
 import { commit } from '../../store/commit.ts';
 import {
@@ -9,7 +10,6 @@ import {
   ephemeralInstances,
 } from '../../store/host-policies.ts';
 import { createdOf } from '../../store/runs.ts';
-import { isStateful } from './affected.ts';
 import type { AutomaticDeps } from './deps.ts';
 
 /** This many hosts may always be offline together, so that a small group can shrink. */
@@ -21,18 +21,20 @@ export interface Due {
   readonly isMassExpiry: boolean;
 }
 
-/** @param since When the controller started. Hosts could not have connected before that. */
+/** @param since The time before which hosts may have been unable to connect. */
 export function dueAmong(
   all: readonly EphemeralHost[],
   isLinked: (host: HostName) => boolean,
   since: number,
   now: number,
 ): Due {
+  const isMostlyOffline = (hosts: readonly EphemeralHost[]): boolean =>
+    hosts.filter(({ host }) => !isLinked(host)).length > Math.max(ALWAYS_PLAUSIBLE, hosts.length / 2);
   const offline = all.filter(({ host }) => !isLinked(host));
   const due = offline.filter(({ lastSeen, expireAfterMs }) => now - Math.max(lastSeen, since) >= expireAfterMs);
   return {
     hosts: due.map(({ host }) => host),
-    isMassExpiry: offline.length > Math.max(ALWAYS_PLAUSIBLE, all.length / 2),
+    isMassExpiry: [all, ...Map.groupBy(all, ({ group }) => group).values()].some(isMostlyOffline),
   };
 }
 
@@ -77,7 +79,10 @@ export function expire({ planning }: AutomaticDeps, hosts: readonly HostName[], 
   return offline;
 }
 
-/** Forgets the stateless roles of revoked ephemeral hosts, so that plans do not list them and their names can be reused. */
+/**
+ * Forgets the stateless roles of revoked ephemeral hosts, so that plans do not list them and their names can be reused.
+ * The records of jobs stay, or a successor would run them again.
+ */
 export async function forgetExpired(deps: AutomaticDeps): Promise<void> {
   const { database } = deps.planning.services;
   const revoked = () => ephemeralInstances(database).filter((found) => found.revoked === 1);
@@ -86,5 +91,5 @@ export async function forgetExpired(deps: AutomaticDeps): Promise<void> {
   const stateless = new Set(before.filter((found) => !stateful.has(found)).map(({ instance }) => instance));
   // A host may have enrolled again in the meantime.
   for (const { site, instance } of stateless.size === 0 ? [] : revoked())
-    if (stateless.has(instance)) commit(database, ['forgetInstance', site, instance]);
+    if (stateless.has(instance)) commit(database, ['forgetApplied', site, instance]);
 }

@@ -20,7 +20,7 @@ export interface Hosts {
 export interface Membership {
   /** The pinned hosts that are configured and not revoked. */
   readonly settled: readonly HostName[];
-  /** Those of them that are not about to expire. */
+  /** The settled hosts that are not about to expire. */
   readonly staying: readonly HostName[];
   readonly joining: readonly HostName[];
 }
@@ -33,8 +33,10 @@ export async function membershipOf(
   { automatic, expiring, givenUp }: Hosts,
 ): Promise<Membership> {
   const { services } = deps.planning;
-  const pinned = new Set(applied.partsOf(version.bundle).pinned);
-  const current = await loadBundle(deps, version.bundle);
+  const latest = applied.latestLike(version);
+  const pinned = new Set(applied.partsOf(latest).pinned);
+  const current = await loadBundle(deps, latest);
+  const listed = (await loadBundle(deps, pinHosts(services, latest, []))).site.hosts;
   const matches = matcherOf((current.site.enrolled ?? []).filter((group) => group.automatic));
   // A host that took the name of an earlier one has none of its roles.
   const configured = new Set(
@@ -43,8 +45,9 @@ export async function membershipOf(
       .filter(({ host, at }) => at >= (automatic.get(host) ?? 0))
       .map(({ host }) => host),
   );
-  const selected = listHosts(services.database, [...automatic.keys()]).filter((host) =>
-    matches({ ...host, revoked: false }),
+  // A host could claim the name of one that the site lists.
+  const selected = listHosts(services.database, [...automatic.keys()]).filter(
+    (host) => !Object.hasOwn(listed, host.name) && matches({ ...host, revoked: false }),
   );
   const withRoles = new Set([...current.graph.hosts.values()].flat());
   const isNew = (host: HostName): boolean => !pinned.has(host) || (withRoles.has(host) && !configured.has(host));

@@ -3,6 +3,7 @@ import { canonical } from '@rolecall/protocol/canonical';
 import { partsOfInstance, titleOf } from '@rolecall/protocol/id-parts';
 import { resourcesIn } from '../../content/blobs/resources-in.ts';
 import type { BlobGrants } from '../../contract/hub.ts';
+import { storesData } from '../../plan/stateful.ts';
 import type { Database } from '../../store/database.ts';
 import { appliedBeforeJob } from '../../store/jobs.ts';
 import type { InstanceState } from '../state/instance-state.ts';
@@ -17,9 +18,6 @@ const PROGRAM_KINDS: ReadonlySet<string> = new Set([
   'compose',
   'link',
 ]);
-
-export const storesData = (role: RoleDocument): boolean =>
-  role.storesData === true || (role.recipes ?? []).length + (role.identity ?? []).length > 0;
 
 /**
  * Returns why restoring files could damage the data of a role that stores some. A newer program may have rewritten the

@@ -6,5 +6,6 @@ export const hostPolicySchema: Migration = {
   sql: `
     ALTER TABLE enroll_token ADD COLUMN automatic INTEGER NOT NULL DEFAULT 0;
     ALTER TABLE enroll_token ADD COLUMN expire_after_ms INTEGER;
-    CREATE TABLE host_policy (host TEXT PRIMARY KEY, automatic INTEGER NOT NULL, expire_after_ms INTEGER) STRICT;`,
+    CREATE TABLE host_policy (host TEXT PRIMARY KEY, automatic INTEGER NOT NULL, expire_after_ms INTEGER) STRICT;
+    CREATE TABLE automatic_version (site TEXT NOT NULL, run TEXT NOT NULL) STRICT;`,
 };

@@ -6,6 +6,7 @@ import { upstreamOf } from '../../schedule/upstream.ts';
 import type { InstanceState } from '../../state/instance-state.ts';
 import type { RunState } from '../../state/state.ts';
 import { type EarlierOptions, type EarlierSite, prepareEarlierSites, runBefore, siteBefore } from './earlier-sites.ts';
+import { refuseJoinedSince } from './joined-since.ts';
 import { refuseMembershipChange } from './membership.ts';
 import { restoredHosts } from './restored-hosts.ts';
 import { refuseLater, touchedIn, undoable } from './undoable.ts';
@@ -28,6 +29,7 @@ export async function prepareUndo(
   const { created, state } = undoable(database, undone);
   const isChosen = (instance: InstanceId): boolean => uses?.includes(partsOfInstance(instance).use) ?? true;
   const touched = new Set([...touchedIn(database, undone)].filter(isChosen));
+  refuseJoinedSince(deps, created, touched);
   refuseLater(database, created, touched);
   const changed = state.instances.values().filter(({ instance }) => touched.has(instance));
   // A rollback in progress was already checked when it started.
