@@ -132,8 +132,12 @@ describe('a new host', () => {
       await site.apply(1, { limit: `a,${host}` }, site.versions.limitedTo(`host = a or host = ${host}`));
     site.enroll('c');
     site.enroll('d');
-    for (let round = 0; round < 2; round++) await automation.pass();
-    expect(backends()).toBe('b c d');
+    await automation.pass();
+    // Each pass is one version's turn. The later ones only record the new members for the earlier hosts.
+    for (let round = 0; round < 4; round++) {
+      await automation.pass();
+      expect(backends()).toBe('b c d');
+    }
     await expectIdle();
   });
 
