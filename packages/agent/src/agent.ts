@@ -22,7 +22,7 @@ import type { WorkDeps } from './apply/work/deps.ts';
 import { InputForwarder } from './apply/work/input-forwarder.ts';
 import { type AnswerAsk, Questions } from './apply/work/questions.ts';
 import { RanCommands } from './apply/work/ran-commands.ts';
-import { fetchBlob } from './connection/client.ts';
+import { fetchBlob, identityOf } from './connection/client.ts';
 import { activateRenewedCertificate } from './connection/enroll/renewed.ts';
 import { ControllerAddresses } from './connection/link/addresses.ts';
 import { isDiskFull } from './connection/link/disk-state.ts';
@@ -80,7 +80,7 @@ export interface Agent {
 export function startAgent(options: AgentOptions): Agent {
   const { settings, log } = options;
   const files = settingsFiles(settings.settingsFolder);
-  const identity = { certificateFile: files.certificate, keyFile: files.key, caFile: files.ca };
+  const identity = identityOf(files);
   const address = new ControllerAddresses(settings, log);
   activateRenewedCertificate(files);
   const sealingKey = createPrivateKey(readFileSync(files.sealingKey));
@@ -165,7 +165,7 @@ export function startAgent(options: AgentOptions): Agent {
   });
   const hostContext = {
     facts: () => gatherFacts(link.localAddress),
-    link: hostLinkOf(link, address, settings.runFolder),
+    link: hostLinkOf(link, address, settings),
     presented,
   };
   const ran = new RanCommands();

@@ -41,6 +41,8 @@ export const settingsFiles = (dir: string) => ({
   ca: join(dir, 'ca.crt'),
   /** Decrypts sealed secrets. X25519, PKCS #8 PEM, mode 0600. */
   sealingKey: join(dir, 'sealing.key'),
+  /** `https_proxy`, `http_proxy` and `no_proxy`, if the host needs a proxy. Mode 0600. */
+  proxy: join(dir, 'proxy.env'),
 });
 
 /** Reads the settings of an enrolled host. */

@@ -6,6 +6,11 @@
 set -eu
 settings=/etc/rolecall
 controller=$(sed -n 's/.*"controller": *"\([^"]*\)".*/\1/p' "$settings/agent.json")
+if [ -f "$settings/proxy.env" ]; then
+  while IFS= read -r line || [ -n "$line" ]; do
+    case $line in https_proxy=* | no_proxy=*) export "${line?}" ;; esac
+  done <"$settings/proxy.env"
+fi
 ask() {
   curl -fsS --cacert "$settings/ca.crt" --cert "$settings/agent.crt" --key "$settings/agent.key" "$@"
 }

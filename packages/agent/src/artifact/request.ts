@@ -1,6 +1,7 @@
 import { type IncomingMessage, request as requestHttp } from 'node:http';
 import { request as requestHttps } from 'node:https';
 import { ResourceError } from '@rolecall/resources/error';
+import { routeTo } from '../connection/proxy/route.ts';
 import { messageOf } from '../error.ts';
 import type { Source } from './source.ts';
 
@@ -18,7 +19,7 @@ export class ServerBusy extends Interrupted {}
 export async function requestFromOffset(source: Source, from: number, signal: AbortSignal): Promise<IncomingMessage> {
   let { url, options } = source;
   for (let redirects = 0; ; redirects++) {
-    const response = await sendRequest({ url, options }, from, signal);
+    const response = await sendRequest({ ...source, url, options }, from, signal);
     const status = response.statusCode ?? 0;
     const { location } = response.headers;
     if (status < 300 || status >= 400 || location === undefined) return checkStatus(response, url);
@@ -34,12 +35,17 @@ export async function requestFromOffset(source: Source, from: number, signal: Ab
   }
 }
 
-function sendRequest({ url, options }: Source, from: number, signal: AbortSignal): Promise<IncomingMessage> {
+function sendRequest(
+  { url, options, proxy = {} }: Source,
+  from: number,
+  signal: AbortSignal,
+): Promise<IncomingMessage> {
   return new Promise((resolve, reject) => {
     const range = from === 0 ? {} : { range: `bytes=${from}-` };
     const headers = { 'user-agent': 'rolecall', 'accept-encoding': 'identity', ...options.headers, ...range };
     const request = url.protocol === 'https:' ? requestHttps : requestHttp;
-    const outgoing = request(url, { ...options, headers, agent: false, timeout: IDLE_TIMEOUT_MS, signal }, resolve);
+    const agent = routeTo(url, proxy);
+    const outgoing = request(url, { ...options, headers, agent, timeout: IDLE_TIMEOUT_MS, signal }, resolve);
     outgoing.on('timeout', () => outgoing.destroy(new Error(`no data received for ${IDLE_TIMEOUT_MS / 1000} s`)));
     outgoing.on('error', (cause) => reject(new Interrupted(`${displayUrl(url)}: ${messageOf(cause)}`, { cause })));
     outgoing.end();

@@ -1,12 +1,15 @@
 import type { RequestOptions } from 'node:https';
 import type { Unpacking } from '@rolecall/resources';
-import { tlsOptions } from '../connection/client.ts';
+import { identityOf, tlsOptions } from '../connection/client.ts';
+import { type ProxySettings, readProxyFile } from '../connection/proxy/settings.ts';
+import { LAYOUT } from '../layout.ts';
 import { readSettings, settingsFiles } from '../settings.ts';
 
 /** The URL and request options for downloading an artifact. */
 export interface Source {
   readonly url: URL;
   readonly options: RequestOptions;
+  readonly proxy?: ProxySettings;
 }
 
 /**
@@ -14,12 +17,13 @@ export interface Source {
  * certificate.
  */
 export function sourceOf({ from, sha256 }: Unpacking): Source {
-  if (from !== undefined) return { url: new URL(from.url), options: { headers: { ...from.headers } } };
-  const { controller, serverName, settingsFolder } = readSettings(process.env.ROLECALL_SETTINGS);
-  const files = settingsFiles(settingsFolder);
-  const identity = { certificateFile: files.certificate, keyFile: files.key, caFile: files.ca };
+  const files = settingsFiles(process.env.ROLECALL_SETTINGS ?? LAYOUT.settings);
+  const proxy = readProxyFile(files.proxy);
+  if (from !== undefined) return { url: new URL(from.url), options: { headers: { ...from.headers } }, proxy };
+  const { controller, serverName } = readSettings(process.env.ROLECALL_SETTINGS);
   return {
     url: new URL(`/blobs/${sha256}`, controller),
-    options: tlsOptions({ url: controller, serverName }, identity),
+    options: tlsOptions({ url: controller, serverName }, identityOf(files)),
+    proxy,
   };
 }

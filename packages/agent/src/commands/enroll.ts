@@ -2,6 +2,7 @@ import { hostname } from 'node:os';
 import { parseArgs } from 'node:util';
 import { readSavedText } from '@rolecall/protocol/saved-text';
 import { type EnrolResult, enrol } from '../connection/enroll/enroll.ts';
+import { type ProxySettings, parseProxy, proxyInEnvironment } from '../connection/proxy/settings.ts';
 import { AgentError, messageOf } from '../error.ts';
 import { LAYOUT } from '../layout.ts';
 
@@ -26,7 +27,7 @@ export async function enrolCommand(args: readonly string[]): Promise<void> {
   const { url, ca } = values;
   if (url === undefined || ca === undefined) throw new AgentError('usage', `usage: ${USAGE}`);
   const result = await enrol({
-    controller: { url, ca: read(ca), pin: values.pin, serverName: values['server-name'] },
+    controller: { url, ca: read(ca), pin: values.pin, serverName: values['server-name'], proxy: usableProxy() },
     token: tokenFrom(values['token-file']),
     hostname: hostname(),
     settingsFolder: values.settings,
@@ -42,6 +43,18 @@ const RESULT_MESSAGES: Readonly<Record<EnrolResult['is'], string>> = {
   kept: 'is already enrolled with this token; nothing changed',
   'enrolled before': 'is already enrolled; nothing changed',
 };
+
+/** Returns the proxy in the environment. curl supports more kinds, and the controller may be reachable without them. */
+function usableProxy(): ProxySettings | undefined {
+  const proxy = proxyInEnvironment(process.env);
+  try {
+    for (const url of [proxy?.https_proxy, proxy?.http_proxy]) if (url !== undefined) parseProxy(url);
+    return proxy;
+  } catch (error) {
+    process.stderr.write(`warning: ${messageOf(error)}; the agent will connect directly\n`);
+    return undefined;
+  }
+}
 
 function parse(args: readonly string[]) {
   try {

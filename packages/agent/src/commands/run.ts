@@ -1,9 +1,11 @@
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { providers } from '@rolecall/resources/providers';
 import { type Agent, startAgent } from '../agent.ts';
 import { simulate } from '../apply/simulate/simulate.ts';
 import { UNCAUGHT_EXIT_CODE } from '../apply/work/crash-loop.ts';
 import { jittered } from '../connection/link/backoff.ts';
+import { proxyInEnvironment } from '../connection/proxy/settings.ts';
 import { messageOf } from '../error.ts';
 import {
   gatherDetails,
@@ -17,7 +19,7 @@ import { answerAsk } from '../facts/probes/index.ts';
 import { watchLists, watchPackages } from '../facts/watch.ts';
 import { openHost } from '../host/index.ts';
 import { type Log, logTo } from '../log.ts';
-import { readSettings } from '../settings.ts';
+import { readSettings, settingsFiles } from '../settings.ts';
 import { VERSION } from '../version.ts';
 import { installRunner } from './install-runner.ts';
 import { acquireInstanceLock } from './instance-lock.ts';
@@ -37,6 +39,10 @@ export async function run(): Promise<void> {
   const settings = readSettings(process.env.ROLECALL_SETTINGS);
   await acquireInstanceLock(settings.stateFolder);
   log('info', 'agent starting', { version: VERSION, node: process.versions.node, host: settings.host });
+  const proxyFile = settingsFiles(settings.settingsFolder).proxy;
+  // systemd may set these for every unit. Following them would disconnect hosts that have always connected directly.
+  if (proxyInEnvironment(process.env) !== undefined && !existsSync(proxyFile))
+    log('warning', `ignoring the proxy variables in the environment; to use a proxy, put them in ${proxyFile}`);
   const program = [process.execPath, process.argv[1] ?? ''] as const;
   const runner = installRunner(program, settings.stateFolder, log);
   const folders = { state: settings.stateFolder, memory: settings.runFolder };

@@ -2,6 +2,9 @@ import { readFileSync } from 'node:fs';
 import type { IncomingMessage } from 'node:http';
 import { request } from 'node:https';
 import { AgentError, messageOf } from '../error.ts';
+import type { settingsFiles } from '../settings.ts';
+import { routeTo } from './proxy/route.ts';
+import { readProxyFile } from './proxy/settings.ts';
 
 /**
  * The host's TLS credentials and trusted CA. The files are reread for every connection because the certificate gets
@@ -11,7 +14,16 @@ export interface Identity {
   readonly certificateFile: string;
   readonly keyFile: string;
   readonly caFile: string;
+  /** The host's proxy settings. Connections are direct if the file doesn't exist. */
+  readonly proxyFile?: string;
 }
+
+export const identityOf = (files: ReturnType<typeof settingsFiles>): Identity => ({
+  certificateFile: files.certificate,
+  keyFile: files.key,
+  caFile: files.ca,
+  proxyFile: files.proxy,
+});
 
 export interface ControllerAddress {
   /** `https://HOST:PORT` */
@@ -28,6 +40,12 @@ export const tlsOptions = (address: ControllerAddress, identity: Identity) => ({
   minVersion: 'TLSv1.3' as const,
   rejectUnauthorized: true,
   ...(address.serverName === undefined ? {} : { servername: address.serverName }),
+});
+
+/** Returns the options for one request to the controller at `url`, through the host's proxy if it has one. */
+export const requestOptions = (url: URL, address: ControllerAddress, identity: Identity) => ({
+  ...tlsOptions(address, identity),
+  agent: routeTo(url, readProxyFile(identity.proxyFile)),
 });
 
 /** Enough for a catalog of 20,000 resources with sizeable files. */
@@ -51,7 +69,7 @@ function exchange(
     const url = new URL(path, address.url);
     const unreachable = (cause: unknown) =>
       reject(new AgentError('unreachable', `request to ${url} failed: ${messageOf(cause)}`, { cause }));
-    const options = { ...tlsOptions(address, identity), method, agent: false, timeout: IDLE_TIMEOUT_MS };
+    const options = { ...requestOptions(url, address, identity), method, timeout: IDLE_TIMEOUT_MS };
     const outgoing = request(url, options, (response) => {
       const status = response.statusCode ?? 0;
       collect(response, maxBytes, outgoing.destroy.bind(outgoing)).then(

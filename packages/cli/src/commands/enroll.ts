@@ -1,6 +1,7 @@
 import type { HostName, Output } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Define } from '../define.ts';
+import { type ProxyOptions, proxyOf } from '../enroll/proxy-options.ts';
 import { addSshOptions, refuseSshOptions, type SshOptions } from '../enroll/ssh-options.ts';
 import { listing } from '../list.ts';
 import { openClient } from '../open.ts';
@@ -9,7 +10,7 @@ import { parseLabels } from '../options/labels.ts';
 import { wholeNumber } from '../options/whole-number.ts';
 import { table } from '../views/table.ts';
 
-interface Options extends SshOptions {
+interface Options extends SshOptions, ProxyOptions {
   readonly host?: string;
   readonly label: readonly string[];
   readonly ttl?: string;
@@ -47,6 +48,8 @@ export const define: Define = (command, context) => {
     .option('--automatic', 'let sites that opt in configure these hosts without an operator')
     .option('--expire-after <duration>', 'revoke each host once it has been offline for this long')
     .option('--uses <count>', 'number of hosts that can use the token', '1')
+    .option('--proxy <url>', 'HTTP proxy through which the hosts connect and download')
+    .option('--proxy-bypass <list>', 'comma-separated domains and networks that the hosts reach without the proxy')
     .option('--cloud-init', 'print user data for VMs that enrol themselves on their first boot');
   addSshOptions(command)
     .addHelpText('after', EXAMPLES)
@@ -68,6 +71,7 @@ export const define: Define = (command, context) => {
         ...(options.expireAfter !== undefined && {
           expireAfterMs: durationWithin('--expire-after', options.expireAfter, '1s', '365d'),
         }),
+        ...proxyOf(options),
         ...(options.cloudInit ? { cloudInit: true } : {}),
       });
       context.stdout.write(cloudInit ?? `${line}\n`);

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
-import { HostName, type HostRow } from '@rolecall/protocol';
+import { HostName, type HostRow, type Input } from '@rolecall/protocol';
 import type { Client } from '../client/client.ts';
 import { HostFailure } from '../ssh/host-failure.ts';
-import { runAsRoot, type SshLogin } from '../ssh/run-as-root.ts';
+import { quoted, runAsRoot, type SshLogin } from '../ssh/run-as-root.ts';
 import { decide, type Situation } from './decide.ts';
 import type { Target } from './targets.ts';
 
@@ -13,7 +13,7 @@ const INSPECT_TIMEOUT_MS = 120_000;
 const INSTALL_TIMEOUT_MS = 900_000;
 
 /** State that all hosts of one command share. */
-export interface Batch {
+export interface Batch extends Pick<Input<'enroll.create'>, 'proxy'> {
   readonly client: Client;
   /** The controller's hosts when the command started. */
   readonly records: ReadonlyMap<string, HostRow>;
@@ -48,7 +48,8 @@ export async function enrollHost(batch: Batch, { title, name: given, labels, log
       replace: batch.replace,
     });
     if ('refusal' in decision) throw new HostFailure(decision.refusal);
-    const { action } = decision;
+    // The installation saves the proxy, so a connected host needs it too.
+    const action = decision.action === 'keep' && batch.proxy !== undefined ? 'repair' : decision.action;
     if (action !== 'keep') await install(batch, login, host, labels, action === 'repair');
     if (action === 'enroll') return { target: title, host, outcome: 'enrolled' };
     const needsLabels = Object.entries(labels).some(([key, value]) => record?.labels[key] !== value);
@@ -89,7 +90,7 @@ async function enrollmentOf({ client }: Batch, found: Inspection): Promise<Situa
 }
 
 async function install(
-  { client }: Batch,
+  { client, proxy }: Batch,
   login: SshLogin,
   host: HostName,
   labels: Target['labels'],
@@ -101,10 +102,12 @@ async function install(
     ttlMs: INSTALL_TIMEOUT_MS,
     uses: 1,
     script: true,
+    ...(proxy && { proxy }),
   });
   try {
     const settings = keepIdentity ? 'ROLECALL_UNLESS_ENROLLED=yes\n' : '';
-    const output = await runAsRoot(login, `${settings}${INSTALL_CURL}\n${script}`, INSTALL_TIMEOUT_MS);
+    const aptProxy = proxy === undefined ? '' : `export http_proxy=${quoted(proxy.url)}\n`;
+    const output = await runAsRoot(login, `${settings}${aptProxy}${INSTALL_CURL}\n${script}`, INSTALL_TIMEOUT_MS);
     if (!output.includes('rolecall: done')) throw new HostFailure('the installation ended before the agent connected');
   } catch (error) {
     if (keepIdentity && error instanceof HostFailure) error.message += '; for a new certificate, add --replace';

@@ -5,20 +5,22 @@ import { wholeNumber } from '../options/whole-number.ts';
 import { printable } from '../views/printable.ts';
 import { table } from '../views/table.ts';
 import { type Batch, enrollHost, type HostResult } from './enroll-host.ts';
+import { type ProxyOptions, proxyOf } from './proxy-options.ts';
 import { type TargetOptions, targetsOf } from './targets.ts';
 
 const BAR_WIDTH = 30;
 const OUTCOMES: readonly HostResult['outcome'][] = ['enrolled', 'updated', 'unchanged', 'failed', 'unreachable'];
 
 /** `controller enroll --ssh`: enrolls hosts in parallel, prints the results, and returns the exit code. */
-export async function enrollOverSsh(context: Context, options: TargetOptions): Promise<number> {
+export async function enrollOverSsh(context: Context, options: TargetOptions & ProxyOptions): Promise<number> {
   const parallel = wholeNumber('--parallel', options.parallel, 200);
+  const proxy = proxyOf(options);
   const targets = await targetsOf(context, options);
   const client = openClient(context);
   // Fail once, before connecting to any host, if the operator is not an admin or the controller is too old.
   await client.call('enroll.identify', { hostId: '' });
   const records = new Map((await client.call('hosts.list', {})).map((record) => [record.name, record]));
-  const batch: Batch = { client, records, replace: options.replace === true, claims: new Map() };
+  const batch: Batch = { client, records, replace: options.replace === true, claims: new Map(), ...proxy };
   const results: HostResult[] = [];
   const queue = targets.entries();
   const progress = startProgress(context, targets.length);

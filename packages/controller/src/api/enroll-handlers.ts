@@ -1,5 +1,5 @@
 import { cloudInitDocument } from '../agents/enroll/cloud-init.ts';
-import { joinLine, joinScript } from '../agents/enroll/script.ts';
+import { exportProxy, joinLine, joinScript } from '../agents/enroll/script.ts';
 import { makeToken, openToken } from '../agents/enroll/tokens.ts';
 import type { Handlers } from '../contract/handler.ts';
 import { commit } from '../store/commit.ts';
@@ -14,19 +14,21 @@ export const enrollHandlers = ({
   hostCa,
   agentFiles,
 }: Parts): Handlers<'enroll.create' | 'enroll.identify' | 'enroll.list' | 'enroll.revoke'> => ({
-  'enroll.create': async ({ host, labels, ttlMs, uses, cloudInit, script, automatic, expireAfterMs }, { operator }) => {
+  'enroll.create': async (input, { operator }) => {
+    const { host, labels, ttlMs, uses, cloudInit, script, proxy, automatic, expireAfterMs } = input;
     const policy = { automatic: automatic === true, expireAfterMs: expireAfterMs ?? null };
     const files = script && (await agentFiles());
     const { id, token, expires } = makeToken(database, { host: host ?? null, labels, ttlMs, uses, policy }, (made) => [
       ['recordDeed', { operator, verb: 'enroll.create', subject: `token ${made} for ${host ?? 'any host'}` }],
     ]);
     const { pin, certificate: ca } = hostCa;
+    const prefix = proxy === undefined ? '' : `${exportProxy(proxy)}\n`;
     const made = {
-      ...{ id, expires, line: joinLine({ url, pin }, token) },
-      ...(files && { script: joinScript({ url, pin, ca, files }, token, openToken(database, token)) }),
+      ...{ id, expires, line: joinLine({ url, pin }, token, proxy) },
+      ...(files && { script: prefix + joinScript({ url, pin, ca, files }, token, openToken(database, token)) }),
     };
     if (cloudInit === undefined) return made;
-    return { ...made, cloudInit: cloudInitDocument({ url, pin }, { id, token, expires, uses }) };
+    return { ...made, cloudInit: cloudInitDocument({ url, pin }, { id, token, expires, uses }, proxy) };
   },
   'enroll.identify': ({ hostId }) => {
     const host = formerHostOfIdentity(database, hostId) ?? null;

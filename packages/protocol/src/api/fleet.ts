@@ -203,6 +203,19 @@ export const fleetRoutes = {
       cloudInit: z.literal(true).optional(),
       /** Also returns the script that `line` downloads. */
       script: z.literal(true).optional(),
+      /** The HTTP proxy through which hosts connect, and the comma-separated destinations that they reach directly. */
+      proxy: z
+        .strictObject({
+          url: z
+            .string()
+            .max(1024)
+            .regex(/^http:\/\/[\w.:@%[\]~-]+\/?$/),
+          bypass: z
+            .string()
+            .max(4096)
+            .regex(/^[\w.:/*,-]*$/),
+        })
+        .optional(),
     }),
     z.strictObject({
       id: z.string(),

@@ -4,6 +4,7 @@ import { makeSealingKeys } from '@rolecall/protocol/sealed-box';
 import { writeDurably } from '../../durable.ts';
 import { settingsFiles } from '../../settings.ts';
 import type { Enrolment } from '../../state/snapshot.ts';
+import { proxyFileText } from '../proxy/settings.ts';
 import { caFingerprint, caFingerprintOfFile } from './authority.ts';
 import { machineFingerprint } from './machine.ts';
 import { checkCertificate, dropRenewed, makeKey } from './renewed.ts';
@@ -38,7 +39,12 @@ export async function enrol(options: EnrolOptions): Promise<EnrolResult> {
   const files = settingsFiles(options.settingsFolder);
   const previous = previousEnrolment(files.settings);
   const before = previous && !options.force ? wasEnrolled(previous, options, caFingerprintOfFile(files.ca)) : undefined;
-  if (previous !== undefined && before !== undefined) return { is: before, host: previous.host };
+  const { proxy } = options.controller;
+  const saveProxy = () => proxy && writeDurably(files.proxy, proxyFileText(proxy), 0o600);
+  if (previous !== undefined && before !== undefined) {
+    saveProxy();
+    return { is: before, host: previous.host };
+  }
   mkdirSync(options.settingsFolder, { recursive: true });
   chmodSync(options.settingsFolder, 0o700);
   const keys = newKeys(files);
@@ -47,6 +53,7 @@ export async function enrol(options: EnrolOptions): Promise<EnrolResult> {
   const formerly = previous && { authority: caFingerprintOfFile(files.ca), hostId: previous.hostId };
   // A pending renewal of the old identity must not overwrite the new one.
   dropRenewed(files);
+  saveProxy();
   writeDurably(files.certificate, enrolled.certificate, 0o644);
   writeDurably(files.ca, enrolled.ca, 0o644);
   renameSync(`${files.sealingKey}.new`, files.sealingKey);

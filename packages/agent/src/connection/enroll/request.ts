@@ -4,6 +4,8 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { checkServerIdentity, type PeerCertificate } from 'node:tls';
 import { sealingPublicKey } from '@rolecall/protocol/sealed-box';
 import { AgentError, codeOf, messageOf } from '../../error.ts';
+import { routeTo } from '../proxy/route.ts';
+import type { ProxySettings } from '../proxy/settings.ts';
 
 /** The private keys that a host generated, in PEM. */
 export interface HostKeys {
@@ -39,6 +41,8 @@ export interface Controller {
   /** Optional pin for the controller's public key, in curl's `sha256//BASE64` format. Checked in addition to the CA. */
   readonly pin?: string | undefined;
   readonly serverName?: string | undefined;
+  /** The proxy to enroll through. It is saved for the agent. */
+  readonly proxy?: ProxySettings | undefined;
 }
 
 const RESPONSE_TIMEOUT_MS = 30_000;
@@ -90,7 +94,7 @@ function post(controller: Controller, body: string): Promise<{ readonly status: 
       ca: controller.ca,
       minVersion: 'TLSv1.3' as const,
       timeout: RESPONSE_TIMEOUT_MS,
-      agent: false as const,
+      agent: routeTo(url, controller.proxy ?? {}),
       ...(controller.serverName === undefined ? {} : { servername: controller.serverName }),
       checkServerIdentity: (name: string, certificate: PeerCertificate) =>
         checkServerIdentity(name, certificate) ?? checkPin(controller.pin, certificate),

@@ -7,7 +7,7 @@ import { messageOf } from '../../error.ts';
 import type { Commands } from '../../host/contract.ts';
 import type { Log } from '../../log.ts';
 import type { Journal } from '../../state/journal/journal.ts';
-import { type Identity, tlsOptions } from '../client.ts';
+import { type Identity, requestOptions } from '../client.ts';
 import type { ControllerAddresses } from './addresses.ts';
 import { reconnectDelay, STABLE_AFTER_MS } from './backoff.ts';
 import { OutputSender } from './output-sender.ts';
@@ -138,9 +138,9 @@ export class Link {
 
   #connect(): void {
     const { address, identity, log, journal, hooks, factsHash } = this.#options;
-    const tls = tlsOptions(address, identity);
     if (this.#untried.length === 0) this.#untried = [...address.candidates()];
     const url = this.#untried.shift() ?? address.url;
+    const tls = requestOptions(new URL(url), address, identity);
     const socket = new WebSocket(new URL('/agent', url.replace(/^http/, 'ws')), { ...tls, ...SOCKET_OPTIONS });
     const goAway = (spreadMs: number) => {
       this.#spreadMs = spreadMs;

@@ -68,6 +68,7 @@ export class Renewal {
         certificateFile: files.renewedCertificate,
         keyFile: files.renewedKey,
         caFile: files.ca,
+        proxyFile: files.proxy,
       };
       const result = await tryCertificate(address, fresh);
       if (result === 'refused') {

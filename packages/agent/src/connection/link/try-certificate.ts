@@ -1,5 +1,5 @@
 import { request } from 'node:https';
-import { type ControllerAddress, type Identity, tlsOptions } from '../client.ts';
+import { type ControllerAddress, type Identity, requestOptions } from '../client.ts';
 
 /** The controller's verdict on a certificate, or undefined if it couldn't be reached. */
 export type CertificateVerdict = 'good' | 'refused' | undefined;
@@ -14,7 +14,7 @@ export function tryCertificate(address: ControllerAddress, identity: Identity): 
     const url = new URL('/certificate', address.url);
     const outgoing = request(
       url,
-      { ...tlsOptions(address, identity), agent: false, timeout: RESPONSE_TIMEOUT_MS },
+      { ...requestOptions(url, address, identity), timeout: RESPONSE_TIMEOUT_MS },
       (response) => {
         response.resume();
         const status = response.statusCode ?? 0;

@@ -2,7 +2,9 @@ import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { HostLink } from '@rolecall/resources';
 import { writeDurably } from '../../durable.ts';
+import { type Settings, settingsFiles } from '../../settings.ts';
 import type { ControllerAddress } from '../client.ts';
+import { bareHost, proxyFor, readProxyFile } from '../proxy/settings.ts';
 import type { Link } from './link.ts';
 
 const witnessIn = (runFolder: string): string => join(runFolder, 'linked');
@@ -16,11 +18,17 @@ export function recordLastConnected(runFolder: string): void {
 }
 
 /** Exposes the connection to providers whose changes may break it. */
-export function hostLinkOf(link: Pick<Link, 'reconnect'>, address: ControllerAddress, runFolder: string): HostLink {
+export function hostLinkOf(
+  link: Pick<Link, 'reconnect'>,
+  address: ControllerAddress,
+  { runFolder, settingsFolder }: Settings,
+): HostLink {
   return {
     get controller() {
-      const { hostname, port } = new URL(address.url);
-      return { host: hostname.replace(/^\[(.*)\]$/, '$1'), port: Number(port || '443') };
+      const url = new URL(address.url);
+      // Behind a proxy, that is the endpoint that a firewall must keep reachable.
+      const proxy = proxyFor(url, readProxyFile(settingsFiles(settingsFolder).proxy));
+      return { host: proxy?.host ?? bareHost(url), port: proxy?.port ?? Number(url.port || '443') };
     },
     witness: witnessIn(runFolder),
     reconnect: (withinMs) => link.reconnect(withinMs),

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { LAYOUT } from '@rolecall/agent/layout';
-import { fillIn, quoted, type ScriptParts } from './script.ts';
+import { exportProxy, fillIn, type HostProxy, quoted, type ScriptParts } from './script.ts';
 
 const SCRIPT = readFileSync(new URL('./first-boot.sh', import.meta.url), 'utf8');
 const UNIT = 'rolecall-first-boot.service';
@@ -22,6 +22,7 @@ interface EmbeddedToken {
 export function cloudInitDocument(
   { url, pin }: Pick<ScriptParts, 'url' | 'pin'>,
   { id, token, expires, uses }: EmbeddedToken,
+  proxy?: HostProxy,
 ): string {
   const script = fillIn(SCRIPT, {
     URL: quoted(url),
@@ -29,6 +30,7 @@ export function cloudInitDocument(
     TOKEN: quoted(token),
     ENDS: String(Math.ceil(expires / 1000)),
     UNIT,
+    PROXY: exportProxy(proxy),
   });
   return `#cloud-config
 # Enrols ${uses === 1 ? 'one VM' : `up to ${uses} VMs`} with the Rolecall controller at ${url},

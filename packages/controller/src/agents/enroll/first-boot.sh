@@ -16,6 +16,7 @@ rolecall_first_boot() {
   # Do not re-enroll: some clouds treat a VM as new when only its user data has changed.
   ROLECALL_UNLESS_ENROLLED=yes
   export ROLECALL_REFUSED ROLECALL_UNLESS_ENROLLED
+# @PROXY@
 
   say() { printf 'rolecall: %s\n' "$*"; }
   finish() {

@@ -49,6 +49,8 @@ rolecall_join() {
     exit "${ROLECALL_REFUSED:-1}"
   fi
 
+# @SAVED_PROXY@
+
   # --- Downloads. The token is passed on stdin to keep it out of the process list, and content is verified by hash.
   work=$(mktemp -d)
   trap 'rm -rf "$work"' EXIT
@@ -61,7 +63,8 @@ rolecall_join() {
   fetch() {
     tries=1
     until get "blobs/$1" "$2"; do
-      if [ "$?" = 22 ] || [ "$tries" = 8 ]; then fail "could not download $url/blobs/$1"; fi
+      if [ "$?" = 22 ] || [ "$tries" = 8 ]; then fail "could not download $url/blobs/$1${https_proxy:+ through the proxy}"; fi
+      [ "$tries${https_proxy:-}" != 1 ] || say 'retrying; if this host needs a proxy, use: controller enroll --proxy URL'
       sleep "$((tries + $$ % 7))"
       tries=$((tries + 1))
     done
@@ -82,12 +85,13 @@ rolecall_join() {
   cat >"$work/ca.crt" <<'ROLECALL_CA'
 @CA@
 ROLECALL_CA
-  before=$(cksum "$settings/agent.json" 2>/dev/null || true)
+  checksums() { cksum "$settings/agent.json" "$settings/proxy.env" 2>/dev/null || true; }
+  before=$(checksums)
   enrolled=$(ROLECALL_TOKEN=$token "$root/current/node" "$root/current/agent.cjs" enrol \
     --url "$url" --ca "$work/ca.crt" --pin "$pin" --settings "$settings" --state "$state" \
     ${ROLECALL_UNLESS_ENROLLED:+--unless-enrolled}) || exit 1
   say "$enrolled"
-  [ "$before" = "$(cksum "$settings/agent.json")" ] || changed=yes
+  [ "$before" = "$(checksums)" ] || changed=yes
 
   # --- Install the systemd units.
   keep() { :; }

@@ -18,6 +18,19 @@ export interface ScriptParts {
   readonly files: AgentFiles;
 }
 
+/** An HTTP proxy for new hosts. The API allows no characters in these values that a shell would expand. */
+export interface HostProxy {
+  readonly url: string;
+  readonly bypass: string;
+}
+
+const proxyVariables = ({ url, bypass }: HostProxy): string =>
+  `https_proxy="${url}" http_proxy="${url}" no_proxy="${['localhost,127.0.0.1,::1', bypass].filter(Boolean).join(',')}"`;
+
+/** Returns the shell command that makes a script use the proxy, or an empty string if there is none. */
+export const exportProxy = (proxy: HostProxy | undefined): string =>
+  proxy === undefined ? '' : `export ${proxyVariables(proxy)}`;
+
 /** Returns the enrollment script that a host pipes to its shell. */
 export function joinScript({ url, pin, ca, files }: ScriptParts, token: string, stored: StoredToken): string {
   return fillIn(TEMPLATE, {
@@ -42,6 +55,7 @@ const valuesOf = (files: AgentFiles): Readonly<Record<string, string>> => ({
   RUNTIMES: files.runtimes.map((runtime) => runtimeCase(files, runtime)).join('\n'),
   ARCHITECTURES: files.runtimes.map(({ architecture }) => architecture).join(', '),
   FILES: files.hostFiles.map(fileLines).join('\n'),
+  SAVED_PROXY: readScript('saved-proxy').trim(),
   UNPACK: readScript('unpack').trim(),
 });
 
@@ -50,8 +64,12 @@ export const fillIn = (template: string, values: Readonly<Record<string, string>
   template.replaceAll(/(?:^# )?@([A-Z_]+)@/gm, (_, name: string) => values[name] ?? '');
 
 /** Returns the one-line enrollment command for a user to paste. */
-export const joinLine = ({ url, pin }: Pick<ScriptParts, 'url' | 'pin'>, token: string): string =>
-  `curl -fsSk --pinnedpubkey 'sha256//${pin}' ${url}/join/${token} | sudo sh`;
+export function joinLine({ url, pin }: Pick<ScriptParts, 'url' | 'pin'>, token: string, proxy?: HostProxy): string {
+  const download = `curl -fsSk --pinnedpubkey 'sha256//${pin}' ${url}/join/${token}`;
+  if (proxy === undefined) return `${download} | sudo sh`;
+  // sudo drops these variables and logs its arguments, so they are passed as part of the script.
+  return `{ echo '${exportProxy(proxy)}'; ${proxyVariables(proxy)} ${download}; } | sudo sh`;
+}
 
 const FINAL_EXIT_CODE = `"\${ROLECALL_REFUSED:-1}"`;
 

@@ -44,6 +44,7 @@ rolecall_upgrade() {
   address=${url#https://}
   name=$(setting serverName)
   [ -z "$name" ] || url=https://$name:${address##*:}
+# @SAVED_PROXY@
   fetch() {
     curl -fsS --retry 5 --retry-connrefused --connect-timeout 20 --cert "$settings/agent.crt" --key "$settings/agent.key" \
       --cacert "$settings/ca.crt" ${name:+--connect-to "$name:${address##*:}:$address"} -o "$2" "$url/blobs/$1" ||
