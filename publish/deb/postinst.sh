@@ -2,7 +2,10 @@
 set -e
 unit=rolecall-controller.service
 
-if [ "$1" = configure ]; then
+if [ "$1" = configure ] && [ -z "${2:-}" ] && [ -n "${ROLECALL_CLIENT_ONLY:-}" ]; then
+  # Record the unit as disabled, so that upgrades don't start it either.
+  deb-systemd-helper update-state "$unit" >/dev/null || true
+elif [ "$1" = configure ]; then
   # Enable on first install, and respect the administrator's choice afterwards.
   if deb-systemd-helper --quiet was-enabled "$unit"; then
     deb-systemd-helper enable "$unit" >/dev/null || true

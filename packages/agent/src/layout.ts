@@ -21,6 +21,9 @@ export const LAYOUT = {
   slice: 'rolecall-steps.slice',
 } as const;
 
+/** Where an agent that was started by `--ssh` or `--local` finds its controller. Firewall rules contain the port. */
+export const TUNNEL_URL = 'https://127.0.0.1:7444';
+
 /** Twelve hex digits are enough to distinguish the few versions on a host. */
 const shortened = (hash: string): string => hash.slice(0, 12);
 

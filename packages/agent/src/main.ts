@@ -5,6 +5,7 @@ import { VERSION } from './version.ts';
 const SUBCOMMANDS: Readonly<Record<string, (words: readonly string[]) => Promise<void>>> = {
   run: async () => (await import('./commands/run.ts')).run(),
   enrol: async (args) => (await import('./commands/enroll.ts')).enrolCommand(args),
+  tunnel: async (args) => (await import('./commands/tunnel.ts')).tunnel(args),
   // An older agent starts its runners from the current bundle, even while it is being replaced.
   step: async ([directory = '']) => (await import('./host/runner/index.ts')).runStep(directory),
   artifact: async () => (await import('./commands/artifact.ts')).artifact(),

@@ -15,6 +15,8 @@ export interface GlobalOptions {
   readonly token?: string;
   /** Path of the CA certificate, for a remote controller. */
   readonly ca?: string;
+  /** Whether to use the state of `--ssh` and `--local` runs, through a temporary controller. */
+  readonly standalone?: boolean;
   /** Whether to print stack traces. */
   readonly debug?: boolean;
 }

@@ -13,6 +13,12 @@ export async function main(rawArgv: readonly string[]): Promise<void> {
   const program = describeProgram();
   const argv = rewriteHelpCommand(rawArgv);
   try {
+    await using opened = new AsyncDisposableStack();
+    program.hook('preAction', async (_, command) => {
+      if (program.opts<GlobalOptions>().standalone !== true) return;
+      const { selectStandalone } = await import('./standalone/controller.ts');
+      await selectStandalone(contextOf(program), program, command, opened);
+    });
     const arg = findCommandName(argv);
     const called = commands.find(({ name }) => name === arg);
     for (const listed of commands) {
@@ -58,6 +64,7 @@ export function describeProgram(): Command {
     .option('--data <directory>', "the controller's data directory on this machine (or ROLECALL_DATA)")
     .option('--token <file>', 'operator token file, for a remote controller (or ROLECALL_TOKEN_FILE)')
     .option('--ca <file>', "file with the controller's CA certificate (or ROLECALL_CA_FILE)")
+    .option('--standalone', 'use the state of runs with --ssh or --local, without contacting hosts')
     .option('--debug', 'print stack traces for errors')
     .version(controllerVersion(), '-V, --version', 'print the version')
     .addHelpText('after', '\nRun "controller help COMMAND" to see the options for a command.')

@@ -18,6 +18,7 @@ import {
 import { answerAsk } from '../facts/probes/index.ts';
 import { watchLists, watchPackages } from '../facts/watch.ts';
 import { openHost } from '../host/index.ts';
+import { TUNNEL_URL } from '../layout.ts';
 import { type Log, logTo } from '../log.ts';
 import { readSettings, settingsFiles } from '../settings.ts';
 import { VERSION } from '../version.ts';
@@ -47,12 +48,14 @@ export async function run(): Promise<void> {
   const runner = installRunner(program, settings.stateFolder, log);
   const folders = { state: settings.stateFolder, memory: settings.runFolder };
   const hardware = { file: join(settings.stateFolder, 'hardware.json') };
+  // The tunnel's source address is loopback, which is of no use to other hosts.
+  const isTunnelled = settings.controller === TUNNEL_URL;
   const agent = startAgent({
     settings,
     ...(await openHost({ folders, runner, agent: program })),
     providers,
     gatherFacts: (address) =>
-      gatherFacts({ hardware: storedHardware(hardware), ...(address === undefined ? {} : { address }) }),
+      gatherFacts({ hardware: storedHardware(hardware), ...(address === undefined || isTunnelled ? {} : { address }) }),
     hashFacts,
     listPackages: () => installedPackages({ root: '/' }),
     gatherDetails: (certificates, facts) => gatherDetails({ certificates }, facts),

@@ -18,9 +18,10 @@ import { type ParameterOptions, parameterOptions } from '../options/site-paramet
 import { type ConfirmAndApplyResult, confirmAndApply } from '../runs/confirm-and-apply.ts';
 import { loadPlan } from '../runs/saved-plan.ts';
 import { SITE_ARGUMENT } from '../site.ts';
+import { runCommand, type StandaloneOptions, standaloneOptions } from '../standalone/options.ts';
 import { makePlan } from './plan.ts';
 
-interface Options extends ApplyOptions, ParameterOptions, RolloutFlags {
+interface Options extends ApplyOptions, ParameterOptions, RolloutFlags, StandaloneOptions {
   readonly resume?: string;
   readonly twice?: boolean;
   readonly detach?: boolean;
@@ -45,8 +46,13 @@ export const define: Define = (command, context) => {
     .option('--detach', 'start the run without waiting for it')
     .addHelpText('after', EXAMPLES)
     .action(async (site: string | undefined, options: Options) => {
-      process.exitCode = await apply(openClient(context), context, site, options);
+      process.exitCode = await runCommand(context, options, {
+ subject: { site, parameters: options },
+ applies: options.check !== true,
+ action: (inner) => apply(openClient(inner), inner, site, options),
+ });
     });
+  standaloneOptions(command, { withImage: true });
 };
 
 async function apply(client: Client, context: Context, site: string | undefined, options: Options): Promise<number> {

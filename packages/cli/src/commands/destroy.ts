@@ -7,16 +7,22 @@ import { type ParameterOptions, parameterOptions } from '../options/site-paramet
 import { confirmAndApply } from '../runs/confirm-and-apply.ts';
 import { planRun } from '../runs/plan-run.ts';
 import { printFindings, SITE_ARGUMENT, uploadSite } from '../site.ts';
+import { runCommand, type StandaloneOptions, standaloneOptions } from '../standalone/options.ts';
 
-type Options = ApplyOptions & ParameterOptions;
+type Options = ApplyOptions & ParameterOptions & StandaloneOptions;
 
 /** `controller destroy SITE`: removes everything that was applied from a site. */
 export const define: Define = (command, context) => {
   parameterOptions(applyOptions(limitOption(command)))
     .argument(...SITE_ARGUMENT)
     .action(async (site: string | undefined, options: Options) => {
-      process.exitCode = await destroy(context, site, options);
+      process.exitCode = await runCommand(context, options, {
+ subject: { site, parameters: null },
+ applies: options.check !== true,
+ action: (inner) => destroy(inner, site, options),
+ });
     });
+  standaloneOptions(command);
 };
 
 async function destroy(context: Context, site: string | undefined, options: Options): Promise<number> {

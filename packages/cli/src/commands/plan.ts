@@ -24,9 +24,10 @@ import { printPlan } from '../runs/print-plan.ts';
 import { withResumedParameters } from '../runs/resumed-run.ts';
 import { savePlan } from '../runs/saved-plan.ts';
 import { printFindings, SITE_ARGUMENT, uploadSite } from '../site.ts';
+import { runCommand, type StandaloneOptions, standaloneOptions } from '../standalone/options.ts';
 import { eventView, silentView } from '../views/live.ts';
 
-interface Options extends PlanOptions, ParameterOptions, RolloutFlags {
+interface Options extends PlanOptions, ParameterOptions, RolloutFlags, StandaloneOptions {
   readonly out?: string;
   readonly simulate?: boolean;
   readonly askApproval?: boolean;
@@ -51,8 +52,13 @@ export const define: Define = (command, context) => {
     .option('--reason <text>', 'the reason for the change, shown to the approver')
     .addHelpText('after', EXAMPLES)
     .action(async (site: string | undefined, options: Options) => {
-      process.exitCode = await plan(openClient(context), context, site, options);
+      process.exitCode = await runCommand(context, options, {
+ subject: { site, parameters: options },
+ applies: false,
+ action: (inner) => plan(openClient(inner), inner, site, options),
+ });
     });
+  standaloneOptions(command);
   aliasOption(command, '--why', '--reason');
 };
 

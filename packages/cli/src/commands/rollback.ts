@@ -7,14 +7,20 @@ import { openClient } from '../open.ts';
 import { type ApplyOptions, applyOptions, downtimeOption, overridesOf, skipOption } from '../options/plan-options.ts';
 import { confirmAndApply } from '../runs/confirm-and-apply.ts';
 import { type PlanRequest, planRun, readPlan } from '../runs/plan-run.ts';
+import { runCommand, type StandaloneOptions, standaloneOptions } from '../standalone/options.ts';
 
 /** `controller rollback RUN`: restores the hosts to their state before a run. */
 export const define: Define = (command, context) => {
   skipOption(downtimeOption(applyOptions(command)))
     .argument('<run>', 'the run to roll back (see controller runs for IDs)')
-    .action(async (run: string, options: ApplyOptions) => {
-      process.exitCode = await rollback(context, run as RunId, options);
+    .action(async (run: string, options: ApplyOptions & StandaloneOptions) => {
+      process.exitCode = await runCommand(context, options, {
+ subject: { run },
+ applies: options.check !== true,
+ action: (inner) => rollback(inner, run as RunId, options),
+ });
     });
+  standaloneOptions(command);
 };
 
 async function rollback(context: Context, run: RunId, options: ApplyOptions): Promise<number> {

@@ -6,13 +6,14 @@ import { printable } from '../views/printable.ts';
 import { table } from '../views/table.ts';
 import { type Batch, enrollHost, type HostResult } from './enroll-host.ts';
 import { type ProxyOptions, proxyOf } from './proxy-options.ts';
+import type { SshOptions } from './ssh-options.ts';
 import { type TargetOptions, targetsOf } from './targets.ts';
 
 const BAR_WIDTH = 30;
 const OUTCOMES: readonly HostResult['outcome'][] = ['enrolled', 'updated', 'unchanged', 'failed', 'unreachable'];
 
 /** `controller enroll --ssh`: enrolls hosts in parallel, prints the results, and returns the exit code. */
-export async function enrollOverSsh(context: Context, options: TargetOptions & ProxyOptions): Promise<number> {
+export async function enrollOverSsh(context: Context, options: TargetOptions & SshOptions & ProxyOptions): Promise<number> {
   const parallel = wholeNumber('--parallel', options.parallel, 200);
   const proxy = proxyOf(options);
   const targets = await targetsOf(context, options);

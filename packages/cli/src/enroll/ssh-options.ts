@@ -1,11 +1,9 @@
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { type Command, Option } from 'commander';
 
-export interface SshOptions {
-  /** `true` if no hosts follow the flag. */
-  readonly ssh?: true | readonly string[];
+/** How to find hosts and log in to them. */
+export interface LoginOptions {
   readonly inventory?: readonly string[];
-  readonly limit?: string;
   readonly vaultPasswordFile?: string;
   readonly user?: string;
   readonly sshConfig?: string;
@@ -13,17 +11,21 @@ export interface SshOptions {
   readonly askPassword?: true;
   readonly askSudoPassword?: true;
   readonly sudoPasswordFile?: string;
+}
+
+export interface SshOptions extends LoginOptions {
+  /** `true` if no hosts follow the flag. */
+  readonly ssh?: true | readonly string[];
+  readonly limit?: string;
   readonly replace?: true;
   readonly parallel: string;
   readonly json?: true;
 }
 
-/** The options that apply only with `--ssh`. */
-const sshOnlyOptions = (): readonly Option[] => [
-  new Option('-i, --inventory <path>', 'enrol the hosts of an Ansible inventory; may be repeated')
+export const loginOptions = (): readonly Option[] => [
+  new Option('-i, --inventory <path>', 'an Ansible inventory with the hosts and their SSH settings; may be repeated')
     .argParser((path: string, earlier: readonly string[] = []) => [...earlier, path])
     .conflicts('host'),
-  new Option('-l, --limit <pattern>', 'only the hosts of the inventory that match an Ansible pattern'),
   new Option('--vault-password-file <file>', 'the Ansible Vault password file for the inventory'),
   new Option('-u, --user <name>', 'SSH user for hosts that do not specify one'),
   new Option('--ssh-config <file>', 'SSH configuration file to use instead of ~/.ssh/config'),
@@ -31,6 +33,12 @@ const sshOnlyOptions = (): readonly Option[] => [
   new Option('-k, --ask-password', 'prompt for the SSH password'),
   new Option('-K, --ask-sudo-password', 'prompt for the sudo password').conflicts('sudoPasswordFile'),
   new Option('--sudo-password-file <file>', 'read the sudo password from a file'),
+];
+
+/** The options of `enroll` that apply only with `--ssh`. */
+const sshOnlyOptions = (): readonly Option[] => [
+  ...loginOptions(),
+  new Option('-l, --limit <pattern>', 'only the hosts of the inventory that match an Ansible pattern'),
   new Option('--replace', 'give a new identity to hosts that were rebuilt, revoked or enrolled elsewhere'),
   new Option('--parallel <count>', 'number of hosts to enrol at a time').default('10'),
   new Option('--json', 'print the results as JSON'),

@@ -6,7 +6,7 @@ import { parseLabels } from '../options/labels.ts';
 import { askPassword, readPasswordFile } from '../ssh/read-password.ts';
 import type { SshLogin } from '../ssh/run-as-root.ts';
 import { printable } from '../views/printable.ts';
-import type { SshOptions } from './ssh-options.ts';
+import type { LoginOptions, SshOptions } from './ssh-options.ts';
 
 /** A machine to enroll. */
 export interface Target {
@@ -18,7 +18,7 @@ export interface Target {
   readonly login: SshLogin | { readonly unsupported: string };
 }
 
-export interface TargetOptions extends SshOptions {
+export interface TargetOptions extends LoginOptions, Pick<SshOptions, 'ssh' | 'limit'> {
   readonly host?: string;
   readonly label: readonly string[];
 }
@@ -82,7 +82,7 @@ export function nameOf(destination: string): string | undefined {
 async function loadInventory(
   { stderr }: Context,
   inventories: readonly string[],
-  { limit, vaultPasswordFile }: SshOptions,
+  { limit, vaultPasswordFile }: TargetOptions,
 ): Promise<readonly InventoryHost[]> {
   const { readInventory, UnreadableFile } = await import('@rolecall/ansible/inventory');
   try {
@@ -98,7 +98,7 @@ async function loadInventory(
   }
 }
 
-async function readPasswords(context: Context, options: SshOptions): Promise<Passwords> {
+export async function readPasswords(context: Context, options: LoginOptions): Promise<Passwords> {
   const password = options.askPassword && (await askPassword('SSH password: ', '--ask-password', context));
   if (options.sudoPasswordFile !== undefined)
     return { password, sudoPassword: readPasswordFile(options.sudoPasswordFile) };
@@ -107,14 +107,14 @@ async function readPasswords(context: Context, options: SshOptions): Promise<Pas
   return { password, sudoPassword };
 }
 
-const commonArgs = ({ sshConfig, acceptNewHostKeys }: SshOptions, user: string | undefined): string[] => [
+const commonArgs = ({ sshConfig, acceptNewHostKeys }: LoginOptions, user: string | undefined): string[] => [
   ...(sshConfig === undefined ? [] : ['-F', sshConfig]),
   ...(user === undefined ? [] : ['-l', user]),
   ...(acceptNewHostKeys ? ['-o', 'StrictHostKeyChecking=accept-new'] : []),
 ];
 
 /** As in Ansible, a host's variables take precedence over the command line. */
-function inventoryLogin(settings: ConnectionSettings, options: SshOptions, passwords: Passwords): Target['login'] {
+function inventoryLogin(settings: ConnectionSettings, options: LoginOptions, passwords: Passwords): Target['login'] {
   const { connection, becomeMethod, address, port, user, keyFile, checksHostKeys, sshArgs } = settings;
   if (!SSH_CONNECTIONS.test(connection))
     return {

@@ -50,6 +50,11 @@ const withoutOtherCommands = (command: string): Plugin => ({
         ? { path: join(resolveDir, path), external: true }
         : undefined,
     );
+    // These would pull in the whole server.
+    onResolve({ filter: /\/(standalone\/controller|run-standalone)\.[jt]s$/ }, ({ path, resolveDir }) => ({
+      path: join(resolveDir, path),
+      external: true,
+    }));
   },
 });
 

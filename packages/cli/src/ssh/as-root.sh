@@ -1,6 +1,7 @@
 #!/bin/sh
 # Runs $script as root. The caller sets $script and $password. Both travel only through pipes and shell builtins, so
-# they appear in no process list.
+# they appear in no process list. If $script is empty, the caller sends the output of `feed` itself once it has read
+# "rolecall-ready", and can then keep talking to the script.
 # shellcheck disable=SC2154,SC2016
 
 rolecall_as_root() {
@@ -11,21 +12,30 @@ rolecall_as_root() {
   # Skips the password if sudo did not read it, so that it can never run as a command.
   shell='while read -r line; do [ "$line" != rolecall-script ] || exec sh; done'
   feed() { printf '%s\nrolecall-script\n%s\n' "$1" "$script"; }
+  run() {
+    secret=$1
+    shift
+    if [ -z "$script" ]; then
+      echo rolecall-ready
+      exec "$@" sh -c "$shell" <&3 3<&-
+    fi
+    feed "$secret" | "$@" sh -c "$shell" 3<&-
+  }
 
   echo rolecall-connected
   if [ "$(id -u)" = 0 ]; then
-    feed '' | sh -c "$shell"
+    run '' env
     return
   fi
   command -v sudo >/dev/null || fail "sudo is not installed; install it, or connect as root"
   if refusal=$(LC_ALL=C sudo -n sh -c : 2>&1); then
-    feed '' | sudo -n sh -c "$shell"
+    run '' sudo -n
     return
   fi
   if [ -n "$password" ]; then
     # Try the password alone first. Otherwise sudo would take the script's lines for more attempts, and lock the account.
     if refusal=$(printf '%s\n' "$password" | LC_ALL=C sudo -S -p '' sh -c : 2>&1); then
-      feed "$password" | sudo -S -p '' sh -c "$shell"
+      run "$password" sudo -S -p ''
       return
     fi
   fi
@@ -37,4 +47,7 @@ rolecall_as_root() {
   esac
 } </dev/null
 
-{ rolecall_as_root; }
+{
+  rolecall_as_root
+  exit
+} 3<&0

@@ -1,4 +1,4 @@
-import { spawn } from 'node:child_process';
+import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -6,7 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { durationText } from '@rolecall/protocol/duration';
 import { connectionFailure, HostFailure, scriptFailure } from './host-failure.ts';
 
-const AS_ROOT = readFileSync(new URL('./as-root.sh', import.meta.url), 'utf8');
+export const AS_ROOT = readFileSync(new URL('./as-root.sh', import.meta.url), 'utf8');
 const ASKPASS = join(import.meta.dirname, 'askpass.sh');
 /** as-root.sh prints this first. It separates the script's output from that of login scripts. */
 const CONNECTED = 'rolecall-connected\n';
@@ -18,8 +18,8 @@ const MAX_ATTEMPTS = 3;
 
 /** How to log in to a host and become root. */
 export interface SshLogin {
-  /** `HOST`, `USER@HOST` or `ssh://USER@HOST:PORT`. */
-  readonly destination: string;
+  /** `HOST`, `USER@HOST` or `ssh://USER@HOST:PORT`. `null` is this machine, without SSH. */
+  readonly destination: string | null;
   readonly args: readonly string[];
   readonly password?: string | undefined;
   readonly sudoPassword?: string | undefined;
@@ -52,20 +52,26 @@ export async function runAsRoot(login: SshLogin, script: string, timeoutMs: numb
 }
 
 /** For each option, ssh uses the first value. The user can override only the options after `args`. */
-const argumentsOf = ({ destination, args, password }: SshLogin): string[] => [
+const argumentsOf = (destination: string, { args, password }: SshLogin): string[] => [
   ...['-T', '-o', 'ControlMaster=no', '-o', 'RemoteCommand=none', '-o', 'ClearAllForwardings=yes'],
   ...['-o', `BatchMode=${password === undefined ? 'yes' : 'no'}`, '-o', 'NumberOfPasswordPrompts=1'],
   ...args,
   ...['-o', 'ConnectTimeout=20', '-o', 'ServerAliveInterval=15', '--', destination, 'sh'],
 ];
 
-async function ssh(login: SshLogin, input: string, timeoutMs: number): Promise<SshResult> {
+/** Starts a shell that reads its commands from stdin. It has its own process group, so Ctrl-C doesn't reach it. */
+export function spawnShell(login: SshLogin): ChildProcessWithoutNullStreams {
+  if (login.destination === null) return spawn('sh', [], { detached: true });
   const askpass =
     login.password === undefined
       ? { SSH_ASKPASS_REQUIRE: 'never' }
       : { SSH_ASKPASS_REQUIRE: 'force', SSH_ASKPASS: ASKPASS, ROLECALL_SSH_PASSWORD: login.password };
   // BatchMode does not apply to jump hosts. Without a terminal, they cannot prompt either.
-  const child = spawn('ssh', argumentsOf(login), { detached: true, env: { ...process.env, ...askpass } });
+  return spawn('ssh', argumentsOf(login.destination, login), { detached: true, env: { ...process.env, ...askpass } });
+}
+
+async function ssh(login: SshLogin, input: string, timeoutMs: number): Promise<SshResult> {
+  const child = spawnShell(login);
   let [stdout, stderr] = ['', ''];
   child.stdout.setEncoding('utf8').on('data', (text: string) => {
     if (stdout.length < MAX_OUTPUT_LENGTH) stdout += text;

@@ -22,6 +22,7 @@ export async function listenSecure(
   context: TlsOptions,
   port: number,
   listener: RequestListener,
+  address?: string,
 ): Promise<SecureServer> {
   const options = {
     ...context,
@@ -33,7 +34,7 @@ export async function listenSecure(
   const server = createSecure(options, listener);
   server.maxConnections = MAX_CONNECTIONS;
   enforceConnectionQuotas(server);
-  await listening(server, () => server.listen(port), port);
+  await listening(server, () => server.listen(port, address), port);
   return server;
 }
 

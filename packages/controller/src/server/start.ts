@@ -68,7 +68,10 @@ import { openSignIn, type SignInOptions } from './open-provider.ts';
 import { createRequestListener } from './routes.ts';
 import { createRuns } from './run-service.ts';
 import { keepCertificateFresh, secureContextOf } from './server-certificate.ts';
+import { openStandalone, type Standalone } from './standalone.ts';
 import { acceptTabs } from './web/tabs.ts';
+
+const LOOPBACK = '127.0.0.1';
 
 export interface ControllerOptions {
   /** The data directory. Created if it is missing. */
@@ -77,6 +80,8 @@ export interface ControllerOptions {
   readonly port: number;
   /** The names or addresses at which hosts reach this machine, separated by commas. New hosts enroll at the first. */
   readonly advertise?: string;
+  /** Listens only on loopback, for agents that the CLI starts and tunnels. */
+  readonly standalone?: boolean;
   readonly logLevel?: string;
   /** Interval between drift checks. They are disabled if omitted. */
   readonly driftEveryMs?: number;
@@ -101,6 +106,8 @@ export interface ControllerOptions {
 export interface RunningController {
   readonly url: string;
   readonly port: number;
+  /** Set if it was started with `standalone`. */
+  readonly standalone?: Standalone;
   /** Disconnects the agents, closes everything and unlocks the data directory. Runs resume at the next start. */
   close(): Promise<void>;
 }
@@ -118,9 +125,9 @@ export async function startController(options: ControllerOptions): Promise<Runni
   // Resources are closed in reverse order, even if startup fails halfway.
   await using opened = new AsyncDisposableStack();
   opened.defer(() => lock.release());
-  const { url, port } = await start(options, opened);
+  const started = await start(options, opened);
   const running = opened.move();
-  return { url, port, close: () => running.disposeAsync() };
+  return { ...started, close: () => running.disposeAsync() };
 }
 
 async function start(
@@ -135,8 +142,8 @@ async function start(
   const audit = new Audit(database);
   const hostCa = await HostCa.open(join(data, 'ca'), options.lifetimes);
   const advertised = options.advertise === undefined ? [] : parseAdvertised(options.advertise);
-  const advertise = advertised[0] ?? defaultAddress();
-  const names = [...new Set([advertise, ...advertised, hostname(), 'localhost', '127.0.0.1'])];
+  const advertise = advertised[0] ?? (options.standalone ? LOOPBACK : defaultAddress());
+  const names = [...new Set([advertise, ...advertised, hostname(), 'localhost', LOOPBACK])];
   const blobs = new Blobs(database, join(data, 'blobs'));
   const limits = options.artifacts ?? { quota: DEFAULT_QUOTA };
   const artifacts = new Artifacts({ database, blobs, folder: join(data, 'uploads'), limits });
@@ -163,6 +170,7 @@ async function start(
     },
     options.port,
     listener,
+    options.standalone ? LOOPBACK : undefined,
   );
   opened.defer(() => closeServer(secure));
   const failed = (err: unknown) => log.error({ err }, "the server's certificate could not be renewed");
@@ -266,6 +274,8 @@ async function start(
   serve = createRequestListener(parts, handlers, certificates, runs.keptFor);
   const [agents, tabs] = [acceptAgents(parts), acceptTabs(parts, handlers)];
   secure.on('upgrade', (request, socket, head) => (request.url === '/tab' ? tabs : agents)(request, socket, head));
+  // The CLI uploads the agent itself.
+  if (options.standalone) return { url, port: portOf(secure), standalone: openStandalone(parts) };
   parts.published().catch((error: unknown) => log.error({ err: error }, 'could not package the agent'));
   return { url, port: portOf(secure) };
 }

@@ -2,6 +2,7 @@ import { createHash, createPrivateKey } from 'node:crypto';
 import { chmodSync, existsSync, mkdirSync, readFileSync, renameSync } from 'node:fs';
 import { makeSealingKeys } from '@rolecall/protocol/sealed-box';
 import { writeDurably } from '../../durable.ts';
+import { TUNNEL_URL } from '../../layout.ts';
 import { settingsFiles } from '../../settings.ts';
 import type { Enrolment } from '../../state/snapshot.ts';
 import { proxyFileText } from '../proxy/settings.ts';
@@ -43,6 +44,7 @@ export async function enrol(options: EnrolOptions): Promise<EnrolResult> {
   const saveProxy = () => proxy && writeDurably(files.proxy, proxyFileText(proxy), 0o600);
   if (previous !== undefined && before !== undefined) {
     saveProxy();
+    leaveTunnel(files.settings, options.controller.url);
     return { is: before, host: previous.host };
   }
   mkdirSync(options.settingsFolder, { recursive: true });
@@ -76,6 +78,13 @@ function wasEnrolled(
   if (tokenHash === hashOf(token)) return 'kept';
   const isKnown = machine !== undefined && authority === caFingerprint(controller.ca);
   return unlessEnrolled && isKnown ? 'enrolled before' : undefined;
+}
+
+/** A host that was managed through `--ssh` or `--local` keeps its identity if that state becomes a real controller. */
+function leaveTunnel(path: string, url: string): void {
+  const { enrolledAddress: _, advertised: __, ...settings } = JSON.parse(readFileSync(path, 'utf8'));
+  if (settings.controller === TUNNEL_URL)
+    writeDurably(path, `${JSON.stringify({ ...settings, controller: url }, null, 2)}\n`, 0o600);
 }
 
 function settingsText(

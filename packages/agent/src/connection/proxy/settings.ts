@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { BlockList, isIP } from 'node:net';
 import { AgentError, codeOf } from '../../error.ts';
+import { TUNNEL_URL } from '../../layout.ts';
 
 const NAMES = ['https_proxy', 'http_proxy', 'no_proxy'] as const;
 
@@ -57,7 +58,7 @@ export function readProxyFile(path: string | undefined): ProxySettings {
 /** Returns the proxy for a URL, or undefined to connect directly. */
 export function proxyFor(url: URL, settings: ProxySettings): ProxyServer | undefined {
   const proxy = url.protocol === 'http:' ? settings.http_proxy : settings.https_proxy;
-  if (proxy === undefined || isBypassed(bareHost(url), settings.no_proxy ?? '')) return undefined;
+  if (proxy === undefined || url.origin === TUNNEL_URL || isBypassed(bareHost(url), settings.no_proxy ?? '')) return undefined;
   return parseProxy(proxy);
 }
 

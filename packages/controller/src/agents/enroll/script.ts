@@ -48,6 +48,10 @@ export function joinScript({ url, pin, ca, files }: ScriptParts, token: string, 
 export const upgradeScript = (files: AgentFiles): string =>
   fillIn(readScript('upgrade'), { ...valuesOf(files), WATCH: readScript('watch').trim() });
 
+/** Returns the script that runs an agent for the length of one command. `ca` is the CA certificate in PEM. */
+export const sessionScript = (files: AgentFiles, ca: string): string =>
+  fillIn(readScript('session'), { ...valuesOf(files), CA: ca.trim() });
+
 /** Returns the template values that describe an agent release. */
 const valuesOf = (files: AgentFiles): Readonly<Record<string, string>> => ({
   BUNDLE: files.bundle.sha256,

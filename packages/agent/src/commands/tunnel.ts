@@ -1,0 +1,63 @@
+import { type ChildProcess, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
+import { type ClientHttp2Session, connect } from 'node:http2';
+import { createServer } from 'node:net';
+import { hostname } from 'node:os';
+import { Duplex } from 'node:stream';
+import { enrol } from '../connection/enroll/enroll.ts';
+import { AgentError } from '../error.ts';
+import { LAYOUT, TUNNEL_URL } from '../layout.ts';
+
+/** The CLI pings more often than this. Silence means that its network is gone, which sshd may not notice for hours. */
+const SILENCE_MS = 180_000;
+const STOP_MS = 10_000;
+
+/**
+ * `agent tunnel CA_FILE`: runs an agent until stdin closes, and carries its connections over stdin and stdout as HTTP/2
+ * streams. Unlike SSH port forwarding, this also works on hardened hosts. Enrolls first if ROLECALL_TOKEN is set.
+ */
+export async function tunnel([caFile = '']: readonly string[]): Promise<void> {
+  const { ROLECALL_TOKEN: token, ...environment } = process.env;
+  const pipes = Duplex.from({ readable: process.stdin, writable: process.stdout });
+  const session = connect('http://controller', { createConnection: () => pipes });
+  const silence = setTimeout(() => session.destroy(), SILENCE_MS);
+  session.on('ping', () => silence.refresh()).on('error', () => {});
+  const closed = new Promise<'closed'>((resolve) => session.once('close', () => resolve('closed')));
+  let agent: ChildProcess | undefined;
+  try {
+    await listen(session);
+    if (token) {
+      const controller = { url: TUNNEL_URL, ca: readFileSync(caFile, 'utf8') };
+      const folders = { settingsFolder: LAYOUT.settings, stateFolder: LAYOUT.state };
+      await enrol({ controller, token, hostname: hostname(), ...folders, force: true });
+    }
+    agent = spawn(process.execPath, [process.argv[1] ?? '', 'run'], { stdio: ['ignore', 2, 2], env: environment });
+    if ((await Promise.race([closed, once(agent, 'exit')])) !== 'closed')
+      throw new AgentError('agent_exited', 'the agent exited unexpectedly');
+  } finally {
+    await stop(agent);
+    // The caller prints any error first. stdin and the listener would keep the process alive.
+    setTimeout(() => process.exit(), 50);
+  }
+}
+
+async function listen(session: ClientHttp2Session): Promise<void> {
+  const server = createServer((socket) => {
+    if (session.destroyed || session.closed) return void socket.destroy();
+    const stream = session.request({ ':method': 'CONNECT', ':authority': 'controller' });
+    socket.on('error', () => {}).on('close', () => stream.close());
+    stream.on('error', () => socket.destroy()).on('close', () => socket.end());
+    socket.pipe(stream).pipe(socket);
+  });
+  const { port, hostname: address } = new URL(TUNNEL_URL);
+  await once(server.listen(Number(port), address), 'listening');
+}
+
+async function stop(agent: ChildProcess | undefined): Promise<void> {
+  if (agent === undefined || agent.exitCode !== null || agent.signalCode !== null) return;
+  const timer = setTimeout(() => agent.kill('SIGKILL'), STOP_MS);
+  agent.kill();
+  await once(agent, 'exit');
+  clearTimeout(timer);
+}

@@ -1,0 +1,46 @@
+import { join, resolve } from 'node:path';
+import { type Standalone, startController } from '@rolecall/controller';
+import { dataFolder } from '@rolecall/controller/data-directory';
+import { ControllerError } from '@rolecall/protocol/controller-error';
+import type { Command } from 'commander';
+import type { Context, GlobalOptions } from '../context.ts';
+
+/** A controller in this process, which listens only on loopback. */
+export interface StandaloneController extends Standalone, AsyncDisposable {
+  readonly port: number;
+  /** The global options that select it. */
+  readonly options: Required<Pick<GlobalOptions, 'controller' | 'data'>>;
+}
+
+/** The state is kept apart from that of a real controller on the same machine. */
+export const standaloneFolder = ({ options, environment }: Context): string =>
+  resolve(options.data ?? `${dataFolder(undefined, { ...environment, ROLECALL_DATA: undefined })}-standalone`);
+
+export async function startStandalone(
+  context: Context,
+  data = standaloneFolder(context),
+): Promise<StandaloneController> {
+  if (context.options.controller !== undefined)
+    throw new ControllerError('usage', '--controller cannot be combined with --ssh, --local or --standalone');
+  const { port, standalone, close } = await startController({ data, port: 0, logLevel: 'silent', standalone: true });
+  if (standalone === undefined) throw new Error('the controller did not start in standalone mode');
+  return { ...standalone, port, options: { data, controller: join(data, 'control.sock') }, [Symbol.asyncDispose]: close };
+}
+
+/** These commands only make sense for a controller that keeps running. */
+const NEED_A_SERVER = ['serve', 'install', 'web', 'enroll', 'login'];
+
+/** Implements `--standalone`: starts the controller, and points the program's options at it. */
+export async function selectStandalone(
+  context: Context,
+  program: Command,
+  command: Command,
+  opened: AsyncDisposableStack,
+): Promise<void> {
+  if (NEED_A_SERVER.includes(command.name()))
+    throw new ControllerError('usage', `--standalone cannot be used with ${command.name()}`);
+  // These start the controller themselves.
+  if (command.opts().ssh || command.opts().local) return;
+  const { options } = opened.use(await startStandalone(context));
+  for (const [name, value] of Object.entries(options)) program.setOptionValue(name, value);
+}

@@ -1,0 +1,78 @@
+import { hostname } from 'node:os';
+import type { RunId } from '@rolecall/protocol';
+import { ControllerError } from '@rolecall/protocol/controller-error';
+import type { Client } from '../client/client.ts';
+import type { Context } from '../context.ts';
+import { readPasswords, type Target, targetsOf } from '../enroll/targets.ts';
+import { printFindings, uploadSite } from '../site.ts';
+import type { StandaloneController } from './controller.ts';
+import type { StandaloneOptions, Subject } from './options.ts';
+
+/** A machine to run an agent on. */
+export interface Machine extends Pick<Target, 'labels' | 'login'> {
+  readonly name: string;
+}
+
+/** Returns the names of the hosts that a command needs. If the site is invalid, prints why and returns undefined. */
+export async function hostsOf(
+  controller: StandaloneController,
+  client: Client,
+  context: Context,
+  subject: Subject,
+): Promise<readonly string[] | undefined> {
+  if ('run' in subject) return hostsOfRun(controller, client, subject.run as RunId);
+  // The command uploads the site again, and prints the hints then.
+  const quiet = { ...context, stderr: { write: () => true } as unknown as Context['stderr'] };
+  const loaded = await uploadSite(client, quiet, subject.site, subject.parameters);
+  const { site, findings } = loaded.ok
+    ? await client.call('site.validate', { bundle: loaded.bundle })
+    : { site: null, findings: loaded.findings };
+  if (site !== null) return [...new Set([...Object.keys(site.hosts), ...controller.hostsWith(site.name)])];
+  printFindings(findings, context);
+  return undefined;
+}
+
+/** Returns the hosts that a run worked on, and the other hosts of its site. */
+export async function hostsOfRun(
+  controller: StandaloneController,
+  client: Client,
+  run: RunId,
+): Promise<readonly string[]> {
+  const hosts = new Set<string>();
+  for await (const { body } of client.stream('runs.events', { run, after: 0, follow: false })) {
+    if (body.event === 'created') for (const host of controller.hostsWith(body.site)) hosts.add(host);
+    if (body.event === 'begun') hosts.add(body.host);
+  }
+  return [...hosts];
+}
+
+/** Returns how to reach each host. Without an inventory, its name is its SSH destination. */
+export async function machinesOf(
+  context: Context,
+  options: StandaloneOptions,
+  hosts: readonly string[],
+): Promise<readonly Machine[]> {
+  if (options.local) {
+    const login = { destination: null, args: [], ...(await readPasswords(context, options)) };
+    return [{ name: localName(options.host, hosts), labels: {}, login }];
+  }
+  if (hosts.length === 0) return [];
+  const { host: _, ssh: __, limit: ___, ...login } = options as StandaloneOptions & { readonly limit?: string };
+  const targets = await targetsOf(context, { ...login, label: [], ssh: options.inventory === undefined ? hosts : true });
+  return hosts.map((name) => {
+    const { labels, login } = targets.find((target) => target.name === name) ?? NOT_LISTED;
+    return { name, labels, login };
+  });
+}
+
+const NOT_LISTED = { labels: {}, login: { unsupported: 'not in the inventory' } };
+
+/** Requires a name that matches, so that a site for a server is not applied to a laptop by mistake. */
+function localName(given: string | undefined, hosts: readonly string[]): string {
+  const own = hostname().split('.')[0]?.toLowerCase() ?? '';
+  const name = (given === undefined ? [own, 'localhost'] : [given]).find((candidate) => hosts.includes(candidate));
+  if (name !== undefined) return name;
+  throw new ControllerError('usage', `the site has no host named ${given ?? `${own} or localhost`}`, {
+    hint: `select this machine with --host; the site has: ${hosts.slice(0, 10).join(', ') || 'no hosts'}`,
+  });
+}

@@ -1,0 +1,19 @@
+import type { Context } from '../context.ts';
+import { runCommand, type StandaloneOptions } from './options.ts';
+
+const run = (options: StandaloneOptions) =>
+  runCommand({} as Context, options, { subject: { run: 'run' }, applies: true, action: async () => 7 });
+
+test('without --ssh or --local, a command runs against the configured controller', async () => {
+  expect(await run({})).toBe(7);
+});
+
+test.each<[StandaloneOptions, string]>([
+  [{ image: true }, '--image requires --local'],
+  [{ ssh: true, host: 'a' }, '--host requires --local'],
+  [{ inventory: ['hosts.ini'] }, '--inventory requires --ssh'],
+  [{ local: true, user: 'me' }, '--user requires --ssh'],
+  [{ ssh: true, detach: true }, '--detach needs a controller'],
+])('rejects %j', async (options, message) => {
+  await expect(run(options)).rejects.toThrow(message);
+});

@@ -1,0 +1,69 @@
+import { ControllerError } from '@rolecall/protocol/controller-error';
+import { type Command, Option } from 'commander';
+import type { Context } from '../context.ts';
+import { type LoginOptions, loginOptions } from '../enroll/ssh-options.ts';
+import type { ParameterOptions } from '../options/site-parameters.ts';
+
+export interface StandaloneOptions extends LoginOptions {
+  readonly ssh?: true;
+  readonly local?: true;
+  readonly host?: string;
+  readonly image?: true;
+  readonly check?: boolean;
+  readonly detach?: boolean;
+}
+
+/** What a command works on. That determines the hosts that it needs. */
+export type Subject =
+  | { readonly site: string | undefined; readonly parameters: ParameterOptions | null }
+  | { readonly run: string };
+
+export interface StandaloneCommand {
+  readonly subject: Subject;
+  /** Whether the command may change hosts. */
+  readonly applies: boolean;
+  /** Runs the command, and returns its exit code. */
+  readonly action: (context: Context) => Promise<number>;
+}
+
+const GROUP = 'Without a controller:';
+
+/** Adds `--ssh`, `--local` and the options that go with them. */
+export function standaloneOptions(command: Command, { withImage = false } = {}): Command {
+  const image = new Option('--image', 'with --local: leave no agent, identity or state, for building a machine image');
+  const options = [
+    new Option('--ssh', "reach the site's hosts through SSH, with a temporary controller").conflicts('local'),
+    new Option('--local', 'work on this machine, with a temporary controller'),
+    new Option('--host <name>', "with --local: this machine's name in the site"),
+    ...(withImage ? [image] : []),
+    ...loginOptions(),
+  ];
+  for (const option of options) command.addOption(option.helpGroup(GROUP));
+  return command;
+}
+
+/** Runs a command against the configured controller, or against a temporary one if the options ask for that. */
+export async function runCommand(
+  context: Context,
+  options: StandaloneOptions,
+  command: StandaloneCommand,
+): Promise<number> {
+  checkUsage(options);
+  if ((options.ssh ?? options.local) === undefined) return command.action(context);
+  const { runStandalone } = await import('./run-standalone.ts');
+  return runStandalone(context, options, command);
+}
+
+function checkUsage(options: StandaloneOptions): void {
+  const refuse = (message: string): never => {
+    throw new ControllerError('usage', message);
+  };
+  if (options.local === undefined && (options.host ?? options.image) !== undefined)
+    refuse(`${options.image ? '--image' : '--host'} requires --local`);
+  if (options.detach === true && (options.ssh ?? options.local))
+    refuse('--detach needs a controller that keeps running; omit --ssh and --local');
+  if (options.ssh) return;
+  const isGiven = (option: Option) => Reflect.get(options, option.attributeName()) !== undefined;
+  const stray = loginOptions().find((option) => isGiven(option) && !(options.local && option.long?.includes('sudo')));
+  if (stray !== undefined) refuse(`${stray.long} requires --ssh`);
+}

@@ -1,0 +1,28 @@
+import { performServerHandshake, type ServerHttp2Stream } from 'node:http2';
+import { connect } from 'node:net';
+import { Duplex, type Readable, type Writable } from 'node:stream';
+
+const PING_MS = 15_000;
+
+/**
+ * Serves the other end of `agent tunnel`: connects each of its streams to the controller's port, once `admit` has
+ * resolved to true.
+ */
+export function relay(
+  pipes: { readonly readable: Readable; readonly writable: Writable },
+  port: number,
+  admit: () => Promise<boolean>,
+): void {
+  const session = performServerHandshake(Duplex.from(pipes));
+  const timer = setInterval(() => session.destroyed || session.closed || session.ping(() => {}), PING_MS).unref();
+  // The exit of the process behind the pipes reports any failure.
+  session.on('error', () => {}).on('close', () => clearInterval(timer));
+  session.on('stream', async (stream: ServerHttp2Stream) => {
+    stream.on('error', () => {});
+    if (!(await admit()) || stream.destroyed || stream.closed) return stream.close();
+    stream.respond({ ':status': 200 });
+    const socket = connect(port, '127.0.0.1').on('error', () => stream.close());
+    stream.on('close', () => socket.destroy());
+    socket.pipe(stream).pipe(socket);
+  });
+}

@@ -1,0 +1,94 @@
+#!/bin/sh
+# Runs an agent for the length of one `--ssh` or `--local` command. Runs as root, and talks to the CLI on stdin and
+# stdout: first in lines, then through the agent's tunnel. Closing stdin ends the session.
+# shellcheck disable=SC2317,SC2154,SC2034 # Until the controller fills in what is missing, every branch fails and some names have no use.
+
+rolecall_session() {
+  set -eu
+  umask 022
+  cd /
+  LC_ALL=C.UTF-8
+  export LC_ALL
+  unset https_proxy HTTPS_PROXY http_proxy HTTP_PROXY
+
+  bundle=@BUNDLE@
+  root=/opt/rolecall
+  settings=/etc/rolecall
+  state=/var/lib/rolecall
+  work=/run/rolecall/session
+
+  say() { :; }
+  fail() {
+    printf 'rolecall: %s\n' "$*" >&2
+    exit 1
+  }
+
+  if ! command -v dpkg >/dev/null || [ ! -d /run/systemd/system ]; then
+    fail 'unsupported system: the agent needs Debian or Ubuntu, booted with systemd'
+  fi
+  if [ -e /etc/systemd/system/@UNIT@ ]; then
+    fail 'this host is enrolled with a controller; use that controller, without --ssh or --local'
+  fi
+  architecture=$(dpkg --print-architecture)
+  case $architecture in
+# @RUNTIMES@
+    *) fail "there is no agent for $architecture, only for @ARCHITECTURES@" ;;
+  esac
+
+  mkdir -p /run/rolecall
+  chmod 700 /run/rolecall
+  exec 9</run/rolecall
+  flock -w 15 9 || fail 'another --ssh or --local command is using this host'
+
+  # Unless the session is to be kept, it removes what it has created, and nothing else.
+  created=
+  for path in "$root" "$settings" "$state"; do [ -e "$path" ] || created="$created $path"; done
+  keep=yes
+  clean_up() {
+    rm -rf "$work" "$root/.unpacked" "$root/.download"
+    [ "$keep" = no ] || return 0
+    rm -f "$settings/agent.json" "$settings"/agent.key* "$settings"/agent.crt* "$settings"/sealing.key* "$settings/ca.crt"
+    systemctl stop rolecall-steps.slice 2>/dev/null || true
+    for path in $created; do
+      # A site may have put files into the settings directory.
+      if [ "$path" = "$settings" ]; then rmdir "$path" 2>/dev/null || true; else rm -rf "$path"; fi
+    done
+    rm -rf /run/rolecall
+  }
+  [ -e "$settings/agent.json" ] || keep=no
+  trap clean_up EXIT
+  trap 'exit 1' HUP INT PIPE TERM
+
+  setting() { sed -n "s/^.*\"$1\": *\"\([^\"]*\)\".*$/\1/p" "$settings/agent.json" 2>/dev/null | head -n 1; }
+  machine=$(cat /sys/class/dmi/id/product_uuid /etc/machine-id 2>/dev/null | sha256sum | cut -d ' ' -f 1)
+  echo "hello $machine $(setting hostId) $(setting machine)"
+  read -r wanted token
+
+  # /run is too small for the runtime on some hosts, so the download is a link to the disk.
+  mkdir -p "$work" "$root/.download"
+  fetch() {
+    echo "fetch $1"
+    read -r size
+    head -c "$size" >"$root/.download/$1"
+    ln -sf "$root/.download/$1" "$2"
+    printf '%s  %s\n' "$1" "$2" | sha256sum -c - >/dev/null 2>&1 || fail 'the upload of the agent was incomplete'
+  }
+# @UNPACK@
+  unpack_release
+  switch_to "$release_folder"
+  cat >"$work/ca.crt" <<'ROLECALL_CA'
+@CA@
+ROLECALL_CA
+
+  [ "$wanted" != keep ] || keep=yes
+  umask 077
+  mkdir -p "$state"
+  echo tunnel
+  ROLECALL_TOKEN=$token "$root/current/node" "$root/current/agent.cjs" tunnel "$work/ca.crt"
+}
+
+# The shell must not read any further commands, because the rest of stdin is data.
+{
+  rolecall_session
+  exit
+}

@@ -1,0 +1,38 @@
+import { partsOfInstance } from '@rolecall/protocol/id-parts';
+import { sessionScript } from '../agents/enroll/script.ts';
+import type { Parts } from '../api/parts.ts';
+import { appliedEdges } from '../store/applied.ts';
+import { findHost } from '../store/hosts.ts';
+import { unappliedInstances } from '../store/instance-owners.ts';
+
+/** What the CLI needs from its in-process controller to start agents for `--ssh` and `--local`. */
+export interface Standalone {
+  /** Returns the script that runs an agent on a host, and the paths of the files that it may request, by hash. */
+  session(): Promise<{ readonly script: string; readonly files: ReadonlyMap<string, string> }>;
+  /** Returns the hosts that have resources of a site, including those that it no longer declares. */
+  hostsWith(site: string): readonly string[];
+}
+
+export function openStandalone({ database, hub, hostCa, agentFiles }: Parts): Standalone {
+  // Stored facts may be months old. An agent that is asked sends them even if they are unchanged, so the CLI can wait.
+  hub.listen({
+    linked: (host) => void hub.send(host, { type: 'gather' }),
+    unlinked: () => {},
+    report: () => {},
+    output: () => {},
+  });
+  return {
+    async session() {
+      const agent = await agentFiles();
+      const files = new Map([agent.bundle, ...agent.runtimes].map(({ sha256, path }) => [sha256, path]));
+      return { script: sessionScript(agent, hostCa.certificate), files };
+    },
+    hostsWith(site) {
+      const started = unappliedInstances(database, site).map(({ instance }) => instance);
+      const instances = [...appliedEdges(database, site).keys(), ...started];
+      return [...new Set(instances.map((instance) => partsOfInstance(instance).host))].filter(
+        (host) => findHost(database, host)?.revoked === false,
+      );
+    },
+  };
+}

@@ -1,0 +1,52 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { buildDeb } from '../../publish/deb.ts';
+import { buildProgram } from '../../publish/program.ts';
+import { type Lab, type LabHost, startLab } from '../lab/lab.ts';
+import { out } from './harness/fleet.ts';
+
+const ROOT = join(import.meta.dirname, '../..');
+const SLOW = 1_800_000;
+
+let lab: Lab;
+let host: LabHost;
+
+const controller = (...args: readonly string[]) => host.exec(['controller', ...args], { timeoutMs: SLOW });
+const processes = async () => (await host.exec(['pgrep', '-af', 'agent.cjs|controller.js'])).stdout;
+const installPackage = (...environment: readonly string[]) =>
+  host.exec(['env', ...environment, 'apt-get', 'install', '-qy', '--reinstall', '/root/rolecall.deb'], {
+    timeoutMs: SLOW,
+  });
+
+beforeAll(async () => {
+  const deb = await buildProgram({ onlyOwn: true }).then(() => buildDeb(0));
+  lab = await startLab({ hosts: ['web-1'], cachedPackages: ['libatomic1', 'nginx'] });
+  host = lab.host('web-1');
+  await host.copyTo(join(ROOT, deb), '/root/rolecall.deb');
+  await host.writeFile('/root/web/site.ts', readFileSync(join(ROOT, 'examples/nginx/site.ts'), 'utf8'));
+}, SLOW);
+afterAll(() => lab?.remove());
+
+test('the package installs and upgrades without starting a server', async () => {
+  expect(await installPackage('ROLECALL_CLIENT_ONLY=yes')).toMatchObject({ exitCode: 0 });
+  expect(await installPackage()).toMatchObject({ exitCode: 0 });
+  expect((await host.exec(['systemctl', 'is-enabled', 'rolecall-controller'])).stdout).toBe('disabled\n');
+  expect(await processes()).toBe('');
+}, SLOW);
+
+test('--image sets up the nginx example, and leaves no identity or state', async () => {
+  expect(await controller('apply', '--local', '--image', '--yes', '/root/web')).toMatchObject({ exitCode: 0 });
+  expect(await out(host, 'curl', '-fsS', 'http://127.0.0.1/')).toBe('Hello from Rolecall\n');
+  const left = ['/etc/rolecall', '/opt/rolecall', '/var/lib/rolecall', '/var/lib/rolecall-controller-standalone'];
+  expect((await host.exec(['ls', '-d', ...left])).stdout).toBe('');
+}, SLOW);
+
+test('--local keeps its state, and leaves no daemon', async () => {
+  await host.writeFile('/srv/www/index.html', 'edited');
+  expect(await controller('apply', '--local', '--yes', '--twice', '/root/web')).toMatchObject({ exitCode: 0 });
+  expect(await out(host, 'curl', '-fsS', 'http://127.0.0.1/')).toBe('Hello from Rolecall\n');
+  expect(await processes()).toBe('');
+  expect((await controller('--standalone', 'hosts')).stdout).toMatch(/^localhost +offline/m);
+  expect((await controller('apply', '--local', '--image', '--yes', '/root/web')).stderr).toContain('--image needs');
+  expect((await host.exec(['test', '-e', '/etc/rolecall/agent.key'])).exitCode).toBe(0);
+}, SLOW);
