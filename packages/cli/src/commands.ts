@@ -13,6 +13,7 @@ export const commands: readonly Listed[] = [
       summary: 'check a site for errors',
       load: () => import('./commands/validate.ts'),
     },
+    { name: 'test', summary: 'run the unit tests of your roles', load: () => import('./commands/test.ts') },
     {
       name: 'preflight',
       summary: "check that the hosts meet a site's requirements",

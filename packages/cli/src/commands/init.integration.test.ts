@@ -19,9 +19,12 @@ test('creates a site in a new directory and prints the command to validate it', 
   expect(readFileSync(join(to, 'site.ts'), 'utf8')).toContain('defineSite');
 });
 
-test('writes a tsconfig.json that resolves the imports of the site from any directory', () => {
+test('writes shareable project files, which extend a generated one that resolves the imports', () => {
   init(dir);
-  const { compilerOptions } = JSON.parse(readFileSync(join(dir, 'tsconfig.json'), 'utf8'));
+  const read = (name: string) => JSON.parse(readFileSync(join(dir, name), 'utf8'));
+  expect(read('package.json')).toMatchObject({ private: true, type: 'module' });
+  expect(read('tsconfig.json')).toEqual({ extends: './.rolecall/tsconfig.json' });
+  const { compilerOptions } = read('.rolecall/tsconfig.json');
   for (const name of ['@rolecall/roles', '@rolecall/redis']) {
     expect(existsSync(compilerOptions.paths[name][0])).toBe(true);
   }

@@ -1,15 +1,20 @@
 import { cpSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
-import { editorConfigFor } from '@rolecall/compiler/tsconfig';
+import { join } from 'node:path';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Define } from '../define.ts';
+import { GENERATED_CONFIG, refreshEditorConfig } from '../editor-config.ts';
 
 /** A minimal example site. */
 const TEMPLATE = join(import.meta.dirname, '../../templates/site');
 
+const PROJECT_FILES = {
+  'package.json': { private: true, type: 'module', scripts: { test: 'controller test' } },
+  'tsconfig.json': { extends: GENERATED_CONFIG },
+};
+
 /**
- * `controller init DIR`: creates an example site, and a tsconfig.json that makes editors type-check it the way the
- * controller does.
+ * `controller init DIR`: creates an example site in a TypeScript project that colleagues can share. Editors check it
+ * the way the controller does.
  */
 export const define: Define = (command, context) => {
   command.argument('<directory>').action((dir: string) => {
@@ -20,8 +25,10 @@ export const define: Define = (command, context) => {
     mkdirSync(dir, { recursive: true });
     // The directory may already exist. Do not overwrite anything in it.
     cpSync(TEMPLATE, dir, { recursive: true, force: false });
-    const config = join(dir, 'tsconfig.json');
-    if (!existsSync(config)) writeFileSync(config, `${JSON.stringify(editorConfigFor(resolve(site)), null, 2)}\n`);
+    for (const [name, content] of Object.entries(PROJECT_FILES))
+      if (!existsSync(join(dir, name))) writeFileSync(join(dir, name), `${JSON.stringify(content, null, 2)}\n`);
+    if (!existsSync(join(dir, '.gitignore'))) writeFileSync(join(dir, '.gitignore'), 'node_modules\n');
+    refreshEditorConfig(site);
     context.stdout.write(`created ${site}; next: controller validate ${site}\n`);
   });
 };

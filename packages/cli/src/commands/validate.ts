@@ -2,9 +2,10 @@ import type { Output, Sha256 } from '@rolecall/protocol';
 import type { Client } from '../client/client.ts';
 import type { Context } from '../context.ts';
 import type { Define } from '../define.ts';
+import { refreshEditorConfig } from '../editor-config.ts';
 import { EXIT } from '../exit.ts';
 import { type ParameterOptions, parameterOptions } from '../options/site-parameters.ts';
-import { printFindings, SITE_ARGUMENT, uploadSite } from '../site.ts';
+import { printFindings, SITE_ARGUMENT, siteFile, uploadSite } from '../site.ts';
 import { type ControllerHandle, connectOrStartTemporary, setPlaceholders } from '../temporary-controller.ts';
 
 interface Options extends ParameterOptions {
@@ -17,6 +18,7 @@ export const define: Define = (command, context) => {
     .argument(...SITE_ARGUMENT)
     .option('--json', 'output as JSON')
     .action(async (site: string | undefined, options: Options) => {
+      refreshEditorConfig(siteFile(site));
       await using controller = await connectOrStartTemporary(context);
       process.exitCode = await validate(controller, context, site, options);
     });

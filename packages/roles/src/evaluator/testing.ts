@@ -7,6 +7,7 @@ import { answer } from './answer.ts';
 /** An in-memory host and a minimal engine, for testing custom kinds. */
 export { converge } from '@rolecall/resources/converge';
 export { type CommandRule, FakeHost, type Given } from '@rolecall/resources/fake-host';
+export { type TestedRole, type TestHost, testRole } from './test-role.ts';
 
 /**
  * Test helper that calls a site's functions in-process, the way the controller does. Calls are validated in the same
