@@ -92,6 +92,7 @@ export const commands: readonly Listed[] = [
       load: () => import('./commands/patch.ts'),
     },
     { name: 'run', summary: 'run a command on hosts', load: () => import('./commands/run.ts') },
+    { name: 'cp', summary: 'copy a file to or from hosts', load: () => import('./commands/cp.ts') },
     { name: 'shell', summary: 'open a terminal on a host', load: () => import('./commands/shell.ts') },
   ]),
   ...inGroup('Manage clusters:', [
@@ -132,6 +133,8 @@ export const commands: readonly Listed[] = [
       summary: 'install the controller as a systemd service',
       load: () => import('./commands/install.ts'),
     },
+    { name: 'login', summary: 'connect to a remote controller, and save the login', load: () => import('./commands/login.ts') },
+    { name: 'contexts', summary: 'list, select or remove saved logins', load: () => import('./commands/contexts.ts') },
     { name: 'tokens', summary: 'manage access tokens', load: () => import('./commands/tokens.ts') },
     { name: 'audit', summary: 'show or verify the audit log', load: () => import('./commands/audit.ts') },
     {

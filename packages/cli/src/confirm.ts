@@ -8,6 +8,7 @@ const NO_TERMINAL_MESSAGES = {
   'write-only': { before: 'makes secrets permanently unreadable', hint: 'add -y' },
   remove: { before: 'uninstalls an agent', hint: 'add -y' },
   expire: { before: 'revokes hosts', hint: 'review the list, then add -y' },
+  login: { before: 'trusts a controller', hint: 'add --fingerprint' },
 } as const;
 
 /** Prompts for confirmation of `action`. Only `yes` confirms. Throws if stdin is not a terminal. */

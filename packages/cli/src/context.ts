@@ -9,6 +9,8 @@ export interface Context {
 export interface GlobalOptions {
   /** `https://HOST:PORT` or the path of a controller's socket. */
   readonly controller?: string;
+  /** The name of a login that `controller login` has saved. */
+  readonly context?: string;
   /** Data directory of a local controller. */
   readonly data?: string;
   /** Path of the operator token file, for a remote controller. */

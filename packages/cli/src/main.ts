@@ -61,6 +61,7 @@ export function describeProgram(): Command {
   return new Command('controller')
     .description('Configure and maintain a fleet of machines from one TypeScript file.')
     .option('--controller <url|socket>', 'controller address (or ROLECALL_CONTROLLER)')
+    .option('--context <name>', 'a controller saved with login (or ROLECALL_CONTEXT)')
     .option('--data <directory>', "the controller's data directory on this machine (or ROLECALL_DATA)")
     .option('--token <file>', 'operator token file, for a remote controller (or ROLECALL_TOKEN_FILE)')
     .option('--ca <file>', "file with the controller's CA certificate (or ROLECALL_CA_FILE)")

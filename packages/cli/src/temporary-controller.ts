@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { dataFolder } from '@rolecall/controller/data-directory';
 import type { SiteDocument } from '@rolecall/protocol';
 import type { Client } from './client/client.ts';
+import { selectedLogin } from './client/contexts.ts';
 import type { Context } from './context.ts';
 import { openClient } from './open.ts';
 
@@ -21,7 +22,7 @@ export interface ControllerHandle extends AsyncDisposable {
 export async function connectOrStartTemporary(context: Context): Promise<ControllerHandle> {
   const { options, environment } = context;
   const configured = options.controller ?? options.data ?? environment.ROLECALL_CONTROLLER ?? environment.ROLECALL_DATA;
-  if (configured !== undefined || existsSync(join(dataFolder(undefined, environment), 'control.sock')))
+  if ((configured ?? selectedLogin(context)) !== undefined || existsSync(join(dataFolder(undefined, environment), 'control.sock')))
     return { client: openClient(context), alone: false, [Symbol.asyncDispose]: async () => {} };
   const data = mkdtempSync(join(tmpdir(), 'rolecall-alone-'));
   const remove = () => rmSync(data, { recursive: true, force: true });

@@ -4,14 +4,22 @@ import { dataFolder } from '@rolecall/controller/data-directory';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { readSavedText } from '@rolecall/protocol/saved-text';
 import type { Context } from '../context.ts';
+import { selectedLogin } from './contexts.ts';
 
 /** A controller's address and the token to authenticate with. */
 export type Address =
   | { readonly by: 'socket'; readonly path: string; readonly token: string }
   | { readonly by: 'https'; readonly url: URL; readonly token: string; readonly ca: string | undefined };
 
-/** Locates the controller from `--controller`, the environment, or the local data directory, in that order. */
-export function findController({ options, environment }: Context): Address {
+/** Locates the controller from `--controller`, the environment, a saved login, or the local data directory, in that order. */
+export function findController(context: Context): Address {
+  const { options, environment } = context;
+  const login = selectedLogin(context);
+  if (login !== undefined) {
+    const tokenFile = options.token ?? environment.ROLECALL_TOKEN_FILE;
+    const token = tokenFile === undefined ? login.token : read(tokenFile).trim();
+    return { by: 'https', url: new URL(login.url), token, ca: options.ca === undefined ? login.ca : read(options.ca) };
+  }
   const configured = options.controller ?? environment.ROLECALL_CONTROLLER;
   if (configured?.startsWith('https://')) return remote(configured, options, environment);
   const data = dataFolder(options.data, environment);

@@ -6,13 +6,14 @@ import { controllerVersion } from '@rolecall/controller/release';
 import { lockData } from '@rolecall/controller/store';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { RefusedError } from '../client/client.ts';
+import { selectedLogin } from '../client/contexts.ts';
 import type { Context } from '../context.ts';
 import { openClient } from '../open.ts';
 
 /** Streams a backup from the running controller or, if none is running locally, directly from its data directory. */
 export async function* backupFrom(context: Context, withoutArtifacts: boolean): AsyncGenerator<Uint8Array> {
   const { options, environment } = context;
-  const isConfigured = (options.controller ?? environment.ROLECALL_CONTROLLER) !== undefined;
+  const isConfigured = (options.controller ?? environment.ROLECALL_CONTROLLER ?? selectedLogin(context)) !== undefined;
   const data = dataFolder(options.data, environment);
   if (isConfigured || (await isRunning(context))) {
     try {

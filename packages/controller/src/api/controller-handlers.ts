@@ -12,10 +12,11 @@ export const controllerHandlers = ({
   audit,
   data,
   url,
+  hostCa,
   version,
 }: Parts): Handlers<'status' | 'blobs.missing' | 'audit.list' | 'audit.verify'> => ({
   status: (_, { reach }) => {
-    const common = { version, data, url, disk: diskStateOf(data, database) };
+    const common = { version, data, url, fingerprint: `sha256//${hostCa.pin}`, disk: diskStateOf(data, database) };
     if (reach === undefined) return { ...common, hosts: listHosts(database).length, linked: hub.linkedCount };
     const visible = listHosts(database).filter(({ name }) => reach.has(name));
     return { ...common, hosts: visible.length, linked: visible.filter(({ name }) => hub.isLinked(name)).length };

@@ -13,6 +13,8 @@ export const controllerRoutes = {
       version: z.string(),
       data: z.string(),
       url: z.string(),
+      /** The hash of the server's public key, in the format of curl's `--pinnedpubkey`. */
+      fingerprint: z.string().optional(),
       hosts: z.int(),
       linked: z.int(),
       /** The state of the data directory's disk. `full` means that the controller can't store anything. */

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { Ask } from '../ask.ts';
 import { Details } from '../details.ts';
 import { Facts } from '../facts.ts';
-import { HostName } from '../ids.ts';
+import { HostName, Sha256 } from '../ids.ts';
 import { Json } from '../json.ts';
 import { Fault } from '../outcome.ts';
 import { RolloutOptions } from '../rollout.ts';
@@ -178,6 +178,8 @@ export const fleetRoutes = {
       timeoutMs: z.int().min(1_000).max(86_400_000),
       /** Runs the command in batches. */
       rollout: RolloutOptions.optional(),
+      /** An artifact that the hosts may download while the command runs. */
+      artifact: Sha256.optional(),
     }),
     CommandEvent,
   ),

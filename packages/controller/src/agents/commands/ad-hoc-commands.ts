@@ -35,7 +35,7 @@ interface RunOptions extends Pick<Caller, 'operator' | 'signal'> {
   readonly needsAllOutput?: boolean;
 }
 
-interface Parts extends Pick<Services, 'audit' | 'database' | 'hub'> {
+interface Parts extends Pick<Services, 'audit' | 'blobs' | 'database' | 'hub'> {
   readonly secrets: Pick<Secrets, 'hide'>;
 }
 
@@ -72,6 +72,7 @@ export class AdHocCommands implements HubListener {
       yield { is: 'unreachable', host, reason: UNDECIDED };
     }
     const shown = input.argv.map((arg) => secrets.hide(arg));
+    using _loan = input.artifact === undefined ? undefined : this.#parts.blobs.lend(hosts, input.artifact);
     yield* schedule(hosts, (some) => this.on(some, input, { operator, signal, shown, needsAllOutput: true }));
   }
 

@@ -1,7 +1,7 @@
 import { type Grant, type Input, type Route, secretsIn } from '@rolecall/protocol';
 import { coversSecret, mayApprove, readsFiles } from '@rolecall/protocol/grant-rights';
 import { rulesFor } from '../../agents/live-queries/rules.ts';
-import { APPROVING, grantsFor, mayNotApprove, missingRight } from '../../auth/operators/access.ts';
+import { APPROVING, grantsFor, mayDownloadBlobs, mayNotApprove, missingRight } from '../../auth/operators/access.ts';
 import type { Operator } from '../../auth/operators/operators.ts';
 
 const SINGLE_SECRET_METHODS: ReadonlySet<string> = new Set(['secrets.set', 'secrets.show', 'secrets.remove']);
@@ -13,6 +13,9 @@ const SINGLE_SECRET_METHODS: ReadonlySet<string> = new Set(['secrets.set', 'secr
 export function grantsForCall(operator: Operator, method: string, route: Route, input: unknown): readonly Grant[] {
   if (method === 'query.live') return grantsForQuery(operator, input as Input<'query.live'>);
   const grants = grantsFor(operator, method, route.access);
+  // A command could print the artifact, which may be another host's backup.
+  if (method === 'command.run' && (input as Input<'command.run'>).artifact && !mayDownloadBlobs(operator))
+    throw missingRight(operator.name, 'send an artifact to hosts', '--read-files, for all hosts');
   if (APPROVING.has(method)) return approving(operator, grants);
   return SINGLE_SECRET_METHODS.has(method)
     ? withSecret(operator, grants, (input as Input<'secrets.show'>).name)

@@ -20,6 +20,7 @@ const MAX_ROW_BYTES = 16 * 1024 ** 2;
  * time to record a reference to it.
  */
 export class Blobs implements BlobGrants {
+  readonly #loans = new Set<{ readonly hosts: ReadonlySet<HostName>; readonly hash: Sha256 }>();
   readonly #database: Database;
   readonly #dir: string;
 
@@ -113,7 +114,15 @@ export class Blobs implements BlobGrants {
     return commitBatched(this.#database, ['grantBlobs', host, [hash]]);
   }
 
+  /** Lets hosts download a blob until the result is disposed. */
+  lend(hosts: readonly HostName[], hash: Sha256): Disposable {
+    const loan = { hosts: new Set(hosts), hash };
+    this.#loans.add(loan);
+    return { [Symbol.dispose]: () => void this.#loans.delete(loan) };
+  }
+
   isGranted(host: HostName, hash: Sha256): boolean {
+    for (const loan of this.#loans) if (loan.hash === hash && loan.hosts.has(host)) return true;
     return isBlobGranted(this.#database, host, hash);
   }
 

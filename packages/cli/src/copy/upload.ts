@@ -1,0 +1,19 @@
+import { createHash } from 'node:crypto';
+import { readFileSync, statSync } from 'node:fs';
+import { basename } from 'node:path';
+import { localFile } from '../artifacts/local-file.ts';
+import { sendFile } from '../artifacts/send.ts';
+import type { Client } from '../client/client.ts';
+import { runCopy, type Transfer } from './run-copy.ts';
+
+const RECEIVE = readFileSync(new URL('./receive.sh', import.meta.url), 'utf8');
+
+/** Copies a local file to hosts, by way of the controller's artifact store. Returns the exit code. */
+export async function upload(client: Client, transfer: Transfer, source: string, mode = ''): Promise<number> {
+  const stats = statSync(source, { throwIfNoEntry: false });
+  const file = stats?.isFile() === true && stats.size === 0 ? undefined : await localFile(source, undefined);
+  if (file !== undefined) await sendFile(client, file, { name: 'cp', version: null }, () => {});
+  const sha256 = file?.sha256 ?? createHash('sha256').digest('hex');
+  const argv = ['sh', '-c', RECEIVE, 'receive', sha256, transfer.path, basename(source), mode];
+  return runCopy(client, transfer, { argv, ...(file && { artifact: file.sha256 }) }, { write() {}, finish() {} });
+}
