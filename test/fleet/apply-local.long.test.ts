@@ -27,26 +27,38 @@ beforeAll(async () => {
 }, SLOW);
 afterAll(() => lab?.remove());
 
-test('the package installs and upgrades without starting a server', async () => {
-  expect(await installPackage('ROLECALL_CLIENT_ONLY=yes')).toMatchObject({ exitCode: 0 });
-  expect(await installPackage()).toMatchObject({ exitCode: 0 });
-  expect((await host.exec(['systemctl', 'is-enabled', 'rolecall-controller'])).stdout).toBe('disabled\n');
-  expect(await processes()).toBe('');
-}, SLOW);
+test(
+  'the package installs and upgrades without starting a server',
+  async () => {
+    expect(await installPackage('ROLECALL_CLIENT_ONLY=yes')).toMatchObject({ exitCode: 0 });
+    expect(await installPackage()).toMatchObject({ exitCode: 0 });
+    expect((await host.exec(['systemctl', 'is-enabled', 'rolecall-controller'])).stdout).toBe('disabled\n');
+    expect(await processes()).toBe('');
+  },
+  SLOW,
+);
 
-test('--image sets up the nginx example, and leaves no identity or state', async () => {
-  expect(await controller('apply', '--local', '--image', '--yes', '/root/web')).toMatchObject({ exitCode: 0 });
-  expect(await out(host, 'curl', '-fsS', 'http://127.0.0.1/')).toBe('Hello from Rolecall\n');
-  const left = ['/etc/rolecall', '/opt/rolecall', '/var/lib/rolecall', '/var/lib/rolecall-controller-standalone'];
-  expect((await host.exec(['ls', '-d', ...left])).stdout).toBe('');
-}, SLOW);
+test(
+  '--image sets up the nginx example, and leaves no identity or state',
+  async () => {
+    expect(await controller('apply', '--local', '--image', '--yes', '/root/web')).toMatchObject({ exitCode: 0 });
+    expect(await out(host, 'curl', '-fsS', 'http://127.0.0.1/')).toBe('Hello from Rolecall\n');
+    const left = ['/etc/rolecall', '/opt/rolecall', '/var/lib/rolecall', '/var/lib/rolecall-controller-standalone'];
+    expect((await host.exec(['ls', '-d', ...left])).stdout).toBe('');
+  },
+  SLOW,
+);
 
-test('--local keeps its state, and leaves no daemon', async () => {
-  await host.writeFile('/srv/www/index.html', 'edited');
-  expect(await controller('apply', '--local', '--yes', '--twice', '/root/web')).toMatchObject({ exitCode: 0 });
-  expect(await out(host, 'curl', '-fsS', 'http://127.0.0.1/')).toBe('Hello from Rolecall\n');
-  expect(await processes()).toBe('');
-  expect((await controller('--standalone', 'hosts')).stdout).toMatch(/^localhost +offline/m);
-  expect((await controller('apply', '--local', '--image', '--yes', '/root/web')).stderr).toContain('--image needs');
-  expect((await host.exec(['test', '-e', '/etc/rolecall/agent.key'])).exitCode).toBe(0);
-}, SLOW);
+test(
+  '--local keeps its state, and leaves no daemon',
+  async () => {
+    await host.writeFile('/srv/www/index.html', 'edited');
+    expect(await controller('apply', '--local', '--yes', '--twice', '/root/web')).toMatchObject({ exitCode: 0 });
+    expect(await out(host, 'curl', '-fsS', 'http://127.0.0.1/')).toBe('Hello from Rolecall\n');
+    expect(await processes()).toBe('');
+    expect((await controller('--standalone', 'hosts')).stdout).toMatch(/^localhost +offline/m);
+    expect((await controller('apply', '--local', '--image', '--yes', '/root/web')).stderr).toContain('--image needs');
+    expect((await host.exec(['test', '-e', '/etc/rolecall/agent.key'])).exitCode).toBe(0);
+  },
+  SLOW,
+);

@@ -25,7 +25,9 @@ afterAll(async () => {
 test('copies a file to all hosts and back, and an existing file keeps its owner and mode', async () => {
   await out(fleet.host('a'), 'install', '-o', 'daemon', '-m', '640', '/etc/hostname', '/root/data');
   expect(await cp(local('data'), '*:/root/')).toMatchObject({ exitCode: 0 });
-  expect(await out(fleet.host('a'), 'sha256sum', '/root/data')).toContain(createHash('sha256').update(CONTENT).digest('hex'));
+  expect(await out(fleet.host('a'), 'sha256sum', '/root/data')).toContain(
+    createHash('sha256').update(CONTENT).digest('hex'),
+  );
   expect(await out(fleet.host('a'), 'stat', '-c', '%U %a', '/root/data')).toBe('daemon 640\n');
   expect(await out(fleet.host('b'), 'stat', '-c', '%U %a', '/root/data')).toBe('root 644\n');
   expect(await cp('*:/root/data', local('back'))).toMatchObject({ exitCode: 0 });
@@ -44,7 +46,7 @@ test('a missing file fails only its own host, and empty files work', async () =>
 });
 
 test('an operator who may not download artifacts cannot send one to a host', async () => {
-  const { stdout } = await fleet.cli(['tokens', 'create', 'limited', '--role', 'operate', '--where', 'host = a']);
+  const { stdout } = await fleet.cli(['tokens', 'create', 'limited', '--role', 'operate', '--on', 'a']);
   writeFileSync(local('token'), stdout);
   const remote = ['--controller', `https://127.0.0.1:${fleet.controller.port}`, '--token', local('token')];
   const asLimited = [...remote, '--ca', join(fleet.controller.data, 'ca/ca.crt')];

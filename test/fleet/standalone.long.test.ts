@@ -62,63 +62,83 @@ afterAll(async () => {
   rmSync(project, { recursive: true, force: true });
 });
 
-test('a plan leaves nothing behind, and an unreachable host does not stop it', async () => {
-  writeSite("file('/etc/greeting', { content: host.address })", ['web-1']);
-  write('site.ts', readFileSync(join(project, 'site.ts'), 'utf8').replace("'web-1': {}", "'web-1': {}, closed: {}"));
-  const before = await tree(host);
-  expect(await overSsh('plan')).toMatchObject({
-    exitCode: 0,
-    stdout: expect.stringContaining('/etc/greeting'),
-    stderr: expect.stringMatching(/^closed: .*Connection refused$/m),
-  });
-  expect(effects(before, await tree(host)).filter((line) => !line.includes('sudo'))).toEqual([]);
-  expect(await out(host, 'find', '/opt', '/etc', '/var', '/run', '-name', '*rolecall*')).toBe('');
-  expect(await agents()).toBe('');
-}, SLOW);
+test(
+  'a plan leaves nothing behind, and an unreachable host does not stop it',
+  async () => {
+    writeSite("file('/etc/greeting', { content: host.address })", ['web-1']);
+    write('site.ts', readFileSync(join(project, 'site.ts'), 'utf8').replace("'web-1': {}", "'web-1': {}, closed: {}"));
+    const before = await tree(host);
+    expect(await overSsh('plan')).toMatchObject({
+      exitCode: 0,
+      stdout: expect.stringContaining('/etc/greeting'),
+      stderr: expect.stringMatching(/^closed: .*Connection refused$/m),
+    });
+    expect(effects(before, await tree(host)).filter((line) => !line.includes('sudo'))).toEqual([]);
+    expect(await out(host, 'find', '/opt', '/etc', '/var', '/run', '-name', '*rolecall*')).toBe('');
+    expect(await agents()).toBe('');
+  },
+  SLOW,
+);
 
-test('an apply leaves no daemon, and later commands can roll back and remove', async () => {
-  const kept = "file('/etc/address', { content: host.address })";
-  await host.writeFile('/etc/greeting', 'by hand');
-  writeSite(`${kept}, file('/etc/old', { content: 'old' })`);
-  expect(await overSsh('apply', '--yes')).toMatchObject({ exitCode: 0 });
-  expect(await host.readFile('/etc/address')).toBe(host.address);
-  expect(await agents()).toBe('');
+test(
+  'an apply leaves no daemon, and later commands can roll back and remove',
+  async () => {
+    const kept = "file('/etc/address', { content: host.address })";
+    await host.writeFile('/etc/greeting', 'by hand');
+    writeSite(`${kept}, file('/etc/old', { content: 'old' })`);
+    expect(await overSsh('apply', '--yes')).toMatchObject({ exitCode: 0 });
+    expect(await host.readFile('/etc/address')).toBe(host.address);
+    expect(await agents()).toBe('');
 
-  writeSite(`${kept}, file('/etc/greeting', { content: 'hello' })`);
-  expect(await overSsh('apply', '--yes')).toMatchObject({ exitCode: 0 });
-  expect(await host.readFile('/etc/greeting')).toBe('hello');
-  expect((await host.exec(['test', '-e', '/etc/old'])).exitCode).toBe(1);
+    writeSite(`${kept}, file('/etc/greeting', { content: 'hello' })`);
+    expect(await overSsh('apply', '--yes')).toMatchObject({ exitCode: 0 });
+    expect(await host.readFile('/etc/greeting')).toBe('hello');
+    expect((await host.exec(['test', '-e', '/etc/old'])).exitCode).toBe(1);
 
-  const { runs } = JSON.parse((await cli('--standalone', 'runs', '--json')).stdout);
-  const last = runs.find(({ mode }: { mode: string }) => mode === 'apply').run;
-  expect(await overSsh('rollback', last, '--yes')).toMatchObject({ exitCode: 0 });
-  expect([await host.readFile('/etc/greeting'), await host.readFile('/etc/old')]).toEqual(['by hand', 'old']);
-}, SLOW);
+    const { runs } = JSON.parse((await cli('--standalone', 'runs', '--json')).stdout);
+    const last = runs.find(({ mode }: { mode: string }) => mode === 'apply').run;
+    expect(await overSsh('rollback', last, '--yes')).toMatchObject({ exitCode: 0 });
+    expect([await host.readFile('/etc/greeting'), await host.readFile('/etc/old')]).toEqual(['by hand', 'old']);
+  },
+  SLOW,
+);
 
-test('a firewall that would lock SSH out is undone, and one that does not is kept', async () => {
-  writeSite("firewall('host', { ingress: [{ ports: [80] }], undoAfterMs: 30_000 })");
-  const lockedOut = await overSsh('apply', '--yes');
-  expect(lockedOut.stdout + lockedOut.stderr).toContain('undone');
-  expect(await out(host, 'nft', 'list', 'ruleset')).not.toContain('rolecall_host');
-  writeSite("firewall('host', { ingress: [{ ports: [22] }] })");
-  expect(await overSsh('apply', '--yes')).toMatchObject({ exitCode: 0 });
-  expect(await out(host, 'nft', 'list', 'ruleset')).toContain('rolecall_host');
-}, SLOW);
+test(
+  'a firewall that would lock SSH out is undone, and one that does not is kept',
+  async () => {
+    writeSite("firewall('host', { ingress: [{ ports: [80] }], undoAfterMs: 30_000 })");
+    const lockedOut = await overSsh('apply', '--yes');
+    expect(lockedOut.stdout + lockedOut.stderr).toContain('undone');
+    expect(await out(host, 'nft', 'list', 'ruleset')).not.toContain('rolecall_host');
+    writeSite("firewall('host', { ingress: [{ ports: [22] }] })");
+    expect(await overSsh('apply', '--yes')).toMatchObject({ exitCode: 0 });
+    expect(await out(host, 'nft', 'list', 'ruleset')).toContain('rolecall_host');
+  },
+  SLOW,
+);
 
-test('another state directory is refused', async () => {
-  const result = await cli('--data', 'other', 'plan', '--ssh', ...LOGIN);
-  expect(result).toMatchObject({ exitCode: 4, stderr: expect.stringContaining('another state directory') });
-}, SLOW);
+test(
+  'another state directory is refused',
+  async () => {
+    const result = await cli('--data', 'other', 'plan', '--ssh', ...LOGIN);
+    expect(result).toMatchObject({ exitCode: 4, stderr: expect.stringContaining('another state directory') });
+  },
+  SLOW,
+);
 
-test('the state can become a real controller, and the host keeps its identity', async () => {
-  const key = await host.readFile('/etc/rolecall/sealing.key');
-  const controller = await startControllerProcess(lab.gateway, join(project, 'state'));
-  try {
-    expect(await cli('enroll', '--ssh', 'web-1', ...LOGIN)).toMatchObject({ stdout: 'Hosts: 1 updated.\n' });
-    expect(await host.readFile('/etc/rolecall/sealing.key')).toBe(key);
-    expect(await cli('apply', '--yes')).toMatchObject({ exitCode: 0 });
-    expect((await cli('--data', 'other', 'plan', '--ssh', ...LOGIN)).stderr).toContain('enrolled with a controller');
-  } finally {
-    await controller.remove();
-  }
-}, SLOW);
+test(
+  'the state can become a real controller, and the host keeps its identity',
+  async () => {
+    const key = await host.readFile('/etc/rolecall/sealing.key');
+    const controller = await startControllerProcess(lab.gateway, join(project, 'state'));
+    try {
+      expect(await cli('enroll', '--ssh', 'web-1', ...LOGIN)).toMatchObject({ stdout: 'Hosts: 1 updated.\n' });
+      expect(await host.readFile('/etc/rolecall/sealing.key')).toBe(key);
+      expect(await cli('apply', '--yes')).toMatchObject({ exitCode: 0 });
+      expect((await cli('--data', 'other', 'plan', '--ssh', ...LOGIN)).stderr).toContain('enrolled with a controller');
+    } finally {
+      await controller.remove();
+    }
+  },
+  SLOW,
+);

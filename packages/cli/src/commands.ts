@@ -133,7 +133,11 @@ export const commands: readonly Listed[] = [
       summary: 'install the controller as a systemd service',
       load: () => import('./commands/install.ts'),
     },
-    { name: 'login', summary: 'connect to a remote controller, and save the login', load: () => import('./commands/login.ts') },
+    {
+      name: 'login',
+      summary: 'connect to a remote controller, and save the login',
+      load: () => import('./commands/login.ts'),
+    },
     { name: 'contexts', summary: 'list, select or remove saved logins', load: () => import('./commands/contexts.ts') },
     { name: 'tokens', summary: 'manage access tokens', load: () => import('./commands/tokens.ts') },
     { name: 'audit', summary: 'show or verify the audit log', load: () => import('./commands/audit.ts') },

@@ -22,7 +22,10 @@ export interface ControllerHandle extends AsyncDisposable {
 export async function connectOrStartTemporary(context: Context): Promise<ControllerHandle> {
   const { options, environment } = context;
   const configured = options.controller ?? options.data ?? environment.ROLECALL_CONTROLLER ?? environment.ROLECALL_DATA;
-  if ((configured ?? selectedLogin(context)) !== undefined || existsSync(join(dataFolder(undefined, environment), 'control.sock')))
+  if (
+    (configured ?? selectedLogin(context)) !== undefined ||
+    existsSync(join(dataFolder(undefined, environment), 'control.sock'))
+  )
     return { client: openClient(context), alone: false, [Symbol.asyncDispose]: async () => {} };
   const data = mkdtempSync(join(tmpdir(), 'rolecall-alone-'));
   const remove = () => rmSync(data, { recursive: true, force: true });

@@ -47,10 +47,10 @@ export const define: Define = (command, context) => {
     .addHelpText('after', EXAMPLES)
     .action(async (site: string | undefined, options: Options) => {
       process.exitCode = await runCommand(context, options, {
- subject: { site, parameters: options },
- applies: options.check !== true,
- action: (inner) => apply(openClient(inner), inner, site, options),
- });
+        subject: { site, parameters: options },
+        applies: options.check !== true,
+        action: (inner) => apply(openClient(inner), inner, site, options),
+      });
     });
   standaloneOptions(command, { withImage: true });
 };

@@ -10,7 +10,9 @@ export const define: Define = (command, context) => {
   command.action(() => {
     const { current, contexts } = readContexts(environment);
     const rows = Object.entries(contexts).map(([name, { url }]) => [name, url, name === current ? 'yes' : '']);
-    stdout.write(rows.length === 0 ? 'No contexts. Run: controller login URL\n' : table(['NAME', 'URL', 'CURRENT'], rows));
+    stdout.write(
+      rows.length === 0 ? 'No contexts. Run: controller login URL\n' : table(['NAME', 'URL', 'CURRENT'], rows),
+    );
   });
   command
     .command('use <name>')

@@ -38,6 +38,8 @@ export const define: Define = (command, context) => {
         throw new ControllerError('usage', '--mode takes an octal mode such as 640, and only when copying to hosts');
       const transfer = { context, ...remote, timeoutMs: durationWithin('--timeout', timeout, '1s', '1d') };
       const client = openClient(context);
-      process.exitCode = await (from ? download(client, transfer, destination) : upload(client, transfer, source, mode));
+      process.exitCode = await (from
+        ? download(client, transfer, destination)
+        : upload(client, transfer, source, mode));
     });
 };

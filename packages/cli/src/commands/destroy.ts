@@ -17,10 +17,10 @@ export const define: Define = (command, context) => {
     .argument(...SITE_ARGUMENT)
     .action(async (site: string | undefined, options: Options) => {
       process.exitCode = await runCommand(context, options, {
- subject: { site, parameters: null },
- applies: options.check !== true,
- action: (inner) => destroy(inner, site, options),
- });
+        subject: { site, parameters: null },
+        applies: options.check !== true,
+        action: (inner) => destroy(inner, site, options),
+      });
     });
   standaloneOptions(command);
 };

@@ -47,7 +47,9 @@ async function login(context: Context, url: URL, options: Options): Promise<numb
   if (options.fingerprint === undefined && ca !== undefined && !(await confirm(question, context, 'login')))
     return EXIT.refused;
   const file = options.tokenFile ?? context.options.token ?? environment.ROLECALL_TOKEN_FILE;
-  const token = (file === undefined ? await askPassword('Token: ', 'login without --token-file', context) : readPasswordFile(file)).trim();
+  const token = (
+    file === undefined ? await askPassword('Token: ', 'login without --token-file', context) : readPasswordFile(file)
+  ).trim();
   await connect({ by: 'https', url, token, ca }).call('status', {});
   const name = options.name ?? url.hostname;
   const saved = { url: url.origin, token, ...(ca === undefined ? {} : { ca }) };

@@ -53,10 +53,10 @@ export const define: Define = (command, context) => {
     .addHelpText('after', EXAMPLES)
     .action(async (site: string | undefined, options: Options) => {
       process.exitCode = await runCommand(context, options, {
- subject: { site, parameters: options },
- applies: false,
- action: (inner) => plan(openClient(inner), inner, site, options),
- });
+        subject: { site, parameters: options },
+        applies: false,
+        action: (inner) => plan(openClient(inner), inner, site, options),
+      });
     });
   standaloneOptions(command);
   aliasOption(command, '--why', '--reason');

@@ -15,10 +15,10 @@ export const define: Define = (command, context) => {
     .argument('<run>', 'the run to roll back (see controller runs for IDs)')
     .action(async (run: string, options: ApplyOptions & StandaloneOptions) => {
       process.exitCode = await runCommand(context, options, {
- subject: { run },
- applies: options.check !== true,
- action: (inner) => rollback(inner, run as RunId, options),
- });
+        subject: { run },
+        applies: options.check !== true,
+        action: (inner) => rollback(inner, run as RunId, options),
+      });
     });
   standaloneOptions(command);
 };

@@ -5,7 +5,9 @@ import { join } from 'node:path';
 
 const BIN = join(import.meta.dirname, '../../../controller/bin/controller.js');
 const PAGE = readFileSync(join(import.meta.dirname, '../../../../docs/how-to/test-and-publish-a-role.md'), 'utf8');
-const [ROLE = '', TEST = '', MANIFEST = ''] = [...PAGE.matchAll(/^```(?:ts|json)\n(.*?)^```/gms)].map(([, code]) => code);
+const [ROLE = '', TEST = '', MANIFEST = ''] = [...PAGE.matchAll(/^```(?:ts|json)\n(.*?)^```/gms)].map(
+  ([, code]) => code,
+);
 const SITE = `import { motd } from '@example/motd';
 import { defineSite } from '@rolecall/roles';
 export default defineSite({ name: 'x', hosts: { a: {} }, use: () => void motd.on(['a'], { text: 'Hi' }) });

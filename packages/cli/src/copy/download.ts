@@ -6,7 +6,8 @@ import type { Client } from '../client/client.ts';
 import { runCopy, type Transfer } from './run-copy.ts';
 
 /** The checksum goes to stderr. It detects a file that changed meanwhile, and output that was altered. */
-const SEND = '[ -f "$1" ] || { echo "$1 is missing or not a regular file" >&2; exit 1; }; cat -- "$1" && sha256sum <"$1" >&2';
+const SEND =
+  '[ -f "$1" ] || { echo "$1 is missing or not a regular file" >&2; exit 1; }; cat -- "$1" && sha256sum <"$1" >&2';
 
 /** Copies a file from each host to `DIRECTORY/HOST/NAME`. Returns the exit code. */
 export async function download(client: Client, transfer: Transfer, directory: string): Promise<number> {
@@ -23,16 +24,21 @@ export async function download(client: Client, transfer: Transfer, directory: st
     return hash;
   };
   try {
-    return await runCopy(client, transfer, { argv: ['sh', '-c', SEND, 'send', transfer.path] }, {
-      write(host, bytes) {
-        hashOf(host).update(bytes);
-        appendFileSync(partOf(host), bytes);
+    return await runCopy(
+      client,
+      transfer,
+      { argv: ['sh', '-c', SEND, 'send', transfer.path] },
+      {
+        write(host, bytes) {
+          hashOf(host).update(bytes);
+          appendFileSync(partOf(host), bytes);
+        },
+        finish(host, stderr) {
+          if (!stderr.startsWith(hashOf(host).digest('hex'))) throw new Error('the file changed while it was copied');
+          renameSync(partOf(host), join(folderOf(host), basename(transfer.path)));
+        },
       },
-      finish(host, stderr) {
-        if (!stderr.startsWith(hashOf(host).digest('hex'))) throw new Error('the file changed while it was copied');
-        renameSync(partOf(host), join(folderOf(host), basename(transfer.path)));
-      },
-    });
+    );
   } finally {
     for (const host of hashes.keys()) rmSync(partOf(host), { force: true });
   }

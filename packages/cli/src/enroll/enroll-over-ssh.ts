@@ -13,7 +13,10 @@ const BAR_WIDTH = 30;
 const OUTCOMES: readonly HostResult['outcome'][] = ['enrolled', 'updated', 'unchanged', 'failed', 'unreachable'];
 
 /** `controller enroll --ssh`: enrolls hosts in parallel, prints the results, and returns the exit code. */
-export async function enrollOverSsh(context: Context, options: TargetOptions & SshOptions & ProxyOptions): Promise<number> {
+export async function enrollOverSsh(
+  context: Context,
+  options: TargetOptions & SshOptions & ProxyOptions,
+): Promise<number> {
   const parallel = wholeNumber('--parallel', options.parallel, 200);
   const proxy = proxyOf(options);
   const targets = await targetsOf(context, options);

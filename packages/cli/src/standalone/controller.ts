@@ -21,10 +21,18 @@ export async function startStandalone(
   data = standaloneFolder(context),
 ): Promise<StandaloneController> {
   if ((context.options.controller ?? context.options.context) !== undefined)
-    throw new ControllerError('usage', '--controller and --context cannot be combined with --ssh, --local or --standalone');
+    throw new ControllerError(
+      'usage',
+      '--controller and --context cannot be combined with --ssh, --local or --standalone',
+    );
   const { port, standalone, close } = await startController({ data, port: 0, logLevel: 'silent', standalone: true });
   if (standalone === undefined) throw new Error('the controller did not start in standalone mode');
-  return { ...standalone, port, options: { data, controller: join(data, 'control.sock') }, [Symbol.asyncDispose]: close };
+  return {
+    ...standalone,
+    port,
+    options: { data, controller: join(data, 'control.sock') },
+    [Symbol.asyncDispose]: close,
+  };
 }
 
 /** These commands only make sense for a controller that keeps running. */

@@ -58,7 +58,11 @@ export async function machinesOf(
   }
   if (hosts.length === 0) return [];
   const { host: _, ssh: __, limit: ___, ...login } = options as StandaloneOptions & { readonly limit?: string };
-  const targets = await targetsOf(context, { ...login, label: [], ssh: options.inventory === undefined ? hosts : true });
+  const targets = await targetsOf(context, {
+    ...login,
+    label: [],
+    ssh: options.inventory === undefined ? hosts : true,
+  });
   return hosts.map((name) => {
     const { labels, login } = targets.find((target) => target.name === name) ?? NOT_LISTED;
     return { name, labels, login };

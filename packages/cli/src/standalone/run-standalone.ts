@@ -62,7 +62,9 @@ export async function runStandalone(
 
 /** The controller resumes these as soon as their hosts connect, which a plan must not cause. */
 async function interruptedRuns(client: Client, applies: boolean): Promise<readonly RunId[]> {
-  const runs = (await client.call('runs.list', { limit: 100, mode: 'apply', outcome: 'running' })).map(({ run }) => run);
+  const runs = (await client.call('runs.list', { limit: 100, mode: 'apply', outcome: 'running' })).map(
+    ({ run }) => run,
+  );
   if (applies || runs.length === 0) return runs;
   throw new ControllerError('not_finished', `run ${runs[0]} was interrupted, and would continue during this plan`, {
     hint: 'finish it by running apply with the same options',

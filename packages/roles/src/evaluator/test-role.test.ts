@@ -7,7 +7,9 @@ const peers = defineRole({
   observe: { old: () => ask.file('/etc/peers') },
   decide: ({ answers }) => ({ known: Object.keys(answers.old) }),
   resources: ({ params, peers, host, decided }) => [
-    file('/etc/peers', { content: `${host.name} ${peers.map(({ address }) => address)} ${params.port} ${decided.known}` }),
+    file('/etc/peers', {
+      content: `${host.name} ${peers.map(({ address }) => address)} ${params.port} ${decided.known}`,
+    }),
   ],
   outputs: ({ host }) => ({ address: host.address }),
 });

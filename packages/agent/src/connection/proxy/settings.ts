@@ -58,7 +58,8 @@ export function readProxyFile(path: string | undefined): ProxySettings {
 /** Returns the proxy for a URL, or undefined to connect directly. */
 export function proxyFor(url: URL, settings: ProxySettings): ProxyServer | undefined {
   const proxy = url.protocol === 'http:' ? settings.http_proxy : settings.https_proxy;
-  if (proxy === undefined || url.origin === TUNNEL_URL || isBypassed(bareHost(url), settings.no_proxy ?? '')) return undefined;
+  if (proxy === undefined || url.origin === TUNNEL_URL || isBypassed(bareHost(url), settings.no_proxy ?? ''))
+    return undefined;
   return parseProxy(proxy);
 }
 
