@@ -96,10 +96,11 @@ test('it upgrades its agent', async () => {
 
 test('a host enrolls through a TCP load balancer, and reconnects when that restarts', async () => {
   const edge = lab.host('edge');
+  await controller.kill();
   await controller.start(['--advertise', edge.address]);
   await edge.writeFile('/etc/haproxy/haproxy.cfg', documented('haproxy'), '644');
   await out(edge, 'systemctl', 'restart', 'haproxy');
-  expect((await enroll('balanced')).stdout).toContain('rolecall: done');
+  expect(await enroll('balanced')).toMatchObject({ stdout: expect.stringContaining('rolecall: done'), stderr: '' });
   await out(edge, 'systemctl', 'stop', 'haproxy');
   await until('the host is offline', async () => !(await isConnected('balanced')));
   await out(edge, 'systemctl', 'start', 'haproxy');

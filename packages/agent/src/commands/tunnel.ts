@@ -4,7 +4,8 @@ import { readFileSync } from 'node:fs';
 import { type ClientHttp2Session, connect } from 'node:http2';
 import { createServer } from 'node:net';
 import { hostname } from 'node:os';
-import { Duplex } from 'node:stream';
+import { dirname } from 'node:path';
+import { socketFor } from '@rolecall/protocol/socket-pair';
 import { enrol } from '../connection/enroll/enroll.ts';
 import { AgentError } from '../error.ts';
 import { LAYOUT, TUNNEL_URL } from '../layout.ts';
@@ -19,7 +20,7 @@ const STOP_MS = 10_000;
  */
 export async function tunnel([caFile = '']: readonly string[]): Promise<void> {
   const { ROLECALL_TOKEN: token, ...environment } = process.env;
-  const pipes = Duplex.from({ readable: process.stdin, writable: process.stdout });
+  const pipes = await socketFor(process.stdin, process.stdout, dirname(caFile));
   const session = connect('http://controller', { createConnection: () => pipes });
   const silence = setTimeout(() => session.destroy(), SILENCE_MS);
   session.on('ping', () => silence.refresh()).on('error', () => {});

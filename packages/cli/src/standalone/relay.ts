@@ -1,6 +1,8 @@
 import { performServerHandshake, type ServerHttp2Stream } from 'node:http2';
 import { connect } from 'node:net';
-import { Duplex, type Readable, type Writable } from 'node:stream';
+import { tmpdir } from 'node:os';
+import type { Readable, Writable } from 'node:stream';
+import { socketFor } from '@rolecall/protocol/socket-pair';
 
 const PING_MS = 15_000;
 
@@ -8,12 +10,12 @@ const PING_MS = 15_000;
  * Serves the other end of `agent tunnel`: connects each of its streams to the controller's port, once `admit` has
  * resolved to true.
  */
-export function relay(
+export async function relay(
   pipes: { readonly readable: Readable; readonly writable: Writable },
   port: number,
   admit: () => Promise<boolean>,
-): void {
-  const session = performServerHandshake(Duplex.from(pipes));
+): Promise<void> {
+  const session = performServerHandshake(await socketFor(pipes.readable, pipes.writable, tmpdir()));
   const timer = setInterval(() => session.destroyed || session.closed || session.ping(() => {}), PING_MS).unref();
   // The exit of the process behind the pipes reports any failure.
   session.on('error', () => {}).on('close', () => clearInterval(timer));

@@ -48,7 +48,7 @@ export async function openSession(options: SessionOptions, machine: Machine): Pr
     let isUp = false;
     const canLogIn = loginCheck(login);
     const since = Date.now();
-    relay({ readable: shell.stdout, writable: shell.stdin }, controller.port, async () => !isUp || canLogIn());
+    await relay({ readable: shell.stdout, writable: shell.stdin }, controller.port, async () => !isUp || canLogIn());
     await untilReported(client, host, since, shell);
     isUp = true;
     const isVisit = mode !== 'keep' && token !== undefined && record?.revoked !== false;

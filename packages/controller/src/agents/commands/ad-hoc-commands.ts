@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto';
 import type { CommandEvent, HostName, Input, OutputChunk, OutputStream, Report } from '@rolecall/protocol';
 import { REVISION_OF_STREAMING } from '@rolecall/protocol/limits';
 import type { Secrets } from '../../auth/secrets/secrets.ts';
+import type { Blobs } from '../../content/blobs/blobs.ts';
 import type { Caller } from '../../contract/handler.ts';
 import type { HubListener } from '../../contract/hub.ts';
 import type { Services } from '../../contract/services.ts';
@@ -35,7 +36,8 @@ interface RunOptions extends Pick<Caller, 'operator' | 'signal'> {
   readonly needsAllOutput?: boolean;
 }
 
-interface Parts extends Pick<Services, 'audit' | 'blobs' | 'database' | 'hub'> {
+interface Parts extends Pick<Services, 'audit' | 'database' | 'hub'> {
+  readonly blobs: Pick<Blobs, 'lend'>;
   readonly secrets: Pick<Secrets, 'hide'>;
 }
 
