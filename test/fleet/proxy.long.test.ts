@@ -96,8 +96,8 @@ test('it upgrades its agent', async () => {
 
 test('a host enrolls through a TCP load balancer, and reconnects when that restarts', async () => {
   const edge = lab.host('edge');
-  await controller.kill();
-  await controller.start(['--advertise', edge.address]);
+  await controller.remove();
+  controller = await startControllerProcess(edge.address);
   await edge.writeFile('/etc/haproxy/haproxy.cfg', documented('haproxy'), '644');
   await out(edge, 'systemctl', 'restart', 'haproxy');
   expect(await enroll('balanced')).toMatchObject({ stdout: expect.stringContaining('rolecall: done'), stderr: '' });

@@ -40,7 +40,12 @@ test.each([
     "unknown option '-auto-approve'\n  use --yes to skip the confirmation prompt",
   ],
   ['an Ansible option', ['apply', '--become'], "unknown option '--become'\n  agents run as root on their hosts"],
-  ['a short Ansible option', ['apply', '-i', 'hosts'], "unknown option '-i'\n  hosts are declared in the site"],
+  ['a short Ansible option', ['apply', '-e', 'a=b'], "unknown option '-e'\n  set site parameters with --set"],
+  [
+    'an inventory without --ssh',
+    ['apply', '-i', 'hosts'],
+    '--inventory requires --ssh\n  without it, hosts are declared in the site',
+  ],
   ['two combined options', ['apply', '-bK'], "unknown option '-bK'\n  agents run as root on their hosts"],
   ['an option with a value', ['apply', '--forks=10'], "unknown option '--forks=10'\n  all hosts run in parallel"],
   ['an unknown subcommand', ['secrets', 'lst'], "unknown command 'secrets lst'\n  available commands: list, "],

@@ -7,7 +7,7 @@ import { hostname } from 'node:os';
 import { dirname } from 'node:path';
 import { socketFor } from '@rolecall/protocol/socket-pair';
 import { enrol } from '../connection/enroll/enroll.ts';
-import { AgentError } from '../error.ts';
+import { AgentError, codeOf } from '../error.ts';
 import { LAYOUT, TUNNEL_URL } from '../layout.ts';
 
 /** The CLI pings more often than this. Silence means that its network is gone, which sshd may not notice for hours. */
@@ -33,7 +33,11 @@ export async function tunnel([caFile = '']: readonly string[]): Promise<void> {
       const folders = { settingsFolder: LAYOUT.settings, stateFolder: LAYOUT.state };
       await enrol({ controller, token, hostname: hostname(), ...folders, force: true });
     }
-    agent = spawn(process.execPath, [process.argv[1] ?? '', 'run'], { stdio: ['ignore', 2, 2], env: environment });
+    agent = spawn(process.execPath, [process.argv[1] ?? '', 'run'], {
+      detached: true,
+      stdio: ['ignore', 2, 2],
+      env: environment,
+    });
     if ((await Promise.race([closed, once(agent, 'exit')])) !== 'closed')
       throw new AgentError('agent_exited', 'the agent exited unexpectedly');
   } finally {
@@ -55,10 +59,18 @@ async function listen(session: ClientHttp2Session): Promise<void> {
   await once(server.listen(Number(port), address), 'listening');
 }
 
+/** Stops the agent and its helpers, such as the hardware scan. Commands have their own units, and keep running. */
 async function stop(agent: ChildProcess | undefined): Promise<void> {
-  if (agent === undefined || agent.exitCode !== null || agent.signalCode !== null) return;
-  const timer = setTimeout(() => agent.kill('SIGKILL'), STOP_MS);
-  agent.kill();
-  await once(agent, 'exit');
-  clearTimeout(timer);
+  if (agent?.pid === undefined) return;
+  if (agent.exitCode === null && agent.signalCode === null) {
+    const timer = setTimeout(() => agent.kill('SIGKILL'), STOP_MS);
+    agent.kill();
+    await once(agent, 'exit');
+    clearTimeout(timer);
+  }
+  try {
+    process.kill(-agent.pid, 'SIGKILL');
+  } catch (error) {
+    if (codeOf(error) !== 'ESRCH') throw error;
+  }
 }

@@ -18,7 +18,8 @@ import { type ParameterOptions, parameterOptions } from '../options/site-paramet
 import { type ConfirmAndApplyResult, confirmAndApply } from '../runs/confirm-and-apply.ts';
 import { loadPlan } from '../runs/saved-plan.ts';
 import { SITE_ARGUMENT } from '../site.ts';
-import { runCommand, type StandaloneOptions, standaloneOptions } from '../standalone/options.ts';
+import { runCommand, standaloneOptions } from '../standalone/options.ts';
+import type { StandaloneOptions } from '../standalone/request.ts';
 import { makePlan } from './plan.ts';
 
 interface Options extends ApplyOptions, ParameterOptions, RolloutFlags, StandaloneOptions {

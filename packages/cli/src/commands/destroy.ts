@@ -7,7 +7,8 @@ import { type ParameterOptions, parameterOptions } from '../options/site-paramet
 import { confirmAndApply } from '../runs/confirm-and-apply.ts';
 import { planRun } from '../runs/plan-run.ts';
 import { printFindings, SITE_ARGUMENT, uploadSite } from '../site.ts';
-import { runCommand, type StandaloneOptions, standaloneOptions } from '../standalone/options.ts';
+import { runCommand, standaloneOptions } from '../standalone/options.ts';
+import type { StandaloneOptions } from '../standalone/request.ts';
 
 type Options = ApplyOptions & ParameterOptions & StandaloneOptions;
 

@@ -24,7 +24,8 @@ import { printPlan } from '../runs/print-plan.ts';
 import { withResumedParameters } from '../runs/resumed-run.ts';
 import { savePlan } from '../runs/saved-plan.ts';
 import { printFindings, SITE_ARGUMENT, uploadSite } from '../site.ts';
-import { runCommand, type StandaloneOptions, standaloneOptions } from '../standalone/options.ts';
+import { runCommand, standaloneOptions } from '../standalone/options.ts';
+import type { StandaloneOptions } from '../standalone/request.ts';
 import { eventView, silentView } from '../views/live.ts';
 
 interface Options extends PlanOptions, ParameterOptions, RolloutFlags, StandaloneOptions {

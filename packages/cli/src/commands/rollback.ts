@@ -7,7 +7,8 @@ import { openClient } from '../open.ts';
 import { type ApplyOptions, applyOptions, downtimeOption, overridesOf, skipOption } from '../options/plan-options.ts';
 import { confirmAndApply } from '../runs/confirm-and-apply.ts';
 import { type PlanRequest, planRun, readPlan } from '../runs/plan-run.ts';
-import { runCommand, type StandaloneOptions, standaloneOptions } from '../standalone/options.ts';
+import { runCommand, standaloneOptions } from '../standalone/options.ts';
+import type { StandaloneOptions } from '../standalone/request.ts';
 
 /** `controller rollback RUN`: restores the hosts to their state before a run. */
 export const define: Define = (command, context) => {

@@ -1,7 +1,6 @@
 import { createHash, type Hash } from 'node:crypto';
 import { appendFileSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { HostName } from '@rolecall/protocol';
 import type { Client } from '../client/client.ts';
 import { runCopy, type Transfer } from './run-copy.ts';
 
@@ -12,7 +11,7 @@ const SEND =
 /** Copies a file from each host to `DIRECTORY/HOST/NAME`. Returns the exit code. */
 export async function download(client: Client, transfer: Transfer, directory: string): Promise<number> {
   const hashes = new Map<string, Hash>();
-  const folderOf = (host: string) => join(directory, HostName.parse(host));
+  const folderOf = (host: string) => join(directory, basename(host));
   const partOf = (host: string) => join(folderOf(host), `.rolecall-${process.pid}`);
   const hashOf = (host: string): Hash => {
     const known = hashes.get(host);

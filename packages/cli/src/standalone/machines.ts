@@ -6,7 +6,7 @@ import type { Context } from '../context.ts';
 import { readPasswords, type Target, targetsOf } from '../enroll/targets.ts';
 import { printFindings, uploadSite } from '../site.ts';
 import type { StandaloneController } from './controller.ts';
-import type { StandaloneOptions, Subject } from './options.ts';
+import type { StandaloneOptions, Subject } from './request.ts';
 
 /** A machine to run an agent on. */
 export interface Machine extends Pick<Target, 'labels' | 'login'> {

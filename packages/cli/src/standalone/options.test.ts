@@ -1,5 +1,6 @@
 import type { Context } from '../context.ts';
-import { runCommand, type StandaloneOptions } from './options.ts';
+import { runCommand } from './options.ts';
+import type { StandaloneOptions } from './request.ts';
 
 const run = (options: StandaloneOptions) =>
   runCommand({} as Context, options, { subject: { run: 'run' }, applies: true, action: async () => 7 });

@@ -1,30 +1,9 @@
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { type Command, Option } from 'commander';
 import type { Context } from '../context.ts';
-import { type LoginOptions, loginOptions } from '../enroll/ssh-options.ts';
-import type { ParameterOptions } from '../options/site-parameters.ts';
-
-export interface StandaloneOptions extends LoginOptions {
-  readonly ssh?: true;
-  readonly local?: true;
-  readonly host?: string;
-  readonly image?: true;
-  readonly check?: boolean;
-  readonly detach?: boolean;
-}
-
-/** What a command works on. That determines the hosts that it needs. */
-export type Subject =
-  | { readonly site: string | undefined; readonly parameters: ParameterOptions | null }
-  | { readonly run: string };
-
-export interface StandaloneCommand {
-  readonly subject: Subject;
-  /** Whether the command may change hosts. */
-  readonly applies: boolean;
-  /** Runs the command, and returns its exit code. */
-  readonly action: (context: Context) => Promise<number>;
-}
+import { loginOptions } from '../enroll/ssh-options.ts';
+import { familiarOption } from '../options/familiar-options.ts';
+import type { StandaloneCommand, StandaloneOptions } from './request.ts';
 
 const GROUP = 'Without a controller:';
 
@@ -65,5 +44,11 @@ function checkUsage(options: StandaloneOptions): void {
   if (options.ssh) return;
   const isGiven = (option: Option) => Reflect.get(options, option.attributeName()) !== undefined;
   const stray = loginOptions().find((option) => isGiven(option) && !(options.local && option.long?.includes('sudo')));
-  if (stray !== undefined) refuse(`${stray.long} requires --ssh`);
+  if (stray === undefined) return;
+  const hint = familiarOption(stray.short ?? stray.long ?? '');
+  throw new ControllerError(
+    'usage',
+    `${stray.long} requires --ssh`,
+    hint === undefined ? {} : { hint: `without it, ${hint}` },
+  );
 }

@@ -14,7 +14,7 @@ import { lineView } from '../views/live.ts';
 import { printable } from '../views/printable.ts';
 import { startStandalone } from './controller.ts';
 import { hostsOf, hostsOfRun, type Machine, machinesOf } from './machines.ts';
-import type { StandaloneCommand, StandaloneOptions } from './options.ts';
+import type { StandaloneCommand, StandaloneOptions } from './request.ts';
 import { openSession, type Session, type SessionOptions } from './session.ts';
 
 /** sshd drops connections if more than ten are logging in, which happens on jump hosts. */

@@ -1,0 +1,25 @@
+import type { Context } from '../context.ts';
+import type { LoginOptions } from '../enroll/ssh-options.ts';
+import type { ParameterOptions } from '../options/site-parameters.ts';
+
+export interface StandaloneOptions extends LoginOptions {
+  readonly ssh?: true;
+  readonly local?: true;
+  readonly host?: string;
+  readonly image?: true;
+  readonly check?: boolean;
+  readonly detach?: boolean;
+}
+
+/** What a command works on. That determines the hosts that it needs. */
+export type Subject =
+  | { readonly site: string | undefined; readonly parameters: ParameterOptions | null }
+  | { readonly run: string };
+
+export interface StandaloneCommand {
+  readonly subject: Subject;
+  /** Whether the command may change hosts. */
+  readonly applies: boolean;
+  /** Runs the command, and returns its exit code. */
+  readonly action: (context: Context) => Promise<number>;
+}
