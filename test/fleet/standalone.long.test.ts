@@ -104,7 +104,7 @@ test(
 );
 
 test(
-  'a firewall that would lock SSH out is undone, and one that does not is kept',
+  'a firewall that would lock SSH out is undone, and a safe firewall is kept',
   async () => {
     writeSite("firewall('host', { ingress: [{ ports: [80] }], undoAfterMs: 30_000 })");
     const lockedOut = await overSsh('apply', '--yes');

@@ -21,7 +21,7 @@ export const LAYOUT = {
   slice: 'rolecall-steps.slice',
 } as const;
 
-/** Where an agent that was started by `--ssh` or `--local` finds its controller. Firewall rules contain the port. */
+/** The controller's address for an agent started by `--ssh` or `--local`. Firewall rules contain the port. */
 export const TUNNEL_URL = 'https://127.0.0.1:7444';
 
 /** Twelve hex digits are enough to distinguish the few versions on a host. */

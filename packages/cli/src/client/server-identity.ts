@@ -14,8 +14,8 @@ export interface ServerIdentity {
 }
 
 /**
- * Reads a server's certificates, and sends it nothing. The handshake is signed with the server's key, so whoever trusts
- * the fingerprint can trust the CA.
+ * Reads a server's certificates, and sends it nothing. The handshake is signed with the server's key, so a trusted
+ * fingerprint also authenticates the CA.
  */
 export async function serverIdentity(url: URL): Promise<ServerIdentity> {
   const host = url.hostname.replace(/^\[(.*)\]$/, '$1');

@@ -19,7 +19,7 @@ test('creates a site in a new directory and prints the command to validate it', 
   expect(readFileSync(join(to, 'site.ts'), 'utf8')).toContain('defineSite');
 });
 
-test('writes shareable project files, which extend a generated one that resolves the imports', () => {
+test('writes shareable project files, and a generated tsconfig.json that resolves the imports', () => {
   init(dir);
   const read = (name: string) => JSON.parse(readFileSync(join(dir, name), 'utf8'));
   expect(read('package.json')).toMatchObject({ private: true, type: 'module' });

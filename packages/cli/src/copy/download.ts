@@ -4,7 +4,7 @@ import { basename, join } from 'node:path';
 import type { Client } from '../client/client.ts';
 import { runCopy, type Transfer } from './run-copy.ts';
 
-/** The checksum goes to stderr. It detects a file that changed meanwhile, and output that was altered. */
+/** The checksum goes to stderr. It detects a file that changed during the copy, and output that was altered. */
 const SEND =
   '[ -f "$1" ] || { echo "$1 is missing or not a regular file" >&2; exit 1; }; cat -- "$1" && sha256sum <"$1" >&2';
 

@@ -11,7 +11,7 @@ export interface StandaloneOptions extends LoginOptions {
   readonly detach?: boolean;
 }
 
-/** What a command works on. That determines the hosts that it needs. */
+/** The site or run that a command works on. It determines the hosts that it needs. */
 export type Subject =
   | { readonly site: string | undefined; readonly parameters: ParameterOptions | null }
   | { readonly run: string };

@@ -5,16 +5,16 @@ import { appliedEdges } from '../store/applied.ts';
 import { findHost } from '../store/hosts.ts';
 import { unappliedInstances } from '../store/instance-owners.ts';
 
-/** What the CLI needs from its in-process controller to start agents for `--ssh` and `--local`. */
+/** Lets the CLI start agents for `--ssh` and `--local`. */
 export interface Standalone {
   /** Returns the script that runs an agent on a host, and the paths of the files that it may request, by hash. */
   session(): Promise<{ readonly script: string; readonly files: ReadonlyMap<string, string> }>;
-  /** Returns the hosts that have resources of a site, including those that it no longer declares. */
+  /** Returns the hosts that have resources of a site, even if it no longer declares them. */
   hostsWith(site: string): readonly string[];
 }
 
 export function openStandalone({ database, hub, hostCa, agentFiles }: Parts): Standalone {
-  // Stored facts may be months old. An agent that is asked sends them even if they are unchanged, so the CLI can wait.
+  // Stored facts may be months old. `gather` makes the agent resend them even if unchanged, so the CLI can wait.
   hub.listen({
     linked: (host) => void hub.send(host, { type: 'gather' }),
     unlinked: () => {},

@@ -16,7 +16,7 @@ export interface TestHost {
   readonly answers?: Readonly<Record<string, Answer>>;
 }
 
-/** What a role declares. `host` defaults to the first one. */
+/** A role's resources and outputs. `host` defaults to the first one. */
 export interface TestedRole {
   resources(host?: string): readonly Declared[];
   /** Returns the parameters of one resource. Throws, and lists the others, if the role doesn't declare it. */

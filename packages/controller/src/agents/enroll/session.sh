@@ -1,7 +1,7 @@
 #!/bin/sh
 # Runs an agent for the length of one `--ssh` or `--local` command. Runs as root, and talks to the CLI on stdin and
 # stdout: first in lines, then through the agent's tunnel. Closing stdin ends the session.
-# shellcheck disable=SC2317,SC2154,SC2034 # Until the controller fills in what is missing, every branch fails and some names have no use.
+# shellcheck disable=SC2317,SC2154,SC2034 # The placeholders make code look unreachable or unused.
 
 rolecall_session() {
   set -eu
@@ -40,7 +40,7 @@ rolecall_session() {
   exec 9</run/rolecall
   flock -w 15 9 || fail 'another --ssh or --local command is using this host'
 
-  # Unless the session is to be kept, it removes what it has created, and nothing else.
+  # A session that keeps no state removes only the directories that it created.
   created=
   for path in "$root" "$settings" "$state"; do [ -e "$path" ] || created="$created $path"; done
   keep=yes
