@@ -9,6 +9,8 @@ import { makeImages, PODMAN } from './harness/podman.ts';
 const ROOT = join(import.meta.dirname, '../..');
 const SLOW = 1_800_000;
 const IN_CONTAINER = ['podman', 'exec', 'rolecall', 'controller'];
+/** A lab host is itself a container, and cannot raise its limits to podman's defaults. */
+const LAB_OPTIONS = ['--cgroups=disabled', '--ulimit=nofile=10000', '--ulimit=nproc=10000'];
 
 /** The base image is the host's own Debian, because tests have no registry. */
 const BUILD = `${PODMAN}
@@ -31,7 +33,18 @@ afterAll(() => lab?.remove());
 async function start(): Promise<void> {
   const host = lab.host('ctl-1');
   const options = ['--name', 'rolecall', '--network', 'host', '-v', 'rolecall:/data', '-v', '/root:/root:ro'];
-  await out(host, 'podman', 'run', '--detach', ...options, 'rolecall', 'serve', '--advertise', host.address);
+  await out(
+    host,
+    'podman',
+    'run',
+    '--detach',
+    ...LAB_OPTIONS,
+    ...options,
+    'rolecall',
+    'serve',
+    '--advertise',
+    host.address,
+  );
   await until('the controller responds', async () => (await host.exec([...IN_CONTAINER, 'hosts'])).exitCode === 0);
 }
 
