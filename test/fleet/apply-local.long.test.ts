@@ -1,4 +1,8 @@
+import { createHash } from 'node:crypto';
+import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { buildDeb } from '../../publish/deb.ts';
 import { buildProgram } from '../../publish/program.ts';
@@ -45,6 +49,35 @@ test(
     expect(await out(host, 'curl', '-fsS', 'http://127.0.0.1/')).toBe('Hello from Rolecall\n');
     const left = ['/etc/rolecall', '/opt/rolecall', '/var/lib/rolecall', '/var/lib/rolecall-controller-standalone'];
     expect((await host.exec(['ls', '-d', ...left])).stdout).toBe('');
+  },
+  SLOW,
+);
+
+test(
+  '--image downloads through http_proxy, and a second image from the same state is built again',
+  async () => {
+    await using proxy = createServer((_, response) => response.end('tool'));
+    await once(proxy.listen(0, lab.gateway), 'listening');
+    const sha256 = createHash('sha256').update('tool').digest('hex');
+    // Nothing listens at the URL itself.
+    await host.writeFile(
+      '/root/tools/site.ts',
+      `import { artifact, defineRole, defineSite, z } from '@rolecall/roles';
+const tool = artifact('/opt/tool', { version: '1', format: 'file', sha256: '${sha256}', url: 'http://127.0.0.1:9/tool' });
+const tools = defineRole({ name: 'tools', params: z.object({}), resources: () => [tool] });
+export default defineSite({ name: 'tools', hosts: { localhost: {} }, use: () => void tools.on(['localhost'], {}) });
+`,
+    );
+    const environment = [
+      `http_proxy=http://${lab.gateway}:${(proxy.address() as AddressInfo).port}`,
+      'ROLECALL_DATA=/root/state',
+    ];
+    for (const _ of ['first', 'second']) {
+      const build = ['env', ...environment, 'controller', 'apply', '--local', '--image', '--yes', '/root/tools'];
+      expect(await host.exec(build, { timeoutMs: SLOW })).toMatchObject({ exitCode: 0 });
+      expect(await out(host, 'grep', '-rhx', 'tool', '/opt/tool')).toBe('tool\n');
+      await out(host, 'rm', '-r', '/opt/tool');
+    }
   },
   SLOW,
 );

@@ -1,26 +1,19 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Lab, type LabHost, startLab } from '../lab/lab.ts';
-import { run, runOrThrow } from '../lab/machine/command.ts';
+import type { LabHost } from '../lab/lab.ts';
 import { startControllerProcess } from './harness/controller-process.ts';
 import { out } from './harness/fleet.ts';
-import { install } from './harness/install.ts';
+import { LOGIN, type SshProject, startSshProject, tracesOn } from './harness/ssh-project.ts';
 import { effects, tree } from './harness/tree.ts';
 
-const BIN = join(import.meta.dirname, '../../packages/controller/bin/controller.js');
-const PACKAGES = ['openssh-server', 'sudo', 'nftables'];
 const SLOW = 900_000;
 
-let lab: Lab;
+let project: SshProject;
 let host: LabHost;
-let project: string;
 
-const write = (name: string, text: string) => writeFileSync(join(project, name), text);
-const cli = (...args: readonly string[]) =>
-  run(['env', '-C', project, process.execPath, BIN, '--data', 'state', ...args], { timeoutMs: SLOW });
-const LOGIN = ['--ssh-config', 'ssh_config', '--sudo-password-file', 'password'];
-const overSsh = (...args: readonly string[]) => cli(...args, '--ssh', ...LOGIN);
+const write = (name: string, text: string) => project.write(name, text);
+const cli = (...args: readonly string[]) => project.cli(...args);
+const overSsh = (...args: readonly string[]) => project.overSsh(...args);
 const agents = async () => (await host.exec(['pgrep', '-f', 'agent.cjs'])).stdout;
 
 const writeSite = (resources: string, hosts = ['web-1']) =>
@@ -37,44 +30,27 @@ export default defineSite({
   );
 
 beforeAll(async () => {
-  project = mkdtempSync(join(tmpdir(), 'standalone-'));
-  await runOrThrow(['ssh-keygen', '-q', '-t', 'ed25519', '-N', '', '-f', join(project, 'key')]);
-  lab = await startLab({ hosts: ['web-1'], cachedPackages: PACKAGES });
-  host = lab.host('web-1');
-  await host.writeFile('/etc/ssh/sshd_config.d/hardened.conf', 'DisableForwarding yes\n', '644');
-  await install(host, PACKAGES);
-  await out(host, 'useradd', '--create-home', '--groups', 'sudo', 'deploy');
-  await host.exec(['chpasswd'], { input: 'deploy:secret\n' });
-  await host.writeFile('/home/deploy/.ssh/authorized_keys', readFileSync(join(project, 'key.pub'), 'utf8'), '644');
-  await out(host, 'chown', '-R', 'deploy', '/home/deploy');
-  await out(host, 'systemctl', 'start', 'ssh');
-  write('password', 'secret\n');
-  write('known_hosts', await runOrThrow(['ssh-keyscan', '-T', '60', host.address]));
-  write(
-    'ssh_config',
-    `IdentityFile ${project}/key\nIdentityAgent none\nUserKnownHostsFile ${project}/known_hosts
-HostName ${host.address}\nUser deploy\nHost closed\n  Port 2222\n`,
-  );
+  project = await startSshProject(['web-1']);
+  host = project.lab.host('web-1');
 }, SLOW);
-
-afterAll(async () => {
-  await lab?.remove();
-  rmSync(project, { recursive: true, force: true });
-});
+afterAll(() => project?.remove());
 
 test(
   'a plan leaves nothing behind, and an unreachable host does not stop it',
   async () => {
     writeSite("file('/etc/greeting', { content: host.address })", ['web-1']);
-    write('site.ts', readFileSync(join(project, 'site.ts'), 'utf8').replace("'web-1': {}", "'web-1': {}, closed: {}"));
+    write(
+      'site.ts',
+      readFileSync(join(project.directory, 'site.ts'), 'utf8').replace("'web-1': {}", "'web-1': {}, closed: {}"),
+    );
     const before = await tree(host);
     expect(await overSsh('plan')).toMatchObject({
-      exitCode: 0,
+      exitCode: 8,
       stdout: expect.stringContaining('/etc/greeting'),
       stderr: expect.stringMatching(/^closed: .*Connection refused$/m),
     });
     expect(effects(before, await tree(host)).filter((line) => !line.includes('sudo'))).toEqual([]);
-    expect(await out(host, 'find', '/opt', '/etc', '/var', '/run', '-name', '*rolecall*')).toBe('');
+    expect(await tracesOn(host)).toBe('');
     expect(await agents()).toBe('');
   },
   SLOW,
@@ -130,7 +106,7 @@ test(
   'the state can become a real controller, and the host keeps its identity',
   async () => {
     const key = await host.readFile('/etc/rolecall/sealing.key');
-    const controller = await startControllerProcess(lab.gateway, join(project, 'state'));
+    const controller = await startControllerProcess(project.lab.gateway, join(project.directory, 'state'));
     try {
       expect(await cli('enroll', '--ssh', 'web-1', ...LOGIN)).toMatchObject({ stdout: 'Hosts: 1 updated.\n' });
       expect(await host.readFile('/etc/rolecall/sealing.key')).toBe(key);

@@ -24,6 +24,16 @@ export const LAYOUT = {
 /** The controller's address for an agent started by `--ssh` or `--local`. Firewall rules contain the port. */
 export const TUNNEL_URL = 'https://127.0.0.1:7444';
 
+/** Files that exist only while `--ssh` or `--local` runs an agent. session.sh has the same paths. */
+export const SESSION = {
+  folder: '/run/rolecall/session',
+  ca: '/run/rolecall/session/ca.crt',
+  /** The proxy variables of the session's environment. */
+  proxy: '/run/rolecall/session/proxy.env',
+  /** Created at the end if nothing was applied to the host. */
+  unused: '/run/rolecall/session/unused',
+} as const;
+
 /** Twelve hex digits are enough to distinguish the few versions on a host. */
 const shortened = (hash: string): string => hash.slice(0, 12);
 

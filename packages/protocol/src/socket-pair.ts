@@ -4,6 +4,9 @@ import { connect, createServer, type Socket } from 'node:net';
 import { join } from 'node:path';
 import type { Readable, Writable } from 'node:stream';
 
+/** The payload of the HTTP/2 ping with which the CLI tells a tunnelled host to keep its identity. Exactly eight bytes. */
+export const KEEP_PING = 'identity';
+
 /**
  * Returns a real socket that reads from and writes to two pipes. Node's HTTP/2 accepts any Duplex too, but then fails an
  * internal assertion when the stream closes. `parent` is a directory for a temporary file.

@@ -1,8 +1,9 @@
+import { existsSync } from 'node:fs';
 import type { RequestOptions } from 'node:https';
 import type { Unpacking } from '@rolecall/resources';
 import { identityOf, tlsOptions } from '../connection/client.ts';
 import { type ProxySettings, readProxyFile } from '../connection/proxy/settings.ts';
-import { LAYOUT } from '../layout.ts';
+import { LAYOUT, SESSION } from '../layout.ts';
 import { readSettings, settingsFiles } from '../settings.ts';
 
 /** The URL and request options for downloading an artifact. */
@@ -18,7 +19,7 @@ export interface Source {
  */
 export function sourceOf({ from, sha256 }: Unpacking): Source {
   const files = settingsFiles(process.env.ROLECALL_SETTINGS ?? LAYOUT.settings);
-  const proxy = readProxyFile(files.proxy);
+  const proxy = readProxyFile(existsSync(SESSION.proxy) ? SESSION.proxy : files.proxy);
   if (from !== undefined) return { url: new URL(from.url), options: { headers: { ...from.headers } }, proxy };
   const { controller, serverName } = readSettings(process.env.ROLECALL_SETTINGS);
   return {

@@ -41,19 +41,19 @@ export async function run(): Promise<void> {
   await acquireInstanceLock(settings.stateFolder);
   log('info', 'agent starting', { version: VERSION, node: process.versions.node, host: settings.host });
   const proxyFile = settingsFiles(settings.settingsFolder).proxy;
+  const isTunnelled = settings.controller === TUNNEL_URL;
   // systemd may set these for every unit. Following them would disconnect hosts that have always connected directly.
-  if (proxyInEnvironment(process.env) !== undefined && !existsSync(proxyFile))
+  if (proxyInEnvironment(process.env) !== undefined && !existsSync(proxyFile) && !isTunnelled)
     log('warning', `ignoring the proxy variables in the environment; to use a proxy, put them in ${proxyFile}`);
   const program = [process.execPath, process.argv[1] ?? ''] as const;
   const runner = installRunner(program, settings.stateFolder, log);
   const folders = { state: settings.stateFolder, memory: settings.runFolder };
   const hardware = { file: join(settings.stateFolder, 'hardware.json') };
-  // The tunnel's source address is loopback, which is of no use to other hosts.
-  const isTunnelled = settings.controller === TUNNEL_URL;
   const agent = startAgent({
     settings,
     ...(await openHost({ folders, runner, agent: program })),
     providers,
+    // The tunnel's source address is loopback, which is of no use to other hosts.
     gatherFacts: (address) =>
       gatherFacts({ hardware: storedHardware(hardware), ...(address === undefined || isTunnelled ? {} : { address }) }),
     hashFacts,

@@ -53,7 +53,7 @@ export const define: Define = (command, context) => {
         action: (inner) => apply(openClient(inner), inner, site, options),
       });
     });
-  standaloneOptions(command, { withImage: true });
+  standaloneOptions(command, { isApply: true });
 };
 
 async function apply(client: Client, context: Context, site: string | undefined, options: Options): Promise<number> {

@@ -12,9 +12,13 @@ export interface StandaloneController extends Standalone, AsyncDisposable {
   readonly options: Required<Pick<GlobalOptions, 'controller' | 'data'>>;
 }
 
-/** The state is kept apart from that of a real controller on the same machine. */
-export const standaloneFolder = ({ options, environment }: Context): string =>
-  resolve(options.data ?? `${dataFolder(undefined, { ...environment, ROLECALL_DATA: undefined })}-standalone`);
+/** Returns the state directory that the user selected, if any. */
+export const chosenFolder = ({ options, environment }: Context): string | undefined =>
+  options.data ?? environment.ROLECALL_DATA;
+
+/** By default, the state is kept apart from that of a real controller on the same machine. */
+const standaloneFolder = (context: Context): string =>
+  resolve(chosenFolder(context) ?? `${dataFolder(undefined, context.environment)}-standalone`);
 
 export async function startStandalone(
   context: Context,

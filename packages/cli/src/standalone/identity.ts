@@ -1,44 +1,50 @@
-import type { HostName, HostRow } from '@rolecall/protocol';
-import type { Client } from '../client/client.ts';
 import { HostFailure } from '../ssh/host-failure.ts';
-import type { Machine } from './machines.ts';
 
-/** A certificate must outlast the command. */
-const MIN_VALIDITY_MS = 86_400_000;
-const TOKEN_TTL_MS = 3_600_000;
-
-/** The first line of session.sh. The last two fields are empty if the machine has no identity. */
-export interface Hello {
-  readonly machine: string;
-  readonly hostId: string;
-  readonly enrolledMachine: string;
+/** The state of a machine that should act as the host `name`. */
+export interface Situation {
+  readonly name: string;
+  /** The state directory. */
+  readonly data: string;
+  /** Whether the state has roles on a host of that name. */
+  readonly isInUse: boolean;
+  /** Whether the state has a certificate for that name that is unrevoked, and will outlast the command. */
+  readonly isCertified: boolean;
+  readonly isRevoked: boolean;
+  /** The identity on the machine. `host` is null if another state issued it. */
+  readonly identity:
+    | { readonly host: string | null; readonly superseded: boolean; readonly isCopy: boolean }
+    | undefined;
+  readonly replace: boolean;
 }
 
 /**
- * Returns an enrollment token, or undefined if the machine can use the identity that it has. That is preferred, because
- * its snapshots for rollbacks are encrypted with that identity's key.
- * @throws HostFailure if the identity belongs to another state or another host
+ * `keep` uses the machine's identity. `renew` replaces it but keeps the sealing key, which decrypts the host's snapshots
+ * for rollbacks. `enroll` starts with new keys.
  */
-export async function tokenFor(
-  client: Client,
-  { name, labels }: Machine,
-  record: HostRow | undefined,
-  { machine, hostId, enrolledMachine }: Hello,
-): Promise<{ readonly id: string; readonly token: string } | undefined> {
-  if (hostId !== '' && machine === enrolledMachine) {
-    const { host, superseded } = await client.call('enroll.identify', { hostId });
-    // A second state would generate new secrets, and would not know what to remove.
-    if (host === null)
-      throw new HostFailure(
-        'this host is managed from another state directory; select that with --data, or delete /etc/rolecall/agent.json on the host to start over',
-      );
-    if (host !== name) throw new HostFailure(`this machine is already managed as ${host}`);
-    if (!superseded && record?.revoked === false && record.certificateEnd > Date.now() + MIN_VALIDITY_MS) {
-      if (Object.keys(labels).length > 0) await client.call('hosts.label', { host, set: labels, remove: [] });
-      return undefined;
-    }
-  }
-  const request = { host: name as HostName, labels, ttlMs: TOKEN_TTL_MS, uses: 1 };
-  const { id, line } = await client.call('enroll.create', request);
-  return { id, token: /\/join\/(\S+)/.exec(line)?.[1] ?? '' };
+export type IdentityAction = 'keep' | 'renew' | 'enroll';
+
+/** The machine may not be the one that the state describes. */
+export class IdentityConflict extends HostFailure {}
+
+/** @throws IdentityConflict unless `replace` is set */
+export function identityAction(situation: Situation): IdentityAction {
+  const { name, identity, isCertified, replace } = situation;
+  const conflict = conflictOf(situation);
+  if (conflict !== undefined && !replace) throw new IdentityConflict(`${conflict}, run apply with --replace ${name}`);
+  if (identity === undefined) return 'enroll';
+  // A copy must not share a key with the host that it was copied from.
+  if (identity.host !== name) return identity.isCopy ? 'enroll' : 'renew';
+  return isCertified && !identity.superseded && !identity.isCopy ? 'keep' : 'renew';
+}
+
+function conflictOf({ name, data, identity, isInUse, isRevoked }: Situation): string | undefined {
+  if (identity?.host === null)
+    return `this host is managed from another state directory than ${data}; select that with "controller --data DIRECTORY". To take it over, which generates new secrets and loses its history`;
+  if (identity !== undefined && identity.host !== name)
+    return `this machine is ${identity.isCopy ? 'a copy of' : 'already managed as'} ${identity.host}. To manage it as ${name}`;
+  if (!isInUse) return undefined;
+  if (identity === undefined || identity.superseded)
+    return `${data} already manages another machine as ${name}; use "controller --data DIRECTORY" for each environment. If this machine replaces it`;
+  if (identity.isCopy) return `this machine is a copy or a restore of ${name}. If it replaces the original`;
+  return isRevoked ? `${name} was revoked. To manage it again` : undefined;
 }

@@ -4,13 +4,17 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Client } from '../client/client.ts';
 import type { Context } from '../context.ts';
 import { readPasswords, type Target, targetsOf } from '../enroll/targets.ts';
+import { withResumedParameters } from '../runs/resumed-run.ts';
+import { loadPlan } from '../runs/saved-plan.ts';
 import { printFindings, uploadSite } from '../site.ts';
 import type { StandaloneController } from './controller.ts';
 import type { StandaloneOptions, Subject } from './request.ts';
 
 /** A machine to run an agent on. */
-export interface Machine extends Pick<Target, 'labels' | 'login'> {
+export interface Machine extends Pick<Target, 'login'> {
   readonly name: string;
+  /** Its groups, if an inventory lists it. */
+  readonly labels?: Target['labels'];
 }
 
 /** Returns the names of the hosts that a command needs. If the site is invalid, prints why and returns undefined. */
@@ -21,15 +25,30 @@ export async function hostsOf(
   subject: Subject,
 ): Promise<readonly string[] | undefined> {
   if ('run' in subject) return hostsOfRun(controller, client, subject.run as RunId);
-  // The command uploads the site again, and prints the hints then.
-  const quiet = { ...context, stderr: { write: () => true } as unknown as Context['stderr'] };
-  const loaded = await uploadSite(client, quiet, subject.site, subject.parameters);
+  const loaded = await bundleOf(client, context, subject);
   const { site, findings } = loaded.ok
     ? await client.call('site.validate', { bundle: loaded.bundle })
     : { site: null, findings: loaded.findings };
+  if (site?.enrolled !== undefined) {
+    throw new ControllerError('usage', `${site.name} uses enrolled(), which needs a controller that keeps running`, {
+      hint: 'for --ssh and --local, list the hosts in the site',
+    });
+  }
   if (site !== null) return [...new Set([...Object.keys(site.hosts), ...controller.hostsWith(site.name)])];
   printFindings(findings, context);
   return undefined;
+}
+
+async function bundleOf(
+  client: Client,
+  context: Context,
+  { site, parameters }: Exclude<Subject, { readonly run: string }>,
+): ReturnType<typeof uploadSite> {
+  const saved = site === undefined ? undefined : await loadPlan(client, context, site);
+  if (saved !== undefined) return { ok: true, bundle: saved.request.bundle };
+  // The command uploads the site again, and prints the hints then.
+  const quiet = { ...context, stderr: { write: () => true } as unknown as Context['stderr'] };
+  return uploadSite(client, quiet, site, parameters && (await withResumedParameters(client, parameters)));
 }
 
 /** Returns the hosts that a run worked on, and the other hosts of its site. */
@@ -54,22 +73,25 @@ export async function machinesOf(
 ): Promise<readonly Machine[]> {
   if (options.local) {
     const login = { destination: null, args: [], ...(await readPasswords(context, options)) };
-    return [{ name: localName(options.host, hosts), labels: {}, login }];
+    return [{ name: localName(options.host, hosts), login }];
   }
   if (hosts.length === 0) return [];
-  const { host: _, ssh: __, limit: ___, ...login } = options as StandaloneOptions & { readonly limit?: string };
+  const { host: _, ssh: __, limit: ___, ...login } = options;
   const targets = await targetsOf(context, {
     ...login,
     label: [],
     ssh: options.inventory === undefined ? hosts : true,
   });
+  const byName = new Map(targets.map((target) => [target.name, target]));
+  const unused = targets.length - hosts.filter((name) => byName.has(name)).length;
+  if (unused > 0)
+    context.stderr.write(`Ignoring ${unused} of the inventory's ${targets.length} hosts: not in the site.\n`);
   return hosts.map((name) => {
-    const { labels, login } = targets.find((target) => target.name === name) ?? NOT_LISTED;
-    return { name, labels, login };
+    const target = byName.get(name);
+    if (target === undefined) return { name, login: { unsupported: 'not in the inventory' } };
+    return { name, login: target.login, ...(options.inventory && { labels: target.labels }) };
   });
 }
-
-const NOT_LISTED = { labels: {}, login: { unsupported: 'not in the inventory' } };
 
 /** Requires a name that matches, so that a site for a server is not applied to a laptop by mistake. */
 function localName(given: string | undefined, hosts: readonly string[]): string {

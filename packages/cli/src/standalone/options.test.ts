@@ -14,6 +14,8 @@ test.each<[StandaloneOptions, string]>([
   [{ ssh: true, host: 'a' }, '--host requires --local'],
   [{ inventory: ['hosts.ini'] }, '--inventory requires --ssh'],
   [{ local: true, user: 'me' }, '--user requires --ssh'],
+  [{ replace: ['a'] }, '--replace requires --ssh or --local'],
+  [{ local: true, askApproval: true }, '--ask-approval needs a controller'],
   [{ ssh: true, detach: true }, '--detach needs a controller'],
 ])('rejects %j', async (options, message) => {
   await expect(run(options)).rejects.toThrow(message);

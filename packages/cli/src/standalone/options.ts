@@ -8,13 +8,19 @@ import type { StandaloneCommand, StandaloneOptions } from './request.ts';
 const GROUP = 'Without a controller:';
 
 /** Adds `--ssh`, `--local` and the options that go with them. */
-export function standaloneOptions(command: Command, { withImage = false } = {}): Command {
+export function standaloneOptions(command: Command, { isApply = false } = {}): Command {
   const image = new Option('--image', 'with --local: leave no agent, identity or state, for building a machine image');
+  const replace = new Option(
+    '--replace <host>',
+    'accept a rebuilt, restored or foreign machine as this host; may be repeated',
+  )
+    .argParser((host: string, earlier: readonly string[] = []) => [...earlier, host])
+    .conflicts(['check', 'image']);
   const options = [
     new Option('--ssh', "reach the site's hosts through SSH, with a temporary controller").conflicts('local'),
     new Option('--local', 'work on this machine, with a temporary controller'),
     new Option('--host <name>', "with --local: this machine's name in the site"),
-    ...(withImage ? [image] : []),
+    ...(isApply ? [image, replace] : []),
     ...loginOptions(),
   ];
   for (const option of options) command.addOption(option.helpGroup(GROUP));
@@ -39,8 +45,11 @@ function checkUsage(options: StandaloneOptions): void {
   };
   if (options.local === undefined && (options.host ?? options.image) !== undefined)
     refuse(`${options.image ? '--image' : '--host'} requires --local`);
-  if (options.detach === true && (options.ssh ?? options.local))
-    refuse('--detach needs a controller that keeps running; omit --ssh and --local');
+  const isStandalone = (options.ssh ?? options.local) === true;
+  if (options.replace !== undefined && !isStandalone) refuse('--replace requires --ssh or --local');
+  const needsServer = (options.detach && '--detach') || (options.askApproval && '--ask-approval');
+  if (needsServer && isStandalone)
+    refuse(`${needsServer} needs a controller that keeps running; omit --ssh and --local`);
   if (options.ssh) return;
   const isGiven = (option: Option) => Reflect.get(options, option.attributeName()) !== undefined;
   const stray = loginOptions().find((option) => isGiven(option) && !(options.local && option.long?.includes('sudo')));

@@ -7,13 +7,16 @@ export interface StandaloneOptions extends LoginOptions {
   readonly local?: true;
   readonly host?: string;
   readonly image?: true;
+  readonly replace?: readonly string[];
+  readonly limit?: string;
+  readonly askApproval?: boolean;
   readonly check?: boolean;
   readonly detach?: boolean;
 }
 
 /** The site or run that a command works on. It determines the hosts that it needs. */
 export type Subject =
-  | { readonly site: string | undefined; readonly parameters: ParameterOptions | null }
+  | { readonly site: string | undefined; readonly parameters: (ParameterOptions & { readonly resume?: string }) | null }
   | { readonly run: string };
 
 export interface StandaloneCommand {

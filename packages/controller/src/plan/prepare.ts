@@ -1,5 +1,4 @@
 import {
-  type Fault,
   type Finding,
   type HostName,
   type InstanceId,
@@ -14,7 +13,6 @@ import {
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { DeclaredPackage } from '@rolecall/protocol/package-rules';
 import { type Packs, packsOf } from '../agents/packs/site-packs.ts';
-import type { Database } from '../store/database.ts';
 import { findHost } from '../store/hosts.ts';
 import { nextTurn } from '../time-slicing.ts';
 import { storeCatalogTogether } from './catalog.ts';
@@ -46,6 +44,7 @@ import { refuseUnknownUses, withImmediateRestart } from './restarts.ts';
 import { roleWarnings } from './role-warnings.ts';
 import { scopeLocks } from './scope-locks.ts';
 import { type Part, tagFilterFor, unselectedSecrets } from './tag-filter.ts';
+import { unreachableReason } from './unreachable-reason.ts';
 
 /** Instances prepared concurrently: enough to keep the evaluators busy, few enough for one event-loop turn. */
 const CONCURRENCY = 64;
@@ -244,10 +243,10 @@ export async function prepareInstance(
   };
   const none = { ...common, catalog: null, secrets: [], becomes: null };
   if (like === null && findHost(services.database, host) === undefined)
-    return { ...none, outcome: 'unreachable', why: neverEnrolled(host) };
+    return { ...none, outcome: 'unreachable', why: unreachableReason(services, host) };
   if (context === null) return { ...none, outcome: why?.code === 'deferred' ? 'skipped' : 'failed', why };
   if (indexOfHost(context.peers, host) === -1)
-    return { ...none, outcome: 'unreachable', why: unreachableReason(services.database, host) };
+    return { ...none, outcome: 'unreachable', why: unreachableReason(services, host) };
   const frozen = await frozenOn(evaluator, { role }, context, host);
   const owner = ownerOf(site, former, instance);
   rejectFrozenChanges(services.database, owner, frozen);
@@ -273,22 +272,3 @@ function ownerOf(site: SiteDocument, former: PreviousInstances, instance: Instan
 /** Cluster members take the maintenance lock, so that membership cannot change while they are being restarted. */
 const memberLocks = (use: UseName, role: RoleDocument): PreparedInstance['locks'] =>
   formsCluster({ role }) ? [{ of: 'cluster', cluster: use, lock: 'maintenance' }] : [];
-
-const neverEnrolled = (host: HostName): Fault => ({
-  code: 'not_enrolled',
-  message: `${host} was never enrolled`,
-  hint: `enrol it with: controller enroll --host ${host}`,
-});
-
-const unreachableReason = (database: Database, host: HostName): Fault =>
-  findHost(database, host)?.revoked === true
-    ? {
-        code: 'revoked',
-        message: `${host} was revoked or removed`,
-        hint: `remove it from the site, or enrol it again: controller enroll --host ${host}`,
-      }
-    : {
-        code: 'never_seen',
-        message: `${host} is enrolled, but has not reported any facts yet`,
-        hint: "check the agent's log: journalctl -u rolecall-agent",
-      };

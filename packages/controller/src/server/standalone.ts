@@ -1,9 +1,11 @@
+import type { HostName } from '@rolecall/protocol';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import { sessionScript } from '../agents/enroll/script.ts';
 import type { Parts } from '../api/parts.ts';
 import { appliedEdges } from '../store/applied.ts';
+import { commit } from '../store/commit.ts';
 import { findHost } from '../store/hosts.ts';
-import { unappliedInstances } from '../store/instance-owners.ts';
+import { ownedOn, unappliedInstances } from '../store/instance-owners.ts';
 
 /** Lets the CLI start agents for `--ssh` and `--local`. */
 export interface Standalone {
@@ -11,6 +13,12 @@ export interface Standalone {
   session(): Promise<{ readonly script: string; readonly files: ReadonlyMap<string, string> }>;
   /** Returns the hosts that have resources of a site, even if it no longer declares them. */
   hostsWith(site: string): readonly string[];
+  /** Whether any site has applied, or begun to apply, a role to the host. */
+  isInUse(host: HostName): boolean;
+  /** Replaces a host's labels, even if it has never connected. */
+  declare(host: HostName, labels: Readonly<Record<string, string>>): void;
+  /** Forgets what was applied to a host, without changing the host. */
+  forgetRoles(host: HostName): void;
 }
 
 export function openStandalone({ database, hub, hostCa, agentFiles }: Parts): Standalone {
@@ -26,6 +34,11 @@ export function openStandalone({ database, hub, hostCa, agentFiles }: Parts): St
       const agent = await agentFiles();
       const files = new Map([agent.bundle, ...agent.runtimes].map(({ sha256, path }) => [sha256, path]));
       return { script: sessionScript(agent, hostCa.certificate), files };
+    },
+    isInUse: (host) => ownedOn(database, host).length > 0,
+    declare: (host, labels) => void commit(database, ['declareHost', host, labels]),
+    forgetRoles(host) {
+      for (const { site, instance } of ownedOn(database, host)) commit(database, ['forgetInstance', site, instance]);
     },
     hostsWith(site) {
       const started = unappliedInstances(database, site).map(({ instance }) => instance);

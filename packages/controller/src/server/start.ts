@@ -196,6 +196,7 @@ async function start(
   const parts: Parts = {
     data,
     url,
+    standalone: options.standalone,
     database,
     hub,
     blobs,

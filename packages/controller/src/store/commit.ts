@@ -27,7 +27,15 @@ import { dropEvaluations } from './evaluations.ts';
 import { putFacts } from './facts.ts';
 import { keepAutomaticVersions, setHostPolicy } from './host-policies.ts';
 import { setSiteHosts } from './host-roles.ts';
-import { enrolHost, recordHostAddress, recordHostConnection, recordLastSeen, revokeHost, setLabels } from './hosts.ts';
+import {
+  declareHost,
+  enrolHost,
+  recordHostAddress,
+  recordHostConnection,
+  recordLastSeen,
+  revokeHost,
+  setLabels,
+} from './hosts.ts';
 import { forgetIdentity, markIdentitiesRestored, markIdentityForRestore, recordIdentityFile } from './identities.ts';
 import { recordInstanceOwner } from './instance-owners.ts';
 import { jobAccepted, jobFoundDone, recordJobEnd, recordJobOutput, recordJobStart, renameJobs } from './jobs.ts';
@@ -59,6 +67,7 @@ const WRITES = {
   ...{ raiseRollbackLimit, setRetention },
   ...{ addCertificate, recordCertificateUse, addToken, recordEnrollResponse, revokeToken, spendToken },
   ...{
+    declareHost,
     enrolHost,
     recordHostAddress,
     recordHostConnection,

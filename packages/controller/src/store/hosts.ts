@@ -92,6 +92,14 @@ export function enrolHost(
   addCertificate(database, identity.id, identity);
 }
 
+/** Replaces a host's labels. A host that does not exist yet is added as revoked, until it enrolls. */
+export const declareHost = (database: Database, name: HostName, labels: Readonly<Record<string, string>>): number =>
+  database.run(
+    `INSERT INTO host (name, labels, enrolled, revoked) VALUES (?, ?, ?, ?)
+     ON CONFLICT (name) DO UPDATE SET labels = excluded.labels`,
+    ...[name, JSON.stringify(labels), Date.now(), Date.now()],
+  );
+
 export const setLabels = (database: Database, name: HostName, labels: Readonly<Record<string, string>>): number =>
   database.run('UPDATE host SET labels = ? WHERE name = ?', JSON.stringify(labels), name);
 

@@ -1,4 +1,4 @@
-import type { InstanceId, RunId } from '@rolecall/protocol';
+import type { HostName, InstanceId, RunId } from '@rolecall/protocol';
 import type { Database } from './database.ts';
 
 /** The site that owns an instance. Ownership starts when the instance is first dispatched to its host. */
@@ -23,6 +23,13 @@ export const recordInstanceOwner = (
 
 export const forgetOwner = (database: Database, site: string, instance: InstanceId): number =>
   database.run('DELETE FROM instance_owner WHERE site = ? AND instance = ?', site, instance);
+
+/** Returns the instances of all sites on a host. */
+export const ownedOn = (database: Database, host: HostName): readonly InstanceOwner[] =>
+  database.all<InstanceOwner>(
+    "SELECT instance, site, run, since FROM instance_owner WHERE substr(instance, instr(instance, '@') + 1) = ?",
+    host,
+  );
 
 /** Returns every instance owned by a site other than `site`. */
 export const ownedByOthers = (database: Database, site: string): ReadonlyMap<InstanceId, InstanceOwner> =>

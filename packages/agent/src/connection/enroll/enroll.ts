@@ -21,6 +21,8 @@ export interface EnrolOptions {
   readonly unlessEnrolled?: boolean;
   /** Enroll again even if this token was already used here. */
   readonly force: boolean;
+  /** Keep the existing sealing key, so that snapshots stay readable. Only for the machine that owns that key. */
+  readonly keepSealingKey?: boolean;
 }
 
 /** `kept` means that the host was already enrolled with this token, and `enrolled before` with a different one. */
@@ -49,6 +51,8 @@ export async function enrol(options: EnrolOptions): Promise<EnrolResult> {
   }
   mkdirSync(options.settingsFolder, { recursive: true });
   chmodSync(options.settingsFolder, 0o700);
+  if (options.keepSealingKey && existsSync(files.sealingKey))
+    writeDurably(`${files.sealingKey}.new`, readFileSync(files.sealingKey, 'utf8'), 0o600);
   const keys = newKeys(files);
   const enrolled = await requestEnrolment(options.controller, enrolmentBody(options.token, options.hostname, keys));
   checkCertificate(enrolled.certificate, createPrivateKey(keys.key));

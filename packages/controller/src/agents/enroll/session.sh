@@ -9,7 +9,6 @@ rolecall_session() {
   cd /
   LC_ALL=C.UTF-8
   export LC_ALL
-  unset https_proxy HTTPS_PROXY http_proxy HTTP_PROXY
 
   bundle=@BUNDLE@
   root=/opt/rolecall
@@ -26,7 +25,8 @@ rolecall_session() {
   if ! command -v dpkg >/dev/null || [ ! -d /run/systemd/system ]; then
     fail 'unsupported system: the agent needs Debian or Ubuntu, booted with systemd'
   fi
-  if [ -e /etc/systemd/system/@UNIT@ ]; then
+  is_enrolled() { [ -e /etc/systemd/system/@UNIT@ ]; }
+  if is_enrolled; then
     fail 'this host is enrolled with a controller; use that controller, without --ssh or --local'
   fi
   architecture=$(dpkg --print-architecture)
@@ -45,7 +45,13 @@ rolecall_session() {
   for path in "$root" "$settings" "$state"; do [ -e "$path" ] || created="$created $path"; done
   keep=yes
   clean_up() {
-    rm -rf "$work" "$root/.unpacked" "$root/.download"
+    # The tunnel creates this file if nothing was applied to this host.
+    if [ "$keep" = if-used ] && [ -e "$work/unused" ]; then keep=no; fi
+    rm -rf "$work" "$root/.download"
+    # A real enrollment may have happened in the meantime.
+    if is_enrolled; then return 0; fi
+    rm -rf "$root/.unpacked"
+    rmdir /run/rolecall 2>/dev/null || true
     [ "$keep" = no ] || return 0
     rm -f "$settings/agent.json" "$settings"/agent.key* "$settings"/agent.crt* "$settings"/sealing.key* "$settings/ca.crt"
     systemctl stop rolecall-steps.slice 2>/dev/null || true
@@ -55,14 +61,14 @@ rolecall_session() {
     done
     rm -rf /run/rolecall
   }
-  [ -e "$settings/agent.json" ] || keep=no
   trap clean_up EXIT
   trap 'exit 1' HUP INT PIPE TERM
 
   setting() { sed -n "s/^.*\"$1\": *\"\([^\"]*\)\".*$/\1/p" "$settings/agent.json" 2>/dev/null | head -n 1; }
   machine=$(cat /sys/class/dmi/id/product_uuid /etc/machine-id 2>/dev/null | sha256sum | cut -d ' ' -f 1)
   echo "hello $machine $(setting hostId) $(setting machine)"
-  read -r wanted token
+  read -r mode action token
+  [ -e "$settings/agent.json" ] || keep=no
 
   # /run is too small for the runtime on some hosts, so the download is a link to the disk.
   mkdir -p "$work" "$root/.download"
@@ -80,11 +86,11 @@ rolecall_session() {
 @CA@
 ROLECALL_CA
 
-  [ "$wanted" != keep ] || keep=yes
+  if [ "$keep" = no ] && [ "$mode" = keep ]; then keep=if-used; fi
   umask 077
   mkdir -p "$state"
   echo tunnel
-  ROLECALL_TOKEN=$token "$root/current/node" "$root/current/agent.cjs" tunnel "$work/ca.crt"
+  ROLECALL_TOKEN=$token "$root/current/node" "$root/current/agent.cjs" tunnel "$action"
 }
 
 # The shell must not read any further commands, because the rest of stdin is data.
