@@ -1,4 +1,5 @@
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { browserLogin, signInOrigin } from '../client/browser-login.ts';
 import { connect } from '../client/client.ts';
 import { readContexts, writeContexts } from '../client/contexts.ts';
 import { serverIdentity } from '../client/server-identity.ts';
@@ -6,23 +7,28 @@ import { confirm } from '../confirm.ts';
 import type { Context } from '../context.ts';
 import type { Define } from '../define.ts';
 import { EXIT } from '../exit.ts';
+import { openBrowser } from '../open-browser.ts';
 import { askPassword, readPasswordFile } from '../ssh/read-password.ts';
 
 interface Options {
   readonly name?: string;
   readonly fingerprint?: string;
   readonly tokenFile?: string;
+  readonly withToken?: boolean;
+  readonly open: boolean;
 }
 
 const DEFAULT_PORT = 7443;
 
-/** `controller login URL`: checks a controller and a token, and saves them as the current context. */
+/** `controller login URL`: verifies a controller, signs in, and saves the result as the current context. */
 export const define: Define = (command, context) => {
   command
     .argument('<url>', `the controller's address, such as https://controller.example.net:${DEFAULT_PORT}`)
     .option('--name <name>', "the context's name (default: the controller's host name)")
     .option('--fingerprint <hash>', 'trust the controller only if it has this fingerprint, instead of asking')
     .option('--token-file <file>', 'read the token from a file, instead of asking')
+    .option('--with-token', 'ask for a token, even if the controller offers OpenID')
+    .option('--no-open', 'print the sign-in link without opening a browser')
     .action(async (url: string, options: Options) => {
       process.exitCode = await login(context, parseUrl(url), options);
     });
@@ -46,10 +52,7 @@ async function login(context: Context, url: URL, options: Options): Promise<numb
   const question = 'Does "controller contexts fingerprint" print the same on the controller?';
   if (options.fingerprint === undefined && ca !== undefined && !(await confirm(question, context, 'login')))
     return EXIT.refused;
-  const file = options.tokenFile ?? context.options.token ?? environment.ROLECALL_TOKEN_FILE;
-  const token = (
-    file === undefined ? await askPassword('Token: ', 'login without --token-file', context) : readPasswordFile(file)
-  ).trim();
+  const token = (await obtainToken(context, { url, ca }, options)).trim();
   await connect({ by: 'https', url, token, ca }).call('status', {});
   const name = options.name ?? url.hostname;
   const saved = { url: url.origin, token, ...(ca === undefined ? {} : { ca }) };
@@ -58,4 +61,19 @@ async function login(context: Context, url: URL, options: Options): Promise<numb
   const override = ['ROLECALL_CONTEXT', 'ROLECALL_CONTROLLER', 'ROLECALL_DATA'].find((key) => key in environment);
   if (override !== undefined) stderr.write(`warning: ${override} is set, and takes precedence over it\n`);
   return EXIT.fine;
+}
+
+async function obtainToken(
+  context: Context,
+  server: { readonly url: URL; readonly ca: string | undefined },
+  options: Options,
+): Promise<string> {
+  const file = options.tokenFile ?? context.options.token ?? context.environment.ROLECALL_TOKEN_FILE;
+  if (file !== undefined) return readPasswordFile(file);
+  const origin = options.withToken ? undefined : await signInOrigin(server);
+  if (origin === undefined) return askPassword('Token: ', 'login without --token-file', context);
+  return browserLogin(server, origin, (link) => {
+    context.stderr.write(`Sign in with a browser on this machine, or use --with-token:\n${link}\n`);
+    if (options.open) openBrowser(link);
+  });
 }

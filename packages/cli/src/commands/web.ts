@@ -1,6 +1,6 @@
-import { spawn } from 'node:child_process';
 import type { Define } from '../define.ts';
 import { openClient } from '../open.ts';
+import { openBrowser } from '../open-browser.ts';
 
 /** `controller web`: opens the web UI, signed in as the current operator. */
 export const define: Define = (command, context) => {
@@ -13,10 +13,6 @@ export const define: Define = (command, context) => {
       const link = `${pageUrl}/#ticket=${ticket}`;
       context.stderr.write('single-use sign-in link, valid for one minute:\n');
       context.stdout.write(`${link}\n`);
-      // xdg-open fails without a desktop. Ignore that, since the link has already been printed.
-      if (open)
-        spawn('xdg-open', [link], { stdio: 'ignore', detached: true })
-          .on('error', () => {})
-          .unref();
+      if (open) openBrowser(link);
     });
 };

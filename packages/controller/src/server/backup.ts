@@ -20,7 +20,7 @@ export const backupRoute = () => {
   return {
     GET: async (parts: Parts, request: IncomingMessage, response: ServerResponse): Promise<void> => {
       const { operators, audit, database, data, url, version } = parts;
-      const operator = operators.identify(request.headers.authorization);
+      const operator = parts.sessions.identify(request.headers.authorization);
       if (operator === undefined)
         throw new ControllerError('no_operator', 'backing up the controller requires an operator token');
       checkAccess(operator, 'admin', 'backing up the controller');

@@ -33,7 +33,7 @@ export async function dispatch(
 function callerOf(parts: Parts, request: IncomingMessage): Operator {
   const { authorization } = request.headers;
   if (authorization === undefined && request.headers.cookie !== undefined) return operatorInBrowser(parts, request);
-  const operator = parts.operators.identify(authorization);
+  const operator = parts.sessions.identify(authorization);
   if (operator !== undefined) return operator;
   throw new ControllerError('no_operator', 'the controller does not recognise this token', {
     hint: "the controller's own token is in operator.token in its data directory",

@@ -244,7 +244,7 @@ const startOf = (range: string | undefined): number => Number(/^bytes=(\d{1,15})
 
 async function mayFetch(parts: Parts, request: IncomingMessage, hash: Sha256): Promise<boolean> {
   const { authorization } = request.headers;
-  const operator = parts.operators.identify(authorization);
+  const operator = parts.sessions.identify(authorization);
   if (operator !== undefined) return mayDownloadBlobs(operator);
   const peer = identifyPeerHost(parts, request.socket);
   const token = bearer(authorization);
@@ -261,7 +261,7 @@ async function mayFetch(parts: Parts, request: IncomingMessage, hash: Sha256): P
 
 /** Operators upload blobs only as site bundles, so this requires `operate` access. */
 const putBlob: RouteHandler = async (parts, request, response, [name]) => {
-  const operator = parts.operators.identify(request.headers.authorization);
+  const operator = parts.sessions.identify(request.headers.authorization);
   if (operator === undefined) throw new ControllerError('no_operator', 'uploading a blob requires an operator token');
   grantsFor(operator, 'blobs.missing', 'operate', 'uploading a blob');
   if (Number(request.headers['content-length']) > MAX_BUNDLE_BYTES) {
@@ -274,7 +274,7 @@ const putBlob: RouteHandler = async (parts, request, response, [name]) => {
 
 /** Appends a chunk to an upload at `upload-offset`. Received bytes are kept even if the request is cut off. */
 const patchArtifact: RouteHandler = async (parts, request, response, [name]) => {
-  const operator = parts.operators.identify(request.headers.authorization);
+  const operator = parts.sessions.identify(request.headers.authorization);
   if (operator === undefined)
     throw new ControllerError('no_operator', 'uploading an artifact requires an operator token');
   grantsFor(operator, 'artifacts.begin', 'operate', 'uploading an artifact');

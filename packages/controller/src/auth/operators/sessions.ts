@@ -7,7 +7,8 @@ import type { Database } from '../../store/database.ts';
 import { listSessions, type StoredSession, sessionOf } from '../../store/sessions.ts';
 import { highest } from './access.ts';
 import { type GroupGrants, grantsOfGroups } from './groups.ts';
-import type { Operator, Operators } from './operators.ts';
+import { LoginCodes } from './login-codes.ts';
+import { bearer, type Operator, type Operators } from './operators.ts';
 
 /** Idle timeout and maximum lifetime of a session, in milliseconds. */
 const IDLE_MS = 12 * 3_600_000;
@@ -17,6 +18,8 @@ const OIDC_MAX_AGE_MS = 12 * 3_600_000;
 /** Lifetime of a `controller web` sign-in link in milliseconds, and the maximum number outstanding. */
 const TICKET_MS = 60_000;
 const MAX_TICKETS = 100;
+/** Marks a session of the command line. A cookie never contains a dot, so it cannot be used as a token. */
+const CLI_PREFIX = 'rcs.';
 
 /** The user who is signing in: a token holder, or an OIDC user with their groups. */
 export interface SignInIdentity {
@@ -24,8 +27,12 @@ export interface SignInIdentity {
   readonly groups?: readonly string[];
 }
 
-/** Manages browser sessions. A session cookie is useless anywhere else, and expires with its operator's token. */
+/**
+ * Manages the sessions of browsers and of `controller login`. A session cookie is useless anywhere else, and expires
+ * with its operator's token.
+ */
 export class Sessions {
+  readonly loginCodes = new LoginCodes<{ readonly identity: SignInIdentity; readonly subject: string }>();
   readonly #database: Database;
   readonly #operators: Operators;
   /** Returns the current group grants. Empty if OIDC is not configured. */
@@ -40,9 +47,35 @@ export class Sessions {
   }
 
   /** Creates a session and returns its cookie value. `extraChanges` are written in the same commit. */
-  open({ name, groups }: SignInIdentity, address: string | null, ...extraChanges: readonly StoreWrite[]): string {
+  open(identity: SignInIdentity, address: string | null, ...extraChanges: readonly StoreWrite[]): string {
+    return this.#open('', identity, address, extraChanges);
+  }
+
+  /** Like `open`, but returns a token for the command line. */
+  openForCli(identity: SignInIdentity, address: string | null, ...extraChanges: readonly StoreWrite[]): string {
+    return this.#open(CLI_PREFIX, identity, address, extraChanges);
+  }
+
+  /**
+   * Returns the operator for an `Authorization` header, which has an operator's token or that of a session.
+   * @throws ControllerError `no_operator` if the session has ended
+   */
+  identify(header: string | undefined): Operator | undefined {
+    const token = bearer(header);
+    if (!token?.startsWith(CLI_PREFIX)) return this.#operators.identify(header);
+    const operator = this.operatorOf(token);
+    if (operator !== undefined) return operator;
+    throw new ControllerError('no_operator', 'your session has ended', { hint: 'run controller login again' });
+  }
+
+  #open(
+    prefix: string,
+    { name, groups }: SignInIdentity,
+    address: string | null,
+    extraChanges: readonly StoreWrite[],
+  ): string {
     const now = Date.now();
-    const value = randomBytes(32).toString('base64url');
+    const value = prefix + randomBytes(32).toString('base64url');
     commit(
       this.#database,
       ['dropSessionsBefore', now - IDLE_MS, now - MAX_AGE_MS],

@@ -6,6 +6,7 @@ import { SIGN_IN_S } from '../../auth/oidc/provider.ts';
 import { grantsOfGroups } from '../../auth/operators/groups.ts';
 import { faultFor } from '../../fault.ts';
 import { sendJson } from '../http/respond.ts';
+import { cliRequestIn, exchangeCode } from './cli-sign-in.ts';
 import { cookie, cookieNamed } from './cookies.ts';
 import { addressOf, sessionCookie } from './session.ts';
 
@@ -18,14 +19,17 @@ const STATE_COOKIE = '__Host-rolecall-sign-in';
 const ERROR_COOKIE = '__Host-rolecall-refused';
 const MAX_ERROR_LENGTH = 3_000;
 
-type SignInDeps = Pick<Parts, 'sessions' | 'provider' | 'groups' | 'log'>;
+type SignInDeps = Pick<Parts, 'sessions' | 'provider' | 'groups' | 'log' | 'pageUrl'>;
 
 /**
  * `/sign-in` returns the provider's name, `/sign-in/begin` redirects to it, and `/sign-in/callback` handles the return.
+ * `/sign-in/cli` tells the command line where browsers sign in.
  */
 export const signInRoutes = {
+  POST: exchangeCode,
   GET: async (parts: SignInDeps, request: IncomingMessage, response: ServerResponse, [step]: readonly string[]) => {
     if (step === undefined) return sendJson(response, 200, { provider: parts.provider?.title ?? null });
+    if (step === 'cli' && parts.provider !== undefined) return sendJson(response, 200, { url: parts.pageUrl });
     if (step !== 'begin' && step !== 'callback') throw new ControllerError('not_found', 'not found');
     try {
       await (step === 'begin' ? begin : finish)(parts, request, response);
@@ -74,7 +78,13 @@ async function finish(parts: SignInDeps, request: IncomingMessage, response: Ser
     });
   }
   const subject = `${provider.title} ${person.subject}, groups ${mappedGroups.join(', ')}`;
-  const value = sessions.open({ name: person.name, groups: mappedGroups }, addressOf(request), [
+  const identity = { name: person.name, groups: mappedGroups };
+  const cli = cliRequestIn(person.path);
+  if (cli !== undefined) {
+    const code = sessions.loginCodes.issue({ identity, subject }, cli.challenge);
+    return redirect(response, `http://127.0.0.1:${cli.port}/?code=${code}&state=${cli.challenge}`, [expiredCookie(STATE_COOKIE)]);
+  }
+  const value = sessions.open(identity, addressOf(request), [
     'recordDeed',
     { operator: person.name, verb: 'sign-in', subject },
   ]);
