@@ -2,6 +2,7 @@ import { createHash, randomBytes } from 'node:crypto';
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { succeed } from './harness/commands.ts';
 import { type Fleet, out, startFleet } from './harness/fleet.ts';
 
 const CONTENT = randomBytes(3_000_000);
@@ -43,6 +44,29 @@ test('a missing file fails only its own host, and empty files work', async () =>
   });
   expect([existsSync(local('back/a/only')), existsSync(local('back/b/only'))]).toEqual([true, false]);
   expect((await cp(local('data'), 'a:/missing/')).stderr).toContain('is not a directory');
+});
+
+test('keeps the title of a stored artifact, the mode of a private file, and the target of a planted link', async () => {
+  writeFileSync(local('release'), 'release', { mode: 0o600 });
+  await succeed(fleet, ['artifacts', 'add', local('release'), '--name', 'shop', '--version', '1.4']);
+  const plant = 'echo mine >/root/mine; ln -s /root/mine /tmp/release; chown -h daemon /tmp/release';
+  await out(fleet.host('b'), 'sh', '-c', plant);
+  expect(await cp(local('release'), '*:/tmp/')).toMatchObject({
+    exitCode: 4,
+    stderr: expect.stringContaining('b: not copied: /tmp/release is a link that root does not own'),
+  });
+  expect(await out(fleet.host('a'), 'stat', '-c', '%a', '/tmp/release')).toBe('600\n');
+  expect(await fleet.host('b').readFile('/root/mine')).toBe('mine\n');
+  expect((await succeed(fleet, ['artifacts'])).stdout).toMatch(/shop +1\.4/);
+});
+
+test('copies a log that keeps growing, and a file in /proc', async () => {
+  await out(fleet.host('a'), 'cp', '/root/data', '/root/log');
+  await out(fleet.host('a'), 'systemd-run', 'sh', '-c', 'while echo line >>/root/log; do sleep 0.01; done');
+  expect(await cp('a:/root/log', local('back'))).toMatchObject({ exitCode: 0 });
+  expect(readFileSync(local('back/a/log')).subarray(0, CONTENT.length).equals(CONTENT)).toBe(true);
+  expect(await cp('a:/proc/version', local('back'))).toMatchObject({ exitCode: 0 });
+  expect(readFileSync(local('back/a/version'), 'utf8')).toMatch(/^Linux/);
 });
 
 test('an operator who may not download artifacts cannot send one to a host', async () => {

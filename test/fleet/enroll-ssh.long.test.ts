@@ -131,6 +131,24 @@ test('a stopped agent is started, and keeps its key', async () => {
   expect(await key()).toBe(before);
 });
 
+test('--user overrides ansible.cfg, a forced terminal is ignored, and an ssh wrapper is reported', async () => {
+  const address = lab.host('jump').address;
+  write('odd.ini', `jump ansible_ssh_extra_args=-tt\nwrapped ansible_host=${address} ansible_ssh_executable=tsh\n`);
+  const { stdout } = await cli('enroll', '--ssh', '--inventory', 'odd.ini', '--user', 'root');
+  expect(stdout).toMatch(/^wrapped +failed +ssh_executable is tsh/m);
+  expect(stdout).toContain('Hosts: 1 unchanged, 1 failed.');
+});
+
+test('a wrong proxy leaves a connected host as it is', async () => {
+  const result = await cli('enroll', '--ssh', 'jump', '--ssh-config', 'ssh_config', '--proxy', 'http://127.0.0.1:9');
+  expect(result).toMatchObject({
+    exitCode: 4,
+    stdout: expect.stringContaining('through the proxy; nothing was changed'),
+  });
+  expect((await lab.host('jump').exec(['test', '-e', '/etc/rolecall/proxy.env'])).exitCode).toBe(1);
+  expect((await hosts()).filter(({ linked }) => !linked)).toEqual([]);
+});
+
 test('an unknown host key is accepted only on request, and a changed one never', async () => {
   const enrollJump = (...args: readonly string[]) =>
     cli('enroll', '--ssh', 'jump', '--ssh-config', 'ssh_config', ...args);

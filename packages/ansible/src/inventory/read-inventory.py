@@ -26,13 +26,13 @@ def describe(host):
     def resolve(names):
         return {name: templar.template(variables[name]) for name in names if name in variables}
 
-    def option(key, plugin_type="connection", plugin_name="ssh"):
+    def option(key, plugin_type="connection", plugin_name="ssh", only_variables=False):
         definition = C.config.get_configuration_definitions(plugin_type, plugin_name)[key]
         values = resolve(entry["name"] for entry in definition.get("vars", []))
         # Before 2.19, an encrypted string is not a str.
         values = {name: str(value) if hasattr(value, "vault") else value for name, value in values.items()}
         value, origin = C.config.get_config_value_and_origin(key, plugin_type=plugin_type, plugin_name=plugin_name, variables=values)
-        return None if origin == "default" else value
+        return None if origin == "default" or (only_variables and not values) else value
 
     def text(value):
         return None if value in (None, "") else str(value)
@@ -43,7 +43,10 @@ def describe(host):
         "becomeMethod": str(general.get("ansible_become_method", C.DEFAULT_BECOME_METHOD)),
         "address": text(option("host")) or host.name,
         "port": text(option("port")),
-        "user": text(option("remote_user")),
+        "user": text(option("remote_user", only_variables=True)),
+        "defaultUser": text(option("remote_user")),
+        "sshProgram": text(option("ssh_executable")),
+        "sudoProgram": text(option("become_exe", "become", "sudo")),
         "keyFile": text(option("private_key_file")),
         "password": text(option("password")),
         "sudoPassword": text(option("become_pass", "become", "sudo")),

@@ -23,7 +23,11 @@ export interface ConnectionSettings {
   readonly becomeMethod: string;
   readonly address: string;
   readonly port: string | null;
+  /** From the host's variables only, because `--user` overrides `defaultUser`. */
   readonly user: string | null;
+  readonly defaultUser: string | null;
+  readonly sshProgram: string | null;
+  readonly sudoProgram: string | null;
   readonly keyFile: string | null;
   readonly password: string | null;
   readonly sudoPassword: string | null;

@@ -6,6 +6,7 @@ import { pipeline } from 'node:stream/promises';
 import { setTimeout as pause } from 'node:timers/promises';
 import { cacheFolder } from '@rolecall/compiler/content-cache';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { fetchThroughProxy } from './fetch-through-proxy.ts';
 import type { OnSent } from './send.ts';
 
 /** Maximum number of consecutive attempts that make no progress. */
@@ -70,7 +71,7 @@ async function fetchRest(url: URL, path: string, { isKnown }: Expectation, onFet
     const range: Record<string, string> =
       from === 0 ? {} : { range: `bytes=${from}-`, ...(tag === '' ? {} : { 'if-range': tag }) };
     const headers = { 'accept-encoding': 'identity', ...range };
-    const response = await fetch(url, { headers, signal: idle.signal });
+    const response = await fetchThroughProxy(url, { headers, signal: idle.signal });
     if (response.status === 416) {
       await response.body?.cancel();
       // An earlier attempt may have downloaded the whole file. The caller's checksum will confirm that.

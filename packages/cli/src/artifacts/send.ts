@@ -14,6 +14,7 @@ const MAX_BACKOFF_MS = 15_000;
 export interface Title {
   readonly name: string;
   readonly version: string | null;
+  readonly keepTitle?: true;
 }
 
 /** Progress callback. Receives the total number of bytes transferred so far. */

@@ -16,6 +16,11 @@ export function findController(context: Context): Address {
   const { options, environment } = context;
   const login = selectedLogin(context);
   if (login !== undefined) {
+    const isDefault = (options.context ?? environment.ROLECALL_CONTEXT) === undefined;
+    if (isDefault && existsSync(join(dataFolder(undefined, environment), 'control.sock')))
+      context.stderr.write(
+        `warning: using the saved login for ${login.url}; to use this machine's controller, add --data\n`,
+      );
     const tokenFile = options.token ?? environment.ROLECALL_TOKEN_FILE;
     const token = tokenFile === undefined ? login.token : read(tokenFile).trim();
     return { by: 'https', url: new URL(login.url), token, ca: options.ca === undefined ? login.ca : read(options.ca) };

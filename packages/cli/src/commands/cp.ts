@@ -26,7 +26,7 @@ export const define: Define = (command, context) => {
   command
     .argument('<source>', 'a local file, or HOSTS:/PATH')
     .argument('<destination>', 'HOSTS:/PATH, or a local directory')
-    .option('--mode <octal>', 'the mode on the hosts (default: that of the existing file, or 644)')
+    .option('--mode <octal>', 'the mode on the hosts (default: that of the existing file, or else of the source)')
     .option('--timeout <duration>', 'give up after this long', '1h')
     .addHelpText('after', EXAMPLES)
     .action(async (source: string, destination: string, { mode, timeout }: Options) => {

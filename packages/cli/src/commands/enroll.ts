@@ -48,7 +48,7 @@ export const define: Define = (command, context) => {
     .option('--automatic', 'let sites that opt in configure these hosts without an operator')
     .option('--expire-after <duration>', 'revoke each host once it has been offline for this long')
     .option('--uses <count>', 'number of hosts that can use the token', '1')
-    .option('--proxy <url>', 'HTTP proxy through which the hosts connect and download')
+    .option('--proxy <url>', 'HTTP proxy through which the hosts connect and download (or ROLECALL_PROXY)')
     .option('--proxy-bypass <list>', 'comma-separated domains and networks that the hosts reach without the proxy')
     .option('--cloud-init', 'print user data for VMs that enrol themselves on their first boot');
   addSshOptions(command)
@@ -71,7 +71,7 @@ export const define: Define = (command, context) => {
         ...(options.expireAfter !== undefined && {
           expireAfterMs: durationWithin('--expire-after', options.expireAfter, '1s', '365d'),
         }),
-        ...proxyOf(options),
+        ...proxyOf(options, context.environment),
         ...(options.cloudInit ? { cloudInit: true } : {}),
       });
       context.stdout.write(cloudInit ?? `${line}\n`);

@@ -25,8 +25,11 @@ export const define: Define = (command, context) => {
     mkdirSync(dir, { recursive: true });
     // The directory may already exist. Do not overwrite anything in it.
     cpSync(TEMPLATE, dir, { recursive: true, force: false });
-    for (const [name, content] of Object.entries(PROJECT_FILES))
-      if (!existsSync(join(dir, name))) writeFileSync(join(dir, name), `${JSON.stringify(content, null, 2)}\n`);
+    for (const [name, content] of Object.entries(PROJECT_FILES)) {
+      const file = join(dir, name);
+      if (existsSync(file)) context.stderr.write(`kept ${file}; make sure that it has ${JSON.stringify(content)}\n`);
+      else writeFileSync(file, `${JSON.stringify(content, null, 2)}\n`);
+    }
     if (!existsSync(join(dir, '.gitignore'))) writeFileSync(join(dir, '.gitignore'), 'node_modules\n');
     refreshEditorConfig(site);
     context.stdout.write(`created ${site}; next: controller validate ${site}\n`);

@@ -42,11 +42,18 @@ function parseUrl(text: string): URL {
 
 async function login(context: Context, url: URL, options: Options): Promise<number> {
   const { environment, stderr, stdout } = context;
+  const name = options.name ?? url.hostname;
+  const taken = Object.entries(readContexts(environment).contexts).find(([other]) => other === name)?.[1].url;
+  if (options.name === undefined && taken !== undefined && taken !== url.origin)
+    throw new ControllerError('usage', `The context ${name} is for ${taken}. Choose a name with --name.`);
   const { fingerprint, ca } = await serverIdentity(url);
   stderr.write(`${url.origin} has the fingerprint ${fingerprint}\n`);
   if (options.fingerprint !== undefined && options.fingerprint !== fingerprint) {
     throw new ControllerError('wrong_fingerprint', `expected the fingerprint ${options.fingerprint}`, {
-      hint: 'the token was not sent; check the address, and whether a proxy intercepts TLS',
+      hint:
+        ca === undefined
+          ? 'the token was not sent; this address has a publicly trusted certificate, so it needs no --fingerprint'
+          : 'the token was not sent; check the address, and whether a proxy intercepts TLS',
     });
   }
   const question = 'Does "controller contexts fingerprint" print the same on the controller?';
@@ -54,7 +61,6 @@ async function login(context: Context, url: URL, options: Options): Promise<numb
     return EXIT.refused;
   const token = (await obtainToken(context, { url, ca }, options)).trim();
   await connect({ by: 'https', url, token, ca }).call('status', {});
-  const name = options.name ?? url.hostname;
   const saved = { url: url.origin, token, ...(ca === undefined ? {} : { ca }) };
   writeContexts(environment, { current: name, contexts: { ...readContexts(environment).contexts, [name]: saved } });
   stdout.write(`logged in; the current context is ${name}\n`);

@@ -30,6 +30,18 @@ test('fails if there are no tests, or if one fails', () => {
   expect(controller('test')).toMatchObject({ status: 1, stdout: expect.stringContaining('Goodbye') });
 });
 
+test('runs files whose path looks like a pattern, and fails if a file has no tests', () => {
+  mkdirSync(join(dir, '[id]'));
+  writeFileSync(join(dir, 'motd.test.ts'), TEST);
+  writeFileSync(join(dir, '[id]/b.test.ts'), "throw new Error('boom');");
+  expect(controller('test')).toMatchObject({ status: 1, stdout: expect.stringContaining('boom') });
+  writeFileSync(join(dir, '[id]/b.test.ts'), '');
+  expect(controller('test')).toMatchObject({
+    status: 1,
+    stderr: expect.stringMatching(/no tests found in .*b.test.ts/),
+  });
+});
+
 test("the how-to's role passes its test after it has been packed and installed in a site", () => {
   const site = join(dir, 'site');
   mkdirSync(site);

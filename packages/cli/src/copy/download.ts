@@ -4,9 +4,12 @@ import { basename, join } from 'node:path';
 import type { Client } from '../client/client.ts';
 import { runCopy, type Transfer } from './run-copy.ts';
 
-/** The checksum goes to stderr. It detects a file that changed during the copy, and output that was altered. */
-const SEND =
-  '[ -f "$1" ] || { echo "$1 is missing or not a regular file" >&2; exit 1; }; cat -- "$1" && sha256sum <"$1" >&2';
+/**
+ * The checksum goes to stderr. It detects a file that was rewritten during the copy, and output that was altered. A log
+ * that only grows is copied up to its initial size. Files in /proc have the size 0, but are not empty.
+ */
+const SEND = `[ -f "$1" ] || { echo "$1 is missing or not a regular file" >&2; exit 1; }
+size=$(stat -Lc %s "$1") && { [ "$size" != 0 ] || size=-0; } && head -c "$size" "$1" && head -c "$size" "$1" | sha256sum >&2`;
 
 /** Copies a file from each host to `DIRECTORY/HOST/NAME`. Returns the exit code. */
 export async function download(client: Client, transfer: Transfer, directory: string): Promise<number> {

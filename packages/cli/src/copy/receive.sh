@@ -1,5 +1,5 @@
 #!/bin/sh
-# usage: receive SHA256 DESTINATION NAME MODE
+# usage: receive SHA256 DESTINATION NAME MODE MODE-IF-NEW
 # Downloads a file from the controller, and replaces the destination atomically. An existing file keeps its owner, and
 # its mode unless MODE is set.
 set -eu
@@ -7,8 +7,17 @@ settings=/etc/rolecall
 target=$2
 case $target in */) [ -d "$target" ] || { echo "$target is not a directory" >&2 && exit 1; } ;; esac
 [ ! -d "$target" ] || target=${target%/}/$3
-[ ! -L "$target" ] || target=$(readlink -f "$target")
+links=0
+while [ -L "$target" ]; do
+  # Otherwise a local user could choose the file that root overwrites.
+  [ "$(stat -c %u "$target")" = 0 ] || { echo "$target is a link that root does not own" >&2 && exit 1; }
+  [ $((links += 1)) -le 20 ] || { echo "$target is a loop of links" >&2 && exit 1; }
+  next=$(readlink "$target")
+  case $next in /*) target=$next ;; *) target=$(dirname "$target")/$next ;; esac
+done
 [ ! -e "$target" ] || [ -f "$target" ] || { echo "$target is not a regular file" >&2 && exit 1; }
+[ ! -e "$target" ] || [ "$(stat -c %h "$target")" = 1 ] ||
+  { echo "$target has other hard links, which would keep the old content" >&2 && exit 1; }
 if [ -f "$settings/proxy.env" ]; then
   while IFS= read -r line || [ -n "$line" ]; do
     case $line in https_proxy=* | no_proxy=*) export "${line?}" ;; esac
@@ -25,10 +34,10 @@ matches "$1" || curl -fsS --retry 20 --connect-timeout 20 --cacert "$settings/ca
 matches "$1" || { echo 'checksum mismatch' >&2 && exit 1; }
 if [ -e "$target" ]; then
   chown --reference="$target" "$part"
-  # Copies the mode and any ACL.
-  cp --attributes-only --preserve=mode "$target" "$part"
+  # The mode includes any ACL.
+  cp --attributes-only --preserve=mode,xattr "$target" "$part"
 else
-  chmod 644 "$part"
+  chmod "$5" "$part"
 fi
 [ -z "$4" ] || chmod "$4" "$part"
 sync "$part"

@@ -29,6 +29,7 @@ export async function runCopy(
   receiver: Receiver,
 ): Promise<number> {
   const errors = new Map<string, string>();
+  const started = new Set<string>();
   let code: number = EXIT.fine;
   for await (const event of client.stream('command.run', { where, tty: false, timeoutMs, ...command })) {
     const { host } = event;
@@ -38,13 +39,15 @@ export async function runCopy(
       const bytes = Buffer.from(event.bytes, 'base64');
       if (event.stream === 'stdout') receiver.write(host, bytes);
       else errors.set(host, `${stderr}${bytes}`.slice(0, MAX_STDERR_LENGTH));
-    } else if (event.is !== 'started') {
+    } else if (event.is === 'started') started.add(host);
+    else {
       try {
         checkResult(event, stderr);
         receiver.finish(host, stderr);
         context.stdout.write(`${host}: copied\n`);
       } catch (error) {
-        context.stderr.write(`${host}: not copied: ${printable((error as Error).message)}\n`);
+        const result = event.is === 'unreachable' && started.has(host) ? 'result unknown' : 'not copied';
+        context.stderr.write(`${host}: ${result}: ${printable((error as Error).message)}\n`);
         code |= event.is === 'unreachable' ? EXIT.hostUnreachable : EXIT.hostFailed;
       }
     }

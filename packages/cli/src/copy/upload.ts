@@ -12,8 +12,9 @@ const RECEIVE = readFileSync(new URL('./receive.sh', import.meta.url), 'utf8');
 export async function upload(client: Client, transfer: Transfer, source: string, mode = ''): Promise<number> {
   const stats = statSync(source, { throwIfNoEntry: false });
   const file = stats?.isFile() === true && stats.size === 0 ? undefined : await localFile(source, undefined);
-  if (file !== undefined) await sendFile(client, file, { name: 'cp', version: null }, () => {});
+  if (file !== undefined) await sendFile(client, file, { name: 'cp', version: null, keepTitle: true }, () => {});
   const sha256 = file?.sha256 ?? createHash('sha256').digest('hex');
-  const argv = ['sh', '-c', RECEIVE, 'receive', sha256, transfer.path, basename(source), mode];
+  const modeIfNew = ((stats?.mode ?? 0) & 0o755).toString(8);
+  const argv = ['sh', '-c', RECEIVE, 'receive', sha256, transfer.path, basename(source), mode, modeIfNew];
   return runCopy(client, transfer, { argv, ...(file && { artifact: file.sha256 }) }, { write() {}, finish() {} });
 }

@@ -23,6 +23,13 @@ test.each<[string, Situation['record'], Situation['enrollment'], object, object]
     refused('already enrolled as old'),
     enroll,
   ],
+  [
+    'a restored VM of another controller',
+    undefined,
+    { ...own, host: null, isCopy: true },
+    refused('another controller'),
+    enroll,
+  ],
   ['a clone under a new name', undefined, { ...own, host: 'old' as HostName, isCopy: true }, enroll, enroll],
   ['a clone under the name of its original', online, { ...own, isCopy: true }, taken, taken],
   ['a machine that has been replaced', online, { ...own, superseded: true }, taken, taken],

@@ -28,8 +28,9 @@ export function decide({ name, record, enrollment, replace }: Situation): Decisi
       refusal: `another machine is connected as ${name}; choose another name, or run: controller hosts revoke ${name}`,
     };
   if (record?.revoked === true) return ifReplacing(`${name} was revoked or removed; to enrol it again, add --replace`);
-  if (own?.host === null)
-    return ifReplacing(`enrolled with another controller (${own.controller}); to move it here, add --replace`);
+  // A restored or migrated VM looks like a copy.
+  if (enrollment?.host === null)
+    return ifReplacing(`enrolled with another controller (${enrollment.controller}); to move it here, add --replace`);
   if (own !== undefined && own.host !== name)
     return ifReplacing(`already enrolled as ${own.host}; to enrol it as ${name} instead, add --replace`);
   // A host that has never connected is left over from an interrupted enrollment.

@@ -110,7 +110,8 @@ async function install(
     const output = await runAsRoot(login, `${settings}${aptProxy}${INSTALL_CURL}\n${script}`, INSTALL_TIMEOUT_MS);
     if (!output.includes('rolecall: done')) throw new HostFailure('the installation ended before the agent connected');
   } catch (error) {
-    if (keepIdentity && error instanceof HostFailure) error.message += '; for a new certificate, add --replace';
+    if (keepIdentity && error instanceof HostFailure && error.message.includes('did not connect'))
+      error.message += '; for a new certificate, add --replace';
     throw error;
   } finally {
     await client.call('enroll.revoke', { id });

@@ -18,7 +18,7 @@ export async function enrollOverSsh(
   options: TargetOptions & SshOptions & ProxyOptions,
 ): Promise<number> {
   const parallel = wholeNumber('--parallel', options.parallel, 200);
-  const proxy = proxyOf(options);
+  const proxy = proxyOf(options, context.environment);
   const targets = await targetsOf(context, options);
   const client = openClient(context);
   // Fail once, before connecting to any host, if the operator is not an admin or the controller is too old.

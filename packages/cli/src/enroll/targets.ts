@@ -1,4 +1,5 @@
 import { isIP } from 'node:net';
+import { basename } from 'node:path';
 import type { ConnectionSettings, InventoryHost } from '@rolecall/ansible/inventory';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Context } from '../context.ts';
@@ -113,23 +114,30 @@ const commonArgs = ({ sshConfig, acceptNewHostKeys }: LoginOptions, user: string
   ...(acceptNewHostKeys ? ['-o', 'StrictHostKeyChecking=accept-new'] : []),
 ];
 
-/** As in Ansible, a host's variables take precedence over the command line. */
+/** As in Ansible, a host's variables take precedence over the command line, and that over ansible.cfg. */
 function inventoryLogin(settings: ConnectionSettings, options: LoginOptions, passwords: Passwords): Target['login'] {
-  const { connection, becomeMethod, address, port, user, keyFile, checksHostKeys, sshArgs } = settings;
+  const { connection, becomeMethod, address, port, keyFile, checksHostKeys, sshArgs } = settings;
+  const user = settings.user ?? options.user ?? settings.defaultUser ?? undefined;
   if (!SSH_CONNECTIONS.test(connection))
     return {
       unsupported: `ansible_connection is ${connection}, not ssh; use the command that controller enroll prints`,
     };
-  if (!/(^|\.)sudo$/.test(becomeMethod) && (user ?? options.user) !== 'root')
+  if (!/(^|\.)sudo$/.test(becomeMethod) && user !== 'root')
     return { unsupported: `the become method is ${becomeMethod}, but only sudo is supported; connect as root` };
+  const { sshProgram, sudoProgram } = settings;
+  if (sshProgram !== null && basename(sshProgram) !== 'ssh')
+    return { unsupported: `ssh_executable is ${sshProgram}, but only ssh is supported; use ProxyCommand instead` };
+  if (sudoProgram !== null && basename(sudoProgram) !== 'sudo' && user !== 'root')
+    return { unsupported: `become_exe is ${sudoProgram}, but only sudo is supported; connect as root` };
   return {
     destination: address,
     args: [
       ...(port === null ? [] : ['-p', port]),
       ...(keyFile === null ? [] : ['-i', keyFile]),
-      ...sshArgs,
-      ...commonArgs(options, user ?? options.user),
+      ...(user === undefined ? [] : ['-l', user]),
       // Ansible would accept a changed key too, but we are about to send a token and perhaps a password.
+      ...sshArgs.map((arg) => arg.replace(/^((?:-o ?)?StrictHostKeyChecking[= ])(no|off|false)$/i, '$1accept-new')),
+      ...commonArgs(options, undefined),
       ...(checksHostKeys ? [] : ['-o', 'StrictHostKeyChecking=accept-new']),
     ],
     password: settings.password ?? passwords.password,

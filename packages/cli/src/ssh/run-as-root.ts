@@ -53,10 +53,11 @@ export async function runAsRoot(login: SshLogin, script: string, timeoutMs: numb
 
 /** For each option, ssh uses the first value. The user can override only the options after `args`. */
 const argumentsOf = (destination: string, { args, password }: SshLogin): string[] => [
-  ...['-T', '-o', 'ControlMaster=no', '-o', 'RemoteCommand=none', '-o', 'ClearAllForwardings=yes'],
+  ...['-o', 'ControlMaster=no', '-o', 'RemoteCommand=none', '-o', 'ClearAllForwardings=yes'],
   ...['-o', `BatchMode=${password === undefined ? 'yes' : 'no'}`, '-o', 'NumberOfPasswordPrompts=1'],
   ...args,
-  ...['-o', 'ConnectTimeout=20', '-o', 'ServerAliveInterval=15', '--', destination, 'sh'],
+  // Unlike the options, the last of -t and -T counts. A terminal would echo the sudo password.
+  ...['-T', '-o', 'ConnectTimeout=20', '-o', 'ServerAliveInterval=15', '--', destination, 'sh'],
 ];
 
 /** Starts a shell that reads its commands from stdin. It has its own process group, so Ctrl-C doesn't reach it. */

@@ -64,6 +64,8 @@ export const artifactRoutes = {
       size: z.int().min(1).max(MAX_ARTIFACT_BYTES),
       name: ArtifactName,
       version: ArtifactName.nullable(),
+      /** If the content is already stored or being uploaded, keep its name and version. */
+      keepTitle: z.literal(true).optional(),
     }),
     z.strictObject({ stored: z.boolean(), offset: z.int() }),
   ),

@@ -27,3 +27,7 @@ test('reports invalid parameters, and lists the resources if one is missing', ()
   expect(() => testRole((hosts) => peers.on(hosts, { port: 'x' as never }))).toThrow('invalid parameters');
   expect(() => testRole((hosts) => peers.on(hosts, {})).resource('file', '/x')).toThrow('it declares: file /etc/peers');
 });
+
+test('rejects a use that would be tested on other hosts than it selects', () => {
+  expect(() => testRole(() => peers.on(['a'], {}), { a: {}, b: {} })).toThrow('with all the hosts');
+});

@@ -43,8 +43,13 @@ export function testRole(
   const declared = Object.fromEntries(peers.map(({ name, address, labels }) => [name, { address, labels }]));
   const site = buildSite(defineSite({ name: 'test', hosts: declared, use: (context) => void use(names, context) }));
   const call = (input: object): Json => answer(site, EvaluatorCall.parse(input));
-  const [first] = site.document.uses;
-  if (first === undefined) throw new RoleError('bad_site', 'the function passed to testRole must call ROLE.on(hosts)');
+  const [first, second] = site.document.uses;
+  const selected = first?.select.by === 'name' ? first.select.hosts.toSorted().join() : undefined;
+  if (first === undefined || second !== undefined || selected !== names.toSorted().join())
+    throw new RoleError(
+      'bad_site',
+      'the function passed to testRole must call ROLE.on(hosts) once, with all the hosts',
+    );
   const params = call({ call: 'params', use: first.use, params: first.params });
   const cluster = { use: first.use, params, peers, record: null, decided: {} };
   const decides = site.definitions.get(first.role)?.decide !== undefined;

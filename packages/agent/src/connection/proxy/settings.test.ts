@@ -16,6 +16,13 @@ test.each([
   expect(proxyFor(new URL(url), { https_proxy: 'proxy:3128', no_proxy: list }) === undefined).toBe(isDirect);
 });
 
+test.each([
+  ['*.a.example, *.b.example', '.a.example, .b.example'],
+  ['localhost,*', '*'],
+])('saves no_proxy=%s in a form that curl understands', (given, saved) => {
+  expect(proxyInEnvironment({ https_proxy: 'proxy', no_proxy: given })?.no_proxy).toBe(saved);
+});
+
 test('parses proxy URLs as curl does', () => {
   expect(parseProxy('proxy')).toEqual({ host: 'proxy', port: 1080 });
   expect(parseProxy('http://me:a%40b@[::1]:80/')).toEqual({

@@ -22,11 +22,15 @@ export function proxyInEnvironment(
   const settings: ProxySettings = Object.fromEntries(
     NAMES.flatMap((name) => {
       const value = (environment[name] || environment[name.toUpperCase()])?.replace(/\s+/g, ' ').trim();
-      return value ? [[name, value]] : [];
+      return value ? [[name, name === 'no_proxy' ? forCurl(value) : value]] : [];
     }),
   );
   return (settings.https_proxy ?? settings.http_proxy) === undefined ? undefined : settings;
 }
+
+/** curl reads the saved settings too. It understands `*` only as the whole list. */
+const forCurl = (list: string): string =>
+  list.split(/[\s,]+/).includes('*') ? '*' : list.replace(/(^|[\s,])\*\./g, '$1.');
 
 /** Formats settings as `NAME=VALUE` lines. Shell scripts read the file too, so values are never quoted. */
 export const proxyFileText = (settings: ProxySettings): string =>

@@ -71,6 +71,11 @@ rolecall_join() {
     printf '%s  %s\n' "$1" "$2" | sha256sum -c - >/dev/null 2>&1 || fail "checksum mismatch for download $1"
   }
 
+  # A host that has the agent already downloads nothing, so it would save a wrong proxy and go offline.
+  if [ -n "${https_proxy:-${HTTPS_PROXY:-}}" ] && [ -f "$settings/agent.json" ]; then
+    get joined "$work/state" || fail "cannot reach $url through the proxy; nothing was changed"
+  fi
+
 # @UNPACK@
 
   # --- Install the agent and its Node runtime.

@@ -47,8 +47,10 @@ export class Artifacts {
   }
 
   /** @throws ControllerError `version_taken`, `over_quota`, `disk_full` or `too_many_uploads` */
-  begin(request: Input<'artifacts.begin'>, operator: string): Output<'artifacts.begin'> {
+  begin({ keepTitle, ...given }: Input<'artifacts.begin'>, operator: string): Output<'artifacts.begin'> {
     const { database, blobs } = this.#parts;
+    const known = keepTitle && (artifactOf(database, given.sha256) ?? uploadOf(database, given.sha256));
+    const request = known ? { ...given, name: known.name, version: known.version } : given;
     this.#forgetAbandoned((sha256) => this.#drop(sha256));
     this.#checkVersion(request);
     if (blobs.has(request.sha256)) return this.#registerStored(request, operator);
