@@ -56,6 +56,8 @@ test('keeps the title of a stored artifact, the mode of a private file, and the 
     stderr: expect.stringContaining('b: not copied: /tmp/release is a link that root does not own'),
   });
   expect(await out(fleet.host('a'), 'stat', '-c', '%a', '/tmp/release')).toBe('600\n');
+  await out(fleet.host('b'), 'sh', '-c', 'ln -s /etc/cron.d /tmp/job; chown -h daemon /tmp/job');
+  expect((await cp(local('release'), 'b:/tmp/job')).stderr).toContain('a link that root does not own');
   expect(await fleet.host('b').readFile('/root/mine')).toBe('mine\n');
   expect((await succeed(fleet, ['artifacts'])).stdout).toMatch(/shop +1\.4/);
 });

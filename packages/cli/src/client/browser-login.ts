@@ -26,7 +26,9 @@ async function request(server: Server, body?: object): Promise<{ readonly status
     (cause) => new ControllerError('no_controller', `cannot reach ${server.url.origin}: ${cause.message}`, { cause }),
   );
   const reply = await json(response.body).catch((cause: unknown) => {
-    throw new ControllerError('no_controller', `${server.url.origin} is not a controller, or is still starting`, { cause });
+    throw new ControllerError('no_controller', `${server.url.origin} is not a controller, or is still starting`, {
+      cause,
+    });
   });
   if (response.status !== 200 && response.status !== 404) throw new RefusedError((reply as ApiError).error);
   return { status: response.status, reply };
@@ -39,7 +41,11 @@ export async function signInOrigin(server: Server): Promise<string | undefined> 
 }
 
 /** Lets the user sign in with a browser on this machine, and returns the token of the new session. */
-export async function browserLogin(server: Server, origin: string, show: (link: string) => void): Promise<string> {
+export async function browserLogin(
+  server: Server,
+  origin: string,
+  show: (link: string, checkCode: string) => void,
+): Promise<string> {
   const verifier = randomBytes(32).toString('base64url');
   const challenge = createHash('sha256').update(verifier).digest('base64url');
   const listener = createServer((incoming, response) => {
@@ -52,10 +58,10 @@ export async function browserLogin(server: Server, origin: string, show: (link: 
   await once(listener.listen(0, '127.0.0.1'), 'listening');
   try {
     const { port } = listener.address() as AddressInfo;
-    show(`${origin}/sign-in/begin?to=/sign-in/cli/${port}/${challenge}`);
+    show(`${origin}/sign-in/begin?to=/sign-in/cli/${port}/${challenge}`, challenge.slice(0, 8));
     const [code] = await once(listener, 'code', { signal: AbortSignal.timeout(SIGN_IN_MINUTES * 60_000) }).catch(() => {
       throw new ControllerError('timed_out', `The sign-in did not finish within ${SIGN_IN_MINUTES} minutes.`, {
-        hint: 'The browser must run on this machine. Without one, use --with-token.',
+        hint: 'The browser shows why a sign-in was refused. It must run on this machine; otherwise use --with-token.',
       });
     });
     return ((await request(server, { code, verifier })).reply as { token: string }).token;

@@ -29,11 +29,12 @@ async function cli(...args: readonly string[]) {
   return { code, stdout, stderr };
 }
 
-/** Follows redirects like a browser, and returns the first one to a plain HTTP address. */
+/** Follows redirects like a browser, and returns the link on the page that asks for consent. */
 async function browse(url: string, cookie = ''): Promise<string> {
-  if (url.startsWith('http:')) return url;
-  const [{ headers }] = await once(request(url, { rejectUnauthorized: false, headers: { cookie } }).end(), 'response');
-  return browse(new URL(headers.location, url).href, cookie || headers['set-cookie'][0].split(';')[0]);
+  const [response] = await once(request(url, { rejectUnauthorized: false, headers: { cookie } }).end(), 'response');
+  const { location, 'set-cookie': cookies } = response.headers;
+  if (location !== undefined) return browse(new URL(location, url).href, cookie || cookies[0].split(';')[0]);
+  return /href="(.*)">Continue as anna@/.exec(await text(response))?.[1]?.replace('&amp;', '&') ?? '';
 }
 
 test('a sign-in in the browser gives the command line the rights of the groups, until the session ends', async () => {

@@ -76,10 +76,14 @@ async function obtainToken(
 ): Promise<string> {
   const file = options.tokenFile ?? context.options.token ?? context.environment.ROLECALL_TOKEN_FILE;
   if (file !== undefined) return readPasswordFile(file);
-  const origin = options.withToken ? undefined : await signInOrigin(server);
+  // In a script, fail at once instead of waiting for a browser.
+  const isUnattended = options.open && process.stdin.isTTY !== true;
+  const origin = options.withToken || isUnattended ? undefined : await signInOrigin(server);
   if (origin === undefined) return askPassword('Token: ', 'login without --token-file', context);
-  return browserLogin(server, origin, (link) => {
-    context.stderr.write(`Sign in with a browser on this machine, or use --with-token:\n${link}\n`);
+  return browserLogin(server, origin, (link, checkCode) => {
+    context.stderr.write(
+      `Sign in with a browser on this machine, or use --with-token:\n${link}\nThe page must show ${checkCode}.\n`,
+    );
     if (options.open) openBrowser(link);
   });
 }

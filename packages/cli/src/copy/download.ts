@@ -9,7 +9,8 @@ import { runCopy, type Transfer } from './run-copy.ts';
  * that only grows is copied up to its initial size. Files in /proc have the size 0, but are not empty.
  */
 const SEND = `[ -f "$1" ] || { echo "$1 is missing or not a regular file" >&2; exit 1; }
-size=$(stat -Lc %s "$1") && { [ "$size" != 0 ] || size=-0; } && head -c "$size" "$1" && head -c "$size" "$1" | sha256sum >&2`;
+exec 3<"$1" && size=$(stat -Lc %s /dev/fd/3) && { [ "$size" != 0 ] || size=-0; } &&
+  head -c "$size" /dev/fd/3 && head -c "$size" /dev/fd/3 | sha256sum >&2`;
 
 /** Copies a file from each host to `DIRECTORY/HOST/NAME`. Returns the exit code. */
 export async function download(client: Client, transfer: Transfer, directory: string): Promise<number> {

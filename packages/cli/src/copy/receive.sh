@@ -6,15 +6,19 @@ set -eu
 settings=/etc/rolecall
 target=$2
 case $target in */) [ -d "$target" ] || { echo "$target is not a directory" >&2 && exit 1; } ;; esac
+follow_links() {
+  links=0
+  while [ "$target" != / ] && target=${target%/} && [ -L "$target" ]; do
+    # Otherwise a local user could choose the file that root overwrites.
+    [ "$(stat -c %u "$target")" = 0 ] || { echo "$target is a link that root does not own" >&2 && exit 1; }
+    [ $((links += 1)) -le 20 ] || { echo "$target is a loop of links" >&2 && exit 1; }
+    next=$(readlink "$target")
+    case $next in /*) target=$next ;; *) target=$(dirname "$target")/$next ;; esac
+  done
+}
+follow_links
 [ ! -d "$target" ] || target=${target%/}/$3
-links=0
-while [ -L "$target" ]; do
-  # Otherwise a local user could choose the file that root overwrites.
-  [ "$(stat -c %u "$target")" = 0 ] || { echo "$target is a link that root does not own" >&2 && exit 1; }
-  [ $((links += 1)) -le 20 ] || { echo "$target is a loop of links" >&2 && exit 1; }
-  next=$(readlink "$target")
-  case $next in /*) target=$next ;; *) target=$(dirname "$target")/$next ;; esac
-done
+follow_links
 [ ! -e "$target" ] || [ -f "$target" ] || { echo "$target is not a regular file" >&2 && exit 1; }
 [ ! -e "$target" ] || [ "$(stat -c %h "$target")" = 1 ] ||
   { echo "$target has other hard links, which would keep the old content" >&2 && exit 1; }

@@ -1,13 +1,16 @@
 import { createHash, randomBytes } from 'node:crypto';
 
-const LIFETIME_MS = 60_000;
+const LIFETIME_MS = 300_000;
 const MAX_CODES = 100;
 
 const hashOf = (value: string): string => createHash('sha256').update(value).digest('base64url');
 
 /** Single-use codes that stand for a completed sign-in. Each is bound to a PKCE challenge (RFC 7636, S256). */
 export class LoginCodes<SignIn> {
-  readonly #pending = new Map<string, { readonly signIn: SignIn; readonly challenge: string; readonly until: number }>();
+  readonly #pending = new Map<
+    string,
+    { readonly signIn: SignIn; readonly challenge: string; readonly until: number }
+  >();
 
   issue(signIn: SignIn, challenge: string): string {
     const now = Date.now();

@@ -130,7 +130,8 @@ export class Operators {
 
   /** Calls `end` when the operator's token or session ends. Returns a function that unregisters it. */
   onEnd({ name, expires, session }: Pick<Operator, 'name' | 'expires' | 'session'>, end: () => void): () => void {
-    const keys = session === undefined ? [name] : [name, session];
+    // An OIDC user's sessions are independent: signing out of a browser must not abort a command.
+    const keys = session === undefined ? [name] : [...(name.includes('@') ? [] : [name]), session];
     for (const key of keys) this.#calls.set(key, (this.#calls.get(key) ?? new Set()).add(end));
     const expired = expires === null ? undefined : setTimeout(end, Math.min(expires - Date.now(), MAX_TIMER_MS));
     return () => {

@@ -9,10 +9,41 @@ import { addressOf } from './session.ts';
 
 const Exchange = z.strictObject({ code: z.string().max(200), verifier: z.string().max(200) });
 
+interface CliRequest {
+  readonly port: number;
+  readonly challenge: string;
+}
+
 /** Returns the port and the PKCE challenge if a sign-in was started by the command line. */
-export function cliRequestIn(path: string): { readonly port: number; readonly challenge: string } | undefined {
+export function cliRequestIn(path: string): CliRequest | undefined {
   const [, port, challenge] = /^\/sign-in\/cli\/(\d{1,5})\/([\w-]{43})$/.exec(path) ?? [];
   return challenge === undefined ? undefined : { port: Number(port), challenge };
+}
+
+const escapeHtml = (text: string): string => text.replace(/[&<>"']/g, (character) => `&#${character.charCodeAt(0)};`);
+
+/** Asks before the code goes to the port, where another user of the machine could be listening (RFC 8252, 8.6). */
+export function sendConsentPage(
+  response: ServerResponse,
+  { port, challenge }: CliRequest,
+  name: string,
+  code: string,
+): void {
+  response.writeHead(200, {
+    'content-type': 'text/html; charset=utf-8',
+    'content-security-policy': "default-src 'none'; frame-ancestors 'none'",
+    'cache-control': 'no-store',
+    'referrer-policy': 'no-referrer',
+  });
+  response.end(`<!doctype html>
+<html lang="en">
+<meta name="color-scheme" content="light dark">
+<title>Sign in to the Rolecall command line</title>
+<h1>Sign in to the command line?</h1>
+<p>Continue only if you ran <code>controller login</code>, and it shows <strong>${challenge.slice(0, 8)}</strong>.</p>
+<p><a href="http://127.0.0.1:${port}/?code=${code}&amp;state=${challenge}">Continue as ${escapeHtml(name)}</a></p>
+</html>
+`);
 }
 
 /** `POST /sign-in/cli`: exchanges a code for a token. */
@@ -27,7 +58,7 @@ export async function exchangeCode(
   if (!parsed.success) throw new ControllerError('malformed', 'expected a code and a verifier');
   const signedIn = sessions.loginCodes.redeem(parsed.data.code, parsed.data.verifier);
   if (signedIn === undefined) {
-    throw new ControllerError('no_operator', 'the sign-in code is invalid or more than a minute old', {
+    throw new ControllerError('no_operator', 'the sign-in code is invalid or more than five minutes old', {
       hint: 'run controller login again',
     });
   }

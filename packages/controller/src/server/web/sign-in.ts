@@ -6,7 +6,7 @@ import { SIGN_IN_S } from '../../auth/oidc/provider.ts';
 import { grantsOfGroups } from '../../auth/operators/groups.ts';
 import { faultFor } from '../../fault.ts';
 import { sendJson } from '../http/respond.ts';
-import { cliRequestIn, exchangeCode } from './cli-sign-in.ts';
+import { cliRequestIn, exchangeCode, sendConsentPage } from './cli-sign-in.ts';
 import { cookie, cookieNamed } from './cookies.ts';
 import { addressOf, sessionCookie } from './session.ts';
 
@@ -82,7 +82,8 @@ async function finish(parts: SignInDeps, request: IncomingMessage, response: Ser
   const cli = cliRequestIn(person.path);
   if (cli !== undefined) {
     const code = sessions.loginCodes.issue({ identity, subject }, cli.challenge);
-    return redirect(response, `http://127.0.0.1:${cli.port}/?code=${code}&state=${cli.challenge}`, [expiredCookie(STATE_COOKIE)]);
+    response.setHeader('set-cookie', expiredCookie(STATE_COOKIE));
+    return sendConsentPage(response, cli, person.name, code);
   }
   const value = sessions.open(identity, addressOf(request), [
     'recordDeed',
