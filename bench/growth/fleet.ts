@@ -6,6 +6,9 @@ import type { Blobs } from '../../packages/controller/src/content/blobs/blobs.ts
 import { createDriftCheck } from '../../packages/controller/src/run/applied/drift-check.ts';
 import { commit } from '../../packages/controller/src/store/commit.ts';
 import { Database } from '../../packages/controller/src/store/database.ts';
+import { putFacts } from '../../packages/controller/src/store/facts.ts';
+import { enrolHost, recordHostAddress } from '../../packages/controller/src/store/hosts.ts';
+import { setRetention } from '../../packages/controller/src/store/retention.ts';
 import { findRun } from '../../packages/controller/src/store/runs.ts';
 import { openController, type TestController, type World } from '../../packages/controller/src/testing/controller.ts';
 import { FakeAgent } from '../../packages/controller/src/testing/fake-agent.ts';
@@ -47,7 +50,7 @@ export class SimulatedFleet {
   static async open(data: string, hosts: readonly HostName[], keepMs: number): Promise<SimulatedFleet> {
     const file = join(data, 'store.db');
     const database = new Database(file);
-    commit(database, ['setRetention', keepMs], ...hosts.flatMap(enrolment));
+    commit(database, setRetention(keepMs), ...hosts.flatMap(enrolment));
     database.close();
     const agents = new Map(hosts.map((host) => [host, new DiffingAgent(host)]));
     const world = { folder: data, keepAnswers: () => {} } as unknown as World;
@@ -87,8 +90,8 @@ function enrolment(host: HostName, index: number) {
   const identity = { id: host as string as HostId, serial: host, notAfter: 0, sealingKey: makeSealingKeys().publicKey };
   const facts = { hostname: host, cpu: { unknown: 'x' }, mem: { unknown: 'x' }, net: { unknown: 'x' }, mounts: [] };
   return [
-    ['enrolHost', host, {}, identity],
-    ['recordHostAddress', host, `10.0.${index >> 8}.${index & 255}`],
-    ['putFacts', host, hashOf(host), facts as unknown as Facts],
+    enrolHost(host, {}, identity),
+    recordHostAddress(host, `10.0.${index >> 8}.${index & 255}`),
+    putFacts(host, hashOf(host), facts as unknown as Facts),
   ] as const;
 }

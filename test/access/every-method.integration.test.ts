@@ -29,7 +29,7 @@ beforeAll(async () => {
   await fleet.call('shell.end', { id: shell });
   const backup = createHash('sha256').update('backup').digest('hex') as Sha256;
   const artifact = { sha256: backup, name: 'prod-backup', version: null, size: 1, added: 0, operator: 'host prod-1' };
-  fleet.controller.inStore((database) => addArtifact(database, artifact));
+  fleet.controller.inStore((database) => addArtifact(artifact).applyTo(database));
   targets = { bundle, shared, applied, plan, shell, backup };
   for (const kind of KINDS) tokens.set(kind, await fleet.token(kind, ...TOKEN_KINDS[kind].grants));
   await fleet.takeMessages();

@@ -14,10 +14,12 @@ export function addHosts(live: LiveController, count: number): void {
       for (let i = 0; i < count; i++) {
         const name = `host-${String(i).padStart(5, '0')}` as HostName;
         const labels = { tier: i % 3 === 0 ? 'db' : 'web' };
-        enrolHost(database, name, labels, { id: name as string as HostId, serial: name, notAfter, sealingKey: '' });
-        recordHostConnection(database, name, '0.1.0', 'boot-1');
+        enrolHost(name, labels, { id: name as string as HostId, serial: name, notAfter, sealingKey: '' }).applyTo(
+          database,
+        );
+        recordHostConnection(name, '0.1.0', 'boot-1').applyTo(database);
         // Store only the OS facts. Writing all facts for this many hosts would take a minute.
-        putFacts(database, name, HASH, { os: factsOf(name, i).os } as Facts);
+        putFacts(name, HASH, { os: factsOf(name, i).os } as Facts).applyTo(database);
       }
     }),
   );

@@ -49,14 +49,14 @@ beforeAll(async () => {
   await live.ask('PATCH', `/artifacts/${sha256}`, { headers, body: artifact });
   live.inStore((database) => {
     takeLease(database, 's', RUN);
-    createRun(database, {
+    createRun({
       event: 'created',
       intent: { is: 'converge' },
       mode: 'apply',
       site: 's',
       operator: 'ann',
       run: RUN,
-    } as RunEventOf<'created'>);
+    } as RunEventOf<'created'>).applyTo(database);
   });
   let done = false;
   const writing = (async () => {

@@ -38,7 +38,7 @@ beforeAll(async () => {
     run: 'run-1',
     limit: 'x'.repeat(20_000),
   };
-  original.inStore((database) => createRun(database, created as RunEventOf<'created'>));
+  original.inStore((database) => createRun(created as RunEventOf<'created'>).applyTo(database));
   await original.stop();
 });
 afterAll(() => original.close());

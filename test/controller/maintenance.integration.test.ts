@@ -14,7 +14,7 @@ import { Blobs } from '../../packages/controller/src/content/blobs/blobs.ts';
 import { Maintenance } from '../../packages/controller/src/content/maintenance/maintenance.ts';
 import { commit } from '../../packages/controller/src/store/commit.ts';
 import { Database } from '../../packages/controller/src/store/database.ts';
-import { createdOf, eventsOf, listRuns } from '../../packages/controller/src/store/runs.ts';
+import { appendEvents, createdOf, createRun, eventsOf, listRuns } from '../../packages/controller/src/store/runs.ts';
 import { withoutSyncs } from '../../packages/controller/src/store/testing/for-tests.ts';
 import { LiveController } from '../../packages/controller/src/testing/live-controller.ts';
 import { FastClock } from '../../packages/controller/src/testing/pruning.ts';
@@ -52,8 +52,8 @@ const addPlans = (prefix: string, count: number): void =>
       };
       commit(
         database,
-        ['createRun', created as RunEventOf<'created'>],
-        ['appendEvents', run, [...notes, { event: 'finished', outcome: 'ok', fault: null }]],
+        createRun(created as RunEventOf<'created'>),
+        appendEvents(run, [...notes, { event: 'finished', outcome: 'ok', fault: null }]),
       );
     }
   });

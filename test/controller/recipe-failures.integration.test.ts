@@ -3,7 +3,7 @@ import { backupParts } from '../../packages/cli/src/backup-parts.ts';
 import { jobHandlers } from '../../packages/controller/src/api/runs/job-handlers.ts';
 import { siteHandlers } from '../../packages/controller/src/api/runs/site-handlers.ts';
 import { recipeIn } from '../../packages/controller/src/run/state/intent.ts';
-import { listArtifacts, unusedArtifacts } from '../../packages/controller/src/store/artifacts.ts';
+import { addArtifact, listArtifacts, unusedArtifacts } from '../../packages/controller/src/store/artifacts.ts';
 import { clusterRecord } from '../../packages/controller/src/store/cluster-records.ts';
 import { commit } from '../../packages/controller/src/store/commit.ts';
 import { heldLocks } from '../../packages/controller/src/store/locks.ts';
@@ -93,7 +93,7 @@ test(
     async function backUp(sha256: Sha256, added: number): Promise<void> {
       const { events } = await run({ bundle: await site(), intent: recipe('backup') });
       const version = recipeIn({ created: all(events, 'created')[0] ?? null })?.ticket ?? null;
-      commit(database, ['addArtifact', { sha256, name: 'db.tar', version, size: 2048, added, operator: 'host a' }]);
+      commit(database, addArtifact({ sha256, name: 'db.tar', version, size: 2048, added, operator: 'host a' }));
     }
     const notesFor = async (from: string) => {
       const plan = await bed.controller.plan({ bundle: await site(), intent: recipe('restore', { given: { from } }) });

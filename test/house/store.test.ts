@@ -19,17 +19,5 @@ test('no file outside the store contains SQL or opens a transaction', () => {
 });
 
 test('files outside the store write only through `commit`', () => {
-  const commit = readFileSync(join(SOURCE, 'store/commit.ts'), 'utf8');
-  const names = [...commit.matchAll(/^import \{([^}]*)\}/gm)].flatMap(([, list = '']) => list.match(/\w+/g) ?? []);
-  expect(names.length).toBeGreaterThan(50);
-  const imported = (text: string): readonly string[] =>
-    [...text.matchAll(/^import \{([^}]*)\} from '[^']*\/store\//gm)].flatMap(
-      ([, list = '']) => list.match(/\w+/g) ?? [],
-    );
-  const violations = outside.flatMap(({ file, text }) =>
-    imported(text)
-      .filter((name) => names.includes(name))
-      .map((name) => `${file}: ${name}`),
-  );
-  expect(violations).toEqual([]);
+  expect(filesMatching(/\.applyTo\(|defineWrite|database\.run\(/)).toEqual([]);
 });

@@ -16,12 +16,12 @@ const host = 'a' as HostName;
 const database = new Database(join(folder, 'store.db'));
 const blobs = new Blobs(database, join(folder, 'blobs'));
 const audit = new Audit(database);
-enrolHost(database, host, {}, { id: 'a' as HostId, serial: '1', notAfter: 0, sealingKey: '' });
+enrolHost(host, {}, { id: 'a' as HostId, serial: '1', notAfter: 0, sealingKey: '' }).applyTo(database);
 
 for (let seq = 1; ; seq++) {
   if (seq % 8 === 0) blobs.put(Buffer.from(`blob ${seq}`));
   database.transaction(() => {
-    setMark(database, host, { epoch: 'epoch', seq });
+    setMark(host, { epoch: 'epoch', seq }).applyTo(database);
     audit.record({ operator: 'host a', verb: 'report', subject: `${seq} ${'x'.repeat(seq % 512)}` });
   });
   writeSync(1, `${seq}\n`);

@@ -17,8 +17,8 @@ beforeAll(async () => {
   const report = async (host: string, facts: object, details: Details) => {
     await enrolled(live, host);
     live.inStore((database) => {
-      putFacts(database, host as HostName, 'a'.repeat(64) as Sha256, { hostname: host, ...facts } as Facts);
-      putDetails(database, host as HostName, 'b'.repeat(64) as Sha256, details);
+      putFacts(host as HostName, 'a'.repeat(64) as Sha256, { hostname: host, ...facts } as Facts).applyTo(database);
+      putDetails(host as HostName, 'b'.repeat(64) as Sha256, details).applyTo(database);
     });
   };
   const mount = { path: '/srv', device: 'x', options: 'rw' };

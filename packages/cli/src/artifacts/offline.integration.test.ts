@@ -34,8 +34,8 @@ beforeAll(async () => {
       net: { unknown: 'x' },
       mounts: [],
     };
-    recordHostAddress(database, 'model' as HostName, '10.0.0.1');
-    putFacts(database, 'model' as HostName, '1'.repeat(64) as Sha256, facts as unknown as Facts);
+    recordHostAddress('model' as HostName, '10.0.0.1').applyTo(database);
+    putFacts('model' as HostName, '1'.repeat(64) as Sha256, facts as unknown as Facts).applyTo(database);
   });
   mkdirSync(join(online.folder, 'site'));
   site = join(online.folder, 'site', 'site.ts');

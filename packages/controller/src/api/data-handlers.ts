@@ -2,10 +2,11 @@ import { existsSync } from 'node:fs';
 import type { Output } from '@rolecall/protocol';
 import type { Maintenance } from '../content/maintenance/maintenance.ts';
 import type { Handlers } from '../contract/handler.ts';
+import { recordDeed } from '../store/audit.ts';
 import { requiredFiles } from '../store/blobs.ts';
 import { commit } from '../store/commit.ts';
 import { storeSize } from '../store/pruning.ts';
-import { retentionOf } from '../store/retention.ts';
+import { retentionOf, setRetention } from '../store/retention.ts';
 import type { Parts } from './parts.ts';
 
 /** API methods for the controller's data directory. */
@@ -20,7 +21,7 @@ export const dataHandlers = (
   },
   'data.retain': ({ keepMs }, { operator }) => {
     const subject = keepMs === null ? 'forever' : `${keepMs / 86_400_000} days`;
-    commit(parts.database, ['setRetention', keepMs], ['recordDeed', { operator, verb: 'data.retain', subject }]);
+    commit(parts.database, setRetention(keepMs), recordDeed({ operator, verb: 'data.retain', subject }));
     return {};
   },
   'data.prune': async (_, { operator }) => {

@@ -2,9 +2,10 @@ import { cloudInitDocument } from '../agents/enroll/cloud-init.ts';
 import { exportProxy, joinLine, joinScript } from '../agents/enroll/script.ts';
 import { makeToken, openToken } from '../agents/enroll/tokens.ts';
 import type { Handlers } from '../contract/handler.ts';
+import { recordDeed } from '../store/audit.ts';
 import { commit } from '../store/commit.ts';
 import { formerHostOfIdentity, hostOfIdentity } from '../store/hosts.ts';
-import { openTokens } from '../store/tokens.ts';
+import { openTokens, revokeToken } from '../store/tokens.ts';
 import type { Parts } from './parts.ts';
 
 /** API methods for enrollment tokens. */
@@ -19,7 +20,7 @@ export const enrollHandlers = ({
     const policy = { automatic: automatic === true, expireAfterMs: expireAfterMs ?? null };
     const files = script && (await agentFiles());
     const { id, token, expires } = makeToken(database, { host: host ?? null, labels, ttlMs, uses, policy }, (made) => [
-      ['recordDeed', { operator, verb: 'enroll.create', subject: `token ${made} for ${host ?? 'any host'}` }],
+      recordDeed({ operator, verb: 'enroll.create', subject: `token ${made} for ${host ?? 'any host'}` }),
     ]);
     const { pin, certificate: ca } = hostCa;
     const prefix = proxy === undefined ? '' : `${exportProxy(proxy)}\n`;
@@ -38,7 +39,7 @@ export const enrollHandlers = ({
     openTokens(database, Date.now()).map(({ id, host, expires, usesLeft }) => ({ id, host, expires, usesLeft })),
   'enroll.revoke': ({ id }, { operator }) => {
     const auditEntry = { operator, verb: 'enroll.revoke', subject: `token ${id}` };
-    const [, revoked] = commit(database, ['recordDeed', auditEntry], ['revokeToken', id]);
+    const [, revoked] = commit(database, recordDeed(auditEntry), revokeToken(id));
     return { revoked };
   },
 });

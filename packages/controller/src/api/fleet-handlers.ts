@@ -6,11 +6,12 @@ import type { Handlers } from '../contract/handler.ts';
 import { checkPath } from '../query/check-paths.ts';
 import { classifyHosts, isIncomplete, selected, selectHosts, viewHosts } from '../query/select.ts';
 import { commandInBatches } from '../run/rollout/ad-hoc.ts';
+import { recordDeed } from '../store/audit.ts';
 import { certificateExpiries } from '../store/certificates.ts';
 import { commit } from '../store/commit.ts';
 import { detailsOf } from '../store/details.ts';
 import { factsOf } from '../store/facts.ts';
-import { findHost } from '../store/hosts.ts';
+import { findHost, revokeHost, setLabels } from '../store/hosts.ts';
 import { noHost } from './host-handlers.ts';
 import { rowOf } from './hosts/row.ts';
 import type { Parts } from './parts.ts';
@@ -53,7 +54,7 @@ export const fleetHandlers = (
       const kept = Object.entries({ ...known.labels, ...set }).filter(([key]) => !remove.includes(key));
       const labels = Object.fromEntries(kept);
       const subject = `${host} ${[...Object.keys(set), ...remove].join(' ')}`;
-      commit(database, ['recordDeed', { operator, verb: 'hosts.label', subject }], ['setLabels', host, labels]);
+      commit(database, recordDeed({ operator, verb: 'hosts.label', subject }), setLabels(host, labels));
       return { labels };
     },
     'hosts.upgrade': (input, caller) => upgrades.run(input, caller),
@@ -90,7 +91,7 @@ export const fleetHandlers = (
 /** Revokes and disconnects a host, auditing it under `verb`. Returns false if the host was already revoked. */
 function revoke({ database, hub }: Parts, host: HostName, verb: string, operator: string): boolean {
   if (findHost(database, host) === undefined) throw noHost(host);
-  const [, revoked] = commit(database, ['recordDeed', { operator, verb, subject: host }], ['revokeHost', host]);
+  const [, revoked] = commit(database, recordDeed({ operator, verb, subject: host }), revokeHost(host));
   hub.drop(host, 'the host was revoked');
   return revoked;
 }

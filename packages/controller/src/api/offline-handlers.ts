@@ -2,7 +2,9 @@ import { statSync } from 'node:fs';
 import type { Sha256 } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Handlers } from '../contract/handler.ts';
+import { recordDeed } from '../store/audit.ts';
 import { commit, type StoreWrite } from '../store/commit.ts';
+import { setImportedAgent, setPackages } from '../store/offline.ts';
 import type { Parts } from './parts.ts';
 
 /** API methods for offline transfers from one controller to another. */
@@ -28,11 +30,11 @@ export const offlineHandlers = ({
     const missing = hashes.find((hash): hash is Sha256 => hash != null && !blobs.has(hash));
     if (missing !== undefined) throw new ControllerError('no_artifact', `${missing} has not been uploaded yet`);
     const changes: readonly StoreWrite[] = [
-      ...(packages === null ? [] : [['setPackages', site, packages] as const]),
-      ...(agent === null ? [] : [['setImportedAgent', agent] as const]),
+      ...(packages === null ? [] : [setPackages(site, packages)]),
+      ...(agent === null ? [] : [setImportedAgent(agent)]),
     ];
     const auditEntry = { operator, verb: 'offline.take', subject: `${site}, packages ${packages ?? 'none'}` };
-    commit(database, ...changes, ['recordDeed', auditEntry]);
+    commit(database, ...changes, recordDeed(auditEntry));
     return {};
   },
 });

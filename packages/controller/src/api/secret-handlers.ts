@@ -2,8 +2,9 @@ import { isUtf8 } from 'node:buffer';
 import { encodingOf, type SecretName } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Handlers } from '../contract/handler.ts';
+import { recordDeed } from '../store/audit.ts';
 import { commit } from '../store/commit.ts';
-import { currentSecrets, writeOnlySince } from '../store/secrets.ts';
+import { currentSecrets, makeWriteOnly, writeOnlySince } from '../store/secrets.ts';
 import type { Parts } from './parts.ts';
 
 type SecretVerb = 'secrets.set' | 'secrets.list' | 'secrets.show' | 'secrets.writeOnly' | 'secrets.remove';
@@ -27,7 +28,7 @@ export const secretHandlers = ({ database, secrets, audit }: Parts): Handlers<Se
       subject: `${name} (version ${version})`,
     });
     return {
-      version: await secrets.set(name, bytes.toString('utf8'), (version) => [['recordDeed', auditEntry(version)]]),
+      version: await secrets.set(name, bytes.toString('utf8'), (version) => [recordDeed(auditEntry(version))]),
     };
   },
   'secrets.list': () =>
@@ -48,7 +49,7 @@ export const secretHandlers = ({ database, secrets, audit }: Parts): Handlers<Se
   },
   'secrets.writeOnly': (_, { operator }) => {
     const auditEntry = { operator, verb: 'secrets.writeOnly', subject: 'nobody is shown a value any more' };
-    if (writeOnlySince(database) === undefined) commit(database, ['makeWriteOnly'], ['recordDeed', auditEntry]);
+    if (writeOnlySince(database) === undefined) commit(database, makeWriteOnly(), recordDeed(auditEntry));
     return { since: writeOnlySince(database) ?? Date.now() };
   },
   'secrets.remove': async ({ name }, { operator }) => {

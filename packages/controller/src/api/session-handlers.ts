@@ -1,4 +1,5 @@
 import type { Handlers } from '../contract/handler.ts';
+import { recordDeed } from '../store/audit.ts';
 import type { Parts } from './parts.ts';
 
 /** API methods for browser sessions and OIDC groups. */
@@ -10,7 +11,7 @@ export const sessionHandlers = ({
   'sessions.end': ({ id }, { operator }) => {
     const owner = sessions.list().find((session) => session.id === id)?.operator ?? 'nobody';
     const auditEntry = { operator, verb: 'sessions.end', subject: `${id} of ${owner}` };
-    return { ended: sessions.end(id, ['recordDeed', auditEntry]) };
+    return { ended: sessions.end(id, recordDeed(auditEntry)) };
   },
   'groups.list': () => [...groups()].map(([group, grants]) => ({ group, grants: [...grants] })),
 });

@@ -3,6 +3,7 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 import { follow } from '../agents/shells/follow.ts';
 import type { Shells } from '../agents/shells/shells.ts';
 import type { Caller, Handlers } from '../contract/handler.ts';
+import { recordDeed } from '../store/audit.ts';
 import { commit } from '../store/commit.ts';
 import { listShells, type StoredShell, shellOf } from '../store/shells.ts';
 import type { Parts } from './parts.ts';
@@ -55,7 +56,7 @@ export const shellHandlers = (
     'shell.replay': ({ id, held }, caller) => {
       const { host, operator } = getVisibleShell(id, { ...caller, access: 'admin' });
       const subject = `${host} ${id} of ${operator}`;
-      commit(database, ['recordDeed', { operator: caller.operator, verb: 'shell.replay', subject }]);
+      commit(database, recordDeed({ operator: caller.operator, verb: 'shell.replay', subject }));
       return follow({ database, hub, id, held, signal: caller.signal });
     },
   };

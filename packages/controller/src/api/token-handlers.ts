@@ -4,6 +4,7 @@ import { grantsText } from '@rolecall/protocol/grant-text';
 import { checkGrant, checkMethodPattern } from '../auth/operators/check-grant.ts';
 import { countWithin } from '../auth/operators/reach.ts';
 import type { Handlers } from '../contract/handler.ts';
+import { recordDeed } from '../store/audit.ts';
 import { listOperators } from '../store/operators.ts';
 import type { Parts } from './parts.ts';
 
@@ -18,12 +19,12 @@ export const tokenHandlers = ({
     const expires = ttlMs === null ? null : Date.now() + ttlMs;
     const auditEntry = { operator, verb: 'tokens.create', subject: `${name} may ${grantsText(grants)}` };
     const hosts = countWithin(database, grants);
-    const token = operators.create(name, grants, expires, ['recordDeed', auditEntry]);
+    const token = operators.create(name, grants, expires, recordDeed(auditEntry));
     return { token, expires, ...(hosts === undefined ? {} : { hosts }) };
   },
   'tokens.update': ({ name, grants }, { operator }) => {
     const entry = { operator, verb: 'tokens.update', subject: `${name} may ${grantsText(grants)}` };
-    operators.update(name, checkedGrants(undefined, grants), ['recordDeed', entry]);
+    operators.update(name, checkedGrants(undefined, grants), recordDeed(entry));
     return {};
   },
   'tokens.list': () => listOperators(database).map((token) => ({ ...token, grants: [...token.grants] })),

@@ -36,7 +36,9 @@ function catalogOf(instance: string, paths: readonly string[]): Sha256 {
 
 function recordApplied(instance: string, paths: readonly string[]): void {
   const catalog = catalogOf(instance, paths);
-  noteApplied(database, { site: 's', instance: instance as InstanceId, catalog, after: [], run: 'r-1' as RunId });
+  noteApplied({ site: 's', instance: instance as InstanceId, catalog, after: [], run: 'r-1' as RunId }).applyTo(
+    database,
+  );
 }
 
 /** Plans `site` and returns the resources that each instance's catalog hands over. */

@@ -21,7 +21,7 @@ test('adds the imported repository before the first package, only for its own si
   const sha256 = createHash('sha256').update(content).digest('hex') as Sha256;
   const resources = [declared('directory', '/srv'), declared('package', 'jq'), declared('package', 'redis')];
   const kindsWith = (site: string) => withPackages({ database, blobs }, site, resources).map(({ kind }) => kind);
-  setPackages(database, 'shop', sha256);
+  setPackages('shop', sha256).applyTo(database);
   expect(kindsWith('shop')).toEqual(['directory', 'package', 'package']);
   blobs.put(content);
   expect(kindsWith('shop')).toEqual(['directory', 'artifact', 'aptRepository', 'package', 'package']);

@@ -66,9 +66,9 @@ beforeAll(async () => {
       notAfter: 0,
       sealingKey: key,
     };
-    enrolHost(database, host, {}, identity);
-    recordHostAddress(database, host, `10.0.0.${i + 1}`);
-    putFacts(database, host, `${i}`.repeat(64) as Sha256, facts(host));
+    enrolHost(host, {}, identity).applyTo(database);
+    recordHostAddress(host, `10.0.0.${i + 1}`).applyTo(database);
+    putFacts(host, `${i}`.repeat(64) as Sha256, facts(host)).applyTo(database);
   }
   planning = openPlanDeps(services);
 });
@@ -147,8 +147,8 @@ describe('preparing the redis example', () => {
   });
 
   test('prefers the live primary to the record, updates it last and keeps the catalogs unchanged', async () => {
-    recordClusterBootstrap(services.database, 'redis-example', 'redis', 'db-1');
-    clusterFormed(services.database, 'redis-example', 'redis');
+    recordClusterBootstrap('redis-example', 'redis', 'db-1').applyTo(services.database);
+    clusterFormed('redis-example', 'redis').applyTo(services.database);
     answers = Object.fromEntries(HOSTS.map((host) => [host, primaryAt('10.0.0.1')]));
     const before = await prepare(planning, { bundle, limit: null });
     answers = Object.fromEntries(HOSTS.map((host) => [host, primaryAt('10.0.0.2')]));
@@ -180,7 +180,9 @@ describe('preparing the redis example', () => {
       services.database.get<{ count: number }>('SELECT count(*) AS count FROM evaluation_cache')?.count;
     const before = evaluationCount();
     const changedFacts = { services: { running: ['redis-server.service'], failed: [] }, packages: { count: 312 } };
-    putFacts(services.database, 'db-1' as HostName, 'e'.repeat(64) as Sha256, { ...facts('db-1'), ...changedFacts });
+    putFacts('db-1' as HostName, 'e'.repeat(64) as Sha256, { ...facts('db-1'), ...changedFacts }).applyTo(
+      services.database,
+    );
     await prepare(planning, { bundle, limit: null });
     expect(evaluationCount()).toBe(before);
   });
@@ -203,14 +205,14 @@ describe('preparing the redis example', () => {
   });
 
   const applied = (instance: string, after: readonly string[] = [], more: { readonly frozen?: JsonObject } = {}) =>
-    noteApplied(services.database, {
+    noteApplied({
       site: 'redis-example',
       instance: instance as InstanceId,
       catalog: 'f'.repeat(64) as Sha256,
       after: after as InstanceId[],
       run: 'run-1' as RunId,
       ...more,
-    });
+    }).applyTo(services.database);
 
   test('removes an undeclared instance after its dependents, using an empty catalog', async () => {
     applied('memcached@db-1');

@@ -38,18 +38,18 @@ const atTime = (time: number, work: () => void) => {
 };
 const [a, b] = ['a', 'b'] as HostName[];
 const reportFacts = (host: HostName | undefined, kernel: string, nameservers?: readonly string[]) =>
-  putFacts(database, host as HostName, hash(), facts(kernel, nameservers));
+  putFacts(host as HostName, hash(), facts(kernel, nameservers)).applyTo(database);
 const install = (host: HostName | undefined, packages: Record<string, string>) =>
-  putPackages(database, host as HostName, hash(), packages);
+  putPackages(host as HostName, hash(), packages).applyTo(database);
 const reportDetails = (host: HostName | undefined, details: Details) =>
-  putDetails(database, host as HostName, hash(), details);
+  putDetails(host as HostName, hash(), details).applyTo(database);
 const listening = (port: number, unit: string | null = null) =>
   ({ transport: 'tcp', address: '::', port, unit }) as const;
 
 beforeEach(() => {
   database = new Database(':memory:');
   for (const name of [a, b] as HostName[])
-    enrolHost(database, name, {}, { id: name as string as HostId, serial: name, notAfter: 0, sealingKey: '' });
+    enrolHost(name, {}, { id: name as string as HostId, serial: name, notAfter: 0, sealingKey: '' }).applyTo(database);
   atTime(100, () => {
     reportFacts(a, '6.1', ['1.1.1.1', '9.9.9.9']);
     install(a, { openssl: '3.0.9', 'python3.11': '3.11.2' });
@@ -121,7 +121,7 @@ describe('selectAt', () => {
   });
 
   test('omits revoked hosts and rejects paths without history', async () => {
-    revokeHost(database, a as HostName);
+    revokeHost(a as HostName).applyTo(database);
     expect(await queryAt('kernel.release = 6.1', 199)).toEqual({ hosts: [{ host: 'b', values: {} }], unknown: 0 });
     await expect(queryAt('linked = true', 199)).rejects.toThrow('"linked" has no history');
     await expect(queryAt('*', 199, 'usage.load1')).rejects.toThrow('"usage.load1" has no history');

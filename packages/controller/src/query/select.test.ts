@@ -36,13 +36,12 @@ beforeEach(() => {
     ['c', 16],
   ] as const) {
     const id = `${name}-id` as HostId;
-    enrolHost(
+    enrolHost(name as HostName, { tier: 'app', rack: name }, { id, serial: name, notAfter: 0, sealingKey: '' }).applyTo(
       database,
-      name as HostName,
-      { tier: 'app', rack: name },
-      { id, serial: name, notAfter: 0, sealingKey: '' },
     );
-    putFacts(database, name as HostName, name as Sha256, factsWith(gib * 2 ** 30, name === 'c' ? 'focal' : 'jammy'));
+    putFacts(name as HostName, name as Sha256, factsWith(gib * 2 ** 30, name === 'c' ? 'focal' : 'jammy')).applyTo(
+      database,
+    );
   }
 });
 afterEach(() => database.close());
@@ -67,11 +66,11 @@ test.each([
 });
 
 test('prefers site labels to enrolment labels, and matches roles by name', () => {
-  setSiteHosts(database, 'one', [{ host: 'a' as HostName, labels: { tier: 'db' }, roles: ['redis', 'cache'] }]);
-  setSiteHosts(database, 'two', [{ host: 'b' as HostName, labels: {}, roles: ['redis'] }]);
+  setSiteHosts('one', [{ host: 'a' as HostName, labels: { tier: 'db' }, roles: ['redis', 'cache'] }]).applyTo(database);
+  setSiteHosts('two', [{ host: 'b' as HostName, labels: {}, roles: ['redis'] }]).applyTo(database);
   expect(names('label.tier=db')).toEqual(['a']);
   expect(names('role=redis')).toEqual(['a', 'b']);
-  setSiteHosts(database, 'one', []);
+  setSiteHosts('one', []).applyTo(database);
   expect(names('role=redis')).toEqual(['b']);
 });
 
@@ -86,9 +85,9 @@ test('uses the labels of the site being planned, including for hosts that were n
 });
 
 test('updates the index with new facts and omits revoked hosts', () => {
-  putFacts(database, 'a' as HostName, 'z' as Sha256, factsWith(32 * 2 ** 30, 'noble'));
+  putFacts('a' as HostName, 'z' as Sha256, factsWith(32 * 2 ** 30, 'noble')).applyTo(database);
   expect(names('mem.total > 16GiB')).toEqual(['a']);
-  revokeHost(database, 'a' as HostName);
+  revokeHost('a' as HostName).applyTo(database);
   expect(names('*')).toEqual(['b', 'c']);
 });
 
@@ -108,8 +107,8 @@ test('preserves scalar types for both small and large selections', () => {
   const facts = factsWith(2 ** 40, 'true');
   for (let i = 0; i < 200; i++) {
     const [name, id] = [`m${i}` as HostName, `m${i}-id` as HostId];
-    enrolHost(database, name, {}, { id, serial: name, notAfter: 0, sealingKey: '' });
-    putFacts(database, name, name as unknown as Sha256, facts);
+    enrolHost(name, {}, { id, serial: name, notAfter: 0, sealingKey: '' }).applyTo(database);
+    putFacts(name, name as unknown as Sha256, facts).applyTo(database);
   }
   const paths = ['mem.total', 'os.codename', 'os.version', 'virtualisation.container', 'kernel.release'];
   for (const query of ['host = m7', 'mem.total > 1GiB']) {
@@ -125,7 +124,7 @@ test('treats prototype property names as unknown facts', () => {
 
 describe('details', () => {
   const put = (host: string, details: Details) =>
-    putDetails(database, host as HostName, `${host}-d` as Sha256, details);
+    putDetails(host as HostName, `${host}-d` as Sha256, details).applyTo(database);
   const reboot = (required: boolean): Details => ({ reboot: { required, packages: ['libc6'], kernel: null } });
   beforeEach(() => {
     put('a', reboot(true));
@@ -184,7 +183,7 @@ describe('details', () => {
   });
 
   test('updates facts and details independently', () => {
-    putFacts(database, 'b' as HostName, 'z' as Sha256, factsWith(2 ** 30, 'noble'));
+    putFacts('b' as HostName, 'z' as Sha256, factsWith(2 ** 30, 'noble')).applyTo(database);
     expect(names('reboot.required = false')).toEqual(['b']);
     put('b', reboot(true));
     expect(names('mem.total = 1GiB and reboot.required = true')).toEqual(['b']);
@@ -201,7 +200,7 @@ describe('details', () => {
 
 describe('packages', () => {
   const put = (host: string, packages: Record<string, string>) =>
-    putPackages(database, host as HostName, `${host}-list` as Sha256, packages);
+    putPackages(host as HostName, `${host}-list` as Sha256, packages).applyTo(database);
   beforeEach(() => {
     put('a', { openssl: '3.0.9-1', 'python3.11': '3.11.2-6' });
     put('b', { openssl: '3.0.15-1~deb12u1' });

@@ -16,7 +16,7 @@ beforeEach(() => {
 
 const reportFacts = () => {
   const facts = { hostname: 'c', cpu: { unknown: 'x' }, mem: { unknown: 'x' }, net: { unknown: 'x' }, mounts: [] };
-  putFacts(bed.controller.database, UNSEEN, '3'.repeat(64) as Sha256, facts as unknown as Facts);
+  putFacts(UNSEEN, '3'.repeat(64) as Sha256, facts as unknown as Facts).applyTo(bed.controller.database);
 };
 const eventNames = (events: readonly RunEvent[], instance: string): readonly string[] =>
   events.flatMap((entry) => ('instance' in entry && entry.instance === instance ? [entry.event] : []));

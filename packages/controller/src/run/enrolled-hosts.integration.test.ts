@@ -1,4 +1,5 @@
 import { commit } from '../store/commit.ts';
+import { revokeHost } from '../store/hosts.ts';
 import { eventsOf } from '../store/runs.ts';
 import { bedForEach } from '../testing/bed.ts';
 import { all } from '../testing/controller.ts';
@@ -13,7 +14,7 @@ test('a site gets the hosts that match, and their addresses', async () => {
   site.enroll('c', { env: 'manual', tier: 'web' }, false);
   expect((await site.apply(1)).outcome).toBe('changed');
   expect([backends(), site.read('c', '/etc/web')]).toEqual(['b c 10.0.0.2 10.0.0.3', '1']);
-  commit(bed.controller.database, ['revokeHost', 'c' as never]);
+  commit(bed.controller.database, revokeHost('c' as never));
   await site.apply(1);
   expect(backends()).toBe('b 10.0.0.2');
 });
@@ -22,7 +23,7 @@ test('a revoked member with state stays in the site', async () => {
   site.enroll('b');
   site.enroll('c', { env: 'production', stores: 'yes' });
   await site.apply(1);
-  commit(bed.controller.database, ['revokeHost', 'c' as never]);
+  commit(bed.controller.database, revokeHost('c' as never));
   expect((await site.apply(1)).outcome).toBe('unreachable');
 });
 

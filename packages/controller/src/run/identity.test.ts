@@ -165,7 +165,7 @@ describe('an identity file', () => {
     });
     up(renamed, [INSTANCE]);
     expect(allIdentities(database)).toMatchObject([{ instance: renamed }]);
-    forgetInstance(database, 'waku', renamed);
+    forgetInstance('waku', renamed).applyTo(database);
     expect(allIdentities(database)).toEqual([]);
   });
 
@@ -184,9 +184,9 @@ describe('an identity file', () => {
     ).toEqual([]);
     const [first, second] = allIdentities(database);
     expect(second).toEqual({ ...first, instance: successor, secret: expect.stringContaining('/n-2/'), at: second?.at });
-    forgetInstance(database, 'waku', INSTANCE);
+    forgetInstance('waku', INSTANCE).applyTo(database);
     expect(inherited()).toEqual([]);
-    forgetInstance(database, 'waku', successor);
+    forgetInstance('waku', successor).applyTo(database);
     expect(inherited).toThrow(/^node@n-2 cannot replace node@n-1: the controller has no backup of/);
   });
 

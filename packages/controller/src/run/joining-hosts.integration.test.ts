@@ -51,7 +51,7 @@ function setFacts(host: string, overrides: object = {}): void {
     ...overrides,
   };
   const hash = `${host}${Object.keys(overrides).length}`.padEnd(64, '0') as Sha256;
-  putFacts(controller.database, host as HostName, hash, facts as unknown as Facts);
+  putFacts(host as HostName, hash, facts as unknown as Facts).applyTo(controller.database);
 }
 
 beforeAll(async () => {

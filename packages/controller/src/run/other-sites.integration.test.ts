@@ -131,7 +131,7 @@ const id = (name: string) => name as InstanceId;
 
 test('rejects a rename from an instance owned by another site, but ignores jobs', () => {
   const { database } = bed.controller;
-  recordInstanceOwner(database, { instance: id('cache@a'), site: 'first', run: 'r-1' as RunId });
+  recordInstanceOwner({ instance: id('cache@a'), site: 'first', run: 'r-1' as RunId }).applyTo(database);
   const refuse = (site: string, formerly: readonly string[], job: object | null = null) =>
     refuseOtherInstances(database, { name: site, uses: [] }, [
       { instance: id('redis@a'), formerly: formerly.map(id), job: job as never },
@@ -148,7 +148,7 @@ test('migrates a shared instance to the site that applied it last', () => {
   const apply = (site: string, instance: string, run: string, started: number) => {
     const sql = 'INSERT INTO run (id, mode, site, operator, started) VALUES (?, ?, ?, ?, ?)';
     database.run(sql, run, 'apply', site, 'ann', started);
-    noteApplied(database, { site, instance: id(instance), catalog, after: [], run: run as RunId });
+    noteApplied({ site, instance: id(instance), catalog, after: [], run: run as RunId }).applyTo(database);
   };
   apply('second', 'redis@a', 'r-1', 2_000);
   apply('first', 'redis@a', 'r-2', 1_000);

@@ -148,7 +148,7 @@ test("accepts an upload only during the step that declares it, under the recipe'
 test('excludes a revoked member that the site no longer lists', async () => {
   const put = async (site: string) => controller.services.blobs.put(await contentOf(site));
   await controller.finished(await controller.apply(await controller.plan({ bundle: await put('lost') })));
-  revokeHost(controller.database, 'c' as HostName);
+  revokeHost('c' as HostName).applyTo(controller.database);
   const intent = recipeIntent('backup', null, null, 'ordered');
   const plan = await controller.plan({ bundle: await put('lost-later'), intent });
   const [graph] = all(bodies(plan), 'graph');

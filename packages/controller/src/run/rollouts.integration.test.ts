@@ -104,7 +104,7 @@ describe('batches', () => {
   });
 
   test('a new boot ID during the soak fails the host, regardless of its uptime', async () => {
-    const connect = (boot: string) => recordHostConnection(bed.controller.database, 'a' as HostName, '1', boot);
+    const connect = (boot: string) => recordHostConnection('a' as HostName, '1', boot).applyTo(bed.controller.database);
     connect('first');
     const run = await bed.apply({ rollout: SOAK });
     await bed.soaking(run, 'shop@a');

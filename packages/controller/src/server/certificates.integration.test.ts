@@ -24,7 +24,7 @@ async function certified(dir: string, host: string, days?: number): Promise<Clie
     ...(days === undefined ? [] : [days]),
   );
   if (issued === undefined) throw new Error('not issued');
-  live.inStore((database) => enrolHost(database, host as HostName, {}, { id, sealingKey: '', ...issued }));
+  live.inStore((database) => enrolHost(host as HostName, {}, { id, sealingKey: '', ...issued }).applyTo(database));
   return { key: pemOf(privateKey), cert: issued.pem };
 }
 

@@ -2,9 +2,9 @@ import type { HostName } from '@rolecall/protocol';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import { sessionScript } from '../agents/enroll/script.ts';
 import type { Parts } from '../api/parts.ts';
-import { appliedEdges } from '../store/applied.ts';
+import { appliedEdges, forgetInstance } from '../store/applied.ts';
 import { commit } from '../store/commit.ts';
-import { findHost } from '../store/hosts.ts';
+import { declareHost, findHost } from '../store/hosts.ts';
 import { ownedOn, unappliedInstances } from '../store/instance-owners.ts';
 
 /** Lets the CLI start agents for `--ssh` and `--local`. */
@@ -36,9 +36,9 @@ export function openStandalone({ database, hub, hostCa, agentFiles }: Parts): St
       return { script: sessionScript(agent, hostCa.certificate), files };
     },
     isInUse: (host) => ownedOn(database, host).length > 0,
-    declare: (host, labels) => void commit(database, ['declareHost', host, labels]),
+    declare: (host, labels) => void commit(database, declareHost(host, labels)),
     forgetRoles(host) {
-      for (const { site, instance } of ownedOn(database, host)) commit(database, ['forgetInstance', site, instance]);
+      for (const { site, instance } of ownedOn(database, host)) commit(database, forgetInstance(site, instance));
     },
     hostsWith(site) {
       const started = unappliedInstances(database, site).map(({ instance }) => instance);

@@ -1,4 +1,5 @@
 import type { HostName, InstanceId, RunId, Sha256 } from '@rolecall/protocol';
+import { defineWrite } from './commit.ts';
 import type { Database } from './database.ts';
 
 /** The last applied state of one role on one host. */
@@ -51,12 +52,13 @@ export const applyOfBundle = (database: Database, site: string, bundle: Sha256, 
   )?.id;
 
 /** Marks the instances applied to a host since a time as unknown to its agent. A successful apply clears the mark. */
-export const markMismatch = (database: Database, host: HostName, since: number): number =>
+export const markMismatch = defineWrite((database: Database, host: HostName, since: number): number =>
   database.run(
     `UPDATE applied SET mismatch = 1
      WHERE ${HOST} = ? AND coalesce((SELECT started FROM run WHERE id = applied.run), 0) >= ?`,
     ...[host, since],
-  );
+  ),
+);
 
 export const countMismatches = (database: Database, site: string): number =>
   database.get<{ count: number }>('SELECT count(*) AS count FROM applied WHERE site = ? AND mismatch = 1', site)

@@ -1,6 +1,7 @@
 import type { InstanceId, Json, JsonObject, RunId, Sha256, UseName } from '@rolecall/protocol';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import { forgetCluster } from './cluster-records.ts';
+import { defineWrite } from './commit.ts';
 import type { Database } from './database.ts';
 import { clearDrift } from './drift-results.ts';
 import { forgetIdentities } from './identities.ts';
@@ -25,53 +26,52 @@ export interface Applied {
   readonly version?: { readonly run: RunId; readonly bundle: Sha256 } | undefined;
 }
 
-export const noteApplied = (
-  database: Database,
-  { site, instance, catalog, after, output, frozen, run, version }: Applied,
-): void => {
-  database.run(
-    `INSERT INTO applied (site, instance, catalog, after, output, frozen, run, source_run, bundle)
-     VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)
-     ON CONFLICT (site, instance) DO UPDATE SET catalog = excluded.catalog, after = excluded.after,
-       output = coalesce(excluded.output, output), frozen = coalesce(excluded.frozen, frozen), run = excluded.run,
-       source_run = excluded.source_run, bundle = excluded.bundle, unproven = 0, mismatch = 0`,
-    site,
-    instance,
-    catalog,
-    JSON.stringify(after),
-    output === undefined ? null : JSON.stringify(output),
-    frozen === undefined ? null : JSON.stringify(frozen),
-    run,
-    version?.run ?? null,
-    version?.bundle ?? null,
-  );
-  clearWrites(database, site, instance);
-  clearDrift(database, site, instance);
-  recordInstanceOwner(database, { instance, site, run });
-};
+export const noteApplied = defineWrite(
+  (database: Database, { site, instance, catalog, after, output, frozen, run, version }: Applied): void => {
+    database.run(
+      `INSERT INTO applied (site, instance, catalog, after, output, frozen, run, source_run, bundle)
+       VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)
+       ON CONFLICT (site, instance) DO UPDATE SET catalog = excluded.catalog, after = excluded.after,
+         output = coalesce(excluded.output, output), frozen = coalesce(excluded.frozen, frozen), run = excluded.run,
+         source_run = excluded.source_run, bundle = excluded.bundle, unproven = 0, mismatch = 0`,
+      site,
+      instance,
+      catalog,
+      JSON.stringify(after),
+      output === undefined ? null : JSON.stringify(output),
+      frozen === undefined ? null : JSON.stringify(frozen),
+      run,
+      version?.run ?? null,
+      version?.bundle ?? null,
+    );
+    clearWrites(database, site, instance);
+    clearDrift(database, site, instance);
+    recordInstanceOwner({ instance, site, run }).applyTo(database);
+  },
+);
 
 /** Deletes the applied state of a removed or renamed instance, which frees its name for any site. */
-export const forgetApplied = (database: Database, site: string, instance: InstanceId): void => {
+export const forgetApplied = defineWrite((database: Database, site: string, instance: InstanceId): void => {
   forgetOwner(database, site, instance);
   clearWrites(database, site, instance);
   clearDrift(database, site, instance);
   database.run('DELETE FROM applied WHERE site = ? AND instance = ?', site, instance);
-};
+});
 
 /**
  * Deletes all records of a removed instance. The cluster and job records go with a use's last instance, and the mode
  * with the site's last.
  */
-export function forgetInstance(database: Database, site: string, instance: InstanceId): void {
-  forgetApplied(database, site, instance);
+export const forgetInstance = defineWrite((database: Database, site: string, instance: InstanceId): void => {
+  forgetApplied(site, instance).applyTo(database);
   forgetIdentities(database, site, instance);
   const { use } = partsOfInstance(instance);
   if (!hasApplied(database, site, use)) {
-    forgetCluster(database, site, use);
+    forgetCluster(site, use).applyTo(database);
     forgetJobs(database, site, use);
   }
   if (appliedOf(database, site).size === 0) forgetMode(database, site);
-}
+});
 
 /** Returns the last applied catalog of each instance of a site. */
 export const appliedOf = (database: Database, site: string): ReadonlyMap<InstanceId, Sha256> =>
@@ -92,9 +92,9 @@ export const appliedMembers = (database: Database, site: string): readonly Appli
   database.all('SELECT instance, catalog, run, unproven FROM applied WHERE site = ? ORDER BY instance', site);
 
 /** Records that a change which may take the instance down has begun. `noteApplied` clears the mark. */
-export const recordUnproven = (database: Database, site: string, instance: InstanceId): void => {
+export const recordUnproven = defineWrite((database: Database, site: string, instance: InstanceId): void => {
   database.run('UPDATE applied SET unproven = 1 WHERE site = ? AND instance = ?', site, instance);
-};
+});
 
 /** Returns the instances whose last change or initial creation started but did not succeed. */
 export const unprovenOf = (database: Database, site: string): ReadonlySet<InstanceId> =>

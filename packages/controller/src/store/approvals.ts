@@ -1,5 +1,6 @@
 import type { Approval, Fault, RunId } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { defineWrite } from './commit.ts';
 import type { Database } from './database.ts';
 
 type ApprovalRequest = Pick<Approval, 'plan' | 'digest' | 'site' | 'hosts' | 'operator' | 'why' | 'asked' | 'ends'>;
@@ -8,7 +9,7 @@ type ApprovalRequest = Pick<Approval, 'plan' | 'digest' | 'site' | 'hosts' | 'op
  * Records an approval request.
  * @throws ControllerError `asked_before` if the plan already has one
  */
-export function askApproval(database: Database, request: ApprovalRequest): void {
+export const askApproval = defineWrite((database: Database, request: ApprovalRequest): void => {
   const { plan, digest, site, hosts, operator, why, asked, ends } = request;
   const added = database.run(
     `INSERT INTO approval (plan, digest, site, hosts, operator, why, asked, ends, state)
@@ -20,7 +21,7 @@ export function askApproval(database: Database, request: ApprovalRequest): void 
       hint: 'create a new plan and request approval for it',
     });
   }
-}
+});
 
 interface Settled {
   readonly state: 'approved' | 'refused' | 'withdrawn';
@@ -33,20 +34,22 @@ interface Settled {
  * Closes an open approval request.
  * @throws ControllerError `not_open`
  */
-export function settleApproval(database: Database, plan: RunId, { state, settledBy, reason, run }: Settled): void {
-  const now = Date.now();
-  const settled = database.run(
-    `UPDATE approval SET state = ?, settled_by = ?, settled = ?, reason = ?, run = ?
-     WHERE plan = ? AND state = 'open' AND ends > ?`,
-    ...[state, settledBy, now, reason ?? null, run ?? null, plan, now],
-  );
-  if (settled > 0) return;
-  const found = approvalOf(database, plan);
-  const why = found === undefined ? 'no approval was requested' : describeState(found);
-  throw new ControllerError('not_open', `plan ${plan} cannot be approved or refused now: ${why}`, {
-    hint: 'list pending requests with: controller approvals',
-  });
-}
+export const settleApproval = defineWrite(
+  (database: Database, plan: RunId, { state, settledBy, reason, run }: Settled): void => {
+    const now = Date.now();
+    const settled = database.run(
+      `UPDATE approval SET state = ?, settled_by = ?, settled = ?, reason = ?, run = ?
+       WHERE plan = ? AND state = 'open' AND ends > ?`,
+      ...[state, settledBy, now, reason ?? null, run ?? null, plan, now],
+    );
+    if (settled > 0) return;
+    const found = approvalOf(database, plan);
+    const why = found === undefined ? 'no approval was requested' : describeState(found);
+    throw new ControllerError('not_open', `plan ${plan} cannot be approved or refused now: ${why}`, {
+      hint: 'list pending requests with: controller approvals',
+    });
+  },
+);
 
 function describeState({ state, settledBy }: Approval): string {
   if (state === 'expired') return 'the request has expired';

@@ -1,4 +1,5 @@
 import type { ArtifactRow, ArtifactUse, Sha256 } from '@rolecall/protocol';
+import { defineWrite } from './commit.ts';
 import type { Database } from './database.ts';
 import { lastDrillOf } from './drills.ts';
 
@@ -21,18 +22,20 @@ export interface Upload extends Omit<Artifact, 'added'> {
 /** Maximum number of using instances listed by name. */
 const MAX_LISTED_USES = 100;
 
-export const addArtifact = (database: Database, { sha256, name, version, size, added, operator }: Artifact): void => {
-  database.run(
-    `INSERT INTO artifact (sha256, name, version, size, added, operator) VALUES (?, ?, ?, ?, ?, ?)
-     ON CONFLICT (sha256) DO UPDATE SET name = excluded.name, version = excluded.version, added = excluded.added`,
-    sha256,
-    name,
-    version,
-    size,
-    added,
-    operator,
-  );
-};
+export const addArtifact = defineWrite(
+  (database: Database, { sha256, name, version, size, added, operator }: Artifact): void => {
+    database.run(
+      `INSERT INTO artifact (sha256, name, version, size, added, operator) VALUES (?, ?, ?, ?, ?, ?)
+       ON CONFLICT (sha256) DO UPDATE SET name = excluded.name, version = excluded.version, added = excluded.added`,
+      sha256,
+      name,
+      version,
+      size,
+      added,
+      operator,
+    );
+  },
+);
 
 export const artifactOf = (database: Database, sha256: Sha256): Artifact | undefined =>
   database.get<Artifact>('SELECT * FROM artifact WHERE sha256 = ?', sha256);
@@ -42,18 +45,17 @@ export const versionStored = (database: Database, name: string, version: string)
   database.get<{ sha256: Sha256 }>('SELECT sha256 FROM artifact WHERE name = ? AND version = ?', name, version)?.sha256;
 
 /** Clears this version from any other artifact with the same name. */
-export function renounceVersion(
-  database: Database,
-  { sha256, name, version }: Pick<Artifact, 'sha256' | 'name' | 'version'>,
-): void {
-  const others = 'name = ? AND version = ? AND sha256 <> ?';
-  database.run(`UPDATE artifact SET version = NULL WHERE ${others}`, name, version, sha256);
-}
+export const renounceVersion = defineWrite(
+  (database: Database, { sha256, name, version }: Pick<Artifact, 'sha256' | 'name' | 'version'>): void => {
+    const others = 'name = ? AND version = ? AND sha256 <> ?';
+    database.run(`UPDATE artifact SET version = NULL WHERE ${others}`, name, version, sha256);
+  },
+);
 
-export const removeArtifact = (database: Database, sha256: Sha256): void => {
+export const removeArtifact = defineWrite((database: Database, sha256: Sha256): void => {
   database.run('DELETE FROM artifact WHERE sha256 = ?', sha256);
   database.run('DELETE FROM blob_grant WHERE hash = ?', sha256);
-};
+});
 
 /** The tickets of recipes that have not succeeded. Files that hosts upload during a recipe have its ticket as their version. */
 const UNFINISHED = `unfinished AS MATERIALIZED (
@@ -122,13 +124,15 @@ function usesOf(database: Database, sha256: Sha256): Pick<ArtifactRow, 'usedBy' 
 }
 
 /** Records the artifacts that a catalog references. Idempotent. */
-export const recordCatalogArtifacts = (database: Database, catalog: Sha256, hashes: readonly Sha256[]): void => {
-  for (const sha256 of hashes) {
-    database.run('INSERT OR IGNORE INTO catalog_artifact (catalog, sha256) VALUES (?, ?)', catalog, sha256);
-  }
-};
+export const recordCatalogArtifacts = defineWrite(
+  (database: Database, catalog: Sha256, hashes: readonly Sha256[]): void => {
+    for (const sha256 of hashes) {
+      database.run('INSERT OR IGNORE INTO catalog_artifact (catalog, sha256) VALUES (?, ?)', catalog, sha256);
+    }
+  },
+);
 
-export const noteUpload = (database: Database, upload: Upload): void => {
+export const noteUpload = defineWrite((database: Database, upload: Upload): void => {
   database.run(
     `INSERT INTO artifact_upload (sha256, name, version, size, at, operator) VALUES (?, ?, ?, ?, ?, ?)
      ON CONFLICT (sha256) DO UPDATE SET name = excluded.name, version = excluded.version, at = excluded.at, operator = excluded.operator`,
@@ -139,7 +143,7 @@ export const noteUpload = (database: Database, upload: Upload): void => {
     upload.at,
     upload.operator,
   );
-};
+});
 
 export const uploadOf = (database: Database, sha256: Sha256): Upload | undefined =>
   database.get<Upload>('SELECT * FROM artifact_upload WHERE sha256 = ?', sha256);
@@ -147,9 +151,9 @@ export const uploadOf = (database: Database, sha256: Sha256): Upload | undefined
 export const listUploads = (database: Database): readonly Upload[] =>
   database.all<Upload>('SELECT * FROM artifact_upload ORDER BY name, sha256');
 
-export const removeUpload = (database: Database, sha256: Sha256): void => {
+export const removeUpload = defineWrite((database: Database, sha256: Sha256): void => {
   database.run('DELETE FROM artifact_upload WHERE sha256 = ?', sha256);
-};
+});
 
 /** Returns the total size of all artifacts, plus the final size of uploads in progress. */
 export const bytesTaken = (database: Database): number =>

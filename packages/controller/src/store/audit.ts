@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { defineWrite } from './commit.ts';
 import type { Database } from './database.ts';
 
 /** An audit entry: an action that was performed or denied. */
@@ -27,7 +28,7 @@ export const chainHash = (previous: string, row: Omit<AuditRow, 'hash'>): string
     .update(JSON.stringify([previous, row.seq, row.at, row.operator, row.verb, row.subject]))
     .digest('hex');
 
-export function recordDeed(database: Database, entry: Deed): void {
+export const recordDeed = defineWrite((database: Database, entry: Deed): void => {
   const [last] = latestAuditEntries(database, 1);
   const row = {
     seq: (last?.seq ?? 0) + 1,
@@ -38,7 +39,7 @@ export function recordDeed(database: Database, entry: Deed): void {
     'INSERT INTO audit (seq, at, operator, verb, subject, hash) VALUES (?, ?, ?, ?, ?, ?)',
     ...[row.seq, row.at, row.operator, row.verb, row.subject, chainHash(last?.hash ?? CHAIN_START, row)],
   );
-}
+});
 
 /** Returns the latest entries, newest first. */
 export const latestAuditEntries = (database: Database, limit: number): AuditRow[] =>

@@ -1,4 +1,5 @@
 import type { HostName, Sha256 } from '@rolecall/protocol';
+import { defineWrite } from './commit.ts';
 import type { Database } from './database.ts';
 import { type Delta, decodeDelta, encodeDelta } from './deltas.ts';
 
@@ -19,22 +20,22 @@ export const blobRowSize = (database: Database, hash: Sha256): number | undefine
   )?.size;
 
 /** Blobs of one `family` are expected to be similar. */
-export function putBlobRow(database: Database, hash: Sha256, family: string, plain: Uint8Array): void {
+export const putBlobRow = defineWrite((database: Database, hash: Sha256, family: string, plain: Uint8Array): void => {
   if (blobRowSize(database, hash) !== undefined) return;
   const { base, checksum, content } = encodeDelta(database, family, plain);
   database.run(
     'INSERT INTO delta_blob (hash, size, base, checksum, content) VALUES (?, ?, ?, ?, ?)',
     ...[hash, plain.length, base, checksum, content],
   );
-}
+});
 
 /** Deletes every row that belongs to a blob. */
-export function dropBlobRow(database: Database, hash: Sha256): void {
+export const dropBlobRow = defineWrite((database: Database, hash: Sha256): void => {
   database.run('DELETE FROM delta_blob WHERE hash = ?', hash);
   database.run('DELETE FROM small_blob WHERE hash = ?', hash);
   database.run('DELETE FROM catalog_artifact WHERE catalog = ?', hash);
-  unmarkBlob(database, hash);
-}
+  unmarkBlob(hash).applyTo(database);
+});
 
 /** Returns the next `limit` hashes after `after`, in order. Includes both blob rows and blobs marked as unused. */
 export const blobHashesAfter = (database: Database, after: string, limit: number): readonly Sha256[] =>
@@ -59,11 +60,13 @@ export const requiredFiles = (database: Database): readonly Sha256[] =>
 export const unusedSince = (database: Database, hash: Sha256): number | undefined =>
   database.get<{ since: number }>('SELECT since FROM unused_blob WHERE hash = ?', hash)?.since;
 
-export const markBlobUnused = (database: Database, hash: Sha256, now: number): number =>
-  database.run('INSERT INTO unused_blob (hash, since) VALUES (?, ?) ON CONFLICT DO NOTHING', hash, now);
+export const markBlobUnused = defineWrite((database: Database, hash: Sha256, now: number): number =>
+  database.run('INSERT INTO unused_blob (hash, since) VALUES (?, ?) ON CONFLICT DO NOTHING', hash, now),
+);
 
-export const unmarkBlob = (database: Database, hash: Sha256): number =>
-  database.run('DELETE FROM unused_blob WHERE hash = ?', hash);
+export const unmarkBlob = defineWrite((database: Database, hash: Sha256): number =>
+  database.run('DELETE FROM unused_blob WHERE hash = ?', hash),
+);
 
 /** Returns true if any host has a grant for the blob, or a stored catalog references it. */
 export const isGrantedOrNamed = (database: Database, hash: Sha256): boolean =>
@@ -73,10 +76,10 @@ export const isGrantedOrNamed = (database: Database, hash: Sha256): boolean =>
   ) !== undefined;
 
 /** Allows `host` to fetch these blobs. Other hosts need their own grants. */
-export function grantBlobs(database: Database, host: HostName, hashes: readonly Sha256[]): void {
+export const grantBlobs = defineWrite((database: Database, host: HostName, hashes: readonly Sha256[]): void => {
   const sql = 'INSERT INTO blob_grant (host, hash, at) VALUES (?, ?, ?) ON CONFLICT DO UPDATE SET at = excluded.at';
   for (const hash of hashes) database.run(sql, host, hash, Date.now());
-}
+});
 
 export const isBlobGranted = (database: Database, host: HostName, hash: Sha256): boolean =>
   database.get('SELECT 1 FROM blob_grant WHERE host = ? AND hash = ?', host, hash) !== undefined;
@@ -85,10 +88,11 @@ export const isBlobGranted = (database: Database, host: HostName, hash: Sha256):
  * Deletes up to `limit` grants older than `before` and returns the count. Grants for packs and applied catalogs are
  * kept.
  */
-export const dropGrants = (database: Database, before: number, limit: number): number =>
+export const dropGrants = defineWrite((database: Database, before: number, limit: number): number =>
   database.run(
     `DELETE FROM blob_grant WHERE (host, hash) IN (SELECT host, hash FROM blob_grant AS old
        WHERE at < ? AND hash NOT IN (SELECT hash FROM pack)
          AND NOT EXISTS (SELECT 1 FROM applied WHERE catalog = old.hash) LIMIT ?)`,
     ...[before, limit],
-  );
+  ),
+);

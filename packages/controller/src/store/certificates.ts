@@ -1,4 +1,5 @@
 import type { HostId, HostName } from '@rolecall/protocol';
+import { defineWrite } from './commit.ts';
 import type { Database } from './database.ts';
 
 /** A host identity as recorded in the store. */
@@ -33,36 +34,40 @@ export const generationOf = (database: Database, identity: HostId, serial: strin
   )?.generation;
 
 /** Records a certificate as the identity's next generation, and deletes expired and excess unused ones. */
-export function addCertificate(
-  database: Database,
-  identity: HostId,
-  { serial, notAfter }: { readonly serial: string; readonly notAfter: number },
-): number {
-  const fromClause = 'FROM certificate WHERE identity = ?';
-  const newest =
-    database.get<{ newest: number | null }>(`SELECT max(generation) AS newest ${fromClause}`, identity)?.newest ?? 0;
-  const generation = newest + 1;
-  database.run(
-    `DELETE ${fromClause} AND (not_after < ? OR generation BETWEEN 1 + (SELECT generation FROM identity WHERE id = ?) AND ?)`,
-    identity,
-    Date.now(),
-    identity,
-    newest - MAX_UNUSED,
-  );
-  database.run('INSERT INTO certificate VALUES (?, ?, ?, ?)', serial, identity, generation, notAfter);
-  return generation;
-}
+export const addCertificate = defineWrite(
+  (
+    database: Database,
+    identity: HostId,
+    { serial, notAfter }: { readonly serial: string; readonly notAfter: number },
+  ): number => {
+    const fromClause = 'FROM certificate WHERE identity = ?';
+    const newest =
+      database.get<{ newest: number | null }>(`SELECT max(generation) AS newest ${fromClause}`, identity)?.newest ?? 0;
+    const generation = newest + 1;
+    database.run(
+      `DELETE ${fromClause} AND (not_after < ? OR generation BETWEEN 1 + (SELECT generation FROM identity WHERE id = ?) AND ?)`,
+      identity,
+      Date.now(),
+      identity,
+      newest - MAX_UNUSED,
+    );
+    database.run('INSERT INTO certificate VALUES (?, ?, ?, ?)', serial, identity, generation, notAfter);
+    return generation;
+  },
+);
 
 /**
  * Records the first use of a certificate, after which older generations are rejected. If `generation` is undefined, the
  * certificate is not in the store yet and is added as the newest.
  */
-export const recordCertificateUse = (
-  database: Database,
-  identity: HostId,
-  generation: number | undefined,
-  used: { readonly serial: string; readonly notAfter: number },
-): number => useCertificate(database, identity, generation ?? addCertificate(database, identity, used), used);
+export const recordCertificateUse = defineWrite(
+  (
+    database: Database,
+    identity: HostId,
+    generation: number | undefined,
+    used: { readonly serial: string; readonly notAfter: number },
+  ): number => useCertificate(database, identity, generation ?? addCertificate(identity, used).applyTo(database), used),
+);
 
 const useCertificate = (
   database: Database,

@@ -12,10 +12,10 @@ afterEach(() => database.close());
 
 const run = (n: number, site = 'shop'): RunId => {
   const id = `20261224-00000${n}-aaaaa` as RunId;
-  createRun(database, {
+  createRun({
     ...{ event: 'created', run: id, mode: 'apply', intent: { is: 'converge' }, site, bundle: 'a'.repeat(64) as Sha256 },
     ...{ operator: 'ann', term: 1, limit: null, plan: null, resumes: null, strict: false, simulate: false },
-  });
+  }).applyTo(database);
   return id;
 };
 
@@ -26,10 +26,10 @@ const file = (key: string, overrides: Partial<Change> = {}): Change => ({
 });
 
 const record = (runId: RunId, instance: string, change: Change, overrides: Partial<AppliedChange> = {}): void =>
-  recordAppliedChange(database, {
+  recordAppliedChange({
     ...{ run: runId, instance: instance as InstanceId, change, outcome: 'changed', durationMs: 5, corrects: false },
     ...overrides,
-  });
+  }).applyTo(database);
 
 const undecidedHosts = (where: string) => (where === 'undecided' ? ['c' as HostName] : []);
 const selectHosts = (where: string) => where.split(' ') as HostName[];

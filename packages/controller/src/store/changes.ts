@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import type { Change, ChangedHost, Fault, HostName, InstanceId, MadeChange, Outcome, RunId } from '@rolecall/protocol';
 import { instanceId } from '@rolecall/protocol/id-parts';
+import { defineWrite } from './commit.ts';
 import type { Database } from './database.ts';
 
 /** A change that an apply made on one host. */
@@ -20,7 +21,7 @@ export interface AppliedChange {
  * Records a change on one host, grouped with identical changes in the same run. If it repeats on a host, the last one
  * wins.
  */
-export function recordAppliedChange(database: Database, applied: AppliedChange): void {
+export const recordAppliedChange = defineWrite((database: Database, applied: AppliedChange): void => {
   const { run, instance, change, outcome, durationMs, fault, corrects } = applied;
   const [node = '', host = ''] = instance.split('@');
   const at = Date.now();
@@ -45,7 +46,7 @@ export function recordAppliedChange(database: Database, applied: AppliedChange):
      ON CONFLICT (change, host) DO UPDATE SET at = excluded.at, duration = excluded.duration, fault = excluded.fault`,
     ...[row?.id ?? null, host, at, durationMs, fault === undefined ? null : JSON.stringify(fault)],
   );
-}
+});
 
 /**
  * Interns the change's JSON and returns its id. The catalog index is dropped because it doesn't describe the change.

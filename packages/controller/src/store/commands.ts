@@ -1,4 +1,5 @@
 import type { Fault, HostName } from '@rolecall/protocol';
+import { defineWrite } from './commit.ts';
 import type { Span } from './connection-events.ts';
 import type { Database } from './database.ts';
 
@@ -10,7 +11,7 @@ export interface NewCommand {
   readonly argv: readonly string[];
 }
 
-export const addCommand = (database: Database, { id, host, operator, argv }: NewCommand): number =>
+export const addCommand = defineWrite((database: Database, { id, host, operator, argv }: NewCommand): number =>
   database.run(
     'INSERT INTO command (id, host, operator, argv, started) VALUES (?, ?, ?, ?, ?)',
     id,
@@ -18,25 +19,28 @@ export const addCommand = (database: Database, { id, host, operator, argv }: New
     operator,
     JSON.stringify(argv),
     Date.now(),
-  );
+  ),
+);
 
 /** Returns the host that a command was sent to, or undefined if the id is unknown. */
 export const hostOfCommand = (database: Database, id: string): HostName | undefined =>
   database.get<{ host: HostName }>('SELECT host FROM command WHERE id = ?', id)?.host;
 
-export const endCommand = (
-  database: Database,
-  id: string,
-  { exitCode, signal, fault }: { exitCode: number | null; signal: string | null; fault?: Fault | undefined },
-): number =>
-  database.run(
-    'UPDATE command SET ended = ?, exit_code = ?, signal = ?, fault = ? WHERE id = ? AND ended IS NULL',
-    Date.now(),
-    exitCode,
-    signal,
-    fault === undefined ? null : JSON.stringify(fault),
-    id,
-  );
+export const endCommand = defineWrite(
+  (
+    database: Database,
+    id: string,
+    { exitCode, signal, fault }: { exitCode: number | null; signal: string | null; fault?: Fault | undefined },
+  ): number =>
+    database.run(
+      'UPDATE command SET ended = ?, exit_code = ?, signal = ?, fault = ? WHERE id = ? AND ended IS NULL',
+      Date.now(),
+      exitCode,
+      signal,
+      fault === undefined ? null : JSON.stringify(fault),
+      id,
+    ),
+);
 
 /** An ad-hoc command and its result. Times are in epoch milliseconds. */
 export interface StoredCommand {

@@ -1,4 +1,5 @@
 import type { HostName } from '@rolecall/protocol';
+import { defineWrite } from './commit.ts';
 import type { Database } from './database.ts';
 
 /** Number of events kept per host, so that a flapping connection can't fill the store. */
@@ -27,8 +28,9 @@ export function recordConnected(database: Database, host: HostName, at: number, 
   else if ((lastEvent(database, host)?.became ?? 'lost') === 'lost') add(database, host, { at, became: 'linked' });
 }
 
-export const recordDisconnected = (database: Database, host: HostName, at: number): void =>
-  add(database, host, { at, became: 'lost' });
+export const recordDisconnected = defineWrite((database: Database, host: HostName, at: number): void =>
+  add(database, host, { at, became: 'lost' }),
+);
 
 function add(database: Database, host: HostName, { at, became }: StoredConnectionEvent): void {
   database.run('INSERT INTO host_link (host, at, became) VALUES (?, ?, ?)', host, at, became);

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { constants, crc32, zstdCompressSync, zstdDecompressSync } from 'node:zlib';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { defineWrite } from './commit.ts';
 import type { Database } from './database.ts';
 
 /** Shorter content is stored uncompressed. */
@@ -62,13 +63,14 @@ export function decodeDelta(database: Database, delta: Delta): Uint8Array {
 }
 
 /** Deletes up to `limit` unreferenced bases and returns the count. */
-export const dropUnusedBases = (database: Database, limit: number): number =>
+export const dropUnusedBases = defineWrite((database: Database, limit: number): number =>
   database.run(
     `DELETE FROM delta_base WHERE id IN (SELECT id FROM delta_base AS unused
        WHERE NOT EXISTS (SELECT 1 FROM delta_blob WHERE base = unused.hash)
          AND NOT EXISTS (SELECT 1 FROM evaluation_cache WHERE base = unused.hash) LIMIT ?)`,
     limit,
-  );
+  ),
+);
 
 function compress(plain: Uint8Array, dictionary?: Uint8Array): Uint8Array {
   const bytes = plain.length + (dictionary?.length ?? 0);

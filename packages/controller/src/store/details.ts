@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { Details, type HostName, type Json, type Sha256 } from '@rolecall/protocol';
 import { z } from 'zod';
+import { defineWrite } from './commit.ts';
 import type { Database } from './database.ts';
 import { recordFactChanges } from './fact-history.ts';
 import { diffFacts } from './fact-values/difference.ts';
@@ -37,7 +38,7 @@ export function detailGroupOf(database: Database, host: string, group: keyof Det
 type Groups = { readonly [group: string]: Json };
 
 /** Replaces a host's details, reindexes their scalar values and records the changes. */
-export function putDetails(database: Database, host: HostName, hash: Sha256, details: Details): void {
+export const putDetails = defineWrite((database: Database, host: HostName, hash: Sha256, details: Details): void => {
   database.transaction(() => {
     recordFactChanges(database, host, diffFacts(detailsOf(database, host) as Groups, details as Groups));
     database.run(
@@ -52,4 +53,4 @@ export function putDetails(database: Database, host: HostName, hash: Sha256, det
     const { local: _, ...indexed } = details;
     indexPlain(database, host, Object.keys(Details.shape), indexed as Json);
   });
-}
+});

@@ -1,5 +1,6 @@
 import type { InstanceId } from '@rolecall/protocol';
 import { type AppliedState, appliedState } from './applied-state.ts';
+import { defineWrite } from './commit.ts';
 import type { Database } from './database.ts';
 import { type PartialWrite, partialWrites } from './partial-writes.ts';
 
@@ -51,7 +52,7 @@ export const isCurrent = (database: Database, { site, applied, writes }: DriftBa
  * Replaces the result of an instance, unless a run has touched it during the check. A check that could not finish keeps
  * the drift that earlier checks found.
  */
-export function recordDrift(database: Database, basis: DriftBasis, finding: DriftFinding): void {
+export const recordDrift = defineWrite((database: Database, basis: DriftBasis, finding: DriftFinding): void => {
   const { site } = basis;
   const { instance, checked, problem, offline } = finding;
   if (!isCurrent(database, basis, instance)) return;
@@ -64,10 +65,12 @@ export function recordDrift(database: Database, basis: DriftBasis, finding: Drif
     ...[site, instance, checked, changes.length === 0 ? null : (before?.since ?? checked), JSON.stringify(changes)],
     ...[problem, Number(offline), before?.notified ?? null],
   );
-}
+});
 
-export const recordNotified = (database: Database, site: string, instance: InstanceId, text: string | null): number =>
-  database.run('UPDATE drift_result SET notified = ? WHERE site = ? AND instance = ?', text, site, instance);
+export const recordNotified = defineWrite(
+  (database: Database, site: string, instance: InstanceId, text: string | null): number =>
+    database.run('UPDATE drift_result SET notified = ? WHERE site = ? AND instance = ?', text, site, instance),
+);
 
 export const clearDrift = (database: Database, site: string, instance: InstanceId): number =>
   database.run('DELETE FROM drift_result WHERE site = ? AND instance = ?', site, instance);

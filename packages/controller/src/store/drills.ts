@@ -1,4 +1,5 @@
 import type { ArtifactRow, RunId, UseName } from '@rolecall/protocol';
+import { defineWrite } from './commit.ts';
 import type { Database } from './database.ts';
 
 /** A successful restore drill. */
@@ -15,13 +16,13 @@ interface Drill {
 }
 
 /** Records a drill. Only the latest one per backup is kept. */
-export const recordDrill = (database: Database, { site, use, backup, run, at, found }: Drill): void => {
+export const recordDrill = defineWrite((database: Database, { site, use, backup, run, at, found }: Drill): void => {
   database.run(
     `INSERT INTO drill (site, use, backup, run, at, found) VALUES (?, ?, ?, ?, ?, ?)
      ON CONFLICT DO UPDATE SET run = excluded.run, at = excluded.at, found = excluded.found`,
     ...[site, use, backup, run, at, found],
   );
-};
+});
 
 /** Returns the latest drill that restored this backup, or null if there is none. */
 export const lastDrillOf = (database: Database, backup: string): ArtifactRow['drilled'] =>

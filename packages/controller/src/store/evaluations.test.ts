@@ -13,7 +13,7 @@ test('the cache stays within its size limit by evicting the oldest entries', asy
   const cache = openEvaluations(database, 100_000);
   for (const [i, answer] of answers.entries()) cache.keep(`${i}` as Sha256, 'resources web', answer);
   await database.together(() => {});
-  dropUnusedBases(database, 1_000);
+  dropUnusedBases(1_000).applyTo(database);
 
   const reopened = openEvaluations(database);
   expect([reopened.find('0' as Sha256), reopened.find('299' as Sha256)]).toEqual([undefined, answers[299]]);

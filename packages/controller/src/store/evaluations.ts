@@ -1,4 +1,5 @@
 import type { Json, Sha256 } from '@rolecall/protocol';
+import { defineWrite } from './commit.ts';
 import type { Database } from './database.ts';
 import { type Delta, decodeDelta, encodeDelta } from './deltas.ts';
 import { EvaluationLru } from './evaluation-lru.ts';
@@ -64,9 +65,11 @@ function writeCached(
 }
 
 /** Deletes up to `limit` entries older than `before`, and as many from the legacy cache table. Returns the count. */
-export const dropEvaluations = (database: Database, before: number, limit: number): number =>
-  database.run(
-    `DELETE FROM evaluation_cache WHERE at < ?
+export const dropEvaluations = defineWrite(
+  (database: Database, before: number, limit: number): number =>
+    database.run(
+      `DELETE FROM evaluation_cache WHERE at < ?
        AND position IN (SELECT position FROM evaluation_cache ORDER BY position LIMIT ?)`,
-    ...[before, limit],
-  ) + database.run('DELETE FROM evaluation WHERE key IN (SELECT key FROM evaluation LIMIT ?)', limit);
+      ...[before, limit],
+    ) + database.run('DELETE FROM evaluation WHERE key IN (SELECT key FROM evaluation LIMIT ?)', limit),
+);

@@ -11,7 +11,7 @@ const [a, b] = ['a', 'b'] as [HostName, HostName];
 beforeEach(() => {
   database = new Database(':memory:');
   for (const name of [a, b])
-    enrolHost(database, name, {}, { id: name as string as HostId, serial: name, notAfter: 0, sealingKey: '' });
+    enrolHost(name, {}, { id: name as string as HostId, serial: name, notAfter: 0, sealingKey: '' }).applyTo(database);
 });
 afterEach(() => database.close());
 
@@ -89,7 +89,7 @@ test('starts the history at migration time in a store from an earlier release', 
   try {
     const file = join(directory, 'store.db');
     const legacy = new Database(file);
-    enrolHost(legacy, a, {}, { id: 'a' as HostId, serial: 'a', notAfter: 0, sealingKey: '' });
+    enrolHost(a, {}, { id: 'a' as HostId, serial: 'a', notAfter: 0, sealingKey: '' }).applyTo(legacy);
     legacy.exec(`
       DROP TABLE fact_history; DROP TABLE host_history; DROP TABLE host_difference; DROP TABLE fact_change; DROP TABLE fact_difference;
       DELETE FROM migration WHERE id LIKE 'fact-history-%';
@@ -112,7 +112,7 @@ test('keeps history written with the first schema and counts it toward its host'
   try {
     const file = join(directory, 'store.db');
     const legacy = new Database(file);
-    enrolHost(legacy, a, {}, { id: 'a' as HostId, serial: 'a', notAfter: 0, sealingKey: '' });
+    enrolHost(a, {}, { id: 'a' as HostId, serial: 'a', notAfter: 0, sealingKey: '' }).applyTo(legacy);
     recordFactChanges(legacy, a, upgrade);
     legacy.exec(`
       DROP TABLE host_history; ALTER TABLE host_difference DROP COLUMN bytes;

@@ -1,4 +1,5 @@
 import { Facts, type HostName, type Json, type Sha256 } from '@rolecall/protocol';
+import { defineWrite } from './commit.ts';
 import type { Database } from './database.ts';
 import { recordFactChanges } from './fact-history.ts';
 import { diffFacts } from './fact-values/difference.ts';
@@ -35,7 +36,7 @@ export const factsHashOf = (database: Database, host: string): Sha256 | undefine
 const withoutUsage = ({ usage: _, ...facts }: Partial<Facts>) => facts as { readonly [group: string]: Json };
 
 /** Replaces a host's facts, reindexes their scalar values and records the changes. */
-export function putFacts(database: Database, host: HostName, hash: Sha256, facts: Facts): void {
+export const putFacts = defineWrite((database: Database, host: HostName, hash: Sha256, facts: Facts): void => {
   database.transaction(() => {
     recordFactChanges(
       database,
@@ -52,7 +53,7 @@ export function putFacts(database: Database, host: HostName, hash: Sha256, facts
     );
     indexPlain(database, host, Object.keys(Facts.shape), facts as Json);
   });
-}
+});
 
 /** Rebuilds the path index for the given groups of a host's facts. */
 export function indexPlain(database: Database, host: HostName, groups: readonly string[], facts: Json): void {

@@ -1,4 +1,5 @@
 import type { HostName, InstanceId, RunId } from '@rolecall/protocol';
+import { defineWrite } from './commit.ts';
 import type { Database } from './database.ts';
 
 /** What may happen to a host without an operator. */
@@ -12,20 +13,22 @@ export interface HostPolicy {
 export const NO_POLICY: HostPolicy = { automatic: false, expireAfterMs: null };
 
 /** Replaces a host's policy, so that a host that is enrolled again does not inherit one. */
-export function setHostPolicy(database: Database, host: HostName, { automatic, expireAfterMs }: HostPolicy): void {
-  database.run('DELETE FROM host_policy WHERE host = ?', host);
-  if (automatic || expireAfterMs !== null)
-    database.run('INSERT INTO host_policy VALUES (?, ?, ?)', host, Number(automatic), expireAfterMs);
-}
+export const setHostPolicy = defineWrite(
+  (database: Database, host: HostName, { automatic, expireAfterMs }: HostPolicy): void => {
+    database.run('DELETE FROM host_policy WHERE host = ?', host);
+    if (automatic || expireAfterMs !== null)
+      database.run('INSERT INTO host_policy VALUES (?, ?, ?)', host, Number(automatic), expireAfterMs);
+  },
+);
 
 export const hasPolicy = (database: Database, host: HostName): boolean =>
   database.get('SELECT 1 FROM host_policy WHERE host = ?', host) !== undefined;
 
 /** Keeps the applies that automatic changes build on from being pruned, although no instance may refer to them. */
-export function keepAutomaticVersions(database: Database, site: string, runs: readonly RunId[]): void {
+export const keepAutomaticVersions = defineWrite((database: Database, site: string, runs: readonly RunId[]): void => {
   database.run('DELETE FROM automatic_version WHERE site = ?', site);
   for (const run of runs) database.run('INSERT INTO automatic_version VALUES (?, ?)', site, run);
-}
+});
 
 export const automaticVersions = (database: Database): readonly { readonly site: string; readonly run: RunId }[] =>
   database.all('SELECT site, run FROM automatic_version ORDER BY rowid');

@@ -1,4 +1,5 @@
 import type { HostName } from '@rolecall/protocol';
+import { defineWrite } from './commit.ts';
 import type { Database } from './database.ts';
 import { among } from './hosts.ts';
 
@@ -11,7 +12,7 @@ export interface SiteHost {
 }
 
 /** Replaces the stored hosts of a site. */
-export function setSiteHosts(database: Database, site: string, hosts: readonly SiteHost[]): void {
+export const setSiteHosts = defineWrite((database: Database, site: string, hosts: readonly SiteHost[]): void => {
   database.transaction(() => {
     database.run('DELETE FROM site_host WHERE site = ?', site);
     database.run('DELETE FROM host_role WHERE site = ?', site);
@@ -22,7 +23,7 @@ export function setSiteHosts(database: Database, site: string, hosts: readonly S
       }
     }
   });
-}
+});
 
 export function siteHostsOf(database: Database, site: string): readonly SiteHost[] {
   const roles = Map.groupBy(

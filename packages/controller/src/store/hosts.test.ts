@@ -8,12 +8,12 @@ let database: Database;
 beforeEach(() => {
   database = new Database(':memory:');
   enrol('first');
-  recordHostAddress(database, name, '10.0.0.1');
+  recordHostAddress(name, '10.0.0.1').applyTo(database);
 });
 afterEach(() => database.close());
 
 const enrol = (id: string) =>
-  enrolHost(database, name, {}, { id: id as HostId, serial: id, notAfter: 0, sealingKey: '' });
+  enrolHost(name, {}, { id: id as HostId, serial: id, notAfter: 0, sealingKey: '' }).applyTo(database);
 
 test('a rebuilt host keeps its address', () => {
   enrol('second');
@@ -21,11 +21,11 @@ test('a rebuilt host keeps its address', () => {
 });
 
 test('a revoked host loses its address on re-enrollment, unless it still has instances', () => {
-  revokeHost(database, name);
-  recordInstanceOwner(database, { instance: `redis@${name}` as InstanceId, site: 'shop', run: 'r-1' as RunId });
+  revokeHost(name).applyTo(database);
+  recordInstanceOwner({ instance: `redis@${name}` as InstanceId, site: 'shop', run: 'r-1' as RunId }).applyTo(database);
   enrol('second');
   expect(findHost(database, name)?.address).toBe('10.0.0.1');
-  revokeHost(database, name);
+  revokeHost(name).applyTo(database);
   database.run('DELETE FROM instance_owner');
   enrol('third');
   expect(findHost(database, name)?.address).toBeNull();

@@ -1,5 +1,6 @@
 import type { HostId, HostName } from '@rolecall/protocol';
 import { addCertificate } from './certificates.ts';
+import { defineWrite } from './commit.ts';
 import { recordConnected } from './connection-events.ts';
 import type { Database } from './database.ts';
 
@@ -64,66 +65,73 @@ export function findHost(database: Database, name: string): StoredHost | undefin
  * existing ones. The address is kept, unless the host was revoked and has no instances left, in which case no other
  * host depends on it.
  */
-export function enrolHost(
-  database: Database,
-  name: HostName,
-  labels: Readonly<Record<string, string>>,
-  identity: NewIdentity,
-): void {
-  const now = Date.now();
-  database.run(
-    `INSERT INTO host (name, labels, enrolled) VALUES (?, ?, ?)
-     ON CONFLICT (name) DO UPDATE SET labels = json_patch(labels, excluded.labels), enrolled = excluded.enrolled, revoked = NULL,
-       address = CASE WHEN revoked IS NULL OR EXISTS (
-         SELECT 1 FROM instance_owner WHERE substr(instance, instr(instance, '@') + 1) = host.name) THEN address END`,
-    name,
-    JSON.stringify(labels),
-    now,
-  );
-  database.run('UPDATE identity SET superseded = ? WHERE host = ? AND superseded IS NULL', now, name);
-  database.run(
-    'INSERT INTO identity (id, host, serial, not_after, sealing_key) VALUES (?, ?, ?, ?, ?)',
-    identity.id,
-    name,
-    identity.serial,
-    identity.notAfter,
-    identity.sealingKey,
-  );
-  addCertificate(database, identity.id, identity);
-}
+export const enrolHost = defineWrite(
+  (database: Database, name: HostName, labels: Readonly<Record<string, string>>, identity: NewIdentity): void => {
+    const now = Date.now();
+    database.run(
+      `INSERT INTO host (name, labels, enrolled) VALUES (?, ?, ?)
+       ON CONFLICT (name) DO UPDATE SET labels = json_patch(labels, excluded.labels), enrolled = excluded.enrolled, revoked = NULL,
+         address = CASE WHEN revoked IS NULL OR EXISTS (
+           SELECT 1 FROM instance_owner WHERE substr(instance, instr(instance, '@') + 1) = host.name) THEN address END`,
+      name,
+      JSON.stringify(labels),
+      now,
+    );
+    database.run('UPDATE identity SET superseded = ? WHERE host = ? AND superseded IS NULL', now, name);
+    database.run(
+      'INSERT INTO identity (id, host, serial, not_after, sealing_key) VALUES (?, ?, ?, ?, ?)',
+      identity.id,
+      name,
+      identity.serial,
+      identity.notAfter,
+      identity.sealingKey,
+    );
+    addCertificate(identity.id, identity).applyTo(database);
+  },
+);
 
 /** Replaces a host's labels. A host that does not exist yet is added as revoked, until it enrolls. */
-export const declareHost = (database: Database, name: HostName, labels: Readonly<Record<string, string>>): number =>
-  database.run(
-    `INSERT INTO host (name, labels, enrolled, revoked) VALUES (?, ?, ?, ?)
-     ON CONFLICT (name) DO UPDATE SET labels = excluded.labels`,
-    ...[name, JSON.stringify(labels), Date.now(), Date.now()],
-  );
+export const declareHost = defineWrite(
+  (database: Database, name: HostName, labels: Readonly<Record<string, string>>): number =>
+    database.run(
+      `INSERT INTO host (name, labels, enrolled, revoked) VALUES (?, ?, ?, ?)
+       ON CONFLICT (name) DO UPDATE SET labels = excluded.labels`,
+      ...[name, JSON.stringify(labels), Date.now(), Date.now()],
+    ),
+);
 
-export const setLabels = (database: Database, name: HostName, labels: Readonly<Record<string, string>>): number =>
-  database.run('UPDATE host SET labels = ? WHERE name = ?', JSON.stringify(labels), name);
+export const setLabels = defineWrite(
+  (database: Database, name: HostName, labels: Readonly<Record<string, string>>): number =>
+    database.run('UPDATE host SET labels = ? WHERE name = ?', JSON.stringify(labels), name),
+);
 
 /** Returns false if the host doesn't exist or is already revoked. */
-export const revokeHost = (database: Database, name: HostName): boolean =>
-  database.run('UPDATE host SET revoked = ? WHERE name = ? AND revoked IS NULL', Date.now(), name) > 0;
+export const revokeHost = defineWrite(
+  (database: Database, name: HostName): boolean =>
+    database.run('UPDATE host SET revoked = ? WHERE name = ? AND revoked IS NULL', Date.now(), name) > 0,
+);
 
 /** Returns the boot ID that the host reported when it last connected. */
 export const bootOf = (database: Database, name: HostName): string | undefined =>
   database.get<{ boot: string | null }>('SELECT boot FROM host WHERE name = ?', name)?.boot ?? undefined;
 
-export function recordHostConnection(database: Database, name: HostName, agent: string, boot: string): void {
-  const previousBoot = bootOf(database, name) ?? boot;
-  const now = Date.now();
-  database.run('UPDATE host SET last_seen = ?, agent = ?, boot = ? WHERE name = ?', now, agent, boot, name);
-  recordConnected(database, name, now, previousBoot !== boot);
-}
+export const recordHostConnection = defineWrite(
+  (database: Database, name: HostName, agent: string, boot: string): void => {
+    const previousBoot = bootOf(database, name) ?? boot;
+    const now = Date.now();
+    database.run('UPDATE host SET last_seen = ?, agent = ?, boot = ? WHERE name = ?', now, agent, boot, name);
+    recordConnected(database, name, now, previousBoot !== boot);
+  },
+);
 
 /** Sets the address only if there is none yet. Changing it requires approval from the site's author. */
-export const recordHostAddress = (database: Database, name: HostName, address: string): number =>
-  database.run('UPDATE host SET address = ? WHERE name = ? AND address IS NULL', address, name);
+export const recordHostAddress = defineWrite((database: Database, name: HostName, address: string): number =>
+  database.run('UPDATE host SET address = ? WHERE name = ? AND address IS NULL', address, name),
+);
 
-export const recordLastSeen = (database: Database, name: HostName, at: number): number =>
-  database.run('UPDATE host SET last_seen = ? WHERE name = ?', at, name);
+export const recordLastSeen = defineWrite((database: Database, name: HostName, at: number): number =>
+  database.run('UPDATE host SET last_seen = ? WHERE name = ?', at, name),
+);
 
 /** A cursor for finding later changes with `touchedSince`. */
 export interface HostChangeCursor {

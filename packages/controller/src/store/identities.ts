@@ -1,4 +1,5 @@
 import type { InstanceId, SecretName, Sha256 } from '@rolecall/protocol';
+import { defineWrite } from './commit.ts';
 import type { Database } from './database.ts';
 
 /** A file that identifies an instance, as first recorded. */
@@ -33,43 +34,43 @@ export const identitiesOf = (database: Database, site: string, names: readonly I
       .map(asIdentity),
   );
 
-export const recordIdentityFile = (database: Database, file: Omit<Identity, 'restore' | 'at'>): number =>
+export const recordIdentityFile = defineWrite((database: Database, file: Omit<Identity, 'restore' | 'at'>): number =>
   database.run(
     `INSERT INTO identity_file (site, instance, path, sha256, mode, owner, grp, secret, at) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)
      ON CONFLICT DO NOTHING`,
     ...[file.site, file.instance, file.path, file.sha256, file.mode, file.owner, file.group, file.secret, Date.now()],
-  );
+  ),
+);
 
 /** Marks the file to be restored by the next apply. */
-export const markIdentityForRestore = (database: Database, { site, instance, path }: Identity): number =>
+export const markIdentityForRestore = defineWrite((database: Database, { site, instance, path }: Identity): number =>
   database.run(
     'UPDATE identity_file SET restore = 1 WHERE site = ? AND instance = ? AND path = ?',
     site,
     instance,
     path,
-  );
+  ),
+);
 
 /** Forgets the file. It is recorded again the next time the instance is up. */
-export const forgetIdentity = (database: Database, { site, instance, path }: Identity): number =>
-  database.run('DELETE FROM identity_file WHERE site = ? AND instance = ? AND path = ?', site, instance, path);
+export const forgetIdentity = defineWrite((database: Database, { site, instance, path }: Identity): number =>
+  database.run('DELETE FROM identity_file WHERE site = ? AND instance = ? AND path = ?', site, instance, path),
+);
 
 /** Forgets all identity files of a removed instance. */
 export const forgetIdentities = (database: Database, site: string, instance: InstanceId): number =>
   database.run('DELETE FROM identity_file WHERE site = ? AND instance = ?', site, instance);
 
 /** Call once the instance is up. Moves its files to its current name and clears their restore flags. */
-export function markIdentitiesRestored(
-  database: Database,
-  site: string,
-  instance: InstanceId,
-  formerly: readonly InstanceId[],
-): void {
-  for (const former of formerly)
-    database.run(
-      'UPDATE OR REPLACE identity_file SET instance = ? WHERE site = ? AND instance = ?',
-      instance,
-      site,
-      former,
-    );
-  database.run('UPDATE identity_file SET restore = 0 WHERE site = ? AND instance = ?', site, instance);
-}
+export const markIdentitiesRestored = defineWrite(
+  (database: Database, site: string, instance: InstanceId, formerly: readonly InstanceId[]): void => {
+    for (const former of formerly)
+      database.run(
+        'UPDATE OR REPLACE identity_file SET instance = ? WHERE site = ? AND instance = ?',
+        instance,
+        site,
+        former,
+      );
+    database.run('UPDATE identity_file SET restore = 0 WHERE site = ? AND instance = ?', site, instance);
+  },
+);

@@ -1,4 +1,5 @@
 import type { HostName, InstanceId, RunId } from '@rolecall/protocol';
+import { defineWrite } from './commit.ts';
 import type { Database } from './database.ts';
 
 /** The site that owns an instance. Ownership starts when the instance is first dispatched to its host. */
@@ -12,14 +13,13 @@ export interface InstanceOwner {
 }
 
 /** Records the owner unless there already is one. The first owner remains until the instance is removed. */
-export const recordInstanceOwner = (
-  database: Database,
-  { instance, site, run }: Omit<InstanceOwner, 'since'>,
-): number =>
-  database.run(
-    'INSERT INTO instance_owner (instance, site, run, since) VALUES (?, ?, ?, ?) ON CONFLICT DO NOTHING',
-    ...[instance, site, run, Date.now()],
-  );
+export const recordInstanceOwner = defineWrite(
+  (database: Database, { instance, site, run }: Omit<InstanceOwner, 'since'>): number =>
+    database.run(
+      'INSERT INTO instance_owner (instance, site, run, since) VALUES (?, ?, ?, ?) ON CONFLICT DO NOTHING',
+      ...[instance, site, run, Date.now()],
+    ),
+);
 
 export const forgetOwner = (database: Database, site: string, instance: InstanceId): number =>
   database.run('DELETE FROM instance_owner WHERE site = ? AND instance = ?', site, instance);

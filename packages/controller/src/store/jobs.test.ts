@@ -46,8 +46,9 @@ test.each<[string, readonly (readonly [string | null, JobState])[], readonly (st
     run: (sql: string, ...values: string[]) => sqlite.prepare(sql).run(...values),
   } as unknown as Database;
   for (const [key, state] of attempts) {
-    if (key !== null) recordJobStart(database, { ...JOB, key, run: `r${key}` as RunId, host: null, assignment: null });
-    recordJobEnd(database, JOB, state);
+    if (key !== null)
+      recordJobStart({ ...JOB, key, run: `r${key}` as RunId, host: null, assignment: null }).applyTo(database);
+    recordJobEnd(JOB, state).applyTo(database);
   }
   const record = jobRecord(database, JOB.site, JOB.use, JOB.job);
   expect([lastSuccessWith(record, 'A'), lastSuccessWith(record, 'B')]).toEqual(expected);

@@ -1,4 +1,5 @@
 import type { AssignmentId, HostName, InstanceId, JobName, Json, RunId, UseName } from '@rolecall/protocol';
+import { defineWrite } from './commit.ts';
 import type { Database } from './database.ts';
 
 /**
@@ -79,38 +80,42 @@ function rememberSuccess(database: Database, { site, use, job }: Named, key: str
 type StartedJob = Pick<JobRecord, 'site' | 'use' | 'job' | 'key' | 'run' | 'host' | 'assignment'>;
 
 /** Call before dispatching a job. From then on it may have taken effect, until its result is known. */
-export function recordJobStart(database: Database, { site, use, job, key, run, host, assignment }: StartedJob): void {
-  rememberSuccess(database, { site, use, job }, key);
-  database.run(
-    `INSERT INTO job_record (site, use, job, state, key, run, host, assignment, at) VALUES (?, ?, ?, 'begun', ?, ?, ?, ?, ?)
-     ON CONFLICT (site, use, job) DO UPDATE SET state = 'begun', key = excluded.key, run = excluded.run, host = excluded.host,
-       assignment = excluded.assignment, accepted = 0, at = excluded.at`,
-    ...[site, use, job, key, run, host, assignment, Date.now()],
-  );
-}
+export const recordJobStart = defineWrite(
+  (database: Database, { site, use, job, key, run, host, assignment }: StartedJob): void => {
+    rememberSuccess(database, { site, use, job }, key);
+    database.run(
+      `INSERT INTO job_record (site, use, job, state, key, run, host, assignment, at) VALUES (?, ?, ?, 'begun', ?, ?, ?, ?, ?)
+       ON CONFLICT (site, use, job) DO UPDATE SET state = 'begun', key = excluded.key, run = excluded.run, host = excluded.host,
+         assignment = excluded.assignment, accepted = 0, at = excluded.at`,
+      ...[site, use, job, key, run, host, assignment, Date.now()],
+    );
+  },
+);
 
 type Named = Pick<JobRecord, 'site' | 'use' | 'job'>;
 
 /** Records how the last attempt ended. Passing `printed` invalidates the previous result. */
-export function recordJobEnd(database: Database, { site, use, job }: Named, state: JobState, printed?: string): void {
-  const resetOutput = printed === undefined ? '' : ', printed = ?, output = NULL';
-  const resetEarlier = state === 'succeeded' ? ', earlier_run = NULL' : '';
-  database.run(
-    `UPDATE job_record SET state = ?, at = ?${resetOutput}${resetEarlier} WHERE site = ? AND use = ? AND job = ?`,
-    ...[state, Date.now(), ...(printed === undefined ? [] : [printed]), site, use, job],
-  );
-}
+export const recordJobEnd = defineWrite(
+  (database: Database, { site, use, job }: Named, state: JobState, printed?: string): void => {
+    const resetOutput = printed === undefined ? '' : ', printed = ?, output = NULL';
+    const resetEarlier = state === 'succeeded' ? ', earlier_run = NULL' : '';
+    database.run(
+      `UPDATE job_record SET state = ?, at = ?${resetOutput}${resetEarlier} WHERE site = ? AND use = ? AND job = ?`,
+      ...[state, Date.now(), ...(printed === undefined ? [] : [printed]), site, use, job],
+    );
+  },
+);
 
 /** Stores the result derived from the job's printed output. */
-export function recordJobOutput(database: Database, { site, use, job }: Named, output: Json): void {
+export const recordJobOutput = defineWrite((database: Database, { site, use, job }: Named, output: Json): void => {
   const sql = 'UPDATE job_record SET output = ? WHERE site = ? AND use = ? AND job = ?';
   database.run(sql, JSON.stringify(output), site, use, job);
-}
+});
 
 /** Moves the job records of a renamed use. */
-export const renameJobs = (database: Database, site: string, from: string, to: string): void => {
+export const renameJobs = defineWrite((database: Database, site: string, from: string, to: string): void => {
   database.run('UPDATE OR IGNORE job_record SET use = ? WHERE site = ? AND use = ?', to, site, from);
-};
+});
 
 /** Returns the applied instances of a site that have not been applied since this job last ran or was found done. */
 export const appliedBeforeJob = (database: Database, { site, use, job }: Named): ReadonlySet<InstanceId> =>
@@ -125,23 +130,22 @@ export const appliedBeforeJob = (database: Database, { site, use, job }: Named):
   );
 
 /** Records a job as succeeded because it was already done and didn't need to run. It keeps the run that did the work. */
-export function jobFoundDone(
-  database: Database,
-  { site, use, job, key, run }: Pick<JobRecord, 'site' | 'use' | 'job' | 'key' | 'run'>,
-): void {
-  const doneIn = key === null ? undefined : lastSuccessWith(jobRecord(database, site, use, job), key);
-  rememberSuccess(database, { site, use, job }, key);
-  database.run(
-    `INSERT INTO job_record (site, use, job, state, key, run, at) VALUES (?, ?, ?, 'succeeded', ?, ?, ?)
-     ON CONFLICT (site, use, job) DO UPDATE SET state = 'succeeded', key = excluded.key, run = excluded.run,
-       earlier_run = NULL, at = iif(state = 'succeeded' AND key IS excluded.key, at, excluded.at)`,
-    ...[site, use, job, key, doneIn ?? run, Date.now()],
-  );
-}
+export const jobFoundDone = defineWrite(
+  (database: Database, { site, use, job, key, run }: Pick<JobRecord, 'site' | 'use' | 'job' | 'key' | 'run'>): void => {
+    const doneIn = key === null ? undefined : lastSuccessWith(jobRecord(database, site, use, job), key);
+    rememberSuccess(database, { site, use, job }, key);
+    database.run(
+      `INSERT INTO job_record (site, use, job, state, key, run, at) VALUES (?, ?, ?, 'succeeded', ?, ?, ?)
+       ON CONFLICT (site, use, job) DO UPDATE SET state = 'succeeded', key = excluded.key, run = excluded.run,
+         earlier_run = NULL, at = iif(state = 'succeeded' AND key IS excluded.key, at, excluded.at)`,
+      ...[site, use, job, key, doneIn ?? run, Date.now()],
+    );
+  },
+);
 
-export const jobAccepted = (database: Database, assignment: AssignmentId): void => {
+export const jobAccepted = defineWrite((database: Database, assignment: AssignmentId): void => {
   database.run('UPDATE job_record SET accepted = 1 WHERE assignment = ?', assignment);
-};
+});
 
 /** Returns the job whose last attempt has this assignment id, if its outcome is still unknown. */
 export const openJob = (database: Database, assignment: AssignmentId): JobRecord | undefined => {

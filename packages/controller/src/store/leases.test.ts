@@ -15,14 +15,14 @@ afterEach(() => database.close());
 function takeNextTerm(site = 's'): number {
   const run = `20260101-000000-${++runs}` as RunId;
   const term = takeLease(database, site, run);
-  createRun(database, {
+  createRun({
     event: 'created',
     intent: { is: 'converge' },
     mode: 'apply',
     site,
     operator: 'ann',
     run,
-  } as unknown as RunEventOf<'created'>);
+  } as unknown as RunEventOf<'created'>).applyTo(database);
   database.run('UPDATE run SET finished = 1 WHERE id = ?', run);
   return term;
 }
@@ -33,12 +33,12 @@ test('terms increase across all sites', () => {
 
 test('after a restore, the next term exceeds every term that a host has reported', () => {
   takeNextTerm();
-  recordHostTerm(database, 7);
-  recordHostTerm(database, 3);
+  recordHostTerm(7).applyTo(database);
+  recordHostTerm(3).applyTo(database);
   expect([takeNextTerm(), takeNextTerm()]).toEqual([8, 9]);
 });
 
 test('a host that lies about its term cannot exhaust the term numbers', () => {
-  recordHostTerm(database, Number.MAX_SAFE_INTEGER);
+  recordHostTerm(Number.MAX_SAFE_INTEGER).applyTo(database);
   expect(takeNextTerm()).toBe(1);
 });

@@ -1,5 +1,6 @@
 import type { RunId } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { defineWrite } from './commit.ts';
 import type { Database } from './database.ts';
 import { findRun } from './runs.ts';
 
@@ -27,11 +28,12 @@ export function nextLease(database: Database, site: string, run: RunId, follows?
   return { site, run, term: nextTerm(database) };
 }
 
-export const setLease = (database: Database, { site, run, term }: Lease): number =>
+export const setLease = defineWrite((database: Database, { site, run, term }: Lease): number =>
   database.run(
     'INSERT INTO lease (site, run, term) VALUES (?, ?, ?) ON CONFLICT (site) DO UPDATE SET run = excluded.run, term = excluded.term',
     ...[site, run, term],
-  );
+  ),
+);
 
 /** All sites share one sequence, because a host may belong to more than one site. */
 const nextTerm = (database: Database): number => highestTerm(database) + 1;
@@ -51,11 +53,12 @@ const MAX_TERMS_AHEAD = 100_000;
  * Advances the term past any that a previous controller could have issued from this store. Using `now` (epoch
  * milliseconds) ensures that an old controller never catches up, since it would have to start a run every millisecond.
  */
-export const advanceTermAfterRestore = (database: Database, now: number): number =>
+export const advanceTermAfterRestore = defineWrite((database: Database, now: number): number =>
   database.run(
     'UPDATE obeyed_term SET term = ?1, restored = ?1',
     Math.max(now, highestTerm(database) + MAX_TERMS_AHEAD + 1),
-  );
+  ),
+);
 
 /** Returns the minimum term since the store was restored, or 0 if it never was. */
 export const restoredTerm = (database: Database): number =>
@@ -72,7 +75,7 @@ export const isSuccessorTerm = (database: Database, term: number): boolean =>
  * Records the term that a host has accepted. It can be ahead of ours if the store was restored from an older backup.
  * The next lease gets a higher term, so that the host doesn't reject its work.
  */
-export function recordHostTerm(database: Database, term: number): void {
+export const recordHostTerm = defineWrite((database: Database, term: number): void => {
   const highest = highestTerm(database);
   if (term > highest && term <= highest + MAX_TERMS_AHEAD) database.run('UPDATE obeyed_term SET term = ?', term);
-}
+});

@@ -21,17 +21,18 @@ let database: Database;
 beforeEach(() => {
   database = new Database(':memory:');
   const created = { event: 'created', intent: { is: 'converge' }, mode: 'apply', site: 's', operator: 'ann' };
-  for (const run of [first, second]) createRun(database, { ...created, run } as unknown as RunEventOf<'created'>);
+  for (const run of [first, second])
+    createRun({ ...created, run } as unknown as RunEventOf<'created'>).applyTo(database);
 });
 afterEach(() => database.close());
 
 /** Simulates a job that was dispatched and then ended in its run with an unknown outcome. */
 function abandon(run: RunId, holder: InstanceId): void {
   takeLocks(database, by(run, holder), [SCHEMA]);
-  keepLocks(database, run, holder);
+  keepLocks(run, holder).applyTo(database);
   expect(heldLocks(database)).toMatchObject([{ holder, kept: true, open: true }]);
   expect(openHolders(database, run)).toEqual([holder]);
-  releaseLocks(database, run, [holder]);
+  releaseLocks(run, [holder]).applyTo(database);
   expect(openHolders(database, run)).toEqual([]);
 }
 
@@ -52,16 +53,16 @@ describe('a lock kept for a holder that has ended in an active run', () => {
 
   test('is released as soon as the outcome is known', () => {
     abandon(first, job);
-    dropKept(database, 's', job);
+    dropKept('s', job).applyTo(database);
     expect(heldLocks(database)).toEqual([]);
   });
 });
 
 test('a lock whose outcome is known early is released when the run sees its holder end', () => {
   takeLocks(database, by(first, job), [SCHEMA]);
-  keepLocks(database, first, job);
-  dropKept(database, 's', job);
+  keepLocks(first, job).applyTo(database);
+  dropKept('s', job).applyTo(database);
   expect(heldLocks(database)).toMatchObject([{ kept: false, open: true }]);
-  releaseLocks(database, first, openHolders(database, first));
+  releaseLocks(first, openHolders(database, first)).applyTo(database);
   expect(heldLocks(database)).toEqual([]);
 });

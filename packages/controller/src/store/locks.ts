@@ -1,4 +1,5 @@
 import { excludedBy, type InstanceId, type LockName, type RunId } from '@rolecall/protocol';
+import { defineWrite } from './commit.ts';
 import type { Database } from './database.ts';
 
 /** A lock that is currently held. */
@@ -93,21 +94,21 @@ export class LocksTaken extends Error {}
  * Acquires all of the locks.
  * @throws LocksTaken if any is held by someone else, which rolls back the whole commit
  */
-export function claimLocks(database: Database, by: Holder, names: readonly LockName[]): void {
+export const claimLocks = defineWrite((database: Database, by: Holder, names: readonly LockName[]): void => {
   if (!takeLocks(database, by, names)) throw new LocksTaken(`${names.join(', ')}: already locked`);
-}
+});
 
 /**
  * Call when a holder's work is dispatched. Its locks are then kept until the outcome is known, even if the run ends.
  */
-export const keepLocks = (database: Database, run: RunId, holder: InstanceId): void => {
+export const keepLocks = defineWrite((database: Database, run: RunId, holder: InstanceId): void => {
   database.run('UPDATE lock SET kept = 1 WHERE run = ? AND holder = ?', run, holder);
-};
+});
 
 /** Releases all locks of one holder. */
-export const dropLocks = (database: Database, run: RunId, holder: InstanceId): void => {
+export const dropLocks = defineWrite((database: Database, run: RunId, holder: InstanceId): void => {
   database.run('DELETE FROM lock WHERE run = ? AND holder = ?', run, holder);
-};
+});
 
 /** Returns the lock holders of a run that have not ended yet. */
 export const openHolders = (database: Database, run: RunId): readonly InstanceId[] =>
@@ -119,12 +120,12 @@ export const openHolders = (database: Database, run: RunId): readonly InstanceId
  * Releases the locks of holders that have ended. Kept locks remain, but are marked as ended so that nothing waits for
  * the holder.
  */
-export function releaseLocks(database: Database, run: RunId, holders: readonly InstanceId[]): void {
+export const releaseLocks = defineWrite((database: Database, run: RunId, holders: readonly InstanceId[]): void => {
   for (const holder of holders) {
     database.run('DELETE FROM lock WHERE run = ? AND holder = ? AND kept = 0', run, holder);
     database.run('UPDATE lock SET ended = 1 WHERE run = ? AND holder = ?', run, holder);
   }
-}
+});
 
 /** Releases a finished run's locks, except for the kept ones. */
 export const releaseRun = (database: Database, run: RunId): void => {
@@ -132,16 +133,18 @@ export const releaseRun = (database: Database, run: RunId): void => {
 };
 
 /** Forcibly releases a lock held in `site`. Returns true if it was held. */
-export const breakLock = (database: Database, name: LockName, site: string): boolean =>
-  database.get('DELETE FROM lock WHERE name = ? AND site = ? RETURNING name', name, site) !== undefined;
+export const breakLock = defineWrite(
+  (database: Database, name: LockName, site: string): boolean =>
+    database.get('DELETE FROM lock WHERE name = ? AND site = ? RETURNING name', name, site) !== undefined,
+);
 
 /**
  * Releases a job's kept locks once its outcome is known. A run in which the job is still active continues to hold them.
  */
-export function dropKept(database: Database, site: string, holder: InstanceId): void {
+export const dropKept = defineWrite((database: Database, site: string, holder: InstanceId): void => {
   database.run('UPDATE lock SET kept = 0 WHERE site = ? AND holder = ?', site, holder);
   database.run(
     'DELETE FROM lock WHERE site = ? AND holder = ? AND (ended = 1 OR run IN (SELECT id FROM run WHERE finished IS NOT NULL))',
     ...[site, holder],
   );
-}
+});

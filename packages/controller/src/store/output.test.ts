@@ -8,7 +8,7 @@ let database: Database;
 beforeEach(() => {
   database = new Database(':memory:');
   for (const host of [a, b])
-    enrolHost(database, host, {}, { id: `${host}1` as HostId, serial: host, notAfter: 0, sealingKey: '' });
+    enrolHost(host, {}, { id: `${host}1` as HostId, serial: host, notAfter: 0, sealingKey: '' }).applyTo(database);
 });
 afterEach(() => database.close());
 

@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import type { HostName, PackageList, Sha256 } from '@rolecall/protocol';
+import { defineWrite } from './commit.ts';
 import type { Database } from './database.ts';
 import { recordFactChanges } from './fact-history.ts';
 import type { FactChange } from './fact-values/difference.ts';
@@ -9,28 +10,30 @@ export const packagesHashOf = (database: Database, host: string): Sha256 | undef
   database.get<{ hash: Sha256 }>('SELECT hash FROM host_packages WHERE host = ?', host)?.hash;
 
 /** Replaces a host's installed packages and records the changes. */
-export function putPackages(database: Database, host: HostName, hash: Sha256, packages: PackageList): void {
-  // Compute the digest ourselves. A host that lies about its hash must not affect hosts that share its package set.
-  const digest = createHash('sha256')
-    .update(JSON.stringify(Object.entries(packages).sort()))
-    .digest('hex');
-  database.transaction(() => {
-    const before = database.get<{ id: number }>('SELECT package_set AS id FROM host_packages WHERE host = ?', host);
-    const { id } = setOf(database, digest) ?? addSet(database, digest, packages);
-    database.run(
-      `INSERT INTO host_packages (host, hash, package_set) VALUES (?, ?, ?)
-       ON CONFLICT (host) DO UPDATE SET hash = excluded.hash, package_set = excluded.package_set`,
-      host,
-      hash,
-      id,
-    );
-    if (before === undefined) recordFactChanges(database, host, [{ path: 'package' }]);
-    else if (before.id !== id) {
-      recordFactChanges(database, host, changesBetween(database, before.id, id));
-      forgetUnused(database, before.id);
-    }
-  });
-}
+export const putPackages = defineWrite(
+  (database: Database, host: HostName, hash: Sha256, packages: PackageList): void => {
+    // Compute the digest ourselves. A host that lies about its hash must not affect hosts that share its package set.
+    const digest = createHash('sha256')
+      .update(JSON.stringify(Object.entries(packages).sort()))
+      .digest('hex');
+    database.transaction(() => {
+      const before = database.get<{ id: number }>('SELECT package_set AS id FROM host_packages WHERE host = ?', host);
+      const { id } = setOf(database, digest) ?? addSet(database, digest, packages);
+      database.run(
+        `INSERT INTO host_packages (host, hash, package_set) VALUES (?, ?, ?)
+         ON CONFLICT (host) DO UPDATE SET hash = excluded.hash, package_set = excluded.package_set`,
+        host,
+        hash,
+        id,
+      );
+      if (before === undefined) recordFactChanges(database, host, [{ path: 'package' }]);
+      else if (before.id !== id) {
+        recordFactChanges(database, host, changesBetween(database, before.id, id));
+        forgetUnused(database, before.id);
+      }
+    });
+  },
+);
 
 /** Returns the difference between two package sets as fact changes. */
 function changesBetween(database: Database, before: number, after: number): readonly FactChange[] {

@@ -1,4 +1,5 @@
 import type { InstanceId, RunId, Sha256 } from '@rolecall/protocol';
+import { defineWrite } from './commit.ts';
 import type { Database } from './database.ts';
 import { recordInstanceOwner } from './instance-owners.ts';
 
@@ -30,26 +31,29 @@ export const partialWrites = (database: Database, site: string, instance?: Insta
 /**
  * Records that a catalog was sent to its host, and saves the earlier partial writes in case this run is rolled back.
  */
-export function beginWrites(database: Database, write: Omit<PartialWrite, 'resource' | 'done'>): void {
+export const beginWrites = defineWrite((database: Database, write: Omit<PartialWrite, 'resource' | 'done'>): void => {
   database.run(
     `INSERT OR IGNORE INTO partial_write_before (run, instance, resource, done, catalog, written_by)
      SELECT ?1, instance, resource, done, catalog, run FROM partial_write WHERE site = ?2 AND instance = ?3 AND run <> ?1`,
     ...[write.run, write.site, write.instance],
   );
-  recordWrite(database, { ...write, resource: anyResource(write.run), done: 0 });
-}
+  recordWrite({ ...write, resource: anyResource(write.run), done: 0 }).applyTo(database);
+});
 
-export function recordWrite(database: Database, { site, instance, resource, done, catalog, run }: PartialWrite): void {
-  if (done === 1) dropUnconfirmed(database, site, instance, resource);
-  database.run(
-    `INSERT OR REPLACE INTO partial_write (${COLUMNS}) VALUES (?, ?, ?, ?, ?, ?)`,
-    ...[site, instance, resource, done, catalog, run],
-  );
-}
+export const recordWrite = defineWrite(
+  (database: Database, { site, instance, resource, done, catalog, run }: PartialWrite): void => {
+    if (done === 1) dropUnconfirmed(database, site, instance, resource);
+    database.run(
+      `INSERT OR REPLACE INTO partial_write (${COLUMNS}) VALUES (?, ?, ?, ?, ?, ?)`,
+      ...[site, instance, resource, done, catalog, run],
+    );
+  },
+);
 
 /** Records that the host has reported all of its writes. */
-export const endWrites = (database: Database, { site, instance, run }: Key): number =>
-  dropUnconfirmed(database, site, instance, anyResource(run));
+export const endWrites = defineWrite((database: Database, { site, instance, run }: Key): number =>
+  dropUnconfirmed(database, site, instance, anyResource(run)),
+);
 
 const dropUnconfirmed = (database: Database, site: string, instance: InstanceId, resource: string): number =>
   database.run(
@@ -89,11 +93,11 @@ export const writersBefore = (database: Database, run: RunId): ReadonlyMap<Insta
   );
 
 /** Restores the partial writes that the instance had before `run`. Call it when `run` is rolled back. */
-export function restoreWrites(database: Database, { site, instance, run }: Key): void {
+export const restoreWrites = defineWrite((database: Database, { site, instance, run }: Key): void => {
   const restored = database.run(
     `INSERT OR REPLACE INTO partial_write (${COLUMNS})
      SELECT ?, instance, resource, done, catalog, written_by FROM partial_write_before WHERE run = ? AND instance = ?`,
     ...[site, run, instance],
   );
-  if (restored > 0) recordInstanceOwner(database, { instance, site, run });
-}
+  if (restored > 0) recordInstanceOwner({ instance, site, run }).applyTo(database);
+});

@@ -1,10 +1,11 @@
 import type { RunId } from '@rolecall/protocol';
+import { defineWrite } from './commit.ts';
 import type { Database } from './database.ts';
 
 // Each function that takes a `limit` deletes one batch, and returns 0 when nothing is left.
 
 /** Deletes a finished run together with its changes and approval. Returns the number of events deleted. */
-export function dropRun(database: Database, run: RunId): number {
+export const dropRun = defineWrite((database: Database, run: RunId): number => {
   database.run('DELETE FROM changed_host WHERE change IN (SELECT id FROM made_change WHERE run = ?)', run);
   const texts = database.all<{ text: number }>('DELETE FROM made_change WHERE run = ? RETURNING text', run);
   for (const { text } of texts)
@@ -16,7 +17,7 @@ export function dropRun(database: Database, run: RunId): number {
   const events = database.run('DELETE FROM run_event WHERE run = ?', run);
   database.run('DELETE FROM run WHERE id = ?', run);
   return events;
-}
+});
 
 /**
  * Returns the next page of output streams by key. A stream is expired if it has ended and its last output is older than
@@ -37,16 +38,16 @@ export const streamsAfter = (
     ...[key, before, limit],
   );
 
-export function dropStream(database: Database, key: number): void {
+export const dropStream = defineWrite((database: Database, key: number): void => {
   database.run('DELETE FROM output_chunk WHERE stream = ?', key);
   database.run('DELETE FROM output_stream WHERE key = ?', key);
-}
+});
 
 /**
  * Deletes ad-hoc commands and terminal sessions that ended before the cutoff. Commands on a revoked host never report
  * their end, so the revocation time is used.
  */
-export function dropCommands(database: Database, before: number, limit: number): number {
+export const dropCommands = defineWrite((database: Database, before: number, limit: number): number => {
   const commands = database.all<{ id: string }>(
     `SELECT id FROM command WHERE ended < ?1
        OR (ended IS NULL AND host IN (SELECT name FROM host WHERE revoked < ?1)) LIMIT ?2`,
@@ -58,28 +59,29 @@ export function dropCommands(database: Database, before: number, limit: number):
     database.run('DELETE FROM command WHERE id = ?', id);
   }
   return commands.length;
-}
+});
 
 /** Deletes enrollment tokens that expired before the cutoff. */
-export function dropEnrollTokens(database: Database, before: number, limit: number): number {
+export const dropEnrollTokens = defineWrite((database: Database, before: number, limit: number): number => {
   const tokens = database.all<{ id: string }>('SELECT id FROM enroll_token WHERE expires < ? LIMIT ?', before, limit);
   for (const { id } of tokens) {
     database.run('DELETE FROM enroll_use WHERE token = ?', id);
     database.run('DELETE FROM enroll_token WHERE id = ?', id);
   }
   return tokens.length;
-}
+});
 
 /** Deletes drill results older than the cutoff whose backup has been removed. */
-export const dropDrills = (database: Database, before: number): number =>
-  database.run('DELETE FROM drill WHERE at < ? AND backup NOT IN (SELECT sha256 FROM artifact)', before);
+export const dropDrills = defineWrite((database: Database, before: number): number =>
+  database.run('DELETE FROM drill WHERE at < ? AND backup NOT IN (SELECT sha256 FROM artifact)', before),
+);
 
 /** Releases up to `limit` free pages to the file system. Stores created by earlier releases can only reuse them. */
-export function releasePages(database: Database, limit: number): number {
+export const releasePages = defineWrite((database: Database, limit: number): number => {
   const before = freePages(database);
   database.exec(`PRAGMA incremental_vacuum(${limit})`);
   return before - freePages(database);
-}
+});
 
 /** Compacts the store and enables incremental vacuuming. The controller must be stopped. */
 export const vacuum = (database: Database): void => database.exec('PRAGMA auto_vacuum = INCREMENTAL; VACUUM');

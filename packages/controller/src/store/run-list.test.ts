@@ -13,7 +13,7 @@ for (const [i, site] of SITES.entries()) {
     site,
     operator: 'ann',
   };
-  createRun(database, created as unknown as RunEventOf<'created'>);
+  createRun(created as unknown as RunEventOf<'created'>).applyTo(database);
 }
 const listed = (filter: object, limit = 9) => listRuns(database, limit, filter as RunFilter).map(({ run }) => run);
 

@@ -1,4 +1,5 @@
 import type { Input, InstanceId, RunEvent, RunEventOf, RunId, RunRow, StoredEvent } from '@rolecall/protocol';
+import { defineWrite } from './commit.ts';
 import type { Database } from './database.ts';
 import { releaseRun } from './locks.ts';
 
@@ -9,16 +10,16 @@ interface EventRow {
 }
 
 /** Creates a run with its first event. */
-export function createRun(database: Database, body: RunEventOf<'created'>): void {
+export const createRun = defineWrite((database: Database, body: RunEventOf<'created'>): void => {
   database.transaction(() => {
     const sql = 'INSERT INTO run (id, mode, site, operator, started, drift_check) VALUES (?, ?, ?, ?, ?, ?)';
     database.run(sql, body.run, body.mode, body.site, body.operator, Date.now(), Number(body.intent.is === 'check'));
-    appendEvents(database, body.run, [body]);
+    appendEvents(body.run, [body]).applyTo(database);
   });
-}
+});
 
 /** Atomically appends events to a run. A `finished` event also releases the run's locks and marks it as finished. */
-export function appendEvents(database: Database, run: RunId, bodies: readonly RunEvent[]): void {
+export const appendEvents = defineWrite((database: Database, run: RunId, bodies: readonly RunEvent[]): void => {
   database.transaction(() => {
     let seq = lastSeqOf(database, run);
     const at = Date.now();
@@ -30,28 +31,30 @@ export function appendEvents(database: Database, run: RunId, bodies: readonly Ru
       database.run('UPDATE run SET finished = ?, outcome = ? WHERE id = ?', at, body.outcome, run);
     }
   });
-}
+});
 
 /**
  * Copies the events of the given kinds from another run. This is done in SQL because a run can have many hosts, and
  * copying one event at a time would be slow.
  */
-export function copyEvents(
-  database: Database,
-  { from, to }: { readonly from: RunId; readonly to: RunId },
-  kinds: readonly Exclude<RunEvent['event'], 'finished'>[],
-): void {
-  database.run(
-    `INSERT INTO run_event (run, seq, at, body)
-     SELECT ?, ? + row_number() OVER (ORDER BY seq), ?, body FROM run_event
-     WHERE run = ? AND body ->> 'event' IN (SELECT value FROM json_each(?))`,
-    to,
-    lastSeqOf(database, to),
-    Date.now(),
-    from,
-    JSON.stringify(kinds),
-  );
-}
+export const copyEvents = defineWrite(
+  (
+    database: Database,
+    { from, to }: { readonly from: RunId; readonly to: RunId },
+    kinds: readonly Exclude<RunEvent['event'], 'finished'>[],
+  ): void => {
+    database.run(
+      `INSERT INTO run_event (run, seq, at, body)
+       SELECT ?, ? + row_number() OVER (ORDER BY seq), ?, body FROM run_event
+       WHERE run = ? AND body ->> 'event' IN (SELECT value FROM json_each(?))`,
+      to,
+      lastSeqOf(database, to),
+      Date.now(),
+      from,
+      JSON.stringify(kinds),
+    );
+  },
+);
 
 const lastSeqOf = (database: Database, run: RunId): number =>
   database.get<{ seq: number | null }>('SELECT max(seq) AS seq FROM run_event WHERE run = ?', run)?.seq ?? 0;

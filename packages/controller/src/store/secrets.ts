@@ -1,3 +1,4 @@
+import { defineWrite } from './commit.ts';
 import type { Database } from './database.ts';
 
 /** One version of a secret, as an age file. */
@@ -25,23 +26,26 @@ export const ciphertextOf = (database: Database, name: string, version: number):
 export const lastVersion = (database: Database, name: string): number =>
   database.get<{ last: number | null }>('SELECT max(version) AS last FROM secret WHERE name = ?', name)?.last ?? 0;
 
-export const addVersion = (database: Database, { name, version, ciphertext }: StoredSecret): number =>
+export const addVersion = defineWrite((database: Database, { name, version, ciphertext }: StoredSecret): number =>
   database.run(
     'INSERT INTO secret (name, version, at, ciphertext) VALUES (?, ?, ?, ?)',
     name,
     version,
     Date.now(),
     ciphertext,
-  );
+  ),
+);
 
 /** Erases a secret's values but keeps the rows, so that version numbers are never reused. */
-export const dropValues = (database: Database, name: string): number =>
-  database.run('UPDATE secret SET ciphertext = NULL WHERE name = ?', name);
+export const dropValues = defineWrite((database: Database, name: string): number =>
+  database.run('UPDATE secret SET ciphertext = NULL WHERE name = ?', name),
+);
 
 /** Returns when secrets became write-only, in epoch milliseconds, or undefined if admins can still read them. */
 export const writeOnlySince = (database: Database): number | undefined =>
   database.get<{ since: number }>('SELECT since FROM write_only')?.since;
 
 /** Makes secrets write-only permanently. Later calls keep the original timestamp. */
-export const makeWriteOnly = (database: Database): number =>
-  database.run('INSERT INTO write_only (one, since) VALUES (1, ?) ON CONFLICT DO NOTHING', Date.now());
+export const makeWriteOnly = defineWrite((database: Database): number =>
+  database.run('INSERT INTO write_only (one, since) VALUES (1, ?) ON CONFLICT DO NOTHING', Date.now()),
+);

@@ -1,3 +1,4 @@
+import { defineWrite } from './commit.ts';
 import type { Database } from './database.ts';
 
 /** A browser session. Times are in epoch milliseconds. */
@@ -22,21 +23,23 @@ const asSession = (row: SessionRow): StoredSession => ({
   groups: row.groups === null ? null : (JSON.parse(row.groups) as string[]),
 });
 
-export const addSession = (
-  database: Database,
-  hash: string,
-  { operator, groups, address }: Pick<StoredSession, 'operator' | 'groups' | 'address'>,
-  now: number,
-): number =>
-  database.run(
-    'INSERT INTO session (hash, operator, groups, address, created, used) VALUES (?, ?, ?, ?, ?, ?)',
-    hash,
-    operator,
-    groups === null ? null : JSON.stringify(groups),
-    address,
-    now,
-    now,
-  );
+export const addSession = defineWrite(
+  (
+    database: Database,
+    hash: string,
+    { operator, groups, address }: Pick<StoredSession, 'operator' | 'groups' | 'address'>,
+    now: number,
+  ): number =>
+    database.run(
+      'INSERT INTO session (hash, operator, groups, address, created, used) VALUES (?, ?, ?, ?, ?, ?)',
+      hash,
+      operator,
+      groups === null ? null : JSON.stringify(groups),
+      address,
+      now,
+      now,
+    ),
+);
 
 export function sessionOf(database: Database, hash: string): StoredSession | undefined {
   const row = database.get<SessionRow>(`SELECT ${COLUMNS} FROM session WHERE hash = ?`, hash);
@@ -48,13 +51,16 @@ export const listSessions = (database: Database): readonly StoredSession[] =>
   database.all<SessionRow>(`SELECT ${COLUMNS} FROM session ORDER BY used DESC LIMIT 1000`).map(asSession);
 
 /** Updates the session's last-used time at most once a minute, to avoid a write on every call. */
-export const touchSession = (database: Database, hash: string, now: number): number =>
-  database.run('UPDATE session SET used = ? WHERE hash = ? AND used < ?', now, hash, now - 60_000);
+export const touchSession = defineWrite((database: Database, hash: string, now: number): number =>
+  database.run('UPDATE session SET used = ? WHERE hash = ? AND used < ?', now, hash, now - 60_000),
+);
 
 /** Returns false if the session doesn't exist. */
-export const dropSession = (database: Database, id: string): boolean =>
-  database.run(`DELETE FROM session WHERE ${ID} = ?`, id) > 0;
+export const dropSession = defineWrite(
+  (database: Database, id: string): boolean => database.run(`DELETE FROM session WHERE ${ID} = ?`, id) > 0,
+);
 
 /** Deletes the sessions last used before `used` or created before `created`. */
-export const dropSessionsBefore = (database: Database, used: number, created: number): number =>
-  database.run('DELETE FROM session WHERE used < ? OR created < ?', used, created);
+export const dropSessionsBefore = defineWrite((database: Database, used: number, created: number): number =>
+  database.run('DELETE FROM session WHERE used < ? OR created < ?', used, created),
+);

@@ -1,4 +1,5 @@
 import type { Fault, HostName, TerminalSize } from '@rolecall/protocol';
+import { defineWrite } from './commit.ts';
 import type { Database, Value } from './database.ts';
 
 /** An interactive shell session. Times are in epoch milliseconds. */
@@ -38,19 +39,22 @@ const read = (database: Database, rest: string, ...values: Value[]): readonly St
   }));
 
 /** Call after `addCommand` with the same id. */
-export const addShell = (database: Database, id: string, tty: boolean): number =>
-  database.run('INSERT INTO shell (id, tty) VALUES (?, ?)', id, tty ? 1 : 0);
+export const addShell = defineWrite((database: Database, id: string, tty: boolean): number =>
+  database.run('INSERT INTO shell (id, tty) VALUES (?, ?)', id, tty ? 1 : 0),
+);
 
 /** Records a terminal resize. `number` counts from 1. */
-export const addShellSize = (database: Database, id: string, number: number, { columns, rows }: TerminalSize): number =>
-  database.run(
-    'INSERT INTO shell_size (shell, number, at, columns, rows) VALUES (?, ?, ?, ?, ?)',
-    id,
-    number,
-    Date.now(),
-    columns,
-    rows,
-  );
+export const addShellSize = defineWrite(
+  (database: Database, id: string, number: number, { columns, rows }: TerminalSize): number =>
+    database.run(
+      'INSERT INTO shell_size (shell, number, at, columns, rows) VALUES (?, ?, ?, ?, ?)',
+      id,
+      number,
+      Date.now(),
+      columns,
+      rows,
+    ),
+);
 
 export const shellOf = (database: Database, id: string): StoredShell | undefined =>
   read(database, 'WHERE shell.id = ?', id)[0];

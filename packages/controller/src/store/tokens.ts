@@ -1,4 +1,5 @@
 import type { HostName } from '@rolecall/protocol';
+import { defineWrite } from './commit.ts';
 import type { Database } from './database.ts';
 import { type HostPolicy, NO_POLICY } from './host-policies.ts';
 
@@ -35,24 +36,26 @@ const asToken = (row: TokenRow): StoredToken => ({
   policy: { automatic: row.automatic === 1, expireAfterMs: row.expire_after_ms },
 });
 
-export const addToken = (
-  database: Database,
-  hash: string,
-  token: Omit<StoredToken, 'revoked' | 'policy'>,
-  policy: HostPolicy = NO_POLICY,
-): number =>
-  database.run(
-    `INSERT INTO enroll_token (id, hash, host, labels, expires, uses_left, automatic, expire_after_ms)
-     VALUES (?, ?, ?, ?, ?, ?, ?, ?)`,
-    token.id,
-    hash,
-    token.host,
-    JSON.stringify(token.labels),
-    token.expires,
-    token.usesLeft,
-    Number(policy.automatic),
-    policy.expireAfterMs,
-  );
+export const addToken = defineWrite(
+  (
+    database: Database,
+    hash: string,
+    token: Omit<StoredToken, 'revoked' | 'policy'>,
+    policy: HostPolicy = NO_POLICY,
+  ): number =>
+    database.run(
+      `INSERT INTO enroll_token (id, hash, host, labels, expires, uses_left, automatic, expire_after_ms)
+       VALUES (?, ?, ?, ?, ?, ?, ?, ?)`,
+      token.id,
+      hash,
+      token.host,
+      JSON.stringify(token.labels),
+      token.expires,
+      token.usesLeft,
+      Number(policy.automatic),
+      policy.expireAfterMs,
+    ),
+);
 
 export function findToken(database: Database, hash: string): StoredToken | undefined {
   const row = database.get<TokenRow>('SELECT * FROM enroll_token WHERE hash = ?', hash);
@@ -68,17 +71,23 @@ export const openTokens = (database: Database, now: number): readonly StoredToke
     )
     .map(asToken);
 
-export const revokeToken = (database: Database, id: string): boolean =>
-  database.run('UPDATE enroll_token SET revoked = ? WHERE id = ? AND revoked IS NULL', Date.now(), id) > 0;
+export const revokeToken = defineWrite(
+  (database: Database, id: string): boolean =>
+    database.run('UPDATE enroll_token SET revoked = ? WHERE id = ? AND revoked IS NULL', Date.now(), id) > 0,
+);
 
 /** Consumes one use of a token. Returns false if none was left. */
-export const spendToken = (database: Database, id: string): boolean =>
-  database.run('UPDATE enroll_token SET uses_left = uses_left - 1 WHERE id = ? AND uses_left > 0', id) > 0;
+export const spendToken = defineWrite(
+  (database: Database, id: string): boolean =>
+    database.run('UPDATE enroll_token SET uses_left = uses_left - 1 WHERE id = ? AND uses_left > 0', id) > 0,
+);
 
 /** Returns the response that was sent when this key used the token. */
 export const storedEnrollResponse = (database: Database, token: string, keyHash: string): string | undefined =>
   database.get<{ answer: string }>('SELECT answer FROM enroll_use WHERE token = ? AND key_hash = ?', token, keyHash)
     ?.answer;
 
-export const recordEnrollResponse = (database: Database, token: string, keyHash: string, answer: string): number =>
-  database.run('INSERT INTO enroll_use (token, key_hash, answer) VALUES (?, ?, ?)', token, keyHash, answer);
+export const recordEnrollResponse = defineWrite(
+  (database: Database, token: string, keyHash: string, answer: string): number =>
+    database.run('INSERT INTO enroll_use (token, key_hash, answer) VALUES (?, ?, ?)', token, keyHash, answer),
+);

@@ -14,6 +14,8 @@ import { Runs } from '../run/runs.ts';
 import { Audit } from '../store/audit-log/audit.ts';
 import { commit } from '../store/commit.ts';
 import { Database } from '../store/database.ts';
+import { putFacts } from '../store/facts.ts';
+import { enrolHost, recordHostAddress } from '../store/hosts.ts';
 import { createdOf, eventsOf } from '../store/runs.ts';
 import { copyEvaluationCache, withoutSyncs } from '../store/testing/for-tests.ts';
 import { FakeAgent } from './fake-agent.ts';
@@ -90,11 +92,11 @@ function enrol(database: Database, host: HostName, number: number): void {
   const sealingKey = makeSealingKeys().publicKey;
   commit(
     database,
-    ['enrolHost', host, {}, { id, serial: `${number}`, notAfter: 0, sealingKey }],
-    ['recordHostAddress', host, `10.0.0.${number}`],
+    enrolHost(host, {}, { id, serial: `${number}`, notAfter: 0, sealingKey }),
+    recordHostAddress(host, `10.0.0.${number}`),
   );
   const facts = { hostname: host, cpu: { unknown: 'x' }, mem: { unknown: 'x' }, net: { unknown: 'x' }, mounts: [] };
-  commit(database, ['putFacts', host, `${number}`.repeat(64) as Sha256, facts as unknown as Facts]);
+  commit(database, putFacts(host, `${number}`.repeat(64) as Sha256, facts as unknown as Facts));
 }
 
 export const makeAgents = (): ReadonlyMap<HostName, FakeAgent> =>

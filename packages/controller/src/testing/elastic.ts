@@ -2,6 +2,8 @@ import { join } from 'node:path';
 import { bundleSite } from '@rolecall/compiler/bundle-site';
 import type { HostName, Input } from '@rolecall/protocol';
 import { commit } from '../store/commit.ts';
+import { setHostPolicy } from '../store/host-policies.ts';
+import { setLabels } from '../store/hosts.ts';
 import type { Bed } from './bed.ts';
 import { type Actor, type Finished, Versions } from './versions.ts';
 
@@ -36,11 +38,7 @@ export class Elastic {
     expireAfterMs: number | null = null,
   ): void {
     const name = host as HostName;
-    commit(
-      this.#bed.controller.database,
-      ['setLabels', name, labels],
-      ['setHostPolicy', name, { automatic, expireAfterMs }],
-    );
+    commit(this.#bed.controller.database, setLabels(name, labels), setHostPolicy(name, { automatic, expireAfterMs }));
   }
 
   /** Returns the content of a file on a host, or undefined if it does not exist. */

@@ -8,7 +8,7 @@ import type { HostPlanRequest, Hub, HubListener, Planned } from '../contract/hub
 import { commit } from '../store/commit.ts';
 import type { Database } from '../store/database.ts';
 import { Intake } from '../store/intake.ts';
-import { markOf } from '../store/report-marks.ts';
+import { markOf, setMark } from '../store/report-marks.ts';
 import type { FakeAgent, Uplink } from './fake-agent.ts';
 
 type SentMessage = Parameters<Hub['send']>[1];
@@ -82,7 +82,7 @@ export class FakeHub implements Hub, Uplink {
     const { epoch } = agent;
     const mark = markOf(this.#database, host);
     const acknowledged = mark?.epoch === epoch ? mark.seq : agent.firstUnacknowledged - 1;
-    if (mark?.epoch !== epoch) commit(this.#database, ['setMark', host, { epoch, seq: acknowledged }]);
+    if (mark?.epoch !== epoch) commit(this.#database, setMark(host, { epoch, seq: acknowledged }));
     agent.acknowledge(acknowledged);
     for (const listener of this.#listeners) listener.linked(host);
     agent.sendKept();

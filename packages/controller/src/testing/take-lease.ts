@@ -1,11 +1,11 @@
 import type { RunId } from '@rolecall/protocol';
 import { commit } from '../store/commit.ts';
 import type { Database } from '../store/database.ts';
-import { nextLease } from '../store/leases.ts';
+import { nextLease, setLease } from '../store/leases.ts';
 
 /** Takes a site's lease without creating a run, and returns its term. */
 export function takeLease(database: Database, site: string, run: RunId): number {
   const lease = nextLease(database, site, run);
-  commit(database, ['setLease', lease]);
+  commit(database, setLease(lease));
   return lease.term;
 }

@@ -10,6 +10,7 @@ import { whyOffline } from '../../contract/why-offline.ts';
 import { candidatesFor } from '../../query/names-only.ts';
 import { UNDECIDED } from '../../query/refuse-undecided.ts';
 import { classifyHosts } from '../../query/select.ts';
+import { addCommand, endCommand } from '../../store/commands.ts';
 import { commit, commitBatched } from '../../store/commit.ts';
 import { CommandFeed } from './command-feed.ts';
 import { CommandReader } from './command-reader.ts';
@@ -105,7 +106,7 @@ export class AdHocCommands implements HubListener {
 
   report(_: HostName, report: Report): void {
     if (report.report !== 'command') return;
-    commit(this.#parts.database, ['endCommand', report.command, report]);
+    commit(this.#parts.database, endCommand(report.command, report));
     // Output in the same transaction is announced after the commit, and belongs before the end.
     queueMicrotask(() => {
       const open = this.#open.get(report.command);
@@ -150,10 +151,10 @@ export class AdHocCommands implements HubListener {
     const { database, hub } = this.#parts;
     const isStreamed = needsAllOutput && !tty && this.#canStream(host);
     const id = `${isStreamed ? STREAMED_PREFIX : ''}${randomUUID()}`;
-    await commitBatched(database, ['addCommand', { id, host, operator, argv: shown }]);
+    await commitBatched(database, addCommand({ id, host, operator, argv: shown }));
     const message = { type: 'command', command: id, argv, tty, timeoutMs, ...(isStreamed ? { window } : {}) } as const;
     if (!hub.send(host, message)) {
-      await commitBatched(database, ['endCommand', id, { exitCode: null, signal: null }]);
+      await commitBatched(database, endCommand(id, { exitCode: null, signal: null }));
       return { is: 'unreachable', host, reason: whyOffline(hub, host, 'it') };
     }
     const acknowledge = isStreamed ? this.#acknowledge.bind(this, host, id) : undefined;

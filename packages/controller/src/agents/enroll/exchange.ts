@@ -2,12 +2,13 @@ import { randomUUID } from 'node:crypto';
 import type { HostId, HostName } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { HostCa } from '../../pki/ca/host-ca.ts';
+import { recordDeed } from '../../store/audit.ts';
 import type { Audit } from '../../store/audit-log/audit.ts';
 import { commit } from '../../store/commit.ts';
 import type { Database } from '../../store/database.ts';
-import { hasPolicy } from '../../store/host-policies.ts';
-import { findHost } from '../../store/hosts.ts';
-import { storedEnrollResponse } from '../../store/tokens.ts';
+import { hasPolicy, setHostPolicy } from '../../store/host-policies.ts';
+import { enrolHost, findHost, setLabels } from '../../store/hosts.ts';
+import { recordEnrollResponse, spendToken, storedEnrollResponse } from '../../store/tokens.ts';
 import { checkProof, claimedName, type EnrolRequest, keyHash } from './request.ts';
 import { lookUpToken, openToken, refused, unknownToken } from './tokens.ts';
 
@@ -75,12 +76,12 @@ function record(
   const startsAfresh = token.host === null && (token.policy.automatic || hasPolicy(database, host));
   commit(
     database,
-    ['spendToken', token.id],
-    ['enrolHost', host, token.labels, { id: hostId, sealingKey: request.sealingKey, ...issued }],
-    ...(startsAfresh ? [['setLabels', host, token.labels] as const] : []),
-    ['setHostPolicy', host, token.policy],
-    ['recordEnrollResponse', token.id, keyHash(request), JSON.stringify(response)],
-    ['recordDeed', { operator: `host ${host}`, verb: 'enrol', subject: `token ${token.id}, id ${hostId}` }],
+    spendToken(token.id),
+    enrolHost(host, token.labels, { id: hostId, sealingKey: request.sealingKey, ...issued }),
+    ...(startsAfresh ? [setLabels(host, token.labels)] : []),
+    setHostPolicy(host, token.policy),
+    recordEnrollResponse(token.id, keyHash(request), JSON.stringify(response)),
+    recordDeed({ operator: `host ${host}`, verb: 'enrol', subject: `token ${token.id}, id ${hostId}` }),
   );
   return response;
 }

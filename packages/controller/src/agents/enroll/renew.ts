@@ -3,7 +3,7 @@ import { type FromAgentOf, type HostId, renewalText } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { HostCa } from '../../pki/ca/host-ca.ts';
 import { readPublicKey } from '../../pki/ca/key.ts';
-import { findIdentity } from '../../store/certificates.ts';
+import { addCertificate, findIdentity } from '../../store/certificates.ts';
 import { commit } from '../../store/commit.ts';
 import type { Database } from '../../store/database.ts';
 
@@ -34,7 +34,7 @@ export async function renew(
   const identity = findIdentity(database, hostId);
   if (identity === undefined || identity.superseded !== null || identity.revoked !== null)
     throw refused('the host is no longer enrolled');
-  commit(database, ['addCertificate', hostId, issued]);
+  commit(database, addCertificate(hostId, issued));
   return issued.pem;
 }
 

@@ -4,7 +4,7 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 import { commit, type StoreWrite } from '../../store/commit.ts';
 import type { Database } from '../../store/database.ts';
 import { type HostPolicy, NO_POLICY } from '../../store/host-policies.ts';
-import { findToken, type StoredToken } from '../../store/tokens.ts';
+import { addToken, findToken, type StoredToken } from '../../store/tokens.ts';
 
 /** Lets secret scanners recognize leaked tokens. */
 const PREFIX = 'rcj_';
@@ -32,7 +32,7 @@ export function makeToken(
   const expires = Date.now() + options.ttlMs;
   const { host, labels, uses, policy = NO_POLICY } = options;
   const stored = { id, host, labels, expires, usesLeft: uses };
-  commit(database, ['addToken', hashOfToken(token), stored, policy], ...extraChanges(id));
+  commit(database, addToken(hashOfToken(token), stored, policy), ...extraChanges(id));
   return { id, token, expires };
 }
 

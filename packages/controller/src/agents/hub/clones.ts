@@ -1,6 +1,7 @@
 import type { HostName } from '@rolecall/protocol';
 import { cloneProblem } from '@rolecall/protocol/clone-text';
-import { listClones } from '../../store/clones.ts';
+import { recordDeed } from '../../store/audit.ts';
+import { forgetClones, listClones, recordClones } from '../../store/clones.ts';
 import { commit, type StoreWrite } from '../../store/commit.ts';
 import type { HubOptions } from './options.ts';
 
@@ -40,12 +41,12 @@ export class Clones {
     this.#options.log.warn({ host, addresses }, cloneProblem(host, addresses));
     if (addresses.length === known?.length || addresses.length > MAX_ADDRESSES) return;
     const entry = { operator: `host ${host}`, verb: 'link.cloned', subject: addresses.join(', ') };
-    this.#store(['recordClones', host, addresses], ['recordDeed', entry]);
+    this.#store(recordClones(host, addresses), recordDeed(entry));
   }
 
   forget(host: HostName): void {
     clearTimeout(this.#conflicts.get(host)?.timer);
-    if (this.#conflicts.delete(host)) this.#store(['forgetClones', host]);
+    if (this.#conflicts.delete(host)) this.#store(forgetClones(host));
   }
 
   close(): void {

@@ -11,7 +11,8 @@ beforeEach(async () => {
   live = await LiveController.open();
   ({ host, ...identity } = await enrolled(live, 'a'));
   live.inStore((database) => {
-    for (let i = 1; i <= REPORTS; i++) addCommand(database, { id: `c${i}`, host, operator: 'admin', argv: ['true'] });
+    for (let i = 1; i <= REPORTS; i++)
+      addCommand({ id: `c${i}`, host, operator: 'admin', argv: ['true'] }).applyTo(database);
     // Record the sequence number each time a report is stored.
     database.exec(`
       CREATE TABLE stored (seq INTEGER);

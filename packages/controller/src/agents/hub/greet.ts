@@ -7,14 +7,16 @@ import {
   type ToAgentOf,
 } from '@rolecall/protocol';
 import { REVISION_OF_ADDRESSES } from '@rolecall/protocol/limits';
+import { markMismatch } from '../../store/applied-state.ts';
+import { recordDeed } from '../../store/audit.ts';
 import { commit, type StoreWrite } from '../../store/commit.ts';
 import type { Database } from '../../store/database.ts';
 import { detailsHashOf } from '../../store/details.ts';
 import { factsHashOf } from '../../store/facts.ts';
-import { enrolledAt } from '../../store/hosts.ts';
-import { isSuccessorTerm, restoredTerm } from '../../store/leases.ts';
+import { enrolledAt, recordHostConnection } from '../../store/hosts.ts';
+import { isSuccessorTerm, recordHostTerm, restoredTerm } from '../../store/leases.ts';
 import { packagesHashOf } from '../../store/packages.ts';
-import { type Mark, markOf } from '../../store/report-marks.ts';
+import { type Mark, markOf, setMark } from '../../store/report-marks.ts';
 import { CLOSE } from './close-code.ts';
 import type { Link } from './link.ts';
 import type { Pace } from './pace.ts';
@@ -42,7 +44,7 @@ export function greet(
     const why = `${link.host} is now managed by a controller restored from this one's backup`;
     throw new Refusal(CLOSE.notAllowed, `${why}: stop this controller`);
   }
-  commit(database, ['recordHostConnection', link.host, hello.agent, hello.boot], ['recordHostTerm', hello.term]);
+  commit(database, recordHostConnection(link.host, hello.agent, hello.boot), recordHostTerm(hello.term));
   return {
     type: 'welcome',
     ...terms,
@@ -72,8 +74,8 @@ function resumeFrom(database: Database, link: Link, hello: FromAgentOf<'hello'>)
   const from = (known?.epoch === hello.epoch ? known.seq : 0) + 1;
   const subject = `${hello.epoch} ${from} to ${settled}`;
   const lost: readonly StoreWrite[] =
-    settled > 0 ? [['recordDeed', { operator: `host ${link.host}`, verb: 'reports.lost', subject }]] : [];
-  commit(database, ...lost, ['setMark', link.host, mark]);
+    settled > 0 ? [recordDeed({ operator: `host ${link.host}`, verb: 'reports.lost', subject })] : [];
+  commit(database, ...lost, setMark(link.host, mark));
   return mark;
 }
 
@@ -92,5 +94,5 @@ function mismatchChanges(
   if (isSameJournal && hello.lastSeq >= known.seq && hello.firstUnacknowledged <= known.seq + 1) return [];
   // A host that was rebuilt and re-enrolled starts a new journal, and has nothing left from earlier applies.
   const isNewJournal = !isSameJournal && hello.firstUnacknowledged === 1;
-  return [['markMismatch', host, isNewJournal ? enrolledAt(database, host) : 0]];
+  return [markMismatch(host, isNewJournal ? enrolledAt(database, host) : 0)];
 }

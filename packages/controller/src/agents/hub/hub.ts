@@ -6,7 +6,8 @@ import type { Hub, HubListener } from '../../contract/hub.ts';
 import { whyOffline } from '../../contract/why-offline.ts';
 import { HOST_DAYS } from '../../pki/ca/issue.ts';
 import { commit } from '../../store/commit.ts';
-import { countSeen } from '../../store/hosts.ts';
+import { recordDisconnected } from '../../store/connection-events.ts';
+import { countSeen, recordLastSeen } from '../../store/hosts.ts';
 import { Intake } from '../../store/intake.ts';
 import { Admissions } from './admissions.ts';
 import { Clones } from './clones.ts';
@@ -259,11 +260,8 @@ export class AgentHub implements Hub {
     const isOffline = !this.#links.has(link.host) && !this.#closing;
     const store = () => {
       const now = Date.now();
-      commit(
-        this.#options.database,
-        ['recordLastSeen', link.host, now],
-        ...(isOffline ? [['recordDisconnected', link.host, now] as const] : []),
-      );
+      const disconnect = isOffline ? [recordDisconnected(link.host, now)] : [];
+      commit(this.#options.database, recordLastSeen(link.host, now), ...disconnect);
       return undefined;
     };
     this.#intake.add({ sender: link, from: 'controller', store });

@@ -3,8 +3,12 @@ import type { RawData } from 'ws';
 import type { HubListener } from '../../contract/hub.ts';
 import { commit, type StoreWrite } from '../../store/commit.ts';
 import type { Database } from '../../store/database.ts';
+import { putDetails } from '../../store/details.ts';
+import { putFacts } from '../../store/facts.ts';
+import { recordHostAddress } from '../../store/hosts.ts';
 import type { Intake } from '../../store/intake.ts';
 import { storeOutput } from '../../store/output.ts';
+import { putPackages } from '../../store/packages.ts';
 import { CLOSE } from './close-code.ts';
 import type { Link } from './link.ts';
 import { ownerOfOutput } from './owner.ts';
@@ -54,14 +58,14 @@ export class Receiver {
       case 'facts': {
         const { hash, facts } = message;
         const address = 'unknown' in facts.net ? link.address : facts.net.address;
-        this.#store(link, ['putFacts', link.host, hash, facts], ['recordHostAddress', link.host, address]);
+        this.#store(link, putFacts(link.host, hash, facts), recordHostAddress(link.host, address));
         return;
       }
       case 'packages':
-        this.#store(link, ['putPackages', link.host, message.hash, message.packages]);
+        this.#store(link, putPackages(link.host, message.hash, message.packages));
         return;
       case 'details':
-        this.#store(link, ['putDetails', link.host, message.hash, detailsIn(message.details)]);
+        this.#store(link, putDetails(link.host, message.hash, detailsIn(message.details)));
         return;
       case 'report':
         intake.add({

@@ -28,7 +28,9 @@ const exitCodeOf = (command: string) =>
     (database) => database.get<{ exit_code: number }>('SELECT exit_code FROM command WHERE id = ?', command)?.exit_code,
   );
 const addTestCommand = (id: string, to = name) =>
-  live.inStore((database) => addCommand(database, { id, host: to as HostName, operator: 'ann', argv: ['true'] }));
+  live.inStore((database) =>
+    addCommand({ id, host: to as HostName, operator: 'ann', argv: ['true'] }).applyTo(database),
+  );
 const outputFrame = (of: string, offset: number, text: string, stream: OutputChunk['stream'] = 'stdout') =>
   encodeOutput({ of, stream, offset, bytes: Buffer.from(text) });
 const outputOf = (of: string, stream = 'stdout') =>

@@ -2,7 +2,7 @@ import type { HostName, Report } from '@rolecall/protocol';
 import type { HubListener } from '../../contract/hub.ts';
 import { commit } from '../../store/commit.ts';
 import type { Database } from '../../store/database.ts';
-import { markOf } from '../../store/report-marks.ts';
+import { markOf, setMark } from '../../store/report-marks.ts';
 import { CLOSE } from './close-code.ts';
 import type { Link } from './link.ts';
 import { ownerOfReport } from './owner.ts';
@@ -24,7 +24,7 @@ export function storeReport(
   if (seq <= mark.seq) return;
   if (seq > mark.seq + 1) throw new Refusal(CLOSE.gap, `expected report ${mark.seq + 1}, got ${seq}`);
   refuseForeign(link.host, ownerOfReport(database, body));
-  commit(database, ['setMark', link.host, { epoch: link.epoch, seq }]);
+  commit(database, setMark(link.host, { epoch: link.epoch, seq }));
   for (const listener of listeners) listener.report(link.host, body);
 }
 

@@ -26,7 +26,7 @@ beforeEach(async () => {
   dir = mkdtempSync(join(tmpdir(), 'rolecall-hub-'));
   database = new Database(join(dir, 'store.db'));
   const id = '00000000-0000-4000-8000-000000000001' as HostId;
-  enrolHost(database, host, {}, { id, serial: '1', notAfter: 0, sealingKey: '' });
+  enrolHost(host, {}, { id, serial: '1', notAfter: 0, sealingKey: '' }).applyTo(database);
   const options = { beatMs: BEAT_MS, helloMs: HELLO_MS, log: pino({ level: 'silent' }) };
   hub = new AgentHub({ database, audit: new Audit(database), ...options });
   notAfter = Number.POSITIVE_INFINITY;

@@ -10,9 +10,10 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Logger } from 'pino';
 import type { Blobs } from '../../content/blobs/blobs.ts';
 import type { HostCa } from '../../pki/ca/host-ca.ts';
+import { recordDeed } from '../../store/audit.ts';
 import { commit } from '../../store/commit.ts';
 import type { Database } from '../../store/database.ts';
-import { findPack, listPacks, nextListAt } from '../../store/packs.ts';
+import { findPack, listPacks, nextListAt, recordPackList, setPackState } from '../../store/packs.ts';
 import type { AgentHub } from '../hub/hub.ts';
 
 interface Parts {
@@ -89,11 +90,7 @@ export class Admission {
     const { database } = this.#parts;
     const { kind } = this.#row(pack);
     const verb = state === 'admitted' ? 'packs.admit' : 'packs.revoke';
-    commit(
-      database,
-      ['setPackState', pack, state, operator],
-      ['recordDeed', { operator, verb, subject: `${kind} ${pack}` }],
-    );
+    commit(database, setPackState(pack, state, operator), recordDeed({ operator, verb, subject: `${kind} ${pack}` }));
     await this.#republish();
     return this.#row(pack);
   }
@@ -109,7 +106,7 @@ export class Admission {
     const decided = this.list().filter(({ state }) => state !== 'asked');
     if (decided.length === 0) return;
     const at = nextListAt(this.#parts.database);
-    commit(this.#parts.database, ['recordPackList', at]);
+    commit(this.#parts.database, recordPackList(at));
     const packs = decided.flatMap(({ pack, state }) => (state === 'admitted' ? [pack] : [])).sort();
     const admitted = JSON.stringify({ schema: 'rolecall/admitted/1', at, packs } satisfies Admitted);
     this.#signed = { at, message: { type: 'packs', admitted, ...(await this.#parts.hostCa.signPacks(admitted)) } };

@@ -7,7 +7,7 @@ import { z } from 'zod';
 import type { BlobGrants } from '../../contract/hub.ts';
 import { commit } from '../../store/commit.ts';
 import type { Database } from '../../store/database.ts';
-import { packMadeFrom } from '../../store/packs.ts';
+import { addPack, packMadeFrom } from '../../store/packs.ts';
 
 /** A provider as bundled by the CLI. */
 const BundledProvider = z.strictObject({
@@ -31,7 +31,7 @@ export async function packFor({ database, blobs }: Store, bundle: Sha256, kind: 
   if (content.length > MAX_PACK_BYTES) throw tooLarge(kind);
   const pack = blobs.put(content);
   const { package: name, version } = provider;
-  commit(database, ['addPack', from, { package: name, version, pack, kind: kind.kind, bytes: content.length }]);
+  commit(database, addPack(from, { package: name, version, pack, kind: kind.kind, bytes: content.length }));
   return pack;
 }
 

@@ -14,9 +14,11 @@ import type { Caller } from '../../contract/handler.ts';
 import type { HubListener } from '../../contract/hub.ts';
 import type { Services } from '../../contract/services.ts';
 import { whyOffline } from '../../contract/why-offline.ts';
+import { recordDeed } from '../../store/audit.ts';
+import { addCommand, endCommand } from '../../store/commands.ts';
 import { commit } from '../../store/commit.ts';
 import { findHost } from '../../store/hosts.ts';
-import { openShells, sizesAfter } from '../../store/shells.ts';
+import { addShell, addShellSize, openShells, sizesAfter } from '../../store/shells.ts';
 import { ShellInputBuffer } from './input-buffer.ts';
 import { OpenShell } from './open-shell.ts';
 
@@ -68,10 +70,10 @@ export class Shells implements HubListener {
     const tty = size !== undefined;
     commit(
       database,
-      ['recordDeed', { operator, verb: 'shell.open', subject }],
-      ['addCommand', { id, host, operator, argv: redacted }],
-      ['addShell', id, tty],
-      ...(tty ? [['addShellSize', id, 1, size] as const] : []),
+      recordDeed({ operator, verb: 'shell.open', subject }),
+      addCommand({ id, host, operator, argv: redacted }),
+      addShell(id, tty),
+      ...(tty ? [addShellSize(id, 1, size)] : []),
     );
     const open = new OpenShell({ id, host, operator, tty }, new ShellInputBuffer(0), tty ? 1 : 0, () => this.end(id));
     this.#track(open);
@@ -97,7 +99,7 @@ export class Shells implements HubListener {
 
   resize(id: string, size: TerminalSize): void {
     const open = this.#running(id);
-    if (open.sizes < MAX_SIZES) commit(this.#deps.database, ['addShellSize', id, ++open.sizes, size]);
+    if (open.sizes < MAX_SIZES) commit(this.#deps.database, addShellSize(id, ++open.sizes, size));
     this.#send(open, { type: 'resize', command: id, size });
     open.tell();
   }
@@ -229,7 +231,7 @@ export class Shells implements HubListener {
 
   #giveUp(id: string): void {
     const fault = { code: 'never_heard', message: "the host never reported the shell's exit status" };
-    commit(this.#deps.database, ['endCommand', id, { exitCode: null, signal: null, fault }]);
+    commit(this.#deps.database, endCommand(id, { exitCode: null, signal: null, fault }));
     this.#open.get(id)?.ended(0);
   }
 }

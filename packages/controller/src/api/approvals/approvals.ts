@@ -2,7 +2,8 @@ import type { Approval, Input, RunId, Sha256 } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Caller, Handlers } from '../../contract/handler.ts';
 import { refuseDriftCheck, titleOfApproval } from '../../run/prepare/start.ts';
-import { approvalOf, listApprovals } from '../../store/approvals.ts';
+import { approvalOf, askApproval, listApprovals, settleApproval } from '../../store/approvals.ts';
+import { recordDeed } from '../../store/audit.ts';
 import { commit } from '../../store/commit.ts';
 import type { Database } from '../../store/database.ts';
 import { createdOf } from '../../store/runs.ts';
@@ -42,14 +43,11 @@ export class Approvals {
     const title = titleOfApproval(created, operator);
     commit(
       database,
-      [
-        'askApproval',
-        {
-          ...{ plan, digest, site: created.site, hosts: hosts.count },
-          ...{ operator, why: why ?? null, asked, ends: asked + REQUEST_TTL_MS },
-        },
-      ],
-      ['recordDeed', { operator, verb: 'approvals.ask', subject: why === undefined ? title : `${title}: ${why}` }],
+      askApproval({
+        ...{ plan, digest, site: created.site, hosts: hosts.count },
+        ...{ operator, why: why ?? null, asked, ends: asked + REQUEST_TTL_MS },
+      }),
+      recordDeed({ operator, verb: 'approvals.ask', subject: why === undefined ? title : `${title}: ${why}` }),
     );
     return this.#getApproval(plan);
   }
@@ -116,8 +114,8 @@ export class Approvals {
     const subject = decision.reason === undefined ? title : `${title}: ${decision.reason}`;
     commit(
       this.#deps.database,
-      ['settleApproval', plan, decision],
-      ['recordDeed', { operator: decision.settledBy, verb, subject }],
+      settleApproval(plan, decision),
+      recordDeed({ operator: decision.settledBy, verb, subject }),
     );
     return this.#getApproval(plan);
   }

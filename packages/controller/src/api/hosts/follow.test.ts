@@ -20,10 +20,10 @@ afterEach(() => {
 });
 
 const enrol = (name: string) =>
-  enrolHost(database, name as HostName, {}, { id: name as HostId, serial: name, notAfter: 7, sealingKey: '' });
+  enrolHost(name as HostName, {}, { id: name as HostId, serial: name, notAfter: 7, sealingKey: '' }).applyTo(database);
 
 const reportFacts = (name: string, codename: string) =>
-  putFacts(database, name as HostName, codename as Sha256, { os: { codename } } as unknown as Facts);
+  putFacts(name as HostName, codename as Sha256, { os: { codename } } as unknown as Facts).applyTo(database);
 
 const follow = (where?: string, select: string[] = []) => {
   const parts = {
@@ -51,10 +51,10 @@ test('sends all hosts once, and then only those that changed', async () => {
     'whole',
   ]);
   linked.add('db-2');
-  recordHostConnection(database, 'db-2' as HostName, '1', 'boot-1');
+  recordHostConnection('db-2' as HostName, '1', 'boot-1').applyTo(database);
   enrol('db-3');
   expect(await next(updates)).toEqual(['fit', 'db-2', 'db-3']);
-  revokeHost(database, 'db-3' as HostName);
+  revokeHost('db-3' as HostName).applyTo(database);
   expect(await next(updates)).toEqual(['fit', 'db-3']);
 });
 

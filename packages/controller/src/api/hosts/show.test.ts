@@ -13,7 +13,7 @@ let database: Database;
 let shown: HostDetailsReader;
 beforeEach(() => {
   database = new Database(':memory:');
-  enrolHost(database, host, {}, { id: 'a' as HostId, serial: 'a', notAfter: 7, sealingKey: '' });
+  enrolHost(host, {}, { id: 'a' as HostId, serial: 'a', notAfter: 7, sealingKey: '' }).applyTo(database);
   const parts = { database, hub: { isLinked: () => true }, notes: { of: () => [] }, version: '1' };
   shown = new HostDetailsReader(parts as unknown as HostParts);
 });
@@ -23,15 +23,15 @@ const show = (name = host) => shown.show(name);
 
 function apply(run: string, outcome: 'changed' | 'failed', instances: readonly InstanceId[]): void {
   const created = { event: 'created', run, mode: 'apply', site: 'shop', operator: 'ann', limit: null };
-  createRun(database, { ...created, intent: { is: 'converge' }, bundle: run } as never);
+  createRun({ ...created, intent: { is: 'converge' }, bundle: run } as never).applyTo(database);
   const ended = instances.map((id): RunEvent => ({ event: 'ended', instance: id, outcome, fault: null }));
-  appendEvents(database, run as RunId, [...ended, { event: 'finished', outcome, fault: null }]);
+  appendEvents(run as RunId, [...ended, { event: 'finished', outcome, fault: null }]).applyTo(database);
   if (outcome === 'failed') {
-    beginWrites(database, { site: 'shop', instance, catalog: run as Sha256, run: run as RunId });
+    beginWrites({ site: 'shop', instance, catalog: run as Sha256, run: run as RunId }).applyTo(database);
     return;
   }
   for (const id of instances)
-    noteApplied(database, { site: 'shop', instance: id, catalog: run as Sha256, after: [], run: run as RunId });
+    noteApplied({ site: 'shop', instance: id, catalog: run as Sha256, after: [], run: run as RunId }).applyTo(database);
 }
 
 test('shows each applied instance with the last run that touched it', async () => {

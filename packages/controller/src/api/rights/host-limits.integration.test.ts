@@ -138,7 +138,7 @@ test('shows command arguments only to operators who may run commands on that hos
   const token = await tokenFor([{ access: 'view' }, { access: 'operate', where: 'host = h-one' }]);
   live.inStore((database) => {
     for (const host of ['h-one', 'h-two'] as HostName[])
-      addCommand(database, { id: `on-${host}`, host, operator: 'ann', argv: ['mysql', '-phunter2'] });
+      addCommand({ id: `on-${host}`, host, operator: 'ann', argv: ['mysql', '-phunter2'] }).applyTo(database);
   });
   const argvOn = async (host: string) => {
     const input = { host, kinds: ['command'], since: 0, from: null, most: 200 };

@@ -2,9 +2,10 @@ import type { Input } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Handlers } from '../../contract/handler.ts';
 import type { Services } from '../../contract/services.ts';
+import { recordDeed } from '../../store/audit.ts';
 import { commit } from '../../store/commit.ts';
 import type { Database } from '../../store/database.ts';
-import { allIdentities, type Identity } from '../../store/identities.ts';
+import { allIdentities, forgetIdentity, type Identity, markIdentityForRestore } from '../../store/identities.ts';
 
 /** API handlers for members' identity files. */
 export const identityHandlers = ({ database, secrets }: Services): Handlers<'identity.list' | 'identity.settle'> => ({
@@ -20,11 +21,11 @@ export const identityHandlers = ({ database, secrets }: Services): Handlers<'ide
       throw new ControllerError('no_backup', `the backup of ${missing.path} for ${instance} has been deleted`);
     const paths = found.map(({ path }) => path);
     const subject = `${site} ${instance}: ${paths.join(', ')}`;
-    const change = input.as === 'restore' ? 'markIdentityForRestore' : 'forgetIdentity';
+    const change = input.as === 'restore' ? markIdentityForRestore : forgetIdentity;
     commit(
       database,
-      ['recordDeed', { operator, verb: `identity.${input.as}`, subject }],
-      ...found.map((identity) => [change, identity] as const),
+      recordDeed({ operator, verb: `identity.${input.as}`, subject }),
+      ...found.map((identity) => change(identity)),
     );
     return { site, paths };
   },

@@ -3,10 +3,11 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 import { jobId } from '@rolecall/protocol/id-parts';
 import type { Handlers } from '../../contract/handler.ts';
 import type { Services } from '../../contract/services.ts';
+import { recordDeed } from '../../store/audit.ts';
 import { commit } from '../../store/commit.ts';
 import type { Database } from '../../store/database.ts';
-import { type JobRecord, jobRecords } from '../../store/jobs.ts';
-import { type HeldLock, heldLocks } from '../../store/locks.ts';
+import { type JobRecord, jobRecords, recordJobEnd } from '../../store/jobs.ts';
+import { breakLock, dropKept, type HeldLock, heldLocks } from '../../store/locks.ts';
 import { findRun } from '../../store/runs.ts';
 
 /** API handlers for jobs and locks. */
@@ -23,9 +24,9 @@ export const jobHandlers = ({
     const subject = `${record.site} ${record.use}.${record.job}`;
     commit(
       database,
-      ['recordDeed', { operator, verb: `jobs.${input.as}`, subject }],
-      ['recordJobEnd', record, input.as === 'done' ? 'succeeded' : 'failed'],
-      ['dropKept', record.site, jobId(record.use, record.job)],
+      recordDeed({ operator, verb: `jobs.${input.as}`, subject }),
+      recordJobEnd(record, input.as === 'done' ? 'succeeded' : 'failed'),
+      dropKept(record.site, jobId(record.use, record.job)),
     );
     return { site: record.site };
   },
@@ -39,7 +40,7 @@ export const jobHandlers = ({
     const held = kept[0] ?? matches[0];
     if (held?.open === true) throw stillHeld(held);
     const auditEntry = { operator, verb: 'locks.release', subject: name };
-    const [, released] = commit(database, ['recordDeed', auditEntry], ['breakLock', name, held?.site ?? '']);
+    const [, released] = commit(database, recordDeed(auditEntry), breakLock(name, held?.site ?? ''));
     return { released };
   },
 });

@@ -1,4 +1,5 @@
 import type { Change, HostName, InstanceId, RunId, Sha256 } from '@rolecall/protocol';
+import { noteApplied } from '../../store/applied.ts';
 import { commit } from '../../store/commit.ts';
 import { bedForEach } from '../../testing/bed.ts';
 import { FoldedChanges } from './fold-changes.ts';
@@ -58,18 +59,14 @@ test('keeps the response small with ten thousand hosts', async () => {
   const run = await bed.controller.plan();
   commit(
     bed.controller.database,
-    ...hosts.map(
-      (host) =>
-        [
-          'noteApplied',
-          {
-            site: 'fleet',
-            instance: `big@${host}` as InstanceId,
-            catalog: 'a'.repeat(64) as Sha256,
-            after: [],
-            run: run as RunId,
-          },
-        ] as const,
+    ...hosts.map((host) =>
+      noteApplied({
+        site: 'fleet',
+        instance: `big@${host}` as InstanceId,
+        catalog: 'a'.repeat(64) as Sha256,
+        after: [],
+        run: run as RunId,
+      }),
     ),
   );
   const shown = await sites().show('fleet');

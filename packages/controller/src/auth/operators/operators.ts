@@ -6,7 +6,15 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 import { unlessDiskFull } from '../../disk-full.ts';
 import { commit, type StoreWrite } from '../../store/commit.ts';
 import type { Database } from '../../store/database.ts';
-import { operatorNamed, operatorOf, type StoredOperator } from '../../store/operators.ts';
+import {
+  addOperator,
+  operatorNamed,
+  operatorOf,
+  recordOperatorUse,
+  revokeOperator,
+  type StoredOperator,
+  setGrants,
+} from '../../store/operators.ts';
 import { writeDurably } from '../../store/write-file.ts';
 import { highest } from './access.ts';
 
@@ -73,7 +81,7 @@ export class Operators {
 
   /** Records the time of an operator's latest activity. */
   note({ name }: Operator): void {
-    unlessDiskFull(() => commit(this.#database, ['recordOperatorUse', name, Date.now()]));
+    unlessDiskFull(() => commit(this.#database, recordOperatorUse(name, Date.now())));
   }
 
   #ifValid(stored: StoredOperator | undefined): Operator | undefined {
@@ -101,7 +109,7 @@ export class Operators {
     }
     const token = newToken();
     const stored = { name, access: highest(grants), grants, created: Date.now(), expires };
-    commit(this.#database, ['addOperator', hashOf(token).toString('hex'), stored], ...extraChanges);
+    commit(this.#database, addOperator(hashOf(token).toString('hex'), stored), ...extraChanges);
     return token;
   }
 
@@ -111,14 +119,14 @@ export class Operators {
    */
   update(name: string, grants: readonly Grant[], ...extraChanges: readonly StoreWrite[]): void {
     if (this.#ifValid(operatorNamed(this.#database, name)) === undefined) throw noToken(name);
-    commit(this.#database, ['setGrants', name, highest(grants), grants], ...extraChanges);
+    commit(this.#database, setGrants(name, highest(grants), grants), ...extraChanges);
     // Wait a turn, so that admins who update their own token still get the response.
     setImmediate(() => this.end(name));
   }
 
   /** Revokes a token and aborts its open calls. Returns false if there was no token to revoke. */
   revoke(name: string): boolean {
-    const [revoked] = commit(this.#database, ['revokeOperator', name]);
+    const [revoked] = commit(this.#database, revokeOperator(name));
     this.end(name);
     return revoked;
   }

@@ -4,7 +4,15 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 import { unlessDiskFull } from '../../disk-full.ts';
 import { commit, type StoreWrite } from '../../store/commit.ts';
 import type { Database } from '../../store/database.ts';
-import { listSessions, type StoredSession, sessionOf } from '../../store/sessions.ts';
+import {
+  addSession,
+  dropSession,
+  dropSessionsBefore,
+  listSessions,
+  type StoredSession,
+  sessionOf,
+  touchSession,
+} from '../../store/sessions.ts';
 import { highest } from './access.ts';
 import { type GroupGrants, grantsOfGroups } from './groups.ts';
 import { LoginCodes } from './login-codes.ts';
@@ -78,8 +86,8 @@ export class Sessions {
     const value = prefix + randomBytes(32).toString('base64url');
     commit(
       this.#database,
-      ['dropSessionsBefore', now - IDLE_MS, now - MAX_AGE_MS],
-      ['addSession', hashOf(value), { operator: name, groups: groups ?? null, address }, now],
+      dropSessionsBefore(now - IDLE_MS, now - MAX_AGE_MS),
+      addSession(hashOf(value), { operator: name, groups: groups ?? null, address }, now),
       ...extraChanges,
     );
     return value;
@@ -92,7 +100,7 @@ export class Sessions {
     const now = Date.now();
     const operator = session === undefined ? undefined : this.#operatorIn(session, now);
     if (operator === undefined) return undefined;
-    unlessDiskFull(() => commit(this.#database, ['touchSession', hash, now]));
+    unlessDiskFull(() => commit(this.#database, touchSession(hash, now)));
     this.#operators.note(operator);
     return operator;
   }
@@ -116,7 +124,7 @@ export class Sessions {
   /** Ends a session by id. Returns false if there is none. `extraChanges` are written in the same commit. */
   end(id: string, ...extraChanges: readonly StoreWrite[]): boolean {
     const session = listSessions(this.#database).find((candidate) => candidate.id === id);
-    const [ended] = commit(this.#database, ['dropSession', id], ...extraChanges);
+    const [ended] = commit(this.#database, dropSession(id), ...extraChanges);
     this.#operators.end(id);
     // OIDC users have no token, so also end any work that they started.
     if (session !== undefined && session.groups !== null) this.#operators.end(session.operator);

@@ -23,7 +23,7 @@ const host = 'db-1' as HostName;
 
 test('seals a value so that its host can open it, even after a restart', async () => {
   const keys = makeSealingKeys();
-  enrolHost(database, host, {}, { id: 'x' as HostId, serial: '1', notAfter: 0, sealingKey: keys.publicKey });
+  enrolHost(host, {}, { id: 'x' as HostId, serial: '1', notAfter: 0, sealingKey: keys.publicKey }).applyTo(database);
   expect(await (await open()).set('redis/password', 'hunter2')).toBe(1);
   const [sealed] = (await open()).sealFor(host, ['redis/password']);
   expect(sealed).toMatchObject({ name: 'redis/password', version: 1 });

@@ -7,7 +7,7 @@ import type { SecretSealer } from '../../contract/hub.ts';
 import { commit, type StoreWrite } from '../../store/commit.ts';
 import type { Database } from '../../store/database.ts';
 import { sealingKeyOf } from '../../store/hosts.ts';
-import { ciphertextOf, currentSecrets, lastVersion } from '../../store/secrets.ts';
+import { addVersion, ciphertextOf, currentSecrets, dropValues, lastVersion } from '../../store/secrets.ts';
 import { ageIdentity } from './key-file.ts';
 
 /** Small enough that several sealed values fit in one message. */
@@ -91,7 +91,7 @@ export class Secrets implements SecretSealer {
   /** Deletes all values of a secret. Its version numbers are never reused. */
   remove(name: string): Promise<boolean> {
     return this.#enqueue(async () => {
-      commit(this.#database, ['dropValues', name]);
+      commit(this.#database, dropValues(name));
       return this.#current.delete(name);
     });
   }
@@ -170,7 +170,7 @@ export class Secrets implements SecretSealer {
     encrypter.addRecipient(this.#recipient);
     const ciphertext = await encrypter.encrypt(value);
     const version = lastVersion(this.#database, name) + 1;
-    commit(this.#database, ['addVersion', { name, version, ciphertext }], ...also(version));
+    commit(this.#database, addVersion({ name, version, ciphertext }), ...also(version));
     this.#current.set(name, { version, value });
     return version;
   }

@@ -150,7 +150,7 @@ test('beginAnew moves the version from the previous content to the new one', asy
 test('recovers an upload that was stored but not registered before a crash', () => {
   const content = randomBytes(10);
   blobs.put(content);
-  noteUpload(database, { ...uploadRequest(content), at: Date.now(), operator: 'ann' });
+  noteUpload({ ...uploadRequest(content), at: Date.now(), operator: 'ann' }).applyTo(database);
   const artifacts = open();
   expect(artifacts.begin(uploadRequest(content), 'ann')).toEqual({ stored: true, offset: 10 });
   expect([artifacts.list().uploads, artifacts.list().used]).toEqual([[], 10]);
@@ -159,7 +159,7 @@ test('recovers an upload that was stored but not registered before a crash', () 
 test('drops abandoned uploads after a week', () => {
   const content = randomBytes(10);
   mkdirSync(join(dir, 'uploads'));
-  noteUpload(database, { ...uploadRequest(content), at: Date.now() - 8 * 86_400_000, operator: 'ann' });
+  noteUpload({ ...uploadRequest(content), at: Date.now() - 8 * 86_400_000, operator: 'ann' }).applyTo(database);
   open();
   expect(uploadOf(database, hashOf(content))).toBeUndefined();
 });
@@ -175,9 +175,9 @@ test('does not prune artifacts used by an applied instance, an open run or a rec
   for (const [i, content] of [used, running, planned, free].entries()) await add(artifacts, content, { name: `a${i}` });
   database.run('UPDATE artifact SET added = ?', Date.now() - 3_600_000);
   const catalog = blobs.put(Buffer.from('a catalog'));
-  recordCatalogArtifacts(database, catalog, [hashOf(used)]);
+  recordCatalogArtifacts(catalog, [hashOf(used)]).applyTo(database);
   const instance = 'app@h' as InstanceId;
-  noteApplied(database, { site: 's', instance, catalog, after: [], run: 'r' as RunId });
+  noteApplied({ site: 's', instance, catalog, after: [], run: 'r' as RunId }).applyTo(database);
   const grantAt = (content: Buffer, at: number) => {
     blobs.grant('h' as HostName, hashOf(content));
     database.run('UPDATE blob_grant SET at = ? WHERE hash = ?', at, hashOf(content));

@@ -2,15 +2,21 @@ import type { ArtifactRow, Input, Output, Sha256 } from '@rolecall/protocol';
 import { artifactTitle } from '@rolecall/protocol/artifact-title';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import {
+  addArtifact,
   artifactOf,
   bytesTaken,
   listArtifacts,
   listUploads,
+  noteUpload,
+  removeArtifact,
+  removeUpload,
+  renounceVersion,
   type Upload,
   unusedArtifacts,
   uploadOf,
   versionStored,
 } from '../../store/artifacts.ts';
+import { recordDeed } from '../../store/audit.ts';
 import { commit, type StoreWrite } from '../../store/commit.ts';
 import type { Database } from '../../store/database.ts';
 import type { Blobs } from '../blobs/blobs.ts';
@@ -42,7 +48,7 @@ export class Artifacts {
 
   constructor(parts: ArtifactParts) {
     this.#parts = parts;
-    this.#forgetAbandoned((sha256) => commit(parts.database, ['removeUpload', sha256]));
+    this.#forgetAbandoned((sha256) => commit(parts.database, removeUpload(sha256)));
     this.#files = new PartialFiles(parts.folder, new Set(listUploads(parts.database).map(({ sha256 }) => sha256)));
   }
 
@@ -63,7 +69,7 @@ export class Artifacts {
     if (isNew && listUploads(database).length >= MAX_UPLOADS) throw tooManyUploads();
     checkQuota(bytesTaken(database), isNew ? request.size : 0, this.#parts.limits);
     checkDisk(this.#parts.folder, request.size - offset, this.#parts.limits);
-    commit(database, ['noteUpload', { ...request, at: Date.now(), operator }]);
+    commit(database, noteUpload({ ...request, at: Date.now(), operator }));
     return { stored: false, offset };
   }
 
@@ -72,7 +78,7 @@ export class Artifacts {
    * loses its version.
    */
   beginAnew(request: Input<'artifacts.begin'>, operator: string): Output<'artifacts.begin'> {
-    commit(this.#parts.database, ['renounceVersion', request]);
+    commit(this.#parts.database, renounceVersion(request));
     return this.begin(request, operator);
   }
 
@@ -117,10 +123,7 @@ export class Artifacts {
     // reuses.
     const changes = removed.flatMap(({ sha256, name, version }): readonly StoreWrite[] => {
       const subject = `${artifactTitle({ name, version })} (${sha256})`;
-      return [
-        ['recordDeed', { operator, verb: 'artifacts.prune', subject }],
-        ['removeArtifact', sha256],
-      ];
+      return [recordDeed({ operator, verb: 'artifacts.prune', subject }), removeArtifact(sha256)];
     });
     commit(database, ...changes);
     for (const { sha256 } of removed) blobs.remove(sha256);
@@ -131,7 +134,7 @@ export class Artifacts {
     const { database, blobs } = this.#parts;
     const { sha256, name, size } = upload;
     const actualHash = await this.#write(upload, chunks);
-    commit(database, ['noteUpload', { ...upload, at: Date.now() }]);
+    commit(database, noteUpload({ ...upload, at: Date.now() }));
     if (actualHash === undefined) return { stored: false, offset: this.#files.sizeOf(sha256) };
     if (actualHash !== sha256) {
       this.#drop(sha256);
@@ -161,15 +164,15 @@ export class Artifacts {
     this.#files.drop(sha256);
     const known = artifactOf(database, sha256);
     if (known !== undefined && known.name === name && known.version === version) {
-      commit(database, ['removeUpload', sha256]);
+      commit(database, removeUpload(sha256));
       return;
     }
     const subject = `${artifactTitle({ name, version })} (${sha256})`;
     commit(
       database,
-      ['removeUpload', sha256],
-      ['addArtifact', { sha256, name, version, size, added: Date.now(), operator }],
-      ['recordDeed', { operator, verb: 'artifacts.add', subject }],
+      removeUpload(sha256),
+      addArtifact({ sha256, name, version, size, added: Date.now(), operator }),
+      recordDeed({ operator, verb: 'artifacts.add', subject }),
     );
   }
 
@@ -199,7 +202,7 @@ export class Artifacts {
   }
 
   #drop(sha256: Sha256): void {
-    commit(this.#parts.database, ['removeUpload', sha256]);
+    commit(this.#parts.database, removeUpload(sha256));
     this.#files.drop(sha256);
   }
 

@@ -1,11 +1,13 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { RunId } from '@rolecall/protocol';
-import { listArtifacts } from '../../store/artifacts.ts';
+import { listArtifacts, removeArtifact } from '../../store/artifacts.ts';
+import { recordDeed } from '../../store/audit.ts';
 import { commit } from '../../store/commit.ts';
 import { Database } from '../../store/database.ts';
 import { listHosts } from '../../store/hosts.ts';
-import { openRuns } from '../../store/runs.ts';
+import { advanceTermAfterRestore } from '../../store/leases.ts';
+import { appendEvents, openRuns } from '../../store/runs.ts';
 import type { BackupManifest } from './manifest.ts';
 
 /** Summary of a restored store. */
@@ -35,10 +37,10 @@ export function settleStore(dir: string, { at, release }: BackupManifest): Settl
     const subject = `a backup of ${new Date(at).toISOString()}, written by release ${release}`;
     commit(
       database,
-      ...ended.map((run) => ['appendEvents', run, [{ event: 'finished', outcome: 'failed', fault }]] as const),
-      ['advanceTermAfterRestore', Date.now()],
-      ...missing.map(({ sha256 }) => ['removeArtifact', sha256] as const),
-      ['recordDeed', { operator: 'admin', verb: 'data.restore', subject }],
+      ...ended.map((run) => appendEvents(run, [{ event: 'finished', outcome: 'failed', fault }])),
+      advanceTermAfterRestore(Date.now()),
+      ...missing.map(({ sha256 }) => removeArtifact(sha256)),
+      recordDeed({ operator: 'admin', verb: 'data.restore', subject }),
     );
     return { hosts: listHosts(database).length, ended, missing };
   } finally {

@@ -6,7 +6,17 @@ import { hashOf } from '@rolecall/compiler/hash';
 import { type HostName, MAX_BLOB_BYTES, MAX_INLINE_CATALOG_BYTES, type Sha256 } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { BlobGrants, Needs } from '../../contract/hub.ts';
-import { blobRow, blobRowSize, isBlobGranted, unusedSince } from '../../store/blobs.ts';
+import { recordCatalogArtifacts } from '../../store/artifacts.ts';
+import {
+  blobRow,
+  blobRowSize,
+  dropBlobRow,
+  grantBlobs,
+  isBlobGranted,
+  putBlobRow,
+  unmarkBlob,
+  unusedSince,
+} from '../../store/blobs.ts';
 import { commit, commitBatched, type StoreWrite } from '../../store/commit.ts';
 import type { Database } from '../../store/database.ts';
 import { DRAFT, syncDirectory, writeDurably } from '../../store/write-file.ts';
@@ -89,7 +99,7 @@ export class Blobs implements BlobGrants {
   }
 
   remove(...hashes: readonly Sha256[]): void {
-    commit(this.#database, ...hashes.map((hash) => ['dropBlobRow', hash] as const));
+    commit(this.#database, ...hashes.map((hash) => dropBlobRow(hash)));
     for (const hash of hashes) rmSync(this.pathOf(hash), { force: true });
   }
 
@@ -102,16 +112,16 @@ export class Blobs implements BlobGrants {
     if (size === undefined || size > MAX_ROW_BYTES) return;
     const content = readFileSync(this.pathOf(hash));
     if (hashOf(content) !== hash) return;
-    commit(this.#database, ['putBlobRow', hash, family, content]);
+    commit(this.#database, putBlobRow(hash, family, content));
     rmSync(this.pathOf(hash));
   }
 
   grant(host: HostName, ...hashes: readonly Sha256[]): void {
-    commit(this.#database, ['grantBlobs', host, hashes]);
+    commit(this.#database, grantBlobs(host, hashes));
   }
 
   grantTogether(host: HostName, hash: Sha256): Promise<void> {
-    return commitBatched(this.#database, ['grantBlobs', host, [hash]]);
+    return commitBatched(this.#database, grantBlobs(host, [hash]));
   }
 
   /** Lets hosts download a blob until the result is disposed. */
@@ -149,7 +159,7 @@ export class Blobs implements BlobGrants {
   }
 
   #touch(hash: Sha256): void {
-    if (unusedSince(this.#database, hash) !== undefined) commit(this.#database, ['unmarkBlob', hash]);
+    if (unusedSince(this.#database, hash) !== undefined) commit(this.#database, unmarkBlob(hash));
   }
 
   /** Catalogs are stored as rows. With thousands of hosts, a file and two fsyncs per catalog would take minutes. */
@@ -160,11 +170,8 @@ export class Blobs implements BlobGrants {
   ): readonly [Sha256, readonly StoreWrite[]] {
     const isRow = content.length <= MAX_ROW_BYTES;
     const hash = isRow ? hashOf(content) : this.put(content);
-    const changes: readonly StoreWrite[] = [
-      ['grantBlobs', host, [hash, ...granted]],
-      ['recordCatalogArtifacts', hash, named],
-    ];
-    return [hash, isRow && !this.has(hash) ? [['putBlobRow', hash, `catalog ${use}`, content], ...changes] : changes];
+    const changes: readonly StoreWrite[] = [grantBlobs(host, [hash, ...granted]), recordCatalogArtifacts(hash, named)];
+    return [hash, isRow && !this.has(hash) ? [putBlobRow(hash, `catalog ${use}`, content), ...changes] : changes];
   }
 }
 

@@ -1,7 +1,7 @@
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Sha256 } from '@rolecall/protocol';
-import { blobHashesAfter, isGrantedOrNamed, unusedSince } from '../../store/blobs.ts';
+import { blobHashesAfter, isGrantedOrNamed, markBlobUnused, unmarkBlob, unusedSince } from '../../store/blobs.ts';
 import { commit, type StoreWrite } from '../../store/commit.ts';
 import { eventTextsAfter } from '../../store/references.ts';
 import { BATCH_ROWS, DAY_MS, type Pass, pause, removeMentioned, removeMentionedInState } from './pass.ts';
@@ -32,8 +32,8 @@ export async function collectBlobs(pass: Pass, published: ReadonlySet<Sha256>): 
     for (const hash of batch) {
       const since = unusedSince(database, hash);
       if (!unused.has(hash) || isGrantedOrNamed(database, hash)) {
-        if (since !== undefined) changes.push(['unmarkBlob', hash]);
-      } else if (since === undefined) changes.push(['markBlobUnused', hash, now]);
+        if (since !== undefined) changes.push(unmarkBlob(hash));
+      } else if (since === undefined) changes.push(markBlobUnused(hash, now));
       else if (now - since >= GRACE_MS) expired.push(hash);
     }
     commit(database, ...changes);

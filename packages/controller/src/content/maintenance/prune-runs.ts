@@ -2,7 +2,9 @@ import type { RunId } from '@rolecall/protocol';
 import { appliedOf } from '../../store/applied.ts';
 import { approvalOf } from '../../store/approvals.ts';
 import { commit } from '../../store/commit.ts';
+import { dropRun } from '../../store/pruning.ts';
 import { artifactVersions, type RunSummary, runSummariesAfter, runsInUse } from '../../store/references.ts';
+import { raiseRollbackLimit } from '../../store/retention.ts';
 import { TURN_MS } from '../../time-slicing.ts';
 import { BATCH_ROWS, DAY_MS, type Pass, pause, removeMentionedInState } from './pass.ts';
 import { findRollbackHistory } from './rollback-history.ts';
@@ -115,8 +117,8 @@ async function dropRuns(pass: Pass, runs: readonly RunId[], { limits, isOutdated
     }
     if (approvalOf(pass.database, run)?.state === 'open') continue;
     const limit = limits.get(run);
-    const raise = limit === undefined ? [] : [['raiseRollbackLimit', limit.site, limit.term] as const];
-    commit(pass.database, ...raise, ['dropRun', run]);
+    const raise = limit === undefined ? [] : [raiseRollbackLimit(limit.site, limit.term)];
+    commit(pass.database, ...raise, dropRun(run));
     dropped++;
   }
   return dropped;

@@ -16,13 +16,20 @@ import type {
 } from '@rolecall/protocol';
 import fc from 'fast-check';
 import { ApplyHistory } from '../../plan/index.ts';
-import { isIncompleteBackup } from '../../store/artifacts.ts';
+import { askApproval } from '../../store/approvals.ts';
+import { addArtifact, isIncompleteBackup } from '../../store/artifacts.ts';
+import { recordDeed } from '../../store/audit.ts';
+import { addCommand, endCommand } from '../../store/commands.ts';
 import { commit } from '../../store/commit.ts';
 import { Database } from '../../store/database.ts';
+import { enrolHost } from '../../store/hosts.ts';
+import { recordInstanceOwner } from '../../store/instance-owners.ts';
 import { readOutput, storeOutput } from '../../store/output.ts';
+import { addPack } from '../../store/packs.ts';
 import { storeSize } from '../../store/pruning.ts';
-import { retentionOf, rollbackLimitOf } from '../../store/retention.ts';
-import { createdOf, listRuns } from '../../store/runs.ts';
+import { retentionOf, rollbackLimitOf, setRetention } from '../../store/retention.ts';
+import { appendEvents, createdOf, createRun, listRuns } from '../../store/runs.ts';
+import { addShell, addShellSize } from '../../store/shells.ts';
 import { withoutSyncs } from '../../store/testing/for-tests.ts';
 import { FastClock, type Prunable, pruneFully, pruneOnce } from '../../testing/pruning.ts';
 import { Blobs } from '../blobs/blobs.ts';
@@ -49,7 +56,7 @@ beforeEach(() => {
   data = mkdtempSync(join(tmpdir(), 'rolecall-prune-'));
   term = 0;
   open(join(data, 'store.db'));
-  commit(database, ['enrolHost', HOST, {}, { id: 'a1' as HostId, serial: 'a', notAfter: 0, sealingKey: '' }]);
+  commit(database, enrolHost(HOST, {}, { id: 'a1' as HostId, serial: 'a', notAfter: 0, sealingKey: '' }));
 });
 afterEach(() => {
   clock[Symbol.dispose]();
@@ -88,8 +95,8 @@ function addRun({ nodes = [], succeeded = nodes, outcome = 'ok', ...created }: R
   ];
   commit(
     database,
-    ['createRun', { event: 'created', run, term, ...defaults, ...created } as RunEventOf<'created'>],
-    ['appendEvents', run, events as RunEvent[]],
+    createRun({ event: 'created', run, term, ...defaults, ...created } as RunEventOf<'created'>),
+    appendEvents(run, events as RunEvent[]),
   );
   return run;
 }
@@ -104,7 +111,7 @@ const setApplied = (instance: string, run: RunId, catalog = ''): number =>
 
 describe('runs', () => {
   test('a new store keeps runs for 90 days, and the audit log forever', async () => {
-    commit(database, ['recordDeed', { operator: 'ann', verb: 'runs.start', subject: addRun({ mode: 'plan' }) }]);
+    commit(database, recordDeed({ operator: 'ann', verb: 'runs.start', subject: addRun({ mode: 'plan' }) }));
     clock.advanceDays(2);
     const recent = addRun();
     clock.advanceDays(89);
@@ -131,7 +138,7 @@ describe('runs', () => {
     clock.advanceDays(1_000);
     await pruneFully(target(), clock);
     expect([retentionOf(database), storedRuns()]).toEqual([undefined, before]);
-    commit(database, ['setRetention', DAY_MS]);
+    commit(database, setRetention(DAY_MS));
     await pruneOnce(target());
     expect(storedRuns()).toEqual(before.filter((run) => run !== old));
   });
@@ -172,7 +179,7 @@ describe('runs', () => {
       'the run that started an instance that never became healthy',
       () => {
         const run = addRun({ outcome: 'failed' });
-        commit(database, ['recordInstanceOwner', { site: 's', instance: 'web@a' as InstanceId, run }]);
+        commit(database, recordInstanceOwner({ site: 's', instance: 'web@a' as InstanceId, run }));
         return [run];
       },
     ],
@@ -181,7 +188,7 @@ describe('runs', () => {
       () => {
         const plan = addRun({ mode: 'plan' });
         const request = { plan, digest: '' as Sha256, site: 's', hosts: 1, operator: 'ann', why: null, asked: 0 };
-        commit(database, ['askApproval', { ...request, ends: Date.now() + 400 * DAY_MS }]);
+        commit(database, askApproval({ ...request, ends: Date.now() + 400 * DAY_MS }));
         return [plan];
       },
     ],
@@ -206,10 +213,7 @@ describe('runs', () => {
   test('a partial backup of a cluster does not turn into a complete one', async () => {
     addRun({ intent: { is: 'recipe', ticket: 'ticket-1' }, outcome: 'failed' });
     const sha256 = blobs.put(Buffer.from('half a backup'));
-    commit(database, [
-      'addArtifact',
-      { sha256, name: 'db', version: 'ticket-1', size: 1, added: 0, operator: 'host a' },
-    ]);
+    commit(database, addArtifact({ sha256, name: 'db', version: 'ticket-1', size: 1, added: 0, operator: 'host a' }));
     clock.advanceDays(365);
     await pruneFully(target(), clock);
     expect([isIncompleteBackup(database, sha256), blobs.has(sha256)]).toEqual([true, true]);
@@ -289,7 +293,7 @@ describe('blobs', () => {
   const hasFile = (hash: Sha256): boolean => existsSync(blobs.pathOf(hash));
 
   test('keeps an unreferenced upload for a day across passes and restarts, then deletes it', async () => {
-    commit(database, ['setRetention', null]);
+    commit(database, setRetention(null));
     const hash = await upload('a refused bundle');
     await pruneOnce(target());
     clock.advanceDays(0.9);
@@ -338,8 +342,8 @@ describe('blobs', () => {
     setApplied('web@a', addRun({ bundle }), catalog);
     commit(
       database,
-      ['addPack', pack, { pack, kind: 'x.y' as never, package: 'x', version: '1', bytes: 1 }],
-      ['addArtifact', { sha256: artifact, name: 'tool', version: '1', size: 1, added: 0, operator: 'ann' }],
+      addPack(pack, { pack, kind: 'x.y' as never, package: 'x', version: '1', bytes: 1 }),
+      addArtifact({ sha256: artifact, name: 'tool', version: '1', size: 1, added: 0, operator: 'ann' }),
     );
     clock.advanceDays(365);
     await pruneFully(target(), clock);
@@ -363,10 +367,9 @@ describe('blobs', () => {
 
 test('deletes expired commands and their output, but keeps running ones', async () => {
   const running = addRun({ outcome: null });
-  for (const id of ['ended', 'running'])
-    commit(database, ['addCommand', { id, host: HOST, operator: 'ann', argv: [] }]);
-  commit(database, ['addShell', 'ended', true], ['addShellSize', 'ended', 1, { columns: 80, rows: 24 }]);
-  commit(database, ['endCommand', 'ended', { exitCode: 0, signal: null }]);
+  for (const id of ['ended', 'running']) commit(database, addCommand({ id, host: HOST, operator: 'ann', argv: [] }));
+  commit(database, addShell('ended', true), addShellSize('ended', 1, { columns: 80, rows: 24 }));
+  commit(database, endCommand('ended', { exitCode: 0, signal: null }));
   for (const name of ['ended', 'running', `${running}/web@a`, 'run-over/web@a']) {
     const bytes = Buffer.alloc(name === 'ended' ? 5_000_000 : 10);
     storeOutput(database, HOST, { of: name, stream: 'stdout', offset: 0, bytes } as OutputChunk);

@@ -1,7 +1,17 @@
 import type { Output, Sha256 } from '@rolecall/protocol';
+import { dropGrants } from '../../store/blobs.ts';
 import { commit } from '../../store/commit.ts';
+import { dropUnusedBases } from '../../store/deltas.ts';
+import { dropEvaluations } from '../../store/evaluations.ts';
 import { dropOldChanges } from '../../store/fact-history.ts';
-import { streamsAfter } from '../../store/pruning.ts';
+import {
+  dropCommands,
+  dropDrills,
+  dropEnrollTokens,
+  dropStream,
+  releasePages,
+  streamsAfter,
+} from '../../store/pruning.ts';
 import { retentionOf } from '../../store/retention.ts';
 import { openRuns } from '../../store/runs.ts';
 import { compactBundles, dropUnpackedBundles } from './bundles.ts';
@@ -27,21 +37,21 @@ export async function prune(pass: Pass, published: ReadonlySet<Sha256>): Promise
 
   // An open run needs the grants of its plan, which can be much older than the run.
   const grantsBefore = Math.min(now, openRuns(database)[0]?.started ?? now) - GRANT_MS;
-  await drain(pass, () => commit(database, ['dropGrants', grantsBefore, BATCH_ROWS])[0]);
-  await drain(pass, () => commit(database, ['dropEvaluations', now - EVALUATION_MS, BATCH_ROWS])[0]);
+  await drain(pass, () => commit(database, dropGrants(grantsBefore, BATCH_ROWS))[0]);
+  await drain(pass, () => commit(database, dropEvaluations(now - EVALUATION_MS, BATCH_ROWS))[0]);
   const blobs = await collectBlobs(pass, published);
   await compactBundles(pass);
   await dropUnpackedBundles(pass);
-  await drain(pass, () => commit(database, ['dropUnusedBases', BATCH_ROWS])[0]);
-  await drain(pass, () => commit(database, ['releasePages', BATCH_ROWS])[0]);
+  await drain(pass, () => commit(database, dropUnusedBases(BATCH_ROWS))[0]);
+  await drain(pass, () => commit(database, releasePages(BATCH_ROWS))[0]);
   return { runs, blobs };
 }
 
 async function pruneHistory(pass: Pass, before: number): Promise<number> {
   const { database } = pass;
-  await drain(pass, () => commit(database, ['dropCommands', before, BATCH_ROWS])[0]);
-  await drain(pass, () => commit(database, ['dropEnrollTokens', before, BATCH_ROWS])[0]);
-  commit(database, ['dropDrills', before]);
+  await drain(pass, () => commit(database, dropCommands(before, BATCH_ROWS))[0]);
+  await drain(pass, () => commit(database, dropEnrollTokens(before, BATCH_ROWS))[0]);
+  commit(database, dropDrills(before));
   return pruneRuns(pass, before);
 }
 
@@ -59,6 +69,6 @@ async function pruneOutput(pass: Pass, before: number): Promise<void> {
       size += bytes;
       if (size >= BATCH_BYTES) break;
     }
-    commit(pass.database, ...keys.map((key) => ['dropStream', key] as const));
+    commit(pass.database, ...keys.map((key) => dropStream(key)));
   }
 }

@@ -30,7 +30,7 @@ async function issueCertificate(from: HostCa, known = true): Promise<X509Certifi
   const id = randomUUID() as HostId;
   const issued = await from.issueFor(id, newKey());
   if (issued === undefined) throw new Error('not issued');
-  if (known) enrolHost(database, host, {}, { id, ...issued, sealingKey: '' });
+  if (known) enrolHost(host, {}, { id, ...issued, sealingKey: '' }).applyTo(database);
   return new X509Certificate(issued.pem);
 }
 
@@ -64,7 +64,7 @@ test('re-enrolling invalidates the old certificate, and revoking invalidates all
   const fresh = await issueCertificate(authority);
   expect(reasonOf(old)).toBe('db-1 has since been re-enrolled');
   expect(reasonOf(fresh)).toBe('ok');
-  expect(revokeHost(database, host)).toBe(true);
+  expect(revokeHost(host).applyTo(database)).toBe(true);
   expect(reasonOf(fresh)).toBe('db-1 was revoked');
 });
 

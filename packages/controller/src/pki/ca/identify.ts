@@ -1,6 +1,7 @@
 import type { X509Certificate } from 'node:crypto';
 import type { HostId, HostName } from '@rolecall/protocol';
-import { findIdentity, generationOf } from '../../store/certificates.ts';
+import { recordDeed } from '../../store/audit.ts';
+import { findIdentity, generationOf, recordCertificateUse } from '../../store/certificates.ts';
 import { commit } from '../../store/commit.ts';
 import type { Database } from '../../store/database.ts';
 import type { HostCa } from './host-ca.ts';
@@ -60,7 +61,7 @@ export function recordFirstUse(
 ): void {
   const used = { serial: certificate.serialNumber.toLowerCase(), notAfter: certificate.validToDate.getTime() };
   const auditEntry = { operator: `host ${host}`, verb: 'certificate.renewed', subject: `serial ${used.serial}` };
-  commit(database, ['recordCertificateUse', hostId, generation, used], ['recordDeed', auditEntry]);
+  commit(database, recordCertificateUse(hostId, generation, used), recordDeed(auditEntry));
 }
 
 const refused = (reason: string): Identified => ({ ok: false, reason });

@@ -51,10 +51,9 @@ afterEach(() => {
 /** Sets the hosts of the last applied site. */
 const declareOn = (hosts: readonly HostName[]): void =>
   setSiteHosts(
-    database,
     SITE,
     hosts.map((host) => ({ host, labels: {}, roles: ['web', 'nginx'] })),
-  );
+  ).applyTo(database);
 
 /** Records a catalog with one certificate as applied on the first host. */
 function applied(more: object, named: readonly string[] = []): void {
@@ -72,7 +71,7 @@ function applied(more: object, named: readonly string[] = []): void {
       }),
     ),
   );
-  noteApplied(database, { site: SITE, instance: INSTANCE, catalog, after: [], run: 'r-1' as RunId });
+  noteApplied({ site: SITE, instance: INSTANCE, catalog, after: [], run: 'r-1' as RunId }).applyTo(database);
 }
 
 const newKey = (): KeyObject => generateKeyPairSync('ec', { namedCurve: 'P-256' }).privateKey;
@@ -183,6 +182,6 @@ test('stops renewing once the instance is removed or the host leaves the site', 
   await expect(renewals.renew(HOST, request())).rejects.toThrow('no applied site declares it');
   declareOn([HOST, OTHER]);
   expect(await renewals.renew(HOST, request())).toMatchObject({ certificate: expect.any(String) });
-  forgetApplied(database, SITE, INSTANCE);
+  forgetApplied(SITE, INSTANCE).applyTo(database);
   await expect(renewals.renew(HOST, request())).rejects.toThrow('no applied site declares it');
 });

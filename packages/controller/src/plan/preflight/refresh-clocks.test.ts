@@ -16,13 +16,13 @@ const factsWith = (synchronised: boolean) => {
 test('refreshes the facts of unsynchronised hosts only, and uses the new facts', async () => {
   const database = new Database(':memory:');
   const name = 'off' as HostName;
-  enrolHost(database, name, {}, { id: 'id' as HostId, serial: 's', notAfter: 0, sealingKey: '' });
-  putFacts(database, name, 'a' as Sha256, factsWith(false));
+  enrolHost(name, {}, { id: 'id' as HostId, serial: 's', notAfter: 0, sealingKey: '' }).applyTo(database);
+  putFacts(name, 'a' as Sha256, factsWith(false)).applyTo(database);
   const asked: string[] = [];
   const send = (host: HostName) => {
     asked.push(host);
     // The new facts need a later timestamp than the stored ones.
-    setTimeout(() => putFacts(database, host, 'b' as Sha256, factsWith(true)), 5);
+    setTimeout(() => putFacts(host, 'b' as Sha256, factsWith(true)).applyTo(database), 5);
     return true;
   };
   const known = (synchronised: boolean, linked = true) =>

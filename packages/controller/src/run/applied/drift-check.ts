@@ -5,7 +5,8 @@ import type { Services } from '../../contract/services.ts';
 import { mapWithConcurrency } from '../../plan/index.ts';
 import { commit, commitBatched, type StoreWrite } from '../../store/commit.ts';
 import type { Database } from '../../store/database.ts';
-import { isCurrent } from '../../store/drift-results.ts';
+import { isCurrent, recordDrift } from '../../store/drift-results.ts';
+import { createRun } from '../../store/runs.ts';
 import { type Comparison, compare, driftIn, findingOf } from '../drift/compare.ts';
 import { changingRun, checkedSites, type Target, targetOf, targetsOf } from '../drift/targets.ts';
 import { planOutcome } from '../state/plan-run.ts';
@@ -40,7 +41,7 @@ export function createDriftCheck(
     ...{ term: 0, limit: null, plan: null, resumes: null, strict: false, simulate: false },
     ...(reach && { within: [...reach.where] }),
   };
-  commit(database, ['createRun', created]);
+  commit(database, createRun(created));
   return { run, work: (log) => check(services, log, targets) };
 }
 
@@ -64,7 +65,7 @@ async function checkTarget(services: Services, { site, instance }: Target, start
   const isGone = target.applied === undefined && target.writes.length === 0;
   if (isGone || changingRun(database, target) !== undefined) return [];
   const comparison = await compare(services, target);
-  await commitBatched(database, ['recordDrift', target, findingOf(comparison, started)]);
+  await commitBatched(database, recordDrift(target, findingOf(comparison, started)));
   return isCurrent(database, target, instance) ? [comparison] : [];
 }
 
@@ -87,5 +88,5 @@ export function driftFromPlan(
   if (target.applied?.catalog !== catalog || target.applied.at > started || target.writes.length > 0) return [];
   if (instances.get(instance)?.applied !== catalog) return [];
   const changes = [...driftIn(stores, target, catalog, planned.changes)];
-  return [['recordDrift', target, findingOf({ ...planned, changes }, started)]];
+  return [recordDrift(target, findingOf({ ...planned, changes }, started))];
 }

@@ -3,7 +3,7 @@ import { nodeOf, partsOfAssignment, resourceId } from '@rolecall/protocol/id-par
 import { appliedState } from '../../store/applied-state.ts';
 import type { StoreWrite } from '../../store/commit.ts';
 import type { Database } from '../../store/database.ts';
-import { writtenBefore } from '../../store/partial-writes.ts';
+import { beginWrites, endWrites, recordWrite, writtenBefore } from '../../store/partial-writes.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import type { RunState } from '../state/state.ts';
 
@@ -21,7 +21,7 @@ function writerOf(database: Database, { created }: RunState, node: InstanceState
 /** Records that an instance's catalog is handed to its host. */
 export function writesBegun(database: Database, run: RunState, node: InstanceState): readonly StoreWrite[] {
   const writer = writerOf(database, run, node);
-  return writer === undefined ? [] : [['beginWrites', writer]];
+  return writer === undefined ? [] : [beginWrites(writer)];
 }
 
 /** Records the write in a report, so that drift checks know the state of the host if the run fails. */
@@ -32,12 +32,12 @@ export function writesReported(database: Database, run: RunState, report: Report
   // The run has given up on this host, so later reports may be lost. Its writes stay unconfirmed.
   const writer = stage === 'converge' && node?.phase !== 'ended' ? writerOf(database, run, node) : undefined;
   if (writer === undefined) return [];
-  if (report.report === 'finished') return [['endWrites', writer]];
+  if (report.report === 'finished') return [endWrites(writer)];
   const { change, outcome } = report;
   if (UNTOUCHED.has(outcome) || change.action === 'keep') return [];
   const resource = resourceId(change.kind, change.key);
   const intent = run.created?.intent;
   const restored =
     intent?.is === 'undo' ? writtenBefore(database, { ...writer, run: intent.run }, resource) : undefined;
-  return [['recordWrite', { ...writer, ...restored, resource, done: WRITTEN.has(outcome) ? 1 : 0 }]];
+  return [recordWrite({ ...writer, ...restored, resource, done: WRITTEN.has(outcome) ? 1 : 0 })];
 }

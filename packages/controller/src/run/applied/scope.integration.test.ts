@@ -2,7 +2,7 @@ import { jest } from '@jest/globals';
 import type { HostName, RunId, Tag, UseName } from '@rolecall/protocol';
 import { commit } from '../../store/commit.ts';
 import { rolesOfHosts } from '../../store/host-roles.ts';
-import { createdOf } from '../../store/runs.ts';
+import { createdOf, createRun } from '../../store/runs.ts';
 import { bedForEach } from '../../testing/bed.ts';
 import { Versions } from '../../testing/versions.ts';
 import { appliedSiteForRecipe } from '../prepare/recipe-site.ts';
@@ -123,6 +123,6 @@ test('a recipe finds the applied version after more than 1,000 other runs, and a
   const check = createdOf(database, await versions.check());
   if (check === undefined) throw new Error('The check has no first event');
   const others = Array.from({ length: 1_001 }, (_, index) => ({ ...check, run: `z-${index}` as RunId }));
-  commit(database, ...others.map((created) => ['createRun', created] as const));
+  commit(database, ...others.map((created) => createRun(created)));
   expect(await bundleFor('app')).toBe(first.bundle);
 });

@@ -4,7 +4,7 @@ import { runHandlers } from '../../api/runs/handlers.ts';
 import type { Caller } from '../../contract/handler.ts';
 import { appliedOn } from '../../store/applied.ts';
 import { commit } from '../../store/commit.ts';
-import { findHost } from '../../store/hosts.ts';
+import { findHost, revokeHost } from '../../store/hosts.ts';
 import { listRuns } from '../../store/runs.ts';
 import { bedForEach } from '../../testing/bed.ts';
 import { Elastic, WEB } from '../../testing/elastic.ts';
@@ -185,7 +185,7 @@ describe('a host that is gone', () => {
   });
 
   test('leaves them when it is revoked', async () => {
-    commit(bed.controller.database, ['revokeHost', 'c' as HostName]);
+    commit(bed.controller.database, revokeHost('c' as HostName));
     unlink('c');
     await automation.pass();
     expect([reasons, backends()]).toEqual([[], 'b d']);
@@ -198,7 +198,7 @@ describe('a host that is gone', () => {
     unlink('c');
     for (let round = 0; round < 2; round++) await passAfter(HOUR);
     expect(isRevoked('c')).toBe(false);
-    commit(bed.controller.database, ['revokeHost', 'c' as HostName]);
+    commit(bed.controller.database, revokeHost('c' as HostName));
     await passAfter(HOUR);
     expect([bed.agent('a').executed.length, reasons.at(-1)]).toEqual([before, expect.stringContaining('has drifted')]);
   });

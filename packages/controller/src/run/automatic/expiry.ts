@@ -1,7 +1,9 @@
 import type { HostName } from '@rolecall/protocol';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import { isStateful } from '../../plan/stateful.ts';
+import { forgetApplied } from '../../store/applied.ts';
 import { appliedState } from '../../store/applied-state.ts';
+import { recordDeed } from '../../store/audit.ts';
 import { commit } from '../../store/commit.ts';
 import {
   type EphemeralHost,
@@ -9,6 +11,7 @@ import {
   ephemeralHosts,
   ephemeralInstances,
 } from '../../store/host-policies.ts';
+import { revokeHost } from '../../store/hosts.ts';
 import { createdOf } from '../../store/runs.ts';
 import type { AutomaticDeps } from './deps.ts';
 
@@ -75,7 +78,7 @@ export function expire({ planning }: AutomaticDeps, hosts: readonly HostName[], 
   const { database, hub } = planning.services;
   const offline = hosts.filter((host) => !hub.isLinked(host));
   for (const host of offline)
-    commit(database, ['recordDeed', { operator, verb: 'hosts.expire', subject: host }], ['revokeHost', host]);
+    commit(database, recordDeed({ operator, verb: 'hosts.expire', subject: host }), revokeHost(host));
   return offline;
 }
 
@@ -91,5 +94,5 @@ export async function forgetExpired(deps: AutomaticDeps): Promise<void> {
   const stateless = new Set(before.filter((found) => !stateful.has(found)).map(({ instance }) => instance));
   // A host may have enrolled again in the meantime.
   for (const { site, instance } of stateless.size === 0 ? [] : revoked())
-    if (stateless.has(instance)) commit(database, ['forgetApplied', site, instance]);
+    if (stateless.has(instance)) commit(database, forgetApplied(site, instance));
 }

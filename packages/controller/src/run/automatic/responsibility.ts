@@ -2,7 +2,7 @@ import type { HostName } from '@rolecall/protocol';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import { matcherOf } from '../../plan/enrolled-hosts.ts';
 import { commit } from '../../store/commit.ts';
-import { automaticVersions } from '../../store/host-policies.ts';
+import { automaticVersions, keepAutomaticVersions } from '../../store/host-policies.ts';
 import { listHosts } from '../../store/hosts.ts';
 import { type AutomaticDeps, blocked, OPERATOR } from './deps.ts';
 import type { AppliedSite, Candidate } from './versions.ts';
@@ -25,7 +25,7 @@ function keepVersions({ planning }: AutomaticDeps, { name }: AppliedSite, candid
   const { database } = planning.services;
   const kept = automaticVersions(database).flatMap(({ site, run }) => (site === name ? run : []));
   const runs = candidates.map(({ version }) => version.run);
-  if (kept.join() !== runs.join()) commit(database, ['keepAutomaticVersions', name, runs]);
+  if (kept.join() !== runs.join()) commit(database, keepAutomaticVersions(name, runs));
 }
 
 /** Groups the automatic hosts by the version that they get. Reports new hosts that the site selects, but that have none. */

@@ -2,8 +2,11 @@ import { jest } from '@jest/globals';
 import type { HostName, Tag } from '@rolecall/protocol';
 import { driftHandlers } from '../../api/drift-handlers.ts';
 import { runHandlers } from '../../api/runs/handlers.ts';
+import { dropGrants } from '../../store/blobs.ts';
 import { commit } from '../../store/commit.ts';
+import { revokeHost } from '../../store/hosts.ts';
 import { eventsOf } from '../../store/runs.ts';
+import { dropValues } from '../../store/secrets.ts';
 import { bedForEach } from '../../testing/bed.ts';
 import { until } from '../../testing/controller.ts';
 import { driftLines, Versions } from '../../testing/versions.ts';
@@ -85,7 +88,7 @@ test('keeps the time at which drift was first found, even while the host is offl
     unknown: [{ host: 'a', why: 'a is offline' }],
     drifted: [{ since: first?.since, changes: first?.changes }],
   });
-  commit(bed.controller.database, ['revokeHost', 'a' as HostName]);
+  commit(bed.controller.database, revokeHost('a' as HostName));
   expect(await versions.drift()).toMatchObject({ away: [], unknown: [], drifted: [] });
 });
 
@@ -102,12 +105,12 @@ test('a check uses the applied version of a secret, and counts a command only if
   await versions.apply({ ...(await versions.of(1, 'tool')), limit: 'd' });
   const { services, hub, database } = bed.controller;
   await services.secrets.set('store/password', 'rotated, and not applied yet');
-  commit(database, ['dropGrants', Number.MAX_SAFE_INTEGER, 1_000]);
+  commit(database, dropGrants(Number.MAX_SAFE_INTEGER, 1_000));
   const plan = jest.spyOn(hub, 'plan');
   // The fake agent finds that every command would run.
   expect(driftLines(await versions.drift())).toEqual(['tool@d run command install']);
   expect(plan.mock.calls[0]?.[1].sealed).toMatchObject([{ name: 'store/password', version: 1 }]);
-  commit(database, ['dropValues', 'store/password']);
+  commit(database, dropValues('store/password'));
   expect((await versions.drift())?.unknown).toMatchObject([{ why: expect.stringContaining('was removed') }]);
 });
 

@@ -1,7 +1,7 @@
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import { commit, type StoreWrite } from '../../store/commit.ts';
 import type { Database } from '../../store/database.ts';
-import { driftResult } from '../../store/drift-results.ts';
+import { driftResult, recordNotified } from '../../store/drift-results.ts';
 import { mapInTimeSlices } from '../../time-slicing.ts';
 import type { Notice, Notify } from '../notify/notify.ts';
 import { changingRun, type Target, targetsOf, whyUnsettled } from './targets.ts';
@@ -37,5 +37,5 @@ function notifyTarget(database: Database, target: Target, notify: Notify): reado
   for (const notice of notices) notify(notice);
   const now =
     changes.length === 0 && why === undefined ? null : JSON.stringify({ changes, unknown: why !== undefined });
-  return now === notified ? [] : [['recordNotified', site, instance, now]];
+  return now === notified ? [] : [recordNotified(site, instance, now)];
 }

@@ -1,8 +1,10 @@
 import type { InstanceId, Json, JsonObject } from '@rolecall/protocol';
 import { type SiteVersion, versionOf } from '../../plan/site-version.ts';
-import { appliedAfter, appliedFrozen } from '../../store/applied.ts';
+import { appliedAfter, appliedFrozen, forgetApplied, noteApplied } from '../../store/applied.ts';
 import type { StoreWrite } from '../../store/commit.ts';
 import type { Database } from '../../store/database.ts';
+import { markIdentitiesRestored } from '../../store/identities.ts';
+import { restoreWrites } from '../../store/partial-writes.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import type { RunState } from '../state/state.ts';
 
@@ -31,11 +33,11 @@ export function appliedChanges(
   if (created === null) return [];
   const { site, run, intent } = created;
   const { instance, becomes } = known;
-  const renamed = known.formerly.map((former) => ['forgetApplied', site, former] as const);
-  const identitiesRestored = ['markIdentitiesRestored', site, instance, known.formerly] as const;
+  const renamed = known.formerly.map((former) => forgetApplied(site, former));
+  const identitiesRestored = markIdentitiesRestored(site, instance, known.formerly);
   // A failed run may have left writes before the rolled-back run. The rollback restores them on the host.
-  const restored = intent.is === 'undo' ? [['restoreWrites', { site, instance, run: intent.run }] as const] : [];
-  if (becomes === null) return [['forgetApplied', site, instance], identitiesRestored, ...renamed, ...restored];
+  const restored = intent.is === 'undo' ? [restoreWrites({ site, instance, run: intent.run })] : [];
+  if (becomes === null) return [forgetApplied(site, instance), identitiesRestored, ...renamed, ...restored];
   const source = intent.is === 'undo' ? version : versionOf(database, created);
   const applied = {
     ...{ site, instance, run, catalog: becomes, version: source && { run: source.run, bundle: source.bundle } },
@@ -45,5 +47,5 @@ export function appliedChanges(
     // Existing values win. A newer version of the role may add more frozen settings.
     ...(frozen == null ? {} : { frozen: { ...frozen, ...appliedFrozen(database, site, instance) } }),
   };
-  return [['noteApplied', applied], identitiesRestored, ...renamed, ...restored];
+  return [noteApplied(applied), identitiesRestored, ...renamed, ...restored];
 }

@@ -1,7 +1,9 @@
 import type { RunEventOf } from '@rolecall/protocol';
+import { recordUnproven } from '../../store/applied.ts';
 import type { StoreWrite } from '../../store/commit.ts';
 import type { Database } from '../../store/database.ts';
-import { LocksTaken } from '../../store/locks.ts';
+import { recordInstanceOwner } from '../../store/instance-owners.ts';
+import { claimLocks, keepLocks, LocksTaken } from '../../store/locks.ts';
 import { writesBegun } from '../applied/partial-writes.ts';
 import { asHolder, holderOf, locksOf } from '../schedule/locks.ts';
 import type { InstanceState } from '../state/instance-state.ts';
@@ -20,17 +22,17 @@ export async function assignWithLocks(
   event: RunEventOf<'assigned'>,
 ): Promise<boolean> {
   const { events, changes } = pointOfNoReturn(log.state, node, stageOf(event.assignment));
-  const kept: readonly StoreWrite[] = node.step === undefined ? [] : [['keepLocks', log.run, holderOf(node)]];
+  const kept: readonly StoreWrite[] = node.step === undefined ? [] : [keepLocks(log.run, holderOf(node))];
   const site = log.state.created?.site ?? '';
   const converges = stageOf(event.assignment) === 'converge';
   const isChange = node.disturbs && converges;
   try {
     await log.appendTogether(
       [...events, event],
-      ['claimLocks', asHolder(log.state, node), locksOf(node)],
+      claimLocks(asHolder(log.state, node), locksOf(node)),
       ...kept,
-      ['recordInstanceOwner', { instance: node.instance, site, run: log.run }],
-      ...(isChange ? [['recordUnproven', site, node.instance] as const] : []),
+      recordInstanceOwner({ instance: node.instance, site, run: log.run }),
+      ...(isChange ? [recordUnproven(site, node.instance)] : []),
       ...(converges ? writesBegun(database, log.state, node) : []),
       ...changes,
     );

@@ -14,7 +14,7 @@ import type { Services } from '../../contract/services.ts';
 import { identityPaths } from '../../plan/index.ts';
 import type { PreparedStep } from '../../plan/prepared.ts';
 import { commit } from '../../store/commit.ts';
-import { identitiesOf } from '../../store/identities.ts';
+import { identitiesOf, recordIdentityFile } from '../../store/identities.ts';
 
 /** A host's answer to a query for a file's bytes. */
 const FileBytes = z.object({ mode: z.int(), owner: z.string(), group: z.string(), sha256: Sha256, base64: z.base64() });
@@ -79,7 +79,7 @@ async function inherit(
     if (content === undefined || from === instance) continue;
     const secret = nameFor(site, instance, identity.path);
     await secrets.set(secret, content);
-    commit(database, ['recordIdentityFile', { ...identity, instance, secret }]);
+    commit(database, recordIdentityFile({ ...identity, instance, secret }));
   }
 }
 
@@ -102,6 +102,6 @@ async function backUp(
   if (bytes.length === 0) return 'it is empty';
   const secret = nameFor(site, instance, path);
   await secrets.set(secret, base64);
-  commit(database, ['recordIdentityFile', { site, instance, path, secret, ...found }]);
+  commit(database, recordIdentityFile({ site, instance, path, secret, ...found }));
   return undefined;
 }

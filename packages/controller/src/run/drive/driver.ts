@@ -4,7 +4,7 @@ import { isDiskFullError } from '../../disk-full.ts';
 import { faultOf } from '../../fault.ts';
 import { type PreparedInstance, probeOf, stageCatalog } from '../../plan/index.ts';
 import { commit } from '../../store/commit.ts';
-import { locksHeldByOthers, openHolders } from '../../store/locks.ts';
+import { locksHeldByOthers, openHolders, releaseLocks } from '../../store/locks.ts';
 import { clusterOf } from '../prepare/cluster-of.ts';
 import { stopOf } from '../rollout/progress.ts';
 import type { Environment } from '../schedule/environment.ts';
@@ -121,7 +121,7 @@ export class RunDriver {
     const { database } = this.#options.services;
     const holding = holdersIn(log.state);
     const ended = openHolders(database, log.run).filter((holder) => !holding.has(holder));
-    if (ended.length > 0) commit(database, ['releaseLocks', log.run, ended]);
+    if (ended.length > 0) commit(database, releaseLocks(log.run, ended));
     const environment = this.environment();
     const moves = nextMoves(log.state, environment);
     await makeMoves(moves, this.#stop.signal, (move) =>

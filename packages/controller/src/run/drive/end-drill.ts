@@ -1,6 +1,9 @@
 import { type RecipeWish, type RunEventOf, recipeHolder } from '@rolecall/protocol';
 import { realSiteName } from '../../plan/index.ts';
+import { recordDeed } from '../../store/audit.ts';
 import type { StoreWrite } from '../../store/commit.ts';
+import { recordDrill } from '../../store/drills.ts';
+import { dropLocks } from '../../store/locks.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import { isUp } from '../state/instance-status.ts';
 import type { Written } from '../state/run-log.ts';
@@ -20,7 +23,7 @@ export function endOfDrill(
   const steps = instances.filter(({ step }) => step?.always === false);
   const cleanup = instances.filter(({ step }) => step?.always === true);
   const isCleared = cleanup.every((node) => isUp(node) || node.outcome === 'skipped');
-  const freed: readonly StoreWrite[] = isCleared ? [['dropLocks', run, recipeHolder(wish)]] : [];
+  const freed: readonly StoreWrite[] = isCleared ? [dropLocks(run, recipeHolder(wish))] : [];
   const proof = steps.at(-1);
   if (proof === undefined || !steps.every(isUp)) return { events: [], changes: freed };
   const [site, found] = [realSiteName(drill), resultOf(proof)];
@@ -30,8 +33,8 @@ export function endOfDrill(
     events: [{ event: 'noted', about: use, note: `restore verified: ${found}` }],
     changes: [
       ...freed,
-      ['recordDrill', { site, use, backup: given.from ?? '', run, at: Date.now(), found }],
-      ['recordDeed', { operator, verb: 'drill.passed', subject }],
+      recordDrill({ site, use, backup: given.from ?? '', run, at: Date.now(), found }),
+      recordDeed({ operator, verb: 'drill.passed', subject }),
     ],
   };
 }

@@ -2,6 +2,8 @@ import type { Json } from '@rolecall/protocol';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import type { Services } from '../../contract/services.ts';
 import { outputOn, type Prepared, type PreparedInstance } from '../../plan/index.ts';
+import { forgetInstance } from '../../store/applied.ts';
+import { clusterFormed } from '../../store/cluster-records.ts';
 import type { StoreWrite } from '../../store/commit.ts';
 import { mismatchFault } from '../applied/mismatch.ts';
 import type { Move } from '../schedule/move.ts';
@@ -42,7 +44,7 @@ export async function endMember(
   await log.appendTogether(
     [...gave, ...notes, { event: 'ended', instance, outcome: mismatch ? 'failed' : outcome, fault: mismatch ?? fault }],
     ...(isUp && state !== undefined ? changesFor(context, state, member, output) : []),
-    ...removed.map((name) => ['forgetInstance', site, name] as const),
+    ...removed.map((name) => forgetInstance(site, name)),
   );
 }
 
@@ -66,5 +68,5 @@ function changesFor(
     version: member?.version,
   });
   if (!state.clustered || state.formed) return applied;
-  return [...applied, ['clusterFormed', log.state.created?.site ?? '', state.use]];
+  return [...applied, clusterFormed(log.state.created?.site ?? '', state.use)];
 }

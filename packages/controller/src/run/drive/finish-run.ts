@@ -1,6 +1,8 @@
 import { type Fault, type HostName, type RunId, recipeHolder, type Stage } from '@rolecall/protocol';
 import { departingHostOf } from '../../plan/recipe/affected-hosts.ts';
 import type { StoreWrite } from '../../store/commit.ts';
+import { forgetDepartedMember, recordDepartedMember } from '../../store/departed-members.ts';
+import { dropLocks } from '../../store/locks.ts';
 import { outcomeOf } from '../schedule/next.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import { recipeIn } from '../state/intent.ts';
@@ -25,7 +27,7 @@ function leavingMemberChanges(run: RunState): readonly StoreWrite[] {
   const host = wish === undefined ? null : departingHostOf(wish);
   if (run.created === null || wish === undefined || host === null) return [];
   const { site, run: id } = run.created;
-  return [['recordDepartedMember', { site, use: wish.use, host, successor: wish.to, run: id }]];
+  return [recordDepartedMember({ site, use: wish.use, host, successor: wish.to, run: id })];
 }
 
 /** Ends a run. A recipe releases its locks, unless it failed partway through a change that must be resumed. */
@@ -40,9 +42,9 @@ function endOfRecipe(run: RunState, isDone: boolean): Written {
   if (run.created === null || wish === undefined) return { events: [], changes: [] };
   if (wish.recipe === 'drill') return endOfDrill(run.created, run.instances.values(), wish);
   const { site, run: id } = run.created;
-  if (!isDone) return { events: [], changes: leavesWorkOpen(run) ? [] : [['dropLocks', id, recipeHolder(wish)]] };
-  const back: readonly StoreWrite[] = wish.to === null ? [] : [['forgetDepartedMember', site, wish.use, wish.to]];
-  return { events: [], changes: [...leavingMemberChanges(run), ...back, ['dropLocks', id, recipeHolder(wish)]] };
+  if (!isDone) return { events: [], changes: leavesWorkOpen(run) ? [] : [dropLocks(id, recipeHolder(wish))] };
+  const back: readonly StoreWrite[] = wish.to === null ? [] : [forgetDepartedMember(site, wish.use, wish.to)];
+  return { events: [], changes: [...leavingMemberChanges(run), ...back, dropLocks(id, recipeHolder(wish))] };
 }
 
 /** Returns the recipe's ticket if `host` is currently running a step that uploads a file called `name`. */

@@ -12,8 +12,8 @@ import {
   workOn,
 } from '../../plan/index.ts';
 import { commit, type StoreWrite } from '../../store/commit.ts';
-import type { JobRecord } from '../../store/jobs.ts';
-import { LocksTaken } from '../../store/locks.ts';
+import { type JobRecord, jobFoundDone, recordJobEnd, recordJobOutput, recordJobStart } from '../../store/jobs.ts';
+import { claimLocks, dropKept, dropLocks, keepLocks, LocksTaken } from '../../store/locks.ts';
 import { eventsOf } from '../../store/runs.ts';
 import { asHolder, holderOf } from '../schedule/locks.ts';
 import type { RoundIndex } from '../schedule/round-index.ts';
@@ -61,10 +61,7 @@ export class JobWork {
     const placed = { ...node, host };
     const names = unlocked ? [] : placed.locks.map((wish) => lockName(wish, host));
     try {
-      log.appendAll(
-        [{ event: 'begun', instance, host, locks: names }],
-        ['claimLocks', asHolder(log.state, placed), names],
-      );
+      log.appendAll([{ event: 'begun', instance, host, locks: names }], claimLocks(asHolder(log.state, placed), names));
     } catch (error) {
       if (!(error instanceof LocksTaken)) throw error;
     }
@@ -97,8 +94,8 @@ export class JobWork {
     const { events, changes } = pointOfNoReturn(log.state, node, 'job');
     log.appendAll(
       [...events, { event: 'assigned', instance, assignment, catalog }],
-      ['recordJobStart', { ...this.#keyOf(node), key: job.key, run: log.run, host, assignment }],
-      ['keepLocks', log.run, holderOf(node)],
+      recordJobStart({ ...this.#keyOf(node), key: job.key, run: log.run, host, assignment }),
+      keepLocks(log.run, holderOf(node)),
       ...changes,
     );
   }
@@ -125,7 +122,7 @@ export class JobWork {
     const { name: job } = node.job;
     const call = { call: 'jobOutput', ...context, host: node.host, job, stdout: record.printed } as const;
     const output = await (instances.get(node.instance)?.evaluator ?? prepared.evaluator).ask(call);
-    commit(planning.services.database, ['recordJobOutput', this.#keyOf(node), output]);
+    commit(planning.services.database, recordJobOutput(this.#keyOf(node), output));
   }
 
   /** Returns the changes to store when a job ends: its result, and the release of its locks if the result is known. */
@@ -136,18 +133,17 @@ export class JobWork {
     const wasAssigned = node.attempts > 0;
     // The host never reported a result.
     if (wasAssigned && (node.assignment !== null || outcome === null)) return [];
-    if (node.begun && (outcome === 'unknown' || outcome === 'cancelled'))
-      return [['recordJobEnd', jobKey, 'interrupted']];
+    if (node.begun && (outcome === 'unknown' || outcome === 'cancelled')) return [recordJobEnd(jobKey, 'interrupted')];
     const isDone = outcome === 'ok' || outcome === 'changed';
     if (!wasAssigned && !isDone) return [];
     const end: StoreWrite = !isDone
-      ? ['recordJobEnd', jobKey, 'failed']
+      ? recordJobEnd(jobKey, 'failed')
       : wasAssigned
-        ? ['recordJobEnd', jobKey, 'succeeded', node.output ?? '']
-        : ['jobFoundDone', { ...jobKey, key: node.job.key, run }];
+        ? recordJobEnd(jobKey, 'succeeded', node.output ?? '')
+        : jobFoundDone({ ...jobKey, key: node.job.key, run });
     // A recipe holds its locks until the whole recipe ends.
     if (node.step !== undefined) return [end];
-    return [end, ['dropLocks', run, holderOf(node)], ['dropKept', jobKey.site, holderOf(node)]];
+    return [end, dropLocks(run, holderOf(node)), dropKept(jobKey.site, holderOf(node))];
   }
 
   /** Returns a job's output, if any. */

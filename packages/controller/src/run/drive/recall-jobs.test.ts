@@ -16,15 +16,17 @@ const recall = (host: string) => recallJobs({ database, hub: hub as never }, hos
 beforeEach(() => {
   database = new Database(':memory:');
   sent = [];
-  createRun(database, {
+  createRun({
     event: 'created',
     intent: { is: 'converge' },
     mode: 'apply',
     site: 's',
     operator: 'ann',
     run,
-  } as never);
-  recordJobStart(database, { site: 's', use: 'db', job: 'schema', key: null, run, host: 'a', assignment } as never);
+  } as never).applyTo(database);
+  recordJobStart({ site: 's', use: 'db', job: 'schema', key: null, run, host: 'a', assignment } as never).applyTo(
+    database,
+  );
   const node = {
     instance: 'db.schema@-',
     after: [],
@@ -40,13 +42,13 @@ beforeEach(() => {
     { event: 'graph', instances: [node] },
     { event: 'assigned', instance: 'db.schema@-', assignment, catalog },
   ];
-  appendEvents(database, run, events as unknown as RunEvent[]);
+  appendEvents(run, events as unknown as RunEvent[]).applyTo(database);
 });
 afterEach(() => database.close());
 
 test("recalls a job's result only after a controller restore, and only if its run has ended", () => {
-  const ended = () => appendEvents(database, run, [{ event: 'finished', outcome: 'failed', fault: null }]);
-  advanceTermAfterRestore(database, 5_000_000);
+  const ended = () => appendEvents(run, [{ event: 'finished', outcome: 'failed', fault: null }]).applyTo(database);
+  advanceTermAfterRestore(5_000_000).applyTo(database);
   recall('a');
   expect(sent).toEqual([]);
   ended();

@@ -1,4 +1,5 @@
 import type { StepNode } from '@rolecall/protocol';
+import { forgetCluster } from '../../store/cluster-records.ts';
 import type { StoreWrite } from '../../store/commit.ts';
 import { isUnsettled } from '../schedule/locks.ts';
 import { founderChanges } from '../state/founder-changes.ts';
@@ -44,5 +45,5 @@ export function refoundingChanges(run: RunState, step: StepNode): readonly Store
     return [];
   const { site } = run.created;
   const decisions = run.decided.filter(({ use }) => use === wish.use);
-  return [['forgetCluster', site, wish.use], ...founderChanges(site, decisions)];
+  return [forgetCluster(site, wish.use), ...founderChanges(site, decisions)];
 }

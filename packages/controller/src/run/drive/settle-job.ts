@@ -2,7 +2,8 @@ import { jobId, type Report, type ReportOf } from '@rolecall/protocol';
 import { nodeOf, partsOfAssignment } from '@rolecall/protocol/id-parts';
 import { commit, type StoreWrite } from '../../store/commit.ts';
 import type { Database } from '../../store/database.ts';
-import { type JobRecord, type JobState, openJob } from '../../store/jobs.ts';
+import { type JobRecord, type JobState, jobAccepted, openJob, recordJobEnd } from '../../store/jobs.ts';
+import { dropKept } from '../../store/locks.ts';
 import { isCutOff, isUntouched, type RunState } from '../state/state.ts';
 
 /**
@@ -11,15 +12,15 @@ import { isCutOff, isUntouched, type RunState } from '../state/state.ts';
  */
 export function settleJob(database: Database, report: Exclude<Report, { readonly report: 'command' }>): void {
   if (partsOfAssignment(report.assignment).stage !== 'job') return;
-  if (report.report === 'accepted') commit(database, ['jobAccepted', report.assignment]);
+  if (report.report === 'accepted') commit(database, jobAccepted(report.assignment));
   if (report.report !== 'finished') return;
   const record = openJob(database, report.assignment);
   if (record === undefined) return;
   const state = stateAfter(record, report);
   const freed: readonly StoreWrite[] =
-    state === 'interrupted' ? [] : [['dropKept', record.site, jobId(record.use, record.job)]];
+    state === 'interrupted' ? [] : [dropKept(record.site, jobId(record.use, record.job))];
   const printed = state === 'succeeded' ? (report.output ?? '') : undefined;
-  commit(database, ['recordJobEnd', record, state, printed], ...freed);
+  commit(database, recordJobEnd(record, state, printed), ...freed);
 }
 
 function stateAfter({ accepted, state }: JobRecord, report: ReportOf<'finished'>): JobState {

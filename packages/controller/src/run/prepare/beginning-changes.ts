@@ -2,6 +2,7 @@ import type { RunEventOf } from '@rolecall/protocol';
 import type { Hub } from '../../contract/hub.ts';
 import type { Services } from '../../contract/services.ts';
 import type { Prepared } from '../../plan/index.ts';
+import { forgetCluster } from '../../store/cluster-records.ts';
 import type { StoreWrite } from '../../store/commit.ts';
 import { founderChanges } from '../state/founder-changes.ts';
 import type { RunState } from '../state/state.ts';
@@ -19,7 +20,7 @@ export function beginningChanges(services: Services, run: RunState, prepared: Pr
   if (intent?.is === 'patch') return [];
   const wish = intent?.is === 'recipe' ? intent : undefined;
   const resetCluster: readonly StoreWrite[] =
-    wish?.recipe === 'drill' && wish.former === 'none' ? [['forgetCluster', site.name, wish.use]] : [];
+    wish?.recipe === 'drill' && wish.former === 'none' ? [forgetCluster(site.name, wish.use)] : [];
   // Deferred uses are decided and recorded later, when their dependencies are up.
   const known = decisions.filter(({ use }) => decided.some((event) => event.use === use));
   // A drill's other decisions belong to the real site.

@@ -23,7 +23,7 @@ function setFacts(host: string, memory: number, synchronised: boolean): void {
     time: { zone: 'UTC', synchronised, service: 'chronyd' },
   };
   const hash = `${host}${memory}`.padEnd(64, '0') as Sha256;
-  putFacts(controller.database, host as HostName, hash, facts as unknown as Facts);
+  putFacts(host as HostName, hash, facts as unknown as Facts).applyTo(controller.database);
 }
 
 beforeAll(async () => {

@@ -6,8 +6,9 @@ import { reachOfVersion, withinOf } from '../../plan/site-version.ts';
 import { appliedOf } from '../../store/applied.ts';
 import type { StoreWrite } from '../../store/commit.ts';
 import type { Database } from '../../store/database.ts';
-import { departedMembers } from '../../store/departed-members.ts';
-import { type SiteHost, siteHostsOf } from '../../store/host-roles.ts';
+import { departedMembers, forgetDepartedMember } from '../../store/departed-members.ts';
+import { type SiteHost, setSiteHosts, siteHostsOf } from '../../store/host-roles.ts';
+import { recordSiteMode } from '../../store/site-modes.ts';
 import type { RunState } from '../state/state.ts';
 
 type Loaded = Pick<Prepared, 'site' | 'graph'>;
@@ -35,8 +36,8 @@ export function siteChanges(
   const setsMode =
     mode !== undefined && (kept.length === 0 || run.created === null || withinOf(run.created) === undefined);
   return [
-    ['setSiteHosts', site.name, [...kept, ...updated.filter(({ host }) => covers?.(host) ?? true)]],
-    ...(setsMode ? [['recordSiteMode', site.name, mode] as const] : []),
+    setSiteHosts(site.name, [...kept, ...updated.filter(({ host }) => covers?.(host) ?? true)]),
+    ...(setsMode ? [recordSiteMode(site.name, mode)] : []),
     ...returningMemberChanges(database, site, covers),
   ];
 }
@@ -109,6 +110,6 @@ function returningMemberChanges(
   return uses.flatMap(({ use }) =>
     departedMembers(database, name, use)
       .filter(({ host }) => !applied.has(instanceId(use, host)) && (covers?.(host) ?? true))
-      .map(({ host }) => ['forgetDepartedMember', name, use, host] as const),
+      .map(({ host }) => forgetDepartedMember(name, use, host)),
   );
 }

@@ -3,10 +3,14 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Services } from '../../contract/services.ts';
 import { partsOfBundle } from '../../plan/enrolled-hosts.ts';
 import { refuseOthers } from '../../plan/index.ts';
+import { settleApproval } from '../../store/approvals.ts';
+import { recordDeed } from '../../store/audit.ts';
+import { forgetCluster } from '../../store/cluster-records.ts';
 import { commit, type StoreWrite } from '../../store/commit.ts';
 import type { Database } from '../../store/database.ts';
-import { nextLease } from '../../store/leases.ts';
-import { eventsOf, findRun, openRuns } from '../../store/runs.ts';
+import { renameJobs } from '../../store/jobs.ts';
+import { nextLease, setLease } from '../../store/leases.ts';
+import { appendEvents, createRun, eventsOf, findRun, openRuns } from '../../store/runs.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import { planDigest } from '../state/plan-digest.ts';
 import { readState, stateOf } from '../state/plan-run.ts';
@@ -92,7 +96,7 @@ export function createPlan(
     ...(request.overrideWindow === undefined ? {} : { overrideWindow: request.overrideWindow }),
     ...(parameters === undefined ? {} : { parameters }),
   };
-  commit(database, ['createRun', created]);
+  commit(database, createRun(created));
   return run;
 }
 
@@ -146,9 +150,9 @@ export function createApply(
   commit(
     database,
     ...approvalChanges(plan, run, operator, approvedBy),
-    ...(follows ? [['appendEvents', follows.run, [{ ...follows.finished, rollback: run }]] as const] : []),
-    ['setLease', lease],
-    ['createRun', { ...plan, ...limits, run, operator, ...by, strict, ...applyFields }],
+    ...(follows ? [appendEvents(follows.run, [{ ...follows.finished, rollback: run }])] : []),
+    setLease(lease),
+    createRun({ ...plan, ...limits, run, operator, ...by, strict, ...applyFields }),
   );
   return run;
 }
@@ -163,8 +167,8 @@ const approvalChanges = (
   if (approvedBy === undefined) return [];
   const subject = `${titleOfApproval(plan, operator)} (run ${run})`;
   return [
-    ['settleApproval', plan.run, { state: 'approved', settledBy: approvedBy, run }],
-    ['recordDeed', { operator: approvedBy, verb: 'approvals.approve', subject }],
+    settleApproval(plan.run, { state: 'approved', settledBy: approvedBy, run }),
+    recordDeed({ operator: approvedBy, verb: 'approvals.approve', subject }),
   ];
 };
 
@@ -197,8 +201,8 @@ export const hostsOf = ({ job, host }: Pick<InstanceState, 'job' | 'host'>): rea
 /** Returns the changes that move a site's records from the old names of renamed uses to the new ones. */
 export const renamedUseChanges = ({ name, moved }: SiteDocument): readonly StoreWrite[] =>
   Object.entries(moved.uses).flatMap(([former, use]): readonly StoreWrite[] => [
-    ['forgetCluster', name, former],
-    ['renameJobs', name, former, use],
+    forgetCluster(name, former),
+    renameJobs(name, former, use),
   ]);
 
 /** Throws `no_run` unless the run exists. */

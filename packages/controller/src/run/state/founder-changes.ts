@@ -1,4 +1,5 @@
 import type { RunEventOf } from '@rolecall/protocol';
+import { clusterFormed, recordClusterBootstrap } from '../../store/cluster-records.ts';
 import type { StoreWrite } from '../../store/commit.ts';
 
 /**
@@ -8,6 +9,6 @@ import type { StoreWrite } from '../../store/commit.ts';
 export const founderChanges = (site: string, decisions: readonly RunEventOf<'decided'>[]): readonly StoreWrite[] =>
   decisions.flatMap(({ use, record }): readonly StoreWrite[] => {
     if (record === null) return [];
-    const found: StoreWrite = ['recordClusterBootstrap', site, use, record.founder];
-    return record.formed ? [found, ['clusterFormed', site, use]] : [found];
+    const found: StoreWrite = recordClusterBootstrap(site, use, record.founder);
+    return record.formed ? [found, clusterFormed(site, use)] : [found];
   });

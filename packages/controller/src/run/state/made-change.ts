@@ -1,5 +1,6 @@
 import type { Report, ReportOf } from '@rolecall/protocol';
 import { nodeOf, partsOfAssignment } from '@rolecall/protocol/id-parts';
+import { recordAppliedChange } from '../../store/changes.ts';
 import type { StoreWrite } from '../../store/commit.ts';
 import type { RunState } from './state.ts';
 
@@ -13,7 +14,7 @@ export function madeChanges(run: RunState, report: Report): readonly StoreWrite[
   if (UNTOUCHED.has(outcome) || change.action === 'keep') return [];
   const { instance } = partsOfAssignment(assignment);
   const made = { run: run.created.run, instance, change, outcome, durationMs, fault };
-  return [['recordAppliedChange', { ...made, corrects: isCorrection(run, report) }]];
+  return [recordAppliedChange({ ...made, corrects: isCorrection(run, report) })];
 }
 
 /**

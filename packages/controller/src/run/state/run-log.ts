@@ -1,7 +1,7 @@
 import type { RunEvent, RunId, StoredEvent } from '@rolecall/protocol';
 import { commit, commitBatched, type StoreWrite } from '../../store/commit.ts';
 import type { Database } from '../../store/database.ts';
-import { eventsOf } from '../../store/runs.ts';
+import { appendEvents, copyEvents, eventsOf } from '../../store/runs.ts';
 import { nextTurn } from '../../time-slicing.ts';
 import { Signal } from './signal.ts';
 import { emptyState, type RunState, reduce } from './state.ts';
@@ -67,22 +67,22 @@ export class RunLog {
 
   /** Appends events atomically. The changes in `also` are written first, in the same commit. */
   appendAll(bodies: readonly RunEvent[], ...also: readonly StoreWrite[]): void {
-    commit(this.#database, ...also, ['appendEvents', this.run, bodies]);
+    commit(this.#database, ...also, appendEvents(this.run, bodies));
     this.catchUp();
   }
 
   /** Copies the plan's events and then appends `bodies`, so that an apply's log is self-contained. */
   appendPlan(plan: RunId, bodies: readonly RunEvent[], ...also: readonly StoreWrite[]): void {
-    this.appendAll(bodies, ...also, [
-      'copyEvents',
-      { from: plan, to: this.run },
-      ['decided', 'graph', 'noted', 'planned', 'rollout'],
-    ]);
+    this.appendAll(
+      bodies,
+      ...also,
+      copyEvents({ from: plan, to: this.run }, ['decided', 'graph', 'noted', 'planned', 'rollout']),
+    );
   }
 
   /** Like `appendAll`, but batched into a group commit. Use it for events from many hosts. */
   async appendTogether(bodies: readonly RunEvent[], ...also: readonly StoreWrite[]): Promise<void> {
-    await commitBatched(this.#database, ...also, ['appendEvents', this.run, bodies]);
+    await commitBatched(this.#database, ...also, appendEvents(this.run, bodies));
     this.catchUp();
   }
 

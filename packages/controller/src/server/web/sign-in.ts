@@ -5,6 +5,7 @@ import { isEmailKey } from '../../auth/oidc/person.ts';
 import { SIGN_IN_S } from '../../auth/oidc/provider.ts';
 import { grantsOfGroups } from '../../auth/operators/groups.ts';
 import { faultFor } from '../../fault.ts';
+import { recordDeed } from '../../store/audit.ts';
 import { sendJson } from '../http/respond.ts';
 import { cliRequestIn, exchangeCode, sendConsentPage } from './cli-sign-in.ts';
 import { cookie, cookieNamed } from './cookies.ts';
@@ -85,10 +86,11 @@ async function finish(parts: SignInDeps, request: IncomingMessage, response: Ser
     response.setHeader('set-cookie', expiredCookie(STATE_COOKIE));
     return sendConsentPage(response, cli, person.name, code);
   }
-  const value = sessions.open(identity, addressOf(request), [
-    'recordDeed',
-    { operator: person.name, verb: 'sign-in', subject },
-  ]);
+  const value = sessions.open(
+    identity,
+    addressOf(request),
+    recordDeed({ operator: person.name, verb: 'sign-in', subject }),
+  );
   redirect(response, pathWithin(person.path, originOf(request)), [sessionCookie(value), expiredCookie(STATE_COOKIE)]);
 }
 

@@ -8,6 +8,7 @@ import {
   chainHash,
   type Deed,
   latestAuditEntries,
+  recordDeed,
 } from '../audit.ts';
 import { commit } from '../commit.ts';
 import type { Database } from '../database.ts';
@@ -36,7 +37,7 @@ export class Audit {
 
   /** Records a standalone entry. For an action that changes the store, add `recordDeed` to the same commit instead. */
   record(entry: Deed): void {
-    commit(this.#database, ['recordDeed', entry]);
+    commit(this.#database, recordDeed(entry));
   }
 
   /** Returns the latest entries, newest first. */
