@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { installAnsible } from '../ansible/install.ts';
@@ -87,6 +87,46 @@ afterAll(async () => {
   rmSync(project, { recursive: true, force: true });
 });
 
+test("the README's commands lead from a project with a vault to a plan, without a controller", async () => {
+  // root's default state is in /var/lib, so the commands get one of their own.
+  const isolated = (...argv: readonly string[]) =>
+    run(
+      [
+        'env',
+        '-C',
+        join(project, 'vaulted'),
+        `PATH=${ansible}:${process.env.PATH}`,
+        'unshare',
+        '--mount',
+        'sh',
+        '-c',
+      ].concat('mount --bind ../state /var/lib && exec "$@"', 'sh', argv),
+      { timeoutMs: 300_000 },
+    );
+  for (const name of ['state', 'state/new', 'vaulted', 'vaulted/group_vars']) mkdirSync(join(project, name));
+  write(
+    'vaulted/ansible.cfg',
+    `[defaults]\nvault_password_file = ../right\n[ssh_connection]\nssh_args = -F ../ssh_config\n`,
+  );
+  write('vaulted/hosts.ini', 'jump\n');
+  write('vaulted/group_vars/all.yml', 'greeting: confidential\n');
+  write('vaulted/site.yml', "- hosts: all\n  tasks:\n    - copy: { dest: /etc/greeting, content: '{{ greeting }}' }\n");
+  await isolated('ansible-vault', 'encrypt', 'group_vars/all.yml');
+  const controllerCommand = (line: string) => isolated(process.execPath, BIN, ...line.split(' '));
+  expect(await controllerCommand('import ansible . -i hosts.ini')).toMatchObject({
+    exitCode: 0,
+    stdout: expect.stringMatching(/stored 1 encrypted.*controller plan rolecall\/site.ts --ssh -i hosts.ini/s),
+  });
+  const plan = 'plan rolecall/site.ts --ssh -i hosts.ini';
+  expect(await controllerCommand(plan)).toMatchObject({
+    exitCode: 0,
+    stdout: expect.stringContaining('/etc/greeting'),
+  });
+  expect((await controllerCommand(`--data /var/lib/new ${plan}`)).stderr).toContain(
+    'controller --standalone secrets set',
+  );
+});
+
 test('a wrong sudo password and an unreachable host do not stop the other hosts', async () => {
   const { stdout, exitCode } = await enroll('--sudo-password-file', 'wrong', '-i', 'closed.ini');
   expect(stdout).toMatch(/^web-1.example.net +failed +wrong sudo password for deploy$/m);
@@ -112,7 +152,7 @@ test('a second run enrolls the host behind the jump host, and leaves the others 
   expect(journal).not.toMatch(/rcj_|\$ecret/);
 });
 
-test("the README's other two commands lead to a plan", async () => {
+test('an imported playbook can be planned on the enrolled hosts', async () => {
   expect(await cli('import', 'ansible', '.', '-i', 'hosts.ini')).toMatchObject({ exitCode: 0 });
   expect(await cli('plan', 'rolecall/site.ts')).toMatchObject({
     exitCode: 0,

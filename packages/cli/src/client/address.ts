@@ -31,6 +31,13 @@ export function findController(context: Context): Address {
   return local(configured ?? join(data, 'control.sock'), join(data, 'operator.token'));
 }
 
+/** Returns false if no controller is selected, and this machine has never had one. */
+export function hasController(context: Context): boolean {
+  const { options, environment } = context;
+  const selected = options.controller ?? environment.ROLECALL_CONTROLLER ?? options.data ?? environment.ROLECALL_DATA;
+  return (selected ?? selectedLogin(context)) !== undefined || existsSync(dataFolder(undefined, environment));
+}
+
 function remote(configured: string, options: Context['options'], environment: Context['environment']): Address {
   const tokenFile = options.token ?? environment.ROLECALL_TOKEN_FILE;
   if (tokenFile === undefined) {

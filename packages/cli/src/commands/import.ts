@@ -1,8 +1,9 @@
-import { existsSync, readdirSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import type { Findings, FoundSecret, ImportedProject, Outcome } from '@rolecall/ansible/convert';
 import type { SecretName } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { hasController } from '../client/address.ts';
 import type { Context } from '../context.ts';
 import type { Define } from '../define.ts';
 import { openClient } from '../open.ts';
@@ -72,11 +73,14 @@ export const define: Define = (command, context) => {
           withModules: options.modules,
         });
         await convert.formatImport(into);
-        await storeSecrets(imported.secrets, context);
+        await storeSecrets(imported.secrets, context).catch((error: unknown) => {
+          // The directory was empty, and a repeated import requires that.
+          for (const name of readdirSync(into)) rmSync(join(into, name), { recursive: true });
+          throw error;
+        });
         const site = shownPath(into, 'site.ts');
-        context.stdout.write(
-          importSummary(imported.roles, imported.findings, site, `preview the changes with controller plan ${site}`),
-        );
+        const next = `preview the changes with controller plan ${site}${connectionOptions(context, options)}`;
+        context.stdout.write(importSummary(imported.roles, imported.findings, site, next));
       } catch (error) {
         if (!(error instanceof convert.UnreadableFile)) throw error;
         throw new ControllerError('bad_ansible', error.message, { cause: error });
@@ -104,16 +108,24 @@ function playbookIn(project: string, named: string | undefined): string {
   });
 }
 
+function connectionOptions(context: Context, { inventory }: Options): string {
+  if (hasController(context) && context.options.standalone !== true) return '';
+  return inventory === undefined ? ' --ssh' : ` --ssh -i ${inventory}`;
+}
+
 /** Stores vault-encrypted variables as controller secrets, so that they are never written to a file. */
 async function storeSecrets(secrets: readonly FoundSecret[], context: Context): Promise<void> {
   if (secrets.length === 0) return;
-  const client = openClient(context);
+  await using standalone = hasController(context)
+    ? undefined
+    : await (await import('../standalone/controller.ts')).startStandalone(context);
+  const client = openClient({ ...context, options: { ...context.options, ...standalone?.options } });
   for (const { name, value } of secrets) {
     await client.call('secrets.set', { name: name as SecretName, value: Buffer.from(value).toString('base64') });
   }
-  context.stdout.write(
-    `stored ${secrets.length} encrypted ${secrets.length === 1 ? 'value as a secret' : 'values as secrets'} on the controller\n\n`,
-  );
+  const what = `${secrets.length} encrypted ${secrets.length === 1 ? 'value as a secret' : 'values as secrets'}`;
+  const where = standalone === undefined ? 'on the controller' : `in ${standalone.options.data}, for use with --ssh`;
+  context.stdout.write(`stored ${what} ${where}\n\n`);
 }
 
 const COLUMNS: readonly (readonly [title: string, is: Outcome['is'] | readonly Outcome['is'][]])[] = [

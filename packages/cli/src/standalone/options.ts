@@ -1,5 +1,6 @@
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { type Command, Option } from 'commander';
+import { RefusedError } from '../client/client.ts';
 import type { Context } from '../context.ts';
 import { loginOptions } from '../enroll/ssh-options.ts';
 import { familiarOption } from '../options/familiar-options.ts';
@@ -36,8 +37,18 @@ export async function runCommand(
   checkUsage(options);
   if ((options.ssh ?? options.local) === undefined) return command.action(context);
   const { runStandalone } = await import('./run-standalone.ts');
-  return runStandalone(context, options, command);
+  return runStandalone(context, options, command).catch((error: unknown) => {
+    throw error instanceof RefusedError ? withStandaloneAdvice(error) : error;
+  });
 }
+
+/** The controller's errors suggest commands, which reach a temporary controller only with `--standalone`. */
+const withStandaloneAdvice = ({ fault }: RefusedError): RefusedError =>
+  new RefusedError(
+    JSON.parse(
+      JSON.stringify(fault).replace(/controller (?=(secrets|packs|artifacts|locks) [a-z])/g, '$&--standalone '),
+    ),
+  );
 
 function checkUsage(options: StandaloneOptions): void {
   const refuse = (message: string): never => {
