@@ -11,7 +11,7 @@ let search: ElasticsearchFleet;
 let example: ChangedSite;
 let first: CommandResult;
 
-/** After a start, the helper that resumes shard allocation ends by itself, which must not count as a change. */
+/** After a start, the helper that resumes shard allocation soon exits, which must not count as a change. */
 async function settledSnapshot(host: LabHost): Promise<string> {
   await until('elasticsearch-returned has ended', async () => {
     const state = await out(host, 'systemctl', 'show', '--value', '-p', 'ActiveState', 'elasticsearch-returned');

@@ -156,7 +156,7 @@ longTest('a restore to a point in time gives exactly the rows of that moment on 
   expect(await outputOf(fleet, ...apply())).not.toMatch(CHANGED);
 });
 
-longTest('a restore leaves out the latest changes only on request', async () => {
+longTest('a restore omits the latest changes only on request', async () => {
   const restore = ['restore', 'patroni', '--site', SITE, '-y', ...settings];
   const everywhere = (script: string) => Promise.all(MEMBERS.map((name) => runScript(fleet.host(name), script)));
   const count = 'select count(*) from orders';

@@ -4,7 +4,7 @@
 #        app listens|release USE PORT|none    checks that systemd holds the desired socket, or stops the server
 set -eu -o pipefail
 
-# Releases that have never started go first, then those that started longest ago.
+# Releases that have never started go first, then the least recently started.
 surplus() {
   local current name protected=2
   current=$(readlink "$1/current" || true)

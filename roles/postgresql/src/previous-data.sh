@@ -2,7 +2,7 @@
 # Compares a restore with the data that it replaces. Part of postgresql.sh and patroni.sh, which set the variables.
 # shellcheck disable=SC2154
 
-# The birth time tells a directory from a later one that reuses its inode.
+# The birth time is needed because a later directory can reuse the inode.
 identity_of() { stat -c '%i %W' "$1"; }
 
 # usage: control_value DIRECTORY NAME

@@ -19,7 +19,7 @@ import { isStateful } from './stateful.ts';
 type Group = NonNullable<SiteDocument['enrolled']>[number];
 type Store = Pick<Services, 'blobs'>;
 
-/** What a bundle consists of. */
+/** The contents of a bundle. */
 export interface BundleParts {
   /** The same for all bundles that differ only in their pinned hosts. */
   readonly code: Sha256;

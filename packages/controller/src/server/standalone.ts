@@ -13,11 +13,11 @@ export interface Standalone {
   session(): Promise<{ readonly script: string; readonly files: ReadonlyMap<string, string> }>;
   /** Returns the hosts that have resources of a site, even if it no longer declares them. */
   hostsWith(site: string): readonly string[];
-  /** Whether any site has applied, or begun to apply, a role to the host. */
+  /** Whether any site has applied, or started to apply, a role to the host. */
   isInUse(host: HostName): boolean;
   /** Replaces a host's labels, even if it has never connected. */
   declare(host: HostName, labels: Readonly<Record<string, string>>): void;
-  /** Forgets what was applied to a host, without changing the host. */
+  /** Forgets the roles of a host, without changing the host. */
   forgetRoles(host: HostName): void;
 }
 

@@ -24,7 +24,7 @@ class BoundWrite<Data extends readonly unknown[], Result> implements StoreWrite<
 }
 
 /**
- * Turns a function that writes to the database into one that only describes the write.
+ * Wraps a database operation, so that calling it returns a write to commit.
  *
  * @example
  *   const dropSession = defineWrite((database, id: string) => database.run('DELETE FROM session WHERE id = ?', id));

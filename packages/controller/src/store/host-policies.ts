@@ -2,9 +2,9 @@ import type { HostName, InstanceId, RunId } from '@rolecall/protocol';
 import { defineWrite } from './commit.ts';
 import type { Database } from './database.ts';
 
-/** What may happen to a host without an operator. */
+/** The automatic actions that are allowed for a host. */
 export interface HostPolicy {
-  /** Whether a site may add the host by itself, and remove it once it is revoked. */
+  /** Whether a site may add the host automatically, and remove it once it is revoked. */
   readonly automatic: boolean;
   /** The host is revoked once it has been offline for this long. */
   readonly expireAfterMs: number | null;

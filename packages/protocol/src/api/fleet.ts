@@ -107,7 +107,7 @@ const Labels = z.record(z.string().min(1).max(63), z.string().max(255));
 export const fleetRoutes = {
   'hosts.list': answers('view', z.strictObject({ where: Expression.optional() }), z.array(HostRow)),
   'hosts.revoke': answers('admin', z.strictObject({ host: HostName }), z.strictObject({ revoked: z.boolean() })),
-  /** Expires those of `hosts` that are due, even if most ephemeral hosts are offline. Returns the hosts that are still due. */
+  /** Expires the given hosts that are due, even if most ephemeral hosts are offline. Returns the hosts that are still due. */
   'hosts.expire': answers(
     'admin',
     z.strictObject({ hosts: z.array(HostName).max(20_000) }),

@@ -70,7 +70,7 @@ const failedHostsOf = ({ instances }: RunState): readonly HostName[] =>
     .filter(({ job, outcome, planned }) => job === null && (outcome ?? planned?.outcome) === 'failed')
     .map(({ host }) => host);
 
-/** Why a change did not go through. */
+/** The reason why a change failed. */
 export interface Failure {
   readonly why: string;
   readonly hosts: readonly HostName[];

@@ -148,7 +148,7 @@ describe('a new host', () => {
     expect([site.read('b', '/etc/web'), site.read('c', '/etc/web'), backends()]).toEqual(['2', '1', 'b c']);
   });
 
-  test('that keeps failing is left out, and the others join', async () => {
+  test('that keeps failing is skipped, and the others join', async () => {
     bed.agent('c').behaviour.fault = () => ({ code: 'command_failed', message: 'no space left' });
     site.enroll('c');
     site.enroll('d');

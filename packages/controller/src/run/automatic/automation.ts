@@ -13,7 +13,7 @@ import { dueHosts, expire, forgetExpired } from './expiry.ts';
 import { hostsByVersion, refuseAfterRemoval } from './responsibility.ts';
 import { AppliedSite } from './versions.ts';
 
-/** A new host that fails this often is left out, so that it does not hold up the others. */
+/** A new host that fails this often is skipped, so that it does not hold up the others. */
 const MAX_ATTEMPTS = 3;
 const FIRST_RETRY_MS = 30_000;
 const LAST_RETRY_MS = 1_800_000;
@@ -87,7 +87,7 @@ export class Automation {
     return [];
   }
 
-  /** Expires those of `hosts` that are due, however many hosts are offline. */
+  /** Expires the given hosts that are due, however many hosts are offline. */
   async confirmExpiry(hosts: readonly HostName[], operator: string): Promise<Output<'hosts.expire'>> {
     const [due, confirmed] = [(await dueHosts(this.#deps, this.#started)).hosts, new Set(hosts)];
     const expired = expire(
@@ -144,7 +144,7 @@ export class Automation {
       const enrollment = [host, enrolled.get(host)].join();
       const attempts = (this.#attempts.get(enrollment) ?? 0) + 1;
       this.#attempts.set(enrollment, attempts);
-      const why = `${host} has failed ${MAX_ATTEMPTS} times, and is left out. Fix the cause, and apply the site`;
+      const why = `${host} has failed ${MAX_ATTEMPTS} times, and is skipped. Fix the cause, and apply the site`;
       if (attempts === MAX_ATTEMPTS) this.#deps.report({ event: 'automatic-blocked', site, why });
     }
     return 'failed';

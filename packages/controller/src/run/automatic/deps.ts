@@ -13,7 +13,7 @@ export interface AutomaticDeps {
   readonly planning: PlanDeps;
   readonly verbs: Handlers<'runs.start' | 'runs.events'>;
   readonly checkDrift: RunService['checkDrift'];
-  /** Tells operators about something that needs them. */
+  /** Notifies operators of a problem that needs their action. */
   readonly report: (notice: Extract<Notice, { readonly event: 'automatic-blocked' | 'expiry-blocked' }>) => void;
   readonly signal: AbortSignal;
 }

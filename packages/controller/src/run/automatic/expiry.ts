@@ -20,7 +20,7 @@ const ALWAYS_PLAUSIBLE = 2;
 
 export interface Due {
   readonly hosts: readonly HostName[];
-  /** Whether so many are offline that a network failure is the likelier cause. */
+  /** Whether the share of offline hosts suggests a network failure. */
   readonly isMassExpiry: boolean;
 }
 
@@ -41,7 +41,7 @@ export function dueAmong(
   };
 }
 
-/** Returns those of the instances that have state, or whose role cannot be looked up. */
+/** Returns the instances that have state, or whose role cannot be looked up. */
 async function statefulAmong(
   { planning }: AutomaticDeps,
   instances: readonly EphemeralInstance[],

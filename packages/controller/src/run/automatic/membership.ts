@@ -45,7 +45,7 @@ export async function membershipOf(
       .filter(({ host, at }) => at >= (automatic.get(host) ?? 0))
       .map(({ host }) => host),
   );
-  // A host could claim the name of one that the site lists.
+  // A host could claim the name of a listed host.
   const selected = listHosts(services.database, [...automatic.keys()]).filter(
     (host) => !Object.hasOwn(listed, host.name) && matches({ ...host, revoked: false }),
   );
@@ -65,7 +65,7 @@ export async function membershipOf(
   return { settled, staying, joining: await withoutStateful(deps, version.bundle, staying, joining) };
 }
 
-/** Leaves out the hosts that would become members of a stateful use. */
+/** Omits the hosts that would become members of a stateful use. */
 async function withoutStateful(
   deps: AutomaticDeps,
   bundle: Sha256,

@@ -10,7 +10,7 @@ import type { AppliedSite, Candidate } from './versions.ts';
 /** When each host last enrolled. */
 type Enrollments = ReadonlyMap<HostName, number>;
 
-/** What an operator has destroyed or rolled back must not come back by itself. */
+/** An automatic apply must not undo an operator's destroy or rollback. */
 export function refuseAfterRemoval({ applies }: AppliedSite): void {
   const last = applies.find(({ intent, operator }) =>
     intent.is === 'converge' ? operator !== OPERATOR : ['destroy', 'undo'].includes(intent.is),

@@ -20,7 +20,7 @@ export interface Candidate {
   covers(host: HostName): boolean;
 }
 
-/** What a site has on its hosts, and how it got there. */
+/** The applied state of a site, and the runs that produced it. */
 export class AppliedSite {
   readonly name: string;
   readonly states: readonly AppliedState[];

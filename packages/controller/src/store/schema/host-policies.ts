@@ -1,6 +1,6 @@
 import type { Migration } from '../migration.ts';
 
-/** What may happen to a host without an operator. A host gets its policy from the token that enrolls it. */
+/** The automatic actions that are allowed for a host. A host gets its policy from the token that enrolls it. */
 export const hostPolicySchema: Migration = {
   id: 'host-policies-1',
   sql: `
