@@ -1,11 +1,9 @@
-import { setGlobalProxyFromEnv } from 'node:http';
-
 /** Like `fetch`, but honours `https_proxy`, `http_proxy` and `no_proxy`. This machine is always reached directly. */
 export function fetchThroughProxy(url: URL, init: RequestInit): Promise<Response> {
   const variable = (name: string): string => process.env[name] || process.env[name.toUpperCase()] || '';
   const proxyOf = (name: string): string => variable(name).replace(/^(?=.)(?!.*:\/\/)/, 'http://');
   const bypass = variable('no_proxy');
-  const restore = setGlobalProxyFromEnv({
+  const restore = process.getBuiltinModule('node:http').setGlobalProxyFromEnv({
     https_proxy: proxyOf('https_proxy'),
     http_proxy: proxyOf('http_proxy'),
     no_proxy: bypass === '*' ? bypass : `localhost,127.0.0.1,[::1],${bypass}`,

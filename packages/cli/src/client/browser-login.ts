@@ -1,6 +1,5 @@
 import { createHash, randomBytes } from 'node:crypto';
 import { once } from 'node:events';
-import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { json } from 'node:stream/consumers';
 import type { ApiError } from '@rolecall/protocol';
@@ -48,7 +47,7 @@ export async function browserLogin(
 ): Promise<string> {
   const verifier = randomBytes(32).toString('base64url');
   const challenge = createHash('sha256').update(verifier).digest('base64url');
-  const listener = createServer((incoming, response) => {
+  const listener = process.getBuiltinModule('node:http').createServer((incoming, response) => {
     const { searchParams } = new URL(incoming.url ?? '/', 'http://127.0.0.1');
     const isOurs = searchParams.get('state') === challenge;
     response.writeHead(isOurs ? 200 : 404, { 'content-type': 'text/plain; charset=utf-8' });

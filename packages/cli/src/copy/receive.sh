@@ -27,6 +27,7 @@ if [ -f "$settings/proxy.env" ]; then
     case $line in https_proxy=* | no_proxy=*) export "${line?}" ;; esac
   done <"$settings/proxy.env"
 fi
+[ -d "$(dirname "$target")" ] || { echo "the directory $(dirname "$target") does not exist" >&2 && exit 1; }
 part=$(mktemp "$(dirname "$target")/.rolecall-XXXXXX")
 trap 'rm -f "$part"' EXIT
 trap 'exit 1' TERM
@@ -34,7 +35,10 @@ controller=$(sed -n 's/.*"controller": *"\([^"]*\)".*/\1/p' "$settings/agent.jso
 # An empty file is not stored on the controller.
 matches() { [ "$(sha256sum <"$part")" = "$1  -" ]; }
 matches "$1" || curl -fsS --retry 20 --connect-timeout 20 --cacert "$settings/ca.crt" --cert "$settings/agent.crt" \
-  --key "$settings/agent.key" -o "$part" "$controller/blobs/$1"
+  --key "$settings/agent.key" -o "$part" "$controller/blobs/$1" || {
+  [ $? != 23 ] || echo "cannot write to $(dirname "$target"); is the disk full?" >&2
+  exit 1
+}
 matches "$1" || { echo 'checksum mismatch' >&2 && exit 1; }
 if [ -e "$target" ]; then
   chown --reference="$target" "$part"

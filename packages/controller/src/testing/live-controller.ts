@@ -131,6 +131,7 @@ export class LiveController {
     options: {
       readonly host?: string;
       readonly uses?: number;
+      readonly automatic?: boolean;
       readonly labels?: Readonly<Record<string, string>>;
     } = {},
   ): Promise<{ readonly id: string; readonly token: string }> {

@@ -56,9 +56,9 @@ export async function requestEnrolment(controller: Controller, body: string): Pr
   if (status !== 200) {
     throw new AgentError(
       'enrolment_refused',
-      `the controller refused the enrolment: ${errorMessageOf(text) ?? `status ${status}`}`,
+      `the controller refused the enrolment: ${errorField(text, 'message') ?? `status ${status}`}`,
       {
-        hint: 'tokens are single-use and expire; run `controller enroll` to get a new command for this host',
+        hint: errorField(text, 'hint') ?? 'run `controller enroll` to get a new command for this host',
       },
     );
   }
@@ -126,11 +126,11 @@ async function collect(response: AsyncIterable<Buffer>): Promise<string> {
 }
 
 /** Extracts the message from an error response: `{ error: { message } }` or `{ message }`. */
-function errorMessageOf(text: string): string | undefined {
+function errorField(text: string, field: 'message' | 'hint'): string | undefined {
   const body = parseObject(text);
   const error: unknown = Reflect.get(body, 'error');
-  const message: unknown = Reflect.get(typeof error === 'object' && error !== null ? error : body, 'message');
-  return typeof message === 'string' ? message.slice(0, 1000) : undefined;
+  const value: unknown = Reflect.get(typeof error === 'object' && error !== null ? error : body, field);
+  return typeof value === 'string' ? value.slice(0, 1000) : undefined;
 }
 
 function parseResponse(text: string): Enrolled {

@@ -132,6 +132,16 @@ test('a token bound to a name overrides the hostname', async () => {
   expect((await refusal(enrolmentOf(free, '!!', newKeys()))).code).toBe('bad_host_name');
 });
 
+test("an automatic host that reuses a name does not inherit the earlier host's labels", async () => {
+  for (const labels of [{ tier: 'db', backup: 'yes' }, { tier: 'web' }] as Record<string, string>[]) {
+    const { token } = await live.token({ labels, automatic: true });
+    await sendEnrolment(live, enrolmentOf(token, 'recycled', newKeys()));
+    const hosts = await live.call<{ name: string; labels: object }[]>('hosts.list', {});
+    expect(hosts.find(({ name }) => name === 'recycled')?.labels).toEqual(labels);
+    await live.call('hosts.revoke', { host: 'recycled' });
+  }
+});
+
 test('allows the name of a revoked host to be reused', async () => {
   await enrolled(live, 'left');
   await live.call('hosts.revoke', { host: 'left' });
