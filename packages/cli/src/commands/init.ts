@@ -1,4 +1,4 @@
-import { cpSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Define } from '../define.ts';
@@ -22,6 +22,8 @@ export const define: Define = (command, context) => {
     if (existsSync(site)) {
       throw new ControllerError('exists', `${site} already exists`, { hint: 'choose a different directory' });
     }
+    if (statSync(dir, { throwIfNoEntry: false })?.isDirectory() === false)
+      throw new ControllerError('exists', `${dir} is not a directory`);
     mkdirSync(dir, { recursive: true });
     // The directory may already exist. Do not overwrite anything in it.
     cpSync(TEMPLATE, dir, { recursive: true, force: false });

@@ -1,4 +1,5 @@
 import { type Grant, type Input, type Route, secretsIn } from '@rolecall/protocol';
+import { ControllerError } from '@rolecall/protocol/controller-error';
 import { coversSecret, mayApprove, readsFiles } from '@rolecall/protocol/grant-rights';
 import { rulesFor } from '../../agents/live-queries/rules.ts';
 import { APPROVING, grantsFor, mayDownloadBlobs, mayNotApprove, missingRight } from '../../auth/operators/access.ts';
@@ -15,7 +16,9 @@ export function grantsForCall(operator: Operator, method: string, route: Route, 
   const grants = grantsFor(operator, method, route.access);
   // A command could print the artifact, which may be another host's backup.
   if (method === 'command.run' && (input as Input<'command.run'>).artifact && !mayDownloadBlobs(operator))
-    throw missingRight(operator.name, 'send an artifact to hosts', '--read-files, for all hosts');
+    throw new ControllerError('not_allowed', `${operator.name} is not allowed to copy files to hosts`, {
+      hint: 'that passes through the artifact store, so it needs a token with --read-files and without --on',
+    });
   if (APPROVING.has(method)) return approving(operator, grants);
   return SINGLE_SECRET_METHODS.has(method)
     ? withSecret(operator, grants, (input as Input<'secrets.show'>).name)
