@@ -1,4 +1,6 @@
 import { X509Certificate } from 'node:crypto';
+import { noteApplied } from '../../store/applied.ts';
+import { commit } from '../../store/commit.ts';
 import { enrolled, enrolmentOf, newKeys, RawAgentConnection, sendEnrolment } from '../../testing/live-agent.ts';
 import { errorInResponse, LiveController } from '../../testing/live-controller.ts';
 import type { EnrolAnswer } from './exchange.ts';
@@ -140,6 +142,17 @@ test("an automatic host that reuses a name does not inherit the earlier host's l
     expect(hosts.find(({ name }) => name === 'recycled')?.labels).toEqual(labels);
     await live.call('hosts.revoke', { host: 'recycled' });
   }
+});
+
+test('an ordinary token cannot take the name of a revoked automatic host that still has roles', async () => {
+  const enrollWith = async (automatic: boolean) =>
+    enrolmentOf((await live.token(automatic ? { automatic } : {})).token, 'auto', newKeys());
+  await sendEnrolment(live, await enrollWith(true));
+  const applied = { site: 'shop', instance: 'web@auto', catalog: '0'.repeat(64), after: [], run: 'r-1' };
+  live.inStore((database) => commit(database, noteApplied(applied as never)));
+  await live.call('hosts.revoke', { host: 'auto' });
+  expect((await refusal(await enrollWith(false))).message).toContain('the site shop still has its roles');
+  expect((await sendEnrolment(live, await enrollWith(true))).status).toBe(200);
 });
 
 test('allows the name of a revoked host to be reused', async () => {

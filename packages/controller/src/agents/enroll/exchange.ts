@@ -2,11 +2,12 @@ import { randomUUID } from 'node:crypto';
 import type { HostId, HostName } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { HostCa } from '../../pki/ca/host-ca.ts';
+import { appliedOn } from '../../store/applied.ts';
 import { recordDeed } from '../../store/audit.ts';
 import type { Audit } from '../../store/audit-log/audit.ts';
 import { commit } from '../../store/commit.ts';
 import type { Database } from '../../store/database.ts';
-import { hasPolicy, setHostPolicy } from '../../store/host-policies.ts';
+import { automaticHosts, hasPolicy, setHostPolicy } from '../../store/host-policies.ts';
 import { enrolHost, findHost, setLabels } from '../../store/hosts.ts';
 import { recordEnrollResponse, spendToken, storedEnrollResponse } from '../../store/tokens.ts';
 import { checkProof, claimedName, type EnrolRequest, keyHash } from './request.ts';
@@ -71,6 +72,7 @@ function record(
   const token = openToken(database, request.token);
   if (token.usesLeft === 0) throw refused('used_token', 'this token has no uses left');
   const host = token.host ?? freeName(database, request.hostname);
+  if (token.host === null && !token.policy.automatic) refuseLeftoverRoles(database, host);
   const response = { hostId, host, certificate: issued.pem, ca: hostCa.certificate };
   // Clouds reuse names. The labels of an earlier host must not give this one its roles and secrets.
   const startsAfresh = token.host === null && (token.policy.automatic || hasPolicy(database, host));
@@ -100,5 +102,14 @@ function freeName(database: Database, hostname: string): HostName {
   if (holder === undefined || holder.revoked) return name;
   throw new ControllerError('name_taken', `a host named ${name} is already enrolled`, {
     hint: `if it was rebuilt, run: controller enroll --host ${name}; otherwise choose another name with --host`,
+  });
+}
+
+/** Under an ordinary token, the name would stay in the site's back ends, although the new machine has no roles. */
+function refuseLeftoverRoles(database: Database, host: HostName): void {
+  const site = hasPolicy(database, host) && automaticHosts(database).has(host) && appliedOn(database, host)[0]?.site;
+  if (!site) return;
+  throw new ControllerError('name_taken', `${host} was an automatic host, and the site ${site} still has its roles`, {
+    hint: 'apply that site first, or use a token with --automatic',
   });
 }

@@ -115,6 +115,14 @@ describe('a new host', () => {
     expect([site.read('b', '/etc/web'), reasons]).toEqual([undefined, [expect.stringContaining('destroyed roles')]]);
   });
 
+  test('does not get a version that was rolled back', async () => {
+    await site.versions.rollback((await site.apply(2)).run);
+    await site.apply(3, { limit: 'b' });
+    site.enroll('c');
+    await expectIdle();
+    expect([site.read('c', '/etc/web'), reasons]).toEqual([undefined, [expect.stringContaining('c was not added')]]);
+  });
+
   test('cannot claim the name of a host that the site lists', async () => {
     site.enroll('a');
     await expectIdle();

@@ -20,6 +20,15 @@ export interface Candidate {
   covers(host: HostName): boolean;
 }
 
+/**
+ * Returns the term of the last rollback or destroy before an operator's last apply. An older version may be the one that
+ * was rolled back. A later reversal blocks all automatic changes anyway.
+ */
+function lastReversalIn(applies: readonly SiteVersion[]): number {
+  const last = applies.findIndex(({ intent, operator }) => intent.is === 'converge' && operator !== OPERATOR);
+  return applies.slice(last + 1).find(({ intent }) => ['undo', 'destroy'].includes(intent.is))?.term ?? -1;
+}
+
 /** The applied state of a site, and the runs that produced it. */
 export class AppliedSite {
   readonly name: string;
@@ -41,8 +50,10 @@ export class AppliedSite {
     const kept = automaticVersions(database).flatMap(
       ({ site, run }) => (site === name && createdOf(database, run)) || [],
     );
+    const lastReversal = lastReversalIn(this.applies);
     const complete = [...new Map([...this.applies, ...kept].map((apply) => [apply.run, apply])).values()]
       .filter((apply) => apply.intent.is === 'converge' && apply.operator !== OPERATOR && isAllUses(apply))
+      .filter(({ term }) => term > lastReversal)
       .filter(({ run }) => ['ok', 'changed', 'unreachable'].includes(finishOf(database, run)?.outcome ?? ''));
     const last = complete.findIndex((apply) => apply.limit === null && scopeOf(database, apply) === undefined);
     const needed = last === -1 ? complete : complete.slice(0, last + 1);
