@@ -85,6 +85,16 @@ test("the inventory's groups decide the roles, also for a host that cannot be re
   expect((await host('b').exec(['test', '-e', '/etc/greeting'])).exitCode).toBe(1);
 });
 
+test('a rollback reaches a host that its run had removed', async () => {
+  writeSite('hello', '{ a: {}, b: {} }', "['a', 'b']");
+  expect(await project.overSsh('apply', '--yes')).toMatchObject({ exitCode: 0 });
+  writeSite('hello', '{ a: {} }', "['a']");
+  const [, run = ''] = /^run (\S+) changed/m.exec((await project.overSsh('apply', '--yes')).stdout) ?? [];
+  expect((await host('b').exec(['test', '-e', '/etc/greeting'])).exitCode).toBe(1);
+  expect(await project.overSsh('rollback', run, '--yes')).toMatchObject({ exitCode: 0 });
+  expect(await host('b').readFile('/etc/greeting')).toBe('hello');
+});
+
 test('a site with enrolled() is refused', async () => {
   writeSite('hello', "{ a: {}, ...enrolled('label.web = yes') }", "label('web', 'yes')");
   expect(await project.overSsh('plan')).toMatchObject({ exitCode: 1, stderr: expect.stringContaining('enrolled()') });

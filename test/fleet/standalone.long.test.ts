@@ -51,6 +51,7 @@ test(
     });
     expect(effects(before, await tree(host)).filter((line) => !line.includes('sudo'))).toEqual([]);
     expect(await tracesOn(host)).toBe('');
+    expect(await out(host, 'systemctl', 'list-units', '--no-legend', 'rolecall*')).toBe('');
     expect(await agents()).toBe('');
   },
   SLOW,

@@ -4,7 +4,7 @@ import { connect, createServer, type Socket } from 'node:net';
 import { join } from 'node:path';
 import type { Readable, Writable } from 'node:stream';
 
-/** The payload of the HTTP/2 ping with which the CLI tells a tunnelled host to keep its identity. Exactly eight bytes. */
+/** The payload of the HTTP/2 ping that makes a tunnelled host keep its identity. Exactly eight bytes. */
 export const KEEP_PING = 'identity';
 
 /**

@@ -43,6 +43,7 @@ rolecall_as_root() {
     *'incorrect password'* | *'Sorry, try again'* | *'Authentication failed'*) fail "wrong sudo password for $(id -un)" ;;
     *'password is required'* | *'authentication is required'*)
       fail "sudo needs a password for $(id -un); add --ask-sudo-password or --sudo-password-file" ;;
+    *'must have a tty'*) fail "sudo requires a terminal; add 'Defaults:$(id -un) !requiretty' to sudoers, or connect as root" ;;
     *) fail "sudo refused $(id -un): $(printf '%s\n' "$refusal" | tail -n 1)" ;;
   esac
 } </dev/null

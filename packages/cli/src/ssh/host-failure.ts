@@ -35,7 +35,9 @@ export function connectionFailure(stderr: string): HostFailure {
 
 /** Explains why a script failed, from the last lines that it printed to stderr. */
 export function scriptFailure(stderr: string, exitCode: number | null): HostFailure {
-  const lines = linesOf(stderr).filter((line) => !line.startsWith('Warning: Permanently added'));
+  // A tunnelled agent logs to stderr, with syslog levels. Only its errors can be the cause.
+  const lines = linesOf(stderr).filter((line) => !/^(Warning: Permanently added|<[4-7]>)/.test(line));
+  if (exitCode === null) return new HostFailure('the SSH connection was killed', 'unreachable');
   if (exitCode === 255)
     return new HostFailure(`the SSH connection was lost: ${lines.at(-1) ?? 'no reason'}`, 'unreachable');
   const last = lines.at(-1) ?? `the script exited with code ${exitCode}`;

@@ -46,6 +46,7 @@ export class Agents implements AsyncDisposable {
           const isUnreachable = error instanceof HostFailure && error.outcome === 'unreachable';
           code |= isUnreachable ? EXIT.hostUnreachable : EXIT.hostFailed;
           this.#report(machine.name, (error as Error).message);
+          this.#options.controller.abandon(machine.name as HostName);
           if (error instanceof IdentityConflict) continue;
         }
         // A host that cannot be reached is in its groups too, or a cluster would be formed without it.
@@ -96,7 +97,7 @@ export class Agents implements AsyncDisposable {
         if (!reported.has(message)) this.#report(machine.name, `cannot reconnect: ${message}`);
         reported.add(message);
         // The run reports the host as unreachable if it stays away.
-        if (REJECTED.test(message)) return;
+        if (REJECTED.test(message)) return this.#options.controller.abandon(machine.name as HostName);
       }
     }
   }

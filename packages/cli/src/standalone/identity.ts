@@ -23,7 +23,7 @@ export interface Situation {
  */
 export type IdentityAction = 'keep' | 'renew' | 'enroll';
 
-/** The machine may not be the one that the state describes. */
+/** The machine may differ from the host in the state. */
 export class IdentityConflict extends HostFailure {}
 
 /** @throws IdentityConflict unless `replace` is set */

@@ -24,7 +24,7 @@ export async function interruptedRuns(client: Client, applies: boolean): Promise
 
 /** Keeps a run from spreading to more hosts once they connect. The user may have interrupted it on purpose. */
 export async function cancelInterrupted(client: Client, { stderr }: Context, run: RunId): Promise<void> {
-  stderr.write(`Cancelling the interrupted run ${run}. Hosts first finish the work that they had received.\n`);
+  stderr.write(`Cancelling the interrupted run ${run}. Hosts that had started it may finish first.\n`);
   // A second cancellation would kill running commands.
   for await (const { body } of client.stream('runs.events', { run, after: 0, follow: false }))
     if (body.event === 'cancelling') return;

@@ -1,6 +1,7 @@
 import { hostname } from 'node:os';
 import type { RunId } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { jobOf, partsOfInstance } from '@rolecall/protocol/id-parts';
 import type { Client } from '../client/client.ts';
 import type { Context } from '../context.ts';
 import { readPasswords, type Target, targetsOf } from '../enroll/targets.ts';
@@ -61,6 +62,8 @@ export async function hostsOfRun(
   for await (const { body } of client.stream('runs.events', { run, after: 0, follow: false })) {
     if (body.event === 'created') for (const host of controller.hostsWith(body.site)) hosts.add(host);
     if (body.event === 'begun') hosts.add(body.host);
+    // The run may have removed the host's last role.
+    if (body.event === 'assigned' && jobOf(body.instance) === undefined) hosts.add(partsOfInstance(body.instance).host);
   }
   return [...hosts];
 }

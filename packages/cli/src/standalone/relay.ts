@@ -7,7 +7,7 @@ import { KEEP_PING, socketFor } from '@rolecall/protocol/socket-pair';
 const PING_MS = 15_000;
 
 export interface Relay {
-  /** Tells the host to keep its identity. Resolves once it has confirmed that, or the tunnel has closed. */
+  /** Makes the host keep its identity. Resolves once it has confirmed that, or the tunnel has closed. */
   keepIdentity(): Promise<void>;
 }
 

@@ -15,8 +15,8 @@ export interface Services {
   readonly data: string;
   /** URL at which hosts and operators reach this controller. */
   readonly url: string;
-  /** Whether the CLI runs this controller for one command, with --ssh or --local. */
-  readonly standalone?: boolean | undefined;
+  /** Set if the CLI runs this controller for one command. It has stopped trying to connect to the `abandoned` hosts. */
+  readonly standalone?: { readonly abandoned: Set<HostName> } | undefined;
   readonly database: Database;
   readonly hub: Hub;
   readonly blobs: BlobGrants;

@@ -1,7 +1,7 @@
 import type { Change, Fault, RunEventOf, Warning } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { limitWarnings } from '@rolecall/protocol/limit-warnings';
-import type { Hub } from '../contract/hub.ts';
+import type { Services } from '../contract/services.ts';
 import { whyOffline } from '../contract/why-offline.ts';
 import { appliedCatalog } from '../store/applied.ts';
 import type { PlanDeps } from './deps.ts';
@@ -33,7 +33,7 @@ export async function readInstance(
   if (target.job !== null) return readJob(deps, prepared, target, target.job);
   if (target.why?.code === UNAPPROVED) return unknownRole(prepared, target);
   if (catalog === null) return emptyResult(target, target.outcome ?? 'skipped', target.why);
-  if (!services.hub.isLinked(host)) return emptyResult(target, 'unreachable', offlineError(target, services.hub));
+  if (!services.hub.isLinked(host)) return emptyResult(target, 'unreachable', offlineError(target, services));
   try {
     const isUnapproved = services.unapproved?.covers(host) === true;
     const sealed = services.secrets.sealFor(host, target.secrets);
@@ -85,10 +85,12 @@ const emptyResult = ({ instance }: PreparedInstance, outcome: Planned['outcome']
   fault,
 });
 
-const offlineError = ({ host, gone }: PreparedInstance, hub: Hub): Fault => ({
-  code: 'unreachable',
-  message: whyOffline(hub, host),
-  hint: gone
-    ? `bring it back online to finish the removal; if it no longer exists, run: controller hosts revoke ${host}`
-    : 'check its status with: controller hosts; on the host, run: journalctl -u rolecall-agent',
-});
+function offlineError({ host, gone }: PreparedInstance, { hub, standalone }: Services): Fault {
+  const fault = { code: 'unreachable', message: whyOffline(hub, host) };
+  const revoke = `controller ${standalone ? '--standalone ' : ''}hosts revoke ${host}`;
+  if (gone)
+    return { ...fault, hint: `bring it back online to finish the removal; if it no longer exists, run: ${revoke}` };
+  // With --ssh, the CLI has already printed the cause.
+  if (standalone) return fault;
+  return { ...fault, hint: 'check its status with: controller hosts; on the host, run: journalctl -u rolecall-agent' };
+}

@@ -268,6 +268,7 @@ export class Runs implements HubListener {
   /** A host counts as offline once its connection has fully closed, not while it is closing. */
   #awaySince(host: HostName): number | undefined {
     if (this.#services.hub.isLinked(host)) return undefined;
+    if (this.#services.standalone?.abandoned.has(host)) return 0;
     return this.#offlineSince.has(host) ? this.#offlineSince.get(host) : this.#startedAt;
   }
 

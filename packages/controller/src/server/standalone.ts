@@ -15,13 +15,15 @@ export interface Standalone {
   hostsWith(site: string): readonly string[];
   /** Whether any site has applied, or started to apply, a role to the host. */
   isInUse(host: HostName): boolean;
+  /** Makes runs stop waiting for a host. */
+  abandon(host: HostName): void;
   /** Replaces a host's labels, even if it has never connected. */
   declare(host: HostName, labels: Readonly<Record<string, string>>): void;
-  /** Forgets the roles of a host, without changing the host. */
+  /** Deletes the records of a host's roles, without changing the host. */
   forgetRoles(host: HostName): void;
 }
 
-export function openStandalone({ database, hub, hostCa, agentFiles }: Parts): Standalone {
+export function openStandalone({ database, hub, hostCa, agentFiles, standalone }: Parts): Standalone {
   // Stored facts may be months old. `gather` makes the agent resend them even if unchanged, so the CLI can wait.
   hub.listen({
     linked: (host) => void hub.send(host, { type: 'gather' }),
@@ -36,6 +38,7 @@ export function openStandalone({ database, hub, hostCa, agentFiles }: Parts): St
       return { script: sessionScript(agent, hostCa.certificate), files };
     },
     isInUse: (host) => ownedOn(database, host).length > 0,
+    abandon: (host) => void standalone?.abandoned.add(host),
     declare: (host, labels) => void commit(database, declareHost(host, labels)),
     forgetRoles(host) {
       for (const { site, instance } of ownedOn(database, host)) commit(database, forgetInstance(site, instance));

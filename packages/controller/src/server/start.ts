@@ -196,7 +196,7 @@ async function start(
   const parts: Parts = {
     data,
     url,
-    standalone: options.standalone,
+    standalone: options.standalone ? { abandoned: new Set() } : undefined,
     database,
     hub,
     blobs,

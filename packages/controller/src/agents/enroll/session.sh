@@ -54,7 +54,7 @@ rolecall_session() {
     rmdir /run/rolecall 2>/dev/null || true
     [ "$keep" = no ] || return 0
     rm -f "$settings/agent.json" "$settings"/agent.key* "$settings"/agent.crt* "$settings"/sealing.key* "$settings/ca.crt"
-    systemctl stop rolecall-steps.slice 2>/dev/null || true
+    systemctl stop rolecall-steps.slice rolecall.slice 2>/dev/null || true
     for path in $created; do
       # A site may have put files into the settings directory.
       if [ "$path" = "$settings" ]; then rmdir "$path" 2>/dev/null || true; else rm -rf "$path"; fi

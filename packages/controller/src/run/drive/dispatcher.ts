@@ -65,10 +65,15 @@ export class Dispatcher {
 
   /** Resends the open assignments of the selected hosts. Agents deduplicate them by id. */
   async sendAgain(selects: (host: HostName) => boolean): Promise<void> {
+    const { services, log } = this.#deps;
     this.#sentCancels.clear();
-    const open = this.#deps.log.state.instances.values().filter(({ assignment, host }) => assignment && selects(host));
+    // Without a controller, a host may reconnect days after the run was abandoned, and must not start its work then.
+    const isWithdrawn = services.standalone !== undefined && log.state.cancelling > 0;
+    const open = log.state.instances.values().filter(({ assignment, host }) => assignment && selects(host));
     await mapWithConcurrency(open, async ({ instance, assignment, host }) => {
       if (assignment === null) return;
+      if (isWithdrawn && stageOf(assignment) !== 'undrain')
+        return void services.hub.send(host, { type: 'cancel', assignment });
       await this.#deps.failingAlone(instance, async () => {
         const work = await this.#deps.workOf(instance, stageOf(assignment));
         if (work !== null) await this.send(host, assignment, work);
