@@ -192,6 +192,14 @@ describe('a host that is gone', () => {
     await expectIdle();
   });
 
+  test('does not expire while no version could take it out of the back ends', async () => {
+    await site.versions.rollback((await site.apply(2)).run);
+    await site.apply(1, { limit: 'b' });
+    unlink('c');
+    await expectIdle();
+    expect([isRevoked('c'), reasons]).toEqual([false, [expect.stringContaining('c cannot expire')]]);
+  });
+
   test('leaves them when it is revoked', async () => {
     commit(bed.controller.database, revokeHost('c' as HostName));
     unlink('c');

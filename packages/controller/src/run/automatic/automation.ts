@@ -1,4 +1,5 @@
 import type { HostName, Output } from '@rolecall/protocol';
+import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import { faultOf } from '../../fault.ts';
 import { isOfDrill } from '../../plan/index.ts';
 import { sitesOnHosts } from '../../store/applied-state.ts';
@@ -104,7 +105,14 @@ export class Automation {
     all: ReadonlyMap<HostName, number>,
     expiring: ReadonlySet<HostName>,
   ): Promise<boolean> {
-    let isUpToDate = true;
+    // Without a version that covers a host, nothing can take it out of the back ends before it expires.
+    const used = new Set(applied.states.map(({ instance }) => partsOfInstance(instance).host));
+    const stuck = [...expiring].filter((host) => all.has(host) && used.has(host) && !applied.candidateFor(host));
+    for (const host of stuck) {
+      const why = `${host} cannot expire, because no successful apply of all roles covers it. Apply the site`;
+      this.#deps.report({ event: 'automatic-blocked', site: applied.name, why });
+    }
+    let isUpToDate = stuck.length === 0;
     for (const [candidate, automatic] of await hostsByVersion(this.#deps, applied, all)) {
       const givenUp = new Set(
         [...automatic].filter((entry) => (this.#attempts.get(entry.join()) ?? 0) >= MAX_ATTEMPTS).map(([host]) => host),
