@@ -1,6 +1,7 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { spawn } from 'node-pty';
 import { installAnsible } from '../ansible/install.ts';
 import { type Lab, type LabHost, startLab } from '../lab/lab.ts';
 import { run, runOrThrow } from '../lab/machine/command.ts';
@@ -177,6 +178,39 @@ test('--user overrides ansible.cfg, a forced terminal is ignored, and an ssh wra
   const { stdout } = await cli('enroll', '--ssh', '--inventory', 'odd.ini', '--user', 'root');
   expect(stdout).toMatch(/^wrapped +failed +ssh_executable is tsh/m);
   expect(stdout).toContain('Hosts: 1 unchanged, 1 failed.');
+});
+
+test('a dynamic inventory works, and a terminal asks for both passwords without showing them', async () => {
+  const hostvars = {
+    'db-1': { ansible_host: lab.host('db-1').address },
+    'web-1': { ansible_host: lab.host('web-1').address },
+  };
+  const listing = JSON.stringify({ cloud: { hosts: Object.keys(hostvars) }, _meta: { hostvars } });
+  writeFileSync(join(project, 'cloud.sh'), `#!/bin/sh\necho '${listing}'\n`, { mode: 0o755 });
+  const args = [
+    BIN,
+    '--data',
+    controller.data,
+    'enroll',
+    '--ssh',
+    '-i',
+    'cloud.sh',
+    '--ask-password',
+    '--ask-sudo-password',
+  ];
+  const terminal = spawn(process.execPath, args, {
+    cwd: project,
+    env: { ...process.env, PATH: `${ansible}:${process.env.PATH}` },
+  });
+  let screen = '';
+  terminal.onData((text) => {
+    screen += text;
+    if (/password: $/.test(screen)) terminal.write(`${PASSWORD}\r`);
+  });
+  expect(await new Promise((resolve) => terminal.onExit(resolve))).toMatchObject({ exitCode: 0 });
+  expect(screen).toMatch(/SSH password: .*sudo password: .*\] 1\/2.*Hosts: 2 updated/s);
+  expect(screen).not.toContain(PASSWORD);
+  expect((await hosts()).filter(({ labels }) => labels.cloud === 'yes')).toHaveLength(2);
 });
 
 test('a wrong proxy leaves a connected host as it is', async () => {
