@@ -199,6 +199,7 @@ test('a dynamic inventory works, and a terminal asks for both passwords without 
     '--ask-sudo-password',
   ];
   const terminal = spawn(process.execPath, args, {
+    ...{ name: 'xterm', cols: 200, rows: 50, encoding: null },
     cwd: project,
     env: { ...process.env, PATH: `${ansible}:${process.env.PATH}` },
   });
@@ -210,7 +211,7 @@ test('a dynamic inventory works, and a terminal asks for both passwords without 
   expect(await new Promise((resolve) => terminal.onExit(resolve))).toMatchObject({ exitCode: 0 });
   expect(screen).toMatch(/SSH password: .*sudo password: .*\] 1\/2.*Hosts: 2 updated/s);
   expect(screen).not.toContain(PASSWORD);
-  expect((await hosts()).filter(({ labels }) => labels.cloud === 'yes')).toHaveLength(2);
+  expect(await hosts()).toMatchObject([{ labels: { cloud: 'yes' } }, { name: 'jump' }, { labels: { cloud: 'yes' } }]);
 });
 
 test('a wrong proxy leaves a connected host as it is', async () => {
