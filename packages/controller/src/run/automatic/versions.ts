@@ -21,8 +21,8 @@ export interface Candidate {
 }
 
 /**
- * Returns the term of the last rollback or destroy before an operator's last apply. An older version may be the one that
- * was rolled back. A later reversal blocks all automatic changes anyway.
+ * Returns the term of the last rollback or destroy before an operator's last apply. Older versions may have been
+ * rolled back. A later reversal blocks all automatic changes anyway.
  */
 function lastReversalIn(applies: readonly SiteVersion[]): number {
   const last = applies.findIndex(({ intent, operator }) => intent.is === 'converge' && operator !== OPERATOR);
@@ -35,7 +35,7 @@ export class AppliedSite {
   readonly states: readonly AppliedState[];
   /** Newest first. */
   readonly applies: readonly SiteVersion[];
-  /** The applies of operators that succeeded for all roles, newest first, up to one that covered all hosts. */
+  /** The applies of operators that succeeded for all roles, newest first, up to the last apply on all hosts. */
   readonly candidates: readonly Candidate[];
   readonly #services: Services;
   readonly #parts = new Map<Sha256, BundleParts>();
