@@ -39,7 +39,7 @@ async function timeOf(content: Uint8Array, root: string, fleet: number): Promise
   mkdirSync(root);
   const known = new Map<string, Json>();
   const evaluations = {
-    find: (key: string) => known.get(key),
+    find: async (key: string) => known.get(key),
     keep: (key: string, _: string, answer: Json) => void known.set(key, answer),
   };
   const evaluator = openEvaluator(content, { root, evaluations });

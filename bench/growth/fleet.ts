@@ -5,11 +5,11 @@ import { makeSealingKeys } from '@rolecall/protocol/sealed-box';
 import type { Blobs } from '../../packages/controller/src/content/blobs/blobs.ts';
 import { createDriftCheck } from '../../packages/controller/src/run/applied/drift-check.ts';
 import { commit } from '../../packages/controller/src/store/commit.ts';
-import { Database } from '../../packages/controller/src/store/database.ts';
 import { putFacts } from '../../packages/controller/src/store/facts.ts';
 import { enrolHost, recordHostAddress } from '../../packages/controller/src/store/hosts.ts';
 import { setRetention } from '../../packages/controller/src/store/retention.ts';
 import { findRun } from '../../packages/controller/src/store/runs.ts';
+import { openSqlite } from '../../packages/controller/src/store/sqlite/engine.ts';
 import { openController, type TestController, type World } from '../../packages/controller/src/testing/controller.ts';
 import { FakeAgent } from '../../packages/controller/src/testing/fake-agent.ts';
 import type { Prunable } from '../../packages/controller/src/testing/pruning.ts';
@@ -49,9 +49,9 @@ export class SimulatedFleet {
 
   static async open(data: string, hosts: readonly HostName[], keepMs: number): Promise<SimulatedFleet> {
     const file = join(data, 'store.db');
-    const database = new Database(file);
-    commit(database, setRetention(keepMs), ...hosts.flatMap(enrolment));
-    database.close();
+    const database = await openSqlite(file);
+    await commit(database, setRetention(keepMs), ...hosts.flatMap(enrolment));
+    await database.close();
     const agents = new Map(hosts.map((host) => [host, new DiffingAgent(host)]));
     const world = { folder: data, keepAnswers: () => {} } as unknown as World;
     return new SimulatedFleet(await openController(world, file, agents, { linked: hosts }));
@@ -61,7 +61,7 @@ export class SimulatedFleet {
     const { runs, services, apply } = this.#controller;
     const request = { intent: { is: 'converge' }, limit: null, plan: null, resumes: null, expects: null } as const;
     const plan = await runs.start(
-      { ...request, mode: 'plan', bundle: services.blobs.put(content), simulate: false },
+      { ...request, mode: 'plan', bundle: await services.blobs.put(content), simulate: false },
       'ann',
     );
     await this.#expect(plan, 'changed');
@@ -71,7 +71,7 @@ export class SimulatedFleet {
   async checkDrift(): Promise<void> {
     const { runs, services } = this.#controller;
     const caller = { operator: 'schedule', access: 'operate', signal: new AbortController().signal } as const;
-    await this.#expect(runs.launch(createDriftCheck(services, SITE, caller)), 'ok');
+    await this.#expect(await runs.launch(await createDriftCheck(services, SITE, caller)), 'ok');
   }
 
   close(): Promise<void> {
@@ -81,8 +81,9 @@ export class SimulatedFleet {
   async #expect(run: RunId, outcome: string): Promise<void> {
     const { runs, database } = this.#controller;
     let last: unknown;
-    for await (last of runs.logOf(run).events(0, true, new AbortController().signal));
-    if (findRun(database, run)?.outcome !== outcome) throw new Error(`Run ${run} ended with ${JSON.stringify(last)}`);
+    for await (last of (await runs.logOf(run)).events(0, true, new AbortController().signal));
+    if ((await findRun(database, run))?.outcome !== outcome)
+      throw new Error(`Run ${run} ended with ${JSON.stringify(last)}`);
   }
 }
 

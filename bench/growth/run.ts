@@ -43,9 +43,16 @@ try {
     }
     await pruneOnce(fleet.prunable);
     // The write-ahead log is reused, and its size would only add noise.
-    database.exec('PRAGMA wal_checkpoint(TRUNCATE)');
+    await database.run('PRAGMA wal_checkpoint(TRUNCATE)');
     const store = statSync(join(data, 'store.db')).size;
-    console.log([day, listRuns(database, -1).length, megabytes(store), megabytes(bytesIn(data))].join('\t'));
+    console.log(
+      [
+        day,
+        (await listRuns(database, Number.MAX_SAFE_INTEGER)).length,
+        megabytes(store),
+        megabytes(bytesIn(data)),
+      ].join('\t'),
+    );
   }
 } finally {
   await fleet.close();

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { api, type RunId, type Sha256, type ToAgent, type Verb } from '@rolecall/protocol';
 import { addArtifact } from '../../packages/controller/src/store/artifacts.ts';
+import { commit } from '../../packages/controller/src/store/commit.ts';
 import { Environments, type HostName } from './environments.ts';
 import { RULES, type Rule, type Targets } from './rules.ts';
 import { KINDS, type Kind, TOKEN_KINDS, type TokenKind } from './token-kinds.ts';
@@ -29,7 +30,7 @@ beforeAll(async () => {
   await fleet.call('shell.end', { id: shell });
   const backup = createHash('sha256').update('backup').digest('hex') as Sha256;
   const artifact = { sha256: backup, name: 'prod-backup', version: null, size: 1, added: 0, operator: 'host prod-1' };
-  fleet.controller.inStore((database) => addArtifact(artifact).applyTo(database));
+  await fleet.controller.inStore(async (database) => commit(database, addArtifact(artifact)));
   targets = { bundle, shared, applied, plan, shell, backup };
   for (const kind of KINDS) tokens.set(kind, await fleet.token(kind, ...TOKEN_KINDS[kind].grants));
   await fleet.takeMessages();

@@ -152,7 +152,7 @@ describe('10,000 hosts', () => {
   let live: LiveController;
   beforeAll(async () => {
     live = await LiveController.open();
-    addHosts(live, 10_000);
+    await addHosts(live, 10_000);
   });
   afterAll(() => live?.close());
 

@@ -57,7 +57,8 @@ const applies = async (): Promise<readonly RunId[]> => {
   return rows.map(({ run }) => run);
 };
 
-const storedIn = (run: RunId): readonly StoredEvent[] => fleet.live.inStore((database) => eventsOf(database, run));
+const storedIn = async (run: RunId): Promise<readonly StoredEvent[]> =>
+  fleet.live.inStore(async (database) => eventsOf(database, run));
 
 /** Opens a run by following its link on the home page. */
 async function openFromStart(run: RunId): Promise<Page> {
@@ -138,7 +139,8 @@ test('shows a run at any point in time, with a URL that survives a reload', asyn
   release();
   await ended;
   await page.getByText('4 of 4 instances').waitFor();
-  const seq = storedIn(run).find(({ body }) => body.event === 'assigned' && body.instance === 'store@db-2')?.seq ?? 0;
+  const seq =
+    (await storedIn(run)).find(({ body }) => body.event === 'assigned' && body.instance === 'store@db-2')?.seq ?? 0;
   const moment = page.getByLabel('Moment');
   await moment.fill(String(seq - 1));
   await moment.press('ArrowRight');
@@ -215,7 +217,7 @@ test('neither misses nor repeats events when the connection drops during a rolli
   await ended;
   await page.getByText('4 of 4 instances').waitFor();
   expect(await page.locator('.output pre > div').allTextContents()).toEqual(lines.map((line) => line.trim()));
-  expect(await eventTextsOn(page)).toEqual(storedIn(run).map(eventText));
+  expect(await eventTextsOn(page)).toEqual((await storedIn(run)).map(eventText));
   await page.context().close();
   proxy.close();
 });

@@ -9,8 +9,10 @@ import { discardPart, readBackup } from '../../packages/controller/src/content/b
 import { restoreBackup } from '../../packages/controller/src/content/backup/restore.ts';
 import { decryptIfSealed, sealingFor } from '../../packages/controller/src/content/backup/sealed.ts';
 import { paddingOf, TAR_END, tarHeader } from '../../packages/controller/src/content/tar/header.ts';
-import { Database } from '../../packages/controller/src/store/database.ts';
+import { commit } from '../../packages/controller/src/store/commit.ts';
+import type { Database } from '../../packages/controller/src/store/database.ts';
 import { createRun, findRun } from '../../packages/controller/src/store/runs.ts';
+import { openSqlite } from '../../packages/controller/src/store/sqlite/engine.ts';
 import { enrolled, HELLO, RawAgentConnection } from '../../packages/controller/src/testing/live-agent.ts';
 import { errorInResponse, LiveController } from '../../packages/controller/src/testing/live-controller.ts';
 import { takeLease } from '../../packages/controller/src/testing/take-lease.ts';
@@ -31,12 +33,12 @@ const stream = async function* (content: Uint8Array, chunkSize = 1_000) {
   for (let at = 0; at < content.length; at += chunkSize) yield content.subarray(at, at + chunkSize);
 };
 const target = (name: string): string => join(live.folder, name);
-const inStore = <T>(dir: string, work: (database: Database) => T): T => {
-  const database = new Database(join(dir, 'store.db'));
+const inStore = async <T>(dir: string, work: (database: Database) => T): Promise<T> => {
+  const database = await openSqlite(join(dir, 'store.db'));
   try {
-    return work(database);
+    return await work(database);
   } finally {
-    database.close();
+    await database.close();
   }
 };
 
@@ -47,16 +49,19 @@ beforeAll(async () => {
   await live.call('artifacts.begin', { sha256, size: artifact.length, name: 'tool', version: '1' });
   const headers = { authorization: `Bearer ${live.operator}`, 'upload-offset': 0 };
   await live.ask('PATCH', `/artifacts/${sha256}`, { headers, body: artifact });
-  live.inStore((database) => {
-    takeLease(database, 's', RUN);
-    createRun({
-      event: 'created',
-      intent: { is: 'converge' },
-      mode: 'apply',
-      site: 's',
-      operator: 'ann',
-      run: RUN,
-    } as RunEventOf<'created'>).applyTo(database);
+  await live.inStore(async (database) => {
+    await takeLease(database, 's', RUN);
+    await commit(
+      database,
+      createRun({
+        event: 'created',
+        intent: { is: 'converge' },
+        mode: 'apply',
+        site: 's',
+        operator: 'ann',
+        run: RUN,
+      } as RunEventOf<'created'>),
+    );
   });
   let done = false;
   const writing = (async () => {
@@ -96,9 +101,9 @@ test('restores hosts, secrets, artifacts, tokens and the full audit chain', asyn
 test('fails open runs, and issues leases newer than any from the original controller', async () => {
   const before = Date.now();
   await restoreBackup(target('runs'), 'b', stream(backup));
-  inStore(target('runs'), (database) => {
-    expect(findRun(database, RUN)).toMatchObject({ outcome: 'failed', finished: expect.any(Number) });
-    expect(takeLease(database, 's', '20260101-000001-aaaaa' as RunId)).toBeGreaterThan(before);
+  await inStore(target('runs'), async (database) => {
+    expect(await findRun(database, RUN)).toMatchObject({ outcome: 'failed', finished: expect.any(Number) });
+    expect(await takeLease(database, 's', '20260101-000001-aaaaa' as RunId)).toBeGreaterThan(before);
   });
 });
 
@@ -115,7 +120,7 @@ test('can exclude user-added artifacts, and removes their records on restore', a
   const small = await takeBackup(true);
   const { manifest, missing } = await restoreBackup(target('small'), 'b', stream(small));
   expect([manifest.left, missing.map(({ name }) => name)]).toEqual([artifact.length, ['tool']]);
-  expect(inStore(target('small'), (database) => database.all('SELECT * FROM artifact'))).toEqual([]);
+  expect(await inStore(target('small'), async (database) => database.all('SELECT * FROM artifact'))).toEqual([]);
 });
 
 test.each([

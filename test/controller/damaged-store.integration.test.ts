@@ -14,6 +14,7 @@ import { verifyBackup } from '../../packages/controller/src/content/backup/verif
 import { streamBackup } from '../../packages/controller/src/content/backup/write.ts';
 import { paddingOf, TAR_END, tarHeader } from '../../packages/controller/src/content/tar/header.ts';
 import { startController } from '../../packages/controller/src/server/start.ts';
+import { commit } from '../../packages/controller/src/store/commit.ts';
 import { createRun } from '../../packages/controller/src/store/runs.ts';
 import { enrolled } from '../../packages/controller/src/testing/live-agent.ts';
 import { LiveController } from '../../packages/controller/src/testing/live-controller.ts';
@@ -38,7 +39,7 @@ beforeAll(async () => {
     run: 'run-1',
     limit: 'x'.repeat(20_000),
   };
-  original.inStore((database) => createRun(created as RunEventOf<'created'>).applyTo(database));
+  await original.inStore(async (database) => commit(database, createRun(created as RunEventOf<'created'>)));
   await original.stop();
 });
 afterAll(() => original.close());

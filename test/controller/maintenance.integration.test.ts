@@ -9,13 +9,14 @@ import { hashOf } from '@rolecall/compiler/hash';
 import type { RunEvent, RunEventOf, RunId } from '@rolecall/protocol';
 import { connect } from '../../packages/cli/src/client/client.ts';
 import { findDataProblems } from '../../packages/cli/src/doctor/data.ts';
+import { filterAsync } from '../../packages/controller/src/async-arrays.ts';
 import { restoreBackup } from '../../packages/controller/src/content/backup/restore.ts';
 import { Blobs } from '../../packages/controller/src/content/blobs/blobs.ts';
 import { Maintenance } from '../../packages/controller/src/content/maintenance/maintenance.ts';
 import { commit } from '../../packages/controller/src/store/commit.ts';
-import { Database } from '../../packages/controller/src/store/database.ts';
 import { appendEvents, createdOf, createRun, eventsOf, listRuns } from '../../packages/controller/src/store/runs.ts';
-import { withoutSyncs } from '../../packages/controller/src/store/testing/for-tests.ts';
+import { openSqlite } from '../../packages/controller/src/store/sqlite/engine.ts';
+import { runScript, withoutSyncs } from '../../packages/controller/src/store/testing/for-tests.ts';
 import { LiveController } from '../../packages/controller/src/testing/live-controller.ts';
 import { FastClock } from '../../packages/controller/src/testing/pruning.ts';
 
@@ -33,14 +34,14 @@ const cli = async (...args: string[]): Promise<string> =>
   (await promisify(execFile)(process.execPath, [BIN, '--data', live.data, ...args])).stdout;
 
 /** Adds finished plans, each with its own bundle. */
-const addPlans = (prefix: string, count: number): void =>
-  live.inStore((database) => {
-    withoutSyncs(database);
+const addPlans = async (prefix: string, count: number): Promise<void> =>
+  live.inStore(async (database) => {
+    await withoutSyncs(database);
     const blobs = new Blobs(database, join(live.data, 'blobs'));
     const notes = Array<RunEvent>(NOTES).fill({ event: 'noted', about: 'x', note: 'y'.repeat(500) });
     for (let i = 0; i < count; i++) {
       const run = `${prefix}-${i}` as RunId;
-      const bundle = blobs.put(Buffer.from(run.repeat(500)));
+      const bundle = await blobs.put(Buffer.from(run.repeat(500)));
       const created = {
         event: 'created',
         run,
@@ -50,7 +51,7 @@ const addPlans = (prefix: string, count: number): void =>
         intent: { is: 'converge' },
         bundle,
       };
-      commit(
+      await commit(
         database,
         createRun(created as RunEventOf<'created'>),
         appendEvents(run, [...notes, { event: 'finished', outcome: 'ok', fault: null }]),
@@ -60,10 +61,10 @@ const addPlans = (prefix: string, count: number): void =>
 
 test('a backup taken during pruning restores complete runs with all their bundles', async () => {
   using clock = new FastClock();
-  addPlans('old', 100);
+  await addPlans('old', 100);
   await live.call('data.retain', { keepMs: 5 * 86_400_000 });
   clock.advanceDays(4);
-  addPlans('new', 20);
+  await addPlans('new', 20);
   const backups: Buffer[] = [];
   // The first pass deletes runs and compacts bundles, and the second deletes blobs.
   for (const expected of [{ runs: 100 }, { blobs: 100 }]) {
@@ -75,31 +76,31 @@ test('a backup taken during pruning restores complete runs with all their bundle
   for (const [i, backup] of backups.entries()) {
     const restored = join(live.folder, `restored-${i}`);
     await restoreBackup(restored, 'backup', Readable.from([backup]));
-    const database = new Database(join(restored, 'store.db'));
+    const database = await openSqlite(join(restored, 'store.db'));
     const blobs = new Blobs(database, join(restored, 'blobs'));
-    const runs = listRuns(database, 1_000).map(({ run }) => run);
-    const isComplete = (run: RunId): boolean => {
-      const bundle = createdOf(database, run)?.bundle;
+    const runs = (await listRuns(database, 1_000)).map(({ run }) => run);
+    const isComplete = async (run: RunId): Promise<boolean> => {
+      const bundle = (await createdOf(database, run))?.bundle;
       return (
-        eventsOf(database, run).length === NOTES + 2 &&
+        (await eventsOf(database, run)).length === NOTES + 2 &&
         bundle !== undefined &&
-        hashOf(blobs.get(bundle) ?? '') === bundle
+        hashOf((await blobs.get(bundle)) ?? '') === bundle
       );
     };
-    expect([runs.filter((run) => run.startsWith('new')).length, runs.filter((run) => !isComplete(run))]).toEqual([
-      20,
-      [],
-    ]);
-    database.close();
+    expect([
+      runs.filter((run) => run.startsWith('new')).length,
+      await filterAsync(runs, async (run) => !(await isComplete(run))),
+    ]).toEqual([20, []]);
+    await database.close();
   }
   expect(existsSync(join(live.data, 'blobs', live.files.bundle.sha256))).toBe(true);
 });
 
 test('passes repeat while the controller runs', async () => {
   using clock = new FastClock();
-  addPlans('old', 1);
+  await addPlans('old', 1);
   await live.stop();
-  const database = new Database(join(live.data, 'store.db'));
+  const database = await openSqlite(join(live.data, 'store.db'));
   const timeouts = jest.spyOn(globalThis, 'setTimeout');
   const log = { info: () => {}, error: () => {} };
   const blobs = new Blobs(database, join(live.data, 'blobs'));
@@ -109,7 +110,7 @@ test('passes repeat while the controller runs', async () => {
     for (const days of [89, 2]) {
       clock.advanceDays(days);
       await timeouts.mock.calls.findLast(([, ms = 0]) => ms >= 600_000)?.[0]();
-      remaining.push(listRuns(database, 9).length);
+      remaining.push((await listRuns(database, 9)).length);
     }
     expect(remaining).toEqual([1, 0]);
     expect(timeouts.mock.calls.filter(([, ms]) => ms === 6 * 3_600_000)).toHaveLength(2);
@@ -117,12 +118,12 @@ test('passes repeat while the controller runs', async () => {
     for (const { value } of timeouts.mock.results) clearTimeout(value as NodeJS.Timeout);
     timeouts.mockRestore();
     await maintenance.close();
-    database.close();
+    await database.close();
   }
 });
 
 test('doctor suggests a retention period for an upgraded store until one is set', async () => {
-  live.inStore((database) => database.run('DELETE FROM retention'));
+  await live.inStore(async (database) => database.run('DELETE FROM retention'));
   await expect(cli('doctor')).rejects.toMatchObject({
     stdout: expect.stringContaining('controller data retention 90d'),
   });
@@ -145,8 +146,11 @@ test('doctor reports an artifact whose file is gone', async () => {
 
 test('compact shrinks a store created by an earlier release', async () => {
   await live.stop();
-  live.inStore((database) =>
-    database.exec('PRAGMA auto_vacuum = NONE; VACUUM; CREATE TABLE big AS SELECT zeroblob(9000000); DROP TABLE big'),
+  await live.inStore(async (database) =>
+    runScript(
+      database,
+      'PRAGMA auto_vacuum = NONE; VACUUM; CREATE TABLE big AS SELECT zeroblob(9000000); DROP TABLE big',
+    ),
   );
   const size = () => statSync(join(live.data, 'store.db')).size;
   expect(size()).toBeGreaterThan(9_000_000);

@@ -14,7 +14,7 @@ const TIMEOUT_MS = 60_000;
 const { bed, site, run } = databaseBed();
 const caller = { operator: 'ann', access: 'operate', signal: new AbortController().signal } as const;
 
-const locks = () => heldLocks(bed.controller.database).map((lock) => `${lock.site} ${lock.name}`);
+const locks = async () => (await heldLocks(bed.controller.database)).map((lock) => `${lock.site} ${lock.name}`);
 
 function fail(pattern: string | undefined, code = 'command_failed'): void {
   for (const { behaviour } of bed.agents.values()) {
@@ -30,7 +30,7 @@ test.each(['command_failed', 'interrupted'])(
   async (code) => {
     fail('backup-keep', code);
     expect((await run({ bundle: await site(), intent: recipe('backup') })).outcome).toBe('failed');
-    expect(locks()).toEqual([]);
+    expect(await locks()).toEqual([]);
     fail(undefined);
     expect((await run({ bundle: await site(), intent: recipe('backup') })).outcome).toBe('changed');
   },
@@ -40,14 +40,14 @@ test.each(['command_failed', 'interrupted'])(
 test(
   'a restore that fails before it changes a member releases its lock and keeps the record of the cluster',
   async () => {
-    const record = () => clusterRecord(bed.controller.database, 'data', 'db' as never);
+    const record = async () => clusterRecord(bed.controller.database, 'data', 'db' as never);
     fail('restore-verify');
     await run({ bundle: await site(), intent: recipe('restore') });
-    expect([locks(), record()?.formed]).toEqual([[], true]);
+    expect([await locks(), (await record())?.formed]).toEqual([[], true]);
 
     fail('/converge/');
     await run({ bundle: await site(), intent: recipe('restore') });
-    expect([locks(), record()?.formed]).toEqual([['data cluster:db:topology'], false]);
+    expect([await locks(), (await record())?.formed]).toEqual([['data cluster:db:topology'], false]);
   },
   TIMEOUT_MS,
 );
@@ -57,11 +57,11 @@ test(
   async () => {
     fail('upgrade-keep');
     await run({ bundle: await site(), intent: recipe('upgrade') });
-    expect(locks()).toEqual([]);
+    expect(await locks()).toEqual([]);
 
     fail('upgrade-migrate');
     await run({ bundle: await site(), intent: recipe('upgrade') });
-    expect(locks()).toEqual(['data cluster:db:topology']);
+    expect(await locks()).toEqual(['data cluster:db:topology']);
   },
   TIMEOUT_MS,
 );
@@ -76,12 +76,14 @@ test(
     expect((await run({ bundle: await site({ setting: 'new' }) })).outcome).toBe('failed');
 
     await run({ bundle: await site(other), intent: recipe('decommission', { host: 'd' }) });
-    expect(locks()).toEqual(['data cluster:db:topology', 'other cluster:db:topology']);
+    expect(await locks()).toEqual(['data cluster:db:topology', 'other cluster:db:topology']);
     const release = jobHandlers(bed.controller.services)['locks.release'];
     const name = 'cluster:db:topology' as never;
-    expect(() => release({ name }, caller)).toThrow('more than one site holds cluster:db:topology: data, other');
-    release({ name, site: 'data' }, caller);
-    expect(locks()).toEqual(['other cluster:db:topology']);
+    await expect(release({ name }, caller)).rejects.toThrow(
+      'more than one site holds cluster:db:topology: data, other',
+    );
+    await release({ name, site: 'data' }, caller);
+    expect(await locks()).toEqual(['other cluster:db:topology']);
   },
   TIMEOUT_MS,
 );
@@ -93,7 +95,7 @@ test(
     async function backUp(sha256: Sha256, added: number): Promise<void> {
       const { events } = await run({ bundle: await site(), intent: recipe('backup') });
       const version = recipeIn({ created: all(events, 'created')[0] ?? null })?.ticket ?? null;
-      commit(database, addArtifact({ sha256, name: 'db.tar', version, size: 2048, added, operator: 'host a' }));
+      await commit(database, addArtifact({ sha256, name: 'db.tar', version, size: 2048, added, operator: 'host a' }));
     }
     const notesFor = async (from: string) => {
       const plan = await bed.controller.plan({ bundle: await site(), intent: recipe('restore', { given: { from } }) });
@@ -104,8 +106,8 @@ test(
     fail('backup-keep');
     await backUp(bad, Date.UTC(2020, 0, 3));
 
-    expect(backupParts(listArtifacts(database), 'db', 'db.tar').from).toBe(good);
-    expect(unusedArtifacts(database, Date.now())).toEqual([]);
+    expect(backupParts(await listArtifacts(database), 'db', 'db.tar').from).toBe(good);
+    expect(await unusedArtifacts(database, Date.now())).toEqual([]);
     expect(await notesFor(good)).toEqual([expect.stringContaining('stored on 2020-01-02 03:04:05 UTC (2 KiB)')]);
     expect(await notesFor(bad)).toContainEqual(expect.stringContaining('may be incomplete'));
   },

@@ -19,5 +19,5 @@ test('no file outside the store contains SQL or opens a transaction', () => {
 });
 
 test('files outside the store write only through `commit`', () => {
-  expect(filesMatching(/\.applyTo\(|defineWrite|database\.run\(/)).toEqual([]);
+  expect(filesMatching(/applyWrites?\(|define(Bulk)?Write|database\.(run|query|execute|writes\.add)\b/)).toEqual([]);
 });

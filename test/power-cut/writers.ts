@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import type { HostName } from '@rolecall/protocol';
 import { Journal } from '../../packages/agent/src/state/journal/journal.ts';
 import { Audit } from '../../packages/controller/src/store/audit-log/audit.ts';
-import { Database } from '../../packages/controller/src/store/database.ts';
 import { markOf } from '../../packages/controller/src/store/report-marks.ts';
+import { openSqlite } from '../../packages/controller/src/store/sqlite/engine.ts';
 
 /** A program that acknowledges its writes, and a check that a copy of its files contains all of them. */
 export interface Writer {
@@ -19,12 +19,13 @@ const EPOCH_MARK = 'a' as HostName;
 export const storeWriter: Writer = {
   entry: join(import.meta.dirname, 'store-writer.entry.ts'),
   async check(folder, acknowledged) {
-    const database = new Database(join(folder, 'store.db'));
+    const database = await openSqlite(join(folder, 'store.db'));
     try {
       const problems: string[] = [];
-      const { integrity_check: integrity } = database.get<{ integrity_check: string }>('PRAGMA integrity_check') ?? {};
+      const { integrity_check: integrity } =
+        (await database.get<{ integrity_check: string }>('PRAGMA integrity_check')) ?? {};
       if (integrity !== 'ok') problems.push(`the store is damaged: ${integrity}`);
-      const seq = markOf(database, EPOCH_MARK)?.seq ?? 0;
+      const seq = (await markOf(database, EPOCH_MARK))?.seq ?? 0;
       if (seq < acknowledged) problems.push(`${acknowledged} was acknowledged and ${seq} is there`);
       const { rows, broken } = await new Audit(database).verify();
       if (broken !== null || rows !== seq) problems.push(`the mark is ${seq}, and of the audit ${rows} rows hold`);
@@ -35,7 +36,7 @@ export const storeWriter: Writer = {
       }
       return problems;
     } finally {
-      database.close();
+      await database.close();
     }
   },
 };

@@ -73,7 +73,7 @@ afterEach(() => bed.end());
 beforeEach(async () => {
   await bed.begin({ pace: { ...PACE, patience: { othersMs: 50, lastMs: 50 } } });
   const { services, runs } = bed.controller;
-  const bundle = services.blobs.put(await bundleFile(join(import.meta.dirname, 'real-roles.ts')));
+  const bundle = await services.blobs.put(await bundleFile(join(import.meta.dirname, 'real-roles.ts')));
   const real = await runs.planning.evaluatorOf(bundle).ask({ call: 'site' });
   roles = Object.fromEntries(
     real.uses.map(({ use, role }) => [use, real.roles.find(({ name }) => name === role) as RoleDocument]),
@@ -98,13 +98,13 @@ test(
   'a change followed by a rollback ends with the old state',
   async () => {
     await run({ bundle: await site(1) });
-    const before = appliedOf(bed.controller.database, 'stand-ins');
+    const before = await appliedOf(bed.controller.database, 'stand-ins');
     const { id } = await run({ bundle: await site(2) });
 
     expect((await rollBack(id)).outcome).toBe('changed');
 
     expect(disturbedRoles()).toEqual(FOLDERS);
-    expect(appliedOf(bed.controller.database, 'stand-ins')).toEqual(before);
+    expect(await appliedOf(bed.controller.database, 'stand-ins')).toEqual(before);
     expect((await run({ bundle: await site(1) })).outcome).toBe('ok');
   },
   TIMEOUT_MS,

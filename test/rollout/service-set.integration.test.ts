@@ -12,8 +12,10 @@ let hostsWithData: string[];
 async function run(host: string, request: Partial<Input<'runs.start'>> = {}) {
   const { controller } = bed;
   const { blobs } = controller.services;
-  const site = { host, sha256: blobs.put(Buffer.from('release')), keepsData: true };
-  const bundle = blobs.put(await bundleCall(join(import.meta.dirname, 'stateful-set.ts'), 'statefulSetSite', site));
+  const site = { host, sha256: await blobs.put(Buffer.from('release')), keepsData: true };
+  const bundle = await blobs.put(
+    await bundleCall(join(import.meta.dirname, 'stateful-set.ts'), 'statefulSetSite', site),
+  );
   const id = await controller.apply(await controller.plan({ bundle, ...request }));
   return all(await controller.finished(id), 'finished')[0]?.outcome;
 }

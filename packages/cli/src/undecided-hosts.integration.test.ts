@@ -1,6 +1,7 @@
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import type { Details, Facts, HostName, Sha256 } from '@rolecall/protocol';
+import { commit } from '../../controller/src/store/commit.ts';
 import { putDetails } from '../../controller/src/store/details.ts';
 import { putFacts } from '../../controller/src/store/facts.ts';
 import { enrolled } from '../../controller/src/testing/live-agent.ts';
@@ -16,9 +17,12 @@ beforeAll(async () => {
   live = await LiveController.open();
   const report = async (host: string, facts: object, details: Details) => {
     await enrolled(live, host);
-    live.inStore((database) => {
-      putFacts(host as HostName, 'a'.repeat(64) as Sha256, { hostname: host, ...facts } as Facts).applyTo(database);
-      putDetails(host as HostName, 'b'.repeat(64) as Sha256, details).applyTo(database);
+    await live.inStore(async (database) => {
+      await commit(
+        database,
+        putFacts(host as HostName, 'a'.repeat(64) as Sha256, { hostname: host, ...facts } as Facts),
+      );
+      await commit(database, putDetails(host as HostName, 'b'.repeat(64) as Sha256, details));
     });
   };
   const mount = { path: '/srv', device: 'x', options: 'rw' };

@@ -10,9 +10,9 @@ export const DISK_FULL: Fault = {
 };
 
 /** Performs a nonessential write, ignoring a full disk so that read-only calls keep working. */
-export function unlessDiskFull(write: () => unknown): void {
+export async function unlessDiskFull(write: () => Promise<unknown>): Promise<void> {
   try {
-    write();
+    await write();
   } catch (error) {
     if (!isDiskFullError(error)) throw error;
   }

@@ -5,6 +5,7 @@ import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import type { Facts, HostName, Sha256 } from '@rolecall/protocol';
+import { commit } from '../../../controller/src/store/commit.ts';
 import { putFacts } from '../../../controller/src/store/facts.ts';
 import { recordHostAddress } from '../../../controller/src/store/hosts.ts';
 import { ociArchive, ociImage } from '../../../controller/src/testing/image-archive.ts';
@@ -26,7 +27,7 @@ beforeAll(async () => {
   server = createServer((_, response) => response.end(served));
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   await enrolled(online, 'model');
-  online.inStore((database) => {
+  await online.inStore(async (database) => {
     const facts = {
       hostname: 'model',
       cpu: { unknown: 'x' },
@@ -34,8 +35,8 @@ beforeAll(async () => {
       net: { unknown: 'x' },
       mounts: [],
     };
-    recordHostAddress('model' as HostName, '10.0.0.1').applyTo(database);
-    putFacts('model' as HostName, '1'.repeat(64) as Sha256, facts as unknown as Facts).applyTo(database);
+    await commit(database, recordHostAddress('model' as HostName, '10.0.0.1'));
+    await commit(database, putFacts('model' as HostName, '1'.repeat(64) as Sha256, facts as unknown as Facts));
   });
   mkdirSync(join(online.folder, 'site'));
   site = join(online.folder, 'site', 'site.ts');

@@ -51,7 +51,7 @@ export async function pruneNow(context: Context): Promise<void> {
 }
 
 /** Shrinks the store of a stopped controller. */
-export function compactStore({ options, environment, stdout }: Context): void {
+export async function compactStore({ options, environment, stdout }: Context): Promise<void> {
   const data = dataFolder(options.data, environment);
   const file = join(data, 'store.db');
   const before = statSync(file, { throwIfNoEntry: false })?.size;
@@ -60,12 +60,12 @@ export function compactStore({ options, environment, stdout }: Context): void {
       hint: "Run this on the controller's machine, and specify its data directory with --data.",
     });
   }
-  using cleanup = new DisposableStack();
+  await using cleanup = new AsyncDisposableStack();
   cleanup.adopt(lockData(data), (lock) => lock.release());
-  const database = cleanup.adopt(openStore(data), (opened) => opened.close());
-  const { bytes, freeBytes } = storeSize(database);
+  const database = cleanup.adopt(await openStore(data), (opened) => opened.close());
+  const { bytes, freeBytes } = await storeSize(database);
   // SQLite writes the new content to a temporary file, and then to the write-ahead log.
   checkDisk(data, 2 * (bytes - freeBytes), { quota: DEFAULT_QUOTA, keptFree: 0 });
-  vacuum(database);
-  stdout.write(`${file}: ${sizeText(before)} before, ${sizeText(storeSize(database).bytes)} now\n`);
+  await vacuum(database);
+  stdout.write(`${file}: ${sizeText(before)} before, ${sizeText((await storeSize(database)).bytes)} now\n`);
 }

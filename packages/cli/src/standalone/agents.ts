@@ -50,7 +50,8 @@ export class Agents implements AsyncDisposable {
           if (error instanceof IdentityConflict) continue;
         }
         // A host that cannot be reached is in its groups too, or a cluster would be formed without it.
-        if (machine.labels !== undefined) this.#options.controller.declare(machine.name as HostName, machine.labels);
+        if (machine.labels !== undefined)
+          await this.#options.controller.declare(machine.name as HostName, machine.labels);
       }
     };
     await Promise.all(Array.from({ length: PARALLEL }, worker));

@@ -35,7 +35,7 @@ export async function hostsOf(
       hint: 'for --ssh and --local, list the hosts in the site',
     });
   }
-  if (site !== null) return [...new Set([...Object.keys(site.hosts), ...controller.hostsWith(site.name)])];
+  if (site !== null) return [...new Set([...Object.keys(site.hosts), ...(await controller.hostsWith(site.name))])];
   printFindings(findings, context);
   return undefined;
 }
@@ -60,7 +60,7 @@ export async function hostsOfRun(
 ): Promise<readonly string[]> {
   const hosts = new Set<string>();
   for await (const { body } of client.stream('runs.events', { run, after: 0, follow: false })) {
-    if (body.event === 'created') for (const host of controller.hostsWith(body.site)) hosts.add(host);
+    if (body.event === 'created') for (const host of await controller.hostsWith(body.site)) hosts.add(host);
     if (body.event === 'begun') hosts.add(body.host);
     // The run may have removed the host's last role.
     if (body.event === 'assigned' && jobOf(body.instance) === undefined) hosts.add(partsOfInstance(body.instance).host);

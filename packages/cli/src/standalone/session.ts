@@ -63,12 +63,12 @@ export async function openSession(options: SessionOptions, machine: Machine): Pr
       ended: shell.ended,
       async close() {
         // The host is not told about an apply that changes nothing on it.
-        if (controller.isInUse(host))
+        if (await controller.isInUse(host))
           await Promise.race([tunnel.keepIdentity(), sleep(LOGIN_TIMEOUT_MS, undefined, { ref: false })]);
         await shell.close();
         // The next image starts from scratch, so its jobs must run again.
-        if (mode === 'image') controller.forgetRoles(host);
-        if (action === 'enroll' && !controller.isInUse(host)) await client.call('hosts.revoke', { host });
+        if (mode === 'image') await controller.forgetRoles(host);
+        if (action === 'enroll' && !(await controller.isInUse(host))) await client.call('hosts.revoke', { host });
       },
     };
   } catch (error) {
@@ -92,7 +92,7 @@ async function greet(options: SessionOptions, host: HostName, line: string): Pro
   return identityAction({
     name: host,
     data: controller.options.data,
-    isInUse: controller.isInUse(host),
+    isInUse: await controller.isInUse(host),
     isCertified: record?.revoked === false && record.certificateEnd > Date.now() + MIN_VALIDITY_MS,
     isRevoked: record?.revoked === true,
     identity: known && { ...known, isCopy: machine !== enrolledMachine },

@@ -11,14 +11,14 @@ export function approvalHandlers(
 ): Handlers<'approvals.ask' | 'approvals.list' | 'approvals.approve' | 'approvals.refuse' | 'approvals.withdraw'> {
   // The access of an OIDC user is unknown until their next sign-in, so assume that they may apply. Requests expire
   // within a day anyway.
-  const mayApply = (name: string): boolean =>
-    name.includes('@') || (operators.named(name)?.access ?? 'view') !== 'view';
+  const mayApply = async (name: string): Promise<boolean> =>
+    name.includes('@') || ((await operators.named(name))?.access ?? 'view') !== 'view';
   const approvals = new Approvals({ database, plans, mayApply, start });
   return {
     'approvals.ask': (input, caller) => approvals.ask(input, caller),
-    'approvals.list': (input) => approvals.list(input),
+    'approvals.list': async (input) => approvals.list(input),
     'approvals.approve': (input, caller) => approvals.approve(input, caller),
-    'approvals.refuse': (input, caller) => approvals.refuse(input, caller),
-    'approvals.withdraw': (input, caller) => approvals.withdraw(input, caller),
+    'approvals.refuse': async (input, caller) => approvals.refuse(input, caller),
+    'approvals.withdraw': async (input, caller) => approvals.withdraw(input, caller),
   };
 }

@@ -5,8 +5,8 @@ import type { Parts } from './parts.ts';
 export const artifactHandlers = ({
   artifacts,
 }: Parts): Handlers<'artifacts.begin' | 'artifacts.list' | 'artifacts.unused' | 'artifacts.prune'> => ({
-  'artifacts.begin': (input, { operator }) => artifacts.begin(input, operator),
-  'artifacts.list': () => artifacts.list(),
-  'artifacts.unused': ({ olderThanMs }) => [...artifacts.unused(olderThanMs)],
-  'artifacts.prune': ({ hashes, olderThanMs }, { operator }) => artifacts.prune(hashes, olderThanMs, operator),
+  'artifacts.begin': async (input, { operator }) => artifacts.begin(input, operator),
+  'artifacts.list': async () => artifacts.list(),
+  'artifacts.unused': async ({ olderThanMs }) => [...(await artifacts.unused(olderThanMs))],
+  'artifacts.prune': async ({ hashes, olderThanMs }, { operator }) => artifacts.prune(hashes, olderThanMs, operator),
 });

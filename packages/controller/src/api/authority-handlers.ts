@@ -12,7 +12,7 @@ export const authorityHandlers = ({
   }),
   'authority.change': async ({ step }, { operator }) => {
     await serviceCa[step]();
-    audit.record({ operator, verb: 'authority.change', subject: step });
+    await audit.record({ operator, verb: 'authority.change', subject: step });
     return {};
   },
 });

@@ -23,7 +23,7 @@ const MAX_INLINE_HOSTS = 20;
 
 type HandlerDeps = Pick<Parts, 'database' | 'selectHosts'> & {
   /** Returns the hosts for which it is unknown whether they match the expression. */
-  readonly undecidedHosts: (expression: string, reach?: Reach) => readonly HostName[];
+  readonly undecidedHosts: (expression: string, reach?: Reach) => Promise<readonly HostName[]>;
 };
 
 /** API methods for the history of applied changes. */
@@ -31,9 +31,9 @@ export const changeHandlers = (parts: HandlerDeps): Handlers<'changes.list' | 'c
   const { database } = parts;
   return {
     'changes.list': async ({ before, most, each, like, ...filter }, { reach, signal }) => {
-      const criteria = { ...resolveFilter(parts, filter, reach), each, like };
+      const criteria = { ...(await resolveFilter(parts, filter, reach)), each, like };
       const heads = await findNewest(database, criteria, {
-        before: before ?? latestChangeId(database) + 1,
+        before: before ?? (await latestChangeId(database)) + 1,
         most,
         signal,
       });
@@ -42,8 +42,8 @@ export const changeHandlers = (parts: HandlerDeps): Handlers<'changes.list' | 'c
         next: heads.length < most ? null : (heads.at(-1) ?? null),
       };
     },
-    'changes.hosts': ({ id, after, most, ...filter }, { reach }) => {
-      const hosts = hostsOfChange(database, id, { ...resolveFilter(parts, filter, reach), after, most });
+    'changes.hosts': async ({ id, after, most, ...filter }, { reach }) => {
+      const hosts = await hostsOfChange(database, id, { ...(await resolveFilter(parts, filter, reach)), after, most });
       return { hosts: [...hosts], next: hosts.length < most ? null : (hosts.at(-1)?.host ?? null) };
     },
   };
@@ -57,11 +57,11 @@ async function withHosts(
   const changes: MadeChange[] = [];
   for (let i = 0; i < heads.length; i += COUNT_BATCH_SIZE) {
     const batch = heads.slice(i, i + COUNT_BATCH_SIZE);
-    const extents = changeGroupSummaries(database, batch, criteria);
+    const extents = await changeGroupSummaries(database, batch, criteria);
     for (const extent of batch.flatMap((head) => extents.get(head) ?? [])) {
       const hosts =
-        extent.versions > 1 ? [] : hostsOfChange(database, extent.id, { ...criteria, most: MAX_INLINE_HOSTS });
-      changes.push({ ...appliedChangeRow(database, extent.id), ...extent, hosts: [...hosts] });
+        extent.versions > 1 ? [] : await hostsOfChange(database, extent.id, { ...criteria, most: MAX_INLINE_HOSTS });
+      changes.push({ ...(await appliedChangeRow(database, extent.id)), ...extent, hosts: [...hosts] });
     }
     await nextTurn();
   }
@@ -72,18 +72,18 @@ async function withHosts(
  * Resolves the filter's `where` to a list of hosts. A known host name is taken literally, because a query would not
  * match a host that has since been removed.
  */
-function resolveFilter(
+async function resolveFilter(
   { database, selectHosts, undecidedHosts }: HandlerDeps,
   { where, ...filter }: ChangeFilter,
   reach?: Reach,
-): Wanted {
+): Promise<Wanted> {
   if (where === undefined && reach === undefined) return filter;
-  const hosts = where === undefined ? listHosts(database).map(({ name }) => name) : resolveHosts(where);
+  const hosts = where === undefined ? listHosts(database).map(({ name }) => name) : await resolveHosts(where);
   return { ...filter, hosts: hosts.filter((host) => reach?.has(host) ?? true) };
 
-  function resolveHosts(query: string): readonly string[] {
+  async function resolveHosts(query: string): Promise<readonly string[]> {
     if (findHost(database, query) !== undefined) return [query];
-    refuseUndecided(query, undecidedHosts(query, reach));
+    refuseUndecided(query, await undecidedHosts(query, reach));
     return selectHosts(query, undefined, reach);
   }
 }
@@ -97,7 +97,11 @@ async function findNewest(
   const heads: number[] = [];
   for (let end = before; end > 1 && heads.length < most && !signal.aborted; end -= SCAN_BATCH_SIZE) {
     heads.push(
-      ...findChangeIds(database, criteria, { from: end - SCAN_BATCH_SIZE, before: end, most: most - heads.length }),
+      ...(await findChangeIds(database, criteria, {
+        from: end - SCAN_BATCH_SIZE,
+        before: end,
+        most: most - heads.length,
+      })),
     );
     await nextTurn();
   }

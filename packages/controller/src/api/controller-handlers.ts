@@ -1,4 +1,5 @@
 import type { Sha256 } from '@rolecall/protocol';
+import { filterAsync } from '../async-arrays.ts';
 import type { Handlers } from '../contract/handler.ts';
 import { diskStateOf } from '../store/disk-state.ts';
 import { listHosts } from '../store/hosts.ts';
@@ -21,7 +22,7 @@ export const controllerHandlers = ({
     const visible = listHosts(database).filter(({ name }) => reach.has(name));
     return { ...common, hosts: visible.length, linked: visible.filter(({ name }) => hub.isLinked(name)).length };
   },
-  'blobs.missing': ({ hashes }) => hashes.filter((hash) => !blobs.has(hash)),
+  'blobs.missing': async ({ hashes }) => filterAsync(hashes, async (hash) => !(await blobs.has(hash))),
   'audit.verify': async ({ known }) => {
     const { head, ...found } = await audit.verify(known);
     return { ...found, head: head as Sha256 };

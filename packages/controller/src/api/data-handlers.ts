@@ -16,23 +16,23 @@ export const dataHandlers = (
 ): Handlers<'data.status' | 'data.retain' | 'data.prune'> => ({
   'data.status': async () => {
     const check = await maintenance.monitor.current();
-    const store = check.damage === null ? describeStore(parts) : null;
+    const store = check.damage === null ? await describeStore(parts) : null;
     return { folder: parts.data, check, lastPass: maintenance.lastPass, store };
   },
-  'data.retain': ({ keepMs }, { operator }) => {
+  'data.retain': async ({ keepMs }, { operator }) => {
     const subject = keepMs === null ? 'forever' : `${keepMs / 86_400_000} days`;
-    commit(parts.database, setRetention(keepMs), recordDeed({ operator, verb: 'data.retain', subject }));
+    await commit(parts.database, setRetention(keepMs), recordDeed({ operator, verb: 'data.retain', subject }));
     return {};
   },
   'data.prune': async (_, { operator }) => {
     const pruned = await maintenance.prune();
-    parts.audit.record({ operator, verb: 'data.prune', subject: `${pruned.runs} runs, ${pruned.blobs} blobs` });
+    await parts.audit.record({ operator, verb: 'data.prune', subject: `${pruned.runs} runs, ${pruned.blobs} blobs` });
     return pruned;
   },
 });
 
-function describeStore({ database, blobs }: Parts): Output<'data.status'>['store'] {
-  const keepMs = retentionOf(database);
-  const missingBlobs = requiredFiles(database).filter((hash) => !existsSync(blobs.pathOf(hash))).length;
-  return { ...storeSize(database), keepMs: keepMs ?? null, hasRetention: keepMs !== undefined, missingBlobs };
+async function describeStore({ database, blobs }: Parts): Promise<Output<'data.status'>['store']> {
+  const keepMs = await retentionOf(database);
+  const missingBlobs = (await requiredFiles(database)).filter((hash) => !existsSync(blobs.pathOf(hash))).length;
+  return { ...(await storeSize(database)), keepMs: keepMs ?? null, hasRetention: keepMs !== undefined, missingBlobs };
 }

@@ -1,3 +1,4 @@
+import { filterAsync } from '../async-arrays.ts';
 import type { Handlers } from '../contract/handler.ts';
 import type { RunService } from '../contract/services.ts';
 import { driftOf } from '../run/drift/drift.ts';
@@ -10,9 +11,11 @@ export const driftHandlers = (
   checkDrift: RunService['checkDrift'],
 ): Handlers<'drift.list' | 'drift.check' | 'sites.check'> => ({
   'drift.list': () => driftOf(database),
-  'drift.check': (_, caller) =>
-    checkedSites(database)
-      .filter((site) => targetsOf(database, site).length > 0)
-      .map((site) => ({ site, run: checkDrift(site, caller) })),
-  'sites.check': ({ site }, caller) => ({ run: checkDrift(site, caller) }),
+  'drift.check': async (_, caller) =>
+    Promise.all(
+      (
+        await filterAsync(await checkedSites(database), async (site) => (await targetsOf(database, site)).length > 0)
+      ).map(async (site) => ({ site, run: await checkDrift(site, caller) })),
+    ),
+  'sites.check': async ({ site }, caller) => ({ run: await checkDrift(site, caller) }),
 });

@@ -19,27 +19,34 @@ export const enrollHandlers = ({
     const { host, labels, ttlMs, uses, cloudInit, script, proxy, automatic, expireAfterMs } = input;
     const policy = { automatic: automatic === true, expireAfterMs: expireAfterMs ?? null };
     const files = script && (await agentFiles());
-    const { id, token, expires } = makeToken(database, { host: host ?? null, labels, ttlMs, uses, policy }, (made) => [
-      recordDeed({ operator, verb: 'enroll.create', subject: `token ${made} for ${host ?? 'any host'}` }),
-    ]);
+    const { id, token, expires } = await makeToken(
+      database,
+      { host: host ?? null, labels, ttlMs, uses, policy },
+      (made) => [recordDeed({ operator, verb: 'enroll.create', subject: `token ${made} for ${host ?? 'any host'}` })],
+    );
     const { pin, certificate: ca } = hostCa;
     const prefix = proxy === undefined ? '' : `${exportProxy(proxy)}\n`;
     const made = {
       ...{ id, expires, line: joinLine({ url, pin }, token, proxy) },
-      ...(files && { script: prefix + joinScript({ url, pin, ca, files }, token, openToken(database, token)) }),
+      ...(files && { script: prefix + joinScript({ url, pin, ca, files }, token, await openToken(database, token)) }),
     };
     if (cloudInit === undefined) return made;
     return { ...made, cloudInit: cloudInitDocument({ url, pin }, { id, token, expires, uses }, proxy) };
   },
-  'enroll.identify': ({ hostId }) => {
-    const host = formerHostOfIdentity(database, hostId) ?? null;
-    return { host, superseded: host !== null && hostOfIdentity(database, hostId) === undefined };
+  'enroll.identify': async ({ hostId }) => {
+    const host = (await formerHostOfIdentity(database, hostId)) ?? null;
+    return { host, superseded: host !== null && (await hostOfIdentity(database, hostId)) === undefined };
   },
-  'enroll.list': () =>
-    openTokens(database, Date.now()).map(({ id, host, expires, usesLeft }) => ({ id, host, expires, usesLeft })),
-  'enroll.revoke': ({ id }, { operator }) => {
+  'enroll.list': async () =>
+    (await openTokens(database, Date.now())).map(({ id, host, expires, usesLeft }) => ({
+      id,
+      host,
+      expires,
+      usesLeft,
+    })),
+  'enroll.revoke': async ({ id }, { operator }) => {
     const auditEntry = { operator, verb: 'enroll.revoke', subject: `token ${id}` };
-    const [, revoked] = commit(database, recordDeed(auditEntry), revokeToken(id));
+    const [, revoked] = await commit(database, recordDeed(auditEntry), revokeToken(id));
     return { revoked };
   },
 });

@@ -3,8 +3,9 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { AdHocCommands } from '../agents/commands/ad-hoc-commands.ts';
 import type { AgentUpgrades } from '../agents/upgrade/upgrades.ts';
 import type { Handlers } from '../contract/handler.ts';
+import { Mutex } from '../mutex.ts';
 import { checkPath } from '../query/check-paths.ts';
-import { classifyHosts, isIncomplete, selected, selectHosts, viewHosts } from '../query/select.ts';
+import { classifyHosts, isIncomplete, loadPaths, selected, selectHosts, viewHosts } from '../query/select.ts';
 import { commandInBatches } from '../run/rollout/ad-hoc.ts';
 import { recordDeed } from '../store/audit.ts';
 import { certificateExpiries } from '../store/certificates.ts';
@@ -32,44 +33,49 @@ export const fleetHandlers = (
   | 'command.run'
 > => {
   const { database, hub } = parts;
+  const labelling = new Mutex();
   return {
-    'hosts.list': ({ where }, { reach }) => {
-      const expiries = certificateExpiries(database);
+    'hosts.list': async ({ where }, { reach }) => {
+      const expiries = await certificateExpiries(database);
       const views =
         where === undefined
-          ? viewHosts(database, hub.isLinked).filter(({ host }) => reach?.has(host.name) ?? true)
-          : selectHosts(database, hub.isLinked, where, undefined, reach);
+          ? (await viewHosts(database, hub.isLinked)).filter(({ host }) => reach?.has(host.name) ?? true)
+          : await selectHosts(database, hub.isLinked, where, undefined, reach);
       return views.map((view) => rowOf(parts, view, expiries.get(view.host.name)));
     },
-    'hosts.revoke': ({ host }, { operator }) => ({ revoked: revoke(parts, host, 'hosts.revoke', operator) }),
+    'hosts.revoke': async ({ host }, { operator }) => ({
+      revoked: await revoke(parts, host, 'hosts.revoke', operator),
+    }),
     'hosts.remove': async ({ host }, caller) => {
       if (findHost(database, host) === undefined) throw noHost(host);
       await upgrades.remove(host, caller);
-      revoke(parts, host, 'hosts.remove', caller.operator);
+      await revoke(parts, host, 'hosts.remove', caller.operator);
       return { host };
     },
-    'hosts.label': ({ host, set, remove }, { operator }) => {
-      const known = findHost(database, host);
-      if (known === undefined) throw noHost(host);
-      const kept = Object.entries({ ...known.labels, ...set }).filter(([key]) => !remove.includes(key));
-      const labels = Object.fromEntries(kept);
-      const subject = `${host} ${[...Object.keys(set), ...remove].join(' ')}`;
-      commit(database, recordDeed({ operator, verb: 'hosts.label', subject }), setLabels(host, labels));
-      return { labels };
-    },
+    'hosts.label': ({ host, set, remove }, { operator }) =>
+      labelling.run(async () => {
+        const known = findHost(database, host);
+        if (known === undefined) throw noHost(host);
+        const kept = Object.entries({ ...known.labels, ...set }).filter(([key]) => !remove.includes(key));
+        const labels = Object.fromEntries(kept);
+        const subject = `${host} ${[...Object.keys(set), ...remove].join(' ')}`;
+        await commit(database, recordDeed({ operator, verb: 'hosts.label', subject }), setLabels(host, labels));
+        return { labels };
+      }),
     'hosts.upgrade': (input, caller) => upgrades.run(input, caller),
-    'facts.get': ({ host }) => {
+    'facts.get': async ({ host }) => {
       if (findHost(database, host) === undefined) throw noHost(host);
-      const stored = factsOf(database, host);
+      const stored = await factsOf(database, host);
       if (stored !== undefined)
-        return { host, at: stored.at, facts: { ...detailsOf(database, host), ...stored.facts } };
+        return { host, at: stored.at, facts: { ...(await detailsOf(database, host)), ...stored.facts } };
       throw new ControllerError('no_facts', `${host} has not reported any facts yet`);
     },
-    query: ({ where, select, withUnknown }, { reach }) => {
+    query: async ({ where, select, withUnknown }, { reach }) => {
       for (const path of select) checkPath(path);
       const { fitting, unknown } = withUnknown
-        ? classifyHosts(database, hub.isLinked, where, reach)
-        : { fitting: selectHosts(database, hub.isLinked, where, undefined, reach), unknown: [] };
+        ? await classifyHosts(database, hub.isLinked, where, reach)
+        : { fitting: await selectHosts(database, hub.isLinked, where, undefined, reach), unknown: [] };
+      await loadPaths(fitting, select);
       return [
         ...fitting.map((view) => {
           const values = Object.fromEntries(select.map((path) => [path, selected(view, path)]));
@@ -89,9 +95,9 @@ export const fleetHandlers = (
 };
 
 /** Revokes and disconnects a host, auditing it under `verb`. Returns false if the host was already revoked. */
-function revoke({ database, hub }: Parts, host: HostName, verb: string, operator: string): boolean {
+async function revoke({ database, hub }: Parts, host: HostName, verb: string, operator: string): Promise<boolean> {
   if (findHost(database, host) === undefined) throw noHost(host);
-  const [, revoked] = commit(database, recordDeed({ operator, verb, subject: host }), revokeHost(host));
+  const [, revoked] = await commit(database, recordDeed({ operator, verb, subject: host }), revokeHost(host));
   hub.drop(host, 'the host was revoked');
   return revoked;
 }

@@ -14,19 +14,19 @@ export const historyHandlers = ({
   database,
   hub,
 }: Parts): Handlers<'facts.history' | 'query.at' | 'query.changed'> => ({
-  'facts.history': ({ host, path, since, until, most }) => {
+  'facts.history': async ({ host, path, since, until, most }) => {
     if (findHost(database, host) === undefined) {
       throw new ControllerError('not_found', `unknown host ${host}`, { hint: 'list hosts with: controller hosts' });
     }
     if (path !== undefined) checkHistoryPath(path);
     const basePath = path?.replace(ARRAY_INDEXES, '');
-    const trackedSince = firstReportedAt(database, host, path?.split('.')[0] ?? 'hostname');
-    const found = changesOf(database, host, { after: since, until, path: basePath, most: most + 1 });
+    const trackedSince = await firstReportedAt(database, host, path?.split('.')[0] ?? 'hostname');
+    const found = await changesOf(database, host, { after: since, until, path: basePath, most: most + 1 });
     const changes = found
       .slice(0, most)
       .filter((change) => isRealChange(change) && (basePath === undefined || concerns(change, basePath)));
     return {
-      known: Math.max(trackedSince, historyCompleteSince(database, host)),
+      known: Math.max(trackedSince, await historyCompleteSince(database, host)),
       changes: changes.map(asChange),
       more: found.length > most,
     };

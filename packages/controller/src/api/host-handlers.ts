@@ -24,7 +24,7 @@ export const hostHandlers = (
   return {
     'hosts.follow': async function* (input, { signal, reach }) {
       // Errors suggest similar names and labels, so check the query against the caller's hosts first.
-      if (reach !== undefined && input.where !== undefined) parts.selectHosts(input.where, undefined, reach);
+      if (reach !== undefined && input.where !== undefined) await parts.selectHosts(input.where, undefined, reach);
       yield* followHosts(parts, input, signal);
     },
     'hosts.show': async ({ host }) => {
@@ -32,23 +32,23 @@ export const hostHandlers = (
       if (found === undefined) throw noHost(host);
       return found;
     },
-    'hosts.timeline': (input, { access }) => {
+    'hosts.timeline': async (input, { access }) => {
       assertHostExists(input.host);
       return timelineOf(database, input, access);
     },
-    'packages.get': ({ host }) => {
+    'packages.get': async ({ host }) => {
       assertHostExists(host);
-      return { packages: packagesOf(database, host) ?? null };
+      return { packages: (await packagesOf(database, host)) ?? null };
     },
-    'facts.paths': (_, { reach }) => {
-      const labels = reach === undefined ? labelNames(database) : labelNamesWithin(parts, reach);
+    'facts.paths': async (_, { reach }) => {
+      const labels = reach === undefined ? labelNames(database) : await labelNamesWithin(parts, reach);
       return { paths: [...knownPaths, ...labels.map((name) => `label.${name}`)] };
     },
   };
 };
 
-function labelNamesWithin({ database, hub }: Parts, reach: Reach): readonly string[] {
-  const views = viewHosts(database, hub.isLinked).filter(({ host }) => reach.has(host.name));
+async function labelNamesWithin({ database, hub }: Parts, reach: Reach): Promise<readonly string[]> {
+  const views = (await viewHosts(database, hub.isLinked)).filter(({ host }) => reach.has(host.name));
   const used = new Set(views.flatMap(({ labels }) => Object.keys(labels)));
   return labelNames(database).filter((name) => used.has(name));
 }

@@ -1,6 +1,6 @@
 import { statSync } from 'node:fs';
-import type { Sha256 } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { findAsync } from '../async-arrays.ts';
 import type { Handlers } from '../contract/handler.ts';
 import { recordDeed } from '../store/audit.ts';
 import { commit, type StoreWrite } from '../store/commit.ts';
@@ -25,16 +25,16 @@ export const offlineHandlers = ({
       hostFiles: hostFiles.map((file) => ({ ...file })),
     };
   },
-  'offline.take': ({ site, packages, agent }, { operator }) => {
+  'offline.take': async ({ site, packages, agent }, { operator }) => {
     const hashes = [packages, agent?.bundle.sha256, ...(agent?.runtimes ?? []).map(({ sha256 }) => sha256)];
-    const missing = hashes.find((hash): hash is Sha256 => hash != null && !blobs.has(hash));
+    const missing = await findAsync(hashes, async (hash) => hash != null && !(await blobs.has(hash)));
     if (missing !== undefined) throw new ControllerError('no_artifact', `${missing} has not been uploaded yet`);
     const changes: readonly StoreWrite[] = [
       ...(packages === null ? [] : [setPackages(site, packages)]),
       ...(agent === null ? [] : [setImportedAgent(agent)]),
     ];
     const auditEntry = { operator, verb: 'offline.take', subject: `${site}, packages ${packages ?? 'none'}` };
-    commit(database, ...changes, recordDeed(auditEntry));
+    await commit(database, ...changes, recordDeed(auditEntry));
     return {};
   },
 });

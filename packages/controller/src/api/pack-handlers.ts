@@ -5,8 +5,8 @@ import type { Parts } from './parts.ts';
 export const packHandlers = ({
   admission,
 }: Parts): Handlers<'packs.list' | 'packs.show' | 'packs.admit' | 'packs.revoke'> => ({
-  'packs.list': () => admission.list(),
-  'packs.show': ({ pack }) => admission.show(pack),
+  'packs.list': async () => admission.list(),
+  'packs.show': async ({ pack }) => admission.show(pack),
   'packs.admit': ({ pack }, { operator }) => admission.admit(pack, operator),
   'packs.revoke': ({ pack }, { operator }) => admission.revoke(pack, operator),
 });

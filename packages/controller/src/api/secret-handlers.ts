@@ -31,12 +31,12 @@ export const secretHandlers = ({ database, secrets, audit }: Parts): Handlers<Se
       version: await secrets.set(name, bytes.toString('utf8'), (version) => [recordDeed(auditEntry(version))]),
     };
   },
-  'secrets.list': () =>
-    currentSecrets(database).map(({ name, version, at }) => ({ name: name as SecretName, version, at })),
-  'secrets.show': ({ name }, { operator }) => {
-    const since = writeOnlySince(database);
+  'secrets.list': async () =>
+    (await currentSecrets(database)).map(({ name, version, at }) => ({ name: name as SecretName, version, at })),
+  'secrets.show': async ({ name }, { operator }) => {
+    const since = await writeOnlySince(database);
     if (since !== undefined) {
-      audit.record({ operator, verb: 'secrets.show', subject: `${name} (refused)` });
+      await audit.record({ operator, verb: 'secrets.show', subject: `${name} (refused)` });
       const day = new Date(since).toISOString().slice(0, 10);
       throw new ControllerError('write_only', `secrets on this controller have been write-only since ${day}`, {
         hint: `to replace it with a known value, run: controller secrets set ${name}`,
@@ -44,16 +44,16 @@ export const secretHandlers = ({ database, secrets, audit }: Parts): Handlers<Se
     }
     const { version, value } = secrets.current(name);
     // Write the audit entry first, so that a value is never revealed without one.
-    audit.record({ operator, verb: 'secrets.show', subject: `${name} (version ${version})` });
+    await audit.record({ operator, verb: 'secrets.show', subject: `${name} (version ${version})` });
     return { version, value: Buffer.from(value).toString('base64') };
   },
-  'secrets.writeOnly': (_, { operator }) => {
+  'secrets.writeOnly': async (_, { operator }) => {
     const auditEntry = { operator, verb: 'secrets.writeOnly', subject: 'nobody is shown a value any more' };
-    if (writeOnlySince(database) === undefined) commit(database, makeWriteOnly(), recordDeed(auditEntry));
-    return { since: writeOnlySince(database) ?? Date.now() };
+    if ((await writeOnlySince(database)) === undefined) await commit(database, makeWriteOnly(), recordDeed(auditEntry));
+    return { since: (await writeOnlySince(database)) ?? Date.now() };
   },
   'secrets.remove': async ({ name }, { operator }) => {
-    audit.record({ operator, verb: 'secrets.remove', subject: name });
+    await audit.record({ operator, verb: 'secrets.remove', subject: name });
     return { removed: await secrets.remove(name) };
   },
 });

@@ -7,11 +7,11 @@ export const sessionHandlers = ({
   sessions,
   groups,
 }: Pick<Parts, 'sessions' | 'groups'>): Handlers<'sessions.list' | 'sessions.end' | 'groups.list'> => ({
-  'sessions.list': () => sessions.list(),
-  'sessions.end': ({ id }, { operator }) => {
-    const owner = sessions.list().find((session) => session.id === id)?.operator ?? 'nobody';
+  'sessions.list': async () => sessions.list(),
+  'sessions.end': async ({ id }, { operator }) => {
+    const owner = (await sessions.list()).find((session) => session.id === id)?.operator ?? 'nobody';
     const auditEntry = { operator, verb: 'sessions.end', subject: `${id} of ${owner}` };
-    return { ended: sessions.end(id, recordDeed(auditEntry)) };
+    return { ended: await sessions.end(id, recordDeed(auditEntry)) };
   },
   'groups.list': () => [...groups()].map(([group, grants]) => ({ group, grants: [...grants] })),
 });

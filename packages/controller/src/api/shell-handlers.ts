@@ -18,46 +18,46 @@ export const shellHandlers = (
   /**
    * Returns the shell if the caller opened it or is an admin. Anyone else gets `not_found`, which hides that it exists.
    */
-  const getVisibleShell = (id: string, { operator, access }: Caller): StoredShell => {
-    const shell = shellOf(database, id);
+  const getVisibleShell = async (id: string, { operator, access }: Caller): Promise<StoredShell> => {
+    const shell = await shellOf(database, id);
     if (shell !== undefined && (shell.operator === operator || access === 'admin')) return shell;
     throw new ControllerError('not_found', `shell ${id} not found`, {
       hint: 'list shells with: controller shell --list',
     });
   };
-  const assertOwner = (id: string, caller: Caller): void => {
-    const { operator } = getVisibleShell(id, caller);
+  const assertOwner = async (id: string, caller: Caller): Promise<void> => {
+    const { operator } = await getVisibleShell(id, caller);
     if (operator === caller.operator) return;
     throw new ControllerError('not_allowed', `only ${operator}, who opened this shell, can type in it`);
   };
   return {
-    'shell.open': (input, caller) => ({ id: shells.open(input, caller) }),
-    'shell.follow': ({ id, held }, caller) => {
-      getVisibleShell(id, caller);
-      return follow({ database, hub, id, held, open: shells.find(id), signal: caller.signal });
+    'shell.open': async (input, caller) => ({ id: await shells.open(input, caller) }),
+    'shell.follow': async function* ({ id, held }, caller) {
+      await getVisibleShell(id, caller);
+      yield* follow({ database, hub, id, held, open: shells.find(id), signal: caller.signal });
     },
     'shell.type': async (input, caller) => {
-      assertOwner(input.id, caller);
+      await assertOwner(input.id, caller);
       await shells.type(input, caller.signal);
       return {};
     },
-    'shell.resize': ({ id, size }, caller) => {
-      assertOwner(id, caller);
-      shells.resize(id, size);
+    'shell.resize': async ({ id, size }, caller) => {
+      await assertOwner(id, caller);
+      await shells.resize(id, size);
       return {};
     },
-    'shell.end': ({ id }, caller) => {
-      getVisibleShell(id, caller);
+    'shell.end': async ({ id }, caller) => {
+      await getVisibleShell(id, caller);
       shells.end(id);
       return {};
     },
-    'shell.list': ({ most, ...filter }, { operator, access }) =>
-      listShells(database, access === 'admin' ? filter : { ...filter, operator }, most).map(asRow),
-    'shell.replay': ({ id, held }, caller) => {
-      const { host, operator } = getVisibleShell(id, { ...caller, access: 'admin' });
+    'shell.list': async ({ most, ...filter }, { operator, access }) =>
+      (await listShells(database, access === 'admin' ? filter : { ...filter, operator }, most)).map(asRow),
+    'shell.replay': async function* ({ id, held }, caller) {
+      const { host, operator } = await getVisibleShell(id, { ...caller, access: 'admin' });
       const subject = `${host} ${id} of ${operator}`;
-      commit(database, recordDeed({ operator: caller.operator, verb: 'shell.replay', subject }));
-      return follow({ database, hub, id, held, signal: caller.signal });
+      await commit(database, recordDeed({ operator: caller.operator, verb: 'shell.replay', subject }));
+      yield* follow({ database, hub, id, held, signal: caller.signal });
     },
   };
 };

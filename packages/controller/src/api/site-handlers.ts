@@ -23,7 +23,7 @@ export function siteHandlers(
     'plans.show': ({ plan, from }) => plans.show(plan, from),
     'plans.moved': async ({ plan }) => ({ moved: await plans.moved(plan) }),
     'plans.again': async ({ plan }, caller) => {
-      const created = createdOf(database, plan);
+      const created = await createdOf(database, plan);
       if (created === undefined || !REPEATABLE_INTENTS.has(created.intent.is)) {
         throw new ControllerError('no_plan', `${plan} is not a repeatable plan`, {
           hint: 'rerun the original command',

@@ -14,23 +14,23 @@ export const tokenHandlers = ({
   audit,
   operators,
 }: Parts): Handlers<'tokens.create' | 'tokens.update' | 'tokens.list' | 'tokens.revoke'> => ({
-  'tokens.create': ({ name, access, grants: given, ttlMs }, { operator }) => {
+  'tokens.create': async ({ name, access, grants: given, ttlMs }, { operator }) => {
     const grants = checkedGrants(access, given);
     const expires = ttlMs === null ? null : Date.now() + ttlMs;
     const auditEntry = { operator, verb: 'tokens.create', subject: `${name} may ${grantsText(grants)}` };
     const hosts = countWithin(database, grants);
-    const token = operators.create(name, grants, expires, recordDeed(auditEntry));
+    const token = await operators.create(name, grants, expires, recordDeed(auditEntry));
     return { token, expires, ...(hosts === undefined ? {} : { hosts }) };
   },
-  'tokens.update': ({ name, grants }, { operator }) => {
+  'tokens.update': async ({ name, grants }, { operator }) => {
     const entry = { operator, verb: 'tokens.update', subject: `${name} may ${grantsText(grants)}` };
-    operators.update(name, checkedGrants(undefined, grants), recordDeed(entry));
+    await operators.update(name, checkedGrants(undefined, grants), recordDeed(entry));
     return {};
   },
-  'tokens.list': () => listOperators(database).map((token) => ({ ...token, grants: [...token.grants] })),
-  'tokens.revoke': ({ name }, { operator }) => {
-    audit.record({ operator, verb: 'tokens.revoke', subject: name });
-    return { revoked: operators.revoke(name) };
+  'tokens.list': async () => (await listOperators(database)).map((token) => ({ ...token, grants: [...token.grants] })),
+  'tokens.revoke': async ({ name }, { operator }) => {
+    await audit.record({ operator, verb: 'tokens.revoke', subject: name });
+    return { revoked: await operators.revoke(name) };
   },
 });
 

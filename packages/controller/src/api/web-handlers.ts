@@ -3,8 +3,8 @@ import type { Parts } from './parts.ts';
 
 /** API method that issues sign-in tickets for the web UI. */
 export const webHandlers = ({ sessions, pageUrl }: Pick<Parts, 'sessions' | 'pageUrl'>): Handlers<'web.ticket'> => ({
-  'web.ticket': (_, { operator }) => ({
-    ticket: sessions.ticket(operator),
+  'web.ticket': async (_, { operator }) => ({
+    ticket: await sessions.ticket(operator),
     ...(pageUrl === undefined ? {} : { url: pageUrl }),
   }),
 });

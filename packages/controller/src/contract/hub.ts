@@ -16,6 +16,7 @@ import type {
   Warning,
 } from '@rolecall/protocol';
 import type { PackageRules } from '@rolecall/protocol/package-rules';
+import type { StoreWrite } from '../store/commit.ts';
 
 /** The result of comparing a host with one catalog. */
 export interface Planned {
@@ -32,11 +33,11 @@ export interface HubListener {
   linked(host: HostName): void;
   unlinked(host: HostName): void;
   /**
-   * Called for each new report, inside the transaction that advances the host's high-water mark. Anything that the
-   * listener stores is therefore stored exactly once, before the report is acknowledged. Throwing rejects the report
+   * Called for each new report. The returned writes are committed with the host's high-water mark, so they are stored
+   * exactly once, before the report is acknowledged. Other effects belong in `afterCommit`. Throwing rejects the report
    * and closes the connection.
    */
-  report(host: HostName, report: Report): void;
+  report(host: HostName, report: Report): readonly StoreWrite[];
   /**
    * Called for new output of an assignment or an ad hoc command. The output is already stored (see `store/output.ts`),
    * so only listeners that stream it live need this.
@@ -94,6 +95,8 @@ export interface Hub {
       'apply' | 'cancel' | 'command' | 'outputRead' | 'type' | 'resize' | 'hangUp' | 'gather' | 'packs'
     >,
   ): boolean;
+  /** Sends a small catalog ahead of the assignment that refers to it, which saves the host a download. */
+  preload?(host: HostName, catalog: Sha256): Promise<void>;
   listen(listener: HubListener): void;
 }
 
@@ -112,23 +115,23 @@ export interface Needs {
  */
 export interface BlobGrants {
   /** Stores content and returns its hash. */
-  put(content: Uint8Array): Sha256;
+  put(content: Uint8Array): Promise<Sha256>;
   /** Stores a catalog, and grants the host access to it and to the blobs that it needs. */
-  putCatalog(host: HostName, content: Uint8Array, needs: Needs): Sha256;
+  putCatalog(host: HostName, content: Uint8Array, needs: Needs): Promise<Sha256>;
   /** Like `putCatalog`, but batched into one commit with other hosts' writes. */
   putCatalogTogether(host: HostName, content: Uint8Array, needs: Needs): Promise<Sha256>;
-  get(hash: Sha256): Uint8Array | undefined;
-  has(hash: Sha256): boolean;
+  get(hash: Sha256): Promise<Uint8Array | undefined>;
+  has(hash: Sha256): Promise<boolean>;
   /** Returns the size of an existing blob, in bytes. */
-  sizeOf(hash: Sha256): number;
+  sizeOf(hash: Sha256): Promise<number>;
   /** Returns a catalog's content if it is small enough to send inline in a message. */
-  small(hash: Sha256): Uint8Array | undefined;
+  small(hash: Sha256): Promise<Uint8Array | undefined>;
   /** Returns the path of an artifact, a pack or the agent. The file must not be modified. */
   pathOf(hash: Sha256): string;
-  grant(host: HostName, ...hashes: readonly Sha256[]): void;
+  grant(host: HostName, ...hashes: readonly Sha256[]): Promise<void>;
   /** Like `grant`, but batched into one commit with other hosts' writes. */
   grantTogether(host: HostName, hash: Sha256): Promise<void>;
-  isGranted(host: HostName, hash: Sha256): boolean;
+  isGranted(host: HostName, hash: Sha256): Promise<boolean>;
 }
 
 /** Provides secret values, encrypted so that only the target host can read them. */
@@ -149,7 +152,7 @@ export interface SecretSealer {
    * Seals the current values of `names`. Pass only the secrets that the host's work refers to, so that it receives no
    * others.
    */
-  sealFor(host: HostName, names: readonly string[]): readonly SealedSecret[];
+  sealFor(host: HostName, names: readonly string[]): readonly SealedSecret[] | Promise<readonly SealedSecret[]>;
   /** Seals the versions that a stored catalog names, which may have been replaced since. */
   sealVersions(host: HostName, versions: readonly SecretVersion[]): Promise<readonly SealedSecret[]>;
   /** Generates each secret that does not exist yet, with `length` random characters. Resolves once they are stored. */

@@ -17,6 +17,8 @@ export interface Services {
   readonly url: string;
   /** Set if the CLI runs this controller for one command. It has stopped trying to connect to the `abandoned` hosts. */
   readonly standalone?: { readonly abandoned: Set<HostName> } | undefined;
+  /** After a takeover: how long agents may need to notice that the previous leader is gone. */
+  readonly reconnectGraceMs?: number | undefined;
   readonly database: Database;
   readonly hub: Hub;
   readonly blobs: BlobGrants;
@@ -33,7 +35,7 @@ export interface Services {
    * Returns the enrolled, unrevoked hosts that match an expression. If `site` is given, also includes its hosts that
    * were never enrolled. Hosts outside `reach` are excluded.
    */
-  readonly selectHosts: (expression: string, site?: Labelling, reach?: Reach) => readonly HostName[];
+  readonly selectHosts: (expression: string, site?: Labelling, reach?: Reach) => Promise<readonly HostName[]>;
 }
 
 /** The run engine. Closing it leaves runs in a state from which the next start can resume. */
@@ -47,10 +49,10 @@ export interface RunService {
    */
   keptFor(host: HostName, name: string): RunId | undefined;
   /** Starts a drift check of a site, within the caller's scope. @throws ControllerError `no_site`, `not_allowed` */
-  checkDrift(site: string, caller: Caller): RunId;
+  checkDrift(site: string, caller: Caller): Promise<RunId>;
   /** Evaluates the site of a stored bundle. */
   siteOf(bundle: Sha256): Promise<SiteDocument>;
   /** Counts a run's instances and jobs: in total, ended and failed. */
-  progressOf(run: RunId): { readonly all: number; readonly ended: number; readonly failed: number };
+  progressOf(run: RunId): Promise<{ readonly all: number; readonly ended: number; readonly failed: number }>;
   close(): Promise<void>;
 }

@@ -14,6 +14,7 @@ import { kinds } from '@rolecall/resources';
 import type { z } from 'zod';
 import { withAuthority } from '../agents/enroll/service-certificate.ts';
 import { NO_PACKS, type Packs } from '../agents/packs/site-packs.ts';
+import { findAsync, flatMapAsync } from '../async-arrays.ts';
 import type { BlobGrants, Needs } from '../contract/hub.ts';
 import type { Services } from '../contract/services.ts';
 import { withImageId } from './images.ts';
@@ -52,24 +53,25 @@ const kindOf = (name: string): AnyKind | undefined =>
  * Validates a role's resources against the schemas of their kinds, and builds the host's catalog. The result is
  * deterministic.
  */
-function catalogOf(
+async function catalogOf(
   services: Services,
   { host, instance, site, formerly = [], prepares }: CatalogTarget,
   declared: readonly Declared[],
   packs: Packs,
-): Catalog {
+): Promise<Catalog> {
   const revision = services.hub.revisionOf(host);
   for (const resource of declared) refuseUnknown(host, revision, resource);
-  const resources = withAuthority(
-    withPackages(services, site, declared).map((resource) =>
-      withImageId(services.blobs, preferController(services.blobs, forAgent(revision, checked(resource, packs)))),
-    ),
-    services.serviceCa,
-  ) as Catalog['resources'];
+  const resolved: Declared[] = [];
+  // One at a time, so that the first invalid resource is the one reported.
+  for (const resource of await withPackages(services, site, declared)) {
+    const supported = forAgent(revision, checked(resource, packs));
+    resolved.push(await withImageId(services.blobs, await preferController(services.blobs, supported)));
+  }
+  const resources = withAuthority(resolved, services.serviceCa) as Catalog['resources'];
   const names = secretsIn(JSON.stringify(resources));
-  services.scope?.checkSecrets(host, names);
-  services.scope?.checkCertificates(host, resources);
-  services.scope?.checkArtifacts(host, needsOf(services.blobs, { instance, resources }).named);
+  await services.scope?.checkSecrets(host, names);
+  await services.scope?.checkCertificates(host, resources);
+  await services.scope?.checkArtifacts(host, (await needsOf(services.blobs, { instance, resources })).named);
   const versions = [...services.secrets.versions(names)] as Catalog['secrets'];
   return {
     schema: 'rolecall/catalog/1',
@@ -86,14 +88,14 @@ function catalogOf(
  * Builds and stores a host's catalog.
  * @throws ControllerError if a resource is invalid
  */
-export function storeCatalog(
+export async function storeCatalog(
   services: Services,
   addressee: CatalogTarget,
   declared: readonly Declared[],
   packs: Packs = NO_PACKS,
-): StoredCatalog {
-  const catalog = catalogOf(services, addressee, declared, packs);
-  return { catalog: store(services.blobs, addressee.host, catalog), secrets: namesIn(catalog) };
+): Promise<StoredCatalog> {
+  const catalog = await catalogOf(services, addressee, declared, packs);
+  return { catalog: await store(services.blobs, addressee.host, catalog), secrets: namesIn(catalog) };
 }
 
 /** Like `storeCatalog`, but batched into one commit with other hosts' writes. */
@@ -104,33 +106,37 @@ export async function storeCatalogTogether(
   packs: Packs,
 ): Promise<StoredCatalog> {
   const { blobs } = services;
-  const catalog = catalogOf(services, addressee, declared, packs);
-  const stored = await blobs.putCatalogTogether(addressee.host, bytesOf(catalog), needsOf(blobs, catalog));
+  const catalog = await catalogOf(services, addressee, declared, packs);
+  const stored = await blobs.putCatalogTogether(addressee.host, bytesOf(catalog), await needsOf(blobs, catalog));
   return { catalog: stored, secrets: namesIn(catalog) };
 }
 
 const namesIn = ({ secrets }: Catalog): readonly string[] => secrets.map(({ name }) => name);
 const bytesOf = (catalog: Catalog): Uint8Array => Buffer.from(canonical(catalog));
-const store = (blobs: BlobGrants, host: HostName, catalog: Catalog): Sha256 =>
-  blobs.putCatalog(host, bytesOf(catalog), needsOf(blobs, catalog));
+const store = async (blobs: BlobGrants, host: HostName, catalog: Catalog): Promise<Sha256> =>
+  blobs.putCatalog(host, bytesOf(catalog), await needsOf(blobs, catalog));
 
 /** Stores a copy of a catalog that also lists the resources that move to other instances on the same host. */
-export function storePassingOn(
+export async function storePassingOn(
   blobs: BlobGrants,
   host: HostName,
   catalog: Sha256,
   elsewhere: NonNullable<Catalog['elsewhere']>,
-): Sha256 {
-  const bytes = blobs.get(catalog);
+): Promise<Sha256> {
+  const bytes = await blobs.get(catalog);
   if (bytes === undefined) throw new Error(`catalog ${catalog} is missing right after being stored`);
   const plain = JSON.parse(Buffer.from(bytes).toString('utf8')) as Catalog;
   return store(blobs, host, { ...plain, elsewhere });
 }
 
 /** Stores a catalog that restores a host to its state before a run. */
-export function storeUndo(services: Services, { host, instance }: CatalogTarget, undo: RunId): StoredCatalog {
+export async function storeUndo(
+  services: Services,
+  { host, instance }: CatalogTarget,
+  undo: RunId,
+): Promise<StoredCatalog> {
   const empty = { formerly: [], resources: [], secrets: [] };
-  const catalog = store(services.blobs, host, { schema: 'rolecall/catalog/1', instance, undo, ...empty });
+  const catalog = await store(services.blobs, host, { schema: 'rolecall/catalog/1', instance, undo, ...empty });
   return { catalog, secrets: [] };
 }
 
@@ -139,8 +145,11 @@ export function storeUndo(services: Services, { host, instance }: CatalogTarget,
  * changed.
  * @throws ControllerError `no_artifact`
  */
-export function needsOf(blobs: BlobGrants, { instance, resources }: Pick<Catalog, 'instance' | 'resources'>): Needs {
-  const named = resources.flatMap((resource) => blobsOf(blobs, resource));
+export async function needsOf(
+  blobs: BlobGrants,
+  { instance, resources }: Pick<Catalog, 'instance' | 'resources'>,
+): Promise<Needs> {
+  const named = await flatMapAsync(resources, async (resource) => blobsOf(blobs, resource));
   return {
     named,
     use: partsOfInstance(instance).use,
@@ -148,12 +157,12 @@ export function needsOf(blobs: BlobGrants, { instance, resources }: Pick<Catalog
   };
 }
 
-function blobsOf(
+async function blobsOf(
   blobs: BlobGrants,
   { kind, key, params, source: at }: Catalog['resources'][number],
-): readonly Sha256[] {
+): Promise<readonly Sha256[]> {
   const needed = (kindOf(kind)?.blobs?.(params as never) ?? []) as readonly Sha256[];
-  const missing = needed.find((hash) => !blobs.has(hash));
+  const missing = await findAsync(needed, async (hash) => !(await blobs.has(hash)));
   if (missing === undefined) return needed;
   const alternative = kind === 'artifact' ? '   (or give the resource a `url`)' : '';
   throw new ControllerError('no_artifact', `${kind} ${key}: the controller has no artifact with checksum ${missing}`, {
@@ -163,9 +172,9 @@ function blobsOf(
 }
 
 /** Rewrites a resource to download from the controller if the controller has its content. */
-function preferController<R extends Declared>(blobs: BlobGrants, resource: R): R {
+async function preferController<R extends Declared>(blobs: BlobGrants, resource: R): Promise<R> {
   const kept = kindOf(resource.kind)?.fromController?.(resource.params as never);
-  if (kept === undefined || !blobs.has(kept.sha256 as Sha256)) return resource;
+  if (kept === undefined || !(await blobs.has(kept.sha256 as Sha256))) return resource;
   return { ...resource, params: kept.params as Declared['params'] };
 }
 

@@ -29,7 +29,7 @@ export function confinedTo(unscoped: PlanDeps, version: SiteVersion, having: Rea
         const answer = await evaluator.ask(call);
         // The run sends these with its own operator's rights.
         const isSent = name === 'observe' || RUN_ON_HOST.has(name);
-        if (isSent) deps.services.scope?.checkSecrets(host, secretsIn(JSON.stringify(answer)));
+        if (isSent) await deps.services.scope?.checkSecrets(host, secretsIn(JSON.stringify(answer)));
         return answer;
       }
       if (name === 'observe') return {} satisfies EvaluatorAnswer<'observe'> as never;

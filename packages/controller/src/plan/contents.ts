@@ -4,6 +4,7 @@ import type { Kinds, ParamsOf } from '@rolecall/resources';
 import type { Services } from '../contract/services.ts';
 import { factsOf } from '../store/facts.ts';
 import type { PlanDeps } from './deps.ts';
+import { mapWithConcurrency } from './map-with-concurrency.ts';
 import { prepare } from './prepare.ts';
 
 type Artifact = SiteContents['artifacts'][number];
@@ -14,7 +15,7 @@ type Artifact = SiteContents['artifacts'][number];
  */
 export async function contentsOf(deps: PlanDeps, bundle: Sha256, like: HostName | null): Promise<SiteContents> {
   const { services } = deps;
-  if (like !== null && factsOf(services.database, like) === undefined) {
+  if (like !== null && (await factsOf(services.database, like)) === undefined) {
     throw new ControllerError('not_found', `no facts are available for ${like}`, {
       hint: 'list hosts with: controller hosts',
     });
@@ -22,10 +23,10 @@ export async function contentsOf(deps: PlanDeps, bundle: Sha256, like: HostName 
   const { site, instances } = await prepare(deps, { bundle, limit: null, observes: false, like });
   const found = new Found(services);
   const unseen: { instance: InstanceId; why: string }[] = [];
-  for (const { instance, catalog, why } of instances) {
-    if (catalog !== null) found.take(services.blobs.get(catalog));
+  await mapWithConcurrency(instances, async ({ instance, catalog, why }) => {
+    if (catalog !== null) await found.take(await services.blobs.get(catalog));
     else unseen.push({ instance, why: why?.message ?? 'no information is available' });
-  }
+  });
   return { site: site.name, ...found.contents(), unseen };
 }
 
@@ -43,9 +44,9 @@ class Found {
     this.#services = services;
   }
 
-  take(catalog: Uint8Array | undefined): void {
+  async take(catalog: Uint8Array | undefined): Promise<void> {
     const { resources } = JSON.parse(Buffer.from(catalog ?? []).toString('utf8')) as { resources: CatalogResource[] };
-    for (const { kind, params } of resources) this.#addResource(kind, params);
+    for (const { kind, params } of resources) await this.#addResource(kind, params);
   }
 
   contents(): Omit<SiteContents, 'site' | 'unseen'> {
@@ -58,33 +59,33 @@ class Found {
   }
 
   /** The casts are safe, because the parameters were validated when the catalog was stored. */
-  #addResource(kind: string, params: unknown): void {
-    if (kind === 'artifact') this.#addArtifact(params as ParamsOf<Kinds['artifact']>);
+  async #addResource(kind: string, params: unknown): Promise<void> {
+    if (kind === 'artifact') await this.#addArtifact(params as ParamsOf<Kinds['artifact']>);
     if (kind === 'package') {
       const { name, version = null, absent } = params as ParamsOf<Kinds['package']>;
       if (!absent) this.#packages.set(`${name} ${version}`, { name, version });
     }
-    if (kind === 'container') this.#addImage(params as ParamsOf<Kinds['container']>);
+    if (kind === 'container') await this.#addImage(params as ParamsOf<Kinds['container']>);
     if (kind === 'aptRepository') this.#repositories.add((params as ParamsOf<Kinds['aptRepository']>).name);
   }
 
   /** An image without an archive is pulled from a registry. */
-  #addImage({ image, archive }: ParamsOf<Kinds['container']>): void {
+  async #addImage({ image, archive }: ParamsOf<Kinds['container']>): Promise<void> {
     if (archive === undefined) {
       this.#images.add(image);
       return;
     }
     const sha256 = archive.sha256 as Sha256;
     const name = /([^/:@]+)(:[^/@]+)?@/.exec(image)?.[1] ?? 'image';
-    const stored = this.#services.blobs.sizeOf(sha256);
+    const stored = await this.#services.blobs.sizeOf(sha256);
     this.#artifacts.set(`${name} ${sha256}`, { sha256, name, version: null, url: null, stored, guarded: false });
   }
 
-  #addArtifact({ path, version, sha256, url, headers }: ParamsOf<Kinds['artifact']>): void {
+  async #addArtifact({ path, version, sha256, url, headers }: ParamsOf<Kinds['artifact']>): Promise<void> {
     const { blobs } = this.#services;
     const hash = sha256 as Sha256;
     const name = path.slice(path.lastIndexOf('/') + 1);
-    const stored = blobs.has(hash) ? blobs.sizeOf(hash) : null;
+    const stored = (await blobs.has(hash)) ? await blobs.sizeOf(hash) : null;
     const guarded = Object.keys(headers).length > 0;
     this.#artifacts.set(`${name} ${version} ${sha256}`, {
       sha256: hash,

@@ -1,10 +1,13 @@
 import { type CatalogResource, type HostName, showSource } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { partsOfInstance, resourceId } from '@rolecall/protocol/id-parts';
+import { flatMapAsync } from '../async-arrays.ts';
 import { resourcesIn } from '../content/blobs/resources-in.ts';
 import type { Services } from '../contract/services.ts';
 import { type Applied, appliedByOthers, appliedOf } from '../store/applied.ts';
+import { cached } from './cached.ts';
 import { clashOf } from './conflicts.ts';
+import { mapWithConcurrency } from './map-with-concurrency.ts';
 import type { PreparedInstance } from './prepared.ts';
 
 type Stores = Pick<Services, 'database' | 'blobs'>;
@@ -17,19 +20,25 @@ type Wanted = Pick<PreparedInstance, 'instance' | 'host' | 'catalog' | 'job'>;
  * were checked then.
  * @throws ControllerError `conflict` for the first conflict, with both source locations
  */
-export function rejectCrossSiteConflicts(stores: Stores, site: string, instances: Iterable<Wanted>): void {
-  const others = Map.groupBy(appliedByOthers(stores.database, site), ({ instance }) => partsOfInstance(instance).host);
+export async function rejectCrossSiteConflicts(
+  stores: Stores,
+  site: string,
+  instances: Iterable<Wanted>,
+): Promise<void> {
+  const others = Map.groupBy(
+    await appliedByOthers(stores.database, site),
+    ({ instance }) => partsOfInstance(instance).host,
+  );
   if (others.size === 0) return;
-  const applied = appliedOf(stores.database, site);
-  const theirs = new Map<HostName, ForeignResources>();
-  for (const { instance, host, catalog, job } of instances) {
+  const applied = await appliedOf(stores.database, site);
+  const theirs = new Map<HostName, Promise<ForeignResources>>();
+  await mapWithConcurrency([...instances], async ({ instance, host, catalog, job }) => {
     const onHost = others.get(host);
-    if (onHost === undefined || catalog === null || job !== null || applied.get(instance) === catalog) continue;
-    const known = theirs.get(host) ?? resourcesOf(stores, onHost);
-    theirs.set(host, known);
-    for (const own of resourcesIn(stores.blobs, catalog))
+    if (onHost === undefined || catalog === null || job !== null || applied.get(instance) === catalog) return;
+    const known = await cached(theirs, host, () => resourcesOf(stores, onHost));
+    for (const own of await resourcesIn(stores.blobs, catalog))
       for (const other of known.get(idOf(own)) ?? []) refuseDifferent(own, instance, other);
-  }
+  });
 }
 
 interface ForeignResource {
@@ -40,9 +49,11 @@ interface ForeignResource {
 /** Other sites' resources, keyed by resource id. Several sites may declare parts of the same file. */
 type ForeignResources = ReadonlyMap<string, readonly ForeignResource[]>;
 
-const resourcesOf = (stores: Stores, onHost: readonly ForeignInstance[]): ForeignResources =>
+const resourcesOf = async (stores: Stores, onHost: readonly ForeignInstance[]): Promise<ForeignResources> =>
   Map.groupBy(
-    onHost.flatMap((by) => resourcesIn(stores.blobs, by.catalog).map((resource) => ({ by, resource }))),
+    await flatMapAsync(onHost, async (by) =>
+      (await resourcesIn(stores.blobs, by.catalog)).map((resource) => ({ by, resource })),
+    ),
     ({ resource }) => idOf(resource),
   );
 

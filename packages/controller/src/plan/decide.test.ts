@@ -1,6 +1,6 @@
 import type { HostName, JsonObject, SiteDocument, UseName } from '@rolecall/protocol';
 import type { Services } from '../contract/services.ts';
-import { Database } from '../store/database.ts';
+import { openSqlite } from '../store/sqlite/engine.ts';
 import { decide } from './decide.ts';
 import type { Evaluator } from './evaluator/evaluator.ts';
 import type { PreparedUse } from './prepared.ts';
@@ -10,9 +10,9 @@ const ROLE = { name: 'base', has: ['observe', 'decide', 'resources'] };
 
 /** Runs `decide` with host `a` connected and host `b` offline. */
 async function decided(cluster: { readonly together: boolean; readonly maxUnavailable: number }) {
-  using database = new Disposable();
+  const database = await openSqlite(':memory:');
   const services = {
-    database: database.of,
+    database,
     secrets: { sealFor: () => [] },
     hub: {
       isLinked: (host: string) => host === 'a',
@@ -27,14 +27,9 @@ async function decided(cluster: { readonly together: boolean; readonly maxUnavai
   const peers = HOSTS.map((name) => ({ name, address: '10.0.0.1', labels: {}, facts: {} }));
   const context = { use: 'base' as UseName, params: {}, peers, record: null, decided: {} };
   const site = { name: 'site', moved: { uses: {}, hosts: {} } } as unknown as SiteDocument;
-  return await decide(services, evaluator, { site, observes: true, asked: false }, use, context as never);
-}
-
-class Disposable {
-  readonly of = new Database(':memory:');
-  [Symbol.dispose](): void {
-    this.of.close();
-  }
+  return await decide(services, evaluator, { site, observes: true, asked: false }, use, context as never).finally(() =>
+    database.close(),
+  );
 }
 
 test('an offline host does not block the others if the role is not a cluster', async () => {

@@ -36,7 +36,7 @@ export async function decide(
 ): Promise<Decision> {
   // To a role, a formed cluster without observations looks lost, so a cluster that is not queried is treated as new.
   const isNew = anew === before.use || !observes;
-  const known = isNew ? null : recordFor(services.database, site, before.use);
+  const known = isNew ? null : await recordFor(services.database, site, before.use);
   const founder = hosts[0] as HostName;
   const record = known ?? { founder, formed: false };
   // For a new cluster, `observe` and `decide` must see a null record. Later calls get the new one.
@@ -49,7 +49,7 @@ export async function decide(
     ? await evaluator.ask({
         call: 'decide',
         ...asking,
-        answers: isNew ? answers : withAppliedHosts(services, site, before.use, answers),
+        answers: isNew ? answers : await withAppliedHosts(services, site, before.use, answers),
       })
     : {};
   const context = { ...before, record, decided };
@@ -75,12 +75,17 @@ export async function decideAgain(
   context: UseContext,
 ): Promise<UseContext> {
   const asking = { ...context, decided: {} };
-  const answers = withAppliedHosts(services, site, context.use, await observe(services, evaluator, asking));
+  const answers = await withAppliedHosts(services, site, context.use, await observe(services, evaluator, asking));
   return { ...context, decided: await evaluator.ask({ call: 'decide', ...asking, answers }) };
 }
 
-function withAppliedHosts({ database }: Services, site: SiteDocument, use: UseName, answers: Answers): Answers {
-  const entries = appliedHosts(database, site, use).map((host) => [host, { is: 'value', value: true }]);
+async function withAppliedHosts(
+  { database }: Services,
+  site: SiteDocument,
+  use: UseName,
+  answers: Answers,
+): Promise<Answers> {
+  const entries = (await appliedHosts(database, site, use)).map((host) => [host, { is: 'value', value: true }]);
   return { ...answers, [APPLIED_ON]: Object.fromEntries(entries) };
 }
 

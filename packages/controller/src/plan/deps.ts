@@ -4,6 +4,7 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Services } from '../contract/services.ts';
 import { openEvaluations } from '../store/evaluations.ts';
 import { type Evaluator, openEvaluator } from './evaluator/evaluator.ts';
+import { type LazyEvaluator, lazyEvaluator } from './evaluator/lazy-evaluator.ts';
 
 /** Maximum number of open evaluators. The least recently used one is closed first. */
 const MAX_OPEN = 8;
@@ -11,24 +12,27 @@ const MAX_OPEN = 8;
 /** Dependencies of planning. */
 export interface PlanDeps {
   readonly services: Services;
-  /**
-   * Returns the evaluator for a stored bundle.
-   * @throws ControllerError `no_bundle`
-   */
+  /** Returns the evaluator for a stored bundle. Its calls reject with `no_bundle` if the bundle is missing. */
   evaluatorOf(bundle: Sha256): Evaluator;
 }
 
 export function openPlanDeps(services: Services): PlanDeps & { close(): Promise<void> } {
-  const open = new Map<Sha256, Evaluator>();
+  const open = new Map<Sha256, LazyEvaluator>();
   const evaluations = openEvaluations(services.database);
   return {
     services,
     evaluatorOf(bundle) {
-      // An open evaluator can outlive its blob. Looking up the blob also protects it from garbage collection.
-      if (!services.blobs.has(bundle)) throw noBundle(bundle);
       const known =
         open.get(bundle) ??
-        openEvaluator(contentOf(services, bundle), { root: join(services.data, 'bundles'), evaluations });
+        lazyEvaluator(bundle, {
+          check: async () => {
+            if (!(await services.blobs.has(bundle))) throw noBundle(bundle);
+          },
+          open: async () =>
+            openEvaluator(await contentOf(services, bundle), { root: join(services.data, 'bundles'), evaluations }),
+        });
+      // An open evaluator can outlive its blob. Looking up the blob also protects it from garbage collection.
+      known.recheck();
       open.delete(bundle);
       open.set(bundle, known);
       for (const [old, evaluator] of [...open].slice(0, -MAX_OPEN)) {
@@ -44,8 +48,8 @@ export function openPlanDeps(services: Services): PlanDeps & { close(): Promise<
 }
 
 /** @throws ControllerError `no_bundle` */
-export function contentOf({ blobs }: Pick<Services, 'blobs'>, bundle: Sha256): Uint8Array {
-  const content = blobs.get(bundle);
+export async function contentOf({ blobs }: Pick<Services, 'blobs'>, bundle: Sha256): Promise<Uint8Array> {
+  const content = await blobs.get(bundle);
   if (content !== undefined) return content;
   throw noBundle(bundle);
 }

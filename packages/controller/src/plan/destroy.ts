@@ -8,8 +8,8 @@ import { formerInstances } from './previous-instances.ts';
 export async function prepareDestroy(deps: PlanDeps, bundle: Sha256, limit: string | null): Promise<Prepared> {
   const evaluator = deps.evaluatorOf(bundle);
   const site = { ...(await evaluator.ask({ call: 'site' })), hosts: {}, uses: [] };
-  const { gone, notes } = formerInstances(deps.services, site, () => false);
-  const limited = limit === null ? undefined : new Set(deps.services.selectHosts(limit));
+  const { gone, notes } = await formerInstances(deps.services, site, () => false);
+  const limited = limit === null ? undefined : new Set(await deps.services.selectHosts(limit));
   const instances = gone.filter(({ host }) => limited?.has(host) ?? true);
   return { site, graph: emptyGraph, evaluator, decisions: [], notes, instances };
 }

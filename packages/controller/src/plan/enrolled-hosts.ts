@@ -26,14 +26,14 @@ export interface BundleParts {
   readonly pinned: readonly HostName[] | undefined;
 }
 
-export function partsOfBundle(store: Store, bundle: Sha256): BundleParts {
-  const archive = decodeArchive(contentOf(store, bundle));
+export async function partsOfBundle(store: Store, bundle: Sha256): Promise<BundleParts> {
+  const archive = decodeArchive(await contentOf(store, bundle));
   return { code: archive.enrolled === undefined ? bundle : codeOf(archive), pinned: archive.enrolled };
 }
 
 /** Stores a copy of a bundle in which `enrolled()` stands for these hosts, and returns its hash. */
-export function pinHosts(store: Store, bundle: Sha256, hosts: Iterable<HostName>): Sha256 {
-  const archive = decodeArchive(contentOf(store, bundle));
+export async function pinHosts(store: Store, bundle: Sha256, hosts: Iterable<HostName>): Promise<Sha256> {
+  const archive = decodeArchive(await contentOf(store, bundle));
   return store.blobs.put(encodeArchive({ ...archive, enrolled: [...new Set(hosts)].sort() }));
 }
 
@@ -78,10 +78,10 @@ export function matcherOf(groups: readonly Group[]): (host: StoredHost) => boole
 export async function withEnrolledHosts(deps: PlanDeps, bundle: Sha256): Promise<Sha256> {
   const { services } = deps;
   const site = await deps.evaluatorOf(bundle).ask({ call: 'site' });
-  if (site.enrolled === undefined || partsOfBundle(services, bundle).pinned !== undefined) return bundle;
+  if (site.enrolled === undefined || (await partsOfBundle(services, bundle)).pinned !== undefined) return bundle;
   const matches = matcherOf(site.enrolled);
   const current = new Set(hostsOfSite(services.database, site.name));
-  const members = [...appliedOf(services.database, site.name).keys()].map(partsOfInstance);
+  const members = [...(await appliedOf(services.database, site.name)).keys()].map(partsOfInstance);
   const withState = new Set(members.filter(({ use }) => isStateful(site, use)).map(({ host }) => host));
   const isSelected = (host: StoredHost): boolean => {
     // The query must neither remove a host that the operator cannot see, nor reveal its labels.

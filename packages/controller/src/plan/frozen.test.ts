@@ -4,7 +4,8 @@ import { join } from 'node:path';
 import type { InstanceId, JsonObject, RunId, Sha256 } from '@rolecall/protocol';
 import { appliedChanges } from '../run/drive/applied-changes.ts';
 import { commit } from '../store/commit.ts';
-import { Database } from '../store/database.ts';
+import type { Database } from '../store/database.ts';
+import { openSqlite } from '../store/sqlite/engine.ts';
 import { rejectFrozenChanges } from './frozen.ts';
 
 const id = (name: string) => name as InstanceId;
@@ -12,59 +13,59 @@ const created = { site: 'wire', run: 'r-1' as RunId, intent: { is: 'apply' } } a
 
 let dir: string;
 let database: Database;
-beforeEach(() => {
+beforeEach(async () => {
   dir = mkdtempSync(join(tmpdir(), 'rolecall-frozen-'));
-  database = new Database(join(dir, 'store.db'));
+  database = await openSqlite(join(dir, 'store.db'));
 });
-afterEach(() => {
-  database.close();
+afterEach(async () => {
+  await database.close();
   rmSync(dir, { recursive: true });
 });
 
-const started = (instance: string, frozen: JsonObject | null, formerly: readonly string[] = []) => {
-  const changes = appliedChanges(
+const started = async (instance: string, frozen: JsonObject | null, formerly: readonly string[] = []) => {
+  const changes = await appliedChanges(
     database,
     { created },
     { instance: id(instance), after: [], becomes: 'a'.repeat(64) as Sha256, formerly: formerly.map(id) },
     { frozen },
   );
-  commit(database, ...changes);
+  await commit(database, ...changes);
 };
-const check = (desired: JsonObject | null, ...names: readonly string[]) =>
+const check = async (desired: JsonObject | null, ...names: readonly string[]) =>
   rejectFrozenChanges(database, { site: 'wire', names: names.map(id), at: null }, desired);
 
 describe('frozen settings', () => {
-  test('can have any value before the first start', () => {
-    expect(() => check({ clusterName: 'wire' }, 'cassandra@db-1')).not.toThrow();
+  test('can have any value before the first start', async () => {
+    await expect(check({ clusterName: 'wire' }, 'cassandra@db-1')).resolves.toBeUndefined();
   });
 
-  test('cannot change afterwards, and the error shows both values', () => {
-    started('cassandra@db-1', { clusterName: 'wire', rack: 'a' });
-    expect(() => check({ clusterName: 'wire', rack: 'a' }, 'cassandra@db-1')).not.toThrow();
-    expect(() => check({ clusterName: 'wire', rack: 'b' }, 'cassandra@db-1')).toThrow(
+  test('cannot change afterwards, and the error shows both values', async () => {
+    await started('cassandra@db-1', { clusterName: 'wire', rack: 'a' });
+    await expect(check({ clusterName: 'wire', rack: 'a' }, 'cassandra@db-1')).resolves.toBeUndefined();
+    await expect(check({ clusterName: 'wire', rack: 'b' }, 'cassandra@db-1')).rejects.toThrow(
       'cannot change rack of cassandra@db-1 from "a" to "b" after its first start',
     );
   });
 
-  test('are compared ignoring key order but not array order', () => {
-    started('cassandra@db-1', { seeds: { a: 1, b: [1, 2] } });
-    expect(() => check({ seeds: { b: [1, 2], a: 1 } }, 'cassandra@db-1')).not.toThrow();
-    expect(() => check({ seeds: { a: 1, b: [2, 1] } }, 'cassandra@db-1')).toThrow('seeds');
+  test('are compared ignoring key order but not array order', async () => {
+    await started('cassandra@db-1', { seeds: { a: 1, b: [1, 2] } });
+    await expect(check({ seeds: { b: [1, 2], a: 1 } }, 'cassandra@db-1')).resolves.toBeUndefined();
+    await expect(check({ seeds: { a: 1, b: [2, 1] } }, 'cassandra@db-1')).rejects.toThrow('seeds');
   });
 
-  test('keep their first recorded value, although a role may add new ones', () => {
-    started('cassandra@db-1', { rack: 'a' });
-    started('cassandra@db-1', { rack: 'b', tokens: 16 });
-    started('cassandra@db-1', null);
-    expect(() => check({ rack: 'b' }, 'cassandra@db-1')).toThrow('"a"');
-    expect(() => check({ rack: 'a', tokens: 8 }, 'cassandra@db-1')).toThrow('tokens');
+  test('keep their first recorded value, although a role may add new ones', async () => {
+    await started('cassandra@db-1', { rack: 'a' });
+    await started('cassandra@db-1', { rack: 'b', tokens: 16 });
+    await started('cassandra@db-1', null);
+    await expect(check({ rack: 'b' }, 'cassandra@db-1')).rejects.toThrow('"a"');
+    await expect(check({ rack: 'a', tokens: 8 }, 'cassandra@db-1')).rejects.toThrow('tokens');
   });
 
-  test('follow an instance that is renamed', () => {
-    started('cassandra@db-1', { rack: 'a' });
-    expect(() => check({ rack: 'b' }, 'store@db-1', 'cassandra@db-1')).toThrow('"a"');
-    started('store@db-1', { rack: 'a' }, ['cassandra@db-1']);
-    expect(() => check({ rack: 'b' }, 'store@db-1')).toThrow('"a"');
-    expect(() => check({ rack: 'b' }, 'cassandra@db-1')).not.toThrow();
+  test('follow an instance that is renamed', async () => {
+    await started('cassandra@db-1', { rack: 'a' });
+    await expect(check({ rack: 'b' }, 'store@db-1', 'cassandra@db-1')).rejects.toThrow('"a"');
+    await started('store@db-1', { rack: 'a' }, ['cassandra@db-1']);
+    await expect(check({ rack: 'b' }, 'store@db-1')).rejects.toThrow('"a"');
+    await expect(check({ rack: 'b' }, 'cassandra@db-1')).resolves.toBeUndefined();
   });
 });

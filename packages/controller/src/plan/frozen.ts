@@ -26,10 +26,14 @@ interface Owner {
 /**
  * @throws ControllerError `frozen` if the site changes a setting that has been fixed since the instance's first start
  */
-export function rejectFrozenChanges(database: Database, { site, names, at }: Owner, desired: JsonObject | null): void {
+export async function rejectFrozenChanges(
+  database: Database,
+  { site, names, at }: Owner,
+  desired: JsonObject | null,
+): Promise<void> {
   if (desired === null) return;
   for (const name of names) {
-    const recorded = appliedFrozen(database, site, name) ?? {};
+    const recorded = (await appliedFrozen(database, site, name)) ?? {};
     const changed = Object.keys(recorded).find((key) => key in desired && !isSame(recorded[key], desired[key]));
     if (changed === undefined) continue;
     const [oldValue, newValue] = [JSON.stringify(recorded[changed]), JSON.stringify(desired[changed])];

@@ -28,7 +28,7 @@ export const identityPaths = (site: SiteDocument, use: UseName): readonly string
  */
 export async function refuseLost(services: Services, owner: Owner, paths: readonly string[]): Promise<void> {
   if (paths.length === 0 || !services.hub.isLinked(owner.host)) return;
-  const known = identitiesOf(services.database, owner.site, owner.names).filter(
+  const known = (await identitiesOf(services.database, owner.site, owner.names)).filter(
     ({ path, restore }) => !restore && paths.includes(path),
   );
   if (known.length === 0) return;
@@ -51,8 +51,9 @@ export async function refuseLost(services: Services, owner: Owner, paths: readon
 export async function refuseCopied(services: Services, owner: Owner, paths: readonly string[]): Promise<void> {
   const { database, hub } = services;
   if (paths.length === 0 || !hub.isLinked(owner.host)) return;
-  const own = new Set(identitiesOf(database, owner.site, owner.names).map(({ path }) => path));
-  const others = allIdentities(database).filter(
+  const own = new Set((await identitiesOf(database, owner.site, owner.names)).map(({ path }) => path));
+  if (paths.every((path) => own.has(path))) return;
+  const others = (await allIdentities(database)).filter(
     ({ path, instance }) => paths.includes(path) && !own.has(path) && partsOfInstance(instance).host !== owner.host,
   );
   const checkedPaths = [...new Set(others.map(({ path }) => path))];
@@ -89,15 +90,15 @@ function identityError(
 }
 
 /** Inserts restored and inherited identity files into an instance's resources, before the first service or command. */
-export function withRestored(
+export async function withRestored(
   { database }: Services,
   { site, names }: Owner,
   declared: readonly Declared[],
   source: Source,
   inherited: readonly Identity[] = [],
-): readonly Declared[] {
+): Promise<readonly Declared[]> {
   const paths = new Set(inherited.map(({ path }) => path));
-  const own = identitiesOf(database, site, names).filter(({ restore, path }) => restore && !paths.has(path));
+  const own = (await identitiesOf(database, site, names)).filter(({ restore, path }) => restore && !paths.has(path));
   const toRestore = [...own, ...inherited];
   const first = declared.findIndex(({ kind }) => kind === 'service' || kind === 'command');
   const at = first === -1 ? declared.length : first;
@@ -109,14 +110,14 @@ export function withRestored(
  * transferred them.
  * @throws ControllerError `no_backup` if any of the files has no backup
  */
-export function inheritedFrom(
+export async function inheritedFrom(
   { database, secrets }: Services,
   { site, names, instance }: Owner,
   from: InstanceId,
   paths: readonly string[],
-): readonly Identity[] {
-  const known = identitiesOf(database, site, [from]);
-  if (known.length === 0 && identitiesOf(database, site, names).length > 0) return [];
+): Promise<readonly Identity[]> {
+  const known = await identitiesOf(database, site, [from]);
+  if (known.length === 0 && (await identitiesOf(database, site, names)).length > 0) return [];
   const missing = paths.find((path) => {
     const identity = known.find((file) => file.path === path);
     return identity === undefined || secrets.look(identity.secret, () => true) === undefined;

@@ -15,12 +15,12 @@ const MAX_CACHED = 1_000;
  * image whose manifest digest `image` references.
  * @throws ControllerError `other_image` if the archive has no such image, or `no_image` if it is not an image archive
  */
-export function withImageId<R extends Declared>(blobs: BlobGrants, resource: R): R {
+export async function withImageId<R extends Declared>(blobs: BlobGrants, resource: R): Promise<R> {
   if (resource.kind !== 'container') return resource;
   const params = resource.params as unknown as ContainerParams;
   const { archive } = params;
   // A missing archive is reported later, when the catalog's blobs are granted.
-  if (archive === undefined || !blobs.has(archive.sha256 as Sha256)) return resource;
+  if (archive === undefined || !(await blobs.has(archive.sha256 as Sha256))) return resource;
   const id = idIn(imagesOf(blobs, archive.sha256 as Sha256, resource), params, archive, resource);
   return { ...resource, params: { ...resource.params, archive: { ...archive, id } } };
 }

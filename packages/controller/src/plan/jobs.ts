@@ -12,6 +12,7 @@ import type {
 import { canonical } from '@rolecall/protocol/canonical';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { instanceId, jobId, jobOf, jobOn, partsOfInstance } from '@rolecall/protocol/id-parts';
+import { flatMapAsync } from '../async-arrays.ts';
 import type { Services } from '../contract/services.ts';
 import type { Database } from '../store/database.ts';
 import { type JobRecord, jobRecord, lastSuccessWith } from '../store/jobs.ts';
@@ -60,12 +61,12 @@ export async function jobFor(
 }
 
 /** Stores the catalog with which a member runs a job. */
-export const storeJob = (
+export const storeJob = async (
   services: Services,
   use: UseName,
   { job, run }: Pick<JobDocument, 'job'> & { readonly run: readonly Declared[] },
   host: HostName,
-): StoredCatalog => storeCatalog(services, { host, instance: jobOn(use, job, host) }, run);
+): Promise<StoredCatalog> => storeCatalog(services, { host, instance: jobOn(use, job, host) }, run);
 
 interface JobScope {
   readonly hosts: readonly HostName[];
@@ -78,14 +79,14 @@ interface JobScope {
  * Turns a use's jobs into run nodes. Each depends on the jobs in its `after` list, and on all members. A job that runs
  * before the members has their dependencies instead.
  */
-export function prepareJobs(
+export async function prepareJobs(
   services: Services,
   { use, context }: Use,
   documents: readonly JobDocument[],
   { hosts, limited, upstream }: JobScope,
-): readonly PreparedInstance[] {
+): Promise<readonly PreparedInstance[]> {
   if (context === null) return [];
-  return documents.flatMap((document): PreparedInstance[] => {
+  return flatMapAsync(documents, async (document): Promise<PreparedInstance[]> => {
     const eligible = membersFor(document, context, limited);
     const [first] = eligible;
     if (first === undefined) return [];
@@ -93,7 +94,7 @@ export function prepareJobs(
     return [
       {
         ...base(use, document, document.beforeRollout ? upstream : hosts.map((host) => instanceId(use, host))),
-        ...storeJob(services, use, document, first),
+        ...(await storeJob(services, use, document, first)),
         host: first,
         parts: [],
         context,
@@ -147,11 +148,16 @@ const nodeOf = (use: UseName, document: JobDocument, hosts: readonly HostName[])
 });
 
 /** Returns a job's stored result, falling back to the former name of its use. */
-export function recordOfJob(database: Database, site: SiteDocument, use: string, job: string): JobRecord | undefined {
+export async function recordOfJob(
+  database: Database,
+  site: SiteDocument,
+  use: string,
+  job: string,
+): Promise<JobRecord | undefined> {
   const former = Object.entries(site.moved.uses).find(([, to]) => to === use)?.[0];
   return (
-    jobRecord(database, site.name, use, job) ??
-    (former === undefined ? undefined : jobRecord(database, site.name, former, job))
+    (await jobRecord(database, site.name, use, job)) ??
+    (former === undefined ? undefined : await jobRecord(database, site.name, former, job))
   );
 }
 
@@ -163,14 +169,14 @@ export const hasSucceeded = (record: JobRecord | undefined, key: string | null):
   lastSuccessWith(record, key) !== undefined;
 
 /** Returns the outputs of a use's jobs by name, omitting jobs that have not succeeded yet. */
-export function jobOutputsOf(
+export async function jobOutputsOf(
   database: Database,
   site: SiteDocument,
   { use, jobs }: Pick<PreparedUse, 'use' | 'jobs'>,
-): Readonly<Record<string, Json>> {
+): Promise<Readonly<Record<string, Json>>> {
   return Object.fromEntries(
-    jobs.flatMap(({ job, key, gives }) => {
-      const record = recordOfJob(database, site, use, job);
+    await flatMapAsync(jobs, async ({ job, key, gives }) => {
+      const record = await recordOfJob(database, site, use, job);
       return gives && hasSucceeded(record, key) && record.output !== undefined ? [[job, record.output]] : [];
     }),
   );

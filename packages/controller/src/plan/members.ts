@@ -4,24 +4,27 @@ import { WITHHELD_ADDRESS, WITHHELD_FACTS } from '@rolecall/protocol/withheld';
 import type { Services } from '../contract/services.ts';
 import type { DocumentFor } from '../query/evaluate.ts';
 import { isNameOrLabel } from '../query/names-only.ts';
-import { documentFor, type HostView, viewHosts } from '../query/select.ts';
+import { documentFor, loadPaths, viewHosts } from '../query/select.ts';
 import { isAppliedOn } from '../store/applied-catalogs.ts';
 import { factsOf } from '../store/facts.ts';
 import { findHost } from '../store/hosts.ts';
+import { selectingPaths } from './graph/matching-hosts.ts';
 
 /** Merges a host's labels from enrollment and from the site. The site takes precedence. */
 export function labelsFor(services: Services, site: SiteDocument, host: HostName): Readonly<Record<string, string>> {
   return { ...findHost(services.database, host)?.labels, ...site.hosts[host]?.labels };
 }
 
-/** Returns an accessor for hosts' facts, with this site's labels. Facts are loaded lazily. */
-export function factsAccessorFor(
+/** Returns an accessor for the facts by which the site's uses select hosts, with this site's labels. */
+export async function factsAccessorFor(
   { database, hub, scope }: Services,
   site: SiteDocument,
-): (host: HostName) => DocumentFor | undefined {
-  let views: ReadonlyMap<string, HostView> | undefined;
+): Promise<(host: HostName) => DocumentFor | undefined> {
+  const usesFacts = site.uses.some(({ select }) => select.by === 'facts');
+  const loaded = usesFacts ? await viewHosts(database, hub.isLinked, Object.keys(site.hosts)) : [];
+  await loadPaths(loaded, site.uses.flatMap(selectingPaths));
+  const views = new Map(loaded.map((view) => [view.host.name, view]));
   return (host) => {
-    views ??= new Map(viewHosts(database, hub.isLinked, Object.keys(site.hosts)).map((view) => [view.host.name, view]));
     const view = views.get(host);
     if (view === undefined || view.host.revoked) return undefined;
     const labelled = { ...view, labels: { ...view.host.labels, ...site.hosts[host]?.labels } };
@@ -35,18 +38,26 @@ const unknownAt = (path: string): Json => ({
 });
 
 /** Returns a host as roles see it, from stored facts, or undefined if it has never connected. */
-export function memberOf(
+export async function memberOf(
   services: Services,
   site: SiteDocument,
   name: HostName,
   like: HostName | null = null,
-): Member | undefined {
-  return seenMember(services, site, name) ?? (like === null ? undefined : modeledMember(services, site, name, like));
+): Promise<Member | undefined> {
+  return (
+    (await seenMember(services, site, name)) ??
+    (like === null ? undefined : await modeledMember(services, site, name, like))
+  );
 }
 
 /** Models a host that has never connected on the host `like`. Only for operations that do not touch the host. */
-function modeledMember(services: Services, site: SiteDocument, name: HostName, like: HostName): Member | undefined {
-  const model = seenMember(services, { ...site, hosts: {} }, like);
+async function modeledMember(
+  services: Services,
+  site: SiteDocument,
+  name: HostName,
+  like: HostName,
+): Promise<Member | undefined> {
+  const model = await seenMember(services, { ...site, hosts: {} }, like);
   if (model === undefined) return undefined;
   // Assign each host a distinct placeholder address, starting in the RFC 5737 documentation range.
   const number = Object.keys(site.hosts).sort().indexOf(name);
@@ -54,9 +65,9 @@ function modeledMember(services: Services, site: SiteDocument, name: HostName, l
   return { ...model, name, address, labels: { ...site.hosts[name]?.labels } };
 }
 
-function seenMember(services: Services, site: SiteDocument, name: HostName): Member | undefined {
+async function seenMember(services: Services, site: SiteDocument, name: HostName): Promise<Member | undefined> {
   const host = findHost(services.database, name);
-  const stored = factsOf(services.database, name);
+  const stored = await factsOf(services.database, name);
   if (host === undefined || host.revoked || stored === undefined) return undefined;
   // Omit volatile facts and those that roles change themselves. A role's output must not vary over time, or as a result
   // of being applied.

@@ -11,17 +11,21 @@ export function presentName({ moved }: SiteDocument, former: InstanceId): Instan
 }
 
 /** Returns a cluster's stored record, falling back to its former name. */
-export function recordFor(database: Database, site: SiteDocument, use: UseName): ClusterRecord | null {
+export async function recordFor(database: Database, site: SiteDocument, use: UseName): Promise<ClusterRecord | null> {
   const former = Object.entries(site.moved.uses).find(([, to]) => to === use)?.[0];
   const record =
-    clusterRecord(database, site.name, use) ??
-    (former === undefined ? null : clusterRecord(database, site.name, former));
+    (await clusterRecord(database, site.name, use)) ??
+    (former === undefined ? null : await clusterRecord(database, site.name, former));
   return record === null ? null : { ...record, founder: site.moved.hosts[record.founder] ?? record.founder };
 }
 
 /** Returns the hosts that a use has been applied on, under their current names. */
-export const appliedHosts = (database: Database, site: SiteDocument, use: UseName): readonly HostName[] =>
-  [...appliedOf(database, site.name).keys()]
+export const appliedHosts = async (
+  database: Database,
+  site: SiteDocument,
+  use: UseName,
+): Promise<readonly HostName[]> =>
+  [...(await appliedOf(database, site.name)).keys()]
     .map((instance) => partsOfInstance(presentName(site, instance)))
     .flatMap((parts) => (parts.use === use ? [parts.host] : []));
 

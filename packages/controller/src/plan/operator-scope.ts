@@ -1,6 +1,7 @@
 import { Catalog, type CatalogResource, type HostName, type Sha256 } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { coversSecret } from '@rolecall/protocol/grant-rights';
+import { flatMapAsync } from '../async-arrays.ts';
 import { missingRight } from '../auth/operators/access.ts';
 import { uploadingHost } from '../auth/operators/backups.ts';
 import { coversCertificateName } from '../auth/operators/certificate-names.ts';
@@ -38,25 +39,25 @@ export class OperatorScope implements SiteScope {
     return this.#operators.every((rights) => rights.knowsSecret(name));
   }
 
-  checkSecrets(host: HostName, names: readonly string[]): void {
+  async checkSecrets(host: HostName, names: readonly string[]): Promise<void> {
     for (const name of names) {
       const denied = this.#operators.find((rights) => !allowsSecret(rights, host, name));
-      if (denied === undefined || this.#hasSecret(host, name)) continue;
+      if (denied === undefined || (await this.#hasSecret(host, name))) continue;
       throw missingRight(denied.operator, `use the secret ${name} on ${host}`, '--secrets PATTERNS');
     }
   }
 
-  checkCertificates(host: HostName, resources: Catalog['resources']): void {
+  async checkCertificates(host: HostName, resources: Catalog['resources']): Promise<void> {
     for (const name of resources.flatMap(signedNames)) {
       const denied = this.#operators.find((rights) => !this.#allowsName(rights, host, name));
-      if (denied === undefined || this.#hasCertificate(host, name)) continue;
+      if (denied === undefined || (await this.#hasCertificate(host, name))) continue;
       throw missingRight(denied.operator, `get a certificate for ${name} on ${host}`, '--certificates PATTERNS');
     }
   }
 
-  checkArtifacts(host: HostName, hashes: readonly Sha256[]): void {
+  async checkArtifacts(host: HostName, hashes: readonly Sha256[]): Promise<void> {
     for (const hash of hashes) {
-      const source = uploadingHost(artifactOf(this.#services.database, hash));
+      const source = uploadingHost(await artifactOf(this.#services.database, hash));
       const denied = source && this.#operators.find((rights) => !rights.connects(source, host));
       if (!denied) continue;
       throw new ControllerError(
@@ -83,23 +84,23 @@ export class OperatorScope implements SiteScope {
     return this.#hostsByName.get(name);
   }
 
-  #hasSecret(host: HostName, name: string): boolean {
+  async #hasSecret(host: HostName, name: string): Promise<boolean> {
     const { secrets } = this.#services;
     if (secrets.look(name, () => true) === undefined) return false;
     const version = secrets.versions([name])[0]?.version;
-    return this.#appliedOn(host).some((catalog) =>
+    return (await this.#appliedOn(host)).some((catalog) =>
       catalog.secrets.some((applied) => applied.name === name && applied.version === version),
     );
   }
 
-  #hasCertificate(host: HostName, name: string): boolean {
-    return this.#appliedOn(host).some(({ resources }) => resources.flatMap(signedNames).includes(name));
+  async #hasCertificate(host: HostName, name: string): Promise<boolean> {
+    return (await this.#appliedOn(host)).some(({ resources }) => resources.flatMap(signedNames).includes(name));
   }
 
-  #appliedOn(host: HostName): readonly Catalog[] {
+  async #appliedOn(host: HostName): Promise<readonly Catalog[]> {
     const { database, blobs } = this.#services;
-    return appliedCatalogsOn(database, host).flatMap((hash) => {
-      const bytes = blobs.get(hash);
+    return flatMapAsync(await appliedCatalogsOn(database, host), async (hash) => {
+      const bytes = await blobs.get(hash);
       return bytes === undefined ? [] : [Catalog.parse(JSON.parse(Buffer.from(bytes).toString('utf8')))];
     });
   }

@@ -14,13 +14,13 @@ type DesiredInstance = Pick<PreparedInstance, 'instance' | 'formerly' | 'host' |
  * Checks that a plan does not interfere with other sites on the same hosts.
  * @throws ControllerError `of_another_site` or `conflict` for the first problem
  */
-export function refuseOthers(
+export async function refuseOthers(
   stores: Pick<Services, 'database' | 'blobs'>,
   site: Pick<SiteDocument, 'name' | 'uses'>,
   instances: readonly DesiredInstance[],
-): void {
-  refuseOtherInstances(stores.database, site, instances);
-  rejectCrossSiteConflicts(stores, site.name, instances);
+): Promise<void> {
+  await refuseOtherInstances(stores.database, site, instances);
+  await rejectCrossSiteConflicts(stores, site.name, instances);
 }
 
 /**
@@ -28,12 +28,12 @@ export function refuseOthers(
  * this site would take over the other's instance and remove every resource that it does not declare.
  * @throws ControllerError `of_another_site` for the first such instance
  */
-export function refuseOtherInstances(
+export async function refuseOtherInstances(
   database: Database,
   { name, uses }: Pick<SiteDocument, 'name' | 'uses'>,
   instances: Iterable<Pick<DesiredInstance, 'instance' | 'formerly' | 'job'>>,
-): void {
-  const others = ownedByOthers(database, name);
+): Promise<void> {
+  const others = await ownedByOthers(database, name);
   if (others.size === 0) return;
   for (const { instance, formerly, job } of instances) {
     if (job !== null) continue;
@@ -41,25 +41,25 @@ export function refuseOtherInstances(
     if (owner === undefined) continue;
     const { use } = partsOfInstance(instance);
     const at = uses.find((candidate) => candidate.use === use)?.source;
-    throw new ControllerError('of_another_site', ownershipMessage(database, name, owner), {
+    throw new ControllerError('of_another_site', await ownershipMessage(database, name, owner), {
       at,
       hint: hintFor(name, owner),
     });
   }
 }
 
-function ownershipMessage(
+async function ownershipMessage(
   database: Database,
   site: string,
   { instance, site: other, run, since }: InstanceOwner,
-): string {
+): Promise<string> {
   const day = new Date(since).toISOString().slice(0, 10);
-  const how = isUp(database, other, instance) ? 'applied' : 'started';
+  const how = (await isUp(database, other, instance)) ? 'applied' : 'started';
   return `${instance} belongs to site "${other}" (${how} ${day} in run ${run}), so "${site}" will not change it`;
 }
 
-const isUp = (database: Database, site: string, instance: InstanceId): boolean =>
-  appliedOf(database, site).has(instance);
+const isUp = async (database: Database, site: string, instance: InstanceId): Promise<boolean> =>
+  (await appliedOf(database, site)).has(instance);
 
 const hintFor = (site: string, { instance, site: other }: InstanceOwner): string => {
   const { use, host } = partsOfInstance(instance);

@@ -24,13 +24,13 @@ export const outputOn = (evaluator: Evaluator, context: UseContext, host: HostNa
   evaluator.ask({ call: 'outputs', ...context, host });
 
 /** Returns the last applied outputs of an offline host. Undefined if the host is connected or has no stored outputs. */
-export type LastGiven = (use: string, host: HostName) => Json | undefined;
+export type LastGiven = (use: string, host: HostName) => Promise<Json | undefined>;
 
 /** An offline host keeps the outputs of its last apply, regardless of what has changed since. */
 export const lastGiven =
   (database: Database, site: string, isAway: (host: HostName) => boolean): LastGiven =>
-  (use, host) =>
-    isAway(host) ? appliedOutput(database, site, instanceId(use, host)) : undefined;
+  async (use, host) =>
+    isAway(host) ? await appliedOutput(database, site, instanceId(use, host)) : undefined;
 
 /** Thrown for a reference whose value is not known yet. `after` names the use or job that it depends on. */
 export class NotKnownYet extends Error {
@@ -45,7 +45,7 @@ interface ResolveContext {
   readonly uses: ReadonlyMap<string, PreparedUse>;
   readonly given: LastGiven;
   /** Returns a host of the site as roles see it, or undefined if it has never connected. */
-  memberOf(host: HostName): Member | undefined;
+  memberOf(host: HostName): Promise<Member | undefined>;
   labelsOf(host: HostName): Readonly<Record<string, string>>;
 }
 
@@ -104,7 +104,9 @@ async function resolveOutput(
       ? await evaluator.ask({ call: 'clusterOutputs', ...context })
       : role.has.includes('outputs')
         ? await Promise.all(
-            context.peers.map(({ name }) => given(reference.use, name) ?? outputOn(evaluator, context, name)),
+            context.peers.map(
+              async ({ name }) => (await given(reference.use, name)) ?? outputOn(evaluator, context, name),
+            ),
           )
         : context.peers.map(() => null);
   const path = reference.scope === 'host' ? ['0', ...reference.path] : reference.path;
@@ -112,14 +114,14 @@ async function resolveOutput(
 }
 
 /** Returns the output of a job's last success, provided that it ran with the current key. */
-function jobValue(
+async function jobValue(
   database: Database,
   site: SiteDocument,
   use: PreparedUse | undefined,
   { path, ...from }: Reference,
-): Json {
+): Promise<Json> {
   const [job = '', ...rest] = path;
-  const given = use?.context == null ? {} : jobOutputsOf(database, site, use);
+  const given = use?.context == null ? {} : await jobOutputsOf(database, site, use);
   const value = given[job];
   if (value === undefined) throw new NotKnownYet(`${from.use}.${job}`);
   return rest.reduce<Json>(propertyOf, value);
@@ -131,7 +133,7 @@ async function hostValue(
   { name, path }: HostReference['$host'],
 ): Promise<Json> {
   const declared = site.hosts[name];
-  const member = memberOf(name);
+  const member = await memberOf(name);
   const [key, network] = path;
   const isWithheld = key === 'addressIn' ? areWithheld(member?.facts) : member?.address === WITHHELD_ADDRESS;
   if (isWithheld && key !== 'name') {

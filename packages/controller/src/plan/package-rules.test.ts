@@ -26,34 +26,38 @@ const member = (use: string, changes: readonly Change[], outcome = 'changed', wa
 const declared = [{ name: 'db', version: '1' }];
 const packages = { besides: () => declared } as unknown as DeclaredPackages;
 
-test('an apply is held to the steps of its plan, up to the first change of the package sources', () => {
+test('an apply is held to the steps of its plan, up to the first change of the package sources', async () => {
   const app = member('app', [installing(0, 'curl'), change(3, 'aptRepository', 'vendor')]);
-  expect(packageRulesFor(app, [app], packages)).toEqual({ declared, planned: ['install curl 1'], unknownFrom: 3 });
+  expect(await packageRulesFor(app, [app], packages)).toEqual({
+    declared,
+    planned: ['install curl 1'],
+    unknownFrom: 3,
+  });
 });
 
-test('a plan without package changes allows none', () => {
+test('a plan without package changes allows none', async () => {
   const app = member('app', [change(0, 'file', '/etc/motd')]);
-  expect(packageRulesFor(app, [app], packages)).toEqual({ declared: [], planned: [] });
+  expect(await packageRulesFor(app, [app], packages)).toEqual({ declared: [], planned: [] });
 });
 
-test("updates that another role's pin holds back stay held back in the apply", () => {
+test("updates that another role's pin holds back stay held back in the apply", async () => {
   const app = member('app', [change(0, 'file', '/etc/motd')], 'changed', [{ kind: 'packageUpdates' }]);
-  expect(packageRulesFor(app, [app], packages)).toEqual({ declared, planned: [] });
+  expect(await packageRulesFor(app, [app], packages)).toEqual({ declared, planned: [] });
 });
 
 test.each([
   ['adds a repository', change(0, 'aptRepository', 'vendor')],
   ['changes a pin', change(0, 'file', '/etc/apt/preferences.d/vendor')],
   ['refreshes the lists', installing(0, 'jq', { unknown: 'the lists will be refreshed' })],
-])('if another role on the host %s, the plan has a note and only the declarations bind the apply', (_, other) => {
+])('if another role on the host %s, the plan has a note and only the declarations bind the apply', async (_, other) => {
   const [base, app] = [member('base', [other]), member('app', [installing(0, 'curl')])];
-  expect(packageRulesFor(app, [base, app], packages)).toEqual({ declared });
+  expect(await packageRulesFor(app, [base, app], packages)).toEqual({ declared });
   expect(uncertainTransactionNotes(app, [base, app])).toMatchObject([{ note: expect.stringContaining('base@h1') }]);
 });
 
-test('a host that was offline during the plan is bound only by the declarations', () => {
+test('a host that was offline during the plan is bound only by the declarations', async () => {
   const app = member('app', [], 'unreachable');
-  expect(packageRulesFor(app, [app], packages)).toEqual({ declared });
+  expect(await packageRulesFor(app, [app], packages)).toEqual({ declared });
 });
 
 test("a plan is repeated only if it contradicts another role's declaration", () => {

@@ -13,6 +13,7 @@ import {
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import type { DeclaredPackage, PackageRules } from '@rolecall/protocol/package-rules';
 import { changesPackageSources, isPackageKind, stepId, transactionsOf } from '@rolecall/protocol/package-transaction';
+import { flatMapAsync } from '../async-arrays.ts';
 import { resourcesIn } from '../content/blobs/resources-in.ts';
 import type { Services } from '../contract/services.ts';
 import { appliedByOthers } from '../store/applied.ts';
@@ -50,7 +51,7 @@ export class DeclaredPackages {
   readonly #services: Pick<Services, 'database' | 'blobs'>;
   readonly #site: string;
   readonly #unselected: Prepared['unselectedPackages'];
-  #applied: ReadonlyMap<HostName, ReturnType<typeof appliedByOthers>> | undefined;
+  #applied: Promise<ReadonlyMap<HostName, Awaited<ReturnType<typeof appliedByOthers>>>> | undefined;
 
   constructor(
     services: Pick<Services, 'database' | 'blobs'>,
@@ -63,18 +64,21 @@ export class DeclaredPackages {
   }
 
   /** `onHost` lists the run's instances on the same host. Their new catalogs take the place of the applied ones. */
-  besides(own: InstanceId, onHost: readonly Member[]): DeclaredPackage[] {
+  async besides(own: InstanceId, onHost: readonly Member[]): Promise<DeclaredPackage[]> {
     const { database, blobs } = this.#services;
     // No site has an empty name, so this returns the instances of all sites.
-    this.#applied ??= Map.groupBy(appliedByOthers(database, ''), ({ instance }) => partsOfInstance(instance).host);
+    this.#applied ??= appliedByOthers(database, '').then((all) =>
+      Map.groupBy(all, ({ instance }) => partsOfInstance(instance).host),
+    );
     const known = onHost.filter(({ catalog }) => catalog !== null);
     const superseded = new Set([own, ...known.flatMap(({ instance, formerly }) => [instance, ...formerly])]);
     const { host } = partsOfInstance(own);
-    const applied = (this.#applied.get(host) ?? []).filter(
+    const applied = ((await this.#applied).get(host) ?? []).filter(
       ({ site, instance }) => site !== this.#site || !superseded.has(instance),
     );
-    const resources = [...known.filter(({ instance }) => instance !== own), ...applied].flatMap(({ catalog }) =>
-      catalog === null ? [] : resourcesIn(blobs, catalog),
+    const resources = await flatMapAsync(
+      [...known.filter(({ instance }) => instance !== own), ...applied],
+      async ({ catalog }) => (catalog === null ? [] : await resourcesIn(blobs, catalog)),
     );
     const packages = [...packagesIn(resources), ...(this.#unselected?.get(host) ?? [])];
     return packages.toSorted((a, b) => rankOf(a) - rankOf(b)).slice(0, MAX_DECLARED_PACKAGES);
@@ -108,20 +112,20 @@ const listsChangedBy = (own: InstanceId, onHost: readonly PlannedMember[]): Inst
   onHost.find(({ instance, planned }) => instance !== own && planned?.changes.some(mayChangeLists))?.instance;
 
 /** Returns the rules that hold an instance's apply to the transactions in its plan. */
-export function packageRulesFor(
+export async function packageRulesFor(
   { instance, planned }: PlannedMember,
   onHost: readonly (Member & PlannedMember)[],
   packages: DeclaredPackages,
-): PackageRules {
+): Promise<PackageRules> {
   const wasRead = planned?.outcome === 'changed' || planned?.outcome === 'ok';
   if (!wasRead || listsChangedBy(instance, onHost) !== undefined)
-    return { declared: packages.besides(instance, onHost) };
+    return { declared: await packages.besides(instance, onHost) };
   const unknownFrom = planned.changes.find(mayChangeLists)?.index;
   // A warning about held-back updates means that the plan may depend on another role's pins without having a change.
   const involvesPackages =
     unknownFrom !== undefined || [...planned.changes, ...planned.warnings].some(({ kind }) => isPackageKind(kind));
   return {
-    declared: involvesPackages ? packages.besides(instance, onHost) : [],
+    declared: involvesPackages ? await packages.besides(instance, onHost) : [],
     planned: [...new Set(stepsIn(planned.changes).map(stepId))].slice(0, MAX_PLANNED_STEPS),
     ...(unknownFrom !== undefined && { unknownFrom }),
   };

@@ -5,32 +5,34 @@ import { join } from 'node:path';
 import type { Declared, Sha256 } from '@rolecall/protocol';
 import { kinds } from '@rolecall/resources';
 import { Blobs } from '../content/blobs/blobs.ts';
-import { Database } from '../store/database.ts';
+import { commit } from '../store/commit.ts';
 import { setPackages } from '../store/offline.ts';
+import { openSqlite } from '../store/sqlite/engine.ts';
 import { withPackages } from './packages.ts';
 
 const source = { file: 'site.ts', line: 1, column: 1 };
 const declared = (kind: string, key: string): Declared =>
   ({ kind, key, params: kind === 'package' ? { name: key } : { path: key }, source }) as unknown as Declared;
 
-test('adds the imported repository before the first package, only for its own site', () => {
+test('adds the imported repository before the first package, only for its own site', async () => {
   const dir = mkdtempSync(join(tmpdir(), 'packages-'));
-  const database = new Database(':memory:');
+  const database = await openSqlite(':memory:');
   const blobs = new Blobs(database, dir);
   const content = Buffer.from('a repository');
   const sha256 = createHash('sha256').update(content).digest('hex') as Sha256;
   const resources = [declared('directory', '/srv'), declared('package', 'jq'), declared('package', 'redis')];
-  const kindsWith = (site: string) => withPackages({ database, blobs }, site, resources).map(({ kind }) => kind);
-  setPackages('shop', sha256).applyTo(database);
-  expect(kindsWith('shop')).toEqual(['directory', 'package', 'package']);
-  blobs.put(content);
-  expect(kindsWith('shop')).toEqual(['directory', 'artifact', 'aptRepository', 'package', 'package']);
-  expect(kindsWith('other')).toEqual(['directory', 'package', 'package']);
-  expect(withPackages({ database, blobs }, 'shop', resources.slice(0, 1))).toEqual(resources.slice(0, 1));
-  const [, artifact, repository] = withPackages({ database, blobs }, 'shop', resources);
+  const kindsWith = async (site: string) =>
+    (await withPackages({ database, blobs }, site, resources)).map(({ kind }) => kind);
+  await commit(database, setPackages('shop', sha256));
+  expect(await kindsWith('shop')).toEqual(['directory', 'package', 'package']);
+  await blobs.put(content);
+  expect(await kindsWith('shop')).toEqual(['directory', 'artifact', 'aptRepository', 'package', 'package']);
+  expect(await kindsWith('other')).toEqual(['directory', 'package', 'package']);
+  expect(await withPackages({ database, blobs }, 'shop', resources.slice(0, 1))).toEqual(resources.slice(0, 1));
+  const [, artifact, repository] = await withPackages({ database, blobs }, 'shop', resources);
   expect(kinds.artifact.params.parse(artifact?.params)).toMatchObject({ sha256, version: sha256.slice(0, 12) });
   expect(kinds.aptRepository.params.parse(repository?.params)).toMatchObject({ trusted: true });
-  database.close();
+  await database.close();
   rmSync(dir, { recursive: true });
 });
 

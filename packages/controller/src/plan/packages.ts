@@ -14,15 +14,15 @@ const VERSION_LENGTH = 12;
  * apt reads the main list first, then `sources.list.d` in name order, so the repository is named to sort ahead of the
  * others.
  */
-export function withPackages(
+export async function withPackages(
   { database, blobs }: Pick<Services, 'database' | 'blobs'>,
   site: string | undefined,
   declared: readonly Declared[],
-): readonly Declared[] {
+): Promise<readonly Declared[]> {
   const first = declared.findIndex(({ kind }) => kind === 'package');
-  const sha256 = site === undefined || first < 0 ? undefined : packagesOf(database, site);
+  const sha256 = site === undefined || first < 0 ? undefined : await packagesOf(database, site);
   const source = declared[first]?.source;
-  if (site === undefined || sha256 === undefined || source === undefined || !blobs.has(sha256)) return declared;
+  if (site === undefined || sha256 === undefined || source === undefined || !(await blobs.has(sha256))) return declared;
   return [...declared.slice(0, first), ...repositoryOf(site, sha256, source), ...declared.slice(first)];
 }
 

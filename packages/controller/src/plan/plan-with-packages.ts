@@ -28,7 +28,7 @@ export async function planWithPackages(
     byHost: Map.groupBy(prepared.instances, (node) => node.host),
   };
   lookups.set(prepared, lookup);
-  const declared = lookup.packages.besides(request.instance, lookup.byHost.get(host) ?? []);
+  const declared = await lookup.packages.besides(request.instance, lookup.byHost.get(host) ?? []);
   if (!touchesAny(planned.changes, declared)) return planned;
   return services.hub.plan(host, { ...request, packages: { declared } });
 }

@@ -1,13 +1,13 @@
 import type { Fault, HostName, JsonObject, RunEventOf, SiteDocument, UseName } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { WITHHELD } from '@rolecall/protocol/withheld';
-import { mapInTimeSlices } from '../time-slicing.ts';
 import { decide, isCluster } from './decide.ts';
 import type { PlanDeps } from './deps.ts';
 import type { Evaluator } from './evaluator/evaluator.ts';
 import { formsCluster } from './graph/forms-cluster.ts';
 import type { Graph } from './graph/graph.ts';
 import { jobsOf } from './jobs.ts';
+import { mapWithConcurrency } from './map-with-concurrency.ts';
 import { labelsFor, memberOf } from './members.ts';
 import { fillOutputs, type LastGiven, NotKnownYet } from './outputs.ts';
 import type { PreparedUse, UseContext } from './prepared.ts';
@@ -49,7 +49,7 @@ export async function prepareUse(
   }
   const hosts = graph.hosts.get(name) ?? [];
   const base = { use: name, role, hosts, context: null, decision: null, jobs: [] };
-  const seen = await mapInTimeSlices(hosts, (host) => memberOf(deps.services, site, host, known.like));
+  const seen = await mapWithConcurrency(hosts, async (host) => memberOf(deps.services, site, host, known.like));
   const peers = seen.filter((member) => member !== undefined);
   const unseen = hosts.find((_, index) => seen[index] === undefined);
   try {
@@ -95,7 +95,7 @@ async function paramsOf(
       evaluator,
       {
         ...known,
-        memberOf: (host) => memberOf(deps.services, known.site, host, known.like),
+        memberOf: async (host) => memberOf(deps.services, known.site, host, known.like),
         labelsOf: (host) => labelsFor(deps.services, known.site, host),
       },
       written,

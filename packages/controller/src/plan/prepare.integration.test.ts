@@ -11,9 +11,10 @@ import { selectHosts } from '../query/select.ts';
 import { noteApplied } from '../store/applied.ts';
 import { Audit } from '../store/audit-log/audit.ts';
 import { clusterFormed, recordClusterBootstrap } from '../store/cluster-records.ts';
-import { Database } from '../store/database.ts';
+import { commit } from '../store/commit.ts';
 import { putFacts } from '../store/facts.ts';
-import { enrolHost, recordHostAddress } from '../store/hosts.ts';
+import { enrolHost, recordHostAddress, revokeHost } from '../store/hosts.ts';
+import { openSqlite } from '../store/sqlite/engine.ts';
 import { openPlanDeps, type PlanDeps, prepare } from './index.ts';
 
 const EXAMPLE = join(import.meta.dirname, '../../../../examples/redis/site.ts');
@@ -36,9 +37,9 @@ beforeAll(async () => {
   const bundled = await bundleSite(EXAMPLE);
   if (!bundled.ok) throw new Error(JSON.stringify(bundled.findings));
   dir = mkdtempSync(join(tmpdir(), 'rolecall-prepare-'));
-  const database = new Database(join(dir, 'store.db'));
+  const database = await openSqlite(join(dir, 'store.db'));
   const blobs = new Blobs(database, join(dir, 'blobs'));
-  bundle = blobs.put(await bundled.content());
+  bundle = await blobs.put(await bundled.content());
   services = {
     data: dir,
     url: 'https://controller',
@@ -48,7 +49,8 @@ beforeAll(async () => {
     serviceCa: { bundle: '' },
     audit: new Audit(database),
     log: pino({ level: 'silent' }),
-    selectHosts: (query, site) => selectHosts(database, () => true, query, site).map(({ host }) => host.name),
+    selectHosts: async (query, site) =>
+      (await selectHosts(database, () => true, query, site)).map(({ host }) => host.name),
     hub: {
       revisionOf: () => undefined,
       isLinked: (host) => answers[host] !== undefined,
@@ -66,16 +68,16 @@ beforeAll(async () => {
       notAfter: 0,
       sealingKey: key,
     };
-    enrolHost(host, {}, identity).applyTo(database);
-    recordHostAddress(host, `10.0.0.${i + 1}`).applyTo(database);
-    putFacts(host, `${i}`.repeat(64) as Sha256, facts(host)).applyTo(database);
+    await commit(database, enrolHost(host, {}, identity));
+    await commit(database, recordHostAddress(host, `10.0.0.${i + 1}`));
+    await commit(database, putFacts(host, `${i}`.repeat(64) as Sha256, facts(host)));
   }
   planning = openPlanDeps(services);
 });
 
 afterAll(async () => {
   await planning?.close();
-  services?.database.close();
+  await services?.database.close();
   rmSync(dir, { recursive: true, force: true });
 });
 
@@ -89,8 +91,8 @@ const facts = (host: string): Facts =>
     usage: { memAvailable: Math.random() * 1e9, load1: 0, uptimeMs: 0, mounts: [] },
   }) as unknown as Facts;
 
-const catalogOf = (hash: Sha256 | null): Catalog =>
-  JSON.parse(Buffer.from(services.blobs.get(hash as Sha256) ?? []).toString('utf8')) as Catalog;
+const catalogOf = async (hash: Sha256 | null): Promise<Catalog> =>
+  JSON.parse(Buffer.from((await services.blobs.get(hash as Sha256)) ?? []).toString('utf8')) as Catalog;
 
 describe('preparing the redis example', () => {
   test('bootstraps from the first host when there is no cluster and no record', async () => {
@@ -128,9 +130,10 @@ describe('preparing the redis example', () => {
 
   test('reports a revoked host as revoked rather than silent', async () => {
     answers = Object.fromEntries(HOSTS.map((host) => [host, primaryAt('10.0.0.2')]));
-    services.database.run("UPDATE host SET revoked = 1 WHERE name = 'db-3'");
+    await commit(services.database, revokeHost('db-3' as HostName));
     const { instances } = await prepare(planning, { bundle, limit: null });
-    services.database.run('UPDATE host SET revoked = NULL');
+    await services.database.run('UPDATE host SET revoked = NULL');
+    await services.database.hosts.load(services.database);
     expect(instances.find(({ instance }) => instance === 'node-exporter@db-3')).toMatchObject({
       outcome: 'unreachable',
       why: { code: 'revoked', hint: expect.stringContaining('controller enroll --host db-3') },
@@ -142,28 +145,30 @@ describe('preparing the redis example', () => {
     const { instances } = await prepare(planning, { bundle, limit: null });
     const last = instances.find(({ instance }) => instance === 'prometheus@db-1');
     expect([...(last?.after ?? [])].sort()).toEqual(['node-exporter@-', 'redis@-']);
-    const text = JSON.stringify(catalogOf(last?.catalog ?? null));
+    const text = JSON.stringify(await catalogOf(last?.catalog ?? null));
     for (const address of ['10.0.0.1:9100', '10.0.0.2:9121', '10.0.0.3:9121']) expect(text).toContain(address);
   });
 
   test('prefers the live primary to the record, updates it last and keeps the catalogs unchanged', async () => {
-    recordClusterBootstrap('redis-example', 'redis', 'db-1').applyTo(services.database);
-    clusterFormed('redis-example', 'redis').applyTo(services.database);
+    await commit(services.database, recordClusterBootstrap('redis-example', 'redis', 'db-1'));
+    await commit(services.database, clusterFormed('redis-example', 'redis'));
     answers = Object.fromEntries(HOSTS.map((host) => [host, primaryAt('10.0.0.1')]));
     const before = await prepare(planning, { bundle, limit: null });
     answers = Object.fromEntries(HOSTS.map((host) => [host, primaryAt('10.0.0.2')]));
     const after = await prepare(planning, { bundle, limit: null });
     expect(after.decisions.find(({ use }) => use === 'redis')?.order.at(-1)).toBe('db-2');
     // Commands are left out: their guards decide whether they run, regardless of their arguments.
-    const owned = (all: typeof before) =>
-      all.instances
-        .filter(({ instance }) => instance.startsWith('redis@'))
-        .map(({ catalog }) =>
-          catalogOf(catalog)
-            .resources.filter(({ kind }) => kind !== 'command')
-            .map(({ kind, key, params }) => ({ kind, key, params: { ...params, seed: null } })),
-        );
-    expect(owned(after)).toEqual(owned(before));
+    const owned = async (all: typeof before) =>
+      Promise.all(
+        all.instances
+          .filter(({ instance }) => instance.startsWith('redis@'))
+          .map(async ({ catalog }) =>
+            (await catalogOf(catalog)).resources
+              .filter(({ kind }) => kind !== 'command')
+              .map(({ kind, key, params }) => ({ kind, key, params: { ...params, seed: null } })),
+          ),
+      );
+    expect(await owned(after)).toEqual(await owned(before));
   });
 
   test('produces byte-identical catalogs for the same site and hosts', async () => {
@@ -176,22 +181,23 @@ describe('preparing the redis example', () => {
   test('does not re-evaluate the site when only facts caused by an apply change', async () => {
     answers = Object.fromEntries(HOSTS.map((host) => [host, primaryAt('10.0.0.2')]));
     await prepare(planning, { bundle, limit: null });
-    const evaluationCount = () =>
-      services.database.get<{ count: number }>('SELECT count(*) AS count FROM evaluation_cache')?.count;
-    const before = evaluationCount();
+    const evaluationCount = async () =>
+      (await services.database.get<{ count: number }>('SELECT count(*) AS count FROM evaluation_cache'))?.count;
+    const before = await evaluationCount();
     const changedFacts = { services: { running: ['redis-server.service'], failed: [] }, packages: { count: 312 } };
-    putFacts('db-1' as HostName, 'e'.repeat(64) as Sha256, { ...facts('db-1'), ...changedFacts }).applyTo(
+    await commit(
       services.database,
+      putFacts('db-1' as HostName, 'e'.repeat(64) as Sha256, { ...facts('db-1'), ...changedFacts }),
     );
     await prepare(planning, { bundle, limit: null });
-    expect(evaluationCount()).toBe(before);
+    expect(await evaluationCount()).toBe(before);
   });
 
   test('stores the name and version of a secret in the catalog, not its value', async () => {
     const { instances } = await prepare(planning, { bundle, limit: null });
     const redis = instances.find(({ instance }) => instance === 'redis@db-1');
     expect(redis?.secrets).toEqual(['redis/password']);
-    expect(catalogOf(redis?.catalog ?? null).secrets).toEqual([{ name: 'redis/password', version: 1 }]);
+    expect((await catalogOf(redis?.catalog ?? null)).secrets).toEqual([{ name: 'redis/password', version: 1 }]);
   });
 
   test('skips hosts outside the limit but still counts them as members', async () => {
@@ -204,27 +210,34 @@ describe('preparing the redis example', () => {
     expect(decisions[0]?.order).toHaveLength(3);
   });
 
-  const applied = (instance: string, after: readonly string[] = [], more: { readonly frozen?: JsonObject } = {}) =>
-    noteApplied({
-      site: 'redis-example',
-      instance: instance as InstanceId,
-      catalog: 'f'.repeat(64) as Sha256,
-      after: after as InstanceId[],
-      run: 'run-1' as RunId,
-      ...more,
-    }).applyTo(services.database);
+  const applied = async (
+    instance: string,
+    after: readonly string[] = [],
+    more: { readonly frozen?: JsonObject } = {},
+  ) =>
+    commit(
+      services.database,
+      noteApplied({
+        site: 'redis-example',
+        instance: instance as InstanceId,
+        catalog: 'f'.repeat(64) as Sha256,
+        after: after as InstanceId[],
+        run: 'run-1' as RunId,
+        ...more,
+      }),
+    );
 
   test('removes an undeclared instance after its dependents, using an empty catalog', async () => {
-    applied('memcached@db-1');
-    applied('web@db-2', ['memcached@-']);
-    applied('prometheus@db-1', ['memcached@db-1']);
+    await applied('memcached@db-1');
+    await applied('web@db-2', ['memcached@-']);
+    await applied('prometheus@db-1', ['memcached@db-1']);
     const { instances } = await prepare(planning, { bundle, limit: null });
     const gone = instances.filter((prepared) => prepared.gone);
     expect(gone.map(({ instance, after }) => [instance, after])).toEqual([
       ['memcached@db-1', ['prometheus@db-1', 'web@db-2']],
       ['web@db-2', []],
     ]);
-    expect(catalogOf(gone[0]?.catalog ?? null)).toMatchObject({
+    expect(await catalogOf(gone[0]?.catalog ?? null)).toMatchObject({
       instance: 'memcached@db-1',
       resources: [],
       undo: null,
@@ -232,7 +245,7 @@ describe('preparing the redis example', () => {
   });
 
   test('leaves an instance on a removed host alone and adds a note', async () => {
-    applied('memcached@db-9');
+    await applied('memcached@db-9');
     const { notes, instances } = await prepare(planning, { bundle, limit: null });
     expect(notes).toMatchObject([
       { about: 'memcached@db-9', note: expect.stringContaining('left in place because its host was revoked') },
@@ -251,7 +264,7 @@ describe('preparing the redis example', () => {
   });
 
   test('reports a changed frozen setting instead of the query failure that it causes', async () => {
-    applied('redis@db-3', [], { frozen: { port: 6379, tls: true } });
+    await applied('redis@db-3', [], { frozen: { port: 6379, tls: true } });
     answers = { 'db-2': () => ({ is: 'unknown', reason: 'what listens there does not speak the protocol of Redis' }) };
     await expect(prepare(planning, { bundle, limit: null })).rejects.toMatchObject({
       code: 'frozen',
@@ -268,14 +281,16 @@ test('lets hosts refer to each other, and waits only for outputs produced by the
   const bundled = await bundleSite(join(import.meta.dirname, '../testing/sites/mutual-references.ts'));
   if (!bundled.ok) throw new Error(JSON.stringify(bundled.findings));
   const { instances } = await prepare(planning, {
-    bundle: services.blobs.put(await bundled.content()),
+    bundle: await services.blobs.put(await bundled.content()),
     limit: null,
   });
-  const actual = instances.map(({ instance, after, catalog }) => [
-    instance,
-    after,
-    catalogOf(catalog).resources[0]?.params.content,
-  ]);
+  const actual = await Promise.all(
+    instances.map(async ({ instance, after, catalog }) => [
+      instance,
+      after,
+      (await catalogOf(catalog)).resources[0]?.params.content,
+    ]),
+  );
   expect(actual).toEqual([
     ['one@db-1', [], 'to 10.0.0.2, from outside 198.51.100.7, from inside 10.0.0.2'],
     ['two@db-2', [], '10.0.0.1'],

@@ -81,7 +81,7 @@ export async function prepare(deps: PlanDeps, request: PrepareRequest): Promise<
   const { site, graph } = await loadSite(deps, evaluator);
   await nextTurn();
   const isChosen = tagFilterFor(site, request);
-  refuseOutdatedSite(
+  await refuseOutdatedSite(
     deps,
     request.outdated ? { ...site, uses: site.uses.filter(({ use }) => isChosen(use)) } : site,
     graph,
@@ -91,9 +91,9 @@ export async function prepare(deps: PlanDeps, request: PrepareRequest): Promise<
   refuseUnknownUses(graph, restarts);
   await makeSecrets(deps, site, unselectedSecrets(site, request));
   const { limit, only } = request;
-  const limited = only ?? (limit === null ? undefined : new Set(services.selectHosts(limit, site)));
+  const limited = only ?? (limit === null ? undefined : new Set(await services.selectHosts(limit, site)));
   const uses = new Map<string, PreparedUse>();
-  const former = formerInstances(services, site, (id) => graph.nodes.has(id));
+  const former = await formerInstances(services, site, (id) => graph.nodes.has(id));
   const claims = new Claims();
   const instances: PreparedInstance[] = [];
   // The unselected uses of an outdated site may have changed since.
@@ -109,11 +109,15 @@ export async function prepare(deps: PlanDeps, request: PrepareRequest): Promise<
     like: request.like ?? null,
     refuseOther: async ({ role, hosts }: Pick<PreparedUse, 'role' | 'hosts'>, context: UseContext) => {
       if (!isChosen(context.use)) return;
-      for (const host of hosts) {
-        if (limited !== undefined && !limited.has(host)) continue;
-        const frozen = await frozenOn(evaluator, { role }, context, host);
-        rejectFrozenChanges(services.database, ownerOf(site, former, instanceId(context.use, host)), frozen);
-      }
+      const included = hosts.filter((host) => limited?.has(host) ?? true);
+      await mapWithConcurrency(
+        included,
+        async (host) => {
+          const frozen = await frozenOn(evaluator, { role }, context, host);
+          await rejectFrozenChanges(services.database, ownerOf(site, former, instanceId(context.use, host)), frozen);
+        },
+        CONCURRENCY,
+      );
     },
   };
   for (const name of graph.uses) {
@@ -134,13 +138,13 @@ export async function prepare(deps: PlanDeps, request: PrepareRequest): Promise<
     );
     for (const member of members) instances.push(member);
     instances.push(
-      ...prepareJobs(services, use, use.jobs, { hosts: use.hosts, limited, upstream: members[0]?.after ?? [] }),
+      ...(await prepareJobs(services, use, use.jobs, { hosts: use.hosts, limited, upstream: members[0]?.after ?? [] })),
     );
   }
   const decisions = [...uses.values()].flatMap(({ decision }) => decision ?? []);
   const isSelected = ({ instance }: PreparedInstance) => isChosen(partsOfInstance(presentName(site, instance)).use);
   const gone = former.gone.filter((removed) => (limited?.has(removed.host) ?? true) && isSelected(removed));
-  const all = handOverResources(services, site.name, claims, [...instances, ...gone]);
+  const all = await handOverResources(services, site.name, claims, [...instances, ...gone]);
   const chosen = [...uses.values()].filter(({ use }) => isChosen(use));
   const siteNotes = [former.notes, declaredOnly(site, graph), unlistedHostNotes(services, site)].flat();
   const notes = [...siteNotes, ...roleWarnings(decisions), ...limitNotes(chosen, limited)];
@@ -181,7 +185,7 @@ export interface CheckedSite {
 export async function checkSite({ services }: PlanDeps, evaluator: Evaluator): Promise<CheckedSite> {
   const site = await evaluator.ask({ call: 'site' });
   const labelsOf = (host: HostName) => labelsFor(services, site, host);
-  const graph = buildGraph({ site, labelsOf, documentFor: factsAccessorFor(services, site) });
+  const graph = buildGraph({ site, labelsOf, documentFor: await factsAccessorFor(services, site) });
   return {
     site,
     graph,
@@ -249,12 +253,13 @@ export async function prepareInstance(
     return { ...none, outcome: 'unreachable', why: unreachableReason(services, host) };
   const frozen = await frozenOn(evaluator, { role }, context, host);
   const owner = ownerOf(site, former, instance);
-  rejectFrozenChanges(services.database, owner, frozen);
+  await rejectFrozenChanges(services.database, owner, frozen);
   if (observes) await refuseLost(services, owner, role.identity ?? []);
   if (observes && !throwaway && successorOf === undefined) await refuseCopied(services, owner, role.identity ?? []);
   const resources = await evaluator.ask({ call: 'resources', ...context, host });
-  const inherited = successorOf === undefined ? [] : inheritedFrom(services, owner, successorOf, role.identity ?? []);
-  const restored = withRestored(services, owner, resources, role.source, inherited);
+  const inherited =
+    successorOf === undefined ? [] : await inheritedFrom(services, owner, successorOf, role.identity ?? []);
+  const restored = await withRestored(services, owner, resources, role.source, inherited);
   const due = restarts.includes(use) ? restored.map(withImmediateRestart) : restored;
   const declared = throwaway ? due.map(asThrowaway) : due;
   claims.add(host, use, declared);

@@ -1,5 +1,6 @@
 import { ALL_AT_ONCE, type HostName, type InstanceId, type RunEventOf, type SiteDocument } from '@rolecall/protocol';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
+import { flatMapAsync } from '../async-arrays.ts';
 import type { Services } from '../contract/services.ts';
 import { appliedEdges } from '../store/applied.ts';
 import { findHost } from '../store/hosts.ts';
@@ -7,6 +8,7 @@ import { unappliedInstances } from '../store/instance-owners.ts';
 import { createdOf } from '../store/runs.ts';
 import { storeCatalog } from './catalog.ts';
 import { barrierId } from './graph/graph.ts';
+import { mapWithConcurrency } from './map-with-concurrency.ts';
 import { presentName } from './moved-names.ts';
 import type { PreparedInstance } from './prepared.ts';
 
@@ -18,7 +20,7 @@ export interface PreviousInstances {
   readonly names: ReadonlyMap<InstanceId, readonly InstanceId[]>;
 }
 
-type Edges = ReturnType<typeof appliedEdges>;
+type Edges = Awaited<ReturnType<typeof appliedEdges>>;
 type Edge = readonly [InstanceId, readonly InstanceId[]];
 type Users = ReadonlyMap<InstanceId, readonly InstanceId[]>;
 
@@ -26,21 +28,24 @@ type Users = ReadonlyMap<InstanceId, readonly InstanceId[]>;
  * Finds instances that were applied or started but are no longer declared. Each is removed after the instances that
  * depended on it.
  */
-export function formerInstances(
+export async function formerInstances(
   services: Services,
   site: SiteDocument,
   isDeclared: (instance: InstanceId) => boolean,
-): PreviousInstances {
-  const edges: Edges = new Map([...unfinishedInstances(services, site), ...appliedEdges(services.database, site.name)]);
+): Promise<PreviousInstances> {
+  const edges: Edges = new Map([
+    ...(await unfinishedInstances(services, site)),
+    ...(await appliedEdges(services.database, site.name)),
+  ]);
   const users = invertEdges(edges);
   const names = new Map<InstanceId, InstanceId[]>();
-  const gone: PreparedInstance[] = [];
+  const removed: InstanceId[] = [];
   const notes: RunEventOf<'noted'>[] = [];
   for (const instance of edges.keys()) {
     if (isDeclared(instance)) continue;
     const present = presentName(site, instance);
     if (isDeclared(present)) names.set(present, [...(names.get(present) ?? []), instance]);
-    else if (isManaged(services, instance)) gone.push(goneInstance(services, site, instance, users));
+    else if (isManaged(services, instance)) removed.push(instance);
     else
       notes.push({
         event: 'noted',
@@ -48,6 +53,7 @@ export function formerInstances(
         note: 'no longer declared, but left in place because its host was revoked',
       });
   }
+  const gone = await mapWithConcurrency(removed, (instance) => goneInstance(services, site, instance, users));
   return { gone, notes, names };
 }
 
@@ -55,10 +61,10 @@ export function formerInstances(
  * Returns instances that were started but never finished. Those started by a recipe are left for that recipe to
  * continue, as long as their use exists.
  */
-function unfinishedInstances({ database }: Services, { name, uses }: SiteDocument): readonly Edge[] {
-  return unappliedInstances(database, name).flatMap(({ instance, run }) => {
+async function unfinishedInstances({ database }: Services, { name, uses }: SiteDocument): Promise<readonly Edge[]> {
+  return flatMapAsync(await unappliedInstances(database, name), async ({ instance, run }) => {
     const { use } = partsOfInstance(instance);
-    const isOfRecipe = createdOf(database, run)?.intent.is === 'recipe';
+    const isOfRecipe = (await createdOf(database, run))?.intent.is === 'recipe';
     return isOfRecipe && uses.some((candidate) => candidate.use === use) ? [] : [[instance, []] satisfies Edge];
   });
 }
@@ -69,14 +75,19 @@ function isManaged({ database }: Services, instance: InstanceId): boolean {
 }
 
 /** Prepares the removal of an instance. Its empty catalog makes all of its resources leftovers. */
-function goneInstance(services: Services, site: SiteDocument, instance: InstanceId, users: Users): PreparedInstance {
+async function goneInstance(
+  services: Services,
+  site: SiteDocument,
+  instance: InstanceId,
+  users: Users,
+): Promise<PreparedInstance> {
   const { use, host } = partsOfInstance(instance);
   const role = site.roles.find(({ name }) => name === site.uses.find((candidate) => candidate.use === use)?.role);
   return {
     instance,
     host: host as HostName,
     after: dependentsOf(instance, users),
-    ...storeCatalog(services, { host, instance }, []),
+    ...(await storeCatalog(services, { host, instance }, [])),
     outcome: null,
     why: null,
     // Update the remaining members first, so that the cluster is reconfigured before a member leaves.

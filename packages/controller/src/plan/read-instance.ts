@@ -36,8 +36,8 @@ export async function readInstance(
   if (!services.hub.isLinked(host)) return emptyResult(target, 'unreachable', offlineError(target, services));
   try {
     const isUnapproved = services.unapproved?.covers(host) === true;
-    const sealed = services.secrets.sealFor(host, target.secrets);
-    const applied = appliedCatalog(services.database, prepared.site.name, instance);
+    const sealed = await services.secrets.sealFor(host, target.secrets);
+    const applied = await appliedCatalog(services.database, prepared.site.name, instance);
     const wanted = { instance, catalog, sealed, simulate, applied, ...(isUnapproved && { unapproved: true as const }) };
     const { changes, okCount, warnings, simulated, fault } = await planWithPackages(services, prepared, host, wanted);
     if (fault !== undefined)

@@ -20,7 +20,7 @@ export async function readJob(
   // Only a warning: the job may turn out to be done once the members are up.
   const { refusal } = found;
   if (result.outcome !== 'changed') return result;
-  const record = recordOfJob(deps.services.database, prepared.site, job.use, job.name);
+  const record = await recordOfJob(deps.services.database, prepared.site, job.use, job.name);
   const sentences = [...(refusal === undefined ? [] : [refusal.message]), ...repeatWarning(job, record)];
   const about = { kind: job.form as Change['kind'], key: job.name };
   return { ...result, warnings: sentences.map((sentence) => ({ ...about, sentence: sentence.slice(0, 500) })) };
@@ -43,7 +43,7 @@ async function readDue(
   const { instance, context } = found;
   // Recipe steps other than `run` are read-only.
   if (found.step !== undefined && found.step.document.does !== 'run') return planned(instance, null);
-  const record = recordOfJob(deps.services.database, site, job.use, job.name);
+  const record = await recordOfJob(deps.services.database, site, job.use, job.name);
   const host = job.hosts.find((name) => deps.services.hub.isLinked(name));
   const done = hasSucceeded(record, job.key) && job.key !== null;
   if (context === null || !job.asks)

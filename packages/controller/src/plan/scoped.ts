@@ -58,9 +58,9 @@ function hubWithin(hub: Hub, reach: Reach): Hub {
 }
 
 function selectingFor(select: Services['selectHosts'], rights: Rights): Services['selectHosts'] {
-  return (query, site, reach) => {
+  return async (query, site, reach) => {
     const candidates = candidatesFor(query, rights.visible);
-    return select(query, site, reach ?? candidates).filter((host) => candidates?.has(host) ?? true);
+    return (await select(query, site, reach ?? candidates)).filter((host) => candidates?.has(host) ?? true);
   };
 }
 
@@ -70,15 +70,15 @@ const secretsIn = (scope: SiteScope, secrets: SecretSealer): SecretSealer => ({
   look: (name, at) => secrets.look(name, at),
   set: (name, value) => secrets.set(name, value),
   ensureGenerated: (wanted) => secrets.ensureGenerated(wanted),
-  sealVersions: (host, versions) => {
-    scope.checkSecrets(
+  sealVersions: async (host, versions) => {
+    await scope.checkSecrets(
       host,
       versions.map(({ name }) => name),
     );
     return secrets.sealVersions(host, versions);
   },
-  sealFor: (host, names) => {
-    scope.checkSecrets(host, names);
+  sealFor: async (host, names) => {
+    await scope.checkSecrets(host, names);
     return secrets.sealFor(host, names);
   },
 });

@@ -10,11 +10,11 @@ import { createdOf } from '../store/runs.ts';
 export type SiteVersion = RunEventOf<'created'>;
 
 /** Returns the version that a run applies. A drift repair, or a recipe that reuses a bundle, keeps the original. */
-export function versionOf(database: Database, created: RunEventOf<'created'>): SiteVersion {
+export async function versionOf(database: Database, created: RunEventOf<'created'>): Promise<SiteVersion> {
   const { intent, site, bundle, term, repeats } = created;
-  const run = intent.is === 'recipe' ? applyOfBundle(database, site, bundle, term) : repeats;
-  const original = run && createdOf(database, run);
-  return original === undefined ? created : versionOf(database, original);
+  const run = intent.is === 'recipe' ? await applyOfBundle(database, site, bundle, term) : repeats;
+  const original = run && (await createdOf(database, run));
+  return original === undefined ? created : await versionOf(database, original);
 }
 
 /**

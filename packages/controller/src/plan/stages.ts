@@ -19,7 +19,7 @@ export async function stageCatalog(
     const all = await hostDrainActions(carries, stage);
     return all.length === 0
       ? null
-      : storeCatalog(services, { host, instance }, allowDowntime ? all.map(withOverride) : all);
+      : await storeCatalog(services, { host, instance }, allowDowntime ? all.map(withOverride) : all);
   }
   if (context === null || !parts.includes(stage)) return null;
   const actions = await evaluator.ask({ call: stage, ...context, host });
@@ -27,7 +27,7 @@ export async function stageCatalog(
   if (stage === 'stage') return storeCatalog(services, { host, instance, prepares: catalog }, actions);
   return actions.length === 0
     ? null
-    : storeCatalog(services, { host, instance }, allowDowntime ? actions.map(withOverride) : actions);
+    : await storeCatalog(services, { host, instance }, allowDowntime ? actions.map(withOverride) : actions);
 }
 
 /** Tells a role's own availability checks that the operator passed `--allow-downtime`. */

@@ -1,5 +1,6 @@
 import type { Input, RunScope } from '@rolecall/protocol';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
+import { flatMapAsync } from '../async-arrays.ts';
 import { appliedStates, sitesOnHosts } from '../store/applied-state.ts';
 import type { Database } from '../store/database.ts';
 import { createdOf } from '../store/runs.ts';
@@ -16,14 +17,17 @@ export const scopesOfVersion = ({ scopes = [] }: SiteVersion): readonly RunScope
  * Returns the limits for a recipe that runs a limited operator's applied bundle on that operator's hosts. If the use also
  * has other members, the caller supplied the same bundle and vouches for it.
  */
-export function scopesOfRecipe(database: Database, { intent, bundle }: Input<'runs.start'>): readonly RunScope[] {
+export async function scopesOfRecipe(
+  database: Database,
+  { intent, bundle }: Input<'runs.start'>,
+): Promise<readonly RunScope[]> {
   if (intent.is !== 'recipe') return [];
-  return sitesOnHosts(database).flatMap((site) => {
-    const members = appliedStates(database, site).filter(
+  return flatMapAsync(await sitesOnHosts(database), async (site) => {
+    const members = (await appliedStates(database, site)).filter(
       ({ instance }) => partsOfInstance(instance).use === intent.use,
     );
     const source = members.find((member) => member.bundle === bundle)?.sourceRun;
-    const version = source && createdOf(database, source);
+    const version = source && (await createdOf(database, source));
     if (!version) return [];
     const reach = reachOfVersion(database, version);
     return members.every(({ instance }) => reach?.has(partsOfInstance(instance).host) ?? true)

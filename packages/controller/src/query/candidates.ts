@@ -1,6 +1,6 @@
 import type { Database } from '../store/database.ts';
+import { hostsInRange, hostsWithValue } from '../store/fact-index.ts';
 import { packageIn, plainPaths } from '../store/fact-values/paths.ts';
-import { hostsIndexed } from '../store/facts.ts';
 import { versionsOf } from '../store/packages.ts';
 import { compares } from './compare.ts';
 import type { Expression } from './expression.ts';
@@ -10,9 +10,14 @@ import type { Expression } from './expression.ts';
  * Returns undefined if the index cannot narrow the search. Without a database, only host names are considered, so hosts
  * with unknown facts are kept.
  */
-export function candidates(database: Database | undefined, expression: Expression): ReadonlySet<string> | undefined {
+export async function candidates(
+  database: Database | undefined,
+  expression: Expression,
+): Promise<ReadonlySet<string> | undefined> {
   if (expression.is === 'and') {
-    const sets = expression.parts.map((part) => candidates(database, part)).filter((set) => set !== undefined);
+    const sets = (await Promise.all(expression.parts.map((part) => candidates(database, part)))).filter(
+      (set) => set !== undefined,
+    );
     const [first, ...others] = sets;
     return first && new Set([...first].filter((host) => others.every((set) => set.has(host))));
   }
@@ -24,24 +29,20 @@ export function candidates(database: Database | undefined, expression: Expressio
   const { path, how, value } = expression;
   const name = packageIn(path);
   if (name !== undefined && how !== '!=') {
-    const versions = [...versionsOf(database, name)];
+    const versions = [...(await versionsOf(database, name))];
     return new Set(versions.filter(([, version]) => compares(version, how, value)).map(([host]) => host));
   }
   // The index does not support network matching or partial timestamps.
   if (!plainPaths.has(path) || value.type === 'address' || value.type === 'time') return undefined;
   switch (how) {
     case '=':
-      return value.number === undefined
-        ? hostsIndexed(database, path, 'text = ?', value.text)
-        : hostsIndexed(database, path, 'text = ? OR num = ?', value.text, value.number);
+      return hostsWithValue(database, path, value.text, value.number);
     case '<':
     case '<=':
     case '>':
     case '>=':
       // Text uses natural ordering, which SQL does not support.
-      return value.number === undefined
-        ? undefined
-        : hostsIndexed(database, path, `num IS NULL OR num ${how} ?`, value.number);
+      return value.number === undefined ? undefined : hostsInRange(database, path, how, value.number);
     case '!=':
     case '~':
       return undefined;

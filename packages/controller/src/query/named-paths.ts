@@ -28,6 +28,11 @@ export function namedPaths(expression: Expression): readonly string[] {
 /** Attributes that the controller itself maintains. Only their current values are known. */
 const CURRENT_ONLY = /^(host|role|address|linked|label)(\.|$)/;
 
+export const isHostProperty = (path: string): boolean => CURRENT_ONLY.test(path);
+
+/** Returns the first segment of a path. */
+export const groupOf = (path: string): string => path.split('.', 1).join();
+
 /** Whether changes to a path are recorded. Usage metrics change too often to record. */
 export const hasHistory = (path: string): boolean => !CURRENT_ONLY.test(path) && !/^usage(\.|$)/.test(path);
 

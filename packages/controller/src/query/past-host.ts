@@ -1,32 +1,61 @@
 import type { Json } from '@rolecall/protocol';
 import type { Database } from '../store/database.ts';
-import { changesOf, historyCompleteSince, type StoredChange } from '../store/fact-history.ts';
+import { changesByHost, historyCompleteSince, lastBatches, type StoredChange } from '../store/fact-history.ts';
 import { begins, undo } from '../store/fact-values/difference.ts';
 import { packageIn } from '../store/fact-values/paths.ts';
 import { wholeAt } from '../store/fact-values/values-at.ts';
-import type { HostView } from './select.ts';
+import { groupOf, hasHistory } from './named-paths.ts';
+import { type HostView, loadPaths } from './select.ts';
 
 const NOT_REPORTED = { unknown: 'this host had not reported this fact at that time' };
 
-/**
- * A host's facts at a past time: the current facts with all later changes undone. Read both in the same event-loop
- * turn.
- */
+/** Changes are loaded for a package, or for the whole fact group of any other path. */
+const subjectOf = (path: string): string => (packageIn(path) === undefined ? groupOf(path) : path);
+
+/** Changes by subject and host. */
+type Changes = Map<string, ReadonlyMap<string, readonly StoredChange[]>>;
+
+/** A host's facts at a past time: the current facts with all later changes undone. */
 export class PastHost {
   readonly view: HostView;
-  readonly #database: Database;
   readonly #now: HostView;
-  readonly #at: number;
   readonly #hasHistory: boolean;
-  readonly #changes = new Map<string, readonly StoredChange[]>();
+  readonly #changes: Changes;
   readonly #groups = new Map<string, Json>();
 
-  /** `at` is in milliseconds since the epoch. */
-  constructor(database: Database, now: HostView, at: number) {
-    this.#database = database;
+  /**
+   * Loads paths as they were at a time in epoch milliseconds. `views` must be fresh from one call to `viewHosts`. Omits
+   * hosts that report a change during the call, because their facts and history may not match.
+   */
+  static async load(
+    database: Database,
+    views: readonly HostView[],
+    paths: readonly string[],
+    at: number,
+  ): Promise<readonly PastHost[]> {
+    const hosts = views.map(({ host }) => host.name);
+    const before = await lastBatches(database, hosts, at);
+    await loadPaths(views, ['hostname', ...paths]);
+    const changes: Changes = new Map();
+    for (const path of new Set(paths.filter(hasHistory).map(subjectOf))) {
+      const byHost = await changesByHost(database, [...before.keys()], { after: at, path });
+      changes.set(path, byHost);
+      if (groupOf(path) !== 'package') await views[0]?.columns?.loadGroup([...byHost.keys()], path);
+    }
+    const after = await lastBatches(database, hosts, at);
+    const stable = views.filter(({ host }) => before.get(host.name) === after.get(host.name));
+    // The start of the history is read last, in case changes were pruned in the meantime.
+    return Promise.all(
+      stable.map(
+        async (view) => new PastHost(view, changes, at >= (await historyCompleteSince(database, view.host.name))),
+      ),
+    );
+  }
+
+  private constructor(now: HostView, changes: Changes, isComplete: boolean) {
     this.#now = now;
-    this.#at = at;
-    this.#hasHistory = at >= historyCompleteSince(database, now.host.name);
+    this.#changes = changes;
+    this.#hasHistory = isComplete;
     this.view = {
       ...now,
       plain: (path) => (this.isKnown(path) && this.#changesOf(path).length === 0 ? now.plain(path) : undefined),
@@ -41,14 +70,10 @@ export class PastHost {
     return this.#now.plain('hostname') !== undefined;
   }
 
-  /** Returns the later changes to a package, or to the whole fact group of any other path. */
   #changesOf(path: string): readonly StoredChange[] {
-    const about = packageIn(path) === undefined ? path.split('.', 1).join() : path;
-    const cached = this.#changes.get(about);
-    if (cached !== undefined) return cached;
-    const changes = changesOf(this.#database, this.#now.host.name, { after: this.#at, path: about });
-    this.#changes.set(about, changes);
-    return changes;
+    const byHost = this.#changes.get(subjectOf(path));
+    if (byHost === undefined) throw new Error(`The history of "${path}" was not loaded`);
+    return byHost.get(this.#now.host.name) ?? [];
   }
 
   #version(name: string): ReturnType<HostView['version']> {

@@ -1,9 +1,11 @@
 import { type Details, Facts, type HostId, type HostName, type Sha256 } from '@rolecall/protocol';
-import { Database } from '../store/database.ts';
+import { commit } from '../store/commit.ts';
+import type { Database } from '../store/database.ts';
 import { putDetails } from '../store/details.ts';
 import { putFacts } from '../store/facts.ts';
 import { enrolHost, revokeHost } from '../store/hosts.ts';
 import { putPackages } from '../store/packages.ts';
+import { openSqlite } from '../store/sqlite/engine.ts';
 import { selectAt, selectChanged } from './past.ts';
 
 const unknownFact = { unknown: 'not read' };
@@ -32,44 +34,47 @@ const hash = () => `${Math.random()}` as Sha256;
 /** Base for all test timestamps: one day ago. */
 const START = Date.now() - 86_400_000;
 /** Runs `work` and backdates the changes that it stores to `time`. */
-const atTime = (time: number, work: () => void) => {
-  work();
-  database.run('UPDATE host_difference SET at = ? WHERE at > ?', START + time, START + 1_000);
+const atTime = async (time: number, work: () => Promise<unknown>) => {
+  await work();
+  await database.run('UPDATE host_difference SET at = ? WHERE at > ?', START + time, START + 1_000);
 };
 const [a, b] = ['a', 'b'] as HostName[];
-const reportFacts = (host: HostName | undefined, kernel: string, nameservers?: readonly string[]) =>
-  putFacts(host as HostName, hash(), facts(kernel, nameservers)).applyTo(database);
-const install = (host: HostName | undefined, packages: Record<string, string>) =>
-  putPackages(host as HostName, hash(), packages).applyTo(database);
-const reportDetails = (host: HostName | undefined, details: Details) =>
-  putDetails(host as HostName, hash(), details).applyTo(database);
+const reportFacts = async (host: HostName | undefined, kernel: string, nameservers?: readonly string[]) =>
+  commit(database, putFacts(host as HostName, hash(), facts(kernel, nameservers)));
+const install = async (host: HostName | undefined, packages: Record<string, string>) =>
+  commit(database, putPackages(host as HostName, hash(), packages));
+const reportDetails = async (host: HostName | undefined, details: Details) =>
+  commit(database, putDetails(host as HostName, hash(), details));
 const listening = (port: number, unit: string | null = null) =>
   ({ transport: 'tcp', address: '::', port, unit }) as const;
 
-beforeEach(() => {
-  database = new Database(':memory:');
+beforeEach(async () => {
+  database = await openSqlite(':memory:');
   for (const name of [a, b] as HostName[])
-    enrolHost(name, {}, { id: name as string as HostId, serial: name, notAfter: 0, sealingKey: '' }).applyTo(database);
-  atTime(100, () => {
-    reportFacts(a, '6.1', ['1.1.1.1', '9.9.9.9']);
-    install(a, { openssl: '3.0.9', 'python3.11': '3.11.2' });
-    reportDetails(a, { ports: [listening(22), listening(80)] });
+    await commit(
+      database,
+      enrolHost(name, {}, { id: name as string as HostId, serial: name, notAfter: 0, sealingKey: '' }),
+    );
+  await atTime(100, async () => {
+    await reportFacts(a, '6.1', ['1.1.1.1', '9.9.9.9']);
+    await install(a, { openssl: '3.0.9', 'python3.11': '3.11.2' });
+    await reportDetails(a, { ports: [listening(22), listening(80)] });
   });
-  atTime(150, () => {
-    reportFacts(b, '6.1');
-    install(b, { openssl: '3.0.9' });
+  await atTime(150, async () => {
+    await reportFacts(b, '6.1');
+    await install(b, { openssl: '3.0.9' });
   });
-  atTime(200, () => {
-    reportFacts(a, '6.2', ['9.9.9.9']);
-    install(a, { openssl: '3.0.15', python3: '3' });
-    reportDetails(a, { ports: [listening(22, 'ssh.service'), listening(443)] });
+  await atTime(200, async () => {
+    await reportFacts(a, '6.2', ['9.9.9.9']);
+    await install(a, { openssl: '3.0.15', python3: '3' });
+    await reportDetails(a, { ports: [listening(22, 'ssh.service'), listening(443)] });
   });
-  atTime(300, () => {
-    reportFacts(a, '6.3', ['9.9.9.9']);
-    install(a, { openssl: '3.0.16', python3: '3' });
+  await atTime(300, async () => {
+    await reportFacts(a, '6.3', ['9.9.9.9']);
+    await install(a, { openssl: '3.0.16', python3: '3' });
   });
 });
-afterEach(() => database.close());
+afterEach(async () => database.close());
 
 describe('selectAt', () => {
   const queryAt = async (where: string, at: number, ...select: string[]) =>
@@ -113,15 +118,15 @@ describe('selectAt', () => {
   });
 
   test('reports unknown for a time before the retained history', async () => {
-    database.run('UPDATE host_history SET whole_since = ? WHERE host = ?', START + 180, a as string);
+    await database.run('UPDATE host_history SET whole_since = ? WHERE host = ?', START + 180, a as string);
     expect(await queryAt('mem.total = 1', 179)).toEqual({ hosts: [{ host: 'b', values: {} }], unknown: 1 });
-    database.run('UPDATE fact_history SET whole_since = ?', START + 180);
+    await database.run('UPDATE fact_history SET whole_since = ?', START + 180);
     expect(await queryAt('mem.total = 1', 179)).toEqual({ hosts: [], unknown: 2 });
     expect((await queryAt('mem.total = 1', 180)).hosts).toHaveLength(2);
   });
 
   test('omits revoked hosts and rejects paths without history', async () => {
-    revokeHost(a as HostName).applyTo(database);
+    await commit(database, revokeHost(a as HostName));
     expect(await queryAt('kernel.release = 6.1', 199)).toEqual({ hosts: [{ host: 'b', values: {} }], unknown: 0 });
     await expect(queryAt('linked = true', 199)).rejects.toThrow('"linked" has no history');
     await expect(queryAt('*', 199, 'usage.load1')).rejects.toThrow('"usage.load1" has no history');
@@ -160,7 +165,7 @@ describe('selectChanged', () => {
 
   test('detects changes to selected paths, including fields of list elements', async () => {
     expect(await since('*', 250, 'package.openssl')).toEqual([['a 300'], 0]);
-    atTime(400, () => reportDetails(a, { ports: [listening(22, 'other.service'), listening(443)] }));
+    await atTime(400, async () => reportDetails(a, { ports: [listening(22, 'other.service'), listening(443)] }));
     expect(await since('host = a', 300, 'ports.unit')).toEqual([['a 400'], 0]);
   });
 

@@ -1,11 +1,9 @@
-import { Details, type HostName, type Json, type SiteDocument } from '@rolecall/protocol';
+import type { HostName, Json, SiteDocument } from '@rolecall/protocol';
 import type { Database } from '../store/database.ts';
-import { detailGroupOf } from '../store/details.ts';
 import { withImpliedUnknowns } from '../store/fact-values/implied-unknowns.ts';
 import { packageIn, plainPaths } from '../store/fact-values/paths.ts';
 import type { Plain } from '../store/fact-values/values-at.ts';
 import { valuesAt, wholeAt } from '../store/fact-values/values-at.ts';
-import { factsOf, plainFacts, type StoredFacts } from '../store/facts.ts';
 import { labelsFromSites, rolesOfHosts } from '../store/host-roles.ts';
 import { listHosts, type StoredHost } from '../store/hosts.ts';
 import { candidates } from './candidates.ts';
@@ -13,63 +11,66 @@ import { checkLists } from './check-lists.ts';
 import { checkPaths } from './check-paths.ts';
 import { evaluate } from './evaluate.ts';
 import type { Expression } from './expression.ts';
+import { FactColumns, NOT_REPORTED, type Version } from './fact-columns.ts';
 import { hostPattern } from './host-pattern.ts';
-import { installedVersions, type Version } from './installed.ts';
 import { parseQuery } from './parse.ts';
+import { pathNodesIn } from './path-nodes.ts';
 import type { Reach } from './reach.ts';
 import { type Labelled, refuseUnmatched } from './refuse-unmatched.ts';
 import { withTypes } from './typed.ts';
 
-/** The queryable data of one host. */
+/** The queryable data of one host. The accessors throw unless the fact was loaded with `loadPaths`. */
 export interface HostView {
   readonly host: StoredHost;
   /** Enrollment labels, overridden by site labels. */
   readonly labels: Readonly<Record<string, string>>;
   readonly roles: readonly string[];
   readonly linked: boolean;
+  /** Shared by views that were created together. Omitted if the host was never enrolled. */
+  readonly columns?: FactColumns;
   /** Looks up a scalar in the index. Returns undefined if it is not indexed. */
   readonly plain: (path: string) => Plain | undefined;
   /**
    * Returns a package's version, undefined if it is not installed, or `unknown` if the host never reported packages.
    */
   readonly version: (name: string) => Version;
-  /** Lazily loads a document containing this fact group. A group that was never reported is `unknown`. */
+  /** Returns a document containing this fact group. A group that was never reported is `unknown`. */
   readonly said: (group: string) => Json;
 }
 
 export type IsLinked = (host: HostName) => boolean;
 
-const NOT_REPORTED = { unknown: 'this host has not reported this fact' };
-
-const isDetail = (group: string): group is keyof Details => Object.hasOwn(Details.shape, group);
-
 /** Returns views of the given hosts, or of every host ever enrolled, sorted by name. */
-export function viewHosts(database: Database, isLinked: IsLinked, only?: readonly string[]): readonly HostView[] {
+export async function viewHosts(
+  database: Database,
+  isLinked: IsLinked,
+  only?: readonly string[],
+): Promise<readonly HostView[]> {
   const [roles, labels] = [rolesOfHosts(database, only), labelsFromSites(database, only)];
   const hosts = listHosts(database, only);
-  const plain = plainFacts(database, hosts.length);
-  const versions = installedVersions(database, hosts.length);
-  return hosts.map((host) => {
-    let facts: { readonly read: StoredFacts | undefined } | undefined;
-    const details: { [Group in keyof Details]?: Json } = {};
-    return {
-      host,
-      labels: { ...host.labels, ...labels.get(host.name) },
-      roles: roles.get(host.name) ?? [],
-      linked: isLinked(host.name),
-      plain: (path) => plain(host.name, path),
-      version: (name) => versions(host.name, name),
-      said: (group) => {
-        if (isDetail(group)) {
-          details[group] ??= detailGroupOf(database, host.name, group) ?? NOT_REPORTED;
-          return { [group]: details[group] };
-        }
-        facts ??= { read: factsOf(database, host.name) };
-        return (facts.read?.facts ?? { [group]: NOT_REPORTED }) as Json;
-      },
-    };
-  });
+  const columns = new FactColumns(database);
+  return hosts.map((host) => ({
+    host,
+    labels: { ...host.labels, ...labels.get(host.name) },
+    roles: roles.get(host.name) ?? [],
+    linked: isLinked(host.name),
+    columns,
+    plain: (path) => columns.plain(host.name, path),
+    version: (name) => columns.version(host.name, name),
+    said: (group) => columns.group(host.name, group),
+  }));
 }
+
+/** Loads the facts at these paths, so that they can be read from the views. */
+export async function loadPaths(views: readonly HostView[], paths: readonly string[]): Promise<void> {
+  for (const [columns, sharing] of Map.groupBy(views, (view) => view.columns)) {
+    const hosts = sharing.map(({ host }) => host.name);
+    for (const path of new Set(paths)) await columns?.load(hosts, path);
+  }
+}
+
+/** Returns the paths that must be loaded to evaluate an expression. */
+export const pathsIn = (expression: Expression): readonly string[] => pathNodesIn(expression).map(({ path }) => path);
 
 /** @throws QueryError for an invalid query, an unknown fact, or a value that does not suit its fact */
 export const checkedQuery = (query: string): Expression => withTypes(query, untypedQuery(query));
@@ -99,29 +100,29 @@ export function fittingQuery(database: Database, query: string, site: Labelling 
  * Returns the hosts that match a query, sorted by name. Ignores revoked hosts and hosts outside `reach`.
  * @throws QueryError, or ControllerError `no_host` if a name or label matches no host
  */
-export function selectHosts(
+export async function selectHosts(
   database: Database,
   isLinked: IsLinked,
   query: string,
   site: Labelling = NO_SITE,
   reach?: Reach,
-): readonly HostView[] {
+): Promise<readonly HostView[]> {
   const expression = fittingQuery(database, query, site, reach);
-  return viewsAmong(database, isLinked, candidates(database, expression), site, reach).filter(
-    (view) => evaluate(expression, (path) => documentFor(view, path)) === true,
-  );
+  const views = await viewsAmong(database, isLinked, await candidates(database, expression), site, reach);
+  await loadPaths(views, pathsIn(expression));
+  return views.filter((view) => evaluate(expression, (path) => documentFor(view, path)) === true);
 }
 
 /** Returns the enrolled hosts among `possible`, plus the site's hosts that were never enrolled. */
-function viewsAmong(
+async function viewsAmong(
   database: Database,
   isLinked: IsLinked,
   possible: ReadonlySet<string> | undefined,
   site: Labelling,
   reach: Reach | undefined,
-): readonly HostView[] {
+): Promise<readonly HostView[]> {
   const isWithin = ({ name }: { readonly name: string }): boolean => reach?.has(name) ?? true;
-  const enrolled = viewHosts(database, isLinked, possible && [...possible])
+  const enrolled = (await viewHosts(database, isLinked, possible && [...possible]))
     .filter((view) => !view.host.revoked && isWithin(view.host))
     .map((view) => ({ ...view, labels: { ...view.labels, ...site.hosts[view.host.name]?.labels } }));
   const known = new Set<string>(listHosts(database, Object.keys(site.hosts)).map(({ name }) => name));
@@ -138,15 +139,16 @@ export interface Classified {
 }
 
 /** Like `selectHosts`, but also returns the hosts that have not reported a fact needed to decide. */
-export function classifyHosts(
+export async function classifyHosts(
   database: Database,
   isLinked: IsLinked,
   query: string,
   reach?: Reach,
   site: Labelling = NO_SITE,
-): Classified {
+): Promise<Classified> {
   const expression = fittingQuery(database, query, site, reach);
-  const views = viewsAmong(database, isLinked, candidates(undefined, expression), site, reach);
+  const views = await viewsAmong(database, isLinked, await candidates(undefined, expression), site, reach);
+  await loadPaths(views, pathsIn(expression));
   const byVerdict = Map.groupBy(views, (view) => evaluate(expression, (path) => documentFor(view, path)));
   return { fitting: byVerdict.get(true) ?? [], unknown: (byVerdict.get(undefined) ?? []).map(({ host }) => host.name) };
 }
@@ -179,7 +181,7 @@ function labelledHosts(database: Database, site: Labelling): readonly Labelled[]
   }));
 }
 
-/** Returns a document that contains `path`. The full facts are parsed only if the index has no value. */
+/** Returns a document that contains `path`. The whole group is used only if the index has no value. */
 export function documentFor(view: HostView, path: string): Json {
   const { host, labels, roles, linked } = view;
   const [first = ''] = path.split('.');

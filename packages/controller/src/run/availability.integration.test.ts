@@ -28,8 +28,8 @@ beforeAll(async () => {
 });
 
 beforeEach(async () => {
-  first = bed.controller.services.blobs.put(sites.first);
-  next = bed.controller.services.blobs.put(sites.next);
+  first = await bed.controller.services.blobs.put(sites.first);
+  next = await bed.controller.services.blobs.put(sites.next);
   [listening, portAfterRestart, restarted] = [new Map(), 1, []];
   for (const host of MEMBERS) {
     const { behaviour } = bed.agent(host);
@@ -71,7 +71,7 @@ describe.each([
   test('--allow-downtime changes the others, and is audited', async () => {
     const events = await apply({ bundle: next, limit: 'a,b', allowDowntime: true });
     expect(outcomes(events)).toEqual({ 'relay@a': 'changed', 'relay@b': 'changed' });
-    expect(JSON.stringify(bed.controller.database.all('SELECT * FROM audit'))).toContain('downtime.allow');
+    expect(JSON.stringify(await bed.controller.database.all('SELECT * FROM audit'))).toContain('downtime.allow');
   });
 
   test('--allow-downtime still stops at the first member that the change breaks', async () => {
@@ -86,7 +86,7 @@ describe.each([
     const [refused] = all(await planEvents({ bundle: first, intent: intent('a') }), 'finished');
     expect(refused).toMatchObject({ outcome: 'failed', fault: { message: expect.stringContaining(reason) } });
 
-    bed.controller.hub.link('c' as HostName);
+    await bed.controller.hub.link('c' as HostName);
     listening.delete('c');
     expect(outcomes(await apply({ bundle: first, intent: intent('c') }))).toMatchObject({ 'relay@c': 'removed' });
   });

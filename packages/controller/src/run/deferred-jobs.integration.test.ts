@@ -40,7 +40,7 @@ function begin(): void {
   file = world.fresh();
 }
 
-const planned = async (): Promise<RunId> => controller.plan({ bundle: controller.services.blobs.put(bundle) });
+const planned = async (): Promise<RunId> => controller.plan({ bundle: await controller.services.blobs.put(bundle) });
 const started = async (): Promise<RunId> => controller.apply(await planned());
 const applied = async (): Promise<readonly RunEvent[]> => controller.finished(await started());
 const everything = (outcome: string) => Object.fromEntries([...EXPECTED_ORDER, 'late@c'].map((id) => [id, outcome]));
@@ -65,7 +65,7 @@ describe('jobs of a use that is unknown at plan time', () => {
     expect(all(events, 'planned').find(({ instance }) => instance === 'index.build@-')?.changes).toMatchObject([
       { action: 'run', reason: 'never run' },
     ]);
-    expect(heldLocks(controller.database)).toEqual([]);
+    expect(await heldLocks(controller.database)).toEqual([]);
   });
 
   test('appear in the next plan and do not run again', async () => {
@@ -105,15 +105,19 @@ describe('jobs of a use that is unknown at plan time', () => {
       begin();
       controller = await openController(world, file, agents);
       const run = await started();
-      await until(() => controller.runs.logOf(run).state.finished !== null || countOf(run) > cut, `event ${cut}`);
+      await until(
+        async () => (await controller.runs.logOf(run)).state.finished !== null || (await countOf(run)) > cut,
+        `event ${cut}`,
+      );
       await controller.close();
       controller = await openController(world, file, agents);
       expect(outcomes(await controller.finished(run))).toEqual(everything('changed'));
       expect(jobsOn(agents)).toEqual(['keys.token@a', 'index.build@b', 'index.fill@b']);
-      expect(heldLocks(controller.database)).toEqual([]);
+      expect(await heldLocks(controller.database)).toEqual([]);
     }
   });
 });
 
-const countOf = (run: RunId): number =>
-  controller.database.get<{ count: number }>('SELECT count(*) AS count FROM run_event WHERE run = ?', run)?.count ?? 0;
+const countOf = async (run: RunId): Promise<number> =>
+  (await controller.database.get<{ count: number }>('SELECT count(*) AS count FROM run_event WHERE run = ?', run))
+    ?.count ?? 0;

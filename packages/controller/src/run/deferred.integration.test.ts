@@ -1,5 +1,6 @@
 import type { Facts, HostName, RunEvent, Sha256 } from '@rolecall/protocol';
 import { clusterRecord } from '../store/cluster-records.ts';
+import { commit } from '../store/commit.ts';
 import { putFacts } from '../store/facts.ts';
 import { bedForEach } from '../testing/bed.ts';
 import { all, outcomes } from '../testing/controller.ts';
@@ -10,13 +11,13 @@ const DEFERRED = ['store@a', 'store@b', 'store@c', 'web@a', 'web@d'];
 
 const bed = bedForEach();
 
-beforeEach(() => {
-  bed.controller.database.run('DELETE FROM facts WHERE host = ?', UNSEEN);
+beforeEach(async () => {
+  await bed.controller.database.run('DELETE FROM facts WHERE host = ?', UNSEEN);
 });
 
-const reportFacts = () => {
+const reportFacts = async () => {
   const facts = { hostname: 'c', cpu: { unknown: 'x' }, mem: { unknown: 'x' }, net: { unknown: 'x' }, mounts: [] };
-  putFacts(UNSEEN, '3'.repeat(64) as Sha256, facts as unknown as Facts).applyTo(bed.controller.database);
+  await commit(bed.controller.database, putFacts(UNSEEN, '3'.repeat(64) as Sha256, facts as unknown as Facts));
 };
 const eventNames = (events: readonly RunEvent[], instance: string): readonly string[] =>
   events.flatMap((entry) => ('instance' in entry && entry.instance === instance ? [entry.event] : []));
@@ -30,7 +31,7 @@ test('shows what a deferred instance is waiting for', async () => {
 
 test('plans and applies deferred instances in the same run, in dependency order', async () => {
   const plan = await bed.controller.plan();
-  reportFacts();
+  await reportFacts();
   const events = await bed.controller.finished(await bed.controller.apply(plan));
   expect(outcomes(events)).toEqual({
     ...Object.fromEntries(DEFERRED.map((id) => [id, 'changed'])),
@@ -42,7 +43,7 @@ test('plans and applies deferred instances in the same run, in dependency order'
     events.findIndex((entry) => entry.event === event && 'instance' in entry && entry.instance === instance);
   expect(at('known', 'web@d')).toBeGreaterThan(at('ended', 'store@a'));
   expect(all(events, 'decided')).toMatchObject([{ use: 'store' }]);
-  expect(clusterRecord(bed.controller.database, 'fleet', 'store' as never)).toMatchObject({
+  expect(await clusterRecord(bed.controller.database, 'fleet', 'store' as never)).toMatchObject({
     founder: 'a',
     formed: true,
   });
@@ -60,15 +61,15 @@ test('skips instances that are still unknown, with a reason, and applies the res
     'known after c reports its facts',
   );
   expect(all(events, 'known')).toEqual([]);
-  expect(clusterRecord(bed.controller.database, 'fleet', 'store' as never)).toBeNull();
+  expect(await clusterRecord(bed.controller.database, 'fleet', 'store' as never)).toBeNull();
 });
 
 test('resumes from the recorded events after a controller restart', async () => {
   const release = bed.agent('b').hold();
   const plan = await bed.controller.plan();
-  reportFacts();
+  await reportFacts();
   const run = await bed.controller.apply(plan);
-  for await (const { body } of bed.controller.runs.logOf(run).events(0, true, AbortSignal.timeout(120_000))) {
+  for await (const { body } of (await bed.controller.runs.logOf(run)).events(0, true, AbortSignal.timeout(120_000))) {
     if (body.event === 'assigned' && body.instance === ('store@b' as never)) break;
   }
   await bed.controller.close();

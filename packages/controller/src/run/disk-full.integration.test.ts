@@ -4,15 +4,12 @@ test("pauses an apply while the controller's disk is full, and completes it once
   const world = await makeWorld();
   const controller = await openController(world, world.fresh(), makeAgents());
   try {
-    const { database } = controller;
+    const { database, engine } = controller;
     const run = await controller.apply(await controller.plan());
-    const runStatement = database.run.bind(database);
-    database.run = (sql, ...values) => {
-      if (sql === 'COMMIT') throw Object.assign(new Error('database or disk is full'), { errcode: 13 });
-      return runStatement(sql, ...values);
-    };
-    await until(() => database.fullAt !== undefined, 'a write fails');
-    database.run = runStatement;
+    const { transact } = engine;
+    engine.transact = () => Promise.reject(Object.assign(new Error('database or disk is full'), { errcode: 13 }));
+    await until(() => database.writes.fullAt !== undefined, 'a write fails');
+    engine.transact = transact;
     const events = await controller.finished(run);
     expect(events.at(-1)).toMatchObject({ event: 'finished', outcome: 'changed' });
     expect(new Set(Object.values(outcomes(events)))).toEqual(new Set(['changed']));

@@ -55,7 +55,7 @@ async function begin(): Promise<void> {
   }
   file = world.fresh();
   controller = await open();
-  await controller.finished(await controller.apply(await controller.plan({ bundle: bundle() })));
+  await controller.finished(await controller.apply(await controller.plan({ bundle: await bundle() })));
 }
 beforeEach(begin);
 afterEach(() => controller?.close());
@@ -64,31 +64,31 @@ const open = () =>
   openController(world, file, agents, {
     pace: { patience: { othersMs: 2_000, lastMs: 2_000 }, proofMs: 2_000, momentMs: 60_000 },
   });
-const bundle = () => controller.services.blobs.put(content);
+const bundle = async () => controller.services.blobs.put(content);
 const drillIntent = (on: readonly string[] | undefined, more: object = {}): Intent =>
   ({
     ...{ is: 'recipe', recipe: 'drill', use: 'db', host: null, to: null, given: { from: BACKUP } },
     ...{ ...(on === undefined ? {} : { on }), ticket: null, former: 'none', ...more },
   }) as unknown as Intent;
 const drill = drillIntent(['d']);
-const planned = (intent: Intent): Promise<RunId> => controller.plan({ bundle: bundle(), intent });
+const planned = async (intent: Intent): Promise<RunId> => controller.plan({ bundle: await bundle(), intent });
 const started = async (intent: Intent): Promise<RunId> => controller.apply(await planned(intent));
 const execute = async (intent: Intent): Promise<readonly RunEvent[]> => controller.finished(await started(intent));
 const agent = (host: HostName): FakeAgent => agents.get(host) as FakeAgent;
-const locks = () => heldLocks(controller.database).map(({ name, holder }) => `${name} ${holder}`);
+const locks = async () => (await heldLocks(controller.database)).map(({ name, holder }) => `${name} ${holder}`);
 /** Returns the resources planned for the throwaway host. */
-function plannedResources(plan: RunId): Catalog['resources'] {
-  const [graph] = all(bodies(plan), 'graph');
+async function plannedResources(plan: RunId): Promise<Catalog['resources']> {
+  const [graph] = all(await bodies(plan), 'graph');
   const hash = graph?.instances.find(({ instance }) => instance === ('db@d' as never))?.catalog;
-  const stored = controller.services.blobs.get(hash as never);
+  const stored = await controller.services.blobs.get(hash as never);
   return (JSON.parse(Buffer.from(stored as Uint8Array).toString('utf8')) as Catalog).resources;
 }
 const isClear = () => !agent(d).has('file:/etc/db');
-const storedState = () => ({
-  applied: [...appliedOf(controller.database, OWN_SITE)],
-  record: clusterRecord(controller.database, OWN_SITE, 'db'),
-  job: jobRecord(controller.database, OWN_SITE, 'db' as never, 'drill-count' as never),
-  locks: locks(),
+const storedState = async () => ({
+  applied: [...(await appliedOf(controller.database, OWN_SITE))],
+  record: await clusterRecord(controller.database, OWN_SITE, 'db'),
+  job: await jobRecord(controller.database, OWN_SITE, 'db' as never, 'drill-count' as never),
+  locks: await locks(),
 });
 const CLEAN_STATE = { applied: [], record: null, job: undefined, locks: [] };
 const fails = (host: HostName, what: string): void => {
@@ -98,22 +98,27 @@ const fails = (host: HostName, what: string): void => {
 
 describe('a drill', () => {
   test('restores onto spare hosts, verifies the result and cleans up', async () => {
-    const before = appliedOf(controller.database, 'recipes');
+    const before = await appliedOf(controller.database, 'recipes');
     const events = await execute(drill);
     expect(outcomes(events)).toEqual(SUCCESS);
     expect(isClear()).toBe(true);
-    expect(storedState()).toEqual(CLEAN_STATE);
-    expect(appliedOf(controller.database, 'recipes')).toEqual(before);
-    expect(sitesWith(controller.database, 'db@d' as never)).toEqual([]);
+    expect(await storedState()).toEqual(CLEAN_STATE);
+    expect(await appliedOf(controller.database, 'recipes')).toEqual(before);
+    expect(await sitesWith(controller.database, 'db@d' as never)).toEqual([]);
   });
 
   test('records its result in the run, the audit log and the backup', async () => {
     const events = await execute(drill);
     expect(all(events, 'noted').map(({ note }) => note)).toContain('restore verified: 1000 keys, hash 7');
-    expect(lastDrillOf(controller.database, BACKUP)).toMatchObject({
-      ...{ site: 'recipes', use: 'db', found: '1000 keys, hash 7', run: listRuns(controller.database, 1)[0]?.run },
+    expect(await lastDrillOf(controller.database, BACKUP)).toMatchObject({
+      ...{
+        site: 'recipes',
+        use: 'db',
+        found: '1000 keys, hash 7',
+        run: (await listRuns(controller.database, 1))[0]?.run,
+      },
     });
-    expect(controller.services.audit.list(1)[0]).toMatchObject({
+    expect((await controller.services.audit.list(1))[0]).toMatchObject({
       verb: 'drill.passed',
       subject: expect.stringContaining(`recipes: db from ${BACKUP}: 1000 keys, hash 7`),
     });
@@ -121,29 +126,29 @@ describe('a drill', () => {
 
   test('leaves the real site unchanged', async () => {
     await execute(drill);
-    const plan = await controller.plan({ bundle: bundle() });
-    const events = eventsOf(controller.database, plan).map(({ body }) => body);
+    const plan = await controller.plan({ bundle: await bundle() });
+    const events = (await eventsOf(controller.database, plan)).map(({ body }) => body);
     expect(all(events, 'finished').map(({ outcome }) => outcome)).toEqual(['ok']);
     expect(all(events, 'noted')).toEqual([]);
   });
 
   test('marks its resources for removal unless they already existed', async () => {
     const plan = await planned(drill);
-    expect(plannedResources(plan).map(({ remove }) => remove)).toEqual(['made']);
-    const [graph] = all(bodies(plan), 'graph');
+    expect((await plannedResources(plan)).map(({ remove }) => remove)).toEqual(['made']);
+    const [graph] = all(await bodies(plan), 'graph');
     expect(graph?.instances.at(-1)?.step).toMatchObject({ does: 'remove', always: true });
   });
 
   test("uses the role's drill parameters, falling back to the site's", async () => {
     const plan = await planned(drill);
-    expect(JSON.stringify(plannedResources(plan))).toContain('d of d as ever');
+    expect(JSON.stringify(await plannedResources(plan))).toContain('d of d as ever');
   });
 
   test('does not block applies of the real site', async () => {
     const release = agent(d).hold();
     const run = await started(drill);
-    await until(() => locks().length > 0, 'its lock');
-    expect(locks()).toEqual(['cluster:db-drill:topology db.drill@-']);
+    await until(async () => (await locks()).length > 0, 'its lock');
+    expect(await locks()).toEqual(['cluster:db-drill:topology db.drill@-']);
     const applied = await execute({ is: 'converge' } as Intent);
     expect(all(applied, 'finished').map(({ outcome }) => outcome)).toEqual(['ok']);
     agent(d).behaviour.pause = () => Promise.resolve();
@@ -158,8 +163,8 @@ describe('a drill that fails', () => {
     const events = await execute(drill);
     expect(outcomes(events)).toEqual({ ...SUCCESS, 'db.drill-count@-': 'failed' });
     expect(isClear()).toBe(true);
-    expect(storedState()).toEqual(CLEAN_STATE);
-    expect(lastDrillOf(controller.database, BACKUP)).toBeNull();
+    expect(await storedState()).toEqual(CLEAN_STATE);
+    expect(await lastDrillOf(controller.database, BACKUP)).toBeNull();
   });
 
   test('before applying anything cleans up, and the next drill starts afresh', async () => {
@@ -172,8 +177,8 @@ describe('a drill that fails', () => {
   test('during cleanup still passes, and rerunning it finishes the cleanup', async () => {
     fails(d, 'db-drill@');
     expect(outcomes(await execute(drill))).toEqual({ ...SUCCESS, 'db-drill@d': 'failed' });
-    expect([isClear(), locks()]).toEqual([false, ['cluster:db-drill:topology db.drill@-']]);
-    expect(lastDrillOf(controller.database, BACKUP)).not.toBeNull();
+    expect([isClear(), await locks()]).toEqual([false, ['cluster:db-drill:topology db.drill@-']]);
+    expect(await lastDrillOf(controller.database, BACKUP)).not.toBeNull();
     fails(d, 'nothing');
     // A cleanup ignores the answers of the half-removed cluster.
     empty = 'no';
@@ -181,7 +186,7 @@ describe('a drill that fails', () => {
     const events = await execute(drill);
     expect(outcomes(events)).toEqual({ 'db.drill-tidy@-': 'ok', 'db-drill@d': 'removed' });
     expect(isClear()).toBe(true);
-    expect(storedState()).toEqual(CLEAN_STATE);
+    expect(await storedState()).toEqual(CLEAN_STATE);
     empty = 'yes';
     expect(outcomes(await execute(drill))).toEqual(SUCCESS);
   });
@@ -195,7 +200,7 @@ test.each<[string, Intent, string]>([
   ['of one member', drillIntent(['d'], { host: 'b' }), 'drill applies to all of db'],
 ])('rejects a drill %s', async (_, intent, expected) => {
   await expect(planned(intent)).rejects.toMatchObject({ message: expect.stringContaining(expected) });
-  expect(locks()).toEqual([]);
+  expect(await locks()).toEqual([]);
 });
 
 test('rejects --on for recipes other than drill', async () => {
@@ -210,12 +215,13 @@ test('completes and cleans up if the controller restarts after any event', async
     await controller.close();
     await begin();
     const id = await started(drill);
-    await until(() => bodies(id).length > cut, `event ${cut}`);
+    await until(async () => (await bodies(id)).length > cut, `event ${cut}`);
     await controller.close();
     controller = await open();
     expect(outcomes(await controller.finished(id))).toEqual(SUCCESS);
-    expect([isClear(), storedState()]).toEqual([true, CLEAN_STATE]);
+    expect([isClear(), await storedState()]).toEqual([true, CLEAN_STATE]);
   }
 });
 
-const bodies = (id: RunId): readonly RunEvent[] => eventsOf(controller.database, id).map(({ body }) => body);
+const bodies = async (id: RunId): Promise<readonly RunEvent[]> =>
+  (await eventsOf(controller.database, id)).map(({ body }) => body);

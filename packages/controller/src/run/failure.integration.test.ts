@@ -7,7 +7,8 @@ import { all, outcomes, PACE, until } from '../testing/controller.ts';
 const bed = bedForEach();
 
 const agent = (host: string) => bed.agent(host);
-const phaseOf = (run: RunId, id: string) => bed.controller.runs.logOf(run).state.instances.get(id as never)?.phase;
+const phaseOf = async (run: RunId, id: string) =>
+  (await bed.controller.runs.logOf(run)).state.instances.get(id as never)?.phase;
 const broken = () => ({ code: 'command_failed', message: 'no such package' });
 const instancesOf = (assignments: readonly AssignmentId[]) => assignments.map((assignment) => assignment.split('/')[1]);
 const cancel = (run: RunId) =>
@@ -94,7 +95,7 @@ describe('resuming rejects', () => {
     const run = await bed.controller.apply(await bed.controller.plan());
     await bed.controller.finished(run);
     const created = `UPDATE run_event SET body = replace(body, '"site":"fleet"', '"site":"other"') WHERE run = ?`;
-    bed.controller.database.run(created, run);
+    await bed.controller.database.run(created, run);
     await expect(resuming(run)).rejects.toThrow(`run ${run} belongs to site other, not fleet`);
   });
 });
@@ -104,10 +105,10 @@ describe('a waiting instance', () => {
     await bed.begin({ pace: { ...PACE, momentMs: 20 } });
     const release = agent('b').hold();
     const run = await bed.controller.apply(await bed.controller.plan());
-    const held = () =>
-      eventsOf(bed.controller.database, run).flatMap(({ body }) => (body.event === 'held' ? [body] : []));
-    await until(() => held().some(({ instance }) => instance === 'web@a'), 'a reason');
-    expect(held().find(({ instance }) => instance === 'store@c')?.holds).toEqual([
+    const held = async () =>
+      (await eventsOf(bed.controller.database, run)).flatMap(({ body }) => (body.event === 'held' ? [body] : []));
+    await until(async () => (await held()).some(({ instance }) => instance === 'web@a'), 'a reason');
+    expect((await held()).find(({ instance }) => instance === 'store@c')?.holds).toEqual([
       { gate: 'order', reason: 'store@b is down or being changed (maxUnavailable: 1)' },
     ]);
     const why = runHandlers(bed.controller.services, bed.controller.runs).why;
@@ -122,9 +123,9 @@ describe('cancelling a run', () => {
   test('lets started work finish and starts nothing new', async () => {
     const release = agent('b').hold();
     const run = await bed.controller.apply(await bed.controller.plan());
-    await until(() => phaseOf(run, 'store@b') === 'working', 'work for b');
+    await until(async () => (await phaseOf(run, 'store@b')) === 'working', 'work for b');
     expect(await cancel(run)).toEqual({ cancelling: true });
-    await until(() => phaseOf(run, 'store@c') === 'ended', 'the end of those that wait');
+    await until(async () => (await phaseOf(run, 'store@c')) === 'ended', 'the end of those that wait');
     release();
     const events = await bed.controller.finished(run);
     expect(events.at(-1)).toMatchObject({ outcome: 'cancelled' });
@@ -135,7 +136,7 @@ describe('cancelling a run', () => {
   test('aborts started work on the second request', async () => {
     agent('b').hold();
     const run = await bed.controller.apply(await bed.controller.plan());
-    await until(() => phaseOf(run, 'store@b') === 'working', 'work for b');
+    await until(async () => (await phaseOf(run, 'store@b')) === 'working', 'work for b');
     await cancel(run);
     await cancel(run);
     const events = await bed.controller.finished(run);
@@ -149,7 +150,10 @@ describe('cancelling a run', () => {
     agent('b').behaviour.pause = (assignment) =>
       assignment.includes('/drain/') ? Promise.resolve() : assignment.includes('/undrain/') ? slow() : pause.promise;
     const run = await bed.controller.apply(await bed.controller.plan());
-    await until(() => agent('b').executed.length === 1 && phaseOf(run, 'store@b') === 'working', 'b to be drained');
+    await until(
+      async () => agent('b').executed.length === 1 && (await phaseOf(run, 'store@b')) === 'working',
+      'b to be drained',
+    );
     await cancel(run);
     await cancel(run);
     const events = await bed.controller.finished(run);
@@ -163,7 +167,7 @@ describe('cancelling a run', () => {
     agent('b').behaviour.answer = (ask) =>
       ask.ask === 'tcp' ? { is: 'absent', reason: 'nothing listens' } : { is: 'value', value: {} };
     const run = await bed.controller.apply(await bed.controller.plan());
-    await until(() => phaseOf(run, 'store@b') === 'proving', 'the proof of b');
+    await until(async () => (await phaseOf(run, 'store@b')) === 'proving', 'the proof of b');
     await cancel(run);
     await cancel(run);
     const events = await bed.controller.finished(run);

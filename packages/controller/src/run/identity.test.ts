@@ -9,8 +9,9 @@ import type { Services } from '../contract/services.ts';
 import { inheritedFrom, refuseCopied, refuseLost, withRestored } from '../plan/identity.ts';
 import { forgetInstance } from '../store/applied.ts';
 import { commit } from '../store/commit.ts';
-import { Database } from '../store/database.ts';
+import type { Database } from '../store/database.ts';
 import { allIdentities } from '../store/identities.ts';
+import { openSqlite } from '../store/sqlite/engine.ts';
 import { appliedChanges } from './drive/applied-changes.ts';
 import { backUpIdentity } from './drive/back-up-identity.ts';
 
@@ -39,7 +40,7 @@ let services: Services;
 let files: Map<string, Buffer>;
 beforeEach(async () => {
   dir = mkdtempSync(join(tmpdir(), 'rolecall-identity-'));
-  database = new Database(join(dir, 'store.db'));
+  database = await openSqlite(join(dir, 'store.db'));
   files = new Map();
   services = {
     database,
@@ -51,8 +52,8 @@ beforeEach(async () => {
     audit: { record: () => {} },
   } as unknown as Services;
 });
-afterEach(() => {
-  database.close();
+afterEach(async () => {
+  await database.close();
   rmSync(dir, { recursive: true });
 });
 
@@ -64,13 +65,13 @@ const owner = (instance = INSTANCE, ...former: readonly string[]) => ({
   at: null,
 });
 const verify = () => refuseLost(services, owner(), [KEY]);
-const up = (instance = INSTANCE, formerly: readonly string[] = []) => {
-  const changes = appliedChanges(
+const up = async (instance = INSTANCE, formerly: readonly string[] = []) => {
+  const changes = await appliedChanges(
     database,
     { created: { site: 'waku', run: 'r-1' as RunId, intent: { is: 'converge' } } as never },
     { instance, after: [], becomes: 'a'.repeat(64) as Sha256, formerly: formerly.map((name) => name as InstanceId) },
   );
-  commit(database, ...changes);
+  await commit(database, ...changes);
 };
 const settle = (as: 'restore' | 'forget') =>
   identityHandlers(services)['identity.settle']({ instance: INSTANCE, path: null, site: null, as }, {
@@ -81,13 +82,13 @@ describe('an identity file', () => {
   test('is backed up once as a secret, and later verified by checksum', async () => {
     files.set(KEY, Buffer.from([1, 2, 255]));
     expect(await backUpIdentity(services, site, INSTANCE)).toEqual([]);
-    const [kept] = allIdentities(database);
+    const [kept] = await allIdentities(database);
     expect(kept).toMatchObject({ instance: INSTANCE, path: KEY, mode: 0o600, owner: 'node', restore: false });
     expect(services.secrets.look(kept?.secret ?? '', (value) => value)).toBe('AQL/');
     await expect(verify()).resolves.toBeUndefined();
     files.set(KEY, Buffer.from([9]));
     expect(await backUpIdentity(services, site, INSTANCE)).toEqual([]);
-    expect(allIdentities(database)).toEqual([kept]);
+    expect(await allIdentities(database)).toEqual([kept]);
   });
 
   test('stops a plan with a hint if it is missing or has changed', async () => {
@@ -112,15 +113,15 @@ describe('an identity file', () => {
     await settle('restore');
     await expect(verify()).resolves.toBeUndefined();
     const declared = ['directory', 'unit', 'service', 'timer'].map((kind) => ({ kind, key: kind, params: {}, source }));
-    const restored = withRestored(services, owner(), declared as never, source);
+    const restored = await withRestored(services, owner(), declared as never, source);
     expect(restored.map(({ kind }) => kind)).toEqual(['directory', 'unit', 'file', 'service', 'timer']);
     expect(restored[2]).toMatchObject({
       key: KEY,
       remove: 'keep',
       params: { encoding: 'base64', owner: 'node', mode: 0o600 },
     });
-    up();
-    expect(withRestored(services, owner(), [], source)).toEqual([]);
+    await up();
+    expect(await withRestored(services, owner(), [], source)).toEqual([]);
     await expect(verify()).rejects.toMatchObject({ code: 'identity_lost' });
   });
 
@@ -151,8 +152,8 @@ describe('an identity file', () => {
     await settle('forget');
     await expect(verify()).resolves.toBeUndefined();
     await backUpIdentity(services, site, INSTANCE);
-    expect(allIdentities(database)).toMatchObject([{ sha256: digest(Buffer.from('second')) }]);
-    expect(() => settle('restore')).not.toThrow();
+    expect(await allIdentities(database)).toMatchObject([{ sha256: digest(Buffer.from('second')) }]);
+    await expect(() => settle('restore')).rejects.not.toThrow();
   });
 
   test('follows a renamed instance and is deleted with a removed one', async () => {
@@ -163,18 +164,18 @@ describe('an identity file', () => {
     await expect(refuseLost(services, owner(renamed, INSTANCE), [KEY])).rejects.toMatchObject({
       code: 'identity_lost',
     });
-    up(renamed, [INSTANCE]);
-    expect(allIdentities(database)).toMatchObject([{ instance: renamed }]);
-    forgetInstance('waku', renamed).applyTo(database);
-    expect(allIdentities(database)).toEqual([]);
+    await up(renamed, [INSTANCE]);
+    expect(await allIdentities(database)).toMatchObject([{ instance: renamed }]);
+    await commit(database, forgetInstance('waku', renamed));
+    expect(await allIdentities(database)).toEqual([]);
   });
 
   test('is passed to a replacement member, which cannot take over without it', async () => {
     files.set(KEY, Buffer.from('first'));
     await backUpIdentity(services, site, INSTANCE);
     const successor = 'node@n-2' as InstanceId;
-    const inherited = () => inheritedFrom(services, owner(successor), INSTANCE, [KEY]);
-    expect(withRestored(services, owner(successor), [], source, inherited())).toMatchObject([
+    const inherited = async () => inheritedFrom(services, owner(successor), INSTANCE, [KEY]);
+    expect(await withRestored(services, owner(successor), [], source, await inherited())).toMatchObject([
       { kind: 'file', key: KEY, remove: 'keep', params: { encoding: 'base64', mode: 0o600 } },
     ]);
     // The agent would redact a file that it received as a secret, so the backup is copied from the predecessor.
@@ -182,18 +183,18 @@ describe('an identity file', () => {
     expect(
       await backUpIdentity(services, site, successor, { document: { does: 'apply', becomes: 'n-1' } } as never),
     ).toEqual([]);
-    const [first, second] = allIdentities(database);
+    const [first, second] = await allIdentities(database);
     expect(second).toEqual({ ...first, instance: successor, secret: expect.stringContaining('/n-2/'), at: second?.at });
-    forgetInstance('waku', INSTANCE).applyTo(database);
-    expect(inherited()).toEqual([]);
-    forgetInstance('waku', successor).applyTo(database);
-    expect(inherited).toThrow(/^node@n-2 cannot replace node@n-1: the controller has no backup of/);
+    await commit(database, forgetInstance('waku', INSTANCE));
+    expect(await inherited()).toEqual([]);
+    await commit(database, forgetInstance('waku', successor));
+    await expect(inherited).rejects.toThrow(/^node@n-2 cannot replace node@n-1: the controller has no backup of/);
   });
 
   test('produces a note if it is missing when its member is up', async () => {
     expect(await backUpIdentity(services, site, INSTANCE)).toMatchObject([
       { event: 'noted', about: INSTANCE, note: expect.stringContaining(`there is no ${KEY}`) },
     ]);
-    expect(allIdentities(database)).toEqual([]);
+    expect(await allIdentities(database)).toEqual([]);
   });
 });

@@ -48,12 +48,13 @@ const handlers = () => runHandlers(controller.services, controller.runs);
 const caller = { operator: 'ann' } as never;
 const cancel = (run: RunId) => handlers()['runs.cancel']({ run }, caller);
 const planned = async (site: keyof typeof contents, more: RunOverrides = {}): Promise<RunId> =>
-  controller.plan({ bundle: controller.services.blobs.put(contents[site]), ...more });
+  controller.plan({ bundle: await controller.services.blobs.put(contents[site]), ...more });
 const started = async (site: keyof typeof contents, more: RunOverrides = {}): Promise<RunId> =>
   controller.apply(await planned(site, more), more);
 const applied = async (site: keyof typeof contents, more: RunOverrides = {}): Promise<readonly RunEvent[]> =>
   controller.finished(await started(site, more));
-const stateOf = (job: string) => jobRecords(controller.database).find((record) => record.job === job)?.state;
+const stateOf = async (job: string) =>
+  (await jobRecords(controller.database)).find((record) => record.job === job)?.state;
 const faultOf = (events: readonly RunEvent[], id: string) =>
   all(events, 'ended').find(({ instance }) => instance === id)?.fault;
 
@@ -69,7 +70,10 @@ describe('cancelling a run', () => {
   test('releases the lock of a job that ran no command, and the next apply runs it', async () => {
     const release = hold('schema');
     const run = await started('jobs');
-    await until(() => jobRecords(controller.database).some(({ accepted }) => accepted), 'schema taken on');
+    await until(
+      async () => (await jobRecords(controller.database)).some(({ accepted }) => accepted),
+      'schema taken on',
+    );
     await cancel(run);
     const events = await controller.finished(run);
     expect(outcomes(events)).toMatchObject({
@@ -77,7 +81,7 @@ describe('cancelling a run', () => {
       'db.data@-': 'cancelled',
       'web@d': 'cancelled',
     });
-    expect([stateOf('schema'), heldLocks(controller.database)]).toEqual(['failed', []]);
+    expect([await stateOf('schema'), await heldLocks(controller.database)]).toEqual(['failed', []]);
     release();
     expect(outcomes(await applied('jobs'))).toMatchObject({ 'db.schema@-': 'changed' });
     expect(jobsOn(agents).filter((id) => id.startsWith('db.schema'))).toHaveLength(1);
@@ -95,17 +99,20 @@ describe('cancelling a run', () => {
           : body,
       );
     const run = await started('jobs');
-    await until(() => jobRecords(controller.database).some(({ accepted }) => accepted), 'schema taken on');
+    await until(
+      async () => (await jobRecords(controller.database)).some(({ accepted }) => accepted),
+      'schema taken on',
+    );
     await cancel(run);
     expect(outcomes(await controller.finished(run))).toMatchObject({ 'db.schema@-': 'cancelled' });
     release();
-    expect(stateOf('schema')).toBe('interrupted');
-    expect(heldLocks(controller.database).map(({ name }) => name)).toEqual(['cluster:db:schema']);
+    expect(await stateOf('schema')).toBe('interrupted');
+    expect((await heldLocks(controller.database)).map(({ name }) => name)).toEqual(['cluster:db:schema']);
     const next = await applied('jobs');
     expect(outcomes(next)).toMatchObject({ 'db.schema@-': 'unknown', 'db.data@-': 'skipped' });
     expect(faultOf(next, 'db.schema@-')?.hint).toContain('controller jobs done db.schema');
-    handlers()['jobs.settle']({ use: 'db' as never, job: 'schema' as never, site: null, as: 'again' }, caller);
-    expect(heldLocks(controller.database)).toEqual([]);
+    await handlers()['jobs.settle']({ use: 'db' as never, job: 'schema' as never, site: null, as: 'again' }, caller);
+    expect(await heldLocks(controller.database)).toEqual([]);
     expect(outcomes(await applied('jobs'))).toMatchObject({ 'db.schema@-': 'changed', 'db.data@-': 'ok' });
   });
 });
@@ -149,12 +156,15 @@ describe('two sites that share a lock on the same hosts', () => {
   test("cannot be applied concurrently or steal each other's lock", async () => {
     const release = hold('schema');
     const run = await started('jobs');
-    await until(() => jobRecords(controller.database).some(({ accepted }) => accepted), 'schema taken on');
+    await until(
+      async () => (await jobRecords(controller.database)).some(({ accepted }) => accepted),
+      'schema taken on',
+    );
     await expect(started('sharing')).rejects.toMatchObject({ code: 'host_busy' });
     release();
     await controller.finished(run);
     expect(outcomes(await applied('sharing'))).toMatchObject({ 'audit.table@-': 'changed' });
-    expect(heldLocks(controller.database)).toEqual([]);
+    expect(await heldLocks(controller.database)).toEqual([]);
   });
 
   test('block each other until a job with an unknown result is settled', async () => {
@@ -167,7 +177,7 @@ describe('two sites that share a lock on the same hosts', () => {
       code: 'locked',
       message: expect.stringMatching(/cluster:db:schema is held by db\.schema in run .* of jobs/),
     });
-    handlers()['jobs.settle']({ use: 'db' as never, job: 'schema' as never, site: null, as: 'done' }, caller);
+    await handlers()['jobs.settle']({ use: 'db' as never, job: 'schema' as never, site: null, as: 'done' }, caller);
     expect(outcomes(await applied('sharing'))).toMatchObject({ 'audit.table@-': 'changed' });
   });
 });

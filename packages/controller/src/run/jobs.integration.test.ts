@@ -49,15 +49,17 @@ afterEach(() => controller?.close());
 const a = 'a' as HostName;
 const open = (patience = PACE.patience) =>
   openController(world, file, agents, { pace: { patience, proofMs: 300, momentMs: 60_000 } });
-const planned = async (): Promise<RunId> => controller.plan({ bundle: controller.services.blobs.put(bundle) });
+const planned = async (): Promise<RunId> => controller.plan({ bundle: await controller.services.blobs.put(bundle) });
 const started = async (): Promise<RunId> => controller.apply(await planned());
 const applied = async (): Promise<readonly RunEvent[]> => controller.finished(await started());
-const locksHeld = () => heldLocks(controller.database).map(({ name }) => name);
-const phaseOf = (run: RunId, id: string) => controller.runs.logOf(run).state.instances.get(id as never)?.phase;
-const states = () => Object.fromEntries(jobRecords(controller.database).map(({ job, state }) => [job, state]));
+const locksHeld = async () => (await heldLocks(controller.database)).map(({ name }) => name);
+const phaseOf = async (run: RunId, id: string) =>
+  (await controller.runs.logOf(run)).state.instances.get(id as never)?.phase;
+const states = async () =>
+  Object.fromEntries((await jobRecords(controller.database)).map(({ job, state }) => [job, state]));
 
 test('a job that needs all members fails under --limit if it is due, and runs without the limit', async () => {
-  const limited = () => controller.plan({ bundle: controller.services.blobs.put(bundle), limit: 'a' });
+  const limited = async () => controller.plan({ bundle: await controller.services.blobs.put(bundle), limit: 'a' });
   const applyLimited = async () => outcomes(await controller.finished(await controller.apply(await limited())));
   await applied();
   expect(await applyLimited()).toMatchObject({ 'db.bucket@-': 'ok' });
@@ -86,7 +88,7 @@ describe('jobs of a cluster', () => {
       expect(order.indexOf(member)).toBeLessThan(order.indexOf('db.schema@-'));
     expect(order.indexOf('db.schema@-')).toBeLessThan(order.indexOf('db.data@-'));
     expect(order.indexOf('late@d')).toBeGreaterThan(order.indexOf('db.token@-'));
-    expect(heldLocks(controller.database)).toEqual([]);
+    expect(await heldLocks(controller.database)).toEqual([]);
     // A passing probe has a reason only if it is a warning.
     expect(all(events, 'probed').filter(({ holds, why }) => holds && why !== '')).toEqual([]);
   });
@@ -102,14 +104,14 @@ describe('jobs of a cluster', () => {
     });
     expect(jobsOn(agents)).toHaveLength(3);
     const third = await planned();
-    expect(controller.runs.logOf(third).state.finished?.outcome).toBe('ok');
+    expect((await controller.runs.logOf(third)).state.finished?.outcome).toBe('ok');
   });
 
   test('rerun when the key changes, and the plan shows both keys', async () => {
     await applied();
     files['/key'] = '2';
     const plan = await planned();
-    const change = controller.runs.logOf(plan).state.instances.get('db.schema@-' as never)?.planned?.changes[0];
+    const change = (await controller.runs.logOf(plan)).state.instances.get('db.schema@-' as never)?.planned?.changes[0];
     expect(change).toMatchObject({ action: 'run', differences: [{ property: 'key', from: '1', to: '2' }] });
     await controller.finished(await controller.apply(plan));
     expect(jobsOn(agents)).toEqual(['db.schema@a', 'db.data@a', 'db.token@a', 'db.schema@a']);
@@ -165,7 +167,7 @@ describe('a check', () => {
     const cut = { code: 'interrupted', message: 'it was interrupted, outcome unknown' };
     for (const agent of agents.values()) agent.behaviour.fault = (id) => (id.includes('.bucket@') ? cut : fault(id));
     expect(outcomes(await applied())).toMatchObject({ 'db.bucket@-': 'failed', 'db.schema@-': 'changed' });
-    expect([locksHeld(), states().bucket]).toEqual([[], 'failed']);
+    expect([await locksHeld(), (await states()).bucket]).toEqual([[], 'failed']);
     for (const agent of agents.values()) agent.behaviour.fault = fault;
     expect(outcomes(await applied())).toMatchObject({ 'db.bucket@-': 'changed' });
   });
@@ -179,23 +181,26 @@ describe('a job whose host disconnects while it runs', () => {
     const done = Promise.withResolvers<void>();
     agent.behaviour.pause = (id) => (id.includes('.schema@') ? done.promise : Promise.resolve());
     const run = await started();
-    await until(() => jobRecords(controller.database).some(({ accepted }) => accepted), 'schema taken on');
+    await until(
+      async () => (await jobRecords(controller.database)).some(({ accepted }) => accepted),
+      'schema taken on',
+    );
     controller.hub.unlink(a);
     expect(outcomes(await controller.finished(run))).toMatchObject({
       'db.schema@-': 'unknown',
       'db.data@-': 'skipped',
     });
-    expect(heldLocks(controller.database).map(({ name }) => name)).toEqual(['cluster:db:schema']);
+    expect((await heldLocks(controller.database)).map(({ name }) => name)).toEqual(['cluster:db:schema']);
     expect(outcomes(await applied())).toMatchObject({ 'db.schema@-': 'unknown' });
-    controller.hub.link(a);
+    await controller.hub.link(a);
     const next = await started();
     // A host runs assignments in order, so the new one waits for the job.
-    await until(() => phaseOf(next, 'db@a') === 'working', 'the next work of a');
+    await until(async () => (await phaseOf(next, 'db@a')) === 'working', 'the next work of a');
     done.resolve();
     const events = await controller.finished(next);
     expect(outcomes(events)).toMatchObject({ 'db.schema@-': 'ok', 'db.data@-': 'changed' });
     expect(jobsOn(agents).filter((id) => id.startsWith('db.schema'))).toHaveLength(1);
-    expect(heldLocks(controller.database)).toEqual([]);
+    expect(await heldLocks(controller.database)).toEqual([]);
   });
 
   test('is assigned again if the host never received it', async () => {
@@ -210,7 +215,7 @@ describe('a job whose host disconnects while it runs', () => {
     };
     expect(outcomes(await controller.finished(run))).toMatchObject({ 'db.schema@-': 'unknown' });
     hub.send = send;
-    hub.link(a);
+    await hub.link(a);
     expect(outcomes(await applied())).toMatchObject({ 'db.schema@-': 'changed' });
   });
 
@@ -226,7 +231,7 @@ describe('a job whose host disconnects while it runs', () => {
       'controller jobs',
     );
     expect(jobsOn(agents).filter((id) => id.startsWith('db.schema'))).toHaveLength(1);
-    expect(states()).toMatchObject({ schema: 'interrupted' });
+    expect(await states()).toMatchObject({ schema: 'interrupted' });
   });
 });
 
@@ -250,7 +255,7 @@ describe('a lock kept for a job with an unknown result', () => {
       'late@d': 'changed',
     });
     expect(jobsOn(agents)).toEqual(['db.schema@a', 'db.data@a', 'db.data@a', 'db.token@a']);
-    expect(locksHeld()).toEqual([]);
+    expect(await locksHeld()).toEqual([]);
   });
 
   test('blocks earlier jobs that need to run, with a hint on how to proceed', async () => {
@@ -268,11 +273,11 @@ describe('a lock kept for a job with an unknown result', () => {
     await controller.close();
     controller = await open({ othersMs: 200, lastMs: 200 });
     await cutOff('data');
-    expect(locksHeld()).toEqual(['cluster:db:schema', 'host:a:heavy']);
+    expect(await locksHeld()).toEqual(['cluster:db:schema', 'host:a:heavy']);
     files['/data'] = 'done';
     controller.hub.unlink(a);
     expect(outcomes(await applied())).toMatchObject({ 'db.data@-': 'ok' });
-    expect(locksHeld()).toEqual([]);
+    expect(await locksHeld()).toEqual([]);
   });
 });
 
@@ -297,7 +302,7 @@ describe('a controller restart', () => {
       controller = await open();
       const run = await started();
       await until(
-        () => all(controllerEvents(run), 'ended').length > 0 && controllerEvents(run).length > cut,
+        async () => all(await controllerEvents(run), 'ended').length > 0 && (await controllerEvents(run)).length > cut,
         `event ${cut}`,
       );
       await controller.close();
@@ -305,12 +310,12 @@ describe('a controller restart', () => {
       const events = await controller.finished(run);
       expect(outcomes(events)).toEqual(outcomes(undisturbed));
       expect(jobsOn(agents)).toEqual(['db.schema@a', 'db.data@a', 'db.token@a']);
-      expect(heldLocks(controller.database)).toEqual([]);
+      expect(await heldLocks(controller.database)).toEqual([]);
     }
   });
 });
 
-const controllerEvents = (run: RunId): readonly RunEvent[] =>
-  controller.database
-    .all<{ body: string }>('SELECT body FROM run_event WHERE run = ? ORDER BY seq', run)
-    .map(({ body }) => JSON.parse(body) as RunEvent);
+const controllerEvents = async (run: RunId): Promise<readonly RunEvent[]> =>
+  (await controller.database.all<{ body: string }>('SELECT body FROM run_event WHERE run = ? ORDER BY seq', run)).map(
+    ({ body }) => JSON.parse(body) as RunEvent,
+  );

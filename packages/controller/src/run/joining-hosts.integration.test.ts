@@ -1,4 +1,5 @@
 import type { Answer, Ask, Facts, HostName, Input, PreflightCheck, RunId, Sha256 } from '@rolecall/protocol';
+import { commit } from '../store/commit.ts';
 import { putFacts } from '../store/facts.ts';
 import { eventsOf } from '../store/runs.ts';
 import {
@@ -40,7 +41,7 @@ function healthyAnswer(ask: Ask): Answer {
 }
 
 /** Stores facts for a host with 4 CPUs and 4 GB of memory, with optional overrides. */
-function setFacts(host: string, overrides: object = {}): void {
+async function setFacts(host: string, overrides: object = {}): Promise<void> {
   const facts = {
     hostname: host,
     cpu: { model: 'x', count: 4, sockets: 1, flags: [] },
@@ -51,7 +52,7 @@ function setFacts(host: string, overrides: object = {}): void {
     ...overrides,
   };
   const hash = `${host}${Object.keys(overrides).length}`.padEnd(64, '0') as Sha256;
-  putFacts(host as HostName, hash, facts as unknown as Facts).applyTo(controller.database);
+  await commit(controller.database, putFacts(host as HostName, hash, facts as unknown as Facts));
 }
 
 beforeAll(async () => {
@@ -64,19 +65,19 @@ beforeEach(async () => {
   override = () => undefined;
   for (const [host, agent] of agents) agent.behaviour.answer = (ask) => override(host, ask) ?? healthyAnswer(ask);
   controller = await openController(world, world.fresh(), agents);
-  for (const host of HOSTS) setFacts(host);
-  await controller.finished(await controller.apply(await controller.plan({ bundle: bundle() })));
+  for (const host of HOSTS) await setFacts(host);
+  await controller.finished(await controller.apply(await controller.plan({ bundle: await bundle() })));
 });
 afterEach(() => controller?.close());
 
-const bundle = () => controller.services.blobs.put(content);
+const bundle = async () => controller.services.blobs.put(content);
 const replacing = (host: string): Intent =>
   ({ is: 'recipe', recipe: 'replace', use: 'db', host, to: 'd', given: {}, ticket: null, former: 'none' }) as Intent;
-const planned = (host = 'b', skips: PreflightCheck[] = []): Promise<RunId> =>
-  controller.plan({ bundle: bundle(), intent: replacing(host), skips });
-const notesOf = (run: RunId): string[] =>
+const planned = async (host = 'b', skips: PreflightCheck[] = []): Promise<RunId> =>
+  controller.plan({ bundle: await bundle(), intent: replacing(host), skips });
+const notesOf = async (run: RunId): Promise<string[]> =>
   all(
-    eventsOf(controller.database, run).map(({ body }) => body),
+    (await eventsOf(controller.database, run)).map(({ body }) => body),
     'noted',
   ).map(({ note }) => note);
 const lowMemory = { mem: { total: 1e9, swap: 0, hugepages: 'never' } };
@@ -84,18 +85,23 @@ const lowMemory = { mem: { total: 1e9, swap: 0, hugepages: 'never' } };
 describe('preflight of a host that a recipe adds', () => {
   test('reports nothing for a healthy host', async () => {
     const plan = await planned();
-    expect(notesOf(plan)).toEqual([expect.stringContaining('assign db to a, c, d in the site')]);
+    expect(await notesOf(plan)).toEqual([expect.stringContaining('assign db to a, c, d in the site')]);
     const events = await controller.finished(await controller.apply(plan));
     expect(outcomes(events)).toMatchObject({ 'db@d': 'changed' });
   });
 
-  test.each<[string, string, string, () => void]>([
-    ['too little memory', 'memory_short', 'd: memory: 1 GB; expected: 2 GB for db', () => setFacts('d', lowMemory)],
+  test.each<[string, string, string, () => unknown]>([
+    [
+      'too little memory',
+      'memory_short',
+      'd: memory: 1 GB; expected: 2 GB for db',
+      async () => setFacts('d', lowMemory),
+    ],
     [
       'too few processors',
       'cpus_short',
       'db on d: processors: 1; expected: 2 for db',
-      () => setFacts('d', { cpu: { model: 'x', count: 1, sockets: 1, flags: [] } }),
+      async () => setFacts('d', { cpu: { model: 'x', count: 1, sockets: 1, flags: [] } }),
     ],
     [
       'a port that is in use',
@@ -128,13 +134,13 @@ describe('preflight of a host that a recipe adds', () => {
       'the address of a member',
       'address_twice',
       'd: address: 10.0.0.1 (same as a); expected: a unique address per host',
-      () => void controller.database.run("UPDATE host SET address = '10.0.0.1' WHERE name = 'd'"),
+      async () => void (await controller.database.run("UPDATE host SET address = '10.0.0.1' WHERE name = 'd'")),
     ],
     [
       'no time synchronization',
       'clock_not_kept',
       'd: clock: no time service; expected: synchronised by a time service',
-      () => setFacts('d', { time: { zone: 'UTC', synchronised: false, service: null } }),
+      async () => setFacts('d', { time: { zone: 'UTC', synchronised: false, service: null } }),
     ],
     [
       'a skewed clock',
@@ -145,7 +151,7 @@ describe('preflight of a host that a recipe adds', () => {
       },
     ],
   ])('rejects a host with %s', async (_, code, message, inject) => {
-    inject();
+    await inject();
     await expect(planned()).rejects.toMatchObject({
       code,
       message: expect.stringContaining(`preflight: ${message}`),
@@ -161,16 +167,16 @@ describe('preflight of a host that a recipe adds', () => {
   });
 
   test('ignores problems on the remaining members', async () => {
-    for (const host of ['a', 'c']) setFacts(host, lowMemory);
+    for (const host of ['a', 'c']) await setFacts(host, lowMemory);
     override = (host, ask) => (host === 'a' && ask.ask === 'tcp' && ask.host === '10.0.0.3' ? refused : undefined);
-    expect(notesOf(await planned())).toHaveLength(1);
+    expect(await notesOf(await planned())).toHaveLength(1);
   });
 
   test('adds notes for skipped checks and missing measurements', async () => {
-    setFacts('d', lowMemory);
+    await setFacts('d', lowMemory);
     override = (host, { ask }) =>
       host === 'd' && ask === 'ports' ? { is: 'unknown', reason: 'it is busy' } : undefined;
-    expect(notesOf(await planned('b', ['sizes']))).toEqual(
+    expect(await notesOf(await planned('b', ['sizes']))).toEqual(
       expect.arrayContaining([
         'd: memory: 1 GB; expected: 2 GB for db',
         'd: ports in use: not measured; expected: measured',
@@ -180,7 +186,7 @@ describe('preflight of a host that a recipe adds', () => {
 
   test('runs again when the apply starts, and changes nothing if it fails', async () => {
     const plan = await planned();
-    setFacts('d', lowMemory);
+    await setFacts('d', lowMemory);
     const run = await controller.apply(plan);
     const events = await controller.finished(run);
     expect(all(events, 'finished')).toMatchObject([{ outcome: 'failed', fault: { code: 'memory_short' } }]);
@@ -194,35 +200,39 @@ describe('preflight of a host that a recipe adds', () => {
     const agent = agents.get('d' as HostName);
     if (agent !== undefined) agent.behaviour.fault = () => ({ code: 'x', message: 'no' });
     await controller.finished(await controller.apply(await planned()));
-    setFacts('d', lowMemory);
+    await setFacts('d', lowMemory);
     await expect(planned()).resolves.toEqual(expect.any(String));
   });
 });
 
 describe("preflight of a drill's hosts", () => {
-  const drilled = (on: readonly string[], skips: PreflightCheck[] = []): Promise<RunId> => {
+  const drilled = async (on: readonly string[], skips: PreflightCheck[] = []): Promise<RunId> => {
     const given = { from: 'b'.repeat(64) };
     const intent = { is: 'recipe', recipe: 'drill', use: 'kv', host: null, to: null, given, on, ticket: null };
-    return controller.plan({ bundle: bundle(), intent: { ...intent, former: 'none' } as unknown as Intent, skips });
+    return controller.plan({
+      bundle: await bundle(),
+      intent: { ...intent, former: 'none' } as unknown as Intent,
+      skips,
+    });
   };
   const tiny = { mem: { total: 5e8, swap: 0, hugepages: 'never' } };
 
   test('reports nothing for healthy hosts, even on a shared server', async () => {
     const plan = await drilled(['b', 'd']);
-    expect(notesOf(plan)).toEqual([]);
+    expect(await notesOf(plan)).toEqual([]);
     const events = await controller.finished(await controller.apply(plan));
     expect(outcomes(events)).toMatchObject({ 'kv@b': 'changed', 'kv@d': 'changed', 'kv-drill@d': 'removed' });
   });
 
   test('reports the problems of every host', async () => {
-    setFacts('d', tiny);
+    await setFacts('d', tiny);
     override = (host, { ask }) =>
       host === 'b' && ask === 'ports' ? value([{ transport: 'tcp', port: 7_100, unit: 'other.service' }]) : undefined;
     const message = expect.stringMatching(
       /(?=.*d: memory: 500 MB; expected: 1 GB)(?=.*port 7100\/tcp: in use by other)/,
     );
     await expect(drilled(['b', 'd'])).rejects.toMatchObject({ code: 'preflight', message });
-    expect(notesOf(await drilled(['b', 'd'], ['sizes', 'ports']))).toHaveLength(2);
+    expect(await notesOf(await drilled(['b', 'd'], ['sizes', 'ports']))).toHaveLength(2);
   });
 
   test('requires the hosts to reach each other', async () => {
@@ -235,17 +245,17 @@ describe("preflight of a drill's hosts", () => {
 
   test("does not require the real cluster's clients to reach them", async () => {
     override = (host, { ask }) => (host === 'c' && ask === 'tcp' ? refused : undefined);
-    expect(notesOf(await drilled(['b', 'd']))).toEqual([]);
+    expect(await notesOf(await drilled(['b', 'd']))).toEqual([]);
   });
 
   test('allows ports used by roles that the site has already applied', async () => {
     const applied = value([{ transport: 'tcp', port: 7_000, unit: 'started-by-hand.service' }]);
     override = (host, { ask }) => (host === 'b' && ask === 'ports' ? applied : undefined);
-    expect(notesOf(await drilled(['b', 'd']))).toEqual([]);
+    expect(await notesOf(await drilled(['b', 'd']))).toEqual([]);
   });
 
   test('ignores problems on other hosts', async () => {
-    for (const host of ['a', 'c']) setFacts(host, tiny);
-    expect(notesOf(await drilled(['d']))).toEqual([]);
+    for (const host of ['a', 'c']) await setFacts(host, tiny);
+    expect(await notesOf(await drilled(['d']))).toEqual([]);
   });
 });

@@ -1,5 +1,6 @@
 import { changeHandlers } from '../api/change-handlers.ts';
 import { changeBackfillSchema } from '../store/schema/changes.ts';
+import { runScript } from '../store/testing/for-tests.ts';
 import { bedForEach } from '../testing/bed.ts';
 
 const bed = bedForEach();
@@ -44,8 +45,8 @@ test('rebuilds the change history of older runs from their events', async () => 
       }))
       .sort((a, b) => JSON.stringify(a).localeCompare(JSON.stringify(b)));
   const before = await seen();
-  database.exec('DELETE FROM changed_host; DELETE FROM made_change; DELETE FROM change_text;');
+  await runScript(database, 'DELETE FROM changed_host; DELETE FROM made_change; DELETE FROM change_text;');
   expect(await seen()).toEqual([]);
-  database.exec(changeBackfillSchema.sql);
+  await runScript(database, changeBackfillSchema.sql);
   expect(await seen()).toEqual(before);
 });

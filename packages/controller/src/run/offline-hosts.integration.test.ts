@@ -6,7 +6,8 @@ const bed = bedForEach();
 
 const [b, d] = ['b', 'd'] as HostName[] as [HostName, HostName];
 const open = (timeouts = PACE.patience): Promise<void> => bed.begin({ pace: { ...PACE, patience: timeouts } });
-const phaseOf = (run: RunId, id: string) => bed.controller.runs.logOf(run).state.instances.get(id as never)?.phase;
+const phaseOf = async (run: RunId, id: string) =>
+  (await bed.controller.runs.logOf(run)).state.instances.get(id as never)?.phase;
 const applied = async () => bed.controller.finished(await bed.controller.apply(await bed.controller.plan()));
 
 test('reports a host that is offline at the start of a run, and its reconnection', async () => {
@@ -14,8 +15,8 @@ test('reports a host that is offline at the start of a run, and its reconnection
   const plan = await bed.controller.plan();
   bed.controller.hub.unlink(b);
   const run = await bed.controller.apply(plan);
-  await until(() => phaseOf(run, 'store@b') === 'working', 'work for b');
-  bed.controller.hub.link(b);
+  await until(async () => (await phaseOf(run, 'store@b')) === 'working', 'work for b');
+  await bed.controller.hub.link(b);
   const connectionEvents = all(await bed.controller.finished(run), 'linked').map(({ host, linked }) => [host, linked]);
   expect(connectionEvents).toEqual([
     [b, false],
@@ -34,13 +35,13 @@ describe('a host that disconnects during a run', () => {
     const plan = await bed.controller.plan();
     const run = await bed.controller.apply(plan);
     if (lost) bed.controller.hub.unlink(b);
-    await until(() => phaseOf(run, 'store@b') === 'working', 'work for b');
+    await until(async () => (await phaseOf(run, 'store@b')) === 'working', 'work for b');
     if (!lost) await until(() => agent.firstUnacknowledged === 2, 'its acceptance');
     bed.controller.hub.unlink(b);
     release();
     await agent.idle();
     await new Promise((resolve) => setTimeout(resolve, 100));
-    bed.controller.hub.link(b);
+    await bed.controller.hub.link(b);
     const events = await bed.controller.finished(run);
     expect(new Set(Object.values(outcomes(events)))).toEqual(new Set(['changed']));
     expect(all(events, 'linked').map(({ host, linked }) => [host, linked])).toContainEqual([b, true]);
@@ -51,7 +52,7 @@ describe('a host that disconnects during a run', () => {
     await open({ othersMs: 300, lastMs: 300 });
     bed.agent(b).hold();
     const run = await bed.controller.apply(await bed.controller.plan());
-    await until(() => phaseOf(run, 'store@b') === 'working', 'work for b');
+    await until(async () => (await phaseOf(run, 'store@b')) === 'working', 'work for b');
     bed.controller.hub.unlink(b);
     const events = await bed.controller.finished(run);
     expect(events.at(-1)).toMatchObject({ outcome: 'unreachable' });
@@ -64,7 +65,7 @@ describe('a host that disconnects during a run', () => {
     await open({ othersMs: 60_000, lastMs: 300 });
     bed.agent(d).hold();
     const run = await bed.controller.apply(await bed.controller.plan());
-    await until(() => phaseOf(run, 'lone@d') === 'working', 'work for d');
+    await until(async () => (await phaseOf(run, 'lone@d')) === 'working', 'work for d');
     bed.controller.hub.unlink(d);
     expect(outcomes(await bed.controller.finished(run))).toMatchObject({
       'store@a': 'changed',
@@ -79,16 +80,16 @@ describe('a host that disconnects during a run', () => {
     await new Promise((resolve) => setTimeout(resolve, 400));
     const release = bed.agent(b).hold();
     const run = await bed.controller.apply(await bed.controller.plan());
-    await until(() => phaseOf(run, 'store@b') === 'working', 'work for b');
+    await until(async () => (await phaseOf(run, 'store@b')) === 'working', 'work for b');
     const { hub, runs } = bed.controller;
     const isLinked = hub.isLinked.bind(hub);
     hub.isLinked = (host) => host !== b && isLinked(host);
-    runs.logOf(run).changed.raise();
+    (await runs.logOf(run)).changed.raise();
     await new Promise((resolve) => setTimeout(resolve, 50));
     hub.isLinked = isLinked;
     hub.unlink(b);
     release();
-    hub.link(b);
+    await hub.link(b);
     expect(outcomes(await bed.controller.finished(run))).toMatchObject({ 'store@b': 'changed', 'web@a': 'changed' });
   });
 
@@ -99,7 +100,7 @@ describe('a host that disconnects during a run', () => {
     const plan = await bed.controller.plan();
     bed.agent(b).hold();
     const run = await bed.controller.apply(plan);
-    await until(() => phaseOf(run, 'store@b') === 'working', 'work for b');
+    await until(async () => (await phaseOf(run, 'store@b')) === 'working', 'work for b');
     bed.controller.hub.unlink(b);
     expect(outcomes(await bed.controller.finished(run))).toMatchObject({
       'store@b': 'unreachable',
@@ -116,21 +117,24 @@ describe('a cluster member that disconnects after its own work is done', () => {
     for (const host of ['a', 'c']) bed.agent(host).alter('service:store');
     const release = bed.agent('c').hold();
     const run = await bed.controller.apply(await bed.controller.plan());
-    await until(() => phaseOf(run, 'store@b') === 'ended' && isDown(run, 'store@c'), 'work for c');
+    await until(
+      async () => (await phaseOf(run, 'store@b')) === 'ended' && (await isDown(run, 'store@c')),
+      'work for c',
+    );
     bed.controller.hub.unlink(b);
     release?.();
-    await until(() => phaseOf(run, 'store@c') === 'ended', 'the end of c');
+    await until(async () => (await phaseOf(run, 'store@c')) === 'ended', 'the end of c');
     return run;
   }
-  const isDown = (run: RunId, id: string) => ['draining', 'working'].includes(phaseOf(run, id) ?? '');
+  const isDown = async (run: RunId, id: string) => ['draining', 'working'].includes((await phaseOf(run, id)) ?? '');
   const restarted = (host: string) =>
     bed.agent(host).executed.filter((id) => id.includes('store@') && id.includes('/converge/')).length;
 
   test('blocks other members from being taken down until it reconnects', async () => {
     const run = await disconnectB();
     await new Promise((resolve) => setTimeout(resolve, 300));
-    expect([phaseOf(run, 'store@a'), restarted('a')]).toEqual(['waiting', 1]);
-    bed.controller.hub.link(b);
+    expect([await phaseOf(run, 'store@a'), restarted('a')]).toEqual(['waiting', 1]);
+    await bed.controller.hub.link(b);
     expect(outcomes(await bed.controller.finished(run))).toMatchObject({ 'store@c': 'changed', 'store@a': 'changed' });
   });
 
@@ -153,7 +157,7 @@ describe('a host that disconnects before passing its health check', () => {
     bed.agent(b).behaviour.answer = (ask) =>
       ask.ask === 'tcp' ? { is: 'absent', reason: 'nothing listens' } : { is: 'value', value: {} };
     const run = await bed.controller.apply(await bed.controller.plan());
-    await until(() => phaseOf(run, 'store@b') === 'proving', 'the proof of b');
+    await until(async () => (await phaseOf(run, 'store@b')) === 'proving', 'the proof of b');
     bed.controller.hub.unlink(b);
     return run;
   }
@@ -168,7 +172,7 @@ describe('a host that disconnects before passing its health check', () => {
     const run = await proving({ othersMs: 30_000, lastMs: 30_000 });
     await new Promise((resolve) => setTimeout(resolve, 900));
     bed.agent(b).behaviour.answer = () => ({ is: 'value', value: { connectMs: 1 } });
-    bed.controller.hub.link(b);
+    await bed.controller.hub.link(b);
     expect(outcomes(await bed.controller.finished(run))).toMatchObject({ 'store@b': 'changed', 'web@a': 'changed' });
   });
 });
@@ -189,7 +193,7 @@ describe('a member that was offline before the run', () => {
     await applied();
     webOfA();
     bed.controller.hub.unlink(b);
-    bed.controller.database.run(`UPDATE applied SET catalog = ? WHERE instance = 'store@b'`, 'c'.repeat(64));
+    await bed.controller.database.run(`UPDATE applied SET catalog = ? WHERE instance = 'store@b'`, 'c'.repeat(64));
     expect(outcomes(await applied())).toMatchObject({ 'store@b': 'unreachable', 'web@a': 'skipped' });
   });
 
@@ -197,10 +201,10 @@ describe('a member that was offline before the run', () => {
     await open({ othersMs: 300, lastMs: 300 });
     await applied();
     bed.controller.hub.unlink(b);
-    bed.controller.database.run(`UPDATE host SET address = '10.0.0.99' WHERE name = 'b'`);
+    await bed.controller.database.run(`UPDATE host SET address = '10.0.0.99' WHERE name = 'b'`);
     const planned = all(await bed.controller.finished(await bed.controller.plan()), 'planned');
     expect(planned.find(({ instance }) => instance === 'web@d')).toMatchObject({ outcome: 'ok' });
-    bed.controller.hub.link(b);
+    await bed.controller.hub.link(b);
     const later = all(await bed.controller.finished(await bed.controller.plan()), 'planned');
     expect(later.find(({ instance }) => instance === 'web@d')).toMatchObject({ outcome: 'changed' });
   });

@@ -2,8 +2,10 @@ import type { HostName, InstanceId, RunEvent, RunId, Sha256 } from '@rolecall/pr
 import { siteHandlers } from '../api/runs/site-handlers.ts';
 import { refuseOtherInstances } from '../plan/other-sites.ts';
 import { noteApplied } from '../store/applied.ts';
-import { Database } from '../store/database.ts';
+import { commit } from '../store/commit.ts';
 import { ownedByOthers, recordInstanceOwner, unappliedInstances } from '../store/instance-owners.ts';
+import { openSqlite } from '../store/sqlite/engine.ts';
+import { runScript } from '../store/testing/for-tests.ts';
 import { type Bed, bedForEach } from '../testing/bed.ts';
 import { contentOf, outcomes } from '../testing/controller.ts';
 
@@ -16,7 +18,7 @@ beforeAll(async () => {
 
 const d = 'd' as HostName;
 const refused = { code: 'of_another_site' };
-const beside = () => ({ bundle: bed.controller.services.blobs.put(content) });
+const beside = async () => ({ bundle: await bed.controller.services.blobs.put(content) });
 const has = (resource: string): boolean | undefined => bed.agents.get(d)?.has(resource);
 type PlanOverrides = Parameters<Bed['controller']['plan']>[0];
 async function execute(more?: PlanOverrides): Promise<{ readonly run: RunId; readonly events: readonly RunEvent[] }> {
@@ -27,7 +29,7 @@ async function execute(more?: PlanOverrides): Promise<{ readonly run: RunId; rea
 describe('an instance owned by another site', () => {
   test('is rejected in a plan, naming the owner and its run, and nothing is changed', async () => {
     const { run } = await execute();
-    await expect(bed.controller.plan(beside())).rejects.toMatchObject({
+    await expect(bed.controller.plan(await beside())).rejects.toMatchObject({
       ...refused,
       message: expect.stringMatching(
         new RegExp(
@@ -42,12 +44,12 @@ describe('an instance owned by another site', () => {
 
   test('is rejected by validate', async () => {
     await execute();
-    const found = await siteHandlers(bed.controller.runs.planning)['site.validate'](beside(), {} as never);
+    const found = await siteHandlers(bed.controller.runs.planning)['site.validate'](await beside(), {} as never);
     expect(found.findings).toMatchObject([refused]);
   });
 
   test('is rejected at apply time if the other site claimed it after the plan', async () => {
-    const planned = await bed.controller.plan(beside());
+    const planned = await bed.controller.plan(await beside());
     await execute();
     await expect(bed.controller.apply(planned)).rejects.toMatchObject(refused);
     expect([has('file:/etc/lone'), has('file:/etc/alone')]).toEqual([true, false]);
@@ -57,19 +59,19 @@ describe('an instance owned by another site', () => {
     const agent = bed.agents.get(d);
     if (agent !== undefined) agent.behaviour.fault = () => ({ code: 'x', message: 'no' });
     expect(outcomes((await execute()).events)['lone@d']).toBe('failed');
-    await expect(bed.controller.plan(beside())).rejects.toMatchObject({
+    await expect(bed.controller.plan(await beside())).rejects.toMatchObject({
       ...refused,
       message: expect.stringContaining('(started '),
     });
     if (agent !== undefined) agent.behaviour.fault = () => undefined;
     expect(outcomes((await execute({ intent: { is: 'destroy' } })).events)['lone@d']).toBe('removed');
-    expect(outcomes((await execute(beside())).events)).toEqual({ 'lone@d': 'changed' });
+    expect(outcomes((await execute(await beside())).events)).toEqual({ 'lone@d': 'changed' });
   });
 
   test('can be claimed after its site is destroyed, which then cannot reapply or roll back', async () => {
     await execute();
     const { run } = await execute({ intent: { is: 'destroy' } });
-    expect(outcomes((await execute(beside())).events)).toEqual({ 'lone@d': 'changed' });
+    expect(outcomes((await execute(await beside())).events)).toEqual({ 'lone@d': 'changed' });
     await expect(bed.controller.plan()).rejects.toMatchObject(refused);
     await expect(bed.controller.plan({ intent: { is: 'undo', run } })).rejects.toMatchObject(refused);
     expect([has('file:/etc/lone'), has('file:/etc/alone')]).toEqual([false, true]);
@@ -78,18 +80,20 @@ describe('an instance owned by another site', () => {
   test('can be claimed once its site drops it', async () => {
     await execute();
     await execute({ bundle: bed.world.shrunk });
-    expect(outcomes((await execute(beside())).events)).toEqual({ 'lone@d': 'changed' });
+    expect(outcomes((await execute(await beside())).events)).toEqual({ 'lone@d': 'changed' });
   });
 
   test('can be claimed once the run that created it is rolled back', async () => {
     const { run } = await execute();
     await execute({ intent: { is: 'undo', run } });
-    expect(outcomes((await execute(beside())).events)).toEqual({ 'lone@d': 'changed' });
+    expect(outcomes((await execute(await beside())).events)).toEqual({ 'lone@d': 'changed' });
   });
 });
 
 describe('a resource that another site declares on the same host', () => {
-  const differing = async () => ({ bundle: bed.controller.services.blobs.put(await contentOf('conflicting-file')) });
+  const differing = async () => ({
+    bundle: await bed.controller.services.blobs.put(await contentOf('conflicting-file')),
+  });
   const conflict = {
     code: 'conflict',
     message: expect.stringMatching(
@@ -121,7 +125,7 @@ describe('a resource that another site declares on the same host', () => {
   });
 
   test('is allowed if both declarations are the same', async () => {
-    const alike = { bundle: bed.controller.services.blobs.put(await contentOf('identical-file')) };
+    const alike = { bundle: await bed.controller.services.blobs.put(await contentOf('identical-file')) };
     await execute();
     expect(outcomes((await execute(alike)).events)).toEqual({ 'same@d': 'ok' });
   });
@@ -129,42 +133,42 @@ describe('a resource that another site declares on the same host', () => {
 
 const id = (name: string) => name as InstanceId;
 
-test('rejects a rename from an instance owned by another site, but ignores jobs', () => {
+test('rejects a rename from an instance owned by another site, but ignores jobs', async () => {
   const { database } = bed.controller;
-  recordInstanceOwner({ instance: id('cache@a'), site: 'first', run: 'r-1' as RunId }).applyTo(database);
-  const refuse = (site: string, formerly: readonly string[], job: object | null = null) =>
+  await commit(database, recordInstanceOwner({ instance: id('cache@a'), site: 'first', run: 'r-1' as RunId }));
+  const refuse = async (site: string, formerly: readonly string[], job: object | null = null) =>
     refuseOtherInstances(database, { name: site, uses: [] }, [
       { instance: id('redis@a'), formerly: formerly.map(id), job: job as never },
     ]);
-  expect(() => refuse('second', ['cache@a'])).toThrow('cache@a belongs to site "first" (started ');
-  expect(() => refuse('second', [])).not.toThrow();
-  expect(() => refuse('second', ['cache@a'], {})).not.toThrow();
-  expect(() => refuse('first', ['cache@a'])).not.toThrow();
+  await expect(async () => refuse('second', ['cache@a'])).rejects.toThrow('cache@a belongs to site "first" (started ');
+  await expect(refuse('second', [])).resolves.toBeUndefined();
+  await expect(refuse('second', ['cache@a'], {})).resolves.toBeUndefined();
+  await expect(refuse('first', ['cache@a'])).resolves.toBeUndefined();
 });
 
-test('migrates a shared instance to the site that applied it last', () => {
+test('migrates a shared instance to the site that applied it last', async () => {
   const { database } = bed.controller;
   const catalog = 'a'.repeat(64) as Sha256;
-  const apply = (site: string, instance: string, run: string, started: number) => {
+  const apply = async (site: string, instance: string, run: string, started: number) => {
     const sql = 'INSERT INTO run (id, mode, site, operator, started) VALUES (?, ?, ?, ?, ?)';
-    database.run(sql, run, 'apply', site, 'ann', started);
-    noteApplied({ site, instance: id(instance), catalog, after: [], run: run as RunId }).applyTo(database);
+    await database.run(sql, run, 'apply', site, 'ann', started);
+    await commit(database, noteApplied({ site, instance: id(instance), catalog, after: [], run: run as RunId }));
   };
-  apply('second', 'redis@a', 'r-1', 2_000);
-  apply('first', 'redis@a', 'r-2', 1_000);
-  apply('first', 'redis@b', 'r-3', 3_000);
-  database.exec("DROP TABLE instance_owner; DELETE FROM migration WHERE id = 'instance-owner-1'");
-  const migrated = new Database(bed.file);
-  expect([...ownedByOthers(migrated, '').values()]).toEqual([
+  await apply('second', 'redis@a', 'r-1', 2_000);
+  await apply('first', 'redis@a', 'r-2', 1_000);
+  await apply('first', 'redis@b', 'r-3', 3_000);
+  await runScript(database, "DROP TABLE instance_owner; DELETE FROM migration WHERE id = 'instance-owner-1'");
+  const migrated = await openSqlite(bed.file);
+  expect([...(await ownedByOthers(migrated, '')).values()]).toEqual([
     { instance: 'redis@a', site: 'second', run: 'r-1', since: 2_000 },
     { instance: 'redis@b', site: 'first', run: 'r-3', since: 3_000 },
   ]);
-  expect(unappliedInstances(migrated, 'first')).toEqual([]);
+  expect(await unappliedInstances(migrated, 'first')).toEqual([]);
   expect(
-    migrated.all<{ site: string; instance: string }>('SELECT site, instance FROM applied ORDER BY instance'),
+    await migrated.all<{ site: string; instance: string }>('SELECT site, instance FROM applied ORDER BY instance'),
   ).toEqual([
     { site: 'second', instance: 'redis@a' },
     { site: 'first', instance: 'redis@b' },
   ]);
-  migrated.close();
+  await migrated.close();
 });

@@ -15,7 +15,7 @@ afterEach(() => jest.restoreAllMocks());
 async function plan(request: Partial<Input<'runs.start'>>): Promise<RunId> {
   const bundled = await bundleSite(join(import.meta.dirname, '../testing/sites/tagged-packages.ts'));
   if (!bundled.ok) throw new Error(JSON.stringify(bundled.findings));
-  return versions.plan({ bundle: bed.controller.services.blobs.put(await bundled.content()), ...request });
+  return versions.plan({ bundle: await bed.controller.services.blobs.put(await bundled.content()), ...request });
 }
 
 const sentRules = () =>
@@ -39,7 +39,7 @@ test('the packages of a role that --tags excludes bind both the plan and the app
 test('a saved plan binds the versions, too', async () => {
   const { controller } = bed;
   const saved = await controller.plan();
-  const expects = planDigest(eventsOf(controller.database, saved).map(({ body }) => body));
+  const expects = planDigest((await eventsOf(controller.database, saved)).map(({ body }) => body));
   await controller.finished(await controller.apply(saved, { expects }));
   expect(new Set(sentRules().map((rules) => rules?.exact))).toEqual(new Set([true]));
 });

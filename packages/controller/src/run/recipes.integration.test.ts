@@ -1,4 +1,5 @@
 import type { HostName, Input, RunEvent, RunId } from '@rolecall/protocol';
+import { commit } from '../store/commit.ts';
 import { revokeHost } from '../store/hosts.ts';
 import { heldLocks } from '../store/locks.ts';
 import { createdOf, eventsOf, listRuns } from '../store/runs.ts';
@@ -47,7 +48,7 @@ async function begin(): Promise<void> {
   }
   file = world.fresh();
   controller = await open();
-  await controller.finished(await controller.apply(await controller.plan({ bundle: bundle() })));
+  await controller.finished(await controller.apply(await controller.plan({ bundle: await bundle() })));
   controller.hub.unlink(b);
 }
 beforeEach(begin);
@@ -58,14 +59,14 @@ const open = (linked?: readonly HostName[]) =>
     pace: { patience: { othersMs: 2_000, lastMs: 2_000 }, proofMs: 2_000, momentMs: 60_000 },
     ...(linked === undefined ? {} : { linked }),
   });
-const bundle = () => controller.services.blobs.put(content);
+const bundle = async () => controller.services.blobs.put(content);
 const recipeIntent = (recipe: string, host: string | null, to: string | null = null, use = 'db'): Intent =>
   ({ is: 'recipe', recipe, use, host, to, given: {}, ticket: null, former: 'none' }) as Intent;
-const planned = (intent: Intent): Promise<RunId> => controller.plan({ bundle: bundle(), intent });
+const planned = async (intent: Intent): Promise<RunId> => controller.plan({ bundle: await bundle(), intent });
 const started = async (intent: Intent): Promise<RunId> => controller.apply(await planned(intent));
 const execute = async (intent: Intent): Promise<readonly RunEvent[]> => controller.finished(await started(intent));
 const replace = recipeIntent('replace', 'b', 'd');
-const locks = () => heldLocks(controller.database).map(({ name, holder }) => `${name} ${holder}`);
+const locks = async () => (await heldLocks(controller.database)).map(({ name, holder }) => `${name} ${holder}`);
 
 describe('a recipe', () => {
   test('runs step by step under its lock, and records the point of no return', async () => {
@@ -86,14 +87,14 @@ describe('a recipe', () => {
     expect(lines[at + 1]).toBe('assigned db.replace-take-out@-');
     expect(lines.indexOf('ended db.replace-take-out@-')).toBeLessThan(lines.indexOf('assigned db@d'));
     expect(all(events, 'finished').map(({ outcome }) => outcome)).toEqual(['changed']);
-    expect(locks()).toEqual([]);
+    expect(await locks()).toEqual([]);
     const report = events.find((entry) => entry.event === 'reported' && entry.instance === ('db@d' as never));
     expect(report).toBeDefined();
   });
 
   test('causes the site to be rejected until it lists the new members', async () => {
     await execute(replace);
-    await expect(controller.plan({ bundle: bundle() })).rejects.toMatchObject({
+    await expect(controller.plan({ bundle: await bundle() })).rejects.toMatchObject({
       code: 'site_behind',
       message: expect.stringContaining('was replaced by d in run'),
     });
@@ -101,7 +102,7 @@ describe('a recipe', () => {
   });
 
   test('cleans up a replaced member whose host is connected', async () => {
-    controller.hub.link(b);
+    await controller.hub.link(b);
     const events = await execute(replace);
     expect(outcomes(events)['db@b']).toBe('removed');
     expect(agents.get(b)?.has('file:/etc/db')).toBe(false);
@@ -109,7 +110,7 @@ describe('a recipe', () => {
 
   test('lists its steps in the plan without changing anything', async () => {
     const plan = await planned(replace);
-    const events = eventsOf(controller.database, plan).map(({ body }) => body);
+    const events = (await eventsOf(controller.database, plan)).map(({ body }) => body);
     const [graph] = all(events, 'graph');
     expect(graph?.instances.map(({ step }) => [step?.number, step?.does, step?.title])).toEqual([
       [1, 'require', 'b is lost'],
@@ -134,24 +135,28 @@ test("accepts an upload only during the step that declares it, under the recipe'
   const a = 'a' as HostName;
   const resume = agents.get(a)?.hold();
   const id = await started(recipeIntent('backup', null));
-  await until(() => all(bodies(id), 'assigned').length > 0, 'assigned');
-  const intent = createdOf(controller.database, id)?.intent;
+  await until(async () => all(await bodies(id), 'assigned').length > 0, 'assigned');
+  const intent = (await createdOf(controller.database, id))?.intent;
   const ticket = intent?.is === 'recipe' ? intent.ticket : undefined;
   expect(ticket).toMatch(/^\d{8}-\d{6}-/);
   const { keptFor } = controller.runs;
-  expect([keptFor(a, 'db.tar'), keptFor(a, 'other'), keptFor(b, 'db.tar')]).toEqual([ticket, undefined, undefined]);
+  expect([await keptFor(a, 'db.tar'), await keptFor(a, 'other'), await keptFor(b, 'db.tar')]).toEqual([
+    ticket,
+    undefined,
+    undefined,
+  ]);
   resume?.();
   await controller.finished(id);
-  expect(keptFor(a, 'db.tar')).toBeUndefined();
+  expect(await keptFor(a, 'db.tar')).toBeUndefined();
 });
 
 test('excludes a revoked member that the site no longer lists', async () => {
   const put = async (site: string) => controller.services.blobs.put(await contentOf(site));
   await controller.finished(await controller.apply(await controller.plan({ bundle: await put('lost') })));
-  revokeHost('c' as HostName).applyTo(controller.database);
+  await commit(controller.database, revokeHost('c' as HostName));
   const intent = recipeIntent('backup', null, null, 'ordered');
   const plan = await controller.plan({ bundle: await put('lost-later'), intent });
-  const [graph] = all(bodies(plan), 'graph');
+  const [graph] = all(await bodies(plan), 'graph');
   expect(graph?.instances.map(({ job }) => job?.hosts)).toEqual([['a']]);
 });
 
@@ -183,9 +188,9 @@ describe('an invalid recipe request', () => {
     ['for a host that is not enrolled', recipeIntent('replace', 'b', 'x'), 'x was never enrolled'],
     ['for the current host of the member', recipeIntent('replace', 'b', 'b'), 'is already on b'],
   ])('%s is rejected', async (_, intent, expected) => {
-    const before = listRuns(controller.database, 100).length;
+    const before = (await listRuns(controller.database, 100)).length;
     await expect(planned(intent)).rejects.toMatchObject({ message: expect.stringContaining(expected) });
-    expect(listRuns(controller.database, 100)).toHaveLength(before);
+    expect(await listRuns(controller.database, 100)).toHaveLength(before);
   });
 
   test("is rejected with the role's message if a requirement fails", async () => {
@@ -194,7 +199,7 @@ describe('an invalid recipe request', () => {
       code: 'not_met',
       message: 'cannot run "replace db@b by d": /lost says well (required: b is lost)',
     });
-    expect(locks()).toEqual([]);
+    expect(await locks()).toEqual([]);
   });
 
   test('is rejected if the target host is offline', async () => {
@@ -215,7 +220,7 @@ describe('a recipe that fails partway', () => {
   test('runs its finally steps and keeps its lock', async () => {
     const events = await failing();
     expect(outcomes(events)).toMatchObject({ 'db@d': 'failed', 'db@a': 'skipped', 'db.replace-tidy@-': 'changed' });
-    expect(locks()).toEqual(['cluster:db:topology db.replace@b']);
+    expect(await locks()).toEqual(['cluster:db:topology db.replace@b']);
   });
 
   test('blocks other membership changes', async () => {
@@ -241,7 +246,7 @@ describe('a recipe that fails partway', () => {
       'db.replace-mark@a',
       'db.replace-take-out@a',
     ]);
-    expect(locks()).toEqual([]);
+    expect(await locks()).toEqual([]);
   });
 });
 
@@ -251,13 +256,13 @@ test('changes nothing and releases its locks if cancelled while a requirement is
   await controller.close();
   controller = await open(['a', 'c', 'd'] as HostName[]);
   const applied = await controller.apply(plan);
-  controller.runs.logOf(applied);
-  await until(() => all(bodies(applied), 'begun').length > 0, 'begun');
-  controller.runs.logOf(applied).append({ event: 'cancelling', operator: 'ann' });
+  await controller.runs.logOf(applied);
+  await until(async () => all(await bodies(applied), 'begun').length > 0, 'begun');
+  await (await controller.runs.logOf(applied)).append({ event: 'cancelling', operator: 'ann' });
   const events = await controller.finished(applied);
   expect(outcomes(events)).toMatchObject({ 'db.replace-mark@-': 'cancelled', 'db.replace-tidy@-': 'skipped' });
   expect(jobsOn(agents)).toEqual([]);
-  expect(locks()).toEqual([]);
+  expect(await locks()).toEqual([]);
 });
 
 test('runs each step once, in order, and leaves no locks if the controller restarts after any event', async () => {
@@ -267,13 +272,14 @@ test('runs each step once, in order, and leaves no locks if the controller resta
     await controller.close();
     await begin();
     const id = await started(replace);
-    await until(() => bodies(id).length > cut, `event ${cut}`);
+    await until(async () => (await bodies(id)).length > cut, `event ${cut}`);
     await controller.close();
     controller = await open(['a', 'c', 'd'] as HostName[]);
     expect(outcomes(await controller.finished(id))).toEqual(outcomes(undisturbed));
     expect(jobsOn(agents)).toEqual(['db.replace-mark@a', 'db.replace-take-out@a', 'db.replace-tidy@a']);
-    expect(locks()).toEqual([]);
+    expect(await locks()).toEqual([]);
   }
 });
 
-const bodies = (id: RunId): readonly RunEvent[] => eventsOf(controller.database, id).map(({ body }) => body);
+const bodies = async (id: RunId): Promise<readonly RunEvent[]> =>
+  (await eventsOf(controller.database, id)).map(({ body }) => body);

@@ -17,7 +17,7 @@ const has = (host: string, resource: string): boolean | undefined => bed.agent(h
 const execute = async (more: Parameters<Bed['controller']['plan']>[0]): Promise<readonly RunEvent[]> =>
   bed.controller.finished(await bed.controller.apply(await bed.controller.plan(more)));
 const shrink = () => execute({ bundle: bed.world.shrunk });
-const applied = () => [...appliedOf(bed.controller.database, 'fleet').keys()];
+const applied = async () => [...(await appliedOf(bed.controller.database, 'fleet')).keys()];
 
 describe('an instance that the site no longer declares', () => {
   test('is removed, whether a role, a member or a whole host was dropped', async () => {
@@ -36,7 +36,7 @@ describe('an instance that the site no longer declares', () => {
       false,
     ]);
     expect([has('a', 'file:/etc/store'), has('b', 'file:/etc/store')]).toEqual([true, true]);
-    expect(applied().sort()).toEqual(['page@a', 'store@a', 'store@b']);
+    expect((await applied()).sort()).toEqual(['page@a', 'store@a', 'store@b']);
   });
 
   test('is removed after its dependents', async () => {
@@ -62,8 +62,10 @@ describe('an instance that the site no longer declares', () => {
       true,
       true,
     ]);
-    expect(applied()).toEqual(expect.arrayContaining(['web@a', 'web@d', 'lone@d']));
-    const shrunk = appliedStates(bed.controller.database, 'fleet').filter(({ bundle }) => bundle === bed.world.shrunk);
+    expect(await applied()).toEqual(expect.arrayContaining(['web@a', 'web@d', 'lone@d']));
+    const shrunk = (await appliedStates(bed.controller.database, 'fleet')).filter(
+      ({ bundle }) => bundle === bed.world.shrunk,
+    );
     expect(shrunk.map(({ instance }) => instance)).toEqual(['store@a', 'store@b']);
     const others = await execute({ bundle: bed.world.shrunk, skipTags: ['store' as Tag] });
     expect(outcomes(others)).toEqual({ 'page@a': 'changed', 'web@d': 'removed' });
@@ -78,7 +80,7 @@ describe('an instance that the site no longer declares', () => {
     const events = await shrink();
     expect(outcomes(events)).toMatchObject({ 'web@d': 'failed', 'store@c': 'skipped' });
     expect(has('c', 'file:/etc/store')).toBe(true);
-    expect(applied()).toEqual(expect.arrayContaining(['web@d', 'store@c', 'lone@d']));
+    expect(await applied()).toEqual(expect.arrayContaining(['web@d', 'store@c', 'lone@d']));
   });
 });
 
@@ -94,8 +96,8 @@ describe('destroy', () => {
     expect(['a', 'b', 'c'].map((host) => has(host, 'file:/etc/store'))).toEqual([false, false, false]);
     const order = all(events, 'ended').map(({ instance }) => instance as string);
     expect(order.indexOf('store@a')).toBeGreaterThan(order.indexOf('web@d'));
-    expect(applied()).toEqual([]);
-    expect(clusterRecord(bed.controller.database, 'fleet', 'store')).toBeNull();
+    expect(await applied()).toEqual([]);
+    expect(await clusterRecord(bed.controller.database, 'fleet', 'store')).toBeNull();
   });
 
   test('leaves hosts outside the limit alone', async () => {
@@ -115,28 +117,30 @@ describe('rollback', () => {
     ]);
     const order = all(events, 'ended').map(({ instance }) => instance as string);
     expect(order.indexOf('store@b')).toBeGreaterThan(order.indexOf('web@d'));
-    expect(applied()).toEqual([]);
+    expect(await applied()).toEqual([]);
   });
 
   test('restores the instances that a later apply removed, and their applied state', async () => {
-    const before = appliedOf(bed.controller.database, 'fleet');
+    const before = await appliedOf(bed.controller.database, 'fleet');
     const later = await bed.controller.apply(await bed.controller.plan({ bundle: bed.world.shrunk }));
     await bed.controller.finished(later);
     await execute({ intent: { is: 'undo', run: later } });
     expect([has('c', 'file:/etc/store'), has('d', 'file:/etc/lone')]).toEqual([true, true]);
-    const back = appliedOf(bed.controller.database, 'fleet');
+    const back = await appliedOf(bed.controller.database, 'fleet');
     expect(back.get('store@c' as never)).toBe(before.get('store@c' as never));
     expect(back.get('lone@d' as never)).toBe(before.get('lone@d' as never));
   });
 
   test('restores the right version after an earlier rollback', async () => {
-    const before = appliedOf(bed.controller.database, 'fleet');
+    const before = await appliedOf(bed.controller.database, 'fleet');
     for (let round = 0; round < 2; round++) {
       const later = await bed.controller.apply(await bed.controller.plan({ bundle: bed.world.shrunk }));
       await bed.controller.finished(later);
       await execute({ intent: { is: 'undo', run: later } });
     }
-    expect(appliedOf(bed.controller.database, 'fleet').get('store@a' as never)).toBe(before.get('store@a' as never));
+    expect((await appliedOf(bed.controller.database, 'fleet')).get('store@a' as never)).toBe(
+      before.get('store@a' as never),
+    );
   });
 
   test('is rejected if a later run changed the same instances', async () => {

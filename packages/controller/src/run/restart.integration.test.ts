@@ -70,12 +70,12 @@ async function applied({ file, plan }: Store, last?: number): Promise<RunTrace> 
   const store = join(world.folder, `after-${last}.db`);
   let gone = false;
   if (last !== undefined) {
-    onCommit(first.database, () => {
-      const run = openRuns(first.database)[0]?.run;
-      if (gone || run === undefined || eventCount(first.database, run) < last) return;
-      gone = true;
+    onCommit(first, async () => {
+      const run = (await openRuns(first.database))[0]?.run;
+      if (gone || run === undefined || (await eventCount(first.database, run)) < last) return;
       first.hub.die();
-      first.database.exec(`VACUUM INTO '${store}'`);
+      await first.database.run(`VACUUM INTO '${store}'`);
+      gone = true;
     });
   }
   const run = await first.apply(plan);
@@ -99,13 +99,13 @@ async function collectResult(
     executed: [...agents.values()].flatMap(({ executed }) =>
       executed.map((assignment) => assignment.slice(run.length + 1)),
     ),
-    formed: clusterRecord(controller.database, 'fleet', 'store')?.formed,
-    noted: [...appliedOf(controller.database, 'fleet').keys()].sort(),
+    formed: (await clusterRecord(controller.database, 'fleet', 'store'))?.formed,
+    noted: [...(await appliedOf(controller.database, 'fleet')).keys()].sort(),
   };
 }
 
-const eventCount = (database: Database, run: RunId): number =>
-  database.get<{ n: number }>('SELECT count(*) AS n FROM run_event WHERE run = ?', run)?.n ?? 0;
+const eventCount = async (database: Database, run: RunId): Promise<number> =>
+  (await database.get<{ n: number }>('SELECT count(*) AS n FROM run_event WHERE run = ?', run))?.n ?? 0;
 
 const resources = (events: readonly RunEvent[]): readonly string[] =>
   all(events, 'reported').map(({ report }) => JSON.stringify(report));

@@ -11,7 +11,7 @@ test("rolls back a role with jobs, undoing a job's dependents before its cluster
     agent.prints = 'token\n';
     agent.behaviour.answer = (ask) => answerFileProbe({ '/key': '1', '/data': 'done', '/bucket': 'there' }, ask);
   }
-  const bundle = controller.services.blobs.put(await contentOf('jobs'));
+  const bundle = await controller.services.blobs.put(await contentOf('jobs'));
   const run = await controller.apply(await controller.plan({ bundle }));
   await controller.finished(run);
 
@@ -28,7 +28,7 @@ test('a rollback that a later recipe blocks does not advise rolling back the rec
   const { controller } = bed;
   const files = { '/lost': 'lost', '/list': 'without', '/whole': 'yes' };
   for (const agent of bed.agents.values()) agent.behaviour.answer = (ask) => answerFileProbe(files, ask);
-  const bundle = controller.services.blobs.put(await contentOf('recipes'));
+  const bundle = await controller.services.blobs.put(await contentOf('recipes'));
   const run = await controller.apply(await controller.plan({ bundle }));
   await controller.finished(run);
   controller.hub.unlink('b' as HostName);

@@ -7,7 +7,7 @@ const TIMEOUT_MS = 60_000;
 const { bed, live, site, run } = databaseBed();
 
 const rollBack = async (id: RunId) => run({ bundle: await site(), intent: { is: 'undo', run: id } });
-const applied = () => appliedOf(bed.controller.database, 'data');
+const applied = async () => appliedOf(bed.controller.database, 'data');
 
 let first: RunId;
 beforeEach(async () => {
@@ -17,7 +17,7 @@ beforeEach(async () => {
 test(
   'a rollback drains each member, takes the current primary last, and runs the earlier checks',
   async () => {
-    const before = applied();
+    const before = await applied();
     const { id } = await run({ bundle: await site({ setting: 'new' }) });
     expect(live['/setting']).toBe('new');
     live['/primary'] = 'b';
@@ -26,7 +26,7 @@ test(
 
     const stages = all(events, 'assigned').map(({ assignment }) => assignment.split('/').slice(1, 3).join(' '));
     expect(stages.slice(0, 6)).toEqual(['a', 'c', 'b'].flatMap((host) => [`db@${host} drain`, `db@${host} converge`]));
-    expect([outcome, live['/setting'], applied()]).toEqual(['changed', 'old', before]);
+    expect([outcome, live['/setting'], await applied()]).toEqual(['changed', 'old', before]);
   },
   TIMEOUT_MS,
 );
@@ -67,11 +67,11 @@ test(
 test(
   'a backup before the change does not make the rollback forget the cluster',
   async () => {
-    const before = applied();
+    const before = await applied();
     await run({ bundle: await site(), intent: recipe('backup') });
     const { events } = await rollBack((await run({ bundle: await site({ setting: 'new' }) })).id);
     expect(all(events, 'probed').filter(({ probe }) => probe === 'probe')).toHaveLength(3);
-    expect(applied()).toEqual(before);
+    expect(await applied()).toEqual(before);
   },
   TIMEOUT_MS,
 );

@@ -77,7 +77,7 @@ describe('a migration', () => {
     const { behaviour } = bed.agent('a');
     behaviour.fault = (id) => (id.includes('/job/') ? { code: 'command_failed', message: 'no' } : undefined);
     expect([await jobReason(2), await jobReason(3)]).toEqual(['its key changed', 'its key changed']);
-    await bed.takeOver(bed.crash());
+    await bed.takeOver(await bed.crash());
     const plan = await bed.controller.finished(await bed.controller.plan(await release(1)));
     expect(all(plan, 'planned').find(({ instance }) => instance === 'shop.migrate@-')?.outcome).toBe('ok');
     for (const host of ['a', 'b'] as HostName[]) {
@@ -117,15 +117,24 @@ test('an override says that a paused run stays paused', async () => {
   await bed.start();
   const run = await bed.apply({ rollout: SOAK });
   await bed.soaking(run, 'shop@a');
-  bed.api['runs.pause']({ run }, OPERATOR);
-  expect(bed.api['runs.promote']({ run, overrideWindow: 'outage' }, OPERATOR)).toEqual({ uses: [], paused: true });
+  await bed.api['runs.pause']({ run }, OPERATOR);
+  expect(await bed.api['runs.promote']({ run, overrideWindow: 'outage' }, OPERATOR)).toEqual({
+    uses: [],
+    paused: true,
+  });
 });
 
 test('`why` finds the running apply of an instance, although another site was applied later', async () => {
   await bed.start();
   const run = await bed.apply({ rollout: SOAK, limit: 'a,b' });
   await bed.soaking(run, 'shop@a');
-  const later = await bed.apply({ bundle: bed.controller.services.blobs.put(await contentOf('jobs')), limit: 'c' });
-  await until(() => bed.controller.runs.logOf(later).state.instances.size > 0, 'the start of the other site');
+  const later = await bed.apply({
+    bundle: await bed.controller.services.blobs.put(await contentOf('jobs')),
+    limit: 'c',
+  });
+  await until(
+    async () => (await bed.controller.runs.logOf(later)).state.instances.size > 0,
+    'the start of the other site',
+  );
   expect(await bed.api.why({ run: null, instance: 'shop@b' as InstanceId }, OPERATOR)).toMatchObject({ run });
 });

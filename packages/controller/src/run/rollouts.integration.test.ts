@@ -1,6 +1,8 @@
 import type { HostName, InstanceId, RunEvent, RunId } from '@rolecall/protocol';
 import { TOO_OLD } from '../agents/hub/agent-compatibility.ts';
+import { someAsync } from '../async-arrays.ts';
 import { appliedOf } from '../store/applied.ts';
+import { commit } from '../store/commit.ts';
 import { recordHostConnection } from '../store/hosts.ts';
 import { createdOf, findRun, openRuns } from '../store/runs.ts';
 import { all, HOSTS, onCommit, outcomes, until } from '../testing/controller.ts';
@@ -18,10 +20,10 @@ const faultOn = (events: readonly RunEvent[], host: string) =>
 const rollbackOf = (events: readonly RunEvent[]): RunId => endOf(events)?.rollback as RunId;
 const why = async (run: RunId, host: string): Promise<string> =>
   (await bed.api.why({ run, instance: `shop@${host}` as InstanceId }, OPERATOR)).reasons.join('\n');
-const audited = (): readonly string[] =>
-  bed.controller.database
-    .all<{ verb: string }>("SELECT verb || ' ' || subject AS verb FROM audit")
-    .map(({ verb }) => verb);
+const audited = async (): Promise<readonly string[]> =>
+  (await bed.controller.database.all<{ verb: string }>("SELECT verb || ' ' || subject AS verb FROM audit")).map(
+    ({ verb }) => verb,
+  );
 
 describe('batches', () => {
   beforeEach(() => bed.start());
@@ -104,12 +106,13 @@ describe('batches', () => {
   });
 
   test('a new boot ID during the soak fails the host, regardless of its uptime', async () => {
-    const connect = (boot: string) => recordHostConnection('a' as HostName, '1', boot).applyTo(bed.controller.database);
-    connect('first');
+    const connect = async (boot: string) =>
+      commit(bed.controller.database, recordHostConnection('a' as HostName, '1', boot));
+    await connect('first');
     const run = await bed.apply({ rollout: SOAK });
     await bed.soaking(run, 'shop@a');
-    connect('second');
-    await bed.takeOver(bed.crash());
+    await connect('second');
+    await bed.takeOver(await bed.crash());
     expect([faultOn(await bed.finish(run), 'a')?.message, bed.releases()]).toEqual(['a: the host rebooted', '2111']);
   });
 
@@ -146,7 +149,7 @@ describe('an offline host', () => {
       'batch 2: c,d',
       'batch 3: a',
     ]);
-    await bed.takeOver(bed.crash(), HOSTS.slice(1), 0);
+    await bed.takeOver(await bed.crash(), HOSTS.slice(1), 0);
     const events = await bed.finish(await bed.apply({ rollout: ROLLBACK }));
     expect([endOf(events), bed.releases()]).toEqual([
       { event: 'finished', outcome: 'unreachable', fault: null },
@@ -160,14 +163,14 @@ describe('an offline host', () => {
     bed.controller.hub.unlink('a' as HostName);
     const back = bed.now + 90_000;
     await bed.passTime(() => bed.now >= back, 'more than the soak');
-    bed.controller.hub.link('a' as HostName);
+    await bed.controller.hub.link('a' as HostName);
     const events = await bed.finish(run);
     expect(all(events, 'soaking')[1]?.since).toBeGreaterThanOrEqual(back + 55_000);
     expect(bed.releases()).toBe('2222');
   });
 
   test('stops the rollout if it was the canary', async () => {
-    await bed.takeOver(bed.crash(), HOSTS, 0);
+    await bed.takeOver(await bed.crash(), HOSTS, 0);
     const plan = await bed.controller.plan({ bundle: await bed.site(2), rollout: SOAK });
     bed.controller.hub.unlink('a' as HostName);
     const events = await bed.finish(await bed.controller.apply(plan));
@@ -224,14 +227,14 @@ test('a role whose parameters are only known during the run gets its batches the
 describe('automatic rollback', () => {
   test('restores the changed hosts in reverse order, and gives the evidence', async () => {
     await bed.start();
-    const before = appliedOf(bed.controller.database, 'rollout');
+    const before = await appliedOf(bed.controller.database, 'rollout');
     bed.misbehave = crashLoopOn('c');
     const run = await bed.apply({ rollout: { ...ROLLBACK, batch: [1] } });
     const events = await bed.finish(run);
     expect(faultOn(events, 'c')?.message).toMatch(/^c: shop.service restarted (once|\d times) in \d+ s \(peers: 0\)$/);
     const undone = await bed.finish(rollbackOf(events));
     expect([stepsOf(undone), endOf(undone)?.outcome, bed.releases()]).toEqual([['+c', '+b', '+a'], 'changed', '1111']);
-    expect(appliedOf(bed.controller.database, 'rollout')).toEqual(before);
+    expect(await appliedOf(bed.controller.database, 'rollout')).toEqual(before);
     await expect(bed.apply({ resumes: run })).rejects.toThrow('was rolled back');
   });
 
@@ -335,25 +338,26 @@ describe('control', () => {
   test('a manual gate holds the run after the canary, and cannot be opened early', async () => {
     const run = await bed.apply({ rollout: { soakMs: 60_000, manualGate: true } });
     await bed.soaking(run, 'shop@a');
-    expect(() => bed.api['runs.promote']({ run }, OPERATOR)).toThrow('neither paused nor waiting');
+    await expect(bed.api['runs.promote']({ run }, OPERATOR)).rejects.toThrow('neither paused nor waiting');
     const end = bed.now + 120_000;
-    const isDone = () => bed.controller.runs.logOf(run).state.instances.get('shop@a' as InstanceId)?.phase === 'ended';
-    await bed.passTime(() => isDone() && bed.now > end, 'the soak');
+    const isDone = async () =>
+      (await bed.controller.runs.logOf(run)).state.instances.get('shop@a' as InstanceId)?.phase === 'ended';
+    await bed.passTime(async () => (await isDone()) && bed.now > end, 'the soak');
     expect([bed.releases(), await why(run, 'b')]).toEqual(['2111', expect.stringContaining(`runs promote ${run}`)]);
-    expect(bed.api['runs.promote']({ run }, OPERATOR)).toEqual({ uses: ['shop'] });
+    expect(await bed.api['runs.promote']({ run }, OPERATOR)).toEqual({ uses: ['shop'] });
     expect([endOf(await bed.finish(run))?.outcome, bed.releases()]).toEqual(['changed', '2222']);
   });
 
   test('a pause starts nothing new until the run is promoted', async () => {
     const run = await bed.apply({ rollout: SOAK });
     await bed.soaking(run, 'shop@a');
-    bed.api['runs.pause']({ run }, OPERATOR);
+    await bed.api['runs.pause']({ run }, OPERATOR);
     const end = bed.now + 120_000;
     await bed.passTime(() => bed.now > end, 'two minutes');
     expect([bed.releases(), await why(run, 'b')]).toEqual(['2111', expect.stringContaining('bob paused the run')]);
-    bed.api['runs.promote']({ run }, OPERATOR);
+    await bed.api['runs.promote']({ run }, OPERATOR);
     await bed.finish(run);
-    expect([bed.releases(), audited()]).toEqual([
+    expect([bed.releases(), await audited()]).toEqual([
       '2222',
       expect.arrayContaining([`runs.pause ${run}`, `runs.promote ${run}`]),
     ]);
@@ -380,9 +384,9 @@ describe('control', () => {
 
     test('can be overridden, which is audited', async () => {
       const run = await frozenRun();
-      bed.api['runs.promote']({ run, overrideWindow: 'outage' }, OPERATOR);
+      await bed.api['runs.promote']({ run, overrideWindow: 'outage' }, OPERATOR);
       await bed.controller.finished(run);
-      expect([bed.releases(), audited()]).toEqual([
+      expect([bed.releases(), await audited()]).toEqual([
         '2222',
         expect.arrayContaining([`window.override outage (run ${run})`]),
       ]);
@@ -405,7 +409,7 @@ describe('a controller that crashes', () => {
   test('during a soak still sees what happened while it was down', async () => {
     const run = await bed.apply({ rollout: SOAK });
     await bed.soaking(run, 'shop@a');
-    const store = bed.crash();
+    const store = await bed.crash();
     bed.misbehave = crashLoopOn('a');
     bed.now += 300_000;
     await bed.takeOver(store);
@@ -417,7 +421,7 @@ describe('a controller that crashes', () => {
     const run = await bed.apply({ rollout: SOAK });
     await bed.soaking(run, 'shop@a');
     const since = bed.now;
-    await bed.takeOver(bed.crash());
+    await bed.takeOver(await bed.crash());
     const events = await bed.finish(run);
     expect(all(events, 'soaking')[1]?.since).toBeGreaterThanOrEqual(since + 60_000);
     expect([stepsOf(events).slice(0, 2), endOf(events)?.outcome, bed.releases()]).toEqual([
@@ -427,30 +431,31 @@ describe('a controller that crashes', () => {
     ]);
   });
 
-  const openUndo = (mode: string) => () =>
-    openRuns(bed.controller.database).some(
-      (open) => open.mode === mode && createdOf(bed.controller.database, open.run)?.intent.is === 'undo',
+  const openUndo = (mode: string) => async () =>
+    someAsync(
+      await openRuns(bed.controller.database),
+      async (open) => open.mode === mode && (await createdOf(bed.controller.database, open.run))?.intent.is === 'undo',
     );
 
   test.each([
     ['is being planned', openUndo('plan')],
     ['has just been created', openUndo('apply')],
-    ['has restored one of two hosts', () => openUndo('apply')() && bed.releases() === '2111'],
+    ['has restored one of two hosts', async () => (await openUndo('apply')()) && bed.releases() === '2111'],
   ])('while a rollback %s finishes it, once the hosts are back', async (_, isDue) => {
     bed.misbehave = crashLoopOn('b');
     const run = await bed.apply({ rollout: { ...ROLLBACK, batch: [1] } });
     let store: string | undefined;
-    onCommit(bed.controller.database, () => {
-      if (store === undefined && isDue()) store = bed.crash();
+    onCommit(bed.controller, async () => {
+      if (store === undefined && (await isDue())) store = await bed.crash();
     });
     await bed.passTime(() => store !== undefined, 'the crash');
     await bed.takeOver(store as string, []);
     const end = bed.now + 20_000;
     await bed.passTime(() => bed.now > end, 'the hosts reconnect');
-    for (const host of HOSTS) bed.controller.hub.link(host as HostName);
+    for (const host of HOSTS) await bed.controller.hub.link(host as HostName);
     const rollback = rollbackOf(await bed.finish(run));
     await bed.finish(rollback);
-    expect([findRun(bed.controller.database, rollback)?.outcome, bed.releases()]).toEqual(['changed', '1111']);
+    expect([(await findRun(bed.controller.database, rollback))?.outcome, bed.releases()]).toEqual(['changed', '1111']);
     const undos = bed.agent('a').executed.filter((id) => id.startsWith(rollback));
     expect([undos.length, bed.agent('c').executed.length]).toEqual([1, 1]);
   });

@@ -1,4 +1,5 @@
 import type { HostName, RunEvent } from '@rolecall/protocol';
+import { commit, decideWrites } from '../store/commit.ts';
 import { bedForEach } from '../testing/bed.ts';
 import { all, contentOf, openController, outcomes, until } from '../testing/controller.ts';
 import { createApply, planFor } from './prepare/start.ts';
@@ -91,7 +92,7 @@ describe('a run', () => {
   });
 
   test("is rejected while another site's run is changing one of its hosts", async () => {
-    const bundle = bed.controller.services.blobs.put(await contentOf('sharing'));
+    const bundle = await bed.controller.services.blobs.put(await contentOf('sharing'));
     const other = await planFor(bed.controller.services, {
       mode: 'apply',
       intent: { is: 'converge' },
@@ -103,11 +104,11 @@ describe('a run', () => {
       simulate: false,
     });
     const running = await bed.controller.apply(await bed.controller.plan());
-    expect(() => createApply(bed.controller.services, other, { operator: 'bob' })).toThrow(
+    await expect(async () => createApply(bed.controller.services, other, { operator: 'bob' })).rejects.toThrow(
       /ann is currently changing . in run/,
     );
     await bed.controller.finished(running);
-    expect(createApply(bed.controller.services, other, { operator: 'bob' })).not.toBe(running);
+    expect(await createApply(bed.controller.services, other, { operator: 'bob' })).not.toBe(running);
   });
 
   test('fails if a decision has changed since the plan', async () => {
@@ -121,7 +122,7 @@ describe('a run', () => {
   test('streams every event to a slow consumer', async () => {
     const run = await bed.controller.apply(await bed.controller.plan());
     let last: string | undefined;
-    for await (const { body } of bed.controller.runs.logOf(run).events(0, true, AbortSignal.timeout(120_000))) {
+    for await (const { body } of (await bed.controller.runs.logOf(run)).events(0, true, AbortSignal.timeout(120_000))) {
       // Let the whole run finish while the consumer is still handling this event.
       if (last === 'graph') await bed.controller.finished(run);
       last = body.event;
@@ -134,8 +135,11 @@ describe('a report', () => {
   test("is rejected if it concerns another host's instance", async () => {
     const release = agent('b').hold();
     const run = await bed.controller.apply(await bed.controller.plan());
-    const phase = (id: string) => bed.controller.runs.logOf(run).state.instances.get(id as never)?.phase;
-    await until(() => phase('store@b') === 'working' && phase('lone@d') === 'ended', 'work for b');
+    const phase = async (id: string) => (await bed.controller.runs.logOf(run)).state.instances.get(id as never)?.phase;
+    await until(
+      async () => (await phase('store@b')) === 'working' && (await phase('lone@d')) === 'ended',
+      'work for b',
+    );
     const assignment = bed.controller.hub.sent.flatMap(({ host, message }) =>
       host === 'b' && message.type === 'apply' ? [message.assignment] : [],
     )[0] as never;
@@ -143,12 +147,12 @@ describe('a report', () => {
     agent('d').report({ report: 'finished', assignment, outcome: 'ok', counts, disturbed: false });
     await until(() => bed.controller.hub.refused.length > 0, 'a refusal');
     expect(bed.controller.hub.refused[0]).toMatch(/^d: /);
-    expect(() => bed.controller.runs.report('d' as HostName, { report: 'accepted', assignment })).toThrow(
-      /d sent a report for store@b/,
-    );
-    expect(phase('store@b')).toBe('working');
+    await expect(async () =>
+      bed.controller.runs.report('d' as HostName, { report: 'accepted', assignment }),
+    ).rejects.toThrow(/d sent a report for store@b/);
+    expect(await phase('store@b')).toBe('working');
     agent('d').forget();
-    bed.controller.hub.link('d' as HostName);
+    await bed.controller.hub.link('d' as HostName);
     release();
     expect(outcomes(await bed.controller.finished(run))).toEqual(allEnded('changed'));
   });
@@ -170,18 +174,16 @@ describe('a report', () => {
   test('leaves the run state unchanged if it cannot be stored', async () => {
     const release = agent('b').hold();
     const run = await bed.controller.apply(await bed.controller.plan());
-    const state = () => bed.controller.runs.logOf(run).state.instances.get('store@b' as never);
-    await until(() => state()?.assignment != null, 'work for b');
+    const state = async () => (await bed.controller.runs.logOf(run)).state.instances.get('store@b' as never);
+    await until(async () => (await state())?.assignment != null, 'work for b');
     const counts = { ok: 0, changed: 0, removed: 0, failed: 0, skipped: 0 };
-    const assignment = state()?.assignment as never;
-    expect(() =>
-      bed.controller.database.transaction(() => {
-        const report = { report: 'finished', assignment, outcome: 'failed', counts, disturbed: false } as const;
-        bed.controller.runs.report('b' as HostName, report);
-        throw new Error('the disk is full');
-      }),
-    ).toThrow('the disk is full');
-    expect(state()?.phase).toBe('working');
+    const assignment = (await state())?.assignment as never;
+    const report = { report: 'finished', assignment, outcome: 'failed', counts, disturbed: false } as const;
+    const failing = decideWrites(() => Promise.reject(new Error('the disk is full')));
+    await expect(
+      commit(bed.controller.database, ...bed.controller.runs.report('b' as HostName, report), failing),
+    ).rejects.toThrow('the disk is full');
+    expect((await state())?.phase).toBe('working');
     release();
     expect(outcomes(await bed.controller.finished(run))).toEqual(allEnded('changed'));
   });

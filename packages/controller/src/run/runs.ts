@@ -1,14 +1,13 @@
 import type { AssignmentId, HostName, Input, Report, RunEvent, RunId, Sha256 } from '@rolecall/protocol';
-import { ControllerError } from '@rolecall/protocol/controller-error';
-import { nodeOf, partsOfAssignment, partsOfInstance } from '@rolecall/protocol/id-parts';
+import { partsOfAssignment } from '@rolecall/protocol/id-parts';
 import type { HubListener } from '../contract/hub.ts';
 import type { Services } from '../contract/services.ts';
 import { faultOf } from '../fault.ts';
 import { openPlanDeps, type PlanDeps, type Prepared } from '../plan/index.ts';
 import { countMismatches } from '../store/applied-state.ts';
+import type { StoreWrite } from '../store/commit.ts';
 import { openRuns } from '../store/runs.ts';
 import type { DriftCheck } from './applied/drift-check.ts';
-import { writesReported } from './applied/partial-writes.ts';
 import { whyStale } from './applied/stale-plan.ts';
 import { RunDriver } from './drive/driver.ts';
 import { uploadTicketOf } from './drive/finish-run.ts';
@@ -16,11 +15,10 @@ import type { Pace } from './drive/options.ts';
 import { PROOF_MS } from './drive/prover.ts';
 import { recordUnchanged } from './drive/record-unchanged.ts';
 import { recover } from './drive/recover.ts';
+import { reportWrites } from './drive/report-writes.ts';
 import type { RunStarter } from './drive/roll-back.ts';
-import { isRepeat, settleJob } from './drive/settle-job.ts';
 import { membersToVerify } from './drive/verify-clusters.ts';
 import { WAIT_REPORT_DELAY_MS } from './drive/wait-reporter.ts';
-import { auditApply } from './prepare/before-apply.ts';
 import { beginApply } from './prepare/begin-apply.ts';
 import { prepareRun } from './prepare/prepare-run.ts';
 import { createApply, planFor } from './prepare/start.ts';
@@ -28,7 +26,6 @@ import { startPlan } from './prepare/start-plan.ts';
 import { authorizeApply, type Limits, planningOf } from './prepare/within.ts';
 import type { Environment } from './schedule/environment.ts';
 import { OFFLINE_TIMEOUTS } from './schedule/offline-timeouts.ts';
-import { madeChanges } from './state/made-change.ts';
 import { offlineInPlan } from './state/offline-in-plan.ts';
 import { finishedWith, hasWork, isFresh, stateOf } from './state/plan-run.ts';
 import { RunLog } from './state/run-log.ts';
@@ -44,10 +41,13 @@ export class Runs implements HubListener {
   readonly #services: Services;
   readonly #planning: PlanDeps & { close(): Promise<void> };
   readonly #logs = new Map<RunId, RunLog>();
+  /** A run must have only one log, because a log does not see the events of another. */
+  readonly #opening = new Map<RunId, Promise<RunLog>>();
   readonly #drivers = new Map<RunId, RunDriver>();
   /** When each host went offline (epoch ms), or undefined if it is connected. Missing until it first connects. */
   readonly #offlineSince = new Map<HostName, number | undefined>();
-  readonly #startedAt = Date.now();
+  /** Hosts that have not connected yet count as offline from this time. */
+  readonly #startedAt: number;
   readonly #pace: Pace;
   #closed = false;
   readonly #working = new Set<Promise<void>>();
@@ -57,6 +57,7 @@ export class Runs implements HubListener {
   constructor(services: Services, pace: Pace = PACE) {
     this.#services = services;
     this.#pace = pace;
+    this.#startedAt = Date.now() + (services.reconnectGraceMs ?? 0);
     this.#planning = openPlanDeps(services);
     services.hub.listen(this);
   }
@@ -66,12 +67,12 @@ export class Runs implements HubListener {
   }
 
   /** Resumes the applies that a previous controller left unfinished. Unfinished plans are failed instead. */
-  resume(): void {
-    for (const { run, mode } of openRuns(this.#services.database)) {
-      const log = this.logOf(run);
+  async resume(): Promise<void> {
+    for (const { run, mode } of await openRuns(this.#services.database)) {
+      const log = await this.logOf(run);
       if (mode === 'apply') this.#background(log, () => this.#resumeApply(log));
       else
-        log.append(
+        await log.append(
           finishedWith({
             code: 'restarted',
             message: 'the controller restarted during planning',
@@ -88,17 +89,23 @@ export class Runs implements HubListener {
   }
 
   /** Runs a drift check in the background, and returns its id. */
-  launch({ run, work }: DriftCheck): RunId {
-    const log = this.logOf(run);
+  async launch({ run, work }: DriftCheck): Promise<RunId> {
+    const log = await this.logOf(run);
     this.#background(log, () => work(log));
     return run;
   }
 
-  logOf(run: RunId): RunLog {
+  async logOf(run: RunId): Promise<RunLog> {
     const known = this.#logs.get(run);
     if (known !== undefined) return known;
-    const log = new RunLog(this.#services.database, run);
-    if (log.state.finished === null) this.#logs.set(run, log);
+    const opening = this.#opening.get(run) ?? this.#openLog(run).finally(() => this.#opening.delete(run));
+    this.#opening.set(run, opening);
+    return opening;
+  }
+
+  async #openLog(run: RunId): Promise<RunLog> {
+    const log = await RunLog.open(this.#services.database, run);
+    if (log.state.created !== null && log.state.finished === null) this.#logs.set(run, log);
     return log;
   }
 
@@ -118,19 +125,8 @@ export class Runs implements HubListener {
     this.#recordConnection(host, false);
   }
 
-  report(host: HostName, report: Report): void {
-    if (report.report === 'command') return;
-    const { run, instance } = partsOfAssignment(report.assignment);
-    const node = nodeOf(instance);
-    if (partsOfInstance(instance).host !== host) {
-      throw new ControllerError('wrong_host', `${host} sent a report for ${instance}, which belongs to another host`);
-    }
-    const log = this.#logs.get(run);
-    const isLate = log === undefined || isRepeat(log.state, report);
-    if (isLate || report.report === 'accepted') settleJob(this.#services.database, report);
-    if (isLate) return;
-    const changes = [...madeChanges(log.state, report), ...writesReported(this.#services.database, log.state, report)];
-    log.appendAll([{ event: 'reported', instance: node, report }], ...changes);
+  report(host: HostName, report: Report): readonly StoreWrite[] {
+    return report.report === 'command' ? [] : reportWrites(this.#logs, host, report);
   }
 
   /** Returns the catalog of an open assignment. Staging uses the catalog that is applied later. */
@@ -143,8 +139,9 @@ export class Runs implements HubListener {
   };
 
   readonly keptFor = (host: HostName, name: string): RunId | undefined =>
-    [...this.#drivers.keys()]
-      .map((run) => uploadTicketOf(this.logOf(run).state, host, name))
+    [...this.#logs.values()]
+      .filter(({ run }) => this.#drivers.has(run))
+      .map(({ state }) => uploadTicketOf(state, host, name))
       .find((ticket) => ticket !== undefined);
 
   output(): void {
@@ -160,7 +157,7 @@ export class Runs implements HubListener {
 
   async #startPlan(request: Request, operator: string, limits: Limits): Promise<RunId> {
     const { run, read } = await startPlan(this.#planning, request, operator, limits);
-    const log = this.logOf(run);
+    const log = await this.logOf(run);
     this.#background(log, () => read(log));
     return run;
   }
@@ -168,12 +165,12 @@ export class Runs implements HubListener {
   readonly #starter: RunStarter = {
     plan: async (request, operator, limits) => {
       const { run, read } = await startPlan(this.#planning, request, operator, limits);
-      const log = this.logOf(run);
+      const log = await this.logOf(run);
       await read(log).catch((error: unknown) => log.append(finishedWith(faultOf(error))));
       this.#logs.delete(run);
       return log.state;
     },
-    begin: (run, planned) => this.#launchApply(this.logOf(run), planned),
+    begin: async (run, planned) => this.#launchApply(await this.logOf(run), planned),
   };
 
   #launchApply(log: RunLog, planned: RunState): void {
@@ -181,22 +178,20 @@ export class Runs implements HubListener {
   }
 
   async #startApply(request: Request, operator: string, limits: Limits): Promise<RunId> {
-    const { audit } = this.#services;
     const planned = await planFor(this.#services, request);
-    const run = createApply(this.#services, planned, authorizeApply(planned, request, operator, limits));
-    auditApply(audit, planned, run, operator);
-    this.#launchApply(this.logOf(run), planned);
+    const run = await createApply(this.#services, planned, authorizeApply(planned, request, operator, limits));
+    this.#launchApply(await this.logOf(run), planned);
     return run;
   }
 
   async #begin(log: RunLog, planned: RunState): Promise<void> {
     const { database } = this.#services;
-    const stale = whyStale(database, planned);
+    const stale = await whyStale(database, planned);
     if (stale !== undefined) return log.append(finishedWith(stale));
     const strict = log.state.created?.strict === true;
-    const isNoOp = !strict && !hasWork(planned) && isFresh(database, planned);
+    const isNoOp = !strict && !hasWork(planned) && (await isFresh(database, planned));
     // An agent with outdated records must get its catalog, even if nothing differs.
-    const agentsAgree = countMismatches(database, planned.created?.site ?? '') === 0;
+    const agentsAgree = (await countMismatches(database, planned.created?.site ?? '')) === 0;
     return isNoOp && agentsAgree ? this.#applyNothing(log, planned) : this.#apply(log, planned);
   }
 
@@ -211,7 +206,7 @@ export class Runs implements HubListener {
       return log.appendPlan(created.run, [...ended, { event: 'finished', outcome: 'ok', fault: null }]);
     }
     // The driver finds nothing left to do but the final health check.
-    log.appendPlan(created.run, ended);
+    await log.appendPlan(created.run, ended);
     await this.#drive(log, await this.#prepareAgain(log));
   }
 
@@ -231,7 +226,7 @@ export class Runs implements HubListener {
     if (created === null) return;
     const { plan } = created;
     // The run stopped before its first step. Start it now, with the usual checks for a stale plan.
-    if (instances.size === 0 && plan !== null) return this.#begin(log, stateOf(this.#services.database, plan));
+    if (instances.size === 0 && plan !== null) return this.#begin(log, await stateOf(this.#services.database, plan));
     await this.#drive(log, await this.#prepareAgain(log));
   }
 

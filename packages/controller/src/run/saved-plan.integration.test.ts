@@ -7,9 +7,10 @@ import { planDigest } from './state/plan-digest.ts';
 const bed = bedForEach();
 
 const agent = (host: string) => bed.agent(host);
-const digestOf = (plan: RunId): Sha256 => planDigest(eventsOf(bed.controller.database, plan).map(({ body }) => body));
-const applySaved = async (plan: RunId, expects = digestOf(plan)): Promise<readonly RunEvent[]> =>
-  bed.controller.finished(await bed.controller.apply(plan, { expects }));
+const digestOf = async (plan: RunId): Promise<Sha256> =>
+  planDigest((await eventsOf(bed.controller.database, plan)).map(({ body }) => body));
+const applySaved = async (plan: RunId, expects?: Sha256): Promise<readonly RunEvent[]> =>
+  bed.controller.finished(await bed.controller.apply(plan, { expects: expects ?? (await digestOf(plan)) }));
 
 describe('a saved plan', () => {
   test('is applied if nothing has changed since', async () => {
@@ -33,7 +34,7 @@ describe('a saved plan', () => {
   test('is rejected if a host that was offline has reconnected', async () => {
     bed.controller.hub.unlink('d' as HostName);
     const plan = await bed.controller.plan();
-    bed.controller.hub.link('d' as HostName);
+    await bed.controller.hub.link('d' as HostName);
     const last = (await applySaved(plan)).at(-1);
     expect(last).toMatchObject({ fault: { code: 'moved', message: expect.stringContaining('it was unreachable') } });
   });

@@ -57,7 +57,7 @@ test('plans and applies the in-scope part of a site without querying other hosts
   await bed.controller.finished(plan);
   const run = await start(mine, { plan, limit: 'd' });
   expect(outcomes(await bed.controller.finished(run))).toMatchObject({ 'lone@d': 'changed' });
-  expect(createdOf(bed.controller.database, run)).toMatchObject({ operator: 'eve', within: ['host = d'] });
+  expect(await createdOf(bed.controller.database, run)).toMatchObject({ operator: 'eve', within: ['host = d'] });
   expect([...queried].filter((host) => host !== 'd')).toEqual([]);
 });
 

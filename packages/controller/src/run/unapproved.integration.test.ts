@@ -32,21 +32,21 @@ beforeEach(async () => {
       return { is: 'value', value: { exitCode: 0, stdout: '', stderr: '' } };
     };
   }
-  await bed.controller.finished(await bed.controller.apply(await bed.controller.plan({ bundle: site('old') })));
+  await bed.controller.finished(await bed.controller.apply(await bed.controller.plan({ bundle: await site('old') })));
   ran.clear();
 });
 afterEach(() => jest.restoreAllMocks());
 
-const site = (name: keyof typeof VERSIONS): Sha256 =>
+const site = async (name: keyof typeof VERSIONS): Promise<Sha256> =>
   bed.controller.services.blobs.put(contents.get(name) ?? new Uint8Array());
 
-const request = (more: Request): Input<'runs.start'> => ({
-  ...{ mode: 'plan', intent: { is: 'converge' }, bundle: site('old'), limit: null },
+const request = async (more: Request): Promise<Input<'runs.start'>> => ({
+  ...{ mode: 'plan', intent: { is: 'converge' }, bundle: await site('old'), limit: null },
   ...{ plan: null, resumes: null, expects: null, simulate: false, ...more },
 });
 
 async function plan(more: Request, needsApproval = (_: Iterable<string>) => true) {
-  const run = await bed.controller.runs.start(request(more), 'eve', { needsApproval });
+  const run = await bed.controller.runs.start(await request(more), 'eve', { needsApproval });
   const events = await bed.controller.finished(run);
   const unknown = all(events, 'planned').filter(({ changes }) => changes.some((change) => change.unknown));
   return { run, events, unknown: unknown.map(({ instance }) => instance).toSorted() };
@@ -54,25 +54,25 @@ async function plan(more: Request, needsApproval = (_: Iterable<string>) => true
 
 /** Applies a plan as an approval does. */
 async function approve({ run, events }: { run: RunId; events: Parameters<typeof planDigest>[0] }, more: Request) {
-  const apply = request({ ...more, mode: 'apply', plan: run, expects: planDigest(events) });
+  const apply = await request({ ...more, mode: 'apply', plan: run, expects: planDigest(events) });
   return bed.controller.finished(await bed.controller.runs.start(apply, 'eve'));
 }
 
 test("an unapproved plan runs none of a site's new queries, and reports their results as unknown", async () => {
-  const { events, unknown } = await plan({ bundle: site('program') });
+  const { events, unknown } = await plan({ bundle: await site('program') });
   expect([...ran].filter((program) => program.startsWith('new'))).toEqual([]);
   expect(unknown).toEqual([expect.stringMatching(/^app\b.*cache/), 'db@a', 'db@b', 'db@c']);
   expect(events.at(-1)).toMatchObject({ outcome: 'changed' });
 });
 
 test('an unapproved plan runs the queries that the applied version also runs', async () => {
-  const { unknown } = await plan({ bundle: site('setting') });
+  const { unknown } = await plan({ bundle: await site('setting') });
   expect(unknown).toEqual([]);
   expect([...ran].toSorted()).toEqual(['old cached', 'old done', 'old observe', 'old probe']);
 });
 
 test('after approval, the unknown parts are resolved and the cluster changes in its rollout order', async () => {
-  const bundle = site('program');
+  const bundle = await site('program');
   const events = await approve(await plan({ bundle }), { bundle });
   expect(events.at(-1)).toMatchObject({ outcome: 'changed', fault: null });
   expect(
@@ -86,8 +86,8 @@ test('after approval, the unknown parts are resolved and the cluster changes in 
 
 test("a recipe's plan runs only the queries of the applied site", async () => {
   const intent = recipe('decommission', { host: 'c' });
-  await expect(plan({ intent, bundle: site('program') })).rejects.toMatchObject({ code: 'unapproved' });
-  await plan({ intent, bundle: site('setting') });
+  await expect(plan({ intent, bundle: await site('program') })).rejects.toMatchObject({ code: 'unapproved' });
+  await plan({ intent, bundle: await site('setting') });
   expect([...ran].filter((program) => /new|require/.test(program))).toEqual([]);
   const planned = await plan({ intent });
   expect(ran).toContain('old require');
@@ -107,14 +107,19 @@ test('marks plans as unapproved on hosts that need approval, including patch pla
 test('audits plans, including rejected ones', async () => {
   const { run } = await plan({});
   await expect(plan({ intent: recipe('decommission', { host: 'nobody' }) })).rejects.toThrow();
-  expect(bed.controller.services.audit.list(2)).toMatchObject([
+  expect(await bed.controller.services.audit.list(2)).toMatchObject([
     { operator: 'eve', verb: 'plan', subject: expect.stringContaining('refused') },
     { operator: 'eve', verb: 'plan', subject: `asking (run ${run})` },
   ]);
 });
 
-test('sends an old agent neither an unapproved plan nor fields that it does not support', () => {
-  const wanted = { instance: 'db@a', catalog: site('old'), sealed: [], simulate: false } as unknown as HostPlanRequest;
+test('sends an old agent neither an unapproved plan nor fields that it does not support', async () => {
+  const wanted = {
+    instance: 'db@a',
+    catalog: await site('old'),
+    sealed: [],
+    simulate: false,
+  } as unknown as HostPlanRequest;
   const old = { host: 'a', revision: REVISION_OF_GUARDS - 1 };
   expect(() => planFor(old, { ...wanted, unapproved: true })).toThrow(/agent on a is too old/);
   expect(planFor(old, { ...wanted, applied: wanted.catalog })).toStrictEqual(wanted);

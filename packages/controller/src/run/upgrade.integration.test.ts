@@ -56,7 +56,7 @@ test('stages the release on every member before the point of no return', async (
     ...Array(3).fill('end stage'),
   ]);
   expect(new Set(steps.slice(staged + 1))).toEqual(new Set(['passed', 'begin converge', 'end converge']));
-  expect(heldLocks(controller.database)).toEqual([]);
+  expect(await heldLocks(controller.database)).toEqual([]);
 });
 
 test('changes no member and keeps no lock if staging fails, and succeeds on retry', async () => {
@@ -69,9 +69,9 @@ test('changes no member and keeps no lock if staging fails, and succeeds on retr
   );
   expect(stageTimeline(failed)).not.toContain('begin converge');
   expect(all(failed, 'passed')).toEqual([]);
-  expect(heldLocks(controller.database)).toEqual([]);
+  expect(await heldLocks(controller.database)).toEqual([]);
   agent.behaviour.fault = () => undefined;
   const events = await execute(upgrade);
   expect(new Set(Object.values(outcomes(events)))).toEqual(new Set(['changed']));
-  expect(heldLocks(controller.database)).toEqual([]);
+  expect(await heldLocks(controller.database)).toEqual([]);
 });

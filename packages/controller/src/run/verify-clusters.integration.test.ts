@@ -58,7 +58,7 @@ test('an unhealthy cluster does not hold back the roles that use it', async () =
 });
 
 test('--limit is refused if it gives only some members a change that all need together', async () => {
-  const bundle = bed.controller.services.blobs.put(await contentOf('together'));
+  const bundle = await bed.controller.services.blobs.put(await contentOf('together'));
   const plan = await bed.controller.plan({ bundle, limit: 'a' });
   expect(all(await bed.controller.finished(plan), 'finished')[0]?.fault).toMatchObject({
     code: 'not_together',

@@ -21,11 +21,11 @@ export function acceptAgents(parts: Parts): (request: IncomingMessage, socket: D
     perMessageDeflate: false,
     clientTracking: false,
   } as ConstructorParameters<typeof WebSocketServer>[0]);
-  return (request, socket, head) => {
+  const accept = async (request: IncomingMessage, socket: Duplex, head: Buffer): Promise<void> => {
     const tls = socket as Socket;
     if (request.url !== '/agent') return refuse(socket, 404, 'not found');
     if (!parts.hub.hasRoom) return refuse(socket, 503, 'too many agents are connecting; try again later');
-    const peer = identifyPeerHost(parts, tls);
+    const peer = await identifyPeerHost(parts, tls);
     const certificate = certificateOf(tls);
     if (!peer.ok || certificate === undefined) return refuse(socket, 403, peer.ok ? 'no certificate' : peer.reason);
     const notAfter = certificate.validToDate.getTime();
@@ -37,6 +37,14 @@ export function acceptAgents(parts: Parts): (request: IncomingMessage, socket: D
         notAfter,
         renew: (renewal) => renewOn(parts, tls, peer.hostId, renewal),
       });
+    });
+  };
+  return (request, socket, head) => {
+    // The client may hang up while its certificate is being looked up.
+    socket.on('error', () => {});
+    accept(request, socket, head).catch((err: unknown) => {
+      parts.log.error({ err }, 'could not accept an agent');
+      refuse(socket, 503, 'the controller could not check the certificate; try again later');
     });
   };
 }

@@ -20,11 +20,11 @@ export const backupRoute = () => {
   return {
     GET: async (parts: Parts, request: IncomingMessage, response: ServerResponse): Promise<void> => {
       const { operators, audit, database, data, url, version } = parts;
-      const operator = parts.sessions.identify(request.headers.authorization);
+      const operator = await parts.sessions.identify(request.headers.authorization);
       if (operator === undefined)
         throw new ControllerError('no_operator', 'backing up the controller requires an operator token');
       checkAccess(operator, 'admin', 'backing up the controller');
-      if (!operator.isOwner && writeOnlySince(database) !== undefined) {
+      if (!operator.isOwner && (await writeOnlySince(database)) !== undefined) {
         throw new ControllerError(
           'write_only',
           'secrets are write-only, and a backup contains the key to all of them',
@@ -46,14 +46,14 @@ export const backupRoute = () => {
       const entry = { operator: operator.name, subject: withoutArtifacts ? 'all but artifacts' : 'all' };
       try {
         // Before the snapshot, so that a restored controller has the entry too.
-        audit.record({ ...entry, verb: 'data.backup' });
+        await audit.record({ ...entry, verb: 'data.backup' });
         // An error before the first byte can still be sent as a response.
         const first = await content.next();
         response.writeHead(200, { 'content-type': 'application/x-tar' });
         response.setTimeout(STALLED_MS, () => response.destroy());
         await pipeline(Readable.from(prepend(first, content), { objectMode: false }), response);
       } catch (error) {
-        audit.record({ ...entry, verb: 'data.backup.failed' });
+        await audit.record({ ...entry, verb: 'data.backup.failed' });
         throw error;
       } finally {
         // Close the generator even if the client has disconnected.

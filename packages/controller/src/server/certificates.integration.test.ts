@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import type { HostId, HostName } from '@rolecall/protocol';
 import { Blobs } from '../content/blobs/blobs.ts';
 import { HostCa } from '../pki/ca/host-ca.ts';
+import { commit } from '../store/commit.ts';
 import { enrolHost } from '../store/hosts.ts';
 import { enrolled, pemOf, RawAgentConnection } from '../testing/live-agent.ts';
 import { type ClientCredentials, errorInResponse, LiveController } from '../testing/live-controller.ts';
@@ -24,7 +25,9 @@ async function certified(dir: string, host: string, days?: number): Promise<Clie
     ...(days === undefined ? [] : [days]),
   );
   if (issued === undefined) throw new Error('not issued');
-  live.inStore((database) => enrolHost(host as HostName, {}, { id, sealingKey: '', ...issued }).applyTo(database));
+  await live.inStore(async (database) =>
+    commit(database, enrolHost(host as HostName, {}, { id, sealingKey: '', ...issued })),
+  );
   return { key: pemOf(privateKey), cert: issued.pem };
 }
 
@@ -117,10 +120,10 @@ test('accepts agents only at /agent', async () => {
 
 test("hides a host's blob from other hosts and from tokens", async () => {
   const [a, b] = [await enrolled(live, 'a'), await enrolled(live, 'b')];
-  const hash = live.inStore((database) => {
+  const hash = await live.inStore(async (database) => {
     const blobs = new Blobs(database, join(live.data, 'blobs'));
-    const put = blobs.put(Buffer.from('for a alone'));
-    blobs.grant('a' as HostName, put);
+    const put = await blobs.put(Buffer.from('for a alone'));
+    await blobs.grant('a' as HostName, put);
     return put;
   });
   expect(await live.ask('GET', `/blobs/${hash}`, { as: a })).toMatchObject({ status: 200, text: 'for a alone' });

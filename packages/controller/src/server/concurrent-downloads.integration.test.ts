@@ -21,10 +21,10 @@ beforeAll(async () => {
   hosts = await Promise.all(names.map((name) => enrolled(live, name)));
   // Opening the blob directory deletes drafts, so wait until the controller has finished writing its own.
   await live.ask('GET', `/blobs/${hash}`, { as: hosts[0] as ClientCredentials });
-  live.inStore((database) => {
+  await live.inStore(async (database) => {
     const blobs = new Blobs(database, join(live.data, 'blobs'));
-    blobs.put(content);
-    for (const name of names) blobs.grant(name, hash);
+    await blobs.put(content);
+    for (const name of names) await blobs.grant(name, hash);
   });
 });
 afterAll(() => live.close());

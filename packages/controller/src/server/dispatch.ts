@@ -15,7 +15,7 @@ export async function dispatch(
   response: ServerResponse,
   verb: string,
 ): Promise<void> {
-  const operator = callerOf(parts, request);
+  const operator = await callerOf(parts, request);
   const disconnect = new AbortController();
   const unsubscribe = parts.operators.onEnd(operator, () => request.socket.destroy());
   response.on('close', () => {
@@ -30,10 +30,10 @@ export async function dispatch(
 }
 
 /** Identifies the operator by bearer token or browser cookie. */
-function callerOf(parts: Parts, request: IncomingMessage): Operator {
+async function callerOf(parts: Parts, request: IncomingMessage): Promise<Operator> {
   const { authorization } = request.headers;
   if (authorization === undefined && request.headers.cookie !== undefined) return operatorInBrowser(parts, request);
-  const operator = parts.sessions.identify(authorization);
+  const operator = await parts.sessions.identify(authorization);
   if (operator !== undefined) return operator;
   throw new ControllerError('no_operator', 'the controller does not recognise this token', {
     hint: "the controller's own token is in operator.token in its data directory",

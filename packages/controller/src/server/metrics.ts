@@ -7,9 +7,9 @@ import { exposition } from './metrics/exposition.ts';
 
 /** `GET /metrics`: Prometheus metrics. Requires an operator token. */
 export async function metrics(parts: Parts, request: IncomingMessage, response: ServerResponse): Promise<void> {
-  const operator = parts.sessions.identify(request.headers.authorization);
+  const operator = await parts.sessions.identify(request.headers.authorization);
   if (operator === undefined) throw new ControllerError('no_operator', 'reading metrics requires an operator token');
   checkAccess(operator, 'view', 'reading metrics');
   response.writeHead(200, { 'content-type': 'text/plain; version=0.0.4; charset=utf-8' });
-  response.end(exposition(collectMetrics(parts)));
+  response.end(exposition(await collectMetrics(parts)));
 }

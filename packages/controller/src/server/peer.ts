@@ -5,10 +5,13 @@ import type { Parts } from '../api/parts.ts';
 import { type Identified, identify, recordFirstUse } from '../pki/ca/identify.ts';
 
 /** Identifies the host on a connection by its client certificate. */
-export function identifyPeerHost({ database, hostCa }: Pick<Parts, 'database' | 'hostCa'>, socket: Socket): Identified {
+export async function identifyPeerHost(
+  { database, hostCa }: Pick<Parts, 'database' | 'hostCa'>,
+  socket: Socket,
+): Promise<Identified> {
   const certificate = certificateOf(socket);
-  const found = identify(database, hostCa, certificate, Date.now());
-  if (found.ok && found.firstUse && certificate !== undefined) recordFirstUse(database, found, certificate);
+  const found = await identify(database, hostCa, certificate, Date.now());
+  if (found.ok && found.firstUse && certificate !== undefined) await recordFirstUse(database, found, certificate);
   return found;
 }
 

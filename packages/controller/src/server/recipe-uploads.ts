@@ -24,14 +24,14 @@ const STALLED_MS = 60_000;
  */
 export const recipeUploadRoutes = (keptFor: KeptFor) => ({
   GET: async (parts: Parts, request: IncomingMessage, response: ServerResponse, [name = '']: readonly string[]) => {
-    const { host, version } = allowed(parts, request, name, keptFor);
-    const sha256 = versionStored(parts.database, name, version);
+    const { host, version } = await allowed(parts, request, name, keptFor);
+    const sha256 = await versionStored(parts.database, name, version);
     if (sha256 === undefined) throw new ControllerError('not_found', `no step of this recipe has stored ${name}`);
-    parts.blobs.grant(host, sha256);
+    await parts.blobs.grant(host, sha256);
     sendJson(response, 200, { sha256 });
   },
   POST: async (parts: Parts, request: IncomingMessage, response: ServerResponse, [name = '']: readonly string[]) => {
-    const { host, version } = allowed(parts, request, name, keptFor);
+    const { host, version } = await allowed(parts, request, name, keptFor);
     const upload = api['artifacts.begin'].input.safeParse({
       name,
       version,
@@ -39,10 +39,10 @@ export const recipeUploadRoutes = (keptFor: KeptFor) => ({
       size: Number(header(request, 'rolecall-size')),
     });
     if (!upload.success) throw malformed('an upload requires a checksum and a size');
-    sendJson(response, 200, parts.artifacts.beginAnew(upload.data, `host ${host}`));
+    sendJson(response, 200, await parts.artifacts.beginAnew(upload.data, `host ${host}`));
   },
   PATCH: async (parts: Parts, request: IncomingMessage, response: ServerResponse, [name = '']: readonly string[]) => {
-    allowed(parts, request, name, keptFor);
+    await allowed(parts, request, name, keptFor);
     const sha256 = Sha256.safeParse(header(request, 'rolecall-sha256'));
     const offset = /^\d{1,15}$/.exec(header(request, 'upload-offset'))?.[0];
     if (!sha256.success || offset === undefined) throw malformed('an upload chunk requires a checksum and an offset');
@@ -61,8 +61,8 @@ interface Allowed {
   readonly version: RunId;
 }
 
-function allowed(parts: Parts, request: IncomingMessage, name: string, keptFor: KeptFor): Allowed {
-  const peer = identifyPeerHost(parts, request.socket);
+async function allowed(parts: Parts, request: IncomingMessage, name: string, keptFor: KeptFor): Promise<Allowed> {
+  const peer = await identifyPeerHost(parts, request.socket);
   if (!peer.ok) throw new ControllerError('not_allowed', peer.reason);
   const version = keptFor(peer.host, name);
   if (version !== undefined) return { host: peer.host, version };

@@ -163,21 +163,21 @@ test.concurrent(
       const fresh = agent.shown;
       await until(async () => (await hostRow('e'))?.linked === true, LONG_MS);
       await agent.stop();
-      live.inStore((database) => {
+      await live.inStore(async (database) => {
         const serial = new X509Certificate(fresh.cert).serialNumber.toLowerCase();
-        database.run('DELETE FROM certificate WHERE serial = ?', serial);
-        const [before] = database.all<{ serial: string; generation: number }>(
+        await database.run('DELETE FROM certificate WHERE serial = ?', serial);
+        const [before] = await database.all<{ serial: string; generation: number }>(
           "SELECT * FROM certificate WHERE identity = (SELECT id FROM identity WHERE host = 'e') ORDER BY generation DESC",
         );
         const { serial: former = '', generation = 0 } = before ?? {};
-        database.run(
+        await database.run(
           "UPDATE identity SET serial = ?, generation = ?, not_after = 0 WHERE host = 'e'",
           former,
           generation,
         );
       });
       await (await RawAgentConnection.greeted(live, fresh)).close();
-      const end = live.inStore((database) => certificateExpiries(database).get('e' as HostName));
+      const end = await live.inStore(async (database) => (await certificateExpiries(database)).get('e' as HostName));
       expect(end).toBe(new X509Certificate(fresh.cert).validToDate.getTime());
       await (await RawAgentConnection.greeted(live, fresh)).close();
     } finally {

@@ -117,7 +117,7 @@ async function handleRequest(
   if (handler === undefined) return refuseMethod(response, Object.keys(methods));
   // Hosts use certificates, so they are exempt even if someone at the same address is guessing tokens.
   const wait = address === undefined ? 0 : attempts.waitFor(address);
-  if (wait > 0 && !identifyPeerHost(parts, request.socket).ok) return refuseRateLimited(response, wait);
+  if (wait > 0 && !(await identifyPeerHost(parts, request.socket)).ok) return refuseRateLimited(response, wait);
   await handler(parts, request, response, segments);
 }
 
@@ -127,7 +127,7 @@ const sentenceOf = ({ message, hint }: ControllerError): string =>
 /** `GET /join/TOKEN`: returns the enrollment script. Fetching it does not consume the token. */
 const join: RouteHandler = async (parts, request, response, [token = '', ...more]) => {
   if (more.length > 0) throw new ControllerError('not_found', 'not found');
-  const stored = openToken(parts.database, token);
+  const stored = await openToken(parts.database, token);
   countAsHolder(request.socket);
   const { url, hostCa } = parts;
   const files = await parts.agentFiles();
@@ -137,9 +137,9 @@ const join: RouteHandler = async (parts, request, response, [token = '', ...more
 
 /** Reports whether a newly enrolled host is connected. Token and id are headers, to keep them out of process lists. */
 const joined: RouteHandler = async (parts, request, response) => {
-  openToken(parts.database, bearer(request.headers.authorization) ?? '');
+  await openToken(parts.database, bearer(request.headers.authorization) ?? '');
   countAsHolder(request.socket);
-  const host = hostOfIdentity(parts.database, String(request.headers['rolecall-host'] ?? ''));
+  const host = await hostOfIdentity(parts.database, String(request.headers['rolecall-host'] ?? ''));
   sendText(response, host !== undefined && parts.hub.isLinked(host) ? 'linked' : 'waiting');
 };
 
@@ -157,7 +157,7 @@ const LARGE_BLOB_BYTES = 1024 ** 2;
 
 /** Lets a host test its new certificate before discarding the old one. */
 const certificate: RouteHandler = async (parts, request, response) => {
-  const peer = identifyPeerHost(parts, request.socket);
+  const peer = await identifyPeerHost(parts, request.socket);
   if (!peer.ok) throw new ControllerError('not_allowed', peer.reason);
   sendJson(response, 200, { host: peer.host });
 };
@@ -166,21 +166,21 @@ const certificate: RouteHandler = async (parts, request, response) => {
 const serviceCertificate =
   (certificates: ServiceCertificates): RouteHandler =>
   async (parts, request, response) => {
-    const peer = identifyPeerHost(parts, request.socket);
+    const peer = await identifyPeerHost(parts, request.socket);
     if (!peer.ok) throw new ControllerError('not_allowed', peer.reason);
     sendJson(response, 200, await certificates.sign(peer.host, await readJson(request, HOSTS_BODY)));
   };
 
 /** Renews a service certificate between applies. */
 const certificateRenewal: RouteHandler = async (parts, request, response) => {
-  const peer = identifyPeerHost(parts, request.socket);
+  const peer = await identifyPeerHost(parts, request.socket);
   if (!peer.ok) throw new ControllerError('not_allowed', peer.reason);
   sendJson(response, 200, await parts.renewals.renew(peer.host, await readJson(request, HOSTS_BODY)));
 };
 
 /** Receives a host's warnings about its certificates. */
 const certificateNotes: RouteHandler = async (parts, request, response) => {
-  const peer = identifyPeerHost(parts, request.socket);
+  const peer = await identifyPeerHost(parts, request.socket);
   if (!peer.ok) throw new ControllerError('not_allowed', peer.reason);
   parts.notes.take(peer.host, await readJson(request, HOSTS_BODY));
   sendJson(response, 200, {});
@@ -188,17 +188,17 @@ const certificateNotes: RouteHandler = async (parts, request, response) => {
 
 const getBlob: RouteHandler = async (parts, request, response, [name]) => {
   const hash = hashFrom(name);
-  if (!(await mayFetch(parts, request, hash)) || !parts.blobs.has(hash)) {
+  if (!(await mayFetch(parts, request, hash)) || !(await parts.blobs.has(hash))) {
     // Use the same error in both cases, so that clients cannot probe for other hosts' blobs.
     throw new ControllerError('not_found', 'blob not found or access denied');
   }
-  const size = parts.blobs.sizeOf(hash);
+  const size = await parts.blobs.sizeOf(hash);
   const start = startOf(request.headers.range);
   if (start > 0 && start >= size) {
     response.writeHead(416, { 'content-range': `bytes */${size}` }).end();
     return;
   }
-  const send = () => sendRest(response, parts.blobs.row(hash) ?? parts.blobs.pathOf(hash), start, size);
+  const send = async () => sendRest(response, (await parts.blobs.row(hash)) ?? parts.blobs.pathOf(hash), start, size);
   if (size < LARGE_BLOB_BYTES) await send();
   else await inTurn(parts, request, response, send);
 };
@@ -227,7 +227,7 @@ async function inTurn(
   response: ServerResponse,
   send: () => Promise<void>,
 ): Promise<void> {
-  const peer = identifyPeerHost(parts, request.socket);
+  const peer = await identifyPeerHost(parts, request.socket);
   const closed = new AbortController();
   response.once('close', () => closed.abort());
   const deadline = peer.ok ? AbortSignal.any([closed.signal, AbortSignal.timeout(parts.turns.waitMs)]) : closed.signal;
@@ -244,24 +244,24 @@ const startOf = (range: string | undefined): number => Number(/^bytes=(\d{1,15})
 
 async function mayFetch(parts: Parts, request: IncomingMessage, hash: Sha256): Promise<boolean> {
   const { authorization } = request.headers;
-  const operator = parts.sessions.identify(authorization);
+  const operator = await parts.sessions.identify(authorization);
   if (operator !== undefined) return mayDownloadBlobs(operator);
-  const peer = identifyPeerHost(parts, request.socket);
+  const peer = await identifyPeerHost(parts, request.socket);
   const token = bearer(authorization);
   // Check the token first, so that the response to an invalid one does not reveal whether the blob exists.
   if (!peer.ok) {
     if (token === undefined) return false;
-    openToken(parts.database, token);
+    await openToken(parts.database, token);
     countAsHolder(request.socket);
   }
   const published = (await parts.published()).has(hash);
-  if (peer.ok) return published || parts.blobs.isGranted(peer.host, hash);
+  if (peer.ok) return published || (await parts.blobs.isGranted(peer.host, hash));
   return published;
 }
 
 /** Operators upload blobs only as site bundles, so this requires `operate` access. */
 const putBlob: RouteHandler = async (parts, request, response, [name]) => {
-  const operator = parts.sessions.identify(request.headers.authorization);
+  const operator = await parts.sessions.identify(request.headers.authorization);
   if (operator === undefined) throw new ControllerError('no_operator', 'uploading a blob requires an operator token');
   grantsFor(operator, 'blobs.missing', 'operate', 'uploading a blob');
   if (Number(request.headers['content-length']) > MAX_BUNDLE_BYTES) {
@@ -274,7 +274,7 @@ const putBlob: RouteHandler = async (parts, request, response, [name]) => {
 
 /** Appends a chunk to an upload at `upload-offset`. Received bytes are kept even if the request is cut off. */
 const patchArtifact: RouteHandler = async (parts, request, response, [name]) => {
-  const operator = parts.sessions.identify(request.headers.authorization);
+  const operator = await parts.sessions.identify(request.headers.authorization);
   if (operator === undefined)
     throw new ControllerError('no_operator', 'uploading an artifact requires an operator token');
   grantsFor(operator, 'artifacts.begin', 'operate', 'uploading an artifact');

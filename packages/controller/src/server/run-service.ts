@@ -7,17 +7,20 @@ import { Runs } from '../run/runs.ts';
 import { progressOf } from '../run/state/progress.ts';
 
 /** Creates the server's run service, and resumes unfinished runs. */
-export function createRuns(services: Services): RunService & Pick<Runs, 'planning'> {
+export async function createRuns(services: Services): Promise<RunService & Pick<Runs, 'planning'>> {
   const runs = new Runs(services);
-  runs.resume();
-  const linked = (host: HostName) => recallJobs(services, host);
-  services.hub.listen({ linked, unlinked: () => {}, report: () => {}, output: () => {} });
+  await runs.resume();
+  const linked = (host: HostName): void =>
+    void recallJobs(services, host).catch((err: unknown) =>
+      services.log.error({ err, host }, 'could not query the results of jobs'),
+    );
+  services.hub.listen({ linked, unlinked: () => {}, report: () => [], output: () => {} });
   const { catalogOf, keptFor } = runs;
   return {
     ...{ handlers: runHandlers(services, runs), catalogOf, keptFor, planning: runs.planning },
-    checkDrift: (site, caller) => runs.launch(createDriftCheck(services, site, caller)),
+    checkDrift: async (site, caller) => runs.launch(await createDriftCheck(services, site, caller)),
     siteOf: (bundle) => runs.planning.evaluatorOf(bundle).ask({ call: 'site' }),
-    progressOf: (run) => progressOf(runs.logOf(run).state),
+    progressOf: async (run) => progressOf((await runs.logOf(run)).state),
     close: () => runs.close(),
   };
 }

@@ -58,6 +58,7 @@ import { watchFailures } from '../run/notify/failed-runs.ts';
 import { notifyBy } from '../run/notify/notify.ts';
 import { Audit } from '../store/audit-log/audit.ts';
 import { lockData } from '../store/data-lock.ts';
+import type { Database } from '../store/database.ts';
 import { openStore } from '../store/open-store.ts';
 import { defaultAddress, parseAdvertised, urlOf } from './advertise.ts';
 import { acceptAgents } from './agents.ts';
@@ -104,6 +105,8 @@ export interface ControllerOptions {
 }
 
 export interface RunningController {
+  /** Exposed for tests. */
+  readonly database: Database;
   readonly url: string;
   readonly port: number;
   /** Set if it was started with `standalone`. */
@@ -137,8 +140,8 @@ async function start(
   const { data } = options;
   const log = pino({ level: options.logLevel ?? 'info' }, pino.destination(2));
   rmSync(join(data, SNAPSHOT), { recursive: true, force: true });
-  const database = openStore(data);
-  opened.defer(() => database.close());
+  const database = await openStore(data);
+  opened.defer(async () => database.close());
   const audit = new Audit(database);
   const hostCa = await HostCa.open(join(data, 'ca'), options.lifetimes);
   const advertised = options.advertise === undefined ? [] : parseAdvertised(options.advertise);
@@ -146,7 +149,7 @@ async function start(
   const names = [...new Set([advertise, ...advertised, hostname(), 'localhost', LOOPBACK])];
   const blobs = new Blobs(database, join(data, 'blobs'));
   const limits = options.artifacts ?? { quota: DEFAULT_QUOTA };
-  const artifacts = new Artifacts({ database, blobs, folder: join(data, 'uploads'), limits });
+  const artifacts = await Artifacts.open({ database, blobs, folder: join(data, 'uploads'), limits });
   let serve: Parameters<typeof listenSecure>[2] = (_, response) => response.writeHead(503).end();
   const listener: typeof serve = (request, response) => serve(request, response);
   const signIn = openSignIn(options.signIn, log);
@@ -178,7 +181,7 @@ async function start(
   const local = await listenLocal(data, listener);
   opened.defer(() => closeServer(local));
   const addresses = advertised.map((name) => urlOf(name, portOf(secure)));
-  const hub = new AgentHub({
+  const hub = await AgentHub.open({
     ...options.clones,
     database,
     audit,
@@ -218,15 +221,15 @@ async function start(
     turns: new DownloadSlots(options.turns),
     agentFiles,
     published: memoizeAsync(async () => publish(blobs, await agentFiles())),
-    selectHosts: (query, site, reach) =>
-      selectHosts(database, hub.isLinked, query, site, reach).map(({ host }) => host.name),
+    selectHosts: async (query, site, reach) =>
+      (await selectHosts(database, hub.isLinked, query, site, reach)).map(({ host }) => host.name),
   };
-  const runs = createRuns(parts);
+  const runs = await createRuns(parts);
   // Runs wait for hosts, so close the connections first to release them.
   opened.defer(() => hub.close().then(() => runs.close()));
   const commands = new AdHocCommands(parts);
   const plans = new Plans(database, hub);
-  const shells = new Shells(parts);
+  const shells = await Shells.open(parts);
   opened.defer(() => shells.close());
   const maintenance = new Maintenance(parts);
   opened.defer(() => maintenance.close());
@@ -258,7 +261,7 @@ async function start(
     ...driftHandlers(parts, runs.checkDrift),
     ...changeHandlers({
       ...parts,
-      undecidedHosts: (query, reach) => classifyHosts(database, hub.isLinked, query, reach).unknown,
+      undecidedHosts: async (query, reach) => (await classifyHosts(database, hub.isLinked, query, reach)).unknown,
     }),
     ...overviewHandlers({ ...parts, verbs: runMethods, progressOf: runs.progressOf }),
     ...webHandlers(parts),
@@ -276,9 +279,9 @@ async function start(
   const [agents, tabs] = [acceptAgents(parts), acceptTabs(parts, handlers)];
   secure.on('upgrade', (request, socket, head) => (request.url === '/tab' ? tabs : agents)(request, socket, head));
   // The CLI uploads the agent itself.
-  if (options.standalone) return { url, port: portOf(secure), standalone: openStandalone(parts) };
+  if (options.standalone) return { database, url, port: portOf(secure), standalone: openStandalone(parts) };
   parts.published().catch((error: unknown) => log.error({ err: error }, 'could not package the agent'));
-  return { url, port: portOf(secure) };
+  return { database, url, port: portOf(secure) };
 }
 
 async function closeServer(server: Pick<Server, 'close' | 'closeAllConnections' | 'once'>): Promise<void> {

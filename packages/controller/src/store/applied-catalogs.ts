@@ -1,12 +1,12 @@
 import type { Sha256 } from '@rolecall/protocol';
+import { appliedRowsOn } from './applied.ts';
 import type { Database } from './database.ts';
+import type { Reader } from './reader.ts';
 
 /** Returns the catalogs applied on a host, across all sites. */
-export const appliedCatalogsOn = (database: Database, host: string): readonly Sha256[] =>
-  database
-    .all<{ catalog: Sha256 }>(`SELECT catalog FROM applied WHERE substr(instance, instr(instance, '@') + 1) = ?`, host)
-    .map(({ catalog }) => catalog);
+export const appliedCatalogsOn = async (reader: Reader, host: string): Promise<readonly Sha256[]> =>
+  (await appliedRowsOn(reader, host)).map(({ catalog }) => catalog);
 
 /** Whether the last apply of a site gave the host a role. */
-export const isAppliedOn = (database: Database, site: string, host: string): boolean =>
-  database.get('SELECT 1 FROM host_role WHERE site = ? AND host = ? LIMIT 1', site, host) !== undefined;
+export const isAppliedOn = ({ hosts }: Database, site: string, host: string): boolean =>
+  (hosts.sites.get(site)?.get(host)?.roles.length ?? 0) > 0;

@@ -1,6 +1,14 @@
 import type { HostName, InstanceId, RunId, Sha256 } from '@rolecall/protocol';
-import { defineWrite } from './commit.ts';
-import type { Database } from './database.ts';
+import { partsOfInstance } from '@rolecall/protocol/id-parts';
+import { sql } from 'kysely';
+import { roundUp } from './column-values.ts';
+import { matchInstances } from './instance-rows.ts';
+import { defineLookup } from './lookup.ts';
+import type { Reader } from './reader.ts';
+import { runsWithCreated } from './run-event-queries.ts';
+import { hostOfInstance, isIn, jsonInteger, jsonText, orZero } from './sql.ts';
+import { numberFrom, pluck } from './statements.ts';
+import { defineBulkWrite } from './write.ts';
 
 /** The last applied state of one role on one host. */
 export interface AppliedState {
@@ -23,43 +31,95 @@ export interface AppliedState {
   readonly mismatch: 0 | 1;
 }
 
-const SELECT = `SELECT applied.site, instance, catalog, applied.run, coalesce(started, 0) AS at, source_run AS sourceRun,
-  bundle, mismatch FROM applied LEFT JOIN run ON run.id = applied.run`;
-const HOST = "substr(instance, instr(instance, '@') + 1)";
+const selectStates = ({ query }: Reader, site: string) =>
+  query
+    .selectFrom('applied')
+    .leftJoin('run', 'run.id', 'applied.run')
+    .select([
+      'applied.site',
+      'instance',
+      'catalog',
+      'applied.run',
+      orZero('started').as('at'),
+      'source_run as sourceRun',
+      'bundle',
+      'mismatch',
+    ])
+    .where('applied.site', '=', site)
+    .orderBy('instance');
 
-/** Returns the applied state of a site, or of one of its hosts, ordered by instance. */
-export const appliedStates = (database: Database, site: string, host?: HostName): readonly AppliedState[] =>
-  host === undefined
-    ? database.all(`${SELECT} WHERE applied.site = ? ORDER BY instance`, site)
-    : database.all(`${SELECT} WHERE applied.site = ? AND ${HOST} = ? ORDER BY instance`, site, host);
-
-export const appliedState = (database: Database, site: string, instance: InstanceId): AppliedState | undefined =>
-  database.get(`${SELECT} WHERE applied.site = ? AND instance = ?`, site, instance);
-
-/** Returns the sites that have anything on a host, even if only from a failed run. */
-export const sitesOnHosts = (database: Database): readonly string[] =>
-  database
-    .all<{ site: string }>('SELECT site FROM applied UNION SELECT site FROM partial_write ORDER BY site')
-    .map(({ site }) => site);
-
-/** Returns the latest apply of a bundle that is not a recipe or a rollback, and came before the given term. */
-export const applyOfBundle = (database: Database, site: string, bundle: Sha256, term: number): RunId | undefined =>
-  database.get<{ id: RunId }>(
-    `SELECT id FROM run CROSS JOIN run_event ON run = id AND seq = 1
-     WHERE site = ? AND mode = 'apply' AND body ->> 'bundle' = ? AND body ->> '$.intent.is' = 'converge'
-       AND body ->> 'term' < ? ORDER BY started DESC LIMIT 1`,
-    ...[site, bundle, term],
-  )?.id;
-
-/** Marks the instances applied to a host since a time as unknown to its agent. A successful apply clears the mark. */
-export const markMismatch = defineWrite((database: Database, host: HostName, since: number): number =>
-  database.run(
-    `UPDATE applied SET mismatch = 1
-     WHERE ${HOST} = ? AND coalesce((SELECT started FROM run WHERE id = applied.run), 0) >= ?`,
-    ...[host, since],
-  ),
+const statesByHost = defineLookup(
+  (reader, hosts, site) => selectStates(reader, site).where(isIn(reader, hostOfInstance(reader), hosts)),
+  ({ instance }) => partsOfInstance(instance).host,
 );
 
-export const countMismatches = (database: Database, site: string): number =>
-  database.get<{ count: number }>('SELECT count(*) AS count FROM applied WHERE site = ? AND mismatch = 1', site)
-    ?.count ?? 0;
+const statesByInstance = defineLookup(
+  (reader, instances, site) => selectStates(reader, site).where(isIn(reader, 'instance', instances)),
+  ({ instance }) => instance,
+);
+
+/** Returns the applied state of a site, or of one of its hosts, ordered by instance. */
+export const appliedStates = (reader: Reader, site: string, host?: HostName): Promise<readonly AppliedState[]> =>
+  host === undefined ? selectStates(reader, site).execute() : statesByHost(reader, host, site);
+
+export const appliedState = async (
+  reader: Reader,
+  site: string,
+  instance: InstanceId,
+): Promise<AppliedState | undefined> => (await statesByInstance(reader, instance, site))[0];
+
+/** Returns the sites that have anything on a host, even if only from a failed run. */
+export const sitesOnHosts = ({ query }: Reader): Promise<readonly string[]> =>
+  pluck(
+    'site',
+    query.selectFrom('applied').select('site').union(query.selectFrom('partial_write').select('site')).orderBy('site'),
+  );
+
+/** Returns the latest apply of a bundle that is not a recipe or a rollback, and came before the given term. */
+export async function applyOfBundle(
+  reader: Reader,
+  site: string,
+  bundle: Sha256,
+  term: number,
+): Promise<RunId | undefined> {
+  const row = await runsWithCreated(reader)
+    .select('id')
+    .where('site', '=', site)
+    .where('mode', '=', 'apply')
+    .where(jsonText(reader, 'body', 'bundle'), '=', bundle)
+    .where(jsonText(reader, 'body', 'intent', 'is'), '=', 'converge')
+    .where(jsonInteger(reader, 'body', 'term'), '<', roundUp(term))
+    .orderBy('started', 'desc')
+    .orderBy('id', 'desc')
+    .limit(1)
+    .executeTakeFirst();
+  return row?.id;
+}
+
+/** Marks the instances applied to a host since a time as unknown to its agent. A successful apply clears the mark. */
+export const markMismatch = defineBulkWrite(
+  { key: (host: HostName, _since: number) => `host ${host}` },
+  async (transaction, calls) => {
+    const sinceOf = new Map<string, number>(calls);
+    const rows = await transaction.query
+      .selectFrom('applied')
+      .leftJoin('run', 'run.id', 'applied.run')
+      .select(['applied.site', 'instance', 'started'])
+      .where(isIn(transaction, hostOfInstance(transaction), [...sinceOf.keys()]))
+      .execute();
+    const affected = rows.filter(
+      ({ instance, started }) => (started ?? 0) >= (sinceOf.get(partsOfInstance(instance).host) ?? 0),
+    );
+    for (const matches of matchInstances(transaction, affected))
+      await transaction.query.updateTable('applied').set({ mismatch: 1 }).where(matches).execute();
+  },
+);
+
+export const countMismatches = ({ query }: Reader, site: string): Promise<number> =>
+  numberFrom(
+    query
+      .selectFrom('applied')
+      .select(query.fn.countAll<number>().as('value'))
+      .where('site', '=', site)
+      .where('mismatch', '=', sql.lit(1)),
+  );

@@ -1,14 +1,18 @@
 import type { InstanceId, Json, JsonObject, RunId, Sha256, UseName } from '@rolecall/protocol';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
+import { type Selectable, sql } from 'kysely';
 import { forgetCluster } from './cluster-records.ts';
-import { defineWrite } from './commit.ts';
-import type { Database } from './database.ts';
-import { clearDrift } from './drift-results.ts';
-import { forgetIdentities } from './identities.ts';
-import { forgetOwner, recordInstanceOwner, unappliedInstances } from './instance-owners.ts';
+import { jsonOrNull, parseColumn, roundDown } from './column-values.ts';
+import { addOwners, unappliedOwners } from './instance-owners.ts';
+import { deleteInstanceRows, instanceKey, matchInstances, type SiteInstance } from './instance-rows.ts';
 import { forgetJobs } from './jobs.ts';
-import { clearWrites } from './partial-writes.ts';
+import { defineLookup } from './lookup.ts';
+import type { Reader } from './reader.ts';
 import { forgetMode } from './site-modes.ts';
+import { excluded, hostOfInstance, inChunks, isIn, textBefore } from './sql.ts';
+import { hasRows, pluck } from './statements.ts';
+import type { Tables } from './tables.ts';
+import { applyWrite, applyWrites, defineBulkWrite } from './write.ts';
 
 /** An instance whose catalog was applied successfully. */
 export interface Applied {
@@ -26,180 +30,234 @@ export interface Applied {
   readonly version?: { readonly run: RunId; readonly bundle: Sha256 } | undefined;
 }
 
-export const noteApplied = defineWrite(
-  (database: Database, { site, instance, catalog, after, output, frozen, run, version }: Applied): void => {
-    database.run(
-      `INSERT INTO applied (site, instance, catalog, after, output, frozen, run, source_run, bundle)
-       VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)
-       ON CONFLICT (site, instance) DO UPDATE SET catalog = excluded.catalog, after = excluded.after,
-         output = coalesce(excluded.output, output), frozen = coalesce(excluded.frozen, frozen), run = excluded.run,
-         source_run = excluded.source_run, bundle = excluded.bundle, unproven = 0, mismatch = 0`,
+export const noteApplied = defineBulkWrite(
+  { key: ({ instance }: Applied) => instanceKey(instance), scope: ({ site }: Applied) => `site ${site}` },
+  async (transaction, calls) => {
+    const rows = calls.map(([{ site, instance, catalog, after, output, frozen, run, version }]) => ({
       site,
       instance,
       catalog,
-      JSON.stringify(after),
-      output === undefined ? null : JSON.stringify(output),
-      frozen === undefined ? null : JSON.stringify(frozen),
+      after: JSON.stringify(after),
+      output: jsonOrNull(output),
+      frozen: jsonOrNull(frozen),
       run,
-      version?.run ?? null,
-      version?.bundle ?? null,
+      source_run: version?.run ?? null,
+      bundle: version?.bundle ?? null,
+    }));
+    await inChunks(rows, (chunk) =>
+      transaction.query
+        .insertInto('applied')
+        .values(chunk)
+        .onConflict((conflict) =>
+          conflict.columns(['site', 'instance']).doUpdateSet({
+            ...excluded('catalog', 'after', 'run', 'source_run', 'bundle'),
+            output: sql`coalesce(excluded.output, applied.output)`,
+            frozen: sql`coalesce(excluded.frozen, applied.frozen)`,
+            unproven: 0,
+            mismatch: 0,
+          }),
+        ),
     );
-    clearWrites(database, site, instance);
-    clearDrift(database, site, instance);
-    recordInstanceOwner({ instance, site, run }).applyTo(database);
+    await deleteInstanceRows(transaction, ['partial_write', 'drift_result'], rows);
+    await addOwners(transaction, rows);
   },
 );
 
+const BY_INSTANCE = { key: (_site: string, instance: InstanceId) => instanceKey(instance) };
+
+const STATE_TABLES = ['instance_owner', 'partial_write', 'drift_result', 'applied'] as const;
+
+const instancesOf = (calls: readonly (readonly [string, InstanceId])[]): SiteInstance[] =>
+  calls.map(([site, instance]) => ({ site, instance }));
+
 /** Deletes the applied state of a removed or renamed instance, which frees its name for any site. */
-export const forgetApplied = defineWrite((database: Database, site: string, instance: InstanceId): void => {
-  forgetOwner(database, site, instance);
-  clearWrites(database, site, instance);
-  clearDrift(database, site, instance);
-  database.run('DELETE FROM applied WHERE site = ? AND instance = ?', site, instance);
-});
+export const forgetApplied = defineBulkWrite(BY_INSTANCE, (transaction, calls) =>
+  deleteInstanceRows(transaction, STATE_TABLES, instancesOf(calls)),
+);
 
 /**
  * Deletes all records of a removed instance. The cluster and job records go with a use's last instance, and the mode
  * with the site's last.
  */
-export const forgetInstance = defineWrite((database: Database, site: string, instance: InstanceId): void => {
-  forgetApplied(site, instance).applyTo(database);
-  forgetIdentities(database, site, instance);
-  const { use } = partsOfInstance(instance);
-  if (!hasApplied(database, site, use)) {
-    forgetCluster(site, use).applyTo(database);
-    forgetJobs(database, site, use);
-  }
-  if (appliedOf(database, site).size === 0) forgetMode(database, site);
-});
+export const forgetInstance = defineBulkWrite(
+  { ...BY_INSTANCE, scope: (site: string, _instance: InstanceId) => `site ${site}` },
+  async (transaction, calls) => {
+    const instances = instancesOf(calls);
+    await deleteInstanceRows(transaction, [...STATE_TABLES, 'identity_file'], instances);
+    for (const [site, removed] of Map.groupBy(instances, (member) => member.site)) {
+      for (const use of new Set(removed.map(({ instance }) => partsOfInstance(instance).use)))
+        if (!(await hasApplied(transaction, site, use)))
+          await applyWrites(transaction, [forgetCluster(site, use), forgetJobs(site, use)]);
+      if (!(await hasRows(appliedIn(transaction, site).select('instance'))))
+        await applyWrite(transaction, forgetMode(site));
+    }
+  },
+);
+
+const appliedIn = ({ query }: Reader, site: string) =>
+  query.selectFrom('applied').where('site', '=', site).orderBy('instance');
+
+/** Each column has its own lookup, because outputs and dependency lists can be large. */
+function defineColumnLookup<Column extends 'catalog' | 'after' | 'output' | 'frozen'>(column: Column) {
+  type Value = Selectable<Tables['applied']>[Column];
+  const lookup = defineLookup(
+    (reader, instances, site) =>
+      appliedIn(reader, site)
+        .select(['instance', sql.ref<unknown>(column).as('value')])
+        .where(isIn(reader, 'instance', instances)),
+    ({ instance }) => instance,
+  );
+  return async (reader: Reader, site: string, instance: InstanceId): Promise<Value | undefined> =>
+    (await lookup(reader, instance, site))[0]?.value as Value | undefined;
+}
 
 /** Returns the last applied catalog of each instance of a site. */
-export const appliedOf = (database: Database, site: string): ReadonlyMap<InstanceId, Sha256> =>
-  new Map(
-    database
-      .all<{ instance: InstanceId; catalog: Sha256 }>('SELECT instance, catalog FROM applied WHERE site = ?', site)
-      .map(({ instance, catalog }) => [instance, catalog]),
-  );
+export async function appliedOf(reader: Reader, site: string): Promise<ReadonlyMap<InstanceId, Sha256>> {
+  const rows = await appliedIn(reader, site).select(['instance', 'catalog']).execute();
+  return new Map(rows.map(({ instance, catalog }) => [instance, catalog]));
+}
 
-export const appliedCatalog = (database: Database, site: string, instance: InstanceId): Sha256 | undefined =>
-  database.get<{ catalog: Sha256 }>('SELECT catalog FROM applied WHERE site = ? AND instance = ?', site, instance)
-    ?.catalog;
+export const appliedCatalog = defineColumnLookup('catalog');
 
 export type AppliedMember = Pick<Applied, 'instance' | 'catalog' | 'run'> & { readonly unproven: 0 | 1 };
 
 /** Returns every applied instance of a site, with the run that last applied it. */
-export const appliedMembers = (database: Database, site: string): readonly AppliedMember[] =>
-  database.all('SELECT instance, catalog, run, unproven FROM applied WHERE site = ? ORDER BY instance', site);
+export const appliedMembers = (reader: Reader, site: string): Promise<readonly AppliedMember[]> =>
+  appliedIn(reader, site).select(['instance', 'catalog', 'run', 'unproven']).execute();
 
 /** Records that a change which may take the instance down has begun. `noteApplied` clears the mark. */
-export const recordUnproven = defineWrite((database: Database, site: string, instance: InstanceId): void => {
-  database.run('UPDATE applied SET unproven = 1 WHERE site = ? AND instance = ?', site, instance);
+export const recordUnproven = defineBulkWrite(BY_INSTANCE, async (transaction, calls) => {
+  for (const matches of matchInstances(transaction, instancesOf(calls)))
+    await transaction.query.updateTable('applied').set({ unproven: 1 }).where(matches).execute();
 });
 
 /** Returns the instances whose last change or initial creation started but did not succeed. */
-export const unprovenOf = (database: Database, site: string): ReadonlySet<InstanceId> =>
-  new Set(
-    [
-      ...database.all<{ instance: InstanceId }>('SELECT instance FROM applied WHERE site = ? AND unproven = 1', site),
-      ...unappliedInstances(database, site),
-    ].map(({ instance }) => instance),
+export async function unprovenOf(reader: Reader, site: string): Promise<ReadonlySet<InstanceId>> {
+  const changing = appliedIn(reader, site).select('instance').where('unproven', '=', 1);
+  return new Set(
+    await pluck('instance', changing.unionAll(unappliedOwners(reader).select('instance').where('site', '=', site))),
   );
+}
+
+const rowsInAllSites = defineLookup(
+  (reader, instances) =>
+    reader.query
+      .selectFrom('applied')
+      .select(['site', 'instance', 'catalog'])
+      .select(({ or, not, exists, selectFrom }) =>
+        or([
+          exists(
+            selectFrom('host_role')
+              .select('host')
+              .whereRef('site', '=', 'applied.site')
+              .where('host', '=', hostOfInstance(reader))
+              .where('role', '=', textBefore(reader, 'instance', '@')),
+          ),
+          // A drill has its own site, for which no hosts are recorded.
+          not(exists(selectFrom('site_host').select('host').whereRef('site', '=', 'applied.site'))),
+        ]).as('isDeclared'),
+      )
+      .where(isIn(reader, 'instance', instances))
+      .orderBy('site'),
+  ({ instance }) => instance,
+);
 
 /**
  * Returns an instance's applied catalogs, from the sites whose last apply still declared it. A host that was offline
  * during that apply may still have undeclared instances.
  */
-export const declaredCatalogs = (database: Database, instance: InstanceId): readonly Sha256[] => {
-  const { use, host } = partsOfInstance(instance);
-  return database
-    .all<{ catalog: Sha256 }>(
-      // A drill has its own site, for which no hosts are recorded.
-      `SELECT catalog FROM applied WHERE instance = ? AND (
-         EXISTS (SELECT 1 FROM host_role WHERE site = applied.site AND host = ? AND role = ?)
-         OR NOT EXISTS (SELECT 1 FROM site_host WHERE site = applied.site)) ORDER BY site`,
-      instance,
-      host,
-      use,
-    )
-    .map(({ catalog }) => catalog);
-};
+export const declaredCatalogs = async (reader: Reader, instance: InstanceId): Promise<readonly Sha256[]> =>
+  (await rowsInAllSites(reader, instance)).filter(({ isDeclared }) => isDeclared).map(({ catalog }) => catalog);
 
 /** Returns the applied instances of all other sites. */
 export const appliedByOthers = (
-  database: Database,
+  { query }: Reader,
   site: string,
-): readonly Pick<Applied, 'site' | 'instance' | 'catalog'>[] =>
-  database.all('SELECT site, instance, catalog FROM applied WHERE site <> ? ORDER BY instance', site);
+): Promise<readonly Pick<Applied, 'site' | 'instance' | 'catalog'>[]> =>
+  query
+    .selectFrom('applied')
+    .select(['site', 'instance', 'catalog'])
+    .where('site', '<>', site)
+    .orderBy('instance')
+    .orderBy('site')
+    .execute();
+
+export const appliedRowsOn = defineLookup(
+  (reader, hosts) =>
+    reader.query
+      .selectFrom('applied')
+      .select(['site', 'instance', 'run', 'catalog'])
+      .where(isIn(reader, hostOfInstance(reader), hosts))
+      .orderBy('site')
+      .orderBy('instance'),
+  ({ instance }) => partsOfInstance(instance).host,
+);
 
 /** Returns the instances applied on a host, with the run that applied each. */
-export const appliedOn = (database: Database, host: string): readonly Pick<Applied, 'site' | 'instance' | 'run'>[] =>
-  database.all(
-    `SELECT site, instance, run FROM applied WHERE substr(instance, instr(instance, '@') + 1) = ? ORDER BY site, instance`,
-    host,
-  );
+export const appliedOn = async (
+  reader: Reader,
+  host: string,
+): Promise<readonly Pick<Applied, 'site' | 'instance' | 'run'>[]> =>
+  (await appliedRowsOn(reader, host)).map(({ site, instance, run }) => ({ site, instance, run }));
 
 /** Returns the sites in which an instance with this name is applied. */
-export const sitesWith = (database: Database, instance: InstanceId): readonly string[] =>
-  database
-    .all<{ site: string }>('SELECT site FROM applied WHERE instance = ? ORDER BY site', instance)
-    .map(({ site }) => site);
+export const sitesWith = async (reader: Reader, instance: InstanceId): Promise<readonly string[]> =>
+  (await rowsInAllSites(reader, instance)).map(({ site }) => site);
 
 /** Returns each instance's dependencies as of its last apply, sorted by instance. */
-export const appliedEdges = (database: Database, site: string): ReadonlyMap<InstanceId, readonly InstanceId[]> =>
-  new Map(
-    database
-      .all<{ instance: InstanceId; after: string }>(
-        'SELECT instance, after FROM applied WHERE site = ? ORDER BY instance',
-        site,
-      )
-      .map(({ instance, after }) => [instance, JSON.parse(after) as InstanceId[]]),
-  );
+export async function appliedEdges(
+  reader: Reader,
+  site: string,
+): Promise<ReadonlyMap<InstanceId, readonly InstanceId[]>> {
+  const rows = await appliedIn(reader, site).select(['instance', 'after']).execute();
+  return new Map(rows.map(({ instance, after }) => [instance, JSON.parse(after) as InstanceId[]]));
+}
+
+const afterColumn = defineColumnLookup('after');
 
 /** Returns an instance's dependencies as of its last apply. Empty if it was never applied. */
-export const appliedAfter = (database: Database, site: string, instance: InstanceId): readonly InstanceId[] =>
-  JSON.parse(
-    database.get<{ after: string }>('SELECT after FROM applied WHERE site = ? AND instance = ?', site, instance)
-      ?.after ?? '[]',
-  ) as InstanceId[];
+export const appliedAfter = async (
+  reader: Reader,
+  site: string,
+  instance: InstanceId,
+): Promise<readonly InstanceId[]> => parseColumn<InstanceId[]>(await afterColumn(reader, site, instance)) ?? [];
+
+const outputColumn = defineColumnLookup('output');
 
 /** Returns an instance's output from its last apply, if one was recorded. */
-export const appliedOutput = (database: Database, site: string, instance: InstanceId): Json | undefined => {
-  const row = database.get<{ output: string | null }>(
-    'SELECT output FROM applied WHERE site = ? AND instance = ?',
-    site,
-    instance,
-  );
-  return typeof row?.output === 'string' ? (JSON.parse(row.output) as Json) : undefined;
-};
+export const appliedOutput = async (reader: Reader, site: string, instance: InstanceId): Promise<Json | undefined> =>
+  parseColumn<Json>(await outputColumn(reader, site, instance));
+
+const frozenColumn = defineColumnLookup('frozen');
 
 /** Returns an instance's frozen settings, if any were recorded. */
-export const appliedFrozen = (database: Database, site: string, instance: InstanceId): JsonObject | undefined => {
-  const row = database.get<{ frozen: string | null }>(
-    'SELECT frozen FROM applied WHERE site = ? AND instance = ?',
-    site,
-    instance,
-  );
-  return typeof row?.frozen === 'string' ? (JSON.parse(row.frozen) as JsonObject) : undefined;
-};
+export const appliedFrozen = async (
+  reader: Reader,
+  site: string,
+  instance: InstanceId,
+): Promise<JsonObject | undefined> => parseColumn<JsonObject>(await frozenColumn(reader, site, instance));
 
 /** Whether any instance of a use is applied. */
-export const hasApplied = (database: Database, site: string, use: UseName): boolean =>
-  database.get(
-    'SELECT 1 FROM applied WHERE site = ? AND instance > ? AND instance < ? LIMIT 1',
-    site,
-    `${use}@`,
-    // The character after "@".
-    `${use}A`,
-  ) !== undefined;
+export const hasApplied = (reader: Reader, site: string, use: UseName): Promise<boolean> =>
+  hasRows(
+    appliedIn(reader, site)
+      .select('instance')
+      .where('instance', '>', `${use}@` as InstanceId)
+      // The character after "@".
+      .where('instance', '<', `${use}A` as InstanceId),
+  );
 
 /** Returns the instances applied by runs that started after `since`, in milliseconds since the epoch. */
 export const appliedSince = (
-  database: Database,
+  { query }: Reader,
   site: string,
   since: number,
-): readonly (Pick<Applied, 'instance' | 'catalog' | 'run'> & { readonly operator: string })[] =>
-  database.all(
-    `SELECT instance, catalog, applied.run AS run, operator FROM applied JOIN run ON run.id = applied.run
-     WHERE applied.site = ? AND started > ? ORDER BY instance`,
-    ...[site, since],
-  );
+): Promise<readonly (Pick<Applied, 'instance' | 'catalog' | 'run'> & { readonly operator: string })[]> =>
+  query
+    .selectFrom('applied')
+    .innerJoin('run', 'run.id', 'applied.run')
+    .select(['instance', 'catalog', 'applied.run', 'operator'])
+    .where('applied.site', '=', site)
+    .where('started', '>', roundDown(since))
+    .orderBy('instance')
+    .execute();

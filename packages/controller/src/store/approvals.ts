@@ -1,7 +1,10 @@
 import type { Approval, Fault, RunId } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
-import { defineWrite } from './commit.ts';
-import type { Database } from './database.ts';
+import { parseColumn } from './column-values.ts';
+import type { Reader } from './reader.ts';
+import { countChanges, matchesGiven } from './sql.ts';
+import type { Transaction } from './transaction.ts';
+import { defineWrite } from './write.ts';
 
 type ApprovalRequest = Pick<Approval, 'plan' | 'digest' | 'site' | 'hosts' | 'operator' | 'why' | 'asked' | 'ends'>;
 
@@ -9,14 +12,13 @@ type ApprovalRequest = Pick<Approval, 'plan' | 'digest' | 'site' | 'hosts' | 'op
  * Records an approval request.
  * @throws ControllerError `asked_before` if the plan already has one
  */
-export const askApproval = defineWrite((database: Database, request: ApprovalRequest): void => {
+export const askApproval = defineWrite(async (transaction: Transaction, request: ApprovalRequest): Promise<void> => {
   const { plan, digest, site, hosts, operator, why, asked, ends } = request;
-  const added = database.run(
-    `INSERT INTO approval (plan, digest, site, hosts, operator, why, asked, ends, state)
-     VALUES (?, ?, ?, ?, ?, ?, ?, ?, 'open') ON CONFLICT DO NOTHING`,
-    ...[plan, digest, site, hosts, operator, why, asked, ends],
-  );
-  if (added === 0) {
+  const insert = transaction.query
+    .insertInto('approval')
+    .values({ plan, digest, site, hosts, operator, why, asked, ends, state: 'open' })
+    .onConflict((conflict) => conflict.doNothing());
+  if ((await countChanges(transaction, insert)) === 0) {
     throw new ControllerError('asked_before', `approval of plan ${plan} has already been requested`, {
       hint: 'create a new plan and request approval for it',
     });
@@ -35,15 +37,16 @@ interface Settled {
  * @throws ControllerError `not_open`
  */
 export const settleApproval = defineWrite(
-  (database: Database, plan: RunId, { state, settledBy, reason, run }: Settled): void => {
+  async (transaction: Transaction, plan: RunId, { state, settledBy, reason, run }: Settled): Promise<void> => {
     const now = Date.now();
-    const settled = database.run(
-      `UPDATE approval SET state = ?, settled_by = ?, settled = ?, reason = ?, run = ?
-       WHERE plan = ? AND state = 'open' AND ends > ?`,
-      ...[state, settledBy, now, reason ?? null, run ?? null, plan, now],
-    );
-    if (settled > 0) return;
-    const found = approvalOf(database, plan);
+    const update = transaction.query
+      .updateTable('approval')
+      .set({ state, settled_by: settledBy, settled: now, reason: reason ?? null, run: run ?? null })
+      .where('plan', '=', plan)
+      .where('state', '=', 'open')
+      .where('ends', '>', now);
+    if ((await countChanges(transaction, update)) > 0) return;
+    const found = await approvalOf(transaction, plan);
     const why = found === undefined ? 'no approval was requested' : describeState(found);
     throw new ControllerError('not_open', `plan ${plan} cannot be approved or refused now: ${why}`, {
       hint: 'list pending requests with: controller approvals',
@@ -66,32 +69,46 @@ interface ApprovalFilter {
 
 type Row = Omit<Approval, 'state'> & {
   readonly state: 'open' | Settled['state'];
-  /** The error of the approved apply as JSON, if it failed. */
-  readonly fault: string | null;
+  /** The last event of the approved apply as JSON, if it failed. */
+  readonly failure: string | null;
 };
 
 /** Returns approval requests, newest first. */
-export const listApprovals = (database: Database, { site, plan, open, limit }: ApprovalFilter): readonly Approval[] => {
+export async function listApprovals(
+  { query }: Reader,
+  { site, plan, open, limit }: ApprovalFilter,
+): Promise<readonly Approval[]> {
   const now = Date.now();
-  return database
-    .all<Row>(
-      `SELECT plan, digest, approval.site, hosts, approval.operator, why, asked, ends, state, settled_by AS settledBy, settled, reason,
-         approval.run, CASE WHEN run.outcome = 'failed' THEN (
-           SELECT body -> 'fault' FROM run_event WHERE run_event.run = approval.run ORDER BY seq DESC LIMIT 1) END AS fault
-       FROM approval LEFT JOIN run ON run.id = approval.run
-       WHERE approval.site = coalesce(?, approval.site) AND plan = coalesce(?, plan) AND (? = 0 OR (state = 'open' AND ends > ?))
-       ORDER BY asked DESC, plan DESC LIMIT ?`,
-      ...[site ?? null, plan ?? null, open ? 1 : 0, now, limit],
+  const rows = await query
+    .selectFrom('approval')
+    .leftJoin('run as failed', (join) =>
+      join.onRef('failed.id', '=', 'approval.run').on('failed.outcome', '=', 'failed'),
     )
-    .map((row) => asApproval(row, now));
-};
+    .select(['plan', 'digest', 'approval.site', 'hosts', 'approval.operator', 'why', 'asked', 'ends', 'state'])
+    .select(['settled_by as settledBy', 'settled', 'reason', 'approval.run'])
+    .select(({ selectFrom }) =>
+      selectFrom('run_event')
+        .select('body')
+        .whereRef('run_event.run', '=', 'failed.id')
+        .orderBy('seq', 'desc')
+        .limit(1)
+        .as('failure'),
+    )
+    .where(matchesGiven({ 'approval.site': site, plan }))
+    .$if(open, (select) => select.where('state', '=', 'open').where('ends', '>', now))
+    .orderBy('asked', 'desc')
+    .orderBy('plan', 'desc')
+    .limit(limit)
+    .execute();
+  return rows.map((row) => asApproval(row, now));
+}
 
-export const approvalOf = (database: Database, plan: RunId): Approval | undefined =>
-  listApprovals(database, { plan, open: false, limit: 1 })[0];
+export const approvalOf = async (reader: Reader, plan: RunId): Promise<Approval | undefined> =>
+  (await listApprovals(reader, { plan, open: false, limit: 1 }))[0];
 
 /** Derives a request's state. `moved` is not stored here, but comes from the error of the approved run. */
-function asApproval({ fault, state, ...row }: Row, now: number): Approval {
-  const why = fault === null ? null : (JSON.parse(fault) as Fault | null);
-  if (why?.code === 'moved') return { ...row, state: 'moved', reason: why.message };
+function asApproval({ failure, state, ...row }: Row, now: number): Approval {
+  const fault = parseColumn<{ fault?: Fault | null }>(failure)?.fault;
+  if (fault?.code === 'moved') return { ...row, state: 'moved', reason: fault.message };
   return { ...row, state: state === 'open' && row.ends <= now ? 'expired' : state };
 }

@@ -1,7 +1,14 @@
-import type { ArtifactRow, ArtifactUse, Sha256 } from '@rolecall/protocol';
-import { defineWrite } from './commit.ts';
-import type { Database } from './database.ts';
+import type { ArtifactRow, Sha256 } from '@rolecall/protocol';
+import { type RawBuilder, type SqlBool, sql } from 'kysely';
+import { roundDown } from './column-values.ts';
 import { lastDrillOf } from './drills.ts';
+import { defineLookup } from './lookup.ts';
+import type { Reader } from './reader.ts';
+import { runsWithCreated } from './run-event-queries.ts';
+import { inChunks, isIn, jsonText, overwrite } from './sql.ts';
+import { defineStatement, hasRows, numberFrom } from './statements.ts';
+import type { Transaction } from './transaction.ts';
+import { defineBulkWrite, defineWrite } from './write.ts';
 
 /** A file stored for hosts to download. */
 export interface Artifact {
@@ -22,70 +29,116 @@ export interface Upload extends Omit<Artifact, 'added'> {
 /** Maximum number of using instances listed by name. */
 const MAX_LISTED_USES = 100;
 
-export const addArtifact = defineWrite(
-  (database: Database, { sha256, name, version, size, added, operator }: Artifact): void => {
-    database.run(
-      `INSERT INTO artifact (sha256, name, version, size, added, operator) VALUES (?, ?, ?, ?, ?, ?)
-       ON CONFLICT (sha256) DO UPDATE SET name = excluded.name, version = excluded.version, added = excluded.added`,
-      sha256,
-      name,
-      version,
-      size,
-      added,
-      operator,
-    );
-  },
+export const addArtifact = defineStatement(
+  ({ query }: Transaction, { sha256, name, version, size, added, operator }: Artifact) =>
+    query
+      .insertInto('artifact')
+      .values({ sha256, name, version, size, added, operator })
+      .onConflict(overwrite(['sha256'], ['name', 'version', 'added'])),
 );
 
-export const artifactOf = (database: Database, sha256: Sha256): Artifact | undefined =>
-  database.get<Artifact>('SELECT * FROM artifact WHERE sha256 = ?', sha256);
+const artifactRows = defineLookup(
+  (reader, hashes) =>
+    reader.query
+      .selectFrom('artifact')
+      .selectAll()
+      .where(isIn(reader, 'sha256', hashes)),
+  ({ sha256 }) => sha256,
+);
+
+export const artifactOf = async (reader: Reader, sha256: Sha256): Promise<Artifact | undefined> =>
+  (await artifactRows(reader, sha256))[0];
+
+const versionRows = defineLookup(
+  (reader, versions, name) =>
+    reader.query
+      .selectFrom('artifact')
+      .select(['version', 'sha256'])
+      .where('name', '=', name)
+      .where(isIn(reader, 'version', versions)),
+  ({ version }) => version ?? '',
+);
 
 /** Returns the hash of the artifact with this name and version. */
-export const versionStored = (database: Database, name: string, version: string): Sha256 | undefined =>
-  database.get<{ sha256: Sha256 }>('SELECT sha256 FROM artifact WHERE name = ? AND version = ?', name, version)?.sha256;
+export const versionStored = async (reader: Reader, name: string, version: string): Promise<Sha256 | undefined> =>
+  (await versionRows(reader, version, name))[0]?.sha256;
 
 /** Clears this version from any other artifact with the same name. */
-export const renounceVersion = defineWrite(
-  (database: Database, { sha256, name, version }: Pick<Artifact, 'sha256' | 'name' | 'version'>): void => {
-    const others = 'name = ? AND version = ? AND sha256 <> ?';
-    database.run(`UPDATE artifact SET version = NULL WHERE ${others}`, name, version, sha256);
-  },
+export const renounceVersion = defineStatement(
+  ({ query }: Transaction, { sha256, name, version }: Pick<Artifact, 'sha256' | 'name' | 'version'>) =>
+    query
+      .updateTable('artifact')
+      .set({ version: null })
+      .where('name', '=', name)
+      .where('version', '=', version)
+      .where('sha256', '<>', sha256),
 );
 
-export const removeArtifact = defineWrite((database: Database, sha256: Sha256): void => {
-  database.run('DELETE FROM artifact WHERE sha256 = ?', sha256);
-  database.run('DELETE FROM blob_grant WHERE hash = ?', sha256);
+export const removeArtifact = defineWrite(async ({ query }: Transaction, sha256: Sha256): Promise<void> => {
+  await query.deleteFrom('artifact').where('sha256', '=', sha256).execute();
+  await query.deleteFrom('blob_grant').where('hash', '=', sha256).execute();
 });
 
-/** The tickets of recipes that have not succeeded. Files that hosts upload during a recipe have its ticket as their version. */
-const UNFINISHED = `unfinished AS MATERIALIZED (
-  SELECT body ->> '$.intent.ticket' AS ticket FROM run JOIN run_event ON run = id AND seq = 1
-  WHERE mode = 'apply' AND body ->> '$.intent.is' = 'recipe' AND ticket IS NOT NULL
-  GROUP BY ticket HAVING NOT max(coalesce(outcome, '') IN ('ok', 'changed')))`;
+/**
+ * Selects artifacts, and defines `unfinished` as the tickets of recipes that have not succeeded. Files that hosts upload
+ * during a recipe have its ticket as their version.
+ */
+function artifactsWithTickets(reader: Reader) {
+  const ticket = jsonText(reader, 'body', 'intent', 'ticket');
+  const tickets = runsWithCreated(reader)
+    .select(ticket.as('ticket'))
+    .where('mode', '=', 'apply')
+    .where(jsonText(reader, 'body', 'intent', 'is'), '=', 'recipe')
+    .where(ticket, 'is not', null)
+    .groupBy('ticket')
+    .having(({ fn }) => fn.countAll().filterWhere('outcome', 'in', ['ok', 'changed']), '=', 0);
+  return reader.query
+    .with(
+      (cte) => cte('unfinished').materialized(),
+      () => tickets,
+    )
+    .selectFrom('artifact')
+    .selectAll()
+    .orderBy('name')
+    .orderBy('version', (order) => order.asc().nullsFirst())
+    .orderBy('sha256');
+}
+
+const isFromHost = (table: string): RawBuilder<SqlBool> => sql`lower(${sql.id(table, 'operator')}) LIKE 'host %'`;
 
 /** A host's upload loses its version when a repeated step replaces it. */
-const isIncomplete = (table: string): string =>
-  `(${table}.operator LIKE 'host %' AND (${table}.version IS NULL OR ${table}.version IN unfinished))`;
+function isIncomplete(table: string): RawBuilder<SqlBool> {
+  const version = sql.id(table, 'version');
+  return sql`(${isFromHost(table)} AND (${version} IS NULL OR ${version} IN (SELECT ticket FROM unfinished)))`;
+}
 
-export const isIncompleteBackup = (database: Database, sha256: Sha256): boolean =>
-  database.get(`WITH ${UNFINISHED} SELECT 1 FROM artifact WHERE sha256 = ? AND ${isIncomplete('artifact')}`, sha256) !==
-  undefined;
+const importedHashes = ({ query }: Reader) =>
+  query.selectFrom('site_packages').select('sha256').union(query.selectFrom('imported_agent').select('sha256'));
+
+export const isIncompleteBackup = (reader: Reader, sha256: Sha256): Promise<boolean> =>
+  hasRows(artifactsWithTickets(reader).where('sha256', '=', sha256).where(isIncomplete('artifact')));
 
 /** Returns the files that were stored under one version: the parts of a backup. */
-export const artifactsOfVersion = (database: Database, version: string): readonly Artifact[] =>
-  database.all<Artifact>('SELECT * FROM artifact WHERE version = ? ORDER BY name', version);
+export const artifactsOfVersion = ({ query }: Reader, version: string): Promise<readonly Artifact[]> =>
+  query.selectFrom('artifact').selectAll().where('version', '=', version).orderBy('name').execute();
 
-export const listArtifacts = (database: Database): readonly ArtifactRow[] =>
-  database
-    .all<Artifact & { incomplete: number }>(
-      `WITH ${UNFINISHED} SELECT *, ${isIncomplete('artifact')} AS incomplete FROM artifact ORDER BY name, version, sha256`,
-    )
-    .map(({ incomplete, ...artifact }) => ({
+export async function listArtifacts(reader: Reader): Promise<readonly ArtifactRow[]> {
+  const rows = await artifactsWithTickets(reader).select(isIncomplete('artifact').as('incomplete')).execute();
+  return Promise.all(
+    rows.map(async ({ incomplete, ...artifact }) => ({
       ...artifact,
-      ...(incomplete === 1 ? { incomplete: true } : {}),
-      ...usesOf(database, artifact.sha256),
-      drilled: lastDrillOf(database, artifact.sha256),
-    }));
+      ...(incomplete ? { incomplete: true as const } : {}),
+      ...(await usesOf(reader, artifact.sha256)),
+      drilled: await lastDrillOf(reader, artifact.sha256),
+    })),
+  );
+}
+
+const IS_NEWEST_BACKUP = sql<SqlBool>`(${isFromHost('artifact')} AND EXISTS (
+  SELECT 1 FROM artifact AS newest
+  WHERE (newest.sha256 = artifact.sha256 OR newest.version = artifact.version) AND ${isFromHost('newest')}
+    AND NOT EXISTS (SELECT 1 FROM artifact AS newer WHERE newer.name = newest.name AND newer.added > newest.added
+      AND (${isIncomplete('newest')} OR NOT ${isIncomplete('newer')}))))`;
 
 /**
  * Returns the artifacts that can be pruned: those that no applied instance uses, that no open run may still need, and
@@ -95,86 +148,112 @@ export const listArtifacts = (database: Database): readonly ArtifactRow[] =>
  * The newest backup of each name is always kept, along with the files uploaded with it. An incomplete backup does not
  * displace a complete one.
  */
-export const unusedArtifacts = (database: Database, before: number): readonly ArtifactRow[] =>
-  database
-    .all<Artifact>(
-      `WITH ${UNFINISHED} SELECT * FROM artifact WHERE added <= ?1
-         AND NOT (operator LIKE 'host %' AND EXISTS (SELECT 1 FROM artifact newest
-           WHERE (newest.sha256 = artifact.sha256 OR newest.version = artifact.version) AND newest.operator LIKE 'host %'
-           AND NOT EXISTS (SELECT 1 FROM artifact newer WHERE newer.name = newest.name AND newer.added > newest.added
-             AND (${isIncomplete('newest')} OR NOT ${isIncomplete('newer')}))))
-         AND NOT EXISTS (SELECT 1 FROM site_packages WHERE sha256 = artifact.sha256)
-         AND NOT EXISTS (SELECT 1 FROM imported_agent WHERE sha256 = artifact.sha256)
-         AND NOT EXISTS (SELECT 1 FROM blob_grant WHERE hash = artifact.sha256
-           AND (at > ?1 OR at >= (SELECT min(started) FROM run WHERE finished IS NULL)))
-         AND NOT EXISTS (SELECT 1 FROM catalog_artifact JOIN applied USING (catalog) WHERE sha256 = artifact.sha256)
-       ORDER BY name, version, sha256`,
-      before,
-    )
-    .map((artifact) => ({ ...artifact, usedBy: [], uses: 0, drilled: null }));
+export async function unusedArtifacts(reader: Reader, before: number): Promise<readonly ArtifactRow[]> {
+  const cutoff = roundDown(before);
+  const oldestOpenRun = reader.query
+    .selectFrom('run')
+    .select(({ fn }) => fn.min('started').as('started'))
+    .where('finished', 'is', null);
+  const rows = await artifactsWithTickets(reader)
+    .where('added', '<=', cutoff)
+    .where('sha256', 'not in', importedHashes(reader))
+    .where(({ not, or, exists, selectFrom }) => {
+      const grants = selectFrom('blob_grant')
+        .select('hash')
+        .whereRef('hash', '=', 'artifact.sha256')
+        .where((eb) => eb('at', '>', cutoff).or('at', '>=', oldestOpenRun));
+      const uses = selectFrom('catalog_artifact')
+        .innerJoin('applied', 'applied.catalog', 'catalog_artifact.catalog')
+        .select('instance')
+        .whereRef('catalog_artifact.sha256', '=', 'artifact.sha256');
+      return not(or([IS_NEWEST_BACKUP, exists(grants), exists(uses)]));
+    })
+    .execute();
+  return rows.map((artifact) => ({ ...artifact, usedBy: [], uses: 0, drilled: null }));
+}
 
-function usesOf(database: Database, sha256: Sha256): Pick<ArtifactRow, 'usedBy' | 'uses'> {
-  const from = 'FROM catalog_artifact JOIN applied USING (catalog) WHERE sha256 = ?';
-  const { uses } = database.get<{ uses: number }>(`SELECT count(*) AS uses ${from}`, sha256) ?? { uses: 0 };
-  const usedBy = database.all<ArtifactUse>(
-    `SELECT site, instance ${from} ORDER BY site, instance LIMIT ${MAX_LISTED_USES}`,
-    sha256,
-  );
-  return { usedBy: usedBy.map(({ site, instance }) => ({ site, instance })), uses };
+const useRows = defineLookup(
+  (reader, hashes) => {
+    const ranked = reader.query
+      .selectFrom('catalog_artifact')
+      .innerJoin('applied', 'applied.catalog', 'catalog_artifact.catalog')
+      .select([
+        'sha256',
+        'site',
+        'instance',
+        sql<number>`count(*) OVER (PARTITION BY sha256)`.as('uses'),
+        sql<number>`row_number() OVER (PARTITION BY sha256 ORDER BY site, instance)`.as('rank'),
+      ])
+      .where(isIn(reader, 'sha256', hashes));
+    return reader.query
+      .selectFrom(ranked.as('ranked'))
+      .selectAll()
+      .where('rank', '<=', MAX_LISTED_USES)
+      .orderBy('rank');
+  },
+  ({ sha256 }) => sha256,
+);
+
+async function usesOf(reader: Reader, sha256: Sha256): Promise<Pick<ArtifactRow, 'usedBy' | 'uses'>> {
+  const rows = await useRows(reader, sha256);
+  return { usedBy: rows.map(({ site, instance }) => ({ site, instance })), uses: rows[0]?.uses ?? 0 };
 }
 
 /** Records the artifacts that a catalog references. Idempotent. */
-export const recordCatalogArtifacts = defineWrite(
-  (database: Database, catalog: Sha256, hashes: readonly Sha256[]): void => {
-    for (const sha256 of hashes) {
-      database.run('INSERT OR IGNORE INTO catalog_artifact (catalog, sha256) VALUES (?, ?)', catalog, sha256);
-    }
+export const recordCatalogArtifacts = defineBulkWrite(
+  { key: (catalog: Sha256, _hashes: readonly Sha256[]) => `blob ${catalog}`, repeats: true },
+  async ({ query }, calls) => {
+    const rows = calls.flatMap(([catalog, hashes]) => hashes.map((sha256) => ({ catalog, sha256 })));
+    await inChunks(rows, (chunk) =>
+      query
+        .insertInto('catalog_artifact')
+        .values(chunk)
+        .onConflict((conflict) => conflict.doNothing()),
+    );
   },
 );
 
-export const noteUpload = defineWrite((database: Database, upload: Upload): void => {
-  database.run(
-    `INSERT INTO artifact_upload (sha256, name, version, size, at, operator) VALUES (?, ?, ?, ?, ?, ?)
-     ON CONFLICT (sha256) DO UPDATE SET name = excluded.name, version = excluded.version, at = excluded.at, operator = excluded.operator`,
-    upload.sha256,
-    upload.name,
-    upload.version,
-    upload.size,
-    upload.at,
-    upload.operator,
-  );
-});
+export const noteUpload = defineStatement(
+  ({ query }: Transaction, { sha256, name, version, size, at, operator }: Upload) =>
+    query
+      .insertInto('artifact_upload')
+      .values({ sha256, name, version, size, at, operator })
+      .onConflict(overwrite(['sha256'], ['name', 'version', 'at', 'operator'])),
+);
 
-export const uploadOf = (database: Database, sha256: Sha256): Upload | undefined =>
-  database.get<Upload>('SELECT * FROM artifact_upload WHERE sha256 = ?', sha256);
+export const uploadOf = ({ query }: Reader, sha256: Sha256): Promise<Upload | undefined> =>
+  query.selectFrom('artifact_upload').selectAll().where('sha256', '=', sha256).executeTakeFirst();
 
-export const listUploads = (database: Database): readonly Upload[] =>
-  database.all<Upload>('SELECT * FROM artifact_upload ORDER BY name, sha256');
+export const listUploads = ({ query }: Reader): Promise<readonly Upload[]> =>
+  query.selectFrom('artifact_upload').selectAll().orderBy('name').orderBy('sha256').execute();
 
-export const removeUpload = defineWrite((database: Database, sha256: Sha256): void => {
-  database.run('DELETE FROM artifact_upload WHERE sha256 = ?', sha256);
-});
+export const removeUpload = defineStatement(({ query }: Transaction, sha256: Sha256) =>
+  query.deleteFrom('artifact_upload').where('sha256', '=', sha256),
+);
 
 /** Returns the total size of all artifacts, plus the final size of uploads in progress. */
-export const bytesTaken = (database: Database): number =>
-  database.get<{ bytes: number }>(
-    `SELECT (SELECT coalesce(sum(size), 0) FROM artifact) + (SELECT coalesce(sum(size), 0) FROM artifact_upload) AS bytes`,
-  )?.bytes ?? 0;
+export function bytesTaken({ query }: Reader): Promise<number> {
+  const sizes = query
+    .selectFrom('artifact')
+    .select('size')
+    .unionAll(query.selectFrom('artifact_upload').select('size'));
+  return numberFrom(query.selectFrom(sizes.as('sizes')).select(({ fn }) => fn.sum<number>('size').as('value')));
+}
 
 /**
  * Returns the sizes of the artifacts that operators added, which can be added again if lost. Excludes cluster backups
  * from hosts and offline imports, which the controller cannot fetch again.
  */
-export const operatorArtifactSizes = (database: Database): ReadonlyMap<Sha256, number> =>
-  new Map(
-    database
-      .all<{ sha256: Sha256; size: number }>(
-        `SELECT sha256, size FROM artifact WHERE operator NOT LIKE 'host %'
-           AND sha256 NOT IN (SELECT sha256 FROM imported_agent) AND sha256 NOT IN (SELECT sha256 FROM site_packages)`,
-      )
-      .map(({ sha256, size }) => [sha256, size]),
-  );
+export async function operatorArtifactSizes(reader: Reader): Promise<ReadonlyMap<Sha256, number>> {
+  const rows = await reader.query
+    .selectFrom('artifact')
+    .select(['sha256', 'size'])
+    .where(({ not }) => not(isFromHost('artifact')))
+    .where('sha256', 'not in', importedHashes(reader))
+    .execute();
+  return new Map(rows.map(({ sha256, size }) => [sha256, size]));
+}
 
 /** Whether a blob is an artifact, as opposed to a file built by this release. */
-export const isArtifact = (database: Database, sha256: Sha256): boolean =>
-  database.get('SELECT 1 FROM artifact WHERE sha256 = ?', sha256) !== undefined;
+export const isArtifact = async (reader: Reader, sha256: Sha256): Promise<boolean> =>
+  (await artifactOf(reader, sha256)) !== undefined;

@@ -1,6 +1,8 @@
 import { createHash } from 'node:crypto';
-import { defineWrite } from './commit.ts';
-import type { Database } from './database.ts';
+import { roundDown, roundUp } from './column-values.ts';
+import type { Reader } from './reader.ts';
+import { containsIgnoringCase, inChunks, startsWith } from './sql.ts';
+import { defineBulkWrite } from './write.ts';
 
 /** An audit entry: an action that was performed or denied. */
 export interface Deed {
@@ -28,22 +30,30 @@ export const chainHash = (previous: string, row: Omit<AuditRow, 'hash'>): string
     .update(JSON.stringify([previous, row.seq, row.at, row.operator, row.verb, row.subject]))
     .digest('hex');
 
-export const recordDeed = defineWrite((database: Database, entry: Deed): void => {
-  const [last] = latestAuditEntries(database, 1);
-  const row = {
-    seq: (last?.seq ?? 0) + 1,
-    at: Date.now(),
-    ...{ operator: entry.operator, verb: entry.verb, subject: entry.subject.slice(0, MAX_SUBJECT) },
-  };
-  database.run(
-    'INSERT INTO audit (seq, at, operator, verb, subject, hash) VALUES (?, ?, ?, ?, ?, ?)',
-    ...[row.seq, row.at, row.operator, row.verb, row.subject, chainHash(last?.hash ?? CHAIN_START, row)],
-  );
-});
+export const recordDeed = defineBulkWrite(
+  { key: (_entry: Deed) => 'audit', repeats: true },
+  async (transaction, calls) => {
+    let [last] = await latestAuditEntries(transaction, 1);
+    const rows: AuditRow[] = [];
+    for (const [{ operator, verb, subject }] of calls) {
+      // Neither database can store half of a surrogate pair, and the hash must cover what is stored.
+      const row = {
+        seq: (last?.seq ?? 0) + 1,
+        at: Date.now(),
+        operator: operator.toWellFormed(),
+        verb,
+        subject: subject.slice(0, MAX_SUBJECT).toWellFormed(),
+      };
+      last = { ...row, hash: chainHash(last?.hash ?? CHAIN_START, row) };
+      rows.push(last);
+    }
+    await inChunks(rows, (chunk) => transaction.query.insertInto('audit').values(chunk));
+  },
+);
 
 /** Returns the latest entries, newest first. */
-export const latestAuditEntries = (database: Database, limit: number): AuditRow[] =>
-  database.all<AuditRow>('SELECT * FROM audit ORDER BY seq DESC LIMIT ?', limit);
+export const latestAuditEntries = ({ query }: Reader, limit: number): Promise<AuditRow[]> =>
+  query.selectFrom('audit').selectAll().orderBy('seq', 'desc').limit(limit).execute();
 
 /** Filters for audit entries, all optional. Times are in milliseconds since the epoch. */
 export interface AuditFilter {
@@ -57,19 +67,25 @@ export interface AuditFilter {
 }
 
 /** Returns the matching entries between two sequence numbers, newest first. */
-export const auditEntriesBetween = (
-  database: Database,
+export function auditEntriesBetween(
+  reader: Reader,
   { after, before }: { readonly after: number; readonly before: number },
-  { operator = '', verb = '', subject = '', since = 0, until = Number.MAX_SAFE_INTEGER }: AuditFilter,
+  { operator, verb, subject, since = 0, until = Number.MAX_SAFE_INTEGER }: AuditFilter,
   limit: number,
-): readonly AuditRow[] =>
-  database.all<AuditRow>(
-    `SELECT * FROM audit WHERE seq > ? AND seq < ? AND at >= ? AND at <= ? AND (? = '' OR operator = ?)
-     AND (? = '' OR verb = ? OR (? LIKE '%.' AND substr(verb, 1, length(?)) = ?))
-     AND (? = '' OR instr(lower(subject), lower(?)) > 0) ORDER BY seq DESC LIMIT ?`,
-    ...[after, before, since, until, operator, operator, verb, verb, verb, verb, verb, subject, subject, limit],
-  );
+): Promise<readonly AuditRow[]> {
+  let select = reader.query
+    .selectFrom('audit')
+    .selectAll()
+    .where('seq', '>', roundDown(after))
+    .where('seq', '<', roundUp(before))
+    .where('at', '>=', roundUp(since))
+    .where('at', '<=', roundDown(until));
+  if (operator) select = select.where('operator', '=', operator);
+  if (verb) select = verb.endsWith('.') ? select.where(startsWith('verb', verb)) : select.where('verb', '=', verb);
+  if (subject) select = select.where(containsIgnoringCase(reader, 'subject', subject));
+  return select.orderBy('seq', 'desc').limit(limit).execute();
+}
 
 /** Returns the entries after a sequence number, oldest first. */
-export const auditEntriesAfter = (database: Database, seq: number, limit: number): readonly AuditRow[] =>
-  database.all<AuditRow>('SELECT * FROM audit WHERE seq > ? ORDER BY seq LIMIT ?', seq, limit);
+export const auditEntriesAfter = ({ query }: Reader, seq: number, limit: number): Promise<readonly AuditRow[]> =>
+  query.selectFrom('audit').selectAll().where('seq', '>', seq).orderBy('seq').limit(limit).execute();

@@ -1,6 +1,11 @@
 import type { HostId, HostName } from '@rolecall/protocol';
-import { defineWrite } from './commit.ts';
-import type { Database } from './database.ts';
+import { roundUp } from './column-values.ts';
+import { defineLookup } from './lookup.ts';
+import type { Reader } from './reader.ts';
+import { countChanges, isIn } from './sql.ts';
+import { numberFrom } from './statements.ts';
+import type { Transaction } from './transaction.ts';
+import { applyWrite, defineWrite } from './write.ts';
 
 /** A host identity as recorded in the store. */
 export interface StoredIdentity {
@@ -18,40 +23,59 @@ export interface StoredIdentity {
  */
 const MAX_UNUSED = 8;
 
-export const findIdentity = (database: Database, id: string): StoredIdentity | undefined =>
-  database.get<StoredIdentity>(
-    `SELECT identity.id, identity.host, generation, superseded, revoked FROM identity JOIN host ON host.name = identity.host
-     WHERE id = ?`,
-    id,
-  );
+interface IssuedCertificate {
+  readonly serial: string;
+  readonly notAfter: number;
+}
+
+const identityRows = defineLookup(
+  (reader, ids) =>
+    reader.query
+      .selectFrom('identity')
+      .innerJoin('host', 'host.name', 'identity.host')
+      .select(['id', 'identity.host', 'generation', 'superseded', 'revoked'])
+      .where(isIn(reader, 'id', ids)),
+  ({ id }) => id,
+);
+
+export const findIdentity = async (reader: Reader, id: string): Promise<StoredIdentity | undefined> =>
+  (await identityRows(reader, id))[0];
+
+const certificateRows = defineLookup(
+  (reader, serials) =>
+    reader.query
+      .selectFrom('certificate')
+      .selectAll()
+      .where(isIn(reader, 'serial', serials)),
+  ({ serial }) => serial,
+);
 
 /** Returns the certificate's sequence number within its identity, starting at 1. */
-export const generationOf = (database: Database, identity: HostId, serial: string): number | undefined =>
-  database.get<{ generation: number }>(
-    'SELECT generation FROM certificate WHERE serial = ? AND identity = ?',
-    serial,
-    identity,
-  )?.generation;
+export const generationOf = async (reader: Reader, identity: HostId, serial: string): Promise<number | undefined> =>
+  (await certificateRows(reader, serial)).find((row) => row.identity === identity)?.generation;
 
 /** Records a certificate as the identity's next generation, and deletes expired and excess unused ones. */
 export const addCertificate = defineWrite(
-  (
-    database: Database,
-    identity: HostId,
-    { serial, notAfter }: { readonly serial: string; readonly notAfter: number },
-  ): number => {
-    const fromClause = 'FROM certificate WHERE identity = ?';
-    const newest =
-      database.get<{ newest: number | null }>(`SELECT max(generation) AS newest ${fromClause}`, identity)?.newest ?? 0;
-    const generation = newest + 1;
-    database.run(
-      `DELETE ${fromClause} AND (not_after < ? OR generation BETWEEN 1 + (SELECT generation FROM identity WHERE id = ?) AND ?)`,
-      identity,
-      Date.now(),
-      identity,
-      newest - MAX_UNUSED,
+  async ({ query }: Transaction, identity: HostId, { serial, notAfter }: IssuedCertificate): Promise<number> => {
+    const newest = await numberFrom(
+      query
+        .selectFrom('certificate')
+        .select(({ fn }) => fn.max('generation').as('value'))
+        .where('identity', '=', identity),
     );
-    database.run('INSERT INTO certificate VALUES (?, ?, ?, ?)', serial, identity, generation, notAfter);
+    const inUse = query.selectFrom('identity').select('generation').where('id', '=', identity);
+    await query
+      .deleteFrom('certificate')
+      .where('identity', '=', identity)
+      .where((eb) =>
+        eb.or([
+          eb('not_after', '<', Date.now()),
+          eb('generation', '>', inUse).and('generation', '<=', newest - MAX_UNUSED),
+        ]),
+      )
+      .execute();
+    const generation = newest + 1;
+    await query.insertInto('certificate').values({ serial, identity, generation, not_after: notAfter }).execute();
     return generation;
   },
 );
@@ -61,51 +85,53 @@ export const addCertificate = defineWrite(
  * certificate is not in the store yet and is added as the newest.
  */
 export const recordCertificateUse = defineWrite(
-  (
-    database: Database,
+  async (
+    transaction: Transaction,
     identity: HostId,
     generation: number | undefined,
-    used: { readonly serial: string; readonly notAfter: number },
-  ): number => useCertificate(database, identity, generation ?? addCertificate(identity, used).applyTo(database), used),
+    used: IssuedCertificate,
+  ): Promise<number> => {
+    // Another connection may have added the certificate since the caller looked it up.
+    const current =
+      generation ??
+      (await generationOf(transaction, identity, used.serial)) ??
+      (await applyWrite(transaction, addCertificate(identity, used)));
+    return countChanges(
+      transaction,
+      transaction.query
+        .updateTable('identity')
+        .set({ serial: used.serial, not_after: used.notAfter, generation: current })
+        .where('id', '=', identity)
+        .where('generation', '<', current),
+    );
+  },
 );
-
-const useCertificate = (
-  database: Database,
-  identity: HostId,
-  generation: number,
-  { serial, notAfter }: { readonly serial: string; readonly notAfter: number },
-): number =>
-  database.run(
-    'UPDATE identity SET serial = ?, not_after = ?, generation = ? WHERE id = ? AND generation < ?',
-    serial,
-    notAfter,
-    generation,
-    identity,
-    generation,
-  );
 
 /** Returns the non-revoked hosts whose certificate expires before `before`, soonest first. */
 export const expiringCertificates = (
-  database: Database,
+  { query }: Reader,
   before: number,
-): readonly { readonly host: HostName; readonly at: number }[] =>
-  database.all(
-    `SELECT host, not_after AS at FROM identity JOIN host ON name = host
-     WHERE superseded IS NULL AND host.revoked IS NULL AND not_after < ? ORDER BY not_after`,
-    before,
-  );
+): Promise<readonly { readonly host: HostName; readonly at: number }[]> =>
+  query
+    .selectFrom('identity')
+    .innerJoin('host', 'host.name', 'identity.host')
+    .select(['identity.host', 'not_after as at'])
+    .where('superseded', 'is', null)
+    .where('revoked', 'is', null)
+    .where('not_after', '<', roundUp(before))
+    .orderBy('not_after')
+    .orderBy('name')
+    .execute();
 
 /**
  * Returns the expiry of each host's current certificate, in epoch milliseconds. `only` limits the result to those
  * hosts.
  */
-export const certificateExpiries = (database: Database, only?: readonly string[]): ReadonlyMap<HostName, number> =>
-  new Map(
-    database
-      .all<{ host: HostName; not_after: number }>(
-        `SELECT host, not_after FROM identity WHERE superseded IS NULL
-         ${only === undefined ? '' : 'AND host IN (SELECT value FROM json_each(?))'}`,
-        ...(only === undefined ? [] : [JSON.stringify(only)]),
-      )
-      .map(({ host, not_after }) => [host, not_after]),
-  );
+export async function certificateExpiries(
+  reader: Reader,
+  only?: readonly string[],
+): Promise<ReadonlyMap<HostName, number>> {
+  const current = reader.query.selectFrom('identity').select(['host', 'not_after']).where('superseded', 'is', null);
+  const rows = await (only === undefined ? current : current.where(isIn(reader, 'host', only))).execute();
+  return new Map(rows.map(({ host, not_after }) => [host, not_after]));
+}

@@ -1,21 +1,33 @@
 import type { Change, HostName, InstanceId, RunId, Sha256 } from '@rolecall/protocol';
 import { changeHandlers } from '../api/change-handlers.ts';
 import { type AppliedChange, recordAppliedChange } from './changes.ts';
-import { Database } from './database.ts';
+import { commit } from './commit.ts';
+import type { Database } from './database.ts';
 import { createRun } from './runs.ts';
+import { openSqlite } from './sqlite/engine.ts';
 
 let database: Database;
-beforeEach(() => {
-  database = new Database(':memory:');
+beforeEach(async () => {
+  database = await openSqlite(':memory:');
 });
-afterEach(() => database.close());
+afterEach(async () => database.close());
 
-const run = (n: number, site = 'shop'): RunId => {
+const run = async (n: number, site = 'shop'): Promise<RunId> => {
   const id = `20261224-00000${n}-aaaaa` as RunId;
-  createRun({
-    ...{ event: 'created', run: id, mode: 'apply', intent: { is: 'converge' }, site, bundle: 'a'.repeat(64) as Sha256 },
-    ...{ operator: 'ann', term: 1, limit: null, plan: null, resumes: null, strict: false, simulate: false },
-  }).applyTo(database);
+  await commit(
+    database,
+    createRun({
+      ...{
+        event: 'created',
+        run: id,
+        mode: 'apply',
+        intent: { is: 'converge' },
+        site,
+        bundle: 'a'.repeat(64) as Sha256,
+      },
+      ...{ operator: 'ann', term: 1, limit: null, plan: null, resumes: null, strict: false, simulate: false },
+    }),
+  );
   return id;
 };
 
@@ -25,14 +37,22 @@ const file = (key: string, overrides: Partial<Change> = {}): Change => ({
   ...overrides,
 });
 
-const record = (runId: RunId, instance: string, change: Change, overrides: Partial<AppliedChange> = {}): void =>
-  recordAppliedChange({
-    ...{ run: runId, instance: instance as InstanceId, change, outcome: 'changed', durationMs: 5, corrects: false },
-    ...overrides,
-  }).applyTo(database);
+const record = async (
+  runId: RunId,
+  instance: string,
+  change: Change,
+  overrides: Partial<AppliedChange> = {},
+): Promise<unknown> =>
+  commit(
+    database,
+    recordAppliedChange({
+      ...{ run: runId, instance: instance as InstanceId, change, outcome: 'changed', durationMs: 5, corrects: false },
+      ...overrides,
+    }),
+  );
 
-const undecidedHosts = (where: string) => (where === 'undecided' ? ['c' as HostName] : []);
-const selectHosts = (where: string) => where.split(' ') as HostName[];
+const undecidedHosts = async (where: string) => (where === 'undecided' ? ['c' as HostName] : []);
+const selectHosts = async (where: string) => where.split(' ') as HostName[];
 const caller = { operator: 'ann', access: 'view', signal: new AbortController().signal } as const;
 type Handlers = ReturnType<typeof changeHandlers>;
 type ListInput = Parameters<Handlers['changes.list']>[0];
@@ -42,10 +62,10 @@ const keys = async (input: Partial<ListInput> = {}) =>
   (await list(input)).changes.map(({ change, count }) => `${change.key} ${count}`);
 
 test('groups the same change across the hosts of a run, regardless of catalog index', async () => {
-  const [first, second] = [run(1), run(2)];
-  for (let i = 0; i < 30; i++) record(first, `web@h${i + 10}`, file('/a', { index: i }));
-  record(first, 'web@h99', file('/a'), { outcome: 'failed', fault: { code: 'x', message: 'no room' } });
-  record(second, 'web@h10', file('/a'));
+  const [first, second] = [await run(1), await run(2)];
+  for (let i = 0; i < 30; i++) await record(first, `web@h${i + 10}`, file('/a', { index: i }));
+  await record(first, 'web@h99', file('/a'), { outcome: 'failed', fault: { code: 'x', message: 'no room' } });
+  await record(second, 'web@h10', file('/a'));
   const { changes } = await list();
   expect(changes.map(({ run: runId, outcome, count }) => [runId, outcome, count])).toEqual([
     [second, 'changed', 1],
@@ -60,24 +80,24 @@ test('groups the same change across the hosts of a run, regardless of catalog in
 });
 
 test('pagination returns each change once, even while new changes are recorded', async () => {
-  const id = run(1);
-  for (let i = 0; i < 7; i++) record(id, 'web@a', file(`/${i}`));
+  const id = await run(1);
+  for (let i = 0; i < 7; i++) await record(id, 'web@a', file(`/${i}`));
   const seen: string[] = [];
   for (let before: number | null | undefined; before !== null; ) {
     const page = await list({ most: 3, ...(before === undefined ? {} : { before }) });
     seen.push(...page.changes.map(({ change }) => change.key));
     before = page.next;
-    record(id, 'web@a', file(`/later-${seen.length}`));
+    await record(id, 'web@a', file(`/later-${seen.length}`));
   }
   expect(seen).toEqual([6, 5, 4, 3, 2, 1, 0].map((i) => `/${i}`));
 });
 
 test('counts only the changes that match the filter', async () => {
-  const [shop, blog] = [run(1), run(2, 'blog')];
-  record(shop, 'web@a', file('/etc/Motd'));
-  record(shop, 'web@b', file('/etc/Motd'));
-  record(shop, 'web.check@a', file('/job'));
-  record(blog, 'webmail@a', file('/mail'), { corrects: true });
+  const [shop, blog] = [await run(1), await run(2, 'blog')];
+  await record(shop, 'web@a', file('/etc/Motd'));
+  await record(shop, 'web@b', file('/etc/Motd'));
+  await record(shop, 'web.check@a', file('/job'));
+  await record(blog, 'webmail@a', file('/mail'), { corrects: true });
   expect(await keys({ where: 'a' })).toEqual(['/mail 1', '/job 1', '/etc/Motd 1']);
   expect(await keys({ where: 'c' })).toEqual([]);
   expect(await keys({ use: 'web' })).toEqual(['/job 1', '/etc/Motd 2']);
@@ -92,9 +112,9 @@ test('counts only the changes that match the filter', async () => {
 });
 
 test('groups per-host variants of a resource and can list them separately', async () => {
-  const id = run(1);
-  for (const host of ['a', 'b', 'c']) record(id, `web@${host}`, file('/etc/own', { reason: `for ${host}` }));
-  record(id, 'web@d', file('/etc/own', { action: 'create' }));
+  const id = await run(1);
+  for (const host of ['a', 'b', 'c']) await record(id, `web@${host}`, file('/etc/own', { reason: `for ${host}` }));
+  await record(id, 'web@d', file('/etc/own', { action: 'create' }));
   const [created, own] = (await list()).changes;
   expect([created?.count, created?.versions, own?.count, own?.versions]).toEqual([1, 1, 3, 3]);
   expect(await keys({ like: own?.id ?? 0 })).toEqual(['/etc/own 1', '/etc/own 1', '/etc/own 1']);

@@ -1,70 +1,30 @@
-import { createHash } from 'node:crypto';
-import type { Change, ChangedHost, Fault, HostName, InstanceId, MadeChange, Outcome, RunId } from '@rolecall/protocol';
+import type { ChangedHost, Fault, HostName, MadeChange } from '@rolecall/protocol';
 import { instanceId } from '@rolecall/protocol/id-parts';
-import { defineWrite } from './commit.ts';
-import type { Database } from './database.ts';
+import { type RawBuilder, type SqlBool, sql } from 'kysely';
+import { roundDown, roundUp } from './column-values.ts';
+import type { Reader } from './reader.ts';
+import { allOf, containsIgnoringCase, isIn, startsWith, unindexed } from './sql.ts';
+import { inPages, numberFrom, pluck } from './statements.ts';
 
-/** A change that an apply made on one host. */
-export interface AppliedChange {
-  readonly run: RunId;
-  /** For a job, this includes the host that ran it. */
-  readonly instance: InstanceId;
-  readonly change: Change;
-  readonly outcome: Outcome;
-  readonly durationMs: number;
-  readonly fault?: Fault | undefined;
-  /** True if the change corrected drift. */
-  readonly corrects: boolean;
-}
-
-/**
- * Records a change on one host, grouped with identical changes in the same run. If it repeats on a host, the last one
- * wins.
- */
-export const recordAppliedChange = defineWrite((database: Database, applied: AppliedChange): void => {
-  const { run, instance, change, outcome, durationMs, fault, corrects } = applied;
-  const [node = '', host = ''] = instance.split('@');
-  const at = Date.now();
-  const row = database.get<{ id: number }>(
-    `INSERT INTO made_change (run, node, text, outcome, corrects, first, last, action, resource)
-     VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)
-     ON CONFLICT (run, node, text, outcome, corrects) DO UPDATE SET last = excluded.last RETURNING id`,
-    ...[
-      run,
-      node,
-      internChange(database, change),
-      outcome,
-      corrects ? 1 : 0,
-      at,
-      at,
-      change.action,
-      `${change.kind} ${change.key}`,
-    ],
-  );
-  database.run(
-    `INSERT INTO changed_host (change, host, at, duration, fault) VALUES (?, ?, ?, ?, ?)
-     ON CONFLICT (change, host) DO UPDATE SET at = excluded.at, duration = excluded.duration, fault = excluded.fault`,
-    ...[row?.id ?? null, host, at, durationMs, fault === undefined ? null : JSON.stringify(fault)],
-  );
-});
-
-/**
- * Interns the change's JSON and returns its id. The catalog index is dropped because it doesn't describe the change.
- */
-function internChange(database: Database, { index: _, ...change }: Change): number {
-  const body = JSON.stringify(change);
-  const digest = createHash('sha256').update(body).digest();
-  const existing = database.get<{ id: number }>('SELECT id FROM change_text WHERE digest = ?', digest);
-  const sql = 'INSERT INTO change_text (digest, body) VALUES (?, ?) RETURNING id';
-  return (existing ?? (database.get<{ id: number }>(sql, digest, body) as { id: number })).id;
-}
+export { type AppliedChange, recordAppliedChange } from './change-recording.ts';
 
 /** Returns when a use last changed something on a host, if that was after `since`. */
-export const lastChangeOf = (database: Database, use: string, host: HostName, since: number): number | undefined =>
-  database.get<{ at: number | null }>(
-    'SELECT max(at) AS at FROM changed_host JOIN made_change ON id = change WHERE host = ? AND at > ? AND node = ?',
-    ...[host, since, use],
-  )?.at ?? undefined;
+export async function lastChangeOf(
+  { query }: Reader,
+  use: string,
+  host: HostName,
+  since: number,
+): Promise<number | undefined> {
+  const row = await query
+    .selectFrom('changed_host')
+    .innerJoin('made_change', 'id', 'change')
+    .select(({ fn }) => fn.max('at').as('at'))
+    .where('host', '=', host)
+    .where('at', '>', roundDown(since))
+    .where('node', '=', use)
+    .executeTakeFirst();
+  return row?.at ?? undefined;
+}
 
 /** Filter by host and time range. */
 export interface HostTimeFilter {
@@ -86,86 +46,81 @@ export interface Wanted extends HostTimeFilter {
   readonly like?: number | undefined;
 }
 
-type Conditions = readonly (readonly [sql: string, ...values: (string | number)[]])[];
-
 /** Up to this many host names are looked up by index. For longer lists, the query scans the change's hosts instead. */
 const MAX_HOST_LOOKUPS = 20;
 
-const hostFilters = ({ hosts, since, until }: HostTimeFilter): Conditions => [
-  ...(since === undefined ? [] : [['at >= ?', since] as const]),
-  ...(until === undefined ? [] : [['at < ?', until] as const]),
-  ...(hosts === undefined
-    ? []
-    : [
-        [
-          `${hosts.length > MAX_HOST_LOOKUPS ? '+' : ''}host IN (SELECT value FROM json_each(?))`,
-          JSON.stringify(hosts),
-        ] as const,
-      ]),
-];
+const HOSTS_PER_PAGE = 200;
 
-/** Matches changes in the same group: same run, resource and action. The diff may vary between hosts. */
-const SAME_GROUP = ['run', 'node', 'resource', 'action', 'outcome', 'corrects']
-  .map((column) => `kin.${column} = made.${column}`)
-  .join(' AND ');
+type Condition = RawBuilder<SqlBool>;
 
-const groupCondition = ({ each: ungrouped, like }: Wanted): string =>
-  ungrouped === true || like !== undefined ? 'kin.id = made.id' : SAME_GROUP;
-
-/** Returns conditions on the hosts and times of any change in the group. */
-const groupFilters = ({ hosts, since, until }: HostTimeFilter): Conditions => [
-  ...(since === undefined ? [] : [['kin.last >= ?', since] as const]),
-  ...(until === undefined ? [] : [['kin.first < ?', until] as const]),
-  ...hostFilters({ hosts, since, until }),
-];
-
-function conditionsOf(wanted: Wanted): Conditions {
-  const { site, use, resource, corrects, like, since, until } = wanted;
-  const [within, kin] = [groupFilters(wanted), groupCondition(wanted)];
-  return [
-    // Cheap pre-filters, implied by the last condition.
-    ...(since === undefined ? [] : [['(run.finished IS NULL OR run.finished >= ?)', since] as const]),
-    ...(until === undefined ? [] : [['run.started < ?', until] as const]),
-    ...(corrects === undefined ? [] : [['corrects = ?', corrects ? 1 : 0] as const]),
-    ...(site === undefined ? [] : [['run.site = ?', site] as const]),
-    ...(use === undefined ? [] : [['(node = ? OR substr(node, 1, length(?) + 1) = ?)', use, use, `${use}.`] as const]),
-    ...(resource === undefined ? [] : [['instr(lower(resource), lower(?)) > 0', resource] as const]),
-    ...(like === undefined
-      ? []
-      : [[`EXISTS (SELECT 1 FROM made_change AS kin WHERE kin.id = ? AND ${SAME_GROUP})`, like] as const]),
-    ...(kin === SAME_GROUP
-      ? [[`NOT EXISTS (SELECT 1 FROM made_change AS kin WHERE ${SAME_GROUP} AND kin.id < made.id)`] as const]
-      : []),
-    ...(within.length === 0
-      ? []
-      : [
-          [
-            `EXISTS (SELECT 1 FROM made_change AS kin CROSS JOIN changed_host ON change = kin.id
-             WHERE ${kin} AND ${sqlOf(within)})`,
-            ...valuesOf(within),
-          ] as const,
-        ]),
-  ];
+function hostFilters(reader: Reader, { hosts, since, until }: HostTimeFilter): Condition[] {
+  const conditions: Condition[] = [];
+  if (since !== undefined) conditions.push(sql`at >= ${roundUp(since)}`);
+  if (until !== undefined) conditions.push(sql`at < ${roundUp(until)}`);
+  if (hosts !== undefined)
+    conditions.push(isIn(reader, hosts.length > MAX_HOST_LOOKUPS ? unindexed(reader, 'host') : 'host', hosts));
+  return conditions;
 }
 
-const sqlOf = (conditions: Conditions): string => conditions.map(([sql]) => sql).join(' AND ');
-const valuesOf = (conditions: Conditions): (string | number)[] => conditions.flatMap(([, ...values]) => values);
+/** Matches changes in the same group: same run, resource and action. The diff may vary between hosts. */
+const SAME_GROUP = allOf(
+  ['run', 'node', 'resource', 'action', 'outcome', 'corrects'].map(
+    (column) => sql`${sql.id('kin', column)} = ${sql.id('made', column)}`,
+  ),
+);
+
+const isGrouped = ({ each, like }: Wanted): boolean => each !== true && like === undefined;
+
+const groupCondition = (wanted: Wanted): Condition => (isGrouped(wanted) ? SAME_GROUP : sql`kin.id = made.id`);
+
+/** Returns conditions on the hosts and times of any change in the group. */
+function groupFilters(reader: Reader, filter: HostTimeFilter): Condition[] {
+  const conditions = hostFilters(reader, filter);
+  if (filter.since !== undefined) conditions.push(sql`kin.last >= ${roundUp(filter.since)}`);
+  if (filter.until !== undefined) conditions.push(sql`kin.first < ${roundUp(filter.until)}`);
+  return conditions;
+}
 
 /** Returns the id of the latest change, or 0 if there is none. */
-export const latestChangeId = (database: Database): number =>
-  database.get<{ id: number | null }>('SELECT max(id) AS id FROM made_change')?.id ?? 0;
+export const latestChangeId = ({ query }: Reader): Promise<number> =>
+  numberFrom(query.selectFrom('made_change').select(({ fn }) => fn.max('id').as('value')));
 
 /** Returns the ids of matching changes in an id range, newest first. Each group is represented by its first change. */
-export const findChangeIds = (
-  database: Database,
+export function findChangeIds(
+  reader: Reader,
   wanted: Wanted,
   { from, before, most }: { readonly from: number; readonly before: number; readonly most: number },
-): readonly number[] => {
-  const conditions: Conditions = [['made.id >= ?', from], ['made.id < ?', before], ...conditionsOf(wanted)];
-  const sql = `SELECT made.id FROM made_change AS made JOIN run ON run.id = made.run
-    WHERE ${sqlOf(conditions)} ORDER BY made.id DESC LIMIT ?`;
-  return database.all<{ id: number }>(sql, ...valuesOf(conditions), most).map(({ id }) => id);
-};
+): Promise<readonly number[]> {
+  const { site, use, resource, corrects, like, since, until } = wanted;
+  const kin = reader.query.selectFrom('made_change as kin').select('kin.id');
+  let select = reader.query
+    .selectFrom('made_change as made')
+    .innerJoin('run', 'run.id', 'made.run')
+    .select('made.id')
+    .where('made.id', '>=', roundUp(from))
+    .where('made.id', '<', roundUp(before));
+  // Cheap pre-filters, implied by the last condition.
+  if (since !== undefined)
+    select = select.where((eb) => eb('finished', 'is', null).or('finished', '>=', roundUp(since)));
+  if (until !== undefined) select = select.where('started', '<', roundUp(until));
+
+  if (corrects !== undefined) select = select.where('corrects', '=', Number(corrects));
+  if (site !== undefined) select = select.where('site', '=', site);
+  if (use !== undefined) select = select.where((eb) => eb('node', '=', use).or(startsWith('node', `${use}.`)));
+  if (resource !== undefined) select = select.where(containsIgnoringCase(reader, 'resource', resource));
+  if (like !== undefined)
+    select = select.where(({ exists }) => exists(kin.where('kin.id', '=', like).where(SAME_GROUP)));
+  if (isGrouped(wanted))
+    select = select.where(({ not, exists, ref }) =>
+      not(exists(kin.where(SAME_GROUP).where('kin.id', '<', ref('made.id')))),
+    );
+  const filters = groupFilters(reader, wanted);
+  if (filters.length > 0) {
+    const hosts = kin.crossJoin('changed_host').whereRef('change', '=', 'kin.id');
+    select = select.where(({ exists }) => exists(hosts.where(allOf([groupCondition(wanted), ...filters]))));
+  }
+  return pluck('id', select.orderBy('made.id', 'desc').limit(most));
+}
 
 /**
  * Summary of a group of changes: number of variants, number of hosts and time range. `id` is the first matching change.
@@ -173,54 +128,62 @@ export const findChangeIds = (
 export type ChangeGroupSummary = Pick<MadeChange, 'id' | 'count' | 'first' | 'last' | 'versions'>;
 
 /** Returns the group summary for each change id. */
-export const changeGroupSummaries = (
-  database: Database,
+export async function changeGroupSummaries(
+  reader: Reader,
   ids: readonly number[],
   wanted: Wanted,
-): ReadonlyMap<number, ChangeGroupSummary> => {
-  const conditions: Conditions = [
-    ['made.id IN (SELECT value FROM json_each(?))', JSON.stringify(ids)],
-    ...groupFilters(wanted),
-  ];
-  const rows = database.all<ChangeGroupSummary & { readonly head: number }>(
-    `SELECT head, min(id) AS id, sum(hosts) AS count, min(begun) AS first, max(ended) AS last, count(*) AS versions FROM (
-       SELECT made.id AS head, kin.id AS id, count(*) AS hosts, min(at) AS begun, max(at) AS ended
-       FROM made_change AS made CROSS JOIN made_change AS kin ON ${groupCondition(wanted)} CROSS JOIN changed_host ON change = kin.id
-       WHERE ${sqlOf(conditions)} GROUP BY made.id, kin.id)
-     GROUP BY head`,
-    ...valuesOf(conditions),
-  );
+): Promise<ReadonlyMap<number, ChangeGroupSummary>> {
+  const variants = reader.query
+    .selectFrom('made_change as made')
+    .crossJoin('made_change as kin')
+    .crossJoin('changed_host')
+    .select(({ fn }) => [
+      'made.id as head',
+      'kin.id',
+      fn.countAll().as('hosts'),
+      fn.min('at').as('begun'),
+      fn.max('at').as('ended'),
+    ])
+    .whereRef('change', '=', 'kin.id')
+    .where(allOf([isIn(reader, 'made.id', ids), groupCondition(wanted), ...groupFilters(reader, wanted)]))
+    .groupBy(['made.id', 'kin.id']);
+  const rows = await reader.query
+    .selectFrom(variants.as('variant'))
+    .select(({ fn }) => [
+      'head',
+      fn.min('id').as('id'),
+      fn.sum<number>('hosts').as('count'),
+      fn.min('begun').as('first'),
+      fn.max('ended').as('last'),
+      fn.countAll<number>().as('versions'),
+    ])
+    .groupBy('head')
+    .orderBy('head')
+    .execute();
   return new Map(rows.map(({ head, ...extent }) => [head, extent]));
-};
+}
 
 /** A change without its hosts. */
 export type AppliedChangeRow = Omit<MadeChange, keyof ChangeGroupSummary | 'hosts'>;
 
+export const selectChanges = ({ query }: Reader) =>
+  query
+    .selectFrom('made_change as made')
+    .innerJoin('run', 'run.id', 'made.run')
+    .innerJoin('change_text', 'change_text.id', 'made.text')
+    .select(['made.run', 'site', 'operator', 'node as of', 'corrects', 'made.outcome', 'body']);
+
 /** @throws Error if there is no change with this id */
-export function appliedChangeRow(database: Database, id: number): AppliedChangeRow {
-  const row = database.get<
-    Omit<AppliedChangeRow, 'change' | 'corrects'> & { readonly body: string; readonly corrects: number }
-  >(
-    `SELECT run, site, operator, node AS "of", corrects, made.outcome, body
-     FROM made_change AS made JOIN run ON run.id = made.run JOIN change_text ON change_text.id = made.text WHERE made.id = ?`,
-    id,
-  );
+export async function appliedChangeRow(reader: Reader, id: number): Promise<AppliedChangeRow> {
+  const row = await selectChanges(reader).where('made.id', '=', id).executeTakeFirst();
   if (row === undefined) throw new Error(`change ${id} not found`);
   const { body, corrects, ...rest } = row;
   return { ...rest, corrects: corrects === 1, change: JSON.parse(body) as AppliedChangeRow['change'] };
 }
 
-interface HostRow {
-  readonly node: string;
-  readonly host: HostName;
-  readonly at: number;
-  readonly duration: number;
-  readonly fault: string | null;
-}
-
 /** Returns a page of the hosts affected by a change, sorted by name and starting after `after`. */
-export function hostsOfChange(
-  database: Database,
+export async function hostsOfChange(
+  reader: Reader,
   id: number,
   {
     after = '',
@@ -228,25 +191,25 @@ export function hostsOfChange(
     hosts,
     ...times
   }: HostTimeFilter & { readonly after?: string | undefined; readonly most: number },
-): readonly ChangedHost[] {
-  // Filter a long host list here: a page fills quickly, and SQLite would parse the list again for every change.
-  const hasManyHosts = hosts !== undefined && hosts.length > MAX_HOST_LOOKUPS;
-  const names = hasManyHosts ? new Set(hosts) : undefined;
-  const conditions: Conditions = [
-    ['change = ?', id],
-    ['host > ?', after],
-    ...hostFilters(hasManyHosts ? times : { ...times, hosts }),
-  ];
-  const rows = database.each<HostRow>(
-    `SELECT node, host, at, duration, fault FROM changed_host JOIN made_change ON made_change.id = change
-     WHERE ${sqlOf(conditions)} ORDER BY host`,
-    ...valuesOf(conditions),
-  );
+): Promise<readonly ChangedHost[]> {
+  // Filter a long host list here: a page fills quickly, and the database would parse the list again for every change.
+  const names = hosts !== undefined && hosts.length > MAX_HOST_LOOKUPS ? new Set(hosts) : undefined;
+  const pageSize = names === undefined ? most : Math.max(most, HOSTS_PER_PAGE);
+  const select = reader.query
+    .selectFrom('changed_host')
+    .innerJoin('made_change', 'id', 'change')
+    .select(['node', 'host', 'at', 'duration', 'fault'])
+    .where('change', '=', id)
+    .where(allOf(hostFilters(reader, names === undefined ? { ...times, hosts } : times)))
+    .orderBy('host');
   const found: ChangedHost[] = [];
-  for (const { node, host, at, duration, fault } of rows) {
-    if (names?.has(host) === false) continue;
-    const failure = fault === null ? {} : { fault: JSON.parse(fault) as Fault };
-    if (found.push({ host, at, instance: instanceId(node, host), durationMs: duration, ...failure }) === most) break;
+  for await (const page of inPages(select, pageSize, ({ host }) => sql`host > ${host}`, sql`host > ${after}`)) {
+    for (const { node, host, at, duration, fault } of page) {
+      if (names?.has(host) === false) continue;
+      const failure = fault === null ? {} : { fault: JSON.parse(fault) as Fault };
+      if (found.push({ host, at, instance: instanceId(node, host), durationMs: duration, ...failure }) === most)
+        return found;
+    }
   }
   return found;
 }

@@ -1,16 +1,23 @@
 import type { HostName } from '@rolecall/protocol';
-import { defineWrite } from './commit.ts';
-import type { Database } from './database.ts';
+import type { Reader } from './reader.ts';
+import { overwrite } from './sql.ts';
+import { defineStatement } from './statements.ts';
+import type { Transaction } from './transaction.ts';
 
-export const recordClones = defineWrite((database: Database, host: HostName, addresses: readonly string[]): number =>
-  database.run('INSERT OR REPLACE INTO cloned_host (host, addresses) VALUES (?, ?)', host, JSON.stringify(addresses)),
+export const recordClones = defineStatement(({ query }: Transaction, host: HostName, addresses: readonly string[]) =>
+  query
+    .insertInto('cloned_host')
+    .values({ host, addresses: JSON.stringify(addresses) })
+    .onConflict(overwrite(['host'], ['addresses'])),
 );
 
-export const forgetClones = defineWrite((database: Database, host: HostName): number =>
-  database.run('DELETE FROM cloned_host WHERE host = ?', host),
+export const forgetClones = defineStatement(({ query }: Transaction, host: HostName) =>
+  query.deleteFrom('cloned_host').where('host', '=', host),
 );
 
-export const listClones = (database: Database): readonly { host: HostName; addresses: readonly string[] }[] =>
-  database
-    .all<{ host: HostName; addresses: string }>('SELECT host, addresses FROM cloned_host')
-    .map(({ host, addresses }) => ({ host, addresses: JSON.parse(addresses) as string[] }));
+export async function listClones({
+  query,
+}: Reader): Promise<readonly { host: HostName; addresses: readonly string[] }[]> {
+  const rows = await query.selectFrom('cloned_host').selectAll().orderBy('host').execute();
+  return rows.map(({ host, addresses }) => ({ host, addresses: JSON.parse(addresses) as string[] }));
+}

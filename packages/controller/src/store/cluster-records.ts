@@ -1,35 +1,53 @@
 import type { ClusterRecord, HostName } from '@rolecall/protocol';
-import { defineWrite } from './commit.ts';
-import type { Database } from './database.ts';
+import { defineLookup } from './lookup.ts';
+import type { Reader } from './reader.ts';
+import { isIn, lastOfEach } from './sql.ts';
+import { defineStatement } from './statements.ts';
+import type { Transaction } from './transaction.ts';
+import { defineBulkWrite } from './write.ts';
 
-interface Row {
-  readonly founder: HostName;
-  readonly formed: number;
-}
+const clusterRows = defineLookup(
+  (reader, uses, site) =>
+    reader.query
+      .selectFrom('cluster_record')
+      .selectAll()
+      .where('site', '=', site)
+      .where(isIn(reader, 'use', uses)),
+  ({ use }) => use,
+);
 
 /** Returns a cluster's record: its bootstrap node, and whether it has ever fully formed. */
-export const clusterRecord = (database: Database, site: string, use: string): ClusterRecord | null => {
-  const row = database.get<Row>('SELECT founder, formed FROM cluster_record WHERE site = ? AND use = ?', site, use);
-  return row === undefined ? null : { founder: row.founder, formed: row.formed === 1 };
-};
+export async function clusterRecord(reader: Reader, site: string, use: string): Promise<ClusterRecord | null> {
+  const [row] = await clusterRows(reader, use, site);
+  return row === undefined ? null : { founder: row.founder as HostName, formed: row.formed === 1 };
+}
 
 /**
  * Records a cluster's bootstrap node. An existing record is left unchanged, because a cluster is bootstrapped only
  * once.
  */
-export const recordClusterBootstrap = defineWrite(
-  (database: Database, site: string, use: string, founder: string): number =>
-    database.run(
-      'INSERT INTO cluster_record (site, use, founder, formed) VALUES (?, ?, ?, 0) ON CONFLICT DO NOTHING',
-      ...[site, use, founder],
-    ),
+export const recordClusterBootstrap = defineStatement(
+  ({ query }: Transaction, site: string, use: string, founder: string) =>
+    query
+      .insertInto('cluster_record')
+      .values({ site, use, founder, formed: 0 })
+      .onConflict((conflict) => conflict.doNothing()),
 );
 
-export const clusterFormed = defineWrite((database: Database, site: string, use: string): number =>
-  database.run('UPDATE cluster_record SET formed = 1 WHERE site = ? AND use = ?', site, use),
+export const clusterFormed = defineBulkWrite(
+  { key: (site: string, use: string) => `cluster ${site} ${use}`, repeats: true },
+  async ({ query }, calls) => {
+    for (const [site, use] of lastOfEach(calls, (call) => call.join(' ')))
+      await query
+        .updateTable('cluster_record')
+        .set({ formed: 1 })
+        .where('site', '=', site)
+        .where('use', '=', use)
+        .execute();
+  },
 );
 
 /** Deletes the record of a cluster that was removed or renamed. */
-export const forgetCluster = defineWrite((database: Database, site: string, use: string): number =>
-  database.run('DELETE FROM cluster_record WHERE site = ? AND use = ?', site, use),
+export const forgetCluster = defineStatement(({ query }: Transaction, site: string, use: string) =>
+  query.deleteFrom('cluster_record').where('site', '=', site).where('use', '=', use),
 );

@@ -1,7 +1,10 @@
 import type { Fault, HostName } from '@rolecall/protocol';
-import { defineWrite } from './commit.ts';
-import type { Span } from './connection-events.ts';
-import type { Database } from './database.ts';
+import { jsonOrNull, parseColumn } from './column-values.ts';
+import { isInSpan, type Span } from './connection-events.ts';
+import { defineLookup } from './lookup.ts';
+import type { Reader } from './reader.ts';
+import { inChunks, isIn, overwrite } from './sql.ts';
+import { defineBulkWrite } from './write.ts';
 
 /** An ad-hoc command on one host. */
 export interface NewCommand {
@@ -11,35 +14,63 @@ export interface NewCommand {
   readonly argv: readonly string[];
 }
 
-export const addCommand = defineWrite((database: Database, { id, host, operator, argv }: NewCommand): number =>
-  database.run(
-    'INSERT INTO command (id, host, operator, argv, started) VALUES (?, ?, ?, ?, ?)',
-    id,
-    host,
-    operator,
-    JSON.stringify(argv),
-    Date.now(),
-  ),
+export const addCommand = defineBulkWrite(
+  { key: ({ id }: NewCommand) => `command ${id}` },
+  async ({ query }, calls) => {
+    const started = Date.now();
+    const rows = calls.map(([{ id, host, operator, argv }]) => ({
+      id,
+      host,
+      operator,
+      argv: JSON.stringify(argv),
+      started,
+    }));
+    await inChunks(rows, (chunk) => query.insertInto('command').values(chunk));
+  },
+);
+
+const commandHosts = defineLookup(
+  (reader, ids) =>
+    reader.query
+      .selectFrom('command')
+      .select(['id', 'host'])
+      .where(isIn(reader, 'id', ids)),
+  ({ id }) => id,
 );
 
 /** Returns the host that a command was sent to, or undefined if the id is unknown. */
-export const hostOfCommand = (database: Database, id: string): HostName | undefined =>
-  database.get<{ host: HostName }>('SELECT host FROM command WHERE id = ?', id)?.host;
+export const hostOfCommand = async (reader: Reader, id: string): Promise<HostName | undefined> =>
+  (await commandHosts(reader, id))[0]?.host;
 
-export const endCommand = defineWrite(
-  (
-    database: Database,
-    id: string,
-    { exitCode, signal, fault }: { exitCode: number | null; signal: string | null; fault?: Fault | undefined },
-  ): number =>
-    database.run(
-      'UPDATE command SET ended = ?, exit_code = ?, signal = ?, fault = ? WHERE id = ? AND ended IS NULL',
-      Date.now(),
-      exitCode,
-      signal,
-      fault === undefined ? null : JSON.stringify(fault),
-      id,
-    ),
+interface CommandEnd {
+  readonly exitCode: number | null;
+  readonly signal: string | null;
+  readonly fault?: Fault | undefined;
+}
+
+/** Records a command's result, unless it already has one. */
+export const endCommand = defineBulkWrite(
+  { key: (id: string, _end: CommandEnd) => `command ${id}` },
+  async (transaction, calls) => {
+    const ends = new Map(
+      calls.map(([id, { exitCode, signal, fault }]) => [
+        id,
+        { ended: Date.now(), exit_code: exitCode, signal, fault: jsonOrNull(fault) },
+      ]),
+    );
+    const stored = await transaction.query
+      .selectFrom('command')
+      .selectAll()
+      .where(isIn(transaction, 'id', [...ends.keys()]))
+      .execute();
+    const rows = stored.filter(({ ended }) => ended === null).map((row) => ({ ...row, ...ends.get(row.id) }));
+    await inChunks(rows, (chunk) =>
+      transaction.query
+        .insertInto('command')
+        .values(chunk)
+        .onConflict(overwrite(['id'], ['ended', 'exit_code', 'signal', 'fault'])),
+    );
+  },
 );
 
 /** An ad-hoc command and its result. Times are in epoch milliseconds. */
@@ -56,20 +87,20 @@ export interface StoredCommand {
 }
 
 /** Returns the commands started on a host within a time span, newest first. */
-export const commandsOn = (
-  database: Database,
-  host: HostName,
-  { after, until, most }: Span,
-): readonly StoredCommand[] =>
-  database
-    .all<Omit<StoredCommand, 'argv' | 'fault'> & { readonly argv: string; readonly fault: string | null }>(
-      `SELECT operator, argv, shell.id AS shell, started, ended, exit_code AS exitCode, signal, fault
-       FROM command LEFT JOIN shell ON shell.id = command.id
-       WHERE host = ? AND started > ? AND started <= ? ORDER BY started DESC, command.rowid DESC LIMIT ?`,
-      ...[host, after, until, most],
-    )
-    .map(({ argv, fault, ...row }) => ({
-      ...row,
-      argv: JSON.parse(argv) as string[],
-      fault: fault === null ? null : (JSON.parse(fault) as Fault),
-    }));
+export async function commandsOn({ query }: Reader, host: HostName, span: Span): Promise<readonly StoredCommand[]> {
+  const rows = await query
+    .selectFrom('command')
+    .leftJoin('shell', 'shell.id', 'command.id')
+    .select(['operator', 'argv', 'shell.id as shell', 'started', 'ended', 'exit_code as exitCode', 'signal', 'fault'])
+    .where('host', '=', host)
+    .where(isInSpan('started', span))
+    .orderBy('started', 'desc')
+    .orderBy('command.id', 'desc')
+    .limit(span.most)
+    .execute();
+  return rows.map(({ argv, fault, ...row }) => ({
+    ...row,
+    argv: JSON.parse(argv) as string[],
+    fault: parseColumn<Fault>(fault) ?? null,
+  }));
+}

@@ -1,6 +1,12 @@
 import type { HostName } from '@rolecall/protocol';
-import { defineWrite } from './commit.ts';
-import type { Database } from './database.ts';
+import { type RawBuilder, type SqlBool, sql } from 'kysely';
+import { roundDown } from './column-values.ts';
+import { defineLookup } from './lookup.ts';
+import type { Reader } from './reader.ts';
+import { inChunks, selectList } from './sql.ts';
+import { deleteIn } from './statements.ts';
+import type { Transaction } from './transaction.ts';
+import { defineBulkWrite } from './write.ts';
 
 /** Number of events kept per host, so that a flapping connection can't fill the store. */
 const MAX_EVENTS_PER_HOST = 500;
@@ -19,41 +25,74 @@ export interface Span {
   readonly most: number;
 }
 
-/**
- * Records a connection, unless the host is already recorded as connected. All hosts reconnect after a controller
- * restart, which is not worth an event.
- */
-export function recordConnected(database: Database, host: HostName, at: number, isRestarted: boolean): void {
-  if (isRestarted) add(database, host, { at, became: 'restarted' });
-  else if ((lastEvent(database, host)?.became ?? 'lost') === 'lost') add(database, host, { at, became: 'linked' });
+export const isInSpan = (column: string, { after, until }: Span): RawBuilder<SqlBool> =>
+  sql`${sql.ref(column)} > ${roundDown(after)} AND ${sql.ref(column)} <= ${roundDown(until)}`;
+
+interface HostConnectionEvent extends StoredConnectionEvent {
+  readonly host: HostName;
 }
 
-export const recordDisconnected = defineWrite((database: Database, host: HostName, at: number): void =>
-  add(database, host, { at, became: 'lost' }),
+/** Each host's last event, and the newest event that one more would push over the limit. */
+const historyEnds = defineLookup(
+  (reader, hosts) =>
+    selectList(reader, hosts).select(({ selectFrom }) => {
+      const newest = selectFrom('host_link')
+        .whereRef('host', '=', 'value')
+        .orderBy('at', 'desc')
+        .orderBy('id', 'desc')
+        .limit(sql.lit(1));
+      return [
+        newest.select('became').as('became'),
+        newest
+          .select('id')
+          .offset(sql.lit(MAX_EVENTS_PER_HOST - 1))
+          .as('excess'),
+      ];
+    }),
+  ({ value }) => value,
 );
 
-function add(database: Database, host: HostName, { at, became }: StoredConnectionEvent): void {
-  database.run('INSERT INTO host_link (host, at, became) VALUES (?, ?, ?)', host, at, became);
-  database.run(
-    `DELETE FROM host_link WHERE host = ? AND id <= (
-       SELECT id FROM host_link WHERE host = ? ORDER BY at DESC, id DESC LIMIT 1 OFFSET ?)`,
-    ...[host, host, MAX_EVENTS_PER_HOST],
+/**
+ * Records at most one event per host. A connection is skipped if the host is already recorded as connected. All hosts
+ * reconnect after a controller restart, which is not worth an event.
+ */
+export async function addConnectionEvents(
+  transaction: Transaction,
+  events: readonly HostConnectionEvent[],
+): Promise<void> {
+  const ends = (await Promise.all(events.map(({ host }) => historyEnds(transaction, host)))).flat();
+  const isNews = (_: unknown, index: number): boolean =>
+    events[index]?.became !== 'linked' || (ends[index]?.became ?? 'lost') === 'lost';
+  await inChunks(events.filter(isNews), (chunk) => transaction.query.insertInto('host_link').values(chunk));
+  await deleteIn(
+    transaction,
+    'host_link',
+    'id',
+    ends.filter(isNews).flatMap(({ excess }) => excess ?? []),
   );
 }
 
-const lastEvent = (database: Database, host: HostName): StoredConnectionEvent | undefined =>
-  database.get<StoredConnectionEvent>(
-    'SELECT at, became FROM host_link WHERE host = ? ORDER BY at DESC, id DESC LIMIT 1',
-    host,
-  );
+export const recordDisconnected = defineBulkWrite(
+  { key: (host: HostName, _at: number) => `host ${host}` },
+  (transaction, calls) =>
+    addConnectionEvents(
+      transaction,
+      calls.map(([host, at]) => ({ host, at, became: 'lost' })),
+    ),
+);
 
 /** Returns a host's connection events, newest first. */
 export const connectionEventsOf = (
-  database: Database,
+  { query }: Reader,
   host: HostName,
-  { after, until, most }: Span,
-): readonly StoredConnectionEvent[] =>
-  database.all<StoredConnectionEvent>(
-    `SELECT at, became FROM host_link WHERE host = ? AND at > ? AND at <= ? ORDER BY at DESC, id DESC LIMIT ?`,
-    ...[host, after, until, most],
-  );
+  span: Span,
+): Promise<readonly StoredConnectionEvent[]> =>
+  query
+    .selectFrom('host_link')
+    .select(['at', 'became'])
+    .where('host', '=', host)
+    .where(isInSpan('at', span))
+    .orderBy('at', 'desc')
+    .orderBy('id', 'desc')
+    .limit(span.most)
+    .execute();

@@ -2,8 +2,12 @@ import { spawn } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { commit } from './commit.ts';
 import { lockData } from './data-lock.ts';
-import { Database } from './database.ts';
+import type { Database } from './database.ts';
+import type { Reader } from './reader.ts';
+import { openSqlite } from './sqlite/engine.ts';
+import { defineWrite } from './write.ts';
 
 let directory: string;
 beforeEach(() => {
@@ -11,44 +15,30 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(directory, { recursive: true }));
 
-const count = (database: Database) => database.get<{ n: number }>('SELECT count(*) AS n FROM blob_grant')?.n;
-const grant = (database: Database, host: string) =>
+const count = async (database: Database) =>
+  (await database.get<{ n: number }>('SELECT count(*) AS n FROM blob_grant'))?.n;
+const grant = (database: Reader, host: string) =>
   database.run('INSERT INTO blob_grant (host, hash, at) VALUES (?, ?, 0)', host, 'x');
 
-test('rolls back a transaction that throws', () => {
-  const database = new Database(join(directory, 'store.db'));
-  expect(() =>
-    database.transaction(() => {
-      grant(database, 'a');
-      throw new Error('no');
-    }),
-  ).toThrow('no');
-  expect(count(database)).toBe(0);
-  database.close();
+test('rolls back only the commit that throws', async () => {
+  const database = await openSqlite(join(directory, 'store.db'));
+  const fail = defineWrite(() => Promise.reject(new Error('no')));
+  const outcomes = await Promise.allSettled([
+    commit(database, defineWrite(grant)('a')),
+    commit(database, defineWrite(grant)('b'), fail()),
+  ]);
+  expect(outcomes).toMatchObject([{ status: 'fulfilled' }, { reason: { message: 'no' } }]);
+  expect(await count(database)).toBe(1);
+  await database.close();
 });
 
-test('rolls back only the inner transaction when a nested one throws', () => {
-  const database = new Database(join(directory, 'store.db'));
-  database.transaction(() => {
-    grant(database, 'a');
-    expect(() =>
-      database.transaction(() => {
-        grant(database, 'b');
-        throw new Error('no');
-      }),
-    ).toThrow('no');
-  });
-  expect(count(database)).toBe(1);
-  database.close();
-});
-
-test('refuses to open a store from a newer release', () => {
+test('refuses to open a store from a newer release', async () => {
   const file = join(directory, 'store.db');
-  const first = new Database(file);
-  grant(first, 'a');
-  first.run("INSERT INTO migration (id, at) VALUES ('from-the-future', 0)");
-  first.close();
-  expect(() => new Database(file)).toThrow('newer release');
+  const first = await openSqlite(file);
+  await grant(first, 'a');
+  await first.run("INSERT INTO migration (id, at) VALUES ('from-the-future', 0)");
+  await first.close();
+  await expect(async () => openSqlite(file)).rejects.toThrow('newer release');
 });
 
 test('locking a locked data directory fails after a short wait and names the holder', () => {

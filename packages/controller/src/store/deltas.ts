@@ -1,8 +1,13 @@
 import { createHash } from 'node:crypto';
 import { constants, crc32, zstdCompressSync, zstdDecompressSync } from 'node:zlib';
 import { ControllerError } from '@rolecall/protocol/controller-error';
-import { defineWrite } from './commit.ts';
-import type { Database } from './database.ts';
+import { type Insertable, sql } from 'kysely';
+import { defineLookup } from './lookup.ts';
+import type { Reader } from './reader.ts';
+import { inChunks, isIn } from './sql.ts';
+import { defineStatement } from './statements.ts';
+import type { Tables } from './tables.ts';
+import type { Transaction } from './transaction.ts';
 
 /** Shorter content is stored uncompressed. */
 const MIN_COMPRESSED_BYTES = 768;
@@ -27,50 +32,101 @@ export interface Delta {
   readonly content: Uint8Array;
 }
 
-/**
- * Compresses content against a base of its family, and stores a new base if none is similar. Call it in the transaction
- * that stores the result, because unreferenced bases are deleted. `bytes` includes a new base.
- */
-export function encodeDelta(database: Database, family: string, plain: Uint8Array): Delta & { readonly bytes: number } {
-  const result = (base: string | null, content: Uint8Array, baseBytes = 0) => ({
-    base,
-    checksum: crc32(content),
-    content,
-    bytes: content.length + baseBytes,
-  });
-  if (plain.length < MIN_COMPRESSED_BYTES) return result(null, plain);
-  const candidates = database.all<{ hash: string; bytes: number }>(
-    `SELECT hash, length(content) AS bytes FROM delta_base WHERE family = ? ORDER BY id DESC LIMIT ${MAX_CANDIDATES}`,
-    family,
-  );
-  for (const { hash, bytes } of candidates) {
-    const delta = compress(plain, readBase(database, hash));
-    if (delta.length <= bytes * MAX_DELTA_SHARE + DELTA_OVERHEAD_BYTES) return result(hash, delta);
-  }
-  const hash = createHash('sha256').update(plain).digest('hex');
-  const base = compress(plain);
-  database.run(
-    'INSERT INTO delta_base (hash, family, checksum, content) VALUES (?, ?, ?, ?) ON CONFLICT DO NOTHING',
-    ...[hash, family, crc32(base), base],
-  );
-  return result(hash, compress(plain, plain), base.length);
+interface Candidate {
+  readonly hash: string;
+  /** Its compressed size. */
+  readonly bytes: number;
+  /** Set if the base is not stored yet. */
+  readonly plain?: Uint8Array;
 }
 
-/** @throws ControllerError `damaged_store` if the row or its base is corrupt */
-export function decodeDelta(database: Database, delta: Delta): Uint8Array {
-  const content = verified(delta);
-  return delta.base === null ? content : zstdDecompressSync(content, { dictionary: readBase(database, delta.base) });
+/** Compresses a batch of content. Use it in the transaction that stores the results, because unreferenced bases are deleted. */
+export class DeltaEncoder {
+  readonly #transaction: Transaction;
+  readonly #candidates = new Map<string, readonly Candidate[]>();
+  readonly #newBases: Insertable<Tables['delta_base']>[] = [];
+
+  constructor(transaction: Transaction) {
+    this.#transaction = transaction;
+  }
+
+  /** Compresses content against a base of its family, or a new base if none is similar. `bytes` includes a new base. */
+  async encode(family: string, plain: Uint8Array): Promise<Delta & { readonly bytes: number }> {
+    const result = (base: string | null, content: Uint8Array, baseBytes = 0) => ({
+      base,
+      checksum: crc32(content),
+      content,
+      bytes: content.length + baseBytes,
+    });
+    if (plain.length < MIN_COMPRESSED_BYTES) return result(null, plain);
+    const candidates = this.#candidates.get(family) ?? (await this.#loadCandidates(family));
+    for (const candidate of candidates) {
+      const delta = compress(plain, candidate.plain ?? (await readBase(this.#transaction, candidate.hash)));
+      if (delta.length <= candidate.bytes * MAX_DELTA_SHARE + DELTA_OVERHEAD_BYTES)
+        return result(candidate.hash, delta);
+    }
+    const hash = createHash('sha256').update(plain).digest('hex');
+    const content = compress(plain);
+    this.#newBases.push({ hash, family, checksum: crc32(content), content });
+    this.#candidates.set(family, [{ hash, bytes: content.length, plain }, ...candidates].slice(0, MAX_CANDIDATES));
+    return result(hash, compress(plain, plain), content.length);
+  }
+
+  /** Call it before storing the deltas, which reference their bases. */
+  async storeBases(): Promise<void> {
+    await inChunks(this.#newBases.splice(0), (chunk) =>
+      this.#transaction.query
+        .insertInto('delta_base')
+        .values(chunk)
+        .onConflict((conflict) => conflict.doNothing()),
+    );
+  }
+
+  async #loadCandidates(family: string): Promise<readonly Candidate[]> {
+    const candidates = await this.#transaction.query
+      .selectFrom('delta_base')
+      .select(['hash', sql<number>`length(content)`.as('bytes')])
+      .where('family', '=', family)
+      .orderBy('id', 'desc')
+      .limit(sql.lit(MAX_CANDIDATES))
+      .execute();
+    this.#candidates.set(family, candidates);
+    return candidates;
+  }
+}
+
+/**
+ * Returns the content of the row that `find` returns, or undefined if there is none.
+ * @throws ControllerError `damaged_store` if the row or its base is corrupt
+ */
+export async function readDelta(
+  reader: Reader,
+  find: () => Promise<readonly Delta[]>,
+): Promise<Uint8Array | undefined> {
+  const decode = async ([delta]: readonly Delta[]): Promise<Uint8Array | undefined> => {
+    if (delta === undefined) return undefined;
+    const content = verified(delta);
+    return delta.base === null
+      ? content
+      : zstdDecompressSync(content, { dictionary: await readBase(reader, delta.base) });
+  };
+  // Pruning may delete the row and its base between the two reads. Real damage fails the second attempt too.
+  return decode(await find()).catch(async () => decode(await find()));
 }
 
 /** Deletes up to `limit` unreferenced bases and returns the count. */
-export const dropUnusedBases = defineWrite((database: Database, limit: number): number =>
-  database.run(
-    `DELETE FROM delta_base WHERE id IN (SELECT id FROM delta_base AS unused
-       WHERE NOT EXISTS (SELECT 1 FROM delta_blob WHERE base = unused.hash)
-         AND NOT EXISTS (SELECT 1 FROM evaluation_cache WHERE base = unused.hash) LIMIT ?)`,
-    limit,
-  ),
-);
+export const dropUnusedBases = defineStatement(({ query }: Transaction, limit: number) => {
+  const unused = query
+    .selectFrom('delta_base as unused')
+    .select('id')
+    .where(({ and, not, exists, selectFrom }) =>
+      and([
+        not(exists(selectFrom('delta_blob').select('base').whereRef('base', '=', 'unused.hash'))),
+        not(exists(selectFrom('evaluation_cache').select('base').whereRef('base', '=', 'unused.hash'))),
+      ]),
+    );
+  return query.deleteFrom('delta_base').where('id', 'in', unused.limit(limit));
+});
 
 function compress(plain: Uint8Array, dictionary?: Uint8Array): Uint8Array {
   const bytes = plain.length + (dictionary?.length ?? 0);
@@ -88,11 +144,20 @@ function compress(plain: Uint8Array, dictionary?: Uint8Array): Uint8Array {
 const cachedBases = new Map<string, Uint8Array>();
 let cachedBytes = 0;
 
-function readBase(database: Database, hash: string): Uint8Array {
+const baseRows = defineLookup(
+  (reader, hashes) =>
+    reader.query
+      .selectFrom('delta_base')
+      .select(['hash', 'checksum', 'content'])
+      .where(isIn(reader, 'hash', hashes)),
+  ({ hash }) => hash,
+);
+
+async function readBase(reader: Reader, hash: string): Promise<Uint8Array> {
+  const [row] = cachedBases.has(hash) ? [] : await baseRows(reader, hash);
+  // A concurrent call may have cached it in the meantime.
   const cached = cachedBases.get(hash);
-  const base =
-    cached ??
-    zstdDecompressSync(verified(database.get('SELECT checksum, content FROM delta_base WHERE hash = ?', hash)));
+  const base = cached ?? zstdDecompressSync(verified(row));
   cachedBases.delete(hash);
   cachedBases.set(hash, base);
   if (cached === undefined) cachedBytes += base.length;

@@ -1,6 +1,9 @@
 import type { HostName, RunId } from '@rolecall/protocol';
-import { defineWrite } from './commit.ts';
-import type { Database } from './database.ts';
+import { defineLookup } from './lookup.ts';
+import type { Reader } from './reader.ts';
+import { isIn, overwrite } from './sql.ts';
+import { defineStatement } from './statements.ts';
+import type { Transaction } from './transaction.ts';
 
 /** A host that a recipe removed from a cluster. */
 export interface DepartedMember {
@@ -12,25 +15,33 @@ export interface DepartedMember {
   readonly run: RunId;
 }
 
-export const recordDepartedMember = defineWrite(
-  (database: Database, { site, use, host, successor, run }: DepartedMember): void => {
-    database.run(
-      `INSERT INTO left_member (site, use, host, successor, run) VALUES (?, ?, ?, ?, ?)
-       ON CONFLICT DO UPDATE SET successor = excluded.successor, run = excluded.run`,
-      ...[site, use, host, successor, run],
-    );
-  },
+export const recordDepartedMember = defineStatement(
+  ({ query }: Transaction, { site, use, host, successor, run }: DepartedMember) =>
+    query
+      .insertInto('left_member')
+      .values({ site, use, host, successor, run })
+      .onConflict(overwrite(['site', 'use', 'host'], ['successor', 'run'])),
 );
 
 /**
  * Allows the host to be a member again, either because a recipe added it back or because it was cleaned up and the site
  * was applied without it.
  */
-export const forgetDepartedMember = defineWrite(
-  (database: Database, site: string, use: string, host: HostName): void => {
-    database.run('DELETE FROM left_member WHERE site = ? AND use = ? AND host = ?', site, use, host);
-  },
+export const forgetDepartedMember = defineStatement(
+  ({ query }: Transaction, site: string, use: string, host: HostName) =>
+    query.deleteFrom('left_member').where('site', '=', site).where('use', '=', use).where('host', '=', host),
 );
 
-export const departedMembers = (database: Database, site: string, use: string): readonly DepartedMember[] =>
-  database.all<DepartedMember>('SELECT * FROM left_member WHERE site = ? AND use = ? ORDER BY host', site, use);
+const departedRows = defineLookup(
+  (reader, uses, site) =>
+    reader.query
+      .selectFrom('left_member')
+      .selectAll()
+      .where('site', '=', site)
+      .where(isIn(reader, 'use', uses))
+      .orderBy('host'),
+  ({ use }) => use,
+);
+
+export const departedMembers = (reader: Reader, site: string, use: string): Promise<readonly DepartedMember[]> =>
+  departedRows(reader, use, site);

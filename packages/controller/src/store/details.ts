@@ -1,56 +1,81 @@
 import { createHash } from 'node:crypto';
 import { Details, type HostName, type Json, type Sha256 } from '@rolecall/protocol';
 import { z } from 'zod';
-import { defineWrite } from './commit.ts';
-import type { Database } from './database.ts';
 import { recordFactChanges } from './fact-history.ts';
+import { reindexFacts } from './fact-index.ts';
 import { diffFacts } from './fact-values/difference.ts';
-import { indexPlain } from './facts.ts';
+import { defineLookup } from './lookup.ts';
+import type { Reader } from './reader.ts';
+import { excluded, inChunks, isIn } from './sql.ts';
+import { defineBulkWrite } from './write.ts';
 
 /** Hash of the details schema. When a release changes the schema, hosts are queried again to fill in the new fields. */
 const SCHEMA_HASH = createHash('sha256')
   .update(JSON.stringify(z.toJSONSchema(Details)))
   .digest('hex');
 
+const hashRows = defineLookup(
+  (reader, hosts) =>
+    reader.query
+      .selectFrom('details')
+      .select(['host', 'hash', 'shape'])
+      .where(isIn(reader, 'host', hosts)),
+  ({ host }) => host,
+);
+
+const documentRows = defineLookup(
+  (reader, hosts) =>
+    reader.query
+      .selectFrom('details')
+      .select(['host', 'document'])
+      .where(isIn(reader, 'host', hosts)),
+  ({ host }) => host,
+);
+
 /**
  * Returns the hash that the host reported for its details, or undefined if they haven't been read with the current
  * schema.
  */
-export const detailsHashOf = (database: Database, host: string): Sha256 | undefined =>
-  database.get<{ hash: Sha256 }>('SELECT hash FROM details WHERE host = ? AND shape = ?', host, SCHEMA_HASH)?.hash;
+export const detailsHashOf = async (reader: Reader, host: string): Promise<Sha256 | undefined> =>
+  (await hashRows(reader, host)).find(({ shape }) => shape === SCHEMA_HASH)?.hash as Sha256 | undefined;
 
 /** Returns the details that a host last reported, or an empty object. */
-export function detailsOf(database: Database, host: string): Details {
-  const row = database.get<{ document: string }>('SELECT document FROM details WHERE host = ?', host);
+export async function detailsOf(reader: Reader, host: string): Promise<Details> {
+  const [row] = await documentRows(reader, host);
   return row === undefined ? {} : (JSON.parse(row.document) as Details);
 }
 
-/**
- * Returns one group of a host's details, or undefined if it was never reported. Skips parsing the other groups, which
- * matters for queries over all hosts.
- */
-export function detailGroupOf(database: Database, host: string, group: keyof Details): Json | undefined {
-  const sql = 'SELECT document -> ? AS value FROM details WHERE host = ?';
-  const value = database.get<{ value: string | null }>(sql, `$.${group}`, host)?.value ?? null;
-  return value === null ? undefined : (JSON.parse(value) as Json);
-}
+/** Local facts are not indexed: there can be thousands, and we can't predict which will be queried. */
+const withoutLocal = ({ local: _, ...indexed }: Details): Json => indexed as Json;
 
 type Groups = { readonly [group: string]: Json };
 
 /** Replaces a host's details, reindexes their scalar values and records the changes. */
-export const putDetails = defineWrite((database: Database, host: HostName, hash: Sha256, details: Details): void => {
-  database.transaction(() => {
-    recordFactChanges(database, host, diffFacts(detailsOf(database, host) as Groups, details as Groups));
-    database.run(
-      `INSERT INTO details (host, hash, shape, document) VALUES (?, ?, ?, ?)
-       ON CONFLICT (host) DO UPDATE SET hash = excluded.hash, shape = excluded.shape, document = excluded.document`,
+export const putDetails = defineBulkWrite<[host: HostName, hash: Sha256, details: Details]>(
+  { key: (host) => `host ${host}` },
+  async (transaction, calls) => {
+    const updates = await Promise.all(
+      calls.map(async ([host, , after]) => ({ host, before: await detailsOf(transaction, host), after })),
+    );
+    await recordFactChanges(
+      transaction,
+      updates.map(({ host, before, after }) => ({ host, changes: diffFacts(before as Groups, after as Groups) })),
+    );
+    const rows = calls.map(([host, hash, details]) => ({
       host,
       hash,
-      SCHEMA_HASH,
-      JSON.stringify(details),
+      shape: SCHEMA_HASH,
+      document: JSON.stringify(details),
+    }));
+    await inChunks(rows, (chunk) =>
+      transaction.query
+        .insertInto('details')
+        .values(chunk)
+        .onConflict((conflict) => conflict.column('host').doUpdateSet(excluded('hash', 'shape', 'document'))),
     );
-    // Don't index local facts: there can be thousands, and we can't predict which will be queried.
-    const { local: _, ...indexed } = details;
-    indexPlain(database, host, Object.keys(Details.shape), indexed as Json);
-  });
-});
+    await reindexFacts(
+      transaction,
+      updates.map(({ host, before, after }) => ({ host, before: withoutLocal(before), after: withoutLocal(after) })),
+    );
+  },
+);

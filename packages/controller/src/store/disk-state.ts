@@ -19,7 +19,7 @@ const RECENT_MS = 60_000;
 export function diskStateOf(data: string, database: Database): NonNullable<Output<'status'>['disk']> {
   const { bavail, bfree, blocks, bsize, files, ffree } = statfsSync(data);
   const freeBytes = (process.geteuid?.() === 0 ? bfree : bavail) * bsize;
-  const hasFailed = database.fullAt !== undefined && performance.now() - database.fullAt < RECENT_MS;
+  const hasFailed = database.writes.fullAt !== undefined && performance.now() - database.writes.fullAt < RECENT_MS;
   if (hasFailed || freeBytes < FULL_BYTES || (files > 0 && ffree === 0)) return { state: 'full', freeBytes };
   return { state: freeBytes < Math.min(LOW_BYTES, LOW_SHARE * blocks * bsize) ? 'low' : 'ok', freeBytes };
 }

@@ -1,8 +1,13 @@
 import type { InstanceId } from '@rolecall/protocol';
 import { type AppliedState, appliedState } from './applied-state.ts';
-import { defineWrite } from './commit.ts';
-import type { Database } from './database.ts';
+import { instanceKey } from './instance-rows.ts';
+import { defineLookup } from './lookup.ts';
 import { type PartialWrite, partialWrites } from './partial-writes.ts';
+import type { Reader } from './reader.ts';
+import { inChunks, isIn, overwrite } from './sql.ts';
+import type { Tables } from './tables.ts';
+import type { Transaction } from './transaction.ts';
+import { defineBulkWrite } from './write.ts';
 
 /** The result of an instance's last drift check. Times are in epoch milliseconds. */
 export interface DriftResult {
@@ -21,18 +26,30 @@ export interface DriftResult {
 
 export type DriftFinding = Omit<DriftResult, 'since' | 'notified'>;
 
-type Row = Omit<DriftResult, 'changes' | 'offline'> & { readonly changes: string; readonly offline: number };
+type Row = Tables['drift_result'];
 
-const SELECT = 'SELECT instance, checked, since, changes, problem, offline, notified FROM drift_result WHERE site = ?';
+const driftRows = defineLookup(
+  (reader, instances, site) =>
+    reader.query
+      .selectFrom('drift_result')
+      .selectAll()
+      .where('site', '=', site)
+      .where(isIn(reader, 'instance', instances)),
+  ({ instance }) => instance,
+);
 
-const fromRow = (row: Row): DriftResult => ({
+const fromRow = ({ site: _, ...row }: Row): DriftResult => ({
   ...row,
   changes: JSON.parse(row.changes) as string[],
   offline: row.offline === 1,
 });
 
-export function driftResult(database: Database, site: string, instance: InstanceId): DriftResult | undefined {
-  const row = database.get<Row>(`${SELECT} AND instance = ?`, site, instance);
+export async function driftResult(
+  reader: Reader,
+  site: string,
+  instance: InstanceId,
+): Promise<DriftResult | undefined> {
+  const [row] = await driftRows(reader, instance, site);
   return row && fromRow(row);
 }
 
@@ -44,33 +61,63 @@ export interface DriftBasis {
 }
 
 /** Returns true if no run has touched the instance since `basis` was taken. */
-export const isCurrent = (database: Database, { site, applied, writes }: DriftBasis, instance: InstanceId): boolean =>
-  JSON.stringify([appliedState(database, site, instance), partialWrites(database, site, instance)]) ===
-  JSON.stringify([applied, writes]);
+export async function isCurrent(
+  reader: Reader,
+  { site, applied, writes }: DriftBasis,
+  instance: InstanceId,
+): Promise<boolean> {
+  // In this order, because a run that succeeds between the two reads replaces its partial writes with an applied state.
+  const current = [await partialWrites(reader, site, instance), await appliedState(reader, site, instance)];
+  return JSON.stringify(current) === JSON.stringify([writes, applied]);
+}
 
 /**
  * Replaces the result of an instance, unless a run has touched it during the check. A check that could not finish keeps
  * the drift that earlier checks found.
  */
-export const recordDrift = defineWrite((database: Database, basis: DriftBasis, finding: DriftFinding): void => {
-  const { site } = basis;
-  const { instance, checked, problem, offline } = finding;
-  if (!isCurrent(database, basis, instance)) return;
-  const before = driftResult(database, site, instance);
-  if (before !== undefined && before.checked > checked) return;
-  const changes = problem === null ? finding.changes : [...new Set([...(before?.changes ?? []), ...finding.changes])];
-  database.run(
-    `INSERT OR REPLACE INTO drift_result (site, instance, checked, since, changes, problem, offline, notified)
-     VALUES (?, ?, ?, ?, ?, ?, ?, ?)`,
-    ...[site, instance, checked, changes.length === 0 ? null : (before?.since ?? checked), JSON.stringify(changes)],
-    ...[problem, Number(offline), before?.notified ?? null],
-  );
-});
-
-export const recordNotified = defineWrite(
-  (database: Database, site: string, instance: InstanceId, text: string | null): number =>
-    database.run('UPDATE drift_result SET notified = ? WHERE site = ? AND instance = ?', text, site, instance),
+export const recordDrift = defineBulkWrite(
+  { key: (_basis: DriftBasis, { instance }: DriftFinding) => instanceKey(instance) },
+  async (transaction, calls) =>
+    putRows(transaction, await Promise.all(calls.map((call) => rowAfterCheck(transaction, ...call)))),
 );
 
-export const clearDrift = (database: Database, site: string, instance: InstanceId): number =>
-  database.run('DELETE FROM drift_result WHERE site = ? AND instance = ?', site, instance);
+async function rowAfterCheck(reader: Reader, basis: DriftBasis, finding: DriftFinding): Promise<Row | undefined> {
+  const { site } = basis;
+  const { instance, checked, problem, offline } = finding;
+  if (!(await isCurrent(reader, basis, instance))) return undefined;
+  const before = await driftResult(reader, site, instance);
+  if (before !== undefined && before.checked > checked) return undefined;
+  const changes = problem === null ? finding.changes : [...new Set([...(before?.changes ?? []), ...finding.changes])];
+  return {
+    site,
+    instance,
+    checked,
+    since: changes.length === 0 ? null : (before?.since ?? checked),
+    changes: JSON.stringify(changes),
+    problem,
+    offline: Number(offline),
+    notified: before?.notified ?? null,
+  };
+}
+
+export const recordNotified = defineBulkWrite(
+  { key: (_site: string, instance: InstanceId, _text: string | null) => instanceKey(instance) },
+  async (transaction, calls) => {
+    const rows = calls.map(async ([site, instance, notified]) => {
+      const [row] = await driftRows(transaction, instance, site);
+      return row && { ...row, notified };
+    });
+    await putRows(transaction, await Promise.all(rows));
+  },
+);
+
+async function putRows({ query }: Transaction, rows: readonly (Row | undefined)[]): Promise<void> {
+  await inChunks(
+    rows.filter((row) => row !== undefined),
+    (chunk) =>
+      query
+        .insertInto('drift_result')
+        .values(chunk)
+        .onConflict(overwrite(['site', 'instance'], ['checked', 'since', 'changes', 'problem', 'offline', 'notified'])),
+  );
+}

@@ -1,6 +1,9 @@
 import type { ArtifactRow, RunId, UseName } from '@rolecall/protocol';
-import { defineWrite } from './commit.ts';
-import type { Database } from './database.ts';
+import { defineLookup } from './lookup.ts';
+import type { Reader } from './reader.ts';
+import { isIn, overwrite } from './sql.ts';
+import { defineStatement } from './statements.ts';
+import type { Transaction } from './transaction.ts';
 
 /** A successful restore drill. */
 interface Drill {
@@ -16,17 +19,23 @@ interface Drill {
 }
 
 /** Records a drill. Only the latest one per backup is kept. */
-export const recordDrill = defineWrite((database: Database, { site, use, backup, run, at, found }: Drill): void => {
-  database.run(
-    `INSERT INTO drill (site, use, backup, run, at, found) VALUES (?, ?, ?, ?, ?, ?)
-     ON CONFLICT DO UPDATE SET run = excluded.run, at = excluded.at, found = excluded.found`,
-    ...[site, use, backup, run, at, found],
-  );
-});
+export const recordDrill = defineStatement(({ query }: Transaction, { site, use, backup, run, at, found }: Drill) =>
+  query
+    .insertInto('drill')
+    .values({ site, use, backup, run, at, found })
+    .onConflict(overwrite(['backup', 'site', 'use'], ['run', 'at', 'found'])),
+);
+
+const drillRows = defineLookup(
+  (reader, backups) =>
+    reader.query
+      .selectFrom('drill')
+      .selectAll()
+      .where(isIn(reader, 'backup', backups))
+      .orderBy('at', 'desc'),
+  ({ backup }) => backup,
+);
 
 /** Returns the latest drill that restored this backup, or null if there is none. */
-export const lastDrillOf = (database: Database, backup: string): ArtifactRow['drilled'] =>
-  database.get<NonNullable<ArtifactRow['drilled']>>(
-    'SELECT site, use, run, at, found FROM drill WHERE backup = ? ORDER BY at DESC LIMIT 1',
-    backup,
-  ) ?? null;
+export const lastDrillOf = async (reader: Reader, backup: string): Promise<ArtifactRow['drilled']> =>
+  (await drillRows(reader, backup)).map(({ backup: _, ...drill }) => drill)[0] ?? null;

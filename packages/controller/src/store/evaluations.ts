@@ -1,12 +1,20 @@
 import type { Json, Sha256 } from '@rolecall/protocol';
-import { defineWrite } from './commit.ts';
+import { roundUp } from './column-values.ts';
+import { commitBatched } from './commit.ts';
 import type { Database } from './database.ts';
-import { type Delta, decodeDelta, encodeDelta } from './deltas.ts';
+import { DeltaEncoder, readDelta } from './deltas.ts';
 import { EvaluationLru } from './evaluation-lru.ts';
+import { defineLookup } from './lookup.ts';
+import type { Reader } from './reader.ts';
+import { countChanges, inChunks, isIn, overwrite } from './sql.ts';
+import { numberFrom } from './statements.ts';
+import type { Tables } from './tables.ts';
+import type { Transaction } from './transaction.ts';
+import { defineBulkWrite, defineWrite } from './write.ts';
 
 /** A cache of evaluation results, keyed by the hash of bundle, call and input. */
 export interface Evaluations {
-  find(key: Sha256): Json | undefined;
+  find(key: Sha256): Promise<Json | undefined>;
   /** Results in the same `family` are expected to be similar. */
   keep(key: Sha256, family: string, answer: Json): void;
 }
@@ -23,12 +31,13 @@ export function openEvaluations(database: Database, maxBytes = MAX_CACHE_BYTES):
   /** Entries that are not on disk yet. */
   const pending = new Map<string, Json>();
   const recent = new EvaluationLru();
+  const inMemory = (key: string): Json | undefined => (pending.has(key) ? pending.get(key) : recent.find(key));
   return {
-    find(key) {
-      const found = pending.has(key) ? pending.get(key) : recent.find(key);
-      if (found !== undefined) return found;
-      const text = readCached(database, key);
-      if (text === undefined) return undefined;
+    async find(key) {
+      const text = inMemory(key) === undefined ? await readCached(database, key) : undefined;
+      // Concurrent calls for a large result share one parsed copy.
+      const found = inMemory(key);
+      if (found !== undefined || text === undefined) return found;
       const answer = JSON.parse(text) as Json;
       recent.keep(key, answer, text.length);
       return answer;
@@ -39,37 +48,73 @@ export function openEvaluations(database: Database, maxBytes = MAX_CACHE_BYTES):
       recent.keep(key, answer, text.length);
       // A failed write is harmless: the result is just evaluated again.
       const forget = () => pending.delete(key);
-      database.together(() => writeCached(database, { key, family, text }, maxBytes)).then(forget, forget);
+      commitBatched(database, writeCached({ key, family, text }, maxBytes)).then(forget, forget);
     },
   };
 }
 
-function readCached(database: Database, key: string): string | undefined {
-  const row = database.get<Delta>('SELECT base, checksum, content FROM evaluation_cache WHERE key = ?', key);
-  return row && Buffer.from(decodeDelta(database, row)).toString('utf8');
+const cachedRows = defineLookup(
+  (reader, keys) =>
+    reader.query
+      .selectFrom('evaluation_cache')
+      .select(['key', 'base', 'checksum', 'content'])
+      .where(isIn(reader, 'key', keys)),
+  ({ key }) => key,
+);
+
+async function readCached(reader: Reader, key: string): Promise<string | undefined> {
+  const content = await readDelta(reader, () => cachedRows(reader, key));
+  return content && Buffer.from(content).toString('utf8');
 }
 
-function writeCached(
-  database: Database,
-  { key, family, text }: { readonly key: string; readonly family: string; readonly text: string },
-  maxBytes: number,
-): void {
-  const { base, checksum, content, bytes } = encodeDelta(database, `evaluation ${family}`, Buffer.from(text));
-  const last = database.get<{ last: number | null }>('SELECT max(position) AS last FROM evaluation_cache')?.last ?? 0;
-  const position = last + bytes + ROW_BYTES;
-  database.run(
-    'INSERT OR REPLACE INTO evaluation_cache (position, key, at, base, checksum, content) VALUES (?, ?, ?, ?, ?, ?)',
-    ...[position, key, Date.now(), base, checksum, content],
-  );
-  database.run('DELETE FROM evaluation_cache WHERE position < ?', position - maxBytes);
+interface Entry {
+  readonly key: string;
+  readonly family: string;
+  readonly text: string;
 }
+
+const writeCached = defineBulkWrite(
+  { key: (_entry: Entry, _maxBytes: number) => 'evaluations', repeats: true },
+  async (transaction, calls) => {
+    const { query } = transaction;
+    const encoder = new DeltaEncoder(transaction);
+    const rows = new Map<string, Tables['evaluation_cache']>();
+    let position = await numberFrom(
+      query.selectFrom('evaluation_cache').select(({ fn }) => fn.max('position').as('value')),
+    );
+    let oldestKept = 0;
+    for (const [{ key, family, text }, maxBytes] of calls) {
+      const { bytes, ...delta } = await encoder.encode(`evaluation ${family}`, Buffer.from(text));
+      position += bytes + ROW_BYTES;
+      oldestKept = Math.max(oldestKept, roundUp(position - maxBytes));
+      rows.set(key, { position, key, at: Date.now(), ...delta });
+    }
+    await encoder.storeBases();
+    await inChunks([...rows.values()], (chunk) =>
+      query
+        .insertInto('evaluation_cache')
+        .values(chunk)
+        .onConflict(overwrite(['key'], ['position', 'at', 'base', 'checksum', 'content'])),
+    );
+    if (oldestKept > 0) await query.deleteFrom('evaluation_cache').where('position', '<', oldestKept).execute();
+  },
+);
 
 /** Deletes up to `limit` entries older than `before`, and as many from the legacy cache table. Returns the count. */
 export const dropEvaluations = defineWrite(
-  (database: Database, before: number, limit: number): number =>
-    database.run(
-      `DELETE FROM evaluation_cache WHERE at < ?
-       AND position IN (SELECT position FROM evaluation_cache ORDER BY position LIMIT ?)`,
-      ...[before, limit],
-    ) + database.run('DELETE FROM evaluation WHERE key IN (SELECT key FROM evaluation LIMIT ?)', limit),
+  async (transaction: Transaction, before: number, limit: number): Promise<number> => {
+    const { query } = transaction;
+    const expired = query
+      .deleteFrom('evaluation_cache')
+      .where('at', '<', roundUp(before))
+      .where(
+        'position',
+        'in',
+        query.selectFrom('evaluation_cache').select('position').orderBy('position').limit(limit),
+      );
+    const legacy = query
+      .deleteFrom('evaluation')
+      .where('key', 'in', query.selectFrom('evaluation').select('key').limit(limit));
+    return (await countChanges(transaction, expired)) + (await countChanges(transaction, legacy));
+  },
 );

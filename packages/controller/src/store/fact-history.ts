@@ -1,23 +1,19 @@
 import { createHash } from 'node:crypto';
 import type { HostName, Json } from '@rolecall/protocol';
+import { type RawBuilder, type SqlBool, sql } from 'kysely';
 import type { Span } from './connection-events.ts';
-import type { Database } from './database.ts';
+import { adjustShares, BOUNDS, type Bounds, HOST_BYTES, trimHistory, trimHostHistory } from './fact-retention.ts';
 import type { FactChange } from './fact-values/difference.ts';
 import { packageIn } from './fact-values/paths.ts';
-
-/** Retention period and fleet-wide size limit. The oldest changes are evicted first. */
-const KEEP_MS = 90 * 86_400_000;
-const MAX_BYTES = 2 * 1024 ** 3;
-/** Per-host size limit, so that a noisy host only evicts its own history. */
-const MAX_HOST_BYTES = 128 * 1024 ** 2;
+import { defineLookup } from './lookup.ts';
+import type { Reader } from './reader.ts';
+import { inChunks, isIn, lastOfEach } from './sql.ts';
+import type { Transaction } from './transaction.ts';
+import { defineWrite } from './write.ts';
 
 /** Measured per-row overhead in bytes, including indexes. */
-const HOST_BYTES = 80;
 const DIFFERENCE_BYTES = 100;
 const CHANGE_BYTES = 20;
-
-/** Maximum number of rows deleted per call, to avoid blocking hosts for long. */
-const MAX_DROPPED_ROWS = 5_000;
 
 /** A fact change and the time the controller received it, in epoch milliseconds. */
 export interface StoredChange extends FactChange {
@@ -26,128 +22,109 @@ export interface StoredChange extends FactChange {
   readonly together: number;
 }
 
-export interface Bounds {
-  readonly keepMs: number;
-  readonly maxBytes: number;
-  readonly maxHostBytes: number;
+/**
+ * Records fact changes, with at most one report per host. Call it in the transaction that stores the new facts.
+ * `bounds` is for tests.
+ */
+export async function recordFactChanges(
+  transaction: Transaction,
+  reports: readonly { readonly host: HostName; readonly changes: readonly FactChange[] }[],
+  bounds: Bounds = BOUNDS,
+): Promise<void> {
+  const { query } = transaction;
+  const differences = reports.flatMap(({ host, changes }) =>
+    changes.length === 0 ? [] : { host, ...encode(changes) },
+  );
+  if (differences.length === 0) return;
+  const { ids, added } = await ensureDifferences(transaction, lastOfEach(differences, keyOf));
+  const rows = differences.map((difference) => ({
+    host: difference.host,
+    at: Date.now(),
+    difference: ids.get(keyOf(difference)) as number,
+    // A shared diff counts toward the first host that reports it.
+    bytes: HOST_BYTES + (added.delete(keyOf(difference)) ? difference.bytes : 0),
+  }));
+  await inChunks(rows, (chunk) => query.insertInto('host_difference').values(chunk));
+  const total = rows.reduce((sum, { bytes }) => sum + bytes, 0);
+  await query
+    .updateTable('fact_history')
+    .set((eb) => ({ bytes: eb('bytes', '+', total) }))
+    .execute();
+  const shares = rows.map(({ host, bytes }) => ({ host, bytes, whole_since: 0 }));
+  for (const { host, bytes } of await adjustShares(transaction, shares))
+    if (bytes > bounds.maxHostBytes) await trimHostHistory(transaction, host, bytes - bounds.maxHostBytes);
+  await trimHistory(transaction, bounds);
 }
 
-const BOUNDS: Bounds = { keepMs: KEEP_MS, maxBytes: MAX_BYTES, maxHostBytes: MAX_HOST_BYTES };
+export const dropOldChanges = defineWrite(trimHistory);
 
-/** Records a host's fact changes. Call it in the transaction that stores the new facts. `bounds` is for tests. */
-export function recordFactChanges(
-  database: Database,
-  host: HostName,
-  changes: readonly FactChange[],
-  bounds: Bounds = BOUNDS,
-): void {
-  if (changes.length === 0) return;
-  const rows = changes.map(({ path, stood, stands, before, after }) => [
-    path,
-    stood ?? null,
-    stands ?? null,
-    toJsonText(before),
-    toJsonText(after),
-  ]);
-  const json = JSON.stringify(rows);
-  const digest = createHash('sha256').update(json).digest();
-  const existing = findDifference(database, digest);
-  const { id, bytes } = existing ?? addDifference(database, digest, rows.length, json);
-  const added = HOST_BYTES + (existing === undefined ? bytes : 0);
-  database.run(
-    'INSERT INTO host_difference (host, at, difference, bytes) VALUES (?, ?, ?, ?)',
-    host,
-    Date.now(),
-    id,
-    added,
-  );
-  database.run('UPDATE fact_history SET bytes = bytes + ?', added);
-  database.run(
-    `INSERT INTO host_history (host, whole_since, bytes) VALUES (?, 0, ?)
-     ON CONFLICT (host) DO UPDATE SET bytes = bytes + excluded.bytes`,
-    host,
-    added,
-  );
-  trimHostHistory(database, host, bounds);
-  dropOldChanges(database, bounds);
+interface Difference {
+  readonly digest: Uint8Array;
+  readonly bytes: number;
+  readonly rows: readonly Omit<ChangeRow, 'id' | 'at'>[];
 }
 
 const toJsonText = (value: Json | undefined): string | null => (value === undefined ? null : JSON.stringify(value));
+const keyOf = ({ digest }: Pick<Difference, 'digest'>): string => Buffer.from(digest).toString('hex');
 
-interface Difference {
-  readonly id: number;
-  readonly bytes: number;
-}
-
-const findDifference = (database: Database, digest: Uint8Array): Difference | undefined =>
-  database.get<Difference>('SELECT id, bytes FROM fact_difference WHERE digest = ?', digest);
-
-function addDifference(database: Database, digest: Uint8Array, count: number, json: string): Difference {
-  const bytes = DIFFERENCE_BYTES + count * CHANGE_BYTES + Buffer.byteLength(json);
-  database.run('INSERT INTO fact_difference (digest, bytes) VALUES (?, ?)', digest, bytes);
-  const added = findDifference(database, digest) as Difference;
-  database.run(
-    `INSERT INTO fact_change (difference, path, number, stood, stands, before, after)
-     SELECT ?, value ->> 0, key, value ->> 1, value ->> 2, value ->> 3, value ->> 4 FROM json_each(?)`,
-    added.id,
-    json,
+function encode(changes: readonly FactChange[]): Difference {
+  const rows = changes.map(({ path, stood = null, stands = null, before, after }) => ({
+    path,
+    stood,
+    stands,
+    before: toJsonText(before),
+    after: toJsonText(after),
+  }));
+  const json = JSON.stringify(
+    rows.map(({ path, stood, stands, before, after }) => [path, stood, stands, before, after]),
   );
-  return added;
+  const bytes = DIFFERENCE_BYTES + rows.length * CHANGE_BYTES + Buffer.byteLength(json);
+  return { digest: createHash('sha256').update(json).digest(), bytes, rows };
 }
 
-interface HostRow {
-  readonly id: number;
-  readonly host: string;
-  readonly at: number;
-  readonly difference: number;
-  readonly bytes: number;
+/** Stores the diffs that are new. Returns the ids of all of them by `keyOf`, and the keys of the new ones. */
+async function ensureDifferences(
+  { query }: Transaction,
+  differences: readonly Difference[],
+): Promise<{ readonly ids: ReadonlyMap<string, number>; readonly added: Set<string> }> {
+  const known = await inChunks(
+    differences.map(({ digest }) => digest),
+    (digests) => query.selectFrom('fact_difference').selectAll().where('digest', 'in', digests),
+  );
+  const ids = new Map(known.map((row) => [keyOf(row), row.id]));
+  const missing = differences.filter((difference) => !ids.has(keyOf(difference)));
+  const added = await inChunks(
+    missing.map(({ digest, bytes }) => ({ digest, bytes })),
+    (chunk) => query.insertInto('fact_difference').values(chunk).returningAll(),
+  );
+  for (const row of added) ids.set(keyOf(row), row.id);
+  const changes = missing.flatMap((entry) => {
+    const difference = ids.get(keyOf(entry)) as number;
+    return entry.rows.map((row, number) => ({ ...row, difference, number }));
+  });
+  await inChunks(changes, (chunk) => query.insertInto('fact_change').values(chunk));
+  return { ids, added: new Set(added.map(keyOf)) };
 }
 
-/** Deletes expired changes, then the oldest ones while the history is over its size limit. */
-export function dropOldChanges(database: Database, { keepMs, maxBytes }: Bounds = BOUNDS): void {
-  const before = Date.now() - keepMs;
-  for (let dropped = 0; dropped < MAX_DROPPED_ROWS; dropped++) {
-    const oldest = database.get<HostRow>('SELECT * FROM host_difference ORDER BY id LIMIT 1');
-    if (oldest === undefined || (oldest.at >= before && historyOf(database).bytes <= maxBytes)) return;
-    drop(database, oldest);
-    database.run('UPDATE fact_history SET whole_since = max(whole_since, ?)', oldest.at);
-  }
-}
+const hostStarts = defineLookup(
+  (reader, hosts) =>
+    reader.query
+      .selectFrom('host_history')
+      .select(['host', 'whole_since'])
+      .where(isIn(reader, 'host', hosts)),
+  ({ host }) => host,
+);
 
-/** Deletes a host's oldest changes while it is over its size limit. */
-function trimHostHistory(database: Database, host: string, { maxHostBytes }: Bounds): void {
-  for (let dropped = 0; dropped < MAX_DROPPED_ROWS; dropped++) {
-    const usedBytes =
-      database.get<{ bytes: number }>('SELECT bytes FROM host_history WHERE host = ?', host)?.bytes ?? 0;
-    if (usedBytes <= maxHostBytes) return;
-    const oldest = database.get<HostRow>('SELECT * FROM host_difference WHERE host = ? ORDER BY at, id LIMIT 1', host);
-    if (oldest === undefined) return;
-    drop(database, oldest);
-    database.run('UPDATE host_history SET whole_since = max(whole_since, ?) WHERE host = ?', oldest.at, host);
-  }
-}
-
-/** Deletes a row, along with its diff if no other row references it. */
-function drop(database: Database, { id, host, difference, bytes }: HostRow): void {
-  database.run('DELETE FROM host_difference WHERE id = ?', id);
-  database.run('UPDATE host_history SET bytes = bytes - ? WHERE host = ?', bytes, host);
-  const isUsed = database.get('SELECT 1 FROM host_difference WHERE difference = ?', difference) !== undefined;
-  const shared = isUsed
-    ? 0
-    : (database.get<Difference>('DELETE FROM fact_difference WHERE id = ? RETURNING id, bytes', difference)?.bytes ??
-      0);
-  database.run('UPDATE fact_history SET bytes = bytes - ?', HOST_BYTES + shared);
-}
-
-const historyOf = (database: Database): { readonly whole_since: number; readonly bytes: number } =>
-  database.get('SELECT whole_since, bytes FROM fact_history') ?? { whole_since: 0, bytes: 0 };
+const fleetStarts = defineLookup(
+  ({ query }) => query.selectFrom('fact_history').select('whole_since'),
+  () => '',
+);
 
 /** Returns the time since which the host's history is complete, in epoch milliseconds. */
-export const historyCompleteSince = (database: Database, host: string): number =>
-  Math.max(
-    historyOf(database).whole_since,
-    database.get<{ since: number }>('SELECT whole_since AS since FROM host_history WHERE host = ?', host)?.since ?? 0,
-  );
+export async function historyCompleteSince(reader: Reader, host: string): Promise<number> {
+  const rows = await Promise.all([fleetStarts(reader, ''), hostStarts(reader, host)]);
+  return Math.max(0, ...rows.flat().map((row) => row.whole_since));
+}
 
 interface ChangeRow {
   readonly id: number;
@@ -182,46 +159,73 @@ export interface FactChangeFilter {
 }
 
 /** Returns a host's fact changes, newest first. */
-export function changesOf(
-  database: Database,
+export const changesOf = async (
+  reader: Reader,
   host: string,
-  { after, until = Number.MAX_SAFE_INTEGER, path, most = -1 }: FactChangeFilter,
-): readonly StoredChange[] {
-  const { where, values } = path === undefined ? { where: '', values: [] } : pathCondition(path);
-  return database
-    .all<ChangeRow>(
-      `SELECT host_difference.id AS id, at, path, stood, stands, before, after
-       FROM host_difference JOIN fact_change USING (difference)
-       WHERE host = ? AND at > ? AND at <= ? ${where} ORDER BY host_difference.id DESC, path, number LIMIT ?`,
-      host,
-      after,
-      until,
-      ...values,
-      most,
-    )
-    .map(asChange);
+  filter: FactChangeFilter,
+): Promise<readonly StoredChange[]> => (await changesByHost(reader, [host], filter)).get(host) ?? [];
+
+/** Like `changesOf`, for several hosts. `most` limits the total. */
+export async function changesByHost(
+  reader: Reader,
+  hosts: readonly string[],
+  { after, until, path, most }: FactChangeFilter,
+): Promise<ReadonlyMap<string, readonly StoredChange[]>> {
+  let select = reader.query
+    .selectFrom('host_difference')
+    .innerJoin('fact_change', 'fact_change.difference', 'host_difference.difference')
+    .select(['host', 'id', 'at', 'path', 'stood', 'stands', 'before', 'after'])
+    .where(isIn(reader, 'host', hosts))
+    .where('at', '>', Math.floor(after))
+    .orderBy('id', 'desc')
+    .orderBy('path')
+    .orderBy('number');
+  if (until !== undefined) select = select.where('at', '<=', Math.floor(until));
+  if (path !== undefined) select = select.where(pathCondition(reader, path));
+  if (most !== undefined) select = select.limit(most);
+  const byHost = Map.groupBy(await select.execute(), ({ host }) => host);
+  return new Map([...byHost].map(([host, rows]) => [host, rows.map(asChange)]));
 }
 
-function pathCondition(path: string): { readonly where: string; readonly values: readonly string[] } {
+function pathCondition(reader: Reader, path: string): RawBuilder<SqlBool> {
   // Package names may contain dots, and have no child paths.
-  const name = packageIn(path);
-  if (name !== undefined) return { where: "AND path IN ('package', ?)", values: [path] };
+  if (packageIn(path) !== undefined) return isIn(reader, 'path', ['package', path]);
   const segments = path.split('.');
   const ancestors = segments.map((_, i) => segments.slice(0, i + 1).join('.'));
-  return {
-    where: 'AND (path IN (SELECT value FROM json_each(?)) OR path > ? AND path < ?)',
-    values: [JSON.stringify(ancestors), `${path}.`, `${path}/`],
-  };
+  return sql`(${isIn(reader, 'path', ancestors)} OR path > ${`${path}.`} AND path < ${`${path}/`})`;
+}
+
+/** Returns the id of each host's last batch of changes. Omits the hosts that have none after the given time. */
+export async function lastBatches(
+  reader: Reader,
+  hosts: readonly string[],
+  after: number,
+): Promise<ReadonlyMap<string, number>> {
+  const rows = await reader.query
+    .selectFrom('host_difference')
+    .select(({ fn }) => ['host', fn.max('id').as('last')])
+    .where(isIn(reader, 'host', hosts))
+    .where('at', '>', Math.floor(after))
+    .groupBy('host')
+    .execute();
+  return new Map(rows.map(({ host, last }) => [host, last]));
 }
 
 /** Returns when a host first reported a fact group, or 0 if that is no longer in the history. */
-export const firstReportedAt = (database: Database, host: string, group: string): number =>
-  database.get<{ at: number }>(
-    `SELECT at FROM host_difference JOIN fact_change USING (difference)
-     WHERE host = ? AND path = ? AND before IS NULL AND after IS NULL ORDER BY host_difference.id DESC LIMIT 1`,
-    host,
-    group,
-  )?.at ?? 0;
+export async function firstReportedAt({ query }: Reader, host: string, group: string): Promise<number> {
+  const row = await query
+    .selectFrom('host_difference')
+    .innerJoin('fact_change', 'fact_change.difference', 'host_difference.difference')
+    .select('at')
+    .where('host', '=', host)
+    .where('path', '=', group)
+    .where('before', 'is', null)
+    .where('after', 'is', null)
+    .orderBy('id', 'desc')
+    .limit(1)
+    .executeTakeFirst();
+  return row?.at ?? 0;
+}
 
 /** A batch of changes that arrived together: the first few, and the total count. */
 export interface StoredDifference {
@@ -234,29 +238,37 @@ export interface StoredDifference {
  * Returns a host's batches of fact changes, newest first, with up to `maxChanges` changes each. Initial reports don't
  * count as changes.
  */
-export const differencesOn = (
-  database: Database,
+export async function differencesOn(
+  { query }: Reader,
   host: string,
   { after, until, most }: Span,
   maxChanges: number,
-): readonly StoredDifference[] =>
-  database
-    .all<{ id: number; at: number; difference: number; count: number }>(
-      `SELECT * FROM (
-         SELECT id, at, difference, (SELECT count(*) FROM fact_change
-           WHERE difference = host_difference.difference AND (before IS NOT NULL OR after IS NOT NULL)) AS count
-         FROM host_difference WHERE host = ? AND at > ? AND at <= ?)
-       WHERE count > 0 ORDER BY at DESC, id DESC LIMIT ?`,
-      ...[host, after, until, most],
-    )
-    .map(({ id, at, difference, count }) => ({
-      at,
-      count,
-      changes: database
-        .all<Omit<ChangeRow, 'id' | 'at'>>(
-          `SELECT path, stood, stands, before, after FROM fact_change
-           WHERE difference = ? AND (before IS NOT NULL OR after IS NOT NULL) ORDER BY path, number LIMIT ?`,
-          ...[difference, maxChanges],
-        )
-        .map((row) => asChange({ id, at, ...row })),
-    }));
+): Promise<readonly StoredDifference[]> {
+  const changes = query
+    .selectFrom('fact_change')
+    .where((eb) => eb('before', 'is not', null).or('after', 'is not', null));
+  const ofBatch = changes.where('fact_change.difference', '=', sql.ref<number>('host_difference.difference'));
+  const batches = await query
+    .selectFrom('host_difference')
+    .select(['id', 'at', 'difference', ofBatch.select(({ fn }) => fn.countAll<number>().as('count')).as('count')])
+    .where('host', '=', host)
+    .where('at', '>', Math.floor(after))
+    .where('at', '<=', Math.floor(until))
+    .where(({ exists }) => exists(ofBatch.select('path')))
+    .orderBy('at', 'desc')
+    .orderBy('id', 'desc')
+    .limit(most)
+    .execute();
+  return Promise.all(
+    batches.map(async ({ id, at, difference, count }) => {
+      const rows = await changes
+        .selectAll()
+        .where('difference', '=', difference)
+        .orderBy('path')
+        .orderBy('number')
+        .limit(maxChanges)
+        .execute();
+      return { at, count: count ?? 0, changes: rows.map((row) => asChange({ id, at, ...row })) };
+    }),
+  );
+}

@@ -1,6 +1,11 @@
 import type { HostName, InstanceId, RunId } from '@rolecall/protocol';
-import { defineWrite } from './commit.ts';
-import type { Database } from './database.ts';
+import { type NotNull, sql } from 'kysely';
+import { defineLookup } from './lookup.ts';
+import type { Reader } from './reader.ts';
+import { greatest, hostOfInstance, inChunks, isIn, orZero, overwrite } from './sql.ts';
+import { defineStatement } from './statements.ts';
+import type { Transaction } from './transaction.ts';
+import { defineWrite } from './write.ts';
 
 /** The automatic actions that are allowed for a host. */
 export interface HostPolicy {
@@ -13,35 +18,62 @@ export interface HostPolicy {
 export const NO_POLICY: HostPolicy = { automatic: false, expireAfterMs: null };
 
 /** Replaces a host's policy, so that a host that is enrolled again does not inherit one. */
-export const setHostPolicy = defineWrite(
-  (database: Database, host: HostName, { automatic, expireAfterMs }: HostPolicy): void => {
-    database.run('DELETE FROM host_policy WHERE host = ?', host);
-    if (automatic || expireAfterMs !== null)
-      database.run('INSERT INTO host_policy VALUES (?, ?, ?)', host, Number(automatic), expireAfterMs);
+export const setHostPolicy = defineStatement(
+  ({ query }: Transaction, host: HostName, { automatic, expireAfterMs }: HostPolicy) =>
+    automatic || expireAfterMs !== null
+      ? query
+          .insertInto('host_policy')
+          .values({ host, automatic: Number(automatic), expire_after_ms: expireAfterMs })
+          .onConflict(overwrite(['host'], ['automatic', 'expire_after_ms']))
+      : query.deleteFrom('host_policy').where('host', '=', host),
+);
+
+const policyRows = defineLookup(
+  (reader, hosts) =>
+    reader.query
+      .selectFrom('host_policy')
+      .select('host')
+      .where(isIn(reader, 'host', hosts)),
+  ({ host }) => host,
+);
+
+export const hasPolicy = async (reader: Reader, host: HostName): Promise<boolean> =>
+  (await policyRows(reader, host)).length > 0;
+
+/** Keeps the applies that automatic changes build on from being pruned, although no instance may refer to them. */
+export const keepAutomaticVersions = defineWrite(
+  async ({ query }: Transaction, site: string, runs: readonly RunId[]): Promise<void> => {
+    await query.deleteFrom('automatic_version').where('site', '=', site).execute();
+    await inChunks(runs, (chunk) => query.insertInto('automatic_version').values(chunk.map((run) => ({ site, run }))));
   },
 );
 
-export const hasPolicy = (database: Database, host: HostName): boolean =>
-  database.get('SELECT 1 FROM host_policy WHERE host = ?', host) !== undefined;
+/** Returns each site's versions, newest first. */
+export const automaticVersions = ({
+  query,
+}: Reader): Promise<readonly { readonly site: string; readonly run: RunId }[]> =>
+  query
+    .selectFrom('automatic_version as kept')
+    .leftJoin('run', 'run.id', 'kept.run')
+    .select(['kept.site', 'kept.run'])
+    .orderBy('kept.site')
+    .orderBy(orZero('started'), 'desc')
+    .orderBy('kept.run', 'desc')
+    .execute();
 
-/** Keeps the applies that automatic changes build on from being pruned, although no instance may refer to them. */
-export const keepAutomaticVersions = defineWrite((database: Database, site: string, runs: readonly RunId[]): void => {
-  database.run('DELETE FROM automatic_version WHERE site = ?', site);
-  for (const run of runs) database.run('INSERT INTO automatic_version VALUES (?, ?)', site, run);
-});
-
-export const automaticVersions = (database: Database): readonly { readonly site: string; readonly run: RunId }[] =>
-  database.all('SELECT site, run FROM automatic_version ORDER BY rowid');
+const hostsWithPolicy = ({ query }: Reader) =>
+  query.selectFrom('host_policy').innerJoin('host', 'host.name', 'host_policy.host').select('host_policy.host');
 
 /** Returns the automatic hosts, including revoked ones, and when each last enrolled. */
-export const automaticHosts = (database: Database): ReadonlyMap<HostName, number> =>
-  new Map(
-    database
-      .all<{ host: HostName; enrolled: number }>(
-        'SELECT host, enrolled FROM host_policy JOIN host ON name = host WHERE automatic = 1',
-      )
-      .map(({ host, enrolled }) => [host, enrolled]),
-  );
+export async function automaticHosts(reader: Reader): Promise<ReadonlyMap<HostName, number>> {
+  const rows = await hostsWithPolicy(reader)
+    .select('enrolled')
+    .where('automatic', '=', 1)
+    .orderBy('enrolled')
+    .orderBy('name')
+    .execute();
+  return new Map(rows.map(({ host, enrolled }) => [host, enrolled]));
+}
 
 export interface EphemeralHost {
   readonly host: HostName;
@@ -52,11 +84,18 @@ export interface EphemeralHost {
   readonly lastSeen: number;
 }
 
-export const ephemeralHosts = (database: Database): readonly EphemeralHost[] =>
-  database.all(
-    `SELECT host, labels AS "group", expire_after_ms AS expireAfterMs, max(enrolled, coalesce(last_seen, 0)) AS lastSeen
-     FROM host_policy JOIN host ON name = host WHERE expire_after_ms IS NOT NULL AND revoked IS NULL ORDER BY host`,
-  );
+export const ephemeralHosts = (reader: Reader): Promise<readonly EphemeralHost[]> =>
+  hostsWithPolicy(reader)
+    .select([
+      'labels as group',
+      'expire_after_ms as expireAfterMs',
+      greatest(reader, 'enrolled', orZero('last_seen')).as('lastSeen'),
+    ])
+    .where('expire_after_ms', 'is not', null)
+    .where('revoked', 'is', null)
+    .orderBy('host_policy.host')
+    .$narrowType<{ expireAfterMs: NotNull }>()
+    .execute();
 
 export interface EphemeralInstance {
   readonly site: string;
@@ -68,9 +107,10 @@ export interface EphemeralInstance {
 }
 
 /** Returns what sites have put on ephemeral hosts, even if only in a failed run. */
-export const ephemeralInstances = (database: Database): readonly EphemeralInstance[] =>
-  database.all(
-    `SELECT site, instance, run, name AS host, revoked IS NOT NULL AS revoked FROM instance_owner
-     JOIN host ON name = substr(instance, instr(instance, '@') + 1)
-     JOIN host_policy ON host_policy.host = name WHERE expire_after_ms IS NOT NULL`,
-  );
+export const ephemeralInstances = (reader: Reader): Promise<readonly EphemeralInstance[]> =>
+  hostsWithPolicy(reader)
+    .innerJoin('instance_owner', (join) => join.on('name', '=', hostOfInstance(reader)))
+    .select(['site', 'instance', 'run', sql<0 | 1>`revoked IS NOT NULL`.as('revoked')])
+    .where('expire_after_ms', 'is not', null)
+    .orderBy('instance')
+    .execute();

@@ -1,55 +1,70 @@
-import type { HostName } from '@rolecall/protocol';
-import { defineWrite } from './commit.ts';
 import type { Database } from './database.ts';
-import { among } from './hosts.ts';
+import type { SiteHost } from './host-cache.ts';
+import { listHosts } from './hosts.ts';
+import { inChunks, isIn } from './sql.ts';
+import type { Transaction } from './transaction.ts';
+import { defineWrite } from './write.ts';
 
-/** A host's labels and roles according to the last applied site. */
-export interface SiteHost {
-  readonly host: HostName;
-  readonly labels: Readonly<Record<string, string>>;
-  /** Use names and role names. Fact queries match `role` against these. */
-  readonly roles: readonly string[];
-}
+export type { SiteHost };
 
-/** Replaces the stored hosts of a site. */
-export const setSiteHosts = defineWrite((database: Database, site: string, hosts: readonly SiteHost[]): void => {
-  database.transaction(() => {
-    database.run('DELETE FROM site_host WHERE site = ?', site);
-    database.run('DELETE FROM host_role WHERE site = ?', site);
-    for (const { host, labels, roles } of hosts) {
-      database.run('INSERT INTO site_host (site, host, labels) VALUES (?, ?, ?)', site, host, JSON.stringify(labels));
-      for (const role of new Set(roles)) {
-        database.run('INSERT INTO host_role (site, host, role) VALUES (?, ?, ?)', site, host, role);
-      }
+const MAX_LABEL_NAMES = 1_000;
+
+/** Replaces the stored hosts of a site. Only those that differ are written. */
+export const setSiteHosts = defineWrite(
+  async (transaction: Transaction, site: string, hosts: readonly SiteHost[]): Promise<void> => {
+    const { query } = transaction;
+    const stale = await storedFingerprints(transaction, site);
+    const changed: SiteHost[] = [];
+    for (const entry of hosts) {
+      if (stale.get(entry.host) === fingerprint(JSON.stringify(entry.labels), entry.roles)) stale.delete(entry.host);
+      else changed.push(entry);
     }
-  });
-});
+    if (stale.size === 0 && changed.length === 0) return;
+    for (const table of ['site_host', 'host_role'] as const)
+      await query
+        .deleteFrom(table)
+        .where('site', '=', site)
+        .where(isIn(transaction, 'host', [...stale.keys()]))
+        .execute();
+    const hostRows = changed.map(({ host, labels }) => ({ site, host, labels: JSON.stringify(labels) }));
+    const roleRows = changed.flatMap(({ host, roles }) => [...new Set(roles)].map((role) => ({ site, host, role })));
+    await inChunks(hostRows, (chunk) => query.insertInto('site_host').values(chunk));
+    await inChunks(roleRows, (chunk) => query.insertInto('host_role').values(chunk));
+    transaction.updateCache((cache) => cache.setSite(site, hosts));
+  },
+);
 
-export function siteHostsOf(database: Database, site: string): readonly SiteHost[] {
-  const roles = Map.groupBy(
-    database.all<{ host: string; role: string }>('SELECT host, role FROM host_role WHERE site = ?', site),
-    ({ host }) => host,
+const fingerprint = (labels: string, roles: readonly string[]): string =>
+  labels + JSON.stringify([...new Set(roles)].sort());
+
+/** Reads the tables, because the cache lacks the earlier writes of this transaction. */
+async function storedFingerprints({ query }: Transaction, site: string): Promise<Map<string, string>> {
+  const hosts = await query.selectFrom('site_host').select(['host', 'labels']).where('site', '=', site).execute();
+  const roleRows = await query.selectFrom('host_role').select(['host', 'role']).where('site', '=', site).execute();
+  const roles = Map.groupBy(roleRows, ({ host }) => host);
+  return new Map(
+    hosts.map(({ host, labels }) => [host, fingerprint(labels, roles.get(host)?.map(({ role }) => role) ?? [])]),
   );
-  return database
-    .all<{ host: HostName; labels: string }>('SELECT host, labels FROM site_host WHERE site = ?', site)
-    .map(({ host, labels }) => ({
-      host,
-      labels: JSON.parse(labels) as Record<string, string>,
-      roles: (roles.get(host) ?? []).map(({ role }) => role),
-    }));
 }
+
+export const siteHostsOf = ({ hosts }: Database, site: string): readonly SiteHost[] => [
+  ...(hosts.sites.get(site)?.values() ?? []),
+];
+
+/** Returns the hosts of all sites, or just those in `only`, ordered by site. */
+const hostsOfAllSites = ({ hosts }: Database, only?: readonly string[]): readonly SiteHost[] =>
+  [...hosts.sites]
+    .sort(([a], [b]) => (a < b ? -1 : 1))
+    .flatMap(([, members]) => only?.flatMap((host) => members.get(host) ?? []) ?? [...members.values()]);
 
 /** Returns each host's roles across all sites. `only` limits the result to those hosts. */
 export function rolesOfHosts(database: Database, only?: readonly string[]): ReadonlyMap<string, readonly string[]> {
-  const roles = new Map<string, string[]>();
-  const { where, values } = among('host', only);
-  const sql = `SELECT DISTINCT host, role FROM host_role ${where}`;
-  for (const row of database.all<{ host: string; role: string }>(sql, ...values)) {
-    const existing = roles.get(row.host);
-    if (existing === undefined) roles.set(row.host, [row.role]);
-    else existing.push(row.role);
+  const merged = new Map<string, readonly string[]>();
+  for (const { host, roles } of hostsOfAllSites(database, only)) {
+    const others = merged.get(host);
+    if (roles.length > 0) merged.set(host, others === undefined ? roles : [...new Set([...others, ...roles])].sort());
   }
-  return roles;
+  return merged;
 }
 
 /**
@@ -60,24 +75,17 @@ export function labelsFromSites(
   database: Database,
   only?: readonly string[],
 ): ReadonlyMap<string, Readonly<Record<string, string>>> {
-  const labels = new Map<string, Record<string, string>>();
-  const { where, values } = among('host', only);
-  const sql = `SELECT host, labels FROM site_host ${where} ORDER BY site`;
-  for (const row of database.all<{ host: string; labels: string }>(sql, ...values)) {
-    labels.set(row.host, { ...labels.get(row.host), ...(JSON.parse(row.labels) as Record<string, string>) });
-  }
-  return labels;
+  const merged = new Map<string, Record<string, string>>();
+  for (const { host, labels } of hostsOfAllSites(database, only)) merged.set(host, { ...merged.get(host), ...labels });
+  return merged;
 }
 
 /** Returns the names of all host labels, whether set at enrollment or by a site. */
-export const labelNames = (database: Database): readonly string[] =>
-  database
-    .all<{ name: string }>(
-      `SELECT DISTINCT key AS name FROM host, json_each(host.labels)
-       UNION SELECT key FROM site_host, json_each(site_host.labels) ORDER BY name LIMIT 1000`,
-    )
-    .map(({ name }) => name);
+export function labelNames(database: Database): readonly string[] {
+  const names = [...listHosts(database), ...hostsOfAllSites(database)].flatMap(({ labels }) => Object.keys(labels));
+  return [...new Set(names)].sort().slice(0, MAX_LABEL_NAMES);
+}
 
 /** Returns the hosts of a site as of its last apply. */
 export const hostsOfSite = (database: Database, site: string): readonly string[] =>
-  database.all<{ host: string }>('SELECT host FROM site_host WHERE site = ?', site).map(({ host }) => host);
+  siteHostsOf(database, site).map(({ host }) => host);

@@ -1,29 +1,18 @@
 import type { HostId, HostName } from '@rolecall/protocol';
-import { addCertificate } from './certificates.ts';
-import { defineWrite } from './commit.ts';
-import { recordConnected } from './connection-events.ts';
+import type { Insertable } from 'kysely';
+import { findIdentity } from './certificates.ts';
+import { parseColumn, roundUp } from './column-values.ts';
+import { addConnectionEvents } from './connection-events.ts';
 import type { Database } from './database.ts';
-
-/** A host as recorded in the store. Times are in epoch milliseconds. */
-export interface StoredHost {
-  readonly name: HostName;
-  /** Labels set at enrollment. Site labels override them (see `labelsFromSites`). */
-  readonly labels: Readonly<Record<string, string>>;
-  /** The source address of the host's route to the controller, as first reported. */
-  readonly address: string | null;
-  readonly lastSeen: number | null;
-  readonly agent: string | null;
-  readonly revoked: boolean;
-}
-
-interface HostRecord {
-  readonly name: HostName;
-  readonly labels: string;
-  readonly address: string | null;
-  readonly last_seen: number | null;
-  readonly agent: string | null;
-  readonly revoked: number | null;
-}
+import type { HostRow, StoredHost } from './host-cache.ts';
+import { ownedOn } from './instance-owners.ts';
+import { defineLookup } from './lookup.ts';
+import type { Reader } from './reader.ts';
+import { inChunks, isIn, overwrite } from './sql.ts';
+import { numberFrom, pluck } from './statements.ts';
+import type { Tables } from './tables.ts';
+import type { Transaction } from './transaction.ts';
+import { defineBulkWrite, defineWrite, type StoreWrite } from './write.ts';
 
 /** A certificate issued to a host. */
 export interface NewIdentity {
@@ -34,30 +23,61 @@ export interface NewIdentity {
   readonly sealingKey: string;
 }
 
-const asHost = (row: HostRecord): StoredHost => ({
-  name: row.name,
-  labels: JSON.parse(row.labels) as Record<string, string>,
-  address: row.address,
-  lastSeen: row.last_seen,
-  agent: row.agent,
-  revoked: row.revoked !== null,
-});
+export type { StoredHost };
 
-/** Builds a WHERE clause that limits `column` to the names in `only`. The clause is empty if `only` is undefined. */
-export const among = (column: 'name' | 'host', only: readonly string[] | undefined) =>
-  only === undefined
-    ? { where: '', values: [] }
-    : { where: `WHERE ${column} IN (SELECT value FROM json_each(?))`, values: [JSON.stringify(only)] };
+type Labels = StoredHost['labels'];
 
 /** Returns all hosts ever enrolled, or just those in `only`, sorted by name. */
-export function listHosts(database: Database, only?: readonly string[]): readonly StoredHost[] {
-  const { where, values } = among('name', only);
-  return database.all<HostRecord>(`SELECT * FROM host ${where} ORDER BY name`, ...values).map(asHost);
+export const listHosts = (database: Database, only?: readonly string[]): readonly StoredHost[] =>
+  [...(only === undefined ? database.hosts.byName.keys() : new Set(only))]
+    .sort()
+    .flatMap((name) => findHost(database, name) ?? []);
+
+export const findHost = ({ hosts }: Database, name: string): StoredHost | undefined => hosts.byName.get(name)?.host;
+
+/** Writes read the table, because the cache lacks the earlier writes of their transaction. */
+const hostRows = defineLookup(
+  (reader, names) =>
+    reader.query
+      .selectFrom('host')
+      .selectAll()
+      .where(isIn(reader, 'name', names)),
+  ({ name }) => name,
+);
+
+/** The only function that writes to the table, so that the cache always follows. */
+async function putHosts(transaction: Transaction, rows: readonly Insertable<Tables['host']>[]): Promise<void> {
+  const stored = await inChunks(rows, (chunk) =>
+    transaction.query
+      .insertInto('host')
+      .values(chunk)
+      .onConflict(overwrite(['name'], ['labels', 'address', 'enrolled', 'revoked', 'last_seen', 'agent', 'boot']))
+      .returningAll(),
+  );
+  transaction.updateCache((cache) => cache.setHosts(stored));
 }
 
-export function findHost(database: Database, name: string): StoredHost | undefined {
-  const row = database.get<HostRecord>('SELECT * FROM host WHERE name = ?', name);
-  return row === undefined ? undefined : asHost(row);
+/** Defines an update of an existing host. Its result is false if the host doesn't exist or `change` returns undefined. */
+function defineHostUpdate<Data extends unknown[]>(
+  change: (row: HostRow, ...data: Data) => Partial<HostRow> | undefined,
+): (name: HostName, ...data: Data) => StoreWrite<boolean> {
+  return defineBulkWrite<[HostName, ...Data], boolean>(
+    { key: (...[name]) => `host ${name}` },
+    async (transaction, calls) => {
+      const rows = await Promise.all(
+        calls.map(async ([name, ...data]) => {
+          const [row] = await hostRows(transaction, name);
+          const changed = row && change(row, ...data);
+          return row && changed && { ...row, ...changed };
+        }),
+      );
+      await putHosts(
+        transaction,
+        rows.filter((row) => row !== undefined),
+      );
+      return rows.map((row) => row !== undefined);
+    },
+  );
 }
 
 /**
@@ -66,72 +86,94 @@ export function findHost(database: Database, name: string): StoredHost | undefin
  * host depends on it.
  */
 export const enrolHost = defineWrite(
-  (database: Database, name: HostName, labels: Readonly<Record<string, string>>, identity: NewIdentity): void => {
+  async (transaction: Transaction, name: HostName, labels: Labels, identity: NewIdentity): Promise<void> => {
+    const { id, serial, notAfter, sealingKey } = identity;
     const now = Date.now();
-    database.run(
-      `INSERT INTO host (name, labels, enrolled) VALUES (?, ?, ?)
-       ON CONFLICT (name) DO UPDATE SET labels = json_patch(labels, excluded.labels), enrolled = excluded.enrolled, revoked = NULL,
-         address = CASE WHEN revoked IS NULL OR EXISTS (
-           SELECT 1 FROM instance_owner WHERE substr(instance, instr(instance, '@') + 1) = host.name) THEN address END`,
-      name,
-      JSON.stringify(labels),
-      now,
-    );
-    database.run('UPDATE identity SET superseded = ? WHERE host = ? AND superseded IS NULL', now, name);
-    database.run(
-      'INSERT INTO identity (id, host, serial, not_after, sealing_key) VALUES (?, ?, ?, ?, ?)',
-      identity.id,
-      name,
-      identity.serial,
-      identity.notAfter,
-      identity.sealingKey,
-    );
-    addCertificate(identity.id, identity).applyTo(database);
+    const [old] = await hostRows(transaction, name);
+    const keepsAddress =
+      old !== undefined &&
+      old.address !== null &&
+      (old.revoked === null || (await ownedOn(transaction, name)).length > 0);
+    await putHosts(transaction, [
+      {
+        ...old,
+        name,
+        labels: JSON.stringify({ ...parseColumn<Labels>(old?.labels), ...labels }),
+        address: keepsAddress ? old.address : null,
+        enrolled: now,
+        revoked: null,
+      },
+    ]);
+    if (old !== undefined)
+      await transaction.query
+        .updateTable('identity')
+        .set({ superseded: now })
+        .where('host', '=', name)
+        .where('superseded', 'is', null)
+        .execute();
+    await transaction.query
+      .insertInto('identity')
+      .values({ id, host: name, serial, not_after: notAfter, sealing_key: sealingKey })
+      .execute();
+    await transaction.query
+      .insertInto('certificate')
+      .values({ serial, identity: id, generation: 1, not_after: notAfter })
+      .execute();
+    transaction.updateCache((cache) => cache.sealingKeys.set(name, sealingKey));
   },
 );
 
 /** Replaces a host's labels. A host that does not exist yet is added as revoked, until it enrolls. */
-export const declareHost = defineWrite(
-  (database: Database, name: HostName, labels: Readonly<Record<string, string>>): number =>
-    database.run(
-      `INSERT INTO host (name, labels, enrolled, revoked) VALUES (?, ?, ?, ?)
-       ON CONFLICT (name) DO UPDATE SET labels = excluded.labels`,
-      ...[name, JSON.stringify(labels), Date.now(), Date.now()],
-    ),
+export const declareHost = defineBulkWrite(
+  { key: (name: HostName, _labels: Labels) => `host ${name}` },
+  async (transaction, calls) => {
+    const now = Date.now();
+    const rows = calls.map(async ([name, labels]) => {
+      const [row = { name, enrolled: now, revoked: now }] = await hostRows(transaction, name);
+      return { ...row, labels: JSON.stringify(labels) };
+    });
+    await putHosts(transaction, await Promise.all(rows));
+  },
 );
 
-export const setLabels = defineWrite(
-  (database: Database, name: HostName, labels: Readonly<Record<string, string>>): number =>
-    database.run('UPDATE host SET labels = ? WHERE name = ?', JSON.stringify(labels), name),
-);
+export const setLabels = defineHostUpdate((_row, labels: Labels) => ({ labels: JSON.stringify(labels) }));
 
 /** Returns false if the host doesn't exist or is already revoked. */
-export const revokeHost = defineWrite(
-  (database: Database, name: HostName): boolean =>
-    database.run('UPDATE host SET revoked = ? WHERE name = ? AND revoked IS NULL', Date.now(), name) > 0,
-);
+export const revokeHost = defineHostUpdate(({ revoked }) => (revoked === null ? { revoked: Date.now() } : undefined));
 
 /** Returns the boot ID that the host reported when it last connected. */
-export const bootOf = (database: Database, name: HostName): string | undefined =>
-  database.get<{ boot: string | null }>('SELECT boot FROM host WHERE name = ?', name)?.boot ?? undefined;
+export const bootOf = ({ hosts }: Database, name: HostName): string | undefined =>
+  hosts.byName.get(name)?.row.boot ?? undefined;
 
-export const recordHostConnection = defineWrite(
-  (database: Database, name: HostName, agent: string, boot: string): void => {
-    const previousBoot = bootOf(database, name) ?? boot;
-    const now = Date.now();
-    database.run('UPDATE host SET last_seen = ?, agent = ?, boot = ? WHERE name = ?', now, agent, boot, name);
-    recordConnected(database, name, now, previousBoot !== boot);
+export const recordHostConnection = defineBulkWrite(
+  { key: (name: HostName, _agent: string, _boot: string) => `host ${name}` },
+  async (transaction, calls) => {
+    const at = Date.now();
+    const connections = await Promise.all(
+      calls.map(async ([host, agent, boot]) => {
+        const [old] = await hostRows(transaction, host);
+        if (old === undefined) throw new Error(`Cannot record a connection of the unknown host ${host}`);
+        const became = (old.boot ?? boot) === boot ? 'linked' : 'restarted';
+        return { row: { ...old, last_seen: at, agent, boot }, event: { host, at, became } } as const;
+      }),
+    );
+    await putHosts(
+      transaction,
+      connections.map(({ row }) => row),
+    );
+    await addConnectionEvents(
+      transaction,
+      connections.map(({ event }) => event),
+    );
   },
 );
 
 /** Sets the address only if there is none yet. Changing it requires approval from the site's author. */
-export const recordHostAddress = defineWrite((database: Database, name: HostName, address: string): number =>
-  database.run('UPDATE host SET address = ? WHERE name = ? AND address IS NULL', address, name),
+export const recordHostAddress = defineHostUpdate((row, address: string) =>
+  row.address === null ? { address } : undefined,
 );
 
-export const recordLastSeen = defineWrite((database: Database, name: HostName, at: number): number =>
-  database.run('UPDATE host SET last_seen = ? WHERE name = ?', at, name),
-);
+export const recordLastSeen = defineHostUpdate((_row, at: number) => ({ last_seen: at }));
 
 /** A cursor for finding later changes with `touchedSince`. */
 export interface HostChangeCursor {
@@ -139,46 +181,49 @@ export interface HostChangeCursor {
   readonly difference: number;
 }
 
-export const hostChangeCursor = (database: Database): HostChangeCursor => ({
+export const hostChangeCursor = async ({ query }: Reader): Promise<HostChangeCursor> => ({
   at: Date.now(),
-  difference: database.get<{ id: number | null }>('SELECT max(id) AS id FROM host_difference')?.id ?? 0,
+  difference: await numberFrom(query.selectFrom('host_difference').select(({ fn }) => fn.max('id').as('value'))),
 });
 
 /**
  * Returns the hosts that have since connected, disconnected, enrolled, been revoked, or had a fact or package change.
  * Labels and usage metrics are ignored.
  */
-export const touchedSince = (database: Database, { at, difference }: HostChangeCursor): readonly HostName[] =>
-  database
-    .all<{ name: HostName }>(
-      `SELECT name FROM host WHERE last_seen >= ? OR enrolled >= ? OR revoked >= ?
-       UNION SELECT host FROM host_difference WHERE id > ?`,
-      ...[at, at, at, difference],
-    )
-    .map(({ name }) => name);
+export const touchedSince = ({ query }: Reader, { at, difference }: HostChangeCursor): Promise<readonly HostName[]> =>
+  pluck(
+    'name',
+    query
+      .selectFrom('host')
+      .select('name')
+      .where((eb) => eb.or((['last_seen', 'enrolled', 'revoked'] as const).map((time) => eb(time, '>=', roundUp(at)))))
+      .union(query.selectFrom('host_difference').select('host as name').where('id', '>', difference))
+      .$narrowType<{ name: HostName }>(),
+  ).then((names) => names.sort());
 
 /** Returns when the host last enrolled. */
-export const enrolledAt = (database: Database, name: string): number =>
-  database.get<{ enrolled: number }>('SELECT enrolled FROM host WHERE name = ?', name)?.enrolled ?? 0;
+export const enrolledAt = ({ hosts }: Database, name: string): number => hosts.byName.get(name)?.row.enrolled ?? 0;
 
 /** Returns the non-revoked hosts and when each was last seen, in epoch milliseconds (`null` if never). */
 export const hostsSeen = (database: Database): readonly { readonly host: HostName; readonly since: number | null }[] =>
-  database.all('SELECT name AS host, last_seen AS since FROM host WHERE revoked IS NULL');
+  listHosts(database)
+    .filter(({ revoked }) => !revoked)
+    .map(({ name, lastSeen }) => ({ host: name, since: lastSeen }));
 
 /** Counts the hosts seen since the given time, in epoch milliseconds. */
-export const countSeen = (database: Database, since: number): number =>
-  database.get<{ seen: number }>('SELECT count(*) AS seen FROM host WHERE revoked IS NULL AND last_seen >= ?', since)
-    ?.seen ?? 0;
+export const countSeen = ({ hosts }: Database, since: number): number =>
+  [...hosts.byName.values()].filter(({ host }) => !host.revoked && host.lastSeen !== null && host.lastSeen >= since)
+    .length;
 
 /** Returns the public key used to encrypt secrets for this host. */
-export const sealingKeyOf = (database: Database, name: HostName): string | undefined =>
-  database.get<{ sealing_key: string }>('SELECT sealing_key FROM identity WHERE host = ? AND superseded IS NULL', name)
-    ?.sealing_key;
+export const sealingKeyOf = ({ hosts }: Database, name: HostName): string | undefined => hosts.sealingKeys.get(name);
 
 /** Returns the host with this identity, unless the identity has been superseded. */
-export const hostOfIdentity = (database: Database, id: string): HostName | undefined =>
-  database.get<{ host: HostName }>('SELECT host FROM identity WHERE id = ? AND superseded IS NULL', id)?.host;
+export async function hostOfIdentity(reader: Reader, id: string): Promise<HostName | undefined> {
+  const identity = await findIdentity(reader, id);
+  return identity?.superseded === null ? identity.host : undefined;
+}
 
 /** Returns the host that has or once had this identity. */
-export const formerHostOfIdentity = (database: Database, id: string): HostName | undefined =>
-  database.get<{ host: HostName }>('SELECT host FROM identity WHERE id = ?', id)?.host;
+export const formerHostOfIdentity = async (reader: Reader, id: string): Promise<HostName | undefined> =>
+  (await findIdentity(reader, id))?.host;

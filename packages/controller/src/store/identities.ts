@@ -1,6 +1,13 @@
 import type { InstanceId, SecretName, Sha256 } from '@rolecall/protocol';
-import { defineWrite } from './commit.ts';
-import type { Database } from './database.ts';
+import type { Selectable } from 'kysely';
+import { deleteInstanceRows, instanceKey } from './instance-rows.ts';
+import { defineLookup } from './lookup.ts';
+import type { Reader } from './reader.ts';
+import { inChunks, isIn, lastOfEach } from './sql.ts';
+import { defineStatement } from './statements.ts';
+import type { Tables } from './tables.ts';
+import type { Transaction } from './transaction.ts';
+import { defineBulkWrite } from './write.ts';
 
 /** A file that identifies an instance, as first recorded. */
 export interface Identity {
@@ -19,58 +26,101 @@ export interface Identity {
   readonly restore: boolean;
 }
 
-type Row = Omit<Identity, 'group' | 'restore'> & { readonly grp: string; readonly restore: number };
+type Row = Selectable<Tables['identity_file']>;
 
 const asIdentity = ({ grp, restore, ...rest }: Row): Identity => ({ ...rest, group: grp, restore: restore === 1 });
 
-export const allIdentities = (database: Database): readonly Identity[] =>
-  database.all<Row>('SELECT * FROM identity_file ORDER BY site, instance, path').map(asIdentity);
+export async function allIdentities({ query }: Reader): Promise<readonly Identity[]> {
+  const rows = await query
+    .selectFrom('identity_file')
+    .selectAll()
+    .orderBy('site')
+    .orderBy('instance')
+    .orderBy('path')
+    .execute();
+  return rows.map(asIdentity);
+}
+
+const fileRows = defineLookup(
+  (reader, instances, site) =>
+    reader.query
+      .selectFrom('identity_file')
+      .selectAll()
+      .where('site', '=', site)
+      .where(isIn(reader, 'instance', instances))
+      .orderBy('instance')
+      .orderBy('path'),
+  ({ instance }) => instance,
+);
+
+const rowsOf = async (reader: Reader, site: string, names: readonly InstanceId[]): Promise<Row[]> =>
+  (await Promise.all(names.map((name) => fileRows(reader, name, site)))).flat();
 
 /** Returns the identity files of an instance under its current and former names. */
-export const identitiesOf = (database: Database, site: string, names: readonly InstanceId[]): readonly Identity[] =>
-  names.flatMap((name) =>
-    database
-      .all<Row>('SELECT * FROM identity_file WHERE site = ? AND instance = ? ORDER BY path', site, name)
-      .map(asIdentity),
-  );
+export const identitiesOf = async (
+  reader: Reader,
+  site: string,
+  names: readonly InstanceId[],
+): Promise<readonly Identity[]> => (await rowsOf(reader, site, names)).map(asIdentity);
 
-export const recordIdentityFile = defineWrite((database: Database, file: Omit<Identity, 'restore' | 'at'>): number =>
-  database.run(
-    `INSERT INTO identity_file (site, instance, path, sha256, mode, owner, grp, secret, at) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)
-     ON CONFLICT DO NOTHING`,
-    ...[file.site, file.instance, file.path, file.sha256, file.mode, file.owner, file.group, file.secret, Date.now()],
-  ),
+export const recordIdentityFile = defineBulkWrite(
+  { key: ({ instance }: Omit<Identity, 'restore' | 'at'>) => instanceKey(instance), repeats: true },
+  async ({ query }, calls) => {
+    const rows = calls.map(([{ site, instance, path, sha256, mode, owner, group, secret }]) => ({
+      site,
+      instance,
+      path,
+      sha256,
+      mode,
+      owner,
+      grp: group,
+      secret,
+      at: Date.now(),
+    }));
+    await inChunks(rows, (chunk) =>
+      query
+        .insertInto('identity_file')
+        .values(chunk)
+        .onConflict((conflict) => conflict.doNothing()),
+    );
+  },
 );
 
 /** Marks the file to be restored by the next apply. */
-export const markIdentityForRestore = defineWrite((database: Database, { site, instance, path }: Identity): number =>
-  database.run(
-    'UPDATE identity_file SET restore = 1 WHERE site = ? AND instance = ? AND path = ?',
-    site,
-    instance,
-    path,
-  ),
+export const markIdentityForRestore = defineStatement(({ query }: Transaction, { site, instance, path }: Identity) =>
+  query
+    .updateTable('identity_file')
+    .set({ restore: 1 })
+    .where(({ and }) => and({ site, instance, path })),
 );
 
 /** Forgets the file. It is recorded again the next time the instance is up. */
-export const forgetIdentity = defineWrite((database: Database, { site, instance, path }: Identity): number =>
-  database.run('DELETE FROM identity_file WHERE site = ? AND instance = ? AND path = ?', site, instance, path),
+export const forgetIdentity = defineStatement(({ query }: Transaction, { site, instance, path }: Identity) =>
+  query.deleteFrom('identity_file').where(({ and }) => and({ site, instance, path })),
 );
 
-/** Forgets all identity files of a removed instance. */
-export const forgetIdentities = (database: Database, site: string, instance: InstanceId): number =>
-  database.run('DELETE FROM identity_file WHERE site = ? AND instance = ?', site, instance);
-
 /** Call once the instance is up. Moves its files to its current name and clears their restore flags. */
-export const markIdentitiesRestored = defineWrite(
-  (database: Database, site: string, instance: InstanceId, formerly: readonly InstanceId[]): void => {
-    for (const former of formerly)
-      database.run(
-        'UPDATE OR REPLACE identity_file SET instance = ? WHERE site = ? AND instance = ?',
+export const markIdentitiesRestored = defineBulkWrite(
+  { key: (_site: string, instance: InstanceId, _formerly: readonly InstanceId[]) => instanceKey(instance) },
+  async (transaction, calls) => {
+    const found = await Promise.all(
+      calls.map(async ([site, instance, formerly]) => ({
         instance,
-        site,
-        former,
-      );
-    database.run('UPDATE identity_file SET restore = 0 WHERE site = ? AND instance = ?', site, instance);
+        files: await rowsOf(transaction, site, [instance, ...formerly]),
+      })),
+    );
+    const outdated = found.filter(({ instance, files }) =>
+      files.some((file) => file.restore === 1 || file.instance !== instance),
+    );
+    // A file under a former name replaces one with the same path under the current name.
+    const rows = outdated.flatMap(({ instance, files }) =>
+      lastOfEach(files, ({ path }) => path).map((file) => ({ ...file, instance, restore: 0 })),
+    );
+    await deleteInstanceRows(
+      transaction,
+      ['identity_file'],
+      outdated.flatMap(({ files }) => files),
+    );
+    await inChunks(rows, (chunk) => transaction.query.insertInto('identity_file').values(chunk));
   },
 );

@@ -1,6 +1,11 @@
 import type { HostName, InstanceId, RunId } from '@rolecall/protocol';
-import { defineWrite } from './commit.ts';
-import type { Database } from './database.ts';
+import { partsOfInstance } from '@rolecall/protocol/id-parts';
+import { instanceKey } from './instance-rows.ts';
+import { defineLookup } from './lookup.ts';
+import type { Reader } from './reader.ts';
+import { hostOfInstance, inChunks, isIn } from './sql.ts';
+import type { Transaction } from './transaction.ts';
+import { defineBulkWrite } from './write.ts';
 
 /** The site that owns an instance. Ownership starts when the instance is first dispatched to its host. */
 export interface InstanceOwner {
@@ -12,40 +17,64 @@ export interface InstanceOwner {
   readonly since: number;
 }
 
+type NewOwner = Omit<InstanceOwner, 'since'>;
+
 /** Records the owner unless there already is one. The first owner remains until the instance is removed. */
-export const recordInstanceOwner = defineWrite(
-  (database: Database, { instance, site, run }: Omit<InstanceOwner, 'since'>): number =>
-    database.run(
-      'INSERT INTO instance_owner (instance, site, run, since) VALUES (?, ?, ?, ?) ON CONFLICT DO NOTHING',
-      ...[instance, site, run, Date.now()],
-    ),
+export const recordInstanceOwner = defineBulkWrite(
+  { key: ({ instance }: NewOwner) => instanceKey(instance) },
+  (transaction, calls) => addOwners(transaction, calls.flat()),
 );
 
-export const forgetOwner = (database: Database, site: string, instance: InstanceId): number =>
-  database.run('DELETE FROM instance_owner WHERE site = ? AND instance = ?', site, instance);
+/** Performs `recordInstanceOwner` as part of another write. */
+export async function addOwners({ query }: Transaction, owners: readonly NewOwner[]): Promise<void> {
+  const rows = owners.map(({ instance, site, run }) => ({ instance, site, run, since: Date.now() }));
+  await inChunks(rows, (chunk) =>
+    query
+      .insertInto('instance_owner')
+      .values(chunk)
+      .onConflict((conflict) => conflict.doNothing()),
+  );
+}
 
 /** Returns the instances of all sites on a host. */
-export const ownedOn = (database: Database, host: HostName): readonly InstanceOwner[] =>
-  database.all<InstanceOwner>(
-    "SELECT instance, site, run, since FROM instance_owner WHERE substr(instance, instr(instance, '@') + 1) = ?",
-    host,
-  );
+export const ownedOn: (reader: Reader, host: HostName) => Promise<readonly InstanceOwner[]> = defineLookup(
+  (reader, hosts) =>
+    reader.query
+      .selectFrom('instance_owner')
+      .selectAll()
+      .where(isIn(reader, hostOfInstance(reader), hosts))
+      .orderBy('instance'),
+  ({ instance }) => partsOfInstance(instance).host,
+);
 
 /** Returns every instance owned by a site other than `site`. */
-export const ownedByOthers = (database: Database, site: string): ReadonlyMap<InstanceId, InstanceOwner> =>
-  new Map(
-    database
-      .all<InstanceOwner>('SELECT instance, site, run, since FROM instance_owner WHERE site <> ?', site)
-      .map((owner) => [owner.instance, owner]),
-  );
+export async function ownedByOthers({ query }: Reader, site: string): Promise<ReadonlyMap<InstanceId, InstanceOwner>> {
+  const owners = await query
+    .selectFrom('instance_owner')
+    .selectAll()
+    .where('site', '<>', site)
+    .orderBy('instance')
+    .execute();
+  return new Map(owners.map((owner) => [owner.instance, owner]));
+}
+
+export const unappliedOwners = ({ query }: Reader) =>
+  query
+    .selectFrom('instance_owner as owner')
+    .where(({ not, exists, selectFrom }) =>
+      not(
+        exists(
+          selectFrom('applied')
+            .select('applied.site')
+            .whereRef('applied.site', '=', 'owner.site')
+            .whereRef('applied.instance', '=', 'owner.instance'),
+        ),
+      ),
+    );
 
 /**
  * Returns the instances that were dispatched but never came up. They don't count as applied, but may have left
  * resources on the host.
  */
-export const unappliedInstances = (database: Database, site: string): readonly InstanceOwner[] =>
-  database.all<InstanceOwner>(
-    `SELECT instance, site, run, since FROM instance_owner AS owner WHERE site = ? AND NOT EXISTS (
-       SELECT 1 FROM applied WHERE applied.site = owner.site AND applied.instance = owner.instance) ORDER BY instance`,
-    site,
-  );
+export const unappliedInstances = (reader: Reader, site: string): Promise<readonly InstanceOwner[]> =>
+  unappliedOwners(reader).selectAll().where('site', '=', site).orderBy('instance').execute();

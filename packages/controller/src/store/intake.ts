@@ -1,7 +1,14 @@
-import { TURN_MS } from '../time-slicing.ts';
+import { commitBatched, type StoreWrite } from './commit.ts';
 import type { Database } from './database.ts';
 
-/** A pending write. */
+/** A sender that gets this far ahead of the database is disconnected, and resends later. */
+const MAX_WAITING_JOBS = 20_000;
+const MAX_JOBS_PER_COMMIT = 200;
+
+/** Returns the writes for a message, or throws to reject it. It runs just before they are queued. */
+export type Decide = () => readonly StoreWrite[];
+
+/** A message to store. */
 export interface Job<Sender> {
   readonly sender: Sender;
   /**
@@ -9,28 +16,23 @@ export interface Job<Sender> {
    * of the sender's jobs was rejected.
    */
   readonly from: 'agent' | 'controller';
-  /** Performs the write, or throws to reject it. May return a callback to run once the write is on disk. */
-  readonly store: () => (() => void) | undefined;
+  /** Reads what the decision needs. The jobs of the host's earlier senders are stored by then, but not this sender's. */
+  readonly load: () => Decide | Promise<Decide>;
 }
 
-/** Callbacks for writes that were not stored. */
+/** Callbacks for writes that were not stored. The sender's later jobs are dropped as if they had never arrived. */
 export interface IntakeFailureHandlers<Sender> {
-  /** One of this sender's jobs was rejected, and its later jobs were dropped. */
   readonly refused: (sender: Sender, error: unknown) => void;
-  /** The commit failed for these senders' jobs, for example because the disk is full. */
-  readonly failed: (senders: readonly Sender[], error: unknown) => void;
+  /** The commit failed, for example because the disk is full. */
+  readonly failed: (sender: Sender, error: unknown) => void;
 }
 
-/**
- * Stores everything that arrives in one event-loop turn in a single transaction, so that many senders share one fsync.
- * Jobs that exceed the time budget are deferred to the next turn, in order.
- *
- * A rejected job is rolled back on its own, and the same sender's later jobs are dropped as if they had never arrived.
- */
-export class Intake<Sender> {
+/** Stores each host's messages in order. A host has one commit in progress at a time, and hosts share transactions. */
+export class Intake<Sender extends { readonly host: string }> {
   readonly #database: Database;
   readonly #handlers: IntakeFailureHandlers<Sender>;
-  #jobs: Job<Sender>[] = [];
+  readonly #queues = new Map<string, { readonly jobs: Job<Sender>[]; readonly drained: Promise<void> }>();
+  readonly #rejected = new WeakSet<Sender>();
 
   constructor(database: Database, handlers: IntakeFailureHandlers<Sender>) {
     this.#database = database;
@@ -38,56 +40,52 @@ export class Intake<Sender> {
   }
 
   add(job: Job<Sender>): void {
-    if (this.#jobs.push(job) === 1) setImmediate(() => this.#turn());
+    const { host } = job.sender;
+    const queue = this.#queues.get(host);
+    if (queue === undefined) {
+      const jobs = [job];
+      // Messages that arrived in the same packet join the first commit.
+      this.#queues.set(host, { jobs, drained: Promise.resolve().then(() => this.#drain(host, jobs)) });
+    } else if (queue.jobs.length < MAX_WAITING_JOBS || job.from === 'controller') queue.jobs.push(job);
+    else this.#reject(job.sender, 'failed', new Error('too many messages are waiting for the database'));
   }
 
-  /** Stores all pending jobs immediately. */
-  flush(): void {
-    this.#store(Number.POSITIVE_INFINITY);
+  /** Resolves when no job is waiting. */
+  async flush(): Promise<void> {
+    while (this.#queues.size > 0) await Promise.all([...this.#queues.values()].map(({ drained }) => drained));
   }
 
-  #turn(): void {
-    this.#store(TURN_MS);
-    if (this.#jobs.length > 0) setImmediate(() => this.#turn());
-  }
-
-  #store(withinMs: number): void {
-    if (this.#jobs.length === 0) return;
-    const deadline = performance.now() + withinMs;
-    const callbacks: (() => void)[] = [];
-    const refused = new Map<Sender, unknown>();
-    const isKept = (job: Job<Sender>): boolean => job.from === 'controller' || !refused.has(job.sender);
-    const jobs: Job<Sender>[] = [];
-    try {
-      this.#database.transaction(() => {
-        for (const job of this.#jobs) {
-          if (jobs.length > 0 && performance.now() > deadline) break;
-          jobs.push(job);
-          if (isKept(job)) callbacks.push(this.#storeOne(job, refused));
-        }
-      });
-      this.#jobs = this.#jobs.slice(jobs.length).filter(isKept);
-    } catch (error) {
-      const unstored = this.#jobs;
-      this.#jobs = [];
-      this.#handlers.failed(
-        unstored.map(({ sender }) => sender),
-        error,
-      );
-      return;
+  async #drain(host: string, jobs: Job<Sender>[]): Promise<void> {
+    for (let first = jobs[0]; first !== undefined; first = jobs[0]) {
+      const { sender, from } = first;
+      const end = jobs.findIndex((job, i) => i === MAX_JOBS_PER_COMMIT || job.sender !== sender || job.from !== from);
+      const batch = jobs.splice(0, end === -1 ? jobs.length : end);
+      if (from === 'controller' || !this.#rejected.has(sender)) await this.#store(sender, batch);
     }
-    for (const callback of callbacks) callback();
-    for (const [sender, error] of refused) this.#handlers.refused(sender, error);
+    this.#queues.delete(host);
   }
 
-  #storeOne({ sender, store }: Job<Sender>, refused: Map<Sender, unknown>): () => void {
+  async #store(sender: Sender, jobs: readonly Job<Sender>[]): Promise<void> {
+    const writes: StoreWrite[] = [];
+    let refusal: { readonly error: unknown } | undefined;
     try {
-      return this.#database.transaction(store) ?? noop;
+      for (const loaded of await Promise.allSettled(jobs.map(async ({ load }) => load()))) {
+        if (loaded.status === 'rejected') throw loaded.reason;
+        writes.push(...loaded.value());
+      }
     } catch (error) {
-      refused.set(sender, error);
-      return noop;
+      refusal = { error };
     }
+    try {
+      await commitBatched(this.#database, ...writes);
+    } catch (error) {
+      this.#reject(sender, 'failed', error);
+    }
+    if (refusal !== undefined) this.#reject(sender, 'refused', refusal.error);
+  }
+
+  #reject(sender: Sender, how: keyof IntakeFailureHandlers<Sender>, error: unknown): void {
+    this.#rejected.add(sender);
+    this.#handlers[how](sender, error);
   }
 }
-
-const noop = (): void => undefined;

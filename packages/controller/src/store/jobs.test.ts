@@ -1,12 +1,11 @@
-import { DatabaseSync } from 'node:sqlite';
 import type { RunId, UseName } from '@rolecall/protocol';
-import type { Database } from './database.ts';
+import { commit } from './commit.ts';
 import { type JobRecord, type JobState, jobRecord, lastSuccessWith, recordJobEnd, recordJobStart } from './jobs.ts';
-import { earlierJobKeysSchema, jobSchema } from './schema/jobs.ts';
+import { openSqlite } from './sqlite/engine.ts';
 
 const JOB = { site: 'prod', use: 'app' as UseName, job: 'migrate' as JobRecord['job'] };
 
-/** Each case starts with a record from before the migration: key A succeeded in run r0. */
+/** Each case starts with a record without earlier keys, as the migration leaves it: key A succeeded in run r0. */
 test.each<[string, readonly (readonly [string | null, JobState])[], readonly (string | undefined)[]]>([
   ['no other attempt', [], ['r0', undefined]],
   ['B failed', [['B', 'failed']], ['r0', undefined]],
@@ -36,20 +35,17 @@ test.each<[string, readonly (readonly [string | null, JobState])[], readonly (st
     ],
     [undefined, undefined],
   ],
-])('finds the last success of the keys A and B after: %s', (_, attempts, expected) => {
-  using sqlite = new DatabaseSync(':memory:');
-  sqlite.exec(`${jobSchema.sql}
-    INSERT INTO job_record (site, use, job, state, key, run, at) VALUES ('prod', 'app', 'migrate', 'succeeded', 'A', 'r0', 1);
-    ${earlierJobKeysSchema.sql}`);
-  const database = {
-    get: (sql: string, ...values: string[]) => sqlite.prepare(sql).get(...values),
-    run: (sql: string, ...values: string[]) => sqlite.prepare(sql).run(...values),
-  } as unknown as Database;
+])('finds the last success of the keys A and B after: %s', async (_, attempts, expected) => {
+  const database = await openSqlite(':memory:');
+  await database.run(
+    "INSERT INTO job_record (site, use, job, state, key, run, at) VALUES ('prod', 'app', 'migrate', 'succeeded', 'A', 'r0', 1)",
+  );
   for (const [key, state] of attempts) {
     if (key !== null)
-      recordJobStart({ ...JOB, key, run: `r${key}` as RunId, host: null, assignment: null }).applyTo(database);
-    recordJobEnd(JOB, state).applyTo(database);
+      await commit(database, recordJobStart({ ...JOB, key, run: `r${key}` as RunId, host: null, assignment: null }));
+    await commit(database, recordJobEnd(JOB, state));
   }
-  const record = jobRecord(database, JOB.site, JOB.use, JOB.job);
+  const record = await jobRecord(database, JOB.site, JOB.use, JOB.job);
+  await database.close();
   expect([lastSuccessWith(record, 'A'), lastSuccessWith(record, 'B')]).toEqual(expected);
 });

@@ -1,6 +1,12 @@
 import type { AssignmentId, HostName, InstanceId, JobName, Json, RunId, UseName } from '@rolecall/protocol';
-import { defineWrite } from './commit.ts';
-import type { Database } from './database.ts';
+import type { Insertable, NotNull, Selectable } from 'kysely';
+import { defineLookup } from './lookup.ts';
+import type { Reader } from './reader.ts';
+import { isIn } from './sql.ts';
+import { defineStatement, pluck } from './statements.ts';
+import type { Tables } from './tables.ts';
+import type { Transaction } from './transaction.ts';
+import { defineBulkWrite, defineWrite } from './write.ts';
 
 /**
  * A `begun` job may still be running on its host, and an `interrupted` one was cut off partway. In both cases it is
@@ -36,12 +42,7 @@ export interface JobRecord {
 
 const MAX_EARLIER_KEYS = 50;
 
-interface Row extends Omit<JobRecord, 'accepted' | 'output' | 'earlierKeys' | 'earlierRun'> {
-  readonly earlier_keys: string;
-  readonly earlier_run: RunId | null;
-  readonly accepted: number;
-  readonly output: string | null;
-}
+type Row = Selectable<Tables['job_record']>;
 
 const asRecord = ({ accepted, output, earlier_keys, earlier_run, ...row }: Row): JobRecord => ({
   ...row,
@@ -51,13 +52,30 @@ const asRecord = ({ accepted, output, earlier_keys, earlier_run, ...row }: Row):
   output: output === null ? undefined : (JSON.parse(output) as Json),
 });
 
-export const jobRecord = (database: Database, site: string, use: string, job: string): JobRecord | undefined => {
-  const row = database.get<Row>('SELECT * FROM job_record WHERE site = ? AND use = ? AND job = ?', ...[site, use, job]);
-  return row === undefined ? undefined : asRecord(row);
-};
+const jobsOfUse = defineLookup(
+  (reader, uses, site) =>
+    reader.query
+      .selectFrom('job_record')
+      .selectAll()
+      .where('site', '=', site)
+      .where(isIn(reader, 'use', uses)),
+  ({ use }) => use,
+);
 
-export const jobRecords = (database: Database): readonly JobRecord[] =>
-  database.all<Row>('SELECT * FROM job_record ORDER BY site, use, job').map(asRecord);
+export async function jobRecord(
+  reader: Reader,
+  site: string,
+  use: string,
+  job: string,
+): Promise<JobRecord | undefined> {
+  const row = (await jobsOfUse(reader, use, site)).find((candidate) => candidate.job === job);
+  return row && asRecord(row);
+}
+
+export async function jobRecords({ query }: Reader): Promise<readonly JobRecord[]> {
+  const rows = await query.selectFrom('job_record').selectAll().orderBy('site').orderBy('use').orderBy('job').execute();
+  return rows.map(asRecord);
+}
 
 /** Returns the run of the job's last success, if that had this key. Failures with other keys since then don't matter. */
 export function lastSuccessWith(record: JobRecord | undefined, key: string | null): RunId | undefined {
@@ -66,108 +84,170 @@ export function lastSuccessWith(record: JobRecord | undefined, key: string | nul
   return record.state === 'failed' && record.earlierKeys[0] === key ? (record.earlierRun ?? undefined) : undefined;
 }
 
-/** Call before the record is overwritten with `key`. */
-function rememberSuccess(database: Database, { site, use, job }: Named, key: string | null): void {
-  const record = jobRecord(database, site, use, job);
-  if (record?.state !== 'succeeded' || record.key === null || record.key === key) return;
+/** Returns the columns that remember the record's success once it is overwritten with `key`. */
+function earlierSuccess(record: JobRecord | undefined, key: string | null): Partial<Row> {
+  if (record?.state !== 'succeeded' || record.key === null || record.key === key) return {};
   const keys = [...new Set([record.key, ...record.earlierKeys])].slice(0, MAX_EARLIER_KEYS);
-  database.run(
-    'UPDATE job_record SET earlier_keys = ?, earlier_run = run WHERE site = ? AND use = ? AND job = ?',
-    ...[JSON.stringify(keys), site, use, job],
-  );
+  return { earlier_keys: JSON.stringify(keys), earlier_run: record.run };
+}
+
+/** Adds a record, or updates the given columns. */
+async function putJob({ query }: Transaction, row: Insertable<Tables['job_record']>): Promise<void> {
+  await query
+    .insertInto('job_record')
+    .values(row)
+    .onConflict((conflict) => conflict.columns(['site', 'use', 'job']).doUpdateSet(row))
+    .execute();
 }
 
 type StartedJob = Pick<JobRecord, 'site' | 'use' | 'job' | 'key' | 'run' | 'host' | 'assignment'>;
 
 /** Call before dispatching a job. From then on it may have taken effect, until its result is known. */
 export const recordJobStart = defineWrite(
-  (database: Database, { site, use, job, key, run, host, assignment }: StartedJob): void => {
-    rememberSuccess(database, { site, use, job }, key);
-    database.run(
-      `INSERT INTO job_record (site, use, job, state, key, run, host, assignment, at) VALUES (?, ?, ?, 'begun', ?, ?, ?, ?, ?)
-       ON CONFLICT (site, use, job) DO UPDATE SET state = 'begun', key = excluded.key, run = excluded.run, host = excluded.host,
-         assignment = excluded.assignment, accepted = 0, at = excluded.at`,
-      ...[site, use, job, key, run, host, assignment, Date.now()],
-    );
+  async (transaction: Transaction, { site, use, job, key, run, host, assignment }: StartedJob): Promise<void> => {
+    const earlier = earlierSuccess(await jobRecord(transaction, site, use, job), key);
+    await putJob(transaction, {
+      ...earlier,
+      site,
+      use,
+      job,
+      state: 'begun',
+      key,
+      run,
+      host,
+      assignment,
+      accepted: 0,
+      at: Date.now(),
+    });
   },
 );
 
 type Named = Pick<JobRecord, 'site' | 'use' | 'job'>;
 
 /** Records how the last attempt ended. Passing `printed` invalidates the previous result. */
-export const recordJobEnd = defineWrite(
-  (database: Database, { site, use, job }: Named, state: JobState, printed?: string): void => {
-    const resetOutput = printed === undefined ? '' : ', printed = ?, output = NULL';
-    const resetEarlier = state === 'succeeded' ? ', earlier_run = NULL' : '';
-    database.run(
-      `UPDATE job_record SET state = ?, at = ?${resetOutput}${resetEarlier} WHERE site = ? AND use = ? AND job = ?`,
-      ...[state, Date.now(), ...(printed === undefined ? [] : [printed]), site, use, job],
-    );
-  },
+export const recordJobEnd = defineStatement(
+  ({ query }: Transaction, { site, use, job }: Named, state: JobState, printed?: string) =>
+    query
+      .updateTable('job_record')
+      .set({
+        state,
+        at: Date.now(),
+        ...(printed !== undefined && { printed, output: null }),
+        ...(state === 'succeeded' && { earlier_run: null }),
+      })
+      .where(({ and }) => and({ site, use, job })),
 );
 
 /** Stores the result derived from the job's printed output. */
-export const recordJobOutput = defineWrite((database: Database, { site, use, job }: Named, output: Json): void => {
-  const sql = 'UPDATE job_record SET output = ? WHERE site = ? AND use = ? AND job = ?';
-  database.run(sql, JSON.stringify(output), site, use, job);
-});
+export const recordJobOutput = defineStatement(({ query }: Transaction, { site, use, job }: Named, output: Json) =>
+  query
+    .updateTable('job_record')
+    .set({ output: JSON.stringify(output) })
+    .where(({ and }) => and({ site, use, job })),
+);
 
-/** Moves the job records of a renamed use. */
-export const renameJobs = defineWrite((database: Database, site: string, from: string, to: string): void => {
-  database.run('UPDATE OR IGNORE job_record SET use = ? WHERE site = ? AND use = ?', to, site, from);
+/** Moves the job records of a renamed use, except for jobs that already have a record under the new name. */
+export const renameJobs = defineStatement(({ query }: Transaction, site: string, from: string, to: string) => {
+  const taken = query
+    .selectFrom('job_record')
+    .select('job')
+    .where('site', '=', site)
+    .where('use', '=', to as UseName);
+  return query
+    .updateTable('job_record')
+    .set({ use: to as UseName })
+    .where('site', '=', site)
+    .where('use', '=', from as UseName)
+    .where('job', 'not in', taken);
 });
 
 /** Returns the applied instances of a site that have not been applied since this job last ran or was found done. */
-export const appliedBeforeJob = (database: Database, { site, use, job }: Named): ReadonlySet<InstanceId> =>
-  new Set(
-    database
-      .all<{ instance: InstanceId }>(
-        `SELECT instance FROM applied JOIN run ON run.id = applied.run
-         WHERE applied.site = ? AND run.finished < (SELECT at FROM job_record WHERE site = ? AND use = ? AND job = ?)`,
-        ...[site, site, use, job],
-      )
-      .map(({ instance }) => instance),
-  );
+export async function appliedBeforeJob({ query }: Reader, { site, use, job }: Named): Promise<ReadonlySet<InstanceId>> {
+  const ranAt = query
+    .selectFrom('job_record')
+    .select('at')
+    .where(({ and }) => and({ site, use, job }));
+  const earlier = query
+    .selectFrom('applied')
+    .innerJoin('run', 'run.id', 'applied.run')
+    .select('instance')
+    .where('applied.site', '=', site)
+    .where('run.finished', '<', ranAt)
+    .orderBy('instance');
+  return new Set(await pluck('instance', earlier));
+}
 
 /** Records a job as succeeded because it was already done and didn't need to run. It keeps the run that did the work. */
 export const jobFoundDone = defineWrite(
-  (database: Database, { site, use, job, key, run }: Pick<JobRecord, 'site' | 'use' | 'job' | 'key' | 'run'>): void => {
-    const doneIn = key === null ? undefined : lastSuccessWith(jobRecord(database, site, use, job), key);
-    rememberSuccess(database, { site, use, job }, key);
-    database.run(
-      `INSERT INTO job_record (site, use, job, state, key, run, at) VALUES (?, ?, ?, 'succeeded', ?, ?, ?)
-       ON CONFLICT (site, use, job) DO UPDATE SET state = 'succeeded', key = excluded.key, run = excluded.run,
-         earlier_run = NULL, at = iif(state = 'succeeded' AND key IS excluded.key, at, excluded.at)`,
-      ...[site, use, job, key, doneIn ?? run, Date.now()],
-    );
+  async (
+    transaction: Transaction,
+    { site, use, job, key, run }: Pick<JobRecord, 'site' | 'use' | 'job' | 'key' | 'run'>,
+  ): Promise<void> => {
+    const record = await jobRecord(transaction, site, use, job);
+    const doneIn = key === null ? undefined : lastSuccessWith(record, key);
+    const at = record?.state === 'succeeded' && record.key === key ? record.at : Date.now();
+    await putJob(transaction, {
+      ...earlierSuccess(record, key),
+      site,
+      use,
+      job,
+      state: 'succeeded',
+      key,
+      run: doneIn ?? run,
+      earlier_run: null,
+      at,
+    });
   },
 );
 
-export const jobAccepted = defineWrite((database: Database, assignment: AssignmentId): void => {
-  database.run('UPDATE job_record SET accepted = 1 WHERE assignment = ?', assignment);
-});
+export const jobAccepted = defineBulkWrite(
+  { key: (assignment: AssignmentId) => `assignment ${assignment}`, repeats: true },
+  async (transaction, calls) => {
+    await transaction.query
+      .updateTable('job_record')
+      .set({ accepted: 1 })
+      .where(isIn(transaction, 'assignment', calls.flat()))
+      .execute();
+  },
+);
+
+const openJobRows = defineLookup(
+  (reader, assignments) =>
+    reader.query
+      .selectFrom('job_record')
+      .selectAll()
+      .where(isIn(reader, 'assignment', assignments))
+      .where('state', 'in', ['begun', 'interrupted']),
+  ({ assignment }) => assignment ?? '',
+);
 
 /** Returns the job whose last attempt has this assignment id, if its outcome is still unknown. */
-export const openJob = (database: Database, assignment: AssignmentId): JobRecord | undefined => {
-  const row = database.get<Row>(
-    "SELECT * FROM job_record WHERE assignment = ? AND state IN ('begun', 'interrupted')",
-    assignment,
-  );
-  return row === undefined ? undefined : asRecord(row);
-};
+export const openJob = async (reader: Reader, assignment: AssignmentId): Promise<JobRecord | undefined> =>
+  (await openJobRows(reader, assignment)).map(asRecord)[0];
+
+const leftOpenRows = defineLookup(
+  (reader, hosts) =>
+    reader.query
+      .selectFrom('job_record')
+      .innerJoin('run', 'run.id', 'job_record.run')
+      .select(['host', 'job_record.run', 'assignment'])
+      .where(isIn(reader, 'host', hosts))
+      .where('state', '=', 'begun')
+      .where('assignment', 'is not', null)
+      .where('finished', 'is not', null)
+      .orderBy('assignment')
+      .$narrowType<{ host: NotNull; assignment: NotNull }>(),
+  ({ host }) => host,
+);
 
 /** Returns the jobs that may still be running on a host even though their runs have finished. */
-export const jobsLeftOpen = (
-  database: Database,
+export const jobsLeftOpen = async (
+  reader: Reader,
   host: HostName,
-): readonly { readonly run: RunId; readonly assignment: AssignmentId }[] =>
-  database.all(
-    `SELECT run, assignment FROM job_record WHERE host = ? AND state = 'begun' AND assignment IS NOT NULL
-       AND run IN (SELECT id FROM run WHERE finished IS NOT NULL)`,
-    host,
-  );
+): Promise<readonly { readonly run: RunId; readonly assignment: AssignmentId }[]> =>
+  (await leftOpenRows(reader, host)).map(({ run, assignment }) => ({ run, assignment }));
 
 /** Deletes the job records of a removed cluster, so that a new cluster with the same name starts from scratch. */
-export const forgetJobs = (database: Database, site: string, use: UseName): void => {
-  database.run('DELETE FROM job_record WHERE site = ? AND use = ?', site, use);
-};
+export const forgetJobs = defineStatement(({ query }: Transaction, site: string, use: UseName) =>
+  query.deleteFrom('job_record').where('site', '=', site).where('use', '=', use),
+);

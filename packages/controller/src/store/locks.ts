@@ -1,6 +1,10 @@
 import { excludedBy, type InstanceId, type LockName, type RunId } from '@rolecall/protocol';
-import { defineWrite } from './commit.ts';
-import type { Database } from './database.ts';
+import { defineLookup } from './lookup.ts';
+import type { Reader } from './reader.ts';
+import { isIn } from './sql.ts';
+import { defineConditional, defineStatement } from './statements.ts';
+import type { Transaction } from './transaction.ts';
+import { defineWrite, NO_WRITE, type StoreWrite } from './write.ts';
 
 /** A lock that is currently held. */
 export interface HeldLock {
@@ -28,24 +32,31 @@ export interface Holder extends Pick<HeldLock, 'site' | 'run' | 'term' | 'holder
 
 export const scopeOf = ({ scopes }: Holder, name: LockName): string => scopes?.[name] ?? '';
 
-interface Row extends Omit<HeldLock, 'kept' | 'open'> {
-  readonly kept: number;
-  readonly running: number;
-  readonly ended: number;
-}
+/** A lookup without a key, so that concurrent callers share one query. */
+const lockRows = defineLookup(
+  ({ query }) =>
+    query
+      .selectFrom('lock')
+      .leftJoin('run', (join) => join.onRef('run.id', '=', 'lock.run').on('run.finished', 'is', null))
+      .selectAll('lock')
+      .select('run.id as openRun')
+      .where((eb) => eb('kept', '=', 1).or('run.id', 'is not', null))
+      .orderBy('name')
+      .orderBy('scope'),
+  () => '',
+);
 
 /** Returns all locks in effect. Finished runs only hold their kept locks. */
-export const heldLocks = (database: Database): readonly HeldLock[] =>
-  database
-    .all<Row>(
-      `SELECT lock.*, (run.finished IS NULL AND run.id IS NOT NULL) AS running FROM lock LEFT JOIN run ON run.id = lock.run
-       WHERE kept = 1 OR (run.id IS NOT NULL AND run.finished IS NULL) ORDER BY name, scope`,
-    )
-    .map(({ kept, running, ended, ...row }) => ({ ...row, kept: kept === 1, open: running === 1 && ended === 0 }));
+export const heldLocks = async (reader: Reader): Promise<readonly HeldLock[]> =>
+  (await lockRows(reader, '')).map(({ kept, openRun, ended, ...row }) => ({
+    ...row,
+    kept: kept === 1,
+    open: openRun !== null && ended === 0,
+  }));
 
 /** Returns the locks held by other runs, or by holders in this run that have ended. */
-export const locksHeldByOthers = (database: Database, run: RunId): readonly HeldLock[] =>
-  heldLocks(database).filter((lock) => lock.run !== run || !lock.open);
+export const locksHeldByOthers = async (reader: Reader, run: RunId): Promise<readonly HeldLock[]> =>
+  (await heldLocks(reader)).filter((lock) => lock.run !== run || !lock.open);
 
 /**
  * Returns true if `by` is the lock's holder: either in the same run, or in a later run once it has ended in the earlier
@@ -62,30 +73,30 @@ export const conflictingLock = (held: readonly HeldLock[], name: LockName, by: H
   return held.find((other) => excluded.includes(other.name) && overlaps(other) && !isSameHolder(other, by));
 };
 
-/** Acquires all of the locks or none. Returns false if any is held by someone else. */
-export function takeLocks(database: Database, by: Holder, names: readonly LockName[]): boolean {
-  if (names.length === 0) return true;
-  const held = heldLocks(database);
-  if (names.some((name) => conflictingLock(held, name, by) !== undefined)) return false;
-  for (const name of names) {
-    const scope = scopeOf(by, name);
-    // The same holder may have kept the lock under an older release, without a scope.
-    database.run(
-      'UPDATE OR REPLACE lock SET scope = ? WHERE name = ? AND site = ? AND holder = ?',
-      scope,
-      name,
-      by.site,
-      by.holder,
-    );
-    database.run(
-      `INSERT INTO lock (name, scope, site, run, term, holder, since) VALUES (?, ?, ?, ?, ?, ?, ?)
-       ON CONFLICT (name, scope) DO UPDATE SET site = excluded.site, run = excluded.run, term = excluded.term, holder = excluded.holder, ended = 0,
-         since = CASE WHEN run = excluded.run THEN since ELSE excluded.since END`,
-      ...[name, scope, by.site, by.run, by.term, by.holder, Date.now()],
-    );
-  }
-  return true;
+async function putLock({ query }: Transaction, by: Holder, name: LockName): Promise<void> {
+  const { site, run, term, holder } = by;
+  const scope = scopeOf(by, name);
+  // The same holder may have kept the lock under an older release, without a scope.
+  const replaced = await query
+    .deleteFrom('lock')
+    .where('name', '=', name)
+    .where((eb) => eb('scope', '=', scope).or(eb.and({ site, holder })))
+    .returningAll()
+    .execute();
+  const since = replaced.find((lock) => lock.run === run)?.since ?? Date.now();
+  const kept = Number(replaced.some((lock) => lock.kept === 1));
+  await query.insertInto('lock').values({ name, scope, site, run, term, holder, since, kept }).execute();
 }
+
+/** Acquires all of the locks or none. */
+const takeLocks = defineWrite(
+  async (transaction: Transaction, by: Holder, names: readonly LockName[]): Promise<void> => {
+    const held = await heldLocks(transaction);
+    if (names.some((name) => conflictingLock(held, name, by) !== undefined))
+      throw new LocksTaken(`${names.join(', ')}: already locked`);
+    for (const name of names) await putLock(transaction, by, name);
+  },
+);
 
 /** Thrown when another holder acquired a lock first. */
 export class LocksTaken extends Error {}
@@ -94,57 +105,70 @@ export class LocksTaken extends Error {}
  * Acquires all of the locks.
  * @throws LocksTaken if any is held by someone else, which rolls back the whole commit
  */
-export const claimLocks = defineWrite((database: Database, by: Holder, names: readonly LockName[]): void => {
-  if (!takeLocks(database, by, names)) throw new LocksTaken(`${names.join(', ')}: already locked`);
-});
+export const claimLocks = (by: Holder, names: readonly LockName[]): StoreWrite<void> =>
+  names.length === 0 ? NO_WRITE : takeLocks(by, names);
 
 /**
  * Call when a holder's work is dispatched. Its locks are then kept until the outcome is known, even if the run ends.
  */
-export const keepLocks = defineWrite((database: Database, run: RunId, holder: InstanceId): void => {
-  database.run('UPDATE lock SET kept = 1 WHERE run = ? AND holder = ?', run, holder);
-});
+export const keepLocks = defineStatement(({ query }: Transaction, run: RunId, holder: InstanceId) =>
+  query.updateTable('lock').set({ kept: 1 }).where('run', '=', run).where('holder', '=', holder),
+);
 
 /** Releases all locks of one holder. */
-export const dropLocks = defineWrite((database: Database, run: RunId, holder: InstanceId): void => {
-  database.run('DELETE FROM lock WHERE run = ? AND holder = ?', run, holder);
-});
+export const dropLocks = defineStatement(({ query }: Transaction, run: RunId, holder: InstanceId) =>
+  query.deleteFrom('lock').where('run', '=', run).where('holder', '=', holder),
+);
+
+const holderRows = defineLookup(
+  (reader, runs) =>
+    reader.query
+      .selectFrom('lock')
+      .select(['run', 'holder'])
+      .distinct()
+      .where(isIn(reader, 'run', runs))
+      .where('ended', '=', 0)
+      .orderBy('holder'),
+  ({ run }) => run,
+);
 
 /** Returns the lock holders of a run that have not ended yet. */
-export const openHolders = (database: Database, run: RunId): readonly InstanceId[] =>
-  database
-    .all<{ holder: InstanceId }>('SELECT DISTINCT holder FROM lock WHERE run = ? AND ended = 0', run)
-    .map(({ holder }) => holder);
+export const openHolders = async (reader: Reader, run: RunId): Promise<readonly InstanceId[]> =>
+  (await holderRows(reader, run)).map(({ holder }) => holder);
 
 /**
  * Releases the locks of holders that have ended. Kept locks remain, but are marked as ended so that nothing waits for
  * the holder.
  */
-export const releaseLocks = defineWrite((database: Database, run: RunId, holders: readonly InstanceId[]): void => {
-  for (const holder of holders) {
-    database.run('DELETE FROM lock WHERE run = ? AND holder = ? AND kept = 0', run, holder);
-    database.run('UPDATE lock SET ended = 1 WHERE run = ? AND holder = ?', run, holder);
-  }
-});
+export const releaseLocks = defineWrite(
+  async (transaction: Transaction, run: RunId, holders: readonly InstanceId[]): Promise<void> => {
+    const hasEnded = isIn(transaction, 'holder', holders);
+    await transaction.query.deleteFrom('lock').where('run', '=', run).where(hasEnded).where('kept', '=', 0).execute();
+    await transaction.query.updateTable('lock').set({ ended: 1 }).where('run', '=', run).where(hasEnded).execute();
+  },
+);
 
 /** Releases a finished run's locks, except for the kept ones. */
-export const releaseRun = (database: Database, run: RunId): void => {
-  database.run('DELETE FROM lock WHERE run = ? AND kept = 0', run);
-};
+export const releaseRun = defineStatement(({ query }: Transaction, run: RunId) =>
+  query.deleteFrom('lock').where('run', '=', run).where('kept', '=', 0),
+);
 
 /** Forcibly releases a lock held in `site`. Returns true if it was held. */
-export const breakLock = defineWrite(
-  (database: Database, name: LockName, site: string): boolean =>
-    database.get('DELETE FROM lock WHERE name = ? AND site = ? RETURNING name', name, site) !== undefined,
+export const breakLock = defineConditional(({ query }: Transaction, name: LockName, site: string) =>
+  query.deleteFrom('lock').where('name', '=', name).where('site', '=', site),
 );
 
 /**
  * Releases a job's kept locks once its outcome is known. A run in which the job is still active continues to hold them.
  */
-export const dropKept = defineWrite((database: Database, site: string, holder: InstanceId): void => {
-  database.run('UPDATE lock SET kept = 0 WHERE site = ? AND holder = ?', site, holder);
-  database.run(
-    'DELETE FROM lock WHERE site = ? AND holder = ? AND (ended = 1 OR run IN (SELECT id FROM run WHERE finished IS NOT NULL))',
-    ...[site, holder],
-  );
+export const dropKept = defineWrite(async ({ query }: Transaction, site: string, holder: InstanceId): Promise<void> => {
+  await query.updateTable('lock').set({ kept: 0 }).where('site', '=', site).where('holder', '=', holder).execute();
+  await query
+    .deleteFrom('lock')
+    .where('site', '=', site)
+    .where('holder', '=', holder)
+    .where((eb) =>
+      eb('ended', '=', 1).or(eb.selectFrom('run').select('finished').whereRef('id', '=', 'lock.run'), 'is not', null),
+    )
+    .execute();
 });

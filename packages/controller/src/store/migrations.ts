@@ -1,3 +1,4 @@
+import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Migration } from './migration.ts';
 import { appliedSchema, frozenSchema, outputSchema, unprovenSchema } from './schema/applied.ts';
 import { appliedStateSchema } from './schema/applied-state.ts';
@@ -92,3 +93,16 @@ export const migrations: readonly Migration[] = [
   earlierJobKeysSchema,
   hostPolicySchema,
 ];
+
+/** @throws ControllerError `newer_store` if one of the completed migrations is unknown */
+export function pendingMigrations(completed: readonly string[]): readonly Migration[] {
+  const unknownId = completed.find((id) => !migrations.some((migration) => migration.id === id));
+  if (unknownId === undefined) return migrations.filter(({ id }) => !completed.includes(id));
+  throw new ControllerError(
+    'newer_store',
+    `the store was written by a newer release (unknown migration "${unknownId}")`,
+    {
+      hint: 'run that release, or choose another store with --data or --database',
+    },
+  );
+}

@@ -1,29 +1,53 @@
 import { OfflineAgent, type Sha256 } from '@rolecall/protocol';
-import { defineWrite } from './commit.ts';
-import type { Database } from './database.ts';
+import { defineLookup } from './lookup.ts';
+import type { Reader } from './reader.ts';
+import { isIn, overwrite } from './sql.ts';
+import { defineStatement } from './statements.ts';
+import type { Transaction } from './transaction.ts';
+import { defineWrite } from './write.ts';
+
+const packageRows = defineLookup(
+  (reader, sites) =>
+    reader.query
+      .selectFrom('site_packages')
+      .selectAll()
+      .where(isIn(reader, 'site', sites)),
+  ({ site }) => site,
+);
 
 /** Returns the artifact containing the packages that the controller serves to a site's hosts. */
-export const packagesOf = (database: Database, site: string): Sha256 | undefined =>
-  database.get<{ sha256: Sha256 }>('SELECT sha256 FROM site_packages WHERE site = ?', site)?.sha256;
+export const packagesOf = async (reader: Reader, site: string): Promise<Sha256 | undefined> =>
+  (await packageRows(reader, site))[0]?.sha256;
 
-export const setPackages = defineWrite((database: Database, site: string, sha256: Sha256): void => {
-  database.run(
-    'INSERT INTO site_packages (site, sha256) VALUES (?, ?) ON CONFLICT (site) DO UPDATE SET sha256 = excluded.sha256',
-    site,
-    sha256,
-  );
-});
+export const setPackages = defineStatement(({ query }: Transaction, site: string, sha256: Sha256) =>
+  query
+    .insertInto('site_packages')
+    .values({ site, sha256 })
+    .onConflict(overwrite(['site'], ['sha256'])),
+);
 
 /** Records the imported agent, replacing any earlier import. */
-export const setImportedAgent = defineWrite((database: Database, agent: OfflineAgent): void => {
-  const { bundle, runtimes } = agent;
-  database.run('DELETE FROM imported_agent');
-  const insert = 'INSERT INTO imported_agent (sha256, role, detail) VALUES (?, ?, ?)';
-  database.run(insert, bundle.sha256, 'bundle', JSON.stringify(agent));
-  for (const { sha256 } of runtimes) database.run(insert, sha256, 'runtime', '');
+export const setImportedAgent = defineWrite(async ({ query }: Transaction, agent: OfflineAgent): Promise<void> => {
+  await query.deleteFrom('imported_agent').execute();
+  await query
+    .insertInto('imported_agent')
+    .values([
+      { sha256: agent.bundle.sha256, role: 'bundle', detail: JSON.stringify(agent) },
+      ...agent.runtimes.map(({ sha256 }) => ({ sha256, role: 'runtime', detail: '' })),
+    ])
+    .execute();
 });
 
-export function importedAgent(database: Database): OfflineAgent | undefined {
-  const row = database.get<{ detail: string }>("SELECT detail FROM imported_agent WHERE role = 'bundle'");
-  return row === undefined ? undefined : OfflineAgent.parse(JSON.parse(row.detail));
+const importedRows = defineLookup(
+  (reader, roles) =>
+    reader.query
+      .selectFrom('imported_agent')
+      .selectAll()
+      .where(isIn(reader, 'role', roles)),
+  ({ role }) => role,
+);
+
+export async function importedAgent(reader: Reader): Promise<OfflineAgent | undefined> {
+  const [row] = await importedRows(reader, 'bundle');
+  return row && OfflineAgent.parse(JSON.parse(row.detail));
 }

@@ -2,8 +2,9 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { damagedStore, restoreHint } from './damage.ts';
-import { Database } from './database.ts';
+import type { Database } from './database.ts';
 import { findDamage, findEmptyFile, NO_TABLES } from './integrity.ts';
+import { openSqlite } from './sqlite/engine.ts';
 
 /** A controller creates these after its store, so any one of them proves that a store existed. */
 const KEY_FILES = ['ca/ca.key', 'secrets.key', 'operator.token'];
@@ -18,16 +19,16 @@ const AUTHORITY_FILES = ['ca/ca.key', 'services-ca/signing'];
  * Verifies and opens the store in a data directory, or creates one if no controller has run there.
  * @throws ControllerError `damaged_store`, `missing_key`
  */
-export function openStore(data: string): Database {
+export async function openStore(data: string): Promise<Database> {
   const file = join(data, 'store.db');
   const keys = KEY_FILES.filter((name) => existsSync(join(data, name)));
   const damage = findDamage(file);
   const isNew = keys.length === 0 && (damage === NO_TABLES || findEmptyFile(file) !== undefined);
   if (damage !== undefined && !isNew) throw damagedStore(data, damage);
-  const database = new Database(file);
+  const database = await openSqlite(file);
   const missing = AUTHORITY_FILES.map((name) => join(data, name)).find((path) => !existsSync(path));
-  if (keys.length > 0 && missing !== undefined && database.get('SELECT 1 FROM identity') !== undefined) {
-    database.close();
+  if (keys.length > 0 && missing !== undefined && (await database.get('SELECT 1 FROM identity')) !== undefined) {
+    await database.close();
     throw new ControllerError('missing_key', `${missing} is missing, and enrolled hosts depend on it`, {
       hint: `Put the file back, or restore a backup. ${restoreHint(data)}`,
     });

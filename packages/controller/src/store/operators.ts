@@ -1,6 +1,9 @@
 import type { Access, Grant } from '@rolecall/protocol';
-import { defineWrite } from './commit.ts';
-import type { Database } from './database.ts';
+import { sql } from 'kysely';
+import type { Reader } from './reader.ts';
+import { orZero } from './sql.ts';
+import { defineConditional, defineStatement } from './statements.ts';
+import type { Transaction } from './transaction.ts';
 
 /** A stored operator token. Only the token's hash is stored. Times are in epoch milliseconds. */
 export interface StoredOperator {
@@ -16,8 +19,6 @@ export interface StoredOperator {
 
 type OperatorRow = Omit<StoredOperator, 'grants'> & { readonly grants: string | null };
 
-const COLUMNS = 'name, access, grants, created, expires, last_used AS lastUsed, revoked';
-
 /** A token stored without grants gets its access level on all hosts. */
 const asOperator = ({ grants, ...row }: OperatorRow): StoredOperator => ({
   ...row,
@@ -28,57 +29,55 @@ const asOperator = ({ grants, ...row }: OperatorRow): StoredOperator => ({
  * Adds an operator token. Names are never reused, even after revocation, so that each name in the audit log identifies
  * one operator.
  */
-export const addOperator = defineWrite(
+export const addOperator = defineStatement(
   (
-    database: Database,
+    { query }: Transaction,
     hash: string,
     { name, access, grants, created, expires }: Omit<StoredOperator, 'lastUsed' | 'revoked'>,
-  ): number =>
-    database.run(
-      'INSERT INTO operator_token (hash, name, access, grants, created, expires) VALUES (?, ?, ?, ?, ?, ?)',
-      hash,
-      name,
-      access,
-      JSON.stringify(grants),
-      created,
-      expires,
-    ),
+  ) =>
+    query.insertInto('operator_token').values({ hash, name, access, grants: JSON.stringify(grants), created, expires }),
 );
 
-const toOperator = (row: OperatorRow | undefined): StoredOperator | undefined =>
-  row === undefined ? undefined : asOperator(row);
+const selectOperators = ({ query }: Reader) =>
+  query
+    .selectFrom('operator_token')
+    .select(['name', 'access', 'grants', 'created', 'expires', 'last_used as lastUsed', 'revoked']);
 
-export const operatorOf = (database: Database, hash: string): StoredOperator | undefined =>
-  toOperator(database.get<OperatorRow>(`SELECT ${COLUMNS} FROM operator_token WHERE hash = ?`, hash));
+export async function operatorOf(reader: Reader, hash: string): Promise<StoredOperator | undefined> {
+  const row = await selectOperators(reader).where('hash', '=', hash).executeTakeFirst();
+  return row && asOperator(row);
+}
 
-export const operatorNamed = (database: Database, name: string): StoredOperator | undefined =>
-  toOperator(database.get<OperatorRow>(`SELECT ${COLUMNS} FROM operator_token WHERE name = ?`, name));
+export async function operatorNamed(reader: Reader, name: string): Promise<StoredOperator | undefined> {
+  const row = await selectOperators(reader).where('name', '=', name).executeTakeFirst();
+  return row && asOperator(row);
+}
 
-export const listOperators = (database: Database): readonly StoredOperator[] =>
-  database.all<OperatorRow>(`SELECT ${COLUMNS} FROM operator_token ORDER BY revoked IS NOT NULL, name`).map(asOperator);
+export const listOperators = async (reader: Reader): Promise<readonly StoredOperator[]> =>
+  (await selectOperators(reader).orderBy(sql`revoked IS NOT NULL`).orderBy('name').execute()).map(asOperator);
 
-export const setGrants = defineWrite(
-  (database: Database, name: string, access: Access, grants: readonly Grant[]): number =>
-    database.run(
-      'UPDATE operator_token SET access = ?, grants = ? WHERE name = ?',
-      access,
-      JSON.stringify(grants),
-      name,
-    ),
+export const setGrants = defineStatement(
+  ({ query }: Transaction, name: string, access: Access, grants: readonly Grant[]) =>
+    query
+      .updateTable('operator_token')
+      .set({ access, grants: JSON.stringify(grants) })
+      .where('name', '=', name),
 );
 
 /** Returns false if the token doesn't exist or is already revoked. */
-export const revokeOperator = defineWrite(
-  (database: Database, name: string): boolean =>
-    database.run('UPDATE operator_token SET revoked = ? WHERE name = ? AND revoked IS NULL', Date.now(), name) > 0,
+export const revokeOperator = defineConditional(({ query }: Transaction, name: string) =>
+  query
+    .updateTable('operator_token')
+    .set({ revoked: Date.now() })
+    .where('name', '=', name)
+    .where('revoked', 'is', null),
 );
 
 /** Updates the token's last-used time at most once a minute, to avoid a write on every call. */
-export const recordOperatorUse = defineWrite((database: Database, name: string, now: number): number =>
-  database.run(
-    'UPDATE operator_token SET last_used = ? WHERE name = ? AND coalesce(last_used, 0) < ?',
-    now,
-    name,
-    now - 60_000,
-  ),
+export const recordOperatorUse = defineStatement(({ query }: Transaction, name: string, now: number) =>
+  query
+    .updateTable('operator_token')
+    .set({ last_used: now })
+    .where('name', '=', name)
+    .where(orZero('last_used'), '<', now - 60_000),
 );

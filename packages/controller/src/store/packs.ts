@@ -1,45 +1,56 @@
 import type { PackRow, Sha256 } from '@rolecall/protocol';
-import { defineWrite } from './commit.ts';
-import type { Database } from './database.ts';
+import { defineLookup } from './lookup.ts';
+import type { Reader } from './reader.ts';
+import { isIn } from './sql.ts';
+import { defineStatement, numberFrom } from './statements.ts';
+import type { Transaction } from './transaction.ts';
 
-const COLUMNS = 'hash AS pack, kind, package, version, bytes, state, by, at';
+const selectPacks = ({ query }: Reader) =>
+  query.selectFrom('pack').select(['hash as pack', 'kind', 'package', 'version', 'bytes', 'state', 'by', 'at']);
 
 /** Returns all packs, most recently updated first. */
-export const listPacks = (database: Database): PackRow[] =>
-  database.all<PackRow>(`SELECT ${COLUMNS} FROM pack ORDER BY at DESC, hash`);
+export const listPacks = (reader: Reader): Promise<PackRow[]> =>
+  selectPacks(reader).orderBy('at', 'desc').orderBy('hash').execute();
 
-export const findPack = (database: Database, pack: Sha256): PackRow | undefined =>
-  database.get<PackRow>(`SELECT ${COLUMNS} FROM pack WHERE hash = ?`, pack);
+const packRows = defineLookup(
+  (reader, hashes) => selectPacks(reader).where(isIn(reader, 'hash', hashes)),
+  ({ pack }) => pack,
+);
+
+export const findPack = async (reader: Reader, pack: Sha256): Promise<PackRow | undefined> =>
+  (await packRows(reader, pack))[0];
 
 /** Returns the pack previously built from this source hash. */
-export const packMadeFrom = (database: Database, from: Sha256): Sha256 | undefined =>
-  database.get<{ hash: Sha256 }>('SELECT hash FROM pack WHERE made_from = ?', from)?.hash;
+export const packMadeFrom = async (reader: Reader, from: Sha256): Promise<Sha256 | undefined> =>
+  (await selectPacks(reader).where('made_from', '=', from).orderBy('hash').executeTakeFirst())?.pack;
 
 /** Records a pack that a site introduced. An existing pack keeps its approval state. */
-export const addPack = defineWrite(
-  (database: Database, from: Sha256, row: Omit<PackRow, 'state' | 'by' | 'at'>): number =>
-    database.run(
-      `INSERT INTO pack (hash, made_from, kind, package, version, bytes, state, at) VALUES (?, ?, ?, ?, ?, ?, 'asked', ?)
-       ON CONFLICT DO NOTHING`,
-      row.pack,
-      from,
-      row.kind,
-      row.package,
-      row.version,
-      row.bytes,
-      Date.now(),
-    ),
+export const addPack = defineStatement(
+  ({ query }: Transaction, from: Sha256, row: Omit<PackRow, 'state' | 'by' | 'at'>) =>
+    query
+      .insertInto('pack')
+      .values({
+        hash: row.pack,
+        made_from: from,
+        kind: row.kind,
+        package: row.package,
+        version: row.version,
+        bytes: row.bytes,
+        state: 'asked',
+        at: Date.now(),
+      })
+      .onConflict((conflict) => conflict.doNothing()),
 );
 
 /** Returns the timestamp for the next pack list. It always increases, even if the clock goes backwards. */
-export const nextListAt = (database: Database): number =>
-  Math.max(Date.now(), 1 + (database.get<{ at: number }>('SELECT at FROM pack_list')?.at ?? 0));
+export const nextListAt = async ({ query }: Reader): Promise<number> =>
+  Math.max(Date.now(), 1 + (await numberFrom(query.selectFrom('pack_list').select('at as value'))));
 
-export const recordPackList = defineWrite((database: Database, at: number): number =>
-  database.run('UPDATE pack_list SET at = ?', at),
+export const recordPackList = defineStatement(({ query }: Transaction, at: number) =>
+  query.updateTable('pack_list').set({ at }),
 );
 
-export const setPackState = defineWrite(
-  (database: Database, pack: Sha256, state: 'admitted' | 'revoked', by: string): number =>
-    database.run('UPDATE pack SET state = ?, by = ?, at = ? WHERE hash = ?', state, by, Date.now(), pack),
+export const setPackState = defineStatement(
+  ({ query }: Transaction, pack: Sha256, state: 'admitted' | 'revoked', by: string) =>
+    query.updateTable('pack').set({ state, by, at: Date.now() }).where('hash', '=', pack),
 );

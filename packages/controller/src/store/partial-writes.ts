@@ -1,7 +1,12 @@
 import type { InstanceId, RunId, Sha256 } from '@rolecall/protocol';
-import { defineWrite } from './commit.ts';
-import type { Database } from './database.ts';
-import { recordInstanceOwner } from './instance-owners.ts';
+import { sql } from 'kysely';
+import { addOwners } from './instance-owners.ts';
+import { instanceKey, matchInstances } from './instance-rows.ts';
+import { defineLookup } from './lookup.ts';
+import type { Reader } from './reader.ts';
+import { inChunks, isIn, overwrite } from './sql.ts';
+import type { Transaction } from './transaction.ts';
+import { defineBulkWrite } from './write.ts';
 
 /** A write by a run that has not succeeded for the instance, so the applied catalog does not describe it. */
 export interface PartialWrite {
@@ -21,83 +26,169 @@ type Key = Pick<PartialWrite, 'site' | 'instance' | 'run'>;
 export const anyResource = (run: RunId): string => `*${run}`;
 export const isAnyResource = (resource: string): boolean => resource.startsWith('*');
 
-const COLUMNS = 'site, instance, resource, done, catalog, run';
+const selectWrites = ({ query }: Reader, site: string) =>
+  query
+    .selectFrom('partial_write')
+    .selectAll()
+    .where('site', '=', site)
+    .orderBy('instance')
+    .orderBy('resource')
+    .orderBy('done');
 
-export const partialWrites = (database: Database, site: string, instance?: InstanceId): readonly PartialWrite[] =>
-  instance === undefined
-    ? database.all(`SELECT ${COLUMNS} FROM partial_write WHERE site = ?`, site)
-    : database.all(`SELECT ${COLUMNS} FROM partial_write WHERE site = ? AND instance = ?`, site, instance);
+const writeRows = defineLookup(
+  (reader, instances, site) => selectWrites(reader, site).where(isIn(reader, 'instance', instances)),
+  ({ instance }) => instance,
+);
+
+const savedRows = defineLookup(
+  (reader, instances, run) =>
+    reader.query
+      .selectFrom('partial_write_before')
+      .select(['instance', 'resource', 'done', 'catalog', 'written_by as run'])
+      .where('partial_write_before.run', '=', run as RunId)
+      .where(isIn(reader, 'instance', instances)),
+  ({ instance }) => instance,
+);
+
+export const partialWrites = (reader: Reader, site: string, instance?: InstanceId): Promise<readonly PartialWrite[]> =>
+  instance === undefined ? selectWrites(reader, site).execute() : writeRows(reader, instance, site);
 
 /**
  * Records that a catalog was sent to its host, and saves the earlier partial writes in case this run is rolled back.
  */
-export const beginWrites = defineWrite((database: Database, write: Omit<PartialWrite, 'resource' | 'done'>): void => {
-  database.run(
-    `INSERT OR IGNORE INTO partial_write_before (run, instance, resource, done, catalog, written_by)
-     SELECT ?1, instance, resource, done, catalog, run FROM partial_write WHERE site = ?2 AND instance = ?3 AND run <> ?1`,
-    ...[write.run, write.site, write.instance],
-  );
-  recordWrite({ ...write, resource: anyResource(write.run), done: 0 }).applyTo(database);
-});
-
-export const recordWrite = defineWrite(
-  (database: Database, { site, instance, resource, done, catalog, run }: PartialWrite): void => {
-    if (done === 1) dropUnconfirmed(database, site, instance, resource);
-    database.run(
-      `INSERT OR REPLACE INTO partial_write (${COLUMNS}) VALUES (?, ?, ?, ?, ?, ?)`,
-      ...[site, instance, resource, done, catalog, run],
+export const beginWrites = defineBulkWrite(
+  { key: ({ instance }: Omit<PartialWrite, 'resource' | 'done'>) => instanceKey(instance) },
+  async (transaction, calls) => {
+    const earlier = calls.map(async ([{ site, instance, run }]) =>
+      (await writeRows(transaction, instance, site))
+        .filter((write) => write.run !== run)
+        .map(({ site: _, ...write }) => ({ ...write, run, written_by: write.run })),
+    );
+    await inChunks((await Promise.all(earlier)).flat(), (chunk) =>
+      transaction.query
+        .insertInto('partial_write_before')
+        .values(chunk)
+        .onConflict((conflict) => conflict.doNothing()),
+    );
+    await putWrites(
+      transaction,
+      calls.map(([write]) => ({ ...write, resource: anyResource(write.run), done: 0 })),
     );
   },
 );
 
-/** Records that the host has reported all of its writes. */
-export const endWrites = defineWrite((database: Database, { site, instance, run }: Key): number =>
-  dropUnconfirmed(database, site, instance, anyResource(run)),
+export const recordWrite = defineBulkWrite(
+  { key: ({ instance }: PartialWrite) => instanceKey(instance), repeats: true },
+  async (transaction, calls) => {
+    const latest = new Map<string, PartialWrite>();
+    for (const [write] of calls) {
+      const key = `${write.site} ${write.instance} ${write.resource}`;
+      if (write.done === 1) latest.delete(`0 ${key}`);
+      latest.set(`${write.done} ${key}`, write);
+    }
+    const writes = [...latest.values()];
+    await dropUnconfirmed(
+      transaction,
+      writes.filter(({ done }) => done === 1),
+    );
+    await putWrites(transaction, writes);
+  },
 );
 
-const dropUnconfirmed = (database: Database, site: string, instance: InstanceId, resource: string): number =>
-  database.run(
-    'DELETE FROM partial_write WHERE site = ? AND instance = ? AND resource = ? AND done = 0',
-    ...[site, instance, resource],
-  );
+/** Records that the host has reported all of its writes. */
+export const endWrites = defineBulkWrite({ key: ({ instance }: Key) => instanceKey(instance) }, (transaction, calls) =>
+  dropUnconfirmed(
+    transaction,
+    calls.map(([key]) => ({ ...key, resource: anyResource(key.run) })),
+  ),
+);
 
-export const clearWrites = (database: Database, site: string, instance: InstanceId): number =>
-  database.run('DELETE FROM partial_write WHERE site = ? AND instance = ?', site, instance);
+async function putWrites({ query }: Transaction, writes: readonly PartialWrite[]): Promise<void> {
+  const rows = writes.map(({ site, instance, resource, done, catalog, run }) => ({
+    site,
+    instance,
+    resource,
+    done,
+    catalog,
+    run,
+  }));
+  await inChunks(rows, (chunk) =>
+    query
+      .insertInto('partial_write')
+      .values(chunk)
+      .onConflict(overwrite(['site', 'instance', 'resource', 'done'], ['catalog', 'run'])),
+  );
+}
+
+async function dropUnconfirmed(
+  transaction: Transaction,
+  writes: readonly Pick<PartialWrite, 'site' | 'instance' | 'resource'>[],
+): Promise<void> {
+  const names = writes.map(({ site, instance, resource }) => `${site} ${instance} ${resource}`.toWellFormed());
+  for (const matches of matchInstances(transaction, writes))
+    await transaction.query
+      .deleteFrom('partial_write')
+      .where(matches)
+      .where('done', '=', 0)
+      .where(isIn(transaction, sql`(site || ' ' || instance || ' ' || resource)`, names))
+      .execute();
+}
 
 /** Returns the catalog from which an earlier failed run wrote the resource before `run` began, if any. */
-export const writtenBefore = (database: Database, { instance, run }: Key, resource: string) =>
-  database.get<Pick<PartialWrite, 'catalog'>>(
-    'SELECT catalog FROM partial_write_before WHERE run = ? AND instance = ? AND resource = ? AND done = 1',
-    ...[run, instance, resource],
-  );
+export async function writtenBefore(
+  reader: Reader,
+  { instance, run }: Key,
+  resource: string,
+): Promise<Pick<PartialWrite, 'catalog'> | undefined> {
+  const write = (await savedRows(reader, instance, run)).find((row) => row.resource === resource && row.done === 1);
+  return write && { catalog: write.catalog };
+}
 
 const byInstance = (rows: readonly Pick<PartialWrite, 'instance' | 'run'>[]): ReadonlyMap<InstanceId, RunId> =>
   new Map(rows.map(({ instance, run }) => [instance, run]));
 
 /** Returns the latest run that left partial writes on each of a site's instances. */
-export const lastWriters = (database: Database, site: string): ReadonlyMap<InstanceId, RunId> =>
+export const lastWriters = async ({ query }: Reader, site: string): Promise<ReadonlyMap<InstanceId, RunId>> =>
   byInstance(
-    database.all(
-      'SELECT instance, run FROM partial_write JOIN run ON id = run WHERE partial_write.site = ? ORDER BY started',
-      site,
-    ),
+    await query
+      .selectFrom('partial_write')
+      .innerJoin('run', 'run.id', 'partial_write.run')
+      .select(['instance', 'id as run'])
+      .where('partial_write.site', '=', site)
+      .orderBy('started')
+      .orderBy('id')
+      .orderBy('instance')
+      .execute(),
   );
 
 /** Like `lastWriters`, at the time when `run` began. */
-export const writersBefore = (database: Database, run: RunId): ReadonlyMap<InstanceId, RunId> =>
+export const writersBefore = async ({ query }: Reader, run: RunId): Promise<ReadonlyMap<InstanceId, RunId>> =>
   byInstance(
-    database.all(
-      'SELECT instance, id AS run FROM partial_write_before JOIN run ON id = written_by WHERE run = ? ORDER BY started',
-      run,
-    ),
+    await query
+      .selectFrom('partial_write_before')
+      .innerJoin('run', 'run.id', 'written_by')
+      .select(['instance', 'id as run'])
+      .where('partial_write_before.run', '=', run)
+      .orderBy('started')
+      .orderBy('id')
+      .orderBy('instance')
+      .execute(),
   );
 
 /** Restores the partial writes that the instance had before `run`. Call it when `run` is rolled back. */
-export const restoreWrites = defineWrite((database: Database, { site, instance, run }: Key): void => {
-  const restored = database.run(
-    `INSERT OR REPLACE INTO partial_write (${COLUMNS})
-     SELECT ?, instance, resource, done, catalog, written_by FROM partial_write_before WHERE run = ? AND instance = ?`,
-    ...[site, run, instance],
-  );
-  if (restored > 0) recordInstanceOwner({ instance, site, run }).applyTo(database);
-});
+export const restoreWrites = defineBulkWrite(
+  { key: ({ instance }: Key) => instanceKey(instance) },
+  async (transaction, calls) => {
+    const saved = await Promise.all(
+      calls.map(async ([key]) => ({ ...key, writes: await savedRows(transaction, key.instance, key.run) })),
+    );
+    await putWrites(
+      transaction,
+      saved.flatMap(({ site, writes }) => writes.map((write) => ({ ...write, site }))),
+    );
+    await addOwners(
+      transaction,
+      saved.filter(({ writes }) => writes.length > 0),
+    );
+  },
+);

@@ -1,21 +1,34 @@
-import type { RunId } from '@rolecall/protocol';
-import { defineWrite } from './commit.ts';
+import type { HostName, RunId } from '@rolecall/protocol';
+import { sql } from 'kysely';
+import { roundUp } from './column-values.ts';
 import type { Database } from './database.ts';
+import { tableNames } from './introspection.ts';
+import type { Reader } from './reader.ts';
+import { countChanges, isIn, orZero, textBefore } from './sql.ts';
+import { defineStatement, deleteIn, pluck } from './statements.ts';
+import type { Transaction } from './transaction.ts';
+import { defineBulkWrite, defineWrite } from './write.ts';
 
 // Each function that takes a `limit` deletes one batch, and returns 0 when nothing is left.
 
 /** Deletes a finished run together with its changes and approval. Returns the number of events deleted. */
-export const dropRun = defineWrite((database: Database, run: RunId): number => {
-  database.run('DELETE FROM changed_host WHERE change IN (SELECT id FROM made_change WHERE run = ?)', run);
-  const texts = database.all<{ text: number }>('DELETE FROM made_change WHERE run = ? RETURNING text', run);
-  for (const { text } of texts)
-    database.run(
-      'DELETE FROM change_text WHERE id = ?1 AND NOT EXISTS (SELECT 1 FROM made_change WHERE text = ?1)',
-      text,
-    );
-  database.run('DELETE FROM approval WHERE plan = ?', run);
-  const events = database.run('DELETE FROM run_event WHERE run = ?', run);
-  database.run('DELETE FROM run WHERE id = ?', run);
+export const dropRun = defineWrite(async (transaction: Transaction, run: RunId): Promise<number> => {
+  const { query } = transaction;
+  await query
+    .deleteFrom('changed_host')
+    .where('change', 'in', query.selectFrom('made_change').select('id').where('run', '=', run))
+    .execute();
+  const texts = await pluck('text', query.deleteFrom('made_change').where('run', '=', run).returning('text'));
+  await query
+    .deleteFrom('change_text')
+    .where(isIn(transaction, 'id', texts))
+    .where(({ not, exists, selectFrom }) =>
+      not(exists(selectFrom('made_change').select('text').whereRef('text', '=', 'change_text.id'))),
+    )
+    .execute();
+  await query.deleteFrom('approval').where('plan', '=', run).execute();
+  const events = await countChanges(transaction, query.deleteFrom('run_event').where('run', '=', run));
+  await query.deleteFrom('run').where('id', '=', run).execute();
   return events;
 });
 
@@ -24,74 +37,122 @@ export const dropRun = defineWrite((database: Database, run: RunId): number => {
  * `before`.
  */
 export const streamsAfter = (
-  database: Database,
+  reader: Reader,
   key: number,
   before: number,
   limit: number,
-): readonly { readonly key: number; readonly bytes: number; readonly expired: 0 | 1 }[] =>
-  database.all(
-    `SELECT key, bytes,
-       coalesce((SELECT at FROM output_chunk WHERE output_chunk.stream = key ORDER BY offset DESC LIMIT 1), 0) < ?2
-       AND NOT EXISTS (SELECT 1 FROM command WHERE id = of AND ended IS NULL)
-       AND NOT EXISTS (SELECT 1 FROM run WHERE id = substr(of, 1, instr(of, '/') - 1) AND finished IS NULL) AS expired
-     FROM output_stream WHERE key > ?1 ORDER BY key LIMIT ?3`,
-    ...[key, before, limit],
-  );
+): Promise<readonly { readonly key: number; readonly bytes: number; readonly expired: 0 | 1 }[]> =>
+  reader.query
+    .selectFrom('output_stream')
+    .select(['key', 'bytes'])
+    .select(({ eb, and, not, exists, selectFrom }) => {
+      const lastOutput = selectFrom('output_chunk')
+        .select('at')
+        .whereRef('output_chunk.stream', '=', 'key')
+        .orderBy('offset', 'desc')
+        .limit(1);
+      const openCommand = selectFrom('command').select('id').whereRef('id', '=', 'of').where('ended', 'is', null);
+      const openRun = selectFrom('run')
+        .select('id')
+        .whereRef('id', '=', textBefore(reader, 'of', '/'))
+        .where('finished', 'is', null);
+      return and([eb(orZero(lastOutput), '<', roundUp(before)), not(exists(openCommand)), not(exists(openRun))])
+        .$castTo<0 | 1>()
+        .as('expired');
+    })
+    .where('key', '>', key)
+    .orderBy('key')
+    .limit(limit)
+    .execute();
 
-export const dropStream = defineWrite((database: Database, key: number): void => {
-  database.run('DELETE FROM output_chunk WHERE stream = ?', key);
-  database.run('DELETE FROM output_stream WHERE key = ?', key);
+export const dropStream = defineBulkWrite({ key: (key: number) => `stream ${key}` }, async (transaction, calls) => {
+  await deleteIn(transaction, 'output_chunk', 'stream', calls.flat());
+  await deleteIn(transaction, 'output_stream', 'key', calls.flat());
 });
 
 /**
  * Deletes ad-hoc commands and terminal sessions that ended before the cutoff. Commands on a revoked host never report
  * their end, so the revocation time is used.
  */
-export const dropCommands = defineWrite((database: Database, before: number, limit: number): number => {
-  const commands = database.all<{ id: string }>(
-    `SELECT id FROM command WHERE ended < ?1
-       OR (ended IS NULL AND host IN (SELECT name FROM host WHERE revoked < ?1)) LIMIT ?2`,
-    ...[before, limit],
-  );
-  for (const { id } of commands) {
-    database.run('DELETE FROM shell_size WHERE shell = ?', id);
-    database.run('DELETE FROM shell WHERE id = ?', id);
-    database.run('DELETE FROM command WHERE id = ?', id);
-  }
-  return commands.length;
-});
-
-/** Deletes enrollment tokens that expired before the cutoff. */
-export const dropEnrollTokens = defineWrite((database: Database, before: number, limit: number): number => {
-  const tokens = database.all<{ id: string }>('SELECT id FROM enroll_token WHERE expires < ? LIMIT ?', before, limit);
-  for (const { id } of tokens) {
-    database.run('DELETE FROM enroll_use WHERE token = ?', id);
-    database.run('DELETE FROM enroll_token WHERE id = ?', id);
-  }
-  return tokens.length;
-});
-
-/** Deletes drill results older than the cutoff whose backup has been removed. */
-export const dropDrills = defineWrite((database: Database, before: number): number =>
-  database.run('DELETE FROM drill WHERE at < ? AND backup NOT IN (SELECT sha256 FROM artifact)', before),
+export const dropCommands = defineWrite(
+  async (transaction: Transaction, before: number, limit: number): Promise<number> => {
+    const cutoff = roundUp(before);
+    const revoked = transaction.query
+      .selectFrom('host')
+      .select('name')
+      .where('revoked', '<', cutoff)
+      .$narrowType<{ name: HostName }>();
+    const ids = await pluck(
+      'id',
+      transaction.query
+        .selectFrom('command')
+        .select('id')
+        .where((eb) => eb('ended', '<', cutoff).or(eb('ended', 'is', null).and('host', 'in', revoked)))
+        .limit(limit),
+    );
+    await deleteIn(transaction, 'shell_size', 'shell', ids);
+    await deleteIn(transaction, 'shell', 'id', ids);
+    await deleteIn(transaction, 'command', 'id', ids);
+    return ids.length;
+  },
 );
 
-/** Releases up to `limit` free pages to the file system. Stores created by earlier releases can only reuse them. */
-export const releasePages = defineWrite((database: Database, limit: number): number => {
-  const before = freePages(database);
-  database.exec(`PRAGMA incremental_vacuum(${limit})`);
-  return before - freePages(database);
+/** Deletes enrollment tokens that expired before the cutoff. */
+export const dropEnrollTokens = defineWrite(
+  async (transaction: Transaction, before: number, limit: number): Promise<number> => {
+    const ids = await pluck(
+      'id',
+      transaction.query.selectFrom('enroll_token').select('id').where('expires', '<', roundUp(before)).limit(limit),
+    );
+    await deleteIn(transaction, 'enroll_use', 'token', ids);
+    await deleteIn(transaction, 'enroll_token', 'id', ids);
+    return ids.length;
+  },
+);
+
+/** Deletes drill results older than the cutoff whose backup has been removed. */
+export const dropDrills = defineStatement(({ query }: Transaction, before: number) =>
+  query
+    .deleteFrom('drill')
+    .where('at', '<', roundUp(before))
+    .where('backup', 'not in', query.selectFrom('artifact').select('sha256')),
+);
+
+/**
+ * Releases up to `limit` free pages to the file system. Stores created by earlier releases can only reuse them. On
+ * PostgreSQL, this is left to autovacuum.
+ */
+export const releasePages = defineWrite(async (transaction: Transaction, limit: number): Promise<number> => {
+  if (transaction.dialect === 'postgres') return 0;
+  const before = await freePages(transaction);
+  await transaction.run(`PRAGMA incremental_vacuum(${limit})`);
+  return before - (await freePages(transaction));
 });
 
-/** Compacts the store and enables incremental vacuuming. The controller must be stopped. */
-export const vacuum = (database: Database): void => database.exec('PRAGMA auto_vacuum = INCREMENTAL; VACUUM');
-
-/** Returns the size of the store and of its unused part, in bytes. */
-export function storeSize(database: Database): { readonly bytes: number; readonly freeBytes: number } {
-  const pageSize = pragma(database, 'page_size');
-  return { bytes: pragma(database, 'page_count') * pageSize, freeBytes: freePages(database) * pageSize };
+/**
+ * On SQLite, compacts the store and enables incremental vacuuming. The controller must be stopped. On PostgreSQL, makes
+ * the space of deleted rows reusable without locking any table.
+ */
+export async function vacuum(database: Database): Promise<void> {
+  if (database.dialect === 'postgres') {
+    for (const table of await tableNames(database)) await sql`VACUUM ANALYZE ${sql.id(table)}`.execute(database.query);
+    return;
+  }
+  await database.run('PRAGMA auto_vacuum = INCREMENTAL');
+  await database.run('VACUUM');
 }
 
-const freePages = (database: Database): number => pragma(database, 'freelist_count');
-const pragma = (database: Database, name: string): number =>
-  database.get<Record<string, number>>(`PRAGMA ${name}`)?.[name] ?? 0;
+/** Returns the size of the store and of the part that `vacuum` would release, in bytes. On PostgreSQL, it releases none. */
+export async function storeSize(reader: Reader): Promise<{ readonly bytes: number; readonly freeBytes: number }> {
+  if (reader.dialect === 'postgres') {
+    const row = await reader.get<{ bytes: number }>('SELECT pg_database_size(current_database()) AS bytes');
+    return { bytes: row?.bytes ?? 0, freeBytes: 0 };
+  }
+  const pageSize = await pragma(reader, 'page_size');
+  return { bytes: (await pragma(reader, 'page_count')) * pageSize, freeBytes: (await freePages(reader)) * pageSize };
+}
+
+const freePages = (reader: Reader): Promise<number> => pragma(reader, 'freelist_count');
+
+const pragma = async (reader: Reader, name: string): Promise<number> =>
+  (await reader.get<Record<string, number>>(`PRAGMA ${name}`))?.[name] ?? 0;

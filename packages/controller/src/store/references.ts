@@ -1,5 +1,12 @@
 import type { InstanceId, RunEventOf, RunId, Sha256 } from '@rolecall/protocol';
-import type { Database } from './database.ts';
+import { type NotNull, sql } from 'kysely';
+import { roundDown, roundUp } from './column-values.ts';
+import { unappliedOwners } from './instance-owners.ts';
+import { CLUSTER_TABLES, primaryKeyOf, tableNames } from './introspection.ts';
+import type { Reader } from './reader.ts';
+import { graphNodes, instancesEndedAs, runsWithCreated } from './run-event-queries.ts';
+import { isAfterRow } from './sql.ts';
+import { inPages, pluck } from './statements.ts';
 
 /**
  * Tables that hold history, caches or data unrelated to runs. Every other table counts as state, and the runs and blobs
@@ -11,6 +18,7 @@ const NOT_STATE: ReadonlySet<string> = new Set([
   ...['small_blob', 'delta_blob', 'delta_base', 'unused_blob', 'evaluation', 'evaluation_cache'],
   ...['facts', 'details', 'fact_index', 'fact_change', 'fact_difference', 'host_difference', 'host_history'],
   ...['package', 'package_set', 'package_in_set', 'host_packages', 'secret', 'enroll_token', 'enroll_use'],
+  ...CLUSTER_TABLES,
   // Only some rows of these count: see `runsInUse` and `isGrantedOrNamed`.
   ...['approval', 'instance_owner', 'blob_grant', 'catalog_artifact'],
 ]);
@@ -18,16 +26,31 @@ const NOT_STATE: ReadonlySet<string> = new Set([
 /** Columns that reference the run that owns the row. The row is deleted with that run, and doesn't keep it alive. */
 const OWNING_RUN: ReadonlySet<string> = new Set(['partial_write_before.run']);
 
-export const stateTables = (database: Database): readonly string[] =>
-  database
-    .all<{ name: string }>("SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT LIKE 'sqlite%'")
-    .flatMap(({ name }) => (NOT_STATE.has(name) ? [] : [name]));
+const ROWS_PER_PAGE = 5_000;
+
+export const stateTables = async (reader: Reader): Promise<readonly string[]> =>
+  (await tableNames(reader)).filter((name) => !NOT_STATE.has(name));
 
 /** Yields every text value of a table. */
-export function* textsOf(database: Database, table: string): Iterable<string> {
-  for (const row of database.each(`SELECT * FROM "${table}"`)) {
-    for (const [column, value] of Object.entries(row))
-      if (typeof value === 'string' && !OWNING_RUN.has(`${table}.${column}`)) yield value;
+export async function* textsOf(reader: Reader, table: string): AsyncGenerator<string> {
+  const key = await primaryKeyOf(reader, table);
+  const rows = reader.query.selectFrom(sql<Record<string, unknown>>`${sql.id(table)}`.as('state')).selectAll();
+  const sorted = key.reduce((select, column) => select.orderBy(sql.id(column)), rows);
+  // The state tables without a primary key have only a few rows.
+  const pages =
+    key.length === 0
+      ? [await rows.execute()]
+      : inPages(sorted, ROWS_PER_PAGE, (last) =>
+          isAfterRow(Object.fromEntries(key.map((column) => [column, last[column]]))),
+        );
+  for await (const page of pages) {
+    const cells = page.flatMap((row) => Object.entries(row));
+    // Most values repeat from row to row.
+    yield* new Set(
+      cells.flatMap(([column, value]) =>
+        typeof value === 'string' && !OWNING_RUN.has(`${table}.${column}`) ? value : [],
+      ),
+    );
   }
 }
 
@@ -39,16 +62,18 @@ export interface EventText {
 
 /** Returns the next events of all runs, unparsed. */
 export const eventTextsAfter = (
-  database: Database,
+  { query }: Reader,
   { run, seq }: Omit<EventText, 'body'>,
   limit: number,
-): readonly EventText[] =>
-  database.all(
-    'SELECT run, seq, body FROM run_event WHERE (run, seq) > (?, ?) ORDER BY run, seq LIMIT ?',
-    run,
-    seq,
-    limit,
-  );
+): Promise<readonly EventText[]> =>
+  query
+    .selectFrom('run_event')
+    .select(['run', 'seq', 'body'])
+    .where(isAfterRow({ run, seq }))
+    .orderBy('run')
+    .orderBy('seq')
+    .limit(limit)
+    .execute();
 
 /** The fields of a run that pruning reads. */
 export interface RunSummary extends Pick<RunEventOf<'created'>, 'run' | 'site' | 'mode' | 'operator' | 'term'> {
@@ -65,57 +90,49 @@ export interface RunSummary extends Pick<RunEventOf<'created'>, 'run' | 'site' |
 }
 
 /** Returns the next page of runs, ordered by start time. */
-export const runSummariesAfter = (
-  database: Database,
+export async function runSummariesAfter(
+  reader: Reader,
   { started, run }: { readonly started: number; readonly run: string },
   limit: number,
-): readonly RunSummary[] =>
-  database.all(
-    `SELECT id AS run, site, mode, operator, started, finished, outcome, body ->> 'term' AS term, body ->> 'bundle' AS bundle,
-       body ->> 'plan' AS plan, body ->> 'resumes' AS resumes, body ->> '$.intent.is' AS intent,
-       body ->> '$.intent.run' AS undoes, body ->> '$.intent.ticket' AS ticket
-     FROM run CROSS JOIN run_event ON run_event.run = id AND seq = 1
-     WHERE (started, id) > (?, ?) ORDER BY started, id LIMIT ?`,
-    ...[started, run, limit],
-  );
+): Promise<readonly RunSummary[]> {
+  const rows = await runsWithCreated(reader)
+    .select(['id as run', 'site', 'mode', 'operator', 'started', 'finished', 'outcome', 'body'])
+    .where(isAfterRow({ started: roundDown(started), id: run }))
+    .orderBy('started')
+    .orderBy('id')
+    .limit(limit)
+    .execute();
+  return rows.map(({ body, ...row }) => {
+    const { term, bundle, plan = null, resumes = null, intent } = JSON.parse(body) as RunEventOf<'created'>;
+    const { run: undoes = null, ticket = null } = intent as { run?: RunId; ticket?: string };
+    return { ...row, term, bundle, plan, resumes, intent: intent.is, undoes, ticket };
+  });
+}
 
 /**
  * Returns the runs of approvals that expire after `after`, and the runs that dispatched an instance that never came up.
  */
-export const runsInUse = (database: Database, after: number): readonly RunId[] =>
-  database
-    .all<{ run: RunId }>(
-      `SELECT plan AS run FROM approval WHERE ends >= ?1
-       UNION SELECT run FROM approval WHERE ends >= ?1 AND run IS NOT NULL
-       UNION SELECT run FROM instance_owner AS owner WHERE NOT EXISTS (
-         SELECT 1 FROM applied WHERE applied.site = owner.site AND applied.instance = owner.instance)`,
-      after,
-    )
-    .map(({ run }) => run);
+export function runsInUse(reader: Reader, after: number): Promise<readonly RunId[]> {
+  const approvals = reader.query.selectFrom('approval').where('ends', '>=', roundUp(after));
+  return pluck(
+    'run',
+    approvals
+      .select('plan as run')
+      .union(approvals.select('run').where('run', 'is not', null).$narrowType<{ run: NotNull }>())
+      .union(unappliedOwners(reader).select('run'))
+      .orderBy('run'),
+  );
+}
 
 /** Returns the versions of all artifacts. The version of a cluster's backup is the ticket of the recipe that made it. */
-export const artifactVersions = (database: Database): ReadonlySet<string | null> =>
+export const artifactVersions = async ({ query }: Reader): Promise<ReadonlySet<string | null>> =>
   new Set(
-    database
-      .all<{ version: string }>('SELECT DISTINCT version FROM artifact WHERE version IS NOT NULL')
-      .map(({ version }) => version),
+    await pluck('version', query.selectFrom('artifact').select('version').distinct().where('version', 'is not', null)),
   );
 
 /** Returns every instance and job in the graph of a run. */
-export const nodesOfRun = (database: Database, run: RunId): readonly InstanceId[] =>
-  database
-    .all<{ instance: InstanceId }>(
-      `SELECT node.value ->> 'instance' AS instance FROM run_event, json_each(run_event.body, '$.instances') AS node
-       WHERE run = ? AND run_event.body ->> 'event' = 'graph'`,
-      run,
-    )
-    .map(({ instance }) => instance);
+export const nodesOfRun = async (reader: Reader, run: RunId): Promise<readonly InstanceId[]> =>
+  (await graphNodes(reader, run)).map(({ instance }) => instance);
 
-export const succeededInRun = (database: Database, run: RunId): readonly InstanceId[] =>
-  database
-    .all<{ instance: InstanceId }>(
-      `SELECT body ->> 'instance' AS instance FROM run_event
-       WHERE run = ? AND body ->> 'event' = 'ended' AND body ->> 'outcome' IN ('ok', 'changed')`,
-      run,
-    )
-    .map(({ instance }) => instance);
+export const succeededInRun = async (reader: Reader, run: RunId): Promise<readonly InstanceId[]> =>
+  (await instancesEndedAs(reader, run, ['ok', 'changed'])).map(({ instance }) => instance);

@@ -9,12 +9,13 @@ import { appliedOf } from './applied.ts';
 import { appliedStates } from './applied-state.ts';
 import { Audit } from './audit-log/audit.ts';
 import { clusterRecord } from './cluster-records.ts';
-import { Database } from './database.ts';
+import type { Database } from './database.ts';
 import { factsOf } from './facts.ts';
 import { listHosts } from './hosts.ts';
 import { operatorNamed } from './operators.ts';
 import { createdOf, eventsOf, listRuns } from './runs.ts';
 import { currentSecrets } from './secrets.ts';
+import { openSqlite } from './sqlite/engine.ts';
 import { openTokens } from './tokens.ts';
 
 /** Opens a store that an earlier release wrote, and checks that every table still has its rows. */
@@ -28,7 +29,7 @@ async function withStore(
   const before = new DatabaseSync(file);
   before.exec(dump);
   before.close();
-  const database = new Database(file);
+  const database = await openSqlite(file);
   try {
     const written = [...dump.matchAll(/^INSERT INTO "(\w+)"/gm)].map(([, table = '']) => table);
     // Evaluations are a cache, which is rebuilt.
@@ -36,14 +37,14 @@ async function withStore(
       written.filter((name) => name !== 'evaluation'),
       (name) => name,
     )) {
-      const count = database.get<{ n: number }>(`SELECT count(*) AS n FROM "${table}"`)?.n ?? 0;
+      const count = (await database.get<{ n: number }>(`SELECT count(*) AS n FROM "${table}"`))?.n ?? 0;
       expect({ table, isWhole: count >= rows.length }).toEqual({ table, isWhole: true });
     }
-    for (const { run } of listRuns(database, 9))
-      for (const { body } of eventsOf(database, run)) expect(RunEvent.safeParse(body).error).toBeUndefined();
+    for (const { run } of await listRuns(database, 9))
+      for (const { body } of await eventsOf(database, run)) expect(RunEvent.safeParse(body).error).toBeUndefined();
     await check(database, directory);
   } finally {
-    database.close();
+    await database.close();
     rmSync(directory, { recursive: true });
   }
 }
@@ -52,32 +53,38 @@ async function withStore(
 test('opens a store written by release 0.1.0 without losing data', () =>
   withStore('0.1.0', async (database) => {
     expect(listHosts(database).map(({ name }) => name)).toEqual(['a', 'b', 'c', 'd']);
-    expect(listRuns(database, 9).map(({ mode, outcome }) => [mode, outcome])).toEqual([
+    expect((await listRuns(database, 9)).map(({ mode, outcome }) => [mode, outcome])).toEqual([
       ['apply', 'changed'],
       ['plan', 'changed'],
     ]);
-    expect(appliedOf(database, 'fleet').size).toBe(6);
-    const [apply] = listRuns(database, 1);
-    const version = { sourceRun: apply?.run, bundle: apply && createdOf(database, apply.run)?.bundle, mismatch: 0 };
-    expect(appliedStates(database, 'fleet')).toEqual(Array(6).fill(expect.objectContaining(version)));
+    expect((await appliedOf(database, 'fleet')).size).toBe(6);
+    const [apply] = await listRuns(database, 1);
+    const version = {
+      sourceRun: apply?.run,
+      bundle: apply && (await createdOf(database, apply.run))?.bundle,
+      mismatch: 0,
+    };
+    expect(await appliedStates(database, 'fleet')).toEqual(Array(6).fill(expect.objectContaining(version)));
     expect(await driftOf(database)).toMatchObject([{ site: 'fleet', checked: null, unknown: [], drifted: [] }]);
-    expect(clusterRecord(database, 'fleet', 'store')).toMatchObject({ formed: true });
-    expect(factsOf(database, 'a' as never)?.facts).toMatchObject({ hostname: 'a' });
-    expect(currentSecrets(database).map(({ name }) => name)).toEqual(['store/password']);
-    expect(operatorNamed(database, 'ops')).toMatchObject({ access: 'operate', revoked: null });
-    expect(openTokens(database, 0)).toMatchObject([{ labels: { tier: 'web' }, usesLeft: 3 }]);
+    expect(await clusterRecord(database, 'fleet', 'store')).toMatchObject({ formed: true });
+    expect((await factsOf(database, 'a' as never))?.facts).toMatchObject({ hostname: 'a' });
+    expect((await currentSecrets(database)).map(({ name }) => name)).toEqual(['store/password']);
+    expect(await operatorNamed(database, 'ops')).toMatchObject({ access: 'operate', revoked: null });
+    expect(await openTokens(database, 0)).toMatchObject([{ labels: { tier: 'web' }, usesLeft: 3 }]);
     expect(await new Audit(database).verify()).toMatchObject({ rows: 2, broken: null });
   }));
 
 // Written by commit 959e3e63: an apply on four hosts, and then another version with `--limit a`.
 test('opens a format 2 store without losing data, and each host keeps its applied version', () =>
   withStore('format-2', async (database, directory) => {
-    const [limited, whole] = listRuns(database, 9)
-      .filter(({ mode }) => mode === 'apply')
-      .map(({ run }) => createdOf(database, run)?.bundle);
+    const [limited, whole] = await Promise.all(
+      (await listRuns(database, 9))
+        .filter(({ mode }) => mode === 'apply')
+        .map(async ({ run }) => (await createdOf(database, run))?.bundle),
+    );
     expect(limited).not.toBe(whole);
     expect(
-      Object.fromEntries(appliedStates(database, 'fleet').map(({ instance, bundle }) => [instance, bundle])),
+      Object.fromEntries((await appliedStates(database, 'fleet')).map(({ instance, bundle }) => [instance, bundle])),
     ).toEqual({
       'store@a': limited,
       'page@a': limited,
@@ -87,8 +94,8 @@ test('opens a format 2 store without losing data, and each host keeps its applie
       'lone@d': whole,
     });
     const blobs = new Blobs(database, join(directory, 'blobs'));
-    for (const { instance, catalog } of appliedStates(database, 'fleet')) {
-      expect(JSON.parse(Buffer.from(blobs.get(catalog) ?? []).toString())).toMatchObject({ instance });
+    for (const { instance, catalog } of await appliedStates(database, 'fleet')) {
+      expect(JSON.parse(Buffer.from((await blobs.get(catalog)) ?? []).toString())).toMatchObject({ instance });
     }
     expect(await new Audit(database).verify()).toMatchObject({ rows: 2, broken: null });
   }));

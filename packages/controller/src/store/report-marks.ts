@@ -1,6 +1,8 @@
 import type { HostName } from '@rolecall/protocol';
-import { defineWrite } from './commit.ts';
-import type { Database } from './database.ts';
+import { defineLookup } from './lookup.ts';
+import type { Reader } from './reader.ts';
+import { inChunks, isIn, overwrite } from './sql.ts';
+import { defineBulkWrite } from './write.ts';
 
 /** High-water mark of a host's stored reports: everything in this journal epoch up to and including `seq`. */
 export interface Mark {
@@ -8,15 +10,29 @@ export interface Mark {
   readonly seq: number;
 }
 
-export const markOf = (database: Database, host: HostName): Mark | undefined =>
-  database.get<Mark>('SELECT epoch, seq FROM report_mark WHERE host = ?', host);
+const markRows = defineLookup(
+  (reader, hosts) =>
+    reader.query
+      .selectFrom('report_mark')
+      .selectAll()
+      .where(isIn(reader, 'host', hosts)),
+  ({ host }) => host,
+);
 
-export const setMark = defineWrite((database: Database, host: HostName, { epoch, seq }: Mark): number =>
-  database.run(
-    `INSERT INTO report_mark (host, epoch, seq) VALUES (?, ?, ?)
-     ON CONFLICT (host) DO UPDATE SET epoch = excluded.epoch, seq = excluded.seq`,
-    host,
-    epoch,
-    seq,
-  ),
+export async function markOf(reader: Reader, host: HostName): Promise<Mark | undefined> {
+  const [row] = await markRows(reader, host);
+  return row && { epoch: row.epoch, seq: row.seq };
+}
+
+export const setMark = defineBulkWrite(
+  { key: (host: HostName, _mark: Mark) => `host ${host}`, repeats: true },
+  async ({ query }, calls) => {
+    const rows = [...new Map(calls)].map(([host, { epoch, seq }]) => ({ host, epoch, seq }));
+    await inChunks(rows, (chunk) =>
+      query
+        .insertInto('report_mark')
+        .values(chunk)
+        .onConflict(overwrite(['host'], ['epoch', 'seq'])),
+    );
+  },
 );

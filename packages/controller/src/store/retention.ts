@@ -1,23 +1,30 @@
-import { defineWrite } from './commit.ts';
-import type { Database } from './database.ts';
+import type { Reader } from './reader.ts';
+import { greatest, overwrite } from './sql.ts';
+import { defineStatement } from './statements.ts';
+import type { Transaction } from './transaction.ts';
 
 /**
  * Returns how long history is kept, in milliseconds. Null means forever, and undefined means not set since the upgrade.
  */
-export const retentionOf = (database: Database): number | null | undefined =>
-  database.get<{ keep_ms: number | null }>('SELECT keep_ms FROM retention')?.keep_ms;
+export const retentionOf = async ({ query }: Reader): Promise<number | null | undefined> =>
+  (await query.selectFrom('retention').select('keep_ms').executeTakeFirst())?.keep_ms;
 
-export const setRetention = defineWrite((database: Database, keepMs: number | null): number =>
-  database.run('INSERT OR REPLACE INTO retention (one, keep_ms) VALUES (1, ?)', keepMs),
+export const setRetention = defineStatement(({ query }: Transaction, keepMs: number | null) =>
+  query
+    .insertInto('retention')
+    .values({ one: 1, keep_ms: keepMs })
+    .onConflict(overwrite(['one'], ['keep_ms'])),
 );
 
 /** Returns the highest term of a site that can no longer be rolled back, or -1 if nothing was pruned. */
-export const rollbackLimitOf = (database: Database, site: string): number =>
-  database.get<{ term: number }>('SELECT term FROM rollback_limit WHERE site = ?', site)?.term ?? -1;
+export const rollbackLimitOf = async ({ query }: Reader, site: string): Promise<number> =>
+  (await query.selectFrom('rollback_limit').select('term').where('site', '=', site).executeTakeFirst())?.term ?? -1;
 
-export const raiseRollbackLimit = defineWrite((database: Database, site: string, term: number): number =>
-  database.run(
-    'INSERT INTO rollback_limit (site, term) VALUES (?, ?) ON CONFLICT DO UPDATE SET term = max(term, excluded.term)',
-    ...[site, term],
-  ),
+export const raiseRollbackLimit = defineStatement((transaction: Transaction, site: string, term: number) =>
+  transaction.query
+    .insertInto('rollback_limit')
+    .values({ site, term })
+    .onConflict((conflict) =>
+      conflict.column('site').doUpdateSet({ term: greatest(transaction, 'rollback_limit.term', 'excluded.term') }),
+    ),
 );

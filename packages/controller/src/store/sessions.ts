@@ -1,5 +1,8 @@
-import { defineWrite } from './commit.ts';
-import type { Database } from './database.ts';
+import { sql } from 'kysely';
+import { roundUp } from './column-values.ts';
+import type { Reader } from './reader.ts';
+import { defineConditional, defineStatement } from './statements.ts';
+import type { Transaction } from './transaction.ts';
 
 /** A browser session. Times are in epoch milliseconds. */
 export interface StoredSession {
@@ -15,52 +18,52 @@ export interface StoredSession {
 
 type SessionRow = Omit<StoredSession, 'groups'> & { readonly groups: string | null };
 
-const ID = 'substr(hash, 1, 16)';
-const COLUMNS = `${ID} AS id, operator, groups, address, created, used`;
+const ID = sql<string>`substr(hash, 1, 16)`;
 
 const asSession = (row: SessionRow): StoredSession => ({
   ...row,
   groups: row.groups === null ? null : (JSON.parse(row.groups) as string[]),
 });
 
-export const addSession = defineWrite(
+export const addSession = defineStatement(
   (
-    database: Database,
+    { query }: Transaction,
     hash: string,
     { operator, groups, address }: Pick<StoredSession, 'operator' | 'groups' | 'address'>,
     now: number,
-  ): number =>
-    database.run(
-      'INSERT INTO session (hash, operator, groups, address, created, used) VALUES (?, ?, ?, ?, ?, ?)',
-      hash,
-      operator,
-      groups === null ? null : JSON.stringify(groups),
-      address,
-      now,
-      now,
-    ),
+  ) =>
+    query
+      .insertInto('session')
+      .values({ hash, operator, groups: groups && JSON.stringify(groups), address, created: now, used: now }),
 );
 
-export function sessionOf(database: Database, hash: string): StoredSession | undefined {
-  const row = database.get<SessionRow>(`SELECT ${COLUMNS} FROM session WHERE hash = ?`, hash);
-  return row === undefined ? undefined : asSession(row);
+const selectSessions = ({ query }: Reader) =>
+  query.selectFrom('session').select([ID.as('id'), 'operator', 'groups', 'address', 'created', 'used']);
+
+export async function sessionOf(reader: Reader, hash: string): Promise<StoredSession | undefined> {
+  const row = await selectSessions(reader).where('hash', '=', hash).executeTakeFirst();
+  return row && asSession(row);
 }
 
 /** Returns the sessions, most recently used first. */
-export const listSessions = (database: Database): readonly StoredSession[] =>
-  database.all<SessionRow>(`SELECT ${COLUMNS} FROM session ORDER BY used DESC LIMIT 1000`).map(asSession);
+export const listSessions = async (reader: Reader): Promise<readonly StoredSession[]> =>
+  (await selectSessions(reader).orderBy('used', 'desc').orderBy('hash').limit(1_000).execute()).map(asSession);
 
 /** Updates the session's last-used time at most once a minute, to avoid a write on every call. */
-export const touchSession = defineWrite((database: Database, hash: string, now: number): number =>
-  database.run('UPDATE session SET used = ? WHERE hash = ? AND used < ?', now, hash, now - 60_000),
+export const touchSession = defineStatement(({ query }: Transaction, hash: string, now: number) =>
+  query
+    .updateTable('session')
+    .set({ used: now })
+    .where('hash', '=', hash)
+    .where('used', '<', now - 60_000),
 );
 
 /** Returns false if the session doesn't exist. */
-export const dropSession = defineWrite(
-  (database: Database, id: string): boolean => database.run(`DELETE FROM session WHERE ${ID} = ?`, id) > 0,
+export const dropSession = defineConditional(({ query }: Transaction, id: string) =>
+  query.deleteFrom('session').where(ID, '=', id),
 );
 
 /** Deletes the sessions last used before `used` or created before `created`. */
-export const dropSessionsBefore = defineWrite((database: Database, used: number, created: number): number =>
-  database.run('DELETE FROM session WHERE used < ? OR created < ?', used, created),
+export const dropSessionsBefore = defineStatement(({ query }: Transaction, used: number, created: number) =>
+  query.deleteFrom('session').where((eb) => eb('used', '<', roundUp(used)).or('created', '<', roundUp(created))),
 );

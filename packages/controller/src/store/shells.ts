@@ -1,6 +1,10 @@
 import type { Fault, HostName, TerminalSize } from '@rolecall/protocol';
-import { defineWrite } from './commit.ts';
-import type { Database, Value } from './database.ts';
+import { parseColumn } from './column-values.ts';
+import { defineLookup } from './lookup.ts';
+import type { Reader } from './reader.ts';
+import { isIn, matchesGiven, orZero } from './sql.ts';
+import { defineStatement } from './statements.ts';
+import type { Transaction } from './transaction.ts';
 
 /** An interactive shell session. Times are in epoch milliseconds. */
 export interface StoredShell {
@@ -25,70 +29,83 @@ type Row = Omit<StoredShell, 'argv' | 'tty' | 'fault'> & {
   readonly fault: string | null;
 };
 
-const SHELLS = `
-  SELECT shell.id AS id, command.host AS host, operator, argv, tty, started, ended, exit_code AS exitCode, signal, fault,
-    (SELECT coalesce(sum(bytes), 0) FROM output_stream WHERE of = shell.id) AS recorded
-  FROM shell JOIN command ON command.id = shell.id`;
+const selectShells = ({ query }: Reader) =>
+  query
+    .selectFrom('shell')
+    .innerJoin('command', 'command.id', 'shell.id')
+    .select([
+      'shell.id',
+      'host',
+      'operator',
+      'argv',
+      'tty',
+      'started',
+      'ended',
+      'exit_code as exitCode',
+      'signal',
+      'fault',
+    ])
+    .select(({ selectFrom }) =>
+      orZero(
+        selectFrom('output_stream')
+          .select(({ fn }) => fn.sum('bytes').as('bytes'))
+          .whereRef('of', '=', 'shell.id'),
+      ).as('recorded'),
+    );
 
-const read = (database: Database, rest: string, ...values: Value[]): readonly StoredShell[] =>
-  database.all<Row>(`${SHELLS} ${rest}`, ...values).map((row) => ({
-    ...row,
-    argv: JSON.parse(row.argv),
-    tty: row.tty === 1,
-    fault: row.fault === null ? null : JSON.parse(row.fault),
-  }));
+const asShell = (row: Row): StoredShell => ({
+  ...row,
+  argv: JSON.parse(row.argv) as string[],
+  tty: row.tty === 1,
+  fault: parseColumn<Fault>(row.fault) ?? null,
+});
 
 /** Call after `addCommand` with the same id. */
-export const addShell = defineWrite((database: Database, id: string, tty: boolean): number =>
-  database.run('INSERT INTO shell (id, tty) VALUES (?, ?)', id, tty ? 1 : 0),
+export const addShell = defineStatement(({ query }: Transaction, id: string, tty: boolean) =>
+  query.insertInto('shell').values({ id, tty: Number(tty) }),
 );
 
 /** Records a terminal resize. `number` counts from 1. */
-export const addShellSize = defineWrite(
-  (database: Database, id: string, number: number, { columns, rows }: TerminalSize): number =>
-    database.run(
-      'INSERT INTO shell_size (shell, number, at, columns, rows) VALUES (?, ?, ?, ?, ?)',
-      id,
-      number,
-      Date.now(),
-      columns,
-      rows,
-    ),
+export const addShellSize = defineStatement(
+  ({ query }: Transaction, id: string, number: number, { columns, rows }: TerminalSize) =>
+    query.insertInto('shell_size').values({ shell: id, number, at: Date.now(), columns, rows }),
 );
 
-export const shellOf = (database: Database, id: string): StoredShell | undefined =>
-  read(database, 'WHERE shell.id = ?', id)[0];
+const shellRows = defineLookup(
+  (reader, ids) => selectShells(reader).where(isIn(reader, 'shell.id', ids)),
+  ({ id }) => id,
+);
 
-export const openShells = (database: Database): readonly StoredShell[] => read(database, 'WHERE ended IS NULL');
+export const shellOf = async (reader: Reader, id: string): Promise<StoredShell | undefined> =>
+  (await shellRows(reader, id)).map(asShell)[0];
+
+export const openShells = async (reader: Reader): Promise<readonly StoredShell[]> =>
+  (await selectShells(reader).where('ended', 'is', null).orderBy('shell.key').execute()).map(asShell);
 
 /** Returns the sessions that match the filter, newest first. */
-export const listShells = (
-  database: Database,
+export async function listShells(
+  reader: Reader,
   {
     id,
     host,
     operator,
   }: { readonly id?: string | undefined; readonly host?: HostName | undefined; readonly operator?: string },
   limit: number,
-): readonly StoredShell[] =>
-  read(
-    database,
-    `WHERE (?1 IS NULL OR shell.id = ?1) AND (?2 IS NULL OR command.host = ?2) AND (?3 IS NULL OR operator = ?3)
-     ORDER BY shell.key DESC LIMIT ?4`,
-    id ?? null,
-    host ?? null,
-    operator ?? null,
-    limit,
-  );
+): Promise<readonly StoredShell[]> {
+  const matching = selectShells(reader).where(matchesGiven({ 'shell.id': id, host, operator }));
+  return (await matching.orderBy('shell.key', 'desc').limit(limit).execute()).map(asShell);
+}
 
 export interface StoredSize extends TerminalSize {
   readonly at: number;
 }
 
 /** Returns a session's terminal sizes, skipping the first `number`. */
-export const sizesAfter = (database: Database, id: string, number: number): StoredSize[] =>
-  database.all<StoredSize>(
-    'SELECT at, columns, rows FROM shell_size WHERE shell = ? AND number > ? ORDER BY number',
-    id,
-    number,
-  );
+export const sizesAfter = ({ query }: Reader, id: string, number: number): Promise<StoredSize[]> =>
+  query
+    .selectFrom('shell_size')
+    .select(['at', 'columns', 'rows'])
+    .where('shell', '=', id)
+    .where('number', '>', number)
+    .orderBy('number')
+    .execute();

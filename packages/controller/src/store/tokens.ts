@@ -1,7 +1,13 @@
 import type { HostName } from '@rolecall/protocol';
-import { defineWrite } from './commit.ts';
-import type { Database } from './database.ts';
+import type { Selectable } from 'kysely';
+import { roundDown } from './column-values.ts';
 import { type HostPolicy, NO_POLICY } from './host-policies.ts';
+import { defineLookup } from './lookup.ts';
+import type { Reader } from './reader.ts';
+import { isIn } from './sql.ts';
+import { defineConditional, defineStatement } from './statements.ts';
+import type { Tables } from './tables.ts';
+import type { Transaction } from './transaction.ts';
 
 /** A stored enrollment token. Only the token's hash is stored. */
 export interface StoredToken {
@@ -15,16 +21,7 @@ export interface StoredToken {
   readonly policy: HostPolicy;
 }
 
-interface TokenRow {
-  readonly id: string;
-  readonly host: HostName | null;
-  readonly labels: string;
-  readonly expires: number;
-  readonly uses_left: number;
-  readonly revoked: number | null;
-  readonly automatic: number;
-  readonly expire_after_ms: number | null;
-}
+type TokenRow = Selectable<Tables['enroll_token']>;
 
 const asToken = (row: TokenRow): StoredToken => ({
   id: row.id,
@@ -36,58 +33,82 @@ const asToken = (row: TokenRow): StoredToken => ({
   policy: { automatic: row.automatic === 1, expireAfterMs: row.expire_after_ms },
 });
 
-export const addToken = defineWrite(
+export const addToken = defineStatement(
   (
-    database: Database,
+    { query }: Transaction,
     hash: string,
     token: Omit<StoredToken, 'revoked' | 'policy'>,
     policy: HostPolicy = NO_POLICY,
-  ): number =>
-    database.run(
-      `INSERT INTO enroll_token (id, hash, host, labels, expires, uses_left, automatic, expire_after_ms)
-       VALUES (?, ?, ?, ?, ?, ?, ?, ?)`,
-      token.id,
+  ) =>
+    query.insertInto('enroll_token').values({
+      id: token.id,
       hash,
-      token.host,
-      JSON.stringify(token.labels),
-      token.expires,
-      token.usesLeft,
-      Number(policy.automatic),
-      policy.expireAfterMs,
-    ),
+      host: token.host,
+      labels: JSON.stringify(token.labels),
+      expires: token.expires,
+      uses_left: token.usesLeft,
+      automatic: Number(policy.automatic),
+      expire_after_ms: policy.expireAfterMs,
+    }),
 );
 
-export function findToken(database: Database, hash: string): StoredToken | undefined {
-  const row = database.get<TokenRow>('SELECT * FROM enroll_token WHERE hash = ?', hash);
-  return row === undefined ? undefined : asToken(row);
-}
+const tokenRows = defineLookup(
+  (reader, hashes) =>
+    reader.query
+      .selectFrom('enroll_token')
+      .selectAll()
+      .where(isIn(reader, 'hash', hashes)),
+  ({ hash }) => hash,
+);
+
+export const findToken = async (reader: Reader, hash: string): Promise<StoredToken | undefined> =>
+  (await tokenRows(reader, hash)).map(asToken)[0];
 
 /** Returns the tokens that can still be used. */
-export const openTokens = (database: Database, now: number): readonly StoredToken[] =>
-  database
-    .all<TokenRow>(
-      'SELECT * FROM enroll_token WHERE uses_left > 0 AND revoked IS NULL AND expires > ? ORDER BY expires',
-      now,
-    )
-    .map(asToken);
+export async function openTokens({ query }: Reader, now: number): Promise<readonly StoredToken[]> {
+  const rows = await query
+    .selectFrom('enroll_token')
+    .selectAll()
+    .where('uses_left', '>', 0)
+    .where('revoked', 'is', null)
+    .where('expires', '>', roundDown(now))
+    .orderBy('expires')
+    .orderBy('id')
+    .execute();
+  return rows.map(asToken);
+}
 
-export const revokeToken = defineWrite(
-  (database: Database, id: string): boolean =>
-    database.run('UPDATE enroll_token SET revoked = ? WHERE id = ? AND revoked IS NULL', Date.now(), id) > 0,
+export const revokeToken = defineConditional(({ query }: Transaction, id: string) =>
+  query.updateTable('enroll_token').set({ revoked: Date.now() }).where('id', '=', id).where('revoked', 'is', null),
 );
 
 /** Consumes one use of a token. Returns false if none was left. */
-export const spendToken = defineWrite(
-  (database: Database, id: string): boolean =>
-    database.run('UPDATE enroll_token SET uses_left = uses_left - 1 WHERE id = ? AND uses_left > 0', id) > 0,
+export const spendToken = defineConditional(({ query }: Transaction, id: string) =>
+  query
+    .updateTable('enroll_token')
+    .set((eb) => ({ uses_left: eb('uses_left', '-', 1) }))
+    .where('id', '=', id)
+    .where('uses_left', '>', 0),
+);
+
+const responseRows = defineLookup(
+  (reader, keyHashes, token) =>
+    reader.query
+      .selectFrom('enroll_use')
+      .selectAll()
+      .where('token', '=', token)
+      .where(isIn(reader, 'key_hash', keyHashes)),
+  ({ key_hash }) => key_hash,
 );
 
 /** Returns the response that was sent when this key used the token. */
-export const storedEnrollResponse = (database: Database, token: string, keyHash: string): string | undefined =>
-  database.get<{ answer: string }>('SELECT answer FROM enroll_use WHERE token = ? AND key_hash = ?', token, keyHash)
-    ?.answer;
+export const storedEnrollResponse = async (
+  reader: Reader,
+  token: string,
+  keyHash: string,
+): Promise<string | undefined> => (await responseRows(reader, keyHash, token))[0]?.answer;
 
-export const recordEnrollResponse = defineWrite(
-  (database: Database, token: string, keyHash: string, answer: string): number =>
-    database.run('INSERT INTO enroll_use (token, key_hash, answer) VALUES (?, ?, ?)', token, keyHash, answer),
+export const recordEnrollResponse = defineStatement(
+  ({ query }: Transaction, token: string, keyHash: string, answer: string) =>
+    query.insertInto('enroll_use').values({ token, key_hash: keyHash, answer }),
 );

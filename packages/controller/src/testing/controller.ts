@@ -1,3 +1,4 @@
+import { randomInt } from 'node:crypto';
 import { copyFileSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -14,10 +15,13 @@ import { Runs } from '../run/runs.ts';
 import { Audit } from '../store/audit-log/audit.ts';
 import { commit } from '../store/commit.ts';
 import { Database } from '../store/database.ts';
+import type { Engine } from '../store/engine.ts';
 import { putFacts } from '../store/facts.ts';
 import { enrolHost, recordHostAddress } from '../store/hosts.ts';
 import { createdOf, eventsOf } from '../store/runs.ts';
+import { openSqlite, SqliteEngine } from '../store/sqlite/engine.ts';
 import { copyEvaluationCache, withoutSyncs } from '../store/testing/for-tests.ts';
+import { nextTurn } from '../time-slicing.ts';
 import { FakeAgent } from './fake-agent.ts';
 import { FakeHub } from './fake-fleet.ts';
 
@@ -32,13 +36,14 @@ export interface World {
   /** Creates a copy of the pristine store and returns its path. */
   fresh(): string;
   /** Shares this store's evaluation cache with later stores, to avoid evaluating the site again. */
-  keepAnswers(database: Database): void;
+  keepAnswers(database: Database): Promise<void>;
   close(): void;
 }
 
 /** A controller with its store. Its fake agents can be reused by the next controller. */
 export interface TestController {
   readonly database: Database;
+  readonly engine: Engine;
   readonly hub: FakeHub;
   readonly runs: Runs;
   readonly services: Services;
@@ -57,14 +62,14 @@ export const PACE: Pace = { patience: { othersMs: 30_000, lastMs: 30_000 }, proo
 export async function makeWorld(site: 'fleet' | 'together' = 'fleet'): Promise<World> {
   const folder = mkdtempSync(join(tmpdir(), 'rolecall-run-'));
   const base = join(folder, 'base.db');
-  const database = new Database(base);
+  const database = await openSqlite(base);
   const blobs = new Blobs(database, join(folder, 'blobs'));
-  const bundle = blobs.put(await contentOf(site));
-  const shrunk = blobs.put(await contentOf('shrunk'));
+  const bundle = await blobs.put(await contentOf(site));
+  const shrunk = await blobs.put(await contentOf('shrunk'));
   const secrets = await Secrets.open(database, join(folder, 'secrets.key'));
   await secrets.ensureGenerated([{ name: 'store/password', length: 16 }]);
-  for (const [i, host] of HOSTS.entries()) enrol(database, host, i + 1);
-  database.close();
+  for (const [i, host] of HOSTS.entries()) await enrol(database, host, i + 1);
+  await database.close();
   let copies = 0;
   return {
     folder,
@@ -75,7 +80,7 @@ export async function makeWorld(site: 'fleet' | 'together' = 'fleet'): Promise<W
       copyFileSync(base, file);
       return file;
     },
-    keepAnswers: (from) => copyEvaluationCache(from, base),
+    keepAnswers: async (from) => copyEvaluationCache(from, base),
     close: () => rmSync(folder, { recursive: true, force: true }),
   };
 }
@@ -87,16 +92,16 @@ export async function contentOf(site: string): Promise<Uint8Array> {
   return bundled.content();
 }
 
-function enrol(database: Database, host: HostName, number: number): void {
+async function enrol(database: Database, host: HostName, number: number): Promise<void> {
   const id = `00000000-0000-4000-8000-00000000000${number}` as never;
   const sealingKey = makeSealingKeys().publicKey;
-  commit(
+  await commit(
     database,
     enrolHost(host, {}, { id, serial: `${number}`, notAfter: 0, sealingKey }),
     recordHostAddress(host, `10.0.0.${number}`),
   );
   const facts = { hostname: host, cpu: { unknown: 'x' }, mem: { unknown: 'x' }, net: { unknown: 'x' }, mounts: [] };
-  commit(database, putFacts(host, `${number}`.repeat(64) as Sha256, facts as unknown as Facts));
+  await commit(database, putFacts(host, `${number}`.repeat(64) as Sha256, facts as unknown as Facts));
 }
 
 export const makeAgents = (): ReadonlyMap<HostName, FakeAgent> =>
@@ -109,8 +114,9 @@ export async function openController(
   agents: ReadonlyMap<HostName, FakeAgent>,
   { pace = PACE, linked = HOSTS }: { readonly pace?: Pace; readonly linked?: readonly HostName[] } = {},
 ): Promise<TestController> {
-  const database = new Database(file);
-  withoutSyncs(database);
+  const engine = new SqliteEngine(file);
+  const database = await Database.open(withLatency(engine));
+  await withoutSyncs(database);
   const blobs = new Blobs(database, join(folder, 'blobs'));
   const hub = new FakeHub(database, blobs, agents);
   const services: Services = {
@@ -123,12 +129,12 @@ export async function openController(
     serviceCa: { bundle: 'the certificates of the authority\n' },
     audit: new Audit(database),
     log: pino({ level: 'silent' }),
-    selectHosts: (query, site) =>
-      selectHosts(database, (host) => hub.isLinked(host), query, site).map(({ host }) => host.name),
+    selectHosts: async (query, site) =>
+      (await selectHosts(database, (host) => hub.isLinked(host), query, site)).map(({ host }) => host.name),
   };
   const runs = new Runs(services, pace);
-  runs.resume();
-  for (const host of linked) hub.link(host);
+  await runs.resume();
+  for (const host of linked) await hub.link(host);
   const start = (overrides: Partial<Input<'runs.start'>>) =>
     runs.start(
       {
@@ -145,13 +151,14 @@ export async function openController(
       'ann',
     );
   const finished = async (run: RunId) => {
-    for await (const { body } of runs.logOf(run).events(0, true, AbortSignal.timeout(120_000))) {
-      if (body.event === 'finished') return eventsOf(database, run).map((event) => event.body);
+    for await (const { body } of (await runs.logOf(run)).events(0, true, AbortSignal.timeout(120_000))) {
+      if (body.event === 'finished') return (await eventsOf(database, run)).map((event) => event.body);
     }
-    throw new Error(`run ${run} has not finished: ${eventsOf(database, run).map(({ body }) => body.event)}`);
+    throw new Error(`run ${run} has not finished: ${(await eventsOf(database, run)).map(({ body }) => body.event)}`);
   };
   return {
     database,
+    engine,
     hub,
     runs,
     services,
@@ -161,15 +168,15 @@ export async function openController(
       await finished(run);
       return run;
     },
-    apply: (plan, overrides = {}) => {
-      const { bundle: planned, intent } = createdOf(database, plan) ?? { bundle, intent: { is: 'converge' } };
+    apply: async (plan, overrides = {}) => {
+      const { bundle: planned, intent } = (await createdOf(database, plan)) ?? { bundle, intent: { is: 'converge' } };
       return start({ mode: 'apply', plan, bundle: planned, intent, ...overrides });
     },
     close: async () => {
       await runs.close();
       hub.die();
-      keepAnswers(database);
-      database.close();
+      await keepAnswers(database);
+      await database.close();
     },
   };
 }
@@ -181,20 +188,35 @@ export const outcomes = (events: readonly RunEvent[]): Readonly<Record<string, s
 export const all = <E extends RunEvent['event']>(events: readonly RunEvent[], event: E): readonly RunEventOf<E>[] =>
   events.filter((candidate): candidate is RunEventOf<E> => candidate.event === event);
 
-/** Calls `listener` after every commit. */
-export function onCommit(database: Database, listener: () => void): void {
-  const original = database.transaction.bind(database);
-  database.transaction = (work) => {
-    const result = original(work);
-    if (!database.inTransaction) listener();
+/** Calls `listener` after every commit, before the controller learns of it. */
+export function onCommit({ engine }: TestController, listener: () => Promise<void>): void {
+  const transact = engine.transact.bind(engine);
+  engine.transact = async (work) => {
+    const result = await transact(work);
+    await listener();
     return result;
   };
 }
 
+/** Delays the results of reads and commits by a few event-loop turns, as a network would, so that races can show. */
+function withLatency(engine: Engine): Engine {
+  const delayed = async <T>(result: T): Promise<T> => {
+    for (let turns = randomInt(3); turns > 0; turns--) await nextTurn();
+    return result;
+  };
+  return {
+    dialect: engine.dialect,
+    read: (sql, parameters) => engine.read(sql, parameters).then(delayed),
+    write: engine.write,
+    transact: (work) => engine.transact(work).then(delayed),
+    close: () => engine.close(),
+  };
+}
+
 /** Polls until `condition` returns true. Throws after two minutes. */
-export async function until(condition: () => boolean, what: string): Promise<void> {
+export async function until(condition: () => boolean | Promise<boolean>, what: string): Promise<void> {
   const deadline = performance.now() + 120_000;
-  while (!condition()) {
+  while (!(await condition())) {
     if (performance.now() > deadline) throw new Error(`not in time: ${what}`);
     await new Promise((resolve) => setTimeout(resolve, 5));
   }

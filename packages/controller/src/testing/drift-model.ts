@@ -88,7 +88,7 @@ class Model {
         const { run, succeeded } = await this.#run(request, next.trouble, next.operator);
         this.#runs.push(run);
         for (const instance of succeeded) {
-          expect([instance, this.#versions.recorded()[instance]]).toEqual([
+          expect([instance, (await this.#versions.recorded())[instance]]).toEqual([
             instance,
             `${next.version} by ${next.operator}`,
           ]);
@@ -115,7 +115,7 @@ class Model {
   async verify(): Promise<void> {
     const drift = await this.#versions.drift();
     const unknown = new Set(drift?.unknown.map(({ use, host }) => `${use}@${host}`));
-    const recorded = this.#versions.recorded();
+    const recorded = await this.#versions.recorded();
     const edited: string[] = [];
     for (const [use, paths] of Object.entries(FILES)) {
       for (const name of HOSTS) {
@@ -157,7 +157,7 @@ class Model {
     const { outcome, fault } = await this.#versions.finished(run);
     expect(fault).toBeNull();
     for (const agent of this.#bed.agents.values()) agent.behaviour.interrupt = undefined;
-    const ended = this.#bed.controller.runs.logOf(run).state.instances.values();
+    const ended = (await this.#bed.controller.runs.logOf(run)).state.instances.values();
     for (const { instance, outcome: end } of ended) {
       if (end === 'ok' || end === 'changed' || end === 'removed') this.#interrupted.delete(instance);
     }
@@ -178,11 +178,11 @@ class Model {
       };
       return control;
     }
-    behaviour.interrupt = (assignment, changes) => {
+    behaviour.interrupt = async (assignment, changes) => {
       const { run, instance } = partsOfAssignment(assignment);
       this.#interrupted.add(instance);
       if (trouble.is === 'cancel')
-        this.#bed.controller.runs.logOf(run).append({ event: 'cancelling', operator: 'ann' });
+        await (await this.#bed.controller.runs.logOf(run)).append({ event: 'cancelling', operator: 'ann' });
       return { after: trouble.after % changes, outcome: trouble.is === 'cancel' ? 'cancelled' : 'failed' };
     };
     return control;

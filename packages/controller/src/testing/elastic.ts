@@ -23,7 +23,7 @@ export class Elastic {
     const parameters = { version: `${version}` };
     const bundled = await bundleSite(join(import.meta.dirname, 'sites/elastic.ts'), parameters);
     if (!bundled.ok) throw new Error(JSON.stringify(bundled.findings));
-    return { bundle: this.#bed.controller.services.blobs.put(await bundled.content()), parameters };
+    return { bundle: await this.#bed.controller.services.blobs.put(await bundled.content()), parameters };
   }
 
   async apply(version: number, more: Partial<Input<'runs.start'>> = {}, actor?: Actor): Promise<Finished> {
@@ -31,14 +31,18 @@ export class Elastic {
   }
 
   /** Gives a host of the bed the labels and the policy that a token would. */
-  enroll(
+  async enroll(
     host: string,
     labels: Readonly<Record<string, string>> = WEB,
     automatic = true,
     expireAfterMs: number | null = null,
-  ): void {
+  ): Promise<void> {
     const name = host as HostName;
-    commit(this.#bed.controller.database, setLabels(name, labels), setHostPolicy(name, { automatic, expireAfterMs }));
+    await commit(
+      this.#bed.controller.database,
+      setLabels(name, labels),
+      setHostPolicy(name, { automatic, expireAfterMs }),
+    );
   }
 
   /** Returns the content of a file on a host, or undefined if it does not exist. */

@@ -22,7 +22,7 @@ type Apply = ToAgentOf<'apply'>;
 /** The hub that an agent is connected to. */
 export interface Uplink {
   deliver(host: HostName, epoch: string, report: { readonly seq: number; readonly body: Report }): void;
-  catalogOf(host: HostName, apply: Apply): Catalog;
+  catalogOf(host: HostName, apply: Apply): Promise<Catalog>;
 }
 
 export interface Interruption {
@@ -36,7 +36,9 @@ export interface Behaviour {
   /** Returns the error that an assignment should fail with, if any. */
   fault: (assignment: AssignmentId) => Fault | undefined;
   /** Stops an assignment partway, after a given number of changes. */
-  interrupt?: ((assignment: AssignmentId, changes: number) => Interruption | undefined) | undefined;
+  interrupt?:
+    | ((assignment: AssignmentId, changes: number) => Interruption | undefined | Promise<Interruption | undefined>)
+    | undefined;
   /** Called for each change applied to the host. */
   changed?: (change: Change) => void;
   /** The assignment is paused until this resolves. */
@@ -95,7 +97,7 @@ export class FakeAgent {
     return this.#ledger.compare(catalog);
   }
 
-  apply(message: Apply): void {
+  async apply(message: Apply): Promise<void> {
     const { assignment } = message;
     const taken = this.#accepted.get(assignment);
     if (taken !== undefined) {
@@ -109,14 +111,14 @@ export class FakeAgent {
       });
       return;
     }
-    const catalog = this.uplink?.catalogOf(this.host, message);
+    const catalog = await this.uplink?.catalogOf(this.host, message);
     if (catalog === undefined) return;
     this.#accepted.set(assignment, 'open');
     this.report({ report: 'accepted', assignment });
     const cancelled = new Promise<'cancelled'>((resolve) => this.#cancels.set(assignment, () => resolve('cancelled')));
     this.#last = this.#last.then(async () => {
       const ended = await Promise.race([cancelled, this.behaviour.pause(assignment)]);
-      this.#execute(assignment, catalog, ended === 'cancelled');
+      await this.#execute(assignment, catalog, ended === 'cancelled');
     });
   }
 
@@ -186,13 +188,13 @@ export class FakeAgent {
     return this.#last;
   }
 
-  #execute(assignment: AssignmentId, catalog: Catalog, cancelled: boolean): void {
+  async #execute(assignment: AssignmentId, catalog: Catalog, cancelled: boolean): Promise<void> {
     if (!cancelled) this.executed.push(assignment);
     const fault = cancelled ? undefined : this.behaviour.fault(assignment);
     const { run, stage } = partsOfAssignment(assignment);
     const compared = stage === 'converge' ? this.compare(catalog) : this.#ledger.differences(catalog);
     const changes = cancelled || fault !== undefined ? [] : compared;
-    const interruption = changes.length > 0 ? this.behaviour.interrupt?.(assignment, changes.length) : undefined;
+    const interruption = changes.length > 0 ? await this.behaviour.interrupt?.(assignment, changes.length) : undefined;
     if (interruption !== undefined) {
       this.#stopHalfway(assignment, catalog, changes, interruption);
       return;

@@ -1,16 +1,16 @@
 import { setImmediate as turn } from 'node:timers/promises';
 import type { Answer, Ask, Catalog, HostName, InstanceId, Sha256, ToAgentOf } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
-import type { Link } from '../agents/hub/link.ts';
-import { storeReport } from '../agents/hub/reports.ts';
+import { Reports } from '../agents/hub/reports.ts';
 import type { Blobs } from '../content/blobs/blobs.ts';
 import type { HostPlanRequest, Hub, HubListener, Planned } from '../contract/hub.ts';
-import { commit } from '../store/commit.ts';
+import { Mutex } from '../mutex.ts';
+import { afterCommit, commit } from '../store/commit.ts';
 import type { Database } from '../store/database.ts';
 import { Intake } from '../store/intake.ts';
-import { markOf, setMark } from '../store/report-marks.ts';
 import type { FakeAgent, Uplink } from './fake-agent.ts';
 
+type Connection = { readonly host: HostName };
 type SentMessage = Parameters<Hub['send']>[1];
 
 /**
@@ -27,19 +27,20 @@ export class FakeHub implements Hub, Uplink {
   readonly #database: Database;
   readonly #blobs: Blobs;
   readonly #listeners = new Set<HubListener>();
-  readonly #intake: Intake<HostName>;
+  readonly #intake: Intake<Connection>;
+  readonly #reports: Reports;
+  readonly #connections = new Map<HostName, Connection>();
+  /** Delivers messages in order, although a catalog has to be read first. */
+  readonly #wire = new Mutex();
   #dead = false;
 
   constructor(database: Database, blobs: Blobs, agents: ReadonlyMap<HostName, FakeAgent>) {
     this.#database = database;
     this.#blobs = blobs;
     this.agents = agents;
-    this.#intake = new Intake(database, {
-      refused: (host, error) => this.#refuse(host, error),
-      failed: (hosts, error) => {
-        for (const host of hosts) this.#refuse(host, error);
-      },
-    });
+    const refuse = ({ host }: Connection, error: unknown) => this.#refuse(host, error);
+    this.#intake = new Intake(database, { refused: refuse, failed: refuse });
+    this.#reports = new Reports(database, this.#listeners);
   }
 
   isLinked(host: HostName): boolean {
@@ -58,7 +59,7 @@ export class FakeHub implements Hub, Uplink {
   async plan(host: HostName, { instance, catalog }: HostPlanRequest): Promise<Planned> {
     this.plans.push(instance);
     await turn();
-    const desired = this.#read(host, catalog);
+    const desired = await this.#read(host, catalog);
     const changes = this.#connectedAgent(host).compare(desired);
     return { changes, okCount: desired.resources.length - changes.length, warnings: [], simulated: null };
   }
@@ -66,7 +67,14 @@ export class FakeHub implements Hub, Uplink {
   send(host: HostName, message: SentMessage): boolean {
     if (!this.isLinked(host)) return false;
     this.sent.push({ host, message });
-    setImmediate(() => this.#arrive(host, message));
+    setImmediate(
+      () =>
+        void this.#wire
+          .run(() => this.#arrive(host, message))
+          .catch((error: unknown) => {
+            if (!this.#dead) throw error;
+          }),
+    );
     return true;
   }
 
@@ -75,14 +83,16 @@ export class FakeHub implements Hub, Uplink {
   }
 
   /** Connects a host: agrees on the report sequence number, then has the agent resend unacknowledged reports. */
-  link(host: HostName): void {
+  async link(host: HostName): Promise<void> {
     const agent = this.agents.get(host);
     if (agent === undefined || this.#dead) return;
-    agent.uplink = this;
+    await this.#intake.flush();
     const { epoch } = agent;
-    const mark = markOf(this.#database, host);
+    const mark = await this.#reports.markOf(host);
     const acknowledged = mark?.epoch === epoch ? mark.seq : agent.firstUnacknowledged - 1;
-    if (mark?.epoch !== epoch) commit(this.#database, setMark(host, { epoch, seq: acknowledged }));
+    if (mark?.epoch !== epoch) await commit(this.#database, this.#reports.setMark(host, { epoch, seq: acknowledged }));
+    agent.uplink = this;
+    this.#connections.set(host, { host });
     agent.acknowledge(acknowledged);
     for (const listener of this.#listeners) listener.linked(host);
     agent.sendKept();
@@ -105,12 +115,12 @@ export class FakeHub implements Hub, Uplink {
     const acknowledge = () => {
       if (this.isLinked(host)) this.agents.get(host)?.acknowledge(report.seq);
     };
-    const store = () => {
-      if (!this.isLinked(host)) return undefined;
-      storeReport(this.#database, this.#listeners, { host, epoch } as Link, report);
-      return acknowledge;
+    const sender = this.#connections.get(host) ?? { host };
+    const load = async () => {
+      const decide = await this.#reports.load({ host, epoch }, report);
+      return () => (this.isLinked(host) ? [...decide(), afterCommit(acknowledge)] : []);
     };
-    this.#intake.add({ sender: host, from: 'agent', store });
+    this.#intake.add({ sender, from: 'agent', load });
   }
 
   #refuse(host: HostName, error: unknown): void {
@@ -118,20 +128,21 @@ export class FakeHub implements Hub, Uplink {
     this.unlink(host);
   }
 
-  catalogOf(host: HostName, { catalog }: ToAgentOf<'apply'>): Catalog {
+  async catalogOf(host: HostName, { catalog }: ToAgentOf<'apply'>): Promise<Catalog> {
     return this.#read(host, catalog);
   }
 
-  #arrive(host: HostName, message: SentMessage): void {
+  async #arrive(host: HostName, message: SentMessage): Promise<void> {
     if (!this.isLinked(host)) return;
     const agent = this.#connectedAgent(host);
-    if (message.type === 'apply') agent.apply(message);
+    if (message.type === 'apply') await agent.apply(message);
     if (message.type === 'cancel') agent.cancel(message.assignment);
   }
 
-  #read(host: HostName, catalog: Sha256): Catalog {
-    if (!this.#blobs.isGranted(host, catalog)) throw new ControllerError('not_granted', `${host} may not have it`);
-    return JSON.parse(Buffer.from(this.#blobs.get(catalog) ?? []).toString('utf8')) as Catalog;
+  async #read(host: HostName, catalog: Sha256): Promise<Catalog> {
+    if (!(await this.#blobs.isGranted(host, catalog)))
+      throw new ControllerError('not_granted', `${host} may not have it`);
+    return JSON.parse(Buffer.from((await this.#blobs.get(catalog)) ?? []).toString('utf8')) as Catalog;
   }
 
   #connectedAgent(host: HostName): FakeAgent {

@@ -7,7 +7,8 @@ import { join } from 'node:path';
 import type { Sha256 } from '@rolecall/protocol';
 import type { AgentFiles, BuiltFile } from '../agents/enroll/agent-files.ts';
 import { type ControllerOptions, type RunningController, startController } from '../server/start.ts';
-import { Database } from '../store/database.ts';
+import type { Database } from '../store/database.ts';
+import { openSqlite } from '../store/sqlite/engine.ts';
 
 /** A certificate with its key, in PEM. */
 export interface ClientCredentials {
@@ -89,12 +90,13 @@ export class LiveController {
   }
 
   /** Opens the store directly, to inspect or modify it without going through the controller. */
-  inStore<T>(work: (database: Database) => T): T {
-    const database = new Database(join(this.data, 'store.db'));
+  async inStore<T>(work: (database: Database) => T | Promise<T>): Promise<T> {
+    if (this.#running !== undefined) return work(this.#running.database);
+    const database = await openSqlite(join(this.data, 'store.db'));
     try {
-      return work(database);
+      return await work(database);
     } finally {
-      database.close();
+      await database.close();
     }
   }
 

@@ -77,12 +77,12 @@ export class RolloutBed extends Bed {
   }
 
   /** Lets time pass until the condition holds. */
-  passTime(condition: () => boolean, what: string): Promise<void> {
-    return until(() => {
-      if (condition()) return true;
+  passTime(condition: () => boolean | Promise<boolean>, what: string): Promise<void> {
+    return until(async () => {
+      if (await condition()) return true;
       this.now += 1_000;
       const { database, runs } = this.controller;
-      for (const { run } of openRuns(database)) runs.logOf(run).changed.raise();
+      for (const { run } of await openRuns(database)) (await runs.logOf(run)).changed.raise();
       return false;
     }, what);
   }
@@ -90,7 +90,7 @@ export class RolloutBed extends Bed {
   /** Lets time pass until the run has finished, and returns its events. */
   async finish(run: RunId): Promise<readonly RunEvent[]> {
     await this.passTime(
-      () => openRuns(this.controller.database).every((open) => open.run !== run),
+      async () => (await openRuns(this.controller.database)).every((open) => open.run !== run),
       `the end of ${run}`,
     );
     return this.controller.finished(run);
@@ -98,8 +98,8 @@ export class RolloutBed extends Bed {
 
   /** Waits, without letting time pass, until the instance soaks. */
   soaking(run: RunId, instance: string): Promise<void> {
-    const phase = () => this.controller.runs.logOf(run).state.instances.get(instance as never)?.phase;
-    return until(() => phase() === 'soaking', `the soak of ${instance}`);
+    const phase = async () => (await this.controller.runs.logOf(run)).state.instances.get(instance as never)?.phase;
+    return until(async () => (await phase()) === 'soaking', `the soak of ${instance}`);
   }
 
   /** Opens a new controller on a copy of the store. Only the `linked` hosts reconnect, and it waits `offlineMs` for others. */
@@ -110,10 +110,10 @@ export class RolloutBed extends Bed {
   }
 
   /** Cuts the controller off, as a crash would, and returns a copy of its store at this moment. */
-  crash(): string {
+  async crash(): Promise<string> {
     const file = `${this.file}-crashed`;
     this.controller.hub.die();
-    this.controller.database.exec(`VACUUM INTO '${file}'`);
+    await this.controller.database.run(`VACUUM INTO '${file}'`);
     return file;
   }
 

@@ -4,8 +4,8 @@ import type { Database } from '../store/database.ts';
 import { nextLease, setLease } from '../store/leases.ts';
 
 /** Takes a site's lease without creating a run, and returns its term. */
-export function takeLease(database: Database, site: string, run: RunId): number {
-  const lease = nextLease(database, site, run);
-  commit(database, setLease(lease));
+export async function takeLease(database: Database, site: string, run: RunId): Promise<number> {
+  const lease = await nextLease(database, site, run);
+  await commit(database, setLease(lease));
   return lease.term;
 }

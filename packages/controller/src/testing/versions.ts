@@ -43,7 +43,7 @@ export class Versions {
     const parameters = { version: `${version}`, extra };
     const bundled = await bundleSite(join(import.meta.dirname, 'sites/versions.ts'), parameters);
     if (!bundled.ok) throw new Error(JSON.stringify(bundled.findings));
-    return { bundle: this.#bed.controller.services.blobs.put(await bundled.content()), parameters };
+    return { bundle: await this.#bed.controller.services.blobs.put(await bundled.content()), parameters };
   }
 
   /** Returns an operator who may only work on the hosts that the expression selects. */
@@ -60,15 +60,15 @@ export class Versions {
     return plan;
   }
 
-  start(plan: RunId, actor = ADMIN): Promise<RunId> {
+  async start(plan: RunId, actor = ADMIN): Promise<RunId> {
     const { database, runs } = this.#bed.controller;
-    const { bundle } = createdOf(database, plan) ?? this.#bed.world;
+    const { bundle } = (await createdOf(database, plan)) ?? this.#bed.world;
     return runs.start({ ...DEFAULTS, mode: 'apply', bundle, plan }, actor.operator, actor);
   }
 
   async finished(run: RunId): Promise<Finished> {
     await this.#bed.controller.finished(run);
-    const finished = finishOf(this.#bed.controller.database, run);
+    const finished = await finishOf(this.#bed.controller.database, run);
     if (finished === undefined) throw new Error(`Run ${run} has no last event`);
     return { ...finished, run };
   }
@@ -84,7 +84,7 @@ export class Versions {
   /** Runs a drift check, and returns the run. */
   async check(actor = ADMIN): Promise<RunId> {
     const { runs, services } = this.#bed.controller;
-    const { run, fault } = await this.finished(runs.launch(createDriftCheck(services, 'shop', actor)));
+    const { run, fault } = await this.finished(await runs.launch(await createDriftCheck(services, 'shop', actor)));
     if (fault !== null) throw new Error(fault.message);
     return run;
   }
@@ -97,12 +97,14 @@ export class Versions {
   }
 
   /** Returns `VERSION by OPERATOR` for each instance, as the controller has recorded it. */
-  recorded(): Readonly<Record<string, string>> {
+  async recorded(): Promise<Readonly<Record<string, string>>> {
     const { database } = this.#bed.controller;
-    const entries = appliedStates(database, 'shop').map(({ instance, sourceRun }) => {
-      const version = sourceRun === null ? undefined : createdOf(database, sourceRun);
-      return [instance, `${version?.parameters?.version} by ${version?.operator}`];
-    });
+    const entries = await Promise.all(
+      (await appliedStates(database, 'shop')).map(async ({ instance, sourceRun }) => {
+        const version = sourceRun === null ? undefined : await createdOf(database, sourceRun);
+        return [instance, `${version?.parameters?.version} by ${version?.operator}`];
+      }),
+    );
     return Object.fromEntries(entries);
   }
 }

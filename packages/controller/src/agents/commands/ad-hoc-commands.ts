@@ -11,7 +11,7 @@ import { candidatesFor } from '../../query/names-only.ts';
 import { UNDECIDED } from '../../query/refuse-undecided.ts';
 import { classifyHosts } from '../../query/select.ts';
 import { addCommand, endCommand } from '../../store/commands.ts';
-import { commit, commitBatched } from '../../store/commit.ts';
+import { afterCommit, commitBatched, type StoreWrite } from '../../store/commit.ts';
 import { CommandFeed } from './command-feed.ts';
 import { CommandReader } from './command-reader.ts';
 
@@ -28,7 +28,10 @@ type Command = Omit<Input<'command.run'>, 'where' | 'rollout'>;
 
 type RunOn = (hosts: readonly HostName[]) => AsyncIterable<CommandEvent>;
 /** Decides when the command runs on which hosts. */
-type Schedule = (hosts: readonly HostName[], runOn: RunOn) => AsyncIterable<CommandEvent>;
+type Schedule = (
+  hosts: readonly HostName[],
+  runOn: RunOn,
+) => AsyncIterable<CommandEvent> | Promise<AsyncIterable<CommandEvent>>;
 
 interface RunOptions extends Pick<Caller, 'operator' | 'signal'> {
   /** The arguments with secrets redacted, for storing. */
@@ -59,7 +62,7 @@ export class AdHocCommands implements HubListener {
     schedule: Schedule = (hosts, runOn) => runOn(hosts),
   ): AsyncIterable<CommandEvent> {
     const { audit, secrets, database, hub } = this.#parts;
-    const { fitting, unknown } = classifyHosts(
+    const { fitting, unknown } = await classifyHosts(
       database,
       hub.isLinked,
       input.where,
@@ -70,13 +73,13 @@ export class AdHocCommands implements HubListener {
     // A secret in the arguments is visible to processes on the host, but at least keep it out of the controller's
     // records.
     const commandLine = secrets.hide(input.argv.join(' '));
-    audit.record({ operator, verb: 'command.run', subject: `${hosts.join(',')}: ${commandLine}` });
+    await audit.record({ operator, verb: 'command.run', subject: `${hosts.join(',')}: ${commandLine}` });
     for (const host of unknown.filter((name) => reach?.has(name) ?? true)) {
       yield { is: 'unreachable', host, reason: UNDECIDED };
     }
     const shown = input.argv.map((arg) => secrets.hide(arg));
     using _loan = input.artifact === undefined ? undefined : this.#parts.blobs.lend(hosts, input.artifact);
-    yield* schedule(hosts, (some) => this.on(some, input, { operator, signal, shown, needsAllOutput: true }));
+    yield* await schedule(hosts, (some) => this.on(some, input, { operator, signal, shown, needsAllOutput: true }));
   }
 
   /** Runs a command on the given hosts. */
@@ -104,15 +107,15 @@ export class AdHocCommands implements HubListener {
   linked(): void {}
   unlinked(): void {}
 
-  report(_: HostName, report: Report): void {
-    if (report.report !== 'command') return;
-    commit(this.#parts.database, endCommand(report.command, report));
+  report(_: HostName, report: Report): readonly StoreWrite[] {
+    if (report.report !== 'command') return [];
     // Output in the same transaction is announced after the commit, and belongs before the end.
-    queueMicrotask(() => {
+    const announce = afterCommit(() => {
       const open = this.#open.get(report.command);
       open?.feed.end(report);
       open?.reader.notify(open.feed);
     });
+    return [endCommand(report.command, report), announce];
   }
 
   output(host: HostName, chunk: OutputChunk): void {

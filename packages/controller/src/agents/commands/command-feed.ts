@@ -71,10 +71,10 @@ export class CommandFeed {
   }
 
   /** Yields the next batch of each stream, and acknowledges it once the reader has taken it. */
-  *output(): Iterable<CommandEvent> {
+  async *output(): AsyncIterable<CommandEvent> {
     for (const [stream, position] of this.#positions) {
       if (position.delivered >= position.received) continue;
-      for (const bytes of this.#nextBatch(stream, position)) {
+      for (const bytes of await this.#nextBatch(stream, position)) {
         yield { is: 'output', host: this.host, stream, bytes: Buffer.from(bytes).toString('base64') };
         position.delivered += bytes.length;
       }
@@ -97,12 +97,12 @@ export class CommandFeed {
     return { is: 'unreachable', host: this.host, reason: 'disconnected and did not reconnect in time' };
   }
 
-  #nextBatch(stream: OutputStream, position: Position): readonly Uint8Array[] {
+  async #nextBatch(stream: OutputStream, position: Position): Promise<readonly Uint8Array[]> {
     const { database, host, id } = this.#options;
     const { delivered, unstored } = position;
     const chunks =
       delivered < MAX_STREAM_BYTES
-        ? outputAfter(database, { host, of: id, stream }, delivered, BATCH_CHUNKS)
+        ? await outputAfter(database, { host, of: id, stream }, delivered, BATCH_CHUNKS)
         : unstored.splice(0, BATCH_CHUNKS);
     const batch: Uint8Array[] = [];
     let next = delivered;

@@ -44,7 +44,7 @@ export class CommandReader {
     if (!this.#isClosed) yield* [...this.#open].map((feed) => feed.timeoutEvent());
   }
 
-  *#readFeed(feed: CommandFeed): Iterable<CommandEvent> {
+  async *#readFeed(feed: CommandFeed): AsyncIterable<CommandEvent> {
     this.#ready.delete(feed);
     if (!this.#open.has(feed)) return;
     yield* feed.output();

@@ -26,7 +26,7 @@ export async function buildAgentFiles(): Promise<AgentFiles> {
 /** Stores the agent and its runtimes as blobs, and returns their hashes. Any host may download them. */
 export async function publish(blobs: Blobs, { bundle, runtimes }: AgentFiles): Promise<ReadonlySet<Sha256>> {
   for (const { path, sha256 } of [bundle, ...runtimes]) {
-    if (!blobs.has(sha256)) await blobs.receive(sha256, createReadStream(path));
+    if (!(await blobs.has(sha256))) await blobs.receive(sha256, createReadStream(path));
   }
   return new Set([bundle, ...runtimes].map(({ sha256 }) => sha256));
 }

@@ -11,8 +11,8 @@ beforeAll(async () => {
 });
 afterAll(() => live.close());
 
-const expire = (id: string) =>
-  live.inStore((database) => database.run('UPDATE enroll_token SET expires = 1 WHERE id = ?', id));
+const expire = async (id: string) =>
+  live.inStore(async (database) => database.run('UPDATE enroll_token SET expires = 1 WHERE id = ?', id));
 const parseResponse = ({ text }: { readonly text: string }) => JSON.parse(text) as EnrolAnswer;
 
 async function refusal(body: unknown): Promise<{ readonly code: string; readonly message: string }> {
@@ -81,7 +81,7 @@ test('a token with three uses enrolls exactly three hosts', async () => {
 
 test('rejects expired, revoked and unknown tokens with a clear message', async () => {
   const [expired, revoked] = [await live.token(), await live.token()];
-  expire(expired.id);
+  await expire(expired.id);
   expect(await live.call('enroll.revoke', { id: revoked.id })).toEqual({ revoked: true });
   const messageFor = async (token: string) => (await refusal(enrolmentOf(token, 'nobody', newKeys()))).message;
   expect(await messageFor(expired.token)).toBe('this token expired at 1970-01-01T00:00:00.001Z');
@@ -149,7 +149,7 @@ test('an ordinary token cannot take the name of a revoked automatic host that st
     enrolmentOf((await live.token(automatic ? { automatic } : {})).token, 'auto', newKeys());
   await sendEnrolment(live, await enrollWith(true));
   const applied = { site: 'shop', instance: 'web@auto', catalog: '0'.repeat(64), after: [], run: 'r-1' };
-  live.inStore((database) => commit(database, noteApplied(applied as never)));
+  await live.inStore(async (database) => commit(database, noteApplied(applied as never)));
   await live.call('hosts.revoke', { host: 'auto' });
   expect((await refusal(await enrollWith(false))).message).toContain('the site shop still has its roles');
   expect((await sendEnrolment(live, await enrollWith(true))).status).toBe(200);

@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import type { HostId, HostName } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { Mutex } from '../../mutex.ts';
 import type { HostCa } from '../../pki/ca/host-ca.ts';
 import { appliedOn } from '../../store/applied.ts';
 import { recordDeed } from '../../store/audit.ts';
@@ -37,46 +38,48 @@ export interface EnrolAnswer {
 export async function enrol(parts: ExchangeParts, request: EnrolRequest): Promise<EnrolAnswer> {
   const { hostCa, audit, database, superseded } = parts;
   // Check the token first, so that an unknown token counts as a guess and triggers no expensive work.
-  if (lookUpToken(database, request.token) === undefined) throw unknownToken();
+  if ((await lookUpToken(database, request.token)) === undefined) throw unknownToken();
   checkProof(request);
   try {
-    const previous = previousResponse(database, request);
+    const previous = await previousResponse(database, request);
     if (previous !== undefined) return previous;
-    openToken(database, request.token);
+    await openToken(database, request.token);
     // Signing is asynchronous, so it happens before the commit. A certificate that is never recorded is useless.
     const hostId = randomUUID() as HostId;
     const issued = await hostCa.issueFor(hostId, request.publicKey);
     if (issued === undefined) throw new ControllerError('bad_enrolment', 'the host did not send a P-256 public key');
     const certificate = { pem: issued.pem, serial: issued.serial, notAfter: issued.notAfter };
-    const response = record(parts, request, hostId, certificate);
+    const response = await recording.run(() => record(parts, request, hostId, certificate));
     // If a concurrent duplicate won the race, the host may already be connected with that identity. Leave it alone.
     if (response.hostId === hostId) superseded(response.host);
     return response;
   } catch (error) {
-    const { id } = lookUpToken(database, request.token) ?? {};
+    const { id } = (await lookUpToken(database, request.token)) ?? {};
     const subject = `token ${id}: ${error instanceof Error ? error.message : 'failed'}`;
-    audit.record({ operator: `host ${request.hostname}`, verb: 'enrol.refused', subject });
+    await audit.record({ operator: `host ${request.hostname}`, verb: 'enrol.refused', subject });
     throw error;
   }
 }
 
-/** Records the enrollment. Synchronous, so that nothing can run between checking the token and the commit. */
-function record(
+const recording = new Mutex();
+
+/** Records the enrollment. Hold `recording`, so that no other request takes the token or the name before the commit. */
+async function record(
   { database, hostCa }: ExchangeParts,
   request: EnrolRequest,
   hostId: HostId,
   issued: { readonly pem: string; readonly serial: string; readonly notAfter: number },
-): EnrolAnswer {
-  const previous = previousResponse(database, request);
+): Promise<EnrolAnswer> {
+  const previous = await previousResponse(database, request);
   if (previous !== undefined) return previous;
-  const token = openToken(database, request.token);
+  const token = await openToken(database, request.token);
   if (token.usesLeft === 0) throw refused('used_token', 'this token has no uses left');
   const host = token.host ?? freeName(database, request.hostname);
-  if (token.host === null && !token.policy.automatic) refuseLeftoverRoles(database, host);
+  if (token.host === null && !token.policy.automatic) await refuseLeftoverRoles(database, host);
   const response = { hostId, host, certificate: issued.pem, ca: hostCa.certificate };
   // Clouds reuse names. The labels of an earlier host must not give this one its roles and secrets.
-  const startsAfresh = token.host === null && (token.policy.automatic || hasPolicy(database, host));
-  commit(
+  const startsAfresh = token.host === null && (token.policy.automatic || (await hasPolicy(database, host)));
+  await commit(
     database,
     spendToken(token.id),
     enrolHost(host, token.labels, { id: hostId, sealingKey: request.sealingKey, ...issued }),
@@ -88,10 +91,10 @@ function record(
   return response;
 }
 
-function previousResponse(database: Database, request: EnrolRequest): EnrolAnswer | undefined {
-  const token = lookUpToken(database, request.token);
+async function previousResponse(database: Database, request: EnrolRequest): Promise<EnrolAnswer | undefined> {
+  const token = await lookUpToken(database, request.token);
   if (token === undefined || token.revoked) return undefined;
-  const given = storedEnrollResponse(database, token.id, keyHash(request));
+  const given = await storedEnrollResponse(database, token.id, keyHash(request));
   return given === undefined ? undefined : (JSON.parse(given) as EnrolAnswer);
 }
 
@@ -106,8 +109,11 @@ function freeName(database: Database, hostname: string): HostName {
 }
 
 /** Under an ordinary token, the name would stay in the site's back ends, although the new machine has no roles. */
-function refuseLeftoverRoles(database: Database, host: HostName): void {
-  const site = hasPolicy(database, host) && automaticHosts(database).has(host) && appliedOn(database, host)[0]?.site;
+async function refuseLeftoverRoles(database: Database, host: HostName): Promise<void> {
+  const site =
+    (await hasPolicy(database, host)) &&
+    (await automaticHosts(database)).has(host) &&
+    (await appliedOn(database, host))[0]?.site;
   if (!site) return;
   throw new ControllerError('name_taken', `${host} was an automatic host, and the site ${site} still has its roles`, {
     hint: 'apply that site first, or use a token with --automatic',

@@ -8,14 +8,14 @@ export async function builtOrImported(database: Database, blobs: Blobs): Promise
   try {
     return await buildAgentFiles();
   } catch (error) {
-    const imported = importedFiles(database, blobs);
+    const imported = await importedFiles(database, blobs);
     if (imported === undefined) throw error;
     return imported;
   }
 }
 
-function importedFiles(database: Database, blobs: Blobs): AgentFiles | undefined {
-  const agent = importedAgent(database);
+async function importedFiles(database: Database, blobs: Blobs): Promise<AgentFiles | undefined> {
+  const agent = await importedAgent(database);
   if (agent === undefined) return undefined;
   const { bundle, runtimes, hostFiles } = agent;
   return {

@@ -31,10 +31,10 @@ export async function renew(
   const issued = await hostCa.issueFor(hostId, publicKey);
   if (issued === undefined) throw refused('the host did not send a new P-256 public key');
   // The host may have been re-enrolled or revoked while the certificate was being signed.
-  const identity = findIdentity(database, hostId);
+  const identity = await findIdentity(database, hostId);
   if (identity === undefined || identity.superseded !== null || identity.revoked !== null)
     throw refused('the host is no longer enrolled');
-  commit(database, addCertificate(hostId, issued));
+  await commit(database, addCertificate(hostId, issued));
   return issued.pem;
 }
 

@@ -72,7 +72,7 @@ test('fills in and quotes every placeholder', async () => {
 
 test('the script for an expired, revoked or unknown token prints one message and fails', async () => {
   const [expired, revoked] = [await live.token(), await live.token()];
-  live.inStore((database) => database.run('UPDATE enroll_token SET expires = 1 WHERE id = ?', expired.id));
+  await live.inStore(async (database) => database.run('UPDATE enroll_token SET expires = 1 WHERE id = ?', expired.id));
   await live.call('enroll.revoke', { id: revoked.id });
   for (const [token, message] of [
     [expired.token, 'this token expired at 1970-01-01T00:00:00.001Z'],

@@ -6,7 +6,8 @@ import { type HostName, SERVICES_AUTHORITY, serviceCertificateText } from '@role
 import { Blobs } from '../../content/blobs/blobs.ts';
 import { ServiceCa } from '../../pki/ca/service-ca.ts';
 import { Audit } from '../../store/audit-log/audit.ts';
-import { Database } from '../../store/database.ts';
+import type { Database } from '../../store/database.ts';
+import { openSqlite } from '../../store/sqlite/engine.ts';
 import { ServiceCertificates, withAuthority } from './service-certificate.ts';
 
 const HOST = 'web-1' as HostName;
@@ -20,12 +21,12 @@ let audit: Audit;
 let certificates: ServiceCertificates;
 beforeEach(async () => {
   dir = mkdtempSync(join(tmpdir(), 'rolecall-sign-'));
-  database = new Database(join(dir, 'store.db'));
+  database = await openSqlite(join(dir, 'store.db'));
   audit = new Audit(database);
   const blobs = new Blobs(database, join(dir, 'blobs'));
   const params = { path: PATH, names: ['web-1.example'], usages: ['server'], days: 30 };
   const resource = { kind: 'certificate', key: PATH, source: { file: 'site.ts', line: 1, column: 1 } };
-  const catalog = blobs.put(
+  const catalog = await blobs.put(
     Buffer.from(
       JSON.stringify({
         schema: 'rolecall/catalog/1',
@@ -44,8 +45,8 @@ beforeEach(async () => {
   const catalogOf = (assignment: string) => (assignment === WORK ? catalog : undefined);
   certificates = new ServiceCertificates({ services, blobs, audit, catalogOf });
 });
-afterEach(() => {
-  database.close();
+afterEach(async () => {
+  await database.close();
   rmSync(dir, { recursive: true });
 });
 
@@ -59,7 +60,7 @@ function request(more: object = {}, key = newKey(), prover = key) {
   return { ...fields, proof: sign('sha256', Buffer.from(text), prover).toString('base64') };
 }
 
-const rows = () => audit.list(10).map(({ operator, verb, subject }) => `${operator} ${verb} ${subject}`);
+const rows = async () => (await audit.list(10)).map(({ operator, verb, subject }) => `${operator} ${verb} ${subject}`);
 
 test('signs and audits a declared certificate for a key that the host holds', async () => {
   const key = newKey();
@@ -67,7 +68,7 @@ test('signs and audits a declared certificate for a key that the host holds', as
   expect(certificate.checkPrivateKey(key)).toBe(true);
   expect(certificate.subjectAltName).toBe('DNS:web-1.example');
   expect(certificate.validToDate.getTime() - Date.now()).toBeLessThan(30 * 86_400_000 + 60_000);
-  expect(rows()).toEqual([
+  expect(await rows()).toEqual([
     expect.stringContaining('host web-1 certificate.signed /etc/web/tls.crt on web-1 for web-1.example (serial '),
   ]);
 });
@@ -98,12 +99,12 @@ test.each([
   ['no key at all', HOST, { ...request(), publicKey: 'nonsense' }, 'the host did not prove possession of the key'],
 ])('rejects and audits a request for %s', async (_, host, body, why) => {
   await expect(certificates.sign(host, body)).rejects.toThrow(why);
-  expect(rows()).toEqual([expect.stringContaining(`host ${host} certificate.refused `)]);
+  expect(await rows()).toEqual([expect.stringContaining(`host ${host} certificate.refused `)]);
 });
 
 test('audits repeated rejections only once', async () => {
   for (let i = 0; i < 20; i++) await certificates.sign(OTHER, request()).catch(() => {});
-  expect(rows()).toHaveLength(1);
+  expect(await rows()).toHaveLength(1);
 });
 
 test.each([[{}], ['text'], [{ ...request(), more: 1 }], [{ ...request(), assignment: '../x' }]])(

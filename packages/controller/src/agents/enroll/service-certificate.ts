@@ -65,26 +65,31 @@ export class ServiceCertificates {
     const { services, audit } = this.#parts;
     const parsed = Asked.safeParse(body);
     if (!parsed.success) throw new ControllerError('malformed', 'invalid certificate request');
-    const { names, usages, days, path } = this.#declared(host, parsed.data);
+    const { names, usages, days, path } = await this.#declared(host, parsed.data);
     const { assignment, publicKey } = parsed.data;
     const key = provenKey(parsed.data, serviceCertificateText(assignment, path, publicKey));
-    if (key === undefined) throw this.#refusals.of(host, parsed.data, 'the host did not prove possession of the key');
+    if (key === undefined)
+      throw await this.#refusals.of(host, parsed.data, 'the host did not prove possession of the key');
     const issued = await services.issueFor({ names, usages, days, key });
     const what = `${path} on ${host} for ${names.join(', ')} (serial ${issued.serial})`;
-    audit.record({ operator: `host ${host}`, verb: 'certificate.signed', subject: what });
+    await audit.record({ operator: `host ${host}`, verb: 'certificate.signed', subject: what });
     return { certificate: issued.pem };
   }
 
-  #declared(host: HostName, request: Asked): Declared {
+  async #declared(host: HostName, request: Asked): Promise<Declared> {
     const { instance } = partsOfAssignment(request.assignment);
     const catalog = partsOfInstance(instance).host === host ? this.#parts.catalogOf(request.assignment) : undefined;
     if (catalog === undefined)
-      throw this.#refusals.of(host, request, `the host has no assignment ${request.assignment}`);
-    const found = declaredIn(resourcesIn(this.#parts.blobs, catalog), request.path);
+      throw await this.#refusals.of(host, request, `the host has no assignment ${request.assignment}`);
+    const found = declaredIn(await resourcesIn(this.#parts.blobs, catalog), request.path);
     if (found === undefined)
-      throw this.#refusals.of(host, request, "the host's catalog does not declare this certificate");
+      throw await this.#refusals.of(host, request, "the host's catalog does not declare this certificate");
     if (!haveSameItems(found.names, request.names)) {
-      throw this.#refusals.of(host, request, `the host's catalog declares different names: ${found.names.join(', ')}`);
+      throw await this.#refusals.of(
+        host,
+        request,
+        `the host's catalog declares different names: ${found.names.join(', ')}`,
+      );
     }
     return found;
   }

@@ -16,7 +16,7 @@ export const hashOfToken = (token: string): string => createHash('sha256').updat
  * Creates a token with 256 random bits. Only its hash is stored, so it cannot be retrieved later. The changes from
  * `extraChanges` are written in the same commit.
  */
-export function makeToken(
+export async function makeToken(
   database: Database,
   options: {
     host: HostName | null;
@@ -26,27 +26,27 @@ export function makeToken(
     policy?: HostPolicy;
   },
   extraChanges: (id: string) => readonly StoreWrite[] = () => [],
-): { readonly id: string; readonly token: string; readonly expires: number } {
+): Promise<{ readonly id: string; readonly token: string; readonly expires: number }> {
   const token = `${PREFIX}${randomBytes(32).toString('base64url')}`;
   const id = randomUUID().slice(0, 8);
   const expires = Date.now() + options.ttlMs;
   const { host, labels, uses, policy = NO_POLICY } = options;
   const stored = { id, host, labels, expires, usesLeft: uses };
-  commit(database, addToken(hashOfToken(token), stored, policy), ...extraChanges(id));
+  await commit(database, addToken(hashOfToken(token), stored, policy), ...extraChanges(id));
   return { id, token, expires };
 }
 
 /** Returns a stored token, whether or not it is still usable. */
-export const lookUpToken = (database: Database, token: string): StoredToken | undefined =>
-  TOKEN.test(token) ? findToken(database, hashOfToken(token)) : undefined;
+export const lookUpToken = async (database: Database, token: string): Promise<StoredToken | undefined> =>
+  TOKEN.test(token) ? await findToken(database, hashOfToken(token)) : undefined;
 
 /**
  * Returns a token that may fetch the join script and the agent. A used-up token still may, because the host that used
  * it may have been interrupted.
  * @throws ControllerError if the token is unknown, revoked or expired
  */
-export function openToken(database: Database, token: string): StoredToken {
-  const found = lookUpToken(database, token);
+export async function openToken(database: Database, token: string): Promise<StoredToken> {
+  const found = await lookUpToken(database, token);
   if (found === undefined) throw unknownToken();
   if (found.revoked) throw refused('revoked_token', 'this token was revoked');
   if (found.expires <= Date.now()) {

@@ -43,7 +43,7 @@ async function askInOneMessage(
   asks: readonly Ask[],
 ): Promise<Answers> {
   try {
-    return await hub.question(host, asks, secrets.sealFor(host, secretsIn(JSON.stringify(asks))));
+    return await hub.question(host, asks, await secrets.sealFor(host, secretsIn(JSON.stringify(asks))));
   } catch (error) {
     if (error instanceof ControllerError && ['unreachable', 'no_answer'].includes(error.code))
       return asks.map(() => undefined);

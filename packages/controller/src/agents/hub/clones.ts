@@ -23,7 +23,10 @@ export class Clones {
   constructor(options: HubOptions, onResolved: (host: HostName) => void) {
     this.#options = options;
     this.#onResolved = onResolved;
-    for (const { host, addresses } of listClones(options.database)) this.#hold(host, addresses);
+  }
+
+  async load(): Promise<void> {
+    for (const { host, addresses } of await listClones(this.#options.database)) this.#hold(host, addresses);
   }
 
   addressesOf(host: HostName): readonly string[] | undefined {
@@ -64,10 +67,8 @@ export class Clones {
 
   /** A full disk must not stop the detection, which works from memory. */
   #store(...changes: readonly StoreWrite[]): void {
-    try {
-      commit(this.#options.database, ...changes);
-    } catch (error) {
-      this.#options.log.error({ err: error }, 'could not store the list of cloned hosts');
-    }
+    commit(this.#options.database, ...changes).catch((err: unknown) =>
+      this.#options.log.error({ err }, 'could not store the list of cloned hosts'),
+    );
   }
 }

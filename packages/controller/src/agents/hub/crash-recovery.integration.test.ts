@@ -1,4 +1,6 @@
 import { addCommand } from '../../store/commands.ts';
+import { commit } from '../../store/commit.ts';
+import { runScript } from '../../store/testing/for-tests.ts';
 import { ControllerProcess } from '../../testing/controller-process.ts';
 import { enrolled, HELLO, RawAgentConnection } from '../../testing/live-agent.ts';
 import { type ClientCredentials, LiveController } from '../../testing/live-controller.ts';
@@ -10,26 +12,29 @@ const REPORTS = 200;
 beforeEach(async () => {
   live = await LiveController.open();
   ({ host, ...identity } = await enrolled(live, 'a'));
-  live.inStore((database) => {
+  await live.inStore(async (database) => {
     for (let i = 1; i <= REPORTS; i++)
-      addCommand({ id: `c${i}`, host, operator: 'admin', argv: ['true'] }).applyTo(database);
+      await commit(database, addCommand({ id: `c${i}`, host, operator: 'admin', argv: ['true'] }));
     // Record the sequence number each time a report is stored.
-    database.exec(`
+    await runScript(
+      database,
+      `
       CREATE TABLE stored (seq INTEGER);
       CREATE TRIGGER note_update AFTER UPDATE ON report_mark BEGIN INSERT INTO stored VALUES (NEW.seq); END;
       CREATE TRIGGER note_insert AFTER INSERT ON report_mark WHEN NEW.seq > 0 BEGIN INSERT INTO stored VALUES (NEW.seq); END;
-    `);
+    `,
+    );
   });
   await live.stop();
 });
 afterEach(() => live.close());
 
-const stored = () =>
-  live
-    .inStore((database) => database.all<{ seq: number }>('SELECT seq FROM stored ORDER BY rowid'))
-    .map(({ seq }) => seq);
-const endedCommands = () =>
-  live.inStore((database) => database.all('SELECT id FROM command WHERE ended IS NOT NULL')).length;
+const stored = async () =>
+  (await live.inStore(async (database) => database.all<{ seq: number }>('SELECT seq FROM stored ORDER BY rowid'))).map(
+    ({ seq }) => seq,
+  );
+const endedCommands = async () =>
+  (await live.inStore(async (database) => database.all('SELECT id FROM command WHERE ended IS NOT NULL'))).length;
 const upTo = (last: number) => Array.from({ length: last }, (_, i) => i + 1);
 const greeting = (acknowledged: number, lastSeq: number) => ({ lastSeq, firstUnacknowledged: acknowledged + 1 });
 const reportOf = (seq: number) => ({
@@ -43,7 +48,7 @@ test('stores reports exactly once if killed between commit and acknowledgement',
   const link = await RawAgentConnection.greeted(dying, identity, greeting(0, 5));
   for (const seq of upTo(3)) link.send(reportOf(seq));
   expect(await dying.ended()).toBe('SIGKILL');
-  expect(stored()).toEqual([1, 2, 3]);
+  expect(await stored()).toEqual([1, 2, 3]);
   const next = await ControllerProcess.start(live);
   try {
     // The agent received at most two acknowledgements, so it resends everything after them.
@@ -56,7 +61,7 @@ test('stores reports exactly once if killed between commit and acknowledgement',
   } finally {
     await next.kill();
   }
-  expect([stored(), endedCommands()]).toEqual([upTo(5), 5]);
+  expect([await stored(), await endedCommands()]).toEqual([upTo(5), 5]);
 });
 
 /** Sends five reports every 2 ms, so that many are in flight when the controller is killed. */
@@ -81,9 +86,9 @@ test('loses and duplicates no report when killed repeatedly under load', async (
       clearInterval(sending);
     }
     if ((await controller.kill()) === 'SIGKILL') kills++;
-    expect(stored().length).toBeGreaterThanOrEqual(acknowledged);
-    expect(stored()).toEqual(upTo(stored().length));
+    expect((await stored()).length).toBeGreaterThanOrEqual(acknowledged);
+    expect(await stored()).toEqual(upTo((await stored()).length));
   }
   expect([acknowledged, kills > 1]).toEqual([REPORTS, true]);
-  expect([stored(), endedCommands()]).toEqual([upTo(REPORTS), REPORTS]);
+  expect([await stored(), await endedCommands()]).toEqual([upTo(REPORTS), REPORTS]);
 });

@@ -9,18 +9,21 @@ import {
 import { REVISION_OF_ADDRESSES } from '@rolecall/protocol/limits';
 import { markMismatch } from '../../store/applied-state.ts';
 import { recordDeed } from '../../store/audit.ts';
-import { commit, type StoreWrite } from '../../store/commit.ts';
+import { afterCommit, type StoreWrite } from '../../store/commit.ts';
 import type { Database } from '../../store/database.ts';
 import { detailsHashOf } from '../../store/details.ts';
 import { factsHashOf } from '../../store/facts.ts';
 import { enrolledAt, recordHostConnection } from '../../store/hosts.ts';
+import type { Decide } from '../../store/intake.ts';
 import { isSuccessorTerm, recordHostTerm, restoredTerm } from '../../store/leases.ts';
 import { packagesHashOf } from '../../store/packages.ts';
-import { type Mark, markOf, setMark } from '../../store/report-marks.ts';
+import type { Mark } from '../../store/report-marks.ts';
 import { CLOSE } from './close-code.ts';
 import type { Link } from './link.ts';
+import type { HubOptions } from './options.ts';
 import type { Pace } from './pace.ts';
 import { Refusal } from './refusal.ts';
+import type { Reports } from './reports.ts';
 
 /** Returns the newest protocol revision that both sides support, or undefined if there is none. */
 export function commonRevision({ min, max }: FromAgentOf<'hello'>['revision']): number | undefined {
@@ -29,34 +32,46 @@ export function commonRevision({ min, max }: FromAgentOf<'hello'>['revision']): 
 }
 
 /**
- * Records a host's connection and the position at which its reports resume. Returns the `welcome` message.
+ * Prepares the record of a host's connection and of the position at which its reports resume. Calls `onStored` with the
+ * `welcome` message.
  * @throws Refusal if the host has connected to a controller restored from this one's backup, because only one of the
  * two may be active
  */
-export function greet(
-  database: Database,
-  link: Link,
-  hello: FromAgentOf<'hello'>,
-  terms: Pace & { readonly revision: number },
-  addresses?: readonly string[],
-): ToAgentOf<'welcome'> {
-  if (isSuccessorTerm(database, hello.term)) {
+export async function greet(
+  { database, addresses }: Pick<HubOptions, 'database' | 'addresses'>,
+  reports: Reports,
+  { link, hello, pace }: { readonly link: Link; readonly hello: FromAgentOf<'hello'>; readonly pace: Pace },
+  onStored: (welcome: ToAgentOf<'welcome'>) => void,
+): Promise<Decide> {
+  const { host, revision } = link;
+  const [isSuccessor, term, known, factsHash = null, packagesHash = null, detailsHash = null] = await Promise.all([
+    isSuccessorTerm(database, hello.term),
+    restoredTerm(database),
+    reports.markOf(host),
+    factsHashOf(database, host),
+    packagesHashOf(database, host),
+    detailsHashOf(database, host),
+  ]);
+  if (isSuccessor) {
     const why = `${link.host} is now managed by a controller restored from this one's backup`;
     throw new Refusal(CLOSE.notAllowed, `${why}: stop this controller`);
   }
-  commit(database, recordHostConnection(link.host, hello.agent, hello.boot), recordHostTerm(hello.term));
-  return {
-    type: 'welcome',
-    ...terms,
-    host: link.host,
-    acknowledged: resumeFrom(database, link, hello).seq,
-    factsHash: factsHashOf(database, link.host) ?? null,
-    ...(terms.revision < REVISION_OF_PACKAGES ? {} : { packagesHash: packagesHashOf(database, link.host) ?? null }),
-    ...(terms.revision < REVISION_OF_DETAILS ? {} : { detailsHash: detailsHashOf(database, link.host) ?? null }),
-    ...(terms.revision < REVISION_OF_RESTORED ? {} : { term: restoredTerm(database) }),
-    ...(terms.revision < REVISION_OF_ADDRESSES || addresses === undefined ? {} : { addresses: [...addresses] }),
-    time: Date.now(),
+  const { mark, lost } = resumeFrom(link, hello, known);
+  const welcome = {
+    ...{ type: 'welcome' as const, ...pace, revision, host, acknowledged: mark.seq, factsHash },
+    ...(revision < REVISION_OF_PACKAGES ? {} : { packagesHash }),
+    ...(revision < REVISION_OF_DETAILS ? {} : { detailsHash }),
+    ...(revision < REVISION_OF_RESTORED ? {} : { term }),
+    ...(revision < REVISION_OF_ADDRESSES || addresses === undefined ? {} : { addresses: [...addresses] }),
   };
+  return () => [
+    recordHostConnection(host, hello.agent, hello.boot),
+    recordHostTerm(hello.term),
+    ...(known === undefined ? [] : mismatchChanges(database, link, known, hello)),
+    ...lost,
+    reports.setMark(host, mark),
+    afterCommit(() => onStored({ ...welcome, time: Date.now() })),
+  ];
 }
 
 /**
@@ -65,18 +80,19 @@ export function greet(
  * from a backup. A mark beyond the end of the agent's journal is kept: the agent sees it in `welcome` and starts a new
  * epoch.
  */
-function resumeFrom(database: Database, link: Link, hello: FromAgentOf<'hello'>): Mark {
-  const known = markOf(database, link.host);
+function resumeFrom(
+  link: Link,
+  hello: FromAgentOf<'hello'>,
+  known: Mark | undefined,
+): { readonly mark: Mark; readonly lost: readonly StoreWrite[] } {
   const settled = hello.firstUnacknowledged - 1;
-  if (known !== undefined) commit(database, ...mismatchChanges(database, link, known, hello));
-  if (known?.epoch === hello.epoch && known.seq >= settled) return known;
+  if (known?.epoch === hello.epoch && known.seq >= settled) return { mark: known, lost: [] };
   const mark = { epoch: hello.epoch, seq: settled };
   const from = (known?.epoch === hello.epoch ? known.seq : 0) + 1;
   const subject = `${hello.epoch} ${from} to ${settled}`;
   const lost: readonly StoreWrite[] =
     settled > 0 ? [recordDeed({ operator: `host ${link.host}`, verb: 'reports.lost', subject })] : [];
-  commit(database, ...lost, setMark(link.host, mark));
-  return mark;
+  return { mark, lost };
 }
 
 /**

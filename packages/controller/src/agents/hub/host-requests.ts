@@ -1,6 +1,7 @@
-import type { Answer, Ask, SealedSecret, Sha256, ToAgentOf } from '@rolecall/protocol';
+import type { Answer, Ask, SealedSecret, Sha256 } from '@rolecall/protocol';
+import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { HostPlanRequest, Planned } from '../../contract/hub.ts';
-import { applyFor, asksFor, isKnownAt, planFor, TOO_OLD } from './agent-compatibility.ts';
+import { asksFor, isKnownAt, planFor, TOO_OLD } from './agent-compatibility.ts';
 import { collectPlan } from './collect-plan.ts';
 import { type SmallCatalog, sendCatalogInline } from './inline-catalog.ts';
 import type { Link } from './link.ts';
@@ -45,19 +46,15 @@ export class HostRequests {
 
   async plan(link: Link, planRequest: HostPlanRequest): Promise<Planned> {
     const request = planFor(link, planRequest);
-    this.give(link, planRequest.catalog);
+    await this.give(link, planRequest.catalog);
+    if (!link.isOpen) throw new ControllerError('unreachable', `${link.host} disconnected before responding`);
     const send = (id: string) => link.send({ type: 'plan', id, ...request });
     return this.#requests.ask<Planned>(link, planRequest.simulate ? SIMULATED_MS : PLAN_PART_MS, send, collectPlan());
   }
 
-  assign(link: Link, message: ToAgentOf<'apply'>): void {
-    this.give(link, message.catalog);
-    link.send(applyFor(link, message));
-  }
-
   /** Sends a small catalog ahead of the work that refers to it. */
-  give(link: Link, catalog: Sha256): void {
+  async give(link: Link, catalog: Sha256): Promise<void> {
     const smallCatalog = this.#smallCatalog;
-    if (smallCatalog !== undefined) sendCatalogInline(link, catalog, smallCatalog);
+    if (smallCatalog !== undefined) await sendCatalogInline(link, catalog, smallCatalog);
   }
 }

@@ -136,7 +136,7 @@ test('keeps the first address that a host reports', async () => {
   link.send(ended(2, 'never given'));
   await link.next('acknowledge');
   await link.close();
-  expect(live.inStore((database) => findHost(database, 'b' as HostName)?.address)).toBe('10.0.0.8');
+  expect(await live.inStore((database) => findHost(database, 'b' as HostName)?.address)).toBe('10.0.0.8');
   expect(await live.call('facts.get', { host: 'b' })).toMatchObject({ facts: { cpu: { count: 2 } } });
 });
 

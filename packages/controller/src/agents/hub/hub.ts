@@ -1,3 +1,5 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Sha256 } from '@rolecall/protocol';
 import { type FromAgentOf, type HostName, REVISION } from '@rolecall/protocol';
 import { cloneProblem } from '@rolecall/protocol/clone-text';
 import { ControllerError } from '@rolecall/protocol/controller-error';
@@ -5,11 +7,11 @@ import type { RawData, WebSocket } from 'ws';
 import type { Hub, HubListener } from '../../contract/hub.ts';
 import { whyOffline } from '../../contract/why-offline.ts';
 import { HOST_DAYS } from '../../pki/ca/issue.ts';
-import { commit } from '../../store/commit.ts';
 import { recordDisconnected } from '../../store/connection-events.ts';
 import { countSeen, recordLastSeen } from '../../store/hosts.ts';
 import { Intake } from '../../store/intake.ts';
 import { Admissions } from './admissions.ts';
+import { applyFor } from './agent-compatibility.ts';
 import { Clones } from './clones.ts';
 import { CLOSE } from './close-code.ts';
 import { commonRevision, greet } from './greet.ts';
@@ -21,6 +23,7 @@ import { paceFor } from './pace.ts';
 import { decodeAgentMessage, Receiver } from './receiver.ts';
 import { Refusal } from './refusal.ts';
 import { Refusals } from './refusals.ts';
+import { Reports } from './reports.ts';
 import { Requests } from './requests.ts';
 import { createThrottle } from './throttle.ts';
 import { watchLinks } from './watch.ts';
@@ -47,23 +50,25 @@ export class AgentHub implements Hub {
   readonly #clones: Clones;
   readonly #intake: Intake<Link>;
   readonly #receiver: Receiver;
+  readonly #reports: Reports;
   readonly #stopWatching: () => void;
   readonly #refuse: Refusals['refuse'];
   /** Number of hosts that may reconnect: those seen within one certificate lifetime. */
   readonly #expected: number;
   #closing = false;
 
-  constructor(options: HubOptions) {
+  private constructor(options: HubOptions) {
     this.#options = options;
     this.#expected = countSeen(options.database, Date.now() - HOST_DAYS * 86_400_000);
     const { refuse, notStored } = new Refusals(options);
     this.#refuse = refuse;
     this.#intake = new Intake(options.database, { refused: refuse, failed: notStored });
+    this.#reports = new Reports(options.database, this.#listeners);
     this.#receiver = new Receiver({
       database: options.database,
       intake: this.#intake,
       requests: this.#requests,
-      listeners: this.#listeners,
+      reports: this.#reports,
       tell: (link, callback) => this.#notify(link, callback),
       refuse,
     });
@@ -72,6 +77,15 @@ export class AgentHub implements Hub {
     // Make the remaining agent reconnect, so that both sides resend whatever the other has missed.
     this.#clones = new Clones(options, (host) => this.#admissions.links.get(host)?.close(CLOSE.goingAway, 'reconnect'));
     this.#stopWatching = watchLinks(() => [...this.#open].filter((link) => !this.#handshakes.has(link)));
+  }
+
+  static async open(options: HubOptions): Promise<AgentHub> {
+    const hub = new AgentHub(options);
+    await hub.#clones.load().catch(async (error: unknown) => {
+      await hub.close();
+      throw error;
+    });
+    return hub;
   }
 
   /** Whether another agent can be accepted. */
@@ -105,9 +119,13 @@ export class AgentHub implements Hub {
     // A command that started before a clone was detected needs its acknowledgements in order to end.
     const link = message.type === 'outputRead' ? this.#admissions.links.get(host) : this.#linkOf(host);
     if (link === undefined || !link.isOpen || link.revision < (MIN_REVISION[message.type] ?? 1)) return false;
-    if (message.type === 'apply') this.#hostRequests.assign(link, message);
-    else link.send(message);
+    link.send(message.type === 'apply' ? applyFor(link, message) : message);
     return true;
+  }
+
+  async preload(host: HostName, catalog: Sha256): Promise<void> {
+    const link = this.#linkOf(host);
+    if (link !== undefined) await this.#hostRequests.give(link, catalog);
   }
 
   readonly question: Hub['question'] = async (host, asks, sealed, withinMs) =>
@@ -155,17 +173,17 @@ export class AgentHub implements Hub {
     this.#closing = true;
     this.#stopWatching();
     this.#clones.close();
-    this.#intake.flush();
+    await Promise.race([this.#intake.flush(), sleep(SHUTDOWN_GRACE_MS, undefined, { ref: false })]);
     const { spreadMs } = this.#pace();
     for (const link of this.#open) {
       if (this.#links.get(link.host) === link) link.send({ type: 'goAway', spreadMs });
       else link.close(CLOSE.goingAway, 'the controller is shutting down');
     }
     const end = performance.now() + SHUTDOWN_GRACE_MS;
-    while (this.#open.size > 0 && performance.now() < end) await new Promise((resolve) => setTimeout(resolve, 20));
+    while (this.#open.size > 0 && performance.now() < end) await sleep(20);
     for (const link of this.#open) link.cut();
-    while (this.#open.size > 0) await new Promise((resolve) => setTimeout(resolve, 5));
-    this.#intake.flush();
+    while (this.#open.size > 0) await sleep(5);
+    await this.#intake.flush();
   }
 
   /** Handles one frame. Returns true if it was `hello`. */
@@ -209,22 +227,16 @@ export class AgentHub implements Hub {
   }
 
   #welcome(link: Link, hello: FromAgentOf<'hello'>, replaced: Link | undefined): void {
+    const pace = this.#pace();
+    link.heartbeatMs = pace.heartbeatMs;
+    const load = () =>
+      greet(this.#options, this.#reports, { link, hello, pace }, (welcome) => {
+        link.send(welcome);
+        this.#linked(link, hello.agent);
+        replaced?.close(CLOSE.replaced, 'replaced by a newer connection');
+      });
     // Queue this, so that the previous connection's reports are stored before `welcome` acknowledges them.
-    this.#intake.add({
-      sender: link,
-      from: 'agent',
-      store: () => {
-        const pace = this.#pace();
-        link.heartbeatMs = pace.heartbeatMs;
-        const { database, addresses } = this.#options;
-        const welcome = greet(database, link, hello, { ...pace, revision: link.revision }, addresses);
-        return () => {
-          link.send(welcome);
-          this.#linked(link, hello.agent);
-          replaced?.close(CLOSE.replaced, 'replaced by a newer connection');
-        };
-      },
-    });
+    this.#intake.add({ sender: link, from: 'agent', load });
   }
 
   #linked(link: Link, agent: string): void {
@@ -258,13 +270,9 @@ export class AgentHub implements Hub {
   #lost(link: Link): void {
     // Do not record a disconnect if the host has already reconnected or the controller is shutting down.
     const isOffline = !this.#links.has(link.host) && !this.#closing;
-    const store = () => {
-      const now = Date.now();
-      const disconnect = isOffline ? [recordDisconnected(link.host, now)] : [];
-      commit(this.#options.database, recordLastSeen(link.host, now), ...disconnect);
-      return undefined;
-    };
-    this.#intake.add({ sender: link, from: 'controller', store });
+    const now = Date.now();
+    const writes = [recordLastSeen(link.host, now), ...(isOffline ? [recordDisconnected(link.host, now)] : [])];
+    this.#intake.add({ sender: link, from: 'controller', load: () => () => writes });
     this.#requests.ended(link);
     this.#notify(link, (listener) => listener.unlinked(link.host));
   }

@@ -2,7 +2,7 @@ import { REVISION, type Sha256, type ToAgent } from '@rolecall/protocol';
 import { sendCatalogInline } from './inline-catalog.ts';
 
 const hash = 'a'.repeat(64) as Sha256;
-const small = () => Buffer.from('{"schema":"…"}');
+const small = async () => Buffer.from('{"schema":"…"}');
 
 /** Returns a fake connection with the given protocol revision that records what is sent. */
 function linkOf(revision: number) {
@@ -10,21 +10,21 @@ function linkOf(revision: number) {
   return { sent, revision, given: [] as readonly Sha256[], send: (message: ToAgent) => void sent.push(message) };
 }
 
-test('sends a small catalog once per connection', () => {
+test('sends a small catalog once per connection', async () => {
   const link = linkOf(REVISION.max);
-  sendCatalogInline(link, hash, small);
-  sendCatalogInline(link, hash, small);
+  await sendCatalogInline(link, hash, small);
+  await sendCatalogInline(link, hash, small);
   expect(link.sent).toEqual([{ type: 'catalog', content: '{"schema":"…"}' }]);
 });
 
-test('does not send catalogs to agents that do not support it', () => {
+test('does not send catalogs to agents that do not support it', async () => {
   const link = linkOf(3);
-  sendCatalogInline(link, hash, small);
+  await sendCatalogInline(link, hash, small);
   expect(link.sent).toEqual([]);
 });
 
-test('does not send a large catalog inline', () => {
+test('does not send a large catalog inline', async () => {
   const link = linkOf(REVISION.max);
-  sendCatalogInline(link, hash, () => undefined);
+  await sendCatalogInline(link, hash, async () => undefined);
   expect(link.sent).toEqual([]);
 });

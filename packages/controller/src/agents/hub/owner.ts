@@ -6,11 +6,11 @@ import type { Database } from '../../store/database.ts';
  * Returns the host that was assigned the work in a report, or undefined for an unknown command. Only that host may
  * report on the work or send its output.
  */
-export const ownerOfReport = (database: Database, report: Report): HostName | undefined =>
-  report.report === 'command' ? hostOfCommand(database, report.command) : ownerOfAssignment(report.assignment);
+export const ownerOfReport = async (database: Database, report: Report): Promise<HostName | undefined> =>
+  report.report === 'command' ? await hostOfCommand(database, report.command) : ownerOfAssignment(report.assignment);
 
 /** Like `ownerOfReport`, for output. `of` is `ASSIGNMENT#…` or the id of an ad hoc command. */
-export function ownerOfOutput(database: Database, of: string): HostName | undefined {
+export async function ownerOfOutput(database: Database, of: string): Promise<HostName | undefined> {
   const [work, index] = of.split('#', 2);
   if (index === undefined) return hostOfCommand(database, of);
   const assignment = AssignmentId.safeParse(work);

@@ -1,27 +1,27 @@
-import { decode, decodeOutput, detailsIn, FromAgent, type OutputChunk } from '@rolecall/protocol';
+import { decode, decodeOutput, detailsIn, FromAgent, type FromAgentOf, type OutputChunk } from '@rolecall/protocol';
 import type { RawData } from 'ws';
 import type { HubListener } from '../../contract/hub.ts';
-import { commit, type StoreWrite } from '../../store/commit.ts';
+import { afterCommit, type StoreWrite } from '../../store/commit.ts';
 import type { Database } from '../../store/database.ts';
 import { putDetails } from '../../store/details.ts';
 import { putFacts } from '../../store/facts.ts';
 import { recordHostAddress } from '../../store/hosts.ts';
-import type { Intake } from '../../store/intake.ts';
-import { storeOutput } from '../../store/output.ts';
+import type { Decide, Intake } from '../../store/intake.ts';
+import { type StoreOutputResult, storeOutput } from '../../store/output.ts';
 import { putPackages } from '../../store/packages.ts';
 import { CLOSE } from './close-code.ts';
 import type { Link } from './link.ts';
 import { ownerOfOutput } from './owner.ts';
 import { Refusal } from './refusal.ts';
 import { answerRenewal } from './renewal.ts';
-import { refuseForeign, storeReport } from './reports.ts';
+import { type Reports, refuseForeign } from './reports.ts';
 import type { Requests } from './requests.ts';
 
 export interface ReceiverParts {
   readonly database: Database;
   readonly intake: Intake<Link>;
   readonly requests: Requests;
-  readonly listeners: ReadonlySet<HubListener>;
+  readonly reports: Reports;
   /** Notifies every listener of an event on a connection. */
   readonly tell: (link: Link, say: (listener: HubListener) => void) => void;
   /** Closes a connection because of an error that was detected asynchronously. */
@@ -40,7 +40,7 @@ export class Receiver {
 
   /** @throws Refusal if the message is invalid or not allowed */
   receive(link: Link, message: Exclude<FromAgent, { type: 'hello' }>): void {
-    const { intake, requests, database, listeners, refuse } = this.#parts;
+    const { intake, requests, refuse } = this.#parts;
     switch (message.type) {
       case 'beat':
         link.isDiskFull = message.diskFull === true;
@@ -68,15 +68,7 @@ export class Receiver {
         this.#store(link, putDetails(link.host, message.hash, detailsIn(message.details)));
         return;
       case 'report':
-        intake.add({
-          sender: link,
-          from: 'agent',
-          store: () => {
-            storeReport(database, listeners, link, message);
-            this.#lastStored.set(link, message.seq);
-            return () => this.#acknowledge(link, message.seq);
-          },
-        });
+        intake.add({ sender: link, from: 'agent', load: () => this.#loadReport(link, message) });
         return;
       default:
         message satisfies never;
@@ -87,7 +79,16 @@ export class Receiver {
   receiveOutput(link: Link, data: RawData): void {
     const chunk = decodeOutput(Array.isArray(data) ? Buffer.concat(data) : new Uint8Array(data));
     if (chunk === undefined) throw new Refusal(CLOSE.notUnderstood, 'malformed: invalid binary output frame');
-    this.#parts.intake.add({ sender: link, from: 'agent', store: () => this.#storeOutput(link, chunk) });
+    this.#parts.intake.add({ sender: link, from: 'agent', load: () => this.#loadOutput(link, chunk) });
+  }
+
+  async #loadReport(link: Link, report: FromAgentOf<'report'>): Promise<Decide> {
+    const decide = await this.#parts.reports.load(link, report);
+    return () => {
+      const writes = decide();
+      this.#lastStored.set(link, report.seq);
+      return [...writes, afterCommit(() => this.#acknowledge(link, report.seq))];
+    };
   }
 
   /** An acknowledgement covers all reports before it, so only the last report of a transaction needs one. */
@@ -96,39 +97,36 @@ export class Receiver {
   }
 
   #store(link: Link, ...changes: readonly StoreWrite[]): void {
-    const { database, intake } = this.#parts;
-    const store = () => {
-      commit(database, ...changes);
-      return undefined;
-    };
-    intake.add({ sender: link, from: 'agent', store });
+    this.#parts.intake.add({ sender: link, from: 'agent', load: () => () => changes });
   }
 
-  #storeOutput(link: Link, sent: OutputChunk): (() => void) | undefined {
-    const { database, tell } = this.#parts;
-    const { of, stream } = sent;
-    const owner = ownerOfOutput(database, of);
+  async #loadOutput(link: Link, sent: OutputChunk): Promise<Decide> {
+    const owner = await ownerOfOutput(this.#parts.database, sent.of);
     refuseForeign(link.host, owner);
-    const skipped = (): void => tell(link, (listener) => listener.outputSkipped?.(link.host, sent));
     // Drop output of a command that is no longer known, without requesting a resend.
-    if (owner === undefined) return skipped;
-    const placed = storeOutput(database, link.host, sent);
+    if (owner === undefined) return () => [afterCommit(() => this.#announceOutput(link, sent, { is: 'repeat' }))];
+    const write: StoreWrite<StoreOutputResult> = {
+      ...storeOutput(link.host, sent),
+      onSettled: (outcome) => outcome.status === 'fulfilled' && this.#announceOutput(link, sent, outcome.value),
+    };
+    return () => [write];
+  }
+
+  #announceOutput(link: Link, sent: OutputChunk, placed: StoreOutputResult): void {
+    const { tell } = this.#parts;
+    const { of, stream } = sent;
     const key = `${stream} ${of}`;
-    switch (placed.is) {
-      case 'repeat':
-        return skipped;
-      case 'stored':
-        link.gaps.delete(key);
-        return () => tell(link, (listener) => listener.output(link.host, placed.chunk));
-      case 'gap':
-        // Every chunk that is already in flight hits the same gap, so request a resend only once.
-        if (link.gaps.has(key)) return skipped;
-        link.gaps.add(key);
-        return () => {
-          link.send({ type: 'outputHeld', of, stream, bytes: placed.held });
-          skipped();
-        };
+    if (placed.is === 'stored') {
+      link.gaps.delete(key);
+      tell(link, (listener) => listener.output(link.host, placed.chunk));
+      return;
     }
+    // Every chunk that is already in flight hits the same gap, so request a resend only once.
+    if (placed.is === 'gap' && !link.gaps.has(key)) {
+      link.gaps.add(key);
+      link.send({ type: 'outputHeld', of, stream, bytes: placed.held });
+    }
+    tell(link, (listener) => listener.outputSkipped?.(link.host, sent));
   }
 }
 

@@ -33,18 +33,18 @@ export class Refusals {
     link.close(closeCode, message);
   };
 
-  /** Handles a failed write. Nothing was acknowledged, so the agents will resend after reconnecting. */
-  readonly notStored = (links: readonly Link[], error: unknown): void => {
-    this.#log.error({ err: error }, 'could not store agent messages');
-    for (const link of links) link.close(CLOSE.notStored, 'the controller could not store the message');
+  /** Handles a failed write. Nothing was acknowledged, so the agent will resend after reconnecting. */
+  readonly notStored = (link: Link, error: unknown): void => {
+    this.#log.error({ err: error, host: link.host }, 'could not store agent messages');
+    link.close(CLOSE.notStored, 'the controller could not store the message');
   };
 
   /** The refusal may be due to a full disk, and must still close the link. */
   #record(host: HostName, subject: string): void {
-    try {
-      this.#audit.record({ operator: `host ${host}`, verb: 'link.refused', subject });
-    } catch (error) {
-      this.#log.error({ err: error, host }, 'could not record a refused connection in the audit log');
-    }
+    this.#audit
+      .record({ operator: `host ${host}`, verb: 'link.refused', subject })
+      .catch((err: unknown) =>
+        this.#log.error({ err, host }, 'could not record a refused connection in the audit log'),
+      );
   }
 }

@@ -1,5 +1,7 @@
+import { Readable } from 'node:stream';
 import { encodeOutput, type HostName, type OutputChunk, type RunId } from '@rolecall/protocol';
 import { addCommand } from '../../store/commands.ts';
+import { commit } from '../../store/commit.ts';
 import { readOutput } from '../../store/output.ts';
 import { enrolled, HELLO, RawAgentConnection } from '../../testing/live-agent.ts';
 import { type ClientCredentials, LiveController } from '../../testing/live-controller.ts';
@@ -23,29 +25,36 @@ const commandEnded = (seq: number, command: string, exitCode = 0) => ({
   seq,
   body: { report: 'command', command, exitCode, signal: null },
 });
-const exitCodeOf = (command: string) =>
+const exitCodeOf = async (command: string) =>
   live.inStore(
-    (database) => database.get<{ exit_code: number }>('SELECT exit_code FROM command WHERE id = ?', command)?.exit_code,
+    async (database) =>
+      (await database.get<{ exit_code: number }>('SELECT exit_code FROM command WHERE id = ?', command))?.exit_code,
   );
-const addTestCommand = (id: string, to = name) =>
-  live.inStore((database) =>
-    addCommand({ id, host: to as HostName, operator: 'ann', argv: ['true'] }).applyTo(database),
+const addTestCommand = async (id: string, to = name) =>
+  live.inStore(async (database) =>
+    commit(database, addCommand({ id, host: to as HostName, operator: 'ann', argv: ['true'] })),
   );
 const outputFrame = (of: string, offset: number, text: string, stream: OutputChunk['stream'] = 'stdout') =>
   encodeOutput({ of, stream, offset, bytes: Buffer.from(text) });
-const outputOf = (of: string, stream = 'stdout') =>
-  live
-    .inStore((database) =>
-      Buffer.concat([...readOutput(database, of)].filter((chunk) => chunk.stream === stream).map(({ bytes }) => bytes)),
+const outputOf = async (of: string, stream = 'stdout') =>
+  (
+    await live.inStore(async (database) =>
+      Buffer.concat(
+        (
+          await Readable.from(readOutput(database, of)).toArray()
+        )
+          .filter((chunk) => chunk.stream === stream)
+          .map(({ bytes }) => bytes),
+      ),
     )
-    .toString();
+  ).toString();
 
 test('closes the connection on a gap in the reports, and stores nothing after it', async () => {
-  addTestCommand('gap');
+  await addTestCommand('gap');
   const link = await RawAgentConnection.greeted(live, host);
   link.send(commandEnded(2, 'gap'));
   expect(await link.ended).toEqual({ code: 4409, reason: 'expected report 1, got 2' });
-  expect(exitCodeOf('gap')).toBeNull();
+  expect(await exitCodeOf('gap')).toBeNull();
   const again = await RawAgentConnection.open(live, host);
   again.send({ ...HELLO, lastSeq: 2 });
   expect(await again.next('welcome')).toMatchObject({ acknowledged: 0 });
@@ -53,7 +62,7 @@ test('closes the connection on a gap in the reports, and stores nothing after it
 });
 
 test('acknowledges a duplicate report but stores it only once', async () => {
-  addTestCommand('repeat');
+  await addTestCommand('repeat');
   const link = await RawAgentConnection.greeted(live, host);
   link.send(commandEnded(1, 'repeat', 7));
   link.send(commandEnded(1, 'repeat', 8));
@@ -62,7 +71,7 @@ test('acknowledges a duplicate report but stores it only once', async () => {
   const again = await RawAgentConnection.greeted(live, host, { lastSeq: 1 });
   again.send(commandEnded(1, 'repeat', 9));
   expect(await again.next('acknowledge')).toMatchObject({ seq: 1 });
-  expect(exitCodeOf('repeat')).toBe(7);
+  expect(await exitCodeOf('repeat')).toBe(7);
   await again.close();
 });
 
@@ -103,15 +112,15 @@ test('audits reports as lost if neither the agent nor the store has them', async
 test('issues the next lease after the highest term that a host reports', async () => {
   const link = await RawAgentConnection.greeted(live, host, { term: 41 });
   await link.close();
-  expect(live.inStore((database) => takeLease(database, 'any', '20260101-000000-aaaaa' as RunId))).toBe(42);
+  expect(await live.inStore(async (database) => takeLease(database, 'any', '20260101-000000-aaaaa' as RunId))).toBe(42);
 });
 
 test('rejects a report on work of another host', async () => {
-  addTestCommand('theirs', 'host-1');
+  await addTestCommand('theirs', 'host-1');
   const link = await RawAgentConnection.greeted(live, host);
   link.send(commandEnded(1, 'theirs'));
   expect(await link.ended).toEqual({ code: 4403, reason: `this work was not assigned to ${name}` });
-  expect(exitCodeOf('theirs')).toBeNull();
+  expect(await exitCodeOf('theirs')).toBeNull();
   const again = await RawAgentConnection.greeted(live, host);
   again.send({
     type: 'report',
@@ -122,11 +131,11 @@ test('rejects a report on work of another host', async () => {
 });
 
 test('rejects output for a command of another host', async () => {
-  addTestCommand('theirs-too', 'host-1');
+  await addTestCommand('theirs-too', 'host-1');
   const link = await RawAgentConnection.greeted(live, host);
   link.sendBytes(outputFrame('theirs-too', 0, 'false words'));
   expect((await link.ended).code).toBe(4403);
-  expect(outputOf('theirs-too')).toBe('');
+  expect(await outputOf('theirs-too')).toBe('');
 });
 
 test('closes the connection on an invalid binary frame', async () => {
@@ -136,7 +145,7 @@ test('closes the connection on an invalid binary frame', async () => {
 });
 
 test('reassembles each stream despite duplicates, overlaps and gaps', async () => {
-  addTestCommand('talks');
+  await addTestCommand('talks');
   const link = await RawAgentConnection.greeted(live, host);
   link.sendBytes(outputFrame('talks', 0, 'abc'));
   link.sendBytes(outputFrame('talks', 0, 'abc'));
@@ -154,7 +163,7 @@ test('reassembles each stream despite duplicates, overlaps and gaps', async () =
   }
   link.send(commandEnded(1, 'talks'));
   await link.next('acknowledge');
-  expect([outputOf('talks'), outputOf('talks', 'stderr')]).toEqual(['abcdefghijklmn', 'uh']);
+  expect([await outputOf('talks'), await outputOf('talks', 'stderr')]).toEqual(['abcdefghijklmn', 'uh']);
   await link.close();
 });
 

@@ -7,8 +7,10 @@ import type { HostId, HostName } from '@rolecall/protocol';
 import { pino } from 'pino';
 import { WebSocket, WebSocketServer } from 'ws';
 import { Audit } from '../../store/audit-log/audit.ts';
-import { Database } from '../../store/database.ts';
+import { commit } from '../../store/commit.ts';
+import type { Database } from '../../store/database.ts';
 import { enrolHost } from '../../store/hosts.ts';
+import { openSqlite } from '../../store/sqlite/engine.ts';
 import { HELLO } from '../../testing/live-agent.ts';
 import { AgentHub } from './hub.ts';
 
@@ -24,11 +26,11 @@ let server: WebSocketServer;
 let notAfter: number;
 beforeEach(async () => {
   dir = mkdtempSync(join(tmpdir(), 'rolecall-hub-'));
-  database = new Database(join(dir, 'store.db'));
+  database = await openSqlite(join(dir, 'store.db'));
   const id = '00000000-0000-4000-8000-000000000001' as HostId;
-  enrolHost(host, {}, { id, serial: '1', notAfter: 0, sealingKey: '' }).applyTo(database);
+  await commit(database, enrolHost(host, {}, { id, serial: '1', notAfter: 0, sealingKey: '' }));
   const options = { beatMs: BEAT_MS, helloMs: HELLO_MS, log: pino({ level: 'silent' }) };
-  hub = new AgentHub({ database, audit: new Audit(database), ...options });
+  hub = await AgentHub.open({ database, audit: new Audit(database), ...options });
   notAfter = Number.POSITIVE_INFINITY;
   server = new WebSocketServer({ port: 0, host: '127.0.0.1' });
   server.on('connection', (socket) => hub.accept(socket, { host, address: '127.0.0.1', notAfter }));
@@ -37,7 +39,7 @@ beforeEach(async () => {
 afterEach(async () => {
   await hub.close();
   server.close();
-  database.close();
+  await database.close();
   rmSync(dir, { recursive: true });
 });
 

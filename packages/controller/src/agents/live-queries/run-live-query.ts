@@ -48,12 +48,12 @@ export async function* askLive(
   parts.secrets.versions(secrets);
   const condition = text === undefined ? undefined : parseCondition(text);
   checkFields(rules.fields, select, condition, text);
-  const { fitting, unknown } = classifyHosts(parts.database, (host) => parts.hub.isLinked(host), where, reach);
+  const { fitting, unknown } = await classifyHosts(parts.database, (host) => parts.hub.isLinked(host), where, reach);
   const hosts = fitting.map(({ host }) => host.name);
   const isSensitive = rules.access !== 'view' || rules.readsFiles === true;
   if (isSensitive) {
     const subject = fillSecrets(`${where}: ${JSON.stringify(ask)}`, (name) => name);
-    parts.audit.record({ operator, verb: 'query.live', subject: parts.secrets.hide(subject) });
+    await parts.audit.record({ operator, verb: 'query.live', subject: parts.secrets.hide(subject) });
   }
   const timed = 'timeoutMs' in ask ? { ...ask, timeoutMs } : ask;
   const queryHost = async (host: HostName): Promise<LiveAnswer> => {
@@ -106,7 +106,7 @@ async function answerOf(
   names: readonly string[],
   timeoutMs: number,
 ): Promise<Answer> {
-  const sealed = names.length === 0 ? [] : secrets.sealFor(host, names);
+  const sealed = names.length === 0 ? [] : await secrets.sealFor(host, names);
   const [answer] = await hub.question(host, [ask], sealed, timeoutMs + LATENCY_MS);
   return answer ?? { is: 'unknown', reason: 'no response' };
 }

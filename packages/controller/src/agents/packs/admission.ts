@@ -45,29 +45,29 @@ export class Admission {
     parts.hub.listen({
       linked: (host) => admission.#sendTo(host),
       unlinked: () => {},
-      report: () => {},
+      report: () => [],
       output: () => {},
     });
     return admission;
   }
 
-  list(): PackRow[] {
+  async list(): Promise<PackRow[]> {
     return listPacks(this.#parts.database);
   }
 
   /** @throws ControllerError `no_pack` */
-  show(pack: Sha256): { readonly row: PackRow; readonly text: string } {
-    const row = this.#row(pack);
-    const content = this.#parts.blobs.get(pack);
+  async show(pack: Sha256): Promise<{ readonly row: PackRow; readonly text: string }> {
+    const row = await this.#row(pack);
+    const content = await this.#parts.blobs.get(pack);
     if (content === undefined) throw noPackError(pack);
     return { row, text: Buffer.from(content).toString('utf8') };
   }
 
   /** @throws ControllerError `no_pack`, `too_large`, `name_taken`, `too_many` */
-  admit(pack: Sha256, operator: string): Promise<PackRow> {
-    const { row, text } = this.show(pack);
+  async admit(pack: Sha256, operator: string): Promise<PackRow> {
+    const { row, text } = await this.show(pack);
     if (text.length > MAX_PACK_BYTES) throw new ControllerError('too_large', `pack ${pack} is too large to load`);
-    const admitted = this.list().filter((other) => other.state === 'admitted' && other.pack !== pack);
+    const admitted = (await this.list()).filter((other) => other.state === 'admitted' && other.pack !== pack);
     const owner = admitted.find((other) => nameSpace(other) === nameSpace(row) && other.package !== row.package);
     if (owner !== undefined) {
       const message = `${quoted(row)} cannot provide ${row.kind}: namespace ${nameSpace(row)} belongs to ${quoted(owner)}`;
@@ -81,32 +81,36 @@ export class Admission {
   }
 
   /** @throws ControllerError `no_pack` */
-  revoke(pack: Sha256, operator: string): Promise<PackRow> {
-    this.#row(pack);
+  async revoke(pack: Sha256, operator: string): Promise<PackRow> {
+    await this.#row(pack);
     return this.#setState(pack, 'revoked', operator);
   }
 
   async #setState(pack: Sha256, state: 'admitted' | 'revoked', operator: string): Promise<PackRow> {
     const { database } = this.#parts;
-    const { kind } = this.#row(pack);
+    const { kind } = await this.#row(pack);
     const verb = state === 'admitted' ? 'packs.admit' : 'packs.revoke';
-    commit(database, setPackState(pack, state, operator), recordDeed({ operator, verb, subject: `${kind} ${pack}` }));
+    await commit(
+      database,
+      setPackState(pack, state, operator),
+      recordDeed({ operator, verb, subject: `${kind} ${pack}` }),
+    );
     await this.#republish();
     return this.#row(pack);
   }
 
-  #row(pack: Sha256): PackRow {
-    const row = findPack(this.#parts.database, pack);
+  async #row(pack: Sha256): Promise<PackRow> {
+    const row = await findPack(this.#parts.database, pack);
     if (row === undefined) throw noPackError(pack);
     return row;
   }
 
   /** Signs the current list. There is no list until a pack has been admitted or revoked. */
   async #sign(): Promise<void> {
-    const decided = this.list().filter(({ state }) => state !== 'asked');
+    const decided = (await this.list()).filter(({ state }) => state !== 'asked');
     if (decided.length === 0) return;
-    const at = nextListAt(this.#parts.database);
-    commit(this.#parts.database, recordPackList(at));
+    const at = await nextListAt(this.#parts.database);
+    await commit(this.#parts.database, recordPackList(at));
     const packs = decided.flatMap(({ pack, state }) => (state === 'admitted' ? [pack] : [])).sort();
     const admitted = JSON.stringify({ schema: 'rolecall/admitted/1', at, packs } satisfies Admitted);
     this.#signed = { at, message: { type: 'packs', admitted, ...(await this.#parts.hostCa.signPacks(admitted)) } };

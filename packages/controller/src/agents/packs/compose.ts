@@ -23,15 +23,15 @@ interface Store {
 
 /** Returns the pack for a kind that a site's role provides, building and storing it on first use. */
 export async function packFor({ database, blobs }: Store, bundle: Sha256, kind: CustomKind): Promise<Sha256> {
-  const provider = providerIn(blobs.get(bundle), kind);
+  const provider = providerIn(await blobs.get(bundle), kind);
   const from = hashOf(canonical({ api: PACK_API, kind: kind.kind, params: kind.params, provider }));
-  const known = packMadeFrom(database, from);
-  if (known !== undefined && blobs.has(known)) return known;
+  const known = await packMadeFrom(database, from);
+  if (known !== undefined && (await blobs.has(known))) return known;
   const content = Buffer.from(await textOf(kind, provider));
   if (content.length > MAX_PACK_BYTES) throw tooLarge(kind);
-  const pack = blobs.put(content);
+  const pack = await blobs.put(content);
   const { package: name, version } = provider;
-  commit(database, addPack(from, { package: name, version, pack, kind: kind.kind, bytes: content.length }));
+  await commit(database, addPack(from, { package: name, version, pack, kind: kind.kind, bytes: content.length }));
   return pack;
 }
 

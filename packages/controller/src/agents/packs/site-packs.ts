@@ -20,7 +20,7 @@ export async function packsOf(services: Services, bundle: Sha256, site: SiteDocu
       const pack = await packFor(services, bundle, kind);
       if ((packs.get(kind.kind) ?? pack) !== pack) throw conflictingKindError(role, kind.kind);
       packs.set(kind.kind, pack);
-      const row = findPack(services.database, pack);
+      const row = await findPack(services.database, pack);
       if (row?.state !== 'admitted') throw notAdmitted(role, kind.kind, pack, row);
     }
   }

@@ -30,15 +30,17 @@ export async function* follow({ database, hub, id, held, open, signal }: Followi
   try {
     for (let position = held; !signal.aborted; ) {
       const news = open?.news;
-      const shell = shellOf(database, id);
+      // Check this before reading, so that the last output and the result are not missed.
+      const isOver = open?.isOver(position);
+      const shell = await shellOf(database, id);
       if (shell === undefined) return;
-      const events = shellEventsAfter(database, shell, position);
+      const events = await shellEventsAfter(database, shell, position);
       for (const event of events) {
         yield event;
         position = advanceShellPosition(position, event);
       }
       if (events.length > 0) continue;
-      if (open === undefined || news === undefined || open.isOver(position)) {
+      if (open === undefined || news === undefined || isOver) {
         if (shell.ended !== null) yield endOf(shell);
         return;
       }

@@ -1,4 +1,4 @@
-import type { ShellHeld, ToAgentOf } from '@rolecall/protocol';
+import type { ShellHeld, TerminalSize, ToAgentOf } from '@rolecall/protocol';
 import type { StoredShell } from '../../store/shells.ts';
 import type { ShellInputBuffer } from './input-buffer.ts';
 
@@ -10,6 +10,8 @@ const FLUSH_MS = 5_000;
 
 /** A shell that is running or has just ended. */
 export class OpenShell {
+  /** The latest size, which is sent again after a reconnect. */
+  size: TerminalSize | undefined;
   readonly shell: Pick<StoredShell, 'id' | 'host' | 'operator' | 'tty'>;
   readonly typed: ShellInputBuffer;
   /** Number of terminal sizes recorded so far. */

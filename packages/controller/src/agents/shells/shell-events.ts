@@ -11,12 +11,16 @@ const streamsOf = ({ tty }: StoredShell): readonly OutputStream[] => (tty ? ['te
 const sizeEvent = ({ at, columns, rows }: StoredSize): ShellEvent => ({ is: 'size', at, size: { columns, rows } });
 
 /** Returns the next batch of a shell's output, interleaved with its resize events. Empty if there is nothing new. */
-export function shellEventsAfter(database: Database, shell: StoredShell, held: ShellHeld): readonly ShellEvent[] {
-  const sizes = sizesAfter(database, shell.id, held.sizes);
+export async function shellEventsAfter(
+  database: Database,
+  shell: StoredShell,
+  held: ShellHeld,
+): Promise<readonly ShellEvent[]> {
+  const sizes = await sizesAfter(database, shell.id, held.sizes);
   const events: ShellEvent[] = [];
   let hasMore = false;
   for (const stream of streamsOf(shell)) {
-    const chunks = outputAfter(database, { host: shell.host, of: shell.id, stream }, held[stream], PAGE_SIZE);
+    const chunks = await outputAfter(database, { host: shell.host, of: shell.id, stream }, held[stream], PAGE_SIZE);
     hasMore ||= chunks.length === PAGE_SIZE;
     for (const { at, offset, bytes } of chunks) {
       while (sizes[0] !== undefined && sizes[0].at <= at) events.push(...sizes.splice(0, 1).map(sizeEvent));

@@ -63,9 +63,9 @@ test('forwards input, streams output, and lists, replays and audits a shell', as
   const audit = await live.call<{ verb: string; subject: string }[]>('audit.list', { limit: 10 });
   expect(audit).toContainEqual(expect.objectContaining({ verb: 'shell.open', subject: `db-1 ${id}` }));
   expect(audit).toContainEqual(expect.objectContaining({ verb: 'shell.replay', subject: `db-1 ${id} of admin` }));
-  expect(live.inStore((database) => JSON.stringify(database.all('SELECT * FROM audit, command')))).not.toContain(
-    'exit 3',
-  );
+  expect(
+    await live.inStore(async (database) => JSON.stringify(await database.all('SELECT * FROM audit, command'))),
+  ).not.toContain('exit 3');
 });
 
 test('resends unacknowledged and offline input after a reconnect', async () => {

@@ -16,7 +16,7 @@ import type { Services } from '../../contract/services.ts';
 import { whyOffline } from '../../contract/why-offline.ts';
 import { recordDeed } from '../../store/audit.ts';
 import { addCommand, endCommand } from '../../store/commands.ts';
-import { commit } from '../../store/commit.ts';
+import { afterCommit, commit, type StoreWrite } from '../../store/commit.ts';
 import { findHost } from '../../store/hosts.ts';
 import { addShell, addShellSize, openShells, sizesAfter } from '../../store/shells.ts';
 import { ShellInputBuffer } from './input-buffer.ts';
@@ -36,7 +36,7 @@ const MAX_SIZES = 10_000;
 const LOGIN_SHELL = ['/bin/sh', '-c', 'exec "$SHELL" -l'];
 const PIPED: TerminalSize = { columns: 80, rows: 24 };
 
-export interface ShellDeps extends Pick<Services, 'database' | 'hub'> {
+export interface ShellDeps extends Pick<Services, 'database' | 'hub' | 'log'> {
   readonly secrets: Pick<Secrets, 'hide'>;
   readonly operators: Pick<Operators, 'ownerOf' | 'onEnd'>;
 }
@@ -47,28 +47,34 @@ export class Shells implements HubListener {
   readonly #open = new Map<string, OpenShell>();
   readonly #sweepTimer: NodeJS.Timeout;
 
-  constructor(deps: ShellDeps) {
+  private constructor(deps: ShellDeps) {
     this.#deps = deps;
-    // Take over the shells that were open before the controller restarted.
-    for (const shell of openShells(deps.database))
-      this.#track(
-        new OpenShell(shell, new ShellInputBuffer(), sizesAfter(deps.database, shell.id, 0).length, () =>
-          this.end(shell.id),
-        ),
-      );
     deps.hub.listen(this);
-    this.#sweepTimer = setInterval(() => this.#sweep(), HANG_UP_RETRY_MS).unref();
+    const failed = (err: unknown): void => deps.log.error({ err }, 'could not end abandoned shells');
+    this.#sweepTimer = setInterval(() => void this.#sweep().catch(failed), HANG_UP_RETRY_MS).unref();
+  }
+
+  /** Takes over the shells that were open before the controller restarted. */
+  static async open(deps: ShellDeps): Promise<Shells> {
+    const shells = new Shells(deps);
+    for (const shell of await openShells(deps.database)) {
+      const sizes = await sizesAfter(deps.database, shell.id, 0);
+      const open = new OpenShell(shell, new ShellInputBuffer(), sizes.length, () => shells.end(shell.id));
+      open.size = sizes.at(-1);
+      await shells.#track(open);
+    }
+    return shells;
   }
 
   /** @throws ControllerError `not_found`, `unreachable`, `agent_too_old`, `busy` */
-  open({ host, argv, size }: Input<'shell.open'>, { operator }: Pick<Caller, 'operator'>): string {
+  async open({ host, argv, size }: Input<'shell.open'>, { operator }: Pick<Caller, 'operator'>): Promise<string> {
     const { database, hub, secrets } = this.#deps;
     this.#checkHost(host);
     const id = randomUUID();
     const redacted = (argv ?? []).map((arg) => secrets.hide(arg));
     const subject = [host, id, ...redacted].join(' ');
     const tty = size !== undefined;
-    commit(
+    await commit(
       database,
       recordDeed({ operator, verb: 'shell.open', subject }),
       addCommand({ id, host, operator, argv: redacted }),
@@ -76,7 +82,8 @@ export class Shells implements HubListener {
       ...(tty ? [addShellSize(id, 1, size)] : []),
     );
     const open = new OpenShell({ id, host, operator, tty }, new ShellInputBuffer(0), tty ? 1 : 0, () => this.end(id));
-    this.#track(open);
+    open.size = size;
+    await this.#track(open);
     const more = { tty, timeoutMs: MAX_LIFETIME_MS, interactive: size ?? PIPED };
     open.start = { type: 'command', command: id, argv: [...(argv ?? LOGIN_SHELL)], ...more };
     hub.send(host, open.start);
@@ -97,10 +104,11 @@ export class Shells implements HubListener {
     while (!open.typed.hasRoom && !open.hasEnded && !signal.aborted) await Promise.race([open.news, aborted]);
   }
 
-  resize(id: string, size: TerminalSize): void {
+  async resize(id: string, size: TerminalSize): Promise<void> {
     const open = this.#running(id);
-    if (open.sizes < MAX_SIZES) commit(this.#deps.database, addShellSize(id, ++open.sizes, size));
+    open.size = size;
     this.#send(open, { type: 'resize', command: id, size });
+    if (open.sizes < MAX_SIZES) await commit(this.#deps.database, addShellSize(id, ++open.sizes, size));
     open.tell();
   }
 
@@ -121,7 +129,7 @@ export class Shells implements HubListener {
       const { id } = open.shell;
       // Agents deduplicate commands by id.
       if (open.start !== undefined) this.#deps.hub.send(host, open.start);
-      const [size] = sizesAfter(this.#deps.database, id, open.sizes - 1);
+      const { size } = open;
       if (open.shell.tty && size !== undefined) {
         const { columns, rows } = size;
         this.#send(open, { type: 'resize', command: id, size: { columns, rows } });
@@ -154,18 +162,18 @@ export class Shells implements HubListener {
     open.tell();
   }
 
-  report(_: HostName, report: Report): void {
-    if (report.report !== 'command') return;
+  report(_: HostName, report: Report): readonly StoreWrite[] {
+    if (report.report !== 'command') return [];
     const open = this.#open.get(report.command);
     // Wait until the report is stored, because followers read the result from the store.
-    if (open !== undefined) setImmediate(() => open.ended(report.bytes ?? 0));
+    return open === undefined ? [] : [afterCommit(() => open.ended(report.bytes ?? 0))];
   }
 
-  #track(open: OpenShell): void {
+  async #track(open: OpenShell): Promise<void> {
     const { operators } = this.#deps;
     const { id, operator } = open.shell;
     this.#open.set(id, open);
-    const owner = operators.ownerOf(operator);
+    const owner = await operators.ownerOf(operator);
     if (owner === undefined) open.isEnding = true;
     const unsubscribe = owner === undefined ? () => {} : operators.onEnd(owner, () => this.end(id));
     void this.#removeWhenDone(open).then(unsubscribe);
@@ -223,15 +231,15 @@ export class Shells implements HubListener {
     if (this.#canSend(open)) this.#deps.hub.send(open.shell.host, message);
   }
 
-  #sweep(): void {
+  async #sweep(): Promise<void> {
     for (const open of this.#open.values()) if (open.isEnding) this.end(open.shell.id);
-    for (const { id, started } of openShells(this.#deps.database))
-      if (started < Date.now() - MAX_LIFETIME_MS - REPORT_GRACE_MS) this.#giveUp(id);
+    for (const { id, started } of await openShells(this.#deps.database))
+      if (started < Date.now() - MAX_LIFETIME_MS - REPORT_GRACE_MS) await this.#giveUp(id);
   }
 
-  #giveUp(id: string): void {
+  async #giveUp(id: string): Promise<void> {
     const fault = { code: 'never_heard', message: "the host never reported the shell's exit status" };
-    commit(this.#deps.database, endCommand(id, { exitCode: null, signal: null, fault }));
+    await commit(this.#deps.database, endCommand(id, { exitCode: null, signal: null, fault }));
     this.#open.get(id)?.ended(0);
   }
 }

@@ -48,7 +48,7 @@ export class AgentUpgrades {
 
   async *run({ where, wave }: Input<'hosts.upgrade'>, caller: Caller): AsyncIterable<UpgradeEvent> {
     const { audit, database, agentFiles, hub } = this.#parts;
-    const { fitting, unknown } = classifyHosts(
+    const { fitting, unknown } = await classifyHosts(
       database,
       (host) => hub.isLinked(host),
       where,
@@ -56,7 +56,7 @@ export class AgentUpgrades {
     );
     const hosts = fitting.map(({ host }) => host.name);
     caller.reach?.check(hosts);
-    audit.record({ operator: caller.operator, verb: 'hosts.upgrade', subject: hosts.join(',') });
+    await audit.record({ operator: caller.operator, verb: 'hosts.upgrade', subject: hosts.join(',') });
     const files = await agentFiles();
     const script = upgradeScript(files);
     const bundle = files.bundle.sha256.slice(0, 12);

@@ -31,30 +31,31 @@ const requestApproval = async (why?: string): Promise<{ readonly plan: RunId; re
   const { plan, digest } = await approvals.ask({ plan: await bed.controller.plan(), ...(why && { why }) }, ann);
   return { plan, digest };
 };
-const stateOf = (plan: RunId) => approvals.list({ plan, open: false, limit: 1 })[0];
-const auditEntries = () =>
-  bed.controller.services.audit
-    .list(10)
-    .reverse()
-    .map(({ operator, verb }) => `${operator} ${verb}`);
+const stateOf = async (plan: RunId) => (await approvals.list({ plan, open: false, limit: 1 }))[0];
+const auditEntries = async () =>
+  (await bed.controller.services.audit.list(10)).reverse().map(({ operator, verb }) => `${operator} ${verb}`);
 
 test('applies an approved plan and records both operators in the run and the audit log', async () => {
   const { plan, digest } = await requestApproval('the port moves tonight');
-  expect(approvals.list({ open: true, limit: 9 })).toMatchObject([
+  expect(await approvals.list({ open: true, limit: 9 })).toMatchObject([
     { plan, operator: 'ann', why: 'the port moves tonight', hosts: 4, state: 'open', run: null },
   ]);
   const { run } = await approvals.approve({ plan, digest }, bob);
   const events = await bed.controller.finished(run);
   expect(events.at(-1)).toMatchObject({ outcome: 'changed' });
-  expect(createdOf(bed.controller.database, run)).toMatchObject({ operator: 'ann', approvedBy: 'bob', strict: true });
-  expect(stateOf(plan)).toMatchObject({ state: 'approved', settledBy: 'bob', run });
-  expect(auditEntries()).toEqual(['ann plan', 'ann approvals.ask', 'bob approvals.approve', 'ann apply']);
+  expect(await createdOf(bed.controller.database, run)).toMatchObject({
+    operator: 'ann',
+    approvedBy: 'bob',
+    strict: true,
+  });
+  expect(await stateOf(plan)).toMatchObject({ state: 'approved', settledBy: 'bob', run });
+  expect(await auditEntries()).toEqual(['ann plan', 'ann approvals.ask', 'bob approvals.approve', 'ann apply']);
 });
 
 test('rejects approval by the requester', async () => {
   const request = await requestApproval();
   await expect(approvals.approve(request, ann)).rejects.toMatchObject({ code: 'own_plan' });
-  expect(stateOf(request.plan)).toMatchObject({ state: 'open' });
+  expect(await stateOf(request.plan)).toMatchObject({ state: 'open' });
 });
 
 test('applies nothing and closes the request if a host has changed since the plan', async () => {
@@ -66,7 +67,7 @@ test('applies nothing and closes the request if a host has changed since the pla
   const before = bed.agent('b').executed.length;
   const { run } = await approvals.approve(request, bob);
   await bed.controller.finished(run);
-  expect(stateOf(request.plan)).toMatchObject({
+  expect(await stateOf(request.plan)).toMatchObject({
     state: 'moved',
     reason: expect.stringContaining('web@a changed after planning'),
   });
@@ -80,25 +81,25 @@ test('starts only one apply when two operators approve concurrently', async () =
   expect(both.map(({ status }) => status).sort()).toEqual(['fulfilled', 'rejected']);
   const [run] = both.flatMap((result) => (result.status === 'fulfilled' ? [result.value.run] : []));
   await bed.controller.finished(run as RunId);
-  expect(bed.controller.database.all('SELECT id FROM run WHERE mode = ?', 'apply')).toHaveLength(1);
+  expect(await bed.controller.database.all('SELECT id FROM run WHERE mode = ?', 'apply')).toHaveLength(1);
 });
 
 test('expires a request after a day', async () => {
   const request = await requestApproval();
   const later = Date.now() + 24 * 3_600_000;
   jest.spyOn(Date, 'now').mockImplementation(() => later);
-  expect(stateOf(request.plan)).toMatchObject({ state: 'expired' });
+  expect(await stateOf(request.plan)).toMatchObject({ state: 'expired' });
   await expect(approvals.approve(request, bob)).rejects.toMatchObject({
     code: 'not_open',
     message: expect.stringContaining('the request has expired'),
   });
-  expect(approvals.list({ open: true, limit: 9 })).toEqual([]);
+  expect(await approvals.list({ open: true, limit: 9 })).toEqual([]);
 });
 
 test('rejects a second request for the same plan, and records the reason for a refusal', async () => {
   const { plan, digest } = await requestApproval();
   await expect(approvals.ask({ plan }, bob)).rejects.toMatchObject({ code: 'asked_before' });
-  expect(approvals.refuse({ plan, why: 'not before Monday' }, bob)).toMatchObject({
+  expect(await approvals.refuse({ plan, why: 'not before Monday' }, bob)).toMatchObject({
     ...{ state: 'refused', settledBy: 'bob', reason: 'not before Monday' },
   });
   await expect(approvals.approve({ plan, digest }, eve)).rejects.toThrow('bob has refused it');
@@ -106,8 +107,8 @@ test('rejects a second request for the same plan, and records the reason for a r
 
 test('lets only the requester withdraw a request', async () => {
   const { plan } = await requestApproval();
-  expect(() => approvals.withdraw({ plan }, bob)).toThrow('only the requester, ann, can withdraw');
-  expect(approvals.withdraw({ plan }, ann)).toMatchObject({ state: 'withdrawn' });
+  await expect(async () => approvals.withdraw({ plan }, bob)).rejects.toThrow('only the requester, ann, can withdraw');
+  expect(await approvals.withdraw({ plan }, ann)).toMatchObject({ state: 'withdrawn' });
 });
 
 test('rejects approval if the digest differs or the requester may no longer apply', async () => {
@@ -116,7 +117,7 @@ test('rejects approval if the digest differs or the requester may no longer appl
   await expect(approvals.approve({ ...request, digest: other }, bob)).rejects.toMatchObject({ code: 'moved' });
   revoked = ['ann'];
   await expect(approvals.approve(request, bob)).rejects.toThrow('is no longer allowed to apply this plan');
-  expect(stateOf(request.plan)).toMatchObject({ state: 'open' });
+  expect(await stateOf(request.plan)).toMatchObject({ state: 'open' });
 });
 
 test('detects a stale plan without querying hosts: host offline, site applied, or later plan differs', async () => {
@@ -125,7 +126,7 @@ test('detects a stale plan without querying hosts: host offline, site applied, o
   bed.controller.hub.unlink('d' as HostName);
   expect(await plans.moved(plan)).toBe('d is now offline');
   await expect(approvals.ask({ plan }, ann)).rejects.toMatchObject({ code: 'moved' });
-  bed.controller.hub.link('d' as HostName);
+  await bed.controller.hub.link('d' as HostName);
   expect(await plans.moved(plan)).toBeNull();
   const run = await bed.controller.apply(plan);
   await bed.controller.finished(run);

@@ -16,7 +16,7 @@ interface Needs {
   readonly database: Database;
   readonly plans: Plans;
   /** Returns whether the named operator is still allowed to apply. */
-  readonly mayApply: (operator: string) => boolean;
+  readonly mayApply: (operator: string) => Promise<boolean>;
   readonly start: Handlers<'runs.start'>['runs.start'];
 }
 
@@ -32,7 +32,7 @@ export class Approvals {
   async ask({ plan, why }: Input<'approvals.ask'>, { operator }: Caller): Promise<Approval> {
     const { database, plans } = this.#deps;
     const { digest, outcome, hosts } = await plans.read(plan);
-    const created = createdOf(database, plan);
+    const created = await createdOf(database, plan);
     if (outcome === 'failed' || created === undefined)
       throw new ControllerError('no_plan', `plan ${plan} failed, so it cannot be applied`);
     refuseDriftCheck(created);
@@ -41,7 +41,7 @@ export class Approvals {
     if (moved !== null) throw stalePlanError(moved);
     const asked = Date.now();
     const title = titleOfApproval(created, operator);
-    commit(
+    await commit(
       database,
       askApproval({
         ...{ plan, digest, site: created.site, hosts: hosts.count },
@@ -52,8 +52,8 @@ export class Approvals {
     return this.#getApproval(plan);
   }
 
-  list(filter: Input<'approvals.list'>): Approval[] {
-    return [...listApprovals(this.#deps.database, filter)];
+  async list(filter: Input<'approvals.list'>): Promise<Approval[]> {
+    return [...(await listApprovals(this.#deps.database, filter))];
   }
 
   /**
@@ -63,14 +63,14 @@ export class Approvals {
    */
   async approve({ plan, digest }: { readonly plan: RunId; readonly digest: Sha256 }, caller: Caller) {
     const { database, start, mayApply } = this.#deps;
-    const { operator, digest: asked } = this.#getApproval(plan);
+    const { operator, digest: asked } = await this.#getApproval(plan);
     if (operator === caller.operator) {
       throw new ControllerError('own_plan', `${operator} requested this approval, so another operator must give it`);
     }
     if (digest !== asked) throw stalePlanError('the reviewed plan differs from the one submitted for approval');
-    if (!mayApply(operator))
+    if (!(await mayApply(operator)))
       throw new ControllerError('not_allowed', `the requester, ${operator}, is no longer allowed to apply this plan`);
-    const created = createdOf(database, plan);
+    const created = await createdOf(database, plan);
     if (created === undefined) throw new ControllerError('no_plan', `plan ${plan} not found`);
     // An author who needs no approval could apply the plan anyway.
     if (created.operator === caller.operator && created.unapproved === true) {
@@ -85,13 +85,13 @@ export class Approvals {
   }
 
   /** @throws ControllerError `not_open` */
-  refuse({ plan, why }: Input<'approvals.refuse'>, { operator }: Caller): Approval {
+  async refuse({ plan, why }: Input<'approvals.refuse'>, { operator }: Caller): Promise<Approval> {
     return this.#settle(plan, { state: 'refused', settledBy: operator, reason: why });
   }
 
   /** @throws ControllerError `not_open`, or `not_allowed` if the caller is not the requester */
-  withdraw({ plan }: Input<'approvals.withdraw'>, { operator }: Caller): Approval {
-    const asked = this.#getApproval(plan);
+  async withdraw({ plan }: Input<'approvals.withdraw'>, { operator }: Caller): Promise<Approval> {
+    const asked = await this.#getApproval(plan);
     if (asked.operator !== operator) {
       throw new ControllerError(
         'not_allowed',
@@ -104,15 +104,15 @@ export class Approvals {
     return this.#settle(plan, { state: 'withdrawn', settledBy: operator });
   }
 
-  #settle(
+  async #settle(
     plan: RunId,
     decision: { readonly state: 'refused' | 'withdrawn'; readonly settledBy: string; readonly reason?: string },
-  ): Approval {
-    const { site, operator } = this.#getApproval(plan);
+  ): Promise<Approval> {
+    const { site, operator } = await this.#getApproval(plan);
     const title = titleOfApproval({ run: plan, site }, operator);
     const verb = decision.state === 'refused' ? 'approvals.refuse' : 'approvals.withdraw';
     const subject = decision.reason === undefined ? title : `${title}: ${decision.reason}`;
-    commit(
+    await commit(
       this.#deps.database,
       settleApproval(plan, decision),
       recordDeed({ operator: decision.settledBy, verb, subject }),
@@ -120,8 +120,8 @@ export class Approvals {
     return this.#getApproval(plan);
   }
 
-  #getApproval(plan: RunId): Approval {
-    const found = approvalOf(this.#deps.database, plan);
+  async #getApproval(plan: RunId): Promise<Approval> {
+    const found = await approvalOf(this.#deps.database, plan);
     if (found !== undefined) return found;
     throw new ControllerError('not_open', `no approval was requested for plan ${plan}`, {
       hint: 'list pending requests with: controller approvals',

@@ -1,29 +1,31 @@
 import type { Facts, FollowedHosts, HostId, HostName, Sha256 } from '@rolecall/protocol';
-import { Database } from '../../store/database.ts';
+import { commit } from '../../store/commit.ts';
+import type { Database } from '../../store/database.ts';
 import { putFacts } from '../../store/facts.ts';
 import { enrolHost, recordHostConnection, revokeHost } from '../../store/hosts.ts';
+import { openSqlite } from '../../store/sqlite/engine.ts';
 import { followHosts } from './follow.ts';
 import type { HostParts } from './row.ts';
 
 let database: Database;
 let abortController: AbortController;
 const linked = new Set<string>();
-beforeEach(() => {
-  database = new Database(':memory:');
+beforeEach(async () => {
+  database = await openSqlite(':memory:');
   abortController = new AbortController();
   linked.clear();
-  for (const name of ['db-1', 'db-2', 'web-1']) enrol(name);
+  for (const name of ['db-1', 'db-2', 'web-1']) await enrol(name);
 });
-afterEach(() => {
+afterEach(async () => {
   abortController.abort();
-  database.close();
+  await database.close();
 });
 
-const enrol = (name: string) =>
-  enrolHost(name as HostName, {}, { id: name as HostId, serial: name, notAfter: 7, sealingKey: '' }).applyTo(database);
+const enrol = async (name: string) =>
+  commit(database, enrolHost(name as HostName, {}, { id: name as HostId, serial: name, notAfter: 7, sealingKey: '' }));
 
-const reportFacts = (name: string, codename: string) =>
-  putFacts(name as HostName, codename as Sha256, { os: { codename } } as unknown as Facts).applyTo(database);
+const reportFacts = async (name: string, codename: string) =>
+  commit(database, putFacts(name as HostName, codename as Sha256, { os: { codename } } as unknown as Facts));
 
 const follow = (where?: string, select: string[] = []) => {
   const parts = {
@@ -51,25 +53,25 @@ test('sends all hosts once, and then only those that changed', async () => {
     'whole',
   ]);
   linked.add('db-2');
-  recordHostConnection('db-2' as HostName, '1', 'boot-1').applyTo(database);
-  enrol('db-3');
+  await commit(database, recordHostConnection('db-2' as HostName, '1', 'boot-1'));
+  await enrol('db-3');
   expect(await next(updates)).toEqual(['fit', 'db-2', 'db-3']);
-  revokeHost('db-3' as HostName).applyTo(database);
+  await commit(database, revokeHost('db-3' as HostName));
   expect(await next(updates)).toEqual(['fit', 'db-3']);
 });
 
 test('reports hosts that stop matching as left, and hosts without facts as unknown', async () => {
-  reportFacts('db-1', 'bookworm');
-  reportFacts('db-2', 'trixie');
+  await reportFacts('db-1', 'bookworm');
+  await reportFacts('db-2', 'trixie');
   const updates = follow('os.codename = bookworm', ['os.codename']);
   await next(updates);
   const { value } = await updates.next();
   expect(value).toMatchObject({ is: 'fit', hosts: [{ name: 'db-1', values: { 'os.codename': 'bookworm' } }] });
   expect(await next(updates)).toEqual(['unknown', 'web-1']);
   expect(await next(updates)).toBe('whole');
-  reportFacts('db-2', 'bookworm');
+  await reportFacts('db-2', 'bookworm');
   expect(await next(updates)).toEqual(['fit', 'db-2']);
-  reportFacts('db-1', 'trixie');
+  await reportFacts('db-1', 'trixie');
   expect(await next(updates)).toEqual(['left', 'db-1']);
 });
 

@@ -4,7 +4,15 @@ import type { FollowedHosts, HostName, HostWithValues, Input } from '@rolecall/p
 import { checkPath } from '../../query/check-paths.ts';
 import { evaluate } from '../../query/evaluate.ts';
 import type { Expression } from '../../query/expression.ts';
-import { documentFor, fittingQuery, type HostView, selected, viewHosts } from '../../query/select.ts';
+import {
+  documentFor,
+  fittingQuery,
+  type HostView,
+  loadPaths,
+  pathsIn,
+  selected,
+  viewHosts,
+} from '../../query/select.ts';
 import { certificateExpiries } from '../../store/certificates.ts';
 import { hostChangeCursor, touchedSince } from '../../store/hosts.ts';
 import { nextTurn, TURN_MS } from '../../time-slicing.ts';
@@ -43,16 +51,16 @@ export async function* followHosts(
   const query = { expression: where === undefined ? undefined : fittingQuery(database, where), select };
   const sent: SentDigests = new Map();
   yield { is: 'begins' };
-  let moment = hostChangeCursor(database);
+  let moment = await hostChangeCursor(database);
   let startedAt = performance.now();
   yield* scan(parts, query, sent);
   yield { is: 'whole' };
   let nextFullScanAt = performance.now() + (performance.now() - startedAt) / FULL_SCAN_SHARE;
   while (await hasWaited(everyMs, signal)) {
     const [before, isFullScan] = [moment, performance.now() >= nextFullScanAt];
-    moment = hostChangeCursor(database);
+    moment = await hostChangeCursor(database);
     startedAt = performance.now();
-    const only = isFullScan ? undefined : touchedSince(database, before);
+    const only = isFullScan ? undefined : await touchedSince(database, before);
     if (only?.length !== 0) yield* scan(parts, query, sent, only);
     if (isFullScan) nextFullScanAt = performance.now() + (performance.now() - startedAt) / FULL_SCAN_SHARE;
   }
@@ -68,12 +76,12 @@ async function* scan(
   only?: readonly HostName[],
 ): AsyncIterable<FollowedHosts> {
   const { database, hub } = parts;
-  const expiries = certificateExpiries(database, only);
-  // Pop the views one at a time, so that each host's facts can be garbage collected after use.
-  const remaining = [...viewHosts(database, hub.isLinked, only)].reverse();
+  const expiries = await certificateExpiries(database, only);
+  const views = await viewHosts(database, hub.isLinked, only);
+  await loadPaths(views, [...(query.expression === undefined ? [] : pathsIn(query.expression)), ...query.select]);
   const updates = new News();
   let until = performance.now() + TURN_MS;
-  for (let view = remaining.pop(); view !== undefined; view = remaining.pop()) {
+  for (const view of views) {
     collectUpdate(parts, query, sent, view, expiries.get(view.host.name), updates);
     if (updates.isFull) yield* updates.take();
     if (performance.now() < until) continue;

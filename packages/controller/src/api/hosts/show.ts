@@ -1,4 +1,5 @@
 import type { HostDrift, HostInstance, HostName, InstanceId, Outcome, Output, RunId } from '@rolecall/protocol';
+import { findAsync, flatMapAsync } from '../../async-arrays.ts';
 import { viewHosts } from '../../query/select.ts';
 import { siteDrift } from '../../run/drift/drift.ts';
 import { appliedOn } from '../../store/applied.ts';
@@ -23,11 +24,14 @@ export class HostDetailsReader {
   /** Returns a host's status, its applied instances and their drift, or undefined if there is no such host. */
   async show(name: HostName): Promise<Output<'hosts.show'> | undefined> {
     const { database, hub } = this.#parts;
-    const [view] = viewHosts(database, hub.isLinked, [name]);
+    const [view] = await viewHosts(database, hub.isLinked, [name]);
     if (view === undefined) return undefined;
-    const applied = appliedOn(database, name).flatMap((entry) => this.#latestState(entry) ?? []);
+    const applied = await flatMapAsync(
+      await appliedOn(database, name),
+      async (entry) => (await this.#latestState(entry)) ?? [],
+    );
     return {
-      host: rowOf(this.#parts, view, certificateExpiries(database, [name]).get(name)),
+      host: rowOf(this.#parts, view, (await certificateExpiries(database, [name])).get(name)),
       enrolled: enrolledAt(database, name),
       applied,
       drift: await this.#driftOn(name, new Set(applied.map(({ site }) => site))),
@@ -35,21 +39,29 @@ export class HostDetailsReader {
   }
 
   /** Describes an instance as of the last run that touched it, which may be later than the run that applied it. */
-  #latestState({ site, instance, run }: ReturnType<typeof appliedOn>[number]): HostInstance | undefined {
+  async #latestState({
+    site,
+    instance,
+    run,
+  }: Awaited<ReturnType<typeof appliedOn>>[number]): Promise<HostInstance | undefined> {
     const { database } = this.#parts;
-    const later = appliesSince(database, site, run).find((apply) => this.#outcomeOf(apply.run, instance) !== undefined);
-    const last = later ?? findRun(database, run);
+    const later = await findAsync(
+      await appliesSince(database, site, run),
+      async (apply) => (await this.#outcomeOf(apply.run, instance)) !== undefined,
+    );
+    const last = later ?? (await findRun(database, run));
     if (last === undefined) return undefined;
-    const outcome = this.#outcomeOf(last.run, instance) ?? null;
+    const outcome = (await this.#outcomeOf(last.run, instance)) ?? null;
     return { site, instance, run: last.run, operator: last.operator, started: last.started, outcome };
   }
 
-  #outcomeOf(run: RunId, instance: InstanceId): Outcome | undefined {
+  async #outcomeOf(run: RunId, instance: InstanceId): Promise<Outcome | undefined> {
     const { database } = this.#parts;
     const key = `${run} ${instance}`;
     if (this.#outcomes.has(key)) return this.#outcomes.get(key);
-    const outcome = endOf(database, run, instance)?.outcome;
-    if (findRun(database, run)?.finished == null) return outcome;
+    const isOpen = (await findRun(database, run))?.finished == null;
+    const outcome = (await endOf(database, run, instance))?.outcome;
+    if (isOpen) return outcome;
     if (this.#outcomes.size >= MAX_CACHED_OUTCOMES) this.#outcomes.clear();
     this.#outcomes.set(key, outcome);
     return outcome;

@@ -1,4 +1,5 @@
 import type { Access, HostEvent, HostEventKind, HostName, Input, Json, Output } from '@rolecall/protocol';
+import { flatMapAsync } from '../../async-arrays.ts';
 import { commandsOn, type StoredCommand } from '../../store/commands.ts';
 import { connectionEventsOf, type Span } from '../../store/connection-events.ts';
 import type { Database } from '../../store/database.ts';
@@ -11,19 +12,21 @@ const MAX_CHANGES = 50;
 /** Maximum length of a value. The fact's history has the full value. */
 const MAX_VALUE_LENGTH = 2_000;
 
-type Source = (database: Database, host: HostName, span: Span, access: Access) => readonly HostEvent[];
+type Source = (database: Database, host: HostName, span: Span, access: Access) => Promise<readonly HostEvent[]>;
 
 /** Loaders for each kind of event. Each returns the newest events first. */
 const SOURCES: Readonly<Record<HostEventKind, Source>> = {
-  change: (database, host, span) => changesOn(database, host, span).map((change) => ({ is: 'change', ...change })),
-  facts: (database, host, span) =>
-    differencesOn(database, host, span, MAX_CHANGES).map(({ at, changes, count }) => ({
+  change: async (database, host, span) =>
+    (await changesOn(database, host, span)).map((change) => ({ is: 'change', ...change })),
+  facts: async (database, host, span) =>
+    (await differencesOn(database, host, span, MAX_CHANGES)).map(({ at, changes, count }) => ({
       ...{ is: 'facts', at, more: count - changes.length },
       changes: changes.filter(isRealChange).map(toHostChange),
     })),
-  link: (database, host, span) => connectionEventsOf(database, host, span).map((link) => ({ is: 'link', ...link })),
-  command: (database, host, span, access) =>
-    commandsOn(database, host, span).map((command) => ({ is: 'command', ...redactFor(access, command) })),
+  link: async (database, host, span) =>
+    (await connectionEventsOf(database, host, span)).map((link) => ({ is: 'link', ...link })),
+  command: async (database, host, span, access) =>
+    (await commandsOn(database, host, span)).map((command) => ({ is: 'command', ...redactFor(access, command) })),
 };
 
 const KINDS = Object.keys(SOURCES) as HostEventKind[];
@@ -32,16 +35,18 @@ const KINDS = Object.keys(SOURCES) as HostEventKind[];
  * Returns a page of a host's events, newest first. Events can share a timestamp, so the cursor also counts how many of
  * them have already been returned.
  */
-export function timelineOf(
+export async function timelineOf(
   database: Database,
   { host, kinds, since, from, most }: Input<'hosts.timeline'>,
   access: Access,
-): Output<'hosts.timeline'> {
+): Promise<Output<'hosts.timeline'>> {
   const { until, skip } = from ?? { until: Number.MAX_SAFE_INTEGER, skip: 0 };
   const span = { after: since - 1, until, most: skip + most + 1 };
-  const found = (kinds.length === 0 ? KINDS : KINDS.filter((kind) => kinds.includes(kind)))
-    .flatMap((kind) => SOURCES[kind](database, host, span, access))
-    .sort((a, b) => b.at - a.at);
+  const found = (
+    await flatMapAsync(kinds.length === 0 ? KINDS : KINDS.filter((kind) => kinds.includes(kind)), async (kind) =>
+      SOURCES[kind](database, host, span, access),
+    )
+  ).sort((a, b) => b.at - a.at);
   const page = found.slice(skip, skip + most);
   const last = page.at(-1);
   const seen = found.slice(0, skip + most).filter(({ at }) => at === last?.at).length;

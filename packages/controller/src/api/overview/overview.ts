@@ -9,6 +9,7 @@ import type {
   RunRow,
   SiteRow,
 } from '@rolecall/protocol';
+import { filterAsync, flatMapAsync } from '../../async-arrays.ts';
 import { type Limited, seesRun, siteSeenBy } from '../../auth/operators/visibility.ts';
 import type { Caller, Handlers } from '../../contract/handler.ts';
 import type { Hub } from '../../contract/hub.ts';
@@ -62,18 +63,19 @@ export class OverviewBuilder {
     if (isShared && (this.#cached === undefined || now - this.#cached.at > CACHE_MS))
       this.#cached = { at: now, answer: this.#build(caller) };
     const { ending, ...overview } = await (isShared && this.#cached ? this.#cached.answer : this.#build(caller));
-    const tokens = this.#tokensFor(caller);
+    const tokens = await this.#tokensFor(caller);
     return { ...overview, ending: { count: ending.count + tokens.length, first: [...tokens, ...ending.first] } };
   }
 
   async #build(caller: Caller): Promise<Overview> {
     const { database, hub, verbs } = this.#deps;
     const by = limitedBy(database, caller);
-    const sees = ({ run }: { readonly run: RunId }): boolean => by === undefined || seesRun(by, run);
+    const sees = async ({ run }: { readonly run: RunId }): Promise<boolean> =>
+      by === undefined || (await seesRun(by, run));
     const hosts = hostsSeen(database).filter(({ host }) => by?.reach.has(host) ?? true);
     const away = hosts.filter(({ host }) => !hub.isLinked(host)).sort((a, b) => (b.since ?? 0) - (a.since ?? 0));
     const all = await verbs['sites.list']({}, caller);
-    const sites = by === undefined ? all : all.flatMap((site) => siteSeenBy(by, site) ?? []);
+    const sites = by === undefined ? all : await flatMapAsync(all, async (site) => (await siteSeenBy(by, site)) ?? []);
     const applied = sites.filter(({ drift }) => drift !== null);
     const withDrift = (...states: readonly string[]): SiteRow[] =>
       applied.filter(({ drift }) => drift !== null && states.includes(drift.is));
@@ -81,21 +83,25 @@ export class OverviewBuilder {
       hosts: hosts.length,
       away: firstAndCount(away),
       runs: await this.#runs(caller, sees),
-      approvals: (await verbs['approvals.list']({ open: true, limit: MAX_ITEMS }, caller)).filter(({ plan }) =>
-        sees({ run: plan }),
+      approvals: await filterAsync(
+        await verbs['approvals.list']({ open: true, limit: MAX_ITEMS }, caller),
+        async ({ plan }) => sees({ run: plan }),
       ),
       locks: firstAndCount(
-        heldLocks(database)
-          .filter((lock) => !lock.open && sees(lock))
-          .map(({ name, holder, run, since }) => ({ name, holder, run, since })),
+        (await filterAsync(await heldLocks(database), async (lock) => !lock.open && (await sees(lock)))).map(
+          ({ name, holder, run, since }) => ({ name, holder, run, since }),
+        ),
       ),
       sites: applied.length,
       drifted: firstAndCount(withDrift('drifted')),
       unchecked: firstAndCount(withDrift('unchecked', 'unknown')),
       failed: firstAndCount(
-        failedAmong(listRuns(database, RECENT_APPLIES, { mode: 'apply' }), sites, Date.now()).filter(sees),
+        await filterAsync(
+          failedAmong(await listRuns(database, RECENT_APPLIES, { mode: 'apply' }), sites, Date.now()),
+          sees,
+        ),
       ),
-      ending: firstAndCount(this.#certificates(hosts.map(({ host }) => host))),
+      ending: firstAndCount(await this.#certificates(hosts.map(({ host }) => host))),
       fullDisks: {
         controller: diskStateOf(this.#deps.data, database).state === 'full',
         hosts: firstAndCount(hosts.map(({ host }) => host).filter((host) => hub.isDiskFull?.(host))),
@@ -103,22 +109,22 @@ export class OverviewBuilder {
     };
   }
 
-  async #runs(caller: Caller, sees: (run: RunRow) => boolean): Promise<Overview['runs']> {
+  async #runs(caller: Caller, sees: (run: RunRow) => Promise<boolean>): Promise<Overview['runs']> {
     const { database, hub, verbs, progressOf } = this.#deps;
-    const open = openRuns(database).filter(sees).toReversed();
+    const open = (await filterAsync(await openRuns(database), sees)).toReversed();
     const first: OpenRun[] = [];
     for (const run of open.slice(0, MAX_ITEMS)) {
       const waiting = run.mode === 'plan' ? [] : await verbs['runs.waits']({ run: run.run }, caller);
       const waits = mainBlocker(waiting, (host) => !hub.isLinked(host)) ?? null;
-      first.push({ run, ...progressOf(run.run), waits });
+      first.push({ run, ...(await progressOf(run.run)), waits });
     }
     return { count: open.length, first };
   }
 
-  #certificates(hosts: readonly HostName[]): Expiry[] {
+  async #certificates(hosts: readonly HostName[]): Promise<Expiry[]> {
     const { database, notes } = this.#deps;
     const included = new Set(hosts);
-    const ending = expiringCertificates(database, Date.now() + EXPIRY_WARNING_MS).filter(({ host }) =>
+    const ending = (await expiringCertificates(database, Date.now() + EXPIRY_WARNING_MS)).filter(({ host }) =>
       included.has(host),
     );
     return [
@@ -127,9 +133,9 @@ export class OverviewBuilder {
     ];
   }
 
-  #tokensFor({ operator, access, reach }: Caller): Expiry[] {
+  async #tokensFor({ operator, access, reach }: Caller): Promise<Expiry[]> {
     const now = Date.now();
-    return listOperators(this.#deps.database).flatMap(({ name, expires, revoked }): Expiry[] =>
+    return (await listOperators(this.#deps.database)).flatMap(({ name, expires, revoked }): Expiry[] =>
       revoked === null && expires !== null && expires > now && expires < now + EXPIRY_WARNING_MS && seesToken(name)
         ? [{ is: 'token', name, at: expires }]
         : [],

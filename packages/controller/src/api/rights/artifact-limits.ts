@@ -1,6 +1,7 @@
 import type { ArtifactRow, InstanceId, Output, Sha256 } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
+import { filterAsync } from '../../async-arrays.ts';
 import { uploadingHost } from '../../auth/operators/backups.ts';
 import type { Limited } from '../../auth/operators/visibility.ts';
 import { type Artifact, artifactOf, uploadOf } from '../../store/artifacts.ts';
@@ -19,17 +20,20 @@ export const visibleArtifacts = (artifacts: readonly ArtifactRow[], by: Limited)
       usedBy: artifact.usedBy.filter(({ instance }) => by.reach.has(partsOfInstance(instance as InstanceId).host)),
     }));
 
-export const visibleArtifactList = (list: Output<'artifacts.list'>, by: Limited): Output<'artifacts.list'> => ({
+export const visibleArtifactList = async (
+  list: Output<'artifacts.list'>,
+  by: Limited,
+): Promise<Output<'artifacts.list'>> => ({
   ...list,
   artifacts: visibleArtifacts(list.artifacts, by),
-  uploads: list.uploads.filter(({ sha256 }) => isVisible(uploadOf(by.database, sha256), by)),
+  uploads: await filterAsync(list.uploads, async ({ sha256 }) => isVisible(await uploadOf(by.database, sha256), by)),
 });
 
 /**
  * Re-adding a stored file renames it, and re-adding an upload in progress restarts it.
  * @throws ControllerError `not_allowed`
  */
-export function checkNotForeignBackup(sha256: Sha256, by: Limited): void {
-  if (isVisible(artifactOf(by.database, sha256) ?? uploadOf(by.database, sha256), by)) return;
+export async function checkNotForeignBackup(sha256: Sha256, by: Limited): Promise<void> {
+  if (isVisible((await artifactOf(by.database, sha256)) ?? (await uploadOf(by.database, sha256)), by)) return;
   throw new ControllerError('not_allowed', `${by.operator} may not change the backup of another operator's host`);
 }

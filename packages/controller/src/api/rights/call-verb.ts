@@ -55,7 +55,13 @@ export function callVerb(
     reach === undefined
       ? invoke(input.data)
       : withinReach(verb as Verb, input.data, invoke, { database, operator: operator.name, reach });
-  return filterOutput({ method: verb as Verb, input: input.data, streams: route.streams, grants, rights }, output);
+  const call = { method: verb as Verb, input: input.data, streams: route.streams, grants, rights };
+  return filterOutput(call, route.streams && output instanceof Promise ? streamOf(output) : output);
+}
+
+/** A limit that reads the store returns its stream in a promise. */
+async function* streamOf(stream: Promise<AsyncIterable<unknown>>): AsyncIterable<unknown> {
+  yield* await stream;
 }
 
 /** Returns the grants that cover the call's host, if it has one. An operator's access can differ between hosts. */

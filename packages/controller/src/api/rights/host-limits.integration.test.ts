@@ -1,6 +1,7 @@
 import { api, type Grant, type HostName } from '@rolecall/protocol';
 import fc from 'fast-check';
 import { addCommand } from '../../store/commands.ts';
+import { commit } from '../../store/commit.ts';
 import { enrolled } from '../../testing/live-agent.ts';
 import { errorInResponse, LiveController } from '../../testing/live-controller.ts';
 import { HOST_LIMITS } from './host-limits.ts';
@@ -136,9 +137,9 @@ test('combines grants, and runs privileged queries only on hosts with the higher
 
 test('shows command arguments only to operators who may run commands on that host', async () => {
   const token = await tokenFor([{ access: 'view' }, { access: 'operate', where: 'host = h-one' }]);
-  live.inStore((database) => {
+  await live.inStore(async (database) => {
     for (const host of ['h-one', 'h-two'] as HostName[])
-      addCommand({ id: `on-${host}`, host, operator: 'ann', argv: ['mysql', '-phunter2'] }).applyTo(database);
+      await commit(database, addCommand({ id: `on-${host}`, host, operator: 'ann', argv: ['mysql', '-phunter2'] }));
   });
   const argvOn = async (host: string) => {
     const input = { host, kinds: ['command'], since: 0, from: null, most: 200 };

@@ -2,6 +2,7 @@ import type { FollowedHosts, Input, Output, RunId, Verb } from '@rolecall/protoc
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { driftOnHosts } from '@rolecall/protocol/drift-summary';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
+import { filterAsync, flatMapAsync } from '../../async-arrays.ts';
 import { checkLabelsInScope } from '../../auth/operators/labels.ts';
 import { reachOf } from '../../auth/operators/reach.ts';
 import { checkRun, hostsOfSite, type Limited, seesRun, siteSeenBy } from '../../auth/operators/visibility.ts';
@@ -19,7 +20,7 @@ export type HostLimit<V extends Verb> = (
   input: Input<V>,
   ask: (input: Input<V>) => Answer<V>,
   by: Limited,
-) => Answer<V>;
+) => Answer<V> | Promise<Awaited<Answer<V>>>;
 
 /** For methods that neither reveal nor change any host. */
 const unscoped = <I, A>(input: I, next: (input: I) => A): A => next(input);
@@ -44,22 +45,34 @@ const onHosts =
   };
 
 /** Requires access to all hosts of the run. */
-const onRun = <I extends { readonly run: RunId }, A>(input: I, next: (input: I) => A, caller: Limited): A => {
-  checkRun(caller, input.run);
-  return next(input);
+const onRun = async <I extends { readonly run: RunId }, A>(
+  input: I,
+  next: (input: I) => A,
+  caller: Limited,
+): Promise<Awaited<A>> => {
+  await checkRun(caller, input.run);
+  return await next(input);
 };
 
 /** Requires access to all hosts of the plan. */
-const onPlan = <I extends { readonly plan: RunId }, A>(input: I, next: (input: I) => A, caller: Limited): A => {
-  checkRun(caller, input.plan);
-  return next(input);
+const onPlan = async <I extends { readonly plan: RunId }, A>(
+  input: I,
+  next: (input: I) => A,
+  caller: Limited,
+): Promise<Awaited<A>> => {
+  await checkRun(caller, input.plan);
+  return await next(input);
 };
 
 /** Requires access to the shell's host. */
-const onShell = <I extends { readonly id: string }, A>(input: I, next: (input: I) => A, caller: Limited): A => {
-  const shell = shellOf(caller.database, input.id);
+const onShell = async <I extends { readonly id: string }, A>(
+  input: I,
+  next: (input: I) => A,
+  caller: Limited,
+): Promise<Awaited<A>> => {
+  const shell = await shellOf(caller.database, input.id);
   if (shell !== undefined) caller.reach.check([shell.host]);
-  return next(input);
+  return await next(input);
 };
 
 /** Removes other hosts' data from the handler's output. */
@@ -79,7 +92,7 @@ async function visibleRunRows<Row extends { readonly run: RunId }>(
   let until = performance.now() + TURN_MS;
   for (const row of rows) {
     if (seen.length === max) break;
-    if (seesRun(caller, row.run)) seen.push(row);
+    if (await seesRun(caller, row.run)) seen.push(row);
     if (performance.now() < until) continue;
     await nextTurn();
     until = performance.now() + TURN_MS;
@@ -155,8 +168,8 @@ export const HOST_LIMITS: { readonly [V in Verb]?: HostLimit<V> } = {
   }),
   'site.contents': fleetWide,
   'site.preflight': fleetWide,
-  'site.applied': filtered((applied, { database, operator, reach }) => {
-    if (hostsOfSite(database, applied.site).some((host) => reach.has(host))) return applied;
+  'site.applied': filtered(async (applied, { database, operator, reach }) => {
+    if ((await hostsOfSite(database, applied.site)).some((host) => reach.has(host))) return applied;
     throw new ControllerError('not_allowed', `${operator} has no access to any host with that role`);
   }),
   'site.preload': unscoped,
@@ -169,17 +182,19 @@ export const HOST_LIMITS: { readonly [V in Verb]?: HostLimit<V> } = {
   'runs.promote': onRun,
   'runs.list': async (input, next, caller) =>
     visibleRunRows(await next({ ...input, limit: MAX_RUNS_SCANNED }), caller, input.limit),
-  why: filtered((answer, caller) => {
-    checkRun(caller, answer.run);
+  why: filtered(async (answer, caller) => {
+    await checkRun(caller, answer.run);
     return answer;
   }),
-  'sites.list': filtered((rows, caller) => rows.flatMap((row) => siteSeenBy(caller, row) ?? [])),
+  'sites.list': filtered(async (rows, caller) =>
+    flatMapAsync(rows, async (row) => (await siteSeenBy(caller, row)) ?? []),
+  ),
   'sites.show': async (input, next, caller) => {
-    caller.reach.check(hostsOfSite(caller.database, input.site));
+    caller.reach.check(await hostsOfSite(caller.database, input.site));
     const { planned, runs, ...shown } = await next(input);
     return {
       ...shown,
-      planned: planned && seesRun(caller, planned.run) ? planned : null,
+      planned: planned && (await seesRun(caller, planned.run)) ? planned : null,
       runs: await visibleRunRows(runs, caller),
     };
   },
@@ -188,7 +203,7 @@ export const HOST_LIMITS: { readonly [V in Verb]?: HostLimit<V> } = {
   'plans.moved': onPlan,
   'plans.again': onPlan,
   'approvals.ask': onPlan,
-  'approvals.list': filtered((rows, caller) => rows.filter(({ plan }) => seesRun(caller, plan))),
+  'approvals.list': filtered(async (rows, caller) => filterAsync(rows, async ({ plan }) => seesRun(caller, plan))),
   'approvals.approve': onPlan,
   'approvals.refuse': onPlan,
   'approvals.withdraw': onPlan,
@@ -209,10 +224,12 @@ export const HOST_LIMITS: { readonly [V in Verb]?: HostLimit<V> } = {
     rows.filter(({ instance }) => reach.has(partsOfInstance(instance).host)),
   ),
   'identity.settle': onHosts(({ instance }) => [partsOfInstance(instance).host]),
-  'drift.list': filtered((sites, { database, reach }) =>
-    sites
-      .filter(({ site }) => targetsOf(database, site).some(({ host }) => reach.has(host)))
-      .map((site) => driftOnHosts(site, reach.has)),
+  'drift.list': filtered(async (sites, { database, reach }) =>
+    (
+      await filterAsync(sites, async ({ site }) =>
+        (await targetsOf(database, site)).some(({ host }) => reach.has(host)),
+      )
+    ).map((site) => driftOnHosts(site, reach.has)),
   ),
   'drift.check': fleetWide,
 
@@ -220,8 +237,8 @@ export const HOST_LIMITS: { readonly [V in Verb]?: HostLimit<V> } = {
   'data.retain': fleetWide,
   'data.prune': fleetWide,
   'blobs.missing': unscoped,
-  'artifacts.begin': (input, next, caller) => {
-    checkNotForeignBackup(input.sha256, caller);
+  'artifacts.begin': async (input, next, caller) => {
+    await checkNotForeignBackup(input.sha256, caller);
     return next(input);
   },
   'artifacts.list': filtered(visibleArtifactList),

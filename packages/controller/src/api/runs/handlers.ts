@@ -1,5 +1,6 @@
 import type { InstanceId, LogChunk, RunId } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { filterAsync } from '../../async-arrays.ts';
 import { allScopes } from '../../auth/operators/rights.ts';
 import type { Handlers, RunVerb } from '../../contract/handler.ts';
 import type { Services } from '../../contract/services.ts';
@@ -11,6 +12,7 @@ import { RoundIndex } from '../../run/schedule/round-index.ts';
 import type { InstanceState } from '../../run/state/instance-state.ts';
 import { storedEvents } from '../../run/state/run-log.ts';
 import { RunSnapshots } from '../../run/state/snapshots.ts';
+import { recordDeed } from '../../store/audit.ts';
 import type { Database } from '../../store/database.ts';
 import { locksHeldByOthers } from '../../store/locks.ts';
 import { readOutput, type StoredChunk } from '../../store/output.ts';
@@ -23,7 +25,7 @@ import { waitsIn } from './waits.ts';
 
 /** API handlers for sites and runs. */
 export function runHandlers(services: Services, runs: Runs): Handlers<RunVerb> {
-  const { database, audit } = services;
+  const { database } = services;
   const former = new RunSnapshots(database);
   return {
     ...siteHandlers(runs.planning),
@@ -31,33 +33,35 @@ export function runHandlers(services: Services, runs: Runs): Handlers<RunVerb> {
     ...identityHandlers(services),
     ...rolloutHandlers(services, runs),
     'runs.start': async (request, caller) => {
-      const scopes = allScopes(scopesOfRecipe(database, request), caller.scopes);
+      const scopes = allScopes(await scopesOfRecipe(database, request), caller.scopes);
       return { run: await runs.start(request, caller.operator, { ...caller, scopes }) };
     },
-    'runs.events': ({ run, after, follow }, { signal }) => {
+    'runs.events': async function* ({ run, after, follow }, { signal }) {
       // A finished run can be streamed straight from the store, without rebuilding its state.
-      return isFinished(database, run)
+      yield* (await isFinished(database, run))
         ? storedEvents(database, run, after, signal)
-        : runs.logOf(run).events(after, follow, signal);
+        : (await runs.logOf(run)).events(after, follow, signal);
     },
-    'runs.logs': ({ run, instance, follow }, { signal }) => {
-      existing(database, run);
-      return logs(services, runs, { run, instance, follow }, signal);
+    'runs.logs': async function* ({ run, instance, follow }, { signal }) {
+      await existing(database, run);
+      yield* logs(services, runs, { run, instance, follow }, signal);
     },
-    'runs.list': ({ limit, ...filter }) => [...listRuns(database, limit, filter)],
-    'runs.waits': (request) => {
-      const isAtEnd = isFinished(database, request.run) && request.at === undefined;
+    'runs.list': async ({ limit, ...filter }) => [...(await listRuns(database, limit, filter))],
+    'runs.waits': async (request) => {
+      const isAtEnd = (await isFinished(database, request.run)) && request.at === undefined;
       return isAtEnd ? [] : waitsIn(services, { runs, former }, request);
     },
-    'runs.cancel': ({ run }, { operator }) => {
-      existing(database, run);
-      const log = runs.logOf(run);
-      if (log.state.finished !== null) return { cancelling: false };
-      audit.record({ operator, verb: 'runs.cancel', subject: run });
-      log.append({ event: 'cancelling', operator });
+    'runs.cancel': async ({ run }, { operator }) => {
+      await existing(database, run);
+      const log = await runs.logOf(run);
+      if (log.expectedState.finished !== null) return { cancelling: false };
+      await log.appendAll(
+        [{ event: 'cancelling', operator }],
+        recordDeed({ operator, verb: 'runs.cancel', subject: run }),
+      );
       return { cancelling: true };
     },
-    why: ({ instance, run }) => why(services, runs, instance, run),
+    why: async ({ instance, run }) => why(services, runs, instance, run),
   };
 }
 
@@ -65,9 +69,9 @@ export function runHandlers(services: Services, runs: Runs): Handlers<RunVerb> {
  * Whether a run has finished.
  * @throws ControllerError `no_run`
  */
-function isFinished(database: Database, run: RunId): boolean {
-  existing(database, run);
-  return findRun(database, run)?.finished !== null;
+async function isFinished(database: Database, run: RunId): Promise<boolean> {
+  await existing(database, run);
+  return (await findRun(database, run))?.finished !== null;
 }
 
 /** How far before the previous poll the output is read again. */
@@ -85,11 +89,11 @@ async function* logs(
   const prefix = instance === null ? `${run}/` : `${run}/${instance}/`;
   for (;;) {
     const seen = runs.wrote.count;
-    const finished = isFinished(database, run);
+    const finished = await isFinished(database, run);
     // There may be a lot of output, so read only what is new. If the clock is set back, the next poll catches up.
     const from = lastPoll - OVERLAP_MS;
     lastPoll = Date.now();
-    for (const chunk of readOutput(database, prefix, from)) {
+    for await (const chunk of readOutput(database, prefix, from)) {
       const key = `${chunk.of} ${chunk.stream}`;
       if (chunk.offset < (sent.get(key) ?? 0)) continue;
       sent.set(key, chunk.offset + chunk.bytes.length);
@@ -108,16 +112,16 @@ const asLog = ({ of, stream, offset, bytes }: StoredChunk): LogChunk => ({
   bytes: Buffer.from(bytes).toString('base64'),
 });
 
-function why({ database, hub }: Services, runs: Runs, instance: InstanceId, requested: RunId | null) {
-  const hasInstance = ({ mode, run }: { readonly mode: string; readonly run: RunId }): boolean =>
-    mode === 'apply' && runs.logOf(run).state.instances.has(instance);
+async function why({ database, hub }: Services, runs: Runs, instance: InstanceId, requested: RunId | null) {
+  const hasInstance = async ({ mode, run }: { readonly mode: string; readonly run: RunId }): Promise<boolean> =>
+    mode === 'apply' && (await runs.logOf(run)).state.instances.has(instance);
   const run =
     requested ??
-    openRuns(database).findLast(hasInstance)?.run ??
-    listRuns(database, 1_000).find(({ mode }) => mode === 'apply')?.run;
+    (await filterAsync(await openRuns(database), hasInstance)).at(-1)?.run ??
+    (await listRuns(database, 1_000)).find(({ mode }) => mode === 'apply')?.run;
   if (run === undefined) throw new ControllerError('no_run', 'nothing has been applied yet');
-  existing(database, run);
-  const { state } = runs.logOf(run);
+  await existing(database, run);
+  const { state } = await runs.logOf(run);
   const found = state.instances.get(instance);
   if (found === undefined) {
     throw new ControllerError('no_instance', `run ${run} has no instance ${instance}`, {
@@ -128,7 +132,7 @@ function why({ database, hub }: Services, runs: Runs, instance: InstanceId, requ
     isAway: (host) => !hub.isLinked(host),
     isGivenUp: () => false,
     now: runs.environmentOf(run)?.now ?? Date.now(),
-    held: locksHeldByOthers(database, run),
+    held: await locksHeldByOthers(database, run),
   });
   const placed = index.placed(found);
   const { host } = placed;

@@ -9,12 +9,12 @@ import { allIdentities, forgetIdentity, type Identity, markIdentityForRestore } 
 
 /** API handlers for members' identity files. */
 export const identityHandlers = ({ database, secrets }: Services): Handlers<'identity.list' | 'identity.settle'> => ({
-  'identity.list': () =>
-    allIdentities(database).map(({ site, instance, path, sha256, at, restore }) => {
+  'identity.list': async () =>
+    (await allIdentities(database)).map(({ site, instance, path, sha256, at, restore }) => {
       return { site, instance, path, sha256, at, restore };
     }),
-  'identity.settle': (input, { operator }) => {
-    const found = findIdentityFiles(database, input);
+  'identity.settle': async (input, { operator }) => {
+    const found = await findIdentityFiles(database, input);
     const { site, instance } = found[0];
     const missing = found.find(({ secret }) => secrets.look(secret, () => true) === undefined);
     if (input.as === 'restore' && missing !== undefined)
@@ -22,7 +22,7 @@ export const identityHandlers = ({ database, secrets }: Services): Handlers<'ide
     const paths = found.map(({ path }) => path);
     const subject = `${site} ${instance}: ${paths.join(', ')}`;
     const change = input.as === 'restore' ? markIdentityForRestore : forgetIdentity;
-    commit(
+    await commit(
       database,
       recordDeed({ operator, verb: `identity.${input.as}`, subject }),
       ...found.map((identity) => change(identity)),
@@ -31,11 +31,11 @@ export const identityHandlers = ({ database, secrets }: Services): Handlers<'ide
   },
 });
 
-function findIdentityFiles(
+async function findIdentityFiles(
   database: Database,
   { instance, path, site }: Input<'identity.settle'>,
-): readonly [Identity, ...Identity[]] {
-  const found = allIdentities(database).filter(
+): Promise<readonly [Identity, ...Identity[]]> {
+  const found = (await allIdentities(database)).filter(
     (identity) =>
       identity.instance === instance &&
       (path === null || identity.path === path) &&

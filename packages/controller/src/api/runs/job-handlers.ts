@@ -14,15 +14,15 @@ import { findRun } from '../../store/runs.ts';
 export const jobHandlers = ({
   database,
 }: Services): Handlers<'jobs.list' | 'jobs.settle' | 'locks.list' | 'locks.release'> => ({
-  'jobs.list': () =>
-    jobRecords(database).map(({ site, use, job, state, key, run, host, at }) => ({
+  'jobs.list': async () =>
+    (await jobRecords(database)).map(({ site, use, job, state, key, run, host, at }) => ({
       ...{ site, use, job, state, key, run, host, at },
     })),
-  'jobs.settle': (input, { operator }) => {
-    const record = findJob(database, input);
-    refuseIfRunning(database, record);
+  'jobs.settle': async (input, { operator }) => {
+    const record = await findJob(database, input);
+    await refuseIfRunning(database, record);
     const subject = `${record.site} ${record.use}.${record.job}`;
-    commit(
+    await commit(
       database,
       recordDeed({ operator, verb: `jobs.${input.as}`, subject }),
       recordJobEnd(record, input.as === 'done' ? 'succeeded' : 'failed'),
@@ -30,17 +30,26 @@ export const jobHandlers = ({
     );
     return { site: record.site };
   },
-  'locks.list': () =>
-    heldLocks(database).map(({ name, site, run, holder, since, open }) => ({ name, site, run, holder, since, open })),
-  'locks.release': ({ name, site }, { operator }) => {
-    const matches = heldLocks(database).filter((lock) => lock.name === name && (site ?? lock.site) === lock.site);
+  'locks.list': async () =>
+    (await heldLocks(database)).map(({ name, site, run, holder, since, open }) => ({
+      name,
+      site,
+      run,
+      holder,
+      since,
+      open,
+    })),
+  'locks.release': async ({ name, site }, { operator }) => {
+    const matches = (await heldLocks(database)).filter(
+      (lock) => lock.name === name && (site ?? lock.site) === lock.site,
+    );
     // A lock that is in use cannot be released, so it does not make the choice ambiguous.
     const kept = matches.filter(({ open }) => !open);
     if (kept.length > 1) throw ambiguousLock(kept);
     const held = kept[0] ?? matches[0];
     if (held?.open === true) throw stillHeld(held);
     const auditEntry = { operator, verb: 'locks.release', subject: name };
-    const [, released] = commit(database, recordDeed(auditEntry), breakLock(name, held?.site ?? ''));
+    const [, released] = await commit(database, recordDeed(auditEntry), breakLock(name, held?.site ?? ''));
     return { released };
   },
 });
@@ -54,8 +63,8 @@ const ambiguousLock = (locks: readonly HeldLock[]): ControllerError =>
     },
   );
 
-function findJob(database: Database, { use, job, site }: Input<'jobs.settle'>): JobRecord {
-  const found = jobRecords(database).filter(
+async function findJob(database: Database, { use, job, site }: Input<'jobs.settle'>): Promise<JobRecord> {
+  const found = (await jobRecords(database)).filter(
     (candidate) => candidate.use === use && candidate.job === job && (site === null || candidate.site === site),
   );
   const [record, another] = found;
@@ -69,8 +78,8 @@ function findJob(database: Database, { use, job, site }: Input<'jobs.settle'>): 
 }
 
 /** A job cannot be settled manually while its run is in progress, because the run will record the result. */
-function refuseIfRunning(database: Database, { run, use, job, state }: JobRecord): void {
-  if (state !== 'begun' || findRun(database, run)?.finished !== null) return;
+async function refuseIfRunning(database: Database, { run, use, job, state }: JobRecord): Promise<void> {
+  if (state !== 'begun' || (await findRun(database, run))?.finished !== null) return;
   throw new ControllerError('job_at_work', `${use}.${job} is still running in run ${run}`, {
     hint: `follow it with: controller runs show ${run} --follow`,
   });

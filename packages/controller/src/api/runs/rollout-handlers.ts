@@ -10,26 +10,26 @@ import type { RunLog } from '../../run/state/run-log.ts';
 
 /** API handlers that control a running apply. */
 export function rolloutHandlers({ database, audit }: Services, runs: Runs): Handlers<'runs.pause' | 'runs.promote'> {
-  function openApply(run: RunId): RunLog {
-    existing(database, run);
-    const log = runs.logOf(run);
+  async function openApply(run: RunId): Promise<RunLog> {
+    await existing(database, run);
+    const log = await runs.logOf(run);
     if (log.state.created?.mode !== 'apply') throw new ControllerError('not_applied', `Run ${run} is a plan`);
     if (log.state.finished !== null) throw new ControllerError('not_running', `Run ${run} has already finished`);
     return log;
   }
   return {
-    'runs.pause': ({ run }, { operator }) => {
-      const log = openApply(run);
+    'runs.pause': async ({ run }, { operator }) => {
+      const log = await openApply(run);
       if (recipeIn(log.state) !== undefined) {
         const message = `Run ${run} is a recipe, whose cluster may not be safe to leave between two steps`;
         throw new ControllerError('not_pausable', message, { hint: `to stop it, run: controller runs cancel ${run}` });
       }
-      audit.record({ operator, verb: 'runs.pause', subject: run });
-      log.append({ event: 'paused', operator });
+      await audit.record({ operator, verb: 'runs.pause', subject: run });
+      await log.append({ event: 'paused', operator });
       return {};
     },
-    'runs.promote': ({ run, overrideWindow }, { operator, needsApproval }) => {
-      const log = openApply(run);
+    'runs.promote': async ({ run, overrideWindow }, { operator, needsApproval }) => {
+      const log = await openApply(run);
       if (overrideWindow !== undefined) {
         // The approver saw a plan that respects the calendar.
         if (needsApproval?.(log.state.instances.values().flatMap(hostsOf))) {
@@ -37,8 +37,8 @@ export function rolloutHandlers({ database, audit }: Services, runs: Runs): Hand
             hint: 'cancel the run, and plan again with --override-window and --ask-approval',
           });
         }
-        audit.record({ operator, verb: 'window.override', subject: `${overrideWindow} (run ${run})` });
-        log.append({ event: 'promoted', operator, uses: [], overrideWindow });
+        await audit.record({ operator, verb: 'window.override', subject: `${overrideWindow} (run ${run})` });
+        await log.append({ event: 'promoted', operator, uses: [], overrideWindow });
         return { uses: [], ...(log.state.pausedBy !== null && { paused: true as const }) };
       }
       const isPaused = log.state.pausedBy !== null;
@@ -48,8 +48,8 @@ export function rolloutHandlers({ database, audit }: Services, runs: Runs): Hand
           hint: 'to see what it is waiting for, run: controller why INSTANCE',
         });
       }
-      audit.record({ operator, verb: 'runs.promote', subject: run });
-      log.append({ event: 'promoted', operator, uses });
+      await audit.record({ operator, verb: 'runs.promote', subject: run });
+      await log.append({ event: 'promoted', operator, uses });
       return { uses };
     },
   };

@@ -22,10 +22,11 @@ export const siteHandlers = (
   unscoped: PlanDeps,
 ): Handlers<'site.validate' | 'site.contents' | 'site.preflight' | 'site.graph' | 'site.applied' | 'site.preload'> => ({
   'site.applied': (request, { operator }) => appliedSiteForRecipe(unscoped, request, operator),
-  'site.preload': ({ bundle }) => {
+  'site.preload': async ({ bundle }) => {
     const evaluated = unscoped.evaluatorOf(bundle).ask({ call: 'site' });
-    // Failures are not cached, so the next caller gets the error.
+    // Failures are not cached, so the next caller gets the error. Only a missing bundle is reported here.
     evaluated.catch(() => {});
+    if (!(await unscoped.services.blobs.has(bundle))) await evaluated;
     return {};
   },
   'site.validate': async ({ bundle: uploaded, skips = [] }, { scopes, reach }) => {
@@ -40,7 +41,7 @@ export const siteHandlers = (
       if (findings.length > 0) return { site, findings };
       await checkStoredPreflight(planning, { intent: { is: 'converge' }, bundle, limit: null, skips });
       const { instances } = await prepare(planning, { bundle, limit: null, observes: false });
-      refuseOthers(planning.services, checked.site, instances);
+      await refuseOthers(planning.services, checked.site, instances);
       return { site, findings: [] };
     } catch (error) {
       return { site, findings: [findingOf(error)] };

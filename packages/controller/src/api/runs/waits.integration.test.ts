@@ -19,7 +19,7 @@ test('reports what each instance waits for, both live and at a past event', asyn
   const release = bed.agent('b').hold();
   const run = await bed.controller.apply(await bed.controller.plan());
   await until(() => bed.agent('b').firstUnacknowledged > 1, 'work on b');
-  const [now, last] = [await waits(run), eventsOf(bed.controller.database, run).at(-1)?.seq ?? 0];
+  const [now, last] = [await waits(run), (await eventsOf(bed.controller.database, run)).at(-1)?.seq ?? 0];
   expect(reasonOf(now, 'store@c')).toMatchObject({ gate: 'order', by: 'store@b' });
   expect(reasonOf(now, 'web@a')).toMatchObject({ gate: 'needs' });
   release();
@@ -31,7 +31,7 @@ test('reports what each instance waits for, both live and at a past event', asyn
 test("reconstructs a run's state after any event", async () => {
   const run = await bed.controller.apply(await bed.controller.plan());
   await bed.controller.finished(run);
-  const events = eventsOf(bed.controller.database, run);
+  const events = await eventsOf(bed.controller.database, run);
   const former = new RunSnapshots(bed.controller.database);
   for (const seq of [events.length, 5, 12, 1]) {
     const { state } = await former.at(run, seq);

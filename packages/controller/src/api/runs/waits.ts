@@ -16,10 +16,10 @@ export async function waitsIn(
 ): Promise<Waiting[]> {
   const index =
     at === undefined
-      ? new RoundIndex(runs.logOf(run).state, {
+      ? new RoundIndex((await runs.logOf(run)).state, {
           ...(runs.environmentOf(run) ?? EMPTY_ENVIRONMENT),
           isAway: (host) => !hub.isLinked(host),
-          held: locksHeldByOthers(database, run),
+          held: await locksHeldByOthers(database, run),
         })
       : await indexAt(former, run, at);
   const waiting = index.run.instances.values().filter(({ phase }) => phase === 'waiting');

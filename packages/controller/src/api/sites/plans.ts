@@ -31,8 +31,8 @@ export class Plans {
    * Reads a finished plan.
    * @throws ControllerError `no_plan`
    */
-  read(plan: RunId): Promise<ReadPlan> {
-    const row = this.#rowOf(plan);
+  async read(plan: RunId): Promise<ReadPlan> {
+    const row = await this.#rowOf(plan);
     if (row.finished === null) throw new ControllerError('no_plan', `plan ${plan} has not finished yet`);
     const known = this.#cache.get(plan) ?? readPlan(this.#database, plan);
     // Move the entry to the end, so that the least recently used one is evicted.
@@ -44,8 +44,8 @@ export class Plans {
   }
 
   async show(plan: RunId, from: number): Promise<Output<'plans.show'>> {
-    const row = this.#rowOf(plan);
-    const { intent, limit } = this.#createdOf(plan);
+    const row = await this.#rowOf(plan);
+    const { intent, limit } = await this.#createdOf(plan);
     const head = { plan: row, intent, limit };
     if (row.finished === null) {
       const [hosts, away] = [summariseHosts([]), summariseHosts([])];
@@ -64,7 +64,7 @@ export class Plans {
       };
     }
     const { instances: _, outcome: __, changes, ...read } = await this.read(plan);
-    const run = applyOf(this.#database, row);
+    const run = await applyOf(this.#database, row);
     return {
       ...head,
       ...read,
@@ -77,7 +77,7 @@ export class Plans {
 
   /** Returns a known reason why the plan is outdated, or null. Does not query hosts. */
   async moved(plan: RunId): Promise<string | null> {
-    const { site, started, finished } = this.#rowOf(plan);
+    const { site, started, finished } = await this.#rowOf(plan);
     if (finished === null) return null;
     const { instances } = await this.read(plan);
     for (const { host, outcome } of instances.values()) {
@@ -85,7 +85,7 @@ export class Plans {
       if (outcome === 'unreachable' && !isOffline) return `${host} was offline and has reconnected`;
       if ((outcome === 'ok' || outcome === 'changed') && isOffline) return `${host} is now offline`;
     }
-    for (const { instance, catalog, run, operator } of appliedSince(this.#database, site, started)) {
+    for (const { instance, catalog, run, operator } of await appliedSince(this.#database, site, started)) {
       const before = instances.get(instance);
       if (before !== undefined && (before.outcome === 'changed' || before.catalog !== catalog))
         return `${operator} has since applied ${instance} in run ${run}`;
@@ -99,8 +99,8 @@ export class Plans {
     instances: ReadPlan['instances'],
     { site, started }: Pick<RunRow, 'site' | 'started'>,
   ): Promise<string | null> {
-    const key = requestKey(this.#createdOf(plan));
-    const later = endedRuns(this.#database, { site, mode: 'plan', since: started, most: MAX_LATER_PLANS });
+    const key = requestKey(await this.#createdOf(plan));
+    const later = await endedRuns(this.#database, { site, mode: 'plan', since: started, most: MAX_LATER_PLANS });
     const again = later.find(
       ({ run, created, outcome }) => run !== plan && outcome !== 'failed' && requestKey(created) === key,
     );
@@ -111,14 +111,14 @@ export class Plans {
     return null;
   }
 
-  #rowOf(plan: RunId): RunRow {
-    const row = findRun(this.#database, plan);
+  async #rowOf(plan: RunId): Promise<RunRow> {
+    const row = await findRun(this.#database, plan);
     if (row?.mode === 'plan') return { ...row };
     throw new ControllerError('no_plan', `plan ${plan} not found`, { hint: 'list runs with: controller runs' });
   }
 
-  #createdOf(plan: RunId): RunEventOf<'created'> {
-    const created = createdOf(this.#database, plan);
+  async #createdOf(plan: RunId): Promise<RunEventOf<'created'>> {
+    const created = await createdOf(this.#database, plan);
     if (created === undefined) throw new ControllerError('no_plan', `plan ${plan} not found`);
     return created;
   }

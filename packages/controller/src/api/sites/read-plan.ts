@@ -36,7 +36,7 @@ type Node = RunEventOf<'graph'>['instances'][number];
 export async function readPlan(database: Database, plan: RunId): Promise<ReadPlan> {
   const reader = new Reader();
   for (let seq = 0; ; ) {
-    const events = eventsOf(database, plan, seq, PAGE);
+    const events = await eventsOf(database, plan, seq, PAGE);
     for (const { body } of events) reader.take(body);
     if (events.length < PAGE) return reader.end();
     seq = events.at(-1)?.seq ?? seq;

@@ -46,7 +46,7 @@ export class Sites {
   }
 
   async list(): Promise<Output<'sites.list'>> {
-    const rows = [...Map.groupBy(latestOfSites(this.#database), ({ site }) => site)].slice(0, MAX_SITES);
+    const rows = [...Map.groupBy(await latestOfSites(this.#database), ({ site }) => site)].slice(0, MAX_SITES);
     const sites: SiteRow[] = [];
     for (const [site, latest] of rows) {
       const last = (mode: string) => latest.find((row) => row.mode === mode) ?? null;
@@ -58,7 +58,7 @@ export class Sites {
 
   /** @throws ControllerError `no_site` */
   async show(site: string): Promise<Output<'sites.show'>> {
-    const latest = latestOfSites(this.#database).filter((row) => row.site === site);
+    const latest = (await latestOfSites(this.#database)).filter((row) => row.site === site);
     if (latest.length === 0) {
       throw new ControllerError('no_site', `no site named ${site} has been planned or applied`);
     }
@@ -74,12 +74,12 @@ export class Sites {
       more: Math.max(0, groups.length - MAX_GROUPS),
       away: summariseHosts(known.drift?.away ?? []),
       unknown: unknownIn(known.drift).slice(0, MAX_GROUPS),
-      runs: [...listRuns(this.#database, MAX_RUNS, { site })],
+      runs: [...(await listRuns(this.#database, MAX_RUNS, { site }))],
     };
   }
 
-  #summaryOf(site: string): Promise<RunSummary> {
-    const ends = `${siteRunsCacheKey(this.#database, site)} ${countMismatches(this.#database, site)}`;
+  async #summaryOf(site: string): Promise<RunSummary> {
+    const ends = `${await siteRunsCacheKey(this.#database, site)} ${await countMismatches(this.#database, site)}`;
     const before = this.#cache.get(site);
     if (before?.ends === ends) return before.known;
     const known = summarise(this.#database, site);
@@ -126,12 +126,14 @@ async function summarise(database: Database, site: string): Promise<RunSummary> 
     for (const dependency of after)
       if (partsOfInstance(dependency as never).use !== use) known.after.add(partsOfInstance(dependency as never).use);
   };
-  for (const [instance, after] of appliedEdges(database, site)) add(instance, after);
-  const last = endedRuns(database, { site, mode: 'apply', most: 1 })[0];
+  for (const [instance, after] of await appliedEdges(database, site)) add(instance, after);
+  const last = (await endedRuns(database, { site, mode: 'apply', most: 1 }))[0];
   const broken =
-    last === undefined ? [] : failedInstancesOfRun(database, last.run).map(({ instance }) => instance as string);
+    last === undefined
+      ? []
+      : (await failedInstancesOfRun(database, last.run)).map(({ instance }) => instance as string);
   for (const instance of broken) add(instance, []);
-  const drift = checkedSites(database).includes(site) ? await siteDrift(database, site) : undefined;
+  const drift = (await checkedSites(database)).includes(site) ? await siteDrift(database, site) : undefined;
   return { drift: drift ?? null, uses, broken: new Set(broken) };
 }
 

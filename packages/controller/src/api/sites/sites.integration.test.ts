@@ -57,7 +57,7 @@ test("shows a plan's hosts and disruptions, and the run that applied it", async 
 test('keeps the response small with ten thousand hosts', async () => {
   const hosts = Array.from({ length: 10_000 }, (_, i) => `db-${i}`);
   const run = await bed.controller.plan();
-  commit(
+  await commit(
     bed.controller.database,
     ...hosts.map((host) =>
       noteApplied({

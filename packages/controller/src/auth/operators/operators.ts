@@ -57,31 +57,31 @@ export class Operators {
   }
 
   /** Returns the operator for an `Authorization` header, if its token is currently valid. */
-  identify(header: string | undefined): Operator | undefined {
+  async identify(header: string | undefined): Promise<Operator | undefined> {
     const token = bearer(header);
     if (token === undefined) return undefined;
     const hash = hashOf(token);
     if (timingSafeEqual(hash, this.#hash)) return OWNER;
-    const operator = this.#ifValid(operatorOf(this.#database, hash.toString('hex')));
-    if (operator !== undefined) this.note(operator);
+    const operator = this.#ifValid(await operatorOf(this.#database, hash.toString('hex')));
+    if (operator !== undefined) await this.note(operator);
     return operator;
   }
 
   /** Returns an already authenticated operator by name, if their token is still valid. */
-  named(name: string): Operator | undefined {
-    return name === OWNER.name ? OWNER : this.#ifValid(operatorNamed(this.#database, name));
+  async named(name: string): Promise<Operator | undefined> {
+    return name === OWNER.name ? OWNER : this.#ifValid(await operatorNamed(this.#database, name));
   }
 
   /**
    * Returns the operator who owns long-running work. OIDC users have no token, so their work ends with their session.
    */
-  ownerOf(name: string): Pick<Operator, 'name' | 'expires'> | undefined {
-    return name.includes('@') ? { name, expires: null } : this.named(name);
+  async ownerOf(name: string): Promise<Pick<Operator, 'name' | 'expires'> | undefined> {
+    return name.includes('@') ? { name, expires: null } : await this.named(name);
   }
 
   /** Records the time of an operator's latest activity. */
-  note({ name }: Operator): void {
-    unlessDiskFull(() => commit(this.#database, recordOperatorUse(name, Date.now())));
+  async note({ name }: Operator): Promise<void> {
+    await unlessDiskFull(() => commit(this.#database, recordOperatorUse(name, Date.now())));
   }
 
   #ifValid(stored: StoredOperator | undefined): Operator | undefined {
@@ -96,20 +96,20 @@ export class Operators {
    * written in the same commit.
    * @throws ControllerError `name_taken`
    */
-  create(
+  async create(
     name: string,
     grants: readonly Grant[],
     expires: number | null,
     ...extraChanges: readonly StoreWrite[]
-  ): string {
-    if (name === OWNER.name || operatorNamed(this.#database, name) !== undefined) {
+  ): Promise<string> {
+    if (name === OWNER.name || (await operatorNamed(this.#database, name)) !== undefined) {
       throw new ControllerError('name_taken', `the token name ${name} has already been used`, {
         hint: 'names are never reused, to keep the audit log unambiguous: choose another, for example by adding the year',
       });
     }
     const token = newToken();
     const stored = { name, access: highest(grants), grants, created: Date.now(), expires };
-    commit(this.#database, addOperator(hashOf(token).toString('hex'), stored), ...extraChanges);
+    await commit(this.#database, addOperator(hashOf(token).toString('hex'), stored), ...extraChanges);
     return token;
   }
 
@@ -117,16 +117,16 @@ export class Operators {
    * Replaces a token's grants. Its open calls end, because they were checked against the old ones.
    * @throws ControllerError `not_found`
    */
-  update(name: string, grants: readonly Grant[], ...extraChanges: readonly StoreWrite[]): void {
-    if (this.#ifValid(operatorNamed(this.#database, name)) === undefined) throw noToken(name);
-    commit(this.#database, setGrants(name, highest(grants), grants), ...extraChanges);
+  async update(name: string, grants: readonly Grant[], ...extraChanges: readonly StoreWrite[]): Promise<void> {
+    if (this.#ifValid(await operatorNamed(this.#database, name)) === undefined) throw noToken(name);
+    await commit(this.#database, setGrants(name, highest(grants), grants), ...extraChanges);
     // Wait a turn, so that admins who update their own token still get the response.
     setImmediate(() => this.end(name));
   }
 
   /** Revokes a token and aborts its open calls. Returns false if there was no token to revoke. */
-  revoke(name: string): boolean {
-    const [revoked] = commit(this.#database, revokeOperator(name));
+  async revoke(name: string): Promise<boolean> {
+    const [revoked] = await commit(this.#database, revokeOperator(name));
     this.end(name);
     return revoked;
   }

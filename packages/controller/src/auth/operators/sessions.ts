@@ -1,6 +1,7 @@
 import { createHash, randomBytes } from 'node:crypto';
 import type { SessionRow } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { flatMapAsync } from '../../async-arrays.ts';
 import { unlessDiskFull } from '../../disk-full.ts';
 import { commit, type StoreWrite } from '../../store/commit.ts';
 import type { Database } from '../../store/database.ts';
@@ -55,12 +56,20 @@ export class Sessions {
   }
 
   /** Creates a session and returns its cookie value. `extraChanges` are written in the same commit. */
-  open(identity: SignInIdentity, address: string | null, ...extraChanges: readonly StoreWrite[]): string {
+  async open(
+    identity: SignInIdentity,
+    address: string | null,
+    ...extraChanges: readonly StoreWrite[]
+  ): Promise<string> {
     return this.#open('', identity, address, extraChanges);
   }
 
   /** Like `open`, but returns a token for the command line. */
-  openForCli(identity: SignInIdentity, address: string | null, ...extraChanges: readonly StoreWrite[]): string {
+  async openForCli(
+    identity: SignInIdentity,
+    address: string | null,
+    ...extraChanges: readonly StoreWrite[]
+  ): Promise<string> {
     return this.#open(CLI_PREFIX, identity, address, extraChanges);
   }
 
@@ -68,23 +77,23 @@ export class Sessions {
    * Returns the operator for an `Authorization` header, which has an operator's token or that of a session.
    * @throws ControllerError `no_operator` if the session has ended
    */
-  identify(header: string | undefined): Operator | undefined {
+  async identify(header: string | undefined): Promise<Operator | undefined> {
     const token = bearer(header);
     if (!token?.startsWith(CLI_PREFIX)) return this.#operators.identify(header);
-    const operator = this.operatorOf(token);
+    const operator = await this.operatorOf(token);
     if (operator !== undefined) return operator;
     throw new ControllerError('no_operator', 'your session has ended', { hint: 'run controller login again' });
   }
 
-  #open(
+  async #open(
     prefix: string,
     { name, groups }: SignInIdentity,
     address: string | null,
     extraChanges: readonly StoreWrite[],
-  ): string {
+  ): Promise<string> {
     const now = Date.now();
     const value = prefix + randomBytes(32).toString('base64url');
-    commit(
+    await commit(
       this.#database,
       dropSessionsBefore(now - IDLE_MS, now - MAX_AGE_MS),
       addSession(hashOf(value), { operator: name, groups: groups ?? null, address }, now),
@@ -94,22 +103,22 @@ export class Sessions {
   }
 
   /** Returns the operator for a session cookie, if the session is still valid. */
-  operatorOf(value: string): Operator | undefined {
+  async operatorOf(value: string): Promise<Operator | undefined> {
     const hash = hashOf(value);
-    const session = sessionOf(this.#database, hash);
+    const session = await sessionOf(this.#database, hash);
     const now = Date.now();
-    const operator = session === undefined ? undefined : this.#operatorIn(session, now);
+    const operator = session === undefined ? undefined : await this.#operatorIn(session, now);
     if (operator === undefined) return undefined;
-    unlessDiskFull(() => commit(this.#database, touchSession(hash, now)));
-    this.#operators.note(operator);
+    await unlessDiskFull(() => commit(this.#database, touchSession(hash, now)));
+    await this.#operators.note(operator);
     return operator;
   }
 
   /** Lists the sessions that are still valid. */
-  list(): SessionRow[] {
+  async list(): Promise<SessionRow[]> {
     const now = Date.now();
-    return listSessions(this.#database).flatMap((session) => {
-      const grants = this.#operatorIn(session, now)?.grants;
+    return flatMapAsync(await listSessions(this.#database), async (session) => {
+      const grants = (await this.#operatorIn(session, now))?.grants;
       return grants === undefined
         ? []
         : [{ ...session, groups: session.groups && [...session.groups], grants: [...grants] }];
@@ -117,25 +126,28 @@ export class Sessions {
   }
 
   /** Ends the session with this cookie value. */
-  close(value: string): void {
-    this.end(idOf(value));
+  async close(value: string): Promise<void> {
+    await this.end(idOf(value));
   }
 
   /** Ends a session by id. Returns false if there is none. `extraChanges` are written in the same commit. */
-  end(id: string, ...extraChanges: readonly StoreWrite[]): boolean {
-    const session = listSessions(this.#database).find((candidate) => candidate.id === id);
-    const [ended] = commit(this.#database, dropSession(id), ...extraChanges);
+  async end(id: string, ...extraChanges: readonly StoreWrite[]): Promise<boolean> {
+    const session = (await listSessions(this.#database)).find((candidate) => candidate.id === id);
+    const [ended] = await commit(this.#database, dropSession(id), ...extraChanges);
     this.#operators.end(id);
     // OIDC users have no token, so also end any work that they started.
     if (session !== undefined && session.groups !== null) this.#operators.end(session.operator);
     return ended;
   }
 
-  #operatorIn({ id, operator, groups, created, used }: StoredSession, now: number): Operator | undefined {
+  async #operatorIn(
+    { id, operator, groups, created, used }: StoredSession,
+    now: number,
+  ): Promise<Operator | undefined> {
     const maxAgeMs = groups === null ? MAX_AGE_MS : OIDC_MAX_AGE_MS;
     if (used < now - IDLE_MS || created < now - maxAgeMs) return undefined;
     if (groups === null) {
-      const found = this.#operators.named(operator);
+      const found = await this.#operators.named(operator);
       return found && { ...found, session: id };
     }
     const grants = grantsOfGroups(this.#groups(), groups);
@@ -154,8 +166,8 @@ export class Sessions {
    * Creates a short-lived, single-use sign-in ticket.
    * @throws ControllerError if the operator has no token
    */
-  ticket(operator: string): string {
-    if (this.#operators.named(operator) === undefined)
+  async ticket(operator: string): Promise<string> {
+    if ((await this.#operators.named(operator)) === undefined)
       throw new ControllerError('not_allowed', `${operator} has no token and must sign in through the web UI`);
     const now = Date.now();
     for (const [hash, { until }] of this.#tickets)
@@ -166,11 +178,11 @@ export class Sessions {
   }
 
   /** Consumes a ticket and returns its operator, or undefined if it is invalid or expired. */
-  redeem(ticket: string): Operator | undefined {
+  async redeem(ticket: string): Promise<Operator | undefined> {
     const hash = hashOf(ticket);
     const found = this.#tickets.get(hash);
     this.#tickets.delete(hash);
-    return found === undefined || found.until < Date.now() ? undefined : this.#operators.named(found.operator);
+    return found === undefined || found.until < Date.now() ? undefined : await this.#operators.named(found.operator);
   }
 }
 

@@ -27,43 +27,49 @@ const caches = new WeakMap<
  * reveal another's data. Until the hosts are known, a run is visible to its operator, and an apply is also visible to
  * anyone who may see its plan.
  */
-export function seesRun(by: Limited, run: RunId): boolean {
-  const hosts = hostsOf(by.database, run);
+export async function seesRun(by: Limited, run: RunId): Promise<boolean> {
+  const hosts = await hostsOf(by.database, run);
   if (hosts.length > 0) return hosts.every((host) => by.reach.has(host));
-  if (findRun(by.database, run)?.operator === by.operator) return true;
-  const plan = createdOf(by.database, run)?.plan;
-  return plan != null && seesRun(by, plan);
+  if ((await findRun(by.database, run))?.operator === by.operator) return true;
+  const plan = (await createdOf(by.database, run))?.plan;
+  return plan != null && (await seesRun(by, plan));
 }
 
 /** Returns the hosts on which any part of a site is applied. */
-export const hostsOfSite = (database: Database, site: string): readonly string[] =>
-  [...appliedOf(database, site).keys()].map((instance) => partsOfInstance(instance).host);
+export const hostsOfSite = async (database: Database, site: string): Promise<readonly string[]> =>
+  [...(await appliedOf(database, site)).keys()].map((instance) => partsOfInstance(instance).host);
 
 /**
  * Filters a site's row down to the runs that the operator may see, or returns undefined if there are none. Drift is
  * included only if the operator may see all of the site's hosts.
  */
-export function siteSeenBy(by: Limited, { site, planned, applied, drift }: SiteRow): SiteRow | undefined {
-  const [plan, apply] = [planned, applied].map((run) => (run !== null && seesRun(by, run.run) ? run : null));
+export async function siteSeenBy(
+  by: Limited,
+  { site, planned, applied, drift }: SiteRow,
+): Promise<SiteRow | undefined> {
+  const [plan, apply] = await Promise.all(
+    [planned, applied].map(async (run) => (run !== null && (await seesRun(by, run.run)) ? run : null)),
+  );
   if (!plan && !apply) return undefined;
-  const seesAllHosts = hostsOfSite(by.database, site).every((host) => by.reach.has(host));
+  const seesAllHosts = (await hostsOfSite(by.database, site)).every((host) => by.reach.has(host));
   return { site, planned: plan ?? null, applied: apply ?? null, drift: seesAllHosts ? drift : null };
 }
 
 /** @throws ControllerError `not_allowed` if the operator may not see the run. A missing run is left to the caller. */
-export function checkRun(by: Limited, run: RunId): void {
-  if (findRun(by.database, run) === undefined || seesRun(by, run)) return;
-  by.reach.check(hostsOf(by.database, run));
+export async function checkRun(by: Limited, run: RunId): Promise<void> {
+  if ((await findRun(by.database, run)) === undefined || (await seesRun(by, run))) return;
+  by.reach.check(await hostsOf(by.database, run));
   throw new ControllerError('not_allowed', `${by.operator} cannot view run ${run} until its hosts are known`);
 }
 
-function hostsOf(database: Database, run: RunId): readonly string[] {
+async function hostsOf(database: Database, run: RunId): Promise<readonly string[]> {
   const cache = caches.get(database) ?? { runs: new Map(), lists: new Map() };
   caches.set(database, cache);
   const cached = cache.runs.get(run);
   if (cached !== undefined) return cached;
-  const hosts = hostsOfRun(database, run);
-  if (findRun(database, run)?.finished == null) return hosts;
+  const isOpen = (await findRun(database, run))?.finished == null;
+  const hosts = await hostsOfRun(database, run);
+  if (isOpen) return hosts;
   if (cache.runs.size >= MAX_CACHED_RUNS) for (const map of [cache.runs, cache.lists]) map.clear();
   const key = hosts.join(' ');
   const shared = cache.lists.get(key) ?? hosts;

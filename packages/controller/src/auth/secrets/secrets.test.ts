@@ -4,18 +4,20 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { HostId, HostName } from '@rolecall/protocol';
 import { makeSealingKeys, openSealed } from '@rolecall/protocol/sealed-box';
-import { Database } from '../../store/database.ts';
+import { commit } from '../../store/commit.ts';
+import type { Database } from '../../store/database.ts';
 import { enrolHost } from '../../store/hosts.ts';
+import { openSqlite } from '../../store/sqlite/engine.ts';
 import { Secrets } from './secrets.ts';
 
 let dir: string;
 let database: Database;
-beforeEach(() => {
+beforeEach(async () => {
   dir = mkdtempSync(join(tmpdir(), 'rolecall-secrets-'));
-  database = new Database(join(dir, 'store.db'));
+  database = await openSqlite(join(dir, 'store.db'));
 });
-afterEach(() => {
-  database.close();
+afterEach(async () => {
+  await database.close();
   rmSync(dir, { recursive: true });
 });
 const open = () => Secrets.open(database, join(dir, 'secrets.key'));
@@ -23,7 +25,10 @@ const host = 'db-1' as HostName;
 
 test('seals a value so that its host can open it, even after a restart', async () => {
   const keys = makeSealingKeys();
-  enrolHost(host, {}, { id: 'x' as HostId, serial: '1', notAfter: 0, sealingKey: keys.publicKey }).applyTo(database);
+  await commit(
+    database,
+    enrolHost(host, {}, { id: 'x' as HostId, serial: '1', notAfter: 0, sealingKey: keys.publicKey }),
+  );
   expect(await (await open()).set('redis/password', 'hunter2')).toBe(1);
   const [sealed] = (await open()).sealFor(host, ['redis/password']);
   expect(sealed).toMatchObject({ name: 'redis/password', version: 1 });

@@ -51,7 +51,7 @@ export class Secrets implements SecretSealer {
     const decrypter = new Decrypter();
     decrypter.addIdentity(identity);
     const secrets = new Secrets(database, await identityToRecipient(identity), decrypter);
-    for (const { name, version, ciphertext } of currentSecrets(database)) {
+    for (const { name, version, ciphertext } of await currentSecrets(database)) {
       try {
         secrets.#current.set(name, { version, value: await decrypter.decrypt(ciphertext, 'text') });
       } catch (cause) {
@@ -91,7 +91,7 @@ export class Secrets implements SecretSealer {
   /** Deletes all values of a secret. Its version numbers are never reused. */
   remove(name: string): Promise<boolean> {
     return this.#enqueue(async () => {
-      commit(this.#database, dropValues(name));
+      await commit(this.#database, dropValues(name));
       return this.#current.delete(name);
     });
   }
@@ -133,7 +133,7 @@ export class Secrets implements SecretSealer {
   async #open(name: string, version: number): Promise<string> {
     const current = this.#current.get(name);
     if (current?.version === version) return current.value;
-    const ciphertext = ciphertextOf(this.#database, name, version);
+    const ciphertext = await ciphertextOf(this.#database, name, version);
     if (ciphertext !== undefined) return this.#decrypter.decrypt(ciphertext, 'text');
     throw new ControllerError('unknown_secret', `version ${version} of the secret ${name} was removed`);
   }
@@ -163,14 +163,14 @@ export class Secrets implements SecretSealer {
   async #store(name: string, value: string, also: ExtraWrites): Promise<number> {
     const current = this.#current.get(name);
     if (current?.value === value) {
-      commit(this.#database, ...also(current.version));
+      await commit(this.#database, ...also(current.version));
       return current.version;
     }
     const encrypter = new Encrypter();
     encrypter.addRecipient(this.#recipient);
     const ciphertext = await encrypter.encrypt(value);
-    const version = lastVersion(this.#database, name) + 1;
-    commit(this.#database, addVersion({ name, version, ciphertext }), ...also(version));
+    const version = (await lastVersion(this.#database, name)) + 1;
+    await commit(this.#database, addVersion({ name, version, ciphertext }), ...also(version));
     this.#current.set(name, { version, value });
     return version;
   }

@@ -1,6 +1,8 @@
 import type { ArtifactRow, Input, Output, Sha256 } from '@rolecall/protocol';
 import { artifactTitle } from '@rolecall/protocol/artifact-title';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { someAsync } from '../../async-arrays.ts';
+import { Mutex } from '../../mutex.ts';
 import {
   addArtifact,
   artifactOf,
@@ -17,7 +19,7 @@ import {
   versionStored,
 } from '../../store/artifacts.ts';
 import { recordDeed } from '../../store/audit.ts';
-import { commit, type StoreWrite } from '../../store/commit.ts';
+import { commit, decideWrites, type StoreWrite } from '../../store/commit.ts';
 import type { Database } from '../../store/database.ts';
 import type { Blobs } from '../blobs/blobs.ts';
 import { PartialFiles } from './partial-files.ts';
@@ -46,30 +48,45 @@ export class Artifacts {
   /** Uploads that are currently receiving a chunk. */
   readonly #busy = new Set<Sha256>();
 
-  constructor(parts: ArtifactParts) {
+  /** Keeps the checks of versions and of the quota together with their writes. */
+  readonly #mutex = new Mutex();
+
+  private constructor(parts: ArtifactParts, uploads: readonly Upload[]) {
     this.#parts = parts;
-    this.#forgetAbandoned((sha256) => commit(parts.database, removeUpload(sha256)));
-    this.#files = new PartialFiles(parts.folder, new Set(listUploads(parts.database).map(({ sha256 }) => sha256)));
+    this.#files = new PartialFiles(parts.folder, new Set(uploads.map(({ sha256 }) => sha256)));
+  }
+
+  static async open(parts: ArtifactParts): Promise<Artifacts> {
+    const artifacts = new Artifacts(parts, await listUploads(parts.database));
+    await artifacts.#forgetAbandoned();
+    return artifacts;
   }
 
   /** @throws ControllerError `version_taken`, `over_quota`, `disk_full` or `too_many_uploads` */
-  begin({ keepTitle, ...given }: Input<'artifacts.begin'>, operator: string): Output<'artifacts.begin'> {
+  begin(request: Input<'artifacts.begin'>, operator: string): Promise<Output<'artifacts.begin'>> {
+    return this.#mutex.run(() => this.#begin(request, operator));
+  }
+
+  async #begin(
+    { keepTitle, ...given }: Input<'artifacts.begin'>,
+    operator: string,
+  ): Promise<Output<'artifacts.begin'>> {
     const { database, blobs } = this.#parts;
-    const known = keepTitle && (artifactOf(database, given.sha256) ?? uploadOf(database, given.sha256));
+    const known = keepTitle && ((await artifactOf(database, given.sha256)) ?? (await uploadOf(database, given.sha256)));
     const request = known ? { ...given, name: known.name, version: known.version } : given;
-    this.#forgetAbandoned((sha256) => this.#drop(sha256));
-    this.#checkVersion(request);
-    if (blobs.has(request.sha256)) return this.#registerStored(request, operator);
-    const before = uploadOf(database, request.sha256);
+    await this.#forgetAbandoned();
+    await this.#checkVersion(request);
+    if (await blobs.has(request.sha256)) return this.#registerStored(request, operator);
+    const before = await uploadOf(database, request.sha256);
     if (this.#busy.has(request.sha256)) throw uploadBusyError(request.name);
     // The same hash cannot have two sizes, so one of the two requests is wrong. Start over.
-    if (before !== undefined && before.size !== request.size) this.#drop(request.sha256);
+    if (before !== undefined && before.size !== request.size) await this.#drop(request.sha256);
     const offset = this.#files.sizeOf(request.sha256);
     const isNew = before?.size !== request.size;
-    if (isNew && listUploads(database).length >= MAX_UPLOADS) throw tooManyUploads();
-    checkQuota(bytesTaken(database), isNew ? request.size : 0, this.#parts.limits);
+    if (isNew && (await listUploads(database)).length >= MAX_UPLOADS) throw tooManyUploads();
+    checkQuota(await bytesTaken(database), isNew ? request.size : 0, this.#parts.limits);
     checkDisk(this.#parts.folder, request.size - offset, this.#parts.limits);
-    commit(database, noteUpload({ ...request, at: Date.now(), operator }));
+    await commit(database, noteUpload({ ...request, at: Date.now(), operator }));
     return { stored: false, offset };
   }
 
@@ -77,8 +94,8 @@ export class Artifacts {
    * Like `begin`, for content that is regenerated on each attempt. Any earlier artifact with the same name and version
    * loses its version.
    */
-  beginAnew(request: Input<'artifacts.begin'>, operator: string): Output<'artifacts.begin'> {
-    commit(this.#parts.database, renounceVersion(request));
+  async beginAnew(request: Input<'artifacts.begin'>, operator: string): Promise<Output<'artifacts.begin'>> {
+    await commit(this.#parts.database, renounceVersion(request));
     return this.begin(request, operator);
   }
 
@@ -88,7 +105,7 @@ export class Artifacts {
    * @throws ControllerError `not_begun`, `upload_busy`, `wrong_offset`, `too_large`, `wrong_hash` or `disk_full`
    */
   async append(sha256: Sha256, offset: number, chunks: AsyncIterable<Uint8Array>): Promise<Output<'artifacts.begin'>> {
-    const upload = uploadOf(this.#parts.database, sha256);
+    const upload = await uploadOf(this.#parts.database, sha256);
     if (upload === undefined) throw new ControllerError('not_begun', 'no upload was started for this artifact');
     if (this.#busy.has(sha256)) throw uploadBusyError(upload.name);
     const received = this.#files.sizeOf(sha256);
@@ -103,30 +120,42 @@ export class Artifacts {
     }
   }
 
-  list(): Output<'artifacts.list'> {
+  async list(): Promise<Output<'artifacts.list'>> {
     const { database, limits } = this.#parts;
-    const uploads = listUploads(database).map(({ sha256, name, size, at }) => {
+    const uploads = (await listUploads(database)).map(({ sha256, name, size, at }) => {
       return { sha256, name, size, offset: this.#files.sizeOf(sha256), at };
     });
-    return { artifacts: [...listArtifacts(database)], uploads, used: bytesTaken(database), quota: limits.quota };
+    return {
+      artifacts: [...(await listArtifacts(database))],
+      uploads,
+      used: await bytesTaken(database),
+      quota: limits.quota,
+    };
   }
 
-  unused(olderThanMs: number): readonly ArtifactRow[] {
+  async unused(olderThanMs: number): Promise<readonly ArtifactRow[]> {
     return unusedArtifacts(this.#parts.database, Date.now() - olderThanMs);
   }
 
-  prune(hashes: readonly Sha256[], olderThanMs: number, operator: string): Output<'artifacts.prune'> {
+  prune(hashes: readonly Sha256[], olderThanMs: number, operator: string): Promise<Output<'artifacts.prune'>> {
+    return this.#mutex.run(() => this.#prune(hashes, olderThanMs, operator));
+  }
+
+  async #prune(hashes: readonly Sha256[], olderThanMs: number, operator: string): Promise<Output<'artifacts.prune'>> {
     const { database, blobs } = this.#parts;
     const request = new Set(hashes);
-    const removed = this.unused(olderThanMs).filter(({ sha256 }) => request.has(sha256));
+    let removed: readonly ArtifactRow[] = [];
     // Remove the records before the files. A crash in between only leaves an orphaned blob, which the next upload of it
     // reuses.
-    const changes = removed.flatMap(({ sha256, name, version }): readonly StoreWrite[] => {
-      const subject = `${artifactTitle({ name, version })} (${sha256})`;
-      return [recordDeed({ operator, verb: 'artifacts.prune', subject }), removeArtifact(sha256)];
+    const removeUnused = decideWrites(async (reader) => {
+      removed = (await unusedArtifacts(reader, Date.now() - olderThanMs)).filter(({ sha256 }) => request.has(sha256));
+      return removed.flatMap(({ sha256, name, version }): readonly StoreWrite[] => {
+        const subject = `${artifactTitle({ name, version })} (${sha256})`;
+        return [recordDeed({ operator, verb: 'artifacts.prune', subject }), removeArtifact(sha256)];
+      });
     });
-    commit(database, ...changes);
-    for (const { sha256 } of removed) blobs.remove(sha256);
+    await commit(database, removeUnused);
+    for (const { sha256 } of removed) await blobs.remove(sha256);
     return { removed: removed.map(({ sha256 }) => sha256), freed: removed.reduce((sum, { size }) => sum + size, 0) };
   }
 
@@ -134,17 +163,17 @@ export class Artifacts {
     const { database, blobs } = this.#parts;
     const { sha256, name, size } = upload;
     const actualHash = await this.#write(upload, chunks);
-    commit(database, noteUpload({ ...upload, at: Date.now() }));
+    await commit(database, noteUpload({ ...upload, at: Date.now() }));
     if (actualHash === undefined) return { stored: false, offset: this.#files.sizeOf(sha256) };
     if (actualHash !== sha256) {
-      this.#drop(sha256);
+      await this.#drop(sha256);
       const hint = 'the upload was discarded; find out who modified the file';
       throw new ControllerError('wrong_hash', `checksum mismatch for ${name}: expected ${sha256}, got ${actualHash}`, {
         hint,
       });
     }
-    blobs.adopt(sha256, this.#files.pathOf(sha256));
-    this.#register(upload);
+    await blobs.adopt(sha256, this.#files.pathOf(sha256));
+    await this.#register(upload);
     return { stored: true, offset: size };
   }
 
@@ -159,16 +188,16 @@ export class Artifacts {
     }
   }
 
-  #register({ sha256, name, version, size, operator }: Omit<Upload, 'at'>): void {
+  async #register({ sha256, name, version, size, operator }: Omit<Upload, 'at'>): Promise<void> {
     const { database } = this.#parts;
     this.#files.drop(sha256);
-    const known = artifactOf(database, sha256);
+    const known = await artifactOf(database, sha256);
     if (known !== undefined && known.name === name && known.version === version) {
-      commit(database, removeUpload(sha256));
+      await commit(database, removeUpload(sha256));
       return;
     }
     const subject = `${artifactTitle({ name, version })} (${sha256})`;
-    commit(
+    await commit(
       database,
       removeUpload(sha256),
       addArtifact({ sha256, name, version, size, added: Date.now(), operator }),
@@ -180,17 +209,20 @@ export class Artifacts {
    * Registers a blob that is already stored, either because it was added under another name or because the controller
    * crashed before registering it.
    */
-  #registerStored(request: Input<'artifacts.begin'>, operator: string): Output<'artifacts.begin'> {
+  async #registerStored(request: Input<'artifacts.begin'>, operator: string): Promise<Output<'artifacts.begin'>> {
     const { database, blobs, limits } = this.#parts;
-    const size = blobs.sizeOf(request.sha256);
-    const isCounted = [artifactOf, uploadOf].some((find) => find(database, request.sha256) !== undefined);
-    checkQuota(bytesTaken(database), isCounted ? 0 : size, limits);
-    this.#register({ ...request, size, operator });
+    const size = await blobs.sizeOf(request.sha256);
+    const isCounted = await someAsync(
+      [artifactOf, uploadOf],
+      async (find) => (await find(database, request.sha256)) !== undefined,
+    );
+    checkQuota(await bytesTaken(database), isCounted ? 0 : size, limits);
+    await this.#register({ ...request, size, operator });
     return { stored: true, offset: size };
   }
 
-  #checkVersion({ sha256, name, version }: Input<'artifacts.begin'>): void {
-    const stored = version === null ? undefined : versionStored(this.#parts.database, name, version);
+  async #checkVersion({ sha256, name, version }: Input<'artifacts.begin'>): Promise<void> {
+    const stored = version === null ? undefined : await versionStored(this.#parts.database, name, version);
     if (stored === undefined || stored === sha256) return;
     throw new ControllerError(
       'version_taken',
@@ -201,15 +233,15 @@ export class Artifacts {
     );
   }
 
-  #drop(sha256: Sha256): void {
-    commit(this.#parts.database, removeUpload(sha256));
+  async #drop(sha256: Sha256): Promise<void> {
+    await commit(this.#parts.database, removeUpload(sha256));
     this.#files.drop(sha256);
   }
 
-  #forgetAbandoned(forget: (sha256: Sha256) => void): void {
+  async #forgetAbandoned(): Promise<void> {
     const before = Date.now() - ABANDONED_MS;
-    for (const { sha256, at } of listUploads(this.#parts.database)) {
-      if (at < before && !this.#busy.has(sha256)) forget(sha256);
+    for (const { sha256, at } of await listUploads(this.#parts.database)) {
+      if (at < before && !this.#busy.has(sha256)) await this.#drop(sha256);
     }
   }
 }

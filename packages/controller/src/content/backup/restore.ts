@@ -29,7 +29,7 @@ export async function restoreBackup(data: string, name: string, source: AsyncIte
     for (const subdir of ['', 'ca', 'services-ca', 'blobs']) await mkdir(join(stagingDir, subdir), { mode: 0o700 });
     const manifest = await readBackup(name, source, writeInto(stagingDir));
     verifyContents(name, manifest, stagingDir);
-    const settled = settleStore(stagingDir, manifest);
+    const settled = await settleStore(stagingDir, manifest);
     for (const subdir of ['ca', 'services-ca', 'blobs', '']) syncDirectory(join(stagingDir, subdir));
     // A controller may have been started there in the meantime.
     checkFree(dir);

@@ -4,10 +4,10 @@ import type { RunId } from '@rolecall/protocol';
 import { listArtifacts, removeArtifact } from '../../store/artifacts.ts';
 import { recordDeed } from '../../store/audit.ts';
 import { commit } from '../../store/commit.ts';
-import { Database } from '../../store/database.ts';
 import { listHosts } from '../../store/hosts.ts';
 import { advanceTermAfterRestore } from '../../store/leases.ts';
 import { appendEvents, openRuns } from '../../store/runs.ts';
+import { openSqlite } from '../../store/sqlite/engine.ts';
 import type { BackupManifest } from './manifest.ts';
 
 /** Summary of a restored store. */
@@ -24,18 +24,18 @@ export interface Settled {
  * they cannot dispatch stale work. The term is advanced past any that the original controller could have issued, so
  * hosts that have connected to the restored controller reject the original.
  */
-export function settleStore(dir: string, { at, release }: BackupManifest): Settled {
-  const database = new Database(join(dir, 'store.db'));
+export async function settleStore(dir: string, { at, release }: BackupManifest): Promise<Settled> {
+  const database = await openSqlite(join(dir, 'store.db'));
   try {
-    const ended = openRuns(database).map(({ run }) => run);
+    const ended = (await openRuns(database)).map(({ run }) => run);
     const fault = {
       code: 'restored',
       message: 'the controller was restored from a backup taken during this run',
       hint: 'the hosts have finished the work they had started; plan again to see what remains',
     };
-    const missing = listArtifacts(database).filter(({ sha256 }) => !existsSync(join(dir, 'blobs', sha256)));
+    const missing = (await listArtifacts(database)).filter(({ sha256 }) => !existsSync(join(dir, 'blobs', sha256)));
     const subject = `a backup of ${new Date(at).toISOString()}, written by release ${release}`;
-    commit(
+    await commit(
       database,
       ...ended.map((run) => appendEvents(run, [{ event: 'finished', outcome: 'failed', fault }])),
       advanceTermAfterRestore(Date.now()),
@@ -44,6 +44,6 @@ export function settleStore(dir: string, { at, release }: BackupManifest): Settl
     );
     return { hosts: listHosts(database).length, ended, missing };
   } finally {
-    database.close();
+    await database.close();
   }
 }

@@ -4,11 +4,12 @@ import { link, mkdir, readdir, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Sha256 } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { filterAsync } from '../../async-arrays.ts';
 import { isArtifact, operatorArtifactSizes } from '../../store/artifacts.ts';
 import { copyStore } from '../../store/copy.ts';
 import { damagedStore, findDamageInWorker } from '../../store/damage.ts';
-import { Database } from '../../store/database.ts';
 import { findEmptyFile } from '../../store/integrity.ts';
+import { openSqlite } from '../../store/sqlite/engine.ts';
 import { DRAFT } from '../../store/write-file.ts';
 import { checkDisk, DEFAULT_QUOTA } from '../artifacts/storage-limits.ts';
 import type { BackupManifest, Part } from './manifest.ts';
@@ -99,15 +100,15 @@ async function linkFile(from: string, to: string): Promise<void> {
 
 /** Removes excluded blobs from the snapshot. Returns the total size of the excluded artifacts, in bytes. */
 async function removeExcluded(folder: string, { withoutArtifacts, madeAgain }: SnapshotOptions): Promise<number> {
-  const database = new Database(join(folder, 'store.db'));
+  const database = await openSqlite(join(folder, 'store.db'));
   try {
-    const artifacts = withoutArtifacts ? operatorArtifactSizes(database) : new Map<Sha256, number>();
-    const rebuildable = [...madeAgain].filter((sha256) => !isArtifact(database, sha256));
+    const artifacts = withoutArtifacts ? await operatorArtifactSizes(database) : new Map<Sha256, number>();
+    const rebuildable = await filterAsync([...madeAgain], async (sha256) => !(await isArtifact(database, sha256)));
     for (const sha256 of [...artifacts.keys(), ...rebuildable])
       await rm(join(folder, 'blobs', sha256), { force: true });
     return [...artifacts.values()].reduce((sum, size) => sum + size, 0);
   } finally {
-    database.close();
+    await database.close();
   }
 }
 

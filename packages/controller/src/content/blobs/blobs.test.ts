@@ -4,28 +4,29 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import type { HostName, Sha256 } from '@rolecall/protocol';
-import { Database } from '../../store/database.ts';
+import type { Database } from '../../store/database.ts';
+import { openSqlite } from '../../store/sqlite/engine.ts';
 import { Blobs } from './blobs.ts';
 
 let dir: string;
 let database: Database;
 let blobs: Blobs;
-beforeEach(() => {
+beforeEach(async () => {
   dir = mkdtempSync(join(tmpdir(), 'rolecall-blobs-'));
-  database = new Database(':memory:');
+  database = await openSqlite(':memory:');
   blobs = new Blobs(database, dir);
 });
-afterEach(() => {
-  database.close();
+afterEach(async () => {
+  await database.close();
   rmSync(dir, { recursive: true });
 });
 
 const content = Buffer.from('a catalog');
 const hash = createHash('sha256').update(content).digest('hex') as Sha256;
 
-test('stores content once and returns it by hash', () => {
-  expect([blobs.put(content), blobs.put(content)]).toEqual([hash, hash]);
-  expect(Buffer.from(blobs.get(hash) ?? [])).toEqual(content);
+test('stores content once and returns it by hash', async () => {
+  expect([await blobs.put(content), await blobs.put(content)]).toEqual([hash, hash]);
+  expect(Buffer.from((await blobs.get(hash)) ?? [])).toEqual(content);
   expect(readdirSync(dir)).toEqual([hash]);
 });
 
@@ -44,9 +45,9 @@ test('deletes partial files left by a crash', () => {
   expect(readdirSync(dir)).toEqual([]);
 });
 
-test('grants access to one host only', () => {
-  blobs.grant('db-1' as HostName, hash);
-  blobs.grant('db-1' as HostName, hash);
-  expect(blobs.isGranted('db-1' as HostName, hash)).toBe(true);
-  expect(blobs.isGranted('db-2' as HostName, hash)).toBe(false);
+test('grants access to one host only', async () => {
+  await blobs.grant('db-1' as HostName, hash);
+  await blobs.grant('db-1' as HostName, hash);
+  expect(await blobs.isGranted('db-1' as HostName, hash)).toBe(true);
+  expect(await blobs.isGranted('db-2' as HostName, hash)).toBe(false);
 });

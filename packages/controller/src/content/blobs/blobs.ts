@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { hashOf } from '@rolecall/compiler/hash';
 import { type HostName, MAX_BLOB_BYTES, MAX_INLINE_CATALOG_BYTES, type Sha256 } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { filterAsync } from '../../async-arrays.ts';
 import type { BlobGrants, Needs } from '../../contract/hub.ts';
 import { recordCatalogArtifacts } from '../../store/artifacts.ts';
 import {
@@ -17,8 +18,9 @@ import {
   unmarkBlob,
   unusedSince,
 } from '../../store/blobs.ts';
-import { commit, commitBatched, type StoreWrite } from '../../store/commit.ts';
+import { commit, commitBatched, decideWrites, type StoreWrite } from '../../store/commit.ts';
 import type { Database } from '../../store/database.ts';
+import type { Reader } from '../../store/reader.ts';
 import { DRAFT, syncDirectory, writeDurably } from '../../store/write-file.ts';
 
 /** Larger content stays in a file, because compressing it would block the controller for too long. */
@@ -33,6 +35,8 @@ export class Blobs implements BlobGrants {
   readonly #loans = new Set<{ readonly hosts: ReadonlySet<HostName>; readonly hash: Sha256 }>();
   readonly #database: Database;
   readonly #dir: string;
+  /** The removal in progress. Lookups wait for it, so that they do not find a file that is about to be deleted. */
+  #removal: Promise<unknown> | undefined;
 
   constructor(database: Database, dir: string) {
     this.#database = database;
@@ -41,47 +45,48 @@ export class Blobs implements BlobGrants {
     for (const name of readdirSync(dir)) if (name.startsWith(DRAFT)) rmSync(join(dir, name));
   }
 
-  put(content: Uint8Array): Sha256 {
+  async put(content: Uint8Array): Promise<Sha256> {
     const hash = hashOf(content);
-    if (!this.has(hash)) writeDurably(this.pathOf(hash), content, 0o600);
+    if (!(await this.has(hash))) writeDurably(this.pathOf(hash), content, 0o600);
     return hash;
   }
 
-  putCatalog(host: HostName, content: Uint8Array, needs: Needs): Sha256 {
-    const [hash, changes] = this.#catalog(host, content, needs);
-    commit(this.#database, ...changes);
+  async putCatalog(host: HostName, content: Uint8Array, needs: Needs): Promise<Sha256> {
+    const [hash, changes] = await this.#catalog(host, content, needs);
+    await commit(this.#database, ...changes);
     return hash;
   }
 
   async putCatalogTogether(host: HostName, content: Uint8Array, needs: Needs): Promise<Sha256> {
-    const [hash, changes] = this.#catalog(host, content, needs);
+    const [hash, changes] = await this.#catalog(host, content, needs);
     await commitBatched(this.#database, ...changes);
     return hash;
   }
 
-  get(hash: Sha256): Uint8Array | undefined {
-    this.#touch(hash);
-    return this.row(hash) ?? (existsSync(this.pathOf(hash)) ? readFileSync(this.pathOf(hash)) : undefined);
+  async get(hash: Sha256): Promise<Uint8Array | undefined> {
+    await this.#touch(hash);
+    // The row is read again because the file may just have been compacted.
+    return (await this.row(hash)) ?? (existsSync(this.pathOf(hash)) ? readFileSync(this.pathOf(hash)) : this.row(hash));
   }
 
   /** Returns a blob that is stored as a database row, or undefined if there is no such row. */
-  row(hash: Sha256): Uint8Array | undefined {
+  async row(hash: Sha256): Promise<Uint8Array | undefined> {
     return blobRow(this.#database, hash);
   }
 
-  small(hash: Sha256): Uint8Array | undefined {
-    const size = blobRowSize(this.#database, hash);
-    return size !== undefined && size <= MAX_INLINE_CATALOG_BYTES ? this.row(hash) : undefined;
+  async small(hash: Sha256): Promise<Uint8Array | undefined> {
+    const size = await blobRowSize(this.#database, hash);
+    return size !== undefined && size <= MAX_INLINE_CATALOG_BYTES ? await this.row(hash) : undefined;
   }
 
-  has(hash: Sha256): boolean {
-    this.#touch(hash);
-    return blobRowSize(this.#database, hash) !== undefined || existsSync(this.pathOf(hash));
+  async has(hash: Sha256): Promise<boolean> {
+    await this.#touch(hash);
+    return (await blobRowSize(this.#database, hash)) !== undefined || existsSync(this.pathOf(hash));
   }
 
   /** Returns a blob's size in bytes. */
-  sizeOf(hash: Sha256): number {
-    return blobRowSize(this.#database, hash) ?? statSync(this.pathOf(hash)).size;
+  async sizeOf(hash: Sha256): Promise<number> {
+    return (await blobRowSize(this.#database, hash)) ?? statSync(this.pathOf(hash)).size;
   }
 
   pathOf(hash: Sha256): string {
@@ -92,32 +97,54 @@ export class Blobs implements BlobGrants {
    * Moves a file into the store, atomically and durably. The file must already be verified and synced, and be on the
    * same file system.
    */
-  adopt(hash: Sha256, path: string): void {
-    this.#touch(hash);
+  async adopt(hash: Sha256, path: string): Promise<void> {
+    await this.#touch(hash);
     renameSync(path, this.pathOf(hash));
     syncDirectory(this.#dir);
   }
 
-  remove(...hashes: readonly Sha256[]): void {
-    commit(this.#database, ...hashes.map((hash) => dropBlobRow(hash)));
-    for (const hash of hashes) rmSync(this.pathOf(hash), { force: true });
+  async remove(...hashes: readonly Sha256[]): Promise<void> {
+    await this.#removeIf(hashes, async () => true);
+  }
+
+  /** Removes the blobs that are still marked as unused, and returns their number. */
+  removeUnused(hashes: readonly Sha256[]): Promise<number> {
+    return this.#removeIf(hashes, async (reader, hash) => (await unusedSince(reader, hash)) !== undefined);
+  }
+
+  async #removeIf(
+    hashes: readonly Sha256[],
+    isDue: (reader: Reader, hash: Sha256) => Promise<boolean>,
+  ): Promise<number> {
+    if (hashes.length === 0) return 0;
+    let due: readonly Sha256[] = [];
+    const dropRows = decideWrites(async (reader) => {
+      due = await filterAsync(hashes, (hash) => isDue(reader, hash));
+      return due.map((hash) => dropBlobRow(hash));
+    });
+    const removal = commit(this.#database, dropRows).then(() => {
+      for (const hash of due) rmSync(this.pathOf(hash), { force: true });
+    });
+    this.#removal = removal.catch(() => {});
+    await removal;
+    return due.length;
   }
 
   /**
    * Converts a file into a row, compressed against other blobs of the same family. A damaged file is left in place for
    * the next backup to report.
    */
-  compact(hash: Sha256, family: string): void {
+  async compact(hash: Sha256, family: string): Promise<void> {
     const size = statSync(this.pathOf(hash), { throwIfNoEntry: false })?.size;
     if (size === undefined || size > MAX_ROW_BYTES) return;
     const content = readFileSync(this.pathOf(hash));
     if (hashOf(content) !== hash) return;
-    commit(this.#database, putBlobRow(hash, family, content));
+    await commit(this.#database, putBlobRow(hash, family, content));
     rmSync(this.pathOf(hash));
   }
 
-  grant(host: HostName, ...hashes: readonly Sha256[]): void {
-    commit(this.#database, grantBlobs(host, hashes));
+  async grant(host: HostName, ...hashes: readonly Sha256[]): Promise<void> {
+    await commit(this.#database, grantBlobs(host, hashes));
   }
 
   grantTogether(host: HostName, hash: Sha256): Promise<void> {
@@ -131,7 +158,7 @@ export class Blobs implements BlobGrants {
     return { [Symbol.dispose]: () => void this.#loans.delete(loan) };
   }
 
-  isGranted(host: HostName, hash: Sha256): boolean {
+  async isGranted(host: HostName, hash: Sha256): Promise<boolean> {
     for (const loan of this.#loans) if (loan.hash === hash && loan.hosts.has(host)) return true;
     return isBlobGranted(this.#database, host, hash);
   }
@@ -149,7 +176,7 @@ export class Blobs implements BlobGrants {
       } finally {
         await file.close();
       }
-      this.#touch(hash);
+      await this.#touch(hash);
       await rename(draft, this.pathOf(hash));
       syncDirectory(this.#dir);
     } catch (error) {
@@ -158,20 +185,24 @@ export class Blobs implements BlobGrants {
     }
   }
 
-  #touch(hash: Sha256): void {
-    if (unusedSince(this.#database, hash) !== undefined) commit(this.#database, unmarkBlob(hash));
+  async #touch(hash: Sha256): Promise<void> {
+    if ((await unusedSince(this.#database, hash)) !== undefined) await commit(this.#database, unmarkBlob(hash));
+    await this.#removal;
   }
 
   /** Catalogs are stored as rows. With thousands of hosts, a file and two fsyncs per catalog would take minutes. */
-  #catalog(
+  async #catalog(
     host: HostName,
     content: Uint8Array,
     { granted, named, use = '' }: Needs,
-  ): readonly [Sha256, readonly StoreWrite[]] {
+  ): Promise<readonly [Sha256, readonly StoreWrite[]]> {
     const isRow = content.length <= MAX_ROW_BYTES;
-    const hash = isRow ? hashOf(content) : this.put(content);
+    const hash = isRow ? hashOf(content) : await this.put(content);
     const changes: readonly StoreWrite[] = [grantBlobs(host, [hash, ...granted]), recordCatalogArtifacts(hash, named)];
-    return [hash, isRow && !this.has(hash) ? [putBlobRow(hash, `catalog ${use}`, content), ...changes] : changes];
+    return [
+      hash,
+      isRow && !(await this.has(hash)) ? [putBlobRow(hash, `catalog ${use}`, content), ...changes] : changes,
+    ];
   }
 }
 

@@ -19,7 +19,7 @@ test('a year later a pruned site can still be backed up, rolled back and changed
     bed.agent('a').alter('service:db');
     applies.push((await run({ bundle: oldBundle })).id);
   }
-  const before = appliedOf(bed.controller.database, 'data');
+  const before = await appliedOf(bed.controller.database, 'data');
   const overtaken = await bed.controller.plan({ bundle: newBundle });
   const change = await run({ bundle: newBundle });
   const saved = await bed.controller.plan({ bundle: await site({ setting: 'saved' }) });
@@ -28,7 +28,7 @@ test('a year later a pruned site can still be backed up, rolled back and changed
   await bed.end();
   const { database, services } = await bed.open();
   await pruneFully({ data: services.data, database, blobs: services.blobs as Blobs }, clock);
-  expect(applies.map((id) => findRun(database, id) !== undefined)).toEqual([
+  expect(await Promise.all(applies.map(async (id) => (await findRun(database, id)) !== undefined))).toEqual([
     false,
     false,
     false,
@@ -47,6 +47,6 @@ test('a year later a pruned site can still be backed up, rolled back and changed
 
   await rollBack(appliedLater);
   const undone = await rollBack(change.id);
-  expect([undone.outcome, live['/setting'], appliedOf(database, 'data')]).toEqual(['changed', 'old', before]);
+  expect([undone.outcome, live['/setting'], await appliedOf(database, 'data')]).toEqual(['changed', 'old', before]);
   expect((await run({ bundle: oldBundle, intent: recipe('backup') })).outcome).toMatch(/^(ok|changed)$/);
 }, 180_000);

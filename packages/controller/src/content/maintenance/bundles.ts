@@ -2,6 +2,7 @@ import { existsSync, readdirSync, renameSync, statSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Sha256 } from '@rolecall/protocol';
+import { someAsync } from '../../async-arrays.ts';
 import { isArtifact } from '../../store/artifacts.ts';
 import { runSummariesAfter } from '../../store/references.ts';
 import { createdOf, openRuns } from '../../store/runs.ts';
@@ -15,11 +16,11 @@ export async function compactBundles(pass: Pass): Promise<void> {
   const seen = new Set<Sha256>();
   let after: { readonly started: number; readonly run: string } | undefined = { started: -1, run: '' };
   while (after !== undefined && after.started < now - DAY_MS) {
-    const page = runSummariesAfter(database, after, BATCH_ROWS);
+    const page = await runSummariesAfter(database, after, BATCH_ROWS);
     for (const { bundle, site, started } of page) {
       if (started >= now - DAY_MS || seen.has(bundle)) continue;
       seen.add(bundle);
-      if (!isArtifact(database, bundle)) blobs.compact(bundle, `bundle ${site}`);
+      if (!(await isArtifact(database, bundle))) await blobs.compact(bundle, `bundle ${site}`);
       await pause(pass);
     }
     after = page.at(-1);
@@ -36,7 +37,10 @@ export async function dropUnpackedBundles(pass: Pass): Promise<void> {
   for (const name of existsSync(root) ? readdirSync(root) : []) {
     await pause(pass);
     const modified = statSync(join(root, name), { throwIfNoEntry: false })?.mtimeMs ?? now;
-    if (now - modified < DAY_MS || openRuns(database).some(({ run }) => createdOf(database, run)?.bundle === name))
+    if (
+      now - modified < DAY_MS ||
+      (await someAsync(await openRuns(database), async ({ run }) => (await createdOf(database, run))?.bundle === name))
+    )
       continue;
     // Rename first, because an evaluator assumes that an existing directory is complete.
     renameSync(join(root, name), trash);

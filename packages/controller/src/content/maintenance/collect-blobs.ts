@@ -30,15 +30,14 @@ export async function collectBlobs(pass: Pass, published: ReadonlySet<Sha256>): 
     const changes: StoreWrite[] = [];
     const expired: Sha256[] = [];
     for (const hash of batch) {
-      const since = unusedSince(database, hash);
-      if (!unused.has(hash) || isGrantedOrNamed(database, hash)) {
+      const since = await unusedSince(database, hash);
+      if (!unused.has(hash) || (await isGrantedOrNamed(database, hash))) {
         if (since !== undefined) changes.push(unmarkBlob(hash));
       } else if (since === undefined) changes.push(markBlobUnused(hash, now));
       else if (now - since >= GRACE_MS) expired.push(hash);
     }
-    commit(database, ...changes);
-    blobs.remove(...expired);
-    collected += expired.length;
+    await commit(database, ...changes);
+    collected += await blobs.removeUnused(expired);
   }
   return collected;
 }
@@ -48,7 +47,7 @@ async function listBlobs(pass: Pass): Promise<Set<Sha256>> {
   const hashes = new Set(files.flatMap((name) => Sha256.safeParse(name).data ?? []));
   for (let after: string | undefined = ''; after !== undefined; ) {
     await pause(pass);
-    const page = blobHashesAfter(pass.database, after, BATCH_ROWS);
+    const page = await blobHashesAfter(pass.database, after, BATCH_ROWS);
     for (const hash of page) hashes.add(hash);
     after = page.at(-1);
   }
@@ -58,7 +57,7 @@ async function listBlobs(pass: Pass): Promise<Set<Sha256>> {
 async function removeMentionedInRuns(pass: Pass, unused: Set<Sha256>): Promise<void> {
   let after: { readonly run: string; readonly seq: number } | undefined = { run: '', seq: 0 };
   while (after !== undefined && unused.size > 0) {
-    const page = eventTextsAfter(pass.database, after, BATCH_ROWS);
+    const page = await eventTextsAfter(pass.database, after, BATCH_ROWS);
     for (const { body } of page) removeMentioned(unused, HASH, body);
     after = page.at(-1);
     await pause(pass);

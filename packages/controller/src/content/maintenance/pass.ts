@@ -26,9 +26,9 @@ export async function pause({ signal }: Pass): Promise<void> {
 }
 
 /** Repeats a batch until it returns 0. */
-export async function drain(pass: Pass, batch: () => number): Promise<void> {
+export async function drain(pass: Pass, batch: () => Promise<number>): Promise<void> {
   do await pause(pass);
-  while (batch() > 0);
+  while ((await batch()) > 0);
 }
 
 /** Removes from `names` every match of the global `pattern` in a text. */
@@ -38,8 +38,8 @@ export function removeMentioned(names: Set<string>, pattern: RegExp, text: strin
 
 /** Removes from `names` every name that appears in the controller's state: applied instances, locks, jobs and so on. */
 export async function removeMentionedInState(pass: Pass, names: Set<string>, pattern: RegExp): Promise<void> {
-  for (const table of stateTables(pass.database)) {
-    for (const text of textsOf(pass.database, table)) removeMentioned(names, pattern, text);
+  for (const table of await stateTables(pass.database)) {
+    for await (const text of textsOf(pass.database, table)) removeMentioned(names, pattern, text);
     await pause(pass);
   }
 }

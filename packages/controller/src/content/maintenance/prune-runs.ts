@@ -1,8 +1,9 @@
 import type { RunId } from '@rolecall/protocol';
 import { appliedOf } from '../../store/applied.ts';
 import { approvalOf } from '../../store/approvals.ts';
-import { commit } from '../../store/commit.ts';
+import { commit, decideWrites } from '../../store/commit.ts';
 import { dropRun } from '../../store/pruning.ts';
+import type { Reader } from '../../store/reader.ts';
 import { artifactVersions, type RunSummary, runSummariesAfter, runsInUse } from '../../store/references.ts';
 import { raiseRollbackLimit } from '../../store/retention.ts';
 import { TURN_MS } from '../../time-slicing.ts';
@@ -32,11 +33,12 @@ export async function pruneRuns(pass: Pass, before: number): Promise<number> {
   if (unneeded.size === 0) return 0;
 
   await removeMentionedInState(pass, unneeded, RUN_ID);
-  for (const run of [...runsInUse(database, before), ...neededByBackups(pass, runs)]) unneeded.delete(run);
+  for (const run of [...(await runsInUse(database, before)), ...(await neededByBackups(pass, runs))])
+    unneeded.delete(run);
   // An open apply reads its plan again after a restart.
   for (const { plan, finished } of runs) if (plan !== null && finished === null) unneeded.delete(plan);
   const sites = Map.groupBy(runs, ({ site }) => site);
-  for (const [site, ofSite] of sites) for (const { run } of latestPlans(pass, site, ofSite)) unneeded.delete(run);
+  for (const [site, ofSite] of sites) for (const { run } of await latestPlans(pass, site, ofSite)) unneeded.delete(run);
   keepResumed(runs, unneeded);
 
   const current = runs.filter((run) => !isExpired(run));
@@ -54,8 +56,8 @@ export async function pruneRuns(pass: Pass, before: number): Promise<number> {
   const known = new Set(runs.map(({ run }) => run));
   const expired = new Set(runs.filter(isExpired).map(({ run }) => run));
   // An operator has started to apply, resume or roll back an old run. The next pass takes that into account.
-  const isOutdated = (): boolean =>
-    runSummariesAfter(database, { started: readAt, run: '' }, -1).some(
+  const isOutdated = async (reader: Reader): Promise<boolean> =>
+    (await runSummariesAfter(reader, { started: readAt, run: '' }, Number.MAX_SAFE_INTEGER)).some(
       ({ run, plan, resumes, undoes }) =>
         !known.has(run) && [plan, resumes, undoes].some((other) => other !== null && expired.has(other)),
     );
@@ -65,7 +67,7 @@ export async function pruneRuns(pass: Pass, before: number): Promise<number> {
 async function readRuns(pass: Pass): Promise<readonly RunSummary[]> {
   const runs: RunSummary[] = [];
   for (;;) {
-    const page = runSummariesAfter(pass.database, runs.at(-1) ?? { started: -1, run: '' }, BATCH_ROWS);
+    const page = await runSummariesAfter(pass.database, runs.at(-1) ?? { started: -1, run: '' }, BATCH_ROWS);
     runs.push(...page);
     if (page.length < BATCH_ROWS) return runs;
     await pause(pass);
@@ -76,20 +78,24 @@ async function readRuns(pass: Pass): Promise<readonly RunSummary[]> {
  * Returns the runs that record whether a cluster backup is complete. Without them, a partial backup could displace the
  * last good one.
  */
-function neededByBackups({ database }: Pass, runs: readonly RunSummary[]): readonly RunId[] {
-  const versions = artifactVersions(database);
+async function neededByBackups({ database }: Pass, runs: readonly RunSummary[]): Promise<readonly RunId[]> {
+  const versions = await artifactVersions(database);
   return runs.filter(({ mode, ticket }) => mode === 'apply' && versions.has(ticket)).map(({ run }) => run);
 }
 
 /** Returns the last plan of an applied site, and the last plans with changes since its last apply. */
-function latestPlans({ database }: Pass, site: string, runs: readonly RunSummary[]): readonly RunSummary[] {
+async function latestPlans(
+  { database }: Pass,
+  site: string,
+  runs: readonly RunSummary[],
+): Promise<readonly RunSummary[]> {
   const lastApply = runs.findLastIndex(({ mode, intent }) => mode === 'apply' && intent !== 'recipe');
   const applied = new Set(runs.map(({ plan }) => plan));
   const unapplied = runs
     .slice(lastApply + 1)
     .filter(({ run, mode, outcome }) => mode === 'plan' && outcome === 'changed' && !applied.has(run))
     .filter(({ intent, operator }) => intent !== 'check' && operator !== 'schedule');
-  const last = appliedOf(database, site).size > 0 ? runs.filter(({ mode }) => mode === 'plan').slice(-1) : [];
+  const last = (await appliedOf(database, site)).size > 0 ? runs.filter(({ mode }) => mode === 'plan').slice(-1) : [];
   return [...unapplied.slice(-MAX_UNAPPLIED_PLANS), ...last];
 }
 
@@ -102,7 +108,7 @@ function keepResumed(runs: readonly RunSummary[], unneeded: Set<RunId>): void {
 interface Guards {
   /** The rollback limit that deleting an apply implies. */
   readonly limits: ReadonlyMap<RunId, { readonly site: string; readonly term: number }>;
-  readonly isOutdated: () => boolean;
+  readonly isOutdated: (reader: Reader) => Promise<boolean>;
 }
 
 /** Each run is deleted in one transaction, so neither a crash nor a backup ever sees half of one. */
@@ -112,14 +118,18 @@ async function dropRuns(pass: Pass, runs: readonly RunId[], { limits, isOutdated
   for (const run of runs) {
     if (performance.now() >= turnEnds) {
       await pause(pass);
-      if (isOutdated()) break;
+      if (await isOutdated(pass.database)) break;
       turnEnds = performance.now() + TURN_MS;
     }
-    if (approvalOf(pass.database, run)?.state === 'open') continue;
     const limit = limits.get(run);
     const raise = limit === undefined ? [] : [raiseRollbackLimit(limit.site, limit.term)];
-    commit(pass.database, ...raise, dropRun(run));
-    dropped++;
+    let isNeeded = false;
+    const dropUnlessNeeded = decideWrites(async (reader) => {
+      isNeeded = (await isOutdated(reader)) || (await approvalOf(reader, run))?.state === 'open';
+      return isNeeded ? [] : [...raise, dropRun(run)];
+    });
+    await commit(pass.database, dropUnlessNeeded);
+    if (!isNeeded) dropped++;
   }
   return dropped;
 }

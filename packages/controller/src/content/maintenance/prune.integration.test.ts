@@ -2,7 +2,7 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
-import { Readable } from 'node:stream';
+import { Readable, Readable } from 'node:stream';
 import { hashOf } from '@rolecall/compiler/hash';
 import type {
   HostId,
@@ -15,6 +15,7 @@ import type {
   Sha256,
 } from '@rolecall/protocol';
 import fc from 'fast-check';
+import { filterAsync } from '../../async-arrays.ts';
 import { ApplyHistory } from '../../plan/index.ts';
 import { askApproval } from '../../store/approvals.ts';
 import { addArtifact, isIncompleteBackup } from '../../store/artifacts.ts';
@@ -30,7 +31,8 @@ import { storeSize } from '../../store/pruning.ts';
 import { retentionOf, rollbackLimitOf, setRetention } from '../../store/retention.ts';
 import { appendEvents, createdOf, createRun, listRuns } from '../../store/runs.ts';
 import { addShell, addShellSize } from '../../store/shells.ts';
-import { withoutSyncs } from '../../store/testing/for-tests.ts';
+import { SqliteEngine } from '../../store/sqlite/engine.ts';
+import { runScript, withoutSyncs } from '../../store/testing/for-tests.ts';
 import { FastClock, type Prunable, pruneFully, pruneOnce } from '../../testing/pruning.ts';
 import { Blobs } from '../blobs/blobs.ts';
 import { DAY_MS } from './pass.ts';
@@ -44,33 +46,44 @@ let database: Database;
 let blobs: Blobs;
 let term: number;
 
-function open(file: string): void {
-  database?.close();
-  database = new Database(file);
-  withoutSyncs(database);
+async function open(file: string): Promise<void> {
+  await database?.close();
+  database = await openObserved(file);
+  await withoutSyncs(database);
   blobs = new Blobs(database, join(data, 'blobs'));
 }
 
-beforeEach(() => {
+let onStateRead: (() => Promise<unknown>) | undefined;
+const beforeStateIsRead = (hook: () => Promise<unknown>) => { onStateRead = hook; };
+
+function openObserved(file: string): Promise<Database> {
+onStateRead = undefined;
+const engine = new SqliteEngine(file);
+const { read } = engine;
+const observed: typeof read = async (sql, parameters) => {
+if (sql.includes('as "state"')) await onStateRead?.();
+return read(sql, parameters);
+};
+return Database.open(Object.assign(engine, { read: observed }));
+}
+
+beforeEach(async () => {
   clock = new FastClock();
   data = mkdtempSync(join(tmpdir(), 'rolecall-prune-'));
   term = 0;
-  open(join(data, 'store.db'));
-  commit(database, enrolHost(HOST, {}, { id: 'a1' as HostId, serial: 'a', notAfter: 0, sealingKey: '' }));
+  await open(join(data, 'store.db'));
+  await commit(database, enrolHost(HOST, {}, { id: 'a1' as HostId, serial: 'a', notAfter: 0, sealingKey: '' }));
 });
-afterEach(() => {
+afterEach(async () => {
   clock[Symbol.dispose]();
-  database.close();
+  await database.close();
   rmSync(data, { recursive: true });
 });
 
 const target = (): Prunable => ({ data, database, blobs });
-const storedRuns = (): RunId[] =>
-  listRuns(database, 10_000)
-    .map(({ run }) => run)
-    .sort();
-const count = (table: string): number | undefined =>
-  database.get<{ n: number }>(`SELECT count(*) AS n FROM ${table}`)?.n;
+const storedRuns = async (): Promise<RunId[]> => (await listRuns(database, 10_000)).map(({ run }) => run).sort();
+const count = async (table: string): Promise<number | undefined> =>
+  (await database.get<{ n: number }>(`SELECT count(*) AS n FROM ${table}`))?.n;
 
 interface RunOptions {
   readonly mode?: 'plan' | 'apply';
@@ -85,7 +98,7 @@ interface RunOptions {
   readonly outcome?: string | null;
 }
 
-function addRun({ nodes = [], succeeded = nodes, outcome = 'ok', ...created }: RunOptions = {}): RunId {
+async function addRun({ nodes = [], succeeded = nodes, outcome = 'ok', ...created }: RunOptions = {}): Promise<RunId> {
   const run = `run-${String(++term).padStart(4, '0')}` as RunId;
   const defaults = { mode: 'apply', site: 's', operator: 'ann', intent: { is: 'converge' }, bundle: '0'.repeat(64) };
   const events = [
@@ -93,7 +106,7 @@ function addRun({ nodes = [], succeeded = nodes, outcome = 'ok', ...created }: R
     ...nodes.map((instance) => ({ event: 'ended', instance, outcome: succeeded.includes(instance) ? 'ok' : 'failed' })),
     ...(outcome === null ? [] : [{ event: 'finished', outcome, fault: null }]),
   ];
-  commit(
+  await commit(
     database,
     createRun({ event: 'created', run, term, ...defaults, ...created } as RunEventOf<'created'>),
     appendEvents(run, events as RunEvent[]),
@@ -101,7 +114,7 @@ function addRun({ nodes = [], succeeded = nodes, outcome = 'ok', ...created }: R
   return run;
 }
 
-const setApplied = (instance: string, run: RunId, catalog = ''): number =>
+const setApplied = async (instance: string, run: RunId, catalog = ''): Promise<number> =>
   database.run(
     "INSERT OR REPLACE INTO applied (site, instance, catalog, run) VALUES ('s', ?, ?, ?)",
     instance,
@@ -111,20 +124,23 @@ const setApplied = (instance: string, run: RunId, catalog = ''): number =>
 
 describe('runs', () => {
   test('a new store keeps runs for 90 days, and the audit log forever', async () => {
-    commit(database, recordDeed({ operator: 'ann', verb: 'runs.start', subject: addRun({ mode: 'plan' }) }));
+    await commit(
+      database,
+      recordDeed({ operator: 'ann', verb: 'runs.start', subject: await addRun({ mode: 'plan' }) }),
+    );
     clock.advanceDays(2);
-    const recent = addRun();
+    const recent = await addRun();
     clock.advanceDays(89);
     expect(await pruneOnce(target())).toMatchObject({ runs: 1 });
-    expect([storedRuns(), count('run_event'), count('audit')]).toEqual([[recent], 3, 1]);
+    expect([await storedRuns(), await count('run_event'), await count('audit')]).toEqual([[recent], 3, 1]);
   });
 
   test('drift checks expire after a week', async () => {
-    const plan = addRun({ mode: 'plan' });
-    addRun({ mode: 'plan', intent: { is: 'check' }, outcome: 'changed' });
+    const plan = await addRun({ mode: 'plan' });
+    await addRun({ mode: 'plan', intent: { is: 'check' }, outcome: 'changed' });
     clock.advanceDays(8);
     await pruneOnce(target());
-    expect(storedRuns()).toEqual([plan]);
+    expect(await storedRuns()).toEqual([plan]);
   });
 
   test('an upgraded store keeps all runs until an admin sets a retention period', async () => {
@@ -132,32 +148,32 @@ describe('runs', () => {
     const released = new DatabaseSync(file);
     released.exec(readFileSync(new URL('../../store/fixtures/0.1.0.sql', import.meta.url), 'utf8'));
     released.close();
-    open(file);
-    const old = addRun();
-    const before = storedRuns();
+    await open(file);
+    const old = await addRun();
+    const before = await storedRuns();
     clock.advanceDays(1_000);
     await pruneFully(target(), clock);
-    expect([retentionOf(database), storedRuns()]).toEqual([undefined, before]);
-    commit(database, setRetention(DAY_MS));
+    expect([await retentionOf(database), await storedRuns()]).toEqual([undefined, before]);
+    await commit(database, setRetention(DAY_MS));
     await pruneOnce(target());
-    expect(storedRuns()).toEqual(before.filter((run) => run !== old));
+    expect(await storedRuns()).toEqual(before.filter((run) => run !== old));
   });
 
-  test.each<[string, () => readonly RunId[]]>([
+  test.each<[string, () => Promise<readonly RunId[]>]>([
     [
       'an open run and its plan',
-      () => {
-        const plan = addRun({ mode: 'plan' });
-        return [plan, addRun({ plan, outcome: null })];
+      async () => {
+        const plan = await addRun({ mode: 'plan' });
+        return [plan, await addRun({ plan, outcome: null })];
       },
     ],
     [
       'a recipe that holds a lock, and the run that it resumed',
-      () => {
+      async () => {
         const failed = { intent: { is: 'recipe' }, outcome: 'failed' };
-        const first = addRun(failed);
-        const second = addRun({ ...failed, resumes: first });
-        database.run(
+        const first = await addRun(failed);
+        const second = await addRun({ ...failed, resumes: first });
+        await database.run(
           "INSERT INTO lock (name, site, run, term, holder, since, kept) VALUES ('l', 's', ?, 1, 'h', 0, 1)",
           second,
         );
@@ -166,9 +182,9 @@ describe('runs', () => {
     ],
     [
       'the last run of a job',
-      () => {
-        const run = addRun();
-        database.run(
+      async () => {
+        const run = await addRun();
+        await database.run(
           "INSERT INTO job_record (site, use, job, state, run, at) VALUES ('s', 'db', 'j', 'begun', ?, 0)",
           run,
         );
@@ -177,70 +193,69 @@ describe('runs', () => {
     ],
     [
       'the run that started an instance that never became healthy',
-      () => {
-        const run = addRun({ outcome: 'failed' });
-        commit(database, recordInstanceOwner({ site: 's', instance: 'web@a' as InstanceId, run }));
+      async () => {
+        const run = await addRun({ outcome: 'failed' });
+        await commit(database, recordInstanceOwner({ site: 's', instance: 'web@a' as InstanceId, run }));
         return [run];
       },
     ],
     [
       'a plan that waits for approval',
-      () => {
-        const plan = addRun({ mode: 'plan' });
+      async () => {
+        const plan = await addRun({ mode: 'plan' });
         const request = { plan, digest: '' as Sha256, site: 's', hosts: 1, operator: 'ann', why: null, asked: 0 };
-        commit(database, askApproval({ ...request, ends: Date.now() + 400 * DAY_MS }));
+        await commit(database, askApproval({ ...request, ends: Date.now() + 400 * DAY_MS }));
         return [plan];
       },
     ],
-    ['a plan with changes that may have been saved', () => [addRun({ mode: 'plan', outcome: 'changed' })]],
+    ['a plan with changes that may have been saved', async () => [await addRun({ mode: 'plan', outcome: 'changed' })]],
     [
       'a run referenced by a table from a later release',
-      () => {
-        const run = addRun();
-        database.exec(`CREATE TABLE later (detail TEXT); INSERT INTO later VALUES ('{"run":"${run}"}')`);
+      async () => {
+        const run = await addRun();
+        await runScript(database, `CREATE TABLE later (detail TEXT); INSERT INTO later VALUES ('{"run":"${run}"}')`);
         return [run];
       },
     ],
   ])('keeps %s beyond the retention period', async (_, add) => {
-    addRun({ mode: 'plan' });
-    addRun({ site: 'other' });
-    const needed = add();
+    await addRun({ mode: 'plan' });
+    await addRun({ site: 'other' });
+    const needed = await add();
     clock.advanceDays(365);
     await pruneOnce(target());
-    expect(storedRuns()).toEqual(needed);
+    expect(await storedRuns()).toEqual(needed);
   });
 
   test('a partial backup of a cluster does not turn into a complete one', async () => {
-    addRun({ intent: { is: 'recipe', ticket: 'ticket-1' }, outcome: 'failed' });
-    const sha256 = blobs.put(Buffer.from('half a backup'));
-    commit(database, addArtifact({ sha256, name: 'db', version: 'ticket-1', size: 1, added: 0, operator: 'host a' }));
+    await addRun({ intent: { is: 'recipe', ticket: 'ticket-1' }, outcome: 'failed' });
+    const sha256 = await blobs.put(Buffer.from('half a backup'));
+    await commit(
+      database,
+      addArtifact({ sha256, name: 'db', version: 'ticket-1', size: 1, added: 0, operator: 'host a' }),
+    );
     clock.advanceDays(365);
     await pruneFully(target(), clock);
-    expect([isIncompleteBackup(database, sha256), blobs.has(sha256)]).toEqual([true, true]);
+    expect([await isIncompleteBackup(database, sha256), await blobs.has(sha256)]).toEqual([true, true]);
   });
 
   test('nightly backups of a site that never changes do not pile up', async () => {
-    const apply = addRun({ nodes: ['db@a'] });
-    setApplied('db@a', apply);
-    for (let night = 0; night < 20; night++) addRun({ intent: { is: 'recipe' }, nodes: ['db.backup@-'] });
+    const apply = await addRun({ nodes: ['db@a'] });
+    await setApplied('db@a', apply);
+    for (let night = 0; night < 20; night++) await addRun({ intent: { is: 'recipe' }, nodes: ['db.backup@-'] });
     clock.advanceDays(365);
     await pruneOnce(target());
-    expect([storedRuns(), rollbackLimitOf(database, 's')]).toEqual([[apply], -1]);
+    expect([await storedRuns(), await rollbackLimitOf(database, 's')]).toEqual([[apply], -1]);
   });
 
   test('stops the pass if a rollback of an expired run starts during it', async () => {
-    const [old] = [addRun({ nodes: ['web@a'] }), addRun({ nodes: ['web@a'] })];
+    const [old] = [await addRun({ nodes: ['web@a'] }), await addRun({ nodes: ['web@a'] })];
     clock.advanceDays(365);
-    const pruning = pruneOnce(target());
-    const read = database.each.bind(database);
     // State tables are read after the runs have been listed.
-    database.each = (sql, ...values) => {
-      if (term === 2) addRun({ mode: 'plan', intent: { is: 'undo', run: old } });
-      return read(sql, ...values);
-    };
+beforeStateIsRead(async () => term === 2 && (await addRun({ mode: 'plan', intent: { is: 'undo', run: old } })));
+const pruning = pruneOnce(target());
     expect(await pruning).toMatchObject({ runs: 0 });
     expect(await pruneOnce(target())).toMatchObject({ runs: 0 });
-    expect([term, rollbackLimitOf(database, 's')]).toEqual([3, -1]);
+    expect([term, await rollbackLimitOf(database, 's')]).toEqual([3, -1]);
   });
 
   test('after any history, a rollback that is still allowed finds the same earlier runs', async () => {
@@ -252,31 +267,36 @@ describe('runs', () => {
       days: fc.constantFrom(0, 10, 50, 200),
       back: fc.nat(3),
     });
-    const sourcesOf = (run: RunId, nodes: readonly InstanceId[]) => {
-      const [history, created] = [new ApplyHistory(database), createdOf(database, run)];
-      return nodes.map((node) =>
-        [history.sourceOf(run, node), created && history.before(created, node)].map((past) => past?.created.run),
+    const sourcesOf = async (run: RunId, nodes: readonly InstanceId[]) => {
+      const [history, created] = [new ApplyHistory(database), await createdOf(database, run)];
+      return Promise.all(
+        nodes.map(async (node) =>
+          [await history.sourceOf(run, node), created && (await history.before(created, node))].map(
+            (past) => past?.created.run,
+          ),
+        ),
       );
     };
     let pruned = 0;
     const property = fc.asyncProperty(fc.array(step, { minLength: 10, maxLength: 25 }), async (steps) => {
-      open(':memory:');
+      await open(':memory:');
       const runs: { run: RunId; term: number; nodes: readonly InstanceId[]; sources: unknown }[] = [];
-      const allowed = () => runs.filter((run) => run.term > rollbackLimitOf(database, 's'));
+      const allowed = async () => filterAsync(runs, async (run) => run.term > (await rollbackLimitOf(database, 's')));
       for (const { is, fails, days, back, ...rest } of steps) {
-        const undone = is === 'undo' ? allowed().at(-1 - back) : undefined;
+        const undone = is === 'undo' ? (await allowed()).at(-1 - back) : undefined;
         const nodes = undone?.nodes ?? rest.nodes;
         const intent = undone ? { is, run: undone.run } : { is: is === 'undo' ? 'converge' : is };
         const succeeded = nodes.filter((node) => !fails.includes(node));
-        const run = addRun({ intent, nodes, succeeded });
-        for (const node of succeeded) setApplied(node, run);
-        runs.push({ run, term, nodes, sources: sourcesOf(run, nodes) });
+        const run = await addRun({ intent, nodes, succeeded });
+        for (const node of succeeded) await setApplied(node, run);
+        runs.push({ run, term, nodes, sources: await sourcesOf(run, nodes) });
         clock.advanceDays(days);
         if (days < 50) continue;
         pruned += (await pruneOnce(target())).runs;
-        if (count('applied') !== 0) expect(allowed().length).toBeGreaterThanOrEqual(Math.min(5, runs.length));
-        expect(storedRuns()).toEqual(expect.arrayContaining(allowed().map((kept) => kept.run)));
-        for (const kept of allowed()) expect(sourcesOf(kept.run, kept.nodes)).toEqual(kept.sources);
+        if ((await count('applied')) !== 0)
+          expect((await allowed()).length).toBeGreaterThanOrEqual(Math.min(5, runs.length));
+        expect(await storedRuns()).toEqual(expect.arrayContaining((await allowed()).map((kept) => kept.run)));
+        for (const kept of await allowed()) expect(await sourcesOf(kept.run, kept.nodes)).toEqual(kept.sources);
       }
     });
     await fc.assert(property, { numRuns: 25, seed: 37 });
@@ -293,21 +313,21 @@ describe('blobs', () => {
   const hasFile = (hash: Sha256): boolean => existsSync(blobs.pathOf(hash));
 
   test('keeps an unreferenced upload for a day across passes and restarts, then deletes it', async () => {
-    commit(database, setRetention(null));
+    await commit(database, setRetention(null));
     const hash = await upload('a refused bundle');
     await pruneOnce(target());
     clock.advanceDays(0.9);
-    open(join(data, 'store.db'));
+    await open(join(data, 'store.db'));
     await pruneOnce(target());
     expect(hasFile(hash)).toBe(true);
     clock.advanceDays(0.2);
     expect(await pruneOnce(target())).toMatchObject({ blobs: 1 });
-    expect([hasFile(hash), count('unused_blob')]).toEqual([false, 0]);
+    expect([hasFile(hash), await count('unused_blob')]).toEqual([false, 0]);
   });
 
   test.each<[string, (hash: Sha256) => unknown]>([
-    ['checking that it exists', (hash) => blobs.has(hash)],
-    ['reading it', (hash) => blobs.get(hash)],
+    ['checking that it exists', async (hash) => blobs.has(hash)],
+    ['reading it', async (hash) => blobs.get(hash)],
     ['uploading it again', () => upload('a bundle')],
   ])('%s restarts the grace period', async (_, use) => {
     const hash = await upload('a bundle');
@@ -322,25 +342,21 @@ describe('blobs', () => {
     const hash = await upload('a bundle');
     await pruneOnce(target());
     clock.advanceDays(2);
-    const read = database.each.bind(database);
-    database.each = (sql, ...values) => {
-      blobs.has(hash);
-      return read(sql, ...values);
-    };
+    beforeStateIsRead(() => blobs.has(hash));
     await pruneOnce(target());
     expect(hasFile(hash)).toBe(true);
   });
 
   test('keeps applied catalogs, packs, artifacts and the bundles of retained runs, and deletes the rest', async () => {
-    const [bundle, oldBundle, pack, artifact, named, oldNamed] = ['1', '2', '3', '4', '5', '6'].map((text) =>
-      blobs.put(Buffer.from(text.repeat(5_000))),
-    ) as [Sha256, Sha256, Sha256, Sha256, Sha256, Sha256];
-    const catalog = blobs.putCatalog(HOST, Buffer.from('applied'), { granted: [named], named: [named] });
-    const oldCatalog = blobs.putCatalog(HOST, Buffer.from('x'.repeat(5_000)), { granted: [], named: [oldNamed] });
-    addRun({ mode: 'plan', bundle: oldBundle });
-    addRun({ mode: 'plan' });
-    setApplied('web@a', addRun({ bundle }), catalog);
-    commit(
+    const [bundle, oldBundle, pack, artifact, named, oldNamed] = (await Promise.all(
+      ['1', '2', '3', '4', '5', '6'].map(async (text) => blobs.put(Buffer.from(text.repeat(5_000)))),
+    )) as [Sha256, Sha256, Sha256, Sha256, Sha256, Sha256];
+    const catalog = await blobs.putCatalog(HOST, Buffer.from('applied'), { granted: [named], named: [named] });
+    const oldCatalog = await blobs.putCatalog(HOST, Buffer.from('x'.repeat(5_000)), { granted: [], named: [oldNamed] });
+    await addRun({ mode: 'plan', bundle: oldBundle });
+    await addRun({ mode: 'plan' });
+    await setApplied('web@a', await addRun({ bundle }), catalog);
+    await commit(
       database,
       addPack(pack, { pack, kind: 'x.y' as never, package: 'x', version: '1', bytes: 1 }),
       addArtifact({ sha256: artifact, name: 'tool', version: '1', size: 1, added: 0, operator: 'ann' }),
@@ -348,37 +364,45 @@ describe('blobs', () => {
     clock.advanceDays(365);
     await pruneFully(target(), clock);
     await pruneFully(target(), clock);
-    for (const hash of [bundle, pack, artifact, named, catalog]) expect(hashOf(blobs.get(hash) ?? '')).toBe(hash);
-    expect([oldBundle, oldCatalog, oldNamed].filter((hash) => blobs.has(hash))).toEqual([]);
+    for (const hash of [bundle, pack, artifact, named, catalog])
+      expect(hashOf((await blobs.get(hash)) ?? '')).toBe(hash);
+    expect(await filterAsync([oldBundle, oldCatalog, oldNamed], async (hash) => blobs.has(hash))).toEqual([]);
     expect(readdirSync(join(data, 'blobs')).sort()).toEqual([pack, artifact, named].sort());
-    expect([blobs.isGranted(HOST, catalog), count('blob_grant'), count('delta_base')]).toEqual([true, 1, 1]);
+    expect([await blobs.isGranted(HOST, catalog), await count('blob_grant'), await count('delta_base')]).toEqual([
+      true,
+      1,
+      1,
+    ]);
   });
 
-  test('deduplicates catalogs that differ only by host', () => {
+  test('deduplicates catalogs that differ only by host', async () => {
     const shared = Array.from({ length: 2_000 }, (_, i) => hashOf(`${i}`)).join();
     const catalogs = Array.from({ length: 100 }, (_, i) => Buffer.from(`web@host-${i} ${shared} 10.0.0.${i}`));
-    const before = storeSize(database).bytes;
-    const hashes = catalogs.map((content) => blobs.putCatalog(HOST, content, NO_NEEDS));
-    expect(storeSize(database).bytes - before).toBeLessThan(2 * shared.length);
-    expect(hashes.map((hash) => hashOf(blobs.get(hash) ?? ''))).toEqual(catalogs.map(hashOf));
-    expect([readdirSync(join(data, 'blobs')), blobs.small(hashes[0] as Sha256)]).toEqual([[], undefined]);
+    const before = (await storeSize(database)).bytes;
+    const hashes = await Promise.all(catalogs.map(async (content) => blobs.putCatalog(HOST, content, NO_NEEDS)));
+    expect((await storeSize(database)).bytes - before).toBeLessThan(2 * shared.length);
+    expect(await Promise.all(hashes.map(async (hash) => hashOf((await blobs.get(hash)) ?? '')))).toEqual(
+      catalogs.map(hashOf),
+    );
+    expect([readdirSync(join(data, 'blobs')), await blobs.small(hashes[0] as Sha256)]).toEqual([[], undefined]);
   });
 });
 
 test('deletes expired commands and their output, but keeps running ones', async () => {
-  const running = addRun({ outcome: null });
-  for (const id of ['ended', 'running']) commit(database, addCommand({ id, host: HOST, operator: 'ann', argv: [] }));
-  commit(database, addShell('ended', true), addShellSize('ended', 1, { columns: 80, rows: 24 }));
-  commit(database, endCommand('ended', { exitCode: 0, signal: null }));
+  const running = await addRun({ outcome: null });
+  for (const id of ['ended', 'running'])
+    await commit(database, addCommand({ id, host: HOST, operator: 'ann', argv: [] }));
+  await commit(database, addShell('ended', true), addShellSize('ended', 1, { columns: 80, rows: 24 }));
+  await commit(database, endCommand('ended', { exitCode: 0, signal: null }));
   for (const name of ['ended', 'running', `${running}/web@a`, 'run-over/web@a']) {
     const bytes = Buffer.alloc(name === 'ended' ? 5_000_000 : 10);
-    storeOutput(database, HOST, { of: name, stream: 'stdout', offset: 0, bytes } as OutputChunk);
+    await commit(database, storeOutput(HOST, { of: name, stream: 'stdout', offset: 0, bytes } as OutputChunk));
   }
   await pruneOnce(target());
-  expect(count('output_stream')).toBe(4);
+  expect(await count('output_stream')).toBe(4);
   clock.advanceDays(91);
   await pruneOnce(target());
-  expect([...readOutput(database, '')].map(({ of }) => of).sort()).toEqual([`${running}/web@a`, 'running']);
-  expect(database.all('SELECT id FROM command')).toEqual([{ id: 'running' }]);
-  expect(storeSize(database).bytes).toBeLessThan(1_000_000);
+  expect((await Readable.from(readOutput(database, '')).toArray()).map(({ of }) => of).sort()).toEqual([`${running}/web@a`, 'running']);
+  expect(await database.all('SELECT id FROM command')).toEqual([{ id: 'running' }]);
+  expect((await storeSize(database)).bytes).toBeLessThan(1_000_000);
 });

@@ -30,35 +30,35 @@ const BATCH_BYTES = 4 * 1024 ** 2;
 /** Deletes expired and unreferenced data in batches, without blocking the controller. */
 export async function prune(pass: Pass, published: ReadonlySet<Sha256>): Promise<Output<'data.prune'>> {
   const { database, now } = pass;
-  const keepMs = retentionOf(database) ?? undefined;
+  const keepMs = (await retentionOf(database)) ?? undefined;
   const runs = keepMs === undefined ? 0 : await pruneHistory(pass, now - keepMs);
   await pruneOutput(pass, now - Math.min(keepMs ?? OUTPUT_MS, OUTPUT_MS));
-  dropOldChanges(database);
+  await commit(database, dropOldChanges());
 
   // An open run needs the grants of its plan, which can be much older than the run.
-  const grantsBefore = Math.min(now, openRuns(database)[0]?.started ?? now) - GRANT_MS;
-  await drain(pass, () => commit(database, dropGrants(grantsBefore, BATCH_ROWS))[0]);
-  await drain(pass, () => commit(database, dropEvaluations(now - EVALUATION_MS, BATCH_ROWS))[0]);
+  const grantsBefore = Math.min(now, (await openRuns(database))[0]?.started ?? now) - GRANT_MS;
+  await drain(pass, async () => (await commit(database, dropGrants(grantsBefore, BATCH_ROWS)))[0]);
+  await drain(pass, async () => (await commit(database, dropEvaluations(now - EVALUATION_MS, BATCH_ROWS)))[0]);
   const blobs = await collectBlobs(pass, published);
   await compactBundles(pass);
   await dropUnpackedBundles(pass);
-  await drain(pass, () => commit(database, dropUnusedBases(BATCH_ROWS))[0]);
-  await drain(pass, () => commit(database, releasePages(BATCH_ROWS))[0]);
+  await drain(pass, async () => (await commit(database, dropUnusedBases(BATCH_ROWS)))[0]);
+  await drain(pass, async () => (await commit(database, releasePages(BATCH_ROWS)))[0]);
   return { runs, blobs };
 }
 
 async function pruneHistory(pass: Pass, before: number): Promise<number> {
   const { database } = pass;
-  await drain(pass, () => commit(database, dropCommands(before, BATCH_ROWS))[0]);
-  await drain(pass, () => commit(database, dropEnrollTokens(before, BATCH_ROWS))[0]);
-  commit(database, dropDrills(before));
+  await drain(pass, async () => (await commit(database, dropCommands(before, BATCH_ROWS)))[0]);
+  await drain(pass, async () => (await commit(database, dropEnrollTokens(before, BATCH_ROWS)))[0]);
+  await commit(database, dropDrills(before));
   return pruneRuns(pass, before);
 }
 
 async function pruneOutput(pass: Pass, before: number): Promise<void> {
   for (let after: number | undefined = 0; after !== undefined; ) {
     await pause(pass);
-    const page = streamsAfter(pass.database, after, before, BATCH_ROWS);
+    const page = await streamsAfter(pass.database, after, before, BATCH_ROWS);
     const keys: number[] = [];
     let size = 0;
     after = undefined;
@@ -69,6 +69,6 @@ async function pruneOutput(pass: Pass, before: number): Promise<void> {
       size += bytes;
       if (size >= BATCH_BYTES) break;
     }
-    commit(pass.database, ...keys.map((key) => dropStream(key)));
+    await commit(pass.database, ...keys.map((key) => dropStream(key)));
   }
 }

@@ -29,7 +29,7 @@ export async function findRollbackHistory(
   applies: readonly RunSummary[],
   { recent, pinned }: { readonly recent: ReadonlySet<RunId>; readonly pinned: ReadonlySet<RunId> },
 ): Promise<RollbackHistory> {
-  const applied = [...appliedOf(pass.database, site).keys()];
+  const applied = [...(await appliedOf(pass.database, site)).keys()];
   const changing = await withoutJobRecipes(pass, applies);
   const count = Math.max(
     applied.length > 0 ? MIN_ROLLBACKS : 0,
@@ -42,18 +42,18 @@ export async function findRollbackHistory(
   const search = new Search();
   search.lookFor(applied);
   for (const apply of range) {
-    search.lookFor(nodesOfRun(pass.database, apply.run));
+    search.lookFor(await nodesOfRun(pass.database, apply.run));
     await pause(pass);
   }
   const undone = new Set(range.map(({ undoes }) => undoes));
   for (const apply of older) {
-    const isFound = search.visit(apply, succeededInRun(pass.database, apply.run));
+    const isFound = search.visit(apply, await succeededInRun(pass.database, apply.run));
     if (isFound || undone.has(apply.run) || pinned.has(apply.run)) {
       needed.add(apply.run);
       undone.add(apply.undoes);
     }
     // A rollback restores the state before the run that it undid, so the search restarts there.
-    if (undone.has(apply.run)) search.lookFor(nodesOfRun(pass.database, apply.run));
+    if (undone.has(apply.run)) search.lookFor(await nodesOfRun(pass.database, apply.run));
     await pause(pass);
   }
   return { needed, older };
@@ -65,7 +65,7 @@ async function withoutJobRecipes(pass: Pass, applies: readonly RunSummary[]): Pr
   for (const apply of applies.toSorted((a, b) => b.term - a.term)) {
     if (apply.intent === 'recipe' && apply.finished !== null) {
       await pause(pass);
-      if (nodesOfRun(pass.database, apply.run).every((node) => jobOf(node) !== undefined)) continue;
+      if ((await nodesOfRun(pass.database, apply.run)).every((node) => jobOf(node) !== undefined)) continue;
     }
     kept.push(apply);
   }

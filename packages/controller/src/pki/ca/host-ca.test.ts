@@ -3,8 +3,10 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { HostId, HostName } from '@rolecall/protocol';
-import { Database } from '../../store/database.ts';
+import { commit } from '../../store/commit.ts';
+import type { Database } from '../../store/database.ts';
 import { enrolHost, revokeHost } from '../../store/hosts.ts';
+import { openSqlite } from '../../store/sqlite/engine.ts';
 import { HostCa } from './host-ca.ts';
 import { identify } from './identify.ts';
 
@@ -15,11 +17,11 @@ const host = 'db-1' as HostName;
 
 beforeEach(async () => {
   dir = mkdtempSync(join(tmpdir(), 'rolecall-ca-'));
-  database = new Database(join(dir, 'store.db'));
+  database = await openSqlite(join(dir, 'store.db'));
   authority = await HostCa.open(join(dir, 'ca'));
 });
-afterEach(() => {
-  database.close();
+afterEach(async () => {
+  await database.close();
   rmSync(dir, { recursive: true });
 });
 
@@ -30,42 +32,42 @@ async function issueCertificate(from: HostCa, known = true): Promise<X509Certifi
   const id = randomUUID() as HostId;
   const issued = await from.issueFor(id, newKey());
   if (issued === undefined) throw new Error('not issued');
-  if (known) enrolHost(host, {}, { id, ...issued, sealingKey: '' }).applyTo(database);
+  if (known) await commit(database, enrolHost(host, {}, { id, ...issued, sealingKey: '' }));
   return new X509Certificate(issued.pem);
 }
 
-const reasonOf = (certificate: X509Certificate | undefined, now = Date.now()) => {
-  const found = identify(database, authority, certificate, now);
+const reasonOf = async (certificate: X509Certificate | undefined, now = Date.now()) => {
+  const found = await identify(database, authority, certificate, now);
   return found.ok ? 'ok' : found.reason;
 };
 
 test('identifies the host that a certificate was issued to', async () => {
   const certificate = await issueCertificate(authority);
-  expect(identify(database, authority, certificate, Date.now())).toMatchObject({ ok: true, host });
+  expect(await identify(database, authority, certificate, Date.now())).toMatchObject({ ok: true, host });
 });
 
 test('rejects missing, foreign, expired, not yet valid and unknown certificates', async () => {
   const certificate = await issueCertificate(authority);
   const foreign = await issueCertificate(await HostCa.open(join(dir, 'other')));
-  expect(reasonOf(undefined)).toBe('no certificate was presented');
-  expect(reasonOf(foreign)).toBe('the certificate was not issued by this controller');
-  expect(reasonOf(certificate, certificate.validToDate.getTime() + 1)).toBe('the certificate has expired');
-  expect(reasonOf(certificate, certificate.validFromDate.getTime() - 1)).toBe('the certificate is not valid yet');
-  expect(reasonOf(await issueCertificate(authority, false))).toBe('unknown certificate');
+  expect(await reasonOf(undefined)).toBe('no certificate was presented');
+  expect(await reasonOf(foreign)).toBe('the certificate was not issued by this controller');
+  expect(await reasonOf(certificate, certificate.validToDate.getTime() + 1)).toBe('the certificate has expired');
+  expect(await reasonOf(certificate, certificate.validFromDate.getTime() - 1)).toBe('the certificate is not valid yet');
+  expect(await reasonOf(await issueCertificate(authority, false))).toBe('unknown certificate');
 });
 
 test('rejects the server certificate as a host certificate', async () => {
   const server = await authority.serverIdentity(['localhost']);
-  expect(reasonOf(new X509Certificate(server.certificate))).toBe('the certificate is not a host certificate');
+  expect(await reasonOf(new X509Certificate(server.certificate))).toBe('the certificate is not a host certificate');
 });
 
 test('re-enrolling invalidates the old certificate, and revoking invalidates all of them', async () => {
   const old = await issueCertificate(authority);
   const fresh = await issueCertificate(authority);
-  expect(reasonOf(old)).toBe('db-1 has since been re-enrolled');
-  expect(reasonOf(fresh)).toBe('ok');
-  expect(revokeHost(host).applyTo(database)).toBe(true);
-  expect(reasonOf(fresh)).toBe('db-1 was revoked');
+  expect(await reasonOf(old)).toBe('db-1 has since been re-enrolled');
+  expect(await reasonOf(fresh)).toBe('ok');
+  expect(await commit(database, revokeHost(host))).toBe(true);
+  expect(await reasonOf(fresh)).toBe('db-1 was revoked');
 });
 
 test('keeps the same pin across restarts and certificate reissues', async () => {

@@ -27,23 +27,23 @@ const CLIENT_AUTH_OID = '1.3.6.1.5.5.7.3.2';
  * Identifies the host that a certificate belongs to. All checks are repeated on every connection, because TLS accepts a
  * resumed session even after its certificate has expired, and is unaware of revoked hosts.
  */
-export function identify(
+export async function identify(
   database: Database,
   hostCa: HostCa,
   certificate: X509Certificate | undefined,
   now: number,
-): Identified {
+): Promise<Identified> {
   if (certificate === undefined) return refused('no certificate was presented');
   if (!hostCa.made(certificate)) return refused('the certificate was not issued by this controller');
   if (!certificate.keyUsage?.includes(CLIENT_AUTH_OID)) return refused('the certificate is not a host certificate');
   if (now < certificate.validFromDate.getTime()) return refused('the certificate is not valid yet');
   if (now > certificate.validToDate.getTime()) return refused('the certificate has expired');
-  const identity = findIdentity(database, certificate.subjectAltName?.replace(`URI:${hostUri('')}`, '') ?? '');
+  const identity = await findIdentity(database, certificate.subjectAltName?.replace(`URI:${hostUri('')}`, '') ?? '');
   if (identity === undefined) return refused('unknown certificate');
   const { host } = identity;
   if (identity.revoked !== null) return refused(`${host} was revoked`);
   if (identity.superseded !== null) return refused(`${host} has since been re-enrolled`);
-  const generation = generationOf(database, identity.id, certificate.serialNumber.toLowerCase());
+  const generation = await generationOf(database, identity.id, certificate.serialNumber.toLowerCase());
   if (generation !== undefined && generation < identity.generation)
     return refused(`the certificate for ${host} was superseded by a renewed one that is already in use`);
   return { ok: true, host, hostId: identity.id, generation, firstUse: generation !== identity.generation };
@@ -54,14 +54,14 @@ export function identify(
  * store counts as the newest: this controller is the only issuer, so it must postdate the backup that the store was
  * restored from.
  */
-export function recordFirstUse(
+export async function recordFirstUse(
   database: Database,
   { host, hostId, generation }: Extract<Identified, { ok: true }>,
   certificate: X509Certificate,
-): void {
+): Promise<void> {
   const used = { serial: certificate.serialNumber.toLowerCase(), notAfter: certificate.validToDate.getTime() };
   const auditEntry = { operator: `host ${host}`, verb: 'certificate.renewed', subject: `serial ${used.serial}` };
-  commit(database, recordCertificateUse(hostId, generation, used), recordDeed(auditEntry));
+  await commit(database, recordCertificateUse(hostId, generation, used), recordDeed(auditEntry));
 }
 
 const refused = (reason: string): Identified => ({ ok: false, reason });

@@ -22,14 +22,14 @@ export interface AppliedCertificate {
 }
 
 /** Looks up the certificate at `path` in an instance's last applied catalogs. Returns undefined if none is declared. */
-export function appliedCertificate(
+export async function appliedCertificate(
   database: Database,
   blobs: Pick<BlobGrants, 'get'>,
   instance: InstanceId,
   path: string,
-): AppliedCertificate | undefined {
-  for (const hash of declaredCatalogs(database, instance)) {
-    const bytes = blobs.get(hash);
+): Promise<AppliedCertificate | undefined> {
+  for (const hash of await declaredCatalogs(database, instance)) {
+    const bytes = await blobs.get(hash);
     if (bytes === undefined) continue;
     const { resources, secrets } = Catalog.parse(JSON.parse(Buffer.from(bytes).toString('utf8')));
     const found = resources.find((resource) => resource.kind === 'certificate' && resource.params.path === path);

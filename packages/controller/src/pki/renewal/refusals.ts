@@ -16,12 +16,16 @@ export class Refusals {
   }
 
   /** Returns the error to throw. `path` is the certificate file, and `names` are the requested names, if any. */
-  of(host: HostName, { path, names }: { readonly path: string; readonly names?: readonly string[] }, why: string) {
+  async of(
+    host: HostName,
+    { path, names }: { readonly path: string; readonly names?: readonly string[] },
+    why: string,
+  ) {
     const now = performance.now();
     if (now - (this.#lastAudited.get(host) ?? Number.NEGATIVE_INFINITY) >= AUDIT_INTERVAL_MS) {
       this.#lastAudited.set(host, now);
       const what = names === undefined ? path : `${path} for ${names.join(', ')}`;
-      this.#audit.record({ operator: `host ${host}`, verb: 'certificate.refused', subject: `${what}: ${why}` });
+      await this.#audit.record({ operator: `host ${host}`, verb: 'certificate.refused', subject: `${what}: ${why}` });
     }
     return new ControllerError('not_allowed', `cannot issue a certificate for ${path}: ${why}`);
   }

@@ -57,15 +57,16 @@ export class Renewals {
     if (request === undefined) throw new ControllerError('malformed', 'invalid certificate renewal request');
     const { instance, path, publicKey } = request;
     const isOwn = partsOfInstance(instance).host === host;
-    const applied = isOwn ? appliedCertificate(database, blobs, instance, path) : undefined;
-    if (applied === undefined) throw this.#refusals.of(host, request, `no applied site declares it for ${instance}`);
+    const applied = isOwn ? await appliedCertificate(database, blobs, instance, path) : undefined;
+    if (applied === undefined)
+      throw await this.#refusals.of(host, request, `no applied site declares it for ${instance}`);
     const key = provenKey(request, certificateRenewalText(instance, path, publicKey));
-    if (key === undefined) throw this.#refusals.of(host, request, 'the host did not prove possession of the key');
+    if (key === undefined) throw await this.#refusals.of(host, request, 'the host did not prove possession of the key');
     const signed = await this.#sign(applied, key);
-    if (signed?.ok === false) throw this.#refusals.of(host, request, signed.why);
+    if (signed?.ok === false) throw await this.#refusals.of(host, request, signed.why);
     const by = signed === null ? 'signed by itself' : `serial ${signed.serial}`;
     const subject = `${path} on ${host} for ${applied.declared.names.join(', ')} (${by})`;
-    audit.record({ operator: `host ${host}`, verb: 'certificate.renewed', subject });
+    await audit.record({ operator: `host ${host}`, verb: 'certificate.renewed', subject });
     return { certificate: signed?.pem ?? null };
   }
 

@@ -28,13 +28,13 @@ export async function appliedUse(
   name: UseName,
   members: readonly HostName[],
 ): Promise<UseVersion | undefined> {
-  const deps = confinedTo(unscoped, versionOf(unscoped.services.database, created), new Set(members));
+  const deps = confinedTo(unscoped, await versionOf(unscoped.services.database, created), new Set(members));
   const { services } = deps;
   const evaluator = deps.evaluatorOf(created.bundle);
   const written = await evaluator.ask({ call: 'site' });
   const site = created.intent.is === 'recipe' ? withMembers(written, name, members) : written;
   const labelsOf = (host: HostName) => labelsFor(services, site, host);
-  const graph = buildGraph({ site, labelsOf, documentFor: factsAccessorFor(services, site) });
+  const graph = buildGraph({ site, labelsOf, documentFor: await factsAccessorFor(services, site) });
   const uses = new Map<string, PreparedUse>();
   const given = lastGiven(services.database, site.name, (host) => !services.hub.isLinked(host));
   const known = { site, graph, uses, given, recorded: decided, observes: false, asked: true, like: null };

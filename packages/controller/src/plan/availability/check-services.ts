@@ -13,7 +13,7 @@ export async function whyServiceIsDown(
   host: HostName,
   catalog: Sha256,
 ): Promise<string | undefined> {
-  const bytes = services.blobs.get(catalog);
+  const bytes = await services.blobs.get(catalog);
   const resources = bytes === undefined ? [] : (JSON.parse(Buffer.from(bytes).toString('utf8')) as Catalog).resources;
   const units = resources
     .filter(({ kind, params }) => kind === 'service' && params.running === true)

@@ -43,7 +43,7 @@ export class HealthChecker {
   /** Checks every member that has ever been up, inside the run or not. A member that was never up has nothing to lose. */
   async findDown(cluster: Cluster): Promise<readonly DownMember[]> {
     const { site, use } = cluster;
-    const members = appliedMembers(this.#deps.services.database, site.name).filter(
+    const members = (await appliedMembers(this.#deps.services.database, site.name)).filter(
       ({ instance }) => partsOfInstance(presentName(site, instance)).use === use.use,
     );
     return (await mapWithConcurrency(members, (member) => this.#check(cluster, member))).flatMap((down) => down ?? []);
@@ -106,9 +106,9 @@ export class HealthChecker {
     return holds ? undefined : why;
   }
 
-  #appliedVersion({ use: current }: Cluster, { instance, run }: AppliedMember): Promise<UseVersion | undefined> {
-    const source = this.#history.sourceOf(run, instance);
-    if (source === undefined) return Promise.resolve(undefined);
+  async #appliedVersion({ use: current }: Cluster, { instance, run }: AppliedMember): Promise<UseVersion | undefined> {
+    const source = await this.#history.sourceOf(run, instance);
+    if (source === undefined) return undefined;
     const { use } = partsOfInstance(instance);
     const key = instanceId(use, source.created.run);
     // An old site that no longer evaluates must not block its own correction.

@@ -50,7 +50,7 @@ describe('files that a site reads', () => {
   async function textsOn(host: string): Promise<Record<string, unknown>> {
     const bundled = await bundleSite(join(dir, 'site.ts'));
     if (!bundled.ok) throw new Error(JSON.stringify(bundled.findings));
-    const evaluations = { find: () => undefined, keep: () => undefined };
+    const evaluations = { find: async () => undefined, keep: () => undefined };
     const evaluator = openEvaluator(await bundled.content(), { root: join(dir, 'bundles'), evaluations });
     const peers = [{ name: host as never, address: '192.0.2.1', labels: {}, facts: {} }];
     try {

@@ -56,7 +56,7 @@ describe('bundling a site without node_modules', () => {
     expect(Object.keys(decodeArchive(content).files).filter((name) => name.startsWith('files/'))).toEqual([
       expect.stringMatching(/^files\/[0-9a-f]{32}\/motd\.txt$/),
     ]);
-    const evaluations = { find: () => undefined, keep: () => undefined };
+    const evaluations = { find: async () => undefined, keep: () => undefined };
     const evaluator = openEvaluator(content, { root: join(dir, 'bundles'), evaluations });
     const { uses } = await evaluator.ask({ call: 'site' });
     expect(uses[0]?.source).toEqual({ file: relative(process.cwd(), site()), line: 17, column: 10 });
@@ -130,7 +130,7 @@ describe('bundling a site without node_modules', () => {
       expect(bundled.hints).toMatchObject([
         { message: expect.stringContaining('--set'), at: { line: 18, column: 53 } },
       ]);
-      const evaluations = { find: () => undefined, keep: () => undefined };
+      const evaluations = { find: async () => undefined, keep: () => undefined };
       const evaluator = openEvaluator(await bundled.content(), { root: join(dir, 'bundles'), evaluations });
       try {
         const { name, uses } = await evaluator.ask({ call: 'site' });
@@ -151,7 +151,7 @@ describe('bundling a site without node_modules', () => {
     writeFileSync(site(), 'export default { name: 1 };');
     const bundled = await bundleSite(site());
     if (!bundled.ok) throw new Error(JSON.stringify(bundled.findings));
-    const evaluations = { find: () => undefined, keep: () => undefined };
+    const evaluations = { find: async () => undefined, keep: () => undefined };
     const evaluator = openEvaluator(await bundled.content(), { root: join(dir, 'bundles'), evaluations });
     await expect(evaluator.ask({ call: 'site' })).rejects.toMatchObject({
       message: expect.stringContaining('the default export is not a site'),

@@ -45,7 +45,7 @@ describe('a site whose hosts come from Terraform', () => {
   }
 
   async function withEvaluator<T>(content: Uint8Array, ask: (evaluator: Evaluator) => Promise<T>): Promise<T> {
-    const evaluations = { find: () => undefined, keep: () => undefined };
+    const evaluations = { find: async () => undefined, keep: () => undefined };
     const evaluator = openEvaluator(content, { root: join(directory, 'bundles'), evaluations });
     try {
       return await ask(evaluator);

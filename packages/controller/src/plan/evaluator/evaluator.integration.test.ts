@@ -51,7 +51,7 @@ describe('an evaluator', () => {
       ...more,
     });
     const evaluations = {
-      find: (key: string) => cache.get(key),
+      find: async (key: string) => cache.get(key),
       keep: (key: string, _: string, value: Json) => void cache.set(key, value),
     };
     open = openEvaluator(content, {

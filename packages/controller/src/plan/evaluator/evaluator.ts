@@ -105,9 +105,11 @@ class TwoProcesses implements Evaluator {
   async #cached(call: EvaluatorCall): Promise<Json> {
     const divided = await splitSharedParts(call);
     const key = hashOf(canonical([this.#code, divided.brief, divided.shared]));
-    const known = this.#cache.find(key);
-    if (known !== undefined) return this.#recordUses(call.call, known);
-    return this.#inFlight.get(key) ?? this.#evaluate(call, divided, key);
+    // The lookup is shared too, or it could miss a result that is stored while it runs.
+    const running =
+      this.#inFlight.get(key) ?? this.#findOrEvaluate(call, divided, key).finally(() => this.#inFlight.delete(key));
+    this.#inFlight.set(key, running);
+    return running;
   }
 
   async close(): Promise<void> {
@@ -117,15 +119,12 @@ class TwoProcesses implements Evaluator {
     await Promise.all(pair.map((worker) => worker.close()));
   }
 
-  #evaluate(call: EvaluatorCall, divided: Divided, key: Sha256): Promise<Json> {
-    const running = this.#withSlot(() => this.#askBoth(call, divided))
-      .then((answer) => {
-        this.#cache.keep(key, 'use' in call ? `${call.call} ${call.use}` : call.call, answer);
-        return this.#recordUses(call.call, answer);
-      })
-      .finally(() => this.#inFlight.delete(key));
-    this.#inFlight.set(key, running);
-    return running;
+  async #findOrEvaluate(call: EvaluatorCall, divided: Divided, key: Sha256): Promise<Json> {
+    const known = await this.#cache.find(key);
+    if (known !== undefined) return this.#recordUses(call.call, known);
+    const answer = await this.#withSlot(() => this.#askBoth(call, divided));
+    this.#cache.keep(key, 'use' in call ? `${call.call} ${call.use}` : call.call, answer);
+    return this.#recordUses(call.call, answer);
   }
 
   async #withSlot<T>(work: () => Promise<T>): Promise<T> {

@@ -22,7 +22,7 @@ test("a resource points to the line that uses an installed role, or to its own l
   writeFileSync(join(dir, 'site.ts'), site);
   const bundled = await bundleSite(join(dir, 'site.ts'));
   if (!bundled.ok) throw new Error(JSON.stringify(bundled.findings));
-  const evaluations = { find: () => undefined, keep: () => undefined };
+  const evaluations = { find: async () => undefined, keep: () => undefined };
   const evaluator = openEvaluator(await bundled.content(), { root: dir, evaluations });
   const sourceOf = async (use: string) => {
     const peers = [{ name: 'a', address: '192.0.2.1', labels: {}, facts: {} }];

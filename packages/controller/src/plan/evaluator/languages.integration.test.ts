@@ -15,7 +15,10 @@ async function errorOf(firstLine: string) {
   const bundled = await bundleSite(join(dir, 'site.ts'));
   if (!bundled.ok) throw new Error(JSON.stringify(bundled.findings));
   const content = await bundled.content();
-  const site = openEvaluator(content, { root: dir, evaluations: { find: () => undefined, keep: () => undefined } });
+  const site = openEvaluator(content, {
+    root: dir,
+    evaluations: { find: async () => undefined, keep: () => undefined },
+  });
   const said = await site.ask({ call: 'params', use: 'one' as never, params: { port: 'x' } }).catch(String);
   await site.close();
   rmSync(dir, { recursive: true });

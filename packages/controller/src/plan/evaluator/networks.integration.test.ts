@@ -22,7 +22,7 @@ beforeAll(async () => {
   const bundled = await bundleSite(EXAMPLE);
   if (!bundled.ok) throw new Error(JSON.stringify(bundled.findings));
   dir = mkdtempSync(join(tmpdir(), 'rolecall-networks-'));
-  const evaluations = { find: () => undefined, keep: () => undefined };
+  const evaluations = { find: async () => undefined, keep: () => undefined };
   site = openEvaluator(await bundled.content(), { root: dir, evaluations });
 });
 afterAll(async () => {

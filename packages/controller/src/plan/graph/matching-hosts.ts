@@ -3,7 +3,7 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 import { evaluate } from '../../query/evaluate.ts';
 import type { Expression } from '../../query/expression.ts';
 import { pathNodesIn } from '../../query/path-nodes.ts';
-import { checkedQuery } from '../../query/select.ts';
+import { checkedQuery, pathsIn } from '../../query/select.ts';
 import { formsCluster } from './forms-cluster.ts';
 import type { SiteHosts } from './graph.ts';
 
@@ -56,6 +56,13 @@ export function hostsMatchingFacts(use: UseDocument, query: string, from: SiteHo
     return fail('not_known', `selects hosts by ${query}, but ${who} not reported the required facts${among}`);
   }
   return { hosts: declared.filter((_, index) => verdicts[index] === true), findings: [] };
+}
+
+/** Returns the facts by which a use selects its hosts. An invalid query has none, and is reported with the graph. */
+export function selectingPaths({ select }: UseDocument): readonly string[] {
+  if (select.by !== 'facts') return [];
+  const expression = tryParseQuery(select.query);
+  return expression instanceof ControllerError ? [] : pathsIn(expression);
 }
 
 function tryParseQuery(query: string): Expression | ControllerError {

@@ -1,5 +1,6 @@
 import type { Fault, HostName, RoleDocument, RunId, SiteDocument, Tag, UseName } from '@rolecall/protocol';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
+import { flatMapAsync } from '../../async-arrays.ts';
 import { type AppliedState, appliedStates, sitesOnHosts } from '../../store/applied-state.ts';
 import { createdOf } from '../../store/runs.ts';
 import { confinedTo } from '../confined.ts';
@@ -21,8 +22,10 @@ type Options = Pick<PrepareRequest, 'isAway'>;
 
 const hostOf = ({ instance }: AppliedState): HostName => partsOfInstance(instance).host;
 
-export const allApplied = ({ services: { database } }: PlanDeps): readonly AppliedState[] =>
-  sitesOnHosts(database).flatMap((site) => (isOfDrill(site) ? [] : appliedStates(database, site)));
+export const allApplied = async ({ services: { database } }: PlanDeps): Promise<readonly AppliedState[]> =>
+  flatMapAsync(await sitesOnHosts(database), async (site) =>
+    isOfDrill(site) ? [] : await appliedStates(database, site),
+  );
 
 /** Evaluates each role on these hosts with the version of its site that was applied there. */
 export async function evaluateInstancesOn(
@@ -31,7 +34,7 @@ export async function evaluateInstancesOn(
   options: Options,
 ): Promise<OnHosts> {
   const selected = new Set(hosts);
-  const all = allApplied(deps);
+  const all = await allApplied(deps);
   const applied = all.filter((state) => selected.has(hostOf(state)));
   const carried: Carried[] = [];
   const unknown = new Map<HostName, Fault>();
@@ -64,7 +67,7 @@ export const hasSafeguards = (site: SiteDocument, use: UseName, role: RoleDocume
     (level) => (level?.rollout?.windows ?? level?.rollout?.freezes) !== undefined,
   );
 
-function prepareVersion(
+async function prepareVersion(
   deps: PlanDeps,
   run: RunId | null,
   {
@@ -73,7 +76,7 @@ function prepareVersion(
   }: { readonly states: readonly AppliedState[]; readonly having: ReadonlySet<HostName> },
   options: Options,
 ) {
-  const version = run === null ? undefined : createdOf(deps.services.database, run);
+  const version = run === null ? undefined : await createdOf(deps.services.database, run);
   if (version === undefined) return undefined;
   const tags = [...new Set(states.map(({ instance }) => partsOfInstance(instance).use as string as Tag))];
   const request = { bundle: version.bundle, limit: null, only: new Set(states.map(hostOf)), tags, outdated: true };

@@ -13,10 +13,12 @@ import {
   type UseName,
 } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { flatMapAsync } from '../../async-arrays.ts';
 import { resourcesIn } from '../../content/blobs/resources-in.ts';
 import { storeCatalog } from '../catalog.ts';
 import type { PlanDeps } from '../deps.ts';
 import { emptyGraph } from '../graph/graph.ts';
+import { mapWithConcurrency } from '../map-with-concurrency.ts';
 import type { Carried, Prepared, PreparedInstance } from '../prepared.ts';
 import { allApplied, evaluateInstancesOn } from './host-instances.ts';
 import { patchHoldsOf } from './patch-holds.ts';
@@ -42,8 +44,8 @@ export interface PatchRequest {
  */
 export async function preparePatch(deps: PlanDeps, { wish, limit, isAway }: PatchRequest): Promise<Prepared> {
   const { services } = deps;
-  const hosts = services.selectHosts(limit ?? '*');
-  const bundle = allApplied(deps).find((state) => state.bundle !== null)?.bundle;
+  const hosts = await services.selectHosts(limit ?? '*');
+  const bundle = (await allApplied(deps)).find((state) => state.bundle !== null)?.bundle;
   if (bundle == null) {
     throw new ControllerError(
       'no_site',
@@ -57,12 +59,12 @@ export async function preparePatch(deps: PlanDeps, { wish, limit, isAway }: Patc
   const carried = Map.groupBy(found.carried, ({ one }) => one.host);
   const applied = Map.groupBy(found.applied, ({ instance }) => partsOfInstance(instance).host);
   const turns = turnsOf(found.carried.filter(isMember).map(membershipOf));
-  const instances = hosts.map((host) =>
+  const instances = await mapWithConcurrency(hosts, async (host) =>
     nodeOf(deps, wish, host, {
       carries: carried.get(host) ?? [],
       after: turns.get(host) ?? [],
       pinned: [
-        ...(applied.get(host) ?? []).flatMap(({ catalog }) => pinnedIn(services, catalog)),
+        ...(await flatMapAsync(applied.get(host) ?? [], async ({ catalog }) => pinnedIn(services, catalog))),
         ...(carried.get(host) ?? []).flatMap(patchHoldsOf).flatMap(({ packages }) => packages),
       ],
       unknown: found.unknown.get(host),
@@ -94,12 +96,12 @@ const membershipOf = ({ of, one }: Carried) => ({
   position: one.position,
 });
 
-function nodeOf(
+async function nodeOf(
   { services }: PlanDeps,
   wish: PatchOptions,
   host: HostName,
   { carries, after, pinned, unknown }: HostState,
-): PreparedInstance {
+): Promise<PreparedInstance> {
   const instance = instanceId(USE, host);
   const common = {
     instance,
@@ -123,7 +125,7 @@ function nodeOf(
   const revision = services.hub.revisionOf(host);
   if (revision !== undefined && revision < REVISION_OF_UPDATES)
     return { ...common, catalog: null, secrets: [], outcome: 'failed', why: agentTooOld(host) };
-  const stored = storeCatalog(services, { host, instance }, patchResources(wish, pinned));
+  const stored = await storeCatalog(services, { host, instance }, patchResources(wish, pinned));
   return { ...common, ...stored, outcome: null, why: null };
 }
 
@@ -149,7 +151,7 @@ function patchResources({ only, reboot, ticket }: PatchOptions, except: readonly
 }
 
 /** Returns the packages that an applied catalog pins to a version. The next apply would downgrade them again. */
-const pinnedIn = ({ blobs }: PlanDeps['services'], catalog: Sha256): readonly string[] =>
-  resourcesIn(blobs, catalog).flatMap(({ kind, params }) =>
+const pinnedIn = async ({ blobs }: PlanDeps['services'], catalog: Sha256): Promise<readonly string[]> =>
+  (await resourcesIn(blobs, catalog)).flatMap(({ kind, params }) =>
     kind === 'package' && typeof params.version === 'string' ? [String(params.name).split(':', 1).join()] : [],
   );

@@ -12,7 +12,7 @@ const catalog = (kind: string) =>
     }),
   );
 
-test('counts only a repository on the same host', () => {
+test('counts only a repository on the same host', async () => {
   const stored: Readonly<Record<string, Buffer>> = { one: catalog('aptRepository'), two: catalog('file') };
   const blobs = { get: (hash: string) => stored[hash] };
   const instances = [
@@ -21,6 +21,6 @@ test('counts only a repository on the same host', () => {
     { host: 'c', catalog: null },
     { host: 'd', catalog: 'forgotten' },
   ];
-  const brings = (host: string) => addsRepository(blobs as never, instances as never, host as never);
-  expect(['a', 'b', 'c', 'd', 'e'].map(brings)).toEqual([true, false, false, false, false]);
+  const brings = async (host: string) => addsRepository(blobs as never, instances as never, host as never);
+  expect(await Promise.all(['a', 'b', 'c', 'd', 'e'].map(brings))).toEqual([true, false, false, false, false]);
 });

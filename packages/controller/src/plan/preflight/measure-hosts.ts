@@ -4,16 +4,16 @@ import { appliedOf } from '../../store/applied.ts';
 import { factsOf } from '../../store/facts.ts';
 import { findHost } from '../../store/hosts.ts';
 import { modeOf } from '../../store/site-modes.ts';
-import { mapInTimeSlices } from '../../time-slicing.ts';
+import { mapWithConcurrency } from '../map-with-concurrency.ts';
 import { measureCertificates } from './measure-certificates.ts';
 import { measureSecrets } from './measure-secrets.ts';
 
 /** Collects the measurements that are available without querying any host. */
 export async function measureStored(services: Services, site: SiteDocument): Promise<Measured> {
   const { database } = services;
-  const hosts = await mapInTimeSlices(
+  const hosts = await mapWithConcurrency(
     Object.keys(site.hosts) as HostName[],
-    (host) => [host, storedHost(services, host)] as const,
+    async (host) => [host, await storedHost(services, host)] as const,
   );
   return {
     schema: 'rolecall/measured/1',
@@ -22,11 +22,11 @@ export async function measureStored(services: Services, site: SiteDocument): Pro
     reached: [],
     secrets: measureSecrets(services.secrets, site),
     certificates: measureCertificates(services.secrets, site.wants?.certificates ?? {}),
-    applied: { mode: modeOf(database, site.name), instances: [...appliedOf(database, site.name).keys()] },
+    applied: { mode: await modeOf(database, site.name), instances: [...(await appliedOf(database, site.name)).keys()] },
   };
 }
 
-function storedHost({ database, hub }: Services, name: HostName): MeasuredHost {
+async function storedHost({ database, hub }: Services, name: HostName): Promise<MeasuredHost> {
   const host = findHost(database, name);
   const enrolled = host !== undefined && !host.revoked;
   return {
@@ -34,6 +34,6 @@ function storedHost({ database, hub }: Services, name: HostName): MeasuredHost {
     linked: enrolled && hub.isLinked(name),
     address: host?.address ?? null,
     labels: { ...host?.labels },
-    facts: enrolled ? (factsOf(database, name)?.facts ?? null) : null,
+    facts: enrolled ? ((await factsOf(database, name))?.facts ?? null) : null,
   };
 }

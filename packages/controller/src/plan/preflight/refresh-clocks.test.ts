@@ -1,8 +1,9 @@
 import type { Facts, HostId, HostName, MeasuredHost, Sha256 } from '@rolecall/protocol';
 import type { Services } from '../../contract/services.ts';
-import { Database } from '../../store/database.ts';
+import { commit } from '../../store/commit.ts';
 import { putFacts } from '../../store/facts.ts';
 import { enrolHost } from '../../store/hosts.ts';
+import { openSqlite } from '../../store/sqlite/engine.ts';
 import { withRefreshedClocks } from './refresh-clocks.ts';
 
 const unknownFact = { unknown: 'not asked' };
@@ -14,15 +15,15 @@ const factsWith = (synchronised: boolean) => {
 };
 
 test('refreshes the facts of unsynchronised hosts only, and uses the new facts', async () => {
-  const database = new Database(':memory:');
+  const database = await openSqlite(':memory:');
   const name = 'off' as HostName;
-  enrolHost(name, {}, { id: 'id' as HostId, serial: 's', notAfter: 0, sealingKey: '' }).applyTo(database);
-  putFacts(name, 'a' as Sha256, factsWith(false)).applyTo(database);
+  await commit(database, enrolHost(name, {}, { id: 'id' as HostId, serial: 's', notAfter: 0, sealingKey: '' }));
+  await commit(database, putFacts(name, 'a' as Sha256, factsWith(false)));
   const asked: string[] = [];
   const send = (host: HostName) => {
     asked.push(host);
     // The new facts need a later timestamp than the stored ones.
-    setTimeout(() => putFacts(host, 'b' as Sha256, factsWith(true)).applyTo(database), 5);
+    setTimeout(() => void commit(database, putFacts(host, 'b' as Sha256, factsWith(true))), 5);
     return true;
   };
   const known = (synchronised: boolean, linked = true) =>
@@ -33,5 +34,5 @@ test('refreshes the facts of unsynchronised hosts only, and uses the new facts',
   expect(asked).toEqual(['off']);
   expect(again.off.facts?.time).toMatchObject({ synchronised: true });
   expect(again.away.facts?.time).toMatchObject({ synchronised: false });
-  database.close();
+  await database.close();
 });

@@ -23,11 +23,11 @@ export async function withRefreshedClocks(services: Services, hosts: Hosts): Pro
 }
 
 async function refreshFacts({ database, hub }: Services, host: HostName) {
-  const before = factsAt(database, host);
+  const before = await factsAt(database, host);
   if (!hub.send(host, { type: 'gather' })) return undefined;
   for (let waited = 0; waited < TIMEOUT_MS; waited += POLL_MS) {
     await sleep(POLL_MS);
-    if (factsAt(database, host) !== before) return factsOf(database, host)?.facts;
+    if ((await factsAt(database, host)) !== before) return (await factsOf(database, host))?.facts;
   }
   return undefined;
 }

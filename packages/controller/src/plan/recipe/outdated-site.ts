@@ -8,10 +8,12 @@ import type { Graph } from '../graph/graph.ts';
  * Stops an outdated site from re-adding hosts that a recipe removed from a cluster.
  * @throws ControllerError `site_behind`
  */
-export function refuseOutdatedSite(deps: PlanDeps, { name, uses }: SiteDocument, graph: Graph): void {
+export async function refuseOutdatedSite(deps: PlanDeps, { name, uses }: SiteDocument, graph: Graph): Promise<void> {
   for (const { use, source } of uses) {
     const hosts = graph.hosts.get(use) ?? [];
-    const departed = departedMembers(deps.services.database, name, use).find(({ host }) => hosts.includes(host));
+    const departed = (await departedMembers(deps.services.database, name, use)).find(({ host }) =>
+      hosts.includes(host),
+    );
     if (departed === undefined) continue;
     const { host, successor, run } = departed;
     const how = successor === null ? `was removed in run ${run}` : `was replaced by ${successor} in run ${run}`;

@@ -54,17 +54,17 @@ export async function prepareRecipe(deps: PlanDeps, request: RecipeRequest): Pro
   const evaluator = deps.evaluatorOf(bundle);
   const { site: written, graph: declared } = await loadSite(deps, evaluator);
   roleWithRecipe(written, wish);
-  if (wish.recipe === 'upgrade' || wish.recipe === 'restore') refuseOutdatedSite(deps, written, declared);
+  if (wish.recipe === 'upgrade' || wish.recipe === 'restore') await refuseOutdatedSite(deps, written, declared);
   const named = declared.hosts.get(wish.use) ?? [];
-  const { listed, applied } = membersOf(deps, written, wish, named);
+  const { listed, applied } = await membersOf(deps, written, wish, named);
   // Validate only at the start. A resumed run must not be rejected halfway through.
-  if (request.recorded === undefined) validateRecipeRequest(services, written, wish, { listed, applied });
+  if (request.recorded === undefined) await validateRecipeRequest(services, written, wish, { listed, applied });
   const concerned = affectedHostsOf(listed, applied, wish);
   const site = withMembers(written, wish.use, concerned.everybody);
   const graph = buildGraph({
     site,
     labelsOf: (host) => labelsFor(services, site, host),
-    documentFor: factsAccessorFor(services, site),
+    documentFor: await factsAccessorFor(services, site),
   });
   await makeSecrets(deps, site);
   const uses = await usesFor(deps, { ...request, wish }, site, graph);
@@ -91,7 +91,7 @@ export async function prepareRecipe(deps: PlanDeps, request: RecipeRequest): Pro
     decisions,
     instances: scopeLocks(own, instances),
     notes: [
-      ...backupNotes(services.database, wish),
+      ...(await backupNotes(services.database, wish)),
       ...roleWarnings(decisions.filter(({ use }) => use === wish.use)),
       ...roleNotes(wish, document),
       ...notes,
@@ -104,16 +104,16 @@ export async function prepareRecipe(deps: PlanDeps, request: RecipeRequest): Pro
  * Returns the hosts that the site lists for a use and the hosts on which it is applied. Both exclude hosts that a
  * recipe removed, and revoked hosts that are no longer named anywhere.
  */
-function membersOf(
+async function membersOf(
   { services: { database } }: PlanDeps,
   { name }: SiteDocument,
   { use, host: subject }: RecipeWish,
   named: readonly HostName[],
 ) {
-  const left = new Set(departedMembers(database, name, use).map(({ host }) => host));
+  const left = new Set((await departedMembers(database, name, use)).map(({ host }) => host));
   const isLost = (host: HostName): boolean =>
     host !== subject && !named.includes(host) && findHost(database, host)?.revoked === true;
-  const applied = [...appliedOf(database, name).keys()].map(partsOfInstance);
+  const applied = [...(await appliedOf(database, name)).keys()].map(partsOfInstance);
   const hosts = applied.filter((parts) => parts.use === use).map(({ host }) => host);
   return {
     listed: named.filter((host) => !left.has(host)),

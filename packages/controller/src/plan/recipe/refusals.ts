@@ -48,12 +48,12 @@ export function roleWithRecipe(site: SiteDocument, wish: RecipeWish): RoleDocume
  * Validates a recipe request as far as possible without querying hosts.
  * @throws ControllerError if the request is invalid
  */
-export function validateRecipeRequest(
+export async function validateRecipeRequest(
   services: Services,
   site: SiteDocument,
   wish: RecipeWish,
   { listed, applied }: { readonly listed: readonly HostName[]; readonly applied: readonly HostName[] },
-): void {
+): Promise<void> {
   const { recipe, use, host, to } = wish;
   if ((host !== null) !== SINGLE_MEMBER_RECIPES.includes(recipe)) {
     if (host === null) refuse('no_instance', `${recipe} applies to a single member: specify it as ${use}@HOST`);
@@ -64,21 +64,21 @@ export function validateRecipeRequest(
     refuse('no_successor', `${recipe} does not take a destination host (got ${to})`);
   }
   if (recipe === 'drill') {
-    refuseDrill(services, site, wish, [...listed, ...applied]);
+    await refuseDrill(services, site, wish, [...listed, ...applied]);
     return;
   }
   if (wish.on !== undefined) refuse('no_drill', `${recipe} cannot run on separate hosts; only a drill can`);
-  refuseUnfinished(services, site, wish);
+  await refuseUnfinished(services, site, wish);
   if (host === null) return;
-  refuseNonMember(services, site, wish, { listed, applied });
+  await refuseNonMember(services, site, wish, { listed, applied });
   if (to !== null) refuseSuccessor(services, wish, { listed, applied });
 }
 
 /** A failed recipe must be resumed before another recipe may change the same cluster. */
-function refuseUnfinished({ database }: Services, site: SiteDocument, wish: RecipeWish): void {
+async function refuseUnfinished({ database }: Services, site: SiteDocument, wish: RecipeWish): Promise<void> {
   const holder = recipeHolder(wish);
   const own = `cluster:${wish.use}:`;
-  const other = heldLocks(database).find(
+  const other = (await heldLocks(database)).find(
     (lock) =>
       lock.site === site.name &&
       lock.kept &&
@@ -100,14 +100,14 @@ interface Members {
   readonly applied: readonly HostName[];
 }
 
-function refuseNonMember(
+async function refuseNonMember(
   { database }: Services,
   { name }: SiteDocument,
   { use, host, former }: RecipeWish,
   { listed, applied }: Members,
-): void {
+): Promise<void> {
   if (host === null || former === 'passed') return;
-  const left = departedMembers(database, name, use).find((member) => member.host === host);
+  const left = (await departedMembers(database, name, use)).find((member) => member.host === host);
   if (left !== undefined) refuse('left_before', `${host} already left ${use} in run ${left.run}`);
   if (!listed.includes(host) && !applied.includes(host)) {
     const known = [...new Set([...listed, ...applied])].sort().join(', ');

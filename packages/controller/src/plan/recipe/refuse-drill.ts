@@ -10,12 +10,12 @@ import { refuseAbsent } from './refuse-absent.ts';
  * Validates a drill's hosts without querying them. `members` are the members of the real cluster.
  * @throws ControllerError if the hosts are unsuitable
  */
-export function refuseDrill(
+export async function refuseDrill(
   services: Services,
   site: SiteDocument,
   wish: RecipeWish,
   members: readonly HostName[],
-): void {
+): Promise<void> {
   const on = wish.on ?? [];
   if (isCleanupOnly(wish)) return;
   if (on.length === 0) {
@@ -24,7 +24,7 @@ export function refuseDrill(
   refuseSize(site, wish, new Set(on).size);
   for (const host of on) {
     refuseAbsent(services, host, 'is needed for the drill');
-    refuseHostInUse(services, site, wish, { host, members });
+    await refuseHostInUse(services, site, wish, { host, members });
   }
 }
 
@@ -37,19 +37,19 @@ function refuseSize(site: SiteDocument, { use }: RecipeWish, count: number): voi
 }
 
 /** A drill removes everything that it installs, so the host must not already run the same role. */
-function refuseHostInUse(
+async function refuseHostInUse(
   { database }: Services,
   site: SiteDocument,
   { use }: RecipeWish,
   { host, members }: { readonly host: HostName; readonly members: readonly HostName[] },
-): void {
+): Promise<void> {
   const instance = instanceId(use, host);
   const role = site.uses.find((document) => document.use === use)?.role ?? use;
   const own = siteOfRecipe(site.name, { recipe: 'drill', use });
   const runsRole =
     members.includes(host) ||
     rolesOfHosts(database).get(host)?.includes(role) === true ||
-    sitesWith(database, instance).some((other) => other !== own);
+    (await sitesWith(database, instance)).some((other) => other !== own);
   if (!runsRole) return;
   throw new ControllerError('carries_it', `cannot use ${host} for the drill: it already runs ${role}`, {
     hint: 'choose a spare host; list hosts with: controller hosts',

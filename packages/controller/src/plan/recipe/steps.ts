@@ -81,9 +81,9 @@ async function nodesOf(recipe: RecipeContext, step: StepDocument, place: Place):
     case 'apply':
       return Promise.all(step.hosts.map((host) => applyNode(recipe, step, host, place)));
     case 'remove':
-      return [removeNode(recipe, step, place)];
+      return [await removeNode(recipe, step, place)];
     default:
-      return [jobNode(recipe, step, place)];
+      return [await jobNode(recipe, step, place)];
   }
 }
 
@@ -146,7 +146,11 @@ async function applyNode(
 const stagesFirst = ({ wish, document }: RecipeContext): boolean =>
   wish.recipe === 'upgrade' && document.steps.filter(({ does }) => does === 'apply').length === 1;
 
-function removeNode(recipe: RecipeContext, document: StepDocumentOf<'remove'>, place: Place): PreparedInstance {
+async function removeNode(
+  recipe: RecipeContext,
+  document: StepDocumentOf<'remove'>,
+  place: Place,
+): Promise<PreparedInstance> {
   const { services, use, wish } = recipe;
   const { host } = document;
   const member = instanceId(use.use, host);
@@ -160,7 +164,7 @@ function removeNode(recipe: RecipeContext, document: StepDocumentOf<'remove'>, p
     host,
     after: place.after,
     position: globalPosition(place, 0),
-    ...storeCatalog(services, { host, instance, formerly }, []),
+    ...(await storeCatalog(services, { host, instance, formerly }, [])),
     parts: [],
     context: null,
     gone: true,
@@ -184,11 +188,11 @@ const NODE_DEFAULTS = {
   becomes: null,
 } as const;
 
-function jobNode(
+async function jobNode(
   recipe: RecipeContext,
   document: Exclude<StepDocument, { does: 'apply' | 'remove' }>,
   place: Place,
-): PreparedInstance {
+): Promise<PreparedInstance> {
   const { services, use, wish } = recipe;
   const [first] = document.on;
   const run = document.does === 'run' ? document.run : [];
@@ -209,7 +213,7 @@ function jobNode(
     instance: jobId(use.use, document.name),
     host: first as HostName,
     after: place.after,
-    ...storeJob(services, use.use, { job: document.name, run }, first as HostName),
+    ...(await storeJob(services, use.use, { job: document.name, run }, first as HostName)),
     parts: [],
     context: use.context,
     gone: false,

@@ -4,6 +4,7 @@ import type { QuestionSource } from '../../contract/unapproved.ts';
 import { type AppliedMember, appliedMembers } from '../../store/applied.ts';
 import { ApplyHistory, type PastApply } from '../apply-history.ts';
 import { appliedUse, type UseVersion } from '../availability/applied-use.ts';
+import { cached } from '../cached.ts';
 import type { PlanDeps } from '../deps.ts';
 import { presentName } from '../moved-names.ts';
 
@@ -12,12 +13,6 @@ type Command = Extract<Ask, { readonly ask: 'command' }>;
 /** Identifies a program by its arguments and its permissions. */
 const keyOf = ({ argv, group, reads }: Command): string => JSON.stringify([argv, group, reads]);
 
-function cached<Key, Value>(cache: Map<Key, Value>, key: Key, compute: () => Value): Value {
-  const value = cache.get(key) ?? compute();
-  cache.set(key, value);
-  return value;
-}
-
 /**
  * Tracks which programs the applied version of a role runs on its hosts. Results are cached, so create a new instance
  * for each plan.
@@ -25,6 +20,7 @@ function cached<Key, Value>(cache: Map<Key, Value>, key: Key, compute: () => Val
 export class AppliedQuestions {
   readonly #deps: PlanDeps;
   readonly #history: ApplyHistory;
+  readonly #isApplied = new Map<string, Promise<boolean>>();
   readonly #members = new Map<Sha256, Promise<ReadonlyMap<InstanceId, AppliedMember>>>();
   readonly #versions = new Map<string, Promise<UseVersion | undefined>>();
 
@@ -37,7 +33,7 @@ export class AppliedQuestions {
   async has(source: QuestionSource, host: HostName, ask: Command): Promise<boolean> {
     const members = await this.#membersOf(source.bundle);
     const member = members.get(instanceId(source.use, host));
-    const applied = member && this.#sourceOf(member);
+    const applied = member && (await this.#sourceOf(member));
     if (member === undefined || applied === undefined) return false;
     if (applied.created.bundle === source.bundle) return true;
     const { use } = partsOfInstance(member.instance);
@@ -53,13 +49,16 @@ export class AppliedQuestions {
   async isJoining(source: QuestionSource, host: HostName): Promise<boolean> {
     const members = await this.#membersOf(source.bundle);
     if (members.has(instanceId(source.use, host))) return false;
-    return hostsOf(members, source).some((other) => {
-      const member = members.get(instanceId(source.use, other));
-      return member !== undefined && this.#sourceOf(member)?.created.bundle === source.bundle;
+    return cached(this.#isApplied, `${source.bundle} ${source.use}`, async () => {
+      for (const other of hostsOf(members, source)) {
+        const member = members.get(instanceId(source.use, other));
+        if (member !== undefined && (await this.#sourceOf(member))?.created.bundle === source.bundle) return true;
+      }
+      return false;
     });
   }
 
-  #sourceOf({ run, instance }: AppliedMember): PastApply | undefined {
+  async #sourceOf({ run, instance }: AppliedMember): Promise<PastApply | undefined> {
     return this.#history.sourceOf(run, instance);
   }
 
@@ -67,7 +66,7 @@ export class AppliedQuestions {
   #membersOf(bundle: Sha256): Promise<ReadonlyMap<InstanceId, AppliedMember>> {
     return cached(this.#members, bundle, async () => {
       const site = await this.#deps.evaluatorOf(bundle).ask({ call: 'site' });
-      const members = appliedMembers(this.#deps.services.database, site.name);
+      const members = await appliedMembers(this.#deps.services.database, site.name);
       return new Map(members.map((member) => [presentName(site, member.instance), member]));
     });
   }

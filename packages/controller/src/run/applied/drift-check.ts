@@ -24,13 +24,13 @@ export interface DriftCheck {
 }
 
 /** Creates a run that checks a site's hosts within the caller's scope. @throws ControllerError `no_site`, `not_allowed` */
-export function createDriftCheck(
+export async function createDriftCheck(
   services: Services,
   site: string,
   { operator, reach }: Pick<Caller, 'operator' | 'reach'>,
-): DriftCheck {
+): Promise<DriftCheck> {
   const { database } = services;
-  const all = checkedSites(database).includes(site) ? targetsOf(database, site) : [];
+  const all = (await checkedSites(database)).includes(site) ? await targetsOf(database, site) : [];
   if (all.length === 0) throw new ControllerError('no_site', `The site ${site} is not applied on any host`);
   const targets = all.filter(({ host }) => reach?.has(host) ?? true);
   if (targets.length === 0)
@@ -41,7 +41,7 @@ export function createDriftCheck(
     ...{ term: 0, limit: null, plan: null, resumes: null, strict: false, simulate: false },
     ...(reach && { within: [...reach.where] }),
   };
-  commit(database, createRun(created));
+  await commit(database, createRun(created));
   return { run, work: (log) => check(services, log, targets) };
 }
 
@@ -51,7 +51,7 @@ async function check(services: Services, log: RunLog, targets: readonly Target[]
   const results = (await mapWithConcurrency(targets, (target) => checkTarget(services, target, started))).flat();
   const findings = results.filter(({ outcome }) => outcome !== 'ok');
   const note = `Drift check: ${results.length - findings.length} of ${targets.length} instances have not drifted`;
-  log.appendAll([
+  await log.appendAll([
     ...(findings.length === 0 ? [] : [{ event: 'graph' as const, instances: findings.map(nodeOf) }, ...findings]),
     { event: 'noted', about: log.state.created?.site ?? '', note },
     { event: 'finished', outcome: planOutcome(findings), fault: null },
@@ -61,12 +61,12 @@ async function check(services: Services, log: RunLog, targets: readonly Target[]
 /** Skips an instance that a run changes during the check, because that run's writes would look like drift. */
 async function checkTarget(services: Services, { site, instance }: Target, started: number): Promise<Comparison[]> {
   const { database } = services;
-  const target = targetOf(database, site, instance);
+  const target = await targetOf(database, site, instance);
   const isGone = target.applied === undefined && target.writes.length === 0;
-  if (isGone || changingRun(database, target) !== undefined) return [];
+  if (isGone || (await changingRun(database, target)) !== undefined) return [];
   const comparison = await compare(services, target);
   await commitBatched(database, recordDrift(target, findingOf(comparison, started)));
-  return isCurrent(database, target, instance) ? [comparison] : [];
+  return (await isCurrent(database, target, instance)) ? [comparison] : [];
 }
 
 const nodeOf = ({ instance }: Comparison, position: number): RunEventOf<'graph'>['instances'][number] => ({
@@ -75,18 +75,18 @@ const nodeOf = ({ instance }: Comparison, position: number): RunEventOf<'graph'>
 });
 
 /** An ordinary plan of the catalog that an instance already has counts as a check of that instance. */
-export function driftFromPlan(
+export async function driftFromPlan(
   stores: { readonly database: Database; readonly blobs: Services['blobs'] },
   { created, instances }: RunState,
   planned: Comparison,
   started: number,
-): readonly StoreWrite[] {
+): Promise<readonly StoreWrite[]> {
   const { instance, outcome } = planned;
   const catalog = instances.get(instance)?.catalog;
   if (created?.intent.is !== 'converge' || catalog == null || (outcome !== 'ok' && outcome !== 'changed')) return [];
-  const target = targetOf(stores.database, created.site, instance);
+  const target = await targetOf(stores.database, created.site, instance);
   if (target.applied?.catalog !== catalog || target.applied.at > started || target.writes.length > 0) return [];
   if (instances.get(instance)?.applied !== catalog) return [];
-  const changes = [...driftIn(stores, target, catalog, planned.changes)];
+  const changes = [...(await driftIn(stores, target, catalog, planned.changes))];
   return [recordDrift(target, findingOf({ ...planned, changes }, started))];
 }

@@ -21,7 +21,7 @@ async function site(version: number, hasPassword = false): Promise<Partial<Input
   const key = `${version} ${hasPassword}`;
   const content = contents.get(key) ?? bundleCall(path, 'queryingSite', { version, hasPassword });
   contents.set(key, content);
-  return { bundle: bed.controller.services.blobs.put(await content), allowDowntime: true };
+  return { bundle: await bed.controller.services.blobs.put(await content), allowDowntime: true };
 }
 
 function operatorWith(...grants: readonly Grant[]): Actor {
@@ -80,7 +80,7 @@ describe('an operator who needs approval on some hosts', () => {
     await versions.apply(await site(1));
     bed.controller.hub.unlink('b' as never);
     expect((await versions.apply({ ...(await site(2)), limit: 'a' }, developer())).fault).toBeNull();
-    bed.controller.hub.link('b' as never);
+    await bed.controller.hub.link('b' as never);
     const queried = watchQueries('"version-2"');
     await versions.plan({ intent: PATCH });
     expect(queried()).toEqual(['a']);
@@ -130,7 +130,7 @@ test('a limited operator resumes a run without repeating its --limit', async () 
   bed.agent('a').behaviour.interrupt = () => ({ after: 0, outcome: 'failed' });
   const { run } = await versions.apply({ ...(await site(2)), limit: 'a' }, staging());
   const plan = await versions.plan({ ...(await site(2)), resumes: run }, staging());
-  expect(createdOf(bed.controller.database, plan)).toMatchObject({ limit: 'a', resumes: run });
+  expect(await createdOf(bed.controller.database, plan)).toMatchObject({ limit: 'a', resumes: run });
 });
 
 test('a drift check does not count the guards of a failed run as applied', async () => {

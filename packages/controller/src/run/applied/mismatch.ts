@@ -1,4 +1,5 @@
 import type { Fault, RunEventOf } from '@rolecall/protocol';
+import { flatMapAsync } from '../../async-arrays.ts';
 import { appliedState } from '../../store/applied-state.ts';
 import type { Database } from '../../store/database.ts';
 import { MISMATCH } from '../drift/targets.ts';
@@ -9,13 +10,13 @@ import type { RunState } from '../state/state.ts';
  * Removal and rollback rely on the agent's record of what it wrote. Returns an error if that record is known to be
  * stale, because the agent would report success for anything it has forgotten.
  */
-export function mismatchFault(
+export async function mismatchFault(
   database: Database,
   { created }: Pick<RunState, 'created'>,
   { instance, host, gone, job }: InstanceState,
-): Fault | undefined {
+): Promise<Fault | undefined> {
   if (created === null || job !== null || !(gone || created.intent.is === 'undo')) return undefined;
-  if (appliedState(database, created.site, instance)?.mismatch !== 1) return undefined;
+  if ((await appliedState(database, created.site, instance))?.mismatch !== 1) return undefined;
   const [consequence, hint] = gone
     ? [`Files and services of ${instance} may remain`, `check ${host} and remove them manually`]
     : [`The rollback of ${instance} may be unreliable`, `apply the desired version with --limit ${host}`];
@@ -23,8 +24,8 @@ export function mismatchFault(
 }
 
 /** Returns a note for each affected instance in a plan. */
-export const mismatchNotes = (database: Database, plan: RunState): readonly RunEventOf<'noted'>[] =>
-  plan.instances.values().flatMap((node) => {
-    const fault = mismatchFault(database, plan, node);
+export const mismatchNotes = async (database: Database, plan: RunState): Promise<readonly RunEventOf<'noted'>[]> =>
+  flatMapAsync(plan.instances.values(), async (node) => {
+    const fault = await mismatchFault(database, plan, node);
     return fault === undefined ? [] : [{ event: 'noted' as const, about: node.instance, note: fault.message }];
   });

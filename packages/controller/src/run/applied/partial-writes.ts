@@ -1,8 +1,10 @@
 import type { Report } from '@rolecall/protocol';
 import { nodeOf, partsOfAssignment, resourceId } from '@rolecall/protocol/id-parts';
+import { findAsync } from '../../async-arrays.ts';
 import { appliedState } from '../../store/applied-state.ts';
 import type { StoreWrite } from '../../store/commit.ts';
-import type { Database } from '../../store/database.ts';
+import { decideFor, decideWrites } from '../../store/commit.ts';
+import type { PartialWrite } from '../../store/partial-writes.ts';
 import { beginWrites, endWrites, recordWrite, writtenBefore } from '../../store/partial-writes.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import type { RunState } from '../state/state.ts';
@@ -10,34 +12,46 @@ import type { RunState } from '../state/state.ts';
 const WRITTEN: ReadonlySet<string> = new Set(['changed', 'removed']);
 const UNTOUCHED: ReadonlySet<string> = new Set(['ok', 'skipped', 'cancelled', 'unreachable']);
 
-/** Returns the owner to record writes under. A renamed instance keeps its old name until the run succeeds. */
-function writerOf(database: Database, { created }: RunState, node: InstanceState | undefined) {
-  if (created === null || created.intent.is === 'patch' || node === undefined || node.job !== null) return undefined;
-  const { site, run } = created;
-  const former = node.applied === null ? node.formerly.find((name) => appliedState(database, site, name)) : undefined;
-  return { site, run, instance: former ?? node.instance, catalog: node.becomes };
+type Writer = Omit<PartialWrite, 'resource' | 'done'>;
+
+/** Returns a write under the instance's name. A renamed instance keeps its old name until the run succeeds. */
+function writeAs(
+  { created }: RunState,
+  node: InstanceState | undefined,
+  write: (writer: Writer) => StoreWrite,
+): readonly StoreWrite[] {
+  if (created === null || created.intent.is === 'patch' || node === undefined || node.job !== null) return [];
+  const writer = { site: created.site, run: created.run, instance: node.instance, catalog: node.becomes };
+  if (node.applied !== null || node.formerly.length === 0) return [write(writer)];
+  const underFormerName = decideWrites(async (reader) => {
+    const former = await findAsync(node.formerly, (name) => appliedState(reader, writer.site, name));
+    return [write({ ...writer, instance: former ?? node.instance })];
+  });
+  return [underFormerName];
 }
 
 /** Records that an instance's catalog is handed to its host. */
-export function writesBegun(database: Database, run: RunState, node: InstanceState): readonly StoreWrite[] {
-  const writer = writerOf(database, run, node);
-  return writer === undefined ? [] : [beginWrites(writer)];
-}
+export const writesBegun = (run: RunState, node: InstanceState): readonly StoreWrite[] =>
+  writeAs(run, node, beginWrites);
 
 /** Records the write in a report, so that drift checks know the state of the host if the run fails. */
-export function writesReported(database: Database, run: RunState, report: Report): readonly StoreWrite[] {
+export function writesReported(run: RunState, report: Report): readonly StoreWrite[] {
   if (report.report !== 'resource' && report.report !== 'finished') return [];
   const { instance, stage } = partsOfAssignment(report.assignment);
   const node = run.instances.get(nodeOf(instance));
   // The run has given up on this host, so later reports may be lost. Its writes stay unconfirmed.
-  const writer = stage === 'converge' && node?.phase !== 'ended' ? writerOf(database, run, node) : undefined;
-  if (writer === undefined) return [];
-  if (report.report === 'finished') return [endWrites(writer)];
+  if (stage !== 'converge' || node?.phase === 'ended') return [];
+  if (report.report === 'finished') return writeAs(run, node, endWrites);
   const { change, outcome } = report;
   if (UNTOUCHED.has(outcome) || change.action === 'keep') return [];
   const resource = resourceId(change.kind, change.key);
+  const done = WRITTEN.has(outcome) ? 1 : 0;
   const intent = run.created?.intent;
-  const restored =
-    intent?.is === 'undo' ? writtenBefore(database, { ...writer, run: intent.run }, resource) : undefined;
-  return [recordWrite({ ...writer, ...restored, resource, done: WRITTEN.has(outcome) ? 1 : 0 })];
+  return writeAs(run, node, (writer) => {
+    if (intent?.is !== 'undo') return recordWrite({ ...writer, resource, done });
+    return decideFor(`instance ${writer.instance}`, async (reader) => {
+      const restored = await writtenBefore(reader, { ...writer, run: intent.run }, resource);
+      return [recordWrite({ ...writer, ...restored, resource, done })];
+    });
+  });
 }

@@ -1,5 +1,6 @@
 import { jest } from '@jest/globals';
 import type { HostName, RunId, Tag, UseName } from '@rolecall/protocol';
+import { filterAsync } from '../../async-arrays.ts';
 import { commit } from '../../store/commit.ts';
 import { rolesOfHosts } from '../../store/host-roles.ts';
 import { createdOf, createRun } from '../../store/runs.ts';
@@ -28,14 +29,18 @@ async function applyStaging(): Promise<void> {
 }
 
 /** Returns a function that lists the hosts that have since received a query or catalog from this version. */
-function watchCodeOf(version: number): () => readonly string[] {
+function watchCodeOf(version: number): () => Promise<readonly string[]> {
   const { hub, services } = bed.controller;
   const spies = [jest.spyOn(hub, 'question'), jest.spyOn(hub, 'plan'), jest.spyOn(hub, 'send')];
-  const textOf = (sent: object): string =>
-    'catalog' in sent ? Buffer.from(services.blobs.get(sent.catalog as never) ?? []).toString() : JSON.stringify(sent);
-  return () => {
+  const textOf = async (sent: object): Promise<string> =>
+    'catalog' in sent
+      ? Buffer.from((await services.blobs.get(sent.catalog as never)) ?? []).toString()
+      : JSON.stringify(sent);
+  return async () => {
     const calls = spies.flatMap((spy) => spy.mock.calls as (readonly [string, object])[]);
-    const matching = calls.filter(([, sent]) => textOf(sent).includes(`code-of-version-${version}`));
+    const matching = await filterAsync(calls, async ([, sent]) =>
+      (await textOf(sent)).includes(`code-of-version-${version}`),
+    );
     return [...new Set(matching.map(([host]) => host))].sort();
   };
 }
@@ -62,8 +67,8 @@ describe("a limited operator's version reaches no other host", () => {
     const { run } = await versions.apply(await versions.of(3, 'db'));
     const limited = watchCodeOf(2);
     expect(await versions.rollback(run)).toMatchObject({ outcome: 'changed' });
-    expect(limited()).toEqual(['a']);
-    expect(versions.recorded()).toMatchObject({ 'db@a': '2 by staging', 'db@b': '1 by ann' });
+    expect(await limited()).toEqual(['a']);
+    expect(await versions.recorded()).toMatchObject({ 'db@a': '2 by staging', 'db@b': '1 by ann' });
     expect([roles('a'), roles('c')]).toEqual([
       ['app', 'db'],
       ['app', 'cron', 'db'],
@@ -120,9 +125,9 @@ test('a recipe finds the applied version after more than 1,000 other runs, and a
   const first = await versions.of(1);
   await versions.apply(first);
   await versions.rollback((await versions.apply(await versions.of(2))).run);
-  const check = createdOf(database, await versions.check());
+  const check = await createdOf(database, await versions.check());
   if (check === undefined) throw new Error('The check has no first event');
   const others = Array.from({ length: 1_001 }, (_, index) => ({ ...check, run: `z-${index}` as RunId }));
-  commit(database, ...others.map((created) => createRun(created)));
+  await commit(database, ...others.map((created) => createRun(created)));
   expect(await bundleFor('app')).toBe(first.bundle);
 });

@@ -21,7 +21,7 @@ describe('a plan is refused if someone else has since', () => {
     const { fault } = await confirmAfter(await version(number), async () => versions.apply(await version(3), BOB));
     expect(fault).toMatchObject({ code: 'moved', message: expect.stringMatching(/^bob changed app@a in run /) });
     expect(bed.agent('a').read('file:/etc/app/one')).toContain('version 3');
-    expect(versions.recorded()['app@a']).toBe('3 by bob');
+    expect((await versions.recorded())['app@a']).toBe('3 by bob');
   });
 
   test('failed halfway through a newer version', async () => {
@@ -57,6 +57,6 @@ test('a resumed run keeps its hosts and uses, and is refused without its paramet
   bed.agent('b').behaviour.interrupt = undefined;
   await expect(versions.plan({ bundle: (await version(1)).bundle, resumes: run })).rejects.toThrow('version, extra');
   const resumed = await versions.apply(await version(2, { resumes: run }));
-  expect(createdOf(bed.controller.database, resumed.run)).toMatchObject({ limit: 'b', tags: ['app'] });
-  expect(versions.recorded()).toEqual({ 'app@b': '2 by ann' });
+  expect(await createdOf(bed.controller.database, resumed.run)).toMatchObject({ limit: 'b', tags: ['app'] });
+  expect(await versions.recorded()).toEqual({ 'app@b': '2 by ann' });
 });

@@ -29,7 +29,7 @@ function runnerFor(deps: AutomaticDeps, { version, uses, excluded }: Change) {
     const { run } = await deps.verbs['runs.start']({ ...request, bundle, plan, mode: plan ? 'apply' : 'plan' }, caller);
     await waitForRun(deps, run, caller);
     deps.signal.throwIfAborted();
-    return { ...stateOf(database, run), run };
+    return { ...(await stateOf(database, run)), run };
   };
 }
 
@@ -48,7 +48,7 @@ function refusePendingChanges(plan: RunState & { readonly run: RunId }, { baseli
 async function refuseDrift(deps: AutomaticDeps, { version, outdated }: Change): Promise<void> {
   const { database, hub } = deps.planning.services;
   const caller: Caller = { operator: OPERATOR, access: 'operate', signal: deps.signal };
-  await waitForRun(deps, deps.checkDrift(version.site, caller), caller);
+  await waitForRun(deps, await deps.checkDrift(version.site, caller), caller);
   const { drifted = [], unknown = [] } = (await siteDrift(database, version.site)) ?? {};
   const found = [...drifted, ...unknown].find(
     ({ use, host }) => hub.isLinked(host) && outdated.has(instanceId(use, host)),
@@ -93,9 +93,9 @@ export async function applyChange(deps: AutomaticDeps, change: Change): Promise<
   if (plan.finished?.outcome === 'failed') return failureOf(plan);
   refuseOtherWork(plan, change);
   const { database } = deps.planning.services;
-  if (eventsOf(database, plan.run).some(({ body }) => body.event === 'rollout' && body.gateAt !== null))
+  if ((await eventsOf(database, plan.run)).some(({ body }) => body.event === 'rollout' && body.gateAt !== null))
     throw blocked('the rollout has a manual gate. Apply the site');
-  const closed = whyPlanMustWait(database, plan.run);
+  const closed = await whyPlanMustWait(database, plan.run);
   if (closed !== undefined) throw blocked(closed);
   return failureOf(await run(change.bundle, plan.run));
 }

@@ -20,7 +20,7 @@ let reasons: string[];
 let skippedMs: number;
 
 const backends = () => site.read('a', '/etc/balancer')?.replace(/ 10\..*/, '');
-const runCount = () => listRuns(bed.controller.database, 1_000).length;
+const runCount = async () => (await listRuns(bed.controller.database, 1_000)).length;
 const isRevoked = (host: string) => findHost(bed.controller.database, host)?.revoked;
 const unlink = (...hosts: readonly string[]) => {
   for (const host of hosts) bed.controller.hub.unlink(host as HostName);
@@ -32,9 +32,9 @@ async function passAfter(ms: number): Promise<void> {
 }
 
 async function expectIdle(): Promise<void> {
-  const before = runCount();
+  const before = await runCount();
   await passAfter(HOUR);
-  expect(runCount()).toBe(before);
+  expect(await runCount()).toBe(before);
 }
 
 beforeEach(async () => {
@@ -44,9 +44,10 @@ beforeEach(async () => {
   const { services, runs } = bed.controller;
   const deps = { planning: runs.planning, verbs: runHandlers(services, runs), signal: new AbortController().signal };
   reasons = [];
-  const checkDrift = (name: string, caller: Caller) => runs.launch(createDriftCheck(services, name, caller));
+  const checkDrift = async (name: string, caller: Caller) =>
+    runs.launch(await createDriftCheck(services, name, caller));
   automation = new Automation({ ...deps, checkDrift }, (notice) => reasons.push('why' in notice ? notice.why : ''));
-  site.enroll('b');
+  await site.enroll('b');
   await site.apply(1);
 });
 
@@ -58,7 +59,7 @@ describe('a new host', () => {
   test('gets the applied version, and joins the back ends', async () => {
     await site.apply(2);
     await site.versions.plan(await site.of(3));
-    site.enroll('c');
+    await site.enroll('c');
     await automation.pass();
     expect([reasons, backends(), site.read('c', '/etc/web')]).toEqual([[], 'b c', '2']);
     await expectIdle();
@@ -70,14 +71,14 @@ describe('a new host', () => {
     ['its group has not opted in', { env: 'manual', tier: 'web' }, true],
     ['no use selects it', { env: 'production' }, true],
   ])('is left alone if %s', async (_, labels, automatic) => {
-    site.enroll('c', labels, automatic);
+    await site.enroll('c', labels, automatic);
     await expectIdle();
     expect(reasons).toEqual([]);
   });
 
   test('never becomes a member of a role with state', async () => {
-    site.enroll('c', { ...WEB, stores: 'yes' });
-    site.enroll('d');
+    await site.enroll('c', { ...WEB, stores: 'yes' });
+    await site.enroll('d');
     await automation.pass();
     await expectIdle();
     expect([backends(), bed.agent('c').executed]).toEqual(['b d', []]);
@@ -86,7 +87,7 @@ describe('a new host', () => {
 
   test('waits while the hosts that would be applied have changes of their own', async () => {
     bed.agent('b').alter('file:/etc/web');
-    site.enroll('c');
+    await site.enroll('c');
     await automation.pass();
     await passAfter(HOUR);
     expect([backends(), reasons]).toEqual(['b', [expect.stringContaining('web@b is not up to date')]]);
@@ -97,14 +98,14 @@ describe('a new host', () => {
 
   test('does not get the version of a canary', async () => {
     await site.apply(2, { limit: 'b' });
-    site.enroll('c');
+    await site.enroll('c');
     await automation.pass();
     expect([site.read('b', '/etc/web'), site.read('c', '/etc/web'), backends()]).toEqual(['2', '1', 'b c']);
   });
 
   test('waits if a version was applied to only some roles', async () => {
     await site.apply(2, { tags: ['web' as Tag] });
-    site.enroll('c');
+    await site.enroll('c');
     await expectIdle();
     expect(reasons).toEqual([expect.stringContaining('web@b has another version')]);
   });
@@ -118,19 +119,19 @@ describe('a new host', () => {
   test('does not get a version that was rolled back', async () => {
     await site.versions.rollback((await site.apply(2)).run);
     await site.apply(3, { limit: 'b' });
-    site.enroll('c');
+    await site.enroll('c');
     await expectIdle();
     expect([site.read('c', '/etc/web'), reasons]).toEqual([undefined, [expect.stringContaining('c was not added')]]);
   });
 
   test('cannot claim the name of a host that the site lists', async () => {
-    site.enroll('a');
+    await site.enroll('a');
     await expectIdle();
   });
 
   test('keeps a rollback from leaving it behind', async () => {
     const { run } = await site.apply(2);
-    site.enroll('c');
+    await site.enroll('c');
     await automation.pass();
     await expect(site.versions.rollback(run)).rejects.toThrow(`c joined after run ${run}`);
   });
@@ -138,8 +139,8 @@ describe('a new host', () => {
   test("joins next to the new hosts of another operator's version", async () => {
     for (const host of ['c', 'd'])
       await site.apply(1, { limit: `a,${host}` }, site.versions.limitedTo(`host = a or host = ${host}`));
-    site.enroll('c');
-    site.enroll('d');
+    await site.enroll('c');
+    await site.enroll('d');
     await automation.pass();
     // Each pass is one version's turn. The later ones only record the new members for the earlier hosts.
     for (let round = 0; round < 4; round++) {
@@ -151,15 +152,15 @@ describe('a new host', () => {
 
   test('does not get the version of an operator whose access does not cover it', async () => {
     await site.apply(2, { limit: 'b' }, site.versions.limitedTo('host = b'));
-    site.enroll('c');
+    await site.enroll('c');
     await automation.pass();
     expect([site.read('b', '/etc/web'), site.read('c', '/etc/web'), backends()]).toEqual(['2', '1', 'b c']);
   });
 
   test('that keeps failing is skipped, and the others join', async () => {
     bed.agent('c').behaviour.fault = () => ({ code: 'command_failed', message: 'no space left' });
-    site.enroll('c');
-    site.enroll('d');
+    await site.enroll('c');
+    await site.enroll('d');
     for (let round = 0; round < 4; round++) await passAfter(HOUR);
     expect([backends(), reasons]).toEqual(['b d', expect.arrayContaining([expect.stringContaining('c has failed 3')])]);
     await expectIdle();
@@ -167,10 +168,10 @@ describe('a new host', () => {
 
   test('reaches a load balancer that was offline, once it returns', async () => {
     unlink('a');
-    site.enroll('c');
+    await site.enroll('c');
     await automation.pass();
     await expectIdle();
-    bed.controller.hub.link('a' as HostName);
+    await bed.controller.hub.link('a' as HostName);
     await automation.pass();
     expect([reasons, backends()]).toEqual([[], 'b c']);
   });
@@ -178,7 +179,7 @@ describe('a new host', () => {
 
 describe('a host that is gone', () => {
   beforeEach(async () => {
-    for (const host of ['b', 'c', 'd']) site.enroll(host, WEB, true, HOUR);
+    for (const host of ['b', 'c', 'd']) await site.enroll(host, WEB, true, HOUR);
     await automation.pass();
   });
 
@@ -188,7 +189,7 @@ describe('a host that is gone', () => {
     expect([backends(), isRevoked('c')]).toEqual(['b c d', false]);
     await passAfter(HOUR);
     expect([reasons, backends(), isRevoked('c')]).toEqual([[], 'b d', true]);
-    expect(appliedOn(bed.controller.database, 'c')).toEqual([]);
+    expect(await appliedOn(bed.controller.database, 'c')).toEqual([]);
     await expectIdle();
   });
 
@@ -201,7 +202,7 @@ describe('a host that is gone', () => {
   });
 
   test('leaves them when it is revoked', async () => {
-    commit(bed.controller.database, revokeHost('c' as HostName));
+    await commit(bed.controller.database, revokeHost('c' as HostName));
     unlink('c');
     await automation.pass();
     expect([reasons, backends()]).toEqual([[], 'b d']);
@@ -214,7 +215,7 @@ describe('a host that is gone', () => {
     unlink('c');
     for (let round = 0; round < 2; round++) await passAfter(HOUR);
     expect(isRevoked('c')).toBe(false);
-    commit(bed.controller.database, revokeHost('c' as HostName));
+    await commit(bed.controller.database, revokeHost('c' as HostName));
     await passAfter(HOUR);
     expect([bed.agent('a').executed.length, reasons.at(-1)]).toEqual([before, expect.stringContaining('has drifted')]);
   });
@@ -222,13 +223,13 @@ describe('a host that is gone', () => {
   test('gets time to reconnect when an outage ends', async () => {
     unlink('b', 'c', 'd');
     await passAfter(2 * HOUR);
-    bed.controller.hub.link('b' as HostName);
+    await bed.controller.hub.link('b' as HostName);
     await passAfter(HOUR / 2);
     expect(['c', 'd'].map(isRevoked)).toEqual([false, false]);
   });
 
   test('does not expire while it has a role with state', async () => {
-    site.enroll('c', { ...WEB, stores: 'yes' }, true, HOUR);
+    await site.enroll('c', { ...WEB, stores: 'yes' }, true, HOUR);
     await site.apply(1);
     unlink('c');
     await expectIdle();

@@ -51,31 +51,34 @@ export class Automation {
     for (const memory of [this.#reported, this.#attempts, this.#retries])
       if (memory.size > MAX_REMEMBERED) memory.clear();
     const expiring = new Set(await this.#expiring());
-    const automatic = automaticHosts(database);
-    const isApplying = (site?: string) =>
-      openRuns(database).some((open) => open.mode === 'apply' && open.site === (site ?? open.site));
-    const sites = new Set([...sitesOnHosts(database), ...automaticVersions(database).map(({ site }) => site)]);
+    const automatic = await automaticHosts(database);
+    const isApplying = async (site?: string) =>
+      (await openRuns(database)).some((open) => open.mode === 'apply' && open.site === (site ?? open.site));
+    const sites = new Set([
+      ...(await sitesOnHosts(database)),
+      ...(await automaticVersions(database)).map(({ site }) => site),
+    ]);
     const stillUsed = new Set<string>();
     for (const site of automatic.size === 0 ? [] : [...sites].filter((name) => !isOfDrill(name))) {
       const isUpToDate =
-        !isApplying(site) &&
-        (await this.#update(new AppliedSite(deps.planning.services, site), automatic, expiring).catch(
-          (error: unknown) => {
+        !(await isApplying(site)) &&
+        (await AppliedSite.open(deps.planning.services, site)
+          .then((applied) => this.#update(applied, automatic, expiring))
+          .catch((error: unknown) => {
             deps.signal.throwIfAborted();
             deps.report({ event: 'automatic-blocked', site, why: faultOf(error).message });
             return false;
-          },
-        ));
+          }));
       if (!isUpToDate) for (const host of hostsOfSite(database, site)) stillUsed.add(host);
     }
     // A host may have been back in the meantime.
     const due = (await this.#expiring()).filter((host) => expiring.has(host));
-    expire(
+    await expire(
       deps,
       due.filter((host) => !(automatic.has(host) && stillUsed.has(host))),
       OPERATOR,
     );
-    if (!isApplying()) await forgetExpired(deps);
+    if (!(await isApplying())) await forgetExpired(deps);
   }
 
   async #expiring(): Promise<readonly HostName[]> {
@@ -91,7 +94,7 @@ export class Automation {
   /** Expires the given hosts that are due, however many hosts are offline. */
   async confirmExpiry(hosts: readonly HostName[], operator: string): Promise<Output<'hosts.expire'>> {
     const [due, confirmed] = [(await dueHosts(this.#deps, this.#started)).hosts, new Set(hosts)];
-    const expired = expire(
+    const expired = await expire(
       this.#deps,
       due.filter((host) => confirmed.has(host)),
       operator,

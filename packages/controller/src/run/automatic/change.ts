@@ -38,12 +38,12 @@ async function existingIn(
   { version, allows }: Candidate,
   target: LoadedSite,
 ): Promise<readonly Existing[]> {
-  const { code } = applied.partsOf(version.bundle);
+  const { code } = await applied.partsOf(version.bundle);
   const staying = applied.states.filter(({ instance }) => target.graph.nodes.has(instance));
   const existing: Existing[][] = [];
   for (const [bundle, states] of Map.groupBy(staying, (state) => state.bundle)) {
     const loaded =
-      bundle !== null && applied.partsOf(bundle).code === code ? await loadBundle(deps, bundle) : undefined;
+      bundle !== null && (await applied.partsOf(bundle)).code === code ? await loadBundle(deps, bundle) : undefined;
     existing.push(
       states.map(({ instance }) => {
         const { use, host } = partsOfInstance(instance);
@@ -66,14 +66,14 @@ function comparingWith({ planning }: AutomaticDeps, after: LoadedSite): (before:
 }
 
 /** Returns the hosts that have left the site, or that lack one of the uses. Those are left for an operator. */
-function unfinishedHosts(
+async function unfinishedHosts(
   { planning }: AutomaticDeps,
   applied: AppliedSite,
   { site, graph }: LoadedSite,
   uses: Iterable<UseName>,
-): readonly HostName[] {
+): Promise<readonly HostName[]> {
   const known = new Set(applied.states.map(({ instance }) => instance));
-  const begun = unappliedInstances(planning.services.database, applied.name).map(({ instance }) => instance);
+  const begun = (await unappliedInstances(planning.services.database, applied.name)).map(({ instance }) => instance);
   return [
     ...[...known, ...begun]
       .map((instance) => partsOfInstance(instance).host)
@@ -96,8 +96,8 @@ export async function changeFor(
   const { version } = candidate;
   const membership = await membershipOf(deps, applied, candidate, hosts);
   const joining = new Set(membership.joining);
-  const bundle = pinHosts(services, version.bundle, [...membership.staying, ...joining]);
-  const baseline = pinHosts(services, version.bundle, membership.settled);
+  const bundle = await pinHosts(services, version.bundle, [...membership.staying, ...joining]);
+  const baseline = await pinHosts(services, version.bundle, membership.settled);
   const [target, settled] = [await loadBundle(deps, bundle), await loadBundle(deps, baseline)];
   const [toTarget, toSettled] = [comparingWith(deps, target), comparingWith(deps, settled)];
   const existing = (await existingIn(deps, applied, candidate, target)).filter(({ host }) => !joining.has(host));
@@ -118,7 +118,7 @@ export async function changeFor(
       `${blocking.instance} has another version of the site than run ${version.run}, or is outside the access of ${version.operator}. Apply the site`,
     );
   }
-  const excluded = [...foreign.map(({ host }) => host), ...unfinishedHosts(deps, applied, target, uses)];
+  const excluded = [...foreign.map(({ host }) => host), ...(await unfinishedHosts(deps, applied, target, uses))];
   // An outdated dependent differs from the baseline for that reason alone.
   const isOutdated = ({ use, appliedWith }: Existing): boolean =>
     appliedWith !== undefined && toSettled(appliedWith).dependent.has(use);

@@ -1,10 +1,11 @@
 import type { HostName } from '@rolecall/protocol';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
+import { mapWithConcurrency } from '../../plan/map-with-concurrency.ts';
 import { isStateful } from '../../plan/stateful.ts';
 import { forgetApplied } from '../../store/applied.ts';
 import { appliedState } from '../../store/applied-state.ts';
 import { recordDeed } from '../../store/audit.ts';
-import { commit } from '../../store/commit.ts';
+import { commit, decideWrites } from '../../store/commit.ts';
 import {
   type EphemeralHost,
   type EphemeralInstance,
@@ -12,6 +13,7 @@ import {
   ephemeralInstances,
 } from '../../store/host-policies.ts';
 import { revokeHost } from '../../store/hosts.ts';
+import type { Reader } from '../../store/reader.ts';
 import { createdOf } from '../../store/runs.ts';
 import type { AutomaticDeps } from './deps.ts';
 
@@ -47,24 +49,25 @@ async function statefulAmong(
   instances: readonly EphemeralInstance[],
 ): Promise<readonly EphemeralInstance[]> {
   const { database } = planning.services;
-  const stateful: EphemeralInstance[] = [];
-  for (const found of instances) {
-    const bundle = appliedState(database, found.site, found.instance)?.bundle ?? createdOf(database, found.run)?.bundle;
+  const stateful = await mapWithConcurrency(instances, async (found) => {
+    const bundle =
+      (await appliedState(database, found.site, found.instance))?.bundle ??
+      (await createdOf(database, found.run))?.bundle;
     const site = bundle === undefined ? undefined : await planning.evaluatorOf(bundle).ask({ call: 'site' });
-    if (site === undefined || isStateful(site, partsOfInstance(found.instance).use)) stateful.push(found);
-  }
-  return stateful;
+    return site === undefined || isStateful(site, partsOfInstance(found.instance).use) ? [found] : [];
+  });
+  return stateful.flat();
 }
 
 /** Returns the ephemeral hosts that are due to expire. Hosts with state are reported instead. */
 export async function dueHosts(deps: AutomaticDeps, since: number): Promise<Due> {
   const { database, hub } = deps.planning.services;
-  const due = dueAmong(ephemeralHosts(database), (host) => hub.isLinked(host), since, Date.now());
+  const due = dueAmong(await ephemeralHosts(database), (host) => hub.isLinked(host), since, Date.now());
   if (due.hosts.length === 0) return due;
   const hosts = new Set(due.hosts);
   for (const { host, instance } of await statefulAmong(
     deps,
-    ephemeralInstances(database).filter(({ host }) => hosts.has(host)),
+    (await ephemeralInstances(database)).filter(({ host }) => hosts.has(host)),
   )) {
     hosts.delete(host);
     const why = `${host} does not expire, because ${instance} has state. Replace or decommission it`;
@@ -74,12 +77,26 @@ export async function dueHosts(deps: AutomaticDeps, since: number): Promise<Due>
 }
 
 /** Revokes the hosts that are still offline, and returns them. */
-export function expire({ planning }: AutomaticDeps, hosts: readonly HostName[], operator: string): readonly HostName[] {
+export async function expire(
+  { planning }: AutomaticDeps,
+  hosts: readonly HostName[],
+  operator: string,
+): Promise<readonly HostName[]> {
   const { database, hub } = planning.services;
-  const offline = hosts.filter((host) => !hub.isLinked(host));
-  for (const host of offline)
-    commit(database, recordDeed({ operator, verb: 'hosts.expire', subject: host }), revokeHost(host));
-  return offline;
+  const expired = new Set<HostName>();
+  for (const host of hosts) {
+    // Decide inside the transaction, because the host may reconnect while earlier commits are written.
+    await commit(
+      database,
+      decideWrites(async () => {
+        expired.delete(host);
+        if (hub.isLinked(host)) return [];
+        expired.add(host);
+        return [recordDeed({ operator, verb: 'hosts.expire', subject: host }), revokeHost(host)];
+      }),
+    );
+  }
+  return [...expired];
 }
 
 /**
@@ -88,11 +105,18 @@ export function expire({ planning }: AutomaticDeps, hosts: readonly HostName[], 
  */
 export async function forgetExpired(deps: AutomaticDeps): Promise<void> {
   const { database } = deps.planning.services;
-  const revoked = () => ephemeralInstances(database).filter((found) => found.revoked === 1);
-  const before = revoked();
+  const revoked = async (reader: Reader) => (await ephemeralInstances(reader)).filter((found) => found.revoked === 1);
+  const before = await revoked(database);
   const stateful = new Set(await statefulAmong(deps, before));
   const stateless = new Set(before.filter((found) => !stateful.has(found)).map(({ instance }) => instance));
+  if (stateless.size === 0) return;
   // A host may have enrolled again in the meantime.
-  for (const { site, instance } of stateless.size === 0 ? [] : revoked())
-    if (stateless.has(instance)) commit(database, forgetApplied(site, instance));
+  await commit(
+    database,
+    decideWrites(async (reader) =>
+      (await revoked(reader))
+        .filter(({ instance }) => stateless.has(instance))
+        .map(({ site, instance }) => forgetApplied(site, instance)),
+    ),
+  );
 }

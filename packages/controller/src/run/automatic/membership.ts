@@ -1,7 +1,8 @@
 import type { HostName, Sha256 } from '@rolecall/protocol';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
+import { filterAsync } from '../../async-arrays.ts';
 import { matcherOf, pinHosts } from '../../plan/enrolled-hosts.ts';
-import { factsOf } from '../../store/facts.ts';
+import { factsHashOf } from '../../store/facts.ts';
 import { listHosts } from '../../store/hosts.ts';
 import { loadBundle, statefulUseOn } from './affected.ts';
 import type { AutomaticDeps } from './deps.ts';
@@ -33,10 +34,10 @@ export async function membershipOf(
   { automatic, expiring, givenUp }: Hosts,
 ): Promise<Membership> {
   const { services } = deps.planning;
-  const latest = applied.latestLike(version);
-  const pinned = new Set(applied.partsOf(latest).pinned);
+  const latest = await applied.latestLike(version);
+  const pinned = new Set((await applied.partsOf(latest)).pinned);
   const current = await loadBundle(deps, latest);
-  const listed = (await loadBundle(deps, pinHosts(services, latest, []))).site.hosts;
+  const listed = (await loadBundle(deps, await pinHosts(services, latest, []))).site.hosts;
   const matches = matcherOf((current.site.enrolled ?? []).filter((group) => group.automatic));
   // A host that took the name of an earlier one has none of its roles.
   const configured = new Set(
@@ -57,10 +58,12 @@ export async function membershipOf(
   );
   const leaving = new Set(selected.map(({ name }) => name).filter((host) => expiring.has(host) && isFree(host)));
   const settled = [...pinned].filter((host) => !unsettled.has(host));
-  const joining = selected
-    .filter(({ name, revoked }) => !revoked && unsettled.has(name) && !givenUp.has(name))
-    .map(({ name }) => name)
-    .filter((host) => services.hub.isLinked(host) && factsOf(services.database, host) !== undefined);
+  const joining = await filterAsync(
+    selected
+      .filter(({ name, revoked }) => !revoked && unsettled.has(name) && !givenUp.has(name))
+      .map(({ name }) => name),
+    async (host) => services.hub.isLinked(host) && (await factsHashOf(services.database, host)) !== undefined,
+  );
   const staying = settled.filter((host) => !leaving.has(host));
   return { settled, staying, joining: await withoutStateful(deps, version.bundle, staying, joining) };
 }
@@ -73,7 +76,7 @@ async function withoutStateful(
   joining: readonly HostName[],
 ): Promise<readonly HostName[]> {
   if (joining.length === 0) return joining;
-  const loaded = await loadBundle(deps, pinHosts(deps.planning.services, bundle, [...staying, ...joining]));
+  const loaded = await loadBundle(deps, await pinHosts(deps.planning.services, bundle, [...staying, ...joining]));
   return joining.filter((host) => {
     const use = statefulUseOn(loaded, host);
     if (use === undefined) return true;

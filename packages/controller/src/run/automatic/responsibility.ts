@@ -21,11 +21,15 @@ export function refuseAfterRemoval({ applies }: AppliedSite): void {
   );
 }
 
-function keepVersions({ planning }: AutomaticDeps, { name }: AppliedSite, candidates: readonly Candidate[]): void {
+async function keepVersions(
+  { planning }: AutomaticDeps,
+  { name }: AppliedSite,
+  candidates: readonly Candidate[],
+): Promise<void> {
   const { database } = planning.services;
-  const kept = automaticVersions(database).flatMap(({ site, run }) => (site === name ? run : []));
+  const kept = (await automaticVersions(database)).flatMap(({ site, run }) => (site === name ? run : []));
   const runs = candidates.map(({ version }) => version.run);
-  if (kept.join() !== runs.join()) commit(database, keepAutomaticVersions(name, runs));
+  if (kept.join() !== runs.join()) await commit(database, keepAutomaticVersions(name, runs));
 }
 
 /** Groups the automatic hosts by the version that they get. Reports new hosts that the site selects, but that have none. */
@@ -40,7 +44,7 @@ export async function hostsByVersion(
   const optedIn: Candidate[] = [];
   for (const candidate of applied.candidates)
     if ((await groupsOf(candidate.version)).length > 0) optedIn.push(candidate);
-  keepVersions(deps, applied, optedIn.length === 0 ? [] : applied.candidates);
+  await keepVersions(deps, applied, optedIn.length === 0 ? [] : applied.candidates);
   const hosts = listHosts(services.database, [...all.keys()]);
   // No limit selects a revoked host.
   const grouped = Map.groupBy(

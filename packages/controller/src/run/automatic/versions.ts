@@ -1,5 +1,6 @@
 import type { HostName, Sha256 } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { flatMapAsync } from '../../async-arrays.ts';
 import type { Services } from '../../contract/services.ts';
 import { type BundleParts, partsOfBundle } from '../../plan/enrolled-hosts.ts';
 import { appliesOf, isAllUses } from '../../plan/index.ts';
@@ -40,28 +41,39 @@ export class AppliedSite {
   readonly #services: Services;
   readonly #parts = new Map<Sha256, BundleParts>();
 
-  constructor(services: Services, name: string) {
-    const { database } = services;
-    this.name = name;
-    this.states = appliedStates(database, name);
-    this.applies = appliesOf(database, name);
+  private constructor(services: Services, loaded: Pick<AppliedSite, 'name' | 'states' | 'applies' | 'candidates'>) {
     this.#services = services;
-    // These may be older than the applies that `appliesOf` returns.
-    const kept = automaticVersions(database).flatMap(
-      ({ site, run }) => (site === name && createdOf(database, run)) || [],
-    );
-    const lastReversal = lastReversalIn(this.applies);
-    const complete = [...new Map([...this.applies, ...kept].map((apply) => [apply.run, apply])).values()]
-      .filter((apply) => apply.intent.is === 'converge' && apply.operator !== OPERATOR && isAllUses(apply))
-      .filter(({ term }) => term > lastReversal)
-      .filter(({ run }) => ['ok', 'changed', 'unreachable'].includes(finishOf(database, run)?.outcome ?? ''));
-    const last = complete.findIndex((apply) => apply.limit === null && scopeOf(database, apply) === undefined);
-    const needed = last === -1 ? complete : complete.slice(0, last + 1);
-    this.candidates = needed.slice(0, MAX_CANDIDATES).map((version) => this.#candidateOf(version));
+    this.name = loaded.name;
+    this.states = loaded.states;
+    this.applies = loaded.applies;
+    this.candidates = loaded.candidates;
   }
 
-  partsOf(bundle: Sha256): BundleParts {
-    const parts = this.#parts.get(bundle) ?? partsOfBundle(this.#services, bundle);
+  static async open(services: Services, name: string): Promise<AppliedSite> {
+    const { database } = services;
+    const states = await appliedStates(database, name);
+    const applies = await appliesOf(database, name);
+    // These may be older than the applies that `appliesOf` returns.
+    const kept = await flatMapAsync(
+      await automaticVersions(database),
+      async ({ site, run }) => (site === name && (await createdOf(database, run))) || [],
+    );
+    const lastReversal = lastReversalIn(applies);
+    const eligible = [...new Map([...applies, ...kept].map((apply) => [apply.run, apply])).values()]
+      .filter((apply) => apply.intent.is === 'converge' && apply.operator !== OPERATOR && isAllUses(apply))
+      .filter(({ term }) => term > lastReversal);
+    const candidates: Candidate[] = [];
+    for (const version of eligible) {
+      if (!['ok', 'changed', 'unreachable'].includes((await finishOf(database, version.run))?.outcome ?? '')) continue;
+      candidates.push(await candidateOf(services, version));
+      const coversAll = version.limit === null && scopeOf(database, version) === undefined;
+      if (coversAll || candidates.length === MAX_CANDIDATES) break;
+    }
+    return new AppliedSite(services, { name, states, applies, candidates });
+  }
+
+  async partsOf(bundle: Sha256): Promise<BundleParts> {
+    const parts = this.#parts.get(bundle) ?? (await partsOfBundle(this.#services, bundle));
     this.#parts.set(bundle, parts);
     return parts;
   }
@@ -71,32 +83,30 @@ export class AppliedSite {
   }
 
   /** Returns the bundle of the newest apply with the same code. Its hosts include what other versions have added. */
-  latestLike({ bundle }: SiteVersion): Sha256 {
-    const { code } = this.partsOf(bundle);
+  async latestLike({ bundle }: SiteVersion): Promise<Sha256> {
+    const { code } = await this.partsOf(bundle);
     const inUse = new Set(this.states.map((state) => state.bundle));
-    return (
-      this.applies.find((apply) => inUse.has(apply.bundle) && this.partsOf(apply.bundle).code === code)?.bundle ??
-      bundle
-    );
+    for (const apply of this.applies)
+      if (inUse.has(apply.bundle) && (await this.partsOf(apply.bundle)).code === code) return apply.bundle;
+    return bundle;
   }
+}
 
-  #candidateOf(version: SiteVersion): Candidate {
-    const allows = scopeOf(this.#services.database, version) ?? (() => true);
-    const { limit } = version;
-    let limited: ReadonlySet<HostName> | undefined;
-    const covers = (host: HostName): boolean => {
-      if (limit !== null) limited ??= this.#select(limit);
-      return allows(host) && (limited?.has(host) ?? true);
-    };
-    return { version, allows, covers };
-  }
+async function candidateOf(services: Services, version: SiteVersion): Promise<Candidate> {
+  const allows = scopeOf(services.database, version) ?? (() => true);
+  const isInLimit = version.limit === null ? () => true : await limitMatcher(services, version.limit);
+  return { version, allows, covers: (host) => isInLimit(host) && allows(host) };
+}
 
-  #select(limit: string): ReadonlySet<HostName> {
-    try {
-      return new Set(this.#services.selectHosts(limit));
-    } catch (error) {
-      if (error instanceof ControllerError && error.code === 'no_host') return new Set();
+async function limitMatcher(services: Services, limit: string): Promise<(host: HostName) => boolean> {
+  try {
+    const hosts = new Set(await services.selectHosts(limit));
+    return (host) => hosts.has(host);
+  } catch (error) {
+    if (error instanceof ControllerError && error.code === 'no_host') return () => false;
+    // An old limit that is no longer valid only matters if no newer version covers the host.
+    return () => {
       throw error;
-    }
+    };
   }
 }

@@ -1,6 +1,7 @@
 import type { Catalog, Change, RunEventOf, Sha256 } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { partsOfInstance, resourceId } from '@rolecall/protocol/id-parts';
+import { filterAsync } from '../../async-arrays.ts';
 import { resourcesIn } from '../../content/blobs/resources-in.ts';
 import type { Planned } from '../../contract/hub.ts';
 import type { Services } from '../../contract/services.ts';
@@ -28,10 +29,7 @@ export async function compare(services: Services, target: Target): Promise<Compa
     for (const catalog of new Set([applied?.catalog, ...writes.map((write) => write.catalog)])) {
       if (catalog != null) results.set(catalog, await planCatalog(services, target, catalog));
     }
-    const versions = new Map(
-      [...results].map(([hash, { changes }]) => [hash, versionOf(services, target, hash, changes)]),
-    );
-    const changes = unexpectedChanges(target, versions);
+    const changes = await driftAcross(services, target, results);
     const fault = [...results.values()].find((result) => result.fault !== undefined)?.fault ?? null;
     return { ...base, changes, fault, outcome: fault !== null ? 'failed' : changes.length > 0 ? 'changed' : 'ok' };
   } catch (error) {
@@ -42,13 +40,16 @@ export async function compare(services: Services, target: Target): Promise<Compa
 }
 
 async function planCatalog({ blobs, secrets, hub }: Services, { instance, host, applied }: Target, hash: Sha256) {
-  const bytes = blobs.get(hash);
+  const bytes = await blobs.get(hash);
   if (bytes === undefined) {
     throw new ControllerError('no_catalog', `the controller no longer has the catalog of ${instance}; apply its site`);
   }
   const catalog = JSON.parse(Buffer.from(bytes).toString('utf8')) as Catalog;
   // Grants expire, and the last apply may be months old.
-  const expired = [hash, ...needsOf(blobs, catalog).granted].filter((blob) => !blobs.isGranted(host, blob));
+  const expired = await filterAsync(
+    [hash, ...(await needsOf(blobs, catalog)).granted],
+    async (blob) => !(await blobs.isGranted(host, blob)),
+  );
   await Promise.all(expired.map((blob) => blobs.grantTogether(host, blob)));
   const sealed = await secrets.sealVersions(host, catalog.secrets);
   // The guards of a failed run are not applied, so they get no write access.
@@ -62,16 +63,16 @@ async function planCatalog({ blobs, secrets, hub }: Services, { instance, host, 
 }
 
 /** Filters changes down to drift: a declared resource differs, or a command's guard no longer passes. */
-export function driftIn(
+export async function driftIn(
   { database, blobs }: Stores,
   { site, instance }: Pick<Target, 'site' | 'instance'>,
   catalog: Sha256,
   changes: readonly Change[],
-): readonly Change[] {
+): Promise<readonly Change[]> {
   if (changes.length === 0) return changes;
-  const declared = new Map(resourcesIn(blobs, catalog).map((resource) => [idOf(resource), resource]));
+  const declared = new Map((await resourcesIn(blobs, catalog)).map((resource) => [idOf(resource), resource]));
   // A cluster's commands depend on its state when it was applied, such as which member was the primary.
-  const isCluster = clusterRecord(database, site, partsOfInstance(instance).use) !== null;
+  const isCluster = (await clusterRecord(database, site, partsOfInstance(instance).use)) !== null;
   return changes.filter((change) => {
     const params = declared.get(idOf(change))?.params;
     if (params === undefined || change.action !== 'run') return params !== undefined;
@@ -84,18 +85,19 @@ const idOf = ({ kind, key }: Pick<Change, 'kind' | 'key'>): string => resourceId
 /** How a host compares with one catalog. */
 interface Version {
   readonly drift: ReadonlyMap<string, Change>;
-  readonly declares: (id: string) => boolean;
+  readonly declared: ReadonlySet<string>;
 }
 
-function versionOf(stores: Stores, target: Target, catalog: Sha256, changes: readonly Change[]): Version {
-  let declared: ReadonlySet<string> | undefined;
-  return {
-    drift: new Map(driftIn(stores, target, catalog, changes).map((change) => [idOf(change), change])),
-    declares(id) {
-      declared ??= new Set(resourcesIn(stores.blobs, catalog).map(idOf));
-      return declared.has(id);
-    },
-  };
+async function driftAcross(stores: Stores, target: Target, results: ReadonlyMap<Sha256, Planned>): Promise<Change[]> {
+  if ([...results.values()].every(({ changes }) => changes.length === 0)) return [];
+  const versions = new Map<Sha256, Version>();
+  for (const [catalog, { changes }] of results) {
+    versions.set(catalog, {
+      drift: new Map((await driftIn(stores, target, catalog, changes)).map((change) => [idOf(change), change])),
+      declared: new Set((await resourcesIn(stores.blobs, catalog)).map(idOf)),
+    });
+  }
+  return unexpectedChanges(target, versions);
 }
 
 /**
@@ -113,7 +115,7 @@ function unexpectedChanges({ applied, writes }: Target, versions: ReadonlyMap<Sh
     );
     const change = possible.find((version) => version?.drift.has(id))?.drift.get(id);
     const differsFrom = (version: Version | undefined): boolean =>
-      version?.declares(id) ? version.drift.has(id) : change?.action === 'update';
+      version?.declared.has(id) ? version.drift.has(id) : change?.action === 'update';
     return change !== undefined && possible.every(differsFrom) ? [change] : [];
   });
 }

@@ -2,6 +2,7 @@ import { jest } from '@jest/globals';
 import type { HostName, Tag } from '@rolecall/protocol';
 import { driftHandlers } from '../../api/drift-handlers.ts';
 import { runHandlers } from '../../api/runs/handlers.ts';
+import { flatMapAsync } from '../../async-arrays.ts';
 import { dropGrants } from '../../store/blobs.ts';
 import { commit } from '../../store/commit.ts';
 import { revokeHost } from '../../store/hosts.ts';
@@ -26,7 +27,7 @@ async function scheduled(): Promise<readonly Notice[]> {
   const { database, services, runs } = bed.controller;
   const verbs = {
     ...runHandlers(services, runs),
-    ...driftHandlers({ database }, (site, caller) => runs.launch(createDriftCheck(services, site, caller))),
+    ...driftHandlers({ database }, async (site, caller) => runs.launch(await createDriftCheck(services, site, caller))),
   };
   const notices: Notice[] = [];
   const log = { error: jest.fn() };
@@ -48,7 +49,7 @@ test('each host is checked against its own version after --limit, --tags and a r
   const { run } = await apply(3, { tags: ['app' as Tag], limit: 'b,c' });
   expect(await versions.drift()).toMatchObject({ drifted: [], unknown: [] });
   await versions.rollback(run);
-  expect(versions.recorded()).toMatchObject({ 'app@a': '2 by ann', 'app@b': '1 by ann', 'cron@c': '1 by ann' });
+  expect(await versions.recorded()).toMatchObject({ 'app@a': '2 by ann', 'app@b': '1 by ann', 'cron@c': '1 by ann' });
   edit('a', '/etc/app/only-2');
   edit('c', '/etc/app/only-1');
   expect(driftLines(await versions.drift())).toEqual([
@@ -71,7 +72,10 @@ test('the writes of a running apply are not drift', async () => {
   await apply(1);
   const release = bed.agent('a').hold();
   const run = await versions.start(await versions.plan({ ...(await versions.of(2)), limit: 'a' }));
-  await until(() => bed.controller.runs.logOf(run).state.instances.values()[0]?.phase === 'working', 'work began');
+  await until(
+    async () => (await bed.controller.runs.logOf(run)).state.instances.values()[0]?.phase === 'working',
+    'work began',
+  );
   expect(await versions.drift()).toMatchObject({ drifted: [], unknown: [{ why: `run ${run} is changing it` }] });
   release();
   await versions.finished(run);
@@ -88,7 +92,7 @@ test('keeps the time at which drift was first found, even while the host is offl
     unknown: [{ host: 'a', why: 'a is offline' }],
     drifted: [{ since: first?.since, changes: first?.changes }],
   });
-  commit(bed.controller.database, revokeHost('a' as HostName));
+  await commit(bed.controller.database, revokeHost('a' as HostName));
   expect(await versions.drift()).toMatchObject({ away: [], unknown: [], drifted: [] });
 });
 
@@ -105,25 +109,25 @@ test('a check uses the applied version of a secret, and counts a command only if
   await versions.apply({ ...(await versions.of(1, 'tool')), limit: 'd' });
   const { services, hub, database } = bed.controller;
   await services.secrets.set('store/password', 'rotated, and not applied yet');
-  commit(database, dropGrants(Number.MAX_SAFE_INTEGER, 1_000));
+  await commit(database, dropGrants(Number.MAX_SAFE_INTEGER, 1_000));
   const plan = jest.spyOn(hub, 'plan');
   // The fake agent finds that every command would run.
   expect(driftLines(await versions.drift())).toEqual(['tool@d run command install']);
   expect(plan.mock.calls[0]?.[1].sealed).toMatchObject([{ name: 'store/password', version: 1 }]);
-  commit(database, dropValues('store/password'));
+  await commit(database, dropValues('store/password'));
   expect((await versions.drift())?.unknown).toMatchObject([{ why: expect.stringContaining('was removed') }]);
 });
 
 test('a clean check stores one small run, which cannot be applied', async () => {
   await apply(1);
   const { database } = bed.controller;
-  const tables = database.all<{ name: string }>("SELECT name FROM sqlite_schema WHERE type = 'table'");
-  const rows = () => tables.reduce((sum, { name }) => sum + database.all(`SELECT 1 FROM "${name}"`).length, 0);
+  const tables = await database.all<{ name: string }>("SELECT name FROM sqlite_schema WHERE type = 'table'");
+  const rows = async () => (await flatMapAsync(tables, ({ name }) => database.all(`SELECT 1 FROM "${name}"`))).length;
   await versions.check();
-  const before = rows();
+  const before = await rows();
   const run = await versions.check();
-  expect(rows() - before).toBe(4);
-  expect(JSON.stringify(eventsOf(database, run)).length).toBeLessThan(700);
+  expect((await rows()) - before).toBe(4);
+  expect(JSON.stringify(await eventsOf(database, run)).length).toBeLessThan(700);
   await expect(versions.start(run)).rejects.toThrow('is a drift check');
 });
 
@@ -158,14 +162,14 @@ test('a repair reapplies only the version that the role already has on that host
     { ...(await versions.of(3)), limit: 'b', tags: ['cron' as Tag] },
     versions.limitedTo('host = b'),
   );
-  const before = versions.recorded();
+  const before = await versions.recorded();
   edit('b', '/etc/cron');
   edit('c', '/etc/cron');
   edit('c', '/etc/app/one');
   await scheduled();
   expect(bed.agent('b').read('file:/etc/cron')).toContain('version 3');
   expect(bed.agent('b').read('file:/etc/app/one')).toContain('version 1');
-  expect(versions.recorded()).toEqual(before);
+  expect(await versions.recorded()).toEqual(before);
   expect(driftLines(await versions.drift())).toEqual([
     'app@c update file /etc/app/one',
     'cron@c update file /etc/cron',

@@ -1,16 +1,16 @@
 import type { HostName, SiteDrift } from '@rolecall/protocol';
 import { withSummary } from '@rolecall/protocol/drift-summary';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
+import { mapWithConcurrency } from '../../plan/map-with-concurrency.ts';
 import type { Database } from '../../store/database.ts';
 import { driftResult } from '../../store/drift-results.ts';
 import { findRun } from '../../store/runs.ts';
-import { mapInTimeSlices } from '../../time-slicing.ts';
 import { checkedSites, targetsOf, whyUnsettled } from './targets.ts';
 
 /** Returns the drift of every site that has anything on a managed host. */
 export async function driftOf(database: Database): Promise<SiteDrift[]> {
   const sites: SiteDrift[] = [];
-  for (const site of checkedSites(database)) {
+  for (const site of await checkedSites(database)) {
     const drift = await siteDrift(database, site);
     if (drift !== undefined) sites.push(drift);
   }
@@ -19,17 +19,19 @@ export async function driftOf(database: Database): Promise<SiteDrift[]> {
 
 /** Returns what the last checks found for a site, or for one of its hosts. Undefined if nothing is applied there. */
 export async function siteDrift(database: Database, site: string, host?: HostName): Promise<SiteDrift | undefined> {
-  const rows = await mapInTimeSlices(targetsOf(database, site, host), (target) => ({
+  const rows = await mapWithConcurrency(await targetsOf(database, site, host), async (target) => ({
     ...partsOfInstance(target.instance),
     target,
-    result: driftResult(database, site, target.instance),
-    unsettled: whyUnsettled(database, target),
+    result: await driftResult(database, site, target.instance),
+    unsettled: await whyUnsettled(database, target),
   }));
   if (rows.length === 0) return undefined;
   const runs = new Set(
     rows.flatMap(({ target }) => [target.applied ?? [], target.writes].flat().map(({ run }) => run)),
   );
-  const times = [...runs].map((run) => findRun(database, run)).map((run) => run?.finished ?? run?.started ?? 0);
+  const times = (await Promise.all([...runs].map(async (run) => findRun(database, run)))).map(
+    (run) => run?.finished ?? run?.started ?? 0,
+  );
   // An apply verifies an instance too. The oldest time is reported, so a check of a few hosts does not vouch for the rest.
   const verified = rows.map(({ result, target }) => result?.checked ?? target.applied?.at ?? Number.POSITIVE_INFINITY);
   return withSummary({

@@ -1,8 +1,8 @@
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
+import { mapWithConcurrency } from '../../plan/map-with-concurrency.ts';
 import { commit, type StoreWrite } from '../../store/commit.ts';
 import type { Database } from '../../store/database.ts';
 import { driftResult, recordNotified } from '../../store/drift-results.ts';
-import { mapInTimeSlices } from '../../time-slicing.ts';
 import type { Notice, Notify } from '../notify/notify.ts';
 import { changingRun, type Target, targetsOf, whyUnsettled } from './targets.ts';
 
@@ -16,18 +16,20 @@ const NOTHING: AnnouncedState = { changes: [], unknown: false };
 
 /** Announces each resource that has newly drifted, and each instance that has newly become unknown. */
 export async function notifyDrift(database: Database, site: string, notify: Notify): Promise<void> {
-  const changes = await mapInTimeSlices(targetsOf(database, site), (target) => notifyTarget(database, target, notify));
-  commit(database, ...changes.flat());
+  const changes = await mapWithConcurrency(await targetsOf(database, site), async (target) =>
+    notifyTarget(database, target, notify),
+  );
+  await commit(database, ...changes.flat());
 }
 
-function notifyTarget(database: Database, target: Target, notify: Notify): readonly StoreWrite[] {
+async function notifyTarget(database: Database, target: Target, notify: Notify): Promise<readonly StoreWrite[]> {
   const { site, instance } = target;
-  const result = driftResult(database, site, instance);
+  const result = await driftResult(database, site, instance);
   // Skip instances that a run is changing. The run announces its own failures.
-  if (result === undefined || changingRun(database, target) !== undefined) return [];
+  if (result === undefined || (await changingRun(database, target)) !== undefined) return [];
   const { changes, notified } = result;
   const before = notified === null ? NOTHING : (JSON.parse(notified) as AnnouncedState);
-  const why = result.problem ?? whyUnsettled(database, target);
+  const why = result.problem ?? (await whyUnsettled(database, target));
   const { host, use } = partsOfInstance(instance);
   const notices: Notice[] = [];
   if (changes.some((change) => !before.changes.includes(change))) {

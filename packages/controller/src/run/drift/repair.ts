@@ -1,6 +1,7 @@
 import type { Drift, HostName, Input, RunId, Sha256, SiteDocument, SiteDrift, Tag } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { instanceId } from '@rolecall/protocol/id-parts';
+import { findAsync, groupByAsync } from '../../async-arrays.ts';
 import type { Caller, Handlers } from '../../contract/handler.ts';
 import { reachOfVersion, type SiteVersion } from '../../plan/site-version.ts';
 import { scopesOfVersion } from '../../plan/version-scopes.ts';
@@ -37,13 +38,13 @@ export function isRepairable(
 export async function repairHost(deps: RepairDeps, drift: SiteDrift, host: HostName, caller: Caller): Promise<void> {
   if (drift.unknown.some((unknown) => unknown.host === host)) return;
   const { database } = deps;
-  const byVersion = Map.groupBy(
+  const byVersion = await groupByAsync(
     drift.drifted.filter((drifted) => drifted.host === host),
-    ({ use }) => appliedState(database, drift.site, instanceId(use, host))?.sourceRun,
+    async ({ use }) => (await appliedState(database, drift.site, instanceId(use, host)))?.sourceRun,
   );
   const repairs: (readonly [SiteVersion, readonly Drift[]])[] = [];
   for (const [run, drifted] of byVersion) {
-    const version = run == null ? undefined : createdOf(database, run);
+    const version = run == null ? undefined : await createdOf(database, run);
     if (version === undefined || !isRepairable(await deps.siteOf(version.bundle), drifted)) return;
     repairs.push([version, drifted]);
   }
@@ -73,31 +74,35 @@ async function reapply(
   };
   const { run: plan } = await deps.verbs['runs.start']({ ...request, mode: 'plan', plan: null }, caller);
   await waitForRun(deps, plan, caller);
-  refuseOtherVersions(deps.database, plan);
-  refuseClosedCalendar(deps.database, plan);
+  await refuseOtherVersions(deps.database, plan);
+  await refuseClosedCalendar(deps.database, plan);
   const { run } = await deps.verbs['runs.start']({ ...request, mode: 'apply', plan }, caller);
   await waitForRun(deps, run, caller);
 }
 
 /** Returns why a plan's maintenance window is closed, or undefined if it is open. */
-export function whyPlanMustWait(database: Database, plan: RunId): string | undefined {
-  const calendars = eventsOf(database, plan).flatMap(({ body }) => (body.event === 'rollout' ? body.calendars : []));
+export async function whyPlanMustWait(database: Database, plan: RunId): Promise<string | undefined> {
+  const calendars = (await eventsOf(database, plan)).flatMap(({ body }) =>
+    body.event === 'rollout' ? body.calendars : [],
+  );
   return calendars.flatMap((calendar) => whyClosed(calendar, Date.now()) ?? [])[0];
 }
 
 /** A repair that waited for a window would block every other apply of its site until then. */
-function refuseClosedCalendar(database: Database, plan: RunId): void {
-  const why = whyPlanMustWait(database, plan);
+async function refuseClosedCalendar(database: Database, plan: RunId): Promise<void> {
+  const why = await whyPlanMustWait(database, plan);
   if (why !== undefined) throw new ControllerError('not_repairable', `The drift was not repaired, because ${why}`);
 }
 
 /** A tag also selects other uses of a role with that name, and they may have another version. */
-function refuseOtherVersions(database: Database, plan: RunId): void {
-  const created = createdOf(database, plan);
-  const nodes = eventsOf(database, plan).flatMap(({ body }) => (body.event === 'graph' ? body.instances : []));
-  const other = nodes.find(
-    ({ instance, job, gone }) =>
-      job === null && (gone || appliedState(database, created?.site ?? '', instance)?.bundle !== created?.bundle),
+async function refuseOtherVersions(database: Database, plan: RunId): Promise<void> {
+  const created = await createdOf(database, plan);
+  const nodes = (await eventsOf(database, plan)).flatMap(({ body }) => (body.event === 'graph' ? body.instances : []));
+  const other = await findAsync(
+    nodes,
+    async ({ instance, job, gone }) =>
+      job === null &&
+      (gone || (await appliedState(database, created?.site ?? '', instance))?.bundle !== created?.bundle),
   );
   if (other === undefined) return;
   throw new ControllerError('not_repairable', `A repair would also change the version of ${other.instance}`);

@@ -43,7 +43,7 @@ export async function checkAndRepair(deps: WatchDeps, caller: Caller): Promise<v
   for (const { site, run } of await verbs['drift.check']({}, caller)) {
     await waitForRun(deps, run, caller);
     if (caller.signal.aborted) return;
-    const fault = finishOf(database, run)?.fault;
+    const fault = (await finishOf(database, run))?.fault;
     if (fault != null) notify({ event: 'drift-unknown', site, why: `The drift check failed: ${fault.message}` });
     await notifyDrift(database, site, notify);
     const drift = await siteDrift(database, site);

@@ -24,12 +24,12 @@ export interface Noted {
  * Returns the store changes that record an instance's applied catalog for later plans. A rollback records the previous
  * catalog.
  */
-export function appliedChanges(
+export async function appliedChanges(
   database: Database,
   { created }: Pick<RunState, 'created'>,
   known: InstanceRef,
   { output, frozen, after: own, version }: Noted = {},
-): readonly StoreWrite[] {
+): Promise<readonly StoreWrite[]> {
   if (created === null) return [];
   const { site, run, intent } = created;
   const { instance, becomes } = known;
@@ -38,14 +38,14 @@ export function appliedChanges(
   // A failed run may have left writes before the rolled-back run. The rollback restores them on the host.
   const restored = intent.is === 'undo' ? [restoreWrites({ site, instance, run: intent.run })] : [];
   if (becomes === null) return [forgetApplied(site, instance), identitiesRestored, ...renamed, ...restored];
-  const source = intent.is === 'undo' ? version : versionOf(database, created);
+  const source = intent.is === 'undo' ? version : await versionOf(database, created);
   const applied = {
     ...{ site, instance, run, catalog: becomes, version: source && { run: source.run, bundle: source.bundle } },
     // A rollback walks the graph in reverse, so this run's edges are not the real dependencies.
-    after: intent.is === 'undo' ? appliedAfter(database, site, instance) : (own ?? known.after),
+    after: intent.is === 'undo' ? await appliedAfter(database, site, instance) : (own ?? known.after),
     ...(output === undefined ? {} : { output }),
     // Existing values win. A newer version of the role may add more frozen settings.
-    ...(frozen == null ? {} : { frozen: { ...frozen, ...appliedFrozen(database, site, instance) } }),
+    ...(frozen == null ? {} : { frozen: { ...frozen, ...(await appliedFrozen(database, site, instance)) } }),
   };
   return [noteApplied(applied), identitiesRestored, ...renamed, ...restored];
 }

@@ -1,7 +1,6 @@
 import type { RunEventOf } from '@rolecall/protocol';
 import { recordUnproven } from '../../store/applied.ts';
 import type { StoreWrite } from '../../store/commit.ts';
-import type { Database } from '../../store/database.ts';
 import { recordInstanceOwner } from '../../store/instance-owners.ts';
 import { claimLocks, keepLocks, LocksTaken } from '../../store/locks.ts';
 import { writesBegun } from '../applied/partial-writes.ts';
@@ -16,7 +15,6 @@ import { pointOfNoReturn } from './finish-run.ts';
  * owns the instance from here on, because its host may start writing regardless of how the run ends.
  */
 export async function assignWithLocks(
-  database: Database,
   log: RunLog,
   node: InstanceState,
   event: RunEventOf<'assigned'>,
@@ -33,7 +31,7 @@ export async function assignWithLocks(
       ...kept,
       recordInstanceOwner({ instance: node.instance, site, run: log.run }),
       ...(isChange ? [recordUnproven(site, node.instance)] : []),
-      ...(converges ? writesBegun(database, log.state, node) : []),
+      ...(converges ? writesBegun(log.state, node) : []),
       ...changes,
     );
     return true;

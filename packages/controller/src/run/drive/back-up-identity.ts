@@ -35,7 +35,7 @@ export async function backUpIdentity(
   if (listed.length === 0) return [];
   const from = predecessorOf(use, step);
   if (from !== undefined) await inherit(services, site.name, instance, from);
-  const backedUp = new Set(identitiesOf(services.database, site.name, [instance]).map(({ path }) => path));
+  const backedUp = new Set((await identitiesOf(services.database, site.name, [instance])).map(({ path }) => path));
   const paths = listed.filter((path) => !backedUp.has(path));
   if (paths.length === 0) return [];
   const answers = await askHost(
@@ -74,12 +74,12 @@ async function inherit(
   instance: InstanceId,
   from: InstanceId,
 ): Promise<void> {
-  for (const identity of identitiesOf(database, site, [from])) {
+  for (const identity of await identitiesOf(database, site, [from])) {
     const content = secrets.look(identity.secret, (value) => value);
     if (content === undefined || from === instance) continue;
     const secret = nameFor(site, instance, identity.path);
     await secrets.set(secret, content);
-    commit(database, recordIdentityFile({ ...identity, instance, secret }));
+    await commit(database, recordIdentityFile({ ...identity, instance, secret }));
   }
 }
 
@@ -102,6 +102,6 @@ async function backUp(
   if (bytes.length === 0) return 'it is empty';
   const secret = nameFor(site, instance, path);
   await secrets.set(secret, base64);
-  commit(database, recordIdentityFile({ site, instance, path, secret, ...found }));
+  await commit(database, recordIdentityFile({ site, instance, path, secret, ...found }));
   return undefined;
 }

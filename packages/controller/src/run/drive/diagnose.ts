@@ -43,7 +43,7 @@ export async function diagnose(
     const [answer] = ask ? await askHost(services, member.host, [ask]) : [];
     const shown =
       unit ??
-      (catalog === null ? undefined : servicesIn(resourcesIn(services.blobs, catalog)).units.findLast(isService));
+      (catalog === null ? undefined : servicesIn(await resourcesIn(services.blobs, catalog)).units.findLast(isService));
     const lines = [
       ...responseLines(answer),
       ...(shown === undefined ? [] : await journalLines(planning, member.host, shown)),

@@ -37,12 +37,13 @@ export class Dispatcher {
   async send(host: HostName, assignment: AssignmentId, work: Work): Promise<void> {
     const { services, log } = this.#deps;
     await services.blobs.grantTogether(host, work.catalog);
-    const packages = this.#packageRules(host, assignment);
+    const packages = await this.#packageRules(host, assignment);
+    await services.hub.preload?.(host, work.catalog);
     services.hub.send(host, {
       type: 'apply',
       assignment,
       catalog: work.catalog,
-      sealed: [...services.secrets.sealFor(host, work.secrets)],
+      sealed: [...(await services.secrets.sealFor(host, work.secrets))],
       term: log.state.created?.term ?? 0,
       notAfter: Date.now() + VALID_MS,
       ...(packages && { packages }),
@@ -50,14 +51,14 @@ export class Dispatcher {
   }
 
   /** A plan does not show what drains and jobs install, so they get no rules. */
-  #packageRules(host: HostName, assignment: AssignmentId): PackageRules | undefined {
+  async #packageRules(host: HostName, assignment: AssignmentId): Promise<PackageRules | undefined> {
     const { services, log, prepared } = this.#deps;
     const { instances, created } = log.state;
     const { instance, stage } = partsOfAssignment(assignment);
     const node = instances.get(instance);
     if (node === undefined || created === null || (stage !== 'converge' && stage !== 'stage')) return undefined;
     this.#packages ??= new DeclaredPackages(services, created.site, prepared.unselectedPackages);
-    const rules = packageRulesFor(node, instances.onHost(host), this.#packages);
+    const rules = await packageRulesFor(node, instances.onHost(host), this.#packages);
     // What a drill removes was not installed yet when it was planned.
     if (node.step?.does === 'remove' && isOfDrill(created.site)) return { declared: rules.declared };
     return created.strict || created.approvedBy !== undefined ? { ...rules, exact: true } : rules;

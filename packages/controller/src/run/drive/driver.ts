@@ -4,6 +4,8 @@ import { isDiskFullError } from '../../disk-full.ts';
 import { faultOf } from '../../fault.ts';
 import { type PreparedInstance, probeOf, stageCatalog } from '../../plan/index.ts';
 import { commit } from '../../store/commit.ts';
+import { isStoreClosed } from '../../store/engine.ts';
+import type { HeldLock } from '../../store/locks.ts';
 import { locksHeldByOthers, openHolders, releaseLocks } from '../../store/locks.ts';
 import { clusterOf } from '../prepare/cluster-of.ts';
 import { stopOf } from '../rollout/progress.ts';
@@ -56,6 +58,8 @@ export class RunDriver {
   /** Reconnected hosts whose open assignments have not been resent yet. */
   readonly #reconnected = new Set<HostName>();
   readonly #instances: Map<InstanceId, PreparedInstance>;
+  /** The locks of other runs, as of the last round. Taking a lock checks them again. */
+  #otherLocks: readonly HeldLock[] = [];
 
   constructor(options: DriverOptions) {
     this.#options = options;
@@ -119,9 +123,11 @@ export class RunDriver {
     if (reconnected.size > 0) await this.#dispatcher.sendAgain((host) => reconnected.has(host));
     if (log.state.cancelling > 1) this.#proofs.cutAll();
     const { database } = this.#options.services;
-    const holding = holdersIn(log.state);
-    const ended = openHolders(database, log.run).filter((holder) => !holding.has(holder));
-    if (ended.length > 0) commit(database, releaseLocks(log.run, ended));
+    const holders = await openHolders(database, log.run);
+    const holding = holdersIn(log.expectedState);
+    const ended = holders.filter((holder) => !holding.has(holder));
+    if (ended.length > 0) await commit(database, releaseLocks(log.run, ended));
+    this.#otherLocks = await locksHeldByOthers(database, log.run);
     const environment = this.environment();
     const moves = nextMoves(log.state, environment);
     await makeMoves(moves, this.#stop.signal, (move) =>
@@ -130,17 +136,18 @@ export class RunDriver {
     if (this.#stop.signal.aborted) return;
     // Resolve deferred instances last, because this round's other moves may produce the outputs they need.
     for (const node of await resolveDeferred(this.#options, moves)) this.#instances.set(node.instance, node);
-    for (const instance of timedOutInstances(log.state, awaySince, Date.now(), pace.patience)) this.#giveUp(instance);
+    const timedOut = timedOutInstances(log.expectedState, awaySince, Date.now(), pace.patience);
+    await Promise.all(timedOut.map((instance) => this.#giveUp(instance)));
     if (log.state.cancelling > 0) this.#dispatcher.cancel(log.state.cancelling > 1);
     const news = this.#holding.news(log.state, performance.now(), environment);
-    if (news.length > 0) log.appendAll(news);
+    if (news.length > 0) await log.appendAll(news);
   }
 
   environment(): Environment {
-    const { log, services, awaySince, pace } = this.#options;
+    const { log, awaySince, pace } = this.#options;
     const healthOf = this.#health.snapshot(offlineTimeoutOf(log.state, awaySince, pace.patience));
     return {
-      ...environmentOf(locksHeldByOthers(services.database, log.run), log.state, awaySince, pace.patience),
+      ...environmentOf(this.#otherLocks, log.state, awaySince, pace.patience),
       healthOf,
       now: this.#now(),
     };
@@ -156,7 +163,7 @@ export class RunDriver {
     const verification = { planning, log, instances, abort, proofMs: pace.proofMs, site, evaluator };
     const succeeded = ['ok', 'changed'].includes(outcomeOf(log.state));
     const fault = succeeded ? await verifyClusters(verification) : undefined;
-    if (!abort.aborted) finishRun(log, fault);
+    if (!abort.aborted) await finishRun(log, fault);
   }
 
   #isOver(): boolean {
@@ -175,9 +182,9 @@ export class RunDriver {
     try {
       await work();
     } catch (error) {
-      // The instance is not at fault. The whole run waits for room.
-      if (isDiskFullError(error)) throw error;
-      this.#options.log.append({ event: 'ended', instance, outcome: 'failed', fault: faultOf(error) });
+      // The instance is not at fault. The whole run waits for room, or for the next leader.
+      if (isDiskFullError(error) || isStoreClosed(error)) throw error;
+      await this.#options.log.append({ event: 'ended', instance, outcome: 'failed', fault: faultOf(error) });
     }
   }
 
@@ -221,7 +228,7 @@ export class RunDriver {
     }
     const assignment = assignmentId(log.run, instance, stage, (node?.attempts ?? 0) + 1);
     const event = { event: 'assigned' as const, instance, assignment, catalog: work.catalog };
-    if (node === undefined || !(await assignWithLocks(this.#options.services.database, log, node, event))) return;
+    if (node === undefined || !(await assignWithLocks(log, node, event))) return;
     await this.#dispatcher.send(partsOfInstance(instance).host, assignment, work);
   }
 
@@ -241,7 +248,7 @@ export class RunDriver {
   }
 
   #prove(proof: Proof): void {
-    const { log, awaySince } = this.#options;
+    const { log, awaySince, services } = this.#options;
     const { instance } = proof;
     const node = log.state.instances.get(instance);
     if (node === undefined) return;
@@ -249,9 +256,13 @@ export class RunDriver {
     const limitMs = node.job !== null && node.step !== undefined ? { limitMs: node.step.limitMs } : {};
     this.#proofs.begin({ ...proof, ...limitMs }, () => awaySince(host) !== undefined, {
       explain: (why) => explainTimeout(this.#options, node, this.#instances.get(instance), why),
-      over: (fault) => {
+      over: async (fault) => {
         if (fault === undefined) return log.changed.raise();
-        log.appendAll([{ event: 'ended', instance, outcome: 'failed', fault }], ...this.#jobs.endOfJob(node, 'failed'));
+        await log
+          .appendAll([{ event: 'ended', instance, outcome: 'failed', fault }], ...this.#jobs.endOfJob(node, 'failed'))
+          .catch((err: unknown) =>
+            services.log.error({ run: log.run, instance, err }, 'could not record a health check'),
+          );
       },
     });
   }
@@ -269,9 +280,9 @@ export class RunDriver {
     return endMember(this.#options, this.#instances.get(move.instance), move);
   }
 
-  #giveUp(instance: InstanceId): void {
+  async #giveUp(instance: InstanceId): Promise<void> {
     this.#proofs.cut(instance);
     const node = this.#options.log.state.instances.get(instance);
-    if (node !== undefined) this.#options.log.append(offlineTimeoutEvent(node));
+    if (node !== undefined) await this.#options.log.append(offlineTimeoutEvent(node));
   }
 }

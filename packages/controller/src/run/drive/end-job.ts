@@ -14,9 +14,12 @@ export async function endJob(
   { outcome, fault }: Extract<Move, { readonly do: 'end' }>,
 ): Promise<void> {
   const { instance, use } = node;
-  commit(services.database, ...jobs.endOfJob(node, outcome));
+  await commit(services.database, ...jobs.endOfJob(node, outcome));
   await jobs.remembered(node);
-  const output = outcome === 'ok' || outcome === 'changed' ? jobs.outputOf(node) : undefined;
+  const output = outcome === 'ok' || outcome === 'changed' ? await jobs.outputOf(node) : undefined;
   const gave = { event: 'gave' as const, use, host: null, job: jobOf(instance) ?? null };
-  log.appendAll([...(output === undefined ? [] : [{ ...gave, output }]), { event: 'ended', instance, outcome, fault }]);
+  await log.appendAll([
+    ...(output === undefined ? [] : [{ ...gave, output }]),
+    { event: 'ended', instance, outcome, fault },
+  ]);
 }

@@ -31,7 +31,7 @@ export async function endMember(
   // warning.
   const mismatch =
     succeeded && state !== undefined && state.step === undefined
-      ? mismatchFault(services.database, log.state, state)
+      ? await mismatchFault(services.database, log.state, state)
       : undefined;
   const isUp = (outcome === 'ok' || outcome === 'changed') && mismatch === undefined;
   const site = log.state.created?.site ?? '';
@@ -43,7 +43,7 @@ export async function endMember(
     output === undefined ? [] : [{ event: 'gave' as const, ...partsOfInstance(instance), job: null, output }];
   await log.appendTogether(
     [...gave, ...notes, { event: 'ended', instance, outcome: mismatch ? 'failed' : outcome, fault: mismatch ?? fault }],
-    ...(isUp && state !== undefined ? changesFor(context, state, member, output) : []),
+    ...(isUp && state !== undefined ? await changesFor(context, state, member, output) : []),
     ...removed.map((name) => forgetInstance(site, name)),
   );
 }
@@ -54,14 +54,14 @@ async function outputOf(prepared: Prepared, member: PreparedInstance | undefined
 }
 
 /** Records the applied catalog, the output, and whether the cluster has formed. */
-function changesFor(
+async function changesFor(
   { log, services, prepared }: RunContext,
   state: InstanceState,
   member: PreparedInstance | undefined,
   output: Json | undefined,
-): readonly StoreWrite[] {
+): Promise<readonly StoreWrite[]> {
   const after = state.step === undefined ? undefined : (prepared.graph.nodes.get(state.instance)?.after ?? []);
-  const applied = appliedChanges(services.database, log.state, state, {
+  const applied = await appliedChanges(services.database, log.state, state, {
     output,
     frozen: member?.frozen,
     after,

@@ -31,10 +31,10 @@ function leavingMemberChanges(run: RunState): readonly StoreWrite[] {
 }
 
 /** Ends a run. A recipe releases its locks, unless it failed partway through a change that must be resumed. */
-export function finishRun(log: RunLog, fault: Fault | null = null): void {
+export async function finishRun(log: RunLog, fault: Fault | null = null): Promise<void> {
   const outcome = fault === null ? outcomeOf(log.state) : 'failed';
   const { events, changes } = endOfRecipe(log.state, outcome === 'ok' || outcome === 'changed');
-  log.appendAll([...events, { event: 'finished', outcome, fault }], ...changes);
+  await log.appendAll([...events, { event: 'finished', outcome, fault }], ...changes);
 }
 
 function endOfRecipe(run: RunState, isDone: boolean): Written {

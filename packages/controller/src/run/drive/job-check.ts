@@ -29,11 +29,11 @@ export interface JobCheck {
   readonly member: PreparedInstance | undefined;
   readonly job: JobNode;
   readonly host: HostName;
-  record(): JobRecord | undefined;
+  record(): Promise<JobRecord | undefined>;
   /** Queries the host of the previous attempt for its result, which then updates the record. */
   recall(record: JobRecord): void;
   isAway(host: HostName): boolean;
-  tell(why: string): void;
+  tell(why: string): Promise<void>;
   readonly abort: AbortSignal;
   /** Timeout for an inconclusive probe and for the cluster to become healthy. Progress resets it. */
   readonly limitMs: number;
@@ -55,7 +55,7 @@ export async function checkJob(check: JobCheck): Promise<JobCheckResult> {
   const document = await workOn(check.prepared.evaluator, check.found, host);
   if (document.run.length === 0) return waitFor(check, document);
   await awaitPreviousAttempt(check);
-  const record = check.record();
+  const record = await check.record();
   const doneIn = job.key === null || job.asks ? undefined : lastSuccessWith(record, job.key);
   if (doneIn !== undefined) return { is: 'done', why: `it succeeded in run ${doneIn}` };
   const answer = job.asks ? await pollDone(check, document) : { is: 'open' as const, why: pendingReason(job, record) };
@@ -82,7 +82,7 @@ async function waitFor(check: JobCheck, document: Work): Promise<JobCheckResult>
     if (is === 'done') return { is: 'done', why: 'the check passed' };
     if (is === 'away') return { is: 'away' };
     if (stall.isOver(done) || abort.aborted) return stepFailure(found, why);
-    if (why !== reported) check.tell(why);
+    if (why !== reported) await check.tell(why);
     reported = why;
     await pauseFor(pause, undefined, { signal: abort }).catch(() => undefined);
   }
@@ -97,13 +97,13 @@ function stepFailure({ step, instance }: PreparedInstance, why: string): JobChec
 async function awaitPreviousAttempt(check: JobCheck): Promise<void> {
   let recalled = Number.NEGATIVE_INFINITY;
   for (let reported = false; !check.abort.aborted; reported = true) {
-    const record = check.record();
+    const record = await check.record();
     if (record?.state !== 'begun' || record.host === null || check.isAway(record.host)) return;
     const now = performance.now();
     if (now - recalled > RECALL_MS) {
       check.recall(record);
       recalled = now;
-    } else if (!reported) check.tell(`waiting for the job that run ${record.run} started on ${record.host}`);
+    } else if (!reported) await check.tell(`waiting for the job that run ${record.run} started on ${record.host}`);
     await pauseFor(POLL_MS, undefined, { signal: check.abort }).catch(() => undefined);
   }
 }

@@ -54,14 +54,17 @@ export class JobWork {
   }
 
   /** Starts a job on a member, unless another run takes its locks first. With `unlocked`, only its done-probe runs. */
-  begin(instance: InstanceId, host: HostName, unlocked: boolean): void {
+  async begin(instance: InstanceId, host: HostName, unlocked: boolean): Promise<void> {
     const { log } = this.#deps;
     const node = log.state.instances.get(instance);
     if (!isJob(node)) return;
     const placed = { ...node, host };
     const names = unlocked ? [] : placed.locks.map((wish) => lockName(wish, host));
     try {
-      log.appendAll([{ event: 'begun', instance, host, locks: names }], claimLocks(asHolder(log.state, placed), names));
+      await log.appendAll(
+        [{ event: 'begun', instance, host, locks: names }],
+        claimLocks(asHolder(log.state, placed), names),
+      );
     } catch (error) {
       if (!(error instanceof LocksTaken)) throw error;
     }
@@ -73,10 +76,12 @@ export class JobWork {
     if (!isJob(node) || this.#checks.has(instance)) return;
     const done = this.#ask(node)
       .catch((error: unknown): JobCheckResult => ({ is: 'stuck', outcome: 'failed', fault: faultOf(error) }))
-      .then((result) => {
-        this.#checks.delete(instance);
-        if (!this.#stop.signal.aborted) this.#onChecked(node, result, others);
-      });
+      .then((result) => (this.#stop.signal.aborted ? undefined : this.#onChecked(node, result, others)))
+      // If the result cannot be stored, the scheduler asks for it again.
+      .catch((err: unknown) =>
+        this.#deps.planning.services.log.error({ instance, err }, 'could not record the check of a job'),
+      )
+      .finally(() => this.#checks.delete(instance));
     this.#checks.set(instance, done);
   }
 
@@ -88,11 +93,11 @@ export class JobWork {
     if (!isJob(node) || found === undefined) throw new Error(`unknown job ${instance}`);
     const { job, host } = node;
     const document = await workOn(prepared.evaluator, found, host);
-    const { catalog } = storeJob(planning.services, job.use, document, host);
-    planning.services.blobs.grant(host, ...document.fetches);
+    const { catalog } = await storeJob(planning.services, job.use, document, host);
+    await planning.services.blobs.grant(host, ...document.fetches);
     const assignment = assignmentId(log.run, jobOn(job.use, job.name, host), 'job', node.attempts + 1);
     const { events, changes } = pointOfNoReturn(log.state, node, 'job');
-    log.appendAll(
+    await log.appendAll(
       [...events, { event: 'assigned', instance, assignment, catalog }],
       recordJobStart({ ...this.#keyOf(node), key: job.key, run: log.run, host, assignment }),
       keepLocks(log.run, holderOf(node)),
@@ -116,13 +121,13 @@ export class JobWork {
   async remembered(node: InstanceState): Promise<void> {
     const { planning, prepared, instances } = this.#deps;
     const context = instances.get(node.instance)?.context ?? null;
-    const record = isJob(node) ? this.#record(node) : undefined;
+    const record = isJob(node) ? await this.#record(node) : undefined;
     if (!isJob(node) || !node.job.gives || context === null || record === undefined) return;
     if (record.state !== 'succeeded' || record.printed === null || record.output !== undefined) return;
     const { name: job } = node.job;
     const call = { call: 'jobOutput', ...context, host: node.host, job, stdout: record.printed } as const;
     const output = await (instances.get(node.instance)?.evaluator ?? prepared.evaluator).ask(call);
-    commit(planning.services.database, recordJobOutput(this.#keyOf(node), output));
+    await commit(planning.services.database, recordJobOutput(this.#keyOf(node), output));
   }
 
   /** Returns the changes to store when a job ends: its result, and the release of its locks if the result is known. */
@@ -147,8 +152,8 @@ export class JobWork {
   }
 
   /** Returns a job's output, if any. */
-  outputOf(node: InstanceState): JobRecord['output'] {
-    return isJob(node) ? this.#record(node)?.output : undefined;
+  async outputOf(node: InstanceState): Promise<JobRecord['output']> {
+    return isJob(node) ? (await this.#record(node))?.output : undefined;
   }
 
   close(): void {
@@ -163,7 +168,7 @@ export class JobWork {
     return { site: this.#deps.prepared.site.name, use: job.use, job: job.name };
   }
 
-  #record({ job }: JobState): JobRecord | undefined {
+  async #record({ job }: JobState): Promise<JobRecord | undefined> {
     const { planning, prepared } = this.#deps;
     return recordOfJob(planning.services.database, prepared.site, job.use, job.name);
   }
@@ -187,14 +192,14 @@ export class JobWork {
       abort: this.#stop.signal,
       ...(found.step === undefined || found.step.document.does === 'run'
         ? { limitMs: answerMs, leftMs: answerMs }
-        : { limitMs: node.step?.limitMs ?? 0, leftMs: this.#remainingMs(node) }),
+        : { limitMs: node.step?.limitMs ?? 0, leftMs: await this.#remainingMs(node) }),
     });
   }
 
   /** Returns a wait step's remaining time in milliseconds, counted from its start even across controller restarts. */
-  #remainingMs({ instance, step }: JobState): number {
+  async #remainingMs({ instance, step }: JobState): Promise<number> {
     const { log, planning } = this.#deps;
-    const began = eventsOf(planning.services.database, log.run).find(
+    const began = (await eventsOf(planning.services.database, log.run)).find(
       ({ body }) => body.event === 'begun' && body.instance === instance,
     );
     return Math.max(0, (began?.at ?? Date.now()) + (step?.limitMs ?? 0) - Date.now());
@@ -212,28 +217,28 @@ export class JobWork {
     planning.services.hub.send(host, { type: 'apply', assignment, catalog: hash, sealed: [], term, notAfter: 0 });
   }
 
-  #onChecked(node: JobState, result: JobCheckResult, others: () => RoundIndex): void {
+  async #onChecked(node: JobState, result: JobCheckResult, others: () => RoundIndex): Promise<void> {
     const { log } = this.#deps;
     const { instance } = node;
-    if (log.state.instances.get(instance)?.phase !== 'asking') return;
+    if (log.expectedState.instances.get(instance)?.phase !== 'asking') return;
     switch (result.is) {
       case 'done':
       case 'open':
-        log.append({ event: 'asked', instance, done: result.is === 'done', why: result.why.slice(0, 2048) });
+        await log.append({ event: 'asked', instance, done: result.is === 'done', why: result.why.slice(0, 2048) });
         return;
       case 'away':
-        this.#move(node, others());
+        await this.#move(node, others());
         return;
       case 'stuck':
-        log.append({ event: 'ended', instance, outcome: result.outcome, fault: result.fault });
+        await log.append({ event: 'ended', instance, outcome: result.outcome, fault: result.fault });
     }
   }
 
   /** Moves a job that has not started from an offline member to another one. */
-  #move({ instance, job, host, unlocked }: JobState, index: RoundIndex): void {
+  async #move({ instance, job, host, unlocked }: JobState, index: RoundIndex): Promise<void> {
     const other = job.hosts.find(
       (name) => name !== host && !this.#deps.isAway(name) && index.holderOf(name) === undefined,
     );
-    if (other !== undefined) this.begin(instance, other, unlocked);
+    if (other !== undefined) await this.begin(instance, other, unlocked);
   }
 }

@@ -5,8 +5,8 @@ import { type Probe, type Proof, type Proving, waitUntilHealthy } from './prover
 interface ProofHandlers {
   /** Turns the reason for a timeout into an error. */
   explain(why: string): Fault | Promise<Fault>;
-  /** Called with the error, or with undefined on success. Not called for an aborted check. */
-  over(fault: Fault | undefined): void;
+  /** Called with the error, or with undefined on success. Not called for an aborted check. Must not reject. */
+  over(fault: Fault | undefined): Promise<void>;
 }
 
 /** The running health checks of one run. Each starts only once, and reports nothing further once aborted. */
@@ -25,14 +25,12 @@ export class Proofs {
     const { instance } = proof;
     if (this.#running.has(instance)) return;
     const cut = new AbortController();
-    const end = (fault: Fault | undefined) => {
-      this.#running.delete(instance);
-      if (!cut.signal.aborted) over(fault);
-    };
     const done = waitUntilHealthy(proof, this.#probe, { ...this.#options, isAway, abort: cut.signal })
       .then((why) => (why === undefined ? undefined : explain(why)))
       .catch(faultOf)
-      .then(end);
+      .then((fault) => (cut.signal.aborted ? undefined : over(fault)))
+      // Until the result is stored, the scheduler still asks for this check.
+      .finally(() => this.#running.delete(instance));
     this.#running.set(instance, { cut, done });
   }
 

@@ -16,7 +16,7 @@ import { type Probe, waitUntilHealthy } from './prover.ts';
 const [first, second] = ['store@a', 'store@b'] as InstanceId[] as [InstanceId, InstanceId];
 const own = { instance: first, own: true, clusterOf: [] };
 const reportingTo = (reported: unknown[], abort = new AbortController().signal) => ({
-  tell: (event: unknown) => void reported.push(event),
+  tell: async (event: unknown) => void reported.push(event),
   isAway: () => false,
   abort,
 });
@@ -144,7 +144,7 @@ describe('cluster health checks', () => {
   });
   afterEach(() => controller?.close());
 
-  const formed = () => clusterRecord(controller.database, 'fleet', 'store')?.formed;
+  const formed = async () => (await clusterRecord(controller.database, 'fleet', 'store'))?.formed;
   const applied = async (more = {}) => controller.finished(await controller.apply(await controller.plan(more)));
 
   test('probes all members of a new cluster after the last one, and records it as formed', async () => {
@@ -153,7 +153,7 @@ describe('cluster health checks', () => {
     expect(all(events, 'probed').filter(({ probe }) => probe === 'clusterProbe')).toMatchObject([
       { instance: 'store@a', holds: true },
     ]);
-    expect(formed()).toBe(true);
+    expect(await formed()).toBe(true);
   });
 
   test('probes a formed cluster from each restarted member', async () => {
@@ -171,15 +171,15 @@ describe('cluster health checks', () => {
     expect(outcomes(events)).toMatchObject({ 'store@b': 'changed', 'store@a': 'failed', 'web@d': 'skipped' });
     const { fault } = all(events, 'ended').find(({ instance }) => instance === 'store@a') ?? { fault: null };
     expect(fault).toMatchObject({ code: 'not_up', message: expect.stringContaining('nobody else is here') });
-    expect(formed()).toBe(false);
+    expect(await formed()).toBe(false);
   });
 
   test('does not mark a cluster as formed until a run covers all of its members', async () => {
     for (const limit of ['a', 'b', 'c']) await applied({ limit });
-    expect([probed, formed()]).toEqual([[], false]);
+    expect([probed, await formed()]).toEqual([[], false]);
     const events = await applied();
     expect(outcomes(events)).toMatchObject({ 'store@a': 'ok', 'store@b': 'ok', 'store@c': 'ok' });
-    expect([probed.toSorted(), formed()]).toEqual([['a', 'b', 'c'], true]);
+    expect([probed.toSorted(), await formed()]).toEqual([['a', 'b', 'c'], true]);
   });
 
   test('includes previously finished members when a run is resumed', async () => {
@@ -190,6 +190,6 @@ describe('cluster health checks', () => {
     probed.length = 0;
     const events = await applied({ resumes: failed });
     expect(Object.keys(outcomes(events)).sort()).toEqual(['store@a', 'web@a', 'web@d']);
-    expect([probed.toSorted(), formed()]).toEqual([['a', 'b', 'c'], true]);
+    expect([probed.toSorted(), await formed()]).toEqual([['a', 'b', 'c'], true]);
   });
 });

@@ -14,7 +14,7 @@ export interface Proof {
 
 /** Options for `waitUntilHealthy`. */
 export interface Proving {
-  tell(event: RunEventOf<'probed'>): void;
+  tell(event: RunEventOf<'probed'>): Promise<void>;
   /**
    * Whether the instance's host is offline. That time does not count: the run has its own timeout for offline hosts.
    */
@@ -66,13 +66,13 @@ export async function waitUntilHealthy(
       updateElapsed();
       if (abort.aborted) return undefined;
       if (failing === undefined) {
-        tell({ event: 'probed', instance, probe: which, holds: true, why: [...notes.values()].join('; ') });
+        await tell({ event: 'probed', instance, probe: which, holds: true, why: [...notes.values()].join('; ') });
         return undefined;
       }
       const { why } = failing;
       const progressed = hasProgressed(failing);
       if (why !== reported && (!progressed || counted - reportedAt > PROGRESS_REPORT_MS)) {
-        tell({ event: 'probed', instance, probe: which, holds: false, why });
+        await tell({ event: 'probed', instance, probe: which, holds: false, why });
         reported = why;
         reportedAt = counted;
       }

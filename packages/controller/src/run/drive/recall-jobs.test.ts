@@ -1,8 +1,10 @@
 import type { HostName, RunEvent, RunId } from '@rolecall/protocol';
-import { Database } from '../../store/database.ts';
+import { commit } from '../../store/commit.ts';
+import type { Database } from '../../store/database.ts';
 import { recordJobStart } from '../../store/jobs.ts';
 import { advanceTermAfterRestore } from '../../store/leases.ts';
 import { appendEvents, createRun } from '../../store/runs.ts';
+import { openSqlite } from '../../store/sqlite/engine.ts';
 import { recallJobs } from './recall-jobs.ts';
 
 const run = '20260101-000000-aaaaa' as RunId;
@@ -11,21 +13,25 @@ const catalog = 'c'.repeat(64);
 let database: Database;
 let sent: object[];
 const hub = { send: (host: HostName, message: object) => sent.push({ host, ...message }) > 0 };
-const recall = (host: string) => recallJobs({ database, hub: hub as never }, host as HostName);
+const recall = async (host: string) => recallJobs({ database, hub: hub as never }, host as HostName);
 
-beforeEach(() => {
-  database = new Database(':memory:');
+beforeEach(async () => {
+  database = await openSqlite(':memory:');
   sent = [];
-  createRun({
-    event: 'created',
-    intent: { is: 'converge' },
-    mode: 'apply',
-    site: 's',
-    operator: 'ann',
-    run,
-  } as never).applyTo(database);
-  recordJobStart({ site: 's', use: 'db', job: 'schema', key: null, run, host: 'a', assignment } as never).applyTo(
+  await commit(
     database,
+    createRun({
+      event: 'created',
+      intent: { is: 'converge' },
+      mode: 'apply',
+      site: 's',
+      operator: 'ann',
+      run,
+    } as never),
+  );
+  await commit(
+    database,
+    recordJobStart({ site: 's', use: 'db', job: 'schema', key: null, run, host: 'a', assignment } as never),
   );
   const node = {
     instance: 'db.schema@-',
@@ -42,21 +48,22 @@ beforeEach(() => {
     { event: 'graph', instances: [node] },
     { event: 'assigned', instance: 'db.schema@-', assignment, catalog },
   ];
-  appendEvents(run, events as unknown as RunEvent[]).applyTo(database);
+  await commit(database, appendEvents(run, events as unknown as RunEvent[]));
 });
-afterEach(() => database.close());
+afterEach(async () => database.close());
 
-test("recalls a job's result only after a controller restore, and only if its run has ended", () => {
-  const ended = () => appendEvents(run, [{ event: 'finished', outcome: 'failed', fault: null }]).applyTo(database);
-  advanceTermAfterRestore(5_000_000).applyTo(database);
-  recall('a');
+test("recalls a job's result only after a controller restore, and only if its run has ended", async () => {
+  const ended = async () =>
+    commit(database, appendEvents(run, [{ event: 'finished', outcome: 'failed', fault: null }]));
+  await commit(database, advanceTermAfterRestore(5_000_000));
+  await recall('a');
   expect(sent).toEqual([]);
-  ended();
-  recall('b');
+  await ended();
+  await recall('b');
   expect(sent).toEqual([]);
-  recall('a');
+  await recall('a');
   expect(sent).toEqual([{ host: 'a', type: 'apply', assignment, catalog, sealed: [], term: 5_000_000, notAfter: 0 }]);
-  database.run('UPDATE obeyed_term SET restored = 0');
-  recall('a');
+  await database.run('UPDATE obeyed_term SET restored = 0');
+  await recall('a');
   expect(sent).toHaveLength(1);
 });

@@ -9,13 +9,11 @@ import { stateOf } from '../state/plan-run.ts';
  * them to the lost controller. Resending the assignment with an expired deadline makes it report again without
  * rerunning the job.
  */
-export function recallJobs({ database, hub }: Pick<Services, 'database' | 'hub'>, host: HostName): void {
-  const term = restoredTerm(database);
+export async function recallJobs({ database, hub }: Pick<Services, 'database' | 'hub'>, host: HostName): Promise<void> {
+  const term = await restoredTerm(database);
   if (term === 0) return;
-  for (const { run, assignment } of jobsLeftOpen(database, host)) {
-    const node = stateOf(database, run)
-      .instances.values()
-      .find((other) => other.assignment === assignment);
+  for (const { run, assignment } of await jobsLeftOpen(database, host)) {
+    const node = (await stateOf(database, run)).instances.values().find((other) => other.assignment === assignment);
     const catalog = node?.handed ?? node?.catalog;
     if (catalog) hub.send(host, { type: 'apply', assignment, catalog, sealed: [], term, notAfter: 0 });
   }

@@ -10,6 +10,8 @@ export async function recordUnchanged(planning: PlanDeps, run: RunState, plan: R
   const { database } = planning.services;
   const loaded = await loadSite(planning, planning.evaluatorOf(plan.created.bundle));
   const members = plan.instances.values().filter(({ job }) => job === null);
-  await commitBatched(database, ...siteChanges(planning.services, { ...plan, created: run.created }, loaded));
-  await mapWithConcurrency(members, (member) => commitBatched(database, ...appliedChanges(database, run, member)));
+  await commitBatched(database, ...(await siteChanges(planning.services, { ...plan, created: run.created }, loaded)));
+  await mapWithConcurrency(members, async (member) =>
+    commitBatched(database, ...(await appliedChanges(database, run, member))),
+  );
 }

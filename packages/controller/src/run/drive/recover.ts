@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isDiskFullError } from '../../disk-full.ts';
 import { faultOf } from '../../fault.ts';
+import { isStoreClosed } from '../../store/engine.ts';
 import { finishedWith } from '../state/plan-run.ts';
 import type { RunLog } from '../state/run-log.ts';
 
@@ -22,8 +23,10 @@ export async function recover(
   }
   while (log.state.finished === null) {
     try {
-      return log.append(finishedWith(faultOf(error)));
+      return await log.append(finishedWith(faultOf(error)));
     } catch (cause) {
+      // The next leader resumes the run.
+      if (isStoreClosed(cause)) return;
       if (!isDiskFullError(cause)) throw cause;
       if (isClosed()) return;
       await sleep(RETRY_MS);

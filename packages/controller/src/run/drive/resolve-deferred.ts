@@ -38,7 +38,7 @@ export async function resolveDeferred(
     return await resolve(options, new Set(deferred));
   } catch (error) {
     const fault = faultOf(error);
-    options.log.appendAll(deferred.map((instance) => ({ event: 'ended', instance, outcome: 'failed', fault })));
+    await options.log.appendAll(deferred.map((instance) => ({ event: 'ended', instance, outcome: 'failed', fault })));
     return [];
   }
 }
@@ -69,8 +69,8 @@ async function resolve(
   });
   const events = [...decided, ...jobGraph, ...known.map(asKnown), ...planned, ...failed, ...unknown];
   const state = events.reduce<RunState>((run, body) => reduce(run, { body }), log.state);
-  log.appendAll(
-    [...events, ...rolloutEvents(planning.services, state, prepared, uses)],
+  await log.appendAll(
+    [...events, ...(await rolloutEvents(planning.services, state, prepared, uses))],
     ...founderChanges(prepared.site.name, decided),
   );
   return [...known, ...jobs];

@@ -3,7 +3,6 @@ import type { Services } from '../../contract/services.ts';
 import { isDiskFullError } from '../../disk-full.ts';
 import { faultOf } from '../../fault.ts';
 import { approvalFreeOf, reachOfVersion } from '../../plan/site-version.ts';
-import { auditApply } from '../prepare/before-apply.ts';
 import { createApply } from '../prepare/start.ts';
 import type { Limits } from '../prepare/within.ts';
 import type { Stop } from '../rollout/progress.ts';
@@ -16,7 +15,7 @@ export interface RunStarter {
   /** Resolves when the plan has finished. */
   plan(request: Input<'runs.start'>, operator: string, limits: Limits): Promise<RunState>;
   /** Starts an apply that has just been created. */
-  begin(run: RunId, planned: RunState): void;
+  begin(run: RunId, planned: RunState): Promise<void>;
 }
 
 /**
@@ -30,24 +29,23 @@ export async function rollBack(
 ): Promise<void> {
   const { created } = log.state;
   if (created === null) return;
-  if (!log.state.rollingBack) log.append({ event: 'rollingBack', uses: [...rollsBack] });
+  if (!log.state.rollingBack) await log.append({ event: 'rollingBack', uses: [...rollsBack] });
   const { operator, within, scopes } = created;
   try {
     const limits = { reach: reachOfVersion(services.database, created), scopes };
     const planned = await starter.plan(requestFor(log.state, created, rollsBack), operator, limits);
     if (abort.aborted) return;
-    if (log.state.cancelling > 0) return log.append(finishedWith(fault));
+    if (log.state.cancelling > 0) return await log.append(finishedWith(fault));
     const refusal = refusalIn(planned);
-    if (refusal !== undefined) return log.append(notRolledBack(fault, refusal));
+    if (refusal !== undefined) return await log.append(notRolledBack(fault, refusal));
     const follows = { run: log.run, finished: { event: 'finished', outcome: 'failed', fault } } as const;
     const needsApproval = approvalFreeOf(created) !== undefined;
-    const run = createApply(services, planned, { operator, within, scopes, needsApproval, follows });
-    log.catchUp();
-    starter.begin(run, planned);
-    auditApply(services.audit, planned, run, operator);
+    const run = await createApply(services, planned, { operator, within, scopes, needsApproval, follows });
+    await log.catchUp();
+    await starter.begin(run, planned);
   } catch (error) {
     if (isDiskFullError(error) || log.state.finished !== null) throw error;
-    if (!abort.aborted) log.append(notRolledBack(fault, faultOf(error)));
+    if (!abort.aborted) await log.append(notRolledBack(fault, faultOf(error)));
   }
 }
 

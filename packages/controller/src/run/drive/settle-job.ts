@@ -1,26 +1,28 @@
 import { jobId, type Report, type ReportOf } from '@rolecall/protocol';
 import { nodeOf, partsOfAssignment } from '@rolecall/protocol/id-parts';
-import { commit, type StoreWrite } from '../../store/commit.ts';
-import type { Database } from '../../store/database.ts';
+import { decideWrites, type StoreWrite } from '../../store/commit.ts';
 import { type JobRecord, type JobState, jobAccepted, openJob, recordJobEnd } from '../../store/jobs.ts';
 import { dropKept } from '../../store/locks.ts';
 import { isCutOff, isUntouched, type RunState } from '../state/state.ts';
 
 /**
- * Updates a job's record from a host's report. This happens even if the run has ended, because the report shows whether
- * the job took effect.
+ * Returns the writes that update a job's record from a host's report. They apply even if the run has ended, because the
+ * report shows whether the job took effect.
  */
-export function settleJob(database: Database, report: Exclude<Report, { readonly report: 'command' }>): void {
-  if (partsOfAssignment(report.assignment).stage !== 'job') return;
-  if (report.report === 'accepted') commit(database, jobAccepted(report.assignment));
-  if (report.report !== 'finished') return;
-  const record = openJob(database, report.assignment);
-  if (record === undefined) return;
+export function settleJob(report: Exclude<Report, { readonly report: 'command' }>): readonly StoreWrite[] {
+  if (partsOfAssignment(report.assignment).stage !== 'job') return [];
+  if (report.report === 'accepted') return [jobAccepted(report.assignment)];
+  if (report.report !== 'finished') return [];
+  return [decideWrites(async (reader) => endOfJob(await openJob(reader, report.assignment), report))];
+}
+
+function endOfJob(record: JobRecord | undefined, report: ReportOf<'finished'>): readonly StoreWrite[] {
+  if (record === undefined) return [];
   const state = stateAfter(record, report);
   const freed: readonly StoreWrite[] =
     state === 'interrupted' ? [] : [dropKept(record.site, jobId(record.use, record.job))];
   const printed = state === 'succeeded' ? (report.output ?? '') : undefined;
-  commit(database, recordJobEnd(record, state, printed), ...freed);
+  return [recordJobEnd(record, state, printed), ...freed];
 }
 
 function stateAfter({ accepted, state }: JobRecord, report: ReportOf<'finished'>): JobState {

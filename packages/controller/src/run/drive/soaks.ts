@@ -162,7 +162,8 @@ export class Soaks {
   /** A result that arrives after its instance has ended must not follow the run's last event. */
   async #record(event: RunEventOf<'sampled' | 'soaking' | 'judged'>): Promise<void> {
     const { log } = this.#options;
-    if (!this.#closed && log.state.instances.get(event.instance)?.phase !== 'ended') await log.appendTogether([event]);
+    if (!this.#closed && log.expectedState.instances.get(event.instance)?.phase !== 'ended')
+      await log.appendTogether([event]);
   }
 
   /** If a result cannot be stored, the scheduler asks for it again. */

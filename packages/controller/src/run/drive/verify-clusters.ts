@@ -1,4 +1,5 @@
 import type { Fault, InstanceId, SiteDocument, UseName } from '@rolecall/protocol';
+import { flatMapAsync } from '../../async-arrays.ts';
 import { faultOf } from '../../fault.ts';
 import { listReasons } from '../../plan/availability/refusal.ts';
 import type { Evaluator } from '../../plan/evaluator/evaluator.ts';
@@ -43,8 +44,8 @@ export function membersToVerify(run: RunState): readonly InstanceState[] {
 export async function verifyClusters(verification: Verification): Promise<Fault | undefined> {
   const { log } = verification;
   const clusters = [...Map.groupBy(membersToVerify(log.state), ({ use }) => use)];
-  const checks = clusters.flatMap(([use, members]) => {
-    if (!canVerify(verification, use, members)) return [];
+  const checks = await flatMapAsync(clusters, async ([use, members]) => {
+    if (!(await canVerify(verification, use, members))) return [];
     const probe = finalProbe(verification, members.some(wasTouched));
     return members.map(({ instance }) => ({ instance, probe }));
   });
@@ -63,15 +64,15 @@ export async function verifyClusters(verification: Verification): Promise<Fault 
  * A cluster with an offline member is already known to be degraded. If that member is in the run, the run has already
  * failed.
  */
-function canVerify(
+async function canVerify(
   { planning, log, instances }: Verification,
   use: UseName,
   members: readonly InstanceState[],
-): boolean {
+): Promise<boolean> {
   const peers = members[0] && instances.get(members[0].instance)?.context?.peers;
   const offline = peers?.find(({ name }) => !planning.services.hub.isLinked(name));
   if (offline === undefined) return true;
-  log.append({
+  await log.append({
     event: 'noted',
     about: use,
     note: `its health was not checked, because ${offline.name} is not reachable`,
@@ -118,8 +119,9 @@ async function whyUnhealthy(
       return probe(member, which);
     },
     {
-      tell: ({ holds, why }) => {
-        if (!holds) log.append({ event: 'noted', about: instance, note: `waiting for a healthy cluster: ${why}` });
+      tell: async ({ holds, why }) => {
+        if (!holds)
+          await log.append({ event: 'noted', about: instance, note: `waiting for a healthy cluster: ${why}` });
       },
       isAway: () => false,
       abort: AbortSignal.any([abort, cancelled.signal]),

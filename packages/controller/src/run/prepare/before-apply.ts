@@ -1,7 +1,8 @@
-import type { Input, PreflightFinding, RecipeWish, RunId, SiteDocument } from '@rolecall/protocol';
+import type { Input, PreflightFinding, RecipeWish, SiteDocument } from '@rolecall/protocol';
 import type { ControllerError } from '@rolecall/protocol/controller-error';
+import { filterAsync } from '../../async-arrays.ts';
 import { withLimitsOf } from '../../plan/confined.ts';
-import { type Part, type PlanDeps, type Prepared, recipeTitle } from '../../plan/index.ts';
+import type { Part, PlanDeps, Prepared } from '../../plan/index.ts';
 import {
   addsRepository,
   inlineFixesHint,
@@ -10,21 +11,19 @@ import {
   runPreflight,
   sentenceOf,
 } from '../../plan/preflight/index.ts';
-import type { Audit } from '../../store/audit-log/audit.ts';
 import { recipeRequestOf } from '../state/intent.ts';
 import type { RunLog } from '../state/run-log.ts';
-import type { RunState } from '../state/state.ts';
 
 /** The plan already reports missing hosts, so these findings are not repeated. */
 const REPORTED_BY_PLAN = ['not_enrolled', 'away'];
 
 /** Returns a filter for the findings that affect a run. Problems with hosts outside `--limit` do not block it. */
-function concerns(
+async function concerns(
   { services }: PlanDeps,
   site: SiteDocument,
   { limit }: { readonly limit: string | null },
-): (finding: PreflightFinding) => boolean {
-  const limited = limit === null ? undefined : new Set(services.selectHosts(limit, site));
+): Promise<(finding: PreflightFinding) => boolean> {
+  const limited = limit === null ? undefined : new Set(await services.selectHosts(limit, site));
   return ({ host }) => host === null || limited === undefined || limited.has(host);
 }
 
@@ -38,7 +37,7 @@ export async function checkStoredPreflight(
 ): Promise<void> {
   if (intent.is !== 'converge') return;
   const { site, findings } = await runPreflight(planning, planning.evaluatorOf(bundle), 'stored', about);
-  const refusal = refusalOf(findings.filter(concerns(planning, site, about)), skips);
+  const refusal = refusalOf(findings.filter(await concerns(planning, site, about)), skips);
   if (refusal !== undefined) throw refusal;
 }
 
@@ -81,7 +80,7 @@ export async function livePreflight(
   for (const part of prepared.restores ?? []) {
     findings.push(...(await liveFindings(withLimitsOf(planning, part.version), prepared, part)));
   }
-  if (findings.length > 0) log.append({ event: 'preflight', findings });
+  if (findings.length > 0) await log.append({ event: 'preflight', findings });
   return refusalOf(findings, created.skips ?? []);
 }
 
@@ -91,15 +90,17 @@ async function liveFindings(
   part: Pick<Input<'runs.start'>, 'bundle' | 'limit'> & Part,
 ): Promise<readonly PreflightFinding[]> {
   const found = await runPreflight(planning, planning.evaluatorOf(part.bundle), 'live', part);
-  const concerned = concerns(planning, found.site, part);
+  const concerned = await concerns(planning, found.site, part);
   // A rollback's own catalogs are empty.
   const instances = prepared.restores
     ? prepared.instances.map((node) => ({ ...node, catalog: node.becomes }))
     : prepared.instances;
-  const isFixedByApply = ({ code, host }: PreflightFinding): boolean =>
-    code === 'package_old' && host !== null && addsRepository(planning.services.blobs, instances, host);
-  return found.findings.filter(
-    (finding) => !REPORTED_BY_PLAN.includes(finding.code) && concerned(finding) && !isFixedByApply(finding),
+  const isFixedByApply = async ({ code, host }: PreflightFinding): Promise<boolean> =>
+    code === 'package_old' && host !== null && (await addsRepository(planning.services.blobs, instances, host));
+  return filterAsync(
+    found.findings,
+    async (finding) =>
+      !REPORTED_BY_PLAN.includes(finding.code) && concerned(finding) && !(await isFixedByApply(finding)),
   );
 }
 
@@ -110,35 +111,6 @@ async function recipePreflight(
   wish: RecipeWish,
 ): Promise<ControllerError | undefined> {
   const findings = await findingsFor(planning, prepared, wish);
-  if (findings.length > 0) log.append({ event: 'preflight', findings: [...findings] });
+  if (findings.length > 0) await log.append({ event: 'preflight', findings: [...findings] });
   return refusalOf(findings, log.state.created?.skips ?? [], inlineFixesHint);
-}
-
-function auditedAs(created: RunState['created']): { readonly verb: string; readonly what: string } {
-  if (created?.intent.is === 'patch') return { verb: 'patch', what: created.limit ?? 'all hosts' };
-  if (created?.intent.is !== 'recipe') return { verb: 'apply', what: created?.site ?? '' };
-  return { verb: created.intent.recipe, what: `${created.site}: ${recipeTitle(created.intent)}` };
-}
-
-/** Records who made a plan, because planning runs guards and queries on hosts. */
-export function auditPlan(
-  audit: Pick<Audit, 'record'>,
-  created: RunState['created'],
-  run: RunId,
-  operator: string,
-): void {
-  const { verb, what } = auditedAs(created);
-  audit.record({ operator, verb: 'plan', subject: `${verb === 'apply' ? '' : `${verb} `}${what} (run ${run})` });
-}
-
-/** Records who started an apply, and which checks were overridden. */
-export function auditApply(audit: Pick<Audit, 'record'>, { created }: RunState, run: RunId, operator: string): void {
-  const { verb, what } = auditedAs(created);
-  audit.record({ operator, verb, subject: `${what} (run ${run})` });
-  if (created?.allowDowntime) audit.record({ operator, verb: 'downtime.allow', subject: `${what} (run ${run})` });
-  if (created?.overrideWindow) {
-    audit.record({ operator, verb: 'window.override', subject: `${created.overrideWindow} (run ${run})` });
-  }
-  const skips = created?.skips ?? [];
-  if (skips.length > 0) audit.record({ operator, verb: 'preflight.skip', subject: `${skips.join(', ')} (run ${run})` });
 }

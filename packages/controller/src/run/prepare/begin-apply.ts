@@ -22,13 +22,13 @@ export async function beginApply(
     ? { state: planned, fault: refused }
     : await completePlan(planning, planned, prepared);
   if (fault !== undefined) {
-    log.append(finishedWith(fault));
+    await log.append(finishedWith(fault));
     return false;
   }
   const offlineEvents = awayEvents(state, services.hub);
-  const changes = beginningChanges(services, { ...state, created: log.state.created }, prepared);
-  if (events !== undefined) log.appendAll([...events, ...offlineEvents], ...changes);
-  else if (planned.created !== null) log.appendPlan(planned.created.run, offlineEvents, ...changes);
+  const changes = await beginningChanges(services, { ...state, created: log.state.created }, prepared);
+  if (events !== undefined) await log.appendAll([...events, ...offlineEvents], ...changes);
+  else if (planned.created !== null) await log.appendPlan(planned.created.run, offlineEvents, ...changes);
   return true;
 }
 

@@ -13,7 +13,11 @@ import { renamedUseChanges } from './start.ts';
  * Returns what to record about a site when an apply starts. A recipe affects only one cluster, so it records nothing
  * about the rest of the site. A drill bootstraps its cluster again, under its own site name.
  */
-export function beginningChanges(services: Services, run: RunState, prepared: Prepared): readonly StoreWrite[] {
+export async function beginningChanges(
+  services: Services,
+  run: RunState,
+  prepared: Prepared,
+): Promise<readonly StoreWrite[]> {
   const [{ created, decided }, { site, decisions }] = [run, prepared];
   const { intent } = created ?? {};
   // A patch run applies to hosts, not to a site.
@@ -27,7 +31,7 @@ export function beginningChanges(services: Services, run: RunState, prepared: Pr
   const own = wish?.recipe === 'drill' ? known.filter(({ use }) => use === wish.use) : known;
   const founders = founderChanges(site.name, own);
   if (wish !== undefined) return [...resetCluster, ...founders];
-  return [...founders, ...renamedUseChanges(site), ...siteChanges(services, run, prepared)];
+  return [...founders, ...renamedUseChanges(site), ...(await siteChanges(services, run, prepared))];
 }
 
 /**

@@ -10,15 +10,15 @@ import { hostsOfSite } from '../../store/host-roles.ts';
  *
  * @throws ControllerError `undecided_hosts`
  */
-export function checkLimit(
+export async function checkLimit(
   { services: { database, hub } }: PlanDeps,
   limit: string | null,
   reach: Reach | undefined,
   site?: Pick<Prepared['site'], 'name' | 'hosts'>,
-): void {
+): Promise<void> {
   if (limit === null) return;
   // `reach` is applied afterwards, so that a named host outside it is refused as not allowed instead of as nonexistent.
-  const { unknown } = classifyHosts(database, (host) => hub.isLinked(host), limit, undefined, site);
+  const { unknown } = await classifyHosts(database, (host) => hub.isLinked(host), limit, undefined, site);
   const concerned = site && new Set([...Object.keys(site.hosts), ...hostsOfSite(database, site.name)]);
   refuseUndecided(
     limit,

@@ -18,16 +18,17 @@ import { hostsOf } from './start.ts';
  */
 export async function checkRequestInScope(planning: PlanDeps, input: Input<'runs.start'>, reach: Reach): Promise<void> {
   const { database, selectHosts } = planning.services;
-  const resumed = input.intent.is === 'converge' && input.resumes !== null ? resumedRuns(database, input.resumes) : [];
+  const resumed =
+    input.intent.is === 'converge' && input.resumes !== null ? await resumedRuns(database, input.resumes) : [];
   const request = asResumed(input, resumed.at(-1)?.created);
   const { intent, bundle, limit } = request;
   if (intent.is === 'recipe') reach.check([intent.host ?? [], intent.to ?? [], intent.on ?? []].flat());
-  if (intent.is === 'undo') reach.check(hostsOfRun(database, intent.run));
-  if (intent.is === 'patch') reach.check(selectHosts(limit ?? '*'));
+  if (intent.is === 'undo') reach.check(await hostsOfRun(database, intent.run));
+  if (intent.is === 'patch') reach.check(await selectHosts(limit ?? '*'));
   if (intent.is !== 'converge') return;
   const { site, graph } = await loadSite(planning, planning.evaluatorOf(bundle));
   const isChosen = tagFilterFor(site, request);
-  const limited = limit === null ? undefined : new Set(selectHosts(limit, site));
+  const limited = limit === null ? undefined : new Set(await selectHosts(limit, site));
   const hosts = graph.uses.filter(isChosen).flatMap((use) => graph.hosts.get(use) ?? []);
   reach.check(hosts.filter((host) => limited?.has(host) ?? true).toSorted());
 }
@@ -36,22 +37,27 @@ export async function checkRequestInScope(planning: PlanDeps, input: Input<'runs
  * Refuses a plan that touches hosts outside `reach`, or that would change the controller's records about them.
  * @throws ControllerError `not_allowed`
  */
-export function checkPlanInScope(database: Database, prepared: Prepared, operator: string, reach: Reach): void {
+export async function checkPlanInScope(
+  database: Database,
+  prepared: Prepared,
+  operator: string,
+  reach: Reach,
+): Promise<void> {
   const { site, instances } = prepared;
   reach.check(instances.flatMap(hostsOf));
   reach.check(instances.flatMap(({ formerly }) => formerly.map((instance) => partsOfInstance(instance).host)));
-  checkSharedRecords(database, prepared, operator, reach);
+  await checkSharedRecords(database, prepared, operator, reach);
   checkSiteLabels(database, site, operator, reach);
 }
 
 /** Job results and cluster records are stored per site and use, so they also count for members outside the plan. */
-function checkSharedRecords(
+async function checkSharedRecords(
   database: Database,
   { site, graph, instances }: Prepared,
   operator: string,
   reach: Reach,
-): void {
-  const applied = [...appliedOf(database, site.name).keys()].map(partsOfInstance);
+): Promise<void> {
+  const applied = [...(await appliedOf(database, site.name)).keys()].map(partsOfInstance);
   const declared = [...graph.hosts].flatMap(([use, hosts]) => hosts.map((host) => ({ use, host })));
   const withJobs = new Set(instances.flatMap(({ job }) => job?.use ?? []));
   const outside = (members: typeof applied) => members.filter(({ host }) => !reach.has(host));

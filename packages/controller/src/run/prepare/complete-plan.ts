@@ -47,13 +47,13 @@ export async function completePlan(planning: PlanDeps, plan: RunState, prepared:
   const open = planned.find(hasUnknown);
   if (open !== undefined) return { state: plan, fault: stillUnapproved(open) };
   const events = [
-    ...openingEvents(prepared, left, appliedOf(database, site), unprovenOf(database, site)),
+    ...openingEvents(prepared, left, await appliedOf(database, site), await unprovenOf(database, site)),
     ...planned.flatMap((event) => [event, ...dangersIn(event)]),
   ];
   const state = events.reduce<RunState>((run, body) => reduce(run, { body }), { ...emptyState, created: plan.created });
   const failed = planned.find(({ outcome }) => outcome === 'failed');
   const fault = failed?.fault && { ...failed.fault, message: `${failed.instance}: ${failed.fault.message}` };
-  const rollouts = rolloutEvents(planning.services, state, prepared);
+  const rollouts = await rolloutEvents(planning.services, state, prepared);
   return { events: [...events, ...rollouts], state, fault: fault ?? (await partialChangeError(planning, state)) };
 }
 

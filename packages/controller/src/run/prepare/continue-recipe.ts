@@ -14,13 +14,17 @@ import type { RunState } from '../state/state.ts';
  * reused, so that run-once steps are not repeated.
  * @throws ControllerError `recipe_unfinished` if the earlier run targeted different hosts
  */
-export function continueRecipe(database: Database, request: Input<'runs.start'>, site: string): Input<'runs.start'> {
+export async function continueRecipe(
+  database: Database,
+  request: Input<'runs.start'>,
+  site: string,
+): Promise<Input<'runs.start'>> {
   const { intent } = request;
   if (intent.is !== 'recipe') return request;
   const holder = recipeHolder(intent);
-  const kept = heldLocks(database).find((lock) => lock.holder === holder && lock.site === site && !lock.open);
+  const kept = (await heldLocks(database)).find((lock) => lock.holder === holder && lock.site === site && !lock.open);
   if (kept === undefined) return { ...request, intent: { ...intent, ticket: newRunId(), former: 'none' } };
-  const before = recipeIn(stateOf(database, kept.run));
+  const before = recipeIn(await stateOf(database, kept.run));
   if (before !== undefined && (before.to !== intent.to || !sameHosts(before.on, intent.on))) {
     const same = before.on === undefined ? 'host' : 'hosts';
     throw new ControllerError(
@@ -29,7 +33,7 @@ export function continueRecipe(database: Database, request: Input<'runs.start'>,
       { hint: `if that host is also lost, abandon it with: controller locks release ${kept.name}` },
     );
   }
-  const former = resumedRuns(database, kept.run).some(passedNoReturn) ? 'passed' : 'begun';
+  const former = (await resumedRuns(database, kept.run)).some(passedNoReturn) ? 'passed' : 'begun';
   const ticket = before?.ticket ?? newRunId();
   return { ...request, resumes: kept.run, intent: { ...intent, ticket, former } };
 }

@@ -9,16 +9,16 @@ const MAX_LISTED = 10;
  * Rejects a limit that matches no host of the site, so that a typo is not reported as "nothing to do".
  * @throws ControllerError `no_host`
  */
-export function refuseEmptyLimit(
+export async function refuseEmptyLimit(
   { services }: { readonly services: Pick<PlanDeps['services'], 'selectHosts'> },
   { limit, intent }: Pick<Input<'runs.start'>, 'limit' | 'intent'>,
   {
     site,
     instances,
   }: { readonly site: Pick<Prepared['site'], 'name' | 'hosts'>; readonly instances: readonly unknown[] },
-): void {
+): Promise<void> {
   if (limit === null) return;
-  const chosen = services.selectHosts(limit, site);
+  const chosen = await services.selectHosts(limit, site);
   if (chosen.length === 0) {
     throw new ControllerError('no_host', `no enrolled hosts match "${limit}"`, {
       hint: 'list hosts with: controller hosts',

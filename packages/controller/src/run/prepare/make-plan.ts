@@ -38,20 +38,20 @@ export async function makePlan(planning: PlanDeps, input: Input<'runs.start'>, r
   }
   if (input.intent.is === 'recipe') {
     const site = await planning.evaluatorOf(input.bundle).ask({ call: 'site' });
-    const request = continueRecipe(database, input, siteOfRecipe(site.name, input.intent));
+    const request = await continueRecipe(database, input, siteOfRecipe(site.name, input.intent));
     const prepared = await prepareRun(planning, request);
-    refuseOthers(planning.services, prepared.site, prepared.instances);
+    await refuseOthers(planning.services, prepared.site, prepared.instances);
     await refuseUnmet(planning, prepared);
     const notes = await checkJoiningHosts(planning, prepared, request);
     return { request, prepared: { ...prepared, notes: [...prepared.notes, ...notes] }, left: prepared.instances };
   }
   if (input.intent.is === 'patch') {
-    checkLimit(planning, input.limit, reach);
+    await checkLimit(planning, input.limit, reach);
     const request = { ...input, intent: { ...input.intent, ticket: newRunId() } };
     const prepared = await prepareRun(planning, request);
     return { request, prepared, left: prepared.instances };
   }
-  const resumed = input.resumes === null ? [] : resumedRuns(database, input.resumes);
+  const resumed = input.resumes === null ? [] : await resumedRuns(database, input.resumes);
   const request = asResumed(input, resumed.at(-1)?.created);
   await checkStoredPreflight(planning, request);
   const prepared = await prepareRun(planning, request);
@@ -60,8 +60,8 @@ export async function makePlan(planning: PlanDeps, input: Input<'runs.start'>, r
   const [finding] = request.intent.is === 'converge' ? checkRollouts(planning.services, prepared, request.rollout) : [];
   if (finding !== undefined)
     throw new ControllerError(finding.code, finding.message, finding.at ? { at: finding.at } : {});
-  checkLimit(planning, request.limit, reach, prepared.site);
-  refuseEmptyLimit(planning, request, prepared);
-  refuseOthers(planning.services, prepared.site, prepared.instances);
+  await checkLimit(planning, request.limit, reach, prepared.site);
+  await refuseEmptyLimit(planning, request, prepared);
+  await refuseOthers(planning.services, prepared.site, prepared.instances);
   return { request, prepared, left: unfinishedInstances(resumed, prepared.site.name, prepared.instances) };
 }

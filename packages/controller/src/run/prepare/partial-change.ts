@@ -19,7 +19,7 @@ export async function partialChangeError(planning: PlanDeps, plan: RunState): Pr
   const { bundle, tags, skipTags } = created;
   const request = { bundle, tags, skipTags, limit: null, recorded: plan.decided, observes: false };
   const { instances } = await prepare(planning, request);
-  const applied = appliedOf(planning.services.database, created.site);
+  const applied = await appliedOf(planning.services.database, created.site);
   for (const use of uses) {
     const behind = instances
       .filter(({ instance, gone }) => instance.startsWith(`${use}@`) && !gone && !plan.instances.has(instance))

@@ -8,6 +8,7 @@ import type {
   SiteDocument,
   UseName,
 } from '@rolecall/protocol';
+import { flatMapAsync } from '../../async-arrays.ts';
 import type { Services } from '../../contract/services.ts';
 import type { Prepared } from '../../plan/index.ts';
 import { labelsFor } from '../../plan/members.ts';
@@ -40,19 +41,22 @@ export const checkRollouts = (
 };
 
 /** Returns the `rollout` events of a plan whose hosts have been read, and the notes that describe them. */
-export function rolloutEvents(
+export async function rolloutEvents(
   services: Services,
   run: RunState,
   prepared: Prepared,
   uses: Iterable<UseName> = new Set(run.instances.values().map(({ use }) => use)),
-): readonly RunEvent[] {
-  const plan = plannerFor(services, run, prepared);
+): Promise<readonly RunEvent[]> {
+  const plan = await plannerFor(services, run, prepared);
   const context = { run, now: Date.now(), revisionOf: (host: HostName) => services.hub.revisionOf(host) };
   const isApply = run.created?.intent.is === 'converge';
-  const unproven = Map.groupBy(isApply ? unprovenChanges(services.database, prepared.site.name) : [], ({ use }) => use);
-  return [...uses].flatMap((use): readonly RunEvent[] => {
+  const unproven = Map.groupBy(
+    isApply ? await unprovenChanges(services.database, prepared.site.name) : [],
+    ({ use }) => use,
+  );
+  return flatMapAsync([...uses], async (use): Promise<readonly RunEvent[]> => {
     const members = run.instances.ofUse(use);
-    const planned = plan(use, members);
+    const planned = await plan(use, members);
     const { canary, batch, by, manualGate } = settingsOf(prepared.site, use, run.created?.rollout);
     const warns = isApply && (canary ?? batch ?? by ?? manualGate) === undefined;
     // An operator who is limited to some hosts must not learn about the others.
@@ -77,14 +81,17 @@ export function rolloutEvents(
   });
 }
 
-type Planner = (use: UseName, members: readonly InstanceState[]) => PlannedRollout | undefined;
+type Planner = (
+  use: UseName,
+  members: readonly InstanceState[],
+) => PlannedRollout | undefined | Promise<PlannedRollout | undefined>;
 
-function plannerFor(services: Services, run: RunState, prepared: Prepared): Planner {
+async function plannerFor(services: Services, run: RunState, prepared: Prepared): Promise<Planner> {
   const { intent, rollout: options } = run.created ?? {};
   if (intent?.is === 'converge') return applyPlanner(services, run, prepared);
   if (intent?.is === 'patch')
     return patchPlanner(services, prepared, options && { ...options, maxFailed: intent.maxFailed });
-  return intent?.is === 'undo' ? undoPlanner(stateOf(services.database, intent.run)) : () => undefined;
+  return intent?.is === 'undo' ? undoPlanner(await stateOf(services.database, intent.run)) : () => undefined;
 }
 
 const calendarOf = (site: SiteDocument, use: UseName): readonly Calendar[] => {
@@ -94,25 +101,25 @@ const calendarOf = (site: SiteDocument, use: UseName): readonly Calendar[] => {
 
 const hasOwnOrder = ([first]: readonly InstanceState[]): boolean => first?.parts.includes('order') === true;
 
-function applyPlanner(services: Services, run: RunState, { site, uses }: Prepared): Planner {
+async function applyPlanner(services: Services, run: RunState, { site, uses }: Prepared): Promise<Planner> {
   const { database, blobs } = services;
   const unproven = new Set([
-    ...unprovenOf(database, site.name),
-    ...partialWrites(database, site.name).map(({ instance }) => instance),
+    ...(await unprovenOf(database, site.name)),
+    ...(await partialWrites(database, site.name)).map(({ instance }) => instance),
   ]);
-  return (use, members) => {
+  return async (use, members) => {
     const settings = settingsOf(site, use, run.created?.rollout);
     const role = uses?.get(use)?.role;
     const [first] = members;
     const mayBeTogether = first !== undefined && (first.together === true || first.togetherOn !== undefined);
-    const whyNotRollBack = () =>
+    const whyNotRollBack = async () =>
       role === undefined
         ? 'it removes the role from the site'
-        : (whyDataAtRisk(blobs, role, members) ?? whyBehindMigration(database, run, use));
+        : ((await whyDataAtRisk(blobs, role, members)) ?? (await whyBehindMigration(database, run, use)));
     return planRollout({
       ...{ use, members, settings, unproven, calendars: calendarOf(site, use), keepOrder: hasOwnOrder(members) },
       together: mayBeTogether && members.some(({ disturbs }) => disturbs) && areTogether(first, new Tally(members)),
-      irreversible: settings.onFailure === 'rollback' ? (whyNotRollBack() ?? null) : null,
+      irreversible: settings.onFailure === 'rollback' ? ((await whyNotRollBack()) ?? null) : null,
       zoneOf: (host) => (settings.by === undefined ? '' : (labelsFor(services, site, host)[settings.by] ?? '')),
     });
   };
@@ -129,8 +136,8 @@ function patchPlanner(services: Services, { instances }: Prepared, options: Roll
       })),
     ),
   );
-  return (use, members) => {
-    const zones = zonesOf(
+  return async (use, members) => {
+    const zones = await zonesOf(
       services.database,
       members.map(({ host }) => host),
       options?.by,

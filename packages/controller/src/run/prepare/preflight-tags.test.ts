@@ -1,4 +1,5 @@
 import type { Facts, HostName, Sha256, Tag } from '@rolecall/protocol';
+import { commit } from '../../store/commit.ts';
 import { putFacts } from '../../store/facts.ts';
 import {
   contentOf,
@@ -13,7 +14,7 @@ let world: World;
 let controller: TestController;
 let bundle: Sha256;
 
-function setFacts(host: string, memory: number, synchronised: boolean): void {
+async function setFacts(host: string, memory: number, synchronised: boolean): Promise<void> {
   const facts = {
     hostname: host,
     cpu: { model: 'x', count: 4, sockets: 1, flags: [] },
@@ -23,7 +24,7 @@ function setFacts(host: string, memory: number, synchronised: boolean): void {
     time: { zone: 'UTC', synchronised, service: 'chronyd' },
   };
   const hash = `${host}${memory}`.padEnd(64, '0') as Sha256;
-  putFacts(host as HostName, hash, facts as unknown as Facts).applyTo(controller.database);
+  await commit(controller.database, putFacts(host as HostName, hash, facts as unknown as Facts));
 }
 
 beforeAll(async () => {
@@ -32,15 +33,15 @@ beforeAll(async () => {
   for (const { behaviour } of agents.values())
     behaviour.answer = ({ ask }) => ({ is: 'value', value: ask === 'clock' ? Date.now() : [] });
   controller = await openController(world, world.fresh(), agents);
-  bundle = controller.services.blobs.put(await contentOf('tagged'));
+  bundle = await controller.services.blobs.put(await contentOf('tagged'));
 }, 60_000);
 afterAll(async () => {
   await controller?.close();
   await world?.close();
 });
-beforeEach(() => {
-  setFacts('a', 4e9, true);
-  setFacts('b', 4e9, true);
+beforeEach(async () => {
+  await setFacts('a', 4e9, true);
+  await setFacts('b', 4e9, true);
 });
 
 test.each([{ tags: ['web' as Tag] }, { skipTags: ['db' as Tag] }])(
@@ -53,12 +54,12 @@ test.each([{ tags: ['web' as Tag] }, { skipTags: ['db' as Tag] }])(
 );
 
 test('a host without a selected role is not checked', async () => {
-  setFacts('b', 5e9, false);
+  await setFacts('b', 5e9, false);
   await expect(controller.plan({ bundle, tags: ['web' as Tag] })).resolves.toBeDefined();
 });
 
 test('a selected role is still checked', async () => {
   await expect(controller.plan({ bundle, tags: ['db' as Tag] })).rejects.toThrow(/memory.*disk.*secret db\/password/);
-  setFacts('a', 5e8, true);
+  await setFacts('a', 5e8, true);
   await expect(controller.plan({ bundle, tags: ['web' as Tag] })).rejects.toMatchObject({ code: 'memory_short' });
 });

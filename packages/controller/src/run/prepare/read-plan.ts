@@ -21,10 +21,10 @@ import { planningOf } from './within.ts';
 export async function readPlan(planning: PlanDeps, log: RunLog, { prepared, left }: PlanMade): Promise<void> {
   const [{ database }, site] = [planning.services, prepared.site.name];
   const started = Date.now();
-  log.appendAll(openingEvents(prepared, left, appliedOf(database, site), unprovenOf(database, site)));
+  await log.appendAll(openingEvents(prepared, left, await appliedOf(database, site), await unprovenOf(database, site)));
   const planned = await mapWithConcurrency(left, async (instance) => {
     const event = await readInstance(planning, prepared, instance, log.state.created?.simulate);
-    const drift = driftFromPlan(planning.services, log.state, event, started);
+    const drift = await driftFromPlan(planning.services, log.state, event, started);
     await log.appendTogether([event, ...dangersIn(event)], ...drift);
     return event;
   });
@@ -32,13 +32,13 @@ export async function readPlan(planning: PlanDeps, log: RunLog, { prepared, left
   const refused =
     (await partialChangeError(scoped, log.state)) ?? (await whyNotRemoveMember(scoped, log.state, prepared));
   if (refused !== undefined) return log.append(finishedWith(refused));
-  log.appendAll([
-    ...mismatchNotes(database, log.state),
+  await log.appendAll([
+    ...(await mismatchNotes(database, log.state)),
     ...log.state.instances
       .values()
       .flatMap((node) => uncertainTransactionNotes(node, log.state.instances.onHost(node.host))),
     ...restartedTogether(log.state),
-    ...rolloutEvents(planning.services, log.state, prepared),
+    ...(await rolloutEvents(planning.services, log.state, prepared)),
     ...(await availabilityWarnings(scoped, log.state, prepared)),
     { event: 'finished', outcome: planOutcome(planned), fault: null },
   ]);

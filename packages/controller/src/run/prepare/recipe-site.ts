@@ -1,6 +1,7 @@
 import type { Input, Output } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { instanceId, partsOfInstance } from '@rolecall/protocol/id-parts';
+import { filterAsync } from '../../async-arrays.ts';
 import { listReasons } from '../../plan/availability/refusal.ts';
 import { neededFor } from '../../plan/graph/references.ts';
 import { checkSite, isOfDrill, type PlanDeps } from '../../plan/index.ts';
@@ -26,12 +27,12 @@ export async function appliedSiteForRecipe(
   caller: string,
 ): Promise<Output<'site.applied'>> {
   const { database } = planning.services;
-  const site = siteOf(database, request);
-  const states = appliedStates(database, site);
+  const site = await siteOf(database, request);
+  const states = await appliedStates(database, site);
   const members = states.filter(({ instance }) => partsOfInstance(instance).use === request.use);
   let refusal: ControllerError | undefined;
   for (const run of new Set(members.toSorted((a, b) => b.at - a.at).map(({ sourceRun }) => sourceRun))) {
-    const version = run === null ? undefined : createdOf(database, run);
+    const version = run === null ? undefined : await createdOf(database, run);
     if (version === undefined) continue;
     const outside = version.operator === caller ? [] : await hostsOutside(planning, version, states, request);
     if (outside.length === 0) return { site, bundle: version.bundle };
@@ -41,9 +42,15 @@ export async function appliedSiteForRecipe(
   throw refusal ?? new ControllerError('no_site', `The applied version of ${request.use} is not known`, { hint });
 }
 
-function siteOf(database: Database, { use, host }: Request): string {
-  const sites = sitesOnHosts(database).filter((site) => !isOfDrill(site) && hasApplied(database, site, use));
-  const exact = sites.filter((site) => host !== null && appliedState(database, site, instanceId(use, host)));
+async function siteOf(database: Database, { use, host }: Request): Promise<string> {
+  const sites = await filterAsync(
+    await sitesOnHosts(database),
+    async (site) => !isOfDrill(site) && (await hasApplied(database, site, use)),
+  );
+  const exact = await filterAsync(
+    sites,
+    async (site) => host !== null && (await appliedState(database, site, instanceId(use, host))),
+  );
   const [site, ...others] = exact.length > 0 ? exact : sites;
   if (site === undefined)
     throw new ControllerError('no_site', `no site that uses ${use} has been applied yet`, { hint });

@@ -1,5 +1,6 @@
 import type { HostName, RunEventOf, SiteDocument } from '@rolecall/protocol';
 import { instanceId, partsOfInstance } from '@rolecall/protocol/id-parts';
+import { flatMapAsync } from '../../async-arrays.ts';
 import type { Services } from '../../contract/services.ts';
 import { isAllUses, type Prepared } from '../../plan/index.ts';
 import { reachOfVersion, withinOf } from '../../plan/site-version.ts';
@@ -18,18 +19,18 @@ type Run = Pick<RunState, 'created' | 'instances'>;
  * Records the parts of an applied site that queries and certificate renewal need: its mode, and its hosts' labels and
  * roles. A run updates only the hosts that it covers.
  */
-export function siteChanges(
+export async function siteChanges(
   services: Pick<Services, 'database' | 'selectHosts'>,
   run: Run,
   { restoredHosts, ...loaded }: Loaded & Pick<Prepared, 'restoredHosts'>,
-): readonly StoreWrite[] {
+): Promise<readonly StoreWrite[]> {
   const { database } = services;
   const { site } = loaded;
-  const covers = run.created === null ? undefined : hostsCovered(services, run, run.created, site);
+  const covers = run.created === null ? undefined : await hostsCovered(services, run, run.created, site);
   const before = siteHostsOf(database, site.name);
   const declared = restoredHosts ?? declaredHosts(loaded);
   const updated =
-    run.created && !isAllUses(run.created) ? withOtherUses(database, run, site, declared, before) : declared;
+    run.created && !isAllUses(run.created) ? await withOtherUses(database, run, site, declared, before) : declared;
   const kept = before.filter(({ host }) => covers?.(host) === false);
   const mode = site.wants?.mode;
   // The mode belongs to the whole site, so a limited operator sets it only if no other host depends on it.
@@ -38,7 +39,7 @@ export function siteChanges(
   return [
     setSiteHosts(site.name, [...kept, ...updated.filter(({ host }) => covers?.(host) ?? true)]),
     ...(setsMode ? [recordSiteMode(site.name, mode)] : []),
-    ...returningMemberChanges(database, site, covers),
+    ...(await returningMemberChanges(database, site, covers)),
   ];
 }
 
@@ -55,29 +56,29 @@ export function declaredHosts({ site, graph }: Loaded): readonly SiteHost[] {
 }
 
 /** Returns a predicate for the hosts that a run covers, or undefined if it covers the whole site. */
-function hostsCovered(
+async function hostsCovered(
   { database, selectHosts }: Pick<Services, 'database' | 'selectHosts'>,
   { instances }: Run,
   created: RunEventOf<'created'>,
   site: SiteDocument,
-): ((host: HostName) => boolean) | undefined {
+): Promise<((host: HostName) => boolean) | undefined> {
   const { limit } = created;
   const reach = reachOfVersion(database, created);
   if (limit === null && reach === undefined) return undefined;
-  const selected = limit === null ? undefined : new Set(selectHosts(limit, site));
+  const selected = limit === null ? undefined : new Set(await selectHosts(limit, site));
   return (host) => instances.onHost(host).length > 0 || ((selected?.has(host) ?? true) && (reach?.has(host) ?? true));
 }
 
 /** In a run with tags, hosts keep the roles of applied uses that the run does not touch. */
-function withOtherUses(
+async function withOtherUses(
   database: Database,
   { instances }: Run,
   site: SiteDocument,
   declared: readonly SiteHost[],
   before: readonly SiteHost[],
-): readonly SiteHost[] {
+): Promise<readonly SiteHost[]> {
   const replaced = new Set(instances.values().flatMap(({ instance, formerly }) => [instance, ...formerly]));
-  const untouched = [...appliedOf(database, site.name).keys()].filter((instance) => !replaced.has(instance));
+  const untouched = [...(await appliedOf(database, site.name)).keys()].filter((instance) => !replaced.has(instance));
   const usesOn = Map.groupBy(untouched.map(partsOfInstance), ({ host }) => host);
   const hosts = new Map(declared.map((entry) => [entry.host, entry]));
   for (const { host, labels, roles } of before) {
@@ -101,14 +102,14 @@ export function rolesOfUses(
 }
 
 /** A host that a recipe removed may rejoin once the site no longer lists it and its instance is gone. */
-function returningMemberChanges(
+async function returningMemberChanges(
   database: Database,
   { name, uses }: SiteDocument,
   covers: ((host: HostName) => boolean) | undefined,
-): readonly StoreWrite[] {
-  const applied = appliedOf(database, name);
-  return uses.flatMap(({ use }) =>
-    departedMembers(database, name, use)
+): Promise<readonly StoreWrite[]> {
+  const applied = await appliedOf(database, name);
+  return flatMapAsync(uses, async ({ use }) =>
+    (await departedMembers(database, name, use))
       .filter(({ host }) => !applied.has(instanceId(use, host)) && (covers?.(host) ?? true))
       .map(({ host }) => forgetDepartedMember(name, use, host)),
   );

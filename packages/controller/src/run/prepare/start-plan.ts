@@ -1,8 +1,6 @@
 import type { HostName, Input, RunId } from '@rolecall/protocol';
 import { type PlanDeps, withoutApproval } from '../../plan/index.ts';
-import { createdOf } from '../../store/runs.ts';
 import type { RunLog } from '../state/run-log.ts';
-import { auditPlan } from './before-apply.ts';
 import { readPlan } from './read-plan.ts';
 import { createPlan, hostsOf } from './start.ts';
 import { type Limits, makePlanWithin, planningOf } from './within.ts';
@@ -29,15 +27,14 @@ export async function startPlan(
     return isCovered;
   };
   const planning = needsApproval === undefined ? deps : withoutApproval(deps, covers, input.intent.is === 'recipe');
-  const made = await makePlanWithin(planning, input, operator, limits).catch((error: unknown) => {
+  const made = await makePlanWithin(planning, input, operator, limits).catch(async (error: unknown) => {
     // A rejected plan may already have queried hosts.
-    audit.record({ operator, verb: 'plan', subject: `bundle ${input.bundle.slice(0, 12)} (refused)` });
+    await audit.record({ operator, verb: 'plan', subject: `bundle ${input.bundle.slice(0, 12)} (refused)` });
     throw error;
   });
   const { request, prepared } = made;
   unapproved ||= needsApproval?.(prepared.instances.flatMap(hostsOf)) === true;
   const scope = { within: limits.reach?.where, scopes: limits.scopes };
-  const run = createPlan(database, { ...request, unapproved }, prepared.site.name, operator, scope);
-  auditPlan(audit, createdOf(database, run) ?? null, run, operator);
+  const run = await createPlan(database, { ...request, unapproved }, prepared.site.name, operator, scope);
   return { run, read: (log) => readPlan(planningOf(planning, log.state), log, made) };
 }

@@ -1,21 +1,24 @@
 import type { HostName, Input, RunEventOf, RunId, RunScope, SiteDocument } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Services } from '../../contract/services.ts';
+import { Mutex } from '../../mutex.ts';
 import { partsOfBundle } from '../../plan/enrolled-hosts.ts';
 import { refuseOthers } from '../../plan/index.ts';
 import { settleApproval } from '../../store/approvals.ts';
 import { recordDeed } from '../../store/audit.ts';
 import { forgetCluster } from '../../store/cluster-records.ts';
-import { commit, type StoreWrite } from '../../store/commit.ts';
+import { commit, decideWrites, type StoreWrite } from '../../store/commit.ts';
 import type { Database } from '../../store/database.ts';
 import { renameJobs } from '../../store/jobs.ts';
 import { nextLease, setLease } from '../../store/leases.ts';
+import type { Reader } from '../../store/reader.ts';
 import { appendEvents, createRun, eventsOf, findRun, openRuns } from '../../store/runs.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import { planDigest } from '../state/plan-digest.ts';
 import { readState, stateOf } from '../state/plan-run.ts';
 import { newRunId } from '../state/run-id.ts';
 import type { RunState } from '../state/state.ts';
+import { applyAuditEntries, planAuditEntry } from './audit-entries.ts';
 
 type Request = Input<'runs.start'>;
 
@@ -26,7 +29,7 @@ export async function planFor(
 ): Promise<RunState> {
   const { plan, bundle, expects } = request;
   const state = plan === null ? undefined : await readState(database, plan);
-  if (plan !== null && findRun(database, plan) === undefined) throw unknownPlan(plan);
+  if (plan !== null && (await findRun(database, plan)) === undefined) throw unknownPlan(plan);
   if (plan === null || state?.created?.mode !== 'plan') {
     throw new ControllerError('no_plan', 'an apply requires a plan', {
       hint: 'create a plan first',
@@ -37,9 +40,9 @@ export async function planFor(
   if (state.finished.outcome === 'failed')
     throw new ControllerError('no_plan', `plan ${plan} failed, so it cannot be applied`);
   const planned = state.created.bundle;
-  if (planned !== bundle && !(blobs.has(planned) && partsOfBundle({ blobs }, planned).code === bundle))
+  if (planned !== bundle && !((await blobs.has(planned)) && (await partsOfBundle({ blobs }, planned)).code === bundle))
     throw new ControllerError('no_plan', `plan ${plan} was created for a different version of the site`);
-  if (expects !== null && planDigest(eventsOf(database, plan).map(({ body }) => body)) !== expects) {
+  if (expects !== null && planDigest((await eventsOf(database, plan)).map(({ body }) => body)) !== expects) {
     throw new ControllerError('no_plan', `the saved plan does not match plan ${plan} on this controller`, {
       hint: 'create and save a new plan',
     });
@@ -61,13 +64,13 @@ export function refuseDriftCheck({ run, intent }: RunEventOf<'created'>): void {
 }
 
 /** Creates the run record for a plan. */
-export function createPlan(
+export async function createPlan(
   database: Database,
   request: Request & { readonly unapproved?: boolean },
   site: string,
   operator: string,
   { within, scopes = [] }: Pick<ApplyOrigin, 'within' | 'scopes'> = {},
-): RunId {
+): Promise<RunId> {
   const run = newRunId();
   const { intent, bundle, limit, resumes, simulate, skips, restarts, tags, skipTags, parameters } = request;
   const created: RunEventOf<'created'> = {
@@ -96,7 +99,7 @@ export function createPlan(
     ...(request.overrideWindow === undefined ? {} : { overrideWindow: request.overrideWindow }),
     ...(parameters === undefined ? {} : { parameters }),
   };
-  commit(database, createRun(created));
+  await commit(database, createRun(created), planAuditEntry(created));
   return run;
 }
 
@@ -124,36 +127,55 @@ export const titleOfApproval = (
 ): string => `plan ${run} of ${site}, for ${operator}`;
 
 /**
+ * Applies are created one at a time, so that none can claim a host between another's checks and its commit. The checks
+ * read blobs and whole run logs, which must not happen inside a transaction.
+ */
+const creationLocks = new WeakMap<Database, Mutex>();
+
+/**
  * Creates an apply and takes the site's lease. Throws if another run is changing one of its hosts, or if another site
  * has claimed one of its instances or resources since the plan.
  */
-export function createApply(
+export async function createApply(
   { database, blobs }: Pick<Services, 'database' | 'blobs'>,
   planned: RunState,
   { operator, approvedBy, within, needsApproval, repeats, scopes = [], strict = false, follows }: ApplyOrigin,
-): RunId {
+): Promise<RunId> {
   const run = newRunId();
   const plan = planned.created;
   if (plan === null) throw new ControllerError('no_plan', 'an apply requires a plan');
-  // These checks and the commit are synchronous, so nothing can run in between.
-  if (findRun(database, plan.run) === undefined) throw unknownPlan(plan.run);
-  const lease = nextLease(database, plan.site, run, follows?.run);
-  refuseBusyHosts(database, planned, follows?.run);
-  refuseOthers({ database, blobs }, { name: plan.site, uses: [] }, planned.instances.values());
+  const leaseFrom = async (reader: Reader) => {
+    if ((await findRun(reader, plan.run)) === undefined) throw unknownPlan(plan.run);
+    return nextLease(reader, plan.site, run, follows?.run);
+  };
   const limits = { ...(within && { within: [...within] }), ...(scopes.length > 0 && { scopes: [...scopes] }) };
-  const applyFields = { mode: 'apply' as const, term: lease.term, plan: plan.run, simulate: false };
+  const applyFields = { mode: 'apply' as const, plan: plan.run, simulate: false };
   const by = {
     ...(approvedBy && { approvedBy }),
     ...(needsApproval && { needsApproval }),
     ...(repeats && { repeats }),
   };
-  commit(
-    database,
-    ...approvalChanges(plan, run, operator, approvedBy),
-    ...(follows ? [appendEvents(follows.run, [{ ...follows.finished, rollback: run }])] : []),
-    setLease(lease),
-    createRun({ ...plan, ...limits, run, operator, ...by, strict, ...applyFields }),
-  );
+  // The plan may be pruned, or a host may report a higher term, while the checks run.
+  const create = decideWrites(async (reader) => {
+    const lease = await leaseFrom(reader);
+    const created = { ...plan, ...limits, run, operator, ...by, strict, ...applyFields, term: lease.term };
+    return [
+      ...approvalChanges(plan, run, operator, approvedBy),
+      ...(follows ? [appendEvents(follows.run, [{ ...follows.finished, rollback: run }])] : []),
+      setLease(lease),
+      createRun(created),
+      ...applyAuditEntries(created),
+    ];
+  });
+  const lock = creationLocks.get(database) ?? new Mutex();
+  creationLocks.set(database, lock);
+  await lock.run(async () => {
+    // Report a busy site rather than one of its busy hosts.
+    await leaseFrom(database);
+    await refuseBusyHosts(database, planned, follows?.run);
+    await refuseOthers({ database, blobs }, { name: plan.site, uses: [] }, planned.instances.values());
+    await commit(database, create);
+  });
   return run;
 }
 
@@ -172,13 +194,13 @@ const approvalChanges = (
   ];
 };
 
-function refuseBusyHosts(database: Database, planned: RunState, ending: RunId | undefined): void {
+async function refuseBusyHosts(database: Database, planned: RunState, ending: RunId | undefined): Promise<void> {
   const hosts = new Set(planned.instances.values().flatMap(hostsOf));
-  for (const open of openRuns(database)) {
+  for (const open of await openRuns(database)) {
     if (open.mode !== 'apply' || open.run === ending) continue;
     // A run that has just started has no instances yet, so use its plan's.
-    const { created, instances } = stateOf(database, open.run);
-    const nodes = instances.size === 0 && created?.plan ? stateOf(database, created.plan).instances : instances;
+    const { created, instances } = await stateOf(database, open.run);
+    const nodes = instances.size === 0 && created?.plan ? (await stateOf(database, created.plan)).instances : instances;
     const shared = nodes
       .values()
       .flatMap(hostsOf)
@@ -206,7 +228,7 @@ export const renamedUseChanges = ({ name, moved }: SiteDocument): readonly Store
   ]);
 
 /** Throws `no_run` unless the run exists. */
-export function existing(database: Database, run: RunId): void {
-  if (findRun(database, run) !== undefined) return;
+export async function existing(database: Database, run: RunId): Promise<void> {
+  if ((await findRun(database, run)) !== undefined) return;
   throw new ControllerError('no_run', `run ${run} not found`, { hint: 'list runs with: controller runs' });
 }

@@ -34,7 +34,7 @@ export async function makePlanWithin(
   const request = hasSite ? { ...input, bundle: await withEnrolledHosts(scoped, input.bundle) } : input;
   if (reach !== undefined) await checkRequestInScope(scoped, request, reach);
   const made = await makePlan(scoped, request, reach);
-  if (reach !== undefined) checkPlanInScope(planning.services.database, made.prepared, operator, reach);
+  if (reach !== undefined) await checkPlanInScope(planning.services.database, made.prepared, operator, reach);
   return made;
 }
 

@@ -42,7 +42,8 @@ async function run(
   };
   const rollout = { services: services as never, options, runOn, signal: new AbortController().signal };
   const special: string[] = [];
-  for await (const { is, host } of commandInBatches(rollout, HOSTS)) if (is !== 'ended') special.push(`${host} ${is}`);
+  for await (const { is, host } of await commandInBatches(rollout, HOSTS))
+    if (is !== 'ended') special.push(`${host} ${is}`);
   return [log.join(' '), ...special].join(', ');
 }
 

@@ -27,13 +27,16 @@ interface Rollout {
  * Runs an ad hoc command batch by batch.
  * @throws ControllerError `bad_rollout`, before anything runs
  */
-export function commandInBatches(rollout: Rollout, hosts: readonly HostName[]): AsyncIterable<CommandEvent> {
+export async function commandInBatches(
+  rollout: Rollout,
+  hosts: readonly HostName[],
+): Promise<AsyncIterable<CommandEvent>> {
   const { canary = 0, batch = [], by, onFailure, manualGate } = rollout.options;
   if (onFailure === 'rollback' || manualGate === true) {
     const what = manualGate ? 'has no run to promote' : 'cannot be rolled back';
     throw new ControllerError('bad_rollout', `An ad hoc command ${what}`);
   }
-  const zones = zonesOf(rollout.services.database, hosts, by);
+  const zones = await zonesOf(rollout.services.database, hosts, by);
   const candidatesOf = (isLinked: boolean) =>
     hosts.flatMap((host) =>
       rollout.services.hub.isLinked(host) === isLinked ? [{ host, group: '', zone: zones.get(host) ?? '' }] : [],

@@ -3,7 +3,7 @@ import { fresh, type InstanceState } from '../state/instance-state.ts';
 import { node } from '../testing/simulation.ts';
 import { lastingChanges, whyDataAtRisk } from './reversibility.ts';
 
-const blobs = { get: () => undefined };
+const blobs = { get: async () => undefined };
 const DATABASE = { name: 'db', recipes: ['backup'] } as unknown as RoleDocument;
 
 function member(kind: string, applied = true): InstanceState {
@@ -12,14 +12,14 @@ function member(kind: string, applied = true): InstanceState {
   return { ...state, applied: applied ? state.catalog : null, planned };
 }
 
-test('new software or new members rule out the rollback of a role that stores data', () => {
-  expect(whyDataAtRisk(blobs, DATABASE, [member('artifact')])).toContain('may upgrade its data format');
-  expect(whyDataAtRisk(blobs, DATABASE, [member('file', false)])).toContain('adds or removes members');
-  expect(whyDataAtRisk(blobs, DATABASE, [member('file')])).toBeUndefined();
+test('new software or new members rule out the rollback of a role that stores data', async () => {
+  expect(await whyDataAtRisk(blobs, DATABASE, [member('artifact')])).toContain('may upgrade its data format');
+  expect(await whyDataAtRisk(blobs, DATABASE, [member('file', false)])).toContain('adds or removes members');
+  expect(await whyDataAtRisk(blobs, DATABASE, [member('file')])).toBeUndefined();
   expect(
-    whyDataAtRisk(blobs, { name: 'metrics', storesData: true } as RoleDocument, [member('package')]),
+    await whyDataAtRisk(blobs, { name: 'metrics', storesData: true } as RoleDocument, [member('package')]),
   ).toBeDefined();
-  expect(whyDataAtRisk(blobs, { name: 'web' } as RoleDocument, [member('package')])).toBeUndefined();
+  expect(await whyDataAtRisk(blobs, { name: 'web' } as RoleDocument, [member('package')])).toBeUndefined();
 });
 
 test('lists the changes that a rollback leaves in place', () => {

@@ -1,8 +1,10 @@
 import type { RoleDocument, Sha256, UseName } from '@rolecall/protocol';
 import { canonical } from '@rolecall/protocol/canonical';
 import { partsOfInstance, titleOf } from '@rolecall/protocol/id-parts';
+import { findAsync } from '../../async-arrays.ts';
 import { resourcesIn } from '../../content/blobs/resources-in.ts';
 import type { BlobGrants } from '../../contract/hub.ts';
+import { mapWithConcurrency } from '../../plan/map-with-concurrency.ts';
 import { storesData } from '../../plan/stateful.ts';
 import type { Database } from '../../store/database.ts';
 import { appliedBeforeJob } from '../../store/jobs.ts';
@@ -23,27 +25,30 @@ const PROGRAM_KINDS: ReadonlySet<string> = new Set([
  * Returns why restoring files could damage the data of a role that stores some. A newer program may have rewritten the
  * data by the time that it fails, and a new member may already hold some.
  */
-export function whyDataAtRisk(
+export async function whyDataAtRisk(
   blobs: Pick<BlobGrants, 'get'>,
   role: RoleDocument | undefined,
   members: readonly InstanceState[],
-): string | undefined {
+): Promise<string | undefined> {
   if (role === undefined || !storesData(role)) return undefined;
   if (members.some(({ applied, gone }) => applied === null || gone)) {
     return `it adds or removes members of ${role.name}, which may hold data`;
   }
-  const programsIn = (catalog: Sha256 | null): string =>
+  const programsIn = async (catalog: Sha256 | null): Promise<string> =>
     canonical(
-      (catalog === null ? [] : resourcesIn(blobs, catalog)).flatMap(({ kind, key, params }) =>
+      (catalog === null ? [] : await resourcesIn(blobs, catalog)).flatMap(({ kind, key, params }) =>
         PROGRAM_KINDS.has(kind) ? [{ kind, key, params }] : [],
       ),
     );
-  const upgrades = members.some(
-    ({ planned, applied, catalog }) =>
+  const upgrades = await mapWithConcurrency(
+    members,
+    async ({ planned, applied, catalog }) =>
       planned?.changes.some(({ kind }) => PROGRAM_KINDS.has(kind)) ||
-      (catalog !== null && catalog !== applied && programsIn(applied) !== programsIn(catalog)),
+      (catalog !== null && catalog !== applied && (await programsIn(applied)) !== (await programsIn(catalog))),
   );
-  return upgrades ? `it changes the software of ${role.name}, which may upgrade its data format` : undefined;
+  return upgrades.includes(true)
+    ? `it changes the software of ${role.name}, which may upgrade its data format`
+    : undefined;
 }
 
 /** Returns the one-time jobs that run before a use's members: its own early ones, and those of the uses that it needs. */
@@ -64,12 +69,12 @@ export const migrationReason = ({ instance }: InstanceState): string => `the job
  * Returns why a rollback would go back past a migration of an earlier run, as when a failed rollout is resumed. A member
  * that has been applied since the migration is known to work with it.
  */
-export function whyBehindMigration(database: Database, run: RunState, use: UseName): string | undefined {
+export async function whyBehindMigration(database: Database, run: RunState, use: UseName): Promise<string | undefined> {
   const site = run.created?.site;
   if (site === undefined) return undefined;
   const members = run.instances.ofUse(use);
-  const migration = migrationsBefore(run, use).find(({ job }) => {
-    const behind = job && appliedBeforeJob(database, { site, use: job.use, job: job.name });
+  const migration = await findAsync(migrationsBefore(run, use), async ({ job }) => {
+    const behind = job && (await appliedBeforeJob(database, { site, use: job.use, job: job.name }));
     return members.some(({ instance }) => behind?.has(instance));
   });
   return (

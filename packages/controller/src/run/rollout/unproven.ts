@@ -1,6 +1,7 @@
 import type { HostName, Rollout, RunId, UseName } from '@rolecall/protocol';
 import { foldNames } from '@rolecall/protocol/fold-names';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
+import { flatMapAsync } from '../../async-arrays.ts';
 import type { Database } from '../../store/database.ts';
 import { lastWriters } from '../../store/partial-writes.ts';
 import type { InstanceState } from '../state/instance-state.ts';
@@ -13,10 +14,13 @@ export interface UnprovenChange {
   readonly run: RunId;
 }
 
-export function unprovenChanges(database: Database, site: string): readonly UnprovenChange[] {
-  const changes = [...lastWriters(database, site)].map(([instance, run]) => ({ ...partsOfInstance(instance), run }));
-  return [...Map.groupBy(changes, ({ run }) => run)].flatMap(([run, ofRun]) => {
-    const { created, rollouts } = stateOf(database, run);
+export async function unprovenChanges(database: Database, site: string): Promise<readonly UnprovenChange[]> {
+  const changes = [...(await lastWriters(database, site))].map(([instance, run]) => ({
+    ...partsOfInstance(instance),
+    run,
+  }));
+  return flatMapAsync([...Map.groupBy(changes, ({ run }) => run)], async ([run, ofRun]) => {
+    const { created, rollouts } = await stateOf(database, run);
     return ofRun.filter(({ use }) => created?.intent.is === 'converge' && (rollouts.get(use)?.batches.length ?? 0) > 0);
   });
 }

@@ -8,13 +8,13 @@ import type { Database } from '../../store/database.ts';
  * Returns each host's value for the label in `--by`, for commands that have no site.
  * @throws ControllerError `bad_rollout` if a host lacks the label
  */
-export function zonesOf(
+export async function zonesOf(
   database: Database,
   hosts: readonly HostName[],
   by: string | undefined,
-): ReadonlyMap<HostName, string> {
+): Promise<ReadonlyMap<HostName, string>> {
   if (by === undefined) return new Map();
-  const labelled = viewHosts(database, () => true, hosts).filter(({ labels }) => Object.hasOwn(labels, by));
+  const labelled = (await viewHosts(database, () => true, hosts)).filter(({ labels }) => Object.hasOwn(labels, by));
   const zones = new Map(labelled.map(({ host, labels }) => [host.name, labels[by] ?? '']));
   const missing = hosts.filter((host) => !zones.has(host));
   if (missing.length === 0) return zones;

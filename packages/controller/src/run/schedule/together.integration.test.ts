@@ -1,4 +1,5 @@
 import type { AssignmentId, HostName } from '@rolecall/protocol';
+import { everyAsync } from '../../async-arrays.ts';
 import { heldLocks } from '../../store/locks.ts';
 import { all, makeAgents, makeWorld, openController, outcomes, until, type World } from '../../testing/controller.ts';
 import { stageTimeline } from '../../testing/stage-timeline.ts';
@@ -23,9 +24,9 @@ describe('a role whose members change together', () => {
       isFirst: isStage(assignment),
       catalog,
     }));
-    const contents = catalogs
-      .filter(({ isFirst }) => isFirst)
-      .map(({ catalog }) => controller.services.blobs.get(catalog));
+    const contents = await Promise.all(
+      catalogs.filter(({ isFirst }) => isFirst).map(async ({ catalog }) => controller.services.blobs.get(catalog)),
+    );
     const prepared = contents.map((bytes) => JSON.parse(Buffer.from(bytes ?? []).toString('utf8')).prepares);
     expect(prepared.sort()).toEqual(catalogs.flatMap(({ isFirst, catalog }) => (isFirst ? [] : [catalog])).sort());
     const again = await controller.finished(await controller.apply(await controller.plan()));
@@ -48,7 +49,7 @@ describe('a role whose members change together', () => {
     const agents = makeAgents();
     const controller = await openController(world, world.fresh(), agents);
     const { database } = controller;
-    database.run(
+    await database.run(
       "INSERT INTO lock (name, site, run, term, holder, since, kept) VALUES (?, 'other', 'gone', 1, 'store.repair@-', 0, 1)",
       'cluster:store:topology',
     );
@@ -59,16 +60,16 @@ describe('a role whose members change together', () => {
       ['skipped', 'not_together'],
       ['skipped', 'not_together'],
     ]);
-    database.run('DELETE FROM lock');
+    await database.run('DELETE FROM lock');
     const go = Promise.withResolvers<void>();
     for (const { behaviour } of agents.values())
       behaviour.pause = (assignment) => (isStage(assignment) ? Promise.resolve() : go.promise);
     const run = await controller.apply(await controller.plan());
-    await until(() => heldLocks(database).length > 0, 'members are changed');
-    expect(heldLocks(database)).toMatchObject([{ name: 'cluster:store:maintenance', holder: 'store@-', run }]);
+    await until(async () => (await heldLocks(database)).length > 0, 'members are changed');
+    expect(await heldLocks(database)).toMatchObject([{ name: 'cluster:store:maintenance', holder: 'store@-', run }]);
     go.resolve();
     expect(new Set(Object.values(outcomes(await controller.finished(run))))).toEqual(new Set(['changed']));
-    expect(heldLocks(database)).toEqual([]);
+    expect(await heldLocks(database)).toEqual([]);
     await controller.close();
   });
 
@@ -79,7 +80,11 @@ describe('a role whose members change together', () => {
     const release = agents.get('c' as HostName)?.hold();
     const run = await first.apply(await first.plan());
     await until(
-      () => ['a', 'b'].every((host) => first.runs.logOf(run).state.instances.get(`store@${host}` as never)?.staged),
+      async () =>
+        everyAsync(
+          ['a', 'b'],
+          async (host) => (await first.runs.logOf(run)).state.instances.get(`store@${host}` as never)?.staged,
+        ),
       'two are staged',
     );
     await first.close();

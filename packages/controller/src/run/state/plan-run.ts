@@ -1,6 +1,7 @@
 import type { Fault, InstanceId, RunEvent, RunEventOf, RunId, Sha256 } from '@rolecall/protocol';
 import type { Prepared, PreparedInstance } from '../../plan/index.ts';
 import type { Database } from '../../store/database.ts';
+import type { Reader } from '../../store/reader.ts';
 import { eventsOf, findRun } from '../../store/runs.ts';
 import { nextTurn } from '../../time-slicing.ts';
 import type { InstanceState } from './instance-state.ts';
@@ -57,17 +58,17 @@ export function planOutcome(planned: readonly RunEventOf<'planned'>[]): RunEvent
 }
 
 /** Rebuilds a run's state from its stored events. */
-export const stateOf = (database: Database, run: RunId): RunState =>
-  eventsOf(database, run).reduce<RunState>(reduce, emptyState);
+export const stateOf = async (database: Reader, run: RunId): Promise<RunState> =>
+  (await eventsOf(database, run)).reduce<RunState>(reduce, emptyState);
 
 /** Events per page. Reading one page takes a few milliseconds. */
 const PAGE = 500;
 
 /** Like `stateOf`, but yields to the event loop between pages. The number of events grows with the number of hosts. */
-export async function readState(database: Database, run: RunId): Promise<RunState> {
+export async function readState(database: Reader, run: RunId): Promise<RunState> {
   let [state, seq] = [emptyState, 0];
   for (;;) {
-    const events = eventsOf(database, run, seq, PAGE);
+    const events = await eventsOf(database, run, seq, PAGE);
     state = events.reduce<RunState>(reduce, state);
     if (events.length < PAGE) return state;
     seq = events.at(-1)?.seq ?? seq;
@@ -99,8 +100,8 @@ const passesOn = ({ catalog, becomes }: Pick<InstanceState, 'catalog' | 'becomes
   catalog !== null && catalog !== becomes;
 
 /** Whether a plan is recent enough to be trusted without reading the hosts again. */
-export function isFresh(database: Database, { created }: RunState): boolean {
-  const finished = created === null ? undefined : findRun(database, created.run)?.finished;
+export async function isFresh(database: Database, { created }: RunState): Promise<boolean> {
+  const finished = created === null ? undefined : (await findRun(database, created.run))?.finished;
   return finished !== undefined && finished !== null && Date.now() - finished < FRESH_MS;
 }
 

@@ -13,8 +13,8 @@ const MAX_CHAIN_LENGTH = 100;
  * Returns the run being resumed, preceded by the runs that it resumed in turn.
  * @throws ControllerError `no_run`, `not_resumable`
  */
-export function resumedRuns(database: Database, run: RunId): readonly RunState[] {
-  const state = stateOf(database, run);
+export async function resumedRuns(database: Database, run: RunId): Promise<readonly RunState[]> {
+  const state = await stateOf(database, run);
   const refused = (why: string, hint?: string) =>
     new ControllerError('not_resumable', `run ${run} ${why}`, hint === undefined ? {} : { hint });
   if (state.created === null) {
@@ -25,11 +25,13 @@ export function resumedRuns(database: Database, run: RunId): readonly RunState[]
     throw refused('has not finished yet', `follow it with: controller runs show ${run} --follow`);
   }
   // Resuming would skip the hosts that had succeeded, although they no longer have the change.
-  const undo = appliesOf(database, state.created.site).find(({ intent }) => intent.is === 'undo' && intent.run === run);
+  const undo = (await appliesOf(database, state.created.site)).find(
+    ({ intent }) => intent.is === 'undo' && intent.run === run,
+  );
   if (undo !== undefined) throw refused(`was rolled back by run ${undo.run}`, 'apply the site again, without --resume');
   const chain = [state];
   for (let before = state.created.resumes; before !== null && chain.length < MAX_CHAIN_LENGTH; ) {
-    const earlier = stateOf(database, before);
+    const earlier = await stateOf(database, before);
     chain.unshift(earlier);
     before = earlier.created?.resumes ?? null;
   }

@@ -32,7 +32,7 @@ export class RunSnapshots {
     const known = this.#snapshotsOf(run);
     let now = known.findLast((snapshot) => snapshot.seq <= seq) ?? INITIAL;
     while (now.seq < seq) {
-      const events = eventsOf(this.#database, run, now.seq, Math.min(SNAPSHOT_INTERVAL, seq - now.seq));
+      const events = await eventsOf(this.#database, run, now.seq, Math.min(SNAPSHOT_INTERVAL, seq - now.seq));
       if (events.length === 0) break;
       now = events.reduce(applyEvent, now);
       if (now.seq % SNAPSHOT_INTERVAL === 0 && now.seq > (known.at(-1)?.seq ?? 0)) known.push(now);
@@ -51,7 +51,7 @@ export class RunSnapshots {
   }
 }
 
-function applyEvent({ state, away }: Moment, event: ReturnType<typeof eventsOf>[number]): Moment {
+function applyEvent({ state, away }: Moment, event: Awaited<ReturnType<typeof eventsOf>>[number]): Moment {
   const { seq, body } = event;
   if (body.event !== 'linked') return { seq, state: reduce(state, event), away };
   const others = new Set(away);

@@ -8,12 +8,12 @@ import type { Metric, Sample } from './exposition.ts';
 const SECOND_MS = 1000;
 
 /** Collects the metrics that are worth alerting on. */
-export function collectMetrics({ database, hub, notes, version }: Parts): readonly Metric[] {
+export async function collectMetrics({ database, hub, notes, version }: Parts): Promise<readonly Metric[]> {
   const hosts = listHosts(database).filter(({ revoked }) => !revoked);
   const linked = hosts.filter(({ name }) => hub.isLinked(name));
-  const expiries = certificateExpiries(database);
+  const expiries = await certificateExpiries(database);
   const nextExpiry = Math.min(...hosts.flatMap(({ name }) => expiries.get(name) ?? []));
-  const last = lastRuns(database);
+  const last = await lastRuns(database);
   const cpu = process.cpuUsage();
   const gauge = (name: string, help: string, ...samples: readonly Sample[]): Metric => ({
     ...{ name, help, type: 'gauge' },
@@ -37,7 +37,7 @@ export function collectMetrics({ database, hub, notes, version }: Parts): readon
       'Earliest expiry time of any agent certificate.',
       ...(Number.isFinite(nextExpiry) ? [{ value: Math.round(nextExpiry / SECOND_MS) }] : []),
     ),
-    gauge('rolecall_runs_open', 'Runs that have not finished.', { value: openRuns(database).length }),
+    gauge('rolecall_runs_open', 'Runs that have not finished.', { value: (await openRuns(database)).length }),
     gauge(
       'rolecall_last_run_end_timestamp_seconds',
       'End time of the last run of each site, by mode and outcome.',

@@ -64,7 +64,7 @@ export async function exchangeCode(
     });
   }
   const { identity, subject } = signedIn;
-  const token = sessions.openForCli(
+  const token = await sessions.openForCli(
     identity,
     addressOf(request),
     recordDeed({ operator: identity.name, verb: 'sign-in', subject: `${subject}, command line` }),

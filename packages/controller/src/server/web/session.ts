@@ -37,10 +37,13 @@ const cookieOf = (request: IncomingMessage): string | undefined => cookieNamed(r
  * Returns the operator who is signed in with the request's session.
  * @throws ControllerError `not_allowed` for a cross-origin request, `signed_out` if there is no valid session
  */
-export function operatorInBrowser({ sessions }: Pick<Parts, 'sessions'>, request: IncomingMessage): Operator {
+export async function operatorInBrowser(
+  { sessions }: Pick<Parts, 'sessions'>,
+  request: IncomingMessage,
+): Promise<Operator> {
   if (!isOwnOrigin(request)) throw new ControllerError('not_allowed', 'cross-origin requests are not allowed');
   const value = cookieOf(request);
-  const operator = value === undefined ? undefined : sessions.operatorOf(value);
+  const operator = value === undefined ? undefined : await sessions.operatorOf(value);
   if (operator !== undefined) return operator;
   // Not `no_operator`, which counts as a token guess: an open page sends requests often.
   throw new ControllerError('signed_out', 'this browser is not signed in', { hint: 'sign in again' });
@@ -53,7 +56,7 @@ const personOf = ({ name, access, grants }: Operator) => ({ name, access, grants
 export const sessionRoutes = {
   GET: async ({ sessions }: Signed, request: IncomingMessage, response: ServerResponse): Promise<void> => {
     const value = cookieOf(request);
-    const operator = value === undefined ? undefined : sessions.operatorOf(value);
+    const operator = value === undefined ? undefined : await sessions.operatorOf(value);
     if (operator === undefined) throw new ControllerError('signed_out', 'this browser is not signed in');
     sendJson(response, 200, personOf(operator));
   },
@@ -65,16 +68,16 @@ export const sessionRoutes = {
     const credentials = parsed.data;
     const operator =
       'token' in credentials
-        ? operators.identify(`Bearer ${credentials.token.trim()}`)
-        : sessions.redeem(credentials.ticket);
+        ? await operators.identify(`Bearer ${credentials.token.trim()}`)
+        : await sessions.redeem(credentials.ticket);
     if (operator === undefined) throw signInError(credentials);
-    response.setHeader('set-cookie', sessionCookie(sessions.open({ name: operator.name }, addressOf(request))));
+    response.setHeader('set-cookie', sessionCookie(await sessions.open({ name: operator.name }, addressOf(request))));
     sendJson(response, 200, personOf(operator));
   },
   DELETE: async ({ sessions }: Signed, request: IncomingMessage, response: ServerResponse): Promise<void> => {
     if (!isOwnOrigin(request)) throw new ControllerError('not_allowed', 'cross-origin sign-out is not allowed');
     const value = cookieOf(request);
-    if (value !== undefined) sessions.close(value);
+    if (value !== undefined) await sessions.close(value);
     response.setHeader('set-cookie', cookie(COOKIE, '', { seconds: 0, more: COOKIE_ATTRIBUTES }));
     sendJson(response, 200, {});
   },

@@ -86,7 +86,7 @@ async function finish(parts: SignInDeps, request: IncomingMessage, response: Ser
     response.setHeader('set-cookie', expiredCookie(STATE_COOKIE));
     return sendConsentPage(response, cli, person.name, code);
   }
-  const value = sessions.open(
+  const value = await sessions.open(
     identity,
     addressOf(request),
     recordDeed({ operator: person.name, verb: 'sign-in', subject }),

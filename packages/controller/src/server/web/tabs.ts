@@ -31,18 +31,24 @@ export function acceptTabs(
   handlers: AllHandlers,
 ): (request: IncomingMessage, socket: Duplex, head: Buffer) => void {
   const server = new WebSocketServer({ noServer: true, maxPayload: MAX_MESSAGE, perMessageDeflate: true });
-  return (request, socket, head) => {
-    const authenticate = () => operatorInBrowser(parts, request);
+  return async (request, socket, head) => {
+    socket.on('error', () => {});
+    let operator: Operator;
+    const authenticate = async () => operatorInBrowser(parts, request);
     try {
       if (server.clients.size >= MAX_TABS) throw new ControllerError('busy', 'too many tabs are open');
-      authenticate();
+      operator = await authenticate();
     } catch (error) {
       const { message } = faultFor(error);
-      socket.on('error', () => {});
       socket.end(`HTTP/1.1 403 Refused\r\nConnection: close\r\nContent-Type: text/plain\r\n\r\n${message}\n`);
       return;
     }
-    server.handleUpgrade(request, socket, head, (websocket) => new Tab(parts, handlers, authenticate, websocket));
+    server.handleUpgrade(
+      request,
+      socket,
+      head,
+      (websocket) => new Tab(parts, handlers, operator, authenticate, websocket),
+    );
   };
 }
 
@@ -51,7 +57,7 @@ class Tab {
   readonly #calls = new Map<number, AbortController>();
   readonly #handlers: AllHandlers;
   /** Returns the currently signed-in operator, or throws `signed_out`. */
-  readonly #authenticate: () => Operator;
+  readonly #authenticate: () => Promise<Operator>;
   readonly #socket: WebSocket;
   readonly #log: Parts['log'];
   readonly #database: Parts['database'];
@@ -59,7 +65,8 @@ class Tab {
   constructor(
     { operators, log, database }: Parts,
     handlers: AllHandlers,
-    authenticate: () => Operator,
+    operator: Operator,
+    authenticate: () => Promise<Operator>,
     socket: WebSocket,
   ) {
     this.#handlers = handlers;
@@ -67,9 +74,9 @@ class Tab {
     this.#socket = socket;
     this.#log = log;
     this.#database = database;
-    const heartbeat = setInterval(() => this.#heartbeat(), HEARTBEAT_MS);
-    const unsubscribe = operators.onEnd(authenticate(), () => this.#signOut());
-    this.#heartbeat();
+    const heartbeat = setInterval(() => void this.#heartbeat(), HEARTBEAT_MS);
+    const unsubscribe = operators.onEnd(operator, () => this.#signOut());
+    this.#send({ now: Date.now() });
     socket.on('message', (data) => this.#onMessage(String(data)));
     socket.on('error', () => {});
     socket.on('close', () => {
@@ -80,9 +87,9 @@ class Tab {
   }
 
   /** Sends a heartbeat. Also closes the connection, and with it any streams, if the session has ended. */
-  #heartbeat(): void {
+  async #heartbeat(): Promise<void> {
     try {
-      this.#authenticate();
+      await this.#authenticate();
       this.#send({ now: Date.now() });
     } catch {
       this.#signOut();
@@ -113,7 +120,8 @@ class Tab {
     const abort = new AbortController();
     this.#calls.set(call, abort);
     try {
-      const operator = this.#authenticate();
+      const operator = await this.#authenticate();
+      if (abort.signal.aborted) return;
       const route = routeFor(operator, verb);
       const result = callVerb(this.#database, this.#handlers, operator, {
         ...{ verb, route, given: input, signal: abort.signal },

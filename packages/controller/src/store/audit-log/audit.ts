@@ -36,12 +36,12 @@ export class Audit {
   }
 
   /** Records a standalone entry. For an action that changes the store, add `recordDeed` to the same commit instead. */
-  record(entry: Deed): void {
-    commit(this.#database, recordDeed(entry));
+  async record(entry: Deed): Promise<void> {
+    await commit(this.#database, recordDeed(entry));
   }
 
   /** Returns the latest entries, newest first. */
-  list(limit: number): AuditRow[] {
+  async list(limit: number): Promise<AuditRow[]> {
     return latestAuditEntries(this.#database, limit);
   }
 
@@ -54,11 +54,11 @@ export class Audit {
     { before, ...filter }: AuditFilter & { readonly before?: number | undefined },
   ): Promise<AuditRow[]> {
     const rows: AuditRow[] = [];
-    const [last] = latestAuditEntries(this.#database, 1);
+    const [last] = await latestAuditEntries(this.#database, 1);
     let end = Math.min(before ?? Number.MAX_SAFE_INTEGER, (last?.seq ?? 0) + 1);
     while (end > 1 && rows.length < limit) {
       const range = { after: Math.max(0, end - 1 - SEARCH_BATCH_SIZE), before: end };
-      rows.push(...auditEntriesBetween(this.#database, range, filter, limit - rows.length));
+      rows.push(...(await auditEntriesBetween(this.#database, range, filter, limit - rows.length)));
       end = range.after + 1;
       if (end > 1) await nextTurn();
     }
@@ -73,7 +73,7 @@ export class Audit {
     let last: Pick<AuditRow, 'seq' | 'hash'> = { seq: 0, hash: CHAIN_START };
     let isKnownHashMissing = known !== undefined;
     for (;;) {
-      const rows = auditEntriesAfter(this.#database, last.seq, VERIFY_BATCH_SIZE);
+      const rows = await auditEntriesAfter(this.#database, last.seq, VERIFY_BATCH_SIZE);
       for (const row of rows) {
         const why = breakBetween(last, row);
         if (why !== undefined) return { rows: last.seq, head: last.hash, broken: { seq: row.seq, why } };

@@ -10,11 +10,12 @@ const apply = async (version: number, limit: string | null = null, operator = 'a
 
 /** Undoes the migration, then restarts the controller so that it runs again. */
 async function upgrade(): Promise<void> {
-  bed.controller.database.exec(`
+  const statements = `
     DROP TABLE drift_result; DROP TABLE partial_write; DROP TABLE partial_write_before; DROP INDEX applied_mismatch;
     ALTER TABLE applied DROP COLUMN source_run; ALTER TABLE applied DROP COLUMN bundle;
     ALTER TABLE applied DROP COLUMN mismatch; ALTER TABLE run DROP COLUMN drift_check;
-    DELETE FROM migration WHERE id = '${appliedStateSchema.id}';`);
+    DELETE FROM migration WHERE id = '${appliedStateSchema.id}'`;
+  for (const statement of statements.split(';')) await bed.controller.database.run(statement);
   await bed.end();
   await bed.open();
 }
@@ -27,7 +28,7 @@ test("an upgrade derives each host's version from limited, failed and rolled-bac
   bed.agent('c').behaviour.interrupt = () => ({ after: 1, outcome: 'failed' });
   await apply(2, 'c');
   await upgrade();
-  expect(versions.recorded()).toEqual({
+  expect(await versions.recorded()).toEqual({
     ...{ 'app@a': '2 by bob', 'app@b': '1 by ann', 'app@c': '1 by ann' },
     ...{ 'cron@b': '2 by ann', 'cron@c': '2 by ann' },
   });

@@ -1,14 +1,23 @@
 import type { Database } from '../database.ts';
 
-/** Disables fsync, which dominates test time. No test simulates a power failure. */
-export const withoutSyncs = (database: Database): void => database.exec('PRAGMA synchronous = OFF');
+/** Disables fsync, which dominates test time. No test simulates a power failure. PostgreSQL is started without it. */
+export async function withoutSyncs(database: Database): Promise<void> {
+  if (database.dialect === 'sqlite') await database.run('PRAGMA synchronous = OFF');
+}
 
-/** Copies the evaluation cache into another store, so that sites don't have to be evaluated again. */
-export const copyEvaluationCache = (from: Database, file: string): void =>
-  from.exec(`
-    ATTACH '${file}' AS other;
-    INSERT OR IGNORE INTO other.delta_base SELECT NULL, hash, family, checksum, content FROM main.delta_base
-      WHERE hash IN (SELECT base FROM main.evaluation_cache);
-    INSERT OR IGNORE INTO other.evaluation_cache SELECT NULL, key, at, base, checksum, content FROM main.evaluation_cache;
-    DETACH other;
-  `);
+/** Copies the evaluation cache into another SQLite store, so that sites don't have to be evaluated again. */
+export async function copyEvaluationCache(from: Database, file: string): Promise<void> {
+  if (from.dialect !== 'sqlite') return;
+  await from.writes.flush();
+  await from.run('ATTACH ? AS other', file);
+  await from.run(`INSERT OR IGNORE INTO other.delta_base SELECT NULL, hash, family, checksum, content FROM main.delta_base
+    WHERE hash IN (SELECT base FROM main.evaluation_cache)`);
+  await from.run(`INSERT OR IGNORE INTO other.evaluation_cache SELECT NULL, key, at, base, checksum, content
+    FROM main.evaluation_cache WHERE base IS NULL OR base IN (SELECT hash FROM other.delta_base)`);
+  await from.run('DETACH other');
+}
+
+/** Executes statements that are separated by semicolons. */
+export async function runScript(database: Database, script: string): Promise<void> {
+  for (const statement of script.split(/;(?!\s*END\b)/)) if (statement.trim() !== '') await database.run(statement);
+}

@@ -1,5 +1,6 @@
 import type { RunEventOf, RunId, UseName } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { groupByAsync } from '../../../async-arrays.ts';
 import { confinedTo } from '../../../plan/confined.ts';
 import { emptyGraph } from '../../../plan/graph/graph.ts';
 import {
@@ -47,8 +48,8 @@ export async function prepareEarlierSites(
 ): Promise<readonly EarlierSite[]> {
   const history = new ApplyHistory(deps.services.database);
   const existed = [...new Set(nodes)].filter(({ applied }) => applied !== null);
-  const bySource = Map.groupBy(existed, ({ instance }) => {
-    const source = history.before(created, instance);
+  const bySource = await groupByAsync(existed, async ({ instance }) => {
+    const source = await history.before(created, instance);
     if (source === undefined) throw cannotCheck(created, `the run that previously applied ${instance} is unknown`);
     return source;
   });
@@ -74,7 +75,7 @@ async function prepareEarlier(
   options: EarlierOptions,
 ): Promise<EarlierSite> {
   const uses = [...new Set(members.map(({ use }) => use))];
-  const version = versionOf(deps.services.database, source.created);
+  const version = await versionOf(deps.services.database, source.created);
   const hosts = new Set(members.map(({ host }) => host));
   // A limited operator's version must not run jobs on other hosts, or be checked against them.
   const scope = withinOf(version) === undefined ? limit : [...hosts].join();
@@ -125,7 +126,7 @@ export async function siteBefore(
   deps: PlanDeps,
   created: Created,
 ): Promise<Pick<Prepared, 'site' | 'graph' | 'evaluator'>> {
-  const former = runBefore(deps.services.database, created);
+  const former = await runBefore(deps.services.database, created);
   const converged =
     former?.intent.is === 'converge' && (withinOf(former) === undefined || former.operator === created.operator);
   const evaluator = deps.evaluatorOf((converged ? former : created).bundle);
@@ -134,9 +135,9 @@ export async function siteBefore(
 }
 
 /** Returns the previous run that applied or destroyed the site, skipping recipes, rollbacks and the runs that those undid. */
-export function runBefore(database: Database, { site, term }: Created): Created | undefined {
-  const former = appliesOf(database, site).find((other) => other.term < term && other.intent.is !== 'recipe');
+export async function runBefore(database: Database, { site, term }: Created): Promise<Created | undefined> {
+  const former = (await appliesOf(database, site)).find((other) => other.term < term && other.intent.is !== 'recipe');
   if (former?.intent.is !== 'undo') return former;
-  const undone = createdOf(database, former.intent.run);
-  return undone === undefined || former.intent.uses !== undefined ? undone : runBefore(database, undone);
+  const undone = await createdOf(database, former.intent.run);
+  return undone === undefined || former.intent.uses !== undefined ? undone : await runBefore(database, undone);
 }

@@ -6,18 +6,18 @@ import type { PlanDeps } from '../../../plan/index.ts';
 import { appliedStates } from '../../../store/applied-state.ts';
 
 /** A host that joined after a run has its version, but nothing to go back to. */
-export function refuseJoinedSince(
+export async function refuseJoinedSince(
   { services }: PlanDeps,
   { site, run, bundle }: RunEventOf<'created'>,
   touched: ReadonlySet<InstanceId>,
-): void {
-  if (!services.blobs.has(bundle)) return;
-  const { code, pinned } = partsOfBundle(services, bundle);
+): Promise<void> {
+  if (!(await services.blobs.has(bundle))) return;
+  const { code, pinned } = await partsOfBundle(services, bundle);
   if (pinned === undefined) return;
   const [uses, hosts] = [new Set([...touched].map((instance) => partsOfInstance(instance).use)), new Set(pinned)];
-  for (const [other, states] of Map.groupBy(appliedStates(services.database, site), (state) => state.bundle)) {
+  for (const [other, states] of Map.groupBy(await appliedStates(services.database, site), (state) => state.bundle)) {
     if (other === null || other === bundle) continue;
-    const later = partsOfBundle(services, other);
+    const later = await partsOfBundle(services, other);
     const added = new Set(later.code === code ? later.pinned?.filter((host) => !hosts.has(host)) : []);
     const joined = states
       .map(({ instance }) => partsOfInstance(instance))

@@ -33,10 +33,10 @@ export async function refuseMembershipChange(
   const moved = changed.filter((member) => isAdded(member) || isRemoved(member));
   for (const [use, members] of Map.groupBy(moved, (member) => member.use)) {
     const removed = members.filter(isRemoved);
-    const earlier = removed[0] && history.before(created, removed[0].instance);
+    const earlier = removed[0] && (await history.before(created, removed[0].instance));
     const role = await roleOf(deps, (earlier?.created ?? created).bundle, use);
     if (role === undefined || !isStateful(role)) continue;
-    if (removed.length === 0) refuseAdded(deps, created, state, { use, role, added: members });
+    if (removed.length === 0) await refuseAdded(deps, created, state, { use, role, added: members });
     else {
       const hint = `add ${hostsOf(removed)} to ${use} in the site again and apply, so that the role checks its data first`;
       throw notUndoable(created, `it removed ${hostsOf(removed)} from ${use}`, hint);
@@ -50,10 +50,15 @@ interface Growth {
   readonly added: readonly InstanceState[];
 }
 
-function refuseAdded({ services }: PlanDeps, created: Created, state: RunState, { use, role, added }: Growth): void {
+async function refuseAdded(
+  { services }: PlanDeps,
+  created: Created,
+  state: RunState,
+  { use, role, added }: Growth,
+): Promise<void> {
   const { database } = services;
   const isNew = new Set(added.map(({ instance }) => instance));
-  const applied = [...appliedOf(database, created.site).keys()].filter((id) => partsOfInstance(id).use === use);
+  const applied = [...(await appliedOf(database, created.site)).keys()].filter((id) => partsOfInstance(id).use === use);
   if (applied.some((instance) => !isNew.has(instance))) {
     const hint = role.recipes?.includes('decommission')
       ? `remove each new member with: controller decommission ${added[0]?.instance}`
@@ -61,7 +66,8 @@ function refuseAdded({ services }: PlanDeps, created: Created, state: RunState, 
     throw notUndoable(created, `it added ${hostsOf(added)} to ${use}, which may now hold data or votes`, hint);
   }
   const isFounding = state.decided.some((decision) => decision.use === use && decision.founding);
-  const neverFormed = role.has.includes('clusterProbe') && clusterRecord(database, created.site, use)?.formed !== true;
+  const neverFormed =
+    role.has.includes('clusterProbe') && (await clusterRecord(database, created.site, use))?.formed !== true;
   // It is safe to undo a first apply that failed before the cluster served anything.
   if (applied.length === 0 || (isFounding && neverFormed)) return;
   const hint = `to stop and remove ${use} on purpose, delete it from the site and apply, or run: controller destroy`;

@@ -1,6 +1,8 @@
 import type { InstanceId, RunEventOf, RunId, UseName } from '@rolecall/protocol';
 import { partsOfInstance, titleOf } from '@rolecall/protocol/id-parts';
+import { flatMapAsync } from '../../../async-arrays.ts';
 import { type PlanDeps, type Prepared, type PreparedInstance, storeUndo } from '../../../plan/index.ts';
+import { mapWithConcurrency } from '../../../plan/map-with-concurrency.ts';
 import { withinOf } from '../../../plan/site-version.ts';
 import { upstreamOf } from '../../schedule/upstream.ts';
 import type { InstanceState } from '../../state/instance-state.ts';
@@ -26,11 +28,11 @@ export async function prepareUndo(
   options: EarlierOptions = {},
 ): Promise<Prepared> {
   const { database } = deps.services;
-  const { created, state } = undoable(database, undone);
+  const { created, state } = await undoable(database, undone);
   const isChosen = (instance: InstanceId): boolean => uses?.includes(partsOfInstance(instance).use) ?? true;
-  const touched = new Set([...touchedIn(database, undone)].filter(isChosen));
-  refuseJoinedSince(deps, created, touched);
-  refuseLater(database, created, touched);
+  const touched = new Set([...(await touchedIn(database, undone))].filter(isChosen));
+  await refuseJoinedSince(deps, created, touched);
+  await refuseLater(database, created, touched);
   const changed = state.instances.values().filter(({ instance }) => touched.has(instance));
   // A rollback in progress was already checked when it started.
   if (options.recorded === undefined) await refuseMembershipChange(deps, created, state, changed);
@@ -42,9 +44,9 @@ export async function prepareUndo(
   const earlier = await prepareEarlierSites(deps, created, state, [...changed, ...checked], options);
   const before = new Map(earlier.flatMap(({ members }) => members.map((member) => [member.instance, member] as const)));
   const users = usersIn(state);
-  const members = changed
-    .toReversed()
-    .map((node) => undoOf(deps, undone, node, before.get(node.instance), users.get(node.instance) ?? []));
+  const members = await mapWithConcurrency(changed.toReversed(), (node) =>
+    undoOf(deps, undone, node, before.get(node.instance), users.get(node.instance) ?? []),
+  );
   // If a use's members return to different versions, the newest one represents the use. Limited operators' versions
   // rank last.
   const isLimited = ({ selection }: EarlierSite) => Number(withinOf(selection.version) !== undefined);
@@ -53,10 +55,10 @@ export async function prepareUndo(
   const checks = [...owners].flatMap(([use, site]) => checksOf(use, site, members));
   const formerSite = await siteBefore(deps, created);
   const undoneSite = await deps.evaluatorOf(created.bundle).ask({ call: 'site' });
-  const former = runBefore(database, created);
+  const former = await runBefore(database, created);
   return {
     ...formerSite,
-    restoredHosts: restoredHosts(database, { undone: created, undoneSite, former, formerSite, earlier, members }),
+    restoredHosts: await restoredHosts(database, { undone: created, undoneSite, former, formerSite, earlier, members }),
     uses: new Map(
       [...owners].flatMap(([use, { prepared }]) => {
         const known = prepared.uses?.get(use);
@@ -67,8 +69,8 @@ export async function prepareUndo(
     restores: earlier.map(({ selection }) => selection),
     notes: [
       ...jobsRun.filter((job) => !checks.some(({ instance }) => instance === job.instance)).map(notUndone),
-      ...earlier.flatMap((site) => migrationWarnings(database, created, state, site)),
-      ...failedChangeWarnings(database, created, changed),
+      ...(await flatMapAsync(earlier, async (site) => migrationWarnings(database, created, state, site))),
+      ...(await failedChangeWarnings(database, created, changed)),
     ],
     instances: [...members, ...checks],
   };
@@ -107,19 +109,19 @@ function usersIn(state: RunState): ReadonlyMap<InstanceId, readonly InstanceId[]
   return users;
 }
 
-function undoOf(
+async function undoOf(
   { services }: PlanDeps,
   undone: RunId,
   node: InstanceState,
   before: PreparedInstance | undefined,
   after: readonly InstanceId[],
-): PreparedInstance {
+): Promise<PreparedInstance> {
   const { instance, host, togetherOn } = node;
   return {
     instance,
     host,
     after,
-    ...storeUndo(services, { host, instance }, undone),
+    ...(await storeUndo(services, { host, instance }, undone)),
     outcome: null,
     why: null,
     position: before?.position ?? LAST + node.position,

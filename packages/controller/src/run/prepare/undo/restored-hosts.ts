@@ -29,10 +29,10 @@ const coversWholeSite = (created: Created): boolean =>
  * hosts only if both runs covered the whole site. Otherwise only the rolled-back hosts change, each to its own earlier
  * version.
  */
-export function restoredHosts(database: Database, rollback: Rollback): readonly SiteHost[] {
+export async function restoredHosts(database: Database, rollback: Rollback): Promise<readonly SiteHost[]> {
   const { undone, undoneSite, former, formerSite, earlier, members } = rollback;
-  const applied = appliedStates(database, undone.site);
-  const started = findRun(database, undone.run)?.started ?? 0;
+  const applied = await appliedStates(database, undone.site);
+  const started = (await findRun(database, undone.run))?.started ?? 0;
   const isLatest = applied.every(({ at }) => at <= started);
   if (isLatest && coversWholeSite(undone) && (former === undefined || coversWholeSite(former)))
     return declaredHosts(formerSite);

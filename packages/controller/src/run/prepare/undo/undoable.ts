@@ -14,8 +14,11 @@ type Created = RunEventOf<'created'>;
  * Loads a run and checks that it can be rolled back.
  * @throws ControllerError `no_run`, `not_undoable`, `not_applied`, `not_finished`
  */
-export function undoable(database: Database, run: RunId): { readonly created: Created; readonly state: RunState } {
-  const state = stateOf(database, run);
+export async function undoable(
+  database: Database,
+  run: RunId,
+): Promise<{ readonly created: Created; readonly state: RunState }> {
+  const state = await stateOf(database, run);
   const { created, finished } = state;
   if (created === null) {
     throw new ControllerError('no_run', `run ${run} not found`, { hint: 'list runs with: controller runs' });
@@ -35,7 +38,7 @@ export function undoable(database: Database, run: RunId): { readonly created: Cr
       hint: `wait for it to finish, or cancel it: controller runs cancel ${run}`,
     });
   }
-  if (created.term <= rollbackLimitOf(database, created.site)) {
+  if (created.term <= (await rollbackLimitOf(database, created.site))) {
     throw new ControllerError('not_undoable', `Cannot roll back run ${run}: the history around it has been pruned`, {
       hint: 'restore the previous values in the site and apply it',
     });
@@ -44,9 +47,9 @@ export function undoable(database: Database, run: RunId): { readonly created: Cr
 }
 
 /** Returns the instances that a run changed or tried to change. */
-export function touchedIn(database: Database, run: RunId): ReadonlySet<InstanceId> {
+export async function touchedIn(database: Database, run: RunId): Promise<ReadonlySet<InstanceId>> {
   const touched = new Set<InstanceId>();
-  for (const { body } of eventsOf(database, run)) {
+  for (const { body } of await eventsOf(database, run)) {
     if (body.event !== 'reported' || body.report.report !== 'resource') continue;
     // A job changes its cluster, so no host has a snapshot to restore.
     if (jobOf(body.instance) !== undefined) continue;
@@ -56,29 +59,33 @@ export function touchedIn(database: Database, run: RunId): ReadonlySet<InstanceI
 }
 
 /** Later runs build on this one, so they must be rolled back first. */
-export function refuseLater(database: Database, { site, run, term }: Created, touched: ReadonlySet<InstanceId>): void {
+export async function refuseLater(
+  database: Database,
+  { site, run, term }: Created,
+  touched: ReadonlySet<InstanceId>,
+): Promise<void> {
   const undone = new Set<RunId>();
   /** For runs that were only partly rolled back, the uses that were. */
   const undoneUses = new Map<RunId, readonly string[]>();
-  for (const later of appliesOf(database, site).filter((other) => other.term > term)) {
+  for (const later of (await appliesOf(database, site)).filter((other) => other.term > term)) {
     if (undone.has(later.run)) continue;
     const { intent } = later;
     if (intent.is !== 'undo') {
       const uses = undoneUses.get(later.run) ?? [];
       const left = [...touched].filter((instance) => !uses.includes(partsOfInstance(instance).use));
-      refuseShared(database, run, later, new Set(left));
+      await refuseShared(database, run, later, new Set(left));
     } else if (intent.uses === undefined) undone.add(intent.run);
     else undoneUses.set(intent.run, [...(undoneUses.get(intent.run) ?? []), ...intent.uses]);
   }
 }
 
-function refuseShared(
+async function refuseShared(
   database: Database,
   run: RunId,
   { run: later, intent }: Pick<Created, 'run' | 'intent'>,
   touched: ReadonlySet<InstanceId>,
-): void {
-  const shared = [...touchedIn(database, later)].find((instance) => touched.has(instance));
+): Promise<void> {
+  const shared = [...(await touchedIn(database, later))].find((instance) => touched.has(instance));
   if (shared === undefined) return;
   const hint =
     intent.is === 'recipe' || intent.is === 'patch'

@@ -1,6 +1,7 @@
 import type { RunEventOf } from '@rolecall/protocol';
 import { foldNames } from '@rolecall/protocol/fold-names';
 import { partsOfInstance, titleOf } from '@rolecall/protocol/id-parts';
+import { filterAsync, flatMapAsync } from '../../../async-arrays.ts';
 import type { Database } from '../../../store/database.ts';
 import { jobRecord } from '../../../store/jobs.ts';
 import { writersBefore } from '../../../store/partial-writes.ts';
@@ -14,38 +15,36 @@ type Note = RunEventOf<'noted'>;
 type Created = RunEventOf<'created'>;
 
 /** Warns if a rollback goes back past a job of another run. The jobs of the undone run itself are listed anyway. */
-export function migrationWarnings(
+export async function migrationWarnings(
   database: Database,
   { site }: Created,
   undone: RunState,
   { appliedBy, uses, members }: EarlierSite,
-): readonly Note[] {
-  const appliedAt = findRun(database, appliedBy)?.finished ?? 0;
-  const hasRunSince = ({ job, attempts }: InstanceState): boolean =>
-    attempts === 0 && job !== null && (jobRecord(database, site, job.use, job.name)?.at ?? 0) > appliedAt;
-  return uses.flatMap((use) => {
+): Promise<readonly Note[]> {
+  const appliedAt = (await findRun(database, appliedBy))?.finished ?? 0;
+  const hasRunSince = async ({ job, attempts }: InstanceState): Promise<boolean> =>
+    attempts === 0 && job !== null && ((await jobRecord(database, site, job.use, job.name))?.at ?? 0) > appliedAt;
+  return flatMapAsync(uses, async (use) => {
     const hosts = foldNames(
       members.flatMap(({ instance, host }) => (partsOfInstance(instance).use === use ? host : [])),
     );
-    return migrationsBefore(undone, use)
-      .filter(hasRunSince)
-      .map(({ instance }) => ({
-        event: 'noted' as const,
-        about: use,
-        note:
-          `warning: the job ${titleOf(instance)} has run since ${hosts} had the version of run ${appliedBy}, and is ` +
-          'not undone. Check that this version works with its effects',
-      }));
+    return (await filterAsync(migrationsBefore(undone, use), hasRunSince)).map(({ instance }) => ({
+      event: 'noted' as const,
+      about: use,
+      note:
+        `warning: the job ${titleOf(instance)} has run since ${hosts} had the version of run ${appliedBy}, and is ` +
+        'not undone. Check that this version works with its effects',
+    }));
   });
 }
 
 /** Warns about hosts that a rollback returns to the change of an earlier run that failed there. */
-export function failedChangeWarnings(
+export async function failedChangeWarnings(
   database: Database,
   { run }: Created,
   members: readonly InstanceState[],
-): readonly Note[] {
-  const writers = writersBefore(database, run);
+): Promise<readonly Note[]> {
+  const writers = await writersBefore(database, run);
   return [...Map.groupBy(members, ({ use }) => use)].flatMap(([use, ofUse]) =>
     [...Map.groupBy(ofUse, ({ instance }) => writers.get(instance))].flatMap(([writer, affected]): readonly Note[] => {
       if (writer === undefined) return [];

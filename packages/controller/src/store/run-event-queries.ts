@@ -1,0 +1,37 @@
+import type { InstanceId, RunEvent, RunEventOf, RunId } from '@rolecall/protocol';
+import { sql } from 'kysely';
+import type { Reader } from './reader.ts';
+import { isIn, jsonText, positionOf } from './sql.ts';
+import { pluck } from './statements.ts';
+
+/** Selects from runs, each with its `created` event as `body`. The cross join makes SQLite start with the runs. */
+export const runsWithCreated = ({ query }: Reader) =>
+  query.selectFrom('run').crossJoin('run_event').whereRef('run_event.run', '=', 'run.id').where('seq', '=', 1);
+
+/** Selects from a run's events of some kinds, in order. The text search avoids parsing most of the others. */
+export const eventsOfKinds = (reader: Reader, run: RunId, kinds: readonly RunEvent['event'][]) =>
+  reader.query
+    .selectFrom('run_event')
+    .where('run', '=', run)
+    .where((eb) => eb.or(kinds.map((kind) => eb(positionOf(reader, 'body', sql.val(`"event":"${kind}"`)), '>', 0))))
+    .where(isIn(reader, jsonText(reader, 'body', 'event'), kinds))
+    .orderBy('seq');
+
+export async function graphNodes(reader: Reader, run: RunId): Promise<RunEventOf<'graph'>['instances']> {
+  const bodies = await pluck('body', eventsOfKinds(reader, run, ['graph']).select('body'));
+  return bodies.flatMap((body) => (JSON.parse(body) as RunEventOf<'graph'>).instances);
+}
+
+type InstanceOutcome = Pick<RunEventOf<'ended'>, 'instance' | 'outcome'>;
+
+export function instancesEndedAs(
+  reader: Reader,
+  run: RunId,
+  outcomes: readonly InstanceOutcome['outcome'][],
+): Promise<readonly InstanceOutcome[]> {
+  const outcome = jsonText<InstanceOutcome['outcome']>(reader, 'body', 'outcome');
+  return eventsOfKinds(reader, run, ['ended'])
+    .select([jsonText<InstanceId>(reader, 'body', 'instance').as('instance'), outcome.as('outcome')])
+    .where(isIn(reader, outcome, outcomes))
+    .execute();
+}
