@@ -2,12 +2,13 @@ import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import type { Stats } from './agents/stats.ts';
+import { Stats } from './agents/stats.ts';
 import { queryBenchProcess } from './ask-process.ts';
 
 const PROGRAM = join(import.meta.dirname, 'agents/main.ts');
 /** Enough heap for 10,000 agents, each with its own TLS context. */
 const HEAP_MIB = 6_000;
+export const AGENTS_PER_PROCESS = 10_000;
 
 export interface AgentsOptions {
   /** Directory for the control socket. */
@@ -19,36 +20,42 @@ export interface AgentsOptions {
   readonly count: number;
 }
 
-/** Manages the process that runs all simulated agents. */
+/** Manages the processes that run the simulated agents. */
 export class Agents {
   readonly #options: AgentsOptions;
-  readonly #process: ChildProcess;
+  readonly #processes: readonly ChildProcess[];
 
   constructor(options: AgentsOptions) {
     this.#options = options;
     const { port, ca, identities } = options;
-    this.#process = fork(PROGRAM, [this.#socket, String(port), ca, identities], {
-      execArgv: [`--max-old-space-size=${HEAP_MIB}`],
-    });
+    const shards = Math.ceil(options.count / AGENTS_PER_PROCESS);
+    this.#processes = Array.from({ length: shards }, (_, shard) =>
+      fork(PROGRAM, [this.#socket(shard), port, ca, identities, shard, shards].map(String), {
+        execArgv: [`--max-old-space-size=${HEAP_MIB}`],
+      }),
+    );
   }
 
   /** Returns the statistics since the last reset. */
-  stats(path: '/' | '/reset' = '/'): Promise<Stats> {
-    return queryBenchProcess<Stats>(this.#socket, path);
+  async stats(path: '/' | '/reset' = '/'): Promise<Stats> {
+    const shards = await Promise.all(
+      this.#processes.map((_, shard) => queryBenchProcess<Stats>(this.#socket(shard), path)),
+    );
+    return shards.reduce((sum, shard) => sum.add(shard), new Stats());
   }
 
   /**
-   * Waits until all agents are connected.
+   * Waits until all agents are connected, and there have been `welcomes` new sessions since the last reset.
    * @throws Error on timeout
    */
-  async linked(timeoutS: number): Promise<Stats> {
+  async linked(timeoutS: number, welcomes = 0): Promise<Stats> {
     const end = performance.now() + timeoutS * 1_000;
     let stats: Stats | undefined;
     while (performance.now() < end) {
       stats = await this.stats().catch(() => undefined);
-      if (stats?.linked === this.#options.count) return stats;
-      if (this.#process.exitCode !== null)
-        throw new Error(`the agents' process exited with code ${this.#process.exitCode}`);
+      if (stats?.linked === this.#options.count && stats.welcomes.length >= welcomes) return stats;
+      const exit = this.#processes.map((child) => child.exitCode ?? child.signalCode).find((code) => code !== null);
+      if (exit !== undefined) throw new Error(`an agents' process exited with ${exit}`);
       await pause(250);
     }
     const { linked = 0, failed = {}, ended = {} } = stats ?? {};
@@ -57,12 +64,10 @@ export class Agents {
   }
 
   async end(): Promise<void> {
-    if (this.#process.exitCode !== null || this.#process.signalCode !== null) return;
-    this.#process.kill('SIGKILL');
-    await once(this.#process, 'exit');
+    for (const child of this.#processes) if (child.kill('SIGKILL')) await once(child, 'exit');
   }
 
-  get #socket(): string {
-    return join(this.#options.folder, 'agents.sock');
+  #socket(shard: number): string {
+    return join(this.#options.folder, `agents-${shard}.sock`);
   }
 }

@@ -8,6 +8,8 @@ import { type Identity, nameOf } from './identity.ts';
 export interface Place {
   readonly port: number;
   readonly ca: string;
+  /** The URL of a relay to enroll through. */
+  readonly relay?: string | undefined;
 }
 
 /** Enrolls hosts with limited concurrency, as the join script does. Each has its own keys, name and proof. */
@@ -39,15 +41,19 @@ async function enrolOne(place: Place, token: string, index: number): Promise<Ide
   const { status, text } = await fetchWithRetries(() => post(place, asked));
   if (status !== 200) throw new Error(`${host} was not enrolled: status ${status}, ${text.trim()}`);
   const { certificate } = JSON.parse(text) as { readonly certificate: string };
-  return { host, index, key: privateKey.export({ type: 'pkcs8', format: 'pem' }).toString(), certificate };
+  return {
+    host,
+    index,
+    relay: place.relay,
+    key: privateKey.export({ type: 'pkcs8', format: 'pem' }).toString(),
+    certificate,
+  };
 }
 
-const post = ({ port, ca }: Place, body: string): Promise<{ readonly status: number; readonly text: string }> =>
+const post = ({ port, ca, relay }: Place, body: string): Promise<{ readonly status: number; readonly text: string }> =>
   new Promise((resolve, reject) => {
     const headers = { 'content-type': 'application/json', 'content-length': Buffer.byteLength(body) };
     const options = {
-      host: '127.0.0.1',
-      port,
       ca,
       method: 'POST',
       path: '/enroll',
@@ -55,7 +61,7 @@ const post = ({ port, ca }: Place, body: string): Promise<{ readonly status: num
       agent: false as const,
       timeout: 30_000,
     };
-    const asked = request(options, (response) => {
+    const asked = request(relay ?? `https://127.0.0.1:${port}`, options, (response) => {
       let text = '';
       response.setEncoding('utf8');
       response.on('data', (chunk: string) => {

@@ -1,8 +1,9 @@
+import { total } from './agents/stats.ts';
 import type { Ran } from './controller.ts';
 import type { Fleet } from './fleet.ts';
 import { type Metric, seconds } from './metrics-table.ts';
 import { withQueryLatency } from './other-operator.ts';
-import { writeSite } from './write-site.ts';
+import { writeRealisticSite, writeSite } from './write-site.ts';
 
 /** Measures plan, apply, no-op and an ad hoc command with one role on all hosts. */
 export async function measureCommands(fleet: Fleet): Promise<readonly Metric[]> {
@@ -13,6 +14,17 @@ export async function measureCommands(fleet: Fleet): Promise<readonly Metric[]> 
     ...(await measureRun(fleet, 'apply', apply, 'changed')),
     ...(await measureRun(fleet, 'no-op', apply, 'ok')),
     ...(await measureAdHoc(fleet)),
+  ];
+}
+
+/** Measures plan, apply and no-op with 5 roles and 200 resources on each host. */
+export async function measureRealisticSite(fleet: Fleet): Promise<readonly Metric[]> {
+  const site = writeRealisticSite(fleet.folder, fleet.hosts);
+  const apply = ['apply', site, '--yes', '--json'];
+  return [
+    ...(await measureRun(fleet, 'realistic plan', ['plan', site, '--json'], 'changed')),
+    ...(await measureRun(fleet, 'realistic apply', apply, 'changed')),
+    ...(await measureRun(fleet, 'realistic no-op', apply, 'ok')),
   ];
 }
 
@@ -57,15 +69,20 @@ async function measureRun(
   return [
     ...figures,
     {
-      what: `${name}: hosts with the expected outcome`,
+      what: `${name}: instances with the expected outcome`,
       measured: `${outcomes.get(expected) ?? 0}${wrong && ` (${wrong})`}`,
     },
   ];
 }
 
-async function measureAdHoc(fleet: Fleet): Promise<readonly Metric[]> {
-  const { figures } = await measured(fleet, 'run -- true', ['run', 'host ~ "*"', '--', 'true']);
-  return figures;
+export async function measureAdHoc(fleet: Fleet): Promise<readonly Metric[]> {
+  const { ran, figures } = await measured(fleet, 'run -- true', ['run', 'host ~ "*"', '--', 'true']);
+  const { linked } = await fleet.controller.call('status', {});
+  return [
+    ...figures,
+    { what: 'run -- true: exit code', measured: String(ran.code) },
+    { what: 'run -- true: hosts connected afterwards', measured: String(linked) },
+  ];
 }
 
 async function measured(
@@ -79,7 +96,7 @@ async function measured(
   const { result: ran, longestMs } = await withQueryLatency(controller, () => controller.run(args));
   const turn = await controller.inside<{ readonly longestMs: number }>('/turn');
   const { ended, failed, fetches } = await agents.stats();
-  const lost = Object.values(ended).reduce((sum, count) => sum + count, 0);
+  const lost = total(ended);
   say(
     `${ran.seconds.toFixed(1)} s, exit code ${ran.code}, longest turn ${turn.longestMs.toFixed(0)} ms, ${fetches} fetches, ${lost} links lost ${JSON.stringify({ ended, failed })}`,
   );

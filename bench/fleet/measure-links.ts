@@ -11,6 +11,7 @@ export async function measureLinks(fleet: Fleet, before: number): Promise<readon
   const { hosts, controller, folder, say } = fleet;
   say(`${hosts} hosts: memory`);
   const perConnection = ((await controller.memory()) - before) / hosts;
+  if (fleet.relays.length > 0) return [{ what: 'controller memory per host', measured: kibibytes(perConnection) }];
   const [identity = ''] = readFileSync(`${folder}/identities`, 'utf8').split('\n', 1);
   const bare = await bareLinkBytes(`${folder}/data/ca`, JSON.parse(identity), hosts);
   return [

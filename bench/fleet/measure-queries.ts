@@ -23,7 +23,12 @@ export async function measureQueries({ controller, folder, hosts, say }: Fleet):
   for (const [what, args] of Object.entries(QUERIES)) {
     say(`${hosts} hosts: ${what}`);
     const times: number[] = [];
-    for (let i = 0; i < RUNS; i++) times.push((await controller.run(args)).seconds * 1_000);
+    for (let i = 0; i < RUNS; i++) {
+      const ran = await controller.run(args);
+      // Some simulated hosts ignore live queries on purpose.
+      if (ran.code !== 0 && !args.includes('--live')) throw new Error(`${what} exited with ${ran.code}: ${ran.said}`);
+      times.push(ran.seconds * 1_000);
+    }
     say(`${hosts} hosts: ${times.map(seconds).join(', ')}`);
     const { median, max } = samplesOf(times);
     metrics.push({ what: `\`${what}\``, measured: `${seconds(median)} (max ${seconds(max)})` });

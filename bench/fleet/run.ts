@@ -1,21 +1,24 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { cpus } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { optionsOf } from '../options.ts';
 import { writeSection } from '../peers/report.ts';
-import { measureCommands, measureRollouts } from './measure-commands.ts';
+import { AGENTS_PER_PROCESS } from './agents.ts';
+import { measureAdHoc, measureCommands, measureRealisticSite, measureRollouts } from './measure-commands.ts';
 import { measureLinks } from './measure-links.ts';
 import { measureQueries } from './measure-queries.ts';
-import { measureRestart } from './measure-restart.ts';
+import { measureRelayRestart, measureRestart } from './measure-restart.ts';
 import { fleetTable, type Metric } from './metrics-table.ts';
 import { type OpenFleet, openFleet } from './open-fleet.ts';
 import { requireFiles } from './require-files.ts';
 
-const USAGE = `npm run bench:fleet -- [--hosts N,N] [--only PART]... [--keep FOLDER] [--port PORT] [--write]
+const USAGE = `npm run bench:fleet -- [--hosts N,N] [--relays N] [--only PART]... [--keep FOLDER] [--port PORT] [--write]
 
 Measures one controller with simulated agents on this machine: real enrolments and TLS links, no real hosts. Prints a table.
   --hosts N,N    how many hosts, one fleet after another (default 100,10000)
-  --only PART    just this one: links, queries, commands, rollouts or restart
+  --relays N     spread the hosts over this many relays, on the ports above the controller's (default 0)
+  --only PART    just this one: links, queries, commands, rollouts, restart or relay-restart. Two more run only on request:
+                 ad-hoc (just "run -- true") and realistic (5 roles and 200 resources on each host)
   --keep FOLDER  stores and enrolments stay there and are used again: the next time is quicker
   --port PORT    of the controller (default 17443)
   --profile      also writes a processor profile of the controller for each part, into the folder that is kept
@@ -27,10 +30,15 @@ const PARTS: Readonly<Record<string, (fleet: OpenFleet) => Promise<readonly Metr
   commands: measureCommands,
   rollouts: measureRollouts,
   restart: measureRestart,
+  'relay-restart': measureRelayRestart,
+  'ad-hoc': measureAdHoc,
+  realistic: measureRealisticSite,
 };
+const DEFAULT_PARTS = ['links', 'queries', 'commands', 'rollouts', 'restart', 'relay-restart'];
 
 const values = optionsOf(USAGE, {
   hosts: { type: 'string', default: '100,10000' },
+  relays: { type: 'string', default: '0' },
   only: { type: 'string', multiple: true },
   keep: { type: 'string' },
   port: { type: 'string', default: '17443' },
@@ -39,6 +47,7 @@ const values = optionsOf(USAGE, {
   help: { type: 'boolean', default: false },
 });
 
+const relays = Number(values.relays);
 const say = (line: string): void => void process.stderr.write(`bench: ${line}\n`);
 
 function partOf(name: string): (fleet: OpenFleet) => Promise<readonly Metric[]> {
@@ -48,8 +57,9 @@ function partOf(name: string): (fleet: OpenFleet) => Promise<readonly Metric[]> 
 }
 
 async function measureFleet(root: string, hosts: number): Promise<readonly Metric[]> {
-  const chosen = (values.only ?? Object.keys(PARTS)).map((name) => ({ name, part: partOf(name) }));
-  const fleet = await openFleet(join(root, String(hosts)), hosts, Number(values.port), say);
+  const chosen = (values.only ?? DEFAULT_PARTS).map((name) => ({ name, part: partOf(name) }));
+  const folder = resolve(root, relays === 0 ? String(hosts) : `${hosts}-via-${relays}`);
+  const fleet = await openFleet(folder, hosts, Number(values.port), say, relays);
   try {
     const metrics: Metric[] = [];
     for (const { name, part } of chosen) {
@@ -66,7 +76,9 @@ async function measureFleet(root: string, hosts: number): Promise<readonly Metri
 
 async function main(): Promise<void> {
   const sizes = values.hosts.split(',').map(Number);
-  requireFiles(Math.max(...sizes));
+  if (!Number.isInteger(relays) || relays < 0 || relays > 250) throw new Error('--relays must be from 0 to 250');
+  const largest = Math.max(...sizes);
+  requireFiles(Math.max(Math.ceil(largest / Math.max(1, relays)), Math.min(largest, AGENTS_PER_PROCESS)));
   // Must be inside the repository, so that the site's imports resolve.
   const root = values.keep ?? mkdtempSync(join(import.meta.dirname, 'fleet-'));
   try {

@@ -1,4 +1,4 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { nameOf } from './identity.ts';
 
@@ -25,6 +25,29 @@ export default defineSite({
   name: 'fleet',
   hosts: Object.fromEntries(hosts.map((host) => [host, {}])),
   use: () => void motd.on(hosts, { text: 'Welcome since ${new Date().toISOString()}.\\n' }),
+});
+`,
+  );
+  return file;
+}
+
+/** Like `writeSite`, but with 5 roles and 200 resources on each host. */
+export function writeRealisticSite(folder: string, hosts: number): string {
+  const file = join(folder, 'realistic-site.ts');
+  copyFileSync(join(import.meta.dirname, 'realistic-roles.ts'), join(folder, 'realistic-roles.ts'));
+  writeFileSync(
+    file,
+    `import { defineSite } from '@rolecall/roles';
+import { roles } from './realistic-roles.ts';
+
+const hosts = ${JSON.stringify(Array.from({ length: hosts }, (_, index) => nameOf(index)))};
+
+export default defineSite({
+  name: 'realistic',
+  hosts: Object.fromEntries(hosts.map((host) => [host, {}])),
+  use: () => {
+    for (const role of roles) role.on(hosts, { release: '${new Date().toISOString()}' });
+  },
 });
 `,
   );

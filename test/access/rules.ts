@@ -92,6 +92,9 @@ export const RULES: { readonly [Method in Verb]?: Rule | readonly Rule[] } = {
   'enroll.create': rule(ADMIN, { labels: {}, ttlMs: 1_000, uses: 1 }),
   'enroll.identify': rule(ADMINS, { hostId: 'none' }),
   'enroll.list': rule(ADMINS),
+  'relays.add': rule(ADMINS, { name: 'branch', url: 'https://127.0.0.2:7443', replace: true }),
+  'relays.list': rule(ADMINS),
+  'relays.revoke': rule(ADMINS, { name: 'branch' }),
   'enroll.revoke': rule(ADMINS, { id: 'none' }),
 
   'site.preload': rule(ANYONE, ({ bundle }) => ({ bundle })),

@@ -3,11 +3,13 @@ import { request } from 'node:https';
 import type { SecureContext } from 'node:tls';
 import type { CatalogResource } from '@rolecall/protocol';
 import { fetchWithRetries } from '../../../packages/agent/src/apply/catalog/fetch-with-retries.ts';
+import { followTakeover } from '../../../packages/agent/src/connection/follow-takeover.ts';
+import type { KnownAddresses } from '../../../packages/agent/src/connection/link/known-addresses.ts';
 import { AgentError, messageOf } from '../../../packages/agent/src/error.ts';
 import { count, type Stats } from './stats.ts';
 
 interface CatalogDeps {
-  readonly port: number;
+  readonly addresses: KnownAddresses;
   readonly stats: Stats;
   readonly tls: () => { readonly secureContext: SecureContext; readonly localAddress: string };
 }
@@ -17,7 +19,7 @@ interface CatalogDeps {
  */
 export class Catalogs {
   readonly #deps: CatalogDeps;
-  readonly #cache = new Map<string, readonly CatalogResource[]>();
+  readonly #cache = new Map<string, readonly Resource[]>();
 
   constructor(deps: CatalogDeps) {
     this.#deps = deps;
@@ -28,17 +30,19 @@ export class Catalogs {
     this.#cache.set(createHash('sha256').update(content).digest('hex'), resourcesIn(content));
   }
 
-  async get(hash: string): Promise<readonly CatalogResource[]> {
+  async get(hash: string): Promise<readonly Resource[]> {
     const known = this.#cache.get(hash);
     if (known !== undefined) return known;
-    const text = await fetchWithRetries(() => this.#fetch(hash));
+    const text = await fetchWithRetries(() =>
+      followTakeover(this.#deps.addresses, (signal) => this.#fetch(hash, signal)),
+    );
     const resources = resourcesIn(text);
     this.#cache.set(hash, resources);
     return resources;
   }
 
-  #fetch(hash: string): Promise<string> {
-    const { port, stats, tls } = this.#deps;
+  #fetch(hash: string, signal: AbortSignal | undefined): Promise<string> {
+    const { addresses, stats, tls } = this.#deps;
     stats.fetches++;
     return new Promise((resolve, reject) => {
       const failed = (error: unknown): void => {
@@ -46,14 +50,12 @@ export class Catalogs {
         reject(new AgentError('unreachable', messageOf(error)));
       };
       const options = {
-        host: '127.0.0.1',
-        port,
-        path: `/blobs/${hash}`,
+        signal,
         agent: false as const,
         timeout: 30_000,
         ...tls(),
       };
-      const outgoing = request(options, (response) => {
+      const outgoing = request(`${addresses.url}/blobs/${hash}`, options, (response) => {
         let text = '';
         response.setEncoding('utf8');
         response.on('data', (chunk: string) => {
@@ -71,5 +73,8 @@ export class Catalogs {
   }
 }
 
-const resourcesIn = (text: string): readonly CatalogResource[] =>
-  (JSON.parse(text) as { readonly resources: readonly CatalogResource[] }).resources;
+/** The fields that a simulated host needs. Thousands of whole catalogs would not fit in one process. */
+export type Resource = Pick<CatalogResource, 'kind' | 'key' | 'source'>;
+
+const resourcesIn = (text: string): readonly Resource[] =>
+  (JSON.parse(text).resources as readonly Resource[]).map(({ kind, key, source }) => ({ kind, key, source }));

@@ -3,8 +3,9 @@ import { createSecureContext, type SecureContext } from 'node:tls';
 import type { Facts, FromAgent, JsonObject, PackageList, Report, Sha256, ToAgent, ToAgentOf } from '@rolecall/protocol';
 import { REVISION } from '@rolecall/protocol/limits';
 import { WebSocket } from 'ws';
-import { reconnectDelay, STABLE_AFTER_MS } from '../../../packages/agent/src/connection/link/backoff.ts';
+import { type Connection, Dialer } from '../../../packages/agent/src/connection/link/dialer.ts';
 import { Heartbeat } from '../../../packages/agent/src/connection/link/heartbeat.ts';
+import { KnownAddresses } from '../../../packages/agent/src/connection/link/known-addresses.ts';
 import { hashFacts, hashOf } from '../../../packages/agent/src/facts/hash.ts';
 import { detailsOf } from '../../../test/browser/ordinary-host/details.ts';
 import { factsOf } from '../../../test/browser/ordinary-host/facts.ts';
@@ -30,7 +31,8 @@ export interface Shared {
   /** The controller's CA certificate, in PEM. */
   readonly ca: string;
   readonly stats: Stats;
-  readonly gate: Gate;
+  /** Each address has its own gate, so that attempts on a dead controller do not hold up the others. */
+  readonly gateFor: (url: string) => Gate;
 }
 
 /** An agent without a host. It connects, reconnects and reports like a real one. */
@@ -45,73 +47,79 @@ export class SimulatedAgent {
   #context: SecureContext | undefined;
   #socket: WebSocket | undefined;
   #heartbeat: Heartbeat | undefined;
+  #welcomeTimer: NodeJS.Timeout | undefined;
+  #onWelcome = (): void => {};
   #seq = 0;
-  #failures = 0;
-  #spreadMs = 5_000;
+  /** Whether it was ever welcomed on the current socket. */
+  #isConnected = false;
+  readonly #addresses: KnownAddresses;
+  readonly #dialer: Dialer;
 
   constructor(identity: Identity, shared: Shared) {
     this.#identity = identity;
     this.#shared = shared;
     this.#factsHash = hashFacts(this.#facts());
-    const catalogs = new Catalogs({ ...shared, tls: () => this.#tls() });
+    this.#addresses = new KnownAddresses({ controller: identity.relay ?? `https://127.0.0.1:${shared.port}` });
+    this.#dialer = new Dialer({
+      addresses: this.#addresses,
+      log: (level, message) => level !== 'debug' && count(shared.stats.failed, message),
+      acquireSlot: (url) => new Promise((resolve) => shared.gateFor(url).enter(resolve)),
+      open: (url) => this.#open(url),
+      onOpen: (connection) => this.#begin(connection),
+      onClose: (code, reason) => this.#ended(`${code} ${reason}`.trim()),
+    });
+    const catalogs = new Catalogs({ stats: shared.stats, addresses: this.#addresses, tls: () => this.#tls() });
     this.#work = new SimulatedWork(catalogs, {
       send: (message) => this.#send(message),
       report: (body) => this.#report(body),
     });
   }
 
-  connect(): void {
-    this.#shared.gate.enter((leave) => this.#open(leave));
+  /** `onWelcome` is called for each session. */
+  connect(onWelcome: () => void): void {
+    this.#onWelcome = onWelcome;
+    this.#dialer.start();
   }
 
-  #open(leave: () => void): void {
-    const { port, stats } = this.#shared;
+  #open(url: string): WebSocket {
     const options = { perMessageDeflate: false, handshakeTimeout: HANDSHAKE_WITHIN_MS, ...this.#tls() };
-    const socket = new WebSocket(
-      `wss://127.0.0.1:${port}/agent`,
-      options as ConstructorParameters<typeof WebSocket>[2],
-    );
+    return new WebSocket(`${url}/agent`, options as ConstructorParameters<typeof WebSocket>[2]);
+  }
+
+  #begin({ socket, url }: Connection): void {
     this.#socket = socket;
-    let openedAt = Number.POSITIVE_INFINITY;
-    let welcomeTimer: NodeJS.Timeout | undefined;
-    socket.on('open', () => {
-      openedAt = performance.now();
-      welcomeTimer = setTimeout(() => socket.terminate(), WELCOME_WITHIN_MS);
-      this.#hello();
-    });
     socket.on('message', (data) => {
       this.#heartbeat?.heard();
       const message = JSON.parse(String(data)) as ToAgent;
       if (message.type === 'welcome') {
-        clearTimeout(welcomeTimer);
-        leave();
+        clearTimeout(this.#welcomeTimer);
+        this.#onWelcome();
         this.#welcomed(message);
-      } else this.#handle(message);
+      } else if (message.type !== 'addresses') return this.#handle(message);
+      this.#addresses.connected(url, message.addresses, message.standbys);
+      this.#dialer.accepted(message.standbys ?? []);
     });
     socket.on('ping', () => this.#heartbeat?.heard());
     socket.on('pong', () => this.#heartbeat?.heard());
-    socket.on('error', (error) => count(stats.failed, (error as NodeJS.ErrnoException).code ?? error.message));
-    socket.on('close', (code, reason) => {
-      leave();
-      clearTimeout(welcomeTimer);
-      if (code === 1000 || performance.now() - openedAt > STABLE_AFTER_MS) this.#failures = 0;
-      this.#ended(`${code} ${reason.toString()}`.trim());
-    });
+    socket.on('close', () => clearTimeout(this.#welcomeTimer));
+    this.#hello();
   }
 
   #ended(reason: string): void {
-    const { stats } = this.#shared;
-    if (this.#heartbeat !== undefined) {
-      stats.linked--;
-      count(stats.ended, reason);
-    }
+    if (this.#isConnected) count(this.#shared.stats.ended, reason);
+    this.#isConnected = false;
+    this.#socket = undefined;
+    this.#endSession();
+  }
+
+  #endSession(): void {
+    if (this.#heartbeat !== undefined) this.#shared.stats.linked--;
     this.#heartbeat?.stop();
     this.#heartbeat = undefined;
-    this.#socket = undefined;
-    setTimeout(() => this.connect(), reconnectDelay(this.#failures++, this.#spreadMs, Math.random));
   }
 
   #hello(): void {
+    this.#welcomeTimer = setTimeout(() => this.#socket?.terminate(), WELCOME_WITHIN_MS);
     const firstUnacknowledged = this.#unacknowledged[0]?.seq ?? this.#seq + 1;
     this.#send({
       type: 'hello',
@@ -129,9 +137,10 @@ export class SimulatedAgent {
 
   #welcomed(welcome: ToAgentOf<'welcome'>): void {
     const { stats } = this.#shared;
+    this.#isConnected = true;
     stats.linked++;
     stats.welcomes.push(Date.now());
-    this.#spreadMs = welcome.spreadMs;
+    this.#dialer.spreadMs = welcome.spreadMs;
     this.#acknowledged(welcome.acknowledged);
     this.#heartbeat = new Heartbeat(welcome.heartbeatMs, {
       beat: () => {
@@ -170,8 +179,12 @@ export class SimulatedAgent {
       case 'gather':
         this.#sendFacts();
         break;
+      case 'restart':
+        this.#endSession();
+        this.#hello();
+        break;
       case 'goAway':
-        this.#spreadMs = message.spreadMs;
+        this.#dialer.expectClose(message.spreadMs);
         this.#socket?.close(1000, 'shutting down');
         break;
       default:
@@ -194,6 +207,8 @@ export class SimulatedAgent {
   }
 
   #send(message: FromAgent): void {
+    // Before the welcome, a report would overtake the unacknowledged reports.
+    if (this.#heartbeat === undefined && message.type !== 'hello') return;
     if (this.#socket?.readyState === WebSocket.OPEN) this.#socket.send(JSON.stringify(message));
   }
 

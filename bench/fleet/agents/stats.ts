@@ -7,6 +7,16 @@ export class Stats {
   failed: Record<string, number> = {};
   ended: Record<string, number> = {};
 
+  /** Adds the statistics of another process. */
+  add(other: Stats): this {
+    this.linked += other.linked;
+    this.fetches += other.fetches;
+    this.welcomes = this.welcomes.concat(other.welcomes).sort((a, b) => a - b);
+    for (const [reason, times] of Object.entries(other.failed)) count(this.failed, reason, times);
+    for (const [reason, times] of Object.entries(other.ended)) count(this.ended, reason, times);
+    return this;
+  }
+
   reset(): void {
     this.welcomes = [];
     this.fetches = 0;
@@ -15,6 +25,9 @@ export class Stats {
   }
 }
 
-export function count(counts: Record<string, number>, key: string): void {
-  counts[key] = (counts[key] ?? 0) + 1;
+export function count(counts: Record<string, number>, key: string, times = 1): void {
+  counts[key] = (counts[key] ?? 0) + times;
 }
+
+export const total = (counts: Readonly<Record<string, number>>): number =>
+  Object.values(counts).reduce((sum, times) => sum + times, 0);

@@ -1,5 +1,5 @@
-import type { CatalogResource, Change, FromAgent, Report, ReportOf, ToAgent, ToAgentOf } from '@rolecall/protocol';
-import type { Catalogs } from './catalogs.ts';
+import type { Change, FromAgent, Report, ReportOf, ToAgent, ToAgentOf } from '@rolecall/protocol';
+import type { Catalogs, Resource } from './catalogs.ts';
 
 interface WorkDeps {
   readonly send: (message: FromAgent) => void;
@@ -60,7 +60,7 @@ export class SimulatedWork {
     }, tookMs());
   }
 
-  #changesTo(catalog: string, resources: readonly CatalogResource[]): Change[] {
+  #changesTo(catalog: string, resources: readonly Resource[]): Change[] {
     if (this.#applied.has(catalog)) return [];
     return resources.map(({ kind, key, source }, index) => ({
       index,

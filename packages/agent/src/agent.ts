@@ -1,7 +1,7 @@
 import { createPrivateKey } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Details, Facts, FromAgent, JsonObject, PackageList, Sha256, ToAgent } from '@rolecall/protocol';
+import type { Details, Facts, FromAgent, JsonObject, PackageList, Sha256 } from '@rolecall/protocol';
 import { MAX_PACK_BYTES, REVISION_OF_DISK_IDS } from '@rolecall/protocol/limits';
 import type { AnyProvider } from '@rolecall/resources';
 import type { Binding } from './apply/catalog/bind.ts';
@@ -28,6 +28,7 @@ import { ControllerAddresses } from './connection/link/addresses.ts';
 import { isDiskFull } from './connection/link/disk-state.ts';
 import { Link } from './connection/link/link.ts';
 import { Renewal } from './connection/link/renewal.ts';
+import type { WorkMessage } from './connection/link/session.ts';
 import { SyncedDocument } from './connection/link/synced-document.ts';
 import { hostLinkOf, recordLastConnected } from './connection/link/witness.ts';
 import { withoutDiskIds } from './facts/disks.ts';
@@ -242,8 +243,6 @@ export function startAgent(options: AgentOptions): Agent {
   };
 }
 
-type Handled = Exclude<ToAgent, { type: 'welcome' | 'acknowledge' | 'outputHeld' | 'goAway' }>;
-
 /** Creates the message dispatcher. An unhandled message type is a compile error. */
 function handlerOf(
   catalogs: CatalogStore,
@@ -254,7 +253,7 @@ function handlerOf(
   gather: (always: boolean) => Promise<void>,
   renewal: Renewal,
   packs: Packs,
-): (message: Handled) => void {
+): (message: WorkMessage) => void {
   return (message) => {
     switch (message.type) {
       case 'catalog':

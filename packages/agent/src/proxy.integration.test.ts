@@ -5,6 +5,7 @@ import { text } from 'node:stream/consumers';
 import { requestFromOffset } from './artifact/request.ts';
 import { fetchBlob, identityOf } from './connection/client.ts';
 import { type EnrolOptions, enrol } from './connection/enroll/enroll.ts';
+import { KnownAddresses } from './connection/link/known-addresses.ts';
 import { hostLinkOf } from './connection/link/witness.ts';
 import { routeTo } from './connection/proxy/route.ts';
 import { settingsFiles } from './settings.ts';
@@ -76,7 +77,7 @@ test('no_proxy makes the agent connect directly', async () => {
 
 test('a firewall keeps the proxy reachable instead of the controller', () => {
   writeFileSync(files().proxy, 'https_proxy=http://proxy.invalid:3128\n');
-  const link = hostLinkOf({ reconnect: async () => true }, site.controller, site.settings);
+  const link = hostLinkOf({ reconnect: async () => true }, new KnownAddresses(site.settings), site.settings);
   expect(link.controller).toEqual({ host: 'proxy.invalid', port: 3128 });
 });
 

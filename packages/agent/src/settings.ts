@@ -12,6 +12,8 @@ export interface Settings {
   readonly enrolledAddress?: string;
   /** The addresses that the controller last advertised. */
   readonly advertised?: readonly string[];
+  /** Whether those addresses include standby controllers. */
+  readonly isCluster?: boolean | undefined;
   /** The name in the controller's certificate, if it differs from the host in `controller`. */
   readonly serverName?: string;
   /** This host's name on the controller. */
@@ -68,6 +70,7 @@ export function readSettings(dir: string = LAYOUT.settings): Settings {
       ...{ controller, host, stateFolder, runFolder, settingsFolder: dir, ...named },
       ...(enrolledAddress === undefined ? {} : { enrolledAddress }),
       ...(Array.isArray(advertised) ? { advertised: advertised.map(String) } : {}),
+      ...(Reflect.get(parsed, 'isCluster') === true ? { isCluster: true } : {}),
       ...(hostId === undefined ? {} : { hostId }),
       ...(formerly === undefined ? {} : { formerly }),
     };

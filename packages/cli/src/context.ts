@@ -7,7 +7,7 @@ export interface Context {
 }
 
 export interface GlobalOptions {
-  /** `https://HOST:PORT` or the path of a controller's socket. */
+  /** `https://HOST:PORT`, several of them separated by commas, or the path of a controller's socket. */
   readonly controller?: string;
   /** The name of a login that `controller login` has saved. */
   readonly context?: string;

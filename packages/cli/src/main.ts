@@ -60,7 +60,7 @@ function onStderrError(error: NodeJS.ErrnoException): void {
 export function describeProgram(): Command {
   return new Command('controller')
     .description('Configure and maintain a fleet of machines from one TypeScript file.')
-    .option('--controller <url|socket>', 'controller address (or ROLECALL_CONTROLLER)')
+    .option('--controller <url|socket>', 'controller address, or several URLs with commas (or ROLECALL_CONTROLLER)')
     .option('--context <name>', 'a controller saved with login (or ROLECALL_CONTEXT)')
     .option('--data <directory>', "the controller's data directory on this machine (or ROLECALL_DATA)")
     .option('--token <file>', 'operator token file, for a remote controller (or ROLECALL_TOKEN_FILE)')

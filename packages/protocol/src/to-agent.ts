@@ -4,11 +4,13 @@ import { AssignmentId, HostName, InstanceId, Sha256 } from './ids.ts';
 import { MAX_ADDRESSES, MAX_INLINE_CATALOG_BYTES, MAX_TYPED_BYTES } from './limits.ts';
 import { PackageRules } from './package-rules.ts';
 import { SealedSecret } from './secret.ts';
+import { CONTROLLER_URL } from './standby.ts';
 import { TerminalSize } from './terminal-size.ts';
 
 const requestId = z.string().min(1).max(64);
 const commandId = z.string().min(1).max(64);
 const sealed = z.array(SealedSecret).max(200);
+const addresses = z.array(z.string().max(300).regex(CONTROLLER_URL)).max(MAX_ADDRESSES);
 
 /** The controller's first message on every connection. */
 export const Welcome = z.strictObject({
@@ -26,16 +28,10 @@ export const Welcome = z.strictObject({
   detailsHash: Sha256.nullable().optional(),
   /** The lowest valid fencing token after the controller was restored. Work from before the restore is rejected. */
   term: z.int().min(0).optional(),
-  /** The controller's addresses, as `https://HOST:PORT`. Empty if no address was configured. */
-  addresses: z
-    .array(
-      z
-        .string()
-        .max(300)
-        .regex(/^https:\/\/[\w.:[\]-]+$/),
-    )
-    .max(MAX_ADDRESSES)
-    .optional(),
+  /** The addresses of all controllers, as `https://HOST:PORT`. Empty if no address was configured. */
+  addresses: addresses.optional(),
+  /** The addresses that belong to standbys. The agent tries them if this controller goes silent. */
+  standbys: addresses.optional(),
   heartbeatMs: z.int().min(1_000).max(600_000),
   /** After a disconnect, the first reconnect attempt is at a random time within this window. */
   spreadMs: z.int().min(0).max(600_000),
@@ -140,6 +136,10 @@ export const ToAgent = z.discriminatedUnion('type', [
     /** The signer's certificate in PEM, issued by the controller's CA for code signing only. */
     certificate: z.string().max(8_192),
   }),
+  /** Replaces the lists from `welcome`, after a controller has joined or left the cluster. */
+  z.strictObject({ type: z.literal('addresses'), addresses, standbys: addresses }),
+  /** Sent by a relay that has reconnected to a controller. The agent starts over with `hello` on the same socket. */
+  z.strictObject({ type: z.literal('restart') }),
   /** The controller is shutting down. Disconnect, and reconnect within this window. */
   z.strictObject({ type: z.literal('goAway'), spreadMs: z.int().min(0).max(600_000) }),
 ]);

@@ -76,3 +76,20 @@ test('does not install a download with the wrong checksum', async () => {
   await expect(transfer('fetch', '0'.repeat(64), file)).rejects.toMatchObject({ code: 1 });
   expect(() => readFileSync(file)).toThrow('ENOENT');
 });
+
+test('retries a download at the controller that has taken over', async () => {
+  const settings = join(directory, 'agent.json');
+  const afterTakeover = readFileSync(settings);
+  const standby = createServer((_, response) => {
+    writeFileSync(settings, afterTakeover);
+    response.writeHead(503).end();
+    standby.close();
+  });
+  await new Promise<void>((resolve) => standby.listen(0, '127.0.0.1', resolve));
+  writeFileSync(
+    settings,
+    JSON.stringify({ controller: `http://127.0.0.1:${(standby.address() as AddressInfo).port}` }),
+  );
+  await transfer('fetch', SHA256, join(directory, 'dump'));
+  expect(readFileSync(join(directory, 'dump'), 'utf8')).toBe(CONTENT);
+});

@@ -5,28 +5,40 @@
 #   transfer take NAME FILE       Downloads a file that an earlier step of the same recipe uploaded.
 set -eu
 settings=/etc/rolecall
-controller=$(sed -n 's/.*"controller": *"\([^"]*\)".*/\1/p' "$settings/agent.json")
+# The agent updates this setting when another controller takes over, so it is read for every request.
+controller() { sed -n 's/.*"controller": *"\([^"]*\)".*/\1/p' "$settings/agent.json"; }
 if [ -f "$settings/proxy.env" ]; then
   while IFS= read -r line || [ -n "$line" ]; do
     case $line in https_proxy=* | no_proxy=*) export "${line?}" ;; esac
   done <"$settings/proxy.env"
 fi
 ask() {
-  curl -fsS --cacert "$settings/ca.crt" --cert "$settings/agent.crt" --key "$settings/agent.key" "$@"
+  path=$1
+  shift
+  curl -fsS --connect-timeout 20 --cacert "$settings/ca.crt" --cert "$settings/agent.crt" --key "$settings/agent.key" \
+    "$@" "$(controller)/$path"
 }
-patiently() { ask --retry 40 --retry-delay 3 --retry-all-errors "$@"; }
+patiently() {
+  retries=0
+  until ask "$@"; do
+    status=$?
+    retries=$((retries + 1))
+    [ "$retries" -le 40 ] || return "$status"
+    sleep 3
+  done
+}
 
 # Resumes the upload at the offset that the controller reports.
 keep() {
   sum=$(sha256sum "$1" | cut -d ' ' -f 1)
-  place=$controller/kept/$2
+  place=kept/$2
   tries=0
   while :; do
-    said=$(patiently -X POST -H 'expect:' -H "rolecall-sha256: $sum" -H "rolecall-size: $(stat -c %s "$1")" "$place")
+    said=$(patiently "$place" -X POST -H 'expect:' -H "rolecall-sha256: $sum" -H "rolecall-size: $(stat -c %s "$1")")
     case "$said" in *'"stored":true'*) break ;; esac
     offset=$(printf '%s' "$said" | sed -n 's/.*"offset":\([0-9]*\).*/\1/p')
     tail -c "+$((offset + 1))" "$1" |
-      ask -X PATCH -H 'expect:' -H "rolecall-sha256: $sum" -H "upload-offset: $offset" -T - "$place" >/dev/null || {
+      ask "$place" -X PATCH -H 'expect:' -H "rolecall-sha256: $sum" -H "upload-offset: $offset" -T - >/dev/null || {
       tries=$((tries + 1))
       [ "$tries" -lt 100 ] || exit 1
       sleep 3
@@ -38,7 +50,7 @@ keep() {
 fetch() {
   umask 077
   mkdir -p "$(dirname "$2")"
-  patiently -o "$2.part" "$controller/blobs/$1"
+  patiently "blobs/$1" -o "$2.part"
   echo "$1  $2.part" | sha256sum --quiet -c -
   sync "$2.part"
   mv "$2.part" "$2"
@@ -48,7 +60,7 @@ case $1 in
   keep) keep "$2" "$3" ;;
   fetch) fetch "$2" "$3" ;;
   take)
-    sum=$(patiently "$controller/kept/$2" | sed -n 's/.*"sha256":"\([0-9a-f]*\)".*/\1/p')
+    sum=$(patiently "kept/$2" | sed -n 's/.*"sha256":"\([0-9a-f]*\)".*/\1/p')
     fetch "$sum" "$3"
     ;;
 esac

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type CommandOptions, type CommandResult, run } from '../../lab/machine/command.ts';
 
-const BIN = join(import.meta.dirname, '../../../packages/controller/bin/controller.js');
+export const BIN = join(import.meta.dirname, '../../../packages/controller/bin/controller.js');
 
 /** A real controller in a child process, and its CLI. */
 export interface ControllerProcess {
@@ -95,7 +95,7 @@ async function untilServing(child: ChildProcess, cli: ControllerProcess['cli'], 
   throw new Error(`the controller does not answer after a minute:\n${log()}`);
 }
 
-async function freePort(): Promise<number> {
+export async function freePort(): Promise<number> {
   const server = createServer().listen(0);
   await once(server, 'listening');
   const { port } = server.address() as { port: number };

@@ -23,7 +23,10 @@ export function sourceOf({ from, sha256 }: Unpacking): Source {
   if (from !== undefined) return { url: new URL(from.url), options: { headers: { ...from.headers } }, proxy };
   const { controller, serverName } = readSettings(process.env.ROLECALL_SETTINGS);
   return {
-    url: new URL(`/blobs/${sha256}`, controller),
+    // The agent updates its settings after a takeover, so that a retry goes to the new leader.
+    get url() {
+      return new URL(`/blobs/${sha256}`, readSettings(process.env.ROLECALL_SETTINGS).controller);
+    },
     options: tlsOptions({ url: controller, serverName }, identityOf(files)),
     proxy,
   };

@@ -3,6 +3,7 @@ import type { IncomingMessage } from 'node:http';
 import { request } from 'node:https';
 import { AgentError, messageOf } from '../error.ts';
 import type { settingsFiles } from '../settings.ts';
+import { followTakeover, type TakeoverSource } from './follow-takeover.ts';
 import { routeTo } from './proxy/route.ts';
 import { readProxyFile } from './proxy/settings.ts';
 
@@ -25,7 +26,7 @@ export const identityOf = (files: ReturnType<typeof settingsFiles>): Identity =>
   proxyFile: files.proxy,
 });
 
-export interface ControllerAddress {
+export interface ControllerAddress extends TakeoverSource {
   /** `https://HOST:PORT` */
   readonly url: string;
   /** The name in the controller's certificate, if it differs from the host in `url`. */
@@ -64,12 +65,13 @@ function exchange(
   address: ControllerAddress,
   identity: Identity,
   { method, path, body, maxBytes = MAX_CATALOG_BYTES }: ClientRequest,
+  signal = address.takeover,
 ): Promise<{ readonly status: number; readonly bytes: Buffer }> {
   return new Promise((resolve, reject) => {
     const url = new URL(path, address.url);
     const unreachable = (cause: unknown) =>
       reject(new AgentError('unreachable', `request to ${url} failed: ${messageOf(cause)}`, { cause }));
-    const options = { ...requestOptions(url, address, identity), method, timeout: IDLE_TIMEOUT_MS };
+    const options = { ...requestOptions(url, address, identity), method, signal, timeout: IDLE_TIMEOUT_MS };
     const outgoing = request(url, options, (response) => {
       const status = response.statusCode ?? 0;
       collect(response, maxBytes, outgoing.destroy.bind(outgoing)).then(
@@ -94,9 +96,11 @@ export async function fetchBlob(
   maxBytes = MAX_CATALOG_BYTES,
 ): Promise<Buffer> {
   const path = `/blobs/${hash}`;
-  const { status, bytes } = await exchange(address, identity, { method: 'GET', path, maxBytes });
-  if (status === 200) return bytes;
-  throw statusError(isRetryable(status) ? 'unreachable' : 'refused', path, address, status);
+  return followTakeover(address, async (signal) => {
+    const { status, bytes } = await exchange(address, identity, { method: 'GET', path, maxBytes }, signal);
+    if (status === 200) return bytes;
+    throw statusError(isRetryable(status) ? 'unreachable' : 'refused', path, address, status);
+  });
 }
 
 /** Returns true if a retry may succeed, for example because the controller is overloaded or still starting. */

@@ -40,6 +40,8 @@ export class FakeController {
   /** If set, blob requests get a 503, as during startup, and are counted here. */
   putOff: number | undefined;
   readonly tokens = new Map<string, string | undefined>();
+  /** If set, websockets are refused as by a standby of this leader, and counted. */
+  standby: { readonly leader: string; refusals: number } | undefined;
   repeats = 0;
   links = 0;
   options: FakeOptions;
@@ -76,7 +78,10 @@ export class FakeController {
     });
     server.on('upgrade', (request, socket, head) => {
       if (!(request.socket as TLSSocket).authorized || request.url !== '/agent') socket.destroy();
-      else this.#sockets.handleUpgrade(request, socket, head, (connection) => this.#onConnection(connection));
+      else if (this.standby !== undefined) {
+        this.standby.refusals++;
+        socket.end(`HTTP/1.1 503 Standby\r\nrolecall-standby: 1\r\nrolecall-leader: ${this.standby.leader}\r\n\r\n`);
+      } else this.#sockets.handleUpgrade(request, socket, head, (connection) => this.#onConnection(connection));
     });
     server.on('request', (request, response) => {
       const chunks: Buffer[] = [];

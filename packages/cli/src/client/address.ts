@@ -5,11 +5,16 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 import { readSavedText } from '@rolecall/protocol/saved-text';
 import type { Context } from '../context.ts';
 import { selectedLogin } from './contexts.ts';
+import { type KnownControllers, knownControllers } from './known-controllers.ts';
 
 /** A controller's address and the token to authenticate with. */
-export type Address =
+export type Address = { readonly cluster?: KnownControllers } & (
   | { readonly by: 'socket'; readonly path: string; readonly token: string }
-  | { readonly by: 'https'; readonly url: URL; readonly token: string; readonly ca: string | undefined };
+  | { readonly by: 'https'; readonly url: URL; readonly token: string; readonly ca: string | undefined }
+);
+
+export const describeAddress = (address: Address): string =>
+  address.by === 'socket' ? address.path : address.url.origin;
 
 /** Locates the controller from `--controller`, the environment, a saved login, or the local data directory, in that order. */
 export function findController(context: Context): Address {
@@ -23,12 +28,14 @@ export function findController(context: Context): Address {
       );
     const tokenFile = options.token ?? environment.ROLECALL_TOKEN_FILE;
     const token = tokenFile === undefined ? login.token : read(tokenFile).trim();
-    return { by: 'https', url: new URL(login.url), token, ca: options.ca === undefined ? login.ca : read(options.ca) };
+    const url = new URL(login.url);
+    const ca = options.ca === undefined ? login.ca : read(options.ca);
+    return { by: 'https', url, token, ca, cluster: knownControllers([url], ca, environment) };
   }
   const configured = options.controller ?? environment.ROLECALL_CONTROLLER;
   if (configured?.startsWith('https://')) return remote(configured, options, environment);
   const data = dataFolder(options.data, environment);
-  return local(configured ?? join(data, 'control.sock'), join(data, 'operator.token'));
+  return local(configured ?? join(data, 'control.sock'), data);
 }
 
 /** Returns false if no controller is selected, and this machine has never had one. */
@@ -46,21 +53,27 @@ function remote(configured: string, options: Context['options'], environment: Co
     });
   }
   const caFile = options.ca ?? environment.ROLECALL_CA_FILE;
-  return {
-    by: 'https',
-    url: new URL(configured),
-    token: read(tokenFile).trim(),
-    ca: caFile === undefined ? undefined : read(caFile),
-  };
+  const ca = caFile === undefined ? undefined : read(caFile);
+  const [first = '', ...others] = configured.split(',');
+  const url = parseUrl(first);
+  const cluster = knownControllers([url, ...others.map(parseUrl)], ca, environment);
+  return { by: 'https', url, token: read(tokenFile).trim(), ca, cluster };
 }
 
-function local(path: string, tokenFile: string): Address {
+function parseUrl(text: string): URL {
+  const url = URL.parse(text);
+  if (url?.protocol === 'https:') return url;
+  throw new ControllerError('usage', `Invalid controller address "${text}". Use https://HOST:PORT.`);
+}
+
+function local(path: string, data: string): Address {
   if (!existsSync(path)) {
     throw new ControllerError('no_controller', `no controller is running at ${path}`, {
       hint: 'start one with `controller install` (or `controller serve` to try it out), or select one with --controller',
     });
   }
-  return { by: 'socket', path, token: read(tokenFile).trim() };
+  const cluster = { urls: [], ca: () => read(join(data, 'ca', 'ca.crt')) };
+  return { by: 'socket', path, token: read(join(data, 'operator.token')).trim(), cluster };
 }
 
 function read(path: string): string {

@@ -1,8 +1,9 @@
 import type { ApiError, Fault, Input, Output, Sha256, Verb } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
-import type { Address } from './address.ts';
+import { type Address, describeAddress } from './address.ts';
+import { Leader } from './leader.ts';
 import { linesOf } from './lines.ts';
-import { type Answer, type Body, type FileChunk, headersFor, type Request } from './request.ts';
+import { type Answer, type Body, type FileChunk, headersFor } from './request.ts';
 import { sendRequest } from './send.ts';
 import { DEFAULT_TIMEOUT_MS, Watchdog } from './watchdog.ts';
 
@@ -67,23 +68,45 @@ const STARTING = 503;
 /** Sends one request and returns the response body. For a status other than 2xx, throws the controller's error. */
 type Exchange = (method: string, path: string, body: Body, signal?: AbortSignal) => Promise<Answer['body']>;
 
-function exchangeWith(address: Address, timeoutMs: number): Exchange {
-  const send = (request: Request): Promise<Answer> =>
-    sendRequest(address, request, (cause) => (request.signal?.aborted ? cause : unreachable(address, cause)));
-  // Any response will do, so request a path that does not exist. It needs no token and is cheap for the controller.
-  const probe = async (signal: AbortSignal): Promise<string> =>
-    text((await send({ method: 'GET', path: '/probe', headers: {}, body: '', signal })).body);
+/** Limits how often one request follows the leader to another controller. */
+const MAX_ATTEMPTS = 5;
+
+function exchangeWith(configured: Address, timeoutMs: number): Exchange {
+  const leader = new Leader(configured, (address, request) =>
+    sendRequest(address, request, (cause) => (request.signal?.aborted ? cause : unreachable(address, cause))),
+  );
   return async (method, path, body, cancel) => {
-    const watchdog = new Watchdog({ probe, timeoutMs, timeoutError: () => notResponding(address, timeoutMs) });
-    const signal = cancel === undefined ? watchdog.signal : AbortSignal.any([cancel, watchdog.signal]);
-    const response = await watchdog.wait(
-      send({ method, path, headers: headersFor(address.token, body), body, signal }),
-    );
-    if (response.status < 300) return watchdog.body(response.body);
-    const fault = parseApiError(await text(watchdog.body(response.body)));
-    if (fault === undefined && response.status === STARTING) throw startingError(address);
-    throw new RefusedError(fault ?? { code: 'http', message: `the controller returned HTTP ${response.status}` });
+    for (let attempt = 1; ; attempt++) {
+      const address = await leader.find(timeoutMs, cancel);
+      const watchdog = watchdogFor(leader, address, timeoutMs);
+      const signal = cancel === undefined ? watchdog.signal : AbortSignal.any([cancel, watchdog.signal]);
+      const request = { method, path, headers: headersFor(address.token, body), body, signal };
+      const response = await watchdog.wait(leader.send(address, request)).catch((error: Error) => {
+        leader.invalidate();
+        if (!leader.isCluster || attempt === MAX_ATTEMPTS || !wasNeverSent(error)) throw error;
+      });
+      if (response === undefined) continue;
+      if (response.status < 300) return watchdog.body(response.body);
+      const fault = parseApiError(await text(watchdog.body(response.body)));
+      const { isStandby } = response.cluster;
+      if (isStandby && attempt < MAX_ATTEMPTS) continue;
+      if (isStandby || (fault === undefined && response.status === STARTING)) throw startingError(address);
+      throw new RefusedError(fault ?? { code: 'http', message: `the controller returned HTTP ${response.status}` });
+    }
   };
+}
+
+const wasNeverSent = ({ cause }: Error): boolean => (cause as NodeJS.ErrnoException | undefined)?.syscall === 'connect';
+
+function watchdogFor(leader: Leader, address: Address, timeoutMs: number): Watchdog {
+  const probe = async (signal: AbortSignal): Promise<void> => {
+    if (!leader.isCluster) {
+      // Any response will do, so request a path that does not exist. It needs no token and is cheap for the controller.
+      await text((await leader.send(address, { method: 'GET', path: '/probe', headers: {}, body: '', signal })).body);
+    } else if ((await leader.isReplaced(address, signal)) && !signal.aborted) watchdog.abort(leaderChanged(address));
+  };
+  const watchdog = new Watchdog({ probe, timeoutMs, timeoutError: () => notResponding(address, timeoutMs) });
+  return watchdog;
 }
 
 /** TLS error codes for a certificate from an untrusted CA. */
@@ -93,7 +116,14 @@ const UNTRUSTED = new Set([
   'DEPTH_ZERO_SELF_SIGNED_CERT',
 ]);
 
-const describeAddress = (address: Address): string => (address.by === 'socket' ? address.path : address.url.origin);
+const leaderChanged = (address: Address): ControllerError =>
+  new ControllerError(
+    'no_controller',
+    `Another controller took over from ${describeAddress(address)} during the request.`,
+    {
+      hint: 'The request may have been processed. Check with `controller runs` or `controller audit` before you repeat it.',
+    },
+  );
 
 const startingError = (address: Address): ControllerError =>
   new ControllerError('no_controller', `the controller at ${describeAddress(address)} is still starting`, {

@@ -1,3 +1,5 @@
+import type { ClusterHeaders } from '@rolecall/protocol/standby';
+
 /** A chunk of a file, which is streamed from disk as it is sent. */
 export interface FileChunk {
   readonly path: string;
@@ -24,6 +26,7 @@ export interface Request {
 
 export interface Answer {
   readonly status: number;
+  readonly cluster: ClusterHeaders;
   readonly body: AsyncIterable<Uint8Array>;
 }
 

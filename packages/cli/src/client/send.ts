@@ -1,4 +1,5 @@
 import type { ClientRequest, RequestOptions } from 'node:http';
+import { readClusterHeaders } from '@rolecall/protocol/standby';
 import type { Address } from './address.ts';
 import { type Answer, isFileChunk, type Request } from './request.ts';
 
@@ -13,7 +14,9 @@ export function sendRequest(
 ): Promise<Answer> {
   return new Promise((resolve, reject) => {
     const outgoing = open(address, { method, path, headers, ...(signal === undefined ? {} : { signal }) });
-    outgoing.on('response', (response) => resolve({ status: response.statusCode ?? 500, body: response }));
+    outgoing.on('response', (response) =>
+      resolve({ status: response.statusCode ?? 500, cluster: readClusterHeaders(response.headers), body: response }),
+    );
     outgoing.on('error', (cause) => reject(explain(cause)));
     if (!isFileChunk(body)) outgoing.end(body);
     else if (body.size === 0) outgoing.end();
@@ -42,5 +45,5 @@ function open(address: Address, options: RequestOptions): ClientRequest {
   const { url, ca } = address;
   return process
     .getBuiltinModule('node:https')
-    .request({ ...options, host: url.hostname, port: url.port, ca, minVersion: 'TLSv1.3' });
+    .request({ ...options, host: url.hostname.replace(/^\[(.*)\]$/, '$1'), port: url.port, ca, minVersion: 'TLSv1.3' });
 }

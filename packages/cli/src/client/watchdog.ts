@@ -28,6 +28,11 @@ export class Watchdog {
     return this.#abort.signal;
   }
 
+  /** Fails the request without waiting for the timeout. */
+  abort(error: Error): void {
+    this.#abort.abort(error);
+  }
+
   /** Awaits data from the controller. Throws the timeout error if the controller stops responding. */
   async wait<T>(pending: Promise<T>): Promise<T> {
     const stop = this.#watch();

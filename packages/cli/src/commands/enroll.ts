@@ -13,6 +13,7 @@ import { table } from '../views/table.ts';
 interface Options extends SshOptions, ProxyOptions {
   readonly host?: string;
   readonly label: readonly string[];
+  readonly relay?: string;
   readonly ttl?: string;
   readonly cloudInit?: true;
   readonly uses: string;
@@ -48,6 +49,7 @@ export const define: Define = (command, context) => {
     .option('--automatic', 'let sites that opt in configure these hosts without an operator')
     .option('--expire-after <duration>', 'revoke each host once it has been offline for this long')
     .option('--uses <count>', 'number of hosts that can use the token', '1')
+    .option('--relay <name>', 'the relay through which the hosts enroll and connect')
     .option('--proxy <url>', 'HTTP proxy through which the hosts connect and download (or ROLECALL_PROXY)')
     .option('--proxy-bypass <list>', 'comma-separated domains and networks that the hosts reach without the proxy')
     .option('--cloud-init', 'print user data for VMs that enrol themselves on their first boot');
@@ -71,6 +73,7 @@ export const define: Define = (command, context) => {
         ...(options.expireAfter !== undefined && {
           expireAfterMs: durationWithin('--expire-after', options.expireAfter, '1s', '365d'),
         }),
+        ...(options.relay !== undefined && { relay: options.relay }),
         ...proxyOf(options, context.environment),
         ...(options.cloudInit ? { cloudInit: true } : {}),
       });

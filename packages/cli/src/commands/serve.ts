@@ -1,7 +1,7 @@
 import { dataFolder } from '@rolecall/controller/data-directory';
 import type { Define } from '../define.ts';
 import { addServeOptions, controllerOptions, type ServeOptions } from '../options/serve-options.ts';
-import { debounceSignal } from '../runs/debounce-signal.ts';
+import { waitForShutdownSignal } from '../runs/shutdown-signal.ts';
 
 /** `controller serve`: runs the controller until it receives a signal. */
 export const define: Define = (command, context) => {
@@ -14,15 +14,3 @@ export const define: Define = (command, context) => {
     await controller.close();
   });
 };
-
-/** Resolves on the first SIGINT or SIGTERM. A second signal exits immediately. */
-const waitForShutdownSignal = (): Promise<void> =>
-  new Promise((resolve) => {
-    let isStopping = false;
-    const stop = debounceSignal(() => {
-      if (isStopping) process.exit(130);
-      isStopping = true;
-      resolve();
-    });
-    for (const signal of ['SIGINT', 'SIGTERM'] as const) process.on(signal, stop);
-  });

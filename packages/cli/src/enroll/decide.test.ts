@@ -38,3 +38,11 @@ test.each<[string, Situation['record'], Situation['enrollment'], object, object]
   expect(decide({ name: 'web-1', record, enrollment, replace: false })).toEqual(usually);
   expect(decide({ name: 'web-1', record, enrollment, replace: true })).toEqual(ifReplacing);
 });
+
+test('moves a connected host behind a relay only with --replace', () => {
+  const record = { linked: true, revoked: false, lastSeen: 1 };
+  const enrollment = { host: 'a', superseded: false, controller: 'https://a', isCopy: false };
+  const situation = { name: 'a', record, enrollment, relay: 'east', replace: false } as Parameters<typeof decide>[0];
+  expect(decide(situation)).toEqual({ refusal: expect.stringContaining('to move it there, add --replace') });
+  expect(decide({ ...situation, replace: true })).toEqual({ action: 'enroll' });
+});

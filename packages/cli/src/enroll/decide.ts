@@ -9,6 +9,8 @@ export interface Situation {
   readonly enrollment:
     | (Output<'enroll.identify'> & { readonly controller: string; readonly isCopy: boolean })
     | undefined;
+  /** The relay that was requested. A host keeps its route if there is none. */
+  readonly relay?: string | undefined;
   readonly replace: boolean;
 }
 
@@ -16,10 +18,12 @@ export interface Situation {
 export type Decision = { readonly action: 'enroll' | 'repair' | 'keep' } | { readonly refusal: string };
 
 /** Decides what to do with a machine. An existing identity is replaced only on request. */
-export function decide({ name, record, enrollment, replace }: Situation): Decision {
+export function decide({ name, record, enrollment, replace, relay }: Situation): Decision {
   const own = enrollment?.isCopy === true ? undefined : enrollment;
   const ifReplacing = (reason: string): Decision => (replace ? { action: 'enroll' } : { refusal: reason });
   if (own?.host === name && !own.superseded && record?.revoked === false) {
+    if (relay !== undefined && relay !== own.relay)
+      return ifReplacing(`not enrolled through the relay ${relay}; to move it there, add --replace`);
     if (record.linked) return { action: 'keep' };
     return { action: replace ? 'enroll' : 'repair' };
   }

@@ -13,7 +13,7 @@ const INSPECT_TIMEOUT_MS = 120_000;
 const INSTALL_TIMEOUT_MS = 900_000;
 
 /** State that all hosts of one command share. */
-export interface Batch extends Pick<Input<'enroll.create'>, 'proxy'> {
+export interface Batch extends Pick<Input<'enroll.create'>, 'proxy' | 'relay'> {
   readonly client: Client;
   /** The controller's hosts when the command started. */
   readonly records: ReadonlyMap<string, HostRow>;
@@ -41,16 +41,13 @@ export async function enrollHost(batch: Batch, { title, name: given, labels, log
     if (host === undefined) throw new HostFailure(`"${name}" is not a valid host name; choose one with --host`);
     claim(batch, title, host, found);
     const record = batch.records.get(host);
-    const decision = decide({
-      name: host,
-      record,
-      enrollment: await enrollmentOf(batch, found),
-      replace: batch.replace,
-    });
+    const enrollment = await enrollmentOf(batch, found);
+    const relay = batch.relay ?? enrollment?.relay;
+    const decision = decide({ name: host, record, enrollment, relay, replace: batch.replace });
     if ('refusal' in decision) throw new HostFailure(decision.refusal);
     // The installation saves the proxy, so a connected host needs it too.
     const action = decision.action === 'keep' && batch.proxy !== undefined ? 'repair' : decision.action;
-    if (action !== 'keep') await install(batch, login, host, labels, action === 'repair');
+    if (action !== 'keep') await install({ ...batch, relay }, login, host, labels, action === 'repair');
     if (action === 'enroll') return { target: title, host, outcome: 'enrolled' };
     const needsLabels = Object.entries(labels).some(([key, value]) => record?.labels[key] !== value);
     if (needsLabels) await batch.client.call('hosts.label', { host, set: labels, remove: [] });
@@ -90,7 +87,7 @@ async function enrollmentOf({ client }: Batch, found: Inspection): Promise<Situa
 }
 
 async function install(
-  { client, proxy }: Batch,
+  { client, proxy, relay }: Batch,
   login: SshLogin,
   host: HostName,
   labels: Target['labels'],
@@ -103,6 +100,7 @@ async function install(
     uses: 1,
     script: true,
     ...(proxy && { proxy }),
+    ...(relay !== undefined && { relay }),
   });
   try {
     const settings = keepIdentity ? 'ROLECALL_UNLESS_ENROLLED=yes\n' : '';

@@ -15,7 +15,7 @@ const OUTCOMES: readonly HostResult['outcome'][] = ['enrolled', 'updated', 'unch
 /** `controller enroll --ssh`: enrolls hosts in parallel, prints the results, and returns the exit code. */
 export async function enrollOverSsh(
   context: Context,
-  options: TargetOptions & SshOptions & ProxyOptions,
+  options: TargetOptions & SshOptions & ProxyOptions & Pick<Batch, 'relay'>,
 ): Promise<number> {
   const parallel = wholeNumber('--parallel', options.parallel, 200);
   const proxy = proxyOf(options, context.environment);
@@ -24,7 +24,14 @@ export async function enrollOverSsh(
   // Fail once, before connecting to any host, if the operator is not an admin or the controller is too old.
   await client.call('enroll.identify', { hostId: '' });
   const records = new Map((await client.call('hosts.list', {})).map((record) => [record.name, record]));
-  const batch: Batch = { client, records, replace: options.replace === true, claims: new Map(), ...proxy };
+  const batch: Batch = {
+    client,
+    records,
+    replace: options.replace === true,
+    claims: new Map(),
+    relay: options.relay,
+    ...proxy,
+  };
   const results: HostResult[] = [];
   const queue = targets.entries();
   const progress = startProgress(context, targets.length);

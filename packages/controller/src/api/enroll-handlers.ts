@@ -1,10 +1,13 @@
 import { cloudInitDocument } from '../agents/enroll/cloud-init.ts';
 import { exportProxy, joinLine, joinScript } from '../agents/enroll/script.ts';
 import { makeToken, openToken } from '../agents/enroll/tokens.ts';
+import { enrollmentEndpoint } from '../agents/relays/credentials.ts';
 import type { Handlers } from '../contract/handler.ts';
 import { recordDeed } from '../store/audit.ts';
+import { findIdentity } from '../store/certificates.ts';
 import { commit } from '../store/commit.ts';
 import { formerHostOfIdentity, hostOfIdentity } from '../store/hosts.ts';
+import { bindTokenToRelay } from '../store/relays.ts';
 import { openTokens, revokeToken } from '../store/tokens.ts';
 import type { Parts } from './parts.ts';
 
@@ -16,26 +19,37 @@ export const enrollHandlers = ({
   agentFiles,
 }: Parts): Handlers<'enroll.create' | 'enroll.identify' | 'enroll.list' | 'enroll.revoke'> => ({
   'enroll.create': async (input, { operator }) => {
-    const { host, labels, ttlMs, uses, cloudInit, script, proxy, automatic, expireAfterMs } = input;
+    const { host, labels, ttlMs, uses, cloudInit, script, proxy, automatic, expireAfterMs, relay = null } = input;
+    const endpoint = await enrollmentEndpoint({ database, hostCa, url }, relay);
     const policy = { automatic: automatic === true, expireAfterMs: expireAfterMs ?? null };
     const files = script && (await agentFiles());
     const { id, token, expires } = await makeToken(
       database,
       { host: host ?? null, labels, ttlMs, uses, policy },
-      (made) => [recordDeed({ operator, verb: 'enroll.create', subject: `token ${made} for ${host ?? 'any host'}` })],
+      (made) => [
+        recordDeed({ operator, verb: 'enroll.create', subject: `token ${made} for ${host ?? 'any host'}` }),
+        ...(relay === null ? [] : [bindTokenToRelay(made, relay)]),
+      ],
     );
-    const { pin, certificate: ca } = hostCa;
+    const ca = hostCa.certificate;
     const prefix = proxy === undefined ? '' : `${exportProxy(proxy)}\n`;
     const made = {
-      ...{ id, expires, line: joinLine({ url, pin }, token, proxy) },
-      ...(files && { script: prefix + joinScript({ url, pin, ca, files }, token, await openToken(database, token)) }),
+      ...{ id, expires, line: joinLine(endpoint, token, proxy) },
+      ...(files && {
+        script: prefix + joinScript({ ...endpoint, ca, files }, token, await openToken(database, token)),
+      }),
     };
     if (cloudInit === undefined) return made;
-    return { ...made, cloudInit: cloudInitDocument({ url, pin }, { id, token, expires, uses }, proxy) };
+    return { ...made, cloudInit: cloudInitDocument(endpoint, { id, token, expires, uses }, proxy) };
   },
   'enroll.identify': async ({ hostId }) => {
     const host = (await formerHostOfIdentity(database, hostId)) ?? null;
-    return { host, superseded: host !== null && (await hostOfIdentity(database, hostId)) === undefined };
+    const relay = (await findIdentity(database, hostId))?.relay;
+    return {
+      host,
+      superseded: host !== null && (await hostOfIdentity(database, hostId)) === undefined,
+      ...(relay && { relay }),
+    };
   },
   'enroll.list': async () =>
     (await openTokens(database, Date.now())).map(({ id, host, expires, usesLeft }) => ({

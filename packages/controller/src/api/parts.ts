@@ -2,6 +2,7 @@ import type { Sha256, Verb } from '@rolecall/protocol';
 import type { AgentFiles } from '../agents/enroll/agent-files.ts';
 import type { AgentHub } from '../agents/hub/hub.ts';
 import type { Admission } from '../agents/packs/admission.ts';
+import type { RelayConnections } from '../agents/relays/connections.ts';
 import type { Provider } from '../auth/oidc/provider.ts';
 import type { GroupGrants } from '../auth/operators/groups.ts';
 import type { Operators } from '../auth/operators/operators.ts';
@@ -20,6 +21,7 @@ import type { Renewals } from '../pki/renewal/renewals.ts';
 /** Dependencies of the request handlers. */
 export interface Parts extends Omit<Services, 'hub' | 'blobs' | 'secrets' | 'serviceCa'> {
   readonly hub: AgentHub;
+  readonly relays: RelayConnections;
   readonly blobs: Blobs;
   readonly artifacts: Artifacts;
   readonly secrets: Secrets;

@@ -7,6 +7,7 @@ import { WebSocketServer } from 'ws';
 import { renew } from '../agents/enroll/renew.ts';
 import type { Parts } from '../api/parts.ts';
 import { plainAddress } from './http/plain-address.ts';
+import { refuseUpgrade } from './http/refuse-upgrade.ts';
 import { certificateOf, forgetCertificate, identifyPeerHost } from './peer.ts';
 
 /** Maximum number of fragments per message. Small messages have no reason to use many. */
@@ -23,11 +24,12 @@ export function acceptAgents(parts: Parts): (request: IncomingMessage, socket: D
   } as ConstructorParameters<typeof WebSocketServer>[0]);
   const accept = async (request: IncomingMessage, socket: Duplex, head: Buffer): Promise<void> => {
     const tls = socket as Socket;
-    if (request.url !== '/agent') return refuse(socket, 404, 'not found');
-    if (!parts.hub.hasRoom) return refuse(socket, 503, 'too many agents are connecting; try again later');
+    if (request.url !== '/agent') return refuseUpgrade(socket, 404, 'not found');
+    if (!parts.hub.hasRoom) return refuseUpgrade(socket, 503, 'too many agents are connecting; try again later');
     const peer = await identifyPeerHost(parts, tls);
     const certificate = certificateOf(tls);
-    if (!peer.ok || certificate === undefined) return refuse(socket, 403, peer.ok ? 'no certificate' : peer.reason);
+    if (!peer.ok || certificate === undefined)
+      return refuseUpgrade(socket, 403, peer.ok ? 'no certificate' : peer.reason);
     const notAfter = certificate.validToDate.getTime();
     forgetCertificate(tls);
     server.handleUpgrade(request, socket, head, (websocket) => {
@@ -44,7 +46,7 @@ export function acceptAgents(parts: Parts): (request: IncomingMessage, socket: D
     socket.on('error', () => {});
     accept(request, socket, head).catch((err: unknown) => {
       parts.log.error({ err }, 'could not accept an agent');
-      refuse(socket, 503, 'the controller could not check the certificate; try again later');
+      refuseUpgrade(socket, 503, 'the controller could not check the certificate; try again later');
     });
   };
 }
@@ -54,14 +56,4 @@ async function renewOn(parts: Parts, socket: Socket, hostId: HostId, renewal: Fr
   forgetCertificate(socket);
   if (inUse === undefined) throw new ControllerError('bad_renewal', 'the connection was closed');
   return renew(parts, hostId, inUse, renewal);
-}
-
-function refuse(socket: Duplex, status: number, reason: string): void {
-  const body = `${reason}\n`;
-  // Don't wait for a rejected client to hang up, and ignore errors if it already has.
-  socket.on('error', () => {});
-  socket.once('finish', () => socket.destroy());
-  socket.end(
-    `HTTP/1.1 ${status} Refused\r\nConnection: close\r\nContent-Type: text/plain\r\nContent-Length: ${Buffer.byteLength(body)}\r\n\r\n${body}`,
-  );
 }

@@ -3,14 +3,19 @@ import type { Socket } from 'node:net';
 import { TLSSocket } from 'node:tls';
 import type { Parts } from '../api/parts.ts';
 import { type Identified, identify, recordFirstUse } from '../pki/ca/identify.ts';
+import { RelayedSocket, relayOf } from './relayed-socket.ts';
 
 /** Identifies the host on a connection by its client certificate. */
-export async function identifyPeerHost(
+export const identifyPeerHost = (parts: Pick<Parts, 'database' | 'hostCa'>, socket: Socket): Promise<Identified> =>
+  identifyHost(parts, certificateOf(socket), relayOf(socket));
+
+/** Identifies the host that presented a certificate to `relay`, or to this controller if `relay` is null. */
+export async function identifyHost(
   { database, hostCa }: Pick<Parts, 'database' | 'hostCa'>,
-  socket: Socket,
+  certificate: X509Certificate | undefined,
+  relay: string | null,
 ): Promise<Identified> {
-  const certificate = certificateOf(socket);
-  const found = await identify(database, hostCa, certificate, Date.now());
+  const found = await identify(database, hostCa, certificate, Date.now(), relay);
   if (found.ok && found.firstUse && certificate !== undefined) await recordFirstUse(database, found, certificate);
   return found;
 }
@@ -22,6 +27,7 @@ export async function identifyPeerHost(
 const certificates = new WeakMap<Socket, X509Certificate | undefined>();
 
 export function certificateOf(socket: Socket): X509Certificate | undefined {
+  if (socket instanceof RelayedSocket) return socket.certificate;
   if (!(socket instanceof TLSSocket)) return undefined;
   if (!certificates.has(socket)) certificates.set(socket, socket.getPeerX509Certificate());
   return certificates.get(socket);

@@ -9,6 +9,7 @@ import { EnrolRequest } from '../agents/enroll/request.ts';
 import { joinScript, refusingScript } from '../agents/enroll/script.ts';
 import type { ServiceCertificates } from '../agents/enroll/service-certificate.ts';
 import { isTokenOver, openToken } from '../agents/enroll/tokens.ts';
+import { enrollmentEndpoint } from '../agents/relays/credentials.ts';
 import type { AllHandlers, Parts } from '../api/parts.ts';
 import { grantsFor, mayDownloadBlobs } from '../auth/operators/access.ts';
 import { bearer } from '../auth/operators/operators.ts';
@@ -18,6 +19,7 @@ import { Attempts } from './attempts.ts';
 import { backupRoute } from './backup.ts';
 import { countAsHolder } from './connection-quotas.ts';
 import { dispatch } from './dispatch.ts';
+import { requestedOffset, writeBlobHead } from './http/blob-range.ts';
 import {
   ANONYMOUS_BODY,
   HOSTS_BODY,
@@ -32,6 +34,8 @@ import {
 import { metrics } from './metrics.ts';
 import { identifyPeerHost } from './peer.ts';
 import { type KeptFor, recipeUploadRoutes } from './recipe-uploads.ts';
+import { relayOf } from './relayed-socket.ts';
+import { relayRoutes } from './relays.ts';
 import { pageRoutes } from './web/pages.ts';
 import { sessionRoutes } from './web/session.ts';
 import { signInRoutes } from './web/sign-in.ts';
@@ -54,11 +58,12 @@ const routesFor = (
       join: { GET: join },
       joined: { GET: joined },
       enroll: { POST: enroll },
+      relay: relayRoutes,
       certificate: { GET: certificate },
       'service-certificate': { POST: serviceCertificate(certificates) },
       'certificate-renewal': { POST: certificateRenewal },
       'certificate-notes': { POST: certificateNotes },
-      blobs: { GET: getBlob, PUT: putBlob },
+      blobs: { GET: getBlob, HEAD: getBlob, PUT: putBlob },
       artifacts: { PATCH: patchArtifact },
       kept: recipeUploadRoutes(keptFor),
       data: backupRoute(),
@@ -129,10 +134,10 @@ const join: RouteHandler = async (parts, request, response, [token = '', ...more
   if (more.length > 0) throw new ControllerError('not_found', 'not found');
   const stored = await openToken(parts.database, token);
   countAsHolder(request.socket);
-  const { url, hostCa } = parts;
+  const endpoint = await enrollmentEndpoint(parts, stored.relay);
   const files = await parts.agentFiles();
   await parts.published();
-  sendText(response, joinScript({ url, pin: hostCa.pin, ca: hostCa.certificate, files }, token, stored));
+  sendText(response, joinScript({ ...endpoint, ca: parts.hostCa.certificate, files }, token, stored));
 };
 
 /** Reports whether a newly enrolled host is connected. Token and id are headers, to keep them out of process lists. */
@@ -147,7 +152,7 @@ const enroll: RouteHandler = async (parts, request, response) => {
   const parsed = EnrolRequest.safeParse(await readJson(request, ANONYMOUS_BODY));
   if (!parsed.success) throw new ControllerError('malformed', 'invalid enrolment request');
   const superseded = (host: Parameters<typeof parts.hub.drop>[0]) => parts.hub.drop(host, 'the host was re-enrolled');
-  sendJson(response, 200, await enrol({ ...parts, superseded }, parsed.data));
+  sendJson(response, 200, await enrol({ ...parts, superseded, relay: relayOf(request.socket) }, parsed.data));
 };
 
 /** Idle timeout for transfers, so that a stalled client cannot hold a file open. */
@@ -193,11 +198,9 @@ const getBlob: RouteHandler = async (parts, request, response, [name]) => {
     throw new ControllerError('not_found', 'blob not found or access denied');
   }
   const size = await parts.blobs.sizeOf(hash);
-  const start = startOf(request.headers.range);
-  if (start > 0 && start >= size) {
-    response.writeHead(416, { 'content-range': `bytes */${size}` }).end();
-    return;
-  }
+  const start = requestedOffset(request, response, size);
+  if (start === undefined) return;
+  if (request.method === 'HEAD') return void writeBlobHead(response, start, size).end();
   const send = async () => sendRest(response, (await parts.blobs.row(hash)) ?? parts.blobs.pathOf(hash), start, size);
   if (size < LARGE_BLOB_BYTES) await send();
   else await inTurn(parts, request, response, send);
@@ -210,11 +213,7 @@ async function sendRest(
   start: number,
   size: number,
 ): Promise<void> {
-  response.writeHead(start === 0 ? 200 : 206, {
-    'content-type': 'application/octet-stream',
-    'content-length': size - start,
-    ...(start === 0 ? {} : { 'content-range': `bytes ${start}-${size - 1}/${size}` }),
-  });
+  writeBlobHead(response, start, size);
   response.setTimeout(STALLED_MS, () => response.destroy());
   if (typeof content === 'string') await pipeline(createReadStream(content, { start }), response);
   else response.end(content.subarray(start));
@@ -236,11 +235,6 @@ async function inTurn(
   if (peer.ok) turn.over.addEventListener('abort', () => response.destroy());
   await send().finally(turn.end);
 }
-
-/**
- * Returns the offset at which to resume a download. Only `bytes=N-` is supported, and other ranges get the whole blob.
- */
-const startOf = (range: string | undefined): number => Number(/^bytes=(\d{1,15})-$/.exec(range ?? '')?.[1] ?? 0);
 
 async function mayFetch(parts: Parts, request: IncomingMessage, hash: Sha256): Promise<boolean> {
   const { authorization } = request.headers;

@@ -85,8 +85,8 @@ test('returns 404 for unknown paths', async () => {
 test('returns 405 with the allowed methods', async () => {
   for (const [method, path, allow] of [
     ['GET', '/api/status', 'POST'],
-    ['DELETE', '/blobs/x', 'GET, PUT'],
-    ['POST', '/blobs/x', 'GET, PUT'],
+    ['DELETE', '/blobs/x', 'GET, HEAD, PUT'],
+    ['POST', '/blobs/x', 'GET, HEAD, PUT'],
     ['PUT', '/join/x', 'GET'],
     ['POST', '/joined', 'GET'],
     ['GET', '/enroll', 'POST'],

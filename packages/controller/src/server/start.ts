@@ -11,6 +11,7 @@ import { ServiceCertificates } from '../agents/enroll/service-certificate.ts';
 import { AgentHub } from '../agents/hub/hub.ts';
 import type { HubOptions } from '../agents/hub/options.ts';
 import { Admission } from '../agents/packs/admission.ts';
+import { RelayConnections } from '../agents/relays/connections.ts';
 import { Shells } from '../agents/shells/shells.ts';
 import { AgentUpgrades } from '../agents/upgrade/upgrades.ts';
 import { approvalHandlers } from '../api/approval-handlers.ts';
@@ -29,6 +30,7 @@ import { offlineHandlers } from '../api/offline-handlers.ts';
 import { overviewHandlers } from '../api/overview-handlers.ts';
 import { packHandlers } from '../api/pack-handlers.ts';
 import type { Parts } from '../api/parts.ts';
+import { relayHandlers } from '../api/relay-handlers.ts';
 import { secretHandlers } from '../api/secret-handlers.ts';
 import { sessionHandlers } from '../api/session-handlers.ts';
 import { shellHandlers } from '../api/shell-handlers.ts';
@@ -61,7 +63,6 @@ import { lockData } from '../store/data-lock.ts';
 import type { Database } from '../store/database.ts';
 import { openStore } from '../store/open-store.ts';
 import { defaultAddress, parseAdvertised, urlOf } from './advertise.ts';
-import { acceptAgents } from './agents.ts';
 import { type CertificateFiles, followBrowserCertificate } from './browser-certificate.ts';
 import { listenLocal, listenSecure, portOf } from './listen.ts';
 import { memoizeAsync } from './memoize-async.ts';
@@ -70,7 +71,7 @@ import { createRequestListener } from './routes.ts';
 import { createRuns } from './run-service.ts';
 import { keepCertificateFresh, secureContextOf } from './server-certificate.ts';
 import { openStandalone, type Standalone } from './standalone.ts';
-import { acceptTabs } from './web/tabs.ts';
+import { acceptUpgrades } from './upgrades.ts';
 
 const LOOPBACK = '127.0.0.1';
 
@@ -181,12 +182,14 @@ async function start(
   const local = await listenLocal(data, listener);
   opened.defer(() => closeServer(local));
   const addresses = advertised.map((name) => urlOf(name, portOf(secure)));
+  const cluster = { addresses: () => addresses, ownAddresses: addresses };
+  const relays = opened.use(new RelayConnections({ ...cluster, hostCa, log }));
   const hub = await AgentHub.open({
     ...options.clones,
     database,
     audit,
     log,
-    addresses,
+    ...cluster,
     smallCatalog: (hash) => blobs.small(hash),
   });
   opened.defer(() => hub.close());
@@ -202,6 +205,7 @@ async function start(
     standalone: options.standalone ? { abandoned: new Set() } : undefined,
     database,
     hub,
+    relays,
     blobs,
     artifacts,
     serviceCa,
@@ -249,6 +253,7 @@ async function start(
     ...historyHandlers(parts),
     ...liveHandlers(parts),
     ...enrollHandlers(parts),
+    ...relayHandlers(parts),
     ...controllerHandlers(parts),
     ...dataHandlers(parts, maintenance),
     ...secretHandlers(parts),
@@ -276,8 +281,7 @@ async function start(
     opened.defer(watchDrift(options.driftEveryMs, { database, verbs: handlers, siteOf: runs.siteOf, notify, log }));
   const certificates = new ServiceCertificates({ ...parts, services: parts.serviceCa, catalogOf: runs.catalogOf });
   serve = createRequestListener(parts, handlers, certificates, runs.keptFor);
-  const [agents, tabs] = [acceptAgents(parts), acceptTabs(parts, handlers)];
-  secure.on('upgrade', (request, socket, head) => (request.url === '/tab' ? tabs : agents)(request, socket, head));
+  secure.on('upgrade', acceptUpgrades(parts, handlers, serve));
   // The CLI uploads the agent itself.
   if (options.standalone) return { database, url, port: portOf(secure), standalone: openStandalone(parts) };
   parts.published().catch((error: unknown) => log.error({ err: error }, 'could not package the agent'));

@@ -15,6 +15,8 @@ export interface StoredIdentity {
   readonly generation: number;
   readonly superseded: number | null;
   readonly revoked: number | null;
+  /** The only relay through which it may connect. Null if it connects directly. */
+  readonly relay: string | null;
 }
 
 /**
@@ -33,7 +35,7 @@ const identityRows = defineLookup(
     reader.query
       .selectFrom('identity')
       .innerJoin('host', 'host.name', 'identity.host')
-      .select(['id', 'identity.host', 'generation', 'superseded', 'revoked'])
+      .select(['id', 'identity.host', 'generation', 'superseded', 'revoked', 'relay'])
       .where(isIn(reader, 'id', ids)),
   ({ id }) => id,
 );

@@ -210,10 +210,22 @@ export const hostsSeen = (database: Database): readonly { readonly host: HostNam
     .filter(({ revoked }) => !revoked)
     .map(({ name, lastSeen }) => ({ host: name, since: lastSeen }));
 
-/** Counts the hosts seen since the given time, in epoch milliseconds. */
-export const countSeen = ({ hosts }: Database, since: number): number =>
-  [...hosts.byName.values()].filter(({ host }) => !host.revoked && host.lastSeen !== null && host.lastSeen >= since)
-    .length;
+/** Counts the hosts without a relay that were seen since the given time, in epoch milliseconds. */
+export async function countSeen({ query }: Reader, since: number): Promise<number> {
+  const relayed = query
+    .selectFrom('identity')
+    .select('host')
+    .where('superseded', 'is', null)
+    .where('relay', 'is not', null);
+  const { seen } = await query
+    .selectFrom('host')
+    .select(({ fn }) => fn.countAll<number>().as('seen'))
+    .where('revoked', 'is', null)
+    .where('last_seen', '>=', Math.ceil(since))
+    .where('name', 'not in', relayed)
+    .executeTakeFirstOrThrow();
+  return seen;
+}
 
 /** Returns the public key used to encrypt secrets for this host. */
 export const sealingKeyOf = ({ hosts }: Database, name: HostName): string | undefined => hosts.sealingKeys.get(name);

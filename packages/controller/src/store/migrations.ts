@@ -29,6 +29,7 @@ import { operatorSchema } from './schema/operators.ts';
 import { outputSizeSchema } from './schema/output-size.ts';
 import { packagesSchema } from './schema/packages.ts';
 import { packSchema } from './schema/packs.ts';
+import { relaySchema } from './schema/relays.ts';
 import { deltaSchema, retentionSchema } from './schema/retention.ts';
 import { runOrderSchema } from './schema/run-order.ts';
 import { runsSchema } from './schema/runs.ts';
@@ -92,6 +93,7 @@ export const migrations: readonly Migration[] = [
   appliedStateSchema,
   earlierJobKeysSchema,
   hostPolicySchema,
+  relaySchema,
 ];
 
 /** @throws ControllerError `newer_store` if one of the completed migrations is unknown */

@@ -85,6 +85,7 @@ export interface Tables {
   };
   drill: { site: string; use: UseName; backup: string; run: RunId; at: number; found: string };
   enroll_token: {
+    relay: string | null;
     id: string;
     hash: string;
     host: HostName | null;
@@ -135,6 +136,7 @@ export interface Tables {
   host_policy: { host: HostName; automatic: number; expire_after_ms: number | null };
   host_role: { site: string; host: string; role: string };
   identity: {
+    relay: string | null;
     id: HostId;
     host: HostName;
     serial: string;
@@ -242,6 +244,14 @@ export interface Tables {
     done: 0 | 1;
     catalog: Sha256 | null;
     written_by: RunId;
+  };
+  relay: {
+    name: string;
+    url: string;
+    token_hash: string;
+    token_expires: number;
+    pin: string | null;
+    revoked: number | null;
   };
   report_mark: { host: HostName; epoch: string; seq: number };
   retention: { one: number; keep_ms: number | null };

@@ -19,6 +19,8 @@ export interface StoredToken {
   readonly usesLeft: number;
   readonly revoked: boolean;
   readonly policy: HostPolicy;
+  /** The relay through which its hosts enroll and connect. */
+  readonly relay: string | null;
 }
 
 type TokenRow = Selectable<Tables['enroll_token']>;
@@ -28,6 +30,7 @@ const asToken = (row: TokenRow): StoredToken => ({
   host: row.host,
   labels: JSON.parse(row.labels) as Record<string, string>,
   expires: row.expires,
+  relay: row.relay,
   usesLeft: row.uses_left,
   revoked: row.revoked !== null,
   policy: { automatic: row.automatic === 1, expireAfterMs: row.expire_after_ms },
@@ -37,7 +40,7 @@ export const addToken = defineStatement(
   (
     { query }: Transaction,
     hash: string,
-    token: Omit<StoredToken, 'revoked' | 'policy'>,
+    token: Omit<StoredToken, 'revoked' | 'policy' | 'relay'>,
     policy: HostPolicy = NO_POLICY,
   ) =>
     query.insertInto('enroll_token').values({

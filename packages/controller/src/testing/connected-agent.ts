@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Agent, type Commands, enrol, type Settings, settingsFiles, startAgent } from '@rolecall/agent';
-import type { LiveController } from './live-controller.ts';
+import type { Endpoint } from './live-controller.ts';
 
 /** A real in-process agent for testing the connection. It is never given work that changes the machine. */
 export class ConnectedTestAgent {
@@ -18,7 +18,7 @@ export class ConnectedTestAgent {
   }
 
   /** Enrolls and starts an agent. It runs ad-hoc commands only if `commands` is given. */
-  static async enrolled(live: LiveController, host: string, commands?: Commands): Promise<ConnectedTestAgent> {
+  static async enrolled(live: Endpoint, host: string, commands?: Commands): Promise<ConnectedTestAgent> {
     const directory = mkdtempSync(join(live.folder, 'agent-'));
     const settingsFolder = join(directory, 'settings');
     const stateFolder = join(directory, 'state');

@@ -3,7 +3,7 @@ import type { ToAgent, ToAgentOf } from '@rolecall/protocol';
 import { makeSealingKeys } from '@rolecall/protocol/sealed-box';
 import { WebSocket } from 'ws';
 import type { EnrolAnswer } from '../agents/enroll/exchange.ts';
-import type { ClientCredentials, LiveController, TestResponse } from './live-controller.ts';
+import type { ClientCredentials, Endpoint, LiveController, TestResponse } from './live-controller.ts';
 
 /** Keys of a host that is not enrolled yet. */
 export interface NewKeys {
@@ -26,11 +26,11 @@ export function enrolmentOf(token: string, hostname: string, { key, sealingKey }
   return { token, hostname, publicKey, sealingKey, proof };
 }
 
-export const sendEnrolment = (live: LiveController, body: unknown): Promise<TestResponse> =>
+export const sendEnrolment = (live: Endpoint, body: unknown): Promise<TestResponse> =>
   live.ask('POST', '/enroll', { body: JSON.stringify(body) });
 
 /** Creates a token and enrolls a host with it. An existing host gets a new identity. */
-export async function enrolled(live: LiveController, host: string): Promise<ClientCredentials & EnrolAnswer> {
+export async function enrolled(live: Endpoint, host: string): Promise<ClientCredentials & EnrolAnswer> {
   const keys = newKeys();
   const { token } = await live.token({ host });
   const { status, text } = await sendEnrolment(live, enrolmentOf(token, host, keys));
@@ -40,7 +40,7 @@ export async function enrolled(live: LiveController, host: string): Promise<Clie
 }
 
 /** A controller's address and the CA to trust. */
-type Address = Pick<LiveController, 'port' | 'ca'> & { readonly localAddress?: string };
+type Address = Pick<LiveController, 'port' | 'ca'> & { readonly url?: string; readonly localAddress?: string };
 
 /** A raw agent connection on which a test can send arbitrary messages. */
 export class RawAgentConnection {
@@ -69,7 +69,7 @@ export class RawAgentConnection {
   /** Opens a connection. If it is refused, rejects with the HTTP status and error message. */
   static open(live: Address, credentials: ClientCredentials | undefined, path = '/agent'): Promise<RawAgentConnection> {
     const { key, cert } = credentials ?? {};
-    const socket = new WebSocket(`wss://127.0.0.1:${live.port}${path}`, {
+    const socket = new WebSocket((live.url ?? `https://127.0.0.1:${live.port}`) + path, {
       ca: live.ca,
       key,
       cert,

@@ -29,6 +29,9 @@ export interface TestResponse {
   readonly headers: IncomingHttpHeaders;
 }
 
+/** A controller or a relay, as hosts use it. */
+export type Endpoint = Pick<LiveController, 'url' | 'ca' | 'folder' | 'ask' | 'token'>;
+
 /** A real controller on loopback, with its own temporary data directory. */
 export class LiveController {
   readonly folder: string;
@@ -132,6 +135,7 @@ export class LiveController {
   async token(
     options: {
       readonly host?: string;
+      readonly relay?: string;
       readonly uses?: number;
       readonly automatic?: boolean;
       readonly labels?: Readonly<Record<string, string>>;

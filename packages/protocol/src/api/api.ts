@@ -13,6 +13,7 @@ import { identityRoutes } from './identities.ts';
 import { jobRoutes } from './jobs.ts';
 import { offlineRoutes } from './offline.ts';
 import { overviewRoutes } from './overview.ts';
+import { relayRoutes } from './relays.ts';
 import { runRoutes } from './runs.ts';
 import { sessionRoutes } from './sessions.ts';
 import { shellRoutes } from './shell.ts';
@@ -24,6 +25,7 @@ import { webRoutes } from './web.ts';
 export const api = {
   ...fleetRoutes,
   ...hostRoutes,
+  ...relayRoutes,
   ...historyRoutes,
   ...runRoutes,
   ...controllerRoutes,

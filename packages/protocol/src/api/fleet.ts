@@ -6,6 +6,7 @@ import { HostName, Sha256 } from '../ids.ts';
 import { Json } from '../json.ts';
 import { Fault } from '../outcome.ts';
 import { RolloutOptions } from '../rollout.ts';
+import { RelayName } from './relays.ts';
 import { answers, streams } from './route.ts';
 
 /** A fact query, such as `mem.total < 8GiB and label.tier = app`. */
@@ -201,6 +202,8 @@ export const fleetRoutes = {
         .min(1_000)
         .max(365 * 86_400_000)
         .optional(),
+      /** The relay through which the hosts enroll and connect. */
+      relay: RelayName.optional(),
       /** Also returns cloud-init user data for VMs. */
       cloudInit: z.literal(true).optional(),
       /** Also returns the script that `line` downloads. */
@@ -231,7 +234,7 @@ export const fleetRoutes = {
   'enroll.identify': answers(
     'admin',
     z.strictObject({ hostId: z.string().max(64) }),
-    z.strictObject({ host: HostName.nullable(), superseded: z.boolean() }),
+    z.strictObject({ host: HostName.nullable(), superseded: z.boolean(), relay: RelayName.optional() }),
   ),
   'enroll.list': answers(
     'admin',

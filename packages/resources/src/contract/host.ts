@@ -156,6 +156,8 @@ export interface Owed {
 /** The agent's connection to the controller, for resources that might break it. */
 export interface HostLink {
   readonly controller: { readonly host: string; readonly port: number };
+  /** The other controllers, which the agent must be able to reach after a takeover. */
+  readonly standbys?: readonly HostLink['controller'][];
   /** A one-line file with the time when the agent was last connected, as machine uptime in hundredths of a second. */
   readonly witness: string;
   /** Drops the connection and reconnects. Resolves to false if that doesn't succeed within `withinMs`. */

@@ -1,6 +1,6 @@
 import { isIP } from 'node:net';
 import { ResourceError } from '../contract/error.ts';
-import type { Host } from '../contract/host.ts';
+import type { Host, HostLink } from '../contract/host.ts';
 import { lastLines } from '../host/checked.ts';
 import type { FirewallParams } from './resource.ts';
 import { type ControllerEndpoint, reachLines } from './ruleset.ts';
@@ -11,7 +11,15 @@ export async function reachOf(
   { allowController }: FirewallParams,
 ): Promise<ControllerEndpoint | undefined> {
   if (!allowController || host.link === undefined) return undefined;
-  const { host: name, port } = host.link.controller;
+  const { controller, standbys = [] } = host.link;
+  const leader = await resolve(host, controller);
+  if (standbys.length === 0) return leader;
+  // The agent cannot connect to a name that does not resolve either. Once it does, the missing rule shows as drift.
+  const resolved = await Promise.all(standbys.map((standby) => resolve(host, standby).catch(() => [])));
+  return { ...leader, standbys: resolved.flat() };
+}
+
+async function resolve(host: Host, { host: name, port }: HostLink['controller']): Promise<ControllerEndpoint> {
   if (isIP(name) !== 0) return { addresses: [name], port };
   const argv = ['getent', 'ahosts', name];
   const completed = await host.query(argv);

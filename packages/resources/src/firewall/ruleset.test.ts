@@ -1,5 +1,5 @@
 import { firewall } from './resource.ts';
-import { rulesetOf } from './ruleset.ts';
+import { reachLines, rulesetOf } from './ruleset.ts';
 
 const egress = (rules: readonly object[]): readonly string[] | undefined =>
   rulesetOf(firewall.params.parse({ name: 'host', egress: rules }), undefined)
@@ -31,4 +31,12 @@ describe('per-user egress rules', () => {
     expect(error?.issues[0]?.message).toContain('only allowed in rules with `user`');
     expect(firewall.params.safeParse({ name: 'host', ingress: [{ user: 'relay' }] }).success).toBe(false);
   });
+});
+
+test('allows every controller, with the same rules whichever leads', () => {
+  const first = { addresses: ['10.0.0.1'], port: 7443 };
+  const second = { addresses: ['10.0.0.2'], port: 7444 };
+  const both = [...reachLines(first), ...reachLines(second)];
+  expect(reachLines({ ...first, standbys: [second] })).toEqual(both);
+  expect(reachLines({ ...second, standbys: [first] })).toEqual(both);
 });

@@ -5,6 +5,7 @@ type Rule = FirewallParams['egress'][number];
 
 /** The controller's addresses and port. */
 export interface ControllerEndpoint {
+  readonly standbys?: readonly ControllerEndpoint[];
   readonly addresses: readonly string[];
   readonly port: number;
 }
@@ -53,8 +54,13 @@ const isV4Peer = (peer: string): boolean => isIPv4(peer.split('/')[0] ?? '');
 
 const CONTROLLER = 'the controller';
 
-/** Returns the rules that let the agent reach its controller. */
-export const reachLines = ({ addresses, port }: ControllerEndpoint): readonly string[] =>
+/** Returns the rules that let the agent reach its controllers. They are the same whichever controller leads. */
+export const reachLines = (leader: ControllerEndpoint): readonly string[] =>
+  leader.standbys === undefined
+    ? endpointLines(leader)
+    : [...new Set([leader, ...leader.standbys].flatMap(endpointLines))].sort();
+
+const endpointLines = ({ addresses, port }: ControllerEndpoint): readonly string[] =>
   addresses.flatMap((address) =>
     linesOf({ protocol: 'tcp', ports: [port], peers: [address], action: 'accept', comment: CONTROLLER }, 'daddr'),
   );

@@ -1,15 +1,13 @@
 import { X509Certificate } from 'node:crypto';
-import type { IncomingMessage } from 'node:http';
 import type { FromAgent, ToAgentOf } from '@rolecall/protocol';
 import { MAX_FRAME_BYTES } from '@rolecall/protocol/limits';
 import { WebSocket } from 'ws';
-import { messageOf } from '../../error.ts';
 import type { Commands } from '../../host/contract.ts';
 import type { Log } from '../../log.ts';
 import type { Journal } from '../../state/journal/journal.ts';
 import { type Identity, requestOptions } from '../client.ts';
 import type { ControllerAddresses } from './addresses.ts';
-import { reconnectDelay, STABLE_AFTER_MS } from './backoff.ts';
+import { type Connection, Dialer } from './dialer.ts';
 import { OutputSender } from './output-sender.ts';
 import { Session, type SessionHooks } from './session.ts';
 
@@ -23,8 +21,6 @@ const SOCKET_OPTIONS = {
 };
 /** Maximum retry delay while a caller is waiting for a reconnect. */
 const FAST_RETRY_MS = 1_000;
-/** Window over which a fleet's first reconnects are spread, until the controller sends its own value. */
-const DEFAULT_SPREAD_MS = 5_000;
 const DAY_MS = 86_400_000;
 
 export interface LinkOptions {
@@ -34,7 +30,7 @@ export interface LinkOptions {
   readonly commands: Pick<Commands, 'replay'>;
   readonly log: Log;
   readonly factsHash: () => string | undefined;
-  readonly hooks: Omit<SessionHooks, 'goAway'>;
+  readonly hooks: Omit<SessionHooks, 'goAway' | 'addresses' | 'restart'>;
   /** Called before every connection attempt, for example to activate a renewed certificate. */
   readonly beforeTry?: () => void;
   readonly onClosed?: () => void;
@@ -45,22 +41,26 @@ export interface LinkOptions {
 export class Link {
   readonly #options: LinkOptions;
   readonly #output: OutputSender;
-  readonly #random: () => number;
-  #socket: WebSocket | undefined;
+  readonly #dialer: Dialer;
   #session: Session | undefined;
-  #timer: NodeJS.Timeout | undefined;
-  #failures = 0;
-  #spreadMs = DEFAULT_SPREAD_MS;
-  #stopped = false;
-  #reconnectNow = false;
   readonly #awaiting = new Set<() => void>();
   #localAddress: string | undefined;
-  /** The addresses left to try before backing off. */
-  #untried: string[] = [];
+  #certificateDays = 0;
 
   constructor(options: LinkOptions) {
     this.#options = options;
-    this.#random = options.random ?? Math.random;
+    this.#dialer = new Dialer({
+      addresses: options.address,
+      log: options.log,
+      random: options.random ?? Math.random,
+      maxDelayMs: () => (this.#awaiting.size > 0 ? FAST_RETRY_MS : Number.POSITIVE_INFINITY),
+      open: (url) => this.#open(url),
+      onOpen: (connection) => this.#begin(connection),
+      onClose: (code, reason) => {
+        options.log('info', 'connection closed', { code, reason });
+        this.#endSession();
+      },
+    });
     this.#output = new OutputSender(options.commands, this.offer, () => this.#session?.isWelcome() ?? false);
   }
 
@@ -91,8 +91,7 @@ export class Link {
 
   /** Closes the connection and reconnects immediately. */
   relink(): void {
-    this.#reconnectNow = true;
-    this.#socket?.close(1000, 'reconnecting with a new certificate');
+    this.#dialer.reopen('reconnecting with a new certificate');
   }
 
   /**
@@ -104,8 +103,7 @@ export class Link {
     const timer = setTimeout(() => resolve(false), withinMs);
     const onWelcome = () => resolve(true);
     this.#awaiting.add(onWelcome);
-    if (this.#socket === undefined) this.#scheduleRetry();
-    else this.#socket.terminate();
+    this.#dialer.reset();
     return promise.finally(() => {
       clearTimeout(timer);
       this.#awaiting.delete(onWelcome);
@@ -113,112 +111,52 @@ export class Link {
   }
 
   start(): void {
-    try {
-      this.#options.beforeTry?.();
-      this.#connect();
-    } catch (thrown) {
-      this.#options.log('error', `cannot connect: ${messageOf(thrown)}`);
-      this.#scheduleRetry();
-    }
+    this.#dialer.start();
   }
 
-  async stop(): Promise<void> {
-    this.#stopped = true;
-    clearTimeout(this.#timer);
+  stop(): Promise<void> {
     this.#output.close();
-    const socket = this.#socket;
-    if (socket === undefined) return;
-    await new Promise<void>((resolve) => {
-      socket.once('close', () => resolve());
-      if (socket.readyState === socket.CONNECTING) socket.terminate();
-      else socket.close(1001, 'agent stopping');
-      setTimeout(() => socket.terminate(), 1_000).unref();
-    });
+    return this.#dialer.stop('agent stopping');
   }
 
-  #connect(): void {
-    const { address, identity, log, journal, hooks, factsHash } = this.#options;
-    if (this.#untried.length === 0) this.#untried = [...address.candidates()];
-    const url = this.#untried.shift() ?? address.url;
+  #open(url: string): WebSocket {
+    const { address, identity, beforeTry } = this.#options;
+    beforeTry?.();
     const tls = requestOptions(new URL(url), address, identity);
-    const socket = new WebSocket(new URL('/agent', url.replace(/^http/, 'ws')), { ...tls, ...SOCKET_OPTIONS });
-    const goAway = (spreadMs: number) => {
-      this.#spreadMs = spreadMs;
-      this.#failures = 0;
+    this.#certificateDays = daysLeft(tls.cert);
+    return new WebSocket(new URL('/agent', url.replace(/^http/, 'ws')), { ...tls, ...SOCKET_OPTIONS });
+  }
+
+  #begin({ socket, url, localAddress }: Connection): void {
+    const { address, log, journal, hooks, factsHash } = this.#options;
+    const goAway = (spreadMs: number) => this.#dialer.expectClose(spreadMs);
+    const addresses = (message: ToAgentOf<'welcome' | 'addresses'>) => {
+      address.connected(url, message.addresses, message.standbys);
+      this.#dialer.accepted(message.standbys ?? []);
     };
     const welcomed = (welcome: ToAgentOf<'welcome'>) => {
-      this.#spreadMs = welcome.spreadMs;
-      address.connected(url, welcome.addresses);
-      log('info', 'connected', { controller: url, host: welcome.host, certificate_days: daysLeft(tls.cert) });
+      this.#dialer.spreadMs = welcome.spreadMs;
+      addresses(welcome);
+      log('info', 'connected', { controller: url, host: welcome.host, certificate_days: this.#certificateDays });
       hooks.welcomed(welcome);
       for (const onWelcome of this.#awaiting) onWelcome();
     };
-    const session = new Session(socket, journal, this.#output, { ...hooks, welcomed, goAway }, log);
-    let openedAt = Number.POSITIVE_INFINITY;
-    socket.on('upgrade', (response) => {
-      this.#localAddress = response.socket.localAddress;
-      // The controller was reached. If it rejects this host, its other addresses would too.
-      this.#untried = [];
-    });
-    socket.on('open', () => {
-      openedAt = performance.now();
-      session.hello(factsHash());
-    });
-    socket.on('unexpected-response', (_, response) => {
-      void readRefusal(response).then((reason) => {
-        log('error', `the controller refused the connection: ${reason}`, { controller: url });
-        socket.terminate();
-      });
-    });
-    socket.on('error', (error) => log('warning', `connection failed: ${error.message}`, { controller: url }));
-    socket.on('close', (code, reason) => {
-      session.ended();
-      log('info', 'connection closed', { code, reason: reason.toString('utf8') });
-      const wasStable = code === 1000 || performance.now() - openedAt > STABLE_AFTER_MS;
-      this.#closed(wasStable);
-    });
-    this.#socket = socket;
-    this.#session = session;
+    const restart = () => {
+      this.#endSession();
+      this.#begin({ socket, url, localAddress });
+    };
+    this.#localAddress = localAddress;
+    this.#session = new Session(socket, journal, this.#output, { ...hooks, welcomed, goAway, addresses, restart }, log);
+    this.#session.hello(factsHash());
   }
 
-  #closed(wasStable: boolean): void {
+  #endSession(): void {
+    this.#session?.ended();
     this.#session = undefined;
-    this.#socket = undefined;
     this.#options.onClosed?.();
-    if (wasStable) this.#failures = 0;
-    const reconnectNow = (this.#reconnectNow || this.#untried.length > 0) && !this.#stopped;
-    this.#reconnectNow = false;
-    if (reconnectNow) this.start();
-    else this.#scheduleRetry();
-  }
-
-  #scheduleRetry(): void {
-    if (this.#stopped) return;
-    clearTimeout(this.#timer);
-    const usualMs = reconnectDelay(this.#failures++, this.#spreadMs, this.#random);
-    const waitMs = this.#awaiting.size > 0 ? Math.min(usualMs, FAST_RETRY_MS) : usualMs;
-    this.#options.log('debug', 'reconnecting', { in_ms: Math.round(waitMs) });
-    this.#timer = setTimeout(() => this.start(), waitMs);
   }
 }
 
 /** Returns the number of full days until a certificate expires, which is negative if it has. */
 const daysLeft = (certificate: Buffer): number =>
   Math.floor((new X509Certificate(certificate).validToDate.getTime() - Date.now()) / DAY_MS);
-
-/** A refusal is only one sentence long. */
-const MAX_REFUSAL = 500;
-
-/** Reads the start of a rejected upgrade's response body. Never rejects. */
-async function readRefusal(response: IncomingMessage): Promise<string> {
-  let text = '';
-  try {
-    for await (const chunk of response) {
-      text += chunk;
-      if (text.length > MAX_REFUSAL) break;
-    }
-  } catch {
-    // The response was cut off. Use whatever arrived.
-  }
-  return text.slice(0, MAX_REFUSAL).trim() || `status ${response.statusCode}`;
-}

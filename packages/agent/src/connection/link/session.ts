@@ -1,7 +1,7 @@
 import type { FromAgent, ToAgent, ToAgentOf } from '@rolecall/protocol';
 import { REVISION, REVISION_OF_DISK_STATE } from '@rolecall/protocol/limits';
 import { SendQueue } from '@rolecall/protocol/send-queue';
-import type { WebSocket } from 'ws';
+import type { RawData, WebSocket } from 'ws';
 import type { Log } from '../../log.ts';
 import type { Journal } from '../../state/journal/journal.ts';
 import { decodeToAgent } from '../wire/decode.ts';
@@ -14,15 +14,24 @@ import { ReportSender } from './report-sender.ts';
 const CLOSE = { notUnderstood: 4400, noCommonRevision: 4406, lostJournal: 4409 } as const;
 const WELCOME_TIMEOUT_MS = 10_000;
 
+/** A message that does not concern the connection itself. */
+export type WorkMessage = Exclude<
+  ToAgent,
+  { type: 'welcome' | 'acknowledge' | 'outputHeld' | 'goAway' | 'addresses' | 'restart' }
+>;
+
 /** Callbacks for a connection's events. */
 export interface SessionHooks {
   welcomed(welcome: ToAgentOf<'welcome'>): void;
-  message(message: Exclude<ToAgent, { type: 'welcome' | 'acknowledge' | 'outputHeld' | 'goAway' }>): void;
+  message(message: WorkMessage): void;
+  /** A relay asks for a new session on the same socket. */
+  restart(): void;
+  addresses(message: ToAgentOf<'addresses'>): void;
   goAway(spreadMs: number): void;
   isDiskFull?(): boolean;
 }
 
-/** A single connection, from open to close. */
+/** One conversation with a controller, from `hello` until the socket closes or a relay restarts it. */
 export class Session {
   readonly #socket: WebSocket;
   readonly #journal: Journal;
@@ -46,10 +55,12 @@ export class Session {
     this.#log = log;
     this.#queue = new SendQueue(socket, { onRoom: () => this.#pump(), onFull: () => socket.terminate() });
     this.#timer = setTimeout(() => socket.terminate(), WELCOME_TIMEOUT_MS);
-    socket.on('message', (data, isBinary) => this.#receive(data.toString(), isBinary));
-    socket.on('ping', () => this.#heartbeat?.heard());
-    socket.on('pong', () => this.#onPong());
+    socket.on('message', this.#onMessage).on('ping', this.#onPing).on('pong', this.#onPong);
   }
+
+  readonly #onMessage = (data: RawData, isBinary: boolean): void => this.#receive(data.toString(), isBinary);
+
+  readonly #onPing = (): void => this.#heartbeat?.heard();
 
   hello(factsHash: string | undefined): void {
     void this.send(helloOf(this.#journal.state, factsHash));
@@ -73,8 +84,9 @@ export class Session {
   /** Sends an output frame immediately or not at all. */
   readonly offer = (frame: Uint8Array): boolean => this.isWelcome() && this.#queue.offer(frame);
 
-  /** Releases all timers and listeners after the socket has closed. */
+  /** Releases all timers and listeners. */
   ended(): void {
+    this.#socket.off('message', this.#onMessage).off('ping', this.#onPing).off('pong', this.#onPong);
     clearTimeout(this.#timer);
     this.#heartbeat?.stop();
     this.#stopListening?.();
@@ -105,6 +117,12 @@ export class Session {
         break;
       case 'outputHeld':
         this.#output.held(message);
+        break;
+      case 'addresses':
+        this.#hooks.addresses(message);
+        break;
+      case 'restart':
+        this.#hooks.restart();
         break;
       case 'goAway':
         this.#hooks.goAway(message.spreadMs);
@@ -162,11 +180,13 @@ export class Session {
   }
 
   /** Frames arrive in order, so a pong confirms everything sent before the ping. */
-  #onPong(): void {
+  readonly #onPong = (payload: Buffer): void => {
     this.#heartbeat?.heard();
+    // Only heartbeat pings are empty.
+    if (payload.length > 0) return;
     this.#confirmOutput?.();
     this.#confirmOutput = undefined;
-  }
+  };
 
   /** Sends output first, so that a command's output always arrives before its result. */
   #pump(): void {

@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import type { HostLink } from '@rolecall/resources';
 import { writeDurably } from '../../durable.ts';
 import { type Settings, settingsFiles } from '../../settings.ts';
-import type { ControllerAddress } from '../client.ts';
 import { bareHost, proxyFor, readProxyFile } from '../proxy/settings.ts';
+import type { KnownAddresses } from './known-addresses.ts';
 import type { Link } from './link.ts';
 
 const witnessIn = (runFolder: string): string => join(runFolder, 'linked');
@@ -20,15 +20,26 @@ export function recordLastConnected(runFolder: string): void {
 /** Exposes the connection to providers whose changes may break it. */
 export function hostLinkOf(
   link: Pick<Link, 'reconnect'>,
-  address: ControllerAddress,
+  address: KnownAddresses,
   { runFolder, settingsFolder }: Settings,
 ): HostLink {
+  const endpointOf = (text: string): HostLink['controller'] => {
+    const url = new URL(text);
+    // Behind a proxy, that is the endpoint that a firewall must keep reachable.
+    const proxy = proxyFor(url, readProxyFile(settingsFiles(settingsFolder).proxy));
+    return { host: proxy?.host ?? bareHost(url), port: proxy?.port ?? Number(url.port || '443') };
+  };
   return {
     get controller() {
-      const url = new URL(address.url);
-      // Behind a proxy, that is the endpoint that a firewall must keep reachable.
-      const proxy = proxyFor(url, readProxyFile(settingsFiles(settingsFolder).proxy));
-      return { host: proxy?.host ?? bareHost(url), port: proxy?.port ?? Number(url.port || '443') };
+      return endpointOf(address.url);
+    },
+    get standbys() {
+      return address.isCluster
+        ? address
+            .candidates()
+            .filter((url) => url !== address.url)
+            .map(endpointOf)
+        : [];
     },
     witness: witnessIn(runFolder),
     reconnect: (withinMs) => link.reconnect(withinMs),

@@ -35,6 +35,7 @@ const messages = [
   { type: 'gather' },
   { type: 'outputHeld', of: 'c1', stream: 'stdout', bytes: 0 },
   { type: 'certificate', certificate: '-----BEGIN CERTIFICATE-----' },
+  { type: 'addresses', addresses: ['https://a:7443', 'https://b:7443'], standbys: ['https://b:7443'] },
   { type: 'goAway', spreadMs: 1000 },
 ];
 

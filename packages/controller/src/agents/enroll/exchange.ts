@@ -3,6 +3,7 @@ import type { HostId, HostName } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { Mutex } from '../../mutex.ts';
 import type { HostCa } from '../../pki/ca/host-ca.ts';
+import { describeRoute } from '../../pki/ca/identify.ts';
 import { appliedOn } from '../../store/applied.ts';
 import { recordDeed } from '../../store/audit.ts';
 import type { Audit } from '../../store/audit-log/audit.ts';
@@ -10,6 +11,7 @@ import { commit } from '../../store/commit.ts';
 import type { Database } from '../../store/database.ts';
 import { automaticHosts, hasPolicy, setHostPolicy } from '../../store/host-policies.ts';
 import { enrolHost, findHost, setLabels } from '../../store/hosts.ts';
+import { bindHostToRelay } from '../../store/relays.ts';
 import { recordEnrollResponse, spendToken, storedEnrollResponse } from '../../store/tokens.ts';
 import { checkProof, claimedName, type EnrolRequest, keyHash } from './request.ts';
 import { lookUpToken, openToken, refused, unknownToken } from './tokens.ts';
@@ -18,6 +20,8 @@ export interface ExchangeParts {
   readonly database: Database;
   readonly hostCa: HostCa;
   readonly audit: Audit;
+  /** The relay that forwarded the request, or null if it came directly. */
+  readonly relay: string | null;
   /** Called when a host gets a new identity, to close any connection that uses the old one. */
   readonly superseded: (host: HostName) => void;
 }
@@ -65,7 +69,7 @@ const recording = new Mutex();
 
 /** Records the enrollment. Hold `recording`, so that no other request takes the token or the name before the commit. */
 async function record(
-  { database, hostCa }: ExchangeParts,
+  { database, hostCa, relay }: ExchangeParts,
   request: EnrolRequest,
   hostId: HostId,
   issued: { readonly pem: string; readonly serial: string; readonly notAfter: number },
@@ -74,6 +78,8 @@ async function record(
   if (previous !== undefined) return previous;
   const token = await openToken(database, request.token);
   if (token.usesLeft === 0) throw refused('used_token', 'this token has no uses left');
+  if (token.relay !== relay)
+    throw refused('bad_enrolment', `this token is for hosts that connect ${describeRoute(token.relay)}`);
   const host = token.host ?? freeName(database, request.hostname);
   if (token.host === null && !token.policy.automatic) await refuseLeftoverRoles(database, host);
   const response = { hostId, host, certificate: issued.pem, ca: hostCa.certificate };
@@ -84,6 +90,7 @@ async function record(
     spendToken(token.id),
     enrolHost(host, token.labels, { id: hostId, sealingKey: request.sealingKey, ...issued }),
     ...(startsAfresh ? [setLabels(host, token.labels)] : []),
+    ...(relay === null ? [] : [bindHostToRelay(hostId, relay)]),
     setHostPolicy(host, token.policy),
     recordEnrollResponse(token.id, keyHash(request), JSON.stringify(response)),
     recordDeed({ operator: `host ${host}`, verb: 'enrol', subject: `token ${token.id}, id ${hostId}` }),

@@ -6,7 +6,6 @@ import {
   REVISION_OF_RESTORED,
   type ToAgentOf,
 } from '@rolecall/protocol';
-import { REVISION_OF_ADDRESSES } from '@rolecall/protocol/limits';
 import { markMismatch } from '../../store/applied-state.ts';
 import { recordDeed } from '../../store/audit.ts';
 import { afterCommit, type StoreWrite } from '../../store/commit.ts';
@@ -20,15 +19,20 @@ import { packagesHashOf } from '../../store/packages.ts';
 import type { Mark } from '../../store/report-marks.ts';
 import { CLOSE } from './close-code.ts';
 import type { Link } from './link.ts';
-import type { HubOptions } from './options.ts';
+
 import type { Pace } from './pace.ts';
 import { Refusal } from './refusal.ts';
 import type { Reports } from './reports.ts';
 
-/** Returns the newest protocol revision that both sides support, or undefined if there is none. */
-export function commonRevision({ min, max }: FromAgentOf<'hello'>['revision']): number | undefined {
+/**
+ * Returns the newest protocol revision that both sides support.
+ * @throws Refusal if there is none
+ */
+export function negotiateRevision({ min, max }: FromAgentOf<'hello'>['revision']): number {
   const newest = Math.min(max, REVISION.max);
-  return newest >= Math.max(min, REVISION.min) ? newest : undefined;
+  if (newest >= Math.max(min, REVISION.min)) return newest;
+  const supported = `${REVISION.min} to ${REVISION.max}`;
+  throw new Refusal(CLOSE.noCommonRevision, `the controller only supports protocol revisions ${supported}`);
 }
 
 /**
@@ -38,7 +42,7 @@ export function commonRevision({ min, max }: FromAgentOf<'hello'>['revision']): 
  * two may be active
  */
 export async function greet(
-  { database, addresses }: Pick<HubOptions, 'database' | 'addresses'>,
+  database: Database,
   reports: Reports,
   { link, hello, pace }: { readonly link: Link; readonly hello: FromAgentOf<'hello'>; readonly pace: Pace },
   onStored: (welcome: ToAgentOf<'welcome'>) => void,
@@ -62,7 +66,6 @@ export async function greet(
     ...(revision < REVISION_OF_PACKAGES ? {} : { packagesHash }),
     ...(revision < REVISION_OF_DETAILS ? {} : { detailsHash }),
     ...(revision < REVISION_OF_RESTORED ? {} : { term }),
-    ...(revision < REVISION_OF_ADDRESSES || addresses === undefined ? {} : { addresses: [...addresses] }),
   };
   return () => [
     recordHostConnection(host, hello.agent, hello.boot),

@@ -1,22 +1,24 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Sha256 } from '@rolecall/protocol';
-import { type FromAgentOf, type HostName, REVISION } from '@rolecall/protocol';
+import type { FromAgentOf, HostName, Sha256 } from '@rolecall/protocol';
 import { cloneProblem } from '@rolecall/protocol/clone-text';
 import { ControllerError } from '@rolecall/protocol/controller-error';
-import type { RawData, WebSocket } from 'ws';
+import type { RawData } from 'ws';
 import type { Hub, HubListener } from '../../contract/hub.ts';
 import { whyOffline } from '../../contract/why-offline.ts';
 import { HOST_DAYS } from '../../pki/ca/issue.ts';
 import { recordDisconnected } from '../../store/connection-events.ts';
 import { countSeen, recordLastSeen } from '../../store/hosts.ts';
 import { Intake } from '../../store/intake.ts';
+import { sendAddresses, welcomeAddresses } from './addresses.ts';
 import { Admissions } from './admissions.ts';
 import { applyFor } from './agent-compatibility.ts';
+import type { AgentSocket } from './agent-socket.ts';
 import { Clones } from './clones.ts';
 import { CLOSE } from './close-code.ts';
-import { commonRevision, greet } from './greet.ts';
+import { greet, negotiateRevision } from './greet.ts';
 import { HostRequests } from './host-requests.ts';
 import { Link } from './link.ts';
+import { LinkMap } from './link-map.ts';
 import { MIN_REVISION } from './min-revision.ts';
 import type { Arrival, HubOptions } from './options.ts';
 import { paceFor } from './pace.ts';
@@ -38,7 +40,8 @@ const SHUTDOWN_GRACE_MS = 2_000;
 export class AgentHub implements Hub {
   readonly #options: HubOptions;
   /** Connections that are eligible for work. */
-  readonly #links = new Map<HostName, Link>();
+  readonly #links = new LinkMap();
+  readonly countVia = this.#links.countVia;
   /** All open connections. */
   readonly #open = new Set<Link>();
   /** Connections that have not completed the handshake. */
@@ -53,13 +56,13 @@ export class AgentHub implements Hub {
   readonly #reports: Reports;
   readonly #stopWatching: () => void;
   readonly #refuse: Refusals['refuse'];
-  /** Number of hosts that may reconnect: those seen within one certificate lifetime. */
+  /** Number of hosts that may reconnect directly: those seen within one certificate lifetime. */
   readonly #expected: number;
   #closing = false;
 
-  private constructor(options: HubOptions) {
+  private constructor(options: HubOptions, expected: number) {
     this.#options = options;
-    this.#expected = countSeen(options.database, Date.now() - HOST_DAYS * 86_400_000);
+    this.#expected = expected;
     const { refuse, notStored } = new Refusals(options);
     this.#refuse = refuse;
     this.#intake = new Intake(options.database, { refused: refuse, failed: notStored });
@@ -80,7 +83,7 @@ export class AgentHub implements Hub {
   }
 
   static async open(options: HubOptions): Promise<AgentHub> {
-    const hub = new AgentHub(options);
+    const hub = new AgentHub(options, await countSeen(options.database, Date.now() - HOST_DAYS * 86_400_000));
     await hub.#clones.load().catch(async (error: unknown) => {
       await hub.close();
       throw error;
@@ -134,7 +137,7 @@ export class AgentHub implements Hub {
   readonly plan: Hub['plan'] = async (host, request) => this.#hostRequests.plan(this.#requireLink(host), request);
 
   /** Takes ownership of a socket. The first message must be `hello`. */
-  accept(socket: WebSocket, arrival: Arrival): void {
+  accept(socket: AgentSocket, arrival: Arrival): void {
     const { host } = arrival;
     const link = new Link(arrival, socket, () => this.#unlinked(link));
     const helloTimeoutMs = this.#options.helloMs ?? HELLO_WITHIN_MS;
@@ -162,10 +165,14 @@ export class AgentHub implements Hub {
     });
   }
 
+  /** Sends the current addresses to all agents. Older agents get them when they next connect. */
+  readonly announceAddresses = (): void => sendAddresses(this.#options, this.#links.values());
+
   /** Closes all of a host's connections immediately. */
   drop(host: HostName, reason: string): void {
     this.#clones.forget(host);
-    for (const link of this.#open) if (link.host === host) link.close(CLOSE.notAllowed, reason);
+    const candidates = new Set([this.#links.get(host), this.#admissions.links.get(host), ...this.#handshakes]);
+    for (const link of candidates) if (link?.host === host) link.close(CLOSE.notAllowed, reason);
   }
 
   /** Stores pending messages, tells all agents to disconnect, and waits until they have. */
@@ -204,13 +211,8 @@ export class AgentHub implements Hub {
   }
 
   #greet(link: Link, hello: FromAgentOf<'hello'>): void {
-    const revision = commonRevision(hello.revision);
-    if (revision === undefined) {
-      const supported = `${REVISION.min} to ${REVISION.max}`;
-      throw new Refusal(CLOSE.noCommonRevision, `the controller only supports protocol revisions ${supported}`);
-    }
+    link.revision = negotiateRevision(hello.revision);
     link.epoch = hello.epoch;
-    link.revision = revision;
     const handlers = {
       admit: (previous: Link | undefined) => this.#welcome(link, hello, previous),
       conflict: (rival: Link) => this.#refuseClone(link, rival),
@@ -230,8 +232,8 @@ export class AgentHub implements Hub {
     const pace = this.#pace();
     link.heartbeatMs = pace.heartbeatMs;
     const load = () =>
-      greet(this.#options, this.#reports, { link, hello, pace }, (welcome) => {
-        link.send(welcome);
+      greet(this.#options.database, this.#reports, { link, hello, pace }, (welcome) => {
+        link.send({ ...welcome, ...welcomeAddresses(this.#options, link.revision) });
         this.#linked(link, hello.agent);
         replaced?.close(CLOSE.replaced, 'replaced by a newer connection');
       });
@@ -302,5 +304,5 @@ export class AgentHub implements Hub {
   }
 
   /** After a restart, all previously connected hosts will reconnect, so pace for them even if few have arrived yet. */
-  #pace = () => paceFor(Math.max(this.#links.size, this.#expected), this.#options.beatMs);
+  #pace = () => paceFor(Math.max(this.countVia(undefined), this.#expected), this.#options.beatMs);
 }

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { type FromAgentOf, type HostName, MAX_FRAME_BYTES, type Sha256, type ToAgent } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { SendQueue } from '@rolecall/protocol/send-queue';
-import type { WebSocket } from 'ws';
+import type { AgentSocket } from './agent-socket.ts';
 import { CLOSE, type CloseCode } from './close-code.ts';
 
 /** A close frame's reason has room for 123 bytes (RFC 6455 section 5.5). */
@@ -18,6 +18,8 @@ export class Link {
   readonly address: string;
   /** Expiry of the host's certificate, in milliseconds since the epoch. The connection is closed at that time. */
   readonly notAfter: number;
+  /** The relay that the agent is connected to, if any. */
+  readonly relay: string | undefined;
   readonly renew: Renew | undefined;
   /** Whether a certificate renewal is in progress. */
   renewing = false;
@@ -33,7 +35,7 @@ export class Link {
   isDiskFull = false;
   /** Output streams for which a resend has been requested but has not arrived yet. */
   readonly gaps = new Set<string>();
-  readonly #socket: WebSocket;
+  readonly #socket: AgentSocket;
   readonly #onClosing: () => void;
   readonly #queue: SendQueue;
   /** Time of the last incoming frame, in monotonic milliseconds. */
@@ -42,14 +44,21 @@ export class Link {
 
   /** `onClosing` is called asynchronously once the connection stops sending and receiving. */
   constructor(
-    { host, address, notAfter, renew }: Pick<Link, 'host' | 'address' | 'notAfter'> & { readonly renew?: Renew },
-    socket: WebSocket,
+    {
+      host,
+      address,
+      notAfter,
+      renew,
+      relay,
+    }: Pick<Link, 'host' | 'address' | 'notAfter'> & Partial<Pick<Link, 'renew' | 'relay'>>,
+    socket: AgentSocket,
     onClosing: () => void,
   ) {
     this.host = host;
     this.address = address;
     this.notAfter = notAfter;
     this.renew = renew;
+    this.relay = relay;
     this.#socket = socket;
     this.#queue = new SendQueue(socket, {
       onFull: () => this.close(CLOSE.readsTooSlowly, 'the agent is reading too slowly'),
@@ -69,7 +78,8 @@ export class Link {
 
   /** Returns the milliseconds since the last incoming frame. `now` is a monotonic time. */
   silenceAt(now: number): number {
-    return now - this.#lastSeenAt;
+    // A relay handles its agents' heartbeats, and closes the channel of a silent one.
+    return this.relay === undefined ? now - this.#lastSeenAt : 0;
   }
 
   /** Discounts a period in which this process was stalled, so that it does not count as agent silence. */

@@ -9,8 +9,10 @@ export interface HubOptions {
   readonly database: Database;
   readonly audit: Audit;
   readonly log: Logger;
-  /** URLs at which agents can reach this controller. */
-  readonly addresses?: readonly string[];
+  /** Returns the URLs of all controllers. Call `announceAddresses` when they change. */
+  readonly addresses?: () => readonly string[];
+  /** The URLs that belong to this controller. All others are standbys. */
+  readonly ownAddresses?: readonly string[];
   /** Looks up catalogs that can be sent inline. If omitted, agents download all catalogs. */
   readonly smallCatalog?: SmallCatalog;
   /** For tests: the minimum heartbeat interval, in milliseconds. */
@@ -30,6 +32,8 @@ export interface Arrival {
   readonly address: string;
   /** Expiry of its certificate, in milliseconds since the epoch. */
   readonly notAfter: number;
+  /** The relay that the agent is connected to, if any. */
+  readonly relay?: string;
   /** Issues a renewed certificate. */
   readonly renew?: Renew;
 }

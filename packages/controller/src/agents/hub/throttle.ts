@@ -1,8 +1,9 @@
-import type { RawData, WebSocket } from 'ws';
+import type { RawData } from 'ws';
+import type { AgentSocket } from './agent-socket.ts';
 import { Budget } from './budget.ts';
 
 /** Returns a function to call for each incoming message. It pauses the socket while the host is over its rate limit. */
-export function createThrottle(socket: WebSocket): (data: RawData) => void {
+export function createThrottle(socket: AgentSocket): (data: RawData) => void {
   const budget = new Budget();
   let resumeTimer: NodeJS.Timeout | undefined;
   socket.on('close', () => clearTimeout(resumeTimer));

@@ -157,6 +157,9 @@ export const HOST_LIMITS: { readonly [V in Verb]?: HostLimit<V> } = {
   'enroll.identify': fleetWide,
   'enroll.list': fleetWide,
   'enroll.revoke': fleetWide,
+  'relays.add': fleetWide,
+  'relays.list': fleetWide,
+  'relays.revoke': fleetWide,
 
   'site.validate': filtered(({ site, findings }, { reach }) => {
     reach.check(Object.keys(site?.hosts ?? {}));

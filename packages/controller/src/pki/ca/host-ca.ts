@@ -1,10 +1,20 @@
-import { sign, X509Certificate } from 'node:crypto';
+import { type KeyObject, sign, X509Certificate } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { isIP } from 'node:net';
 import { join } from 'node:path';
 import type { HostId } from '@rolecall/protocol';
 import { writeDurably } from '../../store/write-file.ts';
-import { HOST_DAYS, type Issued, issueCa, issueHost, issuePacks, issueServer, SERVER_DAYS } from './issue.ts';
+import {
+  HOST_DAYS,
+  type Issued,
+  issueCa,
+  issueHost,
+  issuePacks,
+  issueRelay,
+  issueServer,
+  type RelaySubject,
+  SERVER_DAYS,
+} from './issue.ts';
 import { type KeyPair, loadOrCreateKey, pinOf, readPublicKey } from './key.ts';
 
 const DAY_MS = 86_400_000;
@@ -84,6 +94,10 @@ export class HostCa {
   async issueFor(hostId: HostId, publicKey: string, days = this.#lifetimes.hostDays): Promise<Issued | undefined> {
     const key = readPublicKey(publicKey);
     return key === undefined ? undefined : issueHost(this.#ca, key, hostId, days);
+  }
+
+  issueForRelay(relay: RelaySubject, key: KeyObject): Promise<Issued> {
+    return issueRelay(this.#ca, key, relay, this.#lifetimes.hostDays);
   }
 
   /**

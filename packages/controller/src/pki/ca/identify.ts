@@ -32,6 +32,7 @@ export async function identify(
   hostCa: HostCa,
   certificate: X509Certificate | undefined,
   now: number,
+  relay: string | null = null,
 ): Promise<Identified> {
   if (certificate === undefined) return refused('no certificate was presented');
   if (!hostCa.made(certificate)) return refused('the certificate was not issued by this controller');
@@ -43,6 +44,8 @@ export async function identify(
   const { host } = identity;
   if (identity.revoked !== null) return refused(`${host} was revoked`);
   if (identity.superseded !== null) return refused(`${host} has since been re-enrolled`);
+  // A relay could have requested a certificate for one of its hosts, so those are not valid anywhere else.
+  if (identity.relay !== relay) return refused(`${host} was enrolled to connect ${describeRoute(identity.relay)}`);
   const generation = await generationOf(database, identity.id, certificate.serialNumber.toLowerCase());
   if (generation !== undefined && generation < identity.generation)
     return refused(`the certificate for ${host} was superseded by a renewed one that is already in use`);
@@ -65,3 +68,6 @@ export async function recordFirstUse(
 }
 
 const refused = (reason: string): Identified => ({ ok: false, reason });
+
+export const describeRoute = (relay: string | null): string =>
+  relay === null ? 'directly' : `through the relay ${relay}`;

@@ -90,6 +90,27 @@ export const issueHost = (ca: KeyPair, key: KeyObject, hostId: string, days = HO
     extensions: leaf(ExtendedKeyUsage.clientAuth, [{ type: 'url', value: hostUri(hostId) }]),
   });
 
+export interface RelaySubject {
+  readonly name: string;
+  readonly url: string;
+}
+
+/** Issues a relay's certificate. It is a client of the controller, and a server only under the host name in its URL. */
+export function issueRelay(ca: KeyPair, key: KeyObject, { name, url }: RelaySubject, days: number): Promise<Issued> {
+  const host = hostnameOf(url);
+  const names = new SubjectAlternativeNameExtension([
+    { type: 'url', value: relayUri(name) },
+    { type: isIP(host) === 0 ? 'dns' : 'ip', value: host },
+  ]);
+  const extensions = [...usedFor(ExtendedKeyUsage.serverAuth, ExtendedKeyUsage.clientAuth), names];
+  return issue(ca, { name: 'CN=Rolecall relay', key, days, extensions });
+}
+
+export const relayUri = (name: string): string => `rolecall:relay:${name}`;
+
+/** Returns a URL's host as a certificate names it: without brackets or a trailing dot. */
+export const hostnameOf = (url: string): string => new URL(url).hostname.replace(/^\[|\]$|\.+$/g, '');
+
 /** Contents of a service certificate. */
 export interface ServiceSubject {
   /** Host names and addresses, at least one. */
@@ -140,10 +161,10 @@ const leaf = (usage: ExtendedKeyUsage, names: readonly { type: GeneralName['type
   new SubjectAlternativeNameExtension([...names]),
 ];
 
-const usedFor = (usage: ExtendedKeyUsage): Extension[] => [
+const usedFor = (...usages: ExtendedKeyUsage[]): Extension[] => [
   new BasicConstraintsExtension(false, undefined, true),
   new KeyUsagesExtension(KeyUsageFlags.digitalSignature, true),
-  new ExtendedKeyUsageExtension([usage]),
+  new ExtendedKeyUsageExtension(usages),
 ];
 
 async function issue(ca: KeyPair, subject: Subject): Promise<Issued> {

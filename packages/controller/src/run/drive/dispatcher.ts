@@ -64,13 +64,16 @@ export class Dispatcher {
     return created.strict || created.approvedBy !== undefined ? { ...rules, exact: true } : rules;
   }
 
-  /** Resends the open assignments of the selected hosts. Agents deduplicate them by id. */
-  async sendAgain(selects: (host: HostName) => boolean): Promise<void> {
+  /** Resends the open assignments of the selected hosts, among `nodes`. Agents deduplicate them by id. */
+  async sendAgain(
+    selects: (host: HostName) => boolean,
+    nodes = this.#deps.log.state.instances.values(),
+  ): Promise<void> {
     const { services, log } = this.#deps;
     this.#sentCancels.clear();
     // Without a controller, a host may reconnect days after the run was abandoned, and must not start its work then.
     const isWithdrawn = services.standalone !== undefined && log.state.cancelling > 0;
-    const open = log.state.instances.values().filter(({ assignment, host }) => assignment && selects(host));
+    const open = nodes.filter(({ assignment, host }) => assignment && selects(host));
     await mapWithConcurrency(open, async ({ instance, assignment, host }) => {
       if (assignment === null) return;
       if (isWithdrawn && stageOf(assignment) !== 'undrain')

@@ -234,7 +234,8 @@ export class RunDriver {
 
   async #assignJob(instance: InstanceId): Promise<void> {
     await this.#jobs.assign(instance);
-    await this.#dispatcher.sendAgain((host) => host === this.#options.log.state.instances.get(instance)?.host);
+    const node = this.#options.log.state.instances.get(instance);
+    if (node !== undefined) await this.#dispatcher.sendAgain(() => true, [node]);
   }
 
   async #workOf(instance: InstanceId, stage: Stage): Promise<Work | null> {

@@ -95,7 +95,7 @@ export function hostsContract(): void {
       setMark(a, { epoch: 'e', seq: 2 }),
     );
     expect(await touchedSince(database, { ...cursor, at: cursor.at + 1 })).toEqual([a]);
-    expect([bootOf(database, a), countSeen(database, 0), hostsSeen(database)[1]]).toEqual([
+    expect([bootOf(database, a), await countSeen(database, 0), hostsSeen(database)[1]]).toEqual([
       'y',
       1,
       { host: b, since: null },
