@@ -73,6 +73,19 @@ test.each(METHODS)(
   180_000,
 );
 
+test('a token for one runbook is refused every other call', async () => {
+  const token = await fleet.token('runbook-only', { access: 'admin', runbooks: ['migrate'] });
+  const accepted: Verb[] = [];
+  for (const method of METHODS) {
+    for (const rule of [RULES[method] ?? []].flat())
+      if ((await fleet.send(method, rule.input(targets), token)).error?.code !== 'not_allowed') accepted.push(method);
+  }
+  expect(accepted).toEqual(['status']);
+  const headers = { authorization: `Bearer ${token}` };
+  for (const path of ['/data', '/metrics', `/blobs/${targets.bundle}`])
+    expect([403, 404]).toContain((await fleet.controller.ask('GET', path, { headers })).status);
+});
+
 async function problemsOf(method: Verb, rule: Rule, kind: Kind): Promise<readonly string[]> {
   const isAllowed = rule.allowed.includes(kind);
   const input = api[method].input.parse((isAllowed && rule.harmless) || rule.input(targets));

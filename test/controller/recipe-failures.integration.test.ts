@@ -1,5 +1,4 @@
 import type { Sha256 } from '@rolecall/protocol';
-import { backupParts } from '../../packages/cli/src/backup-parts.ts';
 import { jobHandlers } from '../../packages/controller/src/api/runs/job-handlers.ts';
 import { siteHandlers } from '../../packages/controller/src/api/runs/site-handlers.ts';
 import { recipeIn } from '../../packages/controller/src/run/state/intent.ts';
@@ -9,6 +8,7 @@ import { commit } from '../../packages/controller/src/store/commit.ts';
 import { heldLocks } from '../../packages/controller/src/store/locks.ts';
 import { all } from '../../packages/controller/src/testing/controller.ts';
 import { databaseBed, recipe } from '../../packages/controller/src/testing/database-bed.ts';
+import { backupParts } from '../../packages/protocol/src/backup-parts.ts';
 
 const TIMEOUT_MS = 60_000;
 const { bed, site, run } = databaseBed();

@@ -39,6 +39,17 @@ export const commands: readonly Listed[] = [
       load: () => import('./commands/approvals.ts'),
     },
     {
+      name: 'sites',
+      summary: 'have the controller follow and apply git branches',
+      load: () => import('./commands/sites.ts'),
+    },
+    { name: 'runbook', summary: 'run a procedure that a site defines', load: () => import('./commands/runbook.ts') },
+    {
+      name: 'schedules',
+      summary: 'run applies, patching, backups and more at set times',
+      load: () => import('./commands/schedules.ts'),
+    },
+    {
       name: 'rollback',
       summary: 'restore hosts to their state before a run',
       load: () => import('./commands/rollback.ts'),
@@ -163,7 +174,11 @@ export const commands: readonly Listed[] = [
       summary: 'review and trust the custom code that roles run on hosts',
       load: () => import('./commands/packs.ts'),
     },
-    { name: 'secrets', summary: 'set, list, show or remove secrets', load: () => import('./commands/secrets.ts') },
+    {
+      name: 'secrets',
+      summary: 'set, list, show, rotate or remove secrets',
+      load: () => import('./commands/secrets.ts'),
+    },
     {
       name: 'completion',
       summary: 'print a completion script for bash, zsh or fish',

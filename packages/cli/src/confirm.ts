@@ -8,6 +8,7 @@ const NO_TERMINAL_MESSAGES = {
   'write-only': { before: 'makes secrets permanently unreadable', hint: 'add -y' },
   remove: { before: 'uninstalls an agent', hint: 'add -y' },
   expire: { before: 'revokes hosts', hint: 'review the list, then add -y' },
+  rotate: { before: 'changes hosts', hint: 'add -y' },
   login: { before: 'trusts a controller', hint: 'add --fingerprint' },
 } as const;
 

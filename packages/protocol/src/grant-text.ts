@@ -9,7 +9,15 @@ export const grantText = (grant: Grant): string =>
   ].join(', ');
 
 /** Describes the parts of a grant other than its role, hosts and methods. */
-export const rightsText = ({ approval, secrets, certificates, approve, readFiles }: Grant): readonly string[] => [
+export const rightsText = ({
+  approval,
+  secrets,
+  certificates,
+  approve,
+  readFiles,
+  runbooks,
+}: Grant): readonly string[] => [
+  ...(runbooks === undefined ? [] : [`only runbooks ${runbooks.join(' ')}`]),
   ...(approval === undefined ? [] : ['applies need approval']),
   ...(secrets === undefined ? [] : [`secrets ${secrets.join(' ') || 'none'}`]),
   ...(certificates === undefined ? [] : [`certificates ${certificates.join(' ') || 'none'}`]),

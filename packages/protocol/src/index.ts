@@ -30,6 +30,7 @@ export type {
   PlanPage,
   SiteRow,
 } from './api/sites.ts';
+export { FollowedSite, FollowSettings, Rotation, Schedule, ScheduledTask } from './api/workflow.ts';
 export { Answer, Ask } from './ask.ts';
 export { BYTES_IN } from './byte-units.ts';
 export { Catalog, CatalogResource, OnlyIf, Parallel, Removal } from './catalog.ts';
@@ -52,6 +53,7 @@ export {
 } from './evaluation.ts';
 export { Facts } from './facts.ts';
 export { FromAgent, type FromAgentOf, Hello } from './from-agent.ts';
+export { GitOrigin } from './git-origin.ts';
 export { matchesGlob } from './glob.ts';
 export { Baseline, HealthReport } from './health.ts';
 export {

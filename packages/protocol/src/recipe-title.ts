@@ -16,6 +16,12 @@ export function titleOfHolder(holder: InstanceId): string {
 
 /** Returns the command-line arguments that request this recipe. */
 export function commandOf({ recipe, use, host, to, given, on }: RecipeWish): string {
+  if (recipe === 'runbook')
+    return [
+      'runbook',
+      use,
+      ...Object.entries(given).map(([name, value]) => `--set ${name}='${value.replaceAll("'", "'\\''")}'`),
+    ].join(' ');
   const options = Object.entries(given).map(([name, value]) =>
     name === 'from' ? `--from ${value}` : `--with ${name}=${value}`,
   );

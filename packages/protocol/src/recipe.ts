@@ -7,7 +7,16 @@ import { LockRequest } from './lock.ts';
 import { Source } from './source.ts';
 
 /** The operations that a role can implement as recipes, for a cluster or one of its members. */
-export const RecipeName = z.enum(['move', 'replace', 'decommission', 'upgrade', 'backup', 'restore', 'drill']);
+export const RecipeName = z.enum([
+  'move',
+  'replace',
+  'decommission',
+  'upgrade',
+  'backup',
+  'restore',
+  'drill',
+  'runbook',
+]);
 export type RecipeName = z.infer<typeof RecipeName>;
 
 /** Recipes that target a single member. */
@@ -80,7 +89,11 @@ export const StepDocument = z.discriminatedUnion('does', [
     keeps: z.string().max(200).nullable(),
     /** Blobs that the host may fetch from the controller. */
     fetches: z.array(Sha256).max(16),
+    /** Runs at the same time as the previous step. */
+    concurrent: z.boolean().optional(),
   }),
+  /** Waits for an operator. */
+  z.strictObject({ does: z.literal('confirm'), name: JobName, ...common, on }),
   /** Polls until a condition holds. */
   z.strictObject({ does: z.literal('wait'), name: JobName, ...common, on, ask: Ask, limitMs }),
   /** Applies the instances on these hosts in cluster order, with one-off parameters. */
@@ -101,9 +114,9 @@ export type StepDocumentOf<D extends StepDocument['does']> = Extract<StepDocumen
 
 /** A recipe, evaluated for one execution. */
 export const RecipeDocument = z.strictObject({
-  steps: z.array(StepDocument).min(1).max(256),
+  steps: z.array(StepDocument).min(1).max(1_000),
   /** Steps that always run at the end, provided that any step has started. */
-  finally: z.array(StepDocument).max(64),
+  finally: z.array(StepDocument).max(500),
   locks: z.array(LockRequest).max(8),
   /** Notes to show before the operator confirms. */
   notes: z.array(z.string().max(500)).max(32),
@@ -112,7 +125,7 @@ export type RecipeDocument = z.infer<typeof RecipeDocument>;
 
 /** A recipe step as a node in a run, with everything that the scheduler needs. */
 export const StepNode = z.strictObject({
-  does: z.enum(['require', 'run', 'wait', 'apply', 'remove']),
+  does: z.enum(['require', 'run', 'wait', 'apply', 'remove', 'confirm']),
   /** The 1-based position in the recipe. */
   number: z.int().min(1),
   title: Title,

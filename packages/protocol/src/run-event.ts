@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { RunScope } from './api/grants.ts';
 import { Change, Warning } from './change.ts';
 import { ClusterRecord } from './evaluation.ts';
+import { GitOrigin, ReviewMode } from './git-origin.ts';
 import { Baseline } from './health.ts';
 import { AssignmentId, HostName, InstanceId, JobName, RunId, Sha256, Tag, UseName } from './ids.ts';
 import { JobNode } from './job.ts';
@@ -101,6 +102,8 @@ export const RunEvent = z.discriminatedUnion('event', [
     overrideWindow: OverrideReason.optional(),
     /** The site's parameters, as entered. */
     parameters: SiteParameters.optional(),
+    git: GitOrigin.optional(),
+    review: ReviewMode.optional(),
   }),
   /** Noteworthy preflight findings, from before anything was changed. */
   z.strictObject({ event: z.literal('preflight'), findings: z.array(PreflightFinding).max(10_000) }),

@@ -109,6 +109,10 @@ export const RoleDocument = z.strictObject({
   repairsDrift: z.literal(true).optional(),
   /** A note for plans that are limited to some of the role's hosts. */
   limitWarning: z.string().max(500).optional(),
+  /** The parameters whose secrets can be rotated, and the cluster output that clients must take user names from. */
+  rotation: z
+    .strictObject({ secrets: z.array(z.string().max(256)).max(64), loginOutput: z.string().max(256).optional() })
+    .optional(),
   has: z.array(RolePart),
   /** The role's recipes. Omitted if there are none. */
   recipes: z.array(RecipeName).optional(),

@@ -6,6 +6,7 @@ export interface TokenSettings {
   readonly access: Access;
   readonly where?: string | undefined;
   readonly verbs?: readonly string[] | undefined;
+  readonly runbooks?: readonly string[] | undefined;
   readonly approval?: boolean | undefined;
   readonly secrets?: readonly string[] | undefined;
   readonly certificates?: readonly string[] | undefined;
@@ -33,6 +34,7 @@ export function tokenGrants(settings: TokenSettings): Grant[] {
     ...(approval && { approval }),
     ...(certificates && { certificates: [...certificates] }),
     ...(approve && { approve }),
+    ...(settings.runbooks && { runbooks: [...settings.runbooks] }),
   };
   const viewing: Grant[] = verbs === undefined || access === 'view' ? [] : [{ access: 'view', ...shared }];
   return [main, ...viewing, ...(viewOn === undefined ? [] : [{ access: 'view' as const, where: viewOn }])];

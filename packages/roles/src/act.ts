@@ -1,3 +1,4 @@
+import { fillStepOutputs } from '@rolecall/protocol/step-output';
 import type { InputOf, Kinds } from '@rolecall/resources';
 import { kinds } from '@rolecall/resources';
 import type { Declared } from './declared.ts';
@@ -49,7 +50,7 @@ export const act = {
         onInterrupted: 'rerun',
         ...timeoutOption(deadline),
         ...options,
-        name: options.name ?? argv.join(' ').slice(0, MAX_NAME),
+        name: options.name ?? fillStepOutputs(argv.join(' '), (step) => `<output of ${step}>`).slice(0, MAX_NAME),
         argv,
       },
       placeOf(act.command),

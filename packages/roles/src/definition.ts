@@ -9,6 +9,7 @@ import type { NeedsInput } from './needs.ts';
 import type { AtBackend, Passing } from './passing.ts';
 import type { Cannot, Recipes } from './recipe.ts';
 import type { RolloutInput } from './rollout.ts';
+import type { RotationInput } from './rotation.ts';
 
 /** Size, placement and rollout rules for a cluster. */
 export interface ClusterInput {
@@ -84,6 +85,8 @@ export interface Definition<
    * once the member is up. If one later disappears or changes, every plan fails until an operator resolves it.
    */
   readonly identity?: readonly string[];
+  /** Opts in to `controller secrets rotate`. Read the state of a rotation with `rotationOf` or `rotatingLogin`. */
+  readonly rotation?: RotationInput;
   /**
    * Custom resource kinds that the role uses, its own or from another package. Only the kinds listed here are sent to
    * hosts.
@@ -194,6 +197,7 @@ export interface ErasedDefinition {
   readonly kinds?: readonly AnyKindInput[];
   /** Set by `declareRole`. */
   readonly declaredOnly?: true;
+  readonly rotation?: RotationInput;
   readonly observe?: Readonly<Record<string, Erased>>;
   readonly decide?: Erased;
   readonly order?: Erased;

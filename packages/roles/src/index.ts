@@ -101,6 +101,8 @@ export { releaseParam } from './release.ts';
 export { requireFact } from './require-fact.ts';
 export { type Declaration, declareRole, defineRole, type Role, type Used, type UseOptions } from './role.ts';
 export type { FreezeInput, RolloutInput, WindowInput } from './rollout.ts';
+export { type RotatingLogin, type RotationInput, rotatingLogin, rotationOf, type SecretRotation } from './rotation.ts';
+export { defineRunbook, type RunbookContext, type RunbookInput } from './runbook.ts';
 export { Secret, secretParam } from './secret.ts';
 export { servicesAuthority } from './services-authority.ts';
 export { defineSite, type HostInput, type Site, type SiteInput } from './site.ts';

@@ -30,11 +30,16 @@ function valueFrom(schema: z.ZodType, text: string): unknown {
  * Validates a site's parameters and applies defaults.
  * @throws RoleError `bad_params`, naming the invalid parameter
  */
-export function parametersOf(schema: z.ZodObject | undefined, given: GivenParameters, at: Source): object {
+export function parametersOf(
+  schema: z.ZodObject | undefined,
+  given: GivenParameters,
+  at: Source,
+  owner = 'site',
+): object {
   const shape: Readonly<Record<string, z.ZodType>> = schema?.shape ?? {};
   const names = Object.keys(shape);
   const unknown = Object.keys(given).find((name) => !Object.hasOwn(shape, name));
-  if (unknown !== undefined) throw new RoleError('bad_params', unknownParameterMessage(unknown, names), { at });
+  if (unknown !== undefined) throw new RoleError('bad_params', unknownParameterMessage(unknown, names, owner), { at });
   const values = Object.entries(given).map(([name, text]) => [name, valueFrom(shape[name] as z.ZodType, text)]);
   const parsed = schema?.safeParse(Object.fromEntries(values));
   if (parsed === undefined) return {};
@@ -48,7 +53,7 @@ export function parametersOf(schema: z.ZodObject | undefined, given: GivenParame
   throw new RoleError('bad_params', issues.join('; '), { at });
 }
 
-function unknownParameterMessage(name: string, names: readonly string[]): string {
-  if (names.length === 0) return `${name} was set, but this site declares no \`parameters\``;
-  return `unknown parameter ${name}: this site accepts ${nearestFirst(names, name).join(', ')}`;
+function unknownParameterMessage(name: string, names: readonly string[], owner: string): string {
+  if (names.length === 0) return `${name} was set, but this ${owner} declares no \`parameters\``;
+  return `unknown parameter ${name}: this ${owner} accepts ${nearestFirst(names, name).join(', ')}`;
 }

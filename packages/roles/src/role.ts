@@ -176,7 +176,7 @@ function resolveInstead(known: KnownRole, params: object): KnownRole {
   throw new RoleError('bad_role', '`instead` must return a role or undefined', { at: known.source });
 }
 
-function createRole(known: KnownRole): Role<object, unknown, unknown> {
+export function createRole(known: KnownRole): Role<object, unknown, unknown> {
   const { name: role } = known.definition;
   const on = (hosts: Where | string, params: object = {}, options: UseOptions = {}): Used<unknown, unknown> => {
     const where = typeof hosts === 'string' ? [hosts] : hosts;

@@ -149,6 +149,7 @@ const roleDocument = ({ definition, source }: KnownRole) => ({
   ...(definition.repairsDrift === undefined ? {} : { repairsDrift: definition.repairsDrift }),
   ...(definition.limitWarning === undefined ? {} : { limitWarning: definition.limitWarning }),
   ...(definition.storesData === undefined ? {} : { storesData: definition.storesData }),
+  ...(definition.rotation && { rotation: definition.rotation }),
   has: definedParts(definition),
   ...(definition.recipes && { recipes: RecipeName.options.filter((name) => definition.recipes?.[name] !== undefined) }),
   ...(definition.cannot && { cannot: { ...definition.cannot } }),

@@ -1,4 +1,5 @@
 import { JobName, type Sha256, type Source } from '@rolecall/protocol';
+import { outputMarker } from '@rolecall/protocol/step-output';
 import type { Asked } from './ask.ts';
 import type { Host } from './context.ts';
 import type { Declared } from './declared.ts';
@@ -41,6 +42,17 @@ interface Running {
   readonly fetches?: readonly string[];
 }
 
+interface RunningOnEach<H extends Host> {
+  readonly on: readonly H[];
+  /** Returns the commands for one host. */
+  readonly run: (host: H) => readonly Declared<'command'>[];
+  /**
+   * How many hosts run at the same time. A batch starts once the previous one has succeeded.
+   * @default 1
+   */
+  readonly batch?: number;
+}
+
 interface Applying {
   /** Parameter overrides for this step only, in the form that `resources` receives. */
   readonly params?: object;
@@ -72,7 +84,9 @@ export type Step =
       readonly noReturn: string | null;
       readonly keeps: string | null;
       readonly fetches: readonly Sha256[];
+      readonly concurrent?: boolean;
     })
+  | (Made & { readonly does: 'confirm'; readonly name: string })
   | (Made & {
       readonly does: 'apply';
       readonly hosts: readonly Host[];
@@ -173,6 +187,30 @@ export const step = {
       noReturn: noReturn ?? null,
     });
   },
+  /** Runs commands on every host of a group, in batches. The steps are named `NAME-1`, `NAME-2` and so on. */
+  each<H extends Host>(name: string, title: string, { on, run, batch = 1 }: RunningOnEach<H>): readonly Step[] {
+    const source = placeOf(step.each);
+    requireHosts(on, title, source);
+    if (!Number.isInteger(batch) || batch < 1)
+      throw new RoleError('bad_role', `\`batch\` must be a positive whole number, got ${batch}`, { at: source });
+    return on.map((host, index) => {
+      const single = step.run(`${name}-${index + 1}`, title, { on: host, run: run(host) });
+      return register({ ...single, source, concurrent: index % batch !== 0 } as Step);
+    });
+  },
+
+  /** In a runbook, waits until an operator confirms. */
+  confirm(name: string, title: string): Step {
+    const source = placeOf(step.confirm);
+    return register({ does: 'confirm', name: checkedName(name, source), title, source });
+  },
+
+  /**
+   * In a runbook, stands for what the last command of an earlier `step.run` printed, without surrounding whitespace. Pass
+   * it to a command as a whole argument, or in `environment`.
+   */
+  output: (name: string): string => outputMarker(name),
+
   /** Removes the role's resources from a former member. Skipped if that host is offline. */
   remove(title: string, host: Host, { noReturn }: Pick<Applying, 'noReturn'> = {}): Step {
     return register({ does: 'remove', title, source: placeOf(step.remove), host, noReturn: noReturn ?? null });

@@ -1,4 +1,4 @@
-import { type Declared, mysqlDatabase, mysqlGrant, mysqlUser, type Secret } from '@rolecall/roles';
+import { type Declared, mysqlDatabase, mysqlGrant, mysqlUser, rotatingLogin, type Secret } from '@rolecall/roles';
 import type { Params } from './params.ts';
 
 const PRIVILEGES = {
@@ -36,11 +36,19 @@ const accountResources = (name: string, { password, clients, databases }: Accoun
     ),
   ]);
 
+function userResources(params: Params, name: string, account: Account): readonly Declared[] {
+  const { password, temporary } = rotatingLogin(params, name, account.password);
+  return [
+    ...accountResources(name, { ...account, password }),
+    ...(temporary ? accountResources(temporary.name, { ...account, password: temporary.password }) : []),
+  ];
+}
+
 /** Returns the databases, accounts and grants that the site declares. */
-export const objectResources = ({ databases, users }: Params): readonly Declared[] => [
-  ...Object.entries(databases).flatMap(([name, { password, clients, characterSet, collation }]) => [
+export const objectResources = (params: Params): readonly Declared[] => [
+  ...Object.entries(params.databases).flatMap(([name, { password, clients, characterSet, collation }]) => [
     mysqlDatabase(name, { characterSet, collation }),
-    ...(password === undefined ? [] : accountResources(name, { password, clients, databases: { [name]: 'own' } })),
+    ...(password === undefined ? [] : userResources(params, name, { password, clients, databases: { [name]: 'own' } })),
   ]),
-  ...Object.entries(users).flatMap(([name, user]) => accountResources(name, user)),
+  ...Object.entries(params.users).flatMap(([name, user]) => userResources(params, name, user)),
 ];

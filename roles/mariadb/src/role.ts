@@ -4,6 +4,7 @@ import { params } from './params.ts';
 import { BACKUP_DEADLINE_MS, task } from './program.ts';
 import { backup, drill, restore } from './recipes.ts';
 import { resources } from './resources.ts';
+import { loginsOf, ROTATION } from './rotation.ts';
 
 const INSPECT = programText(new URL('./inspect.sh', import.meta.url));
 const EXPORTER_PORT = 9104;
@@ -51,6 +52,8 @@ export const mariadb = defineRole({
     move: 'assign the role to the new host, and run controller restore',
     replace: 'run controller restore',
   },
+  rotation: ROTATION,
+  clusterOutputs: (server) => ({ logins: loginsOf(server.params) }),
   outputs: ({ params: { metrics }, host: { address }, decided: { port } }) => ({
     ...{ address, port },
     metrics: metrics ? { job: 'mariadb', address, port: EXPORTER_PORT } : null,

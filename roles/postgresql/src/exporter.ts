@@ -1,5 +1,5 @@
 import { type Declared, file, pkg, postgresGrant, postgresUser, service } from '@rolecall/roles';
-import type { Connection } from './objects.ts';
+import type { Connection } from './params.ts';
 
 const EXPORTER = 'prometheus-postgres-exporter';
 export const EXPORTER_PORT = 9187;

@@ -1,20 +1,15 @@
-import { type Declared, postgresDatabase, postgresExtension, postgresGrant, postgresUser } from '@rolecall/roles';
-import type { Common } from './params.ts';
+import { type Declared, postgresDatabase, postgresExtension, postgresGrant } from '@rolecall/roles';
+import type { Common, Connection } from './params.ts';
+import { userResources } from './rotation.ts';
 
 const TABLE_PRIVILEGES = { read: ['SELECT'], write: ['SELECT', 'INSERT', 'UPDATE', 'DELETE'] } as const;
-
-/** The local server, or an entry of pg_service.conf that leads to a cluster's primary. */
-export type Connection = { readonly port: number } | { readonly service: string };
 
 /**
  * Returns the users, databases, extensions and grants that the site declares. With `always`, taking access away in the
  * site revokes it, even if the user had it before the role.
  */
-export function objectResources(
-  { databases, users }: Common,
-  server: Connection,
-  remove: 'always' | 'keep',
-): readonly Declared[] {
+export function objectResources(params: Common, server: Connection, remove: 'always' | 'keep'): readonly Declared[] {
+  const { databases, users } = params;
   const options = { server, remove };
   const grants = (user: string, database: string, access: 'read' | 'write'): readonly Declared[] => [
     postgresGrant(user, { privilege: 'CONNECT', on: 'database', database, ...options }),
@@ -24,9 +19,7 @@ export function objectResources(
     ...(access === 'write' ? [postgresGrant(user, { privilege: 'USAGE', on: 'sequences', database, ...options })] : []),
   ];
   return [
-    ...[...Object.entries(databases), ...Object.entries(users)].flatMap(([name, { password }]) =>
-      password === undefined ? [] : postgresUser(name, { password, server }),
-    ),
+    ...userResources(params, server),
     ...Object.entries(databases).flatMap(([name, { password, owner, encoding, locale, extensions }]) => [
       postgresDatabase(name, {
         ...(password === undefined ? { owner } : { owner: name, changeOwner: false }),

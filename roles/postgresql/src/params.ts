@@ -111,3 +111,6 @@ export const DISTINCT_USERS = {
 
 export const params = z.object(shape).refine(hasDistinctUsers, DISTINCT_USERS);
 export type Params = z.output<typeof params>;
+
+/** The local server, or an entry of pg_service.conf that leads to a cluster's primary. */
+export type Connection = { readonly port: number } | { readonly service: string };

@@ -5,6 +5,7 @@ import { exporterResources } from './exporter.ts';
 import { objectResources } from './objects.ts';
 import { packageResources } from './packages.ts';
 import { PROGRAM, PROGRAM_TEXT, task } from './program.ts';
+import { withTemporaryLogins } from './rotation.ts';
 import { hbaLines, type Server, settingLines, settingsOf } from './settings.ts';
 
 /** Removing the role must leave a server that still starts, and whose data can still be read. */
@@ -49,7 +50,7 @@ function serverResources(server: Server): readonly Declared[] {
   const reloadOn = [
     settingsFile('zz-rolecall', [...(decided.isTuned ? ['# tuned\n'] : []), ...lines.reload]),
     file(decided.hbaFile, {
-      blocks: { [server.use]: hbaLines(params).join('\n') },
+      blocks: { [server.use]: withTemporaryLogins(params, hbaLines(params)).join('\n') },
       validate: task(server, 'validate', 'hba', '{}'),
     }),
   ];

@@ -5,6 +5,7 @@ import { EXPORTER_PORT } from './exporter.ts';
 import { params } from './params.ts';
 import { backup, DRILL_REPOSITORY, drill, restore, upgrade } from './recipes.ts';
 import { resources } from './resources.ts';
+import { loginsOf, ROTATION } from './rotation.ts';
 
 const INSPECT = programText(new URL('./inspect.sh', import.meta.url));
 const DRILL_PORT = 54_320;
@@ -45,6 +46,8 @@ export const postgresql = defineRole({
     move: 'assign the role to the new host, and run controller restore',
     replace: 'run controller restore',
   },
+  rotation: ROTATION,
+  clusterOutputs: (server) => ({ logins: loginsOf(server.params) }),
   outputs: ({ params: { metrics }, host: { address }, decided: { port } }) => ({
     ...{ address, port },
     metrics: metrics ? { job: 'postgresql', address, port: EXPORTER_PORT } : null,

@@ -2,6 +2,7 @@ import { type Declared, file, service } from '@rolecall/roles';
 import { renamer } from './engines.ts';
 import type { Params } from './params.ts';
 import { TLS } from './paths.ts';
+import { isRotating } from './rotation.ts';
 
 export const EXPORTER = 'prometheus-redis-exporter';
 export const EXPORTER_PORT = 9121;
@@ -30,5 +31,9 @@ export function exporter(given: Params): readonly Declared[] {
     group: 'prometheus',
     mode: 0o640,
   });
-  return [settings, passwords, service(EXPORTER, { enabled: true, running: true, restartOn: [settings, passwords] })];
+  // A declared restart drains the member, and a failover would fail requests during a rotation.
+  const triggers = isRotating(given)
+    ? { restartOn: [settings], reloadOn: [passwords], reloadCommand: ['systemctl', 'try-restart', EXPORTER] }
+    : { restartOn: [settings, passwords] };
+  return [settings, passwords, service(EXPORTER, { enabled: true, running: true, ...triggers })];
 }

@@ -60,6 +60,7 @@ import {
   SETTINGS_CHECK_PROGRAM,
   START_PROGRAM,
 } from './programs.ts';
+import { isRotating } from './rotation.ts';
 
 const HOUR_MS = 3_600_000;
 /** Timeout for operations on the whole dataset, which may be large. */
@@ -195,7 +196,7 @@ export function server(
     service(rename('redis-server'), {
       enabled: true,
       running: true,
-      restartOn: [acl, conf],
+      restartOn: isRotating(given) ? [] : [acl, conf],
       ...(shown.length === 0 ? {} : { reloadOn: shown, reloadCommand: task(given.engine, 'read-certificates') }),
     }),
     guard.after,
@@ -222,7 +223,7 @@ export function sentinel(
     service(rename('redis-sentinel'), {
       enabled: true,
       running: true,
-      restartOn: [acl, conf],
+      restartOn: isRotating(given) ? [] : [acl, conf],
       // Sentinel only reads certificates at startup. A restart is safe, because the others keep monitoring and its
       // state is persisted.
       ...(shown.length === 0

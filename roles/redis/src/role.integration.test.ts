@@ -304,3 +304,13 @@ describe('redis role', () => {
     });
   });
 });
+
+test.each(['accept', 'switch', 'revoke'])('a new password restarts nothing in the rotation phase %s', (phase) => {
+  // Any declared restart, even the exporter's, would drain the primary.
+  const list = resources('db-1', { params: { ...params, metrics: true, $rotations: { 'redis/password': phase } } });
+  const triggers = list.flatMap((resource) => (resource.params.restartOn ?? []) as string[]);
+  expect(triggers.filter((id) => JSON.stringify(found(list, id)).includes(password))).toEqual([]);
+  expect(String(found(list, 'file:/etc/redis/users.acl')?.content).match(/>/g)).toHaveLength(
+    phase === 'revoke' ? 1 : 2,
+  );
+});

@@ -46,6 +46,7 @@ import { type Params, params } from './params.ts';
 import { DATA, MASTER, MEMBER_SETTINGS } from './paths.ts';
 import { FIND_EXISTING_PROGRAM } from './programs.ts';
 import { backup, decommission, move, replace, restore } from './recipes.ts';
+import { loadPasswords, ROTATION, withRotatedPasswords } from './rotation.ts';
 import { checkRedisHealth, type Decision, decide, order, replicationSource } from './topology.ts';
 import { decideUpgrades, requireNoUpgrade } from './upgrades.ts';
 import { decideVersions, refuseOtherEngine, refuseUnsupported, requireVersion } from './versions.ts';
@@ -75,7 +76,7 @@ function queryRedis<T>(
 type RestoreParams = Params & { readonly restoring?: string };
 
 const settled = (given: Params, { maxMemory = DEFAULT_LIMIT }: Decision): Settled => ({
-  ...given,
+  ...withRotatedPasswords(given),
   maxMemory: given.maxMemory ?? maxMemory,
 });
 
@@ -140,6 +141,7 @@ function resources({
     ...member.shown,
     ...server(member, { primary }),
     ...sentinel(member, { primary: primary ?? host.address }),
+    ...loadPasswords(params),
     ...(params.metrics ? exporter(params) : []),
     ...backups(params),
   ];
@@ -229,6 +231,7 @@ const defineEngine = (engine: Engine, instead: (params: Readonly<Record<string, 
         run: [act.command(task(engine, 'agree'), { deadline: '10m' })],
       }),
     ],
+    rotation: ROTATION,
     recipes: { move, replace, decommission, backup, restore },
     outputs: ({ params, host }) => ({
       address: host.address,

@@ -15,11 +15,15 @@ interface Server {
   readonly ca: string | undefined;
 }
 
-async function request(server: Server, body?: object): Promise<{ readonly status: number; readonly reply: unknown }> {
+export async function requestSignIn(
+  server: Server,
+  body?: object,
+  path = '/sign-in/cli',
+): Promise<{ readonly status: number; readonly reply: unknown }> {
   const response = await sendRequest(
     { by: 'https', token: '', ...server },
     {
-      ...{ method: body === undefined ? 'GET' : 'POST', path: '/sign-in/cli', headers: {} },
+      ...{ method: body === undefined ? 'GET' : 'POST', path, headers: {} },
       ...{ body: body === undefined ? '' : JSON.stringify(body), signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS) },
     },
     (cause) => new ControllerError('no_controller', `cannot reach ${server.url.origin}: ${cause.message}`, { cause }),
@@ -35,7 +39,7 @@ async function request(server: Server, body?: object): Promise<{ readonly status
 
 /** Returns the origin at which browsers sign in, or undefined if the controller has no OpenID sign-in for commands. */
 export async function signInOrigin(server: Server): Promise<string | undefined> {
-  const { status, reply } = await request(server);
+  const { status, reply } = await requestSignIn(server);
   return status === 404 ? undefined : new URL((reply as { url?: string }).url ?? server.url).origin;
 }
 
@@ -63,7 +67,7 @@ export async function browserLogin(
         hint: 'The browser shows why a sign-in was refused. It must run on this machine; otherwise use --with-token.',
       });
     });
-    return ((await request(server, { code, verifier })).reply as { token: string }).token;
+    return ((await requestSignIn(server, { code, verifier })).reply as { token: string }).token;
   } finally {
     listener.close().closeAllConnections();
   }

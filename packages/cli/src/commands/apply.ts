@@ -24,6 +24,7 @@ import { makePlan } from './plan.ts';
 
 interface Options extends ApplyOptions, ParameterOptions, RolloutFlags, StandaloneOptions {
   readonly resume?: string;
+  readonly reviewed?: boolean;
   readonly twice?: boolean;
   readonly detach?: boolean;
 }
@@ -43,6 +44,7 @@ export const define: Define = (command, context) => {
   rolloutOptions(command)
     .argument('[site]', `${SITE_ARGUMENT[1]}, or a plan saved with plan --out`)
     .option('--resume <run>', 'resume a failed run')
+    .option('--reviewed', 'stop unless the plan equals the one from plan --for-review')
     .option('--twice', 'apply a second time, and fail if that changes anything')
     .option('--detach', 'start the run without waiting for it')
     .addHelpText('after', EXAMPLES)
@@ -59,7 +61,11 @@ export const define: Define = (command, context) => {
 async function apply(client: Client, context: Context, site: string | undefined, options: Options): Promise<number> {
   const first = await applyOnce(client, context, site, options);
   if (options.twice !== true || first.view === undefined || first.code >= EXIT.hostFailed) return first.code;
-  const second = await applyOnce(client, context, site, { ...options, yes: true });
+  const second = await applyOnce(client, context, site, {
+    ...options,
+    yes: true,
+    ...(options.reviewed && { reviewed: false }),
+  });
   const changed = [...(second.view?.instances.values() ?? [])].filter(({ outcome }) => outcome === 'changed');
   if (changed.length === 0) return second.code === EXIT.fine ? first.code : second.code;
   context.stderr.write(
@@ -81,7 +87,7 @@ async function applyOnce(
     });
   }
   const conflicting = (
-    ['limit', 'tags', 'skipTags', 'restart', 'resume', 'allowDowntime', ...ROLLOUT_FLAGS] as const
+    ['limit', 'tags', 'skipTags', 'restart', 'resume', 'reviewed', 'allowDowntime', ...ROLLOUT_FLAGS] as const
   ).find((name) => options[name] !== undefined);
   if (saved !== undefined && conflicting !== undefined) {
     const option = `--${conflicting.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;

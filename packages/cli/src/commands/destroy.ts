@@ -1,12 +1,13 @@
 import type { Context } from '../context.ts';
 import type { Define } from '../define.ts';
 import { EXIT } from '../exit.ts';
+import { gitOriginOf } from '../git-origin.ts';
 import { openClient } from '../open.ts';
 import { type ApplyOptions, applyOptions, limitOption } from '../options/plan-options.ts';
 import { type ParameterOptions, parameterOptions } from '../options/site-parameters.ts';
 import { confirmAndApply } from '../runs/confirm-and-apply.ts';
 import { planRun } from '../runs/plan-run.ts';
-import { printFindings, SITE_ARGUMENT, uploadSite } from '../site.ts';
+import { printFindings, SITE_ARGUMENT, siteFile, uploadSite } from '../site.ts';
 import { runCommand, standaloneOptions } from '../standalone/options.ts';
 import type { StandaloneOptions } from '../standalone/request.ts';
 
@@ -35,7 +36,11 @@ async function destroy(context: Context, site: string | undefined, options: Opti
     return EXIT.refused;
   }
   const request = { bundle: loaded.bundle, limit: options.limit ?? null, resumes: null, simulate: false };
-  const planned = await planRun(client, context, { intent: { is: 'destroy' }, ...request });
+  const planned = await planRun(client, context, {
+    intent: { is: 'destroy' },
+    git: await gitOriginOf(siteFile(site), context),
+    ...request,
+  });
   const question = 'Remove all of these resources?';
   return (await confirmAndApply(client, context, planned, { ...options, question, site: site ?? 'site.ts' })).code;
 }

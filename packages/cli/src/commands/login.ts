@@ -1,5 +1,6 @@
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { browserLogin, signInOrigin } from '../client/browser-login.ts';
+import { ciLogin } from '../client/ci-login.ts';
 import { connect } from '../client/client.ts';
 import { readContexts, writeContexts } from '../client/contexts.ts';
 import { serverIdentity } from '../client/server-identity.ts';
@@ -15,6 +16,7 @@ interface Options {
   readonly fingerprint?: string;
   readonly tokenFile?: string;
   readonly withToken?: boolean;
+  readonly ci?: boolean;
   readonly open: boolean;
 }
 
@@ -28,6 +30,7 @@ export const define: Define = (command, context) => {
     .option('--fingerprint <hash>', 'trust the controller only if it has this fingerprint, instead of asking')
     .option('--token-file <file>', 'read the token from a file, instead of asking')
     .option('--with-token', 'ask for a token, even if the controller offers OpenID')
+    .option('--ci', 'sign in with the OpenID Connect token of a GitHub Actions or GitLab CI job')
     .option('--no-open', 'print the sign-in link without opening a browser')
     .action(async (url: string, options: Options) => {
       process.exitCode = await login(context, parseUrl(url), options);
@@ -74,6 +77,7 @@ async function obtainToken(
   server: { readonly url: URL; readonly ca: string | undefined },
   options: Options,
 ): Promise<string> {
+  if (options.ci === true) return ciLogin(server, context.environment);
   const file = options.tokenFile ?? context.options.token ?? context.environment.ROLECALL_TOKEN_FILE;
   if (file !== undefined) return readPasswordFile(file);
   // In a script, fail at once instead of waiting for a browser.

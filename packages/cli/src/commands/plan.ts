@@ -1,8 +1,10 @@
 import type { RunId } from '@rolecall/protocol';
+import { Option } from 'commander';
 import type { Client } from '../client/client.ts';
 import type { Context } from '../context.ts';
 import type { Define } from '../define.ts';
 import { EXIT, exitCodeOfPlan } from '../exit.ts';
+import { gitOriginOf } from '../git-origin.ts';
 import { openClient } from '../open.ts';
 import { aliasOption } from '../options/aliases.ts';
 import {
@@ -23,12 +25,22 @@ import { type MadePlan, type PlanRequest, planRun } from '../runs/plan-run.ts';
 import { printPlan } from '../runs/print-plan.ts';
 import { withResumedParameters } from '../runs/resumed-run.ts';
 import { savePlan } from '../runs/saved-plan.ts';
-import { printFindings, SITE_ARGUMENT, uploadSite } from '../site.ts';
+import { printFindings, SITE_ARGUMENT, siteFile, uploadSite } from '../site.ts';
 import { runCommand, standaloneOptions } from '../standalone/options.ts';
 import type { StandaloneOptions } from '../standalone/request.ts';
+import { failedPlanText } from '../views/failed-plan-text.ts';
 import { eventView, silentView } from '../views/live.ts';
+import { planMarkdown } from '../views/plan-markdown.ts';
+import { styleFor } from '../views/style.ts';
 
-interface Options extends PlanOptions, ParameterOptions, RolloutFlags, StandaloneOptions {
+/** The options that tie the plan of a pull request to the apply after its merge. */
+export interface ReviewOptions {
+  readonly forReview?: boolean;
+  readonly reviewed?: boolean;
+}
+
+interface Options extends PlanOptions, ReviewOptions, ParameterOptions, RolloutFlags, StandaloneOptions {
+  readonly markdown?: boolean;
   readonly out?: string;
   readonly simulate?: boolean;
   readonly askApproval?: boolean;
@@ -49,6 +61,14 @@ export const define: Define = (command, context) => {
     .argument(...SITE_ARGUMENT)
     .option('--simulate', 'apply to a copy of each host, and show every file and package that changes')
     .option('-o, --out <file>', 'save the plan, so that apply FILE can run it if nothing has changed')
+    .addOption(new Option('--markdown', 'print the plan as a comment for a pull request').conflicts(['json', 'jsonl']))
+    .addOption(
+      new Option('--for-review', 'run no unapproved program, and keep the plan for --reviewed').conflicts([
+        'reviewed',
+        'simulate',
+      ]),
+    )
+    .option('--reviewed', 'fail unless the plan equals the one from plan --for-review')
     .option('--ask-approval', 'request approval for the plan; it is applied once approved')
     .option('--reason <text>', 'the reason for the change, shown to the approver')
     .addHelpText('after', EXAMPLES)
@@ -66,7 +86,10 @@ export const define: Define = (command, context) => {
 async function plan(client: Client, context: Context, site: string | undefined, options: Options): Promise<number> {
   const planned = await makePlan(client, context, site, options);
   if (planned === undefined) return EXIT.refused;
-  printPlan(planned.view, context, options);
+  if (options.markdown === true) context.stdout.write(planMarkdown(planned.view, options.diff === true));
+  else printPlan(planned.view, context, options);
+  if (planned.view.finished?.fault?.code === 'not_reviewed')
+    context.stderr.write(failedPlanText(planned.view, styleFor(context.stderr)));
   if (options.out !== undefined) savePlan(options.out, planned, await digestOf(client, planned.run));
   if (options.askApproval === true) await askForApproval(client, context, planned.run, options.reason);
   return exitCodeOfPlan(planned.view, options.detailedExitcode === true);
@@ -77,9 +100,13 @@ export async function makePlan(
   client: Client,
   context: Context,
   site: string | undefined,
-  given: PlanOptions & ParameterOptions & RolloutFlags & { readonly resume?: string; readonly simulate?: boolean },
+  given: PlanOptions &
+    ParameterOptions &
+    RolloutFlags &
+    ReviewOptions & { readonly resume?: string; readonly simulate?: boolean },
 ): Promise<MadePlan | undefined> {
   const options = await withResumedParameters(client, given);
+  const git = gitOriginOf(siteFile(site), context);
   const loaded = await uploadSite(client, context, site, options, { preload: true });
   if (!loaded.ok) {
     printFindings(loaded.findings, context);
@@ -88,6 +115,9 @@ export async function makePlan(
   const request: PlanRequest = {
     intent: { is: 'converge' },
     bundle: loaded.bundle,
+    git: await git,
+    ...(given.forReview && { review: 'propose' }),
+    ...(given.reviewed && { review: 'require' }),
     limit: options.limit ?? null,
     resumes: (options.resume ?? null) as RunId | null,
     simulate: options.simulate === true,

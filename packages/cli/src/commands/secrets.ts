@@ -7,6 +7,7 @@ import type { Define } from '../define.ts';
 import { EXIT } from '../exit.ts';
 import { listing } from '../list.ts';
 import { openClient } from '../open.ts';
+import { defineRotation } from '../rotate-secrets.ts';
 import { printable } from '../views/printable.ts';
 import { since } from '../views/since.ts';
 import { table } from '../views/table.ts';
@@ -73,6 +74,7 @@ export const define: Define = (command, context) => {
       const { since } = await openClient(context).call('secrets.writeOnly', {});
       context.stdout.write(`secrets are write-only as of ${new Date(since).toISOString()}\n`);
     });
+  defineRotation(command, context);
   command
     .command('remove <name>')
     .description('delete a secret')

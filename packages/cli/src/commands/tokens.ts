@@ -14,6 +14,7 @@ import { table } from '../views/table.ts';
 
 interface RightOptions {
   readonly secrets?: string;
+  readonly runbooks?: string;
   readonly certificates?: string;
   readonly viewOn?: string;
   readonly approve?: boolean;
@@ -92,6 +93,7 @@ const addRights = (command: Command): Command =>
       '--certificates <patterns>',
       'certificate names besides those of its hosts, for example "*.staging.example.net,10.1.0.0/16" (default: all, or none with --on)',
     )
+    .option('--runbooks <names>', 'allow these runbooks and nothing else; needs the access level operate')
     .option('--view-on <expression>', 'additional hosts that it may only view, so that its sites can use their facts')
     .option('--approve', "may approve other operators' plans (admins always may)")
     .option(
@@ -100,8 +102,16 @@ const addRights = (command: Command): Command =>
     );
 
 /** Returns only the settings that were given as options. */
-function rightsOf({ secrets, certificates, viewOn, approve, readFiles }: RightOptions): Partial<TokenSettings> {
+function rightsOf({
+  secrets,
+  certificates,
+  viewOn,
+  approve,
+  readFiles,
+  runbooks,
+}: RightOptions): Partial<TokenSettings> {
   return {
+    ...(runbooks === undefined ? {} : { runbooks: splitList(runbooks) }),
     ...(secrets === undefined ? {} : { secrets: splitList(secrets) }),
     ...(certificates === undefined ? {} : { certificates: splitList(certificates) }),
     ...(viewOn === undefined ? {} : { viewOn: viewOn || undefined }),

@@ -13,6 +13,7 @@ export interface ServeOptions {
   readonly artifactQuota?: string;
   readonly driftEvery?: string;
   readonly notify?: string;
+  readonly integrations?: string;
   readonly tlsCertificate?: string;
   readonly tlsKey?: string;
   readonly oidcIssuer?: string;
@@ -46,6 +47,7 @@ export const addServeOptions = (command: Command): Command =>
       '--notify <program>',
       'a program that receives a line of JSON when a run fails, a host drifts, or a certificate needs attention',
     )
+    .option('--integrations <file>', 'JSON file with secret stores, notification endpoints and rules for CI jobs')
     .option('--tls-certificate <file>', 'a browser-trusted certificate, for a name that agents do not use')
     .option('--tls-key <file>', 'the private key for --tls-certificate')
     .option('--oidc-issuer <url>', 'OpenID Connect provider for signing in to the web UI')
@@ -63,6 +65,7 @@ export const controllerOptions = (options: ServeOptions): Omit<ControllerOptions
   port: parsePort(options.port ?? PORT),
   artifacts: { quota: parseByteSize(options.artifactQuota ?? QUOTA) },
   ...(options.notify === undefined ? {} : { notify: resolve(options.notify) }),
+  ...(options.integrations === undefined ? {} : { integrations: resolve(options.integrations) }),
   ...(options.driftEvery === undefined ? {} : { driftEveryMs: duration(options.driftEvery) }),
   ...(options.advertise === undefined ? {} : { advertise: parseAdvertised(options.advertise).join(',') }),
   ...parseBrowserCertificate(options),
@@ -76,7 +79,7 @@ export const SERVE_OPTIONS = addServeOptions(new Command()).options.map(
 
 /** Options whose values are paths. They must be made absolute because the service has a different working directory. */
 export const FILE_OPTIONS = [
-  ...['notify', 'tlsCertificate', 'tlsKey'],
+  ...['notify', 'integrations', 'tlsCertificate', 'tlsKey'],
   ...['oidcClientSecretFile', 'oidcGroups', 'oidcCa'],
 ] as readonly (keyof ServeOptions)[];
 

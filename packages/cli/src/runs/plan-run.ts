@@ -1,4 +1,5 @@
 import type {
+  GitOrigin,
   PreflightCheck,
   RolloutOptions,
   RunEvent,
@@ -10,7 +11,7 @@ import type {
 } from '@rolecall/protocol';
 import type { RunView } from '@rolecall/protocol/run-view';
 import type { GivenParameters } from '@rolecall/roles/evaluator';
-import type { Client } from '../client/client.ts';
+import { type Client, RefusedError } from '../client/client.ts';
 import type { Context } from '../context.ts';
 import { type LiveView, silentView } from '../views/live.ts';
 import { watchRun } from './watch-run.ts';
@@ -37,6 +38,8 @@ export interface PlanRequest {
   readonly overrideWindow?: string;
   /** Values of the site's parameters. */
   readonly parameters?: GivenParameters;
+  readonly git?: GitOrigin | undefined;
+  readonly review?: 'propose' | 'require';
 }
 
 /** A finished plan, with all of its events. */
@@ -53,10 +56,15 @@ export interface MadePlan {
 export async function planRun(
   client: Client,
   context: Context,
-  request: PlanRequest,
+  { git, ...request }: PlanRequest,
   live: LiveView = silentView(),
 ): Promise<MadePlan> {
-  const { run } = await client.call('runs.start', { mode: 'plan', plan: null, expects: null, ...request });
+  const input = { mode: 'plan', plan: null, expects: null, ...request } as const;
+  const { run } = await client.call('runs.start', { ...input, ...(git && { git }) }).catch((error: unknown) => {
+    if (!(error instanceof RefusedError && error.code === 'malformed' && /"git"/.test(error.message))) throw error;
+    context.stderr.write('warning: the controller is too old to record the commit\n');
+    return client.call('runs.start', input);
+  });
   return { request, run, expects: null, ...(await readPlan(client, context, run, live)) };
 }
 

@@ -1,10 +1,8 @@
-import { readFileSync } from 'node:fs';
+import { refreshListsCommand } from '@rolecall/controller/refresh-lists';
 import type { Client } from '../client/client.ts';
 import type { Context } from '../context.ts';
 import { printable } from '../views/printable.ts';
 
-/** Allows for a slow connection and many repositories. */
-const REFRESH_MS = 600_000;
 /** Number of trailing output characters to keep per host. Only the last line is shown. */
 const TAIL_LENGTH = 2_000;
 
@@ -16,8 +14,7 @@ export async function refreshLists(client: Client, { stderr }: Context, where: s
   stderr.write('Refreshing the package lists…\n');
   const outputByHost = new Map<string, string>();
   const failed: string[] = [];
-  const argv = ['sh', '-c', readFileSync(new URL('./refresh-lists.sh', import.meta.url), 'utf8'), 'refresh-lists'];
-  for await (const event of client.stream('command.run', { where, argv, tty: false, timeoutMs: REFRESH_MS })) {
+  for await (const event of client.stream('command.run', refreshListsCommand(where))) {
     if (event.is === 'output') {
       const text = Buffer.from(event.bytes, 'base64').toString('utf8');
       outputByHost.set(event.host, ((outputByHost.get(event.host) ?? '') + text).slice(-TAIL_LENGTH));

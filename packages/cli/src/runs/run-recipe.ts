@@ -1,15 +1,16 @@
 import type { HostName, RecipeName, RecipeWish, UseName } from '@rolecall/protocol';
+import { backupParts } from '@rolecall/protocol/backup-parts';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { recipeTitle } from '@rolecall/protocol/recipe-title';
 import { type Command, InvalidArgumentError } from 'commander';
-import { backupParts } from '../backup-parts.ts';
 import type { Client } from '../client/client.ts';
 import type { Context } from '../context.ts';
 import { EXIT } from '../exit.ts';
+import { gitOriginOf } from '../git-origin.ts';
 import { openClient } from '../open.ts';
 import { type ApplyOptions, applyOptions, overridesOf } from '../options/plan-options.ts';
 import { type ParameterOptions, parameterOptions } from '../options/site-parameters.ts';
-import { printFindings, uploadSite } from '../site.ts';
+import { printFindings, siteFile, uploadSite } from '../site.ts';
 import { confirmAndApply } from './confirm-and-apply.ts';
 import { planRun } from './plan-run.ts';
 
@@ -25,7 +26,7 @@ export interface RecipeOptions extends ApplyOptions, ParameterOptions {
 }
 
 /** Collects repeated `NAME=VALUE` options. */
-function collectValues(text: string, previous: RecipeArguments = {}): RecipeArguments {
+export function collectValues(text: string, previous: RecipeArguments = {}): RecipeArguments {
   const [, name, value] = /^([a-z][a-zA-Z0-9-]{0,62})=([\s\S]*)$/.exec(text) ?? [];
   if (name === undefined || value === undefined) throw new InvalidArgumentError('expected NAME=VALUE');
   return { ...previous, [name]: value };
@@ -94,7 +95,8 @@ async function executeRecipe(context: Context, spec: RecipeWish, options: Recipe
   const client = openClient(context);
   const bundle = await bundleFor(client, context, spec, options);
   if (bundle === undefined) return EXIT.refused;
-  const request = { bundle, limit: null, resumes: null, simulate: false, ...overridesOf(options) };
+  const git = options.site === undefined ? undefined : await gitOriginOf(siteFile(options.site), context);
+  const request = { bundle, git, limit: null, resumes: null, simulate: false, ...overridesOf(options) };
   const planned = await planRun(client, context, { intent: { is: 'recipe', ...spec }, ...request });
   const question = `Do you want to ${recipeTitle(spec)}?`;
   return (await confirmAndApply(client, context, planned, { ...options, question })).code;

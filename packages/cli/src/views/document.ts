@@ -8,6 +8,7 @@ export const planDocument = (run: RunView): object => ({
   schema: 'rolecall/plan/1',
   run: run.created?.run ?? null,
   site: run.created?.site ?? null,
+  ...(run.created?.git && { git: run.created.git }),
   decided: run.decided.map(({ use, decided, record, founding }) => ({ use, decided, record, founding })),
   instances: [...run.instances.values()].map(({ instance, planned }) => ({
     instance,
@@ -28,6 +29,7 @@ export const runDocument = (run: RunView, rollback?: RunView): object => ({
   schema: 'rolecall/run/1',
   run: run.created?.run ?? null,
   site: run.created?.site ?? null,
+  ...(run.created?.git && { git: run.created.git }),
   mode: run.created?.mode ?? null,
   startedAt: run.startedAt ?? null,
   finishedAt: run.finishedAt ?? null,

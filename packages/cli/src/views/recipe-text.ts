@@ -1,7 +1,7 @@
 import type { RunEventOf, StepNode } from '@rolecall/protocol';
 import { durationText } from '@rolecall/protocol/duration';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
-import { recipeTitle } from '@rolecall/protocol/recipe-title';
+import { commandOf, recipeTitle } from '@rolecall/protocol/recipe-title';
 import type { InstanceView, RunView } from '@rolecall/protocol/run-view';
 import { printable } from './printable.ts';
 import type { Style } from './style.ts';
@@ -29,6 +29,7 @@ export function recipeLines(run: RunView, style: Style): readonly string[] {
 }
 
 function headline({ intent, resumes }: RunEventOf<'created'>): string {
+  if (intent.is === 'recipe' && intent.recipe === 'runbook') return printable(commandOf(intent));
   const title = intent.is === 'recipe' ? recipeTitle(intent) : '';
   return resumes === null ? title : `${title}  (resuming run ${resumes})`;
 }
@@ -54,6 +55,7 @@ function describeHosts(views: readonly StepView[]): string {
   const [first] = views;
   const { does } = first?.step ?? {};
   const hosts = first?.job?.hosts ?? views.map(({ instance }) => partsOfInstance(instance).host);
+  if (does === 'confirm') return 'waits for confirmation';
   if (does === 'apply') return `apply on ${hosts.join(', ')}`;
   if (does === 'remove') return `remove from ${hosts.join(', ')}`;
   return `${does === 'run' ? 'on' : 'checked on'} ${hosts.join(' or ')}`;

@@ -21,3 +21,14 @@ export function parameterLines({ created }: Pick<RunView, 'created'>): readonly 
   const shown = given.map(([name, value]) => `${name}=${/^[^\s"']+$/.test(value) ? value : JSON.stringify(value)}`);
   return given.length === 0 ? [] : [printable(`Parameters: ${shown.join(' ')}`)];
 }
+
+/** Returns a line that names the run's commit, if it has one. */
+export function commitLines({ created }: Pick<RunView, 'created'>): readonly string[] {
+  if (created?.git === undefined) return [];
+  const { commit, repository, author, dirty } = created.git;
+  return [
+    printable(
+      `Commit ${commit}${repository === null ? '' : ` of ${repository}`} by ${author}${dirty ? ', with uncommitted changes' : ''}`,
+    ),
+  ];
+}

@@ -41,3 +41,5 @@ export const paintOutcome = (style: Style, outcome: Outcome, text: string = outc
     cancelled: style.magenta,
     unknown: style.red,
   })[outcome](text);
+
+export const PLAIN: Style = pico.createColors(false);

@@ -2,6 +2,7 @@ import { basename, dirname, join, relative, resolve } from 'node:path';
 import type { Finding } from '@rolecall/protocol';
 import type { GivenParameters } from '@rolecall/roles/evaluator';
 import type { BuildFailure, Message, Plugin } from 'esbuild';
+import { confineImports } from './confine.ts';
 import { readsEnvironment } from './empty-environment.ts';
 import { encodeArchive } from './encode-archive.ts';
 import { BUNDLED_PACKAGES, ownFolder } from './installation.ts';
@@ -95,7 +96,7 @@ function archived(code: string, files: readonly LocalFile[]): Record<string, str
 
 /** A pack is self-contained, so it does not use the shared library. */
 const providerAt = (path: string) =>
-  bundleProvider(path, [fromOwnInstallation({ byModule: {}, files: [], inputs: [] })]);
+  bundleProvider(path, [confineImports, fromOwnInstallation({ byModule: {}, files: [], inputs: [] })]);
 
 /**
  * Resolves our packages from the CLI's installation if the site does not have its own copy. Modules in the shared

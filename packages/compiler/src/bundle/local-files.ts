@@ -2,6 +2,7 @@ import { existsSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, relative, resolve } from 'node:path';
 import { readAtMost } from '@rolecall/protocol/saved-text';
 import type { BuildFailure, Plugin } from 'esbuild';
+import { checkConfined } from './confine.ts';
 import { type FilesRead, filesRead, READERS } from './files-read.ts';
 import { hashOf } from './hash.ts';
 import { inComment } from './in-comment.ts';
@@ -157,6 +158,7 @@ async function referencedFile(
     return undefined;
   }
   try {
+    checkConfined(target);
     return await make(target, literal);
   } catch (cause) {
     reportError(cause instanceof Error ? cause.message : String(cause));

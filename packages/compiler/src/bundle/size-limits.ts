@@ -1,6 +1,7 @@
 import { statSync } from 'node:fs';
 import { relative } from 'node:path';
 import type { Plugin } from 'esbuild';
+import { checkConfined } from './confine.ts';
 
 const MIB = 1024 * 1024;
 /** A larger file could not reach a host, because each evaluator response has the same limit. */
@@ -23,6 +24,7 @@ export class SiteSize {
   /** @throws Error if the file is too large, or takes the site over its limit */
   add(path: string): void {
     if (this.#counted.has(path)) return;
+    checkConfined(path);
     const { size } = statSync(path);
     const name = relative(process.cwd(), path);
     if (size > MAX_FILE_BYTES) {

@@ -1,6 +1,7 @@
 import { isUtf8 } from 'node:buffer';
 import { encodingOf, type SecretName } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { refuseManagedSecret } from '../auth/secrets/refuse-managed.ts';
 import type { Handlers } from '../contract/handler.ts';
 import { recordDeed } from '../store/audit.ts';
 import { commit } from '../store/commit.ts';
@@ -10,8 +11,9 @@ import type { Parts } from './parts.ts';
 type SecretVerb = 'secrets.set' | 'secrets.list' | 'secrets.show' | 'secrets.writeOnly' | 'secrets.remove';
 
 /** API methods for secrets. */
-export const secretHandlers = ({ database, secrets, audit }: Parts): Handlers<SecretVerb> => ({
+export const secretHandlers = ({ database, secrets, audit, externalSecrets }: Parts): Handlers<SecretVerb> => ({
   'secrets.set': async ({ name, value }, { operator }) => {
+    await refuseManagedSecret({ database, externalSecrets }, name, 'set');
     const bytes = Buffer.from(value, 'base64');
     if (!isUtf8(bytes)) {
       const encoding = encodingOf(bytes);
@@ -53,6 +55,7 @@ export const secretHandlers = ({ database, secrets, audit }: Parts): Handlers<Se
     return { since: (await writeOnlySince(database)) ?? Date.now() };
   },
   'secrets.remove': async ({ name }, { operator }) => {
+    await refuseManagedSecret({ database }, name, 'remove');
     await audit.record({ operator, verb: 'secrets.remove', subject: name });
     return { removed: await secrets.remove(name) };
   },

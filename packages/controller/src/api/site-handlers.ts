@@ -30,14 +30,17 @@ export function siteHandlers(
         });
       }
       const { intent, bundle, limit, resumes, skips, allowDowntime, restarts, tags, skipTags, parameters } = created;
-      const { rollout, overrideWindow } = created;
+      const { rollout, overrideWindow, git } = created;
       const runOptions = { skips, allowDowntime, restarts, tags, skipTags, parameters, rollout, overrideWindow };
       // The bundle is still the original operator's code, so their scopes continue to apply.
       const scopes = allScopes(created.scopes, caller.scopes);
       // Planning again is not an approval.
       const isUnapproved = created.unapproved === true && created.approvedBy === undefined;
       const limited = { ...caller, scopes, ...(isUnapproved && { needsApproval: () => true }) };
-      return start({ mode: 'plan', intent, bundle, limit, resumes, ...runOptions, ...defaults }, limited);
+      return start(
+        { mode: 'plan', intent, bundle, limit, resumes, ...runOptions, ...(git && { git }), ...defaults },
+        limited,
+      );
     },
   };
 }

@@ -37,5 +37,11 @@ export type Handlers<V extends Verb> = { readonly [K in V]: Handler<K> };
 /** The API methods for sites, runs, jobs, locks and member identities. */
 export type RunVerb = Extract<
   Verb,
-  `site.${string}` | `runs.${string}` | `jobs.${string}` | `locks.${string}` | `identity.${string}` | 'why'
+  | `site.${string}`
+  | `runs.${string}`
+  | `runbooks.${string}`
+  | `jobs.${string}`
+  | `locks.${string}`
+  | `identity.${string}`
+  | 'why'
 >;

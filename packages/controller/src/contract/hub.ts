@@ -152,7 +152,7 @@ export interface SecretSealer {
    * Seals the current values of `names`. Pass only the secrets that the host's work refers to, so that it receives no
    * others.
    */
-  sealFor(host: HostName, names: readonly string[]): readonly SealedSecret[] | Promise<readonly SealedSecret[]>;
+  sealFor(host: HostName, names: readonly string[]): Promise<readonly SealedSecret[]>;
   /** Seals the versions that a stored catalog names, which may have been replaced since. */
   sealVersions(host: HostName, versions: readonly SecretVersion[]): Promise<readonly SealedSecret[]>;
   /** Generates each secret that does not exist yet, with `length` random characters. Resolves once they are stored. */

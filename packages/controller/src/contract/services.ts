@@ -23,6 +23,7 @@ export interface Services {
   readonly hub: Hub;
   readonly blobs: BlobGrants;
   readonly secrets: SecretSealer;
+  readonly externalSecrets?: ExternalSecrets | undefined;
   /** Provides the CA bundle for verifying service certificates. */
   readonly serviceCa: { readonly bundle: string };
   /** Set while the site of a limited operator is evaluated. */
@@ -55,4 +56,11 @@ export interface RunService {
   /** Counts a run's instances and jobs: in total, ended and failed. */
   progressOf(run: RunId): Promise<{ readonly all: number; readonly ended: number; readonly failed: number }>;
   close(): Promise<void>;
+}
+
+/** The secrets that come from external stores. */
+export interface ExternalSecrets {
+  has(name: string): boolean;
+  /** Reads the current values. @throws ControllerError `secret_store` */
+  refresh(names: readonly string[], operator: string): Promise<void>;
 }

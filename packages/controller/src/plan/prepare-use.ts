@@ -11,6 +11,7 @@ import { mapWithConcurrency } from './map-with-concurrency.ts';
 import { labelsFor, memberOf } from './members.ts';
 import { fillOutputs, type LastGiven, NotKnownYet } from './outputs.ts';
 import type { PreparedUse, UseContext } from './prepared.ts';
+import { rotationParams } from './rotation.ts';
 import { UNAPPROVED } from './withheld.ts';
 
 export interface UseInputs {
@@ -53,7 +54,10 @@ export async function prepareUse(
   const peers = seen.filter((member) => member !== undefined);
   const unseen = hosts.find((_, index) => seen[index] === undefined);
   try {
-    const params = await paramsOf(deps, evaluator, known, name, document.params);
+    const params = {
+      ...(await paramsOf(deps, evaluator, known, name, document.params)),
+      ...(await rotationParams(deps.services.database, site.name, role, document)),
+    };
     if (peers.length === 0 || (unseen !== undefined && isCluster({ role }) && formsCluster({ role }))) {
       return { ...base, why: deferredUntil(unseen ?? name) };
     }

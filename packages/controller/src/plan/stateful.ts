@@ -1,7 +1,8 @@
 import type { RoleDocument, SiteDocument, UseName } from '@rolecall/protocol';
 
 export const storesData = (role: RoleDocument): boolean =>
-  role.storesData === true || (role.recipes ?? []).length + (role.identity ?? []).length > 0;
+  role.storesData === true ||
+  (role.recipes ?? []).filter((name) => name !== 'runbook').length + (role.identity ?? []).length > 0;
 
 /** Whether only an operator may add or remove the members of a use. That includes a use that the site does not have. */
 export function isStateful(site: SiteDocument, use: UseName): boolean {

@@ -83,8 +83,9 @@ export function createRequestListener(
   handlers: AllHandlers,
   certificates: ServiceCertificates,
   keptFor: KeptFor,
+  more: Readonly<Record<string, Record<string, RouteHandler>>>,
 ) {
-  const routes = routesFor(handlers, certificates, keptFor);
+  const routes = new Map([...routesFor(handlers, certificates, keptFor), ...Object.entries(more)]);
   const attempts = new Attempts();
   return (request: IncomingMessage, response: ServerResponse): void => {
     const [first = '', ...segments] = (request.url ?? '/').split('?')[0]?.split('/').slice(1) ?? [];

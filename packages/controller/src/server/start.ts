@@ -38,15 +38,18 @@ import { siteHandlers } from '../api/site-handlers.ts';
 import { Plans } from '../api/sites/plans.ts';
 import { tokenHandlers } from '../api/token-handlers.ts';
 import { webHandlers } from '../api/web-handlers.ts';
+import { CiRules } from '../auth/oidc/ci.ts';
 import { Operators } from '../auth/operators/operators.ts';
 import { Sessions } from '../auth/operators/sessions.ts';
 import { Secrets } from '../auth/secrets/secrets.ts';
+import { externalSecrets } from '../auth/secrets/stores.ts';
 import { Artifacts } from '../content/artifacts/artifacts.ts';
 import { DEFAULT_QUOTA, type Limits } from '../content/artifacts/storage-limits.ts';
 import { SNAPSHOT } from '../content/backup/snapshot.ts';
 import { Blobs } from '../content/blobs/blobs.ts';
 import { type DownloadLimits, DownloadSlots } from '../content/blobs/download-slots.ts';
 import { Maintenance } from '../content/maintenance/maintenance.ts';
+import { readIntegrations } from '../contract/integrations.ts';
 import { HostCa, type Lifetimes } from '../pki/ca/host-ca.ts';
 import { ServiceCa } from '../pki/ca/service-ca.ts';
 import { CertificateNotes } from '../pki/renewal/notes.ts';
@@ -54,10 +57,6 @@ import { Renewals } from '../pki/renewal/renewals.ts';
 import { classifyHosts, selectHosts } from '../query/select.ts';
 import { controllerVersion } from '../release.ts';
 import { watchHosts } from '../run/automatic/watch.ts';
-import { watchDrift } from '../run/drift/watch.ts';
-import { watchCertificates } from '../run/notify/certificates.ts';
-import { watchFailures } from '../run/notify/failed-runs.ts';
-import { notifyBy } from '../run/notify/notify.ts';
 import { Audit } from '../store/audit-log/audit.ts';
 import { lockData } from '../store/data-lock.ts';
 import type { Database } from '../store/database.ts';
@@ -67,6 +66,7 @@ import { type CertificateFiles, followBrowserCertificate } from './browser-certi
 import { listenLocal, listenSecure, portOf } from './listen.ts';
 import { memoizeAsync } from './memoize-async.ts';
 import { openSignIn, type SignInOptions } from './open-provider.ts';
+import { openWorkflows } from './open-workflows.ts';
 import { createRequestListener } from './routes.ts';
 import { createRuns } from './run-service.ts';
 import { keepCertificateFresh, secureContextOf } from './server-certificate.ts';
@@ -87,8 +87,12 @@ export interface ControllerOptions {
   readonly logLevel?: string;
   /** Interval between drift checks. They are disabled if omitted. */
   readonly driftEveryMs?: number;
-  /** A program to run for each notification. See `notifyBy`. */
+  /** A program to run for each notification. */
   readonly notify?: string;
+  /** A JSON file with secret stores, notification endpoints, rules for CI jobs and settings for git. */
+  readonly integrations?: string;
+  /** For tests: the clock of schedules, in epoch milliseconds. */
+  readonly now?: () => number;
   /** A browser-trusted certificate, for a name that agents do not use. */
   readonly browserCertificate?: CertificateFiles;
   /** Single sign-on for operators without a token. */
@@ -140,6 +144,8 @@ async function start(
 ): Promise<Omit<RunningController, 'close'>> {
   const { data } = options;
   const log = pino({ level: options.logLevel ?? 'info' }, pino.destination(2));
+  const integrations = readIntegrations(options.integrations);
+  const ci = new CiRules(integrations.ci);
   rmSync(join(data, SNAPSHOT), { recursive: true, force: true });
   const database = await openStore(data);
   opened.defer(async () => database.close());
@@ -210,6 +216,7 @@ async function start(
     artifacts,
     serviceCa,
     secrets,
+    externalSecrets: externalSecrets(integrations.secretStores, secrets),
     renewals: new Renewals({ database, blobs, secrets, serviceCa, audit }),
     notes: new CertificateNotes(),
     audit,
@@ -217,7 +224,7 @@ async function start(
     hostCa,
     admission: await Admission.open({ database, hostCa, blobs, hub, log }),
     operators,
-    sessions: new Sessions(database, operators, signIn.groups),
+    sessions: new Sessions(database, operators, (name) => ci.groupsOf(name) ?? signIn.groups()),
     provider: signIn.provider,
     groups: signIn.groups,
     pageUrl: browserName && `https://${browserName}:${portOf(secure)}`,
@@ -242,12 +249,13 @@ async function start(
     ...siteHandlers(parts, plans, runs.handlers['runs.start']),
     ...approvalHandlers(parts, plans, runs.handlers['runs.start']),
   };
-  const notify = options.notify === undefined ? () => {} : notifyBy(options.notify, log);
-  const hostWatch = watchHosts({ ...runs, verbs: runs.handlers }, notify);
+  const workflows = openWorkflows(parts, runs, { ...options, integrations, ci });
+  const hostWatch = watchHosts({ ...runs, verbs: runs.handlers }, workflows.notify);
   opened.defer(hostWatch.stop);
   const handlers = {
     ...runMethods,
     ...hostWatch.handlers,
+    ...workflows.handlers,
     ...fleetHandlers(parts, commands, new AgentUpgrades(parts, commands)),
     ...hostHandlers(parts),
     ...historyHandlers(parts),
@@ -272,15 +280,9 @@ async function start(
     ...webHandlers(parts),
     ...shellHandlers(parts, shells),
   };
-  if (options.notify !== undefined) {
-    const viewer = { operator: 'schedule', access: 'view', signal: new AbortController().signal } as const;
-    opened.defer(watchFailures(database, notify));
-    opened.defer(watchCertificates(async () => handlers['hosts.list']({}, viewer), notify, log));
-  }
-  if (options.driftEveryMs !== undefined)
-    opened.defer(watchDrift(options.driftEveryMs, { database, verbs: handlers, siteOf: runs.siteOf, notify, log }));
+  await workflows.start(handlers, opened);
   const certificates = new ServiceCertificates({ ...parts, services: parts.serviceCa, catalogOf: runs.catalogOf });
-  serve = createRequestListener(parts, handlers, certificates, runs.keptFor);
+  serve = createRequestListener(parts, handlers, certificates, runs.keptFor, workflows.routes);
   secure.on('upgrade', acceptUpgrades(parts, handlers, serve));
   // The CLI uploads the agent itself.
   if (options.standalone) return { database, url, port: portOf(secure), standalone: openStandalone(parts) };

@@ -38,6 +38,7 @@ import { sessionSchema } from './schema/sessions.ts';
 import { shellSchema } from './schema/shells.ts';
 import { siteSchema } from './schema/site.ts';
 import { siteModeSchema } from './schema/site-mode.ts';
+import { workflowSchema } from './schema/workflow.ts';
 import { writeOnlySchema } from './schema/write-only.ts';
 
 /** All migrations, in execution order. Append new ones at the end. */
@@ -94,6 +95,7 @@ export const migrations: readonly Migration[] = [
   earlierJobKeysSchema,
   hostPolicySchema,
   relaySchema,
+  workflowSchema,
 ];
 
 /** @throws ControllerError `newer_store` if one of the completed migrations is unknown */

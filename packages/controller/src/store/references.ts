@@ -19,6 +19,7 @@ const NOT_STATE: ReadonlySet<string> = new Set([
   ...['facts', 'details', 'fact_index', 'fact_change', 'fact_difference', 'host_difference', 'host_history'],
   ...['package', 'package_set', 'package_in_set', 'host_packages', 'secret', 'enroll_token', 'enroll_use'],
   ...CLUSTER_TABLES,
+  'secret_delivery',
   // Only some rows of these count: see `runsInUse` and `isGrantedOrNamed`.
   ...['approval', 'instance_owner', 'blob_grant', 'catalog_artifact'],
 ]);

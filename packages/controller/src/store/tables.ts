@@ -268,6 +268,7 @@ export interface Tables {
   };
   run_event: { run: RunId; seq: number; at: number; body: string };
   secret: { name: string; version: number; at: number; ciphertext: Uint8Array | null };
+  secret_delivery: { host: string; name: string };
   session: {
     hash: string;
     operator: string;
@@ -283,5 +284,6 @@ export interface Tables {
   site_packages: { site: string; sha256: Sha256 };
   small_blob: { hash: Sha256; content: Uint8Array };
   unused_blob: { hash: Sha256; since: number };
+  workflow_record: { kind: string; name: string; body: string };
   write_only: { one: number; since: number };
 }

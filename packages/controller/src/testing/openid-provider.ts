@@ -161,11 +161,16 @@ export class OpenIdProvider {
       ...{ iss: this.issuer, aud: this.clientId, sub: 'person-1', iat: now, exp: now + 60, nonce: pending.nonce },
       ...this.claims,
     };
+    return { access_token: randomUUID(), token_type: 'Bearer', expires_in: 60, id_token: this.sign(claims) };
+  }
+
+  /** Returns a token with exactly these claims. */
+  sign(claims: object): string {
     const text = `${base64({ alg: 'ES256', kid: 'one' })}.${base64(claims)}`;
     const key = this.#keys[this.isForged ? 1 : 0]?.privateKey;
     if (key === undefined) throw new Error('it has two keys');
     const signature = sign('sha256', Buffer.from(text), { key, dsaEncoding: 'ieee-p1363' }).toString('base64url');
-    return { access_token: randomUUID(), token_type: 'Bearer', expires_in: 60, id_token: `${text}.${signature}` };
+    return `${text}.${signature}`;
   }
 }
 

@@ -20,6 +20,7 @@ import { shellRoutes } from './shell.ts';
 import { siteRoutes } from './sites.ts';
 import { tokenRoutes } from './tokens.ts';
 import { webRoutes } from './web.ts';
+import { workflowRoutes } from './workflow.ts';
 
 /** The complete operator API. The server serves only these methods. */
 export const api = {
@@ -43,6 +44,7 @@ export const api = {
   ...overviewRoutes,
   ...webRoutes,
   ...shellRoutes,
+  ...workflowRoutes,
 } as const;
 export type Api = typeof api;
 export type Verb = keyof Api;

@@ -40,6 +40,12 @@ export const Grant = z.strictObject({
   approve: z.literal(true).optional(),
   /** May read the contents of files on its hosts. Implied if the grant can run code there without approval. */
   readFiles: z.literal(true).optional(),
+  /** Limits the grant to running these runbooks, and to following, confirming and cancelling their runs. */
+  runbooks: z
+    .array(z.string().regex(/^[a-z][a-z0-9-]{0,62}$/, 'expected the name of a runbook'))
+    .min(1)
+    .max(200)
+    .optional(),
 });
 export type Grant = z.infer<typeof Grant>;
 

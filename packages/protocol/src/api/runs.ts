@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { GitOrigin, ReviewMode } from '../git-origin.ts';
 import { HostName, InstanceId, RunId, Sha256, Tag, UseName } from '../ids.ts';
 import { Measured } from '../measured.ts';
 import { Fault } from '../outcome.ts';
@@ -141,6 +142,8 @@ export const runRoutes = {
       overrideWindow: OverrideReason.optional(),
       /** The site's parameters, for display only. The bundle has its own copy. */
       parameters: SiteParameters.optional(),
+      git: GitOrigin.optional(),
+      review: ReviewMode.optional(),
     }),
     z.strictObject({ run: RunId }),
   ),

@@ -39,6 +39,11 @@ function recipeOf(site: BuiltSite, call: Call): Recipe {
     throw new RoleError('bad_role', `\`recipes.${name}\` must return { steps }, with steps such as step.run()`);
   }
   checkNames(result.steps.concat(result.finally ?? []));
+  const misplaced = [...(name === 'runbook' ? [] : result.steps), ...(result.finally ?? [])].find(
+    ({ does }) => does === 'confirm',
+  );
+  if (misplaced !== undefined)
+    throw new RoleError('bad_role', "step.confirm() is only allowed in a runbook's `steps`", { at: misplaced.source });
   if (name === 'drill') checkFinalVerification(result.steps);
   return result;
 }
@@ -74,7 +79,7 @@ function namesOf(step: Step): readonly string[] {
 /** Prefixes a step name with its recipe, so that two recipes of a role can use the same step name. */
 const qualifiedName = (recipe: RecipeName, name: string) => `${recipe}-${name}` as never;
 
-function asDocument(recipe: RecipeName, step: Step): StepDocument {
+function asDocument({ wish: { recipe }, peers }: Call, step: Step): StepDocument {
   const { title, source } = step;
   switch (step.does) {
     case 'apply':
@@ -91,6 +96,9 @@ function asDocument(recipe: RecipeName, step: Step): StepDocument {
         done: step.done?.ask ?? null,
       } as never;
     }
+    case 'confirm':
+      // It runs nothing, but every node of a run belongs to a host.
+      return { ...step, name: qualifiedName(recipe, step.name), on: peers.slice(0, 256).map(({ name }) => name) };
     case 'require':
     case 'wait':
       return {
@@ -115,14 +123,15 @@ const DEFAULT_LOCKS: Readonly<Record<RecipeName, readonly Lock[]>> = {
   backup: ['maintenance'],
   restore: ['topology'],
   drill: ['topology'],
+  runbook: ['maintenance'],
 };
 
 export function recipe(site: BuiltSite, call: EvaluatorCallOf<'recipe'>): RecipeDocument {
   const { recipe: name, use } = call.wish;
   const result = recipeOf(site, call);
   return {
-    steps: result.steps.map((step) => asDocument(name, step)),
-    finally: (result.finally ?? []).map((step) => asDocument(name, step)),
+    steps: result.steps.map((step) => asDocument(call, step)),
+    finally: (result.finally ?? []).map((step) => asDocument(call, step)),
     locks: lockRequestsOf({ locks: result.locks ?? DEFAULT_LOCKS[name] }, use),
     notes: [...(result.notes ?? [])],
   };

@@ -35,6 +35,7 @@ export const SECTIONS: readonly Section[] = [
     names: names(
       'z bytes Size duration Duration releaseParam forHost refuseUnknownHosts',
       'secretParam Secret SecretOptions servicesAuthority',
+      'RotationInput rotationOf SecretRotation rotatingLogin RotatingLogin',
     ),
   },
   {
@@ -90,6 +91,11 @@ the \`CommonOptions\` shown under [\`KindFunction\`](#type-kindfunction).`,
     introduction: `Recipes are the procedures behind commands such as \`controller replace\`. See
 [Move and replace](../how-to/move-and-replace.md).`,
     names: names('Recipes Recipe RecipeContext Leaving Exchange Members Cannot step Step statelessRecipes'),
+  },
+  {
+    title: 'Runbooks',
+    introduction: 'Runbooks are procedures that operators start by name. See [Runbooks](../how-to/runbooks.md).',
+    names: names('defineRunbook RunbookInput RunbookContext'),
   },
   {
     title: 'Preflight requirements',

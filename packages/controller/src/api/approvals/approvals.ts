@@ -1,6 +1,7 @@
 import type { Approval, Input, RunId, Sha256 } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Caller, Handlers } from '../../contract/handler.ts';
+import { publishesRunbooks } from '../../run/prepare/runbook-notes.ts';
 import { refuseDriftCheck, titleOfApproval } from '../../run/prepare/start.ts';
 import { approvalOf, askApproval, listApprovals, settleApproval } from '../../store/approvals.ts';
 import { recordDeed } from '../../store/audit.ts';
@@ -36,7 +37,8 @@ export class Approvals {
     if (outcome === 'failed' || created === undefined)
       throw new ControllerError('no_plan', `plan ${plan} failed, so it cannot be applied`);
     refuseDriftCheck(created);
-    if (hosts.count === 0) throw new ControllerError('no_plan', `plan ${plan} has no changes`);
+    if (hosts.count === 0 && !(await publishesRunbooks(database, plan)))
+      throw new ControllerError('no_plan', `plan ${plan} has no changes`);
     const moved = await plans.moved(plan);
     if (moved !== null) throw stalePlanError(moved);
     const asked = Date.now();

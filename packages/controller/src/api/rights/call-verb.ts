@@ -11,8 +11,16 @@ import type { AllHandlers } from '../parts.ts';
 import { filterOutput } from './filter-output.ts';
 import { grantsForCall } from './grants-for-call.ts';
 import { withinReach } from './host-limits.ts';
+import { grantsForRunbook } from './runbook-grants.ts';
 
 type AnyHandler = (input: unknown, caller: Caller) => unknown;
+
+interface Call {
+  readonly verb: string;
+  readonly route: Route;
+  readonly given: unknown;
+  readonly signal: AbortSignal;
+}
 
 /**
  * Returns the route of an API method, after checking that the operator may call it.
@@ -34,28 +42,49 @@ export function callVerb(
   database: Database,
   handlers: AllHandlers,
   operator: Operator,
-  { verb, route, given, signal }: { verb: string; route: Route; given: unknown; signal: AbortSignal },
+  { verb, route, given, signal }: Call,
 ): unknown {
   const input = route.input.safeParse(given);
   if (!input.success) throw new ControllerError('malformed', formatInputError(verb, given, input.error.issues[0]));
   const grants = grantsForCall(operator, verb, route, input.data);
+  const call = (allowing: readonly Grant[]) =>
+    callWithGrants(database, handlers, operator, allowing, { verb, route, given: input.data, signal });
+  if (grants.every(({ runbooks }) => runbooks === undefined)) return call(grants);
+  const later = async () => call(await grantsForRunbook(database, operator.name, verb, input.data, grants));
+  return route.streams ? streamOf(later) : later();
+}
+
+async function* streamOf(open: () => Promise<unknown>): AsyncIterable<unknown> {
+  yield* (await open()) as AsyncIterable<unknown>;
+}
+
+function callWithGrants(
+  database: Database,
+  handlers: AllHandlers,
+  operator: Operator,
+  grants: readonly Grant[],
+  { verb, route, given: input, signal }: Call,
+): unknown {
   const rights = new Rights(database, operator.name, operator.grants);
   const reach = reachOf(database, operator.name, verb, grants);
   const caller: Caller = {
     operator: operator.name,
-    access: highest(grantsOnHost(database, operator.name, verb, grants, input.data)),
+    access: highest(grantsOnHost(database, operator.name, verb, grants, input)),
     reach,
     visible: rights.visible,
-    scopes: scopesFor(operator.name, operator.grants, reach),
+    // A granted runbook has the limits of the operator who applied it.
+    scopes: grants.every(({ runbooks }) => runbooks !== undefined)
+      ? []
+      : scopesFor(operator.name, operator.grants, reach),
     needsApproval: approvalBy(database, operator.name, verb, grants),
     signal,
   };
   const invoke = (args: unknown) => (handlers[verb as Verb] as AnyHandler)(args, caller);
   const output =
     reach === undefined
-      ? invoke(input.data)
-      : withinReach(verb as Verb, input.data, invoke, { database, operator: operator.name, reach });
-  const call = { method: verb as Verb, input: input.data, streams: route.streams, grants, rights };
+      ? invoke(input)
+      : withinReach(verb as Verb, input, invoke, { database, operator: operator.name, reach });
+  const call = { method: verb as Verb, input, streams: route.streams, grants, rights };
   return filterOutput(call, route.streams && output instanceof Promise ? streamOf(output) : output);
 }
 

@@ -2,7 +2,7 @@ import type { InstanceId, LogChunk, RunId } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { filterAsync } from '../../async-arrays.ts';
 import { allScopes } from '../../auth/operators/rights.ts';
-import type { Handlers, RunVerb } from '../../contract/handler.ts';
+import type { Handler, Handlers, RunVerb } from '../../contract/handler.ts';
 import type { Services } from '../../contract/services.ts';
 import { scopesOfRecipe } from '../../plan/version-scopes.ts';
 import { existing } from '../../run/prepare/start.ts';
@@ -20,6 +20,7 @@ import { findRun, listRuns, openRuns } from '../../store/runs.ts';
 import { identityHandlers } from './identity-handlers.ts';
 import { jobHandlers } from './job-handlers.ts';
 import { rolloutHandlers } from './rollout-handlers.ts';
+import { runbookHandlers } from './runbook-handlers.ts';
 import { siteHandlers } from './site-handlers.ts';
 import { waitsIn } from './waits.ts';
 
@@ -27,15 +28,17 @@ import { waitsIn } from './waits.ts';
 export function runHandlers(services: Services, runs: Runs): Handlers<RunVerb> {
   const { database } = services;
   const former = new RunSnapshots(database);
+  const start: Handler<'runs.start'> = async (request, caller) => {
+    const scopes = allScopes(await scopesOfRecipe(database, request), caller.scopes);
+    return { run: await runs.start(request, caller.operator, { ...caller, scopes }) };
+  };
   return {
     ...siteHandlers(runs.planning),
     ...jobHandlers(services),
     ...identityHandlers(services),
     ...rolloutHandlers(services, runs),
-    'runs.start': async (request, caller) => {
-      const scopes = allScopes(await scopesOfRecipe(database, request), caller.scopes);
-      return { run: await runs.start(request, caller.operator, { ...caller, scopes }) };
-    },
+    ...runbookHandlers(services, runs, start),
+    'runs.start': start,
     'runs.events': async function* ({ run, after, follow }, { signal }) {
       // A finished run can be streamed straight from the store, without rebuilding its state.
       yield* (await isFinished(database, run))

@@ -13,6 +13,7 @@ import {
   withScopes,
 } from '../../plan/index.ts';
 import { runPreflight } from '../../plan/preflight/index.ts';
+import { refreshSecrets } from '../../plan/refresh-secrets.ts';
 import { checkStoredPreflight } from '../../run/prepare/before-apply.ts';
 import { checkRollouts } from '../../run/prepare/plan-rollouts.ts';
 import { appliedSiteForRecipe } from '../../run/prepare/recipe-site.ts';
@@ -29,7 +30,7 @@ export const siteHandlers = (
     if (!(await unscoped.services.blobs.has(bundle))) await evaluated;
     return {};
   },
-  'site.validate': async ({ bundle: uploaded, skips = [] }, { scopes, reach }) => {
+  'site.validate': async ({ bundle: uploaded, skips = [] }, { scopes, reach, operator }) => {
     const planning = withScopes(unscoped, scopes);
     let site: SiteDocument | null = null;
     try {
@@ -39,6 +40,7 @@ export const siteHandlers = (
       reach?.check(Object.keys(site.hosts));
       const findings = [...checked.findings, ...checkRollouts(planning.services, checked)];
       if (findings.length > 0) return { site, findings };
+      await refreshSecrets(planning, { bundle }, operator);
       await checkStoredPreflight(planning, { intent: { is: 'converge' }, bundle, limit: null, skips });
       const { instances } = await prepare(planning, { bundle, limit: null, observes: false });
       await refuseOthers(planning.services, checked.site, instances);
@@ -51,9 +53,10 @@ export const siteHandlers = (
     const planning = withScopes(unscoped, scopes);
     return contentsOf(planning, await withEnrolledHosts(planning, bundle), like);
   },
-  'site.preflight': async ({ bundle, measured }, { scopes }) => {
+  'site.preflight': async ({ bundle, measured }, { scopes, operator }) => {
     const planning = withScopes(unscoped, scopes);
     const evaluator = planning.evaluatorOf(await withEnrolledHosts(planning, bundle));
+    await refreshSecrets(planning, { bundle }, operator);
     const { findings, ...found } = await runPreflight(planning, evaluator, measured ?? 'live');
     return { ...found, findings: [...findings] };
   },

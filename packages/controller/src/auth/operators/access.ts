@@ -15,17 +15,21 @@ export const highest = (grants: readonly Grant[]): Access =>
 /** Methods that are implied by another. Anyone who may start a run must be able to upload its site. */
 const IMPLIED_BY: Readonly<Record<string, string>> = { 'blobs.missing': 'runs.start' };
 
+/** Methods that set up work which the controller later does with its own rights. */
+const DELEGATING = ['git.follow', 'schedules.set', 'rotations.start', 'rotations.abort', 'rotations.seenBy'];
+
 /** Methods that run code on hosts, or hand out rights, without a plan to approve. */
 const UNPLANNED: ReadonlySet<string> = new Set([
   ...['command.run', 'shell.open', 'shell.type', 'hosts.upgrade', 'hosts.remove', 'packs.admit', 'offline.take'],
   ...['hosts.label', 'enroll.create', 'tokens.create', 'tokens.update'],
+  ...DELEGATING,
 ]);
 
 /** Methods that need the right `approve`. */
 export const APPROVING: ReadonlySet<string> = new Set(['approvals.approve', 'approvals.refuse']);
 
 /** With these methods, an admin could lift their own limits on secrets and certificate names. */
-const GRANTING: ReadonlySet<string> = new Set(['tokens.create', 'tokens.update']);
+const GRANTING: ReadonlySet<string> = new Set(['tokens.create', 'tokens.update', 'rotations.list', ...DELEGATING]);
 
 function allowsMethod(grant: Grant, verb: string): boolean {
   if (APPROVING.has(verb) && grant.approve === true) return true;
@@ -97,7 +101,7 @@ export function mayDownloadBlobs({ name, access, grants = [{ access }] }: Princi
 }
 
 function isLimited(grant: Grant, required: Access): boolean {
-  if (grant.where !== undefined || grant.verbs !== undefined) return true;
+  if (grant.where !== undefined || grant.verbs !== undefined || grant.runbooks !== undefined) return true;
   // A backup of the controller contains every secret and the CA's keys.
   return required === 'admin' && (grant.approval === true || !coversEverything(grant));
 }

@@ -26,12 +26,16 @@ export class Rights {
 
   constructor(database: Database, operator: string, grants: readonly Grant[]) {
     const hostsOf = (some: readonly Grant[]) => reachOf(database, operator, 'runs.start', some);
-    const operating = grants.filter(({ access }) => access !== 'view');
+    const general = grants.filter(({ runbooks }) => runbooks === undefined);
+    const operating = general.filter(({ access }) => access !== 'view');
     this.operator = operator;
     this.visible = hostsOf(grants.filter(showsFacts));
     this.#readable = hostsOf(grants.filter(readsFiles));
     // Without an operating grant, a site can only be validated.
-    this.#siteGrants = (operating.length > 0 ? operating : grants).map((grant) => ({ grant, hosts: hostsOf([grant]) }));
+    this.#siteGrants = (operating.length > 0 ? operating : general).map((grant) => ({
+      grant,
+      hosts: hostsOf([grant]),
+    }));
   }
 
   sees(host: string): boolean {

@@ -45,11 +45,11 @@ export class Sessions {
   readonly #database: Database;
   readonly #operators: Operators;
   /** Returns the current group grants. Empty if OIDC is not configured. */
-  readonly #groups: () => GroupGrants;
+  readonly #groups: (operator: string) => GroupGrants;
   /** Single-use sign-in tickets, keyed by hash. */
   readonly #tickets = new Map<string, { readonly operator: string; readonly until: number }>();
 
-  constructor(database: Database, operators: Operators, groups: () => GroupGrants = () => new Map()) {
+  constructor(database: Database, operators: Operators, groups: (operator: string) => GroupGrants = () => new Map()) {
     this.#database = database;
     this.#operators = operators;
     this.#groups = groups;
@@ -150,7 +150,7 @@ export class Sessions {
       const found = await this.#operators.named(operator);
       return found && { ...found, session: id };
     }
-    const grants = grantsOfGroups(this.#groups(), groups);
+    const grants = grantsOfGroups(this.#groups(operator), groups);
     if (grants.length === 0) return undefined;
     return {
       name: operator,

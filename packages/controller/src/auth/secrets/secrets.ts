@@ -4,9 +4,10 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 import { seal } from '@rolecall/protocol/sealed-box';
 import { Decrypter, Encrypter, identityToRecipient } from 'age-encryption';
 import type { SecretSealer } from '../../contract/hub.ts';
-import { commit, type StoreWrite } from '../../store/commit.ts';
+import { commit, commitBatched, type StoreWrite } from '../../store/commit.ts';
 import type { Database } from '../../store/database.ts';
 import { sealingKeyOf } from '../../store/hosts.ts';
+import { recordDelivery } from '../../store/secret-deliveries.ts';
 import { addVersion, ciphertextOf, currentSecrets, dropValues, lastVersion } from '../../store/secrets.ts';
 import { ageIdentity } from './key-file.ts';
 
@@ -33,6 +34,8 @@ export class Secrets implements SecretSealer {
   readonly #recipient: string;
   readonly #decrypter: Decrypter;
   readonly #current = new Map<string, Current>();
+  /** Caches the pairs of host and secret whose delivery is on record. */
+  readonly #delivered = new Set<string>();
   /** Serialises updates, so that concurrent ones cannot get the same version number. */
   #queue: Promise<unknown> = Promise.resolve();
 
@@ -114,7 +117,7 @@ export class Secrets implements SecretSealer {
     return current === undefined ? undefined : use(current.value);
   }
 
-  sealFor(host: HostName, names: readonly string[]): readonly SealedSecret[] {
+  async sealFor(host: HostName, names: readonly string[]): Promise<readonly SealedSecret[]> {
     return this.#seal(
       host,
       names.map((name) => ({ name, ...this.current(name) })),
@@ -138,16 +141,28 @@ export class Secrets implements SecretSealer {
     throw new ControllerError('unknown_secret', `version ${version} of the secret ${name} was removed`);
   }
 
-  #seal(host: HostName, secrets: readonly (Current & { readonly name: string })[]): readonly SealedSecret[] {
+  async #seal(
+    host: HostName,
+    secrets: readonly (Current & { readonly name: string })[],
+  ): Promise<readonly SealedSecret[]> {
     if (secrets.length === 0) return [];
     const key = sealingKeyOf(this.#database, host);
     if (key === undefined)
       throw new ControllerError('unknown_host', `cannot encrypt secrets for ${host} because it is not enrolled`);
+    await this.#recordDeliveries(host, secrets);
     return secrets.map(({ name, version, value }) => ({
       name: SecretName.parse(name),
       version,
       box: seal(key, value),
     }));
+  }
+
+  /** Called before the values leave the controller, so that `secrets rotate --seen-by` misses none. */
+  async #recordDeliveries(host: HostName, secrets: readonly { readonly name: string }[]): Promise<void> {
+    const news = secrets.filter(({ name }) => !this.#delivered.has(`${host} ${name}`));
+    if (news.length === 0) return;
+    await commitBatched(this.#database, ...news.map(({ name }) => recordDelivery(host, name)));
+    for (const { name } of news) this.#delivered.add(`${host} ${name}`);
   }
 
   /** Redacts all current secret values from `text`, except those shorter than `MIN_REDACTED_LENGTH`. */

@@ -57,6 +57,7 @@ export async function prepareSteps(
   const passed = wish.former === 'passed';
   const steps = document.steps.filter(({ does }) => does !== 'require' || !passed);
   let after: readonly InstanceId[] = [];
+  let beforeBatch = after;
   for (const [index, step] of [...steps, ...document.finally].entries()) {
     const always = index >= steps.length;
     if (index === steps.length) after = instances.map(({ instance }) => instance);
@@ -68,10 +69,12 @@ export async function prepareSteps(
       });
       continue;
     }
-    const made = await nodesOf(recipe, step, { number: index + 1, after, always });
+    const isConcurrent = step.does === 'run' && step.concurrent === true && index !== steps.length;
+    if (!isConcurrent) beforeBatch = after;
+    const made = await nodesOf(recipe, step, { number: index + 1, after: beforeBatch, always });
     instances.push(...made);
     const own = made.map(({ instance }) => instance);
-    after = always ? [...after, ...own] : own;
+    after = always || isConcurrent ? [...after, ...own] : own;
   }
   return { instances, notes };
 }
@@ -196,7 +199,7 @@ async function jobNode(
   const { services, use, wish } = recipe;
   const [first] = document.on;
   const run = document.does === 'run' ? document.run : [];
-  const done = document.does === 'run' ? document.done : document.ask;
+  const done = document.does === 'run' ? document.done : 'ask' in document ? document.ask : null;
   const job: JobNode = {
     name: document.name,
     use: use.use,

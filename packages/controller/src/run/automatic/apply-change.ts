@@ -20,13 +20,16 @@ function runnerFor(deps: AutomaticDeps, { version, uses, excluded }: Change) {
   const { database } = deps.planning.services;
   const limits = { reach: reachOfVersion(database, version), scopes: scopesOfVersion(version) };
   const caller: Caller = { operator: OPERATOR, access: 'operate', signal: deps.signal, ...limits };
-  const { parameters } = version;
+  const { parameters, git } = version;
   const request = {
     ...{ intent: { is: 'converge' as const }, resumes: null, expects: null, simulate: false },
     ...{ limit: limitWithout(excluded), tags: [...uses] as string[] as Tag[], ...(parameters && { parameters }) },
   };
   return async (bundle: Sha256, plan: RunId | null): Promise<RunState & { readonly run: RunId }> => {
-    const { run } = await deps.verbs['runs.start']({ ...request, bundle, plan, mode: plan ? 'apply' : 'plan' }, caller);
+    const { run } = await deps.verbs['runs.start'](
+      { ...request, bundle, git, plan, mode: plan ? 'apply' : 'plan' },
+      caller,
+    );
     await waitForRun(deps, run, caller);
     deps.signal.throwIfAborted();
     return { ...(await stateOf(database, run)), run };

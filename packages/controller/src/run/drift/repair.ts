@@ -64,12 +64,12 @@ const callerFor = (database: Database, version: SiteVersion, caller: Caller): Ca
 
 async function reapply(
   deps: RepairDeps,
-  { bundle, parameters }: SiteVersion,
+  { bundle, parameters, git }: SiteVersion,
   part: Pick<Input<'runs.start'>, 'limit' | 'tags'>,
   caller: Caller,
 ): Promise<void> {
   const request = {
-    ...{ intent: { is: 'converge' as const }, bundle, ...part, ...(parameters && { parameters }) },
+    ...{ intent: { is: 'converge' as const }, bundle, git, ...part, ...(parameters && { parameters }) },
     ...{ resumes: null, expects: null, simulate: false },
   };
   const { run: plan } = await deps.verbs['runs.start']({ ...request, mode: 'plan', plan: null }, caller);

@@ -1,6 +1,8 @@
 import type { Logger } from 'pino';
 import type { Caller, Handlers } from '../../contract/handler.ts';
 import { faultOf } from '../../fault.ts';
+import { commit } from '../../store/commit.ts';
+import { positions } from '../../store/records.ts';
 import { finishOf } from '../../store/runs.ts';
 import type { Notify } from '../notify/notify.ts';
 import { siteDrift } from './drift.ts';
@@ -13,28 +15,25 @@ export interface WatchDeps extends RepairDeps {
   readonly log: Pick<Logger, 'error'>;
 }
 
-/** Checks for drift at a fixed interval. Returns a function that stops the checks. */
-export function watchDrift(everyMs: number, deps: WatchDeps): () => void {
-  const stop = new AbortController();
-  const caller: Caller = { operator: 'schedule', access: 'operate', signal: stop.signal };
-  let busy = false;
-  const timer = setInterval(async () => {
-    if (busy) return;
-    busy = true;
-    try {
-      await checkAndRepair(deps, caller);
-    } catch (error) {
-      if (stop.signal.aborted) return;
-      deps.log.error({ err: error }, 'The drift check failed');
-      deps.notify({ event: 'drift-unknown', why: `The drift check failed: ${faultOf(error).message}` });
-    } finally {
-      busy = false;
-    }
-  }, everyMs);
-  return () => {
-    clearInterval(timer);
-    stop.abort();
-  };
+const POSITION = 'drift';
+
+/** Checks for drift if the previous check, by any controller, began at least `everyMs` before `now`. */
+export async function checkDriftIfDue(
+  deps: WatchDeps,
+  everyMs: number,
+  now: number,
+  signal: AbortSignal,
+): Promise<void> {
+  const position = await positions.get(deps.database, POSITION);
+  if (position !== undefined && Math.abs(now - position.at) < everyMs) return;
+  try {
+    if (position !== undefined) await checkAndRepair(deps, { operator: 'schedule', access: 'operate', signal });
+  } catch (error) {
+    signal.throwIfAborted();
+    deps.log.error({ err: error }, 'The drift check failed');
+    deps.notify({ event: 'drift-unknown', why: `The drift check failed: ${faultOf(error).message}` });
+  }
+  if (!signal.aborted) await commit(deps.database, positions.put({ name: POSITION, at: now }));
 }
 
 /** Checks every site once, announces new findings, and repairs the roles that ask for it. */

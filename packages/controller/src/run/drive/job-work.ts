@@ -21,6 +21,7 @@ import type { InstanceState } from '../state/instance-state.ts';
 import type { RunLog } from '../state/run-log.ts';
 import { pointOfNoReturn } from './finish-run.ts';
 import { checkJob, type JobCheckResult } from './job-check.ts';
+import { withStepOutputs } from './step-outputs.ts';
 
 /** Timeout for a probe whose answer is still unknown. */
 const ANSWER_TIMEOUT_MS = 30_000;
@@ -93,7 +94,7 @@ export class JobWork {
     if (!isJob(node) || found === undefined) throw new Error(`unknown job ${instance}`);
     const { job, host } = node;
     const document = await workOn(prepared.evaluator, found, host);
-    const { catalog } = await storeJob(planning.services, job.use, document, host);
+    const { catalog } = await storeJob(planning.services, job.use, withStepOutputs(log.state, document), host);
     await planning.services.blobs.grant(host, ...document.fetches);
     const assignment = assignmentId(log.run, jobOn(job.use, job.name, host), 'job', node.attempts + 1);
     const { events, changes } = pointOfNoReturn(log.state, node, 'job');

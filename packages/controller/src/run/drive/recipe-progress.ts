@@ -21,6 +21,8 @@ const hasBegun = (node: InstanceState): boolean =>
 export function leavesWorkOpen(run: RunState): boolean {
   const wish = recipeIn(run);
   if (wish === undefined || wish.recipe === 'backup') return false;
+  // A runbook starts afresh, because its `finally` steps may have undone the steps that succeeded.
+  if (wish.recipe === 'runbook') return false;
   if (wish.former !== 'none') return true;
   const nodes = run.instances.values();
   // Before its point of no return, a restore only fetches and verifies the backup.

@@ -1,8 +1,12 @@
 import type { HostRow } from '@rolecall/protocol';
-import type { Logger } from 'pino';
-import type { Notice, Notify } from './notify.ts';
+import { commit } from '../../store/commit.ts';
+import type { Database } from '../../store/database.ts';
+import { positions } from '../../store/records.ts';
+import type { Notice } from './notify.ts';
+import type { Outbox } from './outbox.ts';
 
 const POLL_INTERVAL_MS = 3_600_000;
+const POSITION = 'certificates';
 
 /** A notice about one certificate. */
 type CertificateNotice = Extract<Notice, { event: 'certificate' }>;
@@ -26,19 +30,18 @@ export function newWarnings(
   return { news: all.filter((notice) => !told.has(idOf(notice))), told: new Set(all.map(idOf)) };
 }
 
-/** Sends one notice for each certificate warning that hosts report. Returns a function that stops watching. */
-export function watchCertificates(
+/** Once an hour, queues a notice for each new certificate warning that hosts report. */
+export async function announceCertificates(
+  database: Database,
   hosts: () => Promise<readonly HostRow[]>,
-  notify: Notify,
-  log: Pick<Logger, 'error'>,
-): () => void {
-  let told: ReadonlySet<string> = new Set();
-  const poll = async (): Promise<void> => {
-    const seen = newWarnings(await hosts(), told);
-    told = seen.told;
-    for (const notice of seen.news) notify(notice);
-  };
-  const failed = (err: unknown) => log.error({ err }, 'could not read certificate warnings');
-  const timer = setInterval(() => void poll().catch(failed), POLL_INTERVAL_MS);
-  return () => clearInterval(timer);
+  outbox: Pick<Outbox, 'writesFor'>,
+): Promise<void> {
+  const position = await positions.get(database, POSITION);
+  if (position !== undefined && Math.abs(Date.now() - position.at) < POLL_INTERVAL_MS) return;
+  const { news, told } = newWarnings(await hosts(), new Set(position?.seen));
+  await commit(
+    database,
+    positions.put({ name: POSITION, at: Date.now(), seen: [...told] }),
+    ...news.flatMap((notice) => outbox.writesFor(notice)),
+  );
 }

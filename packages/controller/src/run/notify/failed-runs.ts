@@ -1,28 +1,27 @@
+import { commit } from '../../store/commit.ts';
 import type { Database } from '../../store/database.ts';
+import { positions } from '../../store/records.ts';
 import { endedSince } from '../../store/runs.ts';
-import type { Notify } from './notify.ts';
+import type { Outbox } from './outbox.ts';
 
-const POLL_INTERVAL_MS = 5_000;
+const POSITION = 'failed-runs';
 const FAILED: ReadonlySet<string> = new Set(['failed', 'unreachable']);
+/** Runs may not be committed in the order of their finish times. */
+const OVERLAP_MS = 10_000;
 
-/** Sends a notice for each apply that fails from now on. Returns a function that stops watching. */
-export function watchFailures(database: Database, notify: Notify): () => void {
-  let seen = Date.now();
-  const poll = async (): Promise<void> => {
-    for (const { run, site, outcome, finished } of await endedSince(database, seen)) {
-      seen = Math.max(seen, finished);
-      if (FAILED.has(outcome)) notify({ event: 'run-failed', site, run, outcome });
-    }
-  };
-  let isPolling = false;
-  const done = (): void => {
-    isPolling = false;
-  };
-  const timer = setInterval(() => {
-    if (isPolling) return;
-    isPolling = true;
-    // A failed read leaves `seen` unchanged, so the next poll catches up.
-    void poll().then(done, done);
-  }, POLL_INTERVAL_MS);
-  return () => clearInterval(timer);
+/** Queues a notice for each apply that has failed since the previous call, even if another controller made that call. */
+export async function announceFailures(database: Database, outbox: Pick<Outbox, 'writesFor'>): Promise<void> {
+  const position = await positions.get(database, POSITION);
+  if (position === undefined) return void (await commit(database, positions.put({ name: POSITION, at: Date.now() })));
+  const ended = await endedSince(database, position.at);
+  const news = ended.filter(({ run }) => !position.seen?.includes(run));
+  const at = Math.max(position.at, Math.min(ended.at(-1)?.finished ?? 0, Date.now() - OVERLAP_MS));
+  if (news.length === 0 && at === position.at) return;
+  await commit(
+    database,
+    positions.put({ name: POSITION, at, seen: ended.filter(({ finished }) => finished > at).map(({ run }) => run) }),
+    ...news
+      .filter(({ outcome }) => FAILED.has(outcome))
+      .flatMap(({ site, run, outcome }) => outbox.writesFor({ event: 'run-failed', site, run, outcome })),
+  );
 }

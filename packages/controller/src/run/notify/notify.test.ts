@@ -1,7 +1,7 @@
 import { chmodSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type Notice, notifyBy } from './notify.ts';
+import { type Notice, sendToProgram } from './notify.ts';
 
 let dir: string;
 beforeEach(() => {
@@ -19,11 +19,9 @@ test('passes a notice as one line of JSON, without going through a shell', async
   chmodSync(program, 0o755);
   const key = `<img src=x onerror=alert(1)>\n=HYPERLINK("x")\x1b]0;x\x07 $(touch ${touched}) \`touch ${touched}\` '; touch ${touched}`;
   const notice: Notice = { event: 'drift', site: 'shop', host: 'db-1', use: 'redis', changes: [`update file ${key}`] };
-  const errors: unknown[] = [];
-  notifyBy(program, { error: (...about: unknown[]) => void errors.push(about) } as never)(notice);
-  for (let i = 0; i < 400 && !existsSync(received); i++) await new Promise((resolve) => setTimeout(resolve, 25));
+  await sendToProgram(program, notice);
   const text = readFileSync(received, 'utf8');
   expect(JSON.parse(text)).toEqual(notice);
   expect(text.trim()).not.toMatch(/\p{Cc}/u);
-  expect([existsSync(touched), errors]).toEqual([false, []]);
+  expect(existsSync(touched)).toBe(false);
 });

@@ -15,6 +15,8 @@ import type { PlanMade } from './make-plan.ts';
 import { partialChangeError } from './partial-change.ts';
 import { availabilityWarnings, whyNotRemoveMember } from './plan-availability.ts';
 import { rolloutEvents } from './plan-rollouts.ts';
+import { settleReview } from './review.ts';
+import { runbookNotes } from './runbook-notes.ts';
 import { planningOf } from './within.ts';
 
 /** Has every host compare its state with its catalog, writes the results to the plan's log, and finishes the plan. */
@@ -30,7 +32,9 @@ export async function readPlan(planning: PlanDeps, log: RunLog, { prepared, left
   });
   const scoped = planningOf(planning, log.state);
   const refused =
-    (await partialChangeError(scoped, log.state)) ?? (await whyNotRemoveMember(scoped, log.state, prepared));
+    (await partialChangeError(scoped, log.state)) ??
+    (await whyNotRemoveMember(scoped, log.state, prepared)) ??
+    (await settleReview(planning.services, log.state));
   if (refused !== undefined) return log.append(finishedWith(refused));
   await log.appendAll([
     ...(await mismatchNotes(database, log.state)),
@@ -38,6 +42,7 @@ export async function readPlan(planning: PlanDeps, log: RunLog, { prepared, left
       .values()
       .flatMap((node) => uncertainTransactionNotes(node, log.state.instances.onHost(node.host))),
     ...restartedTogether(log.state),
+    ...(await runbookNotes(database, log.state, prepared.site)),
     ...(await rolloutEvents(planning.services, log.state, prepared)),
     ...(await availabilityWarnings(scoped, log.state, prepared)),
     { event: 'finished', outcome: planOutcome(planned), fault: null },

@@ -1,6 +1,8 @@
 import type { HostName, Input, RunId } from '@rolecall/protocol';
 import { type PlanDeps, withoutApproval } from '../../plan/index.ts';
+import { realSiteName } from '../../plan/recipe/drill.ts';
 import type { RunLog } from '../state/run-log.ts';
+import { gitOriginOf } from './git-origin.ts';
 import { readPlan } from './read-plan.ts';
 import { createPlan, hostsOf } from './start.ts';
 import { type Limits, makePlanWithin, planningOf } from './within.ts';
@@ -19,7 +21,8 @@ export async function startPlan(
   limits: Limits,
 ): Promise<StartedPlan> {
   const { database, audit } = deps.services;
-  const { needsApproval } = limits;
+  // A plan for a review runs no unapproved program, even for an admin.
+  const needsApproval = input.review === undefined ? limits.needsApproval : () => true;
   let unapproved = false;
   const covers = (host: HostName): boolean => {
     const isCovered = needsApproval?.([host]) === true;
@@ -34,7 +37,8 @@ export async function startPlan(
   });
   const { request, prepared } = made;
   unapproved ||= needsApproval?.(prepared.instances.flatMap(hostsOf)) === true;
+  const git = await gitOriginOf(database, realSiteName(prepared.site.name), request);
   const scope = { within: limits.reach?.where, scopes: limits.scopes };
-  const run = await createPlan(database, { ...request, unapproved }, prepared.site.name, operator, scope);
+  const run = await createPlan(database, { ...request, unapproved, git }, prepared.site.name, operator, scope);
   return { run, read: (log) => readPlan(planningOf(planning, log.state), log, made) };
 }

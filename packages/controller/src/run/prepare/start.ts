@@ -98,6 +98,8 @@ export async function createPlan(
     ...(request.rollout === undefined ? {} : { rollout: request.rollout }),
     ...(request.overrideWindow === undefined ? {} : { overrideWindow: request.overrideWindow }),
     ...(parameters === undefined ? {} : { parameters }),
+    ...(request.git && { git: request.git }),
+    ...(request.review && { review: request.review }),
   };
   await commit(database, createRun(created), planAuditEntry(created));
   return run;

@@ -10,6 +10,7 @@ import {
   withoutPrivateFiles,
   withScopes,
 } from '../../plan/index.ts';
+import { refreshSecrets } from '../../plan/refresh-secrets.ts';
 import { approvalFreeOf, reachOfVersion } from '../../plan/site-version.ts';
 import type { RunState } from '../state/state.ts';
 import { checkPlanInScope, checkRequestInScope } from './check-scope.ts';
@@ -33,6 +34,7 @@ export async function makePlanWithin(
   const hasSite = ['converge', 'destroy', 'recipe'].includes(input.intent.is);
   const request = hasSite ? { ...input, bundle: await withEnrolledHosts(scoped, input.bundle) } : input;
   if (reach !== undefined) await checkRequestInScope(scoped, request, reach);
+  if (input.intent.is === 'converge' || input.intent.is === 'recipe') await refreshSecrets(scoped, request, operator);
   const made = await makePlan(scoped, request, reach);
   if (reach !== undefined) await checkPlanInScope(planning.services.database, made.prepared, operator, reach);
   return made;
@@ -54,7 +56,13 @@ export function authorizeApply(
   // The plan's limits stay when another operator applies it. An approver only adds a limit on hosts.
   const scopes = allScopes(created?.scopes, approvedBy === undefined ? own : []);
   const limits = { scopes, within: reach?.where, needsApproval: needsApproval !== undefined };
-  return { operator, approvedBy, repeats, ...limits, strict: request.expects !== null };
+  return {
+    operator,
+    approvedBy,
+    repeats,
+    ...limits,
+    strict: request.expects !== null || created?.review === 'require',
+  };
 }
 
 /** Returns the planning dependencies for a run, with the limits in its first event. */

@@ -75,13 +75,19 @@ function stateOf({ created, finished, cancelledBy }: RunView): string {
 
 /** Shows the run's site and scope, and links to its plan and to the run that it resumes. */
 function Scope({ created }: { readonly created: RunEventOf<'created'> }) {
-  const { limit, tags, skipTags, parameters, plan, resumes, site } = created;
+  const { limit, tags, skipTags, parameters, plan, resumes, site, git } = created;
   const given = Object.entries(parameters ?? {}).map(([name, value]) => printable(`${name}=${value}`));
   return (
     <>
       <Fact name="Site">
         <a href={`/sites/${site}`}>{site}</a>
       </Fact>
+      {git && (
+        <Fact name="Commit">
+          {git.commit.slice(0, 12)} by {printable(git.author)}
+          {git.dirty && ', with uncommitted changes'}
+        </Fact>
+      )}
       {limit !== null && <Fact name="Limited to">{limit}</Fact>}
       {tags !== undefined && <Fact name="Only">{tags.join(', ')}</Fact>}
       {skipTags !== undefined && <Fact name="Skipped">{skipTags.join(', ')}</Fact>}

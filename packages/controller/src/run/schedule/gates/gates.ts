@@ -2,6 +2,7 @@ import type { Hold, Wait } from '@rolecall/protocol';
 import type { InstanceState } from '../../state/instance-state.ts';
 import type { RoundIndex } from '../round-index.ts';
 import { batch } from './batch.ts';
+import { confirmation } from './confirmation.ts';
 import { earlyJob } from './early-job.ts';
 import type { Gate, Obstruction } from './gate.ts';
 import { hostLock } from './host-lock.ts';
@@ -13,7 +14,19 @@ import { rollout } from './rollout.ts';
 import { staged } from './staged.ts';
 
 /** To add a gate, put it in its own file and list it here. */
-const gates: readonly Gate[] = [paused, calendar, needs, staged, earlyJob, batch, rollout, atOnce, lock, hostLock];
+const gates: readonly Gate[] = [
+  paused,
+  calendar,
+  needs,
+  confirmation,
+  staged,
+  earlyJob,
+  batch,
+  rollout,
+  atOnce,
+  lock,
+  hostLock,
+];
 
 /** Returns the reason from every gate that blocks the instance. */
 export const obstructionsOf = (

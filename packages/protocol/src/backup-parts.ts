@@ -1,5 +1,5 @@
-import type { ArtifactRow } from '@rolecall/protocol';
-import { ControllerError } from '@rolecall/protocol/controller-error';
+import type { ArtifactRow } from './api/artifacts.ts';
+import { ControllerError } from './controller-error.ts';
 
 /** The artifact fields needed to identify a backup. */
 type StoredBackup = Pick<ArtifactRow, 'sha256' | 'name' | 'version' | 'added' | 'incomplete'>;

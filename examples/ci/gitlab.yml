@@ -1,0 +1,30 @@
+# Save as .gitlab-ci.yml. Set the variables ROLECALL_URL, ROLECALL_FINGERPRINT and ROLECALL_PACKAGE, and COMMENT_TOKEN to
+# a project access token that may comment.
+default:
+  image: node:22
+  id_tokens:
+    ROLECALL_ID_TOKEN:
+      aud: $ROLECALL_URL
+  before_script:
+    - npm install -g "$ROLECALL_PACKAGE"
+    - controller login "$ROLECALL_URL" --ci --fingerprint "$ROLECALL_FINGERPRINT"
+
+plan:
+  rules:
+    - if: $CI_PIPELINE_SOURCE == "merge_request_event"
+  script:
+    - |
+      status=0
+      plan=$(controller plan --for-review --markdown) || status=$?
+      curl -sSf -o /dev/null -H "PRIVATE-TOKEN: $COMMENT_TOKEN" \
+        --data-urlencode "body=${plan:-The plan failed. See the log of the job.}" \
+        "$CI_API_V4_URL/projects/$CI_PROJECT_ID/merge_requests/$CI_MERGE_REQUEST_IID/notes"
+      exit "$status"
+
+# Remove this job if the controller follows the branch.
+apply:
+  rules:
+    - if: $CI_PIPELINE_SOURCE == "push" && $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH
+  resource_group: rolecall
+  script:
+    - controller apply --reviewed --yes

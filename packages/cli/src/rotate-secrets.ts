@@ -1,0 +1,115 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { HostName, Rotation, SecretName } from '@rolecall/protocol';
+import { ControllerError } from '@rolecall/protocol/controller-error';
+import { type Command, Option } from 'commander';
+import { type Client, RefusedError } from './client/client.ts';
+import { confirm } from './confirm.ts';
+import type { Context } from './context.ts';
+import { EXIT } from './exit.ts';
+import { listing } from './list.ts';
+import { openClient } from './open.ts';
+import { printable } from './views/printable.ts';
+import { table } from './views/table.ts';
+
+const POLL_MS = 1_000;
+const RECONNECT_TIMEOUT_MS = 120_000;
+
+interface Options {
+  readonly seenBy?: HostName;
+  readonly abort?: boolean;
+  readonly yes?: boolean;
+}
+
+const PROGRESS: Readonly<Record<Rotation['phase'], string>> = {
+  prepare: 'checking that its roles are up to date',
+  accept: 'making servers accept both values',
+  switch: 'moving clients to the new value',
+  revoke: 'revoking the unused value',
+  'clean-up': 'cleaning up',
+  done: 'rotated',
+};
+
+function statusOf({ phase, error, aborted }: Rotation): string {
+  if (error !== undefined)
+    return `${phase === 'prepare' ? 'NOT rotated' : `stopped while ${PROGRESS[phase]}`}: ${printable(error)}`;
+  return aborted && phase === 'done' ? 'aborted; it keeps its old value' : PROGRESS[phase];
+}
+
+/** Adds `rotate` and `rotations` to `controller secrets`. */
+export function defineRotation(command: Command, context: Context): void {
+  command
+    .command('rotate [name]')
+    .description('replace a password without downtime, or resume a rotation that has stopped')
+    .option('--seen-by <host>', 'revoke a lost host, and rotate every secret that it has received')
+    .addOption(
+      new Option('--abort', 'take back a rotation that stopped before any client was moved').conflicts('seenBy'),
+    )
+    .option('-y, --yes', 'skip the confirmation prompt')
+    .action(async (name: SecretName | undefined, options: Options) => {
+      process.exitCode = await rotate(context, name, options);
+    });
+  listing(command.command('rotations').description('show the latest rotation of each secret'), context, {
+    ask: (client) => client.call('rotations.list', {}),
+    document: (rotations) => ({ schema: 'rolecall/rotations/1', rotations }),
+    text: (rotations) =>
+      table(
+        ['SECRET', 'STARTED BY', 'STATUS'],
+        rotations.map((rotation) => [rotation.name, rotation.operator, statusOf(rotation)]),
+      ),
+  });
+}
+
+async function rotate(
+  context: Context,
+  name: SecretName | undefined,
+  { seenBy: host, abort = false, yes }: Options,
+): Promise<number> {
+  if ((name === undefined) === (host === undefined))
+    throw new ControllerError('usage', 'Specify either a secret or --seen-by HOST.');
+  const client = openClient(context);
+  const subject = name ?? `every secret that ${host} has received, after revoking that host`;
+  const question = abort
+    ? `Abort the rotation of ${name}?`
+    : `Rotate ${subject}? Clients that no site manages will be locked out.`;
+  if (!yes && !(await confirm(question, context, 'rotate'))) return EXIT.refused;
+  if (name !== undefined) await client.call(abort ? 'rotations.abort' : 'rotations.start', { name });
+  const results = await watch(
+    client,
+    context,
+    host === undefined ? [name ?? ''] : await revokeHost(client, context, host),
+  );
+  for (const stopped of results.filter(({ phase }) => phase !== 'done' && phase !== 'prepare'))
+    context.stderr.write(`Fix the cause, then run: controller secrets rotate ${stopped.name}\n`);
+  return results.every(({ phase, aborted }) => phase === 'done' && (abort || !aborted)) ? EXIT.fine : EXIT.hostFailed;
+}
+
+async function revokeHost(client: Client, { stdout, stderr }: Context, host: HostName): Promise<readonly string[]> {
+  const { names, recordedSince } = await client.call('rotations.seenBy', { host });
+  stdout.write(`revoked ${host}, which has received ${names.join(', ') || 'no secrets'}\n`);
+  if (recordedSince !== null)
+    stderr.write(
+      `warning: deliveries have only been recorded since ${new Date(recordedSince).toISOString()}. Check for secrets that ${host} stopped using before then.\n`,
+    );
+  return names;
+}
+
+/** Prints progress until each rotation is done or has stopped. They run on the controller, and survive its restart. */
+async function watch(client: Client, { stdout }: Context, names: readonly string[]): Promise<readonly Rotation[]> {
+  const printed = new Map<string, string>();
+  for (let lastReply = performance.now(); ; await sleep(POLL_MS)) {
+    const all = await client.call('rotations.list', {}).catch((error: unknown) => {
+      if (error instanceof RefusedError || performance.now() - lastReply > RECONNECT_TIMEOUT_MS) throw error;
+    });
+    if (all === undefined) continue;
+    lastReply = performance.now();
+    const own = all.filter(({ name }) => names.includes(name));
+    if (own.length < names.length)
+      throw new ControllerError('not_found', 'The controller no longer knows this rotation. Run the command again.');
+    for (const rotation of own) {
+      const status = statusOf(rotation);
+      if (printed.get(rotation.name) !== status) stdout.write(`${rotation.name}: ${status}\n`);
+      printed.set(rotation.name, status);
+    }
+    if (own.every(({ phase, error }) => phase === 'done' || error !== undefined)) return own;
+  }
+}

@@ -1,0 +1,72 @@
+import type { Change } from '@rolecall/protocol';
+import type { RunView } from '@rolecall/protocol/run-view';
+import { planText } from './plan-text.ts';
+import { printable } from './printable.ts';
+import { commitLines } from './run-notices.ts';
+import { PLAIN } from './style.ts';
+
+/** GitHub allows 65,536 characters in a comment. The rest is for the heading and the summary. */
+const MAX_BODY_BYTES = 55_000;
+const MAX_LINE_LENGTH = 300;
+
+/** Values and diffs can quote whatever is on a host, including secrets that the controller has never seen. */
+const withoutValues = (change: Change): Change => ({
+  ...change,
+  differences: [],
+  reason: change.unknown
+    ? 'unknown until approval'
+    : change.action === 'update'
+      ? change.differences.map(({ property }) => property).join(', ') || undefined
+      : undefined,
+});
+
+function withoutHostText(run: RunView): RunView {
+  const message = `for details, run: controller runs show ${run.created?.run}`;
+  const instances = [...run.instances].map(([id, view]) => {
+    const { planned } = view;
+    if (planned === undefined) return [id, view] as const;
+    const fault =
+      planned.outcome === 'failed' && planned.fault !== null ? { code: planned.fault.code, message } : planned.fault;
+    return [
+      id,
+      { ...view, planned: { ...planned, fault, simulated: null, changes: planned.changes.map(withoutValues) } },
+    ] as const;
+  });
+  return { ...run, instances: new Map(instances) };
+}
+
+/** The fence is longer than any run of backticks inside, so no text can close it. */
+function fenced(lines: readonly string[]): string {
+  const text = lines.join('\n');
+  const fence = '`'.repeat((text.match(/`+/g) ?? []).reduce((longest, { length }) => Math.max(longest, length), 2) + 1);
+  return `${fence}text\n${text}\n${fence}`;
+}
+
+/** The indentation keeps a line from starting with `/`, which GitLab and bots read as a command. */
+const linesOf = (text: string): string[] =>
+  printable(text)
+    .trimEnd()
+    .split('\n')
+    .map((line) => ` ${line.length > MAX_LINE_LENGTH ? `${line.slice(0, MAX_LINE_LENGTH)}…` : line}`);
+
+/** Formats a plan as a comment for a pull request. It has values and changed lines only with `diff`. */
+export function planMarkdown(run: RunView, diff: boolean): string {
+  const lines = linesOf(planText(diff ? run : withoutHostText(run), { style: PLAIN, diff }));
+  const summary = [
+    ...lines.splice(-1),
+    ...[...commitLines(run), run.finished?.fault?.message ?? []].flat().flatMap(linesOf).slice(0, 5),
+  ];
+  let bytes = 0;
+  const shown = lines.filter((line) => {
+    bytes += Buffer.byteLength(line) + 1;
+    return bytes <= MAX_BODY_BYTES;
+  });
+  const omitted = lines.length - shown.length;
+  const blocks = [
+    `### Rolecall plan for \`${run.created?.site}\`${run.finished?.outcome === 'failed' ? ' failed' : ''}`,
+    fenced(summary),
+    ...(shown.length > 0 ? [fenced(shown)] : []),
+    `${omitted > 0 ? `**${omitted} more lines, which may include warnings, do not fit here.** ` : ''}Full plan: \`controller runs show ${run.created?.run} --diff\``,
+  ];
+  return `${blocks.join('\n\n')}\n`;
+}

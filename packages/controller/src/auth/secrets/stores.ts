@@ -1,0 +1,45 @@
+import { ControllerError } from '@rolecall/protocol/controller-error';
+import type { SecretStore } from '../../contract/integrations.ts';
+import type { ExternalSecrets } from '../../contract/services.ts';
+import { recordDeed } from '../../store/audit.ts';
+import { readerOf } from './read-store.ts';
+import type { Secrets } from './secrets.ts';
+
+/** Copies values from external stores into the controller's own, where a changed value becomes a new version. */
+export function externalSecrets(
+  stores: readonly SecretStore[],
+  secrets: Pick<Secrets, 'set' | 'look' | 'hide'>,
+): ExternalSecrets {
+  async function refreshFrom(store: SecretStore, names: readonly string[], operator: string): Promise<void> {
+    const read = readerOf(store);
+    const values = new Map<string, string>();
+    for (const name of names.filter((candidate) => candidate.startsWith(store.prefix))) {
+      try {
+        const value = await read(name.slice(store.prefix.length));
+        if (value.trim() === '') throw new Error('the value is empty');
+        values.set(name, value);
+      } catch (cause) {
+        const reason = secrets.hide((cause as Error).message);
+        throw new ControllerError(
+          'secret_store',
+          `Cannot read the secret ${name} from its ${store.type} store: ${reason}`,
+          {
+            hint: `check the store with the prefix "${store.prefix}" in the controller's --integrations file`,
+          },
+        );
+      }
+    }
+    for (const [name, value] of values) {
+      if (secrets.look(name, (current) => current === value)) continue;
+      await secrets.set(name, value, (version) => [
+        recordDeed({ operator, verb: 'secrets.set', subject: `${name} (version ${version}, from ${store.type})` }),
+      ]);
+    }
+  }
+  return {
+    has: (name) => stores.some(({ prefix }) => name.startsWith(prefix)),
+    async refresh(names, operator) {
+      for (const store of stores) await refreshFrom(store, names, operator);
+    },
+  };
+}

@@ -1,0 +1,55 @@
+import type { AllHandlers, Parts } from '../api/parts.ts';
+import type { CiRules } from '../auth/oidc/ci.ts';
+import type { Integrations } from '../contract/integrations.ts';
+import { isDiskFullError } from '../disk-full.ts';
+import { destinationOf } from '../run/notify/endpoints.ts';
+import { sendToProgram } from '../run/notify/notify.ts';
+import { Outbox } from '../run/notify/outbox.ts';
+import type { WorkflowDeps } from '../workflow/deps.ts';
+import { Follower } from '../workflow/git/follower.ts';
+import { beginRecordingDeliveries, rotationHandlers } from '../workflow/rotation/rotator.ts';
+import { scheduleHandlers } from '../workflow/schedules/scheduler.ts';
+import { startWorkflows } from '../workflow/workflows.ts';
+import { workflowRoutes } from './workflow-routes.ts';
+
+interface Options {
+  readonly integrations: Integrations;
+  readonly ci: CiRules;
+  readonly notify?: string;
+  readonly driftEveryMs?: number;
+  readonly now?: () => number;
+}
+
+/** Wires up notifications, followed sites, schedules and rotations. They call the API, so `start` needs all handlers. */
+export function openWorkflows(
+  parts: Parts,
+  { planning, siteOf }: Pick<WorkflowDeps, 'planning' | 'siteOf'>,
+  { integrations, ci, notify: program, driftEveryMs, now = Date.now }: Options,
+) {
+  const destinations = integrations.notifications.map(destinationOf);
+  // A program that exits with an error may already have had its effect.
+  if (program !== undefined)
+    destinations.push({
+      name: '--notify',
+      retries: false,
+      send: ({ notice }, signal) => sendToProgram(program, notice, signal),
+    });
+  const outbox = new Outbox(parts.database, destinations, parts.log);
+  const verbs = {} as AllHandlers;
+  const deps: WorkflowDeps = { ...parts, planning, siteOf, integrations, outbox, notify: outbox.notify, verbs };
+  const follower = new Follower(deps);
+  return {
+    notify: outbox.notify,
+    handlers: { ...follower.handlers, ...scheduleHandlers(deps, now), ...rotationHandlers(deps) },
+    routes: workflowRoutes(follower, ci),
+    async start(handlers: AllHandlers, opened: AsyncDisposableStack): Promise<void> {
+      Object.assign(verbs, handlers);
+      await beginRecordingDeliveries(deps).catch((error: unknown) => {
+        if (!isDiskFullError(error)) throw error;
+      });
+      if (parts.standalone) return;
+      opened.defer(outbox.start());
+      opened.defer(startWorkflows(deps, { follower, driftEveryMs, notifies: destinations.length > 0, now }));
+    },
+  };
+}

@@ -1,0 +1,104 @@
+import type { FollowedSite, Rotation, RunId, Schedule } from '@rolecall/protocol';
+import { commit, type StoreWrite } from './commit.ts';
+import type { Database } from './database.ts';
+import { countChanges } from './sql.ts';
+import { defineStatement } from './statements.ts';
+import type { Transaction } from './transaction.ts';
+import { defineWrite } from './write.ts';
+
+const MAX_ATTEMPTS = 20;
+
+class ConcurrentUpdate extends Error {}
+
+const putRecord = defineStatement(({ query }: Transaction, kind: string, name: string, body: string) =>
+  query
+    .insertInto('workflow_record')
+    .values({ kind, name, body })
+    .onConflict((conflict) => conflict.columns(['kind', 'name']).doUpdateSet({ body })),
+);
+
+const replaceRecord = defineWrite(
+  async (transaction: Transaction, kind: string, name: string, before: string, body: string) => {
+    const update = transaction.query
+      .updateTable('workflow_record')
+      .set({ body })
+      .where('kind', '=', kind)
+      .where('name', '=', name)
+      .where('body', '=', before);
+    if ((await countChanges(transaction, update)) === 0)
+      throw new ConcurrentUpdate(`The ${kind} ${name} keeps being changed concurrently`);
+  },
+);
+
+const dropRecord = defineStatement(({ query }: Transaction, kind: string, name: string) =>
+  query.deleteFrom('workflow_record').where('kind', '=', kind).where('name', '=', name),
+);
+
+const selectBodies = ({ query }: Database, kind: string) =>
+  query.selectFrom('workflow_record').select('body').where('kind', '=', kind);
+
+const bodyOf = async (database: Database, kind: string, name: string): Promise<string | undefined> =>
+  (await selectBodies(database, kind).where('name', '=', name).executeTakeFirst())?.body;
+
+/** A small collection of JSON documents. The runs and blobs that they name are not pruned. */
+export class Records<T extends { readonly name: string }> {
+  readonly #kind: string;
+
+  constructor(kind: string) {
+    this.#kind = kind;
+  }
+
+  async get(database: Database, name: string): Promise<T | undefined> {
+    const body = await bodyOf(database, this.#kind, name);
+    return body === undefined ? undefined : JSON.parse(body);
+  }
+
+  /** Returns all records, ordered by name. */
+  async list(database: Database): Promise<T[]> {
+    return (await selectBodies(database, this.#kind).orderBy('name').execute()).map(({ body }) => JSON.parse(body));
+  }
+
+  put(record: T): StoreWrite {
+    return putRecord(this.#kind, record.name, JSON.stringify(record));
+  }
+
+  drop(name: string): StoreWrite {
+    return dropRecord(this.#kind, name);
+  }
+
+  /**
+   * Changes a record atomically, and returns the result, or undefined if it does not exist. `change` returns the new
+   * record and any writes to commit with it. It is called again if another writer was faster.
+   */
+  async update(
+    database: Database,
+    name: string,
+    change: (record: T) => readonly [T, ...StoreWrite[]],
+  ): Promise<T | undefined> {
+    for (let attempt = 1; ; attempt++) {
+      const before = await bodyOf(database, this.#kind, name);
+      if (before === undefined) return undefined;
+      const [record, ...writes] = change(JSON.parse(before));
+      const body = JSON.stringify(record);
+      if (body === before && writes.length === 0) return record;
+      try {
+        await commit(database, replaceRecord(this.#kind, name, before, body), ...writes);
+        return record;
+      } catch (error) {
+        if (!(error instanceof ConcurrentUpdate) || attempt === MAX_ATTEMPTS) throw error;
+      }
+    }
+  }
+}
+
+export const followedSites = new Records<FollowedSite>('followed-site');
+export const schedules = new Records<Schedule>('schedule');
+export const rotations = new Records<Rotation>('rotation');
+/** Rotations that wait for their turn. */
+export const rotationRequests = new Records<Rotation>('rotation-request');
+/** The latest plan that was submitted for review, for each site and git tree. */
+export const reviews = new Records<{ readonly name: string; readonly plan: RunId; readonly at: number }>('review');
+/** How far each periodic task has got: a time in epoch milliseconds, and the items that it has handled. */
+export const positions = new Records<{ readonly name: string; readonly at: number; readonly seen?: readonly string[] }>(
+  'position',
+);

@@ -1,0 +1,15 @@
+import type { AllHandlers, Parts } from '../api/parts.ts';
+import type { Integrations } from '../contract/integrations.ts';
+import type { PlanDeps } from '../plan/deps.ts';
+import type { WatchDeps } from '../run/drift/watch.ts';
+import type { Outbox } from '../run/notify/outbox.ts';
+
+/** The dependencies of background work. */
+export interface WorkflowDeps
+  extends Pick<Parts, 'data' | 'database' | 'hub' | 'blobs' | 'secrets' | 'externalSecrets' | 'operators' | 'log'>,
+    Pick<WatchDeps, 'siteOf' | 'notify'> {
+  readonly verbs: AllHandlers;
+  readonly planning: PlanDeps;
+  readonly outbox: Pick<Outbox, 'writesFor'>;
+  readonly integrations: Integrations;
+}

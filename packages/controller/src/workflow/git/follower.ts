@@ -1,0 +1,121 @@
+import { randomBytes } from 'node:crypto';
+import { rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { FollowedSite, Input } from '@rolecall/protocol';
+import { ControllerError } from '@rolecall/protocol/controller-error';
+import { grantsText } from '@rolecall/protocol/grant-text';
+import { checkGrant, checkMethodPattern } from '../../auth/operators/check-grant.ts';
+import type { Handlers } from '../../contract/handler.ts';
+import { recordDeed } from '../../store/audit.ts';
+import { commit } from '../../store/commit.ts';
+import { followedSites } from '../../store/records.ts';
+import type { WorkflowDeps } from '../deps.ts';
+import { errorText } from '../runs.ts';
+import type { Tasks } from '../tasks.ts';
+import { Deployment } from './deploy.ts';
+import { Mirror } from './mirror.ts';
+
+const MAX_SITES = 200;
+
+const notFollowed = (name: string) =>
+  new ControllerError('not_found', `No followed site is named ${name}. List them with: controller sites`);
+
+/** Polls followed branches, and deploys their new commits. */
+export class Follower {
+  readonly #deps: WorkflowDeps;
+  /** When each site was last fetched, in monotonic milliseconds. */
+  readonly #fetched = new Map<string, number>();
+
+  constructor(deps: WorkflowDeps) {
+    this.#deps = deps;
+  }
+
+  readonly handlers: Handlers<'git.follow' | 'git.unfollow' | 'git.sync' | 'git.list'> = {
+    'git.list': () => followedSites.list(this.#deps.database),
+    'git.follow': (input, { operator }) => this.#follow(input, operator),
+    'git.unfollow': async ({ name }, { operator }) => {
+      const { database, operators, data } = this.#deps;
+      const site = await followedSites.get(database, name);
+      if (site === undefined) throw notFollowed(name);
+      await operators.revoke(site.operator);
+      await commit(database, followedSites.drop(name), recordDeed({ operator, verb: 'git.unfollow', subject: name }));
+      this.#fetched.delete(name);
+      await rm(join(data, 'git', name), { recursive: true, force: true, maxRetries: 3 });
+      return {};
+    },
+    'git.sync': async ({ name }, { operator }) => {
+      const site = await followedSites.update(this.#deps.database, name, (stored) => [
+        stored.head?.state === 'failed' ? { ...stored, head: undefined } : stored,
+        recordDeed({ operator, verb: 'git.sync', subject: name }),
+      ]);
+      if (site === undefined) throw notFollowed(name);
+      this.fetchSoon(name);
+      return {};
+    },
+  };
+
+  fetchSoon(name: string): void {
+    this.#fetched.delete(name);
+  }
+
+  async tick(tasks: Tasks, signal: AbortSignal): Promise<void> {
+    for (const { name } of await followedSites.list(this.#deps.database))
+      tasks.start(`git/${name}`, signal, () => this.#poll(name, signal));
+  }
+
+  async #poll(name: string, signal: AbortSignal): Promise<void> {
+    const { database, data, integrations } = this.#deps;
+    const site = await followedSites.get(database, name);
+    if (site === undefined) return;
+    const deployment = new Deployment(this.#deps, site, signal);
+    await deployment.settle();
+    if (performance.now() - (this.#fetched.get(name) ?? Number.NEGATIVE_INFINITY) < site.everyMs) return;
+    this.#fetched.set(name, performance.now());
+    const mirror = new Mirror(join(data, 'git'), site, { ...integrations.git, signal });
+    const latest = await mirror.fetch().catch(async (error: unknown) => {
+      const why = errorText(error);
+      await deployment.save(
+        { fetchError: why },
+        site.fetchError === undefined ? { event: 'fetch-failed', follow: name, why } : undefined,
+      );
+    });
+    if (latest === undefined) return;
+    await deployment.save({ fetchError: undefined });
+    await deployment.deploy(mirror, latest);
+  }
+
+  async #follow({ grants, ...settings }: Input<'git.follow'>, by: string): Promise<FollowedSite> {
+    const { database, operators, secrets, externalSecrets } = this.#deps;
+    const { name, url, branch, path, webhookSecret } = settings;
+    for (const grant of grants) {
+      checkGrant(grant);
+      grant.verbs?.forEach(checkMethodPattern);
+    }
+    if (webhookSecret !== undefined) {
+      await externalSecrets?.refresh([webhookSecret], by);
+      secrets.current(webhookSecret);
+    }
+    const all = await followedSites.list(database);
+    const previous = all.find((other) => other.name === name);
+    if (previous === undefined && all.length >= MAX_SITES)
+      throw new ControllerError('too_large', `At most ${MAX_SITES} sites can be followed`);
+    if (previous !== undefined && (previous.url !== url || previous.branch !== branch || previous.path !== path))
+      throw new ControllerError(
+        'name_taken',
+        `${name} already follows ${previous.path} on ${previous.branch} of ${previous.url}. Choose another --name, or unfollow it.`,
+      );
+    // Operator names are never reused. The token is discarded, so only the controller can act under this name.
+    const site = { ...settings, operator: `git-${name}-${randomBytes(3).toString('hex')}` };
+    const subject = `${name}: ${url} ${branch} as ${site.operator}, who may ${grantsText(grants)}`;
+    await operators.create(
+      site.operator,
+      grants,
+      null,
+      followedSites.put(site),
+      recordDeed({ operator: by, verb: 'git.follow', subject }),
+    );
+    if (previous !== undefined) await operators.revoke(previous.operator);
+    this.fetchSoon(name);
+    return site;
+  }
+}

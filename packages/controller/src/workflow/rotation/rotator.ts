@@ -1,0 +1,117 @@
+import type { HostName, Rotation, SecretName } from '@rolecall/protocol';
+import { ControllerError } from '@rolecall/protocol/controller-error';
+import { rotatedSecretOf } from '@rolecall/protocol/rotation';
+import type { Handlers } from '../../contract/handler.ts';
+import { appliedCatalogsOn } from '../../store/applied-catalogs.ts';
+import { recordDeed } from '../../store/audit.ts';
+import { commit, type StoreWrite } from '../../store/commit.ts';
+import { findHost } from '../../store/hosts.ts';
+import { positions, rotationRequests, rotations } from '../../store/records.ts';
+import { secretsDeliveredTo } from '../../store/secret-deliveries.ts';
+import { currentSecrets } from '../../store/secrets.ts';
+import type { WorkflowDeps } from '../deps.ts';
+import { errorText } from '../runs.ts';
+import { PHASES } from './phases.ts';
+import { cannotRotate, secretsOfCatalog } from './targets.ts';
+
+const DELIVERIES = 'secret-deliveries';
+
+/** Notes since when deliveries have been recorded, or 0 if no secret is older than the record. */
+export async function beginRecordingDeliveries({ database }: Pick<WorkflowDeps, 'database'>): Promise<void> {
+  if ((await positions.get(database, DELIVERIES)) !== undefined) return;
+  await commit(
+    database,
+    positions.put({ name: DELIVERIES, at: (await currentSecrets(database)).length > 0 ? Date.now() : 0 }),
+  );
+}
+
+async function secretsSeenBy(deps: WorkflowDeps, host: HostName): Promise<SecretName[]> {
+  const names = [...(await secretsDeliveredTo(deps.database, host))];
+  for (const catalog of await appliedCatalogsOn(deps.database, host))
+    names.push(...(await secretsOfCatalog(deps, catalog)).map(({ name }) => name));
+  // The backups of a host's identity files came from that host.
+  const identities = (await currentSecrets(deps.database))
+    .map(({ name }) => name)
+    .filter((name) => name.startsWith('identity/') && name.split('/')[3] === host);
+  return [...new Set([...names.map(rotatedSecretOf), ...identities])].sort() as SecretName[];
+}
+
+/** A request stands for its rotation once the previous rotation of that secret is done. */
+async function listRotations({ database }: WorkflowDeps): Promise<Rotation[]> {
+  const requests = await rotationRequests.list(database);
+  const all = new Map((await rotations.list(database)).map((rotation) => [rotation.name, rotation]));
+  for (const request of requests)
+    if ((all.get(request.name)?.phase ?? 'done') === 'done') all.set(request.name, request);
+  return [...all.values()];
+}
+
+/** Resumes a stopped rotation. Returns the writes that request a new one, if that is needed. */
+async function resumeOrRequest(
+  { database }: WorkflowDeps,
+  name: SecretName,
+  operator: string,
+  isExposed: boolean,
+): Promise<readonly StoreWrite[]> {
+  const current = await rotations.update(database, name, (rotation) => [{ ...rotation, error: undefined }]);
+  // A lost host may already know the new value of a rotation that is under way.
+  const isCovered = current !== undefined && current.phase !== 'done' && (!isExposed || current.phase === 'prepare');
+  const entry = recordDeed({ operator, verb: 'secrets.rotate', subject: `${name} (requested)` });
+  return isCovered ? [entry] : [entry, rotationRequests.put({ name, operator, phase: 'prepare', servers: {} })];
+}
+
+export const rotationHandlers = (
+  deps: WorkflowDeps,
+): Handlers<'rotations.start' | 'rotations.abort' | 'rotations.seenBy' | 'rotations.list'> => ({
+  'rotations.list': () => listRotations(deps),
+  'rotations.start': async ({ name }, { operator }) => {
+    deps.secrets.current(name);
+    await commit(deps.database, ...(await resumeOrRequest(deps, name, operator, false)));
+    return {};
+  },
+  'rotations.abort': async ({ name }, { operator }) => {
+    const refusal = cannotRotate(
+      `Only a rotation that has stopped in the phase prepare or accept can be aborted, and ${name} has none`,
+    );
+    const aborted = await rotations.update(deps.database, name, ({ error, ...rotation }) => {
+      if (error === undefined || !['prepare', 'accept'].includes(rotation.phase)) throw refusal;
+      // The secret still has its old value, so `revoke` revokes the new one.
+      return [
+        { ...rotation, aborted: true, phase: rotation.phase === 'accept' ? 'revoke' : 'done' },
+        recordDeed({ operator, verb: 'secrets.rotate', subject: `${name} (aborted)` }),
+      ];
+    });
+    if (aborted === undefined) throw refusal;
+    return {};
+  },
+  'rotations.seenBy': async ({ host }, caller) => {
+    const { database, verbs } = deps;
+    if (findHost(database, host) === undefined)
+      throw new ControllerError('unknown_host', `No host is named ${host}. List them with: controller hosts`);
+    await verbs['hosts.revoke']({ host }, caller);
+    const names = await secretsSeenBy(deps, host);
+    const writes: StoreWrite[] = [];
+    for (const name of names) writes.push(...(await resumeOrRequest(deps, name, caller.operator, true)));
+    await commit(database, ...writes);
+    return { names, recordedSince: (await positions.get(database, DELIVERIES))?.at || null };
+  },
+});
+
+/** Runs the next phase of one rotation. Rotations take turns, because each needs its roles to be up to date. */
+export async function advanceRotation(deps: WorkflowDeps, signal: AbortSignal): Promise<void> {
+  const { database, outbox } = deps;
+  const open = (await listRotations(deps)).filter(({ phase, error }) => phase !== 'done' && error === undefined);
+  const rotation = open.find(({ phase }) => phase !== 'prepare') ?? open[0];
+  if (rotation === undefined || rotation.phase === 'done') return;
+  const { name } = rotation;
+  if (rotation.phase === 'prepare') await commit(database, rotations.put(rotation), rotationRequests.drop(name));
+  try {
+    await PHASES[rotation.phase](deps, rotation, signal);
+  } catch (cause) {
+    signal.throwIfAborted();
+    const error = errorText(cause);
+    await rotations.update(database, name, (stored) => [
+      { ...stored, error },
+      ...outbox.writesFor({ event: 'rotation-failed', secret: name, why: error }),
+    ]);
+  }
+}

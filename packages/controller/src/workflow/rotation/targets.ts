@@ -1,0 +1,125 @@
+import {
+  type Catalog,
+  type InstanceId,
+  type Json,
+  OutputReference,
+  partsOfInstance,
+  type SecretName,
+  type Sha256,
+  type SiteDocument,
+  secretsIn,
+  type UseDocument,
+  type UseName,
+} from '@rolecall/protocol';
+import { ControllerError } from '@rolecall/protocol/controller-error';
+import { isOfDrill } from '../../plan/recipe/drill.ts';
+import { rotatableSecrets } from '../../plan/rotation.ts';
+import type { SiteVersion } from '../../plan/site-version.ts';
+import { type AppliedState, sitesOnHosts } from '../../store/applied-state.ts';
+import { findHost } from '../../store/hosts.ts';
+import { partialWrites } from '../../store/partial-writes.ts';
+import { latestVersion, liveInstances } from '../applied-version.ts';
+import type { WorkflowDeps } from '../deps.ts';
+
+/** The part of one site that a rotation applies. */
+export interface Target {
+  readonly version: SiteVersion;
+  readonly document: SiteDocument;
+  /** The uses that can accept two values. */
+  readonly servers: readonly UseDocument[];
+  readonly clients: readonly UseName[];
+  readonly instances: readonly InstanceId[];
+}
+
+export const cannotRotate = (message: string): ControllerError => new ControllerError('cannot_rotate', message);
+
+export async function secretsOfCatalog({ blobs }: WorkflowDeps, catalog: Sha256): Promise<Catalog['secrets']> {
+  const bytes = await blobs.get(catalog);
+  if (bytes === undefined) throw cannotRotate(`The applied catalog ${catalog} is missing`);
+  return (JSON.parse(Buffer.from(bytes).toString()) as Catalog).secrets;
+}
+
+/** Returns the instances that have the secret on their hosts, with the version that each has. */
+export async function holdersOf(
+  deps: WorkflowDeps,
+  site: string,
+  name: SecretName,
+): Promise<readonly (AppliedState & { readonly version: number })[]> {
+  const holders = [];
+  for (const state of await liveInstances(deps, site)) {
+    const held = (await secretsOfCatalog(deps, state.catalog)).find((secret) => secret.name === name);
+    if (held !== undefined) holders.push({ ...state, version: held.version });
+  }
+  return holders;
+}
+
+/** A failed apply may have started a client that no applied version knows about. */
+export async function refuseHalfApplied(deps: WorkflowDeps, name: SecretName): Promise<void> {
+  for (const site of await sitesOnHosts(deps.database)) {
+    for (const { instance, catalog } of await partialWrites(deps.database, site)) {
+      const isLive = findHost(deps.database, partsOfInstance(instance).host)?.revoked === false;
+      if (isLive && catalog !== null && (await secretsOfCatalog(deps, catalog)).some((secret) => secret.name === name))
+        throw cannotRotate(`The last apply of ${instance} did not finish. Apply the site ${site} first`);
+    }
+  }
+}
+
+const roleOf = ({ roles }: SiteDocument, { role }: UseDocument) => roles.find(({ name }) => name === role);
+
+function usesOutput(value: Json, use: UseName, output: string | undefined): boolean {
+  if (typeof value !== 'object' || value === null || output === undefined) return false;
+  const reference = OutputReference.safeParse(value).data?.$output;
+  if (reference === undefined) return Object.values(value).some((inner) => usesOutput(inner, use, output));
+  return reference.use === use && reference.path[0] === output;
+}
+
+const usesLoginOf = (site: SiteDocument, client: UseDocument | undefined, server: UseDocument): boolean =>
+  usesOutput(client?.params ?? null, server.use, roleOf(site, server)?.rotation?.loginOutput);
+
+/** Finds everything that has the secret, in all sites. Sites with servers come first. */
+export async function targetsOf(deps: WorkflowDeps, name: SecretName): Promise<readonly Target[]> {
+  const targets: Target[] = [];
+  for (const site of await sitesOnHosts(deps.database)) {
+    const holders = isOfDrill(site) ? [] : await holdersOf(deps, site, name);
+    if (holders.length === 0) continue;
+    const version = await latestVersion(deps, site, holders);
+    const document = await deps.planning.evaluatorOf(version.bundle).ask({ call: 'site' });
+    const holding = new Set(holders.map(({ instance }) => partsOfInstance(instance).use));
+    const servers = document.uses.filter((use) => rotatableSecrets(roleOf(document, use), use).includes(name));
+    // A role may pass the secret only to its jobs.
+    const naming = document.uses.filter(({ params }) => secretsIn(JSON.stringify(params)).includes(name));
+    const all = new Set([...holding, ...naming.map(({ use }) => use)]);
+    const clients = [...all].filter((use) => !servers.some((server) => server.use === use));
+    targets.push({ version, document, servers, clients, instances: holders.map(({ instance }) => instance) });
+  }
+  return targets.sort((a, b) => b.servers.length - a.servers.length);
+}
+
+/** Refuses a rotation that would lock out a client, or replace a value that nothing can accept twice, such as a key. */
+export function checkTargets(name: SecretName, targets: readonly Target[]): void {
+  if (targets.every(({ servers }) => servers.length === 0))
+    throw cannotRotate(
+      `No applied role can accept two values of ${name}. Replace it with controller secrets set, and apply`,
+    );
+  for (const { document, servers } of targets) {
+    for (const server of servers) {
+      const output = roleOf(document, server)?.rotation?.loginOutput;
+      if (output === undefined) continue;
+      const [fixed] = targets.flatMap((target) =>
+        target.clients.filter(
+          (client) =>
+            target.document !== document ||
+            !usesLoginOf(
+              document,
+              document.uses.find(({ use }) => use === client),
+              server,
+            ),
+        ),
+      );
+      if (fixed !== undefined)
+        throw cannotRotate(
+          `${fixed} would be locked out, because the user name changes during the rotation. It must take the name from \`cluster.${output}\` of ${server.use} in the site ${document.name}`,
+        );
+    }
+  }
+}

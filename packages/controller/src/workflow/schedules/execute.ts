@@ -1,0 +1,112 @@
+import type { Input, RunId, Schedule, ScheduledTask } from '@rolecall/protocol';
+import { backupParts } from '@rolecall/protocol/backup-parts';
+import { ControllerError } from '@rolecall/protocol/controller-error';
+import { foldNames } from '@rolecall/protocol/fold-names';
+import { NO_BUNDLE } from '@rolecall/protocol/id-parts';
+import { appliedRecipe, PLAN_DEFAULTS } from '../../api/runs/applied-recipe.ts';
+import type { Caller } from '../../contract/handler.ts';
+import { refreshListsCommand } from '../../plan/patch/refresh-lists.ts';
+import { roleWithRecipe } from '../../plan/recipe/refusals.ts';
+import { driftOf } from '../../run/drift/drift.ts';
+import { checkAndRepair } from '../../run/drift/watch.ts';
+import { schedules } from '../../store/records.ts';
+import { latestVersion, liveInstances, planAgain, refuseClosedWindow } from '../applied-version.ts';
+import type { WorkflowDeps } from '../deps.ts';
+import { applyOfPlan, applyRequest, finished, makePlan, siteIsIdle, whenNotBusy } from '../runs.ts';
+
+type Task<Is extends ScheduledTask['is']> = Extract<ScheduledTask, { readonly is: Is }>;
+
+const recipeRequest = ({ planning }: WorkflowDeps, task: Task<'backup' | 'drill' | 'runbook'>, operator: string) =>
+  appliedRecipe(
+    planning,
+    { recipe: task.is, use: task.use, given: task.given, ...(task.is === 'drill' && { on: task.on }) },
+    task.site,
+    operator,
+  );
+
+/** Catches a wrong name or expression when the schedule is set, instead of at night. */
+export async function checkTask(deps: WorkflowDeps, task: ScheduledTask, operator: string): Promise<void> {
+  if (task.is === 'apply') await latestVersion(deps, task.site, await liveInstances(deps, task.site));
+  if (task.is === 'patch') await deps.planning.services.selectHosts(task.where);
+  if (!('use' in task)) return;
+  const { bundle, intent } = await recipeRequest(deps, task, operator);
+  if (intent.is === 'recipe') roleWithRecipe(await deps.planning.evaluatorOf(bundle).ask({ call: 'site' }), intent);
+}
+
+async function patchRequest(
+  { verbs }: WorkflowDeps,
+  { where, ...options }: Task<'patch'>,
+  caller: Caller,
+): Promise<Input<'runs.start'>> {
+  const stale: string[] = [];
+  for await (const event of verbs['command.run'](refreshListsCommand(where), caller)) {
+    if (event.is === 'ended' && event.exitCode !== 0) stale.push(event.host);
+  }
+  // With old lists, the run would succeed and miss updates.
+  if (stale.length > 0)
+    throw new ControllerError(
+      'stale_lists',
+      `Nothing was patched, because the package lists could not be fetched on ${foldNames(stale)}`,
+    );
+  return { ...PLAN_DEFAULTS, intent: { ...options, maxFailed: 1, ticket: null }, bundle: NO_BUNDLE, limit: where };
+}
+
+async function requestOf(
+  deps: WorkflowDeps,
+  task: Task<'patch' | 'backup' | 'drill' | 'runbook'>,
+  caller: Caller,
+): Promise<Input<'runs.start'>> {
+  if (task.is === 'patch') return patchRequest(deps, task, caller);
+  if (task.is !== 'drill') return recipeRequest(deps, task, caller.operator);
+  const { from, parts } = backupParts((await deps.verbs['artifacts.list']({}, caller)).artifacts, task.use, task.from);
+  return recipeRequest(deps, { ...task, given: { ...parts, ...task.given, from } }, caller.operator);
+}
+
+async function planTask(
+  deps: WorkflowDeps,
+  task: Exclude<ScheduledTask, Task<'drift'>>,
+  caller: Caller,
+): ReturnType<typeof planAgain> {
+  if (task.is === 'apply') {
+    await siteIsIdle(deps, task.site, caller.signal);
+    return planAgain(
+      deps,
+      await latestVersion(deps, task.site, await liveInstances(deps, task.site)),
+      { limit: null },
+      caller,
+    );
+  }
+  const plan = await makePlan(deps, await requestOf(deps, task, caller), caller);
+  await refuseClosedWindow(deps, plan);
+  return { plan, caller };
+}
+
+async function checkDrift(deps: WorkflowDeps, caller: Caller): Promise<string> {
+  await checkAndRepair(deps, caller);
+  const sites = await driftOf(deps.database);
+  if (sites.some(({ drifted }) => drifted.length > 0)) return 'drifted';
+  return sites.some(({ unknown }) => unknown.length > 0) ? 'unknown' : 'ok';
+}
+
+/** Runs the active occurrence of a schedule, or waits for the run that an earlier controller started for it. */
+export async function executeTask(
+  deps: WorkflowDeps,
+  { name, task, active }: Schedule,
+  signal: AbortSignal,
+): Promise<Omit<NonNullable<Schedule['last']>, 'due'>> {
+  const own: Caller = { operator: `schedule:${name}`, access: 'operate', signal };
+  if (task.is === 'drift') return { outcome: await checkDrift(deps, own) };
+  const start = async (): Promise<RunId> => {
+    const { plan, caller } = await planTask(deps, task, own);
+    const stored = await schedules.update(deps.database, name, (schedule) => [
+      { ...schedule, active: schedule.active && { ...schedule.active, plan: plan.run } },
+    ]);
+    if (stored?.active === undefined) throw new ControllerError('not_found', `The schedule ${name} was removed`);
+    return (await deps.verbs['runs.start'](applyRequest(plan), caller)).run;
+  };
+  const run = (await applyOfPlan(deps, own.operator, active?.plan)) ?? (await whenNotBusy(deps, signal, start));
+  const { created, finished: end } = await finished(deps, run, signal);
+  if (created?.intent.is === 'recipe' && created.intent.recipe === 'drill' && created.intent.former !== 'none')
+    return { run, outcome: 'failed', error: `Run ${run} only cleaned up an earlier drill, and tested no backup` };
+  return { run, outcome: end?.outcome ?? 'unknown' };
+}

@@ -1,0 +1,60 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { repeat } from '../repeat.ts';
+import { checkDriftIfDue } from '../run/drift/watch.ts';
+import { announceCertificates } from '../run/notify/certificates.ts';
+import { announceFailures } from '../run/notify/failed-runs.ts';
+import { listHosts } from '../store/hosts.ts';
+import type { WorkflowDeps } from './deps.ts';
+import type { Follower } from './git/follower.ts';
+import { advanceRotation } from './rotation/rotator.ts';
+import { tickSchedules } from './schedules/scheduler.ts';
+import { Tasks } from './tasks.ts';
+
+const TICK_MS = 1_000;
+const RECONNECT_MS = 60_000;
+
+export interface WorkflowOptions {
+  readonly follower: Follower;
+  readonly driftEveryMs: number | undefined;
+  /** Whether notifications have any destination. */
+  readonly notifies: boolean;
+  readonly now: () => number;
+}
+
+/** Right after a start, every host is offline, and work that is due would fail for no good reason. */
+async function awaitReconnects({ database, hub }: WorkflowDeps, signal: AbortSignal): Promise<void> {
+  const hosts = listHosts(database).filter(({ revoked }) => !revoked);
+  const deadline = performance.now() + RECONNECT_MS;
+  while (performance.now() < deadline && !hosts.every(({ name }) => hub.isLinked(name)))
+    await sleep(TICK_MS, undefined, { signal });
+}
+
+/** Starts the background work, from the positions in the store. Returns a function that stops it. */
+export function startWorkflows(
+  deps: WorkflowDeps,
+  { follower, driftEveryMs, notifies, now }: WorkflowOptions,
+): () => Promise<void> {
+  const { database, outbox, log } = deps;
+  const onError = (err: unknown) => log.error({ err }, 'Background work failed, and will be retried');
+  const tasks = new Tasks(onError);
+  let hasWaited = false;
+  const tick = async (signal: AbortSignal): Promise<void> => {
+    if (!hasWaited) await awaitReconnects(deps, signal);
+    hasWaited = true;
+    const hosts = async () => deps.verbs['hosts.list']({}, { operator: 'schedule', access: 'view', signal });
+    if (notifies) tasks.start('certificates', signal, () => announceCertificates(database, hosts, outbox));
+    if (driftEveryMs !== undefined)
+      tasks.start('drift', signal, () => checkDriftIfDue(deps, driftEveryMs, now(), signal));
+    tasks.start('rotation', signal, () => advanceRotation(deps, signal));
+    await follower.tick(tasks, signal);
+    await tickSchedules(deps, tasks, now(), signal);
+  };
+  const stops = [
+    repeat(TICK_MS, tick, onError),
+    ...(notifies ? [repeat(5 * TICK_MS, () => announceFailures(database, outbox), onError)] : []),
+  ];
+  return async () => {
+    await Promise.all(stops.map((stop) => stop()));
+    await tasks.settled();
+  };
+}

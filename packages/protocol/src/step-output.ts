@@ -1,0 +1,13 @@
+const MARKER = /\u{E000}output:([a-z0-9-]+)\u{E001}/gu;
+
+/** Returns the placeholder for the output of a runbook's step. */
+export const outputMarker = (step: string): string => `\u{E000}output:${step}\u{E001}`;
+
+/** Returns the steps whose output a text refers to. */
+export const outputsIn = (text: string): readonly string[] => [...text.matchAll(MARKER)].map(([, step = '']) => step);
+
+export const fillStepOutputs = (text: string, outputOf: (step: string) => string): string =>
+  text.replace(MARKER, (_, step: string) => outputOf(step));
+
+/** Whether untrusted text could be mistaken for a placeholder, such as that of a secret, or contains NUL. */
+export const hasReservedCharacters = (text: string): boolean => /\p{Co}/u.test(text) || text.includes('\0');

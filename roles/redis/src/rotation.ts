@@ -1,0 +1,36 @@
+import { command, type Declared, programText, refuse, rotationOf, Secret } from '@rolecall/roles';
+import { renamer } from './engines.ts';
+import type { Account, Params } from './params.ts';
+import { SENTINEL_USERS, USERS } from './paths.ts';
+
+const LOAD_PASSWORDS = programText(new URL('./load-passwords.sh', import.meta.url));
+
+export const ROTATION = { secrets: ['password', 'users.*.password'] };
+
+export const isRotating = (params: Params): boolean =>
+  [params, ...params.users].some(({ password }) => rotationOf(params, password) !== undefined);
+
+/** Adds the second value of each password that is being rotated. */
+export function withRotatedPasswords(params: Params): Params {
+  const accepting = <T extends Pick<Account, 'password' | 'alsoAccept'>>(account: T): T => {
+    const alsoAccept = rotationOf(params, account.password)?.alsoAccept;
+    if (alsoAccept === undefined) return account;
+    if (account.alsoAccept instanceof Secret)
+      refuse(`${account.password.name} cannot be rotated while \`alsoAccept\` is set`, 'bad_params');
+    return { ...account, alsoAccept };
+  };
+  return { ...accepting(params), users: params.users.map(accepting) };
+}
+
+/** During a rotation, the running servers get their passwords from this command, because a restart would fail requests. */
+export function loadPasswords(params: Params): readonly Declared[] {
+  if (!isRotating(params)) return [];
+  const rename = renamer(params.engine);
+  return [
+    command('load the rotated passwords', {
+      argv: ['sh', '-c', rename(LOAD_PASSWORDS), 'load-passwords'],
+      runOn: [`file:${rename(USERS)}`, `file:${rename(SENTINEL_USERS)}`],
+      onInterrupted: 'rerun',
+    }),
+  ];
+}
