@@ -20,8 +20,8 @@ export { LabError } from './machine/error.ts';
 /** Selects the base image for hosts. */
 export interface HostOptions {
   /**
-   * Debian 12 (`bookworm`) or 13 (`trixie`), or the layout of Ubuntu 22.04 (`jammy`) or 24.04 (`noble`). Defaults to
-   * LAB_SUITE or `bookworm`.
+   * Debian 12 (`bookworm`) or 13 (`trixie`), or the layout of Ubuntu 22.04 (`jammy`), 24.04 (`noble`) or Rocky Linux 9
+   * (`el9`). Defaults to LAB_SUITE or `bookworm`.
    */
   readonly suite?: Suite;
   /** Packages to put in each host's apt cache with their dependencies, so that they install without a network. */

@@ -43,7 +43,7 @@ export async function requireLab({ install = false }: { readonly install?: boole
 /** Checks that this machine can run virtual machines with this suite. Throws LabError if it cannot. */
 export function requireVm(suite: Suite): void {
   if (process.arch !== 'x64') throw new LabError('bad-usage', 'Virtual machines need an x86-64 machine.');
-  if (isUbuntu(suite)) throw new LabError('bad-usage', `Virtual machines run bookworm or trixie, not ${suite}.`);
+  if (isUbuntu(suite)) throw new LabError('bad-usage', `Virtual machines run bookworm, trixie or el9, not ${suite}.`);
   const missing = missingPackages(FOR_VMS);
   if (missing.length > 0)
     throw new LabError('needs-packages', `Virtual machines need packages: run apt-get install ${missing.join(' ')}`);

@@ -8,6 +8,7 @@ import { removeFolder } from '../machine/mounts.ts';
 import { basesFolder } from '../state/folder.ts';
 import { labNumbers } from '../state/record.ts';
 import { draftLayer } from './draft.ts';
+import { applyRhelLayout, rhelLayoutScript, withRhelExtras, withRhelTools } from './rhel.ts';
 import { isUbuntu, type Suite } from './suite.ts';
 import { buildTree } from './tree.ts';
 import { buildUbuntu } from './ubuntu.ts';
@@ -38,10 +39,12 @@ const DOWNLOAD_TIMEOUT_MS = 900_000;
 export async function withLayers<T>(request: BaseRequest, use: (layers: readonly string[]) => T): Promise<T> {
   return withLock(join(basesFolder(), 'bases.lock'), LOCK_TIMEOUT_MS, async () => {
     const system = await buildBelow(request.suite);
-    const below = request.vm ? [await buildVmLayer(system), ...system] : system;
+    const bootable = request.vm ? [await buildVmLayer(system), ...system] : system;
+    const below =
+      request.suite === 'el9' ? await withRhelExtras(bootable, request.vm === true, request.cachedPackages) : bootable;
     const key = layerKey(request);
     const fresh = builtLayers().find((layer) => basename(layer).startsWith(key) && isFresh(layer));
-    const result = use([fresh ?? (await buildLayer(below, key, request.cachedPackages)), ...below]);
+    const result = use([fresh ?? (await buildLayer(below, key, request)), ...below]);
     if (!fresh) await removeStale();
     return result;
   });
@@ -49,6 +52,7 @@ export async function withLayers<T>(request: BaseRequest, use: (layers: readonly
 
 /** Builds the lower layers: a Debian tree, or for Ubuntu, the Debian 12 tree with the Ubuntu layer on top. */
 async function buildBelow(suite: Suite): Promise<readonly string[]> {
+  if (suite === 'el9') return withRhelTools(await buildTree('bookworm'));
   if (!isUbuntu(suite)) return [await buildTree(suite)];
   const tree = await buildTree('bookworm');
   return [await buildUbuntu(tree, suite), tree];
@@ -58,7 +62,8 @@ async function buildBelow(suite: Suite): Promise<readonly string[]> {
 export function layerKey(request: BaseRequest): string {
   const packages = [...new Set(request.cachedPackages)].sort().join('\n');
   const base = request.vm ? `vm-${request.suite}` : request.suite;
-  return `packages-${base}-${createHash('sha256').update(packages).digest('hex').slice(0, 12)}-`;
+  const layout = request.suite === 'el9' ? rhelLayoutScript() : '';
+  return `packages-${base}-${createHash('sha256').update(packages).update(layout).digest('hex').slice(0, 12)}-`;
 }
 
 /** Lists all built layers, newest first. */
@@ -78,14 +83,14 @@ function isFresh(layer: string): boolean {
   return Date.now() - builtAt(layer) < FRESH_MS;
 }
 
-const buildLayer = (below: readonly string[], key: string, packages: readonly string[]): Promise<string> =>
+const buildLayer = (below: readonly string[], key: string, { suite, cachedPackages }: BaseRequest): Promise<string> =>
   draftLayer(
     {
       layers: below,
       draft: join(basesFolder(), `${key}building`),
       layer: () => join(basesFolder(), `${key}${Date.now()}`),
     },
-    (root) => download(root, packages),
+    (root) => (suite === 'el9' ? applyRhelLayout(root) : download(root, cachedPackages)),
   );
 
 /** Downloads the packages one at a time, so that conflicting packages can be cached together. */

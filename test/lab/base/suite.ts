@@ -1,13 +1,14 @@
 import { LabError } from '../machine/error.ts';
 
 /**
- * The supported host systems: Debian 12 and 13, and Debian 12 with the layout of Ubuntu 22.04 or 24.04 (see ubuntu.ts).
+ * The supported host systems: Debian 12 and 13, and Debian 12 with the layout of Ubuntu 22.04 or 24.04 (see ubuntu.ts)
+ * or of Rocky Linux 9 (see rhel.ts).
  */
-export const SUITES = ['bookworm', 'trixie', 'jammy', 'noble'] as const;
+export const SUITES = ['bookworm', 'trixie', 'jammy', 'noble', 'el9'] as const;
 
 export type Suite = (typeof SUITES)[number];
 export type UbuntuSuite = 'jammy' | 'noble';
-export type DebianSuite = Exclude<Suite, UbuntuSuite>;
+export type DebianSuite = Exclude<Suite, UbuntuSuite | 'el9'>;
 
 export const isUbuntu = (suite: Suite): suite is UbuntuSuite => suite === 'jammy' || suite === 'noble';
 

@@ -40,6 +40,11 @@ const INSTALL_TIMEOUT_MS = 1_500_000;
 /** Runs in a private mount namespace. /proc is read-only and /sys is empty, so no package can change this kernel. */
 const CHROOT_WITH_PROC = 'mount -t proc -o ro proc "$1/proc" && exec chroot "$@"';
 
+export const runInChroot = (root: string, argv: readonly string[]): Promise<string> =>
+  runOrThrow(['unshare', '--mount', 'sh', '-c', CHROOT_WITH_PROC, 'sh', root, ...argv], {
+    timeoutMs: INSTALL_TIMEOUT_MS,
+  });
+
 /**
  * Builds the layer that makes a base bootable as a virtual machine, if necessary, and returns its directory. The caller
  * must hold the bases lock.
@@ -59,10 +64,7 @@ export async function buildVmLayer(below: readonly string[]): Promise<string> {
 }
 
 async function install(root: string): Promise<void> {
-  const inRoot = (...argv: readonly string[]): Promise<string> =>
-    runOrThrow(['unshare', '--mount', 'sh', '-c', CHROOT_WITH_PROC, 'sh', root, ...argv], {
-      timeoutMs: INSTALL_TIMEOUT_MS,
-    });
+  const inRoot = (...argv: readonly string[]): Promise<string> => runInChroot(root, argv);
   writeFileSync(join(root, NO_SERVICES), '#!/bin/sh\nexit 101\n', { mode: 0o755 });
   await inRoot('apt-get', 'update', '--error-on=any');
   // Install the oldest available kernel, so that tests have a real kernel upgrade to apply.

@@ -1,5 +1,6 @@
 import { appendFileSync, existsSync, mkdirSync, renameSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { hasSelinux, labelDisk } from '../base/rhel.ts';
 import { mountDisk } from '../host/disk.ts';
 import { filesOf, type HostPlace } from '../host/place.ts';
 import { runOrThrow } from '../machine/command.ts';
@@ -32,13 +33,14 @@ export async function createVmDisks(host: HostPlace): Promise<void> {
     truncateSync(vmFile(host, `${serial}.raw`), BLANK_DISK_BYTES);
   }
   await mountDisk(host);
-  const sources = await packageSourcesOf(root);
+  const sources = existsSync(join(root, 'etc/apt')) ? await packageSourcesOf(root) : [];
   writeFileSync(sourcesFile(host), JSON.stringify(sources));
   pinAddresses(root, sources);
   const draft = vmFile(host, 'root.draft');
   const mkfs = ['mke2fs', '-q', '-F', '-t', 'ext4', '-L', 'root', '-d', root, draft, ROOT_DISK_SIZE];
   await runOrThrow(mkfs, { timeoutMs: COPY_TIMEOUT_MS });
   await unmountBelow(root);
+  if (hasSelinux(host.layers)) await labelDisk(draft, root);
   renameSync(draft, vmFile(host, 'root.raw'));
 }
 

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { hasSelinux } from '../base/rhel.ts';
 import { filesOf, type HostPlace } from '../host/place.ts';
 import { portOf } from '../network/names.ts';
 import { accelerator } from './accelerator.ts';
@@ -24,14 +25,15 @@ export async function prepareVm(host: HostPlace): Promise<readonly string[]> {
   return ['sh', join(import.meta.dirname, 'run.sh'), filesOf(host).storage, ...qemuArguments(host)];
 }
 
-function qemuArguments({ lab, octet }: HostPlace): readonly string[] {
+function qemuArguments({ lab, octet, layers }: HostPlace): readonly string[] {
   const isEmulated = accelerator() === 'tcg';
   // Newer processor models have vector instructions that are slow to emulate.
   const processor = isEmulated ? ['-accel', 'tcg', '-cpu', 'Nehalem'] : ['-accel', 'kvm', '-cpu', 'host'];
+  const security = hasSelinux(layers) ? ['security=selinux'] : [];
   const mac = ['52:54:00:00', ...[lab, octet].map((byte) => byte.toString(16).padStart(2, '0'))].join(':');
   return [
     ...['-machine', 'q35', ...processor, '-m', `${MEMORY_MIB}`, '-nodefaults', '-display', 'none'],
-    ...['-append', [...KERNEL_ARGUMENTS, ...(isEmulated ? EMULATION_ARGUMENTS : [])].join(' ')],
+    ...['-append', [...KERNEL_ARGUMENTS, ...security, ...(isEmulated ? EMULATION_ARGUMENTS : [])].join(' ')],
     ...['root', ...BLANK_DISKS].flatMap((serial) => [
       ...['-drive', `file=${serial}.raw,format=raw,if=none,id=${serial}`],
       ...['-device', `virtio-blk-pci,drive=${serial},serial=${serial}`],

@@ -1,0 +1,51 @@
+#!/bin/bash
+# Runs in a chroot of a Debian tree, and gives it the layout of a minimal Rocky Linux 9 server.
+set -eu
+
+cat >/usr/lib/os-release <<'END'
+NAME="Rocky Linux"
+VERSION="9.5 (Blue Onyx)"
+ID="rocky"
+ID_LIKE="rhel centos fedora"
+VERSION_ID="9.5"
+PLATFORM_ID="platform:el9"
+PRETTY_NAME="Rocky Linux 9.5 (Blue Onyx)"
+END
+echo 'Rocky Linux release 9.5 (Blue Onyx)' >/etc/redhat-release
+echo 'LANG=C.UTF-8' >/etc/locale.conf
+mkdir -p /etc/rpm /etc/yum.repos.d /etc/pki/rpm-gpg /etc/sysconfig /var/lib/rpm
+# Debian's rpm keeps its database in the user's home directory.
+printf '%s\n' '%_dbpath /var/lib/rpm' '%_binary_filedigest_algorithm 8' >/etc/rpm/macros
+printf '[main]\ngpgcheck=1\ninstallonly_limit=3\nclean_requirements_on_remove=True\nbest=True\nskip_if_unavailable=False\n' >/etc/dnf/dnf.conf
+find /usr/lib/python3/dist-packages/dnf-plugins -name '*.py' ! -name versionlock.py ! -name needs_restarting.py -delete
+ln -sf /usr/bin/python3 /usr/libexec/platform-python
+ln -sf bash /usr/bin/sh
+groupmod --new-name wheel sudo
+groupmod --new-name nobody nogroup
+sed -i 's/^%sudo/%wheel/' /etc/sudoers
+
+# Installing a package does not enable its service on RHEL. This also keeps chrony and BIND from calling anyone.
+rm -f /etc/init.d/* /etc/rc?.d/* /etc/systemd/system/{sshd,chronyd,redis,dbus-org.fedoraproject.FirewallD1}.service
+find /etc/systemd/system/{multi-user,timers}.target.wants -type l \
+  ! -name 'systemd-*' ! -name remote-fs.target ! -name auditd.service -delete
+sed '/^Alias=/d' /usr/lib/systemd/system/ssh.service >/usr/lib/systemd/system/sshd.service
+rm /usr/lib/systemd/system/ssh.{service,socket}
+systemctl enable --quiet sshd.service
+if [ -f /etc/selinux/config ]; then sed -i 's/^SELINUX=.*/SELINUX=enforcing/' /etc/selinux/config; fi
+
+# Empty packages tell rpm about the programs that the tree already has.
+work=$(mktemp -d)
+{
+  printf 'Name: rocky-release\nVersion: 9.5\nRelease: 1.el9\nSummary: -\nLicense: MIT\nBuildArch: noarch\n'
+  printf 'Provides: system-release system-release(releasever) = 9 /bin/sh\n%%description\n%%files\n'
+  for name in curl dnf firewalld iproute nftables openssh-server openssl policycoreutils-python-utils \
+    python3 python3-dnf-plugin-versionlock rpm sudo systemd tar tzdata; do
+    printf '%%package -n %s\nSummary: -\n%%description -n %s\n%%files -n %s\n' "$name" "$name" "$name"
+  done
+} >"$work/base.spec"
+rpmbuild --quiet -bb --define "_topdir $work" "$work/base.spec"
+rpm --install "$work"/RPMS/noarch/*.rpm
+rm -rf "$work"
+
+rm -rf /usr/bin/{apt,apt-*,dpkg,dpkg-*,perl} /usr/sbin/{dpkg-*,locale-gen,update-locale} /etc/{apt,dpkg} \
+  /var/{lib,cache}/apt /var/lib/dpkg/{status*,info} /etc/{debian_version,locale.gen,timezone,default/locale}
