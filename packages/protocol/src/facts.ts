@@ -15,7 +15,16 @@ export const Facts = z.strictObject({
   agent: z.strictObject({ version: text, runtime: text }),
   hostname: text,
   os: orUnknown(
-    z.strictObject({ id: text, name: text, version: text, codename: text, architecture: text, machineId: text }),
+    z.strictObject({
+      id: text,
+      name: text,
+      version: text,
+      codename: text,
+      architecture: text,
+      machineId: text,
+      /** Only the RHEL family reports it, so controllers that predate that family never receive it. */
+      selinux: z.strictObject({ mode: text, configuredMode: text, policy: text }).exactOptional(),
+    }),
   ),
   kernel: orUnknown(z.strictObject({ release: text, version: text, commandLine: z.string().max(8192) })),
   virtualisation: orUnknown(z.strictObject({ kind: text, container: z.boolean() })),

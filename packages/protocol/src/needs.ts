@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { OS_FAMILIES } from './os-family.ts';
 
 const name = z.string().min(1).max(63);
 const text = z.string().min(1).max(255);
@@ -27,6 +28,8 @@ export const Listens = z.strictObject({
   transport: Transport,
   /** The systemd unit that owns the port once the role is up. */
   unit: z.string().max(255).optional(),
+  /** The unit's name on the RHEL family, if it differs. */
+  unitOnRhel: z.string().max(255).optional(),
   /** Units whose name ends with one of these may hold the port, because the role takes them over. */
   takesOver: z.array(z.string().min(1).max(255)).max(16).optional(),
   /** Roles whose hosts must be able to reach the port. `members` means this role's own hosts. */
@@ -53,6 +56,8 @@ export const Needs = z.strictObject({
       solid: z.boolean().optional(),
     })
     .optional(),
+  /** Supported families of distributions. If omitted, any host is accepted. */
+  families: z.partialRecord(z.enum(OS_FAMILIES), z.enum(['tested', 'untested'])).optional(),
   /** Supported releases, such as `ubuntu 24.04` or `debian 12`. */
   os: z.array(name).max(32).optional(),
   /** Minimum versions of Debian packages, in dpkg's format. */

@@ -30,9 +30,14 @@ export const NOT_CONFIGURED = 'Not configured';
 /** The kinds whose changes carry a transaction. */
 export const isPackageKind = (kind: string): boolean => kind === 'package' || kind === 'packageUpdates';
 
+/** Well-known RPMs that add a repository. */
+const REPOSITORY_PACKAGE = /^((oracle-)?epel|elrepo|remi|centos|rocky|almalinux)-release/;
+
 /** Returns true if changing this resource may change which packages and versions the host is offered. */
 export const changesPackageSources = ({ kind, key }: { readonly kind: string; readonly key: string }): boolean =>
-  kind === 'aptRepository' || key.startsWith('/etc/apt/');
+  ['aptRepository', 'dnfRepository', 'dnfModule'].includes(kind) ||
+  /^\/etc\/(apt|dnf|yum\.repos\.d)\//.test(key) ||
+  (kind === 'package' && REPOSITORY_PACKAGE.test(key));
 
 /** Identifies a step when an apply is compared with its plan. */
 export const stepId = ({ action, name, to }: PackageStep): string => `${action} ${name}${to === null ? '' : ` ${to}`}`;

@@ -28,6 +28,7 @@ export const PreflightCode = z.enum([
   'name_twice',
   'machine_twice',
   'os_not_listed',
+  'os_untested',
   'os_differs',
   'package_old',
   'swap_on',

@@ -11,6 +11,8 @@ import { containerProvider } from './container/provider.ts';
 import type { AnyProvider } from './contract/provider.ts';
 import { cronProvider } from './cron/provider.ts';
 import { directoryProvider } from './directory/provider.ts';
+import { dnfModuleProvider } from './dnfModule/provider.ts';
+import { dnfRepositoryProvider } from './dnfRepository/provider.ts';
 import { dnsRecordProvider } from './dnsRecord/provider.ts';
 import { fileProvider } from './file/provider.ts';
 import { filesystemProvider } from './filesystem/provider.ts';
@@ -39,6 +41,9 @@ import { postgresGrantProvider } from './postgresGrant/provider.ts';
 import { postgresUserProvider } from './postgresUser/provider.ts';
 import { pythonEnvProvider } from './pythonEnv/provider.ts';
 import { rebootProvider } from './reboot/provider.ts';
+import { selinuxBooleanProvider } from './selinuxBoolean/provider.ts';
+import { selinuxFileContextProvider } from './selinuxFileContext/provider.ts';
+import { selinuxPortProvider } from './selinuxPort/provider.ts';
 import { serviceProvider } from './service/provider.ts';
 import { sudoersProvider } from './sudoers/provider.ts';
 import { swapProvider } from './swap/provider.ts';
@@ -69,6 +74,11 @@ export const providers: Readonly<Record<KnownKind, AnyProvider>> = {
   wait: waitProvider,
   assert: assertProvider,
   aptRepository: aptRepositoryProvider,
+  dnfModule: dnfModuleProvider,
+  dnfRepository: dnfRepositoryProvider,
+  selinuxBoolean: selinuxBooleanProvider,
+  selinuxFileContext: selinuxFileContextProvider,
+  selinuxPort: selinuxPortProvider,
   artifact: artifactProvider,
 
   alternatives: alternativesProvider,

@@ -30,6 +30,14 @@ export type { Declared } from './declared.ts';
 export { argsIn, flagIn, withArgs, withFlag } from './default-args.ts';
 export type { ClusterInput, Definition } from './definition.ts';
 export { founder, known, type Moving, moving, type Noted, noted, withoutData } from './deprecated.ts';
+export {
+  byFamily,
+  type Distribution,
+  distributionOf,
+  prerequisites,
+  scriptsContext,
+  withSelinux,
+} from './distribution.ts';
 export { type EnrolledOptions, enrolled } from './enrolled.ts';
 export { environmentFile } from './environment-file.ts';
 export { RoleError, refuse } from './error.ts';
@@ -51,6 +59,8 @@ export {
   container,
   cron,
   directory,
+  dnfModule,
+  dnfRepository,
   dnsRecord,
   file,
   filesystem,
@@ -80,6 +90,9 @@ export {
   postgresUser,
   pythonEnv,
   reboot,
+  selinuxBoolean,
+  selinuxFileContext,
+  selinuxPort,
   service,
   sudoers,
   swap,
@@ -99,6 +112,7 @@ export { programText } from './program-text.ts';
 export type { Cannot, Exchange, Leaving, Members, Recipe, RecipeContext, Recipes } from './recipe.ts';
 export { releaseParam } from './release.ts';
 export { requireFact } from './require-fact.ts';
+export { rhelScript } from './rhel-script.ts';
 export { type Declaration, declareRole, defineRole, type Role, type Used, type UseOptions } from './role.ts';
 export type { FreezeInput, RolloutInput, WindowInput } from './rollout.ts';
 export { Secret, secretParam } from './secret.ts';

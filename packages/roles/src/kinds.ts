@@ -130,6 +130,16 @@ export function kindFunction<K extends AnyKind, Key extends string>(kind: K, nam
   return make;
 }
 
+/** The stream of a dnf module. */
+export const dnfModule = kindFunction(kinds.dnfModule, 'name');
+/** A dnf repository and its signing key. */
+export const dnfRepository = kindFunction(kinds.dnfRepository, 'name');
+/** A switch in the SELinux policy. */
+export const selinuxBoolean = kindFunction(kinds.selinuxBoolean, 'name');
+/** The SELinux type of a file or directory tree. */
+export const selinuxFileContext = kindFunction(kinds.selinuxFileContext, 'path');
+/** The SELinux type of a port. */
+export const selinuxPort = kindFunction(kinds.selinuxPort, 'port');
 /** An apt repository and its signing key. */
 export const aptRepository = kindFunction(kinds.aptRepository, 'name');
 /** A release archive, unpacked into a directory for its version. */
@@ -158,7 +168,7 @@ export const absent = kindFunction(kinds.absent, 'path');
  */
 export const link = kindFunction(kinds.link, 'path');
 /**
- * A Debian package.
+ * A package, installed with apt or dnf.
  *
  * @example
  *   pkg('redis-server', { start: false })

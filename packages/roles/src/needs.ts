@@ -23,6 +23,8 @@ export interface PortInput {
    * The systemd unit that owns the port once the role is up. Defaults to any unit whose name contains the role's name.
    */
   readonly unit?: string;
+  /** The unit's name on the RHEL family, if it differs. */
+  readonly unitOnRhel?: string;
   /** Units whose name ends with one of these may hold the port, because the role takes them over. */
   readonly takesOver?: string[];
   /**
@@ -60,6 +62,12 @@ export interface NeedsInput {
   /** Requires memory of at least `times` the size given by a parameter, e.g. `{ param: 'heap', times: 2 }`. */
   readonly memoryFor?: { readonly param: string; readonly times: number };
   readonly disk?: DiskInput;
+  /**
+   * The supported families of distributions. Preflight refuses the others, and warns about an `'untested'` one. If
+   * omitted, any host is accepted.
+   * @example { debian: 'tested', rhel: 'untested' }
+   */
+  readonly families?: { readonly debian?: 'tested' | 'untested'; readonly rhel?: 'tested' | 'untested' };
   /** Supported OS releases, such as `'ubuntu 24.04'`. */
   readonly os?: readonly string[];
   /** Minimum versions of Debian packages in dpkg notation, e.g. `{ 'redis-server': '5:7' }`. */

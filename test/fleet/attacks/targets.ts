@@ -193,6 +193,11 @@ export const TARGETS: Readonly<Record<KnownKind, Attacked>> = {
 
   package: { spared: 'dpkg writes, below folders of root' },
   packageUpdates: { spared: 'dpkg writes, below folders of root' },
+  dnfModule: { spared: 'it writes nothing on Debian' },
+  dnfRepository: { spared: 'it writes nothing on Debian' },
+  selinuxBoolean: { spared: 'the SELinux tools write, in the policy store' },
+  selinuxFileContext: { spared: 'the SELinux tools write, in the policy store' },
+  selinuxPort: { spared: 'the SELinux tools write, in the policy store' },
   service: { spared: 'systemd writes, below /etc/systemd' },
   group: { spared: 'groupadd writes, in /etc' },
   alternatives: { spared: 'update-alternatives writes, in /etc/alternatives and beside the programs' },

@@ -15,6 +15,7 @@ import { explainFileError } from '../host/files/failure.ts';
 import { type OpenDirectory, withExistingParentDirectory } from '../host/files/path.ts';
 import { refuseForeign } from '../host/files/trust.ts';
 import { query } from '../host/query.ts';
+import { hasSelinux } from '../host/selinux/labels.ts';
 import { download } from './download.ts';
 import { openArchive } from './open-archive.ts';
 import { sourceOf } from './source.ts';
@@ -112,6 +113,8 @@ async function unpack(
     await chmod(root, 0o755);
     await runOrThrow(['sync', '-f', `${folder.path}/${fresh}`]);
     await swapIn(folder, fresh, name);
+    // The policy's labels depend on the final path.
+    if (hasSelinux()) await runOrThrow(['restorecon', '-R', `${folder.path}/${name}`]);
   } catch (thrown) {
     await removeTree(`${folder.path}/${fresh}`);
     throw thrown;

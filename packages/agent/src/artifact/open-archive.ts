@@ -4,6 +4,7 @@ import { Readable } from 'node:stream';
 import { createGunzip, createZstdDecompress } from 'node:zlib';
 import type { Unpacking } from '@rolecall/resources';
 import { PLAIN_ENVIRONMENT } from '../host/commands/environment.ts';
+import { isRhel, systemPython } from '../host/family.ts';
 import { archiveError } from './archive-error.ts';
 import { decompressChunks, fileChunks } from './chunks.ts';
 import type { ArchiveEntry, Entries } from './entry.ts';
@@ -32,9 +33,10 @@ export async function openArchive(file: FileHandle, archive: Archive): Promise<E
     case 'tar.zst':
       return readTar(bounded(decompressChunks(whole(), createZstdDecompress()), archive));
     case 'tar.xz':
-      return readTar(bounded(decompressWithDpkg(asDeb(whole(), size)), archive));
+      return readTar(bounded(decompressXz(whole(), size), archive));
     case 'deb':
-      return readTar(bounded(decompressWithDpkg(whole()), archive));
+      if (isRhel()) throw archiveError('the format deb needs dpkg, which the RHEL family does not have');
+      return readTar(bounded(pipeThrough(DPKG_DEB, whole()), archive));
   }
 }
 
@@ -55,12 +57,17 @@ async function* bounded(chunks: Chunks, { maxBytes, maxEntries }: Archive): Chun
   }
 }
 
-/**
- * Decompresses xz with dpkg, which every Debian system has, unlike `xz`. dpkg only decompresses: we validate the names
- * ourselves.
- */
-async function* decompressWithDpkg(chunks: Chunks): AsyncGenerator<Uint8Array> {
-  const child = spawn('dpkg-deb', ['--fsys-tarfile', '-'], { stdio: ['pipe', 'pipe', 'pipe'], env: PLAIN_ENVIRONMENT });
+const DPKG_DEB = ['dpkg-deb', '--fsys-tarfile', '-'];
+const PYTHON_UNXZ = 'import lzma, shutil, sys; shutil.copyfileobj(lzma.open(sys.stdin.buffer), sys.stdout.buffer)';
+
+/** Uses dpkg or Python, because `xz` may be missing. They only decompress: we validate the names ourselves. */
+const decompressXz = (chunks: Chunks, size: number): Chunks =>
+  isRhel()
+    ? pipeThrough([systemPython(), '-I', '-c', PYTHON_UNXZ], chunks)
+    : pipeThrough(DPKG_DEB, asDeb(chunks, size));
+
+async function* pipeThrough([program = '', ...args]: readonly string[], chunks: Chunks): AsyncGenerator<Uint8Array> {
+  const child = spawn(program, args, { stdio: ['pipe', 'pipe', 'pipe'], env: PLAIN_ENVIRONMENT });
   const ended = new Promise<number | null>((resolve) => {
     child.once('error', () => resolve(127));
     child.once('close', resolve);
@@ -69,7 +76,7 @@ async function* decompressWithDpkg(chunks: Chunks): AsyncGenerator<Uint8Array> {
   child.stderr.on('data', (text: Buffer) => {
     stderr = (stderr + text.toString()).slice(-1000);
   });
-  // dpkg may exit before it has read all of its input.
+  // The program may exit before it has read all of its input.
   child.stdin.on('error', () => {});
   Readable.from(chunks, { objectMode: false })
     .on('error', () => child.kill('SIGKILL'))
@@ -77,7 +84,7 @@ async function* decompressWithDpkg(chunks: Chunks): AsyncGenerator<Uint8Array> {
   try {
     for await (const chunk of child.stdout) yield chunk as Buffer;
     const exitCode = await ended;
-    if (exitCode !== 0) throw archiveError(`dpkg-deb cannot read it: ${stderr.trim()}`);
+    if (exitCode !== 0) throw archiveError(`${program} cannot read it: ${stderr.trim()}`);
   } finally {
     child.kill('SIGKILL');
   }

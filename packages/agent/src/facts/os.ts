@@ -1,5 +1,6 @@
 import { arch } from 'node:process';
 import type { Facts } from '@rolecall/protocol';
+import { isRhel } from '../host/family.ts';
 import { type FactSource, readPairs, readText, readTextIfAny } from './source.ts';
 
 /** Debian names of the two supported architectures. */
@@ -17,5 +18,17 @@ export function readOs(source: FactSource): Facts['os'] {
     codename: field('VERSION_CODENAME') ?? '',
     architecture: DEBIAN_NAMES[arch] ?? arch,
     machineId: readText(source, '/etc/machine-id'),
+    ...(isRhel(source.root) && { selinux: readSelinux(source) }),
+  };
+}
+
+/** A mode is `enforcing`, `permissive` or `disabled`. The configured one applies from the next boot. */
+function readSelinux(source: FactSource) {
+  const config = readPairs(readTextIfAny(source, '/etc/selinux/config') ?? '', '=');
+  const enforce = readTextIfAny(source, '/sys/fs/selinux/enforce');
+  return {
+    mode: enforce === undefined ? 'disabled' : enforce === '1' ? 'enforcing' : 'permissive',
+    configuredMode: config.get('SELINUX') ?? 'disabled',
+    policy: config.get('SELINUXTYPE') ?? '',
   };
 }

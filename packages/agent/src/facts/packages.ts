@@ -1,6 +1,8 @@
 import { readFileSync, statSync } from 'node:fs';
 import type { Facts, PackageList } from '@rolecall/protocol';
 import { PACKAGE_NAME, PACKAGE_VERSION } from '@rolecall/protocol/limits';
+import { isRhel } from '../host/family.ts';
+import { installedRpms } from './rpm.ts';
 import { at, type FactSource } from './source.ts';
 
 const STATUS = '/var/lib/dpkg/status';
@@ -8,8 +10,9 @@ const STATUS = '/var/lib/dpkg/status';
 /** Cached by inode, mtime and size. dpkg replaces the file on every change. */
 let cached: { readonly of: string; readonly packages: PackageList } | undefined;
 
-/** Returns all packages that dpkg has installed, including held ones, with their versions. */
+/** Returns all packages that dpkg or rpm has installed, including held ones, with their versions. */
 export function allInstalled(source: Pick<FactSource, 'root'>): PackageList {
+  if (isRhel(source.root)) return Object.fromEntries(installedRpms(source).map(({ name, version }) => [name, version]));
   const path = at(source, STATUS);
   const { ino, mtimeMs, size } = statSync(path);
   const of = `${path} ${ino} ${mtimeMs} ${size}`;

@@ -1,5 +1,9 @@
 import type { Details } from '@rolecall/protocol';
+import { compareRpmVersions } from '@rolecall/protocol/rpm-version';
+import { awaitingReboot, bootTimeOf } from '@rolecall/resources/rpm-database';
+import { isRhel } from '../host/family.ts';
 import { allInstalled } from './packages.ts';
+import { installedRpms } from './rpm.ts';
 import { type FactSource, readText, readTextIfAny } from './source.ts';
 import { containerKind } from './virtualisation.ts';
 
@@ -15,10 +19,13 @@ const MAX_NAME = 128;
 export function readReboot(source: Pick<FactSource, 'root'>): NonNullable<Details['reboot']> {
   const isRequested = readTextIfAny(source, FLAG_FILE) !== undefined;
   const packages = (readTextIfAny(source, `${FLAG_FILE}.pkgs`) ?? '').split('\n').filter((name) => name !== '');
+  const updated = isRhel(source.root) ? updatedCorePackages(source) : [];
   const kernel = newerKernel(source) ?? null;
   return {
-    required: isRequested || kernel !== null,
-    packages: [...new Set(packages.map((name) => name.slice(0, MAX_NAME)))].sort().slice(0, MAX_PACKAGES),
+    required: isRequested || updated.length > 0 || kernel !== null,
+    packages: [...new Set([...packages, ...updated].map((name) => name.slice(0, MAX_NAME)))]
+      .sort()
+      .slice(0, MAX_PACKAGES),
     kernel,
   };
 }
@@ -30,6 +37,7 @@ export function readReboot(source: Pick<FactSource, 'root'>): NonNullable<Detail
 function newerKernel(source: Pick<FactSource, 'root'>): string | undefined {
   if (containerKind(source) !== undefined) return undefined;
   const running = readText(source, '/proc/sys/kernel/osrelease');
+  if (isRhel(source.root)) return newerRpmKernel(source, running);
   const flavour = flavourOf(running);
   return installedKernels(source)
     .filter((release) => flavourOf(release) === flavour)
@@ -37,6 +45,19 @@ function newerKernel(source: Pick<FactSource, 'root'>): string | undefined {
       (newest, release) => (isNewer(release, newest ?? running) ? release : newest),
       undefined,
     );
+}
+
+function updatedCorePackages(source: Pick<FactSource, 'root'>): readonly string[] {
+  const bootTime = bootTimeOf(readText(source, '/proc/stat'), readText(source, '/proc/1/stat'));
+  return awaitingReboot(installedRpms(source), bootTime, Date.now() / 1000);
+}
+
+/** A release looks like `5.14.0-503.el9.x86_64`. Other flavors add `+rt` or `+64k`, and Oracle's has `el9uek`. */
+function newerRpmKernel(source: Pick<FactSource, 'root'>, running: string): string | undefined {
+  const flavor = /(?:\+|\.el\d+(?=uek))(\w+)/.exec(running)?.[1];
+  const kernel = installedRpms(source).find(({ name }) => name === (flavor ? `kernel-${flavor}-core` : 'kernel-core'));
+  const release = kernel && `${kernel.version}.${kernel.architecture}`;
+  return release !== undefined && compareRpmVersions(release, running) > 0 ? release : undefined;
 }
 
 const installedKernels = (source: Pick<FactSource, 'root'>): readonly string[] =>

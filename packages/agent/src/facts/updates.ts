@@ -1,5 +1,7 @@
 import type { Details } from '@rolecall/protocol';
 import { LIST_UPGRADABLE, parseUpgradable } from '@rolecall/resources/apt-upgradable';
+import { isRhel } from '../host/family.ts';
+import { readDnfUpdates } from './dnf-updates.ts';
 import { DETAIL_BUDGETS, limitToBudget, truncateFact } from './group.ts';
 import { LISTS, listsDate, modifiedAt } from './lists-date.ts';
 import { allInstalled } from './packages.ts';
@@ -28,6 +30,7 @@ let cached:
 
 /** Lists the available updates according to apt's current lists. Doesn't fetch anything or take any lock. */
 export async function readUpdates(source: DetailSource): Promise<NonNullable<Details['updates']>> {
+  if (isRhel(source.root)) return readDnfUpdates(source);
   if (!listIfAny(source, LISTS).some((name) => name.includes('_Packages'))) return { unknown: NO_LISTS };
   const touched = Math.max(...UPDATE_STAMPS.map((path) => modifiedAt(source, path)));
   const of = `${source.root} ${touched}`;

@@ -1,21 +1,28 @@
 import { watch } from 'node:fs';
+import { isRhel } from '../host/family.ts';
+import { DNF_CACHE } from './dnf-updates.ts';
+import { RPM_DATABASES, RPM_DIRECTORY } from './rpm.ts';
 
 /** Debounce delay. apt writes many times in a row. */
 const DEBOUNCE_MS = 5_000;
 
-/** Calls back after any process installs or removes packages. Never fires on a host without dpkg. */
+/** Calls back after any process installs or removes packages. */
 export const watchPackages = (
   onChange: () => void,
-  directory = '/var/lib/dpkg',
+  directory = isRhel() ? RPM_DIRECTORY : '/var/lib/dpkg',
   debounceMs = DEBOUNCE_MS,
-): (() => void) => watchDirectory(onChange, directory, debounceMs, (file) => file === 'status');
+): (() => void) =>
+  watchDirectory(onChange, directory, debounceMs, (file) => file === 'status' || RPM_DATABASES.includes(file));
 
-/** Calls back after apt updates its package lists. Never fires on a host without apt. */
+/** Calls back after apt or dnf updates its package lists. */
 export const watchLists = (
   onChange: () => void,
-  directory = '/var/lib/apt/lists',
+  directory = isRhel() ? DNF_CACHE : '/var/lib/apt/lists',
   debounceMs = DEBOUNCE_MS,
-): (() => void) => watchDirectory(onChange, directory, debounceMs, (file) => file.includes('_'));
+): (() => void) =>
+  watchDirectory(onChange, directory, debounceMs, (file) =>
+    directory === DNF_CACHE ? /\.solvx?$/.test(file) : file.includes('_'),
+  );
 
 function watchDirectory(
   onChange: () => void,

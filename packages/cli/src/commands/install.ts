@@ -120,8 +120,8 @@ async function waitUntilStarted(context: Context): Promise<Status> {
 
 function remove({ stdout }: Context, data: string): void {
   if (isPackaged())
-    throw new ControllerError('packaged', 'the service was installed by the Debian package rolecall', {
-      hint: 'run `apt-get remove rolecall`, which keeps the data',
+    throw new ControllerError('packaged', 'the service was installed by the package rolecall', {
+      hint: 'run `apt-get remove rolecall` or `dnf remove rolecall`, which keeps the data',
     });
   const kept = existsSync(data) ? `; its data remains in ${data}` : '';
   stdout.write(

@@ -1,8 +1,14 @@
 #!/bin/sh
-# Refreshes apt's package lists, and fails if any repository could not be fetched. By default apt only warns about an
+# Refreshes the package lists, and fails if any repository could not be fetched. By default apt only warns about an
 # unreachable one. Records the time of a complete refresh for the fact `updates.lists`.
 set -u
 stamps=/var/lib/apt/periodic
+
+if [ -e /etc/redhat-release ] && [ ! -e /etc/debian_version ]; then
+  output=$(dnf --assumeyes --refresh '--setopt=*.skip_if_unavailable=False' makecache 2>&1) && exit 0
+  printf '%s\n' "$output" | tail -n 1
+  exit 1
+fi
 
 # apt's own timer may hold the lock on the lists for a moment.
 for attempt in 1 2 3 4 5 6; do

@@ -25,7 +25,11 @@ export function candidates(database: Database | undefined, expression: Expressio
   const name = packageIn(path);
   if (name !== undefined && how !== '!=') {
     const versions = [...versionsOf(database, name)];
-    return new Set(versions.filter(([, version]) => compares(version, how, value)).map(([host]) => host));
+    return new Set(
+      versions
+        .filter(([, version]) => compares(version, how, value) || compares(version, how, value, () => true))
+        .map(([host]) => host),
+    );
   }
   // The index does not support network matching or partial timestamps.
   if (!plainPaths.has(path) || value.type === 'address' || value.type === 'time') return undefined;

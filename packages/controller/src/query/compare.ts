@@ -1,4 +1,5 @@
 import { matchesGlob } from '@rolecall/protocol';
+import { compareRpmAsTyped } from '@rolecall/protocol/rpm-version';
 import type { Plain } from '../store/fact-values/values-at.ts';
 import { isIn } from './address.ts';
 import { orderAsTyped, spellingsOf } from './debian-version.ts';
@@ -6,15 +7,23 @@ import type { Comparison, Literal } from './expression.ts';
 import { numberOf } from './literal.ts';
 import { truthOf } from './units.ts';
 
-/** Compares a fact with a literal using the operator `how`. Returns undefined if they are not comparable. */
-export function compares(fact: Plain, how: Comparison, value: Literal): boolean | undefined {
+/**
+ * Compares a fact with a literal using the operator `how`. Returns undefined if they are not comparable. `usesRpm` is
+ * only called for versions that dpkg and rpm order differently.
+ */
+export function compares(
+  fact: Plain,
+  how: Comparison,
+  value: Literal,
+  usesRpm = (): boolean => false,
+): boolean | undefined {
   const text = String(fact);
   if (how === '~')
     return (value.type === 'version' ? spellingsOf(text) : [text]).some((spelling) =>
       matchesGlob(value.text, spelling),
     );
   if (value.type === 'address' && how === '=') return isIn(text, value.text);
-  const order = orderOf(fact, value, how === '=' || how === '!=');
+  const order = orderOf(fact, value, how === '=' || how === '!=', usesRpm);
   if (Number.isNaN(order)) return undefined;
   switch (how) {
     case '=':
@@ -33,10 +42,13 @@ export function compares(fact: Plain, how: Comparison, value: Literal): boolean 
 }
 
 /** Returns a negative number, zero or a positive number, or NaN if the values are not comparable. */
-function orderOf(fact: Plain, { type, text, number }: Literal, isEquality: boolean): number {
+function orderOf(fact: Plain, { type, text, number }: Literal, isEquality: boolean, usesRpm: () => boolean): number {
   if (typeof fact === 'boolean') return Number(fact) - (truthOf(text) ?? Number.NaN);
   if (typeof fact === 'number') return fact - (number ?? numberOf(text) ?? Number.NaN);
-  if (type === 'version') return orderAsTyped(fact, text);
+  if (type === 'version') {
+    const [byDpkg, byRpm] = [Math.sign(orderAsTyped(fact, text)), compareRpmAsTyped(fact, text)];
+    return byDpkg !== byRpm && usesRpm() ? byRpm : byDpkg;
+  }
   // A day includes all its times, and a month all its days.
   if (type === 'time') return text.startsWith(fact) || fact.startsWith(text) ? 0 : naturalOrder(fact, text);
   if (fact === text) return 0;

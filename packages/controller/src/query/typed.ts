@@ -97,7 +97,7 @@ function read(
     case 'boolean':
       return { number: truthOf(text) ?? unsuitable('true or false') };
     case 'version':
-      return /^v?\d[\w.+:~-]*$/.test(text)
+      return /^v?\d[\w.+:~^-]*$/.test(text)
         ? { text: text.replace(/^v/, '') }
         : unsuitable('a version, such as 9.8 or 1:9.2p1-2');
     case 'release':

@@ -2,6 +2,7 @@ import { ResourceError } from '../contract/error.ts';
 import type { Host } from '../contract/host.ts';
 import type { Observed, Provider } from '../contract/provider.ts';
 import { commandFailed, runChecked, succeeded } from '../host/checked.ts';
+import { isRhel } from '../host/family.ts';
 import { readEach } from '../host/read-each.ts';
 import type { AlternativesParams } from './resource.ts';
 
@@ -15,6 +16,7 @@ const TIMEOUT_MS = 60_000;
 
 /** Reads the current selection with `update-alternatives --query`. Returns undefined if the group doesn't exist. */
 async function readSelection(host: Host, name: string): Promise<AlternativesState | undefined> {
+  if (await isRhel(host)) return readDisplayed(host, name);
   const argv = ['update-alternatives', '--query', name];
   const completed = await host.query(argv);
   if (completed.exitCode === 2 && completed.stderr.includes('no alternatives')) return undefined;
@@ -23,6 +25,15 @@ async function readSelection(host: Host, name: string): Promise<AlternativesStat
   const field = (label: string): string | undefined => new RegExp(`^${label}: (.*)$`, 'm').exec(head)?.[1];
   const path = field('Value');
   return { path: path === undefined || path === 'none' ? null : path, chosen: field('Status') === 'manual' };
+}
+
+/** RHEL's program has no `--query`. Its first line is `NAME - status is manual.` or `NAME - status is auto.` */
+async function readDisplayed(host: Host, name: string): Promise<AlternativesState | undefined> {
+  const argv = ['update-alternatives', '--display', name];
+  const [completed, link] = [await host.query(argv), await host.stat(`/etc/alternatives/${name}`)];
+  if (completed.exitCode === 2 && link === undefined) return undefined;
+  if (!succeeded(completed)) throw commandFailed(`Could not read the alternatives for ${name}`, argv, completed);
+  return { path: link?.target ?? null, chosen: /^\S+ - .*manual/.test(completed.stdout) };
 }
 
 async function read(host: Host, { name }: AlternativesParams): Promise<Observed<AlternativesState>> {

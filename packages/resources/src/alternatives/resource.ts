@@ -4,7 +4,7 @@ import { absolutePath } from '../contract/schema.ts';
 
 export const alternatives = defineKind({
   kind: 'alternatives',
-  summary: 'Chooses the program behind a common name such as `editor`, with update-alternatives (Debian, Ubuntu).',
+  summary: 'Chooses the program behind a common name such as `editor`, with update-alternatives.',
   params: z.strictObject({
     name: z
       .string()

@@ -3,6 +3,7 @@ import { ResourceError } from '../contract/error.ts';
 import type { Entry, FileWrite, Host } from '../contract/host.ts';
 import type { Observed, Provider } from '../contract/provider.ts';
 import { expiryWarnings } from '../host/expiry.ts';
+import { isRhel } from '../host/family.ts';
 import { capturePaths, filePriors, restorePaths } from '../host/path-prior.ts';
 import { modeText } from '../host/paths.ts';
 import { readEach } from '../host/read-each.ts';
@@ -82,6 +83,8 @@ const want = (params: Wanted): Partial<AptRepositoryState> => ({
 });
 
 async function read(host: Host, params: Wanted): Promise<Observed<AptRepositoryState>> {
+  if (await isRhel(host))
+    return { is: 'unknown', reason: 'This host has no apt. Use dnfRepository on the RHEL family.' };
   const sources = await lookAtFile(host, sourcesPath(params));
   if (sources.is !== 'file') return sources;
   const key = params.key === undefined ? undefined : await lookAtFile(host, keyPath(params));

@@ -126,6 +126,11 @@ test('truncates large texts, long values and long lists to fit a message', () =>
 });
 
 const minimalParams: Readonly<Record<KnownKind, object>> = {
+  dnfModule: { name: 'nodejs', stream: '22' },
+  dnfRepository: { name: 'x', urls: ['https://a.example/rpm'], keyFile: '/etc/key.asc' },
+  selinuxBoolean: { name: 'httpd_can_network_connect' },
+  selinuxFileContext: { path: '/srv/shop', type: 'httpd_sys_content_t' },
+  selinuxPort: { port: '8081/tcp', type: 'http_port_t' },
   aptRepository: { name: 'x', uris: ['https://a.example/apt'], suites: ['./'], keyFile: '/etc/key.asc' },
   artifact: { path: '/opt/app', version: '1', sha256: 'a'.repeat(64), format: 'tar' },
 

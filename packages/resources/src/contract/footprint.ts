@@ -7,7 +7,7 @@ export interface Footprint {
   /** True if it doesn't need the parent directories of `paths` to exist. */
   readonly createsParents?: boolean;
   /** A file that it depends on, usually a program, and the package that provides it. */
-  readonly needs?: { readonly path: string; readonly packageName: string } | undefined;
+  readonly needs?: { readonly path: string; readonly packageName: string; readonly onlyOnDebian?: true } | undefined;
 }
 
 /** A file attribute that stops even root from replacing or removing an entry. See chattr(1). */

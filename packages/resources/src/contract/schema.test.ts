@@ -74,8 +74,8 @@ test.each<[string, KnownKind, object, string]>([
     { path: '/x', content: '', validate: [secret] },
     'validate: arguments must not contain a secret',
   ],
-  ['a package that is an option', 'package', { name: '-o' }, 'name: expected a Debian package name'],
-  ['a package that apt would remove', 'package', { name: 'curl-' }, 'name: expected a Debian package name'],
+  ['a package that is an option', 'package', { name: '-o' }, 'name: expected a package name'],
+  ['a package that apt would remove', 'package', { name: 'curl-' }, 'name: expected a package name'],
   ['a unit without a type', 'unit', { name: 'app', content: '' }, 'name: must be a unit name with its type'],
   [
     'a unit in another folder',

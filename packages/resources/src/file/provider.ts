@@ -5,6 +5,7 @@ import type { Entry, FileGuard, Host, Looked, PlacedFile } from '../contract/hos
 import type { Observed, Provider, Write } from '../contract/provider.ts';
 import { durabilityWarnings } from '../host/durability.ts';
 import { errorOf } from '../host/error-of.ts';
+import { isRhel } from '../host/family.ts';
 import { lookAll, sha256Of } from '../host/look-all.ts';
 import { decodeLossless, encodeLossless, isText } from '../host/lossless-text.ts';
 import { type Ownership, ownershipAfter, ownershipOf, ownershipText, statedText } from '../host/ownership.ts';
@@ -14,6 +15,7 @@ import { readEach } from '../host/read-each.ts';
 import { bytesOf, insteadOf, putFiles, textOf } from '../host/regular-file.ts';
 import { cloudInitWarnings } from '../hostsEntry/cloud-init.ts';
 import { DPKG_STATUS, shippedHash } from '../package-manager/apt/dpkg-status.ts';
+import { isAsPackaged } from '../package-manager/dnf/inventory.ts';
 import { setPartsChecked } from './parts/overlapping-parts.ts';
 import type { Parts } from './parts/owned.ts';
 import { type FileSpec, isInParts, onlyLetsGo, readParts, removeParts, setParts, wantedParts } from './parts/parts.ts';
@@ -86,8 +88,11 @@ const seedOf = (params: FileParams): Promise<string> => setParts(params.seed ?? 
 
 /** A file that is unchanged since its package installed it hasn't been seeded, unless it already equals the seed. */
 async function isSeeded(host: Host, params: FileParams, bytes: Uint8Array): Promise<boolean> {
-  const shipped = shippedHash((await textOf(host, DPKG_STATUS)) ?? '', params.path);
-  if (shipped !== createHash('md5').update(bytes).digest('hex')) return true;
+  const isShipped = (await isRhel(host))
+    ? await isAsPackaged(host, params.path, bytes)
+    : shippedHash((await textOf(host, DPKG_STATUS)) ?? '', params.path) ===
+      createHash('md5').update(bytes).digest('hex');
+  if (!isShipped) return true;
   return Buffer.compare(bytes, encodeLossless(await seedOf(params))) === 0;
 }
 

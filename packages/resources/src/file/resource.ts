@@ -26,7 +26,7 @@ const params = z
       .max(8_000_000, TOO_LARGE)
       .optional()
       .describe(
-        'The initial content, written once if the file is missing or is exactly as its Debian package shipped it. After that, only `keys`, `lines` and `blocks` are managed.',
+        'The initial content, written once if the file is missing or is exactly as its package shipped it. After that, only `keys`, `lines` and `blocks` are managed.',
       ),
     keys: table(keyName, keyValue)
       .optional()

@@ -8,6 +8,7 @@ import { readEach, reasonOf } from '../host/read-each.ts';
 import { textOf } from '../host/regular-file.ts';
 import { closedBy } from './closing.ts';
 import { allowsController, reachOf } from './controller.ts';
+import { firewalldChanges, updateFirewalld } from './firewalld.ts';
 import { hasCurrentUsers, listTable, matchesHeader, withHeader, withoutHeader } from './live-table.ts';
 import { Analysis } from './netfilter/analysis.ts';
 import { readNetfilter } from './netfilter/read.ts';
@@ -39,6 +40,8 @@ export interface FirewallState {
   readonly controller: boolean;
   readonly atBoot: boolean;
   readonly survivesNftablesRestart: boolean;
+  /** Set if firewalld is active, and its rules for this firewall are missing or outdated. */
+  readonly firewalld?: 'outdated' | null;
   /** How the host's other rules change the effect of the declared ones. Shown in plans, and never compared. */
   readonly warnings: readonly string[];
 }
@@ -53,7 +56,10 @@ async function warningsFor(host: Host, params: FirewallParams): Promise<readonly
   const isEgressOnly = params.ingress.length === 0 && params.ingressPolicy === 'accept';
   if (host.network === undefined || isEgressOnly) return [];
   try {
-    return reachabilityWarnings(params, await analyze(host, params.name));
+    const warnings = reachabilityWarnings(params, await analyze(host, params.name));
+    const others = warnings.filter((warning) => !warning.includes('allowed here, but firewalld '));
+    const willOpen = others.length < warnings.length && (await firewalldChanges(host, params)).length > 0;
+    return willOpen ? [...others, 'the allowed ports will be opened in firewalld too'] : warnings;
   } catch (error) {
     return [`could not check for published ports and other firewalls: ${reasonOf(error)}`];
   }
@@ -72,6 +78,7 @@ async function read(host: Host, params: FirewallParams): Promise<Observed<Firewa
     controller: await allowsController(host, params, reachIn(rules)),
     atBoot: await loadsAtBoot(host, name),
     survivesNftablesRestart: await survivesNftablesRestart(host, name),
+    firewalld: (await firewalldChanges(host, params)).length > 0 ? ('outdated' as const) : null,
     warnings: await warningsFor(host, params),
   };
   return { is: 'present', state };
@@ -97,6 +104,7 @@ async function write(host: Host, params: FirewallParams): Promise<void> {
   await ensureDirectory(host, RULES_DIR, 0o700);
   await writeText(host, rulesPath(name), withHeader(ruleset, listing), 0o600);
   await installUnits(host, name);
+  await updateFirewalld(host, params);
 }
 
 /**
@@ -123,6 +131,7 @@ async function loadGuarded(host: Host, { name, undoAfterMs }: FirewallParams, ru
 
 /** The files go first, so that nftables.service cannot load the table again. */
 async function remove(host: Host, { name }: FirewallParams): Promise<void> {
+  await updateFirewalld(host, { name, ingress: [] });
   const hadFiles = await removeFiles(host, [dropInPath(name), wantsPath(name), unitPath(name), rulesPath(name)]);
   if ((await listTable(host, name)) !== undefined) await deleteTable(host, name);
   if (hadFiles) await systemctl(host, name, 'daemon-reload');
@@ -174,6 +183,7 @@ async function restore(host: Host, params: FirewallParams, prior: Prior): Promis
   // Old rules can cut the host off too, because the controller or the host may have moved since.
   if (saved === undefined) await deleteTable(host, name);
   else await loadGuarded(host, params, saved);
+  await updateFirewalld(host, withIngressOf(saved ?? '', params));
   // Other drop-ins share the directory, so it is not in the snapshot. Snapshots of older agents omit the file too.
   if (paths[dropInPath(name)]) await ensureDirectory(host, DROP_IN_DIR, 0o755);
   else await removeFiles(host, [dropInPath(name)]);
@@ -193,6 +203,7 @@ export const firewallProvider: Provider<FirewallParams, FirewallState> = {
     controller: true,
     atBoot: true,
     survivesNftablesRestart: true,
+    firewalld: null,
   }),
   read: (host, resources) => readEach(resources, (params) => read(host, params)),
   async write(host, changes) {

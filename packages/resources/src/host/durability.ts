@@ -1,6 +1,7 @@
 import type { Host } from '../contract/host.ts';
 import type { Coming } from '../contract/provider.ts';
 import { succeeded } from './checked.ts';
+import { isRhel } from './family.ts';
 
 /** Files that packages install here are not configuration files, so dpkg replaces them without asking. */
 const PACKAGED = /^\/(usr\/(?!local\/)|s?bin\/|lib\/)/;
@@ -8,6 +9,10 @@ const VOLATILE = /^\/(run|var\/run|dev\/shm)\//;
 
 async function packageOf(host: Host, path: string): Promise<string | undefined> {
   if (!PACKAGED.test(path) || (await host.stat(path)) === undefined) return undefined;
+  if (await isRhel(host)) {
+    const completed = await host.query(['rpm', '--query', '--queryformat', '%{NAME}\\n', '--file', path]);
+    return succeeded(completed) ? completed.stdout.split('\n')[0] : undefined;
+  }
   // With a merged /usr, dpkg may know the file under either name.
   const alias = path.startsWith('/usr/') ? path.slice('/usr'.length) : `/usr${path}`;
   for (const name of [path, alias]) {
@@ -27,5 +32,6 @@ export async function durabilityWarnings(
   if (VOLATILE.test(path)) return ['This path is in memory, so the change is lost at the next boot'];
   const owner = await packageOf(host, path);
   if (owner === undefined) return [];
-  return [`The next upgrade of the package ${owner} undoes this change. To keep it, use dpkg-divert or a path in /etc`];
+  const remedy = (await isRhel(host)) ? 'a path in /etc' : 'dpkg-divert or a path in /etc';
+  return [`The next upgrade of the package ${owner} undoes this change. To keep it, use ${remedy}`];
 }

@@ -7,7 +7,10 @@ import { textAt } from '../host/text-at.ts';
  * path.
  */
 export const CLOUD_INIT_HOSTS_TEMPLATE = '/etc/cloud/templates/hosts.debian.tmpl';
-export const isManagedByCloudInit = (hosts: string): boolean => hosts.includes(CLOUD_INIT_HOSTS_TEMPLATE);
+const RHEL_TEMPLATE = '/etc/cloud/templates/hosts.redhat.tmpl';
+export const templatePathFor = (hosts: string): string =>
+  hosts.includes(RHEL_TEMPLATE) ? RHEL_TEMPLATE : CLOUD_INIT_HOSTS_TEMPLATE;
+export const isManagedByCloudInit = (hosts: string): boolean => hosts.includes(templatePathFor(hosts));
 
 /** Renders the template for the given hostname. */
 export const filledIn = (template: string, hostname: string): string =>

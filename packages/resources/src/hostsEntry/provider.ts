@@ -6,7 +6,7 @@ import { decodeLossless, encodeLossless } from '../host/lossless-text.ts';
 import { capturePaths, restorePaths } from '../host/path-prior.ts';
 import { readTogether } from '../host/read-each.ts';
 import { lookAtFile, putFile, textOf } from '../host/regular-file.ts';
-import { CLOUD_INIT_HOSTS_TEMPLATE, editableHostsTemplate, filledIn, isManagedByCloudInit } from './cloud-init.ts';
+import { editableHostsTemplate, filledIn, isManagedByCloudInit, templatePathFor } from './cloud-init.ts';
 import { type HostsMapping, readName, removeName, setName } from './lines.ts';
 import { lookupWarnings } from './nsswitch.ts';
 import type { HostsEntryParams } from './resource.ts';
@@ -45,8 +45,8 @@ const ownName = async (host: Host): Promise<string> => ((await textOf(host, '/pr
 
 /** Returns cloud-init's template, or undefined if cloud-init does not manage the file or the template is missing. */
 const readTemplate = async (host: Host, hosts: string): Promise<Hosts | undefined> =>
-  isManagedByCloudInit(hosts) && (await host.stat(CLOUD_INIT_HOSTS_TEMPLATE)) !== undefined
-    ? readHostsFile(host, CLOUD_INIT_HOSTS_TEMPLATE)
+  isManagedByCloudInit(hosts) && (await host.stat(templatePathFor(hosts))) !== undefined
+    ? readHostsFile(host, templatePathFor(hosts))
     : undefined;
 
 async function read(host: Host, all: readonly HostsEntryParams[]): Promise<readonly Observed<HostsEntryState>[]> {
@@ -81,7 +81,7 @@ async function change(host: Host, names: readonly string[], edit: (text: string)
   if (template !== undefined) {
     await put(
       host,
-      CLOUD_INIT_HOSTS_TEMPLATE,
+      templatePathFor(hosts.text),
       template,
       edit(editableHostsTemplate(template.text, hosts.text, names, await ownName(host))),
     );
@@ -113,7 +113,7 @@ export const hostsEntryProvider: Provider<HostsEntryParams, HostsEntryState> = {
   async capture(host) {
     const { text } = await readHostsFile(host, HOSTS);
     const template = await readTemplate(host, text);
-    return { paths: await capturePaths(host, template === undefined ? [HOSTS] : [HOSTS, CLOUD_INIT_HOSTS_TEMPLATE]) };
+    return { paths: await capturePaths(host, template === undefined ? [HOSTS] : [HOSTS, templatePathFor(text)]) };
   },
   restore: (host, _params, { paths = {} }) => restorePaths(host, paths),
 };

@@ -4,6 +4,7 @@ import type { Observed, Provider } from '../contract/provider.ts';
 import { byLine } from '../file/formats/by-line.ts';
 import { equals } from '../file/formats/equals.ts';
 import { lastLines, runChecked, succeeded } from '../host/checked.ts';
+import { isRhel } from '../host/family.ts';
 import { encodeLossless } from '../host/lossless-text.ts';
 import { capturePaths, restorePaths } from '../host/path-prior.ts';
 import { readTogether } from '../host/read-each.ts';
@@ -17,6 +18,8 @@ export interface LocaleState {
   readonly listed: boolean;
   /** Whether the locale is available to programs. */
   readonly generated: boolean;
+  /** Set if a package provides the locale. It then stays available, and only `LANG` is managed. */
+  readonly packaged?: { readonly isDefault: boolean };
   /** The host's default `LANG`. */
   readonly lang?: string | null;
 }
@@ -60,6 +63,7 @@ async function generated(host: Host): Promise<ReadonlySet<string>> {
 }
 
 async function defaultsPath(host: Host): Promise<string> {
+  if (await isRhel(host)) return SYSTEMD_DEFAULTS;
   const { target } = (await host.stat(DEFAULTS)) ?? {};
   return target === '../locale.conf' || target === SYSTEMD_DEFAULTS ? SYSTEMD_DEFAULTS : DEFAULTS;
 }
@@ -71,6 +75,12 @@ async function currentLang(host: Host): Promise<string | null> {
 
 async function read(host: Host, wanted: readonly LocaleParams[]): Promise<readonly Observed<LocaleState>[]> {
   const [list, available, lang] = [await textAt(host, LIST), await generated(host), await currentLang(host)];
+  if (await isRhel(host)) {
+    return wanted.map(({ name }) => ({
+      is: 'present',
+      state: { listed: true, generated: available.has(normalize(name)), lang, packaged: { isDefault: lang === name } },
+    }));
+  }
   return wanted.map((params) => ({
     is: 'present',
     state:
@@ -112,9 +122,20 @@ async function requireList(host: Host): Promise<string> {
   });
 }
 
+async function requireLangpacks(host: Host, all: readonly LocaleParams[]): Promise<void> {
+  const available = await generated(host);
+  const missing = all.find(({ name }) => !available.has(normalize(name)));
+  if (missing === undefined) return;
+  throw new ResourceError('no_locales', `The locale ${missing.name} is not installed.`, {
+    hint: `Declare pkg('glibc-langpack-${missing.name.split(/[_.@]/)[0]}') before it.`,
+    concerns: [missing],
+  });
+}
+
 /** Enables all the locales, then runs locale-gen once if any is missing. */
 async function enableLocales(host: Host, all: readonly LocaleParams[]): Promise<void> {
   if (all.length === 0) return;
+  if (await isRhel(host)) return requireLangpacks(host, all);
   const list = await requireList(host);
   await put(
     host,
@@ -167,8 +188,11 @@ export const localeProvider: Provider<LocaleParams, LocaleState> = {
       changes.map(({ params }) => params),
     ),
   footprint: ({ name }) =>
-    name === BUILT_IN ? { paths: [DEFAULTS] } : { paths: [LIST], needs: { path: LIST, packageName: 'locales' } },
-  gone: ({ listed, generated: isGenerated }) => !listed && !isGenerated,
+    name === BUILT_IN
+      ? { paths: [DEFAULTS] }
+      : { paths: [LIST], needs: { path: LIST, packageName: 'locales', onlyOnDebian: true } },
+  gone: ({ listed, generated: isGenerated, packaged }) =>
+    packaged === undefined ? !listed && !isGenerated : !packaged.isDefault,
   remove,
   capture: async (host) => ({ paths: await capturePaths(host, [LIST, await defaultsPath(host)]) }),
   async restore(host, params, { paths = {} }) {

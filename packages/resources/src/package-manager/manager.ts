@@ -16,6 +16,8 @@ export interface InstalledPackage {
 
 /** The host's package database. */
 export interface Inventory {
+  /** Set if it is rpm's database rather than dpkg's. */
+  readonly isRpm?: true;
   /** Returns every installed architecture of a package, or only the one that the name specifies. */
   find(name: string): readonly InstalledPackage[];
   /** Returns every package. */
@@ -53,6 +55,8 @@ export interface PackageRequest {
 export interface Transaction {
   readonly request: PackageRequest;
   readonly steps: readonly PackageStep[];
+  /** Removed packages whose successor it installs, such as the oldest kernel or a renamed package. */
+  readonly superseded?: readonly string[];
 }
 
 export interface Simulation extends Transaction {
@@ -70,6 +74,8 @@ export interface Upgradable {
   readonly candidate: string;
   /** Whether any version after the installed one, up to the candidate, comes from a security archive. */
   readonly security: boolean;
+  /** Its repository publishes no advisories, so it may be a security fix even if `security` is false. */
+  readonly unclassified?: boolean;
 }
 
 /**
@@ -77,13 +83,13 @@ export interface Upgradable {
  * acceptable. Failures are thrown as a `ResourceError` whose message starts with `what`.
  */
 export interface PackageManager {
-  /** Reads the package database without starting a program. */
+  /** Reads the package database. */
   inventory(): Promise<Inventory>;
   /** Returns the version that would be installed for each package. Unknown packages are omitted. */
   candidates(names: readonly string[]): Promise<ReadonlyMap<string, string>>;
   /** Returns the versions that the repositories offer for each package, newest first. */
   available(names: readonly string[]): Promise<ReadonlyMap<string, readonly string[]>>;
-  /** Returns the packages that are marked as automatically installed. Starts no program. */
+  /** Returns the packages that are marked as automatically installed. */
   automatic(names: readonly string[]): Promise<readonly string[]>;
   /** Returns the automatically installed packages that nothing needs, and that an autoremove would remove. */
   orphans(names: readonly string[]): Promise<readonly string[]>;

@@ -169,7 +169,7 @@ export class PackagePreview {
     const own = new Set(names.map((name) => inventory.canonical(name)));
     const earlier = [...this.#earlier.values()].filter((step) => !own.has(step.name));
     const released = [...(request.released ?? []), ...this.#released];
-    const { steps } = await this.#manager.simulate(what, {
+    const { steps, superseded = [] } = await this.#manager.simulate(what, {
       ...request,
       install: [...request.install, ...earlier.flatMap(({ name, to }) => (to === null ? [] : [{ name, version: to }]))],
       remove: [...request.remove, ...earlier.filter(({ to }) => to === null).map(({ name }) => name)],
@@ -178,11 +178,15 @@ export class PackagePreview {
     const done = new Set([...this.#earlier.values()].map(stepId));
     const added = steps.filter((step) => !done.has(stepId(step)));
     const result = { ...request, released };
-    if (!request.recommends || earlier.length === 0) return { request: result, steps: added };
+    if (!request.recommends || earlier.length === 0) return { request: result, superseded, steps: added };
     // The combined request also picked up what the earlier packages recommend, which the apply does not install.
     const alone = await this.#manager.simulate(what, request).catch(() => ({ steps: added }));
     const needed = new Set(alone.steps.map(({ name }) => name));
-    return { request: result, steps: added.filter(({ action, name }) => action !== 'install' || needed.has(name)) };
+    return {
+      request: result,
+      superseded,
+      steps: added.filter(({ action, name }) => action !== 'install' || needed.has(name)),
+    };
   }
 
   #versionAfter(inventory: Inventory): VersionOf {

@@ -41,9 +41,10 @@ export async function checkMinimumVersions(
   const old = (await shortfallsOf(manager, packages)).find(isTooOld);
   if (old === undefined) return;
   const { name, atLeast } = old.params;
+  const tool = (await manager.inventory()).isRpm ? 'dnf' : 'apt';
   throw new ResourceError(
     'package_old',
-    `${what}: apt has ${name} ${old.candidate}, and ${atLeast} or later is needed.`,
+    `${what}: ${tool} has ${name} ${old.candidate}, and ${atLeast} or later is needed.`,
     {
       concerns: [old.params],
       hint: 'Nothing was installed. Add a repository that has this version, or use a newer release of the system.',

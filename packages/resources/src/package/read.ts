@@ -42,6 +42,8 @@ export async function read(
   const inventory = await manager.inventory();
   const candidates = await manager.candidates(desired.filter(({ newest }) => newest).map(({ name }) => name));
   return readEach<PackageParams, PackageState>(desired, async ({ name, newest, absent, atLeast }) => {
+    if (!inventory.isRpm && /[A-Z_]/.test(name))
+      return { is: 'unknown', reason: `${name} is not a Debian package name, which has no capital letters or "_".` };
     const entry = installedAs(inventory, name);
     if (entry === undefined) return absent ? { is: 'present', state: NOT_INSTALLED } : { is: 'absent' };
     const { status, version, hold } = entry;

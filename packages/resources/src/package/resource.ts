@@ -7,14 +7,14 @@ import { clashOf } from './conflict.ts';
 const packageVersion = z
   .string()
   .max(200)
-  .regex(/^[A-Za-z0-9.+~:-]+$/, 'expected a version as dpkg shows it, such as 5:7.0.15-1~deb12u1');
+  .regex(/^[A-Za-z0-9._+~^:-]+$/, 'expected a version as dpkg or rpm shows it, such as 5:7.0.15-1~deb12u1');
 
 const packageName = z
   .string()
   .max(200)
   .regex(
-    /^[a-z0-9][a-z0-9+.-]*[a-z0-9+.](:[a-z0-9]+)?$/,
-    'expected a Debian package name, such as redis-server or libc6:i386',
+    /^([A-Za-z0-9][\w+.-]*[\w+.]|[A-Z])(:[a-z0-9_]+)?$/,
+    'expected a package name, such as redis-server or libc6:i386',
   );
 
 /** Removing the packages that a new one replaces stops their services. */
@@ -25,7 +25,7 @@ const replacesOthers = (change: Change): boolean =>
 /** Other kinds are exported under their own name, but `package` is a reserved word. */
 export const packageKind = defineKind({
   kind: 'package',
-  summary: 'A Debian package, installed with apt.',
+  summary: 'A package, installed with apt or dnf.',
   params: z
     .strictObject({
       name: packageName.describe(
@@ -37,13 +37,13 @@ export const packageKind = defineKind({
       atLeast: packageVersion
         .optional()
         .describe(
-          'The minimum version, such as `5:7`. An older version is upgraded. If apt has no such version, nothing is installed.',
+          'The minimum version, such as `5:7`. An older version is upgraded. If there is no such version, nothing is installed.',
         ),
       newest: z
         .boolean()
         .optional()
         .describe(
-          "Whether each apply upgrades it to the newest version in the host's apt lists. Default: an installed package keeps its version.",
+          "Whether each apply upgrades it to the newest version in the host's package lists. Default: an installed package keeps its version.",
         ),
       absent: z.boolean().optional().describe('Whether the package must not be installed.'),
       replaces: z
@@ -51,16 +51,18 @@ export const packageKind = defineKind({
         .max(100)
         .optional()
         .describe(
-          'Installed packages that apt may remove in order to install this one or change its version. Default: none, so the apply stops instead.',
+          'Installed packages that may be removed in order to install this one or change its version. Default: none, so the apply stops instead.',
         ),
       recommends: z
         .boolean()
         .optional()
-        .describe('Whether to install recommended packages, too. Applies only when apt installs the package.'),
+        .describe('Whether to install recommended packages, too. Applies only when the package is installed.'),
       hold: z
         .boolean()
         .optional()
-        .describe('Whether to hold the package at its version (`apt-mark hold`). Default: not managed.'),
+        .describe(
+          'Whether to hold the package at its version (`apt-mark hold`, `dnf versionlock`). Default: not managed.',
+        ),
       start: z.boolean().default(true).describe("Whether the package's services start when it is first installed."),
     })
     .check(({ value, issues }) => {
@@ -82,6 +84,7 @@ export const packageKind = defineKind({
     change.action === 'update' || change.action === 'restore' || replacesOthers(change) ? 'stops' : 'may stop',
   holdsData: false,
   notes: [
+    'These notes describe apt. [The RHEL family](../../how-to/rhel.md#packages) lists what differs with dnf.',
     'The plan lists every package that apt will install, upgrade, downgrade or remove. If apt would do anything else, the apply stops. After a refresh of stale lists, it may install other versions of the same packages and reports them, unless the plan was saved or approved.',
     'apt may remove another package only if it is listed in `replaces` or declared `absent`. A package that a role on the host declares is never removed as a side effect, and keeps its declared `version`.',
     'Modified configuration files are kept.',

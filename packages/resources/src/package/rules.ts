@@ -82,9 +82,13 @@ export class TransactionRules {
     return this.#unplanned(transaction);
   }
 
-  #rules({ request }: Transaction, replaces: readonly string[]): readonly Rule[] {
+  #rules({ request, superseded = [] }: Transaction, replaces: readonly string[]): readonly Rule[] {
     const setOf = (names: readonly string[]) => new Set(names.map((name) => this.inventory.canonical(name)));
-    const [requested, replaced, released] = [setOf(request.remove), setOf(replaces), setOf(request.released ?? [])];
+    const [requested, replaced, released] = [
+      setOf(request.remove),
+      setOf([...replaces, ...superseded]),
+      setOf(request.released ?? []),
+    ];
     const isCollateral = ({ action, name }: PackageStep): boolean => action === 'remove' && !requested.has(name);
     return [
       {
@@ -118,7 +122,7 @@ export class TransactionRules {
         isBrokenBy: ({ name }) =>
           !released.has(name) && this.inventory.find(name).some((entry) => entry.name === name && entry.hold),
         reason: (names) => `it would change ${names}, which is on hold`,
-        hint: 'No package was changed. Declare `hold` for it, or run "apt-mark unhold" on the host.',
+        hint: `No package was changed. Declare \`hold\` for it, or run "${this.inventory.isRpm ? 'dnf versionlock delete' : 'apt-mark unhold'}" on the host.`,
       },
     ];
   }

@@ -16,6 +16,7 @@ export interface PackageUpdatesState {
   /** These are only used for warnings. */
   readonly heldBack?: readonly HeldBack[];
   readonly hasLists?: boolean;
+  readonly isRpm?: true | undefined;
   readonly unfinished?: readonly string[];
 }
 
@@ -29,7 +30,16 @@ async function read(host: Host, params: PackageUpdatesParams): Promise<Observed<
   const transaction = await resolver.transaction();
   const [heldBack, hasLists] = [await resolver.heldBack(transaction), await manager.hasLists()];
   const unfinished = unfinishedWarnings(rules.inventory, new Set(transaction.steps.map(({ name }) => name)));
-  return { is: 'present', state: { outdated: transaction.steps.map(lineOf).join(''), heldBack, hasLists, unfinished } };
+  return {
+    is: 'present',
+    state: {
+      outdated: transaction.steps.map(lineOf).join(''),
+      heldBack,
+      hasLists,
+      unfinished,
+      isRpm: rules.inventory.isRpm,
+    },
+  };
 }
 
 async function write(host: Host, params: PackageUpdatesParams): Promise<void> {
@@ -47,13 +57,18 @@ async function write(host: Host, params: PackageUpdatesParams): Promise<void> {
 /** Leaves room for the reason, because a warning has at most 500 characters. */
 const MAX_LIST_LENGTH = 300;
 const NO_LISTS = 'The package lists were never fetched, so the available updates are unknown. Run "apt-get update".';
+const NO_METADATA = 'dnf has no repositories, or no metadata for one, so updates may be missing. Run "dnf makecache".';
 
 function warnings(_: PackageUpdatesParams, state: PackageUpdatesState | undefined): readonly string[] {
   const held = [...Map.groupBy(state?.heldBack ?? [], ({ reason }) => reason)].flatMap(([reason, updates]) => {
     const items = updates.map((update) => `${stepText(update)}${update.security ? ' (security fix)' : ''}`);
     return wrapList(items, MAX_LIST_LENGTH).map((list) => `Held back (${reason}): ${list}`);
   });
-  return [...(state?.hasLists === false ? [NO_LISTS] : []), ...(state?.unfinished ?? []), ...held];
+  return [
+    ...(state?.hasLists === false ? [state.isRpm ? NO_METADATA : NO_LISTS] : []),
+    ...(state?.unfinished ?? []),
+    ...held,
+  ];
 }
 
 /** Upgrades packages in bulk. */

@@ -1,4 +1,5 @@
 import type { PackageStep } from '@rolecall/protocol/package-transaction';
+import { ResourceError } from '../contract/error.ts';
 import { formatList, type TransactionRules } from '../package/rules.ts';
 import type { PackageManager, PackageRequest, Simulation, Transaction } from '../package-manager/manager.ts';
 import type { PackageUpdatesParams } from './resource.ts';
@@ -14,7 +15,7 @@ export interface HeldBack {
   readonly reason: string;
 }
 
-type Update = Omit<HeldBack, 'reason'>;
+type Update = Omit<HeldBack, 'reason'> & { readonly unclassified?: true };
 
 /** Each round can reveal further dependents that must be upgraded too. */
 const MAX_ROUNDS = 5;
@@ -34,6 +35,9 @@ export class UpdateResolver {
     this.#rules = rules;
     this.#securityOnly = only === 'security';
     const names = [...except, ...rules.pinned.map(({ name }) => name)];
+    const invalid = rules.inventory.isRpm ? undefined : except.find((name) => /[A-Z_]/.test(name));
+    if (invalid !== undefined)
+      throw new ResourceError('package_name', `\`except\` has ${invalid}, which is not a Debian package name.`);
     this.#fixed = new Map(names.flatMap((name) => rules.inventory.find(name)).map((it) => [it.name, it.version]));
   }
 
@@ -58,10 +62,11 @@ export class UpdateResolver {
     if (!unrestricted.leavesOutdated && blockers.length === 0) return [];
     const upgraded = new Set(steps.map(({ name }) => name));
     const left = (await this.#updates()).filter(
-      ({ name, security }) => !upgraded.has(name) && (security || !this.#securityOnly),
+      ({ name, security, unclassified }) => !upgraded.has(name) && (security || unclassified || !this.#securityOnly),
     );
     const phased = await this.#manager.phased(left.map(({ name }) => name));
     const reasonOf = ({ name, security }: Update): string => {
+      if (this.#securityOnly && !security) return 'may be a security fix, but its repository publishes no advisories';
       if (this.#rules.inventory.find(name).some(({ hold }) => hold)) return 'on hold';
       if (this.#fixed.has(name) || blockers.includes(name)) return 'pinned or excluded by the site';
       if (unrestricted.steps.some((step) => step.name === name))
@@ -107,11 +112,12 @@ export class UpdateResolver {
 
   #updates(): Promise<readonly Update[]> {
     this.#available ??= this.#manager.upgradable().then((packages) =>
-      packages.map(({ name, architecture, installed, candidate, security }) => ({
+      packages.map(({ name, architecture, installed, candidate, security, unclassified }) => ({
         name: this.#rules.inventory.canonical(`${name}:${architecture}`),
         from: installed,
         to: candidate,
         security,
+        ...(unclassified && { unclassified }),
       })),
     );
     return this.#available;

@@ -14,7 +14,7 @@ export const packageUpdates = defineKind({
         z
           .string()
           .max(200)
-          .regex(/^[a-z0-9][a-z0-9+.-]*$/, 'expected a Debian package name, such as redis-server'),
+          .regex(/^[A-Za-z0-9][\w+.-]*$/, 'expected a package name, such as redis-server'),
       )
       .max(1_000)
       .default([])
@@ -31,6 +31,7 @@ export const packageUpdates = defineKind({
     'It uses the package lists on the host. `apt-get update` and `controller patch` refresh them.',
     'The plan lists every package that will change, and warns about each update that is held back, with the reason.',
     'Nothing is removed. An update is held back if it needs a removal, or a change to a held, pinned or excluded package.',
+    'With dnf, there are two exceptions, which the plan shows: the oldest kernel beyond `installonly_limit`, and an undeclared package that its successor obsoletes.',
     'Modified configuration files are kept.',
     'Packages restart their own services. Other programs keep using the old libraries until they are restarted.',
   ],

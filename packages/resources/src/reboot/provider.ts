@@ -3,10 +3,12 @@ import type { Guard, Host } from '../contract/host.ts';
 import type { Observed, Provider } from '../contract/provider.ts';
 import { commandFailed, runChecked, succeeded } from '../host/checked.ts';
 import { clientsOf } from '../host/clients.ts';
+import { isRhel } from '../host/family.ts';
 import { pause } from '../host/pause.ts';
 import { readEach } from '../host/read-each.ts';
 import { textOf } from '../host/regular-file.ts';
 import { runGuard } from '../host/run-guard.ts';
+import { rpmsAwaitingReboot } from '../package-manager/dnf/inventory.ts';
 import { newKernel } from './new-kernel.ts';
 import type { RebootParams } from './resource.ts';
 
@@ -29,9 +31,11 @@ const bootId = async (host: Host): Promise<string> => ((await textOf(host, BOOT_
 
 const guardOf = ({ command }: RebootParams): Guard | undefined => command && { argv: command, actsOnSuccess: true };
 
-/** Returns the kernel image that calls for this reboot, if any. A reboot with its own condition ignores kernels. */
-const awaitedKernel = async (host: Host, { when, path, command }: RebootParams): Promise<string | undefined> =>
-  when === 'required' && (path ?? command) === undefined ? newKernel(host) : undefined;
+/** Returns the kernel image or core RPM that calls for this reboot. A reboot with its own condition ignores them. */
+async function pendingUpdate(host: Host, { when, path, command }: RebootParams): Promise<string | undefined> {
+  if (when !== 'required' || (path ?? command) !== undefined) return undefined;
+  return (await isRhel(host)) ? (await rpmsAwaitingReboot(host))[0] : newKernel(host);
+}
 
 async function isNeeded(host: Host, params: RebootParams): Promise<boolean> {
   const { name, when, path } = params;
@@ -41,7 +45,7 @@ async function isNeeded(host: Host, params: RebootParams): Promise<boolean> {
   }
   const guard = guardOf(params);
   if (guard === undefined)
-    return (await host.stat(path ?? REQUIRED)) !== undefined || (await awaitedKernel(host, params)) !== undefined;
+    return (await host.stat(path ?? REQUIRED)) !== undefined || (await pendingUpdate(host, params)) !== undefined;
   const completed = await runGuard(host, guard);
   if (completed.timedOut)
     throw commandFailed(`Failed to check whether the reboot ${name} is needed`, guard.argv, completed);
@@ -118,10 +122,10 @@ export const rebootProvider: Provider<RebootParams, RebootState> = {
     when === 'required' ? 'the host will reboot if the earlier changes make that necessary' : undefined,
   async affects(host, { params, going }) {
     if (going) return [];
-    const kernel = await awaitedKernel(host, params);
+    const update = await pendingUpdate(host, params);
     const clients = clientsOf((await host.network?.())?.listeners ?? []);
     return [
-      ...(kernel === undefined ? [] : [`${kernel} was installed since the last boot`]),
+      ...(update === undefined ? [] : [`${update} was installed since the last boot`]),
       ...(clients === '' ? [] : [`rebooting closes ${clients}`]),
     ];
   },

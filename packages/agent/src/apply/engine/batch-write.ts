@@ -1,6 +1,7 @@
 import type { Fault } from '@rolecall/protocol';
 import { ResourceError } from '@rolecall/resources/error';
 import { faultOf } from '../../fault.ts';
+import { withDenials } from '../../host/selinux/denials.ts';
 import { type FinalPhase, readOne, verify } from './advance.ts';
 import { readAll } from './batch-reader.ts';
 import { WriteRestarts } from './restart-on-change.ts';
@@ -42,7 +43,12 @@ export class BatchWrite {
     const thrown = await errorOf(() => write(intended));
     const verified = await verifyAll(intended);
     const failure = thrown === undefined ? undefined : failureOf(thrown.error, intended, verified);
-    return new BatchWrite(context, restarts, verified, failure, (performance.now() - started) / intended.length);
+    const durationMs = performance.now() - started;
+    const explained = failure && {
+      ...failure,
+      fault: await withDenials(failure.fault, durationMs, intended[0]?.bound.hide),
+    };
+    return new BatchWrite(context, restarts, verified, explained, durationMs / intended.length);
   }
 
   private constructor(

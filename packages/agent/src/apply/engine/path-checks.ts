@@ -2,6 +2,7 @@ import type { Warning } from '@rolecall/protocol';
 import type { Footprint, Host } from '@rolecall/resources';
 import { folderOf } from '@rolecall/resources/paths';
 import { protectedError } from '@rolecall/resources/protection';
+import { isRhel } from '../../host/family.ts';
 import type { BoundResource } from './bound.ts';
 
 type Subject = Pick<Warning, 'kind' | 'key'>;
@@ -50,7 +51,7 @@ export class PathChecks {
   }
 
   async #findMissing({ paths, createsParents, needs }: Footprint): Promise<string | undefined> {
-    if (needs !== undefined && (await this.#isMissing(needs.path))) {
+    if (needs !== undefined && !(needs.onlyOnDebian && isRhel()) && (await this.#isMissing(needs.path))) {
       return `It needs the package ${needs.packageName}, which is not installed. Declare pkg('${needs.packageName}') before it, unless an earlier role does`;
     }
     for (const directory of createsParents ? [] : paths.map(folderOf)) {

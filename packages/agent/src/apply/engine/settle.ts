@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Change, Fault } from '@rolecall/protocol';
 import type { PendingRestartLedger } from '../../host/contract.ts';
+import { withDenials } from '../../host/selinux/denials.ts';
 import { advance, type FinalPhase, type Phase, readOne } from './advance.ts';
 import type { BatchReader } from './batch-reader.ts';
 import type { BoundResource, KnownState } from './bound.ts';
@@ -56,6 +57,8 @@ export async function settle(bound: BoundResource, initialPhase: Phase, context:
     await restarts.withdraw();
     context.hooks.untouched?.(intended);
   }
+  if (phase.at === 'failed')
+    phase = { ...phase, fault: await withDenials(phase.fault, performance.now() - started, bound.hide) };
   report(phase, performance.now() - started, context.hooks);
   return phase;
 }

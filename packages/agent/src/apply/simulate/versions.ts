@@ -1,6 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { PackageEffect } from '@rolecall/protocol';
+import { installedRpms } from '../../facts/rpm.ts';
+import { isRhel } from '../../host/family.ts';
 
 /** Returns the packages whose versions differ between the copy and the host. */
 export function packageEffects(root: string): readonly PackageEffect[] {
@@ -17,6 +19,7 @@ export function packageEffects(root: string): readonly PackageEffect[] {
  * deb-control(5)).
  */
 function versionsIn(root: string): ReadonlyMap<string, string> {
+  if (isRhel()) return new Map(installedRpms({ root }).map(({ name, version }) => [name, version]));
   const versions = new Map<string, string>();
   for (const paragraph of readDpkgStatus(root).split('\n\n')) {
     const field = (name: string): string => new RegExp(`^${name}: (.*)$`, 'm').exec(paragraph)?.[1] ?? '';

@@ -3,6 +3,11 @@ import fc from 'fast-check';
 import { validateKindParams } from './decode.ts';
 
 const samples: Readonly<Record<keyof typeof kinds, readonly Record<string, unknown>[]>> = {
+  dnfModule: [{ name: 'nodejs', stream: '22' }],
+  dnfRepository: [{ name: 'x', urls: ['https://a.example/rpm'], keyFile: '/etc/key.asc' }],
+  selinuxBoolean: [{ name: 'httpd_can_network_connect' }],
+  selinuxFileContext: [{ path: '/srv/shop', type: 'httpd_sys_content_t' }],
+  selinuxPort: [{ port: '8081/tcp', type: 'http_port_t' }],
   aptRepository: [
     { name: 'x', uris: ['https://a.example/apt'], suites: ['./'], keyFile: '/etc/key.asc' },
     { name: 'x', uris: ['file:/srv/apt'], suites: ['stable'], components: ['main'], keyFile: '/etc/key.asc' },

@@ -4,8 +4,10 @@ import { join } from 'node:path';
 import { performance } from 'node:perf_hooks';
 import type { Answer } from '@rolecall/protocol';
 import { PLAIN_ENVIRONMENT } from '../../host/commands/environment.ts';
-import { runProgram } from '../../host/run-program.ts';
+import { hasSelinux } from '../../host/selinux/labels.ts';
+import { supportedProperties } from '../../host/systemd/version.ts';
 import { type AskOf, absent, cut, MAX_TEXT_BYTES, textAs, unknown, value } from './answers.ts';
+import { runUnit } from './unit-output.ts';
 
 /** Root's login PATH, because many server tools live in sbin. */
 const SEARCH_PATH = ['/usr/local/sbin', '/usr/local/bin', '/usr/sbin', '/usr/bin', '/sbin', '/bin'];
@@ -47,13 +49,18 @@ export async function answerCommand(
   const program = findProgram(name);
   if (program === undefined) return absent(`program ${name} not found`);
   if (group !== undefined && !isGroup(group)) return absent(`group ${group} does not exist`);
+  // A script in a library directory would stay in systemd's own SELinux domain, which may not connect to services.
+  const launcher = hasSelinux() ? ['/usr/bin/env'] : [];
   const started = performance.now();
-  const ended = await runProgram(systemdRunArgv([program, ...args], { group, reads, timeoutMs }, properties), {
-    environment: PLAIN_ENVIRONMENT,
-    timeoutMs: timeoutMs + GRACE_MS,
-    // One extra byte reveals whether the output was truncated.
-    maxBytes: MAX_TEXT_BYTES + 1,
-  });
+  const ended = await runUnit(
+    await systemdRunArguments([...launcher, program, ...args], { group, reads, timeoutMs }, properties),
+    {
+      environment: PLAIN_ENVIRONMENT,
+      timeoutMs: timeoutMs + GRACE_MS,
+      // One extra byte reveals whether the output was truncated.
+      maxBytes: MAX_TEXT_BYTES + 1,
+    },
+  );
   if (ended.timedOut || performance.now() - started >= timeoutMs)
     return unknown(`${name} timed out after ${timeoutMs} ms`);
   const stderr = cut(ended.stderr, hide);
@@ -62,17 +69,16 @@ export async function answerCommand(
   return value({ exitCode: ended.exitCode, ...textAs('stdout', ended.stdout, hide), stderr });
 }
 
-const systemdRunArgv = (
+const systemdRunArguments = async (
   argv: readonly string[],
   { group, reads, timeoutMs }: Pick<AskOf<'command'>, 'group' | 'reads' | 'timeoutMs'>,
   properties: readonly string[],
-): readonly string[] => [
-  'systemd-run',
-  ...['--quiet', '--collect', '--pipe', '--wait', '--slice=rolecall-steps.slice'],
+): Promise<readonly string[]> => [
+  ...['--quiet', '--collect', '--wait', '--slice=rolecall-steps.slice'],
   `--unit=rolecall-ask-${randomBytes(8).toString('hex')}`,
   // systemd enforces the time limit, so the program is stopped even if the agent exits.
   ...[
-    ...CONFINED,
+    ...(await supportedProperties(CONFINED)),
     ...(reads === undefined ? READS_PUBLIC : READS_ALL),
     `RuntimeMaxSec=${timeoutMs}ms`,
     'TimeoutStopSec=1s',

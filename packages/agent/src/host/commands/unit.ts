@@ -6,6 +6,7 @@ import type { Command } from '@rolecall/resources';
 import { ResourceError } from '@rolecall/resources/error';
 import { messageOf } from '../../error.ts';
 import { LAYOUT } from '../../layout.ts';
+import { supportedProperties } from '../systemd/version.ts';
 import { PLAIN_ENVIRONMENT } from './environment.ts';
 import { type Mount, mountProperties } from './mounts.ts';
 import type { CommandPaths } from './paths.ts';
@@ -33,7 +34,7 @@ export async function startUnit(
   const name = basename(argv[0] ?? '').replace(/[^\w.+-]/g, '_');
   const properties = [...propertiesOf(name, uninterruptible === true), ...mountProperties(mounts)];
   const options = ['--quiet', '--collect', `--unit=${places.unit}`, `--slice=${LAYOUT.slice}`];
-  const settings = properties.map((property) => `--property=${property}`);
+  const settings = (await supportedProperties(properties)).map((property) => `--property=${property}`);
   try {
     await execute('systemd-run', [...options, ...settings, '--', ...runner, places.memory], systemdOptions);
     return undefined;

@@ -1,9 +1,10 @@
-import { closeSync, fsync, lstatSync, mkdirSync } from 'node:fs';
+import { closeSync, fsync, lstatSync, mkdirSync, rmdirSync } from 'node:fs';
 import { promisify } from 'node:util';
 import type { PlacedDirectory } from '@rolecall/resources';
 import { ResourceError } from '@rolecall/resources/error';
 import { codeOf } from '../../error.ts';
 import type { Accounts } from '../accounts.ts';
+import { applyPolicyLabel, descriptorPath } from '../selinux/labels.ts';
 import { openChanged } from './attributes.ts';
 import { explainFileError } from './failure.ts';
 import { OpenDirectories } from './open-directories.ts';
@@ -50,20 +51,31 @@ async function make(
   const [parent, name] = await parents.of(path, { uid: user.uid, gid, primaryGid: user.gid });
   try {
     parents.noteChanged(parent);
-    makeEntry(parent, name);
+    if (makeEntry(parent, name)) await label(parent, name);
     return openChanged(parent, name, { uid: user.uid, gid, mode });
   } catch (thrown) {
     throw explainFileError(thrown, 'Changing', joined(parent.path, name), parent.path);
   }
 }
 
-/** Creates a directory that only its owner can enter. An existing one is left as is. */
-function makeEntry(parent: OpenDirectory, name: string): void {
+/** Removes the new directory on failure, because the next apply would accept it with the wrong label. */
+async function label(parent: OpenDirectory, name: string): Promise<void> {
+  try {
+    await applyPolicyLabel(`${descriptorPath(parent.fd)}/${name}`, joined(parent.path, name), 'dir');
+  } catch (error) {
+    rmdirSync(parent.entry(name));
+    throw error;
+  }
+}
+
+/** Creates a directory that only its owner can enter. Returns false if it exists already. */
+function makeEntry(parent: OpenDirectory, name: string): boolean {
   try {
     mkdirSync(parent.entry(name), 0o700);
+    return true;
   } catch (thrown) {
     const found = lstatSync(parent.entry(name), { throwIfNoEntry: false });
-    if (codeOf(thrown) === 'EEXIST' && found?.isDirectory() === true) return;
+    if (codeOf(thrown) === 'EEXIST' && found?.isDirectory() === true) return false;
     if (codeOf(thrown) !== 'EEXIST') throw thrown;
     throw new ResourceError('not_a_folder', `${joined(parent.path, name)} exists and is not a directory`);
   }

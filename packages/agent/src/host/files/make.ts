@@ -2,6 +2,7 @@ import { fsyncSync, lstatSync, renameSync, rmdirSync, symlinkSync, unlinkSync } 
 import { ResourceError } from '@rolecall/resources/error';
 import { codeOf } from '../../error.ts';
 import type { Accounts } from '../accounts.ts';
+import { applyPolicyLabel, descriptorPath } from '../selinux/labels.ts';
 import { setInPlace } from './attributes.ts';
 import { explainFileError } from './failure.ts';
 import { joined, type OpenDirectory, withExistingParentDirectory, withParentDirectory } from './path.ts';
@@ -44,6 +45,7 @@ export async function makeLink(path: string, target: string): Promise<void> {
       );
     }
     changeEntry(directory, name, () => placeLink(directory, name, target));
+    await applyPolicyLabel(`${descriptorPath(directory.fd)}/${name}`, joined(directory.path, name), 'lnk_file');
   });
 }
 

@@ -3,6 +3,7 @@ import { promisify } from 'node:util';
 import type { Completed, FileWrite, PlacedFile } from '@rolecall/resources';
 import { ResourceError } from '@rolecall/resources/error';
 import type { Accounts } from '../accounts.ts';
+import { applyPolicyLabel, copyLabel, descriptorPath } from '../selinux/labels.ts';
 import { type Attributes, applyTo, copyExtendedAttributes, hardLinkError } from './attributes.ts';
 import { explainFileError } from './failure.ts';
 import type { OpenDirectories } from './open-directories.ts';
@@ -48,6 +49,7 @@ export async function beginFileWrite(
     pending.fd = fd;
     writeFileSync(fd, file.content);
     if (found?.isFile()) await keepAttributes(folder, name, fd, attributes);
+    else await applyPolicyLabel(descriptorPath(fd), joined(folder.path, name), 'file');
     applyTo(fd, attributes);
     return pending;
   } catch (thrown) {
@@ -85,7 +87,9 @@ async function keepAttributes(folder: OpenDirectory, name: string, fd: number, a
   try {
     const { uid } = fstatSync(old);
     const isSafe = isRootControlled(folder) || uid === attributes.uid || isOwn(uid);
-    if (isSafe) await copyExtendedAttributes(old, fd, path);
+    if (!isSafe) return await applyPolicyLabel(descriptorPath(fd), path, 'file');
+    await copyExtendedAttributes(old, fd, path);
+    await copyLabel(old, fd, path);
   } finally {
     closeSync(old);
   }

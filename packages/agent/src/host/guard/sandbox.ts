@@ -1,17 +1,14 @@
+import { isRhel, systemPython } from '../family.ts';
+import { NOT_STARTED, OLD_KERNEL, WRITE_REFUSED } from './messages.ts';
+import { PYTHON_ENTER, PYTHON_TRACE } from './python-sandbox.ts';
+
+export { NOT_STARTED, OLD_KERNEL, WRITE_REFUSED };
+
 /** The numbers of unshare(2), mount(2) and ptrace(2), which differ between architectures. */
 const SYSTEM_CALLS: Readonly<Record<string, readonly string[]>> = {
   x64: ['272', '165', '101'],
   arm64: ['97', '40', '117'],
 };
-
-/** Prefix of the stderr message if the program could not be started in the sandbox. */
-export const NOT_STARTED = 'rolecall: not started: ';
-
-/** Follows {@link NOT_STARTED} if the kernel lacks mount_setattr(2). */
-export const OLD_KERNEL = 'read-only mounts need Linux 5.12';
-
-/** Prefix of the stderr message if the tracer saw a write fail on the read-only file system. */
-export const WRITE_REFUSED = 'rolecall: write refused: ';
 
 /**
  * Enters a mount namespace in which every mount is read-only, except /proc outside /proc/sys (the JVM and PAM write to
@@ -94,14 +91,15 @@ while ((my $pid = waitpid -1, $WALL) > 0) {
 }
 `;
 
-const perl = (program: string): readonly string[] => {
+const interpret = (perl: string, python: string): readonly string[] => {
   const numbers = SYSTEM_CALLS[process.arch];
   if (numbers === undefined) throw new Error(`Read-only guards are not supported on ${process.arch}`);
-  return ['/usr/bin/perl', '-e', program, '--', ...numbers];
+  if (isRhel()) return [systemPython(), '-I', '-S', '-c', python, ...numbers];
+  return ['/usr/bin/perl', '-e', perl, '--', ...numbers];
 };
 
 /** Returns an argv prefix that runs a program on a read-only file system. */
-export const readOnlyPrefix = (): readonly string[] => perl(`${ENTER}start;`);
+export const readOnlyPrefix = (): readonly string[] => interpret(`${ENTER}start;`, `${PYTHON_ENTER}start()`);
 
 /** Like {@link readOnlyPrefix}, but reports the first refused write instead of the program's exit status. */
-export const tracingPrefix = (): readonly string[] => perl(`${ENTER}${TRACE}`);
+export const tracingPrefix = (): readonly string[] => interpret(`${ENTER}${TRACE}`, `${PYTHON_ENTER}${PYTHON_TRACE}`);

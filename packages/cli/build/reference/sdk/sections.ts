@@ -68,6 +68,11 @@ the \`CommonOptions\` shown under [\`KindFunction\`](#type-kindfunction).`,
     names: names('requireFact defineFact fact FactInput'),
   },
   {
+    title: 'Distributions',
+    introduction: 'These let one role serve Debian, Ubuntu and [the RHEL family](../how-to/rhel.md).',
+    names: names('byFamily distributionOf Distribution prerequisites withSelinux scriptsContext rhelScript'),
+  },
+  {
     title: 'Queries and health checks',
     introduction: 'Queries read the live state of a host, for observations, health checks and completion checks.',
     names: names('ask Asked RawAnswers RedisReply Until inProgress Progress passWithWarning Warning asShipped'),

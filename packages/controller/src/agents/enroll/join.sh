@@ -30,19 +30,14 @@ rolecall_join() {
 
   # --- Check the prerequisites before changing anything.
   [ "$(id -u)" = 0 ] || fail 'this script must run as root: end the command with "| sudo sh"'
-  for tool in curl dpkg dpkg-deb sha256sum getconf systemctl; do
+  for tool in curl sha256sum getconf systemctl; do
     command -v "$tool" >/dev/null 2>&1 || fail "$tool not found: install it and run the command again"
   done
   [ -d /run/systemd/system ] || fail 'the agent requires systemd, but this host was not booted with it'
-  architecture=$(dpkg --print-architecture)
+# @PLATFORM@
   case $architecture in
 # @RUNTIMES@
     *) fail "the controller has no agent for $architecture, only for @ARCHITECTURES@ (if it runs from a clone, run \"npm run agent -- $architecture\" there)" ;;
-  esac
-  glibc=$(getconf GNU_LIBC_VERSION 2>/dev/null | sed -n 's/^glibc //p')
-  case $glibc in
-    '' | 0.* | 1.* | 2.[0-9] | 2.1[0-9] | 2.2[0-7])
-      fail "the agent requires glibc 2.28 or later (Ubuntu 20.04, Debian 11); found ${glibc:-none}" ;;
   esac
   if [ "$token_state" = used ] && ! grep -qs "$token_hash" "$settings/agent.json"; then
     printf 'rolecall: %s\n' 'this token has no uses left: create a new one with: controller enroll' >&2
@@ -96,6 +91,7 @@ ROLECALL_CA
     --url "$url" --ca "$work/ca.crt" --pin "$pin" --settings "$settings" --state "$state" \
     ${ROLECALL_UNLESS_ENROLLED:+--unless-enrolled}) || exit 1
   say "$enrolled"
+  relabel "$settings" "$state"
   [ "$before" = "$(checksums)" ] || changed=yes
 
   # --- Install the systemd units.

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { LAYOUT, releaseFolder, runtimeFolder } from '@rolecall/agent/layout';
+import { RHEL_IDS } from '@rolecall/protocol/os-family';
 import type { StoredToken } from '../../store/tokens.ts';
 import type { AgentFiles } from './agent-files.ts';
 import { hashOfToken } from './tokens.ts';
@@ -60,6 +61,7 @@ const valuesOf = (files: AgentFiles): Readonly<Record<string, string>> => ({
   ARCHITECTURES: files.runtimes.map(({ architecture }) => architecture).join(', '),
   FILES: files.hostFiles.map(fileLines).join('\n'),
   SAVED_PROXY: readScript('saved-proxy').trim(),
+  PLATFORM: fillIn(readScript('platform'), { RHEL_IDS: RHEL_IDS.join(' ') }).trim(),
   UNPACK: readScript('unpack').trim(),
 });
 

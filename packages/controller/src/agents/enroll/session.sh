@@ -22,14 +22,12 @@ rolecall_session() {
     exit 1
   }
 
-  if ! command -v dpkg >/dev/null || [ ! -d /run/systemd/system ]; then
-    fail 'unsupported system: the agent needs Debian or Ubuntu, booted with systemd'
-  fi
+  [ -d /run/systemd/system ] || fail 'unsupported system: the agent needs a host that was booted with systemd'
   is_enrolled() { [ -e /etc/systemd/system/@UNIT@ ]; }
   if is_enrolled; then
     fail 'this host is enrolled with a controller; use that controller, without --ssh or --local'
   fi
-  architecture=$(dpkg --print-architecture)
+# @PLATFORM@
   case $architecture in
 # @RUNTIMES@
     *) fail "there is no agent for $architecture, only for @ARCHITECTURES@" ;;

@@ -1,21 +1,50 @@
 #!/bin/sh
-# Installs an agent release. Included by the join and upgrade scripts, which set the variables and define `fetch`, `say`
-# and `keep`.
+# Installs an agent release. Included by the join and upgrade scripts, which set the variables and define `fetch`, `say`,
+# `fail` and `keep`.
 # shellcheck disable=SC2154,SC2034
+
+# Unpacks the Debian package $1 into $2. A minimal RHEL has neither dpkg, ar nor tar, but dnf needs Python.
+extract() {
+  if [ "$family" = debian ]; then
+    dpkg-deb -x "$1" "$2"
+    return
+  fi
+  "$python" -I -W ignore -c '
+import sys, tarfile
+with open(sys.argv[1], "rb") as package:
+    package.seek(8)
+    header = package.read(60)
+    while not header.startswith(b"data.tar"):
+        size = int(header[48:58])
+        package.seek(size + size % 2, 1)
+        header = package.read(60)
+    tarfile.open(fileobj=package, mode="r|*").extractall(sys.argv[2])
+' "$1" "$2"
+}
+
+# Gives paths the labels that the SELinux policy has for them.
+relabel() {
+  if [ -e /sys/fs/selinux/enforce ] && command -v restorecon >/dev/null; then restorecon -R -i "$@"; fi
+}
 
 # Unpacks the agent and its Node runtime next to any existing releases.
 unpack_release() {
   if [ ! -x "$runtime_folder/node" ]; then
     fetch "$runtime" "$work/runtime.deb"
     rm -rf "$root/.unpacked"
-    dpkg-deb -x "$work/runtime.deb" "$root/.unpacked"
+    extract "$work/runtime.deb" "$root/.unpacked"
     rm -f "$work/runtime.deb"
     mkdir -p "$root/runtime"
     rm -rf "$runtime_folder"
     mv "$root/.unpacked$runtime_folder" "$runtime_folder"
     rm -rf "$root/.unpacked"
+    relabel "$runtime_folder"
     say "unpacked $runtime_folder"
     changed=yes
+  fi
+  if [ "$family" = rhel ] && ! "$runtime_folder/node" -e '' 2>"$work/error"; then
+    head -n 5 "$work/error" >&2
+    fail "$runtime_folder/node does not start: check that /opt is not mounted noexec, and that neither fapolicyd nor the SELinux boolean deny_execmem blocks it"
   fi
   if [ ! -e "$release_folder/node" ]; then
     fetch "$bundle" "$work/agent.cjs"
@@ -36,12 +65,13 @@ switch_to() {
 
 # Installs $work/file at path $1 with mode $2, unless it is unchanged.
 place() {
-  if cmp -s "$work/file" "$1"; then return 0; fi
+  if [ -f "$1" ] && [ "$(sha256sum <"$work/file")" = "$(sha256sum <"$1")" ]; then return 0; fi
   keep "$1"
   mkdir -p "$(dirname "$1")"
   cp "$work/file" "$1.rolecall-new"
   chmod "$2" "$1.rolecall-new"
   mv "$1.rolecall-new" "$1"
+  relabel "$1"
   say "wrote $1"
   changed=yes
 }

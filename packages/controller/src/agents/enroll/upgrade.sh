@@ -23,7 +23,7 @@ rolecall_upgrade() {
     exit 1
   }
 
-  architecture=$(dpkg --print-architecture)
+# @PLATFORM@
   case $architecture in
 # @RUNTIMES@
     *) fail "the controller has no agent for $architecture, only for @ARCHITECTURES@" ;;

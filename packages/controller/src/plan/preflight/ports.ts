@@ -1,4 +1,5 @@
 import { type HostName, type InstanceId, instanceId, type Listens, type Taken } from '@rolecall/protocol';
+import { familyOfOs } from '@rolecall/protocol/os-family';
 import { listeningOf, showPort } from './listening.ts';
 import { notMeasured } from './not-measured.ts';
 import {
@@ -44,6 +45,7 @@ const isUnmeasured = (subject: Subject, host: HostName): boolean => {
 
 function takenBy(subject: Subject, host: HostName, taken: readonly Taken[], applied: ReadonlySet<InstanceId>): Found[] {
   const running = factOf(subject.measured.hosts[host], 'services')?.running ?? [];
+  const isRhel = familyOfOs(factOf(subject.measured.hosts[host], 'os')?.id ?? '') === 'rhel';
   return usesOn(subject, host).flatMap((placed) => {
     if (applied.has(instanceId(placed.use, host))) return [];
     return listeningOf(placed).flatMap((wanted): Found[] => {
@@ -51,6 +53,7 @@ function takenBy(subject: Subject, host: HostName, taken: readonly Taken[], appl
         (socket) =>
           socket.port === wanted.port &&
           socket.transport === wanted.transport &&
+          !(isRhel && socket.unit === wanted.unitOnRhel) &&
           !isOwn(placed, wanted, socket, running),
       );
       if (other === undefined) return [];

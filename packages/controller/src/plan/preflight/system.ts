@@ -1,5 +1,6 @@
 import type { HostName } from '@rolecall/protocol';
 import { formatAlternatives } from './amounts.ts';
+import { checkFamilies } from './families.ts';
 import { olderPackages } from './packages.ts';
 import { type Check, type Found, factOf, hostsOf, placeOf, type Subject, usesOn } from './subject.ts';
 
@@ -7,7 +8,12 @@ import { type Check, type Found, factOf, hostsOf, placeOf, type Subject, usesOn 
  * Checks that hosts run a supported and uniform OS release, have recent enough packages, and have swap disabled if a
  * role requires it.
  */
-export const checkSystem: Check = (subject) => [...releases(subject), ...olderPackages(subject), ...checkSwap(subject)];
+export const checkSystem: Check = (subject) => [
+  ...checkFamilies(subject),
+  ...releases(subject),
+  ...olderPackages(subject),
+  ...checkSwap(subject),
+];
 
 const releaseOf = (subject: Subject, host: HostName): string | undefined => {
   const os = factOf(subject.measured.hosts[host], 'os');

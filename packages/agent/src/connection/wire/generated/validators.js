@@ -8864,13 +8864,382 @@ validate35.errors = vErrors;
 return errors === 0;
 }
 
-export const params_dnsRecord = validate36;
+export const params_dnfModule = validate36;
 const schema46 = {};
-const pattern96 = new RegExp("^(\\*\\.)?[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?(\\.[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?)+$", "u");
-const pattern97 = new RegExp("^[^\\p{Cc}]*$", "u");
-const pattern98 = new RegExp("^[A-Za-z0-9:][A-Za-z0-9:.-]*$", "u");
+const pattern96 = new RegExp("^[A-Za-z0-9][\\w.+-]{0,63}$", "u");
 
 function validate36(data, {instancePath=""}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(isTable(data)){
+let missing0;
+if(((data.name === undefined) && (missing0 = "name")) || ((data.stream === undefined) && (missing0 = "stream"))){
+return refuse(validate36, instancePath, lacking(missing0));
+}
+else {
+const _errs1 = errors;
+for(const key0 in data){
+if(!((key0 === "name") || (key0 === "stream"))){
+return refuse(validate36, instancePath, texts[0]);
+break;
+}
+}
+if(_errs1 === errors){
+if(data.name !== undefined){
+let data0 = data.name;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern96.test(data0)){
+return refuse(validate36, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9][\\w.+-]{0,63}$"+"\"");
+}
+}
+else {
+return refuse(validate36, instancePath+"/name", texts[1]);
+}
+}
+var valid0 = _errs2 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.stream !== undefined){
+let data1 = data.stream;
+const _errs4 = errors;
+const _errs5 = errors;
+let valid1 = false;
+const _errs6 = errors;
+if(errors === _errs6){
+if(typeof data1 === "string"){
+if(!pattern96.test(data1)){
+vErrors = noted(vErrors, instancePath+"/stream", "must match pattern \""+"^[A-Za-z0-9][\\w.+-]{0,63}$"+"\"");
+errors++;
+}
+}
+else {
+vErrors = noted(vErrors, instancePath+"/stream", texts[1]);
+errors++;
+}
+}
+var _valid0 = _errs6 === errors;
+valid1 = valid1 || _valid0;
+const _errs8 = errors;
+if(typeof data1 !== "boolean"){
+vErrors = noted(vErrors, instancePath+"/stream", texts[22]);
+errors++;
+}
+if(false !== data1){
+vErrors = noted(vErrors, instancePath+"/stream", texts[2]);
+errors++;
+}
+var _valid0 = _errs8 === errors;
+valid1 = valid1 || _valid0;
+if(!valid1){
+vErrors = noted(vErrors, instancePath+"/stream", texts[8]);
+errors++;
+validate36.errors = vErrors;
+return false;
+}
+else {
+errors = _errs5;
+if(vErrors !== null){
+if(_errs5){
+vErrors.length = _errs5;
+}
+else {
+vErrors = null;
+}
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+else {
+return refuse(validate36, instancePath, texts[15]);
+}
+}
+validate36.errors = vErrors;
+return errors === 0;
+}
+
+export const params_dnfRepository = validate37;
+const schema47 = {"properties":{"name":0,"urls":0,"metalink":0,"mirrorlist":0,"key":0,"keyFile":0,"trusted":0,"signedMetadata":0,"priority":0,"moduleHotfixes":0}};
+const pattern98 = new RegExp("^[A-Za-z0-9][\\w.-]{0,63}$", "u");
+const pattern99 = new RegExp("^(https?:\\/\\/[^\\s/@,]+(\\/[^\\s,]*)?|file:\\/\\/\\/[^\\s,]*)$", "u");
+
+function validate37(data, {instancePath=""}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(isTable(data)){
+if(data.signedMetadata === undefined){
+data.signedMetadata = false;
+}
+if(data.priority === undefined){
+data.priority = 99;
+}
+if(data.moduleHotfixes === undefined){
+data.moduleHotfixes = false;
+}
+let missing0;
+if((data.name === undefined) && (missing0 = "name")){
+return refuse(validate37, instancePath, lacking(missing0));
+}
+else {
+const _errs1 = errors;
+for(const key0 in data){
+if(!(func1.call(schema47.properties, key0))){
+return refuse(validate37, instancePath, texts[0]);
+break;
+}
+}
+if(_errs1 === errors){
+if(data.name !== undefined){
+let data0 = data.name;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern98.test(data0)){
+return refuse(validate37, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9][\\w.-]{0,63}$"+"\"");
+}
+}
+else {
+return refuse(validate37, instancePath+"/name", texts[1]);
+}
+}
+var valid0 = _errs2 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.urls !== undefined){
+let data1 = data.urls;
+const _errs4 = errors;
+if(errors === _errs4){
+if(Array.isArray(data1)){
+if(data1.length > 20){
+return refuse(validate37, instancePath+"/urls", texts[55]);
+}
+else {
+if(data1.length < 1){
+return refuse(validate37, instancePath+"/urls", texts[28]);
+}
+else {
+var valid1 = true;
+const len0 = data1.length;
+for(let i0=0; i0<len0; i0++){
+let data2 = data1[i0];
+const _errs6 = errors;
+if(errors === _errs6){
+if(typeof data2 === "string"){
+if(!pattern99.test(data2)){
+return refuse(validate37, instancePath+"/urls/" + i0, "must match pattern \""+"^(https?:\\/\\/[^\\s/@,]+(\\/[^\\s,]*)?|file:\\/\\/\\/[^\\s,]*)$"+"\"");
+}
+else {
+if(data2.length > 1024 && [...data2].length > 1024){
+return refuse(validate37, instancePath+"/urls/" + i0, texts[38]);
+}
+}
+}
+else {
+return refuse(validate37, instancePath+"/urls/" + i0, texts[1]);
+}
+}
+var valid1 = _errs6 === errors;
+if(!valid1){
+break;
+}
+}
+}
+}
+}
+else {
+return refuse(validate37, instancePath+"/urls", texts[11]);
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.metalink !== undefined){
+let data3 = data.metalink;
+const _errs8 = errors;
+if(errors === _errs8){
+if(typeof data3 === "string"){
+if(!pattern99.test(data3)){
+return refuse(validate37, instancePath+"/metalink", "must match pattern \""+"^(https?:\\/\\/[^\\s/@,]+(\\/[^\\s,]*)?|file:\\/\\/\\/[^\\s,]*)$"+"\"");
+}
+else {
+if(data3.length > 1024 && [...data3].length > 1024){
+return refuse(validate37, instancePath+"/metalink", texts[38]);
+}
+}
+}
+else {
+return refuse(validate37, instancePath+"/metalink", texts[1]);
+}
+}
+var valid0 = _errs8 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.mirrorlist !== undefined){
+let data4 = data.mirrorlist;
+const _errs10 = errors;
+if(errors === _errs10){
+if(typeof data4 === "string"){
+if(!pattern99.test(data4)){
+return refuse(validate37, instancePath+"/mirrorlist", "must match pattern \""+"^(https?:\\/\\/[^\\s/@,]+(\\/[^\\s,]*)?|file:\\/\\/\\/[^\\s,]*)$"+"\"");
+}
+else {
+if(data4.length > 1024 && [...data4].length > 1024){
+return refuse(validate37, instancePath+"/mirrorlist", texts[38]);
+}
+}
+}
+else {
+return refuse(validate37, instancePath+"/mirrorlist", texts[1]);
+}
+}
+var valid0 = _errs10 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.key !== undefined){
+let data5 = data.key;
+const _errs12 = errors;
+if(errors === _errs12){
+if(typeof data5 === "string"){
+if(!pattern40.test(data5)){
+return refuse(validate37, instancePath+"/key", "must match pattern \""+"^\\s*-----BEGIN PGP PUBLIC KEY BLOCK-----\\r?\\n[\\s\\S]+-----END PGP PUBLIC KEY BLOCK-----\\s*$"+"\"");
+}
+else {
+if(data5.length > 200000 && [...data5].length > 200000){
+return refuse(validate37, instancePath+"/key", texts[57]);
+}
+}
+}
+else {
+return refuse(validate37, instancePath+"/key", texts[1]);
+}
+}
+var valid0 = _errs12 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.keyFile !== undefined){
+let data6 = data.keyFile;
+const _errs14 = errors;
+if(errors === _errs14){
+if(typeof data6 === "string"){
+if(!pattern32.test(data6)){
+return refuse(validate37, instancePath+"/keyFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+}
+else {
+if(data6.length > 4096 && [...data6].length > 4096){
+return refuse(validate37, instancePath+"/keyFile", texts[34]);
+}
+}
+}
+else {
+return refuse(validate37, instancePath+"/keyFile", texts[1]);
+}
+}
+var valid0 = _errs14 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.trusted !== undefined){
+let data7 = data.trusted;
+const _errs16 = errors;
+if(typeof data7 !== "boolean"){
+return refuse(validate37, instancePath+"/trusted", texts[22]);
+}
+if(true !== data7){
+return refuse(validate37, instancePath+"/trusted", texts[2]);
+}
+var valid0 = _errs16 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+const _errs18 = errors;
+if(typeof data.signedMetadata !== "boolean"){
+return refuse(validate37, instancePath+"/signedMetadata", texts[22]);
+}
+var valid0 = _errs18 === errors;
+if(valid0){
+let data9 = data.priority;
+const _errs20 = errors;
+if(!(((typeof data9 == "number") && (!(data9 % 1) && !isNaN(data9))) && (isFinite(data9)))){
+return refuse(validate37, instancePath+"/priority", texts[3]);
+}
+if(errors === _errs20){
+if((typeof data9 == "number") && (isFinite(data9))){
+if(data9 > 99 || isNaN(data9)){
+return refuse(validate37, instancePath+"/priority", texts[72]);
+}
+else {
+if(data9 < 1 || isNaN(data9)){
+return refuse(validate37, instancePath+"/priority", texts[5]);
+}
+}
+}
+}
+var valid0 = _errs20 === errors;
+if(valid0){
+const _errs22 = errors;
+if(typeof data.moduleHotfixes !== "boolean"){
+return refuse(validate37, instancePath+"/moduleHotfixes", texts[22]);
+}
+var valid0 = _errs22 === errors;
+}
+}
+}
+}
+}
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate37, instancePath, texts[15]);
+}
+}
+validate37.errors = vErrors;
+return errors === 0;
+}
+
+export const params_dnsRecord = validate38;
+const schema48 = {};
+const pattern104 = new RegExp("^(\\*\\.)?[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?(\\.[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?)+$", "u");
+const pattern105 = new RegExp("^[^\\p{Cc}]*$", "u");
+const pattern106 = new RegExp("^[A-Za-z0-9:][A-Za-z0-9:.-]*$", "u");
+
+function validate38(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -8886,13 +9255,13 @@ data.port = 53;
 }
 let missing0;
 if((((data.name === undefined) && (missing0 = "name")) || ((data.values === undefined) && (missing0 = "values"))) || ((data.server === undefined) && (missing0 = "server"))){
-return refuse(validate36, instancePath, lacking(missing0));
+return refuse(validate38, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!(((((((key0 === "name") || (key0 === "type")) || (key0 === "values")) || (key0 === "ttl")) || (key0 === "server")) || (key0 === "port")) || (key0 === "keyFile"))){
-return refuse(validate36, instancePath, texts[0]);
+return refuse(validate38, instancePath, texts[0]);
 break;
 }
 }
@@ -8902,17 +9271,17 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern96.test(data0)){
-return refuse(validate36, instancePath+"/name", "must match pattern \""+"^(\\*\\.)?[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?(\\.[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?)+$"+"\"");
+if(!pattern104.test(data0)){
+return refuse(validate38, instancePath+"/name", "must match pattern \""+"^(\\*\\.)?[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?(\\.[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?)+$"+"\"");
 }
 else {
 if(data0.length > 253 && [...data0].length > 253){
-return refuse(validate36, instancePath+"/name", texts[40]);
+return refuse(validate38, instancePath+"/name", texts[40]);
 }
 }
 }
 else {
-return refuse(validate36, instancePath+"/name", texts[1]);
+return refuse(validate38, instancePath+"/name", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -8924,10 +9293,10 @@ if(valid0){
 let data1 = data.type;
 const _errs4 = errors;
 if(typeof data1 !== "string"){
-return refuse(validate36, instancePath+"/type", texts[1]);
+return refuse(validate38, instancePath+"/type", texts[1]);
 }
 if(!(((((((((data1 === "A") || (data1 === "AAAA")) || (data1 === "CAA")) || (data1 === "CNAME")) || (data1 === "MX")) || (data1 === "NS")) || (data1 === "PTR")) || (data1 === "SRV")) || (data1 === "TXT"))){
-return refuse(validate36, instancePath+"/type", texts[35]);
+return refuse(validate38, instancePath+"/type", texts[35]);
 }
 var valid0 = _errs4 === errors;
 if(valid0){
@@ -8937,11 +9306,11 @@ const _errs6 = errors;
 if(errors === _errs6){
 if(Array.isArray(data2)){
 if(data2.length > 100){
-return refuse(validate36, instancePath+"/values", texts[61]);
+return refuse(validate38, instancePath+"/values", texts[61]);
 }
 else {
 if(data2.length < 1){
-return refuse(validate36, instancePath+"/values", texts[28]);
+return refuse(validate38, instancePath+"/values", texts[28]);
 }
 else {
 var valid1 = true;
@@ -8951,22 +9320,22 @@ let data3 = data2[i0];
 const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data3 === "string"){
-if(!pattern97.test(data3)){
-return refuse(validate36, instancePath+"/values/" + i0, "must match pattern \""+"^[^\\p{Cc}]*$"+"\"");
+if(!pattern105.test(data3)){
+return refuse(validate38, instancePath+"/values/" + i0, "must match pattern \""+"^[^\\p{Cc}]*$"+"\"");
 }
 else {
 if(data3.length > 4000 && [...data3].length > 4000){
-return refuse(validate36, instancePath+"/values/" + i0, texts[72]);
+return refuse(validate38, instancePath+"/values/" + i0, texts[73]);
 }
 else {
 if(data3.length < 1){
-return refuse(validate36, instancePath+"/values/" + i0, texts[18]);
+return refuse(validate38, instancePath+"/values/" + i0, texts[18]);
 }
 }
 }
 }
 else {
-return refuse(validate36, instancePath+"/values/" + i0, texts[1]);
+return refuse(validate38, instancePath+"/values/" + i0, texts[1]);
 }
 }
 var valid1 = _errs8 === errors;
@@ -8978,7 +9347,7 @@ break;
 }
 }
 else {
-return refuse(validate36, instancePath+"/values", texts[11]);
+return refuse(validate38, instancePath+"/values", texts[11]);
 }
 }
 var valid0 = _errs6 === errors;
@@ -8990,16 +9359,16 @@ if(valid0){
 let data4 = data.ttl;
 const _errs10 = errors;
 if(!(((typeof data4 == "number") && (!(data4 % 1) && !isNaN(data4))) && (isFinite(data4)))){
-return refuse(validate36, instancePath+"/ttl", texts[3]);
+return refuse(validate38, instancePath+"/ttl", texts[3]);
 }
 if(errors === _errs10){
 if((typeof data4 == "number") && (isFinite(data4))){
 if(data4 > 2147483647 || isNaN(data4)){
-return refuse(validate36, instancePath+"/ttl", texts[73]);
+return refuse(validate38, instancePath+"/ttl", texts[74]);
 }
 else {
 if(data4 < 0 || isNaN(data4)){
-return refuse(validate36, instancePath+"/ttl", texts[6]);
+return refuse(validate38, instancePath+"/ttl", texts[6]);
 }
 }
 }
@@ -9011,17 +9380,17 @@ let data5 = data.server;
 const _errs12 = errors;
 if(errors === _errs12){
 if(typeof data5 === "string"){
-if(!pattern98.test(data5)){
-return refuse(validate36, instancePath+"/server", "must match pattern \""+"^[A-Za-z0-9:][A-Za-z0-9:.-]*$"+"\"");
+if(!pattern106.test(data5)){
+return refuse(validate38, instancePath+"/server", "must match pattern \""+"^[A-Za-z0-9:][A-Za-z0-9:.-]*$"+"\"");
 }
 else {
 if(data5.length > 253 && [...data5].length > 253){
-return refuse(validate36, instancePath+"/server", texts[40]);
+return refuse(validate38, instancePath+"/server", texts[40]);
 }
 }
 }
 else {
-return refuse(validate36, instancePath+"/server", texts[1]);
+return refuse(validate38, instancePath+"/server", texts[1]);
 }
 }
 var valid0 = _errs12 === errors;
@@ -9033,16 +9402,16 @@ if(valid0){
 let data6 = data.port;
 const _errs14 = errors;
 if(!(((typeof data6 == "number") && (!(data6 % 1) && !isNaN(data6))) && (isFinite(data6)))){
-return refuse(validate36, instancePath+"/port", texts[3]);
+return refuse(validate38, instancePath+"/port", texts[3]);
 }
 if(errors === _errs14){
 if((typeof data6 == "number") && (isFinite(data6))){
 if(data6 > 65535 || isNaN(data6)){
-return refuse(validate36, instancePath+"/port", texts[30]);
+return refuse(validate38, instancePath+"/port", texts[30]);
 }
 else {
 if(data6 < 1 || isNaN(data6)){
-return refuse(validate36, instancePath+"/port", texts[5]);
+return refuse(validate38, instancePath+"/port", texts[5]);
 }
 }
 }
@@ -9055,16 +9424,16 @@ const _errs16 = errors;
 if(errors === _errs16){
 if(typeof data7 === "string"){
 if(!pattern32.test(data7)){
-return refuse(validate36, instancePath+"/keyFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+return refuse(validate38, instancePath+"/keyFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data7.length > 4096 && [...data7].length > 4096){
-return refuse(validate36, instancePath+"/keyFile", texts[34]);
+return refuse(validate38, instancePath+"/keyFile", texts[34]);
 }
 }
 }
 else {
-return refuse(validate36, instancePath+"/keyFile", texts[1]);
+return refuse(validate38, instancePath+"/keyFile", texts[1]);
 }
 }
 var valid0 = _errs16 === errors;
@@ -9082,20 +9451,20 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate36, instancePath, texts[15]);
+return refuse(validate38, instancePath, texts[15]);
 }
 }
-validate36.errors = vErrors;
+validate38.errors = vErrors;
 return errors === 0;
 }
 
-export const params_file = validate37;
-const schema47 = {"properties":{"path":0,"content":0,"encoding":0,"seed":0,"keys":0,"absentKeys":0,"format":0,"lines":0,"blocks":0,"marks":0,"comment":0,"owner":0,"group":0,"mode":0,"keepOwnership":0,"replacesLink":0,"validate":0}};
-const pattern101 = new RegExp("^[^\\s#]\\S*( \\S+)*$", "u");
-const pattern104 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._:/-]*( [A-Za-z0-9._:/-]+)*$", "u");
-const pattern105 = new RegExp("^[^\\s\\w]+$", "u");
+export const params_file = validate39;
+const schema49 = {"properties":{"path":0,"content":0,"encoding":0,"seed":0,"keys":0,"absentKeys":0,"format":0,"lines":0,"blocks":0,"marks":0,"comment":0,"owner":0,"group":0,"mode":0,"keepOwnership":0,"replacesLink":0,"validate":0}};
+const pattern109 = new RegExp("^[^\\s#]\\S*( \\S+)*$", "u");
+const pattern112 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._:/-]*( [A-Za-z0-9._:/-]+)*$", "u");
+const pattern113 = new RegExp("^[^\\s\\w]+$", "u");
 
-function validate37(data, {instancePath=""}={}){
+function validate39(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -9105,13 +9474,13 @@ data.encoding = "utf8";
 }
 let missing0;
 if((data.path === undefined) && (missing0 = "path")){
-return refuse(validate37, instancePath, lacking(missing0));
+return refuse(validate39, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
-if(!(func1.call(schema47.properties, key0))){
-return refuse(validate37, instancePath, texts[0]);
+if(!(func1.call(schema49.properties, key0))){
+return refuse(validate39, instancePath, texts[0]);
 break;
 }
 }
@@ -9122,16 +9491,16 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern32.test(data0)){
-return refuse(validate37, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+return refuse(validate39, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data0.length > 4096 && [...data0].length > 4096){
-return refuse(validate37, instancePath+"/path", texts[34]);
+return refuse(validate39, instancePath+"/path", texts[34]);
 }
 }
 }
 else {
-return refuse(validate37, instancePath+"/path", texts[1]);
+return refuse(validate39, instancePath+"/path", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -9146,11 +9515,11 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(data1.length > 8000000 && [...data1].length > 8000000){
-return refuse(validate37, instancePath+"/content", texts[74]);
+return refuse(validate39, instancePath+"/content", texts[75]);
 }
 }
 else {
-return refuse(validate37, instancePath+"/content", texts[1]);
+return refuse(validate39, instancePath+"/content", texts[1]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -9162,10 +9531,10 @@ if(valid0){
 let data2 = data.encoding;
 const _errs6 = errors;
 if(typeof data2 !== "string"){
-return refuse(validate37, instancePath+"/encoding", texts[1]);
+return refuse(validate39, instancePath+"/encoding", texts[1]);
 }
 if(!((data2 === "utf8") || (data2 === "base64"))){
-return refuse(validate37, instancePath+"/encoding", texts[35]);
+return refuse(validate39, instancePath+"/encoding", texts[35]);
 }
 var valid0 = _errs6 === errors;
 if(valid0){
@@ -9175,11 +9544,11 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data3 === "string"){
 if(data3.length > 8000000 && [...data3].length > 8000000){
-return refuse(validate37, instancePath+"/seed", texts[74]);
+return refuse(validate39, instancePath+"/seed", texts[75]);
 }
 }
 else {
-return refuse(validate37, instancePath+"/seed", texts[1]);
+return refuse(validate39, instancePath+"/seed", texts[1]);
 }
 }
 var valid0 = _errs8 === errors;
@@ -9197,7 +9566,7 @@ for(const key1 in data4){
 const _errs12 = errors;
 if(errors === _errs12){
 if(typeof key1 === "string"){
-if(!pattern101.test(key1)){
+if(!pattern109.test(key1)){
 vErrors = noted(vErrors, instancePath+"/keys", "must match pattern \""+"^[^\\s#]\\S*( \\S+)*$"+"\"");
 errors++;
 }
@@ -9223,7 +9592,7 @@ var valid1 = _errs12 === errors;
 if(!valid1){
 vErrors = noted(vErrors, instancePath+"/keys", texts[50]);
 errors++;
-validate37.errors = vErrors;
+validate39.errors = vErrors;
 return false;
 break;
 }
@@ -9298,7 +9667,7 @@ valid3 = valid3 || _valid0;
 if(!valid3){
 vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), texts[8]);
 errors++;
-validate37.errors = vErrors;
+validate39.errors = vErrors;
 return false;
 }
 else {
@@ -9320,7 +9689,7 @@ break;
 }
 }
 else {
-return refuse(validate37, instancePath+"/keys", texts[15]);
+return refuse(validate39, instancePath+"/keys", texts[15]);
 }
 }
 var valid0 = _errs10 === errors;
@@ -9335,7 +9704,7 @@ const _errs32 = errors;
 if(errors === _errs32){
 if(Array.isArray(data6)){
 if(data6.length > 1000){
-return refuse(validate37, instancePath+"/absentKeys", texts[23]);
+return refuse(validate39, instancePath+"/absentKeys", texts[23]);
 }
 else {
 var valid5 = true;
@@ -9345,22 +9714,22 @@ let data7 = data6[i0];
 const _errs34 = errors;
 if(errors === _errs34){
 if(typeof data7 === "string"){
-if(!pattern101.test(data7)){
-return refuse(validate37, instancePath+"/absentKeys/" + i0, "must match pattern \""+"^[^\\s#]\\S*( \\S+)*$"+"\"");
+if(!pattern109.test(data7)){
+return refuse(validate39, instancePath+"/absentKeys/" + i0, "must match pattern \""+"^[^\\s#]\\S*( \\S+)*$"+"\"");
 }
 else {
 if(data7.length > 256 && [...data7].length > 256){
-return refuse(validate37, instancePath+"/absentKeys/" + i0, texts[36]);
+return refuse(validate39, instancePath+"/absentKeys/" + i0, texts[36]);
 }
 else {
 if(data7.length < 1){
-return refuse(validate37, instancePath+"/absentKeys/" + i0, texts[18]);
+return refuse(validate39, instancePath+"/absentKeys/" + i0, texts[18]);
 }
 }
 }
 }
 else {
-return refuse(validate37, instancePath+"/absentKeys/" + i0, texts[1]);
+return refuse(validate39, instancePath+"/absentKeys/" + i0, texts[1]);
 }
 }
 var valid5 = _errs34 === errors;
@@ -9371,7 +9740,7 @@ break;
 }
 }
 else {
-return refuse(validate37, instancePath+"/absentKeys", texts[11]);
+return refuse(validate39, instancePath+"/absentKeys", texts[11]);
 }
 }
 var valid0 = _errs32 === errors;
@@ -9384,10 +9753,10 @@ if(data.format !== undefined){
 let data8 = data.format;
 const _errs36 = errors;
 if(typeof data8 !== "string"){
-return refuse(validate37, instancePath+"/format", texts[1]);
+return refuse(validate39, instancePath+"/format", texts[1]);
 }
 if(!((((((data8 === "redis") || (data8 === "equals")) || (data8 === "space")) || (data8 === "ini")) || (data8 === "yaml")) || (data8 === "json"))){
-return refuse(validate37, instancePath+"/format", texts[35]);
+return refuse(validate39, instancePath+"/format", texts[35]);
 }
 var valid0 = _errs36 === errors;
 }
@@ -9401,7 +9770,7 @@ const _errs38 = errors;
 if(errors === _errs38){
 if(Array.isArray(data9)){
 if(data9.length > 1000){
-return refuse(validate37, instancePath+"/lines", texts[23]);
+return refuse(validate39, instancePath+"/lines", texts[23]);
 }
 else {
 var valid6 = true;
@@ -9414,7 +9783,7 @@ if(isTable(data10)){
 const _errs42 = errors;
 for(const key4 in data10){
 if(!((((((key4 === "line") || (key4 === "match")) || (key4 === "absent")) || (key4 === "after")) || (key4 === "before")) || (key4 === "last"))){
-return refuse(validate37, instancePath+"/lines/" + i1, texts[0]);
+return refuse(validate39, instancePath+"/lines/" + i1, texts[0]);
 break;
 }
 }
@@ -9425,16 +9794,16 @@ const _errs43 = errors;
 if(errors === _errs43){
 if(typeof data11 === "string"){
 if(!pattern90.test(data11)){
-return refuse(validate37, instancePath+"/lines/" + i1+"/line", "must match pattern \""+"^[^\\n\\r]*$"+"\"");
+return refuse(validate39, instancePath+"/lines/" + i1+"/line", "must match pattern \""+"^[^\\n\\r]*$"+"\"");
 }
 else {
 if(data11.length > 10000 && [...data11].length > 10000){
-return refuse(validate37, instancePath+"/lines/" + i1+"/line", texts[75]);
+return refuse(validate39, instancePath+"/lines/" + i1+"/line", texts[76]);
 }
 }
 }
 else {
-return refuse(validate37, instancePath+"/lines/" + i1+"/line", texts[1]);
+return refuse(validate39, instancePath+"/lines/" + i1+"/line", texts[1]);
 }
 }
 var valid7 = _errs43 === errors;
@@ -9449,16 +9818,16 @@ const _errs45 = errors;
 if(errors === _errs45){
 if(typeof data12 === "string"){
 if(data12.length > 1000 && [...data12].length > 1000){
-return refuse(validate37, instancePath+"/lines/" + i1+"/match", texts[71]);
+return refuse(validate39, instancePath+"/lines/" + i1+"/match", texts[71]);
 }
 else {
 if(data12.length < 1){
-return refuse(validate37, instancePath+"/lines/" + i1+"/match", texts[18]);
+return refuse(validate39, instancePath+"/lines/" + i1+"/match", texts[18]);
 }
 }
 }
 else {
-return refuse(validate37, instancePath+"/lines/" + i1+"/match", texts[1]);
+return refuse(validate39, instancePath+"/lines/" + i1+"/match", texts[1]);
 }
 }
 var valid7 = _errs45 === errors;
@@ -9470,7 +9839,7 @@ if(valid7){
 if(data10.absent !== undefined){
 const _errs47 = errors;
 if(typeof data10.absent !== "boolean"){
-return refuse(validate37, instancePath+"/lines/" + i1+"/absent", texts[22]);
+return refuse(validate39, instancePath+"/lines/" + i1+"/absent", texts[22]);
 }
 var valid7 = _errs47 === errors;
 }
@@ -9484,16 +9853,16 @@ const _errs49 = errors;
 if(errors === _errs49){
 if(typeof data14 === "string"){
 if(data14.length > 1000 && [...data14].length > 1000){
-return refuse(validate37, instancePath+"/lines/" + i1+"/after", texts[71]);
+return refuse(validate39, instancePath+"/lines/" + i1+"/after", texts[71]);
 }
 else {
 if(data14.length < 1){
-return refuse(validate37, instancePath+"/lines/" + i1+"/after", texts[18]);
+return refuse(validate39, instancePath+"/lines/" + i1+"/after", texts[18]);
 }
 }
 }
 else {
-return refuse(validate37, instancePath+"/lines/" + i1+"/after", texts[1]);
+return refuse(validate39, instancePath+"/lines/" + i1+"/after", texts[1]);
 }
 }
 var valid7 = _errs49 === errors;
@@ -9508,16 +9877,16 @@ const _errs51 = errors;
 if(errors === _errs51){
 if(typeof data15 === "string"){
 if(data15.length > 1000 && [...data15].length > 1000){
-return refuse(validate37, instancePath+"/lines/" + i1+"/before", texts[71]);
+return refuse(validate39, instancePath+"/lines/" + i1+"/before", texts[71]);
 }
 else {
 if(data15.length < 1){
-return refuse(validate37, instancePath+"/lines/" + i1+"/before", texts[18]);
+return refuse(validate39, instancePath+"/lines/" + i1+"/before", texts[18]);
 }
 }
 }
 else {
-return refuse(validate37, instancePath+"/lines/" + i1+"/before", texts[1]);
+return refuse(validate39, instancePath+"/lines/" + i1+"/before", texts[1]);
 }
 }
 var valid7 = _errs51 === errors;
@@ -9529,7 +9898,7 @@ if(valid7){
 if(data10.last !== undefined){
 const _errs53 = errors;
 if(typeof data10.last !== "boolean"){
-return refuse(validate37, instancePath+"/lines/" + i1+"/last", texts[22]);
+return refuse(validate39, instancePath+"/lines/" + i1+"/last", texts[22]);
 }
 var valid7 = _errs53 === errors;
 }
@@ -9544,7 +9913,7 @@ var valid7 = true;
 }
 }
 else {
-return refuse(validate37, instancePath+"/lines/" + i1, texts[15]);
+return refuse(validate39, instancePath+"/lines/" + i1, texts[15]);
 }
 }
 var valid6 = _errs40 === errors;
@@ -9555,7 +9924,7 @@ break;
 }
 }
 else {
-return refuse(validate37, instancePath+"/lines", texts[11]);
+return refuse(validate39, instancePath+"/lines", texts[11]);
 }
 }
 var valid0 = _errs38 === errors;
@@ -9573,7 +9942,7 @@ for(const key5 in data17){
 const _errs57 = errors;
 if(errors === _errs57){
 if(typeof key5 === "string"){
-if(!pattern104.test(key5)){
+if(!pattern112.test(key5)){
 vErrors = noted(vErrors, instancePath+"/blocks", "must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9._:/-]*( [A-Za-z0-9._:/-]+)*$"+"\"");
 errors++;
 }
@@ -9593,7 +9962,7 @@ var valid8 = _errs57 === errors;
 if(!valid8){
 vErrors = noted(vErrors, instancePath+"/blocks", texts[50]);
 errors++;
-validate37.errors = vErrors;
+validate39.errors = vErrors;
 return false;
 break;
 }
@@ -9605,11 +9974,11 @@ const _errs60 = errors;
 if(errors === _errs60){
 if(typeof data18 === "string"){
 if(data18.length > 1000000 && [...data18].length > 1000000){
-return refuse(validate37, instancePath+"/blocks/" + key6.replace(/[~/]/g, escaped), texts[76]);
+return refuse(validate39, instancePath+"/blocks/" + key6.replace(/[~/]/g, escaped), texts[77]);
 }
 }
 else {
-return refuse(validate37, instancePath+"/blocks/" + key6.replace(/[~/]/g, escaped), texts[1]);
+return refuse(validate39, instancePath+"/blocks/" + key6.replace(/[~/]/g, escaped), texts[1]);
 }
 }
 var valid9 = _errs60 === errors;
@@ -9620,7 +9989,7 @@ break;
 }
 }
 else {
-return refuse(validate37, instancePath+"/blocks", texts[15]);
+return refuse(validate39, instancePath+"/blocks", texts[15]);
 }
 }
 var valid0 = _errs55 === errors;
@@ -9633,10 +10002,10 @@ if(data.marks !== undefined){
 let data19 = data.marks;
 const _errs62 = errors;
 if(typeof data19 !== "string"){
-return refuse(validate37, instancePath+"/marks", texts[1]);
+return refuse(validate39, instancePath+"/marks", texts[1]);
 }
 if(!((data19 === "rolecall") || (data19 === "plain"))){
-return refuse(validate37, instancePath+"/marks", texts[35]);
+return refuse(validate39, instancePath+"/marks", texts[35]);
 }
 var valid0 = _errs62 === errors;
 }
@@ -9649,17 +10018,17 @@ let data20 = data.comment;
 const _errs64 = errors;
 if(errors === _errs64){
 if(typeof data20 === "string"){
-if(!pattern105.test(data20)){
-return refuse(validate37, instancePath+"/comment", "must match pattern \""+"^[^\\s\\w]+$"+"\"");
+if(!pattern113.test(data20)){
+return refuse(validate39, instancePath+"/comment", "must match pattern \""+"^[^\\s\\w]+$"+"\"");
 }
 else {
 if(data20.length > 10 && [...data20].length > 10){
-return refuse(validate37, instancePath+"/comment", texts[77]);
+return refuse(validate39, instancePath+"/comment", texts[78]);
 }
 }
 }
 else {
-return refuse(validate37, instancePath+"/comment", texts[1]);
+return refuse(validate39, instancePath+"/comment", texts[1]);
 }
 }
 var valid0 = _errs64 === errors;
@@ -9674,11 +10043,11 @@ const _errs66 = errors;
 if(errors === _errs66){
 if(typeof data21 === "string"){
 if(!pattern49.test(data21)){
-return refuse(validate37, instancePath+"/owner", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+return refuse(validate39, instancePath+"/owner", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
 else {
-return refuse(validate37, instancePath+"/owner", texts[1]);
+return refuse(validate39, instancePath+"/owner", texts[1]);
 }
 }
 var valid0 = _errs66 === errors;
@@ -9693,11 +10062,11 @@ const _errs68 = errors;
 if(errors === _errs68){
 if(typeof data22 === "string"){
 if(!pattern49.test(data22)){
-return refuse(validate37, instancePath+"/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+return refuse(validate39, instancePath+"/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
 else {
-return refuse(validate37, instancePath+"/group", texts[1]);
+return refuse(validate39, instancePath+"/group", texts[1]);
 }
 }
 var valid0 = _errs68 === errors;
@@ -9710,16 +10079,16 @@ if(data.mode !== undefined){
 let data23 = data.mode;
 const _errs70 = errors;
 if(!(((typeof data23 == "number") && (!(data23 % 1) && !isNaN(data23))) && (isFinite(data23)))){
-return refuse(validate37, instancePath+"/mode", texts[3]);
+return refuse(validate39, instancePath+"/mode", texts[3]);
 }
 if(errors === _errs70){
 if((typeof data23 == "number") && (isFinite(data23))){
 if(data23 > 4095 || isNaN(data23)){
-return refuse(validate37, instancePath+"/mode", texts[58]);
+return refuse(validate39, instancePath+"/mode", texts[58]);
 }
 else {
 if(data23 < 0 || isNaN(data23)){
-return refuse(validate37, instancePath+"/mode", texts[6]);
+return refuse(validate39, instancePath+"/mode", texts[6]);
 }
 }
 }
@@ -9733,7 +10102,7 @@ if(valid0){
 if(data.keepOwnership !== undefined){
 const _errs72 = errors;
 if(typeof data.keepOwnership !== "boolean"){
-return refuse(validate37, instancePath+"/keepOwnership", texts[22]);
+return refuse(validate39, instancePath+"/keepOwnership", texts[22]);
 }
 var valid0 = _errs72 === errors;
 }
@@ -9744,7 +10113,7 @@ if(valid0){
 if(data.replacesLink !== undefined){
 const _errs74 = errors;
 if(typeof data.replacesLink !== "boolean"){
-return refuse(validate37, instancePath+"/replacesLink", texts[22]);
+return refuse(validate39, instancePath+"/replacesLink", texts[22]);
 }
 var valid0 = _errs74 === errors;
 }
@@ -9758,11 +10127,11 @@ const _errs76 = errors;
 if(errors === _errs76){
 if(Array.isArray(data26)){
 if(data26.length > 256){
-return refuse(validate37, instancePath+"/validate", texts[39]);
+return refuse(validate39, instancePath+"/validate", texts[39]);
 }
 else {
 if(data26.length < 1){
-return refuse(validate37, instancePath+"/validate", texts[28]);
+return refuse(validate39, instancePath+"/validate", texts[28]);
 }
 else {
 var valid10 = true;
@@ -9773,11 +10142,11 @@ const _errs78 = errors;
 if(errors === _errs78){
 if(typeof data27 === "string"){
 if(data27.length > 65536 && [...data27].length > 65536){
-return refuse(validate37, instancePath+"/validate/" + i2, texts[21]);
+return refuse(validate39, instancePath+"/validate/" + i2, texts[21]);
 }
 }
 else {
-return refuse(validate37, instancePath+"/validate/" + i2, texts[1]);
+return refuse(validate39, instancePath+"/validate/" + i2, texts[1]);
 }
 }
 var valid10 = _errs78 === errors;
@@ -9789,7 +10158,7 @@ break;
 }
 }
 else {
-return refuse(validate37, instancePath+"/validate", texts[11]);
+return refuse(validate39, instancePath+"/validate", texts[11]);
 }
 }
 var valid0 = _errs76 === errors;
@@ -9817,31 +10186,31 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate37, instancePath, texts[15]);
+return refuse(validate39, instancePath, texts[15]);
 }
 }
-validate37.errors = vErrors;
+validate39.errors = vErrors;
 return errors === 0;
 }
 
-export const params_filesystem = validate38;
-const schema48 = {};
-const pattern109 = new RegExp("^[A-Za-z0-9_.-]{1,12}$", "u");
+export const params_filesystem = validate40;
+const schema50 = {};
+const pattern117 = new RegExp("^[A-Za-z0-9_.-]{1,12}$", "u");
 
-function validate38(data, {instancePath=""}={}){
+function validate40(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
 let missing0;
 if(((data.device === undefined) && (missing0 = "device")) || ((data.type === undefined) && (missing0 = "type"))){
-return refuse(validate38, instancePath, lacking(missing0));
+return refuse(validate40, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!(((((key0 === "device") || (key0 === "type")) || (key0 === "label")) || (key0 === "options")) || (key0 === "grow"))){
-return refuse(validate38, instancePath, texts[0]);
+return refuse(validate40, instancePath, texts[0]);
 break;
 }
 }
@@ -9852,16 +10221,16 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern32.test(data0)){
-return refuse(validate38, instancePath+"/device", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+return refuse(validate40, instancePath+"/device", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data0.length > 4096 && [...data0].length > 4096){
-return refuse(validate38, instancePath+"/device", texts[34]);
+return refuse(validate40, instancePath+"/device", texts[34]);
 }
 }
 }
 else {
-return refuse(validate38, instancePath+"/device", texts[1]);
+return refuse(validate40, instancePath+"/device", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -9874,10 +10243,10 @@ if(data.type !== undefined){
 let data1 = data.type;
 const _errs4 = errors;
 if(typeof data1 !== "string"){
-return refuse(validate38, instancePath+"/type", texts[1]);
+return refuse(validate40, instancePath+"/type", texts[1]);
 }
 if(!(((data1 === "ext4") || (data1 === "xfs")) || (data1 === "btrfs"))){
-return refuse(validate38, instancePath+"/type", texts[35]);
+return refuse(validate40, instancePath+"/type", texts[35]);
 }
 var valid0 = _errs4 === errors;
 }
@@ -9890,12 +10259,12 @@ let data2 = data.label;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern109.test(data2)){
-return refuse(validate38, instancePath+"/label", "must match pattern \""+"^[A-Za-z0-9_.-]{1,12}$"+"\"");
+if(!pattern117.test(data2)){
+return refuse(validate40, instancePath+"/label", "must match pattern \""+"^[A-Za-z0-9_.-]{1,12}$"+"\"");
 }
 }
 else {
-return refuse(validate38, instancePath+"/label", texts[1]);
+return refuse(validate40, instancePath+"/label", texts[1]);
 }
 }
 var valid0 = _errs6 === errors;
@@ -9910,11 +10279,11 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(Array.isArray(data3)){
 if(data3.length > 256){
-return refuse(validate38, instancePath+"/options", texts[39]);
+return refuse(validate40, instancePath+"/options", texts[39]);
 }
 else {
 if(data3.length < 1){
-return refuse(validate38, instancePath+"/options", texts[28]);
+return refuse(validate40, instancePath+"/options", texts[28]);
 }
 else {
 var valid1 = true;
@@ -9925,11 +10294,11 @@ const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data4 === "string"){
 if(data4.length > 65536 && [...data4].length > 65536){
-return refuse(validate38, instancePath+"/options/" + i0, texts[21]);
+return refuse(validate40, instancePath+"/options/" + i0, texts[21]);
 }
 }
 else {
-return refuse(validate38, instancePath+"/options/" + i0, texts[1]);
+return refuse(validate40, instancePath+"/options/" + i0, texts[1]);
 }
 }
 var valid1 = _errs10 === errors;
@@ -9941,7 +10310,7 @@ break;
 }
 }
 else {
-return refuse(validate38, instancePath+"/options", texts[11]);
+return refuse(validate40, instancePath+"/options", texts[11]);
 }
 }
 var valid0 = _errs8 === errors;
@@ -9953,7 +10322,7 @@ if(valid0){
 if(data.grow !== undefined){
 const _errs12 = errors;
 if(typeof data.grow !== "boolean"){
-return refuse(validate38, instancePath+"/grow", texts[22]);
+return refuse(validate40, instancePath+"/grow", texts[22]);
 }
 var valid0 = _errs12 === errors;
 }
@@ -9968,21 +10337,21 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate38, instancePath, texts[15]);
+return refuse(validate40, instancePath, texts[15]);
 }
 }
-validate38.errors = vErrors;
+validate40.errors = vErrors;
 return errors === 0;
 }
 
-export const params_firewall = validate39;
-const schema49 = {};
-const pattern110 = new RegExp("^[a-z][a-z0-9_]{0,30}$", "u");
-const pattern111 = new RegExp("^\\d{1,5}-\\d{1,5}$", "u");
-const pattern112 = new RegExp("^(\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-fA-F:]*:[0-9a-fA-F:.]*)(\\/\\d{1,3})?$", "u");
-const pattern113 = new RegExp("^[\\w .,:()/-]+$", "u");
+export const params_firewall = validate41;
+const schema51 = {};
+const pattern118 = new RegExp("^[a-z][a-z0-9_]{0,30}$", "u");
+const pattern119 = new RegExp("^\\d{1,5}-\\d{1,5}$", "u");
+const pattern120 = new RegExp("^(\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-fA-F:]*:[0-9a-fA-F:.]*)(\\/\\d{1,3})?$", "u");
+const pattern121 = new RegExp("^[\\w .,:()/-]+$", "u");
 
-function validate39(data, {instancePath=""}={}){
+function validate41(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -10007,13 +10376,13 @@ data.undoAfterMs = 60000;
 }
 let missing0;
 if((data.name === undefined) && (missing0 = "name")){
-return refuse(validate39, instancePath, lacking(missing0));
+return refuse(validate41, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!((((((((key0 === "name") || (key0 === "ingress")) || (key0 === "egress")) || (key0 === "ingressPolicy")) || (key0 === "publishedPorts")) || (key0 === "egressPolicy")) || (key0 === "allowController")) || (key0 === "undoAfterMs"))){
-return refuse(validate39, instancePath, texts[0]);
+return refuse(validate41, instancePath, texts[0]);
 break;
 }
 }
@@ -10023,12 +10392,12 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern110.test(data0)){
-return refuse(validate39, instancePath+"/name", "must match pattern \""+"^[a-z][a-z0-9_]{0,30}$"+"\"");
+if(!pattern118.test(data0)){
+return refuse(validate41, instancePath+"/name", "must match pattern \""+"^[a-z][a-z0-9_]{0,30}$"+"\"");
 }
 }
 else {
-return refuse(validate39, instancePath+"/name", texts[1]);
+return refuse(validate41, instancePath+"/name", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -10042,7 +10411,7 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(Array.isArray(data1)){
 if(data1.length > 1000){
-return refuse(validate39, instancePath+"/ingress", texts[23]);
+return refuse(validate41, instancePath+"/ingress", texts[23]);
 }
 else {
 var valid1 = true;
@@ -10061,7 +10430,7 @@ data2.action = "accept";
 const _errs8 = errors;
 for(const key1 in data2){
 if(!(((((key1 === "protocol") || (key1 === "ports")) || (key1 === "peers")) || (key1 === "action")) || (key1 === "comment"))){
-return refuse(validate39, instancePath+"/ingress/" + i0, texts[0]);
+return refuse(validate41, instancePath+"/ingress/" + i0, texts[0]);
 break;
 }
 }
@@ -10069,10 +10438,10 @@ if(_errs8 === errors){
 let data3 = data2.protocol;
 const _errs9 = errors;
 if(typeof data3 !== "string"){
-return refuse(validate39, instancePath+"/ingress/" + i0+"/protocol", texts[1]);
+return refuse(validate41, instancePath+"/ingress/" + i0+"/protocol", texts[1]);
 }
 if(!(((data3 === "tcp") || (data3 === "udp")) || (data3 === "any"))){
-return refuse(validate39, instancePath+"/ingress/" + i0+"/protocol", texts[35]);
+return refuse(validate41, instancePath+"/ingress/" + i0+"/protocol", texts[35]);
 }
 var valid2 = _errs9 === errors;
 if(valid2){
@@ -10082,11 +10451,11 @@ const _errs11 = errors;
 if(errors === _errs11){
 if(Array.isArray(data4)){
 if(data4.length > 100){
-return refuse(validate39, instancePath+"/ingress/" + i0+"/ports", texts[61]);
+return refuse(validate41, instancePath+"/ingress/" + i0+"/ports", texts[61]);
 }
 else {
 if(data4.length < 1){
-return refuse(validate39, instancePath+"/ingress/" + i0+"/ports", texts[28]);
+return refuse(validate41, instancePath+"/ingress/" + i0+"/ports", texts[28]);
 }
 else {
 var valid3 = true;
@@ -10120,7 +10489,7 @@ valid4 = valid4 || _valid0;
 const _errs17 = errors;
 if(errors === _errs17){
 if(typeof data5 === "string"){
-if(!pattern111.test(data5)){
+if(!pattern119.test(data5)){
 vErrors = noted(vErrors, instancePath+"/ingress/" + i0+"/ports/" + i1, "must match pattern \""+"^\\d{1,5}-\\d{1,5}$"+"\"");
 errors++;
 }
@@ -10135,7 +10504,7 @@ valid4 = valid4 || _valid0;
 if(!valid4){
 vErrors = noted(vErrors, instancePath+"/ingress/" + i0+"/ports/" + i1, texts[8]);
 errors++;
-validate39.errors = vErrors;
+validate41.errors = vErrors;
 return false;
 }
 else {
@@ -10158,7 +10527,7 @@ break;
 }
 }
 else {
-return refuse(validate39, instancePath+"/ingress/" + i0+"/ports", texts[11]);
+return refuse(validate41, instancePath+"/ingress/" + i0+"/ports", texts[11]);
 }
 }
 var valid2 = _errs11 === errors;
@@ -10173,11 +10542,11 @@ const _errs19 = errors;
 if(errors === _errs19){
 if(Array.isArray(data6)){
 if(data6.length > 1000){
-return refuse(validate39, instancePath+"/ingress/" + i0+"/peers", texts[23]);
+return refuse(validate41, instancePath+"/ingress/" + i0+"/peers", texts[23]);
 }
 else {
 if(data6.length < 1){
-return refuse(validate39, instancePath+"/ingress/" + i0+"/peers", texts[28]);
+return refuse(validate41, instancePath+"/ingress/" + i0+"/peers", texts[28]);
 }
 else {
 var valid5 = true;
@@ -10187,12 +10556,12 @@ let data7 = data6[i2];
 const _errs21 = errors;
 if(errors === _errs21){
 if(typeof data7 === "string"){
-if(!pattern112.test(data7)){
-return refuse(validate39, instancePath+"/ingress/" + i0+"/peers/" + i2, "must match pattern \""+"^(\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-fA-F:]*:[0-9a-fA-F:.]*)(\\/\\d{1,3})?$"+"\"");
+if(!pattern120.test(data7)){
+return refuse(validate41, instancePath+"/ingress/" + i0+"/peers/" + i2, "must match pattern \""+"^(\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-fA-F:]*:[0-9a-fA-F:.]*)(\\/\\d{1,3})?$"+"\"");
 }
 }
 else {
-return refuse(validate39, instancePath+"/ingress/" + i0+"/peers/" + i2, texts[1]);
+return refuse(validate41, instancePath+"/ingress/" + i0+"/peers/" + i2, texts[1]);
 }
 }
 var valid5 = _errs21 === errors;
@@ -10204,7 +10573,7 @@ break;
 }
 }
 else {
-return refuse(validate39, instancePath+"/ingress/" + i0+"/peers", texts[11]);
+return refuse(validate41, instancePath+"/ingress/" + i0+"/peers", texts[11]);
 }
 }
 var valid2 = _errs19 === errors;
@@ -10216,10 +10585,10 @@ if(valid2){
 let data8 = data2.action;
 const _errs23 = errors;
 if(typeof data8 !== "string"){
-return refuse(validate39, instancePath+"/ingress/" + i0+"/action", texts[1]);
+return refuse(validate41, instancePath+"/ingress/" + i0+"/action", texts[1]);
 }
 if(!(((data8 === "accept") || (data8 === "drop")) || (data8 === "reject"))){
-return refuse(validate39, instancePath+"/ingress/" + i0+"/action", texts[35]);
+return refuse(validate41, instancePath+"/ingress/" + i0+"/action", texts[35]);
 }
 var valid2 = _errs23 === errors;
 if(valid2){
@@ -10228,17 +10597,17 @@ let data9 = data2.comment;
 const _errs25 = errors;
 if(errors === _errs25){
 if(typeof data9 === "string"){
-if(!pattern113.test(data9)){
-return refuse(validate39, instancePath+"/ingress/" + i0+"/comment", "must match pattern \""+"^[\\w .,:()/-]+$"+"\"");
+if(!pattern121.test(data9)){
+return refuse(validate41, instancePath+"/ingress/" + i0+"/comment", "must match pattern \""+"^[\\w .,:()/-]+$"+"\"");
 }
 else {
 if(data9.length > 100 && [...data9].length > 100){
-return refuse(validate39, instancePath+"/ingress/" + i0+"/comment", texts[54]);
+return refuse(validate41, instancePath+"/ingress/" + i0+"/comment", texts[54]);
 }
 }
 }
 else {
-return refuse(validate39, instancePath+"/ingress/" + i0+"/comment", texts[1]);
+return refuse(validate41, instancePath+"/ingress/" + i0+"/comment", texts[1]);
 }
 }
 var valid2 = _errs25 === errors;
@@ -10253,7 +10622,7 @@ var valid2 = true;
 }
 }
 else {
-return refuse(validate39, instancePath+"/ingress/" + i0, texts[15]);
+return refuse(validate41, instancePath+"/ingress/" + i0, texts[15]);
 }
 }
 var valid1 = _errs6 === errors;
@@ -10264,7 +10633,7 @@ break;
 }
 }
 else {
-return refuse(validate39, instancePath+"/ingress", texts[11]);
+return refuse(validate41, instancePath+"/ingress", texts[11]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -10274,7 +10643,7 @@ const _errs27 = errors;
 if(errors === _errs27){
 if(Array.isArray(data10)){
 if(data10.length > 1000){
-return refuse(validate39, instancePath+"/egress", texts[23]);
+return refuse(validate41, instancePath+"/egress", texts[23]);
 }
 else {
 var valid6 = true;
@@ -10293,7 +10662,7 @@ data11.action = "accept";
 const _errs31 = errors;
 for(const key2 in data11){
 if(!((((((key2 === "protocol") || (key2 === "ports")) || (key2 === "peers")) || (key2 === "action")) || (key2 === "comment")) || (key2 === "user"))){
-return refuse(validate39, instancePath+"/egress/" + i3, texts[0]);
+return refuse(validate41, instancePath+"/egress/" + i3, texts[0]);
 break;
 }
 }
@@ -10301,10 +10670,10 @@ if(_errs31 === errors){
 let data12 = data11.protocol;
 const _errs32 = errors;
 if(typeof data12 !== "string"){
-return refuse(validate39, instancePath+"/egress/" + i3+"/protocol", texts[1]);
+return refuse(validate41, instancePath+"/egress/" + i3+"/protocol", texts[1]);
 }
 if(!(((data12 === "tcp") || (data12 === "udp")) || (data12 === "any"))){
-return refuse(validate39, instancePath+"/egress/" + i3+"/protocol", texts[35]);
+return refuse(validate41, instancePath+"/egress/" + i3+"/protocol", texts[35]);
 }
 var valid7 = _errs32 === errors;
 if(valid7){
@@ -10314,11 +10683,11 @@ const _errs34 = errors;
 if(errors === _errs34){
 if(Array.isArray(data13)){
 if(data13.length > 100){
-return refuse(validate39, instancePath+"/egress/" + i3+"/ports", texts[61]);
+return refuse(validate41, instancePath+"/egress/" + i3+"/ports", texts[61]);
 }
 else {
 if(data13.length < 1){
-return refuse(validate39, instancePath+"/egress/" + i3+"/ports", texts[28]);
+return refuse(validate41, instancePath+"/egress/" + i3+"/ports", texts[28]);
 }
 else {
 var valid8 = true;
@@ -10352,7 +10721,7 @@ valid9 = valid9 || _valid1;
 const _errs40 = errors;
 if(errors === _errs40){
 if(typeof data14 === "string"){
-if(!pattern111.test(data14)){
+if(!pattern119.test(data14)){
 vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/ports/" + i4, "must match pattern \""+"^\\d{1,5}-\\d{1,5}$"+"\"");
 errors++;
 }
@@ -10367,7 +10736,7 @@ valid9 = valid9 || _valid1;
 if(!valid9){
 vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/ports/" + i4, texts[8]);
 errors++;
-validate39.errors = vErrors;
+validate41.errors = vErrors;
 return false;
 }
 else {
@@ -10390,7 +10759,7 @@ break;
 }
 }
 else {
-return refuse(validate39, instancePath+"/egress/" + i3+"/ports", texts[11]);
+return refuse(validate41, instancePath+"/egress/" + i3+"/ports", texts[11]);
 }
 }
 var valid7 = _errs34 === errors;
@@ -10405,11 +10774,11 @@ const _errs42 = errors;
 if(errors === _errs42){
 if(Array.isArray(data15)){
 if(data15.length > 1000){
-return refuse(validate39, instancePath+"/egress/" + i3+"/peers", texts[23]);
+return refuse(validate41, instancePath+"/egress/" + i3+"/peers", texts[23]);
 }
 else {
 if(data15.length < 1){
-return refuse(validate39, instancePath+"/egress/" + i3+"/peers", texts[28]);
+return refuse(validate41, instancePath+"/egress/" + i3+"/peers", texts[28]);
 }
 else {
 var valid10 = true;
@@ -10422,7 +10791,7 @@ let valid11 = false;
 const _errs46 = errors;
 if(errors === _errs46){
 if(typeof data16 === "string"){
-if(!pattern112.test(data16)){
+if(!pattern120.test(data16)){
 vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/peers/" + i5, "must match pattern \""+"^(\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-fA-F:]*:[0-9a-fA-F:.]*)(\\/\\d{1,3})?$"+"\"");
 errors++;
 }
@@ -10448,7 +10817,7 @@ valid11 = valid11 || _valid2;
 if(!valid11){
 vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/peers/" + i5, texts[8]);
 errors++;
-validate39.errors = vErrors;
+validate41.errors = vErrors;
 return false;
 }
 else {
@@ -10471,7 +10840,7 @@ break;
 }
 }
 else {
-return refuse(validate39, instancePath+"/egress/" + i3+"/peers", texts[11]);
+return refuse(validate41, instancePath+"/egress/" + i3+"/peers", texts[11]);
 }
 }
 var valid7 = _errs42 === errors;
@@ -10483,10 +10852,10 @@ if(valid7){
 let data17 = data11.action;
 const _errs50 = errors;
 if(typeof data17 !== "string"){
-return refuse(validate39, instancePath+"/egress/" + i3+"/action", texts[1]);
+return refuse(validate41, instancePath+"/egress/" + i3+"/action", texts[1]);
 }
 if(!(((data17 === "accept") || (data17 === "drop")) || (data17 === "reject"))){
-return refuse(validate39, instancePath+"/egress/" + i3+"/action", texts[35]);
+return refuse(validate41, instancePath+"/egress/" + i3+"/action", texts[35]);
 }
 var valid7 = _errs50 === errors;
 if(valid7){
@@ -10495,17 +10864,17 @@ let data18 = data11.comment;
 const _errs52 = errors;
 if(errors === _errs52){
 if(typeof data18 === "string"){
-if(!pattern113.test(data18)){
-return refuse(validate39, instancePath+"/egress/" + i3+"/comment", "must match pattern \""+"^[\\w .,:()/-]+$"+"\"");
+if(!pattern121.test(data18)){
+return refuse(validate41, instancePath+"/egress/" + i3+"/comment", "must match pattern \""+"^[\\w .,:()/-]+$"+"\"");
 }
 else {
 if(data18.length > 100 && [...data18].length > 100){
-return refuse(validate39, instancePath+"/egress/" + i3+"/comment", texts[54]);
+return refuse(validate41, instancePath+"/egress/" + i3+"/comment", texts[54]);
 }
 }
 }
 else {
-return refuse(validate39, instancePath+"/egress/" + i3+"/comment", texts[1]);
+return refuse(validate41, instancePath+"/egress/" + i3+"/comment", texts[1]);
 }
 }
 var valid7 = _errs52 === errors;
@@ -10520,11 +10889,11 @@ const _errs54 = errors;
 if(errors === _errs54){
 if(typeof data19 === "string"){
 if(!pattern49.test(data19)){
-return refuse(validate39, instancePath+"/egress/" + i3+"/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+return refuse(validate41, instancePath+"/egress/" + i3+"/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
 else {
-return refuse(validate39, instancePath+"/egress/" + i3+"/user", texts[1]);
+return refuse(validate41, instancePath+"/egress/" + i3+"/user", texts[1]);
 }
 }
 var valid7 = _errs54 === errors;
@@ -10540,7 +10909,7 @@ var valid7 = true;
 }
 }
 else {
-return refuse(validate39, instancePath+"/egress/" + i3, texts[15]);
+return refuse(validate41, instancePath+"/egress/" + i3, texts[15]);
 }
 }
 var valid6 = _errs29 === errors;
@@ -10551,7 +10920,7 @@ break;
 }
 }
 else {
-return refuse(validate39, instancePath+"/egress", texts[11]);
+return refuse(validate41, instancePath+"/egress", texts[11]);
 }
 }
 var valid0 = _errs27 === errors;
@@ -10559,10 +10928,10 @@ if(valid0){
 let data20 = data.ingressPolicy;
 const _errs56 = errors;
 if(typeof data20 !== "string"){
-return refuse(validate39, instancePath+"/ingressPolicy", texts[1]);
+return refuse(validate41, instancePath+"/ingressPolicy", texts[1]);
 }
 if(!((data20 === "accept") || (data20 === "drop"))){
-return refuse(validate39, instancePath+"/ingressPolicy", texts[35]);
+return refuse(validate41, instancePath+"/ingressPolicy", texts[35]);
 }
 var valid0 = _errs56 === errors;
 if(valid0){
@@ -10570,10 +10939,10 @@ if(data.publishedPorts !== undefined){
 let data21 = data.publishedPorts;
 const _errs58 = errors;
 if(typeof data21 !== "string"){
-return refuse(validate39, instancePath+"/publishedPorts", texts[1]);
+return refuse(validate41, instancePath+"/publishedPorts", texts[1]);
 }
 if(!((data21 === "filter") || (data21 === "open"))){
-return refuse(validate39, instancePath+"/publishedPorts", texts[35]);
+return refuse(validate41, instancePath+"/publishedPorts", texts[35]);
 }
 var valid0 = _errs58 === errors;
 }
@@ -10584,32 +10953,32 @@ if(valid0){
 let data22 = data.egressPolicy;
 const _errs60 = errors;
 if(typeof data22 !== "string"){
-return refuse(validate39, instancePath+"/egressPolicy", texts[1]);
+return refuse(validate41, instancePath+"/egressPolicy", texts[1]);
 }
 if(!((data22 === "accept") || (data22 === "drop"))){
-return refuse(validate39, instancePath+"/egressPolicy", texts[35]);
+return refuse(validate41, instancePath+"/egressPolicy", texts[35]);
 }
 var valid0 = _errs60 === errors;
 if(valid0){
 const _errs62 = errors;
 if(typeof data.allowController !== "boolean"){
-return refuse(validate39, instancePath+"/allowController", texts[22]);
+return refuse(validate41, instancePath+"/allowController", texts[22]);
 }
 var valid0 = _errs62 === errors;
 if(valid0){
 let data24 = data.undoAfterMs;
 const _errs64 = errors;
 if(!(((typeof data24 == "number") && (!(data24 % 1) && !isNaN(data24))) && (isFinite(data24)))){
-return refuse(validate39, instancePath+"/undoAfterMs", texts[3]);
+return refuse(validate41, instancePath+"/undoAfterMs", texts[3]);
 }
 if(errors === _errs64){
 if((typeof data24 == "number") && (isFinite(data24))){
 if(data24 > 600000 || isNaN(data24)){
-return refuse(validate39, instancePath+"/undoAfterMs", texts[12]);
+return refuse(validate41, instancePath+"/undoAfterMs", texts[12]);
 }
 else {
 if(data24 < 10000 || isNaN(data24)){
-return refuse(validate39, instancePath+"/undoAfterMs", texts[78]);
+return refuse(validate41, instancePath+"/undoAfterMs", texts[79]);
 }
 }
 }
@@ -10626,32 +10995,32 @@ var valid0 = _errs64 === errors;
 }
 }
 else {
-return refuse(validate39, instancePath, texts[15]);
+return refuse(validate41, instancePath, texts[15]);
 }
 }
-validate39.errors = vErrors;
+validate41.errors = vErrors;
 return errors === 0;
 }
 
-export const params_git = validate40;
-const schema50 = {};
-const pattern119 = new RegExp("^[^-\\s][^\\n\\r\\0]*$", "u");
-const pattern120 = new RegExp("^[\\w][\\w.+/@-]*$", "u");
+export const params_git = validate42;
+const schema52 = {};
+const pattern127 = new RegExp("^[^-\\s][^\\n\\r\\0]*$", "u");
+const pattern128 = new RegExp("^[\\w][\\w.+/@-]*$", "u");
 
-function validate40(data, {instancePath=""}={}){
+function validate42(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
 let missing0;
 if((((data.path === undefined) && (missing0 = "path")) || ((data.repository === undefined) && (missing0 = "repository"))) || ((data.ref === undefined) && (missing0 = "ref"))){
-return refuse(validate40, instancePath, lacking(missing0));
+return refuse(validate42, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!((((((key0 === "path") || (key0 === "repository")) || (key0 === "ref")) || (key0 === "depth")) || (key0 === "user")) || (key0 === "environment"))){
-return refuse(validate40, instancePath, texts[0]);
+return refuse(validate42, instancePath, texts[0]);
 break;
 }
 }
@@ -10662,16 +11031,16 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern32.test(data0)){
-return refuse(validate40, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+return refuse(validate42, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data0.length > 4096 && [...data0].length > 4096){
-return refuse(validate40, instancePath+"/path", texts[34]);
+return refuse(validate42, instancePath+"/path", texts[34]);
 }
 }
 }
 else {
-return refuse(validate40, instancePath+"/path", texts[1]);
+return refuse(validate42, instancePath+"/path", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -10685,17 +11054,17 @@ let data1 = data.repository;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern119.test(data1)){
-return refuse(validate40, instancePath+"/repository", "must match pattern \""+"^[^-\\s][^\\n\\r\\0]*$"+"\"");
+if(!pattern127.test(data1)){
+return refuse(validate42, instancePath+"/repository", "must match pattern \""+"^[^-\\s][^\\n\\r\\0]*$"+"\"");
 }
 else {
 if(data1.length > 2048 && [...data1].length > 2048){
-return refuse(validate40, instancePath+"/repository", texts[33]);
+return refuse(validate42, instancePath+"/repository", texts[33]);
 }
 }
 }
 else {
-return refuse(validate40, instancePath+"/repository", texts[1]);
+return refuse(validate42, instancePath+"/repository", texts[1]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -10709,17 +11078,17 @@ let data2 = data.ref;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern120.test(data2)){
-return refuse(validate40, instancePath+"/ref", "must match pattern \""+"^[\\w][\\w.+/@-]*$"+"\"");
+if(!pattern128.test(data2)){
+return refuse(validate42, instancePath+"/ref", "must match pattern \""+"^[\\w][\\w.+/@-]*$"+"\"");
 }
 else {
 if(data2.length > 255 && [...data2].length > 255){
-return refuse(validate40, instancePath+"/ref", texts[29]);
+return refuse(validate42, instancePath+"/ref", texts[29]);
 }
 }
 }
 else {
-return refuse(validate40, instancePath+"/ref", texts[1]);
+return refuse(validate42, instancePath+"/ref", texts[1]);
 }
 }
 var valid0 = _errs6 === errors;
@@ -10732,16 +11101,16 @@ if(data.depth !== undefined){
 let data3 = data.depth;
 const _errs8 = errors;
 if(!(((typeof data3 == "number") && (!(data3 % 1) && !isNaN(data3))) && (isFinite(data3)))){
-return refuse(validate40, instancePath+"/depth", texts[3]);
+return refuse(validate42, instancePath+"/depth", texts[3]);
 }
 if(errors === _errs8){
 if((typeof data3 == "number") && (isFinite(data3))){
 if(data3 > 9007199254740991 || isNaN(data3)){
-return refuse(validate40, instancePath+"/depth", texts[4]);
+return refuse(validate42, instancePath+"/depth", texts[4]);
 }
 else {
 if(data3 < 1 || isNaN(data3)){
-return refuse(validate40, instancePath+"/depth", texts[5]);
+return refuse(validate42, instancePath+"/depth", texts[5]);
 }
 }
 }
@@ -10758,11 +11127,11 @@ const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data4 === "string"){
 if(!pattern49.test(data4)){
-return refuse(validate40, instancePath+"/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+return refuse(validate42, instancePath+"/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
 else {
-return refuse(validate40, instancePath+"/user", texts[1]);
+return refuse(validate42, instancePath+"/user", texts[1]);
 }
 }
 var valid0 = _errs10 === errors;
@@ -10794,7 +11163,7 @@ var valid1 = _errs14 === errors;
 if(!valid1){
 vErrors = noted(vErrors, instancePath+"/environment", texts[50]);
 errors++;
-validate40.errors = vErrors;
+validate42.errors = vErrors;
 return false;
 break;
 }
@@ -10806,11 +11175,11 @@ const _errs17 = errors;
 if(errors === _errs17){
 if(typeof data6 === "string"){
 if(data6.length > 65536 && [...data6].length > 65536){
-return refuse(validate40, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[21]);
+return refuse(validate42, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[21]);
 }
 }
 else {
-return refuse(validate40, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[1]);
+return refuse(validate42, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[1]);
 }
 }
 var valid2 = _errs17 === errors;
@@ -10821,7 +11190,7 @@ break;
 }
 }
 else {
-return refuse(validate40, instancePath+"/environment", texts[15]);
+return refuse(validate42, instancePath+"/environment", texts[15]);
 }
 }
 var valid0 = _errs12 === errors;
@@ -10838,18 +11207,18 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate40, instancePath, texts[15]);
+return refuse(validate42, instancePath, texts[15]);
 }
 }
-validate40.errors = vErrors;
+validate42.errors = vErrors;
 return errors === 0;
 }
 
-export const params_group = validate41;
-const schema51 = {};
-const pattern123 = new RegExp("^[A-Za-z_][A-Za-z0-9_.-]*\\$?$", "u");
+export const params_group = validate43;
+const schema53 = {};
+const pattern131 = new RegExp("^[A-Za-z_][A-Za-z0-9_.-]*\\$?$", "u");
 
-function validate41(data, {instancePath=""}={}){
+function validate43(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -10859,13 +11228,13 @@ data.system = false;
 }
 let missing0;
 if((data.name === undefined) && (missing0 = "name")){
-return refuse(validate41, instancePath, lacking(missing0));
+return refuse(validate43, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!(((key0 === "name") || (key0 === "gid")) || (key0 === "system"))){
-return refuse(validate41, instancePath, texts[0]);
+return refuse(validate43, instancePath, texts[0]);
 break;
 }
 }
@@ -10875,17 +11244,17 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern123.test(data0)){
-return refuse(validate41, instancePath+"/name", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]*\\$?$"+"\"");
+if(!pattern131.test(data0)){
+return refuse(validate43, instancePath+"/name", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]*\\$?$"+"\"");
 }
 else {
 if(data0.length > 32 && [...data0].length > 32){
-return refuse(validate41, instancePath+"/name", texts[79]);
+return refuse(validate43, instancePath+"/name", texts[80]);
 }
 }
 }
 else {
-return refuse(validate41, instancePath+"/name", texts[1]);
+return refuse(validate43, instancePath+"/name", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -10898,16 +11267,16 @@ if(data.gid !== undefined){
 let data1 = data.gid;
 const _errs4 = errors;
 if(!(((typeof data1 == "number") && (!(data1 % 1) && !isNaN(data1))) && (isFinite(data1)))){
-return refuse(validate41, instancePath+"/gid", texts[3]);
+return refuse(validate43, instancePath+"/gid", texts[3]);
 }
 if(errors === _errs4){
 if((typeof data1 == "number") && (isFinite(data1))){
 if(data1 > 4294967294 || isNaN(data1)){
-return refuse(validate41, instancePath+"/gid", texts[80]);
+return refuse(validate43, instancePath+"/gid", texts[81]);
 }
 else {
 if(data1 < 0 || isNaN(data1)){
-return refuse(validate41, instancePath+"/gid", texts[6]);
+return refuse(validate43, instancePath+"/gid", texts[6]);
 }
 }
 }
@@ -10920,7 +11289,7 @@ var valid0 = true;
 if(valid0){
 const _errs6 = errors;
 if(typeof data.system !== "boolean"){
-return refuse(validate41, instancePath+"/system", texts[22]);
+return refuse(validate43, instancePath+"/system", texts[22]);
 }
 var valid0 = _errs6 === errors;
 }
@@ -10929,17 +11298,17 @@ var valid0 = _errs6 === errors;
 }
 }
 else {
-return refuse(validate41, instancePath, texts[15]);
+return refuse(validate43, instancePath, texts[15]);
 }
 }
-validate41.errors = vErrors;
+validate43.errors = vErrors;
 return errors === 0;
 }
 
-export const params_guardedFile = validate42;
-const schema52 = {};
+export const params_guardedFile = validate44;
+const schema54 = {};
 
-function validate42(data, {instancePath=""}={}){
+function validate44(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -10958,13 +11327,13 @@ data.undoAfterMs = 60000;
 }
 let missing0;
 if((((data.path === undefined) && (missing0 = "path")) || ((data.content === undefined) && (missing0 = "content"))) || ((data.apply === undefined) && (missing0 = "apply"))){
-return refuse(validate42, instancePath, lacking(missing0));
+return refuse(validate44, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!((((((((key0 === "path") || (key0 === "content")) || (key0 === "apply")) || (key0 === "owner")) || (key0 === "group")) || (key0 === "mode")) || (key0 === "validate")) || (key0 === "undoAfterMs"))){
-return refuse(validate42, instancePath, texts[0]);
+return refuse(validate44, instancePath, texts[0]);
 break;
 }
 }
@@ -10975,16 +11344,16 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern32.test(data0)){
-return refuse(validate42, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+return refuse(validate44, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data0.length > 4096 && [...data0].length > 4096){
-return refuse(validate42, instancePath+"/path", texts[34]);
+return refuse(validate44, instancePath+"/path", texts[34]);
 }
 }
 }
 else {
-return refuse(validate42, instancePath+"/path", texts[1]);
+return refuse(validate44, instancePath+"/path", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -10999,11 +11368,11 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(data1.length > 1000000 && [...data1].length > 1000000){
-return refuse(validate42, instancePath+"/content", texts[76]);
+return refuse(validate44, instancePath+"/content", texts[77]);
 }
 }
 else {
-return refuse(validate42, instancePath+"/content", texts[1]);
+return refuse(validate44, instancePath+"/content", texts[1]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -11018,11 +11387,11 @@ const _errs6 = errors;
 if(errors === _errs6){
 if(Array.isArray(data2)){
 if(data2.length > 256){
-return refuse(validate42, instancePath+"/apply", texts[39]);
+return refuse(validate44, instancePath+"/apply", texts[39]);
 }
 else {
 if(data2.length < 1){
-return refuse(validate42, instancePath+"/apply", texts[28]);
+return refuse(validate44, instancePath+"/apply", texts[28]);
 }
 else {
 var valid1 = true;
@@ -11033,11 +11402,11 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data3 === "string"){
 if(data3.length > 65536 && [...data3].length > 65536){
-return refuse(validate42, instancePath+"/apply/" + i0, texts[21]);
+return refuse(validate44, instancePath+"/apply/" + i0, texts[21]);
 }
 }
 else {
-return refuse(validate42, instancePath+"/apply/" + i0, texts[1]);
+return refuse(validate44, instancePath+"/apply/" + i0, texts[1]);
 }
 }
 var valid1 = _errs8 === errors;
@@ -11049,7 +11418,7 @@ break;
 }
 }
 else {
-return refuse(validate42, instancePath+"/apply", texts[11]);
+return refuse(validate44, instancePath+"/apply", texts[11]);
 }
 }
 var valid0 = _errs6 === errors;
@@ -11063,11 +11432,11 @@ const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data4 === "string"){
 if(!pattern49.test(data4)){
-return refuse(validate42, instancePath+"/owner", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+return refuse(validate44, instancePath+"/owner", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
 else {
-return refuse(validate42, instancePath+"/owner", texts[1]);
+return refuse(validate44, instancePath+"/owner", texts[1]);
 }
 }
 var valid0 = _errs10 === errors;
@@ -11077,11 +11446,11 @@ const _errs12 = errors;
 if(errors === _errs12){
 if(typeof data5 === "string"){
 if(!pattern49.test(data5)){
-return refuse(validate42, instancePath+"/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+return refuse(validate44, instancePath+"/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
 else {
-return refuse(validate42, instancePath+"/group", texts[1]);
+return refuse(validate44, instancePath+"/group", texts[1]);
 }
 }
 var valid0 = _errs12 === errors;
@@ -11089,16 +11458,16 @@ if(valid0){
 let data6 = data.mode;
 const _errs14 = errors;
 if(!(((typeof data6 == "number") && (!(data6 % 1) && !isNaN(data6))) && (isFinite(data6)))){
-return refuse(validate42, instancePath+"/mode", texts[3]);
+return refuse(validate44, instancePath+"/mode", texts[3]);
 }
 if(errors === _errs14){
 if((typeof data6 == "number") && (isFinite(data6))){
 if(data6 > 4095 || isNaN(data6)){
-return refuse(validate42, instancePath+"/mode", texts[58]);
+return refuse(validate44, instancePath+"/mode", texts[58]);
 }
 else {
 if(data6 < 0 || isNaN(data6)){
-return refuse(validate42, instancePath+"/mode", texts[6]);
+return refuse(validate44, instancePath+"/mode", texts[6]);
 }
 }
 }
@@ -11111,11 +11480,11 @@ const _errs16 = errors;
 if(errors === _errs16){
 if(Array.isArray(data7)){
 if(data7.length > 256){
-return refuse(validate42, instancePath+"/validate", texts[39]);
+return refuse(validate44, instancePath+"/validate", texts[39]);
 }
 else {
 if(data7.length < 1){
-return refuse(validate42, instancePath+"/validate", texts[28]);
+return refuse(validate44, instancePath+"/validate", texts[28]);
 }
 else {
 var valid2 = true;
@@ -11126,11 +11495,11 @@ const _errs18 = errors;
 if(errors === _errs18){
 if(typeof data8 === "string"){
 if(data8.length > 65536 && [...data8].length > 65536){
-return refuse(validate42, instancePath+"/validate/" + i1, texts[21]);
+return refuse(validate44, instancePath+"/validate/" + i1, texts[21]);
 }
 }
 else {
-return refuse(validate42, instancePath+"/validate/" + i1, texts[1]);
+return refuse(validate44, instancePath+"/validate/" + i1, texts[1]);
 }
 }
 var valid2 = _errs18 === errors;
@@ -11142,7 +11511,7 @@ break;
 }
 }
 else {
-return refuse(validate42, instancePath+"/validate", texts[11]);
+return refuse(validate44, instancePath+"/validate", texts[11]);
 }
 }
 var valid0 = _errs16 === errors;
@@ -11154,16 +11523,16 @@ if(valid0){
 let data9 = data.undoAfterMs;
 const _errs20 = errors;
 if(!(((typeof data9 == "number") && (!(data9 % 1) && !isNaN(data9))) && (isFinite(data9)))){
-return refuse(validate42, instancePath+"/undoAfterMs", texts[3]);
+return refuse(validate44, instancePath+"/undoAfterMs", texts[3]);
 }
 if(errors === _errs20){
 if((typeof data9 == "number") && (isFinite(data9))){
 if(data9 > 600000 || isNaN(data9)){
-return refuse(validate42, instancePath+"/undoAfterMs", texts[12]);
+return refuse(validate44, instancePath+"/undoAfterMs", texts[12]);
 }
 else {
 if(data9 < 10000 || isNaN(data9)){
-return refuse(validate42, instancePath+"/undoAfterMs", texts[78]);
+return refuse(validate44, instancePath+"/undoAfterMs", texts[79]);
 }
 }
 }
@@ -11180,31 +11549,31 @@ var valid0 = _errs20 === errors;
 }
 }
 else {
-return refuse(validate42, instancePath, texts[15]);
+return refuse(validate44, instancePath, texts[15]);
 }
 }
-validate42.errors = vErrors;
+validate44.errors = vErrors;
 return errors === 0;
 }
 
-export const params_hostname = validate43;
-const schema53 = {};
-const pattern127 = new RegExp("^[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?(\\.[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?)*$", "u");
+export const params_hostname = validate45;
+const schema55 = {};
+const pattern135 = new RegExp("^[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?(\\.[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?)*$", "u");
 
-function validate43(data, {instancePath=""}={}){
+function validate45(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
 let missing0;
 if((data.name === undefined) && (missing0 = "name")){
-return refuse(validate43, instancePath, lacking(missing0));
+return refuse(validate45, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!(key0 === "name")){
-return refuse(validate43, instancePath, texts[0]);
+return refuse(validate45, instancePath, texts[0]);
 break;
 }
 }
@@ -11214,17 +11583,17 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern127.test(data0)){
-return refuse(validate43, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?(\\.[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?)*$"+"\"");
+if(!pattern135.test(data0)){
+return refuse(validate45, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?(\\.[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?)*$"+"\"");
 }
 else {
 if(data0.length > 64 && [...data0].length > 64){
-return refuse(validate43, instancePath+"/name", texts[17]);
+return refuse(validate45, instancePath+"/name", texts[17]);
 }
 }
 }
 else {
-return refuse(validate43, instancePath+"/name", texts[1]);
+return refuse(validate45, instancePath+"/name", texts[1]);
 }
 }
 }
@@ -11232,20 +11601,20 @@ return refuse(validate43, instancePath+"/name", texts[1]);
 }
 }
 else {
-return refuse(validate43, instancePath, texts[15]);
+return refuse(validate45, instancePath, texts[15]);
 }
 }
-validate43.errors = vErrors;
+validate45.errors = vErrors;
 return errors === 0;
 }
 
-export const params_hostsEntry = validate44;
-const schema54 = {};
-const pattern128 = new RegExp("^[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?)*$", "u");
-const pattern129 = new RegExp("^(?:(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])\\.){3}(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])$", "u");
-const pattern130 = new RegExp("^(([0-9a-fA-F]{1,4}:){7}[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,7}:|([0-9a-fA-F]{1,4}:){1,6}:[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,5}(:[0-9a-fA-F]{1,4}){1,2}|([0-9a-fA-F]{1,4}:){1,4}(:[0-9a-fA-F]{1,4}){1,3}|([0-9a-fA-F]{1,4}:){1,3}(:[0-9a-fA-F]{1,4}){1,4}|([0-9a-fA-F]{1,4}:){1,2}(:[0-9a-fA-F]{1,4}){1,5}|[0-9a-fA-F]{1,4}:((:[0-9a-fA-F]{1,4}){1,6})|:((:[0-9a-fA-F]{1,4}){1,7}|:))$", "u");
+export const params_hostsEntry = validate46;
+const schema56 = {};
+const pattern136 = new RegExp("^[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?)*$", "u");
+const pattern137 = new RegExp("^(?:(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])\\.){3}(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])$", "u");
+const pattern138 = new RegExp("^(([0-9a-fA-F]{1,4}:){7}[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,7}:|([0-9a-fA-F]{1,4}:){1,6}:[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,5}(:[0-9a-fA-F]{1,4}){1,2}|([0-9a-fA-F]{1,4}:){1,4}(:[0-9a-fA-F]{1,4}){1,3}|([0-9a-fA-F]{1,4}:){1,3}(:[0-9a-fA-F]{1,4}){1,4}|([0-9a-fA-F]{1,4}:){1,2}(:[0-9a-fA-F]{1,4}){1,5}|[0-9a-fA-F]{1,4}:((:[0-9a-fA-F]{1,4}){1,6})|:((:[0-9a-fA-F]{1,4}){1,7}|:))$", "u");
 
-function validate44(data, {instancePath=""}={}){
+function validate46(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -11255,13 +11624,13 @@ data.aliases = [];
 }
 let missing0;
 if(((data.name === undefined) && (missing0 = "name")) || ((data.address === undefined) && (missing0 = "address"))){
-return refuse(validate44, instancePath, lacking(missing0));
+return refuse(validate46, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!(((key0 === "name") || (key0 === "address")) || (key0 === "aliases"))){
-return refuse(validate44, instancePath, texts[0]);
+return refuse(validate46, instancePath, texts[0]);
 break;
 }
 }
@@ -11271,17 +11640,17 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern128.test(data0)){
-return refuse(validate44, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?)*$"+"\"");
+if(!pattern136.test(data0)){
+return refuse(validate46, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?)*$"+"\"");
 }
 else {
 if(data0.length > 253 && [...data0].length > 253){
-return refuse(validate44, instancePath+"/name", texts[40]);
+return refuse(validate46, instancePath+"/name", texts[40]);
 }
 }
 }
 else {
-return refuse(validate44, instancePath+"/name", texts[1]);
+return refuse(validate46, instancePath+"/name", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -11302,7 +11671,7 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(errors === _errs8){
 if(typeof data1 === "string"){
-if(!pattern129.test(data1)){
+if(!pattern137.test(data1)){
 vErrors = noted(vErrors, instancePath+"/address", "must match pattern \""+"^(?:(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])\\.){3}(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])$"+"\"");
 errors++;
 }
@@ -11319,7 +11688,7 @@ const _errs10 = errors;
 if(errors === _errs10){
 if(errors === _errs10){
 if(typeof data1 === "string"){
-if(!pattern130.test(data1)){
+if(!pattern138.test(data1)){
 vErrors = noted(vErrors, instancePath+"/address", "must match pattern \""+"^(([0-9a-fA-F]{1,4}:){7}[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,7}:|([0-9a-fA-F]{1,4}:){1,6}:[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,5}(:[0-9a-fA-F]{1,4}){1,2}|([0-9a-fA-F]{1,4}:){1,4}(:[0-9a-fA-F]{1,4}){1,3}|([0-9a-fA-F]{1,4}:){1,3}(:[0-9a-fA-F]{1,4}){1,4}|([0-9a-fA-F]{1,4}:){1,2}(:[0-9a-fA-F]{1,4}){1,5}|[0-9a-fA-F]{1,4}:((:[0-9a-fA-F]{1,4}){1,6})|:((:[0-9a-fA-F]{1,4}){1,7}|:))$"+"\"");
 errors++;
 }
@@ -11373,7 +11742,7 @@ const _errs16 = errors;
 if(errors === _errs16){
 if(errors === _errs16){
 if(typeof data2 === "string"){
-if(!pattern129.test(data2)){
+if(!pattern137.test(data2)){
 vErrors = noted(vErrors, instancePath+"/address/" + i0, "must match pattern \""+"^(?:(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])\\.){3}(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])$"+"\"");
 errors++;
 }
@@ -11390,7 +11759,7 @@ const _errs18 = errors;
 if(errors === _errs18){
 if(errors === _errs18){
 if(typeof data2 === "string"){
-if(!pattern130.test(data2)){
+if(!pattern138.test(data2)){
 vErrors = noted(vErrors, instancePath+"/address/" + i0, "must match pattern \""+"^(([0-9a-fA-F]{1,4}:){7}[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,7}:|([0-9a-fA-F]{1,4}:){1,6}:[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,5}(:[0-9a-fA-F]{1,4}){1,2}|([0-9a-fA-F]{1,4}:){1,4}(:[0-9a-fA-F]{1,4}){1,3}|([0-9a-fA-F]{1,4}:){1,3}(:[0-9a-fA-F]{1,4}){1,4}|([0-9a-fA-F]{1,4}:){1,2}(:[0-9a-fA-F]{1,4}){1,5}|[0-9a-fA-F]{1,4}:((:[0-9a-fA-F]{1,4}){1,6})|:((:[0-9a-fA-F]{1,4}){1,7}|:))$"+"\"");
 errors++;
 }
@@ -11436,7 +11805,7 @@ valid1 = valid1 || _valid0;
 if(!valid1){
 vErrors = noted(vErrors, instancePath+"/address", texts[8]);
 errors++;
-validate44.errors = vErrors;
+validate46.errors = vErrors;
 return false;
 }
 else {
@@ -11461,7 +11830,7 @@ const _errs20 = errors;
 if(errors === _errs20){
 if(Array.isArray(data3)){
 if(data3.length > 50){
-return refuse(validate44, instancePath+"/aliases", texts[56]);
+return refuse(validate46, instancePath+"/aliases", texts[56]);
 }
 else {
 var valid5 = true;
@@ -11471,17 +11840,17 @@ let data4 = data3[i1];
 const _errs22 = errors;
 if(errors === _errs22){
 if(typeof data4 === "string"){
-if(!pattern128.test(data4)){
-return refuse(validate44, instancePath+"/aliases/" + i1, "must match pattern \""+"^[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?)*$"+"\"");
+if(!pattern136.test(data4)){
+return refuse(validate46, instancePath+"/aliases/" + i1, "must match pattern \""+"^[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?)*$"+"\"");
 }
 else {
 if(data4.length > 253 && [...data4].length > 253){
-return refuse(validate44, instancePath+"/aliases/" + i1, texts[40]);
+return refuse(validate46, instancePath+"/aliases/" + i1, texts[40]);
 }
 }
 }
 else {
-return refuse(validate44, instancePath+"/aliases/" + i1, texts[1]);
+return refuse(validate46, instancePath+"/aliases/" + i1, texts[1]);
 }
 }
 var valid5 = _errs22 === errors;
@@ -11492,7 +11861,7 @@ break;
 }
 }
 else {
-return refuse(validate44, instancePath+"/aliases", texts[11]);
+return refuse(validate46, instancePath+"/aliases", texts[11]);
 }
 }
 var valid0 = _errs20 === errors;
@@ -11502,30 +11871,30 @@ var valid0 = _errs20 === errors;
 }
 }
 else {
-return refuse(validate44, instancePath, texts[15]);
+return refuse(validate46, instancePath, texts[15]);
 }
 }
-validate44.errors = vErrors;
+validate46.errors = vErrors;
 return errors === 0;
 }
 
-export const params_hugepages = validate45;
-const schema55 = {};
+export const params_hugepages = validate47;
+const schema57 = {};
 
-function validate45(data, {instancePath=""}={}){
+function validate47(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
 let missing0;
 if((data.enabled === undefined) && (missing0 = "enabled")){
-return refuse(validate45, instancePath, lacking(missing0));
+return refuse(validate47, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!((key0 === "enabled") || (key0 === "defrag"))){
-return refuse(validate45, instancePath, texts[0]);
+return refuse(validate47, instancePath, texts[0]);
 break;
 }
 }
@@ -11534,10 +11903,10 @@ if(data.enabled !== undefined){
 let data0 = data.enabled;
 const _errs2 = errors;
 if(typeof data0 !== "string"){
-return refuse(validate45, instancePath+"/enabled", texts[1]);
+return refuse(validate47, instancePath+"/enabled", texts[1]);
 }
 if(!(((data0 === "always") || (data0 === "madvise")) || (data0 === "never"))){
-return refuse(validate45, instancePath+"/enabled", texts[35]);
+return refuse(validate47, instancePath+"/enabled", texts[35]);
 }
 var valid0 = _errs2 === errors;
 }
@@ -11549,10 +11918,10 @@ if(data.defrag !== undefined){
 let data1 = data.defrag;
 const _errs4 = errors;
 if(typeof data1 !== "string"){
-return refuse(validate45, instancePath+"/defrag", texts[1]);
+return refuse(validate47, instancePath+"/defrag", texts[1]);
 }
 if(!(((((data1 === "always") || (data1 === "defer")) || (data1 === "defer+madvise")) || (data1 === "madvise")) || (data1 === "never"))){
-return refuse(validate45, instancePath+"/defrag", texts[35]);
+return refuse(validate47, instancePath+"/defrag", texts[35]);
 }
 var valid0 = _errs4 === errors;
 }
@@ -11564,19 +11933,19 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate45, instancePath, texts[15]);
+return refuse(validate47, instancePath, texts[15]);
 }
 }
-validate45.errors = vErrors;
+validate47.errors = vErrors;
 return errors === 0;
 }
 
-export const params_kernelModule = validate46;
-const schema56 = {};
-const pattern134 = new RegExp("^[A-Za-z0-9_-]{1,64}$", "u");
-const pattern136 = new RegExp("^[^\\s\"#\\\\]+$", "u");
+export const params_kernelModule = validate48;
+const schema58 = {};
+const pattern142 = new RegExp("^[A-Za-z0-9_-]{1,64}$", "u");
+const pattern144 = new RegExp("^[^\\s\"#\\\\]+$", "u");
 
-function validate46(data, {instancePath=""}={}){
+function validate48(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -11586,13 +11955,13 @@ data.options = {};
 }
 let missing0;
 if((data.name === undefined) && (missing0 = "name")){
-return refuse(validate46, instancePath, lacking(missing0));
+return refuse(validate48, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!(((key0 === "name") || (key0 === "options")) || (key0 === "blacklist"))){
-return refuse(validate46, instancePath, texts[0]);
+return refuse(validate48, instancePath, texts[0]);
 break;
 }
 }
@@ -11602,12 +11971,12 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern134.test(data0)){
-return refuse(validate46, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_-]{1,64}$"+"\"");
+if(!pattern142.test(data0)){
+return refuse(validate48, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_-]{1,64}$"+"\"");
 }
 }
 else {
-return refuse(validate46, instancePath+"/name", texts[1]);
+return refuse(validate48, instancePath+"/name", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -11624,7 +11993,7 @@ for(const key1 in data1){
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof key1 === "string"){
-if(!pattern134.test(key1)){
+if(!pattern142.test(key1)){
 vErrors = noted(vErrors, instancePath+"/options", "must match pattern \""+"^[A-Za-z0-9_-]{1,64}$"+"\"");
 errors++;
 }
@@ -11638,7 +12007,7 @@ var valid1 = _errs6 === errors;
 if(!valid1){
 vErrors = noted(vErrors, instancePath+"/options", texts[50]);
 errors++;
-validate46.errors = vErrors;
+validate48.errors = vErrors;
 return false;
 break;
 }
@@ -11649,17 +12018,17 @@ let data2 = data1[key2];
 const _errs9 = errors;
 if(errors === _errs9){
 if(typeof data2 === "string"){
-if(!pattern136.test(data2)){
-return refuse(validate46, instancePath+"/options/" + key2.replace(/[~/]/g, escaped), "must match pattern \""+"^[^\\s\"#\\\\]+$"+"\"");
+if(!pattern144.test(data2)){
+return refuse(validate48, instancePath+"/options/" + key2.replace(/[~/]/g, escaped), "must match pattern \""+"^[^\\s\"#\\\\]+$"+"\"");
 }
 else {
 if(data2.length > 1024 && [...data2].length > 1024){
-return refuse(validate46, instancePath+"/options/" + key2.replace(/[~/]/g, escaped), texts[38]);
+return refuse(validate48, instancePath+"/options/" + key2.replace(/[~/]/g, escaped), texts[38]);
 }
 }
 }
 else {
-return refuse(validate46, instancePath+"/options/" + key2.replace(/[~/]/g, escaped), texts[1]);
+return refuse(validate48, instancePath+"/options/" + key2.replace(/[~/]/g, escaped), texts[1]);
 }
 }
 var valid2 = _errs9 === errors;
@@ -11670,7 +12039,7 @@ break;
 }
 }
 else {
-return refuse(validate46, instancePath+"/options", texts[15]);
+return refuse(validate48, instancePath+"/options", texts[15]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -11678,7 +12047,7 @@ if(valid0){
 if(data.blacklist !== undefined){
 const _errs11 = errors;
 if(typeof data.blacklist !== "boolean"){
-return refuse(validate46, instancePath+"/blacklist", texts[22]);
+return refuse(validate48, instancePath+"/blacklist", texts[22]);
 }
 var valid0 = _errs11 === errors;
 }
@@ -11691,31 +12060,31 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate46, instancePath, texts[15]);
+return refuse(validate48, instancePath, texts[15]);
 }
 }
-validate46.errors = vErrors;
+validate48.errors = vErrors;
 return errors === 0;
 }
 
-export const params_limits = validate47;
-const schema57 = {};
-const pattern137 = new RegExp("^([@%]?[A-Za-z_][A-Za-z0-9_.-]*\\$?|[@%]?\\d+(:\\d*)?|[@%]?:\\d+|\\*|%)$", "u");
+export const params_limits = validate49;
+const schema59 = {};
+const pattern145 = new RegExp("^([@%]?[A-Za-z_][A-Za-z0-9_.-]*\\$?|[@%]?\\d+(:\\d*)?|[@%]?:\\d+|\\*|%)$", "u");
 
-function validate47(data, {instancePath=""}={}){
+function validate49(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
 let missing0;
 if((data.domain === undefined) && (missing0 = "domain")){
-return refuse(validate47, instancePath, lacking(missing0));
+return refuse(validate49, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!(((key0 === "domain") || (key0 === "soft")) || (key0 === "hard"))){
-return refuse(validate47, instancePath, texts[0]);
+return refuse(validate49, instancePath, texts[0]);
 break;
 }
 }
@@ -11725,17 +12094,17 @@ let data0 = data.domain;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern137.test(data0)){
-return refuse(validate47, instancePath+"/domain", "must match pattern \""+"^([@%]?[A-Za-z_][A-Za-z0-9_.-]*\\$?|[@%]?\\d+(:\\d*)?|[@%]?:\\d+|\\*|%)$"+"\"");
+if(!pattern145.test(data0)){
+return refuse(validate49, instancePath+"/domain", "must match pattern \""+"^([@%]?[A-Za-z_][A-Za-z0-9_.-]*\\$?|[@%]?\\d+(:\\d*)?|[@%]?:\\d+|\\*|%)$"+"\"");
 }
 else {
 if(data0.length > 100 && [...data0].length > 100){
-return refuse(validate47, instancePath+"/domain", texts[54]);
+return refuse(validate49, instancePath+"/domain", texts[54]);
 }
 }
 }
 else {
-return refuse(validate47, instancePath+"/domain", texts[1]);
+return refuse(validate49, instancePath+"/domain", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -11763,7 +12132,7 @@ var valid1 = _errs6 === errors;
 if(!valid1){
 vErrors = noted(vErrors, instancePath+"/soft", texts[50]);
 errors++;
-validate47.errors = vErrors;
+validate49.errors = vErrors;
 return false;
 break;
 }
@@ -11787,7 +12156,7 @@ errors++;
 }
 else {
 if(data2 < -20 || isNaN(data2)){
-vErrors = noted(vErrors, instancePath+"/soft/" + key2.replace(/[~/]/g, escaped), texts[81]);
+vErrors = noted(vErrors, instancePath+"/soft/" + key2.replace(/[~/]/g, escaped), texts[82]);
 errors++;
 }
 }
@@ -11809,7 +12178,7 @@ valid3 = valid3 || _valid0;
 if(!valid3){
 vErrors = noted(vErrors, instancePath+"/soft/" + key2.replace(/[~/]/g, escaped), texts[8]);
 errors++;
-validate47.errors = vErrors;
+validate49.errors = vErrors;
 return false;
 }
 else {
@@ -11831,7 +12200,7 @@ break;
 }
 }
 else {
-return refuse(validate47, instancePath+"/soft", texts[15]);
+return refuse(validate49, instancePath+"/soft", texts[15]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -11859,7 +12228,7 @@ var valid4 = _errs17 === errors;
 if(!valid4){
 vErrors = noted(vErrors, instancePath+"/hard", texts[50]);
 errors++;
-validate47.errors = vErrors;
+validate49.errors = vErrors;
 return false;
 break;
 }
@@ -11883,7 +12252,7 @@ errors++;
 }
 else {
 if(data4 < -20 || isNaN(data4)){
-vErrors = noted(vErrors, instancePath+"/hard/" + key4.replace(/[~/]/g, escaped), texts[81]);
+vErrors = noted(vErrors, instancePath+"/hard/" + key4.replace(/[~/]/g, escaped), texts[82]);
 errors++;
 }
 }
@@ -11905,7 +12274,7 @@ valid6 = valid6 || _valid1;
 if(!valid6){
 vErrors = noted(vErrors, instancePath+"/hard/" + key4.replace(/[~/]/g, escaped), texts[8]);
 errors++;
-validate47.errors = vErrors;
+validate49.errors = vErrors;
 return false;
 }
 else {
@@ -11927,7 +12296,7 @@ break;
 }
 }
 else {
-return refuse(validate47, instancePath+"/hard", texts[15]);
+return refuse(validate49, instancePath+"/hard", texts[15]);
 }
 }
 var valid0 = _errs15 === errors;
@@ -11941,30 +12310,30 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate47, instancePath, texts[15]);
+return refuse(validate49, instancePath, texts[15]);
 }
 }
-validate47.errors = vErrors;
+validate49.errors = vErrors;
 return errors === 0;
 }
 
-export const params_link = validate48;
-const schema58 = {};
+export const params_link = validate50;
+const schema60 = {};
 
-function validate48(data, {instancePath=""}={}){
+function validate50(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
 let missing0;
 if(((data.path === undefined) && (missing0 = "path")) || ((data.target === undefined) && (missing0 = "target"))){
-return refuse(validate48, instancePath, lacking(missing0));
+return refuse(validate50, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!(((key0 === "path") || (key0 === "target")) || (key0 === "requireTarget"))){
-return refuse(validate48, instancePath, texts[0]);
+return refuse(validate50, instancePath, texts[0]);
 break;
 }
 }
@@ -11975,16 +12344,16 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern32.test(data0)){
-return refuse(validate48, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+return refuse(validate50, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data0.length > 4096 && [...data0].length > 4096){
-return refuse(validate48, instancePath+"/path", texts[34]);
+return refuse(validate50, instancePath+"/path", texts[34]);
 }
 }
 }
 else {
-return refuse(validate48, instancePath+"/path", texts[1]);
+return refuse(validate50, instancePath+"/path", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -11999,16 +12368,16 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(data1.length > 4095 && [...data1].length > 4095){
-return refuse(validate48, instancePath+"/target", texts[82]);
+return refuse(validate50, instancePath+"/target", texts[83]);
 }
 else {
 if(data1.length < 1){
-return refuse(validate48, instancePath+"/target", texts[18]);
+return refuse(validate50, instancePath+"/target", texts[18]);
 }
 }
 }
 else {
-return refuse(validate48, instancePath+"/target", texts[1]);
+return refuse(validate50, instancePath+"/target", texts[1]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -12020,7 +12389,7 @@ if(valid0){
 if(data.requireTarget !== undefined){
 const _errs6 = errors;
 if(typeof data.requireTarget !== "boolean"){
-return refuse(validate48, instancePath+"/requireTarget", texts[22]);
+return refuse(validate50, instancePath+"/requireTarget", texts[22]);
 }
 var valid0 = _errs6 === errors;
 }
@@ -12033,19 +12402,19 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate48, instancePath, texts[15]);
+return refuse(validate50, instancePath, texts[15]);
 }
 }
-validate48.errors = vErrors;
+validate50.errors = vErrors;
 return errors === 0;
 }
 
-export const params_locale = validate49;
-const schema59 = {};
-const pattern139 = new RegExp("^([a-z]{2,3}_[A-Z]{2}(\\.[A-Za-z0-9-]+)?(@[a-z]+)?|C\\.UTF-8)$", "u");
-const pattern140 = new RegExp("^[A-Za-z0-9-]+$", "u");
+export const params_locale = validate51;
+const schema61 = {};
+const pattern147 = new RegExp("^([a-z]{2,3}_[A-Z]{2}(\\.[A-Za-z0-9-]+)?(@[a-z]+)?|C\\.UTF-8)$", "u");
+const pattern148 = new RegExp("^[A-Za-z0-9-]+$", "u");
 
-function validate49(data, {instancePath=""}={}){
+function validate51(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -12058,13 +12427,13 @@ data.default = false;
 }
 let missing0;
 if((data.name === undefined) && (missing0 = "name")){
-return refuse(validate49, instancePath, lacking(missing0));
+return refuse(validate51, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!(((key0 === "name") || (key0 === "charset")) || (key0 === "default"))){
-return refuse(validate49, instancePath, texts[0]);
+return refuse(validate51, instancePath, texts[0]);
 break;
 }
 }
@@ -12074,17 +12443,17 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern139.test(data0)){
-return refuse(validate49, instancePath+"/name", "must match pattern \""+"^([a-z]{2,3}_[A-Z]{2}(\\.[A-Za-z0-9-]+)?(@[a-z]+)?|C\\.UTF-8)$"+"\"");
+if(!pattern147.test(data0)){
+return refuse(validate51, instancePath+"/name", "must match pattern \""+"^([a-z]{2,3}_[A-Z]{2}(\\.[A-Za-z0-9-]+)?(@[a-z]+)?|C\\.UTF-8)$"+"\"");
 }
 else {
 if(data0.length > 60 && [...data0].length > 60){
-return refuse(validate49, instancePath+"/name", texts[83]);
+return refuse(validate51, instancePath+"/name", texts[84]);
 }
 }
 }
 else {
-return refuse(validate49, instancePath+"/name", texts[1]);
+return refuse(validate51, instancePath+"/name", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -12097,24 +12466,24 @@ let data1 = data.charset;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern140.test(data1)){
-return refuse(validate49, instancePath+"/charset", "must match pattern \""+"^[A-Za-z0-9-]+$"+"\"");
+if(!pattern148.test(data1)){
+return refuse(validate51, instancePath+"/charset", "must match pattern \""+"^[A-Za-z0-9-]+$"+"\"");
 }
 else {
 if(data1.length > 30 && [...data1].length > 30){
-return refuse(validate49, instancePath+"/charset", texts[84]);
+return refuse(validate51, instancePath+"/charset", texts[85]);
 }
 }
 }
 else {
-return refuse(validate49, instancePath+"/charset", texts[1]);
+return refuse(validate51, instancePath+"/charset", texts[1]);
 }
 }
 var valid0 = _errs4 === errors;
 if(valid0){
 const _errs6 = errors;
 if(typeof data.default !== "boolean"){
-return refuse(validate49, instancePath+"/default", texts[22]);
+return refuse(validate51, instancePath+"/default", texts[22]);
 }
 var valid0 = _errs6 === errors;
 }
@@ -12123,19 +12492,19 @@ var valid0 = _errs6 === errors;
 }
 }
 else {
-return refuse(validate49, instancePath, texts[15]);
+return refuse(validate51, instancePath, texts[15]);
 }
 }
-validate49.errors = vErrors;
+validate51.errors = vErrors;
 return errors === 0;
 }
 
-export const params_logRotate = validate50;
-const schema60 = {"properties":{"name":0,"paths":0,"every":0,"keep":0,"size":0,"compress":0,"copyTruncate":0,"create":0,"runAs":0,"afterwards":0}};
-const pattern142 = new RegExp("^\\/[^\\s\"{}\\\\]+$", "u");
-const pattern143 = new RegExp("^\\d{1,12}[kMG]?$", "u");
+export const params_logRotate = validate52;
+const schema62 = {"properties":{"name":0,"paths":0,"every":0,"keep":0,"size":0,"compress":0,"copyTruncate":0,"create":0,"runAs":0,"afterwards":0}};
+const pattern150 = new RegExp("^\\/[^\\s\"{}\\\\]+$", "u");
+const pattern151 = new RegExp("^\\d{1,12}[kMG]?$", "u");
 
-function validate50(data, {instancePath=""}={}){
+function validate52(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -12154,13 +12523,13 @@ data.copyTruncate = false;
 }
 let missing0;
 if(((data.name === undefined) && (missing0 = "name")) || ((data.paths === undefined) && (missing0 = "paths"))){
-return refuse(validate50, instancePath, lacking(missing0));
+return refuse(validate52, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
-if(!(func1.call(schema60.properties, key0))){
-return refuse(validate50, instancePath, texts[0]);
+if(!(func1.call(schema62.properties, key0))){
+return refuse(validate52, instancePath, texts[0]);
 break;
 }
 }
@@ -12171,16 +12540,16 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern88.test(data0)){
-return refuse(validate50, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_-]+$"+"\"");
+return refuse(validate52, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_-]+$"+"\"");
 }
 else {
 if(data0.length > 100 && [...data0].length > 100){
-return refuse(validate50, instancePath+"/name", texts[54]);
+return refuse(validate52, instancePath+"/name", texts[54]);
 }
 }
 }
 else {
-return refuse(validate50, instancePath+"/name", texts[1]);
+return refuse(validate52, instancePath+"/name", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -12195,11 +12564,11 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(Array.isArray(data1)){
 if(data1.length > 100){
-return refuse(validate50, instancePath+"/paths", texts[61]);
+return refuse(validate52, instancePath+"/paths", texts[61]);
 }
 else {
 if(data1.length < 1){
-return refuse(validate50, instancePath+"/paths", texts[28]);
+return refuse(validate52, instancePath+"/paths", texts[28]);
 }
 else {
 var valid1 = true;
@@ -12209,12 +12578,12 @@ let data2 = data1[i0];
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern142.test(data2)){
-return refuse(validate50, instancePath+"/paths/" + i0, "must match pattern \""+"^\\/[^\\s\"{}\\\\]+$"+"\"");
+if(!pattern150.test(data2)){
+return refuse(validate52, instancePath+"/paths/" + i0, "must match pattern \""+"^\\/[^\\s\"{}\\\\]+$"+"\"");
 }
 }
 else {
-return refuse(validate50, instancePath+"/paths/" + i0, texts[1]);
+return refuse(validate52, instancePath+"/paths/" + i0, texts[1]);
 }
 }
 var valid1 = _errs6 === errors;
@@ -12226,7 +12595,7 @@ break;
 }
 }
 else {
-return refuse(validate50, instancePath+"/paths", texts[11]);
+return refuse(validate52, instancePath+"/paths", texts[11]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -12238,26 +12607,26 @@ if(valid0){
 let data3 = data.every;
 const _errs8 = errors;
 if(typeof data3 !== "string"){
-return refuse(validate50, instancePath+"/every", texts[1]);
+return refuse(validate52, instancePath+"/every", texts[1]);
 }
 if(!(((((data3 === "hourly") || (data3 === "daily")) || (data3 === "weekly")) || (data3 === "monthly")) || (data3 === "yearly"))){
-return refuse(validate50, instancePath+"/every", texts[35]);
+return refuse(validate52, instancePath+"/every", texts[35]);
 }
 var valid0 = _errs8 === errors;
 if(valid0){
 let data4 = data.keep;
 const _errs10 = errors;
 if(!(((typeof data4 == "number") && (!(data4 % 1) && !isNaN(data4))) && (isFinite(data4)))){
-return refuse(validate50, instancePath+"/keep", texts[3]);
+return refuse(validate52, instancePath+"/keep", texts[3]);
 }
 if(errors === _errs10){
 if((typeof data4 == "number") && (isFinite(data4))){
 if(data4 > 10000 || isNaN(data4)){
-return refuse(validate50, instancePath+"/keep", texts[85]);
+return refuse(validate52, instancePath+"/keep", texts[86]);
 }
 else {
 if(data4 < 0 || isNaN(data4)){
-return refuse(validate50, instancePath+"/keep", texts[6]);
+return refuse(validate52, instancePath+"/keep", texts[6]);
 }
 }
 }
@@ -12269,12 +12638,12 @@ let data5 = data.size;
 const _errs12 = errors;
 if(errors === _errs12){
 if(typeof data5 === "string"){
-if(!pattern143.test(data5)){
-return refuse(validate50, instancePath+"/size", "must match pattern \""+"^\\d{1,12}[kMG]?$"+"\"");
+if(!pattern151.test(data5)){
+return refuse(validate52, instancePath+"/size", "must match pattern \""+"^\\d{1,12}[kMG]?$"+"\"");
 }
 }
 else {
-return refuse(validate50, instancePath+"/size", texts[1]);
+return refuse(validate52, instancePath+"/size", texts[1]);
 }
 }
 var valid0 = _errs12 === errors;
@@ -12285,13 +12654,13 @@ var valid0 = true;
 if(valid0){
 const _errs14 = errors;
 if(typeof data.compress !== "boolean"){
-return refuse(validate50, instancePath+"/compress", texts[22]);
+return refuse(validate52, instancePath+"/compress", texts[22]);
 }
 var valid0 = _errs14 === errors;
 if(valid0){
 const _errs16 = errors;
 if(typeof data.copyTruncate !== "boolean"){
-return refuse(validate50, instancePath+"/copyTruncate", texts[22]);
+return refuse(validate52, instancePath+"/copyTruncate", texts[22]);
 }
 var valid0 = _errs16 === errors;
 if(valid0){
@@ -12302,13 +12671,13 @@ if(errors === _errs18){
 if(isTable(data8)){
 let missing1;
 if((((data8.mode === undefined) && (missing1 = "mode")) || ((data8.owner === undefined) && (missing1 = "owner"))) || ((data8.group === undefined) && (missing1 = "group"))){
-return refuse(validate50, instancePath+"/create", lacking(missing1));
+return refuse(validate52, instancePath+"/create", lacking(missing1));
 }
 else {
 const _errs20 = errors;
 for(const key1 in data8){
 if(!(((key1 === "mode") || (key1 === "owner")) || (key1 === "group"))){
-return refuse(validate50, instancePath+"/create", texts[0]);
+return refuse(validate52, instancePath+"/create", texts[0]);
 break;
 }
 }
@@ -12317,16 +12686,16 @@ if(data8.mode !== undefined){
 let data9 = data8.mode;
 const _errs21 = errors;
 if(!(((typeof data9 == "number") && (!(data9 % 1) && !isNaN(data9))) && (isFinite(data9)))){
-return refuse(validate50, instancePath+"/create/mode", texts[3]);
+return refuse(validate52, instancePath+"/create/mode", texts[3]);
 }
 if(errors === _errs21){
 if((typeof data9 == "number") && (isFinite(data9))){
 if(data9 > 4095 || isNaN(data9)){
-return refuse(validate50, instancePath+"/create/mode", texts[58]);
+return refuse(validate52, instancePath+"/create/mode", texts[58]);
 }
 else {
 if(data9 < 0 || isNaN(data9)){
-return refuse(validate50, instancePath+"/create/mode", texts[6]);
+return refuse(validate52, instancePath+"/create/mode", texts[6]);
 }
 }
 }
@@ -12343,11 +12712,11 @@ const _errs23 = errors;
 if(errors === _errs23){
 if(typeof data10 === "string"){
 if(!pattern49.test(data10)){
-return refuse(validate50, instancePath+"/create/owner", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+return refuse(validate52, instancePath+"/create/owner", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
 else {
-return refuse(validate50, instancePath+"/create/owner", texts[1]);
+return refuse(validate52, instancePath+"/create/owner", texts[1]);
 }
 }
 var valid2 = _errs23 === errors;
@@ -12362,11 +12731,11 @@ const _errs25 = errors;
 if(errors === _errs25){
 if(typeof data11 === "string"){
 if(!pattern49.test(data11)){
-return refuse(validate50, instancePath+"/create/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+return refuse(validate52, instancePath+"/create/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
 else {
-return refuse(validate50, instancePath+"/create/group", texts[1]);
+return refuse(validate52, instancePath+"/create/group", texts[1]);
 }
 }
 var valid2 = _errs25 === errors;
@@ -12380,7 +12749,7 @@ var valid2 = true;
 }
 }
 else {
-return refuse(validate50, instancePath+"/create", texts[15]);
+return refuse(validate52, instancePath+"/create", texts[15]);
 }
 }
 var valid0 = _errs18 === errors;
@@ -12396,13 +12765,13 @@ if(errors === _errs27){
 if(isTable(data12)){
 let missing2;
 if(((data12.user === undefined) && (missing2 = "user")) || ((data12.group === undefined) && (missing2 = "group"))){
-return refuse(validate50, instancePath+"/runAs", lacking(missing2));
+return refuse(validate52, instancePath+"/runAs", lacking(missing2));
 }
 else {
 const _errs29 = errors;
 for(const key2 in data12){
 if(!((key2 === "user") || (key2 === "group"))){
-return refuse(validate50, instancePath+"/runAs", texts[0]);
+return refuse(validate52, instancePath+"/runAs", texts[0]);
 break;
 }
 }
@@ -12413,11 +12782,11 @@ const _errs30 = errors;
 if(errors === _errs30){
 if(typeof data13 === "string"){
 if(!pattern49.test(data13)){
-return refuse(validate50, instancePath+"/runAs/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+return refuse(validate52, instancePath+"/runAs/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
 else {
-return refuse(validate50, instancePath+"/runAs/user", texts[1]);
+return refuse(validate52, instancePath+"/runAs/user", texts[1]);
 }
 }
 var valid3 = _errs30 === errors;
@@ -12432,11 +12801,11 @@ const _errs32 = errors;
 if(errors === _errs32){
 if(typeof data14 === "string"){
 if(!pattern49.test(data14)){
-return refuse(validate50, instancePath+"/runAs/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+return refuse(validate52, instancePath+"/runAs/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
 else {
-return refuse(validate50, instancePath+"/runAs/group", texts[1]);
+return refuse(validate52, instancePath+"/runAs/group", texts[1]);
 }
 }
 var valid3 = _errs32 === errors;
@@ -12449,7 +12818,7 @@ var valid3 = true;
 }
 }
 else {
-return refuse(validate50, instancePath+"/runAs", texts[15]);
+return refuse(validate52, instancePath+"/runAs", texts[15]);
 }
 }
 var valid0 = _errs27 === errors;
@@ -12464,7 +12833,7 @@ const _errs34 = errors;
 if(errors === _errs34){
 if(Array.isArray(data15)){
 if(data15.length > 50){
-return refuse(validate50, instancePath+"/afterwards", texts[56]);
+return refuse(validate52, instancePath+"/afterwards", texts[56]);
 }
 else {
 var valid4 = true;
@@ -12475,16 +12844,16 @@ const _errs36 = errors;
 if(errors === _errs36){
 if(typeof data16 === "string"){
 if(!pattern90.test(data16)){
-return refuse(validate50, instancePath+"/afterwards/" + i1, "must match pattern \""+"^[^\\n\\r]*$"+"\"");
+return refuse(validate52, instancePath+"/afterwards/" + i1, "must match pattern \""+"^[^\\n\\r]*$"+"\"");
 }
 else {
 if(data16.length > 5000 && [...data16].length > 5000){
-return refuse(validate50, instancePath+"/afterwards/" + i1, texts[65]);
+return refuse(validate52, instancePath+"/afterwards/" + i1, texts[65]);
 }
 }
 }
 else {
-return refuse(validate50, instancePath+"/afterwards/" + i1, texts[1]);
+return refuse(validate52, instancePath+"/afterwards/" + i1, texts[1]);
 }
 }
 var valid4 = _errs36 === errors;
@@ -12495,7 +12864,7 @@ break;
 }
 }
 else {
-return refuse(validate50, instancePath+"/afterwards", texts[11]);
+return refuse(validate52, instancePath+"/afterwards", texts[11]);
 }
 }
 var valid0 = _errs34 === errors;
@@ -12516,20 +12885,20 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate50, instancePath, texts[15]);
+return refuse(validate52, instancePath, texts[15]);
 }
 }
-validate50.errors = vErrors;
+validate52.errors = vErrors;
 return errors === 0;
 }
 
-export const params_mount = validate51;
-const schema61 = {};
-const pattern150 = new RegExp("^[^\\s%]+$", "u");
-const pattern151 = new RegExp("^[a-z0-9._-]{1,32}$", "u");
-const pattern152 = new RegExp("^[^\\s,%]+$", "u");
+export const params_mount = validate53;
+const schema63 = {};
+const pattern158 = new RegExp("^[^\\s%]+$", "u");
+const pattern159 = new RegExp("^[a-z0-9._-]{1,32}$", "u");
+const pattern160 = new RegExp("^[^\\s,%]+$", "u");
 
-function validate51(data, {instancePath=""}={}){
+function validate53(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -12542,13 +12911,13 @@ data.nofail = false;
 }
 let missing0;
 if((((data.path === undefined) && (missing0 = "path")) || ((data.source === undefined) && (missing0 = "source"))) || ((data.type === undefined) && (missing0 = "type"))){
-return refuse(validate51, instancePath, lacking(missing0));
+return refuse(validate53, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!(((((key0 === "path") || (key0 === "source")) || (key0 === "type")) || (key0 === "options")) || (key0 === "nofail"))){
-return refuse(validate51, instancePath, texts[0]);
+return refuse(validate53, instancePath, texts[0]);
 break;
 }
 }
@@ -12559,16 +12928,16 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern32.test(data0)){
-return refuse(validate51, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+return refuse(validate53, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data0.length > 4096 && [...data0].length > 4096){
-return refuse(validate51, instancePath+"/path", texts[34]);
+return refuse(validate53, instancePath+"/path", texts[34]);
 }
 }
 }
 else {
-return refuse(validate51, instancePath+"/path", texts[1]);
+return refuse(validate53, instancePath+"/path", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -12582,17 +12951,17 @@ let data1 = data.source;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern150.test(data1)){
-return refuse(validate51, instancePath+"/source", "must match pattern \""+"^[^\\s%]+$"+"\"");
+if(!pattern158.test(data1)){
+return refuse(validate53, instancePath+"/source", "must match pattern \""+"^[^\\s%]+$"+"\"");
 }
 else {
 if(data1.length > 4096 && [...data1].length > 4096){
-return refuse(validate51, instancePath+"/source", texts[34]);
+return refuse(validate53, instancePath+"/source", texts[34]);
 }
 }
 }
 else {
-return refuse(validate51, instancePath+"/source", texts[1]);
+return refuse(validate53, instancePath+"/source", texts[1]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -12606,12 +12975,12 @@ let data2 = data.type;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern151.test(data2)){
-return refuse(validate51, instancePath+"/type", "must match pattern \""+"^[a-z0-9._-]{1,32}$"+"\"");
+if(!pattern159.test(data2)){
+return refuse(validate53, instancePath+"/type", "must match pattern \""+"^[a-z0-9._-]{1,32}$"+"\"");
 }
 }
 else {
-return refuse(validate51, instancePath+"/type", texts[1]);
+return refuse(validate53, instancePath+"/type", texts[1]);
 }
 }
 var valid0 = _errs6 === errors;
@@ -12625,367 +12994,7 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(Array.isArray(data3)){
 if(data3.length > 64){
-return refuse(validate51, instancePath+"/options", texts[27]);
-}
-else {
-var valid1 = true;
-const len0 = data3.length;
-for(let i0=0; i0<len0; i0++){
-let data4 = data3[i0];
-const _errs10 = errors;
-if(errors === _errs10){
-if(typeof data4 === "string"){
-if(!pattern152.test(data4)){
-return refuse(validate51, instancePath+"/options/" + i0, "must match pattern \""+"^[^\\s,%]+$"+"\"");
-}
-}
-else {
-return refuse(validate51, instancePath+"/options/" + i0, texts[1]);
-}
-}
-var valid1 = _errs10 === errors;
-if(!valid1){
-break;
-}
-}
-}
-}
-else {
-return refuse(validate51, instancePath+"/options", texts[11]);
-}
-}
-var valid0 = _errs8 === errors;
-if(valid0){
-const _errs12 = errors;
-if(typeof data.nofail !== "boolean"){
-return refuse(validate51, instancePath+"/nofail", texts[22]);
-}
-var valid0 = _errs12 === errors;
-}
-}
-}
-}
-}
-}
-}
-else {
-return refuse(validate51, instancePath, texts[15]);
-}
-}
-validate51.errors = vErrors;
-return errors === 0;
-}
-
-export const params_mysqlDatabase = validate52;
-const schema62 = {};
-const pattern153 = new RegExp("^[^\\n\\r\\t\\0]*$", "u");
-const pattern154 = new RegExp("^[a-z0-9_]{1,64}$", "u");
-
-function validate52(data, {instancePath=""}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(isTable(data)){
-let missing0;
-if((data.name === undefined) && (missing0 = "name")){
-return refuse(validate52, instancePath, lacking(missing0));
-}
-else {
-const _errs1 = errors;
-for(const key0 in data){
-if(!((((key0 === "name") || (key0 === "characterSet")) || (key0 === "collation")) || (key0 === "server"))){
-return refuse(validate52, instancePath, texts[0]);
-break;
-}
-}
-if(_errs1 === errors){
-if(data.name !== undefined){
-let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern153.test(data0)){
-return refuse(validate52, instancePath+"/name", "must match pattern \""+"^[^\\n\\r\\t\\0]*$"+"\"");
-}
-else {
-if(data0.length > 64 && [...data0].length > 64){
-return refuse(validate52, instancePath+"/name", texts[17]);
-}
-else {
-if(data0.length < 1){
-return refuse(validate52, instancePath+"/name", texts[18]);
-}
-}
-}
-}
-else {
-return refuse(validate52, instancePath+"/name", texts[1]);
-}
-}
-var valid0 = _errs2 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.characterSet !== undefined){
-let data1 = data.characterSet;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern154.test(data1)){
-return refuse(validate52, instancePath+"/characterSet", "must match pattern \""+"^[a-z0-9_]{1,64}$"+"\"");
-}
-}
-else {
-return refuse(validate52, instancePath+"/characterSet", texts[1]);
-}
-}
-var valid0 = _errs4 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.collation !== undefined){
-let data2 = data.collation;
-const _errs6 = errors;
-if(errors === _errs6){
-if(typeof data2 === "string"){
-if(!pattern154.test(data2)){
-return refuse(validate52, instancePath+"/collation", "must match pattern \""+"^[a-z0-9_]{1,64}$"+"\"");
-}
-}
-else {
-return refuse(validate52, instancePath+"/collation", texts[1]);
-}
-}
-var valid0 = _errs6 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.server !== undefined){
-let data3 = data.server;
-const _errs8 = errors;
-if(errors === _errs8){
-if(isTable(data3)){
-const _errs10 = errors;
-for(const key1 in data3){
-if(!(((key1 === "host") || (key1 === "port")) || (key1 === "optionFile"))){
-return refuse(validate52, instancePath+"/server", texts[0]);
-break;
-}
-}
-if(_errs10 === errors){
-if(data3.host !== undefined){
-let data4 = data3.host;
-const _errs11 = errors;
-if(errors === _errs11){
-if(typeof data4 === "string"){
-if(data4.length > 255 && [...data4].length > 255){
-return refuse(validate52, instancePath+"/server/host", texts[29]);
-}
-else {
-if(data4.length < 1){
-return refuse(validate52, instancePath+"/server/host", texts[18]);
-}
-}
-}
-else {
-return refuse(validate52, instancePath+"/server/host", texts[1]);
-}
-}
-var valid1 = _errs11 === errors;
-}
-else {
-var valid1 = true;
-}
-if(valid1){
-if(data3.port !== undefined){
-let data5 = data3.port;
-const _errs13 = errors;
-if(!(((typeof data5 == "number") && (!(data5 % 1) && !isNaN(data5))) && (isFinite(data5)))){
-return refuse(validate52, instancePath+"/server/port", texts[3]);
-}
-if(errors === _errs13){
-if((typeof data5 == "number") && (isFinite(data5))){
-if(data5 > 65535 || isNaN(data5)){
-return refuse(validate52, instancePath+"/server/port", texts[30]);
-}
-else {
-if(data5 < 1 || isNaN(data5)){
-return refuse(validate52, instancePath+"/server/port", texts[5]);
-}
-}
-}
-}
-var valid1 = _errs13 === errors;
-}
-else {
-var valid1 = true;
-}
-if(valid1){
-if(data3.optionFile !== undefined){
-let data6 = data3.optionFile;
-const _errs15 = errors;
-if(errors === _errs15){
-if(typeof data6 === "string"){
-if(!pattern32.test(data6)){
-return refuse(validate52, instancePath+"/server/optionFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
-}
-else {
-if(data6.length > 4096 && [...data6].length > 4096){
-return refuse(validate52, instancePath+"/server/optionFile", texts[34]);
-}
-}
-}
-else {
-return refuse(validate52, instancePath+"/server/optionFile", texts[1]);
-}
-}
-var valid1 = _errs15 === errors;
-}
-else {
-var valid1 = true;
-}
-}
-}
-}
-}
-else {
-return refuse(validate52, instancePath+"/server", texts[15]);
-}
-}
-var valid0 = _errs8 === errors;
-}
-else {
-var valid0 = true;
-}
-}
-}
-}
-}
-}
-}
-else {
-return refuse(validate52, instancePath, texts[15]);
-}
-}
-validate52.errors = vErrors;
-return errors === 0;
-}
-
-export const params_mysqlGrant = validate53;
-const schema63 = {};
-const pattern158 = new RegExp("^[a-z0-9%_.:/-]{1,255}$", "u");
-const pattern160 = new RegExp("^(?!USAGE$|GRANT OPTION$|ALL )[A-Z_]+( [A-Z]+){0,3}$", "u");
-
-function validate53(data, {instancePath=""}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(isTable(data)){
-if(data.from === undefined){
-data.from = "localhost";
-}
-let missing0;
-if((((data.user === undefined) && (missing0 = "user")) || ((data.database === undefined) && (missing0 = "database"))) || ((data.privileges === undefined) && (missing0 = "privileges"))){
-return refuse(validate53, instancePath, lacking(missing0));
-}
-else {
-const _errs1 = errors;
-for(const key0 in data){
-if(!(((((key0 === "user") || (key0 === "from")) || (key0 === "database")) || (key0 === "privileges")) || (key0 === "server"))){
-return refuse(validate53, instancePath, texts[0]);
-break;
-}
-}
-if(_errs1 === errors){
-if(data.user !== undefined){
-let data0 = data.user;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern153.test(data0)){
-return refuse(validate53, instancePath+"/user", "must match pattern \""+"^[^\\n\\r\\t\\0]*$"+"\"");
-}
-else {
-if(data0.length > 80 && [...data0].length > 80){
-return refuse(validate53, instancePath+"/user", texts[86]);
-}
-else {
-if(data0.length < 1){
-return refuse(validate53, instancePath+"/user", texts[18]);
-}
-}
-}
-}
-else {
-return refuse(validate53, instancePath+"/user", texts[1]);
-}
-}
-var valid0 = _errs2 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-let data1 = data.from;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern158.test(data1)){
-return refuse(validate53, instancePath+"/from", "must match pattern \""+"^[a-z0-9%_.:/-]{1,255}$"+"\"");
-}
-}
-else {
-return refuse(validate53, instancePath+"/from", texts[1]);
-}
-}
-var valid0 = _errs4 === errors;
-if(valid0){
-if(data.database !== undefined){
-let data2 = data.database;
-const _errs6 = errors;
-if(errors === _errs6){
-if(typeof data2 === "string"){
-if(!pattern153.test(data2)){
-return refuse(validate53, instancePath+"/database", "must match pattern \""+"^[^\\n\\r\\t\\0]*$"+"\"");
-}
-else {
-if(data2.length > 64 && [...data2].length > 64){
-return refuse(validate53, instancePath+"/database", texts[17]);
-}
-else {
-if(data2.length < 1){
-return refuse(validate53, instancePath+"/database", texts[18]);
-}
-}
-}
-}
-else {
-return refuse(validate53, instancePath+"/database", texts[1]);
-}
-}
-var valid0 = _errs6 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.privileges !== undefined){
-let data3 = data.privileges;
-const _errs8 = errors;
-if(errors === _errs8){
-if(Array.isArray(data3)){
-if(data3.length > 100){
-return refuse(validate53, instancePath+"/privileges", texts[61]);
-}
-else {
-if(data3.length < 1){
-return refuse(validate53, instancePath+"/privileges", texts[28]);
+return refuse(validate53, instancePath+"/options", texts[27]);
 }
 else {
 var valid1 = true;
@@ -12996,11 +13005,11 @@ const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data4 === "string"){
 if(!pattern160.test(data4)){
-return refuse(validate53, instancePath+"/privileges/" + i0, "must match pattern \""+"^(?!USAGE$|GRANT OPTION$|ALL )[A-Z_]+( [A-Z]+){0,3}$"+"\"");
+return refuse(validate53, instancePath+"/options/" + i0, "must match pattern \""+"^[^\\s,%]+$"+"\"");
 }
 }
 else {
-return refuse(validate53, instancePath+"/privileges/" + i0, texts[1]);
+return refuse(validate53, instancePath+"/options/" + i0, texts[1]);
 }
 }
 var valid1 = _errs10 === errors;
@@ -13010,114 +13019,17 @@ break;
 }
 }
 }
-}
 else {
-return refuse(validate53, instancePath+"/privileges", texts[11]);
+return refuse(validate53, instancePath+"/options", texts[11]);
 }
 }
 var valid0 = _errs8 === errors;
-}
-else {
-var valid0 = true;
-}
 if(valid0){
-if(data.server !== undefined){
-let data5 = data.server;
 const _errs12 = errors;
-if(errors === _errs12){
-if(isTable(data5)){
-const _errs14 = errors;
-for(const key1 in data5){
-if(!(((key1 === "host") || (key1 === "port")) || (key1 === "optionFile"))){
-return refuse(validate53, instancePath+"/server", texts[0]);
-break;
-}
-}
-if(_errs14 === errors){
-if(data5.host !== undefined){
-let data6 = data5.host;
-const _errs15 = errors;
-if(errors === _errs15){
-if(typeof data6 === "string"){
-if(data6.length > 255 && [...data6].length > 255){
-return refuse(validate53, instancePath+"/server/host", texts[29]);
-}
-else {
-if(data6.length < 1){
-return refuse(validate53, instancePath+"/server/host", texts[18]);
-}
-}
-}
-else {
-return refuse(validate53, instancePath+"/server/host", texts[1]);
-}
-}
-var valid2 = _errs15 === errors;
-}
-else {
-var valid2 = true;
-}
-if(valid2){
-if(data5.port !== undefined){
-let data7 = data5.port;
-const _errs17 = errors;
-if(!(((typeof data7 == "number") && (!(data7 % 1) && !isNaN(data7))) && (isFinite(data7)))){
-return refuse(validate53, instancePath+"/server/port", texts[3]);
-}
-if(errors === _errs17){
-if((typeof data7 == "number") && (isFinite(data7))){
-if(data7 > 65535 || isNaN(data7)){
-return refuse(validate53, instancePath+"/server/port", texts[30]);
-}
-else {
-if(data7 < 1 || isNaN(data7)){
-return refuse(validate53, instancePath+"/server/port", texts[5]);
-}
-}
-}
-}
-var valid2 = _errs17 === errors;
-}
-else {
-var valid2 = true;
-}
-if(valid2){
-if(data5.optionFile !== undefined){
-let data8 = data5.optionFile;
-const _errs19 = errors;
-if(errors === _errs19){
-if(typeof data8 === "string"){
-if(!pattern32.test(data8)){
-return refuse(validate53, instancePath+"/server/optionFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
-}
-else {
-if(data8.length > 4096 && [...data8].length > 4096){
-return refuse(validate53, instancePath+"/server/optionFile", texts[34]);
-}
-}
-}
-else {
-return refuse(validate53, instancePath+"/server/optionFile", texts[1]);
-}
-}
-var valid2 = _errs19 === errors;
-}
-else {
-var valid2 = true;
-}
-}
-}
-}
-}
-else {
-return refuse(validate53, instancePath+"/server", texts[15]);
-}
+if(typeof data.nofail !== "boolean"){
+return refuse(validate53, instancePath+"/nofail", texts[22]);
 }
 var valid0 = _errs12 === errors;
-}
-else {
-var valid0 = true;
-}
 }
 }
 }
@@ -13133,17 +13045,16 @@ validate53.errors = vErrors;
 return errors === 0;
 }
 
-export const params_mysqlUser = validate54;
+export const params_mysqlDatabase = validate54;
 const schema64 = {};
+const pattern161 = new RegExp("^[^\\n\\r\\t\\0]*$", "u");
+const pattern162 = new RegExp("^[a-z0-9_]{1,64}$", "u");
 
 function validate54(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
-if(data.from === undefined){
-data.from = "localhost";
-}
 let missing0;
 if((data.name === undefined) && (missing0 = "name")){
 return refuse(validate54, instancePath, lacking(missing0));
@@ -13151,7 +13062,7 @@ return refuse(validate54, instancePath, lacking(missing0));
 else {
 const _errs1 = errors;
 for(const key0 in data){
-if(!(((((key0 === "name") || (key0 === "from")) || (key0 === "password")) || (key0 === "socket")) || (key0 === "server"))){
+if(!((((key0 === "name") || (key0 === "characterSet")) || (key0 === "collation")) || (key0 === "server"))){
 return refuse(validate54, instancePath, texts[0]);
 break;
 }
@@ -13162,12 +13073,12 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern153.test(data0)){
+if(!pattern161.test(data0)){
 return refuse(validate54, instancePath+"/name", "must match pattern \""+"^[^\\n\\r\\t\\0]*$"+"\"");
 }
 else {
-if(data0.length > 80 && [...data0].length > 80){
-return refuse(validate54, instancePath+"/name", texts[86]);
+if(data0.length > 64 && [...data0].length > 64){
+return refuse(validate54, instancePath+"/name", texts[17]);
 }
 else {
 if(data0.length < 1){
@@ -13186,36 +13097,36 @@ else {
 var valid0 = true;
 }
 if(valid0){
-let data1 = data.from;
+if(data.characterSet !== undefined){
+let data1 = data.characterSet;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern158.test(data1)){
-return refuse(validate54, instancePath+"/from", "must match pattern \""+"^[a-z0-9%_.:/-]{1,255}$"+"\"");
+if(!pattern162.test(data1)){
+return refuse(validate54, instancePath+"/characterSet", "must match pattern \""+"^[a-z0-9_]{1,64}$"+"\"");
 }
 }
 else {
-return refuse(validate54, instancePath+"/from", texts[1]);
+return refuse(validate54, instancePath+"/characterSet", texts[1]);
 }
 }
 var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
 if(valid0){
-if(data.password !== undefined){
-let data2 = data.password;
+if(data.collation !== undefined){
+let data2 = data.collation;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(data2.length > 256 && [...data2].length > 256){
-return refuse(validate54, instancePath+"/password", texts[36]);
-}
-else {
-if(data2.length < 1){
-return refuse(validate54, instancePath+"/password", texts[18]);
-}
+if(!pattern162.test(data2)){
+return refuse(validate54, instancePath+"/collation", "must match pattern \""+"^[a-z0-9_]{1,64}$"+"\"");
 }
 }
 else {
-return refuse(validate54, instancePath+"/password", texts[1]);
+return refuse(validate54, instancePath+"/collation", texts[1]);
 }
 }
 var valid0 = _errs6 === errors;
@@ -13224,44 +13135,29 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.socket !== undefined){
-let data3 = data.socket;
-const _errs8 = errors;
-if(typeof data3 !== "boolean"){
-return refuse(validate54, instancePath+"/socket", texts[22]);
-}
-if(true !== data3){
-return refuse(validate54, instancePath+"/socket", texts[2]);
-}
-var valid0 = _errs8 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
 if(data.server !== undefined){
-let data4 = data.server;
+let data3 = data.server;
+const _errs8 = errors;
+if(errors === _errs8){
+if(isTable(data3)){
 const _errs10 = errors;
-if(errors === _errs10){
-if(isTable(data4)){
-const _errs12 = errors;
-for(const key1 in data4){
+for(const key1 in data3){
 if(!(((key1 === "host") || (key1 === "port")) || (key1 === "optionFile"))){
 return refuse(validate54, instancePath+"/server", texts[0]);
 break;
 }
 }
-if(_errs12 === errors){
-if(data4.host !== undefined){
-let data5 = data4.host;
-const _errs13 = errors;
-if(errors === _errs13){
-if(typeof data5 === "string"){
-if(data5.length > 255 && [...data5].length > 255){
+if(_errs10 === errors){
+if(data3.host !== undefined){
+let data4 = data3.host;
+const _errs11 = errors;
+if(errors === _errs11){
+if(typeof data4 === "string"){
+if(data4.length > 255 && [...data4].length > 255){
 return refuse(validate54, instancePath+"/server/host", texts[29]);
 }
 else {
-if(data5.length < 1){
+if(data4.length < 1){
 return refuse(validate54, instancePath+"/server/host", texts[18]);
 }
 }
@@ -13270,46 +13166,46 @@ else {
 return refuse(validate54, instancePath+"/server/host", texts[1]);
 }
 }
+var valid1 = _errs11 === errors;
+}
+else {
+var valid1 = true;
+}
+if(valid1){
+if(data3.port !== undefined){
+let data5 = data3.port;
+const _errs13 = errors;
+if(!(((typeof data5 == "number") && (!(data5 % 1) && !isNaN(data5))) && (isFinite(data5)))){
+return refuse(validate54, instancePath+"/server/port", texts[3]);
+}
+if(errors === _errs13){
+if((typeof data5 == "number") && (isFinite(data5))){
+if(data5 > 65535 || isNaN(data5)){
+return refuse(validate54, instancePath+"/server/port", texts[30]);
+}
+else {
+if(data5 < 1 || isNaN(data5)){
+return refuse(validate54, instancePath+"/server/port", texts[5]);
+}
+}
+}
+}
 var valid1 = _errs13 === errors;
 }
 else {
 var valid1 = true;
 }
 if(valid1){
-if(data4.port !== undefined){
-let data6 = data4.port;
+if(data3.optionFile !== undefined){
+let data6 = data3.optionFile;
 const _errs15 = errors;
-if(!(((typeof data6 == "number") && (!(data6 % 1) && !isNaN(data6))) && (isFinite(data6)))){
-return refuse(validate54, instancePath+"/server/port", texts[3]);
-}
 if(errors === _errs15){
-if((typeof data6 == "number") && (isFinite(data6))){
-if(data6 > 65535 || isNaN(data6)){
-return refuse(validate54, instancePath+"/server/port", texts[30]);
-}
-else {
-if(data6 < 1 || isNaN(data6)){
-return refuse(validate54, instancePath+"/server/port", texts[5]);
-}
-}
-}
-}
-var valid1 = _errs15 === errors;
-}
-else {
-var valid1 = true;
-}
-if(valid1){
-if(data4.optionFile !== undefined){
-let data7 = data4.optionFile;
-const _errs17 = errors;
-if(errors === _errs17){
-if(typeof data7 === "string"){
-if(!pattern32.test(data7)){
+if(typeof data6 === "string"){
+if(!pattern32.test(data6)){
 return refuse(validate54, instancePath+"/server/optionFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
-if(data7.length > 4096 && [...data7].length > 4096){
+if(data6.length > 4096 && [...data6].length > 4096){
 return refuse(validate54, instancePath+"/server/optionFile", texts[34]);
 }
 }
@@ -13318,7 +13214,7 @@ else {
 return refuse(validate54, instancePath+"/server/optionFile", texts[1]);
 }
 }
-var valid1 = _errs17 === errors;
+var valid1 = _errs15 === errors;
 }
 else {
 var valid1 = true;
@@ -13331,11 +13227,10 @@ else {
 return refuse(validate54, instancePath+"/server", texts[15]);
 }
 }
-var valid0 = _errs10 === errors;
+var valid0 = _errs8 === errors;
 }
 else {
 var valid0 = true;
-}
 }
 }
 }
@@ -13351,48 +13246,53 @@ validate54.errors = vErrors;
 return errors === 0;
 }
 
-export const params_package = validate55;
-const schema65 = {"properties":{"name":0,"version":0,"atLeast":0,"newest":0,"absent":0,"replaces":0,"recommends":0,"hold":0,"start":0}};
-const pattern165 = new RegExp("^[a-z0-9][a-z0-9+.-]*[a-z0-9+.](:[a-z0-9]+)?$", "u");
-const pattern166 = new RegExp("^[A-Za-z0-9.+~:-]+$", "u");
+export const params_mysqlGrant = validate55;
+const schema65 = {};
+const pattern166 = new RegExp("^[a-z0-9%_.:/-]{1,255}$", "u");
+const pattern168 = new RegExp("^(?!USAGE$|GRANT OPTION$|ALL )[A-Z_]+( [A-Z]+){0,3}$", "u");
 
 function validate55(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
-if(data.start === undefined){
-data.start = true;
+if(data.from === undefined){
+data.from = "localhost";
 }
 let missing0;
-if((data.name === undefined) && (missing0 = "name")){
+if((((data.user === undefined) && (missing0 = "user")) || ((data.database === undefined) && (missing0 = "database"))) || ((data.privileges === undefined) && (missing0 = "privileges"))){
 return refuse(validate55, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
-if(!(func1.call(schema65.properties, key0))){
+if(!(((((key0 === "user") || (key0 === "from")) || (key0 === "database")) || (key0 === "privileges")) || (key0 === "server"))){
 return refuse(validate55, instancePath, texts[0]);
 break;
 }
 }
 if(_errs1 === errors){
-if(data.name !== undefined){
-let data0 = data.name;
+if(data.user !== undefined){
+let data0 = data.user;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern165.test(data0)){
-return refuse(validate55, instancePath+"/name", "must match pattern \""+"^[a-z0-9][a-z0-9+.-]*[a-z0-9+.](:[a-z0-9]+)?$"+"\"");
+if(!pattern161.test(data0)){
+return refuse(validate55, instancePath+"/user", "must match pattern \""+"^[^\\n\\r\\t\\0]*$"+"\"");
 }
 else {
-if(data0.length > 200 && [...data0].length > 200){
-return refuse(validate55, instancePath+"/name", texts[20]);
+if(data0.length > 80 && [...data0].length > 80){
+return refuse(validate55, instancePath+"/user", texts[87]);
+}
+else {
+if(data0.length < 1){
+return refuse(validate55, instancePath+"/user", texts[18]);
+}
 }
 }
 }
 else {
-return refuse(validate55, instancePath+"/name", texts[1]);
+return refuse(validate55, instancePath+"/user", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -13401,46 +13301,41 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.version !== undefined){
-let data1 = data.version;
+let data1 = data.from;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern166.test(data1)){
-return refuse(validate55, instancePath+"/version", "must match pattern \""+"^[A-Za-z0-9.+~:-]+$"+"\"");
-}
-else {
-if(data1.length > 200 && [...data1].length > 200){
-return refuse(validate55, instancePath+"/version", texts[20]);
-}
+return refuse(validate55, instancePath+"/from", "must match pattern \""+"^[a-z0-9%_.:/-]{1,255}$"+"\"");
 }
 }
 else {
-return refuse(validate55, instancePath+"/version", texts[1]);
+return refuse(validate55, instancePath+"/from", texts[1]);
 }
 }
 var valid0 = _errs4 === errors;
-}
-else {
-var valid0 = true;
-}
 if(valid0){
-if(data.atLeast !== undefined){
-let data2 = data.atLeast;
+if(data.database !== undefined){
+let data2 = data.database;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern166.test(data2)){
-return refuse(validate55, instancePath+"/atLeast", "must match pattern \""+"^[A-Za-z0-9.+~:-]+$"+"\"");
+if(!pattern161.test(data2)){
+return refuse(validate55, instancePath+"/database", "must match pattern \""+"^[^\\n\\r\\t\\0]*$"+"\"");
 }
 else {
-if(data2.length > 200 && [...data2].length > 200){
-return refuse(validate55, instancePath+"/atLeast", texts[20]);
+if(data2.length > 64 && [...data2].length > 64){
+return refuse(validate55, instancePath+"/database", texts[17]);
+}
+else {
+if(data2.length < 1){
+return refuse(validate55, instancePath+"/database", texts[18]);
+}
 }
 }
 }
 else {
-return refuse(validate55, instancePath+"/atLeast", texts[1]);
+return refuse(validate55, instancePath+"/database", texts[1]);
 }
 }
 var valid0 = _errs6 === errors;
@@ -13449,10 +13344,45 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.newest !== undefined){
+if(data.privileges !== undefined){
+let data3 = data.privileges;
 const _errs8 = errors;
-if(typeof data.newest !== "boolean"){
-return refuse(validate55, instancePath+"/newest", texts[22]);
+if(errors === _errs8){
+if(Array.isArray(data3)){
+if(data3.length > 100){
+return refuse(validate55, instancePath+"/privileges", texts[61]);
+}
+else {
+if(data3.length < 1){
+return refuse(validate55, instancePath+"/privileges", texts[28]);
+}
+else {
+var valid1 = true;
+const len0 = data3.length;
+for(let i0=0; i0<len0; i0++){
+let data4 = data3[i0];
+const _errs10 = errors;
+if(errors === _errs10){
+if(typeof data4 === "string"){
+if(!pattern168.test(data4)){
+return refuse(validate55, instancePath+"/privileges/" + i0, "must match pattern \""+"^(?!USAGE$|GRANT OPTION$|ALL )[A-Z_]+( [A-Z]+){0,3}$"+"\"");
+}
+}
+else {
+return refuse(validate55, instancePath+"/privileges/" + i0, texts[1]);
+}
+}
+var valid1 = _errs10 === errors;
+if(!valid1){
+break;
+}
+}
+}
+}
+}
+else {
+return refuse(validate55, instancePath+"/privileges", texts[11]);
+}
 }
 var valid0 = _errs8 === errors;
 }
@@ -13460,93 +13390,102 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.absent !== undefined){
-const _errs10 = errors;
-if(typeof data.absent !== "boolean"){
-return refuse(validate55, instancePath+"/absent", texts[22]);
-}
-var valid0 = _errs10 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.replaces !== undefined){
-let data5 = data.replaces;
+if(data.server !== undefined){
+let data5 = data.server;
 const _errs12 = errors;
 if(errors === _errs12){
-if(Array.isArray(data5)){
-if(data5.length > 100){
-return refuse(validate55, instancePath+"/replaces", texts[61]);
-}
-else {
-var valid1 = true;
-const len0 = data5.length;
-for(let i0=0; i0<len0; i0++){
-let data6 = data5[i0];
+if(isTable(data5)){
 const _errs14 = errors;
-if(errors === _errs14){
-if(typeof data6 === "string"){
-if(!pattern165.test(data6)){
-return refuse(validate55, instancePath+"/replaces/" + i0, "must match pattern \""+"^[a-z0-9][a-z0-9+.-]*[a-z0-9+.](:[a-z0-9]+)?$"+"\"");
-}
-else {
-if(data6.length > 200 && [...data6].length > 200){
-return refuse(validate55, instancePath+"/replaces/" + i0, texts[20]);
-}
-}
-}
-else {
-return refuse(validate55, instancePath+"/replaces/" + i0, texts[1]);
-}
-}
-var valid1 = _errs14 === errors;
-if(!valid1){
+for(const key1 in data5){
+if(!(((key1 === "host") || (key1 === "port")) || (key1 === "optionFile"))){
+return refuse(validate55, instancePath+"/server", texts[0]);
 break;
 }
 }
+if(_errs14 === errors){
+if(data5.host !== undefined){
+let data6 = data5.host;
+const _errs15 = errors;
+if(errors === _errs15){
+if(typeof data6 === "string"){
+if(data6.length > 255 && [...data6].length > 255){
+return refuse(validate55, instancePath+"/server/host", texts[29]);
+}
+else {
+if(data6.length < 1){
+return refuse(validate55, instancePath+"/server/host", texts[18]);
+}
 }
 }
 else {
-return refuse(validate55, instancePath+"/replaces", texts[11]);
+return refuse(validate55, instancePath+"/server/host", texts[1]);
+}
+}
+var valid2 = _errs15 === errors;
+}
+else {
+var valid2 = true;
+}
+if(valid2){
+if(data5.port !== undefined){
+let data7 = data5.port;
+const _errs17 = errors;
+if(!(((typeof data7 == "number") && (!(data7 % 1) && !isNaN(data7))) && (isFinite(data7)))){
+return refuse(validate55, instancePath+"/server/port", texts[3]);
+}
+if(errors === _errs17){
+if((typeof data7 == "number") && (isFinite(data7))){
+if(data7 > 65535 || isNaN(data7)){
+return refuse(validate55, instancePath+"/server/port", texts[30]);
+}
+else {
+if(data7 < 1 || isNaN(data7)){
+return refuse(validate55, instancePath+"/server/port", texts[5]);
+}
+}
+}
+}
+var valid2 = _errs17 === errors;
+}
+else {
+var valid2 = true;
+}
+if(valid2){
+if(data5.optionFile !== undefined){
+let data8 = data5.optionFile;
+const _errs19 = errors;
+if(errors === _errs19){
+if(typeof data8 === "string"){
+if(!pattern32.test(data8)){
+return refuse(validate55, instancePath+"/server/optionFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+}
+else {
+if(data8.length > 4096 && [...data8].length > 4096){
+return refuse(validate55, instancePath+"/server/optionFile", texts[34]);
+}
+}
+}
+else {
+return refuse(validate55, instancePath+"/server/optionFile", texts[1]);
+}
+}
+var valid2 = _errs19 === errors;
+}
+else {
+var valid2 = true;
+}
+}
+}
+}
+}
+else {
+return refuse(validate55, instancePath+"/server", texts[15]);
 }
 }
 var valid0 = _errs12 === errors;
 }
 else {
 var valid0 = true;
-}
-if(valid0){
-if(data.recommends !== undefined){
-const _errs16 = errors;
-if(typeof data.recommends !== "boolean"){
-return refuse(validate55, instancePath+"/recommends", texts[22]);
-}
-var valid0 = _errs16 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.hold !== undefined){
-const _errs18 = errors;
-if(typeof data.hold !== "boolean"){
-return refuse(validate55, instancePath+"/hold", texts[22]);
-}
-var valid0 = _errs18 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-const _errs20 = errors;
-if(typeof data.start !== "boolean"){
-return refuse(validate55, instancePath+"/start", texts[22]);
-}
-var valid0 = _errs20 === errors;
-}
-}
-}
 }
 }
 }
@@ -13563,79 +13502,213 @@ validate55.errors = vErrors;
 return errors === 0;
 }
 
-export const params_packageUpdates = validate56;
+export const params_mysqlUser = validate56;
 const schema66 = {};
-const pattern169 = new RegExp("^[a-z0-9][a-z0-9+.-]*$", "u");
 
 function validate56(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
-if(data.only === undefined){
-data.only = "all";
+if(data.from === undefined){
+data.from = "localhost";
 }
-if(data.except === undefined){
-data.except = [];
+let missing0;
+if((data.name === undefined) && (missing0 = "name")){
+return refuse(validate56, instancePath, lacking(missing0));
 }
+else {
 const _errs1 = errors;
 for(const key0 in data){
-if(!((key0 === "only") || (key0 === "except"))){
+if(!(((((key0 === "name") || (key0 === "from")) || (key0 === "password")) || (key0 === "socket")) || (key0 === "server"))){
 return refuse(validate56, instancePath, texts[0]);
 break;
 }
 }
 if(_errs1 === errors){
-let data0 = data.only;
+if(data.name !== undefined){
+let data0 = data.name;
 const _errs2 = errors;
-if(typeof data0 !== "string"){
-return refuse(validate56, instancePath+"/only", texts[1]);
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern161.test(data0)){
+return refuse(validate56, instancePath+"/name", "must match pattern \""+"^[^\\n\\r\\t\\0]*$"+"\"");
 }
-if(!((data0 === "all") || (data0 === "security"))){
-return refuse(validate56, instancePath+"/only", texts[35]);
+else {
+if(data0.length > 80 && [...data0].length > 80){
+return refuse(validate56, instancePath+"/name", texts[87]);
+}
+else {
+if(data0.length < 1){
+return refuse(validate56, instancePath+"/name", texts[18]);
+}
+}
+}
+}
+else {
+return refuse(validate56, instancePath+"/name", texts[1]);
+}
 }
 var valid0 = _errs2 === errors;
+}
+else {
+var valid0 = true;
+}
 if(valid0){
-let data1 = data.except;
+let data1 = data.from;
 const _errs4 = errors;
 if(errors === _errs4){
-if(Array.isArray(data1)){
-if(data1.length > 1000){
-return refuse(validate56, instancePath+"/except", texts[23]);
-}
-else {
-var valid1 = true;
-const len0 = data1.length;
-for(let i0=0; i0<len0; i0++){
-let data2 = data1[i0];
-const _errs6 = errors;
-if(errors === _errs6){
-if(typeof data2 === "string"){
-if(!pattern169.test(data2)){
-return refuse(validate56, instancePath+"/except/" + i0, "must match pattern \""+"^[a-z0-9][a-z0-9+.-]*$"+"\"");
-}
-else {
-if(data2.length > 200 && [...data2].length > 200){
-return refuse(validate56, instancePath+"/except/" + i0, texts[20]);
-}
+if(typeof data1 === "string"){
+if(!pattern166.test(data1)){
+return refuse(validate56, instancePath+"/from", "must match pattern \""+"^[a-z0-9%_.:/-]{1,255}$"+"\"");
 }
 }
 else {
-return refuse(validate56, instancePath+"/except/" + i0, texts[1]);
-}
-}
-var valid1 = _errs6 === errors;
-if(!valid1){
-break;
-}
-}
-}
-}
-else {
-return refuse(validate56, instancePath+"/except", texts[11]);
+return refuse(validate56, instancePath+"/from", texts[1]);
 }
 }
 var valid0 = _errs4 === errors;
+if(valid0){
+if(data.password !== undefined){
+let data2 = data.password;
+const _errs6 = errors;
+if(errors === _errs6){
+if(typeof data2 === "string"){
+if(data2.length > 256 && [...data2].length > 256){
+return refuse(validate56, instancePath+"/password", texts[36]);
+}
+else {
+if(data2.length < 1){
+return refuse(validate56, instancePath+"/password", texts[18]);
+}
+}
+}
+else {
+return refuse(validate56, instancePath+"/password", texts[1]);
+}
+}
+var valid0 = _errs6 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.socket !== undefined){
+let data3 = data.socket;
+const _errs8 = errors;
+if(typeof data3 !== "boolean"){
+return refuse(validate56, instancePath+"/socket", texts[22]);
+}
+if(true !== data3){
+return refuse(validate56, instancePath+"/socket", texts[2]);
+}
+var valid0 = _errs8 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.server !== undefined){
+let data4 = data.server;
+const _errs10 = errors;
+if(errors === _errs10){
+if(isTable(data4)){
+const _errs12 = errors;
+for(const key1 in data4){
+if(!(((key1 === "host") || (key1 === "port")) || (key1 === "optionFile"))){
+return refuse(validate56, instancePath+"/server", texts[0]);
+break;
+}
+}
+if(_errs12 === errors){
+if(data4.host !== undefined){
+let data5 = data4.host;
+const _errs13 = errors;
+if(errors === _errs13){
+if(typeof data5 === "string"){
+if(data5.length > 255 && [...data5].length > 255){
+return refuse(validate56, instancePath+"/server/host", texts[29]);
+}
+else {
+if(data5.length < 1){
+return refuse(validate56, instancePath+"/server/host", texts[18]);
+}
+}
+}
+else {
+return refuse(validate56, instancePath+"/server/host", texts[1]);
+}
+}
+var valid1 = _errs13 === errors;
+}
+else {
+var valid1 = true;
+}
+if(valid1){
+if(data4.port !== undefined){
+let data6 = data4.port;
+const _errs15 = errors;
+if(!(((typeof data6 == "number") && (!(data6 % 1) && !isNaN(data6))) && (isFinite(data6)))){
+return refuse(validate56, instancePath+"/server/port", texts[3]);
+}
+if(errors === _errs15){
+if((typeof data6 == "number") && (isFinite(data6))){
+if(data6 > 65535 || isNaN(data6)){
+return refuse(validate56, instancePath+"/server/port", texts[30]);
+}
+else {
+if(data6 < 1 || isNaN(data6)){
+return refuse(validate56, instancePath+"/server/port", texts[5]);
+}
+}
+}
+}
+var valid1 = _errs15 === errors;
+}
+else {
+var valid1 = true;
+}
+if(valid1){
+if(data4.optionFile !== undefined){
+let data7 = data4.optionFile;
+const _errs17 = errors;
+if(errors === _errs17){
+if(typeof data7 === "string"){
+if(!pattern32.test(data7)){
+return refuse(validate56, instancePath+"/server/optionFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+}
+else {
+if(data7.length > 4096 && [...data7].length > 4096){
+return refuse(validate56, instancePath+"/server/optionFile", texts[34]);
+}
+}
+}
+else {
+return refuse(validate56, instancePath+"/server/optionFile", texts[1]);
+}
+}
+var valid1 = _errs17 === errors;
+}
+else {
+var valid1 = true;
+}
+}
+}
+}
+}
+else {
+return refuse(validate56, instancePath+"/server", texts[15]);
+}
+}
+var valid0 = _errs10 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
 }
 }
 }
@@ -13647,15 +13720,19 @@ validate56.errors = vErrors;
 return errors === 0;
 }
 
-export const params_postgresDatabase = validate57;
-const schema67 = {};
-const pattern172 = new RegExp("^[A-Z][A-Z0-9_]{1,20}$", "u");
+export const params_package = validate57;
+const schema67 = {"properties":{"name":0,"version":0,"atLeast":0,"newest":0,"absent":0,"replaces":0,"recommends":0,"hold":0,"start":0}};
+const pattern173 = new RegExp("^([A-Za-z0-9][\\w+.-]*[\\w+.]|[A-Z])(:[a-z0-9_]+)?$", "u");
+const pattern174 = new RegExp("^[A-Za-z0-9._+~^:-]+$", "u");
 
 function validate57(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
+if(data.start === undefined){
+data.start = true;
+}
 let missing0;
 if((data.name === undefined) && (missing0 = "name")){
 return refuse(validate57, instancePath, lacking(missing0));
@@ -13663,7 +13740,7 @@ return refuse(validate57, instancePath, lacking(missing0));
 else {
 const _errs1 = errors;
 for(const key0 in data){
-if(!((((((key0 === "name") || (key0 === "owner")) || (key0 === "changeOwner")) || (key0 === "encoding")) || (key0 === "locale")) || (key0 === "server"))){
+if(!(func1.call(schema67.properties, key0))){
 return refuse(validate57, instancePath, texts[0]);
 break;
 }
@@ -13674,17 +13751,12 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern74.test(data0)){
-return refuse(validate57, instancePath+"/name", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(!pattern173.test(data0)){
+return refuse(validate57, instancePath+"/name", "must match pattern \""+"^([A-Za-z0-9][\\w+.-]*[\\w+.]|[A-Z])(:[a-z0-9_]+)?$"+"\"");
 }
 else {
-if(data0.length > 63 && [...data0].length > 63){
-return refuse(validate57, instancePath+"/name", texts[87]);
-}
-else {
-if(data0.length < 1){
-return refuse(validate57, instancePath+"/name", texts[18]);
-}
+if(data0.length > 200 && [...data0].length > 200){
+return refuse(validate57, instancePath+"/name", texts[20]);
 }
 }
 }
@@ -13698,27 +13770,22 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.owner !== undefined){
-let data1 = data.owner;
+if(data.version !== undefined){
+let data1 = data.version;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern74.test(data1)){
-return refuse(validate57, instancePath+"/owner", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(!pattern174.test(data1)){
+return refuse(validate57, instancePath+"/version", "must match pattern \""+"^[A-Za-z0-9._+~^:-]+$"+"\"");
 }
 else {
-if(data1.length > 63 && [...data1].length > 63){
-return refuse(validate57, instancePath+"/owner", texts[87]);
-}
-else {
-if(data1.length < 1){
-return refuse(validate57, instancePath+"/owner", texts[18]);
-}
+if(data1.length > 200 && [...data1].length > 200){
+return refuse(validate57, instancePath+"/version", texts[20]);
 }
 }
 }
 else {
-return refuse(validate57, instancePath+"/owner", texts[1]);
+return refuse(validate57, instancePath+"/version", texts[1]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -13727,10 +13794,23 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.changeOwner !== undefined){
+if(data.atLeast !== undefined){
+let data2 = data.atLeast;
 const _errs6 = errors;
-if(typeof data.changeOwner !== "boolean"){
-return refuse(validate57, instancePath+"/changeOwner", texts[22]);
+if(errors === _errs6){
+if(typeof data2 === "string"){
+if(!pattern174.test(data2)){
+return refuse(validate57, instancePath+"/atLeast", "must match pattern \""+"^[A-Za-z0-9._+~^:-]+$"+"\"");
+}
+else {
+if(data2.length > 200 && [...data2].length > 200){
+return refuse(validate57, instancePath+"/atLeast", texts[20]);
+}
+}
+}
+else {
+return refuse(validate57, instancePath+"/atLeast", texts[1]);
+}
 }
 var valid0 = _errs6 === errors;
 }
@@ -13738,18 +13818,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.encoding !== undefined){
-let data3 = data.encoding;
+if(data.newest !== undefined){
 const _errs8 = errors;
-if(errors === _errs8){
-if(typeof data3 === "string"){
-if(!pattern172.test(data3)){
-return refuse(validate57, instancePath+"/encoding", "must match pattern \""+"^[A-Z][A-Z0-9_]{1,20}$"+"\"");
-}
-}
-else {
-return refuse(validate57, instancePath+"/encoding", texts[1]);
-}
+if(typeof data.newest !== "boolean"){
+return refuse(validate57, instancePath+"/newest", texts[22]);
 }
 var valid0 = _errs8 === errors;
 }
@@ -13757,28 +13829,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.locale !== undefined){
-let data4 = data.locale;
+if(data.absent !== undefined){
 const _errs10 = errors;
-if(errors === _errs10){
-if(typeof data4 === "string"){
-if(!pattern74.test(data4)){
-return refuse(validate57, instancePath+"/locale", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
-}
-else {
-if(data4.length > 63 && [...data4].length > 63){
-return refuse(validate57, instancePath+"/locale", texts[87]);
-}
-else {
-if(data4.length < 1){
-return refuse(validate57, instancePath+"/locale", texts[18]);
-}
-}
-}
-}
-else {
-return refuse(validate57, instancePath+"/locale", texts[1]);
-}
+if(typeof data.absent !== "boolean"){
+return refuse(validate57, instancePath+"/absent", texts[22]);
 }
 var valid0 = _errs10 === errors;
 }
@@ -13786,203 +13840,81 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.server !== undefined){
-let data5 = data.server;
+if(data.replaces !== undefined){
+let data5 = data.replaces;
 const _errs12 = errors;
 if(errors === _errs12){
-if(isTable(data5)){
+if(Array.isArray(data5)){
+if(data5.length > 100){
+return refuse(validate57, instancePath+"/replaces", texts[61]);
+}
+else {
+var valid1 = true;
+const len0 = data5.length;
+for(let i0=0; i0<len0; i0++){
+let data6 = data5[i0];
 const _errs14 = errors;
-for(const key1 in data5){
-if(!(((((((key1 === "host") || (key1 === "port")) || (key1 === "user")) || (key1 === "passwordFile")) || (key1 === "sslMode")) || (key1 === "authority")) || (key1 === "service"))){
-return refuse(validate57, instancePath+"/server", texts[0]);
+if(errors === _errs14){
+if(typeof data6 === "string"){
+if(!pattern173.test(data6)){
+return refuse(validate57, instancePath+"/replaces/" + i0, "must match pattern \""+"^([A-Za-z0-9][\\w+.-]*[\\w+.]|[A-Z])(:[a-z0-9_]+)?$"+"\"");
+}
+else {
+if(data6.length > 200 && [...data6].length > 200){
+return refuse(validate57, instancePath+"/replaces/" + i0, texts[20]);
+}
+}
+}
+else {
+return refuse(validate57, instancePath+"/replaces/" + i0, texts[1]);
+}
+}
+var valid1 = _errs14 === errors;
+if(!valid1){
 break;
 }
 }
-if(_errs14 === errors){
-if(data5.host !== undefined){
-let data6 = data5.host;
-const _errs15 = errors;
-if(errors === _errs15){
-if(typeof data6 === "string"){
-if(data6.length > 255 && [...data6].length > 255){
-return refuse(validate57, instancePath+"/server/host", texts[29]);
-}
-else {
-if(data6.length < 1){
-return refuse(validate57, instancePath+"/server/host", texts[18]);
-}
 }
 }
 else {
-return refuse(validate57, instancePath+"/server/host", texts[1]);
-}
-}
-var valid1 = _errs15 === errors;
-}
-else {
-var valid1 = true;
-}
-if(valid1){
-if(data5.port !== undefined){
-let data7 = data5.port;
-const _errs17 = errors;
-if(!(((typeof data7 == "number") && (!(data7 % 1) && !isNaN(data7))) && (isFinite(data7)))){
-return refuse(validate57, instancePath+"/server/port", texts[3]);
-}
-if(errors === _errs17){
-if((typeof data7 == "number") && (isFinite(data7))){
-if(data7 > 65535 || isNaN(data7)){
-return refuse(validate57, instancePath+"/server/port", texts[30]);
-}
-else {
-if(data7 < 1 || isNaN(data7)){
-return refuse(validate57, instancePath+"/server/port", texts[5]);
-}
-}
-}
-}
-var valid1 = _errs17 === errors;
-}
-else {
-var valid1 = true;
-}
-if(valid1){
-if(data5.user !== undefined){
-let data8 = data5.user;
-const _errs19 = errors;
-if(errors === _errs19){
-if(typeof data8 === "string"){
-if(!pattern74.test(data8)){
-return refuse(validate57, instancePath+"/server/user", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
-}
-else {
-if(data8.length > 63 && [...data8].length > 63){
-return refuse(validate57, instancePath+"/server/user", texts[87]);
-}
-else {
-if(data8.length < 1){
-return refuse(validate57, instancePath+"/server/user", texts[18]);
-}
-}
-}
-}
-else {
-return refuse(validate57, instancePath+"/server/user", texts[1]);
-}
-}
-var valid1 = _errs19 === errors;
-}
-else {
-var valid1 = true;
-}
-if(valid1){
-if(data5.passwordFile !== undefined){
-let data9 = data5.passwordFile;
-const _errs21 = errors;
-if(errors === _errs21){
-if(typeof data9 === "string"){
-if(!pattern32.test(data9)){
-return refuse(validate57, instancePath+"/server/passwordFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
-}
-else {
-if(data9.length > 4096 && [...data9].length > 4096){
-return refuse(validate57, instancePath+"/server/passwordFile", texts[34]);
-}
-}
-}
-else {
-return refuse(validate57, instancePath+"/server/passwordFile", texts[1]);
-}
-}
-var valid1 = _errs21 === errors;
-}
-else {
-var valid1 = true;
-}
-if(valid1){
-if(data5.sslMode !== undefined){
-let data10 = data5.sslMode;
-const _errs23 = errors;
-if(typeof data10 !== "string"){
-return refuse(validate57, instancePath+"/server/sslMode", texts[1]);
-}
-if(!(((((data10 === "disable") || (data10 === "prefer")) || (data10 === "require")) || (data10 === "verify-ca")) || (data10 === "verify-full"))){
-return refuse(validate57, instancePath+"/server/sslMode", texts[35]);
-}
-var valid1 = _errs23 === errors;
-}
-else {
-var valid1 = true;
-}
-if(valid1){
-if(data5.authority !== undefined){
-let data11 = data5.authority;
-const _errs25 = errors;
-if(errors === _errs25){
-if(typeof data11 === "string"){
-if(!pattern32.test(data11)){
-return refuse(validate57, instancePath+"/server/authority", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
-}
-else {
-if(data11.length > 4096 && [...data11].length > 4096){
-return refuse(validate57, instancePath+"/server/authority", texts[34]);
-}
-}
-}
-else {
-return refuse(validate57, instancePath+"/server/authority", texts[1]);
-}
-}
-var valid1 = _errs25 === errors;
-}
-else {
-var valid1 = true;
-}
-if(valid1){
-if(data5.service !== undefined){
-let data12 = data5.service;
-const _errs27 = errors;
-if(errors === _errs27){
-if(typeof data12 === "string"){
-if(!pattern74.test(data12)){
-return refuse(validate57, instancePath+"/server/service", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
-}
-else {
-if(data12.length > 63 && [...data12].length > 63){
-return refuse(validate57, instancePath+"/server/service", texts[87]);
-}
-else {
-if(data12.length < 1){
-return refuse(validate57, instancePath+"/server/service", texts[18]);
-}
-}
-}
-}
-else {
-return refuse(validate57, instancePath+"/server/service", texts[1]);
-}
-}
-var valid1 = _errs27 === errors;
-}
-else {
-var valid1 = true;
-}
-}
-}
-}
-}
-}
-}
-}
-}
-else {
-return refuse(validate57, instancePath+"/server", texts[15]);
+return refuse(validate57, instancePath+"/replaces", texts[11]);
 }
 }
 var valid0 = _errs12 === errors;
 }
 else {
 var valid0 = true;
+}
+if(valid0){
+if(data.recommends !== undefined){
+const _errs16 = errors;
+if(typeof data.recommends !== "boolean"){
+return refuse(validate57, instancePath+"/recommends", texts[22]);
+}
+var valid0 = _errs16 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.hold !== undefined){
+const _errs18 = errors;
+if(typeof data.hold !== "boolean"){
+return refuse(validate57, instancePath+"/hold", texts[22]);
+}
+var valid0 = _errs18 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+const _errs20 = errors;
+if(typeof data.start !== "boolean"){
+return refuse(validate57, instancePath+"/start", texts[22]);
+}
+var valid0 = _errs20 === errors;
+}
+}
 }
 }
 }
@@ -14000,315 +13932,79 @@ validate57.errors = vErrors;
 return errors === 0;
 }
 
-export const params_postgresExtension = validate58;
+export const params_packageUpdates = validate58;
 const schema68 = {};
+const pattern177 = new RegExp("^[A-Za-z0-9][\\w+.-]*$", "u");
 
 function validate58(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
-let missing0;
-if(((data.name === undefined) && (missing0 = "name")) || ((data.database === undefined) && (missing0 = "database"))){
-return refuse(validate58, instancePath, lacking(missing0));
+if(data.only === undefined){
+data.only = "all";
 }
-else {
+if(data.except === undefined){
+data.except = [];
+}
 const _errs1 = errors;
 for(const key0 in data){
-if(!((((key0 === "name") || (key0 === "database")) || (key0 === "version")) || (key0 === "server"))){
+if(!((key0 === "only") || (key0 === "except"))){
 return refuse(validate58, instancePath, texts[0]);
 break;
 }
 }
 if(_errs1 === errors){
-if(data.name !== undefined){
-let data0 = data.name;
+let data0 = data.only;
 const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern74.test(data0)){
-return refuse(validate58, instancePath+"/name", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(typeof data0 !== "string"){
+return refuse(validate58, instancePath+"/only", texts[1]);
 }
-else {
-if(data0.length > 63 && [...data0].length > 63){
-return refuse(validate58, instancePath+"/name", texts[87]);
-}
-else {
-if(data0.length < 1){
-return refuse(validate58, instancePath+"/name", texts[18]);
-}
-}
-}
-}
-else {
-return refuse(validate58, instancePath+"/name", texts[1]);
-}
+if(!((data0 === "all") || (data0 === "security"))){
+return refuse(validate58, instancePath+"/only", texts[35]);
 }
 var valid0 = _errs2 === errors;
-}
-else {
-var valid0 = true;
-}
 if(valid0){
-if(data.database !== undefined){
-let data1 = data.database;
+let data1 = data.except;
 const _errs4 = errors;
 if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern74.test(data1)){
-return refuse(validate58, instancePath+"/database", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(Array.isArray(data1)){
+if(data1.length > 1000){
+return refuse(validate58, instancePath+"/except", texts[23]);
 }
 else {
-if(data1.length > 63 && [...data1].length > 63){
-return refuse(validate58, instancePath+"/database", texts[87]);
-}
-else {
-if(data1.length < 1){
-return refuse(validate58, instancePath+"/database", texts[18]);
-}
-}
-}
-}
-else {
-return refuse(validate58, instancePath+"/database", texts[1]);
-}
-}
-var valid0 = _errs4 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.version !== undefined){
-let data2 = data.version;
+var valid1 = true;
+const len0 = data1.length;
+for(let i0=0; i0<len0; i0++){
+let data2 = data1[i0];
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern74.test(data2)){
-return refuse(validate58, instancePath+"/version", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(!pattern177.test(data2)){
+return refuse(validate58, instancePath+"/except/" + i0, "must match pattern \""+"^[A-Za-z0-9][\\w+.-]*$"+"\"");
 }
 else {
-if(data2.length > 63 && [...data2].length > 63){
-return refuse(validate58, instancePath+"/version", texts[87]);
-}
-else {
-if(data2.length < 1){
-return refuse(validate58, instancePath+"/version", texts[18]);
-}
+if(data2.length > 200 && [...data2].length > 200){
+return refuse(validate58, instancePath+"/except/" + i0, texts[20]);
 }
 }
 }
 else {
-return refuse(validate58, instancePath+"/version", texts[1]);
+return refuse(validate58, instancePath+"/except/" + i0, texts[1]);
 }
 }
-var valid0 = _errs6 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.server !== undefined){
-let data3 = data.server;
-const _errs8 = errors;
-if(errors === _errs8){
-if(isTable(data3)){
-const _errs10 = errors;
-for(const key1 in data3){
-if(!(((((((key1 === "host") || (key1 === "port")) || (key1 === "user")) || (key1 === "passwordFile")) || (key1 === "sslMode")) || (key1 === "authority")) || (key1 === "service"))){
-return refuse(validate58, instancePath+"/server", texts[0]);
+var valid1 = _errs6 === errors;
+if(!valid1){
 break;
 }
 }
-if(_errs10 === errors){
-if(data3.host !== undefined){
-let data4 = data3.host;
-const _errs11 = errors;
-if(errors === _errs11){
-if(typeof data4 === "string"){
-if(data4.length > 255 && [...data4].length > 255){
-return refuse(validate58, instancePath+"/server/host", texts[29]);
-}
-else {
-if(data4.length < 1){
-return refuse(validate58, instancePath+"/server/host", texts[18]);
-}
 }
 }
 else {
-return refuse(validate58, instancePath+"/server/host", texts[1]);
+return refuse(validate58, instancePath+"/except", texts[11]);
 }
 }
-var valid1 = _errs11 === errors;
-}
-else {
-var valid1 = true;
-}
-if(valid1){
-if(data3.port !== undefined){
-let data5 = data3.port;
-const _errs13 = errors;
-if(!(((typeof data5 == "number") && (!(data5 % 1) && !isNaN(data5))) && (isFinite(data5)))){
-return refuse(validate58, instancePath+"/server/port", texts[3]);
-}
-if(errors === _errs13){
-if((typeof data5 == "number") && (isFinite(data5))){
-if(data5 > 65535 || isNaN(data5)){
-return refuse(validate58, instancePath+"/server/port", texts[30]);
-}
-else {
-if(data5 < 1 || isNaN(data5)){
-return refuse(validate58, instancePath+"/server/port", texts[5]);
-}
-}
-}
-}
-var valid1 = _errs13 === errors;
-}
-else {
-var valid1 = true;
-}
-if(valid1){
-if(data3.user !== undefined){
-let data6 = data3.user;
-const _errs15 = errors;
-if(errors === _errs15){
-if(typeof data6 === "string"){
-if(!pattern74.test(data6)){
-return refuse(validate58, instancePath+"/server/user", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
-}
-else {
-if(data6.length > 63 && [...data6].length > 63){
-return refuse(validate58, instancePath+"/server/user", texts[87]);
-}
-else {
-if(data6.length < 1){
-return refuse(validate58, instancePath+"/server/user", texts[18]);
-}
-}
-}
-}
-else {
-return refuse(validate58, instancePath+"/server/user", texts[1]);
-}
-}
-var valid1 = _errs15 === errors;
-}
-else {
-var valid1 = true;
-}
-if(valid1){
-if(data3.passwordFile !== undefined){
-let data7 = data3.passwordFile;
-const _errs17 = errors;
-if(errors === _errs17){
-if(typeof data7 === "string"){
-if(!pattern32.test(data7)){
-return refuse(validate58, instancePath+"/server/passwordFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
-}
-else {
-if(data7.length > 4096 && [...data7].length > 4096){
-return refuse(validate58, instancePath+"/server/passwordFile", texts[34]);
-}
-}
-}
-else {
-return refuse(validate58, instancePath+"/server/passwordFile", texts[1]);
-}
-}
-var valid1 = _errs17 === errors;
-}
-else {
-var valid1 = true;
-}
-if(valid1){
-if(data3.sslMode !== undefined){
-let data8 = data3.sslMode;
-const _errs19 = errors;
-if(typeof data8 !== "string"){
-return refuse(validate58, instancePath+"/server/sslMode", texts[1]);
-}
-if(!(((((data8 === "disable") || (data8 === "prefer")) || (data8 === "require")) || (data8 === "verify-ca")) || (data8 === "verify-full"))){
-return refuse(validate58, instancePath+"/server/sslMode", texts[35]);
-}
-var valid1 = _errs19 === errors;
-}
-else {
-var valid1 = true;
-}
-if(valid1){
-if(data3.authority !== undefined){
-let data9 = data3.authority;
-const _errs21 = errors;
-if(errors === _errs21){
-if(typeof data9 === "string"){
-if(!pattern32.test(data9)){
-return refuse(validate58, instancePath+"/server/authority", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
-}
-else {
-if(data9.length > 4096 && [...data9].length > 4096){
-return refuse(validate58, instancePath+"/server/authority", texts[34]);
-}
-}
-}
-else {
-return refuse(validate58, instancePath+"/server/authority", texts[1]);
-}
-}
-var valid1 = _errs21 === errors;
-}
-else {
-var valid1 = true;
-}
-if(valid1){
-if(data3.service !== undefined){
-let data10 = data3.service;
-const _errs23 = errors;
-if(errors === _errs23){
-if(typeof data10 === "string"){
-if(!pattern74.test(data10)){
-return refuse(validate58, instancePath+"/server/service", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
-}
-else {
-if(data10.length > 63 && [...data10].length > 63){
-return refuse(validate58, instancePath+"/server/service", texts[87]);
-}
-else {
-if(data10.length < 1){
-return refuse(validate58, instancePath+"/server/service", texts[18]);
-}
-}
-}
-}
-else {
-return refuse(validate58, instancePath+"/server/service", texts[1]);
-}
-}
-var valid1 = _errs23 === errors;
-}
-else {
-var valid1 = true;
-}
-}
-}
-}
-}
-}
-}
-}
-}
-else {
-return refuse(validate58, instancePath+"/server", texts[15]);
-}
-}
-var valid0 = _errs8 === errors;
-}
-else {
-var valid0 = true;
-}
-}
-}
-}
+var valid0 = _errs4 === errors;
 }
 }
 }
@@ -14320,51 +14016,49 @@ validate58.errors = vErrors;
 return errors === 0;
 }
 
-export const params_postgresGrant = validate59;
+export const params_postgresDatabase = validate59;
 const schema69 = {};
+const pattern180 = new RegExp("^[A-Z][A-Z0-9_]{1,20}$", "u");
 
 function validate59(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
-if(data.schema === undefined){
-data.schema = "public";
-}
 let missing0;
-if((data.user === undefined) && (missing0 = "user")){
+if((data.name === undefined) && (missing0 = "name")){
 return refuse(validate59, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
-if(!(((((((key0 === "user") || (key0 === "privilege")) || (key0 === "on")) || (key0 === "database")) || (key0 === "schema")) || (key0 === "role")) || (key0 === "server"))){
+if(!((((((key0 === "name") || (key0 === "owner")) || (key0 === "changeOwner")) || (key0 === "encoding")) || (key0 === "locale")) || (key0 === "server"))){
 return refuse(validate59, instancePath, texts[0]);
 break;
 }
 }
 if(_errs1 === errors){
-if(data.user !== undefined){
-let data0 = data.user;
+if(data.name !== undefined){
+let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern74.test(data0)){
-return refuse(validate59, instancePath+"/user", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+return refuse(validate59, instancePath+"/name", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 else {
 if(data0.length > 63 && [...data0].length > 63){
-return refuse(validate59, instancePath+"/user", texts[87]);
+return refuse(validate59, instancePath+"/name", texts[88]);
 }
 else {
 if(data0.length < 1){
-return refuse(validate59, instancePath+"/user", texts[18]);
+return refuse(validate59, instancePath+"/name", texts[18]);
 }
 }
 }
 }
 else {
-return refuse(validate59, instancePath+"/user", texts[1]);
+return refuse(validate59, instancePath+"/name", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -14373,14 +14067,28 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.privilege !== undefined){
-let data1 = data.privilege;
+if(data.owner !== undefined){
+let data1 = data.owner;
 const _errs4 = errors;
-if(typeof data1 !== "string"){
-return refuse(validate59, instancePath+"/privilege", texts[1]);
+if(errors === _errs4){
+if(typeof data1 === "string"){
+if(!pattern74.test(data1)){
+return refuse(validate59, instancePath+"/owner", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
-if(!(((((((((((data1 === "CONNECT") || (data1 === "CREATE")) || (data1 === "TEMPORARY")) || (data1 === "USAGE")) || (data1 === "SELECT")) || (data1 === "INSERT")) || (data1 === "UPDATE")) || (data1 === "DELETE")) || (data1 === "TRUNCATE")) || (data1 === "REFERENCES")) || (data1 === "TRIGGER"))){
-return refuse(validate59, instancePath+"/privilege", texts[35]);
+else {
+if(data1.length > 63 && [...data1].length > 63){
+return refuse(validate59, instancePath+"/owner", texts[88]);
+}
+else {
+if(data1.length < 1){
+return refuse(validate59, instancePath+"/owner", texts[18]);
+}
+}
+}
+}
+else {
+return refuse(validate59, instancePath+"/owner", texts[1]);
+}
 }
 var valid0 = _errs4 === errors;
 }
@@ -14388,14 +14096,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.on !== undefined){
-let data2 = data.on;
+if(data.changeOwner !== undefined){
 const _errs6 = errors;
-if(typeof data2 !== "string"){
-return refuse(validate59, instancePath+"/on", texts[1]);
-}
-if(!((((data2 === "database") || (data2 === "schema")) || (data2 === "tables")) || (data2 === "sequences"))){
-return refuse(validate59, instancePath+"/on", texts[35]);
+if(typeof data.changeOwner !== "boolean"){
+return refuse(validate59, instancePath+"/changeOwner", texts[22]);
 }
 var valid0 = _errs6 === errors;
 }
@@ -14403,27 +14107,17 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.database !== undefined){
-let data3 = data.database;
+if(data.encoding !== undefined){
+let data3 = data.encoding;
 const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data3 === "string"){
-if(!pattern74.test(data3)){
-return refuse(validate59, instancePath+"/database", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
-}
-else {
-if(data3.length > 63 && [...data3].length > 63){
-return refuse(validate59, instancePath+"/database", texts[87]);
-}
-else {
-if(data3.length < 1){
-return refuse(validate59, instancePath+"/database", texts[18]);
-}
-}
+if(!pattern180.test(data3)){
+return refuse(validate59, instancePath+"/encoding", "must match pattern \""+"^[A-Z][A-Z0-9_]{1,20}$"+"\"");
 }
 }
 else {
-return refuse(validate59, instancePath+"/database", texts[1]);
+return refuse(validate59, instancePath+"/encoding", texts[1]);
 }
 }
 var valid0 = _errs8 === errors;
@@ -14432,82 +14126,58 @@ else {
 var valid0 = true;
 }
 if(valid0){
-let data4 = data.schema;
+if(data.locale !== undefined){
+let data4 = data.locale;
 const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data4 === "string"){
 if(!pattern74.test(data4)){
-return refuse(validate59, instancePath+"/schema", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+return refuse(validate59, instancePath+"/locale", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 else {
 if(data4.length > 63 && [...data4].length > 63){
-return refuse(validate59, instancePath+"/schema", texts[87]);
+return refuse(validate59, instancePath+"/locale", texts[88]);
 }
 else {
 if(data4.length < 1){
-return refuse(validate59, instancePath+"/schema", texts[18]);
+return refuse(validate59, instancePath+"/locale", texts[18]);
 }
 }
 }
 }
 else {
-return refuse(validate59, instancePath+"/schema", texts[1]);
+return refuse(validate59, instancePath+"/locale", texts[1]);
 }
 }
 var valid0 = _errs10 === errors;
-if(valid0){
-if(data.role !== undefined){
-let data5 = data.role;
-const _errs12 = errors;
-if(errors === _errs12){
-if(typeof data5 === "string"){
-if(!pattern74.test(data5)){
-return refuse(validate59, instancePath+"/role", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
-}
-else {
-if(data5.length > 63 && [...data5].length > 63){
-return refuse(validate59, instancePath+"/role", texts[87]);
-}
-else {
-if(data5.length < 1){
-return refuse(validate59, instancePath+"/role", texts[18]);
-}
-}
-}
-}
-else {
-return refuse(validate59, instancePath+"/role", texts[1]);
-}
-}
-var valid0 = _errs12 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.server !== undefined){
-let data6 = data.server;
+let data5 = data.server;
+const _errs12 = errors;
+if(errors === _errs12){
+if(isTable(data5)){
 const _errs14 = errors;
-if(errors === _errs14){
-if(isTable(data6)){
-const _errs16 = errors;
-for(const key1 in data6){
+for(const key1 in data5){
 if(!(((((((key1 === "host") || (key1 === "port")) || (key1 === "user")) || (key1 === "passwordFile")) || (key1 === "sslMode")) || (key1 === "authority")) || (key1 === "service"))){
 return refuse(validate59, instancePath+"/server", texts[0]);
 break;
 }
 }
-if(_errs16 === errors){
-if(data6.host !== undefined){
-let data7 = data6.host;
-const _errs17 = errors;
-if(errors === _errs17){
-if(typeof data7 === "string"){
-if(data7.length > 255 && [...data7].length > 255){
+if(_errs14 === errors){
+if(data5.host !== undefined){
+let data6 = data5.host;
+const _errs15 = errors;
+if(errors === _errs15){
+if(typeof data6 === "string"){
+if(data6.length > 255 && [...data6].length > 255){
 return refuse(validate59, instancePath+"/server/host", texts[29]);
 }
 else {
-if(data7.length < 1){
+if(data6.length < 1){
 return refuse(validate59, instancePath+"/server/host", texts[18]);
 }
 }
@@ -14516,50 +14186,50 @@ else {
 return refuse(validate59, instancePath+"/server/host", texts[1]);
 }
 }
+var valid1 = _errs15 === errors;
+}
+else {
+var valid1 = true;
+}
+if(valid1){
+if(data5.port !== undefined){
+let data7 = data5.port;
+const _errs17 = errors;
+if(!(((typeof data7 == "number") && (!(data7 % 1) && !isNaN(data7))) && (isFinite(data7)))){
+return refuse(validate59, instancePath+"/server/port", texts[3]);
+}
+if(errors === _errs17){
+if((typeof data7 == "number") && (isFinite(data7))){
+if(data7 > 65535 || isNaN(data7)){
+return refuse(validate59, instancePath+"/server/port", texts[30]);
+}
+else {
+if(data7 < 1 || isNaN(data7)){
+return refuse(validate59, instancePath+"/server/port", texts[5]);
+}
+}
+}
+}
 var valid1 = _errs17 === errors;
 }
 else {
 var valid1 = true;
 }
 if(valid1){
-if(data6.port !== undefined){
-let data8 = data6.port;
+if(data5.user !== undefined){
+let data8 = data5.user;
 const _errs19 = errors;
-if(!(((typeof data8 == "number") && (!(data8 % 1) && !isNaN(data8))) && (isFinite(data8)))){
-return refuse(validate59, instancePath+"/server/port", texts[3]);
-}
 if(errors === _errs19){
-if((typeof data8 == "number") && (isFinite(data8))){
-if(data8 > 65535 || isNaN(data8)){
-return refuse(validate59, instancePath+"/server/port", texts[30]);
-}
-else {
-if(data8 < 1 || isNaN(data8)){
-return refuse(validate59, instancePath+"/server/port", texts[5]);
-}
-}
-}
-}
-var valid1 = _errs19 === errors;
-}
-else {
-var valid1 = true;
-}
-if(valid1){
-if(data6.user !== undefined){
-let data9 = data6.user;
-const _errs21 = errors;
-if(errors === _errs21){
-if(typeof data9 === "string"){
-if(!pattern74.test(data9)){
+if(typeof data8 === "string"){
+if(!pattern74.test(data8)){
 return refuse(validate59, instancePath+"/server/user", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 else {
-if(data9.length > 63 && [...data9].length > 63){
-return refuse(validate59, instancePath+"/server/user", texts[87]);
+if(data8.length > 63 && [...data8].length > 63){
+return refuse(validate59, instancePath+"/server/user", texts[88]);
 }
 else {
-if(data9.length < 1){
+if(data8.length < 1){
 return refuse(validate59, instancePath+"/server/user", texts[18]);
 }
 }
@@ -14569,22 +14239,22 @@ else {
 return refuse(validate59, instancePath+"/server/user", texts[1]);
 }
 }
-var valid1 = _errs21 === errors;
+var valid1 = _errs19 === errors;
 }
 else {
 var valid1 = true;
 }
 if(valid1){
-if(data6.passwordFile !== undefined){
-let data10 = data6.passwordFile;
-const _errs23 = errors;
-if(errors === _errs23){
-if(typeof data10 === "string"){
-if(!pattern32.test(data10)){
+if(data5.passwordFile !== undefined){
+let data9 = data5.passwordFile;
+const _errs21 = errors;
+if(errors === _errs21){
+if(typeof data9 === "string"){
+if(!pattern32.test(data9)){
 return refuse(validate59, instancePath+"/server/passwordFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
-if(data10.length > 4096 && [...data10].length > 4096){
+if(data9.length > 4096 && [...data9].length > 4096){
 return refuse(validate59, instancePath+"/server/passwordFile", texts[34]);
 }
 }
@@ -14593,37 +14263,37 @@ else {
 return refuse(validate59, instancePath+"/server/passwordFile", texts[1]);
 }
 }
+var valid1 = _errs21 === errors;
+}
+else {
+var valid1 = true;
+}
+if(valid1){
+if(data5.sslMode !== undefined){
+let data10 = data5.sslMode;
+const _errs23 = errors;
+if(typeof data10 !== "string"){
+return refuse(validate59, instancePath+"/server/sslMode", texts[1]);
+}
+if(!(((((data10 === "disable") || (data10 === "prefer")) || (data10 === "require")) || (data10 === "verify-ca")) || (data10 === "verify-full"))){
+return refuse(validate59, instancePath+"/server/sslMode", texts[35]);
+}
 var valid1 = _errs23 === errors;
 }
 else {
 var valid1 = true;
 }
 if(valid1){
-if(data6.sslMode !== undefined){
-let data11 = data6.sslMode;
+if(data5.authority !== undefined){
+let data11 = data5.authority;
 const _errs25 = errors;
-if(typeof data11 !== "string"){
-return refuse(validate59, instancePath+"/server/sslMode", texts[1]);
-}
-if(!(((((data11 === "disable") || (data11 === "prefer")) || (data11 === "require")) || (data11 === "verify-ca")) || (data11 === "verify-full"))){
-return refuse(validate59, instancePath+"/server/sslMode", texts[35]);
-}
-var valid1 = _errs25 === errors;
-}
-else {
-var valid1 = true;
-}
-if(valid1){
-if(data6.authority !== undefined){
-let data12 = data6.authority;
-const _errs27 = errors;
-if(errors === _errs27){
-if(typeof data12 === "string"){
-if(!pattern32.test(data12)){
+if(errors === _errs25){
+if(typeof data11 === "string"){
+if(!pattern32.test(data11)){
 return refuse(validate59, instancePath+"/server/authority", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
-if(data12.length > 4096 && [...data12].length > 4096){
+if(data11.length > 4096 && [...data11].length > 4096){
 return refuse(validate59, instancePath+"/server/authority", texts[34]);
 }
 }
@@ -14632,26 +14302,26 @@ else {
 return refuse(validate59, instancePath+"/server/authority", texts[1]);
 }
 }
-var valid1 = _errs27 === errors;
+var valid1 = _errs25 === errors;
 }
 else {
 var valid1 = true;
 }
 if(valid1){
-if(data6.service !== undefined){
-let data13 = data6.service;
-const _errs29 = errors;
-if(errors === _errs29){
-if(typeof data13 === "string"){
-if(!pattern74.test(data13)){
+if(data5.service !== undefined){
+let data12 = data5.service;
+const _errs27 = errors;
+if(errors === _errs27){
+if(typeof data12 === "string"){
+if(!pattern74.test(data12)){
 return refuse(validate59, instancePath+"/server/service", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 else {
-if(data13.length > 63 && [...data13].length > 63){
-return refuse(validate59, instancePath+"/server/service", texts[87]);
+if(data12.length > 63 && [...data12].length > 63){
+return refuse(validate59, instancePath+"/server/service", texts[88]);
 }
 else {
-if(data13.length < 1){
+if(data12.length < 1){
 return refuse(validate59, instancePath+"/server/service", texts[18]);
 }
 }
@@ -14661,7 +14331,7 @@ else {
 return refuse(validate59, instancePath+"/server/service", texts[1]);
 }
 }
-var valid1 = _errs29 === errors;
+var valid1 = _errs27 === errors;
 }
 else {
 var valid1 = true;
@@ -14678,11 +14348,10 @@ else {
 return refuse(validate59, instancePath+"/server", texts[15]);
 }
 }
-var valid0 = _errs14 === errors;
+var valid0 = _errs12 === errors;
 }
 else {
 var valid0 = true;
-}
 }
 }
 }
@@ -14700,7 +14369,7 @@ validate59.errors = vErrors;
 return errors === 0;
 }
 
-export const params_postgresUser = validate60;
+export const params_postgresExtension = validate60;
 const schema70 = {};
 
 function validate60(data, {instancePath=""}={}){
@@ -14708,17 +14377,14 @@ let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
-if(data.login === undefined){
-data.login = true;
-}
 let missing0;
-if((data.name === undefined) && (missing0 = "name")){
+if(((data.name === undefined) && (missing0 = "name")) || ((data.database === undefined) && (missing0 = "database"))){
 return refuse(validate60, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
-if(!(((((((key0 === "name") || (key0 === "password")) || (key0 === "login")) || (key0 === "superuser")) || (key0 === "createDatabases")) || (key0 === "replication")) || (key0 === "server"))){
+if(!((((key0 === "name") || (key0 === "database")) || (key0 === "version")) || (key0 === "server"))){
 return refuse(validate60, instancePath, texts[0]);
 break;
 }
@@ -14734,7 +14400,7 @@ return refuse(validate60, instancePath+"/name", "must match pattern \""+"^[^\\n\
 }
 else {
 if(data0.length > 63 && [...data0].length > 63){
-return refuse(validate60, instancePath+"/name", texts[87]);
+return refuse(validate60, instancePath+"/name", texts[88]);
 }
 else {
 if(data0.length < 1){
@@ -14753,22 +14419,27 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.password !== undefined){
-let data1 = data.password;
+if(data.database !== undefined){
+let data1 = data.database;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(data1.length > 1024 && [...data1].length > 1024){
-return refuse(validate60, instancePath+"/password", texts[38]);
+if(!pattern74.test(data1)){
+return refuse(validate60, instancePath+"/database", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+}
+else {
+if(data1.length > 63 && [...data1].length > 63){
+return refuse(validate60, instancePath+"/database", texts[88]);
 }
 else {
 if(data1.length < 1){
-return refuse(validate60, instancePath+"/password", texts[18]);
+return refuse(validate60, instancePath+"/database", texts[18]);
+}
 }
 }
 }
 else {
-return refuse(validate60, instancePath+"/password", texts[1]);
+return refuse(validate60, instancePath+"/database", texts[1]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -14777,16 +14448,352 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data.version !== undefined){
+let data2 = data.version;
 const _errs6 = errors;
-if(typeof data.login !== "boolean"){
-return refuse(validate60, instancePath+"/login", texts[22]);
+if(errors === _errs6){
+if(typeof data2 === "string"){
+if(!pattern74.test(data2)){
+return refuse(validate60, instancePath+"/version", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+}
+else {
+if(data2.length > 63 && [...data2].length > 63){
+return refuse(validate60, instancePath+"/version", texts[88]);
+}
+else {
+if(data2.length < 1){
+return refuse(validate60, instancePath+"/version", texts[18]);
+}
+}
+}
+}
+else {
+return refuse(validate60, instancePath+"/version", texts[1]);
+}
 }
 var valid0 = _errs6 === errors;
+}
+else {
+var valid0 = true;
+}
 if(valid0){
-if(data.superuser !== undefined){
+if(data.server !== undefined){
+let data3 = data.server;
 const _errs8 = errors;
-if(typeof data.superuser !== "boolean"){
-return refuse(validate60, instancePath+"/superuser", texts[22]);
+if(errors === _errs8){
+if(isTable(data3)){
+const _errs10 = errors;
+for(const key1 in data3){
+if(!(((((((key1 === "host") || (key1 === "port")) || (key1 === "user")) || (key1 === "passwordFile")) || (key1 === "sslMode")) || (key1 === "authority")) || (key1 === "service"))){
+return refuse(validate60, instancePath+"/server", texts[0]);
+break;
+}
+}
+if(_errs10 === errors){
+if(data3.host !== undefined){
+let data4 = data3.host;
+const _errs11 = errors;
+if(errors === _errs11){
+if(typeof data4 === "string"){
+if(data4.length > 255 && [...data4].length > 255){
+return refuse(validate60, instancePath+"/server/host", texts[29]);
+}
+else {
+if(data4.length < 1){
+return refuse(validate60, instancePath+"/server/host", texts[18]);
+}
+}
+}
+else {
+return refuse(validate60, instancePath+"/server/host", texts[1]);
+}
+}
+var valid1 = _errs11 === errors;
+}
+else {
+var valid1 = true;
+}
+if(valid1){
+if(data3.port !== undefined){
+let data5 = data3.port;
+const _errs13 = errors;
+if(!(((typeof data5 == "number") && (!(data5 % 1) && !isNaN(data5))) && (isFinite(data5)))){
+return refuse(validate60, instancePath+"/server/port", texts[3]);
+}
+if(errors === _errs13){
+if((typeof data5 == "number") && (isFinite(data5))){
+if(data5 > 65535 || isNaN(data5)){
+return refuse(validate60, instancePath+"/server/port", texts[30]);
+}
+else {
+if(data5 < 1 || isNaN(data5)){
+return refuse(validate60, instancePath+"/server/port", texts[5]);
+}
+}
+}
+}
+var valid1 = _errs13 === errors;
+}
+else {
+var valid1 = true;
+}
+if(valid1){
+if(data3.user !== undefined){
+let data6 = data3.user;
+const _errs15 = errors;
+if(errors === _errs15){
+if(typeof data6 === "string"){
+if(!pattern74.test(data6)){
+return refuse(validate60, instancePath+"/server/user", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+}
+else {
+if(data6.length > 63 && [...data6].length > 63){
+return refuse(validate60, instancePath+"/server/user", texts[88]);
+}
+else {
+if(data6.length < 1){
+return refuse(validate60, instancePath+"/server/user", texts[18]);
+}
+}
+}
+}
+else {
+return refuse(validate60, instancePath+"/server/user", texts[1]);
+}
+}
+var valid1 = _errs15 === errors;
+}
+else {
+var valid1 = true;
+}
+if(valid1){
+if(data3.passwordFile !== undefined){
+let data7 = data3.passwordFile;
+const _errs17 = errors;
+if(errors === _errs17){
+if(typeof data7 === "string"){
+if(!pattern32.test(data7)){
+return refuse(validate60, instancePath+"/server/passwordFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+}
+else {
+if(data7.length > 4096 && [...data7].length > 4096){
+return refuse(validate60, instancePath+"/server/passwordFile", texts[34]);
+}
+}
+}
+else {
+return refuse(validate60, instancePath+"/server/passwordFile", texts[1]);
+}
+}
+var valid1 = _errs17 === errors;
+}
+else {
+var valid1 = true;
+}
+if(valid1){
+if(data3.sslMode !== undefined){
+let data8 = data3.sslMode;
+const _errs19 = errors;
+if(typeof data8 !== "string"){
+return refuse(validate60, instancePath+"/server/sslMode", texts[1]);
+}
+if(!(((((data8 === "disable") || (data8 === "prefer")) || (data8 === "require")) || (data8 === "verify-ca")) || (data8 === "verify-full"))){
+return refuse(validate60, instancePath+"/server/sslMode", texts[35]);
+}
+var valid1 = _errs19 === errors;
+}
+else {
+var valid1 = true;
+}
+if(valid1){
+if(data3.authority !== undefined){
+let data9 = data3.authority;
+const _errs21 = errors;
+if(errors === _errs21){
+if(typeof data9 === "string"){
+if(!pattern32.test(data9)){
+return refuse(validate60, instancePath+"/server/authority", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+}
+else {
+if(data9.length > 4096 && [...data9].length > 4096){
+return refuse(validate60, instancePath+"/server/authority", texts[34]);
+}
+}
+}
+else {
+return refuse(validate60, instancePath+"/server/authority", texts[1]);
+}
+}
+var valid1 = _errs21 === errors;
+}
+else {
+var valid1 = true;
+}
+if(valid1){
+if(data3.service !== undefined){
+let data10 = data3.service;
+const _errs23 = errors;
+if(errors === _errs23){
+if(typeof data10 === "string"){
+if(!pattern74.test(data10)){
+return refuse(validate60, instancePath+"/server/service", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+}
+else {
+if(data10.length > 63 && [...data10].length > 63){
+return refuse(validate60, instancePath+"/server/service", texts[88]);
+}
+else {
+if(data10.length < 1){
+return refuse(validate60, instancePath+"/server/service", texts[18]);
+}
+}
+}
+}
+else {
+return refuse(validate60, instancePath+"/server/service", texts[1]);
+}
+}
+var valid1 = _errs23 === errors;
+}
+else {
+var valid1 = true;
+}
+}
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate60, instancePath+"/server", texts[15]);
+}
+}
+var valid0 = _errs8 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate60, instancePath, texts[15]);
+}
+}
+validate60.errors = vErrors;
+return errors === 0;
+}
+
+export const params_postgresGrant = validate61;
+const schema71 = {};
+
+function validate61(data, {instancePath=""}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(isTable(data)){
+if(data.schema === undefined){
+data.schema = "public";
+}
+let missing0;
+if((data.user === undefined) && (missing0 = "user")){
+return refuse(validate61, instancePath, lacking(missing0));
+}
+else {
+const _errs1 = errors;
+for(const key0 in data){
+if(!(((((((key0 === "user") || (key0 === "privilege")) || (key0 === "on")) || (key0 === "database")) || (key0 === "schema")) || (key0 === "role")) || (key0 === "server"))){
+return refuse(validate61, instancePath, texts[0]);
+break;
+}
+}
+if(_errs1 === errors){
+if(data.user !== undefined){
+let data0 = data.user;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern74.test(data0)){
+return refuse(validate61, instancePath+"/user", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+}
+else {
+if(data0.length > 63 && [...data0].length > 63){
+return refuse(validate61, instancePath+"/user", texts[88]);
+}
+else {
+if(data0.length < 1){
+return refuse(validate61, instancePath+"/user", texts[18]);
+}
+}
+}
+}
+else {
+return refuse(validate61, instancePath+"/user", texts[1]);
+}
+}
+var valid0 = _errs2 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.privilege !== undefined){
+let data1 = data.privilege;
+const _errs4 = errors;
+if(typeof data1 !== "string"){
+return refuse(validate61, instancePath+"/privilege", texts[1]);
+}
+if(!(((((((((((data1 === "CONNECT") || (data1 === "CREATE")) || (data1 === "TEMPORARY")) || (data1 === "USAGE")) || (data1 === "SELECT")) || (data1 === "INSERT")) || (data1 === "UPDATE")) || (data1 === "DELETE")) || (data1 === "TRUNCATE")) || (data1 === "REFERENCES")) || (data1 === "TRIGGER"))){
+return refuse(validate61, instancePath+"/privilege", texts[35]);
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.on !== undefined){
+let data2 = data.on;
+const _errs6 = errors;
+if(typeof data2 !== "string"){
+return refuse(validate61, instancePath+"/on", texts[1]);
+}
+if(!((((data2 === "database") || (data2 === "schema")) || (data2 === "tables")) || (data2 === "sequences"))){
+return refuse(validate61, instancePath+"/on", texts[35]);
+}
+var valid0 = _errs6 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.database !== undefined){
+let data3 = data.database;
+const _errs8 = errors;
+if(errors === _errs8){
+if(typeof data3 === "string"){
+if(!pattern74.test(data3)){
+return refuse(validate61, instancePath+"/database", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+}
+else {
+if(data3.length > 63 && [...data3].length > 63){
+return refuse(validate61, instancePath+"/database", texts[88]);
+}
+else {
+if(data3.length < 1){
+return refuse(validate61, instancePath+"/database", texts[18]);
+}
+}
+}
+}
+else {
+return refuse(validate61, instancePath+"/database", texts[1]);
+}
 }
 var valid0 = _errs8 === errors;
 }
@@ -14794,21 +14801,52 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.createDatabases !== undefined){
+let data4 = data.schema;
 const _errs10 = errors;
-if(typeof data.createDatabases !== "boolean"){
-return refuse(validate60, instancePath+"/createDatabases", texts[22]);
-}
-var valid0 = _errs10 === errors;
+if(errors === _errs10){
+if(typeof data4 === "string"){
+if(!pattern74.test(data4)){
+return refuse(validate61, instancePath+"/schema", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 else {
-var valid0 = true;
+if(data4.length > 63 && [...data4].length > 63){
+return refuse(validate61, instancePath+"/schema", texts[88]);
 }
+else {
+if(data4.length < 1){
+return refuse(validate61, instancePath+"/schema", texts[18]);
+}
+}
+}
+}
+else {
+return refuse(validate61, instancePath+"/schema", texts[1]);
+}
+}
+var valid0 = _errs10 === errors;
 if(valid0){
-if(data.replication !== undefined){
+if(data.role !== undefined){
+let data5 = data.role;
 const _errs12 = errors;
-if(typeof data.replication !== "boolean"){
-return refuse(validate60, instancePath+"/replication", texts[22]);
+if(errors === _errs12){
+if(typeof data5 === "string"){
+if(!pattern74.test(data5)){
+return refuse(validate61, instancePath+"/role", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+}
+else {
+if(data5.length > 63 && [...data5].length > 63){
+return refuse(validate61, instancePath+"/role", texts[88]);
+}
+else {
+if(data5.length < 1){
+return refuse(validate61, instancePath+"/role", texts[18]);
+}
+}
+}
+}
+else {
+return refuse(validate61, instancePath+"/role", texts[1]);
+}
 }
 var valid0 = _errs12 === errors;
 }
@@ -14824,7 +14862,7 @@ if(isTable(data6)){
 const _errs16 = errors;
 for(const key1 in data6){
 if(!(((((((key1 === "host") || (key1 === "port")) || (key1 === "user")) || (key1 === "passwordFile")) || (key1 === "sslMode")) || (key1 === "authority")) || (key1 === "service"))){
-return refuse(validate60, instancePath+"/server", texts[0]);
+return refuse(validate61, instancePath+"/server", texts[0]);
 break;
 }
 }
@@ -14835,16 +14873,16 @@ const _errs17 = errors;
 if(errors === _errs17){
 if(typeof data7 === "string"){
 if(data7.length > 255 && [...data7].length > 255){
-return refuse(validate60, instancePath+"/server/host", texts[29]);
+return refuse(validate61, instancePath+"/server/host", texts[29]);
 }
 else {
 if(data7.length < 1){
-return refuse(validate60, instancePath+"/server/host", texts[18]);
+return refuse(validate61, instancePath+"/server/host", texts[18]);
 }
 }
 }
 else {
-return refuse(validate60, instancePath+"/server/host", texts[1]);
+return refuse(validate61, instancePath+"/server/host", texts[1]);
 }
 }
 var valid1 = _errs17 === errors;
@@ -14857,16 +14895,16 @@ if(data6.port !== undefined){
 let data8 = data6.port;
 const _errs19 = errors;
 if(!(((typeof data8 == "number") && (!(data8 % 1) && !isNaN(data8))) && (isFinite(data8)))){
-return refuse(validate60, instancePath+"/server/port", texts[3]);
+return refuse(validate61, instancePath+"/server/port", texts[3]);
 }
 if(errors === _errs19){
 if((typeof data8 == "number") && (isFinite(data8))){
 if(data8 > 65535 || isNaN(data8)){
-return refuse(validate60, instancePath+"/server/port", texts[30]);
+return refuse(validate61, instancePath+"/server/port", texts[30]);
 }
 else {
 if(data8 < 1 || isNaN(data8)){
-return refuse(validate60, instancePath+"/server/port", texts[5]);
+return refuse(validate61, instancePath+"/server/port", texts[5]);
 }
 }
 }
@@ -14883,21 +14921,21 @@ const _errs21 = errors;
 if(errors === _errs21){
 if(typeof data9 === "string"){
 if(!pattern74.test(data9)){
-return refuse(validate60, instancePath+"/server/user", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+return refuse(validate61, instancePath+"/server/user", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 else {
 if(data9.length > 63 && [...data9].length > 63){
-return refuse(validate60, instancePath+"/server/user", texts[87]);
+return refuse(validate61, instancePath+"/server/user", texts[88]);
 }
 else {
 if(data9.length < 1){
-return refuse(validate60, instancePath+"/server/user", texts[18]);
+return refuse(validate61, instancePath+"/server/user", texts[18]);
 }
 }
 }
 }
 else {
-return refuse(validate60, instancePath+"/server/user", texts[1]);
+return refuse(validate61, instancePath+"/server/user", texts[1]);
 }
 }
 var valid1 = _errs21 === errors;
@@ -14912,16 +14950,16 @@ const _errs23 = errors;
 if(errors === _errs23){
 if(typeof data10 === "string"){
 if(!pattern32.test(data10)){
-return refuse(validate60, instancePath+"/server/passwordFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+return refuse(validate61, instancePath+"/server/passwordFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data10.length > 4096 && [...data10].length > 4096){
-return refuse(validate60, instancePath+"/server/passwordFile", texts[34]);
+return refuse(validate61, instancePath+"/server/passwordFile", texts[34]);
 }
 }
 }
 else {
-return refuse(validate60, instancePath+"/server/passwordFile", texts[1]);
+return refuse(validate61, instancePath+"/server/passwordFile", texts[1]);
 }
 }
 var valid1 = _errs23 === errors;
@@ -14934,10 +14972,10 @@ if(data6.sslMode !== undefined){
 let data11 = data6.sslMode;
 const _errs25 = errors;
 if(typeof data11 !== "string"){
-return refuse(validate60, instancePath+"/server/sslMode", texts[1]);
+return refuse(validate61, instancePath+"/server/sslMode", texts[1]);
 }
 if(!(((((data11 === "disable") || (data11 === "prefer")) || (data11 === "require")) || (data11 === "verify-ca")) || (data11 === "verify-full"))){
-return refuse(validate60, instancePath+"/server/sslMode", texts[35]);
+return refuse(validate61, instancePath+"/server/sslMode", texts[35]);
 }
 var valid1 = _errs25 === errors;
 }
@@ -14951,16 +14989,16 @@ const _errs27 = errors;
 if(errors === _errs27){
 if(typeof data12 === "string"){
 if(!pattern32.test(data12)){
-return refuse(validate60, instancePath+"/server/authority", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+return refuse(validate61, instancePath+"/server/authority", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data12.length > 4096 && [...data12].length > 4096){
-return refuse(validate60, instancePath+"/server/authority", texts[34]);
+return refuse(validate61, instancePath+"/server/authority", texts[34]);
 }
 }
 }
 else {
-return refuse(validate60, instancePath+"/server/authority", texts[1]);
+return refuse(validate61, instancePath+"/server/authority", texts[1]);
 }
 }
 var valid1 = _errs27 === errors;
@@ -14975,21 +15013,21 @@ const _errs29 = errors;
 if(errors === _errs29){
 if(typeof data13 === "string"){
 if(!pattern74.test(data13)){
-return refuse(validate60, instancePath+"/server/service", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+return refuse(validate61, instancePath+"/server/service", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 else {
 if(data13.length > 63 && [...data13].length > 63){
-return refuse(validate60, instancePath+"/server/service", texts[87]);
+return refuse(validate61, instancePath+"/server/service", texts[88]);
 }
 else {
 if(data13.length < 1){
-return refuse(validate60, instancePath+"/server/service", texts[18]);
+return refuse(validate61, instancePath+"/server/service", texts[18]);
 }
 }
 }
 }
 else {
-return refuse(validate60, instancePath+"/server/service", texts[1]);
+return refuse(validate61, instancePath+"/server/service", texts[1]);
 }
 }
 var valid1 = _errs29 === errors;
@@ -15006,7 +15044,7 @@ var valid1 = true;
 }
 }
 else {
-return refuse(validate60, instancePath+"/server", texts[15]);
+return refuse(validate61, instancePath+"/server", texts[15]);
 }
 }
 var valid0 = _errs14 === errors;
@@ -15024,17 +15062,348 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate60, instancePath, texts[15]);
+return refuse(validate61, instancePath, texts[15]);
 }
 }
-validate60.errors = vErrors;
+validate61.errors = vErrors;
 return errors === 0;
 }
 
-export const params_pythonEnv = validate61;
-const schema71 = {};
+export const params_postgresUser = validate62;
+const schema72 = {};
 
-function validate61(data, {instancePath=""}={}){
+function validate62(data, {instancePath=""}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(isTable(data)){
+if(data.login === undefined){
+data.login = true;
+}
+let missing0;
+if((data.name === undefined) && (missing0 = "name")){
+return refuse(validate62, instancePath, lacking(missing0));
+}
+else {
+const _errs1 = errors;
+for(const key0 in data){
+if(!(((((((key0 === "name") || (key0 === "password")) || (key0 === "login")) || (key0 === "superuser")) || (key0 === "createDatabases")) || (key0 === "replication")) || (key0 === "server"))){
+return refuse(validate62, instancePath, texts[0]);
+break;
+}
+}
+if(_errs1 === errors){
+if(data.name !== undefined){
+let data0 = data.name;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern74.test(data0)){
+return refuse(validate62, instancePath+"/name", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+}
+else {
+if(data0.length > 63 && [...data0].length > 63){
+return refuse(validate62, instancePath+"/name", texts[88]);
+}
+else {
+if(data0.length < 1){
+return refuse(validate62, instancePath+"/name", texts[18]);
+}
+}
+}
+}
+else {
+return refuse(validate62, instancePath+"/name", texts[1]);
+}
+}
+var valid0 = _errs2 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.password !== undefined){
+let data1 = data.password;
+const _errs4 = errors;
+if(errors === _errs4){
+if(typeof data1 === "string"){
+if(data1.length > 1024 && [...data1].length > 1024){
+return refuse(validate62, instancePath+"/password", texts[38]);
+}
+else {
+if(data1.length < 1){
+return refuse(validate62, instancePath+"/password", texts[18]);
+}
+}
+}
+else {
+return refuse(validate62, instancePath+"/password", texts[1]);
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+const _errs6 = errors;
+if(typeof data.login !== "boolean"){
+return refuse(validate62, instancePath+"/login", texts[22]);
+}
+var valid0 = _errs6 === errors;
+if(valid0){
+if(data.superuser !== undefined){
+const _errs8 = errors;
+if(typeof data.superuser !== "boolean"){
+return refuse(validate62, instancePath+"/superuser", texts[22]);
+}
+var valid0 = _errs8 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.createDatabases !== undefined){
+const _errs10 = errors;
+if(typeof data.createDatabases !== "boolean"){
+return refuse(validate62, instancePath+"/createDatabases", texts[22]);
+}
+var valid0 = _errs10 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.replication !== undefined){
+const _errs12 = errors;
+if(typeof data.replication !== "boolean"){
+return refuse(validate62, instancePath+"/replication", texts[22]);
+}
+var valid0 = _errs12 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.server !== undefined){
+let data6 = data.server;
+const _errs14 = errors;
+if(errors === _errs14){
+if(isTable(data6)){
+const _errs16 = errors;
+for(const key1 in data6){
+if(!(((((((key1 === "host") || (key1 === "port")) || (key1 === "user")) || (key1 === "passwordFile")) || (key1 === "sslMode")) || (key1 === "authority")) || (key1 === "service"))){
+return refuse(validate62, instancePath+"/server", texts[0]);
+break;
+}
+}
+if(_errs16 === errors){
+if(data6.host !== undefined){
+let data7 = data6.host;
+const _errs17 = errors;
+if(errors === _errs17){
+if(typeof data7 === "string"){
+if(data7.length > 255 && [...data7].length > 255){
+return refuse(validate62, instancePath+"/server/host", texts[29]);
+}
+else {
+if(data7.length < 1){
+return refuse(validate62, instancePath+"/server/host", texts[18]);
+}
+}
+}
+else {
+return refuse(validate62, instancePath+"/server/host", texts[1]);
+}
+}
+var valid1 = _errs17 === errors;
+}
+else {
+var valid1 = true;
+}
+if(valid1){
+if(data6.port !== undefined){
+let data8 = data6.port;
+const _errs19 = errors;
+if(!(((typeof data8 == "number") && (!(data8 % 1) && !isNaN(data8))) && (isFinite(data8)))){
+return refuse(validate62, instancePath+"/server/port", texts[3]);
+}
+if(errors === _errs19){
+if((typeof data8 == "number") && (isFinite(data8))){
+if(data8 > 65535 || isNaN(data8)){
+return refuse(validate62, instancePath+"/server/port", texts[30]);
+}
+else {
+if(data8 < 1 || isNaN(data8)){
+return refuse(validate62, instancePath+"/server/port", texts[5]);
+}
+}
+}
+}
+var valid1 = _errs19 === errors;
+}
+else {
+var valid1 = true;
+}
+if(valid1){
+if(data6.user !== undefined){
+let data9 = data6.user;
+const _errs21 = errors;
+if(errors === _errs21){
+if(typeof data9 === "string"){
+if(!pattern74.test(data9)){
+return refuse(validate62, instancePath+"/server/user", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+}
+else {
+if(data9.length > 63 && [...data9].length > 63){
+return refuse(validate62, instancePath+"/server/user", texts[88]);
+}
+else {
+if(data9.length < 1){
+return refuse(validate62, instancePath+"/server/user", texts[18]);
+}
+}
+}
+}
+else {
+return refuse(validate62, instancePath+"/server/user", texts[1]);
+}
+}
+var valid1 = _errs21 === errors;
+}
+else {
+var valid1 = true;
+}
+if(valid1){
+if(data6.passwordFile !== undefined){
+let data10 = data6.passwordFile;
+const _errs23 = errors;
+if(errors === _errs23){
+if(typeof data10 === "string"){
+if(!pattern32.test(data10)){
+return refuse(validate62, instancePath+"/server/passwordFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+}
+else {
+if(data10.length > 4096 && [...data10].length > 4096){
+return refuse(validate62, instancePath+"/server/passwordFile", texts[34]);
+}
+}
+}
+else {
+return refuse(validate62, instancePath+"/server/passwordFile", texts[1]);
+}
+}
+var valid1 = _errs23 === errors;
+}
+else {
+var valid1 = true;
+}
+if(valid1){
+if(data6.sslMode !== undefined){
+let data11 = data6.sslMode;
+const _errs25 = errors;
+if(typeof data11 !== "string"){
+return refuse(validate62, instancePath+"/server/sslMode", texts[1]);
+}
+if(!(((((data11 === "disable") || (data11 === "prefer")) || (data11 === "require")) || (data11 === "verify-ca")) || (data11 === "verify-full"))){
+return refuse(validate62, instancePath+"/server/sslMode", texts[35]);
+}
+var valid1 = _errs25 === errors;
+}
+else {
+var valid1 = true;
+}
+if(valid1){
+if(data6.authority !== undefined){
+let data12 = data6.authority;
+const _errs27 = errors;
+if(errors === _errs27){
+if(typeof data12 === "string"){
+if(!pattern32.test(data12)){
+return refuse(validate62, instancePath+"/server/authority", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+}
+else {
+if(data12.length > 4096 && [...data12].length > 4096){
+return refuse(validate62, instancePath+"/server/authority", texts[34]);
+}
+}
+}
+else {
+return refuse(validate62, instancePath+"/server/authority", texts[1]);
+}
+}
+var valid1 = _errs27 === errors;
+}
+else {
+var valid1 = true;
+}
+if(valid1){
+if(data6.service !== undefined){
+let data13 = data6.service;
+const _errs29 = errors;
+if(errors === _errs29){
+if(typeof data13 === "string"){
+if(!pattern74.test(data13)){
+return refuse(validate62, instancePath+"/server/service", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+}
+else {
+if(data13.length > 63 && [...data13].length > 63){
+return refuse(validate62, instancePath+"/server/service", texts[88]);
+}
+else {
+if(data13.length < 1){
+return refuse(validate62, instancePath+"/server/service", texts[18]);
+}
+}
+}
+}
+else {
+return refuse(validate62, instancePath+"/server/service", texts[1]);
+}
+}
+var valid1 = _errs29 === errors;
+}
+else {
+var valid1 = true;
+}
+}
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate62, instancePath+"/server", texts[15]);
+}
+}
+var valid0 = _errs14 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate62, instancePath, texts[15]);
+}
+}
+validate62.errors = vErrors;
+return errors === 0;
+}
+
+export const params_pythonEnv = validate63;
+const schema73 = {};
+
+function validate63(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -15047,13 +15416,13 @@ data.python = "/usr/bin/python3";
 }
 let missing0;
 if((data.path === undefined) && (missing0 = "path")){
-return refuse(validate61, instancePath, lacking(missing0));
+return refuse(validate63, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!((((((key0 === "path") || (key0 === "packages")) || (key0 === "requirements")) || (key0 === "python")) || (key0 === "user")) || (key0 === "environment"))){
-return refuse(validate61, instancePath, texts[0]);
+return refuse(validate63, instancePath, texts[0]);
 break;
 }
 }
@@ -15064,16 +15433,16 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern32.test(data0)){
-return refuse(validate61, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+return refuse(validate63, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data0.length > 4096 && [...data0].length > 4096){
-return refuse(validate61, instancePath+"/path", texts[34]);
+return refuse(validate63, instancePath+"/path", texts[34]);
 }
 }
 }
 else {
-return refuse(validate61, instancePath+"/path", texts[1]);
+return refuse(validate63, instancePath+"/path", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -15087,7 +15456,7 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(Array.isArray(data1)){
 if(data1.length > 200){
-return refuse(validate61, instancePath+"/packages", texts[19]);
+return refuse(validate63, instancePath+"/packages", texts[19]);
 }
 else {
 var valid1 = true;
@@ -15097,17 +15466,17 @@ let data2 = data1[i0];
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern119.test(data2)){
-return refuse(validate61, instancePath+"/packages/" + i0, "must match pattern \""+"^[^-\\s][^\\n\\r\\0]*$"+"\"");
+if(!pattern127.test(data2)){
+return refuse(validate63, instancePath+"/packages/" + i0, "must match pattern \""+"^[^-\\s][^\\n\\r\\0]*$"+"\"");
 }
 else {
 if(data2.length > 1024 && [...data2].length > 1024){
-return refuse(validate61, instancePath+"/packages/" + i0, texts[38]);
+return refuse(validate63, instancePath+"/packages/" + i0, texts[38]);
 }
 }
 }
 else {
-return refuse(validate61, instancePath+"/packages/" + i0, texts[1]);
+return refuse(validate63, instancePath+"/packages/" + i0, texts[1]);
 }
 }
 var valid1 = _errs6 === errors;
@@ -15118,7 +15487,7 @@ break;
 }
 }
 else {
-return refuse(validate61, instancePath+"/packages", texts[11]);
+return refuse(validate63, instancePath+"/packages", texts[11]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -15129,16 +15498,16 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data3 === "string"){
 if(!pattern32.test(data3)){
-return refuse(validate61, instancePath+"/requirements", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+return refuse(validate63, instancePath+"/requirements", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data3.length > 4096 && [...data3].length > 4096){
-return refuse(validate61, instancePath+"/requirements", texts[34]);
+return refuse(validate63, instancePath+"/requirements", texts[34]);
 }
 }
 }
 else {
-return refuse(validate61, instancePath+"/requirements", texts[1]);
+return refuse(validate63, instancePath+"/requirements", texts[1]);
 }
 }
 var valid0 = _errs8 === errors;
@@ -15152,16 +15521,16 @@ const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data4 === "string"){
 if(!pattern32.test(data4)){
-return refuse(validate61, instancePath+"/python", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+return refuse(validate63, instancePath+"/python", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data4.length > 4096 && [...data4].length > 4096){
-return refuse(validate61, instancePath+"/python", texts[34]);
+return refuse(validate63, instancePath+"/python", texts[34]);
 }
 }
 }
 else {
-return refuse(validate61, instancePath+"/python", texts[1]);
+return refuse(validate63, instancePath+"/python", texts[1]);
 }
 }
 var valid0 = _errs10 === errors;
@@ -15172,11 +15541,11 @@ const _errs12 = errors;
 if(errors === _errs12){
 if(typeof data5 === "string"){
 if(!pattern49.test(data5)){
-return refuse(validate61, instancePath+"/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+return refuse(validate63, instancePath+"/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
 else {
-return refuse(validate61, instancePath+"/user", texts[1]);
+return refuse(validate63, instancePath+"/user", texts[1]);
 }
 }
 var valid0 = _errs12 === errors;
@@ -15208,7 +15577,7 @@ var valid2 = _errs16 === errors;
 if(!valid2){
 vErrors = noted(vErrors, instancePath+"/environment", texts[50]);
 errors++;
-validate61.errors = vErrors;
+validate63.errors = vErrors;
 return false;
 break;
 }
@@ -15220,11 +15589,11 @@ const _errs19 = errors;
 if(errors === _errs19){
 if(typeof data7 === "string"){
 if(data7.length > 65536 && [...data7].length > 65536){
-return refuse(validate61, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[21]);
+return refuse(validate63, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[21]);
 }
 }
 else {
-return refuse(validate61, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[1]);
+return refuse(validate63, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[1]);
 }
 }
 var valid3 = _errs19 === errors;
@@ -15235,7 +15604,7 @@ break;
 }
 }
 else {
-return refuse(validate61, instancePath+"/environment", texts[15]);
+return refuse(validate63, instancePath+"/environment", texts[15]);
 }
 }
 var valid0 = _errs14 === errors;
@@ -15252,18 +15621,18 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate61, instancePath, texts[15]);
+return refuse(validate63, instancePath, texts[15]);
 }
 }
-validate61.errors = vErrors;
+validate63.errors = vErrors;
 return errors === 0;
 }
 
-export const params_reboot = validate62;
-const schema72 = {};
-const pattern204 = new RegExp("^[A-Za-z0-9][\\w .:+-]*$", "u");
+export const params_reboot = validate64;
+const schema74 = {};
+const pattern212 = new RegExp("^[A-Za-z0-9][\\w .:+-]*$", "u");
 
-function validate62(data, {instancePath=""}={}){
+function validate64(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -15276,13 +15645,13 @@ data.quietWithinMs = 600000;
 }
 let missing0;
 if((data.name === undefined) && (missing0 = "name")){
-return refuse(validate62, instancePath, lacking(missing0));
+return refuse(validate64, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!(((((key0 === "name") || (key0 === "when")) || (key0 === "path")) || (key0 === "command")) || (key0 === "quietWithinMs"))){
-return refuse(validate62, instancePath, texts[0]);
+return refuse(validate64, instancePath, texts[0]);
 break;
 }
 }
@@ -15292,17 +15661,17 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern204.test(data0)){
-return refuse(validate62, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9][\\w .:+-]*$"+"\"");
+if(!pattern212.test(data0)){
+return refuse(validate64, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9][\\w .:+-]*$"+"\"");
 }
 else {
 if(data0.length > 200 && [...data0].length > 200){
-return refuse(validate62, instancePath+"/name", texts[20]);
+return refuse(validate64, instancePath+"/name", texts[20]);
 }
 }
 }
 else {
-return refuse(validate62, instancePath+"/name", texts[1]);
+return refuse(validate64, instancePath+"/name", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -15314,10 +15683,10 @@ if(valid0){
 let data1 = data.when;
 const _errs4 = errors;
 if(typeof data1 !== "string"){
-return refuse(validate62, instancePath+"/when", texts[1]);
+return refuse(validate64, instancePath+"/when", texts[1]);
 }
 if(!((data1 === "required") || (data1 === "once"))){
-return refuse(validate62, instancePath+"/when", texts[35]);
+return refuse(validate64, instancePath+"/when", texts[35]);
 }
 var valid0 = _errs4 === errors;
 if(valid0){
@@ -15327,16 +15696,16 @@ const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
 if(!pattern32.test(data2)){
-return refuse(validate62, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+return refuse(validate64, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data2.length > 4096 && [...data2].length > 4096){
-return refuse(validate62, instancePath+"/path", texts[34]);
+return refuse(validate64, instancePath+"/path", texts[34]);
 }
 }
 }
 else {
-return refuse(validate62, instancePath+"/path", texts[1]);
+return refuse(validate64, instancePath+"/path", texts[1]);
 }
 }
 var valid0 = _errs6 === errors;
@@ -15351,11 +15720,11 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(Array.isArray(data3)){
 if(data3.length > 256){
-return refuse(validate62, instancePath+"/command", texts[39]);
+return refuse(validate64, instancePath+"/command", texts[39]);
 }
 else {
 if(data3.length < 1){
-return refuse(validate62, instancePath+"/command", texts[28]);
+return refuse(validate64, instancePath+"/command", texts[28]);
 }
 else {
 var valid1 = true;
@@ -15366,11 +15735,11 @@ const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data4 === "string"){
 if(data4.length > 65536 && [...data4].length > 65536){
-return refuse(validate62, instancePath+"/command/" + i0, texts[21]);
+return refuse(validate64, instancePath+"/command/" + i0, texts[21]);
 }
 }
 else {
-return refuse(validate62, instancePath+"/command/" + i0, texts[1]);
+return refuse(validate64, instancePath+"/command/" + i0, texts[1]);
 }
 }
 var valid1 = _errs10 === errors;
@@ -15382,7 +15751,7 @@ break;
 }
 }
 else {
-return refuse(validate62, instancePath+"/command", texts[11]);
+return refuse(validate64, instancePath+"/command", texts[11]);
 }
 }
 var valid0 = _errs8 === errors;
@@ -15394,16 +15763,16 @@ if(valid0){
 let data5 = data.quietWithinMs;
 const _errs12 = errors;
 if(!(((typeof data5 == "number") && (!(data5 % 1) && !isNaN(data5))) && (isFinite(data5)))){
-return refuse(validate62, instancePath+"/quietWithinMs", texts[3]);
+return refuse(validate64, instancePath+"/quietWithinMs", texts[3]);
 }
 if(errors === _errs12){
 if((typeof data5 == "number") && (isFinite(data5))){
 if(data5 > 86400000 || isNaN(data5)){
-return refuse(validate62, instancePath+"/quietWithinMs", texts[44]);
+return refuse(validate64, instancePath+"/quietWithinMs", texts[44]);
 }
 else {
 if(data5 < 0 || isNaN(data5)){
-return refuse(validate62, instancePath+"/quietWithinMs", texts[6]);
+return refuse(validate64, instancePath+"/quietWithinMs", texts[6]);
 }
 }
 }
@@ -15417,30 +15786,238 @@ var valid0 = _errs12 === errors;
 }
 }
 else {
-return refuse(validate62, instancePath, texts[15]);
+return refuse(validate64, instancePath, texts[15]);
 }
 }
-validate62.errors = vErrors;
+validate64.errors = vErrors;
 return errors === 0;
 }
 
-export const params_service = validate63;
-const schema73 = {};
+export const params_selinuxBoolean = validate65;
+const schema75 = {};
+const pattern214 = new RegExp("^[A-Za-z]\\w{0,127}$", "u");
 
-function validate63(data, {instancePath=""}={}){
+function validate65(data, {instancePath=""}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(isTable(data)){
+if(data.on === undefined){
+data.on = true;
+}
+let missing0;
+if((data.name === undefined) && (missing0 = "name")){
+return refuse(validate65, instancePath, lacking(missing0));
+}
+else {
+const _errs1 = errors;
+for(const key0 in data){
+if(!((key0 === "name") || (key0 === "on"))){
+return refuse(validate65, instancePath, texts[0]);
+break;
+}
+}
+if(_errs1 === errors){
+if(data.name !== undefined){
+let data0 = data.name;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern214.test(data0)){
+return refuse(validate65, instancePath+"/name", "must match pattern \""+"^[A-Za-z]\\w{0,127}$"+"\"");
+}
+}
+else {
+return refuse(validate65, instancePath+"/name", texts[1]);
+}
+}
+var valid0 = _errs2 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+const _errs4 = errors;
+if(typeof data.on !== "boolean"){
+return refuse(validate65, instancePath+"/on", texts[22]);
+}
+var valid0 = _errs4 === errors;
+}
+}
+}
+}
+else {
+return refuse(validate65, instancePath, texts[15]);
+}
+}
+validate65.errors = vErrors;
+return errors === 0;
+}
+
+export const params_selinuxFileContext = validate66;
+const schema76 = {};
+const pattern215 = new RegExp("^(\\/(?!\\.\\.?(\\/|$))[\\w.+@-]+)+$", "u");
+
+function validate66(data, {instancePath=""}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(isTable(data)){
+let missing0;
+if(((data.path === undefined) && (missing0 = "path")) || ((data.type === undefined) && (missing0 = "type"))){
+return refuse(validate66, instancePath, lacking(missing0));
+}
+else {
+const _errs1 = errors;
+for(const key0 in data){
+if(!((key0 === "path") || (key0 === "type"))){
+return refuse(validate66, instancePath, texts[0]);
+break;
+}
+}
+if(_errs1 === errors){
+if(data.path !== undefined){
+let data0 = data.path;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern215.test(data0)){
+return refuse(validate66, instancePath+"/path", "must match pattern \""+"^(\\/(?!\\.\\.?(\\/|$))[\\w.+@-]+)+$"+"\"");
+}
+else {
+if(data0.length > 1024 && [...data0].length > 1024){
+return refuse(validate66, instancePath+"/path", texts[38]);
+}
+}
+}
+else {
+return refuse(validate66, instancePath+"/path", texts[1]);
+}
+}
+var valid0 = _errs2 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.type !== undefined){
+let data1 = data.type;
+const _errs4 = errors;
+if(errors === _errs4){
+if(typeof data1 === "string"){
+if(!pattern214.test(data1)){
+return refuse(validate66, instancePath+"/type", "must match pattern \""+"^[A-Za-z]\\w{0,127}$"+"\"");
+}
+}
+else {
+return refuse(validate66, instancePath+"/type", texts[1]);
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+else {
+return refuse(validate66, instancePath, texts[15]);
+}
+}
+validate66.errors = vErrors;
+return errors === 0;
+}
+
+export const params_selinuxPort = validate67;
+const schema77 = {};
+const pattern217 = new RegExp("^[1-9]\\d{0,4}(-[1-9]\\d{0,4})?\\/(tcp|udp)$", "u");
+
+function validate67(data, {instancePath=""}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(isTable(data)){
+let missing0;
+if(((data.port === undefined) && (missing0 = "port")) || ((data.type === undefined) && (missing0 = "type"))){
+return refuse(validate67, instancePath, lacking(missing0));
+}
+else {
+const _errs1 = errors;
+for(const key0 in data){
+if(!((key0 === "port") || (key0 === "type"))){
+return refuse(validate67, instancePath, texts[0]);
+break;
+}
+}
+if(_errs1 === errors){
+if(data.port !== undefined){
+let data0 = data.port;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern217.test(data0)){
+return refuse(validate67, instancePath+"/port", "must match pattern \""+"^[1-9]\\d{0,4}(-[1-9]\\d{0,4})?\\/(tcp|udp)$"+"\"");
+}
+}
+else {
+return refuse(validate67, instancePath+"/port", texts[1]);
+}
+}
+var valid0 = _errs2 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.type !== undefined){
+let data1 = data.type;
+const _errs4 = errors;
+if(errors === _errs4){
+if(typeof data1 === "string"){
+if(!pattern214.test(data1)){
+return refuse(validate67, instancePath+"/type", "must match pattern \""+"^[A-Za-z]\\w{0,127}$"+"\"");
+}
+}
+else {
+return refuse(validate67, instancePath+"/type", texts[1]);
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+else {
+return refuse(validate67, instancePath, texts[15]);
+}
+}
+validate67.errors = vErrors;
+return errors === 0;
+}
+
+export const params_service = validate68;
+const schema78 = {};
+
+function validate68(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
 let missing0;
 if((data.name === undefined) && (missing0 = "name")){
-return refuse(validate63, instancePath, lacking(missing0));
+return refuse(validate68, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!((((((((key0 === "name") || (key0 === "enabled")) || (key0 === "running")) || (key0 === "masked")) || (key0 === "restartOn")) || (key0 === "reloadOn")) || (key0 === "reloadCommand")) || (key0 === "restart"))){
-return refuse(validate63, instancePath, texts[0]);
+return refuse(validate68, instancePath, texts[0]);
 break;
 }
 }
@@ -15451,16 +16028,16 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern87.test(data0)){
-return refuse(validate63, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9:_.\\\\@-]+$"+"\"");
+return refuse(validate68, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9:_.\\\\@-]+$"+"\"");
 }
 else {
 if(data0.length > 200 && [...data0].length > 200){
-return refuse(validate63, instancePath+"/name", texts[20]);
+return refuse(validate68, instancePath+"/name", texts[20]);
 }
 }
 }
 else {
-return refuse(validate63, instancePath+"/name", texts[1]);
+return refuse(validate68, instancePath+"/name", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -15472,7 +16049,7 @@ if(valid0){
 if(data.enabled !== undefined){
 const _errs4 = errors;
 if(typeof data.enabled !== "boolean"){
-return refuse(validate63, instancePath+"/enabled", texts[22]);
+return refuse(validate68, instancePath+"/enabled", texts[22]);
 }
 var valid0 = _errs4 === errors;
 }
@@ -15483,7 +16060,7 @@ if(valid0){
 if(data.running !== undefined){
 const _errs6 = errors;
 if(typeof data.running !== "boolean"){
-return refuse(validate63, instancePath+"/running", texts[22]);
+return refuse(validate68, instancePath+"/running", texts[22]);
 }
 var valid0 = _errs6 === errors;
 }
@@ -15494,7 +16071,7 @@ if(valid0){
 if(data.masked !== undefined){
 const _errs8 = errors;
 if(typeof data.masked !== "boolean"){
-return refuse(validate63, instancePath+"/masked", texts[22]);
+return refuse(validate68, instancePath+"/masked", texts[22]);
 }
 var valid0 = _errs8 === errors;
 }
@@ -15515,16 +16092,16 @@ const _errs12 = errors;
 if(errors === _errs12){
 if(typeof data5 === "string"){
 if(!pattern62.test(data5)){
-return refuse(validate63, instancePath+"/restartOn/" + i0, "must match pattern \""+"^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}:.+$"+"\"");
+return refuse(validate68, instancePath+"/restartOn/" + i0, "must match pattern \""+"^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}:.+$"+"\"");
 }
 else {
 if(data5.length > 4200 && [...data5].length > 4200){
-return refuse(validate63, instancePath+"/restartOn/" + i0, texts[52]);
+return refuse(validate68, instancePath+"/restartOn/" + i0, texts[52]);
 }
 }
 }
 else {
-return refuse(validate63, instancePath+"/restartOn/" + i0, texts[1]);
+return refuse(validate68, instancePath+"/restartOn/" + i0, texts[1]);
 }
 }
 var valid1 = _errs12 === errors;
@@ -15534,7 +16111,7 @@ break;
 }
 }
 else {
-return refuse(validate63, instancePath+"/restartOn", texts[11]);
+return refuse(validate68, instancePath+"/restartOn", texts[11]);
 }
 }
 var valid0 = _errs10 === errors;
@@ -15556,16 +16133,16 @@ const _errs16 = errors;
 if(errors === _errs16){
 if(typeof data7 === "string"){
 if(!pattern62.test(data7)){
-return refuse(validate63, instancePath+"/reloadOn/" + i1, "must match pattern \""+"^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}:.+$"+"\"");
+return refuse(validate68, instancePath+"/reloadOn/" + i1, "must match pattern \""+"^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}:.+$"+"\"");
 }
 else {
 if(data7.length > 4200 && [...data7].length > 4200){
-return refuse(validate63, instancePath+"/reloadOn/" + i1, texts[52]);
+return refuse(validate68, instancePath+"/reloadOn/" + i1, texts[52]);
 }
 }
 }
 else {
-return refuse(validate63, instancePath+"/reloadOn/" + i1, texts[1]);
+return refuse(validate68, instancePath+"/reloadOn/" + i1, texts[1]);
 }
 }
 var valid2 = _errs16 === errors;
@@ -15575,7 +16152,7 @@ break;
 }
 }
 else {
-return refuse(validate63, instancePath+"/reloadOn", texts[11]);
+return refuse(validate68, instancePath+"/reloadOn", texts[11]);
 }
 }
 var valid0 = _errs14 === errors;
@@ -15590,11 +16167,11 @@ const _errs18 = errors;
 if(errors === _errs18){
 if(Array.isArray(data8)){
 if(data8.length > 64){
-return refuse(validate63, instancePath+"/reloadCommand", texts[27]);
+return refuse(validate68, instancePath+"/reloadCommand", texts[27]);
 }
 else {
 if(data8.length < 1){
-return refuse(validate63, instancePath+"/reloadCommand", texts[28]);
+return refuse(validate68, instancePath+"/reloadCommand", texts[28]);
 }
 else {
 var valid3 = true;
@@ -15605,16 +16182,16 @@ const _errs20 = errors;
 if(errors === _errs20){
 if(typeof data9 === "string"){
 if(data9.length > 4096 && [...data9].length > 4096){
-return refuse(validate63, instancePath+"/reloadCommand/" + i2, texts[34]);
+return refuse(validate68, instancePath+"/reloadCommand/" + i2, texts[34]);
 }
 else {
 if(data9.length < 1){
-return refuse(validate63, instancePath+"/reloadCommand/" + i2, texts[18]);
+return refuse(validate68, instancePath+"/reloadCommand/" + i2, texts[18]);
 }
 }
 }
 else {
-return refuse(validate63, instancePath+"/reloadCommand/" + i2, texts[1]);
+return refuse(validate68, instancePath+"/reloadCommand/" + i2, texts[1]);
 }
 }
 var valid3 = _errs20 === errors;
@@ -15626,7 +16203,7 @@ break;
 }
 }
 else {
-return refuse(validate63, instancePath+"/reloadCommand", texts[11]);
+return refuse(validate68, instancePath+"/reloadCommand", texts[11]);
 }
 }
 var valid0 = _errs18 === errors;
@@ -15639,10 +16216,10 @@ if(data.restart !== undefined){
 let data10 = data.restart;
 const _errs22 = errors;
 if(typeof data10 !== "string"){
-return refuse(validate63, instancePath+"/restart", texts[1]);
+return refuse(validate68, instancePath+"/restart", texts[1]);
 }
 if(!((data10 === "now") || (data10 === "later"))){
-return refuse(validate63, instancePath+"/restart", texts[35]);
+return refuse(validate68, instancePath+"/restart", texts[35]);
 }
 var valid0 = _errs22 === errors;
 }
@@ -15660,30 +16237,30 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate63, instancePath, texts[15]);
+return refuse(validate68, instancePath, texts[15]);
 }
 }
-validate63.errors = vErrors;
+validate68.errors = vErrors;
 return errors === 0;
 }
 
-export const params_sudoers = validate64;
-const schema74 = {};
+export const params_sudoers = validate69;
+const schema79 = {};
 
-function validate64(data, {instancePath=""}={}){
+function validate69(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
 let missing0;
 if(((data.name === undefined) && (missing0 = "name")) || ((data.content === undefined) && (missing0 = "content"))){
-return refuse(validate64, instancePath, lacking(missing0));
+return refuse(validate69, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!((key0 === "name") || (key0 === "content"))){
-return refuse(validate64, instancePath, texts[0]);
+return refuse(validate69, instancePath, texts[0]);
 break;
 }
 }
@@ -15694,16 +16271,16 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern88.test(data0)){
-return refuse(validate64, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_-]+$"+"\"");
+return refuse(validate69, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_-]+$"+"\"");
 }
 else {
 if(data0.length > 100 && [...data0].length > 100){
-return refuse(validate64, instancePath+"/name", texts[54]);
+return refuse(validate69, instancePath+"/name", texts[54]);
 }
 }
 }
 else {
-return refuse(validate64, instancePath+"/name", texts[1]);
+return refuse(validate69, instancePath+"/name", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -15718,11 +16295,11 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(data1.length > 1000000 && [...data1].length > 1000000){
-return refuse(validate64, instancePath+"/content", texts[76]);
+return refuse(validate69, instancePath+"/content", texts[77]);
 }
 }
 else {
-return refuse(validate64, instancePath+"/content", texts[1]);
+return refuse(validate69, instancePath+"/content", texts[1]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -15735,17 +16312,17 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate64, instancePath, texts[15]);
+return refuse(validate69, instancePath, texts[15]);
 }
 }
-validate64.errors = vErrors;
+validate69.errors = vErrors;
 return errors === 0;
 }
 
-export const params_swap = validate65;
-const schema75 = {};
+export const params_swap = validate70;
+const schema80 = {};
 
-function validate65(data, {instancePath=""}={}){
+function validate70(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -15755,13 +16332,13 @@ data.on = true;
 }
 let missing0;
 if((data.path === undefined) && (missing0 = "path")){
-return refuse(validate65, instancePath, lacking(missing0));
+return refuse(validate70, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!((((key0 === "path") || (key0 === "on")) || (key0 === "sizeMiB")) || (key0 === "priority"))){
-return refuse(validate65, instancePath, texts[0]);
+return refuse(validate70, instancePath, texts[0]);
 break;
 }
 }
@@ -15806,7 +16383,7 @@ valid1 = valid1 || _valid0;
 if(!valid1){
 vErrors = noted(vErrors, instancePath+"/path", texts[8]);
 errors++;
-validate65.errors = vErrors;
+validate70.errors = vErrors;
 return false;
 }
 else {
@@ -15828,7 +16405,7 @@ var valid0 = true;
 if(valid0){
 const _errs8 = errors;
 if(typeof data.on !== "boolean"){
-return refuse(validate65, instancePath+"/on", texts[22]);
+return refuse(validate70, instancePath+"/on", texts[22]);
 }
 var valid0 = _errs8 === errors;
 if(valid0){
@@ -15836,16 +16413,16 @@ if(data.sizeMiB !== undefined){
 let data2 = data.sizeMiB;
 const _errs10 = errors;
 if(!(((typeof data2 == "number") && (!(data2 % 1) && !isNaN(data2))) && (isFinite(data2)))){
-return refuse(validate65, instancePath+"/sizeMiB", texts[3]);
+return refuse(validate70, instancePath+"/sizeMiB", texts[3]);
 }
 if(errors === _errs10){
 if((typeof data2 == "number") && (isFinite(data2))){
 if(data2 > 1048576 || isNaN(data2)){
-return refuse(validate65, instancePath+"/sizeMiB", texts[88]);
+return refuse(validate70, instancePath+"/sizeMiB", texts[89]);
 }
 else {
 if(data2 < 1 || isNaN(data2)){
-return refuse(validate65, instancePath+"/sizeMiB", texts[5]);
+return refuse(validate70, instancePath+"/sizeMiB", texts[5]);
 }
 }
 }
@@ -15860,16 +16437,16 @@ if(data.priority !== undefined){
 let data3 = data.priority;
 const _errs12 = errors;
 if(!(((typeof data3 == "number") && (!(data3 % 1) && !isNaN(data3))) && (isFinite(data3)))){
-return refuse(validate65, instancePath+"/priority", texts[3]);
+return refuse(validate70, instancePath+"/priority", texts[3]);
 }
 if(errors === _errs12){
 if((typeof data3 == "number") && (isFinite(data3))){
 if(data3 > 32767 || isNaN(data3)){
-return refuse(validate65, instancePath+"/priority", texts[89]);
+return refuse(validate70, instancePath+"/priority", texts[90]);
 }
 else {
 if(data3 < 0 || isNaN(data3)){
-return refuse(validate65, instancePath+"/priority", texts[6]);
+return refuse(validate70, instancePath+"/priority", texts[6]);
 }
 }
 }
@@ -15886,32 +16463,32 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate65, instancePath, texts[15]);
+return refuse(validate70, instancePath, texts[15]);
 }
 }
-validate65.errors = vErrors;
+validate70.errors = vErrors;
 return errors === 0;
 }
 
-export const params_sysctl = validate66;
-const schema76 = {};
-const pattern211 = new RegExp("^[A-Za-z0-9_-]+([./][A-Za-z0-9_:.-]+)+$", "u");
-const pattern212 = new RegExp("^[^\\n\\r]*\\S[^\\n\\r]*$", "u");
+export const params_sysctl = validate71;
+const schema81 = {};
+const pattern224 = new RegExp("^[A-Za-z0-9_-]+([./][A-Za-z0-9_:.-]+)+$", "u");
+const pattern225 = new RegExp("^[^\\n\\r]*\\S[^\\n\\r]*$", "u");
 
-function validate66(data, {instancePath=""}={}){
+function validate71(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
 let missing0;
 if(((data.name === undefined) && (missing0 = "name")) || ((data.value === undefined) && (missing0 = "value"))){
-return refuse(validate66, instancePath, lacking(missing0));
+return refuse(validate71, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!((key0 === "name") || (key0 === "value"))){
-return refuse(validate66, instancePath, texts[0]);
+return refuse(validate71, instancePath, texts[0]);
 break;
 }
 }
@@ -15921,17 +16498,17 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern211.test(data0)){
-return refuse(validate66, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_-]+([./][A-Za-z0-9_:.-]+)+$"+"\"");
+if(!pattern224.test(data0)){
+return refuse(validate71, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_-]+([./][A-Za-z0-9_:.-]+)+$"+"\"");
 }
 else {
 if(data0.length > 200 && [...data0].length > 200){
-return refuse(validate66, instancePath+"/name", texts[20]);
+return refuse(validate71, instancePath+"/name", texts[20]);
 }
 }
 }
 else {
-return refuse(validate66, instancePath+"/name", texts[1]);
+return refuse(validate71, instancePath+"/name", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -15945,22 +16522,22 @@ let data1 = data.value;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern212.test(data1)){
-return refuse(validate66, instancePath+"/value", "must match pattern \""+"^[^\\n\\r]*\\S[^\\n\\r]*$"+"\"");
+if(!pattern225.test(data1)){
+return refuse(validate71, instancePath+"/value", "must match pattern \""+"^[^\\n\\r]*\\S[^\\n\\r]*$"+"\"");
 }
 else {
 if(data1.length > 4096 && [...data1].length > 4096){
-return refuse(validate66, instancePath+"/value", texts[34]);
+return refuse(validate71, instancePath+"/value", texts[34]);
 }
 else {
 if(data1.length < 1){
-return refuse(validate66, instancePath+"/value", texts[18]);
+return refuse(validate71, instancePath+"/value", texts[18]);
 }
 }
 }
 }
 else {
-return refuse(validate66, instancePath+"/value", texts[1]);
+return refuse(validate71, instancePath+"/value", texts[1]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -15973,19 +16550,19 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate66, instancePath, texts[15]);
+return refuse(validate71, instancePath, texts[15]);
 }
 }
-validate66.errors = vErrors;
+validate71.errors = vErrors;
 return errors === 0;
 }
 
-export const params_timer = validate67;
-const schema77 = {"properties":{"name":0,"argv":0,"calendar":0,"spreadMs":0,"catchUp":0,"user":0,"directory":0,"environmentFile":0,"timeoutMs":0,"mutex":0,"mutexWaitMs":0}};
-const pattern213 = new RegExp("^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$", "u");
-const pattern214 = new RegExp("^[^\\n\\r%]+$", "u");
+export const params_timer = validate72;
+const schema82 = {"properties":{"name":0,"argv":0,"calendar":0,"spreadMs":0,"catchUp":0,"user":0,"directory":0,"environmentFile":0,"timeoutMs":0,"mutex":0,"mutexWaitMs":0}};
+const pattern226 = new RegExp("^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$", "u");
+const pattern227 = new RegExp("^[^\\n\\r%]+$", "u");
 
-function validate67(data, {instancePath=""}={}){
+function validate72(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -16004,13 +16581,13 @@ data.mutexWaitMs = 3600000;
 }
 let missing0;
 if((((data.name === undefined) && (missing0 = "name")) || ((data.argv === undefined) && (missing0 = "argv"))) || ((data.calendar === undefined) && (missing0 = "calendar"))){
-return refuse(validate67, instancePath, lacking(missing0));
+return refuse(validate72, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
-if(!(func1.call(schema77.properties, key0))){
-return refuse(validate67, instancePath, texts[0]);
+if(!(func1.call(schema82.properties, key0))){
+return refuse(validate72, instancePath, texts[0]);
 break;
 }
 }
@@ -16020,12 +16597,12 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern213.test(data0)){
-return refuse(validate67, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$"+"\"");
+if(!pattern226.test(data0)){
+return refuse(validate72, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$"+"\"");
 }
 }
 else {
-return refuse(validate67, instancePath+"/name", texts[1]);
+return refuse(validate72, instancePath+"/name", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -16040,11 +16617,11 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(Array.isArray(data1)){
 if(data1.length > 256){
-return refuse(validate67, instancePath+"/argv", texts[39]);
+return refuse(validate72, instancePath+"/argv", texts[39]);
 }
 else {
 if(data1.length < 1){
-return refuse(validate67, instancePath+"/argv", texts[28]);
+return refuse(validate72, instancePath+"/argv", texts[28]);
 }
 else {
 var valid1 = true;
@@ -16055,11 +16632,11 @@ const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
 if(data2.length > 65536 && [...data2].length > 65536){
-return refuse(validate67, instancePath+"/argv/" + i0, texts[21]);
+return refuse(validate72, instancePath+"/argv/" + i0, texts[21]);
 }
 }
 else {
-return refuse(validate67, instancePath+"/argv/" + i0, texts[1]);
+return refuse(validate72, instancePath+"/argv/" + i0, texts[1]);
 }
 }
 var valid1 = _errs6 === errors;
@@ -16071,7 +16648,7 @@ break;
 }
 }
 else {
-return refuse(validate67, instancePath+"/argv", texts[11]);
+return refuse(validate72, instancePath+"/argv", texts[11]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -16085,22 +16662,22 @@ let data3 = data.calendar;
 const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data3 === "string"){
-if(!pattern214.test(data3)){
-return refuse(validate67, instancePath+"/calendar", "must match pattern \""+"^[^\\n\\r%]+$"+"\"");
+if(!pattern227.test(data3)){
+return refuse(validate72, instancePath+"/calendar", "must match pattern \""+"^[^\\n\\r%]+$"+"\"");
 }
 else {
 if(data3.length > 200 && [...data3].length > 200){
-return refuse(validate67, instancePath+"/calendar", texts[20]);
+return refuse(validate72, instancePath+"/calendar", texts[20]);
 }
 else {
 if(data3.length < 1){
-return refuse(validate67, instancePath+"/calendar", texts[18]);
+return refuse(validate72, instancePath+"/calendar", texts[18]);
 }
 }
 }
 }
 else {
-return refuse(validate67, instancePath+"/calendar", texts[1]);
+return refuse(validate72, instancePath+"/calendar", texts[1]);
 }
 }
 var valid0 = _errs8 === errors;
@@ -16112,16 +16689,16 @@ if(valid0){
 let data4 = data.spreadMs;
 const _errs10 = errors;
 if(!(((typeof data4 == "number") && (!(data4 % 1) && !isNaN(data4))) && (isFinite(data4)))){
-return refuse(validate67, instancePath+"/spreadMs", texts[3]);
+return refuse(validate72, instancePath+"/spreadMs", texts[3]);
 }
 if(errors === _errs10){
 if((typeof data4 == "number") && (isFinite(data4))){
 if(data4 > 2678400000 || isNaN(data4)){
-return refuse(validate67, instancePath+"/spreadMs", texts[90]);
+return refuse(validate72, instancePath+"/spreadMs", texts[91]);
 }
 else {
 if(data4 < 0 || isNaN(data4)){
-return refuse(validate67, instancePath+"/spreadMs", texts[6]);
+return refuse(validate72, instancePath+"/spreadMs", texts[6]);
 }
 }
 }
@@ -16130,7 +16707,7 @@ var valid0 = _errs10 === errors;
 if(valid0){
 const _errs12 = errors;
 if(typeof data.catchUp !== "boolean"){
-return refuse(validate67, instancePath+"/catchUp", texts[22]);
+return refuse(validate72, instancePath+"/catchUp", texts[22]);
 }
 var valid0 = _errs12 === errors;
 if(valid0){
@@ -16140,11 +16717,11 @@ const _errs14 = errors;
 if(errors === _errs14){
 if(typeof data6 === "string"){
 if(!pattern49.test(data6)){
-return refuse(validate67, instancePath+"/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+return refuse(validate72, instancePath+"/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
 else {
-return refuse(validate67, instancePath+"/user", texts[1]);
+return refuse(validate72, instancePath+"/user", texts[1]);
 }
 }
 var valid0 = _errs14 === errors;
@@ -16159,16 +16736,16 @@ const _errs16 = errors;
 if(errors === _errs16){
 if(typeof data7 === "string"){
 if(!pattern32.test(data7)){
-return refuse(validate67, instancePath+"/directory", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+return refuse(validate72, instancePath+"/directory", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data7.length > 4096 && [...data7].length > 4096){
-return refuse(validate67, instancePath+"/directory", texts[34]);
+return refuse(validate72, instancePath+"/directory", texts[34]);
 }
 }
 }
 else {
-return refuse(validate67, instancePath+"/directory", texts[1]);
+return refuse(validate72, instancePath+"/directory", texts[1]);
 }
 }
 var valid0 = _errs16 === errors;
@@ -16183,16 +16760,16 @@ const _errs18 = errors;
 if(errors === _errs18){
 if(typeof data8 === "string"){
 if(!pattern32.test(data8)){
-return refuse(validate67, instancePath+"/environmentFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+return refuse(validate72, instancePath+"/environmentFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data8.length > 4096 && [...data8].length > 4096){
-return refuse(validate67, instancePath+"/environmentFile", texts[34]);
+return refuse(validate72, instancePath+"/environmentFile", texts[34]);
 }
 }
 }
 else {
-return refuse(validate67, instancePath+"/environmentFile", texts[1]);
+return refuse(validate72, instancePath+"/environmentFile", texts[1]);
 }
 }
 var valid0 = _errs18 === errors;
@@ -16204,16 +16781,16 @@ if(valid0){
 let data9 = data.timeoutMs;
 const _errs20 = errors;
 if(!(((typeof data9 == "number") && (!(data9 % 1) && !isNaN(data9))) && (isFinite(data9)))){
-return refuse(validate67, instancePath+"/timeoutMs", texts[3]);
+return refuse(validate72, instancePath+"/timeoutMs", texts[3]);
 }
 if(errors === _errs20){
 if((typeof data9 == "number") && (isFinite(data9))){
 if(data9 > 2678400000 || isNaN(data9)){
-return refuse(validate67, instancePath+"/timeoutMs", texts[90]);
+return refuse(validate72, instancePath+"/timeoutMs", texts[91]);
 }
 else {
 if(data9 < 1000 || isNaN(data9)){
-return refuse(validate67, instancePath+"/timeoutMs", texts[13]);
+return refuse(validate72, instancePath+"/timeoutMs", texts[13]);
 }
 }
 }
@@ -16225,12 +16802,12 @@ let data10 = data.mutex;
 const _errs22 = errors;
 if(errors === _errs22){
 if(typeof data10 === "string"){
-if(!pattern213.test(data10)){
-return refuse(validate67, instancePath+"/mutex", "must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$"+"\"");
+if(!pattern226.test(data10)){
+return refuse(validate72, instancePath+"/mutex", "must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$"+"\"");
 }
 }
 else {
-return refuse(validate67, instancePath+"/mutex", texts[1]);
+return refuse(validate72, instancePath+"/mutex", texts[1]);
 }
 }
 var valid0 = _errs22 === errors;
@@ -16242,16 +16819,16 @@ if(valid0){
 let data11 = data.mutexWaitMs;
 const _errs24 = errors;
 if(!(((typeof data11 == "number") && (!(data11 % 1) && !isNaN(data11))) && (isFinite(data11)))){
-return refuse(validate67, instancePath+"/mutexWaitMs", texts[3]);
+return refuse(validate72, instancePath+"/mutexWaitMs", texts[3]);
 }
 if(errors === _errs24){
 if((typeof data11 == "number") && (isFinite(data11))){
 if(data11 > 2678400000 || isNaN(data11)){
-return refuse(validate67, instancePath+"/mutexWaitMs", texts[90]);
+return refuse(validate72, instancePath+"/mutexWaitMs", texts[91]);
 }
 else {
 if(data11 < 0 || isNaN(data11)){
-return refuse(validate67, instancePath+"/mutexWaitMs", texts[6]);
+return refuse(validate72, instancePath+"/mutexWaitMs", texts[6]);
 }
 }
 }
@@ -16271,31 +16848,31 @@ var valid0 = _errs24 === errors;
 }
 }
 else {
-return refuse(validate67, instancePath, texts[15]);
+return refuse(validate72, instancePath, texts[15]);
 }
 }
-validate67.errors = vErrors;
+validate72.errors = vErrors;
 return errors === 0;
 }
 
-export const params_timezone = validate68;
-const schema78 = {};
-const pattern219 = new RegExp("^[A-Za-z0-9_+-]+(\\/[A-Za-z0-9_+-]+)*$", "u");
+export const params_timezone = validate73;
+const schema83 = {};
+const pattern232 = new RegExp("^[A-Za-z0-9_+-]+(\\/[A-Za-z0-9_+-]+)*$", "u");
 
-function validate68(data, {instancePath=""}={}){
+function validate73(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
 let missing0;
 if((data.zone === undefined) && (missing0 = "zone")){
-return refuse(validate68, instancePath, lacking(missing0));
+return refuse(validate73, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!(key0 === "zone")){
-return refuse(validate68, instancePath, texts[0]);
+return refuse(validate73, instancePath, texts[0]);
 break;
 }
 }
@@ -16305,17 +16882,17 @@ let data0 = data.zone;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern219.test(data0)){
-return refuse(validate68, instancePath+"/zone", "must match pattern \""+"^[A-Za-z0-9_+-]+(\\/[A-Za-z0-9_+-]+)*$"+"\"");
+if(!pattern232.test(data0)){
+return refuse(validate73, instancePath+"/zone", "must match pattern \""+"^[A-Za-z0-9_+-]+(\\/[A-Za-z0-9_+-]+)*$"+"\"");
 }
 else {
 if(data0.length > 100 && [...data0].length > 100){
-return refuse(validate68, instancePath+"/zone", texts[54]);
+return refuse(validate73, instancePath+"/zone", texts[54]);
 }
 }
 }
 else {
-return refuse(validate68, instancePath+"/zone", texts[1]);
+return refuse(validate73, instancePath+"/zone", texts[1]);
 }
 }
 }
@@ -16323,32 +16900,32 @@ return refuse(validate68, instancePath+"/zone", texts[1]);
 }
 }
 else {
-return refuse(validate68, instancePath, texts[15]);
+return refuse(validate73, instancePath, texts[15]);
 }
 }
-validate68.errors = vErrors;
+validate73.errors = vErrors;
 return errors === 0;
 }
 
-export const params_unit = validate69;
-const schema79 = {};
-const pattern220 = new RegExp("^[A-Za-z0-9:_.\\\\@-]+\\.(service|socket|mount|automount|swap|target|path|timer|slice)$", "u");
-const pattern221 = new RegExp("^[A-Za-z0-9_.-]+$", "u");
+export const params_unit = validate74;
+const schema84 = {};
+const pattern233 = new RegExp("^[A-Za-z0-9:_.\\\\@-]+\\.(service|socket|mount|automount|swap|target|path|timer|slice)$", "u");
+const pattern234 = new RegExp("^[A-Za-z0-9_.-]+$", "u");
 
-function validate69(data, {instancePath=""}={}){
+function validate74(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
 let missing0;
 if(((data.name === undefined) && (missing0 = "name")) || ((data.content === undefined) && (missing0 = "content"))){
-return refuse(validate69, instancePath, lacking(missing0));
+return refuse(validate74, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!(((key0 === "name") || (key0 === "dropIn")) || (key0 === "content"))){
-return refuse(validate69, instancePath, texts[0]);
+return refuse(validate74, instancePath, texts[0]);
 break;
 }
 }
@@ -16358,17 +16935,17 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern220.test(data0)){
-return refuse(validate69, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9:_.\\\\@-]+\\.(service|socket|mount|automount|swap|target|path|timer|slice)$"+"\"");
+if(!pattern233.test(data0)){
+return refuse(validate74, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9:_.\\\\@-]+\\.(service|socket|mount|automount|swap|target|path|timer|slice)$"+"\"");
 }
 else {
 if(data0.length > 200 && [...data0].length > 200){
-return refuse(validate69, instancePath+"/name", texts[20]);
+return refuse(validate74, instancePath+"/name", texts[20]);
 }
 }
 }
 else {
-return refuse(validate69, instancePath+"/name", texts[1]);
+return refuse(validate74, instancePath+"/name", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -16382,17 +16959,17 @@ let data1 = data.dropIn;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern221.test(data1)){
-return refuse(validate69, instancePath+"/dropIn", "must match pattern \""+"^[A-Za-z0-9_.-]+$"+"\"");
+if(!pattern234.test(data1)){
+return refuse(validate74, instancePath+"/dropIn", "must match pattern \""+"^[A-Za-z0-9_.-]+$"+"\"");
 }
 else {
 if(data1.length > 200 && [...data1].length > 200){
-return refuse(validate69, instancePath+"/dropIn", texts[20]);
+return refuse(validate74, instancePath+"/dropIn", texts[20]);
 }
 }
 }
 else {
-return refuse(validate69, instancePath+"/dropIn", texts[1]);
+return refuse(validate74, instancePath+"/dropIn", texts[1]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -16407,11 +16984,11 @@ const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
 if(data2.length > 1000000 && [...data2].length > 1000000){
-return refuse(validate69, instancePath+"/content", texts[76]);
+return refuse(validate74, instancePath+"/content", texts[77]);
 }
 }
 else {
-return refuse(validate69, instancePath+"/content", texts[1]);
+return refuse(validate74, instancePath+"/content", texts[1]);
 }
 }
 var valid0 = _errs6 === errors;
@@ -16425,18 +17002,18 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate69, instancePath, texts[15]);
+return refuse(validate74, instancePath, texts[15]);
 }
 }
-validate69.errors = vErrors;
+validate74.errors = vErrors;
 return errors === 0;
 }
 
-export const params_user = validate70;
-const schema80 = {"properties":{"name":0,"uid":0,"group":0,"groups":0,"append":0,"password":0,"locked":0,"comment":0,"home":0,"shell":0,"system":0,"createHome":0}};
-const pattern225 = new RegExp("^[^:\\n\\r]*$", "u");
+export const params_user = validate75;
+const schema85 = {"properties":{"name":0,"uid":0,"group":0,"groups":0,"append":0,"password":0,"locked":0,"comment":0,"home":0,"shell":0,"system":0,"createHome":0}};
+const pattern238 = new RegExp("^[^:\\n\\r]*$", "u");
 
-function validate70(data, {instancePath=""}={}){
+function validate75(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -16446,13 +17023,13 @@ data.system = false;
 }
 let missing0;
 if((data.name === undefined) && (missing0 = "name")){
-return refuse(validate70, instancePath, lacking(missing0));
+return refuse(validate75, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
-if(!(func1.call(schema80.properties, key0))){
-return refuse(validate70, instancePath, texts[0]);
+if(!(func1.call(schema85.properties, key0))){
+return refuse(validate75, instancePath, texts[0]);
 break;
 }
 }
@@ -16462,17 +17039,17 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern123.test(data0)){
-return refuse(validate70, instancePath+"/name", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]*\\$?$"+"\"");
+if(!pattern131.test(data0)){
+return refuse(validate75, instancePath+"/name", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]*\\$?$"+"\"");
 }
 else {
 if(data0.length > 32 && [...data0].length > 32){
-return refuse(validate70, instancePath+"/name", texts[79]);
+return refuse(validate75, instancePath+"/name", texts[80]);
 }
 }
 }
 else {
-return refuse(validate70, instancePath+"/name", texts[1]);
+return refuse(validate75, instancePath+"/name", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -16485,16 +17062,16 @@ if(data.uid !== undefined){
 let data1 = data.uid;
 const _errs4 = errors;
 if(!(((typeof data1 == "number") && (!(data1 % 1) && !isNaN(data1))) && (isFinite(data1)))){
-return refuse(validate70, instancePath+"/uid", texts[3]);
+return refuse(validate75, instancePath+"/uid", texts[3]);
 }
 if(errors === _errs4){
 if((typeof data1 == "number") && (isFinite(data1))){
 if(data1 > 4294967294 || isNaN(data1)){
-return refuse(validate70, instancePath+"/uid", texts[80]);
+return refuse(validate75, instancePath+"/uid", texts[81]);
 }
 else {
 if(data1 < 0 || isNaN(data1)){
-return refuse(validate70, instancePath+"/uid", texts[6]);
+return refuse(validate75, instancePath+"/uid", texts[6]);
 }
 }
 }
@@ -16510,17 +17087,17 @@ let data2 = data.group;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern123.test(data2)){
-return refuse(validate70, instancePath+"/group", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]*\\$?$"+"\"");
+if(!pattern131.test(data2)){
+return refuse(validate75, instancePath+"/group", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]*\\$?$"+"\"");
 }
 else {
 if(data2.length > 32 && [...data2].length > 32){
-return refuse(validate70, instancePath+"/group", texts[79]);
+return refuse(validate75, instancePath+"/group", texts[80]);
 }
 }
 }
 else {
-return refuse(validate70, instancePath+"/group", texts[1]);
+return refuse(validate75, instancePath+"/group", texts[1]);
 }
 }
 var valid0 = _errs6 === errors;
@@ -16535,7 +17112,7 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(Array.isArray(data3)){
 if(data3.length > 100){
-return refuse(validate70, instancePath+"/groups", texts[61]);
+return refuse(validate75, instancePath+"/groups", texts[61]);
 }
 else {
 var valid1 = true;
@@ -16545,17 +17122,17 @@ let data4 = data3[i0];
 const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data4 === "string"){
-if(!pattern123.test(data4)){
-return refuse(validate70, instancePath+"/groups/" + i0, "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]*\\$?$"+"\"");
+if(!pattern131.test(data4)){
+return refuse(validate75, instancePath+"/groups/" + i0, "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]*\\$?$"+"\"");
 }
 else {
 if(data4.length > 32 && [...data4].length > 32){
-return refuse(validate70, instancePath+"/groups/" + i0, texts[79]);
+return refuse(validate75, instancePath+"/groups/" + i0, texts[80]);
 }
 }
 }
 else {
-return refuse(validate70, instancePath+"/groups/" + i0, texts[1]);
+return refuse(validate75, instancePath+"/groups/" + i0, texts[1]);
 }
 }
 var valid1 = _errs10 === errors;
@@ -16566,7 +17143,7 @@ break;
 }
 }
 else {
-return refuse(validate70, instancePath+"/groups", texts[11]);
+return refuse(validate75, instancePath+"/groups", texts[11]);
 }
 }
 var valid0 = _errs8 === errors;
@@ -16578,7 +17155,7 @@ if(valid0){
 if(data.append !== undefined){
 const _errs12 = errors;
 if(typeof data.append !== "boolean"){
-return refuse(validate70, instancePath+"/append", texts[22]);
+return refuse(validate75, instancePath+"/append", texts[22]);
 }
 var valid0 = _errs12 === errors;
 }
@@ -16592,11 +17169,11 @@ const _errs14 = errors;
 if(errors === _errs14){
 if(typeof data6 === "string"){
 if(data6.length > 2000 && [...data6].length > 2000){
-return refuse(validate70, instancePath+"/password", texts[91]);
+return refuse(validate75, instancePath+"/password", texts[92]);
 }
 }
 else {
-return refuse(validate70, instancePath+"/password", texts[1]);
+return refuse(validate75, instancePath+"/password", texts[1]);
 }
 }
 var valid0 = _errs14 === errors;
@@ -16608,7 +17185,7 @@ if(valid0){
 if(data.locked !== undefined){
 const _errs16 = errors;
 if(typeof data.locked !== "boolean"){
-return refuse(validate70, instancePath+"/locked", texts[22]);
+return refuse(validate75, instancePath+"/locked", texts[22]);
 }
 var valid0 = _errs16 === errors;
 }
@@ -16621,22 +17198,22 @@ let data8 = data.comment;
 const _errs18 = errors;
 if(errors === _errs18){
 if(typeof data8 === "string"){
-if(!pattern225.test(data8)){
-return refuse(validate70, instancePath+"/comment", "must match pattern \""+"^[^:\\n\\r]*$"+"\"");
+if(!pattern238.test(data8)){
+return refuse(validate75, instancePath+"/comment", "must match pattern \""+"^[^:\\n\\r]*$"+"\"");
 }
 else {
 if(data8.length > 200 && [...data8].length > 200){
-return refuse(validate70, instancePath+"/comment", texts[20]);
+return refuse(validate75, instancePath+"/comment", texts[20]);
 }
 else {
 if(data8.length < 1){
-return refuse(validate70, instancePath+"/comment", texts[18]);
+return refuse(validate75, instancePath+"/comment", texts[18]);
 }
 }
 }
 }
 else {
-return refuse(validate70, instancePath+"/comment", texts[1]);
+return refuse(validate75, instancePath+"/comment", texts[1]);
 }
 }
 var valid0 = _errs18 === errors;
@@ -16651,16 +17228,16 @@ const _errs20 = errors;
 if(errors === _errs20){
 if(typeof data9 === "string"){
 if(!pattern32.test(data9)){
-return refuse(validate70, instancePath+"/home", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+return refuse(validate75, instancePath+"/home", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data9.length > 4096 && [...data9].length > 4096){
-return refuse(validate70, instancePath+"/home", texts[34]);
+return refuse(validate75, instancePath+"/home", texts[34]);
 }
 }
 }
 else {
-return refuse(validate70, instancePath+"/home", texts[1]);
+return refuse(validate75, instancePath+"/home", texts[1]);
 }
 }
 var valid0 = _errs20 === errors;
@@ -16675,16 +17252,16 @@ const _errs22 = errors;
 if(errors === _errs22){
 if(typeof data10 === "string"){
 if(!pattern32.test(data10)){
-return refuse(validate70, instancePath+"/shell", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+return refuse(validate75, instancePath+"/shell", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data10.length > 4096 && [...data10].length > 4096){
-return refuse(validate70, instancePath+"/shell", texts[34]);
+return refuse(validate75, instancePath+"/shell", texts[34]);
 }
 }
 }
 else {
-return refuse(validate70, instancePath+"/shell", texts[1]);
+return refuse(validate75, instancePath+"/shell", texts[1]);
 }
 }
 var valid0 = _errs22 === errors;
@@ -16695,14 +17272,14 @@ var valid0 = true;
 if(valid0){
 const _errs24 = errors;
 if(typeof data.system !== "boolean"){
-return refuse(validate70, instancePath+"/system", texts[22]);
+return refuse(validate75, instancePath+"/system", texts[22]);
 }
 var valid0 = _errs24 === errors;
 if(valid0){
 if(data.createHome !== undefined){
 const _errs26 = errors;
 if(typeof data.createHome !== "boolean"){
-return refuse(validate70, instancePath+"/createHome", texts[22]);
+return refuse(validate75, instancePath+"/createHome", texts[22]);
 }
 var valid0 = _errs26 === errors;
 }
@@ -16724,19 +17301,19 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate70, instancePath, texts[15]);
+return refuse(validate75, instancePath, texts[15]);
 }
 }
-validate70.errors = vErrors;
+validate75.errors = vErrors;
 return errors === 0;
 }
 
-export const params_wait = validate71;
-const schema81 = {"properties":{"name":0,"port":0,"host":0,"url":0,"status":0,"command":0,"path":0,"timeoutMs":0,"everyMs":0}};
-const pattern228 = new RegExp("^[A-Za-z0-9:_.-]{1,253}$", "u");
-const pattern229 = new RegExp("^https?:\\/\\/[^\\s]+$", "u");
+export const params_wait = validate76;
+const schema86 = {"properties":{"name":0,"port":0,"host":0,"url":0,"status":0,"command":0,"path":0,"timeoutMs":0,"everyMs":0}};
+const pattern241 = new RegExp("^[A-Za-z0-9:_.-]{1,253}$", "u");
+const pattern242 = new RegExp("^https?:\\/\\/[^\\s]+$", "u");
 
-function validate71(data, {instancePath=""}={}){
+function validate76(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -16755,13 +17332,13 @@ data.everyMs = 1000;
 }
 let missing0;
 if((data.name === undefined) && (missing0 = "name")){
-return refuse(validate71, instancePath, lacking(missing0));
+return refuse(validate76, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
-if(!(func1.call(schema81.properties, key0))){
-return refuse(validate71, instancePath, texts[0]);
+if(!(func1.call(schema86.properties, key0))){
+return refuse(validate76, instancePath, texts[0]);
 break;
 }
 }
@@ -16772,16 +17349,16 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(data0.length > 200 && [...data0].length > 200){
-return refuse(validate71, instancePath+"/name", texts[20]);
+return refuse(validate76, instancePath+"/name", texts[20]);
 }
 else {
 if(data0.length < 1){
-return refuse(validate71, instancePath+"/name", texts[18]);
+return refuse(validate76, instancePath+"/name", texts[18]);
 }
 }
 }
 else {
-return refuse(validate71, instancePath+"/name", texts[1]);
+return refuse(validate76, instancePath+"/name", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -16794,16 +17371,16 @@ if(data.port !== undefined){
 let data1 = data.port;
 const _errs4 = errors;
 if(!(((typeof data1 == "number") && (!(data1 % 1) && !isNaN(data1))) && (isFinite(data1)))){
-return refuse(validate71, instancePath+"/port", texts[3]);
+return refuse(validate76, instancePath+"/port", texts[3]);
 }
 if(errors === _errs4){
 if((typeof data1 == "number") && (isFinite(data1))){
 if(data1 > 65535 || isNaN(data1)){
-return refuse(validate71, instancePath+"/port", texts[30]);
+return refuse(validate76, instancePath+"/port", texts[30]);
 }
 else {
 if(data1 < 1 || isNaN(data1)){
-return refuse(validate71, instancePath+"/port", texts[5]);
+return refuse(validate76, instancePath+"/port", texts[5]);
 }
 }
 }
@@ -16818,12 +17395,12 @@ let data2 = data.host;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern228.test(data2)){
-return refuse(validate71, instancePath+"/host", "must match pattern \""+"^[A-Za-z0-9:_.-]{1,253}$"+"\"");
+if(!pattern241.test(data2)){
+return refuse(validate76, instancePath+"/host", "must match pattern \""+"^[A-Za-z0-9:_.-]{1,253}$"+"\"");
 }
 }
 else {
-return refuse(validate71, instancePath+"/host", texts[1]);
+return refuse(validate76, instancePath+"/host", texts[1]);
 }
 }
 var valid0 = _errs6 === errors;
@@ -16833,17 +17410,17 @@ let data3 = data.url;
 const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data3 === "string"){
-if(!pattern229.test(data3)){
-return refuse(validate71, instancePath+"/url", "must match pattern \""+"^https?:\\/\\/[^\\s]+$"+"\"");
+if(!pattern242.test(data3)){
+return refuse(validate76, instancePath+"/url", "must match pattern \""+"^https?:\\/\\/[^\\s]+$"+"\"");
 }
 else {
 if(data3.length > 2048 && [...data3].length > 2048){
-return refuse(validate71, instancePath+"/url", texts[33]);
+return refuse(validate76, instancePath+"/url", texts[33]);
 }
 }
 }
 else {
-return refuse(validate71, instancePath+"/url", texts[1]);
+return refuse(validate76, instancePath+"/url", texts[1]);
 }
 }
 var valid0 = _errs8 === errors;
@@ -16857,11 +17434,11 @@ const _errs10 = errors;
 if(errors === _errs10){
 if(Array.isArray(data4)){
 if(data4.length > 20){
-return refuse(validate71, instancePath+"/status", texts[55]);
+return refuse(validate76, instancePath+"/status", texts[55]);
 }
 else {
 if(data4.length < 1){
-return refuse(validate71, instancePath+"/status", texts[28]);
+return refuse(validate76, instancePath+"/status", texts[28]);
 }
 else {
 var valid1 = true;
@@ -16870,16 +17447,16 @@ for(let i0=0; i0<len0; i0++){
 let data5 = data4[i0];
 const _errs12 = errors;
 if(!(((typeof data5 == "number") && (!(data5 % 1) && !isNaN(data5))) && (isFinite(data5)))){
-return refuse(validate71, instancePath+"/status/" + i0, texts[3]);
+return refuse(validate76, instancePath+"/status/" + i0, texts[3]);
 }
 if(errors === _errs12){
 if((typeof data5 == "number") && (isFinite(data5))){
 if(data5 > 599 || isNaN(data5)){
-return refuse(validate71, instancePath+"/status/" + i0, texts[92]);
+return refuse(validate76, instancePath+"/status/" + i0, texts[93]);
 }
 else {
 if(data5 < 100 || isNaN(data5)){
-return refuse(validate71, instancePath+"/status/" + i0, texts[32]);
+return refuse(validate76, instancePath+"/status/" + i0, texts[32]);
 }
 }
 }
@@ -16893,7 +17470,7 @@ break;
 }
 }
 else {
-return refuse(validate71, instancePath+"/status", texts[11]);
+return refuse(validate76, instancePath+"/status", texts[11]);
 }
 }
 var valid0 = _errs10 === errors;
@@ -16904,11 +17481,11 @@ const _errs14 = errors;
 if(errors === _errs14){
 if(Array.isArray(data6)){
 if(data6.length > 256){
-return refuse(validate71, instancePath+"/command", texts[39]);
+return refuse(validate76, instancePath+"/command", texts[39]);
 }
 else {
 if(data6.length < 1){
-return refuse(validate71, instancePath+"/command", texts[28]);
+return refuse(validate76, instancePath+"/command", texts[28]);
 }
 else {
 var valid2 = true;
@@ -16919,11 +17496,11 @@ const _errs16 = errors;
 if(errors === _errs16){
 if(typeof data7 === "string"){
 if(data7.length > 65536 && [...data7].length > 65536){
-return refuse(validate71, instancePath+"/command/" + i1, texts[21]);
+return refuse(validate76, instancePath+"/command/" + i1, texts[21]);
 }
 }
 else {
-return refuse(validate71, instancePath+"/command/" + i1, texts[1]);
+return refuse(validate76, instancePath+"/command/" + i1, texts[1]);
 }
 }
 var valid2 = _errs16 === errors;
@@ -16935,7 +17512,7 @@ break;
 }
 }
 else {
-return refuse(validate71, instancePath+"/command", texts[11]);
+return refuse(validate76, instancePath+"/command", texts[11]);
 }
 }
 var valid0 = _errs14 === errors;
@@ -16950,16 +17527,16 @@ const _errs18 = errors;
 if(errors === _errs18){
 if(typeof data8 === "string"){
 if(!pattern32.test(data8)){
-return refuse(validate71, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+return refuse(validate76, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data8.length > 4096 && [...data8].length > 4096){
-return refuse(validate71, instancePath+"/path", texts[34]);
+return refuse(validate76, instancePath+"/path", texts[34]);
 }
 }
 }
 else {
-return refuse(validate71, instancePath+"/path", texts[1]);
+return refuse(validate76, instancePath+"/path", texts[1]);
 }
 }
 var valid0 = _errs18 === errors;
@@ -16971,16 +17548,16 @@ if(valid0){
 let data9 = data.timeoutMs;
 const _errs20 = errors;
 if(!(((typeof data9 == "number") && (!(data9 % 1) && !isNaN(data9))) && (isFinite(data9)))){
-return refuse(validate71, instancePath+"/timeoutMs", texts[3]);
+return refuse(validate76, instancePath+"/timeoutMs", texts[3]);
 }
 if(errors === _errs20){
 if((typeof data9 == "number") && (isFinite(data9))){
 if(data9 > 86400000 || isNaN(data9)){
-return refuse(validate71, instancePath+"/timeoutMs", texts[44]);
+return refuse(validate76, instancePath+"/timeoutMs", texts[44]);
 }
 else {
 if(data9 < 1000 || isNaN(data9)){
-return refuse(validate71, instancePath+"/timeoutMs", texts[13]);
+return refuse(validate76, instancePath+"/timeoutMs", texts[13]);
 }
 }
 }
@@ -16990,16 +17567,16 @@ if(valid0){
 let data10 = data.everyMs;
 const _errs22 = errors;
 if(!(((typeof data10 == "number") && (!(data10 % 1) && !isNaN(data10))) && (isFinite(data10)))){
-return refuse(validate71, instancePath+"/everyMs", texts[3]);
+return refuse(validate76, instancePath+"/everyMs", texts[3]);
 }
 if(errors === _errs22){
 if((typeof data10 == "number") && (isFinite(data10))){
 if(data10 > 600000 || isNaN(data10)){
-return refuse(validate71, instancePath+"/everyMs", texts[12]);
+return refuse(validate76, instancePath+"/everyMs", texts[12]);
 }
 else {
 if(data10 < 100 || isNaN(data10)){
-return refuse(validate71, instancePath+"/everyMs", texts[32]);
+return refuse(validate76, instancePath+"/everyMs", texts[32]);
 }
 }
 }
@@ -17017,10 +17594,10 @@ var valid0 = _errs22 === errors;
 }
 }
 else {
-return refuse(validate71, instancePath, texts[15]);
+return refuse(validate76, instancePath, texts[15]);
 }
 }
-validate71.errors = vErrors;
+validate76.errors = vErrors;
 return errors === 0;
 }
 
@@ -17113,6 +17690,7 @@ const texts = [
 "must be <= 604800000",
 "must be <= 86400",
 "must NOT have more than 1000 characters",
+"must be <= 99",
 "must NOT have more than 4000 characters",
 "must be <= 2147483647",
 "must NOT have more than 8000000 characters",
@@ -17137,4 +17715,4 @@ const texts = [
 ];
 
 export const messageTypes = ["welcome","acknowledge","catalog","plan","apply","cancel","question","command","outputRead","type","resize","hangUp","gather","outputHeld","certificate","packs","goAway"];
-export const params = { absent: params_absent, alternatives: params_alternatives, aptRepository: params_aptRepository, artifact: params_artifact, assert: params_assert, authorizedKey: params_authorizedKey, certificate: params_certificate, command: params_command, compose: params_compose, container: params_container, cron: params_cron, directory: params_directory, dnsRecord: params_dnsRecord, file: params_file, filesystem: params_filesystem, firewall: params_firewall, git: params_git, group: params_group, guardedFile: params_guardedFile, hostname: params_hostname, hostsEntry: params_hostsEntry, hugepages: params_hugepages, kernelModule: params_kernelModule, limits: params_limits, link: params_link, locale: params_locale, logRotate: params_logRotate, mount: params_mount, mysqlDatabase: params_mysqlDatabase, mysqlGrant: params_mysqlGrant, mysqlUser: params_mysqlUser, package: params_package, packageUpdates: params_packageUpdates, postgresDatabase: params_postgresDatabase, postgresExtension: params_postgresExtension, postgresGrant: params_postgresGrant, postgresUser: params_postgresUser, pythonEnv: params_pythonEnv, reboot: params_reboot, service: params_service, sudoers: params_sudoers, swap: params_swap, sysctl: params_sysctl, timer: params_timer, timezone: params_timezone, unit: params_unit, user: params_user, wait: params_wait };
+export const params = { absent: params_absent, alternatives: params_alternatives, aptRepository: params_aptRepository, artifact: params_artifact, assert: params_assert, authorizedKey: params_authorizedKey, certificate: params_certificate, command: params_command, compose: params_compose, container: params_container, cron: params_cron, directory: params_directory, dnfModule: params_dnfModule, dnfRepository: params_dnfRepository, dnsRecord: params_dnsRecord, file: params_file, filesystem: params_filesystem, firewall: params_firewall, git: params_git, group: params_group, guardedFile: params_guardedFile, hostname: params_hostname, hostsEntry: params_hostsEntry, hugepages: params_hugepages, kernelModule: params_kernelModule, limits: params_limits, link: params_link, locale: params_locale, logRotate: params_logRotate, mount: params_mount, mysqlDatabase: params_mysqlDatabase, mysqlGrant: params_mysqlGrant, mysqlUser: params_mysqlUser, package: params_package, packageUpdates: params_packageUpdates, postgresDatabase: params_postgresDatabase, postgresExtension: params_postgresExtension, postgresGrant: params_postgresGrant, postgresUser: params_postgresUser, pythonEnv: params_pythonEnv, reboot: params_reboot, selinuxBoolean: params_selinuxBoolean, selinuxFileContext: params_selinuxFileContext, selinuxPort: params_selinuxPort, service: params_service, sudoers: params_sudoers, swap: params_swap, sysctl: params_sysctl, timer: params_timer, timezone: params_timezone, unit: params_unit, user: params_user, wait: params_wait };

@@ -1,0 +1,109 @@
+import { createHash } from 'node:crypto';
+import { ResourceError } from '../contract/error.ts';
+import type { Host } from '../contract/host.ts';
+import type { Observed, Provider } from '../contract/provider.ts';
+import { runChecked } from '../host/checked.ts';
+import { requireRhel } from '../host/family.ts';
+import { capturePaths, filePriors, restorePaths } from '../host/path-prior.ts';
+import { readEach } from '../host/read-each.ts';
+import { lookAtFile, textOf } from '../host/regular-file.ts';
+import { dropFile, putText } from '../host/system-file.ts';
+import type { DnfRepositoryParams as Params } from './resource.ts';
+
+export interface DnfRepositoryState {
+  readonly settings: string;
+  /** The hash of the declared key's file, or null if there is none. */
+  readonly key: string | null;
+}
+
+const DIRECTORY = '/etc/yum.repos.d';
+const HEADER = '# Written by Rolecall.\n';
+const FETCH_TIMEOUT_MS = 600_000;
+
+const settingsPath = ({ name }: Params): string => `${DIRECTORY}/${name}.repo`;
+const keyPath = ({ name }: Params): string => `/etc/pki/rpm-gpg/rolecall-${name}.asc`;
+const pathsOf = (params: Params): readonly string[] => [settingsPath(params), keyPath(params)];
+
+const hashOf = (key: string | undefined): string | null =>
+  key === undefined ? null : createHash('sha256').update(key.trim()).digest('hex').slice(0, 16);
+
+function settingsOf(params: Params): string {
+  const { name, urls, metalink, mirrorlist, keyFile = keyPath(params), trusted, priority } = params;
+  const options = {
+    ...{ name, baseurl: urls?.join(' '), metalink, mirrorlist, enabled: 1, priority },
+    gpgcheck: trusted ? 0 : 1,
+    gpgkey: trusted ? undefined : `file://${encodeURI(keyFile)}`,
+    repo_gpgcheck: Number(params.signedMetadata),
+    module_hotfixes: Number(params.moduleHotfixes),
+    skip_if_unavailable: 0,
+  };
+  const lines = Object.entries(options).flatMap(([option, value]) =>
+    value === undefined ? [] : `${option}=${value}\n`,
+  );
+  return `${HEADER}[${name}]\n${lines.join('')}`;
+}
+
+async function read(host: Host, params: Params): Promise<Observed<DnfRepositoryState>> {
+  await requireRhel(host, 'dnfRepository');
+  const file = await lookAtFile(host, settingsPath(params));
+  if (file.is !== 'file') return file;
+  const key = hashOf(await textOf(host, keyPath(params)));
+  return { is: 'present', state: { settings: new TextDecoder().decode(file.bytes), key } };
+}
+
+/** dnf uses the first definition of an ID, and only warns about the others. */
+async function rejectConflicts(host: Host, params: Params): Promise<void> {
+  for (const file of (await host.list(DIRECTORY)).filter((name) => name.endsWith('.repo'))) {
+    const path = `${DIRECTORY}/${file}`;
+    const found = await lookAtFile(host, path);
+    const text = found.is === 'file' ? new TextDecoder().decode(found.bytes) : '';
+    const definesId = text.split('\n').some((line) => line.trim() === `[${params.name}]`);
+    if (path === settingsPath(params) ? text.startsWith(HEADER) : !definesId) continue;
+    throw new ResourceError(
+      'repository_exists',
+      `The repository ${params.name} conflicts with ${path}, which Rolecall did not write.`,
+      {
+        hint: 'Choose another name, or remove that file on the host.',
+      },
+    );
+  }
+}
+
+async function write(host: Host, params: Params): Promise<void> {
+  const { name, key, keyFile } = params;
+  await rejectConflicts(host, params);
+  if (keyFile !== undefined && (await host.stat(keyFile)) === undefined) {
+    const hint = 'Declare the resource that creates it before the repository.';
+    throw new ResourceError('no_key', `The key file of the repository ${name} does not exist: ${keyFile}.`, { hint });
+  }
+  const snapshot = await capturePaths(host, pathsOf(params));
+  try {
+    if (key === undefined) await dropFile(host, keyPath(params));
+    else await putText(host, keyPath(params), `${key.trim()}\n`);
+    await putText(host, settingsPath(params), settingsOf(params));
+    const command = {
+      argv: ['dnf', '--assumeyes', '--refresh', `--repo=${name}`, 'makecache'],
+      timeoutMs: FETCH_TIMEOUT_MS,
+    };
+    await runChecked(host, `The repository ${name} was not added`, command, 'Check its URL and its signing key.');
+  } catch (error) {
+    await restorePaths(host, snapshot);
+    throw error;
+  }
+}
+
+/** Manages dnf repositories, each in a file of its own. */
+export const dnfRepositoryProvider: Provider<Params, DnfRepositoryState> = {
+  simulates: true,
+  textProperties: ['settings'],
+  want: (params) => ({ settings: settingsOf(params), key: hashOf(params.key) }),
+  read: (host, resources) => readEach(resources, (params) => read(host, params)),
+  foresee: (host, { params }) => rejectConflicts(host, params),
+  async write(host, changes) {
+    for (const { params } of changes) await write(host, params);
+  },
+  async remove(host, params) {
+    for (const path of pathsOf(params)) await dropFile(host, path);
+  },
+  ...filePriors(pathsOf),
+};

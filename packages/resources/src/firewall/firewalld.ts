@@ -1,0 +1,97 @@
+import { createHash } from 'node:crypto';
+import { ResourceError } from '../contract/error.ts';
+import type { Host } from '../contract/host.ts';
+import { commandFailed, runChecked, succeeded } from '../host/checked.ts';
+import { isRhel } from '../host/family.ts';
+import type { FirewallParams } from './resource.ts';
+
+type Ingress = Pick<FirewallParams, 'name' | 'ingress'>;
+
+const TIMEOUT_MS = 600_000;
+/** firewalld needs one rule for each peer and port, and adds them one at a time. */
+const MAX_RULES = 1_000;
+/** These zones belong to other programs, or block their interfaces on purpose. */
+const OTHER_ZONES = /^(docker|libvirt.*|nm-shared|trusted|block|drop)$/;
+
+/**
+ * Rich rules have no comments, so a priority that is derived from the name marks them as this firewall's. It is
+ * positive, so that the administrator's own rules come first.
+ */
+const prefixOf = (name: string): string =>
+  `rule priority="${10_000 + (createHash('sha256').update(name).digest().readUInt32BE() % 22_000)}" `;
+
+/** Rules that were parsed for a rollback have `22-22` for a single port. */
+const portText = (port: number | string): string => [...new Set(String(port).split('-'))].join('-');
+
+/** Returns rich rules, as firewalld lists them, for everything that the ingress rules accept. */
+export function richRulesOf({ name, ingress }: Ingress): readonly string[] {
+  const rules = ingress
+    .filter(({ action }) => action === 'accept')
+    .flatMap(({ protocol, ports, peers }) => {
+      const networks = peers ?? (protocol === 'any' ? ['0.0.0.0/0', '::/0'] : undefined);
+      const sources = networks?.map(
+        (peer) => `family="ipv${peer.includes(':') ? 6 : 4}" source address="${peer}" `,
+      ) ?? [''];
+      const wholeProtocol = protocol === 'any' ? '' : `protocol value="${protocol}" `;
+      const targets = ports?.map((port) => `port port="${portText(port)}" protocol="${protocol}" `) ?? [wholeProtocol];
+      return sources.flatMap((source) => targets.map((target) => `${prefixOf(name)}${source}${target}accept`));
+    });
+  if (rules.length <= MAX_RULES) return [...new Set(rules)];
+  throw new ResourceError(
+    'too_many_rules',
+    `Firewall ${name} needs ${rules.length} rules in firewalld, and the limit is ${MAX_RULES}.`,
+    {
+      hint: 'Use networks and port ranges, or disable firewalld.',
+    },
+  );
+}
+
+async function queryFirewalld(host: Host, argv: readonly string[]): Promise<string> {
+  const completed = await host.query(argv);
+  if (succeeded(completed)) return completed.stdout.trim();
+  throw commandFailed("Could not read firewalld's zones", argv, completed);
+}
+
+/** Returns the lines of each zone's listing. */
+async function zonesOf(host: Host, command: readonly string[]): Promise<ReadonlyMap<string, readonly string[]>> {
+  const blocks = (await queryFirewalld(host, [...command, '--list-all-zones'])).split(/\n(?=\S)/);
+  return new Map(blocks.map((block) => [block.split(/\s/)[0] ?? '', block.split('\n').map((line) => line.trim())]));
+}
+
+async function isActive(host: Host): Promise<boolean> {
+  const argv = ['systemctl', 'show', '--property=ActiveState', '--value', 'firewalld.service'];
+  return ['active', 'activating', 'reloading'].includes(await queryFirewalld(host, argv));
+}
+
+/**
+ * Returns the commands that make firewalld accept what the firewall accepts. They change the running and the permanent
+ * configuration separately, because a reload would discard the running rules of programs such as fail2ban.
+ */
+export async function firewalldChanges(host: Host, params: Ingress): Promise<readonly (readonly string[])[]> {
+  if (!(await isRhel(host)) || !(await isActive(host))) return [];
+  const rules = richRulesOf(params);
+  const defaultZone = await queryFirewalld(host, ['firewall-cmd', '--get-default-zone']);
+  const running = await zonesOf(host, ['firewall-cmd']);
+  const permanent = await zonesOf(host, ['firewall-cmd', '--permanent']);
+  const isInUse = (zone: string): boolean =>
+    zone === defaultZone ||
+    (!OTHER_ZONES.test(zone) && running.get(zone)?.some((line) => /^interfaces: \S/.test(line)) === true);
+  return [running, permanent].flatMap((zones) =>
+    [...zones].flatMap(([zone, lines]) => {
+      const [current, desired] = [
+        lines.filter((line) => line.startsWith(prefixOf(params.name))),
+        isInUse(zone) ? rules : [],
+      ];
+      const additions = desired.filter((rule) => !current.includes(rule)).map((rule) => `--add-rich-rule=${rule}`);
+      const removals = current.filter((rule) => !desired.includes(rule)).map((rule) => `--remove-rich-rule=${rule}`);
+      const command = ['firewall-cmd', ...(zones === permanent ? ['--permanent'] : []), `--zone=${zone}`];
+      return [additions, removals].filter((options) => options.length > 0).map((options) => [...command, ...options]);
+    }),
+  );
+}
+
+/** Needs no rollback guard, because these rules cannot affect the agent's outgoing connection. */
+export async function updateFirewalld(host: Host, params: Ingress): Promise<void> {
+  for (const argv of await firewalldChanges(host, params))
+    await runChecked(host, `Could not update firewalld for firewall ${params.name}`, { argv, timeoutMs: TIMEOUT_MS });
+}
