@@ -6,6 +6,7 @@ import { certificatePath } from './paths.ts';
 /** Gets certificates from an ACME authority such as Let's Encrypt, renews them, and shares them between hosts. */
 export const acme = defineRole({
   name: 'acme',
+  needs: { families: { debian: 'tested' } },
   params,
   resources: (context) => acmeResources(context),
   jobs: (context) => acmeJobs(context),

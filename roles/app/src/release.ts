@@ -3,8 +3,10 @@ import {
   command,
   type Declared,
   directory,
+  distributionOf,
   file,
   git,
+  type Host,
   pkg,
   programText,
   pythonEnv,
@@ -68,13 +70,13 @@ function buildResources({ use, params, decided: { release } }: Deployment): read
 }
 
 /** Returns the resources that put a release on a host, next to the running release. */
-export function releaseResources(deployment: Deployment): readonly Declared[] {
-  const { use, params } = deployment;
+export function releaseResources(deployment: Deployment & { readonly host: Host }): readonly Declared[] {
+  const { use, params, host } = deployment;
+  const { sshClient, pythonVenv } = distributionOf(host).packages;
   const packages = [
     ...(params.git === undefined ? [] : ['git', 'ca-certificates']),
-    // Plans run ssh as a temporary user, whose name it can only look up with libnss-systemd.
-    ...(params.git?.ssh === undefined ? [] : ['openssh-client', 'libnss-systemd']),
-    ...(params.requirements === undefined ? [] : ['python3-venv']),
+    ...(params.git?.ssh === undefined ? [] : sshClient),
+    ...(params.requirements === undefined ? [] : pythonVenv),
   ];
   return [
     ...[...new Set([...packages, ...params.packages])].map((name) => pkg(name)),

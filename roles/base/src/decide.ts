@@ -75,6 +75,14 @@ export const UNTOUCHED: OnHost = {
  */
 function refuseSecondFirewall(host: string, { firewall }: ExistingSettings, params: Params): void {
   if (firewall === undefined || params.firewall === undefined) return;
+  if (firewall === 'customized-firewalld') {
+    if (params.firewall.overFirewalld) return;
+    throw new RoleError(
+      'bad_params',
+      `firewalld on ${host} has custom rules, and \`firewall\` would close their ports: ` +
+        'add the ports from "firewall-cmd --list-all-zones" to `ingress`, then set `overFirewalld: true`',
+    );
+  }
   const disableCommand = firewall === 'ufw' ? 'ufw disable' : `systemctl disable --now ${firewall}`;
   throw new RoleError(
     'bad_params',

@@ -1,6 +1,7 @@
-import { ask, programText, type RawAnswers } from '@rolecall/roles';
+import { ask, type Distribution, programText, type RawAnswers } from '@rolecall/roles';
 import { type Logins, readLogins } from './logins.ts';
 import type { Params } from './params.ts';
+import { existingSettingsScript } from './rhel.ts';
 import { sshdConf } from './ssh.ts';
 import { type ExistingSettings, parseExistingSettings } from './take-over.ts';
 
@@ -33,14 +34,14 @@ function parseProbe({ exitCode, stdout, stderr }: RawAnswers['command']): Found 
 }
 
 /** Returns a read-only probe of a host's SSH access and existing settings. */
-export const look = ({ admins, ssh }: Params) =>
+export const look = ({ admins, ssh }: Params, family: Distribution['family'] = 'debian') =>
   ask.command(
     [
       'sh',
       '-c',
       LOOK,
       'look',
-      THERE,
+      family === 'rhel' ? existingSettingsScript(THERE) : THERE,
       LOGINS.slice(0, HALF),
       LOGINS.slice(HALF),
       sshdConf({ ...ssh, users: undefined }),

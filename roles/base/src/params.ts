@@ -130,6 +130,8 @@ export const params = z.object({
       ingress: z.array(rule).default([]),
       /** Whether the rules apply to ports that containers publish. If omitted, they stay open and plans warn. */
       publishedPorts: z.enum(['filter', 'open']).optional(),
+      /** Confirms that `ingress` covers everything that was opened in firewalld, on a host of the RHEL family. */
+      overFirewalld: z.boolean().optional(),
     })
     .optional(),
 });

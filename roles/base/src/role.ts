@@ -1,9 +1,12 @@
 import {
   ask,
   assert,
+  byFamily,
   type Declared,
   defineRole,
+  distributionOf,
   firewall,
+  type Host,
   limits,
   locale,
   pkg,
@@ -17,13 +20,22 @@ import { look } from './inspect.ts';
 import { journal } from './journal.ts';
 import { kernel } from './kernel.ts';
 import { type Params, params } from './params.ts';
+import { dnfUpgrades, requireSshdDropIns } from './rhel.ts';
 import { refuseLockout, sshd } from './ssh.ts';
 import { upgrades } from './upgrades.ts';
 
 const SSH_PORT = 22;
 
-function timezoneAndLocale({ timezone: zone, locale: name }: Params): readonly Declared[] {
-  const localeResources = name === undefined ? [] : [pkg('locales'), locale(name, { default: true })];
+function timezoneAndLocale({ timezone: zone, locale: name }: Params, host: Host): readonly Declared[] {
+  const localeResources =
+    name === undefined
+      ? []
+      : [
+          ...distributionOf(host)
+            .localePackages(name)
+            .map((provider) => pkg(provider)),
+          locale(name, { default: true }),
+        ];
   return [pkg('tzdata'), ...(zone === undefined ? [] : [timezone(zone)]), ...localeResources];
 }
 
@@ -64,8 +76,9 @@ const offlineAssertion = (host: string): Declared =>
 /** Baseline configuration for every host, regardless of its other roles. */
 export const base = defineRole({
   name: 'base',
+  needs: { families: { debian: 'tested', rhel: 'tested' } },
   params,
-  observe: { found: ({ params }) => look(params) },
+  observe: { found: ({ params, host }) => look(params, distributionOf(host).family) },
   decide: ({ params, peers, answers }): Decision => decide(params, peers, answers.found),
   resources: ({ params, host, decided }) => {
     const decision = decisionFor(decided, host.name);
@@ -76,16 +89,17 @@ export const base = defineRole({
     if (decision?.listens.length === 0) refuseLockout(params);
     return [
       ...(decision === undefined ? [offlineAssertion(host.name)] : []),
-      ...timezoneAndLocale(params),
+      ...byFamily(host, { debian: [], rhel: [requireSshdDropIns()] }),
+      ...timezoneAndLocale(params, host),
       // Set up the admins before sshd restricts logins.
       ...people(params, on),
-      ...sshd(params, on.listens.length === 0 ? undefined : on),
+      ...sshd(params, on.listens.length === 0 ? undefined : on, distributionOf(host).sshUnit),
       ...firewallRules(params, on),
       ...sessionLimits(params, on),
       ...kernel(params, on.sysctl),
       ...((params.swap ?? (on.swapOff ? 'off' : 'keep')) === 'off' ? [swap('all', { on: false })] : []),
       ...journal(params, on.journal),
-      ...upgrades(params, on),
+      ...byFamily(host, { debian: upgrades, rhel: dnfUpgrades })(params, on),
     ];
   },
   probe: ({ params, host, decided }) => {

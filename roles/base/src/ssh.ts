@@ -51,8 +51,6 @@ export const sshdConf = (ssh: Ssh, { allowUsers, allowGroups, byPassword }: Pres
 const SSHD = programText(new URL('./sshd.sh', import.meta.url));
 const KEY_IS_THERE = programText(new URL('./key-is-there.sh', import.meta.url));
 
-const sshdTask = (...args: readonly string[]): string[] => ['sh', '-c', SSHD, 'sshd', ...args];
-
 /** @throws RoleError if the parameters alone show that everyone would be locked out */
 export function refuseLockout({ admins, ssh }: Pick<Params, 'admins' | 'ssh'>): void {
   const { root = 'key', users } = ssh;
@@ -66,7 +64,13 @@ export function refuseLockout({ admins, ssh }: Pick<Params, 'admins' | 'ssh'>): 
 }
 
 /** Declares the sshd configuration. `access` is undefined if the host did not report who can log in. */
-export function sshd({ admins, ssh }: Pick<Params, 'admins' | 'ssh'>, access: Access | undefined): readonly Declared[] {
+export function sshd(
+  { admins, ssh }: Pick<Params, 'admins' | 'ssh'>,
+  access: Access | undefined,
+  unit = 'ssh',
+): readonly Declared[] {
+  const script = SSHD.replace('restart ssh ', `restart ${unit} `);
+  const sshdTask = (...args: readonly string[]): string[] => ['sh', '-c', script, 'sshd', ...args];
   const needsKey = access === undefined && !ssh.passwords && admins.every(({ keys }) => keys.length === 0);
   const warnings = (access?.says ?? []).map((warning, at) =>
     assert(`SSH access${at === 0 ? '' : ` (${at + 1})`}`, {

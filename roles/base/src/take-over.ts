@@ -13,7 +13,7 @@ export interface ExistingSettings {
   readonly sysctl: readonly string[];
   /** Current sysctl values. */
   readonly live: Readonly<Record<string, number>>;
-  /** Whether automatic upgrades were explicitly disabled. */
+  /** Whether automatic upgrades were explicitly disabled, or are left to dnf-automatic. */
   readonly upgradesOff: boolean;
   /** Whether the role's sshd configuration exists. */
   readonly sshOurs: boolean;
@@ -48,8 +48,9 @@ export function parseExistingSettings(text: string): ExistingSettings {
     sysctl: firstFields('sysctl'),
     live: Object.fromEntries(rowsOf('live').flatMap(([name = '', value]) => (value ? [[name, Number(value)]] : []))),
     upgradesOff:
-      !firstFields('upgrades').includes('ours') &&
-      apt.some(({ name, value }) => name === 'APT::Periodic::Unattended-Upgrade' && value === '0'),
+      firstFields('upgrades').includes('other') ||
+      (!firstFields('upgrades').includes('ours') &&
+        apt.some(({ name, value }) => name === 'APT::Periodic::Unattended-Upgrade' && value === '0')),
     origins: Object.fromEntries(
       [...Map.groupBy(listed, ({ name }) => name.slice(0, -2))].map(([name, all]) => [
         name,

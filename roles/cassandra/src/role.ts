@@ -35,6 +35,7 @@ import { inspect, NODETOOL_MS, survey, task } from './programs.ts';
 import { rackdc, rackOf } from './racks.ts';
 import { decommission, move, replace } from './recipes.ts';
 import { drill, restore } from './restore.ts';
+import { rhelResources } from './rhel.ts';
 import { repairSlot } from './slots.ts';
 import { readExisting, readExistingRing, readHostState } from './survey.ts';
 import { type Decision, decide, isClusterHealthy, isUp, joinMode, order } from './topology.ts';
@@ -166,6 +167,7 @@ export const cassandra = defineRole({
   name: 'cassandra',
   params,
   needs: {
+    families: { debian: 'tested', rhel: 'untested' },
     cpus: 2,
     memory: '2GiB',
     memoryFor: { param: 'heap', times: 2 },
@@ -215,7 +217,7 @@ export const cassandra = defineRole({
     rack: rackOf(host, given),
     tokens: given.tokens,
   }),
-  stage: install.staged,
+  stage: (context) => [...rhelResources(context.host), ...install.staged(context)],
   drain: ({ params: given, record, ...member }) =>
     record?.formed === true || install.isTakenOver(member)
       ? [
@@ -232,7 +234,7 @@ export const cassandra = defineRole({
       timeoutMs: 30 * MINUTE_MS,
     }),
   ],
-  resources,
+  resources: (context) => [...rhelResources(context.host), ...resources(context)],
   probe: ({ host, params: given, decided }) =>
     // Before a takeover, the role's scripts are missing. The cluster probe covers the rest.
     decided.takingOver?.[host.name] !== undefined

@@ -124,6 +124,7 @@ export const controlPlane = defineRole({
   name: 'control-plane',
   params,
   needs: {
+    families: { debian: 'tested' },
     cpus: 2,
     memory: '2GiB',
     listens: [

@@ -9,6 +9,7 @@ const { type, package: owner, question } = answer.params.shape;
 /** Preseeds debconf answers before the packages that need them are installed. */
 export const debconf = defineRole({
   name: 'debconf',
+  needs: { families: { debian: 'tested' } },
   kinds: [answer],
   params: z.object({
     answers: z

@@ -2,17 +2,21 @@ import {
   artifact,
   ask,
   assert,
+  byFamily,
   compose,
   type Declared,
   defineRole,
   directory,
+  distributionOf,
   file,
+  type Host,
   type HostContext,
   link,
   pkg,
   programText,
   refuse,
   requireFact,
+  rhelScript,
   service,
 } from '@rolecall/roles';
 import { type Decision, decide, type Engine, METRICS_PORT, needingRestart } from './engine.ts';
@@ -26,6 +30,12 @@ const PLUGINS = '/usr/local/lib/docker/cli-plugins';
 /** Other containers may need the engine, and its data is only reachable with the same settings. */
 const KEPT = { remove: 'keep' } as const;
 
+const inspectScript = (host: Host): string =>
+  byFamily(host, {
+    debian: INSPECT,
+    rhel: rhelScript(INSPECT, [[/^is_installed\(\) .*/m, 'is_installed() { rpm --quiet -q "$1"; }']]),
+  });
+
 function composeResources({ host, params: options }: Context, engine: Engine): readonly Declared[] {
   if (options.compose !== undefined) {
     return [
@@ -37,6 +47,7 @@ function composeResources({ host, params: options }: Context, engine: Engine): r
   }
   if (Object.keys(options.projects).length === 0) return [];
   const { id, version } = requireFact(host.facts.os);
+  if (engine.isOurs && distributionOf(host).family === 'rhel') return [pkg('docker-compose-plugin', KEPT)];
   if (engine.isVendors) return engine.hasCompose ? [] : [pkg('docker-compose-plugin', KEPT)];
   if (id === 'ubuntu') return [pkg('docker-compose-v2', KEPT)];
   if (Number(version) !== 12) return [pkg('docker-compose', KEPT)];
@@ -50,7 +61,11 @@ function engineResources(
   { isVendors, isOurs, settings, tracksRestarts }: Engine,
 ): readonly Declared[] {
   const { id, version } = requireFact(host.facts.os);
-  const packages = isVendors ? [] : ['docker.io', ...(id === 'debian' && Number(version) !== 12 ? ['docker-cli'] : [])];
+  const packages = byFamily(host, {
+    debian: isVendors ? [] : ['docker.io', ...(id === 'debian' && Number(version) !== 12 ? ['docker-cli'] : [])],
+    // From Docker's repository, which the site must add.
+    rhel: isOurs ? ['docker-ce'] : [],
+  });
   const validate = ['bash', '-c', VALIDATE, 'validate', '{}'];
   const keys = settings as Readonly<Record<string, never>>;
   const reloadOn =
@@ -112,11 +127,12 @@ function resources(context: Context): readonly Declared[] {
 /** Runs the Docker engine with its settings, registry logins and Compose projects. */
 export const docker = defineRole({
   name: 'docker',
+  needs: { families: { debian: 'tested', rhel: 'untested' } },
   params,
   storesData: true,
   observe: {
-    setup: () =>
-      ask.command(['bash', '-c', INSPECT], {
+    setup: ({ host }) =>
+      ask.command(['bash', '-c', inspectScript(host)], {
         ...{ reads: 'everything', timeoutMs: 30_000 },
         parse: ({ exitCode, stdout }): readonly string[] | undefined =>
           exitCode === 0 ? stdout.split('\n') : undefined,

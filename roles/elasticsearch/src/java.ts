@@ -34,7 +34,7 @@ export const requireJava = (hosts: readonly Host[], { java }: Params): readonly 
 
 /** Returns the version of a runtime that is not installed yet, if the site states it. */
 function declaredVersion({ version, package: name }: NonNullable<Params['java']>): number | undefined {
-  const inName = /^(?:openjdk|temurin)-(\d+)-/.exec(name ?? '')?.[1];
+  const inName = /^(?:openjdk|temurin|java)-(\d+)-/.exec(name ?? '')?.[1];
   return version ?? (inName === undefined ? undefined : Number(inName));
 }
 

@@ -1,4 +1,17 @@
-import { act, ask, check, defineRole, job, programText, refuse, user, valuesByHost } from '@rolecall/roles';
+import {
+  act,
+  ask,
+  check,
+  defineRole,
+  job,
+  prerequisites,
+  programText,
+  refuse,
+  scriptsContext,
+  user,
+  valuesByHost,
+  withSelinux,
+} from '@rolecall/roles';
 import { isWhole, readMembers, readNode, readOrigin } from './answers.ts';
 import { securityOf, task, urlOf } from './config.ts';
 import { askFound } from './found.ts';
@@ -61,6 +74,7 @@ export const elasticsearch = defineRole({
   name: 'elasticsearch',
   params,
   needs: {
+    families: { debian: 'tested', rhel: 'untested' },
     cpus: 1,
     memory: '1GiB',
     memoryFor: { param: 'heap', times: 2 },
@@ -158,7 +172,11 @@ export const elasticsearch = defineRole({
           }),
         ]
       : [],
-  resources,
+  resources: (context) => [
+    ...prerequisites(context.host, 'perl', 'tar', 'backups'),
+    ...withSelinux(context.host, [scriptsContext()]),
+    ...resources(context),
+  ],
   probe: ({ decided }) =>
     ask.command(task(decided.recovering === undefined ? 'joined' : 'answers'), { ...AS_CLIENT, timeoutMs: PROBE_MS }),
   clusterProbe: (context) =>

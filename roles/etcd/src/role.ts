@@ -11,11 +11,14 @@ import {
   file,
   type Host,
   link,
+  prerequisites,
+  scriptsContext,
   service,
   servicesAuthority,
   timer,
   unit,
   user,
+  withSelinux,
 } from '@rolecall/roles';
 import { readMembers, readOrigin, readStatuses } from './answers.ts';
 import { backup, drill, restore } from './backups.ts';
@@ -200,6 +203,7 @@ export const etcd = defineRole({
   name: 'etcd',
   params,
   needs: {
+    families: { debian: 'tested', rhel: 'untested' },
     cpus: 1,
     memory: '512MiB',
     // Every write waits for a majority of members to sync to disk.
@@ -251,7 +255,11 @@ export const etcd = defineRole({
   frozen: ({ params, host }) => ({ token: params.token, 'name of the member': host.name, 'data folder': DATA }),
   // Stage certificates on all hosts first; members reload them without a restart. If all have expired, no member could
   // pass its probe until the others have new ones.
-  stage: (context) => [...beforeMembers(context), ...(context.decided.isDown ? repair(context) : [])],
+  stage: (context) => [
+    ...prerequisites(context.host, 'backups'),
+    ...beforeMembers(context),
+    ...(context.decided.isDown ? repair(context) : []),
+  ],
   drain: ({ peers, record }) =>
     record?.formed === true && peers.length > 1
       ? [
@@ -262,7 +270,11 @@ export const etcd = defineRole({
           }),
         ]
       : [],
-  resources,
+  resources: (context) => [
+    ...prerequisites(context.host, 'backups'),
+    ...withSelinux(context.host, [scriptsContext()]),
+    ...resources(context),
+  ],
   // A quorum read. Unlike `endpoint health`, it succeeds under an alarm, so a larger quota can still be rolled out.
   probe: ({ params }) => ask.command(etcdctl(params, 'get', 'health'), AS_CLIENT),
   clusterProbe: ({ params, peers, decided }) =>

@@ -4,6 +4,7 @@ import {
   command,
   type Declared,
   defineRole,
+  distributionOf,
   type Host,
   link,
   pkg,
@@ -16,13 +17,13 @@ import { type Params, params } from './params.ts';
 /** Returns the stable home directory for this Java version, regardless of how it is installed. */
 const homeOf = ({ version }: Params): string => `/opt/java-${version}`;
 
-/** Returns Debian's and Ubuntu's OpenJDK package. Its directory name ends with the Debian architecture. */
+/** Returns the distribution's OpenJDK package. */
 function openJdk({ name, facts }: Host, version: number): { readonly name: string; readonly home: string } {
   const { os } = facts;
   if (os === undefined || 'unknown' in os) {
     throw new RoleError('bad_params', `cannot determine the platform of ${name}: set package: { name, home }`);
   }
-  return { name: `openjdk-${version}-jre-headless`, home: `/usr/lib/jvm/java-${version}-openjdk-${os.architecture}` };
+  return distributionOf({ facts }).openJdk(version);
 }
 
 /** Exits with 0 if the package is installed or a repository offers it. */
@@ -63,6 +64,7 @@ const IS_VERSION = programText(new URL('./is-version.sh', import.meta.url));
 /** Installs a Java runtime from a distribution package or a release archive, and verifies its version. */
 export const java = defineRole({
   name: 'java',
+  needs: { families: { debian: 'tested', rhel: 'tested' } },
   params,
   resources: ({ params: given, host }) => {
     const { installer, target } = source(host, given);

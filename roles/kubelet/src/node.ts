@@ -1,22 +1,26 @@
 import {
   artifact,
   assert,
+  byFamily,
   certificate,
   command,
   type Declared,
   directory,
+  distributionOf,
   file,
   type Host,
   hostInUrl,
   kernelModule,
   link,
   pkg,
+  scriptsContext,
   service,
   servicesAuthority,
   swap,
   sysctl,
   unit,
   wait,
+  withSelinux,
 } from '@rolecall/roles';
 import { KUBELET_UNIT, kubeletCommand, kubeletSettings, nodeSettings, task } from './config.ts';
 import { containerd, containerdPackages, pinningWarning } from './containerd.ts';
@@ -32,8 +36,12 @@ import {
   SUPPORTED_PROGRAM,
   TEST_POD_PROGRAM,
 } from './programs.ts';
+import { rhelResources, supportedOnRhel } from './rhel.ts';
 
-const TOOLS = ['iptables', 'conntrack', 'ethtool', 'socat', 'openssl'];
+function toolsOn(host: Host): readonly string[] {
+  const { iptables, conntrack } = distributionOf(host).packages;
+  return [...iptables, ...conntrack, 'ethtool', 'socat', 'openssl'];
+}
 
 /** kubelet does not start without these values, and pod networking depends on them. */
 const KERNEL = {
@@ -88,10 +96,17 @@ export interface Becoming {
 /** Formats the endpoint's addresses for curl's `--resolve`. */
 const addressesOf = ({ hosts }: Cluster): string => Object.values(hosts).flat().map(hostInUrl).join(',');
 
-const supported = ({ release, containerd, settings, ignoreChecks }: NodeParams): Declared =>
+const supported = (host: Host, { release, containerd, settings, ignoreChecks }: NodeParams): Declared =>
   assert('this host can run the release', {
     command: [
-      ...['sh', '-c', SUPPORTED_PROGRAM, 'sh', release.version, containerd.package ?? ''],
+      ...[
+        'sh',
+        '-c',
+        byFamily(host, { debian: SUPPORTED_PROGRAM, rhel: supportedOnRhel(SUPPORTED_PROGRAM) }),
+        'sh',
+        release.version,
+        containerd.package ?? '',
+      ],
       containerd.release?.version ?? '',
       settings.failCgroupV1 === false ? 'allowed' : 'refused',
       ignoreChecks.join(','),
@@ -107,9 +122,11 @@ export const brought = ({ host, params, cluster, part }: Becoming): readonly Dec
     command: ['sh', '-c', MAY_BECOME_PROGRAM, 'sh', host.name, cluster.endpoint, cluster.network, addressesOf(cluster)],
     hint: 'If it belongs to another cluster, first remove it from that cluster (kubectl drain, kubectl delete node) and reset it (kubeadm reset).',
   }),
-  supported(params),
-  ...TOOLS.map((name) => pkg(name)),
+  supported(host, params),
+  ...toolsOn(host).map((name) => pkg(name)),
   ...containerdPackages(params),
+  ...(distributionOf(host).family === 'rhel' ? rhelResources(params) : []),
+  ...withSelinux(host, [scriptsContext()]),
   directory('/etc/kubernetes'),
   directory('/usr/local/lib/rolecall'),
   directory(IMAGES),

@@ -19,6 +19,7 @@ export const kubelet = defineRole({
   name: 'kubelet',
   params,
   needs: {
+    families: { debian: 'tested', rhel: 'untested' },
     cpus: 1,
     memory: '1GiB',
     listens: [{ name: 'kubelet', port: 10_250, unit: 'kubelet.service', from: ['control-plane'] }],

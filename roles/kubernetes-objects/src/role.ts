@@ -35,6 +35,7 @@ const declared = manifest.extend({
 /** Manages objects in a Kubernetes cluster from one host that can reach it. */
 export const kubernetesObjects = defineRole({
   name: 'kubernetes-objects',
+  needs: { families: { debian: 'tested', rhel: 'untested' } },
   kinds: [object],
   params: z.object({
     objects: z.array(declared).max(2_000),
@@ -56,6 +57,7 @@ const { name: releaseName, namespace, chart, version, values, timeoutMs } = rele
  */
 export const helmReleases = defineRole({
   name: 'helm-releases',
+  needs: { families: { debian: 'tested', rhel: 'untested' } },
   kinds: [release],
   params: z.object({
     releases: z

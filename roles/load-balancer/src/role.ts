@@ -41,6 +41,7 @@ export const loadBalancer = defineRole({
   name: 'load-balancer',
   params,
   needs: {
+    families: { debian: 'tested' },
     memory: '256MiB',
     packages: { haproxy: MIN_VERSION },
     listens: [{ name: 'metrics', port: 8404, param: 'metrics', unit: 'haproxy.service' }],

@@ -8,6 +8,7 @@ export const logCollector = defineRole({
   name: 'log-collector',
   params,
   needs: {
+    families: { debian: 'tested' },
     listens: [{ name: 'messages', port: USUAL_PORT, param: 'port', unit: `${NAME}.service`, from: ['log-shipping'] }],
   },
   ...detectSystemRsyslog,

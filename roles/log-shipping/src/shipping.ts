@@ -8,6 +8,7 @@ const REACHED = programText(new URL('./reached.sh', import.meta.url));
 /** Ships a host's journal to collectors, and queues messages until they are acknowledged. */
 export const logShipping = defineRole({
   name: 'log-shipping',
+  needs: { families: { debian: 'tested' } },
   params,
   ...detectSystemRsyslog,
   resources: ({ params, host, decided }) =>

@@ -26,7 +26,7 @@ function jobs(server: Server): readonly Job[] {
 export const mariadb = defineRole({
   name: 'mariadb',
   params,
-  needs: { memory: '512MiB' },
+  needs: { families: { debian: 'tested' }, memory: '512MiB' },
   cluster: { sizes: [1] },
   observe: {
     setup: ({ params: { data = DEFAULT_DATA } }) =>

@@ -15,11 +15,13 @@ import {
   type Job,
   link,
   programText,
+  scriptsContext,
   service,
   servicesAuthority,
   timer,
   unit,
   user,
+  withSelinux,
 } from '@rolecall/roles';
 import { accessChecks, askClient } from './access.ts';
 import { isAlive, readPools } from './answers.ts';
@@ -147,6 +149,7 @@ export const minio = defineRole({
   name: 'minio',
   params,
   needs: {
+    families: { debian: 'tested', rhel: 'untested' },
     cpus: 1,
     // MinIO allocates 2 GiB at startup.
     memory: '4GiB',
@@ -216,6 +219,7 @@ export const minio = defineRole({
     const guard = minioGuard(host, pools);
     const restartOn = [server, authority, poolsFile, shared, rootUser, rootPassword, daemon];
     return [
+      ...withSelinux(host, [scriptsContext()]),
       ...guards(host, pools, params),
       account(),
       server,

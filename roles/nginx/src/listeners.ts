@@ -10,7 +10,7 @@ export const valuesOf = (findings: Findings, name: string): readonly string[] =>
 export const replacesDefault = ({ sites }: Params, findings: Findings): boolean =>
   Object.values(sites).some((site) => site.default) && !findings.includes('edited-default');
 
-const portsOf = ({ sites }: Params): readonly number[] => [
+export const portsOf = ({ sites }: Params): readonly number[] => [
   ...new Set(Object.values(sites).flatMap(({ port, tls, tlsPort }) => (tls === undefined ? [port] : [port, tlsPort]))),
 ];
 

@@ -10,6 +10,7 @@ import {
   type Declared,
   defineRole,
   directory,
+  distributionOf,
   file,
   type HostContext,
   hostPort,
@@ -22,6 +23,7 @@ import {
 import { ownCertificate, sitesText, withStatus } from './config.ts';
 import { type Findings, ipv4OnlyPorts, ipv6Ports, replacesDefault, valuesOf } from './listeners.ts';
 import { type Params, params } from './params.ts';
+import { rhelResources } from './rhel.ts';
 
 const PROGRAM = '/usr/local/lib/rolecall/nginx';
 const PROGRAM_TEXT = programText(new URL('./nginx.sh', import.meta.url));
@@ -112,8 +114,9 @@ function resources(context: Context): readonly Declared[] {
     return [assert('the existing nginx was inspected during planning', { command: ['false'], hint })];
   }
   const acme = acmeOf(context);
+  const isRhel = distributionOf(host).family === 'rhel';
   // The name sorts last, because the first site on a port is its default.
-  const path = `/etc/nginx/${facts.includes('conf.d') ? 'conf.d' : 'sites-enabled'}/zz-rolecall-${use}.conf`;
+  const path = `/etc/nginx/${isRhel || facts.includes('conf.d') ? 'conf.d' : 'sites-enabled'}/zz-rolecall-${use}.conf`;
   // `raw` may contain secrets.
   const config = file(path, {
     content: configOf(context).text,
@@ -123,6 +126,7 @@ function resources(context: Context): readonly Declared[] {
   const certificates = ownCertificates(context);
   return [
     pkg('nginx', { start: false }),
+    ...(isRhel ? rhelResources(context) : []),
     ...afterRemoval(`${use}-after-removal`, ['systemctl', '--no-block', 'try-reload-or-restart', 'nginx']),
     directory('/usr/local/lib/rolecall'),
     file(PROGRAM, { content: PROGRAM_TEXT, mode: 0o755 }),
@@ -142,7 +146,10 @@ function resources(context: Context): readonly Declared[] {
 export const nginx = defineRole({
   name: 'nginx',
   params,
-  needs: { listens: [{ name: 'status', port: 8405, param: 'statusPort', unit: 'nginx.service' }] },
+  needs: {
+    families: { debian: 'tested', rhel: 'tested' },
+    listens: [{ name: 'status', port: 8405, param: 'statusPort', unit: 'nginx.service' }],
+  },
   observe: {
     setup: () =>
       ask.command(['sh', '-c', INSPECT], {

@@ -4,6 +4,7 @@ import {
   ask,
   assert,
   defineRole,
+  distributionOf,
   file,
   flagIn,
   pkg,
@@ -22,6 +23,8 @@ const LISTEN = 'web.listen-address';
 const params = z.object({
   /** Port to listen on. If omitted, the host's current port is kept (9100 on a new host). */
   port: z.int().min(1).max(65_535).optional(),
+  /** Package to install. Defaults to the distribution's, which is in EPEL for the RHEL family. */
+  package: z.string().optional(),
 });
 
 const portIn = (settings: string): number =>
@@ -63,12 +66,13 @@ export const nodeExporter = defineRole({
   name: 'node-exporter',
   params,
   needs: {
+    families: { debian: 'tested', rhel: 'tested' },
     listens: [{ name: 'metrics', port: DEFAULT_PORT, param: 'port', unit: 'prometheus-node-exporter.service' }],
   },
   observe: { settings: () => ask.file(DEFAULTS) },
   decide,
-  resources: ({ params: { port }, host, decided }) => {
-    const exporter = pkg('prometheus-node-exporter', { start: false });
+  resources: ({ params: { port, package: packageName }, host, decided }) => {
+    const exporter = pkg(packageName ?? distributionOf(host).nodeExporterPackage, { start: false });
     const running = { enabled: true, running: true } as const;
     if (port === undefined) return [exporter, service('prometheus-node-exporter', running)];
     const content = decided.settings?.[host.name];

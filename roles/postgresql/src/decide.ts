@@ -1,5 +1,6 @@
-import { type Answered, type Host, refuse } from '@rolecall/roles';
+import { type Answered, distributionOf, type Host, refuse } from '@rolecall/roles';
 import type { Params } from './params.ts';
+import { defaultVersionOn, RHEL_DATA, refuseUnsupportedOnRhel } from './rhel.ts';
 
 /** The lines that inspect.sh printed, each split into words. */
 export type Found = readonly (readonly string[])[];
@@ -106,6 +107,12 @@ function newCluster({ params, host }: Situation, found: Found): Cluster {
   return { version, name, port: params.port ?? 5432, data: params.data ?? `/var/lib/postgresql/${version}/${name}` };
 }
 
+function newRhelCluster({ params, host }: Situation, found: Found): Cluster {
+  const version = params.version ?? Number(linesOf(found, 'default')[0]?.[0] ?? defaultVersionOn(host));
+  if (!(version >= MIN_VERSION)) refuse(`Set \`version\` to ${MIN_VERSION} or later for ${host.name}`);
+  return { version, name: 'main', port: params.port ?? 5432, data: RHEL_DATA };
+}
+
 /** Chooses the cluster to manage, and refuses an unsafe take-over. */
 export function decide(situation: Situation, answer: Answered<Found> | undefined): Decision {
   const { use, params, host, appliedOn } = situation;
@@ -115,13 +122,15 @@ export function decide(situation: Situation, answer: Answered<Found> | undefined
   const [foreign] = linesOf(found, 'foreign');
   if (foreign !== undefined) refuse(`PostgreSQL on ${host.name} cannot be taken over, because ${foreign.join(' ')}`);
   const existing = existingCluster(situation, found);
-  const cluster = existing ?? newCluster(situation, found);
+  const isRhel = distributionOf(host).family === 'rhel';
+  const cluster = existing ?? (isRhel ? newRhelCluster : newCluster)(situation, found);
   const factOf = (word: string) =>
     linesOf(found, word).find(([version, name]) => version === `${cluster.version}` && name === cluster.name);
   const has = (word: string): boolean => factOf(word) !== undefined;
   const target = existing && upgraded(situation, existing);
+  if (isRhel) refuseUnsupportedOnRhel(host, params, target !== undefined);
   if (existing !== undefined) refuseTakeOver(situation, { ...existing, data: (target ?? existing).data }, has);
-  const hbaFile = factOf('hba_file')?.[2] || `${configOf(cluster)}/pg_hba.conf`;
+  const hbaFile = factOf('hba_file')?.[2] || `${isRhel ? cluster.data : configOf(cluster)}/pg_hba.conf`;
   const listens = factOf('listen_addresses')?.[2]?.split(',') ?? [];
   return {
     ...(target ?? cluster),

@@ -1,27 +1,25 @@
-import { afterRemoval, assert, command, type Declared, directory, file, requireFact, service } from '@rolecall/roles';
+import { afterRemoval, assert, command, type Declared, directory, file, requireFact } from '@rolecall/roles';
 import { BACKUP_DEADLINE_MS, repositoryResources, scheduleResources } from './backups.ts';
-import { configOf } from './decide.ts';
 import { exporterResources } from './exporter.ts';
+import { layoutOf } from './layout.ts';
 import { objectResources } from './objects.ts';
-import { packageResources } from './packages.ts';
-import { PROGRAM, PROGRAM_TEXT, task } from './program.ts';
+import { PROGRAM, task } from './program.ts';
 import { hbaLines, type Server, settingLines, settingsOf } from './settings.ts';
 
-/** Removing the role must leave a server that still starts, and whose data can still be read. */
-const KEPT = { remove: 'keep' } as const;
 const HEADER = '# Managed by Rolecall. Changes are overwritten.\n';
 
 function installResources(server: Server): readonly Declared[] {
   const { params, decided } = server;
+  const layout = layoutOf(server);
   const create = params.restoring === undefined ? 'create' : 'create-without-data';
   return [
-    ...packageResources(decided.version, params.backups !== undefined),
+    ...layout.packages,
     directory('/usr/local/lib/rolecall'),
-    file(PROGRAM, { content: PROGRAM_TEXT, mode: 0o755 }),
+    file(PROGRAM, { content: layout.program, mode: 0o755 }),
     decided.upgradeFrom === null
       ? command(`create the cluster ${decided.version}/${decided.name}`, {
           argv: task(server, create),
-          creates: `${configOf(decided)}/postgresql.conf`,
+          creates: `${layout.config}/postgresql.conf`,
         })
       : command(`upgrade the cluster ${decided.name} to ${decided.version}`, {
           argv: task(server, 'upgrade', `${decided.upgradeFrom.version}`),
@@ -37,9 +35,10 @@ function memoryOf({ host, decided }: Server): number | undefined {
 
 function serverResources(server: Server): readonly Declared[] {
   const { params, decided } = server;
+  const layout = layoutOf(server);
   const lines = settingLines(settingsOf(server, memoryOf(server)));
   const settingsFile = (name: string, content: readonly string[]): Declared =>
-    file(`${configOf(decided)}/conf.d/${name}.conf`, {
+    file(`${layout.config}/conf.d/${name}.conf`, {
       ...{ content: HEADER + content.join(''), owner: 'postgres', group: 'postgres', mode: 0o640 },
       validate: task(server, 'validate', `conf.d/${name}.conf`, '{}'),
     });
@@ -56,14 +55,13 @@ function serverResources(server: Server): readonly Declared[] {
   const verify = task(server, 'verify-settings', `${lines.restart.length + lines.reload.length}`);
   // A server with archive_mode and no archive_command would keep its WAL forever.
   const action = params.backups === undefined ? 'try-reload-or-restart' : 'try-restart';
-  const unit = `postgresql@${decided.version}-${decided.name}`;
   return [
-    ...afterRemoval(`${server.use}-after-removal`, ['systemctl', '--no-block', action, unit]),
+    ...afterRemoval(`${server.use}-after-removal`, ['systemctl', '--no-block', action, layout.unit]),
+    ...layout.setup,
     ...restartOn,
     ...reloadOn,
     ...restoreResources(server),
-    service('postgresql', { enabled: true, ...KEPT }),
-    service(unit, { running: true, restartOn, reloadOn }),
+    ...layout.services({ restartOn, reloadOn }),
     command('check that the settings are in effect', { argv: verify, unless: verify }),
   ];
 }

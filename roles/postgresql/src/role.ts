@@ -1,10 +1,12 @@
-import { ask, bootstrapNode, defineRole, programText } from '@rolecall/roles';
+import { ask, bootstrapNode, byFamily, defineRole, programText } from '@rolecall/roles';
 import { firstBackup, isLocal } from './backups.ts';
 import { decide, type Found } from './decide.ts';
 import { EXPORTER_PORT } from './exporter.ts';
+import { layoutOf } from './layout.ts';
 import { params } from './params.ts';
 import { backup, DRILL_REPOSITORY, drill, restore, upgrade } from './recipes.ts';
 import { resources } from './resources.ts';
+import { INSPECT_ON_RHEL } from './rhel.ts';
 
 const INSPECT = programText(new URL('./inspect.sh', import.meta.url));
 const DRILL_PORT = 54_320;
@@ -13,11 +15,11 @@ const DRILL_PORT = 54_320;
 export const postgresql = defineRole({
   name: 'postgresql',
   params,
-  needs: { memory: '512MiB' },
+  needs: { families: { debian: 'tested', rhel: 'tested' }, memory: '512MiB' },
   cluster: { sizes: [1] },
   observe: {
-    setup: () =>
-      ask.command(['bash', '-c', INSPECT], {
+    setup: ({ host }) =>
+      ask.command(['bash', '-c', byFamily(host, { debian: INSPECT, rhel: INSPECT_ON_RHEL })], {
         ...{ reads: 'everything', timeoutMs: 30_000 },
         parse: ({ exitCode, stdout }): Found | undefined =>
           exitCode === 0 ? stdout.split('\n').map((line) => line.split(' ')) : undefined,
@@ -28,12 +30,8 @@ export const postgresql = defineRole({
     return decide({ ...context, host }, answers.setup?.[host.name]);
   },
   resources,
-  probe: ({ decided: { version, port, upgradeFrom } }) =>
-    ask.command([
-      `/usr/lib/postgresql/${upgradeFrom?.version ?? version}/bin/pg_isready`,
-      `--port=${port}`,
-      '--username=postgres',
-    ]),
+  probe: (server) =>
+    ask.command([`${layoutOf(server).bin}/pg_isready`, `--port=${server.decided.port}`, '--username=postgres']),
   jobs: (server) => (server.params.backups === undefined ? [] : [firstBackup(server)]),
   recipes: { backup, restore, drill, upgrade },
   // The drill's cluster has a name and a port of its own, so that it never collides with an existing cluster.

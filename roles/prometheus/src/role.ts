@@ -75,6 +75,7 @@ export const prometheus = defineRole({
   params,
   storesData: true,
   needs: {
+    families: { debian: 'tested' },
     memory: '512MiB',
     disk: { path: '/var/lib/prometheus', size: '2GiB' },
     listens: [{ name: 'web', port: 9090, param: 'port', unit: 'prometheus.service' }],

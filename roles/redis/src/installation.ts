@@ -1,6 +1,6 @@
 import { type Asked, ask, type RawAnswers } from '@rolecall/roles';
 import { type Engine, otherEngine } from './engines.ts';
-import { INSTALLATION_PROGRAM } from './programs.ts';
+import { DEBIAN } from './packaging.ts';
 
 /** A host's package, and the settings that its server needs to read its data. */
 export interface Installation {
@@ -8,6 +8,8 @@ export interface Installation {
   readonly version: string | null;
   /** The version that apt would install or upgrade to, if it has one. */
   readonly candidate?: string;
+  /** Set on the RHEL family. `candidate` is then `unknown` if dnf has no metadata. */
+  readonly isRpm?: true;
   readonly installed: boolean;
   readonly member: boolean;
   /** The value of each `loadmodule` line: a path and its arguments. */
@@ -38,6 +40,7 @@ export function readInstallation({ exitCode, stdout }: RawAnswers['command']): I
   return {
     version: installed ?? candidate ?? null,
     ...(candidate !== undefined && { candidate }),
+    ...(values('rpm').length > 0 && { isRpm: true }),
     installed: installed !== undefined,
     member: values('member').length > 0,
     modules: values('module'),
@@ -48,8 +51,12 @@ export function readInstallation({ exitCode, stdout }: RawAnswers['command']): I
   };
 }
 
-export const askInstallation = (engine: Engine, modulePaths: readonly string[]): Asked<Installation> =>
-  ask.command(['sh', '-c', INSTALLATION_PROGRAM, 'installation', engine, otherEngine(engine), ...modulePaths], {
+export const askInstallation = (
+  engine: Engine,
+  modulePaths: readonly string[],
+  { scripts } = DEBIAN,
+): Asked<Installation> =>
+  ask.command(['sh', '-c', scripts.installation, 'installation', engine, otherEngine(engine), ...modulePaths], {
     reads: 'everything',
     timeoutMs: TIMEOUT_MS,
     parse: readInstallation,

@@ -30,6 +30,7 @@ import {
   users,
 } from './config.ts';
 import { ENGINES, type Engine, renamer } from './engines.ts';
+import { packagingOn } from './packaging.ts';
 import type { Params } from './params.ts';
 import {
   ACCOUNT,
@@ -53,7 +54,6 @@ import {
   BACKLOG_CHECK_PROGRAM,
   BACKUP_PROGRAM,
   COMMON_FUNCTIONS,
-  DATA_PROGRAM,
   IS_ADOPTED_PROGRAM,
   MEMBER_PROGRAM,
   PASSWORD_CHECK_PROGRAM,
@@ -91,7 +91,7 @@ export function memberProgram(host: Host, peers: readonly Host[], given: Settled
     file(rename(MEMBER_BACKUP), { content: rename(BACKUP_PROGRAM), mode: 0o755 }),
     file(rename(MEMBER_START), { content: rename(START_PROGRAM), mode: 0o755 }),
     file(rename(MEMBER), { content: rename(MEMBER_PROGRAM), mode: 0o755 }),
-    file(rename(MEMBER_DATA), { content: rename(DATA_PROGRAM), mode: 0o755 }),
+    file(rename(MEMBER_DATA), { content: rename(packagingOn(host).scripts.data), mode: 0o755 }),
   ];
 }
 

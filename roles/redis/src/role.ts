@@ -1,6 +1,7 @@
 import {
   act,
   ask,
+  byFamily,
   check,
   type Decided,
   type Declared,
@@ -42,9 +43,9 @@ import { decideMismatch, refuseMismatch, requireNoMismatch } from './mismatch.ts
 import { declaredModules, pathOf } from './module-names.ts';
 import { addModules, decideModules, requireModuleFiles, requireNoExtraModules } from './modules.ts';
 import type { Observed, View } from './observed.ts';
+import { packagingOn } from './packaging.ts';
 import { type Params, params } from './params.ts';
 import { DATA, MASTER, MEMBER_SETTINGS } from './paths.ts';
-import { FIND_EXISTING_PROGRAM } from './programs.ts';
 import { backup, decommission, move, replace, restore } from './recipes.ts';
 import { checkRedisHealth, type Decision, decide, order, replicationSource } from './topology.ts';
 import { decideUpgrades, requireNoUpgrade } from './upgrades.ts';
@@ -102,7 +103,11 @@ function decideCluster(params: Params, { peers, record }: View, answers: Observe
     decideVersions(engine, answers, primary),
     decideModules(params, answers, primary),
     decideMismatch(params, answers, primary),
-    decideUpgrades(engine, answers),
+    decideUpgrades(
+      engine,
+      answers,
+      peers.flatMap((peer) => byFamily(peer, { debian: [], rhel: [peer.name] })),
+    ),
   ];
   const warnings = [...parts.flatMap((part) => part.warnings ?? []), ...configWarnings(params, answers)];
   return Object.assign({}, decision, ...parts, warnings.length > 0 && { warnings });
@@ -118,20 +123,24 @@ function resources({
   const params = settled(given, decided);
   const { engine, restoring }: RestoreParams = given;
   const primary = replicationSource(host, { peers, record, decided });
+  const packaging = packagingOn(host);
   const isRunning = record?.formed === true && decided.live;
   const member = { host, members: peers.length, given: params, shown: redisTlsFiles(host, params) };
   return [
     ...memberProgram(host, peers, params),
     ...requireNoMismatch(decided),
     ...requireModuleFiles(host, decided),
-    requireNoUpgrade(engine, {
-      hasData: decided.mayHaveData?.includes(host.name) === true,
-      keepsData: primary === undefined && restoring === undefined && !isRunning,
-    }),
-    pkg(`${engine}-server`, { start: false, atLeast: minPackageVersion(engine) }),
-    pkg(`${engine}-sentinel`, { start: false }),
+    requireNoUpgrade(
+      engine,
+      {
+        hasData: decided.mayHaveData?.includes(host.name) === true,
+        keepsData: primary === undefined && restoring === undefined && !isRunning,
+      },
+      packaging,
+    ),
+    ...packaging.resources(host, params),
     ...(params.metrics ? [pkg(EXPORTER, { start: false })] : []),
-    requireVersion(engine, decided),
+    requireVersion(engine, decided, packaging),
     ...requireNoExtraModules(params, host, decided),
     addModules(params, decided),
     takeOver(engine, primary, restoring),
@@ -163,13 +172,21 @@ const defineEngine = (engine: Engine, instead: (params: Readonly<Record<string, 
     params,
     instead,
     needs: {
+      families: { debian: 'tested', rhel: 'tested' },
       cpus: 1,
       memory: '512MiB',
       memoryFor: { param: 'maxMemory', times: 2 },
       disk: { path: renamer(engine)(DATA), size: '2GiB' },
       packages: { [`${engine}-server`]: minPackageVersion(engine) },
       listens: [
-        { name: 'redis', port: 6379, param: 'port', unit: `${engine}-server.service`, from: ['members'] },
+        {
+          name: 'redis',
+          port: 6379,
+          param: 'port',
+          unit: `${engine}-server.service`,
+          unitOnRhel: `${engine}.service`,
+          from: ['members'],
+        },
         {
           name: 'sentinel',
           port: 26379,
@@ -186,9 +203,15 @@ const defineEngine = (engine: Engine, instead: (params: Readonly<Record<string, 
       watched: ({ params }) =>
         queryRedis('sentinel', ['SENTINEL', 'MASTERS'], params, (reply) => parseSentinelMasters(reply, MASTER)),
       server: ({ params }) => queryRedis('server', ['INFO'], params, readServer),
-      found: ({ record }) =>
+      found: ({ record, host }) =>
         ask.command(
-          ['sh', '-c', renamer(engine)(FIND_EXISTING_PROGRAM), 'look', ...(record?.formed === true ? ['joining'] : [])],
+          [
+            'sh',
+            '-c',
+            renamer(engine)(packagingOn(host).scripts.findExisting),
+            'look',
+            ...(record?.formed === true ? ['joining'] : []),
+          ],
           {
             // No `group`, because a rebuilt host lacks the redis group but may still have its data disk.
             reads: 'everything',
@@ -197,7 +220,8 @@ const defineEngine = (engine: Engine, instead: (params: Readonly<Record<string, 
           },
         ),
       databases: ({ params }) => queryRedis('server', ['CONFIG', 'GET', 'databases'], params, readDatabases),
-      installation: ({ params }) => askInstallation(engine, (declaredModules(params) ?? []).map(pathOf)),
+      installation: ({ params, host }) =>
+        askInstallation(engine, (declaredModules(params) ?? []).map(pathOf), packagingOn(host)),
       renamed: () => askRenamed(engine),
       limit: ({ params }) =>
         params.maxMemory === undefined ? ask.file(renamer(engine)(MEMBER_SETTINGS), { parse: readLimit }) : null,
@@ -247,5 +271,5 @@ const defineEngine = (engine: Engine, instead: (params: Readonly<Record<string, 
 
 const valkey = defineEngine('valkey', () => undefined);
 
-/** Runs replicated Redis or Valkey from apt packages, with a sentinel next to each server. */
+/** Runs replicated Redis or Valkey from the distribution's packages, with a sentinel next to each server. */
 export const redis = defineEngine('redis', ({ engine }) => (engine === 'valkey' ? valkey : undefined));

@@ -1,7 +1,7 @@
 import { assert, type Declared, valuesByHost } from '@rolecall/roles';
-import { ENGINES, type Engine, minPackageVersion, renamer } from './engines.ts';
+import { ENGINES, type Engine, renamer } from './engines.ts';
 import type { Observed } from './observed.ts';
-import { UPGRADE_CHECK_PROGRAM } from './programs.ts';
+import { DEBIAN } from './packaging.ts';
 import { parseVersion } from './versions.ts';
 
 /** Keeps Rolecall from crossing a major version, because the old one cannot read data that the new one has written. */
@@ -22,18 +22,23 @@ export const mayHaveData = ({ server, found }: Observed, host: string): boolean 
   (new Map(valuesByHost(server)).get(host)?.keys ?? 0) > 0 || new Map(valuesByHost(found)).get(host)?.written !== null;
 
 function pendingUpgrades(engine: Engine, { installation }: Observed) {
-  return valuesByHost(installation).flatMap(([host, { installed, version, candidate }]) => {
+  return valuesByHost(installation).flatMap(([host, { installed, version, candidate, isRpm }]) => {
+    if (installed && candidate === 'unknown')
+      return [{ host, reason: `Could not check whether dnf offers another major version on ${host}.` }];
     const [from, to] = [parseVersion(version), parseVersion(candidate)];
     if (!installed || from === undefined || to === undefined || to.major <= from.major) return [];
+    const [tool, command, where] = isRpm
+      ? ['dnf', 'dnf', 'with dnf versionlock']
+      : ['apt', 'apt-get', 'in /etc/apt/preferences.d'];
     const reason =
-      `apt would upgrade ${ENGINES[engine].title} on ${host} from ${from.series} to ${to.series}, which cannot be undone. ` +
-      'controller patch holds it back, but apt-get upgrade and packageUpdates do not. ' +
-      `Pin version ${from.major} in /etc/apt/preferences.d, or run controller backup and then upgrade as "Run Redis" in the manual describes.`;
+      `${tool} would upgrade ${ENGINES[engine].title} on ${host} from ${from.series} to ${to.series}, which cannot be undone. ` +
+      `controller patch holds it back, but ${command} upgrade and packageUpdates do not. ` +
+      `Pin version ${from.major} ${where}, or run controller backup and then upgrade as "Run Redis" in the manual describes.`;
     return [{ host, reason }];
   });
 }
 
-export function decideUpgrades(engine: Engine, answers: Observed): UpgradeDecision {
+export function decideUpgrades(engine: Engine, answers: Observed, rpmHosts: readonly string[] = []): UpgradeDecision {
   const found = new Map(valuesByHost(answers.installation));
   const hosts = Object.keys(answers.installation ?? {});
   const withData = hosts.filter((host) => found.get(host)?.member !== true && mayHaveData(answers, host));
@@ -42,7 +47,10 @@ export function decideUpgrades(engine: Engine, answers: Observed): UpgradeDecisi
     .filter((host) => !found.has(host))
     .map((host) => ({ host, reason: `Could not check whether apt offers another major version on ${host}.` }));
   const packages = ['server', 'sentinel', 'tools'].map((part) => `${engine}-${part}`);
-  const patchHolds = [...pending, ...unread].map((hold) => ({ ...hold, packages }));
+  const patchHolds = [...pending, ...unread].map((hold) => ({
+    ...hold,
+    packages: rpmHosts.includes(hold.host) ? [engine] : packages,
+  }));
   return {
     ...(withData.length > 0 && { mayHaveData: withData }),
     ...(patchHolds.length > 0 && { patchHolds }),
@@ -54,10 +62,11 @@ export function decideUpgrades(engine: Engine, answers: Observed): UpgradeDecisi
 export function requireNoUpgrade(
   engine: Engine,
   { hasData, keepsData }: { readonly hasData: boolean; readonly keepsData: boolean },
+  packaging = DEBIAN,
 ): Declared {
   const data = !hasData ? 'none' : keepsData ? 'kept' : 'replaced';
   return assert(`installing the packages does not upgrade ${ENGINES[engine].title}`, {
-    command: ['sh', '-c', renamer(engine)(UPGRADE_CHECK_PROGRAM), 'upgrade', minPackageVersion(engine), data],
+    command: ['sh', '-c', renamer(engine)(packaging.scripts.upgradeCheck), 'upgrade', packaging.minimum(engine), data],
     hint: 'An upgrade cannot be undone, because the old version may be unable to read data that the new one has written.',
   });
 }

@@ -1,7 +1,7 @@
 import { assert, type Declared, refuse, valuesByHost } from '@rolecall/roles';
-import { ENGINES, type Engine, minPackageVersion, otherEngine, renamer } from './engines.ts';
+import { ENGINES, type Engine, otherEngine, renamer } from './engines.ts';
 import type { Observed, View } from './observed.ts';
-import { VERSION_CHECK_PROGRAM } from './programs.ts';
+import { DEBIAN } from './packaging.ts';
 
 export interface VersionDecision {
   /** The primary's release series, such as `8.2`. Set only while a host is joining. */
@@ -107,14 +107,14 @@ export function decideVersions(engine: Engine, { installation }: Observed, prima
 }
 
 /** Checks the version again once the package is installed, before the server first starts. */
-export function requireVersion(engine: Engine, { primarySeries }: VersionDecision): Declared {
+export function requireVersion(engine: Engine, { primarySeries }: VersionDecision, packaging = DEBIAN): Declared {
   const { title, majors } = ENGINES[engine];
-  const limits = [minPackageVersion(engine), `${majors[0]}`, `${majors.at(-1)}`];
+  const limits = [packaging.minimum(engine), `${majors[0]}`, `${majors.at(-1)}`];
   return assert(`the version of ${title} is supported`, {
     command: [
       'sh',
       '-c',
-      renamer(engine)(VERSION_CHECK_PROGRAM),
+      renamer(engine)(packaging.scripts.versionCheck),
       'version',
       ...limits,
       ...(primarySeries === undefined ? [] : [primarySeries]),

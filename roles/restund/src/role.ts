@@ -109,6 +109,7 @@ export const restund = defineRole({
   name: 'restund',
   params,
   needs: {
+    families: { debian: 'tested' },
     cpus: 1,
     memory: '512MiB',
     listens: [

@@ -53,6 +53,7 @@ const readData = ({ exitCode, stdout }: RawAnswers['command']): readonly string[
 const roleInCluster = (set: AnySet): object =>
   defineRole({
     name: `${set.name}-in-kubernetes`,
+    needs: { families: { debian: 'tested', rhel: 'untested' } },
     kinds: [object],
     params: clusterParams(set),
     resources: ({ use, params }) => objectsOf({ set, use, params: params as ClusterParams }),
@@ -83,6 +84,7 @@ export function defineServiceSet<
 
   const role = defineRole({
     name: set.name,
+    needs: { families: { debian: 'tested', rhel: 'untested' } },
     params: hostParams(set),
     instead: ({ mode }) => (mode === 'kubernetes' ? inCluster : undefined),
     cluster: { maxUnavailable: 1 },

@@ -70,6 +70,7 @@ export const sft = defineRole({
   name: 'sft',
   params,
   needs: {
+    families: { debian: 'tested' },
     cpusFor: { param: 'users', each: 100 },
     memory: '512MiB',
     listens: [

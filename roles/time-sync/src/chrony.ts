@@ -1,7 +1,6 @@
-import { type Declared, file, type Host, pkg, service, unit } from '@rolecall/roles';
+import { type Declared, distributionOf, file, type Host, pkg, service, unit } from '@rolecall/roles';
 import { otherTimeDaemons } from './daemons.ts';
 import type { Params, Server } from './params.ts';
-import { CHRONY_CONF } from './paths.ts';
 
 /** Serves the local clock if no upstream is reachable. The high stratum makes clients prefer any real source. */
 const LOCAL_FALLBACK = 'local stratum 10';
@@ -48,7 +47,7 @@ export function chronyConf(host: Host, peers: readonly Host[], params: Params, o
     '# Written by Rolecall.',
     ...sources(host, peers, params),
     ...(host.name === params.source ? [LOCAL_FALLBACK, ...others.map(({ address }) => `allow ${address}`)] : []),
-    'driftfile /var/lib/chrony/chrony.drift',
+    `driftfile ${distributionOf(host).chrony.driftFile}`,
     'makestep 1 3',
     ...(on.steers ? ['rtcsync'] : []),
     ...(kept.length === 0 ? [] : ['# As it was before:', ...kept]),
@@ -57,21 +56,24 @@ export function chronyConf(host: Host, peers: readonly Host[], params: Params, o
 }
 
 /** A container shares the host machine's clock, so chrony must measure it but not set it. */
-const MEASURE_ONLY_DROP_IN = `[Unit]
+const measureOnlyDropIn = (optionsVariable: string): string => `[Unit]
 ConditionCapability=
 
 [Service]
 ExecStart=
-ExecStart=!/usr/sbin/chronyd -x $DAEMON_OPTS
+ExecStart=!/usr/sbin/chronyd -x $${optionsVariable}
 `;
 
 export function chrony(host: Host, peers: readonly Host[], params: Params, on: OnHost): readonly Declared[] {
-  const conf = file(CHRONY_CONF, { content: chronyConf(host, peers, params, on) });
-  const dropIns = on.steers ? [] : [unit('chrony.service', { dropIn: 'rolecall', content: MEASURE_ONLY_DROP_IN })];
+  const { unit: name, config, optionsVariable } = distributionOf(host).chrony;
+  const conf = file(config, { content: chronyConf(host, peers, params, on) });
+  const dropIns = on.steers
+    ? []
+    : [unit(`${name}.service`, { dropIn: 'rolecall', content: measureOnlyDropIn(optionsVariable) })];
   return [
     pkg('chrony', { start: false, replaces: otherTimeDaemons('chrony') }),
     conf,
     ...dropIns,
-    service('chrony', { enabled: true, running: true, restartOn: [conf, ...dropIns] }),
+    service(name, { enabled: true, running: true, restartOn: [conf, ...dropIns] }),
   ];
 }

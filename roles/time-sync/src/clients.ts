@@ -1,4 +1,4 @@
-import { type Answers, ask, programText, type RawAnswers, RoleError } from '@rolecall/roles';
+import { type Answers, ask, distributionOf, type Host, programText, type RawAnswers, RoleError } from '@rolecall/roles';
 import type { Params } from './params.ts';
 
 /** A host's existing configuration as an NTP server. */
@@ -24,8 +24,12 @@ function read({ exitCode, stdout, stderr }: RawAnswers['command']): Serves {
   return { lines: after('line'), ...(runs === undefined ? {} : { runs }), ...(exitCode === 0 ? {} : { failed }) };
 }
 
-export const queryNtpClients = () =>
-  ask.command(['sh', '-c', programText(new URL('./serves.sh', import.meta.url)), 'serves'], { parse: read });
+const SERVES = programText(new URL('./serves.sh', import.meta.url));
+
+export const queryNtpClients = ({ host }: { readonly host: Host }) =>
+  ask.command(['sh', '-c', SERVES.replace(/^conf=.*/m, `conf=${distributionOf(host).chrony.config}`), 'serves'], {
+    parse: read,
+  });
 
 /** Returns the reason why the change could cut off this host's NTP clients, or undefined if it is safe. */
 function refusal({ runs, lines, failed }: Serves, { program }: Params): string | undefined {

@@ -1,4 +1,3 @@
 /** Script that checks clock synchronization and prints the offset. */
 export const IN_STEP = '/usr/local/lib/rolecall/clock-in-step';
-export const CHRONY_CONF = '/etc/chrony/chrony.conf';
 export const TIMESYNCD_CONF = '/etc/systemd/timesyncd.conf.d/60-rolecall.conf';

@@ -4,6 +4,7 @@ import {
   type Declared,
   defineRole,
   directory,
+  distributionOf,
   file,
   type Host,
   type RawAnswers,
@@ -66,11 +67,16 @@ const offlineAssertion = ({ name }: Host, { hosts }: Decision): readonly Declare
 export const timeSync = defineRole({
   name: 'time-sync',
   params,
-  needs: { listens: [{ name: 'ntp', port: 123, transport: 'udp', unit: 'chrony.service' }] },
+  needs: {
+    families: { debian: 'tested', rhel: 'tested' },
+    listens: [{ name: 'ntp', port: 123, transport: 'udp', unit: 'chrony.service', unitOnRhel: 'chronyd.service' }],
+  },
   observe: { serves: queryNtpClients },
   decide: ({ params, answers }): Decision => decide(params, answers.serves),
   resources: ({ params, host, peers, decided }) => {
     validate(peers, params);
+    if (params.program !== 'chrony' && distributionOf(host).family === 'rhel')
+      throw new RoleError('bad_params', `${host.name} is of the RHEL family, which has only chrony: omit \`program\``);
     const on = { steers: steersClock(host), kept: keptOn(host.name, decided) };
     return [
       ...offlineAssertion(host, decided),

@@ -61,6 +61,7 @@ export const waku = defineRole({
   name: 'waku',
   params,
   needs: {
+    families: { debian: 'tested' },
     cpus: 1,
     memory: '512MiB',
     disk: { path: DATA, size: '1GiB' },

@@ -12,6 +12,7 @@ export const digestOf = (value: unknown): string =>
  */
 export const wireguardKeys = defineRole({
   name: 'wireguard-keys',
+  needs: { families: { debian: 'tested' } },
   params: z.object({ interface: interfaceName }),
   resources: ({ params }) => [
     pkg('wireguard-tools', { remove: 'keep' }),

@@ -118,6 +118,7 @@ function jobs({ params: { interface: name, port }, decided: { members } }: Conte
 /** Configures the interface of each host with the public keys of the others. */
 export const wireguardMesh = defineRole({
   name: 'wireguard',
+  needs: { families: { debian: 'tested' } },
   params: params.extend({ keysAreReady: z.boolean() }),
   observe: {
     setup: ({ params: options }) =>

@@ -82,6 +82,7 @@ export const patroni = defineRole({
   name: 'patroni',
   params,
   needs: {
+    families: { debian: 'tested' },
     memory: '512MiB',
     listens: [
       { name: 'postgresql', port: 5432, param: 'port', unit: 'patroni.service', from: ['members'] },

@@ -1,0 +1,20 @@
+import { type Declared, link, refuse, rhelScript } from '@rolecall/roles';
+import type { NodeParams } from './params.ts';
+import { CNI_PLUGINS } from './paths.ts';
+
+/** Adapts supported.sh. dnf cannot run in a read-only check, which is repeated once the package is installed. */
+export const supportedOnRhel = (script: string): string =>
+  rhelScript(script, [
+    [/^installed\(\) .*/m, 'installed() { rpm_version "$1"; }'],
+    [/^candidate\(\) .*/m, 'candidate() { :; }\nis() { rpm_older "$1" "$3"; }'],
+    ['dpkg --compare-versions', 'is'],
+  ]);
+
+/** Makes the packaged CNI plugins available where containerd's configuration expects them. */
+export function rhelResources({ containerd }: NodeParams): readonly Declared[] {
+  if (containerd.package !== 'containerd.io')
+    refuse(
+      "The RHEL family has no package of containerd. Add Docker's repository, and set containerd: { package: 'containerd.io' }",
+    );
+  return [link(CNI_PLUGINS.packaged, { target: '/usr/libexec/cni' })];
+}

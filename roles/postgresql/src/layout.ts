@@ -1,0 +1,46 @@
+import { byFamily, type Declared, service } from '@rolecall/roles';
+import { configOf } from './decide.ts';
+import { packageResources } from './packages.ts';
+import { PROGRAM_TEXT } from './program.ts';
+import { includeDirectory, rhelPackages, rhelProgram } from './rhel.ts';
+import type { Server } from './settings.ts';
+
+/** Describes how a family of distributions packages the server. */
+interface Layout {
+  readonly bin: string;
+  readonly config: string;
+  readonly unit: string;
+  readonly program: string;
+  readonly packages: readonly Declared[];
+  /** Resources that prepare the cluster for the role's settings. */
+  readonly setup: readonly Declared[];
+  services(triggers: Record<'restartOn' | 'reloadOn', readonly Declared[]>): readonly Declared[];
+}
+
+function debian({ params, decided }: Server): Layout {
+  const unit = `postgresql@${decided.version}-${decided.name}`;
+  return {
+    bin: `/usr/lib/postgresql/${decided.upgradeFrom?.version ?? decided.version}/bin`,
+    config: configOf(decided),
+    unit,
+    program: PROGRAM_TEXT,
+    packages: packageResources(decided.version, params.backups !== undefined),
+    setup: [],
+    services: (triggers) => [
+      service('postgresql', { enabled: true, remove: 'keep' }),
+      service(unit, { running: true, ...triggers }),
+    ],
+  };
+}
+
+const rhel = ({ host, params, decided }: Server): Layout => ({
+  bin: '/usr/bin',
+  config: decided.data,
+  unit: 'postgresql',
+  program: rhelProgram(PROGRAM_TEXT),
+  packages: rhelPackages(host, params, decided.port),
+  setup: includeDirectory(),
+  services: (triggers) => [service('postgresql', { enabled: true, running: true, ...triggers })],
+});
+
+export const layoutOf = (server: Server): Layout => byFamily(server.host, { debian, rhel })(server);
