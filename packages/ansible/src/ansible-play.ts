@@ -26,6 +26,7 @@ export interface AnsiblePlay
     Pick<
       AnsibleRole,
       | 'name'
+      | 'families'
       | 'vars'
       | 'variables'
       | 'templates'

@@ -13,6 +13,8 @@ const KEYS: Readonly<Partial<Record<KindName, string>>> = {
   file: 'path',
   link: 'path',
   packageUpdates: 'only',
+  selinuxFileContext: 'path',
+  selinuxPort: 'port',
   timezone: 'zone',
 };
 

@@ -1,4 +1,5 @@
 import { isIPv4 } from 'node:net';
+import { familyOfOs } from '@rolecall/protocol/os-family';
 import type { Host } from '@rolecall/roles';
 
 type Facts = Host['facts'];
@@ -11,7 +12,16 @@ function knownFact<Fact>(fact: Fact): Exclude<Fact, undefined | { readonly unkno
     : (fact as Exclude<Fact, undefined | { readonly unknown: string }>);
 }
 
-const DISTRIBUTIONS: Readonly<Record<string, string>> = { debian: 'Debian', ubuntu: 'Ubuntu' };
+/** Ansible's name for each `ID` in /etc/os-release. */
+export const DISTRIBUTIONS: Readonly<Record<string, string>> = {
+  debian: 'Debian',
+  ubuntu: 'Ubuntu',
+  rhel: 'RedHat',
+  rocky: 'Rocky',
+  almalinux: 'AlmaLinux',
+  centos: 'CentOS',
+  ol: 'OracleLinux',
+};
 /** The Python version of each release, which modules and templates often check. */
 const PYTHONS: Readonly<Record<string, string>> = {
   bullseye: '3.9.2',
@@ -20,19 +30,28 @@ const PYTHONS: Readonly<Record<string, string>> = {
   focal: '3.8.10',
   jammy: '3.10.12',
   noble: '3.12.3',
+  el8: '3.6.8',
+  el9: '3.9',
+  el10: '3.12',
 };
 const MACHINES: Readonly<Record<string, string>> = { x64: 'x86_64', amd64: 'x86_64', arm64: 'aarch64' };
 const MIB = 1024 * 1024;
 
 const megabytes = (bytes: number): number => Math.floor(bytes / MIB);
 
+export const familyFacts = (id: string): Readonly<Record<'os_family' | 'pkg_mgr', string>> =>
+  familyOfOs(id) === 'rhel' ? { os_family: 'RedHat', pkg_mgr: 'dnf' } : { os_family: 'Debian', pkg_mgr: 'apt' };
+
 function system({ os, kernel }: Facts): Record<string, unknown> {
   const known = knownFact(os);
   const distribution = DISTRIBUTIONS[known?.id ?? ''] ?? known?.name;
-  const python = PYTHONS[known?.codename ?? ''];
+  const { os_family, pkg_mgr } = familyFacts(known?.id ?? '');
+  const isRhel = os_family === 'RedHat';
+  const python = PYTHONS[isRhel ? `el${known?.version.split('.')[0]}` : (known?.codename ?? '')];
+  const { mode = 'disabled', configuredMode, policy } = known?.selinux ?? {};
   return {
     system: 'Linux',
-    os_family: 'Debian',
+    os_family,
     distribution,
     distribution_version: known?.version,
     distribution_major_version: known?.version.split('.')[0],
@@ -47,16 +66,17 @@ function system({ os, kernel }: Facts): Record<string, unknown> {
     machine: MACHINES[known?.architecture ?? ''] ?? known?.architecture,
     machine_id: known?.machineId,
     kernel: knownFact(kernel)?.release,
-    pkg_mgr: 'apt',
+    pkg_mgr,
     service_mgr: 'systemd',
-    fips: false,
-    selinux: { status: 'disabled' },
+    fips: isRhel && /\bfips=1\b/.test(knownFact(kernel)?.commandLine ?? ''),
+    selinux:
+      mode === 'disabled' ? { status: mode } : { status: 'enabled', mode, config_mode: configuredMode, type: policy },
     apparmor: { status: 'disabled' },
-    selinux_python_present: false,
+    selinux_python_present: isRhel,
     python: { version: { major: 3, minor: Number(python?.split('.')[1]) } },
     python_version: python,
-    distribution_file_variety: 'Debian',
-    distribution_file_path: '/etc/os-release',
+    distribution_file_variety: os_family,
+    distribution_file_path: isRhel ? '/etc/redhat-release' : '/etc/os-release',
     user_id: 'root',
     user_dir: '/root',
     env: {},

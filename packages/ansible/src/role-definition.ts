@@ -26,6 +26,11 @@ export interface AnsibleRole {
    * declaring the resources that they always have.
    */
   readonly format?: 2;
+  /**
+   * The families that it was imported for. The import omits the tasks for others, so preflight refuses their hosts.
+   * @default ['debian']
+   */
+  readonly families?: readonly ('debian' | 'rhel')[];
   /** Set if a task has `run_once`, so that plans with `--limit` warn about it. */
   readonly runsOnce?: true;
   /** The role's name in Ansible, if it differs from `name`. */

@@ -1,3 +1,4 @@
+import { OS_FAMILIES } from '@rolecall/protocol/os-family';
 import { type Answered, ask, defineRole } from '@rolecall/roles';
 import { placeOf } from '@rolecall/roles/declare';
 import { declareItem } from './declare-items.ts';
@@ -133,8 +134,10 @@ export function defineConverted(role: AnsibleRole, start: Start, complete: Compl
     ...(all.some(({ modules }) => modules !== undefined) ? [ansibleModule] : []),
     ...(all.some(({ hostTasks }) => hostTasks) ? [ansibleTask] : []),
   ];
+  const supported = OS_FAMILIES.filter((family) => all.every(({ families = ['debian'] }) => families.includes(family)));
   return defineRole({
     name: role.name,
+    needs: { families: Object.fromEntries(supported.map((family) => [family, 'tested'])) },
     params,
     ...(kinds.length === 0 ? {} : { kinds }),
     ...(all.some(({ runsOnce }) => runsOnce) && { limitWarning: RUN_ONCE_WARNING }),

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Dict } from '../jinja/values.ts';
 import { isNo, isYes, tagsOf } from './keywords.ts';
 import type { CompiledTask, LoadedPlay } from './load-project.ts';
-import { isForOtherSystems, isNamedForOtherSystem } from './on-debian.ts';
+import { isForOtherSystems, isNamedForOtherSystem } from './other-systems.ts';
 import { plainName } from './read-task.ts';
 import { parsedConditions, type TaskNode } from './task-graph.ts';
 
@@ -43,7 +43,7 @@ function ourTasks(
   return [{ node, summary: summaryOf(node.entry.name, node.task?.module ?? '', keywords) }];
 }
 
-const isForDebian = ({ keywords, imports }: CompiledTask): boolean =>
+const isForTargets = ({ keywords, imports }: CompiledTask): boolean =>
   !parsedConditions(keywords.when).some(({ node }) => isForOtherSystems(node)) && !imports.some(isNamedForOtherSystem);
 
 function difference(ours: Dict | undefined, theirs: Dict | undefined): string {
@@ -80,7 +80,7 @@ export function differenceFromCompiled(
     node.parents.some((parent) => open.includes(parent) || (isStatic(parent) && isInside(parent)));
   const expected = compiled.filter(
     (task) =>
-      isForDebian(task) && plainName(task.module) !== 'include' && !task.imports.some((name) => names.includes(name)),
+      isForTargets(task) && plainName(task.module) !== 'include' && !task.imports.some((name) => names.includes(name)),
   );
   const theirs = expected.map(({ name, module, keywords }) => summaryOf(name, module, keywords));
   const own = ours.filter(({ node }) => !isInside(node)).map(({ summary }) => summary);

@@ -8,7 +8,7 @@ import { templateOf } from '../jinja/parse-cache.ts';
 import { type Dict, Float, isDict, isList } from '../jinja/values.ts';
 import { includedTemplate, lookups } from '../lookups.ts';
 import { Variables } from '../variables.ts';
-import { isNamedForOtherSystem } from './on-debian.ts';
+import { isNamedForOtherSystem } from './other-systems.ts';
 import { ansiblePython, runScript } from './own-modules.ts';
 import { VaultText } from './read-yaml.ts';
 import { filesBelow, type RoleFolder } from './role-folder.ts';

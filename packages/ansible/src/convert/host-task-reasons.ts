@@ -54,7 +54,7 @@ function notifyReason(node: TaskNode, { module, keywords }: Task): string | unde
 }
 
 /** Modules whose resources show no values in plans and logs, so that `no_log` has nothing to hide. */
-const SHOWS_NO_VALUES = /^(apt|package|service|systemd.*|file|stat|group|set_fact|include_vars|meta)$/;
+const SHOWS_NO_VALUES = /^(apt|dnf|yum|package|service|systemd.*|file|stat|group|set_fact|include_vars|meta)$/;
 /** Modules that become commands, which a change can trigger. */
 const CAN_BE_TRIGGERED = /^(service|systemd.*|fail|assert|pause|stat|meta|include_vars)$/;
 /** Ansible edits the target of a link, whereas a `file` resource refuses to. */

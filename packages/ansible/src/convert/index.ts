@@ -12,4 +12,5 @@ export { type Findings, findingsOf, writeReport } from './report.ts';
 export { readRole } from './role-folder.ts';
 export { roleNameOf, variableOf } from './role-names.ts';
 export type { FoundSecret } from './secrets.ts';
+export { forFamilies } from './target-families.ts';
 export { type ConvertedRole, writeRole } from './write-role.ts';

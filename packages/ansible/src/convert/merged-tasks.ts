@@ -11,7 +11,8 @@ export function mergeDifference(earlier: Claim, later: Claim, between: readonly 
   if (earlier.state !== 'lines' || later.state !== 'lines' || earlier.node === later.node) return undefined;
   const differ = (read: (node: TaskNode) => unknown) => !isDeepStrictEqual(read(earlier.node), read(later.node));
   const usesFile = ({ task }: TaskNode) =>
-    task !== undefined && (isCommand(task.module) || /^(service|systemd.*|meta|apt|package)$/.test(task.module));
+    task !== undefined &&
+    (isCommand(task.module) || /^(service|systemd.*|meta|apt|dnf|yum|package)$/.test(task.module));
   const effects = [
     ...(between.some(usesFile) ? ['it runs before the tasks between them'] : []),
     ...(differ(({ entry }) => [entry.notify ?? []].flat()) ? ['a change by either notifies the handlers of both'] : []),

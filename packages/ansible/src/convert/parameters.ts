@@ -124,6 +124,8 @@ const DROPPED: readonly (readonly [name: string, isUsed: IsUsed, what: string])[
 
 /** Returns how a converted task behaves differently because of its module and parameters. */
 export function parameterDifferences(module: string, given: Entry): readonly string[] {
+  if (module === 'seport') return [];
+  if (module === 'sefcontext') return ['existing files are relabeled at once, without a separate restorecon'];
   const dropped = DROPPED.filter(([name, isUsed]) => given[name] !== undefined && isUsed(given[name], given));
   const commandLine = JSON.stringify([given._raw_params, given.cmd, given.argv]).replace(/\{\{.*?\}\}/g, '');
   const others = {
@@ -137,6 +139,7 @@ export function parameterDifferences(module: string, given: Entry): readonly str
       module === 'file' && (given.state ?? given.src ?? 'file') === 'file' && given.follow === undefined,
     'a file that exists is not downloaded again, even if the server has a newer one':
       module === 'get_url' && (given.checksum ?? given.sha256sum) === undefined,
+    'firewalld must be running, even for a permanent rule': module === 'firewalld',
     'the kernel module is also loaded at boot': module === 'modprobe' && given.persistent !== 'present',
     'the owner and mode apply to the whole destination directory':
       module === 'unarchive' && (given.owner ?? given.group ?? given.mode) !== undefined,

@@ -4,7 +4,7 @@ import { Code } from './code.ts';
 import type { Context, Difference, Outcome, Usage } from './context.ts';
 import { type Locals, literal, writeData } from './expression.ts';
 import { mayResolveTo } from './names.ts';
-import { isNamedForOtherSystem } from './on-debian.ts';
+import { isNamedForOtherSystem } from './other-systems.ts';
 import { type Entry, readTask } from './read-task.ts';
 import { hasVault, type YamlFile } from './read-yaml.ts';
 import { emptyDirectoryIn, filesBelow, lacksPlaybookFile, type RoleFolder } from './role-folder.ts';

@@ -77,7 +77,7 @@ function claimOf(
     if (state === 'started' || state === 'stopped') return [[name, state]];
     return (given.enabled ?? given.masked) === undefined ? [] : [[name, undefined]];
   }
-  if (module === 'apt' || module === 'package') {
+  if (['apt', 'dnf', 'yum', 'package'].includes(module)) {
     const names = text(given.name ?? given.pkg ?? '').match(/[a-z0-9][\w.+-]*/g) ?? [];
     return names.map((name) => [`package ${name}`, /^(absent|removed)$/.test(state ?? '') ? 'absent' : 'installed']);
   }

@@ -8,7 +8,7 @@ import { isYes } from './keywords.ts';
 import { entryPointOf } from './language.ts';
 import { loopKeyword } from './loop.ts';
 import { type Condition, conditionsOf, mayResolveTo } from './names.ts';
-import { isForOtherSystems, isNamedForOtherSystem } from './on-debian.ts';
+import { isForOtherSystems, isNamedForOtherSystem } from './other-systems.ts';
 import { type Entry, readTask, type Task } from './read-task.ts';
 import { filesBelow, PLAYBOOK_DIR, type RoleFolder } from './role-folder.ts';
 

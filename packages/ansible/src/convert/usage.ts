@@ -5,7 +5,7 @@ import { isNo, type Level, tagsOf } from './keywords.ts';
 import { entryPointOf } from './language.ts';
 import { loopKeyword } from './loop.ts';
 import { isReadOnlyCommand } from './module-categories.ts';
-import { isNamedForOtherSystem } from './on-debian.ts';
+import { isNamedForOtherSystem } from './other-systems.ts';
 import { type Entry, readTask, type Task } from './read-task.ts';
 import type { RoleFolder } from './role-folder.ts';
 

@@ -11,6 +11,7 @@ import { loopKeyword } from './loop.ts';
 import { conditionsOf } from './names.ts';
 import { CONFIRMED, promptOf } from './prompts.ts';
 import type { Entry, Task } from './read-task.ts';
+import { targetFamilies } from './target-families.ts';
 import { factsSetBy } from './variable-flow.ts';
 
 /** Modules that need the machine that runs Ansible, or that steer the play. */
@@ -47,6 +48,8 @@ export function hostTaskReason(
     return isHandled ? `an apply cannot ask for input, and ${plan.reasonFor(entry)}` : undefined;
   }
   if (factsSetBy(task).some((name) => name.includes('{{'))) return 'the name of the variable is only known on the host';
+  if (module === 'package' && targetFamilies().includes('rhel'))
+    return 'on the host, `package` always runs apt: use `dnf` or `apt`';
   const mayNeedFile = module === 'copy' && given.src !== undefined && setsDirectories(given);
   const names = EVALUATED.includes(module) ? [] : [moduleToRun(nameOf(task)), ...(mayNeedFile ? ['file'] : [])];
   const error = names.map((name) => context.packingError(name)).find((reason) => reason !== undefined);

@@ -9,6 +9,7 @@ import { type ReadPlay, SECTIONS } from './read-play.ts';
 import type { RoleFolder } from './role-folder.ts';
 import { roleNameOf, variableOf } from './role-names.ts';
 import { type ConvertedRole, type RoleOptions, RoleWriter } from './role-writer.ts';
+import { familiesProperty } from './target-families.ts';
 import { handlersIn, writeHandlers } from './write-handlers.ts';
 import { readRoleEntries, writeRoleEntries } from './write-role-entries.ts';
 
@@ -119,6 +120,8 @@ export function writePlay(input: PlayInput, options: RoleOptions): ConvertedRole
       if (!isEmpty) writeData(code, labelOf(property, value), value, ',');
     }
     writer.assets(code, [steps.text(), ...functions].join(''));
+    const families = familiesProperty();
+    if (families !== undefined) code.line(families);
     code.lines(steps.text());
   };
   code.line(`/** Converted from the play at ${at}. */`);

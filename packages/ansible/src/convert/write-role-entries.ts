@@ -6,7 +6,7 @@ import type { Context } from './context.ts';
 import { literal, SourceCode, writeData } from './expression.ts';
 import { inheritedFrom, tagsOf, verdictsOn } from './keywords.ts';
 import { conditionsOf } from './names.ts';
-import { isForOtherSystems } from './on-debian.ts';
+import { isForOtherSystems } from './other-systems.ts';
 import type { Entry } from './read-task.ts';
 import type { YamlFile } from './read-yaml.ts';
 import { Results } from './results.ts';

@@ -6,6 +6,7 @@ import { isYes } from './keywords.ts';
 import { dictIn, type RoleFolder } from './role-folder.ts';
 import { roleNameOf, variableOf } from './role-names.ts';
 import { type ConvertedRole, type RoleOptions, RoleWriter } from './role-writer.ts';
+import { familiesProperty } from './target-families.ts';
 import { jinjaFilesOf, specialVariablesIn } from './variable-checks.ts';
 import { handlersIn, writeHandlers } from './write-handlers.ts';
 import { type ReadRoleEntry, readRoleEntries, writeRoleEntries } from './write-role-entries.ts';
@@ -49,6 +50,8 @@ export function writeRole(role: RoleFolder, ansibleName: string, options: RoleOp
     code.line(`name: ${literal(name)},`);
     if (basename(ansibleName) !== name) code.line(`role_name: ${literal(basename(ansibleName))},`);
     code.line('format: 2,');
+    const families = familiesProperty();
+    if (families !== undefined) code.line(families);
     for (const part of ['defaults', 'vars'] as const) {
       if (Object.keys(role[part]).length > 0) writeData(code, `${part}: `, role[part], ',');
       writer.reportVault(`${part}/main.yml`, role[part]);

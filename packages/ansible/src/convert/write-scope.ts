@@ -6,7 +6,7 @@ import type { Usage } from './context.ts';
 import { type Locals, literal, writeData } from './expression.ts';
 import { loopOf, within } from './loop.ts';
 import type { Condition } from './names.ts';
-import { isAlwaysTrueOnDebian } from './on-debian.ts';
+import { isAlwaysTrueOnTargets } from './other-systems.ts';
 import type { Entry } from './read-task.ts';
 
 /** Generates the loops, variables and conditions around tasks. */
@@ -78,7 +78,7 @@ export class ScopeWriter {
   }
 
   when(conditions: readonly Condition[], locals: Locals, then: () => void): void {
-    const [first, ...more] = conditions.filter(({ node }) => !isAlwaysTrueOnDebian(node));
+    const [first, ...more] = conditions.filter(({ node }) => !isAlwaysTrueOnTargets(node));
     if (first === undefined) {
       then();
       return;

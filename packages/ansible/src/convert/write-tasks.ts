@@ -16,7 +16,7 @@ import {
   READ_ONLY_MODULES,
 } from './module-categories.ts';
 import { type Condition, conditionsOf } from './names.ts';
-import { isForOtherSystems } from './on-debian.ts';
+import { isForOtherSystems } from './other-systems.ts';
 import { parameterDifferences } from './parameters.ts';
 import { PROMPT_DIFFERENCE, promptOf } from './prompts.ts';
 import { type Entry, readTask, type Task } from './read-task.ts';

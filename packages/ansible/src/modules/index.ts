@@ -1,10 +1,13 @@
 import { accountModules } from './accounts.ts';
 import { commandModules } from './commands.ts';
+import { dnfModules } from './dnf.ts';
 import { fetchingModules } from './fetching.ts';
 import { fileModules } from './files.ts';
+import { firewalld } from './firewalld.ts';
 import { lineModules } from './lines.ts';
 import type { Module } from './module.ts';
 import { packageModules } from './packages.ts';
+import { selinuxModules } from './selinux.ts';
 import { serviceModules } from './services.ts';
 import { systemModules } from './system.ts';
 
@@ -18,6 +21,9 @@ const all = {
   ...accountModules,
   ...systemModules,
   ...fetchingModules,
+  ...dnfModules,
+  ...selinuxModules,
+  firewalld,
 };
 
 /** Modules whose tasks are identified by their name, because no parameter can serve as a key. */

@@ -1,5 +1,6 @@
 import { programText } from '@rolecall/roles';
 import { JinjaError } from '../jinja/error.ts';
+import { dnf } from './dnf.ts';
 import type { Module, ModuleContext } from './module.ts';
 import { list, type ModuleParams, text, yes } from './values.ts';
 
@@ -79,4 +80,9 @@ const apt: Module = {
   },
 };
 
-export const packageModules = { apt, package: apt } satisfies Readonly<Record<string, Module>>;
+const anyPackage: Module = {
+  accepts: apt.accepts,
+  run: (given, context) => (context.variables.get('ansible_pkg_mgr') === 'dnf' ? dnf : apt).run(given, context),
+};
+
+export const packageModules = { apt, package: anyPackage } satisfies Readonly<Record<string, Module>>;

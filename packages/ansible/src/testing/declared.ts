@@ -29,6 +29,7 @@ export async function declaredBy(
   vars: Readonly<Record<string, Json>> = {},
   answers: Readonly<Record<string, Json>> = {},
   options: ImportOptions = { withModules: false },
+  os: object = {},
 ): Promise<readonly Resource[]> {
   const { variable } = importRole(from, name, into, options);
   const { [variable]: role } = await import(join(into, 'role.ts'));
@@ -36,7 +37,7 @@ export async function declaredBy(
     defineSite({ name: 't', hosts: { 'web-1': {} }, use: () => void role.on(['web-1'], { vars }) }),
   );
   const params = call({ call: 'params', use: name, params: { vars } }) as Readonly<Record<string, Json>>;
-  const peers = [{ name: 'web-1', address: '10.0.0.1', labels: {}, facts: FACTS }];
+  const peers = [{ name: 'web-1', address: '10.0.0.1', labels: {}, facts: { ...FACTS, os: { ...FACTS.os, ...os } } }];
   const decided = { answers: { 'web-1': answers } };
   return call({ call: 'resources', use: name, params, peers, record: null, decided, host: 'web-1' }) as never;
 }

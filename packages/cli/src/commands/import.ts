@@ -3,6 +3,7 @@ import { basename, dirname, join, relative, resolve } from 'node:path';
 import type { Findings, FoundSecret, ImportedProject, Outcome } from '@rolecall/ansible/convert';
 import type { SecretName } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { OS_FAMILIES, type OsFamily } from '@rolecall/protocol/os-family';
 import { hasController } from '../client/address.ts';
 import type { Context } from '../context.ts';
 import type { Define } from '../define.ts';
@@ -16,6 +17,7 @@ interface Options {
   readonly vaultPasswordFile?: string;
   readonly extraVars?: readonly string[];
   readonly skipTags?: string;
+  readonly families: string;
   readonly modules: boolean;
 }
 
@@ -34,8 +36,10 @@ export const define: Define = (command, context) => {
       (values: string, earlier: readonly string[] = []) => [...earlier, values],
     )
     .option('--skip-tags <tags>', 'omit the plays and tasks with these tags, as for ansible-playbook')
+    .option('--families <names>', 'the families of your hosts: debian, rhel or debian,rhel', 'debian')
     .option('--no-modules', 'do not fall back to Ansible modules for tasks that have no equivalent resource')
     .action(async (folder: string, options: Options) => {
+      const families = options.families.split(',').map(familyNamed);
       const found = statSync(folder, { throwIfNoEntry: false });
       if (found === undefined) throw new ControllerError('usage', `${folder} does not exist`);
       const project = found.isDirectory() ? folder : dirname(folder);
@@ -51,7 +55,9 @@ export const define: Define = (command, context) => {
         if (isRole(project)) {
           if ((options.extraVars ?? options.skipTags) !== undefined)
             throw new ControllerError('usage', '--extra-vars and --skip-tags require a playbook, not a role');
-          const role = convert.importRole(project, basename(resolve(project)), into, { withModules: options.modules });
+          const role = convert.forFamilies(families, () =>
+            convert.importRole(project, basename(resolve(project)), into, { withModules: options.modules }),
+          );
           const next = `assign it to hosts in a site, for example ${role.variable}.on(['web-1'], { vars: {} })`;
           const findings = convert.findingsOf([role]);
           await convert.formatImport(into);
@@ -60,18 +66,20 @@ export const define: Define = (command, context) => {
           return;
         }
         const playbook = found.isDirectory() ? playbookIn(project, options.playbook) : folder;
-        const imported = convert.importProject({
-          folder: resolve(project),
-          playbook,
-          into,
-          inventory: options.inventory && resolve(options.inventory),
-          vaultPasswordFile: options.vaultPasswordFile && resolve(options.vaultPasswordFile),
-          extraVars: options.extraVars?.map((values) =>
-            values.startsWith('@') ? `@${resolve(values.slice(1))}` : values,
-          ),
-          skipTags: options.skipTags,
-          withModules: options.modules,
-        });
+        const imported = convert.forFamilies(families, () =>
+          convert.importProject({
+            folder: resolve(project),
+            playbook,
+            into,
+            inventory: options.inventory && resolve(options.inventory),
+            vaultPasswordFile: options.vaultPasswordFile && resolve(options.vaultPasswordFile),
+            extraVars: options.extraVars?.map((values) =>
+              values.startsWith('@') ? `@${resolve(values.slice(1))}` : values,
+            ),
+            skipTags: options.skipTags,
+            withModules: options.modules,
+          }),
+        );
         await convert.formatImport(into);
         await storeSecrets(imported.secrets, context).catch((error: unknown) => {
           // The directory was empty, and a repeated import requires that.
@@ -87,6 +95,12 @@ export const define: Define = (command, context) => {
       }
     });
 };
+
+function familyNamed(name: string): OsFamily {
+  const family = OS_FAMILIES.find((known) => known === name);
+  if (family !== undefined) return family;
+  throw new ControllerError('usage', `Unknown family "${name}". Use debian, rhel or debian,rhel.`);
+}
 
 /** Returns the relative or the absolute path, whichever is shorter. */
 function shownPath(folder: string, file: string): string {

@@ -1,9 +1,12 @@
+import { familyOfOs } from '@rolecall/protocol/os-family';
+import { DISTRIBUTIONS, familyFacts } from '../facts.ts';
 import { JinjaError } from '../jinja/error.ts';
 import { evaluate } from '../jinja/evaluate.ts';
 import { ansibleEngine } from '../jinja/index.ts';
 import type { Expression } from '../jinja/nodes.ts';
 import type { Names } from '../jinja/scope.ts';
 import { isTrue, OnHost, Undefined } from '../jinja/values.ts';
+import { targetFamilies } from './target-families.ts';
 
 /** Placeholder for any value that depends on more than the operating system. */
 class Unknown extends OnHost {
@@ -16,17 +19,16 @@ class Unknown extends OnHost {
 const unknown = new Unknown();
 const engine = ansibleEngine();
 
-const factsOf = (distribution: string): Readonly<Record<string, unknown>> => ({
+const factsOf = (id: string): Readonly<Record<string, unknown>> => ({
   system: 'Linux',
-  os_family: 'Debian',
-  distribution,
-  pkg_mgr: 'apt',
+  ...familyFacts(id),
+  distribution: DISTRIBUTIONS[id],
   service_mgr: 'systemd',
 });
 
 /** Returns the variables that are the same on every host of a distribution. */
-function namesOf(distribution: string): Names {
-  const facts = factsOf(distribution);
+function namesOf(id: string): Names {
+  const facts = factsOf(id);
   return {
     get(name) {
       if (name === 'ansible_facts') return new Facts(facts);
@@ -76,19 +78,25 @@ function evaluateStatically(node: Expression, names: Names): boolean | undefined
   }
 }
 
-const SYSTEMS = ['Debian', 'Ubuntu'].map(namesOf);
+const targets = (): readonly Names[] =>
+  Object.keys(DISTRIBUTIONS)
+    .filter((id) => targetFamilies().includes(familyOfOs(id)))
+    .map(namesOf);
 
-/** Returns true if a condition is always false on Debian and Ubuntu. */
+/** Returns true if a condition is always false on the systems that the import is for. */
 export const isForOtherSystems = (condition: Expression): boolean =>
-  SYSTEMS.every((names) => evaluateStatically(condition, names) === false);
+  targets().every((names) => evaluateStatically(condition, names) === false);
 
-/** Returns true if a condition is always true on Debian and Ubuntu. */
-export const isAlwaysTrueOnDebian = (condition: Expression): boolean =>
-  SYSTEMS.every((names) => evaluateStatically(condition, names) === true);
+/** Returns true if a condition is always true on the systems that the import is for. */
+export const isAlwaysTrueOnTargets = (condition: Expression): boolean =>
+  targets().every((names) => evaluateStatically(condition, names) === true);
 
 const OTHER_SYSTEMS =
   /(^|[/_.-])(redhat|rhel\d*|centos\d*|fedora|suse|opensuse|sles|arch|archlinux|freebsd|openbsd|netbsd|darwin|macos|macosx|osx|windows|win|alpine|amazon|amazonlinux|oracle(linux)?|rocky|alma(linux)?|smartos|solaris|aix|gentoo|void|el\d|yum|dnf|rpm)([/_.\d-]|$)/i;
 
+const FAMILY_NAMES = { debian: /debian|ubuntu/i, rhel: /redhat|rhel|centos|oracle|rocky|alma|el\d|yum|dnf|rpm/i };
+
 /** Returns true if a file is named after another operating system. */
 export const isNamedForOtherSystem = (file: string): boolean =>
-  OTHER_SYSTEMS.test(file) && !/debian|ubuntu/i.test(file);
+  (OTHER_SYSTEMS.test(file) || FAMILY_NAMES.debian.test(file)) &&
+  !targetFamilies().some((family) => FAMILY_NAMES[family].test(file));
