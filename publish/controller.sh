@@ -4,7 +4,7 @@ home=$(dirname "$(dirname "$(readlink -f "$0")")")
 if ! said=$("$home/lib/node" --version 2>&1); then
   printf 'error: the bundled Node failed to start: %s\n' "$said" >&2
   case $said in
-    *libatomic.so.1*) printf '  apt-get install libatomic1\n' >&2 ;;
+    *libatomic.so.1*) printf '  apt-get install libatomic1\n  or: dnf install libatomic\n' >&2 ;;
   esac
   exit 1
 fi

@@ -4,6 +4,7 @@ import { checkTypes } from './compile.ts';
 import { buildDeb } from './deb.ts';
 import { ROOT } from './packages.ts';
 import { buildProgram, PROGRAM } from './program.ts';
+import { buildRpm } from './rpm.ts';
 
 /** Builds the npm tarball and returns its path. */
 export function buildTarball(): string {
@@ -11,12 +12,12 @@ export function buildTarball(): string {
   return `dist/${execFileSync('npm', args, { cwd: ROOT, encoding: 'utf8' }).trim()}`;
 }
 
-const BUILDERS = { deb: () => buildDeb(), npm: buildTarball } as const;
+const BUILDERS = { deb: () => buildDeb(), rpm: () => buildRpm(), npm: buildTarball } as const;
 
-/** `npm run package -- deb npm` builds the installable packages in `dist`. */
+/** `npm run package -- deb rpm npm` builds packages in `dist`. The RPM needs rpmbuild, so it is not a default. */
 if (import.meta.main) {
   const names = process.argv.slice(2);
-  const formats = (names.length === 0 ? Object.keys(BUILDERS) : names) as (keyof typeof BUILDERS)[];
+  const formats = (names.length === 0 ? ['deb', 'npm'] : names) as (keyof typeof BUILDERS)[];
   const unknown = formats.find((name) => !Object.hasOwn(BUILDERS, name));
   if (unknown !== undefined) {
     console.error(`there is no package for ${unknown}: npm run package -- ${Object.keys(BUILDERS).join(' | ')}`);
