@@ -2,9 +2,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type ContractCase, type Declaration, type Expected, STEPS, type StepName } from './contract/case.ts';
-import { PACKAGES, prepareHost, runScript } from './contract/host.ts';
+import { CASES, IS_RHEL, PACKAGES, prepareHost, runScript } from './contract/host.ts';
 import { declarationsOf, siteText } from './contract/site.ts';
-import { CASES } from './contract/table.ts';
 import { type Fleet, out, startFleet, until } from './harness/fleet.ts';
 
 /** Takes every case of contract/table.ts through its steps on one host. Each step is one apply for all cases. */
@@ -113,7 +112,9 @@ test(
     const host = fleet.host(HOST);
     await runScript(
       host,
-      'DEBIAN_FRONTEND=noninteractive apt-get install -y -q --reinstall locales logrotate sudo tzdata',
+      IS_RHEL
+        ? 'dnf -y reinstall tiny-pinned tiny-newest'
+        : 'DEBIAN_FRONTEND=noninteractive apt-get install -y -q --reinstall locales logrotate sudo tzdata',
     );
     await host.stop();
     await host.start();

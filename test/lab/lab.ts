@@ -7,6 +7,7 @@ import { identify } from './machine/process.ts';
 import { openBridge } from './network/bridge.ts';
 import { gatewayOf } from './network/subnet.ts';
 import { requireLab } from './requirements.ts';
+import { startSshLab } from './ssh/lab.ts';
 import { claimLab } from './state/claim.ts';
 import { type LabRecord, saveRecord } from './state/record.ts';
 import { removeLab } from './state/removal.ts';
@@ -60,6 +61,8 @@ export interface Lab extends AsyncDisposable {
  * reason. Throws LabError if the machine cannot run labs or a host fails to boot.
  */
 export async function startLab(options: LabOptions): Promise<Lab> {
+  const { LAB_SSH, LAB_SSH_CONFIG } = process.env;
+  if (LAB_SSH) return startSshLab(LAB_SSH.split(' '), options.hosts, LAB_SSH_CONFIG);
   await requireLab();
   checkNames(options.hosts);
   const owner = identify(process.pid);

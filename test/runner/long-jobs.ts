@@ -8,11 +8,12 @@ export interface Job {
   readonly env: Readonly<Record<string, string>>;
 }
 
-/** Host suites of the shorter tiers that run again, with more rounds or on another release. */
+/** Host suites that run again, with more rounds or on another release. */
 export const REPEATS: readonly { readonly env: Job['env']; readonly suites: RegExp }[] = [
   { env: { ABUSE_ROUNDS: '1000' }, suites: /\/abuse\.fleet\./ },
   { env: { LAB_SUITE: 'trixie' }, suites: /\/(redis|ledger|kinds[\w-]*)\.fleet\./ },
   { env: { LAB_SUITE: 'noble' }, suites: /\/(redis|minio|restund|container|kinds-files)\.fleet\./ },
+  { env: { LAB_SUITE: 'el9' }, suites: /\/kinds-contract\.long\./ },
   { env: { LAB_SUITE: 'jammy' }, suites: /\/(base|redis)\.fleet\./ },
 ];
 

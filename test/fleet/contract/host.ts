@@ -1,11 +1,16 @@
 import { join } from 'node:path';
+import { defaultSuite } from '../../lab/base/suite.ts';
 import type { LabHost } from '../../lab/lab.ts';
 import { out } from '../harness/fleet.ts';
 import { intoRegistry, REGISTRY, STORAGE, shellRoot, startRegistry } from '../harness/podman.ts';
 import { makeSignedRepository } from '../kinds/apt-repository.ts';
 import { offerPackages } from '../kinds/tiny-packages.ts';
 import { TINY_PACKAGES } from './packages.ts';
-import { CASES } from './table.ts';
+import { casesOnRhel, ENABLE_SERVICES, offerContractRpms } from './rhel.ts';
+import { CASES as DEBIAN_CASES } from './table.ts';
+
+export const IS_RHEL = defaultSuite() === 'el9';
+export const CASES = IS_RHEL ? casesOnRhel(DEBIAN_CASES) : DEBIAN_CASES;
 
 export const PACKAGES = [
   'bind9',
@@ -56,8 +61,11 @@ export async function runScript(host: LabHost, script: string): Promise<void> {
 
 /** Sets up everything that the cases need. Returns the values for `valueNamed`. */
 export async function prepareHost(host: LabHost): Promise<ReadonlyMap<string, string>> {
-  await runScript(host, INSTALL);
-  await Promise.all([runScript(host, MAKE_IMAGES), makeSignedRepository(host), offerPackages(host, TINY_PACKAGES)]);
+  await runScript(host, IS_RHEL ? ENABLE_SERVICES : INSTALL);
+  const repositories = IS_RHEL
+    ? [offerContractRpms(host)]
+    : [makeSignedRepository(host), offerPackages(host, TINY_PACKAGES)];
+  await Promise.all([runScript(host, MAKE_IMAGES), ...repositories]);
   await host.copyTo(join(import.meta.dirname, 'prepare-host.sh'), '/srv/prepare-host.sh');
   await runScript(host, ['sh /srv/prepare-host.sh', ...CASES.flatMap(({ prepare }) => prepare ?? [])].join('\n'));
   await host.writeFile('/srv/web.cjs', WEB_SERVER);

@@ -16,7 +16,7 @@ for version in 1 2; do
 done
 cp /srv/registry/digest-* .
 cp /srv/right.asc repository.asc
-cp -r /srv/signed /srv/signed-copy
+[ -e /etc/redhat-release ] || cp -r /srv/signed /srv/signed-copy
 
 # usage: release DIRECTORY HEADER
 release() (

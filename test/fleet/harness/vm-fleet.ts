@@ -1,7 +1,7 @@
 import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { CommandResult, LabHost } from '../../lab/lab.ts';
+import type { CommandResult, LabHost, Suite } from '../../lab/lab.ts';
 import { ensurePackages, FOR_VMS } from '../../lab/requirements.ts';
 import { labFolder } from '../../lab/state/folder.ts';
 import { type Fleet, startFleet, until } from './fleet.ts';
@@ -27,11 +27,15 @@ export interface VmFleet {
 type Log = (text: string) => void;
 
 /** Boots and enrolls the VM. Progress is logged to `SUITE.log` in the lab's directory. */
-export async function startVmFleet(suite: string, cachedPackages: readonly string[] = []): Promise<VmFleet> {
+export async function startVmFleet(
+  suite: string,
+  cachedPackages: readonly string[] = [],
+  system?: Suite,
+): Promise<VmFleet> {
   const log = openLog(suite);
   await ensurePackages(FOR_VMS);
   log('booting and enrolling vm-1');
-  const fleet = await startFleet({ hosts: ['vm-1'], cachedPackages, vm: true });
+  const fleet = await startFleet({ hosts: ['vm-1'], cachedPackages, vm: true, ...(system && { suite: system }) });
   const vm = fleet.host('vm-1');
   const exec = async (script: string): Promise<CommandResult> => {
     const result = await vm.exec(['sh', '-ec', script], { timeoutMs: 300_000 });

@@ -6,7 +6,7 @@ import { basesFolder } from '../state/folder.ts';
 import { draftLayer } from './draft.ts';
 import { runInChroot } from './vm.ts';
 
-/** Debian's builds of the programs that a RHEL server has, and of those that tests need to build repositories. */
+/** Debian's builds of the programs that a RHEL server has, and of the tools that build repositories. */
 const TOOLS = ['dnf', 'dnf-plugins-core', 'rpm', 'createrepo-c', 'firewalld', 'nftables', 'xz-utils', 'tzdata'];
 const SELINUX = ['selinux-policy-default', 'policycoreutils', 'policycoreutils-python-utils', 'auditd'];
 
@@ -48,10 +48,10 @@ export const hasSelinux = (layers: readonly string[]): boolean =>
   layers.some((layer) => existsSync(join(layer, 'etc/selinux/config')));
 
 const LABEL =
-  'mount -o loop "$1" "$2" && chroot "$2" setfiles -m -F /etc/selinux/default/contexts/files/file_contexts /';
+  'mount -o loop "$1" "$2" && mount -t proc -o ro proc "$2/proc" && chroot "$2" setfiles -m -F /etc/selinux/default/contexts/files/file_contexts /';
 
 /** Labels the files of a disk image, which would take an emulated guest many minutes. */
 export async function labelDisk(image: string, mountPoint: string): Promise<void> {
-  const script = `${LABEL} && umount "$2"`;
+  const script = `${LABEL} && umount -R "$2"`;
   await runOrThrow(['unshare', '--mount', 'sh', '-c', script, 'sh', image, mountPoint], { timeoutMs: 900_000 });
 }

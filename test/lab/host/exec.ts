@@ -4,7 +4,7 @@ import { requireLeader } from './leader.ts';
 import type { HostPlace } from './place.ts';
 
 /** The environment of a root login on the host. Nothing is inherited from the caller. */
-const ENVIRONMENT = [
+export const ENVIRONMENT = [
   'HOME=/root',
   'TERM=dumb',
   'LANG=C.UTF-8',

@@ -1,0 +1,90 @@
+import type { LabHost } from '../lab/lab.ts';
+import { type Fleet, out, startFleet, until } from './harness/fleet.ts';
+import { failureOf, LONG_MS, longTest, outputOf } from './harness/one-role.ts';
+import { InlineSite } from './rhel/inline-site.ts';
+import { offerStandIns } from './rhel/stand-ins.ts';
+
+/** Applies every role that declares the RHEL family as tested. dnf installs the packages of stand-ins.spec. */
+const PROGRAMS = [
+  'nginx',
+  'chrony',
+  'redis-server',
+  'postgresql',
+  'prometheus-node-exporter',
+  'openjdk-17-jre-headless',
+  'git',
+];
+const KEY = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIOMqqnkVzrm0SdG6UOoqKLsabgH5C9okWi0dh2l9GKJl ann';
+const ROLES = {
+  base: `{ admins: [{ name: 'ann', keys: ['${KEY}'] }], locale: 'de_DE.UTF-8', firewall: {}, upgrades: { automatic: 'security', except: ['redis'] } }`,
+  'time-sync': "{ source: 'el-1' }",
+  java: '{}',
+  'node-exporter': '{ port: 9101 }',
+  app: "{ git: { repository: 'file:///srv/code', ref: 'main' }, command: ['python3', '-m', 'http.server', '8000'], port: 8000 }",
+  nginx: "{ sites: { shop: { names: ['shop.test'], port: 8081, proxy: [{ address: '127.0.0.1', port: 8000 }] } } }",
+  postgresql:
+    "{ version: 15, tune: false, settings: { max_connections: 42 }, databases: { shop: { password: _site.secret('password') } } }",
+  redis: "{ metrics: false, password: _site.secret('password') }",
+};
+const PASSWORD = 'a-password-for-this-test';
+const PREPARE = `git config --system safe.directory '*'; git init -qb main /srv/code; cd /srv/code; echo shop >index.html; git add .
+git -c user.name=a -c user.email=a@a.test commit -qm first
+systemctl enable --now firewalld
+dnf -y install redis; systemctl enable --now redis; redis-cli set old data`;
+
+const site = new InlineSite('el-1');
+let fleet: Fleet;
+let host: LabHost;
+const sh = async (script: string): Promise<string> => (await out(host, 'bash', '-ec', script)).trim();
+
+async function expectServices(): Promise<void> {
+  expect(await sh('sshd -T')).toContain('passwordauthentication no');
+  expect(await sh('cat /etc/locale.conf')).toContain('de_DE.UTF-8');
+  expect(await sh('chronyc -n tracking')).toMatch(/Stratum +: 10/);
+  expect(await sh('/opt/java-17/bin/java --version')).toContain('openjdk 17');
+  expect(await sh('curl -fs 127.0.0.1:9101/metrics')).toContain('node_load1');
+  expect(await sh('curl -fs --retry 5 127.0.0.1:8081')).toBe('shop');
+  expect(await sh(`PGPASSWORD=${PASSWORD} psql -h 127.0.0.1 -U shop -Atc 'show max_connections'`)).toBe('42');
+  expect(await sh(`REDISCLI_AUTH=${PASSWORD} redis-cli get old`)).toBe('data');
+  expect(await sh('systemctl show -p ExecStartPre redis.service')).toContain('guard');
+}
+
+beforeAll(async () => {
+  fleet = await startFleet({ hosts: ['el-1'], suite: 'el9', cachedPackages: PROGRAMS });
+  host = fleet.host('el-1');
+  await offerStandIns(host);
+  await sh(PREPARE);
+  await fleet.cli(['secrets', 'set', 'password'], { input: PASSWORD });
+}, LONG_MS);
+afterAll(async () => {
+  site.remove();
+  await fleet?.remove();
+});
+
+longTest('base refuses to close a port that was opened in firewalld', async () => {
+  await sh('firewall-cmd --permanent --add-port=7000/tcp');
+  expect(await failureOf(fleet, 'plan', site.with('', { base: ROLES.base }))).toContain('overFirewalld');
+  await sh('firewall-cmd --permanent --remove-port=7000/tcp');
+});
+
+longTest('the roles apply, and a running Redis keeps its data', async () => {
+  await outputOf(fleet, 'apply', site.with('', ROLES), '-y');
+  await expectServices();
+  await sh('systemctl start rolecall-security-updates.service redis-backup.service');
+});
+
+longTest('the services come back after a reboot, and the plan is empty', async () => {
+  await host.stop();
+  await host.start();
+  await until('the agent is connected', async () => (await fleet.cli(['run', 'el-1', '--', 'true'])).exitCode === 0);
+  await until('the services respond', () => expectServices().then(() => true));
+  expect(await outputOf(fleet, 'plan', site.with('', ROLES), '--detailed-exitcode')).not.toContain('Could not check');
+});
+
+longTest('PostgreSQL rejects a bad setting and a major upgrade, and keeps running', async () => {
+  const applyWith = (from: string, to: string) =>
+    failureOf(fleet, 'apply', site.with('', { ...ROLES, postgresql: ROLES.postgresql.replace(from, to) }), '-y');
+  expect(await applyWith('42', "'many'")).toContain('failed validation');
+  expect(await applyWith('15', '16')).toContain('does not support a major upgrade');
+  await expectServices();
+});

@@ -1,0 +1,121 @@
+import type { LabHost } from '../lab/lab.ts';
+import { type Fleet, out, startFleet, until } from './harness/fleet.ts';
+import { failureOf, LONG_MS, longTest, outputOf, runIn } from './harness/one-role.ts';
+import { releaseWith, serveBy } from './harness/other-release.ts';
+import { InlineSite } from './rhel/inline-site.ts';
+import { offerRpms } from './rhel/rpms.ts';
+
+/** Tests firewalld, guards, archives, reboots and agent upgrades on the RHEL family. The tests build on each other. */
+const site = new InlineSite('el-1');
+let fleet: Fleet;
+let host: LabHost;
+
+const sh = async (script: string): Promise<string> => (await out(host, 'sh', '-ec', script)).trim();
+const apply = (resources: string) => outputOf(fleet, 'apply', site.with(resources), '-y');
+const firewall = (rules: string, options = ''): string =>
+  `sdk.firewall('host', { ingress: [{ ports: [22] }, ${rules}], ${options} })`;
+
+async function openPorts(): Promise<readonly number[]> {
+  const probe = (port: number) =>
+    fetch(`http://${host.address}:${port}`, { method: 'HEAD', signal: AbortSignal.timeout(5_000) }).then(
+      () => [port],
+      () => [],
+    );
+  return (await Promise.all([7001, 7002].map(probe))).flat();
+}
+
+beforeAll(async () => {
+  fleet = await startFleet({ hosts: ['el-1'], suite: 'el9' });
+  host = fleet.host('el-1');
+  await sh(`mkdir /srv/www; systemctl start firewalld
+    for port in 7001 7002; do systemd-run -p WorkingDirectory=/srv/www python3 -m http.server $port; done`);
+  await until('firewalld runs', async () => (await sh('firewall-cmd --state')) === 'running');
+}, LONG_MS);
+afterAll(async () => {
+  site.remove();
+  await fleet?.remove();
+});
+
+longTest("the firewall opens ports in firewalld without disturbing others' rules, and survives a reload", async () => {
+  await sh('firewall-cmd --add-port=7999/tcp');
+  expect(await openPorts()).toEqual([]);
+  const rules = firewall(`{ ports: [7001], peers: ['${fleet.lab.gateway}', 'fd00::/8'] }, { protocol: 'udp' },
+    { protocol: 'any', peers: ['192.0.2.0/24'] }, { ports: ['8000-8010'] }`);
+  expect(await apply(rules)).toContain('will be opened in firewalld');
+  expect(await sh('firewall-cmd --list-ports')).toBe('7999/tcp');
+  expect(await openPorts()).toEqual([7001]);
+  await sh('firewall-cmd --reload');
+  expect(await openPorts()).toEqual([7001]);
+  expect(await outputOf(fleet, 'plan', site.with(rules), '--detailed-exitcode')).not.toContain('firewalld');
+});
+
+longTest('a rollback and the lockout guard restore the previous rules, and removal leaves none', async () => {
+  const run = runIn(await apply(firewall('{ ports: [7002] }')));
+  expect(await openPorts()).toEqual([7002]);
+  await outputOf(fleet, 'rollback', run, '-y');
+  expect(await openPorts()).toEqual([7001]);
+  const lockout = firewall('{ ports: [7002] }', "egressPolicy: 'drop', allowController: false, undoAfterMs: 10_000");
+  expect(await failureOf(fleet, 'apply', site.with(lockout), '-y')).toContain('firewall undone');
+  expect(await openPorts()).toEqual([7001]);
+  await apply('');
+  expect(await sh('firewall-cmd --list-rich-rules; firewall-cmd --permanent --list-rich-rules')).toBe('');
+});
+
+longTest('guards cannot write, but may query rpm', async () => {
+  const guarded = (script: string) =>
+    site.with(`sdk.command('work', { argv: ['true'], unless: ['sh', '-c', '${script}'] })`);
+  expect(await outputOf(fleet, 'plan', guarded('rpm -q missing'))).not.toContain('write');
+  const { stdout, stderr } = await fleet.cli(['plan', guarded('touch /srv/written 2>/dev/null')]);
+  expect(stdout + stderr).toContain('tried to write to /srv/written');
+  expect(await sh('ls /srv')).not.toContain('written');
+});
+
+longTest('an xz archive is unpacked without dpkg', async () => {
+  const sha256 = await sh(
+    'cd /srv/www; mkdir top; echo text >top/file; tar -cJf a.tar.xz top; sha256sum a.tar.xz | cut -c-64',
+  );
+  await apply(
+    `sdk.artifact('/opt/a', { version: '1', sha256: '${sha256}', url: 'http://127.0.0.1:7001/a.tar.xz', strip: 1 })`,
+  );
+  expect(await host.readFile('/opt/a/current/file')).toBe('text\n');
+});
+
+longTest('a simulation installs a package only on the copy', async () => {
+  await offerRpms(host, [{ name: 'linux-firmware', version: '99999999' }]);
+  const plan = await outputOf(
+    fleet,
+    'plan',
+    site.with("sdk.pkg('linux-firmware', { newest: true })"),
+    '--simulate',
+    '--json',
+  );
+  expect(plan).toMatch(/\{\s*"name":\s*"linux-firmware",\s*"from":[^,]*,\s*"to":\s*"99999999/);
+  expect(await sh('rpm -qa linux-firmware')).not.toContain('99999999');
+});
+
+longTest('an update of a core package requires a reboot, until the host has rebooted', async () => {
+  const isPlanned = async () =>
+    (await outputOf(fleet, 'plan', site.with("sdk.reboot('updates')"))).includes('linux-firmware was installed');
+  const patchReboots = async () => /reboot patch/.test(await outputOf(fleet, 'patch', '--check'));
+  const reports = (query: string) =>
+    until(query, async () => (await fleet.cli(['hosts', query])).stdout.includes('el-1'));
+  await reports('reboot.required = false');
+  await sh('dnf -y install linux-firmware');
+  await reports('reboot.required = true');
+  expect([await isPlanned(), await patchReboots()]).toEqual([true, true]);
+  await host.stop();
+  await host.start();
+  await reports('reboot.required = false');
+  expect([await isPlanned(), await patchReboots()]).toEqual([false, false]);
+});
+
+longTest('the agent upgrades', async () => {
+  using next = releaseWith('process.title = "agent";');
+  const stop = await serveBy(next, fleet);
+  try {
+    await until('it is connected', async () => !(await fleet.cli(['hosts'])).stdout.includes('offline'));
+    expect(await outputOf(fleet, 'hosts', 'upgrade')).toContain('el-1: upgraded');
+  } finally {
+    await stop();
+  }
+});
