@@ -105,6 +105,7 @@ test('patch installs only security fixes if asked, and otherwise all but the pin
 }, 1_800_000);
 
 test('another package is removed only with permission, and an undeclared one leaves its dependencies', async () => {
+  await apply("sdk.pkg('tiny-app', { hold: false })");
   expect(await failingApply("sdk.pkg('tiny-rival')")).toContain('it would also remove tiny-ssl');
   await apply("sdk.pkg('tiny-rival', { replaces: ['tiny-ssl'] }), sdk.pkg('tiny-extra', { absent: true })");
   expect(await installed('tiny-*')).toBe('tiny-Lib_x-1.0a tiny-renamed-2 tiny-rival-1');

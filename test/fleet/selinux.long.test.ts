@@ -38,7 +38,7 @@ beforeAll(async () => {
   fleet = await startVmFleet('selinux', ['nginx'], 'el9');
   await offerStandIns(fleet.vm);
   const key = await fleet.sh("ssh-keygen -q -t ed25519 -N '' -f /srv/key; cat /srv/key.pub");
-  await fleet.sh('echo old >/srv/custom; chcon -t net_conf_t /srv/custom');
+  await fleet.sh('echo old >/srv/custom; chcon -t net_conf_t /srv/custom; restorecon -R /etc/yum.repos.d');
   roles = {
     base: `{ admins: [{ name: 'ann', keys: ['${key}'] }], timezone: 'Asia/Tokyo', firewall: {} }`,
     nginx: "{ statusPort: 8008, sites: { shop: { names: ['shop.test'], port: 8471, files: '/srv/shop' } } }",

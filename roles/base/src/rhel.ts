@@ -2,6 +2,7 @@ import { assert, type Declared, programText, RoleError, rhelScript, service, tim
 import type { Params } from './params.ts';
 
 const THERE_ON_RHEL = programText(new URL('./there-rhel.sh', import.meta.url));
+const HAS_DROP_INS = programText(new URL('./has-drop-ins.sh', import.meta.url));
 const HOUR_MS = 3_600_000;
 
 /** Adapts `there.sh`. Comments are dropped, because a probe's argument has at most 4096 characters. */
@@ -16,13 +17,7 @@ export const existingSettingsScript = (script: string): string =>
 /** RHEL 8 has no such line. Adding it here would activate files that the lockout check has not seen. */
 export const requireSshdDropIns = (): Declared =>
   assert('sshd reads /etc/ssh/sshd_config.d', {
-    command: [
-      'sh',
-      '-c',
-      '[ ! -e "$1" ] || grep -qiE "^Include\\s.*sshd_config\\.d/" "$1"',
-      'sh',
-      '/etc/ssh/sshd_config',
-    ],
+    command: ['sh', '-c', HAS_DROP_INS, 'sh', '/etc/ssh/sshd_config'],
     hint: 'Create that directory, make "Include /etc/ssh/sshd_config.d/*.conf" the first line of /etc/ssh/sshd_config, and check it with "sshd -t".',
   });
 

@@ -1,7 +1,7 @@
 import type { Completed } from '@rolecall/resources';
 import { ResourceError } from '@rolecall/resources/error';
 import { codeOf } from '../error.ts';
-import { PLAIN_ENVIRONMENT } from './commands/environment.ts';
+import { PLAIN_ENVIRONMENT } from './plain-environment.ts';
 import { runProgram } from './run-program.ts';
 
 /** A query that takes longer is considered hung. */

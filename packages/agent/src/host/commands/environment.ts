@@ -1,11 +1,7 @@
 import type { User } from '../accounts.ts';
+import { PLAIN_ENVIRONMENT } from '../plain-environment.ts';
 
-/** The base environment of every program, independent of the agent's own. */
-export const PLAIN_ENVIRONMENT: Readonly<Record<string, string>> = {
-  LC_ALL: 'C.UTF-8',
-  PATH: '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin',
-  PAGER: 'cat',
-};
+export { PLAIN_ENVIRONMENT };
 
 /** Returns the environment for an interactive session, in which prompts and pagers stay enabled. */
 export const interactiveEnvironment = (user: User): Readonly<Record<string, string>> => ({

@@ -38,7 +38,9 @@ unpack_release() {
     rm -rf "$runtime_folder"
     mv "$root/.unpacked$runtime_folder" "$runtime_folder"
     rm -rf "$root/.unpacked"
-    relabel "$runtime_folder"
+    # The agent would create this directory with the label of its parent.
+    [ "$family" = debian ] || mkdir -p "$root/libexec"
+    relabel "$root"
     say "unpacked $runtime_folder"
     changed=yes
   fi
