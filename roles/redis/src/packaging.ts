@@ -76,6 +76,10 @@ function rhelResources(host: Host, { engine, metrics, port, sentinel }: Params):
       dropIn: 'rolecall-group',
       content: rename('[Service]\nExecStartPre=+/usr/bin/chgrp redis /etc/redis\n'),
     }),
+    // As in Debian's units. A server fails to start until its address exists, which may take a while at boot.
+    ...[engine, `${engine}-sentinel`].map((name) =>
+      unit(`${name}.service`, { dropIn: 'rolecall-restart', content: '[Service]\nRestart=always\n' }),
+    ),
     link(rename('/etc/systemd/system/redis-server.service'), {
       target: rename('/usr/lib/systemd/system/redis.service'),
     }),
