@@ -7,6 +7,7 @@ import { identify } from './machine/process.ts';
 import { openBridge } from './network/bridge.ts';
 import { gatewayOf } from './network/subnet.ts';
 import { requireLab } from './requirements.ts';
+import { startSshLab } from './ssh/lab.ts';
 import { claimLab } from './state/claim.ts';
 import { type LabRecord, saveRecord } from './state/record.ts';
 import { removeLab } from './state/removal.ts';
@@ -20,8 +21,8 @@ export { LabError } from './machine/error.ts';
 /** Selects the base image for hosts. */
 export interface HostOptions {
   /**
-   * Debian 12 (`bookworm`) or 13 (`trixie`), or the layout of Ubuntu 22.04 (`jammy`) or 24.04 (`noble`). Defaults to
-   * LAB_SUITE or `bookworm`.
+   * Debian 12 (`bookworm`) or 13 (`trixie`), or the layout of Ubuntu 22.04 (`jammy`), 24.04 (`noble`) or Rocky Linux 9
+   * (`el9`). Defaults to LAB_SUITE or `bookworm`.
    */
   readonly suite?: Suite;
   /** Packages to put in each host's apt cache with their dependencies, so that they install without a network. */
@@ -60,6 +61,8 @@ export interface Lab extends AsyncDisposable {
  * reason. Throws LabError if the machine cannot run labs or a host fails to boot.
  */
 export async function startLab(options: LabOptions): Promise<Lab> {
+  const { LAB_SSH, LAB_SSH_CONFIG } = process.env;
+  if (LAB_SSH) return startSshLab(LAB_SSH.split(' '), options.hosts, LAB_SSH_CONFIG);
   await requireLab();
   checkNames(options.hosts);
   const owner = identify(process.pid);

@@ -1,3 +1,4 @@
+import type { Database } from '../../packages/controller/src/store/database.ts';
 import type { Endpoint } from '../../packages/controller/src/contract/integrations.ts';
 import { destinationOf } from '../../packages/controller/src/run/notify/endpoints.ts';
 import { Outbox } from '../../packages/controller/src/run/notify/outbox.ts';

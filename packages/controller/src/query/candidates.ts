@@ -30,7 +30,11 @@ export async function candidates(
   const name = packageIn(path);
   if (name !== undefined && how !== '!=') {
     const versions = [...(await versionsOf(database, name))];
-    return new Set(versions.filter(([, version]) => compares(version, how, value)).map(([host]) => host));
+    return new Set(
+      versions
+        .filter(([, version]) => compares(version, how, value) || compares(version, how, value, () => true))
+        .map(([host]) => host),
+    );
   }
   // The index does not support network matching or partial timestamps.
   if (!plainPaths.has(path) || value.type === 'address' || value.type === 'time') return undefined;

@@ -30,7 +30,7 @@ export const runbookHandlers = (
   'runbooks.confirm': async ({ run, step }, { operator }) => {
     await existing(database, run);
     const log = await runs.logOf(run);
-    const { created, instances, finished, cancelling } = log.state;
+    const { created, instances, finished, cancelling } = log.expectedState;
     const node = instances.get(step);
     const isOpen = created?.mode === 'apply' && finished === null && cancelling === 0;
     const isNext = node?.after.every((id) => ['ok', 'changed'].includes(instances.get(id)?.outcome ?? ''));

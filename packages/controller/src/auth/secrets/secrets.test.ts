@@ -30,7 +30,7 @@ test('seals a value so that its host can open it, even after a restart', async (
     enrolHost(host, {}, { id: 'x' as HostId, serial: '1', notAfter: 0, sealingKey: keys.publicKey }),
   );
   expect(await (await open()).set('redis/password', 'hunter2')).toBe(1);
-  const [sealed] = (await open()).sealFor(host, ['redis/password']);
+  const [sealed] = await (await open()).sealFor(host, ['redis/password']);
   expect(sealed).toMatchObject({ name: 'redis/password', version: 1 });
   expect(openSealed(createPrivateKey(keys.privateKey), sealed?.box ?? '')).toBe('hunter2');
 });
@@ -46,7 +46,7 @@ test('increments the version only when the value changes, and never reuses one',
   expect([await secrets.set('a', '1'), await secrets.set('a', '1'), await secrets.set('a', '2')]).toEqual([1, 1, 2]);
   expect(await secrets.remove('a')).toBe(true);
   expect(() => secrets.versions(['a'])).toThrow('the secret a is not set');
-  expect(() => secrets.sealFor(host, ['a'])).toThrow();
+  await expect(secrets.sealFor(host, ['a'])).rejects.toThrow();
   const again = await open();
   expect(() => again.versions(['a'])).toThrow('the secret a is not set');
   expect(await again.set('a', '1')).toBe(3);
