@@ -6,8 +6,8 @@ import { layoutOf } from './layout.ts';
 import { params } from './params.ts';
 import { backup, DRILL_REPOSITORY, drill, restore, upgrade } from './recipes.ts';
 import { resources } from './resources.ts';
-import { loginsOf, ROTATION } from './rotation.ts';
 import { INSPECT_ON_RHEL } from './rhel.ts';
+import { loginsOf, ROTATION } from './rotation.ts';
 
 const INSPECT = programText(new URL('./inspect.sh', import.meta.url));
 const DRILL_PORT = 54_320;

@@ -71,15 +71,15 @@ export async function loadPaths(views: readonly HostView[], paths: readonly stri
 
 /** Returns the paths that must be loaded to evaluate an expression. The order of versions depends on `os.id`. */
 export const pathsIn = (expression: Expression): readonly string[] => [
-...pathNodesIn(expression).map(({ path }) => path),
-...(comparesVersions(expression) ? ['os.id'] : []),
+  ...pathNodesIn(expression).map(({ path }) => path),
+  ...(comparesVersions(expression) ? ['os.id'] : []),
 ];
 
 function comparesVersions(expression: Expression): boolean {
-if (expression.is === 'compare') return expression.value.type === 'version';
-if (expression.is === 'in') return expression.values.some(({ type }) => type === 'version');
-if ('parts' in expression) return expression.parts.some(comparesVersions);
-return 'part' in expression && expression.part != null && comparesVersions(expression.part);
+  if (expression.is === 'compare') return expression.value.type === 'version';
+  if (expression.is === 'in') return expression.values.some(({ type }) => type === 'version');
+  if ('parts' in expression) return expression.parts.some(comparesVersions);
+  return 'part' in expression && expression.part != null && comparesVersions(expression.part);
 }
 
 /** @throws QueryError for an invalid query, an unknown fact, or a value that does not suit its fact */

@@ -15,12 +15,13 @@ beforeEach(async () => {
   await live.inStore(async (database) => {
     for (let i = 1; i <= REPORTS; i++)
       await commit(database, addCommand({ id: `c${i}`, host, operator: 'admin', argv: ['true'] }));
-    // Record the sequence number each time a report is stored.
+    // Record the sequence numbers that each commit stores. Report N ends the Nth command.
     await runScript(
       database,
       `
       CREATE TABLE stored (seq INTEGER);
-      CREATE TRIGGER note_update AFTER UPDATE ON report_mark BEGIN INSERT INTO stored VALUES (NEW.seq); END;
+      CREATE TRIGGER note_update AFTER UPDATE ON report_mark BEGIN
+        INSERT INTO stored SELECT rowid FROM command WHERE rowid > OLD.seq AND rowid <= NEW.seq; END;
       CREATE TRIGGER note_insert AFTER INSERT ON report_mark WHEN NEW.seq > 0 BEGIN INSERT INTO stored VALUES (NEW.seq); END;
     `,
     );

@@ -21,7 +21,7 @@ beforeEach(() => {
   approvals = new Approvals({
     database,
     plans,
-    mayApply: (name) => !revoked.includes(name),
+    mayApply: async (name) => !revoked.includes(name),
     start: async (request, { operator, approvedBy }) => ({ run: await runs.start(request, operator, { approvedBy }) }),
   });
 });

@@ -85,12 +85,8 @@ function callWithGrants(
       ? invoke(input)
       : withinReach(verb as Verb, input, invoke, { database, operator: operator.name, reach });
   const call = { method: verb as Verb, input, streams: route.streams, grants, rights };
-  return filterOutput(call, route.streams && output instanceof Promise ? streamOf(output) : output);
-}
-
-/** A limit that reads the store returns its stream in a promise. */
-async function* streamOf(stream: Promise<AsyncIterable<unknown>>): AsyncIterable<unknown> {
-  yield* await stream;
+  // A limit that reads the store returns its stream in a promise.
+  return filterOutput(call, route.streams && output instanceof Promise ? streamOf(() => output) : output);
 }
 
 /** Returns the grants that cover the call's host, if it has one. An operator's access can differ between hosts. */

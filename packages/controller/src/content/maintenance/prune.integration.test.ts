@@ -2,7 +2,7 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
-import { Readable, Readable } from 'node:stream';
+import { Readable } from 'node:stream';
 import { hashOf } from '@rolecall/compiler/hash';
 import type {
   HostId,
@@ -54,17 +54,19 @@ async function open(file: string): Promise<void> {
 }
 
 let onStateRead: (() => Promise<unknown>) | undefined;
-const beforeStateIsRead = (hook: () => Promise<unknown>) => { onStateRead = hook; };
+const beforeStateIsRead = (hook: () => Promise<unknown>) => {
+  onStateRead = hook;
+};
 
 function openObserved(file: string): Promise<Database> {
-onStateRead = undefined;
-const engine = new SqliteEngine(file);
-const { read } = engine;
-const observed: typeof read = async (sql, parameters) => {
-if (sql.includes('as "state"')) await onStateRead?.();
-return read(sql, parameters);
-};
-return Database.open(Object.assign(engine, { read: observed }));
+  onStateRead = undefined;
+  const engine = new SqliteEngine(file);
+  const { read } = engine;
+  const observed: typeof read = async (sql, parameters) => {
+    if (sql.includes('as "state"')) await onStateRead?.();
+    return read(sql, parameters);
+  };
+  return Database.open(Object.assign(engine, { read: observed }));
 }
 
 beforeEach(async () => {
@@ -251,8 +253,8 @@ describe('runs', () => {
     const [old] = [await addRun({ nodes: ['web@a'] }), await addRun({ nodes: ['web@a'] })];
     clock.advanceDays(365);
     // State tables are read after the runs have been listed.
-beforeStateIsRead(async () => term === 2 && (await addRun({ mode: 'plan', intent: { is: 'undo', run: old } })));
-const pruning = pruneOnce(target());
+    beforeStateIsRead(async () => term === 2 && (await addRun({ mode: 'plan', intent: { is: 'undo', run: old } })));
+    const pruning = pruneOnce(target());
     expect(await pruning).toMatchObject({ runs: 0 });
     expect(await pruneOnce(target())).toMatchObject({ runs: 0 });
     expect([term, await rollbackLimitOf(database, 's')]).toEqual([3, -1]);
@@ -402,7 +404,10 @@ test('deletes expired commands and their output, but keeps running ones', async 
   expect(await count('output_stream')).toBe(4);
   clock.advanceDays(91);
   await pruneOnce(target());
-  expect((await Readable.from(readOutput(database, '')).toArray()).map(({ of }) => of).sort()).toEqual([`${running}/web@a`, 'running']);
+  expect((await Readable.from(readOutput(database, '')).toArray()).map(({ of }) => of).sort()).toEqual([
+    `${running}/web@a`,
+    'running',
+  ]);
   expect(await database.all('SELECT id FROM command')).toEqual([{ id: 'running' }]);
   expect((await storeSize(database)).bytes).toBeLessThan(1_000_000);
 });

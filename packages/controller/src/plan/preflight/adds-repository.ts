@@ -13,5 +13,8 @@ export const addsRepository = async (
   someAsync(
     instances.filter(({ host }) => host === on),
     async ({ catalog }) =>
-      catalog !== null && (await resourcesIn(blobs, catalog)).some(({ kind }) => ['aptRepository', 'dnfRepository', 'dnfModule'].includes(kind)),
+      catalog !== null &&
+      (await resourcesIn(blobs, catalog)).some(({ kind }) =>
+        ['aptRepository', 'dnfRepository', 'dnfModule'].includes(kind),
+      ),
   );

@@ -1,17 +1,17 @@
 // Made from the zod schemas by build/generate.ts: change those, then run `npm run generate`.
 "use strict";
 export const toAgent = validate20;
-const schema31 = {"oneOf":{"0":{"properties":{"type":0,"revision":0,"host":0,"acknowledged":0,"factsHash":0,"packagesHash":0,"detailsHash":0,"term":0,"addresses":0,"heartbeatMs":0,"spreadMs":0,"time":0}},"3":{"properties":{"type":0,"id":0,"instance":0,"catalog":0,"sealed":0,"simulate":0,"unapproved":0,"applied":0,"packages":0}}}};
+const schema31 = {"oneOf":{"0":{"properties":{"type":0,"revision":0,"host":0,"acknowledged":0,"factsHash":0,"packagesHash":0,"detailsHash":0,"term":0,"addresses":0,"standbys":0,"heartbeatMs":0,"spreadMs":0,"time":0}},"3":{"properties":{"type":0,"id":0,"instance":0,"catalog":0,"sealed":0,"simulate":0,"unapproved":0,"applied":0,"packages":0}}}};
 const func1 = Object.prototype.hasOwnProperty;
 const pattern4 = new RegExp("^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$", "u");
 const pattern5 = new RegExp("^[0-9a-f]{64}$", "u");
 const pattern8 = new RegExp("^https:\\/\\/[\\w.:[\\]-]+$", "u");
-const pattern9 = new RegExp("^[a-z][a-z0-9-]{0,62}(\\.[a-z][a-z0-9-]{0,40})?@[a-z0-9-]{1,63}$", "u");
-const pattern11 = new RegExp("^[A-Za-z0-9._-]+(\\/[A-Za-z0-9._-]+)*$", "u");
-const pattern12 = new RegExp("^$|^(?:[0-9a-zA-Z+/]{4})*(?:(?:[0-9a-zA-Z+/]{2}==)|(?:[0-9a-zA-Z+/]{3}=))?$", "u");
-const pattern14 = new RegExp("^[0-9a-z-]{4,40}\\/[a-z0-9.-]{1,110}@[a-z0-9-]{1,63}\\/(stage|drain|converge|undrain|job)\\/[0-9]{1,6}$", "u");
-const pattern19 = new RegExp("^https?:\\/\\/[^\\s/?#][^\\s]*$", "u");
-const pattern20 = new RegExp("^[a-z_][a-z0-9_-]{0,31}$", "u");
+const pattern10 = new RegExp("^[a-z][a-z0-9-]{0,62}(\\.[a-z][a-z0-9-]{0,40})?@[a-z0-9-]{1,63}$", "u");
+const pattern12 = new RegExp("^[A-Za-z0-9._-]+(\\/[A-Za-z0-9._-]+)*$", "u");
+const pattern13 = new RegExp("^$|^(?:[0-9a-zA-Z+/]{4})*(?:(?:[0-9a-zA-Z+/]{2}==)|(?:[0-9a-zA-Z+/]{3}=))?$", "u");
+const pattern15 = new RegExp("^[0-9a-z-]{4,40}\\/[a-z0-9.-]{1,110}@[a-z0-9-]{1,63}\\/(stage|drain|converge|undrain|job)\\/[0-9]{1,6}$", "u");
+const pattern20 = new RegExp("^https?:\\/\\/[^\\s/?#][^\\s]*$", "u");
+const pattern21 = new RegExp("^[a-z_][a-z0-9_-]{0,31}$", "u");
 
 function validate20(data, {instancePath=""}={}){
 let vErrors = null;
@@ -339,22 +339,44 @@ else {
 var valid2 = true;
 }
 if(valid2){
-if(data.heartbeatMs !== undefined){
-let data10 = data.heartbeatMs;
+if(data.standbys !== undefined){
+let data10 = data.standbys;
 const _errs37 = errors;
-if(!(((typeof data10 == "number") && (!(data10 % 1) && !isNaN(data10))) && (isFinite(data10)))){
-return refuse(validate20, instancePath+"/heartbeatMs", texts[3]);
-}
 if(errors === _errs37){
-if((typeof data10 == "number") && (isFinite(data10))){
-if(data10 > 600000 || isNaN(data10)){
-return refuse(validate20, instancePath+"/heartbeatMs", texts[12]);
+if(Array.isArray(data10)){
+if(data10.length > 8){
+return refuse(validate20, instancePath+"/standbys", texts[9]);
 }
 else {
-if(data10 < 1000 || isNaN(data10)){
-return refuse(validate20, instancePath+"/heartbeatMs", texts[13]);
+var valid7 = true;
+const len1 = data10.length;
+for(let i1=0; i1<len1; i1++){
+let data11 = data10[i1];
+const _errs39 = errors;
+if(errors === _errs39){
+if(typeof data11 === "string"){
+if(!pattern8.test(data11)){
+return refuse(validate20, instancePath+"/standbys/" + i1, "must match pattern \""+"^https:\\/\\/[\\w.:[\\]-]+$"+"\"");
+}
+else {
+if(data11.length > 300 && [...data11].length > 300){
+return refuse(validate20, instancePath+"/standbys/" + i1, texts[10]);
 }
 }
+}
+else {
+return refuse(validate20, instancePath+"/standbys/" + i1, texts[1]);
+}
+}
+var valid7 = _errs39 === errors;
+if(!valid7){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/standbys", texts[11]);
 }
 }
 var valid2 = _errs37 === errors;
@@ -363,40 +385,65 @@ else {
 var valid2 = true;
 }
 if(valid2){
+if(data.heartbeatMs !== undefined){
+let data12 = data.heartbeatMs;
+const _errs41 = errors;
+if(!(((typeof data12 == "number") && (!(data12 % 1) && !isNaN(data12))) && (isFinite(data12)))){
+return refuse(validate20, instancePath+"/heartbeatMs", texts[3]);
+}
+if(errors === _errs41){
+if((typeof data12 == "number") && (isFinite(data12))){
+if(data12 > 600000 || isNaN(data12)){
+return refuse(validate20, instancePath+"/heartbeatMs", texts[12]);
+}
+else {
+if(data12 < 1000 || isNaN(data12)){
+return refuse(validate20, instancePath+"/heartbeatMs", texts[13]);
+}
+}
+}
+}
+var valid2 = _errs41 === errors;
+}
+else {
+var valid2 = true;
+}
+if(valid2){
 if(data.spreadMs !== undefined){
-let data11 = data.spreadMs;
-const _errs39 = errors;
-if(!(((typeof data11 == "number") && (!(data11 % 1) && !isNaN(data11))) && (isFinite(data11)))){
+let data13 = data.spreadMs;
+const _errs43 = errors;
+if(!(((typeof data13 == "number") && (!(data13 % 1) && !isNaN(data13))) && (isFinite(data13)))){
 return refuse(validate20, instancePath+"/spreadMs", texts[3]);
 }
-if(errors === _errs39){
-if((typeof data11 == "number") && (isFinite(data11))){
-if(data11 > 600000 || isNaN(data11)){
+if(errors === _errs43){
+if((typeof data13 == "number") && (isFinite(data13))){
+if(data13 > 600000 || isNaN(data13)){
 return refuse(validate20, instancePath+"/spreadMs", texts[12]);
 }
 else {
-if(data11 < 0 || isNaN(data11)){
+if(data13 < 0 || isNaN(data13)){
 return refuse(validate20, instancePath+"/spreadMs", texts[6]);
 }
 }
 }
 }
-var valid2 = _errs39 === errors;
+var valid2 = _errs43 === errors;
 }
 else {
 var valid2 = true;
 }
 if(valid2){
 if(data.time !== undefined){
-let data12 = data.time;
-const _errs41 = errors;
-if(!((typeof data12 == "number") && (isFinite(data12)))){
+let data14 = data.time;
+const _errs45 = errors;
+if(!((typeof data14 == "number") && (isFinite(data14)))){
 return refuse(validate20, instancePath+"/time", texts[14]);
 }
-var valid2 = _errs41 === errors;
+var valid2 = _errs45 === errors;
 }
 else {
 var valid2 = true;
+}
 }
 }
 }
@@ -419,59 +466,59 @@ return refuse(validate20, instancePath, texts[15]);
 var props0 = true;
 }
 else if(tag0 === "acknowledge"){
-const _errs43 = errors;
-if(errors === _errs43){
+const _errs47 = errors;
+if(errors === _errs47){
 if(isTable(data)){
 let missing1;
 if(((data.type === undefined) && (missing1 = "type")) || ((data.seq === undefined) && (missing1 = "seq"))){
 return refuse(validate20, instancePath, lacking(missing1));
 }
 else {
-const _errs45 = errors;
+const _errs49 = errors;
 for(const key1 in data){
 if(!((key1 === "type") || (key1 === "seq"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs45 === errors){
+if(_errs49 === errors){
 if(data.type !== undefined){
-let data13 = data.type;
-const _errs46 = errors;
-if(typeof data13 !== "string"){
+let data15 = data.type;
+const _errs50 = errors;
+if(typeof data15 !== "string"){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("acknowledge" !== data13){
+if("acknowledge" !== data15){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid8 = _errs46 === errors;
+var valid9 = _errs50 === errors;
 }
 else {
-var valid8 = true;
+var valid9 = true;
 }
-if(valid8){
+if(valid9){
 if(data.seq !== undefined){
-let data14 = data.seq;
-const _errs48 = errors;
-if(!(((typeof data14 == "number") && (!(data14 % 1) && !isNaN(data14))) && (isFinite(data14)))){
+let data16 = data.seq;
+const _errs52 = errors;
+if(!(((typeof data16 == "number") && (!(data16 % 1) && !isNaN(data16))) && (isFinite(data16)))){
 return refuse(validate20, instancePath+"/seq", texts[3]);
 }
-if(errors === _errs48){
-if((typeof data14 == "number") && (isFinite(data14))){
-if(data14 > 9007199254740991 || isNaN(data14)){
+if(errors === _errs52){
+if((typeof data16 == "number") && (isFinite(data16))){
+if(data16 > 9007199254740991 || isNaN(data16)){
 return refuse(validate20, instancePath+"/seq", texts[4]);
 }
 else {
-if(data14 < 0 || isNaN(data14)){
+if(data16 < 0 || isNaN(data16)){
 return refuse(validate20, instancePath+"/seq", texts[6]);
 }
 }
 }
 }
-var valid8 = _errs48 === errors;
+var valid9 = _errs52 === errors;
 }
 else {
-var valid8 = true;
+var valid9 = true;
 }
 }
 }
@@ -486,43 +533,43 @@ props0 = true;
 }
 }
 else if(tag0 === "catalog"){
-const _errs50 = errors;
-if(errors === _errs50){
+const _errs54 = errors;
+if(errors === _errs54){
 if(isTable(data)){
 let missing2;
 if(((data.type === undefined) && (missing2 = "type")) || ((data.content === undefined) && (missing2 = "content"))){
 return refuse(validate20, instancePath, lacking(missing2));
 }
 else {
-const _errs52 = errors;
+const _errs56 = errors;
 for(const key2 in data){
 if(!((key2 === "type") || (key2 === "content"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs52 === errors){
+if(_errs56 === errors){
 if(data.type !== undefined){
-let data15 = data.type;
-const _errs53 = errors;
-if(typeof data15 !== "string"){
+let data17 = data.type;
+const _errs57 = errors;
+if(typeof data17 !== "string"){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("catalog" !== data15){
+if("catalog" !== data17){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid10 = _errs53 === errors;
+var valid11 = _errs57 === errors;
 }
 else {
-var valid10 = true;
+var valid11 = true;
 }
-if(valid10){
+if(valid11){
 if(data.content !== undefined){
-let data16 = data.content;
-const _errs55 = errors;
-if(errors === _errs55){
-if(typeof data16 === "string"){
-if(data16.length > 32768 && [...data16].length > 32768){
+let data18 = data.content;
+const _errs59 = errors;
+if(errors === _errs59){
+if(typeof data18 === "string"){
+if(data18.length > 32768 && [...data18].length > 32768){
 return refuse(validate20, instancePath+"/content", texts[16]);
 }
 }
@@ -530,10 +577,10 @@ else {
 return refuse(validate20, instancePath+"/content", texts[1]);
 }
 }
-var valid10 = _errs55 === errors;
+var valid11 = _errs59 === errors;
 }
 else {
-var valid10 = true;
+var valid11 = true;
 }
 }
 }
@@ -548,47 +595,47 @@ props0 = true;
 }
 }
 else if(tag0 === "plan"){
-const _errs57 = errors;
-if(errors === _errs57){
+const _errs61 = errors;
+if(errors === _errs61){
 if(isTable(data)){
 let missing3;
 if(((((((data.type === undefined) && (missing3 = "type")) || ((data.id === undefined) && (missing3 = "id"))) || ((data.instance === undefined) && (missing3 = "instance"))) || ((data.catalog === undefined) && (missing3 = "catalog"))) || ((data.sealed === undefined) && (missing3 = "sealed"))) || ((data.simulate === undefined) && (missing3 = "simulate"))){
 return refuse(validate20, instancePath, lacking(missing3));
 }
 else {
-const _errs59 = errors;
+const _errs63 = errors;
 for(const key3 in data){
 if(!(func1.call(schema31.oneOf[3].properties, key3))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs59 === errors){
+if(_errs63 === errors){
 if(data.type !== undefined){
-let data17 = data.type;
-const _errs60 = errors;
-if(typeof data17 !== "string"){
+let data19 = data.type;
+const _errs64 = errors;
+if(typeof data19 !== "string"){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("plan" !== data17){
+if("plan" !== data19){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid12 = _errs60 === errors;
+var valid13 = _errs64 === errors;
 }
 else {
-var valid12 = true;
+var valid13 = true;
 }
-if(valid12){
+if(valid13){
 if(data.id !== undefined){
-let data18 = data.id;
-const _errs62 = errors;
-if(errors === _errs62){
-if(typeof data18 === "string"){
-if(data18.length > 64 && [...data18].length > 64){
+let data20 = data.id;
+const _errs66 = errors;
+if(errors === _errs66){
+if(typeof data20 === "string"){
+if(data20.length > 64 && [...data20].length > 64){
 return refuse(validate20, instancePath+"/id", texts[17]);
 }
 else {
-if(data18.length < 1){
+if(data20.length < 1){
 return refuse(validate20, instancePath+"/id", texts[18]);
 }
 }
@@ -597,18 +644,18 @@ else {
 return refuse(validate20, instancePath+"/id", texts[1]);
 }
 }
-var valid12 = _errs62 === errors;
+var valid13 = _errs66 === errors;
 }
 else {
-var valid12 = true;
+var valid13 = true;
 }
-if(valid12){
+if(valid13){
 if(data.instance !== undefined){
-let data19 = data.instance;
-const _errs64 = errors;
-if(errors === _errs64){
-if(typeof data19 === "string"){
-if(!pattern9.test(data19)){
+let data21 = data.instance;
+const _errs68 = errors;
+if(errors === _errs68){
+if(typeof data21 === "string"){
+if(!pattern10.test(data21)){
 return refuse(validate20, instancePath+"/instance", "must match pattern \""+"^[a-z][a-z0-9-]{0,62}(\\.[a-z][a-z0-9-]{0,40})?@[a-z0-9-]{1,63}$"+"\"");
 }
 }
@@ -616,18 +663,18 @@ else {
 return refuse(validate20, instancePath+"/instance", texts[1]);
 }
 }
-var valid12 = _errs64 === errors;
+var valid13 = _errs68 === errors;
 }
 else {
-var valid12 = true;
+var valid13 = true;
 }
-if(valid12){
+if(valid13){
 if(data.catalog !== undefined){
-let data20 = data.catalog;
-const _errs66 = errors;
-if(errors === _errs66){
-if(typeof data20 === "string"){
-if(!pattern5.test(data20)){
+let data22 = data.catalog;
+const _errs70 = errors;
+if(errors === _errs70){
+if(typeof data22 === "string"){
+if(!pattern5.test(data22)){
 return refuse(validate20, instancePath+"/catalog", "must match pattern \""+"^[0-9a-f]{64}$"+"\"");
 }
 }
@@ -635,125 +682,125 @@ else {
 return refuse(validate20, instancePath+"/catalog", texts[1]);
 }
 }
-var valid12 = _errs66 === errors;
-}
-else {
-var valid12 = true;
-}
-if(valid12){
-if(data.sealed !== undefined){
-let data21 = data.sealed;
-const _errs68 = errors;
-if(errors === _errs68){
-if(Array.isArray(data21)){
-if(data21.length > 200){
-return refuse(validate20, instancePath+"/sealed", texts[19]);
+var valid13 = _errs70 === errors;
 }
 else {
 var valid13 = true;
-const len1 = data21.length;
-for(let i1=0; i1<len1; i1++){
-let data22 = data21[i1];
-const _errs70 = errors;
-if(errors === _errs70){
-if(isTable(data22)){
-let missing4;
-if((((data22.name === undefined) && (missing4 = "name")) || ((data22.version === undefined) && (missing4 = "version"))) || ((data22.box === undefined) && (missing4 = "box"))){
-return refuse(validate20, instancePath+"/sealed/" + i1, lacking(missing4));
+}
+if(valid13){
+if(data.sealed !== undefined){
+let data23 = data.sealed;
+const _errs72 = errors;
+if(errors === _errs72){
+if(Array.isArray(data23)){
+if(data23.length > 200){
+return refuse(validate20, instancePath+"/sealed", texts[19]);
 }
 else {
-const _errs72 = errors;
-for(const key4 in data22){
+var valid14 = true;
+const len2 = data23.length;
+for(let i2=0; i2<len2; i2++){
+let data24 = data23[i2];
+const _errs74 = errors;
+if(errors === _errs74){
+if(isTable(data24)){
+let missing4;
+if((((data24.name === undefined) && (missing4 = "name")) || ((data24.version === undefined) && (missing4 = "version"))) || ((data24.box === undefined) && (missing4 = "box"))){
+return refuse(validate20, instancePath+"/sealed/" + i2, lacking(missing4));
+}
+else {
+const _errs76 = errors;
+for(const key4 in data24){
 if(!(((key4 === "name") || (key4 === "version")) || (key4 === "box"))){
-return refuse(validate20, instancePath+"/sealed/" + i1, texts[0]);
+return refuse(validate20, instancePath+"/sealed/" + i2, texts[0]);
 break;
 }
 }
-if(_errs72 === errors){
-if(data22.name !== undefined){
-let data23 = data22.name;
-const _errs73 = errors;
-if(errors === _errs73){
-if(typeof data23 === "string"){
-if(!pattern11.test(data23)){
-return refuse(validate20, instancePath+"/sealed/" + i1+"/name", "must match pattern \""+"^[A-Za-z0-9._-]+(\\/[A-Za-z0-9._-]+)*$"+"\"");
-}
-else {
-if(data23.length > 200 && [...data23].length > 200){
-return refuse(validate20, instancePath+"/sealed/" + i1+"/name", texts[20]);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+"/sealed/" + i1+"/name", texts[1]);
-}
-}
-var valid14 = _errs73 === errors;
-}
-else {
-var valid14 = true;
-}
-if(valid14){
-if(data22.version !== undefined){
-let data24 = data22.version;
-const _errs75 = errors;
-if(!(((typeof data24 == "number") && (!(data24 % 1) && !isNaN(data24))) && (isFinite(data24)))){
-return refuse(validate20, instancePath+"/sealed/" + i1+"/version", texts[3]);
-}
-if(errors === _errs75){
-if((typeof data24 == "number") && (isFinite(data24))){
-if(data24 > 9007199254740991 || isNaN(data24)){
-return refuse(validate20, instancePath+"/sealed/" + i1+"/version", texts[4]);
-}
-else {
-if(data24 < 1 || isNaN(data24)){
-return refuse(validate20, instancePath+"/sealed/" + i1+"/version", texts[5]);
-}
-}
-}
-}
-var valid14 = _errs75 === errors;
-}
-else {
-var valid14 = true;
-}
-if(valid14){
-if(data22.box !== undefined){
-let data25 = data22.box;
+if(_errs76 === errors){
+if(data24.name !== undefined){
+let data25 = data24.name;
 const _errs77 = errors;
-if(errors === _errs77){
 if(errors === _errs77){
 if(typeof data25 === "string"){
 if(!pattern12.test(data25)){
-return refuse(validate20, instancePath+"/sealed/" + i1+"/box", "must match pattern \""+"^$|^(?:[0-9a-zA-Z+/]{4})*(?:(?:[0-9a-zA-Z+/]{2}==)|(?:[0-9a-zA-Z+/]{3}=))?$"+"\"");
+return refuse(validate20, instancePath+"/sealed/" + i2+"/name", "must match pattern \""+"^[A-Za-z0-9._-]+(\\/[A-Za-z0-9._-]+)*$"+"\"");
 }
 else {
-if(data25.length > 65536 && [...data25].length > 65536){
-return refuse(validate20, instancePath+"/sealed/" + i1+"/box", texts[21]);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+"/sealed/" + i1+"/box", texts[1]);
-}
-}
-}
-var valid14 = _errs77 === errors;
-}
-else {
-var valid14 = true;
-}
-}
-}
+if(data25.length > 200 && [...data25].length > 200){
+return refuse(validate20, instancePath+"/sealed/" + i2+"/name", texts[20]);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/sealed/" + i1, texts[15]);
+return refuse(validate20, instancePath+"/sealed/" + i2+"/name", texts[1]);
 }
 }
-var valid13 = _errs70 === errors;
-if(!valid13){
+var valid15 = _errs77 === errors;
+}
+else {
+var valid15 = true;
+}
+if(valid15){
+if(data24.version !== undefined){
+let data26 = data24.version;
+const _errs79 = errors;
+if(!(((typeof data26 == "number") && (!(data26 % 1) && !isNaN(data26))) && (isFinite(data26)))){
+return refuse(validate20, instancePath+"/sealed/" + i2+"/version", texts[3]);
+}
+if(errors === _errs79){
+if((typeof data26 == "number") && (isFinite(data26))){
+if(data26 > 9007199254740991 || isNaN(data26)){
+return refuse(validate20, instancePath+"/sealed/" + i2+"/version", texts[4]);
+}
+else {
+if(data26 < 1 || isNaN(data26)){
+return refuse(validate20, instancePath+"/sealed/" + i2+"/version", texts[5]);
+}
+}
+}
+}
+var valid15 = _errs79 === errors;
+}
+else {
+var valid15 = true;
+}
+if(valid15){
+if(data24.box !== undefined){
+let data27 = data24.box;
+const _errs81 = errors;
+if(errors === _errs81){
+if(errors === _errs81){
+if(typeof data27 === "string"){
+if(!pattern13.test(data27)){
+return refuse(validate20, instancePath+"/sealed/" + i2+"/box", "must match pattern \""+"^$|^(?:[0-9a-zA-Z+/]{4})*(?:(?:[0-9a-zA-Z+/]{2}==)|(?:[0-9a-zA-Z+/]{3}=))?$"+"\"");
+}
+else {
+if(data27.length > 65536 && [...data27].length > 65536){
+return refuse(validate20, instancePath+"/sealed/" + i2+"/box", texts[21]);
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/sealed/" + i2+"/box", texts[1]);
+}
+}
+}
+var valid15 = _errs81 === errors;
+}
+else {
+var valid15 = true;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/sealed/" + i2, texts[15]);
+}
+}
+var valid14 = _errs74 === errors;
+if(!valid14){
 break;
 }
 }
@@ -763,44 +810,44 @@ else {
 return refuse(validate20, instancePath+"/sealed", texts[11]);
 }
 }
-var valid12 = _errs68 === errors;
+var valid13 = _errs72 === errors;
 }
 else {
-var valid12 = true;
+var valid13 = true;
 }
-if(valid12){
+if(valid13){
 if(data.simulate !== undefined){
-const _errs79 = errors;
+const _errs83 = errors;
 if(typeof data.simulate !== "boolean"){
 return refuse(validate20, instancePath+"/simulate", texts[22]);
 }
-var valid12 = _errs79 === errors;
+var valid13 = _errs83 === errors;
 }
 else {
-var valid12 = true;
+var valid13 = true;
 }
-if(valid12){
+if(valid13){
 if(data.unapproved !== undefined){
-let data27 = data.unapproved;
-const _errs81 = errors;
-if(typeof data27 !== "boolean"){
+let data29 = data.unapproved;
+const _errs85 = errors;
+if(typeof data29 !== "boolean"){
 return refuse(validate20, instancePath+"/unapproved", texts[22]);
 }
-if(true !== data27){
+if(true !== data29){
 return refuse(validate20, instancePath+"/unapproved", texts[2]);
 }
-var valid12 = _errs81 === errors;
+var valid13 = _errs85 === errors;
 }
 else {
-var valid12 = true;
+var valid13 = true;
 }
-if(valid12){
+if(valid13){
 if(data.applied !== undefined){
-let data28 = data.applied;
-const _errs83 = errors;
-if(errors === _errs83){
-if(typeof data28 === "string"){
-if(!pattern5.test(data28)){
+let data30 = data.applied;
+const _errs87 = errors;
+if(errors === _errs87){
+if(typeof data30 === "string"){
+if(!pattern5.test(data30)){
 return refuse(validate20, instancePath+"/applied", "must match pattern \""+"^[0-9a-f]{64}$"+"\"");
 }
 }
@@ -808,122 +855,122 @@ else {
 return refuse(validate20, instancePath+"/applied", texts[1]);
 }
 }
-var valid12 = _errs83 === errors;
+var valid13 = _errs87 === errors;
 }
 else {
-var valid12 = true;
+var valid13 = true;
 }
-if(valid12){
+if(valid13){
 if(data.packages !== undefined){
-let data29 = data.packages;
-const _errs85 = errors;
-if(errors === _errs85){
-if(isTable(data29)){
+let data31 = data.packages;
+const _errs89 = errors;
+if(errors === _errs89){
+if(isTable(data31)){
 let missing5;
-if((data29.declared === undefined) && (missing5 = "declared")){
+if((data31.declared === undefined) && (missing5 = "declared")){
 return refuse(validate20, instancePath+"/packages", lacking(missing5));
 }
 else {
-const _errs87 = errors;
-for(const key5 in data29){
+const _errs91 = errors;
+for(const key5 in data31){
 if(!((((key5 === "declared") || (key5 === "planned")) || (key5 === "exact")) || (key5 === "unknownFrom"))){
 return refuse(validate20, instancePath+"/packages", texts[0]);
 break;
 }
 }
-if(_errs87 === errors){
-if(data29.declared !== undefined){
-let data30 = data29.declared;
-const _errs88 = errors;
-if(errors === _errs88){
-if(Array.isArray(data30)){
-if(data30.length > 1000){
+if(_errs91 === errors){
+if(data31.declared !== undefined){
+let data32 = data31.declared;
+const _errs92 = errors;
+if(errors === _errs92){
+if(Array.isArray(data32)){
+if(data32.length > 1000){
 return refuse(validate20, instancePath+"/packages/declared", texts[23]);
 }
 else {
-var valid16 = true;
-const len2 = data30.length;
-for(let i2=0; i2<len2; i2++){
-let data31 = data30[i2];
-const _errs90 = errors;
-if(errors === _errs90){
-if(isTable(data31)){
+var valid17 = true;
+const len3 = data32.length;
+for(let i3=0; i3<len3; i3++){
+let data33 = data32[i3];
+const _errs94 = errors;
+if(errors === _errs94){
+if(isTable(data33)){
 let missing6;
-if((data31.name === undefined) && (missing6 = "name")){
-return refuse(validate20, instancePath+"/packages/declared/" + i2, lacking(missing6));
+if((data33.name === undefined) && (missing6 = "name")){
+return refuse(validate20, instancePath+"/packages/declared/" + i3, lacking(missing6));
 }
 else {
-const _errs92 = errors;
-for(const key6 in data31){
+const _errs96 = errors;
+for(const key6 in data33){
 if(!(((key6 === "name") || (key6 === "version")) || (key6 === "absent"))){
-return refuse(validate20, instancePath+"/packages/declared/" + i2, texts[0]);
+return refuse(validate20, instancePath+"/packages/declared/" + i3, texts[0]);
 break;
 }
 }
-if(_errs92 === errors){
-if(data31.name !== undefined){
-let data32 = data31.name;
-const _errs93 = errors;
-if(errors === _errs93){
-if(typeof data32 === "string"){
-if(data32.length > 250 && [...data32].length > 250){
-return refuse(validate20, instancePath+"/packages/declared/" + i2+"/name", texts[24]);
-}
-}
-else {
-return refuse(validate20, instancePath+"/packages/declared/" + i2+"/name", texts[1]);
-}
-}
-var valid17 = _errs93 === errors;
-}
-else {
-var valid17 = true;
-}
-if(valid17){
-if(data31.version !== undefined){
-let data33 = data31.version;
-const _errs95 = errors;
-if(errors === _errs95){
-if(typeof data33 === "string"){
-if(data33.length > 200 && [...data33].length > 200){
-return refuse(validate20, instancePath+"/packages/declared/" + i2+"/version", texts[20]);
-}
-}
-else {
-return refuse(validate20, instancePath+"/packages/declared/" + i2+"/version", texts[1]);
-}
-}
-var valid17 = _errs95 === errors;
-}
-else {
-var valid17 = true;
-}
-if(valid17){
-if(data31.absent !== undefined){
-let data34 = data31.absent;
+if(_errs96 === errors){
+if(data33.name !== undefined){
+let data34 = data33.name;
 const _errs97 = errors;
-if(typeof data34 !== "boolean"){
-return refuse(validate20, instancePath+"/packages/declared/" + i2+"/absent", texts[22]);
-}
-if(true !== data34){
-return refuse(validate20, instancePath+"/packages/declared/" + i2+"/absent", texts[2]);
-}
-var valid17 = _errs97 === errors;
-}
-else {
-var valid17 = true;
-}
-}
-}
-}
+if(errors === _errs97){
+if(typeof data34 === "string"){
+if(data34.length > 250 && [...data34].length > 250){
+return refuse(validate20, instancePath+"/packages/declared/" + i3+"/name", texts[24]);
 }
 }
 else {
-return refuse(validate20, instancePath+"/packages/declared/" + i2, texts[15]);
+return refuse(validate20, instancePath+"/packages/declared/" + i3+"/name", texts[1]);
 }
 }
-var valid16 = _errs90 === errors;
-if(!valid16){
+var valid18 = _errs97 === errors;
+}
+else {
+var valid18 = true;
+}
+if(valid18){
+if(data33.version !== undefined){
+let data35 = data33.version;
+const _errs99 = errors;
+if(errors === _errs99){
+if(typeof data35 === "string"){
+if(data35.length > 200 && [...data35].length > 200){
+return refuse(validate20, instancePath+"/packages/declared/" + i3+"/version", texts[20]);
+}
+}
+else {
+return refuse(validate20, instancePath+"/packages/declared/" + i3+"/version", texts[1]);
+}
+}
+var valid18 = _errs99 === errors;
+}
+else {
+var valid18 = true;
+}
+if(valid18){
+if(data33.absent !== undefined){
+let data36 = data33.absent;
+const _errs101 = errors;
+if(typeof data36 !== "boolean"){
+return refuse(validate20, instancePath+"/packages/declared/" + i3+"/absent", texts[22]);
+}
+if(true !== data36){
+return refuse(validate20, instancePath+"/packages/declared/" + i3+"/absent", texts[2]);
+}
+var valid18 = _errs101 === errors;
+}
+else {
+var valid18 = true;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/packages/declared/" + i3, texts[15]);
+}
+}
+var valid17 = _errs94 === errors;
+if(!valid17){
 break;
 }
 }
@@ -933,38 +980,38 @@ else {
 return refuse(validate20, instancePath+"/packages/declared", texts[11]);
 }
 }
-var valid15 = _errs88 === errors;
+var valid16 = _errs92 === errors;
 }
 else {
-var valid15 = true;
+var valid16 = true;
 }
-if(valid15){
-if(data29.planned !== undefined){
-let data35 = data29.planned;
-const _errs99 = errors;
-if(errors === _errs99){
-if(Array.isArray(data35)){
-if(data35.length > 2500){
+if(valid16){
+if(data31.planned !== undefined){
+let data37 = data31.planned;
+const _errs103 = errors;
+if(errors === _errs103){
+if(Array.isArray(data37)){
+if(data37.length > 2500){
 return refuse(validate20, instancePath+"/packages/planned", texts[25]);
 }
 else {
-var valid18 = true;
-const len3 = data35.length;
-for(let i3=0; i3<len3; i3++){
-let data36 = data35[i3];
-const _errs101 = errors;
-if(errors === _errs101){
-if(typeof data36 === "string"){
-if(data36.length > 500 && [...data36].length > 500){
-return refuse(validate20, instancePath+"/packages/planned/" + i3, texts[26]);
+var valid19 = true;
+const len4 = data37.length;
+for(let i4=0; i4<len4; i4++){
+let data38 = data37[i4];
+const _errs105 = errors;
+if(errors === _errs105){
+if(typeof data38 === "string"){
+if(data38.length > 500 && [...data38].length > 500){
+return refuse(validate20, instancePath+"/packages/planned/" + i4, texts[26]);
 }
 }
 else {
-return refuse(validate20, instancePath+"/packages/planned/" + i3, texts[1]);
+return refuse(validate20, instancePath+"/packages/planned/" + i4, texts[1]);
 }
 }
-var valid18 = _errs101 === errors;
-if(!valid18){
+var valid19 = _errs105 === errors;
+if(!valid19){
 break;
 }
 }
@@ -974,49 +1021,49 @@ else {
 return refuse(validate20, instancePath+"/packages/planned", texts[11]);
 }
 }
-var valid15 = _errs99 === errors;
+var valid16 = _errs103 === errors;
 }
 else {
-var valid15 = true;
+var valid16 = true;
 }
-if(valid15){
-if(data29.exact !== undefined){
-let data37 = data29.exact;
-const _errs103 = errors;
-if(typeof data37 !== "boolean"){
+if(valid16){
+if(data31.exact !== undefined){
+let data39 = data31.exact;
+const _errs107 = errors;
+if(typeof data39 !== "boolean"){
 return refuse(validate20, instancePath+"/packages/exact", texts[22]);
 }
-if(true !== data37){
+if(true !== data39){
 return refuse(validate20, instancePath+"/packages/exact", texts[2]);
 }
-var valid15 = _errs103 === errors;
+var valid16 = _errs107 === errors;
 }
 else {
-var valid15 = true;
+var valid16 = true;
 }
-if(valid15){
-if(data29.unknownFrom !== undefined){
-let data38 = data29.unknownFrom;
-const _errs105 = errors;
-if(!(((typeof data38 == "number") && (!(data38 % 1) && !isNaN(data38))) && (isFinite(data38)))){
+if(valid16){
+if(data31.unknownFrom !== undefined){
+let data40 = data31.unknownFrom;
+const _errs109 = errors;
+if(!(((typeof data40 == "number") && (!(data40 % 1) && !isNaN(data40))) && (isFinite(data40)))){
 return refuse(validate20, instancePath+"/packages/unknownFrom", texts[3]);
 }
-if(errors === _errs105){
-if((typeof data38 == "number") && (isFinite(data38))){
-if(data38 > 9007199254740991 || isNaN(data38)){
+if(errors === _errs109){
+if((typeof data40 == "number") && (isFinite(data40))){
+if(data40 > 9007199254740991 || isNaN(data40)){
 return refuse(validate20, instancePath+"/packages/unknownFrom", texts[4]);
 }
 else {
-if(data38 < 0 || isNaN(data38)){
+if(data40 < 0 || isNaN(data40)){
 return refuse(validate20, instancePath+"/packages/unknownFrom", texts[6]);
 }
 }
 }
 }
-var valid15 = _errs105 === errors;
+var valid16 = _errs109 === errors;
 }
 else {
-var valid15 = true;
+var valid16 = true;
 }
 }
 }
@@ -1028,10 +1075,10 @@ else {
 return refuse(validate20, instancePath+"/packages", texts[15]);
 }
 }
-var valid12 = _errs85 === errors;
+var valid13 = _errs89 === errors;
 }
 else {
-var valid12 = true;
+var valid13 = true;
 }
 }
 }
@@ -1053,43 +1100,43 @@ props0 = true;
 }
 }
 else if(tag0 === "apply"){
-const _errs107 = errors;
-if(errors === _errs107){
+const _errs111 = errors;
+if(errors === _errs111){
 if(isTable(data)){
 let missing7;
 if(((((((data.type === undefined) && (missing7 = "type")) || ((data.assignment === undefined) && (missing7 = "assignment"))) || ((data.catalog === undefined) && (missing7 = "catalog"))) || ((data.sealed === undefined) && (missing7 = "sealed"))) || ((data.term === undefined) && (missing7 = "term"))) || ((data.notAfter === undefined) && (missing7 = "notAfter"))){
 return refuse(validate20, instancePath, lacking(missing7));
 }
 else {
-const _errs109 = errors;
+const _errs113 = errors;
 for(const key7 in data){
 if(!(((((((key7 === "type") || (key7 === "assignment")) || (key7 === "catalog")) || (key7 === "sealed")) || (key7 === "term")) || (key7 === "notAfter")) || (key7 === "packages"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs109 === errors){
+if(_errs113 === errors){
 if(data.type !== undefined){
-let data39 = data.type;
-const _errs110 = errors;
-if(typeof data39 !== "string"){
+let data41 = data.type;
+const _errs114 = errors;
+if(typeof data41 !== "string"){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("apply" !== data39){
+if("apply" !== data41){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid20 = _errs110 === errors;
+var valid21 = _errs114 === errors;
 }
 else {
-var valid20 = true;
+var valid21 = true;
 }
-if(valid20){
+if(valid21){
 if(data.assignment !== undefined){
-let data40 = data.assignment;
-const _errs112 = errors;
-if(errors === _errs112){
-if(typeof data40 === "string"){
-if(!pattern14.test(data40)){
+let data42 = data.assignment;
+const _errs116 = errors;
+if(errors === _errs116){
+if(typeof data42 === "string"){
+if(!pattern15.test(data42)){
 return refuse(validate20, instancePath+"/assignment", "must match pattern \""+"^[0-9a-z-]{4,40}\\/[a-z0-9.-]{1,110}@[a-z0-9-]{1,63}\\/(stage|drain|converge|undrain|job)\\/[0-9]{1,6}$"+"\"");
 }
 }
@@ -1097,18 +1144,18 @@ else {
 return refuse(validate20, instancePath+"/assignment", texts[1]);
 }
 }
-var valid20 = _errs112 === errors;
+var valid21 = _errs116 === errors;
 }
 else {
-var valid20 = true;
+var valid21 = true;
 }
-if(valid20){
+if(valid21){
 if(data.catalog !== undefined){
-let data41 = data.catalog;
-const _errs114 = errors;
-if(errors === _errs114){
-if(typeof data41 === "string"){
-if(!pattern5.test(data41)){
+let data43 = data.catalog;
+const _errs118 = errors;
+if(errors === _errs118){
+if(typeof data43 === "string"){
+if(!pattern5.test(data43)){
 return refuse(validate20, instancePath+"/catalog", "must match pattern \""+"^[0-9a-f]{64}$"+"\"");
 }
 }
@@ -1116,125 +1163,125 @@ else {
 return refuse(validate20, instancePath+"/catalog", texts[1]);
 }
 }
-var valid20 = _errs114 === errors;
-}
-else {
-var valid20 = true;
-}
-if(valid20){
-if(data.sealed !== undefined){
-let data42 = data.sealed;
-const _errs116 = errors;
-if(errors === _errs116){
-if(Array.isArray(data42)){
-if(data42.length > 200){
-return refuse(validate20, instancePath+"/sealed", texts[19]);
+var valid21 = _errs118 === errors;
 }
 else {
 var valid21 = true;
-const len4 = data42.length;
-for(let i4=0; i4<len4; i4++){
-let data43 = data42[i4];
-const _errs118 = errors;
-if(errors === _errs118){
-if(isTable(data43)){
-let missing8;
-if((((data43.name === undefined) && (missing8 = "name")) || ((data43.version === undefined) && (missing8 = "version"))) || ((data43.box === undefined) && (missing8 = "box"))){
-return refuse(validate20, instancePath+"/sealed/" + i4, lacking(missing8));
+}
+if(valid21){
+if(data.sealed !== undefined){
+let data44 = data.sealed;
+const _errs120 = errors;
+if(errors === _errs120){
+if(Array.isArray(data44)){
+if(data44.length > 200){
+return refuse(validate20, instancePath+"/sealed", texts[19]);
 }
 else {
-const _errs120 = errors;
-for(const key8 in data43){
+var valid22 = true;
+const len5 = data44.length;
+for(let i5=0; i5<len5; i5++){
+let data45 = data44[i5];
+const _errs122 = errors;
+if(errors === _errs122){
+if(isTable(data45)){
+let missing8;
+if((((data45.name === undefined) && (missing8 = "name")) || ((data45.version === undefined) && (missing8 = "version"))) || ((data45.box === undefined) && (missing8 = "box"))){
+return refuse(validate20, instancePath+"/sealed/" + i5, lacking(missing8));
+}
+else {
+const _errs124 = errors;
+for(const key8 in data45){
 if(!(((key8 === "name") || (key8 === "version")) || (key8 === "box"))){
-return refuse(validate20, instancePath+"/sealed/" + i4, texts[0]);
+return refuse(validate20, instancePath+"/sealed/" + i5, texts[0]);
 break;
 }
 }
-if(_errs120 === errors){
-if(data43.name !== undefined){
-let data44 = data43.name;
-const _errs121 = errors;
-if(errors === _errs121){
-if(typeof data44 === "string"){
-if(!pattern11.test(data44)){
-return refuse(validate20, instancePath+"/sealed/" + i4+"/name", "must match pattern \""+"^[A-Za-z0-9._-]+(\\/[A-Za-z0-9._-]+)*$"+"\"");
-}
-else {
-if(data44.length > 200 && [...data44].length > 200){
-return refuse(validate20, instancePath+"/sealed/" + i4+"/name", texts[20]);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+"/sealed/" + i4+"/name", texts[1]);
-}
-}
-var valid22 = _errs121 === errors;
-}
-else {
-var valid22 = true;
-}
-if(valid22){
-if(data43.version !== undefined){
-let data45 = data43.version;
-const _errs123 = errors;
-if(!(((typeof data45 == "number") && (!(data45 % 1) && !isNaN(data45))) && (isFinite(data45)))){
-return refuse(validate20, instancePath+"/sealed/" + i4+"/version", texts[3]);
-}
-if(errors === _errs123){
-if((typeof data45 == "number") && (isFinite(data45))){
-if(data45 > 9007199254740991 || isNaN(data45)){
-return refuse(validate20, instancePath+"/sealed/" + i4+"/version", texts[4]);
-}
-else {
-if(data45 < 1 || isNaN(data45)){
-return refuse(validate20, instancePath+"/sealed/" + i4+"/version", texts[5]);
-}
-}
-}
-}
-var valid22 = _errs123 === errors;
-}
-else {
-var valid22 = true;
-}
-if(valid22){
-if(data43.box !== undefined){
-let data46 = data43.box;
+if(_errs124 === errors){
+if(data45.name !== undefined){
+let data46 = data45.name;
 const _errs125 = errors;
-if(errors === _errs125){
 if(errors === _errs125){
 if(typeof data46 === "string"){
 if(!pattern12.test(data46)){
-return refuse(validate20, instancePath+"/sealed/" + i4+"/box", "must match pattern \""+"^$|^(?:[0-9a-zA-Z+/]{4})*(?:(?:[0-9a-zA-Z+/]{2}==)|(?:[0-9a-zA-Z+/]{3}=))?$"+"\"");
+return refuse(validate20, instancePath+"/sealed/" + i5+"/name", "must match pattern \""+"^[A-Za-z0-9._-]+(\\/[A-Za-z0-9._-]+)*$"+"\"");
 }
 else {
-if(data46.length > 65536 && [...data46].length > 65536){
-return refuse(validate20, instancePath+"/sealed/" + i4+"/box", texts[21]);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+"/sealed/" + i4+"/box", texts[1]);
-}
-}
-}
-var valid22 = _errs125 === errors;
-}
-else {
-var valid22 = true;
-}
-}
-}
+if(data46.length > 200 && [...data46].length > 200){
+return refuse(validate20, instancePath+"/sealed/" + i5+"/name", texts[20]);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/sealed/" + i4, texts[15]);
+return refuse(validate20, instancePath+"/sealed/" + i5+"/name", texts[1]);
 }
 }
-var valid21 = _errs118 === errors;
-if(!valid21){
+var valid23 = _errs125 === errors;
+}
+else {
+var valid23 = true;
+}
+if(valid23){
+if(data45.version !== undefined){
+let data47 = data45.version;
+const _errs127 = errors;
+if(!(((typeof data47 == "number") && (!(data47 % 1) && !isNaN(data47))) && (isFinite(data47)))){
+return refuse(validate20, instancePath+"/sealed/" + i5+"/version", texts[3]);
+}
+if(errors === _errs127){
+if((typeof data47 == "number") && (isFinite(data47))){
+if(data47 > 9007199254740991 || isNaN(data47)){
+return refuse(validate20, instancePath+"/sealed/" + i5+"/version", texts[4]);
+}
+else {
+if(data47 < 1 || isNaN(data47)){
+return refuse(validate20, instancePath+"/sealed/" + i5+"/version", texts[5]);
+}
+}
+}
+}
+var valid23 = _errs127 === errors;
+}
+else {
+var valid23 = true;
+}
+if(valid23){
+if(data45.box !== undefined){
+let data48 = data45.box;
+const _errs129 = errors;
+if(errors === _errs129){
+if(errors === _errs129){
+if(typeof data48 === "string"){
+if(!pattern13.test(data48)){
+return refuse(validate20, instancePath+"/sealed/" + i5+"/box", "must match pattern \""+"^$|^(?:[0-9a-zA-Z+/]{4})*(?:(?:[0-9a-zA-Z+/]{2}==)|(?:[0-9a-zA-Z+/]{3}=))?$"+"\"");
+}
+else {
+if(data48.length > 65536 && [...data48].length > 65536){
+return refuse(validate20, instancePath+"/sealed/" + i5+"/box", texts[21]);
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/sealed/" + i5+"/box", texts[1]);
+}
+}
+}
+var valid23 = _errs129 === errors;
+}
+else {
+var valid23 = true;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/sealed/" + i5, texts[15]);
+}
+}
+var valid22 = _errs122 === errors;
+if(!valid22){
 break;
 }
 }
@@ -1244,158 +1291,158 @@ else {
 return refuse(validate20, instancePath+"/sealed", texts[11]);
 }
 }
-var valid20 = _errs116 === errors;
+var valid21 = _errs120 === errors;
 }
 else {
-var valid20 = true;
+var valid21 = true;
 }
-if(valid20){
+if(valid21){
 if(data.term !== undefined){
-let data47 = data.term;
-const _errs127 = errors;
-if(!(((typeof data47 == "number") && (!(data47 % 1) && !isNaN(data47))) && (isFinite(data47)))){
+let data49 = data.term;
+const _errs131 = errors;
+if(!(((typeof data49 == "number") && (!(data49 % 1) && !isNaN(data49))) && (isFinite(data49)))){
 return refuse(validate20, instancePath+"/term", texts[3]);
 }
-if(errors === _errs127){
-if((typeof data47 == "number") && (isFinite(data47))){
-if(data47 > 9007199254740991 || isNaN(data47)){
+if(errors === _errs131){
+if((typeof data49 == "number") && (isFinite(data49))){
+if(data49 > 9007199254740991 || isNaN(data49)){
 return refuse(validate20, instancePath+"/term", texts[4]);
 }
 else {
-if(data47 < 0 || isNaN(data47)){
+if(data49 < 0 || isNaN(data49)){
 return refuse(validate20, instancePath+"/term", texts[6]);
 }
 }
 }
 }
-var valid20 = _errs127 === errors;
+var valid21 = _errs131 === errors;
 }
 else {
-var valid20 = true;
+var valid21 = true;
 }
-if(valid20){
+if(valid21){
 if(data.notAfter !== undefined){
-let data48 = data.notAfter;
-const _errs129 = errors;
-if(!((typeof data48 == "number") && (isFinite(data48)))){
+let data50 = data.notAfter;
+const _errs133 = errors;
+if(!((typeof data50 == "number") && (isFinite(data50)))){
 return refuse(validate20, instancePath+"/notAfter", texts[14]);
 }
-var valid20 = _errs129 === errors;
+var valid21 = _errs133 === errors;
 }
 else {
-var valid20 = true;
+var valid21 = true;
 }
-if(valid20){
+if(valid21){
 if(data.packages !== undefined){
-let data49 = data.packages;
-const _errs131 = errors;
-if(errors === _errs131){
-if(isTable(data49)){
+let data51 = data.packages;
+const _errs135 = errors;
+if(errors === _errs135){
+if(isTable(data51)){
 let missing9;
-if((data49.declared === undefined) && (missing9 = "declared")){
+if((data51.declared === undefined) && (missing9 = "declared")){
 return refuse(validate20, instancePath+"/packages", lacking(missing9));
 }
 else {
-const _errs133 = errors;
-for(const key9 in data49){
+const _errs137 = errors;
+for(const key9 in data51){
 if(!((((key9 === "declared") || (key9 === "planned")) || (key9 === "exact")) || (key9 === "unknownFrom"))){
 return refuse(validate20, instancePath+"/packages", texts[0]);
 break;
 }
 }
-if(_errs133 === errors){
-if(data49.declared !== undefined){
-let data50 = data49.declared;
-const _errs134 = errors;
-if(errors === _errs134){
-if(Array.isArray(data50)){
-if(data50.length > 1000){
+if(_errs137 === errors){
+if(data51.declared !== undefined){
+let data52 = data51.declared;
+const _errs138 = errors;
+if(errors === _errs138){
+if(Array.isArray(data52)){
+if(data52.length > 1000){
 return refuse(validate20, instancePath+"/packages/declared", texts[23]);
 }
 else {
-var valid24 = true;
-const len5 = data50.length;
-for(let i5=0; i5<len5; i5++){
-let data51 = data50[i5];
-const _errs136 = errors;
-if(errors === _errs136){
-if(isTable(data51)){
+var valid25 = true;
+const len6 = data52.length;
+for(let i6=0; i6<len6; i6++){
+let data53 = data52[i6];
+const _errs140 = errors;
+if(errors === _errs140){
+if(isTable(data53)){
 let missing10;
-if((data51.name === undefined) && (missing10 = "name")){
-return refuse(validate20, instancePath+"/packages/declared/" + i5, lacking(missing10));
+if((data53.name === undefined) && (missing10 = "name")){
+return refuse(validate20, instancePath+"/packages/declared/" + i6, lacking(missing10));
 }
 else {
-const _errs138 = errors;
-for(const key10 in data51){
+const _errs142 = errors;
+for(const key10 in data53){
 if(!(((key10 === "name") || (key10 === "version")) || (key10 === "absent"))){
-return refuse(validate20, instancePath+"/packages/declared/" + i5, texts[0]);
+return refuse(validate20, instancePath+"/packages/declared/" + i6, texts[0]);
 break;
 }
 }
-if(_errs138 === errors){
-if(data51.name !== undefined){
-let data52 = data51.name;
-const _errs139 = errors;
-if(errors === _errs139){
-if(typeof data52 === "string"){
-if(data52.length > 250 && [...data52].length > 250){
-return refuse(validate20, instancePath+"/packages/declared/" + i5+"/name", texts[24]);
-}
-}
-else {
-return refuse(validate20, instancePath+"/packages/declared/" + i5+"/name", texts[1]);
-}
-}
-var valid25 = _errs139 === errors;
-}
-else {
-var valid25 = true;
-}
-if(valid25){
-if(data51.version !== undefined){
-let data53 = data51.version;
-const _errs141 = errors;
-if(errors === _errs141){
-if(typeof data53 === "string"){
-if(data53.length > 200 && [...data53].length > 200){
-return refuse(validate20, instancePath+"/packages/declared/" + i5+"/version", texts[20]);
-}
-}
-else {
-return refuse(validate20, instancePath+"/packages/declared/" + i5+"/version", texts[1]);
-}
-}
-var valid25 = _errs141 === errors;
-}
-else {
-var valid25 = true;
-}
-if(valid25){
-if(data51.absent !== undefined){
-let data54 = data51.absent;
+if(_errs142 === errors){
+if(data53.name !== undefined){
+let data54 = data53.name;
 const _errs143 = errors;
-if(typeof data54 !== "boolean"){
-return refuse(validate20, instancePath+"/packages/declared/" + i5+"/absent", texts[22]);
-}
-if(true !== data54){
-return refuse(validate20, instancePath+"/packages/declared/" + i5+"/absent", texts[2]);
-}
-var valid25 = _errs143 === errors;
-}
-else {
-var valid25 = true;
-}
-}
-}
-}
+if(errors === _errs143){
+if(typeof data54 === "string"){
+if(data54.length > 250 && [...data54].length > 250){
+return refuse(validate20, instancePath+"/packages/declared/" + i6+"/name", texts[24]);
 }
 }
 else {
-return refuse(validate20, instancePath+"/packages/declared/" + i5, texts[15]);
+return refuse(validate20, instancePath+"/packages/declared/" + i6+"/name", texts[1]);
 }
 }
-var valid24 = _errs136 === errors;
-if(!valid24){
+var valid26 = _errs143 === errors;
+}
+else {
+var valid26 = true;
+}
+if(valid26){
+if(data53.version !== undefined){
+let data55 = data53.version;
+const _errs145 = errors;
+if(errors === _errs145){
+if(typeof data55 === "string"){
+if(data55.length > 200 && [...data55].length > 200){
+return refuse(validate20, instancePath+"/packages/declared/" + i6+"/version", texts[20]);
+}
+}
+else {
+return refuse(validate20, instancePath+"/packages/declared/" + i6+"/version", texts[1]);
+}
+}
+var valid26 = _errs145 === errors;
+}
+else {
+var valid26 = true;
+}
+if(valid26){
+if(data53.absent !== undefined){
+let data56 = data53.absent;
+const _errs147 = errors;
+if(typeof data56 !== "boolean"){
+return refuse(validate20, instancePath+"/packages/declared/" + i6+"/absent", texts[22]);
+}
+if(true !== data56){
+return refuse(validate20, instancePath+"/packages/declared/" + i6+"/absent", texts[2]);
+}
+var valid26 = _errs147 === errors;
+}
+else {
+var valid26 = true;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/packages/declared/" + i6, texts[15]);
+}
+}
+var valid25 = _errs140 === errors;
+if(!valid25){
 break;
 }
 }
@@ -1405,38 +1452,38 @@ else {
 return refuse(validate20, instancePath+"/packages/declared", texts[11]);
 }
 }
-var valid23 = _errs134 === errors;
+var valid24 = _errs138 === errors;
 }
 else {
-var valid23 = true;
+var valid24 = true;
 }
-if(valid23){
-if(data49.planned !== undefined){
-let data55 = data49.planned;
-const _errs145 = errors;
-if(errors === _errs145){
-if(Array.isArray(data55)){
-if(data55.length > 2500){
+if(valid24){
+if(data51.planned !== undefined){
+let data57 = data51.planned;
+const _errs149 = errors;
+if(errors === _errs149){
+if(Array.isArray(data57)){
+if(data57.length > 2500){
 return refuse(validate20, instancePath+"/packages/planned", texts[25]);
 }
 else {
-var valid26 = true;
-const len6 = data55.length;
-for(let i6=0; i6<len6; i6++){
-let data56 = data55[i6];
-const _errs147 = errors;
-if(errors === _errs147){
-if(typeof data56 === "string"){
-if(data56.length > 500 && [...data56].length > 500){
-return refuse(validate20, instancePath+"/packages/planned/" + i6, texts[26]);
+var valid27 = true;
+const len7 = data57.length;
+for(let i7=0; i7<len7; i7++){
+let data58 = data57[i7];
+const _errs151 = errors;
+if(errors === _errs151){
+if(typeof data58 === "string"){
+if(data58.length > 500 && [...data58].length > 500){
+return refuse(validate20, instancePath+"/packages/planned/" + i7, texts[26]);
 }
 }
 else {
-return refuse(validate20, instancePath+"/packages/planned/" + i6, texts[1]);
+return refuse(validate20, instancePath+"/packages/planned/" + i7, texts[1]);
 }
 }
-var valid26 = _errs147 === errors;
-if(!valid26){
+var valid27 = _errs151 === errors;
+if(!valid27){
 break;
 }
 }
@@ -1446,49 +1493,49 @@ else {
 return refuse(validate20, instancePath+"/packages/planned", texts[11]);
 }
 }
-var valid23 = _errs145 === errors;
+var valid24 = _errs149 === errors;
 }
 else {
-var valid23 = true;
+var valid24 = true;
 }
-if(valid23){
-if(data49.exact !== undefined){
-let data57 = data49.exact;
-const _errs149 = errors;
-if(typeof data57 !== "boolean"){
+if(valid24){
+if(data51.exact !== undefined){
+let data59 = data51.exact;
+const _errs153 = errors;
+if(typeof data59 !== "boolean"){
 return refuse(validate20, instancePath+"/packages/exact", texts[22]);
 }
-if(true !== data57){
+if(true !== data59){
 return refuse(validate20, instancePath+"/packages/exact", texts[2]);
 }
-var valid23 = _errs149 === errors;
+var valid24 = _errs153 === errors;
 }
 else {
-var valid23 = true;
+var valid24 = true;
 }
-if(valid23){
-if(data49.unknownFrom !== undefined){
-let data58 = data49.unknownFrom;
-const _errs151 = errors;
-if(!(((typeof data58 == "number") && (!(data58 % 1) && !isNaN(data58))) && (isFinite(data58)))){
+if(valid24){
+if(data51.unknownFrom !== undefined){
+let data60 = data51.unknownFrom;
+const _errs155 = errors;
+if(!(((typeof data60 == "number") && (!(data60 % 1) && !isNaN(data60))) && (isFinite(data60)))){
 return refuse(validate20, instancePath+"/packages/unknownFrom", texts[3]);
 }
-if(errors === _errs151){
-if((typeof data58 == "number") && (isFinite(data58))){
-if(data58 > 9007199254740991 || isNaN(data58)){
+if(errors === _errs155){
+if((typeof data60 == "number") && (isFinite(data60))){
+if(data60 > 9007199254740991 || isNaN(data60)){
 return refuse(validate20, instancePath+"/packages/unknownFrom", texts[4]);
 }
 else {
-if(data58 < 0 || isNaN(data58)){
+if(data60 < 0 || isNaN(data60)){
 return refuse(validate20, instancePath+"/packages/unknownFrom", texts[6]);
 }
 }
 }
 }
-var valid23 = _errs151 === errors;
+var valid24 = _errs155 === errors;
 }
 else {
-var valid23 = true;
+var valid24 = true;
 }
 }
 }
@@ -1500,10 +1547,10 @@ else {
 return refuse(validate20, instancePath+"/packages", texts[15]);
 }
 }
-var valid20 = _errs131 === errors;
+var valid21 = _errs135 === errors;
 }
 else {
-var valid20 = true;
+var valid21 = true;
 }
 }
 }
@@ -1523,43 +1570,43 @@ props0 = true;
 }
 }
 else if(tag0 === "cancel"){
-const _errs153 = errors;
-if(errors === _errs153){
+const _errs157 = errors;
+if(errors === _errs157){
 if(isTable(data)){
 let missing11;
 if(((data.type === undefined) && (missing11 = "type")) || ((data.assignment === undefined) && (missing11 = "assignment"))){
 return refuse(validate20, instancePath, lacking(missing11));
 }
 else {
-const _errs155 = errors;
+const _errs159 = errors;
 for(const key11 in data){
 if(!(((key11 === "type") || (key11 === "assignment")) || (key11 === "kill"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs155 === errors){
+if(_errs159 === errors){
 if(data.type !== undefined){
-let data59 = data.type;
-const _errs156 = errors;
-if(typeof data59 !== "string"){
+let data61 = data.type;
+const _errs160 = errors;
+if(typeof data61 !== "string"){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("cancel" !== data59){
+if("cancel" !== data61){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid28 = _errs156 === errors;
+var valid29 = _errs160 === errors;
 }
 else {
-var valid28 = true;
+var valid29 = true;
 }
-if(valid28){
+if(valid29){
 if(data.assignment !== undefined){
-let data60 = data.assignment;
-const _errs158 = errors;
-if(errors === _errs158){
-if(typeof data60 === "string"){
-if(!pattern14.test(data60)){
+let data62 = data.assignment;
+const _errs162 = errors;
+if(errors === _errs162){
+if(typeof data62 === "string"){
+if(!pattern15.test(data62)){
 return refuse(validate20, instancePath+"/assignment", "must match pattern \""+"^[0-9a-z-]{4,40}\\/[a-z0-9.-]{1,110}@[a-z0-9-]{1,63}\\/(stage|drain|converge|undrain|job)\\/[0-9]{1,6}$"+"\"");
 }
 }
@@ -1567,21 +1614,21 @@ else {
 return refuse(validate20, instancePath+"/assignment", texts[1]);
 }
 }
-var valid28 = _errs158 === errors;
+var valid29 = _errs162 === errors;
 }
 else {
-var valid28 = true;
+var valid29 = true;
 }
-if(valid28){
+if(valid29){
 if(data.kill !== undefined){
-const _errs160 = errors;
+const _errs164 = errors;
 if(typeof data.kill !== "boolean"){
 return refuse(validate20, instancePath+"/kill", texts[22]);
 }
-var valid28 = _errs160 === errors;
+var valid29 = _errs164 === errors;
 }
 else {
-var valid28 = true;
+var valid29 = true;
 }
 }
 }
@@ -1597,47 +1644,47 @@ props0 = true;
 }
 }
 else if(tag0 === "question"){
-const _errs162 = errors;
-if(errors === _errs162){
+const _errs166 = errors;
+if(errors === _errs166){
 if(isTable(data)){
 let missing12;
 if(((((data.type === undefined) && (missing12 = "type")) || ((data.id === undefined) && (missing12 = "id"))) || ((data.asks === undefined) && (missing12 = "asks"))) || ((data.sealed === undefined) && (missing12 = "sealed"))){
 return refuse(validate20, instancePath, lacking(missing12));
 }
 else {
-const _errs164 = errors;
+const _errs168 = errors;
 for(const key12 in data){
 if(!((((key12 === "type") || (key12 === "id")) || (key12 === "asks")) || (key12 === "sealed"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs164 === errors){
+if(_errs168 === errors){
 if(data.type !== undefined){
-let data62 = data.type;
-const _errs165 = errors;
-if(typeof data62 !== "string"){
+let data64 = data.type;
+const _errs169 = errors;
+if(typeof data64 !== "string"){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("question" !== data62){
+if("question" !== data64){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid30 = _errs165 === errors;
+var valid31 = _errs169 === errors;
 }
 else {
-var valid30 = true;
+var valid31 = true;
 }
-if(valid30){
+if(valid31){
 if(data.id !== undefined){
-let data63 = data.id;
-const _errs167 = errors;
-if(errors === _errs167){
-if(typeof data63 === "string"){
-if(data63.length > 64 && [...data63].length > 64){
+let data65 = data.id;
+const _errs171 = errors;
+if(errors === _errs171){
+if(typeof data65 === "string"){
+if(data65.length > 64 && [...data65].length > 64){
 return refuse(validate20, instancePath+"/id", texts[17]);
 }
 else {
-if(data63.length < 1){
+if(data65.length < 1){
 return refuse(validate20, instancePath+"/id", texts[18]);
 }
 }
@@ -1646,226 +1693,226 @@ else {
 return refuse(validate20, instancePath+"/id", texts[1]);
 }
 }
-var valid30 = _errs167 === errors;
-}
-else {
-var valid30 = true;
-}
-if(valid30){
-if(data.asks !== undefined){
-let data64 = data.asks;
-const _errs169 = errors;
-if(errors === _errs169){
-if(Array.isArray(data64)){
-if(data64.length > 64){
-return refuse(validate20, instancePath+"/asks", texts[27]);
-}
-else {
-if(data64.length < 1){
-return refuse(validate20, instancePath+"/asks", texts[28]);
+var valid31 = _errs171 === errors;
 }
 else {
 var valid31 = true;
-const len7 = data64.length;
-for(let i7=0; i7<len7; i7++){
-let data65 = data64[i7];
-const _errs171 = errors;
-if(errors === _errs171){
-if(isTable(data65)){
-const tag1 = data65.ask;
-if(typeof tag1 == "string"){
-if(tag1 === "tcp"){
-const _errs174 = errors;
-if(errors === _errs174){
-if(isTable(data65)){
-if(data65.timeoutMs === undefined){
-data65.timeoutMs = 5000;
 }
-let missing13;
-if(((data65.ask === undefined) && (missing13 = "ask")) || ((data65.port === undefined) && (missing13 = "port"))){
-return refuse(validate20, instancePath+"/asks/" + i7, lacking(missing13));
+if(valid31){
+if(data.asks !== undefined){
+let data66 = data.asks;
+const _errs173 = errors;
+if(errors === _errs173){
+if(Array.isArray(data66)){
+if(data66.length > 64){
+return refuse(validate20, instancePath+"/asks", texts[27]);
 }
 else {
-const _errs176 = errors;
-for(const key13 in data65){
+if(data66.length < 1){
+return refuse(validate20, instancePath+"/asks", texts[28]);
+}
+else {
+var valid32 = true;
+const len8 = data66.length;
+for(let i8=0; i8<len8; i8++){
+let data67 = data66[i8];
+const _errs175 = errors;
+if(errors === _errs175){
+if(isTable(data67)){
+const tag1 = data67.ask;
+if(typeof tag1 == "string"){
+if(tag1 === "tcp"){
+const _errs178 = errors;
+if(errors === _errs178){
+if(isTable(data67)){
+if(data67.timeoutMs === undefined){
+data67.timeoutMs = 5000;
+}
+let missing13;
+if(((data67.ask === undefined) && (missing13 = "ask")) || ((data67.port === undefined) && (missing13 = "port"))){
+return refuse(validate20, instancePath+"/asks/" + i8, lacking(missing13));
+}
+else {
+const _errs180 = errors;
+for(const key13 in data67){
 if(!((((key13 === "ask") || (key13 === "host")) || (key13 === "port")) || (key13 === "timeoutMs"))){
-return refuse(validate20, instancePath+"/asks/" + i7, texts[0]);
+return refuse(validate20, instancePath+"/asks/" + i8, texts[0]);
 break;
 }
 }
-if(_errs176 === errors){
-if(data65.ask !== undefined){
-let data66 = data65.ask;
-const _errs177 = errors;
-if(typeof data66 !== "string"){
-return refuse(validate20, instancePath+"/asks/" + i7+"/ask", texts[1]);
-}
-if("tcp" !== data66){
-return refuse(validate20, instancePath+"/asks/" + i7+"/ask", texts[2]);
-}
-var valid34 = _errs177 === errors;
-}
-else {
-var valid34 = true;
-}
-if(valid34){
-if(data65.host !== undefined){
-let data67 = data65.host;
-const _errs179 = errors;
-if(errors === _errs179){
-if(typeof data67 === "string"){
-if(data67.length > 255 && [...data67].length > 255){
-return refuse(validate20, instancePath+"/asks/" + i7+"/host", texts[29]);
-}
-}
-else {
-return refuse(validate20, instancePath+"/asks/" + i7+"/host", texts[1]);
-}
-}
-var valid34 = _errs179 === errors;
-}
-else {
-var valid34 = true;
-}
-if(valid34){
-if(data65.port !== undefined){
-let data68 = data65.port;
+if(_errs180 === errors){
+if(data67.ask !== undefined){
+let data68 = data67.ask;
 const _errs181 = errors;
-if(!(((typeof data68 == "number") && (!(data68 % 1) && !isNaN(data68))) && (isFinite(data68)))){
-return refuse(validate20, instancePath+"/asks/" + i7+"/port", texts[3]);
+if(typeof data68 !== "string"){
+return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[1]);
 }
-if(errors === _errs181){
-if((typeof data68 == "number") && (isFinite(data68))){
-if(data68 > 65535 || isNaN(data68)){
-return refuse(validate20, instancePath+"/asks/" + i7+"/port", texts[30]);
+if("tcp" !== data68){
+return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[2]);
 }
-else {
-if(data68 < 1 || isNaN(data68)){
-return refuse(validate20, instancePath+"/asks/" + i7+"/port", texts[5]);
-}
-}
-}
-}
-var valid34 = _errs181 === errors;
+var valid35 = _errs181 === errors;
 }
 else {
-var valid34 = true;
+var valid35 = true;
 }
-if(valid34){
-let data69 = data65.timeoutMs;
+if(valid35){
+if(data67.host !== undefined){
+let data69 = data67.host;
 const _errs183 = errors;
-if(!(((typeof data69 == "number") && (!(data69 % 1) && !isNaN(data69))) && (isFinite(data69)))){
-return refuse(validate20, instancePath+"/asks/" + i7+"/timeoutMs", texts[3]);
-}
 if(errors === _errs183){
-if((typeof data69 == "number") && (isFinite(data69))){
-if(data69 > 60000 || isNaN(data69)){
-return refuse(validate20, instancePath+"/asks/" + i7+"/timeoutMs", texts[31]);
-}
-else {
-if(data69 < 100 || isNaN(data69)){
-return refuse(validate20, instancePath+"/asks/" + i7+"/timeoutMs", texts[32]);
-}
-}
-}
-}
-var valid34 = _errs183 === errors;
-}
-}
-}
-}
+if(typeof data69 === "string"){
+if(data69.length > 255 && [...data69].length > 255){
+return refuse(validate20, instancePath+"/asks/" + i8+"/host", texts[29]);
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i7, texts[15]);
+return refuse(validate20, instancePath+"/asks/" + i8+"/host", texts[1]);
+}
+}
+var valid35 = _errs183 === errors;
+}
+else {
+var valid35 = true;
+}
+if(valid35){
+if(data67.port !== undefined){
+let data70 = data67.port;
+const _errs185 = errors;
+if(!(((typeof data70 == "number") && (!(data70 % 1) && !isNaN(data70))) && (isFinite(data70)))){
+return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[3]);
+}
+if(errors === _errs185){
+if((typeof data70 == "number") && (isFinite(data70))){
+if(data70 > 65535 || isNaN(data70)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[30]);
+}
+else {
+if(data70 < 1 || isNaN(data70)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[5]);
+}
+}
+}
+}
+var valid35 = _errs185 === errors;
+}
+else {
+var valid35 = true;
+}
+if(valid35){
+let data71 = data67.timeoutMs;
+const _errs187 = errors;
+if(!(((typeof data71 == "number") && (!(data71 % 1) && !isNaN(data71))) && (isFinite(data71)))){
+return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[3]);
+}
+if(errors === _errs187){
+if((typeof data71 == "number") && (isFinite(data71))){
+if(data71 > 60000 || isNaN(data71)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[31]);
+}
+else {
+if(data71 < 100 || isNaN(data71)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[32]);
+}
+}
+}
+}
+var valid35 = _errs187 === errors;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i8, texts[15]);
 }
 }
 var props1 = true;
 }
 else if(tag1 === "http"){
-const _errs185 = errors;
-if(errors === _errs185){
-if(isTable(data65)){
-if(data65.timeoutMs === undefined){
-data65.timeoutMs = 5000;
+const _errs189 = errors;
+if(errors === _errs189){
+if(isTable(data67)){
+if(data67.timeoutMs === undefined){
+data67.timeoutMs = 5000;
 }
 let missing14;
-if(((data65.ask === undefined) && (missing14 = "ask")) || ((data65.url === undefined) && (missing14 = "url"))){
-return refuse(validate20, instancePath+"/asks/" + i7, lacking(missing14));
+if(((data67.ask === undefined) && (missing14 = "ask")) || ((data67.url === undefined) && (missing14 = "url"))){
+return refuse(validate20, instancePath+"/asks/" + i8, lacking(missing14));
 }
 else {
-const _errs187 = errors;
-for(const key14 in data65){
+const _errs191 = errors;
+for(const key14 in data67){
 if(!(((key14 === "ask") || (key14 === "url")) || (key14 === "timeoutMs"))){
-return refuse(validate20, instancePath+"/asks/" + i7, texts[0]);
+return refuse(validate20, instancePath+"/asks/" + i8, texts[0]);
 break;
 }
 }
-if(_errs187 === errors){
-if(data65.ask !== undefined){
-let data70 = data65.ask;
-const _errs188 = errors;
-if(typeof data70 !== "string"){
-return refuse(validate20, instancePath+"/asks/" + i7+"/ask", texts[1]);
-}
-if("http" !== data70){
-return refuse(validate20, instancePath+"/asks/" + i7+"/ask", texts[2]);
-}
-var valid36 = _errs188 === errors;
-}
-else {
-var valid36 = true;
-}
-if(valid36){
-if(data65.url !== undefined){
-let data71 = data65.url;
-const _errs190 = errors;
-if(errors === _errs190){
-if(typeof data71 === "string"){
-if(!pattern19.test(data71)){
-return refuse(validate20, instancePath+"/asks/" + i7+"/url", "must match pattern \""+"^https?:\\/\\/[^\\s/?#][^\\s]*$"+"\"");
-}
-else {
-if(data71.length > 2048 && [...data71].length > 2048){
-return refuse(validate20, instancePath+"/asks/" + i7+"/url", texts[33]);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+"/asks/" + i7+"/url", texts[1]);
-}
-}
-var valid36 = _errs190 === errors;
-}
-else {
-var valid36 = true;
-}
-if(valid36){
-let data72 = data65.timeoutMs;
+if(_errs191 === errors){
+if(data67.ask !== undefined){
+let data72 = data67.ask;
 const _errs192 = errors;
-if(!(((typeof data72 == "number") && (!(data72 % 1) && !isNaN(data72))) && (isFinite(data72)))){
-return refuse(validate20, instancePath+"/asks/" + i7+"/timeoutMs", texts[3]);
+if(typeof data72 !== "string"){
+return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[1]);
 }
-if(errors === _errs192){
-if((typeof data72 == "number") && (isFinite(data72))){
-if(data72 > 60000 || isNaN(data72)){
-return refuse(validate20, instancePath+"/asks/" + i7+"/timeoutMs", texts[31]);
+if("http" !== data72){
+return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[2]);
 }
-else {
-if(data72 < 100 || isNaN(data72)){
-return refuse(validate20, instancePath+"/asks/" + i7+"/timeoutMs", texts[32]);
-}
-}
-}
-}
-var valid36 = _errs192 === errors;
-}
-}
-}
-}
+var valid37 = _errs192 === errors;
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i7, texts[15]);
+var valid37 = true;
+}
+if(valid37){
+if(data67.url !== undefined){
+let data73 = data67.url;
+const _errs194 = errors;
+if(errors === _errs194){
+if(typeof data73 === "string"){
+if(!pattern20.test(data73)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/url", "must match pattern \""+"^https?:\\/\\/[^\\s/?#][^\\s]*$"+"\"");
+}
+else {
+if(data73.length > 2048 && [...data73].length > 2048){
+return refuse(validate20, instancePath+"/asks/" + i8+"/url", texts[33]);
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i8+"/url", texts[1]);
+}
+}
+var valid37 = _errs194 === errors;
+}
+else {
+var valid37 = true;
+}
+if(valid37){
+let data74 = data67.timeoutMs;
+const _errs196 = errors;
+if(!(((typeof data74 == "number") && (!(data74 % 1) && !isNaN(data74))) && (isFinite(data74)))){
+return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[3]);
+}
+if(errors === _errs196){
+if((typeof data74 == "number") && (isFinite(data74))){
+if(data74 > 60000 || isNaN(data74)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[31]);
+}
+else {
+if(data74 < 100 || isNaN(data74)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[32]);
+}
+}
+}
+}
+var valid37 = _errs196 === errors;
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i8, texts[15]);
 }
 }
 if(props1 !== true){
@@ -1873,77 +1920,77 @@ props1 = true;
 }
 }
 else if(tag1 === "file"){
-const _errs194 = errors;
-if(errors === _errs194){
-if(isTable(data65)){
+const _errs198 = errors;
+if(errors === _errs198){
+if(isTable(data67)){
 let missing15;
-if(((data65.ask === undefined) && (missing15 = "ask")) || ((data65.path === undefined) && (missing15 = "path"))){
-return refuse(validate20, instancePath+"/asks/" + i7, lacking(missing15));
+if(((data67.ask === undefined) && (missing15 = "ask")) || ((data67.path === undefined) && (missing15 = "path"))){
+return refuse(validate20, instancePath+"/asks/" + i8, lacking(missing15));
 }
 else {
-const _errs196 = errors;
-for(const key15 in data65){
+const _errs200 = errors;
+for(const key15 in data67){
 if(!(((key15 === "ask") || (key15 === "path")) || (key15 === "as"))){
-return refuse(validate20, instancePath+"/asks/" + i7, texts[0]);
+return refuse(validate20, instancePath+"/asks/" + i8, texts[0]);
 break;
 }
 }
-if(_errs196 === errors){
-if(data65.ask !== undefined){
-let data73 = data65.ask;
-const _errs197 = errors;
-if(typeof data73 !== "string"){
-return refuse(validate20, instancePath+"/asks/" + i7+"/ask", texts[1]);
-}
-if("file" !== data73){
-return refuse(validate20, instancePath+"/asks/" + i7+"/ask", texts[2]);
-}
-var valid38 = _errs197 === errors;
-}
-else {
-var valid38 = true;
-}
-if(valid38){
-if(data65.path !== undefined){
-let data74 = data65.path;
-const _errs199 = errors;
-if(errors === _errs199){
-if(typeof data74 === "string"){
-if(data74.length > 4096 && [...data74].length > 4096){
-return refuse(validate20, instancePath+"/asks/" + i7+"/path", texts[34]);
-}
-}
-else {
-return refuse(validate20, instancePath+"/asks/" + i7+"/path", texts[1]);
-}
-}
-var valid38 = _errs199 === errors;
-}
-else {
-var valid38 = true;
-}
-if(valid38){
-if(data65.as !== undefined){
-let data75 = data65.as;
+if(_errs200 === errors){
+if(data67.ask !== undefined){
+let data75 = data67.ask;
 const _errs201 = errors;
 if(typeof data75 !== "string"){
-return refuse(validate20, instancePath+"/asks/" + i7+"/as", texts[1]);
+return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[1]);
 }
-if(!((data75 === "digest") || (data75 === "bytes"))){
-return refuse(validate20, instancePath+"/asks/" + i7+"/as", texts[35]);
+if("file" !== data75){
+return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[2]);
 }
-var valid38 = _errs201 === errors;
-}
-else {
-var valid38 = true;
-}
-}
-}
-}
-}
+var valid39 = _errs201 === errors;
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i7, texts[15]);
+var valid39 = true;
+}
+if(valid39){
+if(data67.path !== undefined){
+let data76 = data67.path;
+const _errs203 = errors;
+if(errors === _errs203){
+if(typeof data76 === "string"){
+if(data76.length > 4096 && [...data76].length > 4096){
+return refuse(validate20, instancePath+"/asks/" + i8+"/path", texts[34]);
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i8+"/path", texts[1]);
+}
+}
+var valid39 = _errs203 === errors;
+}
+else {
+var valid39 = true;
+}
+if(valid39){
+if(data67.as !== undefined){
+let data77 = data67.as;
+const _errs205 = errors;
+if(typeof data77 !== "string"){
+return refuse(validate20, instancePath+"/asks/" + i8+"/as", texts[1]);
+}
+if(!((data77 === "digest") || (data77 === "bytes"))){
+return refuse(validate20, instancePath+"/asks/" + i8+"/as", texts[35]);
+}
+var valid39 = _errs205 === errors;
+}
+else {
+var valid39 = true;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i8, texts[15]);
 }
 }
 if(props1 !== true){
@@ -1951,61 +1998,61 @@ props1 = true;
 }
 }
 else if(tag1 === "unit"){
-const _errs203 = errors;
-if(errors === _errs203){
-if(isTable(data65)){
+const _errs207 = errors;
+if(errors === _errs207){
+if(isTable(data67)){
 let missing16;
-if(((data65.ask === undefined) && (missing16 = "ask")) || ((data65.name === undefined) && (missing16 = "name"))){
-return refuse(validate20, instancePath+"/asks/" + i7, lacking(missing16));
+if(((data67.ask === undefined) && (missing16 = "ask")) || ((data67.name === undefined) && (missing16 = "name"))){
+return refuse(validate20, instancePath+"/asks/" + i8, lacking(missing16));
 }
 else {
-const _errs205 = errors;
-for(const key16 in data65){
+const _errs209 = errors;
+for(const key16 in data67){
 if(!((key16 === "ask") || (key16 === "name"))){
-return refuse(validate20, instancePath+"/asks/" + i7, texts[0]);
+return refuse(validate20, instancePath+"/asks/" + i8, texts[0]);
 break;
 }
 }
-if(_errs205 === errors){
-if(data65.ask !== undefined){
-let data76 = data65.ask;
-const _errs206 = errors;
-if(typeof data76 !== "string"){
-return refuse(validate20, instancePath+"/asks/" + i7+"/ask", texts[1]);
+if(_errs209 === errors){
+if(data67.ask !== undefined){
+let data78 = data67.ask;
+const _errs210 = errors;
+if(typeof data78 !== "string"){
+return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[1]);
 }
-if("unit" !== data76){
-return refuse(validate20, instancePath+"/asks/" + i7+"/ask", texts[2]);
+if("unit" !== data78){
+return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[2]);
 }
-var valid40 = _errs206 === errors;
-}
-else {
-var valid40 = true;
-}
-if(valid40){
-if(data65.name !== undefined){
-let data77 = data65.name;
-const _errs208 = errors;
-if(errors === _errs208){
-if(typeof data77 === "string"){
-if(data77.length > 256 && [...data77].length > 256){
-return refuse(validate20, instancePath+"/asks/" + i7+"/name", texts[36]);
-}
+var valid41 = _errs210 === errors;
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i7+"/name", texts[1]);
+var valid41 = true;
 }
-}
-var valid40 = _errs208 === errors;
-}
-else {
-var valid40 = true;
-}
-}
-}
+if(valid41){
+if(data67.name !== undefined){
+let data79 = data67.name;
+const _errs212 = errors;
+if(errors === _errs212){
+if(typeof data79 === "string"){
+if(data79.length > 256 && [...data79].length > 256){
+return refuse(validate20, instancePath+"/asks/" + i8+"/name", texts[36]);
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i7, texts[15]);
+return refuse(validate20, instancePath+"/asks/" + i8+"/name", texts[1]);
+}
+}
+var valid41 = _errs212 === errors;
+}
+else {
+var valid41 = true;
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i8, texts[15]);
 }
 }
 if(props1 !== true){
@@ -2013,113 +2060,113 @@ props1 = true;
 }
 }
 else if(tag1 === "redis"){
-const _errs210 = errors;
-if(errors === _errs210){
-if(isTable(data65)){
-if(data65.timeoutMs === undefined){
-data65.timeoutMs = 5000;
+const _errs214 = errors;
+if(errors === _errs214){
+if(isTable(data67)){
+if(data67.timeoutMs === undefined){
+data67.timeoutMs = 5000;
 }
 let missing17;
-if((((data65.ask === undefined) && (missing17 = "ask")) || ((data65.port === undefined) && (missing17 = "port"))) || ((data65.words === undefined) && (missing17 = "words"))){
-return refuse(validate20, instancePath+"/asks/" + i7, lacking(missing17));
+if((((data67.ask === undefined) && (missing17 = "ask")) || ((data67.port === undefined) && (missing17 = "port"))) || ((data67.words === undefined) && (missing17 = "words"))){
+return refuse(validate20, instancePath+"/asks/" + i8, lacking(missing17));
 }
 else {
-const _errs212 = errors;
-for(const key17 in data65){
+const _errs216 = errors;
+for(const key17 in data67){
 if(!((((((key17 === "ask") || (key17 === "host")) || (key17 === "port")) || (key17 === "words")) || (key17 === "password")) || (key17 === "timeoutMs"))){
-return refuse(validate20, instancePath+"/asks/" + i7, texts[0]);
+return refuse(validate20, instancePath+"/asks/" + i8, texts[0]);
 break;
 }
 }
-if(_errs212 === errors){
-if(data65.ask !== undefined){
-let data78 = data65.ask;
-const _errs213 = errors;
-if(typeof data78 !== "string"){
-return refuse(validate20, instancePath+"/asks/" + i7+"/ask", texts[1]);
-}
-if("redis" !== data78){
-return refuse(validate20, instancePath+"/asks/" + i7+"/ask", texts[2]);
-}
-var valid42 = _errs213 === errors;
-}
-else {
-var valid42 = true;
-}
-if(valid42){
-if(data65.host !== undefined){
-let data79 = data65.host;
-const _errs215 = errors;
-if(errors === _errs215){
-if(typeof data79 === "string"){
-if(data79.length > 255 && [...data79].length > 255){
-return refuse(validate20, instancePath+"/asks/" + i7+"/host", texts[29]);
-}
-}
-else {
-return refuse(validate20, instancePath+"/asks/" + i7+"/host", texts[1]);
-}
-}
-var valid42 = _errs215 === errors;
-}
-else {
-var valid42 = true;
-}
-if(valid42){
-if(data65.port !== undefined){
-let data80 = data65.port;
+if(_errs216 === errors){
+if(data67.ask !== undefined){
+let data80 = data67.ask;
 const _errs217 = errors;
-if(!(((typeof data80 == "number") && (!(data80 % 1) && !isNaN(data80))) && (isFinite(data80)))){
-return refuse(validate20, instancePath+"/asks/" + i7+"/port", texts[3]);
+if(typeof data80 !== "string"){
+return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[1]);
 }
-if(errors === _errs217){
-if((typeof data80 == "number") && (isFinite(data80))){
-if(data80 > 65535 || isNaN(data80)){
-return refuse(validate20, instancePath+"/asks/" + i7+"/port", texts[30]);
+if("redis" !== data80){
+return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[2]);
 }
-else {
-if(data80 < 1 || isNaN(data80)){
-return refuse(validate20, instancePath+"/asks/" + i7+"/port", texts[5]);
-}
-}
-}
-}
-var valid42 = _errs217 === errors;
-}
-else {
-var valid42 = true;
-}
-if(valid42){
-if(data65.words !== undefined){
-let data81 = data65.words;
-const _errs219 = errors;
-if(errors === _errs219){
-if(Array.isArray(data81)){
-if(data81.length > 16){
-return refuse(validate20, instancePath+"/asks/" + i7+"/words", texts[37]);
-}
-else {
-if(data81.length < 1){
-return refuse(validate20, instancePath+"/asks/" + i7+"/words", texts[28]);
+var valid43 = _errs217 === errors;
 }
 else {
 var valid43 = true;
-const len8 = data81.length;
-for(let i8=0; i8<len8; i8++){
-let data82 = data81[i8];
-const _errs221 = errors;
-if(errors === _errs221){
-if(typeof data82 === "string"){
-if(data82.length > 1024 && [...data82].length > 1024){
-return refuse(validate20, instancePath+"/asks/" + i7+"/words/" + i8, texts[38]);
+}
+if(valid43){
+if(data67.host !== undefined){
+let data81 = data67.host;
+const _errs219 = errors;
+if(errors === _errs219){
+if(typeof data81 === "string"){
+if(data81.length > 255 && [...data81].length > 255){
+return refuse(validate20, instancePath+"/asks/" + i8+"/host", texts[29]);
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i7+"/words/" + i8, texts[1]);
+return refuse(validate20, instancePath+"/asks/" + i8+"/host", texts[1]);
+}
+}
+var valid43 = _errs219 === errors;
+}
+else {
+var valid43 = true;
+}
+if(valid43){
+if(data67.port !== undefined){
+let data82 = data67.port;
+const _errs221 = errors;
+if(!(((typeof data82 == "number") && (!(data82 % 1) && !isNaN(data82))) && (isFinite(data82)))){
+return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[3]);
+}
+if(errors === _errs221){
+if((typeof data82 == "number") && (isFinite(data82))){
+if(data82 > 65535 || isNaN(data82)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[30]);
+}
+else {
+if(data82 < 1 || isNaN(data82)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[5]);
+}
+}
 }
 }
 var valid43 = _errs221 === errors;
-if(!valid43){
+}
+else {
+var valid43 = true;
+}
+if(valid43){
+if(data67.words !== undefined){
+let data83 = data67.words;
+const _errs223 = errors;
+if(errors === _errs223){
+if(Array.isArray(data83)){
+if(data83.length > 16){
+return refuse(validate20, instancePath+"/asks/" + i8+"/words", texts[37]);
+}
+else {
+if(data83.length < 1){
+return refuse(validate20, instancePath+"/asks/" + i8+"/words", texts[28]);
+}
+else {
+var valid44 = true;
+const len9 = data83.length;
+for(let i9=0; i9<len9; i9++){
+let data84 = data83[i9];
+const _errs225 = errors;
+if(errors === _errs225){
+if(typeof data84 === "string"){
+if(data84.length > 1024 && [...data84].length > 1024){
+return refuse(validate20, instancePath+"/asks/" + i8+"/words/" + i9, texts[38]);
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i8+"/words/" + i9, texts[1]);
+}
+}
+var valid44 = _errs225 === errors;
+if(!valid44){
 break;
 }
 }
@@ -2127,62 +2174,62 @@ break;
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i7+"/words", texts[11]);
+return refuse(validate20, instancePath+"/asks/" + i8+"/words", texts[11]);
 }
 }
-var valid42 = _errs219 === errors;
-}
-else {
-var valid42 = true;
-}
-if(valid42){
-if(data65.password !== undefined){
-let data83 = data65.password;
-const _errs223 = errors;
-if(errors === _errs223){
-if(typeof data83 === "string"){
-if(data83.length > 1024 && [...data83].length > 1024){
-return refuse(validate20, instancePath+"/asks/" + i7+"/password", texts[38]);
-}
+var valid43 = _errs223 === errors;
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i7+"/password", texts[1]);
+var valid43 = true;
 }
-}
-var valid42 = _errs223 === errors;
-}
-else {
-var valid42 = true;
-}
-if(valid42){
-let data84 = data65.timeoutMs;
-const _errs225 = errors;
-if(!(((typeof data84 == "number") && (!(data84 % 1) && !isNaN(data84))) && (isFinite(data84)))){
-return refuse(validate20, instancePath+"/asks/" + i7+"/timeoutMs", texts[3]);
-}
-if(errors === _errs225){
-if((typeof data84 == "number") && (isFinite(data84))){
-if(data84 > 60000 || isNaN(data84)){
-return refuse(validate20, instancePath+"/asks/" + i7+"/timeoutMs", texts[31]);
-}
-else {
-if(data84 < 100 || isNaN(data84)){
-return refuse(validate20, instancePath+"/asks/" + i7+"/timeoutMs", texts[32]);
-}
-}
-}
-}
-var valid42 = _errs225 === errors;
-}
-}
-}
-}
-}
-}
+if(valid43){
+if(data67.password !== undefined){
+let data85 = data67.password;
+const _errs227 = errors;
+if(errors === _errs227){
+if(typeof data85 === "string"){
+if(data85.length > 1024 && [...data85].length > 1024){
+return refuse(validate20, instancePath+"/asks/" + i8+"/password", texts[38]);
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i7, texts[15]);
+return refuse(validate20, instancePath+"/asks/" + i8+"/password", texts[1]);
+}
+}
+var valid43 = _errs227 === errors;
+}
+else {
+var valid43 = true;
+}
+if(valid43){
+let data86 = data67.timeoutMs;
+const _errs229 = errors;
+if(!(((typeof data86 == "number") && (!(data86 % 1) && !isNaN(data86))) && (isFinite(data86)))){
+return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[3]);
+}
+if(errors === _errs229){
+if((typeof data86 == "number") && (isFinite(data86))){
+if(data86 > 60000 || isNaN(data86)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[31]);
+}
+else {
+if(data86 < 100 || isNaN(data86)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[32]);
+}
+}
+}
+}
+var valid43 = _errs229 === errors;
+}
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i8, texts[15]);
 }
 }
 if(props1 !== true){
@@ -2190,70 +2237,70 @@ props1 = true;
 }
 }
 else if(tag1 === "command"){
-const _errs227 = errors;
-if(errors === _errs227){
-if(isTable(data65)){
-if(data65.timeoutMs === undefined){
-data65.timeoutMs = 5000;
+const _errs231 = errors;
+if(errors === _errs231){
+if(isTable(data67)){
+if(data67.timeoutMs === undefined){
+data67.timeoutMs = 5000;
 }
 let missing18;
-if(((data65.ask === undefined) && (missing18 = "ask")) || ((data65.argv === undefined) && (missing18 = "argv"))){
-return refuse(validate20, instancePath+"/asks/" + i7, lacking(missing18));
+if(((data67.ask === undefined) && (missing18 = "ask")) || ((data67.argv === undefined) && (missing18 = "argv"))){
+return refuse(validate20, instancePath+"/asks/" + i8, lacking(missing18));
 }
 else {
-const _errs229 = errors;
-for(const key18 in data65){
+const _errs233 = errors;
+for(const key18 in data67){
 if(!(((((key18 === "ask") || (key18 === "argv")) || (key18 === "group")) || (key18 === "reads")) || (key18 === "timeoutMs"))){
-return refuse(validate20, instancePath+"/asks/" + i7, texts[0]);
+return refuse(validate20, instancePath+"/asks/" + i8, texts[0]);
 break;
 }
 }
-if(_errs229 === errors){
-if(data65.ask !== undefined){
-let data85 = data65.ask;
-const _errs230 = errors;
-if(typeof data85 !== "string"){
-return refuse(validate20, instancePath+"/asks/" + i7+"/ask", texts[1]);
+if(_errs233 === errors){
+if(data67.ask !== undefined){
+let data87 = data67.ask;
+const _errs234 = errors;
+if(typeof data87 !== "string"){
+return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[1]);
 }
-if("command" !== data85){
-return refuse(validate20, instancePath+"/asks/" + i7+"/ask", texts[2]);
+if("command" !== data87){
+return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[2]);
 }
-var valid45 = _errs230 === errors;
-}
-else {
-var valid45 = true;
-}
-if(valid45){
-if(data65.argv !== undefined){
-let data86 = data65.argv;
-const _errs232 = errors;
-if(errors === _errs232){
-if(Array.isArray(data86)){
-if(data86.length > 256){
-return refuse(validate20, instancePath+"/asks/" + i7+"/argv", texts[39]);
-}
-else {
-if(data86.length < 1){
-return refuse(validate20, instancePath+"/asks/" + i7+"/argv", texts[28]);
+var valid46 = _errs234 === errors;
 }
 else {
 var valid46 = true;
-const len9 = data86.length;
-for(let i9=0; i9<len9; i9++){
-let data87 = data86[i9];
-const _errs234 = errors;
-if(errors === _errs234){
-if(typeof data87 === "string"){
-if(data87.length > 4096 && [...data87].length > 4096){
-return refuse(validate20, instancePath+"/asks/" + i7+"/argv/" + i9, texts[34]);
+}
+if(valid46){
+if(data67.argv !== undefined){
+let data88 = data67.argv;
+const _errs236 = errors;
+if(errors === _errs236){
+if(Array.isArray(data88)){
+if(data88.length > 256){
+return refuse(validate20, instancePath+"/asks/" + i8+"/argv", texts[39]);
+}
+else {
+if(data88.length < 1){
+return refuse(validate20, instancePath+"/asks/" + i8+"/argv", texts[28]);
+}
+else {
+var valid47 = true;
+const len10 = data88.length;
+for(let i10=0; i10<len10; i10++){
+let data89 = data88[i10];
+const _errs238 = errors;
+if(errors === _errs238){
+if(typeof data89 === "string"){
+if(data89.length > 4096 && [...data89].length > 4096){
+return refuse(validate20, instancePath+"/asks/" + i8+"/argv/" + i10, texts[34]);
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i7+"/argv/" + i9, texts[1]);
+return refuse(validate20, instancePath+"/asks/" + i8+"/argv/" + i10, texts[1]);
 }
 }
-var valid46 = _errs234 === errors;
-if(!valid46){
+var valid47 = _errs238 === errors;
+if(!valid47){
 break;
 }
 }
@@ -2261,76 +2308,76 @@ break;
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i7+"/argv", texts[11]);
+return refuse(validate20, instancePath+"/asks/" + i8+"/argv", texts[11]);
 }
 }
-var valid45 = _errs232 === errors;
-}
-else {
-var valid45 = true;
-}
-if(valid45){
-if(data65.group !== undefined){
-let data88 = data65.group;
-const _errs236 = errors;
-if(errors === _errs236){
-if(typeof data88 === "string"){
-if(!pattern20.test(data88)){
-return refuse(validate20, instancePath+"/asks/" + i7+"/group", "must match pattern \""+"^[a-z_][a-z0-9_-]{0,31}$"+"\"");
-}
+var valid46 = _errs236 === errors;
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i7+"/group", texts[1]);
+var valid46 = true;
 }
-}
-var valid45 = _errs236 === errors;
-}
-else {
-var valid45 = true;
-}
-if(valid45){
-if(data65.reads !== undefined){
-let data89 = data65.reads;
-const _errs238 = errors;
-if(typeof data89 !== "string"){
-return refuse(validate20, instancePath+"/asks/" + i7+"/reads", texts[1]);
-}
-if("everything" !== data89){
-return refuse(validate20, instancePath+"/asks/" + i7+"/reads", texts[2]);
-}
-var valid45 = _errs238 === errors;
-}
-else {
-var valid45 = true;
-}
-if(valid45){
-let data90 = data65.timeoutMs;
+if(valid46){
+if(data67.group !== undefined){
+let data90 = data67.group;
 const _errs240 = errors;
-if(!(((typeof data90 == "number") && (!(data90 % 1) && !isNaN(data90))) && (isFinite(data90)))){
-return refuse(validate20, instancePath+"/asks/" + i7+"/timeoutMs", texts[3]);
-}
 if(errors === _errs240){
-if((typeof data90 == "number") && (isFinite(data90))){
-if(data90 > 60000 || isNaN(data90)){
-return refuse(validate20, instancePath+"/asks/" + i7+"/timeoutMs", texts[31]);
-}
-else {
-if(data90 < 100 || isNaN(data90)){
-return refuse(validate20, instancePath+"/asks/" + i7+"/timeoutMs", texts[32]);
-}
-}
-}
-}
-var valid45 = _errs240 === errors;
-}
-}
-}
-}
-}
+if(typeof data90 === "string"){
+if(!pattern21.test(data90)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/group", "must match pattern \""+"^[a-z_][a-z0-9_-]{0,31}$"+"\"");
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i7, texts[15]);
+return refuse(validate20, instancePath+"/asks/" + i8+"/group", texts[1]);
+}
+}
+var valid46 = _errs240 === errors;
+}
+else {
+var valid46 = true;
+}
+if(valid46){
+if(data67.reads !== undefined){
+let data91 = data67.reads;
+const _errs242 = errors;
+if(typeof data91 !== "string"){
+return refuse(validate20, instancePath+"/asks/" + i8+"/reads", texts[1]);
+}
+if("everything" !== data91){
+return refuse(validate20, instancePath+"/asks/" + i8+"/reads", texts[2]);
+}
+var valid46 = _errs242 === errors;
+}
+else {
+var valid46 = true;
+}
+if(valid46){
+let data92 = data67.timeoutMs;
+const _errs244 = errors;
+if(!(((typeof data92 == "number") && (!(data92 % 1) && !isNaN(data92))) && (isFinite(data92)))){
+return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[3]);
+}
+if(errors === _errs244){
+if((typeof data92 == "number") && (isFinite(data92))){
+if(data92 > 60000 || isNaN(data92)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[31]);
+}
+else {
+if(data92 < 100 || isNaN(data92)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[32]);
+}
+}
+}
+}
+var valid46 = _errs244 === errors;
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i8, texts[15]);
 }
 }
 if(props1 !== true){
@@ -2338,36 +2385,36 @@ props1 = true;
 }
 }
 else if(tag1 === "clock"){
-const _errs242 = errors;
-if(errors === _errs242){
-if(isTable(data65)){
+const _errs246 = errors;
+if(errors === _errs246){
+if(isTable(data67)){
 let missing19;
-if((data65.ask === undefined) && (missing19 = "ask")){
-return refuse(validate20, instancePath+"/asks/" + i7, lacking(missing19));
+if((data67.ask === undefined) && (missing19 = "ask")){
+return refuse(validate20, instancePath+"/asks/" + i8, lacking(missing19));
 }
 else {
-const _errs244 = errors;
-for(const key19 in data65){
+const _errs248 = errors;
+for(const key19 in data67){
 if(!(key19 === "ask")){
-return refuse(validate20, instancePath+"/asks/" + i7, texts[0]);
+return refuse(validate20, instancePath+"/asks/" + i8, texts[0]);
 break;
 }
 }
-if(_errs244 === errors){
-if(data65.ask !== undefined){
-let data91 = data65.ask;
-if(typeof data91 !== "string"){
-return refuse(validate20, instancePath+"/asks/" + i7+"/ask", texts[1]);
+if(_errs248 === errors){
+if(data67.ask !== undefined){
+let data93 = data67.ask;
+if(typeof data93 !== "string"){
+return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[1]);
 }
-if("clock" !== data91){
-return refuse(validate20, instancePath+"/asks/" + i7+"/ask", texts[2]);
+if("clock" !== data93){
+return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[2]);
 }
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i7, texts[15]);
+return refuse(validate20, instancePath+"/asks/" + i8, texts[15]);
 }
 }
 if(props1 !== true){
@@ -2375,134 +2422,134 @@ props1 = true;
 }
 }
 else if(tag1 === "ports"){
-const _errs247 = errors;
-if(errors === _errs247){
-if(isTable(data65)){
+const _errs251 = errors;
+if(errors === _errs251){
+if(isTable(data67)){
 let missing20;
-if(((data65.ask === undefined) && (missing20 = "ask")) || ((data65.ports === undefined) && (missing20 = "ports"))){
-return refuse(validate20, instancePath+"/asks/" + i7, lacking(missing20));
+if(((data67.ask === undefined) && (missing20 = "ask")) || ((data67.ports === undefined) && (missing20 = "ports"))){
+return refuse(validate20, instancePath+"/asks/" + i8, lacking(missing20));
 }
 else {
-const _errs249 = errors;
-for(const key20 in data65){
+const _errs253 = errors;
+for(const key20 in data67){
 if(!((key20 === "ask") || (key20 === "ports"))){
-return refuse(validate20, instancePath+"/asks/" + i7, texts[0]);
+return refuse(validate20, instancePath+"/asks/" + i8, texts[0]);
 break;
 }
 }
-if(_errs249 === errors){
-if(data65.ask !== undefined){
-let data92 = data65.ask;
-const _errs250 = errors;
-if(typeof data92 !== "string"){
-return refuse(validate20, instancePath+"/asks/" + i7+"/ask", texts[1]);
+if(_errs253 === errors){
+if(data67.ask !== undefined){
+let data94 = data67.ask;
+const _errs254 = errors;
+if(typeof data94 !== "string"){
+return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[1]);
 }
-if("ports" !== data92){
-return refuse(validate20, instancePath+"/asks/" + i7+"/ask", texts[2]);
+if("ports" !== data94){
+return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[2]);
 }
-var valid50 = _errs250 === errors;
-}
-else {
-var valid50 = true;
-}
-if(valid50){
-if(data65.ports !== undefined){
-let data93 = data65.ports;
-const _errs252 = errors;
-if(errors === _errs252){
-if(Array.isArray(data93)){
-if(data93.length > 256){
-return refuse(validate20, instancePath+"/asks/" + i7+"/ports", texts[39]);
+var valid51 = _errs254 === errors;
 }
 else {
 var valid51 = true;
-const len10 = data93.length;
-for(let i10=0; i10<len10; i10++){
-let data94 = data93[i10];
-const _errs254 = errors;
-if(errors === _errs254){
-if(isTable(data94)){
-let missing21;
-if(((data94.transport === undefined) && (missing21 = "transport")) || ((data94.port === undefined) && (missing21 = "port"))){
-return refuse(validate20, instancePath+"/asks/" + i7+"/ports/" + i10, lacking(missing21));
 }
-else {
+if(valid51){
+if(data67.ports !== undefined){
+let data95 = data67.ports;
 const _errs256 = errors;
-for(const key21 in data94){
+if(errors === _errs256){
+if(Array.isArray(data95)){
+if(data95.length > 256){
+return refuse(validate20, instancePath+"/asks/" + i8+"/ports", texts[39]);
+}
+else {
+var valid52 = true;
+const len11 = data95.length;
+for(let i11=0; i11<len11; i11++){
+let data96 = data95[i11];
+const _errs258 = errors;
+if(errors === _errs258){
+if(isTable(data96)){
+let missing21;
+if(((data96.transport === undefined) && (missing21 = "transport")) || ((data96.port === undefined) && (missing21 = "port"))){
+return refuse(validate20, instancePath+"/asks/" + i8+"/ports/" + i11, lacking(missing21));
+}
+else {
+const _errs260 = errors;
+for(const key21 in data96){
 if(!((key21 === "transport") || (key21 === "port"))){
-return refuse(validate20, instancePath+"/asks/" + i7+"/ports/" + i10, texts[0]);
+return refuse(validate20, instancePath+"/asks/" + i8+"/ports/" + i11, texts[0]);
 break;
 }
 }
-if(_errs256 === errors){
-if(data94.transport !== undefined){
-let data95 = data94.transport;
-const _errs257 = errors;
-if(typeof data95 !== "string"){
-return refuse(validate20, instancePath+"/asks/" + i7+"/ports/" + i10+"/transport", texts[1]);
+if(_errs260 === errors){
+if(data96.transport !== undefined){
+let data97 = data96.transport;
+const _errs261 = errors;
+if(typeof data97 !== "string"){
+return refuse(validate20, instancePath+"/asks/" + i8+"/ports/" + i11+"/transport", texts[1]);
 }
-if(!((data95 === "tcp") || (data95 === "udp"))){
-return refuse(validate20, instancePath+"/asks/" + i7+"/ports/" + i10+"/transport", texts[35]);
+if(!((data97 === "tcp") || (data97 === "udp"))){
+return refuse(validate20, instancePath+"/asks/" + i8+"/ports/" + i11+"/transport", texts[35]);
 }
-var valid52 = _errs257 === errors;
-}
-else {
-var valid52 = true;
-}
-if(valid52){
-if(data94.port !== undefined){
-let data96 = data94.port;
-const _errs259 = errors;
-if(!(((typeof data96 == "number") && (!(data96 % 1) && !isNaN(data96))) && (isFinite(data96)))){
-return refuse(validate20, instancePath+"/asks/" + i7+"/ports/" + i10+"/port", texts[3]);
-}
-if(errors === _errs259){
-if((typeof data96 == "number") && (isFinite(data96))){
-if(data96 > 65535 || isNaN(data96)){
-return refuse(validate20, instancePath+"/asks/" + i7+"/ports/" + i10+"/port", texts[30]);
+var valid53 = _errs261 === errors;
 }
 else {
-if(data96 < 1 || isNaN(data96)){
-return refuse(validate20, instancePath+"/asks/" + i7+"/ports/" + i10+"/port", texts[5]);
+var valid53 = true;
 }
+if(valid53){
+if(data96.port !== undefined){
+let data98 = data96.port;
+const _errs263 = errors;
+if(!(((typeof data98 == "number") && (!(data98 % 1) && !isNaN(data98))) && (isFinite(data98)))){
+return refuse(validate20, instancePath+"/asks/" + i8+"/ports/" + i11+"/port", texts[3]);
 }
-}
-}
-var valid52 = _errs259 === errors;
+if(errors === _errs263){
+if((typeof data98 == "number") && (isFinite(data98))){
+if(data98 > 65535 || isNaN(data98)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/ports/" + i11+"/port", texts[30]);
 }
 else {
-var valid52 = true;
+if(data98 < 1 || isNaN(data98)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/ports/" + i11+"/port", texts[5]);
+}
+}
+}
+}
+var valid53 = _errs263 === errors;
+}
+else {
+var valid53 = true;
 }
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i7+"/ports/" + i10, texts[15]);
+return refuse(validate20, instancePath+"/asks/" + i8+"/ports/" + i11, texts[15]);
 }
 }
-var valid51 = _errs254 === errors;
-if(!valid51){
+var valid52 = _errs258 === errors;
+if(!valid52){
 break;
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i7+"/ports", texts[11]);
+return refuse(validate20, instancePath+"/asks/" + i8+"/ports", texts[11]);
 }
 }
-var valid50 = _errs252 === errors;
-}
-else {
-var valid50 = true;
-}
-}
-}
-}
+var valid51 = _errs256 === errors;
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i7, texts[15]);
+var valid51 = true;
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i8, texts[15]);
 }
 }
 if(props1 !== true){
@@ -2510,89 +2557,89 @@ props1 = true;
 }
 }
 else if(tag1 === "lookup"){
-const _errs261 = errors;
-if(errors === _errs261){
-if(isTable(data65)){
-if(data65.timeoutMs === undefined){
-data65.timeoutMs = 5000;
+const _errs265 = errors;
+if(errors === _errs265){
+if(isTable(data67)){
+if(data67.timeoutMs === undefined){
+data67.timeoutMs = 5000;
 }
 let missing22;
-if(((data65.ask === undefined) && (missing22 = "ask")) || ((data65.name === undefined) && (missing22 = "name"))){
-return refuse(validate20, instancePath+"/asks/" + i7, lacking(missing22));
+if(((data67.ask === undefined) && (missing22 = "ask")) || ((data67.name === undefined) && (missing22 = "name"))){
+return refuse(validate20, instancePath+"/asks/" + i8, lacking(missing22));
 }
 else {
-const _errs263 = errors;
-for(const key22 in data65){
+const _errs267 = errors;
+for(const key22 in data67){
 if(!(((key22 === "ask") || (key22 === "name")) || (key22 === "timeoutMs"))){
-return refuse(validate20, instancePath+"/asks/" + i7, texts[0]);
+return refuse(validate20, instancePath+"/asks/" + i8, texts[0]);
 break;
 }
 }
-if(_errs263 === errors){
-if(data65.ask !== undefined){
-let data97 = data65.ask;
-const _errs264 = errors;
-if(typeof data97 !== "string"){
-return refuse(validate20, instancePath+"/asks/" + i7+"/ask", texts[1]);
-}
-if("lookup" !== data97){
-return refuse(validate20, instancePath+"/asks/" + i7+"/ask", texts[2]);
-}
-var valid54 = _errs264 === errors;
-}
-else {
-var valid54 = true;
-}
-if(valid54){
-if(data65.name !== undefined){
-let data98 = data65.name;
-const _errs266 = errors;
-if(errors === _errs266){
-if(typeof data98 === "string"){
-if(data98.length > 253 && [...data98].length > 253){
-return refuse(validate20, instancePath+"/asks/" + i7+"/name", texts[40]);
-}
-else {
-if(data98.length < 1){
-return refuse(validate20, instancePath+"/asks/" + i7+"/name", texts[18]);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+"/asks/" + i7+"/name", texts[1]);
-}
-}
-var valid54 = _errs266 === errors;
-}
-else {
-var valid54 = true;
-}
-if(valid54){
-let data99 = data65.timeoutMs;
+if(_errs267 === errors){
+if(data67.ask !== undefined){
+let data99 = data67.ask;
 const _errs268 = errors;
-if(!(((typeof data99 == "number") && (!(data99 % 1) && !isNaN(data99))) && (isFinite(data99)))){
-return refuse(validate20, instancePath+"/asks/" + i7+"/timeoutMs", texts[3]);
+if(typeof data99 !== "string"){
+return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[1]);
 }
-if(errors === _errs268){
-if((typeof data99 == "number") && (isFinite(data99))){
-if(data99 > 60000 || isNaN(data99)){
-return refuse(validate20, instancePath+"/asks/" + i7+"/timeoutMs", texts[31]);
+if("lookup" !== data99){
+return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[2]);
 }
-else {
-if(data99 < 100 || isNaN(data99)){
-return refuse(validate20, instancePath+"/asks/" + i7+"/timeoutMs", texts[32]);
-}
-}
-}
-}
-var valid54 = _errs268 === errors;
-}
-}
-}
-}
+var valid55 = _errs268 === errors;
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i7, texts[15]);
+var valid55 = true;
+}
+if(valid55){
+if(data67.name !== undefined){
+let data100 = data67.name;
+const _errs270 = errors;
+if(errors === _errs270){
+if(typeof data100 === "string"){
+if(data100.length > 253 && [...data100].length > 253){
+return refuse(validate20, instancePath+"/asks/" + i8+"/name", texts[40]);
+}
+else {
+if(data100.length < 1){
+return refuse(validate20, instancePath+"/asks/" + i8+"/name", texts[18]);
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i8+"/name", texts[1]);
+}
+}
+var valid55 = _errs270 === errors;
+}
+else {
+var valid55 = true;
+}
+if(valid55){
+let data101 = data67.timeoutMs;
+const _errs272 = errors;
+if(!(((typeof data101 == "number") && (!(data101 % 1) && !isNaN(data101))) && (isFinite(data101)))){
+return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[3]);
+}
+if(errors === _errs272){
+if((typeof data101 == "number") && (isFinite(data101))){
+if(data101 > 60000 || isNaN(data101)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[31]);
+}
+else {
+if(data101 < 100 || isNaN(data101)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[32]);
+}
+}
+}
+}
+var valid55 = _errs272 === errors;
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i8, texts[15]);
 }
 }
 if(props1 !== true){
@@ -2600,98 +2647,98 @@ props1 = true;
 }
 }
 else if(tag1 === "listen"){
-const _errs270 = errors;
-if(errors === _errs270){
-if(isTable(data65)){
+const _errs274 = errors;
+if(errors === _errs274){
+if(isTable(data67)){
 let missing23;
-if(((((data65.ask === undefined) && (missing23 = "ask")) || ((data65.transport === undefined) && (missing23 = "transport"))) || ((data65.port === undefined) && (missing23 = "port"))) || ((data65.forMs === undefined) && (missing23 = "forMs"))){
-return refuse(validate20, instancePath+"/asks/" + i7, lacking(missing23));
+if(((((data67.ask === undefined) && (missing23 = "ask")) || ((data67.transport === undefined) && (missing23 = "transport"))) || ((data67.port === undefined) && (missing23 = "port"))) || ((data67.forMs === undefined) && (missing23 = "forMs"))){
+return refuse(validate20, instancePath+"/asks/" + i8, lacking(missing23));
 }
 else {
-const _errs272 = errors;
-for(const key23 in data65){
+const _errs276 = errors;
+for(const key23 in data67){
 if(!((((key23 === "ask") || (key23 === "transport")) || (key23 === "port")) || (key23 === "forMs"))){
-return refuse(validate20, instancePath+"/asks/" + i7, texts[0]);
+return refuse(validate20, instancePath+"/asks/" + i8, texts[0]);
 break;
 }
 }
-if(_errs272 === errors){
-if(data65.ask !== undefined){
-let data100 = data65.ask;
-const _errs273 = errors;
-if(typeof data100 !== "string"){
-return refuse(validate20, instancePath+"/asks/" + i7+"/ask", texts[1]);
-}
-if("listen" !== data100){
-return refuse(validate20, instancePath+"/asks/" + i7+"/ask", texts[2]);
-}
-var valid56 = _errs273 === errors;
-}
-else {
-var valid56 = true;
-}
-if(valid56){
-if(data65.transport !== undefined){
-let data101 = data65.transport;
-const _errs275 = errors;
-if(typeof data101 !== "string"){
-return refuse(validate20, instancePath+"/asks/" + i7+"/transport", texts[1]);
-}
-if(!((data101 === "tcp") || (data101 === "udp"))){
-return refuse(validate20, instancePath+"/asks/" + i7+"/transport", texts[35]);
-}
-var valid56 = _errs275 === errors;
-}
-else {
-var valid56 = true;
-}
-if(valid56){
-if(data65.port !== undefined){
-let data102 = data65.port;
+if(_errs276 === errors){
+if(data67.ask !== undefined){
+let data102 = data67.ask;
 const _errs277 = errors;
-if(!(((typeof data102 == "number") && (!(data102 % 1) && !isNaN(data102))) && (isFinite(data102)))){
-return refuse(validate20, instancePath+"/asks/" + i7+"/port", texts[3]);
+if(typeof data102 !== "string"){
+return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[1]);
 }
-if(errors === _errs277){
-if((typeof data102 == "number") && (isFinite(data102))){
-if(data102 > 65535 || isNaN(data102)){
-return refuse(validate20, instancePath+"/asks/" + i7+"/port", texts[30]);
+if("listen" !== data102){
+return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[2]);
 }
-else {
-if(data102 < 1 || isNaN(data102)){
-return refuse(validate20, instancePath+"/asks/" + i7+"/port", texts[5]);
-}
-}
-}
-}
-var valid56 = _errs277 === errors;
+var valid57 = _errs277 === errors;
 }
 else {
-var valid56 = true;
+var valid57 = true;
 }
-if(valid56){
-if(data65.forMs !== undefined){
-let data103 = data65.forMs;
+if(valid57){
+if(data67.transport !== undefined){
+let data103 = data67.transport;
 const _errs279 = errors;
-if(!(((typeof data103 == "number") && (!(data103 % 1) && !isNaN(data103))) && (isFinite(data103)))){
-return refuse(validate20, instancePath+"/asks/" + i7+"/forMs", texts[3]);
+if(typeof data103 !== "string"){
+return refuse(validate20, instancePath+"/asks/" + i8+"/transport", texts[1]);
 }
-if(errors === _errs279){
-if((typeof data103 == "number") && (isFinite(data103))){
-if(data103 > 60000 || isNaN(data103)){
-return refuse(validate20, instancePath+"/asks/" + i7+"/forMs", texts[31]);
+if(!((data103 === "tcp") || (data103 === "udp"))){
+return refuse(validate20, instancePath+"/asks/" + i8+"/transport", texts[35]);
 }
-else {
-if(data103 < 100 || isNaN(data103)){
-return refuse(validate20, instancePath+"/asks/" + i7+"/forMs", texts[32]);
-}
-}
-}
-}
-var valid56 = _errs279 === errors;
+var valid57 = _errs279 === errors;
 }
 else {
-var valid56 = true;
+var valid57 = true;
+}
+if(valid57){
+if(data67.port !== undefined){
+let data104 = data67.port;
+const _errs281 = errors;
+if(!(((typeof data104 == "number") && (!(data104 % 1) && !isNaN(data104))) && (isFinite(data104)))){
+return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[3]);
+}
+if(errors === _errs281){
+if((typeof data104 == "number") && (isFinite(data104))){
+if(data104 > 65535 || isNaN(data104)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[30]);
+}
+else {
+if(data104 < 1 || isNaN(data104)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[5]);
+}
+}
+}
+}
+var valid57 = _errs281 === errors;
+}
+else {
+var valid57 = true;
+}
+if(valid57){
+if(data67.forMs !== undefined){
+let data105 = data67.forMs;
+const _errs283 = errors;
+if(!(((typeof data105 == "number") && (!(data105 % 1) && !isNaN(data105))) && (isFinite(data105)))){
+return refuse(validate20, instancePath+"/asks/" + i8+"/forMs", texts[3]);
+}
+if(errors === _errs283){
+if((typeof data105 == "number") && (isFinite(data105))){
+if(data105 > 60000 || isNaN(data105)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/forMs", texts[31]);
+}
+else {
+if(data105 < 100 || isNaN(data105)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/forMs", texts[32]);
+}
+}
+}
+}
+var valid57 = _errs283 === errors;
+}
+else {
+var valid57 = true;
 }
 }
 }
@@ -2700,7 +2747,7 @@ var valid56 = true;
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i7, texts[15]);
+return refuse(validate20, instancePath+"/asks/" + i8, texts[15]);
 }
 }
 if(props1 !== true){
@@ -2708,109 +2755,109 @@ props1 = true;
 }
 }
 else if(tag1 === "udp"){
-const _errs281 = errors;
-if(errors === _errs281){
-if(isTable(data65)){
-if(data65.timeoutMs === undefined){
-data65.timeoutMs = 5000;
+const _errs285 = errors;
+if(errors === _errs285){
+if(isTable(data67)){
+if(data67.timeoutMs === undefined){
+data67.timeoutMs = 5000;
 }
 let missing24;
-if((((data65.ask === undefined) && (missing24 = "ask")) || ((data65.host === undefined) && (missing24 = "host"))) || ((data65.port === undefined) && (missing24 = "port"))){
-return refuse(validate20, instancePath+"/asks/" + i7, lacking(missing24));
+if((((data67.ask === undefined) && (missing24 = "ask")) || ((data67.host === undefined) && (missing24 = "host"))) || ((data67.port === undefined) && (missing24 = "port"))){
+return refuse(validate20, instancePath+"/asks/" + i8, lacking(missing24));
 }
 else {
-const _errs283 = errors;
-for(const key24 in data65){
+const _errs287 = errors;
+for(const key24 in data67){
 if(!((((key24 === "ask") || (key24 === "host")) || (key24 === "port")) || (key24 === "timeoutMs"))){
-return refuse(validate20, instancePath+"/asks/" + i7, texts[0]);
+return refuse(validate20, instancePath+"/asks/" + i8, texts[0]);
 break;
 }
 }
-if(_errs283 === errors){
-if(data65.ask !== undefined){
-let data104 = data65.ask;
-const _errs284 = errors;
-if(typeof data104 !== "string"){
-return refuse(validate20, instancePath+"/asks/" + i7+"/ask", texts[1]);
-}
-if("udp" !== data104){
-return refuse(validate20, instancePath+"/asks/" + i7+"/ask", texts[2]);
-}
-var valid58 = _errs284 === errors;
-}
-else {
-var valid58 = true;
-}
-if(valid58){
-if(data65.host !== undefined){
-let data105 = data65.host;
-const _errs286 = errors;
-if(errors === _errs286){
-if(typeof data105 === "string"){
-if(data105.length > 255 && [...data105].length > 255){
-return refuse(validate20, instancePath+"/asks/" + i7+"/host", texts[29]);
-}
-}
-else {
-return refuse(validate20, instancePath+"/asks/" + i7+"/host", texts[1]);
-}
-}
-var valid58 = _errs286 === errors;
-}
-else {
-var valid58 = true;
-}
-if(valid58){
-if(data65.port !== undefined){
-let data106 = data65.port;
+if(_errs287 === errors){
+if(data67.ask !== undefined){
+let data106 = data67.ask;
 const _errs288 = errors;
-if(!(((typeof data106 == "number") && (!(data106 % 1) && !isNaN(data106))) && (isFinite(data106)))){
-return refuse(validate20, instancePath+"/asks/" + i7+"/port", texts[3]);
+if(typeof data106 !== "string"){
+return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[1]);
 }
-if(errors === _errs288){
-if((typeof data106 == "number") && (isFinite(data106))){
-if(data106 > 65535 || isNaN(data106)){
-return refuse(validate20, instancePath+"/asks/" + i7+"/port", texts[30]);
+if("udp" !== data106){
+return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[2]);
 }
-else {
-if(data106 < 1 || isNaN(data106)){
-return refuse(validate20, instancePath+"/asks/" + i7+"/port", texts[5]);
-}
-}
-}
-}
-var valid58 = _errs288 === errors;
+var valid59 = _errs288 === errors;
 }
 else {
-var valid58 = true;
+var valid59 = true;
 }
-if(valid58){
-let data107 = data65.timeoutMs;
+if(valid59){
+if(data67.host !== undefined){
+let data107 = data67.host;
 const _errs290 = errors;
-if(!(((typeof data107 == "number") && (!(data107 % 1) && !isNaN(data107))) && (isFinite(data107)))){
-return refuse(validate20, instancePath+"/asks/" + i7+"/timeoutMs", texts[3]);
-}
 if(errors === _errs290){
-if((typeof data107 == "number") && (isFinite(data107))){
-if(data107 > 60000 || isNaN(data107)){
-return refuse(validate20, instancePath+"/asks/" + i7+"/timeoutMs", texts[31]);
-}
-else {
-if(data107 < 100 || isNaN(data107)){
-return refuse(validate20, instancePath+"/asks/" + i7+"/timeoutMs", texts[32]);
-}
-}
-}
-}
-var valid58 = _errs290 === errors;
-}
-}
-}
-}
+if(typeof data107 === "string"){
+if(data107.length > 255 && [...data107].length > 255){
+return refuse(validate20, instancePath+"/asks/" + i8+"/host", texts[29]);
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i7, texts[15]);
+return refuse(validate20, instancePath+"/asks/" + i8+"/host", texts[1]);
+}
+}
+var valid59 = _errs290 === errors;
+}
+else {
+var valid59 = true;
+}
+if(valid59){
+if(data67.port !== undefined){
+let data108 = data67.port;
+const _errs292 = errors;
+if(!(((typeof data108 == "number") && (!(data108 % 1) && !isNaN(data108))) && (isFinite(data108)))){
+return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[3]);
+}
+if(errors === _errs292){
+if((typeof data108 == "number") && (isFinite(data108))){
+if(data108 > 65535 || isNaN(data108)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[30]);
+}
+else {
+if(data108 < 1 || isNaN(data108)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[5]);
+}
+}
+}
+}
+var valid59 = _errs292 === errors;
+}
+else {
+var valid59 = true;
+}
+if(valid59){
+let data109 = data67.timeoutMs;
+const _errs294 = errors;
+if(!(((typeof data109 == "number") && (!(data109 % 1) && !isNaN(data109))) && (isFinite(data109)))){
+return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[3]);
+}
+if(errors === _errs294){
+if((typeof data109 == "number") && (isFinite(data109))){
+if(data109 > 60000 || isNaN(data109)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[31]);
+}
+else {
+if(data109 < 100 || isNaN(data109)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[32]);
+}
+}
+}
+}
+var valid59 = _errs294 === errors;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i8, texts[15]);
 }
 }
 if(props1 !== true){
@@ -2818,78 +2865,78 @@ props1 = true;
 }
 }
 else if(tag1 === "processes"){
-const _errs292 = errors;
-if(errors === _errs292){
-if(isTable(data65)){
+const _errs296 = errors;
+if(errors === _errs296){
+if(isTable(data67)){
 let missing25;
-if((data65.ask === undefined) && (missing25 = "ask")){
-return refuse(validate20, instancePath+"/asks/" + i7, lacking(missing25));
+if((data67.ask === undefined) && (missing25 = "ask")){
+return refuse(validate20, instancePath+"/asks/" + i8, lacking(missing25));
 }
 else {
-const _errs294 = errors;
-for(const key25 in data65){
+const _errs298 = errors;
+for(const key25 in data67){
 if(!(((key25 === "ask") || (key25 === "name")) || (key25 === "arguments"))){
-return refuse(validate20, instancePath+"/asks/" + i7, texts[0]);
+return refuse(validate20, instancePath+"/asks/" + i8, texts[0]);
 break;
 }
 }
-if(_errs294 === errors){
-if(data65.ask !== undefined){
-let data108 = data65.ask;
-const _errs295 = errors;
-if(typeof data108 !== "string"){
-return refuse(validate20, instancePath+"/asks/" + i7+"/ask", texts[1]);
-}
-if("processes" !== data108){
-return refuse(validate20, instancePath+"/asks/" + i7+"/ask", texts[2]);
-}
-var valid60 = _errs295 === errors;
-}
-else {
-var valid60 = true;
-}
-if(valid60){
-if(data65.name !== undefined){
-let data109 = data65.name;
-const _errs297 = errors;
-if(errors === _errs297){
-if(typeof data109 === "string"){
-if(data109.length > 256 && [...data109].length > 256){
-return refuse(validate20, instancePath+"/asks/" + i7+"/name", texts[36]);
-}
-else {
-if(data109.length < 1){
-return refuse(validate20, instancePath+"/asks/" + i7+"/name", texts[18]);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+"/asks/" + i7+"/name", texts[1]);
-}
-}
-var valid60 = _errs297 === errors;
-}
-else {
-var valid60 = true;
-}
-if(valid60){
-if(data65.arguments !== undefined){
+if(_errs298 === errors){
+if(data67.ask !== undefined){
+let data110 = data67.ask;
 const _errs299 = errors;
-if(typeof data65.arguments !== "boolean"){
-return refuse(validate20, instancePath+"/asks/" + i7+"/arguments", texts[22]);
+if(typeof data110 !== "string"){
+return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[1]);
 }
-var valid60 = _errs299 === errors;
+if("processes" !== data110){
+return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[2]);
 }
-else {
-var valid60 = true;
-}
-}
-}
-}
-}
+var valid61 = _errs299 === errors;
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i7, texts[15]);
+var valid61 = true;
+}
+if(valid61){
+if(data67.name !== undefined){
+let data111 = data67.name;
+const _errs301 = errors;
+if(errors === _errs301){
+if(typeof data111 === "string"){
+if(data111.length > 256 && [...data111].length > 256){
+return refuse(validate20, instancePath+"/asks/" + i8+"/name", texts[36]);
+}
+else {
+if(data111.length < 1){
+return refuse(validate20, instancePath+"/asks/" + i8+"/name", texts[18]);
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i8+"/name", texts[1]);
+}
+}
+var valid61 = _errs301 === errors;
+}
+else {
+var valid61 = true;
+}
+if(valid61){
+if(data67.arguments !== undefined){
+const _errs303 = errors;
+if(typeof data67.arguments !== "boolean"){
+return refuse(validate20, instancePath+"/asks/" + i8+"/arguments", texts[22]);
+}
+var valid61 = _errs303 === errors;
+}
+else {
+var valid61 = true;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i8, texts[15]);
 }
 }
 if(props1 !== true){
@@ -2897,66 +2944,66 @@ props1 = true;
 }
 }
 else if(tag1 === "sockets"){
-const _errs301 = errors;
-if(errors === _errs301){
-if(isTable(data65)){
+const _errs305 = errors;
+if(errors === _errs305){
+if(isTable(data67)){
 let missing26;
-if((data65.ask === undefined) && (missing26 = "ask")){
-return refuse(validate20, instancePath+"/asks/" + i7, lacking(missing26));
+if((data67.ask === undefined) && (missing26 = "ask")){
+return refuse(validate20, instancePath+"/asks/" + i8, lacking(missing26));
 }
 else {
-const _errs303 = errors;
-for(const key26 in data65){
+const _errs307 = errors;
+for(const key26 in data67){
 if(!((key26 === "ask") || (key26 === "port"))){
-return refuse(validate20, instancePath+"/asks/" + i7, texts[0]);
+return refuse(validate20, instancePath+"/asks/" + i8, texts[0]);
 break;
 }
 }
-if(_errs303 === errors){
-if(data65.ask !== undefined){
-let data111 = data65.ask;
-const _errs304 = errors;
-if(typeof data111 !== "string"){
-return refuse(validate20, instancePath+"/asks/" + i7+"/ask", texts[1]);
+if(_errs307 === errors){
+if(data67.ask !== undefined){
+let data113 = data67.ask;
+const _errs308 = errors;
+if(typeof data113 !== "string"){
+return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[1]);
 }
-if("sockets" !== data111){
-return refuse(validate20, instancePath+"/asks/" + i7+"/ask", texts[2]);
+if("sockets" !== data113){
+return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[2]);
 }
-var valid62 = _errs304 === errors;
-}
-else {
-var valid62 = true;
-}
-if(valid62){
-if(data65.port !== undefined){
-let data112 = data65.port;
-const _errs306 = errors;
-if(!(((typeof data112 == "number") && (!(data112 % 1) && !isNaN(data112))) && (isFinite(data112)))){
-return refuse(validate20, instancePath+"/asks/" + i7+"/port", texts[3]);
-}
-if(errors === _errs306){
-if((typeof data112 == "number") && (isFinite(data112))){
-if(data112 > 65535 || isNaN(data112)){
-return refuse(validate20, instancePath+"/asks/" + i7+"/port", texts[30]);
+var valid63 = _errs308 === errors;
 }
 else {
-if(data112 < 1 || isNaN(data112)){
-return refuse(validate20, instancePath+"/asks/" + i7+"/port", texts[5]);
+var valid63 = true;
 }
+if(valid63){
+if(data67.port !== undefined){
+let data114 = data67.port;
+const _errs310 = errors;
+if(!(((typeof data114 == "number") && (!(data114 % 1) && !isNaN(data114))) && (isFinite(data114)))){
+return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[3]);
 }
-}
-}
-var valid62 = _errs306 === errors;
+if(errors === _errs310){
+if((typeof data114 == "number") && (isFinite(data114))){
+if(data114 > 65535 || isNaN(data114)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[30]);
 }
 else {
-var valid62 = true;
+if(data114 < 1 || isNaN(data114)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[5]);
+}
+}
+}
+}
+var valid63 = _errs310 === errors;
+}
+else {
+var valid63 = true;
 }
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i7, texts[15]);
+return refuse(validate20, instancePath+"/asks/" + i8, texts[15]);
 }
 }
 if(props1 !== true){
@@ -2964,130 +3011,130 @@ props1 = true;
 }
 }
 else if(tag1 === "journal"){
-const _errs308 = errors;
-if(errors === _errs308){
-if(isTable(data65)){
-if(data65.timeoutMs === undefined){
-data65.timeoutMs = 5000;
+const _errs312 = errors;
+if(errors === _errs312){
+if(isTable(data67)){
+if(data67.timeoutMs === undefined){
+data67.timeoutMs = 5000;
 }
 let missing27;
-if((((data65.ask === undefined) && (missing27 = "ask")) || ((data65.unit === undefined) && (missing27 = "unit"))) || ((data65.lines === undefined) && (missing27 = "lines"))){
-return refuse(validate20, instancePath+"/asks/" + i7, lacking(missing27));
+if((((data67.ask === undefined) && (missing27 = "ask")) || ((data67.unit === undefined) && (missing27 = "unit"))) || ((data67.lines === undefined) && (missing27 = "lines"))){
+return refuse(validate20, instancePath+"/asks/" + i8, lacking(missing27));
 }
 else {
-const _errs310 = errors;
-for(const key27 in data65){
+const _errs314 = errors;
+for(const key27 in data67){
 if(!(((((key27 === "ask") || (key27 === "unit")) || (key27 === "lines")) || (key27 === "withinMs")) || (key27 === "timeoutMs"))){
-return refuse(validate20, instancePath+"/asks/" + i7, texts[0]);
+return refuse(validate20, instancePath+"/asks/" + i8, texts[0]);
 break;
 }
 }
-if(_errs310 === errors){
-if(data65.ask !== undefined){
-let data113 = data65.ask;
-const _errs311 = errors;
-if(typeof data113 !== "string"){
-return refuse(validate20, instancePath+"/asks/" + i7+"/ask", texts[1]);
-}
-if("journal" !== data113){
-return refuse(validate20, instancePath+"/asks/" + i7+"/ask", texts[2]);
-}
-var valid64 = _errs311 === errors;
-}
-else {
-var valid64 = true;
-}
-if(valid64){
-if(data65.unit !== undefined){
-let data114 = data65.unit;
-const _errs313 = errors;
-if(errors === _errs313){
-if(typeof data114 === "string"){
-if(data114.length > 256 && [...data114].length > 256){
-return refuse(validate20, instancePath+"/asks/" + i7+"/unit", texts[36]);
-}
-else {
-if(data114.length < 1){
-return refuse(validate20, instancePath+"/asks/" + i7+"/unit", texts[18]);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+"/asks/" + i7+"/unit", texts[1]);
-}
-}
-var valid64 = _errs313 === errors;
-}
-else {
-var valid64 = true;
-}
-if(valid64){
-if(data65.lines !== undefined){
-let data115 = data65.lines;
+if(_errs314 === errors){
+if(data67.ask !== undefined){
+let data115 = data67.ask;
 const _errs315 = errors;
-if(!(((typeof data115 == "number") && (!(data115 % 1) && !isNaN(data115))) && (isFinite(data115)))){
-return refuse(validate20, instancePath+"/asks/" + i7+"/lines", texts[3]);
+if(typeof data115 !== "string"){
+return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[1]);
 }
-if(errors === _errs315){
-if((typeof data115 == "number") && (isFinite(data115))){
-if(data115 > 1000 || isNaN(data115)){
-return refuse(validate20, instancePath+"/asks/" + i7+"/lines", texts[41]);
+if("journal" !== data115){
+return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[2]);
 }
-else {
-if(data115 < 1 || isNaN(data115)){
-return refuse(validate20, instancePath+"/asks/" + i7+"/lines", texts[5]);
-}
-}
-}
-}
-var valid64 = _errs315 === errors;
+var valid65 = _errs315 === errors;
 }
 else {
-var valid64 = true;
+var valid65 = true;
 }
-if(valid64){
-if(data65.withinMs !== undefined){
-let data116 = data65.withinMs;
+if(valid65){
+if(data67.unit !== undefined){
+let data116 = data67.unit;
 const _errs317 = errors;
-if(!(((typeof data116 == "number") && (!(data116 % 1) && !isNaN(data116))) && (isFinite(data116)))){
-return refuse(validate20, instancePath+"/asks/" + i7+"/withinMs", texts[3]);
-}
 if(errors === _errs317){
-if((typeof data116 == "number") && (isFinite(data116))){
-if(data116 > 9007199254740991 || isNaN(data116)){
-return refuse(validate20, instancePath+"/asks/" + i7+"/withinMs", texts[4]);
+if(typeof data116 === "string"){
+if(data116.length > 256 && [...data116].length > 256){
+return refuse(validate20, instancePath+"/asks/" + i8+"/unit", texts[36]);
 }
 else {
-if(data116 < 1000 || isNaN(data116)){
-return refuse(validate20, instancePath+"/asks/" + i7+"/withinMs", texts[13]);
+if(data116.length < 1){
+return refuse(validate20, instancePath+"/asks/" + i8+"/unit", texts[18]);
 }
 }
-}
-}
-var valid64 = _errs317 === errors;
 }
 else {
-var valid64 = true;
+return refuse(validate20, instancePath+"/asks/" + i8+"/unit", texts[1]);
 }
-if(valid64){
-let data117 = data65.timeoutMs;
+}
+var valid65 = _errs317 === errors;
+}
+else {
+var valid65 = true;
+}
+if(valid65){
+if(data67.lines !== undefined){
+let data117 = data67.lines;
 const _errs319 = errors;
 if(!(((typeof data117 == "number") && (!(data117 % 1) && !isNaN(data117))) && (isFinite(data117)))){
-return refuse(validate20, instancePath+"/asks/" + i7+"/timeoutMs", texts[3]);
+return refuse(validate20, instancePath+"/asks/" + i8+"/lines", texts[3]);
 }
 if(errors === _errs319){
 if((typeof data117 == "number") && (isFinite(data117))){
-if(data117 > 60000 || isNaN(data117)){
-return refuse(validate20, instancePath+"/asks/" + i7+"/timeoutMs", texts[31]);
+if(data117 > 1000 || isNaN(data117)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/lines", texts[41]);
 }
 else {
-if(data117 < 100 || isNaN(data117)){
-return refuse(validate20, instancePath+"/asks/" + i7+"/timeoutMs", texts[32]);
+if(data117 < 1 || isNaN(data117)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/lines", texts[5]);
 }
 }
 }
 }
-var valid64 = _errs319 === errors;
+var valid65 = _errs319 === errors;
+}
+else {
+var valid65 = true;
+}
+if(valid65){
+if(data67.withinMs !== undefined){
+let data118 = data67.withinMs;
+const _errs321 = errors;
+if(!(((typeof data118 == "number") && (!(data118 % 1) && !isNaN(data118))) && (isFinite(data118)))){
+return refuse(validate20, instancePath+"/asks/" + i8+"/withinMs", texts[3]);
+}
+if(errors === _errs321){
+if((typeof data118 == "number") && (isFinite(data118))){
+if(data118 > 9007199254740991 || isNaN(data118)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/withinMs", texts[4]);
+}
+else {
+if(data118 < 1000 || isNaN(data118)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/withinMs", texts[13]);
+}
+}
+}
+}
+var valid65 = _errs321 === errors;
+}
+else {
+var valid65 = true;
+}
+if(valid65){
+let data119 = data67.timeoutMs;
+const _errs323 = errors;
+if(!(((typeof data119 == "number") && (!(data119 % 1) && !isNaN(data119))) && (isFinite(data119)))){
+return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[3]);
+}
+if(errors === _errs323){
+if((typeof data119 == "number") && (isFinite(data119))){
+if(data119 > 60000 || isNaN(data119)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[31]);
+}
+else {
+if(data119 < 100 || isNaN(data119)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[32]);
+}
+}
+}
+}
+var valid65 = _errs323 === errors;
 }
 }
 }
@@ -3096,7 +3143,7 @@ var valid64 = _errs319 === errors;
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i7, texts[15]);
+return refuse(validate20, instancePath+"/asks/" + i8, texts[15]);
 }
 }
 if(props1 !== true){
@@ -3104,128 +3151,128 @@ props1 = true;
 }
 }
 else if(tag1 === "health"){
-const _errs321 = errors;
-if(errors === _errs321){
-if(isTable(data65)){
-if(data65.timeoutMs === undefined){
-data65.timeoutMs = 5000;
+const _errs325 = errors;
+if(errors === _errs325){
+if(isTable(data67)){
+if(data67.timeoutMs === undefined){
+data67.timeoutMs = 5000;
 }
 let missing28;
-if(((data65.ask === undefined) && (missing28 = "ask")) || ((data65.withinMs === undefined) && (missing28 = "withinMs"))){
-return refuse(validate20, instancePath+"/asks/" + i7, lacking(missing28));
+if(((data67.ask === undefined) && (missing28 = "ask")) || ((data67.withinMs === undefined) && (missing28 = "withinMs"))){
+return refuse(validate20, instancePath+"/asks/" + i8, lacking(missing28));
 }
 else {
-const _errs323 = errors;
-for(const key28 in data65){
+const _errs327 = errors;
+for(const key28 in data67){
 if(!((((key28 === "ask") || (key28 === "units")) || (key28 === "withinMs")) || (key28 === "timeoutMs"))){
-return refuse(validate20, instancePath+"/asks/" + i7, texts[0]);
+return refuse(validate20, instancePath+"/asks/" + i8, texts[0]);
 break;
 }
 }
-if(_errs323 === errors){
-if(data65.ask !== undefined){
-let data118 = data65.ask;
-const _errs324 = errors;
-if(typeof data118 !== "string"){
-return refuse(validate20, instancePath+"/asks/" + i7+"/ask", texts[1]);
+if(_errs327 === errors){
+if(data67.ask !== undefined){
+let data120 = data67.ask;
+const _errs328 = errors;
+if(typeof data120 !== "string"){
+return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[1]);
 }
-if("health" !== data118){
-return refuse(validate20, instancePath+"/asks/" + i7+"/ask", texts[2]);
+if("health" !== data120){
+return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[2]);
 }
-var valid66 = _errs324 === errors;
-}
-else {
-var valid66 = true;
-}
-if(valid66){
-if(data65.units !== undefined){
-let data119 = data65.units;
-const _errs326 = errors;
-if(errors === _errs326){
-if(Array.isArray(data119)){
-if(data119.length > 256){
-return refuse(validate20, instancePath+"/asks/" + i7+"/units", texts[39]);
+var valid67 = _errs328 === errors;
 }
 else {
 var valid67 = true;
-const len11 = data119.length;
-for(let i11=0; i11<len11; i11++){
-let data120 = data119[i11];
-const _errs328 = errors;
-if(errors === _errs328){
-if(typeof data120 === "string"){
-if(data120.length > 256 && [...data120].length > 256){
-return refuse(validate20, instancePath+"/asks/" + i7+"/units/" + i11, texts[36]);
+}
+if(valid67){
+if(data67.units !== undefined){
+let data121 = data67.units;
+const _errs330 = errors;
+if(errors === _errs330){
+if(Array.isArray(data121)){
+if(data121.length > 256){
+return refuse(validate20, instancePath+"/asks/" + i8+"/units", texts[39]);
 }
 else {
-if(data120.length < 1){
-return refuse(validate20, instancePath+"/asks/" + i7+"/units/" + i11, texts[18]);
+var valid68 = true;
+const len12 = data121.length;
+for(let i12=0; i12<len12; i12++){
+let data122 = data121[i12];
+const _errs332 = errors;
+if(errors === _errs332){
+if(typeof data122 === "string"){
+if(data122.length > 256 && [...data122].length > 256){
+return refuse(validate20, instancePath+"/asks/" + i8+"/units/" + i12, texts[36]);
+}
+else {
+if(data122.length < 1){
+return refuse(validate20, instancePath+"/asks/" + i8+"/units/" + i12, texts[18]);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i7+"/units/" + i11, texts[1]);
+return refuse(validate20, instancePath+"/asks/" + i8+"/units/" + i12, texts[1]);
 }
 }
-var valid67 = _errs328 === errors;
-if(!valid67){
+var valid68 = _errs332 === errors;
+if(!valid68){
 break;
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i7+"/units", texts[11]);
+return refuse(validate20, instancePath+"/asks/" + i8+"/units", texts[11]);
 }
 }
-var valid66 = _errs326 === errors;
-}
-else {
-var valid66 = true;
-}
-if(valid66){
-if(data65.withinMs !== undefined){
-let data121 = data65.withinMs;
-const _errs330 = errors;
-if(!(((typeof data121 == "number") && (!(data121 % 1) && !isNaN(data121))) && (isFinite(data121)))){
-return refuse(validate20, instancePath+"/asks/" + i7+"/withinMs", texts[3]);
-}
-if(errors === _errs330){
-if((typeof data121 == "number") && (isFinite(data121))){
-if(data121 > 9007199254740991 || isNaN(data121)){
-return refuse(validate20, instancePath+"/asks/" + i7+"/withinMs", texts[4]);
+var valid67 = _errs330 === errors;
 }
 else {
-if(data121 < 1 || isNaN(data121)){
-return refuse(validate20, instancePath+"/asks/" + i7+"/withinMs", texts[5]);
+var valid67 = true;
 }
+if(valid67){
+if(data67.withinMs !== undefined){
+let data123 = data67.withinMs;
+const _errs334 = errors;
+if(!(((typeof data123 == "number") && (!(data123 % 1) && !isNaN(data123))) && (isFinite(data123)))){
+return refuse(validate20, instancePath+"/asks/" + i8+"/withinMs", texts[3]);
 }
-}
-}
-var valid66 = _errs330 === errors;
-}
-else {
-var valid66 = true;
-}
-if(valid66){
-let data122 = data65.timeoutMs;
-const _errs332 = errors;
-if(!(((typeof data122 == "number") && (!(data122 % 1) && !isNaN(data122))) && (isFinite(data122)))){
-return refuse(validate20, instancePath+"/asks/" + i7+"/timeoutMs", texts[3]);
-}
-if(errors === _errs332){
-if((typeof data122 == "number") && (isFinite(data122))){
-if(data122 > 60000 || isNaN(data122)){
-return refuse(validate20, instancePath+"/asks/" + i7+"/timeoutMs", texts[31]);
+if(errors === _errs334){
+if((typeof data123 == "number") && (isFinite(data123))){
+if(data123 > 9007199254740991 || isNaN(data123)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/withinMs", texts[4]);
 }
 else {
-if(data122 < 100 || isNaN(data122)){
-return refuse(validate20, instancePath+"/asks/" + i7+"/timeoutMs", texts[32]);
+if(data123 < 1 || isNaN(data123)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/withinMs", texts[5]);
 }
 }
 }
 }
-var valid66 = _errs332 === errors;
+var valid67 = _errs334 === errors;
+}
+else {
+var valid67 = true;
+}
+if(valid67){
+let data124 = data67.timeoutMs;
+const _errs336 = errors;
+if(!(((typeof data124 == "number") && (!(data124 % 1) && !isNaN(data124))) && (isFinite(data124)))){
+return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[3]);
+}
+if(errors === _errs336){
+if((typeof data124 == "number") && (isFinite(data124))){
+if(data124 > 60000 || isNaN(data124)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[31]);
+}
+else {
+if(data124 < 100 || isNaN(data124)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[32]);
+}
+}
+}
+}
+var valid67 = _errs336 === errors;
 }
 }
 }
@@ -3233,7 +3280,7 @@ var valid66 = _errs332 === errors;
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i7, texts[15]);
+return refuse(validate20, instancePath+"/asks/" + i8, texts[15]);
 }
 }
 if(props1 !== true){
@@ -3241,19 +3288,19 @@ props1 = true;
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i7, texts[42]);
+return refuse(validate20, instancePath+"/asks/" + i8, texts[42]);
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i7, texts[43]);
+return refuse(validate20, instancePath+"/asks/" + i8, texts[43]);
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i7, texts[15]);
+return refuse(validate20, instancePath+"/asks/" + i8, texts[15]);
 }
 }
-var valid31 = _errs171 === errors;
-if(!valid31){
+var valid32 = _errs175 === errors;
+if(!valid32){
 break;
 }
 }
@@ -3264,125 +3311,125 @@ else {
 return refuse(validate20, instancePath+"/asks", texts[11]);
 }
 }
-var valid30 = _errs169 === errors;
+var valid31 = _errs173 === errors;
 }
 else {
-var valid30 = true;
+var valid31 = true;
 }
-if(valid30){
+if(valid31){
 if(data.sealed !== undefined){
-let data123 = data.sealed;
-const _errs334 = errors;
-if(errors === _errs334){
-if(Array.isArray(data123)){
-if(data123.length > 200){
+let data125 = data.sealed;
+const _errs338 = errors;
+if(errors === _errs338){
+if(Array.isArray(data125)){
+if(data125.length > 200){
 return refuse(validate20, instancePath+"/sealed", texts[19]);
 }
 else {
-var valid68 = true;
-const len12 = data123.length;
-for(let i12=0; i12<len12; i12++){
-let data124 = data123[i12];
-const _errs336 = errors;
-if(errors === _errs336){
-if(isTable(data124)){
+var valid69 = true;
+const len13 = data125.length;
+for(let i13=0; i13<len13; i13++){
+let data126 = data125[i13];
+const _errs340 = errors;
+if(errors === _errs340){
+if(isTable(data126)){
 let missing29;
-if((((data124.name === undefined) && (missing29 = "name")) || ((data124.version === undefined) && (missing29 = "version"))) || ((data124.box === undefined) && (missing29 = "box"))){
-return refuse(validate20, instancePath+"/sealed/" + i12, lacking(missing29));
+if((((data126.name === undefined) && (missing29 = "name")) || ((data126.version === undefined) && (missing29 = "version"))) || ((data126.box === undefined) && (missing29 = "box"))){
+return refuse(validate20, instancePath+"/sealed/" + i13, lacking(missing29));
 }
 else {
-const _errs338 = errors;
-for(const key29 in data124){
+const _errs342 = errors;
+for(const key29 in data126){
 if(!(((key29 === "name") || (key29 === "version")) || (key29 === "box"))){
-return refuse(validate20, instancePath+"/sealed/" + i12, texts[0]);
+return refuse(validate20, instancePath+"/sealed/" + i13, texts[0]);
 break;
 }
 }
-if(_errs338 === errors){
-if(data124.name !== undefined){
-let data125 = data124.name;
-const _errs339 = errors;
-if(errors === _errs339){
-if(typeof data125 === "string"){
-if(!pattern11.test(data125)){
-return refuse(validate20, instancePath+"/sealed/" + i12+"/name", "must match pattern \""+"^[A-Za-z0-9._-]+(\\/[A-Za-z0-9._-]+)*$"+"\"");
-}
-else {
-if(data125.length > 200 && [...data125].length > 200){
-return refuse(validate20, instancePath+"/sealed/" + i12+"/name", texts[20]);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+"/sealed/" + i12+"/name", texts[1]);
-}
-}
-var valid69 = _errs339 === errors;
-}
-else {
-var valid69 = true;
-}
-if(valid69){
-if(data124.version !== undefined){
-let data126 = data124.version;
-const _errs341 = errors;
-if(!(((typeof data126 == "number") && (!(data126 % 1) && !isNaN(data126))) && (isFinite(data126)))){
-return refuse(validate20, instancePath+"/sealed/" + i12+"/version", texts[3]);
-}
-if(errors === _errs341){
-if((typeof data126 == "number") && (isFinite(data126))){
-if(data126 > 9007199254740991 || isNaN(data126)){
-return refuse(validate20, instancePath+"/sealed/" + i12+"/version", texts[4]);
-}
-else {
-if(data126 < 1 || isNaN(data126)){
-return refuse(validate20, instancePath+"/sealed/" + i12+"/version", texts[5]);
-}
-}
-}
-}
-var valid69 = _errs341 === errors;
-}
-else {
-var valid69 = true;
-}
-if(valid69){
-if(data124.box !== undefined){
-let data127 = data124.box;
+if(_errs342 === errors){
+if(data126.name !== undefined){
+let data127 = data126.name;
 const _errs343 = errors;
-if(errors === _errs343){
 if(errors === _errs343){
 if(typeof data127 === "string"){
 if(!pattern12.test(data127)){
-return refuse(validate20, instancePath+"/sealed/" + i12+"/box", "must match pattern \""+"^$|^(?:[0-9a-zA-Z+/]{4})*(?:(?:[0-9a-zA-Z+/]{2}==)|(?:[0-9a-zA-Z+/]{3}=))?$"+"\"");
+return refuse(validate20, instancePath+"/sealed/" + i13+"/name", "must match pattern \""+"^[A-Za-z0-9._-]+(\\/[A-Za-z0-9._-]+)*$"+"\"");
 }
 else {
-if(data127.length > 65536 && [...data127].length > 65536){
-return refuse(validate20, instancePath+"/sealed/" + i12+"/box", texts[21]);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+"/sealed/" + i12+"/box", texts[1]);
-}
-}
-}
-var valid69 = _errs343 === errors;
-}
-else {
-var valid69 = true;
-}
-}
-}
+if(data127.length > 200 && [...data127].length > 200){
+return refuse(validate20, instancePath+"/sealed/" + i13+"/name", texts[20]);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/sealed/" + i12, texts[15]);
+return refuse(validate20, instancePath+"/sealed/" + i13+"/name", texts[1]);
 }
 }
-var valid68 = _errs336 === errors;
-if(!valid68){
+var valid70 = _errs343 === errors;
+}
+else {
+var valid70 = true;
+}
+if(valid70){
+if(data126.version !== undefined){
+let data128 = data126.version;
+const _errs345 = errors;
+if(!(((typeof data128 == "number") && (!(data128 % 1) && !isNaN(data128))) && (isFinite(data128)))){
+return refuse(validate20, instancePath+"/sealed/" + i13+"/version", texts[3]);
+}
+if(errors === _errs345){
+if((typeof data128 == "number") && (isFinite(data128))){
+if(data128 > 9007199254740991 || isNaN(data128)){
+return refuse(validate20, instancePath+"/sealed/" + i13+"/version", texts[4]);
+}
+else {
+if(data128 < 1 || isNaN(data128)){
+return refuse(validate20, instancePath+"/sealed/" + i13+"/version", texts[5]);
+}
+}
+}
+}
+var valid70 = _errs345 === errors;
+}
+else {
+var valid70 = true;
+}
+if(valid70){
+if(data126.box !== undefined){
+let data129 = data126.box;
+const _errs347 = errors;
+if(errors === _errs347){
+if(errors === _errs347){
+if(typeof data129 === "string"){
+if(!pattern13.test(data129)){
+return refuse(validate20, instancePath+"/sealed/" + i13+"/box", "must match pattern \""+"^$|^(?:[0-9a-zA-Z+/]{4})*(?:(?:[0-9a-zA-Z+/]{2}==)|(?:[0-9a-zA-Z+/]{3}=))?$"+"\"");
+}
+else {
+if(data129.length > 65536 && [...data129].length > 65536){
+return refuse(validate20, instancePath+"/sealed/" + i13+"/box", texts[21]);
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/sealed/" + i13+"/box", texts[1]);
+}
+}
+}
+var valid70 = _errs347 === errors;
+}
+else {
+var valid70 = true;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/sealed/" + i13, texts[15]);
+}
+}
+var valid69 = _errs340 === errors;
+if(!valid69){
 break;
 }
 }
@@ -3392,10 +3439,10 @@ else {
 return refuse(validate20, instancePath+"/sealed", texts[11]);
 }
 }
-var valid30 = _errs334 === errors;
+var valid31 = _errs338 === errors;
 }
 else {
-var valid30 = true;
+var valid31 = true;
 }
 }
 }
@@ -3412,47 +3459,47 @@ props0 = true;
 }
 }
 else if(tag0 === "command"){
-const _errs345 = errors;
-if(errors === _errs345){
+const _errs349 = errors;
+if(errors === _errs349){
 if(isTable(data)){
 let missing30;
 if((((((data.type === undefined) && (missing30 = "type")) || ((data.command === undefined) && (missing30 = "command"))) || ((data.argv === undefined) && (missing30 = "argv"))) || ((data.tty === undefined) && (missing30 = "tty"))) || ((data.timeoutMs === undefined) && (missing30 = "timeoutMs"))){
 return refuse(validate20, instancePath, lacking(missing30));
 }
 else {
-const _errs347 = errors;
+const _errs351 = errors;
 for(const key30 in data){
 if(!(((((((key30 === "type") || (key30 === "command")) || (key30 === "argv")) || (key30 === "tty")) || (key30 === "timeoutMs")) || (key30 === "interactive")) || (key30 === "window"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs347 === errors){
+if(_errs351 === errors){
 if(data.type !== undefined){
-let data128 = data.type;
-const _errs348 = errors;
-if(typeof data128 !== "string"){
+let data130 = data.type;
+const _errs352 = errors;
+if(typeof data130 !== "string"){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("command" !== data128){
+if("command" !== data130){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid71 = _errs348 === errors;
+var valid72 = _errs352 === errors;
 }
 else {
-var valid71 = true;
+var valid72 = true;
 }
-if(valid71){
+if(valid72){
 if(data.command !== undefined){
-let data129 = data.command;
-const _errs350 = errors;
-if(errors === _errs350){
-if(typeof data129 === "string"){
-if(data129.length > 64 && [...data129].length > 64){
+let data131 = data.command;
+const _errs354 = errors;
+if(errors === _errs354){
+if(typeof data131 === "string"){
+if(data131.length > 64 && [...data131].length > 64){
 return refuse(validate20, instancePath+"/command", texts[17]);
 }
 else {
-if(data129.length < 1){
+if(data131.length < 1){
 return refuse(validate20, instancePath+"/command", texts[18]);
 }
 }
@@ -3461,42 +3508,42 @@ else {
 return refuse(validate20, instancePath+"/command", texts[1]);
 }
 }
-var valid71 = _errs350 === errors;
-}
-else {
-var valid71 = true;
-}
-if(valid71){
-if(data.argv !== undefined){
-let data130 = data.argv;
-const _errs352 = errors;
-if(errors === _errs352){
-if(Array.isArray(data130)){
-if(data130.length > 256){
-return refuse(validate20, instancePath+"/argv", texts[39]);
-}
-else {
-if(data130.length < 1){
-return refuse(validate20, instancePath+"/argv", texts[28]);
+var valid72 = _errs354 === errors;
 }
 else {
 var valid72 = true;
-const len13 = data130.length;
-for(let i13=0; i13<len13; i13++){
-let data131 = data130[i13];
-const _errs354 = errors;
-if(errors === _errs354){
-if(typeof data131 === "string"){
-if(data131.length > 65536 && [...data131].length > 65536){
-return refuse(validate20, instancePath+"/argv/" + i13, texts[21]);
+}
+if(valid72){
+if(data.argv !== undefined){
+let data132 = data.argv;
+const _errs356 = errors;
+if(errors === _errs356){
+if(Array.isArray(data132)){
+if(data132.length > 256){
+return refuse(validate20, instancePath+"/argv", texts[39]);
+}
+else {
+if(data132.length < 1){
+return refuse(validate20, instancePath+"/argv", texts[28]);
+}
+else {
+var valid73 = true;
+const len14 = data132.length;
+for(let i14=0; i14<len14; i14++){
+let data133 = data132[i14];
+const _errs358 = errors;
+if(errors === _errs358){
+if(typeof data133 === "string"){
+if(data133.length > 65536 && [...data133].length > 65536){
+return refuse(validate20, instancePath+"/argv/" + i14, texts[21]);
 }
 }
 else {
-return refuse(validate20, instancePath+"/argv/" + i13, texts[1]);
+return refuse(validate20, instancePath+"/argv/" + i14, texts[1]);
 }
 }
-var valid72 = _errs354 === errors;
-if(!valid72){
+var valid73 = _errs358 === errors;
+if(!valid73){
 break;
 }
 }
@@ -3507,111 +3554,111 @@ else {
 return refuse(validate20, instancePath+"/argv", texts[11]);
 }
 }
-var valid71 = _errs352 === errors;
+var valid72 = _errs356 === errors;
 }
 else {
-var valid71 = true;
+var valid72 = true;
 }
-if(valid71){
+if(valid72){
 if(data.tty !== undefined){
-const _errs356 = errors;
+const _errs360 = errors;
 if(typeof data.tty !== "boolean"){
 return refuse(validate20, instancePath+"/tty", texts[22]);
 }
-var valid71 = _errs356 === errors;
+var valid72 = _errs360 === errors;
 }
 else {
-var valid71 = true;
+var valid72 = true;
 }
-if(valid71){
+if(valid72){
 if(data.timeoutMs !== undefined){
-let data133 = data.timeoutMs;
-const _errs358 = errors;
-if(!(((typeof data133 == "number") && (!(data133 % 1) && !isNaN(data133))) && (isFinite(data133)))){
+let data135 = data.timeoutMs;
+const _errs362 = errors;
+if(!(((typeof data135 == "number") && (!(data135 % 1) && !isNaN(data135))) && (isFinite(data135)))){
 return refuse(validate20, instancePath+"/timeoutMs", texts[3]);
 }
-if(errors === _errs358){
-if((typeof data133 == "number") && (isFinite(data133))){
-if(data133 > 86400000 || isNaN(data133)){
+if(errors === _errs362){
+if((typeof data135 == "number") && (isFinite(data135))){
+if(data135 > 86400000 || isNaN(data135)){
 return refuse(validate20, instancePath+"/timeoutMs", texts[44]);
 }
 else {
-if(data133 < 1000 || isNaN(data133)){
+if(data135 < 1000 || isNaN(data135)){
 return refuse(validate20, instancePath+"/timeoutMs", texts[13]);
 }
 }
 }
 }
-var valid71 = _errs358 === errors;
+var valid72 = _errs362 === errors;
 }
 else {
-var valid71 = true;
+var valid72 = true;
 }
-if(valid71){
+if(valid72){
 if(data.interactive !== undefined){
-let data134 = data.interactive;
-const _errs360 = errors;
-if(errors === _errs360){
-if(isTable(data134)){
+let data136 = data.interactive;
+const _errs364 = errors;
+if(errors === _errs364){
+if(isTable(data136)){
 let missing31;
-if(((data134.columns === undefined) && (missing31 = "columns")) || ((data134.rows === undefined) && (missing31 = "rows"))){
+if(((data136.columns === undefined) && (missing31 = "columns")) || ((data136.rows === undefined) && (missing31 = "rows"))){
 return refuse(validate20, instancePath+"/interactive", lacking(missing31));
 }
 else {
-const _errs362 = errors;
-for(const key31 in data134){
+const _errs366 = errors;
+for(const key31 in data136){
 if(!((key31 === "columns") || (key31 === "rows"))){
 return refuse(validate20, instancePath+"/interactive", texts[0]);
 break;
 }
 }
-if(_errs362 === errors){
-if(data134.columns !== undefined){
-let data135 = data134.columns;
-const _errs363 = errors;
-if(!(((typeof data135 == "number") && (!(data135 % 1) && !isNaN(data135))) && (isFinite(data135)))){
+if(_errs366 === errors){
+if(data136.columns !== undefined){
+let data137 = data136.columns;
+const _errs367 = errors;
+if(!(((typeof data137 == "number") && (!(data137 % 1) && !isNaN(data137))) && (isFinite(data137)))){
 return refuse(validate20, instancePath+"/interactive/columns", texts[3]);
 }
-if(errors === _errs363){
-if((typeof data135 == "number") && (isFinite(data135))){
-if(data135 > 1000 || isNaN(data135)){
+if(errors === _errs367){
+if((typeof data137 == "number") && (isFinite(data137))){
+if(data137 > 1000 || isNaN(data137)){
 return refuse(validate20, instancePath+"/interactive/columns", texts[41]);
 }
 else {
-if(data135 < 1 || isNaN(data135)){
+if(data137 < 1 || isNaN(data137)){
 return refuse(validate20, instancePath+"/interactive/columns", texts[5]);
 }
 }
 }
 }
-var valid73 = _errs363 === errors;
+var valid74 = _errs367 === errors;
 }
 else {
-var valid73 = true;
+var valid74 = true;
 }
-if(valid73){
-if(data134.rows !== undefined){
-let data136 = data134.rows;
-const _errs365 = errors;
-if(!(((typeof data136 == "number") && (!(data136 % 1) && !isNaN(data136))) && (isFinite(data136)))){
+if(valid74){
+if(data136.rows !== undefined){
+let data138 = data136.rows;
+const _errs369 = errors;
+if(!(((typeof data138 == "number") && (!(data138 % 1) && !isNaN(data138))) && (isFinite(data138)))){
 return refuse(validate20, instancePath+"/interactive/rows", texts[3]);
 }
-if(errors === _errs365){
-if((typeof data136 == "number") && (isFinite(data136))){
-if(data136 > 1000 || isNaN(data136)){
+if(errors === _errs369){
+if((typeof data138 == "number") && (isFinite(data138))){
+if(data138 > 1000 || isNaN(data138)){
 return refuse(validate20, instancePath+"/interactive/rows", texts[41]);
 }
 else {
-if(data136 < 1 || isNaN(data136)){
+if(data138 < 1 || isNaN(data138)){
 return refuse(validate20, instancePath+"/interactive/rows", texts[5]);
 }
 }
 }
 }
-var valid73 = _errs365 === errors;
+var valid74 = _errs369 === errors;
 }
 else {
-var valid73 = true;
+var valid74 = true;
 }
 }
 }
@@ -3621,34 +3668,34 @@ else {
 return refuse(validate20, instancePath+"/interactive", texts[15]);
 }
 }
-var valid71 = _errs360 === errors;
+var valid72 = _errs364 === errors;
 }
 else {
-var valid71 = true;
+var valid72 = true;
 }
-if(valid71){
+if(valid72){
 if(data.window !== undefined){
-let data137 = data.window;
-const _errs367 = errors;
-if(!(((typeof data137 == "number") && (!(data137 % 1) && !isNaN(data137))) && (isFinite(data137)))){
+let data139 = data.window;
+const _errs371 = errors;
+if(!(((typeof data139 == "number") && (!(data139 % 1) && !isNaN(data139))) && (isFinite(data139)))){
 return refuse(validate20, instancePath+"/window", texts[3]);
 }
-if(errors === _errs367){
-if((typeof data137 == "number") && (isFinite(data137))){
-if(data137 > 9007199254740991 || isNaN(data137)){
+if(errors === _errs371){
+if((typeof data139 == "number") && (isFinite(data139))){
+if(data139 > 9007199254740991 || isNaN(data139)){
 return refuse(validate20, instancePath+"/window", texts[4]);
 }
 else {
-if(data137 < 1 || isNaN(data137)){
+if(data139 < 1 || isNaN(data139)){
 return refuse(validate20, instancePath+"/window", texts[5]);
 }
 }
 }
 }
-var valid71 = _errs367 === errors;
+var valid72 = _errs371 === errors;
 }
 else {
-var valid71 = true;
+var valid72 = true;
 }
 }
 }
@@ -3668,47 +3715,47 @@ props0 = true;
 }
 }
 else if(tag0 === "outputRead"){
-const _errs369 = errors;
-if(errors === _errs369){
+const _errs373 = errors;
+if(errors === _errs373){
 if(isTable(data)){
 let missing32;
 if(((((data.type === undefined) && (missing32 = "type")) || ((data.command === undefined) && (missing32 = "command"))) || ((data.stream === undefined) && (missing32 = "stream"))) || ((data.bytes === undefined) && (missing32 = "bytes"))){
 return refuse(validate20, instancePath, lacking(missing32));
 }
 else {
-const _errs371 = errors;
+const _errs375 = errors;
 for(const key32 in data){
 if(!((((key32 === "type") || (key32 === "command")) || (key32 === "stream")) || (key32 === "bytes"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs371 === errors){
+if(_errs375 === errors){
 if(data.type !== undefined){
-let data138 = data.type;
-const _errs372 = errors;
-if(typeof data138 !== "string"){
+let data140 = data.type;
+const _errs376 = errors;
+if(typeof data140 !== "string"){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("outputRead" !== data138){
+if("outputRead" !== data140){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid75 = _errs372 === errors;
+var valid76 = _errs376 === errors;
 }
 else {
-var valid75 = true;
+var valid76 = true;
 }
-if(valid75){
+if(valid76){
 if(data.command !== undefined){
-let data139 = data.command;
-const _errs374 = errors;
-if(errors === _errs374){
-if(typeof data139 === "string"){
-if(data139.length > 64 && [...data139].length > 64){
+let data141 = data.command;
+const _errs378 = errors;
+if(errors === _errs378){
+if(typeof data141 === "string"){
+if(data141.length > 64 && [...data141].length > 64){
 return refuse(validate20, instancePath+"/command", texts[17]);
 }
 else {
-if(data139.length < 1){
+if(data141.length < 1){
 return refuse(validate20, instancePath+"/command", texts[18]);
 }
 }
@@ -3717,49 +3764,49 @@ else {
 return refuse(validate20, instancePath+"/command", texts[1]);
 }
 }
-var valid75 = _errs374 === errors;
+var valid76 = _errs378 === errors;
 }
 else {
-var valid75 = true;
+var valid76 = true;
 }
-if(valid75){
+if(valid76){
 if(data.stream !== undefined){
-let data140 = data.stream;
-const _errs376 = errors;
-if(typeof data140 !== "string"){
+let data142 = data.stream;
+const _errs380 = errors;
+if(typeof data142 !== "string"){
 return refuse(validate20, instancePath+"/stream", texts[1]);
 }
-if(!(((data140 === "stdout") || (data140 === "stderr")) || (data140 === "terminal"))){
+if(!(((data142 === "stdout") || (data142 === "stderr")) || (data142 === "terminal"))){
 return refuse(validate20, instancePath+"/stream", texts[35]);
 }
-var valid75 = _errs376 === errors;
+var valid76 = _errs380 === errors;
 }
 else {
-var valid75 = true;
+var valid76 = true;
 }
-if(valid75){
+if(valid76){
 if(data.bytes !== undefined){
-let data141 = data.bytes;
-const _errs378 = errors;
-if(!(((typeof data141 == "number") && (!(data141 % 1) && !isNaN(data141))) && (isFinite(data141)))){
+let data143 = data.bytes;
+const _errs382 = errors;
+if(!(((typeof data143 == "number") && (!(data143 % 1) && !isNaN(data143))) && (isFinite(data143)))){
 return refuse(validate20, instancePath+"/bytes", texts[3]);
 }
-if(errors === _errs378){
-if((typeof data141 == "number") && (isFinite(data141))){
-if(data141 > 9007199254740991 || isNaN(data141)){
+if(errors === _errs382){
+if((typeof data143 == "number") && (isFinite(data143))){
+if(data143 > 9007199254740991 || isNaN(data143)){
 return refuse(validate20, instancePath+"/bytes", texts[4]);
 }
 else {
-if(data141 < 0 || isNaN(data141)){
+if(data143 < 0 || isNaN(data143)){
 return refuse(validate20, instancePath+"/bytes", texts[6]);
 }
 }
 }
 }
-var valid75 = _errs378 === errors;
+var valid76 = _errs382 === errors;
 }
 else {
-var valid75 = true;
+var valid76 = true;
 }
 }
 }
@@ -3776,47 +3823,47 @@ props0 = true;
 }
 }
 else if(tag0 === "type"){
-const _errs380 = errors;
-if(errors === _errs380){
+const _errs384 = errors;
+if(errors === _errs384){
 if(isTable(data)){
 let missing33;
 if(((((data.type === undefined) && (missing33 = "type")) || ((data.command === undefined) && (missing33 = "command"))) || ((data.at === undefined) && (missing33 = "at"))) || ((data.bytes === undefined) && (missing33 = "bytes"))){
 return refuse(validate20, instancePath, lacking(missing33));
 }
 else {
-const _errs382 = errors;
+const _errs386 = errors;
 for(const key33 in data){
 if(!(((((key33 === "type") || (key33 === "command")) || (key33 === "at")) || (key33 === "bytes")) || (key33 === "last"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs382 === errors){
+if(_errs386 === errors){
 if(data.type !== undefined){
-let data142 = data.type;
-const _errs383 = errors;
-if(typeof data142 !== "string"){
+let data144 = data.type;
+const _errs387 = errors;
+if(typeof data144 !== "string"){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("type" !== data142){
+if("type" !== data144){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid77 = _errs383 === errors;
+var valid78 = _errs387 === errors;
 }
 else {
-var valid77 = true;
+var valid78 = true;
 }
-if(valid77){
+if(valid78){
 if(data.command !== undefined){
-let data143 = data.command;
-const _errs385 = errors;
-if(errors === _errs385){
-if(typeof data143 === "string"){
-if(data143.length > 64 && [...data143].length > 64){
+let data145 = data.command;
+const _errs389 = errors;
+if(errors === _errs389){
+if(typeof data145 === "string"){
+if(data145.length > 64 && [...data145].length > 64){
 return refuse(validate20, instancePath+"/command", texts[17]);
 }
 else {
-if(data143.length < 1){
+if(data145.length < 1){
 return refuse(validate20, instancePath+"/command", texts[18]);
 }
 }
@@ -3825,47 +3872,47 @@ else {
 return refuse(validate20, instancePath+"/command", texts[1]);
 }
 }
-var valid77 = _errs385 === errors;
+var valid78 = _errs389 === errors;
 }
 else {
-var valid77 = true;
+var valid78 = true;
 }
-if(valid77){
+if(valid78){
 if(data.at !== undefined){
-let data144 = data.at;
-const _errs387 = errors;
-if(!(((typeof data144 == "number") && (!(data144 % 1) && !isNaN(data144))) && (isFinite(data144)))){
+let data146 = data.at;
+const _errs391 = errors;
+if(!(((typeof data146 == "number") && (!(data146 % 1) && !isNaN(data146))) && (isFinite(data146)))){
 return refuse(validate20, instancePath+"/at", texts[3]);
 }
-if(errors === _errs387){
-if((typeof data144 == "number") && (isFinite(data144))){
-if(data144 > 9007199254740991 || isNaN(data144)){
+if(errors === _errs391){
+if((typeof data146 == "number") && (isFinite(data146))){
+if(data146 > 9007199254740991 || isNaN(data146)){
 return refuse(validate20, instancePath+"/at", texts[4]);
 }
 else {
-if(data144 < 0 || isNaN(data144)){
+if(data146 < 0 || isNaN(data146)){
 return refuse(validate20, instancePath+"/at", texts[6]);
 }
 }
 }
 }
-var valid77 = _errs387 === errors;
+var valid78 = _errs391 === errors;
 }
 else {
-var valid77 = true;
+var valid78 = true;
 }
-if(valid77){
+if(valid78){
 if(data.bytes !== undefined){
-let data145 = data.bytes;
-const _errs389 = errors;
-if(errors === _errs389){
-if(errors === _errs389){
-if(typeof data145 === "string"){
-if(!pattern12.test(data145)){
+let data147 = data.bytes;
+const _errs393 = errors;
+if(errors === _errs393){
+if(errors === _errs393){
+if(typeof data147 === "string"){
+if(!pattern13.test(data147)){
 return refuse(validate20, instancePath+"/bytes", "must match pattern \""+"^$|^(?:[0-9a-zA-Z+/]{4})*(?:(?:[0-9a-zA-Z+/]{2}==)|(?:[0-9a-zA-Z+/]{3}=))?$"+"\"");
 }
 else {
-if(data145.length > 21848 && [...data145].length > 21848){
+if(data147.length > 21848 && [...data147].length > 21848){
 return refuse(validate20, instancePath+"/bytes", texts[45]);
 }
 }
@@ -3875,25 +3922,25 @@ return refuse(validate20, instancePath+"/bytes", texts[1]);
 }
 }
 }
-var valid77 = _errs389 === errors;
+var valid78 = _errs393 === errors;
 }
 else {
-var valid77 = true;
+var valid78 = true;
 }
-if(valid77){
+if(valid78){
 if(data.last !== undefined){
-let data146 = data.last;
-const _errs391 = errors;
-if(typeof data146 !== "boolean"){
+let data148 = data.last;
+const _errs395 = errors;
+if(typeof data148 !== "boolean"){
 return refuse(validate20, instancePath+"/last", texts[22]);
 }
-if(true !== data146){
+if(true !== data148){
 return refuse(validate20, instancePath+"/last", texts[2]);
 }
-var valid77 = _errs391 === errors;
+var valid78 = _errs395 === errors;
 }
 else {
-var valid77 = true;
+var valid78 = true;
 }
 }
 }
@@ -3911,47 +3958,47 @@ props0 = true;
 }
 }
 else if(tag0 === "resize"){
-const _errs393 = errors;
-if(errors === _errs393){
+const _errs397 = errors;
+if(errors === _errs397){
 if(isTable(data)){
 let missing34;
 if((((data.type === undefined) && (missing34 = "type")) || ((data.command === undefined) && (missing34 = "command"))) || ((data.size === undefined) && (missing34 = "size"))){
 return refuse(validate20, instancePath, lacking(missing34));
 }
 else {
-const _errs395 = errors;
+const _errs399 = errors;
 for(const key34 in data){
 if(!(((key34 === "type") || (key34 === "command")) || (key34 === "size"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs395 === errors){
+if(_errs399 === errors){
 if(data.type !== undefined){
-let data147 = data.type;
-const _errs396 = errors;
-if(typeof data147 !== "string"){
+let data149 = data.type;
+const _errs400 = errors;
+if(typeof data149 !== "string"){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("resize" !== data147){
+if("resize" !== data149){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid79 = _errs396 === errors;
+var valid80 = _errs400 === errors;
 }
 else {
-var valid79 = true;
+var valid80 = true;
 }
-if(valid79){
+if(valid80){
 if(data.command !== undefined){
-let data148 = data.command;
-const _errs398 = errors;
-if(errors === _errs398){
-if(typeof data148 === "string"){
-if(data148.length > 64 && [...data148].length > 64){
+let data150 = data.command;
+const _errs402 = errors;
+if(errors === _errs402){
+if(typeof data150 === "string"){
+if(data150.length > 64 && [...data150].length > 64){
 return refuse(validate20, instancePath+"/command", texts[17]);
 }
 else {
-if(data148.length < 1){
+if(data150.length < 1){
 return refuse(validate20, instancePath+"/command", texts[18]);
 }
 }
@@ -3960,76 +4007,76 @@ else {
 return refuse(validate20, instancePath+"/command", texts[1]);
 }
 }
-var valid79 = _errs398 === errors;
-}
-else {
-var valid79 = true;
-}
-if(valid79){
-if(data.size !== undefined){
-let data149 = data.size;
-const _errs400 = errors;
-if(errors === _errs400){
-if(isTable(data149)){
-let missing35;
-if(((data149.columns === undefined) && (missing35 = "columns")) || ((data149.rows === undefined) && (missing35 = "rows"))){
-return refuse(validate20, instancePath+"/size", lacking(missing35));
-}
-else {
-const _errs402 = errors;
-for(const key35 in data149){
-if(!((key35 === "columns") || (key35 === "rows"))){
-return refuse(validate20, instancePath+"/size", texts[0]);
-break;
-}
-}
-if(_errs402 === errors){
-if(data149.columns !== undefined){
-let data150 = data149.columns;
-const _errs403 = errors;
-if(!(((typeof data150 == "number") && (!(data150 % 1) && !isNaN(data150))) && (isFinite(data150)))){
-return refuse(validate20, instancePath+"/size/columns", texts[3]);
-}
-if(errors === _errs403){
-if((typeof data150 == "number") && (isFinite(data150))){
-if(data150 > 1000 || isNaN(data150)){
-return refuse(validate20, instancePath+"/size/columns", texts[41]);
-}
-else {
-if(data150 < 1 || isNaN(data150)){
-return refuse(validate20, instancePath+"/size/columns", texts[5]);
-}
-}
-}
-}
-var valid80 = _errs403 === errors;
+var valid80 = _errs402 === errors;
 }
 else {
 var valid80 = true;
 }
 if(valid80){
-if(data149.rows !== undefined){
-let data151 = data149.rows;
-const _errs405 = errors;
-if(!(((typeof data151 == "number") && (!(data151 % 1) && !isNaN(data151))) && (isFinite(data151)))){
+if(data.size !== undefined){
+let data151 = data.size;
+const _errs404 = errors;
+if(errors === _errs404){
+if(isTable(data151)){
+let missing35;
+if(((data151.columns === undefined) && (missing35 = "columns")) || ((data151.rows === undefined) && (missing35 = "rows"))){
+return refuse(validate20, instancePath+"/size", lacking(missing35));
+}
+else {
+const _errs406 = errors;
+for(const key35 in data151){
+if(!((key35 === "columns") || (key35 === "rows"))){
+return refuse(validate20, instancePath+"/size", texts[0]);
+break;
+}
+}
+if(_errs406 === errors){
+if(data151.columns !== undefined){
+let data152 = data151.columns;
+const _errs407 = errors;
+if(!(((typeof data152 == "number") && (!(data152 % 1) && !isNaN(data152))) && (isFinite(data152)))){
+return refuse(validate20, instancePath+"/size/columns", texts[3]);
+}
+if(errors === _errs407){
+if((typeof data152 == "number") && (isFinite(data152))){
+if(data152 > 1000 || isNaN(data152)){
+return refuse(validate20, instancePath+"/size/columns", texts[41]);
+}
+else {
+if(data152 < 1 || isNaN(data152)){
+return refuse(validate20, instancePath+"/size/columns", texts[5]);
+}
+}
+}
+}
+var valid81 = _errs407 === errors;
+}
+else {
+var valid81 = true;
+}
+if(valid81){
+if(data151.rows !== undefined){
+let data153 = data151.rows;
+const _errs409 = errors;
+if(!(((typeof data153 == "number") && (!(data153 % 1) && !isNaN(data153))) && (isFinite(data153)))){
 return refuse(validate20, instancePath+"/size/rows", texts[3]);
 }
-if(errors === _errs405){
-if((typeof data151 == "number") && (isFinite(data151))){
-if(data151 > 1000 || isNaN(data151)){
+if(errors === _errs409){
+if((typeof data153 == "number") && (isFinite(data153))){
+if(data153 > 1000 || isNaN(data153)){
 return refuse(validate20, instancePath+"/size/rows", texts[41]);
 }
 else {
-if(data151 < 1 || isNaN(data151)){
+if(data153 < 1 || isNaN(data153)){
 return refuse(validate20, instancePath+"/size/rows", texts[5]);
 }
 }
 }
 }
-var valid80 = _errs405 === errors;
+var valid81 = _errs409 === errors;
 }
 else {
-var valid80 = true;
+var valid81 = true;
 }
 }
 }
@@ -4039,10 +4086,10 @@ else {
 return refuse(validate20, instancePath+"/size", texts[15]);
 }
 }
-var valid79 = _errs400 === errors;
+var valid80 = _errs404 === errors;
 }
 else {
-var valid79 = true;
+var valid80 = true;
 }
 }
 }
@@ -4058,47 +4105,47 @@ props0 = true;
 }
 }
 else if(tag0 === "hangUp"){
-const _errs407 = errors;
-if(errors === _errs407){
+const _errs411 = errors;
+if(errors === _errs411){
 if(isTable(data)){
 let missing36;
 if(((data.type === undefined) && (missing36 = "type")) || ((data.command === undefined) && (missing36 = "command"))){
 return refuse(validate20, instancePath, lacking(missing36));
 }
 else {
-const _errs409 = errors;
+const _errs413 = errors;
 for(const key36 in data){
 if(!((key36 === "type") || (key36 === "command"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs409 === errors){
+if(_errs413 === errors){
 if(data.type !== undefined){
-let data152 = data.type;
-const _errs410 = errors;
-if(typeof data152 !== "string"){
+let data154 = data.type;
+const _errs414 = errors;
+if(typeof data154 !== "string"){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("hangUp" !== data152){
+if("hangUp" !== data154){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid82 = _errs410 === errors;
+var valid83 = _errs414 === errors;
 }
 else {
-var valid82 = true;
+var valid83 = true;
 }
-if(valid82){
+if(valid83){
 if(data.command !== undefined){
-let data153 = data.command;
-const _errs412 = errors;
-if(errors === _errs412){
-if(typeof data153 === "string"){
-if(data153.length > 64 && [...data153].length > 64){
+let data155 = data.command;
+const _errs416 = errors;
+if(errors === _errs416){
+if(typeof data155 === "string"){
+if(data155.length > 64 && [...data155].length > 64){
 return refuse(validate20, instancePath+"/command", texts[17]);
 }
 else {
-if(data153.length < 1){
+if(data155.length < 1){
 return refuse(validate20, instancePath+"/command", texts[18]);
 }
 }
@@ -4107,10 +4154,10 @@ else {
 return refuse(validate20, instancePath+"/command", texts[1]);
 }
 }
-var valid82 = _errs412 === errors;
+var valid83 = _errs416 === errors;
 }
 else {
-var valid82 = true;
+var valid83 = true;
 }
 }
 }
@@ -4125,28 +4172,28 @@ props0 = true;
 }
 }
 else if(tag0 === "gather"){
-const _errs414 = errors;
-if(errors === _errs414){
+const _errs418 = errors;
+if(errors === _errs418){
 if(isTable(data)){
 let missing37;
 if((data.type === undefined) && (missing37 = "type")){
 return refuse(validate20, instancePath, lacking(missing37));
 }
 else {
-const _errs416 = errors;
+const _errs420 = errors;
 for(const key37 in data){
 if(!(key37 === "type")){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs416 === errors){
+if(_errs420 === errors){
 if(data.type !== undefined){
-let data154 = data.type;
-if(typeof data154 !== "string"){
+let data156 = data.type;
+if(typeof data156 !== "string"){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("gather" !== data154){
+if("gather" !== data156){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
 }
@@ -4162,47 +4209,47 @@ props0 = true;
 }
 }
 else if(tag0 === "outputHeld"){
-const _errs419 = errors;
-if(errors === _errs419){
+const _errs423 = errors;
+if(errors === _errs423){
 if(isTable(data)){
 let missing38;
 if(((((data.type === undefined) && (missing38 = "type")) || ((data.of === undefined) && (missing38 = "of"))) || ((data.stream === undefined) && (missing38 = "stream"))) || ((data.bytes === undefined) && (missing38 = "bytes"))){
 return refuse(validate20, instancePath, lacking(missing38));
 }
 else {
-const _errs421 = errors;
+const _errs425 = errors;
 for(const key38 in data){
 if(!((((key38 === "type") || (key38 === "of")) || (key38 === "stream")) || (key38 === "bytes"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs421 === errors){
+if(_errs425 === errors){
 if(data.type !== undefined){
-let data155 = data.type;
-const _errs422 = errors;
-if(typeof data155 !== "string"){
+let data157 = data.type;
+const _errs426 = errors;
+if(typeof data157 !== "string"){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("outputHeld" !== data155){
+if("outputHeld" !== data157){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid86 = _errs422 === errors;
+var valid87 = _errs426 === errors;
 }
 else {
-var valid86 = true;
+var valid87 = true;
 }
-if(valid86){
+if(valid87){
 if(data.of !== undefined){
-let data156 = data.of;
-const _errs424 = errors;
-if(errors === _errs424){
-if(typeof data156 === "string"){
-if(data156.length > 400 && [...data156].length > 400){
+let data158 = data.of;
+const _errs428 = errors;
+if(errors === _errs428){
+if(typeof data158 === "string"){
+if(data158.length > 400 && [...data158].length > 400){
 return refuse(validate20, instancePath+"/of", texts[46]);
 }
 else {
-if(data156.length < 1){
+if(data158.length < 1){
 return refuse(validate20, instancePath+"/of", texts[18]);
 }
 }
@@ -4211,49 +4258,49 @@ else {
 return refuse(validate20, instancePath+"/of", texts[1]);
 }
 }
-var valid86 = _errs424 === errors;
+var valid87 = _errs428 === errors;
 }
 else {
-var valid86 = true;
+var valid87 = true;
 }
-if(valid86){
+if(valid87){
 if(data.stream !== undefined){
-let data157 = data.stream;
-const _errs426 = errors;
-if(typeof data157 !== "string"){
+let data159 = data.stream;
+const _errs430 = errors;
+if(typeof data159 !== "string"){
 return refuse(validate20, instancePath+"/stream", texts[1]);
 }
-if(!(((data157 === "stdout") || (data157 === "stderr")) || (data157 === "terminal"))){
+if(!(((data159 === "stdout") || (data159 === "stderr")) || (data159 === "terminal"))){
 return refuse(validate20, instancePath+"/stream", texts[35]);
 }
-var valid86 = _errs426 === errors;
+var valid87 = _errs430 === errors;
 }
 else {
-var valid86 = true;
+var valid87 = true;
 }
-if(valid86){
+if(valid87){
 if(data.bytes !== undefined){
-let data158 = data.bytes;
-const _errs428 = errors;
-if(!(((typeof data158 == "number") && (!(data158 % 1) && !isNaN(data158))) && (isFinite(data158)))){
+let data160 = data.bytes;
+const _errs432 = errors;
+if(!(((typeof data160 == "number") && (!(data160 % 1) && !isNaN(data160))) && (isFinite(data160)))){
 return refuse(validate20, instancePath+"/bytes", texts[3]);
 }
-if(errors === _errs428){
-if((typeof data158 == "number") && (isFinite(data158))){
-if(data158 > 9007199254740991 || isNaN(data158)){
+if(errors === _errs432){
+if((typeof data160 == "number") && (isFinite(data160))){
+if(data160 > 9007199254740991 || isNaN(data160)){
 return refuse(validate20, instancePath+"/bytes", texts[4]);
 }
 else {
-if(data158 < 0 || isNaN(data158)){
+if(data160 < 0 || isNaN(data160)){
 return refuse(validate20, instancePath+"/bytes", texts[6]);
 }
 }
 }
 }
-var valid86 = _errs428 === errors;
+var valid87 = _errs432 === errors;
 }
 else {
-var valid86 = true;
+var valid87 = true;
 }
 }
 }
@@ -4270,43 +4317,43 @@ props0 = true;
 }
 }
 else if(tag0 === "certificate"){
-const _errs430 = errors;
-if(errors === _errs430){
+const _errs434 = errors;
+if(errors === _errs434){
 if(isTable(data)){
 let missing39;
 if(((data.type === undefined) && (missing39 = "type")) || ((data.certificate === undefined) && (missing39 = "certificate"))){
 return refuse(validate20, instancePath, lacking(missing39));
 }
 else {
-const _errs432 = errors;
+const _errs436 = errors;
 for(const key39 in data){
 if(!((key39 === "type") || (key39 === "certificate"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs432 === errors){
+if(_errs436 === errors){
 if(data.type !== undefined){
-let data159 = data.type;
-const _errs433 = errors;
-if(typeof data159 !== "string"){
+let data161 = data.type;
+const _errs437 = errors;
+if(typeof data161 !== "string"){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("certificate" !== data159){
+if("certificate" !== data161){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid88 = _errs433 === errors;
+var valid89 = _errs437 === errors;
 }
 else {
-var valid88 = true;
+var valid89 = true;
 }
-if(valid88){
+if(valid89){
 if(data.certificate !== undefined){
-let data160 = data.certificate;
-const _errs435 = errors;
-if(errors === _errs435){
-if(typeof data160 === "string"){
-if(data160.length > 8192 && [...data160].length > 8192){
+let data162 = data.certificate;
+const _errs439 = errors;
+if(errors === _errs439){
+if(typeof data162 === "string"){
+if(data162.length > 8192 && [...data162].length > 8192){
 return refuse(validate20, instancePath+"/certificate", texts[47]);
 }
 }
@@ -4314,10 +4361,10 @@ else {
 return refuse(validate20, instancePath+"/certificate", texts[1]);
 }
 }
-var valid88 = _errs435 === errors;
+var valid89 = _errs439 === errors;
 }
 else {
-var valid88 = true;
+var valid89 = true;
 }
 }
 }
@@ -4332,43 +4379,43 @@ props0 = true;
 }
 }
 else if(tag0 === "packs"){
-const _errs437 = errors;
-if(errors === _errs437){
+const _errs441 = errors;
+if(errors === _errs441){
 if(isTable(data)){
 let missing40;
 if(((((data.type === undefined) && (missing40 = "type")) || ((data.admitted === undefined) && (missing40 = "admitted"))) || ((data.signature === undefined) && (missing40 = "signature"))) || ((data.certificate === undefined) && (missing40 = "certificate"))){
 return refuse(validate20, instancePath, lacking(missing40));
 }
 else {
-const _errs439 = errors;
+const _errs443 = errors;
 for(const key40 in data){
 if(!((((key40 === "type") || (key40 === "admitted")) || (key40 === "signature")) || (key40 === "certificate"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs439 === errors){
+if(_errs443 === errors){
 if(data.type !== undefined){
-let data161 = data.type;
-const _errs440 = errors;
-if(typeof data161 !== "string"){
+let data163 = data.type;
+const _errs444 = errors;
+if(typeof data163 !== "string"){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("packs" !== data161){
+if("packs" !== data163){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid90 = _errs440 === errors;
+var valid91 = _errs444 === errors;
 }
 else {
-var valid90 = true;
+var valid91 = true;
 }
-if(valid90){
+if(valid91){
 if(data.admitted !== undefined){
-let data162 = data.admitted;
-const _errs442 = errors;
-if(errors === _errs442){
-if(typeof data162 === "string"){
-if(data162.length > 32768 && [...data162].length > 32768){
+let data164 = data.admitted;
+const _errs446 = errors;
+if(errors === _errs446){
+if(typeof data164 === "string"){
+if(data164.length > 32768 && [...data164].length > 32768){
 return refuse(validate20, instancePath+"/admitted", texts[16]);
 }
 }
@@ -4376,18 +4423,18 @@ else {
 return refuse(validate20, instancePath+"/admitted", texts[1]);
 }
 }
-var valid90 = _errs442 === errors;
+var valid91 = _errs446 === errors;
 }
 else {
-var valid90 = true;
+var valid91 = true;
 }
-if(valid90){
+if(valid91){
 if(data.signature !== undefined){
-let data163 = data.signature;
-const _errs444 = errors;
-if(errors === _errs444){
-if(typeof data163 === "string"){
-if(data163.length > 256 && [...data163].length > 256){
+let data165 = data.signature;
+const _errs448 = errors;
+if(errors === _errs448){
+if(typeof data165 === "string"){
+if(data165.length > 256 && [...data165].length > 256){
 return refuse(validate20, instancePath+"/signature", texts[36]);
 }
 }
@@ -4395,18 +4442,18 @@ else {
 return refuse(validate20, instancePath+"/signature", texts[1]);
 }
 }
-var valid90 = _errs444 === errors;
+var valid91 = _errs448 === errors;
 }
 else {
-var valid90 = true;
+var valid91 = true;
 }
-if(valid90){
+if(valid91){
 if(data.certificate !== undefined){
-let data164 = data.certificate;
-const _errs446 = errors;
-if(errors === _errs446){
-if(typeof data164 === "string"){
-if(data164.length > 8192 && [...data164].length > 8192){
+let data166 = data.certificate;
+const _errs450 = errors;
+if(errors === _errs450){
+if(typeof data166 === "string"){
+if(data166.length > 8192 && [...data166].length > 8192){
 return refuse(validate20, instancePath+"/certificate", texts[47]);
 }
 }
@@ -4414,10 +4461,10 @@ else {
 return refuse(validate20, instancePath+"/certificate", texts[1]);
 }
 }
-var valid90 = _errs446 === errors;
+var valid91 = _errs450 === errors;
 }
 else {
-var valid90 = true;
+var valid91 = true;
 }
 }
 }
@@ -4433,60 +4480,233 @@ if(props0 !== true){
 props0 = true;
 }
 }
-else if(tag0 === "goAway"){
-const _errs448 = errors;
-if(errors === _errs448){
+else if(tag0 === "addresses"){
+const _errs452 = errors;
+if(errors === _errs452){
 if(isTable(data)){
 let missing41;
-if(((data.type === undefined) && (missing41 = "type")) || ((data.spreadMs === undefined) && (missing41 = "spreadMs"))){
+if((((data.type === undefined) && (missing41 = "type")) || ((data.addresses === undefined) && (missing41 = "addresses"))) || ((data.standbys === undefined) && (missing41 = "standbys"))){
 return refuse(validate20, instancePath, lacking(missing41));
 }
 else {
-const _errs450 = errors;
+const _errs454 = errors;
 for(const key41 in data){
-if(!((key41 === "type") || (key41 === "spreadMs"))){
+if(!(((key41 === "type") || (key41 === "addresses")) || (key41 === "standbys"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs450 === errors){
+if(_errs454 === errors){
 if(data.type !== undefined){
-let data165 = data.type;
-const _errs451 = errors;
-if(typeof data165 !== "string"){
+let data167 = data.type;
+const _errs455 = errors;
+if(typeof data167 !== "string"){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("goAway" !== data165){
+if("addresses" !== data167){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid92 = _errs451 === errors;
+var valid93 = _errs455 === errors;
 }
 else {
-var valid92 = true;
+var valid93 = true;
 }
-if(valid92){
+if(valid93){
+if(data.addresses !== undefined){
+let data168 = data.addresses;
+const _errs457 = errors;
+if(errors === _errs457){
+if(Array.isArray(data168)){
+if(data168.length > 8){
+return refuse(validate20, instancePath+"/addresses", texts[9]);
+}
+else {
+var valid94 = true;
+const len15 = data168.length;
+for(let i15=0; i15<len15; i15++){
+let data169 = data168[i15];
+const _errs459 = errors;
+if(errors === _errs459){
+if(typeof data169 === "string"){
+if(!pattern8.test(data169)){
+return refuse(validate20, instancePath+"/addresses/" + i15, "must match pattern \""+"^https:\\/\\/[\\w.:[\\]-]+$"+"\"");
+}
+else {
+if(data169.length > 300 && [...data169].length > 300){
+return refuse(validate20, instancePath+"/addresses/" + i15, texts[10]);
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/addresses/" + i15, texts[1]);
+}
+}
+var valid94 = _errs459 === errors;
+if(!valid94){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/addresses", texts[11]);
+}
+}
+var valid93 = _errs457 === errors;
+}
+else {
+var valid93 = true;
+}
+if(valid93){
+if(data.standbys !== undefined){
+let data170 = data.standbys;
+const _errs461 = errors;
+if(errors === _errs461){
+if(Array.isArray(data170)){
+if(data170.length > 8){
+return refuse(validate20, instancePath+"/standbys", texts[9]);
+}
+else {
+var valid95 = true;
+const len16 = data170.length;
+for(let i16=0; i16<len16; i16++){
+let data171 = data170[i16];
+const _errs463 = errors;
+if(errors === _errs463){
+if(typeof data171 === "string"){
+if(!pattern8.test(data171)){
+return refuse(validate20, instancePath+"/standbys/" + i16, "must match pattern \""+"^https:\\/\\/[\\w.:[\\]-]+$"+"\"");
+}
+else {
+if(data171.length > 300 && [...data171].length > 300){
+return refuse(validate20, instancePath+"/standbys/" + i16, texts[10]);
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/standbys/" + i16, texts[1]);
+}
+}
+var valid95 = _errs463 === errors;
+if(!valid95){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/standbys", texts[11]);
+}
+}
+var valid93 = _errs461 === errors;
+}
+else {
+var valid93 = true;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath, texts[15]);
+}
+}
+if(props0 !== true){
+props0 = true;
+}
+}
+else if(tag0 === "restart"){
+const _errs465 = errors;
+if(errors === _errs465){
+if(isTable(data)){
+let missing42;
+if((data.type === undefined) && (missing42 = "type")){
+return refuse(validate20, instancePath, lacking(missing42));
+}
+else {
+const _errs467 = errors;
+for(const key42 in data){
+if(!(key42 === "type")){
+return refuse(validate20, instancePath, texts[0]);
+break;
+}
+}
+if(_errs467 === errors){
+if(data.type !== undefined){
+let data172 = data.type;
+if(typeof data172 !== "string"){
+return refuse(validate20, instancePath+"/type", texts[1]);
+}
+if("restart" !== data172){
+return refuse(validate20, instancePath+"/type", texts[2]);
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath, texts[15]);
+}
+}
+if(props0 !== true){
+props0 = true;
+}
+}
+else if(tag0 === "goAway"){
+const _errs470 = errors;
+if(errors === _errs470){
+if(isTable(data)){
+let missing43;
+if(((data.type === undefined) && (missing43 = "type")) || ((data.spreadMs === undefined) && (missing43 = "spreadMs"))){
+return refuse(validate20, instancePath, lacking(missing43));
+}
+else {
+const _errs472 = errors;
+for(const key43 in data){
+if(!((key43 === "type") || (key43 === "spreadMs"))){
+return refuse(validate20, instancePath, texts[0]);
+break;
+}
+}
+if(_errs472 === errors){
+if(data.type !== undefined){
+let data173 = data.type;
+const _errs473 = errors;
+if(typeof data173 !== "string"){
+return refuse(validate20, instancePath+"/type", texts[1]);
+}
+if("goAway" !== data173){
+return refuse(validate20, instancePath+"/type", texts[2]);
+}
+var valid99 = _errs473 === errors;
+}
+else {
+var valid99 = true;
+}
+if(valid99){
 if(data.spreadMs !== undefined){
-let data166 = data.spreadMs;
-const _errs453 = errors;
-if(!(((typeof data166 == "number") && (!(data166 % 1) && !isNaN(data166))) && (isFinite(data166)))){
+let data174 = data.spreadMs;
+const _errs475 = errors;
+if(!(((typeof data174 == "number") && (!(data174 % 1) && !isNaN(data174))) && (isFinite(data174)))){
 return refuse(validate20, instancePath+"/spreadMs", texts[3]);
 }
-if(errors === _errs453){
-if((typeof data166 == "number") && (isFinite(data166))){
-if(data166 > 600000 || isNaN(data166)){
+if(errors === _errs475){
+if((typeof data174 == "number") && (isFinite(data174))){
+if(data174 > 600000 || isNaN(data174)){
 return refuse(validate20, instancePath+"/spreadMs", texts[12]);
 }
 else {
-if(data166 < 0 || isNaN(data166)){
+if(data174 < 0 || isNaN(data174)){
 return refuse(validate20, instancePath+"/spreadMs", texts[6]);
 }
 }
 }
 }
-var valid92 = _errs453 === errors;
+var valid99 = _errs475 === errors;
 }
 else {
-var valid92 = true;
+var valid99 = true;
 }
 }
 }
@@ -4518,8 +4738,8 @@ return errors === 0;
 
 export const catalog = validate21;
 const schema32 = {"properties":{"resources":{"items":{"properties":{"kind":0,"key":0,"params":0,"remove":0,"parallel":0,"onlyIf":0,"guardWrites":0,"pack":0,"source":0}}}}};
-const pattern26 = new RegExp("^[0-9a-z-]{4,40}$", "u");
-const pattern27 = new RegExp("^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}$", "u");
+const pattern29 = new RegExp("^[0-9a-z-]{4,40}$", "u");
+const pattern30 = new RegExp("^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}$", "u");
 const schema33 = {};
 const wrapper0 = {validate: validate22};
 
@@ -4683,7 +4903,7 @@ let data1 = data.instance;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern9.test(data1)){
+if(!pattern10.test(data1)){
 return refuse(validate21, instancePath+"/instance", "must match pattern \""+"^[a-z][a-z0-9-]{0,62}(\\.[a-z][a-z0-9-]{0,40})?@[a-z0-9-]{1,63}$"+"\"");
 }
 }
@@ -4713,7 +4933,7 @@ let data3 = data2[i0];
 const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data3 === "string"){
-if(!pattern9.test(data3)){
+if(!pattern10.test(data3)){
 return refuse(validate21, instancePath+"/formerly/" + i0, "must match pattern \""+"^[a-z][a-z0-9-]{0,62}(\\.[a-z][a-z0-9-]{0,40})?@[a-z0-9-]{1,63}$"+"\"");
 }
 }
@@ -4746,7 +4966,7 @@ let valid2 = false;
 const _errs12 = errors;
 if(errors === _errs12){
 if(typeof data4 === "string"){
-if(!pattern26.test(data4)){
+if(!pattern29.test(data4)){
 vErrors = noted(vErrors, instancePath+"/undo", "must match pattern \""+"^[0-9a-z-]{4,40}$"+"\"");
 errors++;
 }
@@ -4822,7 +5042,7 @@ let data7 = data6.kind;
 const _errs21 = errors;
 if(errors === _errs21){
 if(typeof data7 === "string"){
-if(!pattern27.test(data7)){
+if(!pattern30.test(data7)){
 return refuse(validate21, instancePath+"/resources/" + i1+"/kind", "must match pattern \""+"^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}$"+"\"");
 }
 }
@@ -5215,7 +5435,7 @@ let data24 = data22.instance;
 const _errs59 = errors;
 if(errors === _errs59){
 if(typeof data24 === "string"){
-if(!pattern9.test(data24)){
+if(!pattern10.test(data24)){
 return refuse(validate21, instancePath+"/elsewhere/" + i3+"/instance", "must match pattern \""+"^[a-z][a-z0-9-]{0,62}(\\.[a-z][a-z0-9-]{0,40})?@[a-z0-9-]{1,63}$"+"\"");
 }
 }
@@ -5306,7 +5526,7 @@ let data28 = data27.name;
 const _errs68 = errors;
 if(errors === _errs68){
 if(typeof data28 === "string"){
-if(!pattern11.test(data28)){
+if(!pattern12.test(data28)){
 return refuse(validate21, instancePath+"/secrets/" + i4+"/name", "must match pattern \""+"^[A-Za-z0-9._-]+(\\/[A-Za-z0-9._-]+)*$"+"\"");
 }
 else {
@@ -5392,7 +5612,7 @@ return errors === 0;
 
 export const params_absent = validate24;
 const schema34 = {};
-const pattern32 = new RegExp("^\\/([^/\\0]+(\\/[^/\\0]+)*)?$", "u");
+const pattern35 = new RegExp("^\\/([^/\\0]+(\\/[^/\\0]+)*)?$", "u");
 
 function validate24(data, {instancePath=""}={}){
 let vErrors = null;
@@ -5420,7 +5640,7 @@ let data0 = data.path;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern32.test(data0)){
+if(!pattern35.test(data0)){
 return refuse(validate24, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
@@ -5458,7 +5678,7 @@ return errors === 0;
 
 export const params_alternatives = validate25;
 const schema35 = {};
-const pattern33 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._+-]*$", "u");
+const pattern36 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._+-]*$", "u");
 
 function validate25(data, {instancePath=""}={}){
 let vErrors = null;
@@ -5483,7 +5703,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern33.test(data0)){
+if(!pattern36.test(data0)){
 return refuse(validate25, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9._+-]*$"+"\"");
 }
 else {
@@ -5507,7 +5727,7 @@ let data1 = data.path;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern32.test(data1)){
+if(!pattern35.test(data1)){
 return refuse(validate25, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
@@ -5539,10 +5759,10 @@ return errors === 0;
 
 export const params_aptRepository = validate26;
 const schema36 = {"properties":{"name":0,"uris":0,"suites":0,"components":0,"types":0,"architectures":0,"key":0,"keyFile":0,"trusted":0}};
-const pattern35 = new RegExp("^[a-z0-9][a-z0-9_-]{0,63}$", "u");
-const pattern36 = new RegExp("^(https?:\\/\\/[^\\s/@]+(\\/\\S*)?|file:\\/\\S*)$", "u");
-const pattern37 = new RegExp("^[A-Za-z0-9._/+~:-]+$", "u");
-const pattern40 = new RegExp("^\\s*-----BEGIN PGP PUBLIC KEY BLOCK-----\\r?\\n[\\s\\S]+-----END PGP PUBLIC KEY BLOCK-----\\s*$", "u");
+const pattern38 = new RegExp("^[a-z0-9][a-z0-9_-]{0,63}$", "u");
+const pattern39 = new RegExp("^(https?:\\/\\/[^\\s/@]+(\\/\\S*)?|file:\\/\\S*)$", "u");
+const pattern40 = new RegExp("^[A-Za-z0-9._/+~:-]+$", "u");
+const pattern43 = new RegExp("^\\s*-----BEGIN PGP PUBLIC KEY BLOCK-----\\r?\\n[\\s\\S]+-----END PGP PUBLIC KEY BLOCK-----\\s*$", "u");
 
 function validate26(data, {instancePath=""}={}){
 let vErrors = null;
@@ -5576,7 +5796,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern35.test(data0)){
+if(!pattern38.test(data0)){
 return refuse(validate26, instancePath+"/name", "must match pattern \""+"^[a-z0-9][a-z0-9_-]{0,63}$"+"\"");
 }
 }
@@ -5610,7 +5830,7 @@ let data2 = data1[i0];
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern36.test(data2)){
+if(!pattern39.test(data2)){
 return refuse(validate26, instancePath+"/uris/" + i0, "must match pattern \""+"^(https?:\\/\\/[^\\s/@]+(\\/\\S*)?|file:\\/\\S*)$"+"\"");
 }
 else {
@@ -5661,7 +5881,7 @@ let data4 = data3[i1];
 const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data4 === "string"){
-if(!pattern37.test(data4)){
+if(!pattern40.test(data4)){
 return refuse(validate26, instancePath+"/suites/" + i1, "must match pattern \""+"^[A-Za-z0-9._/+~:-]+$"+"\"");
 }
 else {
@@ -5707,7 +5927,7 @@ let data6 = data5[i2];
 const _errs14 = errors;
 if(errors === _errs14){
 if(typeof data6 === "string"){
-if(!pattern37.test(data6)){
+if(!pattern40.test(data6)){
 return refuse(validate26, instancePath+"/components/" + i2, "must match pattern \""+"^[A-Za-z0-9._/+~:-]+$"+"\"");
 }
 else {
@@ -5780,7 +6000,7 @@ let data10 = data9[i4];
 const _errs22 = errors;
 if(errors === _errs22){
 if(typeof data10 === "string"){
-if(!pattern37.test(data10)){
+if(!pattern40.test(data10)){
 return refuse(validate26, instancePath+"/architectures/" + i4, "must match pattern \""+"^[A-Za-z0-9._/+~:-]+$"+"\"");
 }
 else {
@@ -5811,7 +6031,7 @@ let data11 = data.key;
 const _errs24 = errors;
 if(errors === _errs24){
 if(typeof data11 === "string"){
-if(!pattern40.test(data11)){
+if(!pattern43.test(data11)){
 return refuse(validate26, instancePath+"/key", "must match pattern \""+"^\\s*-----BEGIN PGP PUBLIC KEY BLOCK-----\\r?\\n[\\s\\S]+-----END PGP PUBLIC KEY BLOCK-----\\s*$"+"\"");
 }
 else {
@@ -5835,7 +6055,7 @@ let data12 = data.keyFile;
 const _errs26 = errors;
 if(errors === _errs26){
 if(typeof data12 === "string"){
-if(!pattern32.test(data12)){
+if(!pattern35.test(data12)){
 return refuse(validate26, instancePath+"/keyFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
@@ -5889,10 +6109,10 @@ return errors === 0;
 
 export const params_artifact = validate27;
 const schema37 = {"properties":{"path":0,"version":0,"sha256":0,"url":0,"headers":0,"format":0,"as":0,"mode":0,"strip":0,"link":0,"keep":0,"previous":0,"owner":0,"group":0,"setuid":0,"maxBytes":0,"maxEntries":0,"timeoutMs":0}};
-const pattern43 = new RegExp("^[A-Za-z0-9_][A-Za-z0-9._+~-]*$", "u");
-const pattern45 = new RegExp("^https?:\\/\\/[^\\s/@]+\\/\\S*$", "u");
-const pattern46 = new RegExp("^[A-Za-z0-9-]{1,100}$", "u");
-const pattern49 = new RegExp("^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$", "u");
+const pattern46 = new RegExp("^[A-Za-z0-9_][A-Za-z0-9._+~-]*$", "u");
+const pattern48 = new RegExp("^https?:\\/\\/[^\\s/@]+\\/\\S*$", "u");
+const pattern49 = new RegExp("^[A-Za-z0-9-]{1,100}$", "u");
+const pattern52 = new RegExp("^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$", "u");
 
 function validate27(data, {instancePath=""}={}){
 let vErrors = null;
@@ -5953,7 +6173,7 @@ let data0 = data.path;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern32.test(data0)){
+if(!pattern35.test(data0)){
 return refuse(validate27, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
@@ -5977,7 +6197,7 @@ let data1 = data.version;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern43.test(data1)){
+if(!pattern46.test(data1)){
 return refuse(validate27, instancePath+"/version", "must match pattern \""+"^[A-Za-z0-9_][A-Za-z0-9._+~-]*$"+"\"");
 }
 else {
@@ -6020,7 +6240,7 @@ let data3 = data.url;
 const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data3 === "string"){
-if(!pattern45.test(data3)){
+if(!pattern48.test(data3)){
 return refuse(validate27, instancePath+"/url", "must match pattern \""+"^https?:\\/\\/[^\\s/@]+\\/\\S*$"+"\"");
 }
 else {
@@ -6047,7 +6267,7 @@ for(const key1 in data4){
 const _errs12 = errors;
 if(errors === _errs12){
 if(typeof key1 === "string"){
-if(!pattern46.test(key1)){
+if(!pattern49.test(key1)){
 vErrors = noted(vErrors, instancePath+"/headers", "must match pattern \""+"^[A-Za-z0-9-]{1,100}$"+"\"");
 errors++;
 }
@@ -6113,7 +6333,7 @@ let data7 = data.as;
 const _errs19 = errors;
 if(errors === _errs19){
 if(typeof data7 === "string"){
-if(!pattern43.test(data7)){
+if(!pattern46.test(data7)){
 return refuse(validate27, instancePath+"/as", "must match pattern \""+"^[A-Za-z0-9_][A-Za-z0-9._+~-]*$"+"\"");
 }
 else {
@@ -6235,7 +6455,7 @@ let data14 = data.owner;
 const _errs33 = errors;
 if(errors === _errs33){
 if(typeof data14 === "string"){
-if(!pattern49.test(data14)){
+if(!pattern52.test(data14)){
 return refuse(validate27, instancePath+"/owner", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
@@ -6249,7 +6469,7 @@ let data15 = data.group;
 const _errs35 = errors;
 if(errors === _errs35){
 if(typeof data15 === "string"){
-if(!pattern49.test(data15)){
+if(!pattern52.test(data15)){
 return refuse(validate27, instancePath+"/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
@@ -6351,7 +6571,7 @@ return errors === 0;
 
 export const params_assert = validate28;
 const schema38 = {"properties":{"name":0,"command":0,"path":0,"fact":0,"equals":0,"atLeast":0,"atMost":0,"contains":0,"warning":0,"hint":0}};
-const pattern52 = new RegExp("^[a-zA-Z]\\w*(\\.\\w+)*$", "u");
+const pattern55 = new RegExp("^[a-zA-Z]\\w*(\\.\\w+)*$", "u");
 
 function validate28(data, {instancePath=""}={}){
 let vErrors = null;
@@ -6446,7 +6666,7 @@ let data3 = data.path;
 const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data3 === "string"){
-if(!pattern32.test(data3)){
+if(!pattern35.test(data3)){
 return refuse(validate28, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
@@ -6470,7 +6690,7 @@ let data4 = data.fact;
 const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data4 === "string"){
-if(!pattern52.test(data4)){
+if(!pattern55.test(data4)){
 return refuse(validate28, instancePath+"/fact", "must match pattern \""+"^[a-zA-Z]\\w*(\\.\\w+)*$"+"\"");
 }
 else {
@@ -6663,9 +6883,9 @@ return errors === 0;
 
 export const params_authorizedKey = validate29;
 const schema39 = {};
-const pattern53 = new RegExp("^[A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?$", "u");
-const pattern54 = new RegExp("^\\s*(ssh-(?:ed25519|rsa|dss)|ecdsa-sha2-nistp(?:256|384|521)|sk-(?:ssh-ed25519|ecdsa-sha2-nistp256)@openssh\\.com)[ \\t]+(AAAA[A-Za-z0-9+/]+={0,2})(?:[ \\t]+([^\\n\\r]*\\S))?\\s*$", "u");
-const pattern55 = new RegExp("^[^\\n\\r]*\\S$", "u");
+const pattern56 = new RegExp("^[A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?$", "u");
+const pattern57 = new RegExp("^\\s*(ssh-(?:ed25519|rsa|dss)|ecdsa-sha2-nistp(?:256|384|521)|sk-(?:ssh-ed25519|ecdsa-sha2-nistp256)@openssh\\.com)[ \\t]+(AAAA[A-Za-z0-9+/]+={0,2})(?:[ \\t]+([^\\n\\r]*\\S))?\\s*$", "u");
+const pattern58 = new RegExp("^[^\\n\\r]*\\S$", "u");
 
 function validate29(data, {instancePath=""}={}){
 let vErrors = null;
@@ -6690,7 +6910,7 @@ let data0 = data.user;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern53.test(data0)){
+if(!pattern56.test(data0)){
 return refuse(validate29, instancePath+"/user", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?$"+"\"");
 }
 }
@@ -6709,7 +6929,7 @@ let data1 = data.key;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern54.test(data1)){
+if(!pattern57.test(data1)){
 return refuse(validate29, instancePath+"/key", "must match pattern \""+"^\\s*(ssh-(?:ed25519|rsa|dss)|ecdsa-sha2-nistp(?:256|384|521)|sk-(?:ssh-ed25519|ecdsa-sha2-nistp256)@openssh\\.com)[ \\t]+(AAAA[A-Za-z0-9+/]+={0,2})(?:[ \\t]+([^\\n\\r]*\\S))?\\s*$"+"\"");
 }
 else {
@@ -6733,7 +6953,7 @@ let data2 = data.options;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern55.test(data2)){
+if(!pattern58.test(data2)){
 return refuse(validate29, instancePath+"/options", "must match pattern \""+"^[^\\n\\r]*\\S$"+"\"");
 }
 else {
@@ -6783,7 +7003,7 @@ let data5 = data4[i0];
 const _errs13 = errors;
 if(errors === _errs13){
 if(typeof data5 === "string"){
-if(!pattern54.test(data5)){
+if(!pattern57.test(data5)){
 return refuse(validate29, instancePath+"/exclusive/except/" + i0, "must match pattern \""+"^\\s*(ssh-(?:ed25519|rsa|dss)|ecdsa-sha2-nistp(?:256|384|521)|sk-(?:ssh-ed25519|ecdsa-sha2-nistp256)@openssh\\.com)[ \\t]+(AAAA[A-Za-z0-9+/]+={0,2})(?:[ \\t]+([^\\n\\r]*\\S))?\\s*$"+"\"");
 }
 else {
@@ -6834,7 +7054,7 @@ return errors === 0;
 
 export const params_certificate = validate30;
 const schema40 = {"properties":{"path":0,"keyPath":0,"pair":0,"authority":0,"from":0,"trusted":0,"names":0,"usages":0,"keyType":0,"days":0,"renewDays":0,"ports":0,"owner":0,"group":0,"mode":0,"keyMode":0}};
-const pattern59 = new RegExp("^(\\*\\.)?[A-Za-z0-9_:]([A-Za-z0-9._:-]*[A-Za-z0-9])?$", "u");
+const pattern62 = new RegExp("^(\\*\\.)?[A-Za-z0-9_:]([A-Za-z0-9._:-]*[A-Za-z0-9])?$", "u");
 
 function validate30(data, {instancePath=""}={}){
 let vErrors = null;
@@ -6883,7 +7103,7 @@ let data0 = data.path;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern32.test(data0)){
+if(!pattern35.test(data0)){
 return refuse(validate30, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
@@ -6907,7 +7127,7 @@ let data1 = data.keyPath;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern32.test(data1)){
+if(!pattern35.test(data1)){
 return refuse(validate30, instancePath+"/keyPath", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
@@ -7133,7 +7353,7 @@ let data11 = data10[i0];
 const _errs26 = errors;
 if(errors === _errs26){
 if(typeof data11 === "string"){
-if(!pattern59.test(data11)){
+if(!pattern62.test(data11)){
 return refuse(validate30, instancePath+"/names/" + i0, "must match pattern \""+"^(\\*\\.)?[A-Za-z0-9_:]([A-Za-z0-9._:-]*[A-Za-z0-9])?$"+"\"");
 }
 else {
@@ -7299,7 +7519,7 @@ let data19 = data.owner;
 const _errs42 = errors;
 if(errors === _errs42){
 if(typeof data19 === "string"){
-if(!pattern49.test(data19)){
+if(!pattern52.test(data19)){
 return refuse(validate30, instancePath+"/owner", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
@@ -7313,7 +7533,7 @@ let data20 = data.group;
 const _errs44 = errors;
 if(errors === _errs44){
 if(typeof data20 === "string"){
-if(!pattern49.test(data20)){
+if(!pattern52.test(data20)){
 return refuse(validate30, instancePath+"/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
@@ -7388,8 +7608,8 @@ return errors === 0;
 
 export const params_command = validate31;
 const schema41 = {"properties":{"name":0,"argv":0,"unless":0,"runOn":0,"creates":0,"timeoutMs":0,"user":0,"directory":0,"environment":0,"tty":0,"changesNothing":0,"onInterrupted":0}};
-const pattern62 = new RegExp("^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}:.+$", "u");
-const pattern66 = new RegExp("^[A-Za-z_][A-Za-z0-9_]*$", "u");
+const pattern65 = new RegExp("^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}:.+$", "u");
+const pattern69 = new RegExp("^[A-Za-z_][A-Za-z0-9_]*$", "u");
 
 function validate31(data, {instancePath=""}={}){
 let vErrors = null;
@@ -7546,7 +7766,7 @@ let data6 = data5[i2];
 const _errs14 = errors;
 if(errors === _errs14){
 if(typeof data6 === "string"){
-if(!pattern62.test(data6)){
+if(!pattern65.test(data6)){
 return refuse(validate31, instancePath+"/runOn/" + i2, "must match pattern \""+"^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}:.+$"+"\"");
 }
 else {
@@ -7580,7 +7800,7 @@ let data7 = data.creates;
 const _errs16 = errors;
 if(errors === _errs16){
 if(typeof data7 === "string"){
-if(!pattern32.test(data7)){
+if(!pattern35.test(data7)){
 return refuse(validate31, instancePath+"/creates", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
@@ -7623,7 +7843,7 @@ let data9 = data.user;
 const _errs20 = errors;
 if(errors === _errs20){
 if(typeof data9 === "string"){
-if(!pattern49.test(data9)){
+if(!pattern52.test(data9)){
 return refuse(validate31, instancePath+"/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
@@ -7642,7 +7862,7 @@ let data10 = data.directory;
 const _errs22 = errors;
 if(errors === _errs22){
 if(typeof data10 === "string"){
-if(!pattern32.test(data10)){
+if(!pattern35.test(data10)){
 return refuse(validate31, instancePath+"/directory", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
@@ -7670,7 +7890,7 @@ for(const key1 in data11){
 const _errs26 = errors;
 if(errors === _errs26){
 if(typeof key1 === "string"){
-if(!pattern66.test(key1)){
+if(!pattern69.test(key1)){
 vErrors = noted(vErrors, instancePath+"/environment", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_]*$"+"\"");
 errors++;
 }
@@ -7770,7 +7990,7 @@ return errors === 0;
 
 export const params_compose = validate32;
 const schema42 = {};
-const pattern67 = new RegExp("^[a-z0-9][a-z0-9_-]{0,62}$", "u");
+const pattern70 = new RegExp("^[a-z0-9][a-z0-9_-]{0,62}$", "u");
 
 function validate32(data, {instancePath=""}={}){
 let vErrors = null;
@@ -7801,7 +8021,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern67.test(data0)){
+if(!pattern70.test(data0)){
 return refuse(validate32, instancePath+"/name", "must match pattern \""+"^[a-z0-9][a-z0-9_-]{0,62}$"+"\"");
 }
 }
@@ -7844,7 +8064,7 @@ let data2 = data.directory;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern32.test(data2)){
+if(!pattern35.test(data2)){
 return refuse(validate32, instancePath+"/directory", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
@@ -7871,7 +8091,7 @@ for(const key1 in data3){
 const _errs10 = errors;
 if(errors === _errs10){
 if(typeof key1 === "string"){
-if(!pattern66.test(key1)){
+if(!pattern69.test(key1)){
 vErrors = noted(vErrors, instancePath+"/environment", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_]*$"+"\"");
 errors++;
 }
@@ -7952,13 +8172,13 @@ return errors === 0;
 
 export const params_container = validate33;
 const schema43 = {"properties":{"name":0,"image":0,"archive":0,"engine":0,"command":0,"environment":0,"ports":0,"volumes":0,"network":0,"user":0,"readOnly":0,"options":0,"after":0,"stopSeconds":0}};
-const pattern71 = new RegExp("^[a-z0-9][a-z0-9.-]*(:[0-9]+)?\\/[a-z0-9._/-]+(:[A-Za-z0-9._-]+)?@sha256:[0-9a-f]{64}$", "u");
-const pattern74 = new RegExp("^[^\\n\\r\\0]*$", "u");
-const pattern78 = new RegExp("^([0-9a-f.:[\\]]+:)?[0-9]{1,5}:[0-9]{1,5}(\\/(tcp|udp))?$", "u");
-const pattern80 = new RegExp("^\\/[^:]*:\\/[^:]*(:[a-zA-Z,]+)?$", "u");
-const pattern82 = new RegExp("^[a-z0-9][a-z0-9_.:-]*$", "u");
-const pattern84 = new RegExp("^[A-Za-z0-9_][A-Za-z0-9_.-]*(:[A-Za-z0-9_][A-Za-z0-9_.-]*)?$", "u");
-const pattern87 = new RegExp("^[A-Za-z0-9:_.\\\\@-]+$", "u");
+const pattern74 = new RegExp("^[a-z0-9][a-z0-9.-]*(:[0-9]+)?\\/[a-z0-9._/-]+(:[A-Za-z0-9._-]+)?@sha256:[0-9a-f]{64}$", "u");
+const pattern77 = new RegExp("^[^\\n\\r\\0]*$", "u");
+const pattern81 = new RegExp("^([0-9a-f.:[\\]]+:)?[0-9]{1,5}:[0-9]{1,5}(\\/(tcp|udp))?$", "u");
+const pattern83 = new RegExp("^\\/[^:]*:\\/[^:]*(:[a-zA-Z,]+)?$", "u");
+const pattern85 = new RegExp("^[a-z0-9][a-z0-9_.:-]*$", "u");
+const pattern87 = new RegExp("^[A-Za-z0-9_][A-Za-z0-9_.-]*(:[A-Za-z0-9_][A-Za-z0-9_.-]*)?$", "u");
+const pattern90 = new RegExp("^[A-Za-z0-9:_.\\\\@-]+$", "u");
 
 function validate33(data, {instancePath=""}={}){
 let vErrors = null;
@@ -8010,7 +8230,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern67.test(data0)){
+if(!pattern70.test(data0)){
 return refuse(validate33, instancePath+"/name", "must match pattern \""+"^[a-z0-9][a-z0-9_-]{0,62}$"+"\"");
 }
 }
@@ -8029,7 +8249,7 @@ let data1 = data.image;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern71.test(data1)){
+if(!pattern74.test(data1)){
 return refuse(validate33, instancePath+"/image", "must match pattern \""+"^[a-z0-9][a-z0-9.-]*(:[0-9]+)?\\/[a-z0-9._/-]+(:[A-Za-z0-9._-]+)?@sha256:[0-9a-f]{64}$"+"\"");
 }
 else {
@@ -8142,7 +8362,7 @@ let data7 = data6[i0];
 const _errs17 = errors;
 if(errors === _errs17){
 if(typeof data7 === "string"){
-if(!pattern74.test(data7)){
+if(!pattern77.test(data7)){
 return refuse(validate33, instancePath+"/command/" + i0, "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 else {
@@ -8176,7 +8396,7 @@ for(const key2 in data8){
 const _errs21 = errors;
 if(errors === _errs21){
 if(typeof key2 === "string"){
-if(!pattern66.test(key2)){
+if(!pattern69.test(key2)){
 vErrors = noted(vErrors, instancePath+"/environment", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_]*$"+"\"");
 errors++;
 }
@@ -8201,7 +8421,7 @@ let data9 = data8[key3];
 const _errs24 = errors;
 if(errors === _errs24){
 if(typeof data9 === "string"){
-if(!pattern74.test(data9)){
+if(!pattern77.test(data9)){
 return refuse(validate33, instancePath+"/environment/" + key3.replace(/[~/]/g, escaped), "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 else {
@@ -8242,7 +8462,7 @@ let data11 = data10[i1];
 const _errs28 = errors;
 const _errs30 = errors;
 if(typeof data11 === "string"){
-if(!pattern74.test(data11)){
+if(!pattern77.test(data11)){
 return refuse(validate33, instancePath+"/ports/" + i1, "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 }
@@ -8250,7 +8470,7 @@ var valid6 = _errs30 === errors;
 if(valid6){
 const _errs31 = errors;
 if(typeof data11 === "string"){
-if(!pattern78.test(data11)){
+if(!pattern81.test(data11)){
 return refuse(validate33, instancePath+"/ports/" + i1, "must match pattern \""+"^([0-9a-f.:[\\]]+:)?[0-9]{1,5}:[0-9]{1,5}(\\/(tcp|udp))?$"+"\"");
 }
 }
@@ -8294,7 +8514,7 @@ let data13 = data12[i2];
 const _errs34 = errors;
 const _errs36 = errors;
 if(typeof data13 === "string"){
-if(!pattern74.test(data13)){
+if(!pattern77.test(data13)){
 return refuse(validate33, instancePath+"/volumes/" + i2, "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 }
@@ -8302,7 +8522,7 @@ var valid8 = _errs36 === errors;
 if(valid8){
 const _errs37 = errors;
 if(typeof data13 === "string"){
-if(!pattern80.test(data13)){
+if(!pattern83.test(data13)){
 return refuse(validate33, instancePath+"/volumes/" + i2, "must match pattern \""+"^\\/[^:]*:\\/[^:]*(:[a-zA-Z,]+)?$"+"\"");
 }
 }
@@ -8336,7 +8556,7 @@ let data14 = data.network;
 const _errs38 = errors;
 const _errs40 = errors;
 if(typeof data14 === "string"){
-if(!pattern74.test(data14)){
+if(!pattern77.test(data14)){
 return refuse(validate33, instancePath+"/network", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 }
@@ -8344,7 +8564,7 @@ var valid9 = _errs40 === errors;
 if(valid9){
 const _errs41 = errors;
 if(typeof data14 === "string"){
-if(!pattern82.test(data14)){
+if(!pattern85.test(data14)){
 return refuse(validate33, instancePath+"/network", "must match pattern \""+"^[a-z0-9][a-z0-9_.:-]*$"+"\"");
 }
 }
@@ -8371,7 +8591,7 @@ let data15 = data.user;
 const _errs42 = errors;
 const _errs44 = errors;
 if(typeof data15 === "string"){
-if(!pattern74.test(data15)){
+if(!pattern77.test(data15)){
 return refuse(validate33, instancePath+"/user", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 }
@@ -8379,7 +8599,7 @@ var valid10 = _errs44 === errors;
 if(valid10){
 const _errs45 = errors;
 if(typeof data15 === "string"){
-if(!pattern84.test(data15)){
+if(!pattern87.test(data15)){
 return refuse(validate33, instancePath+"/user", "must match pattern \""+"^[A-Za-z0-9_][A-Za-z0-9_.-]*(:[A-Za-z0-9_][A-Za-z0-9_.-]*)?$"+"\"");
 }
 }
@@ -8422,7 +8642,7 @@ let data18 = data17[i3];
 const _errs50 = errors;
 if(errors === _errs50){
 if(typeof data18 === "string"){
-if(!pattern74.test(data18)){
+if(!pattern77.test(data18)){
 return refuse(validate33, instancePath+"/options/" + i3, "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 else {
@@ -8463,7 +8683,7 @@ let data20 = data19[i4];
 const _errs54 = errors;
 const _errs56 = errors;
 if(typeof data20 === "string"){
-if(!pattern74.test(data20)){
+if(!pattern77.test(data20)){
 return refuse(validate33, instancePath+"/after/" + i4, "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 }
@@ -8471,7 +8691,7 @@ var valid13 = _errs56 === errors;
 if(valid13){
 const _errs57 = errors;
 if(typeof data20 === "string"){
-if(!pattern87.test(data20)){
+if(!pattern90.test(data20)){
 return refuse(validate33, instancePath+"/after/" + i4, "must match pattern \""+"^[A-Za-z0-9:_.\\\\@-]+$"+"\"");
 }
 }
@@ -8544,8 +8764,8 @@ return errors === 0;
 
 export const params_cron = validate34;
 const schema44 = {};
-const pattern88 = new RegExp("^[A-Za-z0-9_-]+$", "u");
-const pattern90 = new RegExp("^[^\\n\\r]*$", "u");
+const pattern91 = new RegExp("^[A-Za-z0-9_-]+$", "u");
+const pattern93 = new RegExp("^[^\\n\\r]*$", "u");
 
 function validate34(data, {instancePath=""}={}){
 let vErrors = null;
@@ -8573,7 +8793,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern88.test(data0)){
+if(!pattern91.test(data0)){
 return refuse(validate34, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_-]+$"+"\"");
 }
 else {
@@ -8615,7 +8835,7 @@ let data2 = data.user;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern53.test(data2)){
+if(!pattern56.test(data2)){
 return refuse(validate34, instancePath+"/user", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?$"+"\"");
 }
 }
@@ -8630,7 +8850,7 @@ let data3 = data.command;
 const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data3 === "string"){
-if(!pattern90.test(data3)){
+if(!pattern93.test(data3)){
 return refuse(validate34, instancePath+"/command", "must match pattern \""+"^[^\\n\\r]*$"+"\"");
 }
 else {
@@ -8663,7 +8883,7 @@ for(const key1 in data4){
 const _errs12 = errors;
 if(errors === _errs12){
 if(typeof key1 === "string"){
-if(!pattern66.test(key1)){
+if(!pattern69.test(key1)){
 vErrors = noted(vErrors, instancePath+"/environment", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_]*$"+"\"");
 errors++;
 }
@@ -8688,7 +8908,7 @@ let data5 = data4[key2];
 const _errs15 = errors;
 if(errors === _errs15){
 if(typeof data5 === "string"){
-if(!pattern90.test(data5)){
+if(!pattern93.test(data5)){
 return refuse(validate34, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), "must match pattern \""+"^[^\\n\\r]*$"+"\"");
 }
 else {
@@ -8758,7 +8978,7 @@ let data0 = data.path;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern32.test(data0)){
+if(!pattern35.test(data0)){
 return refuse(validate35, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
@@ -8782,7 +9002,7 @@ let data1 = data.owner;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern49.test(data1)){
+if(!pattern52.test(data1)){
 return refuse(validate35, instancePath+"/owner", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
@@ -8801,7 +9021,7 @@ let data2 = data.group;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern49.test(data2)){
+if(!pattern52.test(data2)){
 return refuse(validate35, instancePath+"/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
@@ -8866,7 +9086,7 @@ return errors === 0;
 
 export const params_dnfModule = validate36;
 const schema46 = {};
-const pattern96 = new RegExp("^[A-Za-z0-9][\\w.+-]{0,63}$", "u");
+const pattern99 = new RegExp("^[A-Za-z0-9][\\w.+-]{0,63}$", "u");
 
 function validate36(data, {instancePath=""}={}){
 let vErrors = null;
@@ -8891,7 +9111,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern96.test(data0)){
+if(!pattern99.test(data0)){
 return refuse(validate36, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9][\\w.+-]{0,63}$"+"\"");
 }
 }
@@ -8913,7 +9133,7 @@ let valid1 = false;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data1 === "string"){
-if(!pattern96.test(data1)){
+if(!pattern99.test(data1)){
 vErrors = noted(vErrors, instancePath+"/stream", "must match pattern \""+"^[A-Za-z0-9][\\w.+-]{0,63}$"+"\"");
 errors++;
 }
@@ -8972,8 +9192,8 @@ return errors === 0;
 
 export const params_dnfRepository = validate37;
 const schema47 = {"properties":{"name":0,"urls":0,"metalink":0,"mirrorlist":0,"key":0,"keyFile":0,"trusted":0,"signedMetadata":0,"priority":0,"moduleHotfixes":0}};
-const pattern98 = new RegExp("^[A-Za-z0-9][\\w.-]{0,63}$", "u");
-const pattern99 = new RegExp("^(https?:\\/\\/[^\\s/@,]+(\\/[^\\s,]*)?|file:\\/\\/\\/[^\\s,]*)$", "u");
+const pattern101 = new RegExp("^[A-Za-z0-9][\\w.-]{0,63}$", "u");
+const pattern102 = new RegExp("^(https?:\\/\\/[^\\s/@,]+(\\/[^\\s,]*)?|file:\\/\\/\\/[^\\s,]*)$", "u");
 
 function validate37(data, {instancePath=""}={}){
 let vErrors = null;
@@ -9007,7 +9227,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern98.test(data0)){
+if(!pattern101.test(data0)){
 return refuse(validate37, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9][\\w.-]{0,63}$"+"\"");
 }
 }
@@ -9041,7 +9261,7 @@ let data2 = data1[i0];
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern99.test(data2)){
+if(!pattern102.test(data2)){
 return refuse(validate37, instancePath+"/urls/" + i0, "must match pattern \""+"^(https?:\\/\\/[^\\s/@,]+(\\/[^\\s,]*)?|file:\\/\\/\\/[^\\s,]*)$"+"\"");
 }
 else {
@@ -9077,7 +9297,7 @@ let data3 = data.metalink;
 const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data3 === "string"){
-if(!pattern99.test(data3)){
+if(!pattern102.test(data3)){
 return refuse(validate37, instancePath+"/metalink", "must match pattern \""+"^(https?:\\/\\/[^\\s/@,]+(\\/[^\\s,]*)?|file:\\/\\/\\/[^\\s,]*)$"+"\"");
 }
 else {
@@ -9101,7 +9321,7 @@ let data4 = data.mirrorlist;
 const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data4 === "string"){
-if(!pattern99.test(data4)){
+if(!pattern102.test(data4)){
 return refuse(validate37, instancePath+"/mirrorlist", "must match pattern \""+"^(https?:\\/\\/[^\\s/@,]+(\\/[^\\s,]*)?|file:\\/\\/\\/[^\\s,]*)$"+"\"");
 }
 else {
@@ -9125,7 +9345,7 @@ let data5 = data.key;
 const _errs12 = errors;
 if(errors === _errs12){
 if(typeof data5 === "string"){
-if(!pattern40.test(data5)){
+if(!pattern43.test(data5)){
 return refuse(validate37, instancePath+"/key", "must match pattern \""+"^\\s*-----BEGIN PGP PUBLIC KEY BLOCK-----\\r?\\n[\\s\\S]+-----END PGP PUBLIC KEY BLOCK-----\\s*$"+"\"");
 }
 else {
@@ -9149,7 +9369,7 @@ let data6 = data.keyFile;
 const _errs14 = errors;
 if(errors === _errs14){
 if(typeof data6 === "string"){
-if(!pattern32.test(data6)){
+if(!pattern35.test(data6)){
 return refuse(validate37, instancePath+"/keyFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
@@ -9235,9 +9455,9 @@ return errors === 0;
 
 export const params_dnsRecord = validate38;
 const schema48 = {};
-const pattern104 = new RegExp("^(\\*\\.)?[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?(\\.[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?)+$", "u");
-const pattern105 = new RegExp("^[^\\p{Cc}]*$", "u");
-const pattern106 = new RegExp("^[A-Za-z0-9:][A-Za-z0-9:.-]*$", "u");
+const pattern107 = new RegExp("^(\\*\\.)?[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?(\\.[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?)+$", "u");
+const pattern108 = new RegExp("^[^\\p{Cc}]*$", "u");
+const pattern109 = new RegExp("^[A-Za-z0-9:][A-Za-z0-9:.-]*$", "u");
 
 function validate38(data, {instancePath=""}={}){
 let vErrors = null;
@@ -9271,7 +9491,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern104.test(data0)){
+if(!pattern107.test(data0)){
 return refuse(validate38, instancePath+"/name", "must match pattern \""+"^(\\*\\.)?[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?(\\.[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?)+$"+"\"");
 }
 else {
@@ -9320,7 +9540,7 @@ let data3 = data2[i0];
 const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data3 === "string"){
-if(!pattern105.test(data3)){
+if(!pattern108.test(data3)){
 return refuse(validate38, instancePath+"/values/" + i0, "must match pattern \""+"^[^\\p{Cc}]*$"+"\"");
 }
 else {
@@ -9380,7 +9600,7 @@ let data5 = data.server;
 const _errs12 = errors;
 if(errors === _errs12){
 if(typeof data5 === "string"){
-if(!pattern106.test(data5)){
+if(!pattern109.test(data5)){
 return refuse(validate38, instancePath+"/server", "must match pattern \""+"^[A-Za-z0-9:][A-Za-z0-9:.-]*$"+"\"");
 }
 else {
@@ -9423,7 +9643,7 @@ let data7 = data.keyFile;
 const _errs16 = errors;
 if(errors === _errs16){
 if(typeof data7 === "string"){
-if(!pattern32.test(data7)){
+if(!pattern35.test(data7)){
 return refuse(validate38, instancePath+"/keyFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
@@ -9460,9 +9680,9 @@ return errors === 0;
 
 export const params_file = validate39;
 const schema49 = {"properties":{"path":0,"content":0,"encoding":0,"seed":0,"keys":0,"absentKeys":0,"format":0,"lines":0,"blocks":0,"marks":0,"comment":0,"owner":0,"group":0,"mode":0,"keepOwnership":0,"replacesLink":0,"validate":0}};
-const pattern109 = new RegExp("^[^\\s#]\\S*( \\S+)*$", "u");
-const pattern112 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._:/-]*( [A-Za-z0-9._:/-]+)*$", "u");
-const pattern113 = new RegExp("^[^\\s\\w]+$", "u");
+const pattern112 = new RegExp("^[^\\s#]\\S*( \\S+)*$", "u");
+const pattern115 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._:/-]*( [A-Za-z0-9._:/-]+)*$", "u");
+const pattern116 = new RegExp("^[^\\s\\w]+$", "u");
 
 function validate39(data, {instancePath=""}={}){
 let vErrors = null;
@@ -9490,7 +9710,7 @@ let data0 = data.path;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern32.test(data0)){
+if(!pattern35.test(data0)){
 return refuse(validate39, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
@@ -9566,7 +9786,7 @@ for(const key1 in data4){
 const _errs12 = errors;
 if(errors === _errs12){
 if(typeof key1 === "string"){
-if(!pattern109.test(key1)){
+if(!pattern112.test(key1)){
 vErrors = noted(vErrors, instancePath+"/keys", "must match pattern \""+"^[^\\s#]\\S*( \\S+)*$"+"\"");
 errors++;
 }
@@ -9714,7 +9934,7 @@ let data7 = data6[i0];
 const _errs34 = errors;
 if(errors === _errs34){
 if(typeof data7 === "string"){
-if(!pattern109.test(data7)){
+if(!pattern112.test(data7)){
 return refuse(validate39, instancePath+"/absentKeys/" + i0, "must match pattern \""+"^[^\\s#]\\S*( \\S+)*$"+"\"");
 }
 else {
@@ -9793,7 +10013,7 @@ let data11 = data10.line;
 const _errs43 = errors;
 if(errors === _errs43){
 if(typeof data11 === "string"){
-if(!pattern90.test(data11)){
+if(!pattern93.test(data11)){
 return refuse(validate39, instancePath+"/lines/" + i1+"/line", "must match pattern \""+"^[^\\n\\r]*$"+"\"");
 }
 else {
@@ -9942,7 +10162,7 @@ for(const key5 in data17){
 const _errs57 = errors;
 if(errors === _errs57){
 if(typeof key5 === "string"){
-if(!pattern112.test(key5)){
+if(!pattern115.test(key5)){
 vErrors = noted(vErrors, instancePath+"/blocks", "must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9._:/-]*( [A-Za-z0-9._:/-]+)*$"+"\"");
 errors++;
 }
@@ -10018,7 +10238,7 @@ let data20 = data.comment;
 const _errs64 = errors;
 if(errors === _errs64){
 if(typeof data20 === "string"){
-if(!pattern113.test(data20)){
+if(!pattern116.test(data20)){
 return refuse(validate39, instancePath+"/comment", "must match pattern \""+"^[^\\s\\w]+$"+"\"");
 }
 else {
@@ -10042,7 +10262,7 @@ let data21 = data.owner;
 const _errs66 = errors;
 if(errors === _errs66){
 if(typeof data21 === "string"){
-if(!pattern49.test(data21)){
+if(!pattern52.test(data21)){
 return refuse(validate39, instancePath+"/owner", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
@@ -10061,7 +10281,7 @@ let data22 = data.group;
 const _errs68 = errors;
 if(errors === _errs68){
 if(typeof data22 === "string"){
-if(!pattern49.test(data22)){
+if(!pattern52.test(data22)){
 return refuse(validate39, instancePath+"/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
@@ -10195,7 +10415,7 @@ return errors === 0;
 
 export const params_filesystem = validate40;
 const schema50 = {};
-const pattern117 = new RegExp("^[A-Za-z0-9_.-]{1,12}$", "u");
+const pattern120 = new RegExp("^[A-Za-z0-9_.-]{1,12}$", "u");
 
 function validate40(data, {instancePath=""}={}){
 let vErrors = null;
@@ -10220,7 +10440,7 @@ let data0 = data.device;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern32.test(data0)){
+if(!pattern35.test(data0)){
 return refuse(validate40, instancePath+"/device", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
@@ -10259,7 +10479,7 @@ let data2 = data.label;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern117.test(data2)){
+if(!pattern120.test(data2)){
 return refuse(validate40, instancePath+"/label", "must match pattern \""+"^[A-Za-z0-9_.-]{1,12}$"+"\"");
 }
 }
@@ -10346,10 +10566,10 @@ return errors === 0;
 
 export const params_firewall = validate41;
 const schema51 = {};
-const pattern118 = new RegExp("^[a-z][a-z0-9_]{0,30}$", "u");
-const pattern119 = new RegExp("^\\d{1,5}-\\d{1,5}$", "u");
-const pattern120 = new RegExp("^(\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-fA-F:]*:[0-9a-fA-F:.]*)(\\/\\d{1,3})?$", "u");
-const pattern121 = new RegExp("^[\\w .,:()/-]+$", "u");
+const pattern121 = new RegExp("^[a-z][a-z0-9_]{0,30}$", "u");
+const pattern122 = new RegExp("^\\d{1,5}-\\d{1,5}$", "u");
+const pattern123 = new RegExp("^(\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-fA-F:]*:[0-9a-fA-F:.]*)(\\/\\d{1,3})?$", "u");
+const pattern124 = new RegExp("^[\\w .,:()/-]+$", "u");
 
 function validate41(data, {instancePath=""}={}){
 let vErrors = null;
@@ -10392,7 +10612,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern118.test(data0)){
+if(!pattern121.test(data0)){
 return refuse(validate41, instancePath+"/name", "must match pattern \""+"^[a-z][a-z0-9_]{0,30}$"+"\"");
 }
 }
@@ -10489,7 +10709,7 @@ valid4 = valid4 || _valid0;
 const _errs17 = errors;
 if(errors === _errs17){
 if(typeof data5 === "string"){
-if(!pattern119.test(data5)){
+if(!pattern122.test(data5)){
 vErrors = noted(vErrors, instancePath+"/ingress/" + i0+"/ports/" + i1, "must match pattern \""+"^\\d{1,5}-\\d{1,5}$"+"\"");
 errors++;
 }
@@ -10556,7 +10776,7 @@ let data7 = data6[i2];
 const _errs21 = errors;
 if(errors === _errs21){
 if(typeof data7 === "string"){
-if(!pattern120.test(data7)){
+if(!pattern123.test(data7)){
 return refuse(validate41, instancePath+"/ingress/" + i0+"/peers/" + i2, "must match pattern \""+"^(\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-fA-F:]*:[0-9a-fA-F:.]*)(\\/\\d{1,3})?$"+"\"");
 }
 }
@@ -10597,7 +10817,7 @@ let data9 = data2.comment;
 const _errs25 = errors;
 if(errors === _errs25){
 if(typeof data9 === "string"){
-if(!pattern121.test(data9)){
+if(!pattern124.test(data9)){
 return refuse(validate41, instancePath+"/ingress/" + i0+"/comment", "must match pattern \""+"^[\\w .,:()/-]+$"+"\"");
 }
 else {
@@ -10721,7 +10941,7 @@ valid9 = valid9 || _valid1;
 const _errs40 = errors;
 if(errors === _errs40){
 if(typeof data14 === "string"){
-if(!pattern119.test(data14)){
+if(!pattern122.test(data14)){
 vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/ports/" + i4, "must match pattern \""+"^\\d{1,5}-\\d{1,5}$"+"\"");
 errors++;
 }
@@ -10791,7 +11011,7 @@ let valid11 = false;
 const _errs46 = errors;
 if(errors === _errs46){
 if(typeof data16 === "string"){
-if(!pattern120.test(data16)){
+if(!pattern123.test(data16)){
 vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/peers/" + i5, "must match pattern \""+"^(\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-fA-F:]*:[0-9a-fA-F:.]*)(\\/\\d{1,3})?$"+"\"");
 errors++;
 }
@@ -10864,7 +11084,7 @@ let data18 = data11.comment;
 const _errs52 = errors;
 if(errors === _errs52){
 if(typeof data18 === "string"){
-if(!pattern121.test(data18)){
+if(!pattern124.test(data18)){
 return refuse(validate41, instancePath+"/egress/" + i3+"/comment", "must match pattern \""+"^[\\w .,:()/-]+$"+"\"");
 }
 else {
@@ -10888,7 +11108,7 @@ let data19 = data11.user;
 const _errs54 = errors;
 if(errors === _errs54){
 if(typeof data19 === "string"){
-if(!pattern49.test(data19)){
+if(!pattern52.test(data19)){
 return refuse(validate41, instancePath+"/egress/" + i3+"/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
@@ -11004,8 +11224,8 @@ return errors === 0;
 
 export const params_git = validate42;
 const schema52 = {};
-const pattern127 = new RegExp("^[^-\\s][^\\n\\r\\0]*$", "u");
-const pattern128 = new RegExp("^[\\w][\\w.+/@-]*$", "u");
+const pattern130 = new RegExp("^[^-\\s][^\\n\\r\\0]*$", "u");
+const pattern131 = new RegExp("^[\\w][\\w.+/@-]*$", "u");
 
 function validate42(data, {instancePath=""}={}){
 let vErrors = null;
@@ -11030,7 +11250,7 @@ let data0 = data.path;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern32.test(data0)){
+if(!pattern35.test(data0)){
 return refuse(validate42, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
@@ -11054,7 +11274,7 @@ let data1 = data.repository;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern127.test(data1)){
+if(!pattern130.test(data1)){
 return refuse(validate42, instancePath+"/repository", "must match pattern \""+"^[^-\\s][^\\n\\r\\0]*$"+"\"");
 }
 else {
@@ -11078,7 +11298,7 @@ let data2 = data.ref;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern128.test(data2)){
+if(!pattern131.test(data2)){
 return refuse(validate42, instancePath+"/ref", "must match pattern \""+"^[\\w][\\w.+/@-]*$"+"\"");
 }
 else {
@@ -11126,7 +11346,7 @@ let data4 = data.user;
 const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data4 === "string"){
-if(!pattern49.test(data4)){
+if(!pattern52.test(data4)){
 return refuse(validate42, instancePath+"/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
@@ -11149,7 +11369,7 @@ for(const key1 in data5){
 const _errs14 = errors;
 if(errors === _errs14){
 if(typeof key1 === "string"){
-if(!pattern66.test(key1)){
+if(!pattern69.test(key1)){
 vErrors = noted(vErrors, instancePath+"/environment", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_]*$"+"\"");
 errors++;
 }
@@ -11216,7 +11436,7 @@ return errors === 0;
 
 export const params_group = validate43;
 const schema53 = {};
-const pattern131 = new RegExp("^[A-Za-z_][A-Za-z0-9_.-]*\\$?$", "u");
+const pattern134 = new RegExp("^[A-Za-z_][A-Za-z0-9_.-]*\\$?$", "u");
 
 function validate43(data, {instancePath=""}={}){
 let vErrors = null;
@@ -11244,7 +11464,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern131.test(data0)){
+if(!pattern134.test(data0)){
 return refuse(validate43, instancePath+"/name", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]*\\$?$"+"\"");
 }
 else {
@@ -11343,7 +11563,7 @@ let data0 = data.path;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern32.test(data0)){
+if(!pattern35.test(data0)){
 return refuse(validate44, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
@@ -11431,7 +11651,7 @@ let data4 = data.owner;
 const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data4 === "string"){
-if(!pattern49.test(data4)){
+if(!pattern52.test(data4)){
 return refuse(validate44, instancePath+"/owner", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
@@ -11445,7 +11665,7 @@ let data5 = data.group;
 const _errs12 = errors;
 if(errors === _errs12){
 if(typeof data5 === "string"){
-if(!pattern49.test(data5)){
+if(!pattern52.test(data5)){
 return refuse(validate44, instancePath+"/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
@@ -11558,7 +11778,7 @@ return errors === 0;
 
 export const params_hostname = validate45;
 const schema55 = {};
-const pattern135 = new RegExp("^[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?(\\.[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?)*$", "u");
+const pattern138 = new RegExp("^[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?(\\.[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?)*$", "u");
 
 function validate45(data, {instancePath=""}={}){
 let vErrors = null;
@@ -11583,7 +11803,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern135.test(data0)){
+if(!pattern138.test(data0)){
 return refuse(validate45, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?(\\.[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?)*$"+"\"");
 }
 else {
@@ -11610,9 +11830,9 @@ return errors === 0;
 
 export const params_hostsEntry = validate46;
 const schema56 = {};
-const pattern136 = new RegExp("^[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?)*$", "u");
-const pattern137 = new RegExp("^(?:(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])\\.){3}(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])$", "u");
-const pattern138 = new RegExp("^(([0-9a-fA-F]{1,4}:){7}[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,7}:|([0-9a-fA-F]{1,4}:){1,6}:[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,5}(:[0-9a-fA-F]{1,4}){1,2}|([0-9a-fA-F]{1,4}:){1,4}(:[0-9a-fA-F]{1,4}){1,3}|([0-9a-fA-F]{1,4}:){1,3}(:[0-9a-fA-F]{1,4}){1,4}|([0-9a-fA-F]{1,4}:){1,2}(:[0-9a-fA-F]{1,4}){1,5}|[0-9a-fA-F]{1,4}:((:[0-9a-fA-F]{1,4}){1,6})|:((:[0-9a-fA-F]{1,4}){1,7}|:))$", "u");
+const pattern139 = new RegExp("^[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?)*$", "u");
+const pattern140 = new RegExp("^(?:(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])\\.){3}(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])$", "u");
+const pattern141 = new RegExp("^(([0-9a-fA-F]{1,4}:){7}[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,7}:|([0-9a-fA-F]{1,4}:){1,6}:[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,5}(:[0-9a-fA-F]{1,4}){1,2}|([0-9a-fA-F]{1,4}:){1,4}(:[0-9a-fA-F]{1,4}){1,3}|([0-9a-fA-F]{1,4}:){1,3}(:[0-9a-fA-F]{1,4}){1,4}|([0-9a-fA-F]{1,4}:){1,2}(:[0-9a-fA-F]{1,4}){1,5}|[0-9a-fA-F]{1,4}:((:[0-9a-fA-F]{1,4}){1,6})|:((:[0-9a-fA-F]{1,4}){1,7}|:))$", "u");
 
 function validate46(data, {instancePath=""}={}){
 let vErrors = null;
@@ -11640,7 +11860,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern136.test(data0)){
+if(!pattern139.test(data0)){
 return refuse(validate46, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?)*$"+"\"");
 }
 else {
@@ -11671,7 +11891,7 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(errors === _errs8){
 if(typeof data1 === "string"){
-if(!pattern137.test(data1)){
+if(!pattern140.test(data1)){
 vErrors = noted(vErrors, instancePath+"/address", "must match pattern \""+"^(?:(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])\\.){3}(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])$"+"\"");
 errors++;
 }
@@ -11688,7 +11908,7 @@ const _errs10 = errors;
 if(errors === _errs10){
 if(errors === _errs10){
 if(typeof data1 === "string"){
-if(!pattern138.test(data1)){
+if(!pattern141.test(data1)){
 vErrors = noted(vErrors, instancePath+"/address", "must match pattern \""+"^(([0-9a-fA-F]{1,4}:){7}[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,7}:|([0-9a-fA-F]{1,4}:){1,6}:[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,5}(:[0-9a-fA-F]{1,4}){1,2}|([0-9a-fA-F]{1,4}:){1,4}(:[0-9a-fA-F]{1,4}){1,3}|([0-9a-fA-F]{1,4}:){1,3}(:[0-9a-fA-F]{1,4}){1,4}|([0-9a-fA-F]{1,4}:){1,2}(:[0-9a-fA-F]{1,4}){1,5}|[0-9a-fA-F]{1,4}:((:[0-9a-fA-F]{1,4}){1,6})|:((:[0-9a-fA-F]{1,4}){1,7}|:))$"+"\"");
 errors++;
 }
@@ -11742,7 +11962,7 @@ const _errs16 = errors;
 if(errors === _errs16){
 if(errors === _errs16){
 if(typeof data2 === "string"){
-if(!pattern137.test(data2)){
+if(!pattern140.test(data2)){
 vErrors = noted(vErrors, instancePath+"/address/" + i0, "must match pattern \""+"^(?:(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])\\.){3}(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])$"+"\"");
 errors++;
 }
@@ -11759,7 +11979,7 @@ const _errs18 = errors;
 if(errors === _errs18){
 if(errors === _errs18){
 if(typeof data2 === "string"){
-if(!pattern138.test(data2)){
+if(!pattern141.test(data2)){
 vErrors = noted(vErrors, instancePath+"/address/" + i0, "must match pattern \""+"^(([0-9a-fA-F]{1,4}:){7}[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,7}:|([0-9a-fA-F]{1,4}:){1,6}:[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,5}(:[0-9a-fA-F]{1,4}){1,2}|([0-9a-fA-F]{1,4}:){1,4}(:[0-9a-fA-F]{1,4}){1,3}|([0-9a-fA-F]{1,4}:){1,3}(:[0-9a-fA-F]{1,4}){1,4}|([0-9a-fA-F]{1,4}:){1,2}(:[0-9a-fA-F]{1,4}){1,5}|[0-9a-fA-F]{1,4}:((:[0-9a-fA-F]{1,4}){1,6})|:((:[0-9a-fA-F]{1,4}){1,7}|:))$"+"\"");
 errors++;
 }
@@ -11840,7 +12060,7 @@ let data4 = data3[i1];
 const _errs22 = errors;
 if(errors === _errs22){
 if(typeof data4 === "string"){
-if(!pattern136.test(data4)){
+if(!pattern139.test(data4)){
 return refuse(validate46, instancePath+"/aliases/" + i1, "must match pattern \""+"^[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?)*$"+"\"");
 }
 else {
@@ -11942,8 +12162,8 @@ return errors === 0;
 
 export const params_kernelModule = validate48;
 const schema58 = {};
-const pattern142 = new RegExp("^[A-Za-z0-9_-]{1,64}$", "u");
-const pattern144 = new RegExp("^[^\\s\"#\\\\]+$", "u");
+const pattern145 = new RegExp("^[A-Za-z0-9_-]{1,64}$", "u");
+const pattern147 = new RegExp("^[^\\s\"#\\\\]+$", "u");
 
 function validate48(data, {instancePath=""}={}){
 let vErrors = null;
@@ -11971,7 +12191,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern142.test(data0)){
+if(!pattern145.test(data0)){
 return refuse(validate48, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_-]{1,64}$"+"\"");
 }
 }
@@ -11993,7 +12213,7 @@ for(const key1 in data1){
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof key1 === "string"){
-if(!pattern142.test(key1)){
+if(!pattern145.test(key1)){
 vErrors = noted(vErrors, instancePath+"/options", "must match pattern \""+"^[A-Za-z0-9_-]{1,64}$"+"\"");
 errors++;
 }
@@ -12018,7 +12238,7 @@ let data2 = data1[key2];
 const _errs9 = errors;
 if(errors === _errs9){
 if(typeof data2 === "string"){
-if(!pattern144.test(data2)){
+if(!pattern147.test(data2)){
 return refuse(validate48, instancePath+"/options/" + key2.replace(/[~/]/g, escaped), "must match pattern \""+"^[^\\s\"#\\\\]+$"+"\"");
 }
 else {
@@ -12069,7 +12289,7 @@ return errors === 0;
 
 export const params_limits = validate49;
 const schema59 = {};
-const pattern145 = new RegExp("^([@%]?[A-Za-z_][A-Za-z0-9_.-]*\\$?|[@%]?\\d+(:\\d*)?|[@%]?:\\d+|\\*|%)$", "u");
+const pattern148 = new RegExp("^([@%]?[A-Za-z_][A-Za-z0-9_.-]*\\$?|[@%]?\\d+(:\\d*)?|[@%]?:\\d+|\\*|%)$", "u");
 
 function validate49(data, {instancePath=""}={}){
 let vErrors = null;
@@ -12094,7 +12314,7 @@ let data0 = data.domain;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern145.test(data0)){
+if(!pattern148.test(data0)){
 return refuse(validate49, instancePath+"/domain", "must match pattern \""+"^([@%]?[A-Za-z_][A-Za-z0-9_.-]*\\$?|[@%]?\\d+(:\\d*)?|[@%]?:\\d+|\\*|%)$"+"\"");
 }
 else {
@@ -12343,7 +12563,7 @@ let data0 = data.path;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern32.test(data0)){
+if(!pattern35.test(data0)){
 return refuse(validate50, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
@@ -12411,8 +12631,8 @@ return errors === 0;
 
 export const params_locale = validate51;
 const schema61 = {};
-const pattern147 = new RegExp("^([a-z]{2,3}_[A-Z]{2}(\\.[A-Za-z0-9-]+)?(@[a-z]+)?|C\\.UTF-8)$", "u");
-const pattern148 = new RegExp("^[A-Za-z0-9-]+$", "u");
+const pattern150 = new RegExp("^([a-z]{2,3}_[A-Z]{2}(\\.[A-Za-z0-9-]+)?(@[a-z]+)?|C\\.UTF-8)$", "u");
+const pattern151 = new RegExp("^[A-Za-z0-9-]+$", "u");
 
 function validate51(data, {instancePath=""}={}){
 let vErrors = null;
@@ -12443,7 +12663,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern147.test(data0)){
+if(!pattern150.test(data0)){
 return refuse(validate51, instancePath+"/name", "must match pattern \""+"^([a-z]{2,3}_[A-Z]{2}(\\.[A-Za-z0-9-]+)?(@[a-z]+)?|C\\.UTF-8)$"+"\"");
 }
 else {
@@ -12466,7 +12686,7 @@ let data1 = data.charset;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern148.test(data1)){
+if(!pattern151.test(data1)){
 return refuse(validate51, instancePath+"/charset", "must match pattern \""+"^[A-Za-z0-9-]+$"+"\"");
 }
 else {
@@ -12501,8 +12721,8 @@ return errors === 0;
 
 export const params_logRotate = validate52;
 const schema62 = {"properties":{"name":0,"paths":0,"every":0,"keep":0,"size":0,"compress":0,"copyTruncate":0,"create":0,"runAs":0,"afterwards":0}};
-const pattern150 = new RegExp("^\\/[^\\s\"{}\\\\]+$", "u");
-const pattern151 = new RegExp("^\\d{1,12}[kMG]?$", "u");
+const pattern153 = new RegExp("^\\/[^\\s\"{}\\\\]+$", "u");
+const pattern154 = new RegExp("^\\d{1,12}[kMG]?$", "u");
 
 function validate52(data, {instancePath=""}={}){
 let vErrors = null;
@@ -12539,7 +12759,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern88.test(data0)){
+if(!pattern91.test(data0)){
 return refuse(validate52, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_-]+$"+"\"");
 }
 else {
@@ -12578,7 +12798,7 @@ let data2 = data1[i0];
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern150.test(data2)){
+if(!pattern153.test(data2)){
 return refuse(validate52, instancePath+"/paths/" + i0, "must match pattern \""+"^\\/[^\\s\"{}\\\\]+$"+"\"");
 }
 }
@@ -12638,7 +12858,7 @@ let data5 = data.size;
 const _errs12 = errors;
 if(errors === _errs12){
 if(typeof data5 === "string"){
-if(!pattern151.test(data5)){
+if(!pattern154.test(data5)){
 return refuse(validate52, instancePath+"/size", "must match pattern \""+"^\\d{1,12}[kMG]?$"+"\"");
 }
 }
@@ -12711,7 +12931,7 @@ let data10 = data8.owner;
 const _errs23 = errors;
 if(errors === _errs23){
 if(typeof data10 === "string"){
-if(!pattern49.test(data10)){
+if(!pattern52.test(data10)){
 return refuse(validate52, instancePath+"/create/owner", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
@@ -12730,7 +12950,7 @@ let data11 = data8.group;
 const _errs25 = errors;
 if(errors === _errs25){
 if(typeof data11 === "string"){
-if(!pattern49.test(data11)){
+if(!pattern52.test(data11)){
 return refuse(validate52, instancePath+"/create/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
@@ -12781,7 +13001,7 @@ let data13 = data12.user;
 const _errs30 = errors;
 if(errors === _errs30){
 if(typeof data13 === "string"){
-if(!pattern49.test(data13)){
+if(!pattern52.test(data13)){
 return refuse(validate52, instancePath+"/runAs/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
@@ -12800,7 +13020,7 @@ let data14 = data12.group;
 const _errs32 = errors;
 if(errors === _errs32){
 if(typeof data14 === "string"){
-if(!pattern49.test(data14)){
+if(!pattern52.test(data14)){
 return refuse(validate52, instancePath+"/runAs/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
@@ -12843,7 +13063,7 @@ let data16 = data15[i1];
 const _errs36 = errors;
 if(errors === _errs36){
 if(typeof data16 === "string"){
-if(!pattern90.test(data16)){
+if(!pattern93.test(data16)){
 return refuse(validate52, instancePath+"/afterwards/" + i1, "must match pattern \""+"^[^\\n\\r]*$"+"\"");
 }
 else {
@@ -12894,9 +13114,9 @@ return errors === 0;
 
 export const params_mount = validate53;
 const schema63 = {};
-const pattern158 = new RegExp("^[^\\s%]+$", "u");
-const pattern159 = new RegExp("^[a-z0-9._-]{1,32}$", "u");
-const pattern160 = new RegExp("^[^\\s,%]+$", "u");
+const pattern161 = new RegExp("^[^\\s%]+$", "u");
+const pattern162 = new RegExp("^[a-z0-9._-]{1,32}$", "u");
+const pattern163 = new RegExp("^[^\\s,%]+$", "u");
 
 function validate53(data, {instancePath=""}={}){
 let vErrors = null;
@@ -12927,7 +13147,7 @@ let data0 = data.path;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern32.test(data0)){
+if(!pattern35.test(data0)){
 return refuse(validate53, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
@@ -12951,7 +13171,7 @@ let data1 = data.source;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern158.test(data1)){
+if(!pattern161.test(data1)){
 return refuse(validate53, instancePath+"/source", "must match pattern \""+"^[^\\s%]+$"+"\"");
 }
 else {
@@ -12975,7 +13195,7 @@ let data2 = data.type;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern159.test(data2)){
+if(!pattern162.test(data2)){
 return refuse(validate53, instancePath+"/type", "must match pattern \""+"^[a-z0-9._-]{1,32}$"+"\"");
 }
 }
@@ -13004,7 +13224,7 @@ let data4 = data3[i0];
 const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data4 === "string"){
-if(!pattern160.test(data4)){
+if(!pattern163.test(data4)){
 return refuse(validate53, instancePath+"/options/" + i0, "must match pattern \""+"^[^\\s,%]+$"+"\"");
 }
 }
@@ -13047,8 +13267,8 @@ return errors === 0;
 
 export const params_mysqlDatabase = validate54;
 const schema64 = {};
-const pattern161 = new RegExp("^[^\\n\\r\\t\\0]*$", "u");
-const pattern162 = new RegExp("^[a-z0-9_]{1,64}$", "u");
+const pattern164 = new RegExp("^[^\\n\\r\\t\\0]*$", "u");
+const pattern165 = new RegExp("^[a-z0-9_]{1,64}$", "u");
 
 function validate54(data, {instancePath=""}={}){
 let vErrors = null;
@@ -13073,7 +13293,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern161.test(data0)){
+if(!pattern164.test(data0)){
 return refuse(validate54, instancePath+"/name", "must match pattern \""+"^[^\\n\\r\\t\\0]*$"+"\"");
 }
 else {
@@ -13102,7 +13322,7 @@ let data1 = data.characterSet;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern162.test(data1)){
+if(!pattern165.test(data1)){
 return refuse(validate54, instancePath+"/characterSet", "must match pattern \""+"^[a-z0-9_]{1,64}$"+"\"");
 }
 }
@@ -13121,7 +13341,7 @@ let data2 = data.collation;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern162.test(data2)){
+if(!pattern165.test(data2)){
 return refuse(validate54, instancePath+"/collation", "must match pattern \""+"^[a-z0-9_]{1,64}$"+"\"");
 }
 }
@@ -13201,7 +13421,7 @@ let data6 = data3.optionFile;
 const _errs15 = errors;
 if(errors === _errs15){
 if(typeof data6 === "string"){
-if(!pattern32.test(data6)){
+if(!pattern35.test(data6)){
 return refuse(validate54, instancePath+"/server/optionFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
@@ -13248,8 +13468,8 @@ return errors === 0;
 
 export const params_mysqlGrant = validate55;
 const schema65 = {};
-const pattern166 = new RegExp("^[a-z0-9%_.:/-]{1,255}$", "u");
-const pattern168 = new RegExp("^(?!USAGE$|GRANT OPTION$|ALL )[A-Z_]+( [A-Z]+){0,3}$", "u");
+const pattern169 = new RegExp("^[a-z0-9%_.:/-]{1,255}$", "u");
+const pattern171 = new RegExp("^(?!USAGE$|GRANT OPTION$|ALL )[A-Z_]+( [A-Z]+){0,3}$", "u");
 
 function validate55(data, {instancePath=""}={}){
 let vErrors = null;
@@ -13277,7 +13497,7 @@ let data0 = data.user;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern161.test(data0)){
+if(!pattern164.test(data0)){
 return refuse(validate55, instancePath+"/user", "must match pattern \""+"^[^\\n\\r\\t\\0]*$"+"\"");
 }
 else {
@@ -13305,7 +13525,7 @@ let data1 = data.from;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern166.test(data1)){
+if(!pattern169.test(data1)){
 return refuse(validate55, instancePath+"/from", "must match pattern \""+"^[a-z0-9%_.:/-]{1,255}$"+"\"");
 }
 }
@@ -13320,7 +13540,7 @@ let data2 = data.database;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern161.test(data2)){
+if(!pattern164.test(data2)){
 return refuse(validate55, instancePath+"/database", "must match pattern \""+"^[^\\n\\r\\t\\0]*$"+"\"");
 }
 else {
@@ -13364,7 +13584,7 @@ let data4 = data3[i0];
 const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data4 === "string"){
-if(!pattern168.test(data4)){
+if(!pattern171.test(data4)){
 return refuse(validate55, instancePath+"/privileges/" + i0, "must match pattern \""+"^(?!USAGE$|GRANT OPTION$|ALL )[A-Z_]+( [A-Z]+){0,3}$"+"\"");
 }
 }
@@ -13456,7 +13676,7 @@ let data8 = data5.optionFile;
 const _errs19 = errors;
 if(errors === _errs19){
 if(typeof data8 === "string"){
-if(!pattern32.test(data8)){
+if(!pattern35.test(data8)){
 return refuse(validate55, instancePath+"/server/optionFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
@@ -13531,7 +13751,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern161.test(data0)){
+if(!pattern164.test(data0)){
 return refuse(validate56, instancePath+"/name", "must match pattern \""+"^[^\\n\\r\\t\\0]*$"+"\"");
 }
 else {
@@ -13559,7 +13779,7 @@ let data1 = data.from;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern166.test(data1)){
+if(!pattern169.test(data1)){
 return refuse(validate56, instancePath+"/from", "must match pattern \""+"^[a-z0-9%_.:/-]{1,255}$"+"\"");
 }
 }
@@ -13674,7 +13894,7 @@ let data7 = data4.optionFile;
 const _errs17 = errors;
 if(errors === _errs17){
 if(typeof data7 === "string"){
-if(!pattern32.test(data7)){
+if(!pattern35.test(data7)){
 return refuse(validate56, instancePath+"/server/optionFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
@@ -13722,8 +13942,8 @@ return errors === 0;
 
 export const params_package = validate57;
 const schema67 = {"properties":{"name":0,"version":0,"atLeast":0,"newest":0,"absent":0,"replaces":0,"recommends":0,"hold":0,"start":0}};
-const pattern173 = new RegExp("^([A-Za-z0-9][\\w+.-]*[\\w+.]|[A-Z])(:[a-z0-9_]+)?$", "u");
-const pattern174 = new RegExp("^[A-Za-z0-9._+~^:-]+$", "u");
+const pattern176 = new RegExp("^([A-Za-z0-9][\\w+.-]*[\\w+.]|[A-Z])(:[a-z0-9_]+)?$", "u");
+const pattern177 = new RegExp("^[A-Za-z0-9._+~^:-]+$", "u");
 
 function validate57(data, {instancePath=""}={}){
 let vErrors = null;
@@ -13751,7 +13971,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern173.test(data0)){
+if(!pattern176.test(data0)){
 return refuse(validate57, instancePath+"/name", "must match pattern \""+"^([A-Za-z0-9][\\w+.-]*[\\w+.]|[A-Z])(:[a-z0-9_]+)?$"+"\"");
 }
 else {
@@ -13775,7 +13995,7 @@ let data1 = data.version;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern174.test(data1)){
+if(!pattern177.test(data1)){
 return refuse(validate57, instancePath+"/version", "must match pattern \""+"^[A-Za-z0-9._+~^:-]+$"+"\"");
 }
 else {
@@ -13799,7 +14019,7 @@ let data2 = data.atLeast;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern174.test(data2)){
+if(!pattern177.test(data2)){
 return refuse(validate57, instancePath+"/atLeast", "must match pattern \""+"^[A-Za-z0-9._+~^:-]+$"+"\"");
 }
 else {
@@ -13856,7 +14076,7 @@ let data6 = data5[i0];
 const _errs14 = errors;
 if(errors === _errs14){
 if(typeof data6 === "string"){
-if(!pattern173.test(data6)){
+if(!pattern176.test(data6)){
 return refuse(validate57, instancePath+"/replaces/" + i0, "must match pattern \""+"^([A-Za-z0-9][\\w+.-]*[\\w+.]|[A-Z])(:[a-z0-9_]+)?$"+"\"");
 }
 else {
@@ -13934,7 +14154,7 @@ return errors === 0;
 
 export const params_packageUpdates = validate58;
 const schema68 = {};
-const pattern177 = new RegExp("^[A-Za-z0-9][\\w+.-]*$", "u");
+const pattern180 = new RegExp("^[A-Za-z0-9][\\w+.-]*$", "u");
 
 function validate58(data, {instancePath=""}={}){
 let vErrors = null;
@@ -13980,7 +14200,7 @@ let data2 = data1[i0];
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern177.test(data2)){
+if(!pattern180.test(data2)){
 return refuse(validate58, instancePath+"/except/" + i0, "must match pattern \""+"^[A-Za-z0-9][\\w+.-]*$"+"\"");
 }
 else {
@@ -14018,7 +14238,7 @@ return errors === 0;
 
 export const params_postgresDatabase = validate59;
 const schema69 = {};
-const pattern180 = new RegExp("^[A-Z][A-Z0-9_]{1,20}$", "u");
+const pattern183 = new RegExp("^[A-Z][A-Z0-9_]{1,20}$", "u");
 
 function validate59(data, {instancePath=""}={}){
 let vErrors = null;
@@ -14043,7 +14263,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern74.test(data0)){
+if(!pattern77.test(data0)){
 return refuse(validate59, instancePath+"/name", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 else {
@@ -14072,7 +14292,7 @@ let data1 = data.owner;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern74.test(data1)){
+if(!pattern77.test(data1)){
 return refuse(validate59, instancePath+"/owner", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 else {
@@ -14112,7 +14332,7 @@ let data3 = data.encoding;
 const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data3 === "string"){
-if(!pattern180.test(data3)){
+if(!pattern183.test(data3)){
 return refuse(validate59, instancePath+"/encoding", "must match pattern \""+"^[A-Z][A-Z0-9_]{1,20}$"+"\"");
 }
 }
@@ -14131,7 +14351,7 @@ let data4 = data.locale;
 const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data4 === "string"){
-if(!pattern74.test(data4)){
+if(!pattern77.test(data4)){
 return refuse(validate59, instancePath+"/locale", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 else {
@@ -14221,7 +14441,7 @@ let data8 = data5.user;
 const _errs19 = errors;
 if(errors === _errs19){
 if(typeof data8 === "string"){
-if(!pattern74.test(data8)){
+if(!pattern77.test(data8)){
 return refuse(validate59, instancePath+"/server/user", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 else {
@@ -14250,7 +14470,7 @@ let data9 = data5.passwordFile;
 const _errs21 = errors;
 if(errors === _errs21){
 if(typeof data9 === "string"){
-if(!pattern32.test(data9)){
+if(!pattern35.test(data9)){
 return refuse(validate59, instancePath+"/server/passwordFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
@@ -14289,7 +14509,7 @@ let data11 = data5.authority;
 const _errs25 = errors;
 if(errors === _errs25){
 if(typeof data11 === "string"){
-if(!pattern32.test(data11)){
+if(!pattern35.test(data11)){
 return refuse(validate59, instancePath+"/server/authority", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
@@ -14313,7 +14533,7 @@ let data12 = data5.service;
 const _errs27 = errors;
 if(errors === _errs27){
 if(typeof data12 === "string"){
-if(!pattern74.test(data12)){
+if(!pattern77.test(data12)){
 return refuse(validate59, instancePath+"/server/service", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 else {
@@ -14395,7 +14615,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern74.test(data0)){
+if(!pattern77.test(data0)){
 return refuse(validate60, instancePath+"/name", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 else {
@@ -14424,7 +14644,7 @@ let data1 = data.database;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern74.test(data1)){
+if(!pattern77.test(data1)){
 return refuse(validate60, instancePath+"/database", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 else {
@@ -14453,7 +14673,7 @@ let data2 = data.version;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern74.test(data2)){
+if(!pattern77.test(data2)){
 return refuse(validate60, instancePath+"/version", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 else {
@@ -14543,7 +14763,7 @@ let data6 = data3.user;
 const _errs15 = errors;
 if(errors === _errs15){
 if(typeof data6 === "string"){
-if(!pattern74.test(data6)){
+if(!pattern77.test(data6)){
 return refuse(validate60, instancePath+"/server/user", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 else {
@@ -14572,7 +14792,7 @@ let data7 = data3.passwordFile;
 const _errs17 = errors;
 if(errors === _errs17){
 if(typeof data7 === "string"){
-if(!pattern32.test(data7)){
+if(!pattern35.test(data7)){
 return refuse(validate60, instancePath+"/server/passwordFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
@@ -14611,7 +14831,7 @@ let data9 = data3.authority;
 const _errs21 = errors;
 if(errors === _errs21){
 if(typeof data9 === "string"){
-if(!pattern32.test(data9)){
+if(!pattern35.test(data9)){
 return refuse(validate60, instancePath+"/server/authority", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
@@ -14635,7 +14855,7 @@ let data10 = data3.service;
 const _errs23 = errors;
 if(errors === _errs23){
 if(typeof data10 === "string"){
-if(!pattern74.test(data10)){
+if(!pattern77.test(data10)){
 return refuse(validate60, instancePath+"/server/service", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 else {
@@ -14718,7 +14938,7 @@ let data0 = data.user;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern74.test(data0)){
+if(!pattern77.test(data0)){
 return refuse(validate61, instancePath+"/user", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 else {
@@ -14777,7 +14997,7 @@ let data3 = data.database;
 const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data3 === "string"){
-if(!pattern74.test(data3)){
+if(!pattern77.test(data3)){
 return refuse(validate61, instancePath+"/database", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 else {
@@ -14805,7 +15025,7 @@ let data4 = data.schema;
 const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data4 === "string"){
-if(!pattern74.test(data4)){
+if(!pattern77.test(data4)){
 return refuse(validate61, instancePath+"/schema", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 else {
@@ -14830,7 +15050,7 @@ let data5 = data.role;
 const _errs12 = errors;
 if(errors === _errs12){
 if(typeof data5 === "string"){
-if(!pattern74.test(data5)){
+if(!pattern77.test(data5)){
 return refuse(validate61, instancePath+"/role", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 else {
@@ -14920,7 +15140,7 @@ let data9 = data6.user;
 const _errs21 = errors;
 if(errors === _errs21){
 if(typeof data9 === "string"){
-if(!pattern74.test(data9)){
+if(!pattern77.test(data9)){
 return refuse(validate61, instancePath+"/server/user", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 else {
@@ -14949,7 +15169,7 @@ let data10 = data6.passwordFile;
 const _errs23 = errors;
 if(errors === _errs23){
 if(typeof data10 === "string"){
-if(!pattern32.test(data10)){
+if(!pattern35.test(data10)){
 return refuse(validate61, instancePath+"/server/passwordFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
@@ -14988,7 +15208,7 @@ let data12 = data6.authority;
 const _errs27 = errors;
 if(errors === _errs27){
 if(typeof data12 === "string"){
-if(!pattern32.test(data12)){
+if(!pattern35.test(data12)){
 return refuse(validate61, instancePath+"/server/authority", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
@@ -15012,7 +15232,7 @@ let data13 = data6.service;
 const _errs29 = errors;
 if(errors === _errs29){
 if(typeof data13 === "string"){
-if(!pattern74.test(data13)){
+if(!pattern77.test(data13)){
 return refuse(validate61, instancePath+"/server/service", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 else {
@@ -15098,7 +15318,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern74.test(data0)){
+if(!pattern77.test(data0)){
 return refuse(validate62, instancePath+"/name", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 else {
@@ -15251,7 +15471,7 @@ let data9 = data6.user;
 const _errs21 = errors;
 if(errors === _errs21){
 if(typeof data9 === "string"){
-if(!pattern74.test(data9)){
+if(!pattern77.test(data9)){
 return refuse(validate62, instancePath+"/server/user", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 else {
@@ -15280,7 +15500,7 @@ let data10 = data6.passwordFile;
 const _errs23 = errors;
 if(errors === _errs23){
 if(typeof data10 === "string"){
-if(!pattern32.test(data10)){
+if(!pattern35.test(data10)){
 return refuse(validate62, instancePath+"/server/passwordFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
@@ -15319,7 +15539,7 @@ let data12 = data6.authority;
 const _errs27 = errors;
 if(errors === _errs27){
 if(typeof data12 === "string"){
-if(!pattern32.test(data12)){
+if(!pattern35.test(data12)){
 return refuse(validate62, instancePath+"/server/authority", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
@@ -15343,7 +15563,7 @@ let data13 = data6.service;
 const _errs29 = errors;
 if(errors === _errs29){
 if(typeof data13 === "string"){
-if(!pattern74.test(data13)){
+if(!pattern77.test(data13)){
 return refuse(validate62, instancePath+"/server/service", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 else {
@@ -15432,7 +15652,7 @@ let data0 = data.path;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern32.test(data0)){
+if(!pattern35.test(data0)){
 return refuse(validate63, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
@@ -15466,7 +15686,7 @@ let data2 = data1[i0];
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern127.test(data2)){
+if(!pattern130.test(data2)){
 return refuse(validate63, instancePath+"/packages/" + i0, "must match pattern \""+"^[^-\\s][^\\n\\r\\0]*$"+"\"");
 }
 else {
@@ -15497,7 +15717,7 @@ let data3 = data.requirements;
 const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data3 === "string"){
-if(!pattern32.test(data3)){
+if(!pattern35.test(data3)){
 return refuse(validate63, instancePath+"/requirements", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
@@ -15520,7 +15740,7 @@ let data4 = data.python;
 const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data4 === "string"){
-if(!pattern32.test(data4)){
+if(!pattern35.test(data4)){
 return refuse(validate63, instancePath+"/python", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
@@ -15540,7 +15760,7 @@ let data5 = data.user;
 const _errs12 = errors;
 if(errors === _errs12){
 if(typeof data5 === "string"){
-if(!pattern49.test(data5)){
+if(!pattern52.test(data5)){
 return refuse(validate63, instancePath+"/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
@@ -15563,7 +15783,7 @@ for(const key1 in data6){
 const _errs16 = errors;
 if(errors === _errs16){
 if(typeof key1 === "string"){
-if(!pattern66.test(key1)){
+if(!pattern69.test(key1)){
 vErrors = noted(vErrors, instancePath+"/environment", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_]*$"+"\"");
 errors++;
 }
@@ -15630,7 +15850,7 @@ return errors === 0;
 
 export const params_reboot = validate64;
 const schema74 = {};
-const pattern212 = new RegExp("^[A-Za-z0-9][\\w .:+-]*$", "u");
+const pattern215 = new RegExp("^[A-Za-z0-9][\\w .:+-]*$", "u");
 
 function validate64(data, {instancePath=""}={}){
 let vErrors = null;
@@ -15661,7 +15881,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern212.test(data0)){
+if(!pattern215.test(data0)){
 return refuse(validate64, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9][\\w .:+-]*$"+"\"");
 }
 else {
@@ -15695,7 +15915,7 @@ let data2 = data.path;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern32.test(data2)){
+if(!pattern35.test(data2)){
 return refuse(validate64, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
@@ -15795,7 +16015,7 @@ return errors === 0;
 
 export const params_selinuxBoolean = validate65;
 const schema75 = {};
-const pattern214 = new RegExp("^[A-Za-z]\\w{0,127}$", "u");
+const pattern217 = new RegExp("^[A-Za-z]\\w{0,127}$", "u");
 
 function validate65(data, {instancePath=""}={}){
 let vErrors = null;
@@ -15823,7 +16043,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern214.test(data0)){
+if(!pattern217.test(data0)){
 return refuse(validate65, instancePath+"/name", "must match pattern \""+"^[A-Za-z]\\w{0,127}$"+"\"");
 }
 }
@@ -15856,7 +16076,7 @@ return errors === 0;
 
 export const params_selinuxFileContext = validate66;
 const schema76 = {};
-const pattern215 = new RegExp("^(\\/(?!\\.\\.?(\\/|$))[\\w.+@-]+)+$", "u");
+const pattern218 = new RegExp("^(\\/(?!\\.\\.?(\\/|$))[\\w.+@-]+)+$", "u");
 
 function validate66(data, {instancePath=""}={}){
 let vErrors = null;
@@ -15881,7 +16101,7 @@ let data0 = data.path;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern215.test(data0)){
+if(!pattern218.test(data0)){
 return refuse(validate66, instancePath+"/path", "must match pattern \""+"^(\\/(?!\\.\\.?(\\/|$))[\\w.+@-]+)+$"+"\"");
 }
 else {
@@ -15905,7 +16125,7 @@ let data1 = data.type;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern214.test(data1)){
+if(!pattern217.test(data1)){
 return refuse(validate66, instancePath+"/type", "must match pattern \""+"^[A-Za-z]\\w{0,127}$"+"\"");
 }
 }
@@ -15932,7 +16152,7 @@ return errors === 0;
 
 export const params_selinuxPort = validate67;
 const schema77 = {};
-const pattern217 = new RegExp("^[1-9]\\d{0,4}(-[1-9]\\d{0,4})?\\/(tcp|udp)$", "u");
+const pattern220 = new RegExp("^[1-9]\\d{0,4}(-[1-9]\\d{0,4})?\\/(tcp|udp)$", "u");
 
 function validate67(data, {instancePath=""}={}){
 let vErrors = null;
@@ -15957,7 +16177,7 @@ let data0 = data.port;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern217.test(data0)){
+if(!pattern220.test(data0)){
 return refuse(validate67, instancePath+"/port", "must match pattern \""+"^[1-9]\\d{0,4}(-[1-9]\\d{0,4})?\\/(tcp|udp)$"+"\"");
 }
 }
@@ -15976,7 +16196,7 @@ let data1 = data.type;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern214.test(data1)){
+if(!pattern217.test(data1)){
 return refuse(validate67, instancePath+"/type", "must match pattern \""+"^[A-Za-z]\\w{0,127}$"+"\"");
 }
 }
@@ -16027,7 +16247,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern87.test(data0)){
+if(!pattern90.test(data0)){
 return refuse(validate68, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9:_.\\\\@-]+$"+"\"");
 }
 else {
@@ -16091,7 +16311,7 @@ let data5 = data4[i0];
 const _errs12 = errors;
 if(errors === _errs12){
 if(typeof data5 === "string"){
-if(!pattern62.test(data5)){
+if(!pattern65.test(data5)){
 return refuse(validate68, instancePath+"/restartOn/" + i0, "must match pattern \""+"^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}:.+$"+"\"");
 }
 else {
@@ -16132,7 +16352,7 @@ let data7 = data6[i1];
 const _errs16 = errors;
 if(errors === _errs16){
 if(typeof data7 === "string"){
-if(!pattern62.test(data7)){
+if(!pattern65.test(data7)){
 return refuse(validate68, instancePath+"/reloadOn/" + i1, "must match pattern \""+"^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}:.+$"+"\"");
 }
 else {
@@ -16270,7 +16490,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern88.test(data0)){
+if(!pattern91.test(data0)){
 return refuse(validate69, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_-]+$"+"\"");
 }
 else {
@@ -16362,7 +16582,7 @@ valid1 = valid1 || _valid0;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data0 === "string"){
-if(!pattern32.test(data0)){
+if(!pattern35.test(data0)){
 vErrors = noted(vErrors, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 errors++;
 }
@@ -16472,8 +16692,8 @@ return errors === 0;
 
 export const params_sysctl = validate71;
 const schema81 = {};
-const pattern224 = new RegExp("^[A-Za-z0-9_-]+([./][A-Za-z0-9_:.-]+)+$", "u");
-const pattern225 = new RegExp("^[^\\n\\r]*\\S[^\\n\\r]*$", "u");
+const pattern227 = new RegExp("^[A-Za-z0-9_-]+([./][A-Za-z0-9_:.-]+)+$", "u");
+const pattern228 = new RegExp("^[^\\n\\r]*\\S[^\\n\\r]*$", "u");
 
 function validate71(data, {instancePath=""}={}){
 let vErrors = null;
@@ -16498,7 +16718,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern224.test(data0)){
+if(!pattern227.test(data0)){
 return refuse(validate71, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_-]+([./][A-Za-z0-9_:.-]+)+$"+"\"");
 }
 else {
@@ -16522,7 +16742,7 @@ let data1 = data.value;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern225.test(data1)){
+if(!pattern228.test(data1)){
 return refuse(validate71, instancePath+"/value", "must match pattern \""+"^[^\\n\\r]*\\S[^\\n\\r]*$"+"\"");
 }
 else {
@@ -16559,8 +16779,8 @@ return errors === 0;
 
 export const params_timer = validate72;
 const schema82 = {"properties":{"name":0,"argv":0,"calendar":0,"spreadMs":0,"catchUp":0,"user":0,"directory":0,"environmentFile":0,"timeoutMs":0,"mutex":0,"mutexWaitMs":0}};
-const pattern226 = new RegExp("^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$", "u");
-const pattern227 = new RegExp("^[^\\n\\r%]+$", "u");
+const pattern229 = new RegExp("^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$", "u");
+const pattern230 = new RegExp("^[^\\n\\r%]+$", "u");
 
 function validate72(data, {instancePath=""}={}){
 let vErrors = null;
@@ -16597,7 +16817,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern226.test(data0)){
+if(!pattern229.test(data0)){
 return refuse(validate72, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$"+"\"");
 }
 }
@@ -16662,7 +16882,7 @@ let data3 = data.calendar;
 const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data3 === "string"){
-if(!pattern227.test(data3)){
+if(!pattern230.test(data3)){
 return refuse(validate72, instancePath+"/calendar", "must match pattern \""+"^[^\\n\\r%]+$"+"\"");
 }
 else {
@@ -16716,7 +16936,7 @@ let data6 = data.user;
 const _errs14 = errors;
 if(errors === _errs14){
 if(typeof data6 === "string"){
-if(!pattern49.test(data6)){
+if(!pattern52.test(data6)){
 return refuse(validate72, instancePath+"/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
@@ -16735,7 +16955,7 @@ let data7 = data.directory;
 const _errs16 = errors;
 if(errors === _errs16){
 if(typeof data7 === "string"){
-if(!pattern32.test(data7)){
+if(!pattern35.test(data7)){
 return refuse(validate72, instancePath+"/directory", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
@@ -16759,7 +16979,7 @@ let data8 = data.environmentFile;
 const _errs18 = errors;
 if(errors === _errs18){
 if(typeof data8 === "string"){
-if(!pattern32.test(data8)){
+if(!pattern35.test(data8)){
 return refuse(validate72, instancePath+"/environmentFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
@@ -16802,7 +17022,7 @@ let data10 = data.mutex;
 const _errs22 = errors;
 if(errors === _errs22){
 if(typeof data10 === "string"){
-if(!pattern226.test(data10)){
+if(!pattern229.test(data10)){
 return refuse(validate72, instancePath+"/mutex", "must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$"+"\"");
 }
 }
@@ -16857,7 +17077,7 @@ return errors === 0;
 
 export const params_timezone = validate73;
 const schema83 = {};
-const pattern232 = new RegExp("^[A-Za-z0-9_+-]+(\\/[A-Za-z0-9_+-]+)*$", "u");
+const pattern235 = new RegExp("^[A-Za-z0-9_+-]+(\\/[A-Za-z0-9_+-]+)*$", "u");
 
 function validate73(data, {instancePath=""}={}){
 let vErrors = null;
@@ -16882,7 +17102,7 @@ let data0 = data.zone;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern232.test(data0)){
+if(!pattern235.test(data0)){
 return refuse(validate73, instancePath+"/zone", "must match pattern \""+"^[A-Za-z0-9_+-]+(\\/[A-Za-z0-9_+-]+)*$"+"\"");
 }
 else {
@@ -16909,8 +17129,8 @@ return errors === 0;
 
 export const params_unit = validate74;
 const schema84 = {};
-const pattern233 = new RegExp("^[A-Za-z0-9:_.\\\\@-]+\\.(service|socket|mount|automount|swap|target|path|timer|slice)$", "u");
-const pattern234 = new RegExp("^[A-Za-z0-9_.-]+$", "u");
+const pattern236 = new RegExp("^[A-Za-z0-9:_.\\\\@-]+\\.(service|socket|mount|automount|swap|target|path|timer|slice)$", "u");
+const pattern237 = new RegExp("^[A-Za-z0-9_.-]+$", "u");
 
 function validate74(data, {instancePath=""}={}){
 let vErrors = null;
@@ -16935,7 +17155,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern233.test(data0)){
+if(!pattern236.test(data0)){
 return refuse(validate74, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9:_.\\\\@-]+\\.(service|socket|mount|automount|swap|target|path|timer|slice)$"+"\"");
 }
 else {
@@ -16959,7 +17179,7 @@ let data1 = data.dropIn;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern234.test(data1)){
+if(!pattern237.test(data1)){
 return refuse(validate74, instancePath+"/dropIn", "must match pattern \""+"^[A-Za-z0-9_.-]+$"+"\"");
 }
 else {
@@ -17011,7 +17231,7 @@ return errors === 0;
 
 export const params_user = validate75;
 const schema85 = {"properties":{"name":0,"uid":0,"group":0,"groups":0,"append":0,"password":0,"locked":0,"comment":0,"home":0,"shell":0,"system":0,"createHome":0}};
-const pattern238 = new RegExp("^[^:\\n\\r]*$", "u");
+const pattern241 = new RegExp("^[^:\\n\\r]*$", "u");
 
 function validate75(data, {instancePath=""}={}){
 let vErrors = null;
@@ -17039,7 +17259,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern131.test(data0)){
+if(!pattern134.test(data0)){
 return refuse(validate75, instancePath+"/name", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]*\\$?$"+"\"");
 }
 else {
@@ -17087,7 +17307,7 @@ let data2 = data.group;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern131.test(data2)){
+if(!pattern134.test(data2)){
 return refuse(validate75, instancePath+"/group", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]*\\$?$"+"\"");
 }
 else {
@@ -17122,7 +17342,7 @@ let data4 = data3[i0];
 const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data4 === "string"){
-if(!pattern131.test(data4)){
+if(!pattern134.test(data4)){
 return refuse(validate75, instancePath+"/groups/" + i0, "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]*\\$?$"+"\"");
 }
 else {
@@ -17198,7 +17418,7 @@ let data8 = data.comment;
 const _errs18 = errors;
 if(errors === _errs18){
 if(typeof data8 === "string"){
-if(!pattern238.test(data8)){
+if(!pattern241.test(data8)){
 return refuse(validate75, instancePath+"/comment", "must match pattern \""+"^[^:\\n\\r]*$"+"\"");
 }
 else {
@@ -17227,7 +17447,7 @@ let data9 = data.home;
 const _errs20 = errors;
 if(errors === _errs20){
 if(typeof data9 === "string"){
-if(!pattern32.test(data9)){
+if(!pattern35.test(data9)){
 return refuse(validate75, instancePath+"/home", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
@@ -17251,7 +17471,7 @@ let data10 = data.shell;
 const _errs22 = errors;
 if(errors === _errs22){
 if(typeof data10 === "string"){
-if(!pattern32.test(data10)){
+if(!pattern35.test(data10)){
 return refuse(validate75, instancePath+"/shell", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
@@ -17310,8 +17530,8 @@ return errors === 0;
 
 export const params_wait = validate76;
 const schema86 = {"properties":{"name":0,"port":0,"host":0,"url":0,"status":0,"command":0,"path":0,"timeoutMs":0,"everyMs":0}};
-const pattern241 = new RegExp("^[A-Za-z0-9:_.-]{1,253}$", "u");
-const pattern242 = new RegExp("^https?:\\/\\/[^\\s]+$", "u");
+const pattern244 = new RegExp("^[A-Za-z0-9:_.-]{1,253}$", "u");
+const pattern245 = new RegExp("^https?:\\/\\/[^\\s]+$", "u");
 
 function validate76(data, {instancePath=""}={}){
 let vErrors = null;
@@ -17395,7 +17615,7 @@ let data2 = data.host;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern241.test(data2)){
+if(!pattern244.test(data2)){
 return refuse(validate76, instancePath+"/host", "must match pattern \""+"^[A-Za-z0-9:_.-]{1,253}$"+"\"");
 }
 }
@@ -17410,7 +17630,7 @@ let data3 = data.url;
 const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data3 === "string"){
-if(!pattern242.test(data3)){
+if(!pattern245.test(data3)){
 return refuse(validate76, instancePath+"/url", "must match pattern \""+"^https?:\\/\\/[^\\s]+$"+"\"");
 }
 else {
@@ -17526,7 +17746,7 @@ let data8 = data.path;
 const _errs18 = errors;
 if(errors === _errs18){
 if(typeof data8 === "string"){
-if(!pattern32.test(data8)){
+if(!pattern35.test(data8)){
 return refuse(validate76, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
@@ -17714,5 +17934,5 @@ const texts = [
 "must be <= 599",
 ];
 
-export const messageTypes = ["welcome","acknowledge","catalog","plan","apply","cancel","question","command","outputRead","type","resize","hangUp","gather","outputHeld","certificate","packs","goAway"];
+export const messageTypes = ["welcome","acknowledge","catalog","plan","apply","cancel","question","command","outputRead","type","resize","hangUp","gather","outputHeld","certificate","packs","addresses","restart","goAway"];
 export const params = { absent: params_absent, alternatives: params_alternatives, aptRepository: params_aptRepository, artifact: params_artifact, assert: params_assert, authorizedKey: params_authorizedKey, certificate: params_certificate, command: params_command, compose: params_compose, container: params_container, cron: params_cron, directory: params_directory, dnfModule: params_dnfModule, dnfRepository: params_dnfRepository, dnsRecord: params_dnsRecord, file: params_file, filesystem: params_filesystem, firewall: params_firewall, git: params_git, group: params_group, guardedFile: params_guardedFile, hostname: params_hostname, hostsEntry: params_hostsEntry, hugepages: params_hugepages, kernelModule: params_kernelModule, limits: params_limits, link: params_link, locale: params_locale, logRotate: params_logRotate, mount: params_mount, mysqlDatabase: params_mysqlDatabase, mysqlGrant: params_mysqlGrant, mysqlUser: params_mysqlUser, package: params_package, packageUpdates: params_packageUpdates, postgresDatabase: params_postgresDatabase, postgresExtension: params_postgresExtension, postgresGrant: params_postgresGrant, postgresUser: params_postgresUser, pythonEnv: params_pythonEnv, reboot: params_reboot, selinuxBoolean: params_selinuxBoolean, selinuxFileContext: params_selinuxFileContext, selinuxPort: params_selinuxPort, service: params_service, sudoers: params_sudoers, swap: params_swap, sysctl: params_sysctl, timer: params_timer, timezone: params_timezone, unit: params_unit, user: params_user, wait: params_wait };

@@ -25,7 +25,7 @@ export function factsContract(): void {
     expect(await factsOf(database, a)).toEqual({ hash: h2, at: await factsAt(database, a), facts: facts(2.5) });
     expect(await factsHashOf(database, b)).toEqual(h1);
     expect(await scalarsAt(database, [a], 'hostname')).toEqual(new Map([[a, ODD_TEXT]]));
-    expect(await factGroupOn(database, [a], 'hostname')).toEqual(new Map([[a, ODD_TEXT]]));
+    expect(await factGroupOn(database, [a], 'hostname')).toEqual(new Map([[a, { hostname: ODD_TEXT }]]));
     expect(await hostsWithValue(database, 'cpu.count', '1', 1)).toEqual(new Set([b]));
     expect(await hostsInRange(database, 'cpu.count', '>', 1.5)).toEqual(new Set([a]));
     const change = { path: 'cpu.count', before: 1, after: 2.5 };
