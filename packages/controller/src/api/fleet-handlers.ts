@@ -14,7 +14,7 @@ import { detailsOf } from '../store/details.ts';
 import { factsOf } from '../store/facts.ts';
 import { findHost, revokeHost, setLabels } from '../store/hosts.ts';
 import { noHost } from './host-handlers.ts';
-import { rowOf } from './hosts/row.ts';
+import { ROW_PATHS, rowOf } from './hosts/row.ts';
 import type { Parts } from './parts.ts';
 
 /** API methods for hosts, their facts and ad hoc commands. */
@@ -41,6 +41,7 @@ export const fleetHandlers = (
         where === undefined
           ? (await viewHosts(database, hub.isLinked)).filter(({ host }) => reach?.has(host.name) ?? true)
           : await selectHosts(database, hub.isLinked, where, undefined, reach);
+      await loadPaths(views, ROW_PATHS);
       return views.map((view) => rowOf(parts, view, expiries.get(view.host.name)));
     },
     'hosts.revoke': async ({ host }, { operator }) => ({

@@ -15,6 +15,7 @@ import { commit } from '../store/commit.ts';
 import { putFacts } from '../store/facts.ts';
 import { enrolHost, recordHostAddress, revokeHost } from '../store/hosts.ts';
 import { openSqlite } from '../store/sqlite/engine.ts';
+import { updateHosts } from '../store/testing/for-tests.ts';
 import { openPlanDeps, type PlanDeps, prepare } from './index.ts';
 
 const EXAMPLE = join(import.meta.dirname, '../../../../examples/redis/site.ts');
@@ -132,7 +133,7 @@ describe('preparing the redis example', () => {
     answers = Object.fromEntries(HOSTS.map((host) => [host, primaryAt('10.0.0.2')]));
     await commit(services.database, revokeHost('db-3' as HostName));
     const { instances } = await prepare(planning, { bundle, limit: null });
-    await services.database.run('UPDATE host SET revoked = NULL');
+    await updateHosts(services.database, 'UPDATE host SET revoked = NULL');
     await services.database.hosts.load(services.database);
     expect(instances.find(({ instance }) => instance === 'node-exporter@db-3')).toMatchObject({
       outcome: 'unreachable',

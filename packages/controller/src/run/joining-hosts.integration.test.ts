@@ -2,6 +2,7 @@ import type { Answer, Ask, Facts, HostName, Input, PreflightCheck, RunId, Sha256
 import { commit } from '../store/commit.ts';
 import { putFacts } from '../store/facts.ts';
 import { eventsOf } from '../store/runs.ts';
+import { updateHosts } from '../store/testing/for-tests.ts';
 import {
   all,
   contentOf,
@@ -134,7 +135,8 @@ describe('preflight of a host that a recipe adds', () => {
       'the address of a member',
       'address_twice',
       'd: address: 10.0.0.1 (same as a); expected: a unique address per host',
-      async () => void (await controller.database.run("UPDATE host SET address = '10.0.0.1' WHERE name = 'd'")),
+      async () =>
+        void (await updateHosts(controller.database, "UPDATE host SET address = '10.0.0.1' WHERE name = 'd'")),
     ],
     [
       'no time synchronization',

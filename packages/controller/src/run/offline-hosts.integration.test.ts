@@ -1,4 +1,5 @@
 import type { HostName, RunId } from '@rolecall/protocol';
+import { updateHosts } from '../store/testing/for-tests.ts';
 import { bedForEach } from '../testing/bed.ts';
 import { all, outcomes, PACE, until } from '../testing/controller.ts';
 
@@ -201,7 +202,7 @@ describe('a member that was offline before the run', () => {
     await open({ othersMs: 300, lastMs: 300 });
     await applied();
     bed.controller.hub.unlink(b);
-    await bed.controller.database.run(`UPDATE host SET address = '10.0.0.99' WHERE name = 'b'`);
+    await updateHosts(bed.controller.database, `UPDATE host SET address = '10.0.0.99' WHERE name = 'b'`);
     const planned = all(await bed.controller.finished(await bed.controller.plan()), 'planned');
     expect(planned.find(({ instance }) => instance === 'web@d')).toMatchObject({ outcome: 'ok' });
     await bed.controller.hub.link(b);

@@ -16,7 +16,7 @@ import {
 import { certificateExpiries } from '../../store/certificates.ts';
 import { hostChangeCursor, touchedSince } from '../../store/hosts.ts';
 import { nextTurn, TURN_MS } from '../../time-slicing.ts';
-import { type HostParts, rowOf } from './row.ts';
+import { type HostParts, ROW_PATHS, rowOf } from './row.ts';
 
 /** How often to check the hosts that have changed in the store. */
 const POLL_INTERVAL_MS = 2_000;
@@ -78,7 +78,11 @@ async function* scan(
   const { database, hub } = parts;
   const expiries = await certificateExpiries(database, only);
   const views = await viewHosts(database, hub.isLinked, only);
-  await loadPaths(views, [...(query.expression === undefined ? [] : pathsIn(query.expression)), ...query.select]);
+  await loadPaths(views, [
+    ...(query.expression === undefined ? [] : pathsIn(query.expression)),
+    ...query.select,
+    ...ROW_PATHS,
+  ]);
   const updates = new News();
   let until = performance.now() + TURN_MS;
   for (const view of views) {

@@ -11,6 +11,9 @@ export interface HostParts extends Pick<Services, 'database' | 'hub'> {
   readonly version: string;
 }
 
+/** The facts that must be loaded for `rowOf`. */
+export const ROW_PATHS: readonly string[] = ['net.address', 'os.name', 'os.version'];
+
 /** Builds a host's row for listings. `certificateEnd` is in milliseconds since the epoch. */
 export function rowOf(
   { hub, notes, version }: Pick<HostParts, 'hub' | 'notes' | 'version'>,

@@ -1,12 +1,12 @@
 import type { HostDrift, HostInstance, HostName, InstanceId, Outcome, Output, RunId } from '@rolecall/protocol';
 import { findAsync, flatMapAsync } from '../../async-arrays.ts';
-import { viewHosts } from '../../query/select.ts';
+import { loadPaths, viewHosts } from '../../query/select.ts';
 import { siteDrift } from '../../run/drift/drift.ts';
 import { appliedOn } from '../../store/applied.ts';
 import { certificateExpiries } from '../../store/certificates.ts';
 import { enrolledAt } from '../../store/hosts.ts';
 import { appliesSince, endOf, findRun } from '../../store/runs.ts';
-import { type HostParts, rowOf } from './row.ts';
+import { type HostParts, ROW_PATHS, rowOf } from './row.ts';
 
 /** Maximum number of instance outcomes to cache. */
 const MAX_CACHED_OUTCOMES = 20_000;
@@ -26,6 +26,7 @@ export class HostDetailsReader {
     const { database, hub } = this.#parts;
     const [view] = await viewHosts(database, hub.isLinked, [name]);
     if (view === undefined) return undefined;
+    await loadPaths([view], ROW_PATHS);
     const applied = await flatMapAsync(
       await appliedOn(database, name),
       async (entry) => (await this.#latestState(entry)) ?? [],

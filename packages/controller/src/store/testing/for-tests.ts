@@ -21,3 +21,9 @@ export async function copyEvaluationCache(from: Database, file: string): Promise
 export async function runScript(database: Database, script: string): Promise<void> {
   for (const statement of script.split(/;(?!\s*END\b)/)) if (statement.trim() !== '') await database.run(statement);
 }
+
+/** Changes hosts in a way that no write does, and reloads their cache. */
+export async function updateHosts(database: Database, sql: string): Promise<void> {
+  await database.run(sql);
+  await database.hosts.load(database);
+}
