@@ -77,7 +77,7 @@ export class LiveHost implements Uplink {
     this.#send({ type: 'report', seq, body: report });
   }
 
-  catalogOf(_: HostName, { catalog }: ToAgentOf<'apply'>): Catalog {
+  async catalogOf(_: HostName, { catalog }: ToAgentOf<'apply'>): Promise<Catalog> {
     return this.#catalogs.get(catalog) as Catalog;
   }
 

@@ -98,7 +98,7 @@ export async function applyOfBundle(
 
 /** Marks the instances applied to a host since a time as unknown to its agent. A successful apply clears the mark. */
 export const markMismatch = defineBulkWrite(
-  { key: (host: HostName, _since: number) => `host ${host}` },
+  { key: (host: HostName, _since: number) => `host ${host}`, scope: (_host: HostName, _since: number) => 'applied' },
   async (transaction, calls) => {
     const sinceOf = new Map<string, number>(calls);
     const rows = await transaction.query

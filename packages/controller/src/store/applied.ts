@@ -31,7 +31,7 @@ export interface Applied {
 }
 
 export const noteApplied = defineBulkWrite(
-  { key: ({ instance }: Applied) => instanceKey(instance), scope: ({ site }: Applied) => `site ${site}` },
+  { key: ({ instance }: Applied) => instanceKey(instance), scope: (_: Applied) => 'applied' },
   async (transaction, calls) => {
     const rows = calls.map(([{ site, instance, catalog, after, output, frozen, run, version }]) => ({
       site,
@@ -80,7 +80,7 @@ export const forgetApplied = defineBulkWrite(BY_INSTANCE, (transaction, calls) =
  * with the site's last.
  */
 export const forgetInstance = defineBulkWrite(
-  { ...BY_INSTANCE, scope: (site: string, _instance: InstanceId) => `site ${site}` },
+  { ...BY_INSTANCE, scope: (_site: string, _instance: InstanceId) => 'applied' },
   async (transaction, calls) => {
     const instances = instancesOf(calls);
     await deleteInstanceRows(transaction, [...STATE_TABLES, 'identity_file'], instances);

@@ -52,7 +52,7 @@ type Groups = { readonly [group: string]: Json };
 
 /** Replaces a host's details, reindexes their scalar values and records the changes. */
 export const putDetails = defineBulkWrite<[host: HostName, hash: Sha256, details: Details]>(
-  { key: (host) => `host ${host}` },
+  { key: (host) => `host ${host}`, weight: 40 },
   async (transaction, calls) => {
     const updates = await Promise.all(
       calls.map(async ([host, , after]) => ({ host, before: await detailsOf(transaction, host), after })),

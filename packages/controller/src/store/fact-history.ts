@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import type { HostName, Json } from '@rolecall/protocol';
 import { type RawBuilder, type SqlBool, sql } from 'kysely';
+import { roundDown } from './column-values.ts';
 import type { Span } from './connection-events.ts';
 import { adjustShares, BOUNDS, type Bounds, HOST_BYTES, trimHistory, trimHostHistory } from './fact-retention.ts';
 import type { FactChange } from './fact-values/difference.ts';
@@ -176,11 +177,11 @@ export async function changesByHost(
     .innerJoin('fact_change', 'fact_change.difference', 'host_difference.difference')
     .select(['host', 'id', 'at', 'path', 'stood', 'stands', 'before', 'after'])
     .where(isIn(reader, 'host', hosts))
-    .where('at', '>', Math.floor(after))
+    .where('at', '>', roundDown(after))
     .orderBy('id', 'desc')
     .orderBy('path')
     .orderBy('number');
-  if (until !== undefined) select = select.where('at', '<=', Math.floor(until));
+  if (until !== undefined) select = select.where('at', '<=', roundDown(until));
   if (path !== undefined) select = select.where(pathCondition(reader, path));
   if (most !== undefined) select = select.limit(most);
   const byHost = Map.groupBy(await select.execute(), ({ host }) => host);
@@ -205,7 +206,7 @@ export async function lastBatches(
     .selectFrom('host_difference')
     .select(({ fn }) => ['host', fn.max('id').as('last')])
     .where(isIn(reader, 'host', hosts))
-    .where('at', '>', Math.floor(after))
+    .where('at', '>', roundDown(after))
     .groupBy('host')
     .execute();
   return new Map(rows.map(({ host, last }) => [host, last]));
@@ -252,8 +253,8 @@ export async function differencesOn(
     .selectFrom('host_difference')
     .select(['id', 'at', 'difference', ofBatch.select(({ fn }) => fn.countAll<number>().as('count')).as('count')])
     .where('host', '=', host)
-    .where('at', '>', Math.floor(after))
-    .where('at', '<=', Math.floor(until))
+    .where('at', '>', roundDown(after))
+    .where('at', '<=', roundDown(until))
     .where(({ exists }) => exists(ofBatch.select('path')))
     .orderBy('at', 'desc')
     .orderBy('id', 'desc')

@@ -49,7 +49,7 @@ const withoutUsage = ({ usage: _, ...facts }: Partial<Facts>) => facts as { read
 
 /** Replaces a host's facts, reindexes their scalar values and records the changes. */
 export const putFacts = defineBulkWrite<[host: HostName, hash: Sha256, facts: Facts]>(
-  { key: (host) => `host ${host}` },
+  { key: (host) => `host ${host}`, weight: 40 },
   async (transaction, calls) => {
     const updates = await Promise.all(
       calls.map(async ([host, , after]) => ({ host, before: (await factsOf(transaction, host))?.facts ?? {}, after })),

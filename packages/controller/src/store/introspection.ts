@@ -19,4 +19,4 @@ export const primaryKeyOf = async (reader: Reader, table: string): Promise<reado
   (await reader.all<{ name: string }>(PRIMARY_KEY[reader.dialect], table)).map(({ name }) => name);
 
 /** The tables that controllers use to share a PostgreSQL database. SQLite doesn't have them. */
-export const CLUSTER_TABLES: readonly string[] = ['controller', 'key_file', 'leader_lease', 'write_fence'];
+export const CLUSTER_TABLES: readonly string[] = ['write_fence'];

@@ -39,7 +39,7 @@ const digestOf = (packages: PackageList): string =>
 
 /** Replaces a host's installed packages and records the changes. */
 export const putPackages = defineBulkWrite<[host: HostName, hash: Sha256, packages: PackageList]>(
-  { key: (host) => `host ${host}` },
+  { key: (host) => `host ${host}`, weight: 40 },
   async (transaction, calls) => {
     const reports = calls.map(([host, hash, packages]) => ({ host, hash, packages, digest: digestOf(packages) }));
     while (reports.length > 0) await storeReports(transaction, reports.splice(0, HOSTS_PER_STEP));

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { commit, commitBatched } from './commit.ts';
-import { openSqlite } from './sqlite/engine.ts';
+import { Database } from './database.ts';
+import { openSqlite, SqliteEngine } from './sqlite/engine.ts';
 import { defineBulkWrite, defineWrite } from './write.ts';
 
 async function setup() {
@@ -76,4 +77,25 @@ test('keeps the order of the writes of each key, and never moves a write past an
       }
     }),
   );
+});
+
+test('does not retry the commits of a group whose transaction cannot begin', async () => {
+  const engine = new SqliteEngine(':memory:');
+  const database = await Database.open(engine);
+  let attempts = 0;
+  engine.transact = () => Promise.reject(new Error(`database is locked (${++attempts})`));
+  const results = await Promise.allSettled([1, 2, 3].map(() => commitBatched(database, fail())));
+  expect([attempts, results.map(({ status }) => status)]).toEqual([1, ['rejected', 'rejected', 'rejected']]);
+});
+
+test('does not move a write past another operation with the same scope', async () => {
+  const { database } = await setup();
+  const order: string[] = [];
+  const define = () =>
+    defineBulkWrite<[string]>({ key: (key) => key, scope: () => 'shared' }, async (_, calls) => {
+      order.push(calls.join());
+    });
+  const [forget, record] = [define(), define()];
+  await commit(database, forget('a'), forget('b'), record('c'), forget('d'));
+  expect(order).toEqual(['a,b', 'c', 'd']);
 });

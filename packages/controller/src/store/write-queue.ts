@@ -5,7 +5,7 @@ import type { Transaction } from './transaction.ts';
 import { applyWrites, type StoreWrite } from './write.ts';
 
 /** Limits how long one transaction blocks the event loop. A single larger commit is not split. */
-const MAX_WRITES_PER_GROUP = 1_000;
+const MAX_GROUP_WEIGHT = 1_000;
 
 interface Commit {
   readonly writes: readonly StoreWrite[];
@@ -62,8 +62,8 @@ export class WriteQueue {
   #takeGroup(): readonly Commit[] {
     let total = 0;
     const end = this.#waiting.findIndex(({ writes }) => {
-      total += writes.length;
-      return total > MAX_WRITES_PER_GROUP;
+      for (const { operation } of writes) total += operation.merging?.weight ?? 1;
+      return total > MAX_GROUP_WEIGHT;
     });
     return this.#waiting.splice(0, end === -1 ? this.#waiting.length : Math.max(1, end));
   }
@@ -72,11 +72,15 @@ export class WriteQueue {
   async #commit(group: readonly Commit[]): Promise<void> {
     const writes = group.flatMap((commit) => commit.writes);
     let results: unknown[];
+    let hasBegun = false;
     try {
-      results = await this.#transaction.perform(() => applyWrites(this.#transaction, writes));
+      results = await this.#transaction.perform(() => {
+        hasBegun = true;
+        return applyWrites(this.#transaction, writes);
+      });
     } catch (error) {
       if (isDiskFullError(error)) this.#fullAt = performance.now();
-      if (group.length === 1 || isDiskFullError(error) || isStoreClosed(error)) {
+      if (group.length === 1 || !hasBegun || isDiskFullError(error) || isStoreClosed(error)) {
         for (const commit of group) settle(commit, { status: 'rejected', reason: error });
         return;
       }

@@ -20,7 +20,9 @@ interface Merging<Data extends readonly unknown[]> {
   key(...data: Data): string;
   /** Whether the operation handles several calls with the same key. Otherwise it gets one at a time. */
   readonly repeats?: boolean;
-  /** A wider key, such as `site shop`. Calls that share it are merged, but do not pass another operation that has it. */
+  /** The cost of a call, relative to writing one row. Heavy calls get smaller transactions. */
+  readonly weight?: number;
+  /** A wider key, such as a table's name. Calls that share it are merged, but do not pass another operation that has it. */
   scope?(...data: Data): string;
 }
 

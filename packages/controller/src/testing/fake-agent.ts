@@ -112,7 +112,7 @@ export class FakeAgent {
       return;
     }
     const catalog = await this.uplink?.catalogOf(this.host, message);
-    if (catalog === undefined) return;
+    if (catalog === undefined || this.#accepted.has(assignment)) return;
     this.#accepted.set(assignment, 'open');
     this.report({ report: 'accepted', assignment });
     const cancelled = new Promise<'cancelled'>((resolve) => this.#cancels.set(assignment, () => resolve('cancelled')));

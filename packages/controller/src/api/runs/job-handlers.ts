@@ -4,10 +4,10 @@ import { jobId } from '@rolecall/protocol/id-parts';
 import type { Handlers } from '../../contract/handler.ts';
 import type { Services } from '../../contract/services.ts';
 import { recordDeed } from '../../store/audit.ts';
-import { commit } from '../../store/commit.ts';
-import type { Database } from '../../store/database.ts';
+import { commit, decideWrites } from '../../store/commit.ts';
 import { type JobRecord, jobRecords, recordJobEnd } from '../../store/jobs.ts';
 import { breakLock, dropKept, type HeldLock, heldLocks } from '../../store/locks.ts';
+import type { Reader } from '../../store/reader.ts';
 import { findRun } from '../../store/runs.ts';
 
 /** API handlers for jobs and locks. */
@@ -20,10 +20,14 @@ export const jobHandlers = ({
     })),
   'jobs.settle': async (input, { operator }) => {
     const record = await findJob(database, input);
-    await refuseIfRunning(database, record);
+    const check = decideWrites(async (reader) => {
+      await refuseIfRunning(reader, await findJob(reader, input));
+      return [];
+    });
     const subject = `${record.site} ${record.use}.${record.job}`;
     await commit(
       database,
+      check,
       recordDeed({ operator, verb: `jobs.${input.as}`, subject }),
       recordJobEnd(record, input.as === 'done' ? 'succeeded' : 'failed'),
       dropKept(record.site, jobId(record.use, record.job)),
@@ -49,7 +53,15 @@ export const jobHandlers = ({
     const held = kept[0] ?? matches[0];
     if (held?.open === true) throw stillHeld(held);
     const auditEntry = { operator, verb: 'locks.release', subject: name };
-    const [, released] = await commit(database, recordDeed(auditEntry), breakLock(name, held?.site ?? ''));
+    // A run may take the lock before this commit.
+    const checkAgain = decideWrites(async (reader) => {
+      const taken = (await heldLocks(reader)).find(
+        (lock) => lock.name === name && lock.site === held?.site && lock.open,
+      );
+      if (taken !== undefined) throw stillHeld(taken);
+      return [];
+    });
+    const [, released] = await commit(database, checkAgain, breakLock(name, held?.site ?? ''), recordDeed(auditEntry));
     return { released };
   },
 });
@@ -63,7 +75,7 @@ const ambiguousLock = (locks: readonly HeldLock[]): ControllerError =>
     },
   );
 
-async function findJob(database: Database, { use, job, site }: Input<'jobs.settle'>): Promise<JobRecord> {
+async function findJob(database: Reader, { use, job, site }: Input<'jobs.settle'>): Promise<JobRecord> {
   const found = (await jobRecords(database)).filter(
     (candidate) => candidate.use === use && candidate.job === job && (site === null || candidate.site === site),
   );
@@ -78,7 +90,7 @@ async function findJob(database: Database, { use, job, site }: Input<'jobs.settl
 }
 
 /** A job cannot be settled manually while its run is in progress, because the run will record the result. */
-async function refuseIfRunning(database: Database, { run, use, job, state }: JobRecord): Promise<void> {
+async function refuseIfRunning(database: Reader, { run, use, job, state }: JobRecord): Promise<void> {
   if (state !== 'begun' || (await findRun(database, run))?.finished !== null) return;
   throw new ControllerError('job_at_work', `${use}.${job} is still running in run ${run}`, {
     hint: `follow it with: controller runs show ${run} --follow`,

@@ -38,7 +38,8 @@ export async function rollBack(
     if (log.state.cancelling > 0) return await log.append(finishedWith(fault));
     const refusal = refusalIn(planned);
     if (refusal !== undefined) return await log.append(notRolledBack(fault, refusal));
-    const follows = { run: log.run, finished: { event: 'finished', outcome: 'failed', fault } } as const;
+    const isCancelled = (): boolean => log.expectedState.cancelling > 0;
+    const follows = { run: log.run, isCancelled, finished: { event: 'finished', outcome: 'failed', fault } } as const;
     const needsApproval = approvalFreeOf(created) !== undefined;
     const run = await createApply(services, planned, { operator, within, scopes, needsApproval, follows });
     await log.catchUp();

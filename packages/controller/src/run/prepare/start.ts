@@ -119,7 +119,7 @@ export interface ApplyOrigin {
   /** Whether to reject the apply if the hosts have changed since the plan. */
   readonly strict?: boolean;
   /** For an automatic rollback: the run that it undoes. That run ends with this event, and hands over its lease. */
-  readonly follows?: { readonly run: RunId; readonly finished: RunEventOf<'finished'> };
+  readonly follows?: { readonly run: RunId; readonly finished: RunEventOf<'finished'>; isCancelled(): boolean };
 }
 
 /** Returns the audit log subject for an approval request. */
@@ -160,6 +160,7 @@ export async function createApply(
   // The plan may be pruned, or a host may report a higher term, while the checks run.
   const create = decideWrites(async (reader) => {
     const lease = await leaseFrom(reader);
+    if (follows?.isCancelled()) throw new ControllerError('cancelled', 'the run was cancelled');
     const created = { ...plan, ...limits, run, operator, ...by, strict, ...applyFields, term: lease.term };
     return [
       ...approvalChanges(plan, run, operator, approvedBy),
