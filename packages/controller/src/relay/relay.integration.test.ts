@@ -59,10 +59,10 @@ async function refusalAt(relay: LiveRelay, credentials: ClientCredentials): Prom
 async function grantBlob(...hosts: string[]): Promise<{ readonly hash: Sha256; readonly file: string }> {
   // Opening the blob directory deletes drafts, so wait until the controller has finished writing its own.
   await live.ask('GET', `/join/${(await live.token()).token}`);
-  return live.inStore((database) => {
+  return live.inStore(async (database) => {
     const blobs = new Blobs(database, join(live.data, 'blobs'));
-    const hash = blobs.put(Buffer.from(randomBytes(3 * 1024 ** 2).toString('hex')));
-    for (const host of hosts) blobs.grant(host as HostName, hash);
+    const hash = await blobs.put(Buffer.from(randomBytes(3 * 1024 ** 2).toString('hex')));
+    for (const host of hosts) await blobs.grant(host as HostName, hash);
     return { hash, file: blobs.pathOf(hash) };
   });
 }

@@ -153,7 +153,7 @@ describe('an identity file', () => {
     await expect(verify()).resolves.toBeUndefined();
     await backUpIdentity(services, site, INSTANCE);
     expect(await allIdentities(database)).toMatchObject([{ sha256: digest(Buffer.from('second')) }]);
-    await expect(() => settle('restore')).rejects.not.toThrow();
+    await expect(settle('restore')).resolves.toMatchObject({ paths: ['/var/lib/node/key'] });
   });
 
   test('follows a renamed instance and is deleted with a removed one', async () => {

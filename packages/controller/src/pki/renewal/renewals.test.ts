@@ -51,7 +51,7 @@ afterEach(async () => {
 });
 
 /** Sets the hosts of the last applied site. */
-const declareOn = async (hosts: readonly HostName[]): Promise<void> =>
+const declareOn = (hosts: readonly HostName[]) =>
   commit(
     database,
     setSiteHosts(
