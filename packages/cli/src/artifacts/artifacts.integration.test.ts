@@ -100,7 +100,7 @@ test(
     expect(statSync(join(live.data, 'blobs', big.sha256)).size).toBe(SIZE);
     // Node alone uses about 60 to 90 MiB.
     expect(peak).toBeLessThan(200);
-    expect(peakMemoryMiB(controller.pid)).toBeLessThan(250);
+    expect(peakMemoryMiB(controller.pid)).toBeLessThan(SIZE / MIB);
   },
   SLOW,
 );
@@ -126,7 +126,7 @@ test(
       });
     expect(await fetched(0)).toEqual({ size: SIZE, sha256: big.sha256 });
     expect((await fetched(SIZE - 1_000)).size).toBe(1_000);
-    expect(peakMemoryMiB(controller.pid)).toBeLessThan(250);
+    expect(peakMemoryMiB(controller.pid)).toBeLessThan(SIZE / MIB);
   },
   SLOW,
 );

@@ -47,11 +47,11 @@ describe('an instance that the site no longer declares', () => {
   test('does not appear in the next plan', async () => {
     await shrink();
     const events = await bed.controller.finished(await bed.controller.plan({ bundle: bed.world.shrunk }));
-    expect(all(events, 'planned').map(({ instance, outcome }) => `${instance} ${outcome}`)).toEqual([
-      'store@a ok',
-      'store@b ok',
-      'page@a ok',
-    ]);
+    expect(
+      all(events, 'planned')
+        .map(({ instance, outcome }) => `${instance} ${outcome}`)
+        .sort(),
+    ).toEqual(['page@a ok', 'store@a ok', 'store@b ok']);
   });
 
   test('is kept if the tags do not select its use', async () => {

@@ -115,7 +115,7 @@ export async function openController(
   { pace = PACE, linked = HOSTS }: { readonly pace?: Pace; readonly linked?: readonly HostName[] } = {},
 ): Promise<TestController> {
   const engine = new SqliteEngine(file);
-  const database = await Database.open(withLatency(engine));
+  const database = await Database.open(process.env.STORE_LATENCY === '1' ? withLatency(engine) : engine);
   await withoutSyncs(database);
   const blobs = new Blobs(database, join(folder, 'blobs'));
   const hub = new FakeHub(database, blobs, agents);

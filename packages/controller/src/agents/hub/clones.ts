@@ -1,7 +1,7 @@
 import type { HostName } from '@rolecall/protocol';
 import { cloneProblem } from '@rolecall/protocol/clone-text';
 import { recordDeed } from '../../store/audit.ts';
-import { forgetClones, listClones, recordClones } from '../../store/clones.ts';
+import { forgetClones, recordClones } from '../../store/clones.ts';
 import { commit, type StoreWrite } from '../../store/commit.ts';
 import type { HubOptions } from './options.ts';
 
@@ -25,8 +25,8 @@ export class Clones {
     this.#onResolved = onResolved;
   }
 
-  async load(): Promise<void> {
-    for (const { host, addresses } of await listClones(this.#options.database)) this.#hold(host, addresses);
+  restore(stored: readonly { readonly host: HostName; readonly addresses: readonly string[] }[]): void {
+    for (const { host, addresses } of stored) this.#hold(host, addresses);
   }
 
   addressesOf(host: HostName): readonly string[] | undefined {

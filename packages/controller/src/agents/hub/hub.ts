@@ -1,4 +1,3 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import type { FromAgentOf, HostName, Sha256 } from '@rolecall/protocol';
 import { cloneProblem } from '@rolecall/protocol/clone-text';
 import { ControllerError } from '@rolecall/protocol/controller-error';
@@ -6,8 +5,8 @@ import type { RawData } from 'ws';
 import type { Hub, HubListener } from '../../contract/hub.ts';
 import { whyOffline } from '../../contract/why-offline.ts';
 import { HOST_DAYS } from '../../pki/ca/issue.ts';
-import { recordDisconnected } from '../../store/connection-events.ts';
-import { countSeen, recordLastSeen } from '../../store/hosts.ts';
+import { listClones } from '../../store/clones.ts';
+import { countSeen } from '../../store/hosts.ts';
 import { Intake } from '../../store/intake.ts';
 import { sendAddresses, welcomeAddresses } from './addresses.ts';
 import { Admissions } from './admissions.ts';
@@ -15,12 +14,13 @@ import { applyFor } from './agent-compatibility.ts';
 import type { AgentSocket } from './agent-socket.ts';
 import { Clones } from './clones.ts';
 import { CLOSE } from './close-code.ts';
+import { disconnectWrites, waitUntilClosed, withinGrace } from './disconnect.ts';
 import { greet, negotiateRevision } from './greet.ts';
 import { HostRequests } from './host-requests.ts';
 import { Link } from './link.ts';
 import { LinkMap } from './link-map.ts';
 import { MIN_REVISION } from './min-revision.ts';
-import type { Arrival, HubOptions } from './options.ts';
+import { type Arrival, HELLO_WITHIN_MS, type HubOptions, MAX_HANDSHAKES } from './options.ts';
 import { paceFor } from './pace.ts';
 import { decodeAgentMessage, Receiver } from './receiver.ts';
 import { Refusal } from './refusal.ts';
@@ -29,12 +29,6 @@ import { Reports } from './reports.ts';
 import { Requests } from './requests.ts';
 import { createThrottle } from './throttle.ts';
 import { watchLinks } from './watch.ts';
-
-const HELLO_WITHIN_MS = 10_000;
-/** Maximum number of connections that have not completed the handshake. Further agents are told to retry. */
-const MAX_HANDSHAKES = 512;
-/** Time that agents get to disconnect after `goAway`, before their sockets are terminated. */
-const SHUTDOWN_GRACE_MS = 2_000;
 
 /** Manages the connections to all agents. Everything that they send is validated and stored through here. */
 export class AgentHub implements Hub {
@@ -83,11 +77,9 @@ export class AgentHub implements Hub {
   }
 
   static async open(options: HubOptions): Promise<AgentHub> {
+    const clones = await listClones(options.database);
     const hub = new AgentHub(options, await countSeen(options.database, Date.now() - HOST_DAYS * 86_400_000));
-    await hub.#clones.load().catch(async (error: unknown) => {
-      await hub.close();
-      throw error;
-    });
+    hub.#clones.restore(clones);
     return hub;
   }
 
@@ -180,16 +172,13 @@ export class AgentHub implements Hub {
     this.#closing = true;
     this.#stopWatching();
     this.#clones.close();
-    await Promise.race([this.#intake.flush(), sleep(SHUTDOWN_GRACE_MS, undefined, { ref: false })]);
+    await withinGrace(this.#intake.flush());
     const { spreadMs } = this.#pace();
     for (const link of this.#open) {
       if (this.#links.get(link.host) === link) link.send({ type: 'goAway', spreadMs });
       else link.close(CLOSE.goingAway, 'the controller is shutting down');
     }
-    const end = performance.now() + SHUTDOWN_GRACE_MS;
-    while (this.#open.size > 0 && performance.now() < end) await sleep(20);
-    for (const link of this.#open) link.cut();
-    while (this.#open.size > 0) await sleep(5);
+    await waitUntilClosed(this.#open);
     await this.#intake.flush();
   }
 
@@ -272,9 +261,7 @@ export class AgentHub implements Hub {
   #lost(link: Link): void {
     // Do not record a disconnect if the host has already reconnected or the controller is shutting down.
     const isOffline = !this.#links.has(link.host) && !this.#closing;
-    const now = Date.now();
-    const writes = [recordLastSeen(link.host, now), ...(isOffline ? [recordDisconnected(link.host, now)] : [])];
-    this.#intake.add({ sender: link, from: 'controller', load: () => () => writes });
+    this.#intake.add({ sender: link, from: 'controller', load: () => () => disconnectWrites(link.host, isOffline) });
     this.#requests.ended(link);
     this.#notify(link, (listener) => listener.unlinked(link.host));
   }

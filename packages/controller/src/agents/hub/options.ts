@@ -5,6 +5,10 @@ import type { Database } from '../../store/database.ts';
 import type { SmallCatalog } from './inline-catalog.ts';
 import type { Renew } from './link.ts';
 
+export const HELLO_WITHIN_MS = 10_000;
+/** Maximum number of connections that have not completed the handshake. Further agents are told to retry. */
+export const MAX_HANDSHAKES = 512;
+
 export interface HubOptions {
   readonly database: Database;
   readonly audit: Audit;

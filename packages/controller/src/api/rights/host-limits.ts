@@ -9,9 +9,9 @@ import { checkRun, hostsOfSite, type Limited, seesRun, siteSeenBy } from '../../
 import type { Handler } from '../../contract/handler.ts';
 import { targetsOf } from '../../run/drift/targets.ts';
 import { findHost } from '../../store/hosts.ts';
-import { shellOf } from '../../store/shells.ts';
 import { nextTurn, TURN_MS } from '../../time-slicing.ts';
 import { checkNotForeignBackup, visibleArtifactList, visibleArtifacts } from './artifact-limits.ts';
+import { onPlan, onRun, onShell } from './record-limits.ts';
 
 type Answer<V extends Verb> = ReturnType<Handler<V>>;
 
@@ -43,37 +43,6 @@ const onHosts =
     caller.reach.check(hostsOf(input, caller));
     return next(input);
   };
-
-/** Requires access to all hosts of the run. */
-const onRun = async <I extends { readonly run: RunId }, A>(
-  input: I,
-  next: (input: I) => A,
-  caller: Limited,
-): Promise<Awaited<A>> => {
-  await checkRun(caller, input.run);
-  return await next(input);
-};
-
-/** Requires access to all hosts of the plan. */
-const onPlan = async <I extends { readonly plan: RunId }, A>(
-  input: I,
-  next: (input: I) => A,
-  caller: Limited,
-): Promise<Awaited<A>> => {
-  await checkRun(caller, input.plan);
-  return await next(input);
-};
-
-/** Requires access to the shell's host. */
-const onShell = async <I extends { readonly id: string }, A>(
-  input: I,
-  next: (input: I) => A,
-  caller: Limited,
-): Promise<Awaited<A>> => {
-  const shell = await shellOf(caller.database, input.id);
-  if (shell !== undefined) caller.reach.check([shell.host]);
-  return await next(input);
-};
 
 /** Removes other hosts' data from the handler's output. */
 const filtered = <V extends Verb>(

@@ -71,13 +71,17 @@ class Reader {
   end(): ReadPlan {
     const changes = this.#changes.all();
     const instances = [...this.#instances.values()];
+    // Hosts respond in any order.
+    const inGraphOrder = [...this.#nodes.keys()]
+      .map((instance) => this.#instances.get(instance))
+      .flatMap((planned) => (planned?.outcome === 'changed' ? planned.host : []));
     const away = instances.filter(({ outcome }) => outcome === 'unreachable');
     return {
       digest: this.#digest.end(),
       outcome: this.#finished?.outcome ?? 'failed',
       fault: this.#finished?.fault ?? null,
       instances: this.#instances,
-      hosts: summariseHosts(this.#changed),
+      hosts: summariseHosts([...inGraphOrder, ...this.#changed]),
       all: new Set(instances.map(({ host }) => host)).size,
       away: summariseHosts(away.map(({ host }) => host)),
       disturbed: [

@@ -66,7 +66,7 @@ test('re-enrolling invalidates the old certificate, and revoking invalidates all
   const fresh = await issueCertificate(authority);
   expect(await reasonOf(old)).toBe('db-1 has since been re-enrolled');
   expect(await reasonOf(fresh)).toBe('ok');
-  expect(await commit(database, revokeHost(host))).toBe(true);
+  expect(await commit(database, revokeHost(host))).toEqual([true]);
   expect(await reasonOf(fresh)).toBe('db-1 was revoked');
 });
 

@@ -50,7 +50,7 @@ describe("a limited operator's version reaches no other host", () => {
     await applyStaging();
     const [limited, original] = [watchCodeOf(2), watchCodeOf(1)];
     await versions.check();
-    expect([limited(), original()]).toEqual([['a'], ['b', 'c']]);
+    expect([await limited(), await original()]).toEqual([['a'], ['b', 'c']]);
   });
 
   test('in a patch, which drains each host with its own version', async () => {
@@ -58,7 +58,7 @@ describe("a limited operator's version reaches no other host", () => {
     const limited = watchCodeOf(2);
     const wish = { only: 'all', reboot: 'always', atOnce: 1, maxFailed: 1, ticket: null } as const;
     const { run, outcome } = await versions.apply({ intent: { is: 'patch', ...wish } });
-    expect([outcome, limited()]).toEqual(['changed', ['a']]);
+    expect([outcome, await limited()]).toEqual(['changed', ['a']]);
     for (const host of ['a', 'b']) expect(bed.agent(host).executed).toContain(`${run}/system-packages@${host}/drain/1`);
   });
 

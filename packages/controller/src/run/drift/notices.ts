@@ -16,17 +16,19 @@ const NOTHING: AnnouncedState = { changes: [], unknown: false };
 
 /** Announces each resource that has newly drifted, and each instance that has newly become unknown. */
 export async function notifyDrift(database: Database, site: string, notify: Notify): Promise<void> {
-  const changes = await mapWithConcurrency(await targetsOf(database, site), async (target) =>
-    notifyTarget(database, target, notify),
-  );
-  await commit(database, ...changes.flat());
+  const found = await mapWithConcurrency(await targetsOf(database, site), (target) => newsOf(database, target));
+  for (const notice of found.flatMap(({ notices }) => notices)) notify(notice);
+  await commit(database, ...found.flatMap(({ writes }) => writes));
 }
 
-async function notifyTarget(database: Database, target: Target, notify: Notify): Promise<readonly StoreWrite[]> {
+async function newsOf(
+  database: Database,
+  target: Target,
+): Promise<{ readonly notices: readonly Notice[]; readonly writes: readonly StoreWrite[] }> {
   const { site, instance } = target;
   const result = await driftResult(database, site, instance);
   // Skip instances that a run is changing. The run announces its own failures.
-  if (result === undefined || (await changingRun(database, target)) !== undefined) return [];
+  if (result === undefined || (await changingRun(database, target)) !== undefined) return { notices: [], writes: [] };
   const { changes, notified } = result;
   const before = notified === null ? NOTHING : (JSON.parse(notified) as AnnouncedState);
   const why = result.problem ?? (await whyUnsettled(database, target));
@@ -36,8 +38,7 @@ async function notifyTarget(database: Database, target: Target, notify: Notify):
     notices.push({ event: 'drift', site, host, use, changes });
   }
   if (why !== undefined && !before.unknown) notices.push({ event: 'drift-unknown', site, host, use, why });
-  for (const notice of notices) notify(notice);
   const now =
     changes.length === 0 && why === undefined ? null : JSON.stringify({ changes, unknown: why !== undefined });
-  return now === notified ? [] : [recordNotified(site, instance, now)];
+  return { notices, writes: now === notified ? [] : [recordNotified(site, instance, now)] };
 }
