@@ -13,9 +13,9 @@ import { commit } from '../../packages/controller/src/store/commit.ts';
 import type { Database } from '../../packages/controller/src/store/database.ts';
 import { createRun, findRun } from '../../packages/controller/src/store/runs.ts';
 import { openSqlite } from '../../packages/controller/src/store/sqlite/engine.ts';
+import { takeLease } from '../../packages/controller/src/store/testing/take-lease.ts';
 import { enrolled, HELLO, RawAgentConnection } from '../../packages/controller/src/testing/live-agent.ts';
 import { errorInResponse, LiveController } from '../../packages/controller/src/testing/live-controller.ts';
-import { takeLease } from '../../packages/controller/src/testing/take-lease.ts';
 
 let live: LiveController;
 let host: Awaited<ReturnType<typeof enrolled>>;

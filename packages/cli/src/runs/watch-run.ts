@@ -10,8 +10,6 @@ import { JobOutput } from './job-output.ts';
 /** How long to keep reconnecting. A controller restart takes much less than this. */
 const RECONNECT_TIMEOUT_MS = 120_000;
 const RETRY_MS = 1_000;
-/** A stream that stays open this long counts as a successful reconnect. */
-const STABLE_MS = 5_000;
 
 /**
  * Follows a run until it finishes, reconnecting if the controller restarts. The first Ctrl-C stops new work from
@@ -56,13 +54,7 @@ async function followEvents(
   let isFinished = false;
   let lostAt: number | undefined;
   for (;;) {
-    let stable: NodeJS.Timeout | undefined;
     try {
-      // A quiet run sends no event that would show that the controller is back.
-      if (lostAt !== undefined) await client.call('status', {}, signal);
-      stable = setTimeout(() => {
-        lostAt = undefined;
-      }, STABLE_MS);
       for await (const event of client.stream('runs.events', { run, after, follow: true }, signal)) {
         // The stream is about to end. Breaking out early would close the connection, which the next call can reuse.
         if (isFinished) continue;
@@ -75,8 +67,6 @@ async function followEvents(
       if (isFinished) return;
       if (signal.aborted || error instanceof RefusedError) throw error;
       if (lostAt !== undefined && performance.now() - lostAt > RECONNECT_TIMEOUT_MS) throw error;
-    } finally {
-      clearTimeout(stable);
     }
     if (isFinished) return;
     if (lostAt === undefined)

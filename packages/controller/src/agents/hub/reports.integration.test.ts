@@ -3,9 +3,9 @@ import { encodeOutput, type HostName, type OutputChunk, type RunId } from '@role
 import { addCommand } from '../../store/commands.ts';
 import { commit } from '../../store/commit.ts';
 import { readOutput } from '../../store/output.ts';
+import { takeLease } from '../../store/testing/take-lease.ts';
 import { enrolled, HELLO, RawAgentConnection } from '../../testing/live-agent.ts';
 import { type ClientCredentials, LiveController } from '../../testing/live-controller.ts';
-import { takeLease } from '../../testing/take-lease.ts';
 
 let live: LiveController;
 let names = 0;

@@ -36,7 +36,7 @@ async function run(
     ];
   };
   const services = {
-    database: { get: (_: string, host: string) => ({ boot: boots.get(host) ?? 'first' }) },
+    database: { hosts: { byName: { get: (host: string) => ({ row: { boot: boots.get(host) ?? 'first' } }) } } },
     hub: { isLinked: (host: string) => !offline.includes(host), question },
     secrets: { sealFor: () => [] },
   };

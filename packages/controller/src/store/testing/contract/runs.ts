@@ -1,5 +1,4 @@
 import type { Change, InstanceId, RunId, RunRow } from '@rolecall/protocol';
-import { takeLease } from '../../../testing/take-lease.ts';
 import { applyOfBundle } from '../../applied-state.ts';
 import { recordAppliedChange } from '../../change-recording.ts';
 import {
@@ -31,6 +30,7 @@ import {
   openRuns,
   siteRunsCacheKey,
 } from '../../runs.ts';
+import { takeLease } from '../take-lease.ts';
 import {
   ALL_TIME,
   a,

@@ -1,7 +1,7 @@
 import type { RunId } from '@rolecall/protocol';
-import { commit } from '../store/commit.ts';
-import type { Database } from '../store/database.ts';
-import { nextLease, setLease } from '../store/leases.ts';
+import { commit } from '../commit.ts';
+import type { Database } from '../database.ts';
+import { nextLease, setLease } from '../leases.ts';
 
 /** Takes a site's lease without creating a run, and returns its term. */
 export async function takeLease(database: Database, site: string, run: RunId): Promise<number> {
