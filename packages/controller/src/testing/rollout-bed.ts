@@ -4,6 +4,7 @@ import type { Answer, Ask, HealthReport, Input, RunEvent, RunId, Sha256 } from '
 import { runHandlers } from '../api/runs/handlers.ts';
 import type { Caller } from '../contract/handler.ts';
 import { openRuns } from '../store/runs.ts';
+import { copyTo } from '../store/testing/for-tests.ts';
 import { Bed } from './bed.ts';
 import { all, HOSTS, PACE, until } from './controller.ts';
 
@@ -113,7 +114,7 @@ export class RolloutBed extends Bed {
   async crash(): Promise<string> {
     const file = `${this.file}-crashed`;
     this.controller.hub.die();
-    await this.controller.database.run(`VACUUM INTO '${file}'`);
+    await copyTo(this.controller.database, file);
     return file;
   }
 

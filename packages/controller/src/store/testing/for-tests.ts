@@ -27,3 +27,6 @@ export async function updateHosts(database: Database, sql: string): Promise<void
   await database.run(sql);
   await database.hosts.load(database);
 }
+
+/** Writes a consistent copy of an SQLite store. */
+export const copyTo = (database: Database, file: string): Promise<number> => database.run('VACUUM INTO ?', file);
