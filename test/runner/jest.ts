@@ -1,4 +1,4 @@
-import { existsSync, mkdtempSync, readFileSync, rmSync, statfsSync } from 'node:fs';
+import { chmodSync, existsSync, mkdtempSync, readFileSync, rmSync, statfsSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { ROOT } from './files.ts';
@@ -54,6 +54,8 @@ export async function runJest(
 ): Promise<Result> {
   if (files.length === 0) return NOTHING;
   const scratch = mkdtempSync(join(hostless && ramDiskHasRoom() ? RAM_DISK : tmpdir(), 'rolecall-'));
+  // PostgreSQL runs as its own user, and must be able to reach its directory.
+  chmodSync(scratch, 0o711);
   const output = join(scratch, 'report.json');
   const flags = [`--maxWorkers=${workers}`, '--forceExit', '--no-verbose', '--json', `--outputFile=${output}`];
   // Jest's summary would repeat every path.
