@@ -9,7 +9,7 @@ import { readProcessMetrics } from '../process-metrics.ts';
 import { queryBenchProcess } from './ask-process.ts';
 import { processorTimeOf } from './processor-time.ts';
 
-const PROGRAM = join(import.meta.dirname, '../../packages/controller/bin/controller.js');
+const PROGRAM = 'packages/controller/bin/controller.js';
 const INSIDE = join(import.meta.dirname, 'preload.ts');
 const START_TIMEOUT_MS = 300_000;
 /** Timeout for one CLI command, in seconds. */
@@ -26,14 +26,29 @@ export interface Ran {
   readonly said: string;
 }
 
+export interface ControllerSetup {
+  /** A PostgreSQL URL. */
+  readonly database?: string | undefined;
+  /** The source tree to run. The default is this one. */
+  readonly tree?: string | undefined;
+}
+
 /** Runs `controller serve` in a child process, and CLI commands against it. */
 export class Controller {
   readonly port: number;
   readonly #folder: string;
   readonly #data: string;
+  readonly #database: string | undefined;
+  readonly #tree: string;
   #process: ChildProcess | undefined;
 
-  constructor(folder: string, port: number) {
+  constructor(
+    folder: string,
+    port: number,
+    { database, tree = join(import.meta.dirname, '../..') }: ControllerSetup = {},
+  ) {
+    this.#database = database;
+    this.#tree = tree;
     this.port = port;
     this.#folder = folder;
     this.#data = join(folder, 'data');
@@ -46,12 +61,12 @@ export class Controller {
   }
 
   /** Starts the controller and waits until it responds. */
-  async start(): Promise<void> {
+  async start(tree = this.#tree): Promise<void> {
     const log = openSync(join(this.#folder, 'serve.log'), 'a');
-    const args = ['--expose-gc', '--import', INSIDE, PROGRAM, '--data', this.#data, 'serve'];
+    const args = ['--expose-gc', '--import', INSIDE, join(tree, PROGRAM), '--data', this.#data, 'serve'];
     this.#process = spawn(process.execPath, [...args, '--port', String(this.port), '--advertise', '127.0.0.1'], {
       stdio: ['ignore', log, log],
-      env: { ...process.env, BENCH_INSIDE: this.#inside },
+      env: { ...process.env, BENCH_INSIDE: this.#inside, ROLECALL_DATABASE: this.#database },
     });
     closeSync(log);
     const end = performance.now() + START_TIMEOUT_MS;
@@ -59,7 +74,7 @@ export class Controller {
       if (
         await this.call('locks.list', {}).then(
           () => true,
-          () => false,
+          ({ message }: Error) => message.includes('is a standby'),
         )
       )
         return;
@@ -73,6 +88,10 @@ export class Controller {
     if (running === undefined || running.exitCode !== null || running.signalCode !== null) return;
     running.kill(signal);
     await once(running, 'exit');
+  }
+
+  signal(signal: 'SIGSTOP' | 'SIGCONT'): void {
+    this.#process?.kill(signal);
   }
 
   get cpuMs(): number {
@@ -119,7 +138,7 @@ export class Controller {
   async run(args: readonly string[]): Promise<Ran> {
     const before = this.cpuMs;
     const start = performance.now();
-    const child = spawn(process.execPath, [PROGRAM, '--data', this.#data, ...args], {
+    const child = spawn(process.execPath, [join(this.#tree, PROGRAM), '--data', this.#data, ...args], {
       stdio: ['ignore', 'pipe', 'pipe'],
       env: { ...process.env, XDG_CACHE_HOME: join(this.#folder, 'cache') },
       timeout: COMMAND_TIMEOUT_S * 1_000,

@@ -110,7 +110,7 @@ async function measured(
 }
 
 /** Counts instances by outcome in the command's JSON output. */
-function outcomesIn({ stdout }: Ran): ReadonlyMap<string, number> {
+export function outcomesIn({ stdout }: Ran): ReadonlyMap<string, number> {
   const counts = new Map<string, number>();
   if (stdout.trim() === '') return counts;
   const { instances } = JSON.parse(stdout) as { readonly instances: readonly { readonly outcome: string | null }[] };

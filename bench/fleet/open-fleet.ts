@@ -63,7 +63,7 @@ export async function openFleet(
 }
 
 /** Enrolls the missing hosts and returns the path of the identities file. */
-async function enrolMissing(
+export async function enrolMissing(
   controller: Controller,
   relays: readonly Relay[],
   folder: string,
@@ -93,7 +93,7 @@ async function enrolMissing(
 }
 
 /** Waits until the controller has stored the data from the new connections and gone idle. */
-async function waitUntilIdle(controller: Controller, hosts: number): Promise<void> {
+export async function waitUntilIdle(controller: Controller, hosts: number): Promise<void> {
   const busyMs = Math.min(300, 100 + hosts / 50);
   for (let i = 0; i < 60; i++) {
     const before = controller.cpuMs;

@@ -222,6 +222,8 @@ export const RULES: { readonly [Method in Verb]?: Rule | readonly Rule[] } = {
   'authority.show': rule(ANYONE),
   'authority.change': rule(ADMINS, { step: 'retire' }),
 
+  'cluster.status': rule(ANYONE),
+  'cluster.handover': rule(ADMINS),
   'data.status': rule(ANYONE),
   'data.retain': rule(ADMINS, { keepMs: 86_400_000 }),
   'data.prune': rule(ADMINS),

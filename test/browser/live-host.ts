@@ -19,7 +19,7 @@ export class LiveHost implements Uplink {
   readonly agent: FakeAgent;
   /** All messages received from the controller. */
   readonly received: ToAgent[] = [];
-  readonly #live: LiveController;
+  #live: LiveController;
   readonly #certificate: ClientCredentials;
   readonly #index: number;
   readonly #catalogs = new Map<string, Catalog>();
@@ -41,7 +41,8 @@ export class LiveHost implements Uplink {
     return host;
   }
 
-  async link(): Promise<void> {
+  async link(live = this.#live): Promise<void> {
+    this.#live = live;
     const { ca, port } = this.#live;
     const socket = new WebSocket(`wss://127.0.0.1:${port}/agent`, { ca, ...this.#certificate });
     this.#socket = socket;

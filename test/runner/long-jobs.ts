@@ -8,9 +8,10 @@ export interface Job {
   readonly env: Readonly<Record<string, string>>;
 }
 
-/** Host suites that run again, with more rounds or on another release. */
+/** Host suites that run again, with more rounds, on another release or on PostgreSQL. */
 export const REPEATS: readonly { readonly env: Job['env']; readonly suites: RegExp }[] = [
   { env: { ABUSE_ROUNDS: '1000' }, suites: /\/abuse\.fleet\./ },
+  { env: { TEST_DATABASE: 'postgres' }, suites: /fleet\/(redis|drift|interruptions|jobs|removal)\.fleet\./ },
   { env: { LAB_SUITE: 'trixie' }, suites: /\/(redis|ledger|kinds[\w-]*)\.fleet\./ },
   { env: { LAB_SUITE: 'noble' }, suites: /\/(redis|minio|restund|container|kinds-files)\.fleet\./ },
   { env: { LAB_SUITE: 'el9' }, suites: /\/kinds-contract\.long\./ },

@@ -72,6 +72,7 @@ export class SimulatedAgent {
     this.#work = new SimulatedWork(catalogs, {
       send: (message) => this.#send(message),
       report: (body) => this.#report(body),
+      onJob: (job) => count(shared.stats.jobs, job),
     });
   }
 
@@ -131,7 +132,7 @@ export class SimulatedAgent {
       firstUnacknowledged,
       factsHash: this.#factsHash as FromAgentHash,
       term: 0,
-      active: [],
+      active: [...this.#work.active],
     });
   }
 

@@ -7,6 +7,9 @@ export class Stats {
   failed: Record<string, number> = {};
   ended: Record<string, number> = {};
 
+  /** How often each job was started. */
+  jobs: Record<string, number> = {};
+
   /** Adds the statistics of another process. */
   add(other: Stats): this {
     this.linked += other.linked;
@@ -14,6 +17,7 @@ export class Stats {
     this.welcomes = this.welcomes.concat(other.welcomes).sort((a, b) => a - b);
     for (const [reason, times] of Object.entries(other.failed)) count(this.failed, reason, times);
     for (const [reason, times] of Object.entries(other.ended)) count(this.ended, reason, times);
+    for (const [job, times] of Object.entries(other.jobs)) count(this.jobs, job, times);
     return this;
   }
 
@@ -22,6 +26,7 @@ export class Stats {
     this.fetches = 0;
     this.failed = {};
     this.ended = {};
+    this.jobs = {};
   }
 }
 

@@ -1,9 +1,11 @@
-import type { Change, FromAgent, Report, ReportOf, ToAgent, ToAgentOf } from '@rolecall/protocol';
+import type { AssignmentId, Change, FromAgent, Report, ReportOf, ToAgent, ToAgentOf } from '@rolecall/protocol';
+import { partsOfAssignment } from '@rolecall/protocol/id-parts';
 import type { Catalogs, Resource } from './catalogs.ts';
 
 interface WorkDeps {
   readonly send: (message: FromAgent) => void;
   readonly report: (body: Report) => void;
+  readonly onJob: (job: string) => void;
 }
 
 /** Returns a simulated duration for a resource or command, in ms. */
@@ -15,6 +17,7 @@ export class SimulatedWork {
   readonly #channel: WorkDeps;
   readonly #applied = new Set<string>();
   readonly #finished = new Set<string>();
+  readonly active = new Set<AssignmentId>();
 
   constructor(catalogs: Catalogs, channel: WorkDeps) {
     this.#catalogs = catalogs;
@@ -48,7 +51,10 @@ export class SimulatedWork {
     if (this.#finished.has(assignment)) return;
     const resources = await this.#catalogs.get(catalog).catch(() => undefined);
     // Like a real agent, drop the work if the fetch fails. The controller sends it again.
-    if (resources === undefined) return;
+    if (resources === undefined || this.active.has(assignment) || this.#finished.has(assignment)) return;
+    this.active.add(assignment);
+    const { stage, instance } = partsOfAssignment(assignment);
+    if (stage === 'job') this.#channel.onJob(instance);
     this.#channel.report({ report: 'accepted', assignment });
     setTimeout(() => {
       const changes = this.#changesTo(catalog, resources);
@@ -80,6 +86,7 @@ export class SimulatedWork {
   ): void {
     if (this.#finished.has(assignment)) return;
     this.#finished.add(assignment);
+    this.active.delete(assignment);
     const counts = { ok, changed, removed: 0, failed: 0, skipped: 0 };
     this.#channel.report({ report: 'finished', assignment, outcome, counts, disturbed: false });
   }

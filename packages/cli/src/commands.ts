@@ -138,6 +138,11 @@ export const commands: readonly Listed[] = [
   ]),
   ...inGroup('Run the controller:', [
     { name: 'serve', summary: 'run the controller', load: () => import('./commands/serve.ts') },
+    {
+      name: 'cluster',
+      summary: 'list the controllers, or hand over to a standby',
+      load: () => import('./commands/cluster.ts'),
+    },
     { name: 'relay', summary: 'run a relay for a remote network', load: () => import('./commands/relay.ts') },
     { name: 'relays', summary: 'list, add or revoke relays', load: () => import('./commands/relays.ts') },
     { name: 'web', summary: 'open the web UI and sign in', load: () => import('./commands/web.ts') },

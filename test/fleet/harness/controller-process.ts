@@ -4,6 +4,7 @@ import { closeSync, mkdtempSync, openSync, readFileSync, rmSync } from 'node:fs'
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { TestPostgres } from '../../../packages/controller/src/store/testing/postgres.ts';
 import { type CommandOptions, type CommandResult, run } from '../../lab/machine/command.ts';
 
 export const BIN = join(import.meta.dirname, '../../../packages/controller/bin/controller.js');
@@ -20,7 +21,9 @@ export interface ControllerProcess {
   /** Kills the controller with SIGKILL, simulating a power cut. */
   kill(): Promise<void>;
   /** Restarts the controller on the same data, with extra arguments for `serve`. */
-  start(more?: readonly string[]): Promise<void>;
+  start(more?: readonly string[], bin?: string): Promise<void>;
+  /** Shuts down the controller cleanly. */
+  stop(): Promise<void>;
   /** Shuts down the controller cleanly and deletes its data. */
   remove(): Promise<void>;
 }
@@ -37,7 +40,8 @@ const NO_WRAPPER: ControllerWrapper = { words: [], started: async () => {} };
 
 /**
  * Starts a controller on a free port and resolves once its socket responds. Uses a temporary data directory unless one
- * is given. `bin` selects the program of another source tree.
+ * is given. `bin` selects the program of another source tree. With TEST_DATABASE=postgres, a temporary controller
+ * without a wrapper gets its own PostgreSQL server.
  */
 export async function startControllerProcess(
   advertise: string,
@@ -48,13 +52,18 @@ export async function startControllerProcess(
   const data = dataDir ?? mkdtempSync(join(tmpdir(), 'rolecall-controller-'));
   const port = await freePort();
   const logFile = join(data, 'log');
+  const postgres =
+    process.env.TEST_DATABASE === 'postgres' && dataDir === undefined && before.length === 0
+      ? await TestPostgres.open()
+      : undefined;
+  const database = postgres ? ['--database', await postgres.createDatabase()] : [];
   let child: ChildProcess | undefined;
   const cli: ControllerProcess['cli'] = (args, options = {}) =>
     run([process.execPath, bin, '--data', data, ...args], { timeoutMs: 300_000, ...options });
-  const start = async (more: readonly string[] = []) => {
+  const start = async (more: readonly string[] = [], server = bin) => {
     const log = openSync(logFile, 'a');
-    const serve = [bin, '--data', data, 'serve', '--port', String(port), '--advertise', advertise, ...more];
-    const [program = process.execPath, ...args] = [...before, process.execPath, ...serve];
+    const serve = [server, '--data', data, 'serve', '--port', String(port), '--advertise', advertise, ...more];
+    const [program = process.execPath, ...args] = [...before, process.execPath, ...serve, ...database];
     child = spawn(program, args, { stdio: ['ignore', log, log], detached: dataDir !== undefined });
     closeSync(log);
     if (child.pid !== undefined) await started(child.pid);
@@ -77,9 +86,11 @@ export async function startControllerProcess(
     log: () => readFileSync(logFile, 'utf8'),
     cli,
     kill: () => end('SIGKILL'),
+    stop: () => end('SIGTERM'),
     start,
     remove: async () => {
       await end('SIGTERM');
+      await postgres?.close();
       rmSync(data, { recursive: true, force: true });
     },
   };

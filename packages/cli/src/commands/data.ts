@@ -2,14 +2,15 @@ import type { Command } from 'commander';
 import type { Context } from '../context.ts';
 import type { BackupOptions } from '../data/backup.ts';
 import type { OpenOptions } from '../data/keys.ts';
+import type { MigrateOptions } from '../data/migrate.ts';
 import type { Define } from '../define.ts';
+import { addDatabaseOptions, type DatabaseOptions } from '../options/database-options.ts';
 
 type WithData<Options> = Options & { readonly data?: string };
 
 /** `controller data …`: backups and retention for the controller's own data, as opposed to cluster data. */
 export const define: Define = (command, context) => {
-  command
-    .command('backup <file>')
+  addDatabaseOptions(command.command('backup <file>'))
     .description('back up all controller data to one file, without downtime (- for standard output)')
     .option('--recipient <age1…>', 'encrypt to this age public key; may be repeated', collect)
     .option('--passphrase-file <file>', 'encrypt with the passphrase in this file')
@@ -25,12 +26,22 @@ export const define: Define = (command, context) => {
       const { checkBackup } = await import('../data/restore.ts');
       await checkBackup(context, file, options);
     });
-  withKeys(command.command('restore <file>'))
+  addDatabaseOptions(withKeys(command.command('restore <file>')))
     .description('restore a data directory from a backup, for a controller on a new machine (- for standard input)')
     .option('--data <directory>', 'the target directory; must be empty or not exist')
-    .action(async (file: string, options: WithData<OpenOptions>) => {
+    .action(async (file: string, options: WithData<OpenOptions & DatabaseOptions>) => {
       const { restoreData } = await import('../data/restore.ts');
       await restoreData(withDataOption(context, options.data), file, options);
+    });
+  addDatabaseOptions(command.command('migrate'))
+    .description(
+      'move all data from SQLite to PostgreSQL or back, and verify the copy; all controllers must be stopped',
+    )
+    .requiredOption('--to <postgres|sqlite>', 'where the data goes')
+    .option('--data <directory>', "the controller's data directory on this machine")
+    .action(async (options: WithData<MigrateOptions>) => {
+      const { migrateData } = await import('../data/migrate.ts');
+      await migrateData(withDataOption(context, options.data), options);
     });
   defineRetention(command, context);
 };

@@ -24,7 +24,7 @@ export const define: Define = (command, context) => {
     if (data === undefined)
       context.stderr.write("The controller's store was not checked: data.status is not available.\n");
     // The other checks read the store, so they would fail or mislead.
-    if (data?.check.damage != null) return report(context, findStoreDamage(data), options);
+    if (data?.check?.damage != null) return report(context, findStoreDamage(data), options);
     const [status, runs, locks, drift, backedUp, guards, gaps] = await Promise.all([
       controllerStatus(client),
       client.call('runs.list', { limit: MAX_RUNS }),

@@ -44,6 +44,7 @@ export const define: Define = (command, context) => {
     .action(async (options: Options) => {
       // Validate the options before writing anything.
       controllerOptions(options);
+      if (options.remove !== true) refuseInlineUrl(options, context);
       assertCanInstall();
       const configured = context.options.data ?? context.environment.ROLECALL_DATA;
       const data = resolve(configured ?? dataOfService() ?? dataFolder(configured, context.environment));
@@ -51,6 +52,14 @@ export const define: Define = (command, context) => {
       await install({ ...context, options: { data } }, data, options);
     });
 };
+
+/** Every user can read the service's arguments, and the service does not inherit this environment. */
+function refuseInlineUrl({ database, databaseFile }: ServeOptions, { environment }: Context): void {
+  if (databaseFile !== undefined || (database ?? environment.ROLECALL_DATABASE) === undefined) return;
+  throw new ControllerError('usage', 'The service must read its database URL from a file', {
+    hint: 'Write the URL to a file with mode 600, and use --database-file.',
+  });
+}
 
 function assertCanInstall(): void {
   if (!existsSync('/run/systemd/system'))

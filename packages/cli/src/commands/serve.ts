@@ -8,7 +8,7 @@ export const define: Define = (command, context) => {
   addServeOptions(command).action(async (options: ServeOptions) => {
     const { startController } = await import('@rolecall/controller');
     const data = dataFolder(context.options.data, context.environment);
-    const controller = await startController({ data, ...controllerOptions(options) });
+    const controller = await startController({ data, ...controllerOptions(options, context.environment) });
     context.stderr.write(`the controller is listening on ${controller.url}; next: controller enroll\n`);
     await waitForShutdownSignal();
     await controller.close();

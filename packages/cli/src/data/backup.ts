@@ -17,10 +17,11 @@ import { sizeText } from '@rolecall/protocol/byte-size';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { progressLine } from '../artifacts/progress.ts';
 import type { Context } from '../context.ts';
+import type { DatabaseOptions } from '../options/database-options.ts';
 import { type SealOptions, sealedFor } from './keys.ts';
 import { backupFrom } from './source.ts';
 
-export interface BackupOptions extends SealOptions {
+export interface BackupOptions extends SealOptions, DatabaseOptions {
   readonly without?: string;
 }
 
@@ -43,7 +44,7 @@ export async function backUp(context: Context, file: string, options: BackupOpti
   const encryptTo = sealedFor(options);
   const sealing: Sealing =
     encryptTo === undefined ? { seal: async (content) => content, keys: {} } : await sealingFor(encryptTo);
-  const content = await sealing.seal(backupFrom(context, without !== undefined));
+  const content = await sealing.seal(backupFrom(context, without !== undefined, options));
   if (file === '-') {
     await pipeline(Readable.from(content, { objectMode: false }), context.stdout);
     context.stderr.write('backup written; to verify the stored copy, run: controller data check FILE\n');

@@ -5,16 +5,24 @@ import { sizeText } from '@rolecall/protocol/byte-size';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { progressLine } from '../artifacts/progress.ts';
 import type { Context } from '../context.ts';
+import { type DatabaseOptions, databaseUrl } from '../options/database-options.ts';
 import { contentsOf, withProgress } from './backup.ts';
 import { keysFrom, type OpenOptions } from './keys.ts';
 
 /** Restores a backup into a data directory and prints the next steps. */
-export async function restoreData(context: Context, file: string, options: OpenOptions): Promise<void> {
+export async function restoreData(
+  context: Context,
+  file: string,
+  options: OpenOptions & DatabaseOptions,
+): Promise<void> {
+  const database = databaseUrl(options, context.environment);
   const data = dataFolder(context.options.data, context.environment);
   const reading = progressLine(context, `reading ${file}`);
   const source = decryptIfSealed(file, withProgress(readInput(file), reading.on), keysFrom(options));
-  const restored = await restoreBackup(data, file, source).finally(reading.end);
-  context.stdout.write(restoredText(data, restored));
+  const restored = await restoreBackup(data, file, source, database).finally(reading.end);
+  context.stdout.write(
+    restoredText(data, restored, database === undefined ? '' : ` --database-file ${options.databaseFile ?? 'FILE'}`),
+  );
 }
 
 /** Verifies a backup and the store in it. */
@@ -37,7 +45,7 @@ const formatTime = (at: number): string => new Date(at).toISOString().replace(/\
 
 const pluralize = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
 
-function restoredText(data: string, { manifest, hosts, ended, missing }: Restored): string {
+function restoredText(data: string, { manifest, hosts, ended, missing }: Restored, databaseFlag: string): string {
   const { at, url } = manifest;
   const address = url === null ? undefined : new URL(url);
   const serve =
@@ -54,7 +62,7 @@ function restoredText(data: string, { manifest, hosts, ended, missing }: Restore
           `not in the backup: ${pluralize(missing.length, 'artifact')} (${lost}); add any that you need before you apply`,
         ]),
     'make sure that the old controller can never start again, then run:',
-    `  controller --data ${data} serve${serve}`,
+    `  controller --data ${data} serve${serve}${databaseFlag}`,
     `hosts will connect to ${url === null ? 'the previous address' : url}; if the address has changed, run this on each host:`,
     `  ${repointAgentCommand('https://NEW:PORT')}`,
     '',

@@ -22,7 +22,11 @@ export async function showStatus(context: Context, { json }: { readonly json?: b
 }
 
 function statusLines({ folder, check, lastPass, store }: Output<'data.status'>): readonly string[] {
-  const head = [`directory  ${folder}`, `integrity  ${check.damage ?? 'ok'} (checked ${since(check.at)} ago)`];
+  const integrity =
+    check === null
+      ? 'not checked: use pg_amcheck for PostgreSQL'
+      : `${check.damage ?? 'ok'} (checked ${since(check.at)} ago)`;
+  const head = [`directory  ${folder}`, `integrity  ${integrity}`];
   if (store === null) return head;
   const retention = store.keepMs === null ? 'forever' : durationText(store.keepMs);
   const failure = lastPass?.error == null ? '' : `, failed: ${lastPass.error}`;
@@ -56,7 +60,7 @@ export async function compactStore({ options, environment, stdout }: Context): P
   const file = join(data, 'store.db');
   const before = statSync(file, { throwIfNoEntry: false })?.size;
   if (before === undefined) {
-    throw new ControllerError('no_controller', `There is no store in ${data}`, {
+    throw new ControllerError('no_controller', `There is no SQLite store in ${data}`, {
       hint: "Run this on the controller's machine, and specify its data directory with --data.",
     });
   }

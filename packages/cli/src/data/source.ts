@@ -9,13 +9,22 @@ import { RefusedError } from '../client/client.ts';
 import { selectedLogin } from '../client/contexts.ts';
 import type { Context } from '../context.ts';
 import { openClient } from '../open.ts';
+import { type DatabaseOptions, databaseUrl } from '../options/database-options.ts';
 
 /** Streams a backup from the running controller or, if none is running locally, directly from its data directory. */
-export async function* backupFrom(context: Context, withoutArtifacts: boolean): AsyncGenerator<Uint8Array> {
+export async function* backupFrom(
+  context: Context,
+  withoutArtifacts: boolean,
+  source: DatabaseOptions = {},
+): AsyncGenerator<Uint8Array> {
   const { options, environment } = context;
   const isConfigured = (options.controller ?? environment.ROLECALL_CONTROLLER ?? selectedLogin(context)) !== undefined;
   const data = dataFolder(options.data, environment);
   if (isConfigured || (await isRunning(context))) {
+    if ((source.database ?? source.databaseFile) !== undefined)
+      throw new ControllerError('usage', 'A running controller backs up its own database', {
+        hint: 'Leave out the database URL.',
+      });
     try {
       yield* openClient(context).backup(withoutArtifacts);
     } catch (cause) {
@@ -27,15 +36,16 @@ export async function* backupFrom(context: Context, withoutArtifacts: boolean): 
     }
     return;
   }
-  if (!existsSync(join(data, 'store.db'))) {
+  const database = databaseUrl(source, environment);
+  if (!existsSync(join(data, database === undefined ? 'store.db' : 'secrets.key'))) {
     throw new ControllerError('no_controller', `no running controller, and no controller data in ${data}`, {
-      hint: 'specify its data directory with --data, or its address with --controller',
+      hint: 'specify its data directory with --data (and --database-file for PostgreSQL), or its address with --controller',
     });
   }
   const lock = lockData(data);
   try {
     const madeAgain = new Set<never>();
-    yield* streamBackup(data, { release: controllerVersion(), url: null, withoutArtifacts, madeAgain });
+    yield* streamBackup(data, { database, release: controllerVersion(), url: null, withoutArtifacts, madeAgain });
   } finally {
     lock.release();
   }

@@ -16,8 +16,10 @@ export async function fetchDataStatus(client: Client): Promise<DataStatus | unde
   }
 }
 
-export const findStoreDamage = ({ folder, check: { damage } }: DataStatus): readonly Finding[] =>
-  damage === null ? [] : [{ what: `the controller's store is damaged: ${damage}`, todo: restoreHint(folder) }];
+export const findStoreDamage = ({ folder, check }: DataStatus): readonly Finding[] =>
+  check?.damage == null
+    ? []
+    : [{ what: `the controller's store is damaged: ${check.damage}`, todo: restoreHint(folder) }];
 
 /** Returns the problems with a data directory whose store is intact. */
 export function findDataProblems(status: DataStatus | undefined): readonly Finding[] {

@@ -4,10 +4,13 @@ import { allowsUnverifiedEmail, parseAdvertised, parseScopes } from '@rolecall/c
 import { parseByteSize } from '@rolecall/protocol/byte-size';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { Command } from 'commander';
-import { duration } from './duration.ts';
+import type { Context } from '../context.ts';
+import { addDatabaseOptions, type DatabaseOptions, databaseUrl } from './database-options.ts';
+import { duration, durationWithin } from './duration.ts';
 
 /** Unparsed options of `controller serve`. */
-export interface ServeOptions {
+export interface ServeOptions extends DatabaseOptions {
+  readonly takeoverTimeout?: string;
   readonly port?: string;
   readonly advertise?: string;
   readonly artifactQuota?: string;
@@ -34,7 +37,11 @@ const NAME_CLAIM = 'email';
 
 /** Adds the `serve` options to a command. */
 export const addServeOptions = (command: Command): Command =>
-  command
+  addDatabaseOptions(command)
+    .option(
+      '--takeover-timeout <duration>',
+      'how long the leader must be silent before a standby takes over (default: 5s)',
+    )
     .option('--port <port>', `the port for agents and operators (default: ${PORT})`)
     .option(
       '--advertise <name|address>',
@@ -61,7 +68,14 @@ export const addServeOptions = (command: Command): Command =>
     .option('--oidc-ca <file>', "the provider's CA certificate, if it uses a private CA");
 
 /** Parses the options into the controller's configuration. Throws if any is invalid. */
-export const controllerOptions = (options: ServeOptions): Omit<ControllerOptions, 'data'> => ({
+export const controllerOptions = (
+  options: ServeOptions,
+  environment: Context['environment'] = {},
+): Omit<ControllerOptions, 'data'> => ({
+  database: databaseUrl(options, environment),
+  ...(options.takeoverTimeout === undefined
+    ? {}
+    : { takeoverMs: durationWithin('--takeover-timeout', options.takeoverTimeout, '3s', '10m') }),
   port: parsePort(options.port ?? PORT),
   artifacts: { quota: parseByteSize(options.artifactQuota ?? QUOTA) },
   ...(options.notify === undefined ? {} : { notify: resolve(options.notify) }),
@@ -79,7 +93,7 @@ export const SERVE_OPTIONS = addServeOptions(new Command()).options.map(
 
 /** Options whose values are paths. They must be made absolute because the service has a different working directory. */
 export const FILE_OPTIONS = [
-  ...['notify', 'integrations', 'tlsCertificate', 'tlsKey'],
+  ...['databaseFile', 'notify', 'integrations', 'tlsCertificate', 'tlsKey'],
   ...['oidcClientSecretFile', 'oidcGroups', 'oidcCa'],
 ] as readonly (keyof ServeOptions)[];
 

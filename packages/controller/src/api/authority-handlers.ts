@@ -1,3 +1,4 @@
+import { shareServiceCa } from '../auth/secrets/shared-keys.ts';
 import type { Handlers } from '../contract/handler.ts';
 import type { Parts } from './parts.ts';
 
@@ -5,13 +6,16 @@ import type { Parts } from './parts.ts';
 export const authorityHandlers = ({
   serviceCa,
   audit,
-}: Pick<Parts, 'serviceCa' | 'audit'>): Handlers<'authority.show' | 'authority.change'> => ({
+  database,
+  data,
+}: Pick<Parts, 'serviceCa' | 'audit' | 'database' | 'data'>): Handlers<'authority.show' | 'authority.change'> => ({
   'authority.show': () => ({
     trusted: serviceCa.bundle,
     generations: serviceCa.generations.map(({ number, is, notAfter }) => ({ number, is, notAfter })),
   }),
   'authority.change': async ({ step }, { operator }) => {
     await serviceCa[step]();
+    await shareServiceCa(database, data);
     await audit.record({ operator, verb: 'authority.change', subject: step });
     return {};
   },

@@ -1,4 +1,3 @@
-import { existsSync } from 'node:fs';
 import type { Output } from '@rolecall/protocol';
 import type { Maintenance } from '../content/maintenance/maintenance.ts';
 import type { Handlers } from '../contract/handler.ts';
@@ -15,8 +14,8 @@ export const dataHandlers = (
   maintenance: Maintenance,
 ): Handlers<'data.status' | 'data.retain' | 'data.prune'> => ({
   'data.status': async () => {
-    const check = await maintenance.monitor.current();
-    const store = check.damage === null ? await describeStore(parts) : null;
+    const check = (await maintenance.monitor?.current()) ?? null;
+    const store = check?.damage == null ? await describeStore(parts) : null;
     return { folder: parts.data, check, lastPass: maintenance.lastPass, store };
   },
   'data.retain': async ({ keepMs }, { operator }) => {
@@ -33,6 +32,6 @@ export const dataHandlers = (
 
 async function describeStore({ database, blobs }: Parts): Promise<Output<'data.status'>['store']> {
   const keepMs = await retentionOf(database);
-  const missingBlobs = (await requiredFiles(database)).filter((hash) => !existsSync(blobs.pathOf(hash))).length;
+  const missingBlobs = (await requiredFiles(database)).filter((hash) => blobs.files.sizeOf(hash) === undefined).length;
   return { ...(await storeSize(database)), keepMs: keepMs ?? null, hasRetention: keepMs !== undefined, missingBlobs };
 }

@@ -11,6 +11,7 @@ import type { Secrets } from '../auth/secrets/secrets.ts';
 import type { Artifacts } from '../content/artifacts/artifacts.ts';
 import type { Blobs } from '../content/blobs/blobs.ts';
 import type { DownloadSlots } from '../content/blobs/download-slots.ts';
+import type { Cluster } from '../contract/cluster.ts';
 import type { Handlers } from '../contract/handler.ts';
 import type { Services } from '../contract/services.ts';
 import type { HostCa } from '../pki/ca/host-ca.ts';
@@ -20,6 +21,9 @@ import type { Renewals } from '../pki/renewal/renewals.ts';
 
 /** Dependencies of the request handlers. */
 export interface Parts extends Omit<Services, 'hub' | 'blobs' | 'secrets' | 'serviceCa'> {
+  /** Both are undefined with SQLite. */
+  readonly cluster: Cluster | undefined;
+  readonly databaseUrl: string | undefined;
   readonly hub: AgentHub;
   readonly relays: RelayConnections;
   readonly blobs: Blobs;

@@ -127,7 +127,7 @@ export interface BlobGrants {
   /** Returns a catalog's content if it is small enough to send inline in a message. */
   small(hash: Sha256): Promise<Uint8Array | undefined>;
   /** Returns the path of an artifact, a pack or the agent. The file must not be modified. */
-  pathOf(hash: Sha256): string;
+  pathOf(hash: Sha256): Promise<string>;
   grant(host: HostName, ...hashes: readonly Sha256[]): Promise<void>;
   /** Like `grant`, but batched into one commit with other hosts' writes. */
   grantTogether(host: HostName, hash: Sha256): Promise<void>;

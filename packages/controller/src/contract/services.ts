@@ -19,6 +19,8 @@ export interface Services {
   readonly standalone?: { readonly abandoned: Set<HostName> } | undefined;
   /** After a takeover: how long agents may need to notice that the previous leader is gone. */
   readonly reconnectGraceMs?: number | undefined;
+  /** After a takeover: resolves when the previous leader's hosts have had time to connect. */
+  readonly reconnected?: Promise<void> | undefined;
   readonly database: Database;
   readonly hub: Hub;
   readonly blobs: BlobGrants;

@@ -21,15 +21,20 @@ export async function withImageId<R extends Declared>(blobs: BlobGrants, resourc
   const { archive } = params;
   // A missing archive is reported later, when the catalog's blobs are granted.
   if (archive === undefined || !(await blobs.has(archive.sha256 as Sha256))) return resource;
-  const id = idIn(imagesOf(blobs, archive.sha256 as Sha256, resource), params, archive, resource);
+  const id = idIn(await imagesOf(blobs, archive.sha256 as Sha256, resource), params, archive, resource);
   return { ...resource, params: { ...resource.params, archive: { ...archive, id } } };
 }
 
-function imagesOf(blobs: BlobGrants, sha256: Sha256, { key, source }: Declared): readonly ArchivedImage[] {
+async function imagesOf(
+  blobs: BlobGrants,
+  sha256: Sha256,
+  { key, source }: Declared,
+): Promise<readonly ArchivedImage[]> {
+  const path = await blobs.pathOf(sha256);
   const cached = cache.get(sha256);
   if (cached !== undefined) return cached;
   try {
-    const images = imagesIn(blobs.pathOf(sha256));
+    const images = imagesIn(path);
     if (cache.size >= MAX_CACHED) cache.clear();
     cache.set(sha256, images);
     return images;

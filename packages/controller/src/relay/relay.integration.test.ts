@@ -63,7 +63,7 @@ async function grantBlob(...hosts: string[]): Promise<{ readonly hash: Sha256; r
     const blobs = new Blobs(database, join(live.data, 'blobs'));
     const hash = await blobs.put(Buffer.from(randomBytes(3 * 1024 ** 2).toString('hex')));
     for (const host of hosts) await blobs.grant(host as HostName, hash);
-    return { hash, file: blobs.pathOf(hash) };
+    return { hash, file: await blobs.pathOf(hash) };
   });
 }
 

@@ -84,6 +84,7 @@ export class Runs implements HubListener {
 
   /** Starts a run and returns its id. The run continues in the background. */
   async start(request: Request, operator: string, limits: Limits = {}): Promise<RunId> {
+    await this.#services.reconnected;
     const begin = request.mode === 'plan' ? this.#startPlan : this.#startApply;
     return begin.call(this, request, operator, limits);
   }
@@ -186,6 +187,7 @@ export class Runs implements HubListener {
 
   async #begin(log: RunLog, planned: RunState): Promise<void> {
     const { database } = this.#services;
+    await this.#services.reconnected;
     const stale = await whyStale(database, planned);
     if (stale !== undefined) return log.append(finishedWith(stale));
     const strict = log.state.created?.strict === true;

@@ -40,7 +40,13 @@ export const backupRoute = () => {
       }
       busy = true;
       const withoutArtifacts = request.url?.endsWith('?without=artifacts') === true;
-      const content = streamBackup(data, { release: version, url, withoutArtifacts, madeAgain });
+      const content = streamBackup(data, {
+        database: parts.databaseUrl,
+        release: version,
+        url,
+        withoutArtifacts,
+        madeAgain,
+      });
       const unsubscribe = operators.onEnd(operator, () => request.socket.destroy());
       // `doctor` reads these entries to find the last successful backup.
       const entry = { operator: operator.name, subject: withoutArtifacts ? 'all but artifacts' : 'all' };

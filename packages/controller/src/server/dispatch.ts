@@ -7,6 +7,9 @@ import type { Operator } from '../auth/operators/operators.ts';
 import { OPERATORS_BODY, readJson, sendJson } from './http/respond.ts';
 import { operatorInBrowser } from './web/session.ts';
 
+/** The methods that a new leader serves before the hosts have reconnected. */
+const NEEDS_NO_HOSTS = /^(status$|(cluster|runs|locks|tokens|audit)\.)/;
+
 /** Handles one API call. This is the only place where authentication, authorisation and input validation happen. */
 export async function dispatch(
   parts: Parts,
@@ -15,7 +18,10 @@ export async function dispatch(
   response: ServerResponse,
   verb: string,
 ): Promise<void> {
-  const operator = await callerOf(parts, request);
+  const { endCount } = parts.operators;
+  let operator = await callerOf(parts, request);
+  // A revocation during that read could not abort this call yet.
+  if (parts.operators.endCount !== endCount) operator = await callerOf(parts, request);
   const disconnect = new AbortController();
   const unsubscribe = parts.operators.onEnd(operator, () => request.socket.destroy());
   response.on('close', () => {
@@ -24,6 +30,8 @@ export async function dispatch(
   });
   const route = routeFor(operator, verb);
   const given = await readJson(request, OPERATORS_BODY);
+  if (!NEEDS_NO_HOSTS.test(verb)) await parts.reconnected;
+  if (disconnect.signal.aborted) return;
   const result = callVerb(parts.database, handlers, operator, { verb, route, given, signal: disconnect.signal });
   if (route.streams) await sendLines(response, result as AsyncIterable<unknown>, disconnect.signal);
   else sendJson(response, 200, await result);

@@ -3,6 +3,7 @@ import type { Socket } from 'node:net';
 import { TLSSocket } from 'node:tls';
 import type { Parts } from '../api/parts.ts';
 import { type Identified, identify, recordFirstUse } from '../pki/ca/identify.ts';
+import { findHost } from '../store/hosts.ts';
 import { RelayedSocket, relayOf } from './relayed-socket.ts';
 
 /** Identifies the host on a connection by its client certificate. */
@@ -17,7 +18,10 @@ export async function identifyHost(
 ): Promise<Identified> {
   const found = await identify(database, hostCa, certificate, Date.now(), relay);
   if (found.ok && found.firstUse && certificate !== undefined) await recordFirstUse(database, found, certificate);
-  return found;
+  // A revocation that was committed during these reads could not close this connection yet.
+  const isRevoked =
+    found.ok && (findHost(database, found.host)?.revoked || database.hosts.identities.get(found.host) !== found.hostId);
+  return isRevoked ? { ok: false, reason: `${found.host} was revoked or re-enrolled` } : found;
 }
 
 /**

@@ -202,7 +202,8 @@ const getBlob: RouteHandler = async (parts, request, response, [name]) => {
   const start = requestedOffset(request, response, size);
   if (start === undefined) return;
   if (request.method === 'HEAD') return void writeBlobHead(response, start, size).end();
-  const send = async () => sendRest(response, (await parts.blobs.row(hash)) ?? parts.blobs.pathOf(hash), start, size);
+  const send = async () =>
+    sendRest(response, (await parts.blobs.row(hash)) ?? (await parts.blobs.pathOf(hash)), start, size);
   if (size < LARGE_BLOB_BYTES) await send();
   else await inTurn(parts, request, response, send);
 };

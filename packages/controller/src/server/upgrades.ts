@@ -5,7 +5,7 @@ import { acceptAgents } from './agents.ts';
 import { acceptRelays } from './relays.ts';
 import { acceptTabs } from './web/tabs.ts';
 
-type UpgradeListener = (request: IncomingMessage, socket: Duplex, head: Buffer) => void;
+export type UpgradeListener = (request: IncomingMessage, socket: Duplex, head: Buffer) => void;
 
 /** Routes websocket upgrades by path. `listener` serves the HTTP requests that relays forward. */
 export function acceptUpgrades(parts: Parts, handlers: AllHandlers, listener: RequestListener): UpgradeListener {

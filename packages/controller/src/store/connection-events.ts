@@ -52,6 +52,10 @@ const historyEnds = defineLookup(
   ({ value }) => value,
 );
 
+/** Returns whether the host's last event is a connection. A controller that stops records no disconnects. */
+export const wasConnected = async (reader: Reader, host: HostName): Promise<boolean> =>
+  ((await historyEnds(reader, host))[0]?.became ?? 'lost') !== 'lost';
+
 /**
  * Records at most one event per host. A connection is skipped if the host is already recorded as connected. All hosts
  * reconnect after a controller restart, which is not worth an event.

@@ -17,3 +17,6 @@ export function dataFolder(
   if (process.getuid?.() === 0) return ROOT_DATA;
   return join(environment.XDG_STATE_HOME ?? join(homedir(), '.local', 'state'), 'rolecall');
 }
+
+/** Only the data directory of a controller that uses PostgreSQL has this file. */
+export const POSITION_FILE = 'database-position.json';

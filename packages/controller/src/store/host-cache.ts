@@ -34,13 +34,18 @@ export type HostRow = Selectable<Tables['host']>;
 export class HostCache {
   readonly byName = new Map<string, { readonly host: StoredHost; readonly row: HostRow }>();
   readonly sealingKeys = new Map<string, string>();
+  /** The id of each host's current identity. */
+  readonly identities = new Map<string, string>();
   /** The hosts of each site, sorted by name. */
   readonly sites = new Map<string, ReadonlyMap<string, SiteHost>>();
 
   async load({ query }: Reader): Promise<void> {
     this.setHosts(await query.selectFrom('host').selectAll().execute());
-    const keys = query.selectFrom('identity').select(['host', 'sealing_key']).where('superseded', 'is', null);
-    for (const { host, sealing_key } of await keys.execute()) this.sealingKeys.set(host, sealing_key);
+    const keys = query.selectFrom('identity').select(['id', 'host', 'sealing_key']).where('superseded', 'is', null);
+    for (const { id, host, sealing_key } of await keys.execute()) {
+      this.sealingKeys.set(host, sealing_key);
+      this.identities.set(host, id);
+    }
     const keyOf = ({ site, host }: { site: string; host: string }): string => `${host} ${site}`;
     const roles = Map.groupBy(await query.selectFrom('host_role').selectAll().execute(), keyOf);
     const members = await query.selectFrom('site_host').selectAll().execute();

@@ -119,7 +119,10 @@ export const enrolHost = defineWrite(
       .insertInto('certificate')
       .values({ serial, identity: id, generation: 1, not_after: notAfter })
       .execute();
-    transaction.updateCache((cache) => cache.sealingKeys.set(name, sealingKey));
+    transaction.updateCache((cache) => {
+      cache.sealingKeys.set(name, sealingKey);
+      cache.identities.set(name, id);
+    });
   },
 );
 

@@ -19,4 +19,11 @@ export const primaryKeyOf = async (reader: Reader, table: string): Promise<reado
   (await reader.all<{ name: string }>(PRIMARY_KEY[reader.dialect], table)).map(({ name }) => name);
 
 /** The tables that controllers use to share a PostgreSQL database. SQLite doesn't have them. */
-export const CLUSTER_TABLES: readonly string[] = ['write_fence'];
+export const CLUSTER_TABLES: readonly string[] = [
+  'leader_lease',
+  'write_fence',
+  'controller',
+  'key_file',
+  'blob_file',
+  'blob_chunk',
+];

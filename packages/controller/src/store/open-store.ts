@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { damagedStore, restoreHint } from './damage.ts';
+import { POSITION_FILE } from './data-directory.ts';
 import type { Database } from './database.ts';
 import { findDamage, findEmptyFile, NO_TABLES } from './integrity.ts';
 import { openSqlite } from './sqlite/engine.ts';
@@ -21,6 +22,11 @@ const AUTHORITY_FILES = ['ca/ca.key', 'services-ca/signing'];
  */
 export async function openStore(data: string): Promise<Database> {
   const file = join(data, 'store.db');
+  if (!existsSync(file) && existsSync(join(data, POSITION_FILE))) {
+    throw new ControllerError('wrong_database', `${data} belongs to a controller that uses PostgreSQL`, {
+      hint: 'Specify the database with --database-file, --database or ROLECALL_DATABASE.',
+    });
+  }
   const keys = KEY_FILES.filter((name) => existsSync(join(data, name)));
   const damage = findDamage(file);
   const isNew = keys.length === 0 && (damage === NO_TABLES || findEmptyFile(file) !== undefined);

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import type { IncomingHttpHeaders, OutgoingHttpHeaders } from 'node:http';
 import { type RequestOptions, request } from 'node:https';
 import { tmpdir } from 'node:os';
@@ -53,7 +53,14 @@ export class LiveController {
     return live;
   }
 
-  async start(port = 0): Promise<void> {
+  /** Creates a stopped controller whose data directory has only a copy of this one's `secrets.key`. */
+  sibling(): LiveController {
+    const other = new LiveController(mkdtempSync(join(tmpdir(), 'rolecall-live-')), this.#options);
+    cpSync(join(this.data, 'secrets.key'), join(other.data, 'secrets.key'));
+    return other;
+  }
+
+  async start(port = 0, overrides: Partial<ControllerOptions> = {}): Promise<void> {
     const agentFiles = async () => this.files;
     this.#running = await startController({
       data: this.data,
@@ -62,6 +69,7 @@ export class LiveController {
       logLevel: 'silent',
       agentFiles,
       ...this.#options,
+      ...overrides,
     });
   }
 
@@ -94,7 +102,8 @@ export class LiveController {
 
   /** Opens the store directly, to inspect or modify it without going through the controller. */
   async inStore<T>(work: (database: Database) => T | Promise<T>): Promise<T> {
-    if (this.#running !== undefined) return work(this.#running.database);
+    const store = this.#running?.store();
+    if (store !== undefined) return work(store);
     const database = await openSqlite(join(this.data, 'store.db'));
     try {
       return await work(database);

@@ -3,6 +3,7 @@ import { Fault } from '../outcome.ts';
 import { approvalRoutes } from './approvals.ts';
 import { artifactRoutes } from './artifacts.ts';
 import { changeRoutes } from './changes.ts';
+import { clusterRoutes } from './cluster.ts';
 import { controllerRoutes } from './controller.ts';
 import { dataRoutes } from './data.ts';
 import { driftRoutes } from './drift.ts';
@@ -27,6 +28,7 @@ export const api = {
   ...fleetRoutes,
   ...hostRoutes,
   ...relayRoutes,
+  ...clusterRoutes,
   ...historyRoutes,
   ...runRoutes,
   ...controllerRoutes,

@@ -16,8 +16,8 @@ export const dataRoutes = {
     z.strictObject({}),
     z.strictObject({
       folder: z.string(),
-      /** The last integrity check of the store. `damage` is null if it passed. */
-      check: z.strictObject({ at: z.number(), damage: z.string().nullable() }),
+      /** The last integrity check of the store. `damage` is null if it passed. Null with PostgreSQL, which is not checked. */
+      check: z.strictObject({ at: z.number(), damage: z.string().nullable() }).nullable(),
       /** The last pruning pass since the controller started. */
       lastPass: z.strictObject({ at: z.number(), error: z.string().nullable() }).nullable(),
       /** Null if the store is damaged. */

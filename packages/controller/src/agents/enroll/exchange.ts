@@ -7,7 +7,7 @@ import { describeRoute } from '../../pki/ca/identify.ts';
 import { appliedOn } from '../../store/applied.ts';
 import { recordDeed } from '../../store/audit.ts';
 import type { Audit } from '../../store/audit-log/audit.ts';
-import { commit } from '../../store/commit.ts';
+import { commit, decideWrites } from '../../store/commit.ts';
 import type { Database } from '../../store/database.ts';
 import { automaticHosts, hasPolicy, setHostPolicy } from '../../store/host-policies.ts';
 import { enrolHost, findHost, setLabels } from '../../store/hosts.ts';
@@ -87,7 +87,8 @@ async function record(
   const startsAfresh = token.host === null && (token.policy.automatic || (await hasPolicy(database, host)));
   await commit(
     database,
-    spendToken(token.id),
+    // The token may have been revoked since it was read.
+    decideWrites(async (reader) => [spendToken((await openToken(reader, request.token)).id)]),
     enrolHost(host, token.labels, { id: hostId, sealingKey: request.sealingKey, ...issued }),
     ...(startsAfresh ? [setLabels(host, token.labels)] : []),
     ...(relay === null ? [] : [bindHostToRelay(hostId, relay)]),

@@ -19,10 +19,15 @@ async function importedFiles(database: Database, blobs: Blobs): Promise<AgentFil
   if (agent === undefined) return undefined;
   const { bundle, runtimes, hostFiles } = agent;
   return {
-    bundle: { sha256: bundle.sha256, path: blobs.pathOf(bundle.sha256) },
-    runtimes: runtimes.map(({ sha256, architecture, id }) => {
-      return { sha256, architecture, id, path: blobs.pathOf(sha256) };
-    }),
+    bundle: { sha256: bundle.sha256, path: await blobs.pathOf(bundle.sha256) },
+    runtimes: await Promise.all(
+      runtimes.map(async ({ sha256, architecture, id }) => ({
+        sha256,
+        architecture,
+        id,
+        path: await blobs.pathOf(sha256),
+      })),
+    ),
     hostFiles,
   };
 }

@@ -4,6 +4,7 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 import { commit, type StoreWrite } from '../../store/commit.ts';
 import type { Database } from '../../store/database.ts';
 import { type HostPolicy, NO_POLICY } from '../../store/host-policies.ts';
+import type { Reader } from '../../store/reader.ts';
 import { addToken, findToken, type StoredToken } from '../../store/tokens.ts';
 
 /** Lets secret scanners recognize leaked tokens. */
@@ -37,7 +38,7 @@ export async function makeToken(
 }
 
 /** Returns a stored token, whether or not it is still usable. */
-export const lookUpToken = async (database: Database, token: string): Promise<StoredToken | undefined> =>
+export const lookUpToken = async (database: Reader, token: string): Promise<StoredToken | undefined> =>
   TOKEN.test(token) ? await findToken(database, hashOfToken(token)) : undefined;
 
 /**
@@ -45,7 +46,7 @@ export const lookUpToken = async (database: Database, token: string): Promise<St
  * it may have been interrupted.
  * @throws ControllerError if the token is unknown, revoked or expired
  */
-export async function openToken(database: Database, token: string): Promise<StoredToken> {
+export async function openToken(database: Reader, token: string): Promise<StoredToken> {
   const found = await lookUpToken(database, token);
   if (found === undefined) throw unknownToken();
   if (found.revoked) throw refused('revoked_token', 'this token was revoked');

@@ -9,6 +9,7 @@ import {
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Logger } from 'pino';
 import type { Blobs } from '../../content/blobs/blobs.ts';
+import { Mutex } from '../../mutex.ts';
 import type { HostCa } from '../../pki/ca/host-ca.ts';
 import { recordDeed } from '../../store/audit.ts';
 import { commit } from '../../store/commit.ts';
@@ -30,6 +31,8 @@ const SIGNED_FOR_MS = 86_400_000;
 /** Tracks which packs agents may load. Admins' decisions are stored, signed, and sent to each agent before any work. */
 export class Admission {
   readonly #parts: Parts;
+  /** Keeps two packages from claiming one namespace at the same time. */
+  readonly #admitting = new Mutex();
   #signed: { readonly message: ToAgentOf<'packs'>; readonly at: number } | undefined;
   /** Serializes signing and sending, so that an older list never follows a newer one. */
   #queue: Promise<void> = Promise.resolve();
@@ -64,7 +67,11 @@ export class Admission {
   }
 
   /** @throws ControllerError `no_pack`, `too_large`, `name_taken`, `too_many` */
-  async admit(pack: Sha256, operator: string): Promise<PackRow> {
+  admit(pack: Sha256, operator: string): Promise<PackRow> {
+    return this.#admitting.run(() => this.#admit(pack, operator));
+  }
+
+  async #admit(pack: Sha256, operator: string): Promise<PackRow> {
     const { row, text } = await this.show(pack);
     if (text.length > MAX_PACK_BYTES) throw new ControllerError('too_large', `pack ${pack} is too large to load`);
     const admitted = (await this.list()).filter((other) => other.state === 'admitted' && other.pack !== pack);

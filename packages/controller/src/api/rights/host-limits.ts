@@ -219,6 +219,8 @@ export const HOST_LIMITS: { readonly [V in Verb]?: HostLimit<V> } = {
   ),
   'drift.check': fleetWide,
 
+  'cluster.status': unscoped,
+  'cluster.handover': fleetWide,
   'data.status': unscoped,
   'data.retain': fleetWide,
   'data.prune': fleetWide,

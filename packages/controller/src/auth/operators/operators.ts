@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { Access, Grant } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { unlessDiskFull } from '../../disk-full.ts';
-import { commit, type StoreWrite } from '../../store/commit.ts';
+import { commit, decideWrites, type StoreWrite } from '../../store/commit.ts';
 import type { Database } from '../../store/database.ts';
 import {
   addOperator,
@@ -46,6 +46,8 @@ const OWNER: Operator = {
 export class Operators {
   readonly #database: Database;
   readonly #hash: Buffer;
+  /** Increases whenever a token or a session is revoked or changed. */
+  endCount = 0;
   /** Callbacks that abort open calls, keyed by operator name or session id. */
   readonly #calls = new Map<string, Set<() => void>>();
 
@@ -102,14 +104,16 @@ export class Operators {
     expires: number | null,
     ...extraChanges: readonly StoreWrite[]
   ): Promise<string> {
-    if (name === OWNER.name || (await operatorNamed(this.#database, name)) !== undefined) {
+    const token = newToken();
+    const stored = { name, access: highest(grants), grants, created: Date.now(), expires };
+    const add = decideWrites(async (reader) => {
+      if (name !== OWNER.name && (await operatorNamed(reader, name)) === undefined)
+        return [addOperator(hashOf(token).toString('hex'), stored)];
       throw new ControllerError('name_taken', `the token name ${name} has already been used`, {
         hint: 'names are never reused, to keep the audit log unambiguous: choose another, for example by adding the year',
       });
-    }
-    const token = newToken();
-    const stored = { name, access: highest(grants), grants, created: Date.now(), expires };
-    await commit(this.#database, addOperator(hashOf(token).toString('hex'), stored), ...extraChanges);
+    });
+    await commit(this.#database, add, ...extraChanges);
     return token;
   }
 
@@ -133,6 +137,7 @@ export class Operators {
 
   /** Aborts the open calls of an operator or a session. */
   end(key: string): void {
+    this.endCount++;
     for (const end of this.#calls.get(key) ?? []) end();
   }
 
@@ -162,6 +167,6 @@ const noToken = (name: string): ControllerError =>
 export const bearer = (header: string | undefined): string | undefined =>
   /^Bearer (\S{1,200})$/.exec(header ?? '')?.[1];
 
-const newToken = (): string => `${PREFIX}${randomBytes(32).toString('base64url')}`;
+export const newToken = (): string => `${PREFIX}${randomBytes(32).toString('base64url')}`;
 
 const hashOf = (token: string): Buffer => createHash('sha256').update(token).digest();

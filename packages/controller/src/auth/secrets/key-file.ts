@@ -1,4 +1,5 @@
 import { existsSync, readFileSync } from 'node:fs';
+import { ControllerError } from '@rolecall/protocol/controller-error';
 import { generateX25519Identity } from 'age-encryption';
 import { writeDurably } from '../../store/write-file.ts';
 
@@ -8,5 +9,17 @@ import { writeDurably } from '../../store/write-file.ts';
  */
 export async function ageIdentity(path: string): Promise<string> {
   if (!existsSync(path)) writeDurably(path, `${await generateX25519Identity()}\n`, 0o600);
-  return readFileSync(path, 'utf8').trim();
+  return readIdentity(path);
+}
+
+/** Accepts the comments that `age-keygen` writes. */
+export function readIdentity(path: string): string {
+  const [key = '', ...more] = readFileSync(path, 'utf8')
+    .split('\n')
+    .map((line) => line.trim())
+    .filter((line) => /^[^#]/.test(line));
+  if (key.startsWith('AGE-SECRET-KEY-') && more.length === 0) return key;
+  throw new ControllerError('wrong_key', `${path} must contain exactly one age secret key`, {
+    hint: 'Copy it again from another controller or from a backup.',
+  });
 }

@@ -5,6 +5,7 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 import { lockData } from '../../store/data-lock.ts';
 import { syncDirectory } from '../../store/write-file.ts';
 import type { BackupManifest } from './manifest.ts';
+import { checkEmptyDatabase, importDirectory } from './postgres.ts';
 import { readBackup, type TakePart } from './read.ts';
 import { type Settled, settleStore } from './settle-store.ts';
 import { verifyContents } from './verify.ts';
@@ -16,12 +17,18 @@ export interface Restored extends Settled {
 
 /**
  * Restores a backup into a data directory. Extracts to a sibling directory first, and renames it into place once
- * everything has been verified and synced to disk.
+ * everything has been verified and synced to disk. With `database`, the store goes into that empty PostgreSQL database.
  * @throws ControllerError `data_in_use`, `not_empty`, or any error from `readBackup`
  */
-export async function restoreBackup(data: string, name: string, source: AsyncIterable<Uint8Array>): Promise<Restored> {
+export async function restoreBackup(
+  data: string,
+  name: string,
+  source: AsyncIterable<Uint8Array>,
+  database?: string,
+): Promise<Restored> {
   const dir = resolve(data);
   checkFree(dir);
+  if (database !== undefined) await checkEmptyDatabase(database);
   const stagingDir = `${dir}.restoring`;
   await mkdir(dirname(dir), { recursive: true });
   await rm(stagingDir, { recursive: true, force: true });
@@ -30,6 +37,10 @@ export async function restoreBackup(data: string, name: string, source: AsyncIte
     const manifest = await readBackup(name, source, writeInto(stagingDir));
     verifyContents(name, manifest, stagingDir);
     const settled = await settleStore(stagingDir, manifest);
+    if (database !== undefined) {
+      await importDirectory(stagingDir, database);
+      await rm(join(stagingDir, 'store.db'));
+    }
     for (const subdir of ['ca', 'services-ca', 'blobs', '']) syncDirectory(join(stagingDir, subdir));
     // A controller may have been started there in the meantime.
     checkFree(dir);

@@ -3,7 +3,8 @@ import { join } from 'node:path';
 import type { RunId } from '@rolecall/protocol';
 import { listArtifacts, removeArtifact } from '../../store/artifacts.ts';
 import { recordDeed } from '../../store/audit.ts';
-import { commit } from '../../store/commit.ts';
+import { commit, type StoreWrite } from '../../store/commit.ts';
+import type { Database } from '../../store/database.ts';
 import { listHosts } from '../../store/hosts.ts';
 import { advanceTermAfterRestore } from '../../store/leases.ts';
 import { appendEvents, openRuns } from '../../store/runs.ts';
@@ -19,31 +20,40 @@ export interface Settled {
   readonly missing: readonly { readonly name: string; readonly size: number }[];
 }
 
-/**
- * Prepares a restored store for use, given that hosts may have changed since the backup. Open runs are failed so that
- * they cannot dispatch stale work. The term is advanced past any that the original controller could have issued, so
- * hosts that have connected to the restored controller reject the original.
- */
+/** Prepares a store that was extracted from a backup for use. */
 export async function settleStore(dir: string, { at, release }: BackupManifest): Promise<Settled> {
   const database = await openSqlite(join(dir, 'store.db'));
   try {
-    const ended = (await openRuns(database)).map(({ run }) => run);
-    const fault = {
-      code: 'restored',
-      message: 'the controller was restored from a backup taken during this run',
-      hint: 'the hosts have finished the work they had started; plan again to see what remains',
-    };
     const missing = (await listArtifacts(database)).filter(({ sha256 }) => !existsSync(join(dir, 'blobs', sha256)));
     const subject = `a backup of ${new Date(at).toISOString()}, written by release ${release}`;
-    await commit(
-      database,
-      ...ended.map((run) => appendEvents(run, [{ event: 'finished', outcome: 'failed', fault }])),
-      advanceTermAfterRestore(Date.now()),
-      ...missing.map(({ sha256 }) => removeArtifact(sha256)),
-      recordDeed({ operator: 'admin', verb: 'data.restore', subject }),
-    );
+    const ended = await settleAfterRestore(database, subject, ...missing.map(({ sha256 }) => removeArtifact(sha256)));
     return { hosts: listHosts(database).length, ended, missing };
   } finally {
     await database.close();
   }
+}
+
+/**
+ * Fails the open runs and returns them, because hosts may have changed since and their work is stale. Advances the term
+ * past any that the original controller could have issued, so hosts that have connected to this one reject the original.
+ */
+export async function settleAfterRestore(
+  database: Database,
+  source: string,
+  ...more: readonly StoreWrite[]
+): Promise<readonly RunId[]> {
+  const ended = (await openRuns(database)).map(({ run }) => run);
+  const fault = {
+    code: 'restored',
+    message: 'the controller was restored from a backup taken during this run',
+    hint: 'the hosts have finished the work they had started; plan again to see what remains',
+  };
+  await commit(
+    database,
+    ...ended.map((run) => appendEvents(run, [{ event: 'finished', outcome: 'failed', fault }])),
+    advanceTermAfterRestore(Date.now()),
+    ...more,
+    recordDeed({ operator: 'admin', verb: 'data.restore', subject: source }),
+  );
+  return ended;
 }

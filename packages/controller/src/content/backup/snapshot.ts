@@ -1,4 +1,3 @@
-import { createHash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
 import { link, mkdir, readdir, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -9,10 +8,14 @@ import { isArtifact, operatorArtifactSizes } from '../../store/artifacts.ts';
 import { copyStore } from '../../store/copy.ts';
 import { damagedStore, findDamageInWorker } from '../../store/damage.ts';
 import { findEmptyFile } from '../../store/integrity.ts';
+import { withSnapshot } from '../../store/postgres/snapshot.ts';
+import type { Reader } from '../../store/reader.ts';
 import { openSqlite } from '../../store/sqlite/engine.ts';
 import { DRAFT } from '../../store/write-file.ts';
 import { checkDisk, DEFAULT_QUOTA } from '../artifacts/storage-limits.ts';
+import { hashOfStream } from './hash-stream.ts';
 import type { BackupManifest, Part } from './manifest.ts';
+import { exportDirectory } from './postgres.ts';
 
 /**
  * Staging directory for backups, on the same file system as the data. Leftovers from a crash are removed by the next
@@ -23,6 +26,8 @@ const DIRECTORIES = ['ca', 'services-ca', 'blobs'] as const;
 const FILES = ['secrets.key', 'operator.token'] as const;
 
 export interface SnapshotOptions {
+  /** The PostgreSQL URL, or undefined for SQLite. */
+  readonly database?: string | undefined;
   readonly release: string;
   readonly url: string | null;
   /** Whether to exclude artifacts that users added. */
@@ -37,15 +42,35 @@ export interface Snapshot {
   readonly folder: string;
 }
 
-/**
- * Captures all data that cannot be regenerated, while the controller is running. Files in the data directory are never
- * modified in place, so a hard link preserves them. The store is copied over a separate connection, which does not
- * block writers.
- */
+/** Captures all data that cannot be regenerated, while the controller is running. Both databases give the same files. */
 export async function takeSnapshot(data: string, options: SnapshotOptions): Promise<Snapshot> {
   const folder = join(data, SNAPSHOT);
   await rm(folder, { recursive: true, force: true });
   for (const name of ['', ...DIRECTORIES]) await mkdir(join(folder, name), { recursive: true, mode: 0o700 });
+  const { release, url, database } = options;
+  const left = await (database === undefined
+    ? copySqlite(data, folder, options)
+    : withSnapshot(database, (snapshot) => copyPostgres(snapshot, data, folder, options)));
+  const parts = await listParts(folder);
+  return { folder, manifest: { schema: 'rolecall/data/1', release, at: Date.now(), url, left, parts } };
+}
+
+/** Returns the size of the excluded artifacts. */
+async function copyPostgres(snapshot: Reader, data: string, folder: string, options: SnapshotOptions): Promise<number> {
+  const { hashes, artifactBytes } = await excludedBlobs(snapshot, options);
+  await exportDirectory(snapshot, data, folder, hashes);
+  const damage = await findDamageInWorker(join(folder, 'store.db'));
+  if (damage === undefined) return artifactBytes;
+  throw new ControllerError('damaged_store', `The database is damaged: ${damage}`, {
+    hint: 'Restore a backup into an empty database.',
+  });
+}
+
+/**
+ * Returns the size of the excluded artifacts. Files in the data directory are never modified in place, so a hard link
+ * preserves them. The store is copied over a separate connection, which does not block writers.
+ */
+async function copySqlite(data: string, folder: string, options: SnapshotOptions): Promise<number> {
   // Only the store needs space. The other files are hard-linked.
   checkDisk(data, (await stat(join(data, 'store.db'))).size, { quota: DEFAULT_QUOTA });
   // Link both before and after copying, so that every file the store references is present even if it was added or
@@ -53,10 +78,10 @@ export async function takeSnapshot(data: string, options: SnapshotOptions): Prom
   await linkAll(data, folder);
   await copyIntactStore(data, join(folder, 'store.db'));
   await linkAll(data, folder);
-  const left = await removeExcluded(folder, options);
-  const { release, url } = options;
-  const parts = await listParts(folder);
-  return { folder, manifest: { schema: 'rolecall/data/1', release, at: Date.now(), url, left, parts } };
+  const database = await openSqlite(join(folder, 'store.db'));
+  const { hashes, artifactBytes } = await excludedBlobs(database, options).finally(() => database.close());
+  for (const hash of hashes) await rm(join(folder, 'blobs', hash), { force: true });
+  return artifactBytes;
 }
 
 /** Copies the store and verifies the copy rather than the original, because a restore will use the copy. */
@@ -98,18 +123,16 @@ async function linkFile(from: string, to: string): Promise<void> {
   }
 }
 
-/** Removes excluded blobs from the snapshot. Returns the total size of the excluded artifacts, in bytes. */
-async function removeExcluded(folder: string, { withoutArtifacts, madeAgain }: SnapshotOptions): Promise<number> {
-  const database = await openSqlite(join(folder, 'store.db'));
-  try {
-    const artifacts = withoutArtifacts ? await operatorArtifactSizes(database) : new Map<Sha256, number>();
-    const rebuildable = await filterAsync([...madeAgain], async (sha256) => !(await isArtifact(database, sha256)));
-    for (const sha256 of [...artifacts.keys(), ...rebuildable])
-      await rm(join(folder, 'blobs', sha256), { force: true });
-    return [...artifacts.values()].reduce((sum, size) => sum + size, 0);
-  } finally {
-    await database.close();
-  }
+async function excludedBlobs(
+  reader: Reader,
+  { withoutArtifacts, madeAgain }: SnapshotOptions,
+): Promise<{ readonly hashes: ReadonlySet<Sha256>; readonly artifactBytes: number }> {
+  const artifacts = withoutArtifacts ? await operatorArtifactSizes(reader) : new Map<Sha256, number>();
+  const rebuildable = await filterAsync([...madeAgain], async (sha256) => !(await isArtifact(reader, sha256)));
+  return {
+    hashes: new Set([...artifacts.keys(), ...rebuildable]),
+    artifactBytes: [...artifacts.values()].reduce((sum, size) => sum + size, 0),
+  };
 }
 
 /**
@@ -123,19 +146,13 @@ async function listParts(folder: string): Promise<Part[]> {
   for (const path of ['store.db', ...FILES, ...keys.flat().sort()]) {
     const found = await stat(join(folder, path)).catch(() => undefined);
     if (found === undefined) throw incomplete(path);
-    parts.push({ path, size: found.size, sha256: await hashOf(join(folder, path)) });
+    parts.push({ path, size: found.size, sha256: await hashOfStream(createReadStream(join(folder, path))) });
   }
   for (const sha256 of (await readdir(join(folder, 'blobs'))).sort()) {
     const { size } = await stat(join(folder, 'blobs', sha256));
     parts.push({ path: `blobs/${sha256}`, size, sha256: sha256 as Sha256 });
   }
   return parts;
-}
-
-async function hashOf(path: string): Promise<Sha256> {
-  const hash = createHash('sha256');
-  for await (const chunk of createReadStream(path)) hash.update(chunk as Buffer);
-  return hash.digest('hex') as Sha256;
 }
 
 const incomplete = (path: string): ControllerError =>

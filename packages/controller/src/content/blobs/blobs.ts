@@ -1,7 +1,4 @@
-import { createHash, randomBytes } from 'node:crypto';
-import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync } from 'node:fs';
-import { type FileHandle, open, rename, rm } from 'node:fs/promises';
-import { join } from 'node:path';
+import { readFileSync } from 'node:fs';
 import { hashOf } from '@rolecall/compiler/hash';
 import { type HostName, MAX_BLOB_BYTES, MAX_INLINE_CATALOG_BYTES, type Sha256 } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
@@ -21,7 +18,8 @@ import {
 import { commit, commitBatched, decideWrites, type StoreWrite } from '../../store/commit.ts';
 import type { Database } from '../../store/database.ts';
 import type { Reader } from '../../store/reader.ts';
-import { DRAFT, syncDirectory, writeDurably } from '../../store/write-file.ts';
+import { BlobFiles } from './blob-files.ts';
+import { SharedBlobFiles } from './shared-blob-files.ts';
 
 /** Larger content stays in a file, because compressing it would block the controller for too long. */
 const MAX_ROW_BYTES = 16 * 1024 ** 2;
@@ -34,20 +32,27 @@ const MAX_ROW_BYTES = 16 * 1024 ** 2;
 export class Blobs implements BlobGrants {
   readonly #loans = new Set<{ readonly hosts: ReadonlySet<HostName>; readonly hash: Sha256 }>();
   readonly #database: Database;
-  readonly #dir: string;
+  readonly files: BlobFiles;
   /** The removal in progress. Lookups wait for it, so that they do not find a file that is about to be deleted. */
   #removal: Promise<unknown> | undefined;
 
-  constructor(database: Database, dir: string) {
+  constructor(database: Database, dir: string, files = new BlobFiles(dir)) {
     this.#database = database;
-    this.#dir = dir;
-    mkdirSync(dir, { recursive: true, mode: 0o700 });
-    for (const name of readdirSync(dir)) if (name.startsWith(DRAFT)) rmSync(join(dir, name));
+    this.files = files;
+  }
+
+  static async open(database: Database, dir: string): Promise<Blobs> {
+    return new Blobs(
+      database,
+      dir,
+      database.dialect === 'postgres' ? await SharedBlobFiles.open(database, dir) : undefined,
+    );
   }
 
   async put(content: Uint8Array): Promise<Sha256> {
     const hash = hashOf(content);
-    if (!(await this.has(hash))) writeDurably(this.pathOf(hash), content, 0o600);
+    if (!(await this.has(hash)))
+      await this.files.withDraft(hash, [content], content.length, (draft) => this.adopt(hash, draft));
     return hash;
   }
 
@@ -66,7 +71,7 @@ export class Blobs implements BlobGrants {
   async get(hash: Sha256): Promise<Uint8Array | undefined> {
     await this.#touch(hash);
     // The row is read again because the file may just have been compacted.
-    return (await this.row(hash)) ?? (existsSync(this.pathOf(hash)) ? readFileSync(this.pathOf(hash)) : this.row(hash));
+    return (await this.row(hash)) ?? (await this.#readFile(hash)) ?? this.row(hash);
   }
 
   /** Returns a blob that is stored as a database row, or undefined if there is no such row. */
@@ -81,16 +86,18 @@ export class Blobs implements BlobGrants {
 
   async has(hash: Sha256): Promise<boolean> {
     await this.#touch(hash);
-    return (await blobRowSize(this.#database, hash)) !== undefined || existsSync(this.pathOf(hash));
+    return (await this.#findSize(hash)) !== undefined;
   }
 
   /** Returns a blob's size in bytes. */
   async sizeOf(hash: Sha256): Promise<number> {
-    return (await blobRowSize(this.#database, hash)) ?? statSync(this.pathOf(hash)).size;
+    const size = await this.#findSize(hash);
+    if (size === undefined) throw new ControllerError('not_found', `Blob ${hash} is missing`);
+    return size;
   }
 
-  pathOf(hash: Sha256): string {
-    return join(this.#dir, hash);
+  pathOf(hash: Sha256): Promise<string> {
+    return this.files.pathOf(hash);
   }
 
   /**
@@ -99,8 +106,7 @@ export class Blobs implements BlobGrants {
    */
   async adopt(hash: Sha256, path: string): Promise<void> {
     await this.#touch(hash);
-    renameSync(path, this.pathOf(hash));
-    syncDirectory(this.#dir);
+    await this.files.adopt(hash, path);
   }
 
   async remove(...hashes: readonly Sha256[]): Promise<void> {
@@ -120,10 +126,10 @@ export class Blobs implements BlobGrants {
     let due: readonly Sha256[] = [];
     const dropRows = decideWrites(async (reader) => {
       due = await filterAsync(hashes, (hash) => isDue(reader, hash));
-      return due.map((hash) => dropBlobRow(hash));
+      return [...due.map((hash) => dropBlobRow(hash)), ...this.files.removalWrites(due)];
     });
     const removal = commit(this.#database, dropRows).then(() => {
-      for (const hash of due) rmSync(this.pathOf(hash), { force: true });
+      for (const hash of due) this.files.remove(hash);
     });
     this.#removal = removal.catch(() => {});
     await removal;
@@ -135,12 +141,11 @@ export class Blobs implements BlobGrants {
    * the next backup to report.
    */
   async compact(hash: Sha256, family: string): Promise<void> {
-    const size = statSync(this.pathOf(hash), { throwIfNoEntry: false })?.size;
-    if (size === undefined || size > MAX_ROW_BYTES) return;
-    const content = readFileSync(this.pathOf(hash));
-    if (hashOf(content) !== hash) return;
-    await commit(this.#database, putBlobRow(hash, family, content));
-    rmSync(this.pathOf(hash));
+    if ((this.files.sizeOf(hash) ?? 0) > MAX_ROW_BYTES) return;
+    const content = await this.#readFile(hash);
+    if (content === undefined || hashOf(content) !== hash) return;
+    await commit(this.#database, putBlobRow(hash, family, content), ...this.files.removalWrites([hash]));
+    this.files.remove(hash);
   }
 
   async grant(host: HostName, ...hashes: readonly Sha256[]): Promise<void> {
@@ -168,21 +173,17 @@ export class Blobs implements BlobGrants {
    * @throws ControllerError `wrong_hash` or `too_large`, in which case nothing is stored
    */
   async receive(hash: Sha256, content: AsyncIterable<Uint8Array>, maxBytes = MAX_BLOB_BYTES): Promise<void> {
-    const draft = join(this.#dir, `${DRAFT}${randomBytes(8).toString('hex')}`);
-    try {
-      const file = await open(draft, 'wx', 0o600);
-      try {
-        await writeChecked(file, hash, content, maxBytes);
-      } finally {
-        await file.close();
-      }
-      await this.#touch(hash);
-      await rename(draft, this.pathOf(hash));
-      syncDirectory(this.#dir);
-    } catch (error) {
-      await rm(draft, { force: true });
-      throw error;
-    }
+    await this.files.withDraft(hash, content, maxBytes, (draft) => this.adopt(hash, draft));
+  }
+
+  /** Checks for the file first, because compaction adds the row before it removes the file. */
+  async #findSize(hash: Sha256): Promise<number | undefined> {
+    return this.files.sizeOf(hash) ?? blobRowSize(this.#database, hash);
+  }
+
+  async #readFile(hash: Sha256): Promise<Uint8Array | undefined> {
+    const path = await this.pathOf(hash);
+    return this.files.sizeOf(hash) === undefined ? undefined : readFileSync(path);
   }
 
   async #touch(hash: Sha256): Promise<void> {
@@ -204,26 +205,4 @@ export class Blobs implements BlobGrants {
       isRow && !(await this.has(hash)) ? [putBlobRow(hash, `catalog ${use}`, content), ...changes] : changes,
     ];
   }
-}
-
-async function writeChecked(
-  file: FileHandle,
-  expected: Sha256,
-  content: AsyncIterable<Uint8Array>,
-  maxBytes: number,
-): Promise<void> {
-  const hash = createHash('sha256');
-  let size = 0;
-  for await (const chunk of content) {
-    size += chunk.length;
-    if (size > maxBytes) {
-      throw new ControllerError('too_large', `the blob exceeds the limit of ${maxBytes} bytes`);
-    }
-    hash.update(chunk);
-    await file.writeFile(chunk);
-  }
-  const actual = hash.digest('hex');
-  if (actual !== expected)
-    throw new ControllerError('wrong_hash', `hash mismatch: expected ${expected}, got ${actual}`);
-  await file.sync();
 }

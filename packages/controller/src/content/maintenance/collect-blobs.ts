@@ -1,6 +1,4 @@
-import { readdir } from 'node:fs/promises';
-import { join } from 'node:path';
-import { Sha256 } from '@rolecall/protocol';
+import type { Sha256 } from '@rolecall/protocol';
 import { blobHashesAfter, isGrantedOrNamed, markBlobUnused, unmarkBlob, unusedSince } from '../../store/blobs.ts';
 import { commit, type StoreWrite } from '../../store/commit.ts';
 import { eventTextsAfter } from '../../store/references.ts';
@@ -43,8 +41,7 @@ export async function collectBlobs(pass: Pass, published: ReadonlySet<Sha256>): 
 }
 
 async function listBlobs(pass: Pass): Promise<Set<Sha256>> {
-  const files = await readdir(join(pass.data, 'blobs'));
-  const hashes = new Set(files.flatMap((name) => Sha256.safeParse(name).data ?? []));
+  const hashes = new Set(await pass.blobs.files.list());
   for (let after: string | undefined = ''; after !== undefined; ) {
     await pause(pass);
     const page = await blobHashesAfter(pass.database, after, BATCH_ROWS);

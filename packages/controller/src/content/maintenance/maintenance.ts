@@ -17,7 +17,8 @@ interface Dependencies extends Pick<Pass, 'data' | 'database' | 'blobs'> {
 
 /** Periodically checks and prunes the data directory while the controller is running. */
 export class Maintenance {
-  readonly monitor: StoreMonitor;
+  /** Undefined with PostgreSQL. */
+  readonly monitor: StoreMonitor | undefined;
   readonly #deps: Dependencies;
   readonly #stop = new AbortController();
   #timer: NodeJS.Timeout;
@@ -26,7 +27,7 @@ export class Maintenance {
 
   constructor(deps: Dependencies) {
     this.#deps = deps;
-    this.monitor = new StoreMonitor(join(deps.data, 'store.db'));
+    if (deps.database.dialect === 'sqlite') this.monitor = new StoreMonitor(join(deps.data, 'store.db'));
     this.#timer = this.#schedule(FIRST_PASS_MS);
   }
 
@@ -66,7 +67,7 @@ export class Maintenance {
     const { signal } = this.#stop;
     try {
       // A damaged store may have lost the references that protect runs and blobs.
-      const { damage } = await this.monitor.daily();
+      const damage = (await this.monitor?.daily())?.damage ?? null;
       if (damage !== null) throw damagedStore(data, damage);
       // If the agent cannot be built, none of its files is served.
       const agentFiles = await published().catch(() => new Set<Sha256>());

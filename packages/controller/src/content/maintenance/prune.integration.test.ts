@@ -1,4 +1,4 @@
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
@@ -312,7 +312,7 @@ describe('blobs', () => {
     await blobs.receive(hashOf(content), Readable.from([content]));
     return hashOf(content);
   };
-  const hasFile = (hash: Sha256): boolean => existsSync(blobs.pathOf(hash));
+  const hasFile = (hash: Sha256): boolean => blobs.files.sizeOf(hash) !== undefined;
 
   test('keeps an unreferenced upload for a day across passes and restarts, then deletes it', async () => {
     await commit(database, setRetention(null));

@@ -608,3 +608,14 @@ INSERT INTO pack_list (at) VALUES (0);
 INSERT INTO obeyed_term (term) VALUES (0);
 -- 90 days
 INSERT INTO retention (one, keep_ms) VALUES (1, 7776000000);
+
+-- The blobs that SQLite keeps as files. A blob exists once it has a row in blob_file.
+CREATE TABLE blob_file (hash text COLLATE "C" PRIMARY KEY, size bigint NOT NULL);
+CREATE TABLE blob_chunk (
+  hash text COLLATE "C" NOT NULL,
+  start bigint NOT NULL,
+  content bytea NOT NULL,
+  PRIMARY KEY (hash, start)
+);
+-- Most artifacts are compressed already.
+ALTER TABLE blob_chunk ALTER content SET STORAGE EXTERNAL;

@@ -3,10 +3,10 @@ import { type Engine, type Execute, storeClosed } from '../engine.ts';
 import { ConnectionLost, Session } from './session.ts';
 
 const READ_CONNECTIONS = 3;
-/** Only a guard against a connection that has died silently. */
+/** Only a guard against a connection that has died silently. The lease usually notices that much sooner. */
 const STATEMENT_TIMEOUT_MS = 120_000;
 const RETRY_MS = 200;
-/** A statement that still fails after this long closes the store. */
+/** A statement that still fails after this long gives up the leadership, even if the lease can be renewed. */
 const MAX_OUTAGE_MS = 60_000;
 
 /** The right to write. */
@@ -18,7 +18,7 @@ export interface Fence {
 }
 
 /** Ends the transaction that holds the fence of an epoch. Its client may be frozen, or gone without closing it. */
-const evictWriter = (epoch: number): string =>
+export const evictWriter = (epoch: number): string =>
   `SELECT pg_terminate_backend(pid) FROM pg_stat_activity, write_fence
    WHERE epoch = ${epoch} AND backend_xid = write_fence.xmax AND pid <> pg_backend_pid()`;
 
@@ -46,6 +46,10 @@ export class PostgresEngine implements Engine {
     return this.#closed.signal;
   }
 
+  get commits(): number {
+    return this.#commits;
+  }
+
   readonly read: Execute = (sql, parameters) =>
     this.#retry(() => this.#readers.reduce((a, b) => (b.load < a.load ? b : a)).execute(sql, parameters));
 
@@ -67,6 +71,11 @@ export class PostgresEngine implements Engine {
       this.#commits++;
       return attempt.result;
     });
+  }
+
+  /** Replaces the connections, which may lead to a server that is gone. Running statements are tried again. */
+  reconnect(): void {
+    for (const session of [this.#writer, ...this.#readers]) session.disconnect();
   }
 
   /** Disconnects at once. Running and later statements fail with `store_closed`. */

@@ -1,22 +1,25 @@
+import { randomUUID } from 'node:crypto';
+import { ControllerError } from '@rolecall/protocol/controller-error';
 import { Database } from '../database.ts';
-import { type Fence, PostgresEngine } from './engine.ts';
+import { PostgresEngine } from './engine.ts';
+import { install, withSession } from './installation.ts';
+import { Lease } from './lease.ts';
 import { migrate } from './migrate.ts';
-import { Session } from './session.ts';
 
-const TIMEOUT_MS = 60_000;
-
-const TAKE_FENCE = `
-  CREATE TABLE IF NOT EXISTS migration (id text COLLATE "C" PRIMARY KEY, at bigint NOT NULL);
-  CREATE TABLE IF NOT EXISTS write_fence (
-    one bigint PRIMARY KEY CHECK (one = 1), epoch bigint NOT NULL, commits bigint NOT NULL);
-  INSERT INTO write_fence VALUES (1, 1, 0) ON CONFLICT (one) DO UPDATE SET epoch = write_fence.epoch + 1
-    RETURNING epoch, commits`;
-
-/** Opens or creates a store, and runs pending migrations. A process that opened it earlier can no longer write. */
+/** Opens or creates a store outside a cluster. It takes the lease at once and never renews it, so no controller may run. */
 export async function openPostgres(url: string): Promise<Database> {
-  const session = new Session(url, TIMEOUT_MS);
-  const { rows } = await session.execute(TAKE_FENCE).finally(() => session.close());
-  const engine = new PostgresEngine(url, rows[0] as Fence);
+  await withSession(url, (execute) => install(execute, async () => {}));
+  const lease = new Lease(url, randomUUID());
+  const fence = await lease
+    .read()
+    .then((state) => lease.acquire(state))
+    .finally(() => lease.close());
+  if (fence === undefined) throw new ControllerError('data_in_use', 'The database is in use by a controller');
+  return openAsLeader(new PostgresEngine(url, fence));
+}
+
+/** Runs pending migrations, and opens the store. Closes the engine on failure. */
+export async function openAsLeader(engine: PostgresEngine): Promise<Database> {
   try {
     await migrate(engine);
   } catch (error) {

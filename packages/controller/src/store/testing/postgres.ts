@@ -5,6 +5,7 @@ import { globSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs
 import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import pg from 'pg';
 
@@ -15,20 +16,28 @@ const UNPRIVILEGED = [
   ...(IS_ROOT ? ['--reuid=postgres', '--regid=postgres', '--clear-groups'] : []),
   '--pdeathsig=QUIT',
 ];
-const SETTINGS = ['listen_addresses=127.0.0.1', 'unix_socket_directories=', 'fsync=off', 'shared_buffers=32MB'];
+const SETTINGS = ['listen_addresses=127.0.0.1', 'unix_socket_directories='];
 const START_TIMEOUT_MS = 120_000;
 const MAX_LOG_LENGTH = 8_192;
+
+/** Runs one statement directly with the driver. */
+export async function query(url: string, sql: string, ...values: unknown[]): Promise<Record<string, unknown>[]> {
+  const client = new pg.Client(url).on('error', () => {});
+  await client.connect();
+  return (await client.query(sql, values).finally(() => client.end())).rows;
+}
 
 /** A PostgreSQL server on loopback, with its data in a temporary directory. */
 export class TestPostgres {
   readonly port: number;
   readonly #programs: string;
   readonly #directory = mkdtempSync(join(tmpdir(), 'rolecall-postgres-'));
-  readonly #password = randomUUID();
+  readonly #password: string;
   #server: ChildProcess | undefined;
   #databases = 0;
 
-  private constructor(programs: string, port: number) {
+  private constructor(programs: string, port: number, password: string = randomUUID()) {
+    this.#password = password;
     this.#programs = programs;
     this.port = port;
   }
@@ -39,6 +48,7 @@ export class TestPostgres {
     try {
       await postgres.#initialize();
       await postgres.start();
+      await postgres.configure('fsync', 'off');
     } catch (error) {
       await postgres.close();
       throw error;
@@ -49,16 +59,33 @@ export class TestPostgres {
   /** Returns the URL of a new database. It is empty, or a copy of the unused database at the URL `template`. */
   async createDatabase(template = this.#urlOf('template1')): Promise<string> {
     const name = `test_${++this.#databases}`;
-    const client = new pg.Client(this.#urlOf('postgres'));
-    await client.connect();
-    try {
-      await client.query(
-        `CREATE DATABASE ${name} TEMPLATE ${pg.escapeIdentifier(new URL(template).pathname.slice(1))}`,
-      );
-    } finally {
-      await client.end();
-    }
+    await query(
+      this.#urlOf('postgres'),
+      `CREATE DATABASE ${name} TEMPLATE ${pg.escapeIdentifier(new URL(template).pathname.slice(1))}`,
+    );
     return this.#urlOf(name);
+  }
+
+  /** Starts a replica, and waits until commits on this server wait for it. */
+  async addSynchronousStandby(): Promise<TestPostgres> {
+    const standby = new TestPostgres(this.#programs, await freePort(), this.#password);
+    const url = this.#urlOf('postgres');
+    if (IS_ROOT) await run('chown', ['postgres:', standby.#directory]);
+    const options = ['--pgdata=data', '--write-recovery-conf', '--checkpoint=fast', '--no-sync', `--dbname=${url}`];
+    await run('setpriv', [...UNPRIVILEGED, join(this.#programs, 'pg_basebackup'), ...options], {
+      cwd: standby.#directory,
+    });
+    await standby.start();
+    await this.configure('synchronous_standby_names', '*');
+    const signal = AbortSignal.timeout(START_TIMEOUT_MS);
+    while ((await query(url, "SELECT FROM pg_stat_replication WHERE sync_state = 'sync'")).length === 0)
+      await sleep(100, undefined, { signal });
+    return standby;
+  }
+
+  async configure(setting: string, value: string): Promise<void> {
+    await query(this.#urlOf('postgres'), `ALTER SYSTEM SET ${setting} = ${pg.escapeLiteral(value)}`);
+    this.#server?.kill('SIGHUP');
   }
 
   /** Starts a stopped server on the same port, and waits until it accepts connections. */
@@ -82,7 +109,7 @@ export class TestPostgres {
       server.on('error', reject).on('close', () => reject(new Error(`PostgreSQL did not start:\n${log}`)));
       server.stderr.on('data', (chunk) => {
         log = `${log}${chunk}`.slice(-MAX_LOG_LENGTH);
-        if (log.includes('ready to accept connections')) resolve();
+        if (/ready to accept (read-only )?connections/.test(log)) resolve();
       });
     }).finally(() => clearTimeout(timer));
   }
