@@ -41,7 +41,7 @@ export const controller = defineRole({
   }),
   cluster: { maxUnavailable: 1 },
   resources: ({ params: { sha256, databaseAddress, password, secretsKey }, host }) => {
-    const database = `postgres://rolecall@${databaseAddress}/rolecall?sslmode=no-verify`;
+    const database = `postgres://rolecall@${databaseAddress}/rolecall?sslmode=require`;
     const inputs = [
       artifact(HOME, { version: sha256.slice(0, 12), sha256, format: 'deb' }),
       file(`${DATA}/secrets.key`, { content: `${secretsKey}\n`, mode: 0o600, remove: 'keep' }),

@@ -1,5 +1,5 @@
 import { hash, randomBytes } from 'node:crypto';
-import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, globSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { generateX25519Identity } from 'age-encryption';
@@ -8,6 +8,7 @@ import {
   migrateToPostgres,
   migrateToSqlite,
   restoreBackup,
+  streamBackup,
 } from '../../packages/controller/src/content/backup/index.ts';
 import { query, TestPostgres } from '../../packages/controller/src/store/testing/postgres.ts';
 import { ConnectedTestAgent } from '../../packages/controller/src/testing/connected-agent.ts';
@@ -126,10 +127,12 @@ test('treats a database that has lost commits as restored', async () => {
   await live.stop();
   const earlier = await postgres.createDatabase(database);
   await live.start();
+  await live.call('authority.change', { step: 'prepare' });
   await live.stop();
   await live.start(0, { database: earlier });
   const restores = (url: string) => query(url, "SELECT FROM audit WHERE verb = 'data.restore'");
   expect([(await restores(database)).length, (await restores(earlier)).length]).toEqual([0, 1]);
+  expect(globSync(join(live.data, 'services-ca.before-*/*.key'))).toHaveLength(2);
 });
 
 describe('refuses to start, and changes nothing,', () => {
@@ -174,6 +177,8 @@ test('migrates to PostgreSQL, and back on another machine', async () => {
   await expect(migrateToPostgres(live.data, database)).rejects.toMatchObject({ code: 'data_in_use' });
   await live.stop();
   await expect(live.start(0, { database })).rejects.toThrow('has an SQLite store');
+  // This leaves the directory as an interruption before the commit would.
+  await migrateToPostgres(live.data, await postgres.createDatabase());
   await migrateToPostgres(live.data, database);
   await live.start(0, { database });
   await check(live);
@@ -184,6 +189,15 @@ test('migrates to PostgreSQL, and back on another machine', async () => {
   await other.start();
   await check(other);
   await expect(live.start(0, { database })).rejects.toThrow('its data was moved to SQLite');
+  await expect(migrateToSqlite(live.data, database)).rejects.toThrow(other.data);
+  const backup = streamBackup(live.data, {
+    database,
+    release: '',
+    url: null,
+    withoutArtifacts: false,
+    madeAgain: new Set(),
+  });
+  await expect(buffer(backup)).rejects.toThrow('its data was moved to SQLite');
 });
 
 test('a migration that fails leaves both sides unchanged', async () => {

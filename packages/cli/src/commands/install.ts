@@ -1,9 +1,12 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { json } from 'node:stream/consumers';
 import { dataFolder, ROOT_DATA } from '@rolecall/controller/data-directory';
 import { controllerVersion, PROGRAM } from '@rolecall/controller/release';
 import type { Output } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { findController } from '../client/address.ts';
+import { sendRequest } from '../client/send.ts';
 import type { Context } from '../context.ts';
 import type { Define } from '../define.ts';
 import {
@@ -32,7 +35,7 @@ interface Options extends ServeOptions {
   readonly remove?: true;
 }
 
-type Status = Output<'status'>;
+type Status = Pick<Output<'status'>, 'url' | 'version'>;
 
 /** Startup timeout. The first start creates the CAs, which can be slow on a busy machine. */
 const START_MS = 60_000;
@@ -101,10 +104,20 @@ async function install(context: Context, data: string, options: ServeOptions): P
 const commandPrefix = ({ environment }: Context, data: string): string =>
   `${environment.SUDO_USER === undefined ? '' : 'sudo '}controller${data === ROOT_DATA ? '' : ` --data ${data}`}`;
 
-/** Returns the controller's status, or undefined if it does not respond. */
+/** Returns the status of this machine's controller, even if it is a standby, or undefined if it does not respond. */
 async function statusOf(context: Context): Promise<Status | undefined> {
   try {
-    return await openClient(context).call('status', {});
+    const request = {
+      method: 'GET',
+      path: '/health/leader',
+      headers: {},
+      body: '',
+      signal: AbortSignal.timeout(START_MS),
+    };
+    const { body, cluster } = await sendRequest(findController(context), request, (error) => error);
+    const own = (await json(body)) as Status | object;
+    if ('version' in own) return own;
+    return cluster.isStandby ? undefined : await openClient(context).call('status', {});
   } catch {
     return undefined;
   }

@@ -1,5 +1,5 @@
-import { readFileSync } from 'node:fs';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { readSavedText } from '@rolecall/protocol/saved-text';
 import type { Command } from 'commander';
 
 export interface DatabaseOptions {
@@ -31,8 +31,10 @@ export function databaseUrl(
 }
 
 function readUrl(file: string): string {
+  if (file.includes('://'))
+    throw new ControllerError('usage', '--database-file takes a path. For a URL, use --database.');
   try {
-    return readFileSync(file, 'utf8').trim();
+    return readSavedText(file).trim();
   } catch (cause) {
     throw new ControllerError('usage', `Cannot read the database URL: ${(cause as Error).message}`, { cause });
   }

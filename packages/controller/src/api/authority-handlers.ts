@@ -1,4 +1,4 @@
-import { shareServiceCa } from '../auth/secrets/shared-keys.ts';
+import { changeServiceCa } from '../auth/secrets/shared-keys.ts';
 import type { Handlers } from '../contract/handler.ts';
 import type { Parts } from './parts.ts';
 
@@ -14,8 +14,7 @@ export const authorityHandlers = ({
     generations: serviceCa.generations.map(({ number, is, notAfter }) => ({ number, is, notAfter })),
   }),
   'authority.change': async ({ step }, { operator }) => {
-    await serviceCa[step]();
-    await shareServiceCa(database, data);
+    await changeServiceCa(database, data, () => serviceCa[step]());
     await audit.record({ operator, verb: 'authority.change', subject: step });
     return {};
   },

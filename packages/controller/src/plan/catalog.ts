@@ -49,6 +49,15 @@ interface AnyKind {
 const kindOf = (name: string): AnyKind | undefined =>
   (kinds as unknown as Readonly<Record<string, AnyKind | undefined>>)[name];
 
+/** An index entry of PostgreSQL has at most 2,704 bytes. The host's report about a longer key could never be stored. */
+const MAX_INDEXED_KEY_BYTES = 2_000;
+
+function refuseLongKey({ kind, key, source }: Declared): void {
+  if (Buffer.byteLength(key) <= MAX_INDEXED_KEY_BYTES) return;
+  const message = `${kind} ${key.slice(0, 60)}…: with PostgreSQL, a key can have at most ${MAX_INDEXED_KEY_BYTES} bytes`;
+  throw new ControllerError('too_large', message, { at: source, hint: 'Use a shorter name or path.' });
+}
+
 /**
  * Validates a role's resources against the schemas of their kinds, and builds the host's catalog. The result is
  * deterministic.
@@ -61,6 +70,7 @@ async function catalogOf(
 ): Promise<Catalog> {
   const revision = services.hub.revisionOf(host);
   for (const resource of declared) refuseUnknown(host, revision, resource);
+  if (services.database.dialect === 'postgres') for (const resource of declared) refuseLongKey(resource);
   const resolved: Declared[] = [];
   // One at a time, so that the first invalid resource is the one reported.
   for (const resource of await withPackages(services, site, declared)) {

@@ -6,6 +6,7 @@ import { faultOf } from '../fault.ts';
 import { openPlanDeps, type PlanDeps, type Prepared } from '../plan/index.ts';
 import { countMismatches } from '../store/applied-state.ts';
 import type { StoreWrite } from '../store/commit.ts';
+import { isStoreClosed } from '../store/engine.ts';
 import { openRuns } from '../store/runs.ts';
 import type { DriftCheck } from './applied/drift-check.ts';
 import { whyStale } from './applied/stale-plan.ts';
@@ -229,7 +230,7 @@ export class Runs implements HubListener {
     const { plan } = created;
     // The run stopped before its first step. Start it now, with the usual checks for a stale plan.
     if (instances.size === 0 && plan !== null) return this.#begin(log, await stateOf(this.#services.database, plan));
-    await this.#drive(log, await this.#prepareAgain(log));
+    await this.#drive(log, await this.#prepareAgain(log), true);
   }
 
   /** Prepares the run again, reusing its recorded decisions. */
@@ -241,7 +242,7 @@ export class Runs implements HubListener {
     });
   }
 
-  async #drive(log: RunLog, prepared: Prepared): Promise<void> {
+  async #drive(log: RunLog, prepared: Prepared, isResumed = false): Promise<void> {
     if (this.#closed) return;
     const driver = new RunDriver({
       services: this.#services,
@@ -250,6 +251,7 @@ export class Runs implements HubListener {
       prepared,
       again: () => this.#prepareAgain(log),
       pace: this.#pace,
+      isResumed,
       starter: this.#starter,
       awaySince: (host) => this.#awaySince(host),
     });
@@ -273,6 +275,7 @@ export class Runs implements HubListener {
   #background(log: RunLog, work: () => Promise<void>): void {
     const done = work()
       .catch((error: unknown) => {
+        if (isStoreClosed(error)) return;
         this.#services.log.error({ run: log.run, err: error }, 'a run ended with an error');
         const resume = (): void => this.#background(log, () => this.#resumeApply(log));
         return recover(log, error, { isClosed: () => this.#closed, resume });
@@ -289,7 +292,7 @@ export class Runs implements HubListener {
       const concerned = log.state.instances.onHost(host).some(({ phase }) => phase !== 'ended');
       if (concerned && log.state.created?.mode === 'apply' && log.state.finished === null) {
         const failed = (err: unknown) =>
-          this.#services.log.error({ run: log.run, err }, 'could not record a connection change');
+          isStoreClosed(err) || this.#services.log.error({ run: log.run, err }, 'could not record a connection change');
         void log.appendTogether([{ event: 'linked', host, linked }]).catch(failed);
       }
     }

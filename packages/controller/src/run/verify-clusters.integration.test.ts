@@ -1,5 +1,7 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { bedForEach } from '../testing/bed.ts';
-import { all, contentOf, outcomes, PACE } from '../testing/controller.ts';
+import { all, contentOf, outcomes, PACE, until } from '../testing/controller.ts';
+import { OFFLINE_TIMEOUTS } from './schedule/offline-timeouts.ts';
 
 const bed = bedForEach({ pace: { ...PACE, proofMs: 200 } });
 
@@ -80,4 +82,22 @@ test('a change that fails only the cluster probe does not reach a second member 
   for (const limit of [null, null, 'c']) {
     expect(outcomes(await apply({ limit }))).toMatchObject({ 'store@c': 'skipped' });
   }
+});
+
+test('an apply that resumes during the final check waits for the members to reconnect', async () => {
+  await apply();
+  breakClusterProbe('b');
+  await bed.end();
+  await bed.open({ pace: { ...PACE, proofMs: 60_000 } });
+  const run = await bed.controller.apply(await bed.controller.plan());
+  const log = await bed.controller.runs.logOf(run);
+  await until(() => log.state.instances.size > 0, 'only the final check is left');
+  await bed.end();
+  const { hub, runs, finished } = await bed.open({ pace: { ...PACE, patience: OFFLINE_TIMEOUTS, proofMs: 200 } });
+  hub.unlink('b' as never);
+
+  await until(() => runs.environmentOf(run) !== undefined, 'the run has resumed');
+  await sleep(100);
+  await hub.link('b' as never);
+  expect(all(await finished(run), 'finished')).toMatchObject([{ fault: { code: 'cluster_unhealthy' } }]);
 });

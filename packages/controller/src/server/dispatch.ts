@@ -8,7 +8,7 @@ import { OPERATORS_BODY, readJson, sendJson } from './http/respond.ts';
 import { operatorInBrowser } from './web/session.ts';
 
 /** The methods that a new leader serves before the hosts have reconnected. */
-const NEEDS_NO_HOSTS = /^(status$|(cluster|runs|locks|tokens|audit)\.)/;
+const NEEDS_NO_HOSTS = /^(status$|(cluster|runs|locks|tokens|audit|secrets|artifacts|blobs|data|enroll|relays)\.)/;
 
 /** Handles one API call. This is the only place where authentication, authorisation and input validation happen. */
 export async function dispatch(

@@ -13,6 +13,8 @@ export interface Routes {
 /** Passes requests to the leader's routes while this controller leads, and otherwise answers as a standby. */
 export class FrontDoor {
   cluster: Cluster | undefined;
+  /** Lets `controller install` check this process, whereas `status` would describe the leader. */
+  identity: { readonly url: string; readonly version: string } | undefined;
   #routes: Routes | undefined;
   readonly #responses = new Set<ServerResponse>();
   readonly #websockets = new Set<Duplex>();
@@ -20,8 +22,9 @@ export class FrontDoor {
   readonly request: RequestListener = (request, response) => {
     for (const [name, value] of Object.entries(this.#headers())) response.setHeader(name, value);
     const routes = this.#routes;
+    const isLocal = !('encrypted' in request.socket);
     if (request.url?.split('?')[0] === '/health/leader')
-      return sendJson(response, routes ? 200 : 503, { leader: routes !== undefined });
+      return sendJson(response, routes ? 200 : 503, { leader: routes !== undefined, ...(isLocal && this.identity) });
     if (routes !== undefined) {
       this.#responses.add(response.once('close', () => this.#responses.delete(response)));
       routes.request(request, response);

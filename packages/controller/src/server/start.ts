@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { CiRules } from '../auth/oidc/ci.ts';
 import { SNAPSHOT } from '../content/backup/snapshot.ts';
 import { readIntegrations } from '../contract/integrations.ts';
+import { controllerVersion } from '../release.ts';
 import { lockData } from '../store/data-lock.ts';
 import type { Database } from '../store/database.ts';
 import { openStore } from '../store/open-store.ts';
@@ -66,7 +67,7 @@ async function start(
   }
   await prepareDataDirectory(options.database, data);
   const setup = { ...(await openEndpoint(options, opened)), options, integrations, ci };
-  const { url, port, log, frontDoor } = setup;
+  const { url, port, frontDoor } = setup;
   let store: Database | undefined;
   const serve = async (
     database: Database,
@@ -83,10 +84,11 @@ async function start(
     };
   };
   const election = joinCluster(
-    { database: options.database, takeoverMs: options.takeoverMs, data, url, port, log, serve },
+    { ...setup, database: options.database, takeoverMs: options.takeoverMs, data, serve },
     opened,
   );
   frontDoor.cluster = election;
   await election.start();
+  frontDoor.identity = { url, version: controllerVersion() };
   return { store: () => store, url, port };
 }

@@ -13,8 +13,11 @@ export function acceptUpgrades(parts: Parts, handlers: AllHandlers, listener: Re
   const tabs = acceptTabs(parts, handlers);
   const relays = acceptRelays(parts, listener);
   return (request, socket, head) => {
-    if (request.url === '/tab') tabs(request, socket, head);
-    else if (request.url === '/relay') void relays(request, socket, head);
+    if (request.url === '/tab') {
+      // The browser may hang up while a new leader waits for its hosts.
+      socket.on('error', () => {});
+      void Promise.resolve(parts.reconnected).then(() => tabs(request, socket, head));
+    } else if (request.url === '/relay') void relays(request, socket, head);
     else agents(request, socket, head);
   };
 }

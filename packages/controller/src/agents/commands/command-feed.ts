@@ -10,6 +10,9 @@ const MAX_UNSTORED_BYTES = 8 * 1024 * 1024;
 /** Below this size, an agent always sends all output before it reports that the command has ended. */
 const UNBUFFERED_BYTES = 512 * 1024;
 
+/** A first chunk up to this size stays in memory, which saves two round trips to the store for each host. */
+const SHORT_OUTPUT_BYTES = 1024;
+
 export interface FeedOptions {
   readonly database: Database;
   readonly host: HostName;
@@ -23,6 +26,7 @@ export interface FeedOptions {
 interface Position {
   received: number;
   delivered: number;
+  first?: Uint8Array;
   /** The chunks beyond the part of the stream that the store keeps. */
   readonly unstored: OutputChunk[];
 }
@@ -44,9 +48,10 @@ export class CommandFeed {
   }
 
   receive(chunk: OutputChunk): void {
-    const position = this.#positions.get(chunk.stream) ?? { received: 0, delivered: 0, unstored: [] };
+    const position: Position = this.#positions.get(chunk.stream) ?? { received: 0, delivered: 0, unstored: [] };
     this.#positions.set(chunk.stream, position);
     position.received = chunk.offset + chunk.bytes.length;
+    if (chunk.offset === 0 && position.received <= SHORT_OUTPUT_BYTES) position.first = Uint8Array.from(chunk.bytes);
     if (chunk.offset < MAX_STREAM_BYTES) return;
     const isWithinLimit = position.received - Math.max(position.delivered, MAX_STREAM_BYTES) <= MAX_UNSTORED_BYTES;
     if (isWithinLimit) position.unstored.push(chunk);
@@ -99,7 +104,8 @@ export class CommandFeed {
 
   async #nextBatch(stream: OutputStream, position: Position): Promise<readonly Uint8Array[]> {
     const { database, host, id } = this.#options;
-    const { delivered, unstored } = position;
+    const { delivered, unstored, first } = position;
+    if (delivered === 0 && first?.length) return [first];
     const chunks =
       delivered < MAX_STREAM_BYTES
         ? await outputAfter(database, { host, of: id, stream }, delivered, BATCH_CHUNKS)

@@ -37,9 +37,12 @@ export class CommandReader {
   /** Yields events until every host has finished or timed out. */
   async *events(): AsyncIterable<CommandEvent> {
     while (this.#open.size > 0 && !this.#isClosed) {
-      const [feed] = this.#ready;
-      if (feed !== undefined) yield* this.#readFeed(feed);
-      else if (!(await this.#waitForEvents())) break;
+      if (this.#ready.size === 0 && !(await this.#waitForEvents())) break;
+      // This also visits the feeds that become ready meanwhile.
+      for (const feed of this.#ready) {
+        if (this.#isClosed) return;
+        yield* this.#readFeed(feed);
+      }
     }
     if (!this.#isClosed) yield* [...this.#open].map((feed) => feed.timeoutEvent());
   }

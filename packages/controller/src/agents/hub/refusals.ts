@@ -1,6 +1,7 @@
 import type { HostName } from '@rolecall/protocol';
 import type { Logger } from 'pino';
 import type { Audit } from '../../store/audit-log/audit.ts';
+import { isStoreClosed } from '../../store/engine.ts';
 import { CLOSE } from './close-code.ts';
 import type { Link } from './link.ts';
 import { Refusal } from './refusal.ts';
@@ -35,7 +36,7 @@ export class Refusals {
 
   /** Handles a failed write. Nothing was acknowledged, so the agent will resend after reconnecting. */
   readonly notStored = (link: Link, error: unknown): void => {
-    this.#log.error({ err: error, host: link.host }, 'could not store agent messages');
+    if (!isStoreClosed(error)) this.#log.error({ err: error, host: link.host }, 'could not store agent messages');
     link.close(CLOSE.notStored, 'the controller could not store the message');
   };
 

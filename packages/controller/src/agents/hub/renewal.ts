@@ -1,5 +1,6 @@
 import type { FromAgentOf } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { isStoreClosed } from '../../store/engine.ts';
 import { CLOSE } from './close-code.ts';
 import type { Link } from './link.ts';
 import { Refusal } from './refusal.ts';
@@ -17,7 +18,12 @@ export function answerRenewal(
     .then(
       (certificate) => link.send({ type: 'certificate', certificate }),
       (error: unknown) =>
-        refuse(link, error instanceof ControllerError ? new Refusal(CLOSE.notAllowed, error.message) : error),
+        refuse(
+          link,
+          error instanceof ControllerError && !isStoreClosed(error)
+            ? new Refusal(CLOSE.notAllowed, error.message)
+            : error,
+        ),
     )
     .finally(() => {
       link.renewing = false;

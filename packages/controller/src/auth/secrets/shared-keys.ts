@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { commit } from '../../store/commit.ts';
@@ -50,6 +50,7 @@ export function writeLocalKeys(data: string, shared: KeyFiles): void {
       hint: 'Check the database URL, or choose a directory with --data that contains only secrets.key.',
     });
   }
+  keepNewerServiceCa(data, local, shared);
   // The token comes first, because a CA without a token is a request for a new one.
   for (const path of new Set([ADMIN_TOKEN, ...shared.keys()])) {
     const content = shared.get(path) ?? '';
@@ -60,10 +61,25 @@ export function writeLocalKeys(data: string, shared: KeyFiles): void {
   for (const path of serviceCaPaths(data)) if (!shared.has(path)) rmSync(join(data, path));
 }
 
-/** Passes a step of the service CA's rotation on to the next leader. */
-export async function shareServiceCa(database: Database, data: string): Promise<void> {
-  if (database.dialect !== 'postgres') return;
-  await commit(database, replaceKeyFiles(readSecretsKey(data), SERVICE_CA, readFiles(data, serviceCaPaths(data))));
+/** After the database was restored to before a rotation, these files are the last copies of the newer keys. */
+function keepNewerServiceCa(data: string, local: KeyFiles, shared: KeyFiles): void {
+  const newest = (keys: KeyFiles): number =>
+    Math.max(0, ...[...keys.keys()].map((path) => Number(/\d+/.exec(path) ?? 0)));
+  if (newest(local) > newest(shared))
+    cpSync(join(data, SERVICE_CA), join(data, `${SERVICE_CA}.before-${Date.now()}`), { recursive: true });
+}
+
+/** Runs a step of the service CA's rotation, and passes it on to the next leader. Undoes it if that fails. */
+export async function changeServiceCa(database: Database, data: string, step: () => unknown): Promise<void> {
+  if (database.dialect !== 'postgres') return void (await step());
+  const before = readLocalKeys(data);
+  await step();
+  try {
+    await commit(database, replaceKeyFiles(readSecretsKey(data), SERVICE_CA, readFiles(data, serviceCaPaths(data))));
+  } catch (error) {
+    writeLocalKeys(data, before);
+    throw error;
+  }
 }
 
 const serviceCaPaths = (data: string): readonly string[] =>

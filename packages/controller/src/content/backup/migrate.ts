@@ -1,14 +1,18 @@
 import { existsSync, mkdirSync, renameSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
+import { hostname } from 'node:os';
+import { dirname, join, resolve } from 'node:path';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { readLocalKeys, readSecretsKey, writeLocalKeys } from '../../auth/secrets/shared-keys.ts';
 import { POSITION_FILE } from '../../store/data-directory.ts';
 import { lockData } from '../../store/data-lock.ts';
 import { openStore } from '../../store/open-store.ts';
+import { HighWaterMark, isBefore } from '../../store/postgres/high-water-mark.ts';
 import { retire, withSnapshot } from '../../store/postgres/snapshot.ts';
+import { openSqlite } from '../../store/sqlite/engine.ts';
 import { syncDirectory } from '../../store/write-file.ts';
 import { BlobFiles } from '../blobs/blob-files.ts';
 import { type Copied, checkEmptyDatabase, exportDirectory, importDirectory } from './postgres.ts';
+import { settleAfterRestore } from './settle-store.ts';
 import { SNAPSHOT } from './snapshot.ts';
 
 /** The SQLite store is kept under this name after a move to PostgreSQL. */
@@ -17,7 +21,11 @@ export const FORMER_STORE = 'store.db.migrated';
 /** Moves the data of a stopped controller into an empty PostgreSQL database. */
 export async function migrateToPostgres(data: string, url: string): Promise<Copied> {
   const store = join(data, 'store.db');
-  if (!existsSync(store)) {
+  const former = join(data, FORMER_STORE);
+  // No controller has used the copy, so the migration may have been interrupted before its commit.
+  const mayRepeat =
+    existsSync(former) && existsSync(join(data, POSITION_FILE)) && new HighWaterMark(data).position.timeline === 0;
+  if (!existsSync(store) && !mayRepeat) {
     throw new ControllerError('no_controller', `There is no SQLite store in ${data}`, {
       hint: "Run this on the controller's machine, and specify its data directory with --data.",
     });
@@ -25,13 +33,16 @@ export async function migrateToPostgres(data: string, url: string): Promise<Copi
   using cleanup = new DisposableStack();
   cleanup.defer(lockData(data).release);
   await checkEmptyDatabase(url);
+  if (!existsSync(store)) moveStore(former, store);
   // Checks the store's integrity, and updates its schema.
   await (await openStore(data)).close();
-  const copied = await importDirectory(data, url);
+  return importDirectory(data, url, () => moveStore(store, former));
+}
+
+function moveStore(from: string, to: string): void {
   for (const suffix of ['', '-wal', '-shm'])
-    if (existsSync(`${store}${suffix}`)) renameSync(`${store}${suffix}`, join(data, `${FORMER_STORE}${suffix}`));
-  syncDirectory(data);
-  return copied;
+    if (existsSync(`${from}${suffix}`)) renameSync(`${from}${suffix}`, `${to}${suffix}`);
+  syncDirectory(dirname(to));
 }
 
 /** Moves the data of a stopped cluster into a directory that has `secrets.key`. It can be repeated after an interruption. */
@@ -42,7 +53,7 @@ export async function migrateToSqlite(data: string, url: string): Promise<Copied
   const existing = ['store.db', 'store.db-wal'].map((name) => join(data, name)).find((path) => existsSync(path));
   if (existing !== undefined)
     throw new ControllerError('not_empty', `${existing} already exists`, {
-      hint: 'Choose another directory with --data, and copy secrets.key into it.',
+      hint: 'This directory uses SQLite already.',
     });
   const staging = join(data, SNAPSHOT);
   const removeStaging = (): void => rmSync(staging, { recursive: true, force: true });
@@ -50,8 +61,12 @@ export async function migrateToSqlite(data: string, url: string): Promise<Copied
   mkdirSync(staging, { mode: 0o700 });
   cleanup.defer(removeStaging);
   const copied = await withSnapshot(url, async (snapshot) => {
-    await retire(snapshot);
+    const lease = await retire(snapshot, `${hostname()}:${resolve(data)}`);
     const exported = await exportDirectory(snapshot, data, staging);
+    if (lease.rewound === 1 || isBefore(lease, new HighWaterMark(data).position)) {
+      const database = await openSqlite(join(staging, 'store.db'));
+      await settleAfterRestore(database, 'a database that had lost commits').finally(() => database.close());
+    }
     writeLocalKeys(data, readLocalKeys(staging));
     const [from, to] = [new BlobFiles(join(staging, 'blobs')), new BlobFiles(join(data, 'blobs'))];
     for (const hash of await from.list()) await to.adopt(hash, await from.pathOf(hash));

@@ -23,15 +23,15 @@ export interface Copied {
 
 const notEmpty = (): ControllerError =>
   new ControllerError('not_empty', 'The database already contains a Rolecall installation', {
-    hint: 'Create an empty database.',
+    hint: 'If an earlier attempt completed, start the controller with this database. Otherwise, create an empty one.',
   });
 
 export async function checkEmptyDatabase(url: string): Promise<void> {
   if (await withSession(url, isInstalled)) throw notEmpty();
 }
 
-/** Copies a data directory into an empty database in one transaction, and marks the directory as using PostgreSQL. */
-export async function importDirectory(data: string, url: string): Promise<Copied> {
+/** Copies a data directory into an empty database in one transaction. `detach` must take the SQLite store out of use. */
+export async function importDirectory(data: string, url: string, detach: () => void): Promise<Copied> {
   const keys = readLocalKeys(data);
   checkKeys(keys, data);
   const files = new BlobFiles(join(data, 'blobs'));
@@ -45,10 +45,13 @@ export async function importDirectory(data: string, url: string): Promise<Copied
       // Reading verifies the checksum.
       for await (const _ of readChunks(postgres, hash));
     }
+    // Before the commit, so that an interruption cannot leave two usable stores.
+    writeDurably(join(data, POSITION_FILE), '{"timeline":0,"commits":0}\n', 0o600);
+    detach();
   };
   if (!(await withSession(url, (execute) => install(execute, () => fill(new Reader('postgres', execute))))))
     throw notEmpty();
-  writeDurably(join(data, POSITION_FILE), '{"timeline":0,"commits":0}\n', 0o600);
+
   return { rows, blobs: hashes.length };
 }
 

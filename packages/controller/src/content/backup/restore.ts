@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { mkdir, open, rename, rm } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { ControllerError } from '@rolecall/protocol/controller-error';
@@ -37,10 +37,7 @@ export async function restoreBackup(
     const manifest = await readBackup(name, source, writeInto(stagingDir));
     verifyContents(name, manifest, stagingDir);
     const settled = await settleStore(stagingDir, manifest);
-    if (database !== undefined) {
-      await importDirectory(stagingDir, database);
-      await rm(join(stagingDir, 'store.db'));
-    }
+    if (database !== undefined) await importDirectory(stagingDir, database, () => rmSync(join(stagingDir, 'store.db')));
     for (const subdir of ['ca', 'services-ca', 'blobs', '']) syncDirectory(join(stagingDir, subdir));
     // A controller may have been started there in the meantime.
     checkFree(dir);

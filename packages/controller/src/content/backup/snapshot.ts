@@ -8,6 +8,8 @@ import { isArtifact, operatorArtifactSizes } from '../../store/artifacts.ts';
 import { copyStore } from '../../store/copy.ts';
 import { damagedStore, findDamageInWorker } from '../../store/damage.ts';
 import { findEmptyFile } from '../../store/integrity.ts';
+import { refuseSqliteStore } from '../../store/open-store.ts';
+import { checkUsable } from '../../store/postgres/installation.ts';
 import { withSnapshot } from '../../store/postgres/snapshot.ts';
 import type { Reader } from '../../store/reader.ts';
 import { openSqlite } from '../../store/sqlite/engine.ts';
@@ -57,6 +59,8 @@ export async function takeSnapshot(data: string, options: SnapshotOptions): Prom
 
 /** Returns the size of the excluded artifacts. */
 async function copyPostgres(snapshot: Reader, data: string, folder: string, options: SnapshotOptions): Promise<number> {
+  await checkUsable(snapshot.execute);
+  refuseSqliteStore(data);
   const { hashes, artifactBytes } = await excludedBlobs(snapshot, options);
   await exportDirectory(snapshot, data, folder, hashes);
   const damage = await findDamageInWorker(join(folder, 'store.db'));

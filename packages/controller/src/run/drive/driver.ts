@@ -35,7 +35,7 @@ import { resolveDeferred } from './resolve-deferred.ts';
 import { rollBack } from './roll-back.ts';
 import { makeMoves, pauseAfter } from './round.ts';
 import { Soaks } from './soaks.ts';
-import { verifyClusters } from './verify-clusters.ts';
+import { peersToVerify, verifyClusters } from './verify-clusters.ts';
 import { WaitReporter } from './wait-reporter.ts';
 
 /** How often offline hosts are checked. */
@@ -172,9 +172,10 @@ export class RunDriver {
     // After a controller restart, the hosts must reconnect before their rollback can be planned.
     const { isAway, isGivenUp } = this.environment();
     const members = (stopOf(state)?.rollsBack ?? []).flatMap((use) => state.instances.ofUse(use));
-    return !members.some(
-      (member) => (member.wrote || isClusterMember(member)) && isAway(member.host) && !isGivenUp(member.host),
-    );
+    const hosts = members.filter((member) => member.wrote || isClusterMember(member)).map(({ host }) => host);
+    // Otherwise the final health check would be skipped.
+    const peers = this.#options.isResumed ? peersToVerify(state, this.#instances) : [];
+    return ![...hosts, ...peers].some((host) => isAway(host) && !isGivenUp(host));
   }
 
   /** Runs `work`. An error fails only this instance. */

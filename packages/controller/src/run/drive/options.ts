@@ -13,6 +13,8 @@ export interface DriverOptions {
   readonly again: () => Promise<Prepared>;
   readonly awaySince: OfflineSince;
   readonly pace: Pace;
+  /** Whether the run began before this controller started, so that its hosts may still be reconnecting. */
+  readonly isResumed?: boolean;
   readonly starter: RunStarter;
 }
 

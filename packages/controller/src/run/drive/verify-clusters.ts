@@ -1,4 +1,4 @@
-import type { Fault, InstanceId, SiteDocument, UseName } from '@rolecall/protocol';
+import type { Fault, HostName, InstanceId, SiteDocument, UseName } from '@rolecall/protocol';
 import { flatMapAsync } from '../../async-arrays.ts';
 import { faultOf } from '../../fault.ts';
 import { listReasons } from '../../plan/availability/refusal.ts';
@@ -36,6 +36,12 @@ export function membersToVerify(run: RunState): readonly InstanceState[] {
     .values()
     .filter((member) => isClusterMember(member) && member.formed && member.parts.includes('clusterProbe'));
 }
+
+/** Returns the hosts that must be connected for the final check. */
+export const peersToVerify = (run: RunState, instances: Verification['instances']): readonly HostName[] =>
+  [...new Map(membersToVerify(run).map(({ use, instance }) => [use, instance])).values()].flatMap(
+    (instance) => instances.get(instance)?.context?.peers.map(({ name }) => name) ?? [],
+  );
 
 /**
  * Probes the run's formed clusters one final time. This runs last, so an unhealthy cluster does not block its

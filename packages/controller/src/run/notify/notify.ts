@@ -35,7 +35,8 @@ export type Notify = (notice: Notice) => void;
 /** Runs `program` with the notice as JSON on standard input. */
 export const sendToProgram = (program: string, notice: Notice, signal?: AbortSignal): Promise<void> =>
   new Promise((resolve, reject) => {
-    const child = spawn(program, [], { stdio: ['pipe', 'ignore', 'pipe'], timeout: TIMEOUT_MS, signal });
+    const env = { ...process.env, ROLECALL_DATABASE: undefined, PGPASSWORD: undefined };
+    const child = spawn(program, [], { env, stdio: ['pipe', 'ignore', 'pipe'], timeout: TIMEOUT_MS, signal });
     let stderr = '';
     child.stderr.on('data', (bytes: Buffer) => {
       stderr = (stderr + bytes.toString()).slice(-1_000);

@@ -137,7 +137,8 @@ export class Election implements Cluster {
     const isLeading = leadership?.engine.closed.aborted === false;
     if (leadership !== undefined)
       reached.advance({ timeline: leadership.timeline, commits: leadership.engine.commits });
-    this.#rows = await this.#lease.beat(self, this.#problem?.message ?? null, isLeading ? leadership.epoch : undefined);
+    const problem = leadership !== undefined && !isLeading ? 'it is still stepping down' : this.#problem?.message;
+    this.#rows = await this.#lease.beat(self, problem ?? null, isLeading ? leadership.epoch : undefined);
     const lease = await this.#readLease();
     if (leadership === undefined) await this.#standBy(lease);
     else if (lease.timeline !== leadership.timeline) await leadership.engine.close('the database has lost commits');
@@ -220,6 +221,7 @@ export class Election implements Cluster {
     await Promise.race([leadership.started.then((leader) => leader.drain(timeout)), once(timeout, 'abort')]).catch(
       () => {},
     );
+    if (timeout.aborted) this.#options.log.warn('interrupting the plans and commands that are still running');
     await leadership.engine.close(reason);
     await leadership.ended;
   }

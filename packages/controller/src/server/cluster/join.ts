@@ -30,6 +30,7 @@ export interface JoinOptions {
   readonly database: string;
   readonly data: string;
   readonly url: string;
+  readonly addresses: readonly string[];
   readonly port: number;
   readonly takeoverMs?: number | undefined;
   readonly log: Logger;
@@ -42,7 +43,13 @@ export function joinCluster(options: JoinOptions, opened: AsyncDisposableStack):
   const { database, data, url, port, log, takeoverMs = TAKEOVER_MS } = options;
   const election = new Election({
     ...{ database, log, takeoverMs },
-    self: { id: randomUUID(), name: `${hostname()}:${port}`, url, version: controllerVersion() },
+    self: {
+      id: randomUUID(),
+      name: `${hostname()}:${port}`,
+      url,
+      addresses: [url, ...options.addresses.slice(1)].join(),
+      version: controllerVersion(),
+    },
     reached: new HighWaterMark(data),
     lead: (engine, lease) => lead(options, engine, lease),
   });

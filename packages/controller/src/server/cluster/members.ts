@@ -34,6 +34,10 @@ function describeRefusal(name: string, member: ClusterMember | undefined): strin
   return member.state === 'standby' ? `${name} cannot lead: ${member.problem}` : `${name} is ${member.state}`;
 }
 
-/** Returns the URLs of the controllers that were seen last, in a stable order. */
-export const addressesOf = (rows: readonly ControllerRow[]): readonly string[] =>
-  [...new Set(rows.map(({ url }) => url))].slice(0, MAX_ADDRESSES).sort();
+/** Returns the controllers' URLs in a stable order. If there are too many, the first URLs of running controllers stay. */
+export function addressesOf(rows: readonly ControllerRow[]): readonly string[] {
+  const isGone = ({ stopped, silentMs }: ControllerRow): number => Number(stopped === 1 || silentMs > SILENT_MS);
+  const sorted = rows.toSorted((a, b) => isGone(a) - isGone(b) || a.url.localeCompare(b.url));
+  const all = new Set([...sorted.map(({ url }) => url), ...sorted.flatMap(({ addresses }) => addresses.split(','))]);
+  return [...all].slice(0, MAX_ADDRESSES).sort();
+}

@@ -7,6 +7,7 @@ import { ADMIN_TOKEN, CA_KEY, readLocalKeys, readSecretsKey, writeLocalKeys } fr
 import { HostCa } from '../../pki/ca/host-ca.ts';
 import { ServiceCa } from '../../pki/ca/service-ca.ts';
 import type { Execute } from '../../store/engine.ts';
+import { refuseSqliteStore } from '../../store/open-store.ts';
 import { checkUsable, install, isInstalled, withSession } from '../../store/postgres/installation.ts';
 import { type KeyFiles, putKeyFiles, readKeyFiles } from '../../store/postgres/key-files.ts';
 import { writeDurably } from '../../store/write-file.ts';
@@ -16,11 +17,7 @@ import { writeDurably } from '../../store/write-file.ts';
  * Starts a new installation if both are empty. If a check fails, nothing is changed.
  */
 export async function prepareDataDirectory(url: string, data: string): Promise<void> {
-  if (existsSync(join(data, 'store.db'))) {
-    throw new ControllerError('wrong_database', `${data} has an SQLite store, which --database would leave behind`, {
-      hint: 'Move it to PostgreSQL with: controller data migrate --to postgres',
-    });
-  }
+  refuseSqliteStore(data);
   const hasCa = existsSync(join(data, CA_KEY));
   const wantsNewToken = hasCa && !existsSync(join(data, ADMIN_TOKEN));
   await withSession(url, async (execute) => {
@@ -61,5 +58,5 @@ async function generateKeys(directory: string): Promise<KeyFiles> {
 
 const emptyDatabase = (data: string): ControllerError =>
   new ControllerError('wrong_database', `The database is empty, but ${data} belongs to an existing installation`, {
-    hint: 'Check the database URL, or restore a backup. To start a new installation, choose an empty directory with --data.',
+    hint: 'Check the database URL, repeat an interrupted migration, or restore a backup. To start a new installation, choose an empty directory with --data.',
   });

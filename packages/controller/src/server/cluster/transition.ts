@@ -17,7 +17,8 @@ const RESUMABLE = /^\/api\/(runs\.events|runs\.logs|\w+\.follow)$/;
 
 /** Returns whether a change of leader would interrupt a plan, an ad-hoc command or another request. Applies resume. */
 export async function hasFragileWork(database: Database, pending: () => readonly IncomingMessage[]): Promise<boolean> {
-  const hasRequests = (): boolean => pending().some(({ method, url = '' }) => method !== 'GET' && !RESUMABLE.test(url));
+  const hasRequests = (): boolean =>
+    pending().some(({ method, url = '' }) => (method === 'GET' ? url.startsWith('/data') : !RESUMABLE.test(url)));
   // A request may create a plan, or arrive, while the store is being read.
   return hasRequests() || (await openRuns(database)).some(({ mode }) => mode === 'plan') || hasRequests();
 }

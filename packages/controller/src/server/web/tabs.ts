@@ -7,6 +7,7 @@ import type { AllHandlers, Parts } from '../../api/parts.ts';
 import { callVerb, routeFor } from '../../api/rights/call-verb.ts';
 import type { Operator } from '../../auth/operators/operators.ts';
 import { faultFor } from '../../fault.ts';
+import { isStoreClosed } from '../../store/engine.ts';
 import { operatorInBrowser } from './session.ts';
 
 /** Maximum size of a message from a tab, in bytes. Requests are small. */
@@ -91,8 +92,8 @@ class Tab {
     try {
       await this.#authenticate();
       this.#send({ now: Date.now() });
-    } catch {
-      this.#signOut();
+    } catch (error) {
+      if (!isStoreClosed(error)) this.#signOut();
     }
   }
 

@@ -12,8 +12,8 @@ CREATE TABLE leader_lease (
   successor text,
   -- Increases when the database is found to have lost commits.
   timeline bigint NOT NULL,
-  -- Set when the data has moved to SQLite.
-  retired boolean NOT NULL DEFAULT false
+  -- The HOST:DIRECTORY of the SQLite store that has replaced this database.
+  moved_to text
 );
 INSERT INTO leader_lease VALUES (1, 0, NULL, 0, NULL, (extract(epoch FROM now()) * 1000)::bigint);
 
@@ -30,6 +30,8 @@ INSERT INTO write_fence SELECT 1, 0, 0, timeline FROM leader_lease;
 CREATE TABLE controller (
   name text NOT NULL,
   url text NOT NULL,
+  -- All of its URLs, separated by commas.
+  addresses text NOT NULL,
   -- Changes with every start.
   id text NOT NULL,
   version text NOT NULL,

@@ -41,9 +41,9 @@ test('completes a commit that was made while the server was down', async () => {
   expect(await subjects(database)).toEqual(['during']);
 });
 
-test('stops writing to a database that has lost commits', async () => {
+test.each([-1, 1])('stops writing to a database whose commits are off by %i', async (difference) => {
   const database = await open(await postgres.createDatabase());
-  await database.run('UPDATE write_fence SET commits = commits - 1');
+  await database.run('UPDATE write_fence SET commits = commits + ?', difference);
   await expect(record(database, 'after')).rejects.toMatchObject({ code: 'store_closed' });
 });
 

@@ -55,14 +55,16 @@ export class PostgresEngine implements Engine {
 
   readonly write: Execute = (sql, parameters) => this.#writer.executeInTransaction(sql, parameters);
 
-  transact<T>(work: () => Promise<T>): Promise<T> {
+  async transact<T>(work: () => Promise<T>): Promise<T> {
+    /** Set while it is unknown whether this attempt was committed. */
     let attempt: { readonly result: T } | undefined;
-    return this.#retry(async (isRetry) => {
+    const run = async (isRetry: boolean): Promise<T> => {
       if (isRetry) await this.#writer.execute(evictWriter(this.#epoch));
       try {
-        const commits = await this.#begin();
+        const commits = await this.#begin(this.#commits + (attempt === undefined ? 0 : 1));
+        if (commits === this.#commits) attempt = undefined;
         // If only the reply to COMMIT was lost, the work is stored. Committing again waits for its replication.
-        if (attempt === undefined || commits === this.#commits) attempt = { result: await work() };
+        attempt ??= { result: await work() };
         await this.write(`UPDATE write_fence SET commits = ${this.#commits + 1}; COMMIT`, []);
       } catch (error) {
         await this.write('ROLLBACK', []).catch(() => this.#writer.disconnect());
@@ -70,6 +72,12 @@ export class PostgresEngine implements Engine {
       }
       this.#commits++;
       return attempt.result;
+    };
+    return this.#retry(run).catch(async (error: Error) => {
+      if (attempt === undefined) throw error;
+      // The caches may no longer match the database, so start again from what it has.
+      await this.close(`the outcome of a commit is unknown: ${error.message}`);
+      throw storeClosed();
     });
   }
 
@@ -84,13 +92,15 @@ export class PostgresEngine implements Engine {
     for (const session of [this.#writer, ...this.#readers]) session.close();
   }
 
-  async #begin(): Promise<number> {
+  async #begin(maxCommits: number): Promise<number> {
     const { rows } = await this.#writer.execute(
       `BEGIN ISOLATION LEVEL READ COMMITTED; SELECT commits FROM write_fence WHERE epoch = ${this.#epoch} FOR UPDATE`,
     );
     const commits = (rows[0] as Pick<Fence, 'commits'> | undefined)?.commits;
-    if (commits !== undefined && commits >= this.#commits) return commits;
-    await this.close(commits === undefined ? 'another controller has taken over' : 'the database has lost commits');
+    if (commits !== undefined && commits >= this.#commits && commits <= maxCommits) return commits;
+    await this.close(
+      commits === undefined ? 'another controller has taken over' : 'the database has lost or gained commits',
+    );
     throw storeClosed();
   }
 

@@ -42,6 +42,7 @@ interface Settings {
   readonly encoding: string;
   readonly read_only: string;
   readonly synchronous_commit: string;
+  readonly has_timeout: 0 | 1;
   readonly user: string;
   readonly schema: string | null;
   readonly may_create: 0 | 1 | null;
@@ -55,6 +56,7 @@ export async function isInstalled(execute: Execute): Promise<boolean> {
   const { rows } = await execute(
     `SELECT current_setting('server_version_num')::int / 10000 AS version, current_setting('server_encoding') AS encoding,
        current_setting('transaction_read_only') AS read_only, current_setting('synchronous_commit') AS synchronous_commit,
+       current_setting('statement_timeout') <> '0' AS has_timeout,
        current_user AS user, current_schema() AS schema, has_schema_privilege(current_schema(), 'CREATE') AS may_create`,
     [],
   );
@@ -75,15 +77,18 @@ export async function isInstalled(execute: Execute): Promise<boolean> {
 }
 
 /**
- * Checks that this release may lead with the database.
+ * Checks that this release may use the database. Only the `mover` may read one whose data it has moved away.
  * @throws ControllerError `newer_store`, `wrong_database`
  */
-export async function checkUsable(execute: Execute): Promise<void> {
+export async function checkUsable(execute: Execute, mover?: string): Promise<void> {
   await checkSchema(execute);
-  if ((await execute('SELECT FROM leader_lease WHERE retired', [])).rows.length === 0) return;
-  throw new ControllerError('wrong_database', 'This database is out of date: its data was moved to SQLite', {
-    hint: 'Start the controller without a database URL, on the machine where `controller data migrate` ran.',
-  });
+  const [{ moved_to }] = (await execute('SELECT moved_to FROM leader_lease', [])).rows as [{ moved_to: string | null }];
+  if (moved_to === null || moved_to === mover) return;
+  throw new ControllerError(
+    'wrong_database',
+    `This database is out of date: its data was moved to SQLite in ${moved_to}`,
+    { hint: 'Use that data directory, without a database URL.' },
+  );
 }
 
 async function checkSchema(execute: Execute): Promise<void> {
@@ -112,7 +117,8 @@ async function tablesOf(execute: Execute): Promise<readonly { readonly name: str
   return (await execute(sql, [])).rows as never;
 }
 
-function checkSettings({ version, encoding, read_only, synchronous_commit, user, schema, may_create }: Settings): void {
+function checkSettings(settings: Settings): void {
+  const { version, encoding, read_only, synchronous_commit, has_timeout, user, schema, may_create } = settings;
   if (version < MIN_MAJOR_VERSION)
     throw unsuitable(`it runs PostgreSQL ${version}`, `Upgrade to version ${MIN_MAJOR_VERSION} or later.`);
   if (encoding !== 'UTF8')
@@ -122,6 +128,11 @@ function checkSettings({ version, encoding, read_only, synchronous_commit, user,
     const hint = `Run: ALTER ROLE "${user}" SET synchronous_commit = on`;
     throw unsuitable('synchronous_commit is off, so a crash would lose acknowledged results', hint);
   }
+  if (has_timeout === 1)
+    throw unsuitable(
+      'its statement_timeout could fail runs and migrations',
+      `Run: ALTER ROLE "${user}" SET statement_timeout = 0`,
+    );
   if (may_create !== 1)
     throw unsuitable(
       `${user} may not create tables`,

@@ -10,6 +10,9 @@ const FORGET_AFTER_MS = 86_400_000;
 const MAX_CONTROLLERS = 100;
 export const NOW = '(extract(epoch FROM now()) * 1000)::bigint';
 
+export const READ_LEASE = `SELECT leader_lease.epoch, holder, renewals, successor, timeline, commits,
+  timeline > settled_timeline AS rewound FROM leader_lease, write_fence`;
+
 /** How far a database has come. It never decreases, unless the database has lost commits. */
 export interface Position {
   readonly timeline: number;
@@ -29,6 +32,8 @@ export interface Candidate {
   readonly id: string;
   readonly name: string;
   readonly url: string;
+  /** All of its URLs, separated by commas. */
+  readonly addresses: string;
   readonly version: string;
 }
 
@@ -55,23 +60,26 @@ export class Lease {
   }
 
   async read(): Promise<LeaseState> {
-    const { rows } = await this.#session.execute(
-      `SELECT leader_lease.epoch, holder, renewals, successor, timeline, timeline > settled_timeline AS rewound, commits
-       FROM leader_lease, write_fence`,
-    );
+    const { rows } = await this.#session.execute(READ_LEASE);
     return rows[0] as LeaseState;
   }
 
   /** Records that this controller is alive, and renews the lease of `epoch`. Returns all controllers, the latest first. */
-  async beat({ name, url, version }: Candidate, problem: string | null, epoch = -1): Promise<readonly ControllerRow[]> {
+  async beat(
+    { name, url, addresses, version }: Candidate,
+    problem: string | null,
+    epoch = -1,
+  ): Promise<readonly ControllerRow[]> {
     const { rows } = await this.#write(
       `UPDATE leader_lease SET renewals = renewals + 1 WHERE epoch = ${epoch} AND holder = ${this.#id};
-       INSERT INTO controller (name, url, id, version, problem, seen, stopped)
-         VALUES (${literal(name)}, ${literal(url)}, ${this.#id}, ${literal(version)}, ${literal(problem)}, ${NOW}, false)
+       INSERT INTO controller (name, url, addresses, id, version, problem, seen, stopped)
+         VALUES (${literal(name)}, ${literal(url)}, ${literal(addresses)},
+           ${this.#id}, ${literal(version)}, ${literal(problem)}, ${NOW}, false)
          ON CONFLICT (name, url) DO UPDATE
-         SET id = excluded.id, version = excluded.version, problem = excluded.problem, seen = excluded.seen, stopped = false;
+         SET addresses = excluded.addresses, id = excluded.id,
+           version = excluded.version, problem = excluded.problem, seen = excluded.seen, stopped = false;
        DELETE FROM controller WHERE ${epoch} >= 0 AND seen < ${NOW} - ${FORGET_AFTER_MS};
-       SELECT name, url, id, version, problem, seen, stopped, ${NOW} - seen AS "silentMs"
+       SELECT name, url, addresses, id, version, problem, seen, stopped, ${NOW} - seen AS "silentMs"
          FROM controller ORDER BY seen DESC LIMIT ${MAX_CONTROLLERS}`,
     );
     return rows as ControllerRow[];
@@ -83,10 +91,10 @@ export class Lease {
    */
   async acquire(seen: LeaseState): Promise<Fence | undefined> {
     const { rows } = await this.#write(
-      `${evictWriter(seen.epoch)};
+      `${evictWriter(seen.epoch)} AND (SELECT renewals FROM leader_lease) = ${seen.renewals};
        WITH taken AS (
          UPDATE leader_lease SET epoch = greatest(epoch + 1, ${NOW}), holder = ${this.#id}, successor = NULL
-         WHERE epoch = ${seen.epoch} AND renewals = ${seen.renewals} AND timeline = ${seen.timeline} AND NOT retired RETURNING epoch)
+         WHERE epoch = ${seen.epoch} AND renewals = ${seen.renewals} AND timeline = ${seen.timeline} AND moved_to IS NULL RETURNING epoch)
        UPDATE write_fence SET epoch = taken.epoch FROM taken RETURNING write_fence.epoch, commits`,
     );
     return rows[0] as Fence | undefined;

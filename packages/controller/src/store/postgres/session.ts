@@ -4,6 +4,7 @@ import type { Result } from '../engine.ts';
 import { toParameter, types } from './values.ts';
 
 const CONNECT_TIMEOUT_MS = 3_000;
+const MAX_PARAMETERS = 65_535;
 
 /** The database could not be reached, or cannot accept the statement right now. The statement may have been executed. */
 export class ConnectionLost extends Error {}
@@ -25,7 +26,8 @@ export class Session {
   load = 0;
 
   constructor(url: string, timeoutMs: number) {
-    this.#url = url;
+    // Without this option, the driver treats every sslmode as verify-full.
+    this.#url = `${url}${url.includes('?') ? '&' : '?'}uselibpqcompat=true`;
     this.#timeoutMs = timeoutMs;
   }
 
@@ -83,6 +85,8 @@ export class Session {
   }
 
   async #query(client: pg.Client, sql: string, parameters: readonly unknown[]): Promise<Result> {
+    // The server would report this as a connection error.
+    if (parameters.length > MAX_PARAMETERS) throw new RangeError(`A statement has ${parameters.length} parameters`);
     let isPending = true;
     // Let a reply that arrived during an event-loop stall be read first.
     const timer = setTimeout(() => setImmediate(() => isPending && this.disconnect()), this.#timeoutMs);

@@ -1,7 +1,7 @@
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { Reader } from '../reader.ts';
-import { isInstalled, withSession } from './installation.ts';
-import { NOW } from './lease.ts';
+import { checkUsable, isInstalled, withSession } from './installation.ts';
+import { type LeaseState, NOW, READ_LEASE } from './lease.ts';
 
 /** A controller that reached the database this recently counts as running. */
 const RUNNING_MS = 10_000;
@@ -22,8 +22,9 @@ export const withSnapshot = <T>(url: string, work: (snapshot: Reader) => Promise
  * first call in a snapshot, and is undone if the snapshot fails.
  * @throws ControllerError `data_in_use`
  */
-export async function retire(snapshot: Reader): Promise<void> {
+export async function retire(snapshot: Reader, target: string): Promise<LeaseState> {
   await snapshot.run('LOCK TABLE leader_lease, write_fence IN EXCLUSIVE MODE');
+  await checkUsable(snapshot.execute, target);
   const running = await snapshot.all<{ name: string }>(
     `SELECT name FROM controller WHERE NOT stopped AND seen > ${NOW} - ${RUNNING_MS} ORDER BY name`,
   );
@@ -36,7 +37,7 @@ export async function retire(snapshot: Reader): Promise<void> {
       },
     );
   }
-  await snapshot.run(
-    'UPDATE leader_lease SET retired = true, epoch = epoch + 1, holder = NULL; UPDATE write_fence SET epoch = epoch + 1',
-  );
+  await snapshot.run('UPDATE leader_lease SET moved_to = ?, epoch = epoch + 1, holder = NULL', target);
+  await snapshot.run('UPDATE write_fence SET epoch = epoch + 1');
+  return (await snapshot.get(READ_LEASE)) as LeaseState;
 }
