@@ -1,8 +1,11 @@
 import { generateKeyPairSync, randomBytes, sign } from 'node:crypto';
-import { request } from 'node:https';
+import { Agent, request } from 'node:https';
 import { fetchWithRetries } from '../../packages/agent/src/apply/catalog/fetch-with-retries.ts';
 import { AgentError } from '../../packages/agent/src/error.ts';
 import { type Identity, nameOf } from './identity.ts';
+
+/** A TLS handshake for each host would be most of the set-up time. */
+const connections = new Agent({ keepAlive: true });
 
 /** The controller's port and CA certificate (PEM). */
 export interface Place {
@@ -58,7 +61,7 @@ const post = ({ port, ca, relay }: Place, body: string): Promise<{ readonly stat
       method: 'POST',
       path: '/enroll',
       headers,
-      agent: false as const,
+      agent: connections,
       timeout: 30_000,
     };
     const asked = request(relay ?? `https://127.0.0.1:${port}`, options, (response) => {

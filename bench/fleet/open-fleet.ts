@@ -25,6 +25,7 @@ export async function openFleet(
   port: number,
   say: (line: string) => void,
   relayCount = 0,
+  measuresMemory = true,
 ): Promise<OpenFleet> {
   mkdirSync(folder, { recursive: true });
   const controller = new Controller(folder, port);
@@ -46,12 +47,14 @@ export async function openFleet(
       await waitUntilIdle(controller, hosts);
       return starting;
     };
-    say(`${hosts} hosts: reporting facts`);
-    await (await connect()).end();
-    // Restart, so that memory left over from enrollment and the first facts is not counted.
-    await controller.end('SIGTERM');
-    await controller.start();
-    for (const relay of relays) await relay.connected();
+    if (measuresMemory) {
+      say(`${hosts} hosts: reporting facts`);
+      await (await connect()).end();
+      // Restart, so that memory left over from enrollment and the first facts is not counted.
+      await controller.end('SIGTERM');
+      await controller.start();
+      for (const relay of relays) await relay.connected();
+    }
     const emptyBytes = await controller.memory();
     say(`${hosts} hosts: linking`);
     const linked = await connect();

@@ -59,7 +59,14 @@ function partOf(name: string): (fleet: OpenFleet) => Promise<readonly Metric[]> 
 async function measureFleet(root: string, hosts: number): Promise<readonly Metric[]> {
   const chosen = (values.only ?? DEFAULT_PARTS).map((name) => ({ name, part: partOf(name) }));
   const folder = resolve(root, relays === 0 ? String(hosts) : `${hosts}-via-${relays}`);
-  const fleet = await openFleet(folder, hosts, Number(values.port), say, relays);
+  const fleet = await openFleet(
+    folder,
+    hosts,
+    Number(values.port),
+    say,
+    relays,
+    chosen.some(({ name }) => name === 'links'),
+  );
   try {
     const metrics: Metric[] = [];
     for (const { name, part } of chosen) {
