@@ -91,8 +91,8 @@ export class Environments {
   }
 
   /** Uploads one of the sites in `sites/`. */
-  async upload(site: string): Promise<Sha256> {
-    const bundled = await bundleSite(join(import.meta.dirname, `sites/${site}.ts`));
+  async upload(site: string, parameters: Readonly<Record<string, string>> = {}): Promise<Sha256> {
+    const bundled = await bundleSite(join(import.meta.dirname, `sites/${site}.ts`), parameters);
     if (!bundled.ok) throw new Error(JSON.stringify(bundled.findings));
     const headers = { authorization: `Bearer ${this.controller.operator}` };
     await this.controller.ask('PUT', `/blobs/${bundled.hash}`, { headers, body: await bundled.content() });

@@ -284,3 +284,11 @@ longTest('a followed branch needs an allowed OpenPGP signature, and stays within
   await follow('host = web-1');
   expect([(await resultOf(commit))?.state, await motd()]).toEqual(['applied', 'signed']);
 });
+
+longTest('a rollback shows in the state of a followed site, until the site is synced', async () => {
+  await outputOf(fleet, 'rollback', (await head())?.run ?? '', '-y');
+  expect([(await head())?.state, await motd()]).toEqual(['rolled-back', 'followed']);
+  await outputOf(fleet, 'sites', 'sync', 'shop');
+  await until('it is applied again', async () => (await head())?.state === 'applied');
+  expect(await motd()).toBe('signed');
+});

@@ -1,6 +1,6 @@
 import type { Endpoint } from '../../packages/controller/src/contract/integrations.ts';
 import { destinationOf } from '../../packages/controller/src/run/notify/endpoints.ts';
-import { Outbox } from '../../packages/controller/src/run/notify/outbox.ts';
+import { type Destination, Outbox } from '../../packages/controller/src/run/notify/outbox.ts';
 import { commit } from '../../packages/controller/src/store/commit.ts';
 import type { Database } from '../../packages/controller/src/store/database.ts';
 import { openSqlite } from '../../packages/controller/src/store/sqlite/engine.ts';
@@ -60,4 +60,25 @@ test('text for Slack cannot mention anyone or leave its code block', async () =>
   expect(JSON.parse(receiver.bodies.join())).toEqual({
     text: "```\nRolecall fetch-failed: follow shop: ''' &lt;!channel&gt;\n```",
   });
+});
+
+test.each([
+  [0, 1_101],
+  [1, 1_000],
+])('after %i failed attempts, %i notices of a burst arrive, with failures before drift', async (failures, count) => {
+  const sent: string[] = [];
+  let attempts = 0;
+  const destination: Destination = {
+    name: 'chat',
+    retries: true,
+    async send({ notice }) {
+      if (attempts++ < failures) throw new Error('down');
+      sent.push(notice.event);
+    },
+  };
+  const outbox = new Outbox(database, [destination], { error: () => {} });
+  const drift = Array.from({ length: 1_100 }, () => outbox.writesFor({ event: 'drift-unknown', why: 'offline' }));
+  await commit(database, ...drift.flat(), ...outbox.writesFor({ event: 'fetch-failed', follow: 'shop', why: 'down' }));
+  for (const laterMs of [0, HOUR_MS]) await outbox.deliver(destination, Date.now() + laterMs, signal);
+  expect([sent[0], sent.length]).toEqual(['fetch-failed', count]);
 });

@@ -29,9 +29,10 @@ const PROGRESS: Readonly<Record<Rotation['phase'], string>> = {
   done: 'rotated',
 };
 
-function statusOf({ phase, error, aborted }: Rotation): string {
+function statusOf({ phase, error, aborted, waitingFor }: Rotation): string {
   if (error !== undefined)
     return `${phase === 'prepare' ? 'NOT rotated' : `stopped while ${PROGRESS[phase]}`}: ${printable(error)}`;
+  if (waitingFor !== undefined) return `waiting for run ${waitingFor} to end`;
   return aborted && phase === 'done' ? 'aborted; it keeps its old value' : PROGRESS[phase];
 }
 
@@ -70,7 +71,7 @@ async function rotate(
   const subject = name ?? `every secret that ${host} has received, after revoking that host`;
   const question = abort
     ? `Abort the rotation of ${name}?`
-    : `Rotate ${subject}? Clients that no site manages will be locked out.`;
+    : `Rotate ${subject}? The value is replaced in every role that has it, and clients that no site manages will be locked out.`;
   if (!yes && !(await confirm(question, context, 'rotate'))) return EXIT.refused;
   if (name !== undefined) await client.call(abort ? 'rotations.abort' : 'rotations.start', { name });
   const results = await watch(

@@ -1,10 +1,7 @@
 import type { Source } from '@rolecall/protocol';
-import { hasReservedCharacters, outputMarker, outputsIn } from '@rolecall/protocol/step-output';
+import { fillStepOutputs, hasReservedCharacters, outputsIn, PLAIN_WORD } from '@rolecall/protocol/step-output';
 import { RoleError } from './error.ts';
 import { isStep, type Step } from './step.ts';
-
-/** Text that a shell reads as one word, and that a program does not read as an option. */
-const PLAIN_WORD = /^(?!-)[\w@%+=:,./-]+$/;
 
 function stringsIn(value: unknown): readonly string[] {
   if (typeof value === 'string') return [value];
@@ -27,8 +24,7 @@ function countSafeOutputs(step: Step): number {
   return step.run.flatMap(({ params }) => {
     const argv = stringsOf(params.argv);
     const whole = argv.filter(
-      (word, index) =>
-        index > 0 && word === outputMarker(outputsIn(word)[0] ?? '') && !/^-[a-z]*c$/.test(argv[index - 1] ?? ''),
+      (word, index) => index > 0 && fillStepOutputs(word, () => '') === '' && !/^-[a-z]*c$/.test(argv[index - 1] ?? ''),
     );
     return [...whole, ...stringsOf(params.environment)].flatMap(outputsIn);
   }).length;

@@ -207,9 +207,11 @@ export const step = {
 
   /**
    * In a runbook, stands for what the last command of an earlier `step.run` printed, without surrounding whitespace. Pass
-   * it to a command as a whole argument, or in `environment`.
+   * it to a command as a whole argument, or in `environment`. It is limited to the same characters as a parameter, unless
+   * you set `freeText`. Never pass free text to something that executes it, such as `ssh` or an SQL client.
    */
-  output: (name: string): string => outputMarker(name),
+  output: (name: string, { freeText = false }: { readonly freeText?: boolean } = {}): string =>
+    outputMarker(name, freeText),
 
   /** Removes the role's resources from a former member. Skipped if that host is offline. */
   remove(title: string, host: Host, { noReturn }: Pick<Applying, 'noReturn'> = {}): Step {

@@ -12,10 +12,16 @@ const migrate = defineRunbook({
     step.wait('idle', 'the hosts are drained', { on: hosts, ask: ask.command(['test', '-s', '/var/log/steps']) }),
     step.run('position', 'read the position', { on: hosts.slice(1), run: [act.command(['cat', '/srv/position'])] }),
     step.confirm('go', `migrate to ${version}`),
-    step.run('migrate', 'migrate', { on: hosts, run: [log('migrate', version, note, step.output('position'))] }),
+    step.run('migrate', 'migrate', {
+      on: hosts,
+      run: [log('migrate', version, note, step.output('position', { freeText: true }))],
+    }),
   ],
   finally: ({ hosts }) => [
-    step.run('record', 'record the position', { on: hosts, run: [act.command(['echo', step.output('position')])] }),
+    step.run('record', 'record the position', {
+      on: hosts,
+      run: [act.command(['echo', step.output('position', { freeText: true })])],
+    }),
     onAll('undrain', hosts),
   ],
 });

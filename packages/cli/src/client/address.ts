@@ -34,6 +34,10 @@ export function findController(context: Context): Address {
   }
   const configured = options.controller ?? environment.ROLECALL_CONTROLLER;
   if (configured?.startsWith('https://')) return remote(configured, options, environment);
+  if ((options.token ?? environment.ROLECALL_TOKEN_FILE) !== undefined)
+    context.stderr.write(
+      'warning: ignoring the token file, and acting as the local admin; to use it, add --controller https://HOST:PORT\n',
+    );
   const data = dataFolder(options.data, environment);
   return local(configured ?? join(data, 'control.sock'), data);
 }

@@ -1,4 +1,5 @@
 import type { HostName, PatchOptions, Schedule, ScheduledTask, UseName } from '@rolecall/protocol';
+import { ControllerError } from '@rolecall/protocol/controller-error';
 import { splitList } from '@rolecall/protocol/token-grants';
 import { type Command, Option } from 'commander';
 import type { Context } from '../context.ts';
@@ -42,6 +43,10 @@ export const define: Define = (command, context) => {
         .map(({ name, last }) => (last?.error === undefined ? '' : `${name}: ${printable(last.error)}\n`))
         .join(''),
   });
+  command
+    .command('resume <name>')
+    .description('resume a schedule that was paused by restoring the controller')
+    .action((name: string) => resume(context, name));
   const task = (usage: string, description: string, taskOf: TaskOf) =>
     scheduling(command.command(usage).description(description), context, taskOf);
   const ofUse = (use: string, options: Options) => ({
@@ -113,6 +118,16 @@ const scheduling = (command: Command, context: Context, taskOf: TaskOf): Command
       context.stdout.write(`${name} runs next at ${nextText(schedule)} (${timeZone})\n`);
     });
 
+async function resume(context: Context, name: string): Promise<void> {
+  const client = openClient(context);
+  const stored = (await client.call('schedules.list', {})).find((schedule) => schedule.name === name);
+  if (stored === undefined)
+    throw new ControllerError('not_found', `No schedule is named ${name}. List them with: controller schedules`);
+  const { cron, timeZone, task, missed, overlap } = stored;
+  const schedule = await client.call('schedules.set', { name, cron, timeZone, task, missed, overlap });
+  context.stdout.write(`${name} runs next at ${nextText(schedule)} (${timeZone})\n`);
+}
+
 const nextText = ({ next, timeZone }: Schedule): string =>
   new Date(next).toLocaleString('sv-SE', { timeZone, dateStyle: 'short', timeStyle: 'short' });
 
@@ -128,7 +143,7 @@ function asRow(schedule: Schedule): string[] {
     taskText(task),
     cron,
     timeZone,
-    nextText(schedule),
+    schedule.paused ? 'paused' : nextText(schedule),
     ...(active ? ['running', ''] : [last?.outcome ?? '', last?.run ?? '']),
   ];
 }

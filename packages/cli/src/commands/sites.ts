@@ -59,7 +59,7 @@ export const define: Define = (command, context) => {
     .action((url: string, options: Options) => follow(context, url, options));
   command
     .command('sync <name>')
-    .description('fetch now, and try a failed commit again')
+    .description('fetch now, resume a paused site, and try a failed or rolled-back commit again')
     .action(async (name: string) => {
       await openClient(context).call('git.sync', { name });
       context.stdout.write(`fetching ${name}; for the result, run: controller sites --watch\n`);
@@ -104,12 +104,12 @@ async function follow(context: Context, url: string, options: Options): Promise<
   );
 }
 
-const asRow = ({ name, url, branch, head, fetchError }: FollowedSite): string[] => [
+const asRow = ({ name, url, branch, head, fetchError, paused }: FollowedSite): string[] => [
   name,
   url,
   branch,
   head?.commit.slice(0, 12) ?? '',
-  fetchError === undefined ? (head?.state ?? 'fetching') : 'fetch-failed',
+  paused ? 'paused' : fetchError === undefined ? (head?.state ?? 'fetching') : 'fetch-failed',
   head?.run ?? head?.plan ?? '',
 ];
 

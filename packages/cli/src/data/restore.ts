@@ -48,6 +48,7 @@ function restoredText(data: string, { manifest, hosts, ended, missing }: Restore
     ...ended.map(
       (run) => `run ${run} was in progress during the backup and has been ended; plan again to see what remains`,
     ),
+    'any followed sites, schedules and rotations are paused; set the secrets that have changed since before you resume them',
     ...(missing.length === 0
       ? []
       : [

@@ -16,7 +16,9 @@ const withoutValues = (change: Change): Change => ({
   reason: change.unknown
     ? 'unknown until approval'
     : change.action === 'update'
-      ? change.differences.map(({ property }) => property).join(', ') || undefined
+      ? change.differences
+          .map(({ property }) => (property === 'owed' ? 'pending restart or reload' : property))
+          .join(', ') || undefined
       : undefined,
 });
 

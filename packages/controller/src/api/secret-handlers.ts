@@ -5,6 +5,7 @@ import { refuseManagedSecret } from '../auth/secrets/refuse-managed.ts';
 import type { Handlers } from '../contract/handler.ts';
 import { recordDeed } from '../store/audit.ts';
 import { commit } from '../store/commit.ts';
+import { importedSecrets } from '../store/records.ts';
 import { currentSecrets, makeWriteOnly, writeOnlySince } from '../store/secrets.ts';
 import type { Parts } from './parts.ts';
 
@@ -30,7 +31,10 @@ export const secretHandlers = ({ database, secrets, audit, externalSecrets }: Pa
       subject: `${name} (version ${version})`,
     });
     return {
-      version: await secrets.set(name, bytes.toString('utf8'), (version) => [recordDeed(auditEntry(version))]),
+      version: await secrets.set(name, bytes.toString('utf8'), (version) => [
+        importedSecrets.drop(name),
+        recordDeed(auditEntry(version)),
+      ]),
     };
   },
   'secrets.list': async () =>

@@ -55,6 +55,8 @@ export interface PrepareRequest {
   readonly limit: string | null;
   /** Explicit set of hosts to plan. Overrides `limit`. */
   readonly only?: ReadonlySet<HostName>;
+  /** Hosts that `limit` selected for the plan. They stay selected, even if their facts or connections have changed since. */
+  readonly plannedHosts?: readonly HostName[];
   /** Uses to plan. Other uses are neither changed nor removed. */
   readonly tags?: Part['tags'];
   readonly skipTags?: Part['skipTags'];
@@ -90,8 +92,9 @@ export async function prepare(deps: PlanDeps, request: PrepareRequest): Promise<
   const { restarts = [] } = request;
   refuseUnknownUses(graph, restarts);
   await makeSecrets(deps, site, unselectedSecrets(site, request));
-  const { limit, only } = request;
-  const limited = only ?? (limit === null ? undefined : new Set(await services.selectHosts(limit, site)));
+  const { limit, only, plannedHosts = [] } = request;
+  const limited =
+    only ?? (limit === null ? undefined : new Set([...(await services.selectHosts(limit, site)), ...plannedHosts]));
   const uses = new Map<string, PreparedUse>();
   const former = await formerInstances(services, site, (id) => graph.nodes.has(id));
   const claims = new Claims();

@@ -4,6 +4,7 @@ import { limitWarnings } from '@rolecall/protocol/limit-warnings';
 import type { Services } from '../contract/services.ts';
 import { whyOffline } from '../contract/why-offline.ts';
 import { appliedCatalog } from '../store/applied.ts';
+import { sealPlannedSecrets } from './catalog-secrets.ts';
 import type { PlanDeps } from './deps.ts';
 import { disturbanceOf, sharedReasons } from './disturbance.ts';
 import { olderAgentWarnings } from './package-rules.ts';
@@ -36,7 +37,7 @@ export async function readInstance(
   if (!services.hub.isLinked(host)) return emptyResult(target, 'unreachable', offlineError(target, services));
   try {
     const isUnapproved = services.unapproved?.covers(host) === true;
-    const sealed = await services.secrets.sealFor(host, target.secrets);
+    const sealed = await sealPlannedSecrets(services, host, { catalog, secrets: target.secrets });
     const applied = await appliedCatalog(services.database, prepared.site.name, instance);
     const wanted = { instance, catalog, sealed, simulate, applied, ...(isUnapproved && { unapproved: true as const }) };
     const { changes, okCount, warnings, simulated, fault } = await planWithPackages(services, prepared, host, wanted);

@@ -1,4 +1,7 @@
 import type { Sha256 } from '@rolecall/protocol';
+import { ControllerError } from '@rolecall/protocol/controller-error';
+import { commit } from '../store/commit.ts';
+import { importedSecrets } from '../store/records.ts';
 import type { PlanDeps } from './deps.ts';
 import { type Part, unselectedSecrets } from './tag-filter.ts';
 
@@ -8,16 +11,27 @@ export async function refreshSecrets(
   request: Part & { readonly bundle: Sha256 },
   operator: string,
 ): Promise<void> {
-  const { externalSecrets, scope } = deps.services;
+  const { database, externalSecrets, scope } = deps.services;
   if (externalSecrets === undefined) return;
   const site = await deps.evaluatorOf(request.bundle).ask({ call: 'site' });
-  const names = site.secrets
+  if (site.secrets.length === 0) return;
+  const imported = new Set((await importedSecrets.list(database)).map(({ name }) => name));
+  const external = site.secrets
     .map(({ name }) => name)
-    .filter((name) => externalSecrets.has(name) && (scope?.knowsSecret(name) ?? true));
-  if (names.length === 0) return;
+    .filter((name) => (externalSecrets.has(name) || imported.has(name)) && (scope?.knowsSecret(name) ?? true));
+  if (external.length === 0) return;
   const unused = unselectedSecrets(site, request);
-  await externalSecrets.refresh(
-    names.filter((name) => !unused.has(name)),
-    operator,
-  );
+  const names = external.filter((name) => !unused.has(name));
+  const orphan = names.find((name) => !externalSecrets.has(name));
+  if (orphan !== undefined)
+    throw new ControllerError(
+      'secret_store',
+      `The secret ${orphan} comes from an external store that is not configured on this controller`,
+      {
+        hint: `add the store to the --integrations file, or stop using it with: controller secrets set ${orphan}`,
+      },
+    );
+  await externalSecrets.refresh(names, operator);
+  const added = names.filter((name) => !imported.has(name));
+  if (added.length > 0) await commit(database, ...added.map((name) => importedSecrets.put({ name })));
 }

@@ -215,6 +215,7 @@ export class Runs implements HubListener {
     if (created === null) return;
     const planning = planningOf(this.#planning, log.state);
     const prepared = await prepareRun(planning, created, {
+      planned,
       asked: created.unapproved !== true,
       isAway: offlineInPlan(planned, this.#services.hub),
     });
@@ -234,6 +235,7 @@ export class Runs implements HubListener {
   async #prepareAgain({ state }: RunLog): Promise<Prepared> {
     if (state.created === null) throw new Error('the run was never started');
     return prepareRun(planningOf(this.#planning, state), state.created, {
+      planned: state,
       recorded: state.decided,
       isAway: offlineInPlan(state, this.#services.hub),
     });

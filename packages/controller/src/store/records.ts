@@ -97,7 +97,14 @@ export const rotations = new Records<Rotation>('rotation');
 /** Rotations that wait for their turn. */
 export const rotationRequests = new Records<Rotation>('rotation-request');
 /** The latest plan that was submitted for review, for each site and git tree. */
-export const reviews = new Records<{ readonly name: string; readonly plan: RunId; readonly at: number }>('review');
+export const reviews = new Records<{
+  readonly name: string;
+  readonly plan: RunId;
+  readonly at: number;
+  readonly secrets: Readonly<Record<string, number>>;
+}>('review');
+/** The secrets whose stored value is a copy from an external store. */
+export const importedSecrets = new Records<{ readonly name: string }>('imported-secret');
 /** How far each periodic task has got: a time in epoch milliseconds, and the items that it has handled. */
 export const positions = new Records<{ readonly name: string; readonly at: number; readonly seen?: readonly string[] }>(
   'position',

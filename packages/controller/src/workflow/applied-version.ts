@@ -7,6 +7,7 @@ import { scopesOfVersion } from '../plan/version-scopes.ts';
 import { whyPlanMustWait } from '../run/drift/repair.ts';
 import { type AppliedState, appliedStates } from '../store/applied-state.ts';
 import { listHosts } from '../store/hosts.ts';
+import { partialWrites } from '../store/partial-writes.ts';
 import { createdOf } from '../store/runs.ts';
 import type { WorkflowDeps } from './deps.ts';
 import { type FinishedRun, makePlan } from './runs.ts';
@@ -41,6 +42,27 @@ export async function refuseClosedWindow({ database }: WorkflowDeps, plan: Finis
     throw new ControllerError('window_closed', `Plan ${plan.run} was not applied, because ${reason}`);
 }
 
+/** A newer version that failed may have migrated data already, so only an operator may go back from it. */
+async function refuseDowngrade(
+  { database }: WorkflowDeps,
+  { site, bundle }: SiteVersion,
+  plan: FinishedRun,
+): Promise<void> {
+  const refusal = (reason: string) =>
+    new ControllerError('mixed_versions', `${reason}. Apply the site ${site} by hand first`);
+  const writes = (await partialWrites(database, site)).filter(({ instance }) => plan.instances.has(instance));
+  for (const run of new Set(writes.map((write) => write.run))) {
+    if ((await createdOf(database, run))?.bundle !== bundle)
+      throw refusal(`Run ${run} applied only part of another version`);
+  }
+  for (const { job, planned } of plan.instances.values()) {
+    if (job?.key == null) continue;
+    const differences = planned?.changes.flatMap((change) => change.differences) ?? [];
+    if (differences.some((difference) => difference.how === 'value' && difference.from !== null))
+      throw refusal(`The job ${job.use}.${job.name} last ran with another key, and would run again`);
+  }
+}
+
 /**
  * Plans an applied version again, with the limits of the operator who applied it. Returns the caller for its apply too.
  * @throws ControllerError if the plan would bring that version to an instance that does not have it
@@ -68,6 +90,7 @@ export async function planAgain(
       'mixed_versions',
       `${other.instance} does not have the version of ${site} from run ${version.run}. Apply the whole site first`,
     );
+  await refuseDowngrade(deps, version, plan);
   await refuseClosedWindow(deps, plan);
   return { plan, caller };
 }

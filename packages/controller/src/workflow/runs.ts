@@ -61,7 +61,7 @@ export async function applyOfPlan(
   return last !== undefined && (await createdOf(database, last.run))?.plan === plan ? last.run : undefined;
 }
 
-const openApplies = async ({ database }: WorkflowDeps) =>
+export const openApplies = async ({ database }: WorkflowDeps) =>
   (await openRuns(database)).filter(({ mode }) => mode === 'apply');
 
 /** Waits for the apply that is changing a site, because a plan made now would be stale afterwards. */

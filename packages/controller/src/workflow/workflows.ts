@@ -45,7 +45,7 @@ export function startWorkflows(
     if (notifies) tasks.start('certificates', signal, () => announceCertificates(database, hosts, outbox));
     if (driftEveryMs !== undefined)
       tasks.start('drift', signal, () => checkDriftIfDue(deps, driftEveryMs, now(), signal));
-    tasks.start('rotation', signal, () => advanceRotation(deps, signal));
+    tasks.start('rotation', signal, (retry) => advanceRotation(deps, signal, retry));
     await follower.tick(tasks, signal);
     await tickSchedules(deps, tasks, now(), signal);
   };

@@ -42,7 +42,7 @@ export const Grant = z.strictObject({
   readFiles: z.literal(true).optional(),
   /** Limits the grant to running these runbooks, and to following, confirming and cancelling their runs. */
   runbooks: z
-    .array(z.string().regex(/^[a-z][a-z0-9-]{0,62}$/, 'expected the name of a runbook'))
+    .array(z.string().regex(/^([\w.-]{1,63}\/)?[a-z][a-z0-9-]{0,62}$/, 'expected a runbook, as NAME or SITE/NAME'))
     .min(1)
     .max(200)
     .optional(),

@@ -45,6 +45,8 @@ export type FollowSettings = z.infer<typeof FollowSettings>;
 export const FollowedSite = FollowSettings.extend({
   /** The operator whose grants limit the site. */
   operator: z.string(),
+  /** Set when the controller is restored from a backup. */
+  paused: z.literal(true).optional(),
   /** The error of the last fetch. */
   fetchError: z.string().optional(),
   /** The last commit with an accepted signature. Later commits must descend from it. */
@@ -52,7 +54,7 @@ export const FollowedSite = FollowSettings.extend({
   head: z
     .strictObject({
       commit: z.string(),
-      state: z.enum(['planning', 'awaiting-approval', 'applying', 'applied', 'unchanged', 'failed']),
+      state: z.enum(['planning', 'awaiting-approval', 'applying', 'applied', 'unchanged', 'failed', 'rolled-back']),
       plan: RunId.optional(),
       run: RunId.optional(),
       error: z.string().optional(),
@@ -95,6 +97,8 @@ const ScheduleSettings = z.strictObject({
 /** Times are milliseconds since the epoch. */
 export const Schedule = ScheduleSettings.extend({
   next: z.number(),
+  /** Set when the controller is restored from a backup. */
+  paused: z.literal(true).optional(),
   active: z.strictObject({ due: z.number(), plan: RunId.optional() }).optional(),
   queued: z.number().optional(),
   last: z
@@ -111,7 +115,8 @@ export const Rotation = z.strictObject({
   error: z.string().optional(),
   /** The secret keeps its old value. */
   aborted: z.boolean().optional(),
-
+  /** The run that occupies one of its sites. */
+  waitingFor: RunId.optional(),
   /** A hash of the parameters of each `SITE/USE` that accepts the secret. */
   servers: z.record(z.string(), z.string()),
 });
@@ -122,7 +127,7 @@ export const workflowRoutes = {
   /** Follows a branch, or replaces the settings and grants of one with the same name. */
   'git.follow': answers('admin', FollowSettings.extend({ grants: Grants }), FollowedSite),
   'git.unfollow': answers('admin', named, empty),
-  /** Fetches now, and tries a failed commit again. */
+  /** Fetches now, resumes a paused site, and tries a failed or rolled-back commit again. */
   'git.sync': answers('admin', named, empty),
   'git.list': answers('view', empty, z.array(FollowedSite)),
   /** Plans the applied version of a runbook. */

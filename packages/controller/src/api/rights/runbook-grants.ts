@@ -5,15 +5,18 @@ import { createdOf } from '../../store/runs.ts';
 
 interface Subject {
   readonly name?: string;
+  readonly site?: string;
   readonly run?: RunId;
   readonly plan?: RunId;
 }
 
-async function runbookOf(database: Database, { name, run, plan }: Subject): Promise<string | undefined> {
+/** Returns the names by which a grant can allow the call's runbook. */
+async function runbookNames(database: Database, { name, site, run, plan }: Subject): Promise<readonly string[]> {
   const id = run ?? plan;
-  if (id === undefined) return name;
-  const intent = (await createdOf(database, id))?.intent;
-  return intent?.is === 'recipe' && intent.recipe === 'runbook' ? intent.use : undefined;
+  if (id === undefined) return name === undefined ? [] : [name, `${site ?? ''}/${name}`];
+  const created = await createdOf(database, id);
+  if (created?.intent.is !== 'recipe' || created.intent.recipe !== 'runbook') return [];
+  return [created.intent.use, `${created.site}/${created.intent.use}`];
 }
 
 /**
@@ -29,10 +32,14 @@ export async function grantsForRunbook(
 ): Promise<readonly Grant[]> {
   const general = grants.filter(({ runbooks }) => runbooks === undefined);
   if (method === 'status') return grants;
-  const runbook = await runbookOf(database, input as Subject);
-  const naming = grants.filter(({ runbooks }) => runbooks?.some((name) => name === runbook));
+  const accepted = await runbookNames(database, input as Subject);
+  const naming = grants.filter(({ runbooks }) => runbooks?.some((name) => accepted.includes(name)));
   if (naming.length > 0) return naming;
   if (general.length > 0) return general;
   const names = grants.flatMap(({ runbooks = [] }) => runbooks).join(', ');
-  throw new ControllerError('not_allowed', `${operator} may only use these runbooks: ${names}`);
+  throw new ControllerError(
+    'not_allowed',
+    `${operator} may only use these runbooks: ${names}`,
+    names.includes('/') ? { hint: 'run SITE/NAME with: controller runbook NAME --site SITE' } : {},
+  );
 }

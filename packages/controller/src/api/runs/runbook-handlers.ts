@@ -2,7 +2,7 @@ import { titleOf } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Handler, Handlers } from '../../contract/handler.ts';
 import type { Services } from '../../contract/services.ts';
-import { existing } from '../../run/prepare/start.ts';
+import { existing, hostsOf } from '../../run/prepare/start.ts';
 import type { Runs } from '../../run/runs.ts';
 import { recordDeed } from '../../store/audit.ts';
 import { createdOf } from '../../store/runs.ts';
@@ -27,10 +27,12 @@ export const runbookHandlers = (
     const request = await appliedRecipe(runs.planning, created.intent, created.site, caller.operator);
     return start({ ...request, mode: 'apply', plan }, caller);
   },
-  'runbooks.confirm': async ({ run, step }, { operator }) => {
+  'runbooks.confirm': async ({ run, step }, { operator, needsApproval }) => {
     await existing(database, run);
     const log = await runs.logOf(run);
     const { created, instances, finished, cancelling } = log.expectedState;
+    if (created?.operator !== operator && needsApproval?.(instances.values().flatMap(hostsOf)))
+      throw new ControllerError('not_allowed', `${operator} needs approval, and may only confirm their own runs`);
     const node = instances.get(step);
     const isOpen = created?.mode === 'apply' && finished === null && cancelling === 0;
     const isNext = node?.after.every((id) => ['ok', 'changed'].includes(instances.get(id)?.outcome ?? ''));

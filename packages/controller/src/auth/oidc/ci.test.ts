@@ -57,9 +57,12 @@ test.each<[object, object]>([
     { exp: 1 },
     { exp: undefined },
   ].map((change): [object, object] => [change, GITHUB]),
-  ...[{ project_path: 'acme/other' }, { ref_path: 'refs/tags/main' }, { pipeline_source: 'merge_request_event' }].map(
-    (change): [object, object] => [change, GITLAB],
-  ),
+  ...[
+    { project_path: 'acme/other' },
+    { ref_path: 'refs/tags/main' },
+    { pipeline_source: 'merge_request_event' },
+    { pipeline_source: 'parent_pipeline' },
+  ].map((change): [object, object] => [change, GITLAB]),
 ])('a token with %j is refused', async (change, claims) => {
   await expect(identify({ ...claims, ...change })).rejects.toThrow('The CI token was refused');
 });

@@ -12,6 +12,8 @@ const TIMEOUT_MS = 30_000;
 
 /** Other GitHub events, such as comments, name the default branch although outsiders can trigger them. */
 const BRANCH_EVENTS: readonly unknown[] = ['push', 'workflow_dispatch', 'schedule'];
+/** Other GitLab sources, such as a merge request's child pipeline, can name the branch of a fork. */
+const BRANCH_SOURCES: readonly unknown[] = ['push', 'web', 'schedule'];
 
 interface Job {
   readonly repository: unknown;
@@ -19,19 +21,20 @@ interface Job {
   readonly branch: string | undefined;
 }
 
-function jobOf(provider: CiRule['provider'], claims: JWTPayload): Job {
+function jobOf({ provider, claims: required }: CiRule, claims: JWTPayload): Job {
   const ref = typeof claims.ref === 'string' ? claims.ref : '';
   if (provider === 'github') {
     const branch = BRANCH_EVENTS.includes(claims.event_name) ? /^refs\/heads\/(.+)$/.exec(ref)?.[1] : undefined;
     return { repository: claims.repository, isPullRequest: claims.event_name === 'pull_request', branch };
   }
   const isPullRequest = /^(merge|external_pull)_request_event$/.test(String(claims.pipeline_source));
-  const isBranch = !isPullRequest && claims.ref_path === `refs/heads/${ref}`;
+  const isTrusted = BRANCH_SOURCES.includes(claims.pipeline_source) || required.pipeline_source !== undefined;
+  const isBranch = isTrusted && !isPullRequest && claims.ref_path === `refs/heads/${ref}`;
   return { repository: claims.project_path, isPullRequest, branch: isBranch ? ref : undefined };
 }
 
 export function matchesRule(rule: CiRule, claims: JWTPayload): boolean {
-  const { repository, isPullRequest, branch } = jobOf(rule.provider, claims);
+  const { repository, isPullRequest, branch } = jobOf(rule, claims);
   return (
     claims.iss === rule.issuer &&
     [claims.aud].flat().includes(rule.audience) &&

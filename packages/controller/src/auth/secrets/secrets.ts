@@ -7,6 +7,7 @@ import type { SecretSealer } from '../../contract/hub.ts';
 import { commit, commitBatched, type StoreWrite } from '../../store/commit.ts';
 import type { Database } from '../../store/database.ts';
 import { sealingKeyOf } from '../../store/hosts.ts';
+import { importedSecrets } from '../../store/records.ts';
 import { recordDelivery } from '../../store/secret-deliveries.ts';
 import { addVersion, ciphertextOf, currentSecrets, dropValues, lastVersion } from '../../store/secrets.ts';
 import { ageIdentity } from './key-file.ts';
@@ -94,7 +95,7 @@ export class Secrets implements SecretSealer {
   /** Deletes all values of a secret. Its version numbers are never reused. */
   remove(name: string): Promise<boolean> {
     return this.#enqueue(async () => {
-      await commit(this.#database, dropValues(name));
+      await commit(this.#database, dropValues(name), importedSecrets.drop(name));
       return this.#current.delete(name);
     });
   }

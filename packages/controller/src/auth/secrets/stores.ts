@@ -1,6 +1,7 @@
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { SecretStore } from '../../contract/integrations.ts';
 import type { ExternalSecrets } from '../../contract/services.ts';
+import { Mutex } from '../../mutex.ts';
 import { recordDeed } from '../../store/audit.ts';
 import { readerOf } from './read-store.ts';
 import type { Secrets } from './secrets.ts';
@@ -13,7 +14,7 @@ export function externalSecrets(
   async function refreshFrom(store: SecretStore, names: readonly string[], operator: string): Promise<void> {
     const read = readerOf(store);
     const values = new Map<string, string>();
-    for (const name of names.filter((candidate) => candidate.startsWith(store.prefix))) {
+    for (const name of names) {
       try {
         const value = await read(name.slice(store.prefix.length));
         if (value.trim() === '') throw new Error('the value is empty');
@@ -36,10 +37,15 @@ export function externalSecrets(
       ]);
     }
   }
+  // Otherwise a slow read could overwrite a newer value.
+  const locks = new Map(stores.map((store) => [store, new Mutex()]));
   return {
     has: (name) => stores.some(({ prefix }) => name.startsWith(prefix)),
     async refresh(names, operator) {
-      for (const store of stores) await refreshFrom(store, names, operator);
+      for (const [store, lock] of locks) {
+        const own = names.filter((name) => name.startsWith(store.prefix));
+        if (own.length > 0) await lock.run(() => refreshFrom(store, own, operator));
+      }
     },
   };
 }

@@ -9,6 +9,7 @@ import { advanceTermAfterRestore } from '../../store/leases.ts';
 import { appendEvents, openRuns } from '../../store/runs.ts';
 import { openSqlite } from '../../store/sqlite/engine.ts';
 import type { BackupManifest } from './manifest.ts';
+import { pauseWorkflows } from './pause-workflows.ts';
 
 /** Summary of a restored store. */
 export interface Settled {
@@ -39,6 +40,7 @@ export async function settleStore(dir: string, { at, release }: BackupManifest):
       database,
       ...ended.map((run) => appendEvents(run, [{ event: 'finished', outcome: 'failed', fault }])),
       advanceTermAfterRestore(Date.now()),
+      ...(await pauseWorkflows(database)),
       ...missing.map(({ sha256 }) => removeArtifact(sha256)),
       recordDeed({ operator: 'admin', verb: 'data.restore', subject }),
     );

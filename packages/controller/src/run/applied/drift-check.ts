@@ -13,6 +13,7 @@ import { planOutcome } from '../state/plan-run.ts';
 import { newRunId } from '../state/run-id.ts';
 import type { RunLog } from '../state/run-log.ts';
 import type { RunState } from '../state/state.ts';
+import { commonOrigin } from './common-origin.ts';
 
 /** Placeholder hash. A drift check does not evaluate a bundle. */
 const NO_BUNDLE = '0'.repeat(64) as Sha256;
@@ -35,10 +36,15 @@ export async function createDriftCheck(
   const targets = all.filter(({ host }) => reach?.has(host) ?? true);
   if (targets.length === 0)
     throw new ControllerError('not_allowed', `${operator} has no access to the hosts of ${site}`);
+  const git = await commonOrigin(
+    database,
+    targets.flatMap(({ applied, writes }) => [applied?.sourceRun, ...writes.map(({ run }) => run)]),
+  );
   const run = newRunId();
   const created: RunEventOf<'created'> = {
     ...{ event: 'created', run, mode: 'plan', intent: { is: 'check' }, site, bundle: NO_BUNDLE, operator },
     ...{ term: 0, limit: null, plan: null, resumes: null, strict: false, simulate: false },
+    ...(git && { git }),
     ...(reach && { within: [...reach.where] }),
   };
   await commit(database, createRun(created));

@@ -35,6 +35,12 @@ async function scheduled(): Promise<readonly Notice[]> {
     {
       ...{ database, verbs, log },
       notify: (notice) => notices.push(notice),
+      outbox: {
+        writesFor(notice) {
+          notices.push(notice);
+          return [];
+        },
+      },
       siteOf: (bundle) => runs.planning.evaluatorOf(bundle).ask({ call: 'site' }),
     },
     { operator: 'schedule', access: 'operate', signal: new AbortController().signal },

@@ -3,7 +3,8 @@ import { mapWithConcurrency } from '../../plan/map-with-concurrency.ts';
 import { commit, type StoreWrite } from '../../store/commit.ts';
 import type { Database } from '../../store/database.ts';
 import { driftResult, recordNotified } from '../../store/drift-results.ts';
-import type { Notice, Notify } from '../notify/notify.ts';
+import type { Notice } from '../notify/notify.ts';
+import type { Outbox } from '../notify/outbox.ts';
 import { changingRun, type Target, targetsOf, whyUnsettled } from './targets.ts';
 
 /** The last announced state of an instance. */
@@ -15,10 +16,13 @@ interface AnnouncedState {
 const NOTHING: AnnouncedState = { changes: [], unknown: false };
 
 /** Announces each resource that has newly drifted, and each instance that has newly become unknown. */
-export async function notifyDrift(database: Database, site: string, notify: Notify): Promise<void> {
+export async function notifyDrift(database: Database, site: string, outbox: Pick<Outbox, 'writesFor'>): Promise<void> {
   const found = await mapWithConcurrency(await targetsOf(database, site), (target) => newsOf(database, target));
-  for (const notice of found.flatMap(({ notices }) => notices)) notify(notice);
-  await commit(database, ...found.flatMap(({ writes }) => writes));
+  const commits = found.map(({ notices, writes }) => [
+    ...writes,
+    ...notices.flatMap((notice) => outbox.writesFor(notice)),
+  ]);
+  await Promise.all(commits.filter(({ length }) => length > 0).map((writes) => commit(database, ...writes)));
 }
 
 async function newsOf(

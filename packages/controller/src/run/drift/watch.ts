@@ -5,6 +5,7 @@ import { commit } from '../../store/commit.ts';
 import { positions } from '../../store/records.ts';
 import { finishOf } from '../../store/runs.ts';
 import type { Notify } from '../notify/notify.ts';
+import type { Outbox } from '../notify/outbox.ts';
 import { siteDrift } from './drift.ts';
 import { notifyDrift } from './notices.ts';
 import { type RepairDeps, repairHost, waitForRun } from './repair.ts';
@@ -12,6 +13,7 @@ import { type RepairDeps, repairHost, waitForRun } from './repair.ts';
 export interface WatchDeps extends RepairDeps {
   readonly verbs: Handlers<'drift.check' | 'runs.start' | 'runs.events'>;
   readonly notify: Notify;
+  readonly outbox: Pick<Outbox, 'writesFor'>;
   readonly log: Pick<Logger, 'error'>;
 }
 
@@ -36,15 +38,17 @@ export async function checkDriftIfDue(
   if (!signal.aborted) await commit(deps.database, positions.put({ name: POSITION, at: now }));
 }
 
-/** Checks every site once, announces new findings, and repairs the roles that ask for it. */
-export async function checkAndRepair(deps: WatchDeps, caller: Caller): Promise<void> {
+/** Checks every site once, announces new findings, and repairs the roles that ask for it. Returns false if a check failed. */
+export async function checkAndRepair(deps: WatchDeps, caller: Caller): Promise<boolean> {
   const { database, verbs, notify, log } = deps;
+  let isComplete = true;
   for (const { site, run } of await verbs['drift.check']({}, caller)) {
     await waitForRun(deps, run, caller);
-    if (caller.signal.aborted) return;
+    if (caller.signal.aborted) return false;
     const fault = (await finishOf(database, run))?.fault;
+    isComplete &&= fault == null;
     if (fault != null) notify({ event: 'drift-unknown', site, why: `The drift check failed: ${fault.message}` });
-    await notifyDrift(database, site, notify);
+    await notifyDrift(database, site, deps.outbox);
     const drift = await siteDrift(database, site);
     if (drift === undefined || fault != null) continue;
     for (const host of new Set(drift.drifted.map((drifted) => drifted.host))) {
@@ -55,4 +59,5 @@ export async function checkAndRepair(deps: WatchDeps, caller: Caller): Promise<v
       });
     }
   }
+  return isComplete;
 }

@@ -2,6 +2,7 @@ import type { AssignmentId, HostName, InstanceId, Sha256, Stage } from '@rolecal
 import { partsOfAssignment } from '@rolecall/protocol/id-parts';
 import type { PackageRules } from '@rolecall/protocol/package-rules';
 import type { Services } from '../../contract/services.ts';
+import { sealPlannedSecrets } from '../../plan/catalog-secrets.ts';
 import { DeclaredPackages, mapWithConcurrency, type Prepared, packageRulesFor } from '../../plan/index.ts';
 import { isOfDrill } from '../../plan/recipe/drill.ts';
 import { VALID_MS } from '../schedule/offline-timeouts.ts';
@@ -43,7 +44,7 @@ export class Dispatcher {
       type: 'apply',
       assignment,
       catalog: work.catalog,
-      sealed: [...(await services.secrets.sealFor(host, work.secrets))],
+      sealed: [...(await sealPlannedSecrets(services, host, work))],
       term: log.state.created?.term ?? 0,
       notAfter: Date.now() + VALID_MS,
       ...(packages && { packages }),

@@ -1,6 +1,6 @@
 import { type JobName, jobId } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
-import { fillStepOutputs, hasReservedCharacters } from '@rolecall/protocol/step-output';
+import { fillStepOutputs, hasReservedCharacters, PLAIN_WORD } from '@rolecall/protocol/step-output';
 import type { Work } from '../../plan/completion-check.ts';
 import { recipeIn } from '../state/intent.ts';
 import type { RunState } from '../state/state.ts';
@@ -12,7 +12,7 @@ const MAX_LENGTH = 1_024;
 export function withStepOutputs(run: RunState, work: Work): Work {
   const recipe = recipeIn(run);
   if (recipe?.recipe !== 'runbook') return work;
-  const filled = fillStepOutputs(JSON.stringify(work), (step) => {
+  const filled = fillStepOutputs(JSON.stringify(work), (step, isFreeText) => {
     const node = run.instances.get(jobId(recipe.use, `runbook-${step}` as JobName));
     const invalid = (reason: string) =>
       new ControllerError('bad_output', `Cannot use the output of the step ${step}: ${reason}`);
@@ -21,6 +21,8 @@ export function withStepOutputs(run: RunState, work: Work): Work {
     if (output.trim() === '') throw invalid('it printed nothing');
     if (output.length > MAX_LENGTH) throw invalid(`it is longer than ${MAX_LENGTH} characters`);
     if (hasReservedCharacters(output)) throw invalid('it contains NUL or private-use characters');
+    if (!isFreeText && !PLAIN_WORD.test(output.trim()))
+      throw invalid('without `freeText`, it may have only letters, digits and "_@%+=:,./-", and cannot start with "-"');
     return JSON.stringify(output.trim()).slice(1, -1);
   });
   return JSON.parse(filled);

@@ -10,8 +10,9 @@ const POLL_MS = 1_000;
 const FIRST_RETRY_MS = 5_000;
 const MAX_RETRY_MS = 900_000;
 const GIVE_UP_MS = 86_400_000;
-/** Per destination, so that an outage cannot fill the store. */
-const MAX_QUEUED = 1_000;
+/** Per destination. One drift check can produce a notice for each role on each host. */
+const MAX_QUEUED = 50_000;
+const MAX_QUEUED_IN_OUTAGE = 1_000;
 
 /** A notice that has not reached its destination yet. Times are in epoch milliseconds. */
 export interface Pending {
@@ -72,15 +73,22 @@ export class Outbox {
     return async () => void (await Promise.all(stops.map((stop) => stop())));
   }
 
+  /** Returns the queue with drift last, so that it cannot crowd out failures. Drops everything beyond `max`. */
+  async #trim(destination: Destination, max: number): Promise<readonly Pending[]> {
+    const queue = queueOf(destination);
+    const rank = ({ notice }: Pending): number => Number(notice.event.startsWith('drift'));
+    const all = (await queue.list(this.#database)).sort((a, b) => rank(a) - rank(b));
+    const excess = all.splice(max);
+    if (excess.length > 0)
+      this.#log.error(`Dropped ${excess.length} notifications for ${destination.name}: the queue is full`);
+    await Promise.all(excess.map(({ name }) => commit(this.#database, queue.drop(name))));
+    return all;
+  }
+
   /** Sends the notices that are due, up to the first failure. */
   async deliver(destination: Destination, now: number, signal: AbortSignal): Promise<void> {
     const queue = queueOf(destination);
-    const all = await queue.list(this.#database);
-    const excess = all.splice(MAX_QUEUED);
-    if (excess.length > 0) {
-      this.#log.error(`Dropped ${excess.length} notifications for ${destination.name}: the queue is full`);
-      await commit(this.#database, ...excess.map(({ name }) => queue.drop(name)));
-    }
+    const all = await this.#trim(destination, MAX_QUEUED);
     for (const pending of all.filter(({ retryAt }) => retryAt <= now)) {
       const { name, notice, at, attempts } = pending;
       try {
@@ -94,6 +102,7 @@ export class Outbox {
           this.#database,
           retries ? queue.put({ ...pending, attempts: attempts + 1, retryAt }) : queue.drop(name),
         );
+        await this.#trim(destination, MAX_QUEUED_IN_OUTAGE);
         return;
       }
       await commit(this.#database, queue.drop(name));

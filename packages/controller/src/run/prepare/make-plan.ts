@@ -18,6 +18,7 @@ import { continueRecipe } from './continue-recipe.ts';
 import { refuseEmptyLimit } from './empty-limit.ts';
 import { checkRollouts } from './plan-rollouts.ts';
 import { prepareRun } from './prepare-run.ts';
+import { refuseUndoingRotation } from './undo/rotated-secrets.ts';
 
 /** A prepared plan, before any host has been compared with its catalog. */
 export interface PlanMade {
@@ -55,6 +56,7 @@ export async function makePlan(planning: PlanDeps, input: Input<'runs.start'>, r
   const request = asResumed(input, resumed.at(-1)?.created);
   await checkStoredPreflight(planning, request);
   const prepared = await prepareRun(planning, request);
+  if (request.intent.is === 'undo') await refuseUndoingRotation(planning.services, request.intent.run);
   for (const part of prepared.restores ?? [])
     await checkStoredPreflight(withLimitsOf(planning, part.version), { ...input, ...part, intent: { is: 'converge' } });
   const [finding] = request.intent.is === 'converge' ? checkRollouts(planning.services, prepared, request.rollout) : [];

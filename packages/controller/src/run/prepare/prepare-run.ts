@@ -9,6 +9,7 @@ import {
   prepareRecipe,
 } from '../../plan/index.ts';
 import { recipeRequestOf } from '../state/intent.ts';
+import type { RunState } from '../state/state.ts';
 import { prepareUndo } from './undo/prepare-undo.ts';
 
 /** The scope of a run, taken from its request or its first event. */
@@ -17,6 +18,8 @@ type RunScope = Pick<Input<'runs.start'>, 'intent' | 'bundle' | 'limit' | 'resta
 /** See `PrepareRequest` for these options. */
 interface More {
   readonly recorded?: readonly RunEventOf<'decided'>[];
+  /** The plan, if the run has one already. */
+  readonly planned?: RunState;
   readonly asked?: boolean;
   readonly isAway?: (host: HostName) => boolean;
 }
@@ -25,11 +28,13 @@ interface More {
 export function prepareRun(
   deps: PlanDeps,
   { intent, bundle, limit, restarts = [], tags, skipTags }: RunScope,
-  options: More = {},
+  { planned, ...options }: More = {},
 ): Promise<Prepared> {
   switch (intent.is) {
-    case 'converge':
-      return prepare(deps, { bundle, limit, restarts, tags, skipTags, ...options });
+    case 'converge': {
+      const plannedHosts = planned?.instances.values().flatMap(({ job, host }) => (job === null ? host : [])) ?? [];
+      return prepare(deps, { bundle, limit, plannedHosts, restarts, tags, skipTags, ...options });
+    }
     case 'destroy':
       return prepareDestroy(deps, bundle, limit);
     case 'undo':

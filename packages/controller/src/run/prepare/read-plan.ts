@@ -15,7 +15,7 @@ import type { PlanMade } from './make-plan.ts';
 import { partialChangeError } from './partial-change.ts';
 import { availabilityWarnings, whyNotRemoveMember } from './plan-availability.ts';
 import { rolloutEvents } from './plan-rollouts.ts';
-import { settleReview } from './review.ts';
+import { reviewNotes, settleReview } from './review.ts';
 import { runbookNotes } from './runbook-notes.ts';
 import { planningOf } from './within.ts';
 
@@ -34,13 +34,14 @@ export async function readPlan(planning: PlanDeps, log: RunLog, { prepared, left
   const refused =
     (await partialChangeError(scoped, log.state)) ??
     (await whyNotRemoveMember(scoped, log.state, prepared)) ??
-    (await settleReview(planning.services, log.state));
+    (await settleReview(planning.services, log.state, prepared.site));
   if (refused !== undefined) return log.append(finishedWith(refused));
   await log.appendAll([
     ...(await mismatchNotes(database, log.state)),
     ...log.state.instances
       .values()
       .flatMap((node) => uncertainTransactionNotes(node, log.state.instances.onHost(node.host))),
+    ...(await reviewNotes(planning.services, log.state)),
     ...restartedTogether(log.state),
     ...(await runbookNotes(database, log.state, prepared.site)),
     ...(await rolloutEvents(planning.services, log.state, prepared)),

@@ -1,9 +1,10 @@
 import { hash } from 'node:crypto';
-import type { Catalog, Fault, RunEventOf, Sha256 } from '@rolecall/protocol';
+import type { Catalog, Fault, RunEventOf, Sha256, SiteDocument } from '@rolecall/protocol';
 import { canonical } from '@rolecall/protocol/canonical';
 import type { Services } from '../../contract/services.ts';
 import { commit } from '../../store/commit.ts';
 import { reviews } from '../../store/records.ts';
+import { createdOf } from '../../store/runs.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import { stateOf } from '../state/plan-run.ts';
 import type { RunState } from '../state/state.ts';
@@ -11,7 +12,7 @@ import type { RunState } from '../state/state.ts';
 const KEEP_MS = 30 * 86_400_000;
 const MAX_REVIEWS = 1_000;
 
-type Store = Pick<Services, 'database' | 'blobs'>;
+type Store = Pick<Services, 'database' | 'blobs' | 'secrets'>;
 
 /** Plans are comparable if they have the same files and the same options. */
 function keyOf(created: RunEventOf<'created'>): string {
@@ -73,6 +74,12 @@ async function firstDifference(store: Store, reviewed: RunState, now: RunState):
   return missing && `${missing.instance} was removed`;
 }
 
+/** Covers the secrets that are in no catalog, such as those of runbooks and of roles that are unknown until approval. */
+function secretVersions({ secrets }: Store, site: SiteDocument): Record<string, number> {
+  const existing = site.secrets.map(({ name }) => name).filter((name) => secrets.look(name, () => true));
+  return Object.fromEntries(secrets.versions(existing).map(({ name, version }) => [name, version]));
+}
+
 const notReviewed = (message: string): Fault => ({
   code: 'not_reviewed',
   message,
@@ -80,7 +87,7 @@ const notReviewed = (message: string): Fault => ({
 });
 
 /** Records a plan that is submitted for review. Returns an error if a plan must equal the reviewed one and does not. */
-export async function settleReview(store: Store, plan: RunState): Promise<Fault | undefined> {
+export async function settleReview(store: Store, plan: RunState, site: SiteDocument): Promise<Fault | undefined> {
   const { created } = plan;
   if (created?.review === undefined) return undefined;
   if (created.git?.dirty !== false)
@@ -91,13 +98,14 @@ export async function settleReview(store: Store, plan: RunState): Promise<Fault 
     };
   const { database } = store;
   const name = keyOf(created);
+  const secrets = secretVersions(store, site);
   if (created.review === 'propose') {
     const newestFirst = (await reviews.list(database)).sort((a, b) => b.at - a.at);
     const expired = newestFirst.filter(({ at }, index) => index >= MAX_REVIEWS || at < Date.now() - KEEP_MS);
     await commit(
       database,
       ...expired.map((old) => reviews.drop(old.name)),
-      reviews.put({ name, plan: created.run, at: Date.now() }),
+      reviews.put({ name, plan: created.run, at: Date.now(), secrets }),
     );
     return undefined;
   }
@@ -106,8 +114,25 @@ export async function settleReview(store: Store, plan: RunState): Promise<Fault 
     return notReviewed(
       `No plan with these options was reviewed for the files of commit ${created.git.commit.slice(0, 12)}`,
     );
-  const difference = await firstDifference(store, await stateOf(database, review.plan), plan);
+  const changed = Object.keys(review.secrets).find((secret) => review.secrets[secret] !== secrets[secret]);
+  const difference =
+    (await firstDifference(store, await stateOf(database, review.plan), plan)) ??
+    (changed && `the secret ${changed} has changed`);
   return difference === undefined
     ? undefined
     : notReviewed(`The plan differs from the reviewed plan ${review.plan}: ${difference}`);
+}
+
+/** Names the plan that this one has matched, because a later submission replaces the one that people read. */
+export async function reviewNotes({ database }: Store, { created }: RunState): Promise<readonly RunEventOf<'noted'>[]> {
+  const review = created?.review === 'require' ? await reviews.get(database, keyOf(created)) : undefined;
+  const reviewed = review && (await createdOf(database, review.plan));
+  if (reviewed === undefined) return [];
+  return [
+    {
+      event: 'noted',
+      about: reviewed.site,
+      note: `matches plan ${reviewed.run}, which ${reviewed.operator} submitted for review`,
+    },
+  ];
 }

@@ -1,6 +1,5 @@
 import type { HostName, Input, RunId } from '@rolecall/protocol';
 import { type PlanDeps, withoutApproval } from '../../plan/index.ts';
-import { realSiteName } from '../../plan/recipe/drill.ts';
 import type { RunLog } from '../state/run-log.ts';
 import { gitOriginOf } from './git-origin.ts';
 import { readPlan } from './read-plan.ts';
@@ -37,7 +36,7 @@ export async function startPlan(
   });
   const { request, prepared } = made;
   unapproved ||= needsApproval?.(prepared.instances.flatMap(hostsOf)) === true;
-  const git = await gitOriginOf(database, realSiteName(prepared.site.name), request);
+  const git = await gitOriginOf(database, prepared, request);
   const scope = { within: limits.reach?.where, scopes: limits.scopes };
   const run = await createPlan(database, { ...request, unapproved, git }, prepared.site.name, operator, scope);
   return { run, read: (log) => readPlan(planningOf(planning, log.state), log, made) };

@@ -17,6 +17,7 @@ import {
   usablePlan,
   whenNotBusy,
 } from '../runs.ts';
+import type { RetryIfTransient } from '../tasks.ts';
 import type { Mirror } from './mirror.ts';
 
 type Head = NonNullable<FollowedSite['head']>;
@@ -62,7 +63,7 @@ export class Deployment {
   }
 
   /** Plans a commit, and applies it or requests approval. Does nothing if the commit has been handled. */
-  async deploy(mirror: Mirror, git: GitOrigin): Promise<void> {
+  async deploy(mirror: Mirror, git: GitOrigin, retryIfTransient: RetryIfTransient): Promise<void> {
     const { head, signers, verified } = this.#site;
     const { commit } = git;
     if (head?.commit === commit && head.state !== 'planning') return;
@@ -76,6 +77,7 @@ export class Deployment {
       const content = await mirror.build(commit);
       await whenNotBusy(this.#deps, this.#signal, () => this.#planAndApply(content, git));
     } catch (error) {
+      retryIfTransient(error);
       return this.#fail({ commit }, errorText(error));
     }
     await this.settle();

@@ -6,14 +6,16 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 import { grantsText } from '@rolecall/protocol/grant-text';
 import { checkGrant, checkMethodPattern } from '../../auth/operators/check-grant.ts';
 import type { Handlers } from '../../contract/handler.ts';
+import { Mutex } from '../../mutex.ts';
 import { recordDeed } from '../../store/audit.ts';
 import { commit } from '../../store/commit.ts';
 import { followedSites } from '../../store/records.ts';
 import type { WorkflowDeps } from '../deps.ts';
 import { errorText } from '../runs.ts';
-import type { Tasks } from '../tasks.ts';
+import type { RetryIfTransient, Tasks } from '../tasks.ts';
 import { Deployment } from './deploy.ts';
 import { Mirror } from './mirror.ts';
+import { withRollback } from './rolled-back.ts';
 
 const MAX_SITES = 200;
 
@@ -25,30 +27,32 @@ export class Follower {
   readonly #deps: WorkflowDeps;
   /** When each site was last fetched, in monotonic milliseconds. */
   readonly #fetched = new Map<string, number>();
+  readonly #settingsLock = new Mutex();
 
   constructor(deps: WorkflowDeps) {
     this.#deps = deps;
   }
 
   readonly handlers: Handlers<'git.follow' | 'git.unfollow' | 'git.sync' | 'git.list'> = {
-    'git.list': () => followedSites.list(this.#deps.database),
-    'git.follow': (input, { operator }) => this.#follow(input, operator),
+    'git.list': async () =>
+      Promise.all((await followedSites.list(this.#deps.database)).map((site) => withRollback(this.#deps, site))),
+    'git.follow': (input, { operator }) => this.#settingsLock.run(() => this.#follow(input, operator)),
     'git.unfollow': async ({ name }, { operator }) => {
-      const { database, operators, data } = this.#deps;
-      const site = await followedSites.get(database, name);
-      if (site === undefined) throw notFollowed(name);
-      await operators.revoke(site.operator);
-      await commit(database, followedSites.drop(name), recordDeed({ operator, verb: 'git.unfollow', subject: name }));
-      this.#fetched.delete(name);
-      await rm(join(data, 'git', name), { recursive: true, force: true, maxRetries: 3 });
+      await this.#settingsLock.run(() => this.#unfollow(name, operator));
       return {};
     },
     'git.sync': async ({ name }, { operator }) => {
-      const site = await followedSites.update(this.#deps.database, name, (stored) => [
-        stored.head?.state === 'failed' ? { ...stored, head: undefined } : stored,
-        recordDeed({ operator, verb: 'git.sync', subject: name }),
-      ]);
+      const site = await followedSites.get(this.#deps.database, name);
       if (site === undefined) throw notFollowed(name);
+      const { head } = await withRollback(this.#deps, site);
+      await followedSites.update(this.#deps.database, name, (stored) => {
+        const retries =
+          stored.head?.state === 'failed' || (head?.state === 'rolled-back' && head.run === stored.head?.run);
+        return [
+          { ...stored, paused: undefined, head: retries ? undefined : stored.head },
+          recordDeed({ operator, verb: 'git.sync', subject: name }),
+        ];
+      });
       this.fetchSoon(name);
       return {};
     },
@@ -60,17 +64,21 @@ export class Follower {
 
   async tick(tasks: Tasks, signal: AbortSignal): Promise<void> {
     for (const { name } of await followedSites.list(this.#deps.database))
-      tasks.start(`git/${name}`, signal, () => this.#poll(name, signal));
+      tasks.start(`git/${name}`, signal, (retry) => this.#poll(name, signal, retry));
   }
 
-  async #poll(name: string, signal: AbortSignal): Promise<void> {
-    const { database, data, integrations } = this.#deps;
+  async #poll(name: string, signal: AbortSignal, retry: RetryIfTransient): Promise<void> {
+    const { database, data, integrations, externalSecrets, log } = this.#deps;
     const site = await followedSites.get(database, name);
-    if (site === undefined) return;
+    if (site === undefined || site.paused) return;
     const deployment = new Deployment(this.#deps, site, signal);
     await deployment.settle();
     if (performance.now() - (this.#fetched.get(name) ?? Number.NEGATIVE_INFINITY) < site.everyMs) return;
     this.#fetched.set(name, performance.now());
+    if (site.webhookSecret !== undefined)
+      await externalSecrets
+        ?.refresh([site.webhookSecret], site.operator)
+        .catch((err: unknown) => log.error({ err }, `Could not read the webhook secret of ${name}`));
     const mirror = new Mirror(join(data, 'git'), site, { ...integrations.git, signal });
     const latest = await mirror.fetch().catch(async (error: unknown) => {
       const why = errorText(error);
@@ -81,7 +89,20 @@ export class Follower {
     });
     if (latest === undefined) return;
     await deployment.save({ fetchError: undefined });
-    await deployment.deploy(mirror, latest);
+    await deployment.deploy(mirror, latest, retry).catch((error: unknown) => {
+      this.fetchSoon(name);
+      throw error;
+    });
+  }
+
+  async #unfollow(name: string, operator: string): Promise<void> {
+    const { database, operators, data } = this.#deps;
+    const site = await followedSites.get(database, name);
+    if (site === undefined) throw notFollowed(name);
+    await operators.revoke(site.operator);
+    await commit(database, followedSites.drop(name), recordDeed({ operator, verb: 'git.unfollow', subject: name }));
+    this.#fetched.delete(name);
+    await rm(join(data, 'git', name), { recursive: true, force: true, maxRetries: 3 });
   }
 
   async #follow({ grants, ...settings }: Input<'git.follow'>, by: string): Promise<FollowedSite> {

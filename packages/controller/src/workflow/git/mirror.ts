@@ -43,7 +43,13 @@ export class Mirror {
       '--',
       url,
       `+refs/heads/${branch}:${HEAD}`,
-    );
+    ).catch(async (error: unknown) => {
+      // If the server is at fault, keep the history that was already fetched.
+      await this.#git('ls-remote', '--exit-code', '--', url, `refs/heads/${branch}`).catch(() =>
+        writeFile(complete, ''),
+      );
+      throw error;
+    });
     await writeFile(complete, '');
     const [commit = '', tree = '', author = ''] = (
       await this.#git('log', '-1', '--no-show-signature', '--format=%H%n%T%n%an <%ae>', HEAD)

@@ -1,4 +1,4 @@
-import { partsOfInstance, type Rotation, type SecretName } from '@rolecall/protocol';
+import { partsOfInstance, type Rotation } from '@rolecall/protocol';
 import { companionOf } from '@rolecall/protocol/rotation';
 import { hashOfParams } from '../../plan/rotation.ts';
 import { recordDeed } from '../../store/audit.ts';
@@ -6,8 +6,9 @@ import { commit, type StoreWrite } from '../../store/commit.ts';
 import { rotations } from '../../store/records.ts';
 import { planAgain } from '../applied-version.ts';
 import type { WorkflowDeps } from '../deps.ts';
-import { applyRequest, failureOf, finished, siteIsIdle, whenNotBusy } from '../runs.ts';
+import { applyRequest, failureOf, finished, whenNotBusy } from '../runs.ts';
 import { cannotRotate, checkTargets, holdersOf, refuseHalfApplied, type Target, targetsOf } from './targets.ts';
+import { awaitHolders, settledTargets } from './waiting.ts';
 
 const MIN_LENGTH = 32;
 
@@ -18,12 +19,6 @@ const moveTo = (rotation: Rotation, phase: Rotation['phase']): readonly StoreWri
   rotations.put({ ...rotation, phase }),
   recordDeed({ operator: rotation.operator, verb: 'secrets.rotate', subject: `${rotation.name} (${phase})` }),
 ];
-
-/** Waits for running applies, such as one that this rotation started before a crash. */
-async function settledTargets(deps: WorkflowDeps, name: SecretName, signal: AbortSignal): Promise<readonly Target[]> {
-  for (const { document } of await targetsOf(deps, name)) await siteIsIdle(deps, document.name, signal);
-  return targetsOf(deps, name);
-}
 
 async function planTarget(
   deps: WorkflowDeps,
@@ -46,6 +41,7 @@ async function planTarget(
 /** Applies every role that has the secret, with its usual order and health checks. */
 const applyEverywhere: Phase = (deps, rotation, signal) =>
   whenNotBusy(deps, signal, async () => {
+    await awaitHolders(deps, rotation.name, signal);
     for (const target of await settledTargets(deps, rotation.name, signal)) {
       const { plan, caller } = await planTarget(deps, rotation, target, signal);
       const { run } = await deps.verbs['runs.start'](applyRequest(plan), caller);

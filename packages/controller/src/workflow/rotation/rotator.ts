@@ -2,6 +2,7 @@ import type { HostName, Rotation, SecretName } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { rotatedSecretOf } from '@rolecall/protocol/rotation';
 import type { Handlers } from '../../contract/handler.ts';
+import { secretsOfCatalog } from '../../plan/catalog-secrets.ts';
 import { appliedCatalogsOn } from '../../store/applied-catalogs.ts';
 import { recordDeed } from '../../store/audit.ts';
 import { commit, type StoreWrite } from '../../store/commit.ts';
@@ -10,9 +11,11 @@ import { positions, rotationRequests, rotations } from '../../store/records.ts';
 import { secretsDeliveredTo } from '../../store/secret-deliveries.ts';
 import { currentSecrets } from '../../store/secrets.ts';
 import type { WorkflowDeps } from '../deps.ts';
-import { errorText } from '../runs.ts';
+import { errorText, openApplies } from '../runs.ts';
+import type { RetryIfTransient } from '../tasks.ts';
 import { PHASES } from './phases.ts';
-import { cannotRotate, secretsOfCatalog } from './targets.ts';
+import { cannotRotate } from './targets.ts';
+import { SiteOccupied } from './waiting.ts';
 
 const DELIVERIES = 'secret-deliveries';
 
@@ -97,17 +100,30 @@ export const rotationHandlers = (
 });
 
 /** Runs the next phase of one rotation. Rotations take turns, because each needs its roles to be up to date. */
-export async function advanceRotation(deps: WorkflowDeps, signal: AbortSignal): Promise<void> {
+export async function advanceRotation(
+  deps: WorkflowDeps,
+  signal: AbortSignal,
+  retryIfTransient: RetryIfTransient,
+): Promise<void> {
   const { database, outbox } = deps;
   const open = (await listRotations(deps)).filter(({ phase, error }) => phase !== 'done' && error === undefined);
-  const rotation = open.find(({ phase }) => phase !== 'prepare') ?? open[0];
-  if (rotation === undefined || rotation.phase === 'done') return;
+  const running = open.length === 0 ? [] : await openApplies(deps);
+  const ready = open.filter(({ waitingFor }) => !running.some(({ run }) => run === waitingFor));
+  const next = ready.find(({ phase }) => phase !== 'prepare') ?? ready[0];
+  if (next === undefined || next.phase === 'done') return;
+  const { waitingFor, ...rotation } = next;
   const { name } = rotation;
   if (rotation.phase === 'prepare') await commit(database, rotations.put(rotation), rotationRequests.drop(name));
+  else if (waitingFor !== undefined) await commit(database, rotations.put(rotation));
   try {
-    await PHASES[rotation.phase](deps, rotation, signal);
+    await PHASES[next.phase](deps, rotation, signal);
   } catch (cause) {
     signal.throwIfAborted();
+    if (cause instanceof SiteOccupied) {
+      await rotations.update(database, name, (stored) => [{ ...stored, waitingFor: cause.run }]);
+      return;
+    }
+    retryIfTransient(cause);
     const error = errorText(cause);
     await rotations.update(database, name, (stored) => [
       { ...stored, error },

@@ -1,17 +1,19 @@
 import {
-  type Catalog,
   type InstanceId,
   type Json,
   OutputReference,
   partsOfInstance,
   type SecretName,
-  type Sha256,
   type SiteDocument,
+  secretMarker,
   secretsIn,
   type UseDocument,
   type UseName,
 } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { secretsOfCatalog } from '../../plan/catalog-secrets.ts';
+import { isCluster } from '../../plan/decide.ts';
+import { formsCluster } from '../../plan/graph/forms-cluster.ts';
 import { isOfDrill } from '../../plan/recipe/drill.ts';
 import { rotatableSecrets } from '../../plan/rotation.ts';
 import type { SiteVersion } from '../../plan/site-version.ts';
@@ -32,12 +34,6 @@ export interface Target {
 }
 
 export const cannotRotate = (message: string): ControllerError => new ControllerError('cannot_rotate', message);
-
-export async function secretsOfCatalog({ blobs }: WorkflowDeps, catalog: Sha256): Promise<Catalog['secrets']> {
-  const bytes = await blobs.get(catalog);
-  if (bytes === undefined) throw cannotRotate(`The applied catalog ${catalog} is missing`);
-  return (JSON.parse(Buffer.from(bytes).toString()) as Catalog).secrets;
-}
 
 /** Returns the instances that have the secret on their hosts, with the version that each has. */
 export async function holdersOf(
@@ -95,12 +91,31 @@ export async function targetsOf(deps: WorkflowDeps, name: SecretName): Promise<r
   return targets.sort((a, b) => b.servers.length - a.servers.length);
 }
 
+/** Refuses a secret that may also be an encryption key, or the password of a server that accepts only one. */
+function refuseOtherPurposes(name: SecretName, { document, servers, clients }: Target): void {
+  for (const use of document.uses) {
+    const role = roleOf(document, use);
+    if (role === undefined) continue;
+    const mentions = JSON.stringify(use.params).split(secretMarker(name)).length - 1;
+    if (servers.includes(use) && mentions > rotatableSecrets(role, use).filter((other) => other === name).length)
+      throw cannotRotate(
+        `${use.use} also has ${name} in a parameter that cannot be rotated. Give that parameter its own secret`,
+      );
+    const hasData = role.storesData || (isCluster({ role }) && formsCluster({ role }));
+    if (clients.includes(use.use) && hasData && role.rotation === undefined)
+      throw cannotRotate(
+        `${use.use} stores data, which may depend on ${name}. Give it its own secret. If it only logs in with it, add \`rotation: { secrets: [] }\` to its role`,
+      );
+  }
+}
+
 /** Refuses a rotation that would lock out a client, or replace a value that nothing can accept twice, such as a key. */
 export function checkTargets(name: SecretName, targets: readonly Target[]): void {
   if (targets.every(({ servers }) => servers.length === 0))
     throw cannotRotate(
       `No applied role can accept two values of ${name}. Replace it with controller secrets set, and apply`,
     );
+  for (const target of targets) refuseOtherPurposes(name, target);
   for (const { document, servers } of targets) {
     for (const server of servers) {
       const output = roleOf(document, server)?.rotation?.loginOutput;

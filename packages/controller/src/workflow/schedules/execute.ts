@@ -24,13 +24,21 @@ const recipeRequest = ({ planning }: WorkflowDeps, task: Task<'backup' | 'drill'
     operator,
   );
 
-/** Catches a wrong name or expression when the schedule is set, instead of at night. */
-export async function checkTask(deps: WorkflowDeps, task: ScheduledTask, operator: string): Promise<void> {
+/** Catches a wrong name, parameter or expression when the schedule is set, instead of at night. */
+export async function checkTask(deps: WorkflowDeps, task: ScheduledTask, caller: Caller): Promise<void> {
   if (task.is === 'apply') await latestVersion(deps, task.site, await liveInstances(deps, task.site));
   if (task.is === 'patch') await deps.planning.services.selectHosts(task.where);
   if (!('use' in task)) return;
-  const { bundle, intent } = await recipeRequest(deps, task, operator);
+  const request = await recipeRequest(deps, task, caller.operator);
+  const { bundle, intent } = request;
   if (intent.is === 'recipe') roleWithRecipe(await deps.planning.evaluatorOf(bundle).ask({ call: 'site' }), intent);
+  if (task.is !== 'runbook') return;
+  try {
+    await deps.verbs['runs.start'](request, caller);
+  } catch (error) {
+    // Other obstacles, such as an offline host, may be gone when the task is due.
+    if (!(error instanceof ControllerError) || error.code === 'bad_params') throw error;
+  }
 }
 
 async function patchRequest(
@@ -82,7 +90,7 @@ async function planTask(
 }
 
 async function checkDrift(deps: WorkflowDeps, caller: Caller): Promise<string> {
-  await checkAndRepair(deps, caller);
+  if (!(await checkAndRepair(deps, caller))) return 'unknown';
   const sites = await driftOf(deps.database);
   if (sites.some(({ drifted }) => drifted.length > 0)) return 'drifted';
   return sites.some(({ unknown }) => unknown.length > 0) ? 'unknown' : 'ok';

@@ -1,12 +1,13 @@
 import type { Schedule } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Handlers } from '../../contract/handler.ts';
+import { Mutex } from '../../mutex.ts';
 import { recordDeed } from '../../store/audit.ts';
 import { commit } from '../../store/commit.ts';
 import { schedules } from '../../store/records.ts';
 import type { WorkflowDeps } from '../deps.ts';
 import { errorText } from '../runs.ts';
-import type { Tasks } from '../tasks.ts';
+import type { RetryIfTransient, Tasks } from '../tasks.ts';
 import { checkTask, executeTask } from './execute.ts';
 import { advance, complete, nextOccurrence } from './timetable.ts';
 
@@ -15,25 +16,32 @@ const MAX_SCHEDULES = 500;
 export const scheduleHandlers = (
   deps: WorkflowDeps,
   now: () => number,
+  lock = new Mutex(),
 ): Handlers<'schedules.set' | 'schedules.remove' | 'schedules.list'> => ({
   'schedules.list': () => schedules.list(deps.database),
-  'schedules.set': async (settings, { operator }) => {
-    const { database } = deps;
-    const { name, cron, timeZone, task } = settings;
-    const schedule = { ...settings, next: nextOccurrence(settings, now()) };
-    await checkTask(deps, task, operator);
-    const entry = recordDeed({
-      operator,
-      verb: 'schedules.set',
-      subject: `${name}: ${cron} ${timeZone} ${JSON.stringify(task)}`,
-    });
-    const updated = await schedules.update(database, name, (stored) => [{ ...stored, ...schedule }, entry]);
-    if (updated !== undefined) return updated;
-    if ((await schedules.list(database)).length >= MAX_SCHEDULES)
-      throw new ControllerError('too_large', `There can be at most ${MAX_SCHEDULES} schedules`);
-    await commit(database, schedules.put(schedule), entry);
-    return schedule;
-  },
+  'schedules.set': (settings, caller) =>
+    lock.run(async () => {
+      const { operator } = caller;
+      const { database } = deps;
+      const { name, cron, timeZone, task } = settings;
+      const schedule = { ...settings, next: nextOccurrence(settings, now()) };
+      await checkTask(deps, task, caller);
+      const entry = recordDeed({
+        operator,
+        verb: 'schedules.set',
+        subject: `${name}: ${cron} ${timeZone} ${JSON.stringify(task)}`,
+      });
+      const updated = await schedules.update(database, name, ({ paused, ...stored }) => {
+        // An occurrence may be due right now.
+        const keepsTime = !paused && stored.cron === cron && stored.timeZone === timeZone;
+        return [{ ...stored, ...(keepsTime ? settings : schedule) }, entry];
+      });
+      if (updated !== undefined) return updated;
+      if ((await schedules.list(database)).length >= MAX_SCHEDULES)
+        throw new ControllerError('too_large', `There can be at most ${MAX_SCHEDULES} schedules`);
+      await commit(database, schedules.put(schedule), entry);
+      return schedule;
+    }),
   'schedules.remove': async ({ name }, { operator }) => {
     if ((await schedules.get(deps.database, name)) === undefined)
       throw new ControllerError('not_found', `No schedule is named ${name}. List them with: controller schedules`);
@@ -51,29 +59,36 @@ export const scheduleHandlers = (
  * active until its result is stored. Another controller therefore continues it, and never starts it again.
  */
 export async function tickSchedules(deps: WorkflowDeps, tasks: Tasks, now: number, signal: AbortSignal): Promise<void> {
-  for (const { name, next, active } of await schedules.list(deps.database)) {
-    if (now < next && active === undefined) continue;
-    await schedules.update(deps.database, name, (stored) => {
-      const { schedule, skipped } = advance(stored, now);
-      return [
-        schedule,
-        ...skipped.flatMap((why) => deps.outbox.writesFor({ event: 'schedule-skipped', schedule: name, why })),
-      ];
-    });
-    tasks.start(`schedule/${name}`, signal, () => runActive(deps, name, signal));
+  for (const { name, next, active, paused } of await schedules.list(deps.database)) {
+    if (paused || (now < next && active === undefined)) continue;
+    await schedules
+      .update(deps.database, name, (stored) => {
+        const { schedule, skipped } = advance(stored, now);
+        return [
+          schedule,
+          ...skipped.flatMap((why) => deps.outbox.writesFor({ event: 'schedule-skipped', schedule: name, why })),
+        ];
+      })
+      .catch((err: unknown) => deps.log.error({ err }, `Could not advance the schedule ${name}`));
+    tasks.start(`schedule/${name}`, signal, (retry) => runActive(deps, name, signal, retry));
   }
 }
 
-async function runActive(deps: WorkflowDeps, name: string, signal: AbortSignal): Promise<void> {
+async function runActive(
+  deps: WorkflowDeps,
+  name: string,
+  signal: AbortSignal,
+  retryIfTransient: RetryIfTransient,
+): Promise<void> {
   const schedule = await schedules.get(deps.database, name);
   if (schedule?.active === undefined) return;
   const { due } = schedule.active;
   const last: Schedule['last'] = {
     due,
-    ...(await executeTask(deps, schedule, signal).catch((error: unknown) => ({
-      outcome: 'failed',
-      error: errorText(error),
-    }))),
+    ...(await executeTask(deps, schedule, signal).catch((error: unknown) => {
+      retryIfTransient(error);
+      return { outcome: 'failed', error: errorText(error) };
+    })),
   };
   signal.throwIfAborted();
   const writes =

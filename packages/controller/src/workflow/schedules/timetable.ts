@@ -14,6 +14,11 @@ const MINUTE_MS = 60_000;
 export function nextOccurrence({ cron, timeZone }: Pick<Schedule, 'cron' | 'timeZone'>, after: number): number {
   try {
     if (!/^(@[a-z]+|[^\s:]+( +[^\s:]+){4})$/.test(cron)) throw new Error('expected five fields, such as "30 2 * * *"');
+    const [, , day = '*', , weekday = '*'] = cron.split(/ +/);
+    if (day !== '*' && weekday !== '*' && (day.startsWith('*') || weekday.startsWith('*')))
+      throw new Error(
+        'it is unclear whether both day fields must match. Set one to "*", or list the days to match either',
+      );
     const pattern = new Cron(cron, { timezone: timeZone });
     // During a repeated hour, the library may return a time in the first pass of that hour, which is in the past.
     for (let from = after; from < after + 180 * MINUTE_MS; from += MINUTE_MS) {
