@@ -49,7 +49,7 @@ async function holdApply(bundle: Sha256, limit: string | null) {
   const { agent, received } = fleet.hosts['prod-1'];
   const release = agent.hold();
   const { run } = await fleet.call('runs.start', planRequest(bundle, { mode: 'apply', plan, limit }));
-  await until('the apply has begun', async () => received.some(({ type }) => type === 'apply'));
+  await until('the apply has started', async () => received.some(({ type }) => type === 'apply'));
   return { run, release };
 }
 
@@ -99,7 +99,7 @@ afterAll(async () => {
   rmSync(directory, { recursive: true });
 });
 
-test('a drift check names the applied commit, and a rollback the one that it restores', async () => {
+test('a drift check names the applied commit, and a rollback names the restored commit', async () => {
   const checked = async () => (await fleet.events((await fleet.call('drift.check', {}))[0]?.run as RunId))[0];
   const run = await fleet.apply(second, undefined, { git: origin('b') });
   expect(await checked()).toMatchObject({ git: origin('b') });

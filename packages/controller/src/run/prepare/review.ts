@@ -74,7 +74,7 @@ async function firstDifference(store: Store, reviewed: RunState, now: RunState):
   return missing && `${missing.instance} was removed`;
 }
 
-/** Covers the secrets that are in no catalog, such as those of runbooks and of roles that are unknown until approval. */
+/** Covers the secrets that are in no catalog, because only a runbook or an unknown role uses them. */
 function secretVersions({ secrets }: Store, site: SiteDocument): Record<string, number> {
   const existing = site.secrets.map(({ name }) => name).filter((name) => secrets.look(name, () => true));
   return Object.fromEntries(secrets.versions(existing).map(({ name, version }) => [name, version]));
@@ -123,7 +123,7 @@ export async function settleReview(store: Store, plan: RunState, site: SiteDocum
     : notReviewed(`The plan differs from the reviewed plan ${review.plan}: ${difference}`);
 }
 
-/** Names the plan that this one has matched, because a later submission replaces the one that people read. */
+/** Names the plan that this one has matched, because a later submission replaces the plan that people read. */
 export async function reviewNotes({ database }: Store, { created }: RunState): Promise<readonly RunEventOf<'noted'>[]> {
   const review = created?.review === 'require' ? await reviews.get(database, keyOf(created)) : undefined;
   const reviewed = review && (await createdOf(database, review.plan));

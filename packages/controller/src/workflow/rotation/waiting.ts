@@ -20,7 +20,7 @@ export class SiteOccupied extends Error {
 }
 
 /**
- * Waits for the controller's own applies, such as one that this rotation started before a crash.
+ * Waits for the controller's own applies, which this rotation may have started before a crash.
  * @throws SiteOccupied for any other apply
  */
 export async function settledTargets(
