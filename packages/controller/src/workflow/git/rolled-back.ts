@@ -1,4 +1,4 @@
-import type { FollowedSite } from '@rolecall/protocol';
+import type { FollowedSite, RunEventOf } from '@rolecall/protocol';
 import { createdOf, listRuns } from '../../store/runs.ts';
 import type { WorkflowDeps } from '../deps.ts';
 
@@ -12,7 +12,7 @@ export async function withRollback({ database }: WorkflowDeps, site: FollowedSit
   if (applied === undefined) return site;
   for (const { run } of await listRuns(database, MAX_LATER_APPLIES, { site: applied.site, mode: 'apply' })) {
     if (run === head.run) break;
-    const intent = (await createdOf(database, run))?.intent;
+    const intent: RunEventOf<'created'>['intent'] | undefined = (await createdOf(database, run))?.intent;
     if (intent?.is === 'undo' && intent.run === head.run) return { ...site, head: { ...head, state: 'rolled-back' } };
   }
   return site;
