@@ -31,13 +31,13 @@ export const runbookHandlers = (
     await existing(database, run);
     const log = await runs.logOf(run);
     const { created, instances, finished, cancelling } = log.expectedState;
-    if (created?.operator !== operator && needsApproval?.(instances.values().flatMap(hostsOf)))
-      throw new ControllerError('not_allowed', `${operator} needs approval, and may only confirm their own runs`);
     const node = instances.get(step);
     const isOpen = created?.mode === 'apply' && finished === null && cancelling === 0;
     const isNext = node?.after.every((id) => ['ok', 'changed'].includes(instances.get(id)?.outcome ?? ''));
     if (!isOpen || !isNext || node?.step?.does !== 'confirm' || node.phase !== 'waiting')
       throw new ControllerError('not_paused', `Run ${run} is not waiting for a confirmation of ${titleOf(step)}`);
+    if (created?.operator !== operator && needsApproval?.(instances.values().flatMap(hostsOf)))
+      throw new ControllerError('not_allowed', `${operator} needs approval, and may only confirm their own runs`);
     await log.appendAll(
       [
         { event: 'noted', about: titleOf(step), note: `confirmed by ${operator}` },
