@@ -10,6 +10,7 @@ import { advanceTermAfterRestore } from '../../store/leases.ts';
 import { appendEvents, openRuns } from '../../store/runs.ts';
 import { openSqlite } from '../../store/sqlite/engine.ts';
 import type { BackupManifest } from './manifest.ts';
+import { pauseWorkflows } from './pause-workflows.ts';
 
 /** Summary of a restored store. */
 export interface Settled {
@@ -52,6 +53,7 @@ export async function settleAfterRestore(
     database,
     ...ended.map((run) => appendEvents(run, [{ event: 'finished', outcome: 'failed', fault }])),
     advanceTermAfterRestore(Date.now()),
+    ...(await pauseWorkflows(database)),
     ...more,
     recordDeed({ operator: 'admin', verb: 'data.restore', subject: source }),
   );
