@@ -20,6 +20,7 @@ import { reportWrites } from './drive/report-writes.ts';
 import type { RunStarter } from './drive/roll-back.ts';
 import { membersToVerify } from './drive/verify-clusters.ts';
 import { WAIT_REPORT_DELAY_MS } from './drive/wait-reporter.ts';
+import { HostPresence } from './host-presence.ts';
 import { beginApply } from './prepare/begin-apply.ts';
 import { prepareRun } from './prepare/prepare-run.ts';
 import { createApply, planFor } from './prepare/start.ts';
@@ -45,10 +46,7 @@ export class Runs implements HubListener {
   /** A run must have only one log, because a log does not see the events of another. */
   readonly #opening = new Map<RunId, Promise<RunLog>>();
   readonly #drivers = new Map<RunId, RunDriver>();
-  /** When each host went offline (epoch ms), or undefined if it is connected. Missing until it first connects. */
-  readonly #offlineSince = new Map<HostName, number | undefined>();
-  /** Hosts that have not connected yet count as offline from this time. */
-  readonly #startedAt: number;
+  readonly #presence: HostPresence;
   readonly #pace: Pace;
   #closed = false;
   readonly #working = new Set<Promise<void>>();
@@ -58,7 +56,7 @@ export class Runs implements HubListener {
   constructor(services: Services, pace: Pace = PACE) {
     this.#services = services;
     this.#pace = pace;
-    this.#startedAt = Date.now() + (services.reconnectGraceMs ?? 0);
+    this.#presence = new HostPresence(services);
     this.#planning = openPlanDeps(services);
     services.hub.listen(this);
   }
@@ -117,13 +115,11 @@ export class Runs implements HubListener {
   }
 
   linked(host: HostName): void {
-    this.#offlineSince.set(host, undefined);
     this.#recordConnection(host, true);
     for (const driver of this.#drivers.values()) driver.linked(host);
   }
 
   unlinked(host: HostName): void {
-    this.#offlineSince.set(host, Date.now());
     this.#recordConnection(host, false);
   }
 
@@ -255,7 +251,7 @@ export class Runs implements HubListener {
       pace: this.#pace,
       isResumed,
       starter: this.#starter,
-      awaySince: (host) => this.#awaySince(host),
+      awaySince: (host) => this.#presence.offlineSince(host),
     });
     this.#drivers.set(log.run, driver);
     try {
@@ -264,13 +260,6 @@ export class Runs implements HubListener {
       driver.close();
       this.#drivers.delete(log.run);
     }
-  }
-
-  /** A host counts as offline once its connection has fully closed, not while it is closing. */
-  #awaySince(host: HostName): number | undefined {
-    if (this.#services.hub.isLinked(host)) return undefined;
-    if (this.#services.standalone?.abandoned.has(host)) return 0;
-    return this.#offlineSince.has(host) ? this.#offlineSince.get(host) : this.#startedAt;
   }
 
   /** Runs `work` in the background. An error fails the run. */
@@ -290,6 +279,7 @@ export class Runs implements HubListener {
   }
 
   #recordConnection(host: HostName, linked: boolean): void {
+    this.#presence.record(host, linked);
     for (const log of this.#logs.values()) {
       const concerned = log.state.instances.onHost(host).some(({ phase }) => phase !== 'ended');
       if (concerned && log.state.created?.mode === 'apply' && log.state.finished === null) {

@@ -6,7 +6,10 @@ import type { Outbox } from '../run/notify/outbox.ts';
 
 /** The dependencies of background work. */
 export interface WorkflowDeps
-  extends Pick<Parts, 'data' | 'database' | 'hub' | 'blobs' | 'secrets' | 'externalSecrets' | 'operators' | 'log'>,
+  extends Pick<
+      Parts,
+      'data' | 'database' | 'hub' | 'blobs' | 'secrets' | 'externalSecrets' | 'operators' | 'log' | 'reconnected'
+    >,
     Pick<WatchDeps, 'siteOf' | 'notify'> {
   readonly verbs: AllHandlers;
   readonly planning: PlanDeps;

@@ -39,7 +39,7 @@ export function startWorkflows(
   const tasks = new Tasks(onError);
   let hasWaited = false;
   const tick = async (signal: AbortSignal): Promise<void> => {
-    if (!hasWaited) await awaitReconnects(deps, signal);
+    if (!hasWaited) await (deps.reconnected ?? awaitReconnects(deps, signal));
     hasWaited = true;
     const hosts = async () => deps.verbs['hosts.list']({}, { operator: 'schedule', access: 'view', signal });
     if (notifies) tasks.start('certificates', signal, () => announceCertificates(database, hosts, outbox));
