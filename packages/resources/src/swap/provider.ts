@@ -66,7 +66,7 @@ async function read(host: Host, params: SwapParams): Promise<Observed<SwapState>
   const live = {
     active: active !== undefined,
     priority: active?.priority ?? null,
-    sizeMiB: await fileSizeMiB(host, params.path),
+    sizeMiB: params.path === 'all' ? null : await fileSizeMiB(host, params.path),
     warnings: await bootWarnings(host, params),
   };
   return { is: 'present', state: { ...saved, ...live } };

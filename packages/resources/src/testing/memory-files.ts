@@ -43,6 +43,7 @@ export class MemoryFiles {
   }
 
   stat(path: string): Entry | undefined {
+    if (!path.startsWith('/')) throw new Error(`The agent would reject the relative path "${path}".`);
     const node = this.#nodes.get(path);
     if (node === undefined) return undefined;
     const { bytes, ...entry } = node;
