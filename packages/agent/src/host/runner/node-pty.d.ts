@@ -2,6 +2,8 @@
 declare module 'node-pty' {
   export interface Terminal {
     readonly pid: number;
+    /** The path of the program's side of the terminal. */
+    readonly ptsName: string;
     /** Chunks are Buffers when `encoding` is null. */
     onData(listener: (bytes: Buffer) => void): void;
     onExit(listener: (end: { readonly exitCode: number; readonly signal?: number }) => void): void;

@@ -135,6 +135,11 @@ describe('runStep', () => {
     expect(printed('terminal')).toBe('40 120\r\nend\r\n');
   });
 
+  it('does not hang up on a program that closes its terminal', async () => {
+    const result = await run(['sh', '-c', 'exec <&- >&- 2>&-; sleep 0.5'], { tty: true });
+    expect(result).toEqual({ exitCode: 0, signal: null, timedOut: false });
+  });
+
   it.each([
     [['no-such-program-here'], 127, 'could not be started: the program or the directory'],
     [['/etc/passwd'], 126, 'EACCES'],

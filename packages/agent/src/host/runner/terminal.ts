@@ -1,3 +1,4 @@
+import { closeSync, constants as flags, openSync } from 'node:fs';
 import { constants } from 'node:os';
 import type { Terminal } from 'node-pty';
 import { type Ended, type Program, type ProgramInput, type Show, spawnArgv } from './program.ts';
@@ -25,8 +26,11 @@ export async function startInTerminal(request: StepRequest, show: Show): Promise
     env: { TERM: TERMINAL.name, ...request.environment },
     encoding: null,
   });
+  // node-pty hangs up once nobody has the terminal open, which would kill a program that closes it before exiting.
+  const keepOpen = openSync(terminal.ptsName, flags.O_RDONLY | flags.O_NOCTTY);
   const ended = new Promise<Ended>((resolve) => {
     terminal.onExit(({ exitCode, signal }) => {
+      closeSync(keepOpen);
       const name = signalName(signal);
       resolve({ exitCode: name === null ? exitCode : null, signal: name });
     });
