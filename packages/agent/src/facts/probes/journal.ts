@@ -1,4 +1,8 @@
+import { readFileSync } from 'node:fs';
+import { uptime } from 'node:os';
 import type { Answer, JsonObject } from '@rolecall/protocol';
+import { denialsOfProcesses, readAuditLog } from '../../host/selinux/denials.ts';
+import { hasSelinux } from '../../host/selinux/labels.ts';
 import { type AskOf, absent, rowsAs, unknown, value } from './answers.ts';
 import { answerCommand } from './command.ts';
 
@@ -6,8 +10,9 @@ import { answerCommand } from './command.ts';
 const READERS = 'systemd-journal';
 /** Longer lines are truncated. A program may log a whole document as one line. */
 const MAX_LINE = 4_096;
+const WARNING = 4;
 
-/** Returns the last journal lines of a unit, read without root privileges. */
+/** Returns the last journal lines of a unit, read without root privileges, and the SELinux denials of its processes. */
 export async function answerJournal(
   { unit, lines, withinMs, timeoutMs }: AskOf<'journal'>,
   hide: readonly string[],
@@ -15,7 +20,13 @@ export async function answerJournal(
   // Request one extra line to detect that the time window holds more.
   const limit = withinMs === undefined ? lines : lines + 1;
   const argv = [
-    ...['journalctl', '--quiet', '--no-pager', '--output=json', '--output-fields=MESSAGE,PRIORITY,SYSLOG_IDENTIFIER'],
+    ...[
+      'journalctl',
+      '--quiet',
+      '--no-pager',
+      '--output=json',
+      '--output-fields=MESSAGE,PRIORITY,SYSLOG_IDENTIFIER,_PID',
+    ],
     // Newest first, so that truncation drops the oldest lines.
     ...['--reverse', `--lines=${limit}`, `--unit=${unit}`],
     ...(withinMs === undefined ? [] : [`--since=-${Math.ceil(withinMs / 1_000)}s`]),
@@ -27,6 +38,10 @@ export async function answerJournal(
   const all = stdout.split('\n');
   // The text after the last newline is either empty or a truncated line.
   const newest = all.slice(0, -1).map(parseLine);
+  if (hasSelinux()) {
+    newest.push(...(await denialLines(unit, stdout, withinMs)));
+    newest.sort((first, second) => Number(second.at) - Number(first.at));
+  }
   if (newest.length === 0 && cut !== true) return absent(`no journal entries for ${unit}`);
   const { shown, cut: isFull } = rowsAs('shown', newest.slice(0, lines)) as {
     shown: readonly JsonObject[];
@@ -34,6 +49,24 @@ export async function answerJournal(
   };
   const isCut = cut === true || isFull === true || newest.length > lines;
   return value({ lines: shown.toReversed(), ...(isCut ? { cut: true } : {}) });
+}
+
+function runsIn(unit: string, pid: string): boolean {
+  try {
+    const groups = readFileSync(`/proc/${pid}/cgroup`, 'utf8').split(/[/\n]/);
+    return groups.includes(unit) || groups.includes(`${unit}.service`);
+  } catch {
+    return false;
+  }
+}
+
+/** A process that has exited is recognized by its lines in `journal`. Process IDs from before the boot mean nothing. */
+async function denialLines(unit: string, journal: string, withinMs = Infinity): Promise<readonly JsonObject[]> {
+  const sinceMs = Date.now() - Math.min(withinMs, uptime() * 1_000);
+  const logged = new Set([...journal.matchAll(/"_PID" ?: ?"(\d+)"/g)].map(([, pid]) => pid));
+  const isOwn = (pid: string): boolean => pid !== '1' && (logged.has(pid) || runsIn(unit, pid));
+  const denials = denialsOfProcesses(await readAuditLog(), sinceMs, isOwn);
+  return denials.map(([denial, at]) => ({ at, priority: WARNING, program: 'audit', text: `SELinux denied ${denial}` }));
 }
 
 interface ExitResult {

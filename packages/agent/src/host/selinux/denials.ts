@@ -15,27 +15,42 @@ function describe(line: string): string {
   return `${access} on ${target} (${typeIn('tcontext')}) to ${field('comm') ?? 'a program'} (${typeIn('scontext')})`;
 }
 
-/** Describes the last few denials in an audit or kernel log that were enforced at or after `sinceMs`. */
-export function denialsIn(log: string, sinceMs: number): readonly string[] {
-  const lines = log
+const timeOf = (line: string): number => Math.round(Number(/audit\(([\d.]+):/.exec(line)?.[1]) * 1000);
+
+const enforcedSince = (log: string, sinceMs: number): readonly string[] =>
+  log
     .split('\n')
     .filter((line) => /avc: +denied .* permissive=0/.test(line))
     // Node asks for io_uring at every start, and works without it.
     .filter((line) => !line.includes('io_uring'))
-    .filter((line) => Number(/audit\(([\d.]+):/.exec(line)?.[1]) * 1000 >= sinceMs);
-  return [...new Set(lines.map(describe))].slice(-MAX_DENIALS);
+    .filter((line) => timeOf(line) >= sinceMs);
+
+/** Describes the last few denials in an audit or kernel log that were enforced at or after `sinceMs`. */
+export const denialsIn = (log: string, sinceMs: number): readonly string[] =>
+  [...new Set(enforcedSince(log, sinceMs).map(describe))].slice(-MAX_DENIALS);
+
+/** Like `denialsIn` for some processes only, with the time at which each denial last occurred. */
+export function denialsOfProcesses(
+  log: string,
+  sinceMs: number,
+  isSelected: (pid: string) => boolean,
+): readonly (readonly [denial: string, at: number])[] {
+  const lines = enforcedSince(log, sinceMs).filter((line) => isSelected(/ pid=(\d+)/.exec(line)?.[1] ?? ''));
+  const latest = new Map(lines.map((line) => [describe(line), timeOf(line)]));
+  return [...latest].sort(([, first], [, second]) => first - second).slice(-MAX_DENIALS);
+}
+
+/** Includes the kernel's log, where denials go if auditd is not running. */
+export async function readAuditLog(): Promise<string> {
+  const logs = await Promise.allSettled([query(['dmesg']), query(['tail', '--bytes=1M', '/var/log/audit/audit.log'])]);
+  return logs.map((log) => (log.status === 'fulfilled' ? log.value.stdout : '')).join('\n');
 }
 
 /** Adds the SELinux denials of the last `durationMs` to an error. Programs only report "Permission denied". */
 export async function withDenials(fault: Fault, durationMs: number, hide: readonly string[] = []): Promise<Fault> {
   if (!hasSelinux()) return fault;
   const sinceMs = Date.now() - durationMs;
-  // Denials go to the kernel's log if auditd is not running.
-  const logs = await Promise.allSettled([query(['tail', '--bytes=1M', '/var/log/audit/audit.log']), query(['dmesg'])]);
-  const denials = denialsIn(
-    logs.map((log) => (log.status === 'fulfilled' ? log.value.stdout : '')).join('\n'),
-    sinceMs,
-  );
+  const denials = denialsIn(await readAuditLog(), sinceMs);
   if (denials.length === 0) return fault;
   const hint = `During this step, SELinux denied ${denials.join('; ')}. If that is the cause, declare a selinuxPort, selinuxFileContext or selinuxBoolean. ${fault.hint ?? ''}`;
   return { ...fault, hint: redact(hint, hide).trim().slice(0, MAX_HINT_LENGTH) };
