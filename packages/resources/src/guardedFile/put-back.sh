@@ -5,7 +5,10 @@
 former=$1/former path=$2
 shift 2
 if [ -e "$former" ]; then
-  cp --preserve=mode,ownership -- "$former" "$path.rolecall-undo" && sync -- "$path.rolecall-undo" && mv -f -- "$path.rolecall-undo" "$path" || exit 1
+  cp --preserve=mode,ownership -- "$former" "$path.rolecall-undo" || exit 1
+  # A wrong label is better than no undo.
+  [ ! -e /sys/fs/selinux/enforce ] || chcon --reference="$path" -- "$path.rolecall-undo"
+  sync -- "$path.rolecall-undo" && mv -f -- "$path.rolecall-undo" "$path" || exit 1
 else
   rm -f -- "$path"
 fi

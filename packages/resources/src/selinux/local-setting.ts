@@ -14,7 +14,7 @@ export interface LocalSettingState {
 }
 
 /** One sort of local change to the SELinux policy. */
-export interface LocalSetting<Params> {
+export interface LocalSetting<Params> extends Pick<Provider<Params, LocalSettingState>, 'affects'> {
   /** The file in the policy store. Reading it takes no time, while semanage needs seconds to load the policy. */
   readonly file: string;
   desired(params: Params): string;
@@ -71,6 +71,7 @@ export function localSettingProvider<Params>(setting: LocalSetting<Params>): Pro
     remove: (host, params) => change(host, params, undefined),
     gone: ({ disabled }) => disabled === true,
     warnings: (_params, state) => (state?.disabled ? ['SELinux is disabled on this host, so this has no effect'] : []),
+    ...(setting.affects && { affects: setting.affects }),
     footprint: () => ({ paths: [] }),
     capture: async (host, params) => ({ state: { value: (await stored(host, params)) ?? null } }),
     restore: (host, params, { state }) =>

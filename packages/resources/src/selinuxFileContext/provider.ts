@@ -1,4 +1,6 @@
+import { ResourceError } from '../contract/error.ts';
 import type { Host } from '../contract/host.ts';
+import { readAccounts } from '../host/accounts.ts';
 import { commandFailed, succeeded } from '../host/checked.ts';
 import { changePolicy, localSettingProvider } from '../selinux/local-setting.ts';
 import { define } from '../selinux/semanage.ts';
@@ -22,9 +24,29 @@ const deleteRule = (host: Host, path: string): Promise<unknown> =>
     patternOf(path),
   ]);
 
-/** Without -F, restorecon skips customizable types, such as that of a rule that was just changed. */
-async function relabel(host: Host, path: string): Promise<void> {
-  await changePolicy(host, `Relabeling ${path} failed`, ['restorecon', '-R', '-F', '-i', path]);
+const currentType = async (host: Host, path: string): Promise<string | undefined> =>
+  (await host.stat(path)) && typeFrom(host, ['stat', '--dereference', '--format=%C'], path);
+
+/**
+ * restorecon skips customizable types, which protects the volumes of containers and VMs below the path. If the path
+ * itself kept such a type and `mustGo` selects it, only the files with that type are forced.
+ */
+async function relabel(host: Host, path: string, mustGo: (type: string) => boolean): Promise<void> {
+  const what = `Relabeling ${path} failed`;
+  await changePolicy(host, what, ['restorecon', '-R', '-i', path]);
+  const kept = await currentType(host, path);
+  if (kept !== undefined && mustGo(kept))
+    await changePolicy(host, what, ['find', path, '-context', `*:${kept}:*`, '-exec', 'restorecon', '-F', '{}', '+']);
+}
+
+/** A local rule overrides the policy's rule for `.ssh`. */
+async function lockoutRisk(host: Host, path: string, type: string): Promise<string | undefined> {
+  for (const { name, home } of type === 'ssh_home_t' ? [] : await readAccounts(host)) {
+    const keys = `${home}/.ssh`;
+    if (`${keys}/`.startsWith(`${path}/`) && (home.startsWith('/home/') || (await host.stat(keys)) !== undefined))
+      return `Relabeling ${path} would include ${keys}, which can lock ${name} out`;
+  }
+  return undefined;
 }
 
 /** Manages SELinux file contexts, and keeps the existing files in line with them. */
@@ -34,17 +56,26 @@ export const selinuxFileContextProvider = localSettingProvider<SelinuxFileContex
   valueIn: ([pattern, context], { path }) => (pattern === patternOf(path) ? context?.split(':')[2] : undefined),
   isInEffect: async (host, { path }, type) =>
     (await policyType(host, path)) === type &&
-    ((await host.stat(path)) === undefined ||
-      (await typeFrom(host, ['stat', '--dereference', '--format=%C'], path)) === type),
+    ((await host.stat(path)) === undefined || (await currentType(host, path)) === type),
+  async affects(host, { params: { path, type }, going, back }) {
+    const risk = going || back !== undefined ? undefined : await lockoutRisk(host, path, type);
+    if (risk !== undefined) return [`an apply would fail here: ${risk}`];
+    return (await host.stat(path)) === undefined ? [] : [`relabels the existing files in ${path}`];
+  },
   async set(host, { path }, type, stored) {
+    const risk = await lockoutRisk(host, path, type);
+    if (risk !== undefined)
+      throw new ResourceError('selinux_lockout', `${risk}.`, {
+        hint: 'Name only the directories that the service needs.',
+      });
     const isOverridden = stored !== undefined && (await policyType(host, path)) !== stored;
     if (isOverridden) await deleteRule(host, path);
     if (isOverridden || stored !== type)
       await define(host, `Setting the file context of ${path} failed`, 'fcontext', ['--type', type, patternOf(path)]);
-    await relabel(host, path);
+    await relabel(host, path, (kept) => kept !== type);
   },
-  async unset(host, { path }) {
+  async unset(host, { path, type }) {
     await deleteRule(host, path);
-    await relabel(host, path);
+    await relabel(host, path, (kept) => kept === type);
   },
 });

@@ -4,7 +4,7 @@ import { SELINUX_NOTE, selinuxName } from '../selinux/schema.ts';
 
 /** A local rule overrides all of the policy's rules below its path, so one of these would break logins or the boot. */
 const SYSTEM_DIRECTORY =
-  /^\/(boot|dev|etc|home|opt|proc|root|run|sys|tmp|usr|var(\/(lib|log|run))?|(usr\/)?(s?bin|lib(64|exec)?))$/;
+  /^\/(boot|dev|etc(\/(pam\.d|security|selinux|ssh|systemd))?|home|opt|proc|root|run|sys|tmp|usr|var(\/(lib|log|run))?|(usr\/)?(s?bin|lib(64|exec)?))$/;
 
 export const selinuxFileContext = defineKind({
   kind: 'selinuxFileContext',
@@ -28,6 +28,8 @@ export const selinuxFileContext = defineKind({
   notes: [
     SELINUX_NOTE,
     'It adds the rule `PATH(/.*)?`. Existing files are relabeled with `restorecon -R` when the rule is added, changed or removed.',
+    "Files with a customizable type, such as a container's volume, keep it unless the path itself has that type.",
+    "A path that contains an account's `.ssh` is refused, because sshd could no longer read its keys.",
     'Plans check the label of the path itself, but not of the files in it.',
     'The rule that was added last wins, so declare a directory before those inside it. An overridden rule is added again.',
   ],
