@@ -2,7 +2,7 @@ import type { LabHost } from '../lab/lab.ts';
 import { type Fleet, out, startFleet, until } from './harness/fleet.ts';
 import { failureOf, outputOf, runIn } from './harness/one-role.ts';
 import { InlineSite } from './rhel/inline-site.ts';
-import { advisoryFor, buildRepository, KEY_FILE, streamsOf, type TinyRpm } from './rhel/rpms.ts';
+import { advisoryFor, buildRepository, KEY_FILE, offerRpms, streamsOf, type TinyRpm } from './rhel/rpms.ts';
 
 /** Manages packages with the real dnf and rpm. The tests build on each other. */
 const site = new InlineSite('el-1');
@@ -21,8 +21,16 @@ const PACKAGES: readonly TinyRpm[] = [
   ...versionsOf('tiny-old', ['1']),
   ...versionsOf('tiny-renamed', ['2'], 'Obsoletes: tiny-old < 2'),
   ...versionsOf('kmod-tiny', ['1', '2', '3', '4'], 'Provides: installonlypkg(kernel-module)'),
+  ...['tiny-excluded', 'kernel-tiny', 'kernel-tiny-core'].flatMap((name) => versionsOf(name, ['1', '2'])),
   { name: 'tiny-broken', version: '1', post: 'echo no luck; exit 1' },
 ];
+const WITH_FILES = `Name: tiny-db\nVersion: 1\nRelease: 1.el9\nSummary: -\nLicense: MIT\nBuildArch: noarch\n%description
+%install
+mkdir -p %{buildroot}/etc; cd %{buildroot}/etc; echo shipped | tee tiny-a.conf tiny-b.conf tiny-file
+%files
+%config(noreplace) /etc/*.conf
+/etc/tiny-file
+`;
 const REPOSITORY = `sdk.dnfRepository('tiny', { urls: ['http://127.0.0.1:8099/tiny'], keyFile: '${KEY_FILE}' })`;
 
 const siteWith = (resources: string): string => site.with(`${REPOSITORY}, ${resources}`);
@@ -41,7 +49,8 @@ beforeAll(async () => {
     'updateinfo.xml': advisoryFor({ name: 'tiny-ssl', version: '2' }),
     'modules.yaml': streamsOf('tiny-stream', ['1', '2']),
   };
-  await buildRepository(host, 'tiny', PACKAGES, { signed: true, metadata });
+  await host.writeFile('/etc/tiny-b.conf.rpmsave', 'outdated\n');
+  await buildRepository(host, 'tiny', [...PACKAGES, WITH_FILES], { signed: true, metadata });
   await buildRepository(host, 'unsigned', versionsOf('tiny-unsigned', ['1']));
   await out(
     host,
@@ -105,10 +114,23 @@ test('patch installs only security fixes if asked, and otherwise all but the pin
 }, 1_800_000);
 
 test('another package is removed only with permission, and an undeclared one leaves its dependencies', async () => {
-  await apply("sdk.pkg('tiny-app', { hold: false })");
   expect(await failingApply("sdk.pkg('tiny-rival')")).toContain('it would also remove tiny-ssl');
   await apply("sdk.pkg('tiny-rival', { replaces: ['tiny-ssl'] }), sdk.pkg('tiny-extra', { absent: true })");
   expect(await installed('tiny-*')).toBe('tiny-Lib_x-1.0a tiny-renamed-2 tiny-rival-1');
+  expect(await out(host, 'cat', '/etc/dnf/plugins/versionlock.list')).not.toContain('tiny-app');
+});
+
+test('rolling back a removal restores the edited configuration, but not an older copy', async () => {
+  await installByHand('tiny-db-1');
+  await host.writeFile('/etc/tiny-a.conf', 'edited\n');
+  const run = runIn(await apply("sdk.pkg('tiny-db', { absent: true })"));
+  await outputOf(fleet, 'rollback', run, '-y');
+  expect(await out(host, 'cat', '/etc/tiny-a.conf', '/etc/tiny-b.conf')).toBe('edited\nshipped\n');
+});
+
+test('a package that cannot be unpacked is not mistaken for a failed script', async () => {
+  await out(host, 'sh', '-ec', 'rpm -e tiny-db; mkdir -p /etc/tiny-file/directory');
+  expect(await failingApply("sdk.pkg('tiny-db')")).toMatch(/rpm could not install every package.*\/etc\/tiny-file/s);
 });
 
 test('missing metadata is fetched, and a module stream selects the version', async () => {
@@ -136,6 +158,21 @@ test.each([
   expect(await failingApply(resources)).toMatch(message);
   expect(await installed('tiny-app', 'tiny-unsigned')).toBe('');
   expect(await out(host, 'ls', '/etc/yum.repos.d')).not.toContain('gone');
+});
+
+test('excluded updates are reported, and excluding the kernel keeps its parts too', async () => {
+  await installByHand('tiny-excluded-1', 'kernel-tiny-1', 'kernel-tiny-core-1');
+  await out(host, 'sh', '-c', 'echo exclude=tiny-excluded >>/etc/dnf/dnf.conf');
+  const plan = await outputOf(fleet, 'plan', siteWith("sdk.packageUpdates('all', { except: ['kernel-tiny'] })"));
+  expect(plan).toMatch(/Held back \(excluded in dnf.*tiny-excluded/);
+  expect(plan).toMatch(/Held back \(pinned.*kernel-tiny-core/);
+  expect(plan).not.toMatch(/Held back.*tiny-stream/);
+});
+
+test("security updates are unknown if only an add-on has advisories, but not glibc's repository", async () => {
+  await until('the count is known', () => matches('updates.security >= 0'));
+  await offerRpms(host, [{ name: 'glibc', version: '1' }]);
+  await until('it is unknown', async () => !(await matches('updates.security >= 0')));
 });
 
 test('the agent can be removed', async () => {

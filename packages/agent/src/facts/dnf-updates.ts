@@ -31,7 +31,9 @@ export function updatesFrom(reply: Reply<'updates'>): Updates {
   if (skipped.length > 0) return unknown(`dnf has no metadata for ${skipped.join(', ')}; run dnf makecache`);
   if (fetchedAt === null) return unknown('dnf has no enabled repositories');
   if (updates.length > 0 && !hasAdvisories)
-    return unknown(`updates are available (${updates.length}), but no repository identifies security fixes`);
+    return unknown(
+      `updates are available (${updates.length}), but the system's repositories do not identify security fixes`,
+    );
   const packages = updates.map(({ name, architecture, installed, candidate, security }) => ({
     name: truncateFact(canonicalRpmName(`${name}:${architecture}`)),
     installed: truncateFact(installed),
@@ -52,6 +54,9 @@ export async function readDnfUpdates(source: DetailSource): Promise<Updates> {
   if (cached?.stamp === stamp) return cached.updates;
   const input = JSON.stringify({ action: 'updates', locks: [] });
   const completed = await query([...OWN_SCOPE, ...bridgeArgv(systemPython())], QUERY_TIMEOUT_MS, {}, input);
-  cached = { stamp, updates: updatesFrom(parseReply<'updates'>('cannot list updates', completed)) };
-  return cached.updates;
+  const reply = parseReply<'updates'>('cannot list updates', completed);
+  const updates = updatesFrom(reply);
+  // Any other failure may go away without a change to the stamp.
+  if (reply.failure === undefined || reply.failure.code === 'no_metadata') cached = { stamp, updates };
+  return updates;
 }

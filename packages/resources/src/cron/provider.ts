@@ -1,6 +1,7 @@
 import { ResourceError } from '../contract/error.ts';
 import type { Host } from '../contract/host.ts';
 import { readAccounts } from '../host/accounts.ts';
+import { isRhel } from '../host/family.ts';
 import { ownFile } from '../host/own-file.ts';
 import { findDaemonProblem } from './daemon.ts';
 import type { CronParams } from './resource.ts';
@@ -46,7 +47,9 @@ const pathOf = ({ name }: CronParams): string => `/etc/cron.d/${name}`;
 
 async function findProblems(host: Host, params: CronParams): Promise<readonly string[]> {
   if ((await host.stat(CRONTAB)) === undefined)
-    return ["cron is not installed, so this job never runs. Declare pkg('cron')"];
+    return [
+      `cron is not installed, so this job never runs. Declare pkg('${(await isRhel(host)) ? 'cronie' : 'cron'}')`,
+    ];
   // The user of a new job may be created by the same apply.
   if (!(await userExists(host, params.user)) && (await host.stat(pathOf(params))) !== undefined)
     return [`cron ignores this job while user ${params.user} does not exist. Declare user('${params.user}') before it`];

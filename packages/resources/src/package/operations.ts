@@ -61,7 +61,8 @@ export function operationsOf(changes: readonly PackageWrite[]): readonly Operati
 /** Removes packages that are no longer declared. A package that was declared absent has nothing to remove. */
 export function removalOf(packages: readonly PackageParams[]): readonly Operation[] {
   const members = packages.filter(({ absent }) => !absent);
-  const released = namesOf(members.filter(({ hold }) => hold === true));
+  // `hold: false` counts too: it is still the last declaration after a rollback has restored the hold.
+  const released = namesOf(members.filter(({ hold }) => hold !== undefined));
   return members.length === 0 ? [] : [{ request: { install: [], remove: namesOf(members), released }, members }];
 }
 

@@ -1,7 +1,7 @@
 import type { PackageStep } from '@rolecall/protocol/package-transaction';
 import { ResourceError } from '../contract/error.ts';
 import { formatList, type TransactionRules } from '../package/rules.ts';
-import type { PackageManager, PackageRequest, Simulation, Transaction } from '../package-manager/manager.ts';
+import type { Inventory, PackageManager, PackageRequest, Simulation, Transaction } from '../package-manager/manager.ts';
 import type { PackageUpdatesParams } from './resource.ts';
 
 export const UPGRADE_FAILED = 'Upgrading packages failed';
@@ -20,6 +20,16 @@ type Update = Omit<HeldBack, 'reason'> & { readonly unclassified?: true };
 /** Each round can reveal further dependents that must be upgraded too. */
 const MAX_ROUNDS = 5;
 
+/** On the RHEL family, `kernel` is an empty package, so holding only that would still install a new kernel. */
+function withKernelParts(inventory: Inventory, names: readonly string[]): readonly string[] {
+  if (!inventory.isRpm) return names;
+  const parts = inventory.all().filter(({ name }) => {
+    const kernel = /^(kernel.*?)-(core|modules.*)$/.exec(name)?.[1];
+    return kernel !== undefined && (names.includes(kernel) || inventory.find(kernel).some(({ hold }) => hold));
+  });
+  return [...names, ...parts.map(({ name }) => name)];
+}
+
 /** Determines which updates to install, and which are held back. Use a new instance after the host has changed. */
 export class UpdateResolver {
   readonly #manager: PackageManager;
@@ -34,7 +44,7 @@ export class UpdateResolver {
     this.#manager = manager;
     this.#rules = rules;
     this.#securityOnly = only === 'security';
-    const names = [...except, ...rules.pinned.map(({ name }) => name)];
+    const names = withKernelParts(rules.inventory, [...except, ...rules.pinned.map(({ name }) => name)]);
     const invalid = rules.inventory.isRpm ? undefined : except.find((name) => /[A-Z_]/.test(name));
     if (invalid !== undefined)
       throw new ResourceError('package_name', `\`except\` has ${invalid}, which is not a Debian package name.`);
@@ -72,7 +82,8 @@ export class UpdateResolver {
       if (unrestricted.steps.some((step) => step.name === name))
         return `needs a change to a pinned or excluded package: ${formatList(blockers, 3)}`;
       if (phased.has(name) && !security) return 'phased update that has not reached this host';
-      return 'needs a removal, or a package that is held back or unavailable';
+      const excluded = this.#rules.inventory.isRpm ? "excluded in dnf's configuration, or " : '';
+      return `${excluded}needs a removal, or a package that is held back or unavailable`;
     };
     return left.map((update) => ({ ...update, reason: reasonOf(update) }));
   }

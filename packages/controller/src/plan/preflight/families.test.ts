@@ -1,4 +1,5 @@
 import { checkFamilies } from './families.ts';
+import { uncheckedPackages } from './packages.ts';
 import type { Subject } from './subject.ts';
 
 test.each([
@@ -15,4 +16,13 @@ test.each([
     measured: { hosts: { 'db-1': { facts: { os: { id, version: '9' } } } } },
   } as unknown as Subject;
   expect(checkFamilies(subject)).toMatchObject(findings);
+});
+
+test('warns that minimum package versions are not checked on the RHEL family', () => {
+  const subject = {
+    site: { hosts: { el: {}, deb: {} } },
+    uses: [{ use: 'web', role: { needs: { packages: { nginx: '1.22' } } }, hosts: ['el', 'deb'] }],
+    measured: { hosts: { el: { facts: { os: { id: 'rocky' } } }, deb: { facts: { os: { id: 'debian' } } } } },
+  } as unknown as Subject;
+  expect(uncheckedPackages(subject)).toMatchObject([{ code: 'not_measured', host: 'el' }]);
 });

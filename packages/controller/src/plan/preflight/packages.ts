@@ -1,6 +1,8 @@
 import type { Answer, Ask, HostName, MeasuredHost } from '@rolecall/protocol';
+import { familyOfOs } from '@rolecall/protocol/os-family';
 import { z } from 'zod';
 import { compareVersions } from '../../query/debian-version.ts';
+import { notMeasured } from './not-measured.ts';
 import { type Check, type Found, factOf, hostsOf, placeOf, type Subject, usesOn } from './subject.ts';
 
 /** Timeout for `apt-cache policy`. It reads all package lists, which is slow on a small host. */
@@ -53,4 +55,15 @@ export const olderPackages: Check = (subject) =>
         ];
       }),
     ),
+  );
+
+/** The versions come from apt. A role that declares the RHEL family is expected to check them there by other means. */
+export const uncheckedPackages: Check = (subject) =>
+  notMeasured(
+    'minimum package versions',
+    hostsOf(subject)
+      .filter(([, known]) => familyOfOs(factOf(known, 'os')?.id ?? '') === 'rhel')
+      .map(([host]) => host)
+      .filter((host) => usesOn(subject, host).some(({ role: { needs } }) => needs.packages && !needs.families)),
+    'on the RHEL family, use pkg(NAME, { atLeast }) instead of needs.packages',
   );

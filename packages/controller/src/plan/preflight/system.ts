@@ -1,7 +1,7 @@
 import type { HostName } from '@rolecall/protocol';
 import { formatAlternatives } from './amounts.ts';
 import { checkFamilies } from './families.ts';
-import { olderPackages } from './packages.ts';
+import { olderPackages, uncheckedPackages } from './packages.ts';
 import { type Check, type Found, factOf, hostsOf, placeOf, type Subject, usesOn } from './subject.ts';
 
 /**
@@ -12,6 +12,7 @@ export const checkSystem: Check = (subject) => [
   ...checkFamilies(subject),
   ...releases(subject),
   ...olderPackages(subject),
+  ...uncheckedPackages(subject),
   ...checkSwap(subject),
 ];
 

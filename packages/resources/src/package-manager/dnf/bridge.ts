@@ -31,6 +31,7 @@ export interface DnfFailure {
     | 'no_metadata'
     | 'download'
     | 'scriptlet'
+    | 'incomplete'
     | 'failed';
   readonly message: string;
   /** The package that caused it. */

@@ -3,11 +3,13 @@
 import json
 import logging
 import os
+import subprocess
 import sys
 import tempfile
 
 import dnf
 import dnf.callback
+import dnf.yum.rpmtrans
 import hawkey
 
 # These plugins contact Red Hat's servers and rewrite files, which a plan must not do.
@@ -32,6 +34,15 @@ class Progress(dnf.callback.TransactionProgress):
 
     def error(self, message):
         self.errors.append(message)
+
+
+class VerboseTransaction(dnf.yum.rpmtrans.RPMTransaction):
+    """dnf discards what rpm logs after the last scriptlet, such as the reason why unpacking failed."""
+
+    def __del__(self):
+        for line in self.messages():
+            print(line, file=sys.stderr)
+        super().__del__()
 
 
 def override_locks(base, locks, directory):
@@ -60,6 +71,9 @@ def load(base, request, directory):
     repositories = list(base.repos.iter_enabled())
     for repository in repositories:
         repository._repo.setSyncStrategy(dnf.repo.SYNC_LAZY if writes else dnf.repo.SYNC_ONLY_CACHE)
+    if request["action"] == "updates":
+        # An excluded update is still pending. "all" would also turn off the filters of module streams.
+        base.conf.disable_excludes = ["main"] + [it.id for it in repositories if not it.includepkgs]
     base.fill_sack(load_available_repos=not request.get("installedOnly"))
     return [repository.id for repository in repositories if not repository.enabled]
 
@@ -185,6 +199,17 @@ def check_signature(base, package):
         raise Failure("failed", message, name_of(base, package))
 
 
+def saved_configuration(base, package):
+    """Returns the missing files that the package's last removal renamed to .rpmsave. Older copies do not count."""
+    listed = subprocess.check_output(["rpm", "-qcp", "--nosignature", package.localPkg()])
+    paths = [it for it in listed.splitlines() if os.path.lexists(it + b".rpmsave") and not os.path.lexists(it)]
+    for past in base.history.old() if paths else []:
+        if any(it.name == package.name for it in past.packages()):
+            start, end = past.beg_timestamp - 1, past.end_timestamp + 1
+            return [it for it in paths if start <= os.lstat(it + b".rpmsave").st_ctime <= end]
+    return []
+
+
 def commit(base, request):
     if simulate(base, request)["steps"] != request["steps"]:
         raise Failure("changed", "the transaction changed after it was checked")
@@ -194,17 +219,27 @@ def commit(base, request):
         check_signature(base, package)
     if has_changed(base):
         raise Failure("changed", "another program changed packages during the download")
+    saved = [path for it in packages if request["isRollback"] for path in saved_configuration(base, it)]
     progress = Progress()
     base.args = ["(rolecall)"]
+    dnf.yum.rpmtrans.RPMTransaction = VerboseTransaction
     base.do_transaction(progress)
+    for path in saved:
+        os.rename(path + b".rpmsave", path)
+    # dnf does not always raise an error if rpm could not install a package.
+    if set(map(str, packages)) - installed_now(base):
+        raise Failure("incomplete", "\n".join(progress.errors))
     if progress.errors:
         raise Failure("scriptlet", "\n".join(progress.errors))
     return {}
 
 
+def installed_now(base):
+    return set(map(str, dnf.sack.rpmdb_sack(base).query().installed()))
+
+
 def has_changed(base):
-    current = dnf.sack.rpmdb_sack(base).query().installed()
-    return set(map(str, current)) != set(map(str, base.sack.query(flags=hawkey.IGNORE_EXCLUDES).installed()))
+    return installed_now(base) != set(map(str, base.sack.query(flags=hawkey.IGNORE_EXCLUDES).installed()))
 
 
 def offers(base, request):
@@ -241,7 +276,9 @@ def updates(base, _request):
                 "unclassified": update.reponame not in classified,
             })
     fetched = min((it._repo.getTimestamp() for it in repositories), default=None)
-    return {"updates": found, "hasAdvisories": bool(classified), "fetchedAt": fetched}
+    # The advisories of an add-on such as EPEL say nothing about the system's own packages.
+    system = {it.reponame for it in base.sack.query().available().filter(name="glibc")} or classified
+    return {"updates": found, "hasAdvisories": bool(classified & system), "fetchedAt": fetched}
 
 
 def automatic(base, request):
@@ -267,6 +304,7 @@ def answer(request):
 
 os.umask(0o022)
 logging.basicConfig(level=logging.WARNING, format="%(message)s")
+logging.getLogger("dnf").addFilter(lambda record: "disable plugin patterns" not in str(record.msg))
 try:
     print("\n" + json.dumps(answer(json.load(sys.stdin))))
 except Failure as failure:

@@ -39,6 +39,12 @@ function explain({ code, message, name }: DnfFailure): Explanation {
         "a package's script failed",
         'rpm completed the transaction, so the next apply will not run the script again. Fix the cause, then run "dnf reinstall" for that package.',
       ];
+    case 'incomplete':
+      return [
+        'command_failed',
+        'rpm could not install every package',
+        'Other packages of the transaction may have changed. Fix the cause, then apply again.',
+      ];
     case 'failed':
       return ['command_failed', 'dnf reported an error'];
   }
@@ -50,7 +56,7 @@ export function dnfError(what: string, failure: DnfFailure, packages: readonly P
   const concerns = packages.filter(({ name }) => name === failure.name);
   const detail = ['not_found', 'virtual'].includes(failure.code) ? [] : failure.message.split('\n').filter(Boolean);
   return new ResourceError(code, `${what}: ${reason}.`, {
-    lastLines: [...failure.output, ...detail.map((line) => line.slice(0, 2000))].slice(-20),
+    lastLines: [...new Set([...failure.output, ...detail.map((line) => line.slice(0, 2000))])].slice(-20),
     concerns: concerns.length === 0 ? undefined : concerns,
     hint,
   });

@@ -49,9 +49,10 @@ export async function simulate(host: Host, what: string, request: PackageRequest
 
 /** The bridge resolves the request again, and stops unless it gets the same steps. */
 async function run(host: Host, what: string, { request, steps }: Transaction): Promise<DnfFailure | undefined> {
+  const isRollback = host.packageScope?.undone !== undefined;
   const completed = await host.run({
     argv: bridgeArgv(await systemPython(host)),
-    input: JSON.stringify({ ...(await bridgeRequest(host, request)), action: 'commit', steps }),
+    input: JSON.stringify({ ...(await bridgeRequest(host, request)), action: 'commit', steps, isRollback }),
     // Some vendors' packages start their service. With this variable, systemctl ignores that request.
     environment: request.quiet ? { SYSTEMD_OFFLINE: '1' } : {},
     timeoutMs: SLOW_AFTER_MS,
