@@ -61,6 +61,15 @@ longTest('a rollback and the lockout guard restore the previous rules, and remov
   expect(await sh('firewall-cmd --list-rich-rules; firewall-cmd --permanent --list-rich-rules')).toBe('');
 });
 
+longTest("ports are opened in a peer's own zone, but not in a block list", async () => {
+  await sh(`firewall-cmd --zone=internal --add-source=${fleet.lab.gateway}
+    firewall-cmd --zone=drop --add-source=192.0.2.1`);
+  expect(await apply(firewall('{ ports: [7001] }'))).toContain('except in these zones: drop');
+  expect(await openPorts()).toEqual([7001]);
+  expect(await sh('firewall-cmd --zone=drop --list-rich-rules')).toBe('');
+  await apply('');
+});
+
 longTest('guards cannot write, but may query rpm', async () => {
   const guarded = (script: string) =>
     site.with(`sdk.command('work', { argv: ['true'], unless: ['sh', '-c', '${script}'] })`);

@@ -58,6 +58,22 @@ async function zonesOf(host: Host, command: readonly string[]): Promise<Readonly
   return new Map(blocks.map((block) => [block.split(/\s/)[0] ?? '', block.split('\n').map((line) => line.trim())]));
 }
 
+const has = (lines: readonly string[], pattern: RegExp): boolean => lines.some((line) => pattern.test(line));
+const BLOCKS = /^target: .*(DROP|REJECT)/;
+
+/** A zone that drops its sources may be a block list, which must not be opened. */
+const getsRules = (zone: string, lines: readonly string[]): boolean =>
+  !OTHER_ZONES.test(zone) && (has(lines, /^interfaces: \S/) || (has(lines, /^sources: \S/) && !has(lines, BLOCKS)));
+
+/** Returns the active zones that block traffic and get no rules. */
+export async function closedZones(host: Host): Promise<readonly string[]> {
+  const defaultZone = await queryFirewalld(host, ['firewall-cmd', '--get-default-zone']);
+  return [...(await zonesOf(host, ['firewall-cmd']))]
+    .filter(([zone, lines]) => zone !== defaultZone && !getsRules(zone, lines))
+    .filter(([, lines]) => has(lines, /^(interfaces|sources): \S/) && has(lines, BLOCKS))
+    .map(([zone]) => zone);
+}
+
 async function isActive(host: Host): Promise<boolean> {
   const argv = ['systemctl', 'show', '--property=ActiveState', '--value', 'firewalld.service'];
   return ['active', 'activating', 'reloading'].includes(await queryFirewalld(host, argv));
@@ -73,9 +89,7 @@ export async function firewalldChanges(host: Host, params: Ingress): Promise<rea
   const defaultZone = await queryFirewalld(host, ['firewall-cmd', '--get-default-zone']);
   const running = await zonesOf(host, ['firewall-cmd']);
   const permanent = await zonesOf(host, ['firewall-cmd', '--permanent']);
-  const isInUse = (zone: string): boolean =>
-    zone === defaultZone ||
-    (!OTHER_ZONES.test(zone) && running.get(zone)?.some((line) => /^interfaces: \S/.test(line)) === true);
+  const isInUse = (zone: string): boolean => zone === defaultZone || getsRules(zone, running.get(zone) ?? []);
   return [running, permanent].flatMap((zones) =>
     [...zones].flatMap(([zone, lines]) => {
       const [current, desired] = [

@@ -8,7 +8,7 @@ import { readEach, reasonOf } from '../host/read-each.ts';
 import { textOf } from '../host/regular-file.ts';
 import { closedBy } from './closing.ts';
 import { allowsController, reachOf } from './controller.ts';
-import { firewalldChanges, updateFirewalld } from './firewalld.ts';
+import { closedZones, firewalldChanges, updateFirewalld } from './firewalld.ts';
 import { hasCurrentUsers, listTable, matchesHeader, withHeader, withoutHeader } from './live-table.ts';
 import { Analysis } from './netfilter/analysis.ts';
 import { readNetfilter } from './netfilter/read.ts';
@@ -59,7 +59,10 @@ async function warningsFor(host: Host, params: FirewallParams): Promise<readonly
     const warnings = reachabilityWarnings(params, await analyze(host, params.name));
     const others = warnings.filter((warning) => !warning.includes('allowed here, but firewalld '));
     const willOpen = others.length < warnings.length && (await firewalldChanges(host, params)).length > 0;
-    return willOpen ? [...others, 'the allowed ports will be opened in firewalld too'] : warnings;
+    if (!willOpen) return warnings;
+    const closed = await closedZones(host);
+    const exception = closed.length === 0 ? '' : `, except in these zones: ${closed.join(', ')}`;
+    return [...others, `the allowed ports will be opened in firewalld too${exception}`];
   } catch (error) {
     return [`could not check for published ports and other firewalls: ${reasonOf(error)}`];
   }
