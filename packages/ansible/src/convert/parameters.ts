@@ -139,6 +139,8 @@ export function parameterDifferences(module: string, given: Entry): readonly str
       module === 'file' && (given.state ?? given.src ?? 'file') === 'file' && given.follow === undefined,
     'a file that exists is not downloaded again, even if the server has a newer one':
       module === 'get_url' && (given.checksum ?? given.sha256sum) === undefined,
+    "`latest` is the newest version in dnf's cache, which is not refreshed first":
+      /^(dnf|yum)$/.test(module) && given.state === 'latest',
     'firewalld must be running, even for a permanent rule': module === 'firewalld',
     'the kernel module is also loaded at boot': module === 'modprobe' && given.persistent !== 'present',
     'the owner and mode apply to the whole destination directory':

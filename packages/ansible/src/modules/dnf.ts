@@ -9,9 +9,13 @@ const NOT_A_NAME = /[@/()<>=*?[ ]|\.rpm$/;
 const EXACT_VERSION = /^(.+)-(?:0:)?((?:\d+:)?\d[^-]*-\d[^-]*?)(?:\.(?:noarch|x86_64|aarch64))?$/;
 const PARTIAL_VERSION = /-\d+[.:][^-]*$/;
 
-const isSupported = (spec: string, state: unknown = 'present'): boolean =>
+/** `pkg` installs exactly its version. Ansible accepts any epoch if none is given, and by default any newer version. */
+const isPinned = (spec: string, given: ModuleParams): boolean =>
+  /-\d+:/.test(spec) && /^(true|yes)$/i.test(String(given.allow_downgrade));
+
+const isSupported = (spec: string, given: ModuleParams, state: unknown = 'present'): boolean =>
   EXACT_VERSION.test(spec) && !NOT_A_NAME.test(spec)
-    ? state === 'present' || state === 'installed'
+    ? (state === 'present' || state === 'installed') && isPinned(spec, given)
     : (spec === '*' && state === 'latest') || !(NOT_A_NAME.test(spec) || PARTIAL_VERSION.test(spec));
 
 function packageParams(state: string, given: ModuleParams): ModuleParams {
@@ -26,15 +30,24 @@ export const dnf: Module = {
   accepts: ['name', 'pkg', 'state', 'update_cache', 'install_weak_deps', 'allow_downgrade', 'lock_timeout', 'security'],
   unlike(given) {
     if (given.security !== undefined && given.name !== '*') return '`security` for single packages';
-    const literals = [given.name ?? given.pkg ?? []].flat().map((name) => String(name).replace(/\{[{%].*[%}]\}/s, 'x'));
-    const other = literals.flatMap((names) => names.split(/\s*,\s*/)).find((spec) => !isSupported(spec, given.state));
-    return other && 'a package group, pattern, file or partial version';
+    const literals = [given.name ?? given.pkg ?? []].flat().map((name) =>
+      String(name)
+        .replace(/-\{\{[^}]*version[^}]*\}\}$/, '-1.0')
+        .replace(/\{[{%].*[%}]\}/s, 'x'),
+    );
+    const other = literals
+      .flatMap((names) => names.split(/\s*,\s*/))
+      .find((spec) => !isSupported(spec, given, given.state));
+    return other && 'a package group, pattern, file, or version without an epoch and `allow_downgrade`';
   },
   run(given, { add }) {
     const state = text(given, 'state') ?? 'present';
     for (const spec of list(given, 'name', 'pkg', 'package') ?? []) {
-      if (!isSupported(spec, state))
-        throw new JinjaError('unsupported', `${spec} is not supported: use a package name, or NAME-VERSION-RELEASE`);
+      if (!isSupported(spec, given, state))
+        throw new JinjaError(
+          'unsupported',
+          `${spec} is not supported: use a package name, or NAME-EPOCH:VERSION-RELEASE with allow_downgrade`,
+        );
       const [, name = spec, version] = EXACT_VERSION.exec(spec) ?? [];
       if (spec === '*') add('packageUpdates', yes(given, 'security') ? 'security' : 'all');
       else add('package', name, { ...packageParams(state, given), ...(version && { version }) });

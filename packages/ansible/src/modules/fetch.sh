@@ -9,6 +9,8 @@ path=$3
 algorithm=${4%%:*}
 wanted=${4#*:}
 matches() { [ -z "$wanted" ] || [ "$("${algorithm}sum" "$1" | cut -d' ' -f1)" = "$wanted" ]; }
+# Some file systems have no labels.
+relabel() { [ ! -e /sys/fs/selinux/enforce ] || "$@" || true; }
 
 if [ "$1" = check ]; then
   [ -e "$path" ] && matches "$path"
@@ -24,5 +26,10 @@ if [ -f "$path" ]; then
   # Like Ansible, keep the permissions of the file that is replaced. Only root can keep its owner.
   [ "$(id -u)" != 0 ] || chown --reference="$path" "$part"
   chmod --reference="$path" "$part"
-else chmod 644 "$part"; fi
-mv "$part" "$path"
+  relabel chcon --reference="$path" "$part"
+  mv "$part" "$path"
+else
+  chmod 644 "$part"
+  mv "$part" "$path"
+  relabel /sbin/restorecon "$path"
+fi

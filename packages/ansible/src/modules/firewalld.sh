@@ -4,7 +4,8 @@
 task=$1 action=$2 setting=$3
 shift 3
 if [ "$task" = check ]; then
-  answer=$(firewall-cmd "$@" "--query-$setting")
+  # A notice precedes the answer if only other zones than the default one are active.
+  answer=$(firewall-cmd "$@" "--query-$setting" | tail -n 1)
   case $action:$answer in add:yes | remove:no) exit 0 ;; *) exit 1 ;; esac
 fi
 exec firewall-cmd "$@" "--$action-$setting"

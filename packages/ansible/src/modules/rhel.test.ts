@@ -1,4 +1,5 @@
-import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { noEquivalentReason } from '../convert/module-categories.ts';
 import type { Task } from '../convert/read-task.ts';
@@ -30,7 +31,7 @@ test('an import for both families picks the tasks for each host', async () => {
     { apt: { name: ufw }, when: "ansible_os_family == 'Debian'" },
     { seboolean: { name: httpd_unified, state: no, persistent: yes }, when: "ansible_selinux.status == 'enabled'" }`;
   const files = {
-    'tasks/RedHat.yml': '[{ package: { name: httpd-2.4.62-1.el9 } }]',
+    'tasks/RedHat.yml': '[{ package: { name: "httpd-0:2.4.62-1.el9", allow_downgrade: yes } }]',
     'tasks/Debian.yml': '[{ apt: { name: apache2 } }]',
   };
   expect(await resourcesOf(tasks, ROCKY, files)).toMatchObject([
@@ -42,7 +43,7 @@ test('an import for both families picks the tasks for each host', async () => {
 
 test.each([
   [
-    'dnf: { name: [java-1.8.0-openjdk, "nginx-1:1.24.0-1.el9"] }',
+    'dnf: { name: [java-1.8.0-openjdk, "nginx-1:1.24.0-1.el9"], allow_downgrade: yes }',
     [{ key: 'java-1.8.0-openjdk' }, { key: 'nginx', params: { version: '1:1.24.0-1.el9' } }],
   ],
   ['yum: { name: "*", state: latest, security: yes }', [{ kind: 'packageUpdates', key: 'security' }]],
@@ -65,10 +66,22 @@ test.each([
 test.each([
   ['dnf', { name: '@Development tools' }],
   ['dnf', { name: 'nginx-1.24.0' }],
+  ['dnf', { name: 'nginx-1:1.24.0-1.el9' }],
+  ['dnf', { name: 'nginx-{{ nginx_version }}' }],
+  ['dnf', { name: 'cuda-toolkit-12-4', allow_downgrade: true }],
   ['dnf', { name: 'kernel-5.14.0-1.el9', state: 'absent' }],
   ['dnf', { name: 'nginx', enablerepo: 'epel' }],
   ['seboolean', { name: 'httpd_unified', state: true }],
   ['sefcontext', { target: '/srv/.*\\.log', setype: 'var_log_t' }],
 ])('leaves %s %j to the original module', (module, given) => {
   expect(noEquivalentReason({ module, given } as unknown as Task)).toEqual(expect.any(String));
+});
+
+test("the guard of a firewalld task ignores firewall-cmd's notice about the default zone", () => {
+  writeFileSync(join(dir, 'firewall-cmd'), '#!/bin/sh\necho a notice; echo; echo yes', { mode: 0o755 });
+  const check = (action: string) =>
+    spawnSync('sh', [join(import.meta.dirname, 'firewalld.sh'), 'check', action, 'port=80/tcp'], {
+      env: { PATH: `${dir}:${process.env.PATH}` },
+    }).status;
+  expect([check('add'), check('remove')]).toEqual([0, 1]);
 });
