@@ -67,9 +67,17 @@ longTest('base refuses to close a port that was opened in firewalld', async () =
   await sh('firewall-cmd --permanent --remove-port=7000/tcp');
 });
 
+longTest('base also notices a zone that NetworkManager assigns', async () => {
+  await host.writeFile('/etc/NetworkManager/system-connections/private', '[connection]\nzone=trusted\n');
+  await sh('chmod 600 /etc/NetworkManager/system-connections/private');
+  expect(await failureOf(fleet, 'plan', site.with('', { base: ROLES.base }))).toContain('overFirewalld');
+  await sh('rm /etc/NetworkManager/system-connections/private');
+});
+
 longTest('the roles apply, and a running Redis keeps its data', async () => {
   await outputOf(fleet, 'apply', site.with('', ROLES), '-y');
   await expectServices();
+  expect(await sh('cat /etc/ssh/sshd_config.d/00-*')).toContain('ChallengeResponseAuthentication no');
   await sh('systemctl start rolecall-security-updates.service redis-backup.service');
 });
 
@@ -87,4 +95,18 @@ longTest('PostgreSQL rejects a bad setting and a major upgrade, and keeps runnin
   expect(await applyWith('42', "'many'")).toContain('failed validation');
   expect(await applyWith('15', '16')).toContain('does not support a major upgrade');
   await expectServices();
+});
+
+longTest('nginx does not take port 80 from the shipped server once that has content', async () => {
+  const path = site.with('', { ...ROLES, nginx: ROLES.nginx.replace('8081', '80') });
+  await outputOf(fleet, 'plan', path, '--tags', 'nginx');
+  await host.writeFile('/usr/share/nginx/html/own.html', 'own');
+  expect(await failureOf(fleet, 'plan', path, '--tags', 'nginx')).toContain('stays the default');
+});
+
+longTest("PostgreSQL reports an ident rule that hides the role's own", async () => {
+  await sh("sed -i '1i host all all 127.0.0.1/32 ident' /var/lib/pgsql/data/pg_hba.conf");
+  const postgresql = ROLES.postgresql.replace('shop: {', "shop: { clients: ['127.0.0.1/32'],");
+  const path = site.with('', { ...ROLES, postgresql });
+  expect(await failureOf(fleet, 'apply', path, '-y', '--tags', 'postgresql')).toContain('asks an ident server');
 });

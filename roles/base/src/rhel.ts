@@ -1,15 +1,16 @@
-import { assert, type Declared, programText, RoleError, rhelScript, service, timer } from '@rolecall/roles';
+import { assert, type Declared, type Host, programText, RoleError, rhelScript, service, timer } from '@rolecall/roles';
 import type { Params } from './params.ts';
 
 const THERE_ON_RHEL = programText(new URL('./there-rhel.sh', import.meta.url));
 const HAS_DROP_INS = programText(new URL('./has-drop-ins.sh', import.meta.url));
+const NFTABLES = '/etc/sysconfig/nftables.conf';
 const HOUR_MS = 3_600_000;
 
 /** Adapts `there.sh`. Comments are dropped, because a probe's argument has at most 4096 characters. */
 export const existingSettingsScript = (script: string): string =>
   rhelScript(script, [
     ['in firewalld shorewall', 'in iptables shorewall'],
-    ['/etc/nftables.conf', '/etc/sysconfig/nftables.conf /etc/nftables/*.nft'],
+    ['/etc/nftables.conf', `${NFTABLES} $(sed -n 's/^ *include "\\(.*\\)".*/\\1/p' ${NFTABLES})`],
     [/^\[ ! -e \/etc\/apt\/.*/ms, THERE_ON_RHEL],
     [/^# .*\n/m, ''],
   ]);
@@ -32,12 +33,24 @@ function globOf(pattern: string): string {
   return `${body.replaceAll('.*', '*').replaceAll('.', '?')}${end ? '' : '*'}`;
 }
 
-/** Installs security updates daily. A host with dnf-automatic keeps that, unless the site sets `automatic`. */
+const warn = (warning: string): Declared => assert('automatic updates', { path: '/', warning, hint: warning });
+
+const LEFT_TO_DNF_AUTOMATIC =
+  'Updates are left to dnf-automatic, which may only download them, and which ignores upgrades.except. Set upgrades.automatic to replace it';
+const NO_ADVISORIES =
+  'CentOS Stream publishes no advisories, so its security updates cannot be installed automatically. Use dnf-automatic or "controller patch"';
+
+/** Installs security updates daily. A host with an enabled dnf-automatic keeps that, unless the site sets `automatic`. */
 export function dnfUpgrades(
   { upgrades: { automatic, except } }: Pick<Params, 'upgrades'>,
   on: { readonly upgrades: boolean },
+  { facts: { os } }: Pick<Host, 'facts'>,
 ): readonly Declared[] {
-  if (automatic === undefined && !on.upgrades) return [];
+  if (automatic === undefined && !on.upgrades) return [warn(LEFT_TO_DNF_AUTOMATIC)];
+  if (automatic !== 'none' && os !== undefined && 'id' in os && os.id === 'centos') {
+    if (automatic === undefined) return [warn(NO_ADVISORIES)];
+    throw new RoleError('bad_params', `${NO_ADVISORIES}, and omit upgrades.automatic`);
+  }
   const others = automatic === undefined ? [] : ['dnf-automatic.timer', 'dnf-automatic-install.timer'];
   const stopped = others.map((name) => service(name, { enabled: false, running: false }));
   if (automatic === 'none') return stopped;

@@ -93,13 +93,13 @@ export const base = defineRole({
       ...timezoneAndLocale(params, host),
       // Set up the admins before sshd restricts logins.
       ...people(params, on),
-      ...sshd(params, on.listens.length === 0 ? undefined : on, distributionOf(host).sshUnit),
+      ...sshd(params, on.listens.length === 0 ? undefined : on, distributionOf(host)),
       ...firewallRules(params, on),
       ...sessionLimits(params, on),
       ...kernel(params, on.sysctl),
       ...((params.swap ?? (on.swapOff ? 'off' : 'keep')) === 'off' ? [swap('all', { on: false })] : []),
       ...journal(params, on.journal),
-      ...byFamily(host, { debian: upgrades, rhel: dnfUpgrades })(params, on),
+      ...(distributionOf(host).family === 'rhel' ? dnfUpgrades(params, on, host) : upgrades(params, on)),
     ];
   },
   probe: ({ params, host, decided }) => {

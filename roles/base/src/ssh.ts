@@ -1,4 +1,13 @@
-import { assert, type Declared, guardedFile, pkg, programText, RoleError, wait } from '@rolecall/roles';
+import {
+  assert,
+  type Declared,
+  type Distribution,
+  guardedFile,
+  pkg,
+  programText,
+  RoleError,
+  wait,
+} from '@rolecall/roles';
 import type { Access } from './access.ts';
 import type { Params, Ssh } from './params.ts';
 
@@ -48,6 +57,10 @@ export const sshdConf = (ssh: Ssh, { allowUsers, allowGroups, byPassword }: Pres
     '',
   ].join('\n');
 
+/** In RHEL 8's OpenSSH, the old name of this setting defaults to yes and overrides the new one. */
+const withChallengeResponse = (conf: string): string =>
+  conf.replace(/^KbdInteractive(Authentication \w+)$/m, '$&\nChallengeResponse$1');
+
 const SSHD = programText(new URL('./sshd.sh', import.meta.url));
 const KEY_IS_THERE = programText(new URL('./key-is-there.sh', import.meta.url));
 
@@ -67,9 +80,9 @@ export function refuseLockout({ admins, ssh }: Pick<Params, 'admins' | 'ssh'>): 
 export function sshd(
   { admins, ssh }: Pick<Params, 'admins' | 'ssh'>,
   access: Access | undefined,
-  unit = 'ssh',
+  { family, sshUnit }: Pick<Distribution, 'family' | 'sshUnit'> = { family: 'debian', sshUnit: 'ssh' },
 ): readonly Declared[] {
-  const script = SSHD.replace('restart ssh ', `restart ${unit} `);
+  const script = SSHD.replace('restart ssh ', `restart ${sshUnit} `);
   const sshdTask = (...args: readonly string[]): string[] => ['sh', '-c', script, 'sshd', ...args];
   const needsKey = access === undefined && !ssh.passwords && admins.every(({ keys }) => keys.length === 0);
   const warnings = (access?.says ?? []).map((warning, at) =>
@@ -84,7 +97,7 @@ export function sshd(
     ...(needsKey ? [requireLoginKey()] : []),
     ...warnings,
     guardedFile(SSHD_CONF, {
-      content: sshdConf(ssh, access),
+      content: family === 'rhel' ? withChallengeResponse(sshdConf(ssh, access)) : sshdConf(ssh, access),
       validate: sshdTask('accepts', '{}'),
       apply: sshdTask('apply'),
     }),

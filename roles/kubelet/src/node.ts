@@ -125,7 +125,7 @@ export const brought = ({ host, params, cluster, part }: Becoming): readonly Dec
   supported(host, params),
   ...toolsOn(host).map((name) => pkg(name)),
   ...containerdPackages(params),
-  ...(distributionOf(host).family === 'rhel' ? rhelResources(params) : []),
+  ...(distributionOf(host).family === 'rhel' ? rhelResources(host, params) : []),
   ...withSelinux(host, [scriptsContext()]),
   directory('/etc/kubernetes'),
   directory('/usr/local/lib/rolecall'),

@@ -14,6 +14,7 @@ import {
   hostsEntry,
   type Job,
   link,
+  prerequisites,
   programText,
   scriptsContext,
   service,
@@ -203,7 +204,9 @@ export const minio = defineRole({
   },
   stage: ({ params, host, peers }) => [
     ...programs(params, false),
-    ...(params.trialStart ? [account(), trialStart(host, poolsOf(params, peers), params)] : []),
+    ...(params.trialStart
+      ? [...prerequisites(host, 'diffutils'), account(), trialStart(host, poolsOf(params, peers), params)]
+      : []),
   ],
   drain: (cluster) => (hasOthers(cluster) ? drainCommands(cluster) : []),
   resources: ({ params, host, peers, decided }) => {

@@ -2,6 +2,7 @@ import {
   assert,
   type Declared,
   type HostContext,
+  programText,
   refuse,
   rhelScript,
   selinuxBoolean,
@@ -12,10 +13,10 @@ import { portsOf } from './listeners.ts';
 import type { Params } from './params.ts';
 
 /** The policy already lets web servers listen on these. */
-const WEB_PORTS = [80, 443, 488, 8008, 8009, 8080, 8443];
+const WEB_PORTS = [80, 81, 443, 488, 8008, 8009, 8080, 8443, 9000];
 
 /** RHEL's nginx.conf includes conf.d before its own server, so the first site there becomes the default. */
-const KEEPS_DEFAULT = `[ ! -e "$1" ] || rpm_shipped "$1" || ! grep -E '^[^#]*\\blisten\\s' "$1" | grep -qv default_server`;
+const KEEPS_DEFAULT = programText(new URL('./keeps-default.sh', import.meta.url));
 
 /** Returns the checks and SELinux settings that must precede nginx on the RHEL family. */
 export function rhelResources({ params, host }: HostContext<Params>): readonly Declared[] {
@@ -29,7 +30,7 @@ export function rhelResources({ params, host }: HostContext<Params>): readonly D
     .flatMap((site) => [site, ...Object.values(site.locations)])
     .some(({ proxy }) => proxy !== undefined);
   const keepsDefault = assert('a hand-made site in nginx.conf stays the default', {
-    command: ['sh', '-c', rhelScript(KEEPS_DEFAULT), 'sh', '/etc/nginx/nginx.conf'],
+    command: ['sh', '-c', rhelScript(KEEPS_DEFAULT), 'sh', ...[...portsOf(params)].map(String)],
     hint: 'Add default_server to its listen directives, move it to conf.d, or set `default` on one of the declared sites.',
   });
   return [

@@ -154,6 +154,7 @@ export const nginx = defineRole({
     setup: () =>
       ask.command(['sh', '-c', INSPECT], {
         reads: 'everything',
+        timeoutMs: 60_000,
         parse: ({ stdout }): readonly string[] => stdout.split('\n').filter(Boolean),
       }),
   },

@@ -31,6 +31,8 @@ export function refuseUnsupportedOnRhel(host: Host, params: Params, isUpgrade: b
     '`metrics`': params.metrics,
     'another `cluster` than main': (params.cluster ?? 'main') !== 'main',
     [`another \`data\` than ${RHEL_DATA}`]: (params.data ?? RHEL_DATA) !== RHEL_DATA,
+    "another `version` than the system's on RHEL 10":
+      distributionOf(host).major >= 10 && params.version !== undefined && params.version !== defaultVersionOn(host),
     'a major upgrade': isUpgrade,
   };
   const used = Object.entries(features).flatMap(([feature, isUsed]) => (isUsed ? feature : []));
@@ -43,6 +45,9 @@ export const rhelProgram = (script: string): string =>
     [/^bin=.*/m, 'bin=/usr/bin'],
     [/^config=.*/m, 'config=$data'],
     [/^unit=.*/m, 'unit=postgresql'],
+    // A cluster from postgresql-setup has `ident` for every connection from localhost.
+    ["first.auth_method = 'reject'", "first.auth_method IN ('reject', 'ident')"],
+    ['rejects it first', 'rejects it first, or asks an ident server'],
     ['cp -aL "$config"', 'copy_config'],
     [/^create\(\) \{.*?^\}\n/ms, FUNCTIONS],
   ]);

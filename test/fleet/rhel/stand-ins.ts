@@ -3,7 +3,7 @@ import { out } from '../harness/fleet.ts';
 import { offerRpms, readFixture, streamsOf } from './rpms.ts';
 
 const REMOVE_DEBIAN_LAYOUT = `rm -rf /etc/{nginx,chrony,redis,postgresql*,default/prometheus*} /var/lib/postgresql /usr/bin/{psql,pg_*} \
-  /usr/lib/systemd/system/{nginx,chrony,redis,postgresql,prometheus}*
+  /usr/lib/systemd/system/{nginx,chrony,redis,postgresql,prometheus}* /usr/share/nginx/html/*
 systemctl daemon-reload`;
 
 /** Deletes the configuration and units of Debian's packages, and offers RPMs that have RHEL's instead. A real RHEL needs none. */

@@ -1,0 +1,18 @@
+import { readFileSync } from 'node:fs';
+import type { Host } from '@rolecall/roles';
+import { dnfUpgrades, existingSettingsScript } from './rhel.ts';
+
+const upgradesOn = (id: string, automatic: 'security' | undefined, upgrades = true): string =>
+  JSON.stringify(dnfUpgrades({ upgrades: { automatic, except: [] } }, { upgrades }, { facts: { os: { id } } } as Host));
+
+test('CentOS Stream gets no timer that would never install anything', () => {
+  expect(upgradesOn('rocky', undefined)).toContain('--security');
+  expect(upgradesOn('centos', undefined)).toContain('publishes no advisories');
+  expect(() => upgradesOn('centos', 'security')).toThrow('publishes no advisories');
+});
+
+test('the plan warns if updates are left to dnf-automatic', () =>
+  expect(upgradesOn('rocky', undefined, false)).toContain('ignores upgrades.except'));
+
+test("the adapted script fits in a probe's argument", () =>
+  expect(existingSettingsScript(readFileSync(new URL('there.sh', import.meta.url), 'utf8')).length).toBeLessThan(4096));
