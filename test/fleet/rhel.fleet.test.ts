@@ -171,6 +171,8 @@ test('excluded updates are reported, and excluding the kernel keeps its parts to
 
 test("security updates are unknown if only an add-on has advisories, but not glibc's repository", async () => {
   await until('the count is known', () => matches('updates.security >= 0'));
+  // A real machine has its own repository with glibc.
+  await out(host, 'find', '/etc/yum.repos.d', '-name', '*.repo', '!', '-name', 'tiny.repo', '-delete');
   await offerRpms(host, [{ name: 'glibc', version: '1' }]);
   await until('it is unknown', async () => !(await matches('updates.security >= 0')));
 });

@@ -13,15 +13,16 @@ export class InlineSite {
 
   /**
    * Writes the site and returns its path. `resources` is the code of a list that may use `sdk`, and `roles` has the code
-   * of each bundled role's parameters.
+   * of each bundled role's parameters. `probe` is the code of a health check for `resources`.
    */
-  with(resources: string, roles: Readonly<Record<string, string>> = {}): string {
+  with(resources: string, roles: Readonly<Record<string, string>> = {}, probe?: string): string {
     const variableOf = (role: string): string => role.replace(/-(.)/g, (_, letter: string) => letter.toUpperCase());
+    const check = probe === undefined ? '' : `probe: () => ${probe}, `;
     const lines = [
       "import * as sdk from '@rolecall/roles';",
       ...Object.keys(roles).map((role) => `import { ${variableOf(role)} } from '@rolecall/${role}';`),
       `export default sdk.defineSite({ name: 'inline', hosts: { '${this.#host}': {} }, use: (_site) => {`,
-      `sdk.defineRole({ name: 'own', params: sdk.z.object({}), resources: () => [${resources}] }).on(['${this.#host}'], {});`,
+      `sdk.defineRole({ name: 'own', params: sdk.z.object({}), ${check}resources: () => [${resources}] }).on(['${this.#host}'], {});`,
       ...Object.entries(roles).map(([role, params]) => `${variableOf(role)}.on(['${this.#host}'], ${params});`),
       '} });\n',
     ];

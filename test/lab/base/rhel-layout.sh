@@ -37,6 +37,8 @@ systemctl enable --quiet sshd.service
 # RHEL runs programs from /opt in the domain unconfined_service_t, which Debian's policy lacks.
 if [ -f /etc/selinux/config ]; then
   sed -i 's/^SELINUX=.*/SELINUX=enforcing/' /etc/selinux/config
+  # Debian's rpm looks for its plugins in the wrong directory, and so labels nothing.
+  install -Dt /usr/lib64/rpm-plugins /usr/lib/*/rpm-plugins/selinux.so
   service=unconfined_service_t
   {
     echo "(type $service) (roletype system_r $service) (typetransition init_t usr_t process $service)"

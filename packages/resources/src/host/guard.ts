@@ -85,7 +85,7 @@ async function arm(host: Host, guarded: Guarded, link: HostLink): Promise<void> 
     `--unit=${unitOf(guarded)}`,
     '--timer-property=AccuracySec=100ms',
   ];
-  // RHEL's policy confines what a unit's shell starts, so nft could not read its saved rules. `env` stays unconfined.
+  // RHEL confines the programs that a unit's shell starts, so nft could not read its rules. `env` stays unconfined.
   const launcher = (await host.stat('/sys/fs/selinux/enforce')) === undefined ? [] : ['/usr/bin/env'];
   const script = [
     ...launcher,

@@ -26,7 +26,7 @@ export async function startInTerminal(request: StepRequest, show: Show): Promise
     env: { TERM: TERMINAL.name, ...request.environment },
     encoding: null,
   });
-  // node-pty hangs up once nobody has the terminal open, which would kill a program that closes it before exiting.
+  // node-pty hangs up when the last descriptor closes, which would kill a program that closes its own before exiting.
   const keepOpen = openSync(terminal.ptsName, flags.O_RDONLY | flags.O_NOCTTY);
   const ended = new Promise<Ended>((resolve) => {
     terminal.onExit(({ exitCode, signal }) => {
