@@ -141,6 +141,16 @@ const notResponding = (address: Address, timeoutMs: number): ControllerError =>
 
 function unreachable(address: Address, cause: NodeJS.ErrnoException): ControllerError {
   const where = describeAddress(address);
+  if (cause.message === 'socket hang up') {
+    return new ControllerError(
+      'no_controller',
+      `cannot reach the controller at ${where}: it closed the connection without responding`,
+      {
+        hint: 'It may have stopped or lost its database. Check `controller audit` before you repeat a change.',
+        cause,
+      },
+    );
+  }
   if (UNTRUSTED.has(cause.code ?? '')) {
     return new ControllerError('untrusted', `${where} presented a certificate that this machine does not trust`, {
       hint: "specify the controller's CA certificate (ca/ca.crt in its data directory) with --ca or ROLECALL_CA_FILE",

@@ -1,6 +1,7 @@
 import type { Change, JobNode, RunEventOf } from '@rolecall/protocol';
 import { faultOf } from '../fault.ts';
 import type { JobRecord } from '../store/jobs.ts';
+import { restoredTerm } from '../store/leases.ts';
 import { askDone } from './ask-job.ts';
 import { workOn } from './completion-check.ts';
 import type { PlanDeps } from './deps.ts';
@@ -8,6 +9,8 @@ import { hasSucceeded, recordOfJob } from './jobs.ts';
 import type { Prepared, PreparedInstance } from './prepared.ts';
 
 type Planned = RunEventOf<'planned'>;
+
+const RESTORE_WARNING_MS = 30 * 86_400_000;
 
 /** Determines whether a job would run, from its stored record and, if a member is connected, its done-probe. */
 export async function readJob(
@@ -21,7 +24,13 @@ export async function readJob(
   const { refusal } = found;
   if (result.outcome !== 'changed') return result;
   const record = await recordOfJob(deps.services.database, prepared.site, job.use, job.name);
-  const sentences = [...(refusal === undefined ? [] : [refusal.message]), ...repeatWarning(job, record)];
+  // The term after a restore is the time of that restore.
+  const restoredAt = found.step === undefined ? await restoredTerm(deps.services.database) : 0;
+  const sentences = [
+    ...(refusal === undefined ? [] : [refusal.message]),
+    ...repeatWarning(job, record),
+    ...restoreWarning(job, record, restoredAt),
+  ];
   const about = { kind: job.form as Change['kind'], key: job.name };
   return { ...result, warnings: sentences.map((sentence) => ({ ...about, sentence: sentence.slice(0, 500) })) };
 }
@@ -31,6 +40,14 @@ function repeatWarning({ key, asks }: JobNode, record: JobRecord | undefined): r
   return [
     `it has succeeded with the key ${key} before, and runs again because another key succeeded since. ` +
       'If it must not, keep the newer key or add a `done` query',
+  ];
+}
+
+function restoreWarning({ key, asks }: JobNode, record: JobRecord | undefined, restoredAt: number): readonly string[] {
+  if (asks || key === null || (record?.at ?? 0) >= restoredAt || Date.now() - restoredAt > RESTORE_WARNING_MS)
+    return [];
+  return [
+    'the controller was restored from a backup, and does not know whether it has run since. If it must not run twice, add a `done` query',
   ];
 }
 

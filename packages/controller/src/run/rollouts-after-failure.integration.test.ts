@@ -1,4 +1,5 @@
 import type { HostName, InstanceId, RunEvent, RunId } from '@rolecall/protocol';
+import { settleAfterRestore } from '../content/backup/settle-store.ts';
 import { all, contentOf, HOSTS, until } from '../testing/controller.ts';
 import { crashLoopOn, OPERATOR, rolloutBed } from '../testing/rollout-bed.ts';
 import { Versions } from '../testing/versions.ts';
@@ -85,6 +86,14 @@ describe('a migration', () => {
       expect(await jobReason(1)).toBe(`it succeeded in run ${firstRun()}`);
     }
     expect(attempts()).toBe(3);
+  });
+
+  test('warns once after a restore that it may have run since the backup', async () => {
+    await settleAfterRestore(bed.controller.database, 'a backup');
+    const warningsOf = async (number: number) =>
+      all(await bed.finish(await bed.apply(await release(number))), 'planned').flatMap(({ warnings }) => warnings);
+    expect(await warningsOf(2)).toMatchObject([{ key: 'migrate', sentence: expect.stringContaining('restored') }]);
+    expect(await warningsOf(3)).toEqual([]);
   });
 
   test('runs again with an earlier key if another one has succeeded since, after a warning', async () => {

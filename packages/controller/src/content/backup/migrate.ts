@@ -4,7 +4,7 @@ import { dirname, join, resolve } from 'node:path';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { readLocalKeys, readSecretsKey, writeLocalKeys } from '../../auth/secrets/shared-keys.ts';
 import { POSITION_FILE } from '../../store/data-directory.ts';
-import { lockData } from '../../store/data-lock.ts';
+import { type DataLock, lockData } from '../../store/data-lock.ts';
 import { openStore } from '../../store/open-store.ts';
 import { HighWaterMark, isBefore } from '../../store/postgres/high-water-mark.ts';
 import { retire, withSnapshot } from '../../store/postgres/snapshot.ts';
@@ -31,12 +31,21 @@ export async function migrateToPostgres(data: string, url: string): Promise<Copi
     });
   }
   using cleanup = new DisposableStack();
-  cleanup.defer(lockData(data).release);
+  cleanup.defer(lockStopped(data).release);
   await checkEmptyDatabase(url);
   if (!existsSync(store)) moveStore(former, store);
   // Checks the store's integrity, and updates its schema.
   await (await openStore(data)).close();
   return importDirectory(data, url, () => moveStore(store, former));
+}
+
+function lockStopped(data: string): DataLock {
+  try {
+    return lockData(data);
+  } catch (cause) {
+    if (!(cause instanceof ControllerError)) throw cause;
+    throw new ControllerError(cause.code, cause.message, { hint: 'Stop all controllers first.', cause });
+  }
 }
 
 function moveStore(from: string, to: string): void {
@@ -49,7 +58,7 @@ function moveStore(from: string, to: string): void {
 export async function migrateToSqlite(data: string, url: string): Promise<Copied> {
   readSecretsKey(data);
   using cleanup = new DisposableStack();
-  cleanup.defer(lockData(data).release);
+  cleanup.defer(lockStopped(data).release);
   const existing = ['store.db', 'store.db-wal'].map((name) => join(data, name)).find((path) => existsSync(path));
   if (existing !== undefined)
     throw new ControllerError('not_empty', `${existing} already exists`, {

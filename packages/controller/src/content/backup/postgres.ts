@@ -23,7 +23,7 @@ export interface Copied {
 
 const notEmpty = (): ControllerError =>
   new ControllerError('not_empty', 'The database already contains a Rolecall installation', {
-    hint: 'If an earlier attempt completed, start the controller with this database. Otherwise, create an empty one.',
+    hint: 'Create an empty database. If you have just copied this data there, that copy is complete.',
   });
 
 export async function checkEmptyDatabase(url: string): Promise<void> {

@@ -2,7 +2,6 @@ import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Logger } from 'pino';
 import type { Cluster, ClusterMember } from '../../contract/cluster.ts';
-import { faultOf } from '../../fault.ts';
 import { isStoreClosed } from '../../store/engine.ts';
 import { PostgresEngine } from '../../store/postgres/engine.ts';
 import { type HighWaterMark, isBefore } from '../../store/postgres/high-water-mark.ts';
@@ -68,6 +67,7 @@ export class Election implements Cluster {
   async start(): Promise<void> {
     await this.#tick().catch((error: unknown) => this.#onFailure(error));
     this.#loop = this.#run();
+    if (this.#leadership === undefined) this.#options.log.info('this controller is a standby');
     await this.#leadership?.started;
   }
 
@@ -228,7 +228,7 @@ export class Election implements Cluster {
 
   async #onFailure(error: unknown): Promise<void> {
     const { log, takeoverMs } = this.#options;
-    const { message } = faultOf(error);
+    const { message } = error as Error;
     if (this.#failingSince === undefined) log.error({ reason: message }, 'cannot use the database');
     this.#failingSince ??= performance.now();
     // The leader could not renew during an outage of the database either, so it gets the full time again.
@@ -239,7 +239,7 @@ export class Election implements Cluster {
   }
 
   #setProblem(error: unknown): void {
-    const { message } = faultOf(error);
+    const { message } = error as Error;
     if (this.#problem?.message !== message) this.#options.log.error({ err: error }, 'this controller cannot lead');
     this.#problem = { message, until: performance.now() + BACKOFF_MS };
   }

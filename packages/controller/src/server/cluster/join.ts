@@ -81,7 +81,8 @@ async function lead({ data, log, serve }: JoinOptions, engine: PostgresEngine, l
   // Starting again ends the calls that use the old token.
   const checkToken = async (): Promise<void> => {
     const current = await readKeyFiles(engine.read, secretsKey);
-    if (current.get(ADMIN_TOKEN) !== keys.get(ADMIN_TOKEN)) await engine.close('the admin token was replaced');
+    if (current.get(ADMIN_TOKEN) !== keys.get(ADMIN_TOKEN))
+      await engine.close('the admin token in the database has changed or is missing');
   };
   opened.defer(repeat(TOKEN_CHECK_MS, checkToken, (err) => log.error({ err }, 'could not read the shared keys')));
   const running = opened.move();
