@@ -87,7 +87,7 @@ test('a leader that is frozen for 2 s keeps leading', async () => {
 test('a leader that is frozen for 60 s writes nothing afterwards, and steps down', () =>
   survives(async ({ leader, continued }) => {
     leader.controller.signal('SIGSTOP');
-    const stale = leader.controller.call('secrets.set', { name: 'stale', value: btoa('stale') }).then(
+    const stale = leader.controller.call('secrets.set', { name: 'stale' as never, value: btoa('stale') }).then(
       () => 'stored',
       () => 'refused',
     );
