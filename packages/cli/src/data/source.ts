@@ -23,7 +23,7 @@ export async function* backupFrom(
   if (isConfigured || (await isRunning(context))) {
     if ((source.database ?? source.databaseFile) !== undefined)
       throw new ControllerError('usage', 'A running controller backs up its own database', {
-        hint: 'Leave out the database URL.',
+        hint: 'Omit the database URL.',
       });
     try {
       yield* openClient(context).backup(withoutArtifacts);

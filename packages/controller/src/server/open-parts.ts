@@ -30,7 +30,7 @@ import { memoizeAsync } from './memoize-async.ts';
 /** Agents of an older release notice a frozen leader only after three heartbeats. */
 const RECONNECT_GRACE_MS = 60_000;
 
-/** Everything that is ready before a controller leads. */
+/** The parts that are ready before a controller leads. */
 export interface Setup extends Endpoint {
   readonly options: ControllerOptions;
   readonly integrations: Integrations;

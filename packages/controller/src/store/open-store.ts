@@ -46,6 +46,6 @@ export async function openStore(data: string): Promise<Database> {
 export function refuseSqliteStore(data: string): void {
   if (!existsSync(join(data, 'store.db'))) return;
   throw new ControllerError('wrong_database', `${data} has an SQLite store, but a database URL was given`, {
-    hint: 'Leave out the URL, or move the store with: controller data migrate --to postgres',
+    hint: 'Omit the URL, or move the store with: controller data migrate --to postgres',
   });
 }

@@ -9,7 +9,7 @@ const Controller = z.strictObject({
   state: z.enum(['leader', 'standby', 'stopped', 'unreachable']),
   /** When it last reached the database, in milliseconds since the epoch. */
   seen: z.number(),
-  /** Why it cannot take over. */
+  /** The reason why it cannot take over. */
   problem: z.string().nullable(),
 });
 

@@ -22,7 +22,7 @@ export const quote = (identifier: string): string => `"${identifier.replaceAll('
 export const columnList = ({ columns }: Table): string => columns.map(quote).join(', ');
 
 /**
- * Copies all rows into a new store, reads them back, and returns their number. A table must come after those that it references.
+ * Copies all rows into a new store, reads them back, and returns their number. A table must come after the tables that it references.
  * @throws ControllerError `copy_differs`
  */
 export async function copyTables(tables: readonly Table[], from: TableAccess, to: TableAccess): Promise<number> {

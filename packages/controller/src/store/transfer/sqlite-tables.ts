@@ -16,7 +16,7 @@ export class SqliteTables implements TableAccess, Disposable {
     this.#sqlite.exec('BEGIN');
   }
 
-  /** Returns each table after those that it references. */
+  /** Returns each table after the tables that it references. */
   list(): readonly Table[] {
     const names = this.#column("SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT LIKE 'sqlite%'");
     const edges = names.flatMap((name) =>
