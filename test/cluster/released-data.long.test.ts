@@ -9,11 +9,11 @@ import { enrol, out, until } from '../fleet/harness/fleet.ts';
 import { startLab } from '../lab/lab.ts';
 import { runOrThrow } from '../lab/machine/command.ts';
 
-const SITE = `import { defineRole, defineSite, file, z } from '@rolecall/roles';
+const SITE = `import { defineRole, defineSite, file, secretParam, z } from '@rolecall/roles';
 const motd = defineRole({
   name: 'motd',
-  params: z.object({ text: z.string() }),
-  resources: ({ params }) => [file('/etc/word', { content: params.text, mode: 0o600 })],
+  params: z.object({ text: secretParam() }),
+  resources: ({ params }) => [file('/etc/word', { content: String(params.text), mode: 0o600 })],
 });
 export default defineSite({
   name: 'old',
@@ -52,7 +52,8 @@ test.each(['ae68695', '959e3e63'])(
     await enrol(controller, host);
     const site = join(tree, 'old-site.ts');
     writeFileSync(site, SITE);
-    expect(await controller.cli(['apply', site, '--yes'])).toMatchObject({ exitCode: 0 });
+    const applied = await controller.cli(['apply', site, '--yes']);
+    expect(applied.exitCode === 0 ? '' : applied.stdout + applied.stderr).toBe('');
     const secret = await out(host, 'cat', '/etc/word');
     await controller.kill();
 

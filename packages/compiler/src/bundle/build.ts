@@ -58,15 +58,16 @@ export async function buildSite(path: string, from: string, given: GivenParamete
       plugins: [fromOwnInstallation(library), limitImports(found.size), octalModes, localFiles(found, providerAt)],
     });
     const output = (end: string) => result.outputFiles.find((file) => file.path.endsWith(end))?.text ?? '';
+    const modules = Object.keys(result.metafile.inputs).map((input) => resolve(from, input));
     const archive = encodeArchive({
       schema: 'rolecall/bundle/1',
       entry: ENTRY,
       files: { ...archivedLibrary(library), ...archived(output(ENTRY), [...found.files.values()]) },
       map: output(`${ENTRY}.map`),
       site: relative(from, path),
-      keeps: true,
+      keeps: hasFirstEvaluator(modules) ? undefined : true,
     });
-    const modules = Object.keys(result.metafile.inputs).map((input) => resolve(from, input));
+
     const referenced = [...found.files.values()].flatMap((file) => [file.path, ...file.inputs]);
     const written = modules.filter((module) => basename(module) !== VIRTUAL_ENTRY);
     const inputs = [...modules, ...referenced, ...found.folders, ...library.inputs];
@@ -75,6 +76,12 @@ export async function buildSite(path: string, from: string, given: GivenParamete
     if (!isBuildFailure(failure)) throw failure;
     return { ok: false, findings: failure.errors.map((message) => findingOf(message, path, from)) };
   }
+}
+
+/** A site can bring its own copy of the SDK. The first release's evaluator has no module that caches shared input. */
+function hasFirstEvaluator(modules: readonly string[]): boolean {
+  const names = modules.map((path) => /\/roles\/src\/evaluator\/([\w-]+)\.[jt]s$/.exec(path)?.[1]);
+  return names.includes('main') && !names.includes('kept') && !names.includes('shared-parts');
 }
 
 /** The first import disables the clock and randomness before any site code runs. */
