@@ -22,6 +22,8 @@ const PACKAGES = ['nftables', 'sudo', 'cron', 'logrotate', 'locales', 'e2fsprogs
 const ELSEWHERE = {
   reboot: 'it ends the host: reboot.fleet.test.ts',
   assert: 'it never differs: kinds-system.fleet.test.ts',
+  exclusive: 'it removes files that the site does not name: discover.long.test.ts',
+  unmanaged: 'it changes nothing: discover.long.test.ts',
   packageUpdates: 'it changes packages that the site does not name: redis.fleet.test.ts',
   dnsRecord: 'it needs a name server: dns-record.fleet.test.ts',
   dnfModule: 'it needs dnf: rhel.fleet.test.ts',

@@ -22,15 +22,15 @@ import type { WorkDeps } from './apply/work/deps.ts';
 import { InputForwarder } from './apply/work/input-forwarder.ts';
 import { type AnswerAsk, Questions } from './apply/work/questions.ts';
 import { RanCommands } from './apply/work/ran-commands.ts';
-import { fetchBlob, identityOf } from './connection/client.ts';
+import { fetchAppliedCatalogs, fetchBlob, identityOf } from './connection/client.ts';
 import { activateRenewedCertificate } from './connection/enroll/renewed.ts';
 import { ControllerAddresses } from './connection/link/addresses.ts';
 import { isDiskFull } from './connection/link/disk-state.ts';
 import { Link } from './connection/link/link.ts';
 import { Renewal } from './connection/link/renewal.ts';
-import type { WorkMessage } from './connection/link/session.ts';
 import { SyncedDocument } from './connection/link/synced-document.ts';
 import { hostLinkOf, recordLastConnected } from './connection/link/witness.ts';
+import { handlerOf } from './dispatch.ts';
 import { withoutDiskIds } from './facts/disks.ts';
 import { hashOf } from './facts/hash.ts';
 import type { Commands, HostFor, PendingRestartLedger } from './host/contract.ts';
@@ -174,6 +174,7 @@ export function startAgent(options: AgentOptions): Agent {
     journal,
     ran,
     applied: new Map(),
+    appliedCatalogs: () => fetchAppliedCatalogs(address, identity),
     simulate: options.simulate,
     catalogs: new CatalogStore(
       join(settings.stateFolder, 'catalogs'),
@@ -240,59 +241,5 @@ export function startAgent(options: AgentOptions): Agent {
       await journal.sync();
     },
     gather: () => gather(),
-  };
-}
-
-/** Creates the message dispatcher. An unhandled message type is a compile error. */
-function handlerOf(
-  catalogs: CatalogStore,
-  assignments: Assignments,
-  commands: AdHocCommands,
-  typing: InputForwarder,
-  questions: Questions,
-  gather: (always: boolean) => Promise<void>,
-  renewal: Renewal,
-  packs: Packs,
-): (message: WorkMessage) => void {
-  return (message) => {
-    switch (message.type) {
-      case 'catalog':
-        catalogs.give(message.content);
-        break;
-      case 'apply':
-        assignments.take(message);
-        break;
-      case 'cancel':
-        assignments.cancel(message.assignment, message.kill === true);
-        break;
-      case 'command':
-        commands.take(message);
-        break;
-      case 'outputRead':
-        commands.acknowledge(message);
-        break;
-      case 'type':
-      case 'resize':
-        typing.take(message);
-        break;
-      case 'hangUp':
-        commands.hangUp(message.command);
-        break;
-      case 'plan':
-      case 'question':
-        questions.take(message);
-        break;
-      case 'gather':
-        void gather(true);
-        break;
-      case 'packs':
-        packs.take(message);
-        break;
-      case 'certificate':
-        void renewal.take(message);
-        break;
-      default:
-        message satisfies never;
-    }
   };
 }

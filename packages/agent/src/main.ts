@@ -11,6 +11,7 @@ const SUBCOMMANDS: Readonly<Record<string, (words: readonly string[]) => Promise
   artifact: async () => (await import('./commands/artifact.ts')).artifact(),
   simulate: async () => (await import('./commands/simulate.ts')).simulateIsolated(),
   'simulate-inside': async () => (await import('./commands/simulate.ts')).simulateInside(),
+  discover: async (args) => (await import('./commands/discover.ts')).discover(args),
   hardware: async () => (await import('./facts/hardware-main.ts')).printHardware(),
   version: async () => {
     process.stdout.write(`${VERSION} (node ${process.versions.node})\n`);

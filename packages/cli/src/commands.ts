@@ -75,6 +75,11 @@ export const commands: readonly Listed[] = [
       load: () => import('./commands/drift.ts'),
     },
     {
+      name: 'discover',
+      summary: 'list what no site or package accounts for, and turn it into code',
+      load: () => import('./commands/discover.ts'),
+    },
+    {
       name: 'doctor',
       summary: 'diagnose problems and suggest fixes',
       load: () => import('./commands/doctor.ts'),

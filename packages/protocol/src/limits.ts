@@ -7,7 +7,7 @@ export const MAX_FRAME_BYTES = 256 * 1024;
 export const MAX_JSON_DEPTH = 32;
 
 /** The oldest and newest protocol revisions that this release supports. */
-export const REVISION = { min: 1, max: 11 } as const;
+export const REVISION = { min: 1, max: 12 } as const;
 
 /** First revision with packs. `packs` isn't sent to older agents. */
 export const REVISION_OF_PACKS = 2;
@@ -83,6 +83,9 @@ export const REVISION_OF_STANDBYS = 11;
 
 /** First revision with `restart`. A relay makes older agents reconnect instead. */
 export const REVISION_OF_RELAYS = 11;
+
+/** First revision with `exclusive` and `unmanaged`. */
+export const REVISION_OF_DISCOVERY = 12;
 
 /** Limits for the result of a `health` query, so that it fits in a frame. */
 export const MAX_HEALTH_UNITS = 256;

@@ -14,6 +14,7 @@ import { directoryProvider } from './directory/provider.ts';
 import { dnfModuleProvider } from './dnfModule/provider.ts';
 import { dnfRepositoryProvider } from './dnfRepository/provider.ts';
 import { dnsRecordProvider } from './dnsRecord/provider.ts';
+import { exclusiveProvider } from './exclusive/provider.ts';
 import { fileProvider } from './file/provider.ts';
 import { filesystemProvider } from './filesystem/provider.ts';
 import { firewallProvider } from './firewall/provider.ts';
@@ -51,6 +52,7 @@ import { sysctlProvider } from './sysctl/provider.ts';
 import { timerProvider } from './timer/provider.ts';
 import { timezoneProvider } from './timezone/provider.ts';
 import { unitProvider } from './unit/provider.ts';
+import { unmanagedProvider } from './unmanaged/provider.ts';
 import { userProvider } from './user/provider.ts';
 import { waitProvider } from './wait/provider.ts';
 
@@ -100,6 +102,8 @@ export const providers: Readonly<Record<KnownKind, AnyProvider>> = {
   file: fileProvider,
   group: groupProvider,
   absent: absentProvider,
+  unmanaged: unmanagedProvider,
+  exclusive: exclusiveProvider,
   link: linkProvider,
   package: packageProvider,
   packageUpdates: packageUpdatesProvider,

@@ -158,6 +158,15 @@ export const file = kindFunction(kinds.file, 'path');
  *   directory('/srv/www', { owner: 'www-data' })
  */
 export const directory = kindFunction(kinds.directory, 'path');
+/**
+ * A directory that contains only what sites declare and packages install.
+ *
+ * @example
+ *   exclusive('/etc/sudoers.d')
+ */
+export const exclusive = kindFunction(kinds.exclusive, 'path');
+/** Accepts a finding of `controller discover`. */
+export const unmanaged = kindFunction(kinds.unmanaged, 'finding');
 /** A path that must not exist. */
 export const absent = kindFunction(kinds.absent, 'path');
 /**

@@ -192,6 +192,8 @@ export const TARGETS: Readonly<Record<KnownKind, Attacked>> = {
   reboot: only(fixed(resource('reboot', { name: 'm', when: 'once' }), '/var/lib/rolecall-reboots/m')),
 
   package: { spared: 'dpkg writes, below folders of root' },
+  exclusive: { spared: 'it removes and restores entries with the same calls as absent' },
+  unmanaged: { spared: 'it writes nothing' },
   packageUpdates: { spared: 'dpkg writes, below folders of root' },
   dnfModule: { spared: 'it writes nothing on Debian' },
   dnfRepository: { spared: 'it writes nothing on Debian' },

@@ -45,6 +45,8 @@ export const EXEMPT_KINDS: Readonly<Partial<Record<KnownKind, string>>> = {
   mysqlGrant: TWO_SERVERS,
   mysqlUser: TWO_SERVERS,
   firewall: 'It must be checked from a second host, which the firewall suite does.',
+  exclusive: 'It depends on the other roles of a host. discover.long.test.ts covers it.',
+  unmanaged: 'It changes nothing on a host. discover.long.test.ts covers it.',
   packageUpdates: 'It would upgrade the packages that the other cases depend on. The patch suites cover it.',
 };
 

@@ -152,3 +152,13 @@ function enlarged(bytes: Buffer, length: number): Buffer {
   larger.set(bytes);
   return larger;
 }
+
+/** Returns the hashes of the catalogs that the controller has recorded as applied to this host. */
+export async function fetchAppliedCatalogs(address: ControllerAddress, identity: Identity): Promise<readonly string[]> {
+  const path = '/applied-catalogs';
+  const { status, bytes } = await exchange(address, identity, { method: 'GET', path });
+  const { catalogs } = parseObject(bytes.toString('utf8'));
+  if (status === 200 && Array.isArray(catalogs) && catalogs.every((hash) => /^[0-9a-f]{64}$/.test(hash)))
+    return catalogs;
+  throw statusError(isRetryable(status) ? 'unreachable' : 'refused', path, address, status);
+}

@@ -42,6 +42,7 @@ export class FakeController {
   readonly tokens = new Map<string, string | undefined>();
   /** If set, websockets are refused as by a standby of this leader, and counted. */
   standby: { readonly leader: string; refusals: number } | undefined;
+  readonly applied: Sha256[] = [];
   repeats = 0;
   links = 0;
   options: FakeOptions;
@@ -247,6 +248,7 @@ export class FakeController {
     }
     const blob = this.blobs.get(url.replace('/blobs/', ''));
     if (!authorized) return { status: 401, body: '' };
+    if (url === '/applied-catalogs') return { status: 200, body: JSON.stringify({ catalogs: this.applied }) };
     return blob === undefined ? { status: 404, body: '' } : { status: 200, body: blob };
   }
 

@@ -1,6 +1,7 @@
 import {
   type Declared,
   type HostName,
+  REVISION_OF_DISCOVERY,
   REVISION_OF_GUARDS,
   REVISION_OF_MASKS,
   REVISION_OF_TRANSACTIONS,
@@ -56,6 +57,11 @@ const UNSUPPORTED_BEFORE_GUARDS: typeof UNSUPPORTED = {
   authorizedKey: firstSet('exclusive'),
 };
 
+const UNSUPPORTED_BEFORE_DISCOVERY: typeof UNSUPPORTED = {
+  exclusive: () => 'exclusive',
+  unmanaged: () => 'unmanaged',
+};
+
 /** Kinds that older agents do not support. */
 const NEW_KINDS: readonly string[] = ['absent', 'packageUpdates'];
 
@@ -65,9 +71,12 @@ export function refuseUnknown(
   revision: number | undefined,
   { kind, key, params, onlyIf, source }: Declared,
 ): void {
-  if (revision === undefined || revision >= REVISION_OF_GUARDS) return;
+  if (revision === undefined || revision >= REVISION_OF_DISCOVERY) return;
   const sinceMasks = NEW_KINDS.includes(kind) ? kind : onlyIf === undefined ? UNSUPPORTED[kind]?.(params) : 'onlyIf';
-  const name = (revision < REVISION_OF_MASKS ? sinceMasks : undefined) ?? UNSUPPORTED_BEFORE_GUARDS[kind]?.(params);
+  const name =
+    (revision < REVISION_OF_MASKS ? sinceMasks : undefined) ??
+    (revision < REVISION_OF_GUARDS ? UNSUPPORTED_BEFORE_GUARDS[kind]?.(params) : undefined) ??
+    UNSUPPORTED_BEFORE_DISCOVERY[kind]?.(params);
   if (name === undefined) return;
   throw new ControllerError('older_agent', `${kind} ${key}: the agent on ${host} is too old to support \`${name}\``, {
     at: source,

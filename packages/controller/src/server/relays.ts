@@ -16,7 +16,7 @@ import { parseCertificate, RelayedSocket } from './relayed-socket.ts';
 
 /** The requests that hosts make. A relay gives its network no access to the API or the web UI. */
 const HOST_REQUESTS =
-  /^((GET|HEAD) \/blobs|\w+ \/(join|joined|enroll|certificate|service-certificate|certificate-renewal|certificate-notes|kept))(\/|$)/;
+  /^((GET|HEAD) \/blobs|\w+ \/(join|joined|enroll|certificate|service-certificate|certificate-renewal|certificate-notes|applied-catalogs|kept))(\/|$)/;
 /** Longer than any wait for a download slot that a host would sit through. */
 const IDLE_MS = 600_000;
 

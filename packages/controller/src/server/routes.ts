@@ -15,6 +15,7 @@ import { grantsFor, mayDownloadBlobs } from '../auth/operators/access.ts';
 import { bearer } from '../auth/operators/operators.ts';
 import { faultFor } from '../fault.ts';
 import { hostOfIdentity } from '../store/hosts.ts';
+import { appliedCatalogs } from './applied-catalogs.ts';
 import { Attempts } from './attempts.ts';
 import { backupRoute } from './backup.ts';
 import { countAsHolder } from './connection-quotas.ts';
@@ -63,6 +64,7 @@ const routesFor = (
       'service-certificate': { POST: serviceCertificate(certificates) },
       'certificate-renewal': { POST: certificateRenewal },
       'certificate-notes': { POST: certificateNotes },
+      'applied-catalogs': { GET: appliedCatalogs },
       blobs: { GET: getBlob, HEAD: getBlob, PUT: putBlob },
       artifacts: { PATCH: patchArtifact },
       kept: recipeUploadRoutes(keptFor),

@@ -185,6 +185,7 @@ const pathsOf = (params: Wanted): readonly string[] => [
 
 /** Manages apt repositories. Each is tested in isolation before it is installed. */
 export const aptRepositoryProvider: Provider<AptRepositoryParams, AptRepositoryState> = {
+  managedPaths: pathsOf,
   simulates: true,
   textProperties: ['sources'],
   warnings: ({ key }, state) =>

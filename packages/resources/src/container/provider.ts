@@ -166,6 +166,7 @@ async function remove(host: Host, params: ContainerParams): Promise<void> {
 
 /** Manages a container as a systemd unit, together with its image and environment file. */
 export const containerProvider: Provider<ContainerParams, ContainerState> = {
+  managedPaths: (params) => [`/etc/systemd/system/${params.name}.service`, environmentPath(params)],
   textProperties: ['unit'],
   want,
   read: readAll,

@@ -152,6 +152,8 @@ const minimalParams: Readonly<Record<KnownKind, object>> = {
   file: { path: '/x', content: '' },
   group: { name: 'x' },
   absent: { path: '/x' },
+  exclusive: { path: '/x/y' },
+  unmanaged: { finding: 'user x', reason: 'y' },
   link: { path: '/x', target: '/y' },
   package: { name: 'curl' },
   packageUpdates: {},

@@ -87,6 +87,7 @@ async function setLive(host: Host, name: Setting, value: string): Promise<void> 
 
 /** Manages transparent huge pages, both in the running kernel and in a file for the next boot. */
 export const hugepagesProvider: Provider<HugepagesParams, HugepagesState> = {
+  managedPaths: () => [FILE],
   textProperties: ['file'],
   want: (params) => ({
     file: contentOf(params),

@@ -175,6 +175,7 @@ async function remove(host: Host, params: LocaleParams): Promise<void> {
 
 /** Manages locales through Debian's /etc/locale.gen. */
 export const localeProvider: Provider<LocaleParams, LocaleState> = {
+  managedPaths: () => [LIST, DEFAULTS, SYSTEMD_DEFAULTS],
   simulates: true,
   want: ({ name, default: isDefault }) => ({
     ...(name === BUILT_IN ? {} : { listed: true, generated: true }),

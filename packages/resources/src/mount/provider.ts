@@ -178,6 +178,7 @@ async function missingDirectories(host: Host, { path }: MountParams): Promise<re
 
 /** Manages each mount as an ordinary systemd mount unit. */
 export const mountProvider: Provider<MountParams, MountState> = {
+  managedPaths: (params) => [params.path, unitPath(unitOf(params))],
   textProperties: ['unit'],
   want: (params) => ({ unit: unitText(params), enabled: true, mounted: true, options: params.options }),
   read: (host, wanted) => readEach(wanted, (params) => read(host, params)),

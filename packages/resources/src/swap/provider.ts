@@ -147,6 +147,7 @@ async function remove(host: Host, params: SwapParams): Promise<void> {
 
 /** Manages swap through a systemd unit, or disables it by masking the unit. */
 export const swapProvider: Provider<SwapParams, SwapState> = {
+  managedPaths: (params) => [params.path, unitPath(unitOf(params))],
   textProperties: ['unit'],
   want,
   read: (host, wanted) => readEach(wanted, (params) => read(host, params)),

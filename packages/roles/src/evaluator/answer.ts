@@ -69,6 +69,14 @@ function declared(site: BuiltSite, call: Listing): readonly Declared[] {
     return { ...resource, ...(parallel === undefined ? {} : { parallel }) };
   });
   validateTriggers(site, call, list);
+  const exclusive = list.find(({ kind }) => kind === 'exclusive');
+  if (exclusive !== undefined && definitionOf(site, call.use).repairsDrift !== undefined) {
+    throw new RoleError(
+      'bad_resource',
+      `exclusive ${exclusive.key}: automatic repair never removes unmanaged files. Move this resource to a role without \`repairsDrift\``,
+      { at: exclusive.source },
+    );
+  }
   return list;
 }
 

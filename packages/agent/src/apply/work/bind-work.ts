@@ -12,6 +12,7 @@ import { ownsParts, withReleasedParts } from '../leftovers/release-parts.ts';
 import { providerOf } from '../packs/provider-of.ts';
 import { bindUndo } from '../snapshots/bind-undo.ts';
 import type { WorkDeps } from './deps.ts';
+import { withExclusiveScope } from './exclusive-scope.ts';
 
 /** A catalog to plan or apply. */
 export interface Task {
@@ -54,7 +55,10 @@ export async function bindWork(
       hasChanged(catalog.undo, catalog.instance, parts),
     );
     await parts.binding.packs?.loadAdmitted(records.map(({ resource }) => resource));
-    return { resources: await bindUndo(records, past, blank), hide: blank.hide };
+    return {
+      resources: await withExclusiveScope(await bindUndo(records, past, blank), catalog, parts),
+      hide: blank.hide,
+    };
   }
   const former = catalogReader(catalog.instance, parts);
   const partsPast = { past, ledger: parts.journal.state.ledger };
@@ -66,7 +70,7 @@ export async function bindWork(
     partsPast,
     blank,
   );
-  return { resources: [...declared, ...leftoverResources], hide };
+  return { resources: await withExclusiveScope([...declared, ...leftoverResources], catalog, parts), hide };
 }
 
 /** Returns the hashes of the catalogs that open assignments and the ledger still depend on. */

@@ -42,6 +42,8 @@ export interface WorkDeps {
   readonly onChanged: () => void;
   /** Called after the last open assignment ends, or a query is answered. */
   readonly onIdle: () => void;
+  /** Queries the controller, because an apply without changes never reaches the ledger. */
+  readonly appliedCatalogs: () => Promise<readonly string[]>;
   /** Called if the journal fails. The agent can't guarantee durability without it and must exit. */
   readonly onFatal: (error: unknown) => void;
 }

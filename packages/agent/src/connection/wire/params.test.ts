@@ -63,6 +63,8 @@ const samples: Readonly<Record<keyof typeof kinds, readonly Record<string, unkno
     { path: '/etc/hosts', lines: [{ line: 'x', match: '^x' }], blocks: { a: 'b' }, comment: ';' },
   ],
   group: [{ name: 'app' }],
+  exclusive: [{ path: '/srv/old', except: ['*.conf'] }],
+  unmanaged: [{ finding: 'user x', reason: 'y' }],
   absent: [{ path: '/srv/old' }, { path: '/srv/old', recursive: true }],
   link: [{ path: '/srv/current', target: '/srv/one' }],
   package: [{ name: 'redis-server' }],

@@ -9678,19 +9678,17 @@ validate38.errors = vErrors;
 return errors === 0;
 }
 
-export const params_file = validate39;
-const schema49 = {"properties":{"path":0,"content":0,"encoding":0,"seed":0,"keys":0,"absentKeys":0,"format":0,"lines":0,"blocks":0,"marks":0,"comment":0,"owner":0,"group":0,"mode":0,"keepOwnership":0,"replacesLink":0,"validate":0}};
-const pattern112 = new RegExp("^[^\\s#]\\S*( \\S+)*$", "u");
-const pattern115 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._:/-]*( [A-Za-z0-9._:/-]+)*$", "u");
-const pattern116 = new RegExp("^[^\\s\\w]+$", "u");
+export const params_exclusive = validate39;
+const schema49 = {};
+const pattern112 = new RegExp("^[^/](.*[^/])?$", "u");
 
 function validate39(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
-if(data.encoding === undefined){
-data.encoding = "utf8";
+if(data.except === undefined){
+data.except = [];
 }
 let missing0;
 if((data.path === undefined) && (missing0 = "path")){
@@ -9699,7 +9697,7 @@ return refuse(validate39, instancePath, lacking(missing0));
 else {
 const _errs1 = errors;
 for(const key0 in data){
-if(!(func1.call(schema49.properties, key0))){
+if(!((key0 === "path") || (key0 === "except"))){
 return refuse(validate39, instancePath, texts[0]);
 break;
 }
@@ -9729,17 +9727,125 @@ else {
 var valid0 = true;
 }
 if(valid0){
+let data1 = data.except;
+const _errs4 = errors;
+if(errors === _errs4){
+if(Array.isArray(data1)){
+if(data1.length > 1000){
+return refuse(validate39, instancePath+"/except", texts[23]);
+}
+else {
+var valid1 = true;
+const len0 = data1.length;
+for(let i0=0; i0<len0; i0++){
+let data2 = data1[i0];
+const _errs6 = errors;
+if(errors === _errs6){
+if(typeof data2 === "string"){
+if(!pattern112.test(data2)){
+return refuse(validate39, instancePath+"/except/" + i0, "must match pattern \""+"^[^/](.*[^/])?$"+"\"");
+}
+else {
+if(data2.length > 4096 && [...data2].length > 4096){
+return refuse(validate39, instancePath+"/except/" + i0, texts[34]);
+}
+else {
+if(data2.length < 1){
+return refuse(validate39, instancePath+"/except/" + i0, texts[18]);
+}
+}
+}
+}
+else {
+return refuse(validate39, instancePath+"/except/" + i0, texts[1]);
+}
+}
+var valid1 = _errs6 === errors;
+if(!valid1){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate39, instancePath+"/except", texts[11]);
+}
+}
+var valid0 = _errs4 === errors;
+}
+}
+}
+}
+else {
+return refuse(validate39, instancePath, texts[15]);
+}
+}
+validate39.errors = vErrors;
+return errors === 0;
+}
+
+export const params_file = validate40;
+const schema50 = {"properties":{"path":0,"content":0,"encoding":0,"seed":0,"keys":0,"absentKeys":0,"format":0,"lines":0,"blocks":0,"marks":0,"comment":0,"owner":0,"group":0,"mode":0,"keepOwnership":0,"replacesLink":0,"validate":0}};
+const pattern114 = new RegExp("^[^\\s#]\\S*( \\S+)*$", "u");
+const pattern117 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._:/-]*( [A-Za-z0-9._:/-]+)*$", "u");
+const pattern118 = new RegExp("^[^\\s\\w]+$", "u");
+
+function validate40(data, {instancePath=""}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(isTable(data)){
+if(data.encoding === undefined){
+data.encoding = "utf8";
+}
+let missing0;
+if((data.path === undefined) && (missing0 = "path")){
+return refuse(validate40, instancePath, lacking(missing0));
+}
+else {
+const _errs1 = errors;
+for(const key0 in data){
+if(!(func1.call(schema50.properties, key0))){
+return refuse(validate40, instancePath, texts[0]);
+break;
+}
+}
+if(_errs1 === errors){
+if(data.path !== undefined){
+let data0 = data.path;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern35.test(data0)){
+return refuse(validate40, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+}
+else {
+if(data0.length > 4096 && [...data0].length > 4096){
+return refuse(validate40, instancePath+"/path", texts[34]);
+}
+}
+}
+else {
+return refuse(validate40, instancePath+"/path", texts[1]);
+}
+}
+var valid0 = _errs2 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data.content !== undefined){
 let data1 = data.content;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(data1.length > 8000000 && [...data1].length > 8000000){
-return refuse(validate39, instancePath+"/content", texts[75]);
+return refuse(validate40, instancePath+"/content", texts[75]);
 }
 }
 else {
-return refuse(validate39, instancePath+"/content", texts[1]);
+return refuse(validate40, instancePath+"/content", texts[1]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -9751,10 +9857,10 @@ if(valid0){
 let data2 = data.encoding;
 const _errs6 = errors;
 if(typeof data2 !== "string"){
-return refuse(validate39, instancePath+"/encoding", texts[1]);
+return refuse(validate40, instancePath+"/encoding", texts[1]);
 }
 if(!((data2 === "utf8") || (data2 === "base64"))){
-return refuse(validate39, instancePath+"/encoding", texts[35]);
+return refuse(validate40, instancePath+"/encoding", texts[35]);
 }
 var valid0 = _errs6 === errors;
 if(valid0){
@@ -9764,11 +9870,11 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data3 === "string"){
 if(data3.length > 8000000 && [...data3].length > 8000000){
-return refuse(validate39, instancePath+"/seed", texts[75]);
+return refuse(validate40, instancePath+"/seed", texts[75]);
 }
 }
 else {
-return refuse(validate39, instancePath+"/seed", texts[1]);
+return refuse(validate40, instancePath+"/seed", texts[1]);
 }
 }
 var valid0 = _errs8 === errors;
@@ -9786,7 +9892,7 @@ for(const key1 in data4){
 const _errs12 = errors;
 if(errors === _errs12){
 if(typeof key1 === "string"){
-if(!pattern112.test(key1)){
+if(!pattern114.test(key1)){
 vErrors = noted(vErrors, instancePath+"/keys", "must match pattern \""+"^[^\\s#]\\S*( \\S+)*$"+"\"");
 errors++;
 }
@@ -9812,7 +9918,7 @@ var valid1 = _errs12 === errors;
 if(!valid1){
 vErrors = noted(vErrors, instancePath+"/keys", texts[50]);
 errors++;
-validate39.errors = vErrors;
+validate40.errors = vErrors;
 return false;
 break;
 }
@@ -9887,7 +9993,7 @@ valid3 = valid3 || _valid0;
 if(!valid3){
 vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), texts[8]);
 errors++;
-validate39.errors = vErrors;
+validate40.errors = vErrors;
 return false;
 }
 else {
@@ -9909,7 +10015,7 @@ break;
 }
 }
 else {
-return refuse(validate39, instancePath+"/keys", texts[15]);
+return refuse(validate40, instancePath+"/keys", texts[15]);
 }
 }
 var valid0 = _errs10 === errors;
@@ -9924,7 +10030,7 @@ const _errs32 = errors;
 if(errors === _errs32){
 if(Array.isArray(data6)){
 if(data6.length > 1000){
-return refuse(validate39, instancePath+"/absentKeys", texts[23]);
+return refuse(validate40, instancePath+"/absentKeys", texts[23]);
 }
 else {
 var valid5 = true;
@@ -9934,22 +10040,22 @@ let data7 = data6[i0];
 const _errs34 = errors;
 if(errors === _errs34){
 if(typeof data7 === "string"){
-if(!pattern112.test(data7)){
-return refuse(validate39, instancePath+"/absentKeys/" + i0, "must match pattern \""+"^[^\\s#]\\S*( \\S+)*$"+"\"");
+if(!pattern114.test(data7)){
+return refuse(validate40, instancePath+"/absentKeys/" + i0, "must match pattern \""+"^[^\\s#]\\S*( \\S+)*$"+"\"");
 }
 else {
 if(data7.length > 256 && [...data7].length > 256){
-return refuse(validate39, instancePath+"/absentKeys/" + i0, texts[36]);
+return refuse(validate40, instancePath+"/absentKeys/" + i0, texts[36]);
 }
 else {
 if(data7.length < 1){
-return refuse(validate39, instancePath+"/absentKeys/" + i0, texts[18]);
+return refuse(validate40, instancePath+"/absentKeys/" + i0, texts[18]);
 }
 }
 }
 }
 else {
-return refuse(validate39, instancePath+"/absentKeys/" + i0, texts[1]);
+return refuse(validate40, instancePath+"/absentKeys/" + i0, texts[1]);
 }
 }
 var valid5 = _errs34 === errors;
@@ -9960,7 +10066,7 @@ break;
 }
 }
 else {
-return refuse(validate39, instancePath+"/absentKeys", texts[11]);
+return refuse(validate40, instancePath+"/absentKeys", texts[11]);
 }
 }
 var valid0 = _errs32 === errors;
@@ -9973,10 +10079,10 @@ if(data.format !== undefined){
 let data8 = data.format;
 const _errs36 = errors;
 if(typeof data8 !== "string"){
-return refuse(validate39, instancePath+"/format", texts[1]);
+return refuse(validate40, instancePath+"/format", texts[1]);
 }
 if(!((((((data8 === "redis") || (data8 === "equals")) || (data8 === "space")) || (data8 === "ini")) || (data8 === "yaml")) || (data8 === "json"))){
-return refuse(validate39, instancePath+"/format", texts[35]);
+return refuse(validate40, instancePath+"/format", texts[35]);
 }
 var valid0 = _errs36 === errors;
 }
@@ -9990,7 +10096,7 @@ const _errs38 = errors;
 if(errors === _errs38){
 if(Array.isArray(data9)){
 if(data9.length > 1000){
-return refuse(validate39, instancePath+"/lines", texts[23]);
+return refuse(validate40, instancePath+"/lines", texts[23]);
 }
 else {
 var valid6 = true;
@@ -10003,7 +10109,7 @@ if(isTable(data10)){
 const _errs42 = errors;
 for(const key4 in data10){
 if(!((((((key4 === "line") || (key4 === "match")) || (key4 === "absent")) || (key4 === "after")) || (key4 === "before")) || (key4 === "last"))){
-return refuse(validate39, instancePath+"/lines/" + i1, texts[0]);
+return refuse(validate40, instancePath+"/lines/" + i1, texts[0]);
 break;
 }
 }
@@ -10014,16 +10120,16 @@ const _errs43 = errors;
 if(errors === _errs43){
 if(typeof data11 === "string"){
 if(!pattern93.test(data11)){
-return refuse(validate39, instancePath+"/lines/" + i1+"/line", "must match pattern \""+"^[^\\n\\r]*$"+"\"");
+return refuse(validate40, instancePath+"/lines/" + i1+"/line", "must match pattern \""+"^[^\\n\\r]*$"+"\"");
 }
 else {
 if(data11.length > 10000 && [...data11].length > 10000){
-return refuse(validate39, instancePath+"/lines/" + i1+"/line", texts[76]);
+return refuse(validate40, instancePath+"/lines/" + i1+"/line", texts[76]);
 }
 }
 }
 else {
-return refuse(validate39, instancePath+"/lines/" + i1+"/line", texts[1]);
+return refuse(validate40, instancePath+"/lines/" + i1+"/line", texts[1]);
 }
 }
 var valid7 = _errs43 === errors;
@@ -10038,16 +10144,16 @@ const _errs45 = errors;
 if(errors === _errs45){
 if(typeof data12 === "string"){
 if(data12.length > 1000 && [...data12].length > 1000){
-return refuse(validate39, instancePath+"/lines/" + i1+"/match", texts[71]);
+return refuse(validate40, instancePath+"/lines/" + i1+"/match", texts[71]);
 }
 else {
 if(data12.length < 1){
-return refuse(validate39, instancePath+"/lines/" + i1+"/match", texts[18]);
+return refuse(validate40, instancePath+"/lines/" + i1+"/match", texts[18]);
 }
 }
 }
 else {
-return refuse(validate39, instancePath+"/lines/" + i1+"/match", texts[1]);
+return refuse(validate40, instancePath+"/lines/" + i1+"/match", texts[1]);
 }
 }
 var valid7 = _errs45 === errors;
@@ -10059,7 +10165,7 @@ if(valid7){
 if(data10.absent !== undefined){
 const _errs47 = errors;
 if(typeof data10.absent !== "boolean"){
-return refuse(validate39, instancePath+"/lines/" + i1+"/absent", texts[22]);
+return refuse(validate40, instancePath+"/lines/" + i1+"/absent", texts[22]);
 }
 var valid7 = _errs47 === errors;
 }
@@ -10073,16 +10179,16 @@ const _errs49 = errors;
 if(errors === _errs49){
 if(typeof data14 === "string"){
 if(data14.length > 1000 && [...data14].length > 1000){
-return refuse(validate39, instancePath+"/lines/" + i1+"/after", texts[71]);
+return refuse(validate40, instancePath+"/lines/" + i1+"/after", texts[71]);
 }
 else {
 if(data14.length < 1){
-return refuse(validate39, instancePath+"/lines/" + i1+"/after", texts[18]);
+return refuse(validate40, instancePath+"/lines/" + i1+"/after", texts[18]);
 }
 }
 }
 else {
-return refuse(validate39, instancePath+"/lines/" + i1+"/after", texts[1]);
+return refuse(validate40, instancePath+"/lines/" + i1+"/after", texts[1]);
 }
 }
 var valid7 = _errs49 === errors;
@@ -10097,16 +10203,16 @@ const _errs51 = errors;
 if(errors === _errs51){
 if(typeof data15 === "string"){
 if(data15.length > 1000 && [...data15].length > 1000){
-return refuse(validate39, instancePath+"/lines/" + i1+"/before", texts[71]);
+return refuse(validate40, instancePath+"/lines/" + i1+"/before", texts[71]);
 }
 else {
 if(data15.length < 1){
-return refuse(validate39, instancePath+"/lines/" + i1+"/before", texts[18]);
+return refuse(validate40, instancePath+"/lines/" + i1+"/before", texts[18]);
 }
 }
 }
 else {
-return refuse(validate39, instancePath+"/lines/" + i1+"/before", texts[1]);
+return refuse(validate40, instancePath+"/lines/" + i1+"/before", texts[1]);
 }
 }
 var valid7 = _errs51 === errors;
@@ -10118,7 +10224,7 @@ if(valid7){
 if(data10.last !== undefined){
 const _errs53 = errors;
 if(typeof data10.last !== "boolean"){
-return refuse(validate39, instancePath+"/lines/" + i1+"/last", texts[22]);
+return refuse(validate40, instancePath+"/lines/" + i1+"/last", texts[22]);
 }
 var valid7 = _errs53 === errors;
 }
@@ -10133,7 +10239,7 @@ var valid7 = true;
 }
 }
 else {
-return refuse(validate39, instancePath+"/lines/" + i1, texts[15]);
+return refuse(validate40, instancePath+"/lines/" + i1, texts[15]);
 }
 }
 var valid6 = _errs40 === errors;
@@ -10144,7 +10250,7 @@ break;
 }
 }
 else {
-return refuse(validate39, instancePath+"/lines", texts[11]);
+return refuse(validate40, instancePath+"/lines", texts[11]);
 }
 }
 var valid0 = _errs38 === errors;
@@ -10162,7 +10268,7 @@ for(const key5 in data17){
 const _errs57 = errors;
 if(errors === _errs57){
 if(typeof key5 === "string"){
-if(!pattern115.test(key5)){
+if(!pattern117.test(key5)){
 vErrors = noted(vErrors, instancePath+"/blocks", "must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9._:/-]*( [A-Za-z0-9._:/-]+)*$"+"\"");
 errors++;
 }
@@ -10182,7 +10288,7 @@ var valid8 = _errs57 === errors;
 if(!valid8){
 vErrors = noted(vErrors, instancePath+"/blocks", texts[50]);
 errors++;
-validate39.errors = vErrors;
+validate40.errors = vErrors;
 return false;
 break;
 }
@@ -10194,11 +10300,11 @@ const _errs60 = errors;
 if(errors === _errs60){
 if(typeof data18 === "string"){
 if(data18.length > 1000000 && [...data18].length > 1000000){
-return refuse(validate39, instancePath+"/blocks/" + key6.replace(/[~/]/g, escaped), texts[77]);
+return refuse(validate40, instancePath+"/blocks/" + key6.replace(/[~/]/g, escaped), texts[77]);
 }
 }
 else {
-return refuse(validate39, instancePath+"/blocks/" + key6.replace(/[~/]/g, escaped), texts[1]);
+return refuse(validate40, instancePath+"/blocks/" + key6.replace(/[~/]/g, escaped), texts[1]);
 }
 }
 var valid9 = _errs60 === errors;
@@ -10209,7 +10315,7 @@ break;
 }
 }
 else {
-return refuse(validate39, instancePath+"/blocks", texts[15]);
+return refuse(validate40, instancePath+"/blocks", texts[15]);
 }
 }
 var valid0 = _errs55 === errors;
@@ -10222,10 +10328,10 @@ if(data.marks !== undefined){
 let data19 = data.marks;
 const _errs62 = errors;
 if(typeof data19 !== "string"){
-return refuse(validate39, instancePath+"/marks", texts[1]);
+return refuse(validate40, instancePath+"/marks", texts[1]);
 }
 if(!((data19 === "rolecall") || (data19 === "plain"))){
-return refuse(validate39, instancePath+"/marks", texts[35]);
+return refuse(validate40, instancePath+"/marks", texts[35]);
 }
 var valid0 = _errs62 === errors;
 }
@@ -10238,17 +10344,17 @@ let data20 = data.comment;
 const _errs64 = errors;
 if(errors === _errs64){
 if(typeof data20 === "string"){
-if(!pattern116.test(data20)){
-return refuse(validate39, instancePath+"/comment", "must match pattern \""+"^[^\\s\\w]+$"+"\"");
+if(!pattern118.test(data20)){
+return refuse(validate40, instancePath+"/comment", "must match pattern \""+"^[^\\s\\w]+$"+"\"");
 }
 else {
 if(data20.length > 10 && [...data20].length > 10){
-return refuse(validate39, instancePath+"/comment", texts[78]);
+return refuse(validate40, instancePath+"/comment", texts[78]);
 }
 }
 }
 else {
-return refuse(validate39, instancePath+"/comment", texts[1]);
+return refuse(validate40, instancePath+"/comment", texts[1]);
 }
 }
 var valid0 = _errs64 === errors;
@@ -10263,11 +10369,11 @@ const _errs66 = errors;
 if(errors === _errs66){
 if(typeof data21 === "string"){
 if(!pattern52.test(data21)){
-return refuse(validate39, instancePath+"/owner", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+return refuse(validate40, instancePath+"/owner", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
 else {
-return refuse(validate39, instancePath+"/owner", texts[1]);
+return refuse(validate40, instancePath+"/owner", texts[1]);
 }
 }
 var valid0 = _errs66 === errors;
@@ -10282,11 +10388,11 @@ const _errs68 = errors;
 if(errors === _errs68){
 if(typeof data22 === "string"){
 if(!pattern52.test(data22)){
-return refuse(validate39, instancePath+"/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+return refuse(validate40, instancePath+"/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
 else {
-return refuse(validate39, instancePath+"/group", texts[1]);
+return refuse(validate40, instancePath+"/group", texts[1]);
 }
 }
 var valid0 = _errs68 === errors;
@@ -10299,16 +10405,16 @@ if(data.mode !== undefined){
 let data23 = data.mode;
 const _errs70 = errors;
 if(!(((typeof data23 == "number") && (!(data23 % 1) && !isNaN(data23))) && (isFinite(data23)))){
-return refuse(validate39, instancePath+"/mode", texts[3]);
+return refuse(validate40, instancePath+"/mode", texts[3]);
 }
 if(errors === _errs70){
 if((typeof data23 == "number") && (isFinite(data23))){
 if(data23 > 4095 || isNaN(data23)){
-return refuse(validate39, instancePath+"/mode", texts[58]);
+return refuse(validate40, instancePath+"/mode", texts[58]);
 }
 else {
 if(data23 < 0 || isNaN(data23)){
-return refuse(validate39, instancePath+"/mode", texts[6]);
+return refuse(validate40, instancePath+"/mode", texts[6]);
 }
 }
 }
@@ -10322,7 +10428,7 @@ if(valid0){
 if(data.keepOwnership !== undefined){
 const _errs72 = errors;
 if(typeof data.keepOwnership !== "boolean"){
-return refuse(validate39, instancePath+"/keepOwnership", texts[22]);
+return refuse(validate40, instancePath+"/keepOwnership", texts[22]);
 }
 var valid0 = _errs72 === errors;
 }
@@ -10333,7 +10439,7 @@ if(valid0){
 if(data.replacesLink !== undefined){
 const _errs74 = errors;
 if(typeof data.replacesLink !== "boolean"){
-return refuse(validate39, instancePath+"/replacesLink", texts[22]);
+return refuse(validate40, instancePath+"/replacesLink", texts[22]);
 }
 var valid0 = _errs74 === errors;
 }
@@ -10347,11 +10453,11 @@ const _errs76 = errors;
 if(errors === _errs76){
 if(Array.isArray(data26)){
 if(data26.length > 256){
-return refuse(validate39, instancePath+"/validate", texts[39]);
+return refuse(validate40, instancePath+"/validate", texts[39]);
 }
 else {
 if(data26.length < 1){
-return refuse(validate39, instancePath+"/validate", texts[28]);
+return refuse(validate40, instancePath+"/validate", texts[28]);
 }
 else {
 var valid10 = true;
@@ -10362,11 +10468,11 @@ const _errs78 = errors;
 if(errors === _errs78){
 if(typeof data27 === "string"){
 if(data27.length > 65536 && [...data27].length > 65536){
-return refuse(validate39, instancePath+"/validate/" + i2, texts[21]);
+return refuse(validate40, instancePath+"/validate/" + i2, texts[21]);
 }
 }
 else {
-return refuse(validate39, instancePath+"/validate/" + i2, texts[1]);
+return refuse(validate40, instancePath+"/validate/" + i2, texts[1]);
 }
 }
 var valid10 = _errs78 === errors;
@@ -10378,7 +10484,7 @@ break;
 }
 }
 else {
-return refuse(validate39, instancePath+"/validate", texts[11]);
+return refuse(validate40, instancePath+"/validate", texts[11]);
 }
 }
 var valid0 = _errs76 === errors;
@@ -10406,31 +10512,31 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate39, instancePath, texts[15]);
+return refuse(validate40, instancePath, texts[15]);
 }
 }
-validate39.errors = vErrors;
+validate40.errors = vErrors;
 return errors === 0;
 }
 
-export const params_filesystem = validate40;
-const schema50 = {};
-const pattern120 = new RegExp("^[A-Za-z0-9_.-]{1,12}$", "u");
+export const params_filesystem = validate41;
+const schema51 = {};
+const pattern122 = new RegExp("^[A-Za-z0-9_.-]{1,12}$", "u");
 
-function validate40(data, {instancePath=""}={}){
+function validate41(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
 let missing0;
 if(((data.device === undefined) && (missing0 = "device")) || ((data.type === undefined) && (missing0 = "type"))){
-return refuse(validate40, instancePath, lacking(missing0));
+return refuse(validate41, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!(((((key0 === "device") || (key0 === "type")) || (key0 === "label")) || (key0 === "options")) || (key0 === "grow"))){
-return refuse(validate40, instancePath, texts[0]);
+return refuse(validate41, instancePath, texts[0]);
 break;
 }
 }
@@ -10441,16 +10547,16 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern35.test(data0)){
-return refuse(validate40, instancePath+"/device", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+return refuse(validate41, instancePath+"/device", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data0.length > 4096 && [...data0].length > 4096){
-return refuse(validate40, instancePath+"/device", texts[34]);
+return refuse(validate41, instancePath+"/device", texts[34]);
 }
 }
 }
 else {
-return refuse(validate40, instancePath+"/device", texts[1]);
+return refuse(validate41, instancePath+"/device", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -10463,10 +10569,10 @@ if(data.type !== undefined){
 let data1 = data.type;
 const _errs4 = errors;
 if(typeof data1 !== "string"){
-return refuse(validate40, instancePath+"/type", texts[1]);
+return refuse(validate41, instancePath+"/type", texts[1]);
 }
 if(!(((data1 === "ext4") || (data1 === "xfs")) || (data1 === "btrfs"))){
-return refuse(validate40, instancePath+"/type", texts[35]);
+return refuse(validate41, instancePath+"/type", texts[35]);
 }
 var valid0 = _errs4 === errors;
 }
@@ -10479,12 +10585,12 @@ let data2 = data.label;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern120.test(data2)){
-return refuse(validate40, instancePath+"/label", "must match pattern \""+"^[A-Za-z0-9_.-]{1,12}$"+"\"");
+if(!pattern122.test(data2)){
+return refuse(validate41, instancePath+"/label", "must match pattern \""+"^[A-Za-z0-9_.-]{1,12}$"+"\"");
 }
 }
 else {
-return refuse(validate40, instancePath+"/label", texts[1]);
+return refuse(validate41, instancePath+"/label", texts[1]);
 }
 }
 var valid0 = _errs6 === errors;
@@ -10499,11 +10605,11 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(Array.isArray(data3)){
 if(data3.length > 256){
-return refuse(validate40, instancePath+"/options", texts[39]);
+return refuse(validate41, instancePath+"/options", texts[39]);
 }
 else {
 if(data3.length < 1){
-return refuse(validate40, instancePath+"/options", texts[28]);
+return refuse(validate41, instancePath+"/options", texts[28]);
 }
 else {
 var valid1 = true;
@@ -10514,11 +10620,11 @@ const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data4 === "string"){
 if(data4.length > 65536 && [...data4].length > 65536){
-return refuse(validate40, instancePath+"/options/" + i0, texts[21]);
+return refuse(validate41, instancePath+"/options/" + i0, texts[21]);
 }
 }
 else {
-return refuse(validate40, instancePath+"/options/" + i0, texts[1]);
+return refuse(validate41, instancePath+"/options/" + i0, texts[1]);
 }
 }
 var valid1 = _errs10 === errors;
@@ -10530,7 +10636,7 @@ break;
 }
 }
 else {
-return refuse(validate40, instancePath+"/options", texts[11]);
+return refuse(validate41, instancePath+"/options", texts[11]);
 }
 }
 var valid0 = _errs8 === errors;
@@ -10542,7 +10648,7 @@ if(valid0){
 if(data.grow !== undefined){
 const _errs12 = errors;
 if(typeof data.grow !== "boolean"){
-return refuse(validate40, instancePath+"/grow", texts[22]);
+return refuse(validate41, instancePath+"/grow", texts[22]);
 }
 var valid0 = _errs12 === errors;
 }
@@ -10557,21 +10663,21 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate40, instancePath, texts[15]);
+return refuse(validate41, instancePath, texts[15]);
 }
 }
-validate40.errors = vErrors;
+validate41.errors = vErrors;
 return errors === 0;
 }
 
-export const params_firewall = validate41;
-const schema51 = {};
-const pattern121 = new RegExp("^[a-z][a-z0-9_]{0,30}$", "u");
-const pattern122 = new RegExp("^\\d{1,5}-\\d{1,5}$", "u");
-const pattern123 = new RegExp("^(\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-fA-F:]*:[0-9a-fA-F:.]*)(\\/\\d{1,3})?$", "u");
-const pattern124 = new RegExp("^[\\w .,:()/-]+$", "u");
+export const params_firewall = validate42;
+const schema52 = {};
+const pattern123 = new RegExp("^[a-z][a-z0-9_]{0,30}$", "u");
+const pattern124 = new RegExp("^\\d{1,5}-\\d{1,5}$", "u");
+const pattern125 = new RegExp("^(\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-fA-F:]*:[0-9a-fA-F:.]*)(\\/\\d{1,3})?$", "u");
+const pattern126 = new RegExp("^[\\w .,:()/-]+$", "u");
 
-function validate41(data, {instancePath=""}={}){
+function validate42(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -10596,13 +10702,13 @@ data.undoAfterMs = 60000;
 }
 let missing0;
 if((data.name === undefined) && (missing0 = "name")){
-return refuse(validate41, instancePath, lacking(missing0));
+return refuse(validate42, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!((((((((key0 === "name") || (key0 === "ingress")) || (key0 === "egress")) || (key0 === "ingressPolicy")) || (key0 === "publishedPorts")) || (key0 === "egressPolicy")) || (key0 === "allowController")) || (key0 === "undoAfterMs"))){
-return refuse(validate41, instancePath, texts[0]);
+return refuse(validate42, instancePath, texts[0]);
 break;
 }
 }
@@ -10612,12 +10718,12 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern121.test(data0)){
-return refuse(validate41, instancePath+"/name", "must match pattern \""+"^[a-z][a-z0-9_]{0,30}$"+"\"");
+if(!pattern123.test(data0)){
+return refuse(validate42, instancePath+"/name", "must match pattern \""+"^[a-z][a-z0-9_]{0,30}$"+"\"");
 }
 }
 else {
-return refuse(validate41, instancePath+"/name", texts[1]);
+return refuse(validate42, instancePath+"/name", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -10631,7 +10737,7 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(Array.isArray(data1)){
 if(data1.length > 1000){
-return refuse(validate41, instancePath+"/ingress", texts[23]);
+return refuse(validate42, instancePath+"/ingress", texts[23]);
 }
 else {
 var valid1 = true;
@@ -10650,7 +10756,7 @@ data2.action = "accept";
 const _errs8 = errors;
 for(const key1 in data2){
 if(!(((((key1 === "protocol") || (key1 === "ports")) || (key1 === "peers")) || (key1 === "action")) || (key1 === "comment"))){
-return refuse(validate41, instancePath+"/ingress/" + i0, texts[0]);
+return refuse(validate42, instancePath+"/ingress/" + i0, texts[0]);
 break;
 }
 }
@@ -10658,10 +10764,10 @@ if(_errs8 === errors){
 let data3 = data2.protocol;
 const _errs9 = errors;
 if(typeof data3 !== "string"){
-return refuse(validate41, instancePath+"/ingress/" + i0+"/protocol", texts[1]);
+return refuse(validate42, instancePath+"/ingress/" + i0+"/protocol", texts[1]);
 }
 if(!(((data3 === "tcp") || (data3 === "udp")) || (data3 === "any"))){
-return refuse(validate41, instancePath+"/ingress/" + i0+"/protocol", texts[35]);
+return refuse(validate42, instancePath+"/ingress/" + i0+"/protocol", texts[35]);
 }
 var valid2 = _errs9 === errors;
 if(valid2){
@@ -10671,11 +10777,11 @@ const _errs11 = errors;
 if(errors === _errs11){
 if(Array.isArray(data4)){
 if(data4.length > 100){
-return refuse(validate41, instancePath+"/ingress/" + i0+"/ports", texts[61]);
+return refuse(validate42, instancePath+"/ingress/" + i0+"/ports", texts[61]);
 }
 else {
 if(data4.length < 1){
-return refuse(validate41, instancePath+"/ingress/" + i0+"/ports", texts[28]);
+return refuse(validate42, instancePath+"/ingress/" + i0+"/ports", texts[28]);
 }
 else {
 var valid3 = true;
@@ -10709,7 +10815,7 @@ valid4 = valid4 || _valid0;
 const _errs17 = errors;
 if(errors === _errs17){
 if(typeof data5 === "string"){
-if(!pattern122.test(data5)){
+if(!pattern124.test(data5)){
 vErrors = noted(vErrors, instancePath+"/ingress/" + i0+"/ports/" + i1, "must match pattern \""+"^\\d{1,5}-\\d{1,5}$"+"\"");
 errors++;
 }
@@ -10724,7 +10830,7 @@ valid4 = valid4 || _valid0;
 if(!valid4){
 vErrors = noted(vErrors, instancePath+"/ingress/" + i0+"/ports/" + i1, texts[8]);
 errors++;
-validate41.errors = vErrors;
+validate42.errors = vErrors;
 return false;
 }
 else {
@@ -10747,7 +10853,7 @@ break;
 }
 }
 else {
-return refuse(validate41, instancePath+"/ingress/" + i0+"/ports", texts[11]);
+return refuse(validate42, instancePath+"/ingress/" + i0+"/ports", texts[11]);
 }
 }
 var valid2 = _errs11 === errors;
@@ -10762,11 +10868,11 @@ const _errs19 = errors;
 if(errors === _errs19){
 if(Array.isArray(data6)){
 if(data6.length > 1000){
-return refuse(validate41, instancePath+"/ingress/" + i0+"/peers", texts[23]);
+return refuse(validate42, instancePath+"/ingress/" + i0+"/peers", texts[23]);
 }
 else {
 if(data6.length < 1){
-return refuse(validate41, instancePath+"/ingress/" + i0+"/peers", texts[28]);
+return refuse(validate42, instancePath+"/ingress/" + i0+"/peers", texts[28]);
 }
 else {
 var valid5 = true;
@@ -10776,12 +10882,12 @@ let data7 = data6[i2];
 const _errs21 = errors;
 if(errors === _errs21){
 if(typeof data7 === "string"){
-if(!pattern123.test(data7)){
-return refuse(validate41, instancePath+"/ingress/" + i0+"/peers/" + i2, "must match pattern \""+"^(\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-fA-F:]*:[0-9a-fA-F:.]*)(\\/\\d{1,3})?$"+"\"");
+if(!pattern125.test(data7)){
+return refuse(validate42, instancePath+"/ingress/" + i0+"/peers/" + i2, "must match pattern \""+"^(\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-fA-F:]*:[0-9a-fA-F:.]*)(\\/\\d{1,3})?$"+"\"");
 }
 }
 else {
-return refuse(validate41, instancePath+"/ingress/" + i0+"/peers/" + i2, texts[1]);
+return refuse(validate42, instancePath+"/ingress/" + i0+"/peers/" + i2, texts[1]);
 }
 }
 var valid5 = _errs21 === errors;
@@ -10793,7 +10899,7 @@ break;
 }
 }
 else {
-return refuse(validate41, instancePath+"/ingress/" + i0+"/peers", texts[11]);
+return refuse(validate42, instancePath+"/ingress/" + i0+"/peers", texts[11]);
 }
 }
 var valid2 = _errs19 === errors;
@@ -10805,10 +10911,10 @@ if(valid2){
 let data8 = data2.action;
 const _errs23 = errors;
 if(typeof data8 !== "string"){
-return refuse(validate41, instancePath+"/ingress/" + i0+"/action", texts[1]);
+return refuse(validate42, instancePath+"/ingress/" + i0+"/action", texts[1]);
 }
 if(!(((data8 === "accept") || (data8 === "drop")) || (data8 === "reject"))){
-return refuse(validate41, instancePath+"/ingress/" + i0+"/action", texts[35]);
+return refuse(validate42, instancePath+"/ingress/" + i0+"/action", texts[35]);
 }
 var valid2 = _errs23 === errors;
 if(valid2){
@@ -10817,17 +10923,17 @@ let data9 = data2.comment;
 const _errs25 = errors;
 if(errors === _errs25){
 if(typeof data9 === "string"){
-if(!pattern124.test(data9)){
-return refuse(validate41, instancePath+"/ingress/" + i0+"/comment", "must match pattern \""+"^[\\w .,:()/-]+$"+"\"");
+if(!pattern126.test(data9)){
+return refuse(validate42, instancePath+"/ingress/" + i0+"/comment", "must match pattern \""+"^[\\w .,:()/-]+$"+"\"");
 }
 else {
 if(data9.length > 100 && [...data9].length > 100){
-return refuse(validate41, instancePath+"/ingress/" + i0+"/comment", texts[54]);
+return refuse(validate42, instancePath+"/ingress/" + i0+"/comment", texts[54]);
 }
 }
 }
 else {
-return refuse(validate41, instancePath+"/ingress/" + i0+"/comment", texts[1]);
+return refuse(validate42, instancePath+"/ingress/" + i0+"/comment", texts[1]);
 }
 }
 var valid2 = _errs25 === errors;
@@ -10842,7 +10948,7 @@ var valid2 = true;
 }
 }
 else {
-return refuse(validate41, instancePath+"/ingress/" + i0, texts[15]);
+return refuse(validate42, instancePath+"/ingress/" + i0, texts[15]);
 }
 }
 var valid1 = _errs6 === errors;
@@ -10853,7 +10959,7 @@ break;
 }
 }
 else {
-return refuse(validate41, instancePath+"/ingress", texts[11]);
+return refuse(validate42, instancePath+"/ingress", texts[11]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -10863,7 +10969,7 @@ const _errs27 = errors;
 if(errors === _errs27){
 if(Array.isArray(data10)){
 if(data10.length > 1000){
-return refuse(validate41, instancePath+"/egress", texts[23]);
+return refuse(validate42, instancePath+"/egress", texts[23]);
 }
 else {
 var valid6 = true;
@@ -10882,7 +10988,7 @@ data11.action = "accept";
 const _errs31 = errors;
 for(const key2 in data11){
 if(!((((((key2 === "protocol") || (key2 === "ports")) || (key2 === "peers")) || (key2 === "action")) || (key2 === "comment")) || (key2 === "user"))){
-return refuse(validate41, instancePath+"/egress/" + i3, texts[0]);
+return refuse(validate42, instancePath+"/egress/" + i3, texts[0]);
 break;
 }
 }
@@ -10890,10 +10996,10 @@ if(_errs31 === errors){
 let data12 = data11.protocol;
 const _errs32 = errors;
 if(typeof data12 !== "string"){
-return refuse(validate41, instancePath+"/egress/" + i3+"/protocol", texts[1]);
+return refuse(validate42, instancePath+"/egress/" + i3+"/protocol", texts[1]);
 }
 if(!(((data12 === "tcp") || (data12 === "udp")) || (data12 === "any"))){
-return refuse(validate41, instancePath+"/egress/" + i3+"/protocol", texts[35]);
+return refuse(validate42, instancePath+"/egress/" + i3+"/protocol", texts[35]);
 }
 var valid7 = _errs32 === errors;
 if(valid7){
@@ -10903,11 +11009,11 @@ const _errs34 = errors;
 if(errors === _errs34){
 if(Array.isArray(data13)){
 if(data13.length > 100){
-return refuse(validate41, instancePath+"/egress/" + i3+"/ports", texts[61]);
+return refuse(validate42, instancePath+"/egress/" + i3+"/ports", texts[61]);
 }
 else {
 if(data13.length < 1){
-return refuse(validate41, instancePath+"/egress/" + i3+"/ports", texts[28]);
+return refuse(validate42, instancePath+"/egress/" + i3+"/ports", texts[28]);
 }
 else {
 var valid8 = true;
@@ -10941,7 +11047,7 @@ valid9 = valid9 || _valid1;
 const _errs40 = errors;
 if(errors === _errs40){
 if(typeof data14 === "string"){
-if(!pattern122.test(data14)){
+if(!pattern124.test(data14)){
 vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/ports/" + i4, "must match pattern \""+"^\\d{1,5}-\\d{1,5}$"+"\"");
 errors++;
 }
@@ -10956,7 +11062,7 @@ valid9 = valid9 || _valid1;
 if(!valid9){
 vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/ports/" + i4, texts[8]);
 errors++;
-validate41.errors = vErrors;
+validate42.errors = vErrors;
 return false;
 }
 else {
@@ -10979,7 +11085,7 @@ break;
 }
 }
 else {
-return refuse(validate41, instancePath+"/egress/" + i3+"/ports", texts[11]);
+return refuse(validate42, instancePath+"/egress/" + i3+"/ports", texts[11]);
 }
 }
 var valid7 = _errs34 === errors;
@@ -10994,11 +11100,11 @@ const _errs42 = errors;
 if(errors === _errs42){
 if(Array.isArray(data15)){
 if(data15.length > 1000){
-return refuse(validate41, instancePath+"/egress/" + i3+"/peers", texts[23]);
+return refuse(validate42, instancePath+"/egress/" + i3+"/peers", texts[23]);
 }
 else {
 if(data15.length < 1){
-return refuse(validate41, instancePath+"/egress/" + i3+"/peers", texts[28]);
+return refuse(validate42, instancePath+"/egress/" + i3+"/peers", texts[28]);
 }
 else {
 var valid10 = true;
@@ -11011,7 +11117,7 @@ let valid11 = false;
 const _errs46 = errors;
 if(errors === _errs46){
 if(typeof data16 === "string"){
-if(!pattern123.test(data16)){
+if(!pattern125.test(data16)){
 vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/peers/" + i5, "must match pattern \""+"^(\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-fA-F:]*:[0-9a-fA-F:.]*)(\\/\\d{1,3})?$"+"\"");
 errors++;
 }
@@ -11037,7 +11143,7 @@ valid11 = valid11 || _valid2;
 if(!valid11){
 vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/peers/" + i5, texts[8]);
 errors++;
-validate41.errors = vErrors;
+validate42.errors = vErrors;
 return false;
 }
 else {
@@ -11060,7 +11166,7 @@ break;
 }
 }
 else {
-return refuse(validate41, instancePath+"/egress/" + i3+"/peers", texts[11]);
+return refuse(validate42, instancePath+"/egress/" + i3+"/peers", texts[11]);
 }
 }
 var valid7 = _errs42 === errors;
@@ -11072,10 +11178,10 @@ if(valid7){
 let data17 = data11.action;
 const _errs50 = errors;
 if(typeof data17 !== "string"){
-return refuse(validate41, instancePath+"/egress/" + i3+"/action", texts[1]);
+return refuse(validate42, instancePath+"/egress/" + i3+"/action", texts[1]);
 }
 if(!(((data17 === "accept") || (data17 === "drop")) || (data17 === "reject"))){
-return refuse(validate41, instancePath+"/egress/" + i3+"/action", texts[35]);
+return refuse(validate42, instancePath+"/egress/" + i3+"/action", texts[35]);
 }
 var valid7 = _errs50 === errors;
 if(valid7){
@@ -11084,17 +11190,17 @@ let data18 = data11.comment;
 const _errs52 = errors;
 if(errors === _errs52){
 if(typeof data18 === "string"){
-if(!pattern124.test(data18)){
-return refuse(validate41, instancePath+"/egress/" + i3+"/comment", "must match pattern \""+"^[\\w .,:()/-]+$"+"\"");
+if(!pattern126.test(data18)){
+return refuse(validate42, instancePath+"/egress/" + i3+"/comment", "must match pattern \""+"^[\\w .,:()/-]+$"+"\"");
 }
 else {
 if(data18.length > 100 && [...data18].length > 100){
-return refuse(validate41, instancePath+"/egress/" + i3+"/comment", texts[54]);
+return refuse(validate42, instancePath+"/egress/" + i3+"/comment", texts[54]);
 }
 }
 }
 else {
-return refuse(validate41, instancePath+"/egress/" + i3+"/comment", texts[1]);
+return refuse(validate42, instancePath+"/egress/" + i3+"/comment", texts[1]);
 }
 }
 var valid7 = _errs52 === errors;
@@ -11109,11 +11215,11 @@ const _errs54 = errors;
 if(errors === _errs54){
 if(typeof data19 === "string"){
 if(!pattern52.test(data19)){
-return refuse(validate41, instancePath+"/egress/" + i3+"/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+return refuse(validate42, instancePath+"/egress/" + i3+"/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
 else {
-return refuse(validate41, instancePath+"/egress/" + i3+"/user", texts[1]);
+return refuse(validate42, instancePath+"/egress/" + i3+"/user", texts[1]);
 }
 }
 var valid7 = _errs54 === errors;
@@ -11129,7 +11235,7 @@ var valid7 = true;
 }
 }
 else {
-return refuse(validate41, instancePath+"/egress/" + i3, texts[15]);
+return refuse(validate42, instancePath+"/egress/" + i3, texts[15]);
 }
 }
 var valid6 = _errs29 === errors;
@@ -11140,7 +11246,7 @@ break;
 }
 }
 else {
-return refuse(validate41, instancePath+"/egress", texts[11]);
+return refuse(validate42, instancePath+"/egress", texts[11]);
 }
 }
 var valid0 = _errs27 === errors;
@@ -11148,10 +11254,10 @@ if(valid0){
 let data20 = data.ingressPolicy;
 const _errs56 = errors;
 if(typeof data20 !== "string"){
-return refuse(validate41, instancePath+"/ingressPolicy", texts[1]);
+return refuse(validate42, instancePath+"/ingressPolicy", texts[1]);
 }
 if(!((data20 === "accept") || (data20 === "drop"))){
-return refuse(validate41, instancePath+"/ingressPolicy", texts[35]);
+return refuse(validate42, instancePath+"/ingressPolicy", texts[35]);
 }
 var valid0 = _errs56 === errors;
 if(valid0){
@@ -11159,10 +11265,10 @@ if(data.publishedPorts !== undefined){
 let data21 = data.publishedPorts;
 const _errs58 = errors;
 if(typeof data21 !== "string"){
-return refuse(validate41, instancePath+"/publishedPorts", texts[1]);
+return refuse(validate42, instancePath+"/publishedPorts", texts[1]);
 }
 if(!((data21 === "filter") || (data21 === "open"))){
-return refuse(validate41, instancePath+"/publishedPorts", texts[35]);
+return refuse(validate42, instancePath+"/publishedPorts", texts[35]);
 }
 var valid0 = _errs58 === errors;
 }
@@ -11173,32 +11279,32 @@ if(valid0){
 let data22 = data.egressPolicy;
 const _errs60 = errors;
 if(typeof data22 !== "string"){
-return refuse(validate41, instancePath+"/egressPolicy", texts[1]);
+return refuse(validate42, instancePath+"/egressPolicy", texts[1]);
 }
 if(!((data22 === "accept") || (data22 === "drop"))){
-return refuse(validate41, instancePath+"/egressPolicy", texts[35]);
+return refuse(validate42, instancePath+"/egressPolicy", texts[35]);
 }
 var valid0 = _errs60 === errors;
 if(valid0){
 const _errs62 = errors;
 if(typeof data.allowController !== "boolean"){
-return refuse(validate41, instancePath+"/allowController", texts[22]);
+return refuse(validate42, instancePath+"/allowController", texts[22]);
 }
 var valid0 = _errs62 === errors;
 if(valid0){
 let data24 = data.undoAfterMs;
 const _errs64 = errors;
 if(!(((typeof data24 == "number") && (!(data24 % 1) && !isNaN(data24))) && (isFinite(data24)))){
-return refuse(validate41, instancePath+"/undoAfterMs", texts[3]);
+return refuse(validate42, instancePath+"/undoAfterMs", texts[3]);
 }
 if(errors === _errs64){
 if((typeof data24 == "number") && (isFinite(data24))){
 if(data24 > 600000 || isNaN(data24)){
-return refuse(validate41, instancePath+"/undoAfterMs", texts[12]);
+return refuse(validate42, instancePath+"/undoAfterMs", texts[12]);
 }
 else {
 if(data24 < 10000 || isNaN(data24)){
-return refuse(validate41, instancePath+"/undoAfterMs", texts[79]);
+return refuse(validate42, instancePath+"/undoAfterMs", texts[79]);
 }
 }
 }
@@ -11215,32 +11321,32 @@ var valid0 = _errs64 === errors;
 }
 }
 else {
-return refuse(validate41, instancePath, texts[15]);
+return refuse(validate42, instancePath, texts[15]);
 }
 }
-validate41.errors = vErrors;
+validate42.errors = vErrors;
 return errors === 0;
 }
 
-export const params_git = validate42;
-const schema52 = {};
-const pattern130 = new RegExp("^[^-\\s][^\\n\\r\\0]*$", "u");
-const pattern131 = new RegExp("^[\\w][\\w.+/@-]*$", "u");
+export const params_git = validate43;
+const schema53 = {};
+const pattern132 = new RegExp("^[^-\\s][^\\n\\r\\0]*$", "u");
+const pattern133 = new RegExp("^[\\w][\\w.+/@-]*$", "u");
 
-function validate42(data, {instancePath=""}={}){
+function validate43(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
 let missing0;
 if((((data.path === undefined) && (missing0 = "path")) || ((data.repository === undefined) && (missing0 = "repository"))) || ((data.ref === undefined) && (missing0 = "ref"))){
-return refuse(validate42, instancePath, lacking(missing0));
+return refuse(validate43, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!((((((key0 === "path") || (key0 === "repository")) || (key0 === "ref")) || (key0 === "depth")) || (key0 === "user")) || (key0 === "environment"))){
-return refuse(validate42, instancePath, texts[0]);
+return refuse(validate43, instancePath, texts[0]);
 break;
 }
 }
@@ -11251,16 +11357,16 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern35.test(data0)){
-return refuse(validate42, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+return refuse(validate43, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data0.length > 4096 && [...data0].length > 4096){
-return refuse(validate42, instancePath+"/path", texts[34]);
+return refuse(validate43, instancePath+"/path", texts[34]);
 }
 }
 }
 else {
-return refuse(validate42, instancePath+"/path", texts[1]);
+return refuse(validate43, instancePath+"/path", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -11274,17 +11380,17 @@ let data1 = data.repository;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern130.test(data1)){
-return refuse(validate42, instancePath+"/repository", "must match pattern \""+"^[^-\\s][^\\n\\r\\0]*$"+"\"");
+if(!pattern132.test(data1)){
+return refuse(validate43, instancePath+"/repository", "must match pattern \""+"^[^-\\s][^\\n\\r\\0]*$"+"\"");
 }
 else {
 if(data1.length > 2048 && [...data1].length > 2048){
-return refuse(validate42, instancePath+"/repository", texts[33]);
+return refuse(validate43, instancePath+"/repository", texts[33]);
 }
 }
 }
 else {
-return refuse(validate42, instancePath+"/repository", texts[1]);
+return refuse(validate43, instancePath+"/repository", texts[1]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -11298,17 +11404,17 @@ let data2 = data.ref;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern131.test(data2)){
-return refuse(validate42, instancePath+"/ref", "must match pattern \""+"^[\\w][\\w.+/@-]*$"+"\"");
+if(!pattern133.test(data2)){
+return refuse(validate43, instancePath+"/ref", "must match pattern \""+"^[\\w][\\w.+/@-]*$"+"\"");
 }
 else {
 if(data2.length > 255 && [...data2].length > 255){
-return refuse(validate42, instancePath+"/ref", texts[29]);
+return refuse(validate43, instancePath+"/ref", texts[29]);
 }
 }
 }
 else {
-return refuse(validate42, instancePath+"/ref", texts[1]);
+return refuse(validate43, instancePath+"/ref", texts[1]);
 }
 }
 var valid0 = _errs6 === errors;
@@ -11321,16 +11427,16 @@ if(data.depth !== undefined){
 let data3 = data.depth;
 const _errs8 = errors;
 if(!(((typeof data3 == "number") && (!(data3 % 1) && !isNaN(data3))) && (isFinite(data3)))){
-return refuse(validate42, instancePath+"/depth", texts[3]);
+return refuse(validate43, instancePath+"/depth", texts[3]);
 }
 if(errors === _errs8){
 if((typeof data3 == "number") && (isFinite(data3))){
 if(data3 > 9007199254740991 || isNaN(data3)){
-return refuse(validate42, instancePath+"/depth", texts[4]);
+return refuse(validate43, instancePath+"/depth", texts[4]);
 }
 else {
 if(data3 < 1 || isNaN(data3)){
-return refuse(validate42, instancePath+"/depth", texts[5]);
+return refuse(validate43, instancePath+"/depth", texts[5]);
 }
 }
 }
@@ -11347,11 +11453,11 @@ const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data4 === "string"){
 if(!pattern52.test(data4)){
-return refuse(validate42, instancePath+"/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+return refuse(validate43, instancePath+"/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
 else {
-return refuse(validate42, instancePath+"/user", texts[1]);
+return refuse(validate43, instancePath+"/user", texts[1]);
 }
 }
 var valid0 = _errs10 === errors;
@@ -11383,7 +11489,7 @@ var valid1 = _errs14 === errors;
 if(!valid1){
 vErrors = noted(vErrors, instancePath+"/environment", texts[50]);
 errors++;
-validate42.errors = vErrors;
+validate43.errors = vErrors;
 return false;
 break;
 }
@@ -11395,11 +11501,11 @@ const _errs17 = errors;
 if(errors === _errs17){
 if(typeof data6 === "string"){
 if(data6.length > 65536 && [...data6].length > 65536){
-return refuse(validate42, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[21]);
+return refuse(validate43, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[21]);
 }
 }
 else {
-return refuse(validate42, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[1]);
+return refuse(validate43, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[1]);
 }
 }
 var valid2 = _errs17 === errors;
@@ -11410,7 +11516,7 @@ break;
 }
 }
 else {
-return refuse(validate42, instancePath+"/environment", texts[15]);
+return refuse(validate43, instancePath+"/environment", texts[15]);
 }
 }
 var valid0 = _errs12 === errors;
@@ -11427,18 +11533,18 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate42, instancePath, texts[15]);
+return refuse(validate43, instancePath, texts[15]);
 }
 }
-validate42.errors = vErrors;
+validate43.errors = vErrors;
 return errors === 0;
 }
 
-export const params_group = validate43;
-const schema53 = {};
-const pattern134 = new RegExp("^[A-Za-z_][A-Za-z0-9_.-]*\\$?$", "u");
+export const params_group = validate44;
+const schema54 = {};
+const pattern136 = new RegExp("^[A-Za-z_][A-Za-z0-9_.-]*\\$?$", "u");
 
-function validate43(data, {instancePath=""}={}){
+function validate44(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -11448,13 +11554,13 @@ data.system = false;
 }
 let missing0;
 if((data.name === undefined) && (missing0 = "name")){
-return refuse(validate43, instancePath, lacking(missing0));
+return refuse(validate44, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!(((key0 === "name") || (key0 === "gid")) || (key0 === "system"))){
-return refuse(validate43, instancePath, texts[0]);
+return refuse(validate44, instancePath, texts[0]);
 break;
 }
 }
@@ -11464,17 +11570,17 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern134.test(data0)){
-return refuse(validate43, instancePath+"/name", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]*\\$?$"+"\"");
+if(!pattern136.test(data0)){
+return refuse(validate44, instancePath+"/name", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]*\\$?$"+"\"");
 }
 else {
 if(data0.length > 32 && [...data0].length > 32){
-return refuse(validate43, instancePath+"/name", texts[80]);
+return refuse(validate44, instancePath+"/name", texts[80]);
 }
 }
 }
 else {
-return refuse(validate43, instancePath+"/name", texts[1]);
+return refuse(validate44, instancePath+"/name", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -11487,16 +11593,16 @@ if(data.gid !== undefined){
 let data1 = data.gid;
 const _errs4 = errors;
 if(!(((typeof data1 == "number") && (!(data1 % 1) && !isNaN(data1))) && (isFinite(data1)))){
-return refuse(validate43, instancePath+"/gid", texts[3]);
+return refuse(validate44, instancePath+"/gid", texts[3]);
 }
 if(errors === _errs4){
 if((typeof data1 == "number") && (isFinite(data1))){
 if(data1 > 4294967294 || isNaN(data1)){
-return refuse(validate43, instancePath+"/gid", texts[81]);
+return refuse(validate44, instancePath+"/gid", texts[81]);
 }
 else {
 if(data1 < 0 || isNaN(data1)){
-return refuse(validate43, instancePath+"/gid", texts[6]);
+return refuse(validate44, instancePath+"/gid", texts[6]);
 }
 }
 }
@@ -11509,7 +11615,7 @@ var valid0 = true;
 if(valid0){
 const _errs6 = errors;
 if(typeof data.system !== "boolean"){
-return refuse(validate43, instancePath+"/system", texts[22]);
+return refuse(validate44, instancePath+"/system", texts[22]);
 }
 var valid0 = _errs6 === errors;
 }
@@ -11518,17 +11624,17 @@ var valid0 = _errs6 === errors;
 }
 }
 else {
-return refuse(validate43, instancePath, texts[15]);
+return refuse(validate44, instancePath, texts[15]);
 }
 }
-validate43.errors = vErrors;
+validate44.errors = vErrors;
 return errors === 0;
 }
 
-export const params_guardedFile = validate44;
-const schema54 = {};
+export const params_guardedFile = validate45;
+const schema55 = {};
 
-function validate44(data, {instancePath=""}={}){
+function validate45(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -11547,13 +11653,13 @@ data.undoAfterMs = 60000;
 }
 let missing0;
 if((((data.path === undefined) && (missing0 = "path")) || ((data.content === undefined) && (missing0 = "content"))) || ((data.apply === undefined) && (missing0 = "apply"))){
-return refuse(validate44, instancePath, lacking(missing0));
+return refuse(validate45, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!((((((((key0 === "path") || (key0 === "content")) || (key0 === "apply")) || (key0 === "owner")) || (key0 === "group")) || (key0 === "mode")) || (key0 === "validate")) || (key0 === "undoAfterMs"))){
-return refuse(validate44, instancePath, texts[0]);
+return refuse(validate45, instancePath, texts[0]);
 break;
 }
 }
@@ -11564,16 +11670,16 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern35.test(data0)){
-return refuse(validate44, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+return refuse(validate45, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data0.length > 4096 && [...data0].length > 4096){
-return refuse(validate44, instancePath+"/path", texts[34]);
+return refuse(validate45, instancePath+"/path", texts[34]);
 }
 }
 }
 else {
-return refuse(validate44, instancePath+"/path", texts[1]);
+return refuse(validate45, instancePath+"/path", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -11588,11 +11694,11 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(data1.length > 1000000 && [...data1].length > 1000000){
-return refuse(validate44, instancePath+"/content", texts[77]);
+return refuse(validate45, instancePath+"/content", texts[77]);
 }
 }
 else {
-return refuse(validate44, instancePath+"/content", texts[1]);
+return refuse(validate45, instancePath+"/content", texts[1]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -11607,11 +11713,11 @@ const _errs6 = errors;
 if(errors === _errs6){
 if(Array.isArray(data2)){
 if(data2.length > 256){
-return refuse(validate44, instancePath+"/apply", texts[39]);
+return refuse(validate45, instancePath+"/apply", texts[39]);
 }
 else {
 if(data2.length < 1){
-return refuse(validate44, instancePath+"/apply", texts[28]);
+return refuse(validate45, instancePath+"/apply", texts[28]);
 }
 else {
 var valid1 = true;
@@ -11622,11 +11728,11 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data3 === "string"){
 if(data3.length > 65536 && [...data3].length > 65536){
-return refuse(validate44, instancePath+"/apply/" + i0, texts[21]);
+return refuse(validate45, instancePath+"/apply/" + i0, texts[21]);
 }
 }
 else {
-return refuse(validate44, instancePath+"/apply/" + i0, texts[1]);
+return refuse(validate45, instancePath+"/apply/" + i0, texts[1]);
 }
 }
 var valid1 = _errs8 === errors;
@@ -11638,7 +11744,7 @@ break;
 }
 }
 else {
-return refuse(validate44, instancePath+"/apply", texts[11]);
+return refuse(validate45, instancePath+"/apply", texts[11]);
 }
 }
 var valid0 = _errs6 === errors;
@@ -11652,11 +11758,11 @@ const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data4 === "string"){
 if(!pattern52.test(data4)){
-return refuse(validate44, instancePath+"/owner", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+return refuse(validate45, instancePath+"/owner", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
 else {
-return refuse(validate44, instancePath+"/owner", texts[1]);
+return refuse(validate45, instancePath+"/owner", texts[1]);
 }
 }
 var valid0 = _errs10 === errors;
@@ -11666,11 +11772,11 @@ const _errs12 = errors;
 if(errors === _errs12){
 if(typeof data5 === "string"){
 if(!pattern52.test(data5)){
-return refuse(validate44, instancePath+"/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+return refuse(validate45, instancePath+"/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
 else {
-return refuse(validate44, instancePath+"/group", texts[1]);
+return refuse(validate45, instancePath+"/group", texts[1]);
 }
 }
 var valid0 = _errs12 === errors;
@@ -11678,16 +11784,16 @@ if(valid0){
 let data6 = data.mode;
 const _errs14 = errors;
 if(!(((typeof data6 == "number") && (!(data6 % 1) && !isNaN(data6))) && (isFinite(data6)))){
-return refuse(validate44, instancePath+"/mode", texts[3]);
+return refuse(validate45, instancePath+"/mode", texts[3]);
 }
 if(errors === _errs14){
 if((typeof data6 == "number") && (isFinite(data6))){
 if(data6 > 4095 || isNaN(data6)){
-return refuse(validate44, instancePath+"/mode", texts[58]);
+return refuse(validate45, instancePath+"/mode", texts[58]);
 }
 else {
 if(data6 < 0 || isNaN(data6)){
-return refuse(validate44, instancePath+"/mode", texts[6]);
+return refuse(validate45, instancePath+"/mode", texts[6]);
 }
 }
 }
@@ -11700,11 +11806,11 @@ const _errs16 = errors;
 if(errors === _errs16){
 if(Array.isArray(data7)){
 if(data7.length > 256){
-return refuse(validate44, instancePath+"/validate", texts[39]);
+return refuse(validate45, instancePath+"/validate", texts[39]);
 }
 else {
 if(data7.length < 1){
-return refuse(validate44, instancePath+"/validate", texts[28]);
+return refuse(validate45, instancePath+"/validate", texts[28]);
 }
 else {
 var valid2 = true;
@@ -11715,11 +11821,11 @@ const _errs18 = errors;
 if(errors === _errs18){
 if(typeof data8 === "string"){
 if(data8.length > 65536 && [...data8].length > 65536){
-return refuse(validate44, instancePath+"/validate/" + i1, texts[21]);
+return refuse(validate45, instancePath+"/validate/" + i1, texts[21]);
 }
 }
 else {
-return refuse(validate44, instancePath+"/validate/" + i1, texts[1]);
+return refuse(validate45, instancePath+"/validate/" + i1, texts[1]);
 }
 }
 var valid2 = _errs18 === errors;
@@ -11731,7 +11837,7 @@ break;
 }
 }
 else {
-return refuse(validate44, instancePath+"/validate", texts[11]);
+return refuse(validate45, instancePath+"/validate", texts[11]);
 }
 }
 var valid0 = _errs16 === errors;
@@ -11743,16 +11849,16 @@ if(valid0){
 let data9 = data.undoAfterMs;
 const _errs20 = errors;
 if(!(((typeof data9 == "number") && (!(data9 % 1) && !isNaN(data9))) && (isFinite(data9)))){
-return refuse(validate44, instancePath+"/undoAfterMs", texts[3]);
+return refuse(validate45, instancePath+"/undoAfterMs", texts[3]);
 }
 if(errors === _errs20){
 if((typeof data9 == "number") && (isFinite(data9))){
 if(data9 > 600000 || isNaN(data9)){
-return refuse(validate44, instancePath+"/undoAfterMs", texts[12]);
+return refuse(validate45, instancePath+"/undoAfterMs", texts[12]);
 }
 else {
 if(data9 < 10000 || isNaN(data9)){
-return refuse(validate44, instancePath+"/undoAfterMs", texts[79]);
+return refuse(validate45, instancePath+"/undoAfterMs", texts[79]);
 }
 }
 }
@@ -11769,58 +11875,6 @@ var valid0 = _errs20 === errors;
 }
 }
 else {
-return refuse(validate44, instancePath, texts[15]);
-}
-}
-validate44.errors = vErrors;
-return errors === 0;
-}
-
-export const params_hostname = validate45;
-const schema55 = {};
-const pattern138 = new RegExp("^[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?(\\.[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?)*$", "u");
-
-function validate45(data, {instancePath=""}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(isTable(data)){
-let missing0;
-if((data.name === undefined) && (missing0 = "name")){
-return refuse(validate45, instancePath, lacking(missing0));
-}
-else {
-const _errs1 = errors;
-for(const key0 in data){
-if(!(key0 === "name")){
-return refuse(validate45, instancePath, texts[0]);
-break;
-}
-}
-if(_errs1 === errors){
-if(data.name !== undefined){
-let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern138.test(data0)){
-return refuse(validate45, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?(\\.[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?)*$"+"\"");
-}
-else {
-if(data0.length > 64 && [...data0].length > 64){
-return refuse(validate45, instancePath+"/name", texts[17]);
-}
-}
-}
-else {
-return refuse(validate45, instancePath+"/name", texts[1]);
-}
-}
-}
-}
-}
-}
-else {
 return refuse(validate45, instancePath, texts[15]);
 }
 }
@@ -11828,28 +11882,23 @@ validate45.errors = vErrors;
 return errors === 0;
 }
 
-export const params_hostsEntry = validate46;
+export const params_hostname = validate46;
 const schema56 = {};
-const pattern139 = new RegExp("^[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?)*$", "u");
-const pattern140 = new RegExp("^(?:(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])\\.){3}(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])$", "u");
-const pattern141 = new RegExp("^(([0-9a-fA-F]{1,4}:){7}[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,7}:|([0-9a-fA-F]{1,4}:){1,6}:[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,5}(:[0-9a-fA-F]{1,4}){1,2}|([0-9a-fA-F]{1,4}:){1,4}(:[0-9a-fA-F]{1,4}){1,3}|([0-9a-fA-F]{1,4}:){1,3}(:[0-9a-fA-F]{1,4}){1,4}|([0-9a-fA-F]{1,4}:){1,2}(:[0-9a-fA-F]{1,4}){1,5}|[0-9a-fA-F]{1,4}:((:[0-9a-fA-F]{1,4}){1,6})|:((:[0-9a-fA-F]{1,4}){1,7}|:))$", "u");
+const pattern140 = new RegExp("^[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?(\\.[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?)*$", "u");
 
 function validate46(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
-if(data.aliases === undefined){
-data.aliases = [];
-}
 let missing0;
-if(((data.name === undefined) && (missing0 = "name")) || ((data.address === undefined) && (missing0 = "address"))){
+if((data.name === undefined) && (missing0 = "name")){
 return refuse(validate46, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
-if(!(((key0 === "name") || (key0 === "address")) || (key0 === "aliases"))){
+if(!(key0 === "name")){
 return refuse(validate46, instancePath, texts[0]);
 break;
 }
@@ -11860,17 +11909,74 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern139.test(data0)){
-return refuse(validate46, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?)*$"+"\"");
+if(!pattern140.test(data0)){
+return refuse(validate46, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?(\\.[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?)*$"+"\"");
 }
 else {
-if(data0.length > 253 && [...data0].length > 253){
-return refuse(validate46, instancePath+"/name", texts[40]);
+if(data0.length > 64 && [...data0].length > 64){
+return refuse(validate46, instancePath+"/name", texts[17]);
 }
 }
 }
 else {
 return refuse(validate46, instancePath+"/name", texts[1]);
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate46, instancePath, texts[15]);
+}
+}
+validate46.errors = vErrors;
+return errors === 0;
+}
+
+export const params_hostsEntry = validate47;
+const schema57 = {};
+const pattern141 = new RegExp("^[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?)*$", "u");
+const pattern142 = new RegExp("^(?:(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])\\.){3}(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])$", "u");
+const pattern143 = new RegExp("^(([0-9a-fA-F]{1,4}:){7}[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,7}:|([0-9a-fA-F]{1,4}:){1,6}:[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,5}(:[0-9a-fA-F]{1,4}){1,2}|([0-9a-fA-F]{1,4}:){1,4}(:[0-9a-fA-F]{1,4}){1,3}|([0-9a-fA-F]{1,4}:){1,3}(:[0-9a-fA-F]{1,4}){1,4}|([0-9a-fA-F]{1,4}:){1,2}(:[0-9a-fA-F]{1,4}){1,5}|[0-9a-fA-F]{1,4}:((:[0-9a-fA-F]{1,4}){1,6})|:((:[0-9a-fA-F]{1,4}){1,7}|:))$", "u");
+
+function validate47(data, {instancePath=""}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(isTable(data)){
+if(data.aliases === undefined){
+data.aliases = [];
+}
+let missing0;
+if(((data.name === undefined) && (missing0 = "name")) || ((data.address === undefined) && (missing0 = "address"))){
+return refuse(validate47, instancePath, lacking(missing0));
+}
+else {
+const _errs1 = errors;
+for(const key0 in data){
+if(!(((key0 === "name") || (key0 === "address")) || (key0 === "aliases"))){
+return refuse(validate47, instancePath, texts[0]);
+break;
+}
+}
+if(_errs1 === errors){
+if(data.name !== undefined){
+let data0 = data.name;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern141.test(data0)){
+return refuse(validate47, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?)*$"+"\"");
+}
+else {
+if(data0.length > 253 && [...data0].length > 253){
+return refuse(validate47, instancePath+"/name", texts[40]);
+}
+}
+}
+else {
+return refuse(validate47, instancePath+"/name", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -11891,7 +11997,7 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(errors === _errs8){
 if(typeof data1 === "string"){
-if(!pattern140.test(data1)){
+if(!pattern142.test(data1)){
 vErrors = noted(vErrors, instancePath+"/address", "must match pattern \""+"^(?:(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])\\.){3}(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])$"+"\"");
 errors++;
 }
@@ -11908,7 +12014,7 @@ const _errs10 = errors;
 if(errors === _errs10){
 if(errors === _errs10){
 if(typeof data1 === "string"){
-if(!pattern141.test(data1)){
+if(!pattern143.test(data1)){
 vErrors = noted(vErrors, instancePath+"/address", "must match pattern \""+"^(([0-9a-fA-F]{1,4}:){7}[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,7}:|([0-9a-fA-F]{1,4}:){1,6}:[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,5}(:[0-9a-fA-F]{1,4}){1,2}|([0-9a-fA-F]{1,4}:){1,4}(:[0-9a-fA-F]{1,4}){1,3}|([0-9a-fA-F]{1,4}:){1,3}(:[0-9a-fA-F]{1,4}){1,4}|([0-9a-fA-F]{1,4}:){1,2}(:[0-9a-fA-F]{1,4}){1,5}|[0-9a-fA-F]{1,4}:((:[0-9a-fA-F]{1,4}){1,6})|:((:[0-9a-fA-F]{1,4}){1,7}|:))$"+"\"");
 errors++;
 }
@@ -11962,7 +12068,7 @@ const _errs16 = errors;
 if(errors === _errs16){
 if(errors === _errs16){
 if(typeof data2 === "string"){
-if(!pattern140.test(data2)){
+if(!pattern142.test(data2)){
 vErrors = noted(vErrors, instancePath+"/address/" + i0, "must match pattern \""+"^(?:(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])\\.){3}(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])$"+"\"");
 errors++;
 }
@@ -11979,7 +12085,7 @@ const _errs18 = errors;
 if(errors === _errs18){
 if(errors === _errs18){
 if(typeof data2 === "string"){
-if(!pattern141.test(data2)){
+if(!pattern143.test(data2)){
 vErrors = noted(vErrors, instancePath+"/address/" + i0, "must match pattern \""+"^(([0-9a-fA-F]{1,4}:){7}[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,7}:|([0-9a-fA-F]{1,4}:){1,6}:[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,5}(:[0-9a-fA-F]{1,4}){1,2}|([0-9a-fA-F]{1,4}:){1,4}(:[0-9a-fA-F]{1,4}){1,3}|([0-9a-fA-F]{1,4}:){1,3}(:[0-9a-fA-F]{1,4}){1,4}|([0-9a-fA-F]{1,4}:){1,2}(:[0-9a-fA-F]{1,4}){1,5}|[0-9a-fA-F]{1,4}:((:[0-9a-fA-F]{1,4}){1,6})|:((:[0-9a-fA-F]{1,4}){1,7}|:))$"+"\"");
 errors++;
 }
@@ -12025,7 +12131,7 @@ valid1 = valid1 || _valid0;
 if(!valid1){
 vErrors = noted(vErrors, instancePath+"/address", texts[8]);
 errors++;
-validate46.errors = vErrors;
+validate47.errors = vErrors;
 return false;
 }
 else {
@@ -12050,7 +12156,7 @@ const _errs20 = errors;
 if(errors === _errs20){
 if(Array.isArray(data3)){
 if(data3.length > 50){
-return refuse(validate46, instancePath+"/aliases", texts[56]);
+return refuse(validate47, instancePath+"/aliases", texts[56]);
 }
 else {
 var valid5 = true;
@@ -12060,17 +12166,17 @@ let data4 = data3[i1];
 const _errs22 = errors;
 if(errors === _errs22){
 if(typeof data4 === "string"){
-if(!pattern139.test(data4)){
-return refuse(validate46, instancePath+"/aliases/" + i1, "must match pattern \""+"^[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?)*$"+"\"");
+if(!pattern141.test(data4)){
+return refuse(validate47, instancePath+"/aliases/" + i1, "must match pattern \""+"^[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?)*$"+"\"");
 }
 else {
 if(data4.length > 253 && [...data4].length > 253){
-return refuse(validate46, instancePath+"/aliases/" + i1, texts[40]);
+return refuse(validate47, instancePath+"/aliases/" + i1, texts[40]);
 }
 }
 }
 else {
-return refuse(validate46, instancePath+"/aliases/" + i1, texts[1]);
+return refuse(validate47, instancePath+"/aliases/" + i1, texts[1]);
 }
 }
 var valid5 = _errs22 === errors;
@@ -12081,72 +12187,10 @@ break;
 }
 }
 else {
-return refuse(validate46, instancePath+"/aliases", texts[11]);
+return refuse(validate47, instancePath+"/aliases", texts[11]);
 }
 }
 var valid0 = _errs20 === errors;
-}
-}
-}
-}
-}
-else {
-return refuse(validate46, instancePath, texts[15]);
-}
-}
-validate46.errors = vErrors;
-return errors === 0;
-}
-
-export const params_hugepages = validate47;
-const schema57 = {};
-
-function validate47(data, {instancePath=""}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(isTable(data)){
-let missing0;
-if((data.enabled === undefined) && (missing0 = "enabled")){
-return refuse(validate47, instancePath, lacking(missing0));
-}
-else {
-const _errs1 = errors;
-for(const key0 in data){
-if(!((key0 === "enabled") || (key0 === "defrag"))){
-return refuse(validate47, instancePath, texts[0]);
-break;
-}
-}
-if(_errs1 === errors){
-if(data.enabled !== undefined){
-let data0 = data.enabled;
-const _errs2 = errors;
-if(typeof data0 !== "string"){
-return refuse(validate47, instancePath+"/enabled", texts[1]);
-}
-if(!(((data0 === "always") || (data0 === "madvise")) || (data0 === "never"))){
-return refuse(validate47, instancePath+"/enabled", texts[35]);
-}
-var valid0 = _errs2 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.defrag !== undefined){
-let data1 = data.defrag;
-const _errs4 = errors;
-if(typeof data1 !== "string"){
-return refuse(validate47, instancePath+"/defrag", texts[1]);
-}
-if(!(((((data1 === "always") || (data1 === "defer")) || (data1 === "defer+madvise")) || (data1 === "madvise")) || (data1 === "never"))){
-return refuse(validate47, instancePath+"/defrag", texts[35]);
-}
-var valid0 = _errs4 === errors;
-}
-else {
-var valid0 = true;
 }
 }
 }
@@ -12160,12 +12204,74 @@ validate47.errors = vErrors;
 return errors === 0;
 }
 
-export const params_kernelModule = validate48;
+export const params_hugepages = validate48;
 const schema58 = {};
-const pattern145 = new RegExp("^[A-Za-z0-9_-]{1,64}$", "u");
-const pattern147 = new RegExp("^[^\\s\"#\\\\]+$", "u");
 
 function validate48(data, {instancePath=""}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(isTable(data)){
+let missing0;
+if((data.enabled === undefined) && (missing0 = "enabled")){
+return refuse(validate48, instancePath, lacking(missing0));
+}
+else {
+const _errs1 = errors;
+for(const key0 in data){
+if(!((key0 === "enabled") || (key0 === "defrag"))){
+return refuse(validate48, instancePath, texts[0]);
+break;
+}
+}
+if(_errs1 === errors){
+if(data.enabled !== undefined){
+let data0 = data.enabled;
+const _errs2 = errors;
+if(typeof data0 !== "string"){
+return refuse(validate48, instancePath+"/enabled", texts[1]);
+}
+if(!(((data0 === "always") || (data0 === "madvise")) || (data0 === "never"))){
+return refuse(validate48, instancePath+"/enabled", texts[35]);
+}
+var valid0 = _errs2 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.defrag !== undefined){
+let data1 = data.defrag;
+const _errs4 = errors;
+if(typeof data1 !== "string"){
+return refuse(validate48, instancePath+"/defrag", texts[1]);
+}
+if(!(((((data1 === "always") || (data1 === "defer")) || (data1 === "defer+madvise")) || (data1 === "madvise")) || (data1 === "never"))){
+return refuse(validate48, instancePath+"/defrag", texts[35]);
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+else {
+return refuse(validate48, instancePath, texts[15]);
+}
+}
+validate48.errors = vErrors;
+return errors === 0;
+}
+
+export const params_kernelModule = validate49;
+const schema59 = {};
+const pattern147 = new RegExp("^[A-Za-z0-9_-]{1,64}$", "u");
+const pattern149 = new RegExp("^[^\\s\"#\\\\]+$", "u");
+
+function validate49(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -12175,13 +12281,13 @@ data.options = {};
 }
 let missing0;
 if((data.name === undefined) && (missing0 = "name")){
-return refuse(validate48, instancePath, lacking(missing0));
+return refuse(validate49, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!(((key0 === "name") || (key0 === "options")) || (key0 === "blacklist"))){
-return refuse(validate48, instancePath, texts[0]);
+return refuse(validate49, instancePath, texts[0]);
 break;
 }
 }
@@ -12191,12 +12297,12 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern145.test(data0)){
-return refuse(validate48, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_-]{1,64}$"+"\"");
+if(!pattern147.test(data0)){
+return refuse(validate49, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_-]{1,64}$"+"\"");
 }
 }
 else {
-return refuse(validate48, instancePath+"/name", texts[1]);
+return refuse(validate49, instancePath+"/name", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -12213,7 +12319,7 @@ for(const key1 in data1){
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof key1 === "string"){
-if(!pattern145.test(key1)){
+if(!pattern147.test(key1)){
 vErrors = noted(vErrors, instancePath+"/options", "must match pattern \""+"^[A-Za-z0-9_-]{1,64}$"+"\"");
 errors++;
 }
@@ -12227,7 +12333,7 @@ var valid1 = _errs6 === errors;
 if(!valid1){
 vErrors = noted(vErrors, instancePath+"/options", texts[50]);
 errors++;
-validate48.errors = vErrors;
+validate49.errors = vErrors;
 return false;
 break;
 }
@@ -12238,17 +12344,17 @@ let data2 = data1[key2];
 const _errs9 = errors;
 if(errors === _errs9){
 if(typeof data2 === "string"){
-if(!pattern147.test(data2)){
-return refuse(validate48, instancePath+"/options/" + key2.replace(/[~/]/g, escaped), "must match pattern \""+"^[^\\s\"#\\\\]+$"+"\"");
+if(!pattern149.test(data2)){
+return refuse(validate49, instancePath+"/options/" + key2.replace(/[~/]/g, escaped), "must match pattern \""+"^[^\\s\"#\\\\]+$"+"\"");
 }
 else {
 if(data2.length > 1024 && [...data2].length > 1024){
-return refuse(validate48, instancePath+"/options/" + key2.replace(/[~/]/g, escaped), texts[38]);
+return refuse(validate49, instancePath+"/options/" + key2.replace(/[~/]/g, escaped), texts[38]);
 }
 }
 }
 else {
-return refuse(validate48, instancePath+"/options/" + key2.replace(/[~/]/g, escaped), texts[1]);
+return refuse(validate49, instancePath+"/options/" + key2.replace(/[~/]/g, escaped), texts[1]);
 }
 }
 var valid2 = _errs9 === errors;
@@ -12259,7 +12365,7 @@ break;
 }
 }
 else {
-return refuse(validate48, instancePath+"/options", texts[15]);
+return refuse(validate49, instancePath+"/options", texts[15]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -12267,7 +12373,7 @@ if(valid0){
 if(data.blacklist !== undefined){
 const _errs11 = errors;
 if(typeof data.blacklist !== "boolean"){
-return refuse(validate48, instancePath+"/blacklist", texts[22]);
+return refuse(validate49, instancePath+"/blacklist", texts[22]);
 }
 var valid0 = _errs11 === errors;
 }
@@ -12280,31 +12386,31 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate48, instancePath, texts[15]);
+return refuse(validate49, instancePath, texts[15]);
 }
 }
-validate48.errors = vErrors;
+validate49.errors = vErrors;
 return errors === 0;
 }
 
-export const params_limits = validate49;
-const schema59 = {};
-const pattern148 = new RegExp("^([@%]?[A-Za-z_][A-Za-z0-9_.-]*\\$?|[@%]?\\d+(:\\d*)?|[@%]?:\\d+|\\*|%)$", "u");
+export const params_limits = validate50;
+const schema60 = {};
+const pattern150 = new RegExp("^([@%]?[A-Za-z_][A-Za-z0-9_.-]*\\$?|[@%]?\\d+(:\\d*)?|[@%]?:\\d+|\\*|%)$", "u");
 
-function validate49(data, {instancePath=""}={}){
+function validate50(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
 let missing0;
 if((data.domain === undefined) && (missing0 = "domain")){
-return refuse(validate49, instancePath, lacking(missing0));
+return refuse(validate50, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!(((key0 === "domain") || (key0 === "soft")) || (key0 === "hard"))){
-return refuse(validate49, instancePath, texts[0]);
+return refuse(validate50, instancePath, texts[0]);
 break;
 }
 }
@@ -12314,17 +12420,17 @@ let data0 = data.domain;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern148.test(data0)){
-return refuse(validate49, instancePath+"/domain", "must match pattern \""+"^([@%]?[A-Za-z_][A-Za-z0-9_.-]*\\$?|[@%]?\\d+(:\\d*)?|[@%]?:\\d+|\\*|%)$"+"\"");
+if(!pattern150.test(data0)){
+return refuse(validate50, instancePath+"/domain", "must match pattern \""+"^([@%]?[A-Za-z_][A-Za-z0-9_.-]*\\$?|[@%]?\\d+(:\\d*)?|[@%]?:\\d+|\\*|%)$"+"\"");
 }
 else {
 if(data0.length > 100 && [...data0].length > 100){
-return refuse(validate49, instancePath+"/domain", texts[54]);
+return refuse(validate50, instancePath+"/domain", texts[54]);
 }
 }
 }
 else {
-return refuse(validate49, instancePath+"/domain", texts[1]);
+return refuse(validate50, instancePath+"/domain", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -12352,7 +12458,7 @@ var valid1 = _errs6 === errors;
 if(!valid1){
 vErrors = noted(vErrors, instancePath+"/soft", texts[50]);
 errors++;
-validate49.errors = vErrors;
+validate50.errors = vErrors;
 return false;
 break;
 }
@@ -12398,7 +12504,7 @@ valid3 = valid3 || _valid0;
 if(!valid3){
 vErrors = noted(vErrors, instancePath+"/soft/" + key2.replace(/[~/]/g, escaped), texts[8]);
 errors++;
-validate49.errors = vErrors;
+validate50.errors = vErrors;
 return false;
 }
 else {
@@ -12420,7 +12526,7 @@ break;
 }
 }
 else {
-return refuse(validate49, instancePath+"/soft", texts[15]);
+return refuse(validate50, instancePath+"/soft", texts[15]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -12448,7 +12554,7 @@ var valid4 = _errs17 === errors;
 if(!valid4){
 vErrors = noted(vErrors, instancePath+"/hard", texts[50]);
 errors++;
-validate49.errors = vErrors;
+validate50.errors = vErrors;
 return false;
 break;
 }
@@ -12494,7 +12600,7 @@ valid6 = valid6 || _valid1;
 if(!valid6){
 vErrors = noted(vErrors, instancePath+"/hard/" + key4.replace(/[~/]/g, escaped), texts[8]);
 errors++;
-validate49.errors = vErrors;
+validate50.errors = vErrors;
 return false;
 }
 else {
@@ -12516,102 +12622,10 @@ break;
 }
 }
 else {
-return refuse(validate49, instancePath+"/hard", texts[15]);
+return refuse(validate50, instancePath+"/hard", texts[15]);
 }
 }
 var valid0 = _errs15 === errors;
-}
-else {
-var valid0 = true;
-}
-}
-}
-}
-}
-}
-else {
-return refuse(validate49, instancePath, texts[15]);
-}
-}
-validate49.errors = vErrors;
-return errors === 0;
-}
-
-export const params_link = validate50;
-const schema60 = {};
-
-function validate50(data, {instancePath=""}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(isTable(data)){
-let missing0;
-if(((data.path === undefined) && (missing0 = "path")) || ((data.target === undefined) && (missing0 = "target"))){
-return refuse(validate50, instancePath, lacking(missing0));
-}
-else {
-const _errs1 = errors;
-for(const key0 in data){
-if(!(((key0 === "path") || (key0 === "target")) || (key0 === "requireTarget"))){
-return refuse(validate50, instancePath, texts[0]);
-break;
-}
-}
-if(_errs1 === errors){
-if(data.path !== undefined){
-let data0 = data.path;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern35.test(data0)){
-return refuse(validate50, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
-}
-else {
-if(data0.length > 4096 && [...data0].length > 4096){
-return refuse(validate50, instancePath+"/path", texts[34]);
-}
-}
-}
-else {
-return refuse(validate50, instancePath+"/path", texts[1]);
-}
-}
-var valid0 = _errs2 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.target !== undefined){
-let data1 = data.target;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(data1.length > 4095 && [...data1].length > 4095){
-return refuse(validate50, instancePath+"/target", texts[83]);
-}
-else {
-if(data1.length < 1){
-return refuse(validate50, instancePath+"/target", texts[18]);
-}
-}
-}
-else {
-return refuse(validate50, instancePath+"/target", texts[1]);
-}
-}
-var valid0 = _errs4 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.requireTarget !== undefined){
-const _errs6 = errors;
-if(typeof data.requireTarget !== "boolean"){
-return refuse(validate50, instancePath+"/requireTarget", texts[22]);
-}
-var valid0 = _errs6 === errors;
 }
 else {
 var valid0 = true;
@@ -12629,51 +12643,43 @@ validate50.errors = vErrors;
 return errors === 0;
 }
 
-export const params_locale = validate51;
+export const params_link = validate51;
 const schema61 = {};
-const pattern150 = new RegExp("^([a-z]{2,3}_[A-Z]{2}(\\.[A-Za-z0-9-]+)?(@[a-z]+)?|C\\.UTF-8)$", "u");
-const pattern151 = new RegExp("^[A-Za-z0-9-]+$", "u");
 
 function validate51(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
-if(data.charset === undefined){
-data.charset = "UTF-8";
-}
-if(data.default === undefined){
-data.default = false;
-}
 let missing0;
-if((data.name === undefined) && (missing0 = "name")){
+if(((data.path === undefined) && (missing0 = "path")) || ((data.target === undefined) && (missing0 = "target"))){
 return refuse(validate51, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
-if(!(((key0 === "name") || (key0 === "charset")) || (key0 === "default"))){
+if(!(((key0 === "path") || (key0 === "target")) || (key0 === "requireTarget"))){
 return refuse(validate51, instancePath, texts[0]);
 break;
 }
 }
 if(_errs1 === errors){
-if(data.name !== undefined){
-let data0 = data.name;
+if(data.path !== undefined){
+let data0 = data.path;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern150.test(data0)){
-return refuse(validate51, instancePath+"/name", "must match pattern \""+"^([a-z]{2,3}_[A-Z]{2}(\\.[A-Za-z0-9-]+)?(@[a-z]+)?|C\\.UTF-8)$"+"\"");
+if(!pattern35.test(data0)){
+return refuse(validate51, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
-if(data0.length > 60 && [...data0].length > 60){
-return refuse(validate51, instancePath+"/name", texts[84]);
+if(data0.length > 4096 && [...data0].length > 4096){
+return refuse(validate51, instancePath+"/path", texts[34]);
 }
 }
 }
 else {
-return refuse(validate51, instancePath+"/name", texts[1]);
+return refuse(validate51, instancePath+"/path", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -12682,30 +12688,40 @@ else {
 var valid0 = true;
 }
 if(valid0){
-let data1 = data.charset;
+if(data.target !== undefined){
+let data1 = data.target;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern151.test(data1)){
-return refuse(validate51, instancePath+"/charset", "must match pattern \""+"^[A-Za-z0-9-]+$"+"\"");
+if(data1.length > 4095 && [...data1].length > 4095){
+return refuse(validate51, instancePath+"/target", texts[83]);
 }
 else {
-if(data1.length > 30 && [...data1].length > 30){
-return refuse(validate51, instancePath+"/charset", texts[85]);
+if(data1.length < 1){
+return refuse(validate51, instancePath+"/target", texts[18]);
 }
 }
 }
 else {
-return refuse(validate51, instancePath+"/charset", texts[1]);
+return refuse(validate51, instancePath+"/target", texts[1]);
 }
 }
 var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
 if(valid0){
+if(data.requireTarget !== undefined){
 const _errs6 = errors;
-if(typeof data.default !== "boolean"){
-return refuse(validate51, instancePath+"/default", texts[22]);
+if(typeof data.requireTarget !== "boolean"){
+return refuse(validate51, instancePath+"/requireTarget", texts[22]);
 }
 var valid0 = _errs6 === errors;
+}
+else {
+var valid0 = true;
+}
 }
 }
 }
@@ -12719,12 +12735,102 @@ validate51.errors = vErrors;
 return errors === 0;
 }
 
-export const params_logRotate = validate52;
-const schema62 = {"properties":{"name":0,"paths":0,"every":0,"keep":0,"size":0,"compress":0,"copyTruncate":0,"create":0,"runAs":0,"afterwards":0}};
-const pattern153 = new RegExp("^\\/[^\\s\"{}\\\\]+$", "u");
-const pattern154 = new RegExp("^\\d{1,12}[kMG]?$", "u");
+export const params_locale = validate52;
+const schema62 = {};
+const pattern152 = new RegExp("^([a-z]{2,3}_[A-Z]{2}(\\.[A-Za-z0-9-]+)?(@[a-z]+)?|C\\.UTF-8)$", "u");
+const pattern153 = new RegExp("^[A-Za-z0-9-]+$", "u");
 
 function validate52(data, {instancePath=""}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(isTable(data)){
+if(data.charset === undefined){
+data.charset = "UTF-8";
+}
+if(data.default === undefined){
+data.default = false;
+}
+let missing0;
+if((data.name === undefined) && (missing0 = "name")){
+return refuse(validate52, instancePath, lacking(missing0));
+}
+else {
+const _errs1 = errors;
+for(const key0 in data){
+if(!(((key0 === "name") || (key0 === "charset")) || (key0 === "default"))){
+return refuse(validate52, instancePath, texts[0]);
+break;
+}
+}
+if(_errs1 === errors){
+if(data.name !== undefined){
+let data0 = data.name;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern152.test(data0)){
+return refuse(validate52, instancePath+"/name", "must match pattern \""+"^([a-z]{2,3}_[A-Z]{2}(\\.[A-Za-z0-9-]+)?(@[a-z]+)?|C\\.UTF-8)$"+"\"");
+}
+else {
+if(data0.length > 60 && [...data0].length > 60){
+return refuse(validate52, instancePath+"/name", texts[84]);
+}
+}
+}
+else {
+return refuse(validate52, instancePath+"/name", texts[1]);
+}
+}
+var valid0 = _errs2 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+let data1 = data.charset;
+const _errs4 = errors;
+if(errors === _errs4){
+if(typeof data1 === "string"){
+if(!pattern153.test(data1)){
+return refuse(validate52, instancePath+"/charset", "must match pattern \""+"^[A-Za-z0-9-]+$"+"\"");
+}
+else {
+if(data1.length > 30 && [...data1].length > 30){
+return refuse(validate52, instancePath+"/charset", texts[85]);
+}
+}
+}
+else {
+return refuse(validate52, instancePath+"/charset", texts[1]);
+}
+}
+var valid0 = _errs4 === errors;
+if(valid0){
+const _errs6 = errors;
+if(typeof data.default !== "boolean"){
+return refuse(validate52, instancePath+"/default", texts[22]);
+}
+var valid0 = _errs6 === errors;
+}
+}
+}
+}
+}
+else {
+return refuse(validate52, instancePath, texts[15]);
+}
+}
+validate52.errors = vErrors;
+return errors === 0;
+}
+
+export const params_logRotate = validate53;
+const schema63 = {"properties":{"name":0,"paths":0,"every":0,"keep":0,"size":0,"compress":0,"copyTruncate":0,"create":0,"runAs":0,"afterwards":0}};
+const pattern155 = new RegExp("^\\/[^\\s\"{}\\\\]+$", "u");
+const pattern156 = new RegExp("^\\d{1,12}[kMG]?$", "u");
+
+function validate53(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -12743,13 +12849,13 @@ data.copyTruncate = false;
 }
 let missing0;
 if(((data.name === undefined) && (missing0 = "name")) || ((data.paths === undefined) && (missing0 = "paths"))){
-return refuse(validate52, instancePath, lacking(missing0));
+return refuse(validate53, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
-if(!(func1.call(schema62.properties, key0))){
-return refuse(validate52, instancePath, texts[0]);
+if(!(func1.call(schema63.properties, key0))){
+return refuse(validate53, instancePath, texts[0]);
 break;
 }
 }
@@ -12760,16 +12866,16 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern91.test(data0)){
-return refuse(validate52, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_-]+$"+"\"");
+return refuse(validate53, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_-]+$"+"\"");
 }
 else {
 if(data0.length > 100 && [...data0].length > 100){
-return refuse(validate52, instancePath+"/name", texts[54]);
+return refuse(validate53, instancePath+"/name", texts[54]);
 }
 }
 }
 else {
-return refuse(validate52, instancePath+"/name", texts[1]);
+return refuse(validate53, instancePath+"/name", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -12784,11 +12890,11 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(Array.isArray(data1)){
 if(data1.length > 100){
-return refuse(validate52, instancePath+"/paths", texts[61]);
+return refuse(validate53, instancePath+"/paths", texts[61]);
 }
 else {
 if(data1.length < 1){
-return refuse(validate52, instancePath+"/paths", texts[28]);
+return refuse(validate53, instancePath+"/paths", texts[28]);
 }
 else {
 var valid1 = true;
@@ -12798,12 +12904,12 @@ let data2 = data1[i0];
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern153.test(data2)){
-return refuse(validate52, instancePath+"/paths/" + i0, "must match pattern \""+"^\\/[^\\s\"{}\\\\]+$"+"\"");
+if(!pattern155.test(data2)){
+return refuse(validate53, instancePath+"/paths/" + i0, "must match pattern \""+"^\\/[^\\s\"{}\\\\]+$"+"\"");
 }
 }
 else {
-return refuse(validate52, instancePath+"/paths/" + i0, texts[1]);
+return refuse(validate53, instancePath+"/paths/" + i0, texts[1]);
 }
 }
 var valid1 = _errs6 === errors;
@@ -12815,7 +12921,7 @@ break;
 }
 }
 else {
-return refuse(validate52, instancePath+"/paths", texts[11]);
+return refuse(validate53, instancePath+"/paths", texts[11]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -12827,26 +12933,26 @@ if(valid0){
 let data3 = data.every;
 const _errs8 = errors;
 if(typeof data3 !== "string"){
-return refuse(validate52, instancePath+"/every", texts[1]);
+return refuse(validate53, instancePath+"/every", texts[1]);
 }
 if(!(((((data3 === "hourly") || (data3 === "daily")) || (data3 === "weekly")) || (data3 === "monthly")) || (data3 === "yearly"))){
-return refuse(validate52, instancePath+"/every", texts[35]);
+return refuse(validate53, instancePath+"/every", texts[35]);
 }
 var valid0 = _errs8 === errors;
 if(valid0){
 let data4 = data.keep;
 const _errs10 = errors;
 if(!(((typeof data4 == "number") && (!(data4 % 1) && !isNaN(data4))) && (isFinite(data4)))){
-return refuse(validate52, instancePath+"/keep", texts[3]);
+return refuse(validate53, instancePath+"/keep", texts[3]);
 }
 if(errors === _errs10){
 if((typeof data4 == "number") && (isFinite(data4))){
 if(data4 > 10000 || isNaN(data4)){
-return refuse(validate52, instancePath+"/keep", texts[86]);
+return refuse(validate53, instancePath+"/keep", texts[86]);
 }
 else {
 if(data4 < 0 || isNaN(data4)){
-return refuse(validate52, instancePath+"/keep", texts[6]);
+return refuse(validate53, instancePath+"/keep", texts[6]);
 }
 }
 }
@@ -12858,12 +12964,12 @@ let data5 = data.size;
 const _errs12 = errors;
 if(errors === _errs12){
 if(typeof data5 === "string"){
-if(!pattern154.test(data5)){
-return refuse(validate52, instancePath+"/size", "must match pattern \""+"^\\d{1,12}[kMG]?$"+"\"");
+if(!pattern156.test(data5)){
+return refuse(validate53, instancePath+"/size", "must match pattern \""+"^\\d{1,12}[kMG]?$"+"\"");
 }
 }
 else {
-return refuse(validate52, instancePath+"/size", texts[1]);
+return refuse(validate53, instancePath+"/size", texts[1]);
 }
 }
 var valid0 = _errs12 === errors;
@@ -12874,13 +12980,13 @@ var valid0 = true;
 if(valid0){
 const _errs14 = errors;
 if(typeof data.compress !== "boolean"){
-return refuse(validate52, instancePath+"/compress", texts[22]);
+return refuse(validate53, instancePath+"/compress", texts[22]);
 }
 var valid0 = _errs14 === errors;
 if(valid0){
 const _errs16 = errors;
 if(typeof data.copyTruncate !== "boolean"){
-return refuse(validate52, instancePath+"/copyTruncate", texts[22]);
+return refuse(validate53, instancePath+"/copyTruncate", texts[22]);
 }
 var valid0 = _errs16 === errors;
 if(valid0){
@@ -12891,13 +12997,13 @@ if(errors === _errs18){
 if(isTable(data8)){
 let missing1;
 if((((data8.mode === undefined) && (missing1 = "mode")) || ((data8.owner === undefined) && (missing1 = "owner"))) || ((data8.group === undefined) && (missing1 = "group"))){
-return refuse(validate52, instancePath+"/create", lacking(missing1));
+return refuse(validate53, instancePath+"/create", lacking(missing1));
 }
 else {
 const _errs20 = errors;
 for(const key1 in data8){
 if(!(((key1 === "mode") || (key1 === "owner")) || (key1 === "group"))){
-return refuse(validate52, instancePath+"/create", texts[0]);
+return refuse(validate53, instancePath+"/create", texts[0]);
 break;
 }
 }
@@ -12906,16 +13012,16 @@ if(data8.mode !== undefined){
 let data9 = data8.mode;
 const _errs21 = errors;
 if(!(((typeof data9 == "number") && (!(data9 % 1) && !isNaN(data9))) && (isFinite(data9)))){
-return refuse(validate52, instancePath+"/create/mode", texts[3]);
+return refuse(validate53, instancePath+"/create/mode", texts[3]);
 }
 if(errors === _errs21){
 if((typeof data9 == "number") && (isFinite(data9))){
 if(data9 > 4095 || isNaN(data9)){
-return refuse(validate52, instancePath+"/create/mode", texts[58]);
+return refuse(validate53, instancePath+"/create/mode", texts[58]);
 }
 else {
 if(data9 < 0 || isNaN(data9)){
-return refuse(validate52, instancePath+"/create/mode", texts[6]);
+return refuse(validate53, instancePath+"/create/mode", texts[6]);
 }
 }
 }
@@ -12932,11 +13038,11 @@ const _errs23 = errors;
 if(errors === _errs23){
 if(typeof data10 === "string"){
 if(!pattern52.test(data10)){
-return refuse(validate52, instancePath+"/create/owner", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+return refuse(validate53, instancePath+"/create/owner", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
 else {
-return refuse(validate52, instancePath+"/create/owner", texts[1]);
+return refuse(validate53, instancePath+"/create/owner", texts[1]);
 }
 }
 var valid2 = _errs23 === errors;
@@ -12951,11 +13057,11 @@ const _errs25 = errors;
 if(errors === _errs25){
 if(typeof data11 === "string"){
 if(!pattern52.test(data11)){
-return refuse(validate52, instancePath+"/create/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+return refuse(validate53, instancePath+"/create/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
 else {
-return refuse(validate52, instancePath+"/create/group", texts[1]);
+return refuse(validate53, instancePath+"/create/group", texts[1]);
 }
 }
 var valid2 = _errs25 === errors;
@@ -12969,7 +13075,7 @@ var valid2 = true;
 }
 }
 else {
-return refuse(validate52, instancePath+"/create", texts[15]);
+return refuse(validate53, instancePath+"/create", texts[15]);
 }
 }
 var valid0 = _errs18 === errors;
@@ -12985,13 +13091,13 @@ if(errors === _errs27){
 if(isTable(data12)){
 let missing2;
 if(((data12.user === undefined) && (missing2 = "user")) || ((data12.group === undefined) && (missing2 = "group"))){
-return refuse(validate52, instancePath+"/runAs", lacking(missing2));
+return refuse(validate53, instancePath+"/runAs", lacking(missing2));
 }
 else {
 const _errs29 = errors;
 for(const key2 in data12){
 if(!((key2 === "user") || (key2 === "group"))){
-return refuse(validate52, instancePath+"/runAs", texts[0]);
+return refuse(validate53, instancePath+"/runAs", texts[0]);
 break;
 }
 }
@@ -13002,11 +13108,11 @@ const _errs30 = errors;
 if(errors === _errs30){
 if(typeof data13 === "string"){
 if(!pattern52.test(data13)){
-return refuse(validate52, instancePath+"/runAs/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+return refuse(validate53, instancePath+"/runAs/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
 else {
-return refuse(validate52, instancePath+"/runAs/user", texts[1]);
+return refuse(validate53, instancePath+"/runAs/user", texts[1]);
 }
 }
 var valid3 = _errs30 === errors;
@@ -13021,11 +13127,11 @@ const _errs32 = errors;
 if(errors === _errs32){
 if(typeof data14 === "string"){
 if(!pattern52.test(data14)){
-return refuse(validate52, instancePath+"/runAs/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+return refuse(validate53, instancePath+"/runAs/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
 else {
-return refuse(validate52, instancePath+"/runAs/group", texts[1]);
+return refuse(validate53, instancePath+"/runAs/group", texts[1]);
 }
 }
 var valid3 = _errs32 === errors;
@@ -13038,7 +13144,7 @@ var valid3 = true;
 }
 }
 else {
-return refuse(validate52, instancePath+"/runAs", texts[15]);
+return refuse(validate53, instancePath+"/runAs", texts[15]);
 }
 }
 var valid0 = _errs27 === errors;
@@ -13053,7 +13159,7 @@ const _errs34 = errors;
 if(errors === _errs34){
 if(Array.isArray(data15)){
 if(data15.length > 50){
-return refuse(validate52, instancePath+"/afterwards", texts[56]);
+return refuse(validate53, instancePath+"/afterwards", texts[56]);
 }
 else {
 var valid4 = true;
@@ -13064,16 +13170,16 @@ const _errs36 = errors;
 if(errors === _errs36){
 if(typeof data16 === "string"){
 if(!pattern93.test(data16)){
-return refuse(validate52, instancePath+"/afterwards/" + i1, "must match pattern \""+"^[^\\n\\r]*$"+"\"");
+return refuse(validate53, instancePath+"/afterwards/" + i1, "must match pattern \""+"^[^\\n\\r]*$"+"\"");
 }
 else {
 if(data16.length > 5000 && [...data16].length > 5000){
-return refuse(validate52, instancePath+"/afterwards/" + i1, texts[65]);
+return refuse(validate53, instancePath+"/afterwards/" + i1, texts[65]);
 }
 }
 }
 else {
-return refuse(validate52, instancePath+"/afterwards/" + i1, texts[1]);
+return refuse(validate53, instancePath+"/afterwards/" + i1, texts[1]);
 }
 }
 var valid4 = _errs36 === errors;
@@ -13084,7 +13190,7 @@ break;
 }
 }
 else {
-return refuse(validate52, instancePath+"/afterwards", texts[11]);
+return refuse(validate53, instancePath+"/afterwards", texts[11]);
 }
 }
 var valid0 = _errs34 === errors;
@@ -13105,20 +13211,20 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate52, instancePath, texts[15]);
+return refuse(validate53, instancePath, texts[15]);
 }
 }
-validate52.errors = vErrors;
+validate53.errors = vErrors;
 return errors === 0;
 }
 
-export const params_mount = validate53;
-const schema63 = {};
-const pattern161 = new RegExp("^[^\\s%]+$", "u");
-const pattern162 = new RegExp("^[a-z0-9._-]{1,32}$", "u");
-const pattern163 = new RegExp("^[^\\s,%]+$", "u");
+export const params_mount = validate54;
+const schema64 = {};
+const pattern163 = new RegExp("^[^\\s%]+$", "u");
+const pattern164 = new RegExp("^[a-z0-9._-]{1,32}$", "u");
+const pattern165 = new RegExp("^[^\\s,%]+$", "u");
 
-function validate53(data, {instancePath=""}={}){
+function validate54(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -13131,13 +13237,13 @@ data.nofail = false;
 }
 let missing0;
 if((((data.path === undefined) && (missing0 = "path")) || ((data.source === undefined) && (missing0 = "source"))) || ((data.type === undefined) && (missing0 = "type"))){
-return refuse(validate53, instancePath, lacking(missing0));
+return refuse(validate54, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!(((((key0 === "path") || (key0 === "source")) || (key0 === "type")) || (key0 === "options")) || (key0 === "nofail"))){
-return refuse(validate53, instancePath, texts[0]);
+return refuse(validate54, instancePath, texts[0]);
 break;
 }
 }
@@ -13148,16 +13254,16 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern35.test(data0)){
-return refuse(validate53, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+return refuse(validate54, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data0.length > 4096 && [...data0].length > 4096){
-return refuse(validate53, instancePath+"/path", texts[34]);
+return refuse(validate54, instancePath+"/path", texts[34]);
 }
 }
 }
 else {
-return refuse(validate53, instancePath+"/path", texts[1]);
+return refuse(validate54, instancePath+"/path", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -13171,17 +13277,17 @@ let data1 = data.source;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern161.test(data1)){
-return refuse(validate53, instancePath+"/source", "must match pattern \""+"^[^\\s%]+$"+"\"");
+if(!pattern163.test(data1)){
+return refuse(validate54, instancePath+"/source", "must match pattern \""+"^[^\\s%]+$"+"\"");
 }
 else {
 if(data1.length > 4096 && [...data1].length > 4096){
-return refuse(validate53, instancePath+"/source", texts[34]);
+return refuse(validate54, instancePath+"/source", texts[34]);
 }
 }
 }
 else {
-return refuse(validate53, instancePath+"/source", texts[1]);
+return refuse(validate54, instancePath+"/source", texts[1]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -13195,12 +13301,12 @@ let data2 = data.type;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern162.test(data2)){
-return refuse(validate53, instancePath+"/type", "must match pattern \""+"^[a-z0-9._-]{1,32}$"+"\"");
+if(!pattern164.test(data2)){
+return refuse(validate54, instancePath+"/type", "must match pattern \""+"^[a-z0-9._-]{1,32}$"+"\"");
 }
 }
 else {
-return refuse(validate53, instancePath+"/type", texts[1]);
+return refuse(validate54, instancePath+"/type", texts[1]);
 }
 }
 var valid0 = _errs6 === errors;
@@ -13214,7 +13320,7 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(Array.isArray(data3)){
 if(data3.length > 64){
-return refuse(validate53, instancePath+"/options", texts[27]);
+return refuse(validate54, instancePath+"/options", texts[27]);
 }
 else {
 var valid1 = true;
@@ -13224,12 +13330,12 @@ let data4 = data3[i0];
 const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data4 === "string"){
-if(!pattern163.test(data4)){
-return refuse(validate53, instancePath+"/options/" + i0, "must match pattern \""+"^[^\\s,%]+$"+"\"");
+if(!pattern165.test(data4)){
+return refuse(validate54, instancePath+"/options/" + i0, "must match pattern \""+"^[^\\s,%]+$"+"\"");
 }
 }
 else {
-return refuse(validate53, instancePath+"/options/" + i0, texts[1]);
+return refuse(validate54, instancePath+"/options/" + i0, texts[1]);
 }
 }
 var valid1 = _errs10 === errors;
@@ -13240,14 +13346,14 @@ break;
 }
 }
 else {
-return refuse(validate53, instancePath+"/options", texts[11]);
+return refuse(validate54, instancePath+"/options", texts[11]);
 }
 }
 var valid0 = _errs8 === errors;
 if(valid0){
 const _errs12 = errors;
 if(typeof data.nofail !== "boolean"){
-return refuse(validate53, instancePath+"/nofail", texts[22]);
+return refuse(validate54, instancePath+"/nofail", texts[22]);
 }
 var valid0 = _errs12 === errors;
 }
@@ -13258,32 +13364,32 @@ var valid0 = _errs12 === errors;
 }
 }
 else {
-return refuse(validate53, instancePath, texts[15]);
+return refuse(validate54, instancePath, texts[15]);
 }
 }
-validate53.errors = vErrors;
+validate54.errors = vErrors;
 return errors === 0;
 }
 
-export const params_mysqlDatabase = validate54;
-const schema64 = {};
-const pattern164 = new RegExp("^[^\\n\\r\\t\\0]*$", "u");
-const pattern165 = new RegExp("^[a-z0-9_]{1,64}$", "u");
+export const params_mysqlDatabase = validate55;
+const schema65 = {};
+const pattern166 = new RegExp("^[^\\n\\r\\t\\0]*$", "u");
+const pattern167 = new RegExp("^[a-z0-9_]{1,64}$", "u");
 
-function validate54(data, {instancePath=""}={}){
+function validate55(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
 let missing0;
 if((data.name === undefined) && (missing0 = "name")){
-return refuse(validate54, instancePath, lacking(missing0));
+return refuse(validate55, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!((((key0 === "name") || (key0 === "characterSet")) || (key0 === "collation")) || (key0 === "server"))){
-return refuse(validate54, instancePath, texts[0]);
+return refuse(validate55, instancePath, texts[0]);
 break;
 }
 }
@@ -13293,22 +13399,22 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern164.test(data0)){
-return refuse(validate54, instancePath+"/name", "must match pattern \""+"^[^\\n\\r\\t\\0]*$"+"\"");
+if(!pattern166.test(data0)){
+return refuse(validate55, instancePath+"/name", "must match pattern \""+"^[^\\n\\r\\t\\0]*$"+"\"");
 }
 else {
 if(data0.length > 64 && [...data0].length > 64){
-return refuse(validate54, instancePath+"/name", texts[17]);
+return refuse(validate55, instancePath+"/name", texts[17]);
 }
 else {
 if(data0.length < 1){
-return refuse(validate54, instancePath+"/name", texts[18]);
+return refuse(validate55, instancePath+"/name", texts[18]);
 }
 }
 }
 }
 else {
-return refuse(validate54, instancePath+"/name", texts[1]);
+return refuse(validate55, instancePath+"/name", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -13322,12 +13428,12 @@ let data1 = data.characterSet;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern165.test(data1)){
-return refuse(validate54, instancePath+"/characterSet", "must match pattern \""+"^[a-z0-9_]{1,64}$"+"\"");
+if(!pattern167.test(data1)){
+return refuse(validate55, instancePath+"/characterSet", "must match pattern \""+"^[a-z0-9_]{1,64}$"+"\"");
 }
 }
 else {
-return refuse(validate54, instancePath+"/characterSet", texts[1]);
+return refuse(validate55, instancePath+"/characterSet", texts[1]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -13341,12 +13447,12 @@ let data2 = data.collation;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern165.test(data2)){
-return refuse(validate54, instancePath+"/collation", "must match pattern \""+"^[a-z0-9_]{1,64}$"+"\"");
+if(!pattern167.test(data2)){
+return refuse(validate55, instancePath+"/collation", "must match pattern \""+"^[a-z0-9_]{1,64}$"+"\"");
 }
 }
 else {
-return refuse(validate54, instancePath+"/collation", texts[1]);
+return refuse(validate55, instancePath+"/collation", texts[1]);
 }
 }
 var valid0 = _errs6 === errors;
@@ -13363,7 +13469,7 @@ if(isTable(data3)){
 const _errs10 = errors;
 for(const key1 in data3){
 if(!(((key1 === "host") || (key1 === "port")) || (key1 === "optionFile"))){
-return refuse(validate54, instancePath+"/server", texts[0]);
+return refuse(validate55, instancePath+"/server", texts[0]);
 break;
 }
 }
@@ -13374,16 +13480,16 @@ const _errs11 = errors;
 if(errors === _errs11){
 if(typeof data4 === "string"){
 if(data4.length > 255 && [...data4].length > 255){
-return refuse(validate54, instancePath+"/server/host", texts[29]);
+return refuse(validate55, instancePath+"/server/host", texts[29]);
 }
 else {
 if(data4.length < 1){
-return refuse(validate54, instancePath+"/server/host", texts[18]);
+return refuse(validate55, instancePath+"/server/host", texts[18]);
 }
 }
 }
 else {
-return refuse(validate54, instancePath+"/server/host", texts[1]);
+return refuse(validate55, instancePath+"/server/host", texts[1]);
 }
 }
 var valid1 = _errs11 === errors;
@@ -13396,16 +13502,16 @@ if(data3.port !== undefined){
 let data5 = data3.port;
 const _errs13 = errors;
 if(!(((typeof data5 == "number") && (!(data5 % 1) && !isNaN(data5))) && (isFinite(data5)))){
-return refuse(validate54, instancePath+"/server/port", texts[3]);
+return refuse(validate55, instancePath+"/server/port", texts[3]);
 }
 if(errors === _errs13){
 if((typeof data5 == "number") && (isFinite(data5))){
 if(data5 > 65535 || isNaN(data5)){
-return refuse(validate54, instancePath+"/server/port", texts[30]);
+return refuse(validate55, instancePath+"/server/port", texts[30]);
 }
 else {
 if(data5 < 1 || isNaN(data5)){
-return refuse(validate54, instancePath+"/server/port", texts[5]);
+return refuse(validate55, instancePath+"/server/port", texts[5]);
 }
 }
 }
@@ -13422,16 +13528,16 @@ const _errs15 = errors;
 if(errors === _errs15){
 if(typeof data6 === "string"){
 if(!pattern35.test(data6)){
-return refuse(validate54, instancePath+"/server/optionFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+return refuse(validate55, instancePath+"/server/optionFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data6.length > 4096 && [...data6].length > 4096){
-return refuse(validate54, instancePath+"/server/optionFile", texts[34]);
+return refuse(validate55, instancePath+"/server/optionFile", texts[34]);
 }
 }
 }
 else {
-return refuse(validate54, instancePath+"/server/optionFile", texts[1]);
+return refuse(validate55, instancePath+"/server/optionFile", texts[1]);
 }
 }
 var valid1 = _errs15 === errors;
@@ -13444,7 +13550,7 @@ var valid1 = true;
 }
 }
 else {
-return refuse(validate54, instancePath+"/server", texts[15]);
+return refuse(validate55, instancePath+"/server", texts[15]);
 }
 }
 var valid0 = _errs8 === errors;
@@ -13459,19 +13565,19 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate54, instancePath, texts[15]);
+return refuse(validate55, instancePath, texts[15]);
 }
 }
-validate54.errors = vErrors;
+validate55.errors = vErrors;
 return errors === 0;
 }
 
-export const params_mysqlGrant = validate55;
-const schema65 = {};
-const pattern169 = new RegExp("^[a-z0-9%_.:/-]{1,255}$", "u");
-const pattern171 = new RegExp("^(?!USAGE$|GRANT OPTION$|ALL )[A-Z_]+( [A-Z]+){0,3}$", "u");
+export const params_mysqlGrant = validate56;
+const schema66 = {};
+const pattern171 = new RegExp("^[a-z0-9%_.:/-]{1,255}$", "u");
+const pattern173 = new RegExp("^(?!USAGE$|GRANT OPTION$|ALL )[A-Z_]+( [A-Z]+){0,3}$", "u");
 
-function validate55(data, {instancePath=""}={}){
+function validate56(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -13481,13 +13587,13 @@ data.from = "localhost";
 }
 let missing0;
 if((((data.user === undefined) && (missing0 = "user")) || ((data.database === undefined) && (missing0 = "database"))) || ((data.privileges === undefined) && (missing0 = "privileges"))){
-return refuse(validate55, instancePath, lacking(missing0));
+return refuse(validate56, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!(((((key0 === "user") || (key0 === "from")) || (key0 === "database")) || (key0 === "privileges")) || (key0 === "server"))){
-return refuse(validate55, instancePath, texts[0]);
+return refuse(validate56, instancePath, texts[0]);
 break;
 }
 }
@@ -13497,22 +13603,22 @@ let data0 = data.user;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern164.test(data0)){
-return refuse(validate55, instancePath+"/user", "must match pattern \""+"^[^\\n\\r\\t\\0]*$"+"\"");
+if(!pattern166.test(data0)){
+return refuse(validate56, instancePath+"/user", "must match pattern \""+"^[^\\n\\r\\t\\0]*$"+"\"");
 }
 else {
 if(data0.length > 80 && [...data0].length > 80){
-return refuse(validate55, instancePath+"/user", texts[87]);
+return refuse(validate56, instancePath+"/user", texts[87]);
 }
 else {
 if(data0.length < 1){
-return refuse(validate55, instancePath+"/user", texts[18]);
+return refuse(validate56, instancePath+"/user", texts[18]);
 }
 }
 }
 }
 else {
-return refuse(validate55, instancePath+"/user", texts[1]);
+return refuse(validate56, instancePath+"/user", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -13525,12 +13631,12 @@ let data1 = data.from;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern169.test(data1)){
-return refuse(validate55, instancePath+"/from", "must match pattern \""+"^[a-z0-9%_.:/-]{1,255}$"+"\"");
+if(!pattern171.test(data1)){
+return refuse(validate56, instancePath+"/from", "must match pattern \""+"^[a-z0-9%_.:/-]{1,255}$"+"\"");
 }
 }
 else {
-return refuse(validate55, instancePath+"/from", texts[1]);
+return refuse(validate56, instancePath+"/from", texts[1]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -13540,22 +13646,22 @@ let data2 = data.database;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern164.test(data2)){
-return refuse(validate55, instancePath+"/database", "must match pattern \""+"^[^\\n\\r\\t\\0]*$"+"\"");
+if(!pattern166.test(data2)){
+return refuse(validate56, instancePath+"/database", "must match pattern \""+"^[^\\n\\r\\t\\0]*$"+"\"");
 }
 else {
 if(data2.length > 64 && [...data2].length > 64){
-return refuse(validate55, instancePath+"/database", texts[17]);
+return refuse(validate56, instancePath+"/database", texts[17]);
 }
 else {
 if(data2.length < 1){
-return refuse(validate55, instancePath+"/database", texts[18]);
+return refuse(validate56, instancePath+"/database", texts[18]);
 }
 }
 }
 }
 else {
-return refuse(validate55, instancePath+"/database", texts[1]);
+return refuse(validate56, instancePath+"/database", texts[1]);
 }
 }
 var valid0 = _errs6 === errors;
@@ -13570,11 +13676,11 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(Array.isArray(data3)){
 if(data3.length > 100){
-return refuse(validate55, instancePath+"/privileges", texts[61]);
+return refuse(validate56, instancePath+"/privileges", texts[61]);
 }
 else {
 if(data3.length < 1){
-return refuse(validate55, instancePath+"/privileges", texts[28]);
+return refuse(validate56, instancePath+"/privileges", texts[28]);
 }
 else {
 var valid1 = true;
@@ -13584,12 +13690,12 @@ let data4 = data3[i0];
 const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data4 === "string"){
-if(!pattern171.test(data4)){
-return refuse(validate55, instancePath+"/privileges/" + i0, "must match pattern \""+"^(?!USAGE$|GRANT OPTION$|ALL )[A-Z_]+( [A-Z]+){0,3}$"+"\"");
+if(!pattern173.test(data4)){
+return refuse(validate56, instancePath+"/privileges/" + i0, "must match pattern \""+"^(?!USAGE$|GRANT OPTION$|ALL )[A-Z_]+( [A-Z]+){0,3}$"+"\"");
 }
 }
 else {
-return refuse(validate55, instancePath+"/privileges/" + i0, texts[1]);
+return refuse(validate56, instancePath+"/privileges/" + i0, texts[1]);
 }
 }
 var valid1 = _errs10 === errors;
@@ -13601,7 +13707,7 @@ break;
 }
 }
 else {
-return refuse(validate55, instancePath+"/privileges", texts[11]);
+return refuse(validate56, instancePath+"/privileges", texts[11]);
 }
 }
 var valid0 = _errs8 === errors;
@@ -13618,7 +13724,7 @@ if(isTable(data5)){
 const _errs14 = errors;
 for(const key1 in data5){
 if(!(((key1 === "host") || (key1 === "port")) || (key1 === "optionFile"))){
-return refuse(validate55, instancePath+"/server", texts[0]);
+return refuse(validate56, instancePath+"/server", texts[0]);
 break;
 }
 }
@@ -13629,16 +13735,16 @@ const _errs15 = errors;
 if(errors === _errs15){
 if(typeof data6 === "string"){
 if(data6.length > 255 && [...data6].length > 255){
-return refuse(validate55, instancePath+"/server/host", texts[29]);
+return refuse(validate56, instancePath+"/server/host", texts[29]);
 }
 else {
 if(data6.length < 1){
-return refuse(validate55, instancePath+"/server/host", texts[18]);
+return refuse(validate56, instancePath+"/server/host", texts[18]);
 }
 }
 }
 else {
-return refuse(validate55, instancePath+"/server/host", texts[1]);
+return refuse(validate56, instancePath+"/server/host", texts[1]);
 }
 }
 var valid2 = _errs15 === errors;
@@ -13651,16 +13757,16 @@ if(data5.port !== undefined){
 let data7 = data5.port;
 const _errs17 = errors;
 if(!(((typeof data7 == "number") && (!(data7 % 1) && !isNaN(data7))) && (isFinite(data7)))){
-return refuse(validate55, instancePath+"/server/port", texts[3]);
+return refuse(validate56, instancePath+"/server/port", texts[3]);
 }
 if(errors === _errs17){
 if((typeof data7 == "number") && (isFinite(data7))){
 if(data7 > 65535 || isNaN(data7)){
-return refuse(validate55, instancePath+"/server/port", texts[30]);
+return refuse(validate56, instancePath+"/server/port", texts[30]);
 }
 else {
 if(data7 < 1 || isNaN(data7)){
-return refuse(validate55, instancePath+"/server/port", texts[5]);
+return refuse(validate56, instancePath+"/server/port", texts[5]);
 }
 }
 }
@@ -13677,16 +13783,16 @@ const _errs19 = errors;
 if(errors === _errs19){
 if(typeof data8 === "string"){
 if(!pattern35.test(data8)){
-return refuse(validate55, instancePath+"/server/optionFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+return refuse(validate56, instancePath+"/server/optionFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data8.length > 4096 && [...data8].length > 4096){
-return refuse(validate55, instancePath+"/server/optionFile", texts[34]);
+return refuse(validate56, instancePath+"/server/optionFile", texts[34]);
 }
 }
 }
 else {
-return refuse(validate55, instancePath+"/server/optionFile", texts[1]);
+return refuse(validate56, instancePath+"/server/optionFile", texts[1]);
 }
 }
 var valid2 = _errs19 === errors;
@@ -13699,228 +13805,10 @@ var valid2 = true;
 }
 }
 else {
-return refuse(validate55, instancePath+"/server", texts[15]);
-}
-}
-var valid0 = _errs12 === errors;
-}
-else {
-var valid0 = true;
-}
-}
-}
-}
-}
-}
-}
-}
-else {
-return refuse(validate55, instancePath, texts[15]);
-}
-}
-validate55.errors = vErrors;
-return errors === 0;
-}
-
-export const params_mysqlUser = validate56;
-const schema66 = {};
-
-function validate56(data, {instancePath=""}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(isTable(data)){
-if(data.from === undefined){
-data.from = "localhost";
-}
-let missing0;
-if((data.name === undefined) && (missing0 = "name")){
-return refuse(validate56, instancePath, lacking(missing0));
-}
-else {
-const _errs1 = errors;
-for(const key0 in data){
-if(!(((((key0 === "name") || (key0 === "from")) || (key0 === "password")) || (key0 === "socket")) || (key0 === "server"))){
-return refuse(validate56, instancePath, texts[0]);
-break;
-}
-}
-if(_errs1 === errors){
-if(data.name !== undefined){
-let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern164.test(data0)){
-return refuse(validate56, instancePath+"/name", "must match pattern \""+"^[^\\n\\r\\t\\0]*$"+"\"");
-}
-else {
-if(data0.length > 80 && [...data0].length > 80){
-return refuse(validate56, instancePath+"/name", texts[87]);
-}
-else {
-if(data0.length < 1){
-return refuse(validate56, instancePath+"/name", texts[18]);
-}
-}
-}
-}
-else {
-return refuse(validate56, instancePath+"/name", texts[1]);
-}
-}
-var valid0 = _errs2 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-let data1 = data.from;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern169.test(data1)){
-return refuse(validate56, instancePath+"/from", "must match pattern \""+"^[a-z0-9%_.:/-]{1,255}$"+"\"");
-}
-}
-else {
-return refuse(validate56, instancePath+"/from", texts[1]);
-}
-}
-var valid0 = _errs4 === errors;
-if(valid0){
-if(data.password !== undefined){
-let data2 = data.password;
-const _errs6 = errors;
-if(errors === _errs6){
-if(typeof data2 === "string"){
-if(data2.length > 256 && [...data2].length > 256){
-return refuse(validate56, instancePath+"/password", texts[36]);
-}
-else {
-if(data2.length < 1){
-return refuse(validate56, instancePath+"/password", texts[18]);
-}
-}
-}
-else {
-return refuse(validate56, instancePath+"/password", texts[1]);
-}
-}
-var valid0 = _errs6 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.socket !== undefined){
-let data3 = data.socket;
-const _errs8 = errors;
-if(typeof data3 !== "boolean"){
-return refuse(validate56, instancePath+"/socket", texts[22]);
-}
-if(true !== data3){
-return refuse(validate56, instancePath+"/socket", texts[2]);
-}
-var valid0 = _errs8 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.server !== undefined){
-let data4 = data.server;
-const _errs10 = errors;
-if(errors === _errs10){
-if(isTable(data4)){
-const _errs12 = errors;
-for(const key1 in data4){
-if(!(((key1 === "host") || (key1 === "port")) || (key1 === "optionFile"))){
-return refuse(validate56, instancePath+"/server", texts[0]);
-break;
-}
-}
-if(_errs12 === errors){
-if(data4.host !== undefined){
-let data5 = data4.host;
-const _errs13 = errors;
-if(errors === _errs13){
-if(typeof data5 === "string"){
-if(data5.length > 255 && [...data5].length > 255){
-return refuse(validate56, instancePath+"/server/host", texts[29]);
-}
-else {
-if(data5.length < 1){
-return refuse(validate56, instancePath+"/server/host", texts[18]);
-}
-}
-}
-else {
-return refuse(validate56, instancePath+"/server/host", texts[1]);
-}
-}
-var valid1 = _errs13 === errors;
-}
-else {
-var valid1 = true;
-}
-if(valid1){
-if(data4.port !== undefined){
-let data6 = data4.port;
-const _errs15 = errors;
-if(!(((typeof data6 == "number") && (!(data6 % 1) && !isNaN(data6))) && (isFinite(data6)))){
-return refuse(validate56, instancePath+"/server/port", texts[3]);
-}
-if(errors === _errs15){
-if((typeof data6 == "number") && (isFinite(data6))){
-if(data6 > 65535 || isNaN(data6)){
-return refuse(validate56, instancePath+"/server/port", texts[30]);
-}
-else {
-if(data6 < 1 || isNaN(data6)){
-return refuse(validate56, instancePath+"/server/port", texts[5]);
-}
-}
-}
-}
-var valid1 = _errs15 === errors;
-}
-else {
-var valid1 = true;
-}
-if(valid1){
-if(data4.optionFile !== undefined){
-let data7 = data4.optionFile;
-const _errs17 = errors;
-if(errors === _errs17){
-if(typeof data7 === "string"){
-if(!pattern35.test(data7)){
-return refuse(validate56, instancePath+"/server/optionFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
-}
-else {
-if(data7.length > 4096 && [...data7].length > 4096){
-return refuse(validate56, instancePath+"/server/optionFile", texts[34]);
-}
-}
-}
-else {
-return refuse(validate56, instancePath+"/server/optionFile", texts[1]);
-}
-}
-var valid1 = _errs17 === errors;
-}
-else {
-var valid1 = true;
-}
-}
-}
-}
-}
-else {
 return refuse(validate56, instancePath+"/server", texts[15]);
 }
 }
-var valid0 = _errs10 === errors;
+var valid0 = _errs12 === errors;
 }
 else {
 var valid0 = true;
@@ -13940,18 +13828,16 @@ validate56.errors = vErrors;
 return errors === 0;
 }
 
-export const params_package = validate57;
-const schema67 = {"properties":{"name":0,"version":0,"atLeast":0,"newest":0,"absent":0,"replaces":0,"recommends":0,"hold":0,"start":0}};
-const pattern176 = new RegExp("^([A-Za-z0-9][\\w+.-]*[\\w+.]|[A-Z])(:[a-z0-9_]+)?$", "u");
-const pattern177 = new RegExp("^[A-Za-z0-9._+~^:-]+$", "u");
+export const params_mysqlUser = validate57;
+const schema67 = {};
 
 function validate57(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
-if(data.start === undefined){
-data.start = true;
+if(data.from === undefined){
+data.from = "localhost";
 }
 let missing0;
 if((data.name === undefined) && (missing0 = "name")){
@@ -13960,7 +13846,7 @@ return refuse(validate57, instancePath, lacking(missing0));
 else {
 const _errs1 = errors;
 for(const key0 in data){
-if(!(func1.call(schema67.properties, key0))){
+if(!(((((key0 === "name") || (key0 === "from")) || (key0 === "password")) || (key0 === "socket")) || (key0 === "server"))){
 return refuse(validate57, instancePath, texts[0]);
 break;
 }
@@ -13971,12 +13857,17 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern176.test(data0)){
-return refuse(validate57, instancePath+"/name", "must match pattern \""+"^([A-Za-z0-9][\\w+.-]*[\\w+.]|[A-Z])(:[a-z0-9_]+)?$"+"\"");
+if(!pattern166.test(data0)){
+return refuse(validate57, instancePath+"/name", "must match pattern \""+"^[^\\n\\r\\t\\0]*$"+"\"");
 }
 else {
-if(data0.length > 200 && [...data0].length > 200){
-return refuse(validate57, instancePath+"/name", texts[20]);
+if(data0.length > 80 && [...data0].length > 80){
+return refuse(validate57, instancePath+"/name", texts[87]);
+}
+else {
+if(data0.length < 1){
+return refuse(validate57, instancePath+"/name", texts[18]);
+}
 }
 }
 }
@@ -13990,46 +13881,36 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.version !== undefined){
-let data1 = data.version;
+let data1 = data.from;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern177.test(data1)){
-return refuse(validate57, instancePath+"/version", "must match pattern \""+"^[A-Za-z0-9._+~^:-]+$"+"\"");
-}
-else {
-if(data1.length > 200 && [...data1].length > 200){
-return refuse(validate57, instancePath+"/version", texts[20]);
-}
+if(!pattern171.test(data1)){
+return refuse(validate57, instancePath+"/from", "must match pattern \""+"^[a-z0-9%_.:/-]{1,255}$"+"\"");
 }
 }
 else {
-return refuse(validate57, instancePath+"/version", texts[1]);
+return refuse(validate57, instancePath+"/from", texts[1]);
 }
 }
 var valid0 = _errs4 === errors;
-}
-else {
-var valid0 = true;
-}
 if(valid0){
-if(data.atLeast !== undefined){
-let data2 = data.atLeast;
+if(data.password !== undefined){
+let data2 = data.password;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern177.test(data2)){
-return refuse(validate57, instancePath+"/atLeast", "must match pattern \""+"^[A-Za-z0-9._+~^:-]+$"+"\"");
+if(data2.length > 256 && [...data2].length > 256){
+return refuse(validate57, instancePath+"/password", texts[36]);
 }
 else {
-if(data2.length > 200 && [...data2].length > 200){
-return refuse(validate57, instancePath+"/atLeast", texts[20]);
+if(data2.length < 1){
+return refuse(validate57, instancePath+"/password", texts[18]);
 }
 }
 }
 else {
-return refuse(validate57, instancePath+"/atLeast", texts[1]);
+return refuse(validate57, instancePath+"/password", texts[1]);
 }
 }
 var valid0 = _errs6 === errors;
@@ -14038,10 +13919,14 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.newest !== undefined){
+if(data.socket !== undefined){
+let data3 = data.socket;
 const _errs8 = errors;
-if(typeof data.newest !== "boolean"){
-return refuse(validate57, instancePath+"/newest", texts[22]);
+if(typeof data3 !== "boolean"){
+return refuse(validate57, instancePath+"/socket", texts[22]);
+}
+if(true !== data3){
+return refuse(validate57, instancePath+"/socket", texts[2]);
 }
 var valid0 = _errs8 === errors;
 }
@@ -14049,93 +13934,102 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.absent !== undefined){
+if(data.server !== undefined){
+let data4 = data.server;
 const _errs10 = errors;
-if(typeof data.absent !== "boolean"){
-return refuse(validate57, instancePath+"/absent", texts[22]);
+if(errors === _errs10){
+if(isTable(data4)){
+const _errs12 = errors;
+for(const key1 in data4){
+if(!(((key1 === "host") || (key1 === "port")) || (key1 === "optionFile"))){
+return refuse(validate57, instancePath+"/server", texts[0]);
+break;
+}
+}
+if(_errs12 === errors){
+if(data4.host !== undefined){
+let data5 = data4.host;
+const _errs13 = errors;
+if(errors === _errs13){
+if(typeof data5 === "string"){
+if(data5.length > 255 && [...data5].length > 255){
+return refuse(validate57, instancePath+"/server/host", texts[29]);
+}
+else {
+if(data5.length < 1){
+return refuse(validate57, instancePath+"/server/host", texts[18]);
+}
+}
+}
+else {
+return refuse(validate57, instancePath+"/server/host", texts[1]);
+}
+}
+var valid1 = _errs13 === errors;
+}
+else {
+var valid1 = true;
+}
+if(valid1){
+if(data4.port !== undefined){
+let data6 = data4.port;
+const _errs15 = errors;
+if(!(((typeof data6 == "number") && (!(data6 % 1) && !isNaN(data6))) && (isFinite(data6)))){
+return refuse(validate57, instancePath+"/server/port", texts[3]);
+}
+if(errors === _errs15){
+if((typeof data6 == "number") && (isFinite(data6))){
+if(data6 > 65535 || isNaN(data6)){
+return refuse(validate57, instancePath+"/server/port", texts[30]);
+}
+else {
+if(data6 < 1 || isNaN(data6)){
+return refuse(validate57, instancePath+"/server/port", texts[5]);
+}
+}
+}
+}
+var valid1 = _errs15 === errors;
+}
+else {
+var valid1 = true;
+}
+if(valid1){
+if(data4.optionFile !== undefined){
+let data7 = data4.optionFile;
+const _errs17 = errors;
+if(errors === _errs17){
+if(typeof data7 === "string"){
+if(!pattern35.test(data7)){
+return refuse(validate57, instancePath+"/server/optionFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+}
+else {
+if(data7.length > 4096 && [...data7].length > 4096){
+return refuse(validate57, instancePath+"/server/optionFile", texts[34]);
+}
+}
+}
+else {
+return refuse(validate57, instancePath+"/server/optionFile", texts[1]);
+}
+}
+var valid1 = _errs17 === errors;
+}
+else {
+var valid1 = true;
+}
+}
+}
+}
+}
+else {
+return refuse(validate57, instancePath+"/server", texts[15]);
+}
 }
 var valid0 = _errs10 === errors;
 }
 else {
 var valid0 = true;
-}
-if(valid0){
-if(data.replaces !== undefined){
-let data5 = data.replaces;
-const _errs12 = errors;
-if(errors === _errs12){
-if(Array.isArray(data5)){
-if(data5.length > 100){
-return refuse(validate57, instancePath+"/replaces", texts[61]);
-}
-else {
-var valid1 = true;
-const len0 = data5.length;
-for(let i0=0; i0<len0; i0++){
-let data6 = data5[i0];
-const _errs14 = errors;
-if(errors === _errs14){
-if(typeof data6 === "string"){
-if(!pattern176.test(data6)){
-return refuse(validate57, instancePath+"/replaces/" + i0, "must match pattern \""+"^([A-Za-z0-9][\\w+.-]*[\\w+.]|[A-Z])(:[a-z0-9_]+)?$"+"\"");
-}
-else {
-if(data6.length > 200 && [...data6].length > 200){
-return refuse(validate57, instancePath+"/replaces/" + i0, texts[20]);
-}
-}
-}
-else {
-return refuse(validate57, instancePath+"/replaces/" + i0, texts[1]);
-}
-}
-var valid1 = _errs14 === errors;
-if(!valid1){
-break;
-}
-}
-}
-}
-else {
-return refuse(validate57, instancePath+"/replaces", texts[11]);
-}
-}
-var valid0 = _errs12 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.recommends !== undefined){
-const _errs16 = errors;
-if(typeof data.recommends !== "boolean"){
-return refuse(validate57, instancePath+"/recommends", texts[22]);
-}
-var valid0 = _errs16 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.hold !== undefined){
-const _errs18 = errors;
-if(typeof data.hold !== "boolean"){
-return refuse(validate57, instancePath+"/hold", texts[22]);
-}
-var valid0 = _errs18 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-const _errs20 = errors;
-if(typeof data.start !== "boolean"){
-return refuse(validate57, instancePath+"/start", texts[22]);
-}
-var valid0 = _errs20 === errors;
-}
-}
-}
 }
 }
 }
@@ -14152,11 +14046,223 @@ validate57.errors = vErrors;
 return errors === 0;
 }
 
-export const params_packageUpdates = validate58;
-const schema68 = {};
-const pattern180 = new RegExp("^[A-Za-z0-9][\\w+.-]*$", "u");
+export const params_package = validate58;
+const schema68 = {"properties":{"name":0,"version":0,"atLeast":0,"newest":0,"absent":0,"replaces":0,"recommends":0,"hold":0,"start":0}};
+const pattern178 = new RegExp("^([A-Za-z0-9][\\w+.-]*[\\w+.]|[A-Z])(:[a-z0-9_]+)?$", "u");
+const pattern179 = new RegExp("^[A-Za-z0-9._+~^:-]+$", "u");
 
 function validate58(data, {instancePath=""}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(isTable(data)){
+if(data.start === undefined){
+data.start = true;
+}
+let missing0;
+if((data.name === undefined) && (missing0 = "name")){
+return refuse(validate58, instancePath, lacking(missing0));
+}
+else {
+const _errs1 = errors;
+for(const key0 in data){
+if(!(func1.call(schema68.properties, key0))){
+return refuse(validate58, instancePath, texts[0]);
+break;
+}
+}
+if(_errs1 === errors){
+if(data.name !== undefined){
+let data0 = data.name;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern178.test(data0)){
+return refuse(validate58, instancePath+"/name", "must match pattern \""+"^([A-Za-z0-9][\\w+.-]*[\\w+.]|[A-Z])(:[a-z0-9_]+)?$"+"\"");
+}
+else {
+if(data0.length > 200 && [...data0].length > 200){
+return refuse(validate58, instancePath+"/name", texts[20]);
+}
+}
+}
+else {
+return refuse(validate58, instancePath+"/name", texts[1]);
+}
+}
+var valid0 = _errs2 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.version !== undefined){
+let data1 = data.version;
+const _errs4 = errors;
+if(errors === _errs4){
+if(typeof data1 === "string"){
+if(!pattern179.test(data1)){
+return refuse(validate58, instancePath+"/version", "must match pattern \""+"^[A-Za-z0-9._+~^:-]+$"+"\"");
+}
+else {
+if(data1.length > 200 && [...data1].length > 200){
+return refuse(validate58, instancePath+"/version", texts[20]);
+}
+}
+}
+else {
+return refuse(validate58, instancePath+"/version", texts[1]);
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.atLeast !== undefined){
+let data2 = data.atLeast;
+const _errs6 = errors;
+if(errors === _errs6){
+if(typeof data2 === "string"){
+if(!pattern179.test(data2)){
+return refuse(validate58, instancePath+"/atLeast", "must match pattern \""+"^[A-Za-z0-9._+~^:-]+$"+"\"");
+}
+else {
+if(data2.length > 200 && [...data2].length > 200){
+return refuse(validate58, instancePath+"/atLeast", texts[20]);
+}
+}
+}
+else {
+return refuse(validate58, instancePath+"/atLeast", texts[1]);
+}
+}
+var valid0 = _errs6 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.newest !== undefined){
+const _errs8 = errors;
+if(typeof data.newest !== "boolean"){
+return refuse(validate58, instancePath+"/newest", texts[22]);
+}
+var valid0 = _errs8 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.absent !== undefined){
+const _errs10 = errors;
+if(typeof data.absent !== "boolean"){
+return refuse(validate58, instancePath+"/absent", texts[22]);
+}
+var valid0 = _errs10 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.replaces !== undefined){
+let data5 = data.replaces;
+const _errs12 = errors;
+if(errors === _errs12){
+if(Array.isArray(data5)){
+if(data5.length > 100){
+return refuse(validate58, instancePath+"/replaces", texts[61]);
+}
+else {
+var valid1 = true;
+const len0 = data5.length;
+for(let i0=0; i0<len0; i0++){
+let data6 = data5[i0];
+const _errs14 = errors;
+if(errors === _errs14){
+if(typeof data6 === "string"){
+if(!pattern178.test(data6)){
+return refuse(validate58, instancePath+"/replaces/" + i0, "must match pattern \""+"^([A-Za-z0-9][\\w+.-]*[\\w+.]|[A-Z])(:[a-z0-9_]+)?$"+"\"");
+}
+else {
+if(data6.length > 200 && [...data6].length > 200){
+return refuse(validate58, instancePath+"/replaces/" + i0, texts[20]);
+}
+}
+}
+else {
+return refuse(validate58, instancePath+"/replaces/" + i0, texts[1]);
+}
+}
+var valid1 = _errs14 === errors;
+if(!valid1){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate58, instancePath+"/replaces", texts[11]);
+}
+}
+var valid0 = _errs12 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.recommends !== undefined){
+const _errs16 = errors;
+if(typeof data.recommends !== "boolean"){
+return refuse(validate58, instancePath+"/recommends", texts[22]);
+}
+var valid0 = _errs16 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.hold !== undefined){
+const _errs18 = errors;
+if(typeof data.hold !== "boolean"){
+return refuse(validate58, instancePath+"/hold", texts[22]);
+}
+var valid0 = _errs18 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+const _errs20 = errors;
+if(typeof data.start !== "boolean"){
+return refuse(validate58, instancePath+"/start", texts[22]);
+}
+var valid0 = _errs20 === errors;
+}
+}
+}
+}
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate58, instancePath, texts[15]);
+}
+}
+validate58.errors = vErrors;
+return errors === 0;
+}
+
+export const params_packageUpdates = validate59;
+const schema69 = {};
+const pattern182 = new RegExp("^[A-Za-z0-9][\\w+.-]*$", "u");
+
+function validate59(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -14170,7 +14276,7 @@ data.except = [];
 const _errs1 = errors;
 for(const key0 in data){
 if(!((key0 === "only") || (key0 === "except"))){
-return refuse(validate58, instancePath, texts[0]);
+return refuse(validate59, instancePath, texts[0]);
 break;
 }
 }
@@ -14178,10 +14284,10 @@ if(_errs1 === errors){
 let data0 = data.only;
 const _errs2 = errors;
 if(typeof data0 !== "string"){
-return refuse(validate58, instancePath+"/only", texts[1]);
+return refuse(validate59, instancePath+"/only", texts[1]);
 }
 if(!((data0 === "all") || (data0 === "security"))){
-return refuse(validate58, instancePath+"/only", texts[35]);
+return refuse(validate59, instancePath+"/only", texts[35]);
 }
 var valid0 = _errs2 === errors;
 if(valid0){
@@ -14190,7 +14296,7 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(Array.isArray(data1)){
 if(data1.length > 1000){
-return refuse(validate58, instancePath+"/except", texts[23]);
+return refuse(validate59, instancePath+"/except", texts[23]);
 }
 else {
 var valid1 = true;
@@ -14200,17 +14306,17 @@ let data2 = data1[i0];
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern180.test(data2)){
-return refuse(validate58, instancePath+"/except/" + i0, "must match pattern \""+"^[A-Za-z0-9][\\w+.-]*$"+"\"");
+if(!pattern182.test(data2)){
+return refuse(validate59, instancePath+"/except/" + i0, "must match pattern \""+"^[A-Za-z0-9][\\w+.-]*$"+"\"");
 }
 else {
 if(data2.length > 200 && [...data2].length > 200){
-return refuse(validate58, instancePath+"/except/" + i0, texts[20]);
+return refuse(validate59, instancePath+"/except/" + i0, texts[20]);
 }
 }
 }
 else {
-return refuse(validate58, instancePath+"/except/" + i0, texts[1]);
+return refuse(validate59, instancePath+"/except/" + i0, texts[1]);
 }
 }
 var valid1 = _errs6 === errors;
@@ -14221,363 +14327,10 @@ break;
 }
 }
 else {
-return refuse(validate58, instancePath+"/except", texts[11]);
+return refuse(validate59, instancePath+"/except", texts[11]);
 }
 }
 var valid0 = _errs4 === errors;
-}
-}
-}
-else {
-return refuse(validate58, instancePath, texts[15]);
-}
-}
-validate58.errors = vErrors;
-return errors === 0;
-}
-
-export const params_postgresDatabase = validate59;
-const schema69 = {};
-const pattern183 = new RegExp("^[A-Z][A-Z0-9_]{1,20}$", "u");
-
-function validate59(data, {instancePath=""}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(isTable(data)){
-let missing0;
-if((data.name === undefined) && (missing0 = "name")){
-return refuse(validate59, instancePath, lacking(missing0));
-}
-else {
-const _errs1 = errors;
-for(const key0 in data){
-if(!((((((key0 === "name") || (key0 === "owner")) || (key0 === "changeOwner")) || (key0 === "encoding")) || (key0 === "locale")) || (key0 === "server"))){
-return refuse(validate59, instancePath, texts[0]);
-break;
-}
-}
-if(_errs1 === errors){
-if(data.name !== undefined){
-let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern77.test(data0)){
-return refuse(validate59, instancePath+"/name", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
-}
-else {
-if(data0.length > 63 && [...data0].length > 63){
-return refuse(validate59, instancePath+"/name", texts[88]);
-}
-else {
-if(data0.length < 1){
-return refuse(validate59, instancePath+"/name", texts[18]);
-}
-}
-}
-}
-else {
-return refuse(validate59, instancePath+"/name", texts[1]);
-}
-}
-var valid0 = _errs2 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.owner !== undefined){
-let data1 = data.owner;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern77.test(data1)){
-return refuse(validate59, instancePath+"/owner", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
-}
-else {
-if(data1.length > 63 && [...data1].length > 63){
-return refuse(validate59, instancePath+"/owner", texts[88]);
-}
-else {
-if(data1.length < 1){
-return refuse(validate59, instancePath+"/owner", texts[18]);
-}
-}
-}
-}
-else {
-return refuse(validate59, instancePath+"/owner", texts[1]);
-}
-}
-var valid0 = _errs4 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.changeOwner !== undefined){
-const _errs6 = errors;
-if(typeof data.changeOwner !== "boolean"){
-return refuse(validate59, instancePath+"/changeOwner", texts[22]);
-}
-var valid0 = _errs6 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.encoding !== undefined){
-let data3 = data.encoding;
-const _errs8 = errors;
-if(errors === _errs8){
-if(typeof data3 === "string"){
-if(!pattern183.test(data3)){
-return refuse(validate59, instancePath+"/encoding", "must match pattern \""+"^[A-Z][A-Z0-9_]{1,20}$"+"\"");
-}
-}
-else {
-return refuse(validate59, instancePath+"/encoding", texts[1]);
-}
-}
-var valid0 = _errs8 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.locale !== undefined){
-let data4 = data.locale;
-const _errs10 = errors;
-if(errors === _errs10){
-if(typeof data4 === "string"){
-if(!pattern77.test(data4)){
-return refuse(validate59, instancePath+"/locale", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
-}
-else {
-if(data4.length > 63 && [...data4].length > 63){
-return refuse(validate59, instancePath+"/locale", texts[88]);
-}
-else {
-if(data4.length < 1){
-return refuse(validate59, instancePath+"/locale", texts[18]);
-}
-}
-}
-}
-else {
-return refuse(validate59, instancePath+"/locale", texts[1]);
-}
-}
-var valid0 = _errs10 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.server !== undefined){
-let data5 = data.server;
-const _errs12 = errors;
-if(errors === _errs12){
-if(isTable(data5)){
-const _errs14 = errors;
-for(const key1 in data5){
-if(!(((((((key1 === "host") || (key1 === "port")) || (key1 === "user")) || (key1 === "passwordFile")) || (key1 === "sslMode")) || (key1 === "authority")) || (key1 === "service"))){
-return refuse(validate59, instancePath+"/server", texts[0]);
-break;
-}
-}
-if(_errs14 === errors){
-if(data5.host !== undefined){
-let data6 = data5.host;
-const _errs15 = errors;
-if(errors === _errs15){
-if(typeof data6 === "string"){
-if(data6.length > 255 && [...data6].length > 255){
-return refuse(validate59, instancePath+"/server/host", texts[29]);
-}
-else {
-if(data6.length < 1){
-return refuse(validate59, instancePath+"/server/host", texts[18]);
-}
-}
-}
-else {
-return refuse(validate59, instancePath+"/server/host", texts[1]);
-}
-}
-var valid1 = _errs15 === errors;
-}
-else {
-var valid1 = true;
-}
-if(valid1){
-if(data5.port !== undefined){
-let data7 = data5.port;
-const _errs17 = errors;
-if(!(((typeof data7 == "number") && (!(data7 % 1) && !isNaN(data7))) && (isFinite(data7)))){
-return refuse(validate59, instancePath+"/server/port", texts[3]);
-}
-if(errors === _errs17){
-if((typeof data7 == "number") && (isFinite(data7))){
-if(data7 > 65535 || isNaN(data7)){
-return refuse(validate59, instancePath+"/server/port", texts[30]);
-}
-else {
-if(data7 < 1 || isNaN(data7)){
-return refuse(validate59, instancePath+"/server/port", texts[5]);
-}
-}
-}
-}
-var valid1 = _errs17 === errors;
-}
-else {
-var valid1 = true;
-}
-if(valid1){
-if(data5.user !== undefined){
-let data8 = data5.user;
-const _errs19 = errors;
-if(errors === _errs19){
-if(typeof data8 === "string"){
-if(!pattern77.test(data8)){
-return refuse(validate59, instancePath+"/server/user", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
-}
-else {
-if(data8.length > 63 && [...data8].length > 63){
-return refuse(validate59, instancePath+"/server/user", texts[88]);
-}
-else {
-if(data8.length < 1){
-return refuse(validate59, instancePath+"/server/user", texts[18]);
-}
-}
-}
-}
-else {
-return refuse(validate59, instancePath+"/server/user", texts[1]);
-}
-}
-var valid1 = _errs19 === errors;
-}
-else {
-var valid1 = true;
-}
-if(valid1){
-if(data5.passwordFile !== undefined){
-let data9 = data5.passwordFile;
-const _errs21 = errors;
-if(errors === _errs21){
-if(typeof data9 === "string"){
-if(!pattern35.test(data9)){
-return refuse(validate59, instancePath+"/server/passwordFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
-}
-else {
-if(data9.length > 4096 && [...data9].length > 4096){
-return refuse(validate59, instancePath+"/server/passwordFile", texts[34]);
-}
-}
-}
-else {
-return refuse(validate59, instancePath+"/server/passwordFile", texts[1]);
-}
-}
-var valid1 = _errs21 === errors;
-}
-else {
-var valid1 = true;
-}
-if(valid1){
-if(data5.sslMode !== undefined){
-let data10 = data5.sslMode;
-const _errs23 = errors;
-if(typeof data10 !== "string"){
-return refuse(validate59, instancePath+"/server/sslMode", texts[1]);
-}
-if(!(((((data10 === "disable") || (data10 === "prefer")) || (data10 === "require")) || (data10 === "verify-ca")) || (data10 === "verify-full"))){
-return refuse(validate59, instancePath+"/server/sslMode", texts[35]);
-}
-var valid1 = _errs23 === errors;
-}
-else {
-var valid1 = true;
-}
-if(valid1){
-if(data5.authority !== undefined){
-let data11 = data5.authority;
-const _errs25 = errors;
-if(errors === _errs25){
-if(typeof data11 === "string"){
-if(!pattern35.test(data11)){
-return refuse(validate59, instancePath+"/server/authority", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
-}
-else {
-if(data11.length > 4096 && [...data11].length > 4096){
-return refuse(validate59, instancePath+"/server/authority", texts[34]);
-}
-}
-}
-else {
-return refuse(validate59, instancePath+"/server/authority", texts[1]);
-}
-}
-var valid1 = _errs25 === errors;
-}
-else {
-var valid1 = true;
-}
-if(valid1){
-if(data5.service !== undefined){
-let data12 = data5.service;
-const _errs27 = errors;
-if(errors === _errs27){
-if(typeof data12 === "string"){
-if(!pattern77.test(data12)){
-return refuse(validate59, instancePath+"/server/service", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
-}
-else {
-if(data12.length > 63 && [...data12].length > 63){
-return refuse(validate59, instancePath+"/server/service", texts[88]);
-}
-else {
-if(data12.length < 1){
-return refuse(validate59, instancePath+"/server/service", texts[18]);
-}
-}
-}
-}
-else {
-return refuse(validate59, instancePath+"/server/service", texts[1]);
-}
-}
-var valid1 = _errs27 === errors;
-}
-else {
-var valid1 = true;
-}
-}
-}
-}
-}
-}
-}
-}
-}
-else {
-return refuse(validate59, instancePath+"/server", texts[15]);
-}
-}
-var valid0 = _errs12 === errors;
-}
-else {
-var valid0 = true;
-}
-}
-}
-}
-}
-}
 }
 }
 }
@@ -14589,8 +14342,9 @@ validate59.errors = vErrors;
 return errors === 0;
 }
 
-export const params_postgresExtension = validate60;
+export const params_postgresDatabase = validate60;
 const schema70 = {};
+const pattern185 = new RegExp("^[A-Z][A-Z0-9_]{1,20}$", "u");
 
 function validate60(data, {instancePath=""}={}){
 let vErrors = null;
@@ -14598,13 +14352,13 @@ let errors = 0;
 if(errors === 0){
 if(isTable(data)){
 let missing0;
-if(((data.name === undefined) && (missing0 = "name")) || ((data.database === undefined) && (missing0 = "database"))){
+if((data.name === undefined) && (missing0 = "name")){
 return refuse(validate60, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
-if(!((((key0 === "name") || (key0 === "database")) || (key0 === "version")) || (key0 === "server"))){
+if(!((((((key0 === "name") || (key0 === "owner")) || (key0 === "changeOwner")) || (key0 === "encoding")) || (key0 === "locale")) || (key0 === "server"))){
 return refuse(validate60, instancePath, texts[0]);
 break;
 }
@@ -14639,27 +14393,27 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.database !== undefined){
-let data1 = data.database;
+if(data.owner !== undefined){
+let data1 = data.owner;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern77.test(data1)){
-return refuse(validate60, instancePath+"/database", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+return refuse(validate60, instancePath+"/owner", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 else {
 if(data1.length > 63 && [...data1].length > 63){
-return refuse(validate60, instancePath+"/database", texts[88]);
+return refuse(validate60, instancePath+"/owner", texts[88]);
 }
 else {
 if(data1.length < 1){
-return refuse(validate60, instancePath+"/database", texts[18]);
+return refuse(validate60, instancePath+"/owner", texts[18]);
 }
 }
 }
 }
 else {
-return refuse(validate60, instancePath+"/database", texts[1]);
+return refuse(validate60, instancePath+"/owner", texts[1]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -14668,28 +14422,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.version !== undefined){
-let data2 = data.version;
+if(data.changeOwner !== undefined){
 const _errs6 = errors;
-if(errors === _errs6){
-if(typeof data2 === "string"){
-if(!pattern77.test(data2)){
-return refuse(validate60, instancePath+"/version", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
-}
-else {
-if(data2.length > 63 && [...data2].length > 63){
-return refuse(validate60, instancePath+"/version", texts[88]);
-}
-else {
-if(data2.length < 1){
-return refuse(validate60, instancePath+"/version", texts[18]);
-}
-}
-}
-}
-else {
-return refuse(validate60, instancePath+"/version", texts[1]);
-}
+if(typeof data.changeOwner !== "boolean"){
+return refuse(validate60, instancePath+"/changeOwner", texts[22]);
 }
 var valid0 = _errs6 === errors;
 }
@@ -14697,29 +14433,77 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.server !== undefined){
-let data3 = data.server;
+if(data.encoding !== undefined){
+let data3 = data.encoding;
 const _errs8 = errors;
 if(errors === _errs8){
-if(isTable(data3)){
+if(typeof data3 === "string"){
+if(!pattern185.test(data3)){
+return refuse(validate60, instancePath+"/encoding", "must match pattern \""+"^[A-Z][A-Z0-9_]{1,20}$"+"\"");
+}
+}
+else {
+return refuse(validate60, instancePath+"/encoding", texts[1]);
+}
+}
+var valid0 = _errs8 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.locale !== undefined){
+let data4 = data.locale;
 const _errs10 = errors;
-for(const key1 in data3){
+if(errors === _errs10){
+if(typeof data4 === "string"){
+if(!pattern77.test(data4)){
+return refuse(validate60, instancePath+"/locale", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+}
+else {
+if(data4.length > 63 && [...data4].length > 63){
+return refuse(validate60, instancePath+"/locale", texts[88]);
+}
+else {
+if(data4.length < 1){
+return refuse(validate60, instancePath+"/locale", texts[18]);
+}
+}
+}
+}
+else {
+return refuse(validate60, instancePath+"/locale", texts[1]);
+}
+}
+var valid0 = _errs10 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.server !== undefined){
+let data5 = data.server;
+const _errs12 = errors;
+if(errors === _errs12){
+if(isTable(data5)){
+const _errs14 = errors;
+for(const key1 in data5){
 if(!(((((((key1 === "host") || (key1 === "port")) || (key1 === "user")) || (key1 === "passwordFile")) || (key1 === "sslMode")) || (key1 === "authority")) || (key1 === "service"))){
 return refuse(validate60, instancePath+"/server", texts[0]);
 break;
 }
 }
-if(_errs10 === errors){
-if(data3.host !== undefined){
-let data4 = data3.host;
-const _errs11 = errors;
-if(errors === _errs11){
-if(typeof data4 === "string"){
-if(data4.length > 255 && [...data4].length > 255){
+if(_errs14 === errors){
+if(data5.host !== undefined){
+let data6 = data5.host;
+const _errs15 = errors;
+if(errors === _errs15){
+if(typeof data6 === "string"){
+if(data6.length > 255 && [...data6].length > 255){
 return refuse(validate60, instancePath+"/server/host", texts[29]);
 }
 else {
-if(data4.length < 1){
+if(data6.length < 1){
 return refuse(validate60, instancePath+"/server/host", texts[18]);
 }
 }
@@ -14728,50 +14512,50 @@ else {
 return refuse(validate60, instancePath+"/server/host", texts[1]);
 }
 }
-var valid1 = _errs11 === errors;
+var valid1 = _errs15 === errors;
 }
 else {
 var valid1 = true;
 }
 if(valid1){
-if(data3.port !== undefined){
-let data5 = data3.port;
-const _errs13 = errors;
-if(!(((typeof data5 == "number") && (!(data5 % 1) && !isNaN(data5))) && (isFinite(data5)))){
+if(data5.port !== undefined){
+let data7 = data5.port;
+const _errs17 = errors;
+if(!(((typeof data7 == "number") && (!(data7 % 1) && !isNaN(data7))) && (isFinite(data7)))){
 return refuse(validate60, instancePath+"/server/port", texts[3]);
 }
-if(errors === _errs13){
-if((typeof data5 == "number") && (isFinite(data5))){
-if(data5 > 65535 || isNaN(data5)){
+if(errors === _errs17){
+if((typeof data7 == "number") && (isFinite(data7))){
+if(data7 > 65535 || isNaN(data7)){
 return refuse(validate60, instancePath+"/server/port", texts[30]);
 }
 else {
-if(data5 < 1 || isNaN(data5)){
+if(data7 < 1 || isNaN(data7)){
 return refuse(validate60, instancePath+"/server/port", texts[5]);
 }
 }
 }
 }
-var valid1 = _errs13 === errors;
+var valid1 = _errs17 === errors;
 }
 else {
 var valid1 = true;
 }
 if(valid1){
-if(data3.user !== undefined){
-let data6 = data3.user;
-const _errs15 = errors;
-if(errors === _errs15){
-if(typeof data6 === "string"){
-if(!pattern77.test(data6)){
+if(data5.user !== undefined){
+let data8 = data5.user;
+const _errs19 = errors;
+if(errors === _errs19){
+if(typeof data8 === "string"){
+if(!pattern77.test(data8)){
 return refuse(validate60, instancePath+"/server/user", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 else {
-if(data6.length > 63 && [...data6].length > 63){
+if(data8.length > 63 && [...data8].length > 63){
 return refuse(validate60, instancePath+"/server/user", texts[88]);
 }
 else {
-if(data6.length < 1){
+if(data8.length < 1){
 return refuse(validate60, instancePath+"/server/user", texts[18]);
 }
 }
@@ -14781,22 +14565,22 @@ else {
 return refuse(validate60, instancePath+"/server/user", texts[1]);
 }
 }
-var valid1 = _errs15 === errors;
+var valid1 = _errs19 === errors;
 }
 else {
 var valid1 = true;
 }
 if(valid1){
-if(data3.passwordFile !== undefined){
-let data7 = data3.passwordFile;
-const _errs17 = errors;
-if(errors === _errs17){
-if(typeof data7 === "string"){
-if(!pattern35.test(data7)){
+if(data5.passwordFile !== undefined){
+let data9 = data5.passwordFile;
+const _errs21 = errors;
+if(errors === _errs21){
+if(typeof data9 === "string"){
+if(!pattern35.test(data9)){
 return refuse(validate60, instancePath+"/server/passwordFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
-if(data7.length > 4096 && [...data7].length > 4096){
+if(data9.length > 4096 && [...data9].length > 4096){
 return refuse(validate60, instancePath+"/server/passwordFile", texts[34]);
 }
 }
@@ -14805,37 +14589,37 @@ else {
 return refuse(validate60, instancePath+"/server/passwordFile", texts[1]);
 }
 }
-var valid1 = _errs17 === errors;
+var valid1 = _errs21 === errors;
 }
 else {
 var valid1 = true;
 }
 if(valid1){
-if(data3.sslMode !== undefined){
-let data8 = data3.sslMode;
-const _errs19 = errors;
-if(typeof data8 !== "string"){
+if(data5.sslMode !== undefined){
+let data10 = data5.sslMode;
+const _errs23 = errors;
+if(typeof data10 !== "string"){
 return refuse(validate60, instancePath+"/server/sslMode", texts[1]);
 }
-if(!(((((data8 === "disable") || (data8 === "prefer")) || (data8 === "require")) || (data8 === "verify-ca")) || (data8 === "verify-full"))){
+if(!(((((data10 === "disable") || (data10 === "prefer")) || (data10 === "require")) || (data10 === "verify-ca")) || (data10 === "verify-full"))){
 return refuse(validate60, instancePath+"/server/sslMode", texts[35]);
 }
-var valid1 = _errs19 === errors;
+var valid1 = _errs23 === errors;
 }
 else {
 var valid1 = true;
 }
 if(valid1){
-if(data3.authority !== undefined){
-let data9 = data3.authority;
-const _errs21 = errors;
-if(errors === _errs21){
-if(typeof data9 === "string"){
-if(!pattern35.test(data9)){
+if(data5.authority !== undefined){
+let data11 = data5.authority;
+const _errs25 = errors;
+if(errors === _errs25){
+if(typeof data11 === "string"){
+if(!pattern35.test(data11)){
 return refuse(validate60, instancePath+"/server/authority", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
-if(data9.length > 4096 && [...data9].length > 4096){
+if(data11.length > 4096 && [...data11].length > 4096){
 return refuse(validate60, instancePath+"/server/authority", texts[34]);
 }
 }
@@ -14844,26 +14628,26 @@ else {
 return refuse(validate60, instancePath+"/server/authority", texts[1]);
 }
 }
-var valid1 = _errs21 === errors;
+var valid1 = _errs25 === errors;
 }
 else {
 var valid1 = true;
 }
 if(valid1){
-if(data3.service !== undefined){
-let data10 = data3.service;
-const _errs23 = errors;
-if(errors === _errs23){
-if(typeof data10 === "string"){
-if(!pattern77.test(data10)){
+if(data5.service !== undefined){
+let data12 = data5.service;
+const _errs27 = errors;
+if(errors === _errs27){
+if(typeof data12 === "string"){
+if(!pattern77.test(data12)){
 return refuse(validate60, instancePath+"/server/service", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 else {
-if(data10.length > 63 && [...data10].length > 63){
+if(data12.length > 63 && [...data12].length > 63){
 return refuse(validate60, instancePath+"/server/service", texts[88]);
 }
 else {
-if(data10.length < 1){
+if(data12.length < 1){
 return refuse(validate60, instancePath+"/server/service", texts[18]);
 }
 }
@@ -14873,7 +14657,7 @@ else {
 return refuse(validate60, instancePath+"/server/service", texts[1]);
 }
 }
-var valid1 = _errs23 === errors;
+var valid1 = _errs27 === errors;
 }
 else {
 var valid1 = true;
@@ -14890,10 +14674,12 @@ else {
 return refuse(validate60, instancePath+"/server", texts[15]);
 }
 }
-var valid0 = _errs8 === errors;
+var valid0 = _errs12 === errors;
 }
 else {
 var valid0 = true;
+}
+}
 }
 }
 }
@@ -14909,7 +14695,7 @@ validate60.errors = vErrors;
 return errors === 0;
 }
 
-export const params_postgresGrant = validate61;
+export const params_postgresExtension = validate61;
 const schema71 = {};
 
 function validate61(data, {instancePath=""}={}){
@@ -14917,43 +14703,40 @@ let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
-if(data.schema === undefined){
-data.schema = "public";
-}
 let missing0;
-if((data.user === undefined) && (missing0 = "user")){
+if(((data.name === undefined) && (missing0 = "name")) || ((data.database === undefined) && (missing0 = "database"))){
 return refuse(validate61, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
-if(!(((((((key0 === "user") || (key0 === "privilege")) || (key0 === "on")) || (key0 === "database")) || (key0 === "schema")) || (key0 === "role")) || (key0 === "server"))){
+if(!((((key0 === "name") || (key0 === "database")) || (key0 === "version")) || (key0 === "server"))){
 return refuse(validate61, instancePath, texts[0]);
 break;
 }
 }
 if(_errs1 === errors){
-if(data.user !== undefined){
-let data0 = data.user;
+if(data.name !== undefined){
+let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern77.test(data0)){
-return refuse(validate61, instancePath+"/user", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+return refuse(validate61, instancePath+"/name", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 else {
 if(data0.length > 63 && [...data0].length > 63){
-return refuse(validate61, instancePath+"/user", texts[88]);
+return refuse(validate61, instancePath+"/name", texts[88]);
 }
 else {
 if(data0.length < 1){
-return refuse(validate61, instancePath+"/user", texts[18]);
+return refuse(validate61, instancePath+"/name", texts[18]);
 }
 }
 }
 }
 else {
-return refuse(validate61, instancePath+"/user", texts[1]);
+return refuse(validate61, instancePath+"/name", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -14962,50 +14745,20 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.privilege !== undefined){
-let data1 = data.privilege;
-const _errs4 = errors;
-if(typeof data1 !== "string"){
-return refuse(validate61, instancePath+"/privilege", texts[1]);
-}
-if(!(((((((((((data1 === "CONNECT") || (data1 === "CREATE")) || (data1 === "TEMPORARY")) || (data1 === "USAGE")) || (data1 === "SELECT")) || (data1 === "INSERT")) || (data1 === "UPDATE")) || (data1 === "DELETE")) || (data1 === "TRUNCATE")) || (data1 === "REFERENCES")) || (data1 === "TRIGGER"))){
-return refuse(validate61, instancePath+"/privilege", texts[35]);
-}
-var valid0 = _errs4 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.on !== undefined){
-let data2 = data.on;
-const _errs6 = errors;
-if(typeof data2 !== "string"){
-return refuse(validate61, instancePath+"/on", texts[1]);
-}
-if(!((((data2 === "database") || (data2 === "schema")) || (data2 === "tables")) || (data2 === "sequences"))){
-return refuse(validate61, instancePath+"/on", texts[35]);
-}
-var valid0 = _errs6 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
 if(data.database !== undefined){
-let data3 = data.database;
-const _errs8 = errors;
-if(errors === _errs8){
-if(typeof data3 === "string"){
-if(!pattern77.test(data3)){
+let data1 = data.database;
+const _errs4 = errors;
+if(errors === _errs4){
+if(typeof data1 === "string"){
+if(!pattern77.test(data1)){
 return refuse(validate61, instancePath+"/database", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 else {
-if(data3.length > 63 && [...data3].length > 63){
+if(data1.length > 63 && [...data1].length > 63){
 return refuse(validate61, instancePath+"/database", texts[88]);
 }
 else {
-if(data3.length < 1){
+if(data1.length < 1){
 return refuse(validate61, instancePath+"/database", texts[18]);
 }
 }
@@ -15015,88 +14768,64 @@ else {
 return refuse(validate61, instancePath+"/database", texts[1]);
 }
 }
-var valid0 = _errs8 === errors;
+var valid0 = _errs4 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-let data4 = data.schema;
-const _errs10 = errors;
-if(errors === _errs10){
-if(typeof data4 === "string"){
-if(!pattern77.test(data4)){
-return refuse(validate61, instancePath+"/schema", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(data.version !== undefined){
+let data2 = data.version;
+const _errs6 = errors;
+if(errors === _errs6){
+if(typeof data2 === "string"){
+if(!pattern77.test(data2)){
+return refuse(validate61, instancePath+"/version", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 else {
-if(data4.length > 63 && [...data4].length > 63){
-return refuse(validate61, instancePath+"/schema", texts[88]);
+if(data2.length > 63 && [...data2].length > 63){
+return refuse(validate61, instancePath+"/version", texts[88]);
 }
 else {
-if(data4.length < 1){
-return refuse(validate61, instancePath+"/schema", texts[18]);
-}
-}
-}
-}
-else {
-return refuse(validate61, instancePath+"/schema", texts[1]);
-}
-}
-var valid0 = _errs10 === errors;
-if(valid0){
-if(data.role !== undefined){
-let data5 = data.role;
-const _errs12 = errors;
-if(errors === _errs12){
-if(typeof data5 === "string"){
-if(!pattern77.test(data5)){
-return refuse(validate61, instancePath+"/role", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
-}
-else {
-if(data5.length > 63 && [...data5].length > 63){
-return refuse(validate61, instancePath+"/role", texts[88]);
-}
-else {
-if(data5.length < 1){
-return refuse(validate61, instancePath+"/role", texts[18]);
+if(data2.length < 1){
+return refuse(validate61, instancePath+"/version", texts[18]);
 }
 }
 }
 }
 else {
-return refuse(validate61, instancePath+"/role", texts[1]);
+return refuse(validate61, instancePath+"/version", texts[1]);
 }
 }
-var valid0 = _errs12 === errors;
+var valid0 = _errs6 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.server !== undefined){
-let data6 = data.server;
-const _errs14 = errors;
-if(errors === _errs14){
-if(isTable(data6)){
-const _errs16 = errors;
-for(const key1 in data6){
+let data3 = data.server;
+const _errs8 = errors;
+if(errors === _errs8){
+if(isTable(data3)){
+const _errs10 = errors;
+for(const key1 in data3){
 if(!(((((((key1 === "host") || (key1 === "port")) || (key1 === "user")) || (key1 === "passwordFile")) || (key1 === "sslMode")) || (key1 === "authority")) || (key1 === "service"))){
 return refuse(validate61, instancePath+"/server", texts[0]);
 break;
 }
 }
-if(_errs16 === errors){
-if(data6.host !== undefined){
-let data7 = data6.host;
-const _errs17 = errors;
-if(errors === _errs17){
-if(typeof data7 === "string"){
-if(data7.length > 255 && [...data7].length > 255){
+if(_errs10 === errors){
+if(data3.host !== undefined){
+let data4 = data3.host;
+const _errs11 = errors;
+if(errors === _errs11){
+if(typeof data4 === "string"){
+if(data4.length > 255 && [...data4].length > 255){
 return refuse(validate61, instancePath+"/server/host", texts[29]);
 }
 else {
-if(data7.length < 1){
+if(data4.length < 1){
 return refuse(validate61, instancePath+"/server/host", texts[18]);
 }
 }
@@ -15105,50 +14834,50 @@ else {
 return refuse(validate61, instancePath+"/server/host", texts[1]);
 }
 }
-var valid1 = _errs17 === errors;
+var valid1 = _errs11 === errors;
 }
 else {
 var valid1 = true;
 }
 if(valid1){
-if(data6.port !== undefined){
-let data8 = data6.port;
-const _errs19 = errors;
-if(!(((typeof data8 == "number") && (!(data8 % 1) && !isNaN(data8))) && (isFinite(data8)))){
+if(data3.port !== undefined){
+let data5 = data3.port;
+const _errs13 = errors;
+if(!(((typeof data5 == "number") && (!(data5 % 1) && !isNaN(data5))) && (isFinite(data5)))){
 return refuse(validate61, instancePath+"/server/port", texts[3]);
 }
-if(errors === _errs19){
-if((typeof data8 == "number") && (isFinite(data8))){
-if(data8 > 65535 || isNaN(data8)){
+if(errors === _errs13){
+if((typeof data5 == "number") && (isFinite(data5))){
+if(data5 > 65535 || isNaN(data5)){
 return refuse(validate61, instancePath+"/server/port", texts[30]);
 }
 else {
-if(data8 < 1 || isNaN(data8)){
+if(data5 < 1 || isNaN(data5)){
 return refuse(validate61, instancePath+"/server/port", texts[5]);
 }
 }
 }
 }
-var valid1 = _errs19 === errors;
+var valid1 = _errs13 === errors;
 }
 else {
 var valid1 = true;
 }
 if(valid1){
-if(data6.user !== undefined){
-let data9 = data6.user;
-const _errs21 = errors;
-if(errors === _errs21){
-if(typeof data9 === "string"){
-if(!pattern77.test(data9)){
+if(data3.user !== undefined){
+let data6 = data3.user;
+const _errs15 = errors;
+if(errors === _errs15){
+if(typeof data6 === "string"){
+if(!pattern77.test(data6)){
 return refuse(validate61, instancePath+"/server/user", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 else {
-if(data9.length > 63 && [...data9].length > 63){
+if(data6.length > 63 && [...data6].length > 63){
 return refuse(validate61, instancePath+"/server/user", texts[88]);
 }
 else {
-if(data9.length < 1){
+if(data6.length < 1){
 return refuse(validate61, instancePath+"/server/user", texts[18]);
 }
 }
@@ -15158,22 +14887,22 @@ else {
 return refuse(validate61, instancePath+"/server/user", texts[1]);
 }
 }
-var valid1 = _errs21 === errors;
+var valid1 = _errs15 === errors;
 }
 else {
 var valid1 = true;
 }
 if(valid1){
-if(data6.passwordFile !== undefined){
-let data10 = data6.passwordFile;
-const _errs23 = errors;
-if(errors === _errs23){
-if(typeof data10 === "string"){
-if(!pattern35.test(data10)){
+if(data3.passwordFile !== undefined){
+let data7 = data3.passwordFile;
+const _errs17 = errors;
+if(errors === _errs17){
+if(typeof data7 === "string"){
+if(!pattern35.test(data7)){
 return refuse(validate61, instancePath+"/server/passwordFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
-if(data10.length > 4096 && [...data10].length > 4096){
+if(data7.length > 4096 && [...data7].length > 4096){
 return refuse(validate61, instancePath+"/server/passwordFile", texts[34]);
 }
 }
@@ -15182,37 +14911,37 @@ else {
 return refuse(validate61, instancePath+"/server/passwordFile", texts[1]);
 }
 }
-var valid1 = _errs23 === errors;
+var valid1 = _errs17 === errors;
 }
 else {
 var valid1 = true;
 }
 if(valid1){
-if(data6.sslMode !== undefined){
-let data11 = data6.sslMode;
-const _errs25 = errors;
-if(typeof data11 !== "string"){
+if(data3.sslMode !== undefined){
+let data8 = data3.sslMode;
+const _errs19 = errors;
+if(typeof data8 !== "string"){
 return refuse(validate61, instancePath+"/server/sslMode", texts[1]);
 }
-if(!(((((data11 === "disable") || (data11 === "prefer")) || (data11 === "require")) || (data11 === "verify-ca")) || (data11 === "verify-full"))){
+if(!(((((data8 === "disable") || (data8 === "prefer")) || (data8 === "require")) || (data8 === "verify-ca")) || (data8 === "verify-full"))){
 return refuse(validate61, instancePath+"/server/sslMode", texts[35]);
 }
-var valid1 = _errs25 === errors;
+var valid1 = _errs19 === errors;
 }
 else {
 var valid1 = true;
 }
 if(valid1){
-if(data6.authority !== undefined){
-let data12 = data6.authority;
-const _errs27 = errors;
-if(errors === _errs27){
-if(typeof data12 === "string"){
-if(!pattern35.test(data12)){
+if(data3.authority !== undefined){
+let data9 = data3.authority;
+const _errs21 = errors;
+if(errors === _errs21){
+if(typeof data9 === "string"){
+if(!pattern35.test(data9)){
 return refuse(validate61, instancePath+"/server/authority", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
-if(data12.length > 4096 && [...data12].length > 4096){
+if(data9.length > 4096 && [...data9].length > 4096){
 return refuse(validate61, instancePath+"/server/authority", texts[34]);
 }
 }
@@ -15221,26 +14950,26 @@ else {
 return refuse(validate61, instancePath+"/server/authority", texts[1]);
 }
 }
-var valid1 = _errs27 === errors;
+var valid1 = _errs21 === errors;
 }
 else {
 var valid1 = true;
 }
 if(valid1){
-if(data6.service !== undefined){
-let data13 = data6.service;
-const _errs29 = errors;
-if(errors === _errs29){
-if(typeof data13 === "string"){
-if(!pattern77.test(data13)){
+if(data3.service !== undefined){
+let data10 = data3.service;
+const _errs23 = errors;
+if(errors === _errs23){
+if(typeof data10 === "string"){
+if(!pattern77.test(data10)){
 return refuse(validate61, instancePath+"/server/service", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 else {
-if(data13.length > 63 && [...data13].length > 63){
+if(data10.length > 63 && [...data10].length > 63){
 return refuse(validate61, instancePath+"/server/service", texts[88]);
 }
 else {
-if(data13.length < 1){
+if(data10.length < 1){
 return refuse(validate61, instancePath+"/server/service", texts[18]);
 }
 }
@@ -15250,7 +14979,7 @@ else {
 return refuse(validate61, instancePath+"/server/service", texts[1]);
 }
 }
-var valid1 = _errs29 === errors;
+var valid1 = _errs23 === errors;
 }
 else {
 var valid1 = true;
@@ -15267,13 +14996,10 @@ else {
 return refuse(validate61, instancePath+"/server", texts[15]);
 }
 }
-var valid0 = _errs14 === errors;
+var valid0 = _errs8 === errors;
 }
 else {
 var valid0 = true;
-}
-}
-}
 }
 }
 }
@@ -15289,7 +15015,7 @@ validate61.errors = vErrors;
 return errors === 0;
 }
 
-export const params_postgresUser = validate62;
+export const params_postgresGrant = validate62;
 const schema72 = {};
 
 function validate62(data, {instancePath=""}={}){
@@ -15297,43 +15023,43 @@ let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
-if(data.login === undefined){
-data.login = true;
+if(data.schema === undefined){
+data.schema = "public";
 }
 let missing0;
-if((data.name === undefined) && (missing0 = "name")){
+if((data.user === undefined) && (missing0 = "user")){
 return refuse(validate62, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
-if(!(((((((key0 === "name") || (key0 === "password")) || (key0 === "login")) || (key0 === "superuser")) || (key0 === "createDatabases")) || (key0 === "replication")) || (key0 === "server"))){
+if(!(((((((key0 === "user") || (key0 === "privilege")) || (key0 === "on")) || (key0 === "database")) || (key0 === "schema")) || (key0 === "role")) || (key0 === "server"))){
 return refuse(validate62, instancePath, texts[0]);
 break;
 }
 }
 if(_errs1 === errors){
-if(data.name !== undefined){
-let data0 = data.name;
+if(data.user !== undefined){
+let data0 = data.user;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern77.test(data0)){
-return refuse(validate62, instancePath+"/name", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+return refuse(validate62, instancePath+"/user", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 else {
 if(data0.length > 63 && [...data0].length > 63){
-return refuse(validate62, instancePath+"/name", texts[88]);
+return refuse(validate62, instancePath+"/user", texts[88]);
 }
 else {
 if(data0.length < 1){
-return refuse(validate62, instancePath+"/name", texts[18]);
+return refuse(validate62, instancePath+"/user", texts[18]);
 }
 }
 }
 }
 else {
-return refuse(validate62, instancePath+"/name", texts[1]);
+return refuse(validate62, instancePath+"/user", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -15342,23 +15068,14 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.password !== undefined){
-let data1 = data.password;
+if(data.privilege !== undefined){
+let data1 = data.privilege;
 const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(data1.length > 1024 && [...data1].length > 1024){
-return refuse(validate62, instancePath+"/password", texts[38]);
+if(typeof data1 !== "string"){
+return refuse(validate62, instancePath+"/privilege", texts[1]);
 }
-else {
-if(data1.length < 1){
-return refuse(validate62, instancePath+"/password", texts[18]);
-}
-}
-}
-else {
-return refuse(validate62, instancePath+"/password", texts[1]);
-}
+if(!(((((((((((data1 === "CONNECT") || (data1 === "CREATE")) || (data1 === "TEMPORARY")) || (data1 === "USAGE")) || (data1 === "SELECT")) || (data1 === "INSERT")) || (data1 === "UPDATE")) || (data1 === "DELETE")) || (data1 === "TRUNCATE")) || (data1 === "REFERENCES")) || (data1 === "TRIGGER"))){
+return refuse(validate62, instancePath+"/privilege", texts[35]);
 }
 var valid0 = _errs4 === errors;
 }
@@ -15366,16 +15083,43 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data.on !== undefined){
+let data2 = data.on;
 const _errs6 = errors;
-if(typeof data.login !== "boolean"){
-return refuse(validate62, instancePath+"/login", texts[22]);
+if(typeof data2 !== "string"){
+return refuse(validate62, instancePath+"/on", texts[1]);
+}
+if(!((((data2 === "database") || (data2 === "schema")) || (data2 === "tables")) || (data2 === "sequences"))){
+return refuse(validate62, instancePath+"/on", texts[35]);
 }
 var valid0 = _errs6 === errors;
+}
+else {
+var valid0 = true;
+}
 if(valid0){
-if(data.superuser !== undefined){
+if(data.database !== undefined){
+let data3 = data.database;
 const _errs8 = errors;
-if(typeof data.superuser !== "boolean"){
-return refuse(validate62, instancePath+"/superuser", texts[22]);
+if(errors === _errs8){
+if(typeof data3 === "string"){
+if(!pattern77.test(data3)){
+return refuse(validate62, instancePath+"/database", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+}
+else {
+if(data3.length > 63 && [...data3].length > 63){
+return refuse(validate62, instancePath+"/database", texts[88]);
+}
+else {
+if(data3.length < 1){
+return refuse(validate62, instancePath+"/database", texts[18]);
+}
+}
+}
+}
+else {
+return refuse(validate62, instancePath+"/database", texts[1]);
+}
 }
 var valid0 = _errs8 === errors;
 }
@@ -15383,21 +15127,52 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.createDatabases !== undefined){
+let data4 = data.schema;
 const _errs10 = errors;
-if(typeof data.createDatabases !== "boolean"){
-return refuse(validate62, instancePath+"/createDatabases", texts[22]);
-}
-var valid0 = _errs10 === errors;
+if(errors === _errs10){
+if(typeof data4 === "string"){
+if(!pattern77.test(data4)){
+return refuse(validate62, instancePath+"/schema", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
 }
 else {
-var valid0 = true;
+if(data4.length > 63 && [...data4].length > 63){
+return refuse(validate62, instancePath+"/schema", texts[88]);
 }
+else {
+if(data4.length < 1){
+return refuse(validate62, instancePath+"/schema", texts[18]);
+}
+}
+}
+}
+else {
+return refuse(validate62, instancePath+"/schema", texts[1]);
+}
+}
+var valid0 = _errs10 === errors;
 if(valid0){
-if(data.replication !== undefined){
+if(data.role !== undefined){
+let data5 = data.role;
 const _errs12 = errors;
-if(typeof data.replication !== "boolean"){
-return refuse(validate62, instancePath+"/replication", texts[22]);
+if(errors === _errs12){
+if(typeof data5 === "string"){
+if(!pattern77.test(data5)){
+return refuse(validate62, instancePath+"/role", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+}
+else {
+if(data5.length > 63 && [...data5].length > 63){
+return refuse(validate62, instancePath+"/role", texts[88]);
+}
+else {
+if(data5.length < 1){
+return refuse(validate62, instancePath+"/role", texts[18]);
+}
+}
+}
+}
+else {
+return refuse(validate62, instancePath+"/role", texts[1]);
+}
 }
 var valid0 = _errs12 === errors;
 }
@@ -15620,10 +15395,341 @@ validate62.errors = vErrors;
 return errors === 0;
 }
 
-export const params_pythonEnv = validate63;
+export const params_postgresUser = validate63;
 const schema73 = {};
 
 function validate63(data, {instancePath=""}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(isTable(data)){
+if(data.login === undefined){
+data.login = true;
+}
+let missing0;
+if((data.name === undefined) && (missing0 = "name")){
+return refuse(validate63, instancePath, lacking(missing0));
+}
+else {
+const _errs1 = errors;
+for(const key0 in data){
+if(!(((((((key0 === "name") || (key0 === "password")) || (key0 === "login")) || (key0 === "superuser")) || (key0 === "createDatabases")) || (key0 === "replication")) || (key0 === "server"))){
+return refuse(validate63, instancePath, texts[0]);
+break;
+}
+}
+if(_errs1 === errors){
+if(data.name !== undefined){
+let data0 = data.name;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern77.test(data0)){
+return refuse(validate63, instancePath+"/name", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+}
+else {
+if(data0.length > 63 && [...data0].length > 63){
+return refuse(validate63, instancePath+"/name", texts[88]);
+}
+else {
+if(data0.length < 1){
+return refuse(validate63, instancePath+"/name", texts[18]);
+}
+}
+}
+}
+else {
+return refuse(validate63, instancePath+"/name", texts[1]);
+}
+}
+var valid0 = _errs2 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.password !== undefined){
+let data1 = data.password;
+const _errs4 = errors;
+if(errors === _errs4){
+if(typeof data1 === "string"){
+if(data1.length > 1024 && [...data1].length > 1024){
+return refuse(validate63, instancePath+"/password", texts[38]);
+}
+else {
+if(data1.length < 1){
+return refuse(validate63, instancePath+"/password", texts[18]);
+}
+}
+}
+else {
+return refuse(validate63, instancePath+"/password", texts[1]);
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+const _errs6 = errors;
+if(typeof data.login !== "boolean"){
+return refuse(validate63, instancePath+"/login", texts[22]);
+}
+var valid0 = _errs6 === errors;
+if(valid0){
+if(data.superuser !== undefined){
+const _errs8 = errors;
+if(typeof data.superuser !== "boolean"){
+return refuse(validate63, instancePath+"/superuser", texts[22]);
+}
+var valid0 = _errs8 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.createDatabases !== undefined){
+const _errs10 = errors;
+if(typeof data.createDatabases !== "boolean"){
+return refuse(validate63, instancePath+"/createDatabases", texts[22]);
+}
+var valid0 = _errs10 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.replication !== undefined){
+const _errs12 = errors;
+if(typeof data.replication !== "boolean"){
+return refuse(validate63, instancePath+"/replication", texts[22]);
+}
+var valid0 = _errs12 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.server !== undefined){
+let data6 = data.server;
+const _errs14 = errors;
+if(errors === _errs14){
+if(isTable(data6)){
+const _errs16 = errors;
+for(const key1 in data6){
+if(!(((((((key1 === "host") || (key1 === "port")) || (key1 === "user")) || (key1 === "passwordFile")) || (key1 === "sslMode")) || (key1 === "authority")) || (key1 === "service"))){
+return refuse(validate63, instancePath+"/server", texts[0]);
+break;
+}
+}
+if(_errs16 === errors){
+if(data6.host !== undefined){
+let data7 = data6.host;
+const _errs17 = errors;
+if(errors === _errs17){
+if(typeof data7 === "string"){
+if(data7.length > 255 && [...data7].length > 255){
+return refuse(validate63, instancePath+"/server/host", texts[29]);
+}
+else {
+if(data7.length < 1){
+return refuse(validate63, instancePath+"/server/host", texts[18]);
+}
+}
+}
+else {
+return refuse(validate63, instancePath+"/server/host", texts[1]);
+}
+}
+var valid1 = _errs17 === errors;
+}
+else {
+var valid1 = true;
+}
+if(valid1){
+if(data6.port !== undefined){
+let data8 = data6.port;
+const _errs19 = errors;
+if(!(((typeof data8 == "number") && (!(data8 % 1) && !isNaN(data8))) && (isFinite(data8)))){
+return refuse(validate63, instancePath+"/server/port", texts[3]);
+}
+if(errors === _errs19){
+if((typeof data8 == "number") && (isFinite(data8))){
+if(data8 > 65535 || isNaN(data8)){
+return refuse(validate63, instancePath+"/server/port", texts[30]);
+}
+else {
+if(data8 < 1 || isNaN(data8)){
+return refuse(validate63, instancePath+"/server/port", texts[5]);
+}
+}
+}
+}
+var valid1 = _errs19 === errors;
+}
+else {
+var valid1 = true;
+}
+if(valid1){
+if(data6.user !== undefined){
+let data9 = data6.user;
+const _errs21 = errors;
+if(errors === _errs21){
+if(typeof data9 === "string"){
+if(!pattern77.test(data9)){
+return refuse(validate63, instancePath+"/server/user", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+}
+else {
+if(data9.length > 63 && [...data9].length > 63){
+return refuse(validate63, instancePath+"/server/user", texts[88]);
+}
+else {
+if(data9.length < 1){
+return refuse(validate63, instancePath+"/server/user", texts[18]);
+}
+}
+}
+}
+else {
+return refuse(validate63, instancePath+"/server/user", texts[1]);
+}
+}
+var valid1 = _errs21 === errors;
+}
+else {
+var valid1 = true;
+}
+if(valid1){
+if(data6.passwordFile !== undefined){
+let data10 = data6.passwordFile;
+const _errs23 = errors;
+if(errors === _errs23){
+if(typeof data10 === "string"){
+if(!pattern35.test(data10)){
+return refuse(validate63, instancePath+"/server/passwordFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+}
+else {
+if(data10.length > 4096 && [...data10].length > 4096){
+return refuse(validate63, instancePath+"/server/passwordFile", texts[34]);
+}
+}
+}
+else {
+return refuse(validate63, instancePath+"/server/passwordFile", texts[1]);
+}
+}
+var valid1 = _errs23 === errors;
+}
+else {
+var valid1 = true;
+}
+if(valid1){
+if(data6.sslMode !== undefined){
+let data11 = data6.sslMode;
+const _errs25 = errors;
+if(typeof data11 !== "string"){
+return refuse(validate63, instancePath+"/server/sslMode", texts[1]);
+}
+if(!(((((data11 === "disable") || (data11 === "prefer")) || (data11 === "require")) || (data11 === "verify-ca")) || (data11 === "verify-full"))){
+return refuse(validate63, instancePath+"/server/sslMode", texts[35]);
+}
+var valid1 = _errs25 === errors;
+}
+else {
+var valid1 = true;
+}
+if(valid1){
+if(data6.authority !== undefined){
+let data12 = data6.authority;
+const _errs27 = errors;
+if(errors === _errs27){
+if(typeof data12 === "string"){
+if(!pattern35.test(data12)){
+return refuse(validate63, instancePath+"/server/authority", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+}
+else {
+if(data12.length > 4096 && [...data12].length > 4096){
+return refuse(validate63, instancePath+"/server/authority", texts[34]);
+}
+}
+}
+else {
+return refuse(validate63, instancePath+"/server/authority", texts[1]);
+}
+}
+var valid1 = _errs27 === errors;
+}
+else {
+var valid1 = true;
+}
+if(valid1){
+if(data6.service !== undefined){
+let data13 = data6.service;
+const _errs29 = errors;
+if(errors === _errs29){
+if(typeof data13 === "string"){
+if(!pattern77.test(data13)){
+return refuse(validate63, instancePath+"/server/service", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+}
+else {
+if(data13.length > 63 && [...data13].length > 63){
+return refuse(validate63, instancePath+"/server/service", texts[88]);
+}
+else {
+if(data13.length < 1){
+return refuse(validate63, instancePath+"/server/service", texts[18]);
+}
+}
+}
+}
+else {
+return refuse(validate63, instancePath+"/server/service", texts[1]);
+}
+}
+var valid1 = _errs29 === errors;
+}
+else {
+var valid1 = true;
+}
+}
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate63, instancePath+"/server", texts[15]);
+}
+}
+var valid0 = _errs14 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate63, instancePath, texts[15]);
+}
+}
+validate63.errors = vErrors;
+return errors === 0;
+}
+
+export const params_pythonEnv = validate64;
+const schema74 = {};
+
+function validate64(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -15636,13 +15742,13 @@ data.python = "/usr/bin/python3";
 }
 let missing0;
 if((data.path === undefined) && (missing0 = "path")){
-return refuse(validate63, instancePath, lacking(missing0));
+return refuse(validate64, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!((((((key0 === "path") || (key0 === "packages")) || (key0 === "requirements")) || (key0 === "python")) || (key0 === "user")) || (key0 === "environment"))){
-return refuse(validate63, instancePath, texts[0]);
+return refuse(validate64, instancePath, texts[0]);
 break;
 }
 }
@@ -15653,16 +15759,16 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern35.test(data0)){
-return refuse(validate63, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+return refuse(validate64, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data0.length > 4096 && [...data0].length > 4096){
-return refuse(validate63, instancePath+"/path", texts[34]);
+return refuse(validate64, instancePath+"/path", texts[34]);
 }
 }
 }
 else {
-return refuse(validate63, instancePath+"/path", texts[1]);
+return refuse(validate64, instancePath+"/path", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -15676,7 +15782,7 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(Array.isArray(data1)){
 if(data1.length > 200){
-return refuse(validate63, instancePath+"/packages", texts[19]);
+return refuse(validate64, instancePath+"/packages", texts[19]);
 }
 else {
 var valid1 = true;
@@ -15686,17 +15792,17 @@ let data2 = data1[i0];
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern130.test(data2)){
-return refuse(validate63, instancePath+"/packages/" + i0, "must match pattern \""+"^[^-\\s][^\\n\\r\\0]*$"+"\"");
+if(!pattern132.test(data2)){
+return refuse(validate64, instancePath+"/packages/" + i0, "must match pattern \""+"^[^-\\s][^\\n\\r\\0]*$"+"\"");
 }
 else {
 if(data2.length > 1024 && [...data2].length > 1024){
-return refuse(validate63, instancePath+"/packages/" + i0, texts[38]);
+return refuse(validate64, instancePath+"/packages/" + i0, texts[38]);
 }
 }
 }
 else {
-return refuse(validate63, instancePath+"/packages/" + i0, texts[1]);
+return refuse(validate64, instancePath+"/packages/" + i0, texts[1]);
 }
 }
 var valid1 = _errs6 === errors;
@@ -15707,7 +15813,7 @@ break;
 }
 }
 else {
-return refuse(validate63, instancePath+"/packages", texts[11]);
+return refuse(validate64, instancePath+"/packages", texts[11]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -15718,16 +15824,16 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data3 === "string"){
 if(!pattern35.test(data3)){
-return refuse(validate63, instancePath+"/requirements", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+return refuse(validate64, instancePath+"/requirements", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data3.length > 4096 && [...data3].length > 4096){
-return refuse(validate63, instancePath+"/requirements", texts[34]);
+return refuse(validate64, instancePath+"/requirements", texts[34]);
 }
 }
 }
 else {
-return refuse(validate63, instancePath+"/requirements", texts[1]);
+return refuse(validate64, instancePath+"/requirements", texts[1]);
 }
 }
 var valid0 = _errs8 === errors;
@@ -15741,16 +15847,16 @@ const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data4 === "string"){
 if(!pattern35.test(data4)){
-return refuse(validate63, instancePath+"/python", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+return refuse(validate64, instancePath+"/python", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data4.length > 4096 && [...data4].length > 4096){
-return refuse(validate63, instancePath+"/python", texts[34]);
+return refuse(validate64, instancePath+"/python", texts[34]);
 }
 }
 }
 else {
-return refuse(validate63, instancePath+"/python", texts[1]);
+return refuse(validate64, instancePath+"/python", texts[1]);
 }
 }
 var valid0 = _errs10 === errors;
@@ -15761,11 +15867,11 @@ const _errs12 = errors;
 if(errors === _errs12){
 if(typeof data5 === "string"){
 if(!pattern52.test(data5)){
-return refuse(validate63, instancePath+"/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+return refuse(validate64, instancePath+"/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
 else {
-return refuse(validate63, instancePath+"/user", texts[1]);
+return refuse(validate64, instancePath+"/user", texts[1]);
 }
 }
 var valid0 = _errs12 === errors;
@@ -15797,7 +15903,7 @@ var valid2 = _errs16 === errors;
 if(!valid2){
 vErrors = noted(vErrors, instancePath+"/environment", texts[50]);
 errors++;
-validate63.errors = vErrors;
+validate64.errors = vErrors;
 return false;
 break;
 }
@@ -15809,11 +15915,11 @@ const _errs19 = errors;
 if(errors === _errs19){
 if(typeof data7 === "string"){
 if(data7.length > 65536 && [...data7].length > 65536){
-return refuse(validate63, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[21]);
+return refuse(validate64, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[21]);
 }
 }
 else {
-return refuse(validate63, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[1]);
+return refuse(validate64, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[1]);
 }
 }
 var valid3 = _errs19 === errors;
@@ -15824,7 +15930,7 @@ break;
 }
 }
 else {
-return refuse(validate63, instancePath+"/environment", texts[15]);
+return refuse(validate64, instancePath+"/environment", texts[15]);
 }
 }
 var valid0 = _errs14 === errors;
@@ -15841,18 +15947,18 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate63, instancePath, texts[15]);
+return refuse(validate64, instancePath, texts[15]);
 }
 }
-validate63.errors = vErrors;
+validate64.errors = vErrors;
 return errors === 0;
 }
 
-export const params_reboot = validate64;
-const schema74 = {};
-const pattern215 = new RegExp("^[A-Za-z0-9][\\w .:+-]*$", "u");
+export const params_reboot = validate65;
+const schema75 = {};
+const pattern217 = new RegExp("^[A-Za-z0-9][\\w .:+-]*$", "u");
 
-function validate64(data, {instancePath=""}={}){
+function validate65(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -15865,13 +15971,13 @@ data.quietWithinMs = 600000;
 }
 let missing0;
 if((data.name === undefined) && (missing0 = "name")){
-return refuse(validate64, instancePath, lacking(missing0));
+return refuse(validate65, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!(((((key0 === "name") || (key0 === "when")) || (key0 === "path")) || (key0 === "command")) || (key0 === "quietWithinMs"))){
-return refuse(validate64, instancePath, texts[0]);
+return refuse(validate65, instancePath, texts[0]);
 break;
 }
 }
@@ -15881,17 +15987,17 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern215.test(data0)){
-return refuse(validate64, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9][\\w .:+-]*$"+"\"");
+if(!pattern217.test(data0)){
+return refuse(validate65, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9][\\w .:+-]*$"+"\"");
 }
 else {
 if(data0.length > 200 && [...data0].length > 200){
-return refuse(validate64, instancePath+"/name", texts[20]);
+return refuse(validate65, instancePath+"/name", texts[20]);
 }
 }
 }
 else {
-return refuse(validate64, instancePath+"/name", texts[1]);
+return refuse(validate65, instancePath+"/name", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -15903,10 +16009,10 @@ if(valid0){
 let data1 = data.when;
 const _errs4 = errors;
 if(typeof data1 !== "string"){
-return refuse(validate64, instancePath+"/when", texts[1]);
+return refuse(validate65, instancePath+"/when", texts[1]);
 }
 if(!((data1 === "required") || (data1 === "once"))){
-return refuse(validate64, instancePath+"/when", texts[35]);
+return refuse(validate65, instancePath+"/when", texts[35]);
 }
 var valid0 = _errs4 === errors;
 if(valid0){
@@ -15916,16 +16022,16 @@ const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
 if(!pattern35.test(data2)){
-return refuse(validate64, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+return refuse(validate65, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data2.length > 4096 && [...data2].length > 4096){
-return refuse(validate64, instancePath+"/path", texts[34]);
+return refuse(validate65, instancePath+"/path", texts[34]);
 }
 }
 }
 else {
-return refuse(validate64, instancePath+"/path", texts[1]);
+return refuse(validate65, instancePath+"/path", texts[1]);
 }
 }
 var valid0 = _errs6 === errors;
@@ -15940,11 +16046,11 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(Array.isArray(data3)){
 if(data3.length > 256){
-return refuse(validate64, instancePath+"/command", texts[39]);
+return refuse(validate65, instancePath+"/command", texts[39]);
 }
 else {
 if(data3.length < 1){
-return refuse(validate64, instancePath+"/command", texts[28]);
+return refuse(validate65, instancePath+"/command", texts[28]);
 }
 else {
 var valid1 = true;
@@ -15955,11 +16061,11 @@ const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data4 === "string"){
 if(data4.length > 65536 && [...data4].length > 65536){
-return refuse(validate64, instancePath+"/command/" + i0, texts[21]);
+return refuse(validate65, instancePath+"/command/" + i0, texts[21]);
 }
 }
 else {
-return refuse(validate64, instancePath+"/command/" + i0, texts[1]);
+return refuse(validate65, instancePath+"/command/" + i0, texts[1]);
 }
 }
 var valid1 = _errs10 === errors;
@@ -15971,7 +16077,7 @@ break;
 }
 }
 else {
-return refuse(validate64, instancePath+"/command", texts[11]);
+return refuse(validate65, instancePath+"/command", texts[11]);
 }
 }
 var valid0 = _errs8 === errors;
@@ -15983,16 +16089,16 @@ if(valid0){
 let data5 = data.quietWithinMs;
 const _errs12 = errors;
 if(!(((typeof data5 == "number") && (!(data5 % 1) && !isNaN(data5))) && (isFinite(data5)))){
-return refuse(validate64, instancePath+"/quietWithinMs", texts[3]);
+return refuse(validate65, instancePath+"/quietWithinMs", texts[3]);
 }
 if(errors === _errs12){
 if((typeof data5 == "number") && (isFinite(data5))){
 if(data5 > 86400000 || isNaN(data5)){
-return refuse(validate64, instancePath+"/quietWithinMs", texts[44]);
+return refuse(validate65, instancePath+"/quietWithinMs", texts[44]);
 }
 else {
 if(data5 < 0 || isNaN(data5)){
-return refuse(validate64, instancePath+"/quietWithinMs", texts[6]);
+return refuse(validate65, instancePath+"/quietWithinMs", texts[6]);
 }
 }
 }
@@ -16006,18 +16112,18 @@ var valid0 = _errs12 === errors;
 }
 }
 else {
-return refuse(validate64, instancePath, texts[15]);
+return refuse(validate65, instancePath, texts[15]);
 }
 }
-validate64.errors = vErrors;
+validate65.errors = vErrors;
 return errors === 0;
 }
 
-export const params_selinuxBoolean = validate65;
-const schema75 = {};
-const pattern217 = new RegExp("^[A-Za-z]\\w{0,127}$", "u");
+export const params_selinuxBoolean = validate66;
+const schema76 = {};
+const pattern219 = new RegExp("^[A-Za-z]\\w{0,127}$", "u");
 
-function validate65(data, {instancePath=""}={}){
+function validate66(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -16027,13 +16133,13 @@ data.on = true;
 }
 let missing0;
 if((data.name === undefined) && (missing0 = "name")){
-return refuse(validate65, instancePath, lacking(missing0));
+return refuse(validate66, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!((key0 === "name") || (key0 === "on"))){
-return refuse(validate65, instancePath, texts[0]);
+return refuse(validate66, instancePath, texts[0]);
 break;
 }
 }
@@ -16043,12 +16149,12 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern217.test(data0)){
-return refuse(validate65, instancePath+"/name", "must match pattern \""+"^[A-Za-z]\\w{0,127}$"+"\"");
+if(!pattern219.test(data0)){
+return refuse(validate66, instancePath+"/name", "must match pattern \""+"^[A-Za-z]\\w{0,127}$"+"\"");
 }
 }
 else {
-return refuse(validate65, instancePath+"/name", texts[1]);
+return refuse(validate66, instancePath+"/name", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -16059,85 +16165,9 @@ var valid0 = true;
 if(valid0){
 const _errs4 = errors;
 if(typeof data.on !== "boolean"){
-return refuse(validate65, instancePath+"/on", texts[22]);
+return refuse(validate66, instancePath+"/on", texts[22]);
 }
 var valid0 = _errs4 === errors;
-}
-}
-}
-}
-else {
-return refuse(validate65, instancePath, texts[15]);
-}
-}
-validate65.errors = vErrors;
-return errors === 0;
-}
-
-export const params_selinuxFileContext = validate66;
-const schema76 = {};
-const pattern218 = new RegExp("^(\\/(?!\\.\\.?(\\/|$))[\\w.+@-]+)+$", "u");
-
-function validate66(data, {instancePath=""}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(isTable(data)){
-let missing0;
-if(((data.path === undefined) && (missing0 = "path")) || ((data.type === undefined) && (missing0 = "type"))){
-return refuse(validate66, instancePath, lacking(missing0));
-}
-else {
-const _errs1 = errors;
-for(const key0 in data){
-if(!((key0 === "path") || (key0 === "type"))){
-return refuse(validate66, instancePath, texts[0]);
-break;
-}
-}
-if(_errs1 === errors){
-if(data.path !== undefined){
-let data0 = data.path;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern218.test(data0)){
-return refuse(validate66, instancePath+"/path", "must match pattern \""+"^(\\/(?!\\.\\.?(\\/|$))[\\w.+@-]+)+$"+"\"");
-}
-else {
-if(data0.length > 1024 && [...data0].length > 1024){
-return refuse(validate66, instancePath+"/path", texts[38]);
-}
-}
-}
-else {
-return refuse(validate66, instancePath+"/path", texts[1]);
-}
-}
-var valid0 = _errs2 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.type !== undefined){
-let data1 = data.type;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern217.test(data1)){
-return refuse(validate66, instancePath+"/type", "must match pattern \""+"^[A-Za-z]\\w{0,127}$"+"\"");
-}
-}
-else {
-return refuse(validate66, instancePath+"/type", texts[1]);
-}
-}
-var valid0 = _errs4 === errors;
-}
-else {
-var valid0 = true;
-}
 }
 }
 }
@@ -16150,9 +16180,9 @@ validate66.errors = vErrors;
 return errors === 0;
 }
 
-export const params_selinuxPort = validate67;
+export const params_selinuxFileContext = validate67;
 const schema77 = {};
-const pattern220 = new RegExp("^[1-9]\\d{0,4}(-[1-9]\\d{0,4})?\\/(tcp|udp)$", "u");
+const pattern220 = new RegExp("^(\\/(?!\\.\\.?(\\/|$))[\\w.+@-]+)+$", "u");
 
 function validate67(data, {instancePath=""}={}){
 let vErrors = null;
@@ -16160,29 +16190,34 @@ let errors = 0;
 if(errors === 0){
 if(isTable(data)){
 let missing0;
-if(((data.port === undefined) && (missing0 = "port")) || ((data.type === undefined) && (missing0 = "type"))){
+if(((data.path === undefined) && (missing0 = "path")) || ((data.type === undefined) && (missing0 = "type"))){
 return refuse(validate67, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
-if(!((key0 === "port") || (key0 === "type"))){
+if(!((key0 === "path") || (key0 === "type"))){
 return refuse(validate67, instancePath, texts[0]);
 break;
 }
 }
 if(_errs1 === errors){
-if(data.port !== undefined){
-let data0 = data.port;
+if(data.path !== undefined){
+let data0 = data.path;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern220.test(data0)){
-return refuse(validate67, instancePath+"/port", "must match pattern \""+"^[1-9]\\d{0,4}(-[1-9]\\d{0,4})?\\/(tcp|udp)$"+"\"");
+return refuse(validate67, instancePath+"/path", "must match pattern \""+"^(\\/(?!\\.\\.?(\\/|$))[\\w.+@-]+)+$"+"\"");
+}
+else {
+if(data0.length > 1024 && [...data0].length > 1024){
+return refuse(validate67, instancePath+"/path", texts[38]);
+}
 }
 }
 else {
-return refuse(validate67, instancePath+"/port", texts[1]);
+return refuse(validate67, instancePath+"/path", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -16196,7 +16231,7 @@ let data1 = data.type;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern217.test(data1)){
+if(!pattern219.test(data1)){
 return refuse(validate67, instancePath+"/type", "must match pattern \""+"^[A-Za-z]\\w{0,127}$"+"\"");
 }
 }
@@ -16221,8 +16256,9 @@ validate67.errors = vErrors;
 return errors === 0;
 }
 
-export const params_service = validate68;
+export const params_selinuxPort = validate68;
 const schema78 = {};
+const pattern222 = new RegExp("^[1-9]\\d{0,4}(-[1-9]\\d{0,4})?\\/(tcp|udp)$", "u");
 
 function validate68(data, {instancePath=""}={}){
 let vErrors = null;
@@ -16230,14 +16266,84 @@ let errors = 0;
 if(errors === 0){
 if(isTable(data)){
 let missing0;
-if((data.name === undefined) && (missing0 = "name")){
+if(((data.port === undefined) && (missing0 = "port")) || ((data.type === undefined) && (missing0 = "type"))){
 return refuse(validate68, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
-if(!((((((((key0 === "name") || (key0 === "enabled")) || (key0 === "running")) || (key0 === "masked")) || (key0 === "restartOn")) || (key0 === "reloadOn")) || (key0 === "reloadCommand")) || (key0 === "restart"))){
+if(!((key0 === "port") || (key0 === "type"))){
 return refuse(validate68, instancePath, texts[0]);
+break;
+}
+}
+if(_errs1 === errors){
+if(data.port !== undefined){
+let data0 = data.port;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern222.test(data0)){
+return refuse(validate68, instancePath+"/port", "must match pattern \""+"^[1-9]\\d{0,4}(-[1-9]\\d{0,4})?\\/(tcp|udp)$"+"\"");
+}
+}
+else {
+return refuse(validate68, instancePath+"/port", texts[1]);
+}
+}
+var valid0 = _errs2 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.type !== undefined){
+let data1 = data.type;
+const _errs4 = errors;
+if(errors === _errs4){
+if(typeof data1 === "string"){
+if(!pattern219.test(data1)){
+return refuse(validate68, instancePath+"/type", "must match pattern \""+"^[A-Za-z]\\w{0,127}$"+"\"");
+}
+}
+else {
+return refuse(validate68, instancePath+"/type", texts[1]);
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+else {
+return refuse(validate68, instancePath, texts[15]);
+}
+}
+validate68.errors = vErrors;
+return errors === 0;
+}
+
+export const params_service = validate69;
+const schema79 = {};
+
+function validate69(data, {instancePath=""}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(isTable(data)){
+let missing0;
+if((data.name === undefined) && (missing0 = "name")){
+return refuse(validate69, instancePath, lacking(missing0));
+}
+else {
+const _errs1 = errors;
+for(const key0 in data){
+if(!((((((((key0 === "name") || (key0 === "enabled")) || (key0 === "running")) || (key0 === "masked")) || (key0 === "restartOn")) || (key0 === "reloadOn")) || (key0 === "reloadCommand")) || (key0 === "restart"))){
+return refuse(validate69, instancePath, texts[0]);
 break;
 }
 }
@@ -16248,16 +16354,16 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern90.test(data0)){
-return refuse(validate68, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9:_.\\\\@-]+$"+"\"");
+return refuse(validate69, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9:_.\\\\@-]+$"+"\"");
 }
 else {
 if(data0.length > 200 && [...data0].length > 200){
-return refuse(validate68, instancePath+"/name", texts[20]);
+return refuse(validate69, instancePath+"/name", texts[20]);
 }
 }
 }
 else {
-return refuse(validate68, instancePath+"/name", texts[1]);
+return refuse(validate69, instancePath+"/name", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -16269,7 +16375,7 @@ if(valid0){
 if(data.enabled !== undefined){
 const _errs4 = errors;
 if(typeof data.enabled !== "boolean"){
-return refuse(validate68, instancePath+"/enabled", texts[22]);
+return refuse(validate69, instancePath+"/enabled", texts[22]);
 }
 var valid0 = _errs4 === errors;
 }
@@ -16280,7 +16386,7 @@ if(valid0){
 if(data.running !== undefined){
 const _errs6 = errors;
 if(typeof data.running !== "boolean"){
-return refuse(validate68, instancePath+"/running", texts[22]);
+return refuse(validate69, instancePath+"/running", texts[22]);
 }
 var valid0 = _errs6 === errors;
 }
@@ -16291,7 +16397,7 @@ if(valid0){
 if(data.masked !== undefined){
 const _errs8 = errors;
 if(typeof data.masked !== "boolean"){
-return refuse(validate68, instancePath+"/masked", texts[22]);
+return refuse(validate69, instancePath+"/masked", texts[22]);
 }
 var valid0 = _errs8 === errors;
 }
@@ -16312,16 +16418,16 @@ const _errs12 = errors;
 if(errors === _errs12){
 if(typeof data5 === "string"){
 if(!pattern65.test(data5)){
-return refuse(validate68, instancePath+"/restartOn/" + i0, "must match pattern \""+"^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}:.+$"+"\"");
+return refuse(validate69, instancePath+"/restartOn/" + i0, "must match pattern \""+"^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}:.+$"+"\"");
 }
 else {
 if(data5.length > 4200 && [...data5].length > 4200){
-return refuse(validate68, instancePath+"/restartOn/" + i0, texts[52]);
+return refuse(validate69, instancePath+"/restartOn/" + i0, texts[52]);
 }
 }
 }
 else {
-return refuse(validate68, instancePath+"/restartOn/" + i0, texts[1]);
+return refuse(validate69, instancePath+"/restartOn/" + i0, texts[1]);
 }
 }
 var valid1 = _errs12 === errors;
@@ -16331,7 +16437,7 @@ break;
 }
 }
 else {
-return refuse(validate68, instancePath+"/restartOn", texts[11]);
+return refuse(validate69, instancePath+"/restartOn", texts[11]);
 }
 }
 var valid0 = _errs10 === errors;
@@ -16353,16 +16459,16 @@ const _errs16 = errors;
 if(errors === _errs16){
 if(typeof data7 === "string"){
 if(!pattern65.test(data7)){
-return refuse(validate68, instancePath+"/reloadOn/" + i1, "must match pattern \""+"^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}:.+$"+"\"");
+return refuse(validate69, instancePath+"/reloadOn/" + i1, "must match pattern \""+"^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}:.+$"+"\"");
 }
 else {
 if(data7.length > 4200 && [...data7].length > 4200){
-return refuse(validate68, instancePath+"/reloadOn/" + i1, texts[52]);
+return refuse(validate69, instancePath+"/reloadOn/" + i1, texts[52]);
 }
 }
 }
 else {
-return refuse(validate68, instancePath+"/reloadOn/" + i1, texts[1]);
+return refuse(validate69, instancePath+"/reloadOn/" + i1, texts[1]);
 }
 }
 var valid2 = _errs16 === errors;
@@ -16372,7 +16478,7 @@ break;
 }
 }
 else {
-return refuse(validate68, instancePath+"/reloadOn", texts[11]);
+return refuse(validate69, instancePath+"/reloadOn", texts[11]);
 }
 }
 var valid0 = _errs14 === errors;
@@ -16387,11 +16493,11 @@ const _errs18 = errors;
 if(errors === _errs18){
 if(Array.isArray(data8)){
 if(data8.length > 64){
-return refuse(validate68, instancePath+"/reloadCommand", texts[27]);
+return refuse(validate69, instancePath+"/reloadCommand", texts[27]);
 }
 else {
 if(data8.length < 1){
-return refuse(validate68, instancePath+"/reloadCommand", texts[28]);
+return refuse(validate69, instancePath+"/reloadCommand", texts[28]);
 }
 else {
 var valid3 = true;
@@ -16402,16 +16508,16 @@ const _errs20 = errors;
 if(errors === _errs20){
 if(typeof data9 === "string"){
 if(data9.length > 4096 && [...data9].length > 4096){
-return refuse(validate68, instancePath+"/reloadCommand/" + i2, texts[34]);
+return refuse(validate69, instancePath+"/reloadCommand/" + i2, texts[34]);
 }
 else {
 if(data9.length < 1){
-return refuse(validate68, instancePath+"/reloadCommand/" + i2, texts[18]);
+return refuse(validate69, instancePath+"/reloadCommand/" + i2, texts[18]);
 }
 }
 }
 else {
-return refuse(validate68, instancePath+"/reloadCommand/" + i2, texts[1]);
+return refuse(validate69, instancePath+"/reloadCommand/" + i2, texts[1]);
 }
 }
 var valid3 = _errs20 === errors;
@@ -16423,7 +16529,7 @@ break;
 }
 }
 else {
-return refuse(validate68, instancePath+"/reloadCommand", texts[11]);
+return refuse(validate69, instancePath+"/reloadCommand", texts[11]);
 }
 }
 var valid0 = _errs18 === errors;
@@ -16436,10 +16542,10 @@ if(data.restart !== undefined){
 let data10 = data.restart;
 const _errs22 = errors;
 if(typeof data10 !== "string"){
-return refuse(validate68, instancePath+"/restart", texts[1]);
+return refuse(validate69, instancePath+"/restart", texts[1]);
 }
 if(!((data10 === "now") || (data10 === "later"))){
-return refuse(validate68, instancePath+"/restart", texts[35]);
+return refuse(validate69, instancePath+"/restart", texts[35]);
 }
 var valid0 = _errs22 === errors;
 }
@@ -16457,30 +16563,30 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate68, instancePath, texts[15]);
+return refuse(validate69, instancePath, texts[15]);
 }
 }
-validate68.errors = vErrors;
+validate69.errors = vErrors;
 return errors === 0;
 }
 
-export const params_sudoers = validate69;
-const schema79 = {};
+export const params_sudoers = validate70;
+const schema80 = {};
 
-function validate69(data, {instancePath=""}={}){
+function validate70(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
 let missing0;
 if(((data.name === undefined) && (missing0 = "name")) || ((data.content === undefined) && (missing0 = "content"))){
-return refuse(validate69, instancePath, lacking(missing0));
+return refuse(validate70, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!((key0 === "name") || (key0 === "content"))){
-return refuse(validate69, instancePath, texts[0]);
+return refuse(validate70, instancePath, texts[0]);
 break;
 }
 }
@@ -16491,16 +16597,16 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern91.test(data0)){
-return refuse(validate69, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_-]+$"+"\"");
+return refuse(validate70, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_-]+$"+"\"");
 }
 else {
 if(data0.length > 100 && [...data0].length > 100){
-return refuse(validate69, instancePath+"/name", texts[54]);
+return refuse(validate70, instancePath+"/name", texts[54]);
 }
 }
 }
 else {
-return refuse(validate69, instancePath+"/name", texts[1]);
+return refuse(validate70, instancePath+"/name", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -16515,11 +16621,11 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(data1.length > 1000000 && [...data1].length > 1000000){
-return refuse(validate69, instancePath+"/content", texts[77]);
+return refuse(validate70, instancePath+"/content", texts[77]);
 }
 }
 else {
-return refuse(validate69, instancePath+"/content", texts[1]);
+return refuse(validate70, instancePath+"/content", texts[1]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -16532,17 +16638,17 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate69, instancePath, texts[15]);
+return refuse(validate70, instancePath, texts[15]);
 }
 }
-validate69.errors = vErrors;
+validate70.errors = vErrors;
 return errors === 0;
 }
 
-export const params_swap = validate70;
-const schema80 = {};
+export const params_swap = validate71;
+const schema81 = {};
 
-function validate70(data, {instancePath=""}={}){
+function validate71(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -16552,13 +16658,13 @@ data.on = true;
 }
 let missing0;
 if((data.path === undefined) && (missing0 = "path")){
-return refuse(validate70, instancePath, lacking(missing0));
+return refuse(validate71, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!((((key0 === "path") || (key0 === "on")) || (key0 === "sizeMiB")) || (key0 === "priority"))){
-return refuse(validate70, instancePath, texts[0]);
+return refuse(validate71, instancePath, texts[0]);
 break;
 }
 }
@@ -16603,7 +16709,7 @@ valid1 = valid1 || _valid0;
 if(!valid1){
 vErrors = noted(vErrors, instancePath+"/path", texts[8]);
 errors++;
-validate70.errors = vErrors;
+validate71.errors = vErrors;
 return false;
 }
 else {
@@ -16625,7 +16731,7 @@ var valid0 = true;
 if(valid0){
 const _errs8 = errors;
 if(typeof data.on !== "boolean"){
-return refuse(validate70, instancePath+"/on", texts[22]);
+return refuse(validate71, instancePath+"/on", texts[22]);
 }
 var valid0 = _errs8 === errors;
 if(valid0){
@@ -16633,16 +16739,16 @@ if(data.sizeMiB !== undefined){
 let data2 = data.sizeMiB;
 const _errs10 = errors;
 if(!(((typeof data2 == "number") && (!(data2 % 1) && !isNaN(data2))) && (isFinite(data2)))){
-return refuse(validate70, instancePath+"/sizeMiB", texts[3]);
+return refuse(validate71, instancePath+"/sizeMiB", texts[3]);
 }
 if(errors === _errs10){
 if((typeof data2 == "number") && (isFinite(data2))){
 if(data2 > 1048576 || isNaN(data2)){
-return refuse(validate70, instancePath+"/sizeMiB", texts[89]);
+return refuse(validate71, instancePath+"/sizeMiB", texts[89]);
 }
 else {
 if(data2 < 1 || isNaN(data2)){
-return refuse(validate70, instancePath+"/sizeMiB", texts[5]);
+return refuse(validate71, instancePath+"/sizeMiB", texts[5]);
 }
 }
 }
@@ -16657,16 +16763,16 @@ if(data.priority !== undefined){
 let data3 = data.priority;
 const _errs12 = errors;
 if(!(((typeof data3 == "number") && (!(data3 % 1) && !isNaN(data3))) && (isFinite(data3)))){
-return refuse(validate70, instancePath+"/priority", texts[3]);
+return refuse(validate71, instancePath+"/priority", texts[3]);
 }
 if(errors === _errs12){
 if((typeof data3 == "number") && (isFinite(data3))){
 if(data3 > 32767 || isNaN(data3)){
-return refuse(validate70, instancePath+"/priority", texts[90]);
+return refuse(validate71, instancePath+"/priority", texts[90]);
 }
 else {
 if(data3 < 0 || isNaN(data3)){
-return refuse(validate70, instancePath+"/priority", texts[6]);
+return refuse(validate71, instancePath+"/priority", texts[6]);
 }
 }
 }
@@ -16683,32 +16789,32 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate70, instancePath, texts[15]);
+return refuse(validate71, instancePath, texts[15]);
 }
 }
-validate70.errors = vErrors;
+validate71.errors = vErrors;
 return errors === 0;
 }
 
-export const params_sysctl = validate71;
-const schema81 = {};
-const pattern227 = new RegExp("^[A-Za-z0-9_-]+([./][A-Za-z0-9_:.-]+)+$", "u");
-const pattern228 = new RegExp("^[^\\n\\r]*\\S[^\\n\\r]*$", "u");
+export const params_sysctl = validate72;
+const schema82 = {};
+const pattern229 = new RegExp("^[A-Za-z0-9_-]+([./][A-Za-z0-9_:.-]+)+$", "u");
+const pattern230 = new RegExp("^[^\\n\\r]*\\S[^\\n\\r]*$", "u");
 
-function validate71(data, {instancePath=""}={}){
+function validate72(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
 let missing0;
 if(((data.name === undefined) && (missing0 = "name")) || ((data.value === undefined) && (missing0 = "value"))){
-return refuse(validate71, instancePath, lacking(missing0));
+return refuse(validate72, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!((key0 === "name") || (key0 === "value"))){
-return refuse(validate71, instancePath, texts[0]);
+return refuse(validate72, instancePath, texts[0]);
 break;
 }
 }
@@ -16718,17 +16824,17 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern227.test(data0)){
-return refuse(validate71, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_-]+([./][A-Za-z0-9_:.-]+)+$"+"\"");
+if(!pattern229.test(data0)){
+return refuse(validate72, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_-]+([./][A-Za-z0-9_:.-]+)+$"+"\"");
 }
 else {
 if(data0.length > 200 && [...data0].length > 200){
-return refuse(validate71, instancePath+"/name", texts[20]);
+return refuse(validate72, instancePath+"/name", texts[20]);
 }
 }
 }
 else {
-return refuse(validate71, instancePath+"/name", texts[1]);
+return refuse(validate72, instancePath+"/name", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -16742,22 +16848,22 @@ let data1 = data.value;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern228.test(data1)){
-return refuse(validate71, instancePath+"/value", "must match pattern \""+"^[^\\n\\r]*\\S[^\\n\\r]*$"+"\"");
+if(!pattern230.test(data1)){
+return refuse(validate72, instancePath+"/value", "must match pattern \""+"^[^\\n\\r]*\\S[^\\n\\r]*$"+"\"");
 }
 else {
 if(data1.length > 4096 && [...data1].length > 4096){
-return refuse(validate71, instancePath+"/value", texts[34]);
+return refuse(validate72, instancePath+"/value", texts[34]);
 }
 else {
 if(data1.length < 1){
-return refuse(validate71, instancePath+"/value", texts[18]);
+return refuse(validate72, instancePath+"/value", texts[18]);
 }
 }
 }
 }
 else {
-return refuse(validate71, instancePath+"/value", texts[1]);
+return refuse(validate72, instancePath+"/value", texts[1]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -16770,19 +16876,19 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate71, instancePath, texts[15]);
+return refuse(validate72, instancePath, texts[15]);
 }
 }
-validate71.errors = vErrors;
+validate72.errors = vErrors;
 return errors === 0;
 }
 
-export const params_timer = validate72;
-const schema82 = {"properties":{"name":0,"argv":0,"calendar":0,"spreadMs":0,"catchUp":0,"user":0,"directory":0,"environmentFile":0,"timeoutMs":0,"mutex":0,"mutexWaitMs":0}};
-const pattern229 = new RegExp("^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$", "u");
-const pattern230 = new RegExp("^[^\\n\\r%]+$", "u");
+export const params_timer = validate73;
+const schema83 = {"properties":{"name":0,"argv":0,"calendar":0,"spreadMs":0,"catchUp":0,"user":0,"directory":0,"environmentFile":0,"timeoutMs":0,"mutex":0,"mutexWaitMs":0}};
+const pattern231 = new RegExp("^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$", "u");
+const pattern232 = new RegExp("^[^\\n\\r%]+$", "u");
 
-function validate72(data, {instancePath=""}={}){
+function validate73(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -16801,13 +16907,13 @@ data.mutexWaitMs = 3600000;
 }
 let missing0;
 if((((data.name === undefined) && (missing0 = "name")) || ((data.argv === undefined) && (missing0 = "argv"))) || ((data.calendar === undefined) && (missing0 = "calendar"))){
-return refuse(validate72, instancePath, lacking(missing0));
+return refuse(validate73, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
-if(!(func1.call(schema82.properties, key0))){
-return refuse(validate72, instancePath, texts[0]);
+if(!(func1.call(schema83.properties, key0))){
+return refuse(validate73, instancePath, texts[0]);
 break;
 }
 }
@@ -16817,12 +16923,12 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern229.test(data0)){
-return refuse(validate72, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$"+"\"");
+if(!pattern231.test(data0)){
+return refuse(validate73, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$"+"\"");
 }
 }
 else {
-return refuse(validate72, instancePath+"/name", texts[1]);
+return refuse(validate73, instancePath+"/name", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -16837,11 +16943,11 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(Array.isArray(data1)){
 if(data1.length > 256){
-return refuse(validate72, instancePath+"/argv", texts[39]);
+return refuse(validate73, instancePath+"/argv", texts[39]);
 }
 else {
 if(data1.length < 1){
-return refuse(validate72, instancePath+"/argv", texts[28]);
+return refuse(validate73, instancePath+"/argv", texts[28]);
 }
 else {
 var valid1 = true;
@@ -16852,11 +16958,11 @@ const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
 if(data2.length > 65536 && [...data2].length > 65536){
-return refuse(validate72, instancePath+"/argv/" + i0, texts[21]);
+return refuse(validate73, instancePath+"/argv/" + i0, texts[21]);
 }
 }
 else {
-return refuse(validate72, instancePath+"/argv/" + i0, texts[1]);
+return refuse(validate73, instancePath+"/argv/" + i0, texts[1]);
 }
 }
 var valid1 = _errs6 === errors;
@@ -16868,7 +16974,7 @@ break;
 }
 }
 else {
-return refuse(validate72, instancePath+"/argv", texts[11]);
+return refuse(validate73, instancePath+"/argv", texts[11]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -16882,22 +16988,22 @@ let data3 = data.calendar;
 const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data3 === "string"){
-if(!pattern230.test(data3)){
-return refuse(validate72, instancePath+"/calendar", "must match pattern \""+"^[^\\n\\r%]+$"+"\"");
+if(!pattern232.test(data3)){
+return refuse(validate73, instancePath+"/calendar", "must match pattern \""+"^[^\\n\\r%]+$"+"\"");
 }
 else {
 if(data3.length > 200 && [...data3].length > 200){
-return refuse(validate72, instancePath+"/calendar", texts[20]);
+return refuse(validate73, instancePath+"/calendar", texts[20]);
 }
 else {
 if(data3.length < 1){
-return refuse(validate72, instancePath+"/calendar", texts[18]);
+return refuse(validate73, instancePath+"/calendar", texts[18]);
 }
 }
 }
 }
 else {
-return refuse(validate72, instancePath+"/calendar", texts[1]);
+return refuse(validate73, instancePath+"/calendar", texts[1]);
 }
 }
 var valid0 = _errs8 === errors;
@@ -16909,16 +17015,16 @@ if(valid0){
 let data4 = data.spreadMs;
 const _errs10 = errors;
 if(!(((typeof data4 == "number") && (!(data4 % 1) && !isNaN(data4))) && (isFinite(data4)))){
-return refuse(validate72, instancePath+"/spreadMs", texts[3]);
+return refuse(validate73, instancePath+"/spreadMs", texts[3]);
 }
 if(errors === _errs10){
 if((typeof data4 == "number") && (isFinite(data4))){
 if(data4 > 2678400000 || isNaN(data4)){
-return refuse(validate72, instancePath+"/spreadMs", texts[91]);
+return refuse(validate73, instancePath+"/spreadMs", texts[91]);
 }
 else {
 if(data4 < 0 || isNaN(data4)){
-return refuse(validate72, instancePath+"/spreadMs", texts[6]);
+return refuse(validate73, instancePath+"/spreadMs", texts[6]);
 }
 }
 }
@@ -16927,7 +17033,7 @@ var valid0 = _errs10 === errors;
 if(valid0){
 const _errs12 = errors;
 if(typeof data.catchUp !== "boolean"){
-return refuse(validate72, instancePath+"/catchUp", texts[22]);
+return refuse(validate73, instancePath+"/catchUp", texts[22]);
 }
 var valid0 = _errs12 === errors;
 if(valid0){
@@ -16937,11 +17043,11 @@ const _errs14 = errors;
 if(errors === _errs14){
 if(typeof data6 === "string"){
 if(!pattern52.test(data6)){
-return refuse(validate72, instancePath+"/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+return refuse(validate73, instancePath+"/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
 }
 }
 else {
-return refuse(validate72, instancePath+"/user", texts[1]);
+return refuse(validate73, instancePath+"/user", texts[1]);
 }
 }
 var valid0 = _errs14 === errors;
@@ -16956,16 +17062,16 @@ const _errs16 = errors;
 if(errors === _errs16){
 if(typeof data7 === "string"){
 if(!pattern35.test(data7)){
-return refuse(validate72, instancePath+"/directory", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+return refuse(validate73, instancePath+"/directory", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data7.length > 4096 && [...data7].length > 4096){
-return refuse(validate72, instancePath+"/directory", texts[34]);
+return refuse(validate73, instancePath+"/directory", texts[34]);
 }
 }
 }
 else {
-return refuse(validate72, instancePath+"/directory", texts[1]);
+return refuse(validate73, instancePath+"/directory", texts[1]);
 }
 }
 var valid0 = _errs16 === errors;
@@ -16980,16 +17086,16 @@ const _errs18 = errors;
 if(errors === _errs18){
 if(typeof data8 === "string"){
 if(!pattern35.test(data8)){
-return refuse(validate72, instancePath+"/environmentFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+return refuse(validate73, instancePath+"/environmentFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data8.length > 4096 && [...data8].length > 4096){
-return refuse(validate72, instancePath+"/environmentFile", texts[34]);
+return refuse(validate73, instancePath+"/environmentFile", texts[34]);
 }
 }
 }
 else {
-return refuse(validate72, instancePath+"/environmentFile", texts[1]);
+return refuse(validate73, instancePath+"/environmentFile", texts[1]);
 }
 }
 var valid0 = _errs18 === errors;
@@ -17001,16 +17107,16 @@ if(valid0){
 let data9 = data.timeoutMs;
 const _errs20 = errors;
 if(!(((typeof data9 == "number") && (!(data9 % 1) && !isNaN(data9))) && (isFinite(data9)))){
-return refuse(validate72, instancePath+"/timeoutMs", texts[3]);
+return refuse(validate73, instancePath+"/timeoutMs", texts[3]);
 }
 if(errors === _errs20){
 if((typeof data9 == "number") && (isFinite(data9))){
 if(data9 > 2678400000 || isNaN(data9)){
-return refuse(validate72, instancePath+"/timeoutMs", texts[91]);
+return refuse(validate73, instancePath+"/timeoutMs", texts[91]);
 }
 else {
 if(data9 < 1000 || isNaN(data9)){
-return refuse(validate72, instancePath+"/timeoutMs", texts[13]);
+return refuse(validate73, instancePath+"/timeoutMs", texts[13]);
 }
 }
 }
@@ -17022,12 +17128,12 @@ let data10 = data.mutex;
 const _errs22 = errors;
 if(errors === _errs22){
 if(typeof data10 === "string"){
-if(!pattern229.test(data10)){
-return refuse(validate72, instancePath+"/mutex", "must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$"+"\"");
+if(!pattern231.test(data10)){
+return refuse(validate73, instancePath+"/mutex", "must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$"+"\"");
 }
 }
 else {
-return refuse(validate72, instancePath+"/mutex", texts[1]);
+return refuse(validate73, instancePath+"/mutex", texts[1]);
 }
 }
 var valid0 = _errs22 === errors;
@@ -17039,16 +17145,16 @@ if(valid0){
 let data11 = data.mutexWaitMs;
 const _errs24 = errors;
 if(!(((typeof data11 == "number") && (!(data11 % 1) && !isNaN(data11))) && (isFinite(data11)))){
-return refuse(validate72, instancePath+"/mutexWaitMs", texts[3]);
+return refuse(validate73, instancePath+"/mutexWaitMs", texts[3]);
 }
 if(errors === _errs24){
 if((typeof data11 == "number") && (isFinite(data11))){
 if(data11 > 2678400000 || isNaN(data11)){
-return refuse(validate72, instancePath+"/mutexWaitMs", texts[91]);
+return refuse(validate73, instancePath+"/mutexWaitMs", texts[91]);
 }
 else {
 if(data11 < 0 || isNaN(data11)){
-return refuse(validate72, instancePath+"/mutexWaitMs", texts[6]);
+return refuse(validate73, instancePath+"/mutexWaitMs", texts[6]);
 }
 }
 }
@@ -17068,31 +17174,31 @@ var valid0 = _errs24 === errors;
 }
 }
 else {
-return refuse(validate72, instancePath, texts[15]);
+return refuse(validate73, instancePath, texts[15]);
 }
 }
-validate72.errors = vErrors;
+validate73.errors = vErrors;
 return errors === 0;
 }
 
-export const params_timezone = validate73;
-const schema83 = {};
-const pattern235 = new RegExp("^[A-Za-z0-9_+-]+(\\/[A-Za-z0-9_+-]+)*$", "u");
+export const params_timezone = validate74;
+const schema84 = {};
+const pattern237 = new RegExp("^[A-Za-z0-9_+-]+(\\/[A-Za-z0-9_+-]+)*$", "u");
 
-function validate73(data, {instancePath=""}={}){
+function validate74(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
 let missing0;
 if((data.zone === undefined) && (missing0 = "zone")){
-return refuse(validate73, instancePath, lacking(missing0));
+return refuse(validate74, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!(key0 === "zone")){
-return refuse(validate73, instancePath, texts[0]);
+return refuse(validate74, instancePath, texts[0]);
 break;
 }
 }
@@ -17102,119 +17208,17 @@ let data0 = data.zone;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern235.test(data0)){
-return refuse(validate73, instancePath+"/zone", "must match pattern \""+"^[A-Za-z0-9_+-]+(\\/[A-Za-z0-9_+-]+)*$"+"\"");
+if(!pattern237.test(data0)){
+return refuse(validate74, instancePath+"/zone", "must match pattern \""+"^[A-Za-z0-9_+-]+(\\/[A-Za-z0-9_+-]+)*$"+"\"");
 }
 else {
 if(data0.length > 100 && [...data0].length > 100){
-return refuse(validate73, instancePath+"/zone", texts[54]);
+return refuse(validate74, instancePath+"/zone", texts[54]);
 }
 }
 }
 else {
-return refuse(validate73, instancePath+"/zone", texts[1]);
-}
-}
-}
-}
-}
-}
-else {
-return refuse(validate73, instancePath, texts[15]);
-}
-}
-validate73.errors = vErrors;
-return errors === 0;
-}
-
-export const params_unit = validate74;
-const schema84 = {};
-const pattern236 = new RegExp("^[A-Za-z0-9:_.\\\\@-]+\\.(service|socket|mount|automount|swap|target|path|timer|slice)$", "u");
-const pattern237 = new RegExp("^[A-Za-z0-9_.-]+$", "u");
-
-function validate74(data, {instancePath=""}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(isTable(data)){
-let missing0;
-if(((data.name === undefined) && (missing0 = "name")) || ((data.content === undefined) && (missing0 = "content"))){
-return refuse(validate74, instancePath, lacking(missing0));
-}
-else {
-const _errs1 = errors;
-for(const key0 in data){
-if(!(((key0 === "name") || (key0 === "dropIn")) || (key0 === "content"))){
-return refuse(validate74, instancePath, texts[0]);
-break;
-}
-}
-if(_errs1 === errors){
-if(data.name !== undefined){
-let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern236.test(data0)){
-return refuse(validate74, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9:_.\\\\@-]+\\.(service|socket|mount|automount|swap|target|path|timer|slice)$"+"\"");
-}
-else {
-if(data0.length > 200 && [...data0].length > 200){
-return refuse(validate74, instancePath+"/name", texts[20]);
-}
-}
-}
-else {
-return refuse(validate74, instancePath+"/name", texts[1]);
-}
-}
-var valid0 = _errs2 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.dropIn !== undefined){
-let data1 = data.dropIn;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern237.test(data1)){
-return refuse(validate74, instancePath+"/dropIn", "must match pattern \""+"^[A-Za-z0-9_.-]+$"+"\"");
-}
-else {
-if(data1.length > 200 && [...data1].length > 200){
-return refuse(validate74, instancePath+"/dropIn", texts[20]);
-}
-}
-}
-else {
-return refuse(validate74, instancePath+"/dropIn", texts[1]);
-}
-}
-var valid0 = _errs4 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.content !== undefined){
-let data2 = data.content;
-const _errs6 = errors;
-if(errors === _errs6){
-if(typeof data2 === "string"){
-if(data2.length > 1000000 && [...data2].length > 1000000){
-return refuse(validate74, instancePath+"/content", texts[77]);
-}
-}
-else {
-return refuse(validate74, instancePath+"/content", texts[1]);
-}
-}
-var valid0 = _errs6 === errors;
-}
-else {
-var valid0 = true;
+return refuse(validate74, instancePath+"/zone", texts[1]);
 }
 }
 }
@@ -17229,26 +17233,24 @@ validate74.errors = vErrors;
 return errors === 0;
 }
 
-export const params_user = validate75;
-const schema85 = {"properties":{"name":0,"uid":0,"group":0,"groups":0,"append":0,"password":0,"locked":0,"comment":0,"home":0,"shell":0,"system":0,"createHome":0}};
-const pattern241 = new RegExp("^[^:\\n\\r]*$", "u");
+export const params_unit = validate75;
+const schema85 = {};
+const pattern238 = new RegExp("^[A-Za-z0-9:_.\\\\@-]+\\.(service|socket|mount|automount|swap|target|path|timer|slice)$", "u");
+const pattern239 = new RegExp("^[A-Za-z0-9_.-]+$", "u");
 
 function validate75(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
-if(data.system === undefined){
-data.system = false;
-}
 let missing0;
-if((data.name === undefined) && (missing0 = "name")){
+if(((data.name === undefined) && (missing0 = "name")) || ((data.content === undefined) && (missing0 = "content"))){
 return refuse(validate75, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
-if(!(func1.call(schema85.properties, key0))){
+if(!(((key0 === "name") || (key0 === "dropIn")) || (key0 === "content"))){
 return refuse(validate75, instancePath, texts[0]);
 break;
 }
@@ -17259,12 +17261,12 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern134.test(data0)){
-return refuse(validate75, instancePath+"/name", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]*\\$?$"+"\"");
+if(!pattern238.test(data0)){
+return refuse(validate75, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9:_.\\\\@-]+\\.(service|socket|mount|automount|swap|target|path|timer|slice)$"+"\"");
 }
 else {
-if(data0.length > 32 && [...data0].length > 32){
-return refuse(validate75, instancePath+"/name", texts[80]);
+if(data0.length > 200 && [...data0].length > 200){
+return refuse(validate75, instancePath+"/name", texts[20]);
 }
 }
 }
@@ -17278,20 +17280,205 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data.dropIn !== undefined){
+let data1 = data.dropIn;
+const _errs4 = errors;
+if(errors === _errs4){
+if(typeof data1 === "string"){
+if(!pattern239.test(data1)){
+return refuse(validate75, instancePath+"/dropIn", "must match pattern \""+"^[A-Za-z0-9_.-]+$"+"\"");
+}
+else {
+if(data1.length > 200 && [...data1].length > 200){
+return refuse(validate75, instancePath+"/dropIn", texts[20]);
+}
+}
+}
+else {
+return refuse(validate75, instancePath+"/dropIn", texts[1]);
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.content !== undefined){
+let data2 = data.content;
+const _errs6 = errors;
+if(errors === _errs6){
+if(typeof data2 === "string"){
+if(data2.length > 1000000 && [...data2].length > 1000000){
+return refuse(validate75, instancePath+"/content", texts[77]);
+}
+}
+else {
+return refuse(validate75, instancePath+"/content", texts[1]);
+}
+}
+var valid0 = _errs6 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate75, instancePath, texts[15]);
+}
+}
+validate75.errors = vErrors;
+return errors === 0;
+}
+
+export const params_unmanaged = validate76;
+const schema86 = {};
+const pattern240 = new RegExp("^(package|repository|file|unit|cron|sudo|sysctl|program|user|group|key|listener|container|mount|drift) .+$", "u");
+
+function validate76(data, {instancePath=""}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(isTable(data)){
+let missing0;
+if(((data.finding === undefined) && (missing0 = "finding")) || ((data.reason === undefined) && (missing0 = "reason"))){
+return refuse(validate76, instancePath, lacking(missing0));
+}
+else {
+const _errs1 = errors;
+for(const key0 in data){
+if(!((key0 === "finding") || (key0 === "reason"))){
+return refuse(validate76, instancePath, texts[0]);
+break;
+}
+}
+if(_errs1 === errors){
+if(data.finding !== undefined){
+let data0 = data.finding;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern240.test(data0)){
+return refuse(validate76, instancePath+"/finding", "must match pattern \""+"^(package|repository|file|unit|cron|sudo|sysctl|program|user|group|key|listener|container|mount|drift) .+$"+"\"");
+}
+else {
+if(data0.length > 4096 && [...data0].length > 4096){
+return refuse(validate76, instancePath+"/finding", texts[34]);
+}
+}
+}
+else {
+return refuse(validate76, instancePath+"/finding", texts[1]);
+}
+}
+var valid0 = _errs2 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.reason !== undefined){
+let data1 = data.reason;
+const _errs4 = errors;
+if(errors === _errs4){
+if(typeof data1 === "string"){
+if(data1.length > 1000 && [...data1].length > 1000){
+return refuse(validate76, instancePath+"/reason", texts[71]);
+}
+else {
+if(data1.length < 1){
+return refuse(validate76, instancePath+"/reason", texts[18]);
+}
+}
+}
+else {
+return refuse(validate76, instancePath+"/reason", texts[1]);
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+else {
+return refuse(validate76, instancePath, texts[15]);
+}
+}
+validate76.errors = vErrors;
+return errors === 0;
+}
+
+export const params_user = validate77;
+const schema87 = {"properties":{"name":0,"uid":0,"group":0,"groups":0,"append":0,"password":0,"locked":0,"comment":0,"home":0,"shell":0,"system":0,"createHome":0}};
+const pattern244 = new RegExp("^[^:\\n\\r]*$", "u");
+
+function validate77(data, {instancePath=""}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(isTable(data)){
+if(data.system === undefined){
+data.system = false;
+}
+let missing0;
+if((data.name === undefined) && (missing0 = "name")){
+return refuse(validate77, instancePath, lacking(missing0));
+}
+else {
+const _errs1 = errors;
+for(const key0 in data){
+if(!(func1.call(schema87.properties, key0))){
+return refuse(validate77, instancePath, texts[0]);
+break;
+}
+}
+if(_errs1 === errors){
+if(data.name !== undefined){
+let data0 = data.name;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern136.test(data0)){
+return refuse(validate77, instancePath+"/name", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]*\\$?$"+"\"");
+}
+else {
+if(data0.length > 32 && [...data0].length > 32){
+return refuse(validate77, instancePath+"/name", texts[80]);
+}
+}
+}
+else {
+return refuse(validate77, instancePath+"/name", texts[1]);
+}
+}
+var valid0 = _errs2 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data.uid !== undefined){
 let data1 = data.uid;
 const _errs4 = errors;
 if(!(((typeof data1 == "number") && (!(data1 % 1) && !isNaN(data1))) && (isFinite(data1)))){
-return refuse(validate75, instancePath+"/uid", texts[3]);
+return refuse(validate77, instancePath+"/uid", texts[3]);
 }
 if(errors === _errs4){
 if((typeof data1 == "number") && (isFinite(data1))){
 if(data1 > 4294967294 || isNaN(data1)){
-return refuse(validate75, instancePath+"/uid", texts[81]);
+return refuse(validate77, instancePath+"/uid", texts[81]);
 }
 else {
 if(data1 < 0 || isNaN(data1)){
-return refuse(validate75, instancePath+"/uid", texts[6]);
+return refuse(validate77, instancePath+"/uid", texts[6]);
 }
 }
 }
@@ -17307,17 +17494,17 @@ let data2 = data.group;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern134.test(data2)){
-return refuse(validate75, instancePath+"/group", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]*\\$?$"+"\"");
+if(!pattern136.test(data2)){
+return refuse(validate77, instancePath+"/group", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]*\\$?$"+"\"");
 }
 else {
 if(data2.length > 32 && [...data2].length > 32){
-return refuse(validate75, instancePath+"/group", texts[80]);
+return refuse(validate77, instancePath+"/group", texts[80]);
 }
 }
 }
 else {
-return refuse(validate75, instancePath+"/group", texts[1]);
+return refuse(validate77, instancePath+"/group", texts[1]);
 }
 }
 var valid0 = _errs6 === errors;
@@ -17332,7 +17519,7 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(Array.isArray(data3)){
 if(data3.length > 100){
-return refuse(validate75, instancePath+"/groups", texts[61]);
+return refuse(validate77, instancePath+"/groups", texts[61]);
 }
 else {
 var valid1 = true;
@@ -17342,17 +17529,17 @@ let data4 = data3[i0];
 const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data4 === "string"){
-if(!pattern134.test(data4)){
-return refuse(validate75, instancePath+"/groups/" + i0, "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]*\\$?$"+"\"");
+if(!pattern136.test(data4)){
+return refuse(validate77, instancePath+"/groups/" + i0, "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]*\\$?$"+"\"");
 }
 else {
 if(data4.length > 32 && [...data4].length > 32){
-return refuse(validate75, instancePath+"/groups/" + i0, texts[80]);
+return refuse(validate77, instancePath+"/groups/" + i0, texts[80]);
 }
 }
 }
 else {
-return refuse(validate75, instancePath+"/groups/" + i0, texts[1]);
+return refuse(validate77, instancePath+"/groups/" + i0, texts[1]);
 }
 }
 var valid1 = _errs10 === errors;
@@ -17363,7 +17550,7 @@ break;
 }
 }
 else {
-return refuse(validate75, instancePath+"/groups", texts[11]);
+return refuse(validate77, instancePath+"/groups", texts[11]);
 }
 }
 var valid0 = _errs8 === errors;
@@ -17375,7 +17562,7 @@ if(valid0){
 if(data.append !== undefined){
 const _errs12 = errors;
 if(typeof data.append !== "boolean"){
-return refuse(validate75, instancePath+"/append", texts[22]);
+return refuse(validate77, instancePath+"/append", texts[22]);
 }
 var valid0 = _errs12 === errors;
 }
@@ -17389,11 +17576,11 @@ const _errs14 = errors;
 if(errors === _errs14){
 if(typeof data6 === "string"){
 if(data6.length > 2000 && [...data6].length > 2000){
-return refuse(validate75, instancePath+"/password", texts[92]);
+return refuse(validate77, instancePath+"/password", texts[92]);
 }
 }
 else {
-return refuse(validate75, instancePath+"/password", texts[1]);
+return refuse(validate77, instancePath+"/password", texts[1]);
 }
 }
 var valid0 = _errs14 === errors;
@@ -17405,7 +17592,7 @@ if(valid0){
 if(data.locked !== undefined){
 const _errs16 = errors;
 if(typeof data.locked !== "boolean"){
-return refuse(validate75, instancePath+"/locked", texts[22]);
+return refuse(validate77, instancePath+"/locked", texts[22]);
 }
 var valid0 = _errs16 === errors;
 }
@@ -17418,22 +17605,22 @@ let data8 = data.comment;
 const _errs18 = errors;
 if(errors === _errs18){
 if(typeof data8 === "string"){
-if(!pattern241.test(data8)){
-return refuse(validate75, instancePath+"/comment", "must match pattern \""+"^[^:\\n\\r]*$"+"\"");
+if(!pattern244.test(data8)){
+return refuse(validate77, instancePath+"/comment", "must match pattern \""+"^[^:\\n\\r]*$"+"\"");
 }
 else {
 if(data8.length > 200 && [...data8].length > 200){
-return refuse(validate75, instancePath+"/comment", texts[20]);
+return refuse(validate77, instancePath+"/comment", texts[20]);
 }
 else {
 if(data8.length < 1){
-return refuse(validate75, instancePath+"/comment", texts[18]);
+return refuse(validate77, instancePath+"/comment", texts[18]);
 }
 }
 }
 }
 else {
-return refuse(validate75, instancePath+"/comment", texts[1]);
+return refuse(validate77, instancePath+"/comment", texts[1]);
 }
 }
 var valid0 = _errs18 === errors;
@@ -17448,16 +17635,16 @@ const _errs20 = errors;
 if(errors === _errs20){
 if(typeof data9 === "string"){
 if(!pattern35.test(data9)){
-return refuse(validate75, instancePath+"/home", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+return refuse(validate77, instancePath+"/home", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data9.length > 4096 && [...data9].length > 4096){
-return refuse(validate75, instancePath+"/home", texts[34]);
+return refuse(validate77, instancePath+"/home", texts[34]);
 }
 }
 }
 else {
-return refuse(validate75, instancePath+"/home", texts[1]);
+return refuse(validate77, instancePath+"/home", texts[1]);
 }
 }
 var valid0 = _errs20 === errors;
@@ -17472,16 +17659,16 @@ const _errs22 = errors;
 if(errors === _errs22){
 if(typeof data10 === "string"){
 if(!pattern35.test(data10)){
-return refuse(validate75, instancePath+"/shell", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+return refuse(validate77, instancePath+"/shell", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data10.length > 4096 && [...data10].length > 4096){
-return refuse(validate75, instancePath+"/shell", texts[34]);
+return refuse(validate77, instancePath+"/shell", texts[34]);
 }
 }
 }
 else {
-return refuse(validate75, instancePath+"/shell", texts[1]);
+return refuse(validate77, instancePath+"/shell", texts[1]);
 }
 }
 var valid0 = _errs22 === errors;
@@ -17492,14 +17679,14 @@ var valid0 = true;
 if(valid0){
 const _errs24 = errors;
 if(typeof data.system !== "boolean"){
-return refuse(validate75, instancePath+"/system", texts[22]);
+return refuse(validate77, instancePath+"/system", texts[22]);
 }
 var valid0 = _errs24 === errors;
 if(valid0){
 if(data.createHome !== undefined){
 const _errs26 = errors;
 if(typeof data.createHome !== "boolean"){
-return refuse(validate75, instancePath+"/createHome", texts[22]);
+return refuse(validate77, instancePath+"/createHome", texts[22]);
 }
 var valid0 = _errs26 === errors;
 }
@@ -17521,19 +17708,19 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate75, instancePath, texts[15]);
+return refuse(validate77, instancePath, texts[15]);
 }
 }
-validate75.errors = vErrors;
+validate77.errors = vErrors;
 return errors === 0;
 }
 
-export const params_wait = validate76;
-const schema86 = {"properties":{"name":0,"port":0,"host":0,"url":0,"status":0,"command":0,"path":0,"timeoutMs":0,"everyMs":0}};
-const pattern244 = new RegExp("^[A-Za-z0-9:_.-]{1,253}$", "u");
-const pattern245 = new RegExp("^https?:\\/\\/[^\\s]+$", "u");
+export const params_wait = validate78;
+const schema88 = {"properties":{"name":0,"port":0,"host":0,"url":0,"status":0,"command":0,"path":0,"timeoutMs":0,"everyMs":0}};
+const pattern247 = new RegExp("^[A-Za-z0-9:_.-]{1,253}$", "u");
+const pattern248 = new RegExp("^https?:\\/\\/[^\\s]+$", "u");
 
-function validate76(data, {instancePath=""}={}){
+function validate78(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -17552,13 +17739,13 @@ data.everyMs = 1000;
 }
 let missing0;
 if((data.name === undefined) && (missing0 = "name")){
-return refuse(validate76, instancePath, lacking(missing0));
+return refuse(validate78, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
-if(!(func1.call(schema86.properties, key0))){
-return refuse(validate76, instancePath, texts[0]);
+if(!(func1.call(schema88.properties, key0))){
+return refuse(validate78, instancePath, texts[0]);
 break;
 }
 }
@@ -17569,16 +17756,16 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(data0.length > 200 && [...data0].length > 200){
-return refuse(validate76, instancePath+"/name", texts[20]);
+return refuse(validate78, instancePath+"/name", texts[20]);
 }
 else {
 if(data0.length < 1){
-return refuse(validate76, instancePath+"/name", texts[18]);
+return refuse(validate78, instancePath+"/name", texts[18]);
 }
 }
 }
 else {
-return refuse(validate76, instancePath+"/name", texts[1]);
+return refuse(validate78, instancePath+"/name", texts[1]);
 }
 }
 var valid0 = _errs2 === errors;
@@ -17591,16 +17778,16 @@ if(data.port !== undefined){
 let data1 = data.port;
 const _errs4 = errors;
 if(!(((typeof data1 == "number") && (!(data1 % 1) && !isNaN(data1))) && (isFinite(data1)))){
-return refuse(validate76, instancePath+"/port", texts[3]);
+return refuse(validate78, instancePath+"/port", texts[3]);
 }
 if(errors === _errs4){
 if((typeof data1 == "number") && (isFinite(data1))){
 if(data1 > 65535 || isNaN(data1)){
-return refuse(validate76, instancePath+"/port", texts[30]);
+return refuse(validate78, instancePath+"/port", texts[30]);
 }
 else {
 if(data1 < 1 || isNaN(data1)){
-return refuse(validate76, instancePath+"/port", texts[5]);
+return refuse(validate78, instancePath+"/port", texts[5]);
 }
 }
 }
@@ -17615,12 +17802,12 @@ let data2 = data.host;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern244.test(data2)){
-return refuse(validate76, instancePath+"/host", "must match pattern \""+"^[A-Za-z0-9:_.-]{1,253}$"+"\"");
+if(!pattern247.test(data2)){
+return refuse(validate78, instancePath+"/host", "must match pattern \""+"^[A-Za-z0-9:_.-]{1,253}$"+"\"");
 }
 }
 else {
-return refuse(validate76, instancePath+"/host", texts[1]);
+return refuse(validate78, instancePath+"/host", texts[1]);
 }
 }
 var valid0 = _errs6 === errors;
@@ -17630,17 +17817,17 @@ let data3 = data.url;
 const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data3 === "string"){
-if(!pattern245.test(data3)){
-return refuse(validate76, instancePath+"/url", "must match pattern \""+"^https?:\\/\\/[^\\s]+$"+"\"");
+if(!pattern248.test(data3)){
+return refuse(validate78, instancePath+"/url", "must match pattern \""+"^https?:\\/\\/[^\\s]+$"+"\"");
 }
 else {
 if(data3.length > 2048 && [...data3].length > 2048){
-return refuse(validate76, instancePath+"/url", texts[33]);
+return refuse(validate78, instancePath+"/url", texts[33]);
 }
 }
 }
 else {
-return refuse(validate76, instancePath+"/url", texts[1]);
+return refuse(validate78, instancePath+"/url", texts[1]);
 }
 }
 var valid0 = _errs8 === errors;
@@ -17654,11 +17841,11 @@ const _errs10 = errors;
 if(errors === _errs10){
 if(Array.isArray(data4)){
 if(data4.length > 20){
-return refuse(validate76, instancePath+"/status", texts[55]);
+return refuse(validate78, instancePath+"/status", texts[55]);
 }
 else {
 if(data4.length < 1){
-return refuse(validate76, instancePath+"/status", texts[28]);
+return refuse(validate78, instancePath+"/status", texts[28]);
 }
 else {
 var valid1 = true;
@@ -17667,16 +17854,16 @@ for(let i0=0; i0<len0; i0++){
 let data5 = data4[i0];
 const _errs12 = errors;
 if(!(((typeof data5 == "number") && (!(data5 % 1) && !isNaN(data5))) && (isFinite(data5)))){
-return refuse(validate76, instancePath+"/status/" + i0, texts[3]);
+return refuse(validate78, instancePath+"/status/" + i0, texts[3]);
 }
 if(errors === _errs12){
 if((typeof data5 == "number") && (isFinite(data5))){
 if(data5 > 599 || isNaN(data5)){
-return refuse(validate76, instancePath+"/status/" + i0, texts[93]);
+return refuse(validate78, instancePath+"/status/" + i0, texts[93]);
 }
 else {
 if(data5 < 100 || isNaN(data5)){
-return refuse(validate76, instancePath+"/status/" + i0, texts[32]);
+return refuse(validate78, instancePath+"/status/" + i0, texts[32]);
 }
 }
 }
@@ -17690,7 +17877,7 @@ break;
 }
 }
 else {
-return refuse(validate76, instancePath+"/status", texts[11]);
+return refuse(validate78, instancePath+"/status", texts[11]);
 }
 }
 var valid0 = _errs10 === errors;
@@ -17701,11 +17888,11 @@ const _errs14 = errors;
 if(errors === _errs14){
 if(Array.isArray(data6)){
 if(data6.length > 256){
-return refuse(validate76, instancePath+"/command", texts[39]);
+return refuse(validate78, instancePath+"/command", texts[39]);
 }
 else {
 if(data6.length < 1){
-return refuse(validate76, instancePath+"/command", texts[28]);
+return refuse(validate78, instancePath+"/command", texts[28]);
 }
 else {
 var valid2 = true;
@@ -17716,11 +17903,11 @@ const _errs16 = errors;
 if(errors === _errs16){
 if(typeof data7 === "string"){
 if(data7.length > 65536 && [...data7].length > 65536){
-return refuse(validate76, instancePath+"/command/" + i1, texts[21]);
+return refuse(validate78, instancePath+"/command/" + i1, texts[21]);
 }
 }
 else {
-return refuse(validate76, instancePath+"/command/" + i1, texts[1]);
+return refuse(validate78, instancePath+"/command/" + i1, texts[1]);
 }
 }
 var valid2 = _errs16 === errors;
@@ -17732,7 +17919,7 @@ break;
 }
 }
 else {
-return refuse(validate76, instancePath+"/command", texts[11]);
+return refuse(validate78, instancePath+"/command", texts[11]);
 }
 }
 var valid0 = _errs14 === errors;
@@ -17747,16 +17934,16 @@ const _errs18 = errors;
 if(errors === _errs18){
 if(typeof data8 === "string"){
 if(!pattern35.test(data8)){
-return refuse(validate76, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+return refuse(validate78, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
 }
 else {
 if(data8.length > 4096 && [...data8].length > 4096){
-return refuse(validate76, instancePath+"/path", texts[34]);
+return refuse(validate78, instancePath+"/path", texts[34]);
 }
 }
 }
 else {
-return refuse(validate76, instancePath+"/path", texts[1]);
+return refuse(validate78, instancePath+"/path", texts[1]);
 }
 }
 var valid0 = _errs18 === errors;
@@ -17768,16 +17955,16 @@ if(valid0){
 let data9 = data.timeoutMs;
 const _errs20 = errors;
 if(!(((typeof data9 == "number") && (!(data9 % 1) && !isNaN(data9))) && (isFinite(data9)))){
-return refuse(validate76, instancePath+"/timeoutMs", texts[3]);
+return refuse(validate78, instancePath+"/timeoutMs", texts[3]);
 }
 if(errors === _errs20){
 if((typeof data9 == "number") && (isFinite(data9))){
 if(data9 > 86400000 || isNaN(data9)){
-return refuse(validate76, instancePath+"/timeoutMs", texts[44]);
+return refuse(validate78, instancePath+"/timeoutMs", texts[44]);
 }
 else {
 if(data9 < 1000 || isNaN(data9)){
-return refuse(validate76, instancePath+"/timeoutMs", texts[13]);
+return refuse(validate78, instancePath+"/timeoutMs", texts[13]);
 }
 }
 }
@@ -17787,16 +17974,16 @@ if(valid0){
 let data10 = data.everyMs;
 const _errs22 = errors;
 if(!(((typeof data10 == "number") && (!(data10 % 1) && !isNaN(data10))) && (isFinite(data10)))){
-return refuse(validate76, instancePath+"/everyMs", texts[3]);
+return refuse(validate78, instancePath+"/everyMs", texts[3]);
 }
 if(errors === _errs22){
 if((typeof data10 == "number") && (isFinite(data10))){
 if(data10 > 600000 || isNaN(data10)){
-return refuse(validate76, instancePath+"/everyMs", texts[12]);
+return refuse(validate78, instancePath+"/everyMs", texts[12]);
 }
 else {
 if(data10 < 100 || isNaN(data10)){
-return refuse(validate76, instancePath+"/everyMs", texts[32]);
+return refuse(validate78, instancePath+"/everyMs", texts[32]);
 }
 }
 }
@@ -17814,10 +18001,10 @@ var valid0 = _errs22 === errors;
 }
 }
 else {
-return refuse(validate76, instancePath, texts[15]);
+return refuse(validate78, instancePath, texts[15]);
 }
 }
-validate76.errors = vErrors;
+validate78.errors = vErrors;
 return errors === 0;
 }
 
@@ -17935,4 +18122,4 @@ const texts = [
 ];
 
 export const messageTypes = ["welcome","acknowledge","catalog","plan","apply","cancel","question","command","outputRead","type","resize","hangUp","gather","outputHeld","certificate","packs","addresses","restart","goAway"];
-export const params = { absent: params_absent, alternatives: params_alternatives, aptRepository: params_aptRepository, artifact: params_artifact, assert: params_assert, authorizedKey: params_authorizedKey, certificate: params_certificate, command: params_command, compose: params_compose, container: params_container, cron: params_cron, directory: params_directory, dnfModule: params_dnfModule, dnfRepository: params_dnfRepository, dnsRecord: params_dnsRecord, file: params_file, filesystem: params_filesystem, firewall: params_firewall, git: params_git, group: params_group, guardedFile: params_guardedFile, hostname: params_hostname, hostsEntry: params_hostsEntry, hugepages: params_hugepages, kernelModule: params_kernelModule, limits: params_limits, link: params_link, locale: params_locale, logRotate: params_logRotate, mount: params_mount, mysqlDatabase: params_mysqlDatabase, mysqlGrant: params_mysqlGrant, mysqlUser: params_mysqlUser, package: params_package, packageUpdates: params_packageUpdates, postgresDatabase: params_postgresDatabase, postgresExtension: params_postgresExtension, postgresGrant: params_postgresGrant, postgresUser: params_postgresUser, pythonEnv: params_pythonEnv, reboot: params_reboot, selinuxBoolean: params_selinuxBoolean, selinuxFileContext: params_selinuxFileContext, selinuxPort: params_selinuxPort, service: params_service, sudoers: params_sudoers, swap: params_swap, sysctl: params_sysctl, timer: params_timer, timezone: params_timezone, unit: params_unit, user: params_user, wait: params_wait };
+export const params = { absent: params_absent, alternatives: params_alternatives, aptRepository: params_aptRepository, artifact: params_artifact, assert: params_assert, authorizedKey: params_authorizedKey, certificate: params_certificate, command: params_command, compose: params_compose, container: params_container, cron: params_cron, directory: params_directory, dnfModule: params_dnfModule, dnfRepository: params_dnfRepository, dnsRecord: params_dnsRecord, exclusive: params_exclusive, file: params_file, filesystem: params_filesystem, firewall: params_firewall, git: params_git, group: params_group, guardedFile: params_guardedFile, hostname: params_hostname, hostsEntry: params_hostsEntry, hugepages: params_hugepages, kernelModule: params_kernelModule, limits: params_limits, link: params_link, locale: params_locale, logRotate: params_logRotate, mount: params_mount, mysqlDatabase: params_mysqlDatabase, mysqlGrant: params_mysqlGrant, mysqlUser: params_mysqlUser, package: params_package, packageUpdates: params_packageUpdates, postgresDatabase: params_postgresDatabase, postgresExtension: params_postgresExtension, postgresGrant: params_postgresGrant, postgresUser: params_postgresUser, pythonEnv: params_pythonEnv, reboot: params_reboot, selinuxBoolean: params_selinuxBoolean, selinuxFileContext: params_selinuxFileContext, selinuxPort: params_selinuxPort, service: params_service, sudoers: params_sudoers, swap: params_swap, sysctl: params_sysctl, timer: params_timer, timezone: params_timezone, unit: params_unit, unmanaged: params_unmanaged, user: params_user, wait: params_wait };

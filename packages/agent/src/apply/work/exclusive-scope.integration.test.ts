@@ -1,0 +1,63 @@
+import type { AssignmentId, CatalogResource, InstanceId, JsonObject, RunId } from '@rolecall/protocol';
+import { FakeHost } from '@rolecall/resources/fake-host';
+import { providers } from '@rolecall/resources/providers';
+import type { AgentOptions } from '../../agent.ts';
+import { unbound } from '../../testing/package-runs.ts';
+import { TestSite } from '../../testing/site.ts';
+
+let site: TestSite;
+let host: FakeHost;
+let runs = 0;
+
+beforeEach(async () => {
+  host = new FakeHost({
+    files: {
+      '/etc': { type: 'directory' },
+      '/etc/d': { type: 'directory' },
+      '/etc/d/README': 'packaged',
+      '/etc/d/adopted': 'declared',
+      '/etc/d/vendor': 'accepted',
+      '/etc/d/extra': { content: 'by hand', mode: '0440' },
+    },
+    commands: [{ argv: ['dpkg-query', '-S', '*/etc/d/*'], stdout: ['sudo: /etc/d/README'] }],
+  });
+  site = await TestSite.start();
+  const hostFor: AgentOptions['hostFor'] = (work) => ({
+    ...site.hostFor(work),
+    stat: (path) => host.stat(path),
+    list: (path) => host.list(path),
+    query: (argv) => host.query(argv),
+    readFile: (path, only) => host.readFile(path, only),
+    writeFile: (path, file) => host.writeFile(path, file),
+    makeDirectory: (path, options) => host.makeDirectory(path, options),
+    removeEntry: (path) => host.removeEntry(path),
+  });
+  site.startAgent({ providers, hostFor });
+  await site.linked();
+});
+afterEach(() => site.end());
+
+const declare = (kind: string, key: string, params: JsonObject) => unbound(kind, key, params, providers.file).resource;
+const file = (path: string) => declare('file', path, { path, content: 'declared', encoding: 'utf8' });
+const names = async () => (await host.list('/etc/d')).toSorted();
+
+async function apply(use: string, resources: readonly CatalogResource[], undo: RunId | null = null): Promise<RunId> {
+  const [run, instance] = [`r-000${++runs}` as RunId, `${use}@db-1` as InstanceId];
+  const assignment = `${run}/${instance}/converge/1` as AssignmentId;
+  site.controller.send(site.applyMessage([], { assignment, catalog: site.put(resources, { instance, undo }) }));
+  expect(await site.controller.until(() => site.controller.finished(assignment))).toMatchObject({ outcome: 'changed' });
+  return run;
+}
+
+test('keeps what any role declares or accepts, and a rollback restores the rest', async () => {
+  // An apply without changes is recorded only by the controller.
+  site.controller.applied.push(site.put([file('/etc/d/adopted')]));
+  const finding = 'file /etc/d/vend*';
+  await apply('other', [file('/etc/d/other'), declare('unmanaged', finding, { finding, reason: 'x' })]);
+  const run = await apply('tidy', [file('/etc/d/own'), declare('exclusive', '/etc/d', { path: '/etc/d', except: [] })]);
+  expect(await names()).toEqual(['README', 'adopted', 'other', 'own', 'vendor']);
+  await apply('tidy', [], run);
+  expect(await names()).toEqual(['README', 'adopted', 'extra', 'other', 'vendor']);
+  expect(await host.stat('/etc/d/extra')).toMatchObject({ mode: 0o440 });
+  expect(Buffer.from(await host.readFile('/etc/d/extra')).toString()).toBe('by hand');
+});

@@ -1,0 +1,61 @@
+import { realpathSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import type { Catalog, CatalogResource } from '@rolecall/protocol';
+import { LAYOUT } from '../../layout.ts';
+import { fetchWithRetries } from '../catalog/fetch-with-retries.ts';
+import type { BoundResource } from '../engine/bound.ts';
+import { ownsTree, pathsOf, unitOf, visitManaged } from '../managed/resources.ts';
+import { providerOf } from '../packs/provider-of.ts';
+import type { WorkDeps } from './deps.ts';
+
+const isExclusive = ({ resource }: BoundResource): boolean => resource.kind === 'exclusive';
+
+/** Resolves links in the parent directories, because two resources can reach one directory by different paths. */
+function canonical(path: string): string {
+  try {
+    return join(realpathSync(dirname(path)), basename(path));
+  } catch {
+    return path;
+  }
+}
+
+function patternsOf(resource: CatalogResource, { binding }: WorkDeps): readonly string[] {
+  const { kind, key, params } = resource;
+  if (kind === 'unmanaged') return /^\w+ \//.test(key) ? ['', '/*'].map((end) => key.replace(/^\w+ /, '') + end) : [];
+  if (kind === 'authorizedKey') return ['*/.ssh/authorized_keys'];
+  const paths = pathsOf(resource, providerOf(resource, binding)).map(canonical);
+  const unit = unitOf(resource);
+  return [
+    ...paths,
+    ...(ownsTree(resource) ? paths.map((path) => `${path}/*`) : []),
+    ...(unit === undefined ? [] : [`/etc/systemd/*/${unit}`]),
+    ...(kind === 'compose' ? [`${params.directory}/*`] : []),
+  ];
+}
+
+/** Tells each `exclusive` resource which files this catalog and the host's applied roles account for. */
+export async function withExclusiveScope(
+  resources: readonly BoundResource[],
+  catalog: Catalog,
+  deps: WorkDeps,
+): Promise<readonly BoundResource[]> {
+  if (!resources.some(isExclusive)) return resources;
+  const patterns = new Set(['/etc/systemd/*/rolecall-*', `${LAYOUT.state}/*`]);
+  const add = (resource: CatalogResource): void => {
+    for (const pattern of patternsOf(resource, deps)) patterns.add(pattern);
+  };
+  catalog.resources.forEach(add);
+  // A staging catalog has only some of the role's resources.
+  if (catalog.prepares !== undefined) await deps.catalogs.select(catalog.prepares, add);
+  for (const hash of await fetchWithRetries(deps.appliedCatalogs)) await deps.catalogs.select(hash, add);
+  await visitManaged(Object.values(deps.journal.state.ledger.instances), deps.catalogs, add);
+  return resources.map((bound) => {
+    if (!isExclusive(bound)) return bound;
+    const { key } = bound.resource;
+    const real = canonical(key);
+    const managed = [...patterns]
+      .map((pattern) => (pattern.startsWith(`${real}/`) ? key + pattern.slice(real.length) : pattern))
+      .filter((pattern) => pattern.startsWith(key) || /[*?]/.test(pattern));
+    return { ...bound, params: { ...bound.params, managed } };
+  });
+}

@@ -1,0 +1,68 @@
+import { join } from 'node:path';
+import { foldNames } from '@rolecall/protocol/fold-names';
+import type { Context } from '../context.ts';
+import type { Define } from '../define.ts';
+import { collect } from '../discover/collect.ts';
+import { generateSite } from '../discover/generate.ts';
+import { groupFindings, groupText, isUnexplained } from '../discover/group.ts';
+import { newSiteName, writeSite } from '../discover/write-site.ts';
+import { EXIT } from '../exit.ts';
+import { openClient } from '../open.ts';
+import { duration } from '../options/duration.ts';
+import { printable } from '../views/printable.ts';
+
+interface Options {
+  readonly json?: boolean;
+  readonly check?: boolean;
+  readonly accepted?: boolean;
+  readonly write?: string;
+  readonly timeout?: number;
+}
+
+/** `controller discover EXPRESSION`: lists what neither the distribution nor a site accounts for. */
+export const define: Define = (command, context) => {
+  command
+    .argument('<expression>', 'the hosts to inspect, for example "web-*"')
+    .option('--check', 'exit with 2 if there are findings that no site has accepted')
+    .option('--accepted', 'also show accepted findings')
+    .option('--write <directory>', 'turn the findings into a new site, and store its secrets on the controller')
+    .option('--timeout <duration>', 'time limit for each host (default: 2m)', duration)
+    .option('--json', 'output as JSON')
+    .action(async (where: string, options: Options) => {
+      process.exitCode = await discover(context, where, options);
+    });
+};
+
+async function discover(context: Context, where: string, options: Options): Promise<number> {
+  const { stdout, stderr } = context;
+  const client = openClient(context);
+  const target =
+    options.write === undefined
+      ? undefined
+      : { directory: options.write, name: await newSiteName(client, options.write) };
+  const collected = await collect(client, where, options.timeout ?? 120_000, target !== undefined);
+  const { hosts, gaps } = collected;
+  const findings = groupFindings(collected);
+  const open = findings.filter(isUnexplained);
+  if (options.json)
+    stdout.write(`${JSON.stringify({ schema: 'rolecall/discover/1', hosts: [...hosts.keys()], findings, gaps })}\n`);
+  else {
+    stdout.write((options.accepted ? findings : open).map(groupText).join(''));
+    stdout.write(
+      `Findings: ${open.length} unexplained, ${findings.length - open.length} accepted. Hosts scanned: ${hosts.size}.\n`,
+    );
+  }
+  for (const [reason, same] of Map.groupBy(gaps, (gap) => gap.reason))
+    stderr.write(`error: The scan of ${foldNames(same.map(({ host }) => host))} is incomplete: ${printable(reason)}\n`);
+  if (target !== undefined && hosts.size > 0) {
+    const site = generateSite(target.name, hosts);
+    await writeSite(client, target.directory, site);
+    for (const line of site.skipped) stderr.write(`warning: Not in the site: ${printable(line)}\n`);
+    for (const name of site.secrets.keys()) stderr.write(`Stored the secret ${name}\n`);
+    stderr.write(
+      `Review the files for secrets before you commit them. Next: controller plan ${join(target.directory, 'site.ts')}\n`,
+    );
+  }
+  const code: number = options.check && open.length > 0 ? EXIT.changed : EXIT.fine;
+  return gaps.reduce((sum, { offline }) => sum | (offline ? EXIT.hostUnreachable : EXIT.hostFailed), code);
+}

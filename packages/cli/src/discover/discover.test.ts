@@ -1,0 +1,45 @@
+import type { Discovered } from '@rolecall/protocol/discovery';
+import { generateSite } from './generate.ts';
+import { groupFindings, groupText } from './group.ts';
+
+const file = (name: string, text: string, mode = 0o644): Discovered => ({
+  kind: 'file',
+  name,
+  detail: 'added',
+  digest: text,
+  resources: [{ call: 'file', key: name, params: { content: btoa(text), mode } }],
+});
+
+test('points out outliers, but does not claim that a partly scanned host lacks a finding', () => {
+  const hosts = new Map(
+    Object.entries({ a: [file('/x', '1')], b: [file('/x', '1')], c: [file('/x', '2')], d: [], e: [] }),
+  );
+  const groups = groupFindings({ hosts, gaps: [{ host: 'e', reason: 'timeout', offline: false }] });
+  expect(groups.map(groupText)).toEqual(['file /x\n  on 2 hosts (a,b): added\n  differs on c: added\n  not on d\n']);
+});
+
+test.each([
+  ['requirepass hunter', 0o644],
+  ['{"dbPassword":\n"hunter"}', 0o644],
+  ['url: postgres://app:hunter@db', 0o644],
+  ['0 0 * * * mysqldump -phunter', 0o644],
+  ['hunter', 0o640],
+])('turns %j into a secret', (text, mode) => {
+  const { files, secrets } = generateSite('found', new Map([['a', [file('/etc/x', text, mode)]]]));
+  expect([...secrets]).toEqual([['found/content-etc-x', text]]);
+  expect([...files.values()].join()).not.toContain('hunter');
+});
+
+test('declares shared resources once, keeps files inside the site, and reports what it leaves out', () => {
+  const shared = file('/etc/a', 'a');
+  const hosts = { a: [shared, file('/etc/b/../../../x', 'x '.repeat(50))], b: [shared, file('/opt/y', '\0')] };
+  const { files, skipped } = generateSite('found', new Map(Object.entries(hosts)));
+  expect([...files.keys()]).toEqual([
+    'roles/found-common.ts',
+    'roles/found-a/etc-b-..-..-..-x.txt',
+    'roles/found-a.ts',
+    'site.ts',
+  ]);
+  expect(files.get('site.ts')).toContain("foundA.on(['a'], {}, { after: [foundCommonUse] })");
+  expect([...skipped]).toEqual(['file /opt/y: it is binary; use artifact()']);
+});

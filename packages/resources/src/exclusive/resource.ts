@@ -1,0 +1,41 @@
+import { z } from 'zod';
+import { defineKind, type ParamsOf } from '../contract/kind.ts';
+import { absolutePath } from '../contract/schema.ts';
+
+export const exclusive = defineKind({
+  kind: 'exclusive',
+  summary: 'Removes the files and links in a directory that no site declares and no package installed.',
+  params: z
+    .strictObject({
+      path: absolutePath.describe('The directory. This is its key.'),
+      except: z
+        .array(
+          z
+            .string()
+            .min(1)
+            .max(4096)
+            .regex(/^[^/](.*[^/])?$/, 'expected a relative path without a trailing slash'),
+        )
+        .max(1000)
+        .default([])
+        .describe('Files and subdirectories to keep, relative to the directory. They may contain `*` and `?`.'),
+    })
+    .refine(({ path }) => path.split('/').length > 2, 'must not be used on a top-level directory')
+    .refine(
+      ({ path }) => !/^\/(etc|opt|run|var\/lib)\/rolecall(\/|$)/.test(path),
+      "must not be used on the agent's directories",
+    ),
+  key: ({ path }) => path,
+  example: `exclusive('/etc/nginx/conf.d', { except: ['local-*.conf'] })`,
+  holdsData: false,
+  notes: [
+    'The plan lists each removal. Subdirectories are searched, but are not removed. Links are not followed.',
+    'Removed files are quarantined in the snapshot of the run, and `controller rollback` restores them.',
+    'It fails without removing anything if it finds more than 100 files or 8 MiB, or a device, socket or pipe.',
+    'Files of other roles are kept once those roles have been applied to the host, so apply them first.',
+    'Files that a `command`, an Ansible module or an installation script creates are not declared. List them in `except`.',
+    'A role that repairs drift automatically cannot declare it.',
+  ],
+});
+
+export type ExclusiveParams = ParamsOf<typeof exclusive>;

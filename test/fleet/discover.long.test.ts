@@ -1,0 +1,52 @@
+import { join } from 'node:path';
+import { findingsOn, reproduce, SLOW } from './discover/checks.ts';
+import { LASTING, OTHERS } from './discover/manual-changes.ts';
+import { applySite, succeed } from './harness/commands.ts';
+import { type Fleet, out, startFleet } from './harness/fleet.ts';
+
+let fleet: Fleet;
+beforeAll(async () => {
+  fleet = await startFleet({ hosts: ['manual', 'copy'], cachedPackages: ['tree', 'cron'] });
+}, 900_000);
+afterAll(() => fleet?.remove(), 120_000);
+
+const sh = (host: string, script: string): Promise<string> => out(fleet.host(host), 'sh', '-ec', script);
+
+test('a fresh host has at most 5 findings', async () => {
+  const findings = await findingsOn(fleet, 'manual');
+  expect(findings).toEqual(findings.slice(0, 5));
+});
+
+test('a generated site has no secrets, plans no change, and reproduces the host', async () => {
+  const setUp = async () => {
+    for (const [, script] of LASTING) await sh('manual', script);
+  };
+  expect(await reproduce(fleet, 'manual', setUp)).toEqual([]);
+}, 900_000);
+
+test('lists every manual change', async () => {
+  await sh('manual', OTHERS.map(([, script]) => script).join('\n'));
+  const findings = await findingsOn(fleet, 'manual');
+  expect([...LASTING, ...OTHERS].filter(([start]) => !findings.some((found) => found.startsWith(start)))).toEqual([]);
+});
+
+test('an exclusive directory keeps declared, accepted and packaged files, and a rollback restores the rest', async () => {
+  const site = join(import.meta.dirname, 'sites/exclusive.ts');
+  await sh('manual', 'install -m 440 /dev/null /etc/sudoers.d/vendor');
+  await applySite(fleet, site, '--tags', 'rules');
+  const snapshot = () => sh('manual', 'cd /etc/sudoers.d; stat -c "%n %a %U" *; sha256sum *');
+  const before = await snapshot();
+  expect((await applySite(fleet, site)).stdout).toContain('/etc/sudoers.d/alice');
+  expect(await sh('manual', 'LC_ALL=C ls /etc/sudoers.d')).toBe('README\ndeclared\nvendor\n');
+  const { runs } = JSON.parse((await succeed(fleet, ['runs', '--json'])).stdout);
+  await succeed(fleet, ['rollback', runs.find(({ mode }: { mode: string }) => mode === 'apply').run, '-y'], SLOW);
+  expect(await snapshot()).toBe(before);
+}, 900_000);
+
+test('shows an edit with its declaration, and hides what the site declares or accepts', async () => {
+  await sh('manual', 'echo by hand >>/etc/declared.conf');
+  const { stdout, exitCode } = await fleet.cli(['discover', 'manual', '--check'], SLOW);
+  expect(exitCode).toBe(2);
+  expect(stdout).toMatch(/declared at \S*exclusive.ts:8\n.*\n.*\n +\+by hand/);
+  expect(stdout).not.toMatch(/sudoers.d\/(vendor|declared)/);
+});
