@@ -28,5 +28,6 @@ export async function reproduce(fleet: Fleet, host: string, setUp: () => Promise
   await succeed(fleet, ['plan', site, '--detailed-exitcode'], SLOW);
   writeFileSync(site, readFileSync(site, 'utf8').replaceAll(`'${host}'`, "'copy'"));
   await applySite(fleet, site);
-  return (await differing()).filter((what) => !noise.has(what));
+  // The backups of the account files hold the state before the last command, which depends on the tool.
+  return (await differing()).filter((what) => !noise.has(what) && !/^content \/etc\/(group|g?shadow)-$/.test(what));
 }

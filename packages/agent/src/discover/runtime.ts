@@ -60,13 +60,15 @@ export function findSysctls(scan: Scan): void {
     .map(([, path]) => textAt(path))
     .join('\n');
   const expected = new Map(Object.entries(KERNEL_DEFAULTS));
+  const isContainer = existsSync('/run/systemd/container');
+  // A container inherits this setting from its host.
+  if (isContainer) expected.delete('net.ipv4.ip_forward');
   for (const [, name = '', value = ''] of text.matchAll(/^-?([\w.-]+)[ \t]*=(.*)/gm)) expected.set(name, value);
   const normalized = (value: string): string =>
     value
       .trim()
       .replace(/\s+/g, ' ')
       .replace(/^0x\w+$/, (hex) => `${Number(hex)}`);
-  const isContainer = existsSync('/run/systemd/container');
   for (const [name, configured] of expected) {
     if (scan.find('sysctl', name) || (isContainer && !name.startsWith('net.'))) continue;
     scan.attempt(name, () => {

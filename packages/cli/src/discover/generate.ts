@@ -86,8 +86,10 @@ function entriesOf(hosts: Collected['hosts'], skipped: Set<string>): readonly En
       }
     }
   }
+  // Accounts are created in their original order.
+  const idOf = ({ params }: DiscoveredResource): string => String(params.uid ?? params.gid ?? '').padStart(10);
   const rank = ({ phase, resource }: Entry): string =>
-    `${PHASES.indexOf(phase)}${DiscoveredResource.shape.call.options.indexOf(resource.call)}${resource.key}`;
+    `${PHASES.indexOf(phase)}${DiscoveredResource.shape.call.options.indexOf(resource.call)}${idOf(resource)}${resource.key}`;
   return [...entries.values()].sort((a, b) => (rank(a) < rank(b) ? -1 : 1));
 }
 

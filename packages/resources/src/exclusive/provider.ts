@@ -91,6 +91,8 @@ export const exclusiveProvider: Provider<Params, State> = {
       is: 'present',
       state: { unmanaged: listOf(await removals(host, params)) },
     })),
+  // A plan hides text differences without --diff.
+  warnings: (_, state) => (state === undefined ? [] : pathsIn(state).map((path) => `Removes ${path}`)),
   footprint: () => ({ paths: [] }),
   async write(host, changes) {
     // A file that has appeared since the read is not in the snapshot, so it must stay.
