@@ -1,4 +1,4 @@
-import { statSync } from 'node:fs';
+import { statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { samplesOf } from '../samples.ts';
 import type { Fleet } from './fleet.ts';
@@ -9,6 +9,7 @@ const RUNS = 5;
 /** Read-only commands that an operator would run. */
 const QUERIES: Readonly<Record<string, readonly string[]>> = {
   hosts: ['hosts'],
+  'query cve.CVE-2026-1000 = fix-available': ['query', 'cve.CVE-2026-1000 = fix-available'],
   'query os.codename = bookworm': ['query', 'os.codename = bookworm', '--select', 'cpu.count'],
   'query package.openssl < 3.0.50': ['query', 'package.openssl < 3.0.50', '--select', 'package.openssl'],
   'query any(ports, port = 443)': ['query', 'any(ports, port = 443)', '--count'],
@@ -19,6 +20,11 @@ const QUERIES: Readonly<Record<string, readonly string[]>> = {
 
 /** Measures the end-to-end time of commands that query all hosts. */
 export async function measureQueries({ controller, folder, hosts, say }: Fleet): Promise<readonly Metric[]> {
+  const ranges = [{ type: 'ECOSYSTEM', events: [{ introduced: '0' }, { fixed: '3.0.50' }] }];
+  const affected = ['Debian:12', 'Debian:13'].map((ecosystem) => ({ package: { ecosystem, name: 'openssl' }, ranges }));
+  const advisories = join(folder, 'osv.json');
+  writeFileSync(advisories, JSON.stringify({ id: 'CVE-2026-1000', modified: new Date(), affected }));
+  await controller.run(['vulnerabilities', 'import', advisories]);
   const metrics: Metric[] = [];
   for (const [what, args] of Object.entries(QUERIES)) {
     say(`${hosts} hosts: ${what}`);

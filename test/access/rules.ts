@@ -107,6 +107,8 @@ export const RULES: { readonly [Method in Verb]?: Rule | readonly Rule[] } = {
   'sites.show': rule(VIEWERS, { site: 'production' }),
   'sites.check': rule(PLANNERS, { site: 'production' }),
   'drift.list': rule(ANYONE),
+  'vulnerabilities.list': rule(ANYONE, { where: '*' }),
+  'advisories.import': rule(ADMINS, { advisories: [] }),
   'drift.check': rule(PLANNERS),
 
   'runs.start': [

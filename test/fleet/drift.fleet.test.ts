@@ -21,10 +21,11 @@ test('reports a manual edit with its host and age until an apply repairs it', as
     stdout: expect.stringMatching(/^drift, checked \d+ s ago: no drift\n$/),
   });
   await out(fleet.host('dr-2'), 'sh', '-c', 'echo by hand >>/etc/drift.conf');
+  await until('the agent has reported the edit', async () => (await fleet.cli(['drift'])).exitCode === 2);
   const found = await fleet.cli(['drift', '--check']);
   expect(found.exitCode).toBe(2);
   expect(found.stdout).toMatch(
-    /drift detected\n {2}dr-2 settings, for at least \d+ s\n {4}update file \/etc\/drift.conf\n$/,
+    /drift detected\n {2}dr-2 settings, for at least \d+ s\n {4}changed at \S+; logged in: nobody\n {4}update file \/etc\/drift.conf\n$/,
   );
   expect((await fleet.cli(['doctor'])).stdout).toBe(
     'drift has drifted on dr-2\n  → controller drift\nthe controller has never been backed up\n  → controller data backup FILE --recipient …\n',

@@ -157,11 +157,19 @@ export class SimulatedAgent {
     this.#sendPackagesAndDetails(welcome);
   }
 
-  #sendPackagesAndDetails({ packagesHash, detailsHash }: ToAgentOf<'welcome'>): void {
+  #sendPackagesAndDetails({ packagesHash, detailsHash, sourcesHash }: ToAgentOf<'welcome'>): void {
     const packages = packagesOf(this.#identity.index);
     const hash = hashes.get(packages) ?? hashOf(packages);
     hashes.set(packages, hash);
     if (packagesHash !== hash) this.#send({ type: 'packages', hash, packages });
+    if (sourcesHash !== undefined && sourcesHash !== hash) {
+      const sources = Object.entries(packages).map(([name, version]) => ({
+        name,
+        versions: [version],
+        binaries: [name],
+      }));
+      this.#send({ type: 'sources', hash, sources });
+    }
     const details = detailsOf(this.#identity.index) as JsonObject;
     const currentHash = hashOf(details);
     if (detailsHash !== currentHash) this.#send({ type: 'details', hash: currentHash, details });

@@ -2,12 +2,14 @@ import { createPrivateKey } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Details, Facts, FromAgent, JsonObject, PackageList, Sha256 } from '@rolecall/protocol';
-import { MAX_PACK_BYTES, REVISION_OF_DISK_IDS } from '@rolecall/protocol/limits';
+import { MAX_PACK_BYTES, REVISION_OF_DISK_IDS, REVISION_OF_EDITS } from '@rolecall/protocol/limits';
+import type { SourcePackages } from '@rolecall/protocol/source-packages';
 import type { AnyProvider } from '@rolecall/resources';
 import type { Binding } from './apply/catalog/bind.ts';
 import { certifyFor } from './apply/catalog/certify.ts';
 import { KnownSecrets } from './apply/catalog/known-secrets.ts';
 import { CatalogStore } from './apply/catalog/store.ts';
+import { DriftWatcher } from './apply/managed/drift-watcher.ts';
 import { Packs } from './apply/packs/packs.ts';
 import { presented } from './apply/renewal/presented.ts';
 import { Renewals } from './apply/renewal/renewals.ts';
@@ -51,11 +53,14 @@ export interface AgentOptions {
   readonly hashFacts: (facts: Facts) => Sha256;
   /** Lists the installed packages and their versions. Packages aren't reported if omitted. */
   readonly listPackages?: () => PackageList;
+  readonly listSources?: () => Promise<SourcePackages>;
   /** Gathers details, which aren't reported if omitted. `certificates` lists the declared certificate files. */
   readonly gatherDetails?: (
     certificates: () => Promise<readonly string[]>,
     facts: () => Facts | undefined,
   ) => Promise<Details>;
+  /** Whether to watch the managed files and units of the real host for changes. */
+  readonly watchesHost?: boolean;
   readonly answerAsk: AnswerAsk;
   readonly simulate: WorkDeps['simulate'];
   readonly log: Log;
@@ -124,10 +129,18 @@ export function startAgent(options: AgentOptions): Agent {
     hashOf,
     message: (hash, details) => ({ type: 'details', hash, details }),
   });
+  const sources = new SyncedDocument<SourcePackages>({
+    ...shared,
+    name: 'the source packages',
+    gather: options.listSources ?? (() => []),
+    hashOf: (list) => hashOf({ list } as JsonObject),
+    message: (hash, sources) => ({ type: 'sources', hash, sources }),
+  });
   const gather = async (always = false): Promise<void> => {
     await facts.gather({ always });
     await packages.gather();
     await details.gather();
+    await sources.gather();
   };
   const link: Link = new Link({
     address,
@@ -148,11 +161,16 @@ export function startAgent(options: AgentOptions): Agent {
         renewal.linked(welcome.spreadMs);
         renewals.linked();
         commands.reconnected();
+        void watcher?.flush();
         void facts.compareWith(welcome.factsHash);
         void packages.compareWith(options.listPackages && welcome.packagesHash);
         void details.compareWith(options.gatherDetails && welcome.detailsHash);
+        void sources.compareWith(options.listSources && welcome.sourcesHash);
       },
-      message: (message) => handle(message),
+      message: (message) => {
+        if (message.type === 'plan') watcher?.planned(message);
+        handle(message);
+      },
       isDiskFull: () => isDiskFull(settings.stateFolder),
     },
   });
@@ -201,7 +219,10 @@ export function startAgent(options: AgentOptions): Agent {
     clock,
     log,
     onChanged: () => void gather(),
-    onIdle: options.onIdle ?? (() => {}),
+    onIdle: () => {
+      void watcher?.refresh();
+      options.onIdle?.();
+    },
     onFatal: options.onFatal,
   };
   const assignments = new Assignments(parts);
@@ -227,6 +248,17 @@ export function startAgent(options: AgentOptions): Agent {
     log,
     random,
   });
+  const watcher: DriftWatcher | undefined = options.watchesHost
+    ? new DriftWatcher({
+        catalogs: parts.catalogs,
+        providers: options.providers,
+        log,
+        instances: () => Object.values(journal.state.ledger.instances),
+        isIdle: () => assignments.isIdle(),
+        send: async (message) => revision >= REVISION_OF_EDITS && link.reply(message),
+      })
+    : undefined;
+  void watcher?.refresh();
   const handle = handlerOf(parts.catalogs, assignments, commands, typing, questions, gather, renewal, packs);
   assignments.resume();
   commands.resume();
@@ -236,6 +268,7 @@ export function startAgent(options: AgentOptions): Agent {
     async stop() {
       renewal.stop();
       renewals.stop();
+      watcher?.stop();
       assignments.stop();
       await link.stop();
       await journal.sync();

@@ -80,6 +80,11 @@ export const commands: readonly Listed[] = [
       load: () => import('./commands/discover.ts'),
     },
     {
+      name: 'vulnerabilities',
+      summary: 'list known vulnerabilities, or import advisories',
+      load: () => import('./commands/vulnerabilities.ts'),
+    },
+    {
       name: 'doctor',
       summary: 'diagnose problems and suggest fixes',
       load: () => import('./commands/doctor.ts'),

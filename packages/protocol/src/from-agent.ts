@@ -8,6 +8,7 @@ import { Fault } from './outcome.ts';
 import { PackageList } from './package-list.ts';
 import { Report } from './report.ts';
 import { Simulation } from './simulation.ts';
+import { SourcePackages } from './source-packages.ts';
 
 const requestId = z.string().min(1).max(64);
 
@@ -38,6 +39,14 @@ export const FromAgent = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('packages'), hash: Sha256, packages: PackageList }),
   /** `Details` groups by name. Sent if their hash differs from the one in `welcome`. */
   z.strictObject({ type: z.literal('details'), hash: Sha256, details: z.record(z.string().max(64), Json) }),
+  /** The source packages. Sent if their hash differs from the one in `welcome`. */
+  z.strictObject({ type: z.literal('sources'), hash: Sha256, sources: SourcePackages }),
+  /** A managed file or unit changed `ageMs` ago. `users` were logged in then, or is `null` if that is unknown. */
+  z.strictObject({
+    type: z.literal('touched'),
+    ageMs: z.int().min(0),
+    users: z.array(z.string().max(64)).max(32).nullable(),
+  }),
   /** A durable report, acknowledged by sequence number. */
   z.strictObject({ type: z.literal('report'), seq: z.int().min(1), body: Report }),
   /** One part of the response to a `plan` request. */

@@ -87,6 +87,12 @@ export const REVISION_OF_RELAYS = 11;
 /** First revision with `exclusive` and `unmanaged`. */
 export const REVISION_OF_DISCOVERY = 12;
 
+/** First revision in which agents report edits of managed files and units. */
+export const REVISION_OF_EDITS = 12;
+
+/** First revision with source packages, and with upgrades of listed packages. */
+export const REVISION_OF_SOURCES = 12;
+
 /** Limits for the result of a `health` query, so that it fits in a frame. */
 export const MAX_HEALTH_UNITS = 256;
 export const MAX_HEALTH_LISTENERS = 1_000;

@@ -24,6 +24,8 @@ export type RunMode = z.infer<typeof RunMode>;
 /** Options for patching hosts. */
 export const PatchOptions = z.strictObject({
   only: z.enum(['all', 'security']),
+  /** Upgrades only the packages that fix this vulnerability. */
+  cve: z.string().min(1).max(100).optional(),
   /** `needed` reboots if the running kernel or a process is older than its package. */
   reboot: z.enum(['needed', 'always', 'never']),
   /** The number of hosts to patch concurrently, with at most one per cluster. */

@@ -106,7 +106,7 @@ export const RoleDocument = z.strictObject({
   /** The role only declares requirements and doesn't manage anything on its hosts. */
   declaredOnly: z.literal(true).optional(),
   /** Drift is repaired automatically when it is detected. */
-  repairsDrift: z.literal(true).optional(),
+  repairsDrift: z.literal([true, 'immediately']).optional(),
   /** A note for plans that are limited to some of the role's hosts. */
   limitWarning: z.string().max(500).optional(),
   /** The parameters whose secrets can be rotated, and the cluster output that clients must take user names from. */

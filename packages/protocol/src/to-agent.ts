@@ -26,6 +26,8 @@ export const Welcome = z.strictObject({
   packagesHash: Sha256.nullable().optional(),
   /** The same for details. */
   detailsHash: Sha256.nullable().optional(),
+  /** The same for the source packages. */
+  sourcesHash: Sha256.nullable().optional(),
   /** The lowest valid fencing token after the controller was restored. Work from before the restore is rejected. */
   term: z.int().min(0).optional(),
   /** The addresses of all controllers, as `https://HOST:PORT`. Empty if no address was configured. */

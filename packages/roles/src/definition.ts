@@ -73,8 +73,9 @@ export interface Definition<
   /**
    * Repairs drift automatically, without confirmation, as soon as a scheduled check finds it. By default, drift is only
    * reported.
+   * With `'immediately'`, it is also repaired as soon as the agent sees it, at most 3 times an hour on each host.
    */
-  readonly repairsDrift?: true;
+  readonly repairsDrift?: true | 'immediately';
   /**
    * A note for plans whose `--limit` selects only some of the role's hosts. At most 500 characters.
    * @example 'Only the first host migrates the database.'
@@ -191,7 +192,7 @@ export interface ErasedDefinition {
   readonly cluster?: ClusterInput;
   readonly rollout?: RolloutInput;
   readonly storesData?: true;
-  readonly repairsDrift?: true;
+  readonly repairsDrift?: true | 'immediately';
   readonly limitWarning?: string;
   readonly identity?: readonly string[];
   readonly kinds?: readonly AnyKindInput[];

@@ -16,6 +16,7 @@ import {
   storedHardware,
 } from '../facts/index.ts';
 import { answerAsk } from '../facts/probes/index.ts';
+import { readSourcePackages } from '../facts/source-packages.ts';
 import { watchLists, watchPackages } from '../facts/watch.ts';
 import { openHost } from '../host/index.ts';
 import { TUNNEL_URL } from '../layout.ts';
@@ -56,10 +57,12 @@ export async function run(): Promise<void> {
     // The tunnel's source address is loopback, which is of no use to other hosts.
     gatherFacts: (address) =>
       gatherFacts({ hardware: storedHardware(hardware), ...(address === undefined || isTunnelled ? {} : { address }) }),
+    ...(!isTunnelled && { listSources: readSourcePackages }),
     hashFacts,
     listPackages: () => installedPackages({ root: '/' }),
     gatherDetails: (certificates, facts) => gatherDetails({ certificates }, facts),
     answerAsk,
+    watchesHost: !isTunnelled,
     simulate: (request) => simulate(request, program),
     log,
     onIdle: releaseMemoryWhenIdle,

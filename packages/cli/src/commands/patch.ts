@@ -15,9 +15,11 @@ import { planRun } from '../runs/plan-run.ts';
 import { refreshLists } from '../runs/refresh-lists.ts';
 import { withStaleLists } from '../runs/stale-lists.ts';
 import { withUnfinishedPackages } from '../runs/unfinished-packages.ts';
+import { verifyFixed } from '../vulnerabilities/report.ts';
 
 interface Options extends ApplyOptions, RolloutFlags {
   readonly security?: boolean;
+  readonly cve?: string;
   readonly reboot: PatchOptions['reboot'];
   readonly concurrency?: number;
   readonly refresh: boolean;
@@ -29,6 +31,7 @@ export const define: Define = (command, context) => {
   rolloutOptions(downtimeOption(applyOptions(command)))
     .argument('[expression]', 'only hosts that match, for example "host ~ db-*" (default: all hosts)')
     .option('--security', 'only packages with a pending security fix')
+    .addOption(new Option('--cve <id>', 'only the packages that fix this vulnerability').conflicts('security'))
     .addOption(
       new Option('--reboot <when>', 'needed: if the kernel or a running program is older than its package')
         .choices(['needed', 'always', 'never'])
@@ -55,7 +58,7 @@ async function patch(client: Client, context: Context, limit: string | null, opt
   const only = options.security === true ? 'security' : 'all';
   const intent = { is: 'patch', only, reboot, atOnce: concurrency, maxFailed, ticket: null } as const;
   const planned = await planRun(client, context, {
-    intent,
+    intent: { ...intent, ...(options.cve !== undefined && { cve: options.cve }) },
     bundle: NO_BUNDLE,
     limit,
     resumes: null,
@@ -72,6 +75,13 @@ async function patch(client: Client, context: Context, limit: string | null, opt
   const checked = [...planned.view.instances.values()].filter((node) => node.planned?.outcome !== 'unreachable');
   const reached = new Set(checked.map(({ instance }): string => partsOfInstance(instance).host));
   const incomplete = stale.filter((host) => reached.has(host));
+  if (
+    options.cve !== undefined &&
+    !options.detach &&
+    incomplete.length === 0 &&
+    (code === EXIT.fine || code === EXIT.changed)
+  )
+    return code | (await verifyFixed(client, context, limit ?? '*', options.cve));
   if (incomplete.length === 0 || code === EXIT.refused || code === EXIT.interrupted) return code;
   context.stderr.write(
     `error: Updates may be missing on ${foldNames(incomplete)}, because the package lists could not be fetched.\n` +

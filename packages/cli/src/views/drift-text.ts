@@ -11,8 +11,13 @@ export function driftText({ site, checked, drifted, unknown, why }: SiteDrift): 
   const clean = why === undefined ? 'no drift' : `drift status unknown: ${why}`;
   const lines = [
     `${site}${checked === null ? '' : `, checked ${since(checked)} ago`}: ${drifted.length === 0 ? clean : 'drift detected'}`,
-    ...drifted.flatMap(({ host, use, since: from, changes }) => [
+    ...drifted.flatMap(({ host, use, since: from, changes, edit }) => [
       `  ${host} ${use}, for at least ${since(from)}`,
+      ...(edit === undefined
+        ? []
+        : [
+            `    changed at ${new Date(edit.at).toISOString()}; logged in: ${printable(edit.users?.join(', ') ?? 'unknown') || 'nobody'}`,
+          ]),
       ...changes.map((change) => `    ${printable(change)}`),
     ]),
     ...unknown.map((entry) => `  ${entry.host} ${entry.use}: unknown: ${printable(entry.why)}`),

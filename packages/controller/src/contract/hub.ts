@@ -45,6 +45,8 @@ export interface HubListener {
   output(host: HostName, chunk: OutputChunk): void;
   /** Called for output that was not stored: a duplicate, a chunk after a gap, or output of an unknown command. */
   outputSkipped?(host: HostName, chunk: OutputChunk): void;
+  /** Called when a managed file or unit has changed on a host. */
+  touched?(host: HostName, edit: FromAgentOf<'touched'>): void;
   /** Called when a host acknowledges shell input. */
   typed?(host: HostName, taken: FromAgentOf<'typed'>): void;
 }

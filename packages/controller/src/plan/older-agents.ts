@@ -4,6 +4,7 @@ import {
   REVISION_OF_DISCOVERY,
   REVISION_OF_GUARDS,
   REVISION_OF_MASKS,
+  REVISION_OF_SOURCES,
   REVISION_OF_TRANSACTIONS,
   REVISION_OF_UNSTATED,
 } from '@rolecall/protocol';
@@ -71,12 +72,13 @@ export function refuseUnknown(
   revision: number | undefined,
   { kind, key, params, onlyIf, source }: Declared,
 ): void {
-  if (revision === undefined || revision >= REVISION_OF_DISCOVERY) return;
+  if (revision === undefined || revision >= REVISION_OF_SOURCES) return;
   const sinceMasks = NEW_KINDS.includes(kind) ? kind : onlyIf === undefined ? UNSUPPORTED[kind]?.(params) : 'onlyIf';
   const name =
     (revision < REVISION_OF_MASKS ? sinceMasks : undefined) ??
     (revision < REVISION_OF_GUARDS ? UNSUPPORTED_BEFORE_GUARDS[kind]?.(params) : undefined) ??
-    UNSUPPORTED_BEFORE_DISCOVERY[kind]?.(params);
+    (revision < REVISION_OF_DISCOVERY ? UNSUPPORTED_BEFORE_DISCOVERY[kind]?.(params) : undefined) ??
+    (kind === 'packageUpdates' ? firstSet('packages')(params) : undefined);
   if (name === undefined) return;
   throw new ControllerError('older_agent', `${kind} ${key}: the agent on ${host} is too old to support \`${name}\``, {
     at: source,

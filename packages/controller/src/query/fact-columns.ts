@@ -1,12 +1,13 @@
 import type { Json } from '@rolecall/protocol';
 import { factGroupOn } from '../store/fact-groups.ts';
 import { scalarsAt } from '../store/fact-index.ts';
-import { packageIn, plainPaths } from '../store/fact-values/paths.ts';
+import { cveIn, packageIn, plainPaths } from '../store/fact-values/paths.ts';
 import type { Plain } from '../store/fact-values/values-at.ts';
 import { versionsOn } from '../store/packages.ts';
 import type { Reader } from '../store/reader.ts';
 import { nextTurn } from '../time-slicing.ts';
 import { groupOf, isHostProperty } from './named-paths.ts';
+import { type Exposure, exposuresTo } from './vulnerabilities.ts';
 
 /** A package's version on a host, or undefined if it is not installed. */
 export type Version = string | undefined | { readonly unknown: string };
@@ -52,8 +53,10 @@ export class FactColumns {
   readonly #scalars: Columns<Plain>;
   readonly #versions: Columns<string | null>;
   readonly #groups: Columns<Json>;
+  readonly #exposures: Columns<Exposure>;
 
   constructor(reader: Reader) {
+    this.#exposures = new Columns((hosts, id) => exposuresTo(reader, hosts, id));
     this.#scalars = new Columns((hosts, path) => scalarsAt(reader, hosts, path));
     this.#versions = new Columns((hosts, name) => versionsOn(reader, hosts, name));
     this.#groups = new Columns((hosts, group) => factGroupOn(reader, hosts, group));
@@ -62,6 +65,7 @@ export class FactColumns {
   async load(hosts: readonly string[], path: string): Promise<void> {
     if (isHostProperty(path)) return;
     const group = groupOf(path);
+    if (group === 'cve') return this.#exposures.load(hosts, cveIn(path) ?? '');
     if (group === 'package') return this.#versions.load(hosts, packageIn(path) ?? '');
     if (!plainPaths.has(path)) return this.loadGroup(hosts, group);
     await this.#scalars.load(hosts, path);
@@ -85,5 +89,9 @@ export class FactColumns {
 
   group(host: string, group: string): Json {
     return this.#groups.get(host, group) ?? { [group]: NOT_REPORTED };
+  }
+
+  exposure(host: string, id: string): Exposure {
+    return this.#exposures.get(host, id) ?? [];
   }
 }

@@ -34,10 +34,10 @@ export const isHostProperty = (path: string): boolean => CURRENT_ONLY.test(path)
 export const groupOf = (path: string): string => path.split('.', 1).join();
 
 /** Whether changes to a path are recorded. Usage metrics change too often to record. */
-export const hasHistory = (path: string): boolean => !CURRENT_ONLY.test(path) && !/^usage(\.|$)/.test(path);
+export const hasHistory = (path: string): boolean => !CURRENT_ONLY.test(path) && !/^(usage|cve)(\.|$)/.test(path);
 
 /** @throws QueryError if the path changes constantly and therefore has no history */
 export function checkHistory(path: string, query = path): void {
-  if (!/^(usage|linked)(\.|$)/.test(path)) return;
+  if (!/^(usage|linked|cve)(\.|$)/.test(path)) return;
   throw new QueryError(query, Math.max(0, query.indexOf(path)) + 1, `"${path}" has no history`);
 }

@@ -1,7 +1,7 @@
 import type { HostName, Json, SiteDocument } from '@rolecall/protocol';
 import type { Database } from '../store/database.ts';
 import { withImpliedUnknowns } from '../store/fact-values/implied-unknowns.ts';
-import { packageIn, plainPaths } from '../store/fact-values/paths.ts';
+import { cveIn, packageIn, plainPaths } from '../store/fact-values/paths.ts';
 import type { Plain } from '../store/fact-values/values-at.ts';
 import { valuesAt, wholeAt } from '../store/fact-values/values-at.ts';
 import { labelsFromSites, rolesOfHosts } from '../store/host-roles.ts';
@@ -207,6 +207,10 @@ export function documentFor(view: HostView, path: string): Json {
     case 'label':
       // Label names may contain dots.
       return nested(path, labels[path.slice('label.'.length)]);
+    case 'cve': {
+      const exposure = view.columns?.exposure(host.name, cveIn(path) ?? '') ?? NOT_REPORTED;
+      return 'unknown' in exposure ? { cve: exposure } : nested(path, exposure[0]?.state);
+    }
     case 'package': {
       const version = view.version(packageIn(path) ?? '');
       return typeof version === 'object' ? { package: version } : nested(path, version);

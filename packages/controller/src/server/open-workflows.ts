@@ -2,6 +2,7 @@ import type { AllHandlers, Parts } from '../api/parts.ts';
 import type { CiRules } from '../auth/oidc/ci.ts';
 import type { Integrations } from '../contract/integrations.ts';
 import { isDiskFullError } from '../disk-full.ts';
+import { LiveDrift } from '../run/drift/live.ts';
 import { destinationOf } from '../run/notify/endpoints.ts';
 import { sendToProgram } from '../run/notify/notify.ts';
 import { Outbox } from '../run/notify/outbox.ts';
@@ -49,6 +50,7 @@ export function openWorkflows(
       });
       if (parts.standalone) return;
       opened.defer(outbox.start());
+      opened.adopt(new LiveDrift({ ...deps, services: parts }), (liveDrift) => liveDrift.stop());
       opened.defer(startWorkflows(deps, { follower, driftEveryMs, notifies: destinations.length > 0, now }));
     },
   };

@@ -37,6 +37,7 @@ import { shellHandlers } from '../api/shell-handlers.ts';
 import { siteHandlers } from '../api/site-handlers.ts';
 import { Plans } from '../api/sites/plans.ts';
 import { tokenHandlers } from '../api/token-handlers.ts';
+import { vulnerabilityHandlers } from '../api/vulnerability-handlers.ts';
 import { webHandlers } from '../api/web-handlers.ts';
 import { CiRules } from '../auth/oidc/ci.ts';
 import { Operators } from '../auth/operators/operators.ts';
@@ -271,6 +272,7 @@ async function start(
     ...artifactHandlers(parts),
     ...offlineHandlers(parts),
     ...packHandlers(parts),
+    ...vulnerabilityHandlers(parts),
     ...driftHandlers(parts, runs.checkDrift),
     ...changeHandlers({
       ...parts,

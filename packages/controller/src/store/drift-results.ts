@@ -1,4 +1,4 @@
-import type { InstanceId } from '@rolecall/protocol';
+import type { Drift, InstanceId } from '@rolecall/protocol';
 import { type AppliedState, appliedState } from './applied-state.ts';
 import { instanceKey } from './instance-rows.ts';
 import { defineLookup } from './lookup.ts';
@@ -20,6 +20,7 @@ export interface DriftResult {
   /** The error that kept the instance from being checked completely. */
   readonly problem: string | null;
   readonly offline: boolean;
+  readonly edit?: Drift['edit'];
   /** The findings that were last announced, as JSON. */
   readonly notified: string | null;
 }
@@ -38,10 +39,11 @@ const driftRows = defineLookup(
   ({ instance }) => instance,
 );
 
-const fromRow = ({ site: _, ...row }: Row): DriftResult => ({
+const fromRow = ({ site: _, edit, ...row }: Row): DriftResult => ({
   ...row,
   changes: JSON.parse(row.changes) as string[],
   offline: row.offline === 1,
+  ...(edit !== null && { edit: JSON.parse(edit) as Drift['edit'] }),
 });
 
 export async function driftResult(
@@ -88,6 +90,9 @@ async function rowAfterCheck(reader: Reader, basis: DriftBasis, finding: DriftFi
   const before = await driftResult(reader, site, instance);
   if (before !== undefined && before.checked > checked) return undefined;
   const changes = problem === null ? finding.changes : [...new Set([...(before?.changes ?? []), ...finding.changes])];
+  // An edit that adds no drift must not replace the record of the one that did.
+  const isNew = changes.some((change) => !before?.changes.includes(change));
+  const edit = isNew ? finding.edit : before?.edit;
   return {
     site,
     instance,
@@ -96,6 +101,7 @@ async function rowAfterCheck(reader: Reader, basis: DriftBasis, finding: DriftFi
     changes: JSON.stringify(changes),
     problem,
     offline: Number(offline),
+    edit: changes.length > 0 && edit !== undefined ? JSON.stringify(edit) : null,
     notified: before?.notified ?? null,
   };
 }
@@ -118,6 +124,8 @@ async function putRows({ query }: Transaction, rows: readonly (Row | undefined)[
       query
         .insertInto('drift_result')
         .values(chunk)
-        .onConflict(overwrite(['site', 'instance'], ['checked', 'since', 'changes', 'problem', 'offline', 'notified'])),
+        .onConflict(
+          overwrite(['site', 'instance'], ['checked', 'since', 'changes', 'problem', 'offline', 'notified', 'edit']),
+        ),
   );
 }

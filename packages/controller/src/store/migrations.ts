@@ -13,6 +13,7 @@ import { cloneSchema } from './schema/clones.ts';
 import { commandSchema } from './schema/commands.ts';
 import { departedMemberSchema } from './schema/departed-members.ts';
 import { detailsSchema } from './schema/details.ts';
+import { driftEditSchema } from './schema/drift-edits.ts';
 import { drillSchema } from './schema/drills.ts';
 import { enrolmentSchema } from './schema/enrollment.ts';
 import { factHistorySchema, hostHistorySchema } from './schema/fact-history.ts';
@@ -38,6 +39,7 @@ import { sessionSchema } from './schema/sessions.ts';
 import { shellSchema } from './schema/shells.ts';
 import { siteSchema } from './schema/site.ts';
 import { siteModeSchema } from './schema/site-mode.ts';
+import { vulnerabilitySchema } from './schema/vulnerabilities.ts';
 import { workflowSchema } from './schema/workflow.ts';
 import { writeOnlySchema } from './schema/write-only.ts';
 
@@ -96,6 +98,8 @@ export const migrations: readonly Migration[] = [
   hostPolicySchema,
   relaySchema,
   workflowSchema,
+  driftEditSchema,
+  vulnerabilitySchema,
 ];
 
 /** @throws ControllerError `newer_store` if one of the completed migrations is unknown */

@@ -20,6 +20,7 @@ const NOT_STATE: ReadonlySet<string> = new Set([
   ...['package', 'package_set', 'package_in_set', 'host_packages', 'secret', 'enroll_token', 'enroll_use'],
   ...CLUSTER_TABLES,
   'secret_delivery',
+  ...['advisory', 'advisory_name', 'advisory_package', 'advisory_feed', 'host_sources', 'source_package'],
   // Only some rows of these count: see `runsInUse` and `isGrantedOrNamed`.
   ...['approval', 'instance_owner', 'blob_grant', 'catalog_artifact'],
 ]);

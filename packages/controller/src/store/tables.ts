@@ -17,9 +17,10 @@ import type {
   UseName,
 } from '@rolecall/protocol';
 import type { Generated } from 'kysely';
+import type { VulnerabilityTables } from './vulnerability-tables.ts';
 
 /** The columns of every table, which are the same in both databases. The migrations in `schema` explain them. */
-export interface Tables {
+export interface Tables extends VulnerabilityTables {
   applied: {
     site: string;
     instance: InstanceId;
@@ -82,6 +83,7 @@ export interface Tables {
     problem: string | null;
     offline: number;
     notified: string | null;
+    edit: string | null;
   };
   drill: { site: string; use: UseName; backup: string; run: RunId; at: number; found: string };
   enroll_token: {

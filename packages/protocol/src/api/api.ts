@@ -19,6 +19,7 @@ import { sessionRoutes } from './sessions.ts';
 import { shellRoutes } from './shell.ts';
 import { siteRoutes } from './sites.ts';
 import { tokenRoutes } from './tokens.ts';
+import { vulnerabilityRoutes } from './vulnerabilities.ts';
 import { webRoutes } from './web.ts';
 import { workflowRoutes } from './workflow.ts';
 
@@ -38,6 +39,7 @@ export const api = {
   ...jobRoutes,
   ...identityRoutes,
   ...driftRoutes,
+  ...vulnerabilityRoutes,
   ...siteRoutes,
   ...approvalRoutes,
   ...changeRoutes,

@@ -11,6 +11,8 @@ export const Drift = z.strictObject({
   seen: z.number(),
   /** `ACTION KIND KEY` of each resource that differs. */
   changes: z.array(z.string()),
+  /** When the agent saw the latest resource change, and who was logged in. `users` is `null` if that is unknown. */
+  edit: z.strictObject({ at: z.number(), users: z.array(z.string()).nullable() }).optional(),
 });
 export type Drift = z.infer<typeof Drift>;
 

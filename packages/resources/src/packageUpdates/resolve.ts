@@ -25,14 +25,16 @@ export class UpdateResolver {
   readonly #manager: PackageManager;
   readonly #rules: TransactionRules;
   readonly #securityOnly: boolean;
+  readonly #packages: readonly string[] | undefined;
   /** The installed versions of the packages that the site pins or excludes. */
   readonly #fixed: ReadonlyMap<string, string>;
   #unrestricted: Promise<Simulation> | undefined;
   #available: Promise<readonly Update[]> | undefined;
 
-  constructor(manager: PackageManager, rules: TransactionRules, { only, except }: PackageUpdatesParams) {
+  constructor(manager: PackageManager, rules: TransactionRules, { only, except, packages }: PackageUpdatesParams) {
     this.#manager = manager;
     this.#rules = rules;
+    this.#packages = packages;
     this.#securityOnly = only === 'security';
     const names = [...except, ...rules.pinned.map(({ name }) => name)];
     const invalid = rules.inventory.isRpm ? undefined : except.find((name) => /[A-Z_]/.test(name));
@@ -52,7 +54,7 @@ export class UpdateResolver {
     };
     if (unrestricted.steps.some((step) => this.#isForbidden(step)))
       all = await this.#simulate({ ...this.#withAbsentFixed(limits, unrestricted), upgrade: 'all' });
-    return this.#securityOnly && all.steps.length > 0 ? this.#securityPart(all, limits) : all;
+    return (this.#securityOnly || this.#packages) && all.steps.length > 0 ? this.#selectedPart(all, limits) : all;
   }
 
   /** Returns the selected updates that `transaction` omits, with the reason for each. */
@@ -62,7 +64,8 @@ export class UpdateResolver {
     if (!unrestricted.leavesOutdated && blockers.length === 0) return [];
     const upgraded = new Set(steps.map(({ name }) => name));
     const left = (await this.#updates()).filter(
-      ({ name, security, unclassified }) => !upgraded.has(name) && (security || unclassified || !this.#securityOnly),
+      ({ name, security, unclassified }) =>
+        !upgraded.has(name) && this.#isListed(name) && (security || unclassified || !this.#securityOnly),
     );
     const phased = await this.#manager.phased(left.map(({ name }) => name));
     const reasonOf = ({ name, security }: Update): string => {
@@ -77,6 +80,10 @@ export class UpdateResolver {
     return left.map((update) => ({ ...update, reason: reasonOf(update) }));
   }
 
+  #isListed(name: string): boolean {
+    return this.#packages?.includes(name.replace(/:.*/, '')) ?? true;
+  }
+
   #isForbidden(step: PackageStep): boolean {
     return this.#fixed.has(step.name) || this.#rules.installsAbsent(step);
   }
@@ -89,11 +96,15 @@ export class UpdateResolver {
     return { ...limits, install: [...limits.install, ...installed] };
   }
 
-  /** Narrows a full upgrade to the packages with a security fix, and whatever has to be upgraded along with them. */
-  async #securityPart(all: Simulation, limits: PackageRequest): Promise<Transaction> {
+  /** Narrows a full upgrade to the selected packages, and whatever has to be upgraded along with them. */
+  async #selectedPart(all: Simulation, limits: PackageRequest): Promise<Transaction> {
     const fixes = (await this.#updates()).filter(({ security }) => security).map(({ name }) => name);
     const upgrades = new Set(all.steps.filter(({ from }) => from !== null).map(({ name }) => name));
-    const names = new Set([...fixes, ...all.fromSecurity].filter((name) => upgrades.has(name)));
+    const names = new Set(
+      (this.#securityOnly ? [...fixes, ...all.fromSecurity] : [...upgrades]).filter(
+        (name) => upgrades.has(name) && this.#isListed(name),
+      ),
+    );
     if (names.size === 0) return { request: { install: [], remove: [], upgrade: 'listed' }, steps: [] };
     for (let round = 1; ; round++) {
       const install = [...[...names].map((name) => ({ name })), ...limits.install];

@@ -9,6 +9,11 @@ export const packageUpdates = defineKind({
       .enum(['all', 'security'])
       .default('all')
       .describe('`security`: only packages with a pending security fix, and their dependencies. This is its key.'),
+    packages: z
+      .array(z.string().regex(/^[A-Za-z0-9][\w+.-]{0,199}$/))
+      .max(1_000)
+      .optional()
+      .describe('Upgrades only these packages, and whatever they need. Default: all packages that `only` selects.'),
     except: z
       .array(
         z

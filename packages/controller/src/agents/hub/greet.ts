@@ -4,6 +4,7 @@ import {
   REVISION_OF_DETAILS,
   REVISION_OF_PACKAGES,
   REVISION_OF_RESTORED,
+  REVISION_OF_SOURCES,
   type ToAgentOf,
 } from '@rolecall/protocol';
 import { markMismatch } from '../../store/applied-state.ts';
@@ -17,9 +18,9 @@ import type { Decide } from '../../store/intake.ts';
 import { isSuccessorTerm, recordHostTerm, restoredTerm } from '../../store/leases.ts';
 import { packagesHashOf } from '../../store/packages.ts';
 import type { Mark } from '../../store/report-marks.ts';
+import { sourcesHashOf } from '../../store/source-packages.ts';
 import { CLOSE } from './close-code.ts';
 import type { Link } from './link.ts';
-
 import type { Pace } from './pace.ts';
 import { Refusal } from './refusal.ts';
 import type { Reports } from './reports.ts';
@@ -48,14 +49,16 @@ export async function greet(
   onStored: (welcome: ToAgentOf<'welcome'>) => void,
 ): Promise<Decide> {
   const { host, revision } = link;
-  const [isSuccessor, term, known, factsHash = null, packagesHash = null, detailsHash = null] = await Promise.all([
-    isSuccessorTerm(database, hello.term),
-    restoredTerm(database),
-    reports.markOf(host),
-    factsHashOf(database, host),
-    packagesHashOf(database, host),
-    detailsHashOf(database, host),
-  ]);
+  const [isSuccessor, term, known, factsHash = null, packagesHash = null, detailsHash = null, sourcesHash = null] =
+    await Promise.all([
+      isSuccessorTerm(database, hello.term),
+      restoredTerm(database),
+      reports.markOf(host),
+      factsHashOf(database, host),
+      packagesHashOf(database, host),
+      detailsHashOf(database, host),
+      sourcesHashOf(database, host),
+    ]);
   if (isSuccessor) {
     const why = `${link.host} is now managed by a controller restored from this one's backup`;
     throw new Refusal(CLOSE.notAllowed, `${why}: stop this controller`);
@@ -65,6 +68,7 @@ export async function greet(
     ...{ type: 'welcome' as const, ...pace, revision, host, acknowledged: mark.seq, factsHash },
     ...(revision < REVISION_OF_PACKAGES ? {} : { packagesHash }),
     ...(revision < REVISION_OF_DETAILS ? {} : { detailsHash }),
+    ...(revision < REVISION_OF_SOURCES ? {} : { sourcesHash }),
     ...(revision < REVISION_OF_RESTORED ? {} : { term }),
   };
   return () => [

@@ -9,6 +9,7 @@ import { recordHostAddress } from '../../store/hosts.ts';
 import type { Decide, Intake } from '../../store/intake.ts';
 import { type StoreOutputResult, storeOutput } from '../../store/output.ts';
 import { putPackages } from '../../store/packages.ts';
+import { putSources } from '../../store/source-packages.ts';
 import { CLOSE } from './close-code.ts';
 import type { Link } from './link.ts';
 import { ownerOfOutput } from './owner.ts';
@@ -51,6 +52,12 @@ export class Receiver {
         return;
       case 'typed':
         this.#parts.tell(link, (listener) => listener.typed?.(link.host, message));
+        return;
+      case 'touched':
+        this.#parts.tell(link, (listener) => listener.touched?.(link.host, message));
+        return;
+      case 'sources':
+        this.#store(link, putSources(link.host, message.hash, message.sources));
         return;
       case 'renew':
         answerRenewal(link, message, refuse);

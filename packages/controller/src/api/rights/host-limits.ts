@@ -218,6 +218,8 @@ export const HOST_LIMITS: { readonly [V in Verb]?: HostLimit<V> } = {
     ).map((site) => driftOnHosts(site, reach.has)),
   ),
   'drift.check': fleetWide,
+  'vulnerabilities.list': selfScoped,
+  'advisories.import': fleetWide,
 
   'data.status': unscoped,
   'data.retain': fleetWide,

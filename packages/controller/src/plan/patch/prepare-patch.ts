@@ -15,11 +15,13 @@ import {
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { flatMapAsync } from '../../async-arrays.ts';
 import { resourcesIn } from '../../content/blobs/resources-in.ts';
+import { exposuresTo } from '../../query/vulnerabilities.ts';
 import { storeCatalog } from '../catalog.ts';
 import type { PlanDeps } from '../deps.ts';
 import { emptyGraph } from '../graph/graph.ts';
 import { mapWithConcurrency } from '../map-with-concurrency.ts';
 import type { Carried, Prepared, PreparedInstance } from '../prepared.ts';
+import { type CveFix, cveFixOf } from './cve-fix.ts';
 import { allApplied, evaluateInstancesOn } from './host-instances.ts';
 import { patchHoldsOf } from './patch-holds.ts';
 import { turnsOf } from './turns.ts';
@@ -58,6 +60,7 @@ export async function preparePatch(deps: PlanDeps, { wish, limit, isAway }: Patc
   const found = await evaluateInstancesOn(deps, hosts, isAway ? { isAway } : {});
   const carried = Map.groupBy(found.carried, ({ one }) => one.host);
   const applied = Map.groupBy(found.applied, ({ instance }) => partsOfInstance(instance).host);
+  const exposures = wish.cve === undefined ? undefined : await exposuresTo(services.database, hosts, wish.cve);
   const turns = turnsOf(found.carried.filter(isMember).map(membershipOf));
   const instances = await mapWithConcurrency(hosts, async (host) =>
     nodeOf(deps, wish, host, {
@@ -68,6 +71,7 @@ export async function preparePatch(deps: PlanDeps, { wish, limit, isAway }: Patc
         ...(carried.get(host) ?? []).flatMap(patchHoldsOf).flatMap(({ packages }) => packages),
       ],
       unknown: found.unknown.get(host),
+      fix: wish.cve === undefined ? undefined : cveFixOf(wish.cve, exposures?.get(host)),
     }),
   );
   // A run requires a site and an evaluator. This site is a placeholder and is never sent to a host.
@@ -85,6 +89,7 @@ interface HostState {
   readonly after: readonly HostName[];
   readonly pinned: readonly string[];
   readonly unknown: Fault | undefined;
+  readonly fix: CveFix | undefined;
 }
 
 /** Only cluster members hold locks. Hosts of other roles are independent of each other. */
@@ -100,7 +105,7 @@ async function nodeOf(
   { services }: PlanDeps,
   wish: PatchOptions,
   host: HostName,
-  { carries, after, pinned, unknown }: HostState,
+  { carries, after, pinned, fix, unknown = fix?.fault }: HostState,
 ): Promise<PreparedInstance> {
   const instance = instanceId(USE, host);
   const common = {
@@ -125,7 +130,7 @@ async function nodeOf(
   const revision = services.hub.revisionOf(host);
   if (revision !== undefined && revision < REVISION_OF_UPDATES)
     return { ...common, catalog: null, secrets: [], outcome: 'failed', why: agentTooOld(host) };
-  const stored = await storeCatalog(services, { host, instance }, patchResources(wish, pinned));
+  const stored = await storeCatalog(services, { host, instance }, patchResources(wish, pinned, fix));
   return { ...common, ...stored, outcome: null, why: null };
 }
 
@@ -142,9 +147,17 @@ const declared = (kind: string, key: string, params: Declared['params']): Declar
   source: SOURCE,
 });
 
-function patchResources({ only, reboot, ticket }: PatchOptions, except: readonly string[]): readonly Declared[] {
-  const updates = declared('packageUpdates', only, { only, except: [...new Set(except)].sort() });
-  if (reboot === 'never') return [updates];
+function patchResources(
+  { only, reboot, ticket }: PatchOptions,
+  except: readonly string[],
+  fix: CveFix | undefined,
+): readonly Declared[] {
+  const updates = declared('packageUpdates', only, {
+    only,
+    except: [...new Set(except)].sort(),
+    ...(fix && { packages: [...fix.packages] }),
+  });
+  if (reboot === 'never' || fix?.isAffected === false) return [updates];
   const name = reboot === 'always' ? `patch ${ticket}` : 'patch';
   const when = reboot === 'always' ? { when: 'once' } : { command: ['sh', '-c', NEEDS_REBOOT] };
   return [updates, declared('reboot', name, { name, ...when })];

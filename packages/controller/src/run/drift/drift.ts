@@ -42,7 +42,16 @@ export async function siteDrift(database: Database, site: string, host?: HostNam
     drifted: rows.flatMap(({ host, use, result }) =>
       result?.since == null
         ? []
-        : [{ host, use, since: result.since, seen: result.checked, changes: [...result.changes] }],
+        : [
+            {
+              host,
+              use,
+              since: result.since,
+              seen: result.checked,
+              changes: [...result.changes],
+              ...(result.edit && { edit: result.edit }),
+            },
+          ],
     ),
     unknown: rows.flatMap(({ host, use, result, unsettled }) => {
       const why = result?.problem ?? unsettled;

@@ -1,3 +1,4 @@
+import type { HostName } from '@rolecall/protocol';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import { mapWithConcurrency } from '../../plan/map-with-concurrency.ts';
 import { commit, type StoreWrite } from '../../store/commit.ts';
@@ -15,8 +16,8 @@ interface AnnouncedState {
 const NOTHING: AnnouncedState = { changes: [], unknown: false };
 
 /** Announces each resource that has newly drifted, and each instance that has newly become unknown. */
-export async function notifyDrift(database: Database, site: string, notify: Notify): Promise<void> {
-  const found = await mapWithConcurrency(await targetsOf(database, site), (target) => newsOf(database, target));
+export async function notifyDrift(database: Database, site: string, notify: Notify, host?: HostName): Promise<void> {
+  const found = await mapWithConcurrency(await targetsOf(database, site, host), (target) => newsOf(database, target));
   for (const notice of found.flatMap(({ notices }) => notices)) notify(notice);
   await commit(database, ...found.flatMap(({ writes }) => writes));
 }

@@ -30,7 +30,7 @@ export function isRepairable(
 ): boolean {
   return drifted.every(({ use }) => {
     const role = uses.find((other) => other.use === use)?.role;
-    return roles.find(({ name }) => name === role)?.repairsDrift === true;
+    return roles.find(({ name }) => name === role)?.repairsDrift !== undefined;
   });
 }
 
@@ -76,6 +76,7 @@ async function reapply(
   await waitForRun(deps, plan, caller);
   await refuseOtherVersions(deps.database, plan);
   await refuseClosedCalendar(deps.database, plan);
+  await refuseExclusive(deps.database, plan);
   const { run } = await deps.verbs['runs.start']({ ...request, mode: 'apply', plan }, caller);
   await waitForRun(deps, run, caller);
 }
@@ -106,4 +107,13 @@ async function refuseOtherVersions(database: Database, plan: RunId): Promise<voi
   );
   if (other === undefined) return;
   throw new ControllerError('not_repairable', `A repair would also change the version of ${other.instance}`);
+}
+
+/** A role that repairs drift cannot declare `exclusive`, but its tag can select a role that does. */
+async function refuseExclusive(database: Database, plan: RunId): Promise<void> {
+  const changes = (await eventsOf(database, plan)).flatMap(({ body }) =>
+    body.event === 'planned' ? body.changes : [],
+  );
+  const removal = changes.find(({ kind }) => kind === 'exclusive');
+  if (removal) throw new ControllerError('not_repairable', `A repair would remove unmanaged files from ${removal.key}`);
 }

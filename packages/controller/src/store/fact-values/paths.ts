@@ -34,7 +34,7 @@ export const listPaths: ReadonlySet<string> = new Set(['role', ...SHAPES.flatMap
 export const packageIn = (path: string): string | undefined => /^package\.(.+)$/.exec(path)?.[1];
 
 export const isKnownPath = (path: string): boolean =>
-  knownPaths.has(path) || /^(label|local)\./.test(path) || packageIn(path) !== undefined;
+  knownPaths.has(path) || /^(label|local)\./.test(path) || packageIn(path) !== undefined || cveIn(path) !== undefined;
 
 function pathsIn(shape: Shape, path: string, lists = true): readonly string[] {
   const own = path === '' || shape.anyOf !== undefined || (shape.items !== undefined && !lists) ? [] : [path];
@@ -74,3 +74,6 @@ export const schemaOf = (path: string): Shape | undefined =>
 
 /** Returns the known path that is most similar to `path`. */
 export const nearestPath = (path: string): string => nearestFirst([...knownPaths], path)[0] ?? 'host';
+
+/** Returns the id in a path such as `cve.CVE-2024-6387`. */
+export const cveIn = (path: string): string | undefined => /^cve\.([A-Z][\w:-]+)$/.exec(path)?.[1];

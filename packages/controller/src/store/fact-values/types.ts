@@ -1,4 +1,5 @@
-import { packageIn, schemaOf } from './paths.ts';
+import { VULNERABILITY_STATES } from '@rolecall/protocol/api/vulnerabilities';
+import { cveIn, packageIn, schemaOf } from './paths.ts';
 
 /** How the values of a fact are written and compared in a query. */
 export type FactType =
@@ -34,7 +35,7 @@ const TYPES: readonly (readonly [FactType, RegExp])[] = [
 
 /** Returns the values that a fact can have, or undefined if they are not limited. */
 export const choicesOf = (path: string): readonly string[] | undefined =>
-  path === 'users.password' ? ['set', 'locked', 'none'] : schemaOf(path)?.enum;
+  path === 'users.password' ? ['set', 'locked', 'none'] : cveIn(path) ? VULNERABILITY_STATES : schemaOf(path)?.enum;
 
 /** Returns the type of the fact at a known path. */
 export function typeOf(path: string): FactType {

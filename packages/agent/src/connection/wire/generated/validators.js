@@ -1,17 +1,17 @@
 // Made from the zod schemas by build/generate.ts: change those, then run `npm run generate`.
 "use strict";
 export const toAgent = validate20;
-const schema31 = {"oneOf":{"0":{"properties":{"type":0,"revision":0,"host":0,"acknowledged":0,"factsHash":0,"packagesHash":0,"detailsHash":0,"term":0,"addresses":0,"standbys":0,"heartbeatMs":0,"spreadMs":0,"time":0}},"3":{"properties":{"type":0,"id":0,"instance":0,"catalog":0,"sealed":0,"simulate":0,"unapproved":0,"applied":0,"packages":0}}}};
+const schema31 = {"oneOf":{"0":{"properties":{"type":0,"revision":0,"host":0,"acknowledged":0,"factsHash":0,"packagesHash":0,"detailsHash":0,"sourcesHash":0,"term":0,"addresses":0,"standbys":0,"heartbeatMs":0,"spreadMs":0,"time":0}},"3":{"properties":{"type":0,"id":0,"instance":0,"catalog":0,"sealed":0,"simulate":0,"unapproved":0,"applied":0,"packages":0}}}};
 const func1 = Object.prototype.hasOwnProperty;
 const pattern4 = new RegExp("^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$", "u");
 const pattern5 = new RegExp("^[0-9a-f]{64}$", "u");
-const pattern8 = new RegExp("^https:\\/\\/[\\w.:[\\]-]+$", "u");
-const pattern10 = new RegExp("^[a-z][a-z0-9-]{0,62}(\\.[a-z][a-z0-9-]{0,40})?@[a-z0-9-]{1,63}$", "u");
-const pattern12 = new RegExp("^[A-Za-z0-9._-]+(\\/[A-Za-z0-9._-]+)*$", "u");
-const pattern13 = new RegExp("^$|^(?:[0-9a-zA-Z+/]{4})*(?:(?:[0-9a-zA-Z+/]{2}==)|(?:[0-9a-zA-Z+/]{3}=))?$", "u");
-const pattern15 = new RegExp("^[0-9a-z-]{4,40}\\/[a-z0-9.-]{1,110}@[a-z0-9-]{1,63}\\/(stage|drain|converge|undrain|job)\\/[0-9]{1,6}$", "u");
-const pattern20 = new RegExp("^https?:\\/\\/[^\\s/?#][^\\s]*$", "u");
-const pattern21 = new RegExp("^[a-z_][a-z0-9_-]{0,31}$", "u");
+const pattern9 = new RegExp("^https:\\/\\/[\\w.:[\\]-]+$", "u");
+const pattern11 = new RegExp("^[a-z][a-z0-9-]{0,62}(\\.[a-z][a-z0-9-]{0,40})?@[a-z0-9-]{1,63}$", "u");
+const pattern13 = new RegExp("^[A-Za-z0-9._-]+(\\/[A-Za-z0-9._-]+)*$", "u");
+const pattern14 = new RegExp("^$|^(?:[0-9a-zA-Z+/]{4})*(?:(?:[0-9a-zA-Z+/]{2}==)|(?:[0-9a-zA-Z+/]{3}=))?$", "u");
+const pattern16 = new RegExp("^[0-9a-z-]{4,40}\\/[a-z0-9.-]{1,110}@[a-z0-9-]{1,63}\\/(stage|drain|converge|undrain|job)\\/[0-9]{1,6}$", "u");
+const pattern21 = new RegExp("^https?:\\/\\/[^\\s/?#][^\\s]*$", "u");
+const pattern22 = new RegExp("^[a-z_][a-z0-9_-]{0,31}$", "u");
 
 function validate20(data, {instancePath=""}={}){
 let vErrors = null;
@@ -40,7 +40,7 @@ if(_errs4 === errors){
 if(data.type !== undefined){
 let data0 = data.type;
 const _errs5 = errors;
-if(typeof data0 !== "string"){
+if(!isString(data0)){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
 if("welcome" !== data0){
@@ -55,11 +55,11 @@ if(valid2){
 if(data.revision !== undefined){
 let data1 = data.revision;
 const _errs7 = errors;
-if(!(((typeof data1 == "number") && (!(data1 % 1) && !isNaN(data1))) && (isFinite(data1)))){
+if(!(isInteger(data1))){
 return refuse(validate20, instancePath+"/revision", texts[3]);
 }
 if(errors === _errs7){
-if((typeof data1 == "number") && (isFinite(data1))){
+if(isNumber(data1)){
 if(data1 > 9007199254740991 || isNaN(data1)){
 return refuse(validate20, instancePath+"/revision", texts[4]);
 }
@@ -80,9 +80,9 @@ if(data.host !== undefined){
 let data2 = data.host;
 const _errs9 = errors;
 if(errors === _errs9){
-if(typeof data2 === "string"){
+if(isString(data2)){
 if(!pattern4.test(data2)){
-return refuse(validate20, instancePath+"/host", "must match pattern \""+"^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"+"\"");
+return refuse(validate20, instancePath+"/host", texts[6]);
 }
 }
 else {
@@ -98,17 +98,17 @@ if(valid2){
 if(data.acknowledged !== undefined){
 let data3 = data.acknowledged;
 const _errs11 = errors;
-if(!(((typeof data3 == "number") && (!(data3 % 1) && !isNaN(data3))) && (isFinite(data3)))){
+if(!(isInteger(data3))){
 return refuse(validate20, instancePath+"/acknowledged", texts[3]);
 }
 if(errors === _errs11){
-if((typeof data3 == "number") && (isFinite(data3))){
+if(isNumber(data3)){
 if(data3 > 9007199254740991 || isNaN(data3)){
 return refuse(validate20, instancePath+"/acknowledged", texts[4]);
 }
 else {
 if(data3 < 0 || isNaN(data3)){
-return refuse(validate20, instancePath+"/acknowledged", texts[6]);
+return refuse(validate20, instancePath+"/acknowledged", texts[7]);
 }
 }
 }
@@ -126,9 +126,9 @@ const _errs14 = errors;
 let valid3 = false;
 const _errs15 = errors;
 if(errors === _errs15){
-if(typeof data4 === "string"){
+if(isString(data4)){
 if(!pattern5.test(data4)){
-vErrors = noted(vErrors, instancePath+"/factsHash", "must match pattern \""+"^[0-9a-f]{64}$"+"\"");
+vErrors = noted(vErrors, instancePath+"/factsHash", texts[8]);
 errors++;
 }
 }
@@ -141,13 +141,13 @@ var _valid0 = _errs15 === errors;
 valid3 = valid3 || _valid0;
 const _errs17 = errors;
 if(data4 !== null){
-vErrors = noted(vErrors, instancePath+"/factsHash", texts[7]);
+vErrors = noted(vErrors, instancePath+"/factsHash", texts[9]);
 errors++;
 }
 var _valid0 = _errs17 === errors;
 valid3 = valid3 || _valid0;
 if(!valid3){
-vErrors = noted(vErrors, instancePath+"/factsHash", texts[8]);
+vErrors = noted(vErrors, instancePath+"/factsHash", texts[10]);
 errors++;
 validate20.errors = vErrors;
 return false;
@@ -176,9 +176,9 @@ const _errs20 = errors;
 let valid4 = false;
 const _errs21 = errors;
 if(errors === _errs21){
-if(typeof data5 === "string"){
+if(isString(data5)){
 if(!pattern5.test(data5)){
-vErrors = noted(vErrors, instancePath+"/packagesHash", "must match pattern \""+"^[0-9a-f]{64}$"+"\"");
+vErrors = noted(vErrors, instancePath+"/packagesHash", texts[8]);
 errors++;
 }
 }
@@ -191,13 +191,13 @@ var _valid1 = _errs21 === errors;
 valid4 = valid4 || _valid1;
 const _errs23 = errors;
 if(data5 !== null){
-vErrors = noted(vErrors, instancePath+"/packagesHash", texts[7]);
+vErrors = noted(vErrors, instancePath+"/packagesHash", texts[9]);
 errors++;
 }
 var _valid1 = _errs23 === errors;
 valid4 = valid4 || _valid1;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+"/packagesHash", texts[8]);
+vErrors = noted(vErrors, instancePath+"/packagesHash", texts[10]);
 errors++;
 validate20.errors = vErrors;
 return false;
@@ -226,9 +226,9 @@ const _errs26 = errors;
 let valid5 = false;
 const _errs27 = errors;
 if(errors === _errs27){
-if(typeof data6 === "string"){
+if(isString(data6)){
 if(!pattern5.test(data6)){
-vErrors = noted(vErrors, instancePath+"/detailsHash", "must match pattern \""+"^[0-9a-f]{64}$"+"\"");
+vErrors = noted(vErrors, instancePath+"/detailsHash", texts[8]);
 errors++;
 }
 }
@@ -241,13 +241,13 @@ var _valid2 = _errs27 === errors;
 valid5 = valid5 || _valid2;
 const _errs29 = errors;
 if(data6 !== null){
-vErrors = noted(vErrors, instancePath+"/detailsHash", texts[7]);
+vErrors = noted(vErrors, instancePath+"/detailsHash", texts[9]);
 errors++;
 }
 var _valid2 = _errs29 === errors;
 valid5 = valid5 || _valid2;
 if(!valid5){
-vErrors = noted(vErrors, instancePath+"/detailsHash", texts[8]);
+vErrors = noted(vErrors, instancePath+"/detailsHash", texts[10]);
 errors++;
 validate20.errors = vErrors;
 return false;
@@ -269,21 +269,47 @@ else {
 var valid2 = true;
 }
 if(valid2){
-if(data.term !== undefined){
-let data7 = data.term;
+if(data.sourcesHash !== undefined){
+let data7 = data.sourcesHash;
 const _errs31 = errors;
-if(!(((typeof data7 == "number") && (!(data7 % 1) && !isNaN(data7))) && (isFinite(data7)))){
-return refuse(validate20, instancePath+"/term", texts[3]);
+const _errs32 = errors;
+let valid6 = false;
+const _errs33 = errors;
+if(errors === _errs33){
+if(isString(data7)){
+if(!pattern5.test(data7)){
+vErrors = noted(vErrors, instancePath+"/sourcesHash", texts[8]);
+errors++;
 }
-if(errors === _errs31){
-if((typeof data7 == "number") && (isFinite(data7))){
-if(data7 > 9007199254740991 || isNaN(data7)){
-return refuse(validate20, instancePath+"/term", texts[4]);
 }
 else {
-if(data7 < 0 || isNaN(data7)){
-return refuse(validate20, instancePath+"/term", texts[6]);
+vErrors = noted(vErrors, instancePath+"/sourcesHash", texts[1]);
+errors++;
 }
+}
+var _valid3 = _errs33 === errors;
+valid6 = valid6 || _valid3;
+const _errs35 = errors;
+if(data7 !== null){
+vErrors = noted(vErrors, instancePath+"/sourcesHash", texts[9]);
+errors++;
+}
+var _valid3 = _errs35 === errors;
+valid6 = valid6 || _valid3;
+if(!valid6){
+vErrors = noted(vErrors, instancePath+"/sourcesHash", texts[10]);
+errors++;
+validate20.errors = vErrors;
+return false;
+}
+else {
+errors = _errs32;
+if(vErrors !== null){
+if(_errs32){
+vErrors.length = _errs32;
+}
+else {
+vErrors = null;
 }
 }
 }
@@ -293,90 +319,22 @@ else {
 var valid2 = true;
 }
 if(valid2){
-if(data.addresses !== undefined){
-let data8 = data.addresses;
-const _errs33 = errors;
-if(errors === _errs33){
-if(Array.isArray(data8)){
-if(data8.length > 8){
-return refuse(validate20, instancePath+"/addresses", texts[9]);
-}
-else {
-var valid6 = true;
-const len0 = data8.length;
-for(let i0=0; i0<len0; i0++){
-let data9 = data8[i0];
-const _errs35 = errors;
-if(errors === _errs35){
-if(typeof data9 === "string"){
-if(!pattern8.test(data9)){
-return refuse(validate20, instancePath+"/addresses/" + i0, "must match pattern \""+"^https:\\/\\/[\\w.:[\\]-]+$"+"\"");
-}
-else {
-if(data9.length > 300 && [...data9].length > 300){
-return refuse(validate20, instancePath+"/addresses/" + i0, texts[10]);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+"/addresses/" + i0, texts[1]);
-}
-}
-var valid6 = _errs35 === errors;
-if(!valid6){
-break;
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+"/addresses", texts[11]);
-}
-}
-var valid2 = _errs33 === errors;
-}
-else {
-var valid2 = true;
-}
-if(valid2){
-if(data.standbys !== undefined){
-let data10 = data.standbys;
+if(data.term !== undefined){
+let data8 = data.term;
 const _errs37 = errors;
+if(!(isInteger(data8))){
+return refuse(validate20, instancePath+"/term", texts[3]);
+}
 if(errors === _errs37){
-if(Array.isArray(data10)){
-if(data10.length > 8){
-return refuse(validate20, instancePath+"/standbys", texts[9]);
+if(isNumber(data8)){
+if(data8 > 9007199254740991 || isNaN(data8)){
+return refuse(validate20, instancePath+"/term", texts[4]);
 }
 else {
-var valid7 = true;
-const len1 = data10.length;
-for(let i1=0; i1<len1; i1++){
-let data11 = data10[i1];
-const _errs39 = errors;
-if(errors === _errs39){
-if(typeof data11 === "string"){
-if(!pattern8.test(data11)){
-return refuse(validate20, instancePath+"/standbys/" + i1, "must match pattern \""+"^https:\\/\\/[\\w.:[\\]-]+$"+"\"");
-}
-else {
-if(data11.length > 300 && [...data11].length > 300){
-return refuse(validate20, instancePath+"/standbys/" + i1, texts[10]);
+if(data8 < 0 || isNaN(data8)){
+return refuse(validate20, instancePath+"/term", texts[7]);
 }
 }
-}
-else {
-return refuse(validate20, instancePath+"/standbys/" + i1, texts[1]);
-}
-}
-var valid7 = _errs39 === errors;
-if(!valid7){
-break;
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+"/standbys", texts[11]);
 }
 }
 var valid2 = _errs37 === errors;
@@ -385,46 +343,90 @@ else {
 var valid2 = true;
 }
 if(valid2){
-if(data.heartbeatMs !== undefined){
-let data12 = data.heartbeatMs;
-const _errs41 = errors;
-if(!(((typeof data12 == "number") && (!(data12 % 1) && !isNaN(data12))) && (isFinite(data12)))){
-return refuse(validate20, instancePath+"/heartbeatMs", texts[3]);
-}
-if(errors === _errs41){
-if((typeof data12 == "number") && (isFinite(data12))){
-if(data12 > 600000 || isNaN(data12)){
-return refuse(validate20, instancePath+"/heartbeatMs", texts[12]);
+if(data.addresses !== undefined){
+let data9 = data.addresses;
+const _errs39 = errors;
+if(errors === _errs39){
+if(isArray(data9)){
+if(data9.length > 8){
+return refuse(validate20, instancePath+"/addresses", texts[11]);
 }
 else {
-if(data12 < 1000 || isNaN(data12)){
-return refuse(validate20, instancePath+"/heartbeatMs", texts[13]);
+var valid7 = true;
+const len0 = data9.length;
+for(let i0=0; i0<len0; i0++){
+let data10 = data9[i0];
+const _errs41 = errors;
+if(errors === _errs41){
+if(isString(data10)){
+if(!pattern9.test(data10)){
+return refuse(validate20, instancePath+"/addresses/" + i0, texts[12]);
+}
+else {
+if(isLonger(data10, 300)){
+return refuse(validate20, instancePath+"/addresses/" + i0, texts[13]);
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/addresses/" + i0, texts[1]);
+}
+}
+var valid7 = _errs41 === errors;
+if(!valid7){
+break;
 }
 }
 }
 }
-var valid2 = _errs41 === errors;
+else {
+return refuse(validate20, instancePath+"/addresses", texts[14]);
+}
+}
+var valid2 = _errs39 === errors;
 }
 else {
 var valid2 = true;
 }
 if(valid2){
-if(data.spreadMs !== undefined){
-let data13 = data.spreadMs;
+if(data.standbys !== undefined){
+let data11 = data.standbys;
 const _errs43 = errors;
-if(!(((typeof data13 == "number") && (!(data13 % 1) && !isNaN(data13))) && (isFinite(data13)))){
-return refuse(validate20, instancePath+"/spreadMs", texts[3]);
-}
 if(errors === _errs43){
-if((typeof data13 == "number") && (isFinite(data13))){
-if(data13 > 600000 || isNaN(data13)){
-return refuse(validate20, instancePath+"/spreadMs", texts[12]);
+if(isArray(data11)){
+if(data11.length > 8){
+return refuse(validate20, instancePath+"/standbys", texts[11]);
 }
 else {
-if(data13 < 0 || isNaN(data13)){
-return refuse(validate20, instancePath+"/spreadMs", texts[6]);
+var valid8 = true;
+const len1 = data11.length;
+for(let i1=0; i1<len1; i1++){
+let data12 = data11[i1];
+const _errs45 = errors;
+if(errors === _errs45){
+if(isString(data12)){
+if(!pattern9.test(data12)){
+return refuse(validate20, instancePath+"/standbys/" + i1, texts[12]);
+}
+else {
+if(isLonger(data12, 300)){
+return refuse(validate20, instancePath+"/standbys/" + i1, texts[13]);
 }
 }
+}
+else {
+return refuse(validate20, instancePath+"/standbys/" + i1, texts[1]);
+}
+}
+var valid8 = _errs45 === errors;
+if(!valid8){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/standbys", texts[14]);
 }
 }
 var valid2 = _errs43 === errors;
@@ -433,13 +435,61 @@ else {
 var valid2 = true;
 }
 if(valid2){
-if(data.time !== undefined){
-let data14 = data.time;
-const _errs45 = errors;
-if(!((typeof data14 == "number") && (isFinite(data14)))){
-return refuse(validate20, instancePath+"/time", texts[14]);
+if(data.heartbeatMs !== undefined){
+let data13 = data.heartbeatMs;
+const _errs47 = errors;
+if(!(isInteger(data13))){
+return refuse(validate20, instancePath+"/heartbeatMs", texts[3]);
 }
-var valid2 = _errs45 === errors;
+if(errors === _errs47){
+if(isNumber(data13)){
+if(data13 > 600000 || isNaN(data13)){
+return refuse(validate20, instancePath+"/heartbeatMs", texts[15]);
+}
+else {
+if(data13 < 1000 || isNaN(data13)){
+return refuse(validate20, instancePath+"/heartbeatMs", texts[16]);
+}
+}
+}
+}
+var valid2 = _errs47 === errors;
+}
+else {
+var valid2 = true;
+}
+if(valid2){
+if(data.spreadMs !== undefined){
+let data14 = data.spreadMs;
+const _errs49 = errors;
+if(!(isInteger(data14))){
+return refuse(validate20, instancePath+"/spreadMs", texts[3]);
+}
+if(errors === _errs49){
+if(isNumber(data14)){
+if(data14 > 600000 || isNaN(data14)){
+return refuse(validate20, instancePath+"/spreadMs", texts[15]);
+}
+else {
+if(data14 < 0 || isNaN(data14)){
+return refuse(validate20, instancePath+"/spreadMs", texts[7]);
+}
+}
+}
+}
+var valid2 = _errs49 === errors;
+}
+else {
+var valid2 = true;
+}
+if(valid2){
+if(data.time !== undefined){
+let data15 = data.time;
+const _errs51 = errors;
+if(!(isNumber(data15))){
+return refuse(validate20, instancePath+"/time", texts[17]);
+}
+var valid2 = _errs51 === errors;
 }
 else {
 var valid2 = true;
@@ -459,73 +509,74 @@ var valid2 = true;
 }
 }
 }
+}
 else {
-return refuse(validate20, instancePath, texts[15]);
+return refuse(validate20, instancePath, texts[18]);
 }
 }
 var props0 = true;
 }
 else if(tag0 === "acknowledge"){
-const _errs47 = errors;
-if(errors === _errs47){
+const _errs53 = errors;
+if(errors === _errs53){
 if(isTable(data)){
 let missing1;
 if(((data.type === undefined) && (missing1 = "type")) || ((data.seq === undefined) && (missing1 = "seq"))){
 return refuse(validate20, instancePath, lacking(missing1));
 }
 else {
-const _errs49 = errors;
+const _errs55 = errors;
 for(const key1 in data){
 if(!((key1 === "type") || (key1 === "seq"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs49 === errors){
+if(_errs55 === errors){
 if(data.type !== undefined){
-let data15 = data.type;
-const _errs50 = errors;
-if(typeof data15 !== "string"){
+let data16 = data.type;
+const _errs56 = errors;
+if(!isString(data16)){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("acknowledge" !== data15){
+if("acknowledge" !== data16){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid9 = _errs50 === errors;
+var valid10 = _errs56 === errors;
 }
 else {
-var valid9 = true;
+var valid10 = true;
 }
-if(valid9){
+if(valid10){
 if(data.seq !== undefined){
-let data16 = data.seq;
-const _errs52 = errors;
-if(!(((typeof data16 == "number") && (!(data16 % 1) && !isNaN(data16))) && (isFinite(data16)))){
+let data17 = data.seq;
+const _errs58 = errors;
+if(!(isInteger(data17))){
 return refuse(validate20, instancePath+"/seq", texts[3]);
 }
-if(errors === _errs52){
-if((typeof data16 == "number") && (isFinite(data16))){
-if(data16 > 9007199254740991 || isNaN(data16)){
+if(errors === _errs58){
+if(isNumber(data17)){
+if(data17 > 9007199254740991 || isNaN(data17)){
 return refuse(validate20, instancePath+"/seq", texts[4]);
 }
 else {
-if(data16 < 0 || isNaN(data16)){
-return refuse(validate20, instancePath+"/seq", texts[6]);
+if(data17 < 0 || isNaN(data17)){
+return refuse(validate20, instancePath+"/seq", texts[7]);
 }
 }
 }
 }
-var valid9 = _errs52 === errors;
-}
-else {
-var valid9 = true;
-}
-}
-}
-}
+var valid10 = _errs58 === errors;
 }
 else {
-return refuse(validate20, instancePath, texts[15]);
+var valid10 = true;
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath, texts[18]);
 }
 }
 if(props0 !== true){
@@ -533,61 +584,61 @@ props0 = true;
 }
 }
 else if(tag0 === "catalog"){
-const _errs54 = errors;
-if(errors === _errs54){
+const _errs60 = errors;
+if(errors === _errs60){
 if(isTable(data)){
 let missing2;
 if(((data.type === undefined) && (missing2 = "type")) || ((data.content === undefined) && (missing2 = "content"))){
 return refuse(validate20, instancePath, lacking(missing2));
 }
 else {
-const _errs56 = errors;
+const _errs62 = errors;
 for(const key2 in data){
 if(!((key2 === "type") || (key2 === "content"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs56 === errors){
+if(_errs62 === errors){
 if(data.type !== undefined){
-let data17 = data.type;
-const _errs57 = errors;
-if(typeof data17 !== "string"){
+let data18 = data.type;
+const _errs63 = errors;
+if(!isString(data18)){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("catalog" !== data17){
+if("catalog" !== data18){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid11 = _errs57 === errors;
+var valid12 = _errs63 === errors;
 }
 else {
-var valid11 = true;
+var valid12 = true;
 }
-if(valid11){
+if(valid12){
 if(data.content !== undefined){
-let data18 = data.content;
-const _errs59 = errors;
-if(errors === _errs59){
-if(typeof data18 === "string"){
-if(data18.length > 32768 && [...data18].length > 32768){
-return refuse(validate20, instancePath+"/content", texts[16]);
+let data19 = data.content;
+const _errs65 = errors;
+if(errors === _errs65){
+if(isString(data19)){
+if(isLonger(data19, 32768)){
+return refuse(validate20, instancePath+"/content", texts[19]);
 }
 }
 else {
 return refuse(validate20, instancePath+"/content", texts[1]);
 }
 }
-var valid11 = _errs59 === errors;
+var valid12 = _errs65 === errors;
 }
 else {
-var valid11 = true;
+var valid12 = true;
 }
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath, texts[15]);
+return refuse(validate20, instancePath, texts[18]);
 }
 }
 if(props0 !== true){
@@ -595,48 +646,48 @@ props0 = true;
 }
 }
 else if(tag0 === "plan"){
-const _errs61 = errors;
-if(errors === _errs61){
+const _errs67 = errors;
+if(errors === _errs67){
 if(isTable(data)){
 let missing3;
 if(((((((data.type === undefined) && (missing3 = "type")) || ((data.id === undefined) && (missing3 = "id"))) || ((data.instance === undefined) && (missing3 = "instance"))) || ((data.catalog === undefined) && (missing3 = "catalog"))) || ((data.sealed === undefined) && (missing3 = "sealed"))) || ((data.simulate === undefined) && (missing3 = "simulate"))){
 return refuse(validate20, instancePath, lacking(missing3));
 }
 else {
-const _errs63 = errors;
+const _errs69 = errors;
 for(const key3 in data){
 if(!(func1.call(schema31.oneOf[3].properties, key3))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs63 === errors){
+if(_errs69 === errors){
 if(data.type !== undefined){
-let data19 = data.type;
-const _errs64 = errors;
-if(typeof data19 !== "string"){
+let data20 = data.type;
+const _errs70 = errors;
+if(!isString(data20)){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("plan" !== data19){
+if("plan" !== data20){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid13 = _errs64 === errors;
+var valid14 = _errs70 === errors;
 }
 else {
-var valid13 = true;
+var valid14 = true;
 }
-if(valid13){
+if(valid14){
 if(data.id !== undefined){
-let data20 = data.id;
-const _errs66 = errors;
-if(errors === _errs66){
-if(typeof data20 === "string"){
-if(data20.length > 64 && [...data20].length > 64){
-return refuse(validate20, instancePath+"/id", texts[17]);
+let data21 = data.id;
+const _errs72 = errors;
+if(errors === _errs72){
+if(isString(data21)){
+if(isLonger(data21, 64)){
+return refuse(validate20, instancePath+"/id", texts[20]);
 }
 else {
-if(data20.length < 1){
-return refuse(validate20, instancePath+"/id", texts[18]);
+if(data21.length < 1){
+return refuse(validate20, instancePath+"/id", texts[21]);
 }
 }
 }
@@ -644,90 +695,90 @@ else {
 return refuse(validate20, instancePath+"/id", texts[1]);
 }
 }
-var valid13 = _errs66 === errors;
+var valid14 = _errs72 === errors;
 }
 else {
-var valid13 = true;
+var valid14 = true;
 }
-if(valid13){
+if(valid14){
 if(data.instance !== undefined){
-let data21 = data.instance;
-const _errs68 = errors;
-if(errors === _errs68){
-if(typeof data21 === "string"){
-if(!pattern10.test(data21)){
-return refuse(validate20, instancePath+"/instance", "must match pattern \""+"^[a-z][a-z0-9-]{0,62}(\\.[a-z][a-z0-9-]{0,40})?@[a-z0-9-]{1,63}$"+"\"");
+let data22 = data.instance;
+const _errs74 = errors;
+if(errors === _errs74){
+if(isString(data22)){
+if(!pattern11.test(data22)){
+return refuse(validate20, instancePath+"/instance", texts[22]);
 }
 }
 else {
 return refuse(validate20, instancePath+"/instance", texts[1]);
 }
 }
-var valid13 = _errs68 === errors;
+var valid14 = _errs74 === errors;
 }
 else {
-var valid13 = true;
+var valid14 = true;
 }
-if(valid13){
+if(valid14){
 if(data.catalog !== undefined){
-let data22 = data.catalog;
-const _errs70 = errors;
-if(errors === _errs70){
-if(typeof data22 === "string"){
-if(!pattern5.test(data22)){
-return refuse(validate20, instancePath+"/catalog", "must match pattern \""+"^[0-9a-f]{64}$"+"\"");
+let data23 = data.catalog;
+const _errs76 = errors;
+if(errors === _errs76){
+if(isString(data23)){
+if(!pattern5.test(data23)){
+return refuse(validate20, instancePath+"/catalog", texts[8]);
 }
 }
 else {
 return refuse(validate20, instancePath+"/catalog", texts[1]);
 }
 }
-var valid13 = _errs70 === errors;
-}
-else {
-var valid13 = true;
-}
-if(valid13){
-if(data.sealed !== undefined){
-let data23 = data.sealed;
-const _errs72 = errors;
-if(errors === _errs72){
-if(Array.isArray(data23)){
-if(data23.length > 200){
-return refuse(validate20, instancePath+"/sealed", texts[19]);
+var valid14 = _errs76 === errors;
 }
 else {
 var valid14 = true;
-const len2 = data23.length;
+}
+if(valid14){
+if(data.sealed !== undefined){
+let data24 = data.sealed;
+const _errs78 = errors;
+if(errors === _errs78){
+if(isArray(data24)){
+if(data24.length > 200){
+return refuse(validate20, instancePath+"/sealed", texts[23]);
+}
+else {
+var valid15 = true;
+const len2 = data24.length;
 for(let i2=0; i2<len2; i2++){
-let data24 = data23[i2];
-const _errs74 = errors;
-if(errors === _errs74){
-if(isTable(data24)){
+let data25 = data24[i2];
+const _errs80 = errors;
+if(errors === _errs80){
+if(isTable(data25)){
 let missing4;
-if((((data24.name === undefined) && (missing4 = "name")) || ((data24.version === undefined) && (missing4 = "version"))) || ((data24.box === undefined) && (missing4 = "box"))){
+if((((data25.name === undefined) && (missing4 = "name")) || ((data25.version === undefined) && (missing4 = "version"))) || ((data25.box === undefined) && (missing4 = "box"))){
 return refuse(validate20, instancePath+"/sealed/" + i2, lacking(missing4));
 }
 else {
-const _errs76 = errors;
-for(const key4 in data24){
+const _errs82 = errors;
+for(const key4 in data25){
 if(!(((key4 === "name") || (key4 === "version")) || (key4 === "box"))){
 return refuse(validate20, instancePath+"/sealed/" + i2, texts[0]);
 break;
 }
 }
-if(_errs76 === errors){
-if(data24.name !== undefined){
-let data25 = data24.name;
-const _errs77 = errors;
-if(errors === _errs77){
-if(typeof data25 === "string"){
-if(!pattern12.test(data25)){
-return refuse(validate20, instancePath+"/sealed/" + i2+"/name", "must match pattern \""+"^[A-Za-z0-9._-]+(\\/[A-Za-z0-9._-]+)*$"+"\"");
+if(_errs82 === errors){
+if(data25.name !== undefined){
+let data26 = data25.name;
+const _errs83 = errors;
+if(errors === _errs83){
+if(isString(data26)){
+if(!pattern13.test(data26)){
+return refuse(validate20, instancePath+"/sealed/" + i2+"/name", texts[24]);
 }
 else {
-if(data25.length > 200 && [...data25].length > 200){
-return refuse(validate20, instancePath+"/sealed/" + i2+"/name", texts[20]);
+if(isLonger(data26, 200)){
+return refuse(validate20, instancePath+"/sealed/" + i2+"/name", texts[25]);
 }
 }
 }
@@ -735,48 +786,48 @@ else {
 return refuse(validate20, instancePath+"/sealed/" + i2+"/name", texts[1]);
 }
 }
-var valid15 = _errs77 === errors;
+var valid16 = _errs83 === errors;
 }
 else {
-var valid15 = true;
+var valid16 = true;
 }
-if(valid15){
-if(data24.version !== undefined){
-let data26 = data24.version;
-const _errs79 = errors;
-if(!(((typeof data26 == "number") && (!(data26 % 1) && !isNaN(data26))) && (isFinite(data26)))){
+if(valid16){
+if(data25.version !== undefined){
+let data27 = data25.version;
+const _errs85 = errors;
+if(!(isInteger(data27))){
 return refuse(validate20, instancePath+"/sealed/" + i2+"/version", texts[3]);
 }
-if(errors === _errs79){
-if((typeof data26 == "number") && (isFinite(data26))){
-if(data26 > 9007199254740991 || isNaN(data26)){
+if(errors === _errs85){
+if(isNumber(data27)){
+if(data27 > 9007199254740991 || isNaN(data27)){
 return refuse(validate20, instancePath+"/sealed/" + i2+"/version", texts[4]);
 }
 else {
-if(data26 < 1 || isNaN(data26)){
+if(data27 < 1 || isNaN(data27)){
 return refuse(validate20, instancePath+"/sealed/" + i2+"/version", texts[5]);
 }
 }
 }
 }
-var valid15 = _errs79 === errors;
+var valid16 = _errs85 === errors;
 }
 else {
-var valid15 = true;
+var valid16 = true;
 }
-if(valid15){
-if(data24.box !== undefined){
-let data27 = data24.box;
-const _errs81 = errors;
-if(errors === _errs81){
-if(errors === _errs81){
-if(typeof data27 === "string"){
-if(!pattern13.test(data27)){
-return refuse(validate20, instancePath+"/sealed/" + i2+"/box", "must match pattern \""+"^$|^(?:[0-9a-zA-Z+/]{4})*(?:(?:[0-9a-zA-Z+/]{2}==)|(?:[0-9a-zA-Z+/]{3}=))?$"+"\"");
+if(valid16){
+if(data25.box !== undefined){
+let data28 = data25.box;
+const _errs87 = errors;
+if(errors === _errs87){
+if(errors === _errs87){
+if(isString(data28)){
+if(!pattern14.test(data28)){
+return refuse(validate20, instancePath+"/sealed/" + i2+"/box", texts[26]);
 }
 else {
-if(data27.length > 65536 && [...data27].length > 65536){
-return refuse(validate20, instancePath+"/sealed/" + i2+"/box", texts[21]);
+if(isLonger(data28, 65536)){
+return refuse(validate20, instancePath+"/sealed/" + i2+"/box", texts[27]);
 }
 }
 }
@@ -785,10 +836,10 @@ return refuse(validate20, instancePath+"/sealed/" + i2+"/box", texts[1]);
 }
 }
 }
-var valid15 = _errs81 === errors;
+var valid16 = _errs87 === errors;
 }
 else {
-var valid15 = true;
+var valid16 = true;
 }
 }
 }
@@ -796,169 +847,169 @@ var valid15 = true;
 }
 }
 else {
-return refuse(validate20, instancePath+"/sealed/" + i2, texts[15]);
+return refuse(validate20, instancePath+"/sealed/" + i2, texts[18]);
 }
 }
-var valid14 = _errs74 === errors;
-if(!valid14){
+var valid15 = _errs80 === errors;
+if(!valid15){
 break;
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/sealed", texts[11]);
+return refuse(validate20, instancePath+"/sealed", texts[14]);
 }
 }
-var valid13 = _errs72 === errors;
+var valid14 = _errs78 === errors;
 }
 else {
-var valid13 = true;
+var valid14 = true;
 }
-if(valid13){
+if(valid14){
 if(data.simulate !== undefined){
-const _errs83 = errors;
+const _errs89 = errors;
 if(typeof data.simulate !== "boolean"){
-return refuse(validate20, instancePath+"/simulate", texts[22]);
+return refuse(validate20, instancePath+"/simulate", texts[28]);
 }
-var valid13 = _errs83 === errors;
+var valid14 = _errs89 === errors;
 }
 else {
-var valid13 = true;
+var valid14 = true;
 }
-if(valid13){
+if(valid14){
 if(data.unapproved !== undefined){
-let data29 = data.unapproved;
-const _errs85 = errors;
-if(typeof data29 !== "boolean"){
-return refuse(validate20, instancePath+"/unapproved", texts[22]);
+let data30 = data.unapproved;
+const _errs91 = errors;
+if(typeof data30 !== "boolean"){
+return refuse(validate20, instancePath+"/unapproved", texts[28]);
 }
-if(true !== data29){
+if(true !== data30){
 return refuse(validate20, instancePath+"/unapproved", texts[2]);
 }
-var valid13 = _errs85 === errors;
+var valid14 = _errs91 === errors;
 }
 else {
-var valid13 = true;
+var valid14 = true;
 }
-if(valid13){
+if(valid14){
 if(data.applied !== undefined){
-let data30 = data.applied;
-const _errs87 = errors;
-if(errors === _errs87){
-if(typeof data30 === "string"){
-if(!pattern5.test(data30)){
-return refuse(validate20, instancePath+"/applied", "must match pattern \""+"^[0-9a-f]{64}$"+"\"");
+let data31 = data.applied;
+const _errs93 = errors;
+if(errors === _errs93){
+if(isString(data31)){
+if(!pattern5.test(data31)){
+return refuse(validate20, instancePath+"/applied", texts[8]);
 }
 }
 else {
 return refuse(validate20, instancePath+"/applied", texts[1]);
 }
 }
-var valid13 = _errs87 === errors;
+var valid14 = _errs93 === errors;
 }
 else {
-var valid13 = true;
+var valid14 = true;
 }
-if(valid13){
+if(valid14){
 if(data.packages !== undefined){
-let data31 = data.packages;
-const _errs89 = errors;
-if(errors === _errs89){
-if(isTable(data31)){
+let data32 = data.packages;
+const _errs95 = errors;
+if(errors === _errs95){
+if(isTable(data32)){
 let missing5;
-if((data31.declared === undefined) && (missing5 = "declared")){
+if((data32.declared === undefined) && (missing5 = "declared")){
 return refuse(validate20, instancePath+"/packages", lacking(missing5));
 }
 else {
-const _errs91 = errors;
-for(const key5 in data31){
+const _errs97 = errors;
+for(const key5 in data32){
 if(!((((key5 === "declared") || (key5 === "planned")) || (key5 === "exact")) || (key5 === "unknownFrom"))){
 return refuse(validate20, instancePath+"/packages", texts[0]);
 break;
 }
 }
-if(_errs91 === errors){
-if(data31.declared !== undefined){
-let data32 = data31.declared;
-const _errs92 = errors;
-if(errors === _errs92){
-if(Array.isArray(data32)){
-if(data32.length > 1000){
-return refuse(validate20, instancePath+"/packages/declared", texts[23]);
+if(_errs97 === errors){
+if(data32.declared !== undefined){
+let data33 = data32.declared;
+const _errs98 = errors;
+if(errors === _errs98){
+if(isArray(data33)){
+if(data33.length > 1000){
+return refuse(validate20, instancePath+"/packages/declared", texts[29]);
 }
 else {
-var valid17 = true;
-const len3 = data32.length;
+var valid18 = true;
+const len3 = data33.length;
 for(let i3=0; i3<len3; i3++){
-let data33 = data32[i3];
-const _errs94 = errors;
-if(errors === _errs94){
-if(isTable(data33)){
+let data34 = data33[i3];
+const _errs100 = errors;
+if(errors === _errs100){
+if(isTable(data34)){
 let missing6;
-if((data33.name === undefined) && (missing6 = "name")){
+if((data34.name === undefined) && (missing6 = "name")){
 return refuse(validate20, instancePath+"/packages/declared/" + i3, lacking(missing6));
 }
 else {
-const _errs96 = errors;
-for(const key6 in data33){
+const _errs102 = errors;
+for(const key6 in data34){
 if(!(((key6 === "name") || (key6 === "version")) || (key6 === "absent"))){
 return refuse(validate20, instancePath+"/packages/declared/" + i3, texts[0]);
 break;
 }
 }
-if(_errs96 === errors){
-if(data33.name !== undefined){
-let data34 = data33.name;
-const _errs97 = errors;
-if(errors === _errs97){
-if(typeof data34 === "string"){
-if(data34.length > 250 && [...data34].length > 250){
-return refuse(validate20, instancePath+"/packages/declared/" + i3+"/name", texts[24]);
+if(_errs102 === errors){
+if(data34.name !== undefined){
+let data35 = data34.name;
+const _errs103 = errors;
+if(errors === _errs103){
+if(isString(data35)){
+if(isLonger(data35, 250)){
+return refuse(validate20, instancePath+"/packages/declared/" + i3+"/name", texts[30]);
 }
 }
 else {
 return refuse(validate20, instancePath+"/packages/declared/" + i3+"/name", texts[1]);
 }
 }
-var valid18 = _errs97 === errors;
+var valid19 = _errs103 === errors;
 }
 else {
-var valid18 = true;
+var valid19 = true;
 }
-if(valid18){
-if(data33.version !== undefined){
-let data35 = data33.version;
-const _errs99 = errors;
-if(errors === _errs99){
-if(typeof data35 === "string"){
-if(data35.length > 200 && [...data35].length > 200){
-return refuse(validate20, instancePath+"/packages/declared/" + i3+"/version", texts[20]);
+if(valid19){
+if(data34.version !== undefined){
+let data36 = data34.version;
+const _errs105 = errors;
+if(errors === _errs105){
+if(isString(data36)){
+if(isLonger(data36, 200)){
+return refuse(validate20, instancePath+"/packages/declared/" + i3+"/version", texts[25]);
 }
 }
 else {
 return refuse(validate20, instancePath+"/packages/declared/" + i3+"/version", texts[1]);
 }
 }
-var valid18 = _errs99 === errors;
+var valid19 = _errs105 === errors;
 }
 else {
-var valid18 = true;
+var valid19 = true;
 }
-if(valid18){
-if(data33.absent !== undefined){
-let data36 = data33.absent;
-const _errs101 = errors;
-if(typeof data36 !== "boolean"){
-return refuse(validate20, instancePath+"/packages/declared/" + i3+"/absent", texts[22]);
+if(valid19){
+if(data34.absent !== undefined){
+let data37 = data34.absent;
+const _errs107 = errors;
+if(typeof data37 !== "boolean"){
+return refuse(validate20, instancePath+"/packages/declared/" + i3+"/absent", texts[28]);
 }
-if(true !== data36){
+if(true !== data37){
 return refuse(validate20, instancePath+"/packages/declared/" + i3+"/absent", texts[2]);
 }
-var valid18 = _errs101 === errors;
+var valid19 = _errs107 === errors;
 }
 else {
-var valid18 = true;
+var valid19 = true;
 }
 }
 }
@@ -966,124 +1017,104 @@ var valid18 = true;
 }
 }
 else {
-return refuse(validate20, instancePath+"/packages/declared/" + i3, texts[15]);
+return refuse(validate20, instancePath+"/packages/declared/" + i3, texts[18]);
 }
 }
-var valid17 = _errs94 === errors;
-if(!valid17){
+var valid18 = _errs100 === errors;
+if(!valid18){
 break;
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/packages/declared", texts[11]);
+return refuse(validate20, instancePath+"/packages/declared", texts[14]);
 }
 }
-var valid16 = _errs92 === errors;
-}
-else {
-var valid16 = true;
-}
-if(valid16){
-if(data31.planned !== undefined){
-let data37 = data31.planned;
-const _errs103 = errors;
-if(errors === _errs103){
-if(Array.isArray(data37)){
-if(data37.length > 2500){
-return refuse(validate20, instancePath+"/packages/planned", texts[25]);
+var valid17 = _errs98 === errors;
 }
 else {
-var valid19 = true;
-const len4 = data37.length;
+var valid17 = true;
+}
+if(valid17){
+if(data32.planned !== undefined){
+let data38 = data32.planned;
+const _errs109 = errors;
+if(errors === _errs109){
+if(isArray(data38)){
+if(data38.length > 2500){
+return refuse(validate20, instancePath+"/packages/planned", texts[31]);
+}
+else {
+var valid20 = true;
+const len4 = data38.length;
 for(let i4=0; i4<len4; i4++){
-let data38 = data37[i4];
-const _errs105 = errors;
-if(errors === _errs105){
-if(typeof data38 === "string"){
-if(data38.length > 500 && [...data38].length > 500){
-return refuse(validate20, instancePath+"/packages/planned/" + i4, texts[26]);
+let data39 = data38[i4];
+const _errs111 = errors;
+if(errors === _errs111){
+if(isString(data39)){
+if(isLonger(data39, 500)){
+return refuse(validate20, instancePath+"/packages/planned/" + i4, texts[32]);
 }
 }
 else {
 return refuse(validate20, instancePath+"/packages/planned/" + i4, texts[1]);
 }
 }
-var valid19 = _errs105 === errors;
-if(!valid19){
+var valid20 = _errs111 === errors;
+if(!valid20){
 break;
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/packages/planned", texts[11]);
+return refuse(validate20, instancePath+"/packages/planned", texts[14]);
 }
 }
-var valid16 = _errs103 === errors;
+var valid17 = _errs109 === errors;
 }
 else {
-var valid16 = true;
+var valid17 = true;
 }
-if(valid16){
-if(data31.exact !== undefined){
-let data39 = data31.exact;
-const _errs107 = errors;
-if(typeof data39 !== "boolean"){
-return refuse(validate20, instancePath+"/packages/exact", texts[22]);
+if(valid17){
+if(data32.exact !== undefined){
+let data40 = data32.exact;
+const _errs113 = errors;
+if(typeof data40 !== "boolean"){
+return refuse(validate20, instancePath+"/packages/exact", texts[28]);
 }
-if(true !== data39){
+if(true !== data40){
 return refuse(validate20, instancePath+"/packages/exact", texts[2]);
 }
-var valid16 = _errs107 === errors;
+var valid17 = _errs113 === errors;
 }
 else {
-var valid16 = true;
+var valid17 = true;
 }
-if(valid16){
-if(data31.unknownFrom !== undefined){
-let data40 = data31.unknownFrom;
-const _errs109 = errors;
-if(!(((typeof data40 == "number") && (!(data40 % 1) && !isNaN(data40))) && (isFinite(data40)))){
+if(valid17){
+if(data32.unknownFrom !== undefined){
+let data41 = data32.unknownFrom;
+const _errs115 = errors;
+if(!(isInteger(data41))){
 return refuse(validate20, instancePath+"/packages/unknownFrom", texts[3]);
 }
-if(errors === _errs109){
-if((typeof data40 == "number") && (isFinite(data40))){
-if(data40 > 9007199254740991 || isNaN(data40)){
+if(errors === _errs115){
+if(isNumber(data41)){
+if(data41 > 9007199254740991 || isNaN(data41)){
 return refuse(validate20, instancePath+"/packages/unknownFrom", texts[4]);
 }
 else {
-if(data40 < 0 || isNaN(data40)){
-return refuse(validate20, instancePath+"/packages/unknownFrom", texts[6]);
+if(data41 < 0 || isNaN(data41)){
+return refuse(validate20, instancePath+"/packages/unknownFrom", texts[7]);
 }
 }
 }
 }
-var valid16 = _errs109 === errors;
-}
-else {
-var valid16 = true;
-}
-}
-}
-}
-}
-}
+var valid17 = _errs115 === errors;
 }
 else {
-return refuse(validate20, instancePath+"/packages", texts[15]);
-}
-}
-var valid13 = _errs89 === errors;
-}
-else {
-var valid13 = true;
-}
-}
-}
-}
-}
+var valid17 = true;
 }
 }
 }
@@ -1092,7 +1123,27 @@ var valid13 = true;
 }
 }
 else {
-return refuse(validate20, instancePath, texts[15]);
+return refuse(validate20, instancePath+"/packages", texts[18]);
+}
+}
+var valid14 = _errs95 === errors;
+}
+else {
+var valid14 = true;
+}
+}
+}
+}
+}
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath, texts[18]);
 }
 }
 if(props0 !== true){
@@ -1100,115 +1151,115 @@ props0 = true;
 }
 }
 else if(tag0 === "apply"){
-const _errs111 = errors;
-if(errors === _errs111){
+const _errs117 = errors;
+if(errors === _errs117){
 if(isTable(data)){
 let missing7;
 if(((((((data.type === undefined) && (missing7 = "type")) || ((data.assignment === undefined) && (missing7 = "assignment"))) || ((data.catalog === undefined) && (missing7 = "catalog"))) || ((data.sealed === undefined) && (missing7 = "sealed"))) || ((data.term === undefined) && (missing7 = "term"))) || ((data.notAfter === undefined) && (missing7 = "notAfter"))){
 return refuse(validate20, instancePath, lacking(missing7));
 }
 else {
-const _errs113 = errors;
+const _errs119 = errors;
 for(const key7 in data){
 if(!(((((((key7 === "type") || (key7 === "assignment")) || (key7 === "catalog")) || (key7 === "sealed")) || (key7 === "term")) || (key7 === "notAfter")) || (key7 === "packages"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs113 === errors){
+if(_errs119 === errors){
 if(data.type !== undefined){
-let data41 = data.type;
-const _errs114 = errors;
-if(typeof data41 !== "string"){
+let data42 = data.type;
+const _errs120 = errors;
+if(!isString(data42)){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("apply" !== data41){
+if("apply" !== data42){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid21 = _errs114 === errors;
+var valid22 = _errs120 === errors;
 }
 else {
-var valid21 = true;
+var valid22 = true;
 }
-if(valid21){
+if(valid22){
 if(data.assignment !== undefined){
-let data42 = data.assignment;
-const _errs116 = errors;
-if(errors === _errs116){
-if(typeof data42 === "string"){
-if(!pattern15.test(data42)){
-return refuse(validate20, instancePath+"/assignment", "must match pattern \""+"^[0-9a-z-]{4,40}\\/[a-z0-9.-]{1,110}@[a-z0-9-]{1,63}\\/(stage|drain|converge|undrain|job)\\/[0-9]{1,6}$"+"\"");
+let data43 = data.assignment;
+const _errs122 = errors;
+if(errors === _errs122){
+if(isString(data43)){
+if(!pattern16.test(data43)){
+return refuse(validate20, instancePath+"/assignment", texts[33]);
 }
 }
 else {
 return refuse(validate20, instancePath+"/assignment", texts[1]);
 }
 }
-var valid21 = _errs116 === errors;
+var valid22 = _errs122 === errors;
 }
 else {
-var valid21 = true;
+var valid22 = true;
 }
-if(valid21){
+if(valid22){
 if(data.catalog !== undefined){
-let data43 = data.catalog;
-const _errs118 = errors;
-if(errors === _errs118){
-if(typeof data43 === "string"){
-if(!pattern5.test(data43)){
-return refuse(validate20, instancePath+"/catalog", "must match pattern \""+"^[0-9a-f]{64}$"+"\"");
+let data44 = data.catalog;
+const _errs124 = errors;
+if(errors === _errs124){
+if(isString(data44)){
+if(!pattern5.test(data44)){
+return refuse(validate20, instancePath+"/catalog", texts[8]);
 }
 }
 else {
 return refuse(validate20, instancePath+"/catalog", texts[1]);
 }
 }
-var valid21 = _errs118 === errors;
-}
-else {
-var valid21 = true;
-}
-if(valid21){
-if(data.sealed !== undefined){
-let data44 = data.sealed;
-const _errs120 = errors;
-if(errors === _errs120){
-if(Array.isArray(data44)){
-if(data44.length > 200){
-return refuse(validate20, instancePath+"/sealed", texts[19]);
+var valid22 = _errs124 === errors;
 }
 else {
 var valid22 = true;
-const len5 = data44.length;
+}
+if(valid22){
+if(data.sealed !== undefined){
+let data45 = data.sealed;
+const _errs126 = errors;
+if(errors === _errs126){
+if(isArray(data45)){
+if(data45.length > 200){
+return refuse(validate20, instancePath+"/sealed", texts[23]);
+}
+else {
+var valid23 = true;
+const len5 = data45.length;
 for(let i5=0; i5<len5; i5++){
-let data45 = data44[i5];
-const _errs122 = errors;
-if(errors === _errs122){
-if(isTable(data45)){
+let data46 = data45[i5];
+const _errs128 = errors;
+if(errors === _errs128){
+if(isTable(data46)){
 let missing8;
-if((((data45.name === undefined) && (missing8 = "name")) || ((data45.version === undefined) && (missing8 = "version"))) || ((data45.box === undefined) && (missing8 = "box"))){
+if((((data46.name === undefined) && (missing8 = "name")) || ((data46.version === undefined) && (missing8 = "version"))) || ((data46.box === undefined) && (missing8 = "box"))){
 return refuse(validate20, instancePath+"/sealed/" + i5, lacking(missing8));
 }
 else {
-const _errs124 = errors;
-for(const key8 in data45){
+const _errs130 = errors;
+for(const key8 in data46){
 if(!(((key8 === "name") || (key8 === "version")) || (key8 === "box"))){
 return refuse(validate20, instancePath+"/sealed/" + i5, texts[0]);
 break;
 }
 }
-if(_errs124 === errors){
-if(data45.name !== undefined){
-let data46 = data45.name;
-const _errs125 = errors;
-if(errors === _errs125){
-if(typeof data46 === "string"){
-if(!pattern12.test(data46)){
-return refuse(validate20, instancePath+"/sealed/" + i5+"/name", "must match pattern \""+"^[A-Za-z0-9._-]+(\\/[A-Za-z0-9._-]+)*$"+"\"");
+if(_errs130 === errors){
+if(data46.name !== undefined){
+let data47 = data46.name;
+const _errs131 = errors;
+if(errors === _errs131){
+if(isString(data47)){
+if(!pattern13.test(data47)){
+return refuse(validate20, instancePath+"/sealed/" + i5+"/name", texts[24]);
 }
 else {
-if(data46.length > 200 && [...data46].length > 200){
-return refuse(validate20, instancePath+"/sealed/" + i5+"/name", texts[20]);
+if(isLonger(data47, 200)){
+return refuse(validate20, instancePath+"/sealed/" + i5+"/name", texts[25]);
 }
 }
 }
@@ -1216,48 +1267,48 @@ else {
 return refuse(validate20, instancePath+"/sealed/" + i5+"/name", texts[1]);
 }
 }
-var valid23 = _errs125 === errors;
+var valid24 = _errs131 === errors;
 }
 else {
-var valid23 = true;
+var valid24 = true;
 }
-if(valid23){
-if(data45.version !== undefined){
-let data47 = data45.version;
-const _errs127 = errors;
-if(!(((typeof data47 == "number") && (!(data47 % 1) && !isNaN(data47))) && (isFinite(data47)))){
+if(valid24){
+if(data46.version !== undefined){
+let data48 = data46.version;
+const _errs133 = errors;
+if(!(isInteger(data48))){
 return refuse(validate20, instancePath+"/sealed/" + i5+"/version", texts[3]);
 }
-if(errors === _errs127){
-if((typeof data47 == "number") && (isFinite(data47))){
-if(data47 > 9007199254740991 || isNaN(data47)){
+if(errors === _errs133){
+if(isNumber(data48)){
+if(data48 > 9007199254740991 || isNaN(data48)){
 return refuse(validate20, instancePath+"/sealed/" + i5+"/version", texts[4]);
 }
 else {
-if(data47 < 1 || isNaN(data47)){
+if(data48 < 1 || isNaN(data48)){
 return refuse(validate20, instancePath+"/sealed/" + i5+"/version", texts[5]);
 }
 }
 }
 }
-var valid23 = _errs127 === errors;
+var valid24 = _errs133 === errors;
 }
 else {
-var valid23 = true;
+var valid24 = true;
 }
-if(valid23){
-if(data45.box !== undefined){
-let data48 = data45.box;
-const _errs129 = errors;
-if(errors === _errs129){
-if(errors === _errs129){
-if(typeof data48 === "string"){
-if(!pattern13.test(data48)){
-return refuse(validate20, instancePath+"/sealed/" + i5+"/box", "must match pattern \""+"^$|^(?:[0-9a-zA-Z+/]{4})*(?:(?:[0-9a-zA-Z+/]{2}==)|(?:[0-9a-zA-Z+/]{3}=))?$"+"\"");
+if(valid24){
+if(data46.box !== undefined){
+let data49 = data46.box;
+const _errs135 = errors;
+if(errors === _errs135){
+if(errors === _errs135){
+if(isString(data49)){
+if(!pattern14.test(data49)){
+return refuse(validate20, instancePath+"/sealed/" + i5+"/box", texts[26]);
 }
 else {
-if(data48.length > 65536 && [...data48].length > 65536){
-return refuse(validate20, instancePath+"/sealed/" + i5+"/box", texts[21]);
+if(isLonger(data49, 65536)){
+return refuse(validate20, instancePath+"/sealed/" + i5+"/box", texts[27]);
 }
 }
 }
@@ -1266,10 +1317,10 @@ return refuse(validate20, instancePath+"/sealed/" + i5+"/box", texts[1]);
 }
 }
 }
-var valid23 = _errs129 === errors;
+var valid24 = _errs135 === errors;
 }
 else {
-var valid23 = true;
+var valid24 = true;
 }
 }
 }
@@ -1277,160 +1328,160 @@ var valid23 = true;
 }
 }
 else {
-return refuse(validate20, instancePath+"/sealed/" + i5, texts[15]);
+return refuse(validate20, instancePath+"/sealed/" + i5, texts[18]);
 }
 }
-var valid22 = _errs122 === errors;
-if(!valid22){
+var valid23 = _errs128 === errors;
+if(!valid23){
 break;
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/sealed", texts[11]);
+return refuse(validate20, instancePath+"/sealed", texts[14]);
 }
 }
-var valid21 = _errs120 === errors;
+var valid22 = _errs126 === errors;
 }
 else {
-var valid21 = true;
+var valid22 = true;
 }
-if(valid21){
+if(valid22){
 if(data.term !== undefined){
-let data49 = data.term;
-const _errs131 = errors;
-if(!(((typeof data49 == "number") && (!(data49 % 1) && !isNaN(data49))) && (isFinite(data49)))){
+let data50 = data.term;
+const _errs137 = errors;
+if(!(isInteger(data50))){
 return refuse(validate20, instancePath+"/term", texts[3]);
 }
-if(errors === _errs131){
-if((typeof data49 == "number") && (isFinite(data49))){
-if(data49 > 9007199254740991 || isNaN(data49)){
+if(errors === _errs137){
+if(isNumber(data50)){
+if(data50 > 9007199254740991 || isNaN(data50)){
 return refuse(validate20, instancePath+"/term", texts[4]);
 }
 else {
-if(data49 < 0 || isNaN(data49)){
-return refuse(validate20, instancePath+"/term", texts[6]);
+if(data50 < 0 || isNaN(data50)){
+return refuse(validate20, instancePath+"/term", texts[7]);
 }
 }
 }
 }
-var valid21 = _errs131 === errors;
+var valid22 = _errs137 === errors;
 }
 else {
-var valid21 = true;
+var valid22 = true;
 }
-if(valid21){
+if(valid22){
 if(data.notAfter !== undefined){
-let data50 = data.notAfter;
-const _errs133 = errors;
-if(!((typeof data50 == "number") && (isFinite(data50)))){
-return refuse(validate20, instancePath+"/notAfter", texts[14]);
+let data51 = data.notAfter;
+const _errs139 = errors;
+if(!(isNumber(data51))){
+return refuse(validate20, instancePath+"/notAfter", texts[17]);
 }
-var valid21 = _errs133 === errors;
+var valid22 = _errs139 === errors;
 }
 else {
-var valid21 = true;
+var valid22 = true;
 }
-if(valid21){
+if(valid22){
 if(data.packages !== undefined){
-let data51 = data.packages;
-const _errs135 = errors;
-if(errors === _errs135){
-if(isTable(data51)){
+let data52 = data.packages;
+const _errs141 = errors;
+if(errors === _errs141){
+if(isTable(data52)){
 let missing9;
-if((data51.declared === undefined) && (missing9 = "declared")){
+if((data52.declared === undefined) && (missing9 = "declared")){
 return refuse(validate20, instancePath+"/packages", lacking(missing9));
 }
 else {
-const _errs137 = errors;
-for(const key9 in data51){
+const _errs143 = errors;
+for(const key9 in data52){
 if(!((((key9 === "declared") || (key9 === "planned")) || (key9 === "exact")) || (key9 === "unknownFrom"))){
 return refuse(validate20, instancePath+"/packages", texts[0]);
 break;
 }
 }
-if(_errs137 === errors){
-if(data51.declared !== undefined){
-let data52 = data51.declared;
-const _errs138 = errors;
-if(errors === _errs138){
-if(Array.isArray(data52)){
-if(data52.length > 1000){
-return refuse(validate20, instancePath+"/packages/declared", texts[23]);
+if(_errs143 === errors){
+if(data52.declared !== undefined){
+let data53 = data52.declared;
+const _errs144 = errors;
+if(errors === _errs144){
+if(isArray(data53)){
+if(data53.length > 1000){
+return refuse(validate20, instancePath+"/packages/declared", texts[29]);
 }
 else {
-var valid25 = true;
-const len6 = data52.length;
+var valid26 = true;
+const len6 = data53.length;
 for(let i6=0; i6<len6; i6++){
-let data53 = data52[i6];
-const _errs140 = errors;
-if(errors === _errs140){
-if(isTable(data53)){
+let data54 = data53[i6];
+const _errs146 = errors;
+if(errors === _errs146){
+if(isTable(data54)){
 let missing10;
-if((data53.name === undefined) && (missing10 = "name")){
+if((data54.name === undefined) && (missing10 = "name")){
 return refuse(validate20, instancePath+"/packages/declared/" + i6, lacking(missing10));
 }
 else {
-const _errs142 = errors;
-for(const key10 in data53){
+const _errs148 = errors;
+for(const key10 in data54){
 if(!(((key10 === "name") || (key10 === "version")) || (key10 === "absent"))){
 return refuse(validate20, instancePath+"/packages/declared/" + i6, texts[0]);
 break;
 }
 }
-if(_errs142 === errors){
-if(data53.name !== undefined){
-let data54 = data53.name;
-const _errs143 = errors;
-if(errors === _errs143){
-if(typeof data54 === "string"){
-if(data54.length > 250 && [...data54].length > 250){
-return refuse(validate20, instancePath+"/packages/declared/" + i6+"/name", texts[24]);
+if(_errs148 === errors){
+if(data54.name !== undefined){
+let data55 = data54.name;
+const _errs149 = errors;
+if(errors === _errs149){
+if(isString(data55)){
+if(isLonger(data55, 250)){
+return refuse(validate20, instancePath+"/packages/declared/" + i6+"/name", texts[30]);
 }
 }
 else {
 return refuse(validate20, instancePath+"/packages/declared/" + i6+"/name", texts[1]);
 }
 }
-var valid26 = _errs143 === errors;
+var valid27 = _errs149 === errors;
 }
 else {
-var valid26 = true;
+var valid27 = true;
 }
-if(valid26){
-if(data53.version !== undefined){
-let data55 = data53.version;
-const _errs145 = errors;
-if(errors === _errs145){
-if(typeof data55 === "string"){
-if(data55.length > 200 && [...data55].length > 200){
-return refuse(validate20, instancePath+"/packages/declared/" + i6+"/version", texts[20]);
+if(valid27){
+if(data54.version !== undefined){
+let data56 = data54.version;
+const _errs151 = errors;
+if(errors === _errs151){
+if(isString(data56)){
+if(isLonger(data56, 200)){
+return refuse(validate20, instancePath+"/packages/declared/" + i6+"/version", texts[25]);
 }
 }
 else {
 return refuse(validate20, instancePath+"/packages/declared/" + i6+"/version", texts[1]);
 }
 }
-var valid26 = _errs145 === errors;
+var valid27 = _errs151 === errors;
 }
 else {
-var valid26 = true;
+var valid27 = true;
 }
-if(valid26){
-if(data53.absent !== undefined){
-let data56 = data53.absent;
-const _errs147 = errors;
-if(typeof data56 !== "boolean"){
-return refuse(validate20, instancePath+"/packages/declared/" + i6+"/absent", texts[22]);
+if(valid27){
+if(data54.absent !== undefined){
+let data57 = data54.absent;
+const _errs153 = errors;
+if(typeof data57 !== "boolean"){
+return refuse(validate20, instancePath+"/packages/declared/" + i6+"/absent", texts[28]);
 }
-if(true !== data56){
+if(true !== data57){
 return refuse(validate20, instancePath+"/packages/declared/" + i6+"/absent", texts[2]);
 }
-var valid26 = _errs147 === errors;
+var valid27 = _errs153 === errors;
 }
 else {
-var valid26 = true;
+var valid27 = true;
 }
 }
 }
@@ -1438,122 +1489,104 @@ var valid26 = true;
 }
 }
 else {
-return refuse(validate20, instancePath+"/packages/declared/" + i6, texts[15]);
+return refuse(validate20, instancePath+"/packages/declared/" + i6, texts[18]);
 }
 }
-var valid25 = _errs140 === errors;
-if(!valid25){
+var valid26 = _errs146 === errors;
+if(!valid26){
 break;
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/packages/declared", texts[11]);
+return refuse(validate20, instancePath+"/packages/declared", texts[14]);
 }
 }
-var valid24 = _errs138 === errors;
-}
-else {
-var valid24 = true;
-}
-if(valid24){
-if(data51.planned !== undefined){
-let data57 = data51.planned;
-const _errs149 = errors;
-if(errors === _errs149){
-if(Array.isArray(data57)){
-if(data57.length > 2500){
-return refuse(validate20, instancePath+"/packages/planned", texts[25]);
+var valid25 = _errs144 === errors;
 }
 else {
-var valid27 = true;
-const len7 = data57.length;
+var valid25 = true;
+}
+if(valid25){
+if(data52.planned !== undefined){
+let data58 = data52.planned;
+const _errs155 = errors;
+if(errors === _errs155){
+if(isArray(data58)){
+if(data58.length > 2500){
+return refuse(validate20, instancePath+"/packages/planned", texts[31]);
+}
+else {
+var valid28 = true;
+const len7 = data58.length;
 for(let i7=0; i7<len7; i7++){
-let data58 = data57[i7];
-const _errs151 = errors;
-if(errors === _errs151){
-if(typeof data58 === "string"){
-if(data58.length > 500 && [...data58].length > 500){
-return refuse(validate20, instancePath+"/packages/planned/" + i7, texts[26]);
+let data59 = data58[i7];
+const _errs157 = errors;
+if(errors === _errs157){
+if(isString(data59)){
+if(isLonger(data59, 500)){
+return refuse(validate20, instancePath+"/packages/planned/" + i7, texts[32]);
 }
 }
 else {
 return refuse(validate20, instancePath+"/packages/planned/" + i7, texts[1]);
 }
 }
-var valid27 = _errs151 === errors;
-if(!valid27){
+var valid28 = _errs157 === errors;
+if(!valid28){
 break;
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/packages/planned", texts[11]);
+return refuse(validate20, instancePath+"/packages/planned", texts[14]);
 }
 }
-var valid24 = _errs149 === errors;
+var valid25 = _errs155 === errors;
 }
 else {
-var valid24 = true;
+var valid25 = true;
 }
-if(valid24){
-if(data51.exact !== undefined){
-let data59 = data51.exact;
-const _errs153 = errors;
-if(typeof data59 !== "boolean"){
-return refuse(validate20, instancePath+"/packages/exact", texts[22]);
+if(valid25){
+if(data52.exact !== undefined){
+let data60 = data52.exact;
+const _errs159 = errors;
+if(typeof data60 !== "boolean"){
+return refuse(validate20, instancePath+"/packages/exact", texts[28]);
 }
-if(true !== data59){
+if(true !== data60){
 return refuse(validate20, instancePath+"/packages/exact", texts[2]);
 }
-var valid24 = _errs153 === errors;
+var valid25 = _errs159 === errors;
 }
 else {
-var valid24 = true;
+var valid25 = true;
 }
-if(valid24){
-if(data51.unknownFrom !== undefined){
-let data60 = data51.unknownFrom;
-const _errs155 = errors;
-if(!(((typeof data60 == "number") && (!(data60 % 1) && !isNaN(data60))) && (isFinite(data60)))){
+if(valid25){
+if(data52.unknownFrom !== undefined){
+let data61 = data52.unknownFrom;
+const _errs161 = errors;
+if(!(isInteger(data61))){
 return refuse(validate20, instancePath+"/packages/unknownFrom", texts[3]);
 }
-if(errors === _errs155){
-if((typeof data60 == "number") && (isFinite(data60))){
-if(data60 > 9007199254740991 || isNaN(data60)){
+if(errors === _errs161){
+if(isNumber(data61)){
+if(data61 > 9007199254740991 || isNaN(data61)){
 return refuse(validate20, instancePath+"/packages/unknownFrom", texts[4]);
 }
 else {
-if(data60 < 0 || isNaN(data60)){
-return refuse(validate20, instancePath+"/packages/unknownFrom", texts[6]);
+if(data61 < 0 || isNaN(data61)){
+return refuse(validate20, instancePath+"/packages/unknownFrom", texts[7]);
 }
 }
 }
 }
-var valid24 = _errs155 === errors;
-}
-else {
-var valid24 = true;
-}
-}
-}
-}
-}
-}
+var valid25 = _errs161 === errors;
 }
 else {
-return refuse(validate20, instancePath+"/packages", texts[15]);
-}
-}
-var valid21 = _errs135 === errors;
-}
-else {
-var valid21 = true;
-}
-}
-}
+var valid25 = true;
 }
 }
 }
@@ -1562,7 +1595,25 @@ var valid21 = true;
 }
 }
 else {
-return refuse(validate20, instancePath, texts[15]);
+return refuse(validate20, instancePath+"/packages", texts[18]);
+}
+}
+var valid22 = _errs141 === errors;
+}
+else {
+var valid22 = true;
+}
+}
+}
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath, texts[18]);
 }
 }
 if(props0 !== true){
@@ -1570,73 +1621,73 @@ props0 = true;
 }
 }
 else if(tag0 === "cancel"){
-const _errs157 = errors;
-if(errors === _errs157){
+const _errs163 = errors;
+if(errors === _errs163){
 if(isTable(data)){
 let missing11;
 if(((data.type === undefined) && (missing11 = "type")) || ((data.assignment === undefined) && (missing11 = "assignment"))){
 return refuse(validate20, instancePath, lacking(missing11));
 }
 else {
-const _errs159 = errors;
+const _errs165 = errors;
 for(const key11 in data){
 if(!(((key11 === "type") || (key11 === "assignment")) || (key11 === "kill"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs159 === errors){
+if(_errs165 === errors){
 if(data.type !== undefined){
-let data61 = data.type;
-const _errs160 = errors;
-if(typeof data61 !== "string"){
+let data62 = data.type;
+const _errs166 = errors;
+if(!isString(data62)){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("cancel" !== data61){
+if("cancel" !== data62){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid29 = _errs160 === errors;
+var valid30 = _errs166 === errors;
 }
 else {
-var valid29 = true;
+var valid30 = true;
 }
-if(valid29){
+if(valid30){
 if(data.assignment !== undefined){
-let data62 = data.assignment;
-const _errs162 = errors;
-if(errors === _errs162){
-if(typeof data62 === "string"){
-if(!pattern15.test(data62)){
-return refuse(validate20, instancePath+"/assignment", "must match pattern \""+"^[0-9a-z-]{4,40}\\/[a-z0-9.-]{1,110}@[a-z0-9-]{1,63}\\/(stage|drain|converge|undrain|job)\\/[0-9]{1,6}$"+"\"");
+let data63 = data.assignment;
+const _errs168 = errors;
+if(errors === _errs168){
+if(isString(data63)){
+if(!pattern16.test(data63)){
+return refuse(validate20, instancePath+"/assignment", texts[33]);
 }
 }
 else {
 return refuse(validate20, instancePath+"/assignment", texts[1]);
 }
 }
-var valid29 = _errs162 === errors;
+var valid30 = _errs168 === errors;
 }
 else {
-var valid29 = true;
+var valid30 = true;
 }
-if(valid29){
+if(valid30){
 if(data.kill !== undefined){
-const _errs164 = errors;
+const _errs170 = errors;
 if(typeof data.kill !== "boolean"){
-return refuse(validate20, instancePath+"/kill", texts[22]);
+return refuse(validate20, instancePath+"/kill", texts[28]);
 }
-var valid29 = _errs164 === errors;
-}
-else {
-var valid29 = true;
-}
-}
-}
-}
-}
+var valid30 = _errs170 === errors;
 }
 else {
-return refuse(validate20, instancePath, texts[15]);
+var valid30 = true;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath, texts[18]);
 }
 }
 if(props0 !== true){
@@ -1644,48 +1695,48 @@ props0 = true;
 }
 }
 else if(tag0 === "question"){
-const _errs166 = errors;
-if(errors === _errs166){
+const _errs172 = errors;
+if(errors === _errs172){
 if(isTable(data)){
 let missing12;
 if(((((data.type === undefined) && (missing12 = "type")) || ((data.id === undefined) && (missing12 = "id"))) || ((data.asks === undefined) && (missing12 = "asks"))) || ((data.sealed === undefined) && (missing12 = "sealed"))){
 return refuse(validate20, instancePath, lacking(missing12));
 }
 else {
-const _errs168 = errors;
+const _errs174 = errors;
 for(const key12 in data){
 if(!((((key12 === "type") || (key12 === "id")) || (key12 === "asks")) || (key12 === "sealed"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs168 === errors){
+if(_errs174 === errors){
 if(data.type !== undefined){
-let data64 = data.type;
-const _errs169 = errors;
-if(typeof data64 !== "string"){
+let data65 = data.type;
+const _errs175 = errors;
+if(!isString(data65)){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("question" !== data64){
+if("question" !== data65){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid31 = _errs169 === errors;
+var valid32 = _errs175 === errors;
 }
 else {
-var valid31 = true;
+var valid32 = true;
 }
-if(valid31){
+if(valid32){
 if(data.id !== undefined){
-let data65 = data.id;
-const _errs171 = errors;
-if(errors === _errs171){
-if(typeof data65 === "string"){
-if(data65.length > 64 && [...data65].length > 64){
-return refuse(validate20, instancePath+"/id", texts[17]);
+let data66 = data.id;
+const _errs177 = errors;
+if(errors === _errs177){
+if(isString(data66)){
+if(isLonger(data66, 64)){
+return refuse(validate20, instancePath+"/id", texts[20]);
 }
 else {
-if(data65.length < 1){
-return refuse(validate20, instancePath+"/id", texts[18]);
+if(data66.length < 1){
+return refuse(validate20, instancePath+"/id", texts[21]);
 }
 }
 }
@@ -1693,130 +1744,130 @@ else {
 return refuse(validate20, instancePath+"/id", texts[1]);
 }
 }
-var valid31 = _errs171 === errors;
-}
-else {
-var valid31 = true;
-}
-if(valid31){
-if(data.asks !== undefined){
-let data66 = data.asks;
-const _errs173 = errors;
-if(errors === _errs173){
-if(Array.isArray(data66)){
-if(data66.length > 64){
-return refuse(validate20, instancePath+"/asks", texts[27]);
-}
-else {
-if(data66.length < 1){
-return refuse(validate20, instancePath+"/asks", texts[28]);
+var valid32 = _errs177 === errors;
 }
 else {
 var valid32 = true;
-const len8 = data66.length;
+}
+if(valid32){
+if(data.asks !== undefined){
+let data67 = data.asks;
+const _errs179 = errors;
+if(errors === _errs179){
+if(isArray(data67)){
+if(data67.length > 64){
+return refuse(validate20, instancePath+"/asks", texts[34]);
+}
+else {
+if(data67.length < 1){
+return refuse(validate20, instancePath+"/asks", texts[35]);
+}
+else {
+var valid33 = true;
+const len8 = data67.length;
 for(let i8=0; i8<len8; i8++){
-let data67 = data66[i8];
-const _errs175 = errors;
-if(errors === _errs175){
-if(isTable(data67)){
-const tag1 = data67.ask;
+let data68 = data67[i8];
+const _errs181 = errors;
+if(errors === _errs181){
+if(isTable(data68)){
+const tag1 = data68.ask;
 if(typeof tag1 == "string"){
 if(tag1 === "tcp"){
-const _errs178 = errors;
-if(errors === _errs178){
-if(isTable(data67)){
-if(data67.timeoutMs === undefined){
-data67.timeoutMs = 5000;
+const _errs184 = errors;
+if(errors === _errs184){
+if(isTable(data68)){
+if(data68.timeoutMs === undefined){
+data68.timeoutMs = 5000;
 }
 let missing13;
-if(((data67.ask === undefined) && (missing13 = "ask")) || ((data67.port === undefined) && (missing13 = "port"))){
+if(((data68.ask === undefined) && (missing13 = "ask")) || ((data68.port === undefined) && (missing13 = "port"))){
 return refuse(validate20, instancePath+"/asks/" + i8, lacking(missing13));
 }
 else {
-const _errs180 = errors;
-for(const key13 in data67){
+const _errs186 = errors;
+for(const key13 in data68){
 if(!((((key13 === "ask") || (key13 === "host")) || (key13 === "port")) || (key13 === "timeoutMs"))){
 return refuse(validate20, instancePath+"/asks/" + i8, texts[0]);
 break;
 }
 }
-if(_errs180 === errors){
-if(data67.ask !== undefined){
-let data68 = data67.ask;
-const _errs181 = errors;
-if(typeof data68 !== "string"){
+if(_errs186 === errors){
+if(data68.ask !== undefined){
+let data69 = data68.ask;
+const _errs187 = errors;
+if(!isString(data69)){
 return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[1]);
 }
-if("tcp" !== data68){
+if("tcp" !== data69){
 return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[2]);
 }
-var valid35 = _errs181 === errors;
+var valid36 = _errs187 === errors;
 }
 else {
-var valid35 = true;
+var valid36 = true;
 }
-if(valid35){
-if(data67.host !== undefined){
-let data69 = data67.host;
-const _errs183 = errors;
-if(errors === _errs183){
-if(typeof data69 === "string"){
-if(data69.length > 255 && [...data69].length > 255){
-return refuse(validate20, instancePath+"/asks/" + i8+"/host", texts[29]);
+if(valid36){
+if(data68.host !== undefined){
+let data70 = data68.host;
+const _errs189 = errors;
+if(errors === _errs189){
+if(isString(data70)){
+if(isLonger(data70, 255)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/host", texts[36]);
 }
 }
 else {
 return refuse(validate20, instancePath+"/asks/" + i8+"/host", texts[1]);
 }
 }
-var valid35 = _errs183 === errors;
+var valid36 = _errs189 === errors;
 }
 else {
-var valid35 = true;
+var valid36 = true;
 }
-if(valid35){
-if(data67.port !== undefined){
-let data70 = data67.port;
-const _errs185 = errors;
-if(!(((typeof data70 == "number") && (!(data70 % 1) && !isNaN(data70))) && (isFinite(data70)))){
+if(valid36){
+if(data68.port !== undefined){
+let data71 = data68.port;
+const _errs191 = errors;
+if(!(isInteger(data71))){
 return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[3]);
 }
-if(errors === _errs185){
-if((typeof data70 == "number") && (isFinite(data70))){
-if(data70 > 65535 || isNaN(data70)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[30]);
+if(errors === _errs191){
+if(isNumber(data71)){
+if(data71 > 65535 || isNaN(data71)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[37]);
 }
 else {
-if(data70 < 1 || isNaN(data70)){
+if(data71 < 1 || isNaN(data71)){
 return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[5]);
 }
 }
 }
 }
-var valid35 = _errs185 === errors;
+var valid36 = _errs191 === errors;
 }
 else {
-var valid35 = true;
+var valid36 = true;
 }
-if(valid35){
-let data71 = data67.timeoutMs;
-const _errs187 = errors;
-if(!(((typeof data71 == "number") && (!(data71 % 1) && !isNaN(data71))) && (isFinite(data71)))){
+if(valid36){
+let data72 = data68.timeoutMs;
+const _errs193 = errors;
+if(!(isInteger(data72))){
 return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[3]);
 }
-if(errors === _errs187){
-if((typeof data71 == "number") && (isFinite(data71))){
-if(data71 > 60000 || isNaN(data71)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[31]);
+if(errors === _errs193){
+if(isNumber(data72)){
+if(data72 > 60000 || isNaN(data72)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[38]);
 }
 else {
-if(data71 < 100 || isNaN(data71)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[32]);
+if(data72 < 100 || isNaN(data72)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[39]);
 }
 }
 }
 }
-var valid35 = _errs187 === errors;
+var valid36 = _errs193 === errors;
 }
 }
 }
@@ -1824,57 +1875,57 @@ var valid35 = _errs187 === errors;
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8, texts[15]);
+return refuse(validate20, instancePath+"/asks/" + i8, texts[18]);
 }
 }
 var props1 = true;
 }
 else if(tag1 === "http"){
-const _errs189 = errors;
-if(errors === _errs189){
-if(isTable(data67)){
-if(data67.timeoutMs === undefined){
-data67.timeoutMs = 5000;
+const _errs195 = errors;
+if(errors === _errs195){
+if(isTable(data68)){
+if(data68.timeoutMs === undefined){
+data68.timeoutMs = 5000;
 }
 let missing14;
-if(((data67.ask === undefined) && (missing14 = "ask")) || ((data67.url === undefined) && (missing14 = "url"))){
+if(((data68.ask === undefined) && (missing14 = "ask")) || ((data68.url === undefined) && (missing14 = "url"))){
 return refuse(validate20, instancePath+"/asks/" + i8, lacking(missing14));
 }
 else {
-const _errs191 = errors;
-for(const key14 in data67){
+const _errs197 = errors;
+for(const key14 in data68){
 if(!(((key14 === "ask") || (key14 === "url")) || (key14 === "timeoutMs"))){
 return refuse(validate20, instancePath+"/asks/" + i8, texts[0]);
 break;
 }
 }
-if(_errs191 === errors){
-if(data67.ask !== undefined){
-let data72 = data67.ask;
-const _errs192 = errors;
-if(typeof data72 !== "string"){
+if(_errs197 === errors){
+if(data68.ask !== undefined){
+let data73 = data68.ask;
+const _errs198 = errors;
+if(!isString(data73)){
 return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[1]);
 }
-if("http" !== data72){
+if("http" !== data73){
 return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[2]);
 }
-var valid37 = _errs192 === errors;
+var valid38 = _errs198 === errors;
 }
 else {
-var valid37 = true;
+var valid38 = true;
 }
-if(valid37){
-if(data67.url !== undefined){
-let data73 = data67.url;
-const _errs194 = errors;
-if(errors === _errs194){
-if(typeof data73 === "string"){
-if(!pattern20.test(data73)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/url", "must match pattern \""+"^https?:\\/\\/[^\\s/?#][^\\s]*$"+"\"");
+if(valid38){
+if(data68.url !== undefined){
+let data74 = data68.url;
+const _errs200 = errors;
+if(errors === _errs200){
+if(isString(data74)){
+if(!pattern21.test(data74)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/url", texts[40]);
 }
 else {
-if(data73.length > 2048 && [...data73].length > 2048){
-return refuse(validate20, instancePath+"/asks/" + i8+"/url", texts[33]);
+if(isLonger(data74, 2048)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/url", texts[41]);
 }
 }
 }
@@ -1882,37 +1933,37 @@ else {
 return refuse(validate20, instancePath+"/asks/" + i8+"/url", texts[1]);
 }
 }
-var valid37 = _errs194 === errors;
+var valid38 = _errs200 === errors;
 }
 else {
-var valid37 = true;
+var valid38 = true;
 }
-if(valid37){
-let data74 = data67.timeoutMs;
-const _errs196 = errors;
-if(!(((typeof data74 == "number") && (!(data74 % 1) && !isNaN(data74))) && (isFinite(data74)))){
+if(valid38){
+let data75 = data68.timeoutMs;
+const _errs202 = errors;
+if(!(isInteger(data75))){
 return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[3]);
 }
-if(errors === _errs196){
-if((typeof data74 == "number") && (isFinite(data74))){
-if(data74 > 60000 || isNaN(data74)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[31]);
+if(errors === _errs202){
+if(isNumber(data75)){
+if(data75 > 60000 || isNaN(data75)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[38]);
 }
 else {
-if(data74 < 100 || isNaN(data74)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[32]);
+if(data75 < 100 || isNaN(data75)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[39]);
 }
 }
 }
 }
-var valid37 = _errs196 === errors;
+var valid38 = _errs202 === errors;
 }
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8, texts[15]);
+return refuse(validate20, instancePath+"/asks/" + i8, texts[18]);
 }
 }
 if(props1 !== true){
@@ -1920,77 +1971,77 @@ props1 = true;
 }
 }
 else if(tag1 === "file"){
-const _errs198 = errors;
-if(errors === _errs198){
-if(isTable(data67)){
+const _errs204 = errors;
+if(errors === _errs204){
+if(isTable(data68)){
 let missing15;
-if(((data67.ask === undefined) && (missing15 = "ask")) || ((data67.path === undefined) && (missing15 = "path"))){
+if(((data68.ask === undefined) && (missing15 = "ask")) || ((data68.path === undefined) && (missing15 = "path"))){
 return refuse(validate20, instancePath+"/asks/" + i8, lacking(missing15));
 }
 else {
-const _errs200 = errors;
-for(const key15 in data67){
+const _errs206 = errors;
+for(const key15 in data68){
 if(!(((key15 === "ask") || (key15 === "path")) || (key15 === "as"))){
 return refuse(validate20, instancePath+"/asks/" + i8, texts[0]);
 break;
 }
 }
-if(_errs200 === errors){
-if(data67.ask !== undefined){
-let data75 = data67.ask;
-const _errs201 = errors;
-if(typeof data75 !== "string"){
+if(_errs206 === errors){
+if(data68.ask !== undefined){
+let data76 = data68.ask;
+const _errs207 = errors;
+if(!isString(data76)){
 return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[1]);
 }
-if("file" !== data75){
+if("file" !== data76){
 return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[2]);
 }
-var valid39 = _errs201 === errors;
+var valid40 = _errs207 === errors;
 }
 else {
-var valid39 = true;
+var valid40 = true;
 }
-if(valid39){
-if(data67.path !== undefined){
-let data76 = data67.path;
-const _errs203 = errors;
-if(errors === _errs203){
-if(typeof data76 === "string"){
-if(data76.length > 4096 && [...data76].length > 4096){
-return refuse(validate20, instancePath+"/asks/" + i8+"/path", texts[34]);
+if(valid40){
+if(data68.path !== undefined){
+let data77 = data68.path;
+const _errs209 = errors;
+if(errors === _errs209){
+if(isString(data77)){
+if(isLonger(data77, 4096)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/path", texts[42]);
 }
 }
 else {
 return refuse(validate20, instancePath+"/asks/" + i8+"/path", texts[1]);
 }
 }
-var valid39 = _errs203 === errors;
+var valid40 = _errs209 === errors;
 }
 else {
-var valid39 = true;
+var valid40 = true;
 }
-if(valid39){
-if(data67.as !== undefined){
-let data77 = data67.as;
-const _errs205 = errors;
-if(typeof data77 !== "string"){
+if(valid40){
+if(data68.as !== undefined){
+let data78 = data68.as;
+const _errs211 = errors;
+if(!isString(data78)){
 return refuse(validate20, instancePath+"/asks/" + i8+"/as", texts[1]);
 }
-if(!((data77 === "digest") || (data77 === "bytes"))){
-return refuse(validate20, instancePath+"/asks/" + i8+"/as", texts[35]);
+if(!((data78 === "digest") || (data78 === "bytes"))){
+return refuse(validate20, instancePath+"/asks/" + i8+"/as", texts[43]);
 }
-var valid39 = _errs205 === errors;
-}
-else {
-var valid39 = true;
-}
-}
-}
-}
-}
+var valid40 = _errs211 === errors;
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8, texts[15]);
+var valid40 = true;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i8, texts[18]);
 }
 }
 if(props1 !== true){
@@ -1998,61 +2049,61 @@ props1 = true;
 }
 }
 else if(tag1 === "unit"){
-const _errs207 = errors;
-if(errors === _errs207){
-if(isTable(data67)){
+const _errs213 = errors;
+if(errors === _errs213){
+if(isTable(data68)){
 let missing16;
-if(((data67.ask === undefined) && (missing16 = "ask")) || ((data67.name === undefined) && (missing16 = "name"))){
+if(((data68.ask === undefined) && (missing16 = "ask")) || ((data68.name === undefined) && (missing16 = "name"))){
 return refuse(validate20, instancePath+"/asks/" + i8, lacking(missing16));
 }
 else {
-const _errs209 = errors;
-for(const key16 in data67){
+const _errs215 = errors;
+for(const key16 in data68){
 if(!((key16 === "ask") || (key16 === "name"))){
 return refuse(validate20, instancePath+"/asks/" + i8, texts[0]);
 break;
 }
 }
-if(_errs209 === errors){
-if(data67.ask !== undefined){
-let data78 = data67.ask;
-const _errs210 = errors;
-if(typeof data78 !== "string"){
+if(_errs215 === errors){
+if(data68.ask !== undefined){
+let data79 = data68.ask;
+const _errs216 = errors;
+if(!isString(data79)){
 return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[1]);
 }
-if("unit" !== data78){
+if("unit" !== data79){
 return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[2]);
 }
-var valid41 = _errs210 === errors;
+var valid42 = _errs216 === errors;
 }
 else {
-var valid41 = true;
+var valid42 = true;
 }
-if(valid41){
-if(data67.name !== undefined){
-let data79 = data67.name;
-const _errs212 = errors;
-if(errors === _errs212){
-if(typeof data79 === "string"){
-if(data79.length > 256 && [...data79].length > 256){
-return refuse(validate20, instancePath+"/asks/" + i8+"/name", texts[36]);
+if(valid42){
+if(data68.name !== undefined){
+let data80 = data68.name;
+const _errs218 = errors;
+if(errors === _errs218){
+if(isString(data80)){
+if(isLonger(data80, 256)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/name", texts[44]);
 }
 }
 else {
 return refuse(validate20, instancePath+"/asks/" + i8+"/name", texts[1]);
 }
 }
-var valid41 = _errs212 === errors;
+var valid42 = _errs218 === errors;
 }
 else {
-var valid41 = true;
+var valid42 = true;
 }
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8, texts[15]);
+return refuse(validate20, instancePath+"/asks/" + i8, texts[18]);
 }
 }
 if(props1 !== true){
@@ -2060,113 +2111,113 @@ props1 = true;
 }
 }
 else if(tag1 === "redis"){
-const _errs214 = errors;
-if(errors === _errs214){
-if(isTable(data67)){
-if(data67.timeoutMs === undefined){
-data67.timeoutMs = 5000;
+const _errs220 = errors;
+if(errors === _errs220){
+if(isTable(data68)){
+if(data68.timeoutMs === undefined){
+data68.timeoutMs = 5000;
 }
 let missing17;
-if((((data67.ask === undefined) && (missing17 = "ask")) || ((data67.port === undefined) && (missing17 = "port"))) || ((data67.words === undefined) && (missing17 = "words"))){
+if((((data68.ask === undefined) && (missing17 = "ask")) || ((data68.port === undefined) && (missing17 = "port"))) || ((data68.words === undefined) && (missing17 = "words"))){
 return refuse(validate20, instancePath+"/asks/" + i8, lacking(missing17));
 }
 else {
-const _errs216 = errors;
-for(const key17 in data67){
+const _errs222 = errors;
+for(const key17 in data68){
 if(!((((((key17 === "ask") || (key17 === "host")) || (key17 === "port")) || (key17 === "words")) || (key17 === "password")) || (key17 === "timeoutMs"))){
 return refuse(validate20, instancePath+"/asks/" + i8, texts[0]);
 break;
 }
 }
-if(_errs216 === errors){
-if(data67.ask !== undefined){
-let data80 = data67.ask;
-const _errs217 = errors;
-if(typeof data80 !== "string"){
+if(_errs222 === errors){
+if(data68.ask !== undefined){
+let data81 = data68.ask;
+const _errs223 = errors;
+if(!isString(data81)){
 return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[1]);
 }
-if("redis" !== data80){
+if("redis" !== data81){
 return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[2]);
 }
-var valid43 = _errs217 === errors;
+var valid44 = _errs223 === errors;
 }
 else {
-var valid43 = true;
+var valid44 = true;
 }
-if(valid43){
-if(data67.host !== undefined){
-let data81 = data67.host;
-const _errs219 = errors;
-if(errors === _errs219){
-if(typeof data81 === "string"){
-if(data81.length > 255 && [...data81].length > 255){
-return refuse(validate20, instancePath+"/asks/" + i8+"/host", texts[29]);
+if(valid44){
+if(data68.host !== undefined){
+let data82 = data68.host;
+const _errs225 = errors;
+if(errors === _errs225){
+if(isString(data82)){
+if(isLonger(data82, 255)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/host", texts[36]);
 }
 }
 else {
 return refuse(validate20, instancePath+"/asks/" + i8+"/host", texts[1]);
 }
 }
-var valid43 = _errs219 === errors;
+var valid44 = _errs225 === errors;
 }
 else {
-var valid43 = true;
+var valid44 = true;
 }
-if(valid43){
-if(data67.port !== undefined){
-let data82 = data67.port;
-const _errs221 = errors;
-if(!(((typeof data82 == "number") && (!(data82 % 1) && !isNaN(data82))) && (isFinite(data82)))){
+if(valid44){
+if(data68.port !== undefined){
+let data83 = data68.port;
+const _errs227 = errors;
+if(!(isInteger(data83))){
 return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[3]);
 }
-if(errors === _errs221){
-if((typeof data82 == "number") && (isFinite(data82))){
-if(data82 > 65535 || isNaN(data82)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[30]);
+if(errors === _errs227){
+if(isNumber(data83)){
+if(data83 > 65535 || isNaN(data83)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[37]);
 }
 else {
-if(data82 < 1 || isNaN(data82)){
+if(data83 < 1 || isNaN(data83)){
 return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[5]);
 }
 }
 }
 }
-var valid43 = _errs221 === errors;
-}
-else {
-var valid43 = true;
-}
-if(valid43){
-if(data67.words !== undefined){
-let data83 = data67.words;
-const _errs223 = errors;
-if(errors === _errs223){
-if(Array.isArray(data83)){
-if(data83.length > 16){
-return refuse(validate20, instancePath+"/asks/" + i8+"/words", texts[37]);
-}
-else {
-if(data83.length < 1){
-return refuse(validate20, instancePath+"/asks/" + i8+"/words", texts[28]);
+var valid44 = _errs227 === errors;
 }
 else {
 var valid44 = true;
-const len9 = data83.length;
+}
+if(valid44){
+if(data68.words !== undefined){
+let data84 = data68.words;
+const _errs229 = errors;
+if(errors === _errs229){
+if(isArray(data84)){
+if(data84.length > 16){
+return refuse(validate20, instancePath+"/asks/" + i8+"/words", texts[45]);
+}
+else {
+if(data84.length < 1){
+return refuse(validate20, instancePath+"/asks/" + i8+"/words", texts[35]);
+}
+else {
+var valid45 = true;
+const len9 = data84.length;
 for(let i9=0; i9<len9; i9++){
-let data84 = data83[i9];
-const _errs225 = errors;
-if(errors === _errs225){
-if(typeof data84 === "string"){
-if(data84.length > 1024 && [...data84].length > 1024){
-return refuse(validate20, instancePath+"/asks/" + i8+"/words/" + i9, texts[38]);
+let data85 = data84[i9];
+const _errs231 = errors;
+if(errors === _errs231){
+if(isString(data85)){
+if(isLonger(data85, 1024)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/words/" + i9, texts[46]);
 }
 }
 else {
 return refuse(validate20, instancePath+"/asks/" + i8+"/words/" + i9, texts[1]);
 }
 }
-var valid44 = _errs225 === errors;
-if(!valid44){
+var valid45 = _errs231 === errors;
+if(!valid45){
 break;
 }
 }
@@ -2174,52 +2225,52 @@ break;
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8+"/words", texts[11]);
+return refuse(validate20, instancePath+"/asks/" + i8+"/words", texts[14]);
 }
 }
-var valid43 = _errs223 === errors;
+var valid44 = _errs229 === errors;
 }
 else {
-var valid43 = true;
+var valid44 = true;
 }
-if(valid43){
-if(data67.password !== undefined){
-let data85 = data67.password;
-const _errs227 = errors;
-if(errors === _errs227){
-if(typeof data85 === "string"){
-if(data85.length > 1024 && [...data85].length > 1024){
-return refuse(validate20, instancePath+"/asks/" + i8+"/password", texts[38]);
+if(valid44){
+if(data68.password !== undefined){
+let data86 = data68.password;
+const _errs233 = errors;
+if(errors === _errs233){
+if(isString(data86)){
+if(isLonger(data86, 1024)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/password", texts[46]);
 }
 }
 else {
 return refuse(validate20, instancePath+"/asks/" + i8+"/password", texts[1]);
 }
 }
-var valid43 = _errs227 === errors;
+var valid44 = _errs233 === errors;
 }
 else {
-var valid43 = true;
+var valid44 = true;
 }
-if(valid43){
-let data86 = data67.timeoutMs;
-const _errs229 = errors;
-if(!(((typeof data86 == "number") && (!(data86 % 1) && !isNaN(data86))) && (isFinite(data86)))){
+if(valid44){
+let data87 = data68.timeoutMs;
+const _errs235 = errors;
+if(!(isInteger(data87))){
 return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[3]);
 }
-if(errors === _errs229){
-if((typeof data86 == "number") && (isFinite(data86))){
-if(data86 > 60000 || isNaN(data86)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[31]);
+if(errors === _errs235){
+if(isNumber(data87)){
+if(data87 > 60000 || isNaN(data87)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[38]);
 }
 else {
-if(data86 < 100 || isNaN(data86)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[32]);
+if(data87 < 100 || isNaN(data87)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[39]);
 }
 }
 }
 }
-var valid43 = _errs229 === errors;
+var valid44 = _errs235 === errors;
 }
 }
 }
@@ -2229,7 +2280,7 @@ var valid43 = _errs229 === errors;
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8, texts[15]);
+return refuse(validate20, instancePath+"/asks/" + i8, texts[18]);
 }
 }
 if(props1 !== true){
@@ -2237,70 +2288,70 @@ props1 = true;
 }
 }
 else if(tag1 === "command"){
-const _errs231 = errors;
-if(errors === _errs231){
-if(isTable(data67)){
-if(data67.timeoutMs === undefined){
-data67.timeoutMs = 5000;
+const _errs237 = errors;
+if(errors === _errs237){
+if(isTable(data68)){
+if(data68.timeoutMs === undefined){
+data68.timeoutMs = 5000;
 }
 let missing18;
-if(((data67.ask === undefined) && (missing18 = "ask")) || ((data67.argv === undefined) && (missing18 = "argv"))){
+if(((data68.ask === undefined) && (missing18 = "ask")) || ((data68.argv === undefined) && (missing18 = "argv"))){
 return refuse(validate20, instancePath+"/asks/" + i8, lacking(missing18));
 }
 else {
-const _errs233 = errors;
-for(const key18 in data67){
+const _errs239 = errors;
+for(const key18 in data68){
 if(!(((((key18 === "ask") || (key18 === "argv")) || (key18 === "group")) || (key18 === "reads")) || (key18 === "timeoutMs"))){
 return refuse(validate20, instancePath+"/asks/" + i8, texts[0]);
 break;
 }
 }
-if(_errs233 === errors){
-if(data67.ask !== undefined){
-let data87 = data67.ask;
-const _errs234 = errors;
-if(typeof data87 !== "string"){
+if(_errs239 === errors){
+if(data68.ask !== undefined){
+let data88 = data68.ask;
+const _errs240 = errors;
+if(!isString(data88)){
 return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[1]);
 }
-if("command" !== data87){
+if("command" !== data88){
 return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[2]);
 }
-var valid46 = _errs234 === errors;
-}
-else {
-var valid46 = true;
-}
-if(valid46){
-if(data67.argv !== undefined){
-let data88 = data67.argv;
-const _errs236 = errors;
-if(errors === _errs236){
-if(Array.isArray(data88)){
-if(data88.length > 256){
-return refuse(validate20, instancePath+"/asks/" + i8+"/argv", texts[39]);
-}
-else {
-if(data88.length < 1){
-return refuse(validate20, instancePath+"/asks/" + i8+"/argv", texts[28]);
+var valid47 = _errs240 === errors;
 }
 else {
 var valid47 = true;
-const len10 = data88.length;
+}
+if(valid47){
+if(data68.argv !== undefined){
+let data89 = data68.argv;
+const _errs242 = errors;
+if(errors === _errs242){
+if(isArray(data89)){
+if(data89.length > 256){
+return refuse(validate20, instancePath+"/asks/" + i8+"/argv", texts[47]);
+}
+else {
+if(data89.length < 1){
+return refuse(validate20, instancePath+"/asks/" + i8+"/argv", texts[35]);
+}
+else {
+var valid48 = true;
+const len10 = data89.length;
 for(let i10=0; i10<len10; i10++){
-let data89 = data88[i10];
-const _errs238 = errors;
-if(errors === _errs238){
-if(typeof data89 === "string"){
-if(data89.length > 4096 && [...data89].length > 4096){
-return refuse(validate20, instancePath+"/asks/" + i8+"/argv/" + i10, texts[34]);
+let data90 = data89[i10];
+const _errs244 = errors;
+if(errors === _errs244){
+if(isString(data90)){
+if(isLonger(data90, 4096)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/argv/" + i10, texts[42]);
 }
 }
 else {
 return refuse(validate20, instancePath+"/asks/" + i8+"/argv/" + i10, texts[1]);
 }
 }
-var valid47 = _errs238 === errors;
-if(!valid47){
+var valid48 = _errs244 === errors;
+if(!valid48){
 break;
 }
 }
@@ -2308,67 +2359,67 @@ break;
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8+"/argv", texts[11]);
+return refuse(validate20, instancePath+"/asks/" + i8+"/argv", texts[14]);
 }
 }
-var valid46 = _errs236 === errors;
+var valid47 = _errs242 === errors;
 }
 else {
-var valid46 = true;
+var valid47 = true;
 }
-if(valid46){
-if(data67.group !== undefined){
-let data90 = data67.group;
-const _errs240 = errors;
-if(errors === _errs240){
-if(typeof data90 === "string"){
-if(!pattern21.test(data90)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/group", "must match pattern \""+"^[a-z_][a-z0-9_-]{0,31}$"+"\"");
+if(valid47){
+if(data68.group !== undefined){
+let data91 = data68.group;
+const _errs246 = errors;
+if(errors === _errs246){
+if(isString(data91)){
+if(!pattern22.test(data91)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/group", texts[48]);
 }
 }
 else {
 return refuse(validate20, instancePath+"/asks/" + i8+"/group", texts[1]);
 }
 }
-var valid46 = _errs240 === errors;
+var valid47 = _errs246 === errors;
 }
 else {
-var valid46 = true;
+var valid47 = true;
 }
-if(valid46){
-if(data67.reads !== undefined){
-let data91 = data67.reads;
-const _errs242 = errors;
-if(typeof data91 !== "string"){
+if(valid47){
+if(data68.reads !== undefined){
+let data92 = data68.reads;
+const _errs248 = errors;
+if(!isString(data92)){
 return refuse(validate20, instancePath+"/asks/" + i8+"/reads", texts[1]);
 }
-if("everything" !== data91){
+if("everything" !== data92){
 return refuse(validate20, instancePath+"/asks/" + i8+"/reads", texts[2]);
 }
-var valid46 = _errs242 === errors;
+var valid47 = _errs248 === errors;
 }
 else {
-var valid46 = true;
+var valid47 = true;
 }
-if(valid46){
-let data92 = data67.timeoutMs;
-const _errs244 = errors;
-if(!(((typeof data92 == "number") && (!(data92 % 1) && !isNaN(data92))) && (isFinite(data92)))){
+if(valid47){
+let data93 = data68.timeoutMs;
+const _errs250 = errors;
+if(!(isInteger(data93))){
 return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[3]);
 }
-if(errors === _errs244){
-if((typeof data92 == "number") && (isFinite(data92))){
-if(data92 > 60000 || isNaN(data92)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[31]);
+if(errors === _errs250){
+if(isNumber(data93)){
+if(data93 > 60000 || isNaN(data93)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[38]);
 }
 else {
-if(data92 < 100 || isNaN(data92)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[32]);
+if(data93 < 100 || isNaN(data93)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[39]);
 }
 }
 }
 }
-var valid46 = _errs244 === errors;
+var valid47 = _errs250 === errors;
 }
 }
 }
@@ -2377,7 +2428,7 @@ var valid46 = _errs244 === errors;
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8, texts[15]);
+return refuse(validate20, instancePath+"/asks/" + i8, texts[18]);
 }
 }
 if(props1 !== true){
@@ -2385,28 +2436,28 @@ props1 = true;
 }
 }
 else if(tag1 === "clock"){
-const _errs246 = errors;
-if(errors === _errs246){
-if(isTable(data67)){
+const _errs252 = errors;
+if(errors === _errs252){
+if(isTable(data68)){
 let missing19;
-if((data67.ask === undefined) && (missing19 = "ask")){
+if((data68.ask === undefined) && (missing19 = "ask")){
 return refuse(validate20, instancePath+"/asks/" + i8, lacking(missing19));
 }
 else {
-const _errs248 = errors;
-for(const key19 in data67){
+const _errs254 = errors;
+for(const key19 in data68){
 if(!(key19 === "ask")){
 return refuse(validate20, instancePath+"/asks/" + i8, texts[0]);
 break;
 }
 }
-if(_errs248 === errors){
-if(data67.ask !== undefined){
-let data93 = data67.ask;
-if(typeof data93 !== "string"){
+if(_errs254 === errors){
+if(data68.ask !== undefined){
+let data94 = data68.ask;
+if(!isString(data94)){
 return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[1]);
 }
-if("clock" !== data93){
+if("clock" !== data94){
 return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[2]);
 }
 }
@@ -2414,7 +2465,7 @@ return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[2]);
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8, texts[15]);
+return refuse(validate20, instancePath+"/asks/" + i8, texts[18]);
 }
 }
 if(props1 !== true){
@@ -2422,134 +2473,134 @@ props1 = true;
 }
 }
 else if(tag1 === "ports"){
-const _errs251 = errors;
-if(errors === _errs251){
-if(isTable(data67)){
+const _errs257 = errors;
+if(errors === _errs257){
+if(isTable(data68)){
 let missing20;
-if(((data67.ask === undefined) && (missing20 = "ask")) || ((data67.ports === undefined) && (missing20 = "ports"))){
+if(((data68.ask === undefined) && (missing20 = "ask")) || ((data68.ports === undefined) && (missing20 = "ports"))){
 return refuse(validate20, instancePath+"/asks/" + i8, lacking(missing20));
 }
 else {
-const _errs253 = errors;
-for(const key20 in data67){
+const _errs259 = errors;
+for(const key20 in data68){
 if(!((key20 === "ask") || (key20 === "ports"))){
 return refuse(validate20, instancePath+"/asks/" + i8, texts[0]);
 break;
 }
 }
-if(_errs253 === errors){
-if(data67.ask !== undefined){
-let data94 = data67.ask;
-const _errs254 = errors;
-if(typeof data94 !== "string"){
+if(_errs259 === errors){
+if(data68.ask !== undefined){
+let data95 = data68.ask;
+const _errs260 = errors;
+if(!isString(data95)){
 return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[1]);
 }
-if("ports" !== data94){
+if("ports" !== data95){
 return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[2]);
 }
-var valid51 = _errs254 === errors;
-}
-else {
-var valid51 = true;
-}
-if(valid51){
-if(data67.ports !== undefined){
-let data95 = data67.ports;
-const _errs256 = errors;
-if(errors === _errs256){
-if(Array.isArray(data95)){
-if(data95.length > 256){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ports", texts[39]);
+var valid52 = _errs260 === errors;
 }
 else {
 var valid52 = true;
-const len11 = data95.length;
+}
+if(valid52){
+if(data68.ports !== undefined){
+let data96 = data68.ports;
+const _errs262 = errors;
+if(errors === _errs262){
+if(isArray(data96)){
+if(data96.length > 256){
+return refuse(validate20, instancePath+"/asks/" + i8+"/ports", texts[47]);
+}
+else {
+var valid53 = true;
+const len11 = data96.length;
 for(let i11=0; i11<len11; i11++){
-let data96 = data95[i11];
-const _errs258 = errors;
-if(errors === _errs258){
-if(isTable(data96)){
+let data97 = data96[i11];
+const _errs264 = errors;
+if(errors === _errs264){
+if(isTable(data97)){
 let missing21;
-if(((data96.transport === undefined) && (missing21 = "transport")) || ((data96.port === undefined) && (missing21 = "port"))){
+if(((data97.transport === undefined) && (missing21 = "transport")) || ((data97.port === undefined) && (missing21 = "port"))){
 return refuse(validate20, instancePath+"/asks/" + i8+"/ports/" + i11, lacking(missing21));
 }
 else {
-const _errs260 = errors;
-for(const key21 in data96){
+const _errs266 = errors;
+for(const key21 in data97){
 if(!((key21 === "transport") || (key21 === "port"))){
 return refuse(validate20, instancePath+"/asks/" + i8+"/ports/" + i11, texts[0]);
 break;
 }
 }
-if(_errs260 === errors){
-if(data96.transport !== undefined){
-let data97 = data96.transport;
-const _errs261 = errors;
-if(typeof data97 !== "string"){
+if(_errs266 === errors){
+if(data97.transport !== undefined){
+let data98 = data97.transport;
+const _errs267 = errors;
+if(!isString(data98)){
 return refuse(validate20, instancePath+"/asks/" + i8+"/ports/" + i11+"/transport", texts[1]);
 }
-if(!((data97 === "tcp") || (data97 === "udp"))){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ports/" + i11+"/transport", texts[35]);
+if(!((data98 === "tcp") || (data98 === "udp"))){
+return refuse(validate20, instancePath+"/asks/" + i8+"/ports/" + i11+"/transport", texts[43]);
 }
-var valid53 = _errs261 === errors;
+var valid54 = _errs267 === errors;
 }
 else {
-var valid53 = true;
+var valid54 = true;
 }
-if(valid53){
-if(data96.port !== undefined){
-let data98 = data96.port;
-const _errs263 = errors;
-if(!(((typeof data98 == "number") && (!(data98 % 1) && !isNaN(data98))) && (isFinite(data98)))){
+if(valid54){
+if(data97.port !== undefined){
+let data99 = data97.port;
+const _errs269 = errors;
+if(!(isInteger(data99))){
 return refuse(validate20, instancePath+"/asks/" + i8+"/ports/" + i11+"/port", texts[3]);
 }
-if(errors === _errs263){
-if((typeof data98 == "number") && (isFinite(data98))){
-if(data98 > 65535 || isNaN(data98)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ports/" + i11+"/port", texts[30]);
+if(errors === _errs269){
+if(isNumber(data99)){
+if(data99 > 65535 || isNaN(data99)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/ports/" + i11+"/port", texts[37]);
 }
 else {
-if(data98 < 1 || isNaN(data98)){
+if(data99 < 1 || isNaN(data99)){
 return refuse(validate20, instancePath+"/asks/" + i8+"/ports/" + i11+"/port", texts[5]);
 }
 }
 }
 }
-var valid53 = _errs263 === errors;
+var valid54 = _errs269 === errors;
 }
 else {
-var valid53 = true;
+var valid54 = true;
 }
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8+"/ports/" + i11, texts[15]);
+return refuse(validate20, instancePath+"/asks/" + i8+"/ports/" + i11, texts[18]);
 }
 }
-var valid52 = _errs258 === errors;
-if(!valid52){
+var valid53 = _errs264 === errors;
+if(!valid53){
 break;
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8+"/ports", texts[11]);
+return refuse(validate20, instancePath+"/asks/" + i8+"/ports", texts[14]);
 }
 }
-var valid51 = _errs256 === errors;
-}
-else {
-var valid51 = true;
-}
-}
-}
-}
+var valid52 = _errs262 === errors;
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8, texts[15]);
+var valid52 = true;
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i8, texts[18]);
 }
 }
 if(props1 !== true){
@@ -2557,51 +2608,51 @@ props1 = true;
 }
 }
 else if(tag1 === "lookup"){
-const _errs265 = errors;
-if(errors === _errs265){
-if(isTable(data67)){
-if(data67.timeoutMs === undefined){
-data67.timeoutMs = 5000;
+const _errs271 = errors;
+if(errors === _errs271){
+if(isTable(data68)){
+if(data68.timeoutMs === undefined){
+data68.timeoutMs = 5000;
 }
 let missing22;
-if(((data67.ask === undefined) && (missing22 = "ask")) || ((data67.name === undefined) && (missing22 = "name"))){
+if(((data68.ask === undefined) && (missing22 = "ask")) || ((data68.name === undefined) && (missing22 = "name"))){
 return refuse(validate20, instancePath+"/asks/" + i8, lacking(missing22));
 }
 else {
-const _errs267 = errors;
-for(const key22 in data67){
+const _errs273 = errors;
+for(const key22 in data68){
 if(!(((key22 === "ask") || (key22 === "name")) || (key22 === "timeoutMs"))){
 return refuse(validate20, instancePath+"/asks/" + i8, texts[0]);
 break;
 }
 }
-if(_errs267 === errors){
-if(data67.ask !== undefined){
-let data99 = data67.ask;
-const _errs268 = errors;
-if(typeof data99 !== "string"){
+if(_errs273 === errors){
+if(data68.ask !== undefined){
+let data100 = data68.ask;
+const _errs274 = errors;
+if(!isString(data100)){
 return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[1]);
 }
-if("lookup" !== data99){
+if("lookup" !== data100){
 return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[2]);
 }
-var valid55 = _errs268 === errors;
+var valid56 = _errs274 === errors;
 }
 else {
-var valid55 = true;
+var valid56 = true;
 }
-if(valid55){
-if(data67.name !== undefined){
-let data100 = data67.name;
-const _errs270 = errors;
-if(errors === _errs270){
-if(typeof data100 === "string"){
-if(data100.length > 253 && [...data100].length > 253){
-return refuse(validate20, instancePath+"/asks/" + i8+"/name", texts[40]);
+if(valid56){
+if(data68.name !== undefined){
+let data101 = data68.name;
+const _errs276 = errors;
+if(errors === _errs276){
+if(isString(data101)){
+if(isLonger(data101, 253)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/name", texts[49]);
 }
 else {
-if(data100.length < 1){
-return refuse(validate20, instancePath+"/asks/" + i8+"/name", texts[18]);
+if(data101.length < 1){
+return refuse(validate20, instancePath+"/asks/" + i8+"/name", texts[21]);
 }
 }
 }
@@ -2609,37 +2660,37 @@ else {
 return refuse(validate20, instancePath+"/asks/" + i8+"/name", texts[1]);
 }
 }
-var valid55 = _errs270 === errors;
+var valid56 = _errs276 === errors;
 }
 else {
-var valid55 = true;
+var valid56 = true;
 }
-if(valid55){
-let data101 = data67.timeoutMs;
-const _errs272 = errors;
-if(!(((typeof data101 == "number") && (!(data101 % 1) && !isNaN(data101))) && (isFinite(data101)))){
+if(valid56){
+let data102 = data68.timeoutMs;
+const _errs278 = errors;
+if(!(isInteger(data102))){
 return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[3]);
 }
-if(errors === _errs272){
-if((typeof data101 == "number") && (isFinite(data101))){
-if(data101 > 60000 || isNaN(data101)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[31]);
+if(errors === _errs278){
+if(isNumber(data102)){
+if(data102 > 60000 || isNaN(data102)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[38]);
 }
 else {
-if(data101 < 100 || isNaN(data101)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[32]);
+if(data102 < 100 || isNaN(data102)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[39]);
 }
 }
 }
 }
-var valid55 = _errs272 === errors;
+var valid56 = _errs278 === errors;
 }
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8, texts[15]);
+return refuse(validate20, instancePath+"/asks/" + i8, texts[18]);
 }
 }
 if(props1 !== true){
@@ -2647,107 +2698,107 @@ props1 = true;
 }
 }
 else if(tag1 === "listen"){
-const _errs274 = errors;
-if(errors === _errs274){
-if(isTable(data67)){
+const _errs280 = errors;
+if(errors === _errs280){
+if(isTable(data68)){
 let missing23;
-if(((((data67.ask === undefined) && (missing23 = "ask")) || ((data67.transport === undefined) && (missing23 = "transport"))) || ((data67.port === undefined) && (missing23 = "port"))) || ((data67.forMs === undefined) && (missing23 = "forMs"))){
+if(((((data68.ask === undefined) && (missing23 = "ask")) || ((data68.transport === undefined) && (missing23 = "transport"))) || ((data68.port === undefined) && (missing23 = "port"))) || ((data68.forMs === undefined) && (missing23 = "forMs"))){
 return refuse(validate20, instancePath+"/asks/" + i8, lacking(missing23));
 }
 else {
-const _errs276 = errors;
-for(const key23 in data67){
+const _errs282 = errors;
+for(const key23 in data68){
 if(!((((key23 === "ask") || (key23 === "transport")) || (key23 === "port")) || (key23 === "forMs"))){
 return refuse(validate20, instancePath+"/asks/" + i8, texts[0]);
 break;
 }
 }
-if(_errs276 === errors){
-if(data67.ask !== undefined){
-let data102 = data67.ask;
-const _errs277 = errors;
-if(typeof data102 !== "string"){
+if(_errs282 === errors){
+if(data68.ask !== undefined){
+let data103 = data68.ask;
+const _errs283 = errors;
+if(!isString(data103)){
 return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[1]);
 }
-if("listen" !== data102){
+if("listen" !== data103){
 return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[2]);
 }
-var valid57 = _errs277 === errors;
+var valid58 = _errs283 === errors;
 }
 else {
-var valid57 = true;
+var valid58 = true;
 }
-if(valid57){
-if(data67.transport !== undefined){
-let data103 = data67.transport;
-const _errs279 = errors;
-if(typeof data103 !== "string"){
+if(valid58){
+if(data68.transport !== undefined){
+let data104 = data68.transport;
+const _errs285 = errors;
+if(!isString(data104)){
 return refuse(validate20, instancePath+"/asks/" + i8+"/transport", texts[1]);
 }
-if(!((data103 === "tcp") || (data103 === "udp"))){
-return refuse(validate20, instancePath+"/asks/" + i8+"/transport", texts[35]);
+if(!((data104 === "tcp") || (data104 === "udp"))){
+return refuse(validate20, instancePath+"/asks/" + i8+"/transport", texts[43]);
 }
-var valid57 = _errs279 === errors;
+var valid58 = _errs285 === errors;
 }
 else {
-var valid57 = true;
+var valid58 = true;
 }
-if(valid57){
-if(data67.port !== undefined){
-let data104 = data67.port;
-const _errs281 = errors;
-if(!(((typeof data104 == "number") && (!(data104 % 1) && !isNaN(data104))) && (isFinite(data104)))){
+if(valid58){
+if(data68.port !== undefined){
+let data105 = data68.port;
+const _errs287 = errors;
+if(!(isInteger(data105))){
 return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[3]);
 }
-if(errors === _errs281){
-if((typeof data104 == "number") && (isFinite(data104))){
-if(data104 > 65535 || isNaN(data104)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[30]);
+if(errors === _errs287){
+if(isNumber(data105)){
+if(data105 > 65535 || isNaN(data105)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[37]);
 }
 else {
-if(data104 < 1 || isNaN(data104)){
+if(data105 < 1 || isNaN(data105)){
 return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[5]);
 }
 }
 }
 }
-var valid57 = _errs281 === errors;
+var valid58 = _errs287 === errors;
 }
 else {
-var valid57 = true;
+var valid58 = true;
 }
-if(valid57){
-if(data67.forMs !== undefined){
-let data105 = data67.forMs;
-const _errs283 = errors;
-if(!(((typeof data105 == "number") && (!(data105 % 1) && !isNaN(data105))) && (isFinite(data105)))){
+if(valid58){
+if(data68.forMs !== undefined){
+let data106 = data68.forMs;
+const _errs289 = errors;
+if(!(isInteger(data106))){
 return refuse(validate20, instancePath+"/asks/" + i8+"/forMs", texts[3]);
 }
-if(errors === _errs283){
-if((typeof data105 == "number") && (isFinite(data105))){
-if(data105 > 60000 || isNaN(data105)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/forMs", texts[31]);
+if(errors === _errs289){
+if(isNumber(data106)){
+if(data106 > 60000 || isNaN(data106)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/forMs", texts[38]);
 }
 else {
-if(data105 < 100 || isNaN(data105)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/forMs", texts[32]);
+if(data106 < 100 || isNaN(data106)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/forMs", texts[39]);
 }
 }
 }
 }
-var valid57 = _errs283 === errors;
-}
-else {
-var valid57 = true;
-}
-}
-}
-}
-}
-}
+var valid58 = _errs289 === errors;
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8, texts[15]);
+var valid58 = true;
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i8, texts[18]);
 }
 }
 if(props1 !== true){
@@ -2755,101 +2806,101 @@ props1 = true;
 }
 }
 else if(tag1 === "udp"){
-const _errs285 = errors;
-if(errors === _errs285){
-if(isTable(data67)){
-if(data67.timeoutMs === undefined){
-data67.timeoutMs = 5000;
+const _errs291 = errors;
+if(errors === _errs291){
+if(isTable(data68)){
+if(data68.timeoutMs === undefined){
+data68.timeoutMs = 5000;
 }
 let missing24;
-if((((data67.ask === undefined) && (missing24 = "ask")) || ((data67.host === undefined) && (missing24 = "host"))) || ((data67.port === undefined) && (missing24 = "port"))){
+if((((data68.ask === undefined) && (missing24 = "ask")) || ((data68.host === undefined) && (missing24 = "host"))) || ((data68.port === undefined) && (missing24 = "port"))){
 return refuse(validate20, instancePath+"/asks/" + i8, lacking(missing24));
 }
 else {
-const _errs287 = errors;
-for(const key24 in data67){
+const _errs293 = errors;
+for(const key24 in data68){
 if(!((((key24 === "ask") || (key24 === "host")) || (key24 === "port")) || (key24 === "timeoutMs"))){
 return refuse(validate20, instancePath+"/asks/" + i8, texts[0]);
 break;
 }
 }
-if(_errs287 === errors){
-if(data67.ask !== undefined){
-let data106 = data67.ask;
-const _errs288 = errors;
-if(typeof data106 !== "string"){
+if(_errs293 === errors){
+if(data68.ask !== undefined){
+let data107 = data68.ask;
+const _errs294 = errors;
+if(!isString(data107)){
 return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[1]);
 }
-if("udp" !== data106){
+if("udp" !== data107){
 return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[2]);
 }
-var valid59 = _errs288 === errors;
+var valid60 = _errs294 === errors;
 }
 else {
-var valid59 = true;
+var valid60 = true;
 }
-if(valid59){
-if(data67.host !== undefined){
-let data107 = data67.host;
-const _errs290 = errors;
-if(errors === _errs290){
-if(typeof data107 === "string"){
-if(data107.length > 255 && [...data107].length > 255){
-return refuse(validate20, instancePath+"/asks/" + i8+"/host", texts[29]);
+if(valid60){
+if(data68.host !== undefined){
+let data108 = data68.host;
+const _errs296 = errors;
+if(errors === _errs296){
+if(isString(data108)){
+if(isLonger(data108, 255)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/host", texts[36]);
 }
 }
 else {
 return refuse(validate20, instancePath+"/asks/" + i8+"/host", texts[1]);
 }
 }
-var valid59 = _errs290 === errors;
+var valid60 = _errs296 === errors;
 }
 else {
-var valid59 = true;
+var valid60 = true;
 }
-if(valid59){
-if(data67.port !== undefined){
-let data108 = data67.port;
-const _errs292 = errors;
-if(!(((typeof data108 == "number") && (!(data108 % 1) && !isNaN(data108))) && (isFinite(data108)))){
+if(valid60){
+if(data68.port !== undefined){
+let data109 = data68.port;
+const _errs298 = errors;
+if(!(isInteger(data109))){
 return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[3]);
 }
-if(errors === _errs292){
-if((typeof data108 == "number") && (isFinite(data108))){
-if(data108 > 65535 || isNaN(data108)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[30]);
+if(errors === _errs298){
+if(isNumber(data109)){
+if(data109 > 65535 || isNaN(data109)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[37]);
 }
 else {
-if(data108 < 1 || isNaN(data108)){
+if(data109 < 1 || isNaN(data109)){
 return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[5]);
 }
 }
 }
 }
-var valid59 = _errs292 === errors;
+var valid60 = _errs298 === errors;
 }
 else {
-var valid59 = true;
+var valid60 = true;
 }
-if(valid59){
-let data109 = data67.timeoutMs;
-const _errs294 = errors;
-if(!(((typeof data109 == "number") && (!(data109 % 1) && !isNaN(data109))) && (isFinite(data109)))){
+if(valid60){
+let data110 = data68.timeoutMs;
+const _errs300 = errors;
+if(!(isInteger(data110))){
 return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[3]);
 }
-if(errors === _errs294){
-if((typeof data109 == "number") && (isFinite(data109))){
-if(data109 > 60000 || isNaN(data109)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[31]);
+if(errors === _errs300){
+if(isNumber(data110)){
+if(data110 > 60000 || isNaN(data110)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[38]);
 }
 else {
-if(data109 < 100 || isNaN(data109)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[32]);
+if(data110 < 100 || isNaN(data110)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[39]);
 }
 }
 }
 }
-var valid59 = _errs294 === errors;
+var valid60 = _errs300 === errors;
 }
 }
 }
@@ -2857,7 +2908,7 @@ var valid59 = _errs294 === errors;
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8, texts[15]);
+return refuse(validate20, instancePath+"/asks/" + i8, texts[18]);
 }
 }
 if(props1 !== true){
@@ -2865,48 +2916,48 @@ props1 = true;
 }
 }
 else if(tag1 === "processes"){
-const _errs296 = errors;
-if(errors === _errs296){
-if(isTable(data67)){
+const _errs302 = errors;
+if(errors === _errs302){
+if(isTable(data68)){
 let missing25;
-if((data67.ask === undefined) && (missing25 = "ask")){
+if((data68.ask === undefined) && (missing25 = "ask")){
 return refuse(validate20, instancePath+"/asks/" + i8, lacking(missing25));
 }
 else {
-const _errs298 = errors;
-for(const key25 in data67){
+const _errs304 = errors;
+for(const key25 in data68){
 if(!(((key25 === "ask") || (key25 === "name")) || (key25 === "arguments"))){
 return refuse(validate20, instancePath+"/asks/" + i8, texts[0]);
 break;
 }
 }
-if(_errs298 === errors){
-if(data67.ask !== undefined){
-let data110 = data67.ask;
-const _errs299 = errors;
-if(typeof data110 !== "string"){
+if(_errs304 === errors){
+if(data68.ask !== undefined){
+let data111 = data68.ask;
+const _errs305 = errors;
+if(!isString(data111)){
 return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[1]);
 }
-if("processes" !== data110){
+if("processes" !== data111){
 return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[2]);
 }
-var valid61 = _errs299 === errors;
+var valid62 = _errs305 === errors;
 }
 else {
-var valid61 = true;
+var valid62 = true;
 }
-if(valid61){
-if(data67.name !== undefined){
-let data111 = data67.name;
-const _errs301 = errors;
-if(errors === _errs301){
-if(typeof data111 === "string"){
-if(data111.length > 256 && [...data111].length > 256){
-return refuse(validate20, instancePath+"/asks/" + i8+"/name", texts[36]);
+if(valid62){
+if(data68.name !== undefined){
+let data112 = data68.name;
+const _errs307 = errors;
+if(errors === _errs307){
+if(isString(data112)){
+if(isLonger(data112, 256)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/name", texts[44]);
 }
 else {
-if(data111.length < 1){
-return refuse(validate20, instancePath+"/asks/" + i8+"/name", texts[18]);
+if(data112.length < 1){
+return refuse(validate20, instancePath+"/asks/" + i8+"/name", texts[21]);
 }
 }
 }
@@ -2914,29 +2965,29 @@ else {
 return refuse(validate20, instancePath+"/asks/" + i8+"/name", texts[1]);
 }
 }
-var valid61 = _errs301 === errors;
+var valid62 = _errs307 === errors;
 }
 else {
-var valid61 = true;
+var valid62 = true;
 }
-if(valid61){
-if(data67.arguments !== undefined){
-const _errs303 = errors;
-if(typeof data67.arguments !== "boolean"){
-return refuse(validate20, instancePath+"/asks/" + i8+"/arguments", texts[22]);
+if(valid62){
+if(data68.arguments !== undefined){
+const _errs309 = errors;
+if(typeof data68.arguments !== "boolean"){
+return refuse(validate20, instancePath+"/asks/" + i8+"/arguments", texts[28]);
 }
-var valid61 = _errs303 === errors;
-}
-else {
-var valid61 = true;
-}
-}
-}
-}
-}
+var valid62 = _errs309 === errors;
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8, texts[15]);
+var valid62 = true;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i8, texts[18]);
 }
 }
 if(props1 !== true){
@@ -2944,66 +2995,66 @@ props1 = true;
 }
 }
 else if(tag1 === "sockets"){
-const _errs305 = errors;
-if(errors === _errs305){
-if(isTable(data67)){
+const _errs311 = errors;
+if(errors === _errs311){
+if(isTable(data68)){
 let missing26;
-if((data67.ask === undefined) && (missing26 = "ask")){
+if((data68.ask === undefined) && (missing26 = "ask")){
 return refuse(validate20, instancePath+"/asks/" + i8, lacking(missing26));
 }
 else {
-const _errs307 = errors;
-for(const key26 in data67){
+const _errs313 = errors;
+for(const key26 in data68){
 if(!((key26 === "ask") || (key26 === "port"))){
 return refuse(validate20, instancePath+"/asks/" + i8, texts[0]);
 break;
 }
 }
-if(_errs307 === errors){
-if(data67.ask !== undefined){
-let data113 = data67.ask;
-const _errs308 = errors;
-if(typeof data113 !== "string"){
+if(_errs313 === errors){
+if(data68.ask !== undefined){
+let data114 = data68.ask;
+const _errs314 = errors;
+if(!isString(data114)){
 return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[1]);
 }
-if("sockets" !== data113){
+if("sockets" !== data114){
 return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[2]);
 }
-var valid63 = _errs308 === errors;
+var valid64 = _errs314 === errors;
 }
 else {
-var valid63 = true;
+var valid64 = true;
 }
-if(valid63){
-if(data67.port !== undefined){
-let data114 = data67.port;
-const _errs310 = errors;
-if(!(((typeof data114 == "number") && (!(data114 % 1) && !isNaN(data114))) && (isFinite(data114)))){
+if(valid64){
+if(data68.port !== undefined){
+let data115 = data68.port;
+const _errs316 = errors;
+if(!(isInteger(data115))){
 return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[3]);
 }
-if(errors === _errs310){
-if((typeof data114 == "number") && (isFinite(data114))){
-if(data114 > 65535 || isNaN(data114)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[30]);
+if(errors === _errs316){
+if(isNumber(data115)){
+if(data115 > 65535 || isNaN(data115)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[37]);
 }
 else {
-if(data114 < 1 || isNaN(data114)){
+if(data115 < 1 || isNaN(data115)){
 return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[5]);
 }
 }
 }
 }
-var valid63 = _errs310 === errors;
+var valid64 = _errs316 === errors;
 }
 else {
-var valid63 = true;
+var valid64 = true;
 }
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8, texts[15]);
+return refuse(validate20, instancePath+"/asks/" + i8, texts[18]);
 }
 }
 if(props1 !== true){
@@ -3011,51 +3062,51 @@ props1 = true;
 }
 }
 else if(tag1 === "journal"){
-const _errs312 = errors;
-if(errors === _errs312){
-if(isTable(data67)){
-if(data67.timeoutMs === undefined){
-data67.timeoutMs = 5000;
+const _errs318 = errors;
+if(errors === _errs318){
+if(isTable(data68)){
+if(data68.timeoutMs === undefined){
+data68.timeoutMs = 5000;
 }
 let missing27;
-if((((data67.ask === undefined) && (missing27 = "ask")) || ((data67.unit === undefined) && (missing27 = "unit"))) || ((data67.lines === undefined) && (missing27 = "lines"))){
+if((((data68.ask === undefined) && (missing27 = "ask")) || ((data68.unit === undefined) && (missing27 = "unit"))) || ((data68.lines === undefined) && (missing27 = "lines"))){
 return refuse(validate20, instancePath+"/asks/" + i8, lacking(missing27));
 }
 else {
-const _errs314 = errors;
-for(const key27 in data67){
+const _errs320 = errors;
+for(const key27 in data68){
 if(!(((((key27 === "ask") || (key27 === "unit")) || (key27 === "lines")) || (key27 === "withinMs")) || (key27 === "timeoutMs"))){
 return refuse(validate20, instancePath+"/asks/" + i8, texts[0]);
 break;
 }
 }
-if(_errs314 === errors){
-if(data67.ask !== undefined){
-let data115 = data67.ask;
-const _errs315 = errors;
-if(typeof data115 !== "string"){
+if(_errs320 === errors){
+if(data68.ask !== undefined){
+let data116 = data68.ask;
+const _errs321 = errors;
+if(!isString(data116)){
 return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[1]);
 }
-if("journal" !== data115){
+if("journal" !== data116){
 return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[2]);
 }
-var valid65 = _errs315 === errors;
+var valid66 = _errs321 === errors;
 }
 else {
-var valid65 = true;
+var valid66 = true;
 }
-if(valid65){
-if(data67.unit !== undefined){
-let data116 = data67.unit;
-const _errs317 = errors;
-if(errors === _errs317){
-if(typeof data116 === "string"){
-if(data116.length > 256 && [...data116].length > 256){
-return refuse(validate20, instancePath+"/asks/" + i8+"/unit", texts[36]);
+if(valid66){
+if(data68.unit !== undefined){
+let data117 = data68.unit;
+const _errs323 = errors;
+if(errors === _errs323){
+if(isString(data117)){
+if(isLonger(data117, 256)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/unit", texts[44]);
 }
 else {
-if(data116.length < 1){
-return refuse(validate20, instancePath+"/asks/" + i8+"/unit", texts[18]);
+if(data117.length < 1){
+return refuse(validate20, instancePath+"/asks/" + i8+"/unit", texts[21]);
 }
 }
 }
@@ -3063,78 +3114,78 @@ else {
 return refuse(validate20, instancePath+"/asks/" + i8+"/unit", texts[1]);
 }
 }
-var valid65 = _errs317 === errors;
+var valid66 = _errs323 === errors;
 }
 else {
-var valid65 = true;
+var valid66 = true;
 }
-if(valid65){
-if(data67.lines !== undefined){
-let data117 = data67.lines;
-const _errs319 = errors;
-if(!(((typeof data117 == "number") && (!(data117 % 1) && !isNaN(data117))) && (isFinite(data117)))){
+if(valid66){
+if(data68.lines !== undefined){
+let data118 = data68.lines;
+const _errs325 = errors;
+if(!(isInteger(data118))){
 return refuse(validate20, instancePath+"/asks/" + i8+"/lines", texts[3]);
 }
-if(errors === _errs319){
-if((typeof data117 == "number") && (isFinite(data117))){
-if(data117 > 1000 || isNaN(data117)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/lines", texts[41]);
+if(errors === _errs325){
+if(isNumber(data118)){
+if(data118 > 1000 || isNaN(data118)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/lines", texts[50]);
 }
 else {
-if(data117 < 1 || isNaN(data117)){
+if(data118 < 1 || isNaN(data118)){
 return refuse(validate20, instancePath+"/asks/" + i8+"/lines", texts[5]);
 }
 }
 }
 }
-var valid65 = _errs319 === errors;
+var valid66 = _errs325 === errors;
 }
 else {
-var valid65 = true;
+var valid66 = true;
 }
-if(valid65){
-if(data67.withinMs !== undefined){
-let data118 = data67.withinMs;
-const _errs321 = errors;
-if(!(((typeof data118 == "number") && (!(data118 % 1) && !isNaN(data118))) && (isFinite(data118)))){
+if(valid66){
+if(data68.withinMs !== undefined){
+let data119 = data68.withinMs;
+const _errs327 = errors;
+if(!(isInteger(data119))){
 return refuse(validate20, instancePath+"/asks/" + i8+"/withinMs", texts[3]);
 }
-if(errors === _errs321){
-if((typeof data118 == "number") && (isFinite(data118))){
-if(data118 > 9007199254740991 || isNaN(data118)){
+if(errors === _errs327){
+if(isNumber(data119)){
+if(data119 > 9007199254740991 || isNaN(data119)){
 return refuse(validate20, instancePath+"/asks/" + i8+"/withinMs", texts[4]);
 }
 else {
-if(data118 < 1000 || isNaN(data118)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/withinMs", texts[13]);
+if(data119 < 1000 || isNaN(data119)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/withinMs", texts[16]);
 }
 }
 }
 }
-var valid65 = _errs321 === errors;
+var valid66 = _errs327 === errors;
 }
 else {
-var valid65 = true;
+var valid66 = true;
 }
-if(valid65){
-let data119 = data67.timeoutMs;
-const _errs323 = errors;
-if(!(((typeof data119 == "number") && (!(data119 % 1) && !isNaN(data119))) && (isFinite(data119)))){
+if(valid66){
+let data120 = data68.timeoutMs;
+const _errs329 = errors;
+if(!(isInteger(data120))){
 return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[3]);
 }
-if(errors === _errs323){
-if((typeof data119 == "number") && (isFinite(data119))){
-if(data119 > 60000 || isNaN(data119)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[31]);
+if(errors === _errs329){
+if(isNumber(data120)){
+if(data120 > 60000 || isNaN(data120)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[38]);
 }
 else {
-if(data119 < 100 || isNaN(data119)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[32]);
+if(data120 < 100 || isNaN(data120)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[39]);
 }
 }
 }
 }
-var valid65 = _errs323 === errors;
+var valid66 = _errs329 === errors;
 }
 }
 }
@@ -3143,7 +3194,7 @@ var valid65 = _errs323 === errors;
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8, texts[15]);
+return refuse(validate20, instancePath+"/asks/" + i8, texts[18]);
 }
 }
 if(props1 !== true){
@@ -3151,62 +3202,62 @@ props1 = true;
 }
 }
 else if(tag1 === "health"){
-const _errs325 = errors;
-if(errors === _errs325){
-if(isTable(data67)){
-if(data67.timeoutMs === undefined){
-data67.timeoutMs = 5000;
+const _errs331 = errors;
+if(errors === _errs331){
+if(isTable(data68)){
+if(data68.timeoutMs === undefined){
+data68.timeoutMs = 5000;
 }
 let missing28;
-if(((data67.ask === undefined) && (missing28 = "ask")) || ((data67.withinMs === undefined) && (missing28 = "withinMs"))){
+if(((data68.ask === undefined) && (missing28 = "ask")) || ((data68.withinMs === undefined) && (missing28 = "withinMs"))){
 return refuse(validate20, instancePath+"/asks/" + i8, lacking(missing28));
 }
 else {
-const _errs327 = errors;
-for(const key28 in data67){
+const _errs333 = errors;
+for(const key28 in data68){
 if(!((((key28 === "ask") || (key28 === "units")) || (key28 === "withinMs")) || (key28 === "timeoutMs"))){
 return refuse(validate20, instancePath+"/asks/" + i8, texts[0]);
 break;
 }
 }
-if(_errs327 === errors){
-if(data67.ask !== undefined){
-let data120 = data67.ask;
-const _errs328 = errors;
-if(typeof data120 !== "string"){
+if(_errs333 === errors){
+if(data68.ask !== undefined){
+let data121 = data68.ask;
+const _errs334 = errors;
+if(!isString(data121)){
 return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[1]);
 }
-if("health" !== data120){
+if("health" !== data121){
 return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[2]);
 }
-var valid67 = _errs328 === errors;
-}
-else {
-var valid67 = true;
-}
-if(valid67){
-if(data67.units !== undefined){
-let data121 = data67.units;
-const _errs330 = errors;
-if(errors === _errs330){
-if(Array.isArray(data121)){
-if(data121.length > 256){
-return refuse(validate20, instancePath+"/asks/" + i8+"/units", texts[39]);
+var valid68 = _errs334 === errors;
 }
 else {
 var valid68 = true;
-const len12 = data121.length;
-for(let i12=0; i12<len12; i12++){
-let data122 = data121[i12];
-const _errs332 = errors;
-if(errors === _errs332){
-if(typeof data122 === "string"){
-if(data122.length > 256 && [...data122].length > 256){
-return refuse(validate20, instancePath+"/asks/" + i8+"/units/" + i12, texts[36]);
+}
+if(valid68){
+if(data68.units !== undefined){
+let data122 = data68.units;
+const _errs336 = errors;
+if(errors === _errs336){
+if(isArray(data122)){
+if(data122.length > 256){
+return refuse(validate20, instancePath+"/asks/" + i8+"/units", texts[47]);
 }
 else {
-if(data122.length < 1){
-return refuse(validate20, instancePath+"/asks/" + i8+"/units/" + i12, texts[18]);
+var valid69 = true;
+const len12 = data122.length;
+for(let i12=0; i12<len12; i12++){
+let data123 = data122[i12];
+const _errs338 = errors;
+if(errors === _errs338){
+if(isString(data123)){
+if(isLonger(data123, 256)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/units/" + i12, texts[44]);
+}
+else {
+if(data123.length < 1){
+return refuse(validate20, instancePath+"/asks/" + i8+"/units/" + i12, texts[21]);
 }
 }
 }
@@ -3214,65 +3265,65 @@ else {
 return refuse(validate20, instancePath+"/asks/" + i8+"/units/" + i12, texts[1]);
 }
 }
-var valid68 = _errs332 === errors;
-if(!valid68){
+var valid69 = _errs338 === errors;
+if(!valid69){
 break;
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8+"/units", texts[11]);
+return refuse(validate20, instancePath+"/asks/" + i8+"/units", texts[14]);
 }
 }
-var valid67 = _errs330 === errors;
+var valid68 = _errs336 === errors;
 }
 else {
-var valid67 = true;
+var valid68 = true;
 }
-if(valid67){
-if(data67.withinMs !== undefined){
-let data123 = data67.withinMs;
-const _errs334 = errors;
-if(!(((typeof data123 == "number") && (!(data123 % 1) && !isNaN(data123))) && (isFinite(data123)))){
+if(valid68){
+if(data68.withinMs !== undefined){
+let data124 = data68.withinMs;
+const _errs340 = errors;
+if(!(isInteger(data124))){
 return refuse(validate20, instancePath+"/asks/" + i8+"/withinMs", texts[3]);
 }
-if(errors === _errs334){
-if((typeof data123 == "number") && (isFinite(data123))){
-if(data123 > 9007199254740991 || isNaN(data123)){
+if(errors === _errs340){
+if(isNumber(data124)){
+if(data124 > 9007199254740991 || isNaN(data124)){
 return refuse(validate20, instancePath+"/asks/" + i8+"/withinMs", texts[4]);
 }
 else {
-if(data123 < 1 || isNaN(data123)){
+if(data124 < 1 || isNaN(data124)){
 return refuse(validate20, instancePath+"/asks/" + i8+"/withinMs", texts[5]);
 }
 }
 }
 }
-var valid67 = _errs334 === errors;
+var valid68 = _errs340 === errors;
 }
 else {
-var valid67 = true;
+var valid68 = true;
 }
-if(valid67){
-let data124 = data67.timeoutMs;
-const _errs336 = errors;
-if(!(((typeof data124 == "number") && (!(data124 % 1) && !isNaN(data124))) && (isFinite(data124)))){
+if(valid68){
+let data125 = data68.timeoutMs;
+const _errs342 = errors;
+if(!(isInteger(data125))){
 return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[3]);
 }
-if(errors === _errs336){
-if((typeof data124 == "number") && (isFinite(data124))){
-if(data124 > 60000 || isNaN(data124)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[31]);
+if(errors === _errs342){
+if(isNumber(data125)){
+if(data125 > 60000 || isNaN(data125)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[38]);
 }
 else {
-if(data124 < 100 || isNaN(data124)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[32]);
+if(data125 < 100 || isNaN(data125)){
+return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[39]);
 }
 }
 }
 }
-var valid67 = _errs336 === errors;
+var valid68 = _errs342 === errors;
 }
 }
 }
@@ -3280,7 +3331,7 @@ var valid67 = _errs336 === errors;
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8, texts[15]);
+return refuse(validate20, instancePath+"/asks/" + i8, texts[18]);
 }
 }
 if(props1 !== true){
@@ -3288,19 +3339,19 @@ props1 = true;
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8, texts[42]);
+return refuse(validate20, instancePath+"/asks/" + i8, texts[51]);
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8, texts[43]);
+return refuse(validate20, instancePath+"/asks/" + i8, texts[52]);
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8, texts[15]);
+return refuse(validate20, instancePath+"/asks/" + i8, texts[18]);
 }
 }
-var valid32 = _errs175 === errors;
-if(!valid32){
+var valid33 = _errs181 === errors;
+if(!valid33){
 break;
 }
 }
@@ -3308,55 +3359,55 @@ break;
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks", texts[11]);
+return refuse(validate20, instancePath+"/asks", texts[14]);
 }
 }
-var valid31 = _errs173 === errors;
+var valid32 = _errs179 === errors;
 }
 else {
-var valid31 = true;
+var valid32 = true;
 }
-if(valid31){
+if(valid32){
 if(data.sealed !== undefined){
-let data125 = data.sealed;
-const _errs338 = errors;
-if(errors === _errs338){
-if(Array.isArray(data125)){
-if(data125.length > 200){
-return refuse(validate20, instancePath+"/sealed", texts[19]);
+let data126 = data.sealed;
+const _errs344 = errors;
+if(errors === _errs344){
+if(isArray(data126)){
+if(data126.length > 200){
+return refuse(validate20, instancePath+"/sealed", texts[23]);
 }
 else {
-var valid69 = true;
-const len13 = data125.length;
+var valid70 = true;
+const len13 = data126.length;
 for(let i13=0; i13<len13; i13++){
-let data126 = data125[i13];
-const _errs340 = errors;
-if(errors === _errs340){
-if(isTable(data126)){
+let data127 = data126[i13];
+const _errs346 = errors;
+if(errors === _errs346){
+if(isTable(data127)){
 let missing29;
-if((((data126.name === undefined) && (missing29 = "name")) || ((data126.version === undefined) && (missing29 = "version"))) || ((data126.box === undefined) && (missing29 = "box"))){
+if((((data127.name === undefined) && (missing29 = "name")) || ((data127.version === undefined) && (missing29 = "version"))) || ((data127.box === undefined) && (missing29 = "box"))){
 return refuse(validate20, instancePath+"/sealed/" + i13, lacking(missing29));
 }
 else {
-const _errs342 = errors;
-for(const key29 in data126){
+const _errs348 = errors;
+for(const key29 in data127){
 if(!(((key29 === "name") || (key29 === "version")) || (key29 === "box"))){
 return refuse(validate20, instancePath+"/sealed/" + i13, texts[0]);
 break;
 }
 }
-if(_errs342 === errors){
-if(data126.name !== undefined){
-let data127 = data126.name;
-const _errs343 = errors;
-if(errors === _errs343){
-if(typeof data127 === "string"){
-if(!pattern12.test(data127)){
-return refuse(validate20, instancePath+"/sealed/" + i13+"/name", "must match pattern \""+"^[A-Za-z0-9._-]+(\\/[A-Za-z0-9._-]+)*$"+"\"");
+if(_errs348 === errors){
+if(data127.name !== undefined){
+let data128 = data127.name;
+const _errs349 = errors;
+if(errors === _errs349){
+if(isString(data128)){
+if(!pattern13.test(data128)){
+return refuse(validate20, instancePath+"/sealed/" + i13+"/name", texts[24]);
 }
 else {
-if(data127.length > 200 && [...data127].length > 200){
-return refuse(validate20, instancePath+"/sealed/" + i13+"/name", texts[20]);
+if(isLonger(data128, 200)){
+return refuse(validate20, instancePath+"/sealed/" + i13+"/name", texts[25]);
 }
 }
 }
@@ -3364,48 +3415,48 @@ else {
 return refuse(validate20, instancePath+"/sealed/" + i13+"/name", texts[1]);
 }
 }
-var valid70 = _errs343 === errors;
+var valid71 = _errs349 === errors;
 }
 else {
-var valid70 = true;
+var valid71 = true;
 }
-if(valid70){
-if(data126.version !== undefined){
-let data128 = data126.version;
-const _errs345 = errors;
-if(!(((typeof data128 == "number") && (!(data128 % 1) && !isNaN(data128))) && (isFinite(data128)))){
+if(valid71){
+if(data127.version !== undefined){
+let data129 = data127.version;
+const _errs351 = errors;
+if(!(isInteger(data129))){
 return refuse(validate20, instancePath+"/sealed/" + i13+"/version", texts[3]);
 }
-if(errors === _errs345){
-if((typeof data128 == "number") && (isFinite(data128))){
-if(data128 > 9007199254740991 || isNaN(data128)){
+if(errors === _errs351){
+if(isNumber(data129)){
+if(data129 > 9007199254740991 || isNaN(data129)){
 return refuse(validate20, instancePath+"/sealed/" + i13+"/version", texts[4]);
 }
 else {
-if(data128 < 1 || isNaN(data128)){
+if(data129 < 1 || isNaN(data129)){
 return refuse(validate20, instancePath+"/sealed/" + i13+"/version", texts[5]);
 }
 }
 }
 }
-var valid70 = _errs345 === errors;
+var valid71 = _errs351 === errors;
 }
 else {
-var valid70 = true;
+var valid71 = true;
 }
-if(valid70){
-if(data126.box !== undefined){
-let data129 = data126.box;
-const _errs347 = errors;
-if(errors === _errs347){
-if(errors === _errs347){
-if(typeof data129 === "string"){
-if(!pattern13.test(data129)){
-return refuse(validate20, instancePath+"/sealed/" + i13+"/box", "must match pattern \""+"^$|^(?:[0-9a-zA-Z+/]{4})*(?:(?:[0-9a-zA-Z+/]{2}==)|(?:[0-9a-zA-Z+/]{3}=))?$"+"\"");
+if(valid71){
+if(data127.box !== undefined){
+let data130 = data127.box;
+const _errs353 = errors;
+if(errors === _errs353){
+if(errors === _errs353){
+if(isString(data130)){
+if(!pattern14.test(data130)){
+return refuse(validate20, instancePath+"/sealed/" + i13+"/box", texts[26]);
 }
 else {
-if(data129.length > 65536 && [...data129].length > 65536){
-return refuse(validate20, instancePath+"/sealed/" + i13+"/box", texts[21]);
+if(isLonger(data130, 65536)){
+return refuse(validate20, instancePath+"/sealed/" + i13+"/box", texts[27]);
 }
 }
 }
@@ -3414,10 +3465,10 @@ return refuse(validate20, instancePath+"/sealed/" + i13+"/box", texts[1]);
 }
 }
 }
-var valid70 = _errs347 === errors;
+var valid71 = _errs353 === errors;
 }
 else {
-var valid70 = true;
+var valid71 = true;
 }
 }
 }
@@ -3425,33 +3476,33 @@ var valid70 = true;
 }
 }
 else {
-return refuse(validate20, instancePath+"/sealed/" + i13, texts[15]);
+return refuse(validate20, instancePath+"/sealed/" + i13, texts[18]);
 }
 }
-var valid69 = _errs340 === errors;
-if(!valid69){
+var valid70 = _errs346 === errors;
+if(!valid70){
 break;
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/sealed", texts[11]);
+return refuse(validate20, instancePath+"/sealed", texts[14]);
 }
 }
-var valid31 = _errs338 === errors;
-}
-else {
-var valid31 = true;
-}
-}
-}
-}
-}
-}
+var valid32 = _errs344 === errors;
 }
 else {
-return refuse(validate20, instancePath, texts[15]);
+var valid32 = true;
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath, texts[18]);
 }
 }
 if(props0 !== true){
@@ -3459,48 +3510,48 @@ props0 = true;
 }
 }
 else if(tag0 === "command"){
-const _errs349 = errors;
-if(errors === _errs349){
+const _errs355 = errors;
+if(errors === _errs355){
 if(isTable(data)){
 let missing30;
 if((((((data.type === undefined) && (missing30 = "type")) || ((data.command === undefined) && (missing30 = "command"))) || ((data.argv === undefined) && (missing30 = "argv"))) || ((data.tty === undefined) && (missing30 = "tty"))) || ((data.timeoutMs === undefined) && (missing30 = "timeoutMs"))){
 return refuse(validate20, instancePath, lacking(missing30));
 }
 else {
-const _errs351 = errors;
+const _errs357 = errors;
 for(const key30 in data){
 if(!(((((((key30 === "type") || (key30 === "command")) || (key30 === "argv")) || (key30 === "tty")) || (key30 === "timeoutMs")) || (key30 === "interactive")) || (key30 === "window"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs351 === errors){
+if(_errs357 === errors){
 if(data.type !== undefined){
-let data130 = data.type;
-const _errs352 = errors;
-if(typeof data130 !== "string"){
+let data131 = data.type;
+const _errs358 = errors;
+if(!isString(data131)){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("command" !== data130){
+if("command" !== data131){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid72 = _errs352 === errors;
+var valid73 = _errs358 === errors;
 }
 else {
-var valid72 = true;
+var valid73 = true;
 }
-if(valid72){
+if(valid73){
 if(data.command !== undefined){
-let data131 = data.command;
-const _errs354 = errors;
-if(errors === _errs354){
-if(typeof data131 === "string"){
-if(data131.length > 64 && [...data131].length > 64){
-return refuse(validate20, instancePath+"/command", texts[17]);
+let data132 = data.command;
+const _errs360 = errors;
+if(errors === _errs360){
+if(isString(data132)){
+if(isLonger(data132, 64)){
+return refuse(validate20, instancePath+"/command", texts[20]);
 }
 else {
-if(data131.length < 1){
-return refuse(validate20, instancePath+"/command", texts[18]);
+if(data132.length < 1){
+return refuse(validate20, instancePath+"/command", texts[21]);
 }
 }
 }
@@ -3508,42 +3559,42 @@ else {
 return refuse(validate20, instancePath+"/command", texts[1]);
 }
 }
-var valid72 = _errs354 === errors;
-}
-else {
-var valid72 = true;
-}
-if(valid72){
-if(data.argv !== undefined){
-let data132 = data.argv;
-const _errs356 = errors;
-if(errors === _errs356){
-if(Array.isArray(data132)){
-if(data132.length > 256){
-return refuse(validate20, instancePath+"/argv", texts[39]);
-}
-else {
-if(data132.length < 1){
-return refuse(validate20, instancePath+"/argv", texts[28]);
+var valid73 = _errs360 === errors;
 }
 else {
 var valid73 = true;
-const len14 = data132.length;
+}
+if(valid73){
+if(data.argv !== undefined){
+let data133 = data.argv;
+const _errs362 = errors;
+if(errors === _errs362){
+if(isArray(data133)){
+if(data133.length > 256){
+return refuse(validate20, instancePath+"/argv", texts[47]);
+}
+else {
+if(data133.length < 1){
+return refuse(validate20, instancePath+"/argv", texts[35]);
+}
+else {
+var valid74 = true;
+const len14 = data133.length;
 for(let i14=0; i14<len14; i14++){
-let data133 = data132[i14];
-const _errs358 = errors;
-if(errors === _errs358){
-if(typeof data133 === "string"){
-if(data133.length > 65536 && [...data133].length > 65536){
-return refuse(validate20, instancePath+"/argv/" + i14, texts[21]);
+let data134 = data133[i14];
+const _errs364 = errors;
+if(errors === _errs364){
+if(isString(data134)){
+if(isLonger(data134, 65536)){
+return refuse(validate20, instancePath+"/argv/" + i14, texts[27]);
 }
 }
 else {
 return refuse(validate20, instancePath+"/argv/" + i14, texts[1]);
 }
 }
-var valid73 = _errs358 === errors;
-if(!valid73){
+var valid74 = _errs364 === errors;
+if(!valid74){
 break;
 }
 }
@@ -3551,151 +3602,151 @@ break;
 }
 }
 else {
-return refuse(validate20, instancePath+"/argv", texts[11]);
+return refuse(validate20, instancePath+"/argv", texts[14]);
 }
 }
-var valid72 = _errs356 === errors;
+var valid73 = _errs362 === errors;
 }
 else {
-var valid72 = true;
+var valid73 = true;
 }
-if(valid72){
+if(valid73){
 if(data.tty !== undefined){
-const _errs360 = errors;
+const _errs366 = errors;
 if(typeof data.tty !== "boolean"){
-return refuse(validate20, instancePath+"/tty", texts[22]);
+return refuse(validate20, instancePath+"/tty", texts[28]);
 }
-var valid72 = _errs360 === errors;
+var valid73 = _errs366 === errors;
 }
 else {
-var valid72 = true;
+var valid73 = true;
 }
-if(valid72){
+if(valid73){
 if(data.timeoutMs !== undefined){
-let data135 = data.timeoutMs;
-const _errs362 = errors;
-if(!(((typeof data135 == "number") && (!(data135 % 1) && !isNaN(data135))) && (isFinite(data135)))){
+let data136 = data.timeoutMs;
+const _errs368 = errors;
+if(!(isInteger(data136))){
 return refuse(validate20, instancePath+"/timeoutMs", texts[3]);
 }
-if(errors === _errs362){
-if((typeof data135 == "number") && (isFinite(data135))){
-if(data135 > 86400000 || isNaN(data135)){
-return refuse(validate20, instancePath+"/timeoutMs", texts[44]);
+if(errors === _errs368){
+if(isNumber(data136)){
+if(data136 > 86400000 || isNaN(data136)){
+return refuse(validate20, instancePath+"/timeoutMs", texts[53]);
 }
 else {
-if(data135 < 1000 || isNaN(data135)){
-return refuse(validate20, instancePath+"/timeoutMs", texts[13]);
+if(data136 < 1000 || isNaN(data136)){
+return refuse(validate20, instancePath+"/timeoutMs", texts[16]);
 }
 }
 }
 }
-var valid72 = _errs362 === errors;
+var valid73 = _errs368 === errors;
 }
 else {
-var valid72 = true;
+var valid73 = true;
 }
-if(valid72){
+if(valid73){
 if(data.interactive !== undefined){
-let data136 = data.interactive;
-const _errs364 = errors;
-if(errors === _errs364){
-if(isTable(data136)){
+let data137 = data.interactive;
+const _errs370 = errors;
+if(errors === _errs370){
+if(isTable(data137)){
 let missing31;
-if(((data136.columns === undefined) && (missing31 = "columns")) || ((data136.rows === undefined) && (missing31 = "rows"))){
+if(((data137.columns === undefined) && (missing31 = "columns")) || ((data137.rows === undefined) && (missing31 = "rows"))){
 return refuse(validate20, instancePath+"/interactive", lacking(missing31));
 }
 else {
-const _errs366 = errors;
-for(const key31 in data136){
+const _errs372 = errors;
+for(const key31 in data137){
 if(!((key31 === "columns") || (key31 === "rows"))){
 return refuse(validate20, instancePath+"/interactive", texts[0]);
 break;
 }
 }
-if(_errs366 === errors){
-if(data136.columns !== undefined){
-let data137 = data136.columns;
-const _errs367 = errors;
-if(!(((typeof data137 == "number") && (!(data137 % 1) && !isNaN(data137))) && (isFinite(data137)))){
+if(_errs372 === errors){
+if(data137.columns !== undefined){
+let data138 = data137.columns;
+const _errs373 = errors;
+if(!(isInteger(data138))){
 return refuse(validate20, instancePath+"/interactive/columns", texts[3]);
 }
-if(errors === _errs367){
-if((typeof data137 == "number") && (isFinite(data137))){
-if(data137 > 1000 || isNaN(data137)){
-return refuse(validate20, instancePath+"/interactive/columns", texts[41]);
+if(errors === _errs373){
+if(isNumber(data138)){
+if(data138 > 1000 || isNaN(data138)){
+return refuse(validate20, instancePath+"/interactive/columns", texts[50]);
 }
 else {
-if(data137 < 1 || isNaN(data137)){
+if(data138 < 1 || isNaN(data138)){
 return refuse(validate20, instancePath+"/interactive/columns", texts[5]);
 }
 }
 }
 }
-var valid74 = _errs367 === errors;
+var valid75 = _errs373 === errors;
 }
 else {
-var valid74 = true;
+var valid75 = true;
 }
-if(valid74){
-if(data136.rows !== undefined){
-let data138 = data136.rows;
-const _errs369 = errors;
-if(!(((typeof data138 == "number") && (!(data138 % 1) && !isNaN(data138))) && (isFinite(data138)))){
+if(valid75){
+if(data137.rows !== undefined){
+let data139 = data137.rows;
+const _errs375 = errors;
+if(!(isInteger(data139))){
 return refuse(validate20, instancePath+"/interactive/rows", texts[3]);
 }
-if(errors === _errs369){
-if((typeof data138 == "number") && (isFinite(data138))){
-if(data138 > 1000 || isNaN(data138)){
-return refuse(validate20, instancePath+"/interactive/rows", texts[41]);
+if(errors === _errs375){
+if(isNumber(data139)){
+if(data139 > 1000 || isNaN(data139)){
+return refuse(validate20, instancePath+"/interactive/rows", texts[50]);
 }
 else {
-if(data138 < 1 || isNaN(data138)){
+if(data139 < 1 || isNaN(data139)){
 return refuse(validate20, instancePath+"/interactive/rows", texts[5]);
 }
 }
 }
 }
-var valid74 = _errs369 === errors;
+var valid75 = _errs375 === errors;
 }
 else {
-var valid74 = true;
+var valid75 = true;
 }
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/interactive", texts[15]);
+return refuse(validate20, instancePath+"/interactive", texts[18]);
 }
 }
-var valid72 = _errs364 === errors;
+var valid73 = _errs370 === errors;
 }
 else {
-var valid72 = true;
+var valid73 = true;
 }
-if(valid72){
+if(valid73){
 if(data.window !== undefined){
-let data139 = data.window;
-const _errs371 = errors;
-if(!(((typeof data139 == "number") && (!(data139 % 1) && !isNaN(data139))) && (isFinite(data139)))){
+let data140 = data.window;
+const _errs377 = errors;
+if(!(isInteger(data140))){
 return refuse(validate20, instancePath+"/window", texts[3]);
 }
-if(errors === _errs371){
-if((typeof data139 == "number") && (isFinite(data139))){
-if(data139 > 9007199254740991 || isNaN(data139)){
+if(errors === _errs377){
+if(isNumber(data140)){
+if(data140 > 9007199254740991 || isNaN(data140)){
 return refuse(validate20, instancePath+"/window", texts[4]);
 }
 else {
-if(data139 < 1 || isNaN(data139)){
+if(data140 < 1 || isNaN(data140)){
 return refuse(validate20, instancePath+"/window", texts[5]);
 }
 }
 }
 }
-var valid72 = _errs371 === errors;
+var valid73 = _errs377 === errors;
 }
 else {
-var valid72 = true;
+var valid73 = true;
 }
 }
 }
@@ -3707,7 +3758,7 @@ var valid72 = true;
 }
 }
 else {
-return refuse(validate20, instancePath, texts[15]);
+return refuse(validate20, instancePath, texts[18]);
 }
 }
 if(props0 !== true){
@@ -3715,48 +3766,48 @@ props0 = true;
 }
 }
 else if(tag0 === "outputRead"){
-const _errs373 = errors;
-if(errors === _errs373){
+const _errs379 = errors;
+if(errors === _errs379){
 if(isTable(data)){
 let missing32;
 if(((((data.type === undefined) && (missing32 = "type")) || ((data.command === undefined) && (missing32 = "command"))) || ((data.stream === undefined) && (missing32 = "stream"))) || ((data.bytes === undefined) && (missing32 = "bytes"))){
 return refuse(validate20, instancePath, lacking(missing32));
 }
 else {
-const _errs375 = errors;
+const _errs381 = errors;
 for(const key32 in data){
 if(!((((key32 === "type") || (key32 === "command")) || (key32 === "stream")) || (key32 === "bytes"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs375 === errors){
+if(_errs381 === errors){
 if(data.type !== undefined){
-let data140 = data.type;
-const _errs376 = errors;
-if(typeof data140 !== "string"){
+let data141 = data.type;
+const _errs382 = errors;
+if(!isString(data141)){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("outputRead" !== data140){
+if("outputRead" !== data141){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid76 = _errs376 === errors;
+var valid77 = _errs382 === errors;
 }
 else {
-var valid76 = true;
+var valid77 = true;
 }
-if(valid76){
+if(valid77){
 if(data.command !== undefined){
-let data141 = data.command;
-const _errs378 = errors;
-if(errors === _errs378){
-if(typeof data141 === "string"){
-if(data141.length > 64 && [...data141].length > 64){
-return refuse(validate20, instancePath+"/command", texts[17]);
+let data142 = data.command;
+const _errs384 = errors;
+if(errors === _errs384){
+if(isString(data142)){
+if(isLonger(data142, 64)){
+return refuse(validate20, instancePath+"/command", texts[20]);
 }
 else {
-if(data141.length < 1){
-return refuse(validate20, instancePath+"/command", texts[18]);
+if(data142.length < 1){
+return refuse(validate20, instancePath+"/command", texts[21]);
 }
 }
 }
@@ -3764,58 +3815,58 @@ else {
 return refuse(validate20, instancePath+"/command", texts[1]);
 }
 }
-var valid76 = _errs378 === errors;
+var valid77 = _errs384 === errors;
 }
 else {
-var valid76 = true;
+var valid77 = true;
 }
-if(valid76){
+if(valid77){
 if(data.stream !== undefined){
-let data142 = data.stream;
-const _errs380 = errors;
-if(typeof data142 !== "string"){
+let data143 = data.stream;
+const _errs386 = errors;
+if(!isString(data143)){
 return refuse(validate20, instancePath+"/stream", texts[1]);
 }
-if(!(((data142 === "stdout") || (data142 === "stderr")) || (data142 === "terminal"))){
-return refuse(validate20, instancePath+"/stream", texts[35]);
+if(!(((data143 === "stdout") || (data143 === "stderr")) || (data143 === "terminal"))){
+return refuse(validate20, instancePath+"/stream", texts[43]);
 }
-var valid76 = _errs380 === errors;
+var valid77 = _errs386 === errors;
 }
 else {
-var valid76 = true;
+var valid77 = true;
 }
-if(valid76){
+if(valid77){
 if(data.bytes !== undefined){
-let data143 = data.bytes;
-const _errs382 = errors;
-if(!(((typeof data143 == "number") && (!(data143 % 1) && !isNaN(data143))) && (isFinite(data143)))){
+let data144 = data.bytes;
+const _errs388 = errors;
+if(!(isInteger(data144))){
 return refuse(validate20, instancePath+"/bytes", texts[3]);
 }
-if(errors === _errs382){
-if((typeof data143 == "number") && (isFinite(data143))){
-if(data143 > 9007199254740991 || isNaN(data143)){
+if(errors === _errs388){
+if(isNumber(data144)){
+if(data144 > 9007199254740991 || isNaN(data144)){
 return refuse(validate20, instancePath+"/bytes", texts[4]);
 }
 else {
-if(data143 < 0 || isNaN(data143)){
-return refuse(validate20, instancePath+"/bytes", texts[6]);
+if(data144 < 0 || isNaN(data144)){
+return refuse(validate20, instancePath+"/bytes", texts[7]);
 }
 }
 }
 }
-var valid76 = _errs382 === errors;
-}
-else {
-var valid76 = true;
-}
-}
-}
-}
-}
-}
+var valid77 = _errs388 === errors;
 }
 else {
-return refuse(validate20, instancePath, texts[15]);
+var valid77 = true;
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath, texts[18]);
 }
 }
 if(props0 !== true){
@@ -3823,48 +3874,48 @@ props0 = true;
 }
 }
 else if(tag0 === "type"){
-const _errs384 = errors;
-if(errors === _errs384){
+const _errs390 = errors;
+if(errors === _errs390){
 if(isTable(data)){
 let missing33;
 if(((((data.type === undefined) && (missing33 = "type")) || ((data.command === undefined) && (missing33 = "command"))) || ((data.at === undefined) && (missing33 = "at"))) || ((data.bytes === undefined) && (missing33 = "bytes"))){
 return refuse(validate20, instancePath, lacking(missing33));
 }
 else {
-const _errs386 = errors;
+const _errs392 = errors;
 for(const key33 in data){
 if(!(((((key33 === "type") || (key33 === "command")) || (key33 === "at")) || (key33 === "bytes")) || (key33 === "last"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs386 === errors){
+if(_errs392 === errors){
 if(data.type !== undefined){
-let data144 = data.type;
-const _errs387 = errors;
-if(typeof data144 !== "string"){
+let data145 = data.type;
+const _errs393 = errors;
+if(!isString(data145)){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("type" !== data144){
+if("type" !== data145){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid78 = _errs387 === errors;
+var valid79 = _errs393 === errors;
 }
 else {
-var valid78 = true;
+var valid79 = true;
 }
-if(valid78){
+if(valid79){
 if(data.command !== undefined){
-let data145 = data.command;
-const _errs389 = errors;
-if(errors === _errs389){
-if(typeof data145 === "string"){
-if(data145.length > 64 && [...data145].length > 64){
-return refuse(validate20, instancePath+"/command", texts[17]);
+let data146 = data.command;
+const _errs395 = errors;
+if(errors === _errs395){
+if(isString(data146)){
+if(isLonger(data146, 64)){
+return refuse(validate20, instancePath+"/command", texts[20]);
 }
 else {
-if(data145.length < 1){
-return refuse(validate20, instancePath+"/command", texts[18]);
+if(data146.length < 1){
+return refuse(validate20, instancePath+"/command", texts[21]);
 }
 }
 }
@@ -3872,48 +3923,48 @@ else {
 return refuse(validate20, instancePath+"/command", texts[1]);
 }
 }
-var valid78 = _errs389 === errors;
+var valid79 = _errs395 === errors;
 }
 else {
-var valid78 = true;
+var valid79 = true;
 }
-if(valid78){
+if(valid79){
 if(data.at !== undefined){
-let data146 = data.at;
-const _errs391 = errors;
-if(!(((typeof data146 == "number") && (!(data146 % 1) && !isNaN(data146))) && (isFinite(data146)))){
+let data147 = data.at;
+const _errs397 = errors;
+if(!(isInteger(data147))){
 return refuse(validate20, instancePath+"/at", texts[3]);
 }
-if(errors === _errs391){
-if((typeof data146 == "number") && (isFinite(data146))){
-if(data146 > 9007199254740991 || isNaN(data146)){
+if(errors === _errs397){
+if(isNumber(data147)){
+if(data147 > 9007199254740991 || isNaN(data147)){
 return refuse(validate20, instancePath+"/at", texts[4]);
 }
 else {
-if(data146 < 0 || isNaN(data146)){
-return refuse(validate20, instancePath+"/at", texts[6]);
+if(data147 < 0 || isNaN(data147)){
+return refuse(validate20, instancePath+"/at", texts[7]);
 }
 }
 }
 }
-var valid78 = _errs391 === errors;
+var valid79 = _errs397 === errors;
 }
 else {
-var valid78 = true;
+var valid79 = true;
 }
-if(valid78){
+if(valid79){
 if(data.bytes !== undefined){
-let data147 = data.bytes;
-const _errs393 = errors;
-if(errors === _errs393){
-if(errors === _errs393){
-if(typeof data147 === "string"){
-if(!pattern13.test(data147)){
-return refuse(validate20, instancePath+"/bytes", "must match pattern \""+"^$|^(?:[0-9a-zA-Z+/]{4})*(?:(?:[0-9a-zA-Z+/]{2}==)|(?:[0-9a-zA-Z+/]{3}=))?$"+"\"");
+let data148 = data.bytes;
+const _errs399 = errors;
+if(errors === _errs399){
+if(errors === _errs399){
+if(isString(data148)){
+if(!pattern14.test(data148)){
+return refuse(validate20, instancePath+"/bytes", texts[26]);
 }
 else {
-if(data147.length > 21848 && [...data147].length > 21848){
-return refuse(validate20, instancePath+"/bytes", texts[45]);
+if(isLonger(data148, 21848)){
+return refuse(validate20, instancePath+"/bytes", texts[54]);
 }
 }
 }
@@ -3922,25 +3973,25 @@ return refuse(validate20, instancePath+"/bytes", texts[1]);
 }
 }
 }
-var valid78 = _errs393 === errors;
+var valid79 = _errs399 === errors;
 }
 else {
-var valid78 = true;
+var valid79 = true;
 }
-if(valid78){
+if(valid79){
 if(data.last !== undefined){
-let data148 = data.last;
-const _errs395 = errors;
-if(typeof data148 !== "boolean"){
-return refuse(validate20, instancePath+"/last", texts[22]);
+let data149 = data.last;
+const _errs401 = errors;
+if(typeof data149 !== "boolean"){
+return refuse(validate20, instancePath+"/last", texts[28]);
 }
-if(true !== data148){
+if(true !== data149){
 return refuse(validate20, instancePath+"/last", texts[2]);
 }
-var valid78 = _errs395 === errors;
+var valid79 = _errs401 === errors;
 }
 else {
-var valid78 = true;
+var valid79 = true;
 }
 }
 }
@@ -3950,7 +4001,7 @@ var valid78 = true;
 }
 }
 else {
-return refuse(validate20, instancePath, texts[15]);
+return refuse(validate20, instancePath, texts[18]);
 }
 }
 if(props0 !== true){
@@ -3958,48 +4009,48 @@ props0 = true;
 }
 }
 else if(tag0 === "resize"){
-const _errs397 = errors;
-if(errors === _errs397){
+const _errs403 = errors;
+if(errors === _errs403){
 if(isTable(data)){
 let missing34;
 if((((data.type === undefined) && (missing34 = "type")) || ((data.command === undefined) && (missing34 = "command"))) || ((data.size === undefined) && (missing34 = "size"))){
 return refuse(validate20, instancePath, lacking(missing34));
 }
 else {
-const _errs399 = errors;
+const _errs405 = errors;
 for(const key34 in data){
 if(!(((key34 === "type") || (key34 === "command")) || (key34 === "size"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs399 === errors){
+if(_errs405 === errors){
 if(data.type !== undefined){
-let data149 = data.type;
-const _errs400 = errors;
-if(typeof data149 !== "string"){
+let data150 = data.type;
+const _errs406 = errors;
+if(!isString(data150)){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("resize" !== data149){
+if("resize" !== data150){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid80 = _errs400 === errors;
+var valid81 = _errs406 === errors;
 }
 else {
-var valid80 = true;
+var valid81 = true;
 }
-if(valid80){
+if(valid81){
 if(data.command !== undefined){
-let data150 = data.command;
-const _errs402 = errors;
-if(errors === _errs402){
-if(typeof data150 === "string"){
-if(data150.length > 64 && [...data150].length > 64){
-return refuse(validate20, instancePath+"/command", texts[17]);
+let data151 = data.command;
+const _errs408 = errors;
+if(errors === _errs408){
+if(isString(data151)){
+if(isLonger(data151, 64)){
+return refuse(validate20, instancePath+"/command", texts[20]);
 }
 else {
-if(data150.length < 1){
-return refuse(validate20, instancePath+"/command", texts[18]);
+if(data151.length < 1){
+return refuse(validate20, instancePath+"/command", texts[21]);
 }
 }
 }
@@ -4007,73 +4058,86 @@ else {
 return refuse(validate20, instancePath+"/command", texts[1]);
 }
 }
-var valid80 = _errs402 === errors;
-}
-else {
-var valid80 = true;
-}
-if(valid80){
-if(data.size !== undefined){
-let data151 = data.size;
-const _errs404 = errors;
-if(errors === _errs404){
-if(isTable(data151)){
-let missing35;
-if(((data151.columns === undefined) && (missing35 = "columns")) || ((data151.rows === undefined) && (missing35 = "rows"))){
-return refuse(validate20, instancePath+"/size", lacking(missing35));
-}
-else {
-const _errs406 = errors;
-for(const key35 in data151){
-if(!((key35 === "columns") || (key35 === "rows"))){
-return refuse(validate20, instancePath+"/size", texts[0]);
-break;
-}
-}
-if(_errs406 === errors){
-if(data151.columns !== undefined){
-let data152 = data151.columns;
-const _errs407 = errors;
-if(!(((typeof data152 == "number") && (!(data152 % 1) && !isNaN(data152))) && (isFinite(data152)))){
-return refuse(validate20, instancePath+"/size/columns", texts[3]);
-}
-if(errors === _errs407){
-if((typeof data152 == "number") && (isFinite(data152))){
-if(data152 > 1000 || isNaN(data152)){
-return refuse(validate20, instancePath+"/size/columns", texts[41]);
-}
-else {
-if(data152 < 1 || isNaN(data152)){
-return refuse(validate20, instancePath+"/size/columns", texts[5]);
-}
-}
-}
-}
-var valid81 = _errs407 === errors;
+var valid81 = _errs408 === errors;
 }
 else {
 var valid81 = true;
 }
 if(valid81){
-if(data151.rows !== undefined){
-let data153 = data151.rows;
-const _errs409 = errors;
-if(!(((typeof data153 == "number") && (!(data153 % 1) && !isNaN(data153))) && (isFinite(data153)))){
-return refuse(validate20, instancePath+"/size/rows", texts[3]);
+if(data.size !== undefined){
+let data152 = data.size;
+const _errs410 = errors;
+if(errors === _errs410){
+if(isTable(data152)){
+let missing35;
+if(((data152.columns === undefined) && (missing35 = "columns")) || ((data152.rows === undefined) && (missing35 = "rows"))){
+return refuse(validate20, instancePath+"/size", lacking(missing35));
 }
-if(errors === _errs409){
-if((typeof data153 == "number") && (isFinite(data153))){
+else {
+const _errs412 = errors;
+for(const key35 in data152){
+if(!((key35 === "columns") || (key35 === "rows"))){
+return refuse(validate20, instancePath+"/size", texts[0]);
+break;
+}
+}
+if(_errs412 === errors){
+if(data152.columns !== undefined){
+let data153 = data152.columns;
+const _errs413 = errors;
+if(!(isInteger(data153))){
+return refuse(validate20, instancePath+"/size/columns", texts[3]);
+}
+if(errors === _errs413){
+if(isNumber(data153)){
 if(data153 > 1000 || isNaN(data153)){
-return refuse(validate20, instancePath+"/size/rows", texts[41]);
+return refuse(validate20, instancePath+"/size/columns", texts[50]);
 }
 else {
 if(data153 < 1 || isNaN(data153)){
+return refuse(validate20, instancePath+"/size/columns", texts[5]);
+}
+}
+}
+}
+var valid82 = _errs413 === errors;
+}
+else {
+var valid82 = true;
+}
+if(valid82){
+if(data152.rows !== undefined){
+let data154 = data152.rows;
+const _errs415 = errors;
+if(!(isInteger(data154))){
+return refuse(validate20, instancePath+"/size/rows", texts[3]);
+}
+if(errors === _errs415){
+if(isNumber(data154)){
+if(data154 > 1000 || isNaN(data154)){
+return refuse(validate20, instancePath+"/size/rows", texts[50]);
+}
+else {
+if(data154 < 1 || isNaN(data154)){
 return refuse(validate20, instancePath+"/size/rows", texts[5]);
 }
 }
 }
 }
-var valid81 = _errs409 === errors;
+var valid82 = _errs415 === errors;
+}
+else {
+var valid82 = true;
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/size", texts[18]);
+}
+}
+var valid81 = _errs410 === errors;
 }
 else {
 var valid81 = true;
@@ -4082,22 +4146,9 @@ var valid81 = true;
 }
 }
 }
-else {
-return refuse(validate20, instancePath+"/size", texts[15]);
-}
-}
-var valid80 = _errs404 === errors;
 }
 else {
-var valid80 = true;
-}
-}
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath, texts[15]);
+return refuse(validate20, instancePath, texts[18]);
 }
 }
 if(props0 !== true){
@@ -4105,48 +4156,48 @@ props0 = true;
 }
 }
 else if(tag0 === "hangUp"){
-const _errs411 = errors;
-if(errors === _errs411){
+const _errs417 = errors;
+if(errors === _errs417){
 if(isTable(data)){
 let missing36;
 if(((data.type === undefined) && (missing36 = "type")) || ((data.command === undefined) && (missing36 = "command"))){
 return refuse(validate20, instancePath, lacking(missing36));
 }
 else {
-const _errs413 = errors;
+const _errs419 = errors;
 for(const key36 in data){
 if(!((key36 === "type") || (key36 === "command"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs413 === errors){
+if(_errs419 === errors){
 if(data.type !== undefined){
-let data154 = data.type;
-const _errs414 = errors;
-if(typeof data154 !== "string"){
+let data155 = data.type;
+const _errs420 = errors;
+if(!isString(data155)){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("hangUp" !== data154){
+if("hangUp" !== data155){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid83 = _errs414 === errors;
+var valid84 = _errs420 === errors;
 }
 else {
-var valid83 = true;
+var valid84 = true;
 }
-if(valid83){
+if(valid84){
 if(data.command !== undefined){
-let data155 = data.command;
-const _errs416 = errors;
-if(errors === _errs416){
-if(typeof data155 === "string"){
-if(data155.length > 64 && [...data155].length > 64){
-return refuse(validate20, instancePath+"/command", texts[17]);
+let data156 = data.command;
+const _errs422 = errors;
+if(errors === _errs422){
+if(isString(data156)){
+if(isLonger(data156, 64)){
+return refuse(validate20, instancePath+"/command", texts[20]);
 }
 else {
-if(data155.length < 1){
-return refuse(validate20, instancePath+"/command", texts[18]);
+if(data156.length < 1){
+return refuse(validate20, instancePath+"/command", texts[21]);
 }
 }
 }
@@ -4154,17 +4205,17 @@ else {
 return refuse(validate20, instancePath+"/command", texts[1]);
 }
 }
-var valid83 = _errs416 === errors;
+var valid84 = _errs422 === errors;
 }
 else {
-var valid83 = true;
+var valid84 = true;
 }
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath, texts[15]);
+return refuse(validate20, instancePath, texts[18]);
 }
 }
 if(props0 !== true){
@@ -4172,28 +4223,28 @@ props0 = true;
 }
 }
 else if(tag0 === "gather"){
-const _errs418 = errors;
-if(errors === _errs418){
+const _errs424 = errors;
+if(errors === _errs424){
 if(isTable(data)){
 let missing37;
 if((data.type === undefined) && (missing37 = "type")){
 return refuse(validate20, instancePath, lacking(missing37));
 }
 else {
-const _errs420 = errors;
+const _errs426 = errors;
 for(const key37 in data){
 if(!(key37 === "type")){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs420 === errors){
+if(_errs426 === errors){
 if(data.type !== undefined){
-let data156 = data.type;
-if(typeof data156 !== "string"){
+let data157 = data.type;
+if(!isString(data157)){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("gather" !== data156){
+if("gather" !== data157){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
 }
@@ -4201,7 +4252,7 @@ return refuse(validate20, instancePath+"/type", texts[2]);
 }
 }
 else {
-return refuse(validate20, instancePath, texts[15]);
+return refuse(validate20, instancePath, texts[18]);
 }
 }
 if(props0 !== true){
@@ -4209,48 +4260,48 @@ props0 = true;
 }
 }
 else if(tag0 === "outputHeld"){
-const _errs423 = errors;
-if(errors === _errs423){
+const _errs429 = errors;
+if(errors === _errs429){
 if(isTable(data)){
 let missing38;
 if(((((data.type === undefined) && (missing38 = "type")) || ((data.of === undefined) && (missing38 = "of"))) || ((data.stream === undefined) && (missing38 = "stream"))) || ((data.bytes === undefined) && (missing38 = "bytes"))){
 return refuse(validate20, instancePath, lacking(missing38));
 }
 else {
-const _errs425 = errors;
+const _errs431 = errors;
 for(const key38 in data){
 if(!((((key38 === "type") || (key38 === "of")) || (key38 === "stream")) || (key38 === "bytes"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs425 === errors){
+if(_errs431 === errors){
 if(data.type !== undefined){
-let data157 = data.type;
-const _errs426 = errors;
-if(typeof data157 !== "string"){
+let data158 = data.type;
+const _errs432 = errors;
+if(!isString(data158)){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("outputHeld" !== data157){
+if("outputHeld" !== data158){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid87 = _errs426 === errors;
+var valid88 = _errs432 === errors;
 }
 else {
-var valid87 = true;
+var valid88 = true;
 }
-if(valid87){
+if(valid88){
 if(data.of !== undefined){
-let data158 = data.of;
-const _errs428 = errors;
-if(errors === _errs428){
-if(typeof data158 === "string"){
-if(data158.length > 400 && [...data158].length > 400){
-return refuse(validate20, instancePath+"/of", texts[46]);
+let data159 = data.of;
+const _errs434 = errors;
+if(errors === _errs434){
+if(isString(data159)){
+if(isLonger(data159, 400)){
+return refuse(validate20, instancePath+"/of", texts[55]);
 }
 else {
-if(data158.length < 1){
-return refuse(validate20, instancePath+"/of", texts[18]);
+if(data159.length < 1){
+return refuse(validate20, instancePath+"/of", texts[21]);
 }
 }
 }
@@ -4258,58 +4309,58 @@ else {
 return refuse(validate20, instancePath+"/of", texts[1]);
 }
 }
-var valid87 = _errs428 === errors;
+var valid88 = _errs434 === errors;
 }
 else {
-var valid87 = true;
+var valid88 = true;
 }
-if(valid87){
+if(valid88){
 if(data.stream !== undefined){
-let data159 = data.stream;
-const _errs430 = errors;
-if(typeof data159 !== "string"){
+let data160 = data.stream;
+const _errs436 = errors;
+if(!isString(data160)){
 return refuse(validate20, instancePath+"/stream", texts[1]);
 }
-if(!(((data159 === "stdout") || (data159 === "stderr")) || (data159 === "terminal"))){
-return refuse(validate20, instancePath+"/stream", texts[35]);
+if(!(((data160 === "stdout") || (data160 === "stderr")) || (data160 === "terminal"))){
+return refuse(validate20, instancePath+"/stream", texts[43]);
 }
-var valid87 = _errs430 === errors;
+var valid88 = _errs436 === errors;
 }
 else {
-var valid87 = true;
+var valid88 = true;
 }
-if(valid87){
+if(valid88){
 if(data.bytes !== undefined){
-let data160 = data.bytes;
-const _errs432 = errors;
-if(!(((typeof data160 == "number") && (!(data160 % 1) && !isNaN(data160))) && (isFinite(data160)))){
+let data161 = data.bytes;
+const _errs438 = errors;
+if(!(isInteger(data161))){
 return refuse(validate20, instancePath+"/bytes", texts[3]);
 }
-if(errors === _errs432){
-if((typeof data160 == "number") && (isFinite(data160))){
-if(data160 > 9007199254740991 || isNaN(data160)){
+if(errors === _errs438){
+if(isNumber(data161)){
+if(data161 > 9007199254740991 || isNaN(data161)){
 return refuse(validate20, instancePath+"/bytes", texts[4]);
 }
 else {
-if(data160 < 0 || isNaN(data160)){
-return refuse(validate20, instancePath+"/bytes", texts[6]);
+if(data161 < 0 || isNaN(data161)){
+return refuse(validate20, instancePath+"/bytes", texts[7]);
 }
 }
 }
 }
-var valid87 = _errs432 === errors;
-}
-else {
-var valid87 = true;
-}
-}
-}
-}
-}
-}
+var valid88 = _errs438 === errors;
 }
 else {
-return refuse(validate20, instancePath, texts[15]);
+var valid88 = true;
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath, texts[18]);
 }
 }
 if(props0 !== true){
@@ -4317,61 +4368,61 @@ props0 = true;
 }
 }
 else if(tag0 === "certificate"){
-const _errs434 = errors;
-if(errors === _errs434){
+const _errs440 = errors;
+if(errors === _errs440){
 if(isTable(data)){
 let missing39;
 if(((data.type === undefined) && (missing39 = "type")) || ((data.certificate === undefined) && (missing39 = "certificate"))){
 return refuse(validate20, instancePath, lacking(missing39));
 }
 else {
-const _errs436 = errors;
+const _errs442 = errors;
 for(const key39 in data){
 if(!((key39 === "type") || (key39 === "certificate"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs436 === errors){
+if(_errs442 === errors){
 if(data.type !== undefined){
-let data161 = data.type;
-const _errs437 = errors;
-if(typeof data161 !== "string"){
+let data162 = data.type;
+const _errs443 = errors;
+if(!isString(data162)){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("certificate" !== data161){
+if("certificate" !== data162){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid89 = _errs437 === errors;
+var valid90 = _errs443 === errors;
 }
 else {
-var valid89 = true;
+var valid90 = true;
 }
-if(valid89){
+if(valid90){
 if(data.certificate !== undefined){
-let data162 = data.certificate;
-const _errs439 = errors;
-if(errors === _errs439){
-if(typeof data162 === "string"){
-if(data162.length > 8192 && [...data162].length > 8192){
-return refuse(validate20, instancePath+"/certificate", texts[47]);
+let data163 = data.certificate;
+const _errs445 = errors;
+if(errors === _errs445){
+if(isString(data163)){
+if(isLonger(data163, 8192)){
+return refuse(validate20, instancePath+"/certificate", texts[56]);
 }
 }
 else {
 return refuse(validate20, instancePath+"/certificate", texts[1]);
 }
 }
-var valid89 = _errs439 === errors;
+var valid90 = _errs445 === errors;
 }
 else {
-var valid89 = true;
+var valid90 = true;
 }
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath, texts[15]);
+return refuse(validate20, instancePath, texts[18]);
 }
 }
 if(props0 !== true){
@@ -4379,92 +4430,92 @@ props0 = true;
 }
 }
 else if(tag0 === "packs"){
-const _errs441 = errors;
-if(errors === _errs441){
+const _errs447 = errors;
+if(errors === _errs447){
 if(isTable(data)){
 let missing40;
 if(((((data.type === undefined) && (missing40 = "type")) || ((data.admitted === undefined) && (missing40 = "admitted"))) || ((data.signature === undefined) && (missing40 = "signature"))) || ((data.certificate === undefined) && (missing40 = "certificate"))){
 return refuse(validate20, instancePath, lacking(missing40));
 }
 else {
-const _errs443 = errors;
+const _errs449 = errors;
 for(const key40 in data){
 if(!((((key40 === "type") || (key40 === "admitted")) || (key40 === "signature")) || (key40 === "certificate"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs443 === errors){
+if(_errs449 === errors){
 if(data.type !== undefined){
-let data163 = data.type;
-const _errs444 = errors;
-if(typeof data163 !== "string"){
+let data164 = data.type;
+const _errs450 = errors;
+if(!isString(data164)){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("packs" !== data163){
+if("packs" !== data164){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid91 = _errs444 === errors;
+var valid92 = _errs450 === errors;
 }
 else {
-var valid91 = true;
+var valid92 = true;
 }
-if(valid91){
+if(valid92){
 if(data.admitted !== undefined){
-let data164 = data.admitted;
-const _errs446 = errors;
-if(errors === _errs446){
-if(typeof data164 === "string"){
-if(data164.length > 32768 && [...data164].length > 32768){
-return refuse(validate20, instancePath+"/admitted", texts[16]);
+let data165 = data.admitted;
+const _errs452 = errors;
+if(errors === _errs452){
+if(isString(data165)){
+if(isLonger(data165, 32768)){
+return refuse(validate20, instancePath+"/admitted", texts[19]);
 }
 }
 else {
 return refuse(validate20, instancePath+"/admitted", texts[1]);
 }
 }
-var valid91 = _errs446 === errors;
+var valid92 = _errs452 === errors;
 }
 else {
-var valid91 = true;
+var valid92 = true;
 }
-if(valid91){
+if(valid92){
 if(data.signature !== undefined){
-let data165 = data.signature;
-const _errs448 = errors;
-if(errors === _errs448){
-if(typeof data165 === "string"){
-if(data165.length > 256 && [...data165].length > 256){
-return refuse(validate20, instancePath+"/signature", texts[36]);
+let data166 = data.signature;
+const _errs454 = errors;
+if(errors === _errs454){
+if(isString(data166)){
+if(isLonger(data166, 256)){
+return refuse(validate20, instancePath+"/signature", texts[44]);
 }
 }
 else {
 return refuse(validate20, instancePath+"/signature", texts[1]);
 }
 }
-var valid91 = _errs448 === errors;
+var valid92 = _errs454 === errors;
 }
 else {
-var valid91 = true;
+var valid92 = true;
 }
-if(valid91){
+if(valid92){
 if(data.certificate !== undefined){
-let data166 = data.certificate;
-const _errs450 = errors;
-if(errors === _errs450){
-if(typeof data166 === "string"){
-if(data166.length > 8192 && [...data166].length > 8192){
-return refuse(validate20, instancePath+"/certificate", texts[47]);
+let data167 = data.certificate;
+const _errs456 = errors;
+if(errors === _errs456){
+if(isString(data167)){
+if(isLonger(data167, 8192)){
+return refuse(validate20, instancePath+"/certificate", texts[56]);
 }
 }
 else {
 return refuse(validate20, instancePath+"/certificate", texts[1]);
 }
 }
-var valid91 = _errs450 === errors;
+var valid92 = _errs456 === errors;
 }
 else {
-var valid91 = true;
+var valid92 = true;
 }
 }
 }
@@ -4473,7 +4524,7 @@ var valid91 = true;
 }
 }
 else {
-return refuse(validate20, instancePath, texts[15]);
+return refuse(validate20, instancePath, texts[18]);
 }
 }
 if(props0 !== true){
@@ -4481,59 +4532,59 @@ props0 = true;
 }
 }
 else if(tag0 === "addresses"){
-const _errs452 = errors;
-if(errors === _errs452){
+const _errs458 = errors;
+if(errors === _errs458){
 if(isTable(data)){
 let missing41;
 if((((data.type === undefined) && (missing41 = "type")) || ((data.addresses === undefined) && (missing41 = "addresses"))) || ((data.standbys === undefined) && (missing41 = "standbys"))){
 return refuse(validate20, instancePath, lacking(missing41));
 }
 else {
-const _errs454 = errors;
+const _errs460 = errors;
 for(const key41 in data){
 if(!(((key41 === "type") || (key41 === "addresses")) || (key41 === "standbys"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs454 === errors){
+if(_errs460 === errors){
 if(data.type !== undefined){
-let data167 = data.type;
-const _errs455 = errors;
-if(typeof data167 !== "string"){
+let data168 = data.type;
+const _errs461 = errors;
+if(!isString(data168)){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("addresses" !== data167){
+if("addresses" !== data168){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid93 = _errs455 === errors;
-}
-else {
-var valid93 = true;
-}
-if(valid93){
-if(data.addresses !== undefined){
-let data168 = data.addresses;
-const _errs457 = errors;
-if(errors === _errs457){
-if(Array.isArray(data168)){
-if(data168.length > 8){
-return refuse(validate20, instancePath+"/addresses", texts[9]);
+var valid94 = _errs461 === errors;
 }
 else {
 var valid94 = true;
-const len15 = data168.length;
-for(let i15=0; i15<len15; i15++){
-let data169 = data168[i15];
-const _errs459 = errors;
-if(errors === _errs459){
-if(typeof data169 === "string"){
-if(!pattern8.test(data169)){
-return refuse(validate20, instancePath+"/addresses/" + i15, "must match pattern \""+"^https:\\/\\/[\\w.:[\\]-]+$"+"\"");
+}
+if(valid94){
+if(data.addresses !== undefined){
+let data169 = data.addresses;
+const _errs463 = errors;
+if(errors === _errs463){
+if(isArray(data169)){
+if(data169.length > 8){
+return refuse(validate20, instancePath+"/addresses", texts[11]);
 }
 else {
-if(data169.length > 300 && [...data169].length > 300){
-return refuse(validate20, instancePath+"/addresses/" + i15, texts[10]);
+var valid95 = true;
+const len15 = data169.length;
+for(let i15=0; i15<len15; i15++){
+let data170 = data169[i15];
+const _errs465 = errors;
+if(errors === _errs465){
+if(isString(data170)){
+if(!pattern9.test(data170)){
+return refuse(validate20, instancePath+"/addresses/" + i15, texts[12]);
+}
+else {
+if(isLonger(data170, 300)){
+return refuse(validate20, instancePath+"/addresses/" + i15, texts[13]);
 }
 }
 }
@@ -4541,53 +4592,7 @@ else {
 return refuse(validate20, instancePath+"/addresses/" + i15, texts[1]);
 }
 }
-var valid94 = _errs459 === errors;
-if(!valid94){
-break;
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+"/addresses", texts[11]);
-}
-}
-var valid93 = _errs457 === errors;
-}
-else {
-var valid93 = true;
-}
-if(valid93){
-if(data.standbys !== undefined){
-let data170 = data.standbys;
-const _errs461 = errors;
-if(errors === _errs461){
-if(Array.isArray(data170)){
-if(data170.length > 8){
-return refuse(validate20, instancePath+"/standbys", texts[9]);
-}
-else {
-var valid95 = true;
-const len16 = data170.length;
-for(let i16=0; i16<len16; i16++){
-let data171 = data170[i16];
-const _errs463 = errors;
-if(errors === _errs463){
-if(typeof data171 === "string"){
-if(!pattern8.test(data171)){
-return refuse(validate20, instancePath+"/standbys/" + i16, "must match pattern \""+"^https:\\/\\/[\\w.:[\\]-]+$"+"\"");
-}
-else {
-if(data171.length > 300 && [...data171].length > 300){
-return refuse(validate20, instancePath+"/standbys/" + i16, texts[10]);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+"/standbys/" + i16, texts[1]);
-}
-}
-var valid95 = _errs463 === errors;
+var valid95 = _errs465 === errors;
 if(!valid95){
 break;
 }
@@ -4595,13 +4600,59 @@ break;
 }
 }
 else {
+return refuse(validate20, instancePath+"/addresses", texts[14]);
+}
+}
+var valid94 = _errs463 === errors;
+}
+else {
+var valid94 = true;
+}
+if(valid94){
+if(data.standbys !== undefined){
+let data171 = data.standbys;
+const _errs467 = errors;
+if(errors === _errs467){
+if(isArray(data171)){
+if(data171.length > 8){
 return refuse(validate20, instancePath+"/standbys", texts[11]);
 }
-}
-var valid93 = _errs461 === errors;
+else {
+var valid96 = true;
+const len16 = data171.length;
+for(let i16=0; i16<len16; i16++){
+let data172 = data171[i16];
+const _errs469 = errors;
+if(errors === _errs469){
+if(isString(data172)){
+if(!pattern9.test(data172)){
+return refuse(validate20, instancePath+"/standbys/" + i16, texts[12]);
 }
 else {
-var valid93 = true;
+if(isLonger(data172, 300)){
+return refuse(validate20, instancePath+"/standbys/" + i16, texts[13]);
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/standbys/" + i16, texts[1]);
+}
+}
+var valid96 = _errs469 === errors;
+if(!valid96){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/standbys", texts[14]);
+}
+}
+var valid94 = _errs467 === errors;
+}
+else {
+var valid94 = true;
 }
 }
 }
@@ -4609,7 +4660,7 @@ var valid93 = true;
 }
 }
 else {
-return refuse(validate20, instancePath, texts[15]);
+return refuse(validate20, instancePath, texts[18]);
 }
 }
 if(props0 !== true){
@@ -4617,28 +4668,28 @@ props0 = true;
 }
 }
 else if(tag0 === "restart"){
-const _errs465 = errors;
-if(errors === _errs465){
+const _errs471 = errors;
+if(errors === _errs471){
 if(isTable(data)){
 let missing42;
 if((data.type === undefined) && (missing42 = "type")){
 return refuse(validate20, instancePath, lacking(missing42));
 }
 else {
-const _errs467 = errors;
+const _errs473 = errors;
 for(const key42 in data){
 if(!(key42 === "type")){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs467 === errors){
+if(_errs473 === errors){
 if(data.type !== undefined){
-let data172 = data.type;
-if(typeof data172 !== "string"){
+let data173 = data.type;
+if(!isString(data173)){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("restart" !== data172){
+if("restart" !== data173){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
 }
@@ -4646,7 +4697,7 @@ return refuse(validate20, instancePath+"/type", texts[2]);
 }
 }
 else {
-return refuse(validate20, instancePath, texts[15]);
+return refuse(validate20, instancePath, texts[18]);
 }
 }
 if(props0 !== true){
@@ -4654,66 +4705,66 @@ props0 = true;
 }
 }
 else if(tag0 === "goAway"){
-const _errs470 = errors;
-if(errors === _errs470){
+const _errs476 = errors;
+if(errors === _errs476){
 if(isTable(data)){
 let missing43;
 if(((data.type === undefined) && (missing43 = "type")) || ((data.spreadMs === undefined) && (missing43 = "spreadMs"))){
 return refuse(validate20, instancePath, lacking(missing43));
 }
 else {
-const _errs472 = errors;
+const _errs478 = errors;
 for(const key43 in data){
 if(!((key43 === "type") || (key43 === "spreadMs"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs472 === errors){
+if(_errs478 === errors){
 if(data.type !== undefined){
-let data173 = data.type;
-const _errs473 = errors;
-if(typeof data173 !== "string"){
+let data174 = data.type;
+const _errs479 = errors;
+if(!isString(data174)){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("goAway" !== data173){
+if("goAway" !== data174){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid99 = _errs473 === errors;
+var valid100 = _errs479 === errors;
 }
 else {
-var valid99 = true;
+var valid100 = true;
 }
-if(valid99){
+if(valid100){
 if(data.spreadMs !== undefined){
-let data174 = data.spreadMs;
-const _errs475 = errors;
-if(!(((typeof data174 == "number") && (!(data174 % 1) && !isNaN(data174))) && (isFinite(data174)))){
+let data175 = data.spreadMs;
+const _errs481 = errors;
+if(!(isInteger(data175))){
 return refuse(validate20, instancePath+"/spreadMs", texts[3]);
 }
-if(errors === _errs475){
-if((typeof data174 == "number") && (isFinite(data174))){
-if(data174 > 600000 || isNaN(data174)){
-return refuse(validate20, instancePath+"/spreadMs", texts[12]);
+if(errors === _errs481){
+if(isNumber(data175)){
+if(data175 > 600000 || isNaN(data175)){
+return refuse(validate20, instancePath+"/spreadMs", texts[15]);
 }
 else {
-if(data174 < 0 || isNaN(data174)){
-return refuse(validate20, instancePath+"/spreadMs", texts[6]);
+if(data175 < 0 || isNaN(data175)){
+return refuse(validate20, instancePath+"/spreadMs", texts[7]);
 }
 }
 }
 }
-var valid99 = _errs475 === errors;
-}
-else {
-var valid99 = true;
-}
-}
-}
-}
+var valid100 = _errs481 === errors;
 }
 else {
-return refuse(validate20, instancePath, texts[15]);
+var valid100 = true;
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath, texts[18]);
 }
 }
 if(props0 !== true){
@@ -4721,15 +4772,15 @@ props0 = true;
 }
 }
 else {
-return refuse(validate20, instancePath, texts[48]);
+return refuse(validate20, instancePath, texts[57]);
 }
 }
 else {
-return refuse(validate20, instancePath, texts[49]);
+return refuse(validate20, instancePath, texts[58]);
 }
 }
 else {
-return refuse(validate20, instancePath, texts[15]);
+return refuse(validate20, instancePath, texts[18]);
 }
 }
 validate20.errors = vErrors;
@@ -4738,8 +4789,8 @@ return errors === 0;
 
 export const catalog = validate21;
 const schema32 = {"properties":{"resources":{"items":{"properties":{"kind":0,"key":0,"params":0,"remove":0,"parallel":0,"onlyIf":0,"guardWrites":0,"pack":0,"source":0}}}}};
-const pattern29 = new RegExp("^[0-9a-z-]{4,40}$", "u");
-const pattern30 = new RegExp("^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}$", "u");
+const pattern30 = new RegExp("^[0-9a-z-]{4,40}$", "u");
+const pattern31 = new RegExp("^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}$", "u");
 const schema33 = {};
 const wrapper0 = {validate: validate22};
 
@@ -4749,36 +4800,36 @@ let errors = 0;
 const _errs0 = errors;
 let valid0 = false;
 const _errs1 = errors;
-if(typeof data !== "string"){
+if(!isString(data)){
 vErrors = noted(vErrors, instancePath, texts[1]);
 errors++;
 }
 var _valid0 = _errs1 === errors;
 valid0 = valid0 || _valid0;
 const _errs3 = errors;
-if(!((typeof data == "number") && (isFinite(data)))){
-vErrors = noted(vErrors, instancePath, texts[14]);
+if(!(isNumber(data))){
+vErrors = noted(vErrors, instancePath, texts[17]);
 errors++;
 }
 var _valid0 = _errs3 === errors;
 valid0 = valid0 || _valid0;
 const _errs5 = errors;
 if(typeof data !== "boolean"){
-vErrors = noted(vErrors, instancePath, texts[22]);
+vErrors = noted(vErrors, instancePath, texts[28]);
 errors++;
 }
 var _valid0 = _errs5 === errors;
 valid0 = valid0 || _valid0;
 const _errs7 = errors;
 if(data !== null){
-vErrors = noted(vErrors, instancePath, texts[7]);
+vErrors = noted(vErrors, instancePath, texts[9]);
 errors++;
 }
 var _valid0 = _errs7 === errors;
 valid0 = valid0 || _valid0;
 const _errs9 = errors;
 if(errors === _errs9){
-if(Array.isArray(data)){
+if(isArray(data)){
 var valid1 = true;
 const len0 = data.length;
 for(let i0=0; i0<len0; i0++){
@@ -4794,7 +4845,7 @@ break;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath, texts[11]);
+vErrors = noted(vErrors, instancePath, texts[14]);
 errors++;
 }
 }
@@ -4808,13 +4859,13 @@ if(errors === _errs12){
 if(isTable(data)){
 for(const key0 in data){
 const _errs14 = errors;
-if(typeof key0 !== "string"){
+if(!isString(key0)){
 vErrors = noted(vErrors, instancePath, texts[1]);
 errors++;
 }
 var valid2 = _errs14 === errors;
 if(!valid2){
-vErrors = noted(vErrors, instancePath, texts[50]);
+vErrors = noted(vErrors, instancePath, texts[59]);
 errors++;
 break;
 }
@@ -4834,7 +4885,7 @@ break;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath, texts[15]);
+vErrors = noted(vErrors, instancePath, texts[18]);
 errors++;
 }
 }
@@ -4844,7 +4895,7 @@ if(_valid0){
 var props2 = true;
 }
 if(!valid0){
-vErrors = noted(vErrors, instancePath, texts[8]);
+vErrors = noted(vErrors, instancePath, texts[10]);
 errors++;
 validate22.errors = vErrors;
 return false;
@@ -4886,7 +4937,7 @@ if(_errs1 === errors){
 if(data.schema !== undefined){
 let data0 = data.schema;
 const _errs2 = errors;
-if(typeof data0 !== "string"){
+if(!isString(data0)){
 return refuse(validate21, instancePath+"/schema", texts[1]);
 }
 if("rolecall/catalog/1" !== data0){
@@ -4902,9 +4953,9 @@ if(data.instance !== undefined){
 let data1 = data.instance;
 const _errs4 = errors;
 if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern10.test(data1)){
-return refuse(validate21, instancePath+"/instance", "must match pattern \""+"^[a-z][a-z0-9-]{0,62}(\\.[a-z][a-z0-9-]{0,40})?@[a-z0-9-]{1,63}$"+"\"");
+if(isString(data1)){
+if(!pattern11.test(data1)){
+return refuse(validate21, instancePath+"/instance", texts[22]);
 }
 }
 else {
@@ -4921,9 +4972,9 @@ if(data.formerly !== undefined){
 let data2 = data.formerly;
 const _errs6 = errors;
 if(errors === _errs6){
-if(Array.isArray(data2)){
+if(isArray(data2)){
 if(data2.length > 8){
-return refuse(validate21, instancePath+"/formerly", texts[9]);
+return refuse(validate21, instancePath+"/formerly", texts[11]);
 }
 else {
 var valid1 = true;
@@ -4932,9 +4983,9 @@ for(let i0=0; i0<len0; i0++){
 let data3 = data2[i0];
 const _errs8 = errors;
 if(errors === _errs8){
-if(typeof data3 === "string"){
-if(!pattern10.test(data3)){
-return refuse(validate21, instancePath+"/formerly/" + i0, "must match pattern \""+"^[a-z][a-z0-9-]{0,62}(\\.[a-z][a-z0-9-]{0,40})?@[a-z0-9-]{1,63}$"+"\"");
+if(isString(data3)){
+if(!pattern11.test(data3)){
+return refuse(validate21, instancePath+"/formerly/" + i0, texts[22]);
 }
 }
 else {
@@ -4949,7 +5000,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+"/formerly", texts[11]);
+return refuse(validate21, instancePath+"/formerly", texts[14]);
 }
 }
 var valid0 = _errs6 === errors;
@@ -4965,9 +5016,9 @@ const _errs11 = errors;
 let valid2 = false;
 const _errs12 = errors;
 if(errors === _errs12){
-if(typeof data4 === "string"){
-if(!pattern29.test(data4)){
-vErrors = noted(vErrors, instancePath+"/undo", "must match pattern \""+"^[0-9a-z-]{4,40}$"+"\"");
+if(isString(data4)){
+if(!pattern30.test(data4)){
+vErrors = noted(vErrors, instancePath+"/undo", texts[60]);
 errors++;
 }
 }
@@ -4980,13 +5031,13 @@ var _valid0 = _errs12 === errors;
 valid2 = valid2 || _valid0;
 const _errs14 = errors;
 if(data4 !== null){
-vErrors = noted(vErrors, instancePath+"/undo", texts[7]);
+vErrors = noted(vErrors, instancePath+"/undo", texts[9]);
 errors++;
 }
 var _valid0 = _errs14 === errors;
 valid2 = valid2 || _valid0;
 if(!valid2){
-vErrors = noted(vErrors, instancePath+"/undo", texts[8]);
+vErrors = noted(vErrors, instancePath+"/undo", texts[10]);
 errors++;
 validate21.errors = vErrors;
 return false;
@@ -5012,9 +5063,9 @@ if(data.resources !== undefined){
 let data5 = data.resources;
 const _errs16 = errors;
 if(errors === _errs16){
-if(Array.isArray(data5)){
+if(isArray(data5)){
 if(data5.length > 20000){
-return refuse(validate21, instancePath+"/resources", texts[51]);
+return refuse(validate21, instancePath+"/resources", texts[61]);
 }
 else {
 var valid3 = true;
@@ -5041,9 +5092,9 @@ if(data6.kind !== undefined){
 let data7 = data6.kind;
 const _errs21 = errors;
 if(errors === _errs21){
-if(typeof data7 === "string"){
-if(!pattern30.test(data7)){
-return refuse(validate21, instancePath+"/resources/" + i1+"/kind", "must match pattern \""+"^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}$"+"\"");
+if(isString(data7)){
+if(!pattern31.test(data7)){
+return refuse(validate21, instancePath+"/resources/" + i1+"/kind", texts[62]);
 }
 }
 else {
@@ -5060,13 +5111,13 @@ if(data6.key !== undefined){
 let data8 = data6.key;
 const _errs23 = errors;
 if(errors === _errs23){
-if(typeof data8 === "string"){
-if(data8.length > 4096 && [...data8].length > 4096){
-return refuse(validate21, instancePath+"/resources/" + i1+"/key", texts[34]);
+if(isString(data8)){
+if(isLonger(data8, 4096)){
+return refuse(validate21, instancePath+"/resources/" + i1+"/key", texts[42]);
 }
 else {
 if(data8.length < 1){
-return refuse(validate21, instancePath+"/resources/" + i1+"/key", texts[18]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/key", texts[21]);
 }
 }
 }
@@ -5088,9 +5139,9 @@ if(isTable(data9)){
 for(const key2 in data9){
 const _errs27 = errors;
 if(errors === _errs27){
-if(typeof key2 === "string"){
-if(key2.length > 4096 && [...key2].length > 4096){
-vErrors = noted(vErrors, instancePath+"/resources/" + i1+"/params", texts[34]);
+if(isString(key2)){
+if(isLonger(key2, 4096)){
+vErrors = noted(vErrors, instancePath+"/resources/" + i1+"/params", texts[42]);
 errors++;
 }
 }
@@ -5101,7 +5152,7 @@ errors++;
 }
 var valid5 = _errs27 === errors;
 if(!valid5){
-vErrors = noted(vErrors, instancePath+"/resources/" + i1+"/params", texts[50]);
+vErrors = noted(vErrors, instancePath+"/resources/" + i1+"/params", texts[59]);
 errors++;
 validate21.errors = vErrors;
 return false;
@@ -5123,7 +5174,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+"/resources/" + i1+"/params", texts[15]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/params", texts[18]);
 }
 }
 var valid4 = _errs25 === errors;
@@ -5135,11 +5186,11 @@ if(valid4){
 if(data6.remove !== undefined){
 let data11 = data6.remove;
 const _errs31 = errors;
-if(typeof data11 !== "string"){
+if(!isString(data11)){
 return refuse(validate21, instancePath+"/resources/" + i1+"/remove", texts[1]);
 }
 if(!(((data11 === "always") || (data11 === "keep")) || (data11 === "made"))){
-return refuse(validate21, instancePath+"/resources/" + i1+"/remove", texts[35]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/remove", texts[43]);
 }
 var valid4 = _errs31 === errors;
 }
@@ -5150,11 +5201,11 @@ if(valid4){
 if(data6.parallel !== undefined){
 let data12 = data6.parallel;
 const _errs33 = errors;
-if(typeof data12 !== "string"){
+if(!isString(data12)){
 return refuse(validate21, instancePath+"/resources/" + i1+"/parallel", texts[1]);
 }
 if(!((data12 === "first") || (data12 === "next"))){
-return refuse(validate21, instancePath+"/resources/" + i1+"/parallel", texts[35]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/parallel", texts[43]);
 }
 var valid4 = _errs33 === errors;
 }
@@ -5166,13 +5217,13 @@ if(data6.onlyIf !== undefined){
 let data13 = data6.onlyIf;
 const _errs35 = errors;
 if(errors === _errs35){
-if(Array.isArray(data13)){
+if(isArray(data13)){
 if(data13.length > 64){
-return refuse(validate21, instancePath+"/resources/" + i1+"/onlyIf", texts[27]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/onlyIf", texts[34]);
 }
 else {
 if(data13.length < 1){
-return refuse(validate21, instancePath+"/resources/" + i1+"/onlyIf", texts[28]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/onlyIf", texts[35]);
 }
 else {
 var valid7 = true;
@@ -5181,13 +5232,13 @@ for(let i2=0; i2<len2; i2++){
 let data14 = data13[i2];
 const _errs37 = errors;
 if(errors === _errs37){
-if(typeof data14 === "string"){
-if(data14.length > 65536 && [...data14].length > 65536){
-return refuse(validate21, instancePath+"/resources/" + i1+"/onlyIf/" + i2, texts[21]);
+if(isString(data14)){
+if(isLonger(data14, 65536)){
+return refuse(validate21, instancePath+"/resources/" + i1+"/onlyIf/" + i2, texts[27]);
 }
 else {
 if(data14.length < 1){
-return refuse(validate21, instancePath+"/resources/" + i1+"/onlyIf/" + i2, texts[18]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/onlyIf/" + i2, texts[21]);
 }
 }
 }
@@ -5204,7 +5255,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+"/resources/" + i1+"/onlyIf", texts[11]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/onlyIf", texts[14]);
 }
 }
 var valid4 = _errs35 === errors;
@@ -5217,7 +5268,7 @@ if(data6.guardWrites !== undefined){
 let data15 = data6.guardWrites;
 const _errs39 = errors;
 if(typeof data15 !== "boolean"){
-return refuse(validate21, instancePath+"/resources/" + i1+"/guardWrites", texts[22]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/guardWrites", texts[28]);
 }
 if(true !== data15){
 return refuse(validate21, instancePath+"/resources/" + i1+"/guardWrites", texts[2]);
@@ -5232,9 +5283,9 @@ if(data6.pack !== undefined){
 let data16 = data6.pack;
 const _errs41 = errors;
 if(errors === _errs41){
-if(typeof data16 === "string"){
+if(isString(data16)){
 if(!pattern5.test(data16)){
-return refuse(validate21, instancePath+"/resources/" + i1+"/pack", "must match pattern \""+"^[0-9a-f]{64}$"+"\"");
+return refuse(validate21, instancePath+"/resources/" + i1+"/pack", texts[8]);
 }
 }
 else {
@@ -5269,9 +5320,9 @@ if(data17.file !== undefined){
 let data18 = data17.file;
 const _errs46 = errors;
 if(errors === _errs46){
-if(typeof data18 === "string"){
-if(data18.length > 4096 && [...data18].length > 4096){
-return refuse(validate21, instancePath+"/resources/" + i1+"/source/file", texts[34]);
+if(isString(data18)){
+if(isLonger(data18, 4096)){
+return refuse(validate21, instancePath+"/resources/" + i1+"/source/file", texts[42]);
 }
 }
 else {
@@ -5287,11 +5338,11 @@ if(valid8){
 if(data17.line !== undefined){
 let data19 = data17.line;
 const _errs48 = errors;
-if(!(((typeof data19 == "number") && (!(data19 % 1) && !isNaN(data19))) && (isFinite(data19)))){
+if(!(isInteger(data19))){
 return refuse(validate21, instancePath+"/resources/" + i1+"/source/line", texts[3]);
 }
 if(errors === _errs48){
-if((typeof data19 == "number") && (isFinite(data19))){
+if(isNumber(data19)){
 if(data19 > 9007199254740991 || isNaN(data19)){
 return refuse(validate21, instancePath+"/resources/" + i1+"/source/line", texts[4]);
 }
@@ -5311,11 +5362,11 @@ if(valid8){
 if(data17.column !== undefined){
 let data20 = data17.column;
 const _errs50 = errors;
-if(!(((typeof data20 == "number") && (!(data20 % 1) && !isNaN(data20))) && (isFinite(data20)))){
+if(!(isInteger(data20))){
 return refuse(validate21, instancePath+"/resources/" + i1+"/source/column", texts[3]);
 }
 if(errors === _errs50){
-if((typeof data20 == "number") && (isFinite(data20))){
+if(isNumber(data20)){
 if(data20 > 9007199254740991 || isNaN(data20)){
 return refuse(validate21, instancePath+"/resources/" + i1+"/source/column", texts[4]);
 }
@@ -5337,7 +5388,7 @@ var valid8 = true;
 }
 }
 else {
-return refuse(validate21, instancePath+"/resources/" + i1+"/source", texts[15]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/source", texts[18]);
 }
 }
 var valid4 = _errs43 === errors;
@@ -5357,7 +5408,7 @@ var valid4 = true;
 }
 }
 else {
-return refuse(validate21, instancePath+"/resources/" + i1, texts[15]);
+return refuse(validate21, instancePath+"/resources/" + i1, texts[18]);
 }
 }
 var valid3 = _errs18 === errors;
@@ -5368,7 +5419,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+"/resources", texts[11]);
+return refuse(validate21, instancePath+"/resources", texts[14]);
 }
 }
 var valid0 = _errs16 === errors;
@@ -5381,9 +5432,9 @@ if(data.elsewhere !== undefined){
 let data21 = data.elsewhere;
 const _errs52 = errors;
 if(errors === _errs52){
-if(Array.isArray(data21)){
+if(isArray(data21)){
 if(data21.length > 20000){
-return refuse(validate21, instancePath+"/elsewhere", texts[51]);
+return refuse(validate21, instancePath+"/elsewhere", texts[61]);
 }
 else {
 var valid9 = true;
@@ -5410,13 +5461,13 @@ if(data22.id !== undefined){
 let data23 = data22.id;
 const _errs57 = errors;
 if(errors === _errs57){
-if(typeof data23 === "string"){
-if(data23.length > 4200 && [...data23].length > 4200){
-return refuse(validate21, instancePath+"/elsewhere/" + i3+"/id", texts[52]);
+if(isString(data23)){
+if(isLonger(data23, 4200)){
+return refuse(validate21, instancePath+"/elsewhere/" + i3+"/id", texts[63]);
 }
 else {
 if(data23.length < 6 && [...data23].length < 3){
-return refuse(validate21, instancePath+"/elsewhere/" + i3+"/id", texts[53]);
+return refuse(validate21, instancePath+"/elsewhere/" + i3+"/id", texts[64]);
 }
 }
 }
@@ -5434,9 +5485,9 @@ if(data22.instance !== undefined){
 let data24 = data22.instance;
 const _errs59 = errors;
 if(errors === _errs59){
-if(typeof data24 === "string"){
-if(!pattern10.test(data24)){
-return refuse(validate21, instancePath+"/elsewhere/" + i3+"/instance", "must match pattern \""+"^[a-z][a-z0-9-]{0,62}(\\.[a-z][a-z0-9-]{0,40})?@[a-z0-9-]{1,63}$"+"\"");
+if(isString(data24)){
+if(!pattern11.test(data24)){
+return refuse(validate21, instancePath+"/elsewhere/" + i3+"/instance", texts[22]);
 }
 }
 else {
@@ -5453,7 +5504,7 @@ var valid10 = true;
 }
 }
 else {
-return refuse(validate21, instancePath+"/elsewhere/" + i3, texts[15]);
+return refuse(validate21, instancePath+"/elsewhere/" + i3, texts[18]);
 }
 }
 var valid9 = _errs54 === errors;
@@ -5464,7 +5515,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+"/elsewhere", texts[11]);
+return refuse(validate21, instancePath+"/elsewhere", texts[14]);
 }
 }
 var valid0 = _errs52 === errors;
@@ -5477,9 +5528,9 @@ if(data.prepares !== undefined){
 let data25 = data.prepares;
 const _errs61 = errors;
 if(errors === _errs61){
-if(typeof data25 === "string"){
+if(isString(data25)){
 if(!pattern5.test(data25)){
-return refuse(validate21, instancePath+"/prepares", "must match pattern \""+"^[0-9a-f]{64}$"+"\"");
+return refuse(validate21, instancePath+"/prepares", texts[8]);
 }
 }
 else {
@@ -5496,9 +5547,9 @@ if(data.secrets !== undefined){
 let data26 = data.secrets;
 const _errs63 = errors;
 if(errors === _errs63){
-if(Array.isArray(data26)){
+if(isArray(data26)){
 if(data26.length > 1000){
-return refuse(validate21, instancePath+"/secrets", texts[23]);
+return refuse(validate21, instancePath+"/secrets", texts[29]);
 }
 else {
 var valid11 = true;
@@ -5525,13 +5576,13 @@ if(data27.name !== undefined){
 let data28 = data27.name;
 const _errs68 = errors;
 if(errors === _errs68){
-if(typeof data28 === "string"){
-if(!pattern12.test(data28)){
-return refuse(validate21, instancePath+"/secrets/" + i4+"/name", "must match pattern \""+"^[A-Za-z0-9._-]+(\\/[A-Za-z0-9._-]+)*$"+"\"");
+if(isString(data28)){
+if(!pattern13.test(data28)){
+return refuse(validate21, instancePath+"/secrets/" + i4+"/name", texts[24]);
 }
 else {
-if(data28.length > 200 && [...data28].length > 200){
-return refuse(validate21, instancePath+"/secrets/" + i4+"/name", texts[20]);
+if(isLonger(data28, 200)){
+return refuse(validate21, instancePath+"/secrets/" + i4+"/name", texts[25]);
 }
 }
 }
@@ -5548,11 +5599,11 @@ if(valid12){
 if(data27.version !== undefined){
 let data29 = data27.version;
 const _errs70 = errors;
-if(!(((typeof data29 == "number") && (!(data29 % 1) && !isNaN(data29))) && (isFinite(data29)))){
+if(!(isInteger(data29))){
 return refuse(validate21, instancePath+"/secrets/" + i4+"/version", texts[3]);
 }
 if(errors === _errs70){
-if((typeof data29 == "number") && (isFinite(data29))){
+if(isNumber(data29)){
 if(data29 > 9007199254740991 || isNaN(data29)){
 return refuse(validate21, instancePath+"/secrets/" + i4+"/version", texts[4]);
 }
@@ -5573,7 +5624,7 @@ var valid12 = true;
 }
 }
 else {
-return refuse(validate21, instancePath+"/secrets/" + i4, texts[15]);
+return refuse(validate21, instancePath+"/secrets/" + i4, texts[18]);
 }
 }
 var valid11 = _errs65 === errors;
@@ -5584,7 +5635,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+"/secrets", texts[11]);
+return refuse(validate21, instancePath+"/secrets", texts[14]);
 }
 }
 var valid0 = _errs63 === errors;
@@ -5603,7 +5654,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate21, instancePath, texts[15]);
+return refuse(validate21, instancePath, texts[18]);
 }
 }
 validate21.errors = vErrors;
@@ -5612,7 +5663,7 @@ return errors === 0;
 
 export const params_absent = validate24;
 const schema34 = {};
-const pattern35 = new RegExp("^\\/([^/\\0]+(\\/[^/\\0]+)*)?$", "u");
+const pattern36 = new RegExp("^\\/([^/\\0]+(\\/[^/\\0]+)*)?$", "u");
 
 function validate24(data, {instancePath=""}={}){
 let vErrors = null;
@@ -5627,25 +5678,23 @@ if((data.path === undefined) && (missing0 = "path")){
 return refuse(validate24, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
 if(!((key0 === "path") || (key0 === "recursive"))){
 return refuse(validate24, instancePath, texts[0]);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.path !== undefined){
 let data0 = data.path;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern35.test(data0)){
-return refuse(validate24, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(true){
+if(isString(data0)){
+if(!pattern36.test(data0)){
+return refuse(validate24, instancePath+"/path", texts[65]);
 }
 else {
-if(data0.length > 4096 && [...data0].length > 4096){
-return refuse(validate24, instancePath+"/path", texts[34]);
+if(isLonger(data0, 4096)){
+return refuse(validate24, instancePath+"/path", texts[42]);
 }
 }
 }
@@ -5653,23 +5702,22 @@ else {
 return refuse(validate24, instancePath+"/path", texts[1]);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-const _errs4 = errors;
 if(typeof data.recursive !== "boolean"){
-return refuse(validate24, instancePath+"/recursive", texts[22]);
+return refuse(validate24, instancePath+"/recursive", texts[28]);
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 }
 }
 }
 }
 else {
-return refuse(validate24, instancePath, texts[15]);
+return refuse(validate24, instancePath, texts[18]);
 }
 }
 validate24.errors = vErrors;
@@ -5678,7 +5726,7 @@ return errors === 0;
 
 export const params_alternatives = validate25;
 const schema35 = {};
-const pattern36 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._+-]*$", "u");
+const pattern37 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._+-]*$", "u");
 
 function validate25(data, {instancePath=""}={}){
 let vErrors = null;
@@ -5690,25 +5738,23 @@ if(((data.name === undefined) && (missing0 = "name")) || ((data.path === undefin
 return refuse(validate25, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
 if(!((key0 === "name") || (key0 === "path"))){
 return refuse(validate25, instancePath, texts[0]);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.name !== undefined){
 let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern36.test(data0)){
-return refuse(validate25, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9._+-]*$"+"\"");
+if(true){
+if(isString(data0)){
+if(!pattern37.test(data0)){
+return refuse(validate25, instancePath+"/name", texts[66]);
 }
 else {
-if(data0.length > 100 && [...data0].length > 100){
-return refuse(validate25, instancePath+"/name", texts[54]);
+if(isLonger(data0, 100)){
+return refuse(validate25, instancePath+"/name", texts[67]);
 }
 }
 }
@@ -5716,7 +5762,7 @@ else {
 return refuse(validate25, instancePath+"/name", texts[1]);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -5724,15 +5770,14 @@ var valid0 = true;
 if(valid0){
 if(data.path !== undefined){
 let data1 = data.path;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern35.test(data1)){
-return refuse(validate25, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(true){
+if(isString(data1)){
+if(!pattern36.test(data1)){
+return refuse(validate25, instancePath+"/path", texts[65]);
 }
 else {
-if(data1.length > 4096 && [...data1].length > 4096){
-return refuse(validate25, instancePath+"/path", texts[34]);
+if(isLonger(data1, 4096)){
+return refuse(validate25, instancePath+"/path", texts[42]);
 }
 }
 }
@@ -5740,7 +5785,7 @@ else {
 return refuse(validate25, instancePath+"/path", texts[1]);
 }
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -5750,7 +5795,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate25, instancePath, texts[15]);
+return refuse(validate25, instancePath, texts[18]);
 }
 }
 validate25.errors = vErrors;
@@ -5759,10 +5804,10 @@ return errors === 0;
 
 export const params_aptRepository = validate26;
 const schema36 = {"properties":{"name":0,"uris":0,"suites":0,"components":0,"types":0,"architectures":0,"key":0,"keyFile":0,"trusted":0}};
-const pattern38 = new RegExp("^[a-z0-9][a-z0-9_-]{0,63}$", "u");
-const pattern39 = new RegExp("^(https?:\\/\\/[^\\s/@]+(\\/\\S*)?|file:\\/\\S*)$", "u");
-const pattern40 = new RegExp("^[A-Za-z0-9._/+~:-]+$", "u");
-const pattern43 = new RegExp("^\\s*-----BEGIN PGP PUBLIC KEY BLOCK-----\\r?\\n[\\s\\S]+-----END PGP PUBLIC KEY BLOCK-----\\s*$", "u");
+const pattern39 = new RegExp("^[a-z0-9][a-z0-9_-]{0,63}$", "u");
+const pattern40 = new RegExp("^(https?:\\/\\/[^\\s/@]+(\\/\\S*)?|file:\\/\\S*)$", "u");
+const pattern41 = new RegExp("^[A-Za-z0-9._/+~:-]+$", "u");
+const pattern44 = new RegExp("^\\s*-----BEGIN PGP PUBLIC KEY BLOCK-----\\r?\\n[\\s\\S]+-----END PGP PUBLIC KEY BLOCK-----\\s*$", "u");
 
 function validate26(data, {instancePath=""}={}){
 let vErrors = null;
@@ -5783,28 +5828,26 @@ if((((data.name === undefined) && (missing0 = "name")) || ((data.uris === undefi
 return refuse(validate26, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
 if(!(func1.call(schema36.properties, key0))){
 return refuse(validate26, instancePath, texts[0]);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.name !== undefined){
 let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern38.test(data0)){
-return refuse(validate26, instancePath+"/name", "must match pattern \""+"^[a-z0-9][a-z0-9_-]{0,63}$"+"\"");
+if(true){
+if(isString(data0)){
+if(!pattern39.test(data0)){
+return refuse(validate26, instancePath+"/name", texts[68]);
 }
 }
 else {
 return refuse(validate26, instancePath+"/name", texts[1]);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -5812,30 +5855,28 @@ var valid0 = true;
 if(valid0){
 if(data.uris !== undefined){
 let data1 = data.uris;
-const _errs4 = errors;
-if(errors === _errs4){
-if(Array.isArray(data1)){
+if(true){
+if(isArray(data1)){
 if(data1.length > 20){
-return refuse(validate26, instancePath+"/uris", texts[55]);
+return refuse(validate26, instancePath+"/uris", texts[69]);
 }
 else {
 if(data1.length < 1){
-return refuse(validate26, instancePath+"/uris", texts[28]);
+return refuse(validate26, instancePath+"/uris", texts[35]);
 }
 else {
 var valid1 = true;
 const len0 = data1.length;
 for(let i0=0; i0<len0; i0++){
 let data2 = data1[i0];
-const _errs6 = errors;
-if(errors === _errs6){
-if(typeof data2 === "string"){
-if(!pattern39.test(data2)){
-return refuse(validate26, instancePath+"/uris/" + i0, "must match pattern \""+"^(https?:\\/\\/[^\\s/@]+(\\/\\S*)?|file:\\/\\S*)$"+"\"");
+if(true){
+if(isString(data2)){
+if(!pattern40.test(data2)){
+return refuse(validate26, instancePath+"/uris/" + i0, texts[70]);
 }
 else {
-if(data2.length > 1024 && [...data2].length > 1024){
-return refuse(validate26, instancePath+"/uris/" + i0, texts[38]);
+if(isLonger(data2, 1024)){
+return refuse(validate26, instancePath+"/uris/" + i0, texts[46]);
 }
 }
 }
@@ -5843,7 +5884,7 @@ else {
 return refuse(validate26, instancePath+"/uris/" + i0, texts[1]);
 }
 }
-var valid1 = _errs6 === errors;
+var valid1 = true;
 if(!valid1){
 break;
 }
@@ -5852,10 +5893,10 @@ break;
 }
 }
 else {
-return refuse(validate26, instancePath+"/uris", texts[11]);
+return refuse(validate26, instancePath+"/uris", texts[14]);
 }
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -5863,30 +5904,28 @@ var valid0 = true;
 if(valid0){
 if(data.suites !== undefined){
 let data3 = data.suites;
-const _errs8 = errors;
-if(errors === _errs8){
-if(Array.isArray(data3)){
+if(true){
+if(isArray(data3)){
 if(data3.length > 20){
-return refuse(validate26, instancePath+"/suites", texts[55]);
+return refuse(validate26, instancePath+"/suites", texts[69]);
 }
 else {
 if(data3.length < 1){
-return refuse(validate26, instancePath+"/suites", texts[28]);
+return refuse(validate26, instancePath+"/suites", texts[35]);
 }
 else {
 var valid2 = true;
 const len1 = data3.length;
 for(let i1=0; i1<len1; i1++){
 let data4 = data3[i1];
-const _errs10 = errors;
-if(errors === _errs10){
-if(typeof data4 === "string"){
-if(!pattern40.test(data4)){
-return refuse(validate26, instancePath+"/suites/" + i1, "must match pattern \""+"^[A-Za-z0-9._/+~:-]+$"+"\"");
+if(true){
+if(isString(data4)){
+if(!pattern41.test(data4)){
+return refuse(validate26, instancePath+"/suites/" + i1, texts[71]);
 }
 else {
-if(data4.length > 200 && [...data4].length > 200){
-return refuse(validate26, instancePath+"/suites/" + i1, texts[20]);
+if(isLonger(data4, 200)){
+return refuse(validate26, instancePath+"/suites/" + i1, texts[25]);
 }
 }
 }
@@ -5894,7 +5933,7 @@ else {
 return refuse(validate26, instancePath+"/suites/" + i1, texts[1]);
 }
 }
-var valid2 = _errs10 === errors;
+var valid2 = true;
 if(!valid2){
 break;
 }
@@ -5903,36 +5942,34 @@ break;
 }
 }
 else {
-return refuse(validate26, instancePath+"/suites", texts[11]);
+return refuse(validate26, instancePath+"/suites", texts[14]);
 }
 }
-var valid0 = _errs8 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 let data5 = data.components;
-const _errs12 = errors;
-if(errors === _errs12){
-if(Array.isArray(data5)){
+if(true){
+if(isArray(data5)){
 if(data5.length > 50){
-return refuse(validate26, instancePath+"/components", texts[56]);
+return refuse(validate26, instancePath+"/components", texts[72]);
 }
 else {
 var valid3 = true;
 const len2 = data5.length;
 for(let i2=0; i2<len2; i2++){
 let data6 = data5[i2];
-const _errs14 = errors;
-if(errors === _errs14){
-if(typeof data6 === "string"){
-if(!pattern40.test(data6)){
-return refuse(validate26, instancePath+"/components/" + i2, "must match pattern \""+"^[A-Za-z0-9._/+~:-]+$"+"\"");
+if(true){
+if(isString(data6)){
+if(!pattern41.test(data6)){
+return refuse(validate26, instancePath+"/components/" + i2, texts[71]);
 }
 else {
-if(data6.length > 200 && [...data6].length > 200){
-return refuse(validate26, instancePath+"/components/" + i2, texts[20]);
+if(isLonger(data6, 200)){
+return refuse(validate26, instancePath+"/components/" + i2, texts[25]);
 }
 }
 }
@@ -5940,7 +5977,7 @@ else {
 return refuse(validate26, instancePath+"/components/" + i2, texts[1]);
 }
 }
-var valid3 = _errs14 === errors;
+var valid3 = true;
 if(!valid3){
 break;
 }
@@ -5948,31 +5985,29 @@ break;
 }
 }
 else {
-return refuse(validate26, instancePath+"/components", texts[11]);
+return refuse(validate26, instancePath+"/components", texts[14]);
 }
 }
-var valid0 = _errs12 === errors;
+var valid0 = true;
 if(valid0){
 let data7 = data.types;
-const _errs16 = errors;
-if(errors === _errs16){
-if(Array.isArray(data7)){
+if(true){
+if(isArray(data7)){
 if(data7.length < 1){
-return refuse(validate26, instancePath+"/types", texts[28]);
+return refuse(validate26, instancePath+"/types", texts[35]);
 }
 else {
 var valid4 = true;
 const len3 = data7.length;
 for(let i3=0; i3<len3; i3++){
 let data8 = data7[i3];
-const _errs18 = errors;
-if(typeof data8 !== "string"){
+if(!isString(data8)){
 return refuse(validate26, instancePath+"/types/" + i3, texts[1]);
 }
 if(!((data8 === "deb") || (data8 === "deb-src"))){
-return refuse(validate26, instancePath+"/types/" + i3, texts[35]);
+return refuse(validate26, instancePath+"/types/" + i3, texts[43]);
 }
-var valid4 = _errs18 === errors;
+var valid4 = true;
 if(!valid4){
 break;
 }
@@ -5980,32 +6015,30 @@ break;
 }
 }
 else {
-return refuse(validate26, instancePath+"/types", texts[11]);
+return refuse(validate26, instancePath+"/types", texts[14]);
 }
 }
-var valid0 = _errs16 === errors;
+var valid0 = true;
 if(valid0){
 let data9 = data.architectures;
-const _errs20 = errors;
-if(errors === _errs20){
-if(Array.isArray(data9)){
+if(true){
+if(isArray(data9)){
 if(data9.length > 20){
-return refuse(validate26, instancePath+"/architectures", texts[55]);
+return refuse(validate26, instancePath+"/architectures", texts[69]);
 }
 else {
 var valid5 = true;
 const len4 = data9.length;
 for(let i4=0; i4<len4; i4++){
 let data10 = data9[i4];
-const _errs22 = errors;
-if(errors === _errs22){
-if(typeof data10 === "string"){
-if(!pattern40.test(data10)){
-return refuse(validate26, instancePath+"/architectures/" + i4, "must match pattern \""+"^[A-Za-z0-9._/+~:-]+$"+"\"");
+if(true){
+if(isString(data10)){
+if(!pattern41.test(data10)){
+return refuse(validate26, instancePath+"/architectures/" + i4, texts[71]);
 }
 else {
-if(data10.length > 200 && [...data10].length > 200){
-return refuse(validate26, instancePath+"/architectures/" + i4, texts[20]);
+if(isLonger(data10, 200)){
+return refuse(validate26, instancePath+"/architectures/" + i4, texts[25]);
 }
 }
 }
@@ -6013,7 +6046,7 @@ else {
 return refuse(validate26, instancePath+"/architectures/" + i4, texts[1]);
 }
 }
-var valid5 = _errs22 === errors;
+var valid5 = true;
 if(!valid5){
 break;
 }
@@ -6021,22 +6054,21 @@ break;
 }
 }
 else {
-return refuse(validate26, instancePath+"/architectures", texts[11]);
+return refuse(validate26, instancePath+"/architectures", texts[14]);
 }
 }
-var valid0 = _errs20 === errors;
+var valid0 = true;
 if(valid0){
 if(data.key !== undefined){
 let data11 = data.key;
-const _errs24 = errors;
-if(errors === _errs24){
-if(typeof data11 === "string"){
-if(!pattern43.test(data11)){
-return refuse(validate26, instancePath+"/key", "must match pattern \""+"^\\s*-----BEGIN PGP PUBLIC KEY BLOCK-----\\r?\\n[\\s\\S]+-----END PGP PUBLIC KEY BLOCK-----\\s*$"+"\"");
+if(true){
+if(isString(data11)){
+if(!pattern44.test(data11)){
+return refuse(validate26, instancePath+"/key", texts[73]);
 }
 else {
-if(data11.length > 200000 && [...data11].length > 200000){
-return refuse(validate26, instancePath+"/key", texts[57]);
+if(isLonger(data11, 200000)){
+return refuse(validate26, instancePath+"/key", texts[74]);
 }
 }
 }
@@ -6044,7 +6076,7 @@ else {
 return refuse(validate26, instancePath+"/key", texts[1]);
 }
 }
-var valid0 = _errs24 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -6052,15 +6084,14 @@ var valid0 = true;
 if(valid0){
 if(data.keyFile !== undefined){
 let data12 = data.keyFile;
-const _errs26 = errors;
-if(errors === _errs26){
-if(typeof data12 === "string"){
-if(!pattern35.test(data12)){
-return refuse(validate26, instancePath+"/keyFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(true){
+if(isString(data12)){
+if(!pattern36.test(data12)){
+return refuse(validate26, instancePath+"/keyFile", texts[65]);
 }
 else {
-if(data12.length > 4096 && [...data12].length > 4096){
-return refuse(validate26, instancePath+"/keyFile", texts[34]);
+if(isLonger(data12, 4096)){
+return refuse(validate26, instancePath+"/keyFile", texts[42]);
 }
 }
 }
@@ -6068,7 +6099,7 @@ else {
 return refuse(validate26, instancePath+"/keyFile", texts[1]);
 }
 }
-var valid0 = _errs26 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -6076,14 +6107,13 @@ var valid0 = true;
 if(valid0){
 if(data.trusted !== undefined){
 let data13 = data.trusted;
-const _errs28 = errors;
 if(typeof data13 !== "boolean"){
-return refuse(validate26, instancePath+"/trusted", texts[22]);
+return refuse(validate26, instancePath+"/trusted", texts[28]);
 }
 if(true !== data13){
 return refuse(validate26, instancePath+"/trusted", texts[2]);
 }
-var valid0 = _errs28 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -6100,7 +6130,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate26, instancePath, texts[15]);
+return refuse(validate26, instancePath, texts[18]);
 }
 }
 validate26.errors = vErrors;
@@ -6109,10 +6139,10 @@ return errors === 0;
 
 export const params_artifact = validate27;
 const schema37 = {"properties":{"path":0,"version":0,"sha256":0,"url":0,"headers":0,"format":0,"as":0,"mode":0,"strip":0,"link":0,"keep":0,"previous":0,"owner":0,"group":0,"setuid":0,"maxBytes":0,"maxEntries":0,"timeoutMs":0}};
-const pattern46 = new RegExp("^[A-Za-z0-9_][A-Za-z0-9._+~-]*$", "u");
-const pattern48 = new RegExp("^https?:\\/\\/[^\\s/@]+\\/\\S*$", "u");
-const pattern49 = new RegExp("^[A-Za-z0-9-]{1,100}$", "u");
-const pattern52 = new RegExp("^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$", "u");
+const pattern47 = new RegExp("^[A-Za-z0-9_][A-Za-z0-9._+~-]*$", "u");
+const pattern49 = new RegExp("^https?:\\/\\/[^\\s/@]+\\/\\S*$", "u");
+const pattern50 = new RegExp("^[A-Za-z0-9-]{1,100}$", "u");
+const pattern53 = new RegExp("^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$", "u");
 
 function validate27(data, {instancePath=""}={}){
 let vErrors = null;
@@ -6172,13 +6202,13 @@ if(data.path !== undefined){
 let data0 = data.path;
 const _errs2 = errors;
 if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern35.test(data0)){
-return refuse(validate27, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(isString(data0)){
+if(!pattern36.test(data0)){
+return refuse(validate27, instancePath+"/path", texts[65]);
 }
 else {
-if(data0.length > 4096 && [...data0].length > 4096){
-return refuse(validate27, instancePath+"/path", texts[34]);
+if(isLonger(data0, 4096)){
+return refuse(validate27, instancePath+"/path", texts[42]);
 }
 }
 }
@@ -6196,13 +6226,13 @@ if(data.version !== undefined){
 let data1 = data.version;
 const _errs4 = errors;
 if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern46.test(data1)){
-return refuse(validate27, instancePath+"/version", "must match pattern \""+"^[A-Za-z0-9_][A-Za-z0-9._+~-]*$"+"\"");
+if(isString(data1)){
+if(!pattern47.test(data1)){
+return refuse(validate27, instancePath+"/version", texts[75]);
 }
 else {
-if(data1.length > 200 && [...data1].length > 200){
-return refuse(validate27, instancePath+"/version", texts[20]);
+if(isLonger(data1, 200)){
+return refuse(validate27, instancePath+"/version", texts[25]);
 }
 }
 }
@@ -6220,9 +6250,9 @@ if(data.sha256 !== undefined){
 let data2 = data.sha256;
 const _errs6 = errors;
 if(errors === _errs6){
-if(typeof data2 === "string"){
+if(isString(data2)){
 if(!pattern5.test(data2)){
-return refuse(validate27, instancePath+"/sha256", "must match pattern \""+"^[0-9a-f]{64}$"+"\"");
+return refuse(validate27, instancePath+"/sha256", texts[8]);
 }
 }
 else {
@@ -6239,13 +6269,13 @@ if(data.url !== undefined){
 let data3 = data.url;
 const _errs8 = errors;
 if(errors === _errs8){
-if(typeof data3 === "string"){
-if(!pattern48.test(data3)){
-return refuse(validate27, instancePath+"/url", "must match pattern \""+"^https?:\\/\\/[^\\s/@]+\\/\\S*$"+"\"");
+if(isString(data3)){
+if(!pattern49.test(data3)){
+return refuse(validate27, instancePath+"/url", texts[76]);
 }
 else {
-if(data3.length > 4096 && [...data3].length > 4096){
-return refuse(validate27, instancePath+"/url", texts[34]);
+if(isLonger(data3, 4096)){
+return refuse(validate27, instancePath+"/url", texts[42]);
 }
 }
 }
@@ -6266,9 +6296,9 @@ if(isTable(data4)){
 for(const key1 in data4){
 const _errs12 = errors;
 if(errors === _errs12){
-if(typeof key1 === "string"){
-if(!pattern49.test(key1)){
-vErrors = noted(vErrors, instancePath+"/headers", "must match pattern \""+"^[A-Za-z0-9-]{1,100}$"+"\"");
+if(isString(key1)){
+if(!pattern50.test(key1)){
+vErrors = noted(vErrors, instancePath+"/headers", texts[77]);
 errors++;
 }
 }
@@ -6279,7 +6309,7 @@ errors++;
 }
 var valid1 = _errs12 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+"/headers", texts[50]);
+vErrors = noted(vErrors, instancePath+"/headers", texts[59]);
 errors++;
 validate27.errors = vErrors;
 return false;
@@ -6291,9 +6321,9 @@ for(const key2 in data4){
 let data5 = data4[key2];
 const _errs15 = errors;
 if(errors === _errs15){
-if(typeof data5 === "string"){
-if(data5.length > 8192 && [...data5].length > 8192){
-return refuse(validate27, instancePath+"/headers/" + key2.replace(/[~/]/g, escaped), texts[47]);
+if(isString(data5)){
+if(isLonger(data5, 8192)){
+return refuse(validate27, instancePath+"/headers/" + key2.replace(/[~/]/g, escaped), texts[56]);
 }
 }
 else {
@@ -6308,7 +6338,7 @@ break;
 }
 }
 else {
-return refuse(validate27, instancePath+"/headers", texts[15]);
+return refuse(validate27, instancePath+"/headers", texts[18]);
 }
 }
 var valid0 = _errs10 === errors;
@@ -6316,11 +6346,11 @@ if(valid0){
 if(data.format !== undefined){
 let data6 = data.format;
 const _errs17 = errors;
-if(typeof data6 !== "string"){
+if(!isString(data6)){
 return refuse(validate27, instancePath+"/format", texts[1]);
 }
 if(!(((((((data6 === "tar") || (data6 === "tar.gz")) || (data6 === "tar.xz")) || (data6 === "tar.zst")) || (data6 === "zip")) || (data6 === "deb")) || (data6 === "file"))){
-return refuse(validate27, instancePath+"/format", texts[35]);
+return refuse(validate27, instancePath+"/format", texts[43]);
 }
 var valid0 = _errs17 === errors;
 }
@@ -6332,13 +6362,13 @@ if(data.as !== undefined){
 let data7 = data.as;
 const _errs19 = errors;
 if(errors === _errs19){
-if(typeof data7 === "string"){
-if(!pattern46.test(data7)){
-return refuse(validate27, instancePath+"/as", "must match pattern \""+"^[A-Za-z0-9_][A-Za-z0-9._+~-]*$"+"\"");
+if(isString(data7)){
+if(!pattern47.test(data7)){
+return refuse(validate27, instancePath+"/as", texts[75]);
 }
 else {
-if(data7.length > 200 && [...data7].length > 200){
-return refuse(validate27, instancePath+"/as", texts[20]);
+if(isLonger(data7, 200)){
+return refuse(validate27, instancePath+"/as", texts[25]);
 }
 }
 }
@@ -6354,17 +6384,17 @@ var valid0 = true;
 if(valid0){
 let data8 = data.mode;
 const _errs21 = errors;
-if(!(((typeof data8 == "number") && (!(data8 % 1) && !isNaN(data8))) && (isFinite(data8)))){
+if(!(isInteger(data8))){
 return refuse(validate27, instancePath+"/mode", texts[3]);
 }
 if(errors === _errs21){
-if((typeof data8 == "number") && (isFinite(data8))){
+if(isNumber(data8)){
 if(data8 > 4095 || isNaN(data8)){
-return refuse(validate27, instancePath+"/mode", texts[58]);
+return refuse(validate27, instancePath+"/mode", texts[78]);
 }
 else {
 if(data8 < 0 || isNaN(data8)){
-return refuse(validate27, instancePath+"/mode", texts[6]);
+return refuse(validate27, instancePath+"/mode", texts[7]);
 }
 }
 }
@@ -6373,17 +6403,17 @@ var valid0 = _errs21 === errors;
 if(valid0){
 let data9 = data.strip;
 const _errs23 = errors;
-if(!(((typeof data9 == "number") && (!(data9 % 1) && !isNaN(data9))) && (isFinite(data9)))){
+if(!(isInteger(data9))){
 return refuse(validate27, instancePath+"/strip", texts[3]);
 }
 if(errors === _errs23){
-if((typeof data9 == "number") && (isFinite(data9))){
+if(isNumber(data9)){
 if(data9 > 10 || isNaN(data9)){
-return refuse(validate27, instancePath+"/strip", texts[59]);
+return refuse(validate27, instancePath+"/strip", texts[79]);
 }
 else {
 if(data9 < 0 || isNaN(data9)){
-return refuse(validate27, instancePath+"/strip", texts[6]);
+return refuse(validate27, instancePath+"/strip", texts[7]);
 }
 }
 }
@@ -6392,19 +6422,19 @@ var valid0 = _errs23 === errors;
 if(valid0){
 const _errs25 = errors;
 if(typeof data.link !== "boolean"){
-return refuse(validate27, instancePath+"/link", texts[22]);
+return refuse(validate27, instancePath+"/link", texts[28]);
 }
 var valid0 = _errs25 === errors;
 if(valid0){
 let data11 = data.keep;
 const _errs27 = errors;
-if(!(((typeof data11 == "number") && (!(data11 % 1) && !isNaN(data11))) && (isFinite(data11)))){
+if(!(isInteger(data11))){
 return refuse(validate27, instancePath+"/keep", texts[3]);
 }
 if(errors === _errs27){
-if((typeof data11 == "number") && (isFinite(data11))){
+if(isNumber(data11)){
 if(data11 > 100 || isNaN(data11)){
-return refuse(validate27, instancePath+"/keep", texts[60]);
+return refuse(validate27, instancePath+"/keep", texts[80]);
 }
 else {
 if(data11 < 1 || isNaN(data11)){
@@ -6418,9 +6448,9 @@ if(valid0){
 let data12 = data.previous;
 const _errs29 = errors;
 if(errors === _errs29){
-if(Array.isArray(data12)){
+if(isArray(data12)){
 if(data12.length > 100){
-return refuse(validate27, instancePath+"/previous", texts[61]);
+return refuse(validate27, instancePath+"/previous", texts[81]);
 }
 else {
 var valid3 = true;
@@ -6429,9 +6459,9 @@ for(let i0=0; i0<len0; i0++){
 let data13 = data12[i0];
 const _errs31 = errors;
 if(errors === _errs31){
-if(typeof data13 === "string"){
+if(isString(data13)){
 if(!pattern5.test(data13)){
-return refuse(validate27, instancePath+"/previous/" + i0, "must match pattern \""+"^[0-9a-f]{64}$"+"\"");
+return refuse(validate27, instancePath+"/previous/" + i0, texts[8]);
 }
 }
 else {
@@ -6446,7 +6476,7 @@ break;
 }
 }
 else {
-return refuse(validate27, instancePath+"/previous", texts[11]);
+return refuse(validate27, instancePath+"/previous", texts[14]);
 }
 }
 var valid0 = _errs29 === errors;
@@ -6454,9 +6484,9 @@ if(valid0){
 let data14 = data.owner;
 const _errs33 = errors;
 if(errors === _errs33){
-if(typeof data14 === "string"){
-if(!pattern52.test(data14)){
-return refuse(validate27, instancePath+"/owner", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+if(isString(data14)){
+if(!pattern53.test(data14)){
+return refuse(validate27, instancePath+"/owner", texts[82]);
 }
 }
 else {
@@ -6468,9 +6498,9 @@ if(valid0){
 let data15 = data.group;
 const _errs35 = errors;
 if(errors === _errs35){
-if(typeof data15 === "string"){
-if(!pattern52.test(data15)){
-return refuse(validate27, instancePath+"/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+if(isString(data15)){
+if(!pattern53.test(data15)){
+return refuse(validate27, instancePath+"/group", texts[82]);
 }
 }
 else {
@@ -6481,19 +6511,19 @@ var valid0 = _errs35 === errors;
 if(valid0){
 const _errs37 = errors;
 if(typeof data.setuid !== "boolean"){
-return refuse(validate27, instancePath+"/setuid", texts[22]);
+return refuse(validate27, instancePath+"/setuid", texts[28]);
 }
 var valid0 = _errs37 === errors;
 if(valid0){
 let data17 = data.maxBytes;
 const _errs39 = errors;
-if(!(((typeof data17 == "number") && (!(data17 % 1) && !isNaN(data17))) && (isFinite(data17)))){
+if(!(isInteger(data17))){
 return refuse(validate27, instancePath+"/maxBytes", texts[3]);
 }
 if(errors === _errs39){
-if((typeof data17 == "number") && (isFinite(data17))){
+if(isNumber(data17)){
 if(data17 > 1099511627776 || isNaN(data17)){
-return refuse(validate27, instancePath+"/maxBytes", texts[62]);
+return refuse(validate27, instancePath+"/maxBytes", texts[83]);
 }
 else {
 if(data17 < 1 || isNaN(data17)){
@@ -6506,13 +6536,13 @@ var valid0 = _errs39 === errors;
 if(valid0){
 let data18 = data.maxEntries;
 const _errs41 = errors;
-if(!(((typeof data18 == "number") && (!(data18 % 1) && !isNaN(data18))) && (isFinite(data18)))){
+if(!(isInteger(data18))){
 return refuse(validate27, instancePath+"/maxEntries", texts[3]);
 }
 if(errors === _errs41){
-if((typeof data18 == "number") && (isFinite(data18))){
+if(isNumber(data18)){
 if(data18 > 1000000 || isNaN(data18)){
-return refuse(validate27, instancePath+"/maxEntries", texts[63]);
+return refuse(validate27, instancePath+"/maxEntries", texts[84]);
 }
 else {
 if(data18 < 1 || isNaN(data18)){
@@ -6525,17 +6555,17 @@ var valid0 = _errs41 === errors;
 if(valid0){
 let data19 = data.timeoutMs;
 const _errs43 = errors;
-if(!(((typeof data19 == "number") && (!(data19 % 1) && !isNaN(data19))) && (isFinite(data19)))){
+if(!(isInteger(data19))){
 return refuse(validate27, instancePath+"/timeoutMs", texts[3]);
 }
 if(errors === _errs43){
-if((typeof data19 == "number") && (isFinite(data19))){
+if(isNumber(data19)){
 if(data19 > 86400000 || isNaN(data19)){
-return refuse(validate27, instancePath+"/timeoutMs", texts[44]);
+return refuse(validate27, instancePath+"/timeoutMs", texts[53]);
 }
 else {
 if(data19 < 1000 || isNaN(data19)){
-return refuse(validate27, instancePath+"/timeoutMs", texts[13]);
+return refuse(validate27, instancePath+"/timeoutMs", texts[16]);
 }
 }
 }
@@ -6562,7 +6592,7 @@ var valid0 = _errs43 === errors;
 }
 }
 else {
-return refuse(validate27, instancePath, texts[15]);
+return refuse(validate27, instancePath, texts[18]);
 }
 }
 validate27.errors = vErrors;
@@ -6571,7 +6601,7 @@ return errors === 0;
 
 export const params_assert = validate28;
 const schema38 = {"properties":{"name":0,"command":0,"path":0,"fact":0,"equals":0,"atLeast":0,"atMost":0,"contains":0,"warning":0,"hint":0}};
-const pattern55 = new RegExp("^[a-zA-Z]\\w*(\\.\\w+)*$", "u");
+const pattern56 = new RegExp("^[a-zA-Z]\\w*(\\.\\w+)*$", "u");
 
 function validate28(data, {instancePath=""}={}){
 let vErrors = null;
@@ -6595,13 +6625,13 @@ if(data.name !== undefined){
 let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
-if(typeof data0 === "string"){
-if(data0.length > 200 && [...data0].length > 200){
-return refuse(validate28, instancePath+"/name", texts[20]);
+if(isString(data0)){
+if(isLonger(data0, 200)){
+return refuse(validate28, instancePath+"/name", texts[25]);
 }
 else {
 if(data0.length < 1){
-return refuse(validate28, instancePath+"/name", texts[18]);
+return refuse(validate28, instancePath+"/name", texts[21]);
 }
 }
 }
@@ -6619,13 +6649,13 @@ if(data.command !== undefined){
 let data1 = data.command;
 const _errs4 = errors;
 if(errors === _errs4){
-if(Array.isArray(data1)){
+if(isArray(data1)){
 if(data1.length > 256){
-return refuse(validate28, instancePath+"/command", texts[39]);
+return refuse(validate28, instancePath+"/command", texts[47]);
 }
 else {
 if(data1.length < 1){
-return refuse(validate28, instancePath+"/command", texts[28]);
+return refuse(validate28, instancePath+"/command", texts[35]);
 }
 else {
 var valid1 = true;
@@ -6634,9 +6664,9 @@ for(let i0=0; i0<len0; i0++){
 let data2 = data1[i0];
 const _errs6 = errors;
 if(errors === _errs6){
-if(typeof data2 === "string"){
-if(data2.length > 65536 && [...data2].length > 65536){
-return refuse(validate28, instancePath+"/command/" + i0, texts[21]);
+if(isString(data2)){
+if(isLonger(data2, 65536)){
+return refuse(validate28, instancePath+"/command/" + i0, texts[27]);
 }
 }
 else {
@@ -6652,7 +6682,7 @@ break;
 }
 }
 else {
-return refuse(validate28, instancePath+"/command", texts[11]);
+return refuse(validate28, instancePath+"/command", texts[14]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -6665,13 +6695,13 @@ if(data.path !== undefined){
 let data3 = data.path;
 const _errs8 = errors;
 if(errors === _errs8){
-if(typeof data3 === "string"){
-if(!pattern35.test(data3)){
-return refuse(validate28, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(isString(data3)){
+if(!pattern36.test(data3)){
+return refuse(validate28, instancePath+"/path", texts[65]);
 }
 else {
-if(data3.length > 4096 && [...data3].length > 4096){
-return refuse(validate28, instancePath+"/path", texts[34]);
+if(isLonger(data3, 4096)){
+return refuse(validate28, instancePath+"/path", texts[42]);
 }
 }
 }
@@ -6689,13 +6719,13 @@ if(data.fact !== undefined){
 let data4 = data.fact;
 const _errs10 = errors;
 if(errors === _errs10){
-if(typeof data4 === "string"){
-if(!pattern55.test(data4)){
-return refuse(validate28, instancePath+"/fact", "must match pattern \""+"^[a-zA-Z]\\w*(\\.\\w+)*$"+"\"");
+if(isString(data4)){
+if(!pattern56.test(data4)){
+return refuse(validate28, instancePath+"/fact", texts[85]);
 }
 else {
-if(data4.length > 256 && [...data4].length > 256){
-return refuse(validate28, instancePath+"/fact", texts[36]);
+if(isLonger(data4, 256)){
+return refuse(validate28, instancePath+"/fact", texts[44]);
 }
 }
 }
@@ -6716,9 +6746,9 @@ const _errs13 = errors;
 let valid2 = false;
 const _errs14 = errors;
 if(errors === _errs14){
-if(typeof data5 === "string"){
-if(data5.length > 4096 && [...data5].length > 4096){
-vErrors = noted(vErrors, instancePath+"/equals", texts[34]);
+if(isString(data5)){
+if(isLonger(data5, 4096)){
+vErrors = noted(vErrors, instancePath+"/equals", texts[42]);
 errors++;
 }
 }
@@ -6730,21 +6760,21 @@ errors++;
 var _valid0 = _errs14 === errors;
 valid2 = valid2 || _valid0;
 const _errs16 = errors;
-if(!((typeof data5 == "number") && (isFinite(data5)))){
-vErrors = noted(vErrors, instancePath+"/equals", texts[14]);
+if(!(isNumber(data5))){
+vErrors = noted(vErrors, instancePath+"/equals", texts[17]);
 errors++;
 }
 var _valid0 = _errs16 === errors;
 valid2 = valid2 || _valid0;
 const _errs18 = errors;
 if(typeof data5 !== "boolean"){
-vErrors = noted(vErrors, instancePath+"/equals", texts[22]);
+vErrors = noted(vErrors, instancePath+"/equals", texts[28]);
 errors++;
 }
 var _valid0 = _errs18 === errors;
 valid2 = valid2 || _valid0;
 if(!valid2){
-vErrors = noted(vErrors, instancePath+"/equals", texts[8]);
+vErrors = noted(vErrors, instancePath+"/equals", texts[10]);
 errors++;
 validate28.errors = vErrors;
 return false;
@@ -6769,8 +6799,8 @@ if(valid0){
 if(data.atLeast !== undefined){
 let data6 = data.atLeast;
 const _errs20 = errors;
-if(!((typeof data6 == "number") && (isFinite(data6)))){
-return refuse(validate28, instancePath+"/atLeast", texts[14]);
+if(!(isNumber(data6))){
+return refuse(validate28, instancePath+"/atLeast", texts[17]);
 }
 var valid0 = _errs20 === errors;
 }
@@ -6781,8 +6811,8 @@ if(valid0){
 if(data.atMost !== undefined){
 let data7 = data.atMost;
 const _errs22 = errors;
-if(!((typeof data7 == "number") && (isFinite(data7)))){
-return refuse(validate28, instancePath+"/atMost", texts[14]);
+if(!(isNumber(data7))){
+return refuse(validate28, instancePath+"/atMost", texts[17]);
 }
 var valid0 = _errs22 === errors;
 }
@@ -6794,13 +6824,13 @@ if(data.contains !== undefined){
 let data8 = data.contains;
 const _errs24 = errors;
 if(errors === _errs24){
-if(typeof data8 === "string"){
-if(data8.length > 4096 && [...data8].length > 4096){
-return refuse(validate28, instancePath+"/contains", texts[34]);
+if(isString(data8)){
+if(isLonger(data8, 4096)){
+return refuse(validate28, instancePath+"/contains", texts[42]);
 }
 else {
 if(data8.length < 1){
-return refuse(validate28, instancePath+"/contains", texts[18]);
+return refuse(validate28, instancePath+"/contains", texts[21]);
 }
 }
 }
@@ -6818,13 +6848,13 @@ if(data.warning !== undefined){
 let data9 = data.warning;
 const _errs26 = errors;
 if(errors === _errs26){
-if(typeof data9 === "string"){
-if(data9.length > 500 && [...data9].length > 500){
-return refuse(validate28, instancePath+"/warning", texts[26]);
+if(isString(data9)){
+if(isLonger(data9, 500)){
+return refuse(validate28, instancePath+"/warning", texts[32]);
 }
 else {
 if(data9.length < 1){
-return refuse(validate28, instancePath+"/warning", texts[18]);
+return refuse(validate28, instancePath+"/warning", texts[21]);
 }
 }
 }
@@ -6842,13 +6872,13 @@ if(data.hint !== undefined){
 let data10 = data.hint;
 const _errs28 = errors;
 if(errors === _errs28){
-if(typeof data10 === "string"){
-if(data10.length > 1024 && [...data10].length > 1024){
-return refuse(validate28, instancePath+"/hint", texts[38]);
+if(isString(data10)){
+if(isLonger(data10, 1024)){
+return refuse(validate28, instancePath+"/hint", texts[46]);
 }
 else {
 if(data10.length < 1){
-return refuse(validate28, instancePath+"/hint", texts[18]);
+return refuse(validate28, instancePath+"/hint", texts[21]);
 }
 }
 }
@@ -6874,7 +6904,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate28, instancePath, texts[15]);
+return refuse(validate28, instancePath, texts[18]);
 }
 }
 validate28.errors = vErrors;
@@ -6883,9 +6913,9 @@ return errors === 0;
 
 export const params_authorizedKey = validate29;
 const schema39 = {};
-const pattern56 = new RegExp("^[A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?$", "u");
-const pattern57 = new RegExp("^\\s*(ssh-(?:ed25519|rsa|dss)|ecdsa-sha2-nistp(?:256|384|521)|sk-(?:ssh-ed25519|ecdsa-sha2-nistp256)@openssh\\.com)[ \\t]+(AAAA[A-Za-z0-9+/]+={0,2})(?:[ \\t]+([^\\n\\r]*\\S))?\\s*$", "u");
-const pattern58 = new RegExp("^[^\\n\\r]*\\S$", "u");
+const pattern57 = new RegExp("^[A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?$", "u");
+const pattern58 = new RegExp("^\\s*(ssh-(?:ed25519|rsa|dss)|ecdsa-sha2-nistp(?:256|384|521)|sk-(?:ssh-ed25519|ecdsa-sha2-nistp256)@openssh\\.com)[ \\t]+(AAAA[A-Za-z0-9+/]+={0,2})(?:[ \\t]+([^\\n\\r]*\\S))?\\s*$", "u");
+const pattern59 = new RegExp("^[^\\n\\r]*\\S$", "u");
 
 function validate29(data, {instancePath=""}={}){
 let vErrors = null;
@@ -6897,28 +6927,26 @@ if(((data.user === undefined) && (missing0 = "user")) || ((data.key === undefine
 return refuse(validate29, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
 if(!((((key0 === "user") || (key0 === "key")) || (key0 === "options")) || (key0 === "exclusive"))){
 return refuse(validate29, instancePath, texts[0]);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.user !== undefined){
 let data0 = data.user;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern56.test(data0)){
-return refuse(validate29, instancePath+"/user", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?$"+"\"");
+if(true){
+if(isString(data0)){
+if(!pattern57.test(data0)){
+return refuse(validate29, instancePath+"/user", texts[86]);
 }
 }
 else {
 return refuse(validate29, instancePath+"/user", texts[1]);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -6926,15 +6954,14 @@ var valid0 = true;
 if(valid0){
 if(data.key !== undefined){
 let data1 = data.key;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern57.test(data1)){
-return refuse(validate29, instancePath+"/key", "must match pattern \""+"^\\s*(ssh-(?:ed25519|rsa|dss)|ecdsa-sha2-nistp(?:256|384|521)|sk-(?:ssh-ed25519|ecdsa-sha2-nistp256)@openssh\\.com)[ \\t]+(AAAA[A-Za-z0-9+/]+={0,2})(?:[ \\t]+([^\\n\\r]*\\S))?\\s*$"+"\"");
+if(true){
+if(isString(data1)){
+if(!pattern58.test(data1)){
+return refuse(validate29, instancePath+"/key", texts[87]);
 }
 else {
-if(data1.length > 20000 && [...data1].length > 20000){
-return refuse(validate29, instancePath+"/key", texts[64]);
+if(isLonger(data1, 20000)){
+return refuse(validate29, instancePath+"/key", texts[88]);
 }
 }
 }
@@ -6942,7 +6969,7 @@ else {
 return refuse(validate29, instancePath+"/key", texts[1]);
 }
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -6950,15 +6977,14 @@ var valid0 = true;
 if(valid0){
 if(data.options !== undefined){
 let data2 = data.options;
-const _errs6 = errors;
-if(errors === _errs6){
-if(typeof data2 === "string"){
-if(!pattern58.test(data2)){
-return refuse(validate29, instancePath+"/options", "must match pattern \""+"^[^\\n\\r]*\\S$"+"\"");
+if(true){
+if(isString(data2)){
+if(!pattern59.test(data2)){
+return refuse(validate29, instancePath+"/options", texts[89]);
 }
 else {
-if(data2.length > 5000 && [...data2].length > 5000){
-return refuse(validate29, instancePath+"/options", texts[65]);
+if(isLonger(data2, 5000)){
+return refuse(validate29, instancePath+"/options", texts[90]);
 }
 }
 }
@@ -6966,7 +6992,7 @@ else {
 return refuse(validate29, instancePath+"/options", texts[1]);
 }
 }
-var valid0 = _errs6 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -6974,41 +7000,37 @@ var valid0 = true;
 if(valid0){
 if(data.exclusive !== undefined){
 let data3 = data.exclusive;
-const _errs8 = errors;
-if(errors === _errs8){
+if(true){
 if(isTable(data3)){
 if(data3.except === undefined){
 data3.except = [];
 }
-const _errs10 = errors;
 for(const key1 in data3){
 if(!(key1 === "except")){
 return refuse(validate29, instancePath+"/exclusive", texts[0]);
 break;
 }
 }
-if(_errs10 === errors){
+if(true){
 let data4 = data3.except;
-const _errs11 = errors;
-if(errors === _errs11){
-if(Array.isArray(data4)){
+if(true){
+if(isArray(data4)){
 if(data4.length > 100){
-return refuse(validate29, instancePath+"/exclusive/except", texts[61]);
+return refuse(validate29, instancePath+"/exclusive/except", texts[81]);
 }
 else {
 var valid2 = true;
 const len0 = data4.length;
 for(let i0=0; i0<len0; i0++){
 let data5 = data4[i0];
-const _errs13 = errors;
-if(errors === _errs13){
-if(typeof data5 === "string"){
-if(!pattern57.test(data5)){
-return refuse(validate29, instancePath+"/exclusive/except/" + i0, "must match pattern \""+"^\\s*(ssh-(?:ed25519|rsa|dss)|ecdsa-sha2-nistp(?:256|384|521)|sk-(?:ssh-ed25519|ecdsa-sha2-nistp256)@openssh\\.com)[ \\t]+(AAAA[A-Za-z0-9+/]+={0,2})(?:[ \\t]+([^\\n\\r]*\\S))?\\s*$"+"\"");
+if(true){
+if(isString(data5)){
+if(!pattern58.test(data5)){
+return refuse(validate29, instancePath+"/exclusive/except/" + i0, texts[87]);
 }
 else {
-if(data5.length > 20000 && [...data5].length > 20000){
-return refuse(validate29, instancePath+"/exclusive/except/" + i0, texts[64]);
+if(isLonger(data5, 20000)){
+return refuse(validate29, instancePath+"/exclusive/except/" + i0, texts[88]);
 }
 }
 }
@@ -7016,7 +7038,7 @@ else {
 return refuse(validate29, instancePath+"/exclusive/except/" + i0, texts[1]);
 }
 }
-var valid2 = _errs13 === errors;
+var valid2 = true;
 if(!valid2){
 break;
 }
@@ -7024,16 +7046,16 @@ break;
 }
 }
 else {
-return refuse(validate29, instancePath+"/exclusive/except", texts[11]);
+return refuse(validate29, instancePath+"/exclusive/except", texts[14]);
 }
 }
 }
 }
 else {
-return refuse(validate29, instancePath+"/exclusive", texts[15]);
+return refuse(validate29, instancePath+"/exclusive", texts[18]);
 }
 }
-var valid0 = _errs8 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -7045,7 +7067,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate29, instancePath, texts[15]);
+return refuse(validate29, instancePath, texts[18]);
 }
 }
 validate29.errors = vErrors;
@@ -7054,7 +7076,7 @@ return errors === 0;
 
 export const params_certificate = validate30;
 const schema40 = {"properties":{"path":0,"keyPath":0,"pair":0,"authority":0,"from":0,"trusted":0,"names":0,"usages":0,"keyType":0,"days":0,"renewDays":0,"ports":0,"owner":0,"group":0,"mode":0,"keyMode":0}};
-const pattern62 = new RegExp("^(\\*\\.)?[A-Za-z0-9_:]([A-Za-z0-9._:-]*[A-Za-z0-9])?$", "u");
+const pattern63 = new RegExp("^(\\*\\.)?[A-Za-z0-9_:]([A-Za-z0-9._:-]*[A-Za-z0-9])?$", "u");
 
 function validate30(data, {instancePath=""}={}){
 let vErrors = null;
@@ -7090,25 +7112,23 @@ if(((data.path === undefined) && (missing0 = "path")) || ((data.keyPath === unde
 return refuse(validate30, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
 if(!(func1.call(schema40.properties, key0))){
 return refuse(validate30, instancePath, texts[0]);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.path !== undefined){
 let data0 = data.path;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern35.test(data0)){
-return refuse(validate30, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(true){
+if(isString(data0)){
+if(!pattern36.test(data0)){
+return refuse(validate30, instancePath+"/path", texts[65]);
 }
 else {
-if(data0.length > 4096 && [...data0].length > 4096){
-return refuse(validate30, instancePath+"/path", texts[34]);
+if(isLonger(data0, 4096)){
+return refuse(validate30, instancePath+"/path", texts[42]);
 }
 }
 }
@@ -7116,7 +7136,7 @@ else {
 return refuse(validate30, instancePath+"/path", texts[1]);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -7124,15 +7144,14 @@ var valid0 = true;
 if(valid0){
 if(data.keyPath !== undefined){
 let data1 = data.keyPath;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern35.test(data1)){
-return refuse(validate30, instancePath+"/keyPath", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(true){
+if(isString(data1)){
+if(!pattern36.test(data1)){
+return refuse(validate30, instancePath+"/keyPath", texts[65]);
 }
 else {
-if(data1.length > 4096 && [...data1].length > 4096){
-return refuse(validate30, instancePath+"/keyPath", texts[34]);
+if(isLonger(data1, 4096)){
+return refuse(validate30, instancePath+"/keyPath", texts[42]);
 }
 }
 }
@@ -7140,7 +7159,7 @@ else {
 return refuse(validate30, instancePath+"/keyPath", texts[1]);
 }
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -7148,33 +7167,30 @@ var valid0 = true;
 if(valid0){
 if(data.pair !== undefined){
 let data2 = data.pair;
-const _errs6 = errors;
-if(errors === _errs6){
+if(true){
 if(isTable(data2)){
 let missing1;
 if(((data2.certificate === undefined) && (missing1 = "certificate")) || ((data2.key === undefined) && (missing1 = "key"))){
 return refuse(validate30, instancePath+"/pair", lacking(missing1));
 }
 else {
-const _errs8 = errors;
 for(const key1 in data2){
 if(!((key1 === "certificate") || (key1 === "key"))){
 return refuse(validate30, instancePath+"/pair", texts[0]);
 break;
 }
 }
-if(_errs8 === errors){
+if(true){
 if(data2.certificate !== undefined){
 let data3 = data2.certificate;
-const _errs9 = errors;
-if(errors === _errs9){
-if(typeof data3 === "string"){
-if(data3.length > 100000 && [...data3].length > 100000){
-return refuse(validate30, instancePath+"/pair/certificate", texts[66]);
+if(true){
+if(isString(data3)){
+if(isLonger(data3, 100000)){
+return refuse(validate30, instancePath+"/pair/certificate", texts[91]);
 }
 else {
 if(data3.length < 1){
-return refuse(validate30, instancePath+"/pair/certificate", texts[18]);
+return refuse(validate30, instancePath+"/pair/certificate", texts[21]);
 }
 }
 }
@@ -7182,7 +7198,7 @@ else {
 return refuse(validate30, instancePath+"/pair/certificate", texts[1]);
 }
 }
-var valid1 = _errs9 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -7190,15 +7206,14 @@ var valid1 = true;
 if(valid1){
 if(data2.key !== undefined){
 let data4 = data2.key;
-const _errs11 = errors;
-if(errors === _errs11){
-if(typeof data4 === "string"){
-if(data4.length > 100000 && [...data4].length > 100000){
-return refuse(validate30, instancePath+"/pair/key", texts[66]);
+if(true){
+if(isString(data4)){
+if(isLonger(data4, 100000)){
+return refuse(validate30, instancePath+"/pair/key", texts[91]);
 }
 else {
 if(data4.length < 1){
-return refuse(validate30, instancePath+"/pair/key", texts[18]);
+return refuse(validate30, instancePath+"/pair/key", texts[21]);
 }
 }
 }
@@ -7206,7 +7221,7 @@ else {
 return refuse(validate30, instancePath+"/pair/key", texts[1]);
 }
 }
-var valid1 = _errs11 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -7216,10 +7231,10 @@ var valid1 = true;
 }
 }
 else {
-return refuse(validate30, instancePath+"/pair", texts[15]);
+return refuse(validate30, instancePath+"/pair", texts[18]);
 }
 }
-var valid0 = _errs6 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -7227,33 +7242,30 @@ var valid0 = true;
 if(valid0){
 if(data.authority !== undefined){
 let data5 = data.authority;
-const _errs13 = errors;
-if(errors === _errs13){
+if(true){
 if(isTable(data5)){
 let missing2;
 if(((data5.certificate === undefined) && (missing2 = "certificate")) || ((data5.key === undefined) && (missing2 = "key"))){
 return refuse(validate30, instancePath+"/authority", lacking(missing2));
 }
 else {
-const _errs15 = errors;
 for(const key2 in data5){
 if(!((key2 === "certificate") || (key2 === "key"))){
 return refuse(validate30, instancePath+"/authority", texts[0]);
 break;
 }
 }
-if(_errs15 === errors){
+if(true){
 if(data5.certificate !== undefined){
 let data6 = data5.certificate;
-const _errs16 = errors;
-if(errors === _errs16){
-if(typeof data6 === "string"){
-if(data6.length > 100000 && [...data6].length > 100000){
-return refuse(validate30, instancePath+"/authority/certificate", texts[66]);
+if(true){
+if(isString(data6)){
+if(isLonger(data6, 100000)){
+return refuse(validate30, instancePath+"/authority/certificate", texts[91]);
 }
 else {
 if(data6.length < 1){
-return refuse(validate30, instancePath+"/authority/certificate", texts[18]);
+return refuse(validate30, instancePath+"/authority/certificate", texts[21]);
 }
 }
 }
@@ -7261,7 +7273,7 @@ else {
 return refuse(validate30, instancePath+"/authority/certificate", texts[1]);
 }
 }
-var valid2 = _errs16 === errors;
+var valid2 = true;
 }
 else {
 var valid2 = true;
@@ -7269,15 +7281,14 @@ var valid2 = true;
 if(valid2){
 if(data5.key !== undefined){
 let data7 = data5.key;
-const _errs18 = errors;
-if(errors === _errs18){
-if(typeof data7 === "string"){
-if(data7.length > 100000 && [...data7].length > 100000){
-return refuse(validate30, instancePath+"/authority/key", texts[66]);
+if(true){
+if(isString(data7)){
+if(isLonger(data7, 100000)){
+return refuse(validate30, instancePath+"/authority/key", texts[91]);
 }
 else {
 if(data7.length < 1){
-return refuse(validate30, instancePath+"/authority/key", texts[18]);
+return refuse(validate30, instancePath+"/authority/key", texts[21]);
 }
 }
 }
@@ -7285,7 +7296,7 @@ else {
 return refuse(validate30, instancePath+"/authority/key", texts[1]);
 }
 }
-var valid2 = _errs18 === errors;
+var valid2 = true;
 }
 else {
 var valid2 = true;
@@ -7295,10 +7306,10 @@ var valid2 = true;
 }
 }
 else {
-return refuse(validate30, instancePath+"/authority", texts[15]);
+return refuse(validate30, instancePath+"/authority", texts[18]);
 }
 }
-var valid0 = _errs13 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -7306,14 +7317,13 @@ var valid0 = true;
 if(valid0){
 if(data.from !== undefined){
 let data8 = data.from;
-const _errs20 = errors;
-if(typeof data8 !== "string"){
+if(!isString(data8)){
 return refuse(validate30, instancePath+"/from", texts[1]);
 }
 if("controller" !== data8){
 return refuse(validate30, instancePath+"/from", texts[2]);
 }
-var valid0 = _errs20 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -7321,44 +7331,41 @@ var valid0 = true;
 if(valid0){
 if(data.trusted !== undefined){
 let data9 = data.trusted;
-const _errs22 = errors;
-if(errors === _errs22){
-if(typeof data9 === "string"){
-if(data9.length > 100000 && [...data9].length > 100000){
-return refuse(validate30, instancePath+"/trusted", texts[66]);
+if(true){
+if(isString(data9)){
+if(isLonger(data9, 100000)){
+return refuse(validate30, instancePath+"/trusted", texts[91]);
 }
 }
 else {
 return refuse(validate30, instancePath+"/trusted", texts[1]);
 }
 }
-var valid0 = _errs22 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 let data10 = data.names;
-const _errs24 = errors;
-if(errors === _errs24){
-if(Array.isArray(data10)){
+if(true){
+if(isArray(data10)){
 if(data10.length > 100){
-return refuse(validate30, instancePath+"/names", texts[61]);
+return refuse(validate30, instancePath+"/names", texts[81]);
 }
 else {
 var valid3 = true;
 const len0 = data10.length;
 for(let i0=0; i0<len0; i0++){
 let data11 = data10[i0];
-const _errs26 = errors;
-if(errors === _errs26){
-if(typeof data11 === "string"){
-if(!pattern62.test(data11)){
-return refuse(validate30, instancePath+"/names/" + i0, "must match pattern \""+"^(\\*\\.)?[A-Za-z0-9_:]([A-Za-z0-9._:-]*[A-Za-z0-9])?$"+"\"");
+if(true){
+if(isString(data11)){
+if(!pattern63.test(data11)){
+return refuse(validate30, instancePath+"/names/" + i0, texts[92]);
 }
 else {
-if(data11.length > 253 && [...data11].length > 253){
-return refuse(validate30, instancePath+"/names/" + i0, texts[40]);
+if(isLonger(data11, 253)){
+return refuse(validate30, instancePath+"/names/" + i0, texts[49]);
 }
 }
 }
@@ -7366,7 +7373,7 @@ else {
 return refuse(validate30, instancePath+"/names/" + i0, texts[1]);
 }
 }
-var valid3 = _errs26 === errors;
+var valid3 = true;
 if(!valid3){
 break;
 }
@@ -7374,31 +7381,29 @@ break;
 }
 }
 else {
-return refuse(validate30, instancePath+"/names", texts[11]);
+return refuse(validate30, instancePath+"/names", texts[14]);
 }
 }
-var valid0 = _errs24 === errors;
+var valid0 = true;
 if(valid0){
 let data12 = data.usages;
-const _errs28 = errors;
-if(errors === _errs28){
-if(Array.isArray(data12)){
+if(true){
+if(isArray(data12)){
 if(data12.length < 1){
-return refuse(validate30, instancePath+"/usages", texts[28]);
+return refuse(validate30, instancePath+"/usages", texts[35]);
 }
 else {
 var valid4 = true;
 const len1 = data12.length;
 for(let i1=0; i1<len1; i1++){
 let data13 = data12[i1];
-const _errs30 = errors;
-if(typeof data13 !== "string"){
+if(!isString(data13)){
 return refuse(validate30, instancePath+"/usages/" + i1, texts[1]);
 }
 if(!((data13 === "server") || (data13 === "client"))){
-return refuse(validate30, instancePath+"/usages/" + i1, texts[35]);
+return refuse(validate30, instancePath+"/usages/" + i1, texts[43]);
 }
-var valid4 = _errs30 === errors;
+var valid4 = true;
 if(!valid4){
 break;
 }
@@ -7406,30 +7411,28 @@ break;
 }
 }
 else {
-return refuse(validate30, instancePath+"/usages", texts[11]);
+return refuse(validate30, instancePath+"/usages", texts[14]);
 }
 }
-var valid0 = _errs28 === errors;
+var valid0 = true;
 if(valid0){
 let data14 = data.keyType;
-const _errs32 = errors;
-if(typeof data14 !== "string"){
+if(!isString(data14)){
 return refuse(validate30, instancePath+"/keyType", texts[1]);
 }
 if(!(((data14 === "ec") || (data14 === "rsa")) || (data14 === "ed25519"))){
-return refuse(validate30, instancePath+"/keyType", texts[35]);
+return refuse(validate30, instancePath+"/keyType", texts[43]);
 }
-var valid0 = _errs32 === errors;
+var valid0 = true;
 if(valid0){
 let data15 = data.days;
-const _errs34 = errors;
-if(!(((typeof data15 == "number") && (!(data15 % 1) && !isNaN(data15))) && (isFinite(data15)))){
+if(!(isInteger(data15))){
 return refuse(validate30, instancePath+"/days", texts[3]);
 }
-if(errors === _errs34){
-if((typeof data15 == "number") && (isFinite(data15))){
+if(true){
+if(isNumber(data15)){
 if(data15 > 3650 || isNaN(data15)){
-return refuse(validate30, instancePath+"/days", texts[67]);
+return refuse(validate30, instancePath+"/days", texts[93]);
 }
 else {
 if(data15 < 1 || isNaN(data15)){
@@ -7438,18 +7441,17 @@ return refuse(validate30, instancePath+"/days", texts[5]);
 }
 }
 }
-var valid0 = _errs34 === errors;
+var valid0 = true;
 if(valid0){
 if(data.renewDays !== undefined){
 let data16 = data.renewDays;
-const _errs36 = errors;
-if(!(((typeof data16 == "number") && (!(data16 % 1) && !isNaN(data16))) && (isFinite(data16)))){
+if(!(isInteger(data16))){
 return refuse(validate30, instancePath+"/renewDays", texts[3]);
 }
-if(errors === _errs36){
-if((typeof data16 == "number") && (isFinite(data16))){
+if(true){
+if(isNumber(data16)){
 if(data16 > 3649 || isNaN(data16)){
-return refuse(validate30, instancePath+"/renewDays", texts[68]);
+return refuse(validate30, instancePath+"/renewDays", texts[94]);
 }
 else {
 if(data16 < 1 || isNaN(data16)){
@@ -7458,7 +7460,7 @@ return refuse(validate30, instancePath+"/renewDays", texts[5]);
 }
 }
 }
-var valid0 = _errs36 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -7466,29 +7468,27 @@ var valid0 = true;
 if(valid0){
 if(data.ports !== undefined){
 let data17 = data.ports;
-const _errs38 = errors;
-if(errors === _errs38){
-if(Array.isArray(data17)){
+if(true){
+if(isArray(data17)){
 if(data17.length > 16){
-return refuse(validate30, instancePath+"/ports", texts[37]);
+return refuse(validate30, instancePath+"/ports", texts[45]);
 }
 else {
 if(data17.length < 1){
-return refuse(validate30, instancePath+"/ports", texts[28]);
+return refuse(validate30, instancePath+"/ports", texts[35]);
 }
 else {
 var valid5 = true;
 const len2 = data17.length;
 for(let i2=0; i2<len2; i2++){
 let data18 = data17[i2];
-const _errs40 = errors;
-if(!(((typeof data18 == "number") && (!(data18 % 1) && !isNaN(data18))) && (isFinite(data18)))){
+if(!(isInteger(data18))){
 return refuse(validate30, instancePath+"/ports/" + i2, texts[3]);
 }
-if(errors === _errs40){
-if((typeof data18 == "number") && (isFinite(data18))){
+if(true){
+if(isNumber(data18)){
 if(data18 > 65535 || isNaN(data18)){
-return refuse(validate30, instancePath+"/ports/" + i2, texts[30]);
+return refuse(validate30, instancePath+"/ports/" + i2, texts[37]);
 }
 else {
 if(data18 < 1 || isNaN(data18)){
@@ -7497,7 +7497,7 @@ return refuse(validate30, instancePath+"/ports/" + i2, texts[5]);
 }
 }
 }
-var valid5 = _errs40 === errors;
+var valid5 = true;
 if(!valid5){
 break;
 }
@@ -7506,80 +7506,76 @@ break;
 }
 }
 else {
-return refuse(validate30, instancePath+"/ports", texts[11]);
+return refuse(validate30, instancePath+"/ports", texts[14]);
 }
 }
-var valid0 = _errs38 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 let data19 = data.owner;
-const _errs42 = errors;
-if(errors === _errs42){
-if(typeof data19 === "string"){
-if(!pattern52.test(data19)){
-return refuse(validate30, instancePath+"/owner", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+if(true){
+if(isString(data19)){
+if(!pattern53.test(data19)){
+return refuse(validate30, instancePath+"/owner", texts[82]);
 }
 }
 else {
 return refuse(validate30, instancePath+"/owner", texts[1]);
 }
 }
-var valid0 = _errs42 === errors;
+var valid0 = true;
 if(valid0){
 let data20 = data.group;
-const _errs44 = errors;
-if(errors === _errs44){
-if(typeof data20 === "string"){
-if(!pattern52.test(data20)){
-return refuse(validate30, instancePath+"/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+if(true){
+if(isString(data20)){
+if(!pattern53.test(data20)){
+return refuse(validate30, instancePath+"/group", texts[82]);
 }
 }
 else {
 return refuse(validate30, instancePath+"/group", texts[1]);
 }
 }
-var valid0 = _errs44 === errors;
+var valid0 = true;
 if(valid0){
 let data21 = data.mode;
-const _errs46 = errors;
-if(!(((typeof data21 == "number") && (!(data21 % 1) && !isNaN(data21))) && (isFinite(data21)))){
+if(!(isInteger(data21))){
 return refuse(validate30, instancePath+"/mode", texts[3]);
 }
-if(errors === _errs46){
-if((typeof data21 == "number") && (isFinite(data21))){
+if(true){
+if(isNumber(data21)){
 if(data21 > 4095 || isNaN(data21)){
-return refuse(validate30, instancePath+"/mode", texts[58]);
+return refuse(validate30, instancePath+"/mode", texts[78]);
 }
 else {
 if(data21 < 0 || isNaN(data21)){
-return refuse(validate30, instancePath+"/mode", texts[6]);
+return refuse(validate30, instancePath+"/mode", texts[7]);
 }
 }
 }
 }
-var valid0 = _errs46 === errors;
+var valid0 = true;
 if(valid0){
 let data22 = data.keyMode;
-const _errs48 = errors;
-if(!(((typeof data22 == "number") && (!(data22 % 1) && !isNaN(data22))) && (isFinite(data22)))){
+if(!(isInteger(data22))){
 return refuse(validate30, instancePath+"/keyMode", texts[3]);
 }
-if(errors === _errs48){
-if((typeof data22 == "number") && (isFinite(data22))){
+if(true){
+if(isNumber(data22)){
 if(data22 > 4095 || isNaN(data22)){
-return refuse(validate30, instancePath+"/keyMode", texts[58]);
+return refuse(validate30, instancePath+"/keyMode", texts[78]);
 }
 else {
 if(data22 < 0 || isNaN(data22)){
-return refuse(validate30, instancePath+"/keyMode", texts[6]);
+return refuse(validate30, instancePath+"/keyMode", texts[7]);
 }
 }
 }
 }
-var valid0 = _errs48 === errors;
+var valid0 = true;
 }
 }
 }
@@ -7599,7 +7595,7 @@ var valid0 = _errs48 === errors;
 }
 }
 else {
-return refuse(validate30, instancePath, texts[15]);
+return refuse(validate30, instancePath, texts[18]);
 }
 }
 validate30.errors = vErrors;
@@ -7608,8 +7604,8 @@ return errors === 0;
 
 export const params_command = validate31;
 const schema41 = {"properties":{"name":0,"argv":0,"unless":0,"runOn":0,"creates":0,"timeoutMs":0,"user":0,"directory":0,"environment":0,"tty":0,"changesNothing":0,"onInterrupted":0}};
-const pattern65 = new RegExp("^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}:.+$", "u");
-const pattern69 = new RegExp("^[A-Za-z_][A-Za-z0-9_]*$", "u");
+const pattern66 = new RegExp("^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}:.+$", "u");
+const pattern70 = new RegExp("^[A-Za-z_][A-Za-z0-9_]*$", "u");
 
 function validate31(data, {instancePath=""}={}){
 let vErrors = null;
@@ -7642,13 +7638,13 @@ if(data.name !== undefined){
 let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
-if(typeof data0 === "string"){
-if(data0.length > 200 && [...data0].length > 200){
-return refuse(validate31, instancePath+"/name", texts[20]);
+if(isString(data0)){
+if(isLonger(data0, 200)){
+return refuse(validate31, instancePath+"/name", texts[25]);
 }
 else {
 if(data0.length < 1){
-return refuse(validate31, instancePath+"/name", texts[18]);
+return refuse(validate31, instancePath+"/name", texts[21]);
 }
 }
 }
@@ -7666,13 +7662,13 @@ if(data.argv !== undefined){
 let data1 = data.argv;
 const _errs4 = errors;
 if(errors === _errs4){
-if(Array.isArray(data1)){
+if(isArray(data1)){
 if(data1.length > 256){
-return refuse(validate31, instancePath+"/argv", texts[39]);
+return refuse(validate31, instancePath+"/argv", texts[47]);
 }
 else {
 if(data1.length < 1){
-return refuse(validate31, instancePath+"/argv", texts[28]);
+return refuse(validate31, instancePath+"/argv", texts[35]);
 }
 else {
 var valid1 = true;
@@ -7681,9 +7677,9 @@ for(let i0=0; i0<len0; i0++){
 let data2 = data1[i0];
 const _errs6 = errors;
 if(errors === _errs6){
-if(typeof data2 === "string"){
-if(data2.length > 65536 && [...data2].length > 65536){
-return refuse(validate31, instancePath+"/argv/" + i0, texts[21]);
+if(isString(data2)){
+if(isLonger(data2, 65536)){
+return refuse(validate31, instancePath+"/argv/" + i0, texts[27]);
 }
 }
 else {
@@ -7699,7 +7695,7 @@ break;
 }
 }
 else {
-return refuse(validate31, instancePath+"/argv", texts[11]);
+return refuse(validate31, instancePath+"/argv", texts[14]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -7712,13 +7708,13 @@ if(data.unless !== undefined){
 let data3 = data.unless;
 const _errs8 = errors;
 if(errors === _errs8){
-if(Array.isArray(data3)){
+if(isArray(data3)){
 if(data3.length > 256){
-return refuse(validate31, instancePath+"/unless", texts[39]);
+return refuse(validate31, instancePath+"/unless", texts[47]);
 }
 else {
 if(data3.length < 1){
-return refuse(validate31, instancePath+"/unless", texts[28]);
+return refuse(validate31, instancePath+"/unless", texts[35]);
 }
 else {
 var valid2 = true;
@@ -7727,9 +7723,9 @@ for(let i1=0; i1<len1; i1++){
 let data4 = data3[i1];
 const _errs10 = errors;
 if(errors === _errs10){
-if(typeof data4 === "string"){
-if(data4.length > 65536 && [...data4].length > 65536){
-return refuse(validate31, instancePath+"/unless/" + i1, texts[21]);
+if(isString(data4)){
+if(isLonger(data4, 65536)){
+return refuse(validate31, instancePath+"/unless/" + i1, texts[27]);
 }
 }
 else {
@@ -7745,7 +7741,7 @@ break;
 }
 }
 else {
-return refuse(validate31, instancePath+"/unless", texts[11]);
+return refuse(validate31, instancePath+"/unless", texts[14]);
 }
 }
 var valid0 = _errs8 === errors;
@@ -7758,20 +7754,20 @@ if(data.runOn !== undefined){
 let data5 = data.runOn;
 const _errs12 = errors;
 if(errors === _errs12){
-if(Array.isArray(data5)){
+if(isArray(data5)){
 var valid3 = true;
 const len2 = data5.length;
 for(let i2=0; i2<len2; i2++){
 let data6 = data5[i2];
 const _errs14 = errors;
 if(errors === _errs14){
-if(typeof data6 === "string"){
-if(!pattern65.test(data6)){
-return refuse(validate31, instancePath+"/runOn/" + i2, "must match pattern \""+"^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}:.+$"+"\"");
+if(isString(data6)){
+if(!pattern66.test(data6)){
+return refuse(validate31, instancePath+"/runOn/" + i2, texts[95]);
 }
 else {
-if(data6.length > 4200 && [...data6].length > 4200){
-return refuse(validate31, instancePath+"/runOn/" + i2, texts[52]);
+if(isLonger(data6, 4200)){
+return refuse(validate31, instancePath+"/runOn/" + i2, texts[63]);
 }
 }
 }
@@ -7786,7 +7782,7 @@ break;
 }
 }
 else {
-return refuse(validate31, instancePath+"/runOn", texts[11]);
+return refuse(validate31, instancePath+"/runOn", texts[14]);
 }
 }
 var valid0 = _errs12 === errors;
@@ -7799,13 +7795,13 @@ if(data.creates !== undefined){
 let data7 = data.creates;
 const _errs16 = errors;
 if(errors === _errs16){
-if(typeof data7 === "string"){
-if(!pattern35.test(data7)){
-return refuse(validate31, instancePath+"/creates", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(isString(data7)){
+if(!pattern36.test(data7)){
+return refuse(validate31, instancePath+"/creates", texts[65]);
 }
 else {
-if(data7.length > 4096 && [...data7].length > 4096){
-return refuse(validate31, instancePath+"/creates", texts[34]);
+if(isLonger(data7, 4096)){
+return refuse(validate31, instancePath+"/creates", texts[42]);
 }
 }
 }
@@ -7821,17 +7817,17 @@ var valid0 = true;
 if(valid0){
 let data8 = data.timeoutMs;
 const _errs18 = errors;
-if(!(((typeof data8 == "number") && (!(data8 % 1) && !isNaN(data8))) && (isFinite(data8)))){
+if(!(isInteger(data8))){
 return refuse(validate31, instancePath+"/timeoutMs", texts[3]);
 }
 if(errors === _errs18){
-if((typeof data8 == "number") && (isFinite(data8))){
+if(isNumber(data8)){
 if(data8 > 604800000 || isNaN(data8)){
-return refuse(validate31, instancePath+"/timeoutMs", texts[69]);
+return refuse(validate31, instancePath+"/timeoutMs", texts[96]);
 }
 else {
 if(data8 < 1000 || isNaN(data8)){
-return refuse(validate31, instancePath+"/timeoutMs", texts[13]);
+return refuse(validate31, instancePath+"/timeoutMs", texts[16]);
 }
 }
 }
@@ -7842,9 +7838,9 @@ if(data.user !== undefined){
 let data9 = data.user;
 const _errs20 = errors;
 if(errors === _errs20){
-if(typeof data9 === "string"){
-if(!pattern52.test(data9)){
-return refuse(validate31, instancePath+"/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+if(isString(data9)){
+if(!pattern53.test(data9)){
+return refuse(validate31, instancePath+"/user", texts[82]);
 }
 }
 else {
@@ -7861,13 +7857,13 @@ if(data.directory !== undefined){
 let data10 = data.directory;
 const _errs22 = errors;
 if(errors === _errs22){
-if(typeof data10 === "string"){
-if(!pattern35.test(data10)){
-return refuse(validate31, instancePath+"/directory", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(isString(data10)){
+if(!pattern36.test(data10)){
+return refuse(validate31, instancePath+"/directory", texts[65]);
 }
 else {
-if(data10.length > 4096 && [...data10].length > 4096){
-return refuse(validate31, instancePath+"/directory", texts[34]);
+if(isLonger(data10, 4096)){
+return refuse(validate31, instancePath+"/directory", texts[42]);
 }
 }
 }
@@ -7889,9 +7885,9 @@ if(isTable(data11)){
 for(const key1 in data11){
 const _errs26 = errors;
 if(errors === _errs26){
-if(typeof key1 === "string"){
-if(!pattern69.test(key1)){
-vErrors = noted(vErrors, instancePath+"/environment", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_]*$"+"\"");
+if(isString(key1)){
+if(!pattern70.test(key1)){
+vErrors = noted(vErrors, instancePath+"/environment", texts[97]);
 errors++;
 }
 }
@@ -7902,7 +7898,7 @@ errors++;
 }
 var valid4 = _errs26 === errors;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+"/environment", texts[50]);
+vErrors = noted(vErrors, instancePath+"/environment", texts[59]);
 errors++;
 validate31.errors = vErrors;
 return false;
@@ -7914,9 +7910,9 @@ for(const key2 in data11){
 let data12 = data11[key2];
 const _errs29 = errors;
 if(errors === _errs29){
-if(typeof data12 === "string"){
-if(data12.length > 65536 && [...data12].length > 65536){
-return refuse(validate31, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[21]);
+if(isString(data12)){
+if(isLonger(data12, 65536)){
+return refuse(validate31, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[27]);
 }
 }
 else {
@@ -7931,7 +7927,7 @@ break;
 }
 }
 else {
-return refuse(validate31, instancePath+"/environment", texts[15]);
+return refuse(validate31, instancePath+"/environment", texts[18]);
 }
 }
 var valid0 = _errs24 === errors;
@@ -7942,14 +7938,14 @@ var valid0 = true;
 if(valid0){
 const _errs31 = errors;
 if(typeof data.tty !== "boolean"){
-return refuse(validate31, instancePath+"/tty", texts[22]);
+return refuse(validate31, instancePath+"/tty", texts[28]);
 }
 var valid0 = _errs31 === errors;
 if(valid0){
 if(data.changesNothing !== undefined){
 const _errs33 = errors;
 if(typeof data.changesNothing !== "boolean"){
-return refuse(validate31, instancePath+"/changesNothing", texts[22]);
+return refuse(validate31, instancePath+"/changesNothing", texts[28]);
 }
 var valid0 = _errs33 === errors;
 }
@@ -7959,11 +7955,11 @@ var valid0 = true;
 if(valid0){
 let data15 = data.onInterrupted;
 const _errs35 = errors;
-if(typeof data15 !== "string"){
+if(!isString(data15)){
 return refuse(validate31, instancePath+"/onInterrupted", texts[1]);
 }
 if(!((data15 === "rerun") || (data15 === "fail"))){
-return refuse(validate31, instancePath+"/onInterrupted", texts[35]);
+return refuse(validate31, instancePath+"/onInterrupted", texts[43]);
 }
 var valid0 = _errs35 === errors;
 }
@@ -7981,7 +7977,7 @@ var valid0 = _errs35 === errors;
 }
 }
 else {
-return refuse(validate31, instancePath, texts[15]);
+return refuse(validate31, instancePath, texts[18]);
 }
 }
 validate31.errors = vErrors;
@@ -7990,7 +7986,7 @@ return errors === 0;
 
 export const params_compose = validate32;
 const schema42 = {};
-const pattern70 = new RegExp("^[a-z0-9][a-z0-9_-]{0,62}$", "u");
+const pattern71 = new RegExp("^[a-z0-9][a-z0-9_-]{0,62}$", "u");
 
 function validate32(data, {instancePath=""}={}){
 let vErrors = null;
@@ -8020,9 +8016,9 @@ if(data.name !== undefined){
 let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern70.test(data0)){
-return refuse(validate32, instancePath+"/name", "must match pattern \""+"^[a-z0-9][a-z0-9_-]{0,62}$"+"\"");
+if(isString(data0)){
+if(!pattern71.test(data0)){
+return refuse(validate32, instancePath+"/name", texts[98]);
 }
 }
 else {
@@ -8039,13 +8035,13 @@ if(data.content !== undefined){
 let data1 = data.content;
 const _errs4 = errors;
 if(errors === _errs4){
-if(typeof data1 === "string"){
-if(data1.length > 100000 && [...data1].length > 100000){
-return refuse(validate32, instancePath+"/content", texts[66]);
+if(isString(data1)){
+if(isLonger(data1, 100000)){
+return refuse(validate32, instancePath+"/content", texts[91]);
 }
 else {
 if(data1.length < 1){
-return refuse(validate32, instancePath+"/content", texts[18]);
+return refuse(validate32, instancePath+"/content", texts[21]);
 }
 }
 }
@@ -8063,13 +8059,13 @@ if(data.directory !== undefined){
 let data2 = data.directory;
 const _errs6 = errors;
 if(errors === _errs6){
-if(typeof data2 === "string"){
-if(!pattern35.test(data2)){
-return refuse(validate32, instancePath+"/directory", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(isString(data2)){
+if(!pattern36.test(data2)){
+return refuse(validate32, instancePath+"/directory", texts[65]);
 }
 else {
-if(data2.length > 4096 && [...data2].length > 4096){
-return refuse(validate32, instancePath+"/directory", texts[34]);
+if(isLonger(data2, 4096)){
+return refuse(validate32, instancePath+"/directory", texts[42]);
 }
 }
 }
@@ -8090,9 +8086,9 @@ if(isTable(data3)){
 for(const key1 in data3){
 const _errs10 = errors;
 if(errors === _errs10){
-if(typeof key1 === "string"){
-if(!pattern69.test(key1)){
-vErrors = noted(vErrors, instancePath+"/environment", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_]*$"+"\"");
+if(isString(key1)){
+if(!pattern70.test(key1)){
+vErrors = noted(vErrors, instancePath+"/environment", texts[97]);
 errors++;
 }
 }
@@ -8103,7 +8099,7 @@ errors++;
 }
 var valid1 = _errs10 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+"/environment", texts[50]);
+vErrors = noted(vErrors, instancePath+"/environment", texts[59]);
 errors++;
 validate32.errors = vErrors;
 return false;
@@ -8115,9 +8111,9 @@ for(const key2 in data3){
 let data4 = data3[key2];
 const _errs13 = errors;
 if(errors === _errs13){
-if(typeof data4 === "string"){
-if(data4.length > 65536 && [...data4].length > 65536){
-return refuse(validate32, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[21]);
+if(isString(data4)){
+if(isLonger(data4, 65536)){
+return refuse(validate32, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[27]);
 }
 }
 else {
@@ -8132,24 +8128,24 @@ break;
 }
 }
 else {
-return refuse(validate32, instancePath+"/environment", texts[15]);
+return refuse(validate32, instancePath+"/environment", texts[18]);
 }
 }
 var valid0 = _errs8 === errors;
 if(valid0){
 let data5 = data.timeoutMs;
 const _errs15 = errors;
-if(!(((typeof data5 == "number") && (!(data5 % 1) && !isNaN(data5))) && (isFinite(data5)))){
+if(!(isInteger(data5))){
 return refuse(validate32, instancePath+"/timeoutMs", texts[3]);
 }
 if(errors === _errs15){
-if((typeof data5 == "number") && (isFinite(data5))){
+if(isNumber(data5)){
 if(data5 > 86400000 || isNaN(data5)){
-return refuse(validate32, instancePath+"/timeoutMs", texts[44]);
+return refuse(validate32, instancePath+"/timeoutMs", texts[53]);
 }
 else {
 if(data5 < 1000 || isNaN(data5)){
-return refuse(validate32, instancePath+"/timeoutMs", texts[13]);
+return refuse(validate32, instancePath+"/timeoutMs", texts[16]);
 }
 }
 }
@@ -8163,7 +8159,7 @@ var valid0 = _errs15 === errors;
 }
 }
 else {
-return refuse(validate32, instancePath, texts[15]);
+return refuse(validate32, instancePath, texts[18]);
 }
 }
 validate32.errors = vErrors;
@@ -8172,13 +8168,13 @@ return errors === 0;
 
 export const params_container = validate33;
 const schema43 = {"properties":{"name":0,"image":0,"archive":0,"engine":0,"command":0,"environment":0,"ports":0,"volumes":0,"network":0,"user":0,"readOnly":0,"options":0,"after":0,"stopSeconds":0}};
-const pattern74 = new RegExp("^[a-z0-9][a-z0-9.-]*(:[0-9]+)?\\/[a-z0-9._/-]+(:[A-Za-z0-9._-]+)?@sha256:[0-9a-f]{64}$", "u");
-const pattern77 = new RegExp("^[^\\n\\r\\0]*$", "u");
-const pattern81 = new RegExp("^([0-9a-f.:[\\]]+:)?[0-9]{1,5}:[0-9]{1,5}(\\/(tcp|udp))?$", "u");
-const pattern83 = new RegExp("^\\/[^:]*:\\/[^:]*(:[a-zA-Z,]+)?$", "u");
-const pattern85 = new RegExp("^[a-z0-9][a-z0-9_.:-]*$", "u");
-const pattern87 = new RegExp("^[A-Za-z0-9_][A-Za-z0-9_.-]*(:[A-Za-z0-9_][A-Za-z0-9_.-]*)?$", "u");
-const pattern90 = new RegExp("^[A-Za-z0-9:_.\\\\@-]+$", "u");
+const pattern75 = new RegExp("^[a-z0-9][a-z0-9.-]*(:[0-9]+)?\\/[a-z0-9._/-]+(:[A-Za-z0-9._-]+)?@sha256:[0-9a-f]{64}$", "u");
+const pattern78 = new RegExp("^[^\\n\\r\\0]*$", "u");
+const pattern82 = new RegExp("^([0-9a-f.:[\\]]+:)?[0-9]{1,5}:[0-9]{1,5}(\\/(tcp|udp))?$", "u");
+const pattern84 = new RegExp("^\\/[^:]*:\\/[^:]*(:[a-zA-Z,]+)?$", "u");
+const pattern86 = new RegExp("^[a-z0-9][a-z0-9_.:-]*$", "u");
+const pattern88 = new RegExp("^[A-Za-z0-9_][A-Za-z0-9_.-]*(:[A-Za-z0-9_][A-Za-z0-9_.-]*)?$", "u");
+const pattern91 = new RegExp("^[A-Za-z0-9:_.\\\\@-]+$", "u");
 
 function validate33(data, {instancePath=""}={}){
 let vErrors = null;
@@ -8229,9 +8225,9 @@ if(data.name !== undefined){
 let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern70.test(data0)){
-return refuse(validate33, instancePath+"/name", "must match pattern \""+"^[a-z0-9][a-z0-9_-]{0,62}$"+"\"");
+if(isString(data0)){
+if(!pattern71.test(data0)){
+return refuse(validate33, instancePath+"/name", texts[98]);
 }
 }
 else {
@@ -8248,13 +8244,13 @@ if(data.image !== undefined){
 let data1 = data.image;
 const _errs4 = errors;
 if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern74.test(data1)){
-return refuse(validate33, instancePath+"/image", "must match pattern \""+"^[a-z0-9][a-z0-9.-]*(:[0-9]+)?\\/[a-z0-9._/-]+(:[A-Za-z0-9._-]+)?@sha256:[0-9a-f]{64}$"+"\"");
+if(isString(data1)){
+if(!pattern75.test(data1)){
+return refuse(validate33, instancePath+"/image", texts[99]);
 }
 else {
-if(data1.length > 1024 && [...data1].length > 1024){
-return refuse(validate33, instancePath+"/image", texts[38]);
+if(isLonger(data1, 1024)){
+return refuse(validate33, instancePath+"/image", texts[46]);
 }
 }
 }
@@ -8290,9 +8286,9 @@ if(data2.sha256 !== undefined){
 let data3 = data2.sha256;
 const _errs9 = errors;
 if(errors === _errs9){
-if(typeof data3 === "string"){
+if(isString(data3)){
 if(!pattern5.test(data3)){
-return refuse(validate33, instancePath+"/archive/sha256", "must match pattern \""+"^[0-9a-f]{64}$"+"\"");
+return refuse(validate33, instancePath+"/archive/sha256", texts[8]);
 }
 }
 else {
@@ -8309,9 +8305,9 @@ if(data2.id !== undefined){
 let data4 = data2.id;
 const _errs11 = errors;
 if(errors === _errs11){
-if(typeof data4 === "string"){
+if(isString(data4)){
 if(!pattern5.test(data4)){
-return refuse(validate33, instancePath+"/archive/id", "must match pattern \""+"^[0-9a-f]{64}$"+"\"");
+return refuse(validate33, instancePath+"/archive/id", texts[8]);
 }
 }
 else {
@@ -8328,7 +8324,7 @@ var valid1 = true;
 }
 }
 else {
-return refuse(validate33, instancePath+"/archive", texts[15]);
+return refuse(validate33, instancePath+"/archive", texts[18]);
 }
 }
 var valid0 = _errs6 === errors;
@@ -8339,20 +8335,20 @@ var valid0 = true;
 if(valid0){
 let data5 = data.engine;
 const _errs13 = errors;
-if(typeof data5 !== "string"){
+if(!isString(data5)){
 return refuse(validate33, instancePath+"/engine", texts[1]);
 }
 if(!((data5 === "podman") || (data5 === "docker"))){
-return refuse(validate33, instancePath+"/engine", texts[35]);
+return refuse(validate33, instancePath+"/engine", texts[43]);
 }
 var valid0 = _errs13 === errors;
 if(valid0){
 let data6 = data.command;
 const _errs15 = errors;
 if(errors === _errs15){
-if(Array.isArray(data6)){
+if(isArray(data6)){
 if(data6.length > 256){
-return refuse(validate33, instancePath+"/command", texts[39]);
+return refuse(validate33, instancePath+"/command", texts[47]);
 }
 else {
 var valid2 = true;
@@ -8361,13 +8357,13 @@ for(let i0=0; i0<len0; i0++){
 let data7 = data6[i0];
 const _errs17 = errors;
 if(errors === _errs17){
-if(typeof data7 === "string"){
-if(!pattern77.test(data7)){
-return refuse(validate33, instancePath+"/command/" + i0, "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(isString(data7)){
+if(!pattern78.test(data7)){
+return refuse(validate33, instancePath+"/command/" + i0, texts[100]);
 }
 else {
-if(data7.length > 4096 && [...data7].length > 4096){
-return refuse(validate33, instancePath+"/command/" + i0, texts[34]);
+if(isLonger(data7, 4096)){
+return refuse(validate33, instancePath+"/command/" + i0, texts[42]);
 }
 }
 }
@@ -8383,7 +8379,7 @@ break;
 }
 }
 else {
-return refuse(validate33, instancePath+"/command", texts[11]);
+return refuse(validate33, instancePath+"/command", texts[14]);
 }
 }
 var valid0 = _errs15 === errors;
@@ -8395,9 +8391,9 @@ if(isTable(data8)){
 for(const key2 in data8){
 const _errs21 = errors;
 if(errors === _errs21){
-if(typeof key2 === "string"){
-if(!pattern69.test(key2)){
-vErrors = noted(vErrors, instancePath+"/environment", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_]*$"+"\"");
+if(isString(key2)){
+if(!pattern70.test(key2)){
+vErrors = noted(vErrors, instancePath+"/environment", texts[97]);
 errors++;
 }
 }
@@ -8408,7 +8404,7 @@ errors++;
 }
 var valid3 = _errs21 === errors;
 if(!valid3){
-vErrors = noted(vErrors, instancePath+"/environment", texts[50]);
+vErrors = noted(vErrors, instancePath+"/environment", texts[59]);
 errors++;
 validate33.errors = vErrors;
 return false;
@@ -8420,13 +8416,13 @@ for(const key3 in data8){
 let data9 = data8[key3];
 const _errs24 = errors;
 if(errors === _errs24){
-if(typeof data9 === "string"){
-if(!pattern77.test(data9)){
-return refuse(validate33, instancePath+"/environment/" + key3.replace(/[~/]/g, escaped), "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(isString(data9)){
+if(!pattern78.test(data9)){
+return refuse(validate33, instancePath+"/environment/" + key3.replace(/[~/]/g, escaped), texts[100]);
 }
 else {
-if(data9.length > 32768 && [...data9].length > 32768){
-return refuse(validate33, instancePath+"/environment/" + key3.replace(/[~/]/g, escaped), texts[16]);
+if(isLonger(data9, 32768)){
+return refuse(validate33, instancePath+"/environment/" + key3.replace(/[~/]/g, escaped), texts[19]);
 }
 }
 }
@@ -8442,7 +8438,7 @@ break;
 }
 }
 else {
-return refuse(validate33, instancePath+"/environment", texts[15]);
+return refuse(validate33, instancePath+"/environment", texts[18]);
 }
 }
 var valid0 = _errs19 === errors;
@@ -8450,9 +8446,9 @@ if(valid0){
 let data10 = data.ports;
 const _errs26 = errors;
 if(errors === _errs26){
-if(Array.isArray(data10)){
+if(isArray(data10)){
 if(data10.length > 100){
-return refuse(validate33, instancePath+"/ports", texts[61]);
+return refuse(validate33, instancePath+"/ports", texts[81]);
 }
 else {
 var valid5 = true;
@@ -8461,25 +8457,25 @@ for(let i1=0; i1<len1; i1++){
 let data11 = data10[i1];
 const _errs28 = errors;
 const _errs30 = errors;
-if(typeof data11 === "string"){
-if(!pattern77.test(data11)){
-return refuse(validate33, instancePath+"/ports/" + i1, "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(isString(data11)){
+if(!pattern78.test(data11)){
+return refuse(validate33, instancePath+"/ports/" + i1, texts[100]);
 }
 }
 var valid6 = _errs30 === errors;
 if(valid6){
 const _errs31 = errors;
-if(typeof data11 === "string"){
-if(!pattern81.test(data11)){
-return refuse(validate33, instancePath+"/ports/" + i1, "must match pattern \""+"^([0-9a-f.:[\\]]+:)?[0-9]{1,5}:[0-9]{1,5}(\\/(tcp|udp))?$"+"\"");
+if(isString(data11)){
+if(!pattern82.test(data11)){
+return refuse(validate33, instancePath+"/ports/" + i1, texts[101]);
 }
 }
 var valid6 = _errs31 === errors;
 }
 if(errors === _errs28){
-if(typeof data11 === "string"){
-if(data11.length > 4096 && [...data11].length > 4096){
-return refuse(validate33, instancePath+"/ports/" + i1, texts[34]);
+if(isString(data11)){
+if(isLonger(data11, 4096)){
+return refuse(validate33, instancePath+"/ports/" + i1, texts[42]);
 }
 }
 else {
@@ -8494,7 +8490,7 @@ break;
 }
 }
 else {
-return refuse(validate33, instancePath+"/ports", texts[11]);
+return refuse(validate33, instancePath+"/ports", texts[14]);
 }
 }
 var valid0 = _errs26 === errors;
@@ -8502,9 +8498,9 @@ if(valid0){
 let data12 = data.volumes;
 const _errs32 = errors;
 if(errors === _errs32){
-if(Array.isArray(data12)){
+if(isArray(data12)){
 if(data12.length > 100){
-return refuse(validate33, instancePath+"/volumes", texts[61]);
+return refuse(validate33, instancePath+"/volumes", texts[81]);
 }
 else {
 var valid7 = true;
@@ -8513,25 +8509,25 @@ for(let i2=0; i2<len2; i2++){
 let data13 = data12[i2];
 const _errs34 = errors;
 const _errs36 = errors;
-if(typeof data13 === "string"){
-if(!pattern77.test(data13)){
-return refuse(validate33, instancePath+"/volumes/" + i2, "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(isString(data13)){
+if(!pattern78.test(data13)){
+return refuse(validate33, instancePath+"/volumes/" + i2, texts[100]);
 }
 }
 var valid8 = _errs36 === errors;
 if(valid8){
 const _errs37 = errors;
-if(typeof data13 === "string"){
-if(!pattern83.test(data13)){
-return refuse(validate33, instancePath+"/volumes/" + i2, "must match pattern \""+"^\\/[^:]*:\\/[^:]*(:[a-zA-Z,]+)?$"+"\"");
+if(isString(data13)){
+if(!pattern84.test(data13)){
+return refuse(validate33, instancePath+"/volumes/" + i2, texts[102]);
 }
 }
 var valid8 = _errs37 === errors;
 }
 if(errors === _errs34){
-if(typeof data13 === "string"){
-if(data13.length > 4096 && [...data13].length > 4096){
-return refuse(validate33, instancePath+"/volumes/" + i2, texts[34]);
+if(isString(data13)){
+if(isLonger(data13, 4096)){
+return refuse(validate33, instancePath+"/volumes/" + i2, texts[42]);
 }
 }
 else {
@@ -8546,7 +8542,7 @@ break;
 }
 }
 else {
-return refuse(validate33, instancePath+"/volumes", texts[11]);
+return refuse(validate33, instancePath+"/volumes", texts[14]);
 }
 }
 var valid0 = _errs32 === errors;
@@ -8555,25 +8551,25 @@ if(data.network !== undefined){
 let data14 = data.network;
 const _errs38 = errors;
 const _errs40 = errors;
-if(typeof data14 === "string"){
-if(!pattern77.test(data14)){
-return refuse(validate33, instancePath+"/network", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(isString(data14)){
+if(!pattern78.test(data14)){
+return refuse(validate33, instancePath+"/network", texts[100]);
 }
 }
 var valid9 = _errs40 === errors;
 if(valid9){
 const _errs41 = errors;
-if(typeof data14 === "string"){
-if(!pattern85.test(data14)){
-return refuse(validate33, instancePath+"/network", "must match pattern \""+"^[a-z0-9][a-z0-9_.:-]*$"+"\"");
+if(isString(data14)){
+if(!pattern86.test(data14)){
+return refuse(validate33, instancePath+"/network", texts[103]);
 }
 }
 var valid9 = _errs41 === errors;
 }
 if(errors === _errs38){
-if(typeof data14 === "string"){
-if(data14.length > 4096 && [...data14].length > 4096){
-return refuse(validate33, instancePath+"/network", texts[34]);
+if(isString(data14)){
+if(isLonger(data14, 4096)){
+return refuse(validate33, instancePath+"/network", texts[42]);
 }
 }
 else {
@@ -8590,25 +8586,25 @@ if(data.user !== undefined){
 let data15 = data.user;
 const _errs42 = errors;
 const _errs44 = errors;
-if(typeof data15 === "string"){
-if(!pattern77.test(data15)){
-return refuse(validate33, instancePath+"/user", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(isString(data15)){
+if(!pattern78.test(data15)){
+return refuse(validate33, instancePath+"/user", texts[100]);
 }
 }
 var valid10 = _errs44 === errors;
 if(valid10){
 const _errs45 = errors;
-if(typeof data15 === "string"){
-if(!pattern87.test(data15)){
-return refuse(validate33, instancePath+"/user", "must match pattern \""+"^[A-Za-z0-9_][A-Za-z0-9_.-]*(:[A-Za-z0-9_][A-Za-z0-9_.-]*)?$"+"\"");
+if(isString(data15)){
+if(!pattern88.test(data15)){
+return refuse(validate33, instancePath+"/user", texts[104]);
 }
 }
 var valid10 = _errs45 === errors;
 }
 if(errors === _errs42){
-if(typeof data15 === "string"){
-if(data15.length > 4096 && [...data15].length > 4096){
-return refuse(validate33, instancePath+"/user", texts[34]);
+if(isString(data15)){
+if(isLonger(data15, 4096)){
+return refuse(validate33, instancePath+"/user", texts[42]);
 }
 }
 else {
@@ -8623,16 +8619,16 @@ var valid0 = true;
 if(valid0){
 const _errs46 = errors;
 if(typeof data.readOnly !== "boolean"){
-return refuse(validate33, instancePath+"/readOnly", texts[22]);
+return refuse(validate33, instancePath+"/readOnly", texts[28]);
 }
 var valid0 = _errs46 === errors;
 if(valid0){
 let data17 = data.options;
 const _errs48 = errors;
 if(errors === _errs48){
-if(Array.isArray(data17)){
+if(isArray(data17)){
 if(data17.length > 100){
-return refuse(validate33, instancePath+"/options", texts[61]);
+return refuse(validate33, instancePath+"/options", texts[81]);
 }
 else {
 var valid11 = true;
@@ -8641,13 +8637,13 @@ for(let i3=0; i3<len3; i3++){
 let data18 = data17[i3];
 const _errs50 = errors;
 if(errors === _errs50){
-if(typeof data18 === "string"){
-if(!pattern77.test(data18)){
-return refuse(validate33, instancePath+"/options/" + i3, "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(isString(data18)){
+if(!pattern78.test(data18)){
+return refuse(validate33, instancePath+"/options/" + i3, texts[100]);
 }
 else {
-if(data18.length > 4096 && [...data18].length > 4096){
-return refuse(validate33, instancePath+"/options/" + i3, texts[34]);
+if(isLonger(data18, 4096)){
+return refuse(validate33, instancePath+"/options/" + i3, texts[42]);
 }
 }
 }
@@ -8663,7 +8659,7 @@ break;
 }
 }
 else {
-return refuse(validate33, instancePath+"/options", texts[11]);
+return refuse(validate33, instancePath+"/options", texts[14]);
 }
 }
 var valid0 = _errs48 === errors;
@@ -8671,9 +8667,9 @@ if(valid0){
 let data19 = data.after;
 const _errs52 = errors;
 if(errors === _errs52){
-if(Array.isArray(data19)){
+if(isArray(data19)){
 if(data19.length > 50){
-return refuse(validate33, instancePath+"/after", texts[56]);
+return refuse(validate33, instancePath+"/after", texts[72]);
 }
 else {
 var valid12 = true;
@@ -8682,25 +8678,25 @@ for(let i4=0; i4<len4; i4++){
 let data20 = data19[i4];
 const _errs54 = errors;
 const _errs56 = errors;
-if(typeof data20 === "string"){
-if(!pattern77.test(data20)){
-return refuse(validate33, instancePath+"/after/" + i4, "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(isString(data20)){
+if(!pattern78.test(data20)){
+return refuse(validate33, instancePath+"/after/" + i4, texts[100]);
 }
 }
 var valid13 = _errs56 === errors;
 if(valid13){
 const _errs57 = errors;
-if(typeof data20 === "string"){
-if(!pattern90.test(data20)){
-return refuse(validate33, instancePath+"/after/" + i4, "must match pattern \""+"^[A-Za-z0-9:_.\\\\@-]+$"+"\"");
+if(isString(data20)){
+if(!pattern91.test(data20)){
+return refuse(validate33, instancePath+"/after/" + i4, texts[105]);
 }
 }
 var valid13 = _errs57 === errors;
 }
 if(errors === _errs54){
-if(typeof data20 === "string"){
-if(data20.length > 4096 && [...data20].length > 4096){
-return refuse(validate33, instancePath+"/after/" + i4, texts[34]);
+if(isString(data20)){
+if(isLonger(data20, 4096)){
+return refuse(validate33, instancePath+"/after/" + i4, texts[42]);
 }
 }
 else {
@@ -8715,20 +8711,20 @@ break;
 }
 }
 else {
-return refuse(validate33, instancePath+"/after", texts[11]);
+return refuse(validate33, instancePath+"/after", texts[14]);
 }
 }
 var valid0 = _errs52 === errors;
 if(valid0){
 let data21 = data.stopSeconds;
 const _errs58 = errors;
-if(!(((typeof data21 == "number") && (!(data21 % 1) && !isNaN(data21))) && (isFinite(data21)))){
+if(!(isInteger(data21))){
 return refuse(validate33, instancePath+"/stopSeconds", texts[3]);
 }
 if(errors === _errs58){
-if((typeof data21 == "number") && (isFinite(data21))){
+if(isNumber(data21)){
 if(data21 > 86400 || isNaN(data21)){
-return refuse(validate33, instancePath+"/stopSeconds", texts[70]);
+return refuse(validate33, instancePath+"/stopSeconds", texts[106]);
 }
 else {
 if(data21 < 1 || isNaN(data21)){
@@ -8755,7 +8751,7 @@ var valid0 = _errs58 === errors;
 }
 }
 else {
-return refuse(validate33, instancePath, texts[15]);
+return refuse(validate33, instancePath, texts[18]);
 }
 }
 validate33.errors = vErrors;
@@ -8764,8 +8760,8 @@ return errors === 0;
 
 export const params_cron = validate34;
 const schema44 = {};
-const pattern91 = new RegExp("^[A-Za-z0-9_-]+$", "u");
-const pattern93 = new RegExp("^[^\\n\\r]*$", "u");
+const pattern92 = new RegExp("^[A-Za-z0-9_-]+$", "u");
+const pattern94 = new RegExp("^[^\\n\\r]*$", "u");
 
 function validate34(data, {instancePath=""}={}){
 let vErrors = null;
@@ -8792,13 +8788,13 @@ if(data.name !== undefined){
 let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern91.test(data0)){
-return refuse(validate34, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_-]+$"+"\"");
+if(isString(data0)){
+if(!pattern92.test(data0)){
+return refuse(validate34, instancePath+"/name", texts[107]);
 }
 else {
-if(data0.length > 100 && [...data0].length > 100){
-return refuse(validate34, instancePath+"/name", texts[54]);
+if(isLonger(data0, 100)){
+return refuse(validate34, instancePath+"/name", texts[67]);
 }
 }
 }
@@ -8816,9 +8812,9 @@ if(data.schedule !== undefined){
 let data1 = data.schedule;
 const _errs4 = errors;
 if(errors === _errs4){
-if(typeof data1 === "string"){
-if(data1.length > 200 && [...data1].length > 200){
-return refuse(validate34, instancePath+"/schedule", texts[20]);
+if(isString(data1)){
+if(isLonger(data1, 200)){
+return refuse(validate34, instancePath+"/schedule", texts[25]);
 }
 }
 else {
@@ -8834,9 +8830,9 @@ if(valid0){
 let data2 = data.user;
 const _errs6 = errors;
 if(errors === _errs6){
-if(typeof data2 === "string"){
-if(!pattern56.test(data2)){
-return refuse(validate34, instancePath+"/user", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?$"+"\"");
+if(isString(data2)){
+if(!pattern57.test(data2)){
+return refuse(validate34, instancePath+"/user", texts[86]);
 }
 }
 else {
@@ -8849,17 +8845,17 @@ if(data.command !== undefined){
 let data3 = data.command;
 const _errs8 = errors;
 if(errors === _errs8){
-if(typeof data3 === "string"){
-if(!pattern93.test(data3)){
-return refuse(validate34, instancePath+"/command", "must match pattern \""+"^[^\\n\\r]*$"+"\"");
+if(isString(data3)){
+if(!pattern94.test(data3)){
+return refuse(validate34, instancePath+"/command", texts[108]);
 }
 else {
-if(data3.length > 5000 && [...data3].length > 5000){
-return refuse(validate34, instancePath+"/command", texts[65]);
+if(isLonger(data3, 5000)){
+return refuse(validate34, instancePath+"/command", texts[90]);
 }
 else {
 if(data3.length < 1){
-return refuse(validate34, instancePath+"/command", texts[18]);
+return refuse(validate34, instancePath+"/command", texts[21]);
 }
 }
 }
@@ -8882,9 +8878,9 @@ if(isTable(data4)){
 for(const key1 in data4){
 const _errs12 = errors;
 if(errors === _errs12){
-if(typeof key1 === "string"){
-if(!pattern69.test(key1)){
-vErrors = noted(vErrors, instancePath+"/environment", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_]*$"+"\"");
+if(isString(key1)){
+if(!pattern70.test(key1)){
+vErrors = noted(vErrors, instancePath+"/environment", texts[97]);
 errors++;
 }
 }
@@ -8895,7 +8891,7 @@ errors++;
 }
 var valid1 = _errs12 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+"/environment", texts[50]);
+vErrors = noted(vErrors, instancePath+"/environment", texts[59]);
 errors++;
 validate34.errors = vErrors;
 return false;
@@ -8907,13 +8903,13 @@ for(const key2 in data4){
 let data5 = data4[key2];
 const _errs15 = errors;
 if(errors === _errs15){
-if(typeof data5 === "string"){
-if(!pattern93.test(data5)){
-return refuse(validate34, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), "must match pattern \""+"^[^\\n\\r]*$"+"\"");
+if(isString(data5)){
+if(!pattern94.test(data5)){
+return refuse(validate34, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[108]);
 }
 else {
-if(data5.length > 1000 && [...data5].length > 1000){
-return refuse(validate34, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[71]);
+if(isLonger(data5, 1000)){
+return refuse(validate34, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[109]);
 }
 }
 }
@@ -8929,7 +8925,7 @@ break;
 }
 }
 else {
-return refuse(validate34, instancePath+"/environment", texts[15]);
+return refuse(validate34, instancePath+"/environment", texts[18]);
 }
 }
 var valid0 = _errs10 === errors;
@@ -8945,7 +8941,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate34, instancePath, texts[15]);
+return refuse(validate34, instancePath, texts[18]);
 }
 }
 validate34.errors = vErrors;
@@ -8965,25 +8961,23 @@ if((data.path === undefined) && (missing0 = "path")){
 return refuse(validate35, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
 if(!(((((key0 === "path") || (key0 === "owner")) || (key0 === "group")) || (key0 === "mode")) || (key0 === "parents"))){
 return refuse(validate35, instancePath, texts[0]);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.path !== undefined){
 let data0 = data.path;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern35.test(data0)){
-return refuse(validate35, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(true){
+if(isString(data0)){
+if(!pattern36.test(data0)){
+return refuse(validate35, instancePath+"/path", texts[65]);
 }
 else {
-if(data0.length > 4096 && [...data0].length > 4096){
-return refuse(validate35, instancePath+"/path", texts[34]);
+if(isLonger(data0, 4096)){
+return refuse(validate35, instancePath+"/path", texts[42]);
 }
 }
 }
@@ -8991,7 +8985,7 @@ else {
 return refuse(validate35, instancePath+"/path", texts[1]);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -8999,18 +8993,17 @@ var valid0 = true;
 if(valid0){
 if(data.owner !== undefined){
 let data1 = data.owner;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern52.test(data1)){
-return refuse(validate35, instancePath+"/owner", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+if(true){
+if(isString(data1)){
+if(!pattern53.test(data1)){
+return refuse(validate35, instancePath+"/owner", texts[82]);
 }
 }
 else {
 return refuse(validate35, instancePath+"/owner", texts[1]);
 }
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -9018,18 +9011,17 @@ var valid0 = true;
 if(valid0){
 if(data.group !== undefined){
 let data2 = data.group;
-const _errs6 = errors;
-if(errors === _errs6){
-if(typeof data2 === "string"){
-if(!pattern52.test(data2)){
-return refuse(validate35, instancePath+"/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+if(true){
+if(isString(data2)){
+if(!pattern53.test(data2)){
+return refuse(validate35, instancePath+"/group", texts[82]);
 }
 }
 else {
 return refuse(validate35, instancePath+"/group", texts[1]);
 }
 }
-var valid0 = _errs6 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -9037,34 +9029,32 @@ var valid0 = true;
 if(valid0){
 if(data.mode !== undefined){
 let data3 = data.mode;
-const _errs8 = errors;
-if(!(((typeof data3 == "number") && (!(data3 % 1) && !isNaN(data3))) && (isFinite(data3)))){
+if(!(isInteger(data3))){
 return refuse(validate35, instancePath+"/mode", texts[3]);
 }
-if(errors === _errs8){
-if((typeof data3 == "number") && (isFinite(data3))){
+if(true){
+if(isNumber(data3)){
 if(data3 > 4095 || isNaN(data3)){
-return refuse(validate35, instancePath+"/mode", texts[58]);
+return refuse(validate35, instancePath+"/mode", texts[78]);
 }
 else {
 if(data3 < 0 || isNaN(data3)){
-return refuse(validate35, instancePath+"/mode", texts[6]);
+return refuse(validate35, instancePath+"/mode", texts[7]);
 }
 }
 }
 }
-var valid0 = _errs8 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.parents !== undefined){
-const _errs10 = errors;
 if(typeof data.parents !== "boolean"){
-return refuse(validate35, instancePath+"/parents", texts[22]);
+return refuse(validate35, instancePath+"/parents", texts[28]);
 }
-var valid0 = _errs10 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -9077,7 +9067,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate35, instancePath, texts[15]);
+return refuse(validate35, instancePath, texts[18]);
 }
 }
 validate35.errors = vErrors;
@@ -9086,7 +9076,7 @@ return errors === 0;
 
 export const params_dnfModule = validate36;
 const schema46 = {};
-const pattern99 = new RegExp("^[A-Za-z0-9][\\w.+-]{0,63}$", "u");
+const pattern100 = new RegExp("^[A-Za-z0-9][\\w.+-]{0,63}$", "u");
 
 function validate36(data, {instancePath=""}={}){
 let vErrors = null;
@@ -9110,9 +9100,9 @@ if(data.name !== undefined){
 let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern99.test(data0)){
-return refuse(validate36, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9][\\w.+-]{0,63}$"+"\"");
+if(isString(data0)){
+if(!pattern100.test(data0)){
+return refuse(validate36, instancePath+"/name", texts[110]);
 }
 }
 else {
@@ -9132,9 +9122,9 @@ const _errs5 = errors;
 let valid1 = false;
 const _errs6 = errors;
 if(errors === _errs6){
-if(typeof data1 === "string"){
-if(!pattern99.test(data1)){
-vErrors = noted(vErrors, instancePath+"/stream", "must match pattern \""+"^[A-Za-z0-9][\\w.+-]{0,63}$"+"\"");
+if(isString(data1)){
+if(!pattern100.test(data1)){
+vErrors = noted(vErrors, instancePath+"/stream", texts[110]);
 errors++;
 }
 }
@@ -9147,7 +9137,7 @@ var _valid0 = _errs6 === errors;
 valid1 = valid1 || _valid0;
 const _errs8 = errors;
 if(typeof data1 !== "boolean"){
-vErrors = noted(vErrors, instancePath+"/stream", texts[22]);
+vErrors = noted(vErrors, instancePath+"/stream", texts[28]);
 errors++;
 }
 if(false !== data1){
@@ -9157,7 +9147,7 @@ errors++;
 var _valid0 = _errs8 === errors;
 valid1 = valid1 || _valid0;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+"/stream", texts[8]);
+vErrors = noted(vErrors, instancePath+"/stream", texts[10]);
 errors++;
 validate36.errors = vErrors;
 return false;
@@ -9183,7 +9173,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate36, instancePath, texts[15]);
+return refuse(validate36, instancePath, texts[18]);
 }
 }
 validate36.errors = vErrors;
@@ -9192,8 +9182,8 @@ return errors === 0;
 
 export const params_dnfRepository = validate37;
 const schema47 = {"properties":{"name":0,"urls":0,"metalink":0,"mirrorlist":0,"key":0,"keyFile":0,"trusted":0,"signedMetadata":0,"priority":0,"moduleHotfixes":0}};
-const pattern101 = new RegExp("^[A-Za-z0-9][\\w.-]{0,63}$", "u");
-const pattern102 = new RegExp("^(https?:\\/\\/[^\\s/@,]+(\\/[^\\s,]*)?|file:\\/\\/\\/[^\\s,]*)$", "u");
+const pattern102 = new RegExp("^[A-Za-z0-9][\\w.-]{0,63}$", "u");
+const pattern103 = new RegExp("^(https?:\\/\\/[^\\s/@,]+(\\/[^\\s,]*)?|file:\\/\\/\\/[^\\s,]*)$", "u");
 
 function validate37(data, {instancePath=""}={}){
 let vErrors = null;
@@ -9214,28 +9204,26 @@ if((data.name === undefined) && (missing0 = "name")){
 return refuse(validate37, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
 if(!(func1.call(schema47.properties, key0))){
 return refuse(validate37, instancePath, texts[0]);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.name !== undefined){
 let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern101.test(data0)){
-return refuse(validate37, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9][\\w.-]{0,63}$"+"\"");
+if(true){
+if(isString(data0)){
+if(!pattern102.test(data0)){
+return refuse(validate37, instancePath+"/name", texts[111]);
 }
 }
 else {
 return refuse(validate37, instancePath+"/name", texts[1]);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -9243,30 +9231,28 @@ var valid0 = true;
 if(valid0){
 if(data.urls !== undefined){
 let data1 = data.urls;
-const _errs4 = errors;
-if(errors === _errs4){
-if(Array.isArray(data1)){
+if(true){
+if(isArray(data1)){
 if(data1.length > 20){
-return refuse(validate37, instancePath+"/urls", texts[55]);
+return refuse(validate37, instancePath+"/urls", texts[69]);
 }
 else {
 if(data1.length < 1){
-return refuse(validate37, instancePath+"/urls", texts[28]);
+return refuse(validate37, instancePath+"/urls", texts[35]);
 }
 else {
 var valid1 = true;
 const len0 = data1.length;
 for(let i0=0; i0<len0; i0++){
 let data2 = data1[i0];
-const _errs6 = errors;
-if(errors === _errs6){
-if(typeof data2 === "string"){
-if(!pattern102.test(data2)){
-return refuse(validate37, instancePath+"/urls/" + i0, "must match pattern \""+"^(https?:\\/\\/[^\\s/@,]+(\\/[^\\s,]*)?|file:\\/\\/\\/[^\\s,]*)$"+"\"");
+if(true){
+if(isString(data2)){
+if(!pattern103.test(data2)){
+return refuse(validate37, instancePath+"/urls/" + i0, texts[112]);
 }
 else {
-if(data2.length > 1024 && [...data2].length > 1024){
-return refuse(validate37, instancePath+"/urls/" + i0, texts[38]);
+if(isLonger(data2, 1024)){
+return refuse(validate37, instancePath+"/urls/" + i0, texts[46]);
 }
 }
 }
@@ -9274,7 +9260,7 @@ else {
 return refuse(validate37, instancePath+"/urls/" + i0, texts[1]);
 }
 }
-var valid1 = _errs6 === errors;
+var valid1 = true;
 if(!valid1){
 break;
 }
@@ -9283,10 +9269,10 @@ break;
 }
 }
 else {
-return refuse(validate37, instancePath+"/urls", texts[11]);
+return refuse(validate37, instancePath+"/urls", texts[14]);
 }
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -9294,15 +9280,14 @@ var valid0 = true;
 if(valid0){
 if(data.metalink !== undefined){
 let data3 = data.metalink;
-const _errs8 = errors;
-if(errors === _errs8){
-if(typeof data3 === "string"){
-if(!pattern102.test(data3)){
-return refuse(validate37, instancePath+"/metalink", "must match pattern \""+"^(https?:\\/\\/[^\\s/@,]+(\\/[^\\s,]*)?|file:\\/\\/\\/[^\\s,]*)$"+"\"");
+if(true){
+if(isString(data3)){
+if(!pattern103.test(data3)){
+return refuse(validate37, instancePath+"/metalink", texts[112]);
 }
 else {
-if(data3.length > 1024 && [...data3].length > 1024){
-return refuse(validate37, instancePath+"/metalink", texts[38]);
+if(isLonger(data3, 1024)){
+return refuse(validate37, instancePath+"/metalink", texts[46]);
 }
 }
 }
@@ -9310,7 +9295,7 @@ else {
 return refuse(validate37, instancePath+"/metalink", texts[1]);
 }
 }
-var valid0 = _errs8 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -9318,15 +9303,14 @@ var valid0 = true;
 if(valid0){
 if(data.mirrorlist !== undefined){
 let data4 = data.mirrorlist;
-const _errs10 = errors;
-if(errors === _errs10){
-if(typeof data4 === "string"){
-if(!pattern102.test(data4)){
-return refuse(validate37, instancePath+"/mirrorlist", "must match pattern \""+"^(https?:\\/\\/[^\\s/@,]+(\\/[^\\s,]*)?|file:\\/\\/\\/[^\\s,]*)$"+"\"");
+if(true){
+if(isString(data4)){
+if(!pattern103.test(data4)){
+return refuse(validate37, instancePath+"/mirrorlist", texts[112]);
 }
 else {
-if(data4.length > 1024 && [...data4].length > 1024){
-return refuse(validate37, instancePath+"/mirrorlist", texts[38]);
+if(isLonger(data4, 1024)){
+return refuse(validate37, instancePath+"/mirrorlist", texts[46]);
 }
 }
 }
@@ -9334,7 +9318,7 @@ else {
 return refuse(validate37, instancePath+"/mirrorlist", texts[1]);
 }
 }
-var valid0 = _errs10 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -9342,15 +9326,14 @@ var valid0 = true;
 if(valid0){
 if(data.key !== undefined){
 let data5 = data.key;
-const _errs12 = errors;
-if(errors === _errs12){
-if(typeof data5 === "string"){
-if(!pattern43.test(data5)){
-return refuse(validate37, instancePath+"/key", "must match pattern \""+"^\\s*-----BEGIN PGP PUBLIC KEY BLOCK-----\\r?\\n[\\s\\S]+-----END PGP PUBLIC KEY BLOCK-----\\s*$"+"\"");
+if(true){
+if(isString(data5)){
+if(!pattern44.test(data5)){
+return refuse(validate37, instancePath+"/key", texts[73]);
 }
 else {
-if(data5.length > 200000 && [...data5].length > 200000){
-return refuse(validate37, instancePath+"/key", texts[57]);
+if(isLonger(data5, 200000)){
+return refuse(validate37, instancePath+"/key", texts[74]);
 }
 }
 }
@@ -9358,7 +9341,7 @@ else {
 return refuse(validate37, instancePath+"/key", texts[1]);
 }
 }
-var valid0 = _errs12 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -9366,15 +9349,14 @@ var valid0 = true;
 if(valid0){
 if(data.keyFile !== undefined){
 let data6 = data.keyFile;
-const _errs14 = errors;
-if(errors === _errs14){
-if(typeof data6 === "string"){
-if(!pattern35.test(data6)){
-return refuse(validate37, instancePath+"/keyFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(true){
+if(isString(data6)){
+if(!pattern36.test(data6)){
+return refuse(validate37, instancePath+"/keyFile", texts[65]);
 }
 else {
-if(data6.length > 4096 && [...data6].length > 4096){
-return refuse(validate37, instancePath+"/keyFile", texts[34]);
+if(isLonger(data6, 4096)){
+return refuse(validate37, instancePath+"/keyFile", texts[42]);
 }
 }
 }
@@ -9382,7 +9364,7 @@ else {
 return refuse(validate37, instancePath+"/keyFile", texts[1]);
 }
 }
-var valid0 = _errs14 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -9390,34 +9372,31 @@ var valid0 = true;
 if(valid0){
 if(data.trusted !== undefined){
 let data7 = data.trusted;
-const _errs16 = errors;
 if(typeof data7 !== "boolean"){
-return refuse(validate37, instancePath+"/trusted", texts[22]);
+return refuse(validate37, instancePath+"/trusted", texts[28]);
 }
 if(true !== data7){
 return refuse(validate37, instancePath+"/trusted", texts[2]);
 }
-var valid0 = _errs16 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-const _errs18 = errors;
 if(typeof data.signedMetadata !== "boolean"){
-return refuse(validate37, instancePath+"/signedMetadata", texts[22]);
+return refuse(validate37, instancePath+"/signedMetadata", texts[28]);
 }
-var valid0 = _errs18 === errors;
+var valid0 = true;
 if(valid0){
 let data9 = data.priority;
-const _errs20 = errors;
-if(!(((typeof data9 == "number") && (!(data9 % 1) && !isNaN(data9))) && (isFinite(data9)))){
+if(!(isInteger(data9))){
 return refuse(validate37, instancePath+"/priority", texts[3]);
 }
-if(errors === _errs20){
-if((typeof data9 == "number") && (isFinite(data9))){
+if(true){
+if(isNumber(data9)){
 if(data9 > 99 || isNaN(data9)){
-return refuse(validate37, instancePath+"/priority", texts[72]);
+return refuse(validate37, instancePath+"/priority", texts[113]);
 }
 else {
 if(data9 < 1 || isNaN(data9)){
@@ -9426,13 +9405,12 @@ return refuse(validate37, instancePath+"/priority", texts[5]);
 }
 }
 }
-var valid0 = _errs20 === errors;
+var valid0 = true;
 if(valid0){
-const _errs22 = errors;
 if(typeof data.moduleHotfixes !== "boolean"){
-return refuse(validate37, instancePath+"/moduleHotfixes", texts[22]);
+return refuse(validate37, instancePath+"/moduleHotfixes", texts[28]);
 }
-var valid0 = _errs22 === errors;
+var valid0 = true;
 }
 }
 }
@@ -9446,7 +9424,7 @@ var valid0 = _errs22 === errors;
 }
 }
 else {
-return refuse(validate37, instancePath, texts[15]);
+return refuse(validate37, instancePath, texts[18]);
 }
 }
 validate37.errors = vErrors;
@@ -9455,9 +9433,9 @@ return errors === 0;
 
 export const params_dnsRecord = validate38;
 const schema48 = {};
-const pattern107 = new RegExp("^(\\*\\.)?[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?(\\.[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?)+$", "u");
-const pattern108 = new RegExp("^[^\\p{Cc}]*$", "u");
-const pattern109 = new RegExp("^[A-Za-z0-9:][A-Za-z0-9:.-]*$", "u");
+const pattern108 = new RegExp("^(\\*\\.)?[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?(\\.[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?)+$", "u");
+const pattern109 = new RegExp("^[^\\p{Cc}]*$", "u");
+const pattern110 = new RegExp("^[A-Za-z0-9:][A-Za-z0-9:.-]*$", "u");
 
 function validate38(data, {instancePath=""}={}){
 let vErrors = null;
@@ -9478,25 +9456,23 @@ if((((data.name === undefined) && (missing0 = "name")) || ((data.values === unde
 return refuse(validate38, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
 if(!(((((((key0 === "name") || (key0 === "type")) || (key0 === "values")) || (key0 === "ttl")) || (key0 === "server")) || (key0 === "port")) || (key0 === "keyFile"))){
 return refuse(validate38, instancePath, texts[0]);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.name !== undefined){
 let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern107.test(data0)){
-return refuse(validate38, instancePath+"/name", "must match pattern \""+"^(\\*\\.)?[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?(\\.[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?)+$"+"\"");
+if(true){
+if(isString(data0)){
+if(!pattern108.test(data0)){
+return refuse(validate38, instancePath+"/name", texts[114]);
 }
 else {
-if(data0.length > 253 && [...data0].length > 253){
-return refuse(validate38, instancePath+"/name", texts[40]);
+if(isLonger(data0, 253)){
+return refuse(validate38, instancePath+"/name", texts[49]);
 }
 }
 }
@@ -9504,52 +9480,49 @@ else {
 return refuse(validate38, instancePath+"/name", texts[1]);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 let data1 = data.type;
-const _errs4 = errors;
-if(typeof data1 !== "string"){
+if(!isString(data1)){
 return refuse(validate38, instancePath+"/type", texts[1]);
 }
 if(!(((((((((data1 === "A") || (data1 === "AAAA")) || (data1 === "CAA")) || (data1 === "CNAME")) || (data1 === "MX")) || (data1 === "NS")) || (data1 === "PTR")) || (data1 === "SRV")) || (data1 === "TXT"))){
-return refuse(validate38, instancePath+"/type", texts[35]);
+return refuse(validate38, instancePath+"/type", texts[43]);
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 if(valid0){
 if(data.values !== undefined){
 let data2 = data.values;
-const _errs6 = errors;
-if(errors === _errs6){
-if(Array.isArray(data2)){
+if(true){
+if(isArray(data2)){
 if(data2.length > 100){
-return refuse(validate38, instancePath+"/values", texts[61]);
+return refuse(validate38, instancePath+"/values", texts[81]);
 }
 else {
 if(data2.length < 1){
-return refuse(validate38, instancePath+"/values", texts[28]);
+return refuse(validate38, instancePath+"/values", texts[35]);
 }
 else {
 var valid1 = true;
 const len0 = data2.length;
 for(let i0=0; i0<len0; i0++){
 let data3 = data2[i0];
-const _errs8 = errors;
-if(errors === _errs8){
-if(typeof data3 === "string"){
-if(!pattern108.test(data3)){
-return refuse(validate38, instancePath+"/values/" + i0, "must match pattern \""+"^[^\\p{Cc}]*$"+"\"");
+if(true){
+if(isString(data3)){
+if(!pattern109.test(data3)){
+return refuse(validate38, instancePath+"/values/" + i0, texts[115]);
 }
 else {
-if(data3.length > 4000 && [...data3].length > 4000){
-return refuse(validate38, instancePath+"/values/" + i0, texts[73]);
+if(isLonger(data3, 4000)){
+return refuse(validate38, instancePath+"/values/" + i0, texts[116]);
 }
 else {
 if(data3.length < 1){
-return refuse(validate38, instancePath+"/values/" + i0, texts[18]);
+return refuse(validate38, instancePath+"/values/" + i0, texts[21]);
 }
 }
 }
@@ -9558,7 +9531,7 @@ else {
 return refuse(validate38, instancePath+"/values/" + i0, texts[1]);
 }
 }
-var valid1 = _errs8 === errors;
+var valid1 = true;
 if(!valid1){
 break;
 }
@@ -9567,45 +9540,43 @@ break;
 }
 }
 else {
-return refuse(validate38, instancePath+"/values", texts[11]);
+return refuse(validate38, instancePath+"/values", texts[14]);
 }
 }
-var valid0 = _errs6 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 let data4 = data.ttl;
-const _errs10 = errors;
-if(!(((typeof data4 == "number") && (!(data4 % 1) && !isNaN(data4))) && (isFinite(data4)))){
+if(!(isInteger(data4))){
 return refuse(validate38, instancePath+"/ttl", texts[3]);
 }
-if(errors === _errs10){
-if((typeof data4 == "number") && (isFinite(data4))){
+if(true){
+if(isNumber(data4)){
 if(data4 > 2147483647 || isNaN(data4)){
-return refuse(validate38, instancePath+"/ttl", texts[74]);
+return refuse(validate38, instancePath+"/ttl", texts[117]);
 }
 else {
 if(data4 < 0 || isNaN(data4)){
-return refuse(validate38, instancePath+"/ttl", texts[6]);
+return refuse(validate38, instancePath+"/ttl", texts[7]);
 }
 }
 }
 }
-var valid0 = _errs10 === errors;
+var valid0 = true;
 if(valid0){
 if(data.server !== undefined){
 let data5 = data.server;
-const _errs12 = errors;
-if(errors === _errs12){
-if(typeof data5 === "string"){
-if(!pattern109.test(data5)){
-return refuse(validate38, instancePath+"/server", "must match pattern \""+"^[A-Za-z0-9:][A-Za-z0-9:.-]*$"+"\"");
+if(true){
+if(isString(data5)){
+if(!pattern110.test(data5)){
+return refuse(validate38, instancePath+"/server", texts[118]);
 }
 else {
-if(data5.length > 253 && [...data5].length > 253){
-return refuse(validate38, instancePath+"/server", texts[40]);
+if(isLonger(data5, 253)){
+return refuse(validate38, instancePath+"/server", texts[49]);
 }
 }
 }
@@ -9613,21 +9584,20 @@ else {
 return refuse(validate38, instancePath+"/server", texts[1]);
 }
 }
-var valid0 = _errs12 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 let data6 = data.port;
-const _errs14 = errors;
-if(!(((typeof data6 == "number") && (!(data6 % 1) && !isNaN(data6))) && (isFinite(data6)))){
+if(!(isInteger(data6))){
 return refuse(validate38, instancePath+"/port", texts[3]);
 }
-if(errors === _errs14){
-if((typeof data6 == "number") && (isFinite(data6))){
+if(true){
+if(isNumber(data6)){
 if(data6 > 65535 || isNaN(data6)){
-return refuse(validate38, instancePath+"/port", texts[30]);
+return refuse(validate38, instancePath+"/port", texts[37]);
 }
 else {
 if(data6 < 1 || isNaN(data6)){
@@ -9636,19 +9606,18 @@ return refuse(validate38, instancePath+"/port", texts[5]);
 }
 }
 }
-var valid0 = _errs14 === errors;
+var valid0 = true;
 if(valid0){
 if(data.keyFile !== undefined){
 let data7 = data.keyFile;
-const _errs16 = errors;
-if(errors === _errs16){
-if(typeof data7 === "string"){
-if(!pattern35.test(data7)){
-return refuse(validate38, instancePath+"/keyFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(true){
+if(isString(data7)){
+if(!pattern36.test(data7)){
+return refuse(validate38, instancePath+"/keyFile", texts[65]);
 }
 else {
-if(data7.length > 4096 && [...data7].length > 4096){
-return refuse(validate38, instancePath+"/keyFile", texts[34]);
+if(isLonger(data7, 4096)){
+return refuse(validate38, instancePath+"/keyFile", texts[42]);
 }
 }
 }
@@ -9656,7 +9625,7 @@ else {
 return refuse(validate38, instancePath+"/keyFile", texts[1]);
 }
 }
-var valid0 = _errs16 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -9671,7 +9640,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate38, instancePath, texts[15]);
+return refuse(validate38, instancePath, texts[18]);
 }
 }
 validate38.errors = vErrors;
@@ -9680,7 +9649,7 @@ return errors === 0;
 
 export const params_exclusive = validate39;
 const schema49 = {};
-const pattern112 = new RegExp("^[^/](.*[^/])?$", "u");
+const pattern113 = new RegExp("^[^/](.*[^/])?$", "u");
 
 function validate39(data, {instancePath=""}={}){
 let vErrors = null;
@@ -9695,25 +9664,23 @@ if((data.path === undefined) && (missing0 = "path")){
 return refuse(validate39, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
 if(!((key0 === "path") || (key0 === "except"))){
 return refuse(validate39, instancePath, texts[0]);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.path !== undefined){
 let data0 = data.path;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern35.test(data0)){
-return refuse(validate39, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(true){
+if(isString(data0)){
+if(!pattern36.test(data0)){
+return refuse(validate39, instancePath+"/path", texts[65]);
 }
 else {
-if(data0.length > 4096 && [...data0].length > 4096){
-return refuse(validate39, instancePath+"/path", texts[34]);
+if(isLonger(data0, 4096)){
+return refuse(validate39, instancePath+"/path", texts[42]);
 }
 }
 }
@@ -9721,37 +9688,35 @@ else {
 return refuse(validate39, instancePath+"/path", texts[1]);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 let data1 = data.except;
-const _errs4 = errors;
-if(errors === _errs4){
-if(Array.isArray(data1)){
+if(true){
+if(isArray(data1)){
 if(data1.length > 1000){
-return refuse(validate39, instancePath+"/except", texts[23]);
+return refuse(validate39, instancePath+"/except", texts[29]);
 }
 else {
 var valid1 = true;
 const len0 = data1.length;
 for(let i0=0; i0<len0; i0++){
 let data2 = data1[i0];
-const _errs6 = errors;
-if(errors === _errs6){
-if(typeof data2 === "string"){
-if(!pattern112.test(data2)){
-return refuse(validate39, instancePath+"/except/" + i0, "must match pattern \""+"^[^/](.*[^/])?$"+"\"");
+if(true){
+if(isString(data2)){
+if(!pattern113.test(data2)){
+return refuse(validate39, instancePath+"/except/" + i0, texts[119]);
 }
 else {
-if(data2.length > 4096 && [...data2].length > 4096){
-return refuse(validate39, instancePath+"/except/" + i0, texts[34]);
+if(isLonger(data2, 4096)){
+return refuse(validate39, instancePath+"/except/" + i0, texts[42]);
 }
 else {
 if(data2.length < 1){
-return refuse(validate39, instancePath+"/except/" + i0, texts[18]);
+return refuse(validate39, instancePath+"/except/" + i0, texts[21]);
 }
 }
 }
@@ -9760,7 +9725,7 @@ else {
 return refuse(validate39, instancePath+"/except/" + i0, texts[1]);
 }
 }
-var valid1 = _errs6 === errors;
+var valid1 = true;
 if(!valid1){
 break;
 }
@@ -9768,16 +9733,16 @@ break;
 }
 }
 else {
-return refuse(validate39, instancePath+"/except", texts[11]);
+return refuse(validate39, instancePath+"/except", texts[14]);
 }
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 }
 }
 }
 }
 else {
-return refuse(validate39, instancePath, texts[15]);
+return refuse(validate39, instancePath, texts[18]);
 }
 }
 validate39.errors = vErrors;
@@ -9786,9 +9751,9 @@ return errors === 0;
 
 export const params_file = validate40;
 const schema50 = {"properties":{"path":0,"content":0,"encoding":0,"seed":0,"keys":0,"absentKeys":0,"format":0,"lines":0,"blocks":0,"marks":0,"comment":0,"owner":0,"group":0,"mode":0,"keepOwnership":0,"replacesLink":0,"validate":0}};
-const pattern114 = new RegExp("^[^\\s#]\\S*( \\S+)*$", "u");
-const pattern117 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._:/-]*( [A-Za-z0-9._:/-]+)*$", "u");
-const pattern118 = new RegExp("^[^\\s\\w]+$", "u");
+const pattern115 = new RegExp("^[^\\s#]\\S*( \\S+)*$", "u");
+const pattern118 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._:/-]*( [A-Za-z0-9._:/-]+)*$", "u");
+const pattern119 = new RegExp("^[^\\s\\w]+$", "u");
 
 function validate40(data, {instancePath=""}={}){
 let vErrors = null;
@@ -9815,13 +9780,13 @@ if(data.path !== undefined){
 let data0 = data.path;
 const _errs2 = errors;
 if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern35.test(data0)){
-return refuse(validate40, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(isString(data0)){
+if(!pattern36.test(data0)){
+return refuse(validate40, instancePath+"/path", texts[65]);
 }
 else {
-if(data0.length > 4096 && [...data0].length > 4096){
-return refuse(validate40, instancePath+"/path", texts[34]);
+if(isLonger(data0, 4096)){
+return refuse(validate40, instancePath+"/path", texts[42]);
 }
 }
 }
@@ -9839,9 +9804,9 @@ if(data.content !== undefined){
 let data1 = data.content;
 const _errs4 = errors;
 if(errors === _errs4){
-if(typeof data1 === "string"){
-if(data1.length > 8000000 && [...data1].length > 8000000){
-return refuse(validate40, instancePath+"/content", texts[75]);
+if(isString(data1)){
+if(isLonger(data1, 8000000)){
+return refuse(validate40, instancePath+"/content", texts[120]);
 }
 }
 else {
@@ -9856,11 +9821,11 @@ var valid0 = true;
 if(valid0){
 let data2 = data.encoding;
 const _errs6 = errors;
-if(typeof data2 !== "string"){
+if(!isString(data2)){
 return refuse(validate40, instancePath+"/encoding", texts[1]);
 }
 if(!((data2 === "utf8") || (data2 === "base64"))){
-return refuse(validate40, instancePath+"/encoding", texts[35]);
+return refuse(validate40, instancePath+"/encoding", texts[43]);
 }
 var valid0 = _errs6 === errors;
 if(valid0){
@@ -9868,9 +9833,9 @@ if(data.seed !== undefined){
 let data3 = data.seed;
 const _errs8 = errors;
 if(errors === _errs8){
-if(typeof data3 === "string"){
-if(data3.length > 8000000 && [...data3].length > 8000000){
-return refuse(validate40, instancePath+"/seed", texts[75]);
+if(isString(data3)){
+if(isLonger(data3, 8000000)){
+return refuse(validate40, instancePath+"/seed", texts[120]);
 }
 }
 else {
@@ -9891,19 +9856,19 @@ if(isTable(data4)){
 for(const key1 in data4){
 const _errs12 = errors;
 if(errors === _errs12){
-if(typeof key1 === "string"){
-if(!pattern114.test(key1)){
-vErrors = noted(vErrors, instancePath+"/keys", "must match pattern \""+"^[^\\s#]\\S*( \\S+)*$"+"\"");
+if(isString(key1)){
+if(!pattern115.test(key1)){
+vErrors = noted(vErrors, instancePath+"/keys", texts[121]);
 errors++;
 }
 else {
-if(key1.length > 256 && [...key1].length > 256){
-vErrors = noted(vErrors, instancePath+"/keys", texts[36]);
+if(isLonger(key1, 256)){
+vErrors = noted(vErrors, instancePath+"/keys", texts[44]);
 errors++;
 }
 else {
 if(key1.length < 1){
-vErrors = noted(vErrors, instancePath+"/keys", texts[18]);
+vErrors = noted(vErrors, instancePath+"/keys", texts[21]);
 errors++;
 }
 }
@@ -9916,7 +9881,7 @@ errors++;
 }
 var valid1 = _errs12 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+"/keys", texts[50]);
+vErrors = noted(vErrors, instancePath+"/keys", texts[59]);
 errors++;
 validate40.errors = vErrors;
 return false;
@@ -9930,37 +9895,37 @@ const _errs15 = errors;
 const _errs16 = errors;
 let valid3 = false;
 const _errs17 = errors;
-if(typeof data5 !== "string"){
+if(!isString(data5)){
 vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), texts[1]);
 errors++;
 }
 var _valid0 = _errs17 === errors;
 valid3 = valid3 || _valid0;
 const _errs19 = errors;
-if(!((typeof data5 == "number") && (isFinite(data5)))){
-vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), texts[14]);
+if(!(isNumber(data5))){
+vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), texts[17]);
 errors++;
 }
 var _valid0 = _errs19 === errors;
 valid3 = valid3 || _valid0;
 const _errs21 = errors;
 if(typeof data5 !== "boolean"){
-vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), texts[22]);
+vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), texts[28]);
 errors++;
 }
 var _valid0 = _errs21 === errors;
 valid3 = valid3 || _valid0;
 const _errs23 = errors;
 if(data5 !== null){
-vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), texts[7]);
+vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), texts[9]);
 errors++;
 }
 var _valid0 = _errs23 === errors;
 valid3 = valid3 || _valid0;
 const _errs25 = errors;
 if(errors === _errs25){
-if(!(Array.isArray(data5))){
-vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), texts[11]);
+if(!(isArray(data5))){
+vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), texts[14]);
 errors++;
 }
 }
@@ -9971,27 +9936,27 @@ if(errors === _errs27){
 if(isTable(data5)){
 for(const key3 in data5){
 const _errs29 = errors;
-if(typeof key3 !== "string"){
+if(!isString(key3)){
 vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), texts[1]);
 errors++;
 }
 var valid4 = _errs29 === errors;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), texts[50]);
+vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), texts[59]);
 errors++;
 break;
 }
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), texts[15]);
+vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), texts[18]);
 errors++;
 }
 }
 var _valid0 = _errs27 === errors;
 valid3 = valid3 || _valid0;
 if(!valid3){
-vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), texts[8]);
+vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), texts[10]);
 errors++;
 validate40.errors = vErrors;
 return false;
@@ -10015,7 +9980,7 @@ break;
 }
 }
 else {
-return refuse(validate40, instancePath+"/keys", texts[15]);
+return refuse(validate40, instancePath+"/keys", texts[18]);
 }
 }
 var valid0 = _errs10 === errors;
@@ -10028,9 +9993,9 @@ if(data.absentKeys !== undefined){
 let data6 = data.absentKeys;
 const _errs32 = errors;
 if(errors === _errs32){
-if(Array.isArray(data6)){
+if(isArray(data6)){
 if(data6.length > 1000){
-return refuse(validate40, instancePath+"/absentKeys", texts[23]);
+return refuse(validate40, instancePath+"/absentKeys", texts[29]);
 }
 else {
 var valid5 = true;
@@ -10039,17 +10004,17 @@ for(let i0=0; i0<len0; i0++){
 let data7 = data6[i0];
 const _errs34 = errors;
 if(errors === _errs34){
-if(typeof data7 === "string"){
-if(!pattern114.test(data7)){
-return refuse(validate40, instancePath+"/absentKeys/" + i0, "must match pattern \""+"^[^\\s#]\\S*( \\S+)*$"+"\"");
+if(isString(data7)){
+if(!pattern115.test(data7)){
+return refuse(validate40, instancePath+"/absentKeys/" + i0, texts[121]);
 }
 else {
-if(data7.length > 256 && [...data7].length > 256){
-return refuse(validate40, instancePath+"/absentKeys/" + i0, texts[36]);
+if(isLonger(data7, 256)){
+return refuse(validate40, instancePath+"/absentKeys/" + i0, texts[44]);
 }
 else {
 if(data7.length < 1){
-return refuse(validate40, instancePath+"/absentKeys/" + i0, texts[18]);
+return refuse(validate40, instancePath+"/absentKeys/" + i0, texts[21]);
 }
 }
 }
@@ -10066,7 +10031,7 @@ break;
 }
 }
 else {
-return refuse(validate40, instancePath+"/absentKeys", texts[11]);
+return refuse(validate40, instancePath+"/absentKeys", texts[14]);
 }
 }
 var valid0 = _errs32 === errors;
@@ -10078,11 +10043,11 @@ if(valid0){
 if(data.format !== undefined){
 let data8 = data.format;
 const _errs36 = errors;
-if(typeof data8 !== "string"){
+if(!isString(data8)){
 return refuse(validate40, instancePath+"/format", texts[1]);
 }
 if(!((((((data8 === "redis") || (data8 === "equals")) || (data8 === "space")) || (data8 === "ini")) || (data8 === "yaml")) || (data8 === "json"))){
-return refuse(validate40, instancePath+"/format", texts[35]);
+return refuse(validate40, instancePath+"/format", texts[43]);
 }
 var valid0 = _errs36 === errors;
 }
@@ -10094,9 +10059,9 @@ if(data.lines !== undefined){
 let data9 = data.lines;
 const _errs38 = errors;
 if(errors === _errs38){
-if(Array.isArray(data9)){
+if(isArray(data9)){
 if(data9.length > 1000){
-return refuse(validate40, instancePath+"/lines", texts[23]);
+return refuse(validate40, instancePath+"/lines", texts[29]);
 }
 else {
 var valid6 = true;
@@ -10118,13 +10083,13 @@ if(data10.line !== undefined){
 let data11 = data10.line;
 const _errs43 = errors;
 if(errors === _errs43){
-if(typeof data11 === "string"){
-if(!pattern93.test(data11)){
-return refuse(validate40, instancePath+"/lines/" + i1+"/line", "must match pattern \""+"^[^\\n\\r]*$"+"\"");
+if(isString(data11)){
+if(!pattern94.test(data11)){
+return refuse(validate40, instancePath+"/lines/" + i1+"/line", texts[108]);
 }
 else {
-if(data11.length > 10000 && [...data11].length > 10000){
-return refuse(validate40, instancePath+"/lines/" + i1+"/line", texts[76]);
+if(isLonger(data11, 10000)){
+return refuse(validate40, instancePath+"/lines/" + i1+"/line", texts[122]);
 }
 }
 }
@@ -10142,13 +10107,13 @@ if(data10.match !== undefined){
 let data12 = data10.match;
 const _errs45 = errors;
 if(errors === _errs45){
-if(typeof data12 === "string"){
-if(data12.length > 1000 && [...data12].length > 1000){
-return refuse(validate40, instancePath+"/lines/" + i1+"/match", texts[71]);
+if(isString(data12)){
+if(isLonger(data12, 1000)){
+return refuse(validate40, instancePath+"/lines/" + i1+"/match", texts[109]);
 }
 else {
 if(data12.length < 1){
-return refuse(validate40, instancePath+"/lines/" + i1+"/match", texts[18]);
+return refuse(validate40, instancePath+"/lines/" + i1+"/match", texts[21]);
 }
 }
 }
@@ -10165,7 +10130,7 @@ if(valid7){
 if(data10.absent !== undefined){
 const _errs47 = errors;
 if(typeof data10.absent !== "boolean"){
-return refuse(validate40, instancePath+"/lines/" + i1+"/absent", texts[22]);
+return refuse(validate40, instancePath+"/lines/" + i1+"/absent", texts[28]);
 }
 var valid7 = _errs47 === errors;
 }
@@ -10177,13 +10142,13 @@ if(data10.after !== undefined){
 let data14 = data10.after;
 const _errs49 = errors;
 if(errors === _errs49){
-if(typeof data14 === "string"){
-if(data14.length > 1000 && [...data14].length > 1000){
-return refuse(validate40, instancePath+"/lines/" + i1+"/after", texts[71]);
+if(isString(data14)){
+if(isLonger(data14, 1000)){
+return refuse(validate40, instancePath+"/lines/" + i1+"/after", texts[109]);
 }
 else {
 if(data14.length < 1){
-return refuse(validate40, instancePath+"/lines/" + i1+"/after", texts[18]);
+return refuse(validate40, instancePath+"/lines/" + i1+"/after", texts[21]);
 }
 }
 }
@@ -10201,13 +10166,13 @@ if(data10.before !== undefined){
 let data15 = data10.before;
 const _errs51 = errors;
 if(errors === _errs51){
-if(typeof data15 === "string"){
-if(data15.length > 1000 && [...data15].length > 1000){
-return refuse(validate40, instancePath+"/lines/" + i1+"/before", texts[71]);
+if(isString(data15)){
+if(isLonger(data15, 1000)){
+return refuse(validate40, instancePath+"/lines/" + i1+"/before", texts[109]);
 }
 else {
 if(data15.length < 1){
-return refuse(validate40, instancePath+"/lines/" + i1+"/before", texts[18]);
+return refuse(validate40, instancePath+"/lines/" + i1+"/before", texts[21]);
 }
 }
 }
@@ -10224,7 +10189,7 @@ if(valid7){
 if(data10.last !== undefined){
 const _errs53 = errors;
 if(typeof data10.last !== "boolean"){
-return refuse(validate40, instancePath+"/lines/" + i1+"/last", texts[22]);
+return refuse(validate40, instancePath+"/lines/" + i1+"/last", texts[28]);
 }
 var valid7 = _errs53 === errors;
 }
@@ -10239,7 +10204,7 @@ var valid7 = true;
 }
 }
 else {
-return refuse(validate40, instancePath+"/lines/" + i1, texts[15]);
+return refuse(validate40, instancePath+"/lines/" + i1, texts[18]);
 }
 }
 var valid6 = _errs40 === errors;
@@ -10250,7 +10215,7 @@ break;
 }
 }
 else {
-return refuse(validate40, instancePath+"/lines", texts[11]);
+return refuse(validate40, instancePath+"/lines", texts[14]);
 }
 }
 var valid0 = _errs38 === errors;
@@ -10267,14 +10232,14 @@ if(isTable(data17)){
 for(const key5 in data17){
 const _errs57 = errors;
 if(errors === _errs57){
-if(typeof key5 === "string"){
-if(!pattern117.test(key5)){
-vErrors = noted(vErrors, instancePath+"/blocks", "must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9._:/-]*( [A-Za-z0-9._:/-]+)*$"+"\"");
+if(isString(key5)){
+if(!pattern118.test(key5)){
+vErrors = noted(vErrors, instancePath+"/blocks", texts[123]);
 errors++;
 }
 else {
-if(key5.length > 100 && [...key5].length > 100){
-vErrors = noted(vErrors, instancePath+"/blocks", texts[54]);
+if(isLonger(key5, 100)){
+vErrors = noted(vErrors, instancePath+"/blocks", texts[67]);
 errors++;
 }
 }
@@ -10286,7 +10251,7 @@ errors++;
 }
 var valid8 = _errs57 === errors;
 if(!valid8){
-vErrors = noted(vErrors, instancePath+"/blocks", texts[50]);
+vErrors = noted(vErrors, instancePath+"/blocks", texts[59]);
 errors++;
 validate40.errors = vErrors;
 return false;
@@ -10298,9 +10263,9 @@ for(const key6 in data17){
 let data18 = data17[key6];
 const _errs60 = errors;
 if(errors === _errs60){
-if(typeof data18 === "string"){
-if(data18.length > 1000000 && [...data18].length > 1000000){
-return refuse(validate40, instancePath+"/blocks/" + key6.replace(/[~/]/g, escaped), texts[77]);
+if(isString(data18)){
+if(isLonger(data18, 1000000)){
+return refuse(validate40, instancePath+"/blocks/" + key6.replace(/[~/]/g, escaped), texts[124]);
 }
 }
 else {
@@ -10315,7 +10280,7 @@ break;
 }
 }
 else {
-return refuse(validate40, instancePath+"/blocks", texts[15]);
+return refuse(validate40, instancePath+"/blocks", texts[18]);
 }
 }
 var valid0 = _errs55 === errors;
@@ -10327,11 +10292,11 @@ if(valid0){
 if(data.marks !== undefined){
 let data19 = data.marks;
 const _errs62 = errors;
-if(typeof data19 !== "string"){
+if(!isString(data19)){
 return refuse(validate40, instancePath+"/marks", texts[1]);
 }
 if(!((data19 === "rolecall") || (data19 === "plain"))){
-return refuse(validate40, instancePath+"/marks", texts[35]);
+return refuse(validate40, instancePath+"/marks", texts[43]);
 }
 var valid0 = _errs62 === errors;
 }
@@ -10343,13 +10308,13 @@ if(data.comment !== undefined){
 let data20 = data.comment;
 const _errs64 = errors;
 if(errors === _errs64){
-if(typeof data20 === "string"){
-if(!pattern118.test(data20)){
-return refuse(validate40, instancePath+"/comment", "must match pattern \""+"^[^\\s\\w]+$"+"\"");
+if(isString(data20)){
+if(!pattern119.test(data20)){
+return refuse(validate40, instancePath+"/comment", texts[125]);
 }
 else {
-if(data20.length > 10 && [...data20].length > 10){
-return refuse(validate40, instancePath+"/comment", texts[78]);
+if(isLonger(data20, 10)){
+return refuse(validate40, instancePath+"/comment", texts[126]);
 }
 }
 }
@@ -10367,9 +10332,9 @@ if(data.owner !== undefined){
 let data21 = data.owner;
 const _errs66 = errors;
 if(errors === _errs66){
-if(typeof data21 === "string"){
-if(!pattern52.test(data21)){
-return refuse(validate40, instancePath+"/owner", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+if(isString(data21)){
+if(!pattern53.test(data21)){
+return refuse(validate40, instancePath+"/owner", texts[82]);
 }
 }
 else {
@@ -10386,9 +10351,9 @@ if(data.group !== undefined){
 let data22 = data.group;
 const _errs68 = errors;
 if(errors === _errs68){
-if(typeof data22 === "string"){
-if(!pattern52.test(data22)){
-return refuse(validate40, instancePath+"/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+if(isString(data22)){
+if(!pattern53.test(data22)){
+return refuse(validate40, instancePath+"/group", texts[82]);
 }
 }
 else {
@@ -10404,17 +10369,17 @@ if(valid0){
 if(data.mode !== undefined){
 let data23 = data.mode;
 const _errs70 = errors;
-if(!(((typeof data23 == "number") && (!(data23 % 1) && !isNaN(data23))) && (isFinite(data23)))){
+if(!(isInteger(data23))){
 return refuse(validate40, instancePath+"/mode", texts[3]);
 }
 if(errors === _errs70){
-if((typeof data23 == "number") && (isFinite(data23))){
+if(isNumber(data23)){
 if(data23 > 4095 || isNaN(data23)){
-return refuse(validate40, instancePath+"/mode", texts[58]);
+return refuse(validate40, instancePath+"/mode", texts[78]);
 }
 else {
 if(data23 < 0 || isNaN(data23)){
-return refuse(validate40, instancePath+"/mode", texts[6]);
+return refuse(validate40, instancePath+"/mode", texts[7]);
 }
 }
 }
@@ -10428,7 +10393,7 @@ if(valid0){
 if(data.keepOwnership !== undefined){
 const _errs72 = errors;
 if(typeof data.keepOwnership !== "boolean"){
-return refuse(validate40, instancePath+"/keepOwnership", texts[22]);
+return refuse(validate40, instancePath+"/keepOwnership", texts[28]);
 }
 var valid0 = _errs72 === errors;
 }
@@ -10439,7 +10404,7 @@ if(valid0){
 if(data.replacesLink !== undefined){
 const _errs74 = errors;
 if(typeof data.replacesLink !== "boolean"){
-return refuse(validate40, instancePath+"/replacesLink", texts[22]);
+return refuse(validate40, instancePath+"/replacesLink", texts[28]);
 }
 var valid0 = _errs74 === errors;
 }
@@ -10451,13 +10416,13 @@ if(data.validate !== undefined){
 let data26 = data.validate;
 const _errs76 = errors;
 if(errors === _errs76){
-if(Array.isArray(data26)){
+if(isArray(data26)){
 if(data26.length > 256){
-return refuse(validate40, instancePath+"/validate", texts[39]);
+return refuse(validate40, instancePath+"/validate", texts[47]);
 }
 else {
 if(data26.length < 1){
-return refuse(validate40, instancePath+"/validate", texts[28]);
+return refuse(validate40, instancePath+"/validate", texts[35]);
 }
 else {
 var valid10 = true;
@@ -10466,9 +10431,9 @@ for(let i2=0; i2<len2; i2++){
 let data27 = data26[i2];
 const _errs78 = errors;
 if(errors === _errs78){
-if(typeof data27 === "string"){
-if(data27.length > 65536 && [...data27].length > 65536){
-return refuse(validate40, instancePath+"/validate/" + i2, texts[21]);
+if(isString(data27)){
+if(isLonger(data27, 65536)){
+return refuse(validate40, instancePath+"/validate/" + i2, texts[27]);
 }
 }
 else {
@@ -10484,7 +10449,7 @@ break;
 }
 }
 else {
-return refuse(validate40, instancePath+"/validate", texts[11]);
+return refuse(validate40, instancePath+"/validate", texts[14]);
 }
 }
 var valid0 = _errs76 === errors;
@@ -10512,7 +10477,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate40, instancePath, texts[15]);
+return refuse(validate40, instancePath, texts[18]);
 }
 }
 validate40.errors = vErrors;
@@ -10521,7 +10486,7 @@ return errors === 0;
 
 export const params_filesystem = validate41;
 const schema51 = {};
-const pattern122 = new RegExp("^[A-Za-z0-9_.-]{1,12}$", "u");
+const pattern123 = new RegExp("^[A-Za-z0-9_.-]{1,12}$", "u");
 
 function validate41(data, {instancePath=""}={}){
 let vErrors = null;
@@ -10533,25 +10498,23 @@ if(((data.device === undefined) && (missing0 = "device")) || ((data.type === und
 return refuse(validate41, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
 if(!(((((key0 === "device") || (key0 === "type")) || (key0 === "label")) || (key0 === "options")) || (key0 === "grow"))){
 return refuse(validate41, instancePath, texts[0]);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.device !== undefined){
 let data0 = data.device;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern35.test(data0)){
-return refuse(validate41, instancePath+"/device", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(true){
+if(isString(data0)){
+if(!pattern36.test(data0)){
+return refuse(validate41, instancePath+"/device", texts[65]);
 }
 else {
-if(data0.length > 4096 && [...data0].length > 4096){
-return refuse(validate41, instancePath+"/device", texts[34]);
+if(isLonger(data0, 4096)){
+return refuse(validate41, instancePath+"/device", texts[42]);
 }
 }
 }
@@ -10559,7 +10522,7 @@ else {
 return refuse(validate41, instancePath+"/device", texts[1]);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -10567,14 +10530,13 @@ var valid0 = true;
 if(valid0){
 if(data.type !== undefined){
 let data1 = data.type;
-const _errs4 = errors;
-if(typeof data1 !== "string"){
+if(!isString(data1)){
 return refuse(validate41, instancePath+"/type", texts[1]);
 }
 if(!(((data1 === "ext4") || (data1 === "xfs")) || (data1 === "btrfs"))){
-return refuse(validate41, instancePath+"/type", texts[35]);
+return refuse(validate41, instancePath+"/type", texts[43]);
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -10582,18 +10544,17 @@ var valid0 = true;
 if(valid0){
 if(data.label !== undefined){
 let data2 = data.label;
-const _errs6 = errors;
-if(errors === _errs6){
-if(typeof data2 === "string"){
-if(!pattern122.test(data2)){
-return refuse(validate41, instancePath+"/label", "must match pattern \""+"^[A-Za-z0-9_.-]{1,12}$"+"\"");
+if(true){
+if(isString(data2)){
+if(!pattern123.test(data2)){
+return refuse(validate41, instancePath+"/label", texts[127]);
 }
 }
 else {
 return refuse(validate41, instancePath+"/label", texts[1]);
 }
 }
-var valid0 = _errs6 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -10601,33 +10562,31 @@ var valid0 = true;
 if(valid0){
 if(data.options !== undefined){
 let data3 = data.options;
-const _errs8 = errors;
-if(errors === _errs8){
-if(Array.isArray(data3)){
+if(true){
+if(isArray(data3)){
 if(data3.length > 256){
-return refuse(validate41, instancePath+"/options", texts[39]);
+return refuse(validate41, instancePath+"/options", texts[47]);
 }
 else {
 if(data3.length < 1){
-return refuse(validate41, instancePath+"/options", texts[28]);
+return refuse(validate41, instancePath+"/options", texts[35]);
 }
 else {
 var valid1 = true;
 const len0 = data3.length;
 for(let i0=0; i0<len0; i0++){
 let data4 = data3[i0];
-const _errs10 = errors;
-if(errors === _errs10){
-if(typeof data4 === "string"){
-if(data4.length > 65536 && [...data4].length > 65536){
-return refuse(validate41, instancePath+"/options/" + i0, texts[21]);
+if(true){
+if(isString(data4)){
+if(isLonger(data4, 65536)){
+return refuse(validate41, instancePath+"/options/" + i0, texts[27]);
 }
 }
 else {
 return refuse(validate41, instancePath+"/options/" + i0, texts[1]);
 }
 }
-var valid1 = _errs10 === errors;
+var valid1 = true;
 if(!valid1){
 break;
 }
@@ -10636,21 +10595,20 @@ break;
 }
 }
 else {
-return refuse(validate41, instancePath+"/options", texts[11]);
+return refuse(validate41, instancePath+"/options", texts[14]);
 }
 }
-var valid0 = _errs8 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.grow !== undefined){
-const _errs12 = errors;
 if(typeof data.grow !== "boolean"){
-return refuse(validate41, instancePath+"/grow", texts[22]);
+return refuse(validate41, instancePath+"/grow", texts[28]);
 }
-var valid0 = _errs12 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -10663,7 +10621,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate41, instancePath, texts[15]);
+return refuse(validate41, instancePath, texts[18]);
 }
 }
 validate41.errors = vErrors;
@@ -10672,10 +10630,10 @@ return errors === 0;
 
 export const params_firewall = validate42;
 const schema52 = {};
-const pattern123 = new RegExp("^[a-z][a-z0-9_]{0,30}$", "u");
-const pattern124 = new RegExp("^\\d{1,5}-\\d{1,5}$", "u");
-const pattern125 = new RegExp("^(\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-fA-F:]*:[0-9a-fA-F:.]*)(\\/\\d{1,3})?$", "u");
-const pattern126 = new RegExp("^[\\w .,:()/-]+$", "u");
+const pattern124 = new RegExp("^[a-z][a-z0-9_]{0,30}$", "u");
+const pattern125 = new RegExp("^\\d{1,5}-\\d{1,5}$", "u");
+const pattern126 = new RegExp("^(\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-fA-F:]*:[0-9a-fA-F:.]*)(\\/\\d{1,3})?$", "u");
+const pattern127 = new RegExp("^[\\w .,:()/-]+$", "u");
 
 function validate42(data, {instancePath=""}={}){
 let vErrors = null;
@@ -10717,9 +10675,9 @@ if(data.name !== undefined){
 let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern123.test(data0)){
-return refuse(validate42, instancePath+"/name", "must match pattern \""+"^[a-z][a-z0-9_]{0,30}$"+"\"");
+if(isString(data0)){
+if(!pattern124.test(data0)){
+return refuse(validate42, instancePath+"/name", texts[128]);
 }
 }
 else {
@@ -10735,9 +10693,9 @@ if(valid0){
 let data1 = data.ingress;
 const _errs4 = errors;
 if(errors === _errs4){
-if(Array.isArray(data1)){
+if(isArray(data1)){
 if(data1.length > 1000){
-return refuse(validate42, instancePath+"/ingress", texts[23]);
+return refuse(validate42, instancePath+"/ingress", texts[29]);
 }
 else {
 var valid1 = true;
@@ -10763,11 +10721,11 @@ break;
 if(_errs8 === errors){
 let data3 = data2.protocol;
 const _errs9 = errors;
-if(typeof data3 !== "string"){
+if(!isString(data3)){
 return refuse(validate42, instancePath+"/ingress/" + i0+"/protocol", texts[1]);
 }
 if(!(((data3 === "tcp") || (data3 === "udp")) || (data3 === "any"))){
-return refuse(validate42, instancePath+"/ingress/" + i0+"/protocol", texts[35]);
+return refuse(validate42, instancePath+"/ingress/" + i0+"/protocol", texts[43]);
 }
 var valid2 = _errs9 === errors;
 if(valid2){
@@ -10775,13 +10733,13 @@ if(data2.ports !== undefined){
 let data4 = data2.ports;
 const _errs11 = errors;
 if(errors === _errs11){
-if(Array.isArray(data4)){
+if(isArray(data4)){
 if(data4.length > 100){
-return refuse(validate42, instancePath+"/ingress/" + i0+"/ports", texts[61]);
+return refuse(validate42, instancePath+"/ingress/" + i0+"/ports", texts[81]);
 }
 else {
 if(data4.length < 1){
-return refuse(validate42, instancePath+"/ingress/" + i0+"/ports", texts[28]);
+return refuse(validate42, instancePath+"/ingress/" + i0+"/ports", texts[35]);
 }
 else {
 var valid3 = true;
@@ -10792,14 +10750,14 @@ const _errs13 = errors;
 const _errs14 = errors;
 let valid4 = false;
 const _errs15 = errors;
-if(!(((typeof data5 == "number") && (!(data5 % 1) && !isNaN(data5))) && (isFinite(data5)))){
+if(!(isInteger(data5))){
 vErrors = noted(vErrors, instancePath+"/ingress/" + i0+"/ports/" + i1, texts[3]);
 errors++;
 }
 if(errors === _errs15){
-if((typeof data5 == "number") && (isFinite(data5))){
+if(isNumber(data5)){
 if(data5 > 65535 || isNaN(data5)){
-vErrors = noted(vErrors, instancePath+"/ingress/" + i0+"/ports/" + i1, texts[30]);
+vErrors = noted(vErrors, instancePath+"/ingress/" + i0+"/ports/" + i1, texts[37]);
 errors++;
 }
 else {
@@ -10814,9 +10772,9 @@ var _valid0 = _errs15 === errors;
 valid4 = valid4 || _valid0;
 const _errs17 = errors;
 if(errors === _errs17){
-if(typeof data5 === "string"){
-if(!pattern124.test(data5)){
-vErrors = noted(vErrors, instancePath+"/ingress/" + i0+"/ports/" + i1, "must match pattern \""+"^\\d{1,5}-\\d{1,5}$"+"\"");
+if(isString(data5)){
+if(!pattern125.test(data5)){
+vErrors = noted(vErrors, instancePath+"/ingress/" + i0+"/ports/" + i1, texts[129]);
 errors++;
 }
 }
@@ -10828,7 +10786,7 @@ errors++;
 var _valid0 = _errs17 === errors;
 valid4 = valid4 || _valid0;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+"/ingress/" + i0+"/ports/" + i1, texts[8]);
+vErrors = noted(vErrors, instancePath+"/ingress/" + i0+"/ports/" + i1, texts[10]);
 errors++;
 validate42.errors = vErrors;
 return false;
@@ -10853,7 +10811,7 @@ break;
 }
 }
 else {
-return refuse(validate42, instancePath+"/ingress/" + i0+"/ports", texts[11]);
+return refuse(validate42, instancePath+"/ingress/" + i0+"/ports", texts[14]);
 }
 }
 var valid2 = _errs11 === errors;
@@ -10866,13 +10824,13 @@ if(data2.peers !== undefined){
 let data6 = data2.peers;
 const _errs19 = errors;
 if(errors === _errs19){
-if(Array.isArray(data6)){
+if(isArray(data6)){
 if(data6.length > 1000){
-return refuse(validate42, instancePath+"/ingress/" + i0+"/peers", texts[23]);
+return refuse(validate42, instancePath+"/ingress/" + i0+"/peers", texts[29]);
 }
 else {
 if(data6.length < 1){
-return refuse(validate42, instancePath+"/ingress/" + i0+"/peers", texts[28]);
+return refuse(validate42, instancePath+"/ingress/" + i0+"/peers", texts[35]);
 }
 else {
 var valid5 = true;
@@ -10881,9 +10839,9 @@ for(let i2=0; i2<len2; i2++){
 let data7 = data6[i2];
 const _errs21 = errors;
 if(errors === _errs21){
-if(typeof data7 === "string"){
-if(!pattern125.test(data7)){
-return refuse(validate42, instancePath+"/ingress/" + i0+"/peers/" + i2, "must match pattern \""+"^(\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-fA-F:]*:[0-9a-fA-F:.]*)(\\/\\d{1,3})?$"+"\"");
+if(isString(data7)){
+if(!pattern126.test(data7)){
+return refuse(validate42, instancePath+"/ingress/" + i0+"/peers/" + i2, texts[130]);
 }
 }
 else {
@@ -10899,7 +10857,7 @@ break;
 }
 }
 else {
-return refuse(validate42, instancePath+"/ingress/" + i0+"/peers", texts[11]);
+return refuse(validate42, instancePath+"/ingress/" + i0+"/peers", texts[14]);
 }
 }
 var valid2 = _errs19 === errors;
@@ -10910,11 +10868,11 @@ var valid2 = true;
 if(valid2){
 let data8 = data2.action;
 const _errs23 = errors;
-if(typeof data8 !== "string"){
+if(!isString(data8)){
 return refuse(validate42, instancePath+"/ingress/" + i0+"/action", texts[1]);
 }
 if(!(((data8 === "accept") || (data8 === "drop")) || (data8 === "reject"))){
-return refuse(validate42, instancePath+"/ingress/" + i0+"/action", texts[35]);
+return refuse(validate42, instancePath+"/ingress/" + i0+"/action", texts[43]);
 }
 var valid2 = _errs23 === errors;
 if(valid2){
@@ -10922,13 +10880,13 @@ if(data2.comment !== undefined){
 let data9 = data2.comment;
 const _errs25 = errors;
 if(errors === _errs25){
-if(typeof data9 === "string"){
-if(!pattern126.test(data9)){
-return refuse(validate42, instancePath+"/ingress/" + i0+"/comment", "must match pattern \""+"^[\\w .,:()/-]+$"+"\"");
+if(isString(data9)){
+if(!pattern127.test(data9)){
+return refuse(validate42, instancePath+"/ingress/" + i0+"/comment", texts[131]);
 }
 else {
-if(data9.length > 100 && [...data9].length > 100){
-return refuse(validate42, instancePath+"/ingress/" + i0+"/comment", texts[54]);
+if(isLonger(data9, 100)){
+return refuse(validate42, instancePath+"/ingress/" + i0+"/comment", texts[67]);
 }
 }
 }
@@ -10948,7 +10906,7 @@ var valid2 = true;
 }
 }
 else {
-return refuse(validate42, instancePath+"/ingress/" + i0, texts[15]);
+return refuse(validate42, instancePath+"/ingress/" + i0, texts[18]);
 }
 }
 var valid1 = _errs6 === errors;
@@ -10959,7 +10917,7 @@ break;
 }
 }
 else {
-return refuse(validate42, instancePath+"/ingress", texts[11]);
+return refuse(validate42, instancePath+"/ingress", texts[14]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -10967,9 +10925,9 @@ if(valid0){
 let data10 = data.egress;
 const _errs27 = errors;
 if(errors === _errs27){
-if(Array.isArray(data10)){
+if(isArray(data10)){
 if(data10.length > 1000){
-return refuse(validate42, instancePath+"/egress", texts[23]);
+return refuse(validate42, instancePath+"/egress", texts[29]);
 }
 else {
 var valid6 = true;
@@ -10995,11 +10953,11 @@ break;
 if(_errs31 === errors){
 let data12 = data11.protocol;
 const _errs32 = errors;
-if(typeof data12 !== "string"){
+if(!isString(data12)){
 return refuse(validate42, instancePath+"/egress/" + i3+"/protocol", texts[1]);
 }
 if(!(((data12 === "tcp") || (data12 === "udp")) || (data12 === "any"))){
-return refuse(validate42, instancePath+"/egress/" + i3+"/protocol", texts[35]);
+return refuse(validate42, instancePath+"/egress/" + i3+"/protocol", texts[43]);
 }
 var valid7 = _errs32 === errors;
 if(valid7){
@@ -11007,13 +10965,13 @@ if(data11.ports !== undefined){
 let data13 = data11.ports;
 const _errs34 = errors;
 if(errors === _errs34){
-if(Array.isArray(data13)){
+if(isArray(data13)){
 if(data13.length > 100){
-return refuse(validate42, instancePath+"/egress/" + i3+"/ports", texts[61]);
+return refuse(validate42, instancePath+"/egress/" + i3+"/ports", texts[81]);
 }
 else {
 if(data13.length < 1){
-return refuse(validate42, instancePath+"/egress/" + i3+"/ports", texts[28]);
+return refuse(validate42, instancePath+"/egress/" + i3+"/ports", texts[35]);
 }
 else {
 var valid8 = true;
@@ -11024,14 +10982,14 @@ const _errs36 = errors;
 const _errs37 = errors;
 let valid9 = false;
 const _errs38 = errors;
-if(!(((typeof data14 == "number") && (!(data14 % 1) && !isNaN(data14))) && (isFinite(data14)))){
+if(!(isInteger(data14))){
 vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/ports/" + i4, texts[3]);
 errors++;
 }
 if(errors === _errs38){
-if((typeof data14 == "number") && (isFinite(data14))){
+if(isNumber(data14)){
 if(data14 > 65535 || isNaN(data14)){
-vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/ports/" + i4, texts[30]);
+vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/ports/" + i4, texts[37]);
 errors++;
 }
 else {
@@ -11046,9 +11004,9 @@ var _valid1 = _errs38 === errors;
 valid9 = valid9 || _valid1;
 const _errs40 = errors;
 if(errors === _errs40){
-if(typeof data14 === "string"){
-if(!pattern124.test(data14)){
-vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/ports/" + i4, "must match pattern \""+"^\\d{1,5}-\\d{1,5}$"+"\"");
+if(isString(data14)){
+if(!pattern125.test(data14)){
+vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/ports/" + i4, texts[129]);
 errors++;
 }
 }
@@ -11060,7 +11018,7 @@ errors++;
 var _valid1 = _errs40 === errors;
 valid9 = valid9 || _valid1;
 if(!valid9){
-vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/ports/" + i4, texts[8]);
+vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/ports/" + i4, texts[10]);
 errors++;
 validate42.errors = vErrors;
 return false;
@@ -11085,7 +11043,7 @@ break;
 }
 }
 else {
-return refuse(validate42, instancePath+"/egress/" + i3+"/ports", texts[11]);
+return refuse(validate42, instancePath+"/egress/" + i3+"/ports", texts[14]);
 }
 }
 var valid7 = _errs34 === errors;
@@ -11098,13 +11056,13 @@ if(data11.peers !== undefined){
 let data15 = data11.peers;
 const _errs42 = errors;
 if(errors === _errs42){
-if(Array.isArray(data15)){
+if(isArray(data15)){
 if(data15.length > 1000){
-return refuse(validate42, instancePath+"/egress/" + i3+"/peers", texts[23]);
+return refuse(validate42, instancePath+"/egress/" + i3+"/peers", texts[29]);
 }
 else {
 if(data15.length < 1){
-return refuse(validate42, instancePath+"/egress/" + i3+"/peers", texts[28]);
+return refuse(validate42, instancePath+"/egress/" + i3+"/peers", texts[35]);
 }
 else {
 var valid10 = true;
@@ -11116,9 +11074,9 @@ const _errs45 = errors;
 let valid11 = false;
 const _errs46 = errors;
 if(errors === _errs46){
-if(typeof data16 === "string"){
-if(!pattern125.test(data16)){
-vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/peers/" + i5, "must match pattern \""+"^(\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-fA-F:]*:[0-9a-fA-F:.]*)(\\/\\d{1,3})?$"+"\"");
+if(isString(data16)){
+if(!pattern126.test(data16)){
+vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/peers/" + i5, texts[130]);
 errors++;
 }
 }
@@ -11130,7 +11088,7 @@ errors++;
 var _valid2 = _errs46 === errors;
 valid11 = valid11 || _valid2;
 const _errs48 = errors;
-if(typeof data16 !== "string"){
+if(!isString(data16)){
 vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/peers/" + i5, texts[1]);
 errors++;
 }
@@ -11141,7 +11099,7 @@ errors++;
 var _valid2 = _errs48 === errors;
 valid11 = valid11 || _valid2;
 if(!valid11){
-vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/peers/" + i5, texts[8]);
+vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/peers/" + i5, texts[10]);
 errors++;
 validate42.errors = vErrors;
 return false;
@@ -11166,7 +11124,7 @@ break;
 }
 }
 else {
-return refuse(validate42, instancePath+"/egress/" + i3+"/peers", texts[11]);
+return refuse(validate42, instancePath+"/egress/" + i3+"/peers", texts[14]);
 }
 }
 var valid7 = _errs42 === errors;
@@ -11177,11 +11135,11 @@ var valid7 = true;
 if(valid7){
 let data17 = data11.action;
 const _errs50 = errors;
-if(typeof data17 !== "string"){
+if(!isString(data17)){
 return refuse(validate42, instancePath+"/egress/" + i3+"/action", texts[1]);
 }
 if(!(((data17 === "accept") || (data17 === "drop")) || (data17 === "reject"))){
-return refuse(validate42, instancePath+"/egress/" + i3+"/action", texts[35]);
+return refuse(validate42, instancePath+"/egress/" + i3+"/action", texts[43]);
 }
 var valid7 = _errs50 === errors;
 if(valid7){
@@ -11189,13 +11147,13 @@ if(data11.comment !== undefined){
 let data18 = data11.comment;
 const _errs52 = errors;
 if(errors === _errs52){
-if(typeof data18 === "string"){
-if(!pattern126.test(data18)){
-return refuse(validate42, instancePath+"/egress/" + i3+"/comment", "must match pattern \""+"^[\\w .,:()/-]+$"+"\"");
+if(isString(data18)){
+if(!pattern127.test(data18)){
+return refuse(validate42, instancePath+"/egress/" + i3+"/comment", texts[131]);
 }
 else {
-if(data18.length > 100 && [...data18].length > 100){
-return refuse(validate42, instancePath+"/egress/" + i3+"/comment", texts[54]);
+if(isLonger(data18, 100)){
+return refuse(validate42, instancePath+"/egress/" + i3+"/comment", texts[67]);
 }
 }
 }
@@ -11213,9 +11171,9 @@ if(data11.user !== undefined){
 let data19 = data11.user;
 const _errs54 = errors;
 if(errors === _errs54){
-if(typeof data19 === "string"){
-if(!pattern52.test(data19)){
-return refuse(validate42, instancePath+"/egress/" + i3+"/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+if(isString(data19)){
+if(!pattern53.test(data19)){
+return refuse(validate42, instancePath+"/egress/" + i3+"/user", texts[82]);
 }
 }
 else {
@@ -11235,7 +11193,7 @@ var valid7 = true;
 }
 }
 else {
-return refuse(validate42, instancePath+"/egress/" + i3, texts[15]);
+return refuse(validate42, instancePath+"/egress/" + i3, texts[18]);
 }
 }
 var valid6 = _errs29 === errors;
@@ -11246,29 +11204,29 @@ break;
 }
 }
 else {
-return refuse(validate42, instancePath+"/egress", texts[11]);
+return refuse(validate42, instancePath+"/egress", texts[14]);
 }
 }
 var valid0 = _errs27 === errors;
 if(valid0){
 let data20 = data.ingressPolicy;
 const _errs56 = errors;
-if(typeof data20 !== "string"){
+if(!isString(data20)){
 return refuse(validate42, instancePath+"/ingressPolicy", texts[1]);
 }
 if(!((data20 === "accept") || (data20 === "drop"))){
-return refuse(validate42, instancePath+"/ingressPolicy", texts[35]);
+return refuse(validate42, instancePath+"/ingressPolicy", texts[43]);
 }
 var valid0 = _errs56 === errors;
 if(valid0){
 if(data.publishedPorts !== undefined){
 let data21 = data.publishedPorts;
 const _errs58 = errors;
-if(typeof data21 !== "string"){
+if(!isString(data21)){
 return refuse(validate42, instancePath+"/publishedPorts", texts[1]);
 }
 if(!((data21 === "filter") || (data21 === "open"))){
-return refuse(validate42, instancePath+"/publishedPorts", texts[35]);
+return refuse(validate42, instancePath+"/publishedPorts", texts[43]);
 }
 var valid0 = _errs58 === errors;
 }
@@ -11278,33 +11236,33 @@ var valid0 = true;
 if(valid0){
 let data22 = data.egressPolicy;
 const _errs60 = errors;
-if(typeof data22 !== "string"){
+if(!isString(data22)){
 return refuse(validate42, instancePath+"/egressPolicy", texts[1]);
 }
 if(!((data22 === "accept") || (data22 === "drop"))){
-return refuse(validate42, instancePath+"/egressPolicy", texts[35]);
+return refuse(validate42, instancePath+"/egressPolicy", texts[43]);
 }
 var valid0 = _errs60 === errors;
 if(valid0){
 const _errs62 = errors;
 if(typeof data.allowController !== "boolean"){
-return refuse(validate42, instancePath+"/allowController", texts[22]);
+return refuse(validate42, instancePath+"/allowController", texts[28]);
 }
 var valid0 = _errs62 === errors;
 if(valid0){
 let data24 = data.undoAfterMs;
 const _errs64 = errors;
-if(!(((typeof data24 == "number") && (!(data24 % 1) && !isNaN(data24))) && (isFinite(data24)))){
+if(!(isInteger(data24))){
 return refuse(validate42, instancePath+"/undoAfterMs", texts[3]);
 }
 if(errors === _errs64){
-if((typeof data24 == "number") && (isFinite(data24))){
+if(isNumber(data24)){
 if(data24 > 600000 || isNaN(data24)){
-return refuse(validate42, instancePath+"/undoAfterMs", texts[12]);
+return refuse(validate42, instancePath+"/undoAfterMs", texts[15]);
 }
 else {
 if(data24 < 10000 || isNaN(data24)){
-return refuse(validate42, instancePath+"/undoAfterMs", texts[79]);
+return refuse(validate42, instancePath+"/undoAfterMs", texts[132]);
 }
 }
 }
@@ -11321,7 +11279,7 @@ var valid0 = _errs64 === errors;
 }
 }
 else {
-return refuse(validate42, instancePath, texts[15]);
+return refuse(validate42, instancePath, texts[18]);
 }
 }
 validate42.errors = vErrors;
@@ -11330,8 +11288,8 @@ return errors === 0;
 
 export const params_git = validate43;
 const schema53 = {};
-const pattern132 = new RegExp("^[^-\\s][^\\n\\r\\0]*$", "u");
-const pattern133 = new RegExp("^[\\w][\\w.+/@-]*$", "u");
+const pattern133 = new RegExp("^[^-\\s][^\\n\\r\\0]*$", "u");
+const pattern134 = new RegExp("^[\\w][\\w.+/@-]*$", "u");
 
 function validate43(data, {instancePath=""}={}){
 let vErrors = null;
@@ -11355,13 +11313,13 @@ if(data.path !== undefined){
 let data0 = data.path;
 const _errs2 = errors;
 if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern35.test(data0)){
-return refuse(validate43, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(isString(data0)){
+if(!pattern36.test(data0)){
+return refuse(validate43, instancePath+"/path", texts[65]);
 }
 else {
-if(data0.length > 4096 && [...data0].length > 4096){
-return refuse(validate43, instancePath+"/path", texts[34]);
+if(isLonger(data0, 4096)){
+return refuse(validate43, instancePath+"/path", texts[42]);
 }
 }
 }
@@ -11379,13 +11337,13 @@ if(data.repository !== undefined){
 let data1 = data.repository;
 const _errs4 = errors;
 if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern132.test(data1)){
-return refuse(validate43, instancePath+"/repository", "must match pattern \""+"^[^-\\s][^\\n\\r\\0]*$"+"\"");
+if(isString(data1)){
+if(!pattern133.test(data1)){
+return refuse(validate43, instancePath+"/repository", texts[133]);
 }
 else {
-if(data1.length > 2048 && [...data1].length > 2048){
-return refuse(validate43, instancePath+"/repository", texts[33]);
+if(isLonger(data1, 2048)){
+return refuse(validate43, instancePath+"/repository", texts[41]);
 }
 }
 }
@@ -11403,13 +11361,13 @@ if(data.ref !== undefined){
 let data2 = data.ref;
 const _errs6 = errors;
 if(errors === _errs6){
-if(typeof data2 === "string"){
-if(!pattern133.test(data2)){
-return refuse(validate43, instancePath+"/ref", "must match pattern \""+"^[\\w][\\w.+/@-]*$"+"\"");
+if(isString(data2)){
+if(!pattern134.test(data2)){
+return refuse(validate43, instancePath+"/ref", texts[134]);
 }
 else {
-if(data2.length > 255 && [...data2].length > 255){
-return refuse(validate43, instancePath+"/ref", texts[29]);
+if(isLonger(data2, 255)){
+return refuse(validate43, instancePath+"/ref", texts[36]);
 }
 }
 }
@@ -11426,11 +11384,11 @@ if(valid0){
 if(data.depth !== undefined){
 let data3 = data.depth;
 const _errs8 = errors;
-if(!(((typeof data3 == "number") && (!(data3 % 1) && !isNaN(data3))) && (isFinite(data3)))){
+if(!(isInteger(data3))){
 return refuse(validate43, instancePath+"/depth", texts[3]);
 }
 if(errors === _errs8){
-if((typeof data3 == "number") && (isFinite(data3))){
+if(isNumber(data3)){
 if(data3 > 9007199254740991 || isNaN(data3)){
 return refuse(validate43, instancePath+"/depth", texts[4]);
 }
@@ -11451,9 +11409,9 @@ if(data.user !== undefined){
 let data4 = data.user;
 const _errs10 = errors;
 if(errors === _errs10){
-if(typeof data4 === "string"){
-if(!pattern52.test(data4)){
-return refuse(validate43, instancePath+"/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+if(isString(data4)){
+if(!pattern53.test(data4)){
+return refuse(validate43, instancePath+"/user", texts[82]);
 }
 }
 else {
@@ -11474,9 +11432,9 @@ if(isTable(data5)){
 for(const key1 in data5){
 const _errs14 = errors;
 if(errors === _errs14){
-if(typeof key1 === "string"){
-if(!pattern69.test(key1)){
-vErrors = noted(vErrors, instancePath+"/environment", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_]*$"+"\"");
+if(isString(key1)){
+if(!pattern70.test(key1)){
+vErrors = noted(vErrors, instancePath+"/environment", texts[97]);
 errors++;
 }
 }
@@ -11487,7 +11445,7 @@ errors++;
 }
 var valid1 = _errs14 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+"/environment", texts[50]);
+vErrors = noted(vErrors, instancePath+"/environment", texts[59]);
 errors++;
 validate43.errors = vErrors;
 return false;
@@ -11499,9 +11457,9 @@ for(const key2 in data5){
 let data6 = data5[key2];
 const _errs17 = errors;
 if(errors === _errs17){
-if(typeof data6 === "string"){
-if(data6.length > 65536 && [...data6].length > 65536){
-return refuse(validate43, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[21]);
+if(isString(data6)){
+if(isLonger(data6, 65536)){
+return refuse(validate43, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[27]);
 }
 }
 else {
@@ -11516,7 +11474,7 @@ break;
 }
 }
 else {
-return refuse(validate43, instancePath+"/environment", texts[15]);
+return refuse(validate43, instancePath+"/environment", texts[18]);
 }
 }
 var valid0 = _errs12 === errors;
@@ -11533,7 +11491,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate43, instancePath, texts[15]);
+return refuse(validate43, instancePath, texts[18]);
 }
 }
 validate43.errors = vErrors;
@@ -11542,7 +11500,7 @@ return errors === 0;
 
 export const params_group = validate44;
 const schema54 = {};
-const pattern136 = new RegExp("^[A-Za-z_][A-Za-z0-9_.-]*\\$?$", "u");
+const pattern137 = new RegExp("^[A-Za-z_][A-Za-z0-9_.-]*\\$?$", "u");
 
 function validate44(data, {instancePath=""}={}){
 let vErrors = null;
@@ -11557,25 +11515,23 @@ if((data.name === undefined) && (missing0 = "name")){
 return refuse(validate44, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
 if(!(((key0 === "name") || (key0 === "gid")) || (key0 === "system"))){
 return refuse(validate44, instancePath, texts[0]);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.name !== undefined){
 let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern136.test(data0)){
-return refuse(validate44, instancePath+"/name", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]*\\$?$"+"\"");
+if(true){
+if(isString(data0)){
+if(!pattern137.test(data0)){
+return refuse(validate44, instancePath+"/name", texts[135]);
 }
 else {
-if(data0.length > 32 && [...data0].length > 32){
-return refuse(validate44, instancePath+"/name", texts[80]);
+if(isLonger(data0, 32)){
+return refuse(validate44, instancePath+"/name", texts[136]);
 }
 }
 }
@@ -11583,7 +11539,7 @@ else {
 return refuse(validate44, instancePath+"/name", texts[1]);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -11591,40 +11547,38 @@ var valid0 = true;
 if(valid0){
 if(data.gid !== undefined){
 let data1 = data.gid;
-const _errs4 = errors;
-if(!(((typeof data1 == "number") && (!(data1 % 1) && !isNaN(data1))) && (isFinite(data1)))){
+if(!(isInteger(data1))){
 return refuse(validate44, instancePath+"/gid", texts[3]);
 }
-if(errors === _errs4){
-if((typeof data1 == "number") && (isFinite(data1))){
+if(true){
+if(isNumber(data1)){
 if(data1 > 4294967294 || isNaN(data1)){
-return refuse(validate44, instancePath+"/gid", texts[81]);
+return refuse(validate44, instancePath+"/gid", texts[137]);
 }
 else {
 if(data1 < 0 || isNaN(data1)){
-return refuse(validate44, instancePath+"/gid", texts[6]);
+return refuse(validate44, instancePath+"/gid", texts[7]);
 }
 }
 }
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-const _errs6 = errors;
 if(typeof data.system !== "boolean"){
-return refuse(validate44, instancePath+"/system", texts[22]);
+return refuse(validate44, instancePath+"/system", texts[28]);
 }
-var valid0 = _errs6 === errors;
+var valid0 = true;
 }
 }
 }
 }
 }
 else {
-return refuse(validate44, instancePath, texts[15]);
+return refuse(validate44, instancePath, texts[18]);
 }
 }
 validate44.errors = vErrors;
@@ -11656,25 +11610,23 @@ if((((data.path === undefined) && (missing0 = "path")) || ((data.content === und
 return refuse(validate45, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
 if(!((((((((key0 === "path") || (key0 === "content")) || (key0 === "apply")) || (key0 === "owner")) || (key0 === "group")) || (key0 === "mode")) || (key0 === "validate")) || (key0 === "undoAfterMs"))){
 return refuse(validate45, instancePath, texts[0]);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.path !== undefined){
 let data0 = data.path;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern35.test(data0)){
-return refuse(validate45, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(true){
+if(isString(data0)){
+if(!pattern36.test(data0)){
+return refuse(validate45, instancePath+"/path", texts[65]);
 }
 else {
-if(data0.length > 4096 && [...data0].length > 4096){
-return refuse(validate45, instancePath+"/path", texts[34]);
+if(isLonger(data0, 4096)){
+return refuse(validate45, instancePath+"/path", texts[42]);
 }
 }
 }
@@ -11682,7 +11634,7 @@ else {
 return refuse(validate45, instancePath+"/path", texts[1]);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -11690,18 +11642,17 @@ var valid0 = true;
 if(valid0){
 if(data.content !== undefined){
 let data1 = data.content;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(data1.length > 1000000 && [...data1].length > 1000000){
-return refuse(validate45, instancePath+"/content", texts[77]);
+if(true){
+if(isString(data1)){
+if(isLonger(data1, 1000000)){
+return refuse(validate45, instancePath+"/content", texts[124]);
 }
 }
 else {
 return refuse(validate45, instancePath+"/content", texts[1]);
 }
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -11709,33 +11660,31 @@ var valid0 = true;
 if(valid0){
 if(data.apply !== undefined){
 let data2 = data.apply;
-const _errs6 = errors;
-if(errors === _errs6){
-if(Array.isArray(data2)){
+if(true){
+if(isArray(data2)){
 if(data2.length > 256){
-return refuse(validate45, instancePath+"/apply", texts[39]);
+return refuse(validate45, instancePath+"/apply", texts[47]);
 }
 else {
 if(data2.length < 1){
-return refuse(validate45, instancePath+"/apply", texts[28]);
+return refuse(validate45, instancePath+"/apply", texts[35]);
 }
 else {
 var valid1 = true;
 const len0 = data2.length;
 for(let i0=0; i0<len0; i0++){
 let data3 = data2[i0];
-const _errs8 = errors;
-if(errors === _errs8){
-if(typeof data3 === "string"){
-if(data3.length > 65536 && [...data3].length > 65536){
-return refuse(validate45, instancePath+"/apply/" + i0, texts[21]);
+if(true){
+if(isString(data3)){
+if(isLonger(data3, 65536)){
+return refuse(validate45, instancePath+"/apply/" + i0, texts[27]);
 }
 }
 else {
 return refuse(validate45, instancePath+"/apply/" + i0, texts[1]);
 }
 }
-var valid1 = _errs8 === errors;
+var valid1 = true;
 if(!valid1){
 break;
 }
@@ -11744,91 +11693,86 @@ break;
 }
 }
 else {
-return refuse(validate45, instancePath+"/apply", texts[11]);
+return refuse(validate45, instancePath+"/apply", texts[14]);
 }
 }
-var valid0 = _errs6 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 let data4 = data.owner;
-const _errs10 = errors;
-if(errors === _errs10){
-if(typeof data4 === "string"){
-if(!pattern52.test(data4)){
-return refuse(validate45, instancePath+"/owner", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+if(true){
+if(isString(data4)){
+if(!pattern53.test(data4)){
+return refuse(validate45, instancePath+"/owner", texts[82]);
 }
 }
 else {
 return refuse(validate45, instancePath+"/owner", texts[1]);
 }
 }
-var valid0 = _errs10 === errors;
+var valid0 = true;
 if(valid0){
 let data5 = data.group;
-const _errs12 = errors;
-if(errors === _errs12){
-if(typeof data5 === "string"){
-if(!pattern52.test(data5)){
-return refuse(validate45, instancePath+"/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+if(true){
+if(isString(data5)){
+if(!pattern53.test(data5)){
+return refuse(validate45, instancePath+"/group", texts[82]);
 }
 }
 else {
 return refuse(validate45, instancePath+"/group", texts[1]);
 }
 }
-var valid0 = _errs12 === errors;
+var valid0 = true;
 if(valid0){
 let data6 = data.mode;
-const _errs14 = errors;
-if(!(((typeof data6 == "number") && (!(data6 % 1) && !isNaN(data6))) && (isFinite(data6)))){
+if(!(isInteger(data6))){
 return refuse(validate45, instancePath+"/mode", texts[3]);
 }
-if(errors === _errs14){
-if((typeof data6 == "number") && (isFinite(data6))){
+if(true){
+if(isNumber(data6)){
 if(data6 > 4095 || isNaN(data6)){
-return refuse(validate45, instancePath+"/mode", texts[58]);
+return refuse(validate45, instancePath+"/mode", texts[78]);
 }
 else {
 if(data6 < 0 || isNaN(data6)){
-return refuse(validate45, instancePath+"/mode", texts[6]);
+return refuse(validate45, instancePath+"/mode", texts[7]);
 }
 }
 }
 }
-var valid0 = _errs14 === errors;
+var valid0 = true;
 if(valid0){
 if(data.validate !== undefined){
 let data7 = data.validate;
-const _errs16 = errors;
-if(errors === _errs16){
-if(Array.isArray(data7)){
+if(true){
+if(isArray(data7)){
 if(data7.length > 256){
-return refuse(validate45, instancePath+"/validate", texts[39]);
+return refuse(validate45, instancePath+"/validate", texts[47]);
 }
 else {
 if(data7.length < 1){
-return refuse(validate45, instancePath+"/validate", texts[28]);
+return refuse(validate45, instancePath+"/validate", texts[35]);
 }
 else {
 var valid2 = true;
 const len1 = data7.length;
 for(let i1=0; i1<len1; i1++){
 let data8 = data7[i1];
-const _errs18 = errors;
-if(errors === _errs18){
-if(typeof data8 === "string"){
-if(data8.length > 65536 && [...data8].length > 65536){
-return refuse(validate45, instancePath+"/validate/" + i1, texts[21]);
+if(true){
+if(isString(data8)){
+if(isLonger(data8, 65536)){
+return refuse(validate45, instancePath+"/validate/" + i1, texts[27]);
 }
 }
 else {
 return refuse(validate45, instancePath+"/validate/" + i1, texts[1]);
 }
 }
-var valid2 = _errs18 === errors;
+var valid2 = true;
 if(!valid2){
 break;
 }
@@ -11837,33 +11781,32 @@ break;
 }
 }
 else {
-return refuse(validate45, instancePath+"/validate", texts[11]);
+return refuse(validate45, instancePath+"/validate", texts[14]);
 }
 }
-var valid0 = _errs16 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 let data9 = data.undoAfterMs;
-const _errs20 = errors;
-if(!(((typeof data9 == "number") && (!(data9 % 1) && !isNaN(data9))) && (isFinite(data9)))){
+if(!(isInteger(data9))){
 return refuse(validate45, instancePath+"/undoAfterMs", texts[3]);
 }
-if(errors === _errs20){
-if((typeof data9 == "number") && (isFinite(data9))){
+if(true){
+if(isNumber(data9)){
 if(data9 > 600000 || isNaN(data9)){
-return refuse(validate45, instancePath+"/undoAfterMs", texts[12]);
+return refuse(validate45, instancePath+"/undoAfterMs", texts[15]);
 }
 else {
 if(data9 < 10000 || isNaN(data9)){
-return refuse(validate45, instancePath+"/undoAfterMs", texts[79]);
+return refuse(validate45, instancePath+"/undoAfterMs", texts[132]);
 }
 }
 }
 }
-var valid0 = _errs20 === errors;
+var valid0 = true;
 }
 }
 }
@@ -11875,7 +11818,7 @@ var valid0 = _errs20 === errors;
 }
 }
 else {
-return refuse(validate45, instancePath, texts[15]);
+return refuse(validate45, instancePath, texts[18]);
 }
 }
 validate45.errors = vErrors;
@@ -11884,7 +11827,7 @@ return errors === 0;
 
 export const params_hostname = validate46;
 const schema56 = {};
-const pattern140 = new RegExp("^[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?(\\.[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?)*$", "u");
+const pattern141 = new RegExp("^[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?(\\.[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?)*$", "u");
 
 function validate46(data, {instancePath=""}={}){
 let vErrors = null;
@@ -11896,25 +11839,23 @@ if((data.name === undefined) && (missing0 = "name")){
 return refuse(validate46, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
 if(!(key0 === "name")){
 return refuse(validate46, instancePath, texts[0]);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.name !== undefined){
 let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern140.test(data0)){
-return refuse(validate46, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?(\\.[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?)*$"+"\"");
+if(true){
+if(isString(data0)){
+if(!pattern141.test(data0)){
+return refuse(validate46, instancePath+"/name", texts[138]);
 }
 else {
-if(data0.length > 64 && [...data0].length > 64){
-return refuse(validate46, instancePath+"/name", texts[17]);
+if(isLonger(data0, 64)){
+return refuse(validate46, instancePath+"/name", texts[20]);
 }
 }
 }
@@ -11927,7 +11868,7 @@ return refuse(validate46, instancePath+"/name", texts[1]);
 }
 }
 else {
-return refuse(validate46, instancePath, texts[15]);
+return refuse(validate46, instancePath, texts[18]);
 }
 }
 validate46.errors = vErrors;
@@ -11936,9 +11877,9 @@ return errors === 0;
 
 export const params_hostsEntry = validate47;
 const schema57 = {};
-const pattern141 = new RegExp("^[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?)*$", "u");
-const pattern142 = new RegExp("^(?:(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])\\.){3}(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])$", "u");
-const pattern143 = new RegExp("^(([0-9a-fA-F]{1,4}:){7}[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,7}:|([0-9a-fA-F]{1,4}:){1,6}:[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,5}(:[0-9a-fA-F]{1,4}){1,2}|([0-9a-fA-F]{1,4}:){1,4}(:[0-9a-fA-F]{1,4}){1,3}|([0-9a-fA-F]{1,4}:){1,3}(:[0-9a-fA-F]{1,4}){1,4}|([0-9a-fA-F]{1,4}:){1,2}(:[0-9a-fA-F]{1,4}){1,5}|[0-9a-fA-F]{1,4}:((:[0-9a-fA-F]{1,4}){1,6})|:((:[0-9a-fA-F]{1,4}){1,7}|:))$", "u");
+const pattern142 = new RegExp("^[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?)*$", "u");
+const pattern143 = new RegExp("^(?:(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])\\.){3}(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])$", "u");
+const pattern144 = new RegExp("^(([0-9a-fA-F]{1,4}:){7}[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,7}:|([0-9a-fA-F]{1,4}:){1,6}:[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,5}(:[0-9a-fA-F]{1,4}){1,2}|([0-9a-fA-F]{1,4}:){1,4}(:[0-9a-fA-F]{1,4}){1,3}|([0-9a-fA-F]{1,4}:){1,3}(:[0-9a-fA-F]{1,4}){1,4}|([0-9a-fA-F]{1,4}:){1,2}(:[0-9a-fA-F]{1,4}){1,5}|[0-9a-fA-F]{1,4}:((:[0-9a-fA-F]{1,4}){1,6})|:((:[0-9a-fA-F]{1,4}){1,7}|:))$", "u");
 
 function validate47(data, {instancePath=""}={}){
 let vErrors = null;
@@ -11965,13 +11906,13 @@ if(data.name !== undefined){
 let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern141.test(data0)){
-return refuse(validate47, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?)*$"+"\"");
+if(isString(data0)){
+if(!pattern142.test(data0)){
+return refuse(validate47, instancePath+"/name", texts[139]);
 }
 else {
-if(data0.length > 253 && [...data0].length > 253){
-return refuse(validate47, instancePath+"/name", texts[40]);
+if(isLonger(data0, 253)){
+return refuse(validate47, instancePath+"/name", texts[49]);
 }
 }
 }
@@ -11996,9 +11937,9 @@ let valid2 = false;
 const _errs8 = errors;
 if(errors === _errs8){
 if(errors === _errs8){
-if(typeof data1 === "string"){
-if(!pattern142.test(data1)){
-vErrors = noted(vErrors, instancePath+"/address", "must match pattern \""+"^(?:(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])\\.){3}(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])$"+"\"");
+if(isString(data1)){
+if(!pattern143.test(data1)){
+vErrors = noted(vErrors, instancePath+"/address", texts[140]);
 errors++;
 }
 }
@@ -12013,9 +11954,9 @@ valid2 = valid2 || _valid1;
 const _errs10 = errors;
 if(errors === _errs10){
 if(errors === _errs10){
-if(typeof data1 === "string"){
-if(!pattern143.test(data1)){
-vErrors = noted(vErrors, instancePath+"/address", "must match pattern \""+"^(([0-9a-fA-F]{1,4}:){7}[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,7}:|([0-9a-fA-F]{1,4}:){1,6}:[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,5}(:[0-9a-fA-F]{1,4}){1,2}|([0-9a-fA-F]{1,4}:){1,4}(:[0-9a-fA-F]{1,4}){1,3}|([0-9a-fA-F]{1,4}:){1,3}(:[0-9a-fA-F]{1,4}){1,4}|([0-9a-fA-F]{1,4}:){1,2}(:[0-9a-fA-F]{1,4}){1,5}|[0-9a-fA-F]{1,4}:((:[0-9a-fA-F]{1,4}){1,6})|:((:[0-9a-fA-F]{1,4}){1,7}|:))$"+"\"");
+if(isString(data1)){
+if(!pattern144.test(data1)){
+vErrors = noted(vErrors, instancePath+"/address", texts[141]);
 errors++;
 }
 }
@@ -12028,7 +11969,7 @@ errors++;
 var _valid1 = _errs10 === errors;
 valid2 = valid2 || _valid1;
 if(!valid2){
-vErrors = noted(vErrors, instancePath+"/address", texts[8]);
+vErrors = noted(vErrors, instancePath+"/address", texts[10]);
 errors++;
 }
 else {
@@ -12046,14 +11987,14 @@ var _valid0 = _errs6 === errors;
 valid1 = valid1 || _valid0;
 const _errs12 = errors;
 if(errors === _errs12){
-if(Array.isArray(data1)){
+if(isArray(data1)){
 if(data1.length > 16){
-vErrors = noted(vErrors, instancePath+"/address", texts[37]);
+vErrors = noted(vErrors, instancePath+"/address", texts[45]);
 errors++;
 }
 else {
 if(data1.length < 1){
-vErrors = noted(vErrors, instancePath+"/address", texts[28]);
+vErrors = noted(vErrors, instancePath+"/address", texts[35]);
 errors++;
 }
 else {
@@ -12067,9 +12008,9 @@ let valid4 = false;
 const _errs16 = errors;
 if(errors === _errs16){
 if(errors === _errs16){
-if(typeof data2 === "string"){
-if(!pattern142.test(data2)){
-vErrors = noted(vErrors, instancePath+"/address/" + i0, "must match pattern \""+"^(?:(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])\\.){3}(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])$"+"\"");
+if(isString(data2)){
+if(!pattern143.test(data2)){
+vErrors = noted(vErrors, instancePath+"/address/" + i0, texts[140]);
 errors++;
 }
 }
@@ -12084,9 +12025,9 @@ valid4 = valid4 || _valid2;
 const _errs18 = errors;
 if(errors === _errs18){
 if(errors === _errs18){
-if(typeof data2 === "string"){
-if(!pattern143.test(data2)){
-vErrors = noted(vErrors, instancePath+"/address/" + i0, "must match pattern \""+"^(([0-9a-fA-F]{1,4}:){7}[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,7}:|([0-9a-fA-F]{1,4}:){1,6}:[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,5}(:[0-9a-fA-F]{1,4}){1,2}|([0-9a-fA-F]{1,4}:){1,4}(:[0-9a-fA-F]{1,4}){1,3}|([0-9a-fA-F]{1,4}:){1,3}(:[0-9a-fA-F]{1,4}){1,4}|([0-9a-fA-F]{1,4}:){1,2}(:[0-9a-fA-F]{1,4}){1,5}|[0-9a-fA-F]{1,4}:((:[0-9a-fA-F]{1,4}){1,6})|:((:[0-9a-fA-F]{1,4}){1,7}|:))$"+"\"");
+if(isString(data2)){
+if(!pattern144.test(data2)){
+vErrors = noted(vErrors, instancePath+"/address/" + i0, texts[141]);
 errors++;
 }
 }
@@ -12099,7 +12040,7 @@ errors++;
 var _valid2 = _errs18 === errors;
 valid4 = valid4 || _valid2;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+"/address/" + i0, texts[8]);
+vErrors = noted(vErrors, instancePath+"/address/" + i0, texts[10]);
 errors++;
 }
 else {
@@ -12122,14 +12063,14 @@ break;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+"/address", texts[11]);
+vErrors = noted(vErrors, instancePath+"/address", texts[14]);
 errors++;
 }
 }
 var _valid0 = _errs12 === errors;
 valid1 = valid1 || _valid0;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+"/address", texts[8]);
+vErrors = noted(vErrors, instancePath+"/address", texts[10]);
 errors++;
 validate47.errors = vErrors;
 return false;
@@ -12154,9 +12095,9 @@ if(valid0){
 let data3 = data.aliases;
 const _errs20 = errors;
 if(errors === _errs20){
-if(Array.isArray(data3)){
+if(isArray(data3)){
 if(data3.length > 50){
-return refuse(validate47, instancePath+"/aliases", texts[56]);
+return refuse(validate47, instancePath+"/aliases", texts[72]);
 }
 else {
 var valid5 = true;
@@ -12165,13 +12106,13 @@ for(let i1=0; i1<len1; i1++){
 let data4 = data3[i1];
 const _errs22 = errors;
 if(errors === _errs22){
-if(typeof data4 === "string"){
-if(!pattern141.test(data4)){
-return refuse(validate47, instancePath+"/aliases/" + i1, "must match pattern \""+"^[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?)*$"+"\"");
+if(isString(data4)){
+if(!pattern142.test(data4)){
+return refuse(validate47, instancePath+"/aliases/" + i1, texts[139]);
 }
 else {
-if(data4.length > 253 && [...data4].length > 253){
-return refuse(validate47, instancePath+"/aliases/" + i1, texts[40]);
+if(isLonger(data4, 253)){
+return refuse(validate47, instancePath+"/aliases/" + i1, texts[49]);
 }
 }
 }
@@ -12187,7 +12128,7 @@ break;
 }
 }
 else {
-return refuse(validate47, instancePath+"/aliases", texts[11]);
+return refuse(validate47, instancePath+"/aliases", texts[14]);
 }
 }
 var valid0 = _errs20 === errors;
@@ -12197,7 +12138,7 @@ var valid0 = _errs20 === errors;
 }
 }
 else {
-return refuse(validate47, instancePath, texts[15]);
+return refuse(validate47, instancePath, texts[18]);
 }
 }
 validate47.errors = vErrors;
@@ -12217,24 +12158,22 @@ if((data.enabled === undefined) && (missing0 = "enabled")){
 return refuse(validate48, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
 if(!((key0 === "enabled") || (key0 === "defrag"))){
 return refuse(validate48, instancePath, texts[0]);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.enabled !== undefined){
 let data0 = data.enabled;
-const _errs2 = errors;
-if(typeof data0 !== "string"){
+if(!isString(data0)){
 return refuse(validate48, instancePath+"/enabled", texts[1]);
 }
 if(!(((data0 === "always") || (data0 === "madvise")) || (data0 === "never"))){
-return refuse(validate48, instancePath+"/enabled", texts[35]);
+return refuse(validate48, instancePath+"/enabled", texts[43]);
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -12242,14 +12181,13 @@ var valid0 = true;
 if(valid0){
 if(data.defrag !== undefined){
 let data1 = data.defrag;
-const _errs4 = errors;
-if(typeof data1 !== "string"){
+if(!isString(data1)){
 return refuse(validate48, instancePath+"/defrag", texts[1]);
 }
 if(!(((((data1 === "always") || (data1 === "defer")) || (data1 === "defer+madvise")) || (data1 === "madvise")) || (data1 === "never"))){
-return refuse(validate48, instancePath+"/defrag", texts[35]);
+return refuse(validate48, instancePath+"/defrag", texts[43]);
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -12259,7 +12197,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate48, instancePath, texts[15]);
+return refuse(validate48, instancePath, texts[18]);
 }
 }
 validate48.errors = vErrors;
@@ -12268,8 +12206,8 @@ return errors === 0;
 
 export const params_kernelModule = validate49;
 const schema59 = {};
-const pattern147 = new RegExp("^[A-Za-z0-9_-]{1,64}$", "u");
-const pattern149 = new RegExp("^[^\\s\"#\\\\]+$", "u");
+const pattern148 = new RegExp("^[A-Za-z0-9_-]{1,64}$", "u");
+const pattern150 = new RegExp("^[^\\s\"#\\\\]+$", "u");
 
 function validate49(data, {instancePath=""}={}){
 let vErrors = null;
@@ -12296,9 +12234,9 @@ if(data.name !== undefined){
 let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern147.test(data0)){
-return refuse(validate49, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_-]{1,64}$"+"\"");
+if(isString(data0)){
+if(!pattern148.test(data0)){
+return refuse(validate49, instancePath+"/name", texts[142]);
 }
 }
 else {
@@ -12318,9 +12256,9 @@ if(isTable(data1)){
 for(const key1 in data1){
 const _errs6 = errors;
 if(errors === _errs6){
-if(typeof key1 === "string"){
-if(!pattern147.test(key1)){
-vErrors = noted(vErrors, instancePath+"/options", "must match pattern \""+"^[A-Za-z0-9_-]{1,64}$"+"\"");
+if(isString(key1)){
+if(!pattern148.test(key1)){
+vErrors = noted(vErrors, instancePath+"/options", texts[142]);
 errors++;
 }
 }
@@ -12331,7 +12269,7 @@ errors++;
 }
 var valid1 = _errs6 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+"/options", texts[50]);
+vErrors = noted(vErrors, instancePath+"/options", texts[59]);
 errors++;
 validate49.errors = vErrors;
 return false;
@@ -12343,13 +12281,13 @@ for(const key2 in data1){
 let data2 = data1[key2];
 const _errs9 = errors;
 if(errors === _errs9){
-if(typeof data2 === "string"){
-if(!pattern149.test(data2)){
-return refuse(validate49, instancePath+"/options/" + key2.replace(/[~/]/g, escaped), "must match pattern \""+"^[^\\s\"#\\\\]+$"+"\"");
+if(isString(data2)){
+if(!pattern150.test(data2)){
+return refuse(validate49, instancePath+"/options/" + key2.replace(/[~/]/g, escaped), texts[143]);
 }
 else {
-if(data2.length > 1024 && [...data2].length > 1024){
-return refuse(validate49, instancePath+"/options/" + key2.replace(/[~/]/g, escaped), texts[38]);
+if(isLonger(data2, 1024)){
+return refuse(validate49, instancePath+"/options/" + key2.replace(/[~/]/g, escaped), texts[46]);
 }
 }
 }
@@ -12365,7 +12303,7 @@ break;
 }
 }
 else {
-return refuse(validate49, instancePath+"/options", texts[15]);
+return refuse(validate49, instancePath+"/options", texts[18]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -12373,7 +12311,7 @@ if(valid0){
 if(data.blacklist !== undefined){
 const _errs11 = errors;
 if(typeof data.blacklist !== "boolean"){
-return refuse(validate49, instancePath+"/blacklist", texts[22]);
+return refuse(validate49, instancePath+"/blacklist", texts[28]);
 }
 var valid0 = _errs11 === errors;
 }
@@ -12386,7 +12324,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate49, instancePath, texts[15]);
+return refuse(validate49, instancePath, texts[18]);
 }
 }
 validate49.errors = vErrors;
@@ -12395,7 +12333,7 @@ return errors === 0;
 
 export const params_limits = validate50;
 const schema60 = {};
-const pattern150 = new RegExp("^([@%]?[A-Za-z_][A-Za-z0-9_.-]*\\$?|[@%]?\\d+(:\\d*)?|[@%]?:\\d+|\\*|%)$", "u");
+const pattern151 = new RegExp("^([@%]?[A-Za-z_][A-Za-z0-9_.-]*\\$?|[@%]?\\d+(:\\d*)?|[@%]?:\\d+|\\*|%)$", "u");
 
 function validate50(data, {instancePath=""}={}){
 let vErrors = null;
@@ -12419,13 +12357,13 @@ if(data.domain !== undefined){
 let data0 = data.domain;
 const _errs2 = errors;
 if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern150.test(data0)){
-return refuse(validate50, instancePath+"/domain", "must match pattern \""+"^([@%]?[A-Za-z_][A-Za-z0-9_.-]*\\$?|[@%]?\\d+(:\\d*)?|[@%]?:\\d+|\\*|%)$"+"\"");
+if(isString(data0)){
+if(!pattern151.test(data0)){
+return refuse(validate50, instancePath+"/domain", texts[144]);
 }
 else {
-if(data0.length > 100 && [...data0].length > 100){
-return refuse(validate50, instancePath+"/domain", texts[54]);
+if(isLonger(data0, 100)){
+return refuse(validate50, instancePath+"/domain", texts[67]);
 }
 }
 }
@@ -12446,17 +12384,17 @@ if(errors === _errs4){
 if(isTable(data1)){
 for(const key1 in data1){
 const _errs6 = errors;
-if(typeof key1 !== "string"){
+if(!isString(key1)){
 vErrors = noted(vErrors, instancePath+"/soft", texts[1]);
 errors++;
 }
 if(!(((((((((((((((((((key1 === "core") || (key1 === "data")) || (key1 === "fsize")) || (key1 === "memlock")) || (key1 === "nofile")) || (key1 === "rss")) || (key1 === "stack")) || (key1 === "cpu")) || (key1 === "nproc")) || (key1 === "as")) || (key1 === "maxlogins")) || (key1 === "maxsyslogins")) || (key1 === "nonewprivs")) || (key1 === "priority")) || (key1 === "locks")) || (key1 === "sigpending")) || (key1 === "msgqueue")) || (key1 === "nice")) || (key1 === "rtprio"))){
-vErrors = noted(vErrors, instancePath+"/soft", texts[35]);
+vErrors = noted(vErrors, instancePath+"/soft", texts[43]);
 errors++;
 }
 var valid1 = _errs6 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+"/soft", texts[50]);
+vErrors = noted(vErrors, instancePath+"/soft", texts[59]);
 errors++;
 validate50.errors = vErrors;
 return false;
@@ -12470,19 +12408,19 @@ const _errs9 = errors;
 const _errs10 = errors;
 let valid3 = false;
 const _errs11 = errors;
-if(!(((typeof data2 == "number") && (!(data2 % 1) && !isNaN(data2))) && (isFinite(data2)))){
+if(!(isInteger(data2))){
 vErrors = noted(vErrors, instancePath+"/soft/" + key2.replace(/[~/]/g, escaped), texts[3]);
 errors++;
 }
 if(errors === _errs11){
-if((typeof data2 == "number") && (isFinite(data2))){
+if(isNumber(data2)){
 if(data2 > 9007199254740991 || isNaN(data2)){
 vErrors = noted(vErrors, instancePath+"/soft/" + key2.replace(/[~/]/g, escaped), texts[4]);
 errors++;
 }
 else {
 if(data2 < -20 || isNaN(data2)){
-vErrors = noted(vErrors, instancePath+"/soft/" + key2.replace(/[~/]/g, escaped), texts[82]);
+vErrors = noted(vErrors, instancePath+"/soft/" + key2.replace(/[~/]/g, escaped), texts[145]);
 errors++;
 }
 }
@@ -12491,7 +12429,7 @@ errors++;
 var _valid0 = _errs11 === errors;
 valid3 = valid3 || _valid0;
 const _errs13 = errors;
-if(typeof data2 !== "string"){
+if(!isString(data2)){
 vErrors = noted(vErrors, instancePath+"/soft/" + key2.replace(/[~/]/g, escaped), texts[1]);
 errors++;
 }
@@ -12502,7 +12440,7 @@ errors++;
 var _valid0 = _errs13 === errors;
 valid3 = valid3 || _valid0;
 if(!valid3){
-vErrors = noted(vErrors, instancePath+"/soft/" + key2.replace(/[~/]/g, escaped), texts[8]);
+vErrors = noted(vErrors, instancePath+"/soft/" + key2.replace(/[~/]/g, escaped), texts[10]);
 errors++;
 validate50.errors = vErrors;
 return false;
@@ -12526,7 +12464,7 @@ break;
 }
 }
 else {
-return refuse(validate50, instancePath+"/soft", texts[15]);
+return refuse(validate50, instancePath+"/soft", texts[18]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -12542,17 +12480,17 @@ if(errors === _errs15){
 if(isTable(data3)){
 for(const key3 in data3){
 const _errs17 = errors;
-if(typeof key3 !== "string"){
+if(!isString(key3)){
 vErrors = noted(vErrors, instancePath+"/hard", texts[1]);
 errors++;
 }
 if(!(((((((((((((((((((key3 === "core") || (key3 === "data")) || (key3 === "fsize")) || (key3 === "memlock")) || (key3 === "nofile")) || (key3 === "rss")) || (key3 === "stack")) || (key3 === "cpu")) || (key3 === "nproc")) || (key3 === "as")) || (key3 === "maxlogins")) || (key3 === "maxsyslogins")) || (key3 === "nonewprivs")) || (key3 === "priority")) || (key3 === "locks")) || (key3 === "sigpending")) || (key3 === "msgqueue")) || (key3 === "nice")) || (key3 === "rtprio"))){
-vErrors = noted(vErrors, instancePath+"/hard", texts[35]);
+vErrors = noted(vErrors, instancePath+"/hard", texts[43]);
 errors++;
 }
 var valid4 = _errs17 === errors;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+"/hard", texts[50]);
+vErrors = noted(vErrors, instancePath+"/hard", texts[59]);
 errors++;
 validate50.errors = vErrors;
 return false;
@@ -12566,19 +12504,19 @@ const _errs20 = errors;
 const _errs21 = errors;
 let valid6 = false;
 const _errs22 = errors;
-if(!(((typeof data4 == "number") && (!(data4 % 1) && !isNaN(data4))) && (isFinite(data4)))){
+if(!(isInteger(data4))){
 vErrors = noted(vErrors, instancePath+"/hard/" + key4.replace(/[~/]/g, escaped), texts[3]);
 errors++;
 }
 if(errors === _errs22){
-if((typeof data4 == "number") && (isFinite(data4))){
+if(isNumber(data4)){
 if(data4 > 9007199254740991 || isNaN(data4)){
 vErrors = noted(vErrors, instancePath+"/hard/" + key4.replace(/[~/]/g, escaped), texts[4]);
 errors++;
 }
 else {
 if(data4 < -20 || isNaN(data4)){
-vErrors = noted(vErrors, instancePath+"/hard/" + key4.replace(/[~/]/g, escaped), texts[82]);
+vErrors = noted(vErrors, instancePath+"/hard/" + key4.replace(/[~/]/g, escaped), texts[145]);
 errors++;
 }
 }
@@ -12587,7 +12525,7 @@ errors++;
 var _valid1 = _errs22 === errors;
 valid6 = valid6 || _valid1;
 const _errs24 = errors;
-if(typeof data4 !== "string"){
+if(!isString(data4)){
 vErrors = noted(vErrors, instancePath+"/hard/" + key4.replace(/[~/]/g, escaped), texts[1]);
 errors++;
 }
@@ -12598,7 +12536,7 @@ errors++;
 var _valid1 = _errs24 === errors;
 valid6 = valid6 || _valid1;
 if(!valid6){
-vErrors = noted(vErrors, instancePath+"/hard/" + key4.replace(/[~/]/g, escaped), texts[8]);
+vErrors = noted(vErrors, instancePath+"/hard/" + key4.replace(/[~/]/g, escaped), texts[10]);
 errors++;
 validate50.errors = vErrors;
 return false;
@@ -12622,7 +12560,7 @@ break;
 }
 }
 else {
-return refuse(validate50, instancePath+"/hard", texts[15]);
+return refuse(validate50, instancePath+"/hard", texts[18]);
 }
 }
 var valid0 = _errs15 === errors;
@@ -12636,7 +12574,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate50, instancePath, texts[15]);
+return refuse(validate50, instancePath, texts[18]);
 }
 }
 validate50.errors = vErrors;
@@ -12656,25 +12594,23 @@ if(((data.path === undefined) && (missing0 = "path")) || ((data.target === undef
 return refuse(validate51, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
 if(!(((key0 === "path") || (key0 === "target")) || (key0 === "requireTarget"))){
 return refuse(validate51, instancePath, texts[0]);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.path !== undefined){
 let data0 = data.path;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern35.test(data0)){
-return refuse(validate51, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(true){
+if(isString(data0)){
+if(!pattern36.test(data0)){
+return refuse(validate51, instancePath+"/path", texts[65]);
 }
 else {
-if(data0.length > 4096 && [...data0].length > 4096){
-return refuse(validate51, instancePath+"/path", texts[34]);
+if(isLonger(data0, 4096)){
+return refuse(validate51, instancePath+"/path", texts[42]);
 }
 }
 }
@@ -12682,7 +12618,7 @@ else {
 return refuse(validate51, instancePath+"/path", texts[1]);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -12690,15 +12626,14 @@ var valid0 = true;
 if(valid0){
 if(data.target !== undefined){
 let data1 = data.target;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(data1.length > 4095 && [...data1].length > 4095){
-return refuse(validate51, instancePath+"/target", texts[83]);
+if(true){
+if(isString(data1)){
+if(isLonger(data1, 4095)){
+return refuse(validate51, instancePath+"/target", texts[146]);
 }
 else {
 if(data1.length < 1){
-return refuse(validate51, instancePath+"/target", texts[18]);
+return refuse(validate51, instancePath+"/target", texts[21]);
 }
 }
 }
@@ -12706,18 +12641,17 @@ else {
 return refuse(validate51, instancePath+"/target", texts[1]);
 }
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.requireTarget !== undefined){
-const _errs6 = errors;
 if(typeof data.requireTarget !== "boolean"){
-return refuse(validate51, instancePath+"/requireTarget", texts[22]);
+return refuse(validate51, instancePath+"/requireTarget", texts[28]);
 }
-var valid0 = _errs6 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -12728,7 +12662,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate51, instancePath, texts[15]);
+return refuse(validate51, instancePath, texts[18]);
 }
 }
 validate51.errors = vErrors;
@@ -12737,8 +12671,8 @@ return errors === 0;
 
 export const params_locale = validate52;
 const schema62 = {};
-const pattern152 = new RegExp("^([a-z]{2,3}_[A-Z]{2}(\\.[A-Za-z0-9-]+)?(@[a-z]+)?|C\\.UTF-8)$", "u");
-const pattern153 = new RegExp("^[A-Za-z0-9-]+$", "u");
+const pattern153 = new RegExp("^([a-z]{2,3}_[A-Z]{2}(\\.[A-Za-z0-9-]+)?(@[a-z]+)?|C\\.UTF-8)$", "u");
+const pattern154 = new RegExp("^[A-Za-z0-9-]+$", "u");
 
 function validate52(data, {instancePath=""}={}){
 let vErrors = null;
@@ -12756,25 +12690,23 @@ if((data.name === undefined) && (missing0 = "name")){
 return refuse(validate52, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
 if(!(((key0 === "name") || (key0 === "charset")) || (key0 === "default"))){
 return refuse(validate52, instancePath, texts[0]);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.name !== undefined){
 let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern152.test(data0)){
-return refuse(validate52, instancePath+"/name", "must match pattern \""+"^([a-z]{2,3}_[A-Z]{2}(\\.[A-Za-z0-9-]+)?(@[a-z]+)?|C\\.UTF-8)$"+"\"");
+if(true){
+if(isString(data0)){
+if(!pattern153.test(data0)){
+return refuse(validate52, instancePath+"/name", texts[147]);
 }
 else {
-if(data0.length > 60 && [...data0].length > 60){
-return refuse(validate52, instancePath+"/name", texts[84]);
+if(isLonger(data0, 60)){
+return refuse(validate52, instancePath+"/name", texts[148]);
 }
 }
 }
@@ -12782,22 +12714,21 @@ else {
 return refuse(validate52, instancePath+"/name", texts[1]);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 let data1 = data.charset;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern153.test(data1)){
-return refuse(validate52, instancePath+"/charset", "must match pattern \""+"^[A-Za-z0-9-]+$"+"\"");
+if(true){
+if(isString(data1)){
+if(!pattern154.test(data1)){
+return refuse(validate52, instancePath+"/charset", texts[149]);
 }
 else {
-if(data1.length > 30 && [...data1].length > 30){
-return refuse(validate52, instancePath+"/charset", texts[85]);
+if(isLonger(data1, 30)){
+return refuse(validate52, instancePath+"/charset", texts[150]);
 }
 }
 }
@@ -12805,20 +12736,19 @@ else {
 return refuse(validate52, instancePath+"/charset", texts[1]);
 }
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 if(valid0){
-const _errs6 = errors;
 if(typeof data.default !== "boolean"){
-return refuse(validate52, instancePath+"/default", texts[22]);
+return refuse(validate52, instancePath+"/default", texts[28]);
 }
-var valid0 = _errs6 === errors;
+var valid0 = true;
 }
 }
 }
 }
 }
 else {
-return refuse(validate52, instancePath, texts[15]);
+return refuse(validate52, instancePath, texts[18]);
 }
 }
 validate52.errors = vErrors;
@@ -12827,8 +12757,8 @@ return errors === 0;
 
 export const params_logRotate = validate53;
 const schema63 = {"properties":{"name":0,"paths":0,"every":0,"keep":0,"size":0,"compress":0,"copyTruncate":0,"create":0,"runAs":0,"afterwards":0}};
-const pattern155 = new RegExp("^\\/[^\\s\"{}\\\\]+$", "u");
-const pattern156 = new RegExp("^\\d{1,12}[kMG]?$", "u");
+const pattern156 = new RegExp("^\\/[^\\s\"{}\\\\]+$", "u");
+const pattern157 = new RegExp("^\\d{1,12}[kMG]?$", "u");
 
 function validate53(data, {instancePath=""}={}){
 let vErrors = null;
@@ -12852,25 +12782,23 @@ if(((data.name === undefined) && (missing0 = "name")) || ((data.paths === undefi
 return refuse(validate53, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
 if(!(func1.call(schema63.properties, key0))){
 return refuse(validate53, instancePath, texts[0]);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.name !== undefined){
 let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern91.test(data0)){
-return refuse(validate53, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_-]+$"+"\"");
+if(true){
+if(isString(data0)){
+if(!pattern92.test(data0)){
+return refuse(validate53, instancePath+"/name", texts[107]);
 }
 else {
-if(data0.length > 100 && [...data0].length > 100){
-return refuse(validate53, instancePath+"/name", texts[54]);
+if(isLonger(data0, 100)){
+return refuse(validate53, instancePath+"/name", texts[67]);
 }
 }
 }
@@ -12878,7 +12806,7 @@ else {
 return refuse(validate53, instancePath+"/name", texts[1]);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -12886,33 +12814,31 @@ var valid0 = true;
 if(valid0){
 if(data.paths !== undefined){
 let data1 = data.paths;
-const _errs4 = errors;
-if(errors === _errs4){
-if(Array.isArray(data1)){
+if(true){
+if(isArray(data1)){
 if(data1.length > 100){
-return refuse(validate53, instancePath+"/paths", texts[61]);
+return refuse(validate53, instancePath+"/paths", texts[81]);
 }
 else {
 if(data1.length < 1){
-return refuse(validate53, instancePath+"/paths", texts[28]);
+return refuse(validate53, instancePath+"/paths", texts[35]);
 }
 else {
 var valid1 = true;
 const len0 = data1.length;
 for(let i0=0; i0<len0; i0++){
 let data2 = data1[i0];
-const _errs6 = errors;
-if(errors === _errs6){
-if(typeof data2 === "string"){
-if(!pattern155.test(data2)){
-return refuse(validate53, instancePath+"/paths/" + i0, "must match pattern \""+"^\\/[^\\s\"{}\\\\]+$"+"\"");
+if(true){
+if(isString(data2)){
+if(!pattern156.test(data2)){
+return refuse(validate53, instancePath+"/paths/" + i0, texts[151]);
 }
 }
 else {
 return refuse(validate53, instancePath+"/paths/" + i0, texts[1]);
 }
 }
-var valid1 = _errs6 === errors;
+var valid1 = true;
 if(!valid1){
 break;
 }
@@ -12921,112 +12847,104 @@ break;
 }
 }
 else {
-return refuse(validate53, instancePath+"/paths", texts[11]);
+return refuse(validate53, instancePath+"/paths", texts[14]);
 }
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 let data3 = data.every;
-const _errs8 = errors;
-if(typeof data3 !== "string"){
+if(!isString(data3)){
 return refuse(validate53, instancePath+"/every", texts[1]);
 }
 if(!(((((data3 === "hourly") || (data3 === "daily")) || (data3 === "weekly")) || (data3 === "monthly")) || (data3 === "yearly"))){
-return refuse(validate53, instancePath+"/every", texts[35]);
+return refuse(validate53, instancePath+"/every", texts[43]);
 }
-var valid0 = _errs8 === errors;
+var valid0 = true;
 if(valid0){
 let data4 = data.keep;
-const _errs10 = errors;
-if(!(((typeof data4 == "number") && (!(data4 % 1) && !isNaN(data4))) && (isFinite(data4)))){
+if(!(isInteger(data4))){
 return refuse(validate53, instancePath+"/keep", texts[3]);
 }
-if(errors === _errs10){
-if((typeof data4 == "number") && (isFinite(data4))){
+if(true){
+if(isNumber(data4)){
 if(data4 > 10000 || isNaN(data4)){
-return refuse(validate53, instancePath+"/keep", texts[86]);
+return refuse(validate53, instancePath+"/keep", texts[152]);
 }
 else {
 if(data4 < 0 || isNaN(data4)){
-return refuse(validate53, instancePath+"/keep", texts[6]);
+return refuse(validate53, instancePath+"/keep", texts[7]);
 }
 }
 }
 }
-var valid0 = _errs10 === errors;
+var valid0 = true;
 if(valid0){
 if(data.size !== undefined){
 let data5 = data.size;
-const _errs12 = errors;
-if(errors === _errs12){
-if(typeof data5 === "string"){
-if(!pattern156.test(data5)){
-return refuse(validate53, instancePath+"/size", "must match pattern \""+"^\\d{1,12}[kMG]?$"+"\"");
+if(true){
+if(isString(data5)){
+if(!pattern157.test(data5)){
+return refuse(validate53, instancePath+"/size", texts[153]);
 }
 }
 else {
 return refuse(validate53, instancePath+"/size", texts[1]);
 }
 }
-var valid0 = _errs12 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-const _errs14 = errors;
 if(typeof data.compress !== "boolean"){
-return refuse(validate53, instancePath+"/compress", texts[22]);
+return refuse(validate53, instancePath+"/compress", texts[28]);
 }
-var valid0 = _errs14 === errors;
+var valid0 = true;
 if(valid0){
-const _errs16 = errors;
 if(typeof data.copyTruncate !== "boolean"){
-return refuse(validate53, instancePath+"/copyTruncate", texts[22]);
+return refuse(validate53, instancePath+"/copyTruncate", texts[28]);
 }
-var valid0 = _errs16 === errors;
+var valid0 = true;
 if(valid0){
 if(data.create !== undefined){
 let data8 = data.create;
-const _errs18 = errors;
-if(errors === _errs18){
+if(true){
 if(isTable(data8)){
 let missing1;
 if((((data8.mode === undefined) && (missing1 = "mode")) || ((data8.owner === undefined) && (missing1 = "owner"))) || ((data8.group === undefined) && (missing1 = "group"))){
 return refuse(validate53, instancePath+"/create", lacking(missing1));
 }
 else {
-const _errs20 = errors;
 for(const key1 in data8){
 if(!(((key1 === "mode") || (key1 === "owner")) || (key1 === "group"))){
 return refuse(validate53, instancePath+"/create", texts[0]);
 break;
 }
 }
-if(_errs20 === errors){
+if(true){
 if(data8.mode !== undefined){
 let data9 = data8.mode;
-const _errs21 = errors;
-if(!(((typeof data9 == "number") && (!(data9 % 1) && !isNaN(data9))) && (isFinite(data9)))){
+if(!(isInteger(data9))){
 return refuse(validate53, instancePath+"/create/mode", texts[3]);
 }
-if(errors === _errs21){
-if((typeof data9 == "number") && (isFinite(data9))){
+if(true){
+if(isNumber(data9)){
 if(data9 > 4095 || isNaN(data9)){
-return refuse(validate53, instancePath+"/create/mode", texts[58]);
+return refuse(validate53, instancePath+"/create/mode", texts[78]);
 }
 else {
 if(data9 < 0 || isNaN(data9)){
-return refuse(validate53, instancePath+"/create/mode", texts[6]);
+return refuse(validate53, instancePath+"/create/mode", texts[7]);
 }
 }
 }
 }
-var valid2 = _errs21 === errors;
+var valid2 = true;
 }
 else {
 var valid2 = true;
@@ -13034,18 +12952,17 @@ var valid2 = true;
 if(valid2){
 if(data8.owner !== undefined){
 let data10 = data8.owner;
-const _errs23 = errors;
-if(errors === _errs23){
-if(typeof data10 === "string"){
-if(!pattern52.test(data10)){
-return refuse(validate53, instancePath+"/create/owner", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+if(true){
+if(isString(data10)){
+if(!pattern53.test(data10)){
+return refuse(validate53, instancePath+"/create/owner", texts[82]);
 }
 }
 else {
 return refuse(validate53, instancePath+"/create/owner", texts[1]);
 }
 }
-var valid2 = _errs23 === errors;
+var valid2 = true;
 }
 else {
 var valid2 = true;
@@ -13053,18 +12970,17 @@ var valid2 = true;
 if(valid2){
 if(data8.group !== undefined){
 let data11 = data8.group;
-const _errs25 = errors;
-if(errors === _errs25){
-if(typeof data11 === "string"){
-if(!pattern52.test(data11)){
-return refuse(validate53, instancePath+"/create/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+if(true){
+if(isString(data11)){
+if(!pattern53.test(data11)){
+return refuse(validate53, instancePath+"/create/group", texts[82]);
 }
 }
 else {
 return refuse(validate53, instancePath+"/create/group", texts[1]);
 }
 }
-var valid2 = _errs25 === errors;
+var valid2 = true;
 }
 else {
 var valid2 = true;
@@ -13075,10 +12991,10 @@ var valid2 = true;
 }
 }
 else {
-return refuse(validate53, instancePath+"/create", texts[15]);
+return refuse(validate53, instancePath+"/create", texts[18]);
 }
 }
-var valid0 = _errs18 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -13086,36 +13002,33 @@ var valid0 = true;
 if(valid0){
 if(data.runAs !== undefined){
 let data12 = data.runAs;
-const _errs27 = errors;
-if(errors === _errs27){
+if(true){
 if(isTable(data12)){
 let missing2;
 if(((data12.user === undefined) && (missing2 = "user")) || ((data12.group === undefined) && (missing2 = "group"))){
 return refuse(validate53, instancePath+"/runAs", lacking(missing2));
 }
 else {
-const _errs29 = errors;
 for(const key2 in data12){
 if(!((key2 === "user") || (key2 === "group"))){
 return refuse(validate53, instancePath+"/runAs", texts[0]);
 break;
 }
 }
-if(_errs29 === errors){
+if(true){
 if(data12.user !== undefined){
 let data13 = data12.user;
-const _errs30 = errors;
-if(errors === _errs30){
-if(typeof data13 === "string"){
-if(!pattern52.test(data13)){
-return refuse(validate53, instancePath+"/runAs/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+if(true){
+if(isString(data13)){
+if(!pattern53.test(data13)){
+return refuse(validate53, instancePath+"/runAs/user", texts[82]);
 }
 }
 else {
 return refuse(validate53, instancePath+"/runAs/user", texts[1]);
 }
 }
-var valid3 = _errs30 === errors;
+var valid3 = true;
 }
 else {
 var valid3 = true;
@@ -13123,18 +13036,17 @@ var valid3 = true;
 if(valid3){
 if(data12.group !== undefined){
 let data14 = data12.group;
-const _errs32 = errors;
-if(errors === _errs32){
-if(typeof data14 === "string"){
-if(!pattern52.test(data14)){
-return refuse(validate53, instancePath+"/runAs/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+if(true){
+if(isString(data14)){
+if(!pattern53.test(data14)){
+return refuse(validate53, instancePath+"/runAs/group", texts[82]);
 }
 }
 else {
 return refuse(validate53, instancePath+"/runAs/group", texts[1]);
 }
 }
-var valid3 = _errs32 === errors;
+var valid3 = true;
 }
 else {
 var valid3 = true;
@@ -13144,10 +13056,10 @@ var valid3 = true;
 }
 }
 else {
-return refuse(validate53, instancePath+"/runAs", texts[15]);
+return refuse(validate53, instancePath+"/runAs", texts[18]);
 }
 }
-var valid0 = _errs27 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -13155,26 +13067,24 @@ var valid0 = true;
 if(valid0){
 if(data.afterwards !== undefined){
 let data15 = data.afterwards;
-const _errs34 = errors;
-if(errors === _errs34){
-if(Array.isArray(data15)){
+if(true){
+if(isArray(data15)){
 if(data15.length > 50){
-return refuse(validate53, instancePath+"/afterwards", texts[56]);
+return refuse(validate53, instancePath+"/afterwards", texts[72]);
 }
 else {
 var valid4 = true;
 const len1 = data15.length;
 for(let i1=0; i1<len1; i1++){
 let data16 = data15[i1];
-const _errs36 = errors;
-if(errors === _errs36){
-if(typeof data16 === "string"){
-if(!pattern93.test(data16)){
-return refuse(validate53, instancePath+"/afterwards/" + i1, "must match pattern \""+"^[^\\n\\r]*$"+"\"");
+if(true){
+if(isString(data16)){
+if(!pattern94.test(data16)){
+return refuse(validate53, instancePath+"/afterwards/" + i1, texts[108]);
 }
 else {
-if(data16.length > 5000 && [...data16].length > 5000){
-return refuse(validate53, instancePath+"/afterwards/" + i1, texts[65]);
+if(isLonger(data16, 5000)){
+return refuse(validate53, instancePath+"/afterwards/" + i1, texts[90]);
 }
 }
 }
@@ -13182,7 +13092,7 @@ else {
 return refuse(validate53, instancePath+"/afterwards/" + i1, texts[1]);
 }
 }
-var valid4 = _errs36 === errors;
+var valid4 = true;
 if(!valid4){
 break;
 }
@@ -13190,10 +13100,10 @@ break;
 }
 }
 else {
-return refuse(validate53, instancePath+"/afterwards", texts[11]);
+return refuse(validate53, instancePath+"/afterwards", texts[14]);
 }
 }
-var valid0 = _errs34 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -13211,7 +13121,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate53, instancePath, texts[15]);
+return refuse(validate53, instancePath, texts[18]);
 }
 }
 validate53.errors = vErrors;
@@ -13220,9 +13130,9 @@ return errors === 0;
 
 export const params_mount = validate54;
 const schema64 = {};
-const pattern163 = new RegExp("^[^\\s%]+$", "u");
-const pattern164 = new RegExp("^[a-z0-9._-]{1,32}$", "u");
-const pattern165 = new RegExp("^[^\\s,%]+$", "u");
+const pattern164 = new RegExp("^[^\\s%]+$", "u");
+const pattern165 = new RegExp("^[a-z0-9._-]{1,32}$", "u");
+const pattern166 = new RegExp("^[^\\s,%]+$", "u");
 
 function validate54(data, {instancePath=""}={}){
 let vErrors = null;
@@ -13240,25 +13150,23 @@ if((((data.path === undefined) && (missing0 = "path")) || ((data.source === unde
 return refuse(validate54, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
 if(!(((((key0 === "path") || (key0 === "source")) || (key0 === "type")) || (key0 === "options")) || (key0 === "nofail"))){
 return refuse(validate54, instancePath, texts[0]);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.path !== undefined){
 let data0 = data.path;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern35.test(data0)){
-return refuse(validate54, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(true){
+if(isString(data0)){
+if(!pattern36.test(data0)){
+return refuse(validate54, instancePath+"/path", texts[65]);
 }
 else {
-if(data0.length > 4096 && [...data0].length > 4096){
-return refuse(validate54, instancePath+"/path", texts[34]);
+if(isLonger(data0, 4096)){
+return refuse(validate54, instancePath+"/path", texts[42]);
 }
 }
 }
@@ -13266,7 +13174,7 @@ else {
 return refuse(validate54, instancePath+"/path", texts[1]);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -13274,15 +13182,14 @@ var valid0 = true;
 if(valid0){
 if(data.source !== undefined){
 let data1 = data.source;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern163.test(data1)){
-return refuse(validate54, instancePath+"/source", "must match pattern \""+"^[^\\s%]+$"+"\"");
+if(true){
+if(isString(data1)){
+if(!pattern164.test(data1)){
+return refuse(validate54, instancePath+"/source", texts[154]);
 }
 else {
-if(data1.length > 4096 && [...data1].length > 4096){
-return refuse(validate54, instancePath+"/source", texts[34]);
+if(isLonger(data1, 4096)){
+return refuse(validate54, instancePath+"/source", texts[42]);
 }
 }
 }
@@ -13290,7 +13197,7 @@ else {
 return refuse(validate54, instancePath+"/source", texts[1]);
 }
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -13298,47 +13205,44 @@ var valid0 = true;
 if(valid0){
 if(data.type !== undefined){
 let data2 = data.type;
-const _errs6 = errors;
-if(errors === _errs6){
-if(typeof data2 === "string"){
-if(!pattern164.test(data2)){
-return refuse(validate54, instancePath+"/type", "must match pattern \""+"^[a-z0-9._-]{1,32}$"+"\"");
+if(true){
+if(isString(data2)){
+if(!pattern165.test(data2)){
+return refuse(validate54, instancePath+"/type", texts[155]);
 }
 }
 else {
 return refuse(validate54, instancePath+"/type", texts[1]);
 }
 }
-var valid0 = _errs6 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 let data3 = data.options;
-const _errs8 = errors;
-if(errors === _errs8){
-if(Array.isArray(data3)){
+if(true){
+if(isArray(data3)){
 if(data3.length > 64){
-return refuse(validate54, instancePath+"/options", texts[27]);
+return refuse(validate54, instancePath+"/options", texts[34]);
 }
 else {
 var valid1 = true;
 const len0 = data3.length;
 for(let i0=0; i0<len0; i0++){
 let data4 = data3[i0];
-const _errs10 = errors;
-if(errors === _errs10){
-if(typeof data4 === "string"){
-if(!pattern165.test(data4)){
-return refuse(validate54, instancePath+"/options/" + i0, "must match pattern \""+"^[^\\s,%]+$"+"\"");
+if(true){
+if(isString(data4)){
+if(!pattern166.test(data4)){
+return refuse(validate54, instancePath+"/options/" + i0, texts[156]);
 }
 }
 else {
 return refuse(validate54, instancePath+"/options/" + i0, texts[1]);
 }
 }
-var valid1 = _errs10 === errors;
+var valid1 = true;
 if(!valid1){
 break;
 }
@@ -13346,16 +13250,15 @@ break;
 }
 }
 else {
-return refuse(validate54, instancePath+"/options", texts[11]);
+return refuse(validate54, instancePath+"/options", texts[14]);
 }
 }
-var valid0 = _errs8 === errors;
+var valid0 = true;
 if(valid0){
-const _errs12 = errors;
 if(typeof data.nofail !== "boolean"){
-return refuse(validate54, instancePath+"/nofail", texts[22]);
+return refuse(validate54, instancePath+"/nofail", texts[28]);
 }
-var valid0 = _errs12 === errors;
+var valid0 = true;
 }
 }
 }
@@ -13364,7 +13267,7 @@ var valid0 = _errs12 === errors;
 }
 }
 else {
-return refuse(validate54, instancePath, texts[15]);
+return refuse(validate54, instancePath, texts[18]);
 }
 }
 validate54.errors = vErrors;
@@ -13373,8 +13276,8 @@ return errors === 0;
 
 export const params_mysqlDatabase = validate55;
 const schema65 = {};
-const pattern166 = new RegExp("^[^\\n\\r\\t\\0]*$", "u");
-const pattern167 = new RegExp("^[a-z0-9_]{1,64}$", "u");
+const pattern167 = new RegExp("^[^\\n\\r\\t\\0]*$", "u");
+const pattern168 = new RegExp("^[a-z0-9_]{1,64}$", "u");
 
 function validate55(data, {instancePath=""}={}){
 let vErrors = null;
@@ -13386,29 +13289,27 @@ if((data.name === undefined) && (missing0 = "name")){
 return refuse(validate55, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
 if(!((((key0 === "name") || (key0 === "characterSet")) || (key0 === "collation")) || (key0 === "server"))){
 return refuse(validate55, instancePath, texts[0]);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.name !== undefined){
 let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern166.test(data0)){
-return refuse(validate55, instancePath+"/name", "must match pattern \""+"^[^\\n\\r\\t\\0]*$"+"\"");
+if(true){
+if(isString(data0)){
+if(!pattern167.test(data0)){
+return refuse(validate55, instancePath+"/name", texts[157]);
 }
 else {
-if(data0.length > 64 && [...data0].length > 64){
-return refuse(validate55, instancePath+"/name", texts[17]);
+if(isLonger(data0, 64)){
+return refuse(validate55, instancePath+"/name", texts[20]);
 }
 else {
 if(data0.length < 1){
-return refuse(validate55, instancePath+"/name", texts[18]);
+return refuse(validate55, instancePath+"/name", texts[21]);
 }
 }
 }
@@ -13417,7 +13318,7 @@ else {
 return refuse(validate55, instancePath+"/name", texts[1]);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -13425,18 +13326,17 @@ var valid0 = true;
 if(valid0){
 if(data.characterSet !== undefined){
 let data1 = data.characterSet;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern167.test(data1)){
-return refuse(validate55, instancePath+"/characterSet", "must match pattern \""+"^[a-z0-9_]{1,64}$"+"\"");
+if(true){
+if(isString(data1)){
+if(!pattern168.test(data1)){
+return refuse(validate55, instancePath+"/characterSet", texts[158]);
 }
 }
 else {
 return refuse(validate55, instancePath+"/characterSet", texts[1]);
 }
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -13444,18 +13344,17 @@ var valid0 = true;
 if(valid0){
 if(data.collation !== undefined){
 let data2 = data.collation;
-const _errs6 = errors;
-if(errors === _errs6){
-if(typeof data2 === "string"){
-if(!pattern167.test(data2)){
-return refuse(validate55, instancePath+"/collation", "must match pattern \""+"^[a-z0-9_]{1,64}$"+"\"");
+if(true){
+if(isString(data2)){
+if(!pattern168.test(data2)){
+return refuse(validate55, instancePath+"/collation", texts[158]);
 }
 }
 else {
 return refuse(validate55, instancePath+"/collation", texts[1]);
 }
 }
-var valid0 = _errs6 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -13463,28 +13362,25 @@ var valid0 = true;
 if(valid0){
 if(data.server !== undefined){
 let data3 = data.server;
-const _errs8 = errors;
-if(errors === _errs8){
+if(true){
 if(isTable(data3)){
-const _errs10 = errors;
 for(const key1 in data3){
 if(!(((key1 === "host") || (key1 === "port")) || (key1 === "optionFile"))){
 return refuse(validate55, instancePath+"/server", texts[0]);
 break;
 }
 }
-if(_errs10 === errors){
+if(true){
 if(data3.host !== undefined){
 let data4 = data3.host;
-const _errs11 = errors;
-if(errors === _errs11){
-if(typeof data4 === "string"){
-if(data4.length > 255 && [...data4].length > 255){
-return refuse(validate55, instancePath+"/server/host", texts[29]);
+if(true){
+if(isString(data4)){
+if(isLonger(data4, 255)){
+return refuse(validate55, instancePath+"/server/host", texts[36]);
 }
 else {
 if(data4.length < 1){
-return refuse(validate55, instancePath+"/server/host", texts[18]);
+return refuse(validate55, instancePath+"/server/host", texts[21]);
 }
 }
 }
@@ -13492,7 +13388,7 @@ else {
 return refuse(validate55, instancePath+"/server/host", texts[1]);
 }
 }
-var valid1 = _errs11 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -13500,14 +13396,13 @@ var valid1 = true;
 if(valid1){
 if(data3.port !== undefined){
 let data5 = data3.port;
-const _errs13 = errors;
-if(!(((typeof data5 == "number") && (!(data5 % 1) && !isNaN(data5))) && (isFinite(data5)))){
+if(!(isInteger(data5))){
 return refuse(validate55, instancePath+"/server/port", texts[3]);
 }
-if(errors === _errs13){
-if((typeof data5 == "number") && (isFinite(data5))){
+if(true){
+if(isNumber(data5)){
 if(data5 > 65535 || isNaN(data5)){
-return refuse(validate55, instancePath+"/server/port", texts[30]);
+return refuse(validate55, instancePath+"/server/port", texts[37]);
 }
 else {
 if(data5 < 1 || isNaN(data5)){
@@ -13516,7 +13411,7 @@ return refuse(validate55, instancePath+"/server/port", texts[5]);
 }
 }
 }
-var valid1 = _errs13 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -13524,15 +13419,14 @@ var valid1 = true;
 if(valid1){
 if(data3.optionFile !== undefined){
 let data6 = data3.optionFile;
-const _errs15 = errors;
-if(errors === _errs15){
-if(typeof data6 === "string"){
-if(!pattern35.test(data6)){
-return refuse(validate55, instancePath+"/server/optionFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(true){
+if(isString(data6)){
+if(!pattern36.test(data6)){
+return refuse(validate55, instancePath+"/server/optionFile", texts[65]);
 }
 else {
-if(data6.length > 4096 && [...data6].length > 4096){
-return refuse(validate55, instancePath+"/server/optionFile", texts[34]);
+if(isLonger(data6, 4096)){
+return refuse(validate55, instancePath+"/server/optionFile", texts[42]);
 }
 }
 }
@@ -13540,7 +13434,7 @@ else {
 return refuse(validate55, instancePath+"/server/optionFile", texts[1]);
 }
 }
-var valid1 = _errs15 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -13550,10 +13444,10 @@ var valid1 = true;
 }
 }
 else {
-return refuse(validate55, instancePath+"/server", texts[15]);
+return refuse(validate55, instancePath+"/server", texts[18]);
 }
 }
-var valid0 = _errs8 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -13565,7 +13459,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate55, instancePath, texts[15]);
+return refuse(validate55, instancePath, texts[18]);
 }
 }
 validate55.errors = vErrors;
@@ -13574,8 +13468,8 @@ return errors === 0;
 
 export const params_mysqlGrant = validate56;
 const schema66 = {};
-const pattern171 = new RegExp("^[a-z0-9%_.:/-]{1,255}$", "u");
-const pattern173 = new RegExp("^(?!USAGE$|GRANT OPTION$|ALL )[A-Z_]+( [A-Z]+){0,3}$", "u");
+const pattern172 = new RegExp("^[a-z0-9%_.:/-]{1,255}$", "u");
+const pattern174 = new RegExp("^(?!USAGE$|GRANT OPTION$|ALL )[A-Z_]+( [A-Z]+){0,3}$", "u");
 
 function validate56(data, {instancePath=""}={}){
 let vErrors = null;
@@ -13590,29 +13484,27 @@ if((((data.user === undefined) && (missing0 = "user")) || ((data.database === un
 return refuse(validate56, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
 if(!(((((key0 === "user") || (key0 === "from")) || (key0 === "database")) || (key0 === "privileges")) || (key0 === "server"))){
 return refuse(validate56, instancePath, texts[0]);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.user !== undefined){
 let data0 = data.user;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern166.test(data0)){
-return refuse(validate56, instancePath+"/user", "must match pattern \""+"^[^\\n\\r\\t\\0]*$"+"\"");
+if(true){
+if(isString(data0)){
+if(!pattern167.test(data0)){
+return refuse(validate56, instancePath+"/user", texts[157]);
 }
 else {
-if(data0.length > 80 && [...data0].length > 80){
-return refuse(validate56, instancePath+"/user", texts[87]);
+if(isLonger(data0, 80)){
+return refuse(validate56, instancePath+"/user", texts[159]);
 }
 else {
 if(data0.length < 1){
-return refuse(validate56, instancePath+"/user", texts[18]);
+return refuse(validate56, instancePath+"/user", texts[21]);
 }
 }
 }
@@ -13621,41 +13513,39 @@ else {
 return refuse(validate56, instancePath+"/user", texts[1]);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 let data1 = data.from;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern171.test(data1)){
-return refuse(validate56, instancePath+"/from", "must match pattern \""+"^[a-z0-9%_.:/-]{1,255}$"+"\"");
+if(true){
+if(isString(data1)){
+if(!pattern172.test(data1)){
+return refuse(validate56, instancePath+"/from", texts[160]);
 }
 }
 else {
 return refuse(validate56, instancePath+"/from", texts[1]);
 }
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 if(valid0){
 if(data.database !== undefined){
 let data2 = data.database;
-const _errs6 = errors;
-if(errors === _errs6){
-if(typeof data2 === "string"){
-if(!pattern166.test(data2)){
-return refuse(validate56, instancePath+"/database", "must match pattern \""+"^[^\\n\\r\\t\\0]*$"+"\"");
+if(true){
+if(isString(data2)){
+if(!pattern167.test(data2)){
+return refuse(validate56, instancePath+"/database", texts[157]);
 }
 else {
-if(data2.length > 64 && [...data2].length > 64){
-return refuse(validate56, instancePath+"/database", texts[17]);
+if(isLonger(data2, 64)){
+return refuse(validate56, instancePath+"/database", texts[20]);
 }
 else {
 if(data2.length < 1){
-return refuse(validate56, instancePath+"/database", texts[18]);
+return refuse(validate56, instancePath+"/database", texts[21]);
 }
 }
 }
@@ -13664,7 +13554,7 @@ else {
 return refuse(validate56, instancePath+"/database", texts[1]);
 }
 }
-var valid0 = _errs6 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -13672,33 +13562,31 @@ var valid0 = true;
 if(valid0){
 if(data.privileges !== undefined){
 let data3 = data.privileges;
-const _errs8 = errors;
-if(errors === _errs8){
-if(Array.isArray(data3)){
+if(true){
+if(isArray(data3)){
 if(data3.length > 100){
-return refuse(validate56, instancePath+"/privileges", texts[61]);
+return refuse(validate56, instancePath+"/privileges", texts[81]);
 }
 else {
 if(data3.length < 1){
-return refuse(validate56, instancePath+"/privileges", texts[28]);
+return refuse(validate56, instancePath+"/privileges", texts[35]);
 }
 else {
 var valid1 = true;
 const len0 = data3.length;
 for(let i0=0; i0<len0; i0++){
 let data4 = data3[i0];
-const _errs10 = errors;
-if(errors === _errs10){
-if(typeof data4 === "string"){
-if(!pattern173.test(data4)){
-return refuse(validate56, instancePath+"/privileges/" + i0, "must match pattern \""+"^(?!USAGE$|GRANT OPTION$|ALL )[A-Z_]+( [A-Z]+){0,3}$"+"\"");
+if(true){
+if(isString(data4)){
+if(!pattern174.test(data4)){
+return refuse(validate56, instancePath+"/privileges/" + i0, texts[161]);
 }
 }
 else {
 return refuse(validate56, instancePath+"/privileges/" + i0, texts[1]);
 }
 }
-var valid1 = _errs10 === errors;
+var valid1 = true;
 if(!valid1){
 break;
 }
@@ -13707,10 +13595,10 @@ break;
 }
 }
 else {
-return refuse(validate56, instancePath+"/privileges", texts[11]);
+return refuse(validate56, instancePath+"/privileges", texts[14]);
 }
 }
-var valid0 = _errs8 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -13718,28 +13606,25 @@ var valid0 = true;
 if(valid0){
 if(data.server !== undefined){
 let data5 = data.server;
-const _errs12 = errors;
-if(errors === _errs12){
+if(true){
 if(isTable(data5)){
-const _errs14 = errors;
 for(const key1 in data5){
 if(!(((key1 === "host") || (key1 === "port")) || (key1 === "optionFile"))){
 return refuse(validate56, instancePath+"/server", texts[0]);
 break;
 }
 }
-if(_errs14 === errors){
+if(true){
 if(data5.host !== undefined){
 let data6 = data5.host;
-const _errs15 = errors;
-if(errors === _errs15){
-if(typeof data6 === "string"){
-if(data6.length > 255 && [...data6].length > 255){
-return refuse(validate56, instancePath+"/server/host", texts[29]);
+if(true){
+if(isString(data6)){
+if(isLonger(data6, 255)){
+return refuse(validate56, instancePath+"/server/host", texts[36]);
 }
 else {
 if(data6.length < 1){
-return refuse(validate56, instancePath+"/server/host", texts[18]);
+return refuse(validate56, instancePath+"/server/host", texts[21]);
 }
 }
 }
@@ -13747,7 +13632,7 @@ else {
 return refuse(validate56, instancePath+"/server/host", texts[1]);
 }
 }
-var valid2 = _errs15 === errors;
+var valid2 = true;
 }
 else {
 var valid2 = true;
@@ -13755,14 +13640,13 @@ var valid2 = true;
 if(valid2){
 if(data5.port !== undefined){
 let data7 = data5.port;
-const _errs17 = errors;
-if(!(((typeof data7 == "number") && (!(data7 % 1) && !isNaN(data7))) && (isFinite(data7)))){
+if(!(isInteger(data7))){
 return refuse(validate56, instancePath+"/server/port", texts[3]);
 }
-if(errors === _errs17){
-if((typeof data7 == "number") && (isFinite(data7))){
+if(true){
+if(isNumber(data7)){
 if(data7 > 65535 || isNaN(data7)){
-return refuse(validate56, instancePath+"/server/port", texts[30]);
+return refuse(validate56, instancePath+"/server/port", texts[37]);
 }
 else {
 if(data7 < 1 || isNaN(data7)){
@@ -13771,7 +13655,7 @@ return refuse(validate56, instancePath+"/server/port", texts[5]);
 }
 }
 }
-var valid2 = _errs17 === errors;
+var valid2 = true;
 }
 else {
 var valid2 = true;
@@ -13779,15 +13663,14 @@ var valid2 = true;
 if(valid2){
 if(data5.optionFile !== undefined){
 let data8 = data5.optionFile;
-const _errs19 = errors;
-if(errors === _errs19){
-if(typeof data8 === "string"){
-if(!pattern35.test(data8)){
-return refuse(validate56, instancePath+"/server/optionFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(true){
+if(isString(data8)){
+if(!pattern36.test(data8)){
+return refuse(validate56, instancePath+"/server/optionFile", texts[65]);
 }
 else {
-if(data8.length > 4096 && [...data8].length > 4096){
-return refuse(validate56, instancePath+"/server/optionFile", texts[34]);
+if(isLonger(data8, 4096)){
+return refuse(validate56, instancePath+"/server/optionFile", texts[42]);
 }
 }
 }
@@ -13795,7 +13678,7 @@ else {
 return refuse(validate56, instancePath+"/server/optionFile", texts[1]);
 }
 }
-var valid2 = _errs19 === errors;
+var valid2 = true;
 }
 else {
 var valid2 = true;
@@ -13805,10 +13688,10 @@ var valid2 = true;
 }
 }
 else {
-return refuse(validate56, instancePath+"/server", texts[15]);
+return refuse(validate56, instancePath+"/server", texts[18]);
 }
 }
-var valid0 = _errs12 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -13821,7 +13704,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate56, instancePath, texts[15]);
+return refuse(validate56, instancePath, texts[18]);
 }
 }
 validate56.errors = vErrors;
@@ -13844,29 +13727,27 @@ if((data.name === undefined) && (missing0 = "name")){
 return refuse(validate57, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
 if(!(((((key0 === "name") || (key0 === "from")) || (key0 === "password")) || (key0 === "socket")) || (key0 === "server"))){
 return refuse(validate57, instancePath, texts[0]);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.name !== undefined){
 let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern166.test(data0)){
-return refuse(validate57, instancePath+"/name", "must match pattern \""+"^[^\\n\\r\\t\\0]*$"+"\"");
+if(true){
+if(isString(data0)){
+if(!pattern167.test(data0)){
+return refuse(validate57, instancePath+"/name", texts[157]);
 }
 else {
-if(data0.length > 80 && [...data0].length > 80){
-return refuse(validate57, instancePath+"/name", texts[87]);
+if(isLonger(data0, 80)){
+return refuse(validate57, instancePath+"/name", texts[159]);
 }
 else {
 if(data0.length < 1){
-return refuse(validate57, instancePath+"/name", texts[18]);
+return refuse(validate57, instancePath+"/name", texts[21]);
 }
 }
 }
@@ -13875,37 +13756,35 @@ else {
 return refuse(validate57, instancePath+"/name", texts[1]);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 let data1 = data.from;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern171.test(data1)){
-return refuse(validate57, instancePath+"/from", "must match pattern \""+"^[a-z0-9%_.:/-]{1,255}$"+"\"");
+if(true){
+if(isString(data1)){
+if(!pattern172.test(data1)){
+return refuse(validate57, instancePath+"/from", texts[160]);
 }
 }
 else {
 return refuse(validate57, instancePath+"/from", texts[1]);
 }
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 if(valid0){
 if(data.password !== undefined){
 let data2 = data.password;
-const _errs6 = errors;
-if(errors === _errs6){
-if(typeof data2 === "string"){
-if(data2.length > 256 && [...data2].length > 256){
-return refuse(validate57, instancePath+"/password", texts[36]);
+if(true){
+if(isString(data2)){
+if(isLonger(data2, 256)){
+return refuse(validate57, instancePath+"/password", texts[44]);
 }
 else {
 if(data2.length < 1){
-return refuse(validate57, instancePath+"/password", texts[18]);
+return refuse(validate57, instancePath+"/password", texts[21]);
 }
 }
 }
@@ -13913,7 +13792,7 @@ else {
 return refuse(validate57, instancePath+"/password", texts[1]);
 }
 }
-var valid0 = _errs6 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -13921,14 +13800,13 @@ var valid0 = true;
 if(valid0){
 if(data.socket !== undefined){
 let data3 = data.socket;
-const _errs8 = errors;
 if(typeof data3 !== "boolean"){
-return refuse(validate57, instancePath+"/socket", texts[22]);
+return refuse(validate57, instancePath+"/socket", texts[28]);
 }
 if(true !== data3){
 return refuse(validate57, instancePath+"/socket", texts[2]);
 }
-var valid0 = _errs8 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -13936,28 +13814,25 @@ var valid0 = true;
 if(valid0){
 if(data.server !== undefined){
 let data4 = data.server;
-const _errs10 = errors;
-if(errors === _errs10){
+if(true){
 if(isTable(data4)){
-const _errs12 = errors;
 for(const key1 in data4){
 if(!(((key1 === "host") || (key1 === "port")) || (key1 === "optionFile"))){
 return refuse(validate57, instancePath+"/server", texts[0]);
 break;
 }
 }
-if(_errs12 === errors){
+if(true){
 if(data4.host !== undefined){
 let data5 = data4.host;
-const _errs13 = errors;
-if(errors === _errs13){
-if(typeof data5 === "string"){
-if(data5.length > 255 && [...data5].length > 255){
-return refuse(validate57, instancePath+"/server/host", texts[29]);
+if(true){
+if(isString(data5)){
+if(isLonger(data5, 255)){
+return refuse(validate57, instancePath+"/server/host", texts[36]);
 }
 else {
 if(data5.length < 1){
-return refuse(validate57, instancePath+"/server/host", texts[18]);
+return refuse(validate57, instancePath+"/server/host", texts[21]);
 }
 }
 }
@@ -13965,7 +13840,7 @@ else {
 return refuse(validate57, instancePath+"/server/host", texts[1]);
 }
 }
-var valid1 = _errs13 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -13973,14 +13848,13 @@ var valid1 = true;
 if(valid1){
 if(data4.port !== undefined){
 let data6 = data4.port;
-const _errs15 = errors;
-if(!(((typeof data6 == "number") && (!(data6 % 1) && !isNaN(data6))) && (isFinite(data6)))){
+if(!(isInteger(data6))){
 return refuse(validate57, instancePath+"/server/port", texts[3]);
 }
-if(errors === _errs15){
-if((typeof data6 == "number") && (isFinite(data6))){
+if(true){
+if(isNumber(data6)){
 if(data6 > 65535 || isNaN(data6)){
-return refuse(validate57, instancePath+"/server/port", texts[30]);
+return refuse(validate57, instancePath+"/server/port", texts[37]);
 }
 else {
 if(data6 < 1 || isNaN(data6)){
@@ -13989,7 +13863,7 @@ return refuse(validate57, instancePath+"/server/port", texts[5]);
 }
 }
 }
-var valid1 = _errs15 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -13997,15 +13871,14 @@ var valid1 = true;
 if(valid1){
 if(data4.optionFile !== undefined){
 let data7 = data4.optionFile;
-const _errs17 = errors;
-if(errors === _errs17){
-if(typeof data7 === "string"){
-if(!pattern35.test(data7)){
-return refuse(validate57, instancePath+"/server/optionFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(true){
+if(isString(data7)){
+if(!pattern36.test(data7)){
+return refuse(validate57, instancePath+"/server/optionFile", texts[65]);
 }
 else {
-if(data7.length > 4096 && [...data7].length > 4096){
-return refuse(validate57, instancePath+"/server/optionFile", texts[34]);
+if(isLonger(data7, 4096)){
+return refuse(validate57, instancePath+"/server/optionFile", texts[42]);
 }
 }
 }
@@ -14013,7 +13886,7 @@ else {
 return refuse(validate57, instancePath+"/server/optionFile", texts[1]);
 }
 }
-var valid1 = _errs17 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -14023,10 +13896,10 @@ var valid1 = true;
 }
 }
 else {
-return refuse(validate57, instancePath+"/server", texts[15]);
+return refuse(validate57, instancePath+"/server", texts[18]);
 }
 }
-var valid0 = _errs10 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -14039,7 +13912,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate57, instancePath, texts[15]);
+return refuse(validate57, instancePath, texts[18]);
 }
 }
 validate57.errors = vErrors;
@@ -14048,8 +13921,8 @@ return errors === 0;
 
 export const params_package = validate58;
 const schema68 = {"properties":{"name":0,"version":0,"atLeast":0,"newest":0,"absent":0,"replaces":0,"recommends":0,"hold":0,"start":0}};
-const pattern178 = new RegExp("^([A-Za-z0-9][\\w+.-]*[\\w+.]|[A-Z])(:[a-z0-9_]+)?$", "u");
-const pattern179 = new RegExp("^[A-Za-z0-9._+~^:-]+$", "u");
+const pattern179 = new RegExp("^([A-Za-z0-9][\\w+.-]*[\\w+.]|[A-Z])(:[a-z0-9_]+)?$", "u");
+const pattern180 = new RegExp("^[A-Za-z0-9._+~^:-]+$", "u");
 
 function validate58(data, {instancePath=""}={}){
 let vErrors = null;
@@ -14064,25 +13937,23 @@ if((data.name === undefined) && (missing0 = "name")){
 return refuse(validate58, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
 if(!(func1.call(schema68.properties, key0))){
 return refuse(validate58, instancePath, texts[0]);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.name !== undefined){
 let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern178.test(data0)){
-return refuse(validate58, instancePath+"/name", "must match pattern \""+"^([A-Za-z0-9][\\w+.-]*[\\w+.]|[A-Z])(:[a-z0-9_]+)?$"+"\"");
+if(true){
+if(isString(data0)){
+if(!pattern179.test(data0)){
+return refuse(validate58, instancePath+"/name", texts[162]);
 }
 else {
-if(data0.length > 200 && [...data0].length > 200){
-return refuse(validate58, instancePath+"/name", texts[20]);
+if(isLonger(data0, 200)){
+return refuse(validate58, instancePath+"/name", texts[25]);
 }
 }
 }
@@ -14090,7 +13961,7 @@ else {
 return refuse(validate58, instancePath+"/name", texts[1]);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -14098,15 +13969,14 @@ var valid0 = true;
 if(valid0){
 if(data.version !== undefined){
 let data1 = data.version;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern179.test(data1)){
-return refuse(validate58, instancePath+"/version", "must match pattern \""+"^[A-Za-z0-9._+~^:-]+$"+"\"");
+if(true){
+if(isString(data1)){
+if(!pattern180.test(data1)){
+return refuse(validate58, instancePath+"/version", texts[163]);
 }
 else {
-if(data1.length > 200 && [...data1].length > 200){
-return refuse(validate58, instancePath+"/version", texts[20]);
+if(isLonger(data1, 200)){
+return refuse(validate58, instancePath+"/version", texts[25]);
 }
 }
 }
@@ -14114,7 +13984,7 @@ else {
 return refuse(validate58, instancePath+"/version", texts[1]);
 }
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -14122,15 +13992,14 @@ var valid0 = true;
 if(valid0){
 if(data.atLeast !== undefined){
 let data2 = data.atLeast;
-const _errs6 = errors;
-if(errors === _errs6){
-if(typeof data2 === "string"){
-if(!pattern179.test(data2)){
-return refuse(validate58, instancePath+"/atLeast", "must match pattern \""+"^[A-Za-z0-9._+~^:-]+$"+"\"");
+if(true){
+if(isString(data2)){
+if(!pattern180.test(data2)){
+return refuse(validate58, instancePath+"/atLeast", texts[163]);
 }
 else {
-if(data2.length > 200 && [...data2].length > 200){
-return refuse(validate58, instancePath+"/atLeast", texts[20]);
+if(isLonger(data2, 200)){
+return refuse(validate58, instancePath+"/atLeast", texts[25]);
 }
 }
 }
@@ -14138,29 +14007,27 @@ else {
 return refuse(validate58, instancePath+"/atLeast", texts[1]);
 }
 }
-var valid0 = _errs6 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.newest !== undefined){
-const _errs8 = errors;
 if(typeof data.newest !== "boolean"){
-return refuse(validate58, instancePath+"/newest", texts[22]);
+return refuse(validate58, instancePath+"/newest", texts[28]);
 }
-var valid0 = _errs8 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.absent !== undefined){
-const _errs10 = errors;
 if(typeof data.absent !== "boolean"){
-return refuse(validate58, instancePath+"/absent", texts[22]);
+return refuse(validate58, instancePath+"/absent", texts[28]);
 }
-var valid0 = _errs10 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -14168,26 +14035,24 @@ var valid0 = true;
 if(valid0){
 if(data.replaces !== undefined){
 let data5 = data.replaces;
-const _errs12 = errors;
-if(errors === _errs12){
-if(Array.isArray(data5)){
+if(true){
+if(isArray(data5)){
 if(data5.length > 100){
-return refuse(validate58, instancePath+"/replaces", texts[61]);
+return refuse(validate58, instancePath+"/replaces", texts[81]);
 }
 else {
 var valid1 = true;
 const len0 = data5.length;
 for(let i0=0; i0<len0; i0++){
 let data6 = data5[i0];
-const _errs14 = errors;
-if(errors === _errs14){
-if(typeof data6 === "string"){
-if(!pattern178.test(data6)){
-return refuse(validate58, instancePath+"/replaces/" + i0, "must match pattern \""+"^([A-Za-z0-9][\\w+.-]*[\\w+.]|[A-Z])(:[a-z0-9_]+)?$"+"\"");
+if(true){
+if(isString(data6)){
+if(!pattern179.test(data6)){
+return refuse(validate58, instancePath+"/replaces/" + i0, texts[162]);
 }
 else {
-if(data6.length > 200 && [...data6].length > 200){
-return refuse(validate58, instancePath+"/replaces/" + i0, texts[20]);
+if(isLonger(data6, 200)){
+return refuse(validate58, instancePath+"/replaces/" + i0, texts[25]);
 }
 }
 }
@@ -14195,7 +14060,7 @@ else {
 return refuse(validate58, instancePath+"/replaces/" + i0, texts[1]);
 }
 }
-var valid1 = _errs14 === errors;
+var valid1 = true;
 if(!valid1){
 break;
 }
@@ -14203,42 +14068,39 @@ break;
 }
 }
 else {
-return refuse(validate58, instancePath+"/replaces", texts[11]);
+return refuse(validate58, instancePath+"/replaces", texts[14]);
 }
 }
-var valid0 = _errs12 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.recommends !== undefined){
-const _errs16 = errors;
 if(typeof data.recommends !== "boolean"){
-return refuse(validate58, instancePath+"/recommends", texts[22]);
+return refuse(validate58, instancePath+"/recommends", texts[28]);
 }
-var valid0 = _errs16 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.hold !== undefined){
-const _errs18 = errors;
 if(typeof data.hold !== "boolean"){
-return refuse(validate58, instancePath+"/hold", texts[22]);
+return refuse(validate58, instancePath+"/hold", texts[28]);
 }
-var valid0 = _errs18 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-const _errs20 = errors;
 if(typeof data.start !== "boolean"){
-return refuse(validate58, instancePath+"/start", texts[22]);
+return refuse(validate58, instancePath+"/start", texts[28]);
 }
-var valid0 = _errs20 === errors;
+var valid0 = true;
 }
 }
 }
@@ -14251,7 +14113,7 @@ var valid0 = _errs20 === errors;
 }
 }
 else {
-return refuse(validate58, instancePath, texts[15]);
+return refuse(validate58, instancePath, texts[18]);
 }
 }
 validate58.errors = vErrors;
@@ -14260,7 +14122,8 @@ return errors === 0;
 
 export const params_packageUpdates = validate59;
 const schema69 = {};
-const pattern182 = new RegExp("^[A-Za-z0-9][\\w+.-]*$", "u");
+const pattern183 = new RegExp("^[A-Za-z0-9][\\w+.-]{0,199}$", "u");
+const pattern184 = new RegExp("^[A-Za-z0-9][\\w+.-]*$", "u");
 
 function validate59(data, {instancePath=""}={}){
 let vErrors = null;
@@ -14273,53 +14136,45 @@ data.only = "all";
 if(data.except === undefined){
 data.except = [];
 }
-const _errs1 = errors;
 for(const key0 in data){
-if(!((key0 === "only") || (key0 === "except"))){
+if(!(((key0 === "only") || (key0 === "packages")) || (key0 === "except"))){
 return refuse(validate59, instancePath, texts[0]);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 let data0 = data.only;
-const _errs2 = errors;
-if(typeof data0 !== "string"){
+if(!isString(data0)){
 return refuse(validate59, instancePath+"/only", texts[1]);
 }
 if(!((data0 === "all") || (data0 === "security"))){
-return refuse(validate59, instancePath+"/only", texts[35]);
+return refuse(validate59, instancePath+"/only", texts[43]);
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 if(valid0){
-let data1 = data.except;
-const _errs4 = errors;
-if(errors === _errs4){
-if(Array.isArray(data1)){
+if(data.packages !== undefined){
+let data1 = data.packages;
+if(true){
+if(isArray(data1)){
 if(data1.length > 1000){
-return refuse(validate59, instancePath+"/except", texts[23]);
+return refuse(validate59, instancePath+"/packages", texts[29]);
 }
 else {
 var valid1 = true;
 const len0 = data1.length;
 for(let i0=0; i0<len0; i0++){
 let data2 = data1[i0];
-const _errs6 = errors;
-if(errors === _errs6){
-if(typeof data2 === "string"){
-if(!pattern182.test(data2)){
-return refuse(validate59, instancePath+"/except/" + i0, "must match pattern \""+"^[A-Za-z0-9][\\w+.-]*$"+"\"");
-}
-else {
-if(data2.length > 200 && [...data2].length > 200){
-return refuse(validate59, instancePath+"/except/" + i0, texts[20]);
-}
+if(true){
+if(isString(data2)){
+if(!pattern183.test(data2)){
+return refuse(validate59, instancePath+"/packages/" + i0, texts[164]);
 }
 }
 else {
-return refuse(validate59, instancePath+"/except/" + i0, texts[1]);
+return refuse(validate59, instancePath+"/packages/" + i0, texts[1]);
 }
 }
-var valid1 = _errs6 === errors;
+var valid1 = true;
 if(!valid1){
 break;
 }
@@ -14327,15 +14182,59 @@ break;
 }
 }
 else {
-return refuse(validate59, instancePath+"/except", texts[11]);
+return refuse(validate59, instancePath+"/packages", texts[14]);
 }
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+let data3 = data.except;
+if(true){
+if(isArray(data3)){
+if(data3.length > 1000){
+return refuse(validate59, instancePath+"/except", texts[29]);
+}
+else {
+var valid2 = true;
+const len1 = data3.length;
+for(let i1=0; i1<len1; i1++){
+let data4 = data3[i1];
+if(true){
+if(isString(data4)){
+if(!pattern184.test(data4)){
+return refuse(validate59, instancePath+"/except/" + i1, texts[165]);
+}
+else {
+if(isLonger(data4, 200)){
+return refuse(validate59, instancePath+"/except/" + i1, texts[25]);
 }
 }
 }
 else {
-return refuse(validate59, instancePath, texts[15]);
+return refuse(validate59, instancePath+"/except/" + i1, texts[1]);
+}
+}
+var valid2 = true;
+if(!valid2){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate59, instancePath+"/except", texts[14]);
+}
+}
+var valid0 = true;
+}
+}
+}
+}
+else {
+return refuse(validate59, instancePath, texts[18]);
 }
 }
 validate59.errors = vErrors;
@@ -14344,7 +14243,7 @@ return errors === 0;
 
 export const params_postgresDatabase = validate60;
 const schema70 = {};
-const pattern185 = new RegExp("^[A-Z][A-Z0-9_]{1,20}$", "u");
+const pattern187 = new RegExp("^[A-Z][A-Z0-9_]{1,20}$", "u");
 
 function validate60(data, {instancePath=""}={}){
 let vErrors = null;
@@ -14356,29 +14255,27 @@ if((data.name === undefined) && (missing0 = "name")){
 return refuse(validate60, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
 if(!((((((key0 === "name") || (key0 === "owner")) || (key0 === "changeOwner")) || (key0 === "encoding")) || (key0 === "locale")) || (key0 === "server"))){
 return refuse(validate60, instancePath, texts[0]);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.name !== undefined){
 let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern77.test(data0)){
-return refuse(validate60, instancePath+"/name", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(true){
+if(isString(data0)){
+if(!pattern78.test(data0)){
+return refuse(validate60, instancePath+"/name", texts[100]);
 }
 else {
-if(data0.length > 63 && [...data0].length > 63){
-return refuse(validate60, instancePath+"/name", texts[88]);
+if(isLonger(data0, 63)){
+return refuse(validate60, instancePath+"/name", texts[166]);
 }
 else {
 if(data0.length < 1){
-return refuse(validate60, instancePath+"/name", texts[18]);
+return refuse(validate60, instancePath+"/name", texts[21]);
 }
 }
 }
@@ -14387,7 +14284,7 @@ else {
 return refuse(validate60, instancePath+"/name", texts[1]);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -14395,19 +14292,18 @@ var valid0 = true;
 if(valid0){
 if(data.owner !== undefined){
 let data1 = data.owner;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern77.test(data1)){
-return refuse(validate60, instancePath+"/owner", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(true){
+if(isString(data1)){
+if(!pattern78.test(data1)){
+return refuse(validate60, instancePath+"/owner", texts[100]);
 }
 else {
-if(data1.length > 63 && [...data1].length > 63){
-return refuse(validate60, instancePath+"/owner", texts[88]);
+if(isLonger(data1, 63)){
+return refuse(validate60, instancePath+"/owner", texts[166]);
 }
 else {
 if(data1.length < 1){
-return refuse(validate60, instancePath+"/owner", texts[18]);
+return refuse(validate60, instancePath+"/owner", texts[21]);
 }
 }
 }
@@ -14416,18 +14312,17 @@ else {
 return refuse(validate60, instancePath+"/owner", texts[1]);
 }
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.changeOwner !== undefined){
-const _errs6 = errors;
 if(typeof data.changeOwner !== "boolean"){
-return refuse(validate60, instancePath+"/changeOwner", texts[22]);
+return refuse(validate60, instancePath+"/changeOwner", texts[28]);
 }
-var valid0 = _errs6 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -14435,18 +14330,17 @@ var valid0 = true;
 if(valid0){
 if(data.encoding !== undefined){
 let data3 = data.encoding;
-const _errs8 = errors;
-if(errors === _errs8){
-if(typeof data3 === "string"){
-if(!pattern185.test(data3)){
-return refuse(validate60, instancePath+"/encoding", "must match pattern \""+"^[A-Z][A-Z0-9_]{1,20}$"+"\"");
+if(true){
+if(isString(data3)){
+if(!pattern187.test(data3)){
+return refuse(validate60, instancePath+"/encoding", texts[167]);
 }
 }
 else {
 return refuse(validate60, instancePath+"/encoding", texts[1]);
 }
 }
-var valid0 = _errs8 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -14454,19 +14348,18 @@ var valid0 = true;
 if(valid0){
 if(data.locale !== undefined){
 let data4 = data.locale;
-const _errs10 = errors;
-if(errors === _errs10){
-if(typeof data4 === "string"){
-if(!pattern77.test(data4)){
-return refuse(validate60, instancePath+"/locale", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(true){
+if(isString(data4)){
+if(!pattern78.test(data4)){
+return refuse(validate60, instancePath+"/locale", texts[100]);
 }
 else {
-if(data4.length > 63 && [...data4].length > 63){
-return refuse(validate60, instancePath+"/locale", texts[88]);
+if(isLonger(data4, 63)){
+return refuse(validate60, instancePath+"/locale", texts[166]);
 }
 else {
 if(data4.length < 1){
-return refuse(validate60, instancePath+"/locale", texts[18]);
+return refuse(validate60, instancePath+"/locale", texts[21]);
 }
 }
 }
@@ -14475,7 +14368,7 @@ else {
 return refuse(validate60, instancePath+"/locale", texts[1]);
 }
 }
-var valid0 = _errs10 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -14483,28 +14376,25 @@ var valid0 = true;
 if(valid0){
 if(data.server !== undefined){
 let data5 = data.server;
-const _errs12 = errors;
-if(errors === _errs12){
+if(true){
 if(isTable(data5)){
-const _errs14 = errors;
 for(const key1 in data5){
 if(!(((((((key1 === "host") || (key1 === "port")) || (key1 === "user")) || (key1 === "passwordFile")) || (key1 === "sslMode")) || (key1 === "authority")) || (key1 === "service"))){
 return refuse(validate60, instancePath+"/server", texts[0]);
 break;
 }
 }
-if(_errs14 === errors){
+if(true){
 if(data5.host !== undefined){
 let data6 = data5.host;
-const _errs15 = errors;
-if(errors === _errs15){
-if(typeof data6 === "string"){
-if(data6.length > 255 && [...data6].length > 255){
-return refuse(validate60, instancePath+"/server/host", texts[29]);
+if(true){
+if(isString(data6)){
+if(isLonger(data6, 255)){
+return refuse(validate60, instancePath+"/server/host", texts[36]);
 }
 else {
 if(data6.length < 1){
-return refuse(validate60, instancePath+"/server/host", texts[18]);
+return refuse(validate60, instancePath+"/server/host", texts[21]);
 }
 }
 }
@@ -14512,7 +14402,7 @@ else {
 return refuse(validate60, instancePath+"/server/host", texts[1]);
 }
 }
-var valid1 = _errs15 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -14520,14 +14410,13 @@ var valid1 = true;
 if(valid1){
 if(data5.port !== undefined){
 let data7 = data5.port;
-const _errs17 = errors;
-if(!(((typeof data7 == "number") && (!(data7 % 1) && !isNaN(data7))) && (isFinite(data7)))){
+if(!(isInteger(data7))){
 return refuse(validate60, instancePath+"/server/port", texts[3]);
 }
-if(errors === _errs17){
-if((typeof data7 == "number") && (isFinite(data7))){
+if(true){
+if(isNumber(data7)){
 if(data7 > 65535 || isNaN(data7)){
-return refuse(validate60, instancePath+"/server/port", texts[30]);
+return refuse(validate60, instancePath+"/server/port", texts[37]);
 }
 else {
 if(data7 < 1 || isNaN(data7)){
@@ -14536,7 +14425,7 @@ return refuse(validate60, instancePath+"/server/port", texts[5]);
 }
 }
 }
-var valid1 = _errs17 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -14544,19 +14433,18 @@ var valid1 = true;
 if(valid1){
 if(data5.user !== undefined){
 let data8 = data5.user;
-const _errs19 = errors;
-if(errors === _errs19){
-if(typeof data8 === "string"){
-if(!pattern77.test(data8)){
-return refuse(validate60, instancePath+"/server/user", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(true){
+if(isString(data8)){
+if(!pattern78.test(data8)){
+return refuse(validate60, instancePath+"/server/user", texts[100]);
 }
 else {
-if(data8.length > 63 && [...data8].length > 63){
-return refuse(validate60, instancePath+"/server/user", texts[88]);
+if(isLonger(data8, 63)){
+return refuse(validate60, instancePath+"/server/user", texts[166]);
 }
 else {
 if(data8.length < 1){
-return refuse(validate60, instancePath+"/server/user", texts[18]);
+return refuse(validate60, instancePath+"/server/user", texts[21]);
 }
 }
 }
@@ -14565,7 +14453,7 @@ else {
 return refuse(validate60, instancePath+"/server/user", texts[1]);
 }
 }
-var valid1 = _errs19 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -14573,15 +14461,14 @@ var valid1 = true;
 if(valid1){
 if(data5.passwordFile !== undefined){
 let data9 = data5.passwordFile;
-const _errs21 = errors;
-if(errors === _errs21){
-if(typeof data9 === "string"){
-if(!pattern35.test(data9)){
-return refuse(validate60, instancePath+"/server/passwordFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(true){
+if(isString(data9)){
+if(!pattern36.test(data9)){
+return refuse(validate60, instancePath+"/server/passwordFile", texts[65]);
 }
 else {
-if(data9.length > 4096 && [...data9].length > 4096){
-return refuse(validate60, instancePath+"/server/passwordFile", texts[34]);
+if(isLonger(data9, 4096)){
+return refuse(validate60, instancePath+"/server/passwordFile", texts[42]);
 }
 }
 }
@@ -14589,7 +14476,7 @@ else {
 return refuse(validate60, instancePath+"/server/passwordFile", texts[1]);
 }
 }
-var valid1 = _errs21 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -14597,14 +14484,13 @@ var valid1 = true;
 if(valid1){
 if(data5.sslMode !== undefined){
 let data10 = data5.sslMode;
-const _errs23 = errors;
-if(typeof data10 !== "string"){
+if(!isString(data10)){
 return refuse(validate60, instancePath+"/server/sslMode", texts[1]);
 }
 if(!(((((data10 === "disable") || (data10 === "prefer")) || (data10 === "require")) || (data10 === "verify-ca")) || (data10 === "verify-full"))){
-return refuse(validate60, instancePath+"/server/sslMode", texts[35]);
+return refuse(validate60, instancePath+"/server/sslMode", texts[43]);
 }
-var valid1 = _errs23 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -14612,15 +14498,14 @@ var valid1 = true;
 if(valid1){
 if(data5.authority !== undefined){
 let data11 = data5.authority;
-const _errs25 = errors;
-if(errors === _errs25){
-if(typeof data11 === "string"){
-if(!pattern35.test(data11)){
-return refuse(validate60, instancePath+"/server/authority", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(true){
+if(isString(data11)){
+if(!pattern36.test(data11)){
+return refuse(validate60, instancePath+"/server/authority", texts[65]);
 }
 else {
-if(data11.length > 4096 && [...data11].length > 4096){
-return refuse(validate60, instancePath+"/server/authority", texts[34]);
+if(isLonger(data11, 4096)){
+return refuse(validate60, instancePath+"/server/authority", texts[42]);
 }
 }
 }
@@ -14628,7 +14513,7 @@ else {
 return refuse(validate60, instancePath+"/server/authority", texts[1]);
 }
 }
-var valid1 = _errs25 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -14636,19 +14521,18 @@ var valid1 = true;
 if(valid1){
 if(data5.service !== undefined){
 let data12 = data5.service;
-const _errs27 = errors;
-if(errors === _errs27){
-if(typeof data12 === "string"){
-if(!pattern77.test(data12)){
-return refuse(validate60, instancePath+"/server/service", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(true){
+if(isString(data12)){
+if(!pattern78.test(data12)){
+return refuse(validate60, instancePath+"/server/service", texts[100]);
 }
 else {
-if(data12.length > 63 && [...data12].length > 63){
-return refuse(validate60, instancePath+"/server/service", texts[88]);
+if(isLonger(data12, 63)){
+return refuse(validate60, instancePath+"/server/service", texts[166]);
 }
 else {
 if(data12.length < 1){
-return refuse(validate60, instancePath+"/server/service", texts[18]);
+return refuse(validate60, instancePath+"/server/service", texts[21]);
 }
 }
 }
@@ -14657,7 +14541,7 @@ else {
 return refuse(validate60, instancePath+"/server/service", texts[1]);
 }
 }
-var valid1 = _errs27 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -14671,10 +14555,10 @@ var valid1 = true;
 }
 }
 else {
-return refuse(validate60, instancePath+"/server", texts[15]);
+return refuse(validate60, instancePath+"/server", texts[18]);
 }
 }
-var valid0 = _errs12 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -14688,7 +14572,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate60, instancePath, texts[15]);
+return refuse(validate60, instancePath, texts[18]);
 }
 }
 validate60.errors = vErrors;
@@ -14708,29 +14592,27 @@ if(((data.name === undefined) && (missing0 = "name")) || ((data.database === und
 return refuse(validate61, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
 if(!((((key0 === "name") || (key0 === "database")) || (key0 === "version")) || (key0 === "server"))){
 return refuse(validate61, instancePath, texts[0]);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.name !== undefined){
 let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern77.test(data0)){
-return refuse(validate61, instancePath+"/name", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(true){
+if(isString(data0)){
+if(!pattern78.test(data0)){
+return refuse(validate61, instancePath+"/name", texts[100]);
 }
 else {
-if(data0.length > 63 && [...data0].length > 63){
-return refuse(validate61, instancePath+"/name", texts[88]);
+if(isLonger(data0, 63)){
+return refuse(validate61, instancePath+"/name", texts[166]);
 }
 else {
 if(data0.length < 1){
-return refuse(validate61, instancePath+"/name", texts[18]);
+return refuse(validate61, instancePath+"/name", texts[21]);
 }
 }
 }
@@ -14739,7 +14621,7 @@ else {
 return refuse(validate61, instancePath+"/name", texts[1]);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -14747,19 +14629,18 @@ var valid0 = true;
 if(valid0){
 if(data.database !== undefined){
 let data1 = data.database;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern77.test(data1)){
-return refuse(validate61, instancePath+"/database", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(true){
+if(isString(data1)){
+if(!pattern78.test(data1)){
+return refuse(validate61, instancePath+"/database", texts[100]);
 }
 else {
-if(data1.length > 63 && [...data1].length > 63){
-return refuse(validate61, instancePath+"/database", texts[88]);
+if(isLonger(data1, 63)){
+return refuse(validate61, instancePath+"/database", texts[166]);
 }
 else {
 if(data1.length < 1){
-return refuse(validate61, instancePath+"/database", texts[18]);
+return refuse(validate61, instancePath+"/database", texts[21]);
 }
 }
 }
@@ -14768,7 +14649,7 @@ else {
 return refuse(validate61, instancePath+"/database", texts[1]);
 }
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -14776,19 +14657,18 @@ var valid0 = true;
 if(valid0){
 if(data.version !== undefined){
 let data2 = data.version;
-const _errs6 = errors;
-if(errors === _errs6){
-if(typeof data2 === "string"){
-if(!pattern77.test(data2)){
-return refuse(validate61, instancePath+"/version", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(true){
+if(isString(data2)){
+if(!pattern78.test(data2)){
+return refuse(validate61, instancePath+"/version", texts[100]);
 }
 else {
-if(data2.length > 63 && [...data2].length > 63){
-return refuse(validate61, instancePath+"/version", texts[88]);
+if(isLonger(data2, 63)){
+return refuse(validate61, instancePath+"/version", texts[166]);
 }
 else {
 if(data2.length < 1){
-return refuse(validate61, instancePath+"/version", texts[18]);
+return refuse(validate61, instancePath+"/version", texts[21]);
 }
 }
 }
@@ -14797,7 +14677,7 @@ else {
 return refuse(validate61, instancePath+"/version", texts[1]);
 }
 }
-var valid0 = _errs6 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -14805,28 +14685,25 @@ var valid0 = true;
 if(valid0){
 if(data.server !== undefined){
 let data3 = data.server;
-const _errs8 = errors;
-if(errors === _errs8){
+if(true){
 if(isTable(data3)){
-const _errs10 = errors;
 for(const key1 in data3){
 if(!(((((((key1 === "host") || (key1 === "port")) || (key1 === "user")) || (key1 === "passwordFile")) || (key1 === "sslMode")) || (key1 === "authority")) || (key1 === "service"))){
 return refuse(validate61, instancePath+"/server", texts[0]);
 break;
 }
 }
-if(_errs10 === errors){
+if(true){
 if(data3.host !== undefined){
 let data4 = data3.host;
-const _errs11 = errors;
-if(errors === _errs11){
-if(typeof data4 === "string"){
-if(data4.length > 255 && [...data4].length > 255){
-return refuse(validate61, instancePath+"/server/host", texts[29]);
+if(true){
+if(isString(data4)){
+if(isLonger(data4, 255)){
+return refuse(validate61, instancePath+"/server/host", texts[36]);
 }
 else {
 if(data4.length < 1){
-return refuse(validate61, instancePath+"/server/host", texts[18]);
+return refuse(validate61, instancePath+"/server/host", texts[21]);
 }
 }
 }
@@ -14834,7 +14711,7 @@ else {
 return refuse(validate61, instancePath+"/server/host", texts[1]);
 }
 }
-var valid1 = _errs11 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -14842,14 +14719,13 @@ var valid1 = true;
 if(valid1){
 if(data3.port !== undefined){
 let data5 = data3.port;
-const _errs13 = errors;
-if(!(((typeof data5 == "number") && (!(data5 % 1) && !isNaN(data5))) && (isFinite(data5)))){
+if(!(isInteger(data5))){
 return refuse(validate61, instancePath+"/server/port", texts[3]);
 }
-if(errors === _errs13){
-if((typeof data5 == "number") && (isFinite(data5))){
+if(true){
+if(isNumber(data5)){
 if(data5 > 65535 || isNaN(data5)){
-return refuse(validate61, instancePath+"/server/port", texts[30]);
+return refuse(validate61, instancePath+"/server/port", texts[37]);
 }
 else {
 if(data5 < 1 || isNaN(data5)){
@@ -14858,7 +14734,7 @@ return refuse(validate61, instancePath+"/server/port", texts[5]);
 }
 }
 }
-var valid1 = _errs13 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -14866,19 +14742,18 @@ var valid1 = true;
 if(valid1){
 if(data3.user !== undefined){
 let data6 = data3.user;
-const _errs15 = errors;
-if(errors === _errs15){
-if(typeof data6 === "string"){
-if(!pattern77.test(data6)){
-return refuse(validate61, instancePath+"/server/user", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(true){
+if(isString(data6)){
+if(!pattern78.test(data6)){
+return refuse(validate61, instancePath+"/server/user", texts[100]);
 }
 else {
-if(data6.length > 63 && [...data6].length > 63){
-return refuse(validate61, instancePath+"/server/user", texts[88]);
+if(isLonger(data6, 63)){
+return refuse(validate61, instancePath+"/server/user", texts[166]);
 }
 else {
 if(data6.length < 1){
-return refuse(validate61, instancePath+"/server/user", texts[18]);
+return refuse(validate61, instancePath+"/server/user", texts[21]);
 }
 }
 }
@@ -14887,7 +14762,7 @@ else {
 return refuse(validate61, instancePath+"/server/user", texts[1]);
 }
 }
-var valid1 = _errs15 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -14895,15 +14770,14 @@ var valid1 = true;
 if(valid1){
 if(data3.passwordFile !== undefined){
 let data7 = data3.passwordFile;
-const _errs17 = errors;
-if(errors === _errs17){
-if(typeof data7 === "string"){
-if(!pattern35.test(data7)){
-return refuse(validate61, instancePath+"/server/passwordFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(true){
+if(isString(data7)){
+if(!pattern36.test(data7)){
+return refuse(validate61, instancePath+"/server/passwordFile", texts[65]);
 }
 else {
-if(data7.length > 4096 && [...data7].length > 4096){
-return refuse(validate61, instancePath+"/server/passwordFile", texts[34]);
+if(isLonger(data7, 4096)){
+return refuse(validate61, instancePath+"/server/passwordFile", texts[42]);
 }
 }
 }
@@ -14911,7 +14785,7 @@ else {
 return refuse(validate61, instancePath+"/server/passwordFile", texts[1]);
 }
 }
-var valid1 = _errs17 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -14919,14 +14793,13 @@ var valid1 = true;
 if(valid1){
 if(data3.sslMode !== undefined){
 let data8 = data3.sslMode;
-const _errs19 = errors;
-if(typeof data8 !== "string"){
+if(!isString(data8)){
 return refuse(validate61, instancePath+"/server/sslMode", texts[1]);
 }
 if(!(((((data8 === "disable") || (data8 === "prefer")) || (data8 === "require")) || (data8 === "verify-ca")) || (data8 === "verify-full"))){
-return refuse(validate61, instancePath+"/server/sslMode", texts[35]);
+return refuse(validate61, instancePath+"/server/sslMode", texts[43]);
 }
-var valid1 = _errs19 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -14934,15 +14807,14 @@ var valid1 = true;
 if(valid1){
 if(data3.authority !== undefined){
 let data9 = data3.authority;
-const _errs21 = errors;
-if(errors === _errs21){
-if(typeof data9 === "string"){
-if(!pattern35.test(data9)){
-return refuse(validate61, instancePath+"/server/authority", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(true){
+if(isString(data9)){
+if(!pattern36.test(data9)){
+return refuse(validate61, instancePath+"/server/authority", texts[65]);
 }
 else {
-if(data9.length > 4096 && [...data9].length > 4096){
-return refuse(validate61, instancePath+"/server/authority", texts[34]);
+if(isLonger(data9, 4096)){
+return refuse(validate61, instancePath+"/server/authority", texts[42]);
 }
 }
 }
@@ -14950,7 +14822,7 @@ else {
 return refuse(validate61, instancePath+"/server/authority", texts[1]);
 }
 }
-var valid1 = _errs21 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -14958,19 +14830,18 @@ var valid1 = true;
 if(valid1){
 if(data3.service !== undefined){
 let data10 = data3.service;
-const _errs23 = errors;
-if(errors === _errs23){
-if(typeof data10 === "string"){
-if(!pattern77.test(data10)){
-return refuse(validate61, instancePath+"/server/service", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(true){
+if(isString(data10)){
+if(!pattern78.test(data10)){
+return refuse(validate61, instancePath+"/server/service", texts[100]);
 }
 else {
-if(data10.length > 63 && [...data10].length > 63){
-return refuse(validate61, instancePath+"/server/service", texts[88]);
+if(isLonger(data10, 63)){
+return refuse(validate61, instancePath+"/server/service", texts[166]);
 }
 else {
 if(data10.length < 1){
-return refuse(validate61, instancePath+"/server/service", texts[18]);
+return refuse(validate61, instancePath+"/server/service", texts[21]);
 }
 }
 }
@@ -14979,7 +14850,7 @@ else {
 return refuse(validate61, instancePath+"/server/service", texts[1]);
 }
 }
-var valid1 = _errs23 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -14993,10 +14864,10 @@ var valid1 = true;
 }
 }
 else {
-return refuse(validate61, instancePath+"/server", texts[15]);
+return refuse(validate61, instancePath+"/server", texts[18]);
 }
 }
-var valid0 = _errs8 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -15008,7 +14879,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate61, instancePath, texts[15]);
+return refuse(validate61, instancePath, texts[18]);
 }
 }
 validate61.errors = vErrors;
@@ -15031,29 +14902,27 @@ if((data.user === undefined) && (missing0 = "user")){
 return refuse(validate62, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
 if(!(((((((key0 === "user") || (key0 === "privilege")) || (key0 === "on")) || (key0 === "database")) || (key0 === "schema")) || (key0 === "role")) || (key0 === "server"))){
 return refuse(validate62, instancePath, texts[0]);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.user !== undefined){
 let data0 = data.user;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern77.test(data0)){
-return refuse(validate62, instancePath+"/user", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(true){
+if(isString(data0)){
+if(!pattern78.test(data0)){
+return refuse(validate62, instancePath+"/user", texts[100]);
 }
 else {
-if(data0.length > 63 && [...data0].length > 63){
-return refuse(validate62, instancePath+"/user", texts[88]);
+if(isLonger(data0, 63)){
+return refuse(validate62, instancePath+"/user", texts[166]);
 }
 else {
 if(data0.length < 1){
-return refuse(validate62, instancePath+"/user", texts[18]);
+return refuse(validate62, instancePath+"/user", texts[21]);
 }
 }
 }
@@ -15062,7 +14931,7 @@ else {
 return refuse(validate62, instancePath+"/user", texts[1]);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -15070,14 +14939,13 @@ var valid0 = true;
 if(valid0){
 if(data.privilege !== undefined){
 let data1 = data.privilege;
-const _errs4 = errors;
-if(typeof data1 !== "string"){
+if(!isString(data1)){
 return refuse(validate62, instancePath+"/privilege", texts[1]);
 }
 if(!(((((((((((data1 === "CONNECT") || (data1 === "CREATE")) || (data1 === "TEMPORARY")) || (data1 === "USAGE")) || (data1 === "SELECT")) || (data1 === "INSERT")) || (data1 === "UPDATE")) || (data1 === "DELETE")) || (data1 === "TRUNCATE")) || (data1 === "REFERENCES")) || (data1 === "TRIGGER"))){
-return refuse(validate62, instancePath+"/privilege", texts[35]);
+return refuse(validate62, instancePath+"/privilege", texts[43]);
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -15085,14 +14953,13 @@ var valid0 = true;
 if(valid0){
 if(data.on !== undefined){
 let data2 = data.on;
-const _errs6 = errors;
-if(typeof data2 !== "string"){
+if(!isString(data2)){
 return refuse(validate62, instancePath+"/on", texts[1]);
 }
 if(!((((data2 === "database") || (data2 === "schema")) || (data2 === "tables")) || (data2 === "sequences"))){
-return refuse(validate62, instancePath+"/on", texts[35]);
+return refuse(validate62, instancePath+"/on", texts[43]);
 }
-var valid0 = _errs6 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -15100,19 +14967,18 @@ var valid0 = true;
 if(valid0){
 if(data.database !== undefined){
 let data3 = data.database;
-const _errs8 = errors;
-if(errors === _errs8){
-if(typeof data3 === "string"){
-if(!pattern77.test(data3)){
-return refuse(validate62, instancePath+"/database", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(true){
+if(isString(data3)){
+if(!pattern78.test(data3)){
+return refuse(validate62, instancePath+"/database", texts[100]);
 }
 else {
-if(data3.length > 63 && [...data3].length > 63){
-return refuse(validate62, instancePath+"/database", texts[88]);
+if(isLonger(data3, 63)){
+return refuse(validate62, instancePath+"/database", texts[166]);
 }
 else {
 if(data3.length < 1){
-return refuse(validate62, instancePath+"/database", texts[18]);
+return refuse(validate62, instancePath+"/database", texts[21]);
 }
 }
 }
@@ -15121,26 +14987,25 @@ else {
 return refuse(validate62, instancePath+"/database", texts[1]);
 }
 }
-var valid0 = _errs8 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 let data4 = data.schema;
-const _errs10 = errors;
-if(errors === _errs10){
-if(typeof data4 === "string"){
-if(!pattern77.test(data4)){
-return refuse(validate62, instancePath+"/schema", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(true){
+if(isString(data4)){
+if(!pattern78.test(data4)){
+return refuse(validate62, instancePath+"/schema", texts[100]);
 }
 else {
-if(data4.length > 63 && [...data4].length > 63){
-return refuse(validate62, instancePath+"/schema", texts[88]);
+if(isLonger(data4, 63)){
+return refuse(validate62, instancePath+"/schema", texts[166]);
 }
 else {
 if(data4.length < 1){
-return refuse(validate62, instancePath+"/schema", texts[18]);
+return refuse(validate62, instancePath+"/schema", texts[21]);
 }
 }
 }
@@ -15149,23 +15014,22 @@ else {
 return refuse(validate62, instancePath+"/schema", texts[1]);
 }
 }
-var valid0 = _errs10 === errors;
+var valid0 = true;
 if(valid0){
 if(data.role !== undefined){
 let data5 = data.role;
-const _errs12 = errors;
-if(errors === _errs12){
-if(typeof data5 === "string"){
-if(!pattern77.test(data5)){
-return refuse(validate62, instancePath+"/role", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(true){
+if(isString(data5)){
+if(!pattern78.test(data5)){
+return refuse(validate62, instancePath+"/role", texts[100]);
 }
 else {
-if(data5.length > 63 && [...data5].length > 63){
-return refuse(validate62, instancePath+"/role", texts[88]);
+if(isLonger(data5, 63)){
+return refuse(validate62, instancePath+"/role", texts[166]);
 }
 else {
 if(data5.length < 1){
-return refuse(validate62, instancePath+"/role", texts[18]);
+return refuse(validate62, instancePath+"/role", texts[21]);
 }
 }
 }
@@ -15174,7 +15038,7 @@ else {
 return refuse(validate62, instancePath+"/role", texts[1]);
 }
 }
-var valid0 = _errs12 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -15182,28 +15046,25 @@ var valid0 = true;
 if(valid0){
 if(data.server !== undefined){
 let data6 = data.server;
-const _errs14 = errors;
-if(errors === _errs14){
+if(true){
 if(isTable(data6)){
-const _errs16 = errors;
 for(const key1 in data6){
 if(!(((((((key1 === "host") || (key1 === "port")) || (key1 === "user")) || (key1 === "passwordFile")) || (key1 === "sslMode")) || (key1 === "authority")) || (key1 === "service"))){
 return refuse(validate62, instancePath+"/server", texts[0]);
 break;
 }
 }
-if(_errs16 === errors){
+if(true){
 if(data6.host !== undefined){
 let data7 = data6.host;
-const _errs17 = errors;
-if(errors === _errs17){
-if(typeof data7 === "string"){
-if(data7.length > 255 && [...data7].length > 255){
-return refuse(validate62, instancePath+"/server/host", texts[29]);
+if(true){
+if(isString(data7)){
+if(isLonger(data7, 255)){
+return refuse(validate62, instancePath+"/server/host", texts[36]);
 }
 else {
 if(data7.length < 1){
-return refuse(validate62, instancePath+"/server/host", texts[18]);
+return refuse(validate62, instancePath+"/server/host", texts[21]);
 }
 }
 }
@@ -15211,7 +15072,7 @@ else {
 return refuse(validate62, instancePath+"/server/host", texts[1]);
 }
 }
-var valid1 = _errs17 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -15219,14 +15080,13 @@ var valid1 = true;
 if(valid1){
 if(data6.port !== undefined){
 let data8 = data6.port;
-const _errs19 = errors;
-if(!(((typeof data8 == "number") && (!(data8 % 1) && !isNaN(data8))) && (isFinite(data8)))){
+if(!(isInteger(data8))){
 return refuse(validate62, instancePath+"/server/port", texts[3]);
 }
-if(errors === _errs19){
-if((typeof data8 == "number") && (isFinite(data8))){
+if(true){
+if(isNumber(data8)){
 if(data8 > 65535 || isNaN(data8)){
-return refuse(validate62, instancePath+"/server/port", texts[30]);
+return refuse(validate62, instancePath+"/server/port", texts[37]);
 }
 else {
 if(data8 < 1 || isNaN(data8)){
@@ -15235,7 +15095,7 @@ return refuse(validate62, instancePath+"/server/port", texts[5]);
 }
 }
 }
-var valid1 = _errs19 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -15243,19 +15103,18 @@ var valid1 = true;
 if(valid1){
 if(data6.user !== undefined){
 let data9 = data6.user;
-const _errs21 = errors;
-if(errors === _errs21){
-if(typeof data9 === "string"){
-if(!pattern77.test(data9)){
-return refuse(validate62, instancePath+"/server/user", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(true){
+if(isString(data9)){
+if(!pattern78.test(data9)){
+return refuse(validate62, instancePath+"/server/user", texts[100]);
 }
 else {
-if(data9.length > 63 && [...data9].length > 63){
-return refuse(validate62, instancePath+"/server/user", texts[88]);
+if(isLonger(data9, 63)){
+return refuse(validate62, instancePath+"/server/user", texts[166]);
 }
 else {
 if(data9.length < 1){
-return refuse(validate62, instancePath+"/server/user", texts[18]);
+return refuse(validate62, instancePath+"/server/user", texts[21]);
 }
 }
 }
@@ -15264,7 +15123,7 @@ else {
 return refuse(validate62, instancePath+"/server/user", texts[1]);
 }
 }
-var valid1 = _errs21 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -15272,15 +15131,14 @@ var valid1 = true;
 if(valid1){
 if(data6.passwordFile !== undefined){
 let data10 = data6.passwordFile;
-const _errs23 = errors;
-if(errors === _errs23){
-if(typeof data10 === "string"){
-if(!pattern35.test(data10)){
-return refuse(validate62, instancePath+"/server/passwordFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(true){
+if(isString(data10)){
+if(!pattern36.test(data10)){
+return refuse(validate62, instancePath+"/server/passwordFile", texts[65]);
 }
 else {
-if(data10.length > 4096 && [...data10].length > 4096){
-return refuse(validate62, instancePath+"/server/passwordFile", texts[34]);
+if(isLonger(data10, 4096)){
+return refuse(validate62, instancePath+"/server/passwordFile", texts[42]);
 }
 }
 }
@@ -15288,7 +15146,7 @@ else {
 return refuse(validate62, instancePath+"/server/passwordFile", texts[1]);
 }
 }
-var valid1 = _errs23 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -15296,14 +15154,13 @@ var valid1 = true;
 if(valid1){
 if(data6.sslMode !== undefined){
 let data11 = data6.sslMode;
-const _errs25 = errors;
-if(typeof data11 !== "string"){
+if(!isString(data11)){
 return refuse(validate62, instancePath+"/server/sslMode", texts[1]);
 }
 if(!(((((data11 === "disable") || (data11 === "prefer")) || (data11 === "require")) || (data11 === "verify-ca")) || (data11 === "verify-full"))){
-return refuse(validate62, instancePath+"/server/sslMode", texts[35]);
+return refuse(validate62, instancePath+"/server/sslMode", texts[43]);
 }
-var valid1 = _errs25 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -15311,15 +15168,14 @@ var valid1 = true;
 if(valid1){
 if(data6.authority !== undefined){
 let data12 = data6.authority;
-const _errs27 = errors;
-if(errors === _errs27){
-if(typeof data12 === "string"){
-if(!pattern35.test(data12)){
-return refuse(validate62, instancePath+"/server/authority", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(true){
+if(isString(data12)){
+if(!pattern36.test(data12)){
+return refuse(validate62, instancePath+"/server/authority", texts[65]);
 }
 else {
-if(data12.length > 4096 && [...data12].length > 4096){
-return refuse(validate62, instancePath+"/server/authority", texts[34]);
+if(isLonger(data12, 4096)){
+return refuse(validate62, instancePath+"/server/authority", texts[42]);
 }
 }
 }
@@ -15327,7 +15183,7 @@ else {
 return refuse(validate62, instancePath+"/server/authority", texts[1]);
 }
 }
-var valid1 = _errs27 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -15335,19 +15191,18 @@ var valid1 = true;
 if(valid1){
 if(data6.service !== undefined){
 let data13 = data6.service;
-const _errs29 = errors;
-if(errors === _errs29){
-if(typeof data13 === "string"){
-if(!pattern77.test(data13)){
-return refuse(validate62, instancePath+"/server/service", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(true){
+if(isString(data13)){
+if(!pattern78.test(data13)){
+return refuse(validate62, instancePath+"/server/service", texts[100]);
 }
 else {
-if(data13.length > 63 && [...data13].length > 63){
-return refuse(validate62, instancePath+"/server/service", texts[88]);
+if(isLonger(data13, 63)){
+return refuse(validate62, instancePath+"/server/service", texts[166]);
 }
 else {
 if(data13.length < 1){
-return refuse(validate62, instancePath+"/server/service", texts[18]);
+return refuse(validate62, instancePath+"/server/service", texts[21]);
 }
 }
 }
@@ -15356,7 +15211,7 @@ else {
 return refuse(validate62, instancePath+"/server/service", texts[1]);
 }
 }
-var valid1 = _errs29 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -15370,10 +15225,10 @@ var valid1 = true;
 }
 }
 else {
-return refuse(validate62, instancePath+"/server", texts[15]);
+return refuse(validate62, instancePath+"/server", texts[18]);
 }
 }
-var valid0 = _errs14 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -15388,7 +15243,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate62, instancePath, texts[15]);
+return refuse(validate62, instancePath, texts[18]);
 }
 }
 validate62.errors = vErrors;
@@ -15411,29 +15266,27 @@ if((data.name === undefined) && (missing0 = "name")){
 return refuse(validate63, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
 if(!(((((((key0 === "name") || (key0 === "password")) || (key0 === "login")) || (key0 === "superuser")) || (key0 === "createDatabases")) || (key0 === "replication")) || (key0 === "server"))){
 return refuse(validate63, instancePath, texts[0]);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.name !== undefined){
 let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern77.test(data0)){
-return refuse(validate63, instancePath+"/name", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(true){
+if(isString(data0)){
+if(!pattern78.test(data0)){
+return refuse(validate63, instancePath+"/name", texts[100]);
 }
 else {
-if(data0.length > 63 && [...data0].length > 63){
-return refuse(validate63, instancePath+"/name", texts[88]);
+if(isLonger(data0, 63)){
+return refuse(validate63, instancePath+"/name", texts[166]);
 }
 else {
 if(data0.length < 1){
-return refuse(validate63, instancePath+"/name", texts[18]);
+return refuse(validate63, instancePath+"/name", texts[21]);
 }
 }
 }
@@ -15442,7 +15295,7 @@ else {
 return refuse(validate63, instancePath+"/name", texts[1]);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -15450,15 +15303,14 @@ var valid0 = true;
 if(valid0){
 if(data.password !== undefined){
 let data1 = data.password;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(data1.length > 1024 && [...data1].length > 1024){
-return refuse(validate63, instancePath+"/password", texts[38]);
+if(true){
+if(isString(data1)){
+if(isLonger(data1, 1024)){
+return refuse(validate63, instancePath+"/password", texts[46]);
 }
 else {
 if(data1.length < 1){
-return refuse(validate63, instancePath+"/password", texts[18]);
+return refuse(validate63, instancePath+"/password", texts[21]);
 }
 }
 }
@@ -15466,46 +15318,42 @@ else {
 return refuse(validate63, instancePath+"/password", texts[1]);
 }
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-const _errs6 = errors;
 if(typeof data.login !== "boolean"){
-return refuse(validate63, instancePath+"/login", texts[22]);
+return refuse(validate63, instancePath+"/login", texts[28]);
 }
-var valid0 = _errs6 === errors;
+var valid0 = true;
 if(valid0){
 if(data.superuser !== undefined){
-const _errs8 = errors;
 if(typeof data.superuser !== "boolean"){
-return refuse(validate63, instancePath+"/superuser", texts[22]);
+return refuse(validate63, instancePath+"/superuser", texts[28]);
 }
-var valid0 = _errs8 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.createDatabases !== undefined){
-const _errs10 = errors;
 if(typeof data.createDatabases !== "boolean"){
-return refuse(validate63, instancePath+"/createDatabases", texts[22]);
+return refuse(validate63, instancePath+"/createDatabases", texts[28]);
 }
-var valid0 = _errs10 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.replication !== undefined){
-const _errs12 = errors;
 if(typeof data.replication !== "boolean"){
-return refuse(validate63, instancePath+"/replication", texts[22]);
+return refuse(validate63, instancePath+"/replication", texts[28]);
 }
-var valid0 = _errs12 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -15513,28 +15361,25 @@ var valid0 = true;
 if(valid0){
 if(data.server !== undefined){
 let data6 = data.server;
-const _errs14 = errors;
-if(errors === _errs14){
+if(true){
 if(isTable(data6)){
-const _errs16 = errors;
 for(const key1 in data6){
 if(!(((((((key1 === "host") || (key1 === "port")) || (key1 === "user")) || (key1 === "passwordFile")) || (key1 === "sslMode")) || (key1 === "authority")) || (key1 === "service"))){
 return refuse(validate63, instancePath+"/server", texts[0]);
 break;
 }
 }
-if(_errs16 === errors){
+if(true){
 if(data6.host !== undefined){
 let data7 = data6.host;
-const _errs17 = errors;
-if(errors === _errs17){
-if(typeof data7 === "string"){
-if(data7.length > 255 && [...data7].length > 255){
-return refuse(validate63, instancePath+"/server/host", texts[29]);
+if(true){
+if(isString(data7)){
+if(isLonger(data7, 255)){
+return refuse(validate63, instancePath+"/server/host", texts[36]);
 }
 else {
 if(data7.length < 1){
-return refuse(validate63, instancePath+"/server/host", texts[18]);
+return refuse(validate63, instancePath+"/server/host", texts[21]);
 }
 }
 }
@@ -15542,7 +15387,7 @@ else {
 return refuse(validate63, instancePath+"/server/host", texts[1]);
 }
 }
-var valid1 = _errs17 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -15550,14 +15395,13 @@ var valid1 = true;
 if(valid1){
 if(data6.port !== undefined){
 let data8 = data6.port;
-const _errs19 = errors;
-if(!(((typeof data8 == "number") && (!(data8 % 1) && !isNaN(data8))) && (isFinite(data8)))){
+if(!(isInteger(data8))){
 return refuse(validate63, instancePath+"/server/port", texts[3]);
 }
-if(errors === _errs19){
-if((typeof data8 == "number") && (isFinite(data8))){
+if(true){
+if(isNumber(data8)){
 if(data8 > 65535 || isNaN(data8)){
-return refuse(validate63, instancePath+"/server/port", texts[30]);
+return refuse(validate63, instancePath+"/server/port", texts[37]);
 }
 else {
 if(data8 < 1 || isNaN(data8)){
@@ -15566,7 +15410,7 @@ return refuse(validate63, instancePath+"/server/port", texts[5]);
 }
 }
 }
-var valid1 = _errs19 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -15574,19 +15418,18 @@ var valid1 = true;
 if(valid1){
 if(data6.user !== undefined){
 let data9 = data6.user;
-const _errs21 = errors;
-if(errors === _errs21){
-if(typeof data9 === "string"){
-if(!pattern77.test(data9)){
-return refuse(validate63, instancePath+"/server/user", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(true){
+if(isString(data9)){
+if(!pattern78.test(data9)){
+return refuse(validate63, instancePath+"/server/user", texts[100]);
 }
 else {
-if(data9.length > 63 && [...data9].length > 63){
-return refuse(validate63, instancePath+"/server/user", texts[88]);
+if(isLonger(data9, 63)){
+return refuse(validate63, instancePath+"/server/user", texts[166]);
 }
 else {
 if(data9.length < 1){
-return refuse(validate63, instancePath+"/server/user", texts[18]);
+return refuse(validate63, instancePath+"/server/user", texts[21]);
 }
 }
 }
@@ -15595,7 +15438,7 @@ else {
 return refuse(validate63, instancePath+"/server/user", texts[1]);
 }
 }
-var valid1 = _errs21 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -15603,15 +15446,14 @@ var valid1 = true;
 if(valid1){
 if(data6.passwordFile !== undefined){
 let data10 = data6.passwordFile;
-const _errs23 = errors;
-if(errors === _errs23){
-if(typeof data10 === "string"){
-if(!pattern35.test(data10)){
-return refuse(validate63, instancePath+"/server/passwordFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(true){
+if(isString(data10)){
+if(!pattern36.test(data10)){
+return refuse(validate63, instancePath+"/server/passwordFile", texts[65]);
 }
 else {
-if(data10.length > 4096 && [...data10].length > 4096){
-return refuse(validate63, instancePath+"/server/passwordFile", texts[34]);
+if(isLonger(data10, 4096)){
+return refuse(validate63, instancePath+"/server/passwordFile", texts[42]);
 }
 }
 }
@@ -15619,7 +15461,7 @@ else {
 return refuse(validate63, instancePath+"/server/passwordFile", texts[1]);
 }
 }
-var valid1 = _errs23 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -15627,14 +15469,13 @@ var valid1 = true;
 if(valid1){
 if(data6.sslMode !== undefined){
 let data11 = data6.sslMode;
-const _errs25 = errors;
-if(typeof data11 !== "string"){
+if(!isString(data11)){
 return refuse(validate63, instancePath+"/server/sslMode", texts[1]);
 }
 if(!(((((data11 === "disable") || (data11 === "prefer")) || (data11 === "require")) || (data11 === "verify-ca")) || (data11 === "verify-full"))){
-return refuse(validate63, instancePath+"/server/sslMode", texts[35]);
+return refuse(validate63, instancePath+"/server/sslMode", texts[43]);
 }
-var valid1 = _errs25 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -15642,15 +15483,14 @@ var valid1 = true;
 if(valid1){
 if(data6.authority !== undefined){
 let data12 = data6.authority;
-const _errs27 = errors;
-if(errors === _errs27){
-if(typeof data12 === "string"){
-if(!pattern35.test(data12)){
-return refuse(validate63, instancePath+"/server/authority", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(true){
+if(isString(data12)){
+if(!pattern36.test(data12)){
+return refuse(validate63, instancePath+"/server/authority", texts[65]);
 }
 else {
-if(data12.length > 4096 && [...data12].length > 4096){
-return refuse(validate63, instancePath+"/server/authority", texts[34]);
+if(isLonger(data12, 4096)){
+return refuse(validate63, instancePath+"/server/authority", texts[42]);
 }
 }
 }
@@ -15658,7 +15498,7 @@ else {
 return refuse(validate63, instancePath+"/server/authority", texts[1]);
 }
 }
-var valid1 = _errs27 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -15666,19 +15506,18 @@ var valid1 = true;
 if(valid1){
 if(data6.service !== undefined){
 let data13 = data6.service;
-const _errs29 = errors;
-if(errors === _errs29){
-if(typeof data13 === "string"){
-if(!pattern77.test(data13)){
-return refuse(validate63, instancePath+"/server/service", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(true){
+if(isString(data13)){
+if(!pattern78.test(data13)){
+return refuse(validate63, instancePath+"/server/service", texts[100]);
 }
 else {
-if(data13.length > 63 && [...data13].length > 63){
-return refuse(validate63, instancePath+"/server/service", texts[88]);
+if(isLonger(data13, 63)){
+return refuse(validate63, instancePath+"/server/service", texts[166]);
 }
 else {
 if(data13.length < 1){
-return refuse(validate63, instancePath+"/server/service", texts[18]);
+return refuse(validate63, instancePath+"/server/service", texts[21]);
 }
 }
 }
@@ -15687,7 +15526,7 @@ else {
 return refuse(validate63, instancePath+"/server/service", texts[1]);
 }
 }
-var valid1 = _errs29 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -15701,10 +15540,10 @@ var valid1 = true;
 }
 }
 else {
-return refuse(validate63, instancePath+"/server", texts[15]);
+return refuse(validate63, instancePath+"/server", texts[18]);
 }
 }
-var valid0 = _errs14 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -15719,7 +15558,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate63, instancePath, texts[15]);
+return refuse(validate63, instancePath, texts[18]);
 }
 }
 validate63.errors = vErrors;
@@ -15757,13 +15596,13 @@ if(data.path !== undefined){
 let data0 = data.path;
 const _errs2 = errors;
 if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern35.test(data0)){
-return refuse(validate64, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(isString(data0)){
+if(!pattern36.test(data0)){
+return refuse(validate64, instancePath+"/path", texts[65]);
 }
 else {
-if(data0.length > 4096 && [...data0].length > 4096){
-return refuse(validate64, instancePath+"/path", texts[34]);
+if(isLonger(data0, 4096)){
+return refuse(validate64, instancePath+"/path", texts[42]);
 }
 }
 }
@@ -15780,9 +15619,9 @@ if(valid0){
 let data1 = data.packages;
 const _errs4 = errors;
 if(errors === _errs4){
-if(Array.isArray(data1)){
+if(isArray(data1)){
 if(data1.length > 200){
-return refuse(validate64, instancePath+"/packages", texts[19]);
+return refuse(validate64, instancePath+"/packages", texts[23]);
 }
 else {
 var valid1 = true;
@@ -15791,13 +15630,13 @@ for(let i0=0; i0<len0; i0++){
 let data2 = data1[i0];
 const _errs6 = errors;
 if(errors === _errs6){
-if(typeof data2 === "string"){
-if(!pattern132.test(data2)){
-return refuse(validate64, instancePath+"/packages/" + i0, "must match pattern \""+"^[^-\\s][^\\n\\r\\0]*$"+"\"");
+if(isString(data2)){
+if(!pattern133.test(data2)){
+return refuse(validate64, instancePath+"/packages/" + i0, texts[133]);
 }
 else {
-if(data2.length > 1024 && [...data2].length > 1024){
-return refuse(validate64, instancePath+"/packages/" + i0, texts[38]);
+if(isLonger(data2, 1024)){
+return refuse(validate64, instancePath+"/packages/" + i0, texts[46]);
 }
 }
 }
@@ -15813,7 +15652,7 @@ break;
 }
 }
 else {
-return refuse(validate64, instancePath+"/packages", texts[11]);
+return refuse(validate64, instancePath+"/packages", texts[14]);
 }
 }
 var valid0 = _errs4 === errors;
@@ -15822,13 +15661,13 @@ if(data.requirements !== undefined){
 let data3 = data.requirements;
 const _errs8 = errors;
 if(errors === _errs8){
-if(typeof data3 === "string"){
-if(!pattern35.test(data3)){
-return refuse(validate64, instancePath+"/requirements", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(isString(data3)){
+if(!pattern36.test(data3)){
+return refuse(validate64, instancePath+"/requirements", texts[65]);
 }
 else {
-if(data3.length > 4096 && [...data3].length > 4096){
-return refuse(validate64, instancePath+"/requirements", texts[34]);
+if(isLonger(data3, 4096)){
+return refuse(validate64, instancePath+"/requirements", texts[42]);
 }
 }
 }
@@ -15845,13 +15684,13 @@ if(valid0){
 let data4 = data.python;
 const _errs10 = errors;
 if(errors === _errs10){
-if(typeof data4 === "string"){
-if(!pattern35.test(data4)){
-return refuse(validate64, instancePath+"/python", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(isString(data4)){
+if(!pattern36.test(data4)){
+return refuse(validate64, instancePath+"/python", texts[65]);
 }
 else {
-if(data4.length > 4096 && [...data4].length > 4096){
-return refuse(validate64, instancePath+"/python", texts[34]);
+if(isLonger(data4, 4096)){
+return refuse(validate64, instancePath+"/python", texts[42]);
 }
 }
 }
@@ -15865,9 +15704,9 @@ if(data.user !== undefined){
 let data5 = data.user;
 const _errs12 = errors;
 if(errors === _errs12){
-if(typeof data5 === "string"){
-if(!pattern52.test(data5)){
-return refuse(validate64, instancePath+"/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+if(isString(data5)){
+if(!pattern53.test(data5)){
+return refuse(validate64, instancePath+"/user", texts[82]);
 }
 }
 else {
@@ -15888,9 +15727,9 @@ if(isTable(data6)){
 for(const key1 in data6){
 const _errs16 = errors;
 if(errors === _errs16){
-if(typeof key1 === "string"){
-if(!pattern69.test(key1)){
-vErrors = noted(vErrors, instancePath+"/environment", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_]*$"+"\"");
+if(isString(key1)){
+if(!pattern70.test(key1)){
+vErrors = noted(vErrors, instancePath+"/environment", texts[97]);
 errors++;
 }
 }
@@ -15901,7 +15740,7 @@ errors++;
 }
 var valid2 = _errs16 === errors;
 if(!valid2){
-vErrors = noted(vErrors, instancePath+"/environment", texts[50]);
+vErrors = noted(vErrors, instancePath+"/environment", texts[59]);
 errors++;
 validate64.errors = vErrors;
 return false;
@@ -15913,9 +15752,9 @@ for(const key2 in data6){
 let data7 = data6[key2];
 const _errs19 = errors;
 if(errors === _errs19){
-if(typeof data7 === "string"){
-if(data7.length > 65536 && [...data7].length > 65536){
-return refuse(validate64, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[21]);
+if(isString(data7)){
+if(isLonger(data7, 65536)){
+return refuse(validate64, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[27]);
 }
 }
 else {
@@ -15930,7 +15769,7 @@ break;
 }
 }
 else {
-return refuse(validate64, instancePath+"/environment", texts[15]);
+return refuse(validate64, instancePath+"/environment", texts[18]);
 }
 }
 var valid0 = _errs14 === errors;
@@ -15947,7 +15786,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate64, instancePath, texts[15]);
+return refuse(validate64, instancePath, texts[18]);
 }
 }
 validate64.errors = vErrors;
@@ -15956,7 +15795,7 @@ return errors === 0;
 
 export const params_reboot = validate65;
 const schema75 = {};
-const pattern217 = new RegExp("^[A-Za-z0-9][\\w .:+-]*$", "u");
+const pattern219 = new RegExp("^[A-Za-z0-9][\\w .:+-]*$", "u");
 
 function validate65(data, {instancePath=""}={}){
 let vErrors = null;
@@ -15974,25 +15813,23 @@ if((data.name === undefined) && (missing0 = "name")){
 return refuse(validate65, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
 if(!(((((key0 === "name") || (key0 === "when")) || (key0 === "path")) || (key0 === "command")) || (key0 === "quietWithinMs"))){
 return refuse(validate65, instancePath, texts[0]);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.name !== undefined){
 let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern217.test(data0)){
-return refuse(validate65, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9][\\w .:+-]*$"+"\"");
+if(true){
+if(isString(data0)){
+if(!pattern219.test(data0)){
+return refuse(validate65, instancePath+"/name", texts[168]);
 }
 else {
-if(data0.length > 200 && [...data0].length > 200){
-return refuse(validate65, instancePath+"/name", texts[20]);
+if(isLonger(data0, 200)){
+return refuse(validate65, instancePath+"/name", texts[25]);
 }
 }
 }
@@ -16000,33 +15837,31 @@ else {
 return refuse(validate65, instancePath+"/name", texts[1]);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 let data1 = data.when;
-const _errs4 = errors;
-if(typeof data1 !== "string"){
+if(!isString(data1)){
 return refuse(validate65, instancePath+"/when", texts[1]);
 }
 if(!((data1 === "required") || (data1 === "once"))){
-return refuse(validate65, instancePath+"/when", texts[35]);
+return refuse(validate65, instancePath+"/when", texts[43]);
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 if(valid0){
 if(data.path !== undefined){
 let data2 = data.path;
-const _errs6 = errors;
-if(errors === _errs6){
-if(typeof data2 === "string"){
-if(!pattern35.test(data2)){
-return refuse(validate65, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(true){
+if(isString(data2)){
+if(!pattern36.test(data2)){
+return refuse(validate65, instancePath+"/path", texts[65]);
 }
 else {
-if(data2.length > 4096 && [...data2].length > 4096){
-return refuse(validate65, instancePath+"/path", texts[34]);
+if(isLonger(data2, 4096)){
+return refuse(validate65, instancePath+"/path", texts[42]);
 }
 }
 }
@@ -16034,7 +15869,7 @@ else {
 return refuse(validate65, instancePath+"/path", texts[1]);
 }
 }
-var valid0 = _errs6 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -16042,33 +15877,31 @@ var valid0 = true;
 if(valid0){
 if(data.command !== undefined){
 let data3 = data.command;
-const _errs8 = errors;
-if(errors === _errs8){
-if(Array.isArray(data3)){
+if(true){
+if(isArray(data3)){
 if(data3.length > 256){
-return refuse(validate65, instancePath+"/command", texts[39]);
+return refuse(validate65, instancePath+"/command", texts[47]);
 }
 else {
 if(data3.length < 1){
-return refuse(validate65, instancePath+"/command", texts[28]);
+return refuse(validate65, instancePath+"/command", texts[35]);
 }
 else {
 var valid1 = true;
 const len0 = data3.length;
 for(let i0=0; i0<len0; i0++){
 let data4 = data3[i0];
-const _errs10 = errors;
-if(errors === _errs10){
-if(typeof data4 === "string"){
-if(data4.length > 65536 && [...data4].length > 65536){
-return refuse(validate65, instancePath+"/command/" + i0, texts[21]);
+if(true){
+if(isString(data4)){
+if(isLonger(data4, 65536)){
+return refuse(validate65, instancePath+"/command/" + i0, texts[27]);
 }
 }
 else {
 return refuse(validate65, instancePath+"/command/" + i0, texts[1]);
 }
 }
-var valid1 = _errs10 === errors;
+var valid1 = true;
 if(!valid1){
 break;
 }
@@ -16077,33 +15910,32 @@ break;
 }
 }
 else {
-return refuse(validate65, instancePath+"/command", texts[11]);
+return refuse(validate65, instancePath+"/command", texts[14]);
 }
 }
-var valid0 = _errs8 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 let data5 = data.quietWithinMs;
-const _errs12 = errors;
-if(!(((typeof data5 == "number") && (!(data5 % 1) && !isNaN(data5))) && (isFinite(data5)))){
+if(!(isInteger(data5))){
 return refuse(validate65, instancePath+"/quietWithinMs", texts[3]);
 }
-if(errors === _errs12){
-if((typeof data5 == "number") && (isFinite(data5))){
+if(true){
+if(isNumber(data5)){
 if(data5 > 86400000 || isNaN(data5)){
-return refuse(validate65, instancePath+"/quietWithinMs", texts[44]);
+return refuse(validate65, instancePath+"/quietWithinMs", texts[53]);
 }
 else {
 if(data5 < 0 || isNaN(data5)){
-return refuse(validate65, instancePath+"/quietWithinMs", texts[6]);
+return refuse(validate65, instancePath+"/quietWithinMs", texts[7]);
 }
 }
 }
 }
-var valid0 = _errs12 === errors;
+var valid0 = true;
 }
 }
 }
@@ -16112,7 +15944,7 @@ var valid0 = _errs12 === errors;
 }
 }
 else {
-return refuse(validate65, instancePath, texts[15]);
+return refuse(validate65, instancePath, texts[18]);
 }
 }
 validate65.errors = vErrors;
@@ -16121,7 +15953,7 @@ return errors === 0;
 
 export const params_selinuxBoolean = validate66;
 const schema76 = {};
-const pattern219 = new RegExp("^[A-Za-z]\\w{0,127}$", "u");
+const pattern221 = new RegExp("^[A-Za-z]\\w{0,127}$", "u");
 
 function validate66(data, {instancePath=""}={}){
 let vErrors = null;
@@ -16136,44 +15968,41 @@ if((data.name === undefined) && (missing0 = "name")){
 return refuse(validate66, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
 if(!((key0 === "name") || (key0 === "on"))){
 return refuse(validate66, instancePath, texts[0]);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.name !== undefined){
 let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern219.test(data0)){
-return refuse(validate66, instancePath+"/name", "must match pattern \""+"^[A-Za-z]\\w{0,127}$"+"\"");
+if(true){
+if(isString(data0)){
+if(!pattern221.test(data0)){
+return refuse(validate66, instancePath+"/name", texts[169]);
 }
 }
 else {
 return refuse(validate66, instancePath+"/name", texts[1]);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-const _errs4 = errors;
 if(typeof data.on !== "boolean"){
-return refuse(validate66, instancePath+"/on", texts[22]);
+return refuse(validate66, instancePath+"/on", texts[28]);
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 }
 }
 }
 }
 else {
-return refuse(validate66, instancePath, texts[15]);
+return refuse(validate66, instancePath, texts[18]);
 }
 }
 validate66.errors = vErrors;
@@ -16182,7 +16011,7 @@ return errors === 0;
 
 export const params_selinuxFileContext = validate67;
 const schema77 = {};
-const pattern220 = new RegExp("^(\\/(?!\\.\\.?(\\/|$))[\\w.+@-]+)+$", "u");
+const pattern222 = new RegExp("^(\\/(?!\\.\\.?(\\/|$))[\\w.+@-]+)+$", "u");
 
 function validate67(data, {instancePath=""}={}){
 let vErrors = null;
@@ -16194,25 +16023,23 @@ if(((data.path === undefined) && (missing0 = "path")) || ((data.type === undefin
 return refuse(validate67, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
 if(!((key0 === "path") || (key0 === "type"))){
 return refuse(validate67, instancePath, texts[0]);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.path !== undefined){
 let data0 = data.path;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern220.test(data0)){
-return refuse(validate67, instancePath+"/path", "must match pattern \""+"^(\\/(?!\\.\\.?(\\/|$))[\\w.+@-]+)+$"+"\"");
+if(true){
+if(isString(data0)){
+if(!pattern222.test(data0)){
+return refuse(validate67, instancePath+"/path", texts[170]);
 }
 else {
-if(data0.length > 1024 && [...data0].length > 1024){
-return refuse(validate67, instancePath+"/path", texts[38]);
+if(isLonger(data0, 1024)){
+return refuse(validate67, instancePath+"/path", texts[46]);
 }
 }
 }
@@ -16220,7 +16047,7 @@ else {
 return refuse(validate67, instancePath+"/path", texts[1]);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -16228,18 +16055,17 @@ var valid0 = true;
 if(valid0){
 if(data.type !== undefined){
 let data1 = data.type;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern219.test(data1)){
-return refuse(validate67, instancePath+"/type", "must match pattern \""+"^[A-Za-z]\\w{0,127}$"+"\"");
+if(true){
+if(isString(data1)){
+if(!pattern221.test(data1)){
+return refuse(validate67, instancePath+"/type", texts[169]);
 }
 }
 else {
 return refuse(validate67, instancePath+"/type", texts[1]);
 }
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -16249,7 +16075,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate67, instancePath, texts[15]);
+return refuse(validate67, instancePath, texts[18]);
 }
 }
 validate67.errors = vErrors;
@@ -16258,7 +16084,7 @@ return errors === 0;
 
 export const params_selinuxPort = validate68;
 const schema78 = {};
-const pattern222 = new RegExp("^[1-9]\\d{0,4}(-[1-9]\\d{0,4})?\\/(tcp|udp)$", "u");
+const pattern224 = new RegExp("^[1-9]\\d{0,4}(-[1-9]\\d{0,4})?\\/(tcp|udp)$", "u");
 
 function validate68(data, {instancePath=""}={}){
 let vErrors = null;
@@ -16270,28 +16096,26 @@ if(((data.port === undefined) && (missing0 = "port")) || ((data.type === undefin
 return refuse(validate68, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
 if(!((key0 === "port") || (key0 === "type"))){
 return refuse(validate68, instancePath, texts[0]);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.port !== undefined){
 let data0 = data.port;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern222.test(data0)){
-return refuse(validate68, instancePath+"/port", "must match pattern \""+"^[1-9]\\d{0,4}(-[1-9]\\d{0,4})?\\/(tcp|udp)$"+"\"");
+if(true){
+if(isString(data0)){
+if(!pattern224.test(data0)){
+return refuse(validate68, instancePath+"/port", texts[171]);
 }
 }
 else {
 return refuse(validate68, instancePath+"/port", texts[1]);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -16299,18 +16123,17 @@ var valid0 = true;
 if(valid0){
 if(data.type !== undefined){
 let data1 = data.type;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern219.test(data1)){
-return refuse(validate68, instancePath+"/type", "must match pattern \""+"^[A-Za-z]\\w{0,127}$"+"\"");
+if(true){
+if(isString(data1)){
+if(!pattern221.test(data1)){
+return refuse(validate68, instancePath+"/type", texts[169]);
 }
 }
 else {
 return refuse(validate68, instancePath+"/type", texts[1]);
 }
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -16320,7 +16143,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate68, instancePath, texts[15]);
+return refuse(validate68, instancePath, texts[18]);
 }
 }
 validate68.errors = vErrors;
@@ -16340,25 +16163,23 @@ if((data.name === undefined) && (missing0 = "name")){
 return refuse(validate69, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
 if(!((((((((key0 === "name") || (key0 === "enabled")) || (key0 === "running")) || (key0 === "masked")) || (key0 === "restartOn")) || (key0 === "reloadOn")) || (key0 === "reloadCommand")) || (key0 === "restart"))){
 return refuse(validate69, instancePath, texts[0]);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.name !== undefined){
 let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern90.test(data0)){
-return refuse(validate69, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9:_.\\\\@-]+$"+"\"");
+if(true){
+if(isString(data0)){
+if(!pattern91.test(data0)){
+return refuse(validate69, instancePath+"/name", texts[105]);
 }
 else {
-if(data0.length > 200 && [...data0].length > 200){
-return refuse(validate69, instancePath+"/name", texts[20]);
+if(isLonger(data0, 200)){
+return refuse(validate69, instancePath+"/name", texts[25]);
 }
 }
 }
@@ -16366,40 +16187,37 @@ else {
 return refuse(validate69, instancePath+"/name", texts[1]);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.enabled !== undefined){
-const _errs4 = errors;
 if(typeof data.enabled !== "boolean"){
-return refuse(validate69, instancePath+"/enabled", texts[22]);
+return refuse(validate69, instancePath+"/enabled", texts[28]);
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.running !== undefined){
-const _errs6 = errors;
 if(typeof data.running !== "boolean"){
-return refuse(validate69, instancePath+"/running", texts[22]);
+return refuse(validate69, instancePath+"/running", texts[28]);
 }
-var valid0 = _errs6 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.masked !== undefined){
-const _errs8 = errors;
 if(typeof data.masked !== "boolean"){
-return refuse(validate69, instancePath+"/masked", texts[22]);
+return refuse(validate69, instancePath+"/masked", texts[28]);
 }
-var valid0 = _errs8 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -16407,22 +16225,20 @@ var valid0 = true;
 if(valid0){
 if(data.restartOn !== undefined){
 let data4 = data.restartOn;
-const _errs10 = errors;
-if(errors === _errs10){
-if(Array.isArray(data4)){
+if(true){
+if(isArray(data4)){
 var valid1 = true;
 const len0 = data4.length;
 for(let i0=0; i0<len0; i0++){
 let data5 = data4[i0];
-const _errs12 = errors;
-if(errors === _errs12){
-if(typeof data5 === "string"){
-if(!pattern65.test(data5)){
-return refuse(validate69, instancePath+"/restartOn/" + i0, "must match pattern \""+"^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}:.+$"+"\"");
+if(true){
+if(isString(data5)){
+if(!pattern66.test(data5)){
+return refuse(validate69, instancePath+"/restartOn/" + i0, texts[95]);
 }
 else {
-if(data5.length > 4200 && [...data5].length > 4200){
-return refuse(validate69, instancePath+"/restartOn/" + i0, texts[52]);
+if(isLonger(data5, 4200)){
+return refuse(validate69, instancePath+"/restartOn/" + i0, texts[63]);
 }
 }
 }
@@ -16430,17 +16246,17 @@ else {
 return refuse(validate69, instancePath+"/restartOn/" + i0, texts[1]);
 }
 }
-var valid1 = _errs12 === errors;
+var valid1 = true;
 if(!valid1){
 break;
 }
 }
 }
 else {
-return refuse(validate69, instancePath+"/restartOn", texts[11]);
+return refuse(validate69, instancePath+"/restartOn", texts[14]);
 }
 }
-var valid0 = _errs10 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -16448,22 +16264,20 @@ var valid0 = true;
 if(valid0){
 if(data.reloadOn !== undefined){
 let data6 = data.reloadOn;
-const _errs14 = errors;
-if(errors === _errs14){
-if(Array.isArray(data6)){
+if(true){
+if(isArray(data6)){
 var valid2 = true;
 const len1 = data6.length;
 for(let i1=0; i1<len1; i1++){
 let data7 = data6[i1];
-const _errs16 = errors;
-if(errors === _errs16){
-if(typeof data7 === "string"){
-if(!pattern65.test(data7)){
-return refuse(validate69, instancePath+"/reloadOn/" + i1, "must match pattern \""+"^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}:.+$"+"\"");
+if(true){
+if(isString(data7)){
+if(!pattern66.test(data7)){
+return refuse(validate69, instancePath+"/reloadOn/" + i1, texts[95]);
 }
 else {
-if(data7.length > 4200 && [...data7].length > 4200){
-return refuse(validate69, instancePath+"/reloadOn/" + i1, texts[52]);
+if(isLonger(data7, 4200)){
+return refuse(validate69, instancePath+"/reloadOn/" + i1, texts[63]);
 }
 }
 }
@@ -16471,17 +16285,17 @@ else {
 return refuse(validate69, instancePath+"/reloadOn/" + i1, texts[1]);
 }
 }
-var valid2 = _errs16 === errors;
+var valid2 = true;
 if(!valid2){
 break;
 }
 }
 }
 else {
-return refuse(validate69, instancePath+"/reloadOn", texts[11]);
+return refuse(validate69, instancePath+"/reloadOn", texts[14]);
 }
 }
-var valid0 = _errs14 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -16489,30 +16303,28 @@ var valid0 = true;
 if(valid0){
 if(data.reloadCommand !== undefined){
 let data8 = data.reloadCommand;
-const _errs18 = errors;
-if(errors === _errs18){
-if(Array.isArray(data8)){
+if(true){
+if(isArray(data8)){
 if(data8.length > 64){
-return refuse(validate69, instancePath+"/reloadCommand", texts[27]);
+return refuse(validate69, instancePath+"/reloadCommand", texts[34]);
 }
 else {
 if(data8.length < 1){
-return refuse(validate69, instancePath+"/reloadCommand", texts[28]);
+return refuse(validate69, instancePath+"/reloadCommand", texts[35]);
 }
 else {
 var valid3 = true;
 const len2 = data8.length;
 for(let i2=0; i2<len2; i2++){
 let data9 = data8[i2];
-const _errs20 = errors;
-if(errors === _errs20){
-if(typeof data9 === "string"){
-if(data9.length > 4096 && [...data9].length > 4096){
-return refuse(validate69, instancePath+"/reloadCommand/" + i2, texts[34]);
+if(true){
+if(isString(data9)){
+if(isLonger(data9, 4096)){
+return refuse(validate69, instancePath+"/reloadCommand/" + i2, texts[42]);
 }
 else {
 if(data9.length < 1){
-return refuse(validate69, instancePath+"/reloadCommand/" + i2, texts[18]);
+return refuse(validate69, instancePath+"/reloadCommand/" + i2, texts[21]);
 }
 }
 }
@@ -16520,7 +16332,7 @@ else {
 return refuse(validate69, instancePath+"/reloadCommand/" + i2, texts[1]);
 }
 }
-var valid3 = _errs20 === errors;
+var valid3 = true;
 if(!valid3){
 break;
 }
@@ -16529,10 +16341,10 @@ break;
 }
 }
 else {
-return refuse(validate69, instancePath+"/reloadCommand", texts[11]);
+return refuse(validate69, instancePath+"/reloadCommand", texts[14]);
 }
 }
-var valid0 = _errs18 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -16540,14 +16352,13 @@ var valid0 = true;
 if(valid0){
 if(data.restart !== undefined){
 let data10 = data.restart;
-const _errs22 = errors;
-if(typeof data10 !== "string"){
+if(!isString(data10)){
 return refuse(validate69, instancePath+"/restart", texts[1]);
 }
 if(!((data10 === "now") || (data10 === "later"))){
-return refuse(validate69, instancePath+"/restart", texts[35]);
+return refuse(validate69, instancePath+"/restart", texts[43]);
 }
-var valid0 = _errs22 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -16563,7 +16374,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate69, instancePath, texts[15]);
+return refuse(validate69, instancePath, texts[18]);
 }
 }
 validate69.errors = vErrors;
@@ -16583,25 +16394,23 @@ if(((data.name === undefined) && (missing0 = "name")) || ((data.content === unde
 return refuse(validate70, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
 if(!((key0 === "name") || (key0 === "content"))){
 return refuse(validate70, instancePath, texts[0]);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.name !== undefined){
 let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern91.test(data0)){
-return refuse(validate70, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_-]+$"+"\"");
+if(true){
+if(isString(data0)){
+if(!pattern92.test(data0)){
+return refuse(validate70, instancePath+"/name", texts[107]);
 }
 else {
-if(data0.length > 100 && [...data0].length > 100){
-return refuse(validate70, instancePath+"/name", texts[54]);
+if(isLonger(data0, 100)){
+return refuse(validate70, instancePath+"/name", texts[67]);
 }
 }
 }
@@ -16609,7 +16418,7 @@ else {
 return refuse(validate70, instancePath+"/name", texts[1]);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -16617,18 +16426,17 @@ var valid0 = true;
 if(valid0){
 if(data.content !== undefined){
 let data1 = data.content;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(data1.length > 1000000 && [...data1].length > 1000000){
-return refuse(validate70, instancePath+"/content", texts[77]);
+if(true){
+if(isString(data1)){
+if(isLonger(data1, 1000000)){
+return refuse(validate70, instancePath+"/content", texts[124]);
 }
 }
 else {
 return refuse(validate70, instancePath+"/content", texts[1]);
 }
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -16638,7 +16446,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate70, instancePath, texts[15]);
+return refuse(validate70, instancePath, texts[18]);
 }
 }
 validate70.errors = vErrors;
@@ -16675,7 +16483,7 @@ const _errs2 = errors;
 const _errs3 = errors;
 let valid1 = false;
 const _errs4 = errors;
-if(typeof data0 !== "string"){
+if(!isString(data0)){
 vErrors = noted(vErrors, instancePath+"/path", texts[1]);
 errors++;
 }
@@ -16687,14 +16495,14 @@ var _valid0 = _errs4 === errors;
 valid1 = valid1 || _valid0;
 const _errs6 = errors;
 if(errors === _errs6){
-if(typeof data0 === "string"){
-if(!pattern35.test(data0)){
-vErrors = noted(vErrors, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(isString(data0)){
+if(!pattern36.test(data0)){
+vErrors = noted(vErrors, instancePath+"/path", texts[65]);
 errors++;
 }
 else {
-if(data0.length > 4096 && [...data0].length > 4096){
-vErrors = noted(vErrors, instancePath+"/path", texts[34]);
+if(isLonger(data0, 4096)){
+vErrors = noted(vErrors, instancePath+"/path", texts[42]);
 errors++;
 }
 }
@@ -16707,7 +16515,7 @@ errors++;
 var _valid0 = _errs6 === errors;
 valid1 = valid1 || _valid0;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+"/path", texts[8]);
+vErrors = noted(vErrors, instancePath+"/path", texts[10]);
 errors++;
 validate71.errors = vErrors;
 return false;
@@ -16731,20 +16539,20 @@ var valid0 = true;
 if(valid0){
 const _errs8 = errors;
 if(typeof data.on !== "boolean"){
-return refuse(validate71, instancePath+"/on", texts[22]);
+return refuse(validate71, instancePath+"/on", texts[28]);
 }
 var valid0 = _errs8 === errors;
 if(valid0){
 if(data.sizeMiB !== undefined){
 let data2 = data.sizeMiB;
 const _errs10 = errors;
-if(!(((typeof data2 == "number") && (!(data2 % 1) && !isNaN(data2))) && (isFinite(data2)))){
+if(!(isInteger(data2))){
 return refuse(validate71, instancePath+"/sizeMiB", texts[3]);
 }
 if(errors === _errs10){
-if((typeof data2 == "number") && (isFinite(data2))){
+if(isNumber(data2)){
 if(data2 > 1048576 || isNaN(data2)){
-return refuse(validate71, instancePath+"/sizeMiB", texts[89]);
+return refuse(validate71, instancePath+"/sizeMiB", texts[172]);
 }
 else {
 if(data2 < 1 || isNaN(data2)){
@@ -16762,17 +16570,17 @@ if(valid0){
 if(data.priority !== undefined){
 let data3 = data.priority;
 const _errs12 = errors;
-if(!(((typeof data3 == "number") && (!(data3 % 1) && !isNaN(data3))) && (isFinite(data3)))){
+if(!(isInteger(data3))){
 return refuse(validate71, instancePath+"/priority", texts[3]);
 }
 if(errors === _errs12){
-if((typeof data3 == "number") && (isFinite(data3))){
+if(isNumber(data3)){
 if(data3 > 32767 || isNaN(data3)){
-return refuse(validate71, instancePath+"/priority", texts[90]);
+return refuse(validate71, instancePath+"/priority", texts[173]);
 }
 else {
 if(data3 < 0 || isNaN(data3)){
-return refuse(validate71, instancePath+"/priority", texts[6]);
+return refuse(validate71, instancePath+"/priority", texts[7]);
 }
 }
 }
@@ -16789,7 +16597,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate71, instancePath, texts[15]);
+return refuse(validate71, instancePath, texts[18]);
 }
 }
 validate71.errors = vErrors;
@@ -16798,8 +16606,8 @@ return errors === 0;
 
 export const params_sysctl = validate72;
 const schema82 = {};
-const pattern229 = new RegExp("^[A-Za-z0-9_-]+([./][A-Za-z0-9_:.-]+)+$", "u");
-const pattern230 = new RegExp("^[^\\n\\r]*\\S[^\\n\\r]*$", "u");
+const pattern231 = new RegExp("^[A-Za-z0-9_-]+([./][A-Za-z0-9_:.-]+)+$", "u");
+const pattern232 = new RegExp("^[^\\n\\r]*\\S[^\\n\\r]*$", "u");
 
 function validate72(data, {instancePath=""}={}){
 let vErrors = null;
@@ -16811,25 +16619,23 @@ if(((data.name === undefined) && (missing0 = "name")) || ((data.value === undefi
 return refuse(validate72, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
 if(!((key0 === "name") || (key0 === "value"))){
 return refuse(validate72, instancePath, texts[0]);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.name !== undefined){
 let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern229.test(data0)){
-return refuse(validate72, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_-]+([./][A-Za-z0-9_:.-]+)+$"+"\"");
+if(true){
+if(isString(data0)){
+if(!pattern231.test(data0)){
+return refuse(validate72, instancePath+"/name", texts[174]);
 }
 else {
-if(data0.length > 200 && [...data0].length > 200){
-return refuse(validate72, instancePath+"/name", texts[20]);
+if(isLonger(data0, 200)){
+return refuse(validate72, instancePath+"/name", texts[25]);
 }
 }
 }
@@ -16837,7 +16643,7 @@ else {
 return refuse(validate72, instancePath+"/name", texts[1]);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -16845,19 +16651,18 @@ var valid0 = true;
 if(valid0){
 if(data.value !== undefined){
 let data1 = data.value;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern230.test(data1)){
-return refuse(validate72, instancePath+"/value", "must match pattern \""+"^[^\\n\\r]*\\S[^\\n\\r]*$"+"\"");
+if(true){
+if(isString(data1)){
+if(!pattern232.test(data1)){
+return refuse(validate72, instancePath+"/value", texts[175]);
 }
 else {
-if(data1.length > 4096 && [...data1].length > 4096){
-return refuse(validate72, instancePath+"/value", texts[34]);
+if(isLonger(data1, 4096)){
+return refuse(validate72, instancePath+"/value", texts[42]);
 }
 else {
 if(data1.length < 1){
-return refuse(validate72, instancePath+"/value", texts[18]);
+return refuse(validate72, instancePath+"/value", texts[21]);
 }
 }
 }
@@ -16866,7 +16671,7 @@ else {
 return refuse(validate72, instancePath+"/value", texts[1]);
 }
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -16876,7 +16681,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate72, instancePath, texts[15]);
+return refuse(validate72, instancePath, texts[18]);
 }
 }
 validate72.errors = vErrors;
@@ -16885,8 +16690,8 @@ return errors === 0;
 
 export const params_timer = validate73;
 const schema83 = {"properties":{"name":0,"argv":0,"calendar":0,"spreadMs":0,"catchUp":0,"user":0,"directory":0,"environmentFile":0,"timeoutMs":0,"mutex":0,"mutexWaitMs":0}};
-const pattern231 = new RegExp("^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$", "u");
-const pattern232 = new RegExp("^[^\\n\\r%]+$", "u");
+const pattern233 = new RegExp("^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$", "u");
+const pattern234 = new RegExp("^[^\\n\\r%]+$", "u");
 
 function validate73(data, {instancePath=""}={}){
 let vErrors = null;
@@ -16910,28 +16715,26 @@ if((((data.name === undefined) && (missing0 = "name")) || ((data.argv === undefi
 return refuse(validate73, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
 if(!(func1.call(schema83.properties, key0))){
 return refuse(validate73, instancePath, texts[0]);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.name !== undefined){
 let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern231.test(data0)){
-return refuse(validate73, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$"+"\"");
+if(true){
+if(isString(data0)){
+if(!pattern233.test(data0)){
+return refuse(validate73, instancePath+"/name", texts[176]);
 }
 }
 else {
 return refuse(validate73, instancePath+"/name", texts[1]);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -16939,33 +16742,31 @@ var valid0 = true;
 if(valid0){
 if(data.argv !== undefined){
 let data1 = data.argv;
-const _errs4 = errors;
-if(errors === _errs4){
-if(Array.isArray(data1)){
+if(true){
+if(isArray(data1)){
 if(data1.length > 256){
-return refuse(validate73, instancePath+"/argv", texts[39]);
+return refuse(validate73, instancePath+"/argv", texts[47]);
 }
 else {
 if(data1.length < 1){
-return refuse(validate73, instancePath+"/argv", texts[28]);
+return refuse(validate73, instancePath+"/argv", texts[35]);
 }
 else {
 var valid1 = true;
 const len0 = data1.length;
 for(let i0=0; i0<len0; i0++){
 let data2 = data1[i0];
-const _errs6 = errors;
-if(errors === _errs6){
-if(typeof data2 === "string"){
-if(data2.length > 65536 && [...data2].length > 65536){
-return refuse(validate73, instancePath+"/argv/" + i0, texts[21]);
+if(true){
+if(isString(data2)){
+if(isLonger(data2, 65536)){
+return refuse(validate73, instancePath+"/argv/" + i0, texts[27]);
 }
 }
 else {
 return refuse(validate73, instancePath+"/argv/" + i0, texts[1]);
 }
 }
-var valid1 = _errs6 === errors;
+var valid1 = true;
 if(!valid1){
 break;
 }
@@ -16974,10 +16775,10 @@ break;
 }
 }
 else {
-return refuse(validate73, instancePath+"/argv", texts[11]);
+return refuse(validate73, instancePath+"/argv", texts[14]);
 }
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -16985,19 +16786,18 @@ var valid0 = true;
 if(valid0){
 if(data.calendar !== undefined){
 let data3 = data.calendar;
-const _errs8 = errors;
-if(errors === _errs8){
-if(typeof data3 === "string"){
-if(!pattern232.test(data3)){
-return refuse(validate73, instancePath+"/calendar", "must match pattern \""+"^[^\\n\\r%]+$"+"\"");
+if(true){
+if(isString(data3)){
+if(!pattern234.test(data3)){
+return refuse(validate73, instancePath+"/calendar", texts[177]);
 }
 else {
-if(data3.length > 200 && [...data3].length > 200){
-return refuse(validate73, instancePath+"/calendar", texts[20]);
+if(isLonger(data3, 200)){
+return refuse(validate73, instancePath+"/calendar", texts[25]);
 }
 else {
 if(data3.length < 1){
-return refuse(validate73, instancePath+"/calendar", texts[18]);
+return refuse(validate73, instancePath+"/calendar", texts[21]);
 }
 }
 }
@@ -17006,51 +16806,48 @@ else {
 return refuse(validate73, instancePath+"/calendar", texts[1]);
 }
 }
-var valid0 = _errs8 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 let data4 = data.spreadMs;
-const _errs10 = errors;
-if(!(((typeof data4 == "number") && (!(data4 % 1) && !isNaN(data4))) && (isFinite(data4)))){
+if(!(isInteger(data4))){
 return refuse(validate73, instancePath+"/spreadMs", texts[3]);
 }
-if(errors === _errs10){
-if((typeof data4 == "number") && (isFinite(data4))){
+if(true){
+if(isNumber(data4)){
 if(data4 > 2678400000 || isNaN(data4)){
-return refuse(validate73, instancePath+"/spreadMs", texts[91]);
+return refuse(validate73, instancePath+"/spreadMs", texts[178]);
 }
 else {
 if(data4 < 0 || isNaN(data4)){
-return refuse(validate73, instancePath+"/spreadMs", texts[6]);
+return refuse(validate73, instancePath+"/spreadMs", texts[7]);
 }
 }
 }
 }
-var valid0 = _errs10 === errors;
+var valid0 = true;
 if(valid0){
-const _errs12 = errors;
 if(typeof data.catchUp !== "boolean"){
-return refuse(validate73, instancePath+"/catchUp", texts[22]);
+return refuse(validate73, instancePath+"/catchUp", texts[28]);
 }
-var valid0 = _errs12 === errors;
+var valid0 = true;
 if(valid0){
 if(data.user !== undefined){
 let data6 = data.user;
-const _errs14 = errors;
-if(errors === _errs14){
-if(typeof data6 === "string"){
-if(!pattern52.test(data6)){
-return refuse(validate73, instancePath+"/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+if(true){
+if(isString(data6)){
+if(!pattern53.test(data6)){
+return refuse(validate73, instancePath+"/user", texts[82]);
 }
 }
 else {
 return refuse(validate73, instancePath+"/user", texts[1]);
 }
 }
-var valid0 = _errs14 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -17058,15 +16855,14 @@ var valid0 = true;
 if(valid0){
 if(data.directory !== undefined){
 let data7 = data.directory;
-const _errs16 = errors;
-if(errors === _errs16){
-if(typeof data7 === "string"){
-if(!pattern35.test(data7)){
-return refuse(validate73, instancePath+"/directory", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(true){
+if(isString(data7)){
+if(!pattern36.test(data7)){
+return refuse(validate73, instancePath+"/directory", texts[65]);
 }
 else {
-if(data7.length > 4096 && [...data7].length > 4096){
-return refuse(validate73, instancePath+"/directory", texts[34]);
+if(isLonger(data7, 4096)){
+return refuse(validate73, instancePath+"/directory", texts[42]);
 }
 }
 }
@@ -17074,7 +16870,7 @@ else {
 return refuse(validate73, instancePath+"/directory", texts[1]);
 }
 }
-var valid0 = _errs16 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -17082,15 +16878,14 @@ var valid0 = true;
 if(valid0){
 if(data.environmentFile !== undefined){
 let data8 = data.environmentFile;
-const _errs18 = errors;
-if(errors === _errs18){
-if(typeof data8 === "string"){
-if(!pattern35.test(data8)){
-return refuse(validate73, instancePath+"/environmentFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(true){
+if(isString(data8)){
+if(!pattern36.test(data8)){
+return refuse(validate73, instancePath+"/environmentFile", texts[65]);
 }
 else {
-if(data8.length > 4096 && [...data8].length > 4096){
-return refuse(validate73, instancePath+"/environmentFile", texts[34]);
+if(isLonger(data8, 4096)){
+return refuse(validate73, instancePath+"/environmentFile", texts[42]);
 }
 }
 }
@@ -17098,68 +16893,65 @@ else {
 return refuse(validate73, instancePath+"/environmentFile", texts[1]);
 }
 }
-var valid0 = _errs18 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 let data9 = data.timeoutMs;
-const _errs20 = errors;
-if(!(((typeof data9 == "number") && (!(data9 % 1) && !isNaN(data9))) && (isFinite(data9)))){
+if(!(isInteger(data9))){
 return refuse(validate73, instancePath+"/timeoutMs", texts[3]);
 }
-if(errors === _errs20){
-if((typeof data9 == "number") && (isFinite(data9))){
+if(true){
+if(isNumber(data9)){
 if(data9 > 2678400000 || isNaN(data9)){
-return refuse(validate73, instancePath+"/timeoutMs", texts[91]);
+return refuse(validate73, instancePath+"/timeoutMs", texts[178]);
 }
 else {
 if(data9 < 1000 || isNaN(data9)){
-return refuse(validate73, instancePath+"/timeoutMs", texts[13]);
+return refuse(validate73, instancePath+"/timeoutMs", texts[16]);
 }
 }
 }
 }
-var valid0 = _errs20 === errors;
+var valid0 = true;
 if(valid0){
 if(data.mutex !== undefined){
 let data10 = data.mutex;
-const _errs22 = errors;
-if(errors === _errs22){
-if(typeof data10 === "string"){
-if(!pattern231.test(data10)){
-return refuse(validate73, instancePath+"/mutex", "must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$"+"\"");
+if(true){
+if(isString(data10)){
+if(!pattern233.test(data10)){
+return refuse(validate73, instancePath+"/mutex", texts[176]);
 }
 }
 else {
 return refuse(validate73, instancePath+"/mutex", texts[1]);
 }
 }
-var valid0 = _errs22 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 let data11 = data.mutexWaitMs;
-const _errs24 = errors;
-if(!(((typeof data11 == "number") && (!(data11 % 1) && !isNaN(data11))) && (isFinite(data11)))){
+if(!(isInteger(data11))){
 return refuse(validate73, instancePath+"/mutexWaitMs", texts[3]);
 }
-if(errors === _errs24){
-if((typeof data11 == "number") && (isFinite(data11))){
+if(true){
+if(isNumber(data11)){
 if(data11 > 2678400000 || isNaN(data11)){
-return refuse(validate73, instancePath+"/mutexWaitMs", texts[91]);
+return refuse(validate73, instancePath+"/mutexWaitMs", texts[178]);
 }
 else {
 if(data11 < 0 || isNaN(data11)){
-return refuse(validate73, instancePath+"/mutexWaitMs", texts[6]);
+return refuse(validate73, instancePath+"/mutexWaitMs", texts[7]);
 }
 }
 }
 }
-var valid0 = _errs24 === errors;
+var valid0 = true;
 }
 }
 }
@@ -17174,7 +16966,7 @@ var valid0 = _errs24 === errors;
 }
 }
 else {
-return refuse(validate73, instancePath, texts[15]);
+return refuse(validate73, instancePath, texts[18]);
 }
 }
 validate73.errors = vErrors;
@@ -17183,7 +16975,7 @@ return errors === 0;
 
 export const params_timezone = validate74;
 const schema84 = {};
-const pattern237 = new RegExp("^[A-Za-z0-9_+-]+(\\/[A-Za-z0-9_+-]+)*$", "u");
+const pattern239 = new RegExp("^[A-Za-z0-9_+-]+(\\/[A-Za-z0-9_+-]+)*$", "u");
 
 function validate74(data, {instancePath=""}={}){
 let vErrors = null;
@@ -17195,25 +16987,23 @@ if((data.zone === undefined) && (missing0 = "zone")){
 return refuse(validate74, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
 if(!(key0 === "zone")){
 return refuse(validate74, instancePath, texts[0]);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.zone !== undefined){
 let data0 = data.zone;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern237.test(data0)){
-return refuse(validate74, instancePath+"/zone", "must match pattern \""+"^[A-Za-z0-9_+-]+(\\/[A-Za-z0-9_+-]+)*$"+"\"");
+if(true){
+if(isString(data0)){
+if(!pattern239.test(data0)){
+return refuse(validate74, instancePath+"/zone", texts[179]);
 }
 else {
-if(data0.length > 100 && [...data0].length > 100){
-return refuse(validate74, instancePath+"/zone", texts[54]);
+if(isLonger(data0, 100)){
+return refuse(validate74, instancePath+"/zone", texts[67]);
 }
 }
 }
@@ -17226,7 +17016,7 @@ return refuse(validate74, instancePath+"/zone", texts[1]);
 }
 }
 else {
-return refuse(validate74, instancePath, texts[15]);
+return refuse(validate74, instancePath, texts[18]);
 }
 }
 validate74.errors = vErrors;
@@ -17235,8 +17025,8 @@ return errors === 0;
 
 export const params_unit = validate75;
 const schema85 = {};
-const pattern238 = new RegExp("^[A-Za-z0-9:_.\\\\@-]+\\.(service|socket|mount|automount|swap|target|path|timer|slice)$", "u");
-const pattern239 = new RegExp("^[A-Za-z0-9_.-]+$", "u");
+const pattern240 = new RegExp("^[A-Za-z0-9:_.\\\\@-]+\\.(service|socket|mount|automount|swap|target|path|timer|slice)$", "u");
+const pattern241 = new RegExp("^[A-Za-z0-9_.-]+$", "u");
 
 function validate75(data, {instancePath=""}={}){
 let vErrors = null;
@@ -17248,25 +17038,23 @@ if(((data.name === undefined) && (missing0 = "name")) || ((data.content === unde
 return refuse(validate75, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
 if(!(((key0 === "name") || (key0 === "dropIn")) || (key0 === "content"))){
 return refuse(validate75, instancePath, texts[0]);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.name !== undefined){
 let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern238.test(data0)){
-return refuse(validate75, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9:_.\\\\@-]+\\.(service|socket|mount|automount|swap|target|path|timer|slice)$"+"\"");
+if(true){
+if(isString(data0)){
+if(!pattern240.test(data0)){
+return refuse(validate75, instancePath+"/name", texts[180]);
 }
 else {
-if(data0.length > 200 && [...data0].length > 200){
-return refuse(validate75, instancePath+"/name", texts[20]);
+if(isLonger(data0, 200)){
+return refuse(validate75, instancePath+"/name", texts[25]);
 }
 }
 }
@@ -17274,7 +17062,7 @@ else {
 return refuse(validate75, instancePath+"/name", texts[1]);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -17282,15 +17070,14 @@ var valid0 = true;
 if(valid0){
 if(data.dropIn !== undefined){
 let data1 = data.dropIn;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern239.test(data1)){
-return refuse(validate75, instancePath+"/dropIn", "must match pattern \""+"^[A-Za-z0-9_.-]+$"+"\"");
+if(true){
+if(isString(data1)){
+if(!pattern241.test(data1)){
+return refuse(validate75, instancePath+"/dropIn", texts[181]);
 }
 else {
-if(data1.length > 200 && [...data1].length > 200){
-return refuse(validate75, instancePath+"/dropIn", texts[20]);
+if(isLonger(data1, 200)){
+return refuse(validate75, instancePath+"/dropIn", texts[25]);
 }
 }
 }
@@ -17298,7 +17085,7 @@ else {
 return refuse(validate75, instancePath+"/dropIn", texts[1]);
 }
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -17306,18 +17093,17 @@ var valid0 = true;
 if(valid0){
 if(data.content !== undefined){
 let data2 = data.content;
-const _errs6 = errors;
-if(errors === _errs6){
-if(typeof data2 === "string"){
-if(data2.length > 1000000 && [...data2].length > 1000000){
-return refuse(validate75, instancePath+"/content", texts[77]);
+if(true){
+if(isString(data2)){
+if(isLonger(data2, 1000000)){
+return refuse(validate75, instancePath+"/content", texts[124]);
 }
 }
 else {
 return refuse(validate75, instancePath+"/content", texts[1]);
 }
 }
-var valid0 = _errs6 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -17328,7 +17114,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate75, instancePath, texts[15]);
+return refuse(validate75, instancePath, texts[18]);
 }
 }
 validate75.errors = vErrors;
@@ -17337,7 +17123,7 @@ return errors === 0;
 
 export const params_unmanaged = validate76;
 const schema86 = {};
-const pattern240 = new RegExp("^(package|repository|file|unit|cron|sudo|sysctl|program|user|group|key|listener|container|mount|drift) .+$", "u");
+const pattern242 = new RegExp("^(package|repository|file|unit|cron|sudo|sysctl|program|user|group|key|listener|container|mount|drift) .+$", "u");
 
 function validate76(data, {instancePath=""}={}){
 let vErrors = null;
@@ -17349,25 +17135,23 @@ if(((data.finding === undefined) && (missing0 = "finding")) || ((data.reason ===
 return refuse(validate76, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
 if(!((key0 === "finding") || (key0 === "reason"))){
 return refuse(validate76, instancePath, texts[0]);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.finding !== undefined){
 let data0 = data.finding;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern240.test(data0)){
-return refuse(validate76, instancePath+"/finding", "must match pattern \""+"^(package|repository|file|unit|cron|sudo|sysctl|program|user|group|key|listener|container|mount|drift) .+$"+"\"");
+if(true){
+if(isString(data0)){
+if(!pattern242.test(data0)){
+return refuse(validate76, instancePath+"/finding", texts[182]);
 }
 else {
-if(data0.length > 4096 && [...data0].length > 4096){
-return refuse(validate76, instancePath+"/finding", texts[34]);
+if(isLonger(data0, 4096)){
+return refuse(validate76, instancePath+"/finding", texts[42]);
 }
 }
 }
@@ -17375,7 +17159,7 @@ else {
 return refuse(validate76, instancePath+"/finding", texts[1]);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -17383,15 +17167,14 @@ var valid0 = true;
 if(valid0){
 if(data.reason !== undefined){
 let data1 = data.reason;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(data1.length > 1000 && [...data1].length > 1000){
-return refuse(validate76, instancePath+"/reason", texts[71]);
+if(true){
+if(isString(data1)){
+if(isLonger(data1, 1000)){
+return refuse(validate76, instancePath+"/reason", texts[109]);
 }
 else {
 if(data1.length < 1){
-return refuse(validate76, instancePath+"/reason", texts[18]);
+return refuse(validate76, instancePath+"/reason", texts[21]);
 }
 }
 }
@@ -17399,7 +17182,7 @@ else {
 return refuse(validate76, instancePath+"/reason", texts[1]);
 }
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -17409,7 +17192,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate76, instancePath, texts[15]);
+return refuse(validate76, instancePath, texts[18]);
 }
 }
 validate76.errors = vErrors;
@@ -17418,7 +17201,7 @@ return errors === 0;
 
 export const params_user = validate77;
 const schema87 = {"properties":{"name":0,"uid":0,"group":0,"groups":0,"append":0,"password":0,"locked":0,"comment":0,"home":0,"shell":0,"system":0,"createHome":0}};
-const pattern244 = new RegExp("^[^:\\n\\r]*$", "u");
+const pattern246 = new RegExp("^[^:\\n\\r]*$", "u");
 
 function validate77(data, {instancePath=""}={}){
 let vErrors = null;
@@ -17433,25 +17216,23 @@ if((data.name === undefined) && (missing0 = "name")){
 return refuse(validate77, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
 if(!(func1.call(schema87.properties, key0))){
 return refuse(validate77, instancePath, texts[0]);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.name !== undefined){
 let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern136.test(data0)){
-return refuse(validate77, instancePath+"/name", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]*\\$?$"+"\"");
+if(true){
+if(isString(data0)){
+if(!pattern137.test(data0)){
+return refuse(validate77, instancePath+"/name", texts[135]);
 }
 else {
-if(data0.length > 32 && [...data0].length > 32){
-return refuse(validate77, instancePath+"/name", texts[80]);
+if(isLonger(data0, 32)){
+return refuse(validate77, instancePath+"/name", texts[136]);
 }
 }
 }
@@ -17459,7 +17240,7 @@ else {
 return refuse(validate77, instancePath+"/name", texts[1]);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -17467,23 +17248,22 @@ var valid0 = true;
 if(valid0){
 if(data.uid !== undefined){
 let data1 = data.uid;
-const _errs4 = errors;
-if(!(((typeof data1 == "number") && (!(data1 % 1) && !isNaN(data1))) && (isFinite(data1)))){
+if(!(isInteger(data1))){
 return refuse(validate77, instancePath+"/uid", texts[3]);
 }
-if(errors === _errs4){
-if((typeof data1 == "number") && (isFinite(data1))){
+if(true){
+if(isNumber(data1)){
 if(data1 > 4294967294 || isNaN(data1)){
-return refuse(validate77, instancePath+"/uid", texts[81]);
+return refuse(validate77, instancePath+"/uid", texts[137]);
 }
 else {
 if(data1 < 0 || isNaN(data1)){
-return refuse(validate77, instancePath+"/uid", texts[6]);
+return refuse(validate77, instancePath+"/uid", texts[7]);
 }
 }
 }
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -17491,15 +17271,14 @@ var valid0 = true;
 if(valid0){
 if(data.group !== undefined){
 let data2 = data.group;
-const _errs6 = errors;
-if(errors === _errs6){
-if(typeof data2 === "string"){
-if(!pattern136.test(data2)){
-return refuse(validate77, instancePath+"/group", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]*\\$?$"+"\"");
+if(true){
+if(isString(data2)){
+if(!pattern137.test(data2)){
+return refuse(validate77, instancePath+"/group", texts[135]);
 }
 else {
-if(data2.length > 32 && [...data2].length > 32){
-return refuse(validate77, instancePath+"/group", texts[80]);
+if(isLonger(data2, 32)){
+return refuse(validate77, instancePath+"/group", texts[136]);
 }
 }
 }
@@ -17507,7 +17286,7 @@ else {
 return refuse(validate77, instancePath+"/group", texts[1]);
 }
 }
-var valid0 = _errs6 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -17515,26 +17294,24 @@ var valid0 = true;
 if(valid0){
 if(data.groups !== undefined){
 let data3 = data.groups;
-const _errs8 = errors;
-if(errors === _errs8){
-if(Array.isArray(data3)){
+if(true){
+if(isArray(data3)){
 if(data3.length > 100){
-return refuse(validate77, instancePath+"/groups", texts[61]);
+return refuse(validate77, instancePath+"/groups", texts[81]);
 }
 else {
 var valid1 = true;
 const len0 = data3.length;
 for(let i0=0; i0<len0; i0++){
 let data4 = data3[i0];
-const _errs10 = errors;
-if(errors === _errs10){
-if(typeof data4 === "string"){
-if(!pattern136.test(data4)){
-return refuse(validate77, instancePath+"/groups/" + i0, "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]*\\$?$"+"\"");
+if(true){
+if(isString(data4)){
+if(!pattern137.test(data4)){
+return refuse(validate77, instancePath+"/groups/" + i0, texts[135]);
 }
 else {
-if(data4.length > 32 && [...data4].length > 32){
-return refuse(validate77, instancePath+"/groups/" + i0, texts[80]);
+if(isLonger(data4, 32)){
+return refuse(validate77, instancePath+"/groups/" + i0, texts[136]);
 }
 }
 }
@@ -17542,7 +17319,7 @@ else {
 return refuse(validate77, instancePath+"/groups/" + i0, texts[1]);
 }
 }
-var valid1 = _errs10 === errors;
+var valid1 = true;
 if(!valid1){
 break;
 }
@@ -17550,21 +17327,20 @@ break;
 }
 }
 else {
-return refuse(validate77, instancePath+"/groups", texts[11]);
+return refuse(validate77, instancePath+"/groups", texts[14]);
 }
 }
-var valid0 = _errs8 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.append !== undefined){
-const _errs12 = errors;
 if(typeof data.append !== "boolean"){
-return refuse(validate77, instancePath+"/append", texts[22]);
+return refuse(validate77, instancePath+"/append", texts[28]);
 }
-var valid0 = _errs12 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -17572,29 +17348,27 @@ var valid0 = true;
 if(valid0){
 if(data.password !== undefined){
 let data6 = data.password;
-const _errs14 = errors;
-if(errors === _errs14){
-if(typeof data6 === "string"){
-if(data6.length > 2000 && [...data6].length > 2000){
-return refuse(validate77, instancePath+"/password", texts[92]);
+if(true){
+if(isString(data6)){
+if(isLonger(data6, 2000)){
+return refuse(validate77, instancePath+"/password", texts[183]);
 }
 }
 else {
 return refuse(validate77, instancePath+"/password", texts[1]);
 }
 }
-var valid0 = _errs14 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.locked !== undefined){
-const _errs16 = errors;
 if(typeof data.locked !== "boolean"){
-return refuse(validate77, instancePath+"/locked", texts[22]);
+return refuse(validate77, instancePath+"/locked", texts[28]);
 }
-var valid0 = _errs16 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -17602,19 +17376,18 @@ var valid0 = true;
 if(valid0){
 if(data.comment !== undefined){
 let data8 = data.comment;
-const _errs18 = errors;
-if(errors === _errs18){
-if(typeof data8 === "string"){
-if(!pattern244.test(data8)){
-return refuse(validate77, instancePath+"/comment", "must match pattern \""+"^[^:\\n\\r]*$"+"\"");
+if(true){
+if(isString(data8)){
+if(!pattern246.test(data8)){
+return refuse(validate77, instancePath+"/comment", texts[184]);
 }
 else {
-if(data8.length > 200 && [...data8].length > 200){
-return refuse(validate77, instancePath+"/comment", texts[20]);
+if(isLonger(data8, 200)){
+return refuse(validate77, instancePath+"/comment", texts[25]);
 }
 else {
 if(data8.length < 1){
-return refuse(validate77, instancePath+"/comment", texts[18]);
+return refuse(validate77, instancePath+"/comment", texts[21]);
 }
 }
 }
@@ -17623,7 +17396,7 @@ else {
 return refuse(validate77, instancePath+"/comment", texts[1]);
 }
 }
-var valid0 = _errs18 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -17631,15 +17404,14 @@ var valid0 = true;
 if(valid0){
 if(data.home !== undefined){
 let data9 = data.home;
-const _errs20 = errors;
-if(errors === _errs20){
-if(typeof data9 === "string"){
-if(!pattern35.test(data9)){
-return refuse(validate77, instancePath+"/home", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(true){
+if(isString(data9)){
+if(!pattern36.test(data9)){
+return refuse(validate77, instancePath+"/home", texts[65]);
 }
 else {
-if(data9.length > 4096 && [...data9].length > 4096){
-return refuse(validate77, instancePath+"/home", texts[34]);
+if(isLonger(data9, 4096)){
+return refuse(validate77, instancePath+"/home", texts[42]);
 }
 }
 }
@@ -17647,7 +17419,7 @@ else {
 return refuse(validate77, instancePath+"/home", texts[1]);
 }
 }
-var valid0 = _errs20 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -17655,15 +17427,14 @@ var valid0 = true;
 if(valid0){
 if(data.shell !== undefined){
 let data10 = data.shell;
-const _errs22 = errors;
-if(errors === _errs22){
-if(typeof data10 === "string"){
-if(!pattern35.test(data10)){
-return refuse(validate77, instancePath+"/shell", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(true){
+if(isString(data10)){
+if(!pattern36.test(data10)){
+return refuse(validate77, instancePath+"/shell", texts[65]);
 }
 else {
-if(data10.length > 4096 && [...data10].length > 4096){
-return refuse(validate77, instancePath+"/shell", texts[34]);
+if(isLonger(data10, 4096)){
+return refuse(validate77, instancePath+"/shell", texts[42]);
 }
 }
 }
@@ -17671,24 +17442,22 @@ else {
 return refuse(validate77, instancePath+"/shell", texts[1]);
 }
 }
-var valid0 = _errs22 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-const _errs24 = errors;
 if(typeof data.system !== "boolean"){
-return refuse(validate77, instancePath+"/system", texts[22]);
+return refuse(validate77, instancePath+"/system", texts[28]);
 }
-var valid0 = _errs24 === errors;
+var valid0 = true;
 if(valid0){
 if(data.createHome !== undefined){
-const _errs26 = errors;
 if(typeof data.createHome !== "boolean"){
-return refuse(validate77, instancePath+"/createHome", texts[22]);
+return refuse(validate77, instancePath+"/createHome", texts[28]);
 }
-var valid0 = _errs26 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -17708,7 +17477,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate77, instancePath, texts[15]);
+return refuse(validate77, instancePath, texts[18]);
 }
 }
 validate77.errors = vErrors;
@@ -17717,8 +17486,8 @@ return errors === 0;
 
 export const params_wait = validate78;
 const schema88 = {"properties":{"name":0,"port":0,"host":0,"url":0,"status":0,"command":0,"path":0,"timeoutMs":0,"everyMs":0}};
-const pattern247 = new RegExp("^[A-Za-z0-9:_.-]{1,253}$", "u");
-const pattern248 = new RegExp("^https?:\\/\\/[^\\s]+$", "u");
+const pattern249 = new RegExp("^[A-Za-z0-9:_.-]{1,253}$", "u");
+const pattern250 = new RegExp("^https?:\\/\\/[^\\s]+$", "u");
 
 function validate78(data, {instancePath=""}={}){
 let vErrors = null;
@@ -17742,25 +17511,23 @@ if((data.name === undefined) && (missing0 = "name")){
 return refuse(validate78, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
 if(!(func1.call(schema88.properties, key0))){
 return refuse(validate78, instancePath, texts[0]);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.name !== undefined){
 let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(data0.length > 200 && [...data0].length > 200){
-return refuse(validate78, instancePath+"/name", texts[20]);
+if(true){
+if(isString(data0)){
+if(isLonger(data0, 200)){
+return refuse(validate78, instancePath+"/name", texts[25]);
 }
 else {
 if(data0.length < 1){
-return refuse(validate78, instancePath+"/name", texts[18]);
+return refuse(validate78, instancePath+"/name", texts[21]);
 }
 }
 }
@@ -17768,7 +17535,7 @@ else {
 return refuse(validate78, instancePath+"/name", texts[1]);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -17776,14 +17543,13 @@ var valid0 = true;
 if(valid0){
 if(data.port !== undefined){
 let data1 = data.port;
-const _errs4 = errors;
-if(!(((typeof data1 == "number") && (!(data1 % 1) && !isNaN(data1))) && (isFinite(data1)))){
+if(!(isInteger(data1))){
 return refuse(validate78, instancePath+"/port", texts[3]);
 }
-if(errors === _errs4){
-if((typeof data1 == "number") && (isFinite(data1))){
+if(true){
+if(isNumber(data1)){
 if(data1 > 65535 || isNaN(data1)){
-return refuse(validate78, instancePath+"/port", texts[30]);
+return refuse(validate78, instancePath+"/port", texts[37]);
 }
 else {
 if(data1 < 1 || isNaN(data1)){
@@ -17792,37 +17558,35 @@ return refuse(validate78, instancePath+"/port", texts[5]);
 }
 }
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 let data2 = data.host;
-const _errs6 = errors;
-if(errors === _errs6){
-if(typeof data2 === "string"){
-if(!pattern247.test(data2)){
-return refuse(validate78, instancePath+"/host", "must match pattern \""+"^[A-Za-z0-9:_.-]{1,253}$"+"\"");
+if(true){
+if(isString(data2)){
+if(!pattern249.test(data2)){
+return refuse(validate78, instancePath+"/host", texts[185]);
 }
 }
 else {
 return refuse(validate78, instancePath+"/host", texts[1]);
 }
 }
-var valid0 = _errs6 === errors;
+var valid0 = true;
 if(valid0){
 if(data.url !== undefined){
 let data3 = data.url;
-const _errs8 = errors;
-if(errors === _errs8){
-if(typeof data3 === "string"){
-if(!pattern248.test(data3)){
-return refuse(validate78, instancePath+"/url", "must match pattern \""+"^https?:\\/\\/[^\\s]+$"+"\"");
+if(true){
+if(isString(data3)){
+if(!pattern250.test(data3)){
+return refuse(validate78, instancePath+"/url", texts[186]);
 }
 else {
-if(data3.length > 2048 && [...data3].length > 2048){
-return refuse(validate78, instancePath+"/url", texts[33]);
+if(isLonger(data3, 2048)){
+return refuse(validate78, instancePath+"/url", texts[41]);
 }
 }
 }
@@ -17830,45 +17594,43 @@ else {
 return refuse(validate78, instancePath+"/url", texts[1]);
 }
 }
-var valid0 = _errs8 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 let data4 = data.status;
-const _errs10 = errors;
-if(errors === _errs10){
-if(Array.isArray(data4)){
+if(true){
+if(isArray(data4)){
 if(data4.length > 20){
-return refuse(validate78, instancePath+"/status", texts[55]);
+return refuse(validate78, instancePath+"/status", texts[69]);
 }
 else {
 if(data4.length < 1){
-return refuse(validate78, instancePath+"/status", texts[28]);
+return refuse(validate78, instancePath+"/status", texts[35]);
 }
 else {
 var valid1 = true;
 const len0 = data4.length;
 for(let i0=0; i0<len0; i0++){
 let data5 = data4[i0];
-const _errs12 = errors;
-if(!(((typeof data5 == "number") && (!(data5 % 1) && !isNaN(data5))) && (isFinite(data5)))){
+if(!(isInteger(data5))){
 return refuse(validate78, instancePath+"/status/" + i0, texts[3]);
 }
-if(errors === _errs12){
-if((typeof data5 == "number") && (isFinite(data5))){
+if(true){
+if(isNumber(data5)){
 if(data5 > 599 || isNaN(data5)){
-return refuse(validate78, instancePath+"/status/" + i0, texts[93]);
+return refuse(validate78, instancePath+"/status/" + i0, texts[187]);
 }
 else {
 if(data5 < 100 || isNaN(data5)){
-return refuse(validate78, instancePath+"/status/" + i0, texts[32]);
+return refuse(validate78, instancePath+"/status/" + i0, texts[39]);
 }
 }
 }
 }
-var valid1 = _errs12 === errors;
+var valid1 = true;
 if(!valid1){
 break;
 }
@@ -17877,40 +17639,38 @@ break;
 }
 }
 else {
-return refuse(validate78, instancePath+"/status", texts[11]);
+return refuse(validate78, instancePath+"/status", texts[14]);
 }
 }
-var valid0 = _errs10 === errors;
+var valid0 = true;
 if(valid0){
 if(data.command !== undefined){
 let data6 = data.command;
-const _errs14 = errors;
-if(errors === _errs14){
-if(Array.isArray(data6)){
+if(true){
+if(isArray(data6)){
 if(data6.length > 256){
-return refuse(validate78, instancePath+"/command", texts[39]);
+return refuse(validate78, instancePath+"/command", texts[47]);
 }
 else {
 if(data6.length < 1){
-return refuse(validate78, instancePath+"/command", texts[28]);
+return refuse(validate78, instancePath+"/command", texts[35]);
 }
 else {
 var valid2 = true;
 const len1 = data6.length;
 for(let i1=0; i1<len1; i1++){
 let data7 = data6[i1];
-const _errs16 = errors;
-if(errors === _errs16){
-if(typeof data7 === "string"){
-if(data7.length > 65536 && [...data7].length > 65536){
-return refuse(validate78, instancePath+"/command/" + i1, texts[21]);
+if(true){
+if(isString(data7)){
+if(isLonger(data7, 65536)){
+return refuse(validate78, instancePath+"/command/" + i1, texts[27]);
 }
 }
 else {
 return refuse(validate78, instancePath+"/command/" + i1, texts[1]);
 }
 }
-var valid2 = _errs16 === errors;
+var valid2 = true;
 if(!valid2){
 break;
 }
@@ -17919,10 +17679,10 @@ break;
 }
 }
 else {
-return refuse(validate78, instancePath+"/command", texts[11]);
+return refuse(validate78, instancePath+"/command", texts[14]);
 }
 }
-var valid0 = _errs14 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -17930,15 +17690,14 @@ var valid0 = true;
 if(valid0){
 if(data.path !== undefined){
 let data8 = data.path;
-const _errs18 = errors;
-if(errors === _errs18){
-if(typeof data8 === "string"){
-if(!pattern35.test(data8)){
-return refuse(validate78, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(true){
+if(isString(data8)){
+if(!pattern36.test(data8)){
+return refuse(validate78, instancePath+"/path", texts[65]);
 }
 else {
-if(data8.length > 4096 && [...data8].length > 4096){
-return refuse(validate78, instancePath+"/path", texts[34]);
+if(isLonger(data8, 4096)){
+return refuse(validate78, instancePath+"/path", texts[42]);
 }
 }
 }
@@ -17946,49 +17705,47 @@ else {
 return refuse(validate78, instancePath+"/path", texts[1]);
 }
 }
-var valid0 = _errs18 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 let data9 = data.timeoutMs;
-const _errs20 = errors;
-if(!(((typeof data9 == "number") && (!(data9 % 1) && !isNaN(data9))) && (isFinite(data9)))){
+if(!(isInteger(data9))){
 return refuse(validate78, instancePath+"/timeoutMs", texts[3]);
 }
-if(errors === _errs20){
-if((typeof data9 == "number") && (isFinite(data9))){
+if(true){
+if(isNumber(data9)){
 if(data9 > 86400000 || isNaN(data9)){
-return refuse(validate78, instancePath+"/timeoutMs", texts[44]);
+return refuse(validate78, instancePath+"/timeoutMs", texts[53]);
 }
 else {
 if(data9 < 1000 || isNaN(data9)){
-return refuse(validate78, instancePath+"/timeoutMs", texts[13]);
+return refuse(validate78, instancePath+"/timeoutMs", texts[16]);
 }
 }
 }
 }
-var valid0 = _errs20 === errors;
+var valid0 = true;
 if(valid0){
 let data10 = data.everyMs;
-const _errs22 = errors;
-if(!(((typeof data10 == "number") && (!(data10 % 1) && !isNaN(data10))) && (isFinite(data10)))){
+if(!(isInteger(data10))){
 return refuse(validate78, instancePath+"/everyMs", texts[3]);
 }
-if(errors === _errs22){
-if((typeof data10 == "number") && (isFinite(data10))){
+if(true){
+if(isNumber(data10)){
 if(data10 > 600000 || isNaN(data10)){
-return refuse(validate78, instancePath+"/everyMs", texts[12]);
+return refuse(validate78, instancePath+"/everyMs", texts[15]);
 }
 else {
 if(data10 < 100 || isNaN(data10)){
-return refuse(validate78, instancePath+"/everyMs", texts[32]);
+return refuse(validate78, instancePath+"/everyMs", texts[39]);
 }
 }
 }
 }
-var valid0 = _errs22 === errors;
+var valid0 = true;
 }
 }
 }
@@ -18001,13 +17758,21 @@ var valid0 = _errs22 === errors;
 }
 }
 else {
-return refuse(validate78, instancePath, texts[15]);
+return refuse(validate78, instancePath, texts[18]);
 }
 }
 validate78.errors = vErrors;
 return errors === 0;
 }
 
+const { isInteger, isFinite: isNumber } = Number;
+const { isArray } = Array;
+function isString(data) {
+  return typeof data === "string";
+}
+function isLonger(text, limit) {
+  return text.length > limit && [...text].length > limit;
+}
 function isTable(data) {
   return data && typeof data == "object" && !Array.isArray(data);
 }
@@ -18031,10 +17796,13 @@ const texts = [
 "must be integer",
 "must be <= 9007199254740991",
 "must be >= 1",
+"must match pattern \"^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$\"",
 "must be >= 0",
+"must match pattern \"^[0-9a-f]{64}$\"",
 "must be null",
 "must match a schema in anyOf",
 "must NOT have more than 8 items",
+"must match pattern \"^https:\\/\\/[\\w.:[\\]-]+$\"",
 "must NOT have more than 300 characters",
 "must be array",
 "must be <= 600000",
@@ -18044,20 +17812,25 @@ const texts = [
 "must NOT have more than 32768 characters",
 "must NOT have more than 64 characters",
 "must NOT have fewer than 1 characters",
+"must match pattern \"^[a-z][a-z0-9-]{0,62}(\\.[a-z][a-z0-9-]{0,40})?@[a-z0-9-]{1,63}$\"",
 "must NOT have more than 200 items",
+"must match pattern \"^[A-Za-z0-9._-]+(\\/[A-Za-z0-9._-]+)*$\"",
 "must NOT have more than 200 characters",
+"must match pattern \"^$|^(?:[0-9a-zA-Z+/]{4})*(?:(?:[0-9a-zA-Z+/]{2}==)|(?:[0-9a-zA-Z+/]{3}=))?$\"",
 "must NOT have more than 65536 characters",
 "must be boolean",
 "must NOT have more than 1000 items",
 "must NOT have more than 250 characters",
 "must NOT have more than 2500 items",
 "must NOT have more than 500 characters",
+"must match pattern \"^[0-9a-z-]{4,40}\\/[a-z0-9.-]{1,110}@[a-z0-9-]{1,63}\\/(stage|drain|converge|undrain|job)\\/[0-9]{1,6}$\"",
 "must NOT have more than 64 items",
 "must NOT have fewer than 1 items",
 "must NOT have more than 255 characters",
 "must be <= 65535",
 "must be <= 60000",
 "must be >= 100",
+"must match pattern \"^https?:\\/\\/[^\\s/?#][^\\s]*$\"",
 "must NOT have more than 2048 characters",
 "must NOT have more than 4096 characters",
 "must be equal to one of the allowed values",
@@ -18065,6 +17838,7 @@ const texts = [
 "must NOT have more than 16 items",
 "must NOT have more than 1024 characters",
 "must NOT have more than 256 items",
+"must match pattern \"^[a-z_][a-z0-9_-]{0,31}$\"",
 "must NOT have more than 253 characters",
 "must be <= 1000",
 "value of tag \"ask\" must be in oneOf",
@@ -18076,48 +17850,133 @@ const texts = [
 "value of tag \"type\" must be in oneOf",
 "tag \"type\" must be string",
 "property name must be valid",
+"must match pattern \"^[0-9a-z-]{4,40}$\"",
 "must NOT have more than 20000 items",
+"must match pattern \"^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}$\"",
 "must NOT have more than 4200 characters",
 "must NOT have fewer than 3 characters",
+"must match pattern \"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$\"",
+"must match pattern \"^[A-Za-z0-9][A-Za-z0-9._+-]*$\"",
 "must NOT have more than 100 characters",
+"must match pattern \"^[a-z0-9][a-z0-9_-]{0,63}$\"",
 "must NOT have more than 20 items",
+"must match pattern \"^(https?:\\/\\/[^\\s/@]+(\\/\\S*)?|file:\\/\\S*)$\"",
+"must match pattern \"^[A-Za-z0-9._/+~:-]+$\"",
 "must NOT have more than 50 items",
+"must match pattern \"^\\s*-----BEGIN PGP PUBLIC KEY BLOCK-----\\r?\\n[\\s\\S]+-----END PGP PUBLIC KEY BLOCK-----\\s*$\"",
 "must NOT have more than 200000 characters",
+"must match pattern \"^[A-Za-z0-9_][A-Za-z0-9._+~-]*$\"",
+"must match pattern \"^https?:\\/\\/[^\\s/@]+\\/\\S*$\"",
+"must match pattern \"^[A-Za-z0-9-]{1,100}$\"",
 "must be <= 4095",
 "must be <= 10",
 "must be <= 100",
 "must NOT have more than 100 items",
+"must match pattern \"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$\"",
 "must be <= 1099511627776",
 "must be <= 1000000",
+"must match pattern \"^[a-zA-Z]\\w*(\\.\\w+)*$\"",
+"must match pattern \"^[A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?$\"",
+"must match pattern \"^\\s*(ssh-(?:ed25519|rsa|dss)|ecdsa-sha2-nistp(?:256|384|521)|sk-(?:ssh-ed25519|ecdsa-sha2-nistp256)@openssh\\.com)[ \\t]+(AAAA[A-Za-z0-9+/]+={0,2})(?:[ \\t]+([^\\n\\r]*\\S))?\\s*$\"",
 "must NOT have more than 20000 characters",
+"must match pattern \"^[^\\n\\r]*\\S$\"",
 "must NOT have more than 5000 characters",
 "must NOT have more than 100000 characters",
+"must match pattern \"^(\\*\\.)?[A-Za-z0-9_:]([A-Za-z0-9._:-]*[A-Za-z0-9])?$\"",
 "must be <= 3650",
 "must be <= 3649",
+"must match pattern \"^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}:.+$\"",
 "must be <= 604800000",
+"must match pattern \"^[A-Za-z_][A-Za-z0-9_]*$\"",
+"must match pattern \"^[a-z0-9][a-z0-9_-]{0,62}$\"",
+"must match pattern \"^[a-z0-9][a-z0-9.-]*(:[0-9]+)?\\/[a-z0-9._/-]+(:[A-Za-z0-9._-]+)?@sha256:[0-9a-f]{64}$\"",
+"must match pattern \"^[^\\n\\r\\0]*$\"",
+"must match pattern \"^([0-9a-f.:[\\]]+:)?[0-9]{1,5}:[0-9]{1,5}(\\/(tcp|udp))?$\"",
+"must match pattern \"^\\/[^:]*:\\/[^:]*(:[a-zA-Z,]+)?$\"",
+"must match pattern \"^[a-z0-9][a-z0-9_.:-]*$\"",
+"must match pattern \"^[A-Za-z0-9_][A-Za-z0-9_.-]*(:[A-Za-z0-9_][A-Za-z0-9_.-]*)?$\"",
+"must match pattern \"^[A-Za-z0-9:_.\\\\@-]+$\"",
 "must be <= 86400",
+"must match pattern \"^[A-Za-z0-9_-]+$\"",
+"must match pattern \"^[^\\n\\r]*$\"",
 "must NOT have more than 1000 characters",
+"must match pattern \"^[A-Za-z0-9][\\w.+-]{0,63}$\"",
+"must match pattern \"^[A-Za-z0-9][\\w.-]{0,63}$\"",
+"must match pattern \"^(https?:\\/\\/[^\\s/@,]+(\\/[^\\s,]*)?|file:\\/\\/\\/[^\\s,]*)$\"",
 "must be <= 99",
+"must match pattern \"^(\\*\\.)?[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?(\\.[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?)+$\"",
+"must match pattern \"^[^\\p{Cc}]*$\"",
 "must NOT have more than 4000 characters",
 "must be <= 2147483647",
+"must match pattern \"^[A-Za-z0-9:][A-Za-z0-9:.-]*$\"",
+"must match pattern \"^[^/](.*[^/])?$\"",
 "must NOT have more than 8000000 characters",
+"must match pattern \"^[^\\s#]\\S*( \\S+)*$\"",
 "must NOT have more than 10000 characters",
+"must match pattern \"^[A-Za-z0-9][A-Za-z0-9._:/-]*( [A-Za-z0-9._:/-]+)*$\"",
 "must NOT have more than 1000000 characters",
+"must match pattern \"^[^\\s\\w]+$\"",
 "must NOT have more than 10 characters",
+"must match pattern \"^[A-Za-z0-9_.-]{1,12}$\"",
+"must match pattern \"^[a-z][a-z0-9_]{0,30}$\"",
+"must match pattern \"^\\d{1,5}-\\d{1,5}$\"",
+"must match pattern \"^(\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-fA-F:]*:[0-9a-fA-F:.]*)(\\/\\d{1,3})?$\"",
+"must match pattern \"^[\\w .,:()/-]+$\"",
 "must be >= 10000",
+"must match pattern \"^[^-\\s][^\\n\\r\\0]*$\"",
+"must match pattern \"^[\\w][\\w.+/@-]*$\"",
+"must match pattern \"^[A-Za-z_][A-Za-z0-9_.-]*\\$?$\"",
 "must NOT have more than 32 characters",
 "must be <= 4294967294",
+"must match pattern \"^[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?(\\.[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?)*$\"",
+"must match pattern \"^[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?)*$\"",
+"must match pattern \"^(?:(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])\\.){3}(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])$\"",
+"must match pattern \"^(([0-9a-fA-F]{1,4}:){7}[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,7}:|([0-9a-fA-F]{1,4}:){1,6}:[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,5}(:[0-9a-fA-F]{1,4}){1,2}|([0-9a-fA-F]{1,4}:){1,4}(:[0-9a-fA-F]{1,4}){1,3}|([0-9a-fA-F]{1,4}:){1,3}(:[0-9a-fA-F]{1,4}){1,4}|([0-9a-fA-F]{1,4}:){1,2}(:[0-9a-fA-F]{1,4}){1,5}|[0-9a-fA-F]{1,4}:((:[0-9a-fA-F]{1,4}){1,6})|:((:[0-9a-fA-F]{1,4}){1,7}|:))$\"",
+"must match pattern \"^[A-Za-z0-9_-]{1,64}$\"",
+"must match pattern \"^[^\\s\"#\\\\]+$\"",
+"must match pattern \"^([@%]?[A-Za-z_][A-Za-z0-9_.-]*\\$?|[@%]?\\d+(:\\d*)?|[@%]?:\\d+|\\*|%)$\"",
 "must be >= -20",
 "must NOT have more than 4095 characters",
+"must match pattern \"^([a-z]{2,3}_[A-Z]{2}(\\.[A-Za-z0-9-]+)?(@[a-z]+)?|C\\.UTF-8)$\"",
 "must NOT have more than 60 characters",
+"must match pattern \"^[A-Za-z0-9-]+$\"",
 "must NOT have more than 30 characters",
+"must match pattern \"^\\/[^\\s\"{}\\\\]+$\"",
 "must be <= 10000",
+"must match pattern \"^\\d{1,12}[kMG]?$\"",
+"must match pattern \"^[^\\s%]+$\"",
+"must match pattern \"^[a-z0-9._-]{1,32}$\"",
+"must match pattern \"^[^\\s,%]+$\"",
+"must match pattern \"^[^\\n\\r\\t\\0]*$\"",
+"must match pattern \"^[a-z0-9_]{1,64}$\"",
 "must NOT have more than 80 characters",
+"must match pattern \"^[a-z0-9%_.:/-]{1,255}$\"",
+"must match pattern \"^(?!USAGE$|GRANT OPTION$|ALL )[A-Z_]+( [A-Z]+){0,3}$\"",
+"must match pattern \"^([A-Za-z0-9][\\w+.-]*[\\w+.]|[A-Z])(:[a-z0-9_]+)?$\"",
+"must match pattern \"^[A-Za-z0-9._+~^:-]+$\"",
+"must match pattern \"^[A-Za-z0-9][\\w+.-]{0,199}$\"",
+"must match pattern \"^[A-Za-z0-9][\\w+.-]*$\"",
 "must NOT have more than 63 characters",
+"must match pattern \"^[A-Z][A-Z0-9_]{1,20}$\"",
+"must match pattern \"^[A-Za-z0-9][\\w .:+-]*$\"",
+"must match pattern \"^[A-Za-z]\\w{0,127}$\"",
+"must match pattern \"^(\\/(?!\\.\\.?(\\/|$))[\\w.+@-]+)+$\"",
+"must match pattern \"^[1-9]\\d{0,4}(-[1-9]\\d{0,4})?\\/(tcp|udp)$\"",
 "must be <= 1048576",
 "must be <= 32767",
+"must match pattern \"^[A-Za-z0-9_-]+([./][A-Za-z0-9_:.-]+)+$\"",
+"must match pattern \"^[^\\n\\r]*\\S[^\\n\\r]*$\"",
+"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$\"",
+"must match pattern \"^[^\\n\\r%]+$\"",
 "must be <= 2678400000",
+"must match pattern \"^[A-Za-z0-9_+-]+(\\/[A-Za-z0-9_+-]+)*$\"",
+"must match pattern \"^[A-Za-z0-9:_.\\\\@-]+\\.(service|socket|mount|automount|swap|target|path|timer|slice)$\"",
+"must match pattern \"^[A-Za-z0-9_.-]+$\"",
+"must match pattern \"^(package|repository|file|unit|cron|sudo|sysctl|program|user|group|key|listener|container|mount|drift) .+$\"",
 "must NOT have more than 2000 characters",
+"must match pattern \"^[^:\\n\\r]*$\"",
+"must match pattern \"^[A-Za-z0-9:_.-]{1,253}$\"",
+"must match pattern \"^https?:\\/\\/[^\\s]+$\"",
 "must be <= 599",
 ];
 

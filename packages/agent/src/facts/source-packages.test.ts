@@ -1,0 +1,22 @@
+import { groupBySource } from './source-packages.ts';
+
+test('uses the source version of rebuilt packages, and maps signed kernels to their real source', () => {
+  const lines = [
+    'installed libssl3 3.0.1-1+b1 openssl 3.0.1-1',
+    'config-files old 1 old 1',
+    'installed linux-image-6.1.0-18-amd64 6.1.76-1 linux-signed-amd64 6.1.76+1',
+    'installed linux-libc-dev 6.1.99-1 linux 6.1.99-1',
+  ];
+  expect(groupBySource(lines, '6.1.0-18-amd64', new Set(['libssl3']))).toMatchObject([
+    { name: 'openssl', versions: ['3.0.1-1'], binaries: ['libssl3'], replaced: true },
+    { name: 'linux', versions: ['6.1.76-1'], kernel: '6.1.76-1' },
+  ]);
+});
+
+test('lists an RPM under its own name and that of its source', () => {
+  const sources = groupBySource(['installed openssl-libs 1:3.0.7-1.el9 openssl-3.0.7-1.el9.src.rpm'], '', new Set());
+  expect(sources.map(({ name, versions }) => `${name} ${versions}`)).toEqual([
+    'openssl-libs 1:3.0.7-1.el9',
+    'openssl 1:3.0.7-1.el9',
+  ]);
+});

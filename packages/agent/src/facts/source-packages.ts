@@ -1,0 +1,96 @@
+import { existsSync } from 'node:fs';
+import { release } from 'node:os';
+import { basename, dirname } from 'node:path';
+import { MAX_FRAME_BYTES } from '@rolecall/protocol/limits';
+import type { SourcePackage, SourcePackages } from '@rolecall/protocol/source-packages';
+import { messageOf } from '../error.ts';
+import { query } from '../host/query.ts';
+import { listIfAny } from './source.ts';
+
+const DPKG_FORMAT = ['db:Status-Status', 'Package', 'Version', 'source:Package', 'source:Version']
+  .map((field) => `\${${field}}`)
+  .join(' ');
+const RPM_FORMAT = 'installed %{NAME} %{EVR} %{SOURCERPM}';
+const LIST_REPLACED = String.raw`find /proc -maxdepth 2 -name maps -exec grep -shoE ' /(usr|lib|lib64|s?bin|opt)/.* \(deleted\)$' {} + | sort -u`;
+
+async function outputLines(argv: readonly string[], mayFail = false): Promise<string[]> {
+  const { exitCode, stdout, stderr } = await query(argv);
+  if (exitCode === null || (exitCode !== 0 && !mayFail)) throw new Error(`${argv[0]} failed: ${stderr}`);
+  return stdout.split('\n').filter(Boolean);
+}
+
+/** Returns the packages whose old programs or libraries are still mapped by a process. */
+async function replacedPackages(hasDpkg: boolean): Promise<ReadonlySet<string>> {
+  const paths = (await outputLines(['sh', '-c', LIST_REPLACED])).flatMap((line) => {
+    const path = line.trim().replace(/(\.dpkg-\w+|;\w+)? \(deleted\)$/, '');
+    // The new library may have another version in its name.
+    const stem = (name: string): string => name.replace(/(-[\d.]+)?\.so\b.*/, '.so');
+    return listIfAny({ root: '/' }, dirname(path))
+      .filter((name) => stem(name) === stem(basename(path)))
+      .map((name) => `${dirname(path)}/${name}`);
+  });
+  if (paths.length === 0) return new Set();
+  const argv = hasDpkg
+    ? ['dpkg-query', '-S', ...paths.map((path) => path.replace(/^\/usr\//, '/'))]
+    : ['rpm', '-qf', '--qf', '%{NAME}:\n'];
+  return new Set(
+    (await outputLines([...argv, ...paths], true)).map((line) => line.slice(0, Math.max(0, line.indexOf(':')))),
+  );
+}
+
+/** Groups the output of dpkg-query or rpm by the names that advisories use. `kernel` is the output of `uname -r`. */
+export function groupBySource(
+  lines: readonly string[],
+  kernel: string,
+  replaced: ReadonlySet<string>,
+): SourcePackage[] {
+  const sources = new Map<string, SourcePackage>();
+  for (const line of lines) {
+    const [status, binary = '', version = '', source = '', sourceVersion] = line.split(' ');
+    if (status === 'not-installed' || status === 'config-files' || binary === 'gpg-pubkey') continue;
+    // Red Hat and AlmaLinux name binary packages. Signed kernels have their own source, which no advisory names.
+    const names =
+      sourceVersion === undefined
+        ? [binary, source.replace(/(-[^-]+){2}$/, '')]
+        : [source.replace(/^linux-(signed|meta)(-(amd64|arm64|i386))?/, 'linux')];
+    const isRunning =
+      binary.replace('-unsigned', '') === `linux-image-${kernel}` ||
+      (binary.startsWith('kernel') && kernel.startsWith(`${version}.`));
+    const own = source.startsWith('linux-signed') ? version : (sourceVersion ?? version);
+    for (const name of names) {
+      const entry = sources.get(name) ?? { name, versions: [], binaries: [] };
+      sources.set(name, entry);
+      if (!entry.binaries.includes(binary)) entry.binaries.push(binary);
+      // Metapackages and headers say nothing about the kernels that the host can boot.
+      const isAuxiliary =
+        source.startsWith('linux-meta') || /^linux-(libc-dev|headers|tools|kbuild)|^kernel-headers/.test(binary);
+      if (!isAuxiliary && !entry.versions.includes(own)) entry.versions.push(own);
+      if (isRunning) entry.kernel = own;
+      if (replaced.has(binary)) entry.replaced = true;
+    }
+  }
+  return [...sources.values()].filter(({ versions }) => versions.length > 0);
+}
+
+/** Never rejects, so that the controller does not keep an outdated list. */
+export async function readSourcePackages(): Promise<SourcePackages> {
+  try {
+    const hasDpkg = existsSync('/var/lib/dpkg/info') && !existsSync('/etc/redhat-release');
+    const lines = await outputLines(
+      hasDpkg ? ['dpkg-query', '-Wf', `${DPKG_FORMAT}\n`] : ['rpm', '-qa', '--qf', `${RPM_FORMAT}\n`],
+    );
+    const sources = groupBySource(lines.sort(), release(), await replacedPackages(hasDpkg));
+    // The controller would close the connection.
+    const invalid = sources.find(
+      ({ name, versions, binaries }) =>
+        versions.length > 100 ||
+        binaries.length > 1_000 ||
+        [name, ...versions, ...binaries].some((text) => !/^[!-~]{1,200}$/.test(text)),
+    );
+    if (invalid) throw new Error(`cannot report the package ${invalid.name}`);
+    if (JSON.stringify(sources).length > MAX_FRAME_BYTES - 200) throw new Error('too many packages are installed');
+    return sources;
+  } catch (error) {
+    return { unknown: messageOf(error).slice(0, 1_000) };
+  }
+}

@@ -1,0 +1,28 @@
+import type { Define } from '../define.ts';
+import { EXIT } from '../exit.ts';
+import { listing } from '../list.ts';
+import { openClient } from '../open.ts';
+import { limitOption } from '../options/plan-options.ts';
+import { reportText } from '../vulnerabilities/report.ts';
+
+/** `controller vulnerabilities [ID]`: matches the installed packages with the imported advisories. */
+export const define: Define = (command, context) => {
+  limitOption(command).argument('[id]', 'only this CVE or advisory, for example CVE-2024-6387');
+  listing(command, context, {
+    ask: (client, { limit = '*' }: { readonly limit?: string }, [id]) =>
+      client.call('vulnerabilities.list', { where: limit, id }),
+    where: ({ limit }) => limit,
+    document: (report) => ({ schema: 'rolecall/vulnerabilities/1', ...report }),
+    text: reportText,
+    exitCode: ({ findings, unknown }) =>
+      (findings.length > 0 ? EXIT.changed : 0) + (unknown.length > 0 ? EXIT.hostFailed : 0),
+  });
+  command
+    .command('import')
+    .description('import advisories in the OSV format')
+    .argument('<source>', 'a JSON file, a zip archive, a directory or a URL')
+    .action(async (source: string) => {
+      const { importAdvisories } = await import('../vulnerabilities/import.ts');
+      await importAdvisories(openClient(context), context, source);
+    });
+};

@@ -1,0 +1,53 @@
+import type { Advisory } from '@rolecall/protocol/api/vulnerabilities';
+import { ControllerError } from '@rolecall/protocol/controller-error';
+import { z } from 'zod';
+import type { Client } from '../client/client.ts';
+import type { Context } from '../context.ts';
+import { printable } from '../views/printable.ts';
+import { parseOsv } from './osv.ts';
+import { readJsonFiles } from './read-records.ts';
+
+const BATCH_BYTES = 200_000;
+const BATCH_RECORDS = 1_000;
+
+/** Sends OSV records to the controller. A release counts as up to date only if every record could be read. */
+export async function importAdvisories(client: Client, { stdout, stderr }: Context, source: string): Promise<void> {
+  const skipped = new Set<string>();
+  const completes: Record<string, number> = {};
+  const batch: Advisory[] = [];
+  let [count, bytes, failures] = [0, 0, 0];
+  const parse = (name: string, text: string): readonly Advisory[] => {
+    try {
+      return [JSON.parse(text)].flat().map((record) => parseOsv(record, skipped));
+    } catch (error) {
+      const reason = error instanceof z.ZodError ? z.prettifyError(error) : (error as Error).message;
+      if (failures++ < 20) stderr.write(`${printable(`error: ${name}: ${reason}`)}\n`);
+      return [];
+    }
+  };
+  for await (const [name, text] of readJsonFiles(source)) {
+    for (const advisory of parse(name, text)) {
+      const size = JSON.stringify(advisory).length;
+      if (bytes + size > BATCH_BYTES || batch.length === BATCH_RECORDS) {
+        await client.call('advisories.import', { advisories: batch.splice(0) });
+        bytes = 0;
+      }
+      batch.push(advisory);
+      bytes += size;
+      count++;
+      for (const { release } of advisory.affected)
+        completes[release] = Math.max(completes[release] ?? 0, advisory.modified);
+    }
+  }
+  await client.call('advisories.import', { advisories: batch, ...(failures === 0 && { completes }) });
+  if (skipped.size > 0)
+    stderr.write(`warning: Skipped unsupported ecosystems: ${printable([...skipped].sort().join(', '))}\n`);
+  if (failures > 0 || count === 0) {
+    throw new ControllerError('usage', `The import is incomplete. Records read: ${count}. Invalid files: ${failures}`, {
+      hint: 'import a complete set of OSV records',
+    });
+  }
+  stdout.write(
+    `Imported ${count} advisories for ${Object.keys(completes).sort().join(', ') || 'no supported release'}.\n`,
+  );
+}

@@ -1,0 +1,25 @@
+import { parseOsv } from './osv.ts';
+
+const record = (ecosystem: string, events: object[] = [{ introduced: '0' }]) => ({
+  id: 'USN-1-1',
+  modified: '2026-01-01T00:00:00.123456Z',
+  upstream: ['UBUNTU-CVE-2026-1000'],
+  related: ['CVE-2026-2000'],
+  affected: [{ package: { ecosystem, name: 'x' }, ranges: [{ type: 'ECOSYSTEM', events }] }],
+});
+
+test.each([
+  ['Debian:12', 'debian:12'],
+  ['Ubuntu:Pro:22.04:LTS', 'ubuntu:22.04'],
+  ['Red Hat:enterprise_linux:9::appstream', 'rhel:9'],
+])('reads a record for %s', (ecosystem, release) => {
+  expect(parseOsv(record(ecosystem), new Set())).toMatchObject({ cves: ['CVE-2026-1000'], affected: [{ release }] });
+});
+
+test('reports other ecosystems, empties withdrawn records, and rejects unknown events', () => {
+  const skipped = new Set<string>();
+  expect(parseOsv(record('npm'), skipped).affected).toEqual([]);
+  expect([...skipped]).toEqual(['npm']);
+  expect(parseOsv({ ...record('Debian:12'), withdrawn: '2026-01-01T00:00:00Z' }, skipped).affected).toEqual([]);
+  expect(() => parseOsv(record('Debian:12', [{ introduced: '0' }, { patched: '1' }]), skipped)).toThrow();
+});

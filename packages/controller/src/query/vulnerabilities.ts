@@ -1,0 +1,130 @@
+import type { HostName } from '@rolecall/protocol';
+import {
+  VULNERABILITY_STATES,
+  type Vulnerability,
+  type VulnerabilityReport,
+} from '@rolecall/protocol/api/vulnerabilities';
+import { ControllerError } from '@rolecall/protocol/controller-error';
+import type { SourcePackage } from '@rolecall/protocol/source-packages';
+import { advisoriesFor, advisoriesNamed, affectedSources, feedTimes } from '../store/advisories.ts';
+import { scalarsAt } from '../store/fact-index.ts';
+import type { Reader } from '../store/reader.ts';
+import { sourceIn, sourceNamesIn, sourceSetsOf } from '../store/source-packages.ts';
+import { nextTurn } from '../time-slicing.ts';
+import { matchPackage } from './advisory-match.ts';
+
+const MAX_AGE_MS = 7 * 86_400_000;
+const MAX_FINDINGS = 100_000;
+const HINT = 'run: controller vulnerabilities import';
+
+/** One vulnerability, and the advisories that describe it. */
+interface Filter {
+  readonly id: string;
+  readonly advisories: readonly string[];
+}
+
+function whyNoData(release: string, modified: number | undefined, filter: Filter | undefined): string | undefined {
+  if (modified === undefined) return `there are no advisories for ${release}; ${HINT}`;
+  if (Date.now() - modified > MAX_AGE_MS)
+    return `the newest advisory for ${release} is from ${new Date(modified).toISOString().slice(0, 10)}; ${HINT}`;
+  return filter?.advisories.length === 0 ? `no imported advisory mentions ${filter.id}` : undefined;
+}
+
+/** Matches the hosts' packages with all advisories, or with those for one id. */
+export async function findVulnerabilities(
+  reader: Reader,
+  hosts: readonly HostName[],
+  id?: string,
+): Promise<VulnerabilityReport> {
+  const filter = id === undefined ? undefined : { id, advisories: await advisoriesNamed(reader, id) };
+  const [feeds, sets, systems, versions] = await Promise.all([
+    feedTimes(reader),
+    sourceSetsOf(reader, hosts),
+    scalarsAt(reader, hosts, 'os.id'),
+    scalarsAt(reader, hosts, 'os.version'),
+  ]);
+  const releaseOf = (host: string): string => {
+    const [system = 'unknown', version] = [systems.get(host), String(versions.get(host) ?? 'unknown')];
+    return `${system}:${system === 'ubuntu' ? version : version.split('.')[0]}`;
+  };
+  const report: VulnerabilityReport = { findings: [], hostGroups: [], unknown: [] };
+  for (const [release, members] of Map.groupBy(hosts, releaseOf))
+    await addFindings(
+      reader,
+      report,
+      release,
+      Map.groupBy(members, (host) => sets.get(host)?.digest ?? ''),
+      filter,
+    );
+  // A replaced set is deleted, so its host would look unaffected.
+  const current = await sourceSetsOf(reader, hosts);
+  const whyUnknown = (host: string): string | undefined => {
+    const set = sets.get(host);
+    if (set === undefined) return 'the host has not reported its source packages; run: controller hosts upgrade';
+    if (set.digest !== current.get(host)?.digest) return 'its packages changed during the query; try again';
+    return set.problem ?? whyNoData(releaseOf(host), feeds.get(releaseOf(host)), filter);
+  };
+  for (const [why, members] of Map.groupBy(hosts, whyUnknown))
+    if (why !== undefined) report.unknown.push({ why, hosts: members });
+  const rank = ({ state }: Vulnerability): number => VULNERABILITY_STATES.indexOf(state);
+  report.findings.sort((a, b) => rank(a) - rank(b) || Number(a.id < b.id) - Number(a.id > b.id));
+  return report;
+}
+
+async function addFindings(
+  reader: Reader,
+  report: VulnerabilityReport,
+  release: string,
+  hostsByDigest: ReadonlyMap<string, readonly HostName[]>,
+  filter: Filter | undefined,
+): Promise<void> {
+  const digests = [...hostsByDigest.keys()];
+  for (const source of await (filter
+    ? affectedSources(reader, release, filter.advisories)
+    : sourceNamesIn(reader, digests))) {
+    const advisories = await advisoriesFor(reader, release, source, filter?.advisories);
+    if (advisories.length === 0) continue;
+    const byId = Map.groupBy(
+      advisories.flatMap(({ ids, affected }) => (filter ? [filter.id] : ids).map((id) => ({ id, affected }))),
+      ({ id }) => id,
+    );
+    for (const [entry, rows] of Map.groupBy(await sourceIn(reader, digests, source), (row) => row.entry)) {
+      await nextTurn();
+      const installed: SourcePackage = JSON.parse(entry);
+      let hostGroup: number | undefined;
+      for (const [id, records] of byId) {
+        const match = matchPackage(
+          release,
+          installed,
+          records.flatMap(({ affected }) => affected),
+        );
+        if (match === undefined) continue;
+        hostGroup ??= report.hostGroups.push(rows.flatMap(({ digest }) => hostsByDigest.get(digest) ?? []).sort()) - 1;
+        report.findings.push({ id, package: source, ...match, binaries: installed.binaries, hostGroup });
+      }
+      if (report.findings.length > MAX_FINDINGS)
+        throw new ControllerError('too_large', `There are more than ${MAX_FINDINGS} findings`, {
+          hint: 'name one CVE, or select fewer hosts with --limit',
+        });
+    }
+  }
+}
+
+/** A host's findings in order of precedence, or the reason why it is not known to be unaffected. */
+export type Exposure = readonly Vulnerability[] | { readonly unknown: string };
+
+/** Returns each host's exposure to one vulnerability. Unaffected hosts are omitted. */
+export async function exposuresTo(
+  reader: Reader,
+  hosts: readonly string[],
+  id: string,
+): Promise<ReadonlyMap<string, Exposure>> {
+  const { findings, hostGroups, unknown } = await findVulnerabilities(reader, hosts as readonly HostName[], id);
+  const found = new Map<string, readonly Vulnerability[]>();
+  for (const finding of findings)
+    for (const host of hostGroups[finding.hostGroup] ?? []) found.set(host, [...(found.get(host) ?? []), finding]);
+  return new Map<string, Exposure>([
+    ...unknown.flatMap((entry) => entry.hosts.map((host) => [host, { unknown: entry.why }] as const)),
+    ...found,
+  ]);
+}

@@ -1,0 +1,111 @@
+import type { Advisory, AffectedPackage } from '@rolecall/protocol/api/vulnerabilities';
+import type { Reader } from './reader.ts';
+import { greatest, inChunks, isIn, lastOfEach, overwrite } from './sql.ts';
+import type { Transaction } from './transaction.ts';
+import { defineWrite } from './write.ts';
+
+/** Adds or replaces advisories, unless a newer version of one is already stored. */
+export const putAdvisories = defineWrite(async (transaction: Transaction, given: readonly Advisory[]) => {
+  const { query } = transaction;
+  const stored = await query
+    .selectFrom('advisory')
+    .select(['id', 'modified'])
+    .where(
+      isIn(
+        transaction,
+        'id',
+        given.map(({ id }) => id),
+      ),
+    )
+    .execute();
+  const times = new Map(stored.map(({ id, modified }) => [id, modified]));
+  const advisories = lastOfEach(
+    given.toSorted((a, b) => a.modified - b.modified),
+    ({ id }) => id,
+  ).filter(({ id, modified }) => modified >= (times.get(id) ?? 0));
+  for (const table of ['advisory_name', 'advisory_package'] as const)
+    await query
+      .deleteFrom(table)
+      .where(
+        isIn(
+          transaction,
+          'advisory',
+          advisories.map(({ id }) => id),
+        ),
+      )
+      .execute();
+  const rows = advisories.map(({ id, modified, cves }) => ({ id, modified, cves: JSON.stringify(cves) }));
+  await inChunks(rows, (chunk) =>
+    query
+      .insertInto('advisory')
+      .values(chunk)
+      .onConflict(overwrite(['id'], ['modified', 'cves'])),
+  );
+  const names = advisories.flatMap(({ id, cves }) =>
+    [...new Set([id, ...cves])].map((name) => ({ name, advisory: id })),
+  );
+  await inChunks(names, (chunk) => query.insertInto('advisory_name').values(chunk));
+  const packages = advisories.flatMap(({ id, affected }) =>
+    [...Map.groupBy(affected, ({ release, name }) => `${release} ${name}`)].map(([key, entries]) => {
+      const [distribution = '', source = ''] = key.split(' ');
+      return { advisory: id, distribution, source, affected: JSON.stringify(entries) };
+    }),
+  );
+  await inChunks(packages, (chunk) => query.insertInto('advisory_package').values(chunk));
+});
+
+/** Records that the advisories of a release are complete up to a time. */
+export const recordFeed = defineWrite((transaction: Transaction, distribution: string, modified: number) =>
+  transaction.query
+    .insertInto('advisory_feed')
+    .values({ distribution, modified })
+    .onConflict((conflict) =>
+      conflict
+        .column('distribution')
+        .doUpdateSet({ modified: greatest(transaction, 'advisory_feed.modified', 'excluded.modified') }),
+    )
+    .execute(),
+);
+
+/** Returns the time of the newest advisory, by release. */
+export const feedTimes = async ({ query }: Reader): Promise<ReadonlyMap<string, number>> =>
+  new Map(
+    (await query.selectFrom('advisory_feed').selectAll().execute()).map((row) => [row.distribution, row.modified]),
+  );
+
+/** Returns the ids of the advisories that have this id or CVE. */
+export const advisoriesNamed = async ({ query }: Reader, name: string): Promise<readonly string[]> =>
+  (await query.selectFrom('advisory_name').select('advisory').where('name', '=', name).execute()).map(
+    (row) => row.advisory,
+  );
+
+function packagesIn(reader: Reader, release: string, only: readonly string[] | undefined) {
+  const rows = reader.query.selectFrom('advisory_package').where('distribution', '=', release);
+  return only === undefined ? rows : rows.where(isIn(reader, 'advisory', only));
+}
+
+/** Returns the names of the packages that advisories mention for a release. */
+export const affectedSources = async (
+  reader: Reader,
+  release: string,
+  only?: readonly string[],
+): Promise<readonly string[]> =>
+  (await packagesIn(reader, release, only).select('source').distinct().execute()).map(({ source }) => source);
+
+/** Returns what advisories say about a package. `ids` has an advisory's CVEs, or else its own id. */
+export async function advisoriesFor(
+  reader: Reader,
+  release: string,
+  source: string,
+  only?: readonly string[],
+): Promise<readonly { readonly ids: readonly string[]; readonly affected: readonly AffectedPackage[] }[]> {
+  const rows = await packagesIn(reader, release, only)
+    .innerJoin('advisory', 'advisory.id', 'advisory_package.advisory')
+    .select(['id', 'cves', 'affected'])
+    .where('source', '=', source)
+    .execute();
+  return rows.map(({ id, cves, affected }) => ({
+    ids: cves === '[]' ? [id] : JSON.parse(cves),
+    affected: JSON.parse(affected),
+  }));
+}

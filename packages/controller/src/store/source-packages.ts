@@ -1,0 +1,117 @@
+import { createHash } from 'node:crypto';
+import type { HostName, Sha256 } from '@rolecall/protocol';
+import type { SourcePackages } from '@rolecall/protocol/source-packages';
+import { defineLookup } from './lookup.ts';
+import type { Reader } from './reader.ts';
+import { inChunks, isIn, lastOfEach, overwrite } from './sql.ts';
+import type { Tables } from './tables.ts';
+import { defineBulkWrite } from './write.ts';
+
+const selectHosts = (reader: Reader, hosts: readonly string[]) =>
+  reader.query
+    .selectFrom('host_sources')
+    .selectAll()
+    .where(isIn(reader, 'host', hosts));
+const hostRows = defineLookup(selectHosts, ({ host }) => host);
+
+export const sourcesHashOf = async (reader: Reader, host: string): Promise<Sha256 | undefined> =>
+  (await hostRows(reader, host))[0]?.hash;
+
+/** Returns the digest of each host's source packages. Omits hosts that never reported them. */
+export const sourceSetsOf = async (
+  reader: Reader,
+  hosts: readonly string[],
+): Promise<ReadonlyMap<string, Tables['host_sources']>> =>
+  new Map((await selectHosts(reader, hosts).execute()).map((row) => [row.host, row]));
+
+/** Returns the names of the source packages in these sets. */
+export const sourceNamesIn = async (reader: Reader, digests: readonly string[]): Promise<readonly string[]> =>
+  (
+    await reader.query
+      .selectFrom('source_package')
+      .select('source')
+      .distinct()
+      .where(isIn(reader, 'digest', digests))
+      .execute()
+  ).map(({ source }) => source);
+
+/** Returns a `SourcePackage` as JSON, for those of the sets that have it. */
+export const sourceIn = (
+  reader: Reader,
+  digests: readonly string[],
+  source: string,
+): Promise<readonly Tables['source_package'][]> =>
+  reader.query
+    .selectFrom('source_package')
+    .selectAll()
+    .where('source', '=', source)
+    .where(isIn(reader, 'digest', digests))
+    .execute();
+
+const digestsInUse = async (reader: Reader, digests: readonly string[]): Promise<ReadonlySet<string>> =>
+  new Set(
+    (
+      await reader.query
+        .selectFrom('host_sources')
+        .select('digest')
+        .distinct()
+        .where(isIn(reader, 'digest', digests))
+        .execute()
+    ).map(({ digest }) => digest),
+  );
+
+/** Replaces a host's source packages. The digest is computed here, so that no host can alter another host's set. */
+export const putSources = defineBulkWrite<[host: HostName, hash: Sha256, sources: SourcePackages]>(
+  { key: (host) => `host ${host}` },
+  async (transaction, calls) => {
+    const { query } = transaction;
+    const reports = calls.map(([host, hash, sources]) => ({
+      row: {
+        host,
+        hash,
+        digest: createHash('sha256').update(JSON.stringify(sources)).digest('base64url').slice(0, 22),
+        problem: 'unknown' in sources ? sources.unknown.replaceAll('\0', '') : null,
+      },
+      packages: 'unknown' in sources ? [] : sources,
+    }));
+    const rows = reports.map(({ row }) => row);
+    const before = [
+      ...(
+        await sourceSetsOf(
+          transaction,
+          rows.map(({ host }) => host),
+        )
+      ).values(),
+    ].map(({ digest }) => digest);
+    const known = await digestsInUse(
+      transaction,
+      rows.map(({ digest }) => digest),
+    );
+    for (const { row, packages } of lastOfEach(reports, (report) => report.row.digest)) {
+      if (known.has(row.digest)) continue;
+      const entries = lastOfEach(packages, ({ name }) => name).map((entry) => ({
+        digest: row.digest,
+        source: entry.name,
+        entry: JSON.stringify(entry),
+      }));
+      await inChunks(entries, (chunk) => query.insertInto('source_package').values(chunk));
+    }
+    await inChunks(rows, (chunk) =>
+      query
+        .insertInto('host_sources')
+        .values(chunk)
+        .onConflict(overwrite(['host'], ['hash', 'digest', 'problem'])),
+    );
+    const used = await digestsInUse(transaction, before);
+    await query
+      .deleteFrom('source_package')
+      .where(
+        isIn(
+          transaction,
+          'digest',
+          before.filter((digest) => !used.has(digest)),
+        ),
+      )
+      .execute();
+  },
+);
