@@ -96,6 +96,14 @@ const shrink = (generated: string): string => {
     .replaceAll(/(\w+) && typeof \1 == "object" && !Array\.isArray\(\1\)/g, 'isTable($1)')
     .replaceAll('.replace(/~/g, "~0").replace(/\\//g, "~1")', '.replace(/[~/]/g, escaped)')
     .replaceAll(/"must have required property '"\+(\w+)\+"'"/g, 'lacking($1)')
+    .replaceAll(/"must match pattern \\""\+"((?:[^"\\]|\\.)*)"\+"\\""/g, '"must match pattern \\"$1\\""')
+    .replaceAll(INTEGER_CHECK, 'isInteger($1)')
+    .replaceAll(/\(typeof (\w+) == "number"\) && \(isFinite\(\1\)\)/g, 'isNumber($1)')
+    .replaceAll(/\b(\w+)\.length > (\d+) && \[\.\.\.\1\]\.length > \2\b/g, 'isLonger($1, $2)')
+    .replaceAll(/typeof (\w+) === "string"/g, 'isString($1)')
+    .replaceAll(/typeof (\w+) !== "string"/g, '!isString($1)')
+    .replaceAll('Array.isArray(', 'isArray(')
+    .replaceAll(/(?<=^let errors = 0;\n).*?(?=^return errors === 0;)/gms, dropUnusedErrorCounts)
     .concat(HELPERS);
   return code.replaceAll(/^const (schema\d+) = (\{.*\});$/gm, namesOnly(code));
 };
@@ -106,6 +114,17 @@ const shrink = (generated: string): string => {
  */
 const EVALUATED =
   /^const (evaluated\d+) = \w+\.evaluated;\nif\(\1\.dynamicProps\)\{\n.*\n\}\nif\(\1\.dynamicItems\)\{\n.*\n\}\n|^\w+\.evaluated = \{.*\};\n|^evaluated\d+\.\w+ = \w+;\n/gm;
+
+const INTEGER_CHECK = /\(\(typeof (\w+) == "number"\) && \(!\(\1 % 1\) && !isNaN\(\1\)\)\) && \(isFinite\(\1\)\)/g;
+
+/** Most validators return at their first error, so their error count stays 0 and comparing it is pointless. */
+function dropUnusedErrorCounts(body: string): string {
+  if (/(?<![.\w])errors(\+\+| \+?= )/.test(body)) return body;
+  const shorter = body
+    .replaceAll(/^const _errs\d+ = errors;\n/gm, '')
+    .replaceAll(/_errs\d+ === errors|errors === _errs\d+/g, 'true');
+  return shorter.includes('_errs') ? body : shorter;
+}
 
 const shortRefusal = (_: string, validator: string, location = 'instancePath', message = ''): string =>
   `return refuse(${validator}, ${location}, ${message});`;
@@ -132,6 +151,14 @@ const namesOnly =
   };
 
 const HELPERS = `
+const { isInteger, isFinite: isNumber } = Number;
+const { isArray } = Array;
+function isString(data) {
+  return typeof data === "string";
+}
+function isLonger(text, limit) {
+  return text.length > limit && [...text].length > limit;
+}
 function isTable(data) {
   return data && typeof data == "object" && !Array.isArray(data);
 }
