@@ -25,7 +25,9 @@ afterAll(() => postgres?.close());
 
 /** Returns `TABLE.COLUMN TYPE` for every column in tables.ts. */
 function declaredColumns(): readonly string[] {
-  const source = readFileSync(new URL('tables.ts', import.meta.url), 'utf8');
+  const source = ['tables.ts', 'vulnerability-tables.ts']
+    .map((name) => readFileSync(new URL(name, import.meta.url), 'utf8'))
+    .join('\n');
   return [...source.matchAll(/(\w+): \{([^{}]*)\}/g)].flatMap(([, table, columns = '']) =>
     [...columns.matchAll(/(\w+): ([^;]*)/g)].map(([, column, type = '']) =>
       describeColumn(`${table}.${column}`, type, type.includes('| null')),
