@@ -2,6 +2,7 @@ import { driftOf } from '../../run/drift/drift.ts';
 import { bedForEach } from '../../testing/bed.ts';
 import { driftLines, Versions } from '../../testing/versions.ts';
 import { appliedStateSchema } from './applied-state.ts';
+import { driftEditSchema } from './drift-edits.ts';
 
 const bed = bedForEach();
 const versions = new Versions(bed);
@@ -14,7 +15,7 @@ async function upgrade(): Promise<void> {
     DROP TABLE drift_result; DROP TABLE partial_write; DROP TABLE partial_write_before; DROP INDEX applied_mismatch;
     ALTER TABLE applied DROP COLUMN source_run; ALTER TABLE applied DROP COLUMN bundle;
     ALTER TABLE applied DROP COLUMN mismatch; ALTER TABLE run DROP COLUMN drift_check;
-    DELETE FROM migration WHERE id = '${appliedStateSchema.id}'`;
+    DELETE FROM migration WHERE id IN ('${appliedStateSchema.id}', '${driftEditSchema.id}')`;
   for (const statement of statements.split(';')) await bed.controller.database.run(statement);
   await bed.end();
   await bed.open();
