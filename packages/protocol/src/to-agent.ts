@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { Ask } from './ask.ts';
+import { ExclusiveRules } from './exclusive-rules.ts';
 import { AssignmentId, HostName, InstanceId, Sha256 } from './ids.ts';
 import { MAX_ADDRESSES, MAX_INLINE_CATALOG_BYTES, MAX_TYPED_BYTES } from './limits.ts';
 import { PackageRules } from './package-rules.ts';
@@ -61,6 +62,7 @@ export const ToAgent = z.discriminatedUnion('type', [
     /** The instance's applied catalog. An apply that changes nothing does not reach the agent's own ledger. */
     applied: Sha256.optional(),
     packages: PackageRules.optional(),
+    exclusive: ExclusiveRules.optional(),
   }),
   /** Applies a catalog. It is resent after a reconnect, and the agent detects duplicates by assignment ID. */
   z.strictObject({
@@ -73,6 +75,7 @@ export const ToAgent = z.discriminatedUnion('type', [
     /** The deadline for delivery, in milliseconds since the epoch on the controller's clock. */
     notAfter: z.number(),
     packages: PackageRules.optional(),
+    exclusive: ExclusiveRules.optional(),
   }),
   /** Cancels the rest of an assignment. `kill` also terminates a job's running command. */
   z.strictObject({ type: z.literal('cancel'), assignment: AssignmentId, kill: z.boolean().optional() }),

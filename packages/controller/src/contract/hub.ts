@@ -15,6 +15,7 @@ import type {
   ToAgentOf,
   Warning,
 } from '@rolecall/protocol';
+import type { ExclusiveRules } from '@rolecall/protocol/exclusive-rules';
 import type { PackageRules } from '@rolecall/protocol/package-rules';
 import type { StoreWrite } from '../store/commit.ts';
 
@@ -64,6 +65,7 @@ export interface HostPlanRequest {
   readonly applied?: Sha256 | undefined;
   /** The packages of the host's other roles. */
   readonly packages?: PackageRules;
+  readonly exclusive?: ExclusiveRules;
 }
 
 /** The connections to all agents. Requests reject with `ControllerError` `unreachable` or `no_answer`. */

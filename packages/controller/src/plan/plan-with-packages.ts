@@ -1,6 +1,7 @@
 import type { HostName } from '@rolecall/protocol';
 import type { HostPlanRequest, Planned } from '../contract/hub.ts';
 import type { Services } from '../contract/services.ts';
+import { exclusiveRulesFor, removesUnmanagedFiles } from './exclusive-rules.ts';
 import { DeclaredPackages, hasTransactions, touchesAny } from './package-rules.ts';
 import type { Prepared, PreparedInstance } from './prepared.ts';
 
@@ -13,7 +14,8 @@ const lookups = new WeakMap<Prepared, Lookup>();
 
 /**
  * Has an agent plan a catalog. If a transaction touches a package of another role on the host, plans again with those
- * declarations. Collecting them for every request would slow down the common plan that changes no package.
+ * declarations. Collecting them for every request would slow down the common plan that changes no package. The same
+ * goes for files that `exclusive` would remove.
  */
 export async function planWithPackages(
   services: Services,
@@ -22,13 +24,16 @@ export async function planWithPackages(
   request: HostPlanRequest,
 ): Promise<Planned> {
   const planned = await services.hub.plan(host, request);
-  if (!hasTransactions(planned.changes)) return planned;
+  const removesFiles = planned.changes.some(removesUnmanagedFiles);
+  if (!removesFiles && !hasTransactions(planned.changes)) return planned;
   const lookup = lookups.get(prepared) ?? {
     packages: new DeclaredPackages(services, prepared.site.name, prepared.unselectedPackages),
     byHost: Map.groupBy(prepared.instances, (node) => node.host),
   };
   lookups.set(prepared, lookup);
-  const declared = await lookup.packages.besides(request.instance, lookup.byHost.get(host) ?? []);
-  if (!touchesAny(planned.changes, declared)) return planned;
-  return services.hub.plan(host, { ...request, packages: { declared } });
+  const onHost = lookup.byHost.get(host) ?? [];
+  const declared = await lookup.packages.besides(request.instance, onHost);
+  const exclusive = removesFiles ? exclusiveRulesFor(request.instance, onHost, []) : undefined;
+  if (exclusive === undefined && !touchesAny(planned.changes, declared)) return planned;
+  return services.hub.plan(host, { ...request, packages: { declared }, ...(exclusive && { exclusive }) });
 }

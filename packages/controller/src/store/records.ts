@@ -102,3 +102,8 @@ export const reviews = new Records<{ readonly name: string; readonly plan: RunId
 export const positions = new Records<{ readonly name: string; readonly at: number; readonly seen?: readonly string[] }>(
   'position',
 );
+/** The immediate drift repairs of the last hour, in one record. */
+export const recentRepairs = new Records<{
+  readonly name: 'all';
+  readonly repairs: readonly { readonly host: string; readonly at: number }[];
+}>('recent-repairs');

@@ -4,7 +4,7 @@ import { PLAN_DEFAULTS } from '../api/runs/applied-recipe.ts';
 import type { Caller } from '../contract/handler.ts';
 import { reachOfVersion, type SiteVersion } from '../plan/site-version.ts';
 import { scopesOfVersion } from '../plan/version-scopes.ts';
-import { whyPlanMustWait } from '../run/drift/repair.ts';
+import { refuseUnmanagedRemovals, whyPlanMustWait } from '../run/drift/repair.ts';
 import { type AppliedState, appliedStates } from '../store/applied-state.ts';
 import { listHosts } from '../store/hosts.ts';
 import { createdOf } from '../store/runs.ts';
@@ -69,5 +69,6 @@ export async function planAgain(
       `${other.instance} does not have the version of ${site} from run ${version.run}. Apply the whole site first`,
     );
   await refuseClosedWindow(deps, plan);
+  await refuseUnmanagedRemovals(deps.database, plan.run);
   return { plan, caller };
 }

@@ -6,8 +6,13 @@ import { capturePaths, MAX_KEPT_BYTES, restorePaths } from '../host/path-prior.t
 import { readEach } from '../host/read-each.ts';
 import type { ExclusiveParams } from './resource.ts';
 
-/** The agent adds `managed`: patterns for the files that the host's roles declare or accept. */
-type Params = ExclusiveParams & { readonly managed?: readonly string[] };
+/** The declared parameters, and two that the agent adds. */
+type Params = ExclusiveParams & {
+  /** Patterns for the files that the host's roles declare or accept. */
+  readonly managed?: readonly string[];
+  /** The files that the operator saw in the plan. */
+  readonly removable?: readonly string[];
+};
 
 interface State {
   /** The quoted paths of the files to remove, one per line. */
@@ -83,6 +88,18 @@ const pathsIn = ({ unmanaged }: State): string[] =>
     .filter(Boolean)
     .map((line) => JSON.parse(line));
 
+function refuseUnplanned({ removable }: Params, paths: readonly string[]): void {
+  const path = paths.find((candidate) => removable?.includes(candidate) === false);
+  if (path === undefined) return;
+  throw new ResourceError(
+    'in_the_way',
+    `The unmanaged file ${path} was not removed, because no reviewed plan listed it.`,
+    {
+      hint: 'Apply again to review its removal. If this apply created it, declare it with absent() or list it in `except`.',
+    },
+  );
+}
+
 export const exclusiveProvider: Provider<Params, State> = {
   textProperties: ['unmanaged'],
   want: () => ({ unmanaged: '' }),
@@ -96,8 +113,11 @@ export const exclusiveProvider: Provider<Params, State> = {
   footprint: () => ({ paths: [] }),
   async write(host, changes) {
     // A file that has appeared since the read is not in the snapshot, so it must stay.
-    for (const { found } of changes)
-      if (found.is === 'present') for (const path of pathsIn(found.state)) await host.removeEntry(path);
+    for (const { params, found } of changes) {
+      const paths = found.is === 'present' ? pathsIn(found.state) : [];
+      refuseUnplanned(params, paths);
+      for (const path of paths) await host.removeEntry(path);
+    }
   },
   async capture(host, params, found) {
     const paths = found?.is === 'present' ? pathsIn(found.state) : await removals(host, params);

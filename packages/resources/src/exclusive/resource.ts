@@ -32,9 +32,10 @@ export const exclusive = defineKind({
     'The plan lists each removal. Subdirectories are searched, but are not removed. Links are not followed.',
     'Removed files are quarantined in the snapshot of the run, and `controller rollback` restores them.',
     'It fails without removing anything if it finds more than 100 files or 8 MiB, or a device, socket or pipe.',
-    'Files of other roles are kept once those roles have been applied to the host, so apply them first.',
+    'Files of other roles are kept if those roles are applied to the host, or are part of the same plan.',
     'Files that a `command`, an Ansible module or an installation script creates are not declared. List them in `except`.',
-    'A role that repairs drift automatically cannot declare it.',
+    'If a file has appeared since the plan, it fails without removing anything.',
+    'An automatic apply is refused if it would remove a file, and a role with `repairsDrift` cannot declare this kind.',
   ],
 });
 

@@ -24,7 +24,13 @@ export async function bindPlan(message: ToAgentOf<'plan'>, declared: Catalog, gi
   const { catalog = declared, binding = given.binding } = unapproved ?? {};
   const writeAccess = writeAccessFor(catalog, given);
   const parts = withHostFor({ ...given, binding }, sharedHost(writeAccess.wrap(binding.hostFor)));
-  const task = { catalog, hash: message.catalog, sealed: message.sealed, work: `plan:${message.id}` };
+  const task = {
+    catalog,
+    hash: message.catalog,
+    sealed: message.sealed,
+    exclusive: message.exclusive,
+    work: `plan:${message.id}`,
+  };
   const past = pastOf(task, parts);
   const bound = await bindWork(task, { past, leftovers: await past.leftovers(), isWhole: true }, parts);
   const bounds = unapproved === undefined ? bound.resources : bound.resources.map(unapproved.restrict);

@@ -1,4 +1,5 @@
 import type { Catalog, InstanceId, RunId, SealedSecret, Sha256 } from '@rolecall/protocol';
+import type { ExclusiveRules } from '@rolecall/protocol/exclusive-rules';
 import { partsOfAssignment } from '@rolecall/protocol/id-parts';
 import { AgentError, codeOf, messageOf } from '../../error.ts';
 import { hiddenValues } from '../../fault.ts';
@@ -21,6 +22,7 @@ export interface Task {
   readonly sealed: readonly SealedSecret[];
   /** The prefix of its command IDs. */
   readonly work: string;
+  readonly exclusive?: ExclusiveRules | undefined;
 }
 
 /** Returns the ledger's current record of earlier writes for the task's instance. */
@@ -56,7 +58,7 @@ export async function bindWork(
     );
     await parts.binding.packs?.loadAdmitted(records.map(({ resource }) => resource));
     return {
-      resources: await withExclusiveScope(await bindUndo(records, past, blank), catalog, parts),
+      resources: await withExclusiveScope(await bindUndo(records, past, blank), task, parts),
       hide: blank.hide,
     };
   }
@@ -70,7 +72,7 @@ export async function bindWork(
     partsPast,
     blank,
   );
-  return { resources: await withExclusiveScope([...declared, ...leftoverResources], catalog, parts), hide };
+  return { resources: await withExclusiveScope([...declared, ...leftoverResources], task, parts), hide };
 }
 
 /** Returns the hashes of the catalogs that open assignments and the ledger still depend on. */

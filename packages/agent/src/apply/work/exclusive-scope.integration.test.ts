@@ -1,4 +1,4 @@
-import type { AssignmentId, CatalogResource, InstanceId, JsonObject, RunId } from '@rolecall/protocol';
+import type { AssignmentId, CatalogResource, InstanceId, JsonObject, RunId, Sha256 } from '@rolecall/protocol';
 import { FakeHost } from '@rolecall/resources/fake-host';
 import { providers } from '@rolecall/resources/providers';
 import type { AgentOptions } from '../../agent.ts';
@@ -41,11 +41,18 @@ const declare = (kind: string, key: string, params: JsonObject) => unbound(kind,
 const file = (path: string) => declare('file', path, { path, content: 'declared', encoding: 'utf8' });
 const names = async () => (await host.list('/etc/d')).toSorted();
 
-async function apply(use: string, resources: readonly CatalogResource[], undo: RunId | null = null): Promise<RunId> {
+async function apply(
+  use: string,
+  resources: readonly CatalogResource[],
+  { undo = null as RunId | null, catalogs = [] as Sha256[], outcome = 'changed' } = {},
+): Promise<RunId> {
   const [run, instance] = [`r-000${++runs}` as RunId, `${use}@db-1` as InstanceId];
   const assignment = `${run}/${instance}/converge/1` as AssignmentId;
-  site.controller.send(site.applyMessage([], { assignment, catalog: site.put(resources, { instance, undo }) }));
-  expect(await site.controller.until(() => site.controller.finished(assignment))).toMatchObject({ outcome: 'changed' });
+  const exclusive = { catalogs, removable: ['/etc/d/extra'] };
+  site.controller.send(
+    site.applyMessage([], { assignment, exclusive, catalog: site.put(resources, { instance, undo }) }),
+  );
+  expect(await site.controller.until(() => site.controller.finished(assignment))).toMatchObject({ outcome });
   return run;
 }
 
@@ -56,8 +63,16 @@ test('keeps what any role declares or accepts, and a rollback restores the rest'
   await apply('other', [file('/etc/d/other'), declare('unmanaged', finding, { finding, reason: 'x' })]);
   const run = await apply('tidy', [file('/etc/d/own'), declare('exclusive', '/etc/d', { path: '/etc/d', except: [] })]);
   expect(await names()).toEqual(['README', 'adopted', 'other', 'own', 'vendor']);
-  await apply('tidy', [], run);
+  await apply('tidy', [], { undo: run });
   expect(await names()).toEqual(['README', 'adopted', 'extra', 'other', 'vendor']);
   expect(await host.stat('/etc/d/extra')).toMatchObject({ mode: 0o440 });
   expect(Buffer.from(await host.readFile('/etc/d/extra')).toString()).toBe('by hand');
+});
+
+test('removes nothing if a file was not in the plan, unless another role of the run declares it', async () => {
+  const tidy = [declare('exclusive', '/etc/d', { path: '/etc/d', except: ['vendor'] })];
+  await apply('tidy', tidy, { outcome: 'failed' });
+  expect(await names()).toEqual(['README', 'adopted', 'extra', 'vendor']);
+  await apply('tidy', tidy, { catalogs: [site.put([file('/etc/d/adopted')])] });
+  expect(await names()).toEqual(['README', 'adopted', 'vendor']);
 });

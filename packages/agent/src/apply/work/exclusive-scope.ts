@@ -1,6 +1,7 @@
 import { realpathSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import type { Catalog, CatalogResource } from '@rolecall/protocol';
+import type { ExclusiveRules } from '@rolecall/protocol/exclusive-rules';
 import { LAYOUT } from '../../layout.ts';
 import { fetchWithRetries } from '../catalog/fetch-with-retries.ts';
 import type { BoundResource } from '../engine/bound.ts';
@@ -33,10 +34,10 @@ function patternsOf(resource: CatalogResource, { binding }: WorkDeps): readonly 
   ];
 }
 
-/** Tells each `exclusive` resource which files this catalog and the host's applied roles account for. */
+/** Tells each `exclusive` resource which files the host's roles account for, and which it may remove. */
 export async function withExclusiveScope(
   resources: readonly BoundResource[],
-  catalog: Catalog,
+  { catalog, exclusive }: { readonly catalog: Catalog; readonly exclusive?: ExclusiveRules | undefined },
   deps: WorkDeps,
 ): Promise<readonly BoundResource[]> {
   if (!resources.some(isExclusive)) return resources;
@@ -47,7 +48,8 @@ export async function withExclusiveScope(
   catalog.resources.forEach(add);
   // A staging catalog has only some of the role's resources.
   if (catalog.prepares !== undefined) await deps.catalogs.select(catalog.prepares, add);
-  for (const hash of await fetchWithRetries(deps.appliedCatalogs)) await deps.catalogs.select(hash, add);
+  for (const hash of [...(await fetchWithRetries(deps.appliedCatalogs)), ...(exclusive?.catalogs ?? [])])
+    await deps.catalogs.select(hash, add);
   await visitManaged(Object.values(deps.journal.state.ledger.instances), deps.catalogs, add);
   return resources.map((bound) => {
     if (!isExclusive(bound)) return bound;
@@ -56,6 +58,6 @@ export async function withExclusiveScope(
     const managed = [...patterns]
       .map((pattern) => (pattern.startsWith(`${real}/`) ? key + pattern.slice(real.length) : pattern))
       .filter((pattern) => pattern.startsWith(key) || /[*?]/.test(pattern));
-    return { ...bound, params: { ...bound.params, managed } };
+    return { ...bound, params: { ...bound.params, managed, removable: exclusive?.removable ?? [] } };
   });
 }

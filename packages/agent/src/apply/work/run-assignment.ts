@@ -36,7 +36,7 @@ export async function runAssignment(work: ActiveWork, given: WorkDeps, isStopped
   const catalog = await fetchWithRetries(() => given.catalogs.get(hash));
   const { stage, run } = partsOfAssignment(assignment);
   const parts = withGuards(given, catalog, stage);
-  const task = { catalog, hash, sealed, work: assignment };
+  const task = { catalog, hash, sealed, exclusive: work.message.exclusive, work: assignment };
   const past = pastOf(task, parts);
   const leftovers = await leftoversAtStart(task, work, past);
   const isWhole = stage === 'converge';

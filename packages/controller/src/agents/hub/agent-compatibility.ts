@@ -1,6 +1,7 @@
 import {
   type Answer,
   type Ask,
+  REVISION_OF_DISCOVERY,
   REVISION_OF_GUARDS,
   REVISION_OF_HEALTH,
   REVISION_OF_LIVE_QUERIES,
@@ -62,6 +63,7 @@ export function planFor(
 
 /** Adapts an assignment to an agent's protocol revision. */
 export function applyFor({ revision }: { readonly revision: number }, message: ToAgentOf<'apply'>): ToAgentOf<'apply'> {
-  const { packages: _, ...known } = message;
-  return revision >= REVISION_OF_TRANSACTIONS ? message : known;
+  if (revision >= REVISION_OF_DISCOVERY) return message;
+  const { exclusive: _, packages, ...known } = message;
+  return revision >= REVISION_OF_TRANSACTIONS && packages !== undefined ? { ...known, packages } : known;
 }

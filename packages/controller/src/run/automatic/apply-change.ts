@@ -5,7 +5,7 @@ import { reachOfVersion } from '../../plan/site-version.ts';
 import { scopesOfVersion } from '../../plan/version-scopes.ts';
 import { eventsOf } from '../../store/runs.ts';
 import { siteDrift } from '../drift/drift.ts';
-import { waitForRun, whyPlanMustWait } from '../drift/repair.ts';
+import { refuseUnmanagedRemovals, waitForRun, whyPlanMustWait } from '../drift/repair.ts';
 import { stateOf } from '../state/plan-run.ts';
 import type { RunState } from '../state/state.ts';
 import type { Change } from './change.ts';
@@ -98,6 +98,7 @@ export async function applyChange(deps: AutomaticDeps, change: Change): Promise<
   const { database } = deps.planning.services;
   if ((await eventsOf(database, plan.run)).some(({ body }) => body.event === 'rollout' && body.gateAt !== null))
     throw blocked('the rollout has a manual gate. Apply the site');
+  await refuseUnmanagedRemovals(database, plan.run);
   const closed = await whyPlanMustWait(database, plan.run);
   if (closed !== undefined) throw blocked(closed);
   return failureOf(await run(change.bundle, plan.run));

@@ -12,7 +12,7 @@ import { compare, findingOf } from './compare.ts';
 import { siteDrift } from './drift.ts';
 import { notifyDrift } from './notices.ts';
 import { type RepairDeps, repairHost } from './repair.ts';
-import { MAX_REPAIRS_PER_HOUR, RepairLimit } from './repair-limit.ts';
+import { countRepair, MAX_REPAIRS_PER_HOUR } from './repair-limit.ts';
 import { changingRun, checkedSites, type Target, targetsOf } from './targets.ts';
 
 interface Deps extends RepairDeps {
@@ -31,7 +31,6 @@ export class LiveDrift {
   readonly #stop = new AbortController();
   readonly #waiting = new Map<HostName, Edit>();
   readonly #checking = new Set<HostName>();
-  readonly #limit = new RepairLimit();
   /** A site has one writer at a time. */
   readonly #repairs = new Mutex();
   readonly #queuedRepairs = new Set<string>();
@@ -112,7 +111,7 @@ export class LiveDrift {
     const drift = await siteDrift(this.#deps.database, site, host);
     if (drift === undefined || !(await this.#isImmediate(drift))) return;
     const caller: Caller = { operator: 'schedule', access: 'operate', signal: this.#stop.signal };
-    if (this.#limit.take(host, performance.now())) return repairHost(this.#deps, drift, host, caller);
+    if (await countRepair(this.#deps.database, host, Date.now())) return repairHost(this.#deps, drift, host, caller);
     this.#deps.log.warn(
       { site, host },
       `Not repairing drift after ${MAX_REPAIRS_PER_HOUR} attempts in an hour. Another tool may manage the same resource`,

@@ -1,14 +1,14 @@
-import { RepairLimit } from './repair-limit.ts';
+import { openSqlite } from '../../store/sqlite/engine.ts';
+import { countRepair } from './repair-limit.ts';
 
-test('allows three repairs per host in any hour', () => {
-  const limit = new RepairLimit();
-  expect([0, 1, 2, 3, 60, 60].map((minute) => limit.take('a', minute * 60_000))).toEqual([
-    true,
-    true,
-    true,
-    false,
-    true,
-    false,
-  ]);
-  expect(limit.take('b', 3_600_000)).toBe(true);
+test('allows three repairs of each host in any hour', async () => {
+  const database = await openSqlite(':memory:');
+  try {
+    const allowed: boolean[] = [];
+    for (const minute of [0, 10, 20, 30, 60, 61]) allowed.push(await countRepair(database, 'a', minute * 60_000));
+    expect(allowed).toEqual([true, true, true, false, true, false]);
+    expect(await countRepair(database, 'b', 61 * 60_000)).toBe(true);
+  } finally {
+    await database.close();
+  }
 });

@@ -1,15 +1,18 @@
+import { commit } from '../../store/commit.ts';
+import type { Database } from '../../store/database.ts';
+import { recentRepairs } from '../../store/records.ts';
+
 export const MAX_REPAIRS_PER_HOUR = 3;
 const HOUR_MS = 3_600_000;
 
-/** Limits immediate repairs, so that Rolecall does not fight another tool over a file. */
-export class RepairLimit {
-  readonly #times = new Map<string, readonly number[]>();
-
-  /** Counts a repair of a host, or returns false if it has had too many. */
-  take(host: string, now: number): boolean {
-    const recent = (this.#times.get(host) ?? []).filter((time) => now - time < HOUR_MS);
-    if (recent.length >= MAX_REPAIRS_PER_HOUR) return false;
-    this.#times.set(host, [...recent, now]);
-    return true;
-  }
+/**
+ * Counts an immediate repair, or returns false if the host has had so many that another tool is probably undoing them.
+ * Calls must not overlap.
+ */
+export async function countRepair(database: Database, host: string, now: number): Promise<boolean> {
+  const { repairs = [] } = (await recentRepairs.get(database, 'all')) ?? {};
+  const recent = repairs.filter(({ at }) => Math.abs(now - at) < HOUR_MS);
+  if (recent.filter((repair) => repair.host === host).length >= MAX_REPAIRS_PER_HOUR) return false;
+  await commit(database, recentRepairs.put({ name: 'all', repairs: [...recent, { host, at: now }] }));
+  return true;
 }

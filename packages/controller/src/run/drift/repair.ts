@@ -3,6 +3,7 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 import { instanceId } from '@rolecall/protocol/id-parts';
 import { findAsync, groupByAsync } from '../../async-arrays.ts';
 import type { Caller, Handlers } from '../../contract/handler.ts';
+import { removesUnmanagedFiles } from '../../plan/exclusive-rules.ts';
 import { reachOfVersion, type SiteVersion } from '../../plan/site-version.ts';
 import { scopesOfVersion } from '../../plan/version-scopes.ts';
 import { appliedState } from '../../store/applied-state.ts';
@@ -76,7 +77,7 @@ async function reapply(
   await waitForRun(deps, plan, caller);
   await refuseOtherVersions(deps.database, plan);
   await refuseClosedCalendar(deps.database, plan);
-  await refuseExclusive(deps.database, plan);
+  await refuseUnmanagedRemovals(deps.database, plan);
   const { run } = await deps.verbs['runs.start']({ ...request, mode: 'apply', plan }, caller);
   await waitForRun(deps, run, caller);
 }
@@ -109,11 +110,14 @@ async function refuseOtherVersions(database: Database, plan: RunId): Promise<voi
   throw new ControllerError('not_repairable', `A repair would also change the version of ${other.instance}`);
 }
 
-/** A role that repairs drift cannot declare `exclusive`, but its tag can select a role that does. */
-async function refuseExclusive(database: Database, plan: RunId): Promise<void> {
-  const changes = (await eventsOf(database, plan)).flatMap(({ body }) =>
-    body.event === 'planned' ? body.changes : [],
+/** Throws if a plan that nobody has reviewed would remove unmanaged files. */
+export async function refuseUnmanagedRemovals(database: Database, plan: RunId): Promise<void> {
+  const removal = (await eventsOf(database, plan))
+    .flatMap(({ body }) => (body.event === 'planned' ? body.changes : []))
+    .find(removesUnmanagedFiles);
+  if (removal === undefined) return;
+  throw new ControllerError(
+    'not_automatic',
+    `plan ${plan} would remove unmanaged files from ${removal.key}, which an automatic apply never does. Apply the site`,
   );
-  const removal = changes.find(({ kind }) => kind === 'exclusive');
-  if (removal) throw new ControllerError('not_repairable', `A repair would remove unmanaged files from ${removal.key}`);
 }

@@ -1,7 +1,9 @@
 import type { AssignmentId, HostName, InstanceId, Sha256, Stage } from '@rolecall/protocol';
+import type { ExclusiveRules } from '@rolecall/protocol/exclusive-rules';
 import { partsOfAssignment } from '@rolecall/protocol/id-parts';
 import type { PackageRules } from '@rolecall/protocol/package-rules';
 import type { Services } from '../../contract/services.ts';
+import { exclusiveRulesFor } from '../../plan/exclusive-rules.ts';
 import { DeclaredPackages, mapWithConcurrency, type Prepared, packageRulesFor } from '../../plan/index.ts';
 import { isOfDrill } from '../../plan/recipe/drill.ts';
 import { VALID_MS } from '../schedule/offline-timeouts.ts';
@@ -38,6 +40,7 @@ export class Dispatcher {
     const { services, log } = this.#deps;
     await services.blobs.grantTogether(host, work.catalog);
     const packages = await this.#packageRules(host, assignment);
+    const exclusive = this.#exclusiveRules(host, assignment);
     await services.hub.preload?.(host, work.catalog);
     services.hub.send(host, {
       type: 'apply',
@@ -47,7 +50,17 @@ export class Dispatcher {
       term: log.state.created?.term ?? 0,
       notAfter: Date.now() + VALID_MS,
       ...(packages && { packages }),
+      ...(exclusive && { exclusive }),
     });
+  }
+
+  #exclusiveRules(host: HostName, assignment: AssignmentId): ExclusiveRules | undefined {
+    const { instances, created } = this.#deps.log.state;
+    const { instance } = partsOfAssignment(assignment);
+    // Deferred instances are planned during the apply, after an automatic run has checked its plan for removals.
+    const isAutomatic = created?.repeats !== undefined || created?.operator === 'schedule';
+    const planned = isAutomatic ? [] : (instances.get(instance)?.planned?.changes ?? []);
+    return exclusiveRulesFor(instance, instances.onHost(host), planned);
   }
 
   /** A plan does not show what drains and jobs install, so they get no rules. */

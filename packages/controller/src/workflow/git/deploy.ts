@@ -3,6 +3,7 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 import { callVerb, routeFor } from '../../api/rights/call-verb.ts';
 import { PLAN_DEFAULTS } from '../../api/runs/applied-recipe.ts';
 import { faultOf } from '../../fault.ts';
+import { refuseUnmanagedRemovals } from '../../run/drift/repair.ts';
 import type { Notice } from '../../run/notify/notify.ts';
 import { approvalOf } from '../../store/approvals.ts';
 import { followedSites } from '../../store/records.ts';
@@ -106,6 +107,7 @@ export class Deployment {
     const head: Head = { commit: git.commit, state: 'planning', plan: run };
     await this.save({ head });
     const plan = await usablePlan(this.#deps, run, this.#signal);
+    if (!reviewed && !plan.created?.unapproved) await refuseUnmanagedRemovals(this.#deps.database, run);
     try {
       await this.#call('runs.start', applyRequest(plan));
     } catch (error) {
