@@ -20,3 +20,18 @@ test('lists an RPM under its own name and that of its source', () => {
     'openssl 1:3.0.7-1.el9',
   ]);
 });
+
+test('a subpackage with its own version does not change the version of its source', () => {
+  const lines = [
+    'installed bpftool 7.3.0-2.el9 kernel-5.14.0-2.el9.src.rpm',
+    'installed kernel-core 5.14.0-1.el9 kernel-5.14.0-1.el9.src.rpm',
+    'installed perl-Errno 0:1.30-4.el9 perl-5.32.1-4.el9.src.rpm',
+    'installed perl-libs 4:5.32.1-4.el9 perl-5.32.1-4.el9.src.rpm',
+  ];
+  const sources = groupBySource(lines, '5.14.0-1.el9.x86_64', new Set());
+  expect(Object.fromEntries(sources.map(({ name, versions }) => [name, versions]))).toMatchObject({
+    bpftool: ['7.3.0-2.el9'],
+    kernel: ['5.14.0-1.el9'],
+    perl: ['4:5.32.1-4.el9'],
+  });
+});

@@ -38,6 +38,24 @@ async function replacedPackages(hasDpkg: boolean): Promise<ReadonlySet<string>> 
   );
 }
 
+/**
+ * Returns the version of each source RPM. A subpackage can have its own version and epoch, and rpm does not record the
+ * source's epoch, so it is taken from the binaries, preferably from those that have the source's version.
+ */
+function sourceRpmVersions(lines: readonly string[]): ReadonlyMap<string, string> {
+  const versions = new Map<string, string>();
+  const rows = lines.map((line) => line.split(' '));
+  for (const [source, binaries] of Map.groupBy(rows, (row) => row[3] ?? '')) {
+    const version = /-([^-]+-[^-]+)\.(no)?src\.rpm$/.exec(source)?.[1];
+    if (version === undefined) continue;
+    const all = binaries.map((row) => row[2] ?? '');
+    const same = all.filter((own) => own.replace(/^\d+:/, '') === version);
+    const epoch = Math.max(...(same.length > 0 ? same : all).map((own) => Number(/^(\d+):/.exec(own)?.[1] ?? 0)));
+    versions.set(source, epoch === 0 ? version : `${epoch}:${version}`);
+  }
+  return versions;
+}
+
 /** Groups the output of dpkg-query or rpm by the names that advisories use. `kernel` is the output of `uname -r`. */
 export function groupBySource(
   lines: readonly string[],
@@ -45,6 +63,7 @@ export function groupBySource(
   replaced: ReadonlySet<string>,
 ): SourcePackage[] {
   const sources = new Map<string, SourcePackage>();
+  const rpmVersions = sourceRpmVersions(lines);
   for (const line of lines) {
     const [status, binary = '', version = '', source = '', sourceVersion] = line.split(' ');
     if (status === 'not-installed' || status === 'config-files' || binary === 'gpg-pubkey') continue;
@@ -56,14 +75,17 @@ export function groupBySource(
     const isRunning =
       binary.replace('-unsigned', '') === `linux-image-${kernel}` ||
       (binary.startsWith('kernel') && kernel.startsWith(`${version}.`));
-    const own = source.startsWith('linux-signed') ? version : (sourceVersion ?? version);
+    const reported = source.startsWith('linux-signed') ? version : (sourceVersion ?? version);
     for (const name of names) {
+      const own = name === binary ? reported : (rpmVersions.get(source) ?? reported);
       const entry = sources.get(name) ?? { name, versions: [], binaries: [] };
       sources.set(name, entry);
       if (!entry.binaries.includes(binary)) entry.binaries.push(binary);
       // Metapackages and headers say nothing about the kernels that the host can boot.
       const isAuxiliary =
-        source.startsWith('linux-meta') || /^linux-(libc-dev|headers|tools|kbuild)|^kernel-headers/.test(binary);
+        source.startsWith('linux-meta') ||
+        /^linux-(libc-dev|headers|tools|kbuild)/.test(binary) ||
+        (name === 'kernel' && !/^kernel(-\w+)?-core$/.test(binary));
       if (!isAuxiliary && !entry.versions.includes(own)) entry.versions.push(own);
       if (isRunning) entry.kernel = own;
       if (replaced.has(binary)) entry.replaced = true;

@@ -11,6 +11,8 @@ const record = (ecosystem: string, events: object[] = [{ introduced: '0' }]) => 
 test.each([
   ['Debian:12', 'debian:12'],
   ['Ubuntu:Pro:22.04:LTS', 'ubuntu:22.04'],
+  ['AlmaLinux:10', 'almalinux:10'],
+  ['Rocky Linux:9', 'rocky:9'],
   ['Red Hat:enterprise_linux:9::appstream', 'rhel:9'],
 ])('reads a record for %s', (ecosystem, release) => {
   expect(parseOsv(record(ecosystem), new Set())).toMatchObject({ cves: ['CVE-2026-1000'], affected: [{ release }] });
@@ -22,4 +24,11 @@ test('reports other ecosystems, empties withdrawn records, and rejects unknown e
   expect([...skipped]).toEqual(['npm']);
   expect(parseOsv({ ...record('Debian:12'), withdrawn: '2026-01-01T00:00:00Z' }, skipped).affected).toEqual([]);
   expect(() => parseOsv(record('Debian:12', [{ introduced: '0' }, { patched: '1' }]), skipped)).toThrow();
+});
+
+test('a bug fix erratum counts only if it names a CVE, even just in a link', () => {
+  const erratum = { ...record('AlmaLinux:9'), id: 'ALBA-2026:1', upstream: [], related: [] };
+  expect(parseOsv(erratum, new Set()).affected).toEqual([]);
+  const references = [{ type: 'REPORT', url: 'https://example.org/cve/CVE-2026-3000' }];
+  expect(parseOsv({ ...erratum, references }, new Set())).toMatchObject({ cves: ['CVE-2026-3000'], affected: [{}] });
 });

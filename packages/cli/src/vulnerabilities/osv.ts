@@ -12,6 +12,7 @@ const OsvRecord = z.object({
   aliases: ids,
   upstream: ids,
   related: ids,
+  references: z.array(z.object({ type: z.string().optional(), url: z.string().optional() })).nullish(),
   affected: z
     .array(
       z.object({
@@ -32,15 +33,32 @@ const ECOSYSTEMS = {
   rhel: /^Red Hat:enterprise_linux:(\d+)(?:$|[.:])/,
 };
 
+/** The RHEL family publishes errata for security fixes (SA), bug fixes (BA) and enhancements (EA). */
+const ERRATUM = /^(?:AL|RH|RL)(?:SA|(?<routine>BA|EA))-/;
+
 function releaseOf(ecosystem: string): string | undefined {
   const [id, pattern] = Object.entries(ECOSYSTEMS).find(([, candidate]) => candidate.test(ecosystem)) ?? [];
   return pattern && `${id}:${pattern.exec(ecosystem)?.[1]}`;
 }
 
+const cvesIn = (names: readonly string[]): string[] => [
+  ...new Set(names.flatMap((name) => /CVE-\d{4}-\d+$/.exec(name) ?? [])),
+];
+
+function cvesOf({ id, aliases, upstream, related, references }: z.infer<typeof OsvRecord>): readonly string[] {
+  const own = cvesIn([id, ...(aliases ?? []), ...(upstream ?? [])]);
+  // Some errata name a CVE that they fix only in a link.
+  const reports = ERRATUM.test(id) ? (references ?? []).filter(({ type }) => type === 'REPORT') : [];
+  // Records from before `upstream` existed have their CVEs in `related`.
+  return cvesIn([...(own.length > 0 ? own : (related ?? [])), ...reports.map(({ url = '' }) => url)]);
+}
+
 /** Converts an OSV record, and adds the ecosystems that it had to skip to `skipped`. Throws if it is invalid. */
 export function parseOsv(json: unknown, skipped: Set<string>): Advisory {
   const record = OsvRecord.parse(json);
-  const affected = (record.withdrawn ? [] : (record.affected ?? [])).flatMap((entry) => {
+  const cves = cvesOf(record);
+  const isRoutine = cves.length === 0 && ERRATUM.exec(record.id)?.groups?.routine !== undefined;
+  const affected = (record.withdrawn || isRoutine ? [] : (record.affected ?? [])).flatMap((entry) => {
     const release = releaseOf(entry.package?.ecosystem ?? '');
     if (release === undefined) {
       skipped.add(entry.package?.ecosystem ?? '(none)');
@@ -57,11 +75,5 @@ export function parseOsv(json: unknown, skipped: Set<string>): Advisory {
     const coversAll = ranges.some((events) => JSON.stringify(events) === '[{"introduced":"0"}]');
     return [{ release, name: entry.package?.name, ranges, versions: coversAll ? [] : versions }];
   });
-  const cvesIn = (names: readonly string[]): string[] => [
-    ...new Set(names.flatMap((name) => /CVE-\d{4}-\d+$/.exec(name) ?? [])),
-  ];
-  const own = cvesIn([record.id, ...(record.aliases ?? []), ...(record.upstream ?? [])]);
-  // Records from before `upstream` existed have their CVEs in `related`.
-  const cves = own.length > 0 ? own : cvesIn(record.related ?? []);
   return Advisory.parse({ id: record.id, modified: Date.parse(record.modified), cves, affected });
 }

@@ -20,3 +20,17 @@ test.each<[string, Partial<SourcePackage>, RangeEvent[], string | undefined]>([
   const source = { name: 'x', binaries: [], versions: ['2'], ...installed };
   expect(matchPackage('debian:12', source, [{ ranges: [events], versions: [] }])?.state).toBe(state);
 });
+
+test.each([
+  ['8.0.5-1.el9', undefined],
+  ['8.0.4-1.el9', '8.0.5-1.el9'],
+  ['8.1.5-1.module_el9+1', undefined],
+  ['8.1.4-1.module_el9+1', '0:8.1.5-1.module_el9+1'],
+  ['8.2.9-1.module_el9+1', '8.3.5-1.module_el9+1'],
+])('compares %s with the fix for its own module stream, if there is one', (version, expected) => {
+  const fixes = ['8.0.5-1.el9', '0:8.1.5-1.module_el9+1', '8.3.5-1.module_el9+1'];
+  const entries = fixes.map((fixed) => ({ ranges: [[start, { fixed }]], versions: [] }));
+  expect(matchPackage('almalinux:9', { name: 'php', binaries: [], versions: [version] }, entries)?.fixed).toBe(
+    expected,
+  );
+});

@@ -5,6 +5,10 @@ import { compareVersions } from './debian-version.ts';
 
 type Compare = (a: string, b: string) => number;
 
+type Entry = Pick<AffectedPackage, 'ranges' | 'versions'>;
+
+export const usesRpm = (release: string): boolean => !/^(debian|ubuntu):/.test(release);
+
 const versionOf = (event: RangeEvent): string => Object.values(event).join();
 
 /** In OSV, `introduced: "0"` precedes every version, including `0~1`. */
@@ -23,22 +27,38 @@ function isInRange(version: string, events: readonly RangeEvent[], compare: Comp
   return last !== undefined && 'introduced' in last;
 }
 
+/** Older Debian records have `fixed: "0"` for a release that was never affected. */
+const fixesIn = ({ ranges }: Entry): string[] =>
+  ranges.flat().flatMap((event) => ('fixed' in event && event.fixed !== '0' ? event.fixed : []));
+
+const isModular = (version: string): boolean => /\.module[_+]el/.test(version);
+const prefixOf = (version: string, parts: number): string => version.replace(/^\d+:/, '').split(/[.-]/, parts).join();
+
+/**
+ * Records do not name their module stream, so a fix for PHP 8.3 seems to apply to a patched PHP 8.1. This keeps the
+ * entries whose fix is closest to the installed version, or all of them if none is for its stream.
+ */
+function ofSameStream(entries: readonly Entry[], installed: string): readonly Entry[] {
+  const withFix = (fits: (fix: string) => boolean) => entries.filter((entry) => fixesIn(entry).every(fits));
+  const candidates = isModular(installed)
+    ? [2, 1].map((parts) => withFix((fix) => isModular(fix) && prefixOf(fix, parts) === prefixOf(installed, parts)))
+    : [withFix((fix) => !isModular(fix))];
+  return candidates.find((candidate) => candidate.length > 0) ?? entries;
+}
+
 /** Matches a package with everything that advisories say about one vulnerability. Undefined if it is not affected. */
 export function matchPackage(
   release: string,
   { versions, kernel, replaced }: SourcePackage,
-  entries: readonly Pick<AffectedPackage, 'ranges' | 'versions'>[],
+  all: readonly Entry[],
 ): Pick<Vulnerability, 'state' | 'installed' | 'fixed'> | undefined {
-  const compare = /^(debian|ubuntu):/.test(release) ? compareVersions : compareRpmVersions;
+  const compare = usesRpm(release) ? compareRpmVersions : compareVersions;
+  const entries = usesRpm(release) && versions.length === 1 ? ofSameStream(all, versions.join()) : all;
   const isAffected = (version: string): boolean =>
     entries.some(
       (entry) => entry.versions.includes(version) || entry.ranges.some((events) => isInRange(version, events, compare)),
     );
-  // Debian writes `fixed: "0"` for a release that was never affected.
-  const fixes = entries
-    .flatMap(({ ranges }) => ranges.flat())
-    .flatMap((event) => ('fixed' in event && event.fixed !== '0' ? event.fixed : []))
-    .sort(compare);
+  const fixes = entries.flatMap(fixesIn).sort(compare);
   const sorted = versions.toSorted(compare);
   // Old kernels stay installed as a fallback.
   const installed = (kernel === undefined ? sorted : sorted.slice(-1)).find(isAffected);

@@ -61,3 +61,9 @@ test('a withdrawal removes a finding, and an older import does not bring it back
   await commit(database, putAdvisories([{ ...advisory, modified: 2, affected: [] }]), putAdvisories([advisory]));
   expect((await findVulnerabilities(database, HOSTS)).findings).toEqual([]);
 });
+
+test('a missing erratum does not clear a host of the RHEL family', async () => {
+  const facts = { os: { id: 'rocky', version: '9.4' } } as Facts;
+  await commit(database, putFacts('fixed' as HostName, 'other' as Sha256, facts), recordFeed('rocky:9', Date.now()));
+  expect(await classify('not cve.CVE-2026-1 exists')).toEqual([[], ['fixed', 'silent']]);
+});

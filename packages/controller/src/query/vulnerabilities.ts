@@ -11,7 +11,7 @@ import { scalarsAt } from '../store/fact-index.ts';
 import type { Reader } from '../store/reader.ts';
 import { sourceIn, sourceNamesIn, sourceSetsOf } from '../store/source-packages.ts';
 import { nextTurn } from '../time-slicing.ts';
-import { matchPackage } from './advisory-match.ts';
+import { matchPackage, usesRpm } from './advisory-match.ts';
 
 const MAX_AGE_MS = 7 * 86_400_000;
 const MAX_FINDINGS = 100_000;
@@ -23,11 +23,19 @@ interface Filter {
   readonly advisories: readonly string[];
 }
 
-function whyNoData(release: string, modified: number | undefined, filter: Filter | undefined): string | undefined {
+async function whyNoData(
+  reader: Reader,
+  release: string,
+  modified: number | undefined,
+  filter: Filter | undefined,
+): Promise<string | undefined> {
   if (modified === undefined) return `there are no advisories for ${release}; ${HINT}`;
   if (Date.now() - modified > MAX_AGE_MS)
     return `the newest advisory for ${release} is from ${new Date(modified).toISOString().slice(0, 10)}; ${HINT}`;
-  return filter?.advisories.length === 0 ? `no imported advisory mentions ${filter.id}` : undefined;
+  if (filter === undefined) return undefined;
+  if (filter.advisories.length === 0) return `no imported advisory mentions ${filter.id}`;
+  if (!usesRpm(release) || (await affectedSources(reader, release, filter.advisories)).length > 0) return undefined;
+  return `no advisory for ${release} mentions ${filter.id}, and this distribution lists only what it has fixed`;
 }
 
 /** Matches the hosts' packages with all advisories, or with those for one id. */
@@ -48,7 +56,9 @@ export async function findVulnerabilities(
     return `${system}:${system === 'ubuntu' ? version : version.split('.')[0]}`;
   };
   const report: VulnerabilityReport = { findings: [], hostGroups: [], unknown: [] };
-  for (const [release, members] of Map.groupBy(hosts, releaseOf))
+  const gaps = new Map<string, string | undefined>();
+  for (const [release, members] of Map.groupBy(hosts, releaseOf)) {
+    gaps.set(release, await whyNoData(reader, release, feeds.get(release), filter));
     await addFindings(
       reader,
       report,
@@ -56,13 +66,14 @@ export async function findVulnerabilities(
       Map.groupBy(members, (host) => sets.get(host)?.digest ?? ''),
       filter,
     );
+  }
   // A replaced set is deleted, so its host would look unaffected.
   const current = await sourceSetsOf(reader, hosts);
   const whyUnknown = (host: string): string | undefined => {
     const set = sets.get(host);
     if (set === undefined) return 'the host has not reported its source packages; run: controller hosts upgrade';
     if (set.digest !== current.get(host)?.digest) return 'its packages changed during the query; try again';
-    return set.problem ?? whyNoData(releaseOf(host), feeds.get(releaseOf(host)), filter);
+    return set.problem ?? gaps.get(releaseOf(host));
   };
   for (const [why, members] of Map.groupBy(hosts, whyUnknown))
     if (why !== undefined) report.unknown.push({ why, hosts: members });

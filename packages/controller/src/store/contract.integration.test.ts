@@ -12,6 +12,7 @@ import { locksContract } from './testing/contract/locks.ts';
 import { mergingContract } from './testing/contract/merging.ts';
 import { outputContract } from './testing/contract/output.ts';
 import { runsContract } from './testing/contract/runs.ts';
+import { vulnerabilitiesContract } from './testing/contract/vulnerabilities.ts';
 import { TestPostgres } from './testing/postgres.ts';
 
 let postgres: TestPostgres;
@@ -56,6 +57,7 @@ describe.each([
   describe('applied state', appliedContract);
   describe('runs', runsContract);
   describe('locks', locksContract);
+  describe('vulnerabilities', vulnerabilitiesContract);
   describe('output', outputContract);
   describe('content', contentContract);
   describe('facts', factsContract);
