@@ -4,6 +4,7 @@ import { LASTING, OTHERS } from './discover/manual-changes.ts';
 import { applySite, succeed } from './harness/commands.ts';
 import { type Fleet, out, startFleet } from './harness/fleet.ts';
 
+const site = join(import.meta.dirname, 'sites/exclusive.ts');
 let fleet: Fleet;
 beforeAll(async () => {
   fleet = await startFleet({ hosts: ['manual', 'copy'], cachedPackages: ['tree', 'cron'] });
@@ -31,9 +32,9 @@ test('lists every manual change', async () => {
 });
 
 test('an exclusive directory keeps declared, accepted and packaged files, and a rollback restores the rest', async () => {
-  const site = join(import.meta.dirname, 'sites/exclusive.ts');
   await sh('manual', 'install -m 440 /dev/null /etc/sudoers.d/vendor');
-  await applySite(fleet, site, '--tags', 'rules');
+  // The role that declares this file is not applied yet, and has nothing to write.
+  await sh('manual', 'umask 337; echo "root ALL=(ALL) ALL" >/etc/sudoers.d/declared');
   const snapshot = () => sh('manual', 'cd /etc/sudoers.d; stat -c "%n %a %U" *; sha256sum *');
   const before = await snapshot();
   expect((await applySite(fleet, site)).stdout).toContain('/etc/sudoers.d/alice');
@@ -44,6 +45,7 @@ test('an exclusive directory keeps declared, accepted and packaged files, and a 
 }, 900_000);
 
 test('shows an edit with its declaration, and hides what the site declares or accepts', async () => {
+  await applySite(fleet, site);
   await sh('manual', 'echo by hand >>/etc/declared.conf');
   const { stdout, exitCode } = await fleet.cli(['discover', 'manual', '--check'], SLOW);
   expect(exitCode).toBe(2);

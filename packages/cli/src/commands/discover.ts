@@ -58,6 +58,8 @@ async function discover(context: Context, where: string, options: Options): Prom
     const site = generateSite(target.name, hosts);
     await writeSite(client, target.directory, site);
     for (const line of site.skipped) stderr.write(`warning: Not in the site: ${printable(line)}\n`);
+    for (const line of site.suggestions)
+      stderr.write(`note: ${line}. It is not used, because it may change the hosts.\n`);
     for (const name of site.secrets.keys()) stderr.write(`Stored the secret ${name}\n`);
     stderr.write(
       `Review the files for secrets before you commit them. Next: controller plan ${join(target.directory, 'site.ts')}\n`,

@@ -7,7 +7,7 @@ const file = (name: string, text: string, mode = 0o644): Discovered => ({
   name,
   detail: 'added',
   digest: text,
-  resources: [{ call: 'file', key: name, params: { content: btoa(text), mode } }],
+  resources: [{ call: 'file', key: name, params: { content: btoa(text), owner: 'root', group: 'root', mode } }],
 });
 
 test('points out outliers, but does not claim that a partly scanned host lacks a finding', () => {
@@ -42,4 +42,29 @@ test('declares shared resources once, keeps files inside the site, and reports w
   ]);
   expect(files.get('site.ts')).toContain("foundA.on(['a'], {}, { after: [foundCommonUse] })");
   expect([...skipped]).toEqual(['file /opt/y: it is binary; use artifact()']);
+});
+
+test('uses a bundled role only on the hosts that it would not change', () => {
+  const name = 'prometheus-node-exporter';
+  const installed: Discovered = {
+    kind: 'package',
+    name,
+    detail: '',
+    resources: [{ call: 'pkg', key: name, params: {} }],
+  };
+  const listener: Discovered = { kind: 'listener', name: 'tcp/9100', detail: `::, ${name}.service` };
+  const hosts = { running: [installed, listener], stopped: [installed] };
+  const { files, suggestions } = generateSite('found', new Map(Object.entries(hosts)));
+  expect(files.get('site.ts')).toContain("nodeExporter.on(['running'], {})");
+  expect(files.get('roles/found-stopped.ts')).toContain(`pkg('${name}')`);
+  expect([...suggestions]).toEqual([`@rolecall/node-exporter can manage ${name}`]);
+});
+
+test.each([
+  ['/etc/sudoers.d/ann', 0o440, "sudoers('ann', { content"],
+  ['/etc/sudoers.d/ann', 0o400, "file('/etc/sudoers.d/ann'"],
+  ['/etc/systemd/system/a.service.d/b.conf', 0o644, "unit('a.service', { dropIn: 'b', content"],
+])('picks the kind for %s with mode %d', (path, mode, call) => {
+  const { files } = generateSite('found', new Map([['a', [file(path, 'x\n', mode)]]]));
+  expect(files.get('roles/found-common.ts')).toContain(call);
 });

@@ -1,9 +1,11 @@
 import { isUtf8 } from 'node:buffer';
 import { type Discovered, DiscoveredResource } from '@rolecall/protocol/discovery';
 import { secretsIn } from '@rolecall/protocol/secret-marker';
+import { type BundledRole, bundledRoleFor } from './bundled-roles.ts';
 import type { Collected } from './collect.ts';
 import { type Declaration, listSource, quote, roleSource } from './role-source.ts';
 import { isPrivateFile, looksSecret } from './secrets.ts';
+import { withSpecificKind } from './specific-kinds.ts';
 
 export interface GeneratedSite {
   /** Contents by relative path. */
@@ -12,12 +14,16 @@ export interface GeneratedSite {
   readonly secrets: Map<string, string>;
   /** The findings that are not in the site, each with the reason. */
   readonly skipped: Set<string>;
+  /** Bundled roles that could manage a package, but would change its hosts. */
+  readonly suggestions: Set<string>;
 }
 
 interface Entry {
   readonly resource: DiscoveredResource;
   readonly phase: (typeof PHASES)[number];
   readonly hosts: Set<string>;
+  /** The role that takes the place of the resource. */
+  readonly bundled: BundledRole | undefined;
   isSecret: boolean;
 }
 
@@ -68,18 +74,21 @@ function whySkipped(finding: Discovered): string | undefined {
     : undefined;
 }
 
-function entriesOf(hosts: Collected['hosts'], skipped: Set<string>): readonly Entry[] {
+function entriesOf(hosts: Collected['hosts'], { skipped, suggestions }: GeneratedSite): readonly Entry[] {
   const entries = new Map<string, Entry>();
   for (const [host, findings] of hosts) {
     for (const finding of findings.filter(({ accepted }) => accepted === undefined)) {
       const reason = whySkipped(finding);
       if (reason !== undefined) skipped.add(`${finding.kind} ${finding.name}: ${reason}`);
+      const role = bundledRoleFor(finding, findings);
+      const bundled = role?.fits ? role : undefined;
+      if (role?.fits === false) suggestions.add(`${role.module} can manage ${finding.name}`);
       for (const resource of reason === undefined ? (finding.resources ?? []) : []) {
-        const id = JSON.stringify(resource);
+        const id = JSON.stringify([resource, bundled?.module]);
         const phase = /^\/etc\/(apt|yum.repos.d)\//.test(resource.key)
           ? 'repositories'
           : (PHASE_OF[resource.call] ?? 'files');
-        const entry = entries.get(id) ?? { resource, phase, hosts: new Set(), isSecret: false };
+        const entry = entries.get(id) ?? { resource, phase, bundled, hosts: new Set(), isSecret: false };
         entry.isSecret ||= !isPublicKeyring(finding) && hasSecretFile(finding);
         entry.hosts.add(host);
         entries.set(id, entry);
@@ -96,12 +105,13 @@ function entriesOf(hosts: Collected['hosts'], skipped: Set<string>): readonly En
 /** Splits entries into roles with one set of hosts each, in the order in which they must be applied. */
 function rolesOf(entries: readonly Entry[]): readonly Entry[][] {
   const roles: { readonly hosts: Set<string>; readonly entries: Entry[] }[] = [];
-  const stepOf = ({ phase, resource, hosts }: Entry): string =>
-    `${phase} ${resource.call === 'directory' ? resource.key : ''} ${[...hosts]}`;
+  const stepOf = ({ phase, resource, hosts, bundled }: Entry): string =>
+    `${phase} ${resource.call === 'directory' || bundled ? resource.key : ''} ${[...hosts]}`;
   for (const step of Map.groupBy(entries, stepOf).values()) {
     const hosts = step[0]?.hosts ?? new Set<string>();
     const previous = roles.findLast((role) => [...hosts].some((host) => role.hosts.has(host)));
-    if (previous && `${[...previous.hosts]}` === `${[...hosts]}`) previous.entries.push(...step);
+    const isBundled = (step[0]?.bundled ?? previous?.entries[0]?.bundled) !== undefined;
+    if (previous && !isBundled && `${[...previous.hosts]}` === `${[...hosts]}`) previous.entries.push(...step);
     else roles.push({ hosts, entries: step });
   }
   return roles.map((role) => role.entries);
@@ -150,28 +160,36 @@ function declare(
   return { ...resource, params, contentFile };
 }
 
+/** Adds the files and secrets of a role. Returns the source of the parameters that the site passes to it. */
+function addRole(site: string, name: string, entries: readonly Entry[], result: GeneratedSite): string {
+  const declarations = entries.map((entry) =>
+    withSpecificKind(declare(entry, site, name, result), contentOf(entry.resource).toString()),
+  );
+  result.files.set(`roles/${name}.ts`, roleSource(name, camelCase(name), declarations));
+  return declarations
+    .flatMap(({ secret }) => (secret ? `      ${secret.parameter}: secret(${quote(secret.name)}),\n` : []))
+    .join('');
+}
+
 /** Turns findings into a site. Resources that several hosts have in common are declared once. */
 export function generateSite(site: string, hosts: Collected['hosts']): GeneratedSite {
-  const result: GeneratedSite = { files: new Map(), secrets: new Map(), skipped: new Set() };
+  const result: GeneratedSite = { files: new Map(), secrets: new Map(), skipped: new Set(), suggestions: new Set() };
   const lastUse = new Map<string, string>();
   const identifiers = new Set<string>();
   let [imports, uses] = ['', ''];
-  for (const entries of rolesOf(entriesOf(hosts, result.skipped))) {
+  for (const entries of rolesOf(entriesOf(hosts, result))) {
     const members = [...(entries[0]?.hosts ?? [])];
     const scope = members.length === hosts.size ? 'common' : members.length === 1 ? slugOf(members.join()) : 'shared';
     const name = unique(`${slugOf(site).slice(0, 15).replace(/-$/, '')}-${scope}`, (candidate) =>
       identifiers.has(camelCase(candidate)),
     );
-    const identifier = camelCase(name);
-    identifiers.add(identifier);
-    const declarations = entries.map((entry) => declare(entry, site, name, result));
-    result.files.set(`roles/${name}.ts`, roleSource(name, identifier, declarations));
-    const params = declarations
-      .flatMap(({ secret }) => (secret ? `      ${secret.parameter}: secret(${quote(secret.name)}),\n` : []))
-      .join('');
+    identifiers.add(camelCase(name));
+    const bundled = entries[0]?.bundled;
+    const { identifier, module } = bundled ?? { identifier: camelCase(name), module: `./roles/${name}.ts` };
+    const params = bundled ? '' : addRole(site, name, entries, result);
     const after = [...new Set(members.flatMap((host) => lastUse.get(host) ?? []))].join(', ');
     for (const host of members) lastUse.set(host, `${identifier}Use`);
-    imports += `import { ${identifier} } from './roles/${name}.ts';\n`;
+    imports += `import { ${identifier} } from '${module}';\n`;
     uses += `    const ${identifier}Use = ${identifier}.on(${listSource(members)}, {${params && `\n${params}    `}}${after && `, { after: [${after}] }`});\n`;
   }
   const body = uses.replace(/const (\w+) = /g, (declaration, name: string) =>

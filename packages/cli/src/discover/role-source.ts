@@ -1,7 +1,8 @@
 import type { DiscoveredResource } from '@rolecall/protocol/discovery';
 
 /** A resource whose large or secret parameters have been moved out of the code. */
-export interface Declaration extends DiscoveredResource {
+export interface Declaration extends Omit<DiscoveredResource, 'call'> {
+  readonly call: DiscoveredResource['call'] | 'sudoers' | 'unit';
   /** The file that holds `content`, relative to the role's module. */
   readonly contentFile?: string;
   readonly secret?: { readonly property: string; readonly parameter: string; readonly name: string };
