@@ -97,9 +97,11 @@ export interface Provider<Params, State extends object> {
    * Takes a snapshot for `restore`. It is called before every write and removal, and must not change anything. `found`
    * is the latest result of `read`, if the caller has it.
    *
+   * During a rollback, `restoring` is the snapshot that the result is compared with.
+   *
    * Implement both `capture` and `restore`, or neither. Without them, changes can't be undone.
    */
-  capture?(host: Host, params: Params, found?: Observed<State>): Promise<Prior>;
+  capture?(host: Host, params: Params, found?: Observed<State>, restoring?: Prior): Promise<Prior>;
   /**
    * Restores a snapshot regardless of the current state. It must be idempotent, and `capture` must return the same
    * snapshot afterwards. Secret values in `params` may be missing, so rely only on `prior`.

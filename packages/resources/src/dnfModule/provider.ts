@@ -59,5 +59,6 @@ export const dnfModuleProvider: Provider<DnfModuleParams, DnfModuleState> = {
   async remove(host, params) {
     await dropFile(host, pathOf(params));
   },
+  managedPaths: (params) => [pathOf(params)],
   ...filePriors<DnfModuleParams>((params) => [pathOf(params)]),
 };

@@ -105,5 +105,6 @@ export const dnfRepositoryProvider: Provider<Params, DnfRepositoryState> = {
   async remove(host, params) {
     for (const path of pathsOf(params)) await dropFile(host, path);
   },
+  managedPaths: pathsOf,
   ...filePriors(pathsOf),
 };

@@ -1,9 +1,11 @@
+import { canonical } from '@rolecall/protocol/canonical';
 import { matchesGlob } from '@rolecall/protocol/glob';
 import { ResourceError } from '../contract/error.ts';
 import type { Entry, Host } from '../contract/host.ts';
 import type { Provider } from '../contract/provider.ts';
 import { capturePaths, MAX_KEPT_BYTES, restorePaths } from '../host/path-prior.ts';
 import { readEach } from '../host/read-each.ts';
+import { textOf } from '../host/regular-file.ts';
 import type { ExclusiveParams } from './resource.ts';
 
 /** The declared parameters, and two that the agent adds. */
@@ -62,7 +64,9 @@ async function packagedFiles(host: Host, params: Params, paths: readonly string[
   // Both programs exit with a non-zero code if a file belongs to no package.
   if (exitCode === null || (usesRpm ? /^error: /m.test(stderr) : exitCode > 1))
     throw refusal(params, `the package database cannot be read: ${stderr.trim()}`);
-  return new Set(stdout.split('\n').map((line) => withoutUsr(line.replace(/^[^/]*: /, ''))));
+  // dpkg does not list the configuration files that packages install through ucf.
+  const viaUcf = (await textOf(host, '/var/lib/ucf/hashfile'))?.match(/\/.*/g) ?? [];
+  return new Set([...viaUcf, ...stdout.split('\n').map((line) => withoutUsr(line.replace(/^[^/]*: /, '')))]);
 }
 
 const listOf = (paths: readonly string[]): string => paths.map((path) => `${JSON.stringify(path)}\n`).join('');
@@ -119,9 +123,20 @@ export const exclusiveProvider: Provider<Params, State> = {
       for (const path of paths) await host.removeEntry(path);
     }
   },
-  async capture(host, params, found) {
+  async capture(host, params, found, restoring) {
+    if (restoring !== undefined) return { paths: await capturePaths(host, Object.keys(restoring.paths ?? {})) };
     const paths = found?.is === 'present' ? pathsIn(found.state) : await removals(host, params);
     return { paths: await capturePaths(host, [params.path, ...paths]) };
+  },
+  async checkRestore(host, params, { paths = {} }) {
+    const current = await capturePaths(
+      host,
+      Object.keys(paths).filter((path) => path !== params.path && paths[path]),
+    );
+    const taken = Object.keys(current).find(
+      (path) => current[path] && canonical(current[path]) !== canonical(paths[path]),
+    );
+    return taken && `${taken} has been created again since its removal, and would be overwritten`;
   },
   restore: (host, _, { paths = {} }) => restorePaths(host, paths),
   gone: () => true,

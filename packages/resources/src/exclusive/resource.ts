@@ -2,6 +2,10 @@ import { z } from 'zod';
 import { defineKind, type ParamsOf } from '../contract/kind.ts';
 import { absolutePath } from '../contract/schema.ts';
 
+/** Installation scripts create files here that no database lists, and that a host needs for booting and logins. */
+const SYSTEM_DIRECTORIES =
+  /^\/etc\/(alternatives|default|pam\.d|security|ssh|ssl(\/certs)?|pki(\/ca-trust.*)?|selinux.*|rc.\.d|systemd(\/system(\/.*\.(wants|requires))?)?)$/;
+
 export const exclusive = defineKind({
   kind: 'exclusive',
   summary: 'Removes the files and links in a directory that no site declares and no package installed.',
@@ -22,7 +26,11 @@ export const exclusive = defineKind({
     })
     .refine(({ path }) => path.split('/').length > 2, 'must not be used on a top-level directory')
     .refine(
-      ({ path }) => !/^\/(etc|opt|run|var\/lib)\/rolecall(\/|$)/.test(path),
+      ({ path }) => !SYSTEM_DIRECTORIES.test(path),
+      'must not be used on a directory with generated system files. Use a drop-in directory, such as /etc/ssh/sshd_config.d',
+    )
+    .refine(
+      ({ path }) => !/^\/(etc|opt|run|var\/lib)\/rolecall([-/]|$)/.test(path),
       "must not be used on the agent's directories",
     ),
   key: ({ path }) => path,
@@ -30,7 +38,8 @@ export const exclusive = defineKind({
   holdsData: false,
   notes: [
     'The plan lists each removal. Subdirectories are searched, but are not removed. Links are not followed.',
-    'Removed files are quarantined in the snapshot of the run, and `controller rollback` restores them.',
+    'Removed files are quarantined in the snapshot of the run, and `controller rollback` restores them. A host keeps the snapshots of its last 100 runs, up to 256 MiB. After that, the files are gone.',
+    'Directories with generated system files are refused, such as /etc/pam.d, /etc/ssh and /etc/systemd/system.',
     'It fails without removing anything if it finds more than 100 files or 8 MiB, or a device, socket or pipe.',
     'Files of other roles are kept if those roles are applied to the host, or are part of the same plan.',
     'Files that a `command`, an Ansible module or an installation script creates are not declared. List them in `except`.',

@@ -23,8 +23,7 @@ export const pathsOf = ({ key, params }: CatalogResource, provider: AnyProvider 
   provider?.managedPaths?.(params) ?? provider?.footprint?.(params).paths ?? (key.startsWith('/') ? [key] : []);
 
 /** Whether a resource also owns everything below its path. */
-export const ownsTree = ({ kind }: CatalogResource): boolean =>
-  ['artifact', 'git', 'pythonEnv', 'mount'].includes(kind);
+export const ownsTree = ({ kind }: CatalogResource): boolean => ['artifact', 'git', 'pythonEnv'].includes(kind);
 
 /** Returns the full name of the unit that a resource keeps running, if any. */
 export function unitOf({ kind, key }: CatalogResource): string | undefined {

@@ -23,7 +23,7 @@ export function restoreProvider(provider: Undoable, prior: Prior, key: string): 
         hint: 'restore the previous values in the site and apply it',
       });
     }
-    const now = snapshotProperties(await provider.capture(host, params), prior);
+    const now = snapshotProperties(await provider.capture(host, params, undefined, prior), prior);
     const due = provider.listensTo === undefined ? {} : { owed: await pendingFor(host, key) };
     return { is: 'present', state: { ...now.properties, ...due, there: await exists(provider, host, params) } };
   };
@@ -34,7 +34,7 @@ export function restoreProvider(provider: Undoable, prior: Prior, key: string): 
       for (const { params } of changes) await provider.restore(host, params, prior);
     },
     remove: provider.remove,
-    capture: provider.capture,
+    capture: (host, params, found) => provider.capture(host, params, found, prior),
     restore: provider.restore,
     textProperties: texts,
     affects: (host, upcoming) => affectedByRestore(provider, host, upcoming.params, prior),

@@ -76,3 +76,10 @@ test('removes nothing if a file was not in the plan, unless another role of the 
   await apply('tidy', tidy, { catalogs: [site.put([file('/etc/d/adopted')])] });
   expect(await names()).toEqual(['README', 'adopted', 'vendor']);
 });
+
+test('a rollback does not overwrite a file that has been created again', async () => {
+  const run = await apply('tidy', [declare('exclusive', '/etc/d', { path: '/etc/d', except: ['vendor', 'adopted'] })]);
+  await apply('other', [file('/etc/d/extra')]);
+  await apply('tidy', [], { undo: run, outcome: 'failed' });
+  expect(Buffer.from(await host.readFile('/etc/d/extra')).toString()).toBe('declared');
+});

@@ -41,8 +41,10 @@ export async function withExclusiveScope(
   deps: WorkDeps,
 ): Promise<readonly BoundResource[]> {
   if (!resources.some(isExclusive)) return resources;
-  const patterns = new Set(['/etc/systemd/*/rolecall-*', `${LAYOUT.state}/*`]);
+  const patterns = new Set(['/etc/systemd/*/rolecall-*', '/etc/needrestart/conf.d/*rolecall*', `${LAYOUT.state}/*`]);
+  const mounts: string[] = [];
   const add = (resource: CatalogResource): void => {
+    if (resource.kind === 'mount') mounts.push(canonical(resource.key));
     for (const pattern of patternsOf(resource, deps)) patterns.add(pattern);
   };
   catalog.resources.forEach(add);
@@ -55,7 +57,8 @@ export async function withExclusiveScope(
     if (!isExclusive(bound)) return bound;
     const { key } = bound.resource;
     const real = canonical(key);
-    const managed = [...patterns]
+    const volumes = mounts.filter((mount) => mount.startsWith(`${real}/`)).map((mount) => `${mount}/*`);
+    const managed = [...patterns, ...volumes]
       .map((pattern) => (pattern.startsWith(`${real}/`) ? key + pattern.slice(real.length) : pattern))
       .filter((pattern) => pattern.startsWith(key) || /[*?]/.test(pattern));
     return { ...bound, params: { ...bound.params, managed, removable: exclusive?.removable ?? [] } };
