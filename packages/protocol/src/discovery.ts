@@ -34,6 +34,8 @@ export const Discovered = z.strictObject({
   detail: z.string(),
   /** Distinguishes findings whose contents differ. It is never shown, because it may be the hash of a password. */
   digest: z.string().optional(),
+  /** The mode of the file, or of a directory above it, keeps other users from reading it. */
+  isPrivate: z.boolean().optional(),
   /** The reason that a site gives for accepting it. */
   accepted: z.string().optional(),
   /** Only sent on request. A file's `content` is base64. Omitted if the finding cannot be turned into code. */

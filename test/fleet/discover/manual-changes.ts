@@ -54,6 +54,8 @@ export const OTHERS: readonly Change[] = [
   ['program /opt/vendor/tool', 'mkdir /opt/vendor; cp /bin/true /opt/vendor/tool'],
   ['user toor', 'useradd -o -u 0 -g 0 toor'],
   ['file /etc/hosts', 'echo "127.0.0.9 old-db" >>/etc/hosts'],
+  ['user www-data', 'usermod -aG shadow www-data'],
+  ['file /etc/pam.d/common-auth', 'sed -i /pam_deny/d /etc/pam.d/common-auth'],
   ['mount /mnt', 'mount -t tmpfs none /mnt'],
   ['sysctl net.ipv4.tcp_fin_timeout', 'sysctl -w net.ipv4.tcp_fin_timeout=17'],
   ['listener tcp/8123', 'systemd-run --socket-property=ListenStream=127.0.0.1:8123 true'],

@@ -5,6 +5,10 @@ import { readRegular } from '../facts/read-regular.ts';
 import { listIfAny } from '../facts/source.ts';
 import { linesOf, ROOT, type Scan, textAt } from './scan.ts';
 
+const PRIVILEGED_GROUPS = /^(sudo|wheel|admin|adm|shadow|root|docker|lxd|disk)$/;
+/** The RHEL family ships these users with gid 0. */
+const IN_ROOT_GROUP = /^(sync|shutdown|halt|operator)$/;
+
 const recordsOf = (path: string): string[][] => linesOf(textAt(path)).map((line) => line.split(':'));
 const isSystemId = (id: number): boolean => id < 1000 || id >= 60_000;
 
@@ -57,8 +61,13 @@ export function findAccounts(scan: Scan): void {
     const memberOf = groups.filter((group) => group[3]?.split(',').includes(name)).map(([group = '']) => group);
     const declared = scan.find('user', name)?.params;
     if (declared || isPackaged(name, uid)) {
-      const extra = memberOf.filter((group) =>
-        declared ? ![declared.groups].flat().includes(group) : /^(sudo|wheel|root|docker|lxd|disk)$/.test(group),
+      const extra = [
+        ...memberOf,
+        ...(!declared && uid > 0 && gid === '0' && !IN_ROOT_GROUP.test(name) ? ['root'] : []),
+      ].filter((group) =>
+        declared
+          ? ![declared.groups].flat().includes(group)
+          : PRIVILEGED_GROUPS.test(group) && `${name}:${group}` !== 'syslog:adm',
       );
       if (extra.length > 0) scan.findings.push({ kind: 'user', name, detail: `also in ${extra.join(', ')}` });
       continue;
@@ -99,11 +108,14 @@ export function findKeys(scan: Scan, users: NonNullable<Details['users']>): void
     for (const { fingerprint, type, comment } of scan.known('SSH keys', user.keys)) {
       const name = `${user.name}/${fingerprint}`;
       if (scan.find('authorizedKey', name)) continue;
+      const resources = keyResources(user.name, user.home, fingerprint);
+      const options = resources?.[0]?.params.options;
       scan.findings.push({
         kind: 'key',
         name,
-        detail: `${type} ${comment}`.trim(),
-        resources: keyResources(user.name, user.home, fingerprint),
+        detail: `${type} ${comment}`.trim() + (options ? ', with options' : ''),
+        digest: createHash('sha256').update(`${options}`).digest('hex'),
+        resources,
       });
     }
   }

@@ -10,6 +10,7 @@ import {
   readFileSync,
   readlinkSync,
   type Stats,
+  statSync,
 } from 'node:fs';
 import { hostname } from 'node:os';
 import { dirname } from 'node:path';
@@ -57,6 +58,18 @@ function readInspected(path: string, { ino, dev }: Stats): Buffer {
   }
 }
 
+function namesOtherRelease(line: string): boolean {
+  const codename = /^VERSION_CODENAME=(\w+)/m.exec(textAt('/etc/os-release'))?.[1];
+  const suites = /(?<=^Suites: ).*|(?<=^deb\S* \S+ )\S+/.exec(line)?.[0].match(/\S+/g) ?? [];
+  return suites.some((suite) => suite.split('-')[0] !== codename);
+}
+
+function isWorldReadable(path: string, { mode }: Stats): boolean {
+  for (let parent = dirname(path); parent !== '/'; parent = dirname(parent))
+    if ((statSync(parent).mode & 0o001) === 0) return false;
+  return (mode & 0o004) !== 0;
+}
+
 function hasDefaultContent(path: string, text: string): boolean {
   if (
     templatesOf(path).some(
@@ -68,6 +81,12 @@ function hasDefaultContent(path: string, text: string): boolean {
   const isOwnName = (name: string): boolean =>
     /^(localhost|ip6-)/.test(name) || name.split('.')[0] === hostname().split('.')[0];
   if (path === '/etc/hosts') return lines.every((line) => line.split(/\s+/).slice(1).every(isOwnName));
+  if (
+    path.startsWith('/etc/pam.d/') &&
+    !/pam_unix.*pam_deny.*pam_permit|pam_deny.*required\s+pam_unix/.test(lines.join())
+  )
+    return false;
+  if (path.startsWith('/etc/apt/sources') && lines.some(namesOtherRelease)) return false;
   return DEFAULT_LINES.some(([file, pattern]) => file.test(path) && lines.every((line) => pattern.test(line)));
 }
 
@@ -100,7 +119,7 @@ export class FileScanner {
 
   #visit(path: string): void {
     const resource = this.#managed.get(path);
-    if (GENERATED.test(path) || (resource && ownsTree(resource))) return;
+    if (GENERATED.test(path) || (resource && (ownsTree(resource) || this.#remote.has(path)))) return;
     this.#scan.attempt(path, () => {
       if (this.#remote.has(path)) throw new Error('network file systems are not scanned');
       const stats = lstatSync(path);
@@ -137,6 +156,8 @@ export class FileScanner {
 
   #visitLink(path: string): void {
     const target = readlinkSync(path);
+    // These kinds enable their own units.
+    if (/\.(mount|swap)$/.test(target) && this.#managed.has(target)) return;
     if (this.#packaged.has(path) || isGeneratedLink(path, target) || inspectUnitLink(this.#scan, path, target)) return;
     this.#add(path, `link to ${target}`, { resources: [{ call: 'link', key: path, params: { target } }] });
   }
@@ -161,6 +182,7 @@ export class FileScanner {
       `${original ? 'edited' : 'added'}, ${ownership.owner}:${ownership.group} ${(stats.mode & 0o7777).toString(8)}`,
       {
         digest: hash(bytes),
+        isPrivate: !isWorldReadable(path, stats),
         ...(isCopied && {
           resources: [{ call: 'file', key: path, params: { content: bytes.toString('base64'), ...ownership } }],
         }),
@@ -169,12 +191,16 @@ export class FileScanner {
   }
 
   /** Compares a file whose whole text is in the catalog. `controller drift` covers all other resources. */
-  #compare(path: string, { params: { content, encoding }, source, onlyIf, pack }: CatalogResource): void {
+  #compare(path: string, { params: { content, encoding, mode }, source, onlyIf, pack }: CatalogResource): void {
     if (typeof content !== 'string' || encoding === 'base64' || onlyIf || pack || secretsIn(content).length > 0) return;
     const stats = lstatSync(path, { throwIfNoEntry: false });
     const text = stats?.isFile() && stats.size <= MAX_READ_BYTES ? readInspected(path, stats).toString() : undefined;
     if (text === content) return;
-    const diff = text !== undefined && (stats?.mode ?? 0) & 0o004 ? textDiff(content, text).diff : undefined;
+    const isDeclaredPrivate = typeof mode === 'number' && (mode & 0o004) === 0;
+    const diff =
+      text !== undefined && stats && !isDeclaredPrivate && isWorldReadable(path, stats)
+        ? textDiff(content, text).diff
+        : undefined;
     this.#add(path, stats ? 'edited' : 'deleted', { kind: 'drift', digest: hash(text ?? ''), source, diff });
   }
 

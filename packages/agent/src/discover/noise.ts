@@ -45,7 +45,7 @@ export const DEFAULT_LINES: readonly (readonly [RegExp, RegExp])[] = [
   [/^\/etc\/nsswitch.conf$/, /^\w+:(\s+(files|systemd|db|dns|nis|compat|myhostname|resolve|\[!UNAVAIL=return\]))+$/],
   [
     /^\/etc\/pam.d\/common-/,
-    /(\[success=1 (new_authtok_reqd=done )?default=ignore\]|required)\s+pam_unix|requisite\s+pam_deny|(required|\[default=1\])\s+pam_permit|optional\s+pam_(systemd|cap|umask)/,
+    /(\[success=1 (new_authtok_reqd=done )?default=ignore\]|required)\s+pam_unix.so( (nullok|obscure|yescrypt|sha512))*$|requisite\s+pam_deny|(required|\[default=1\])\s+pam_permit|optional\s+pam_(systemd|cap|umask)/,
   ],
 ];
 

@@ -34,7 +34,12 @@ export function packagedPaths(scan: Scan): ReadonlyMap<string, string> {
 /** The packages that apt has installed since the machine's first boot, as far as its log goes back. */
 function installedSinceFirstBoot(): ReadonlySet<string> {
   const firstBoot = statSync('/etc/machine-id').mtimeMs;
-  const entries = textAt('/var/log/apt/history.log').split('Start-Date: ');
+  const entries = listIfAny(ROOT, '/var/log/apt')
+    .filter((name) => /^history\.log([.-]\d+)?(\.gz)?$/.test(name))
+    .flatMap((name) => {
+      const bytes = readFileSync(`/var/log/apt/${name}`);
+      return `${name.endsWith('.gz') ? gunzipSync(bytes) : bytes}`.split('Start-Date: ');
+    });
   return new Set(
     entries
       .filter((entry) => Date.parse(entry.slice(0, 20)) > firstBoot)

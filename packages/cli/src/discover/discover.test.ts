@@ -24,6 +24,11 @@ test.each([
   ['url: postgres://app:hunter@db', 0o644],
   ['0 0 * * * mysqldump -phunter', 0o644],
   ['hunter', 0o640],
+  ['API_KEYS=hunter', 0o644],
+  ['dbPasswordProd=hunter', 0o644],
+  ['app:hunter@tcp(db)/', 0o644],
+  ['db:5432:*:app:hunter', 0o644],
+  ['ldapsearch -w hunter', 0o644],
 ])('turns %j into a secret', (text, mode) => {
   const { files, secrets } = generateSite('found', new Map([['a', [file('/etc/x', text, mode)]]]));
   expect([...secrets]).toEqual([['found/content-etc-x', text]]);
@@ -67,4 +72,9 @@ test.each([
 ])('picks the kind for %s with mode %d', (path, mode, call) => {
   const { files } = generateSite('found', new Map([['a', [file(path, 'x\n', mode)]]]));
   expect(files.get('roles/found-common.ts')).toContain(call);
+});
+
+test('private crontabs and files in private directories become secrets', () => {
+  const findings = [file('/var/spool/cron/crontabs/root', 'a', 0o600), { ...file('/etc/d/x', 'b'), isPrivate: true }];
+  expect([...generateSite('found', new Map([['a', findings]])).secrets.values()].sort()).toEqual(['a', 'b']);
 });

@@ -38,19 +38,16 @@ const PHASE_OF: Partial<Record<DiscoveredResource['call'], Entry['phase']>> = {
 };
 const MAX_SECRET_BYTES = 64 * 1024;
 const MACHINE_SPECIFIC =
-  /^\/etc\/(fstab|crypttab|resolv.conf|netplan\/|network\/interfaces|systemd\/network\/|NetworkManager\/system-connections\/)/;
+  /^\/etc\/(fstab|crypttab|mdadm|iscsi\/|multipath\/|sysconfig\/network-scripts\/|resolv.conf|netplan\/|network\/interfaces|systemd\/network\/|NetworkManager\/system-connections\/)/;
 
 const contentOf = ({ params }: DiscoveredResource): Buffer => Buffer.from(String(params.content ?? ''), 'base64');
 
-function hasSecretFile({ resources = [] }: Discovered): boolean {
-  const isInPrivateDirectory = resources.some(
-    ({ call, params }) => call === 'directory' && (Number(params.mode) & 0o001) === 0,
-  );
+function hasSecretFile({ resources = [], isPrivate }: Discovered): boolean {
   return resources.some(
     (resource) =>
       resource.call === 'file' &&
       contentOf(resource).length > 0 &&
-      (isPrivateFile(resource.key, isInPrivateDirectory ? 0 : Number(resource.params.mode)) ||
+      (isPrivateFile(resource.key, isPrivate ? 0 : Number(resource.params.mode)) ||
         looksSecret(contentOf(resource).toString())),
   );
 }

@@ -1,9 +1,11 @@
 const SIGNS_OF_SECRETS: readonly RegExp[] = [
   /PRIVATE KEY|AGE-SECRET-KEY|PuTTY-User-Key/,
-  /(pass(word|wd|phrase)?|pwd?|secret|token|credentials?|psk|community|auth(orization)?|key)(?![a-z])[\w-]{0,40}["'\]]{0,2}([ \t]*[:=>,(]\s*|[ \t]+)\S/i,
+  /(pass(word|wd|phrase)(?!authentication)|secret|token|(pass|pwd?|credentials?|psk|community|auth(orization)?|keys?)(?![a-z]))[\w-]{0,40}["'\]]{0,2}([ \t]*[:=>,(]\s*|[ \t]+)\S/i,
   /:\/\/[^\s/@]{1,300}@/,
   /\$(\d[a-z]?|g?y|apr1|argon2\w*)\$|\{S?SHA\}|identified by|bearer\s/i,
-  /\s-p\S|\s(-u|--user)\s*\S{1,100}:\S|\b(sshpass|chpasswd|redis-cli)\b/,
+  /\s-p\S|\s(-u|--user)\s*\S{1,100}:\S|\b(sshpass|chpasswd|redis-cli|ldap[a-z]+|sqlplus|smbclient|lftp|ipmitool)\b/,
+  // A Go data source name, a UUID, and lines of .pgpass and of PgBouncer's user list.
+  /:\S{1,200}@(tcp|unix)\(|\b[\da-f]{8}(-[\da-f]{4}){3}-|^[^\s:]+:(\d+|\*)(:[^\s:]+){3}$|^"[^"\n]+" "[^"\n]+"/im,
   // A long run of letters and digits is probably a token.
   /(?<![\w+])(?=[\w+]*\d)(?=[\w+]*[a-z])[\w+]{20,}/i,
 ];
@@ -14,7 +16,7 @@ export function looksSecret(text: string): boolean {
   return SIGNS_OF_SECRETS.some((pattern) => pattern.test(rest));
 }
 
-/** Whether a file's name or permissions suggest a secret. sudo and cron require private files, whatever they contain. */
+/** Whether a file's name or permissions suggest a secret. sudo requires private files, whatever they contain. */
 export const isPrivateFile = (path: string, mode: number): boolean =>
-  /secret|passw|token|credential|private|[._]key$|\.env$/i.test(path) ||
-  ((mode & 0o004) === 0 && !/^\/(etc\/(sudoers|cron)|var\/spool\/cron)/.test(path));
+  /secret|passw|token|credential|private|pgpass|[._]key$|\.env$/i.test(path) ||
+  ((mode & 0o004) === 0 && !path.startsWith('/etc/sudoers'));
