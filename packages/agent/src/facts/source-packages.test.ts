@@ -1,11 +1,11 @@
-import { groupBySource } from './source-packages.ts';
+import { groupBySource, withRunningKernel } from './source-packages.ts';
 
 test('uses the source version of rebuilt packages, and maps signed kernels to their real source', () => {
   const lines = [
     'installed libssl3 3.0.1-1+b1 openssl 3.0.1-1',
     'config-files old 1 old 1',
     'installed linux-image-6.1.0-18-amd64 6.1.76-1 linux-signed-amd64 6.1.76+1',
-    'installed linux-libc-dev 6.1.99-1 linux 6.1.99-1',
+    'installed linux-perf 6.1.99-1 linux 6.1.99-1',
   ];
   expect(groupBySource(lines, '6.1.0-18-amd64', new Set(['libssl3']))).toMatchObject([
     { name: 'openssl', versions: ['3.0.1-1'], binaries: ['libssl3'], replaced: true },
@@ -34,4 +34,10 @@ test('a subpackage with its own version does not change the version of its sourc
     kernel: ['5.14.0-1.el9'],
     perl: ['4:5.32.1-4.el9'],
   });
+});
+
+test('reports a running kernel whose package was removed', () => {
+  const sources = [{ name: 'linux', versions: ['6.1.124-1'], binaries: [] }];
+  expect(withRunningKernel(sources, '#1 SMP Debian 6.1.76-1 (2024-02-01)')).toMatchObject([{ kernel: '6.1.76-1' }]);
+  expect(withRunningKernel(sources, '#1 SMP').map(({ name }) => name)).toEqual(['linux', '(unpackaged-kernel)']);
 });

@@ -1,8 +1,9 @@
 import { existsSync } from 'node:fs';
-import { release } from 'node:os';
+import { version as kernelBuild, release } from 'node:os';
 import { basename, dirname } from 'node:path';
 import { MAX_FRAME_BYTES } from '@rolecall/protocol/limits';
 import type { SourcePackage, SourcePackages } from '@rolecall/protocol/source-packages';
+import { UNPACKAGED_KERNEL } from '@rolecall/protocol/unpackaged-kernel';
 import { messageOf } from '../error.ts';
 import { query } from '../host/query.ts';
 import { listIfAny } from './source.ts';
@@ -84,7 +85,8 @@ export function groupBySource(
       // Metapackages and headers say nothing about the kernels that the host can boot.
       const isAuxiliary =
         source.startsWith('linux-meta') ||
-        /^linux-(libc-dev|headers|tools|kbuild)/.test(binary) ||
+        /^linux-(.*-)?(headers|tools|modules)-/.test(binary) ||
+        (name === 'linux' && !binary.startsWith('linux-image')) ||
         (name === 'kernel' && !/^kernel(-\w+)?-core$/.test(binary));
       if (!isAuxiliary && !entry.versions.includes(own)) entry.versions.push(own);
       if (isRunning) entry.kernel = own;
@@ -94,6 +96,14 @@ export function groupBySource(
   return [...sources.values()].filter(({ versions }) => versions.length > 0);
 }
 
+/** Corrects or adds the running kernel, whose package may have been upgraded or removed. `build` is from `uname -v`. */
+export function withRunningKernel(sources: readonly SourcePackage[], build: string): SourcePackage[] {
+  const kernel = / Debian (\d\S+)/.exec(build)?.[1];
+  const corrected = sources.map((source) => (kernel && source.name === 'linux' ? { ...source, kernel } : source));
+  if (corrected.some((source) => source.kernel !== undefined)) return corrected;
+  return [...corrected, { name: UNPACKAGED_KERNEL, versions: ['0'], binaries: [] }];
+}
+
 /** Never rejects, so that the controller does not keep an outdated list. */
 export async function readSourcePackages(): Promise<SourcePackages> {
   try {
@@ -101,7 +111,8 @@ export async function readSourcePackages(): Promise<SourcePackages> {
     const lines = await outputLines(
       hasDpkg ? ['dpkg-query', '-Wf', `${DPKG_FORMAT}\n`] : ['rpm', '-qa', '--qf', `${RPM_FORMAT}\n`],
     );
-    const sources = groupBySource(lines.sort(), release(), await replacedPackages(hasDpkg));
+    const installed = groupBySource(lines.sort(), release(), await replacedPackages(hasDpkg));
+    const sources = existsSync('/run/systemd/container') ? installed : withRunningKernel(installed, kernelBuild());
     // The controller would close the connection.
     const invalid = sources.find(
       ({ name, versions, binaries }) =>

@@ -13,7 +13,7 @@ const BATCH_RECORDS = 1_000;
 /** Sends OSV records to the controller. A release counts as up to date only if every record could be read. */
 export async function importAdvisories(client: Client, { stdout, stderr }: Context, source: string): Promise<void> {
   const skipped = new Set<string>();
-  const completes: Record<string, number> = {};
+  const completes: Record<string, { modified: number; count: number }> = {};
   const batch: Advisory[] = [];
   let [count, bytes, failures] = [0, 0, 0];
   const parse = (name: string, text: string): readonly Advisory[] => {
@@ -35,11 +35,20 @@ export async function importAdvisories(client: Client, { stdout, stderr }: Conte
       batch.push(advisory);
       bytes += size;
       count++;
-      for (const { release } of advisory.affected)
-        completes[release] = Math.max(completes[release] ?? 0, advisory.modified);
+      for (const release of new Set(advisory.affected.map((entry) => entry.release))) {
+        const before = completes[release] ?? { modified: 0, count: 0 };
+        completes[release] = { modified: Math.max(before.modified, advisory.modified), count: before.count + 1 };
+      }
     }
   }
-  await client.call('advisories.import', { advisories: batch, ...(failures === 0 && { completes }) });
+  const { partial } = await client.call('advisories.import', {
+    advisories: batch,
+    ...(failures === 0 && { completes }),
+  });
+  for (const release of partial)
+    stderr.write(
+      `warning: ${release} was not marked as up to date, because this import lacks most of its advisories.\n`,
+    );
   if (skipped.size > 0)
     stderr.write(`warning: Skipped unsupported ecosystems: ${printable([...skipped].sort().join(', '))}\n`);
   if (failures > 0 || count === 0) {

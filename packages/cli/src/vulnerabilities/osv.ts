@@ -58,7 +58,10 @@ export function parseOsv(json: unknown, skipped: Set<string>): Advisory {
   const record = OsvRecord.parse(json);
   const cves = cvesOf(record);
   const isRoutine = cves.length === 0 && ERRATUM.exec(record.id)?.groups?.routine !== undefined;
-  const affected = (record.withdrawn || isRoutine ? [] : (record.affected ?? [])).flatMap((entry) => {
+  // Ubuntu's live patch notices list CVEs that affect only some of their kernels.
+  const affected = (
+    record.withdrawn || record.id.startsWith('LSN-') || isRoutine ? [] : (record.affected ?? [])
+  ).flatMap((entry) => {
     const release = releaseOf(entry.package?.ecosystem ?? '');
     if (release === undefined) {
       skipped.add(entry.package?.ecosystem ?? '(none)');

@@ -67,3 +67,11 @@ test('a missing erratum does not clear a host of the RHEL family', async () => {
   await commit(database, putFacts('fixed' as HostName, 'other' as Sha256, facts), recordFeed('rocky:9', Date.now()));
   expect(await classify('not cve.CVE-2026-1 exists')).toEqual([[], ['fixed', 'silent']]);
 });
+
+test('an unpackaged kernel makes a host unknown, except for a CVE in another package', async () => {
+  const kernel = { name: '(unpackaged-kernel)', versions: ['0'], binaries: [] };
+  const host = 'fixed' as HostName;
+  await commit(database, putSources(host, HASH, [kernel]), recordFeed('debian:12', Date.now()));
+  expect((await findVulnerabilities(database, [host])).unknown).toMatchObject([{ hosts: [host] }]);
+  expect((await findVulnerabilities(database, [host], 'CVE-2026-1')).unknown).toEqual([]);
+});

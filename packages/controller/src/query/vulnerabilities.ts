@@ -6,7 +6,8 @@ import {
 } from '@rolecall/protocol/api/vulnerabilities';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { SourcePackage } from '@rolecall/protocol/source-packages';
-import { advisoriesFor, advisoriesNamed, affectedSources, feedTimes } from '../store/advisories.ts';
+import { UNPACKAGED_KERNEL } from '@rolecall/protocol/unpackaged-kernel';
+import { advisoriesFor, advisoriesNamed, affectedSources, distributionsIn, feedTimes } from '../store/advisories.ts';
 import { scalarsAt } from '../store/fact-index.ts';
 import type { Reader } from '../store/reader.ts';
 import { sourceIn, sourceNamesIn, sourceSetsOf } from '../store/source-packages.ts';
@@ -34,8 +35,27 @@ async function whyNoData(
     return `the newest advisory for ${release} is from ${new Date(modified).toISOString().slice(0, 10)}; ${HINT}`;
   if (filter === undefined) return undefined;
   if (filter.advisories.length === 0) return `no imported advisory mentions ${filter.id}`;
-  if (!usesRpm(release) || (await affectedSources(reader, release, filter.advisories)).length > 0) return undefined;
+  const mentioned = await distributionsIn(reader, filter.advisories);
+  if (mentioned.includes(release)) return undefined;
+  // The records of Debian and Ubuntu omit the releases that were never affected.
+  const [system] = release.split(':');
+  if (!usesRpm(release))
+    return mentioned.some((other) => other.startsWith(`${system}:`))
+      ? undefined
+      : `no advisory for ${system} mentions ${filter.id}`;
   return `no advisory for ${release} mentions ${filter.id}, and this distribution lists only what it has fixed`;
+}
+
+/** Returns the sets whose running kernel is not known, unless the vulnerability is not in a kernel. */
+async function withUnknownKernel(
+  reader: Reader,
+  release: string,
+  digests: readonly string[],
+  filter: Filter | undefined,
+): Promise<readonly string[]> {
+  const sources = filter && (await affectedSources(reader, release, filter.advisories));
+  if (sources?.some((name) => /^(linux|kernel)(-|$)/.test(name)) === false) return [];
+  return (await sourceIn(reader, digests, UNPACKAGED_KERNEL)).map(({ digest }) => digest);
 }
 
 /** Matches the hosts' packages with all advisories, or with those for one id. */
@@ -56,23 +76,23 @@ export async function findVulnerabilities(
     return `${system}:${system === 'ubuntu' ? version : version.split('.')[0]}`;
   };
   const report: VulnerabilityReport = { findings: [], hostGroups: [], unknown: [] };
+  const unknownKernels = new Set<string>();
   const gaps = new Map<string, string | undefined>();
   for (const [release, members] of Map.groupBy(hosts, releaseOf)) {
+    const byDigest = Map.groupBy(members, (host) => sets.get(host)?.digest ?? '');
+    for (const digest of await withUnknownKernel(reader, release, [...byDigest.keys()], filter))
+      unknownKernels.add(digest);
     gaps.set(release, await whyNoData(reader, release, feeds.get(release), filter));
-    await addFindings(
-      reader,
-      report,
-      release,
-      Map.groupBy(members, (host) => sets.get(host)?.digest ?? ''),
-      filter,
-    );
+    await addFindings(reader, report, release, byDigest, filter);
   }
   // A replaced set is deleted, so its host would look unaffected.
   const current = await sourceSetsOf(reader, hosts);
   const whyUnknown = (host: string): string | undefined => {
     const set = sets.get(host);
-    if (set === undefined) return 'the host has not reported its source packages; run: controller hosts upgrade';
+    if (set === undefined)
+      return 'the host has not reported its source packages, which needs an installed and current agent';
     if (set.digest !== current.get(host)?.digest) return 'its packages changed during the query; try again';
+    if (unknownKernels.has(set.digest)) return 'its running kernel belongs to no installed package';
     return set.problem ?? gaps.get(releaseOf(host));
   };
   for (const [why, members] of Map.groupBy(hosts, whyUnknown))
@@ -96,7 +116,9 @@ async function addFindings(
     const advisories = await advisoriesFor(reader, release, source, filter?.advisories);
     if (advisories.length === 0) continue;
     const byId = Map.groupBy(
-      advisories.flatMap(({ ids, affected }) => (filter ? [filter.id] : ids).map((id) => ({ id, affected }))),
+      advisories.flatMap(({ advisory, ids, affected }) =>
+        (filter ? [filter.id] : ids).map((id) => ({ id, advisory, affected })),
+      ),
       ({ id }) => id,
     );
     for (const [entry, rows] of Map.groupBy(await sourceIn(reader, digests, source), (row) => row.entry)) {
@@ -104,10 +126,12 @@ async function addFindings(
       const installed: SourcePackage = JSON.parse(entry);
       let hostGroup: number | undefined;
       for (const [id, records] of byId) {
+        // A notice applies all of its CVEs to all of its packages, so the record of a single CVE is more exact.
+        const exact = records.filter(({ advisory }) => advisory.endsWith(id));
         const match = matchPackage(
           release,
           installed,
-          records.flatMap(({ affected }) => affected),
+          (exact.length > 0 ? exact : records).flatMap(({ affected }) => affected),
         );
         if (match === undefined) continue;
         hostGroup ??= report.hostGroups.push(rows.flatMap(({ digest }) => hostsByDigest.get(digest) ?? []).sort()) - 1;

@@ -79,6 +79,22 @@ export const advisoriesNamed = async ({ query }: Reader, name: string): Promise<
     (row) => row.advisory,
   );
 
+/** Returns the releases that these advisories name. */
+export async function distributionsIn(reader: Reader, advisories: readonly string[]): Promise<readonly string[]> {
+  const rows = reader.query.selectFrom('advisory_package').select('distribution').distinct();
+  return (await rows.where(isIn(reader, 'advisory', advisories)).execute()).map((row) => row.distribution);
+}
+
+/** Returns the number of advisories, by release. */
+export async function advisoryCounts({ query }: Reader): Promise<ReadonlyMap<string, number>> {
+  const rows = await query
+    .selectFrom('advisory_package')
+    .select(({ fn }) => ['distribution', fn.count('advisory').distinct().as('count')])
+    .groupBy('distribution')
+    .execute();
+  return new Map(rows.map(({ distribution, count }) => [distribution, Number(count)]));
+}
+
 function packagesIn(reader: Reader, release: string, only: readonly string[] | undefined) {
   const rows = reader.query.selectFrom('advisory_package').where('distribution', '=', release);
   return only === undefined ? rows : rows.where(isIn(reader, 'advisory', only));
@@ -98,13 +114,20 @@ export async function advisoriesFor(
   release: string,
   source: string,
   only?: readonly string[],
-): Promise<readonly { readonly ids: readonly string[]; readonly affected: readonly AffectedPackage[] }[]> {
+): Promise<
+  readonly {
+    readonly advisory: string;
+    readonly ids: readonly string[];
+    readonly affected: readonly AffectedPackage[];
+  }[]
+> {
   const rows = await packagesIn(reader, release, only)
     .innerJoin('advisory', 'advisory.id', 'advisory_package.advisory')
     .select(['id', 'cves', 'affected'])
     .where('source', '=', source)
     .execute();
   return rows.map(({ id, cves, affected }) => ({
+    advisory: id,
     ids: cves === '[]' ? [id] : JSON.parse(cves),
     affected: JSON.parse(affected),
   }));

@@ -64,13 +64,14 @@ export const vulnerabilityRoutes = {
     z.strictObject({ where: z.string().max(4096), id: AdvisoryId.optional() }),
     VulnerabilityReport,
   ),
-  /** Adds or updates advisories. The last call of a complete import has the time of each release's newest record. */
+  /** Adds or updates advisories. The last call of a complete import has each release's newest time and count. */
   'advisories.import': answers(
     'admin',
     z.strictObject({
       advisories: z.array(Advisory).max(1_000),
-      completes: z.record(Release, z.int().min(0)).optional(),
+      completes: z.record(Release, z.strictObject({ modified: z.int().min(0), count: z.int().min(0) })).optional(),
     }),
-    z.strictObject({}),
+    // The releases that were not marked as up to date, because the import lacks most of their stored advisories.
+    z.strictObject({ partial: z.array(z.string()) }),
   ),
 } as const;

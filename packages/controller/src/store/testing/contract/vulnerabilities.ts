@@ -2,7 +2,9 @@ import type { HostName, Sha256 } from '@rolecall/protocol';
 import {
   advisoriesFor,
   advisoriesNamed,
+  advisoryCounts,
   affectedSources,
+  distributionsIn,
   feedTimes,
   putAdvisories,
   recordFeed,
@@ -19,7 +21,11 @@ export function vulnerabilitiesContract(): void {
     await write(putAdvisories([advisory]), recordFeed(release, advisory.modified));
     await write(putAdvisories([{ ...advisory, modified: 1, affected: [] }]), recordFeed(release, 1));
     expect(await affectedSources(database, release, await advisoriesNamed(database, 'CVE-2026-1'))).toEqual(['curl']);
-    expect(await advisoriesFor(database, release, 'curl')).toEqual([{ ids: advisory.cves, affected }]);
+    expect(await advisoriesFor(database, release, 'curl')).toEqual([
+      { advisory: advisory.id, ids: advisory.cves, affected },
+    ]);
+    expect(await distributionsIn(database, [advisory.id])).toEqual([release]);
+    expect([...(await advisoryCounts(database))]).toEqual([[release, 1]]);
     expect([...(await feedTimes(database))]).toEqual([[release, advisory.modified]]);
   });
 
