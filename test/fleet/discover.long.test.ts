@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { findingsOn, reproduce, SLOW } from './discover/checks.ts';
 import { LASTING, OTHERS } from './discover/manual-changes.ts';
 import { applySite, succeed } from './harness/commands.ts';
-import { type Fleet, out, startFleet } from './harness/fleet.ts';
+import { type Fleet, out, startFleet, until } from './harness/fleet.ts';
 
 const site = join(import.meta.dirname, 'sites/exclusive.ts');
 let fleet: Fleet;
@@ -51,4 +51,13 @@ test('shows an edit with its declaration, and hides what the site declares or ac
   expect(exitCode).toBe(2);
   expect(stdout).toMatch(/declared at \S*exclusive.ts:8\n.*\n.*\n +\+by hand/);
   expect(stdout).not.toMatch(/sudoers.d\/(vendor|declared)/);
+});
+
+test('a scheduled apply does not remove an unmanaged file', async () => {
+  await sh('manual', 'install -m 440 /dev/null /etc/sudoers.d/late');
+  await succeed(fleet, ['schedules', 'apply', 'exclusive', '--name', 'tidy', '--cron', '* * * * *']);
+  await until('the apply is refused', async () =>
+    (await fleet.cli(['schedules', '--json'])).stdout.includes('would remove unmanaged files'),
+  );
+  expect(await sh('manual', 'ls /etc/sudoers.d')).toContain('late');
 });

@@ -4,10 +4,13 @@ import { applySite, succeed } from './harness/commands.ts';
 import { type Fleet, out, startFleet, until } from './harness/fleet.ts';
 
 const CVE = 'CVE-2026-1000';
+const EDIT_OVER_SSH = `mkdir -p /root/.ssh; cd /root/.ssh; ssh-keygen -qN '' -t ed25519 -f own; cat own.pub >>authorized_keys
+systemctl start ssh
+systemd-run ssh -tt -i /root/.ssh/own -o StrictHostKeyChecking=no 127.0.0.1 'echo edited >/etc/watched.conf; sleep 600'`;
 let fleet: Fleet;
 beforeAll(async () => {
-  fleet = await startFleet({ hosts: ['live'] });
-  await applySite(fleet, join(import.meta.dirname, 'sites/immediate-repair.ts'));
+  fleet = await startFleet({ hosts: ['live', 'frozen'] });
+  await applySite(fleet, join(import.meta.dirname, 'sites/immediate-repair.ts'), '--override-window', 'first apply');
 }, 600_000);
 afterAll(() => fleet?.remove(), 120_000);
 
@@ -41,6 +44,18 @@ test('repairs files and units three times, and then only reports the edit', asyn
   expect(await sh('cat /etc/watched.conf')).toBe('again\n');
 });
 
+test('an edit during a freeze is reported with the logged-in user, and is not repaired', async () => {
+  const host = fleet.host('frozen');
+  await out(host, 'sh', '-ec', EDIT_OVER_SSH);
+  await until('the repair is refused', async () =>
+    /Cannot repair the drift on frozen.*sale/.test(fleet.controller.log()),
+  );
+  expect((await drift()).drifted).toContainEqual(
+    expect.objectContaining({ host: 'frozen', edit: expect.objectContaining({ users: ['root'] }) }),
+  );
+  expect(await out(host, 'cat', '/etc/watched.conf')).toBe('edited\n');
+});
+
 test('missing and old advisories are reported as unknown', async () => {
   expect(await fleet.cli(['vulnerabilities'])).toMatchObject({
     exitCode: 4,
@@ -59,7 +74,9 @@ test('patch --cve installs only the fix, and the finding stays until a restart',
   await importAdvisory(new Date());
   await until('the package is reported', async () => (await fleet.cli(['vulnerabilities'])).exitCode === 2);
   expect((await succeed(fleet, ['query', `cve.${CVE} = fix-available`])).stdout).toContain('live');
-  const patched = await fleet.cli(['patch', '--cve', CVE, '--reboot', 'never', '-y'], { timeoutMs: 300_000 });
+  const patched = await fleet.cli(['patch', '--cve', CVE, '--limit', 'live', '--reboot', 'never', '-y'], {
+    timeoutMs: 300_000,
+  });
   expect(patched).toMatchObject({ exitCode: 4, stderr: expect.stringContaining('restart-needed') });
   expect(await sh('dpkg-query -W demo-bin other-bin')).toBe('demo-bin\t1.0-1+deb12u1\nother-bin\t1.0-1\n');
   await sh('systemctl restart demo; touch /var/lib/dpkg/status');

@@ -13,8 +13,10 @@ const watched = defineRole({
 
 export default defineSite({
   name: 'immediate',
-  hosts: { live: {} },
+  hosts: { live: {}, frozen: {} },
   use: () => {
     watched.on(['live']);
+    const freezes = [{ name: 'sale', from: '2020-01-01T00:00', until: '2099-01-01T00:00', timeZone: 'UTC' }];
+    watched.on(['frozen'], {}, { name: 'frozen', rollout: { freezes } });
   },
 });

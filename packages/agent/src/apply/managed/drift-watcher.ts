@@ -7,6 +7,7 @@ import { networkMounts } from '../../facts/mount-table.ts';
 import type { Log } from '../../log.ts';
 import type { InstanceLedger } from '../../state/ledger/ledger.ts';
 import type { CatalogStore } from '../catalog/store.ts';
+import { isInstallingPackages } from './package-lock.ts';
 import { addWatched, type WatchList, watchPaths } from './path-watcher.ts';
 import { pathsOf, unitOf, visitManaged } from './resources.ts';
 
@@ -25,6 +26,7 @@ const DEBOUNCE_MS = 500;
 /** Each report causes a drift check. After a burst, a file that keeps changing is reported once per interval. */
 const BURST = 10;
 const INTERVAL_MS = 60_000;
+const MAX_PACKAGE_WAIT_MS = 30 * 60_000;
 
 /** Tells the controller when a managed file or unit changes outside of an apply. */
 export class DriftWatcher {
@@ -77,8 +79,10 @@ export class DriftWatcher {
   /** Sends the pending report. Call it after reconnecting. */
   async flush(): Promise<void> {
     const pending = this.#pending;
+    if (pending === undefined || this.#stopped) return;
+    // A repair must not start a service that an upgrade has stopped.
+    if (performance.now() - pending.at < MAX_PACKAGE_WAIT_MS && isInstallingPackages()) return this.#schedule();
     this.#pending = undefined;
-    if (pending === undefined) return;
     this.#busyUntil = Math.max(this.#busyUntil, performance.now()) + INTERVAL_MS;
     const users = await pending.users;
     // Units stop during a shutdown, which is not drift.
@@ -106,6 +110,10 @@ export class DriftWatcher {
 
   #onChange(): void {
     if (this.#deps.isIdle()) this.#pending ??= { at: performance.now(), users: loggedInUsers() };
+    this.#schedule();
+  }
+
+  #schedule(): void {
     const delay = Math.max(DEBOUNCE_MS, this.#busyUntil - performance.now() - BURST * INTERVAL_MS);
     this.#timer ??= setTimeout(() => {
       this.#timer = undefined;

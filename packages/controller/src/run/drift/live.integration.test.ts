@@ -43,6 +43,7 @@ test('records a reported edit, and repairs it at most three times if the role op
   await edit('a');
   await until(() => log.warn.mock.calls.length > 0, 'the limit is reached');
   live.stop();
+  expect(notify).toHaveBeenLastCalledWith(expect.objectContaining({ event: 'automatic-blocked' }));
   expect((await siteDrift(database, 'live'))?.drifted).toMatchObject(
     ['a', 'b'].map((host) => ({ host, edit: { users: ['ann'] } })),
   );

@@ -3,10 +3,12 @@ import { instanceId } from '@rolecall/protocol/id-parts';
 import type { Logger } from 'pino';
 import type { Caller } from '../../contract/handler.ts';
 import type { Services } from '../../contract/services.ts';
+import { faultOf } from '../../fault.ts';
 import { Mutex } from '../../mutex.ts';
 import { appliedState } from '../../store/applied-state.ts';
 import { commit } from '../../store/commit.ts';
 import { driftResult, recordDrift } from '../../store/drift-results.ts';
+import { openRuns } from '../../store/runs.ts';
 import type { Notify } from '../notify/notify.ts';
 import { compare, findingOf } from './compare.ts';
 import { siteDrift } from './drift.ts';
@@ -23,13 +25,22 @@ interface Deps extends RepairDeps {
 
 type Edit = NonNullable<Drift['edit']>;
 
+interface Report {
+  readonly edit: Edit;
+  readonly retries: number;
+}
+
 const MAX_CONCURRENT_CHECKS = 32;
+/** The delay doubles, so the last attempt is about 40 minutes after the report. */
+const FIRST_RETRY_MS = 5_000;
+const MAX_RETRIES = 9;
 
 /** Checks a host as soon as its agent reports an edit, and repairs the roles that ask for it. */
 export class LiveDrift {
   readonly #deps: Deps;
   readonly #stop = new AbortController();
-  readonly #waiting = new Map<HostName, Edit>();
+  readonly #waiting = new Map<HostName, Report>();
+  readonly #retryTimers = new Map<HostName, NodeJS.Timeout>();
   readonly #checking = new Set<HostName>();
   /** A site has one writer at a time. */
   readonly #repairs = new Mutex();
@@ -42,24 +53,42 @@ export class LiveDrift {
       unlinked() {},
       output() {},
       report: () => [],
-      touched: (host, { ageMs, users }) => {
-        if (!this.#waiting.has(host)) this.#waiting.set(host, { at: Math.max(0, Date.now() - ageMs), users });
-        this.#startChecks();
-      },
+      touched: (host, { ageMs, users }) =>
+        this.#enqueue(host, { edit: { at: Math.max(0, Date.now() - ageMs), users }, retries: 0 }),
     });
   }
 
   stop(): void {
     this.#stop.abort();
+    for (const timer of this.#retryTimers.values()) clearTimeout(timer);
+  }
+
+  #enqueue(host: HostName, report: Report): void {
+    if (!this.#waiting.has(host)) this.#waiting.set(host, report);
+    this.#startChecks();
+  }
+
+  #retryLater(site: string, host: HostName, { edit, retries }: Report): void {
+    if (this.#stop.signal.aborted || this.#retryTimers.has(host)) return;
+    if (retries === MAX_RETRIES) {
+      const why = 'an edit was not checked or repaired, because the host stayed offline or its site stayed busy';
+      this.#deps.notify({ event: 'drift-unknown', site, host, why });
+      return;
+    }
+    const retry = (): void => {
+      this.#retryTimers.delete(host);
+      this.#enqueue(host, { edit, retries: retries + 1 });
+    };
+    this.#retryTimers.set(host, setTimeout(retry, FIRST_RETRY_MS * 2 ** retries).unref());
   }
 
   #startChecks(): void {
-    for (const [host, edit] of this.#waiting) {
+    for (const [host, report] of this.#waiting) {
       if (this.#stop.signal.aborted || this.#checking.size >= MAX_CONCURRENT_CHECKS) return;
       if (this.#checking.has(host)) continue;
       this.#waiting.delete(host);
       this.#checking.add(host);
-      void this.#checkHost(host, edit)
+      void this.#checkHost(host, report)
         .catch((error: unknown) => this.#logFailure(error, host, 'The drift check failed'))
         .finally(() => {
           this.#checking.delete(host);
@@ -68,54 +97,66 @@ export class LiveDrift {
     }
   }
 
-  async #checkHost(host: HostName, edit: Edit): Promise<void> {
+  async #checkHost(host: HostName, report: Report): Promise<void> {
     const { database, notify } = this.#deps;
     for (const site of await checkedSites(database)) {
       let isRecorded = false;
-      for (const target of await targetsOf(database, site, host))
-        if (await this.#check(target, edit)) isRecorded = true;
+      for (const target of await targetsOf(database, site, host)) {
+        const result = await this.#check(target, report.edit);
+        if (result === 'postponed') this.#retryLater(site, host, report);
+        isRecorded ||= result === 'recorded';
+      }
       if (!isRecorded) continue;
       await notifyDrift(database, site, notify, host);
-      this.#queueRepair(site, host);
+      this.#queueRepair(site, host, report);
     }
   }
 
-  /** Returns true if it recorded a result. */
-  async #check(target: Target, edit: Edit): Promise<boolean> {
+  async #check(target: Target, edit: Edit): Promise<'recorded' | 'clean' | 'postponed'> {
     const { database, services } = this.#deps;
-    if ((await changingRun(database, target)) !== undefined) return false;
+    if ((await changingRun(database, target)) !== undefined) return 'postponed';
     const started = Date.now();
     const finding = findingOf(await compare(services, target), started);
     // Nothing would clear this result when the host reconnects.
-    if (finding.offline) return false;
+    if (finding.offline) return 'postponed';
     const isClean = finding.changes.length === 0 && finding.problem === null;
-    if (isClean && (await driftResult(database, target.site, target.instance)) === undefined) return false;
+    if (isClean && (await driftResult(database, target.site, target.instance)) === undefined) return 'clean';
     await commit(database, recordDrift(target, { ...finding, edit }));
-    return true;
+    return 'recorded';
   }
 
-  #queueRepair(site: string, host: HostName): void {
+  #queueRepair(site: string, host: HostName, report: Report): void {
     const key = `${site} ${host}`;
     if (this.#queuedRepairs.has(key)) return;
     this.#queuedRepairs.add(key);
     this.#repairs
       .run(() => {
         this.#queuedRepairs.delete(key);
-        return this.#repair(site, host);
+        return this.#repair(site, host, report);
       })
-      .catch((error: unknown) => this.#logFailure(error, host, 'Drift could not be repaired'));
+      .catch((error: unknown) => this.#reportUnrepaired(site, host, faultOf(error).message));
   }
 
-  async #repair(site: string, host: HostName): Promise<void> {
+  async #repair(site: string, host: HostName, report: Report): Promise<void> {
     if (this.#stop.signal.aborted) return;
     const drift = await siteDrift(this.#deps.database, site, host);
     if (drift === undefined || !(await this.#isImmediate(drift))) return;
+    if ((await openRuns(this.#deps.database)).some((run) => run.site === site && run.mode === 'apply'))
+      return this.#retryLater(site, host, report);
     const caller: Caller = { operator: 'schedule', access: 'operate', signal: this.#stop.signal };
     if (await countRepair(this.#deps.database, host, Date.now())) return repairHost(this.#deps, drift, host, caller);
-    this.#deps.log.warn(
-      { site, host },
-      `Not repairing drift after ${MAX_REPAIRS_PER_HOUR} attempts in an hour. Another tool may manage the same resource`,
+    this.#reportUnrepaired(
+      site,
+      host,
+      `there were ${MAX_REPAIRS_PER_HOUR} attempts in the last hour. Another tool may manage the same resource`,
     );
+  }
+
+  #reportUnrepaired(site: string, host: HostName, reason: string): void {
+    if (this.#stop.signal.aborted) return;
+    const why = `Cannot repair the drift on ${host}: ${reason}`;
+    this.#deps.log.warn({ site, host }, why);
+    this.#deps.notify({ event: 'automatic-blocked', site, why });
   }
 
   async #isImmediate({ site, drifted }: SiteDrift): Promise<boolean> {

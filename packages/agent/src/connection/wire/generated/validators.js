@@ -1,7 +1,7 @@
 // Made from the zod schemas by build/generate.ts: change those, then run `npm run generate`.
 "use strict";
 export const toAgent = validate20;
-const schema31 = {"oneOf":{"0":{"properties":{"type":0,"revision":0,"host":0,"acknowledged":0,"factsHash":0,"packagesHash":0,"detailsHash":0,"sourcesHash":0,"term":0,"addresses":0,"standbys":0,"heartbeatMs":0,"spreadMs":0,"time":0}},"3":{"properties":{"type":0,"id":0,"instance":0,"catalog":0,"sealed":0,"simulate":0,"unapproved":0,"applied":0,"packages":0}}}};
+const schema31 = {"oneOf":{"0":{"properties":{"type":0,"revision":0,"host":0,"acknowledged":0,"factsHash":0,"packagesHash":0,"detailsHash":0,"sourcesHash":0,"term":0,"addresses":0,"standbys":0,"heartbeatMs":0,"spreadMs":0,"time":0}},"3":{"properties":{"type":0,"id":0,"instance":0,"catalog":0,"sealed":0,"simulate":0,"unapproved":0,"applied":0,"packages":0,"exclusive":0}}}};
 const func1 = Object.prototype.hasOwnProperty;
 const pattern4 = new RegExp("^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$", "u");
 const pattern5 = new RegExp("^[0-9a-f]{64}$", "u");
@@ -9,9 +9,9 @@ const pattern9 = new RegExp("^https:\\/\\/[\\w.:[\\]-]+$", "u");
 const pattern11 = new RegExp("^[a-z][a-z0-9-]{0,62}(\\.[a-z][a-z0-9-]{0,40})?@[a-z0-9-]{1,63}$", "u");
 const pattern13 = new RegExp("^[A-Za-z0-9._-]+(\\/[A-Za-z0-9._-]+)*$", "u");
 const pattern14 = new RegExp("^$|^(?:[0-9a-zA-Z+/]{4})*(?:(?:[0-9a-zA-Z+/]{2}==)|(?:[0-9a-zA-Z+/]{3}=))?$", "u");
-const pattern16 = new RegExp("^[0-9a-z-]{4,40}\\/[a-z0-9.-]{1,110}@[a-z0-9-]{1,63}\\/(stage|drain|converge|undrain|job)\\/[0-9]{1,6}$", "u");
-const pattern21 = new RegExp("^https?:\\/\\/[^\\s/?#][^\\s]*$", "u");
-const pattern22 = new RegExp("^[a-z_][a-z0-9_-]{0,31}$", "u");
+const pattern17 = new RegExp("^[0-9a-z-]{4,40}\\/[a-z0-9.-]{1,110}@[a-z0-9-]{1,63}\\/(stage|drain|converge|undrain|job)\\/[0-9]{1,6}$", "u");
+const pattern23 = new RegExp("^https?:\\/\\/[^\\s/?#][^\\s]*$", "u");
+const pattern24 = new RegExp("^[a-z_][a-z0-9_-]{0,31}$", "u");
 
 function validate20(data, {instancePath=""}={}){
 let vErrors = null;
@@ -1131,6 +1131,120 @@ var valid14 = _errs95 === errors;
 else {
 var valid14 = true;
 }
+if(valid14){
+if(data.exclusive !== undefined){
+let data42 = data.exclusive;
+const _errs117 = errors;
+if(errors === _errs117){
+if(isTable(data42)){
+let missing7;
+if(((data42.catalogs === undefined) && (missing7 = "catalogs")) || ((data42.removable === undefined) && (missing7 = "removable"))){
+return refuse(validate20, instancePath+"/exclusive", lacking(missing7));
+}
+else {
+const _errs119 = errors;
+for(const key7 in data42){
+if(!((key7 === "catalogs") || (key7 === "removable"))){
+return refuse(validate20, instancePath+"/exclusive", texts[0]);
+break;
+}
+}
+if(_errs119 === errors){
+if(data42.catalogs !== undefined){
+let data43 = data42.catalogs;
+const _errs120 = errors;
+if(errors === _errs120){
+if(isArray(data43)){
+if(data43.length > 1000){
+return refuse(validate20, instancePath+"/exclusive/catalogs", texts[29]);
+}
+else {
+var valid22 = true;
+const len5 = data43.length;
+for(let i5=0; i5<len5; i5++){
+let data44 = data43[i5];
+const _errs122 = errors;
+if(errors === _errs122){
+if(isString(data44)){
+if(!pattern5.test(data44)){
+return refuse(validate20, instancePath+"/exclusive/catalogs/" + i5, texts[8]);
+}
+}
+else {
+return refuse(validate20, instancePath+"/exclusive/catalogs/" + i5, texts[1]);
+}
+}
+var valid22 = _errs122 === errors;
+if(!valid22){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/exclusive/catalogs", texts[14]);
+}
+}
+var valid21 = _errs120 === errors;
+}
+else {
+var valid21 = true;
+}
+if(valid21){
+if(data42.removable !== undefined){
+let data45 = data42.removable;
+const _errs124 = errors;
+if(errors === _errs124){
+if(isArray(data45)){
+if(data45.length > 1000){
+return refuse(validate20, instancePath+"/exclusive/removable", texts[29]);
+}
+else {
+var valid23 = true;
+const len6 = data45.length;
+for(let i6=0; i6<len6; i6++){
+let data46 = data45[i6];
+const _errs126 = errors;
+if(errors === _errs126){
+if(isString(data46)){
+if(isLonger(data46, 4096)){
+return refuse(validate20, instancePath+"/exclusive/removable/" + i6, texts[33]);
+}
+}
+else {
+return refuse(validate20, instancePath+"/exclusive/removable/" + i6, texts[1]);
+}
+}
+var valid23 = _errs126 === errors;
+if(!valid23){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/exclusive/removable", texts[14]);
+}
+}
+var valid21 = _errs124 === errors;
+}
+else {
+var valid21 = true;
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/exclusive", texts[18]);
+}
+}
+var valid14 = _errs117 === errors;
+}
+else {
+var valid14 = true;
+}
+}
 }
 }
 }
@@ -1151,62 +1265,62 @@ props0 = true;
 }
 }
 else if(tag0 === "apply"){
-const _errs117 = errors;
-if(errors === _errs117){
+const _errs128 = errors;
+if(errors === _errs128){
 if(isTable(data)){
-let missing7;
-if(((((((data.type === undefined) && (missing7 = "type")) || ((data.assignment === undefined) && (missing7 = "assignment"))) || ((data.catalog === undefined) && (missing7 = "catalog"))) || ((data.sealed === undefined) && (missing7 = "sealed"))) || ((data.term === undefined) && (missing7 = "term"))) || ((data.notAfter === undefined) && (missing7 = "notAfter"))){
-return refuse(validate20, instancePath, lacking(missing7));
+let missing8;
+if(((((((data.type === undefined) && (missing8 = "type")) || ((data.assignment === undefined) && (missing8 = "assignment"))) || ((data.catalog === undefined) && (missing8 = "catalog"))) || ((data.sealed === undefined) && (missing8 = "sealed"))) || ((data.term === undefined) && (missing8 = "term"))) || ((data.notAfter === undefined) && (missing8 = "notAfter"))){
+return refuse(validate20, instancePath, lacking(missing8));
 }
 else {
-const _errs119 = errors;
-for(const key7 in data){
-if(!(((((((key7 === "type") || (key7 === "assignment")) || (key7 === "catalog")) || (key7 === "sealed")) || (key7 === "term")) || (key7 === "notAfter")) || (key7 === "packages"))){
+const _errs130 = errors;
+for(const key8 in data){
+if(!((((((((key8 === "type") || (key8 === "assignment")) || (key8 === "catalog")) || (key8 === "sealed")) || (key8 === "term")) || (key8 === "notAfter")) || (key8 === "packages")) || (key8 === "exclusive"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs119 === errors){
+if(_errs130 === errors){
 if(data.type !== undefined){
-let data42 = data.type;
-const _errs120 = errors;
-if(!isString(data42)){
+let data47 = data.type;
+const _errs131 = errors;
+if(!isString(data47)){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("apply" !== data42){
+if("apply" !== data47){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid22 = _errs120 === errors;
+var valid25 = _errs131 === errors;
 }
 else {
-var valid22 = true;
+var valid25 = true;
 }
-if(valid22){
+if(valid25){
 if(data.assignment !== undefined){
-let data43 = data.assignment;
-const _errs122 = errors;
-if(errors === _errs122){
-if(isString(data43)){
-if(!pattern16.test(data43)){
-return refuse(validate20, instancePath+"/assignment", texts[33]);
+let data48 = data.assignment;
+const _errs133 = errors;
+if(errors === _errs133){
+if(isString(data48)){
+if(!pattern17.test(data48)){
+return refuse(validate20, instancePath+"/assignment", texts[34]);
 }
 }
 else {
 return refuse(validate20, instancePath+"/assignment", texts[1]);
 }
 }
-var valid22 = _errs122 === errors;
+var valid25 = _errs133 === errors;
 }
 else {
-var valid22 = true;
+var valid25 = true;
 }
-if(valid22){
+if(valid25){
 if(data.catalog !== undefined){
-let data44 = data.catalog;
-const _errs124 = errors;
-if(errors === _errs124){
-if(isString(data44)){
-if(!pattern5.test(data44)){
+let data49 = data.catalog;
+const _errs135 = errors;
+if(errors === _errs135){
+if(isString(data49)){
+if(!pattern5.test(data49)){
 return refuse(validate20, instancePath+"/catalog", texts[8]);
 }
 }
@@ -1214,125 +1328,125 @@ else {
 return refuse(validate20, instancePath+"/catalog", texts[1]);
 }
 }
-var valid22 = _errs124 === errors;
+var valid25 = _errs135 === errors;
 }
 else {
-var valid22 = true;
+var valid25 = true;
 }
-if(valid22){
+if(valid25){
 if(data.sealed !== undefined){
-let data45 = data.sealed;
-const _errs126 = errors;
-if(errors === _errs126){
-if(isArray(data45)){
-if(data45.length > 200){
+let data50 = data.sealed;
+const _errs137 = errors;
+if(errors === _errs137){
+if(isArray(data50)){
+if(data50.length > 200){
 return refuse(validate20, instancePath+"/sealed", texts[23]);
 }
 else {
-var valid23 = true;
-const len5 = data45.length;
-for(let i5=0; i5<len5; i5++){
-let data46 = data45[i5];
-const _errs128 = errors;
-if(errors === _errs128){
-if(isTable(data46)){
-let missing8;
-if((((data46.name === undefined) && (missing8 = "name")) || ((data46.version === undefined) && (missing8 = "version"))) || ((data46.box === undefined) && (missing8 = "box"))){
-return refuse(validate20, instancePath+"/sealed/" + i5, lacking(missing8));
+var valid26 = true;
+const len7 = data50.length;
+for(let i7=0; i7<len7; i7++){
+let data51 = data50[i7];
+const _errs139 = errors;
+if(errors === _errs139){
+if(isTable(data51)){
+let missing9;
+if((((data51.name === undefined) && (missing9 = "name")) || ((data51.version === undefined) && (missing9 = "version"))) || ((data51.box === undefined) && (missing9 = "box"))){
+return refuse(validate20, instancePath+"/sealed/" + i7, lacking(missing9));
 }
 else {
-const _errs130 = errors;
-for(const key8 in data46){
-if(!(((key8 === "name") || (key8 === "version")) || (key8 === "box"))){
-return refuse(validate20, instancePath+"/sealed/" + i5, texts[0]);
+const _errs141 = errors;
+for(const key9 in data51){
+if(!(((key9 === "name") || (key9 === "version")) || (key9 === "box"))){
+return refuse(validate20, instancePath+"/sealed/" + i7, texts[0]);
 break;
 }
 }
-if(_errs130 === errors){
-if(data46.name !== undefined){
-let data47 = data46.name;
-const _errs131 = errors;
-if(errors === _errs131){
-if(isString(data47)){
-if(!pattern13.test(data47)){
-return refuse(validate20, instancePath+"/sealed/" + i5+"/name", texts[24]);
+if(_errs141 === errors){
+if(data51.name !== undefined){
+let data52 = data51.name;
+const _errs142 = errors;
+if(errors === _errs142){
+if(isString(data52)){
+if(!pattern13.test(data52)){
+return refuse(validate20, instancePath+"/sealed/" + i7+"/name", texts[24]);
 }
 else {
-if(isLonger(data47, 200)){
-return refuse(validate20, instancePath+"/sealed/" + i5+"/name", texts[25]);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+"/sealed/" + i5+"/name", texts[1]);
-}
-}
-var valid24 = _errs131 === errors;
-}
-else {
-var valid24 = true;
-}
-if(valid24){
-if(data46.version !== undefined){
-let data48 = data46.version;
-const _errs133 = errors;
-if(!(isInteger(data48))){
-return refuse(validate20, instancePath+"/sealed/" + i5+"/version", texts[3]);
-}
-if(errors === _errs133){
-if(isNumber(data48)){
-if(data48 > 9007199254740991 || isNaN(data48)){
-return refuse(validate20, instancePath+"/sealed/" + i5+"/version", texts[4]);
-}
-else {
-if(data48 < 1 || isNaN(data48)){
-return refuse(validate20, instancePath+"/sealed/" + i5+"/version", texts[5]);
-}
-}
-}
-}
-var valid24 = _errs133 === errors;
-}
-else {
-var valid24 = true;
-}
-if(valid24){
-if(data46.box !== undefined){
-let data49 = data46.box;
-const _errs135 = errors;
-if(errors === _errs135){
-if(errors === _errs135){
-if(isString(data49)){
-if(!pattern14.test(data49)){
-return refuse(validate20, instancePath+"/sealed/" + i5+"/box", texts[26]);
-}
-else {
-if(isLonger(data49, 65536)){
-return refuse(validate20, instancePath+"/sealed/" + i5+"/box", texts[27]);
+if(isLonger(data52, 200)){
+return refuse(validate20, instancePath+"/sealed/" + i7+"/name", texts[25]);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/sealed/" + i5+"/box", texts[1]);
+return refuse(validate20, instancePath+"/sealed/" + i7+"/name", texts[1]);
 }
 }
-}
-var valid24 = _errs135 === errors;
-}
-else {
-var valid24 = true;
-}
-}
-}
-}
-}
+var valid27 = _errs142 === errors;
 }
 else {
-return refuse(validate20, instancePath+"/sealed/" + i5, texts[18]);
+var valid27 = true;
+}
+if(valid27){
+if(data51.version !== undefined){
+let data53 = data51.version;
+const _errs144 = errors;
+if(!(isInteger(data53))){
+return refuse(validate20, instancePath+"/sealed/" + i7+"/version", texts[3]);
+}
+if(errors === _errs144){
+if(isNumber(data53)){
+if(data53 > 9007199254740991 || isNaN(data53)){
+return refuse(validate20, instancePath+"/sealed/" + i7+"/version", texts[4]);
+}
+else {
+if(data53 < 1 || isNaN(data53)){
+return refuse(validate20, instancePath+"/sealed/" + i7+"/version", texts[5]);
 }
 }
-var valid23 = _errs128 === errors;
-if(!valid23){
+}
+}
+var valid27 = _errs144 === errors;
+}
+else {
+var valid27 = true;
+}
+if(valid27){
+if(data51.box !== undefined){
+let data54 = data51.box;
+const _errs146 = errors;
+if(errors === _errs146){
+if(errors === _errs146){
+if(isString(data54)){
+if(!pattern14.test(data54)){
+return refuse(validate20, instancePath+"/sealed/" + i7+"/box", texts[26]);
+}
+else {
+if(isLonger(data54, 65536)){
+return refuse(validate20, instancePath+"/sealed/" + i7+"/box", texts[27]);
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/sealed/" + i7+"/box", texts[1]);
+}
+}
+}
+var valid27 = _errs146 === errors;
+}
+else {
+var valid27 = true;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/sealed/" + i7, texts[18]);
+}
+}
+var valid26 = _errs139 === errors;
+if(!valid26){
 break;
 }
 }
@@ -1342,158 +1456,158 @@ else {
 return refuse(validate20, instancePath+"/sealed", texts[14]);
 }
 }
-var valid22 = _errs126 === errors;
+var valid25 = _errs137 === errors;
 }
 else {
-var valid22 = true;
+var valid25 = true;
 }
-if(valid22){
+if(valid25){
 if(data.term !== undefined){
-let data50 = data.term;
-const _errs137 = errors;
-if(!(isInteger(data50))){
+let data55 = data.term;
+const _errs148 = errors;
+if(!(isInteger(data55))){
 return refuse(validate20, instancePath+"/term", texts[3]);
 }
-if(errors === _errs137){
-if(isNumber(data50)){
-if(data50 > 9007199254740991 || isNaN(data50)){
+if(errors === _errs148){
+if(isNumber(data55)){
+if(data55 > 9007199254740991 || isNaN(data55)){
 return refuse(validate20, instancePath+"/term", texts[4]);
 }
 else {
-if(data50 < 0 || isNaN(data50)){
+if(data55 < 0 || isNaN(data55)){
 return refuse(validate20, instancePath+"/term", texts[7]);
 }
 }
 }
 }
-var valid22 = _errs137 === errors;
+var valid25 = _errs148 === errors;
 }
 else {
-var valid22 = true;
+var valid25 = true;
 }
-if(valid22){
+if(valid25){
 if(data.notAfter !== undefined){
-let data51 = data.notAfter;
-const _errs139 = errors;
-if(!(isNumber(data51))){
+let data56 = data.notAfter;
+const _errs150 = errors;
+if(!(isNumber(data56))){
 return refuse(validate20, instancePath+"/notAfter", texts[17]);
 }
-var valid22 = _errs139 === errors;
+var valid25 = _errs150 === errors;
 }
 else {
-var valid22 = true;
+var valid25 = true;
 }
-if(valid22){
+if(valid25){
 if(data.packages !== undefined){
-let data52 = data.packages;
-const _errs141 = errors;
-if(errors === _errs141){
-if(isTable(data52)){
-let missing9;
-if((data52.declared === undefined) && (missing9 = "declared")){
-return refuse(validate20, instancePath+"/packages", lacking(missing9));
+let data57 = data.packages;
+const _errs152 = errors;
+if(errors === _errs152){
+if(isTable(data57)){
+let missing10;
+if((data57.declared === undefined) && (missing10 = "declared")){
+return refuse(validate20, instancePath+"/packages", lacking(missing10));
 }
 else {
-const _errs143 = errors;
-for(const key9 in data52){
-if(!((((key9 === "declared") || (key9 === "planned")) || (key9 === "exact")) || (key9 === "unknownFrom"))){
+const _errs154 = errors;
+for(const key10 in data57){
+if(!((((key10 === "declared") || (key10 === "planned")) || (key10 === "exact")) || (key10 === "unknownFrom"))){
 return refuse(validate20, instancePath+"/packages", texts[0]);
 break;
 }
 }
-if(_errs143 === errors){
-if(data52.declared !== undefined){
-let data53 = data52.declared;
-const _errs144 = errors;
-if(errors === _errs144){
-if(isArray(data53)){
-if(data53.length > 1000){
+if(_errs154 === errors){
+if(data57.declared !== undefined){
+let data58 = data57.declared;
+const _errs155 = errors;
+if(errors === _errs155){
+if(isArray(data58)){
+if(data58.length > 1000){
 return refuse(validate20, instancePath+"/packages/declared", texts[29]);
 }
 else {
-var valid26 = true;
-const len6 = data53.length;
-for(let i6=0; i6<len6; i6++){
-let data54 = data53[i6];
-const _errs146 = errors;
-if(errors === _errs146){
-if(isTable(data54)){
-let missing10;
-if((data54.name === undefined) && (missing10 = "name")){
-return refuse(validate20, instancePath+"/packages/declared/" + i6, lacking(missing10));
+var valid29 = true;
+const len8 = data58.length;
+for(let i8=0; i8<len8; i8++){
+let data59 = data58[i8];
+const _errs157 = errors;
+if(errors === _errs157){
+if(isTable(data59)){
+let missing11;
+if((data59.name === undefined) && (missing11 = "name")){
+return refuse(validate20, instancePath+"/packages/declared/" + i8, lacking(missing11));
 }
 else {
-const _errs148 = errors;
-for(const key10 in data54){
-if(!(((key10 === "name") || (key10 === "version")) || (key10 === "absent"))){
-return refuse(validate20, instancePath+"/packages/declared/" + i6, texts[0]);
+const _errs159 = errors;
+for(const key11 in data59){
+if(!(((key11 === "name") || (key11 === "version")) || (key11 === "absent"))){
+return refuse(validate20, instancePath+"/packages/declared/" + i8, texts[0]);
 break;
 }
 }
-if(_errs148 === errors){
-if(data54.name !== undefined){
-let data55 = data54.name;
-const _errs149 = errors;
-if(errors === _errs149){
-if(isString(data55)){
-if(isLonger(data55, 250)){
-return refuse(validate20, instancePath+"/packages/declared/" + i6+"/name", texts[30]);
+if(_errs159 === errors){
+if(data59.name !== undefined){
+let data60 = data59.name;
+const _errs160 = errors;
+if(errors === _errs160){
+if(isString(data60)){
+if(isLonger(data60, 250)){
+return refuse(validate20, instancePath+"/packages/declared/" + i8+"/name", texts[30]);
 }
 }
 else {
-return refuse(validate20, instancePath+"/packages/declared/" + i6+"/name", texts[1]);
+return refuse(validate20, instancePath+"/packages/declared/" + i8+"/name", texts[1]);
 }
 }
-var valid27 = _errs149 === errors;
-}
-else {
-var valid27 = true;
-}
-if(valid27){
-if(data54.version !== undefined){
-let data56 = data54.version;
-const _errs151 = errors;
-if(errors === _errs151){
-if(isString(data56)){
-if(isLonger(data56, 200)){
-return refuse(validate20, instancePath+"/packages/declared/" + i6+"/version", texts[25]);
-}
+var valid30 = _errs160 === errors;
 }
 else {
-return refuse(validate20, instancePath+"/packages/declared/" + i6+"/version", texts[1]);
+var valid30 = true;
 }
-}
-var valid27 = _errs151 === errors;
-}
-else {
-var valid27 = true;
-}
-if(valid27){
-if(data54.absent !== undefined){
-let data57 = data54.absent;
-const _errs153 = errors;
-if(typeof data57 !== "boolean"){
-return refuse(validate20, instancePath+"/packages/declared/" + i6+"/absent", texts[28]);
-}
-if(true !== data57){
-return refuse(validate20, instancePath+"/packages/declared/" + i6+"/absent", texts[2]);
-}
-var valid27 = _errs153 === errors;
-}
-else {
-var valid27 = true;
-}
-}
-}
-}
+if(valid30){
+if(data59.version !== undefined){
+let data61 = data59.version;
+const _errs162 = errors;
+if(errors === _errs162){
+if(isString(data61)){
+if(isLonger(data61, 200)){
+return refuse(validate20, instancePath+"/packages/declared/" + i8+"/version", texts[25]);
 }
 }
 else {
-return refuse(validate20, instancePath+"/packages/declared/" + i6, texts[18]);
+return refuse(validate20, instancePath+"/packages/declared/" + i8+"/version", texts[1]);
 }
 }
-var valid26 = _errs146 === errors;
-if(!valid26){
+var valid30 = _errs162 === errors;
+}
+else {
+var valid30 = true;
+}
+if(valid30){
+if(data59.absent !== undefined){
+let data62 = data59.absent;
+const _errs164 = errors;
+if(typeof data62 !== "boolean"){
+return refuse(validate20, instancePath+"/packages/declared/" + i8+"/absent", texts[28]);
+}
+if(true !== data62){
+return refuse(validate20, instancePath+"/packages/declared/" + i8+"/absent", texts[2]);
+}
+var valid30 = _errs164 === errors;
+}
+else {
+var valid30 = true;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/packages/declared/" + i8, texts[18]);
+}
+}
+var valid29 = _errs157 === errors;
+if(!valid29){
 break;
 }
 }
@@ -1503,38 +1617,38 @@ else {
 return refuse(validate20, instancePath+"/packages/declared", texts[14]);
 }
 }
-var valid25 = _errs144 === errors;
-}
-else {
-var valid25 = true;
-}
-if(valid25){
-if(data52.planned !== undefined){
-let data58 = data52.planned;
-const _errs155 = errors;
-if(errors === _errs155){
-if(isArray(data58)){
-if(data58.length > 2500){
-return refuse(validate20, instancePath+"/packages/planned", texts[31]);
+var valid28 = _errs155 === errors;
 }
 else {
 var valid28 = true;
-const len7 = data58.length;
-for(let i7=0; i7<len7; i7++){
-let data59 = data58[i7];
-const _errs157 = errors;
-if(errors === _errs157){
-if(isString(data59)){
-if(isLonger(data59, 500)){
-return refuse(validate20, instancePath+"/packages/planned/" + i7, texts[32]);
+}
+if(valid28){
+if(data57.planned !== undefined){
+let data63 = data57.planned;
+const _errs166 = errors;
+if(errors === _errs166){
+if(isArray(data63)){
+if(data63.length > 2500){
+return refuse(validate20, instancePath+"/packages/planned", texts[31]);
+}
+else {
+var valid31 = true;
+const len9 = data63.length;
+for(let i9=0; i9<len9; i9++){
+let data64 = data63[i9];
+const _errs168 = errors;
+if(errors === _errs168){
+if(isString(data64)){
+if(isLonger(data64, 500)){
+return refuse(validate20, instancePath+"/packages/planned/" + i9, texts[32]);
 }
 }
 else {
-return refuse(validate20, instancePath+"/packages/planned/" + i7, texts[1]);
+return refuse(validate20, instancePath+"/packages/planned/" + i9, texts[1]);
 }
 }
-var valid28 = _errs157 === errors;
-if(!valid28){
+var valid31 = _errs168 === errors;
+if(!valid31){
 break;
 }
 }
@@ -1544,49 +1658,49 @@ else {
 return refuse(validate20, instancePath+"/packages/planned", texts[14]);
 }
 }
-var valid25 = _errs155 === errors;
+var valid28 = _errs166 === errors;
 }
 else {
-var valid25 = true;
+var valid28 = true;
 }
-if(valid25){
-if(data52.exact !== undefined){
-let data60 = data52.exact;
-const _errs159 = errors;
-if(typeof data60 !== "boolean"){
+if(valid28){
+if(data57.exact !== undefined){
+let data65 = data57.exact;
+const _errs170 = errors;
+if(typeof data65 !== "boolean"){
 return refuse(validate20, instancePath+"/packages/exact", texts[28]);
 }
-if(true !== data60){
+if(true !== data65){
 return refuse(validate20, instancePath+"/packages/exact", texts[2]);
 }
-var valid25 = _errs159 === errors;
+var valid28 = _errs170 === errors;
 }
 else {
-var valid25 = true;
+var valid28 = true;
 }
-if(valid25){
-if(data52.unknownFrom !== undefined){
-let data61 = data52.unknownFrom;
-const _errs161 = errors;
-if(!(isInteger(data61))){
+if(valid28){
+if(data57.unknownFrom !== undefined){
+let data66 = data57.unknownFrom;
+const _errs172 = errors;
+if(!(isInteger(data66))){
 return refuse(validate20, instancePath+"/packages/unknownFrom", texts[3]);
 }
-if(errors === _errs161){
-if(isNumber(data61)){
-if(data61 > 9007199254740991 || isNaN(data61)){
+if(errors === _errs172){
+if(isNumber(data66)){
+if(data66 > 9007199254740991 || isNaN(data66)){
 return refuse(validate20, instancePath+"/packages/unknownFrom", texts[4]);
 }
 else {
-if(data61 < 0 || isNaN(data61)){
+if(data66 < 0 || isNaN(data66)){
 return refuse(validate20, instancePath+"/packages/unknownFrom", texts[7]);
 }
 }
 }
 }
-var valid25 = _errs161 === errors;
+var valid28 = _errs172 === errors;
 }
 else {
-var valid25 = true;
+var valid28 = true;
 }
 }
 }
@@ -1598,10 +1712,124 @@ else {
 return refuse(validate20, instancePath+"/packages", texts[18]);
 }
 }
-var valid22 = _errs141 === errors;
+var valid25 = _errs152 === errors;
 }
 else {
-var valid22 = true;
+var valid25 = true;
+}
+if(valid25){
+if(data.exclusive !== undefined){
+let data67 = data.exclusive;
+const _errs174 = errors;
+if(errors === _errs174){
+if(isTable(data67)){
+let missing12;
+if(((data67.catalogs === undefined) && (missing12 = "catalogs")) || ((data67.removable === undefined) && (missing12 = "removable"))){
+return refuse(validate20, instancePath+"/exclusive", lacking(missing12));
+}
+else {
+const _errs176 = errors;
+for(const key12 in data67){
+if(!((key12 === "catalogs") || (key12 === "removable"))){
+return refuse(validate20, instancePath+"/exclusive", texts[0]);
+break;
+}
+}
+if(_errs176 === errors){
+if(data67.catalogs !== undefined){
+let data68 = data67.catalogs;
+const _errs177 = errors;
+if(errors === _errs177){
+if(isArray(data68)){
+if(data68.length > 1000){
+return refuse(validate20, instancePath+"/exclusive/catalogs", texts[29]);
+}
+else {
+var valid33 = true;
+const len10 = data68.length;
+for(let i10=0; i10<len10; i10++){
+let data69 = data68[i10];
+const _errs179 = errors;
+if(errors === _errs179){
+if(isString(data69)){
+if(!pattern5.test(data69)){
+return refuse(validate20, instancePath+"/exclusive/catalogs/" + i10, texts[8]);
+}
+}
+else {
+return refuse(validate20, instancePath+"/exclusive/catalogs/" + i10, texts[1]);
+}
+}
+var valid33 = _errs179 === errors;
+if(!valid33){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/exclusive/catalogs", texts[14]);
+}
+}
+var valid32 = _errs177 === errors;
+}
+else {
+var valid32 = true;
+}
+if(valid32){
+if(data67.removable !== undefined){
+let data70 = data67.removable;
+const _errs181 = errors;
+if(errors === _errs181){
+if(isArray(data70)){
+if(data70.length > 1000){
+return refuse(validate20, instancePath+"/exclusive/removable", texts[29]);
+}
+else {
+var valid34 = true;
+const len11 = data70.length;
+for(let i11=0; i11<len11; i11++){
+let data71 = data70[i11];
+const _errs183 = errors;
+if(errors === _errs183){
+if(isString(data71)){
+if(isLonger(data71, 4096)){
+return refuse(validate20, instancePath+"/exclusive/removable/" + i11, texts[33]);
+}
+}
+else {
+return refuse(validate20, instancePath+"/exclusive/removable/" + i11, texts[1]);
+}
+}
+var valid34 = _errs183 === errors;
+if(!valid34){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/exclusive/removable", texts[14]);
+}
+}
+var valid32 = _errs181 === errors;
+}
+else {
+var valid32 = true;
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/exclusive", texts[18]);
+}
+}
+var valid25 = _errs174 === errors;
+}
+else {
+var valid25 = true;
+}
 }
 }
 }
@@ -1621,65 +1849,65 @@ props0 = true;
 }
 }
 else if(tag0 === "cancel"){
-const _errs163 = errors;
-if(errors === _errs163){
+const _errs185 = errors;
+if(errors === _errs185){
 if(isTable(data)){
-let missing11;
-if(((data.type === undefined) && (missing11 = "type")) || ((data.assignment === undefined) && (missing11 = "assignment"))){
-return refuse(validate20, instancePath, lacking(missing11));
+let missing13;
+if(((data.type === undefined) && (missing13 = "type")) || ((data.assignment === undefined) && (missing13 = "assignment"))){
+return refuse(validate20, instancePath, lacking(missing13));
 }
 else {
-const _errs165 = errors;
-for(const key11 in data){
-if(!(((key11 === "type") || (key11 === "assignment")) || (key11 === "kill"))){
+const _errs187 = errors;
+for(const key13 in data){
+if(!(((key13 === "type") || (key13 === "assignment")) || (key13 === "kill"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs165 === errors){
+if(_errs187 === errors){
 if(data.type !== undefined){
-let data62 = data.type;
-const _errs166 = errors;
-if(!isString(data62)){
+let data72 = data.type;
+const _errs188 = errors;
+if(!isString(data72)){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("cancel" !== data62){
+if("cancel" !== data72){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid30 = _errs166 === errors;
+var valid36 = _errs188 === errors;
 }
 else {
-var valid30 = true;
+var valid36 = true;
 }
-if(valid30){
+if(valid36){
 if(data.assignment !== undefined){
-let data63 = data.assignment;
-const _errs168 = errors;
-if(errors === _errs168){
-if(isString(data63)){
-if(!pattern16.test(data63)){
-return refuse(validate20, instancePath+"/assignment", texts[33]);
+let data73 = data.assignment;
+const _errs190 = errors;
+if(errors === _errs190){
+if(isString(data73)){
+if(!pattern17.test(data73)){
+return refuse(validate20, instancePath+"/assignment", texts[34]);
 }
 }
 else {
 return refuse(validate20, instancePath+"/assignment", texts[1]);
 }
 }
-var valid30 = _errs168 === errors;
+var valid36 = _errs190 === errors;
 }
 else {
-var valid30 = true;
+var valid36 = true;
 }
-if(valid30){
+if(valid36){
 if(data.kill !== undefined){
-const _errs170 = errors;
+const _errs192 = errors;
 if(typeof data.kill !== "boolean"){
 return refuse(validate20, instancePath+"/kill", texts[28]);
 }
-var valid30 = _errs170 === errors;
+var valid36 = _errs192 === errors;
 }
 else {
-var valid30 = true;
+var valid36 = true;
 }
 }
 }
@@ -1695,47 +1923,47 @@ props0 = true;
 }
 }
 else if(tag0 === "question"){
-const _errs172 = errors;
-if(errors === _errs172){
+const _errs194 = errors;
+if(errors === _errs194){
 if(isTable(data)){
-let missing12;
-if(((((data.type === undefined) && (missing12 = "type")) || ((data.id === undefined) && (missing12 = "id"))) || ((data.asks === undefined) && (missing12 = "asks"))) || ((data.sealed === undefined) && (missing12 = "sealed"))){
-return refuse(validate20, instancePath, lacking(missing12));
+let missing14;
+if(((((data.type === undefined) && (missing14 = "type")) || ((data.id === undefined) && (missing14 = "id"))) || ((data.asks === undefined) && (missing14 = "asks"))) || ((data.sealed === undefined) && (missing14 = "sealed"))){
+return refuse(validate20, instancePath, lacking(missing14));
 }
 else {
-const _errs174 = errors;
-for(const key12 in data){
-if(!((((key12 === "type") || (key12 === "id")) || (key12 === "asks")) || (key12 === "sealed"))){
+const _errs196 = errors;
+for(const key14 in data){
+if(!((((key14 === "type") || (key14 === "id")) || (key14 === "asks")) || (key14 === "sealed"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs174 === errors){
+if(_errs196 === errors){
 if(data.type !== undefined){
-let data65 = data.type;
-const _errs175 = errors;
-if(!isString(data65)){
+let data75 = data.type;
+const _errs197 = errors;
+if(!isString(data75)){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("question" !== data65){
+if("question" !== data75){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid32 = _errs175 === errors;
+var valid38 = _errs197 === errors;
 }
 else {
-var valid32 = true;
+var valid38 = true;
 }
-if(valid32){
+if(valid38){
 if(data.id !== undefined){
-let data66 = data.id;
-const _errs177 = errors;
-if(errors === _errs177){
-if(isString(data66)){
-if(isLonger(data66, 64)){
+let data76 = data.id;
+const _errs199 = errors;
+if(errors === _errs199){
+if(isString(data76)){
+if(isLonger(data76, 64)){
 return refuse(validate20, instancePath+"/id", texts[20]);
 }
 else {
-if(data66.length < 1){
+if(data76.length < 1){
 return refuse(validate20, instancePath+"/id", texts[21]);
 }
 }
@@ -1744,226 +1972,226 @@ else {
 return refuse(validate20, instancePath+"/id", texts[1]);
 }
 }
-var valid32 = _errs177 === errors;
+var valid38 = _errs199 === errors;
 }
 else {
-var valid32 = true;
+var valid38 = true;
 }
-if(valid32){
+if(valid38){
 if(data.asks !== undefined){
-let data67 = data.asks;
-const _errs179 = errors;
-if(errors === _errs179){
-if(isArray(data67)){
-if(data67.length > 64){
-return refuse(validate20, instancePath+"/asks", texts[34]);
-}
-else {
-if(data67.length < 1){
+let data77 = data.asks;
+const _errs201 = errors;
+if(errors === _errs201){
+if(isArray(data77)){
+if(data77.length > 64){
 return refuse(validate20, instancePath+"/asks", texts[35]);
 }
 else {
-var valid33 = true;
-const len8 = data67.length;
-for(let i8=0; i8<len8; i8++){
-let data68 = data67[i8];
-const _errs181 = errors;
-if(errors === _errs181){
-if(isTable(data68)){
-const tag1 = data68.ask;
-if(typeof tag1 == "string"){
-if(tag1 === "tcp"){
-const _errs184 = errors;
-if(errors === _errs184){
-if(isTable(data68)){
-if(data68.timeoutMs === undefined){
-data68.timeoutMs = 5000;
-}
-let missing13;
-if(((data68.ask === undefined) && (missing13 = "ask")) || ((data68.port === undefined) && (missing13 = "port"))){
-return refuse(validate20, instancePath+"/asks/" + i8, lacking(missing13));
+if(data77.length < 1){
+return refuse(validate20, instancePath+"/asks", texts[36]);
 }
 else {
-const _errs186 = errors;
-for(const key13 in data68){
-if(!((((key13 === "ask") || (key13 === "host")) || (key13 === "port")) || (key13 === "timeoutMs"))){
-return refuse(validate20, instancePath+"/asks/" + i8, texts[0]);
+var valid39 = true;
+const len12 = data77.length;
+for(let i12=0; i12<len12; i12++){
+let data78 = data77[i12];
+const _errs203 = errors;
+if(errors === _errs203){
+if(isTable(data78)){
+const tag1 = data78.ask;
+if(typeof tag1 == "string"){
+if(tag1 === "tcp"){
+const _errs206 = errors;
+if(errors === _errs206){
+if(isTable(data78)){
+if(data78.timeoutMs === undefined){
+data78.timeoutMs = 5000;
+}
+let missing15;
+if(((data78.ask === undefined) && (missing15 = "ask")) || ((data78.port === undefined) && (missing15 = "port"))){
+return refuse(validate20, instancePath+"/asks/" + i12, lacking(missing15));
+}
+else {
+const _errs208 = errors;
+for(const key15 in data78){
+if(!((((key15 === "ask") || (key15 === "host")) || (key15 === "port")) || (key15 === "timeoutMs"))){
+return refuse(validate20, instancePath+"/asks/" + i12, texts[0]);
 break;
 }
 }
-if(_errs186 === errors){
-if(data68.ask !== undefined){
-let data69 = data68.ask;
-const _errs187 = errors;
-if(!isString(data69)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[1]);
+if(_errs208 === errors){
+if(data78.ask !== undefined){
+let data79 = data78.ask;
+const _errs209 = errors;
+if(!isString(data79)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", texts[1]);
 }
-if("tcp" !== data69){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[2]);
+if("tcp" !== data79){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", texts[2]);
 }
-var valid36 = _errs187 === errors;
-}
-else {
-var valid36 = true;
-}
-if(valid36){
-if(data68.host !== undefined){
-let data70 = data68.host;
-const _errs189 = errors;
-if(errors === _errs189){
-if(isString(data70)){
-if(isLonger(data70, 255)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/host", texts[36]);
-}
+var valid42 = _errs209 === errors;
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8+"/host", texts[1]);
+var valid42 = true;
 }
-}
-var valid36 = _errs189 === errors;
-}
-else {
-var valid36 = true;
-}
-if(valid36){
-if(data68.port !== undefined){
-let data71 = data68.port;
-const _errs191 = errors;
-if(!(isInteger(data71))){
-return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[3]);
-}
-if(errors === _errs191){
-if(isNumber(data71)){
-if(data71 > 65535 || isNaN(data71)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[37]);
-}
-else {
-if(data71 < 1 || isNaN(data71)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[5]);
-}
-}
-}
-}
-var valid36 = _errs191 === errors;
-}
-else {
-var valid36 = true;
-}
-if(valid36){
-let data72 = data68.timeoutMs;
-const _errs193 = errors;
-if(!(isInteger(data72))){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[3]);
-}
-if(errors === _errs193){
-if(isNumber(data72)){
-if(data72 > 60000 || isNaN(data72)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[38]);
-}
-else {
-if(data72 < 100 || isNaN(data72)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[39]);
-}
-}
-}
-}
-var valid36 = _errs193 === errors;
-}
-}
-}
-}
+if(valid42){
+if(data78.host !== undefined){
+let data80 = data78.host;
+const _errs211 = errors;
+if(errors === _errs211){
+if(isString(data80)){
+if(isLonger(data80, 255)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/host", texts[37]);
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8, texts[18]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/host", texts[1]);
+}
+}
+var valid42 = _errs211 === errors;
+}
+else {
+var valid42 = true;
+}
+if(valid42){
+if(data78.port !== undefined){
+let data81 = data78.port;
+const _errs213 = errors;
+if(!(isInteger(data81))){
+return refuse(validate20, instancePath+"/asks/" + i12+"/port", texts[3]);
+}
+if(errors === _errs213){
+if(isNumber(data81)){
+if(data81 > 65535 || isNaN(data81)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/port", texts[38]);
+}
+else {
+if(data81 < 1 || isNaN(data81)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/port", texts[5]);
+}
+}
+}
+}
+var valid42 = _errs213 === errors;
+}
+else {
+var valid42 = true;
+}
+if(valid42){
+let data82 = data78.timeoutMs;
+const _errs215 = errors;
+if(!(isInteger(data82))){
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", texts[3]);
+}
+if(errors === _errs215){
+if(isNumber(data82)){
+if(data82 > 60000 || isNaN(data82)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", texts[39]);
+}
+else {
+if(data82 < 100 || isNaN(data82)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", texts[40]);
+}
+}
+}
+}
+var valid42 = _errs215 === errors;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i12, texts[18]);
 }
 }
 var props1 = true;
 }
 else if(tag1 === "http"){
-const _errs195 = errors;
-if(errors === _errs195){
-if(isTable(data68)){
-if(data68.timeoutMs === undefined){
-data68.timeoutMs = 5000;
+const _errs217 = errors;
+if(errors === _errs217){
+if(isTable(data78)){
+if(data78.timeoutMs === undefined){
+data78.timeoutMs = 5000;
 }
-let missing14;
-if(((data68.ask === undefined) && (missing14 = "ask")) || ((data68.url === undefined) && (missing14 = "url"))){
-return refuse(validate20, instancePath+"/asks/" + i8, lacking(missing14));
+let missing16;
+if(((data78.ask === undefined) && (missing16 = "ask")) || ((data78.url === undefined) && (missing16 = "url"))){
+return refuse(validate20, instancePath+"/asks/" + i12, lacking(missing16));
 }
 else {
-const _errs197 = errors;
-for(const key14 in data68){
-if(!(((key14 === "ask") || (key14 === "url")) || (key14 === "timeoutMs"))){
-return refuse(validate20, instancePath+"/asks/" + i8, texts[0]);
+const _errs219 = errors;
+for(const key16 in data78){
+if(!(((key16 === "ask") || (key16 === "url")) || (key16 === "timeoutMs"))){
+return refuse(validate20, instancePath+"/asks/" + i12, texts[0]);
 break;
 }
 }
-if(_errs197 === errors){
-if(data68.ask !== undefined){
-let data73 = data68.ask;
-const _errs198 = errors;
-if(!isString(data73)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[1]);
+if(_errs219 === errors){
+if(data78.ask !== undefined){
+let data83 = data78.ask;
+const _errs220 = errors;
+if(!isString(data83)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", texts[1]);
 }
-if("http" !== data73){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[2]);
+if("http" !== data83){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", texts[2]);
 }
-var valid38 = _errs198 === errors;
-}
-else {
-var valid38 = true;
-}
-if(valid38){
-if(data68.url !== undefined){
-let data74 = data68.url;
-const _errs200 = errors;
-if(errors === _errs200){
-if(isString(data74)){
-if(!pattern21.test(data74)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/url", texts[40]);
+var valid44 = _errs220 === errors;
 }
 else {
-if(isLonger(data74, 2048)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/url", texts[41]);
+var valid44 = true;
 }
-}
-}
-else {
-return refuse(validate20, instancePath+"/asks/" + i8+"/url", texts[1]);
-}
-}
-var valid38 = _errs200 === errors;
-}
-else {
-var valid38 = true;
-}
-if(valid38){
-let data75 = data68.timeoutMs;
-const _errs202 = errors;
-if(!(isInteger(data75))){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[3]);
-}
-if(errors === _errs202){
-if(isNumber(data75)){
-if(data75 > 60000 || isNaN(data75)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[38]);
+if(valid44){
+if(data78.url !== undefined){
+let data84 = data78.url;
+const _errs222 = errors;
+if(errors === _errs222){
+if(isString(data84)){
+if(!pattern23.test(data84)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/url", texts[41]);
 }
 else {
-if(data75 < 100 || isNaN(data75)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[39]);
-}
-}
-}
-}
-var valid38 = _errs202 === errors;
-}
-}
+if(isLonger(data84, 2048)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/url", texts[42]);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8, texts[18]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/url", texts[1]);
+}
+}
+var valid44 = _errs222 === errors;
+}
+else {
+var valid44 = true;
+}
+if(valid44){
+let data85 = data78.timeoutMs;
+const _errs224 = errors;
+if(!(isInteger(data85))){
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", texts[3]);
+}
+if(errors === _errs224){
+if(isNumber(data85)){
+if(data85 > 60000 || isNaN(data85)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", texts[39]);
+}
+else {
+if(data85 < 100 || isNaN(data85)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", texts[40]);
+}
+}
+}
+}
+var valid44 = _errs224 === errors;
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i12, texts[18]);
 }
 }
 if(props1 !== true){
@@ -1971,77 +2199,77 @@ props1 = true;
 }
 }
 else if(tag1 === "file"){
-const _errs204 = errors;
-if(errors === _errs204){
-if(isTable(data68)){
-let missing15;
-if(((data68.ask === undefined) && (missing15 = "ask")) || ((data68.path === undefined) && (missing15 = "path"))){
-return refuse(validate20, instancePath+"/asks/" + i8, lacking(missing15));
+const _errs226 = errors;
+if(errors === _errs226){
+if(isTable(data78)){
+let missing17;
+if(((data78.ask === undefined) && (missing17 = "ask")) || ((data78.path === undefined) && (missing17 = "path"))){
+return refuse(validate20, instancePath+"/asks/" + i12, lacking(missing17));
 }
 else {
-const _errs206 = errors;
-for(const key15 in data68){
-if(!(((key15 === "ask") || (key15 === "path")) || (key15 === "as"))){
-return refuse(validate20, instancePath+"/asks/" + i8, texts[0]);
+const _errs228 = errors;
+for(const key17 in data78){
+if(!(((key17 === "ask") || (key17 === "path")) || (key17 === "as"))){
+return refuse(validate20, instancePath+"/asks/" + i12, texts[0]);
 break;
 }
 }
-if(_errs206 === errors){
-if(data68.ask !== undefined){
-let data76 = data68.ask;
-const _errs207 = errors;
-if(!isString(data76)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[1]);
+if(_errs228 === errors){
+if(data78.ask !== undefined){
+let data86 = data78.ask;
+const _errs229 = errors;
+if(!isString(data86)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", texts[1]);
 }
-if("file" !== data76){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[2]);
+if("file" !== data86){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", texts[2]);
 }
-var valid40 = _errs207 === errors;
-}
-else {
-var valid40 = true;
-}
-if(valid40){
-if(data68.path !== undefined){
-let data77 = data68.path;
-const _errs209 = errors;
-if(errors === _errs209){
-if(isString(data77)){
-if(isLonger(data77, 4096)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/path", texts[42]);
-}
+var valid46 = _errs229 === errors;
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8+"/path", texts[1]);
+var valid46 = true;
 }
-}
-var valid40 = _errs209 === errors;
-}
-else {
-var valid40 = true;
-}
-if(valid40){
-if(data68.as !== undefined){
-let data78 = data68.as;
-const _errs211 = errors;
-if(!isString(data78)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/as", texts[1]);
-}
-if(!((data78 === "digest") || (data78 === "bytes"))){
-return refuse(validate20, instancePath+"/asks/" + i8+"/as", texts[43]);
-}
-var valid40 = _errs211 === errors;
-}
-else {
-var valid40 = true;
-}
-}
-}
-}
+if(valid46){
+if(data78.path !== undefined){
+let data87 = data78.path;
+const _errs231 = errors;
+if(errors === _errs231){
+if(isString(data87)){
+if(isLonger(data87, 4096)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/path", texts[33]);
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8, texts[18]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/path", texts[1]);
+}
+}
+var valid46 = _errs231 === errors;
+}
+else {
+var valid46 = true;
+}
+if(valid46){
+if(data78.as !== undefined){
+let data88 = data78.as;
+const _errs233 = errors;
+if(!isString(data88)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/as", texts[1]);
+}
+if(!((data88 === "digest") || (data88 === "bytes"))){
+return refuse(validate20, instancePath+"/asks/" + i12+"/as", texts[43]);
+}
+var valid46 = _errs233 === errors;
+}
+else {
+var valid46 = true;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i12, texts[18]);
 }
 }
 if(props1 !== true){
@@ -2049,61 +2277,61 @@ props1 = true;
 }
 }
 else if(tag1 === "unit"){
-const _errs213 = errors;
-if(errors === _errs213){
-if(isTable(data68)){
-let missing16;
-if(((data68.ask === undefined) && (missing16 = "ask")) || ((data68.name === undefined) && (missing16 = "name"))){
-return refuse(validate20, instancePath+"/asks/" + i8, lacking(missing16));
+const _errs235 = errors;
+if(errors === _errs235){
+if(isTable(data78)){
+let missing18;
+if(((data78.ask === undefined) && (missing18 = "ask")) || ((data78.name === undefined) && (missing18 = "name"))){
+return refuse(validate20, instancePath+"/asks/" + i12, lacking(missing18));
 }
 else {
-const _errs215 = errors;
-for(const key16 in data68){
-if(!((key16 === "ask") || (key16 === "name"))){
-return refuse(validate20, instancePath+"/asks/" + i8, texts[0]);
+const _errs237 = errors;
+for(const key18 in data78){
+if(!((key18 === "ask") || (key18 === "name"))){
+return refuse(validate20, instancePath+"/asks/" + i12, texts[0]);
 break;
 }
 }
-if(_errs215 === errors){
-if(data68.ask !== undefined){
-let data79 = data68.ask;
-const _errs216 = errors;
-if(!isString(data79)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[1]);
+if(_errs237 === errors){
+if(data78.ask !== undefined){
+let data89 = data78.ask;
+const _errs238 = errors;
+if(!isString(data89)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", texts[1]);
 }
-if("unit" !== data79){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[2]);
+if("unit" !== data89){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", texts[2]);
 }
-var valid42 = _errs216 === errors;
-}
-else {
-var valid42 = true;
-}
-if(valid42){
-if(data68.name !== undefined){
-let data80 = data68.name;
-const _errs218 = errors;
-if(errors === _errs218){
-if(isString(data80)){
-if(isLonger(data80, 256)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/name", texts[44]);
-}
+var valid48 = _errs238 === errors;
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8+"/name", texts[1]);
+var valid48 = true;
 }
-}
-var valid42 = _errs218 === errors;
-}
-else {
-var valid42 = true;
-}
-}
-}
+if(valid48){
+if(data78.name !== undefined){
+let data90 = data78.name;
+const _errs240 = errors;
+if(errors === _errs240){
+if(isString(data90)){
+if(isLonger(data90, 256)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/name", texts[44]);
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8, texts[18]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/name", texts[1]);
+}
+}
+var valid48 = _errs240 === errors;
+}
+else {
+var valid48 = true;
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i12, texts[18]);
 }
 }
 if(props1 !== true){
@@ -2111,113 +2339,113 @@ props1 = true;
 }
 }
 else if(tag1 === "redis"){
-const _errs220 = errors;
-if(errors === _errs220){
-if(isTable(data68)){
-if(data68.timeoutMs === undefined){
-data68.timeoutMs = 5000;
+const _errs242 = errors;
+if(errors === _errs242){
+if(isTable(data78)){
+if(data78.timeoutMs === undefined){
+data78.timeoutMs = 5000;
 }
-let missing17;
-if((((data68.ask === undefined) && (missing17 = "ask")) || ((data68.port === undefined) && (missing17 = "port"))) || ((data68.words === undefined) && (missing17 = "words"))){
-return refuse(validate20, instancePath+"/asks/" + i8, lacking(missing17));
+let missing19;
+if((((data78.ask === undefined) && (missing19 = "ask")) || ((data78.port === undefined) && (missing19 = "port"))) || ((data78.words === undefined) && (missing19 = "words"))){
+return refuse(validate20, instancePath+"/asks/" + i12, lacking(missing19));
 }
 else {
-const _errs222 = errors;
-for(const key17 in data68){
-if(!((((((key17 === "ask") || (key17 === "host")) || (key17 === "port")) || (key17 === "words")) || (key17 === "password")) || (key17 === "timeoutMs"))){
-return refuse(validate20, instancePath+"/asks/" + i8, texts[0]);
+const _errs244 = errors;
+for(const key19 in data78){
+if(!((((((key19 === "ask") || (key19 === "host")) || (key19 === "port")) || (key19 === "words")) || (key19 === "password")) || (key19 === "timeoutMs"))){
+return refuse(validate20, instancePath+"/asks/" + i12, texts[0]);
 break;
 }
 }
-if(_errs222 === errors){
-if(data68.ask !== undefined){
-let data81 = data68.ask;
-const _errs223 = errors;
-if(!isString(data81)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[1]);
+if(_errs244 === errors){
+if(data78.ask !== undefined){
+let data91 = data78.ask;
+const _errs245 = errors;
+if(!isString(data91)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", texts[1]);
 }
-if("redis" !== data81){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[2]);
+if("redis" !== data91){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", texts[2]);
 }
-var valid44 = _errs223 === errors;
-}
-else {
-var valid44 = true;
-}
-if(valid44){
-if(data68.host !== undefined){
-let data82 = data68.host;
-const _errs225 = errors;
-if(errors === _errs225){
-if(isString(data82)){
-if(isLonger(data82, 255)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/host", texts[36]);
-}
+var valid50 = _errs245 === errors;
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8+"/host", texts[1]);
+var valid50 = true;
 }
-}
-var valid44 = _errs225 === errors;
-}
-else {
-var valid44 = true;
-}
-if(valid44){
-if(data68.port !== undefined){
-let data83 = data68.port;
-const _errs227 = errors;
-if(!(isInteger(data83))){
-return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[3]);
-}
-if(errors === _errs227){
-if(isNumber(data83)){
-if(data83 > 65535 || isNaN(data83)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[37]);
-}
-else {
-if(data83 < 1 || isNaN(data83)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[5]);
-}
-}
-}
-}
-var valid44 = _errs227 === errors;
-}
-else {
-var valid44 = true;
-}
-if(valid44){
-if(data68.words !== undefined){
-let data84 = data68.words;
-const _errs229 = errors;
-if(errors === _errs229){
-if(isArray(data84)){
-if(data84.length > 16){
-return refuse(validate20, instancePath+"/asks/" + i8+"/words", texts[45]);
-}
-else {
-if(data84.length < 1){
-return refuse(validate20, instancePath+"/asks/" + i8+"/words", texts[35]);
-}
-else {
-var valid45 = true;
-const len9 = data84.length;
-for(let i9=0; i9<len9; i9++){
-let data85 = data84[i9];
-const _errs231 = errors;
-if(errors === _errs231){
-if(isString(data85)){
-if(isLonger(data85, 1024)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/words/" + i9, texts[46]);
+if(valid50){
+if(data78.host !== undefined){
+let data92 = data78.host;
+const _errs247 = errors;
+if(errors === _errs247){
+if(isString(data92)){
+if(isLonger(data92, 255)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/host", texts[37]);
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8+"/words/" + i9, texts[1]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/host", texts[1]);
 }
 }
-var valid45 = _errs231 === errors;
-if(!valid45){
+var valid50 = _errs247 === errors;
+}
+else {
+var valid50 = true;
+}
+if(valid50){
+if(data78.port !== undefined){
+let data93 = data78.port;
+const _errs249 = errors;
+if(!(isInteger(data93))){
+return refuse(validate20, instancePath+"/asks/" + i12+"/port", texts[3]);
+}
+if(errors === _errs249){
+if(isNumber(data93)){
+if(data93 > 65535 || isNaN(data93)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/port", texts[38]);
+}
+else {
+if(data93 < 1 || isNaN(data93)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/port", texts[5]);
+}
+}
+}
+}
+var valid50 = _errs249 === errors;
+}
+else {
+var valid50 = true;
+}
+if(valid50){
+if(data78.words !== undefined){
+let data94 = data78.words;
+const _errs251 = errors;
+if(errors === _errs251){
+if(isArray(data94)){
+if(data94.length > 16){
+return refuse(validate20, instancePath+"/asks/" + i12+"/words", texts[45]);
+}
+else {
+if(data94.length < 1){
+return refuse(validate20, instancePath+"/asks/" + i12+"/words", texts[36]);
+}
+else {
+var valid51 = true;
+const len13 = data94.length;
+for(let i13=0; i13<len13; i13++){
+let data95 = data94[i13];
+const _errs253 = errors;
+if(errors === _errs253){
+if(isString(data95)){
+if(isLonger(data95, 1024)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/words/" + i13, texts[46]);
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i12+"/words/" + i13, texts[1]);
+}
+}
+var valid51 = _errs253 === errors;
+if(!valid51){
 break;
 }
 }
@@ -2225,62 +2453,62 @@ break;
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8+"/words", texts[14]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/words", texts[14]);
 }
 }
-var valid44 = _errs229 === errors;
-}
-else {
-var valid44 = true;
-}
-if(valid44){
-if(data68.password !== undefined){
-let data86 = data68.password;
-const _errs233 = errors;
-if(errors === _errs233){
-if(isString(data86)){
-if(isLonger(data86, 1024)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/password", texts[46]);
-}
+var valid50 = _errs251 === errors;
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8+"/password", texts[1]);
+var valid50 = true;
 }
-}
-var valid44 = _errs233 === errors;
-}
-else {
-var valid44 = true;
-}
-if(valid44){
-let data87 = data68.timeoutMs;
-const _errs235 = errors;
-if(!(isInteger(data87))){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[3]);
-}
-if(errors === _errs235){
-if(isNumber(data87)){
-if(data87 > 60000 || isNaN(data87)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[38]);
-}
-else {
-if(data87 < 100 || isNaN(data87)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[39]);
-}
-}
-}
-}
-var valid44 = _errs235 === errors;
-}
-}
-}
-}
-}
-}
+if(valid50){
+if(data78.password !== undefined){
+let data96 = data78.password;
+const _errs255 = errors;
+if(errors === _errs255){
+if(isString(data96)){
+if(isLonger(data96, 1024)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/password", texts[46]);
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8, texts[18]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/password", texts[1]);
+}
+}
+var valid50 = _errs255 === errors;
+}
+else {
+var valid50 = true;
+}
+if(valid50){
+let data97 = data78.timeoutMs;
+const _errs257 = errors;
+if(!(isInteger(data97))){
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", texts[3]);
+}
+if(errors === _errs257){
+if(isNumber(data97)){
+if(data97 > 60000 || isNaN(data97)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", texts[39]);
+}
+else {
+if(data97 < 100 || isNaN(data97)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", texts[40]);
+}
+}
+}
+}
+var valid50 = _errs257 === errors;
+}
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i12, texts[18]);
 }
 }
 if(props1 !== true){
@@ -2288,70 +2516,70 @@ props1 = true;
 }
 }
 else if(tag1 === "command"){
-const _errs237 = errors;
-if(errors === _errs237){
-if(isTable(data68)){
-if(data68.timeoutMs === undefined){
-data68.timeoutMs = 5000;
+const _errs259 = errors;
+if(errors === _errs259){
+if(isTable(data78)){
+if(data78.timeoutMs === undefined){
+data78.timeoutMs = 5000;
 }
-let missing18;
-if(((data68.ask === undefined) && (missing18 = "ask")) || ((data68.argv === undefined) && (missing18 = "argv"))){
-return refuse(validate20, instancePath+"/asks/" + i8, lacking(missing18));
+let missing20;
+if(((data78.ask === undefined) && (missing20 = "ask")) || ((data78.argv === undefined) && (missing20 = "argv"))){
+return refuse(validate20, instancePath+"/asks/" + i12, lacking(missing20));
 }
 else {
-const _errs239 = errors;
-for(const key18 in data68){
-if(!(((((key18 === "ask") || (key18 === "argv")) || (key18 === "group")) || (key18 === "reads")) || (key18 === "timeoutMs"))){
-return refuse(validate20, instancePath+"/asks/" + i8, texts[0]);
+const _errs261 = errors;
+for(const key20 in data78){
+if(!(((((key20 === "ask") || (key20 === "argv")) || (key20 === "group")) || (key20 === "reads")) || (key20 === "timeoutMs"))){
+return refuse(validate20, instancePath+"/asks/" + i12, texts[0]);
 break;
 }
 }
-if(_errs239 === errors){
-if(data68.ask !== undefined){
-let data88 = data68.ask;
-const _errs240 = errors;
-if(!isString(data88)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[1]);
+if(_errs261 === errors){
+if(data78.ask !== undefined){
+let data98 = data78.ask;
+const _errs262 = errors;
+if(!isString(data98)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", texts[1]);
 }
-if("command" !== data88){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[2]);
+if("command" !== data98){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", texts[2]);
 }
-var valid47 = _errs240 === errors;
-}
-else {
-var valid47 = true;
-}
-if(valid47){
-if(data68.argv !== undefined){
-let data89 = data68.argv;
-const _errs242 = errors;
-if(errors === _errs242){
-if(isArray(data89)){
-if(data89.length > 256){
-return refuse(validate20, instancePath+"/asks/" + i8+"/argv", texts[47]);
+var valid53 = _errs262 === errors;
 }
 else {
-if(data89.length < 1){
-return refuse(validate20, instancePath+"/asks/" + i8+"/argv", texts[35]);
+var valid53 = true;
+}
+if(valid53){
+if(data78.argv !== undefined){
+let data99 = data78.argv;
+const _errs264 = errors;
+if(errors === _errs264){
+if(isArray(data99)){
+if(data99.length > 256){
+return refuse(validate20, instancePath+"/asks/" + i12+"/argv", texts[47]);
 }
 else {
-var valid48 = true;
-const len10 = data89.length;
-for(let i10=0; i10<len10; i10++){
-let data90 = data89[i10];
-const _errs244 = errors;
-if(errors === _errs244){
-if(isString(data90)){
-if(isLonger(data90, 4096)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/argv/" + i10, texts[42]);
+if(data99.length < 1){
+return refuse(validate20, instancePath+"/asks/" + i12+"/argv", texts[36]);
+}
+else {
+var valid54 = true;
+const len14 = data99.length;
+for(let i14=0; i14<len14; i14++){
+let data100 = data99[i14];
+const _errs266 = errors;
+if(errors === _errs266){
+if(isString(data100)){
+if(isLonger(data100, 4096)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/argv/" + i14, texts[33]);
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8+"/argv/" + i10, texts[1]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/argv/" + i14, texts[1]);
 }
 }
-var valid48 = _errs244 === errors;
-if(!valid48){
+var valid54 = _errs266 === errors;
+if(!valid54){
 break;
 }
 }
@@ -2359,76 +2587,76 @@ break;
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8+"/argv", texts[14]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/argv", texts[14]);
 }
 }
-var valid47 = _errs242 === errors;
-}
-else {
-var valid47 = true;
-}
-if(valid47){
-if(data68.group !== undefined){
-let data91 = data68.group;
-const _errs246 = errors;
-if(errors === _errs246){
-if(isString(data91)){
-if(!pattern22.test(data91)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/group", texts[48]);
-}
+var valid53 = _errs264 === errors;
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8+"/group", texts[1]);
+var valid53 = true;
 }
-}
-var valid47 = _errs246 === errors;
-}
-else {
-var valid47 = true;
-}
-if(valid47){
-if(data68.reads !== undefined){
-let data92 = data68.reads;
-const _errs248 = errors;
-if(!isString(data92)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/reads", texts[1]);
-}
-if("everything" !== data92){
-return refuse(validate20, instancePath+"/asks/" + i8+"/reads", texts[2]);
-}
-var valid47 = _errs248 === errors;
-}
-else {
-var valid47 = true;
-}
-if(valid47){
-let data93 = data68.timeoutMs;
-const _errs250 = errors;
-if(!(isInteger(data93))){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[3]);
-}
-if(errors === _errs250){
-if(isNumber(data93)){
-if(data93 > 60000 || isNaN(data93)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[38]);
-}
-else {
-if(data93 < 100 || isNaN(data93)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[39]);
-}
-}
-}
-}
-var valid47 = _errs250 === errors;
-}
-}
-}
-}
-}
+if(valid53){
+if(data78.group !== undefined){
+let data101 = data78.group;
+const _errs268 = errors;
+if(errors === _errs268){
+if(isString(data101)){
+if(!pattern24.test(data101)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/group", texts[48]);
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8, texts[18]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/group", texts[1]);
+}
+}
+var valid53 = _errs268 === errors;
+}
+else {
+var valid53 = true;
+}
+if(valid53){
+if(data78.reads !== undefined){
+let data102 = data78.reads;
+const _errs270 = errors;
+if(!isString(data102)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/reads", texts[1]);
+}
+if("everything" !== data102){
+return refuse(validate20, instancePath+"/asks/" + i12+"/reads", texts[2]);
+}
+var valid53 = _errs270 === errors;
+}
+else {
+var valid53 = true;
+}
+if(valid53){
+let data103 = data78.timeoutMs;
+const _errs272 = errors;
+if(!(isInteger(data103))){
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", texts[3]);
+}
+if(errors === _errs272){
+if(isNumber(data103)){
+if(data103 > 60000 || isNaN(data103)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", texts[39]);
+}
+else {
+if(data103 < 100 || isNaN(data103)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", texts[40]);
+}
+}
+}
+}
+var valid53 = _errs272 === errors;
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i12, texts[18]);
 }
 }
 if(props1 !== true){
@@ -2436,36 +2664,36 @@ props1 = true;
 }
 }
 else if(tag1 === "clock"){
-const _errs252 = errors;
-if(errors === _errs252){
-if(isTable(data68)){
-let missing19;
-if((data68.ask === undefined) && (missing19 = "ask")){
-return refuse(validate20, instancePath+"/asks/" + i8, lacking(missing19));
+const _errs274 = errors;
+if(errors === _errs274){
+if(isTable(data78)){
+let missing21;
+if((data78.ask === undefined) && (missing21 = "ask")){
+return refuse(validate20, instancePath+"/asks/" + i12, lacking(missing21));
 }
 else {
-const _errs254 = errors;
-for(const key19 in data68){
-if(!(key19 === "ask")){
-return refuse(validate20, instancePath+"/asks/" + i8, texts[0]);
+const _errs276 = errors;
+for(const key21 in data78){
+if(!(key21 === "ask")){
+return refuse(validate20, instancePath+"/asks/" + i12, texts[0]);
 break;
 }
 }
-if(_errs254 === errors){
-if(data68.ask !== undefined){
-let data94 = data68.ask;
-if(!isString(data94)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[1]);
+if(_errs276 === errors){
+if(data78.ask !== undefined){
+let data104 = data78.ask;
+if(!isString(data104)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", texts[1]);
 }
-if("clock" !== data94){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[2]);
+if("clock" !== data104){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", texts[2]);
 }
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8, texts[18]);
+return refuse(validate20, instancePath+"/asks/" + i12, texts[18]);
 }
 }
 if(props1 !== true){
@@ -2473,134 +2701,134 @@ props1 = true;
 }
 }
 else if(tag1 === "ports"){
-const _errs257 = errors;
-if(errors === _errs257){
-if(isTable(data68)){
-let missing20;
-if(((data68.ask === undefined) && (missing20 = "ask")) || ((data68.ports === undefined) && (missing20 = "ports"))){
-return refuse(validate20, instancePath+"/asks/" + i8, lacking(missing20));
+const _errs279 = errors;
+if(errors === _errs279){
+if(isTable(data78)){
+let missing22;
+if(((data78.ask === undefined) && (missing22 = "ask")) || ((data78.ports === undefined) && (missing22 = "ports"))){
+return refuse(validate20, instancePath+"/asks/" + i12, lacking(missing22));
 }
 else {
-const _errs259 = errors;
-for(const key20 in data68){
-if(!((key20 === "ask") || (key20 === "ports"))){
-return refuse(validate20, instancePath+"/asks/" + i8, texts[0]);
+const _errs281 = errors;
+for(const key22 in data78){
+if(!((key22 === "ask") || (key22 === "ports"))){
+return refuse(validate20, instancePath+"/asks/" + i12, texts[0]);
 break;
 }
 }
-if(_errs259 === errors){
-if(data68.ask !== undefined){
-let data95 = data68.ask;
-const _errs260 = errors;
-if(!isString(data95)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[1]);
+if(_errs281 === errors){
+if(data78.ask !== undefined){
+let data105 = data78.ask;
+const _errs282 = errors;
+if(!isString(data105)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", texts[1]);
 }
-if("ports" !== data95){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[2]);
+if("ports" !== data105){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", texts[2]);
 }
-var valid52 = _errs260 === errors;
-}
-else {
-var valid52 = true;
-}
-if(valid52){
-if(data68.ports !== undefined){
-let data96 = data68.ports;
-const _errs262 = errors;
-if(errors === _errs262){
-if(isArray(data96)){
-if(data96.length > 256){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ports", texts[47]);
+var valid58 = _errs282 === errors;
 }
 else {
-var valid53 = true;
-const len11 = data96.length;
-for(let i11=0; i11<len11; i11++){
-let data97 = data96[i11];
-const _errs264 = errors;
-if(errors === _errs264){
-if(isTable(data97)){
-let missing21;
-if(((data97.transport === undefined) && (missing21 = "transport")) || ((data97.port === undefined) && (missing21 = "port"))){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ports/" + i11, lacking(missing21));
+var valid58 = true;
+}
+if(valid58){
+if(data78.ports !== undefined){
+let data106 = data78.ports;
+const _errs284 = errors;
+if(errors === _errs284){
+if(isArray(data106)){
+if(data106.length > 256){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ports", texts[47]);
 }
 else {
-const _errs266 = errors;
-for(const key21 in data97){
-if(!((key21 === "transport") || (key21 === "port"))){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ports/" + i11, texts[0]);
+var valid59 = true;
+const len15 = data106.length;
+for(let i15=0; i15<len15; i15++){
+let data107 = data106[i15];
+const _errs286 = errors;
+if(errors === _errs286){
+if(isTable(data107)){
+let missing23;
+if(((data107.transport === undefined) && (missing23 = "transport")) || ((data107.port === undefined) && (missing23 = "port"))){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ports/" + i15, lacking(missing23));
+}
+else {
+const _errs288 = errors;
+for(const key23 in data107){
+if(!((key23 === "transport") || (key23 === "port"))){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ports/" + i15, texts[0]);
 break;
 }
 }
-if(_errs266 === errors){
-if(data97.transport !== undefined){
-let data98 = data97.transport;
-const _errs267 = errors;
-if(!isString(data98)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ports/" + i11+"/transport", texts[1]);
+if(_errs288 === errors){
+if(data107.transport !== undefined){
+let data108 = data107.transport;
+const _errs289 = errors;
+if(!isString(data108)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ports/" + i15+"/transport", texts[1]);
 }
-if(!((data98 === "tcp") || (data98 === "udp"))){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ports/" + i11+"/transport", texts[43]);
+if(!((data108 === "tcp") || (data108 === "udp"))){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ports/" + i15+"/transport", texts[43]);
 }
-var valid54 = _errs267 === errors;
-}
-else {
-var valid54 = true;
-}
-if(valid54){
-if(data97.port !== undefined){
-let data99 = data97.port;
-const _errs269 = errors;
-if(!(isInteger(data99))){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ports/" + i11+"/port", texts[3]);
-}
-if(errors === _errs269){
-if(isNumber(data99)){
-if(data99 > 65535 || isNaN(data99)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ports/" + i11+"/port", texts[37]);
+var valid60 = _errs289 === errors;
 }
 else {
-if(data99 < 1 || isNaN(data99)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ports/" + i11+"/port", texts[5]);
+var valid60 = true;
 }
+if(valid60){
+if(data107.port !== undefined){
+let data109 = data107.port;
+const _errs291 = errors;
+if(!(isInteger(data109))){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ports/" + i15+"/port", texts[3]);
 }
-}
-}
-var valid54 = _errs269 === errors;
+if(errors === _errs291){
+if(isNumber(data109)){
+if(data109 > 65535 || isNaN(data109)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ports/" + i15+"/port", texts[38]);
 }
 else {
-var valid54 = true;
+if(data109 < 1 || isNaN(data109)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ports/" + i15+"/port", texts[5]);
+}
+}
+}
+}
+var valid60 = _errs291 === errors;
+}
+else {
+var valid60 = true;
 }
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8+"/ports/" + i11, texts[18]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/ports/" + i15, texts[18]);
 }
 }
-var valid53 = _errs264 === errors;
-if(!valid53){
+var valid59 = _errs286 === errors;
+if(!valid59){
 break;
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8+"/ports", texts[14]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/ports", texts[14]);
 }
 }
-var valid52 = _errs262 === errors;
-}
-else {
-var valid52 = true;
-}
-}
-}
-}
+var valid58 = _errs284 === errors;
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8, texts[18]);
+var valid58 = true;
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i12, texts[18]);
 }
 }
 if(props1 !== true){
@@ -2608,89 +2836,89 @@ props1 = true;
 }
 }
 else if(tag1 === "lookup"){
-const _errs271 = errors;
-if(errors === _errs271){
-if(isTable(data68)){
-if(data68.timeoutMs === undefined){
-data68.timeoutMs = 5000;
+const _errs293 = errors;
+if(errors === _errs293){
+if(isTable(data78)){
+if(data78.timeoutMs === undefined){
+data78.timeoutMs = 5000;
 }
-let missing22;
-if(((data68.ask === undefined) && (missing22 = "ask")) || ((data68.name === undefined) && (missing22 = "name"))){
-return refuse(validate20, instancePath+"/asks/" + i8, lacking(missing22));
+let missing24;
+if(((data78.ask === undefined) && (missing24 = "ask")) || ((data78.name === undefined) && (missing24 = "name"))){
+return refuse(validate20, instancePath+"/asks/" + i12, lacking(missing24));
 }
 else {
-const _errs273 = errors;
-for(const key22 in data68){
-if(!(((key22 === "ask") || (key22 === "name")) || (key22 === "timeoutMs"))){
-return refuse(validate20, instancePath+"/asks/" + i8, texts[0]);
+const _errs295 = errors;
+for(const key24 in data78){
+if(!(((key24 === "ask") || (key24 === "name")) || (key24 === "timeoutMs"))){
+return refuse(validate20, instancePath+"/asks/" + i12, texts[0]);
 break;
 }
 }
-if(_errs273 === errors){
-if(data68.ask !== undefined){
-let data100 = data68.ask;
-const _errs274 = errors;
-if(!isString(data100)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[1]);
+if(_errs295 === errors){
+if(data78.ask !== undefined){
+let data110 = data78.ask;
+const _errs296 = errors;
+if(!isString(data110)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", texts[1]);
 }
-if("lookup" !== data100){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[2]);
+if("lookup" !== data110){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", texts[2]);
 }
-var valid56 = _errs274 === errors;
-}
-else {
-var valid56 = true;
-}
-if(valid56){
-if(data68.name !== undefined){
-let data101 = data68.name;
-const _errs276 = errors;
-if(errors === _errs276){
-if(isString(data101)){
-if(isLonger(data101, 253)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/name", texts[49]);
+var valid62 = _errs296 === errors;
 }
 else {
-if(data101.length < 1){
-return refuse(validate20, instancePath+"/asks/" + i8+"/name", texts[21]);
+var valid62 = true;
 }
-}
-}
-else {
-return refuse(validate20, instancePath+"/asks/" + i8+"/name", texts[1]);
-}
-}
-var valid56 = _errs276 === errors;
-}
-else {
-var valid56 = true;
-}
-if(valid56){
-let data102 = data68.timeoutMs;
-const _errs278 = errors;
-if(!(isInteger(data102))){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[3]);
-}
-if(errors === _errs278){
-if(isNumber(data102)){
-if(data102 > 60000 || isNaN(data102)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[38]);
+if(valid62){
+if(data78.name !== undefined){
+let data111 = data78.name;
+const _errs298 = errors;
+if(errors === _errs298){
+if(isString(data111)){
+if(isLonger(data111, 253)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/name", texts[49]);
 }
 else {
-if(data102 < 100 || isNaN(data102)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[39]);
-}
-}
-}
-}
-var valid56 = _errs278 === errors;
-}
-}
+if(data111.length < 1){
+return refuse(validate20, instancePath+"/asks/" + i12+"/name", texts[21]);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8, texts[18]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/name", texts[1]);
+}
+}
+var valid62 = _errs298 === errors;
+}
+else {
+var valid62 = true;
+}
+if(valid62){
+let data112 = data78.timeoutMs;
+const _errs300 = errors;
+if(!(isInteger(data112))){
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", texts[3]);
+}
+if(errors === _errs300){
+if(isNumber(data112)){
+if(data112 > 60000 || isNaN(data112)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", texts[39]);
+}
+else {
+if(data112 < 100 || isNaN(data112)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", texts[40]);
+}
+}
+}
+}
+var valid62 = _errs300 === errors;
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i12, texts[18]);
 }
 }
 if(props1 !== true){
@@ -2698,98 +2926,98 @@ props1 = true;
 }
 }
 else if(tag1 === "listen"){
-const _errs280 = errors;
-if(errors === _errs280){
-if(isTable(data68)){
-let missing23;
-if(((((data68.ask === undefined) && (missing23 = "ask")) || ((data68.transport === undefined) && (missing23 = "transport"))) || ((data68.port === undefined) && (missing23 = "port"))) || ((data68.forMs === undefined) && (missing23 = "forMs"))){
-return refuse(validate20, instancePath+"/asks/" + i8, lacking(missing23));
+const _errs302 = errors;
+if(errors === _errs302){
+if(isTable(data78)){
+let missing25;
+if(((((data78.ask === undefined) && (missing25 = "ask")) || ((data78.transport === undefined) && (missing25 = "transport"))) || ((data78.port === undefined) && (missing25 = "port"))) || ((data78.forMs === undefined) && (missing25 = "forMs"))){
+return refuse(validate20, instancePath+"/asks/" + i12, lacking(missing25));
 }
 else {
-const _errs282 = errors;
-for(const key23 in data68){
-if(!((((key23 === "ask") || (key23 === "transport")) || (key23 === "port")) || (key23 === "forMs"))){
-return refuse(validate20, instancePath+"/asks/" + i8, texts[0]);
+const _errs304 = errors;
+for(const key25 in data78){
+if(!((((key25 === "ask") || (key25 === "transport")) || (key25 === "port")) || (key25 === "forMs"))){
+return refuse(validate20, instancePath+"/asks/" + i12, texts[0]);
 break;
 }
 }
-if(_errs282 === errors){
-if(data68.ask !== undefined){
-let data103 = data68.ask;
-const _errs283 = errors;
-if(!isString(data103)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[1]);
+if(_errs304 === errors){
+if(data78.ask !== undefined){
+let data113 = data78.ask;
+const _errs305 = errors;
+if(!isString(data113)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", texts[1]);
 }
-if("listen" !== data103){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[2]);
+if("listen" !== data113){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", texts[2]);
 }
-var valid58 = _errs283 === errors;
-}
-else {
-var valid58 = true;
-}
-if(valid58){
-if(data68.transport !== undefined){
-let data104 = data68.transport;
-const _errs285 = errors;
-if(!isString(data104)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/transport", texts[1]);
-}
-if(!((data104 === "tcp") || (data104 === "udp"))){
-return refuse(validate20, instancePath+"/asks/" + i8+"/transport", texts[43]);
-}
-var valid58 = _errs285 === errors;
+var valid64 = _errs305 === errors;
 }
 else {
-var valid58 = true;
+var valid64 = true;
 }
-if(valid58){
-if(data68.port !== undefined){
-let data105 = data68.port;
-const _errs287 = errors;
-if(!(isInteger(data105))){
-return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[3]);
+if(valid64){
+if(data78.transport !== undefined){
+let data114 = data78.transport;
+const _errs307 = errors;
+if(!isString(data114)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/transport", texts[1]);
 }
-if(errors === _errs287){
-if(isNumber(data105)){
-if(data105 > 65535 || isNaN(data105)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[37]);
+if(!((data114 === "tcp") || (data114 === "udp"))){
+return refuse(validate20, instancePath+"/asks/" + i12+"/transport", texts[43]);
 }
-else {
-if(data105 < 1 || isNaN(data105)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[5]);
-}
-}
-}
-}
-var valid58 = _errs287 === errors;
+var valid64 = _errs307 === errors;
 }
 else {
-var valid58 = true;
+var valid64 = true;
 }
-if(valid58){
-if(data68.forMs !== undefined){
-let data106 = data68.forMs;
-const _errs289 = errors;
-if(!(isInteger(data106))){
-return refuse(validate20, instancePath+"/asks/" + i8+"/forMs", texts[3]);
+if(valid64){
+if(data78.port !== undefined){
+let data115 = data78.port;
+const _errs309 = errors;
+if(!(isInteger(data115))){
+return refuse(validate20, instancePath+"/asks/" + i12+"/port", texts[3]);
 }
-if(errors === _errs289){
-if(isNumber(data106)){
-if(data106 > 60000 || isNaN(data106)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/forMs", texts[38]);
-}
-else {
-if(data106 < 100 || isNaN(data106)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/forMs", texts[39]);
-}
-}
-}
-}
-var valid58 = _errs289 === errors;
+if(errors === _errs309){
+if(isNumber(data115)){
+if(data115 > 65535 || isNaN(data115)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/port", texts[38]);
 }
 else {
-var valid58 = true;
+if(data115 < 1 || isNaN(data115)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/port", texts[5]);
+}
+}
+}
+}
+var valid64 = _errs309 === errors;
+}
+else {
+var valid64 = true;
+}
+if(valid64){
+if(data78.forMs !== undefined){
+let data116 = data78.forMs;
+const _errs311 = errors;
+if(!(isInteger(data116))){
+return refuse(validate20, instancePath+"/asks/" + i12+"/forMs", texts[3]);
+}
+if(errors === _errs311){
+if(isNumber(data116)){
+if(data116 > 60000 || isNaN(data116)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/forMs", texts[39]);
+}
+else {
+if(data116 < 100 || isNaN(data116)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/forMs", texts[40]);
+}
+}
+}
+}
+var valid64 = _errs311 === errors;
+}
+else {
+var valid64 = true;
 }
 }
 }
@@ -2798,7 +3026,7 @@ var valid58 = true;
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8, texts[18]);
+return refuse(validate20, instancePath+"/asks/" + i12, texts[18]);
 }
 }
 if(props1 !== true){
@@ -2806,109 +3034,109 @@ props1 = true;
 }
 }
 else if(tag1 === "udp"){
-const _errs291 = errors;
-if(errors === _errs291){
-if(isTable(data68)){
-if(data68.timeoutMs === undefined){
-data68.timeoutMs = 5000;
+const _errs313 = errors;
+if(errors === _errs313){
+if(isTable(data78)){
+if(data78.timeoutMs === undefined){
+data78.timeoutMs = 5000;
 }
-let missing24;
-if((((data68.ask === undefined) && (missing24 = "ask")) || ((data68.host === undefined) && (missing24 = "host"))) || ((data68.port === undefined) && (missing24 = "port"))){
-return refuse(validate20, instancePath+"/asks/" + i8, lacking(missing24));
+let missing26;
+if((((data78.ask === undefined) && (missing26 = "ask")) || ((data78.host === undefined) && (missing26 = "host"))) || ((data78.port === undefined) && (missing26 = "port"))){
+return refuse(validate20, instancePath+"/asks/" + i12, lacking(missing26));
 }
 else {
-const _errs293 = errors;
-for(const key24 in data68){
-if(!((((key24 === "ask") || (key24 === "host")) || (key24 === "port")) || (key24 === "timeoutMs"))){
-return refuse(validate20, instancePath+"/asks/" + i8, texts[0]);
+const _errs315 = errors;
+for(const key26 in data78){
+if(!((((key26 === "ask") || (key26 === "host")) || (key26 === "port")) || (key26 === "timeoutMs"))){
+return refuse(validate20, instancePath+"/asks/" + i12, texts[0]);
 break;
 }
 }
-if(_errs293 === errors){
-if(data68.ask !== undefined){
-let data107 = data68.ask;
-const _errs294 = errors;
-if(!isString(data107)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[1]);
+if(_errs315 === errors){
+if(data78.ask !== undefined){
+let data117 = data78.ask;
+const _errs316 = errors;
+if(!isString(data117)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", texts[1]);
 }
-if("udp" !== data107){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[2]);
+if("udp" !== data117){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", texts[2]);
 }
-var valid60 = _errs294 === errors;
-}
-else {
-var valid60 = true;
-}
-if(valid60){
-if(data68.host !== undefined){
-let data108 = data68.host;
-const _errs296 = errors;
-if(errors === _errs296){
-if(isString(data108)){
-if(isLonger(data108, 255)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/host", texts[36]);
-}
+var valid66 = _errs316 === errors;
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8+"/host", texts[1]);
+var valid66 = true;
 }
-}
-var valid60 = _errs296 === errors;
-}
-else {
-var valid60 = true;
-}
-if(valid60){
-if(data68.port !== undefined){
-let data109 = data68.port;
-const _errs298 = errors;
-if(!(isInteger(data109))){
-return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[3]);
-}
-if(errors === _errs298){
-if(isNumber(data109)){
-if(data109 > 65535 || isNaN(data109)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[37]);
-}
-else {
-if(data109 < 1 || isNaN(data109)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[5]);
-}
-}
-}
-}
-var valid60 = _errs298 === errors;
-}
-else {
-var valid60 = true;
-}
-if(valid60){
-let data110 = data68.timeoutMs;
-const _errs300 = errors;
-if(!(isInteger(data110))){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[3]);
-}
-if(errors === _errs300){
-if(isNumber(data110)){
-if(data110 > 60000 || isNaN(data110)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[38]);
-}
-else {
-if(data110 < 100 || isNaN(data110)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[39]);
-}
-}
-}
-}
-var valid60 = _errs300 === errors;
-}
-}
-}
-}
+if(valid66){
+if(data78.host !== undefined){
+let data118 = data78.host;
+const _errs318 = errors;
+if(errors === _errs318){
+if(isString(data118)){
+if(isLonger(data118, 255)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/host", texts[37]);
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8, texts[18]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/host", texts[1]);
+}
+}
+var valid66 = _errs318 === errors;
+}
+else {
+var valid66 = true;
+}
+if(valid66){
+if(data78.port !== undefined){
+let data119 = data78.port;
+const _errs320 = errors;
+if(!(isInteger(data119))){
+return refuse(validate20, instancePath+"/asks/" + i12+"/port", texts[3]);
+}
+if(errors === _errs320){
+if(isNumber(data119)){
+if(data119 > 65535 || isNaN(data119)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/port", texts[38]);
+}
+else {
+if(data119 < 1 || isNaN(data119)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/port", texts[5]);
+}
+}
+}
+}
+var valid66 = _errs320 === errors;
+}
+else {
+var valid66 = true;
+}
+if(valid66){
+let data120 = data78.timeoutMs;
+const _errs322 = errors;
+if(!(isInteger(data120))){
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", texts[3]);
+}
+if(errors === _errs322){
+if(isNumber(data120)){
+if(data120 > 60000 || isNaN(data120)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", texts[39]);
+}
+else {
+if(data120 < 100 || isNaN(data120)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", texts[40]);
+}
+}
+}
+}
+var valid66 = _errs322 === errors;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i12, texts[18]);
 }
 }
 if(props1 !== true){
@@ -2916,78 +3144,78 @@ props1 = true;
 }
 }
 else if(tag1 === "processes"){
-const _errs302 = errors;
-if(errors === _errs302){
-if(isTable(data68)){
-let missing25;
-if((data68.ask === undefined) && (missing25 = "ask")){
-return refuse(validate20, instancePath+"/asks/" + i8, lacking(missing25));
+const _errs324 = errors;
+if(errors === _errs324){
+if(isTable(data78)){
+let missing27;
+if((data78.ask === undefined) && (missing27 = "ask")){
+return refuse(validate20, instancePath+"/asks/" + i12, lacking(missing27));
 }
 else {
-const _errs304 = errors;
-for(const key25 in data68){
-if(!(((key25 === "ask") || (key25 === "name")) || (key25 === "arguments"))){
-return refuse(validate20, instancePath+"/asks/" + i8, texts[0]);
+const _errs326 = errors;
+for(const key27 in data78){
+if(!(((key27 === "ask") || (key27 === "name")) || (key27 === "arguments"))){
+return refuse(validate20, instancePath+"/asks/" + i12, texts[0]);
 break;
 }
 }
-if(_errs304 === errors){
-if(data68.ask !== undefined){
-let data111 = data68.ask;
-const _errs305 = errors;
-if(!isString(data111)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[1]);
+if(_errs326 === errors){
+if(data78.ask !== undefined){
+let data121 = data78.ask;
+const _errs327 = errors;
+if(!isString(data121)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", texts[1]);
 }
-if("processes" !== data111){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[2]);
+if("processes" !== data121){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", texts[2]);
 }
-var valid62 = _errs305 === errors;
-}
-else {
-var valid62 = true;
-}
-if(valid62){
-if(data68.name !== undefined){
-let data112 = data68.name;
-const _errs307 = errors;
-if(errors === _errs307){
-if(isString(data112)){
-if(isLonger(data112, 256)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/name", texts[44]);
+var valid68 = _errs327 === errors;
 }
 else {
-if(data112.length < 1){
-return refuse(validate20, instancePath+"/asks/" + i8+"/name", texts[21]);
+var valid68 = true;
 }
-}
-}
-else {
-return refuse(validate20, instancePath+"/asks/" + i8+"/name", texts[1]);
-}
-}
-var valid62 = _errs307 === errors;
-}
-else {
-var valid62 = true;
-}
-if(valid62){
-if(data68.arguments !== undefined){
-const _errs309 = errors;
-if(typeof data68.arguments !== "boolean"){
-return refuse(validate20, instancePath+"/asks/" + i8+"/arguments", texts[28]);
-}
-var valid62 = _errs309 === errors;
+if(valid68){
+if(data78.name !== undefined){
+let data122 = data78.name;
+const _errs329 = errors;
+if(errors === _errs329){
+if(isString(data122)){
+if(isLonger(data122, 256)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/name", texts[44]);
 }
 else {
-var valid62 = true;
-}
-}
-}
+if(data122.length < 1){
+return refuse(validate20, instancePath+"/asks/" + i12+"/name", texts[21]);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8, texts[18]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/name", texts[1]);
+}
+}
+var valid68 = _errs329 === errors;
+}
+else {
+var valid68 = true;
+}
+if(valid68){
+if(data78.arguments !== undefined){
+const _errs331 = errors;
+if(typeof data78.arguments !== "boolean"){
+return refuse(validate20, instancePath+"/asks/" + i12+"/arguments", texts[28]);
+}
+var valid68 = _errs331 === errors;
+}
+else {
+var valid68 = true;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i12, texts[18]);
 }
 }
 if(props1 !== true){
@@ -2995,66 +3223,66 @@ props1 = true;
 }
 }
 else if(tag1 === "sockets"){
-const _errs311 = errors;
-if(errors === _errs311){
-if(isTable(data68)){
-let missing26;
-if((data68.ask === undefined) && (missing26 = "ask")){
-return refuse(validate20, instancePath+"/asks/" + i8, lacking(missing26));
+const _errs333 = errors;
+if(errors === _errs333){
+if(isTable(data78)){
+let missing28;
+if((data78.ask === undefined) && (missing28 = "ask")){
+return refuse(validate20, instancePath+"/asks/" + i12, lacking(missing28));
 }
 else {
-const _errs313 = errors;
-for(const key26 in data68){
-if(!((key26 === "ask") || (key26 === "port"))){
-return refuse(validate20, instancePath+"/asks/" + i8, texts[0]);
+const _errs335 = errors;
+for(const key28 in data78){
+if(!((key28 === "ask") || (key28 === "port"))){
+return refuse(validate20, instancePath+"/asks/" + i12, texts[0]);
 break;
 }
 }
-if(_errs313 === errors){
-if(data68.ask !== undefined){
-let data114 = data68.ask;
-const _errs314 = errors;
-if(!isString(data114)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[1]);
+if(_errs335 === errors){
+if(data78.ask !== undefined){
+let data124 = data78.ask;
+const _errs336 = errors;
+if(!isString(data124)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", texts[1]);
 }
-if("sockets" !== data114){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[2]);
+if("sockets" !== data124){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", texts[2]);
 }
-var valid64 = _errs314 === errors;
-}
-else {
-var valid64 = true;
-}
-if(valid64){
-if(data68.port !== undefined){
-let data115 = data68.port;
-const _errs316 = errors;
-if(!(isInteger(data115))){
-return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[3]);
-}
-if(errors === _errs316){
-if(isNumber(data115)){
-if(data115 > 65535 || isNaN(data115)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[37]);
+var valid70 = _errs336 === errors;
 }
 else {
-if(data115 < 1 || isNaN(data115)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[5]);
+var valid70 = true;
 }
+if(valid70){
+if(data78.port !== undefined){
+let data125 = data78.port;
+const _errs338 = errors;
+if(!(isInteger(data125))){
+return refuse(validate20, instancePath+"/asks/" + i12+"/port", texts[3]);
 }
-}
-}
-var valid64 = _errs316 === errors;
+if(errors === _errs338){
+if(isNumber(data125)){
+if(data125 > 65535 || isNaN(data125)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/port", texts[38]);
 }
 else {
-var valid64 = true;
+if(data125 < 1 || isNaN(data125)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/port", texts[5]);
+}
+}
+}
+}
+var valid70 = _errs338 === errors;
+}
+else {
+var valid70 = true;
 }
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8, texts[18]);
+return refuse(validate20, instancePath+"/asks/" + i12, texts[18]);
 }
 }
 if(props1 !== true){
@@ -3062,139 +3290,139 @@ props1 = true;
 }
 }
 else if(tag1 === "journal"){
-const _errs318 = errors;
-if(errors === _errs318){
-if(isTable(data68)){
-if(data68.timeoutMs === undefined){
-data68.timeoutMs = 5000;
+const _errs340 = errors;
+if(errors === _errs340){
+if(isTable(data78)){
+if(data78.timeoutMs === undefined){
+data78.timeoutMs = 5000;
 }
-let missing27;
-if((((data68.ask === undefined) && (missing27 = "ask")) || ((data68.unit === undefined) && (missing27 = "unit"))) || ((data68.lines === undefined) && (missing27 = "lines"))){
-return refuse(validate20, instancePath+"/asks/" + i8, lacking(missing27));
+let missing29;
+if((((data78.ask === undefined) && (missing29 = "ask")) || ((data78.unit === undefined) && (missing29 = "unit"))) || ((data78.lines === undefined) && (missing29 = "lines"))){
+return refuse(validate20, instancePath+"/asks/" + i12, lacking(missing29));
 }
 else {
-const _errs320 = errors;
-for(const key27 in data68){
-if(!(((((key27 === "ask") || (key27 === "unit")) || (key27 === "lines")) || (key27 === "withinMs")) || (key27 === "timeoutMs"))){
-return refuse(validate20, instancePath+"/asks/" + i8, texts[0]);
+const _errs342 = errors;
+for(const key29 in data78){
+if(!(((((key29 === "ask") || (key29 === "unit")) || (key29 === "lines")) || (key29 === "withinMs")) || (key29 === "timeoutMs"))){
+return refuse(validate20, instancePath+"/asks/" + i12, texts[0]);
 break;
 }
 }
-if(_errs320 === errors){
-if(data68.ask !== undefined){
-let data116 = data68.ask;
-const _errs321 = errors;
-if(!isString(data116)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[1]);
+if(_errs342 === errors){
+if(data78.ask !== undefined){
+let data126 = data78.ask;
+const _errs343 = errors;
+if(!isString(data126)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", texts[1]);
 }
-if("journal" !== data116){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[2]);
+if("journal" !== data126){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", texts[2]);
 }
-var valid66 = _errs321 === errors;
-}
-else {
-var valid66 = true;
-}
-if(valid66){
-if(data68.unit !== undefined){
-let data117 = data68.unit;
-const _errs323 = errors;
-if(errors === _errs323){
-if(isString(data117)){
-if(isLonger(data117, 256)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/unit", texts[44]);
+var valid72 = _errs343 === errors;
 }
 else {
-if(data117.length < 1){
-return refuse(validate20, instancePath+"/asks/" + i8+"/unit", texts[21]);
+var valid72 = true;
 }
-}
-}
-else {
-return refuse(validate20, instancePath+"/asks/" + i8+"/unit", texts[1]);
-}
-}
-var valid66 = _errs323 === errors;
-}
-else {
-var valid66 = true;
-}
-if(valid66){
-if(data68.lines !== undefined){
-let data118 = data68.lines;
-const _errs325 = errors;
-if(!(isInteger(data118))){
-return refuse(validate20, instancePath+"/asks/" + i8+"/lines", texts[3]);
-}
-if(errors === _errs325){
-if(isNumber(data118)){
-if(data118 > 1000 || isNaN(data118)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/lines", texts[50]);
+if(valid72){
+if(data78.unit !== undefined){
+let data127 = data78.unit;
+const _errs345 = errors;
+if(errors === _errs345){
+if(isString(data127)){
+if(isLonger(data127, 256)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/unit", texts[44]);
 }
 else {
-if(data118 < 1 || isNaN(data118)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/lines", texts[5]);
-}
-}
-}
-}
-var valid66 = _errs325 === errors;
-}
-else {
-var valid66 = true;
-}
-if(valid66){
-if(data68.withinMs !== undefined){
-let data119 = data68.withinMs;
-const _errs327 = errors;
-if(!(isInteger(data119))){
-return refuse(validate20, instancePath+"/asks/" + i8+"/withinMs", texts[3]);
-}
-if(errors === _errs327){
-if(isNumber(data119)){
-if(data119 > 9007199254740991 || isNaN(data119)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/withinMs", texts[4]);
-}
-else {
-if(data119 < 1000 || isNaN(data119)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/withinMs", texts[16]);
-}
-}
-}
-}
-var valid66 = _errs327 === errors;
-}
-else {
-var valid66 = true;
-}
-if(valid66){
-let data120 = data68.timeoutMs;
-const _errs329 = errors;
-if(!(isInteger(data120))){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[3]);
-}
-if(errors === _errs329){
-if(isNumber(data120)){
-if(data120 > 60000 || isNaN(data120)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[38]);
-}
-else {
-if(data120 < 100 || isNaN(data120)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[39]);
-}
-}
-}
-}
-var valid66 = _errs329 === errors;
-}
-}
-}
-}
+if(data127.length < 1){
+return refuse(validate20, instancePath+"/asks/" + i12+"/unit", texts[21]);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8, texts[18]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/unit", texts[1]);
+}
+}
+var valid72 = _errs345 === errors;
+}
+else {
+var valid72 = true;
+}
+if(valid72){
+if(data78.lines !== undefined){
+let data128 = data78.lines;
+const _errs347 = errors;
+if(!(isInteger(data128))){
+return refuse(validate20, instancePath+"/asks/" + i12+"/lines", texts[3]);
+}
+if(errors === _errs347){
+if(isNumber(data128)){
+if(data128 > 1000 || isNaN(data128)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/lines", texts[50]);
+}
+else {
+if(data128 < 1 || isNaN(data128)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/lines", texts[5]);
+}
+}
+}
+}
+var valid72 = _errs347 === errors;
+}
+else {
+var valid72 = true;
+}
+if(valid72){
+if(data78.withinMs !== undefined){
+let data129 = data78.withinMs;
+const _errs349 = errors;
+if(!(isInteger(data129))){
+return refuse(validate20, instancePath+"/asks/" + i12+"/withinMs", texts[3]);
+}
+if(errors === _errs349){
+if(isNumber(data129)){
+if(data129 > 9007199254740991 || isNaN(data129)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/withinMs", texts[4]);
+}
+else {
+if(data129 < 1000 || isNaN(data129)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/withinMs", texts[16]);
+}
+}
+}
+}
+var valid72 = _errs349 === errors;
+}
+else {
+var valid72 = true;
+}
+if(valid72){
+let data130 = data78.timeoutMs;
+const _errs351 = errors;
+if(!(isInteger(data130))){
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", texts[3]);
+}
+if(errors === _errs351){
+if(isNumber(data130)){
+if(data130 > 60000 || isNaN(data130)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", texts[39]);
+}
+else {
+if(data130 < 100 || isNaN(data130)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", texts[40]);
+}
+}
+}
+}
+var valid72 = _errs351 === errors;
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i12, texts[18]);
 }
 }
 if(props1 !== true){
@@ -3202,128 +3430,128 @@ props1 = true;
 }
 }
 else if(tag1 === "health"){
-const _errs331 = errors;
-if(errors === _errs331){
-if(isTable(data68)){
-if(data68.timeoutMs === undefined){
-data68.timeoutMs = 5000;
+const _errs353 = errors;
+if(errors === _errs353){
+if(isTable(data78)){
+if(data78.timeoutMs === undefined){
+data78.timeoutMs = 5000;
 }
-let missing28;
-if(((data68.ask === undefined) && (missing28 = "ask")) || ((data68.withinMs === undefined) && (missing28 = "withinMs"))){
-return refuse(validate20, instancePath+"/asks/" + i8, lacking(missing28));
+let missing30;
+if(((data78.ask === undefined) && (missing30 = "ask")) || ((data78.withinMs === undefined) && (missing30 = "withinMs"))){
+return refuse(validate20, instancePath+"/asks/" + i12, lacking(missing30));
 }
 else {
-const _errs333 = errors;
-for(const key28 in data68){
-if(!((((key28 === "ask") || (key28 === "units")) || (key28 === "withinMs")) || (key28 === "timeoutMs"))){
-return refuse(validate20, instancePath+"/asks/" + i8, texts[0]);
+const _errs355 = errors;
+for(const key30 in data78){
+if(!((((key30 === "ask") || (key30 === "units")) || (key30 === "withinMs")) || (key30 === "timeoutMs"))){
+return refuse(validate20, instancePath+"/asks/" + i12, texts[0]);
 break;
 }
 }
-if(_errs333 === errors){
-if(data68.ask !== undefined){
-let data121 = data68.ask;
-const _errs334 = errors;
-if(!isString(data121)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[1]);
+if(_errs355 === errors){
+if(data78.ask !== undefined){
+let data131 = data78.ask;
+const _errs356 = errors;
+if(!isString(data131)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", texts[1]);
 }
-if("health" !== data121){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[2]);
+if("health" !== data131){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", texts[2]);
 }
-var valid68 = _errs334 === errors;
-}
-else {
-var valid68 = true;
-}
-if(valid68){
-if(data68.units !== undefined){
-let data122 = data68.units;
-const _errs336 = errors;
-if(errors === _errs336){
-if(isArray(data122)){
-if(data122.length > 256){
-return refuse(validate20, instancePath+"/asks/" + i8+"/units", texts[47]);
+var valid74 = _errs356 === errors;
 }
 else {
-var valid69 = true;
-const len12 = data122.length;
-for(let i12=0; i12<len12; i12++){
-let data123 = data122[i12];
-const _errs338 = errors;
-if(errors === _errs338){
-if(isString(data123)){
-if(isLonger(data123, 256)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/units/" + i12, texts[44]);
+var valid74 = true;
+}
+if(valid74){
+if(data78.units !== undefined){
+let data132 = data78.units;
+const _errs358 = errors;
+if(errors === _errs358){
+if(isArray(data132)){
+if(data132.length > 256){
+return refuse(validate20, instancePath+"/asks/" + i12+"/units", texts[47]);
 }
 else {
-if(data123.length < 1){
-return refuse(validate20, instancePath+"/asks/" + i8+"/units/" + i12, texts[21]);
+var valid75 = true;
+const len16 = data132.length;
+for(let i16=0; i16<len16; i16++){
+let data133 = data132[i16];
+const _errs360 = errors;
+if(errors === _errs360){
+if(isString(data133)){
+if(isLonger(data133, 256)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/units/" + i16, texts[44]);
+}
+else {
+if(data133.length < 1){
+return refuse(validate20, instancePath+"/asks/" + i12+"/units/" + i16, texts[21]);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8+"/units/" + i12, texts[1]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/units/" + i16, texts[1]);
 }
 }
-var valid69 = _errs338 === errors;
-if(!valid69){
+var valid75 = _errs360 === errors;
+if(!valid75){
 break;
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8+"/units", texts[14]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/units", texts[14]);
 }
 }
-var valid68 = _errs336 === errors;
-}
-else {
-var valid68 = true;
-}
-if(valid68){
-if(data68.withinMs !== undefined){
-let data124 = data68.withinMs;
-const _errs340 = errors;
-if(!(isInteger(data124))){
-return refuse(validate20, instancePath+"/asks/" + i8+"/withinMs", texts[3]);
-}
-if(errors === _errs340){
-if(isNumber(data124)){
-if(data124 > 9007199254740991 || isNaN(data124)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/withinMs", texts[4]);
+var valid74 = _errs358 === errors;
 }
 else {
-if(data124 < 1 || isNaN(data124)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/withinMs", texts[5]);
+var valid74 = true;
 }
+if(valid74){
+if(data78.withinMs !== undefined){
+let data134 = data78.withinMs;
+const _errs362 = errors;
+if(!(isInteger(data134))){
+return refuse(validate20, instancePath+"/asks/" + i12+"/withinMs", texts[3]);
 }
-}
-}
-var valid68 = _errs340 === errors;
-}
-else {
-var valid68 = true;
-}
-if(valid68){
-let data125 = data68.timeoutMs;
-const _errs342 = errors;
-if(!(isInteger(data125))){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[3]);
-}
-if(errors === _errs342){
-if(isNumber(data125)){
-if(data125 > 60000 || isNaN(data125)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[38]);
+if(errors === _errs362){
+if(isNumber(data134)){
+if(data134 > 9007199254740991 || isNaN(data134)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/withinMs", texts[4]);
 }
 else {
-if(data125 < 100 || isNaN(data125)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[39]);
+if(data134 < 1 || isNaN(data134)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/withinMs", texts[5]);
 }
 }
 }
 }
-var valid68 = _errs342 === errors;
+var valid74 = _errs362 === errors;
+}
+else {
+var valid74 = true;
+}
+if(valid74){
+let data135 = data78.timeoutMs;
+const _errs364 = errors;
+if(!(isInteger(data135))){
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", texts[3]);
+}
+if(errors === _errs364){
+if(isNumber(data135)){
+if(data135 > 60000 || isNaN(data135)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", texts[39]);
+}
+else {
+if(data135 < 100 || isNaN(data135)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", texts[40]);
+}
+}
+}
+}
+var valid74 = _errs364 === errors;
 }
 }
 }
@@ -3331,7 +3559,7 @@ var valid68 = _errs342 === errors;
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8, texts[18]);
+return refuse(validate20, instancePath+"/asks/" + i12, texts[18]);
 }
 }
 if(props1 !== true){
@@ -3339,19 +3567,19 @@ props1 = true;
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8, texts[51]);
+return refuse(validate20, instancePath+"/asks/" + i12, texts[51]);
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8, texts[52]);
+return refuse(validate20, instancePath+"/asks/" + i12, texts[52]);
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8, texts[18]);
+return refuse(validate20, instancePath+"/asks/" + i12, texts[18]);
 }
 }
-var valid33 = _errs181 === errors;
-if(!valid33){
+var valid39 = _errs203 === errors;
+if(!valid39){
 break;
 }
 }
@@ -3362,125 +3590,125 @@ else {
 return refuse(validate20, instancePath+"/asks", texts[14]);
 }
 }
-var valid32 = _errs179 === errors;
+var valid38 = _errs201 === errors;
 }
 else {
-var valid32 = true;
+var valid38 = true;
 }
-if(valid32){
+if(valid38){
 if(data.sealed !== undefined){
-let data126 = data.sealed;
-const _errs344 = errors;
-if(errors === _errs344){
-if(isArray(data126)){
-if(data126.length > 200){
+let data136 = data.sealed;
+const _errs366 = errors;
+if(errors === _errs366){
+if(isArray(data136)){
+if(data136.length > 200){
 return refuse(validate20, instancePath+"/sealed", texts[23]);
 }
 else {
-var valid70 = true;
-const len13 = data126.length;
-for(let i13=0; i13<len13; i13++){
-let data127 = data126[i13];
-const _errs346 = errors;
-if(errors === _errs346){
-if(isTable(data127)){
-let missing29;
-if((((data127.name === undefined) && (missing29 = "name")) || ((data127.version === undefined) && (missing29 = "version"))) || ((data127.box === undefined) && (missing29 = "box"))){
-return refuse(validate20, instancePath+"/sealed/" + i13, lacking(missing29));
+var valid76 = true;
+const len17 = data136.length;
+for(let i17=0; i17<len17; i17++){
+let data137 = data136[i17];
+const _errs368 = errors;
+if(errors === _errs368){
+if(isTable(data137)){
+let missing31;
+if((((data137.name === undefined) && (missing31 = "name")) || ((data137.version === undefined) && (missing31 = "version"))) || ((data137.box === undefined) && (missing31 = "box"))){
+return refuse(validate20, instancePath+"/sealed/" + i17, lacking(missing31));
 }
 else {
-const _errs348 = errors;
-for(const key29 in data127){
-if(!(((key29 === "name") || (key29 === "version")) || (key29 === "box"))){
-return refuse(validate20, instancePath+"/sealed/" + i13, texts[0]);
+const _errs370 = errors;
+for(const key31 in data137){
+if(!(((key31 === "name") || (key31 === "version")) || (key31 === "box"))){
+return refuse(validate20, instancePath+"/sealed/" + i17, texts[0]);
 break;
 }
 }
-if(_errs348 === errors){
-if(data127.name !== undefined){
-let data128 = data127.name;
-const _errs349 = errors;
-if(errors === _errs349){
-if(isString(data128)){
-if(!pattern13.test(data128)){
-return refuse(validate20, instancePath+"/sealed/" + i13+"/name", texts[24]);
+if(_errs370 === errors){
+if(data137.name !== undefined){
+let data138 = data137.name;
+const _errs371 = errors;
+if(errors === _errs371){
+if(isString(data138)){
+if(!pattern13.test(data138)){
+return refuse(validate20, instancePath+"/sealed/" + i17+"/name", texts[24]);
 }
 else {
-if(isLonger(data128, 200)){
-return refuse(validate20, instancePath+"/sealed/" + i13+"/name", texts[25]);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+"/sealed/" + i13+"/name", texts[1]);
-}
-}
-var valid71 = _errs349 === errors;
-}
-else {
-var valid71 = true;
-}
-if(valid71){
-if(data127.version !== undefined){
-let data129 = data127.version;
-const _errs351 = errors;
-if(!(isInteger(data129))){
-return refuse(validate20, instancePath+"/sealed/" + i13+"/version", texts[3]);
-}
-if(errors === _errs351){
-if(isNumber(data129)){
-if(data129 > 9007199254740991 || isNaN(data129)){
-return refuse(validate20, instancePath+"/sealed/" + i13+"/version", texts[4]);
-}
-else {
-if(data129 < 1 || isNaN(data129)){
-return refuse(validate20, instancePath+"/sealed/" + i13+"/version", texts[5]);
-}
-}
-}
-}
-var valid71 = _errs351 === errors;
-}
-else {
-var valid71 = true;
-}
-if(valid71){
-if(data127.box !== undefined){
-let data130 = data127.box;
-const _errs353 = errors;
-if(errors === _errs353){
-if(errors === _errs353){
-if(isString(data130)){
-if(!pattern14.test(data130)){
-return refuse(validate20, instancePath+"/sealed/" + i13+"/box", texts[26]);
-}
-else {
-if(isLonger(data130, 65536)){
-return refuse(validate20, instancePath+"/sealed/" + i13+"/box", texts[27]);
+if(isLonger(data138, 200)){
+return refuse(validate20, instancePath+"/sealed/" + i17+"/name", texts[25]);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/sealed/" + i13+"/box", texts[1]);
+return refuse(validate20, instancePath+"/sealed/" + i17+"/name", texts[1]);
 }
 }
-}
-var valid71 = _errs353 === errors;
-}
-else {
-var valid71 = true;
-}
-}
-}
-}
-}
+var valid77 = _errs371 === errors;
 }
 else {
-return refuse(validate20, instancePath+"/sealed/" + i13, texts[18]);
+var valid77 = true;
+}
+if(valid77){
+if(data137.version !== undefined){
+let data139 = data137.version;
+const _errs373 = errors;
+if(!(isInteger(data139))){
+return refuse(validate20, instancePath+"/sealed/" + i17+"/version", texts[3]);
+}
+if(errors === _errs373){
+if(isNumber(data139)){
+if(data139 > 9007199254740991 || isNaN(data139)){
+return refuse(validate20, instancePath+"/sealed/" + i17+"/version", texts[4]);
+}
+else {
+if(data139 < 1 || isNaN(data139)){
+return refuse(validate20, instancePath+"/sealed/" + i17+"/version", texts[5]);
 }
 }
-var valid70 = _errs346 === errors;
-if(!valid70){
+}
+}
+var valid77 = _errs373 === errors;
+}
+else {
+var valid77 = true;
+}
+if(valid77){
+if(data137.box !== undefined){
+let data140 = data137.box;
+const _errs375 = errors;
+if(errors === _errs375){
+if(errors === _errs375){
+if(isString(data140)){
+if(!pattern14.test(data140)){
+return refuse(validate20, instancePath+"/sealed/" + i17+"/box", texts[26]);
+}
+else {
+if(isLonger(data140, 65536)){
+return refuse(validate20, instancePath+"/sealed/" + i17+"/box", texts[27]);
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/sealed/" + i17+"/box", texts[1]);
+}
+}
+}
+var valid77 = _errs375 === errors;
+}
+else {
+var valid77 = true;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/sealed/" + i17, texts[18]);
+}
+}
+var valid76 = _errs368 === errors;
+if(!valid76){
 break;
 }
 }
@@ -3490,10 +3718,10 @@ else {
 return refuse(validate20, instancePath+"/sealed", texts[14]);
 }
 }
-var valid32 = _errs344 === errors;
+var valid38 = _errs366 === errors;
 }
 else {
-var valid32 = true;
+var valid38 = true;
 }
 }
 }
@@ -3510,47 +3738,47 @@ props0 = true;
 }
 }
 else if(tag0 === "command"){
-const _errs355 = errors;
-if(errors === _errs355){
+const _errs377 = errors;
+if(errors === _errs377){
 if(isTable(data)){
-let missing30;
-if((((((data.type === undefined) && (missing30 = "type")) || ((data.command === undefined) && (missing30 = "command"))) || ((data.argv === undefined) && (missing30 = "argv"))) || ((data.tty === undefined) && (missing30 = "tty"))) || ((data.timeoutMs === undefined) && (missing30 = "timeoutMs"))){
-return refuse(validate20, instancePath, lacking(missing30));
+let missing32;
+if((((((data.type === undefined) && (missing32 = "type")) || ((data.command === undefined) && (missing32 = "command"))) || ((data.argv === undefined) && (missing32 = "argv"))) || ((data.tty === undefined) && (missing32 = "tty"))) || ((data.timeoutMs === undefined) && (missing32 = "timeoutMs"))){
+return refuse(validate20, instancePath, lacking(missing32));
 }
 else {
-const _errs357 = errors;
-for(const key30 in data){
-if(!(((((((key30 === "type") || (key30 === "command")) || (key30 === "argv")) || (key30 === "tty")) || (key30 === "timeoutMs")) || (key30 === "interactive")) || (key30 === "window"))){
+const _errs379 = errors;
+for(const key32 in data){
+if(!(((((((key32 === "type") || (key32 === "command")) || (key32 === "argv")) || (key32 === "tty")) || (key32 === "timeoutMs")) || (key32 === "interactive")) || (key32 === "window"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs357 === errors){
+if(_errs379 === errors){
 if(data.type !== undefined){
-let data131 = data.type;
-const _errs358 = errors;
-if(!isString(data131)){
+let data141 = data.type;
+const _errs380 = errors;
+if(!isString(data141)){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("command" !== data131){
+if("command" !== data141){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid73 = _errs358 === errors;
+var valid79 = _errs380 === errors;
 }
 else {
-var valid73 = true;
+var valid79 = true;
 }
-if(valid73){
+if(valid79){
 if(data.command !== undefined){
-let data132 = data.command;
-const _errs360 = errors;
-if(errors === _errs360){
-if(isString(data132)){
-if(isLonger(data132, 64)){
+let data142 = data.command;
+const _errs382 = errors;
+if(errors === _errs382){
+if(isString(data142)){
+if(isLonger(data142, 64)){
 return refuse(validate20, instancePath+"/command", texts[20]);
 }
 else {
-if(data132.length < 1){
+if(data142.length < 1){
 return refuse(validate20, instancePath+"/command", texts[21]);
 }
 }
@@ -3559,42 +3787,42 @@ else {
 return refuse(validate20, instancePath+"/command", texts[1]);
 }
 }
-var valid73 = _errs360 === errors;
+var valid79 = _errs382 === errors;
 }
 else {
-var valid73 = true;
+var valid79 = true;
 }
-if(valid73){
+if(valid79){
 if(data.argv !== undefined){
-let data133 = data.argv;
-const _errs362 = errors;
-if(errors === _errs362){
-if(isArray(data133)){
-if(data133.length > 256){
+let data143 = data.argv;
+const _errs384 = errors;
+if(errors === _errs384){
+if(isArray(data143)){
+if(data143.length > 256){
 return refuse(validate20, instancePath+"/argv", texts[47]);
 }
 else {
-if(data133.length < 1){
-return refuse(validate20, instancePath+"/argv", texts[35]);
+if(data143.length < 1){
+return refuse(validate20, instancePath+"/argv", texts[36]);
 }
 else {
-var valid74 = true;
-const len14 = data133.length;
-for(let i14=0; i14<len14; i14++){
-let data134 = data133[i14];
-const _errs364 = errors;
-if(errors === _errs364){
-if(isString(data134)){
-if(isLonger(data134, 65536)){
-return refuse(validate20, instancePath+"/argv/" + i14, texts[27]);
+var valid80 = true;
+const len18 = data143.length;
+for(let i18=0; i18<len18; i18++){
+let data144 = data143[i18];
+const _errs386 = errors;
+if(errors === _errs386){
+if(isString(data144)){
+if(isLonger(data144, 65536)){
+return refuse(validate20, instancePath+"/argv/" + i18, texts[27]);
 }
 }
 else {
-return refuse(validate20, instancePath+"/argv/" + i14, texts[1]);
+return refuse(validate20, instancePath+"/argv/" + i18, texts[1]);
 }
 }
-var valid74 = _errs364 === errors;
-if(!valid74){
+var valid80 = _errs386 === errors;
+if(!valid80){
 break;
 }
 }
@@ -3605,111 +3833,111 @@ else {
 return refuse(validate20, instancePath+"/argv", texts[14]);
 }
 }
-var valid73 = _errs362 === errors;
+var valid79 = _errs384 === errors;
 }
 else {
-var valid73 = true;
+var valid79 = true;
 }
-if(valid73){
+if(valid79){
 if(data.tty !== undefined){
-const _errs366 = errors;
+const _errs388 = errors;
 if(typeof data.tty !== "boolean"){
 return refuse(validate20, instancePath+"/tty", texts[28]);
 }
-var valid73 = _errs366 === errors;
+var valid79 = _errs388 === errors;
 }
 else {
-var valid73 = true;
+var valid79 = true;
 }
-if(valid73){
+if(valid79){
 if(data.timeoutMs !== undefined){
-let data136 = data.timeoutMs;
-const _errs368 = errors;
-if(!(isInteger(data136))){
+let data146 = data.timeoutMs;
+const _errs390 = errors;
+if(!(isInteger(data146))){
 return refuse(validate20, instancePath+"/timeoutMs", texts[3]);
 }
-if(errors === _errs368){
-if(isNumber(data136)){
-if(data136 > 86400000 || isNaN(data136)){
+if(errors === _errs390){
+if(isNumber(data146)){
+if(data146 > 86400000 || isNaN(data146)){
 return refuse(validate20, instancePath+"/timeoutMs", texts[53]);
 }
 else {
-if(data136 < 1000 || isNaN(data136)){
+if(data146 < 1000 || isNaN(data146)){
 return refuse(validate20, instancePath+"/timeoutMs", texts[16]);
 }
 }
 }
 }
-var valid73 = _errs368 === errors;
+var valid79 = _errs390 === errors;
 }
 else {
-var valid73 = true;
+var valid79 = true;
 }
-if(valid73){
+if(valid79){
 if(data.interactive !== undefined){
-let data137 = data.interactive;
-const _errs370 = errors;
-if(errors === _errs370){
-if(isTable(data137)){
-let missing31;
-if(((data137.columns === undefined) && (missing31 = "columns")) || ((data137.rows === undefined) && (missing31 = "rows"))){
-return refuse(validate20, instancePath+"/interactive", lacking(missing31));
+let data147 = data.interactive;
+const _errs392 = errors;
+if(errors === _errs392){
+if(isTable(data147)){
+let missing33;
+if(((data147.columns === undefined) && (missing33 = "columns")) || ((data147.rows === undefined) && (missing33 = "rows"))){
+return refuse(validate20, instancePath+"/interactive", lacking(missing33));
 }
 else {
-const _errs372 = errors;
-for(const key31 in data137){
-if(!((key31 === "columns") || (key31 === "rows"))){
+const _errs394 = errors;
+for(const key33 in data147){
+if(!((key33 === "columns") || (key33 === "rows"))){
 return refuse(validate20, instancePath+"/interactive", texts[0]);
 break;
 }
 }
-if(_errs372 === errors){
-if(data137.columns !== undefined){
-let data138 = data137.columns;
-const _errs373 = errors;
-if(!(isInteger(data138))){
+if(_errs394 === errors){
+if(data147.columns !== undefined){
+let data148 = data147.columns;
+const _errs395 = errors;
+if(!(isInteger(data148))){
 return refuse(validate20, instancePath+"/interactive/columns", texts[3]);
 }
-if(errors === _errs373){
-if(isNumber(data138)){
-if(data138 > 1000 || isNaN(data138)){
+if(errors === _errs395){
+if(isNumber(data148)){
+if(data148 > 1000 || isNaN(data148)){
 return refuse(validate20, instancePath+"/interactive/columns", texts[50]);
 }
 else {
-if(data138 < 1 || isNaN(data138)){
+if(data148 < 1 || isNaN(data148)){
 return refuse(validate20, instancePath+"/interactive/columns", texts[5]);
 }
 }
 }
 }
-var valid75 = _errs373 === errors;
+var valid81 = _errs395 === errors;
 }
 else {
-var valid75 = true;
+var valid81 = true;
 }
-if(valid75){
-if(data137.rows !== undefined){
-let data139 = data137.rows;
-const _errs375 = errors;
-if(!(isInteger(data139))){
+if(valid81){
+if(data147.rows !== undefined){
+let data149 = data147.rows;
+const _errs397 = errors;
+if(!(isInteger(data149))){
 return refuse(validate20, instancePath+"/interactive/rows", texts[3]);
 }
-if(errors === _errs375){
-if(isNumber(data139)){
-if(data139 > 1000 || isNaN(data139)){
+if(errors === _errs397){
+if(isNumber(data149)){
+if(data149 > 1000 || isNaN(data149)){
 return refuse(validate20, instancePath+"/interactive/rows", texts[50]);
 }
 else {
-if(data139 < 1 || isNaN(data139)){
+if(data149 < 1 || isNaN(data149)){
 return refuse(validate20, instancePath+"/interactive/rows", texts[5]);
 }
 }
 }
 }
-var valid75 = _errs375 === errors;
+var valid81 = _errs397 === errors;
 }
 else {
-var valid75 = true;
+var valid81 = true;
 }
 }
 }
@@ -3719,34 +3947,34 @@ else {
 return refuse(validate20, instancePath+"/interactive", texts[18]);
 }
 }
-var valid73 = _errs370 === errors;
+var valid79 = _errs392 === errors;
 }
 else {
-var valid73 = true;
+var valid79 = true;
 }
-if(valid73){
+if(valid79){
 if(data.window !== undefined){
-let data140 = data.window;
-const _errs377 = errors;
-if(!(isInteger(data140))){
+let data150 = data.window;
+const _errs399 = errors;
+if(!(isInteger(data150))){
 return refuse(validate20, instancePath+"/window", texts[3]);
 }
-if(errors === _errs377){
-if(isNumber(data140)){
-if(data140 > 9007199254740991 || isNaN(data140)){
+if(errors === _errs399){
+if(isNumber(data150)){
+if(data150 > 9007199254740991 || isNaN(data150)){
 return refuse(validate20, instancePath+"/window", texts[4]);
 }
 else {
-if(data140 < 1 || isNaN(data140)){
+if(data150 < 1 || isNaN(data150)){
 return refuse(validate20, instancePath+"/window", texts[5]);
 }
 }
 }
 }
-var valid73 = _errs377 === errors;
+var valid79 = _errs399 === errors;
 }
 else {
-var valid73 = true;
+var valid79 = true;
 }
 }
 }
@@ -3766,47 +3994,47 @@ props0 = true;
 }
 }
 else if(tag0 === "outputRead"){
-const _errs379 = errors;
-if(errors === _errs379){
+const _errs401 = errors;
+if(errors === _errs401){
 if(isTable(data)){
-let missing32;
-if(((((data.type === undefined) && (missing32 = "type")) || ((data.command === undefined) && (missing32 = "command"))) || ((data.stream === undefined) && (missing32 = "stream"))) || ((data.bytes === undefined) && (missing32 = "bytes"))){
-return refuse(validate20, instancePath, lacking(missing32));
+let missing34;
+if(((((data.type === undefined) && (missing34 = "type")) || ((data.command === undefined) && (missing34 = "command"))) || ((data.stream === undefined) && (missing34 = "stream"))) || ((data.bytes === undefined) && (missing34 = "bytes"))){
+return refuse(validate20, instancePath, lacking(missing34));
 }
 else {
-const _errs381 = errors;
-for(const key32 in data){
-if(!((((key32 === "type") || (key32 === "command")) || (key32 === "stream")) || (key32 === "bytes"))){
+const _errs403 = errors;
+for(const key34 in data){
+if(!((((key34 === "type") || (key34 === "command")) || (key34 === "stream")) || (key34 === "bytes"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs381 === errors){
+if(_errs403 === errors){
 if(data.type !== undefined){
-let data141 = data.type;
-const _errs382 = errors;
-if(!isString(data141)){
+let data151 = data.type;
+const _errs404 = errors;
+if(!isString(data151)){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("outputRead" !== data141){
+if("outputRead" !== data151){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid77 = _errs382 === errors;
+var valid83 = _errs404 === errors;
 }
 else {
-var valid77 = true;
+var valid83 = true;
 }
-if(valid77){
+if(valid83){
 if(data.command !== undefined){
-let data142 = data.command;
-const _errs384 = errors;
-if(errors === _errs384){
-if(isString(data142)){
-if(isLonger(data142, 64)){
+let data152 = data.command;
+const _errs406 = errors;
+if(errors === _errs406){
+if(isString(data152)){
+if(isLonger(data152, 64)){
 return refuse(validate20, instancePath+"/command", texts[20]);
 }
 else {
-if(data142.length < 1){
+if(data152.length < 1){
 return refuse(validate20, instancePath+"/command", texts[21]);
 }
 }
@@ -3815,49 +4043,49 @@ else {
 return refuse(validate20, instancePath+"/command", texts[1]);
 }
 }
-var valid77 = _errs384 === errors;
+var valid83 = _errs406 === errors;
 }
 else {
-var valid77 = true;
+var valid83 = true;
 }
-if(valid77){
+if(valid83){
 if(data.stream !== undefined){
-let data143 = data.stream;
-const _errs386 = errors;
-if(!isString(data143)){
+let data153 = data.stream;
+const _errs408 = errors;
+if(!isString(data153)){
 return refuse(validate20, instancePath+"/stream", texts[1]);
 }
-if(!(((data143 === "stdout") || (data143 === "stderr")) || (data143 === "terminal"))){
+if(!(((data153 === "stdout") || (data153 === "stderr")) || (data153 === "terminal"))){
 return refuse(validate20, instancePath+"/stream", texts[43]);
 }
-var valid77 = _errs386 === errors;
+var valid83 = _errs408 === errors;
 }
 else {
-var valid77 = true;
+var valid83 = true;
 }
-if(valid77){
+if(valid83){
 if(data.bytes !== undefined){
-let data144 = data.bytes;
-const _errs388 = errors;
-if(!(isInteger(data144))){
+let data154 = data.bytes;
+const _errs410 = errors;
+if(!(isInteger(data154))){
 return refuse(validate20, instancePath+"/bytes", texts[3]);
 }
-if(errors === _errs388){
-if(isNumber(data144)){
-if(data144 > 9007199254740991 || isNaN(data144)){
+if(errors === _errs410){
+if(isNumber(data154)){
+if(data154 > 9007199254740991 || isNaN(data154)){
 return refuse(validate20, instancePath+"/bytes", texts[4]);
 }
 else {
-if(data144 < 0 || isNaN(data144)){
+if(data154 < 0 || isNaN(data154)){
 return refuse(validate20, instancePath+"/bytes", texts[7]);
 }
 }
 }
 }
-var valid77 = _errs388 === errors;
+var valid83 = _errs410 === errors;
 }
 else {
-var valid77 = true;
+var valid83 = true;
 }
 }
 }
@@ -3874,47 +4102,47 @@ props0 = true;
 }
 }
 else if(tag0 === "type"){
-const _errs390 = errors;
-if(errors === _errs390){
+const _errs412 = errors;
+if(errors === _errs412){
 if(isTable(data)){
-let missing33;
-if(((((data.type === undefined) && (missing33 = "type")) || ((data.command === undefined) && (missing33 = "command"))) || ((data.at === undefined) && (missing33 = "at"))) || ((data.bytes === undefined) && (missing33 = "bytes"))){
-return refuse(validate20, instancePath, lacking(missing33));
+let missing35;
+if(((((data.type === undefined) && (missing35 = "type")) || ((data.command === undefined) && (missing35 = "command"))) || ((data.at === undefined) && (missing35 = "at"))) || ((data.bytes === undefined) && (missing35 = "bytes"))){
+return refuse(validate20, instancePath, lacking(missing35));
 }
 else {
-const _errs392 = errors;
-for(const key33 in data){
-if(!(((((key33 === "type") || (key33 === "command")) || (key33 === "at")) || (key33 === "bytes")) || (key33 === "last"))){
+const _errs414 = errors;
+for(const key35 in data){
+if(!(((((key35 === "type") || (key35 === "command")) || (key35 === "at")) || (key35 === "bytes")) || (key35 === "last"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs392 === errors){
+if(_errs414 === errors){
 if(data.type !== undefined){
-let data145 = data.type;
-const _errs393 = errors;
-if(!isString(data145)){
+let data155 = data.type;
+const _errs415 = errors;
+if(!isString(data155)){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("type" !== data145){
+if("type" !== data155){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid79 = _errs393 === errors;
+var valid85 = _errs415 === errors;
 }
 else {
-var valid79 = true;
+var valid85 = true;
 }
-if(valid79){
+if(valid85){
 if(data.command !== undefined){
-let data146 = data.command;
-const _errs395 = errors;
-if(errors === _errs395){
-if(isString(data146)){
-if(isLonger(data146, 64)){
+let data156 = data.command;
+const _errs417 = errors;
+if(errors === _errs417){
+if(isString(data156)){
+if(isLonger(data156, 64)){
 return refuse(validate20, instancePath+"/command", texts[20]);
 }
 else {
-if(data146.length < 1){
+if(data156.length < 1){
 return refuse(validate20, instancePath+"/command", texts[21]);
 }
 }
@@ -3923,47 +4151,47 @@ else {
 return refuse(validate20, instancePath+"/command", texts[1]);
 }
 }
-var valid79 = _errs395 === errors;
+var valid85 = _errs417 === errors;
 }
 else {
-var valid79 = true;
+var valid85 = true;
 }
-if(valid79){
+if(valid85){
 if(data.at !== undefined){
-let data147 = data.at;
-const _errs397 = errors;
-if(!(isInteger(data147))){
+let data157 = data.at;
+const _errs419 = errors;
+if(!(isInteger(data157))){
 return refuse(validate20, instancePath+"/at", texts[3]);
 }
-if(errors === _errs397){
-if(isNumber(data147)){
-if(data147 > 9007199254740991 || isNaN(data147)){
+if(errors === _errs419){
+if(isNumber(data157)){
+if(data157 > 9007199254740991 || isNaN(data157)){
 return refuse(validate20, instancePath+"/at", texts[4]);
 }
 else {
-if(data147 < 0 || isNaN(data147)){
+if(data157 < 0 || isNaN(data157)){
 return refuse(validate20, instancePath+"/at", texts[7]);
 }
 }
 }
 }
-var valid79 = _errs397 === errors;
+var valid85 = _errs419 === errors;
 }
 else {
-var valid79 = true;
+var valid85 = true;
 }
-if(valid79){
+if(valid85){
 if(data.bytes !== undefined){
-let data148 = data.bytes;
-const _errs399 = errors;
-if(errors === _errs399){
-if(errors === _errs399){
-if(isString(data148)){
-if(!pattern14.test(data148)){
+let data158 = data.bytes;
+const _errs421 = errors;
+if(errors === _errs421){
+if(errors === _errs421){
+if(isString(data158)){
+if(!pattern14.test(data158)){
 return refuse(validate20, instancePath+"/bytes", texts[26]);
 }
 else {
-if(isLonger(data148, 21848)){
+if(isLonger(data158, 21848)){
 return refuse(validate20, instancePath+"/bytes", texts[54]);
 }
 }
@@ -3973,25 +4201,25 @@ return refuse(validate20, instancePath+"/bytes", texts[1]);
 }
 }
 }
-var valid79 = _errs399 === errors;
+var valid85 = _errs421 === errors;
 }
 else {
-var valid79 = true;
+var valid85 = true;
 }
-if(valid79){
+if(valid85){
 if(data.last !== undefined){
-let data149 = data.last;
-const _errs401 = errors;
-if(typeof data149 !== "boolean"){
+let data159 = data.last;
+const _errs423 = errors;
+if(typeof data159 !== "boolean"){
 return refuse(validate20, instancePath+"/last", texts[28]);
 }
-if(true !== data149){
+if(true !== data159){
 return refuse(validate20, instancePath+"/last", texts[2]);
 }
-var valid79 = _errs401 === errors;
+var valid85 = _errs423 === errors;
 }
 else {
-var valid79 = true;
+var valid85 = true;
 }
 }
 }
@@ -4009,47 +4237,47 @@ props0 = true;
 }
 }
 else if(tag0 === "resize"){
-const _errs403 = errors;
-if(errors === _errs403){
+const _errs425 = errors;
+if(errors === _errs425){
 if(isTable(data)){
-let missing34;
-if((((data.type === undefined) && (missing34 = "type")) || ((data.command === undefined) && (missing34 = "command"))) || ((data.size === undefined) && (missing34 = "size"))){
-return refuse(validate20, instancePath, lacking(missing34));
+let missing36;
+if((((data.type === undefined) && (missing36 = "type")) || ((data.command === undefined) && (missing36 = "command"))) || ((data.size === undefined) && (missing36 = "size"))){
+return refuse(validate20, instancePath, lacking(missing36));
 }
 else {
-const _errs405 = errors;
-for(const key34 in data){
-if(!(((key34 === "type") || (key34 === "command")) || (key34 === "size"))){
+const _errs427 = errors;
+for(const key36 in data){
+if(!(((key36 === "type") || (key36 === "command")) || (key36 === "size"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs405 === errors){
+if(_errs427 === errors){
 if(data.type !== undefined){
-let data150 = data.type;
-const _errs406 = errors;
-if(!isString(data150)){
+let data160 = data.type;
+const _errs428 = errors;
+if(!isString(data160)){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("resize" !== data150){
+if("resize" !== data160){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid81 = _errs406 === errors;
+var valid87 = _errs428 === errors;
 }
 else {
-var valid81 = true;
+var valid87 = true;
 }
-if(valid81){
+if(valid87){
 if(data.command !== undefined){
-let data151 = data.command;
-const _errs408 = errors;
-if(errors === _errs408){
-if(isString(data151)){
-if(isLonger(data151, 64)){
+let data161 = data.command;
+const _errs430 = errors;
+if(errors === _errs430){
+if(isString(data161)){
+if(isLonger(data161, 64)){
 return refuse(validate20, instancePath+"/command", texts[20]);
 }
 else {
-if(data151.length < 1){
+if(data161.length < 1){
 return refuse(validate20, instancePath+"/command", texts[21]);
 }
 }
@@ -4058,76 +4286,76 @@ else {
 return refuse(validate20, instancePath+"/command", texts[1]);
 }
 }
-var valid81 = _errs408 === errors;
+var valid87 = _errs430 === errors;
 }
 else {
-var valid81 = true;
+var valid87 = true;
 }
-if(valid81){
+if(valid87){
 if(data.size !== undefined){
-let data152 = data.size;
-const _errs410 = errors;
-if(errors === _errs410){
-if(isTable(data152)){
-let missing35;
-if(((data152.columns === undefined) && (missing35 = "columns")) || ((data152.rows === undefined) && (missing35 = "rows"))){
-return refuse(validate20, instancePath+"/size", lacking(missing35));
+let data162 = data.size;
+const _errs432 = errors;
+if(errors === _errs432){
+if(isTable(data162)){
+let missing37;
+if(((data162.columns === undefined) && (missing37 = "columns")) || ((data162.rows === undefined) && (missing37 = "rows"))){
+return refuse(validate20, instancePath+"/size", lacking(missing37));
 }
 else {
-const _errs412 = errors;
-for(const key35 in data152){
-if(!((key35 === "columns") || (key35 === "rows"))){
+const _errs434 = errors;
+for(const key37 in data162){
+if(!((key37 === "columns") || (key37 === "rows"))){
 return refuse(validate20, instancePath+"/size", texts[0]);
 break;
 }
 }
-if(_errs412 === errors){
-if(data152.columns !== undefined){
-let data153 = data152.columns;
-const _errs413 = errors;
-if(!(isInteger(data153))){
+if(_errs434 === errors){
+if(data162.columns !== undefined){
+let data163 = data162.columns;
+const _errs435 = errors;
+if(!(isInteger(data163))){
 return refuse(validate20, instancePath+"/size/columns", texts[3]);
 }
-if(errors === _errs413){
-if(isNumber(data153)){
-if(data153 > 1000 || isNaN(data153)){
+if(errors === _errs435){
+if(isNumber(data163)){
+if(data163 > 1000 || isNaN(data163)){
 return refuse(validate20, instancePath+"/size/columns", texts[50]);
 }
 else {
-if(data153 < 1 || isNaN(data153)){
+if(data163 < 1 || isNaN(data163)){
 return refuse(validate20, instancePath+"/size/columns", texts[5]);
 }
 }
 }
 }
-var valid82 = _errs413 === errors;
+var valid88 = _errs435 === errors;
 }
 else {
-var valid82 = true;
+var valid88 = true;
 }
-if(valid82){
-if(data152.rows !== undefined){
-let data154 = data152.rows;
-const _errs415 = errors;
-if(!(isInteger(data154))){
+if(valid88){
+if(data162.rows !== undefined){
+let data164 = data162.rows;
+const _errs437 = errors;
+if(!(isInteger(data164))){
 return refuse(validate20, instancePath+"/size/rows", texts[3]);
 }
-if(errors === _errs415){
-if(isNumber(data154)){
-if(data154 > 1000 || isNaN(data154)){
+if(errors === _errs437){
+if(isNumber(data164)){
+if(data164 > 1000 || isNaN(data164)){
 return refuse(validate20, instancePath+"/size/rows", texts[50]);
 }
 else {
-if(data154 < 1 || isNaN(data154)){
+if(data164 < 1 || isNaN(data164)){
 return refuse(validate20, instancePath+"/size/rows", texts[5]);
 }
 }
 }
 }
-var valid82 = _errs415 === errors;
+var valid88 = _errs437 === errors;
 }
 else {
-var valid82 = true;
+var valid88 = true;
 }
 }
 }
@@ -4137,10 +4365,10 @@ else {
 return refuse(validate20, instancePath+"/size", texts[18]);
 }
 }
-var valid81 = _errs410 === errors;
+var valid87 = _errs432 === errors;
 }
 else {
-var valid81 = true;
+var valid87 = true;
 }
 }
 }
@@ -4156,47 +4384,47 @@ props0 = true;
 }
 }
 else if(tag0 === "hangUp"){
-const _errs417 = errors;
-if(errors === _errs417){
+const _errs439 = errors;
+if(errors === _errs439){
 if(isTable(data)){
-let missing36;
-if(((data.type === undefined) && (missing36 = "type")) || ((data.command === undefined) && (missing36 = "command"))){
-return refuse(validate20, instancePath, lacking(missing36));
+let missing38;
+if(((data.type === undefined) && (missing38 = "type")) || ((data.command === undefined) && (missing38 = "command"))){
+return refuse(validate20, instancePath, lacking(missing38));
 }
 else {
-const _errs419 = errors;
-for(const key36 in data){
-if(!((key36 === "type") || (key36 === "command"))){
+const _errs441 = errors;
+for(const key38 in data){
+if(!((key38 === "type") || (key38 === "command"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs419 === errors){
+if(_errs441 === errors){
 if(data.type !== undefined){
-let data155 = data.type;
-const _errs420 = errors;
-if(!isString(data155)){
+let data165 = data.type;
+const _errs442 = errors;
+if(!isString(data165)){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("hangUp" !== data155){
+if("hangUp" !== data165){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid84 = _errs420 === errors;
+var valid90 = _errs442 === errors;
 }
 else {
-var valid84 = true;
+var valid90 = true;
 }
-if(valid84){
+if(valid90){
 if(data.command !== undefined){
-let data156 = data.command;
-const _errs422 = errors;
-if(errors === _errs422){
-if(isString(data156)){
-if(isLonger(data156, 64)){
+let data166 = data.command;
+const _errs444 = errors;
+if(errors === _errs444){
+if(isString(data166)){
+if(isLonger(data166, 64)){
 return refuse(validate20, instancePath+"/command", texts[20]);
 }
 else {
-if(data156.length < 1){
+if(data166.length < 1){
 return refuse(validate20, instancePath+"/command", texts[21]);
 }
 }
@@ -4205,10 +4433,10 @@ else {
 return refuse(validate20, instancePath+"/command", texts[1]);
 }
 }
-var valid84 = _errs422 === errors;
+var valid90 = _errs444 === errors;
 }
 else {
-var valid84 = true;
+var valid90 = true;
 }
 }
 }
@@ -4223,28 +4451,28 @@ props0 = true;
 }
 }
 else if(tag0 === "gather"){
-const _errs424 = errors;
-if(errors === _errs424){
+const _errs446 = errors;
+if(errors === _errs446){
 if(isTable(data)){
-let missing37;
-if((data.type === undefined) && (missing37 = "type")){
-return refuse(validate20, instancePath, lacking(missing37));
+let missing39;
+if((data.type === undefined) && (missing39 = "type")){
+return refuse(validate20, instancePath, lacking(missing39));
 }
 else {
-const _errs426 = errors;
-for(const key37 in data){
-if(!(key37 === "type")){
+const _errs448 = errors;
+for(const key39 in data){
+if(!(key39 === "type")){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs426 === errors){
+if(_errs448 === errors){
 if(data.type !== undefined){
-let data157 = data.type;
-if(!isString(data157)){
+let data167 = data.type;
+if(!isString(data167)){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("gather" !== data157){
+if("gather" !== data167){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
 }
@@ -4260,47 +4488,47 @@ props0 = true;
 }
 }
 else if(tag0 === "outputHeld"){
-const _errs429 = errors;
-if(errors === _errs429){
+const _errs451 = errors;
+if(errors === _errs451){
 if(isTable(data)){
-let missing38;
-if(((((data.type === undefined) && (missing38 = "type")) || ((data.of === undefined) && (missing38 = "of"))) || ((data.stream === undefined) && (missing38 = "stream"))) || ((data.bytes === undefined) && (missing38 = "bytes"))){
-return refuse(validate20, instancePath, lacking(missing38));
+let missing40;
+if(((((data.type === undefined) && (missing40 = "type")) || ((data.of === undefined) && (missing40 = "of"))) || ((data.stream === undefined) && (missing40 = "stream"))) || ((data.bytes === undefined) && (missing40 = "bytes"))){
+return refuse(validate20, instancePath, lacking(missing40));
 }
 else {
-const _errs431 = errors;
-for(const key38 in data){
-if(!((((key38 === "type") || (key38 === "of")) || (key38 === "stream")) || (key38 === "bytes"))){
+const _errs453 = errors;
+for(const key40 in data){
+if(!((((key40 === "type") || (key40 === "of")) || (key40 === "stream")) || (key40 === "bytes"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs431 === errors){
+if(_errs453 === errors){
 if(data.type !== undefined){
-let data158 = data.type;
-const _errs432 = errors;
-if(!isString(data158)){
+let data168 = data.type;
+const _errs454 = errors;
+if(!isString(data168)){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("outputHeld" !== data158){
+if("outputHeld" !== data168){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid88 = _errs432 === errors;
+var valid94 = _errs454 === errors;
 }
 else {
-var valid88 = true;
+var valid94 = true;
 }
-if(valid88){
+if(valid94){
 if(data.of !== undefined){
-let data159 = data.of;
-const _errs434 = errors;
-if(errors === _errs434){
-if(isString(data159)){
-if(isLonger(data159, 400)){
+let data169 = data.of;
+const _errs456 = errors;
+if(errors === _errs456){
+if(isString(data169)){
+if(isLonger(data169, 400)){
 return refuse(validate20, instancePath+"/of", texts[55]);
 }
 else {
-if(data159.length < 1){
+if(data169.length < 1){
 return refuse(validate20, instancePath+"/of", texts[21]);
 }
 }
@@ -4309,49 +4537,49 @@ else {
 return refuse(validate20, instancePath+"/of", texts[1]);
 }
 }
-var valid88 = _errs434 === errors;
+var valid94 = _errs456 === errors;
 }
 else {
-var valid88 = true;
+var valid94 = true;
 }
-if(valid88){
+if(valid94){
 if(data.stream !== undefined){
-let data160 = data.stream;
-const _errs436 = errors;
-if(!isString(data160)){
+let data170 = data.stream;
+const _errs458 = errors;
+if(!isString(data170)){
 return refuse(validate20, instancePath+"/stream", texts[1]);
 }
-if(!(((data160 === "stdout") || (data160 === "stderr")) || (data160 === "terminal"))){
+if(!(((data170 === "stdout") || (data170 === "stderr")) || (data170 === "terminal"))){
 return refuse(validate20, instancePath+"/stream", texts[43]);
 }
-var valid88 = _errs436 === errors;
+var valid94 = _errs458 === errors;
 }
 else {
-var valid88 = true;
+var valid94 = true;
 }
-if(valid88){
+if(valid94){
 if(data.bytes !== undefined){
-let data161 = data.bytes;
-const _errs438 = errors;
-if(!(isInteger(data161))){
+let data171 = data.bytes;
+const _errs460 = errors;
+if(!(isInteger(data171))){
 return refuse(validate20, instancePath+"/bytes", texts[3]);
 }
-if(errors === _errs438){
-if(isNumber(data161)){
-if(data161 > 9007199254740991 || isNaN(data161)){
+if(errors === _errs460){
+if(isNumber(data171)){
+if(data171 > 9007199254740991 || isNaN(data171)){
 return refuse(validate20, instancePath+"/bytes", texts[4]);
 }
 else {
-if(data161 < 0 || isNaN(data161)){
+if(data171 < 0 || isNaN(data171)){
 return refuse(validate20, instancePath+"/bytes", texts[7]);
 }
 }
 }
 }
-var valid88 = _errs438 === errors;
+var valid94 = _errs460 === errors;
 }
 else {
-var valid88 = true;
+var valid94 = true;
 }
 }
 }
@@ -4368,43 +4596,43 @@ props0 = true;
 }
 }
 else if(tag0 === "certificate"){
-const _errs440 = errors;
-if(errors === _errs440){
+const _errs462 = errors;
+if(errors === _errs462){
 if(isTable(data)){
-let missing39;
-if(((data.type === undefined) && (missing39 = "type")) || ((data.certificate === undefined) && (missing39 = "certificate"))){
-return refuse(validate20, instancePath, lacking(missing39));
+let missing41;
+if(((data.type === undefined) && (missing41 = "type")) || ((data.certificate === undefined) && (missing41 = "certificate"))){
+return refuse(validate20, instancePath, lacking(missing41));
 }
 else {
-const _errs442 = errors;
-for(const key39 in data){
-if(!((key39 === "type") || (key39 === "certificate"))){
+const _errs464 = errors;
+for(const key41 in data){
+if(!((key41 === "type") || (key41 === "certificate"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs442 === errors){
+if(_errs464 === errors){
 if(data.type !== undefined){
-let data162 = data.type;
-const _errs443 = errors;
-if(!isString(data162)){
+let data172 = data.type;
+const _errs465 = errors;
+if(!isString(data172)){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("certificate" !== data162){
+if("certificate" !== data172){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid90 = _errs443 === errors;
+var valid96 = _errs465 === errors;
 }
 else {
-var valid90 = true;
+var valid96 = true;
 }
-if(valid90){
+if(valid96){
 if(data.certificate !== undefined){
-let data163 = data.certificate;
-const _errs445 = errors;
-if(errors === _errs445){
-if(isString(data163)){
-if(isLonger(data163, 8192)){
+let data173 = data.certificate;
+const _errs467 = errors;
+if(errors === _errs467){
+if(isString(data173)){
+if(isLonger(data173, 8192)){
 return refuse(validate20, instancePath+"/certificate", texts[56]);
 }
 }
@@ -4412,10 +4640,10 @@ else {
 return refuse(validate20, instancePath+"/certificate", texts[1]);
 }
 }
-var valid90 = _errs445 === errors;
+var valid96 = _errs467 === errors;
 }
 else {
-var valid90 = true;
+var valid96 = true;
 }
 }
 }
@@ -4430,43 +4658,43 @@ props0 = true;
 }
 }
 else if(tag0 === "packs"){
-const _errs447 = errors;
-if(errors === _errs447){
+const _errs469 = errors;
+if(errors === _errs469){
 if(isTable(data)){
-let missing40;
-if(((((data.type === undefined) && (missing40 = "type")) || ((data.admitted === undefined) && (missing40 = "admitted"))) || ((data.signature === undefined) && (missing40 = "signature"))) || ((data.certificate === undefined) && (missing40 = "certificate"))){
-return refuse(validate20, instancePath, lacking(missing40));
+let missing42;
+if(((((data.type === undefined) && (missing42 = "type")) || ((data.admitted === undefined) && (missing42 = "admitted"))) || ((data.signature === undefined) && (missing42 = "signature"))) || ((data.certificate === undefined) && (missing42 = "certificate"))){
+return refuse(validate20, instancePath, lacking(missing42));
 }
 else {
-const _errs449 = errors;
-for(const key40 in data){
-if(!((((key40 === "type") || (key40 === "admitted")) || (key40 === "signature")) || (key40 === "certificate"))){
+const _errs471 = errors;
+for(const key42 in data){
+if(!((((key42 === "type") || (key42 === "admitted")) || (key42 === "signature")) || (key42 === "certificate"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs449 === errors){
+if(_errs471 === errors){
 if(data.type !== undefined){
-let data164 = data.type;
-const _errs450 = errors;
-if(!isString(data164)){
+let data174 = data.type;
+const _errs472 = errors;
+if(!isString(data174)){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("packs" !== data164){
+if("packs" !== data174){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid92 = _errs450 === errors;
+var valid98 = _errs472 === errors;
 }
 else {
-var valid92 = true;
+var valid98 = true;
 }
-if(valid92){
+if(valid98){
 if(data.admitted !== undefined){
-let data165 = data.admitted;
-const _errs452 = errors;
-if(errors === _errs452){
-if(isString(data165)){
-if(isLonger(data165, 32768)){
+let data175 = data.admitted;
+const _errs474 = errors;
+if(errors === _errs474){
+if(isString(data175)){
+if(isLonger(data175, 32768)){
 return refuse(validate20, instancePath+"/admitted", texts[19]);
 }
 }
@@ -4474,18 +4702,18 @@ else {
 return refuse(validate20, instancePath+"/admitted", texts[1]);
 }
 }
-var valid92 = _errs452 === errors;
+var valid98 = _errs474 === errors;
 }
 else {
-var valid92 = true;
+var valid98 = true;
 }
-if(valid92){
+if(valid98){
 if(data.signature !== undefined){
-let data166 = data.signature;
-const _errs454 = errors;
-if(errors === _errs454){
-if(isString(data166)){
-if(isLonger(data166, 256)){
+let data176 = data.signature;
+const _errs476 = errors;
+if(errors === _errs476){
+if(isString(data176)){
+if(isLonger(data176, 256)){
 return refuse(validate20, instancePath+"/signature", texts[44]);
 }
 }
@@ -4493,18 +4721,18 @@ else {
 return refuse(validate20, instancePath+"/signature", texts[1]);
 }
 }
-var valid92 = _errs454 === errors;
+var valid98 = _errs476 === errors;
 }
 else {
-var valid92 = true;
+var valid98 = true;
 }
-if(valid92){
+if(valid98){
 if(data.certificate !== undefined){
-let data167 = data.certificate;
-const _errs456 = errors;
-if(errors === _errs456){
-if(isString(data167)){
-if(isLonger(data167, 8192)){
+let data177 = data.certificate;
+const _errs478 = errors;
+if(errors === _errs478){
+if(isString(data177)){
+if(isLonger(data177, 8192)){
 return refuse(validate20, instancePath+"/certificate", texts[56]);
 }
 }
@@ -4512,10 +4740,10 @@ else {
 return refuse(validate20, instancePath+"/certificate", texts[1]);
 }
 }
-var valid92 = _errs456 === errors;
+var valid98 = _errs478 === errors;
 }
 else {
-var valid92 = true;
+var valid98 = true;
 }
 }
 }
@@ -4532,68 +4760,68 @@ props0 = true;
 }
 }
 else if(tag0 === "addresses"){
-const _errs458 = errors;
-if(errors === _errs458){
+const _errs480 = errors;
+if(errors === _errs480){
 if(isTable(data)){
-let missing41;
-if((((data.type === undefined) && (missing41 = "type")) || ((data.addresses === undefined) && (missing41 = "addresses"))) || ((data.standbys === undefined) && (missing41 = "standbys"))){
-return refuse(validate20, instancePath, lacking(missing41));
+let missing43;
+if((((data.type === undefined) && (missing43 = "type")) || ((data.addresses === undefined) && (missing43 = "addresses"))) || ((data.standbys === undefined) && (missing43 = "standbys"))){
+return refuse(validate20, instancePath, lacking(missing43));
 }
 else {
-const _errs460 = errors;
-for(const key41 in data){
-if(!(((key41 === "type") || (key41 === "addresses")) || (key41 === "standbys"))){
+const _errs482 = errors;
+for(const key43 in data){
+if(!(((key43 === "type") || (key43 === "addresses")) || (key43 === "standbys"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs460 === errors){
+if(_errs482 === errors){
 if(data.type !== undefined){
-let data168 = data.type;
-const _errs461 = errors;
-if(!isString(data168)){
+let data178 = data.type;
+const _errs483 = errors;
+if(!isString(data178)){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("addresses" !== data168){
+if("addresses" !== data178){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid94 = _errs461 === errors;
+var valid100 = _errs483 === errors;
 }
 else {
-var valid94 = true;
+var valid100 = true;
 }
-if(valid94){
+if(valid100){
 if(data.addresses !== undefined){
-let data169 = data.addresses;
-const _errs463 = errors;
-if(errors === _errs463){
-if(isArray(data169)){
-if(data169.length > 8){
+let data179 = data.addresses;
+const _errs485 = errors;
+if(errors === _errs485){
+if(isArray(data179)){
+if(data179.length > 8){
 return refuse(validate20, instancePath+"/addresses", texts[11]);
 }
 else {
-var valid95 = true;
-const len15 = data169.length;
-for(let i15=0; i15<len15; i15++){
-let data170 = data169[i15];
-const _errs465 = errors;
-if(errors === _errs465){
-if(isString(data170)){
-if(!pattern9.test(data170)){
-return refuse(validate20, instancePath+"/addresses/" + i15, texts[12]);
+var valid101 = true;
+const len19 = data179.length;
+for(let i19=0; i19<len19; i19++){
+let data180 = data179[i19];
+const _errs487 = errors;
+if(errors === _errs487){
+if(isString(data180)){
+if(!pattern9.test(data180)){
+return refuse(validate20, instancePath+"/addresses/" + i19, texts[12]);
 }
 else {
-if(isLonger(data170, 300)){
-return refuse(validate20, instancePath+"/addresses/" + i15, texts[13]);
+if(isLonger(data180, 300)){
+return refuse(validate20, instancePath+"/addresses/" + i19, texts[13]);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/addresses/" + i15, texts[1]);
+return refuse(validate20, instancePath+"/addresses/" + i19, texts[1]);
 }
 }
-var valid95 = _errs465 === errors;
-if(!valid95){
+var valid101 = _errs487 === errors;
+if(!valid101){
 break;
 }
 }
@@ -4603,43 +4831,43 @@ else {
 return refuse(validate20, instancePath+"/addresses", texts[14]);
 }
 }
-var valid94 = _errs463 === errors;
+var valid100 = _errs485 === errors;
 }
 else {
-var valid94 = true;
+var valid100 = true;
 }
-if(valid94){
+if(valid100){
 if(data.standbys !== undefined){
-let data171 = data.standbys;
-const _errs467 = errors;
-if(errors === _errs467){
-if(isArray(data171)){
-if(data171.length > 8){
+let data181 = data.standbys;
+const _errs489 = errors;
+if(errors === _errs489){
+if(isArray(data181)){
+if(data181.length > 8){
 return refuse(validate20, instancePath+"/standbys", texts[11]);
 }
 else {
-var valid96 = true;
-const len16 = data171.length;
-for(let i16=0; i16<len16; i16++){
-let data172 = data171[i16];
-const _errs469 = errors;
-if(errors === _errs469){
-if(isString(data172)){
-if(!pattern9.test(data172)){
-return refuse(validate20, instancePath+"/standbys/" + i16, texts[12]);
+var valid102 = true;
+const len20 = data181.length;
+for(let i20=0; i20<len20; i20++){
+let data182 = data181[i20];
+const _errs491 = errors;
+if(errors === _errs491){
+if(isString(data182)){
+if(!pattern9.test(data182)){
+return refuse(validate20, instancePath+"/standbys/" + i20, texts[12]);
 }
 else {
-if(isLonger(data172, 300)){
-return refuse(validate20, instancePath+"/standbys/" + i16, texts[13]);
+if(isLonger(data182, 300)){
+return refuse(validate20, instancePath+"/standbys/" + i20, texts[13]);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/standbys/" + i16, texts[1]);
+return refuse(validate20, instancePath+"/standbys/" + i20, texts[1]);
 }
 }
-var valid96 = _errs469 === errors;
-if(!valid96){
+var valid102 = _errs491 === errors;
+if(!valid102){
 break;
 }
 }
@@ -4649,10 +4877,10 @@ else {
 return refuse(validate20, instancePath+"/standbys", texts[14]);
 }
 }
-var valid94 = _errs467 === errors;
+var valid100 = _errs489 === errors;
 }
 else {
-var valid94 = true;
+var valid100 = true;
 }
 }
 }
@@ -4668,28 +4896,28 @@ props0 = true;
 }
 }
 else if(tag0 === "restart"){
-const _errs471 = errors;
-if(errors === _errs471){
+const _errs493 = errors;
+if(errors === _errs493){
 if(isTable(data)){
-let missing42;
-if((data.type === undefined) && (missing42 = "type")){
-return refuse(validate20, instancePath, lacking(missing42));
+let missing44;
+if((data.type === undefined) && (missing44 = "type")){
+return refuse(validate20, instancePath, lacking(missing44));
 }
 else {
-const _errs473 = errors;
-for(const key42 in data){
-if(!(key42 === "type")){
+const _errs495 = errors;
+for(const key44 in data){
+if(!(key44 === "type")){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs473 === errors){
+if(_errs495 === errors){
 if(data.type !== undefined){
-let data173 = data.type;
-if(!isString(data173)){
+let data183 = data.type;
+if(!isString(data183)){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("restart" !== data173){
+if("restart" !== data183){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
 }
@@ -4705,59 +4933,59 @@ props0 = true;
 }
 }
 else if(tag0 === "goAway"){
-const _errs476 = errors;
-if(errors === _errs476){
+const _errs498 = errors;
+if(errors === _errs498){
 if(isTable(data)){
-let missing43;
-if(((data.type === undefined) && (missing43 = "type")) || ((data.spreadMs === undefined) && (missing43 = "spreadMs"))){
-return refuse(validate20, instancePath, lacking(missing43));
+let missing45;
+if(((data.type === undefined) && (missing45 = "type")) || ((data.spreadMs === undefined) && (missing45 = "spreadMs"))){
+return refuse(validate20, instancePath, lacking(missing45));
 }
 else {
-const _errs478 = errors;
-for(const key43 in data){
-if(!((key43 === "type") || (key43 === "spreadMs"))){
+const _errs500 = errors;
+for(const key45 in data){
+if(!((key45 === "type") || (key45 === "spreadMs"))){
 return refuse(validate20, instancePath, texts[0]);
 break;
 }
 }
-if(_errs478 === errors){
+if(_errs500 === errors){
 if(data.type !== undefined){
-let data174 = data.type;
-const _errs479 = errors;
-if(!isString(data174)){
+let data184 = data.type;
+const _errs501 = errors;
+if(!isString(data184)){
 return refuse(validate20, instancePath+"/type", texts[1]);
 }
-if("goAway" !== data174){
+if("goAway" !== data184){
 return refuse(validate20, instancePath+"/type", texts[2]);
 }
-var valid100 = _errs479 === errors;
+var valid106 = _errs501 === errors;
 }
 else {
-var valid100 = true;
+var valid106 = true;
 }
-if(valid100){
+if(valid106){
 if(data.spreadMs !== undefined){
-let data175 = data.spreadMs;
-const _errs481 = errors;
-if(!(isInteger(data175))){
+let data185 = data.spreadMs;
+const _errs503 = errors;
+if(!(isInteger(data185))){
 return refuse(validate20, instancePath+"/spreadMs", texts[3]);
 }
-if(errors === _errs481){
-if(isNumber(data175)){
-if(data175 > 600000 || isNaN(data175)){
+if(errors === _errs503){
+if(isNumber(data185)){
+if(data185 > 600000 || isNaN(data185)){
 return refuse(validate20, instancePath+"/spreadMs", texts[15]);
 }
 else {
-if(data175 < 0 || isNaN(data175)){
+if(data185 < 0 || isNaN(data185)){
 return refuse(validate20, instancePath+"/spreadMs", texts[7]);
 }
 }
 }
 }
-var valid100 = _errs481 === errors;
+var valid106 = _errs503 === errors;
 }
 else {
-var valid100 = true;
+var valid106 = true;
 }
 }
 }
@@ -4789,8 +5017,8 @@ return errors === 0;
 
 export const catalog = validate21;
 const schema32 = {"properties":{"resources":{"items":{"properties":{"kind":0,"key":0,"params":0,"remove":0,"parallel":0,"onlyIf":0,"guardWrites":0,"pack":0,"source":0}}}}};
-const pattern30 = new RegExp("^[0-9a-z-]{4,40}$", "u");
-const pattern31 = new RegExp("^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}$", "u");
+const pattern32 = new RegExp("^[0-9a-z-]{4,40}$", "u");
+const pattern33 = new RegExp("^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}$", "u");
 const schema33 = {};
 const wrapper0 = {validate: validate22};
 
@@ -5017,7 +5245,7 @@ let valid2 = false;
 const _errs12 = errors;
 if(errors === _errs12){
 if(isString(data4)){
-if(!pattern30.test(data4)){
+if(!pattern32.test(data4)){
 vErrors = noted(vErrors, instancePath+"/undo", texts[60]);
 errors++;
 }
@@ -5093,7 +5321,7 @@ let data7 = data6.kind;
 const _errs21 = errors;
 if(errors === _errs21){
 if(isString(data7)){
-if(!pattern31.test(data7)){
+if(!pattern33.test(data7)){
 return refuse(validate21, instancePath+"/resources/" + i1+"/kind", texts[62]);
 }
 }
@@ -5113,7 +5341,7 @@ const _errs23 = errors;
 if(errors === _errs23){
 if(isString(data8)){
 if(isLonger(data8, 4096)){
-return refuse(validate21, instancePath+"/resources/" + i1+"/key", texts[42]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/key", texts[33]);
 }
 else {
 if(data8.length < 1){
@@ -5141,7 +5369,7 @@ const _errs27 = errors;
 if(errors === _errs27){
 if(isString(key2)){
 if(isLonger(key2, 4096)){
-vErrors = noted(vErrors, instancePath+"/resources/" + i1+"/params", texts[42]);
+vErrors = noted(vErrors, instancePath+"/resources/" + i1+"/params", texts[33]);
 errors++;
 }
 }
@@ -5219,11 +5447,11 @@ const _errs35 = errors;
 if(errors === _errs35){
 if(isArray(data13)){
 if(data13.length > 64){
-return refuse(validate21, instancePath+"/resources/" + i1+"/onlyIf", texts[34]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/onlyIf", texts[35]);
 }
 else {
 if(data13.length < 1){
-return refuse(validate21, instancePath+"/resources/" + i1+"/onlyIf", texts[35]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/onlyIf", texts[36]);
 }
 else {
 var valid7 = true;
@@ -5322,7 +5550,7 @@ const _errs46 = errors;
 if(errors === _errs46){
 if(isString(data18)){
 if(isLonger(data18, 4096)){
-return refuse(validate21, instancePath+"/resources/" + i1+"/source/file", texts[42]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/source/file", texts[33]);
 }
 }
 else {
@@ -5663,7 +5891,7 @@ return errors === 0;
 
 export const params_absent = validate24;
 const schema34 = {};
-const pattern36 = new RegExp("^\\/([^/\\0]+(\\/[^/\\0]+)*)?$", "u");
+const pattern38 = new RegExp("^\\/([^/\\0]+(\\/[^/\\0]+)*)?$", "u");
 
 function validate24(data, {instancePath=""}={}){
 let vErrors = null;
@@ -5689,12 +5917,12 @@ if(data.path !== undefined){
 let data0 = data.path;
 if(true){
 if(isString(data0)){
-if(!pattern36.test(data0)){
+if(!pattern38.test(data0)){
 return refuse(validate24, instancePath+"/path", texts[65]);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate24, instancePath+"/path", texts[42]);
+return refuse(validate24, instancePath+"/path", texts[33]);
 }
 }
 }
@@ -5726,7 +5954,7 @@ return errors === 0;
 
 export const params_alternatives = validate25;
 const schema35 = {};
-const pattern37 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._+-]*$", "u");
+const pattern39 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._+-]*$", "u");
 
 function validate25(data, {instancePath=""}={}){
 let vErrors = null;
@@ -5749,7 +5977,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern37.test(data0)){
+if(!pattern39.test(data0)){
 return refuse(validate25, instancePath+"/name", texts[66]);
 }
 else {
@@ -5772,12 +6000,12 @@ if(data.path !== undefined){
 let data1 = data.path;
 if(true){
 if(isString(data1)){
-if(!pattern36.test(data1)){
+if(!pattern38.test(data1)){
 return refuse(validate25, instancePath+"/path", texts[65]);
 }
 else {
 if(isLonger(data1, 4096)){
-return refuse(validate25, instancePath+"/path", texts[42]);
+return refuse(validate25, instancePath+"/path", texts[33]);
 }
 }
 }
@@ -5804,10 +6032,10 @@ return errors === 0;
 
 export const params_aptRepository = validate26;
 const schema36 = {"properties":{"name":0,"uris":0,"suites":0,"components":0,"types":0,"architectures":0,"key":0,"keyFile":0,"trusted":0}};
-const pattern39 = new RegExp("^[a-z0-9][a-z0-9_-]{0,63}$", "u");
-const pattern40 = new RegExp("^(https?:\\/\\/[^\\s/@]+(\\/\\S*)?|file:\\/\\S*)$", "u");
-const pattern41 = new RegExp("^[A-Za-z0-9._/+~:-]+$", "u");
-const pattern44 = new RegExp("^\\s*-----BEGIN PGP PUBLIC KEY BLOCK-----\\r?\\n[\\s\\S]+-----END PGP PUBLIC KEY BLOCK-----\\s*$", "u");
+const pattern41 = new RegExp("^[a-z0-9][a-z0-9_-]{0,63}$", "u");
+const pattern42 = new RegExp("^(https?:\\/\\/[^\\s/@]+(\\/\\S*)?|file:\\/\\S*)$", "u");
+const pattern43 = new RegExp("^[A-Za-z0-9._/+~:-]+$", "u");
+const pattern46 = new RegExp("^\\s*-----BEGIN PGP PUBLIC KEY BLOCK-----\\r?\\n[\\s\\S]+-----END PGP PUBLIC KEY BLOCK-----\\s*$", "u");
 
 function validate26(data, {instancePath=""}={}){
 let vErrors = null;
@@ -5839,7 +6067,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern39.test(data0)){
+if(!pattern41.test(data0)){
 return refuse(validate26, instancePath+"/name", texts[68]);
 }
 }
@@ -5862,7 +6090,7 @@ return refuse(validate26, instancePath+"/uris", texts[69]);
 }
 else {
 if(data1.length < 1){
-return refuse(validate26, instancePath+"/uris", texts[35]);
+return refuse(validate26, instancePath+"/uris", texts[36]);
 }
 else {
 var valid1 = true;
@@ -5871,7 +6099,7 @@ for(let i0=0; i0<len0; i0++){
 let data2 = data1[i0];
 if(true){
 if(isString(data2)){
-if(!pattern40.test(data2)){
+if(!pattern42.test(data2)){
 return refuse(validate26, instancePath+"/uris/" + i0, texts[70]);
 }
 else {
@@ -5911,7 +6139,7 @@ return refuse(validate26, instancePath+"/suites", texts[69]);
 }
 else {
 if(data3.length < 1){
-return refuse(validate26, instancePath+"/suites", texts[35]);
+return refuse(validate26, instancePath+"/suites", texts[36]);
 }
 else {
 var valid2 = true;
@@ -5920,7 +6148,7 @@ for(let i1=0; i1<len1; i1++){
 let data4 = data3[i1];
 if(true){
 if(isString(data4)){
-if(!pattern41.test(data4)){
+if(!pattern43.test(data4)){
 return refuse(validate26, instancePath+"/suites/" + i1, texts[71]);
 }
 else {
@@ -5964,7 +6192,7 @@ for(let i2=0; i2<len2; i2++){
 let data6 = data5[i2];
 if(true){
 if(isString(data6)){
-if(!pattern41.test(data6)){
+if(!pattern43.test(data6)){
 return refuse(validate26, instancePath+"/components/" + i2, texts[71]);
 }
 else {
@@ -5994,7 +6222,7 @@ let data7 = data.types;
 if(true){
 if(isArray(data7)){
 if(data7.length < 1){
-return refuse(validate26, instancePath+"/types", texts[35]);
+return refuse(validate26, instancePath+"/types", texts[36]);
 }
 else {
 var valid4 = true;
@@ -6033,7 +6261,7 @@ for(let i4=0; i4<len4; i4++){
 let data10 = data9[i4];
 if(true){
 if(isString(data10)){
-if(!pattern41.test(data10)){
+if(!pattern43.test(data10)){
 return refuse(validate26, instancePath+"/architectures/" + i4, texts[71]);
 }
 else {
@@ -6063,7 +6291,7 @@ if(data.key !== undefined){
 let data11 = data.key;
 if(true){
 if(isString(data11)){
-if(!pattern44.test(data11)){
+if(!pattern46.test(data11)){
 return refuse(validate26, instancePath+"/key", texts[73]);
 }
 else {
@@ -6086,12 +6314,12 @@ if(data.keyFile !== undefined){
 let data12 = data.keyFile;
 if(true){
 if(isString(data12)){
-if(!pattern36.test(data12)){
+if(!pattern38.test(data12)){
 return refuse(validate26, instancePath+"/keyFile", texts[65]);
 }
 else {
 if(isLonger(data12, 4096)){
-return refuse(validate26, instancePath+"/keyFile", texts[42]);
+return refuse(validate26, instancePath+"/keyFile", texts[33]);
 }
 }
 }
@@ -6139,10 +6367,10 @@ return errors === 0;
 
 export const params_artifact = validate27;
 const schema37 = {"properties":{"path":0,"version":0,"sha256":0,"url":0,"headers":0,"format":0,"as":0,"mode":0,"strip":0,"link":0,"keep":0,"previous":0,"owner":0,"group":0,"setuid":0,"maxBytes":0,"maxEntries":0,"timeoutMs":0}};
-const pattern47 = new RegExp("^[A-Za-z0-9_][A-Za-z0-9._+~-]*$", "u");
-const pattern49 = new RegExp("^https?:\\/\\/[^\\s/@]+\\/\\S*$", "u");
-const pattern50 = new RegExp("^[A-Za-z0-9-]{1,100}$", "u");
-const pattern53 = new RegExp("^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$", "u");
+const pattern49 = new RegExp("^[A-Za-z0-9_][A-Za-z0-9._+~-]*$", "u");
+const pattern51 = new RegExp("^https?:\\/\\/[^\\s/@]+\\/\\S*$", "u");
+const pattern52 = new RegExp("^[A-Za-z0-9-]{1,100}$", "u");
+const pattern55 = new RegExp("^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$", "u");
 
 function validate27(data, {instancePath=""}={}){
 let vErrors = null;
@@ -6203,12 +6431,12 @@ let data0 = data.path;
 const _errs2 = errors;
 if(errors === _errs2){
 if(isString(data0)){
-if(!pattern36.test(data0)){
+if(!pattern38.test(data0)){
 return refuse(validate27, instancePath+"/path", texts[65]);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate27, instancePath+"/path", texts[42]);
+return refuse(validate27, instancePath+"/path", texts[33]);
 }
 }
 }
@@ -6227,7 +6455,7 @@ let data1 = data.version;
 const _errs4 = errors;
 if(errors === _errs4){
 if(isString(data1)){
-if(!pattern47.test(data1)){
+if(!pattern49.test(data1)){
 return refuse(validate27, instancePath+"/version", texts[75]);
 }
 else {
@@ -6270,12 +6498,12 @@ let data3 = data.url;
 const _errs8 = errors;
 if(errors === _errs8){
 if(isString(data3)){
-if(!pattern49.test(data3)){
+if(!pattern51.test(data3)){
 return refuse(validate27, instancePath+"/url", texts[76]);
 }
 else {
 if(isLonger(data3, 4096)){
-return refuse(validate27, instancePath+"/url", texts[42]);
+return refuse(validate27, instancePath+"/url", texts[33]);
 }
 }
 }
@@ -6297,7 +6525,7 @@ for(const key1 in data4){
 const _errs12 = errors;
 if(errors === _errs12){
 if(isString(key1)){
-if(!pattern50.test(key1)){
+if(!pattern52.test(key1)){
 vErrors = noted(vErrors, instancePath+"/headers", texts[77]);
 errors++;
 }
@@ -6363,7 +6591,7 @@ let data7 = data.as;
 const _errs19 = errors;
 if(errors === _errs19){
 if(isString(data7)){
-if(!pattern47.test(data7)){
+if(!pattern49.test(data7)){
 return refuse(validate27, instancePath+"/as", texts[75]);
 }
 else {
@@ -6485,7 +6713,7 @@ let data14 = data.owner;
 const _errs33 = errors;
 if(errors === _errs33){
 if(isString(data14)){
-if(!pattern53.test(data14)){
+if(!pattern55.test(data14)){
 return refuse(validate27, instancePath+"/owner", texts[82]);
 }
 }
@@ -6499,7 +6727,7 @@ let data15 = data.group;
 const _errs35 = errors;
 if(errors === _errs35){
 if(isString(data15)){
-if(!pattern53.test(data15)){
+if(!pattern55.test(data15)){
 return refuse(validate27, instancePath+"/group", texts[82]);
 }
 }
@@ -6601,7 +6829,7 @@ return errors === 0;
 
 export const params_assert = validate28;
 const schema38 = {"properties":{"name":0,"command":0,"path":0,"fact":0,"equals":0,"atLeast":0,"atMost":0,"contains":0,"warning":0,"hint":0}};
-const pattern56 = new RegExp("^[a-zA-Z]\\w*(\\.\\w+)*$", "u");
+const pattern58 = new RegExp("^[a-zA-Z]\\w*(\\.\\w+)*$", "u");
 
 function validate28(data, {instancePath=""}={}){
 let vErrors = null;
@@ -6655,7 +6883,7 @@ return refuse(validate28, instancePath+"/command", texts[47]);
 }
 else {
 if(data1.length < 1){
-return refuse(validate28, instancePath+"/command", texts[35]);
+return refuse(validate28, instancePath+"/command", texts[36]);
 }
 else {
 var valid1 = true;
@@ -6696,12 +6924,12 @@ let data3 = data.path;
 const _errs8 = errors;
 if(errors === _errs8){
 if(isString(data3)){
-if(!pattern36.test(data3)){
+if(!pattern38.test(data3)){
 return refuse(validate28, instancePath+"/path", texts[65]);
 }
 else {
 if(isLonger(data3, 4096)){
-return refuse(validate28, instancePath+"/path", texts[42]);
+return refuse(validate28, instancePath+"/path", texts[33]);
 }
 }
 }
@@ -6720,7 +6948,7 @@ let data4 = data.fact;
 const _errs10 = errors;
 if(errors === _errs10){
 if(isString(data4)){
-if(!pattern56.test(data4)){
+if(!pattern58.test(data4)){
 return refuse(validate28, instancePath+"/fact", texts[85]);
 }
 else {
@@ -6748,7 +6976,7 @@ const _errs14 = errors;
 if(errors === _errs14){
 if(isString(data5)){
 if(isLonger(data5, 4096)){
-vErrors = noted(vErrors, instancePath+"/equals", texts[42]);
+vErrors = noted(vErrors, instancePath+"/equals", texts[33]);
 errors++;
 }
 }
@@ -6826,7 +7054,7 @@ const _errs24 = errors;
 if(errors === _errs24){
 if(isString(data8)){
 if(isLonger(data8, 4096)){
-return refuse(validate28, instancePath+"/contains", texts[42]);
+return refuse(validate28, instancePath+"/contains", texts[33]);
 }
 else {
 if(data8.length < 1){
@@ -6913,9 +7141,9 @@ return errors === 0;
 
 export const params_authorizedKey = validate29;
 const schema39 = {};
-const pattern57 = new RegExp("^[A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?$", "u");
-const pattern58 = new RegExp("^\\s*(ssh-(?:ed25519|rsa|dss)|ecdsa-sha2-nistp(?:256|384|521)|sk-(?:ssh-ed25519|ecdsa-sha2-nistp256)@openssh\\.com)[ \\t]+(AAAA[A-Za-z0-9+/]+={0,2})(?:[ \\t]+([^\\n\\r]*\\S))?\\s*$", "u");
-const pattern59 = new RegExp("^[^\\n\\r]*\\S$", "u");
+const pattern59 = new RegExp("^[A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?$", "u");
+const pattern60 = new RegExp("^\\s*(ssh-(?:ed25519|rsa|dss)|ecdsa-sha2-nistp(?:256|384|521)|sk-(?:ssh-ed25519|ecdsa-sha2-nistp256)@openssh\\.com)[ \\t]+(AAAA[A-Za-z0-9+/]+={0,2})(?:[ \\t]+([^\\n\\r]*\\S))?\\s*$", "u");
+const pattern61 = new RegExp("^[^\\n\\r]*\\S$", "u");
 
 function validate29(data, {instancePath=""}={}){
 let vErrors = null;
@@ -6938,7 +7166,7 @@ if(data.user !== undefined){
 let data0 = data.user;
 if(true){
 if(isString(data0)){
-if(!pattern57.test(data0)){
+if(!pattern59.test(data0)){
 return refuse(validate29, instancePath+"/user", texts[86]);
 }
 }
@@ -6956,7 +7184,7 @@ if(data.key !== undefined){
 let data1 = data.key;
 if(true){
 if(isString(data1)){
-if(!pattern58.test(data1)){
+if(!pattern60.test(data1)){
 return refuse(validate29, instancePath+"/key", texts[87]);
 }
 else {
@@ -6979,7 +7207,7 @@ if(data.options !== undefined){
 let data2 = data.options;
 if(true){
 if(isString(data2)){
-if(!pattern59.test(data2)){
+if(!pattern61.test(data2)){
 return refuse(validate29, instancePath+"/options", texts[89]);
 }
 else {
@@ -7025,7 +7253,7 @@ for(let i0=0; i0<len0; i0++){
 let data5 = data4[i0];
 if(true){
 if(isString(data5)){
-if(!pattern58.test(data5)){
+if(!pattern60.test(data5)){
 return refuse(validate29, instancePath+"/exclusive/except/" + i0, texts[87]);
 }
 else {
@@ -7076,7 +7304,7 @@ return errors === 0;
 
 export const params_certificate = validate30;
 const schema40 = {"properties":{"path":0,"keyPath":0,"pair":0,"authority":0,"from":0,"trusted":0,"names":0,"usages":0,"keyType":0,"days":0,"renewDays":0,"ports":0,"owner":0,"group":0,"mode":0,"keyMode":0}};
-const pattern63 = new RegExp("^(\\*\\.)?[A-Za-z0-9_:]([A-Za-z0-9._:-]*[A-Za-z0-9])?$", "u");
+const pattern65 = new RegExp("^(\\*\\.)?[A-Za-z0-9_:]([A-Za-z0-9._:-]*[A-Za-z0-9])?$", "u");
 
 function validate30(data, {instancePath=""}={}){
 let vErrors = null;
@@ -7123,12 +7351,12 @@ if(data.path !== undefined){
 let data0 = data.path;
 if(true){
 if(isString(data0)){
-if(!pattern36.test(data0)){
+if(!pattern38.test(data0)){
 return refuse(validate30, instancePath+"/path", texts[65]);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate30, instancePath+"/path", texts[42]);
+return refuse(validate30, instancePath+"/path", texts[33]);
 }
 }
 }
@@ -7146,12 +7374,12 @@ if(data.keyPath !== undefined){
 let data1 = data.keyPath;
 if(true){
 if(isString(data1)){
-if(!pattern36.test(data1)){
+if(!pattern38.test(data1)){
 return refuse(validate30, instancePath+"/keyPath", texts[65]);
 }
 else {
 if(isLonger(data1, 4096)){
-return refuse(validate30, instancePath+"/keyPath", texts[42]);
+return refuse(validate30, instancePath+"/keyPath", texts[33]);
 }
 }
 }
@@ -7360,7 +7588,7 @@ for(let i0=0; i0<len0; i0++){
 let data11 = data10[i0];
 if(true){
 if(isString(data11)){
-if(!pattern63.test(data11)){
+if(!pattern65.test(data11)){
 return refuse(validate30, instancePath+"/names/" + i0, texts[92]);
 }
 else {
@@ -7390,7 +7618,7 @@ let data12 = data.usages;
 if(true){
 if(isArray(data12)){
 if(data12.length < 1){
-return refuse(validate30, instancePath+"/usages", texts[35]);
+return refuse(validate30, instancePath+"/usages", texts[36]);
 }
 else {
 var valid4 = true;
@@ -7475,7 +7703,7 @@ return refuse(validate30, instancePath+"/ports", texts[45]);
 }
 else {
 if(data17.length < 1){
-return refuse(validate30, instancePath+"/ports", texts[35]);
+return refuse(validate30, instancePath+"/ports", texts[36]);
 }
 else {
 var valid5 = true;
@@ -7488,7 +7716,7 @@ return refuse(validate30, instancePath+"/ports/" + i2, texts[3]);
 if(true){
 if(isNumber(data18)){
 if(data18 > 65535 || isNaN(data18)){
-return refuse(validate30, instancePath+"/ports/" + i2, texts[37]);
+return refuse(validate30, instancePath+"/ports/" + i2, texts[38]);
 }
 else {
 if(data18 < 1 || isNaN(data18)){
@@ -7518,7 +7746,7 @@ if(valid0){
 let data19 = data.owner;
 if(true){
 if(isString(data19)){
-if(!pattern53.test(data19)){
+if(!pattern55.test(data19)){
 return refuse(validate30, instancePath+"/owner", texts[82]);
 }
 }
@@ -7531,7 +7759,7 @@ if(valid0){
 let data20 = data.group;
 if(true){
 if(isString(data20)){
-if(!pattern53.test(data20)){
+if(!pattern55.test(data20)){
 return refuse(validate30, instancePath+"/group", texts[82]);
 }
 }
@@ -7604,8 +7832,8 @@ return errors === 0;
 
 export const params_command = validate31;
 const schema41 = {"properties":{"name":0,"argv":0,"unless":0,"runOn":0,"creates":0,"timeoutMs":0,"user":0,"directory":0,"environment":0,"tty":0,"changesNothing":0,"onInterrupted":0}};
-const pattern66 = new RegExp("^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}:.+$", "u");
-const pattern70 = new RegExp("^[A-Za-z_][A-Za-z0-9_]*$", "u");
+const pattern68 = new RegExp("^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}:.+$", "u");
+const pattern72 = new RegExp("^[A-Za-z_][A-Za-z0-9_]*$", "u");
 
 function validate31(data, {instancePath=""}={}){
 let vErrors = null;
@@ -7668,7 +7896,7 @@ return refuse(validate31, instancePath+"/argv", texts[47]);
 }
 else {
 if(data1.length < 1){
-return refuse(validate31, instancePath+"/argv", texts[35]);
+return refuse(validate31, instancePath+"/argv", texts[36]);
 }
 else {
 var valid1 = true;
@@ -7714,7 +7942,7 @@ return refuse(validate31, instancePath+"/unless", texts[47]);
 }
 else {
 if(data3.length < 1){
-return refuse(validate31, instancePath+"/unless", texts[35]);
+return refuse(validate31, instancePath+"/unless", texts[36]);
 }
 else {
 var valid2 = true;
@@ -7762,7 +7990,7 @@ let data6 = data5[i2];
 const _errs14 = errors;
 if(errors === _errs14){
 if(isString(data6)){
-if(!pattern66.test(data6)){
+if(!pattern68.test(data6)){
 return refuse(validate31, instancePath+"/runOn/" + i2, texts[95]);
 }
 else {
@@ -7796,12 +8024,12 @@ let data7 = data.creates;
 const _errs16 = errors;
 if(errors === _errs16){
 if(isString(data7)){
-if(!pattern36.test(data7)){
+if(!pattern38.test(data7)){
 return refuse(validate31, instancePath+"/creates", texts[65]);
 }
 else {
 if(isLonger(data7, 4096)){
-return refuse(validate31, instancePath+"/creates", texts[42]);
+return refuse(validate31, instancePath+"/creates", texts[33]);
 }
 }
 }
@@ -7839,7 +8067,7 @@ let data9 = data.user;
 const _errs20 = errors;
 if(errors === _errs20){
 if(isString(data9)){
-if(!pattern53.test(data9)){
+if(!pattern55.test(data9)){
 return refuse(validate31, instancePath+"/user", texts[82]);
 }
 }
@@ -7858,12 +8086,12 @@ let data10 = data.directory;
 const _errs22 = errors;
 if(errors === _errs22){
 if(isString(data10)){
-if(!pattern36.test(data10)){
+if(!pattern38.test(data10)){
 return refuse(validate31, instancePath+"/directory", texts[65]);
 }
 else {
 if(isLonger(data10, 4096)){
-return refuse(validate31, instancePath+"/directory", texts[42]);
+return refuse(validate31, instancePath+"/directory", texts[33]);
 }
 }
 }
@@ -7886,7 +8114,7 @@ for(const key1 in data11){
 const _errs26 = errors;
 if(errors === _errs26){
 if(isString(key1)){
-if(!pattern70.test(key1)){
+if(!pattern72.test(key1)){
 vErrors = noted(vErrors, instancePath+"/environment", texts[97]);
 errors++;
 }
@@ -7986,7 +8214,7 @@ return errors === 0;
 
 export const params_compose = validate32;
 const schema42 = {};
-const pattern71 = new RegExp("^[a-z0-9][a-z0-9_-]{0,62}$", "u");
+const pattern73 = new RegExp("^[a-z0-9][a-z0-9_-]{0,62}$", "u");
 
 function validate32(data, {instancePath=""}={}){
 let vErrors = null;
@@ -8017,7 +8245,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(isString(data0)){
-if(!pattern71.test(data0)){
+if(!pattern73.test(data0)){
 return refuse(validate32, instancePath+"/name", texts[98]);
 }
 }
@@ -8060,12 +8288,12 @@ let data2 = data.directory;
 const _errs6 = errors;
 if(errors === _errs6){
 if(isString(data2)){
-if(!pattern36.test(data2)){
+if(!pattern38.test(data2)){
 return refuse(validate32, instancePath+"/directory", texts[65]);
 }
 else {
 if(isLonger(data2, 4096)){
-return refuse(validate32, instancePath+"/directory", texts[42]);
+return refuse(validate32, instancePath+"/directory", texts[33]);
 }
 }
 }
@@ -8087,7 +8315,7 @@ for(const key1 in data3){
 const _errs10 = errors;
 if(errors === _errs10){
 if(isString(key1)){
-if(!pattern70.test(key1)){
+if(!pattern72.test(key1)){
 vErrors = noted(vErrors, instancePath+"/environment", texts[97]);
 errors++;
 }
@@ -8168,13 +8396,13 @@ return errors === 0;
 
 export const params_container = validate33;
 const schema43 = {"properties":{"name":0,"image":0,"archive":0,"engine":0,"command":0,"environment":0,"ports":0,"volumes":0,"network":0,"user":0,"readOnly":0,"options":0,"after":0,"stopSeconds":0}};
-const pattern75 = new RegExp("^[a-z0-9][a-z0-9.-]*(:[0-9]+)?\\/[a-z0-9._/-]+(:[A-Za-z0-9._-]+)?@sha256:[0-9a-f]{64}$", "u");
-const pattern78 = new RegExp("^[^\\n\\r\\0]*$", "u");
-const pattern82 = new RegExp("^([0-9a-f.:[\\]]+:)?[0-9]{1,5}:[0-9]{1,5}(\\/(tcp|udp))?$", "u");
-const pattern84 = new RegExp("^\\/[^:]*:\\/[^:]*(:[a-zA-Z,]+)?$", "u");
-const pattern86 = new RegExp("^[a-z0-9][a-z0-9_.:-]*$", "u");
-const pattern88 = new RegExp("^[A-Za-z0-9_][A-Za-z0-9_.-]*(:[A-Za-z0-9_][A-Za-z0-9_.-]*)?$", "u");
-const pattern91 = new RegExp("^[A-Za-z0-9:_.\\\\@-]+$", "u");
+const pattern77 = new RegExp("^[a-z0-9][a-z0-9.-]*(:[0-9]+)?\\/[a-z0-9._/-]+(:[A-Za-z0-9._-]+)?@sha256:[0-9a-f]{64}$", "u");
+const pattern80 = new RegExp("^[^\\n\\r\\0]*$", "u");
+const pattern84 = new RegExp("^([0-9a-f.:[\\]]+:)?[0-9]{1,5}:[0-9]{1,5}(\\/(tcp|udp))?$", "u");
+const pattern86 = new RegExp("^\\/[^:]*:\\/[^:]*(:[a-zA-Z,]+)?$", "u");
+const pattern88 = new RegExp("^[a-z0-9][a-z0-9_.:-]*$", "u");
+const pattern90 = new RegExp("^[A-Za-z0-9_][A-Za-z0-9_.-]*(:[A-Za-z0-9_][A-Za-z0-9_.-]*)?$", "u");
+const pattern93 = new RegExp("^[A-Za-z0-9:_.\\\\@-]+$", "u");
 
 function validate33(data, {instancePath=""}={}){
 let vErrors = null;
@@ -8226,7 +8454,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(isString(data0)){
-if(!pattern71.test(data0)){
+if(!pattern73.test(data0)){
 return refuse(validate33, instancePath+"/name", texts[98]);
 }
 }
@@ -8245,7 +8473,7 @@ let data1 = data.image;
 const _errs4 = errors;
 if(errors === _errs4){
 if(isString(data1)){
-if(!pattern75.test(data1)){
+if(!pattern77.test(data1)){
 return refuse(validate33, instancePath+"/image", texts[99]);
 }
 else {
@@ -8358,12 +8586,12 @@ let data7 = data6[i0];
 const _errs17 = errors;
 if(errors === _errs17){
 if(isString(data7)){
-if(!pattern78.test(data7)){
+if(!pattern80.test(data7)){
 return refuse(validate33, instancePath+"/command/" + i0, texts[100]);
 }
 else {
 if(isLonger(data7, 4096)){
-return refuse(validate33, instancePath+"/command/" + i0, texts[42]);
+return refuse(validate33, instancePath+"/command/" + i0, texts[33]);
 }
 }
 }
@@ -8392,7 +8620,7 @@ for(const key2 in data8){
 const _errs21 = errors;
 if(errors === _errs21){
 if(isString(key2)){
-if(!pattern70.test(key2)){
+if(!pattern72.test(key2)){
 vErrors = noted(vErrors, instancePath+"/environment", texts[97]);
 errors++;
 }
@@ -8417,7 +8645,7 @@ let data9 = data8[key3];
 const _errs24 = errors;
 if(errors === _errs24){
 if(isString(data9)){
-if(!pattern78.test(data9)){
+if(!pattern80.test(data9)){
 return refuse(validate33, instancePath+"/environment/" + key3.replace(/[~/]/g, escaped), texts[100]);
 }
 else {
@@ -8458,7 +8686,7 @@ let data11 = data10[i1];
 const _errs28 = errors;
 const _errs30 = errors;
 if(isString(data11)){
-if(!pattern78.test(data11)){
+if(!pattern80.test(data11)){
 return refuse(validate33, instancePath+"/ports/" + i1, texts[100]);
 }
 }
@@ -8466,7 +8694,7 @@ var valid6 = _errs30 === errors;
 if(valid6){
 const _errs31 = errors;
 if(isString(data11)){
-if(!pattern82.test(data11)){
+if(!pattern84.test(data11)){
 return refuse(validate33, instancePath+"/ports/" + i1, texts[101]);
 }
 }
@@ -8475,7 +8703,7 @@ var valid6 = _errs31 === errors;
 if(errors === _errs28){
 if(isString(data11)){
 if(isLonger(data11, 4096)){
-return refuse(validate33, instancePath+"/ports/" + i1, texts[42]);
+return refuse(validate33, instancePath+"/ports/" + i1, texts[33]);
 }
 }
 else {
@@ -8510,7 +8738,7 @@ let data13 = data12[i2];
 const _errs34 = errors;
 const _errs36 = errors;
 if(isString(data13)){
-if(!pattern78.test(data13)){
+if(!pattern80.test(data13)){
 return refuse(validate33, instancePath+"/volumes/" + i2, texts[100]);
 }
 }
@@ -8518,7 +8746,7 @@ var valid8 = _errs36 === errors;
 if(valid8){
 const _errs37 = errors;
 if(isString(data13)){
-if(!pattern84.test(data13)){
+if(!pattern86.test(data13)){
 return refuse(validate33, instancePath+"/volumes/" + i2, texts[102]);
 }
 }
@@ -8527,7 +8755,7 @@ var valid8 = _errs37 === errors;
 if(errors === _errs34){
 if(isString(data13)){
 if(isLonger(data13, 4096)){
-return refuse(validate33, instancePath+"/volumes/" + i2, texts[42]);
+return refuse(validate33, instancePath+"/volumes/" + i2, texts[33]);
 }
 }
 else {
@@ -8552,7 +8780,7 @@ let data14 = data.network;
 const _errs38 = errors;
 const _errs40 = errors;
 if(isString(data14)){
-if(!pattern78.test(data14)){
+if(!pattern80.test(data14)){
 return refuse(validate33, instancePath+"/network", texts[100]);
 }
 }
@@ -8560,7 +8788,7 @@ var valid9 = _errs40 === errors;
 if(valid9){
 const _errs41 = errors;
 if(isString(data14)){
-if(!pattern86.test(data14)){
+if(!pattern88.test(data14)){
 return refuse(validate33, instancePath+"/network", texts[103]);
 }
 }
@@ -8569,7 +8797,7 @@ var valid9 = _errs41 === errors;
 if(errors === _errs38){
 if(isString(data14)){
 if(isLonger(data14, 4096)){
-return refuse(validate33, instancePath+"/network", texts[42]);
+return refuse(validate33, instancePath+"/network", texts[33]);
 }
 }
 else {
@@ -8587,7 +8815,7 @@ let data15 = data.user;
 const _errs42 = errors;
 const _errs44 = errors;
 if(isString(data15)){
-if(!pattern78.test(data15)){
+if(!pattern80.test(data15)){
 return refuse(validate33, instancePath+"/user", texts[100]);
 }
 }
@@ -8595,7 +8823,7 @@ var valid10 = _errs44 === errors;
 if(valid10){
 const _errs45 = errors;
 if(isString(data15)){
-if(!pattern88.test(data15)){
+if(!pattern90.test(data15)){
 return refuse(validate33, instancePath+"/user", texts[104]);
 }
 }
@@ -8604,7 +8832,7 @@ var valid10 = _errs45 === errors;
 if(errors === _errs42){
 if(isString(data15)){
 if(isLonger(data15, 4096)){
-return refuse(validate33, instancePath+"/user", texts[42]);
+return refuse(validate33, instancePath+"/user", texts[33]);
 }
 }
 else {
@@ -8638,12 +8866,12 @@ let data18 = data17[i3];
 const _errs50 = errors;
 if(errors === _errs50){
 if(isString(data18)){
-if(!pattern78.test(data18)){
+if(!pattern80.test(data18)){
 return refuse(validate33, instancePath+"/options/" + i3, texts[100]);
 }
 else {
 if(isLonger(data18, 4096)){
-return refuse(validate33, instancePath+"/options/" + i3, texts[42]);
+return refuse(validate33, instancePath+"/options/" + i3, texts[33]);
 }
 }
 }
@@ -8679,7 +8907,7 @@ let data20 = data19[i4];
 const _errs54 = errors;
 const _errs56 = errors;
 if(isString(data20)){
-if(!pattern78.test(data20)){
+if(!pattern80.test(data20)){
 return refuse(validate33, instancePath+"/after/" + i4, texts[100]);
 }
 }
@@ -8687,7 +8915,7 @@ var valid13 = _errs56 === errors;
 if(valid13){
 const _errs57 = errors;
 if(isString(data20)){
-if(!pattern91.test(data20)){
+if(!pattern93.test(data20)){
 return refuse(validate33, instancePath+"/after/" + i4, texts[105]);
 }
 }
@@ -8696,7 +8924,7 @@ var valid13 = _errs57 === errors;
 if(errors === _errs54){
 if(isString(data20)){
 if(isLonger(data20, 4096)){
-return refuse(validate33, instancePath+"/after/" + i4, texts[42]);
+return refuse(validate33, instancePath+"/after/" + i4, texts[33]);
 }
 }
 else {
@@ -8760,8 +8988,8 @@ return errors === 0;
 
 export const params_cron = validate34;
 const schema44 = {};
-const pattern92 = new RegExp("^[A-Za-z0-9_-]+$", "u");
-const pattern94 = new RegExp("^[^\\n\\r]*$", "u");
+const pattern94 = new RegExp("^[A-Za-z0-9_-]+$", "u");
+const pattern96 = new RegExp("^[^\\n\\r]*$", "u");
 
 function validate34(data, {instancePath=""}={}){
 let vErrors = null;
@@ -8789,7 +9017,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(isString(data0)){
-if(!pattern92.test(data0)){
+if(!pattern94.test(data0)){
 return refuse(validate34, instancePath+"/name", texts[107]);
 }
 else {
@@ -8831,7 +9059,7 @@ let data2 = data.user;
 const _errs6 = errors;
 if(errors === _errs6){
 if(isString(data2)){
-if(!pattern57.test(data2)){
+if(!pattern59.test(data2)){
 return refuse(validate34, instancePath+"/user", texts[86]);
 }
 }
@@ -8846,7 +9074,7 @@ let data3 = data.command;
 const _errs8 = errors;
 if(errors === _errs8){
 if(isString(data3)){
-if(!pattern94.test(data3)){
+if(!pattern96.test(data3)){
 return refuse(validate34, instancePath+"/command", texts[108]);
 }
 else {
@@ -8879,7 +9107,7 @@ for(const key1 in data4){
 const _errs12 = errors;
 if(errors === _errs12){
 if(isString(key1)){
-if(!pattern70.test(key1)){
+if(!pattern72.test(key1)){
 vErrors = noted(vErrors, instancePath+"/environment", texts[97]);
 errors++;
 }
@@ -8904,7 +9132,7 @@ let data5 = data4[key2];
 const _errs15 = errors;
 if(errors === _errs15){
 if(isString(data5)){
-if(!pattern94.test(data5)){
+if(!pattern96.test(data5)){
 return refuse(validate34, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[108]);
 }
 else {
@@ -8972,12 +9200,12 @@ if(data.path !== undefined){
 let data0 = data.path;
 if(true){
 if(isString(data0)){
-if(!pattern36.test(data0)){
+if(!pattern38.test(data0)){
 return refuse(validate35, instancePath+"/path", texts[65]);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate35, instancePath+"/path", texts[42]);
+return refuse(validate35, instancePath+"/path", texts[33]);
 }
 }
 }
@@ -8995,7 +9223,7 @@ if(data.owner !== undefined){
 let data1 = data.owner;
 if(true){
 if(isString(data1)){
-if(!pattern53.test(data1)){
+if(!pattern55.test(data1)){
 return refuse(validate35, instancePath+"/owner", texts[82]);
 }
 }
@@ -9013,7 +9241,7 @@ if(data.group !== undefined){
 let data2 = data.group;
 if(true){
 if(isString(data2)){
-if(!pattern53.test(data2)){
+if(!pattern55.test(data2)){
 return refuse(validate35, instancePath+"/group", texts[82]);
 }
 }
@@ -9076,7 +9304,7 @@ return errors === 0;
 
 export const params_dnfModule = validate36;
 const schema46 = {};
-const pattern100 = new RegExp("^[A-Za-z0-9][\\w.+-]{0,63}$", "u");
+const pattern102 = new RegExp("^[A-Za-z0-9][\\w.+-]{0,63}$", "u");
 
 function validate36(data, {instancePath=""}={}){
 let vErrors = null;
@@ -9101,7 +9329,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(isString(data0)){
-if(!pattern100.test(data0)){
+if(!pattern102.test(data0)){
 return refuse(validate36, instancePath+"/name", texts[110]);
 }
 }
@@ -9123,7 +9351,7 @@ let valid1 = false;
 const _errs6 = errors;
 if(errors === _errs6){
 if(isString(data1)){
-if(!pattern100.test(data1)){
+if(!pattern102.test(data1)){
 vErrors = noted(vErrors, instancePath+"/stream", texts[110]);
 errors++;
 }
@@ -9182,8 +9410,8 @@ return errors === 0;
 
 export const params_dnfRepository = validate37;
 const schema47 = {"properties":{"name":0,"urls":0,"metalink":0,"mirrorlist":0,"key":0,"keyFile":0,"trusted":0,"signedMetadata":0,"priority":0,"moduleHotfixes":0}};
-const pattern102 = new RegExp("^[A-Za-z0-9][\\w.-]{0,63}$", "u");
-const pattern103 = new RegExp("^(https?:\\/\\/[^\\s/@,]+(\\/[^\\s,]*)?|file:\\/\\/\\/[^\\s,]*)$", "u");
+const pattern104 = new RegExp("^[A-Za-z0-9][\\w.-]{0,63}$", "u");
+const pattern105 = new RegExp("^(https?:\\/\\/[^\\s/@,]+(\\/[^\\s,]*)?|file:\\/\\/\\/[^\\s,]*)$", "u");
 
 function validate37(data, {instancePath=""}={}){
 let vErrors = null;
@@ -9215,7 +9443,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern102.test(data0)){
+if(!pattern104.test(data0)){
 return refuse(validate37, instancePath+"/name", texts[111]);
 }
 }
@@ -9238,7 +9466,7 @@ return refuse(validate37, instancePath+"/urls", texts[69]);
 }
 else {
 if(data1.length < 1){
-return refuse(validate37, instancePath+"/urls", texts[35]);
+return refuse(validate37, instancePath+"/urls", texts[36]);
 }
 else {
 var valid1 = true;
@@ -9247,7 +9475,7 @@ for(let i0=0; i0<len0; i0++){
 let data2 = data1[i0];
 if(true){
 if(isString(data2)){
-if(!pattern103.test(data2)){
+if(!pattern105.test(data2)){
 return refuse(validate37, instancePath+"/urls/" + i0, texts[112]);
 }
 else {
@@ -9282,7 +9510,7 @@ if(data.metalink !== undefined){
 let data3 = data.metalink;
 if(true){
 if(isString(data3)){
-if(!pattern103.test(data3)){
+if(!pattern105.test(data3)){
 return refuse(validate37, instancePath+"/metalink", texts[112]);
 }
 else {
@@ -9305,7 +9533,7 @@ if(data.mirrorlist !== undefined){
 let data4 = data.mirrorlist;
 if(true){
 if(isString(data4)){
-if(!pattern103.test(data4)){
+if(!pattern105.test(data4)){
 return refuse(validate37, instancePath+"/mirrorlist", texts[112]);
 }
 else {
@@ -9328,7 +9556,7 @@ if(data.key !== undefined){
 let data5 = data.key;
 if(true){
 if(isString(data5)){
-if(!pattern44.test(data5)){
+if(!pattern46.test(data5)){
 return refuse(validate37, instancePath+"/key", texts[73]);
 }
 else {
@@ -9351,12 +9579,12 @@ if(data.keyFile !== undefined){
 let data6 = data.keyFile;
 if(true){
 if(isString(data6)){
-if(!pattern36.test(data6)){
+if(!pattern38.test(data6)){
 return refuse(validate37, instancePath+"/keyFile", texts[65]);
 }
 else {
 if(isLonger(data6, 4096)){
-return refuse(validate37, instancePath+"/keyFile", texts[42]);
+return refuse(validate37, instancePath+"/keyFile", texts[33]);
 }
 }
 }
@@ -9433,9 +9661,9 @@ return errors === 0;
 
 export const params_dnsRecord = validate38;
 const schema48 = {};
-const pattern108 = new RegExp("^(\\*\\.)?[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?(\\.[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?)+$", "u");
-const pattern109 = new RegExp("^[^\\p{Cc}]*$", "u");
-const pattern110 = new RegExp("^[A-Za-z0-9:][A-Za-z0-9:.-]*$", "u");
+const pattern110 = new RegExp("^(\\*\\.)?[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?(\\.[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?)+$", "u");
+const pattern111 = new RegExp("^[^\\p{Cc}]*$", "u");
+const pattern112 = new RegExp("^[A-Za-z0-9:][A-Za-z0-9:.-]*$", "u");
 
 function validate38(data, {instancePath=""}={}){
 let vErrors = null;
@@ -9467,7 +9695,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern108.test(data0)){
+if(!pattern110.test(data0)){
 return refuse(validate38, instancePath+"/name", texts[114]);
 }
 else {
@@ -9504,7 +9732,7 @@ return refuse(validate38, instancePath+"/values", texts[81]);
 }
 else {
 if(data2.length < 1){
-return refuse(validate38, instancePath+"/values", texts[35]);
+return refuse(validate38, instancePath+"/values", texts[36]);
 }
 else {
 var valid1 = true;
@@ -9513,7 +9741,7 @@ for(let i0=0; i0<len0; i0++){
 let data3 = data2[i0];
 if(true){
 if(isString(data3)){
-if(!pattern109.test(data3)){
+if(!pattern111.test(data3)){
 return refuse(validate38, instancePath+"/values/" + i0, texts[115]);
 }
 else {
@@ -9571,7 +9799,7 @@ if(data.server !== undefined){
 let data5 = data.server;
 if(true){
 if(isString(data5)){
-if(!pattern110.test(data5)){
+if(!pattern112.test(data5)){
 return refuse(validate38, instancePath+"/server", texts[118]);
 }
 else {
@@ -9597,7 +9825,7 @@ return refuse(validate38, instancePath+"/port", texts[3]);
 if(true){
 if(isNumber(data6)){
 if(data6 > 65535 || isNaN(data6)){
-return refuse(validate38, instancePath+"/port", texts[37]);
+return refuse(validate38, instancePath+"/port", texts[38]);
 }
 else {
 if(data6 < 1 || isNaN(data6)){
@@ -9612,12 +9840,12 @@ if(data.keyFile !== undefined){
 let data7 = data.keyFile;
 if(true){
 if(isString(data7)){
-if(!pattern36.test(data7)){
+if(!pattern38.test(data7)){
 return refuse(validate38, instancePath+"/keyFile", texts[65]);
 }
 else {
 if(isLonger(data7, 4096)){
-return refuse(validate38, instancePath+"/keyFile", texts[42]);
+return refuse(validate38, instancePath+"/keyFile", texts[33]);
 }
 }
 }
@@ -9649,7 +9877,7 @@ return errors === 0;
 
 export const params_exclusive = validate39;
 const schema49 = {};
-const pattern113 = new RegExp("^[^/](.*[^/])?$", "u");
+const pattern115 = new RegExp("^[^/](.*[^/])?$", "u");
 
 function validate39(data, {instancePath=""}={}){
 let vErrors = null;
@@ -9675,12 +9903,12 @@ if(data.path !== undefined){
 let data0 = data.path;
 if(true){
 if(isString(data0)){
-if(!pattern36.test(data0)){
+if(!pattern38.test(data0)){
 return refuse(validate39, instancePath+"/path", texts[65]);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate39, instancePath+"/path", texts[42]);
+return refuse(validate39, instancePath+"/path", texts[33]);
 }
 }
 }
@@ -9707,12 +9935,12 @@ for(let i0=0; i0<len0; i0++){
 let data2 = data1[i0];
 if(true){
 if(isString(data2)){
-if(!pattern113.test(data2)){
+if(!pattern115.test(data2)){
 return refuse(validate39, instancePath+"/except/" + i0, texts[119]);
 }
 else {
 if(isLonger(data2, 4096)){
-return refuse(validate39, instancePath+"/except/" + i0, texts[42]);
+return refuse(validate39, instancePath+"/except/" + i0, texts[33]);
 }
 else {
 if(data2.length < 1){
@@ -9751,9 +9979,9 @@ return errors === 0;
 
 export const params_file = validate40;
 const schema50 = {"properties":{"path":0,"content":0,"encoding":0,"seed":0,"keys":0,"absentKeys":0,"format":0,"lines":0,"blocks":0,"marks":0,"comment":0,"owner":0,"group":0,"mode":0,"keepOwnership":0,"replacesLink":0,"validate":0}};
-const pattern115 = new RegExp("^[^\\s#]\\S*( \\S+)*$", "u");
-const pattern118 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._:/-]*( [A-Za-z0-9._:/-]+)*$", "u");
-const pattern119 = new RegExp("^[^\\s\\w]+$", "u");
+const pattern117 = new RegExp("^[^\\s#]\\S*( \\S+)*$", "u");
+const pattern120 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._:/-]*( [A-Za-z0-9._:/-]+)*$", "u");
+const pattern121 = new RegExp("^[^\\s\\w]+$", "u");
 
 function validate40(data, {instancePath=""}={}){
 let vErrors = null;
@@ -9781,12 +10009,12 @@ let data0 = data.path;
 const _errs2 = errors;
 if(errors === _errs2){
 if(isString(data0)){
-if(!pattern36.test(data0)){
+if(!pattern38.test(data0)){
 return refuse(validate40, instancePath+"/path", texts[65]);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate40, instancePath+"/path", texts[42]);
+return refuse(validate40, instancePath+"/path", texts[33]);
 }
 }
 }
@@ -9857,7 +10085,7 @@ for(const key1 in data4){
 const _errs12 = errors;
 if(errors === _errs12){
 if(isString(key1)){
-if(!pattern115.test(key1)){
+if(!pattern117.test(key1)){
 vErrors = noted(vErrors, instancePath+"/keys", texts[121]);
 errors++;
 }
@@ -10005,7 +10233,7 @@ let data7 = data6[i0];
 const _errs34 = errors;
 if(errors === _errs34){
 if(isString(data7)){
-if(!pattern115.test(data7)){
+if(!pattern117.test(data7)){
 return refuse(validate40, instancePath+"/absentKeys/" + i0, texts[121]);
 }
 else {
@@ -10084,7 +10312,7 @@ let data11 = data10.line;
 const _errs43 = errors;
 if(errors === _errs43){
 if(isString(data11)){
-if(!pattern94.test(data11)){
+if(!pattern96.test(data11)){
 return refuse(validate40, instancePath+"/lines/" + i1+"/line", texts[108]);
 }
 else {
@@ -10233,7 +10461,7 @@ for(const key5 in data17){
 const _errs57 = errors;
 if(errors === _errs57){
 if(isString(key5)){
-if(!pattern118.test(key5)){
+if(!pattern120.test(key5)){
 vErrors = noted(vErrors, instancePath+"/blocks", texts[123]);
 errors++;
 }
@@ -10309,7 +10537,7 @@ let data20 = data.comment;
 const _errs64 = errors;
 if(errors === _errs64){
 if(isString(data20)){
-if(!pattern119.test(data20)){
+if(!pattern121.test(data20)){
 return refuse(validate40, instancePath+"/comment", texts[125]);
 }
 else {
@@ -10333,7 +10561,7 @@ let data21 = data.owner;
 const _errs66 = errors;
 if(errors === _errs66){
 if(isString(data21)){
-if(!pattern53.test(data21)){
+if(!pattern55.test(data21)){
 return refuse(validate40, instancePath+"/owner", texts[82]);
 }
 }
@@ -10352,7 +10580,7 @@ let data22 = data.group;
 const _errs68 = errors;
 if(errors === _errs68){
 if(isString(data22)){
-if(!pattern53.test(data22)){
+if(!pattern55.test(data22)){
 return refuse(validate40, instancePath+"/group", texts[82]);
 }
 }
@@ -10422,7 +10650,7 @@ return refuse(validate40, instancePath+"/validate", texts[47]);
 }
 else {
 if(data26.length < 1){
-return refuse(validate40, instancePath+"/validate", texts[35]);
+return refuse(validate40, instancePath+"/validate", texts[36]);
 }
 else {
 var valid10 = true;
@@ -10486,7 +10714,7 @@ return errors === 0;
 
 export const params_filesystem = validate41;
 const schema51 = {};
-const pattern123 = new RegExp("^[A-Za-z0-9_.-]{1,12}$", "u");
+const pattern125 = new RegExp("^[A-Za-z0-9_.-]{1,12}$", "u");
 
 function validate41(data, {instancePath=""}={}){
 let vErrors = null;
@@ -10509,12 +10737,12 @@ if(data.device !== undefined){
 let data0 = data.device;
 if(true){
 if(isString(data0)){
-if(!pattern36.test(data0)){
+if(!pattern38.test(data0)){
 return refuse(validate41, instancePath+"/device", texts[65]);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate41, instancePath+"/device", texts[42]);
+return refuse(validate41, instancePath+"/device", texts[33]);
 }
 }
 }
@@ -10546,7 +10774,7 @@ if(data.label !== undefined){
 let data2 = data.label;
 if(true){
 if(isString(data2)){
-if(!pattern123.test(data2)){
+if(!pattern125.test(data2)){
 return refuse(validate41, instancePath+"/label", texts[127]);
 }
 }
@@ -10569,7 +10797,7 @@ return refuse(validate41, instancePath+"/options", texts[47]);
 }
 else {
 if(data3.length < 1){
-return refuse(validate41, instancePath+"/options", texts[35]);
+return refuse(validate41, instancePath+"/options", texts[36]);
 }
 else {
 var valid1 = true;
@@ -10630,10 +10858,10 @@ return errors === 0;
 
 export const params_firewall = validate42;
 const schema52 = {};
-const pattern124 = new RegExp("^[a-z][a-z0-9_]{0,30}$", "u");
-const pattern125 = new RegExp("^\\d{1,5}-\\d{1,5}$", "u");
-const pattern126 = new RegExp("^(\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-fA-F:]*:[0-9a-fA-F:.]*)(\\/\\d{1,3})?$", "u");
-const pattern127 = new RegExp("^[\\w .,:()/-]+$", "u");
+const pattern126 = new RegExp("^[a-z][a-z0-9_]{0,30}$", "u");
+const pattern127 = new RegExp("^\\d{1,5}-\\d{1,5}$", "u");
+const pattern128 = new RegExp("^(\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-fA-F:]*:[0-9a-fA-F:.]*)(\\/\\d{1,3})?$", "u");
+const pattern129 = new RegExp("^[\\w .,:()/-]+$", "u");
 
 function validate42(data, {instancePath=""}={}){
 let vErrors = null;
@@ -10676,7 +10904,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(isString(data0)){
-if(!pattern124.test(data0)){
+if(!pattern126.test(data0)){
 return refuse(validate42, instancePath+"/name", texts[128]);
 }
 }
@@ -10739,7 +10967,7 @@ return refuse(validate42, instancePath+"/ingress/" + i0+"/ports", texts[81]);
 }
 else {
 if(data4.length < 1){
-return refuse(validate42, instancePath+"/ingress/" + i0+"/ports", texts[35]);
+return refuse(validate42, instancePath+"/ingress/" + i0+"/ports", texts[36]);
 }
 else {
 var valid3 = true;
@@ -10757,7 +10985,7 @@ errors++;
 if(errors === _errs15){
 if(isNumber(data5)){
 if(data5 > 65535 || isNaN(data5)){
-vErrors = noted(vErrors, instancePath+"/ingress/" + i0+"/ports/" + i1, texts[37]);
+vErrors = noted(vErrors, instancePath+"/ingress/" + i0+"/ports/" + i1, texts[38]);
 errors++;
 }
 else {
@@ -10773,7 +11001,7 @@ valid4 = valid4 || _valid0;
 const _errs17 = errors;
 if(errors === _errs17){
 if(isString(data5)){
-if(!pattern125.test(data5)){
+if(!pattern127.test(data5)){
 vErrors = noted(vErrors, instancePath+"/ingress/" + i0+"/ports/" + i1, texts[129]);
 errors++;
 }
@@ -10830,7 +11058,7 @@ return refuse(validate42, instancePath+"/ingress/" + i0+"/peers", texts[29]);
 }
 else {
 if(data6.length < 1){
-return refuse(validate42, instancePath+"/ingress/" + i0+"/peers", texts[35]);
+return refuse(validate42, instancePath+"/ingress/" + i0+"/peers", texts[36]);
 }
 else {
 var valid5 = true;
@@ -10840,7 +11068,7 @@ let data7 = data6[i2];
 const _errs21 = errors;
 if(errors === _errs21){
 if(isString(data7)){
-if(!pattern126.test(data7)){
+if(!pattern128.test(data7)){
 return refuse(validate42, instancePath+"/ingress/" + i0+"/peers/" + i2, texts[130]);
 }
 }
@@ -10881,7 +11109,7 @@ let data9 = data2.comment;
 const _errs25 = errors;
 if(errors === _errs25){
 if(isString(data9)){
-if(!pattern127.test(data9)){
+if(!pattern129.test(data9)){
 return refuse(validate42, instancePath+"/ingress/" + i0+"/comment", texts[131]);
 }
 else {
@@ -10971,7 +11199,7 @@ return refuse(validate42, instancePath+"/egress/" + i3+"/ports", texts[81]);
 }
 else {
 if(data13.length < 1){
-return refuse(validate42, instancePath+"/egress/" + i3+"/ports", texts[35]);
+return refuse(validate42, instancePath+"/egress/" + i3+"/ports", texts[36]);
 }
 else {
 var valid8 = true;
@@ -10989,7 +11217,7 @@ errors++;
 if(errors === _errs38){
 if(isNumber(data14)){
 if(data14 > 65535 || isNaN(data14)){
-vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/ports/" + i4, texts[37]);
+vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/ports/" + i4, texts[38]);
 errors++;
 }
 else {
@@ -11005,7 +11233,7 @@ valid9 = valid9 || _valid1;
 const _errs40 = errors;
 if(errors === _errs40){
 if(isString(data14)){
-if(!pattern125.test(data14)){
+if(!pattern127.test(data14)){
 vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/ports/" + i4, texts[129]);
 errors++;
 }
@@ -11062,7 +11290,7 @@ return refuse(validate42, instancePath+"/egress/" + i3+"/peers", texts[29]);
 }
 else {
 if(data15.length < 1){
-return refuse(validate42, instancePath+"/egress/" + i3+"/peers", texts[35]);
+return refuse(validate42, instancePath+"/egress/" + i3+"/peers", texts[36]);
 }
 else {
 var valid10 = true;
@@ -11075,7 +11303,7 @@ let valid11 = false;
 const _errs46 = errors;
 if(errors === _errs46){
 if(isString(data16)){
-if(!pattern126.test(data16)){
+if(!pattern128.test(data16)){
 vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/peers/" + i5, texts[130]);
 errors++;
 }
@@ -11148,7 +11376,7 @@ let data18 = data11.comment;
 const _errs52 = errors;
 if(errors === _errs52){
 if(isString(data18)){
-if(!pattern127.test(data18)){
+if(!pattern129.test(data18)){
 return refuse(validate42, instancePath+"/egress/" + i3+"/comment", texts[131]);
 }
 else {
@@ -11172,7 +11400,7 @@ let data19 = data11.user;
 const _errs54 = errors;
 if(errors === _errs54){
 if(isString(data19)){
-if(!pattern53.test(data19)){
+if(!pattern55.test(data19)){
 return refuse(validate42, instancePath+"/egress/" + i3+"/user", texts[82]);
 }
 }
@@ -11288,8 +11516,8 @@ return errors === 0;
 
 export const params_git = validate43;
 const schema53 = {};
-const pattern133 = new RegExp("^[^-\\s][^\\n\\r\\0]*$", "u");
-const pattern134 = new RegExp("^[\\w][\\w.+/@-]*$", "u");
+const pattern135 = new RegExp("^[^-\\s][^\\n\\r\\0]*$", "u");
+const pattern136 = new RegExp("^[\\w][\\w.+/@-]*$", "u");
 
 function validate43(data, {instancePath=""}={}){
 let vErrors = null;
@@ -11314,12 +11542,12 @@ let data0 = data.path;
 const _errs2 = errors;
 if(errors === _errs2){
 if(isString(data0)){
-if(!pattern36.test(data0)){
+if(!pattern38.test(data0)){
 return refuse(validate43, instancePath+"/path", texts[65]);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate43, instancePath+"/path", texts[42]);
+return refuse(validate43, instancePath+"/path", texts[33]);
 }
 }
 }
@@ -11338,12 +11566,12 @@ let data1 = data.repository;
 const _errs4 = errors;
 if(errors === _errs4){
 if(isString(data1)){
-if(!pattern133.test(data1)){
+if(!pattern135.test(data1)){
 return refuse(validate43, instancePath+"/repository", texts[133]);
 }
 else {
 if(isLonger(data1, 2048)){
-return refuse(validate43, instancePath+"/repository", texts[41]);
+return refuse(validate43, instancePath+"/repository", texts[42]);
 }
 }
 }
@@ -11362,12 +11590,12 @@ let data2 = data.ref;
 const _errs6 = errors;
 if(errors === _errs6){
 if(isString(data2)){
-if(!pattern134.test(data2)){
+if(!pattern136.test(data2)){
 return refuse(validate43, instancePath+"/ref", texts[134]);
 }
 else {
 if(isLonger(data2, 255)){
-return refuse(validate43, instancePath+"/ref", texts[36]);
+return refuse(validate43, instancePath+"/ref", texts[37]);
 }
 }
 }
@@ -11410,7 +11638,7 @@ let data4 = data.user;
 const _errs10 = errors;
 if(errors === _errs10){
 if(isString(data4)){
-if(!pattern53.test(data4)){
+if(!pattern55.test(data4)){
 return refuse(validate43, instancePath+"/user", texts[82]);
 }
 }
@@ -11433,7 +11661,7 @@ for(const key1 in data5){
 const _errs14 = errors;
 if(errors === _errs14){
 if(isString(key1)){
-if(!pattern70.test(key1)){
+if(!pattern72.test(key1)){
 vErrors = noted(vErrors, instancePath+"/environment", texts[97]);
 errors++;
 }
@@ -11500,7 +11728,7 @@ return errors === 0;
 
 export const params_group = validate44;
 const schema54 = {};
-const pattern137 = new RegExp("^[A-Za-z_][A-Za-z0-9_.-]*\\$?$", "u");
+const pattern139 = new RegExp("^[A-Za-z_][A-Za-z0-9_.-]*\\$?$", "u");
 
 function validate44(data, {instancePath=""}={}){
 let vErrors = null;
@@ -11526,7 +11754,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern137.test(data0)){
+if(!pattern139.test(data0)){
 return refuse(validate44, instancePath+"/name", texts[135]);
 }
 else {
@@ -11621,12 +11849,12 @@ if(data.path !== undefined){
 let data0 = data.path;
 if(true){
 if(isString(data0)){
-if(!pattern36.test(data0)){
+if(!pattern38.test(data0)){
 return refuse(validate45, instancePath+"/path", texts[65]);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate45, instancePath+"/path", texts[42]);
+return refuse(validate45, instancePath+"/path", texts[33]);
 }
 }
 }
@@ -11667,7 +11895,7 @@ return refuse(validate45, instancePath+"/apply", texts[47]);
 }
 else {
 if(data2.length < 1){
-return refuse(validate45, instancePath+"/apply", texts[35]);
+return refuse(validate45, instancePath+"/apply", texts[36]);
 }
 else {
 var valid1 = true;
@@ -11705,7 +11933,7 @@ if(valid0){
 let data4 = data.owner;
 if(true){
 if(isString(data4)){
-if(!pattern53.test(data4)){
+if(!pattern55.test(data4)){
 return refuse(validate45, instancePath+"/owner", texts[82]);
 }
 }
@@ -11718,7 +11946,7 @@ if(valid0){
 let data5 = data.group;
 if(true){
 if(isString(data5)){
-if(!pattern53.test(data5)){
+if(!pattern55.test(data5)){
 return refuse(validate45, instancePath+"/group", texts[82]);
 }
 }
@@ -11755,7 +11983,7 @@ return refuse(validate45, instancePath+"/validate", texts[47]);
 }
 else {
 if(data7.length < 1){
-return refuse(validate45, instancePath+"/validate", texts[35]);
+return refuse(validate45, instancePath+"/validate", texts[36]);
 }
 else {
 var valid2 = true;
@@ -11827,7 +12055,7 @@ return errors === 0;
 
 export const params_hostname = validate46;
 const schema56 = {};
-const pattern141 = new RegExp("^[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?(\\.[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?)*$", "u");
+const pattern143 = new RegExp("^[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?(\\.[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?)*$", "u");
 
 function validate46(data, {instancePath=""}={}){
 let vErrors = null;
@@ -11850,7 +12078,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern141.test(data0)){
+if(!pattern143.test(data0)){
 return refuse(validate46, instancePath+"/name", texts[138]);
 }
 else {
@@ -11877,9 +12105,9 @@ return errors === 0;
 
 export const params_hostsEntry = validate47;
 const schema57 = {};
-const pattern142 = new RegExp("^[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?)*$", "u");
-const pattern143 = new RegExp("^(?:(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])\\.){3}(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])$", "u");
-const pattern144 = new RegExp("^(([0-9a-fA-F]{1,4}:){7}[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,7}:|([0-9a-fA-F]{1,4}:){1,6}:[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,5}(:[0-9a-fA-F]{1,4}){1,2}|([0-9a-fA-F]{1,4}:){1,4}(:[0-9a-fA-F]{1,4}){1,3}|([0-9a-fA-F]{1,4}:){1,3}(:[0-9a-fA-F]{1,4}){1,4}|([0-9a-fA-F]{1,4}:){1,2}(:[0-9a-fA-F]{1,4}){1,5}|[0-9a-fA-F]{1,4}:((:[0-9a-fA-F]{1,4}){1,6})|:((:[0-9a-fA-F]{1,4}){1,7}|:))$", "u");
+const pattern144 = new RegExp("^[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?)*$", "u");
+const pattern145 = new RegExp("^(?:(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])\\.){3}(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])$", "u");
+const pattern146 = new RegExp("^(([0-9a-fA-F]{1,4}:){7}[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,7}:|([0-9a-fA-F]{1,4}:){1,6}:[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,5}(:[0-9a-fA-F]{1,4}){1,2}|([0-9a-fA-F]{1,4}:){1,4}(:[0-9a-fA-F]{1,4}){1,3}|([0-9a-fA-F]{1,4}:){1,3}(:[0-9a-fA-F]{1,4}){1,4}|([0-9a-fA-F]{1,4}:){1,2}(:[0-9a-fA-F]{1,4}){1,5}|[0-9a-fA-F]{1,4}:((:[0-9a-fA-F]{1,4}){1,6})|:((:[0-9a-fA-F]{1,4}){1,7}|:))$", "u");
 
 function validate47(data, {instancePath=""}={}){
 let vErrors = null;
@@ -11907,7 +12135,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(isString(data0)){
-if(!pattern142.test(data0)){
+if(!pattern144.test(data0)){
 return refuse(validate47, instancePath+"/name", texts[139]);
 }
 else {
@@ -11938,7 +12166,7 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(errors === _errs8){
 if(isString(data1)){
-if(!pattern143.test(data1)){
+if(!pattern145.test(data1)){
 vErrors = noted(vErrors, instancePath+"/address", texts[140]);
 errors++;
 }
@@ -11955,7 +12183,7 @@ const _errs10 = errors;
 if(errors === _errs10){
 if(errors === _errs10){
 if(isString(data1)){
-if(!pattern144.test(data1)){
+if(!pattern146.test(data1)){
 vErrors = noted(vErrors, instancePath+"/address", texts[141]);
 errors++;
 }
@@ -11994,7 +12222,7 @@ errors++;
 }
 else {
 if(data1.length < 1){
-vErrors = noted(vErrors, instancePath+"/address", texts[35]);
+vErrors = noted(vErrors, instancePath+"/address", texts[36]);
 errors++;
 }
 else {
@@ -12009,7 +12237,7 @@ const _errs16 = errors;
 if(errors === _errs16){
 if(errors === _errs16){
 if(isString(data2)){
-if(!pattern143.test(data2)){
+if(!pattern145.test(data2)){
 vErrors = noted(vErrors, instancePath+"/address/" + i0, texts[140]);
 errors++;
 }
@@ -12026,7 +12254,7 @@ const _errs18 = errors;
 if(errors === _errs18){
 if(errors === _errs18){
 if(isString(data2)){
-if(!pattern144.test(data2)){
+if(!pattern146.test(data2)){
 vErrors = noted(vErrors, instancePath+"/address/" + i0, texts[141]);
 errors++;
 }
@@ -12107,7 +12335,7 @@ let data4 = data3[i1];
 const _errs22 = errors;
 if(errors === _errs22){
 if(isString(data4)){
-if(!pattern142.test(data4)){
+if(!pattern144.test(data4)){
 return refuse(validate47, instancePath+"/aliases/" + i1, texts[139]);
 }
 else {
@@ -12206,8 +12434,8 @@ return errors === 0;
 
 export const params_kernelModule = validate49;
 const schema59 = {};
-const pattern148 = new RegExp("^[A-Za-z0-9_-]{1,64}$", "u");
-const pattern150 = new RegExp("^[^\\s\"#\\\\]+$", "u");
+const pattern150 = new RegExp("^[A-Za-z0-9_-]{1,64}$", "u");
+const pattern152 = new RegExp("^[^\\s\"#\\\\]+$", "u");
 
 function validate49(data, {instancePath=""}={}){
 let vErrors = null;
@@ -12235,7 +12463,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(isString(data0)){
-if(!pattern148.test(data0)){
+if(!pattern150.test(data0)){
 return refuse(validate49, instancePath+"/name", texts[142]);
 }
 }
@@ -12257,7 +12485,7 @@ for(const key1 in data1){
 const _errs6 = errors;
 if(errors === _errs6){
 if(isString(key1)){
-if(!pattern148.test(key1)){
+if(!pattern150.test(key1)){
 vErrors = noted(vErrors, instancePath+"/options", texts[142]);
 errors++;
 }
@@ -12282,7 +12510,7 @@ let data2 = data1[key2];
 const _errs9 = errors;
 if(errors === _errs9){
 if(isString(data2)){
-if(!pattern150.test(data2)){
+if(!pattern152.test(data2)){
 return refuse(validate49, instancePath+"/options/" + key2.replace(/[~/]/g, escaped), texts[143]);
 }
 else {
@@ -12333,7 +12561,7 @@ return errors === 0;
 
 export const params_limits = validate50;
 const schema60 = {};
-const pattern151 = new RegExp("^([@%]?[A-Za-z_][A-Za-z0-9_.-]*\\$?|[@%]?\\d+(:\\d*)?|[@%]?:\\d+|\\*|%)$", "u");
+const pattern153 = new RegExp("^([@%]?[A-Za-z_][A-Za-z0-9_.-]*\\$?|[@%]?\\d+(:\\d*)?|[@%]?:\\d+|\\*|%)$", "u");
 
 function validate50(data, {instancePath=""}={}){
 let vErrors = null;
@@ -12358,7 +12586,7 @@ let data0 = data.domain;
 const _errs2 = errors;
 if(errors === _errs2){
 if(isString(data0)){
-if(!pattern151.test(data0)){
+if(!pattern153.test(data0)){
 return refuse(validate50, instancePath+"/domain", texts[144]);
 }
 else {
@@ -12605,12 +12833,12 @@ if(data.path !== undefined){
 let data0 = data.path;
 if(true){
 if(isString(data0)){
-if(!pattern36.test(data0)){
+if(!pattern38.test(data0)){
 return refuse(validate51, instancePath+"/path", texts[65]);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate51, instancePath+"/path", texts[42]);
+return refuse(validate51, instancePath+"/path", texts[33]);
 }
 }
 }
@@ -12671,8 +12899,8 @@ return errors === 0;
 
 export const params_locale = validate52;
 const schema62 = {};
-const pattern153 = new RegExp("^([a-z]{2,3}_[A-Z]{2}(\\.[A-Za-z0-9-]+)?(@[a-z]+)?|C\\.UTF-8)$", "u");
-const pattern154 = new RegExp("^[A-Za-z0-9-]+$", "u");
+const pattern155 = new RegExp("^([a-z]{2,3}_[A-Z]{2}(\\.[A-Za-z0-9-]+)?(@[a-z]+)?|C\\.UTF-8)$", "u");
+const pattern156 = new RegExp("^[A-Za-z0-9-]+$", "u");
 
 function validate52(data, {instancePath=""}={}){
 let vErrors = null;
@@ -12701,7 +12929,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern153.test(data0)){
+if(!pattern155.test(data0)){
 return refuse(validate52, instancePath+"/name", texts[147]);
 }
 else {
@@ -12723,7 +12951,7 @@ if(valid0){
 let data1 = data.charset;
 if(true){
 if(isString(data1)){
-if(!pattern154.test(data1)){
+if(!pattern156.test(data1)){
 return refuse(validate52, instancePath+"/charset", texts[149]);
 }
 else {
@@ -12757,8 +12985,8 @@ return errors === 0;
 
 export const params_logRotate = validate53;
 const schema63 = {"properties":{"name":0,"paths":0,"every":0,"keep":0,"size":0,"compress":0,"copyTruncate":0,"create":0,"runAs":0,"afterwards":0}};
-const pattern156 = new RegExp("^\\/[^\\s\"{}\\\\]+$", "u");
-const pattern157 = new RegExp("^\\d{1,12}[kMG]?$", "u");
+const pattern158 = new RegExp("^\\/[^\\s\"{}\\\\]+$", "u");
+const pattern159 = new RegExp("^\\d{1,12}[kMG]?$", "u");
 
 function validate53(data, {instancePath=""}={}){
 let vErrors = null;
@@ -12793,7 +13021,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern92.test(data0)){
+if(!pattern94.test(data0)){
 return refuse(validate53, instancePath+"/name", texts[107]);
 }
 else {
@@ -12821,7 +13049,7 @@ return refuse(validate53, instancePath+"/paths", texts[81]);
 }
 else {
 if(data1.length < 1){
-return refuse(validate53, instancePath+"/paths", texts[35]);
+return refuse(validate53, instancePath+"/paths", texts[36]);
 }
 else {
 var valid1 = true;
@@ -12830,7 +13058,7 @@ for(let i0=0; i0<len0; i0++){
 let data2 = data1[i0];
 if(true){
 if(isString(data2)){
-if(!pattern156.test(data2)){
+if(!pattern158.test(data2)){
 return refuse(validate53, instancePath+"/paths/" + i0, texts[151]);
 }
 }
@@ -12887,7 +13115,7 @@ if(data.size !== undefined){
 let data5 = data.size;
 if(true){
 if(isString(data5)){
-if(!pattern157.test(data5)){
+if(!pattern159.test(data5)){
 return refuse(validate53, instancePath+"/size", texts[153]);
 }
 }
@@ -12954,7 +13182,7 @@ if(data8.owner !== undefined){
 let data10 = data8.owner;
 if(true){
 if(isString(data10)){
-if(!pattern53.test(data10)){
+if(!pattern55.test(data10)){
 return refuse(validate53, instancePath+"/create/owner", texts[82]);
 }
 }
@@ -12972,7 +13200,7 @@ if(data8.group !== undefined){
 let data11 = data8.group;
 if(true){
 if(isString(data11)){
-if(!pattern53.test(data11)){
+if(!pattern55.test(data11)){
 return refuse(validate53, instancePath+"/create/group", texts[82]);
 }
 }
@@ -13020,7 +13248,7 @@ if(data12.user !== undefined){
 let data13 = data12.user;
 if(true){
 if(isString(data13)){
-if(!pattern53.test(data13)){
+if(!pattern55.test(data13)){
 return refuse(validate53, instancePath+"/runAs/user", texts[82]);
 }
 }
@@ -13038,7 +13266,7 @@ if(data12.group !== undefined){
 let data14 = data12.group;
 if(true){
 if(isString(data14)){
-if(!pattern53.test(data14)){
+if(!pattern55.test(data14)){
 return refuse(validate53, instancePath+"/runAs/group", texts[82]);
 }
 }
@@ -13079,7 +13307,7 @@ for(let i1=0; i1<len1; i1++){
 let data16 = data15[i1];
 if(true){
 if(isString(data16)){
-if(!pattern94.test(data16)){
+if(!pattern96.test(data16)){
 return refuse(validate53, instancePath+"/afterwards/" + i1, texts[108]);
 }
 else {
@@ -13130,9 +13358,9 @@ return errors === 0;
 
 export const params_mount = validate54;
 const schema64 = {};
-const pattern164 = new RegExp("^[^\\s%]+$", "u");
-const pattern165 = new RegExp("^[a-z0-9._-]{1,32}$", "u");
-const pattern166 = new RegExp("^[^\\s,%]+$", "u");
+const pattern166 = new RegExp("^[^\\s%]+$", "u");
+const pattern167 = new RegExp("^[a-z0-9._-]{1,32}$", "u");
+const pattern168 = new RegExp("^[^\\s,%]+$", "u");
 
 function validate54(data, {instancePath=""}={}){
 let vErrors = null;
@@ -13161,12 +13389,12 @@ if(data.path !== undefined){
 let data0 = data.path;
 if(true){
 if(isString(data0)){
-if(!pattern36.test(data0)){
+if(!pattern38.test(data0)){
 return refuse(validate54, instancePath+"/path", texts[65]);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate54, instancePath+"/path", texts[42]);
+return refuse(validate54, instancePath+"/path", texts[33]);
 }
 }
 }
@@ -13184,12 +13412,12 @@ if(data.source !== undefined){
 let data1 = data.source;
 if(true){
 if(isString(data1)){
-if(!pattern164.test(data1)){
+if(!pattern166.test(data1)){
 return refuse(validate54, instancePath+"/source", texts[154]);
 }
 else {
 if(isLonger(data1, 4096)){
-return refuse(validate54, instancePath+"/source", texts[42]);
+return refuse(validate54, instancePath+"/source", texts[33]);
 }
 }
 }
@@ -13207,7 +13435,7 @@ if(data.type !== undefined){
 let data2 = data.type;
 if(true){
 if(isString(data2)){
-if(!pattern165.test(data2)){
+if(!pattern167.test(data2)){
 return refuse(validate54, instancePath+"/type", texts[155]);
 }
 }
@@ -13225,7 +13453,7 @@ let data3 = data.options;
 if(true){
 if(isArray(data3)){
 if(data3.length > 64){
-return refuse(validate54, instancePath+"/options", texts[34]);
+return refuse(validate54, instancePath+"/options", texts[35]);
 }
 else {
 var valid1 = true;
@@ -13234,7 +13462,7 @@ for(let i0=0; i0<len0; i0++){
 let data4 = data3[i0];
 if(true){
 if(isString(data4)){
-if(!pattern166.test(data4)){
+if(!pattern168.test(data4)){
 return refuse(validate54, instancePath+"/options/" + i0, texts[156]);
 }
 }
@@ -13276,8 +13504,8 @@ return errors === 0;
 
 export const params_mysqlDatabase = validate55;
 const schema65 = {};
-const pattern167 = new RegExp("^[^\\n\\r\\t\\0]*$", "u");
-const pattern168 = new RegExp("^[a-z0-9_]{1,64}$", "u");
+const pattern169 = new RegExp("^[^\\n\\r\\t\\0]*$", "u");
+const pattern170 = new RegExp("^[a-z0-9_]{1,64}$", "u");
 
 function validate55(data, {instancePath=""}={}){
 let vErrors = null;
@@ -13300,7 +13528,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern167.test(data0)){
+if(!pattern169.test(data0)){
 return refuse(validate55, instancePath+"/name", texts[157]);
 }
 else {
@@ -13328,7 +13556,7 @@ if(data.characterSet !== undefined){
 let data1 = data.characterSet;
 if(true){
 if(isString(data1)){
-if(!pattern168.test(data1)){
+if(!pattern170.test(data1)){
 return refuse(validate55, instancePath+"/characterSet", texts[158]);
 }
 }
@@ -13346,7 +13574,7 @@ if(data.collation !== undefined){
 let data2 = data.collation;
 if(true){
 if(isString(data2)){
-if(!pattern168.test(data2)){
+if(!pattern170.test(data2)){
 return refuse(validate55, instancePath+"/collation", texts[158]);
 }
 }
@@ -13376,7 +13604,7 @@ let data4 = data3.host;
 if(true){
 if(isString(data4)){
 if(isLonger(data4, 255)){
-return refuse(validate55, instancePath+"/server/host", texts[36]);
+return refuse(validate55, instancePath+"/server/host", texts[37]);
 }
 else {
 if(data4.length < 1){
@@ -13402,7 +13630,7 @@ return refuse(validate55, instancePath+"/server/port", texts[3]);
 if(true){
 if(isNumber(data5)){
 if(data5 > 65535 || isNaN(data5)){
-return refuse(validate55, instancePath+"/server/port", texts[37]);
+return refuse(validate55, instancePath+"/server/port", texts[38]);
 }
 else {
 if(data5 < 1 || isNaN(data5)){
@@ -13421,12 +13649,12 @@ if(data3.optionFile !== undefined){
 let data6 = data3.optionFile;
 if(true){
 if(isString(data6)){
-if(!pattern36.test(data6)){
+if(!pattern38.test(data6)){
 return refuse(validate55, instancePath+"/server/optionFile", texts[65]);
 }
 else {
 if(isLonger(data6, 4096)){
-return refuse(validate55, instancePath+"/server/optionFile", texts[42]);
+return refuse(validate55, instancePath+"/server/optionFile", texts[33]);
 }
 }
 }
@@ -13468,8 +13696,8 @@ return errors === 0;
 
 export const params_mysqlGrant = validate56;
 const schema66 = {};
-const pattern172 = new RegExp("^[a-z0-9%_.:/-]{1,255}$", "u");
-const pattern174 = new RegExp("^(?!USAGE$|GRANT OPTION$|ALL )[A-Z_]+( [A-Z]+){0,3}$", "u");
+const pattern174 = new RegExp("^[a-z0-9%_.:/-]{1,255}$", "u");
+const pattern176 = new RegExp("^(?!USAGE$|GRANT OPTION$|ALL )[A-Z_]+( [A-Z]+){0,3}$", "u");
 
 function validate56(data, {instancePath=""}={}){
 let vErrors = null;
@@ -13495,7 +13723,7 @@ if(data.user !== undefined){
 let data0 = data.user;
 if(true){
 if(isString(data0)){
-if(!pattern167.test(data0)){
+if(!pattern169.test(data0)){
 return refuse(validate56, instancePath+"/user", texts[157]);
 }
 else {
@@ -13522,7 +13750,7 @@ if(valid0){
 let data1 = data.from;
 if(true){
 if(isString(data1)){
-if(!pattern172.test(data1)){
+if(!pattern174.test(data1)){
 return refuse(validate56, instancePath+"/from", texts[160]);
 }
 }
@@ -13536,7 +13764,7 @@ if(data.database !== undefined){
 let data2 = data.database;
 if(true){
 if(isString(data2)){
-if(!pattern167.test(data2)){
+if(!pattern169.test(data2)){
 return refuse(validate56, instancePath+"/database", texts[157]);
 }
 else {
@@ -13569,7 +13797,7 @@ return refuse(validate56, instancePath+"/privileges", texts[81]);
 }
 else {
 if(data3.length < 1){
-return refuse(validate56, instancePath+"/privileges", texts[35]);
+return refuse(validate56, instancePath+"/privileges", texts[36]);
 }
 else {
 var valid1 = true;
@@ -13578,7 +13806,7 @@ for(let i0=0; i0<len0; i0++){
 let data4 = data3[i0];
 if(true){
 if(isString(data4)){
-if(!pattern174.test(data4)){
+if(!pattern176.test(data4)){
 return refuse(validate56, instancePath+"/privileges/" + i0, texts[161]);
 }
 }
@@ -13620,7 +13848,7 @@ let data6 = data5.host;
 if(true){
 if(isString(data6)){
 if(isLonger(data6, 255)){
-return refuse(validate56, instancePath+"/server/host", texts[36]);
+return refuse(validate56, instancePath+"/server/host", texts[37]);
 }
 else {
 if(data6.length < 1){
@@ -13646,7 +13874,7 @@ return refuse(validate56, instancePath+"/server/port", texts[3]);
 if(true){
 if(isNumber(data7)){
 if(data7 > 65535 || isNaN(data7)){
-return refuse(validate56, instancePath+"/server/port", texts[37]);
+return refuse(validate56, instancePath+"/server/port", texts[38]);
 }
 else {
 if(data7 < 1 || isNaN(data7)){
@@ -13665,12 +13893,12 @@ if(data5.optionFile !== undefined){
 let data8 = data5.optionFile;
 if(true){
 if(isString(data8)){
-if(!pattern36.test(data8)){
+if(!pattern38.test(data8)){
 return refuse(validate56, instancePath+"/server/optionFile", texts[65]);
 }
 else {
 if(isLonger(data8, 4096)){
-return refuse(validate56, instancePath+"/server/optionFile", texts[42]);
+return refuse(validate56, instancePath+"/server/optionFile", texts[33]);
 }
 }
 }
@@ -13738,7 +13966,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern167.test(data0)){
+if(!pattern169.test(data0)){
 return refuse(validate57, instancePath+"/name", texts[157]);
 }
 else {
@@ -13765,7 +13993,7 @@ if(valid0){
 let data1 = data.from;
 if(true){
 if(isString(data1)){
-if(!pattern172.test(data1)){
+if(!pattern174.test(data1)){
 return refuse(validate57, instancePath+"/from", texts[160]);
 }
 }
@@ -13828,7 +14056,7 @@ let data5 = data4.host;
 if(true){
 if(isString(data5)){
 if(isLonger(data5, 255)){
-return refuse(validate57, instancePath+"/server/host", texts[36]);
+return refuse(validate57, instancePath+"/server/host", texts[37]);
 }
 else {
 if(data5.length < 1){
@@ -13854,7 +14082,7 @@ return refuse(validate57, instancePath+"/server/port", texts[3]);
 if(true){
 if(isNumber(data6)){
 if(data6 > 65535 || isNaN(data6)){
-return refuse(validate57, instancePath+"/server/port", texts[37]);
+return refuse(validate57, instancePath+"/server/port", texts[38]);
 }
 else {
 if(data6 < 1 || isNaN(data6)){
@@ -13873,12 +14101,12 @@ if(data4.optionFile !== undefined){
 let data7 = data4.optionFile;
 if(true){
 if(isString(data7)){
-if(!pattern36.test(data7)){
+if(!pattern38.test(data7)){
 return refuse(validate57, instancePath+"/server/optionFile", texts[65]);
 }
 else {
 if(isLonger(data7, 4096)){
-return refuse(validate57, instancePath+"/server/optionFile", texts[42]);
+return refuse(validate57, instancePath+"/server/optionFile", texts[33]);
 }
 }
 }
@@ -13921,8 +14149,8 @@ return errors === 0;
 
 export const params_package = validate58;
 const schema68 = {"properties":{"name":0,"version":0,"atLeast":0,"newest":0,"absent":0,"replaces":0,"recommends":0,"hold":0,"start":0}};
-const pattern179 = new RegExp("^([A-Za-z0-9][\\w+.-]*[\\w+.]|[A-Z])(:[a-z0-9_]+)?$", "u");
-const pattern180 = new RegExp("^[A-Za-z0-9._+~^:-]+$", "u");
+const pattern181 = new RegExp("^([A-Za-z0-9][\\w+.-]*[\\w+.]|[A-Z])(:[a-z0-9_]+)?$", "u");
+const pattern182 = new RegExp("^[A-Za-z0-9._+~^:-]+$", "u");
 
 function validate58(data, {instancePath=""}={}){
 let vErrors = null;
@@ -13948,7 +14176,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern179.test(data0)){
+if(!pattern181.test(data0)){
 return refuse(validate58, instancePath+"/name", texts[162]);
 }
 else {
@@ -13971,7 +14199,7 @@ if(data.version !== undefined){
 let data1 = data.version;
 if(true){
 if(isString(data1)){
-if(!pattern180.test(data1)){
+if(!pattern182.test(data1)){
 return refuse(validate58, instancePath+"/version", texts[163]);
 }
 else {
@@ -13994,7 +14222,7 @@ if(data.atLeast !== undefined){
 let data2 = data.atLeast;
 if(true){
 if(isString(data2)){
-if(!pattern180.test(data2)){
+if(!pattern182.test(data2)){
 return refuse(validate58, instancePath+"/atLeast", texts[163]);
 }
 else {
@@ -14047,7 +14275,7 @@ for(let i0=0; i0<len0; i0++){
 let data6 = data5[i0];
 if(true){
 if(isString(data6)){
-if(!pattern179.test(data6)){
+if(!pattern181.test(data6)){
 return refuse(validate58, instancePath+"/replaces/" + i0, texts[162]);
 }
 else {
@@ -14122,8 +14350,8 @@ return errors === 0;
 
 export const params_packageUpdates = validate59;
 const schema69 = {};
-const pattern183 = new RegExp("^[A-Za-z0-9][\\w+.-]{0,199}$", "u");
-const pattern184 = new RegExp("^[A-Za-z0-9][\\w+.-]*$", "u");
+const pattern185 = new RegExp("^[A-Za-z0-9][\\w+.-]{0,199}$", "u");
+const pattern186 = new RegExp("^[A-Za-z0-9][\\w+.-]*$", "u");
 
 function validate59(data, {instancePath=""}={}){
 let vErrors = null;
@@ -14166,7 +14394,7 @@ for(let i0=0; i0<len0; i0++){
 let data2 = data1[i0];
 if(true){
 if(isString(data2)){
-if(!pattern183.test(data2)){
+if(!pattern185.test(data2)){
 return refuse(validate59, instancePath+"/packages/" + i0, texts[164]);
 }
 }
@@ -14204,7 +14432,7 @@ for(let i1=0; i1<len1; i1++){
 let data4 = data3[i1];
 if(true){
 if(isString(data4)){
-if(!pattern184.test(data4)){
+if(!pattern186.test(data4)){
 return refuse(validate59, instancePath+"/except/" + i1, texts[165]);
 }
 else {
@@ -14243,7 +14471,7 @@ return errors === 0;
 
 export const params_postgresDatabase = validate60;
 const schema70 = {};
-const pattern187 = new RegExp("^[A-Z][A-Z0-9_]{1,20}$", "u");
+const pattern189 = new RegExp("^[A-Z][A-Z0-9_]{1,20}$", "u");
 
 function validate60(data, {instancePath=""}={}){
 let vErrors = null;
@@ -14266,7 +14494,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern78.test(data0)){
+if(!pattern80.test(data0)){
 return refuse(validate60, instancePath+"/name", texts[100]);
 }
 else {
@@ -14294,7 +14522,7 @@ if(data.owner !== undefined){
 let data1 = data.owner;
 if(true){
 if(isString(data1)){
-if(!pattern78.test(data1)){
+if(!pattern80.test(data1)){
 return refuse(validate60, instancePath+"/owner", texts[100]);
 }
 else {
@@ -14332,7 +14560,7 @@ if(data.encoding !== undefined){
 let data3 = data.encoding;
 if(true){
 if(isString(data3)){
-if(!pattern187.test(data3)){
+if(!pattern189.test(data3)){
 return refuse(validate60, instancePath+"/encoding", texts[167]);
 }
 }
@@ -14350,7 +14578,7 @@ if(data.locale !== undefined){
 let data4 = data.locale;
 if(true){
 if(isString(data4)){
-if(!pattern78.test(data4)){
+if(!pattern80.test(data4)){
 return refuse(validate60, instancePath+"/locale", texts[100]);
 }
 else {
@@ -14390,7 +14618,7 @@ let data6 = data5.host;
 if(true){
 if(isString(data6)){
 if(isLonger(data6, 255)){
-return refuse(validate60, instancePath+"/server/host", texts[36]);
+return refuse(validate60, instancePath+"/server/host", texts[37]);
 }
 else {
 if(data6.length < 1){
@@ -14416,7 +14644,7 @@ return refuse(validate60, instancePath+"/server/port", texts[3]);
 if(true){
 if(isNumber(data7)){
 if(data7 > 65535 || isNaN(data7)){
-return refuse(validate60, instancePath+"/server/port", texts[37]);
+return refuse(validate60, instancePath+"/server/port", texts[38]);
 }
 else {
 if(data7 < 1 || isNaN(data7)){
@@ -14435,7 +14663,7 @@ if(data5.user !== undefined){
 let data8 = data5.user;
 if(true){
 if(isString(data8)){
-if(!pattern78.test(data8)){
+if(!pattern80.test(data8)){
 return refuse(validate60, instancePath+"/server/user", texts[100]);
 }
 else {
@@ -14463,12 +14691,12 @@ if(data5.passwordFile !== undefined){
 let data9 = data5.passwordFile;
 if(true){
 if(isString(data9)){
-if(!pattern36.test(data9)){
+if(!pattern38.test(data9)){
 return refuse(validate60, instancePath+"/server/passwordFile", texts[65]);
 }
 else {
 if(isLonger(data9, 4096)){
-return refuse(validate60, instancePath+"/server/passwordFile", texts[42]);
+return refuse(validate60, instancePath+"/server/passwordFile", texts[33]);
 }
 }
 }
@@ -14500,12 +14728,12 @@ if(data5.authority !== undefined){
 let data11 = data5.authority;
 if(true){
 if(isString(data11)){
-if(!pattern36.test(data11)){
+if(!pattern38.test(data11)){
 return refuse(validate60, instancePath+"/server/authority", texts[65]);
 }
 else {
 if(isLonger(data11, 4096)){
-return refuse(validate60, instancePath+"/server/authority", texts[42]);
+return refuse(validate60, instancePath+"/server/authority", texts[33]);
 }
 }
 }
@@ -14523,7 +14751,7 @@ if(data5.service !== undefined){
 let data12 = data5.service;
 if(true){
 if(isString(data12)){
-if(!pattern78.test(data12)){
+if(!pattern80.test(data12)){
 return refuse(validate60, instancePath+"/server/service", texts[100]);
 }
 else {
@@ -14603,7 +14831,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern78.test(data0)){
+if(!pattern80.test(data0)){
 return refuse(validate61, instancePath+"/name", texts[100]);
 }
 else {
@@ -14631,7 +14859,7 @@ if(data.database !== undefined){
 let data1 = data.database;
 if(true){
 if(isString(data1)){
-if(!pattern78.test(data1)){
+if(!pattern80.test(data1)){
 return refuse(validate61, instancePath+"/database", texts[100]);
 }
 else {
@@ -14659,7 +14887,7 @@ if(data.version !== undefined){
 let data2 = data.version;
 if(true){
 if(isString(data2)){
-if(!pattern78.test(data2)){
+if(!pattern80.test(data2)){
 return refuse(validate61, instancePath+"/version", texts[100]);
 }
 else {
@@ -14699,7 +14927,7 @@ let data4 = data3.host;
 if(true){
 if(isString(data4)){
 if(isLonger(data4, 255)){
-return refuse(validate61, instancePath+"/server/host", texts[36]);
+return refuse(validate61, instancePath+"/server/host", texts[37]);
 }
 else {
 if(data4.length < 1){
@@ -14725,7 +14953,7 @@ return refuse(validate61, instancePath+"/server/port", texts[3]);
 if(true){
 if(isNumber(data5)){
 if(data5 > 65535 || isNaN(data5)){
-return refuse(validate61, instancePath+"/server/port", texts[37]);
+return refuse(validate61, instancePath+"/server/port", texts[38]);
 }
 else {
 if(data5 < 1 || isNaN(data5)){
@@ -14744,7 +14972,7 @@ if(data3.user !== undefined){
 let data6 = data3.user;
 if(true){
 if(isString(data6)){
-if(!pattern78.test(data6)){
+if(!pattern80.test(data6)){
 return refuse(validate61, instancePath+"/server/user", texts[100]);
 }
 else {
@@ -14772,12 +15000,12 @@ if(data3.passwordFile !== undefined){
 let data7 = data3.passwordFile;
 if(true){
 if(isString(data7)){
-if(!pattern36.test(data7)){
+if(!pattern38.test(data7)){
 return refuse(validate61, instancePath+"/server/passwordFile", texts[65]);
 }
 else {
 if(isLonger(data7, 4096)){
-return refuse(validate61, instancePath+"/server/passwordFile", texts[42]);
+return refuse(validate61, instancePath+"/server/passwordFile", texts[33]);
 }
 }
 }
@@ -14809,12 +15037,12 @@ if(data3.authority !== undefined){
 let data9 = data3.authority;
 if(true){
 if(isString(data9)){
-if(!pattern36.test(data9)){
+if(!pattern38.test(data9)){
 return refuse(validate61, instancePath+"/server/authority", texts[65]);
 }
 else {
 if(isLonger(data9, 4096)){
-return refuse(validate61, instancePath+"/server/authority", texts[42]);
+return refuse(validate61, instancePath+"/server/authority", texts[33]);
 }
 }
 }
@@ -14832,7 +15060,7 @@ if(data3.service !== undefined){
 let data10 = data3.service;
 if(true){
 if(isString(data10)){
-if(!pattern78.test(data10)){
+if(!pattern80.test(data10)){
 return refuse(validate61, instancePath+"/server/service", texts[100]);
 }
 else {
@@ -14913,7 +15141,7 @@ if(data.user !== undefined){
 let data0 = data.user;
 if(true){
 if(isString(data0)){
-if(!pattern78.test(data0)){
+if(!pattern80.test(data0)){
 return refuse(validate62, instancePath+"/user", texts[100]);
 }
 else {
@@ -14969,7 +15197,7 @@ if(data.database !== undefined){
 let data3 = data.database;
 if(true){
 if(isString(data3)){
-if(!pattern78.test(data3)){
+if(!pattern80.test(data3)){
 return refuse(validate62, instancePath+"/database", texts[100]);
 }
 else {
@@ -14996,7 +15224,7 @@ if(valid0){
 let data4 = data.schema;
 if(true){
 if(isString(data4)){
-if(!pattern78.test(data4)){
+if(!pattern80.test(data4)){
 return refuse(validate62, instancePath+"/schema", texts[100]);
 }
 else {
@@ -15020,7 +15248,7 @@ if(data.role !== undefined){
 let data5 = data.role;
 if(true){
 if(isString(data5)){
-if(!pattern78.test(data5)){
+if(!pattern80.test(data5)){
 return refuse(validate62, instancePath+"/role", texts[100]);
 }
 else {
@@ -15060,7 +15288,7 @@ let data7 = data6.host;
 if(true){
 if(isString(data7)){
 if(isLonger(data7, 255)){
-return refuse(validate62, instancePath+"/server/host", texts[36]);
+return refuse(validate62, instancePath+"/server/host", texts[37]);
 }
 else {
 if(data7.length < 1){
@@ -15086,7 +15314,7 @@ return refuse(validate62, instancePath+"/server/port", texts[3]);
 if(true){
 if(isNumber(data8)){
 if(data8 > 65535 || isNaN(data8)){
-return refuse(validate62, instancePath+"/server/port", texts[37]);
+return refuse(validate62, instancePath+"/server/port", texts[38]);
 }
 else {
 if(data8 < 1 || isNaN(data8)){
@@ -15105,7 +15333,7 @@ if(data6.user !== undefined){
 let data9 = data6.user;
 if(true){
 if(isString(data9)){
-if(!pattern78.test(data9)){
+if(!pattern80.test(data9)){
 return refuse(validate62, instancePath+"/server/user", texts[100]);
 }
 else {
@@ -15133,12 +15361,12 @@ if(data6.passwordFile !== undefined){
 let data10 = data6.passwordFile;
 if(true){
 if(isString(data10)){
-if(!pattern36.test(data10)){
+if(!pattern38.test(data10)){
 return refuse(validate62, instancePath+"/server/passwordFile", texts[65]);
 }
 else {
 if(isLonger(data10, 4096)){
-return refuse(validate62, instancePath+"/server/passwordFile", texts[42]);
+return refuse(validate62, instancePath+"/server/passwordFile", texts[33]);
 }
 }
 }
@@ -15170,12 +15398,12 @@ if(data6.authority !== undefined){
 let data12 = data6.authority;
 if(true){
 if(isString(data12)){
-if(!pattern36.test(data12)){
+if(!pattern38.test(data12)){
 return refuse(validate62, instancePath+"/server/authority", texts[65]);
 }
 else {
 if(isLonger(data12, 4096)){
-return refuse(validate62, instancePath+"/server/authority", texts[42]);
+return refuse(validate62, instancePath+"/server/authority", texts[33]);
 }
 }
 }
@@ -15193,7 +15421,7 @@ if(data6.service !== undefined){
 let data13 = data6.service;
 if(true){
 if(isString(data13)){
-if(!pattern78.test(data13)){
+if(!pattern80.test(data13)){
 return refuse(validate62, instancePath+"/server/service", texts[100]);
 }
 else {
@@ -15277,7 +15505,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern78.test(data0)){
+if(!pattern80.test(data0)){
 return refuse(validate63, instancePath+"/name", texts[100]);
 }
 else {
@@ -15375,7 +15603,7 @@ let data7 = data6.host;
 if(true){
 if(isString(data7)){
 if(isLonger(data7, 255)){
-return refuse(validate63, instancePath+"/server/host", texts[36]);
+return refuse(validate63, instancePath+"/server/host", texts[37]);
 }
 else {
 if(data7.length < 1){
@@ -15401,7 +15629,7 @@ return refuse(validate63, instancePath+"/server/port", texts[3]);
 if(true){
 if(isNumber(data8)){
 if(data8 > 65535 || isNaN(data8)){
-return refuse(validate63, instancePath+"/server/port", texts[37]);
+return refuse(validate63, instancePath+"/server/port", texts[38]);
 }
 else {
 if(data8 < 1 || isNaN(data8)){
@@ -15420,7 +15648,7 @@ if(data6.user !== undefined){
 let data9 = data6.user;
 if(true){
 if(isString(data9)){
-if(!pattern78.test(data9)){
+if(!pattern80.test(data9)){
 return refuse(validate63, instancePath+"/server/user", texts[100]);
 }
 else {
@@ -15448,12 +15676,12 @@ if(data6.passwordFile !== undefined){
 let data10 = data6.passwordFile;
 if(true){
 if(isString(data10)){
-if(!pattern36.test(data10)){
+if(!pattern38.test(data10)){
 return refuse(validate63, instancePath+"/server/passwordFile", texts[65]);
 }
 else {
 if(isLonger(data10, 4096)){
-return refuse(validate63, instancePath+"/server/passwordFile", texts[42]);
+return refuse(validate63, instancePath+"/server/passwordFile", texts[33]);
 }
 }
 }
@@ -15485,12 +15713,12 @@ if(data6.authority !== undefined){
 let data12 = data6.authority;
 if(true){
 if(isString(data12)){
-if(!pattern36.test(data12)){
+if(!pattern38.test(data12)){
 return refuse(validate63, instancePath+"/server/authority", texts[65]);
 }
 else {
 if(isLonger(data12, 4096)){
-return refuse(validate63, instancePath+"/server/authority", texts[42]);
+return refuse(validate63, instancePath+"/server/authority", texts[33]);
 }
 }
 }
@@ -15508,7 +15736,7 @@ if(data6.service !== undefined){
 let data13 = data6.service;
 if(true){
 if(isString(data13)){
-if(!pattern78.test(data13)){
+if(!pattern80.test(data13)){
 return refuse(validate63, instancePath+"/server/service", texts[100]);
 }
 else {
@@ -15597,12 +15825,12 @@ let data0 = data.path;
 const _errs2 = errors;
 if(errors === _errs2){
 if(isString(data0)){
-if(!pattern36.test(data0)){
+if(!pattern38.test(data0)){
 return refuse(validate64, instancePath+"/path", texts[65]);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate64, instancePath+"/path", texts[42]);
+return refuse(validate64, instancePath+"/path", texts[33]);
 }
 }
 }
@@ -15631,7 +15859,7 @@ let data2 = data1[i0];
 const _errs6 = errors;
 if(errors === _errs6){
 if(isString(data2)){
-if(!pattern133.test(data2)){
+if(!pattern135.test(data2)){
 return refuse(validate64, instancePath+"/packages/" + i0, texts[133]);
 }
 else {
@@ -15662,12 +15890,12 @@ let data3 = data.requirements;
 const _errs8 = errors;
 if(errors === _errs8){
 if(isString(data3)){
-if(!pattern36.test(data3)){
+if(!pattern38.test(data3)){
 return refuse(validate64, instancePath+"/requirements", texts[65]);
 }
 else {
 if(isLonger(data3, 4096)){
-return refuse(validate64, instancePath+"/requirements", texts[42]);
+return refuse(validate64, instancePath+"/requirements", texts[33]);
 }
 }
 }
@@ -15685,12 +15913,12 @@ let data4 = data.python;
 const _errs10 = errors;
 if(errors === _errs10){
 if(isString(data4)){
-if(!pattern36.test(data4)){
+if(!pattern38.test(data4)){
 return refuse(validate64, instancePath+"/python", texts[65]);
 }
 else {
 if(isLonger(data4, 4096)){
-return refuse(validate64, instancePath+"/python", texts[42]);
+return refuse(validate64, instancePath+"/python", texts[33]);
 }
 }
 }
@@ -15705,7 +15933,7 @@ let data5 = data.user;
 const _errs12 = errors;
 if(errors === _errs12){
 if(isString(data5)){
-if(!pattern53.test(data5)){
+if(!pattern55.test(data5)){
 return refuse(validate64, instancePath+"/user", texts[82]);
 }
 }
@@ -15728,7 +15956,7 @@ for(const key1 in data6){
 const _errs16 = errors;
 if(errors === _errs16){
 if(isString(key1)){
-if(!pattern70.test(key1)){
+if(!pattern72.test(key1)){
 vErrors = noted(vErrors, instancePath+"/environment", texts[97]);
 errors++;
 }
@@ -15795,7 +16023,7 @@ return errors === 0;
 
 export const params_reboot = validate65;
 const schema75 = {};
-const pattern219 = new RegExp("^[A-Za-z0-9][\\w .:+-]*$", "u");
+const pattern221 = new RegExp("^[A-Za-z0-9][\\w .:+-]*$", "u");
 
 function validate65(data, {instancePath=""}={}){
 let vErrors = null;
@@ -15824,7 +16052,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern219.test(data0)){
+if(!pattern221.test(data0)){
 return refuse(validate65, instancePath+"/name", texts[168]);
 }
 else {
@@ -15856,12 +16084,12 @@ if(data.path !== undefined){
 let data2 = data.path;
 if(true){
 if(isString(data2)){
-if(!pattern36.test(data2)){
+if(!pattern38.test(data2)){
 return refuse(validate65, instancePath+"/path", texts[65]);
 }
 else {
 if(isLonger(data2, 4096)){
-return refuse(validate65, instancePath+"/path", texts[42]);
+return refuse(validate65, instancePath+"/path", texts[33]);
 }
 }
 }
@@ -15884,7 +16112,7 @@ return refuse(validate65, instancePath+"/command", texts[47]);
 }
 else {
 if(data3.length < 1){
-return refuse(validate65, instancePath+"/command", texts[35]);
+return refuse(validate65, instancePath+"/command", texts[36]);
 }
 else {
 var valid1 = true;
@@ -15953,7 +16181,7 @@ return errors === 0;
 
 export const params_selinuxBoolean = validate66;
 const schema76 = {};
-const pattern221 = new RegExp("^[A-Za-z]\\w{0,127}$", "u");
+const pattern223 = new RegExp("^[A-Za-z]\\w{0,127}$", "u");
 
 function validate66(data, {instancePath=""}={}){
 let vErrors = null;
@@ -15979,7 +16207,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern221.test(data0)){
+if(!pattern223.test(data0)){
 return refuse(validate66, instancePath+"/name", texts[169]);
 }
 }
@@ -16011,7 +16239,7 @@ return errors === 0;
 
 export const params_selinuxFileContext = validate67;
 const schema77 = {};
-const pattern222 = new RegExp("^(\\/(?!\\.\\.?(\\/|$))[\\w.+@-]+)+$", "u");
+const pattern224 = new RegExp("^(\\/(?!\\.\\.?(\\/|$))[\\w.+@-]+)+$", "u");
 
 function validate67(data, {instancePath=""}={}){
 let vErrors = null;
@@ -16034,7 +16262,7 @@ if(data.path !== undefined){
 let data0 = data.path;
 if(true){
 if(isString(data0)){
-if(!pattern222.test(data0)){
+if(!pattern224.test(data0)){
 return refuse(validate67, instancePath+"/path", texts[170]);
 }
 else {
@@ -16057,7 +16285,7 @@ if(data.type !== undefined){
 let data1 = data.type;
 if(true){
 if(isString(data1)){
-if(!pattern221.test(data1)){
+if(!pattern223.test(data1)){
 return refuse(validate67, instancePath+"/type", texts[169]);
 }
 }
@@ -16084,7 +16312,7 @@ return errors === 0;
 
 export const params_selinuxPort = validate68;
 const schema78 = {};
-const pattern224 = new RegExp("^[1-9]\\d{0,4}(-[1-9]\\d{0,4})?\\/(tcp|udp)$", "u");
+const pattern226 = new RegExp("^[1-9]\\d{0,4}(-[1-9]\\d{0,4})?\\/(tcp|udp)$", "u");
 
 function validate68(data, {instancePath=""}={}){
 let vErrors = null;
@@ -16107,7 +16335,7 @@ if(data.port !== undefined){
 let data0 = data.port;
 if(true){
 if(isString(data0)){
-if(!pattern224.test(data0)){
+if(!pattern226.test(data0)){
 return refuse(validate68, instancePath+"/port", texts[171]);
 }
 }
@@ -16125,7 +16353,7 @@ if(data.type !== undefined){
 let data1 = data.type;
 if(true){
 if(isString(data1)){
-if(!pattern221.test(data1)){
+if(!pattern223.test(data1)){
 return refuse(validate68, instancePath+"/type", texts[169]);
 }
 }
@@ -16174,7 +16402,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern91.test(data0)){
+if(!pattern93.test(data0)){
 return refuse(validate69, instancePath+"/name", texts[105]);
 }
 else {
@@ -16233,7 +16461,7 @@ for(let i0=0; i0<len0; i0++){
 let data5 = data4[i0];
 if(true){
 if(isString(data5)){
-if(!pattern66.test(data5)){
+if(!pattern68.test(data5)){
 return refuse(validate69, instancePath+"/restartOn/" + i0, texts[95]);
 }
 else {
@@ -16272,7 +16500,7 @@ for(let i1=0; i1<len1; i1++){
 let data7 = data6[i1];
 if(true){
 if(isString(data7)){
-if(!pattern66.test(data7)){
+if(!pattern68.test(data7)){
 return refuse(validate69, instancePath+"/reloadOn/" + i1, texts[95]);
 }
 else {
@@ -16306,11 +16534,11 @@ let data8 = data.reloadCommand;
 if(true){
 if(isArray(data8)){
 if(data8.length > 64){
-return refuse(validate69, instancePath+"/reloadCommand", texts[34]);
+return refuse(validate69, instancePath+"/reloadCommand", texts[35]);
 }
 else {
 if(data8.length < 1){
-return refuse(validate69, instancePath+"/reloadCommand", texts[35]);
+return refuse(validate69, instancePath+"/reloadCommand", texts[36]);
 }
 else {
 var valid3 = true;
@@ -16320,7 +16548,7 @@ let data9 = data8[i2];
 if(true){
 if(isString(data9)){
 if(isLonger(data9, 4096)){
-return refuse(validate69, instancePath+"/reloadCommand/" + i2, texts[42]);
+return refuse(validate69, instancePath+"/reloadCommand/" + i2, texts[33]);
 }
 else {
 if(data9.length < 1){
@@ -16405,7 +16633,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern92.test(data0)){
+if(!pattern94.test(data0)){
 return refuse(validate70, instancePath+"/name", texts[107]);
 }
 else {
@@ -16496,13 +16724,13 @@ valid1 = valid1 || _valid0;
 const _errs6 = errors;
 if(errors === _errs6){
 if(isString(data0)){
-if(!pattern36.test(data0)){
+if(!pattern38.test(data0)){
 vErrors = noted(vErrors, instancePath+"/path", texts[65]);
 errors++;
 }
 else {
 if(isLonger(data0, 4096)){
-vErrors = noted(vErrors, instancePath+"/path", texts[42]);
+vErrors = noted(vErrors, instancePath+"/path", texts[33]);
 errors++;
 }
 }
@@ -16606,8 +16834,8 @@ return errors === 0;
 
 export const params_sysctl = validate72;
 const schema82 = {};
-const pattern231 = new RegExp("^[A-Za-z0-9_-]+([./][A-Za-z0-9_:.-]+)+$", "u");
-const pattern232 = new RegExp("^[^\\n\\r]*\\S[^\\n\\r]*$", "u");
+const pattern233 = new RegExp("^[A-Za-z0-9_-]+([./][A-Za-z0-9_:.-]+)+$", "u");
+const pattern234 = new RegExp("^[^\\n\\r]*\\S[^\\n\\r]*$", "u");
 
 function validate72(data, {instancePath=""}={}){
 let vErrors = null;
@@ -16630,7 +16858,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern231.test(data0)){
+if(!pattern233.test(data0)){
 return refuse(validate72, instancePath+"/name", texts[174]);
 }
 else {
@@ -16653,12 +16881,12 @@ if(data.value !== undefined){
 let data1 = data.value;
 if(true){
 if(isString(data1)){
-if(!pattern232.test(data1)){
+if(!pattern234.test(data1)){
 return refuse(validate72, instancePath+"/value", texts[175]);
 }
 else {
 if(isLonger(data1, 4096)){
-return refuse(validate72, instancePath+"/value", texts[42]);
+return refuse(validate72, instancePath+"/value", texts[33]);
 }
 else {
 if(data1.length < 1){
@@ -16690,8 +16918,8 @@ return errors === 0;
 
 export const params_timer = validate73;
 const schema83 = {"properties":{"name":0,"argv":0,"calendar":0,"spreadMs":0,"catchUp":0,"user":0,"directory":0,"environmentFile":0,"timeoutMs":0,"mutex":0,"mutexWaitMs":0}};
-const pattern233 = new RegExp("^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$", "u");
-const pattern234 = new RegExp("^[^\\n\\r%]+$", "u");
+const pattern235 = new RegExp("^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$", "u");
+const pattern236 = new RegExp("^[^\\n\\r%]+$", "u");
 
 function validate73(data, {instancePath=""}={}){
 let vErrors = null;
@@ -16726,7 +16954,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern233.test(data0)){
+if(!pattern235.test(data0)){
 return refuse(validate73, instancePath+"/name", texts[176]);
 }
 }
@@ -16749,7 +16977,7 @@ return refuse(validate73, instancePath+"/argv", texts[47]);
 }
 else {
 if(data1.length < 1){
-return refuse(validate73, instancePath+"/argv", texts[35]);
+return refuse(validate73, instancePath+"/argv", texts[36]);
 }
 else {
 var valid1 = true;
@@ -16788,7 +17016,7 @@ if(data.calendar !== undefined){
 let data3 = data.calendar;
 if(true){
 if(isString(data3)){
-if(!pattern234.test(data3)){
+if(!pattern236.test(data3)){
 return refuse(validate73, instancePath+"/calendar", texts[177]);
 }
 else {
@@ -16839,7 +17067,7 @@ if(data.user !== undefined){
 let data6 = data.user;
 if(true){
 if(isString(data6)){
-if(!pattern53.test(data6)){
+if(!pattern55.test(data6)){
 return refuse(validate73, instancePath+"/user", texts[82]);
 }
 }
@@ -16857,12 +17085,12 @@ if(data.directory !== undefined){
 let data7 = data.directory;
 if(true){
 if(isString(data7)){
-if(!pattern36.test(data7)){
+if(!pattern38.test(data7)){
 return refuse(validate73, instancePath+"/directory", texts[65]);
 }
 else {
 if(isLonger(data7, 4096)){
-return refuse(validate73, instancePath+"/directory", texts[42]);
+return refuse(validate73, instancePath+"/directory", texts[33]);
 }
 }
 }
@@ -16880,12 +17108,12 @@ if(data.environmentFile !== undefined){
 let data8 = data.environmentFile;
 if(true){
 if(isString(data8)){
-if(!pattern36.test(data8)){
+if(!pattern38.test(data8)){
 return refuse(validate73, instancePath+"/environmentFile", texts[65]);
 }
 else {
 if(isLonger(data8, 4096)){
-return refuse(validate73, instancePath+"/environmentFile", texts[42]);
+return refuse(validate73, instancePath+"/environmentFile", texts[33]);
 }
 }
 }
@@ -16921,7 +17149,7 @@ if(data.mutex !== undefined){
 let data10 = data.mutex;
 if(true){
 if(isString(data10)){
-if(!pattern233.test(data10)){
+if(!pattern235.test(data10)){
 return refuse(validate73, instancePath+"/mutex", texts[176]);
 }
 }
@@ -16975,7 +17203,7 @@ return errors === 0;
 
 export const params_timezone = validate74;
 const schema84 = {};
-const pattern239 = new RegExp("^[A-Za-z0-9_+-]+(\\/[A-Za-z0-9_+-]+)*$", "u");
+const pattern241 = new RegExp("^[A-Za-z0-9_+-]+(\\/[A-Za-z0-9_+-]+)*$", "u");
 
 function validate74(data, {instancePath=""}={}){
 let vErrors = null;
@@ -16998,7 +17226,7 @@ if(data.zone !== undefined){
 let data0 = data.zone;
 if(true){
 if(isString(data0)){
-if(!pattern239.test(data0)){
+if(!pattern241.test(data0)){
 return refuse(validate74, instancePath+"/zone", texts[179]);
 }
 else {
@@ -17025,8 +17253,8 @@ return errors === 0;
 
 export const params_unit = validate75;
 const schema85 = {};
-const pattern240 = new RegExp("^[A-Za-z0-9:_.\\\\@-]+\\.(service|socket|mount|automount|swap|target|path|timer|slice)$", "u");
-const pattern241 = new RegExp("^[A-Za-z0-9_.-]+$", "u");
+const pattern242 = new RegExp("^[A-Za-z0-9:_.\\\\@-]+\\.(service|socket|mount|automount|swap|target|path|timer|slice)$", "u");
+const pattern243 = new RegExp("^[A-Za-z0-9_.-]+$", "u");
 
 function validate75(data, {instancePath=""}={}){
 let vErrors = null;
@@ -17049,7 +17277,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern240.test(data0)){
+if(!pattern242.test(data0)){
 return refuse(validate75, instancePath+"/name", texts[180]);
 }
 else {
@@ -17072,7 +17300,7 @@ if(data.dropIn !== undefined){
 let data1 = data.dropIn;
 if(true){
 if(isString(data1)){
-if(!pattern241.test(data1)){
+if(!pattern243.test(data1)){
 return refuse(validate75, instancePath+"/dropIn", texts[181]);
 }
 else {
@@ -17123,7 +17351,7 @@ return errors === 0;
 
 export const params_unmanaged = validate76;
 const schema86 = {};
-const pattern242 = new RegExp("^(package|repository|file|unit|cron|sudo|sysctl|program|user|group|key|listener|container|mount|drift) .+$", "u");
+const pattern244 = new RegExp("^(package|repository|file|unit|cron|sudo|sysctl|program|user|group|key|listener|container|mount|drift) .+$", "u");
 
 function validate76(data, {instancePath=""}={}){
 let vErrors = null;
@@ -17146,12 +17374,12 @@ if(data.finding !== undefined){
 let data0 = data.finding;
 if(true){
 if(isString(data0)){
-if(!pattern242.test(data0)){
+if(!pattern244.test(data0)){
 return refuse(validate76, instancePath+"/finding", texts[182]);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate76, instancePath+"/finding", texts[42]);
+return refuse(validate76, instancePath+"/finding", texts[33]);
 }
 }
 }
@@ -17201,7 +17429,7 @@ return errors === 0;
 
 export const params_user = validate77;
 const schema87 = {"properties":{"name":0,"uid":0,"group":0,"groups":0,"append":0,"password":0,"locked":0,"comment":0,"home":0,"shell":0,"system":0,"createHome":0}};
-const pattern246 = new RegExp("^[^:\\n\\r]*$", "u");
+const pattern248 = new RegExp("^[^:\\n\\r]*$", "u");
 
 function validate77(data, {instancePath=""}={}){
 let vErrors = null;
@@ -17227,7 +17455,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern137.test(data0)){
+if(!pattern139.test(data0)){
 return refuse(validate77, instancePath+"/name", texts[135]);
 }
 else {
@@ -17273,7 +17501,7 @@ if(data.group !== undefined){
 let data2 = data.group;
 if(true){
 if(isString(data2)){
-if(!pattern137.test(data2)){
+if(!pattern139.test(data2)){
 return refuse(validate77, instancePath+"/group", texts[135]);
 }
 else {
@@ -17306,7 +17534,7 @@ for(let i0=0; i0<len0; i0++){
 let data4 = data3[i0];
 if(true){
 if(isString(data4)){
-if(!pattern137.test(data4)){
+if(!pattern139.test(data4)){
 return refuse(validate77, instancePath+"/groups/" + i0, texts[135]);
 }
 else {
@@ -17378,7 +17606,7 @@ if(data.comment !== undefined){
 let data8 = data.comment;
 if(true){
 if(isString(data8)){
-if(!pattern246.test(data8)){
+if(!pattern248.test(data8)){
 return refuse(validate77, instancePath+"/comment", texts[184]);
 }
 else {
@@ -17406,12 +17634,12 @@ if(data.home !== undefined){
 let data9 = data.home;
 if(true){
 if(isString(data9)){
-if(!pattern36.test(data9)){
+if(!pattern38.test(data9)){
 return refuse(validate77, instancePath+"/home", texts[65]);
 }
 else {
 if(isLonger(data9, 4096)){
-return refuse(validate77, instancePath+"/home", texts[42]);
+return refuse(validate77, instancePath+"/home", texts[33]);
 }
 }
 }
@@ -17429,12 +17657,12 @@ if(data.shell !== undefined){
 let data10 = data.shell;
 if(true){
 if(isString(data10)){
-if(!pattern36.test(data10)){
+if(!pattern38.test(data10)){
 return refuse(validate77, instancePath+"/shell", texts[65]);
 }
 else {
 if(isLonger(data10, 4096)){
-return refuse(validate77, instancePath+"/shell", texts[42]);
+return refuse(validate77, instancePath+"/shell", texts[33]);
 }
 }
 }
@@ -17486,8 +17714,8 @@ return errors === 0;
 
 export const params_wait = validate78;
 const schema88 = {"properties":{"name":0,"port":0,"host":0,"url":0,"status":0,"command":0,"path":0,"timeoutMs":0,"everyMs":0}};
-const pattern249 = new RegExp("^[A-Za-z0-9:_.-]{1,253}$", "u");
-const pattern250 = new RegExp("^https?:\\/\\/[^\\s]+$", "u");
+const pattern251 = new RegExp("^[A-Za-z0-9:_.-]{1,253}$", "u");
+const pattern252 = new RegExp("^https?:\\/\\/[^\\s]+$", "u");
 
 function validate78(data, {instancePath=""}={}){
 let vErrors = null;
@@ -17549,7 +17777,7 @@ return refuse(validate78, instancePath+"/port", texts[3]);
 if(true){
 if(isNumber(data1)){
 if(data1 > 65535 || isNaN(data1)){
-return refuse(validate78, instancePath+"/port", texts[37]);
+return refuse(validate78, instancePath+"/port", texts[38]);
 }
 else {
 if(data1 < 1 || isNaN(data1)){
@@ -17567,7 +17795,7 @@ if(valid0){
 let data2 = data.host;
 if(true){
 if(isString(data2)){
-if(!pattern249.test(data2)){
+if(!pattern251.test(data2)){
 return refuse(validate78, instancePath+"/host", texts[185]);
 }
 }
@@ -17581,12 +17809,12 @@ if(data.url !== undefined){
 let data3 = data.url;
 if(true){
 if(isString(data3)){
-if(!pattern250.test(data3)){
+if(!pattern252.test(data3)){
 return refuse(validate78, instancePath+"/url", texts[186]);
 }
 else {
 if(isLonger(data3, 2048)){
-return refuse(validate78, instancePath+"/url", texts[41]);
+return refuse(validate78, instancePath+"/url", texts[42]);
 }
 }
 }
@@ -17608,7 +17836,7 @@ return refuse(validate78, instancePath+"/status", texts[69]);
 }
 else {
 if(data4.length < 1){
-return refuse(validate78, instancePath+"/status", texts[35]);
+return refuse(validate78, instancePath+"/status", texts[36]);
 }
 else {
 var valid1 = true;
@@ -17625,7 +17853,7 @@ return refuse(validate78, instancePath+"/status/" + i0, texts[187]);
 }
 else {
 if(data5 < 100 || isNaN(data5)){
-return refuse(validate78, instancePath+"/status/" + i0, texts[39]);
+return refuse(validate78, instancePath+"/status/" + i0, texts[40]);
 }
 }
 }
@@ -17653,7 +17881,7 @@ return refuse(validate78, instancePath+"/command", texts[47]);
 }
 else {
 if(data6.length < 1){
-return refuse(validate78, instancePath+"/command", texts[35]);
+return refuse(validate78, instancePath+"/command", texts[36]);
 }
 else {
 var valid2 = true;
@@ -17692,12 +17920,12 @@ if(data.path !== undefined){
 let data8 = data.path;
 if(true){
 if(isString(data8)){
-if(!pattern36.test(data8)){
+if(!pattern38.test(data8)){
 return refuse(validate78, instancePath+"/path", texts[65]);
 }
 else {
 if(isLonger(data8, 4096)){
-return refuse(validate78, instancePath+"/path", texts[42]);
+return refuse(validate78, instancePath+"/path", texts[33]);
 }
 }
 }
@@ -17740,7 +17968,7 @@ return refuse(validate78, instancePath+"/everyMs", texts[15]);
 }
 else {
 if(data10 < 100 || isNaN(data10)){
-return refuse(validate78, instancePath+"/everyMs", texts[39]);
+return refuse(validate78, instancePath+"/everyMs", texts[40]);
 }
 }
 }
@@ -17823,6 +18051,7 @@ const texts = [
 "must NOT have more than 250 characters",
 "must NOT have more than 2500 items",
 "must NOT have more than 500 characters",
+"must NOT have more than 4096 characters",
 "must match pattern \"^[0-9a-z-]{4,40}\\/[a-z0-9.-]{1,110}@[a-z0-9-]{1,63}\\/(stage|drain|converge|undrain|job)\\/[0-9]{1,6}$\"",
 "must NOT have more than 64 items",
 "must NOT have fewer than 1 items",
@@ -17832,7 +18061,6 @@ const texts = [
 "must be >= 100",
 "must match pattern \"^https?:\\/\\/[^\\s/?#][^\\s]*$\"",
 "must NOT have more than 2048 characters",
-"must NOT have more than 4096 characters",
 "must be equal to one of the allowed values",
 "must NOT have more than 256 characters",
 "must NOT have more than 16 items",
