@@ -74,7 +74,7 @@ test('patch --cve installs only the fix, and the finding stays until a restart',
   await importAdvisory(new Date());
   await until('the package is reported', async () => (await fleet.cli(['vulnerabilities'])).exitCode === 2);
   expect((await succeed(fleet, ['query', `cve.${CVE} = fix-available`])).stdout).toContain('live');
-  const patched = await fleet.cli(['patch', '--cve', CVE, '--limit', 'live', '--reboot', 'never', '-y'], {
+  const patched = await fleet.cli(['patch', '--cve', CVE, 'live', '--reboot', 'never', '-y'], {
     timeoutMs: 300_000,
   });
   expect(patched).toMatchObject({ exitCode: 4, stderr: expect.stringContaining('restart-needed') });

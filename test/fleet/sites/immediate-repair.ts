@@ -17,6 +17,6 @@ export default defineSite({
   use: () => {
     watched.on(['live']);
     const freezes = [{ name: 'sale', from: '2020-01-01T00:00', until: '2099-01-01T00:00', timeZone: 'UTC' }];
-    watched.on(['frozen'], {}, { name: 'frozen', rollout: { freezes } });
+    watched.on(['frozen'], {}, { as: 'frozen', rollout: { freezes } });
   },
 });

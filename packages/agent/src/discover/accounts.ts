@@ -92,7 +92,7 @@ export function findAccounts(scan: Scan): void {
   }
 }
 
-/** Returns undefined for a key outside the default file, which is the only one that `authorizedKey` writes. */
+/** Returns undefined for a key outside the default file, because `authorizedKey` writes only that file. */
 function keyResources(user: string, home: string, fingerprint: string): DiscoveredResource[] | undefined {
   for (const line of linesOf(readRegular(ROOT, `${home}/.ssh/authorized_keys`) ?? '')) {
     const [, options, key = '', blob = ''] =

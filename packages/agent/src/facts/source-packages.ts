@@ -41,7 +41,7 @@ async function replacedPackages(hasDpkg: boolean): Promise<ReadonlySet<string>> 
 
 /**
  * Returns the version of each source RPM. A subpackage can have its own version and epoch, and rpm does not record the
- * source's epoch, so it is taken from the binaries, preferably from those that have the source's version.
+ * source's epoch, so it is taken from the binaries, preferring binaries with the source's version.
  */
 function sourceRpmVersions(lines: readonly string[]): ReadonlyMap<string, string> {
   const versions = new Map<string, string>();

@@ -35,7 +35,7 @@ test.each([
   expect([...files.values()].join()).not.toContain('hunter');
 });
 
-test('declares shared resources once, keeps files inside the site, and reports what it leaves out', () => {
+test('declares shared resources once, keeps files inside the site, and reports omissions', () => {
   const shared = file('/etc/a', 'a');
   const hosts = { a: [shared, file('/etc/b/../../../x', 'x '.repeat(50))], b: [shared, file('/opt/y', '\0')] };
   const { files, skipped } = generateSite('found', new Map(Object.entries(hosts)));

@@ -43,7 +43,7 @@ async function whyNoData(
     return mentioned.some((other) => other.startsWith(`${system}:`))
       ? undefined
       : `no advisory for ${system} mentions ${filter.id}`;
-  return `no advisory for ${release} mentions ${filter.id}, and this distribution lists only what it has fixed`;
+  return `no advisory for ${release} mentions ${filter.id}, and this distribution lists only fixed vulnerabilities`;
 }
 
 /** Returns the sets whose running kernel is not known, unless the vulnerability is not in a kernel. */

@@ -90,7 +90,7 @@ async function rowAfterCheck(reader: Reader, basis: DriftBasis, finding: DriftFi
   const before = await driftResult(reader, site, instance);
   if (before !== undefined && before.checked > checked) return undefined;
   const changes = problem === null ? finding.changes : [...new Set([...(before?.changes ?? []), ...finding.changes])];
-  // An edit that adds no drift must not replace the record of the one that did.
+  // An edit that adds no drift must not replace the edit that caused it.
   const isNew = changes.some((change) => !before?.changes.includes(change));
   const edit = isNew ? finding.edit : before?.edit;
   return {

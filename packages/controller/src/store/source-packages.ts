@@ -35,7 +35,7 @@ export const sourceNamesIn = async (reader: Reader, digests: readonly string[]):
       .execute()
   ).map(({ source }) => source);
 
-/** Returns a `SourcePackage` as JSON, for those of the sets that have it. */
+/** Returns a `SourcePackage` as JSON, for each set that has it. */
 export const sourceIn = (
   reader: Reader,
   digests: readonly string[],

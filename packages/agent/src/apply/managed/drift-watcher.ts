@@ -28,7 +28,7 @@ const BURST = 10;
 const INTERVAL_MS = 60_000;
 const MAX_PACKAGE_WAIT_MS = 30 * 60_000;
 
-/** Tells the controller when a managed file or unit changes outside of an apply. */
+/** Notifies the controller when a managed file or unit changes outside of an apply. */
 export class DriftWatcher {
   readonly #deps: Deps;
   readonly #planned = new Map<string, InstanceLedger>();

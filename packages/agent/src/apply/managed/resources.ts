@@ -3,7 +3,7 @@ import type { AnyProvider } from '@rolecall/resources';
 import type { InstanceLedger } from '../../state/ledger/ledger.ts';
 import type { CatalogStore } from '../catalog/store.ts';
 
-/** Calls `visit` for each resource that these instances manage, including those of failed runs. */
+/** Calls `visit` for each resource that these instances manage, including resources from failed runs. */
 export async function visitManaged(
   instances: readonly InstanceLedger[],
   store: Pick<CatalogStore, 'select'>,

@@ -34,7 +34,7 @@ function patternsOf(resource: CatalogResource, { binding }: WorkDeps): readonly 
   ];
 }
 
-/** Tells each `exclusive` resource which files the host's roles account for, and which it may remove. */
+/** Passes the host's managed files and the planned removals to each `exclusive` resource. */
 export async function withExclusiveScope(
   resources: readonly BoundResource[],
   { catalog, exclusive }: { readonly catalog: Catalog; readonly exclusive?: ExclusiveRules | undefined },

@@ -110,7 +110,7 @@ async function refuseOtherVersions(database: Database, plan: RunId): Promise<voi
   throw new ControllerError('not_repairable', `A repair would also change the version of ${other.instance}`);
 }
 
-/** Throws if a plan that nobody has reviewed would remove unmanaged files. */
+/** Throws if the plan of an automatic apply would remove unmanaged files. */
 export async function refuseUnmanagedRemovals(database: Database, plan: RunId): Promise<void> {
   const removal = (await eventsOf(database, plan))
     .flatMap(({ body }) => (body.event === 'planned' ? body.changes : []))
