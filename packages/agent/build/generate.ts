@@ -69,7 +69,7 @@ function internMessages(code: string): string {
     /^(return refuse\(\w+, .*?, |vErrors = noted\(vErrors, .*?, )("(?:[^"\\]|\\.)*")\);$/gm,
     (_, head: string, text: string) => {
       texts.set(text, texts.get(text) ?? texts.size);
-      return `${head}texts[${texts.get(text)}]);`;
+      return `${head}${texts.get(text)});`;
     },
   );
   return `${shorter}const texts = [\n${[...texts.keys()].join(',\n')},\n];\n`;
@@ -168,11 +168,14 @@ function escaped(character) {
 function lacking(name) {
   return "must have required property '" + name + "'";
 }
+function errorAt(instancePath, message) {
+  return { instancePath, message: typeof message === "number" ? texts[message] : message };
+}
 function noted(errors, instancePath, message) {
-  return [...(errors ?? []), { instancePath, message }];
+  return [...(errors ?? []), errorAt(instancePath, message)];
 }
 function refuse(validator, instancePath, message) {
-  validator.errors = [{ instancePath, message }];
+  validator.errors = [errorAt(instancePath, message)];
   return false;
 }
 `;

@@ -32,7 +32,7 @@ else {
 const _errs4 = errors;
 for(const key0 in data){
 if(!(func1.call(schema31.oneOf[0].properties, key0))){
-return refuse(validate20, instancePath, texts[0]);
+return refuse(validate20, instancePath, 0);
 break;
 }
 }
@@ -41,10 +41,10 @@ if(data.type !== undefined){
 let data0 = data.type;
 const _errs5 = errors;
 if(!isString(data0)){
-return refuse(validate20, instancePath+"/type", texts[1]);
+return refuse(validate20, instancePath+"/type", 1);
 }
 if("welcome" !== data0){
-return refuse(validate20, instancePath+"/type", texts[2]);
+return refuse(validate20, instancePath+"/type", 2);
 }
 var valid2 = _errs5 === errors;
 }
@@ -56,16 +56,16 @@ if(data.revision !== undefined){
 let data1 = data.revision;
 const _errs7 = errors;
 if(!(isInteger(data1))){
-return refuse(validate20, instancePath+"/revision", texts[3]);
+return refuse(validate20, instancePath+"/revision", 3);
 }
 if(errors === _errs7){
 if(isNumber(data1)){
 if(data1 > 9007199254740991 || isNaN(data1)){
-return refuse(validate20, instancePath+"/revision", texts[4]);
+return refuse(validate20, instancePath+"/revision", 4);
 }
 else {
 if(data1 < 1 || isNaN(data1)){
-return refuse(validate20, instancePath+"/revision", texts[5]);
+return refuse(validate20, instancePath+"/revision", 5);
 }
 }
 }
@@ -82,11 +82,11 @@ const _errs9 = errors;
 if(errors === _errs9){
 if(isString(data2)){
 if(!pattern4.test(data2)){
-return refuse(validate20, instancePath+"/host", texts[6]);
+return refuse(validate20, instancePath+"/host", 6);
 }
 }
 else {
-return refuse(validate20, instancePath+"/host", texts[1]);
+return refuse(validate20, instancePath+"/host", 1);
 }
 }
 var valid2 = _errs9 === errors;
@@ -99,16 +99,16 @@ if(data.acknowledged !== undefined){
 let data3 = data.acknowledged;
 const _errs11 = errors;
 if(!(isInteger(data3))){
-return refuse(validate20, instancePath+"/acknowledged", texts[3]);
+return refuse(validate20, instancePath+"/acknowledged", 3);
 }
 if(errors === _errs11){
 if(isNumber(data3)){
 if(data3 > 9007199254740991 || isNaN(data3)){
-return refuse(validate20, instancePath+"/acknowledged", texts[4]);
+return refuse(validate20, instancePath+"/acknowledged", 4);
 }
 else {
 if(data3 < 0 || isNaN(data3)){
-return refuse(validate20, instancePath+"/acknowledged", texts[7]);
+return refuse(validate20, instancePath+"/acknowledged", 7);
 }
 }
 }
@@ -128,12 +128,12 @@ const _errs15 = errors;
 if(errors === _errs15){
 if(isString(data4)){
 if(!pattern5.test(data4)){
-vErrors = noted(vErrors, instancePath+"/factsHash", texts[8]);
+vErrors = noted(vErrors, instancePath+"/factsHash", 8);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+"/factsHash", texts[1]);
+vErrors = noted(vErrors, instancePath+"/factsHash", 1);
 errors++;
 }
 }
@@ -141,13 +141,13 @@ var _valid0 = _errs15 === errors;
 valid3 = valid3 || _valid0;
 const _errs17 = errors;
 if(data4 !== null){
-vErrors = noted(vErrors, instancePath+"/factsHash", texts[9]);
+vErrors = noted(vErrors, instancePath+"/factsHash", 9);
 errors++;
 }
 var _valid0 = _errs17 === errors;
 valid3 = valid3 || _valid0;
 if(!valid3){
-vErrors = noted(vErrors, instancePath+"/factsHash", texts[10]);
+vErrors = noted(vErrors, instancePath+"/factsHash", 10);
 errors++;
 validate20.errors = vErrors;
 return false;
@@ -178,12 +178,12 @@ const _errs21 = errors;
 if(errors === _errs21){
 if(isString(data5)){
 if(!pattern5.test(data5)){
-vErrors = noted(vErrors, instancePath+"/packagesHash", texts[8]);
+vErrors = noted(vErrors, instancePath+"/packagesHash", 8);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+"/packagesHash", texts[1]);
+vErrors = noted(vErrors, instancePath+"/packagesHash", 1);
 errors++;
 }
 }
@@ -191,13 +191,13 @@ var _valid1 = _errs21 === errors;
 valid4 = valid4 || _valid1;
 const _errs23 = errors;
 if(data5 !== null){
-vErrors = noted(vErrors, instancePath+"/packagesHash", texts[9]);
+vErrors = noted(vErrors, instancePath+"/packagesHash", 9);
 errors++;
 }
 var _valid1 = _errs23 === errors;
 valid4 = valid4 || _valid1;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+"/packagesHash", texts[10]);
+vErrors = noted(vErrors, instancePath+"/packagesHash", 10);
 errors++;
 validate20.errors = vErrors;
 return false;
@@ -228,12 +228,12 @@ const _errs27 = errors;
 if(errors === _errs27){
 if(isString(data6)){
 if(!pattern5.test(data6)){
-vErrors = noted(vErrors, instancePath+"/detailsHash", texts[8]);
+vErrors = noted(vErrors, instancePath+"/detailsHash", 8);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+"/detailsHash", texts[1]);
+vErrors = noted(vErrors, instancePath+"/detailsHash", 1);
 errors++;
 }
 }
@@ -241,13 +241,13 @@ var _valid2 = _errs27 === errors;
 valid5 = valid5 || _valid2;
 const _errs29 = errors;
 if(data6 !== null){
-vErrors = noted(vErrors, instancePath+"/detailsHash", texts[9]);
+vErrors = noted(vErrors, instancePath+"/detailsHash", 9);
 errors++;
 }
 var _valid2 = _errs29 === errors;
 valid5 = valid5 || _valid2;
 if(!valid5){
-vErrors = noted(vErrors, instancePath+"/detailsHash", texts[10]);
+vErrors = noted(vErrors, instancePath+"/detailsHash", 10);
 errors++;
 validate20.errors = vErrors;
 return false;
@@ -278,12 +278,12 @@ const _errs33 = errors;
 if(errors === _errs33){
 if(isString(data7)){
 if(!pattern5.test(data7)){
-vErrors = noted(vErrors, instancePath+"/sourcesHash", texts[8]);
+vErrors = noted(vErrors, instancePath+"/sourcesHash", 8);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+"/sourcesHash", texts[1]);
+vErrors = noted(vErrors, instancePath+"/sourcesHash", 1);
 errors++;
 }
 }
@@ -291,13 +291,13 @@ var _valid3 = _errs33 === errors;
 valid6 = valid6 || _valid3;
 const _errs35 = errors;
 if(data7 !== null){
-vErrors = noted(vErrors, instancePath+"/sourcesHash", texts[9]);
+vErrors = noted(vErrors, instancePath+"/sourcesHash", 9);
 errors++;
 }
 var _valid3 = _errs35 === errors;
 valid6 = valid6 || _valid3;
 if(!valid6){
-vErrors = noted(vErrors, instancePath+"/sourcesHash", texts[10]);
+vErrors = noted(vErrors, instancePath+"/sourcesHash", 10);
 errors++;
 validate20.errors = vErrors;
 return false;
@@ -323,16 +323,16 @@ if(data.term !== undefined){
 let data8 = data.term;
 const _errs37 = errors;
 if(!(isInteger(data8))){
-return refuse(validate20, instancePath+"/term", texts[3]);
+return refuse(validate20, instancePath+"/term", 3);
 }
 if(errors === _errs37){
 if(isNumber(data8)){
 if(data8 > 9007199254740991 || isNaN(data8)){
-return refuse(validate20, instancePath+"/term", texts[4]);
+return refuse(validate20, instancePath+"/term", 4);
 }
 else {
 if(data8 < 0 || isNaN(data8)){
-return refuse(validate20, instancePath+"/term", texts[7]);
+return refuse(validate20, instancePath+"/term", 7);
 }
 }
 }
@@ -349,7 +349,7 @@ const _errs39 = errors;
 if(errors === _errs39){
 if(isArray(data9)){
 if(data9.length > 8){
-return refuse(validate20, instancePath+"/addresses", texts[11]);
+return refuse(validate20, instancePath+"/addresses", 11);
 }
 else {
 var valid7 = true;
@@ -360,16 +360,16 @@ const _errs41 = errors;
 if(errors === _errs41){
 if(isString(data10)){
 if(!pattern9.test(data10)){
-return refuse(validate20, instancePath+"/addresses/" + i0, texts[12]);
+return refuse(validate20, instancePath+"/addresses/" + i0, 12);
 }
 else {
 if(isLonger(data10, 300)){
-return refuse(validate20, instancePath+"/addresses/" + i0, texts[13]);
+return refuse(validate20, instancePath+"/addresses/" + i0, 13);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/addresses/" + i0, texts[1]);
+return refuse(validate20, instancePath+"/addresses/" + i0, 1);
 }
 }
 var valid7 = _errs41 === errors;
@@ -380,7 +380,7 @@ break;
 }
 }
 else {
-return refuse(validate20, instancePath+"/addresses", texts[14]);
+return refuse(validate20, instancePath+"/addresses", 14);
 }
 }
 var valid2 = _errs39 === errors;
@@ -395,7 +395,7 @@ const _errs43 = errors;
 if(errors === _errs43){
 if(isArray(data11)){
 if(data11.length > 8){
-return refuse(validate20, instancePath+"/standbys", texts[11]);
+return refuse(validate20, instancePath+"/standbys", 11);
 }
 else {
 var valid8 = true;
@@ -406,16 +406,16 @@ const _errs45 = errors;
 if(errors === _errs45){
 if(isString(data12)){
 if(!pattern9.test(data12)){
-return refuse(validate20, instancePath+"/standbys/" + i1, texts[12]);
+return refuse(validate20, instancePath+"/standbys/" + i1, 12);
 }
 else {
 if(isLonger(data12, 300)){
-return refuse(validate20, instancePath+"/standbys/" + i1, texts[13]);
+return refuse(validate20, instancePath+"/standbys/" + i1, 13);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/standbys/" + i1, texts[1]);
+return refuse(validate20, instancePath+"/standbys/" + i1, 1);
 }
 }
 var valid8 = _errs45 === errors;
@@ -426,7 +426,7 @@ break;
 }
 }
 else {
-return refuse(validate20, instancePath+"/standbys", texts[14]);
+return refuse(validate20, instancePath+"/standbys", 14);
 }
 }
 var valid2 = _errs43 === errors;
@@ -439,16 +439,16 @@ if(data.heartbeatMs !== undefined){
 let data13 = data.heartbeatMs;
 const _errs47 = errors;
 if(!(isInteger(data13))){
-return refuse(validate20, instancePath+"/heartbeatMs", texts[3]);
+return refuse(validate20, instancePath+"/heartbeatMs", 3);
 }
 if(errors === _errs47){
 if(isNumber(data13)){
 if(data13 > 600000 || isNaN(data13)){
-return refuse(validate20, instancePath+"/heartbeatMs", texts[15]);
+return refuse(validate20, instancePath+"/heartbeatMs", 15);
 }
 else {
 if(data13 < 1000 || isNaN(data13)){
-return refuse(validate20, instancePath+"/heartbeatMs", texts[16]);
+return refuse(validate20, instancePath+"/heartbeatMs", 16);
 }
 }
 }
@@ -463,16 +463,16 @@ if(data.spreadMs !== undefined){
 let data14 = data.spreadMs;
 const _errs49 = errors;
 if(!(isInteger(data14))){
-return refuse(validate20, instancePath+"/spreadMs", texts[3]);
+return refuse(validate20, instancePath+"/spreadMs", 3);
 }
 if(errors === _errs49){
 if(isNumber(data14)){
 if(data14 > 600000 || isNaN(data14)){
-return refuse(validate20, instancePath+"/spreadMs", texts[15]);
+return refuse(validate20, instancePath+"/spreadMs", 15);
 }
 else {
 if(data14 < 0 || isNaN(data14)){
-return refuse(validate20, instancePath+"/spreadMs", texts[7]);
+return refuse(validate20, instancePath+"/spreadMs", 7);
 }
 }
 }
@@ -487,7 +487,7 @@ if(data.time !== undefined){
 let data15 = data.time;
 const _errs51 = errors;
 if(!(isNumber(data15))){
-return refuse(validate20, instancePath+"/time", texts[17]);
+return refuse(validate20, instancePath+"/time", 17);
 }
 var valid2 = _errs51 === errors;
 }
@@ -511,7 +511,7 @@ var valid2 = true;
 }
 }
 else {
-return refuse(validate20, instancePath, texts[18]);
+return refuse(validate20, instancePath, 18);
 }
 }
 var props0 = true;
@@ -528,7 +528,7 @@ else {
 const _errs55 = errors;
 for(const key1 in data){
 if(!((key1 === "type") || (key1 === "seq"))){
-return refuse(validate20, instancePath, texts[0]);
+return refuse(validate20, instancePath, 0);
 break;
 }
 }
@@ -537,10 +537,10 @@ if(data.type !== undefined){
 let data16 = data.type;
 const _errs56 = errors;
 if(!isString(data16)){
-return refuse(validate20, instancePath+"/type", texts[1]);
+return refuse(validate20, instancePath+"/type", 1);
 }
 if("acknowledge" !== data16){
-return refuse(validate20, instancePath+"/type", texts[2]);
+return refuse(validate20, instancePath+"/type", 2);
 }
 var valid10 = _errs56 === errors;
 }
@@ -552,16 +552,16 @@ if(data.seq !== undefined){
 let data17 = data.seq;
 const _errs58 = errors;
 if(!(isInteger(data17))){
-return refuse(validate20, instancePath+"/seq", texts[3]);
+return refuse(validate20, instancePath+"/seq", 3);
 }
 if(errors === _errs58){
 if(isNumber(data17)){
 if(data17 > 9007199254740991 || isNaN(data17)){
-return refuse(validate20, instancePath+"/seq", texts[4]);
+return refuse(validate20, instancePath+"/seq", 4);
 }
 else {
 if(data17 < 0 || isNaN(data17)){
-return refuse(validate20, instancePath+"/seq", texts[7]);
+return refuse(validate20, instancePath+"/seq", 7);
 }
 }
 }
@@ -576,7 +576,7 @@ var valid10 = true;
 }
 }
 else {
-return refuse(validate20, instancePath, texts[18]);
+return refuse(validate20, instancePath, 18);
 }
 }
 if(props0 !== true){
@@ -595,7 +595,7 @@ else {
 const _errs62 = errors;
 for(const key2 in data){
 if(!((key2 === "type") || (key2 === "content"))){
-return refuse(validate20, instancePath, texts[0]);
+return refuse(validate20, instancePath, 0);
 break;
 }
 }
@@ -604,10 +604,10 @@ if(data.type !== undefined){
 let data18 = data.type;
 const _errs63 = errors;
 if(!isString(data18)){
-return refuse(validate20, instancePath+"/type", texts[1]);
+return refuse(validate20, instancePath+"/type", 1);
 }
 if("catalog" !== data18){
-return refuse(validate20, instancePath+"/type", texts[2]);
+return refuse(validate20, instancePath+"/type", 2);
 }
 var valid12 = _errs63 === errors;
 }
@@ -621,11 +621,11 @@ const _errs65 = errors;
 if(errors === _errs65){
 if(isString(data19)){
 if(isLonger(data19, 32768)){
-return refuse(validate20, instancePath+"/content", texts[19]);
+return refuse(validate20, instancePath+"/content", 19);
 }
 }
 else {
-return refuse(validate20, instancePath+"/content", texts[1]);
+return refuse(validate20, instancePath+"/content", 1);
 }
 }
 var valid12 = _errs65 === errors;
@@ -638,7 +638,7 @@ var valid12 = true;
 }
 }
 else {
-return refuse(validate20, instancePath, texts[18]);
+return refuse(validate20, instancePath, 18);
 }
 }
 if(props0 !== true){
@@ -657,7 +657,7 @@ else {
 const _errs69 = errors;
 for(const key3 in data){
 if(!(func1.call(schema31.oneOf[3].properties, key3))){
-return refuse(validate20, instancePath, texts[0]);
+return refuse(validate20, instancePath, 0);
 break;
 }
 }
@@ -666,10 +666,10 @@ if(data.type !== undefined){
 let data20 = data.type;
 const _errs70 = errors;
 if(!isString(data20)){
-return refuse(validate20, instancePath+"/type", texts[1]);
+return refuse(validate20, instancePath+"/type", 1);
 }
 if("plan" !== data20){
-return refuse(validate20, instancePath+"/type", texts[2]);
+return refuse(validate20, instancePath+"/type", 2);
 }
 var valid14 = _errs70 === errors;
 }
@@ -683,16 +683,16 @@ const _errs72 = errors;
 if(errors === _errs72){
 if(isString(data21)){
 if(isLonger(data21, 64)){
-return refuse(validate20, instancePath+"/id", texts[20]);
+return refuse(validate20, instancePath+"/id", 20);
 }
 else {
 if(data21.length < 1){
-return refuse(validate20, instancePath+"/id", texts[21]);
+return refuse(validate20, instancePath+"/id", 21);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/id", texts[1]);
+return refuse(validate20, instancePath+"/id", 1);
 }
 }
 var valid14 = _errs72 === errors;
@@ -707,11 +707,11 @@ const _errs74 = errors;
 if(errors === _errs74){
 if(isString(data22)){
 if(!pattern11.test(data22)){
-return refuse(validate20, instancePath+"/instance", texts[22]);
+return refuse(validate20, instancePath+"/instance", 22);
 }
 }
 else {
-return refuse(validate20, instancePath+"/instance", texts[1]);
+return refuse(validate20, instancePath+"/instance", 1);
 }
 }
 var valid14 = _errs74 === errors;
@@ -726,11 +726,11 @@ const _errs76 = errors;
 if(errors === _errs76){
 if(isString(data23)){
 if(!pattern5.test(data23)){
-return refuse(validate20, instancePath+"/catalog", texts[8]);
+return refuse(validate20, instancePath+"/catalog", 8);
 }
 }
 else {
-return refuse(validate20, instancePath+"/catalog", texts[1]);
+return refuse(validate20, instancePath+"/catalog", 1);
 }
 }
 var valid14 = _errs76 === errors;
@@ -745,7 +745,7 @@ const _errs78 = errors;
 if(errors === _errs78){
 if(isArray(data24)){
 if(data24.length > 200){
-return refuse(validate20, instancePath+"/sealed", texts[23]);
+return refuse(validate20, instancePath+"/sealed", 23);
 }
 else {
 var valid15 = true;
@@ -763,7 +763,7 @@ else {
 const _errs82 = errors;
 for(const key4 in data25){
 if(!(((key4 === "name") || (key4 === "version")) || (key4 === "box"))){
-return refuse(validate20, instancePath+"/sealed/" + i2, texts[0]);
+return refuse(validate20, instancePath+"/sealed/" + i2, 0);
 break;
 }
 }
@@ -774,16 +774,16 @@ const _errs83 = errors;
 if(errors === _errs83){
 if(isString(data26)){
 if(!pattern13.test(data26)){
-return refuse(validate20, instancePath+"/sealed/" + i2+"/name", texts[24]);
+return refuse(validate20, instancePath+"/sealed/" + i2+"/name", 24);
 }
 else {
 if(isLonger(data26, 200)){
-return refuse(validate20, instancePath+"/sealed/" + i2+"/name", texts[25]);
+return refuse(validate20, instancePath+"/sealed/" + i2+"/name", 25);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/sealed/" + i2+"/name", texts[1]);
+return refuse(validate20, instancePath+"/sealed/" + i2+"/name", 1);
 }
 }
 var valid16 = _errs83 === errors;
@@ -796,16 +796,16 @@ if(data25.version !== undefined){
 let data27 = data25.version;
 const _errs85 = errors;
 if(!(isInteger(data27))){
-return refuse(validate20, instancePath+"/sealed/" + i2+"/version", texts[3]);
+return refuse(validate20, instancePath+"/sealed/" + i2+"/version", 3);
 }
 if(errors === _errs85){
 if(isNumber(data27)){
 if(data27 > 9007199254740991 || isNaN(data27)){
-return refuse(validate20, instancePath+"/sealed/" + i2+"/version", texts[4]);
+return refuse(validate20, instancePath+"/sealed/" + i2+"/version", 4);
 }
 else {
 if(data27 < 1 || isNaN(data27)){
-return refuse(validate20, instancePath+"/sealed/" + i2+"/version", texts[5]);
+return refuse(validate20, instancePath+"/sealed/" + i2+"/version", 5);
 }
 }
 }
@@ -823,16 +823,16 @@ if(errors === _errs87){
 if(errors === _errs87){
 if(isString(data28)){
 if(!pattern14.test(data28)){
-return refuse(validate20, instancePath+"/sealed/" + i2+"/box", texts[26]);
+return refuse(validate20, instancePath+"/sealed/" + i2+"/box", 26);
 }
 else {
 if(isLonger(data28, 65536)){
-return refuse(validate20, instancePath+"/sealed/" + i2+"/box", texts[27]);
+return refuse(validate20, instancePath+"/sealed/" + i2+"/box", 27);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/sealed/" + i2+"/box", texts[1]);
+return refuse(validate20, instancePath+"/sealed/" + i2+"/box", 1);
 }
 }
 }
@@ -847,7 +847,7 @@ var valid16 = true;
 }
 }
 else {
-return refuse(validate20, instancePath+"/sealed/" + i2, texts[18]);
+return refuse(validate20, instancePath+"/sealed/" + i2, 18);
 }
 }
 var valid15 = _errs80 === errors;
@@ -858,7 +858,7 @@ break;
 }
 }
 else {
-return refuse(validate20, instancePath+"/sealed", texts[14]);
+return refuse(validate20, instancePath+"/sealed", 14);
 }
 }
 var valid14 = _errs78 === errors;
@@ -870,7 +870,7 @@ if(valid14){
 if(data.simulate !== undefined){
 const _errs89 = errors;
 if(typeof data.simulate !== "boolean"){
-return refuse(validate20, instancePath+"/simulate", texts[28]);
+return refuse(validate20, instancePath+"/simulate", 28);
 }
 var valid14 = _errs89 === errors;
 }
@@ -882,10 +882,10 @@ if(data.unapproved !== undefined){
 let data30 = data.unapproved;
 const _errs91 = errors;
 if(typeof data30 !== "boolean"){
-return refuse(validate20, instancePath+"/unapproved", texts[28]);
+return refuse(validate20, instancePath+"/unapproved", 28);
 }
 if(true !== data30){
-return refuse(validate20, instancePath+"/unapproved", texts[2]);
+return refuse(validate20, instancePath+"/unapproved", 2);
 }
 var valid14 = _errs91 === errors;
 }
@@ -899,11 +899,11 @@ const _errs93 = errors;
 if(errors === _errs93){
 if(isString(data31)){
 if(!pattern5.test(data31)){
-return refuse(validate20, instancePath+"/applied", texts[8]);
+return refuse(validate20, instancePath+"/applied", 8);
 }
 }
 else {
-return refuse(validate20, instancePath+"/applied", texts[1]);
+return refuse(validate20, instancePath+"/applied", 1);
 }
 }
 var valid14 = _errs93 === errors;
@@ -925,7 +925,7 @@ else {
 const _errs97 = errors;
 for(const key5 in data32){
 if(!((((key5 === "declared") || (key5 === "planned")) || (key5 === "exact")) || (key5 === "unknownFrom"))){
-return refuse(validate20, instancePath+"/packages", texts[0]);
+return refuse(validate20, instancePath+"/packages", 0);
 break;
 }
 }
@@ -936,7 +936,7 @@ const _errs98 = errors;
 if(errors === _errs98){
 if(isArray(data33)){
 if(data33.length > 1000){
-return refuse(validate20, instancePath+"/packages/declared", texts[29]);
+return refuse(validate20, instancePath+"/packages/declared", 29);
 }
 else {
 var valid18 = true;
@@ -954,7 +954,7 @@ else {
 const _errs102 = errors;
 for(const key6 in data34){
 if(!(((key6 === "name") || (key6 === "version")) || (key6 === "absent"))){
-return refuse(validate20, instancePath+"/packages/declared/" + i3, texts[0]);
+return refuse(validate20, instancePath+"/packages/declared/" + i3, 0);
 break;
 }
 }
@@ -965,11 +965,11 @@ const _errs103 = errors;
 if(errors === _errs103){
 if(isString(data35)){
 if(isLonger(data35, 250)){
-return refuse(validate20, instancePath+"/packages/declared/" + i3+"/name", texts[30]);
+return refuse(validate20, instancePath+"/packages/declared/" + i3+"/name", 30);
 }
 }
 else {
-return refuse(validate20, instancePath+"/packages/declared/" + i3+"/name", texts[1]);
+return refuse(validate20, instancePath+"/packages/declared/" + i3+"/name", 1);
 }
 }
 var valid19 = _errs103 === errors;
@@ -984,11 +984,11 @@ const _errs105 = errors;
 if(errors === _errs105){
 if(isString(data36)){
 if(isLonger(data36, 200)){
-return refuse(validate20, instancePath+"/packages/declared/" + i3+"/version", texts[25]);
+return refuse(validate20, instancePath+"/packages/declared/" + i3+"/version", 25);
 }
 }
 else {
-return refuse(validate20, instancePath+"/packages/declared/" + i3+"/version", texts[1]);
+return refuse(validate20, instancePath+"/packages/declared/" + i3+"/version", 1);
 }
 }
 var valid19 = _errs105 === errors;
@@ -1001,10 +1001,10 @@ if(data34.absent !== undefined){
 let data37 = data34.absent;
 const _errs107 = errors;
 if(typeof data37 !== "boolean"){
-return refuse(validate20, instancePath+"/packages/declared/" + i3+"/absent", texts[28]);
+return refuse(validate20, instancePath+"/packages/declared/" + i3+"/absent", 28);
 }
 if(true !== data37){
-return refuse(validate20, instancePath+"/packages/declared/" + i3+"/absent", texts[2]);
+return refuse(validate20, instancePath+"/packages/declared/" + i3+"/absent", 2);
 }
 var valid19 = _errs107 === errors;
 }
@@ -1017,7 +1017,7 @@ var valid19 = true;
 }
 }
 else {
-return refuse(validate20, instancePath+"/packages/declared/" + i3, texts[18]);
+return refuse(validate20, instancePath+"/packages/declared/" + i3, 18);
 }
 }
 var valid18 = _errs100 === errors;
@@ -1028,7 +1028,7 @@ break;
 }
 }
 else {
-return refuse(validate20, instancePath+"/packages/declared", texts[14]);
+return refuse(validate20, instancePath+"/packages/declared", 14);
 }
 }
 var valid17 = _errs98 === errors;
@@ -1043,7 +1043,7 @@ const _errs109 = errors;
 if(errors === _errs109){
 if(isArray(data38)){
 if(data38.length > 2500){
-return refuse(validate20, instancePath+"/packages/planned", texts[31]);
+return refuse(validate20, instancePath+"/packages/planned", 31);
 }
 else {
 var valid20 = true;
@@ -1054,11 +1054,11 @@ const _errs111 = errors;
 if(errors === _errs111){
 if(isString(data39)){
 if(isLonger(data39, 500)){
-return refuse(validate20, instancePath+"/packages/planned/" + i4, texts[32]);
+return refuse(validate20, instancePath+"/packages/planned/" + i4, 32);
 }
 }
 else {
-return refuse(validate20, instancePath+"/packages/planned/" + i4, texts[1]);
+return refuse(validate20, instancePath+"/packages/planned/" + i4, 1);
 }
 }
 var valid20 = _errs111 === errors;
@@ -1069,7 +1069,7 @@ break;
 }
 }
 else {
-return refuse(validate20, instancePath+"/packages/planned", texts[14]);
+return refuse(validate20, instancePath+"/packages/planned", 14);
 }
 }
 var valid17 = _errs109 === errors;
@@ -1082,10 +1082,10 @@ if(data32.exact !== undefined){
 let data40 = data32.exact;
 const _errs113 = errors;
 if(typeof data40 !== "boolean"){
-return refuse(validate20, instancePath+"/packages/exact", texts[28]);
+return refuse(validate20, instancePath+"/packages/exact", 28);
 }
 if(true !== data40){
-return refuse(validate20, instancePath+"/packages/exact", texts[2]);
+return refuse(validate20, instancePath+"/packages/exact", 2);
 }
 var valid17 = _errs113 === errors;
 }
@@ -1097,16 +1097,16 @@ if(data32.unknownFrom !== undefined){
 let data41 = data32.unknownFrom;
 const _errs115 = errors;
 if(!(isInteger(data41))){
-return refuse(validate20, instancePath+"/packages/unknownFrom", texts[3]);
+return refuse(validate20, instancePath+"/packages/unknownFrom", 3);
 }
 if(errors === _errs115){
 if(isNumber(data41)){
 if(data41 > 9007199254740991 || isNaN(data41)){
-return refuse(validate20, instancePath+"/packages/unknownFrom", texts[4]);
+return refuse(validate20, instancePath+"/packages/unknownFrom", 4);
 }
 else {
 if(data41 < 0 || isNaN(data41)){
-return refuse(validate20, instancePath+"/packages/unknownFrom", texts[7]);
+return refuse(validate20, instancePath+"/packages/unknownFrom", 7);
 }
 }
 }
@@ -1123,7 +1123,7 @@ var valid17 = true;
 }
 }
 else {
-return refuse(validate20, instancePath+"/packages", texts[18]);
+return refuse(validate20, instancePath+"/packages", 18);
 }
 }
 var valid14 = _errs95 === errors;
@@ -1145,7 +1145,7 @@ else {
 const _errs119 = errors;
 for(const key7 in data42){
 if(!((key7 === "catalogs") || (key7 === "removable"))){
-return refuse(validate20, instancePath+"/exclusive", texts[0]);
+return refuse(validate20, instancePath+"/exclusive", 0);
 break;
 }
 }
@@ -1156,7 +1156,7 @@ const _errs120 = errors;
 if(errors === _errs120){
 if(isArray(data43)){
 if(data43.length > 1000){
-return refuse(validate20, instancePath+"/exclusive/catalogs", texts[29]);
+return refuse(validate20, instancePath+"/exclusive/catalogs", 29);
 }
 else {
 var valid22 = true;
@@ -1167,11 +1167,11 @@ const _errs122 = errors;
 if(errors === _errs122){
 if(isString(data44)){
 if(!pattern5.test(data44)){
-return refuse(validate20, instancePath+"/exclusive/catalogs/" + i5, texts[8]);
+return refuse(validate20, instancePath+"/exclusive/catalogs/" + i5, 8);
 }
 }
 else {
-return refuse(validate20, instancePath+"/exclusive/catalogs/" + i5, texts[1]);
+return refuse(validate20, instancePath+"/exclusive/catalogs/" + i5, 1);
 }
 }
 var valid22 = _errs122 === errors;
@@ -1182,7 +1182,7 @@ break;
 }
 }
 else {
-return refuse(validate20, instancePath+"/exclusive/catalogs", texts[14]);
+return refuse(validate20, instancePath+"/exclusive/catalogs", 14);
 }
 }
 var valid21 = _errs120 === errors;
@@ -1197,7 +1197,7 @@ const _errs124 = errors;
 if(errors === _errs124){
 if(isArray(data45)){
 if(data45.length > 1000){
-return refuse(validate20, instancePath+"/exclusive/removable", texts[29]);
+return refuse(validate20, instancePath+"/exclusive/removable", 29);
 }
 else {
 var valid23 = true;
@@ -1208,11 +1208,11 @@ const _errs126 = errors;
 if(errors === _errs126){
 if(isString(data46)){
 if(isLonger(data46, 4096)){
-return refuse(validate20, instancePath+"/exclusive/removable/" + i6, texts[33]);
+return refuse(validate20, instancePath+"/exclusive/removable/" + i6, 33);
 }
 }
 else {
-return refuse(validate20, instancePath+"/exclusive/removable/" + i6, texts[1]);
+return refuse(validate20, instancePath+"/exclusive/removable/" + i6, 1);
 }
 }
 var valid23 = _errs126 === errors;
@@ -1223,7 +1223,7 @@ break;
 }
 }
 else {
-return refuse(validate20, instancePath+"/exclusive/removable", texts[14]);
+return refuse(validate20, instancePath+"/exclusive/removable", 14);
 }
 }
 var valid21 = _errs124 === errors;
@@ -1236,7 +1236,7 @@ var valid21 = true;
 }
 }
 else {
-return refuse(validate20, instancePath+"/exclusive", texts[18]);
+return refuse(validate20, instancePath+"/exclusive", 18);
 }
 }
 var valid14 = _errs117 === errors;
@@ -1257,7 +1257,7 @@ var valid14 = true;
 }
 }
 else {
-return refuse(validate20, instancePath, texts[18]);
+return refuse(validate20, instancePath, 18);
 }
 }
 if(props0 !== true){
@@ -1276,7 +1276,7 @@ else {
 const _errs130 = errors;
 for(const key8 in data){
 if(!((((((((key8 === "type") || (key8 === "assignment")) || (key8 === "catalog")) || (key8 === "sealed")) || (key8 === "term")) || (key8 === "notAfter")) || (key8 === "packages")) || (key8 === "exclusive"))){
-return refuse(validate20, instancePath, texts[0]);
+return refuse(validate20, instancePath, 0);
 break;
 }
 }
@@ -1285,10 +1285,10 @@ if(data.type !== undefined){
 let data47 = data.type;
 const _errs131 = errors;
 if(!isString(data47)){
-return refuse(validate20, instancePath+"/type", texts[1]);
+return refuse(validate20, instancePath+"/type", 1);
 }
 if("apply" !== data47){
-return refuse(validate20, instancePath+"/type", texts[2]);
+return refuse(validate20, instancePath+"/type", 2);
 }
 var valid25 = _errs131 === errors;
 }
@@ -1302,11 +1302,11 @@ const _errs133 = errors;
 if(errors === _errs133){
 if(isString(data48)){
 if(!pattern17.test(data48)){
-return refuse(validate20, instancePath+"/assignment", texts[34]);
+return refuse(validate20, instancePath+"/assignment", 34);
 }
 }
 else {
-return refuse(validate20, instancePath+"/assignment", texts[1]);
+return refuse(validate20, instancePath+"/assignment", 1);
 }
 }
 var valid25 = _errs133 === errors;
@@ -1321,11 +1321,11 @@ const _errs135 = errors;
 if(errors === _errs135){
 if(isString(data49)){
 if(!pattern5.test(data49)){
-return refuse(validate20, instancePath+"/catalog", texts[8]);
+return refuse(validate20, instancePath+"/catalog", 8);
 }
 }
 else {
-return refuse(validate20, instancePath+"/catalog", texts[1]);
+return refuse(validate20, instancePath+"/catalog", 1);
 }
 }
 var valid25 = _errs135 === errors;
@@ -1340,7 +1340,7 @@ const _errs137 = errors;
 if(errors === _errs137){
 if(isArray(data50)){
 if(data50.length > 200){
-return refuse(validate20, instancePath+"/sealed", texts[23]);
+return refuse(validate20, instancePath+"/sealed", 23);
 }
 else {
 var valid26 = true;
@@ -1358,7 +1358,7 @@ else {
 const _errs141 = errors;
 for(const key9 in data51){
 if(!(((key9 === "name") || (key9 === "version")) || (key9 === "box"))){
-return refuse(validate20, instancePath+"/sealed/" + i7, texts[0]);
+return refuse(validate20, instancePath+"/sealed/" + i7, 0);
 break;
 }
 }
@@ -1369,16 +1369,16 @@ const _errs142 = errors;
 if(errors === _errs142){
 if(isString(data52)){
 if(!pattern13.test(data52)){
-return refuse(validate20, instancePath+"/sealed/" + i7+"/name", texts[24]);
+return refuse(validate20, instancePath+"/sealed/" + i7+"/name", 24);
 }
 else {
 if(isLonger(data52, 200)){
-return refuse(validate20, instancePath+"/sealed/" + i7+"/name", texts[25]);
+return refuse(validate20, instancePath+"/sealed/" + i7+"/name", 25);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/sealed/" + i7+"/name", texts[1]);
+return refuse(validate20, instancePath+"/sealed/" + i7+"/name", 1);
 }
 }
 var valid27 = _errs142 === errors;
@@ -1391,16 +1391,16 @@ if(data51.version !== undefined){
 let data53 = data51.version;
 const _errs144 = errors;
 if(!(isInteger(data53))){
-return refuse(validate20, instancePath+"/sealed/" + i7+"/version", texts[3]);
+return refuse(validate20, instancePath+"/sealed/" + i7+"/version", 3);
 }
 if(errors === _errs144){
 if(isNumber(data53)){
 if(data53 > 9007199254740991 || isNaN(data53)){
-return refuse(validate20, instancePath+"/sealed/" + i7+"/version", texts[4]);
+return refuse(validate20, instancePath+"/sealed/" + i7+"/version", 4);
 }
 else {
 if(data53 < 1 || isNaN(data53)){
-return refuse(validate20, instancePath+"/sealed/" + i7+"/version", texts[5]);
+return refuse(validate20, instancePath+"/sealed/" + i7+"/version", 5);
 }
 }
 }
@@ -1418,16 +1418,16 @@ if(errors === _errs146){
 if(errors === _errs146){
 if(isString(data54)){
 if(!pattern14.test(data54)){
-return refuse(validate20, instancePath+"/sealed/" + i7+"/box", texts[26]);
+return refuse(validate20, instancePath+"/sealed/" + i7+"/box", 26);
 }
 else {
 if(isLonger(data54, 65536)){
-return refuse(validate20, instancePath+"/sealed/" + i7+"/box", texts[27]);
+return refuse(validate20, instancePath+"/sealed/" + i7+"/box", 27);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/sealed/" + i7+"/box", texts[1]);
+return refuse(validate20, instancePath+"/sealed/" + i7+"/box", 1);
 }
 }
 }
@@ -1442,7 +1442,7 @@ var valid27 = true;
 }
 }
 else {
-return refuse(validate20, instancePath+"/sealed/" + i7, texts[18]);
+return refuse(validate20, instancePath+"/sealed/" + i7, 18);
 }
 }
 var valid26 = _errs139 === errors;
@@ -1453,7 +1453,7 @@ break;
 }
 }
 else {
-return refuse(validate20, instancePath+"/sealed", texts[14]);
+return refuse(validate20, instancePath+"/sealed", 14);
 }
 }
 var valid25 = _errs137 === errors;
@@ -1466,16 +1466,16 @@ if(data.term !== undefined){
 let data55 = data.term;
 const _errs148 = errors;
 if(!(isInteger(data55))){
-return refuse(validate20, instancePath+"/term", texts[3]);
+return refuse(validate20, instancePath+"/term", 3);
 }
 if(errors === _errs148){
 if(isNumber(data55)){
 if(data55 > 9007199254740991 || isNaN(data55)){
-return refuse(validate20, instancePath+"/term", texts[4]);
+return refuse(validate20, instancePath+"/term", 4);
 }
 else {
 if(data55 < 0 || isNaN(data55)){
-return refuse(validate20, instancePath+"/term", texts[7]);
+return refuse(validate20, instancePath+"/term", 7);
 }
 }
 }
@@ -1490,7 +1490,7 @@ if(data.notAfter !== undefined){
 let data56 = data.notAfter;
 const _errs150 = errors;
 if(!(isNumber(data56))){
-return refuse(validate20, instancePath+"/notAfter", texts[17]);
+return refuse(validate20, instancePath+"/notAfter", 17);
 }
 var valid25 = _errs150 === errors;
 }
@@ -1511,7 +1511,7 @@ else {
 const _errs154 = errors;
 for(const key10 in data57){
 if(!((((key10 === "declared") || (key10 === "planned")) || (key10 === "exact")) || (key10 === "unknownFrom"))){
-return refuse(validate20, instancePath+"/packages", texts[0]);
+return refuse(validate20, instancePath+"/packages", 0);
 break;
 }
 }
@@ -1522,7 +1522,7 @@ const _errs155 = errors;
 if(errors === _errs155){
 if(isArray(data58)){
 if(data58.length > 1000){
-return refuse(validate20, instancePath+"/packages/declared", texts[29]);
+return refuse(validate20, instancePath+"/packages/declared", 29);
 }
 else {
 var valid29 = true;
@@ -1540,7 +1540,7 @@ else {
 const _errs159 = errors;
 for(const key11 in data59){
 if(!(((key11 === "name") || (key11 === "version")) || (key11 === "absent"))){
-return refuse(validate20, instancePath+"/packages/declared/" + i8, texts[0]);
+return refuse(validate20, instancePath+"/packages/declared/" + i8, 0);
 break;
 }
 }
@@ -1551,11 +1551,11 @@ const _errs160 = errors;
 if(errors === _errs160){
 if(isString(data60)){
 if(isLonger(data60, 250)){
-return refuse(validate20, instancePath+"/packages/declared/" + i8+"/name", texts[30]);
+return refuse(validate20, instancePath+"/packages/declared/" + i8+"/name", 30);
 }
 }
 else {
-return refuse(validate20, instancePath+"/packages/declared/" + i8+"/name", texts[1]);
+return refuse(validate20, instancePath+"/packages/declared/" + i8+"/name", 1);
 }
 }
 var valid30 = _errs160 === errors;
@@ -1570,11 +1570,11 @@ const _errs162 = errors;
 if(errors === _errs162){
 if(isString(data61)){
 if(isLonger(data61, 200)){
-return refuse(validate20, instancePath+"/packages/declared/" + i8+"/version", texts[25]);
+return refuse(validate20, instancePath+"/packages/declared/" + i8+"/version", 25);
 }
 }
 else {
-return refuse(validate20, instancePath+"/packages/declared/" + i8+"/version", texts[1]);
+return refuse(validate20, instancePath+"/packages/declared/" + i8+"/version", 1);
 }
 }
 var valid30 = _errs162 === errors;
@@ -1587,10 +1587,10 @@ if(data59.absent !== undefined){
 let data62 = data59.absent;
 const _errs164 = errors;
 if(typeof data62 !== "boolean"){
-return refuse(validate20, instancePath+"/packages/declared/" + i8+"/absent", texts[28]);
+return refuse(validate20, instancePath+"/packages/declared/" + i8+"/absent", 28);
 }
 if(true !== data62){
-return refuse(validate20, instancePath+"/packages/declared/" + i8+"/absent", texts[2]);
+return refuse(validate20, instancePath+"/packages/declared/" + i8+"/absent", 2);
 }
 var valid30 = _errs164 === errors;
 }
@@ -1603,7 +1603,7 @@ var valid30 = true;
 }
 }
 else {
-return refuse(validate20, instancePath+"/packages/declared/" + i8, texts[18]);
+return refuse(validate20, instancePath+"/packages/declared/" + i8, 18);
 }
 }
 var valid29 = _errs157 === errors;
@@ -1614,7 +1614,7 @@ break;
 }
 }
 else {
-return refuse(validate20, instancePath+"/packages/declared", texts[14]);
+return refuse(validate20, instancePath+"/packages/declared", 14);
 }
 }
 var valid28 = _errs155 === errors;
@@ -1629,7 +1629,7 @@ const _errs166 = errors;
 if(errors === _errs166){
 if(isArray(data63)){
 if(data63.length > 2500){
-return refuse(validate20, instancePath+"/packages/planned", texts[31]);
+return refuse(validate20, instancePath+"/packages/planned", 31);
 }
 else {
 var valid31 = true;
@@ -1640,11 +1640,11 @@ const _errs168 = errors;
 if(errors === _errs168){
 if(isString(data64)){
 if(isLonger(data64, 500)){
-return refuse(validate20, instancePath+"/packages/planned/" + i9, texts[32]);
+return refuse(validate20, instancePath+"/packages/planned/" + i9, 32);
 }
 }
 else {
-return refuse(validate20, instancePath+"/packages/planned/" + i9, texts[1]);
+return refuse(validate20, instancePath+"/packages/planned/" + i9, 1);
 }
 }
 var valid31 = _errs168 === errors;
@@ -1655,7 +1655,7 @@ break;
 }
 }
 else {
-return refuse(validate20, instancePath+"/packages/planned", texts[14]);
+return refuse(validate20, instancePath+"/packages/planned", 14);
 }
 }
 var valid28 = _errs166 === errors;
@@ -1668,10 +1668,10 @@ if(data57.exact !== undefined){
 let data65 = data57.exact;
 const _errs170 = errors;
 if(typeof data65 !== "boolean"){
-return refuse(validate20, instancePath+"/packages/exact", texts[28]);
+return refuse(validate20, instancePath+"/packages/exact", 28);
 }
 if(true !== data65){
-return refuse(validate20, instancePath+"/packages/exact", texts[2]);
+return refuse(validate20, instancePath+"/packages/exact", 2);
 }
 var valid28 = _errs170 === errors;
 }
@@ -1683,16 +1683,16 @@ if(data57.unknownFrom !== undefined){
 let data66 = data57.unknownFrom;
 const _errs172 = errors;
 if(!(isInteger(data66))){
-return refuse(validate20, instancePath+"/packages/unknownFrom", texts[3]);
+return refuse(validate20, instancePath+"/packages/unknownFrom", 3);
 }
 if(errors === _errs172){
 if(isNumber(data66)){
 if(data66 > 9007199254740991 || isNaN(data66)){
-return refuse(validate20, instancePath+"/packages/unknownFrom", texts[4]);
+return refuse(validate20, instancePath+"/packages/unknownFrom", 4);
 }
 else {
 if(data66 < 0 || isNaN(data66)){
-return refuse(validate20, instancePath+"/packages/unknownFrom", texts[7]);
+return refuse(validate20, instancePath+"/packages/unknownFrom", 7);
 }
 }
 }
@@ -1709,7 +1709,7 @@ var valid28 = true;
 }
 }
 else {
-return refuse(validate20, instancePath+"/packages", texts[18]);
+return refuse(validate20, instancePath+"/packages", 18);
 }
 }
 var valid25 = _errs152 === errors;
@@ -1731,7 +1731,7 @@ else {
 const _errs176 = errors;
 for(const key12 in data67){
 if(!((key12 === "catalogs") || (key12 === "removable"))){
-return refuse(validate20, instancePath+"/exclusive", texts[0]);
+return refuse(validate20, instancePath+"/exclusive", 0);
 break;
 }
 }
@@ -1742,7 +1742,7 @@ const _errs177 = errors;
 if(errors === _errs177){
 if(isArray(data68)){
 if(data68.length > 1000){
-return refuse(validate20, instancePath+"/exclusive/catalogs", texts[29]);
+return refuse(validate20, instancePath+"/exclusive/catalogs", 29);
 }
 else {
 var valid33 = true;
@@ -1753,11 +1753,11 @@ const _errs179 = errors;
 if(errors === _errs179){
 if(isString(data69)){
 if(!pattern5.test(data69)){
-return refuse(validate20, instancePath+"/exclusive/catalogs/" + i10, texts[8]);
+return refuse(validate20, instancePath+"/exclusive/catalogs/" + i10, 8);
 }
 }
 else {
-return refuse(validate20, instancePath+"/exclusive/catalogs/" + i10, texts[1]);
+return refuse(validate20, instancePath+"/exclusive/catalogs/" + i10, 1);
 }
 }
 var valid33 = _errs179 === errors;
@@ -1768,7 +1768,7 @@ break;
 }
 }
 else {
-return refuse(validate20, instancePath+"/exclusive/catalogs", texts[14]);
+return refuse(validate20, instancePath+"/exclusive/catalogs", 14);
 }
 }
 var valid32 = _errs177 === errors;
@@ -1783,7 +1783,7 @@ const _errs181 = errors;
 if(errors === _errs181){
 if(isArray(data70)){
 if(data70.length > 1000){
-return refuse(validate20, instancePath+"/exclusive/removable", texts[29]);
+return refuse(validate20, instancePath+"/exclusive/removable", 29);
 }
 else {
 var valid34 = true;
@@ -1794,11 +1794,11 @@ const _errs183 = errors;
 if(errors === _errs183){
 if(isString(data71)){
 if(isLonger(data71, 4096)){
-return refuse(validate20, instancePath+"/exclusive/removable/" + i11, texts[33]);
+return refuse(validate20, instancePath+"/exclusive/removable/" + i11, 33);
 }
 }
 else {
-return refuse(validate20, instancePath+"/exclusive/removable/" + i11, texts[1]);
+return refuse(validate20, instancePath+"/exclusive/removable/" + i11, 1);
 }
 }
 var valid34 = _errs183 === errors;
@@ -1809,7 +1809,7 @@ break;
 }
 }
 else {
-return refuse(validate20, instancePath+"/exclusive/removable", texts[14]);
+return refuse(validate20, instancePath+"/exclusive/removable", 14);
 }
 }
 var valid32 = _errs181 === errors;
@@ -1822,7 +1822,7 @@ var valid32 = true;
 }
 }
 else {
-return refuse(validate20, instancePath+"/exclusive", texts[18]);
+return refuse(validate20, instancePath+"/exclusive", 18);
 }
 }
 var valid25 = _errs174 === errors;
@@ -1841,7 +1841,7 @@ var valid25 = true;
 }
 }
 else {
-return refuse(validate20, instancePath, texts[18]);
+return refuse(validate20, instancePath, 18);
 }
 }
 if(props0 !== true){
@@ -1860,7 +1860,7 @@ else {
 const _errs187 = errors;
 for(const key13 in data){
 if(!(((key13 === "type") || (key13 === "assignment")) || (key13 === "kill"))){
-return refuse(validate20, instancePath, texts[0]);
+return refuse(validate20, instancePath, 0);
 break;
 }
 }
@@ -1869,10 +1869,10 @@ if(data.type !== undefined){
 let data72 = data.type;
 const _errs188 = errors;
 if(!isString(data72)){
-return refuse(validate20, instancePath+"/type", texts[1]);
+return refuse(validate20, instancePath+"/type", 1);
 }
 if("cancel" !== data72){
-return refuse(validate20, instancePath+"/type", texts[2]);
+return refuse(validate20, instancePath+"/type", 2);
 }
 var valid36 = _errs188 === errors;
 }
@@ -1886,11 +1886,11 @@ const _errs190 = errors;
 if(errors === _errs190){
 if(isString(data73)){
 if(!pattern17.test(data73)){
-return refuse(validate20, instancePath+"/assignment", texts[34]);
+return refuse(validate20, instancePath+"/assignment", 34);
 }
 }
 else {
-return refuse(validate20, instancePath+"/assignment", texts[1]);
+return refuse(validate20, instancePath+"/assignment", 1);
 }
 }
 var valid36 = _errs190 === errors;
@@ -1902,7 +1902,7 @@ if(valid36){
 if(data.kill !== undefined){
 const _errs192 = errors;
 if(typeof data.kill !== "boolean"){
-return refuse(validate20, instancePath+"/kill", texts[28]);
+return refuse(validate20, instancePath+"/kill", 28);
 }
 var valid36 = _errs192 === errors;
 }
@@ -1915,7 +1915,7 @@ var valid36 = true;
 }
 }
 else {
-return refuse(validate20, instancePath, texts[18]);
+return refuse(validate20, instancePath, 18);
 }
 }
 if(props0 !== true){
@@ -1934,7 +1934,7 @@ else {
 const _errs196 = errors;
 for(const key14 in data){
 if(!((((key14 === "type") || (key14 === "id")) || (key14 === "asks")) || (key14 === "sealed"))){
-return refuse(validate20, instancePath, texts[0]);
+return refuse(validate20, instancePath, 0);
 break;
 }
 }
@@ -1943,10 +1943,10 @@ if(data.type !== undefined){
 let data75 = data.type;
 const _errs197 = errors;
 if(!isString(data75)){
-return refuse(validate20, instancePath+"/type", texts[1]);
+return refuse(validate20, instancePath+"/type", 1);
 }
 if("question" !== data75){
-return refuse(validate20, instancePath+"/type", texts[2]);
+return refuse(validate20, instancePath+"/type", 2);
 }
 var valid38 = _errs197 === errors;
 }
@@ -1960,16 +1960,16 @@ const _errs199 = errors;
 if(errors === _errs199){
 if(isString(data76)){
 if(isLonger(data76, 64)){
-return refuse(validate20, instancePath+"/id", texts[20]);
+return refuse(validate20, instancePath+"/id", 20);
 }
 else {
 if(data76.length < 1){
-return refuse(validate20, instancePath+"/id", texts[21]);
+return refuse(validate20, instancePath+"/id", 21);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/id", texts[1]);
+return refuse(validate20, instancePath+"/id", 1);
 }
 }
 var valid38 = _errs199 === errors;
@@ -1984,11 +1984,11 @@ const _errs201 = errors;
 if(errors === _errs201){
 if(isArray(data77)){
 if(data77.length > 64){
-return refuse(validate20, instancePath+"/asks", texts[35]);
+return refuse(validate20, instancePath+"/asks", 35);
 }
 else {
 if(data77.length < 1){
-return refuse(validate20, instancePath+"/asks", texts[36]);
+return refuse(validate20, instancePath+"/asks", 36);
 }
 else {
 var valid39 = true;
@@ -2015,7 +2015,7 @@ else {
 const _errs208 = errors;
 for(const key15 in data78){
 if(!((((key15 === "ask") || (key15 === "host")) || (key15 === "port")) || (key15 === "timeoutMs"))){
-return refuse(validate20, instancePath+"/asks/" + i12, texts[0]);
+return refuse(validate20, instancePath+"/asks/" + i12, 0);
 break;
 }
 }
@@ -2024,10 +2024,10 @@ if(data78.ask !== undefined){
 let data79 = data78.ask;
 const _errs209 = errors;
 if(!isString(data79)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ask", texts[1]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 1);
 }
 if("tcp" !== data79){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ask", texts[2]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 2);
 }
 var valid42 = _errs209 === errors;
 }
@@ -2041,11 +2041,11 @@ const _errs211 = errors;
 if(errors === _errs211){
 if(isString(data80)){
 if(isLonger(data80, 255)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/host", texts[37]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/host", 37);
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i12+"/host", texts[1]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/host", 1);
 }
 }
 var valid42 = _errs211 === errors;
@@ -2058,16 +2058,16 @@ if(data78.port !== undefined){
 let data81 = data78.port;
 const _errs213 = errors;
 if(!(isInteger(data81))){
-return refuse(validate20, instancePath+"/asks/" + i12+"/port", texts[3]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/port", 3);
 }
 if(errors === _errs213){
 if(isNumber(data81)){
 if(data81 > 65535 || isNaN(data81)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/port", texts[38]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/port", 38);
 }
 else {
 if(data81 < 1 || isNaN(data81)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/port", texts[5]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/port", 5);
 }
 }
 }
@@ -2081,16 +2081,16 @@ if(valid42){
 let data82 = data78.timeoutMs;
 const _errs215 = errors;
 if(!(isInteger(data82))){
-return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", texts[3]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 3);
 }
 if(errors === _errs215){
 if(isNumber(data82)){
 if(data82 > 60000 || isNaN(data82)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", texts[39]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 39);
 }
 else {
 if(data82 < 100 || isNaN(data82)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", texts[40]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 40);
 }
 }
 }
@@ -2103,7 +2103,7 @@ var valid42 = _errs215 === errors;
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i12, texts[18]);
+return refuse(validate20, instancePath+"/asks/" + i12, 18);
 }
 }
 var props1 = true;
@@ -2123,7 +2123,7 @@ else {
 const _errs219 = errors;
 for(const key16 in data78){
 if(!(((key16 === "ask") || (key16 === "url")) || (key16 === "timeoutMs"))){
-return refuse(validate20, instancePath+"/asks/" + i12, texts[0]);
+return refuse(validate20, instancePath+"/asks/" + i12, 0);
 break;
 }
 }
@@ -2132,10 +2132,10 @@ if(data78.ask !== undefined){
 let data83 = data78.ask;
 const _errs220 = errors;
 if(!isString(data83)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ask", texts[1]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 1);
 }
 if("http" !== data83){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ask", texts[2]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 2);
 }
 var valid44 = _errs220 === errors;
 }
@@ -2149,16 +2149,16 @@ const _errs222 = errors;
 if(errors === _errs222){
 if(isString(data84)){
 if(!pattern23.test(data84)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/url", texts[41]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/url", 41);
 }
 else {
 if(isLonger(data84, 2048)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/url", texts[42]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/url", 42);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i12+"/url", texts[1]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/url", 1);
 }
 }
 var valid44 = _errs222 === errors;
@@ -2170,16 +2170,16 @@ if(valid44){
 let data85 = data78.timeoutMs;
 const _errs224 = errors;
 if(!(isInteger(data85))){
-return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", texts[3]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 3);
 }
 if(errors === _errs224){
 if(isNumber(data85)){
 if(data85 > 60000 || isNaN(data85)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", texts[39]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 39);
 }
 else {
 if(data85 < 100 || isNaN(data85)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", texts[40]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 40);
 }
 }
 }
@@ -2191,7 +2191,7 @@ var valid44 = _errs224 === errors;
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i12, texts[18]);
+return refuse(validate20, instancePath+"/asks/" + i12, 18);
 }
 }
 if(props1 !== true){
@@ -2210,7 +2210,7 @@ else {
 const _errs228 = errors;
 for(const key17 in data78){
 if(!(((key17 === "ask") || (key17 === "path")) || (key17 === "as"))){
-return refuse(validate20, instancePath+"/asks/" + i12, texts[0]);
+return refuse(validate20, instancePath+"/asks/" + i12, 0);
 break;
 }
 }
@@ -2219,10 +2219,10 @@ if(data78.ask !== undefined){
 let data86 = data78.ask;
 const _errs229 = errors;
 if(!isString(data86)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ask", texts[1]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 1);
 }
 if("file" !== data86){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ask", texts[2]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 2);
 }
 var valid46 = _errs229 === errors;
 }
@@ -2236,11 +2236,11 @@ const _errs231 = errors;
 if(errors === _errs231){
 if(isString(data87)){
 if(isLonger(data87, 4096)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/path", texts[33]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/path", 33);
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i12+"/path", texts[1]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/path", 1);
 }
 }
 var valid46 = _errs231 === errors;
@@ -2253,10 +2253,10 @@ if(data78.as !== undefined){
 let data88 = data78.as;
 const _errs233 = errors;
 if(!isString(data88)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/as", texts[1]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/as", 1);
 }
 if(!((data88 === "digest") || (data88 === "bytes"))){
-return refuse(validate20, instancePath+"/asks/" + i12+"/as", texts[43]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/as", 43);
 }
 var valid46 = _errs233 === errors;
 }
@@ -2269,7 +2269,7 @@ var valid46 = true;
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i12, texts[18]);
+return refuse(validate20, instancePath+"/asks/" + i12, 18);
 }
 }
 if(props1 !== true){
@@ -2288,7 +2288,7 @@ else {
 const _errs237 = errors;
 for(const key18 in data78){
 if(!((key18 === "ask") || (key18 === "name"))){
-return refuse(validate20, instancePath+"/asks/" + i12, texts[0]);
+return refuse(validate20, instancePath+"/asks/" + i12, 0);
 break;
 }
 }
@@ -2297,10 +2297,10 @@ if(data78.ask !== undefined){
 let data89 = data78.ask;
 const _errs238 = errors;
 if(!isString(data89)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ask", texts[1]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 1);
 }
 if("unit" !== data89){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ask", texts[2]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 2);
 }
 var valid48 = _errs238 === errors;
 }
@@ -2314,11 +2314,11 @@ const _errs240 = errors;
 if(errors === _errs240){
 if(isString(data90)){
 if(isLonger(data90, 256)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/name", texts[44]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/name", 44);
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i12+"/name", texts[1]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/name", 1);
 }
 }
 var valid48 = _errs240 === errors;
@@ -2331,7 +2331,7 @@ var valid48 = true;
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i12, texts[18]);
+return refuse(validate20, instancePath+"/asks/" + i12, 18);
 }
 }
 if(props1 !== true){
@@ -2353,7 +2353,7 @@ else {
 const _errs244 = errors;
 for(const key19 in data78){
 if(!((((((key19 === "ask") || (key19 === "host")) || (key19 === "port")) || (key19 === "words")) || (key19 === "password")) || (key19 === "timeoutMs"))){
-return refuse(validate20, instancePath+"/asks/" + i12, texts[0]);
+return refuse(validate20, instancePath+"/asks/" + i12, 0);
 break;
 }
 }
@@ -2362,10 +2362,10 @@ if(data78.ask !== undefined){
 let data91 = data78.ask;
 const _errs245 = errors;
 if(!isString(data91)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ask", texts[1]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 1);
 }
 if("redis" !== data91){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ask", texts[2]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 2);
 }
 var valid50 = _errs245 === errors;
 }
@@ -2379,11 +2379,11 @@ const _errs247 = errors;
 if(errors === _errs247){
 if(isString(data92)){
 if(isLonger(data92, 255)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/host", texts[37]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/host", 37);
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i12+"/host", texts[1]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/host", 1);
 }
 }
 var valid50 = _errs247 === errors;
@@ -2396,16 +2396,16 @@ if(data78.port !== undefined){
 let data93 = data78.port;
 const _errs249 = errors;
 if(!(isInteger(data93))){
-return refuse(validate20, instancePath+"/asks/" + i12+"/port", texts[3]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/port", 3);
 }
 if(errors === _errs249){
 if(isNumber(data93)){
 if(data93 > 65535 || isNaN(data93)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/port", texts[38]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/port", 38);
 }
 else {
 if(data93 < 1 || isNaN(data93)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/port", texts[5]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/port", 5);
 }
 }
 }
@@ -2422,11 +2422,11 @@ const _errs251 = errors;
 if(errors === _errs251){
 if(isArray(data94)){
 if(data94.length > 16){
-return refuse(validate20, instancePath+"/asks/" + i12+"/words", texts[45]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/words", 45);
 }
 else {
 if(data94.length < 1){
-return refuse(validate20, instancePath+"/asks/" + i12+"/words", texts[36]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/words", 36);
 }
 else {
 var valid51 = true;
@@ -2437,11 +2437,11 @@ const _errs253 = errors;
 if(errors === _errs253){
 if(isString(data95)){
 if(isLonger(data95, 1024)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/words/" + i13, texts[46]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/words/" + i13, 46);
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i12+"/words/" + i13, texts[1]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/words/" + i13, 1);
 }
 }
 var valid51 = _errs253 === errors;
@@ -2453,7 +2453,7 @@ break;
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i12+"/words", texts[14]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/words", 14);
 }
 }
 var valid50 = _errs251 === errors;
@@ -2468,11 +2468,11 @@ const _errs255 = errors;
 if(errors === _errs255){
 if(isString(data96)){
 if(isLonger(data96, 1024)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/password", texts[46]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/password", 46);
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i12+"/password", texts[1]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/password", 1);
 }
 }
 var valid50 = _errs255 === errors;
@@ -2484,16 +2484,16 @@ if(valid50){
 let data97 = data78.timeoutMs;
 const _errs257 = errors;
 if(!(isInteger(data97))){
-return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", texts[3]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 3);
 }
 if(errors === _errs257){
 if(isNumber(data97)){
 if(data97 > 60000 || isNaN(data97)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", texts[39]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 39);
 }
 else {
 if(data97 < 100 || isNaN(data97)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", texts[40]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 40);
 }
 }
 }
@@ -2508,7 +2508,7 @@ var valid50 = _errs257 === errors;
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i12, texts[18]);
+return refuse(validate20, instancePath+"/asks/" + i12, 18);
 }
 }
 if(props1 !== true){
@@ -2530,7 +2530,7 @@ else {
 const _errs261 = errors;
 for(const key20 in data78){
 if(!(((((key20 === "ask") || (key20 === "argv")) || (key20 === "group")) || (key20 === "reads")) || (key20 === "timeoutMs"))){
-return refuse(validate20, instancePath+"/asks/" + i12, texts[0]);
+return refuse(validate20, instancePath+"/asks/" + i12, 0);
 break;
 }
 }
@@ -2539,10 +2539,10 @@ if(data78.ask !== undefined){
 let data98 = data78.ask;
 const _errs262 = errors;
 if(!isString(data98)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ask", texts[1]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 1);
 }
 if("command" !== data98){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ask", texts[2]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 2);
 }
 var valid53 = _errs262 === errors;
 }
@@ -2556,11 +2556,11 @@ const _errs264 = errors;
 if(errors === _errs264){
 if(isArray(data99)){
 if(data99.length > 256){
-return refuse(validate20, instancePath+"/asks/" + i12+"/argv", texts[47]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/argv", 47);
 }
 else {
 if(data99.length < 1){
-return refuse(validate20, instancePath+"/asks/" + i12+"/argv", texts[36]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/argv", 36);
 }
 else {
 var valid54 = true;
@@ -2571,11 +2571,11 @@ const _errs266 = errors;
 if(errors === _errs266){
 if(isString(data100)){
 if(isLonger(data100, 4096)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/argv/" + i14, texts[33]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/argv/" + i14, 33);
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i12+"/argv/" + i14, texts[1]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/argv/" + i14, 1);
 }
 }
 var valid54 = _errs266 === errors;
@@ -2587,7 +2587,7 @@ break;
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i12+"/argv", texts[14]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/argv", 14);
 }
 }
 var valid53 = _errs264 === errors;
@@ -2602,11 +2602,11 @@ const _errs268 = errors;
 if(errors === _errs268){
 if(isString(data101)){
 if(!pattern24.test(data101)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/group", texts[48]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/group", 48);
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i12+"/group", texts[1]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/group", 1);
 }
 }
 var valid53 = _errs268 === errors;
@@ -2619,10 +2619,10 @@ if(data78.reads !== undefined){
 let data102 = data78.reads;
 const _errs270 = errors;
 if(!isString(data102)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/reads", texts[1]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/reads", 1);
 }
 if("everything" !== data102){
-return refuse(validate20, instancePath+"/asks/" + i12+"/reads", texts[2]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/reads", 2);
 }
 var valid53 = _errs270 === errors;
 }
@@ -2633,16 +2633,16 @@ if(valid53){
 let data103 = data78.timeoutMs;
 const _errs272 = errors;
 if(!(isInteger(data103))){
-return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", texts[3]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 3);
 }
 if(errors === _errs272){
 if(isNumber(data103)){
 if(data103 > 60000 || isNaN(data103)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", texts[39]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 39);
 }
 else {
 if(data103 < 100 || isNaN(data103)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", texts[40]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 40);
 }
 }
 }
@@ -2656,7 +2656,7 @@ var valid53 = _errs272 === errors;
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i12, texts[18]);
+return refuse(validate20, instancePath+"/asks/" + i12, 18);
 }
 }
 if(props1 !== true){
@@ -2675,7 +2675,7 @@ else {
 const _errs276 = errors;
 for(const key21 in data78){
 if(!(key21 === "ask")){
-return refuse(validate20, instancePath+"/asks/" + i12, texts[0]);
+return refuse(validate20, instancePath+"/asks/" + i12, 0);
 break;
 }
 }
@@ -2683,17 +2683,17 @@ if(_errs276 === errors){
 if(data78.ask !== undefined){
 let data104 = data78.ask;
 if(!isString(data104)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ask", texts[1]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 1);
 }
 if("clock" !== data104){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ask", texts[2]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 2);
 }
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i12, texts[18]);
+return refuse(validate20, instancePath+"/asks/" + i12, 18);
 }
 }
 if(props1 !== true){
@@ -2712,7 +2712,7 @@ else {
 const _errs281 = errors;
 for(const key22 in data78){
 if(!((key22 === "ask") || (key22 === "ports"))){
-return refuse(validate20, instancePath+"/asks/" + i12, texts[0]);
+return refuse(validate20, instancePath+"/asks/" + i12, 0);
 break;
 }
 }
@@ -2721,10 +2721,10 @@ if(data78.ask !== undefined){
 let data105 = data78.ask;
 const _errs282 = errors;
 if(!isString(data105)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ask", texts[1]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 1);
 }
 if("ports" !== data105){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ask", texts[2]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 2);
 }
 var valid58 = _errs282 === errors;
 }
@@ -2738,7 +2738,7 @@ const _errs284 = errors;
 if(errors === _errs284){
 if(isArray(data106)){
 if(data106.length > 256){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ports", texts[47]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/ports", 47);
 }
 else {
 var valid59 = true;
@@ -2756,7 +2756,7 @@ else {
 const _errs288 = errors;
 for(const key23 in data107){
 if(!((key23 === "transport") || (key23 === "port"))){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ports/" + i15, texts[0]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/ports/" + i15, 0);
 break;
 }
 }
@@ -2765,10 +2765,10 @@ if(data107.transport !== undefined){
 let data108 = data107.transport;
 const _errs289 = errors;
 if(!isString(data108)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ports/" + i15+"/transport", texts[1]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/ports/" + i15+"/transport", 1);
 }
 if(!((data108 === "tcp") || (data108 === "udp"))){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ports/" + i15+"/transport", texts[43]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/ports/" + i15+"/transport", 43);
 }
 var valid60 = _errs289 === errors;
 }
@@ -2780,16 +2780,16 @@ if(data107.port !== undefined){
 let data109 = data107.port;
 const _errs291 = errors;
 if(!(isInteger(data109))){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ports/" + i15+"/port", texts[3]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/ports/" + i15+"/port", 3);
 }
 if(errors === _errs291){
 if(isNumber(data109)){
 if(data109 > 65535 || isNaN(data109)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ports/" + i15+"/port", texts[38]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/ports/" + i15+"/port", 38);
 }
 else {
 if(data109 < 1 || isNaN(data109)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ports/" + i15+"/port", texts[5]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/ports/" + i15+"/port", 5);
 }
 }
 }
@@ -2804,7 +2804,7 @@ var valid60 = true;
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i12+"/ports/" + i15, texts[18]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/ports/" + i15, 18);
 }
 }
 var valid59 = _errs286 === errors;
@@ -2815,7 +2815,7 @@ break;
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i12+"/ports", texts[14]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/ports", 14);
 }
 }
 var valid58 = _errs284 === errors;
@@ -2828,7 +2828,7 @@ var valid58 = true;
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i12, texts[18]);
+return refuse(validate20, instancePath+"/asks/" + i12, 18);
 }
 }
 if(props1 !== true){
@@ -2850,7 +2850,7 @@ else {
 const _errs295 = errors;
 for(const key24 in data78){
 if(!(((key24 === "ask") || (key24 === "name")) || (key24 === "timeoutMs"))){
-return refuse(validate20, instancePath+"/asks/" + i12, texts[0]);
+return refuse(validate20, instancePath+"/asks/" + i12, 0);
 break;
 }
 }
@@ -2859,10 +2859,10 @@ if(data78.ask !== undefined){
 let data110 = data78.ask;
 const _errs296 = errors;
 if(!isString(data110)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ask", texts[1]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 1);
 }
 if("lookup" !== data110){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ask", texts[2]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 2);
 }
 var valid62 = _errs296 === errors;
 }
@@ -2876,16 +2876,16 @@ const _errs298 = errors;
 if(errors === _errs298){
 if(isString(data111)){
 if(isLonger(data111, 253)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/name", texts[49]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/name", 49);
 }
 else {
 if(data111.length < 1){
-return refuse(validate20, instancePath+"/asks/" + i12+"/name", texts[21]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/name", 21);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i12+"/name", texts[1]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/name", 1);
 }
 }
 var valid62 = _errs298 === errors;
@@ -2897,16 +2897,16 @@ if(valid62){
 let data112 = data78.timeoutMs;
 const _errs300 = errors;
 if(!(isInteger(data112))){
-return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", texts[3]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 3);
 }
 if(errors === _errs300){
 if(isNumber(data112)){
 if(data112 > 60000 || isNaN(data112)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", texts[39]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 39);
 }
 else {
 if(data112 < 100 || isNaN(data112)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", texts[40]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 40);
 }
 }
 }
@@ -2918,7 +2918,7 @@ var valid62 = _errs300 === errors;
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i12, texts[18]);
+return refuse(validate20, instancePath+"/asks/" + i12, 18);
 }
 }
 if(props1 !== true){
@@ -2937,7 +2937,7 @@ else {
 const _errs304 = errors;
 for(const key25 in data78){
 if(!((((key25 === "ask") || (key25 === "transport")) || (key25 === "port")) || (key25 === "forMs"))){
-return refuse(validate20, instancePath+"/asks/" + i12, texts[0]);
+return refuse(validate20, instancePath+"/asks/" + i12, 0);
 break;
 }
 }
@@ -2946,10 +2946,10 @@ if(data78.ask !== undefined){
 let data113 = data78.ask;
 const _errs305 = errors;
 if(!isString(data113)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ask", texts[1]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 1);
 }
 if("listen" !== data113){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ask", texts[2]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 2);
 }
 var valid64 = _errs305 === errors;
 }
@@ -2961,10 +2961,10 @@ if(data78.transport !== undefined){
 let data114 = data78.transport;
 const _errs307 = errors;
 if(!isString(data114)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/transport", texts[1]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/transport", 1);
 }
 if(!((data114 === "tcp") || (data114 === "udp"))){
-return refuse(validate20, instancePath+"/asks/" + i12+"/transport", texts[43]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/transport", 43);
 }
 var valid64 = _errs307 === errors;
 }
@@ -2976,16 +2976,16 @@ if(data78.port !== undefined){
 let data115 = data78.port;
 const _errs309 = errors;
 if(!(isInteger(data115))){
-return refuse(validate20, instancePath+"/asks/" + i12+"/port", texts[3]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/port", 3);
 }
 if(errors === _errs309){
 if(isNumber(data115)){
 if(data115 > 65535 || isNaN(data115)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/port", texts[38]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/port", 38);
 }
 else {
 if(data115 < 1 || isNaN(data115)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/port", texts[5]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/port", 5);
 }
 }
 }
@@ -3000,16 +3000,16 @@ if(data78.forMs !== undefined){
 let data116 = data78.forMs;
 const _errs311 = errors;
 if(!(isInteger(data116))){
-return refuse(validate20, instancePath+"/asks/" + i12+"/forMs", texts[3]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/forMs", 3);
 }
 if(errors === _errs311){
 if(isNumber(data116)){
 if(data116 > 60000 || isNaN(data116)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/forMs", texts[39]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/forMs", 39);
 }
 else {
 if(data116 < 100 || isNaN(data116)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/forMs", texts[40]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/forMs", 40);
 }
 }
 }
@@ -3026,7 +3026,7 @@ var valid64 = true;
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i12, texts[18]);
+return refuse(validate20, instancePath+"/asks/" + i12, 18);
 }
 }
 if(props1 !== true){
@@ -3048,7 +3048,7 @@ else {
 const _errs315 = errors;
 for(const key26 in data78){
 if(!((((key26 === "ask") || (key26 === "host")) || (key26 === "port")) || (key26 === "timeoutMs"))){
-return refuse(validate20, instancePath+"/asks/" + i12, texts[0]);
+return refuse(validate20, instancePath+"/asks/" + i12, 0);
 break;
 }
 }
@@ -3057,10 +3057,10 @@ if(data78.ask !== undefined){
 let data117 = data78.ask;
 const _errs316 = errors;
 if(!isString(data117)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ask", texts[1]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 1);
 }
 if("udp" !== data117){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ask", texts[2]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 2);
 }
 var valid66 = _errs316 === errors;
 }
@@ -3074,11 +3074,11 @@ const _errs318 = errors;
 if(errors === _errs318){
 if(isString(data118)){
 if(isLonger(data118, 255)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/host", texts[37]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/host", 37);
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i12+"/host", texts[1]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/host", 1);
 }
 }
 var valid66 = _errs318 === errors;
@@ -3091,16 +3091,16 @@ if(data78.port !== undefined){
 let data119 = data78.port;
 const _errs320 = errors;
 if(!(isInteger(data119))){
-return refuse(validate20, instancePath+"/asks/" + i12+"/port", texts[3]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/port", 3);
 }
 if(errors === _errs320){
 if(isNumber(data119)){
 if(data119 > 65535 || isNaN(data119)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/port", texts[38]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/port", 38);
 }
 else {
 if(data119 < 1 || isNaN(data119)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/port", texts[5]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/port", 5);
 }
 }
 }
@@ -3114,16 +3114,16 @@ if(valid66){
 let data120 = data78.timeoutMs;
 const _errs322 = errors;
 if(!(isInteger(data120))){
-return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", texts[3]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 3);
 }
 if(errors === _errs322){
 if(isNumber(data120)){
 if(data120 > 60000 || isNaN(data120)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", texts[39]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 39);
 }
 else {
 if(data120 < 100 || isNaN(data120)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", texts[40]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 40);
 }
 }
 }
@@ -3136,7 +3136,7 @@ var valid66 = _errs322 === errors;
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i12, texts[18]);
+return refuse(validate20, instancePath+"/asks/" + i12, 18);
 }
 }
 if(props1 !== true){
@@ -3155,7 +3155,7 @@ else {
 const _errs326 = errors;
 for(const key27 in data78){
 if(!(((key27 === "ask") || (key27 === "name")) || (key27 === "arguments"))){
-return refuse(validate20, instancePath+"/asks/" + i12, texts[0]);
+return refuse(validate20, instancePath+"/asks/" + i12, 0);
 break;
 }
 }
@@ -3164,10 +3164,10 @@ if(data78.ask !== undefined){
 let data121 = data78.ask;
 const _errs327 = errors;
 if(!isString(data121)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ask", texts[1]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 1);
 }
 if("processes" !== data121){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ask", texts[2]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 2);
 }
 var valid68 = _errs327 === errors;
 }
@@ -3181,16 +3181,16 @@ const _errs329 = errors;
 if(errors === _errs329){
 if(isString(data122)){
 if(isLonger(data122, 256)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/name", texts[44]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/name", 44);
 }
 else {
 if(data122.length < 1){
-return refuse(validate20, instancePath+"/asks/" + i12+"/name", texts[21]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/name", 21);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i12+"/name", texts[1]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/name", 1);
 }
 }
 var valid68 = _errs329 === errors;
@@ -3202,7 +3202,7 @@ if(valid68){
 if(data78.arguments !== undefined){
 const _errs331 = errors;
 if(typeof data78.arguments !== "boolean"){
-return refuse(validate20, instancePath+"/asks/" + i12+"/arguments", texts[28]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/arguments", 28);
 }
 var valid68 = _errs331 === errors;
 }
@@ -3215,7 +3215,7 @@ var valid68 = true;
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i12, texts[18]);
+return refuse(validate20, instancePath+"/asks/" + i12, 18);
 }
 }
 if(props1 !== true){
@@ -3234,7 +3234,7 @@ else {
 const _errs335 = errors;
 for(const key28 in data78){
 if(!((key28 === "ask") || (key28 === "port"))){
-return refuse(validate20, instancePath+"/asks/" + i12, texts[0]);
+return refuse(validate20, instancePath+"/asks/" + i12, 0);
 break;
 }
 }
@@ -3243,10 +3243,10 @@ if(data78.ask !== undefined){
 let data124 = data78.ask;
 const _errs336 = errors;
 if(!isString(data124)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ask", texts[1]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 1);
 }
 if("sockets" !== data124){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ask", texts[2]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 2);
 }
 var valid70 = _errs336 === errors;
 }
@@ -3258,16 +3258,16 @@ if(data78.port !== undefined){
 let data125 = data78.port;
 const _errs338 = errors;
 if(!(isInteger(data125))){
-return refuse(validate20, instancePath+"/asks/" + i12+"/port", texts[3]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/port", 3);
 }
 if(errors === _errs338){
 if(isNumber(data125)){
 if(data125 > 65535 || isNaN(data125)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/port", texts[38]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/port", 38);
 }
 else {
 if(data125 < 1 || isNaN(data125)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/port", texts[5]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/port", 5);
 }
 }
 }
@@ -3282,7 +3282,7 @@ var valid70 = true;
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i12, texts[18]);
+return refuse(validate20, instancePath+"/asks/" + i12, 18);
 }
 }
 if(props1 !== true){
@@ -3304,7 +3304,7 @@ else {
 const _errs342 = errors;
 for(const key29 in data78){
 if(!(((((key29 === "ask") || (key29 === "unit")) || (key29 === "lines")) || (key29 === "withinMs")) || (key29 === "timeoutMs"))){
-return refuse(validate20, instancePath+"/asks/" + i12, texts[0]);
+return refuse(validate20, instancePath+"/asks/" + i12, 0);
 break;
 }
 }
@@ -3313,10 +3313,10 @@ if(data78.ask !== undefined){
 let data126 = data78.ask;
 const _errs343 = errors;
 if(!isString(data126)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ask", texts[1]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 1);
 }
 if("journal" !== data126){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ask", texts[2]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 2);
 }
 var valid72 = _errs343 === errors;
 }
@@ -3330,16 +3330,16 @@ const _errs345 = errors;
 if(errors === _errs345){
 if(isString(data127)){
 if(isLonger(data127, 256)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/unit", texts[44]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/unit", 44);
 }
 else {
 if(data127.length < 1){
-return refuse(validate20, instancePath+"/asks/" + i12+"/unit", texts[21]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/unit", 21);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i12+"/unit", texts[1]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/unit", 1);
 }
 }
 var valid72 = _errs345 === errors;
@@ -3352,16 +3352,16 @@ if(data78.lines !== undefined){
 let data128 = data78.lines;
 const _errs347 = errors;
 if(!(isInteger(data128))){
-return refuse(validate20, instancePath+"/asks/" + i12+"/lines", texts[3]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/lines", 3);
 }
 if(errors === _errs347){
 if(isNumber(data128)){
 if(data128 > 1000 || isNaN(data128)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/lines", texts[50]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/lines", 50);
 }
 else {
 if(data128 < 1 || isNaN(data128)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/lines", texts[5]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/lines", 5);
 }
 }
 }
@@ -3376,16 +3376,16 @@ if(data78.withinMs !== undefined){
 let data129 = data78.withinMs;
 const _errs349 = errors;
 if(!(isInteger(data129))){
-return refuse(validate20, instancePath+"/asks/" + i12+"/withinMs", texts[3]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/withinMs", 3);
 }
 if(errors === _errs349){
 if(isNumber(data129)){
 if(data129 > 9007199254740991 || isNaN(data129)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/withinMs", texts[4]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/withinMs", 4);
 }
 else {
 if(data129 < 1000 || isNaN(data129)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/withinMs", texts[16]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/withinMs", 16);
 }
 }
 }
@@ -3399,16 +3399,16 @@ if(valid72){
 let data130 = data78.timeoutMs;
 const _errs351 = errors;
 if(!(isInteger(data130))){
-return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", texts[3]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 3);
 }
 if(errors === _errs351){
 if(isNumber(data130)){
 if(data130 > 60000 || isNaN(data130)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", texts[39]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 39);
 }
 else {
 if(data130 < 100 || isNaN(data130)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", texts[40]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 40);
 }
 }
 }
@@ -3422,7 +3422,7 @@ var valid72 = _errs351 === errors;
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i12, texts[18]);
+return refuse(validate20, instancePath+"/asks/" + i12, 18);
 }
 }
 if(props1 !== true){
@@ -3444,7 +3444,7 @@ else {
 const _errs355 = errors;
 for(const key30 in data78){
 if(!((((key30 === "ask") || (key30 === "units")) || (key30 === "withinMs")) || (key30 === "timeoutMs"))){
-return refuse(validate20, instancePath+"/asks/" + i12, texts[0]);
+return refuse(validate20, instancePath+"/asks/" + i12, 0);
 break;
 }
 }
@@ -3453,10 +3453,10 @@ if(data78.ask !== undefined){
 let data131 = data78.ask;
 const _errs356 = errors;
 if(!isString(data131)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ask", texts[1]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 1);
 }
 if("health" !== data131){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ask", texts[2]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 2);
 }
 var valid74 = _errs356 === errors;
 }
@@ -3470,7 +3470,7 @@ const _errs358 = errors;
 if(errors === _errs358){
 if(isArray(data132)){
 if(data132.length > 256){
-return refuse(validate20, instancePath+"/asks/" + i12+"/units", texts[47]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/units", 47);
 }
 else {
 var valid75 = true;
@@ -3481,16 +3481,16 @@ const _errs360 = errors;
 if(errors === _errs360){
 if(isString(data133)){
 if(isLonger(data133, 256)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/units/" + i16, texts[44]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/units/" + i16, 44);
 }
 else {
 if(data133.length < 1){
-return refuse(validate20, instancePath+"/asks/" + i12+"/units/" + i16, texts[21]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/units/" + i16, 21);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i12+"/units/" + i16, texts[1]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/units/" + i16, 1);
 }
 }
 var valid75 = _errs360 === errors;
@@ -3501,7 +3501,7 @@ break;
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i12+"/units", texts[14]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/units", 14);
 }
 }
 var valid74 = _errs358 === errors;
@@ -3514,16 +3514,16 @@ if(data78.withinMs !== undefined){
 let data134 = data78.withinMs;
 const _errs362 = errors;
 if(!(isInteger(data134))){
-return refuse(validate20, instancePath+"/asks/" + i12+"/withinMs", texts[3]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/withinMs", 3);
 }
 if(errors === _errs362){
 if(isNumber(data134)){
 if(data134 > 9007199254740991 || isNaN(data134)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/withinMs", texts[4]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/withinMs", 4);
 }
 else {
 if(data134 < 1 || isNaN(data134)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/withinMs", texts[5]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/withinMs", 5);
 }
 }
 }
@@ -3537,16 +3537,16 @@ if(valid74){
 let data135 = data78.timeoutMs;
 const _errs364 = errors;
 if(!(isInteger(data135))){
-return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", texts[3]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 3);
 }
 if(errors === _errs364){
 if(isNumber(data135)){
 if(data135 > 60000 || isNaN(data135)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", texts[39]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 39);
 }
 else {
 if(data135 < 100 || isNaN(data135)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", texts[40]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 40);
 }
 }
 }
@@ -3559,7 +3559,7 @@ var valid74 = _errs364 === errors;
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i12, texts[18]);
+return refuse(validate20, instancePath+"/asks/" + i12, 18);
 }
 }
 if(props1 !== true){
@@ -3567,15 +3567,15 @@ props1 = true;
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i12, texts[51]);
+return refuse(validate20, instancePath+"/asks/" + i12, 51);
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i12, texts[52]);
+return refuse(validate20, instancePath+"/asks/" + i12, 52);
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i12, texts[18]);
+return refuse(validate20, instancePath+"/asks/" + i12, 18);
 }
 }
 var valid39 = _errs203 === errors;
@@ -3587,7 +3587,7 @@ break;
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks", texts[14]);
+return refuse(validate20, instancePath+"/asks", 14);
 }
 }
 var valid38 = _errs201 === errors;
@@ -3602,7 +3602,7 @@ const _errs366 = errors;
 if(errors === _errs366){
 if(isArray(data136)){
 if(data136.length > 200){
-return refuse(validate20, instancePath+"/sealed", texts[23]);
+return refuse(validate20, instancePath+"/sealed", 23);
 }
 else {
 var valid76 = true;
@@ -3620,7 +3620,7 @@ else {
 const _errs370 = errors;
 for(const key31 in data137){
 if(!(((key31 === "name") || (key31 === "version")) || (key31 === "box"))){
-return refuse(validate20, instancePath+"/sealed/" + i17, texts[0]);
+return refuse(validate20, instancePath+"/sealed/" + i17, 0);
 break;
 }
 }
@@ -3631,16 +3631,16 @@ const _errs371 = errors;
 if(errors === _errs371){
 if(isString(data138)){
 if(!pattern13.test(data138)){
-return refuse(validate20, instancePath+"/sealed/" + i17+"/name", texts[24]);
+return refuse(validate20, instancePath+"/sealed/" + i17+"/name", 24);
 }
 else {
 if(isLonger(data138, 200)){
-return refuse(validate20, instancePath+"/sealed/" + i17+"/name", texts[25]);
+return refuse(validate20, instancePath+"/sealed/" + i17+"/name", 25);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/sealed/" + i17+"/name", texts[1]);
+return refuse(validate20, instancePath+"/sealed/" + i17+"/name", 1);
 }
 }
 var valid77 = _errs371 === errors;
@@ -3653,16 +3653,16 @@ if(data137.version !== undefined){
 let data139 = data137.version;
 const _errs373 = errors;
 if(!(isInteger(data139))){
-return refuse(validate20, instancePath+"/sealed/" + i17+"/version", texts[3]);
+return refuse(validate20, instancePath+"/sealed/" + i17+"/version", 3);
 }
 if(errors === _errs373){
 if(isNumber(data139)){
 if(data139 > 9007199254740991 || isNaN(data139)){
-return refuse(validate20, instancePath+"/sealed/" + i17+"/version", texts[4]);
+return refuse(validate20, instancePath+"/sealed/" + i17+"/version", 4);
 }
 else {
 if(data139 < 1 || isNaN(data139)){
-return refuse(validate20, instancePath+"/sealed/" + i17+"/version", texts[5]);
+return refuse(validate20, instancePath+"/sealed/" + i17+"/version", 5);
 }
 }
 }
@@ -3680,16 +3680,16 @@ if(errors === _errs375){
 if(errors === _errs375){
 if(isString(data140)){
 if(!pattern14.test(data140)){
-return refuse(validate20, instancePath+"/sealed/" + i17+"/box", texts[26]);
+return refuse(validate20, instancePath+"/sealed/" + i17+"/box", 26);
 }
 else {
 if(isLonger(data140, 65536)){
-return refuse(validate20, instancePath+"/sealed/" + i17+"/box", texts[27]);
+return refuse(validate20, instancePath+"/sealed/" + i17+"/box", 27);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/sealed/" + i17+"/box", texts[1]);
+return refuse(validate20, instancePath+"/sealed/" + i17+"/box", 1);
 }
 }
 }
@@ -3704,7 +3704,7 @@ var valid77 = true;
 }
 }
 else {
-return refuse(validate20, instancePath+"/sealed/" + i17, texts[18]);
+return refuse(validate20, instancePath+"/sealed/" + i17, 18);
 }
 }
 var valid76 = _errs368 === errors;
@@ -3715,7 +3715,7 @@ break;
 }
 }
 else {
-return refuse(validate20, instancePath+"/sealed", texts[14]);
+return refuse(validate20, instancePath+"/sealed", 14);
 }
 }
 var valid38 = _errs366 === errors;
@@ -3730,7 +3730,7 @@ var valid38 = true;
 }
 }
 else {
-return refuse(validate20, instancePath, texts[18]);
+return refuse(validate20, instancePath, 18);
 }
 }
 if(props0 !== true){
@@ -3749,7 +3749,7 @@ else {
 const _errs379 = errors;
 for(const key32 in data){
 if(!(((((((key32 === "type") || (key32 === "command")) || (key32 === "argv")) || (key32 === "tty")) || (key32 === "timeoutMs")) || (key32 === "interactive")) || (key32 === "window"))){
-return refuse(validate20, instancePath, texts[0]);
+return refuse(validate20, instancePath, 0);
 break;
 }
 }
@@ -3758,10 +3758,10 @@ if(data.type !== undefined){
 let data141 = data.type;
 const _errs380 = errors;
 if(!isString(data141)){
-return refuse(validate20, instancePath+"/type", texts[1]);
+return refuse(validate20, instancePath+"/type", 1);
 }
 if("command" !== data141){
-return refuse(validate20, instancePath+"/type", texts[2]);
+return refuse(validate20, instancePath+"/type", 2);
 }
 var valid79 = _errs380 === errors;
 }
@@ -3775,16 +3775,16 @@ const _errs382 = errors;
 if(errors === _errs382){
 if(isString(data142)){
 if(isLonger(data142, 64)){
-return refuse(validate20, instancePath+"/command", texts[20]);
+return refuse(validate20, instancePath+"/command", 20);
 }
 else {
 if(data142.length < 1){
-return refuse(validate20, instancePath+"/command", texts[21]);
+return refuse(validate20, instancePath+"/command", 21);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/command", texts[1]);
+return refuse(validate20, instancePath+"/command", 1);
 }
 }
 var valid79 = _errs382 === errors;
@@ -3799,11 +3799,11 @@ const _errs384 = errors;
 if(errors === _errs384){
 if(isArray(data143)){
 if(data143.length > 256){
-return refuse(validate20, instancePath+"/argv", texts[47]);
+return refuse(validate20, instancePath+"/argv", 47);
 }
 else {
 if(data143.length < 1){
-return refuse(validate20, instancePath+"/argv", texts[36]);
+return refuse(validate20, instancePath+"/argv", 36);
 }
 else {
 var valid80 = true;
@@ -3814,11 +3814,11 @@ const _errs386 = errors;
 if(errors === _errs386){
 if(isString(data144)){
 if(isLonger(data144, 65536)){
-return refuse(validate20, instancePath+"/argv/" + i18, texts[27]);
+return refuse(validate20, instancePath+"/argv/" + i18, 27);
 }
 }
 else {
-return refuse(validate20, instancePath+"/argv/" + i18, texts[1]);
+return refuse(validate20, instancePath+"/argv/" + i18, 1);
 }
 }
 var valid80 = _errs386 === errors;
@@ -3830,7 +3830,7 @@ break;
 }
 }
 else {
-return refuse(validate20, instancePath+"/argv", texts[14]);
+return refuse(validate20, instancePath+"/argv", 14);
 }
 }
 var valid79 = _errs384 === errors;
@@ -3842,7 +3842,7 @@ if(valid79){
 if(data.tty !== undefined){
 const _errs388 = errors;
 if(typeof data.tty !== "boolean"){
-return refuse(validate20, instancePath+"/tty", texts[28]);
+return refuse(validate20, instancePath+"/tty", 28);
 }
 var valid79 = _errs388 === errors;
 }
@@ -3854,16 +3854,16 @@ if(data.timeoutMs !== undefined){
 let data146 = data.timeoutMs;
 const _errs390 = errors;
 if(!(isInteger(data146))){
-return refuse(validate20, instancePath+"/timeoutMs", texts[3]);
+return refuse(validate20, instancePath+"/timeoutMs", 3);
 }
 if(errors === _errs390){
 if(isNumber(data146)){
 if(data146 > 86400000 || isNaN(data146)){
-return refuse(validate20, instancePath+"/timeoutMs", texts[53]);
+return refuse(validate20, instancePath+"/timeoutMs", 53);
 }
 else {
 if(data146 < 1000 || isNaN(data146)){
-return refuse(validate20, instancePath+"/timeoutMs", texts[16]);
+return refuse(validate20, instancePath+"/timeoutMs", 16);
 }
 }
 }
@@ -3887,7 +3887,7 @@ else {
 const _errs394 = errors;
 for(const key33 in data147){
 if(!((key33 === "columns") || (key33 === "rows"))){
-return refuse(validate20, instancePath+"/interactive", texts[0]);
+return refuse(validate20, instancePath+"/interactive", 0);
 break;
 }
 }
@@ -3896,16 +3896,16 @@ if(data147.columns !== undefined){
 let data148 = data147.columns;
 const _errs395 = errors;
 if(!(isInteger(data148))){
-return refuse(validate20, instancePath+"/interactive/columns", texts[3]);
+return refuse(validate20, instancePath+"/interactive/columns", 3);
 }
 if(errors === _errs395){
 if(isNumber(data148)){
 if(data148 > 1000 || isNaN(data148)){
-return refuse(validate20, instancePath+"/interactive/columns", texts[50]);
+return refuse(validate20, instancePath+"/interactive/columns", 50);
 }
 else {
 if(data148 < 1 || isNaN(data148)){
-return refuse(validate20, instancePath+"/interactive/columns", texts[5]);
+return refuse(validate20, instancePath+"/interactive/columns", 5);
 }
 }
 }
@@ -3920,16 +3920,16 @@ if(data147.rows !== undefined){
 let data149 = data147.rows;
 const _errs397 = errors;
 if(!(isInteger(data149))){
-return refuse(validate20, instancePath+"/interactive/rows", texts[3]);
+return refuse(validate20, instancePath+"/interactive/rows", 3);
 }
 if(errors === _errs397){
 if(isNumber(data149)){
 if(data149 > 1000 || isNaN(data149)){
-return refuse(validate20, instancePath+"/interactive/rows", texts[50]);
+return refuse(validate20, instancePath+"/interactive/rows", 50);
 }
 else {
 if(data149 < 1 || isNaN(data149)){
-return refuse(validate20, instancePath+"/interactive/rows", texts[5]);
+return refuse(validate20, instancePath+"/interactive/rows", 5);
 }
 }
 }
@@ -3944,7 +3944,7 @@ var valid81 = true;
 }
 }
 else {
-return refuse(validate20, instancePath+"/interactive", texts[18]);
+return refuse(validate20, instancePath+"/interactive", 18);
 }
 }
 var valid79 = _errs392 === errors;
@@ -3957,16 +3957,16 @@ if(data.window !== undefined){
 let data150 = data.window;
 const _errs399 = errors;
 if(!(isInteger(data150))){
-return refuse(validate20, instancePath+"/window", texts[3]);
+return refuse(validate20, instancePath+"/window", 3);
 }
 if(errors === _errs399){
 if(isNumber(data150)){
 if(data150 > 9007199254740991 || isNaN(data150)){
-return refuse(validate20, instancePath+"/window", texts[4]);
+return refuse(validate20, instancePath+"/window", 4);
 }
 else {
 if(data150 < 1 || isNaN(data150)){
-return refuse(validate20, instancePath+"/window", texts[5]);
+return refuse(validate20, instancePath+"/window", 5);
 }
 }
 }
@@ -3986,7 +3986,7 @@ var valid79 = true;
 }
 }
 else {
-return refuse(validate20, instancePath, texts[18]);
+return refuse(validate20, instancePath, 18);
 }
 }
 if(props0 !== true){
@@ -4005,7 +4005,7 @@ else {
 const _errs403 = errors;
 for(const key34 in data){
 if(!((((key34 === "type") || (key34 === "command")) || (key34 === "stream")) || (key34 === "bytes"))){
-return refuse(validate20, instancePath, texts[0]);
+return refuse(validate20, instancePath, 0);
 break;
 }
 }
@@ -4014,10 +4014,10 @@ if(data.type !== undefined){
 let data151 = data.type;
 const _errs404 = errors;
 if(!isString(data151)){
-return refuse(validate20, instancePath+"/type", texts[1]);
+return refuse(validate20, instancePath+"/type", 1);
 }
 if("outputRead" !== data151){
-return refuse(validate20, instancePath+"/type", texts[2]);
+return refuse(validate20, instancePath+"/type", 2);
 }
 var valid83 = _errs404 === errors;
 }
@@ -4031,16 +4031,16 @@ const _errs406 = errors;
 if(errors === _errs406){
 if(isString(data152)){
 if(isLonger(data152, 64)){
-return refuse(validate20, instancePath+"/command", texts[20]);
+return refuse(validate20, instancePath+"/command", 20);
 }
 else {
 if(data152.length < 1){
-return refuse(validate20, instancePath+"/command", texts[21]);
+return refuse(validate20, instancePath+"/command", 21);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/command", texts[1]);
+return refuse(validate20, instancePath+"/command", 1);
 }
 }
 var valid83 = _errs406 === errors;
@@ -4053,10 +4053,10 @@ if(data.stream !== undefined){
 let data153 = data.stream;
 const _errs408 = errors;
 if(!isString(data153)){
-return refuse(validate20, instancePath+"/stream", texts[1]);
+return refuse(validate20, instancePath+"/stream", 1);
 }
 if(!(((data153 === "stdout") || (data153 === "stderr")) || (data153 === "terminal"))){
-return refuse(validate20, instancePath+"/stream", texts[43]);
+return refuse(validate20, instancePath+"/stream", 43);
 }
 var valid83 = _errs408 === errors;
 }
@@ -4068,16 +4068,16 @@ if(data.bytes !== undefined){
 let data154 = data.bytes;
 const _errs410 = errors;
 if(!(isInteger(data154))){
-return refuse(validate20, instancePath+"/bytes", texts[3]);
+return refuse(validate20, instancePath+"/bytes", 3);
 }
 if(errors === _errs410){
 if(isNumber(data154)){
 if(data154 > 9007199254740991 || isNaN(data154)){
-return refuse(validate20, instancePath+"/bytes", texts[4]);
+return refuse(validate20, instancePath+"/bytes", 4);
 }
 else {
 if(data154 < 0 || isNaN(data154)){
-return refuse(validate20, instancePath+"/bytes", texts[7]);
+return refuse(validate20, instancePath+"/bytes", 7);
 }
 }
 }
@@ -4094,7 +4094,7 @@ var valid83 = true;
 }
 }
 else {
-return refuse(validate20, instancePath, texts[18]);
+return refuse(validate20, instancePath, 18);
 }
 }
 if(props0 !== true){
@@ -4113,7 +4113,7 @@ else {
 const _errs414 = errors;
 for(const key35 in data){
 if(!(((((key35 === "type") || (key35 === "command")) || (key35 === "at")) || (key35 === "bytes")) || (key35 === "last"))){
-return refuse(validate20, instancePath, texts[0]);
+return refuse(validate20, instancePath, 0);
 break;
 }
 }
@@ -4122,10 +4122,10 @@ if(data.type !== undefined){
 let data155 = data.type;
 const _errs415 = errors;
 if(!isString(data155)){
-return refuse(validate20, instancePath+"/type", texts[1]);
+return refuse(validate20, instancePath+"/type", 1);
 }
 if("type" !== data155){
-return refuse(validate20, instancePath+"/type", texts[2]);
+return refuse(validate20, instancePath+"/type", 2);
 }
 var valid85 = _errs415 === errors;
 }
@@ -4139,16 +4139,16 @@ const _errs417 = errors;
 if(errors === _errs417){
 if(isString(data156)){
 if(isLonger(data156, 64)){
-return refuse(validate20, instancePath+"/command", texts[20]);
+return refuse(validate20, instancePath+"/command", 20);
 }
 else {
 if(data156.length < 1){
-return refuse(validate20, instancePath+"/command", texts[21]);
+return refuse(validate20, instancePath+"/command", 21);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/command", texts[1]);
+return refuse(validate20, instancePath+"/command", 1);
 }
 }
 var valid85 = _errs417 === errors;
@@ -4161,16 +4161,16 @@ if(data.at !== undefined){
 let data157 = data.at;
 const _errs419 = errors;
 if(!(isInteger(data157))){
-return refuse(validate20, instancePath+"/at", texts[3]);
+return refuse(validate20, instancePath+"/at", 3);
 }
 if(errors === _errs419){
 if(isNumber(data157)){
 if(data157 > 9007199254740991 || isNaN(data157)){
-return refuse(validate20, instancePath+"/at", texts[4]);
+return refuse(validate20, instancePath+"/at", 4);
 }
 else {
 if(data157 < 0 || isNaN(data157)){
-return refuse(validate20, instancePath+"/at", texts[7]);
+return refuse(validate20, instancePath+"/at", 7);
 }
 }
 }
@@ -4188,16 +4188,16 @@ if(errors === _errs421){
 if(errors === _errs421){
 if(isString(data158)){
 if(!pattern14.test(data158)){
-return refuse(validate20, instancePath+"/bytes", texts[26]);
+return refuse(validate20, instancePath+"/bytes", 26);
 }
 else {
 if(isLonger(data158, 21848)){
-return refuse(validate20, instancePath+"/bytes", texts[54]);
+return refuse(validate20, instancePath+"/bytes", 54);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/bytes", texts[1]);
+return refuse(validate20, instancePath+"/bytes", 1);
 }
 }
 }
@@ -4211,10 +4211,10 @@ if(data.last !== undefined){
 let data159 = data.last;
 const _errs423 = errors;
 if(typeof data159 !== "boolean"){
-return refuse(validate20, instancePath+"/last", texts[28]);
+return refuse(validate20, instancePath+"/last", 28);
 }
 if(true !== data159){
-return refuse(validate20, instancePath+"/last", texts[2]);
+return refuse(validate20, instancePath+"/last", 2);
 }
 var valid85 = _errs423 === errors;
 }
@@ -4229,7 +4229,7 @@ var valid85 = true;
 }
 }
 else {
-return refuse(validate20, instancePath, texts[18]);
+return refuse(validate20, instancePath, 18);
 }
 }
 if(props0 !== true){
@@ -4248,7 +4248,7 @@ else {
 const _errs427 = errors;
 for(const key36 in data){
 if(!(((key36 === "type") || (key36 === "command")) || (key36 === "size"))){
-return refuse(validate20, instancePath, texts[0]);
+return refuse(validate20, instancePath, 0);
 break;
 }
 }
@@ -4257,10 +4257,10 @@ if(data.type !== undefined){
 let data160 = data.type;
 const _errs428 = errors;
 if(!isString(data160)){
-return refuse(validate20, instancePath+"/type", texts[1]);
+return refuse(validate20, instancePath+"/type", 1);
 }
 if("resize" !== data160){
-return refuse(validate20, instancePath+"/type", texts[2]);
+return refuse(validate20, instancePath+"/type", 2);
 }
 var valid87 = _errs428 === errors;
 }
@@ -4274,16 +4274,16 @@ const _errs430 = errors;
 if(errors === _errs430){
 if(isString(data161)){
 if(isLonger(data161, 64)){
-return refuse(validate20, instancePath+"/command", texts[20]);
+return refuse(validate20, instancePath+"/command", 20);
 }
 else {
 if(data161.length < 1){
-return refuse(validate20, instancePath+"/command", texts[21]);
+return refuse(validate20, instancePath+"/command", 21);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/command", texts[1]);
+return refuse(validate20, instancePath+"/command", 1);
 }
 }
 var valid87 = _errs430 === errors;
@@ -4305,7 +4305,7 @@ else {
 const _errs434 = errors;
 for(const key37 in data162){
 if(!((key37 === "columns") || (key37 === "rows"))){
-return refuse(validate20, instancePath+"/size", texts[0]);
+return refuse(validate20, instancePath+"/size", 0);
 break;
 }
 }
@@ -4314,16 +4314,16 @@ if(data162.columns !== undefined){
 let data163 = data162.columns;
 const _errs435 = errors;
 if(!(isInteger(data163))){
-return refuse(validate20, instancePath+"/size/columns", texts[3]);
+return refuse(validate20, instancePath+"/size/columns", 3);
 }
 if(errors === _errs435){
 if(isNumber(data163)){
 if(data163 > 1000 || isNaN(data163)){
-return refuse(validate20, instancePath+"/size/columns", texts[50]);
+return refuse(validate20, instancePath+"/size/columns", 50);
 }
 else {
 if(data163 < 1 || isNaN(data163)){
-return refuse(validate20, instancePath+"/size/columns", texts[5]);
+return refuse(validate20, instancePath+"/size/columns", 5);
 }
 }
 }
@@ -4338,16 +4338,16 @@ if(data162.rows !== undefined){
 let data164 = data162.rows;
 const _errs437 = errors;
 if(!(isInteger(data164))){
-return refuse(validate20, instancePath+"/size/rows", texts[3]);
+return refuse(validate20, instancePath+"/size/rows", 3);
 }
 if(errors === _errs437){
 if(isNumber(data164)){
 if(data164 > 1000 || isNaN(data164)){
-return refuse(validate20, instancePath+"/size/rows", texts[50]);
+return refuse(validate20, instancePath+"/size/rows", 50);
 }
 else {
 if(data164 < 1 || isNaN(data164)){
-return refuse(validate20, instancePath+"/size/rows", texts[5]);
+return refuse(validate20, instancePath+"/size/rows", 5);
 }
 }
 }
@@ -4362,7 +4362,7 @@ var valid88 = true;
 }
 }
 else {
-return refuse(validate20, instancePath+"/size", texts[18]);
+return refuse(validate20, instancePath+"/size", 18);
 }
 }
 var valid87 = _errs432 === errors;
@@ -4376,7 +4376,7 @@ var valid87 = true;
 }
 }
 else {
-return refuse(validate20, instancePath, texts[18]);
+return refuse(validate20, instancePath, 18);
 }
 }
 if(props0 !== true){
@@ -4395,7 +4395,7 @@ else {
 const _errs441 = errors;
 for(const key38 in data){
 if(!((key38 === "type") || (key38 === "command"))){
-return refuse(validate20, instancePath, texts[0]);
+return refuse(validate20, instancePath, 0);
 break;
 }
 }
@@ -4404,10 +4404,10 @@ if(data.type !== undefined){
 let data165 = data.type;
 const _errs442 = errors;
 if(!isString(data165)){
-return refuse(validate20, instancePath+"/type", texts[1]);
+return refuse(validate20, instancePath+"/type", 1);
 }
 if("hangUp" !== data165){
-return refuse(validate20, instancePath+"/type", texts[2]);
+return refuse(validate20, instancePath+"/type", 2);
 }
 var valid90 = _errs442 === errors;
 }
@@ -4421,16 +4421,16 @@ const _errs444 = errors;
 if(errors === _errs444){
 if(isString(data166)){
 if(isLonger(data166, 64)){
-return refuse(validate20, instancePath+"/command", texts[20]);
+return refuse(validate20, instancePath+"/command", 20);
 }
 else {
 if(data166.length < 1){
-return refuse(validate20, instancePath+"/command", texts[21]);
+return refuse(validate20, instancePath+"/command", 21);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/command", texts[1]);
+return refuse(validate20, instancePath+"/command", 1);
 }
 }
 var valid90 = _errs444 === errors;
@@ -4443,7 +4443,7 @@ var valid90 = true;
 }
 }
 else {
-return refuse(validate20, instancePath, texts[18]);
+return refuse(validate20, instancePath, 18);
 }
 }
 if(props0 !== true){
@@ -4462,7 +4462,7 @@ else {
 const _errs448 = errors;
 for(const key39 in data){
 if(!(key39 === "type")){
-return refuse(validate20, instancePath, texts[0]);
+return refuse(validate20, instancePath, 0);
 break;
 }
 }
@@ -4470,17 +4470,17 @@ if(_errs448 === errors){
 if(data.type !== undefined){
 let data167 = data.type;
 if(!isString(data167)){
-return refuse(validate20, instancePath+"/type", texts[1]);
+return refuse(validate20, instancePath+"/type", 1);
 }
 if("gather" !== data167){
-return refuse(validate20, instancePath+"/type", texts[2]);
+return refuse(validate20, instancePath+"/type", 2);
 }
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath, texts[18]);
+return refuse(validate20, instancePath, 18);
 }
 }
 if(props0 !== true){
@@ -4499,7 +4499,7 @@ else {
 const _errs453 = errors;
 for(const key40 in data){
 if(!((((key40 === "type") || (key40 === "of")) || (key40 === "stream")) || (key40 === "bytes"))){
-return refuse(validate20, instancePath, texts[0]);
+return refuse(validate20, instancePath, 0);
 break;
 }
 }
@@ -4508,10 +4508,10 @@ if(data.type !== undefined){
 let data168 = data.type;
 const _errs454 = errors;
 if(!isString(data168)){
-return refuse(validate20, instancePath+"/type", texts[1]);
+return refuse(validate20, instancePath+"/type", 1);
 }
 if("outputHeld" !== data168){
-return refuse(validate20, instancePath+"/type", texts[2]);
+return refuse(validate20, instancePath+"/type", 2);
 }
 var valid94 = _errs454 === errors;
 }
@@ -4525,16 +4525,16 @@ const _errs456 = errors;
 if(errors === _errs456){
 if(isString(data169)){
 if(isLonger(data169, 400)){
-return refuse(validate20, instancePath+"/of", texts[55]);
+return refuse(validate20, instancePath+"/of", 55);
 }
 else {
 if(data169.length < 1){
-return refuse(validate20, instancePath+"/of", texts[21]);
+return refuse(validate20, instancePath+"/of", 21);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/of", texts[1]);
+return refuse(validate20, instancePath+"/of", 1);
 }
 }
 var valid94 = _errs456 === errors;
@@ -4547,10 +4547,10 @@ if(data.stream !== undefined){
 let data170 = data.stream;
 const _errs458 = errors;
 if(!isString(data170)){
-return refuse(validate20, instancePath+"/stream", texts[1]);
+return refuse(validate20, instancePath+"/stream", 1);
 }
 if(!(((data170 === "stdout") || (data170 === "stderr")) || (data170 === "terminal"))){
-return refuse(validate20, instancePath+"/stream", texts[43]);
+return refuse(validate20, instancePath+"/stream", 43);
 }
 var valid94 = _errs458 === errors;
 }
@@ -4562,16 +4562,16 @@ if(data.bytes !== undefined){
 let data171 = data.bytes;
 const _errs460 = errors;
 if(!(isInteger(data171))){
-return refuse(validate20, instancePath+"/bytes", texts[3]);
+return refuse(validate20, instancePath+"/bytes", 3);
 }
 if(errors === _errs460){
 if(isNumber(data171)){
 if(data171 > 9007199254740991 || isNaN(data171)){
-return refuse(validate20, instancePath+"/bytes", texts[4]);
+return refuse(validate20, instancePath+"/bytes", 4);
 }
 else {
 if(data171 < 0 || isNaN(data171)){
-return refuse(validate20, instancePath+"/bytes", texts[7]);
+return refuse(validate20, instancePath+"/bytes", 7);
 }
 }
 }
@@ -4588,7 +4588,7 @@ var valid94 = true;
 }
 }
 else {
-return refuse(validate20, instancePath, texts[18]);
+return refuse(validate20, instancePath, 18);
 }
 }
 if(props0 !== true){
@@ -4607,7 +4607,7 @@ else {
 const _errs464 = errors;
 for(const key41 in data){
 if(!((key41 === "type") || (key41 === "certificate"))){
-return refuse(validate20, instancePath, texts[0]);
+return refuse(validate20, instancePath, 0);
 break;
 }
 }
@@ -4616,10 +4616,10 @@ if(data.type !== undefined){
 let data172 = data.type;
 const _errs465 = errors;
 if(!isString(data172)){
-return refuse(validate20, instancePath+"/type", texts[1]);
+return refuse(validate20, instancePath+"/type", 1);
 }
 if("certificate" !== data172){
-return refuse(validate20, instancePath+"/type", texts[2]);
+return refuse(validate20, instancePath+"/type", 2);
 }
 var valid96 = _errs465 === errors;
 }
@@ -4633,11 +4633,11 @@ const _errs467 = errors;
 if(errors === _errs467){
 if(isString(data173)){
 if(isLonger(data173, 8192)){
-return refuse(validate20, instancePath+"/certificate", texts[56]);
+return refuse(validate20, instancePath+"/certificate", 56);
 }
 }
 else {
-return refuse(validate20, instancePath+"/certificate", texts[1]);
+return refuse(validate20, instancePath+"/certificate", 1);
 }
 }
 var valid96 = _errs467 === errors;
@@ -4650,7 +4650,7 @@ var valid96 = true;
 }
 }
 else {
-return refuse(validate20, instancePath, texts[18]);
+return refuse(validate20, instancePath, 18);
 }
 }
 if(props0 !== true){
@@ -4669,7 +4669,7 @@ else {
 const _errs471 = errors;
 for(const key42 in data){
 if(!((((key42 === "type") || (key42 === "admitted")) || (key42 === "signature")) || (key42 === "certificate"))){
-return refuse(validate20, instancePath, texts[0]);
+return refuse(validate20, instancePath, 0);
 break;
 }
 }
@@ -4678,10 +4678,10 @@ if(data.type !== undefined){
 let data174 = data.type;
 const _errs472 = errors;
 if(!isString(data174)){
-return refuse(validate20, instancePath+"/type", texts[1]);
+return refuse(validate20, instancePath+"/type", 1);
 }
 if("packs" !== data174){
-return refuse(validate20, instancePath+"/type", texts[2]);
+return refuse(validate20, instancePath+"/type", 2);
 }
 var valid98 = _errs472 === errors;
 }
@@ -4695,11 +4695,11 @@ const _errs474 = errors;
 if(errors === _errs474){
 if(isString(data175)){
 if(isLonger(data175, 32768)){
-return refuse(validate20, instancePath+"/admitted", texts[19]);
+return refuse(validate20, instancePath+"/admitted", 19);
 }
 }
 else {
-return refuse(validate20, instancePath+"/admitted", texts[1]);
+return refuse(validate20, instancePath+"/admitted", 1);
 }
 }
 var valid98 = _errs474 === errors;
@@ -4714,11 +4714,11 @@ const _errs476 = errors;
 if(errors === _errs476){
 if(isString(data176)){
 if(isLonger(data176, 256)){
-return refuse(validate20, instancePath+"/signature", texts[44]);
+return refuse(validate20, instancePath+"/signature", 44);
 }
 }
 else {
-return refuse(validate20, instancePath+"/signature", texts[1]);
+return refuse(validate20, instancePath+"/signature", 1);
 }
 }
 var valid98 = _errs476 === errors;
@@ -4733,11 +4733,11 @@ const _errs478 = errors;
 if(errors === _errs478){
 if(isString(data177)){
 if(isLonger(data177, 8192)){
-return refuse(validate20, instancePath+"/certificate", texts[56]);
+return refuse(validate20, instancePath+"/certificate", 56);
 }
 }
 else {
-return refuse(validate20, instancePath+"/certificate", texts[1]);
+return refuse(validate20, instancePath+"/certificate", 1);
 }
 }
 var valid98 = _errs478 === errors;
@@ -4752,7 +4752,7 @@ var valid98 = true;
 }
 }
 else {
-return refuse(validate20, instancePath, texts[18]);
+return refuse(validate20, instancePath, 18);
 }
 }
 if(props0 !== true){
@@ -4771,7 +4771,7 @@ else {
 const _errs482 = errors;
 for(const key43 in data){
 if(!(((key43 === "type") || (key43 === "addresses")) || (key43 === "standbys"))){
-return refuse(validate20, instancePath, texts[0]);
+return refuse(validate20, instancePath, 0);
 break;
 }
 }
@@ -4780,10 +4780,10 @@ if(data.type !== undefined){
 let data178 = data.type;
 const _errs483 = errors;
 if(!isString(data178)){
-return refuse(validate20, instancePath+"/type", texts[1]);
+return refuse(validate20, instancePath+"/type", 1);
 }
 if("addresses" !== data178){
-return refuse(validate20, instancePath+"/type", texts[2]);
+return refuse(validate20, instancePath+"/type", 2);
 }
 var valid100 = _errs483 === errors;
 }
@@ -4797,7 +4797,7 @@ const _errs485 = errors;
 if(errors === _errs485){
 if(isArray(data179)){
 if(data179.length > 8){
-return refuse(validate20, instancePath+"/addresses", texts[11]);
+return refuse(validate20, instancePath+"/addresses", 11);
 }
 else {
 var valid101 = true;
@@ -4808,16 +4808,16 @@ const _errs487 = errors;
 if(errors === _errs487){
 if(isString(data180)){
 if(!pattern9.test(data180)){
-return refuse(validate20, instancePath+"/addresses/" + i19, texts[12]);
+return refuse(validate20, instancePath+"/addresses/" + i19, 12);
 }
 else {
 if(isLonger(data180, 300)){
-return refuse(validate20, instancePath+"/addresses/" + i19, texts[13]);
+return refuse(validate20, instancePath+"/addresses/" + i19, 13);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/addresses/" + i19, texts[1]);
+return refuse(validate20, instancePath+"/addresses/" + i19, 1);
 }
 }
 var valid101 = _errs487 === errors;
@@ -4828,7 +4828,7 @@ break;
 }
 }
 else {
-return refuse(validate20, instancePath+"/addresses", texts[14]);
+return refuse(validate20, instancePath+"/addresses", 14);
 }
 }
 var valid100 = _errs485 === errors;
@@ -4843,7 +4843,7 @@ const _errs489 = errors;
 if(errors === _errs489){
 if(isArray(data181)){
 if(data181.length > 8){
-return refuse(validate20, instancePath+"/standbys", texts[11]);
+return refuse(validate20, instancePath+"/standbys", 11);
 }
 else {
 var valid102 = true;
@@ -4854,16 +4854,16 @@ const _errs491 = errors;
 if(errors === _errs491){
 if(isString(data182)){
 if(!pattern9.test(data182)){
-return refuse(validate20, instancePath+"/standbys/" + i20, texts[12]);
+return refuse(validate20, instancePath+"/standbys/" + i20, 12);
 }
 else {
 if(isLonger(data182, 300)){
-return refuse(validate20, instancePath+"/standbys/" + i20, texts[13]);
+return refuse(validate20, instancePath+"/standbys/" + i20, 13);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/standbys/" + i20, texts[1]);
+return refuse(validate20, instancePath+"/standbys/" + i20, 1);
 }
 }
 var valid102 = _errs491 === errors;
@@ -4874,7 +4874,7 @@ break;
 }
 }
 else {
-return refuse(validate20, instancePath+"/standbys", texts[14]);
+return refuse(validate20, instancePath+"/standbys", 14);
 }
 }
 var valid100 = _errs489 === errors;
@@ -4888,7 +4888,7 @@ var valid100 = true;
 }
 }
 else {
-return refuse(validate20, instancePath, texts[18]);
+return refuse(validate20, instancePath, 18);
 }
 }
 if(props0 !== true){
@@ -4907,7 +4907,7 @@ else {
 const _errs495 = errors;
 for(const key44 in data){
 if(!(key44 === "type")){
-return refuse(validate20, instancePath, texts[0]);
+return refuse(validate20, instancePath, 0);
 break;
 }
 }
@@ -4915,17 +4915,17 @@ if(_errs495 === errors){
 if(data.type !== undefined){
 let data183 = data.type;
 if(!isString(data183)){
-return refuse(validate20, instancePath+"/type", texts[1]);
+return refuse(validate20, instancePath+"/type", 1);
 }
 if("restart" !== data183){
-return refuse(validate20, instancePath+"/type", texts[2]);
+return refuse(validate20, instancePath+"/type", 2);
 }
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath, texts[18]);
+return refuse(validate20, instancePath, 18);
 }
 }
 if(props0 !== true){
@@ -4944,7 +4944,7 @@ else {
 const _errs500 = errors;
 for(const key45 in data){
 if(!((key45 === "type") || (key45 === "spreadMs"))){
-return refuse(validate20, instancePath, texts[0]);
+return refuse(validate20, instancePath, 0);
 break;
 }
 }
@@ -4953,10 +4953,10 @@ if(data.type !== undefined){
 let data184 = data.type;
 const _errs501 = errors;
 if(!isString(data184)){
-return refuse(validate20, instancePath+"/type", texts[1]);
+return refuse(validate20, instancePath+"/type", 1);
 }
 if("goAway" !== data184){
-return refuse(validate20, instancePath+"/type", texts[2]);
+return refuse(validate20, instancePath+"/type", 2);
 }
 var valid106 = _errs501 === errors;
 }
@@ -4968,16 +4968,16 @@ if(data.spreadMs !== undefined){
 let data185 = data.spreadMs;
 const _errs503 = errors;
 if(!(isInteger(data185))){
-return refuse(validate20, instancePath+"/spreadMs", texts[3]);
+return refuse(validate20, instancePath+"/spreadMs", 3);
 }
 if(errors === _errs503){
 if(isNumber(data185)){
 if(data185 > 600000 || isNaN(data185)){
-return refuse(validate20, instancePath+"/spreadMs", texts[15]);
+return refuse(validate20, instancePath+"/spreadMs", 15);
 }
 else {
 if(data185 < 0 || isNaN(data185)){
-return refuse(validate20, instancePath+"/spreadMs", texts[7]);
+return refuse(validate20, instancePath+"/spreadMs", 7);
 }
 }
 }
@@ -4992,7 +4992,7 @@ var valid106 = true;
 }
 }
 else {
-return refuse(validate20, instancePath, texts[18]);
+return refuse(validate20, instancePath, 18);
 }
 }
 if(props0 !== true){
@@ -5000,15 +5000,15 @@ props0 = true;
 }
 }
 else {
-return refuse(validate20, instancePath, texts[57]);
+return refuse(validate20, instancePath, 57);
 }
 }
 else {
-return refuse(validate20, instancePath, texts[58]);
+return refuse(validate20, instancePath, 58);
 }
 }
 else {
-return refuse(validate20, instancePath, texts[18]);
+return refuse(validate20, instancePath, 18);
 }
 }
 validate20.errors = vErrors;
@@ -5029,28 +5029,28 @@ const _errs0 = errors;
 let valid0 = false;
 const _errs1 = errors;
 if(!isString(data)){
-vErrors = noted(vErrors, instancePath, texts[1]);
+vErrors = noted(vErrors, instancePath, 1);
 errors++;
 }
 var _valid0 = _errs1 === errors;
 valid0 = valid0 || _valid0;
 const _errs3 = errors;
 if(!(isNumber(data))){
-vErrors = noted(vErrors, instancePath, texts[17]);
+vErrors = noted(vErrors, instancePath, 17);
 errors++;
 }
 var _valid0 = _errs3 === errors;
 valid0 = valid0 || _valid0;
 const _errs5 = errors;
 if(typeof data !== "boolean"){
-vErrors = noted(vErrors, instancePath, texts[28]);
+vErrors = noted(vErrors, instancePath, 28);
 errors++;
 }
 var _valid0 = _errs5 === errors;
 valid0 = valid0 || _valid0;
 const _errs7 = errors;
 if(data !== null){
-vErrors = noted(vErrors, instancePath, texts[9]);
+vErrors = noted(vErrors, instancePath, 9);
 errors++;
 }
 var _valid0 = _errs7 === errors;
@@ -5073,7 +5073,7 @@ break;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath, texts[14]);
+vErrors = noted(vErrors, instancePath, 14);
 errors++;
 }
 }
@@ -5088,12 +5088,12 @@ if(isTable(data)){
 for(const key0 in data){
 const _errs14 = errors;
 if(!isString(key0)){
-vErrors = noted(vErrors, instancePath, texts[1]);
+vErrors = noted(vErrors, instancePath, 1);
 errors++;
 }
 var valid2 = _errs14 === errors;
 if(!valid2){
-vErrors = noted(vErrors, instancePath, texts[59]);
+vErrors = noted(vErrors, instancePath, 59);
 errors++;
 break;
 }
@@ -5113,7 +5113,7 @@ break;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath, texts[18]);
+vErrors = noted(vErrors, instancePath, 18);
 errors++;
 }
 }
@@ -5123,7 +5123,7 @@ if(_valid0){
 var props2 = true;
 }
 if(!valid0){
-vErrors = noted(vErrors, instancePath, texts[10]);
+vErrors = noted(vErrors, instancePath, 10);
 errors++;
 validate22.errors = vErrors;
 return false;
@@ -5157,7 +5157,7 @@ else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!((((((((key0 === "schema") || (key0 === "instance")) || (key0 === "formerly")) || (key0 === "undo")) || (key0 === "resources")) || (key0 === "elsewhere")) || (key0 === "prepares")) || (key0 === "secrets"))){
-return refuse(validate21, instancePath, texts[0]);
+return refuse(validate21, instancePath, 0);
 break;
 }
 }
@@ -5166,10 +5166,10 @@ if(data.schema !== undefined){
 let data0 = data.schema;
 const _errs2 = errors;
 if(!isString(data0)){
-return refuse(validate21, instancePath+"/schema", texts[1]);
+return refuse(validate21, instancePath+"/schema", 1);
 }
 if("rolecall/catalog/1" !== data0){
-return refuse(validate21, instancePath+"/schema", texts[2]);
+return refuse(validate21, instancePath+"/schema", 2);
 }
 var valid0 = _errs2 === errors;
 }
@@ -5183,11 +5183,11 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(isString(data1)){
 if(!pattern11.test(data1)){
-return refuse(validate21, instancePath+"/instance", texts[22]);
+return refuse(validate21, instancePath+"/instance", 22);
 }
 }
 else {
-return refuse(validate21, instancePath+"/instance", texts[1]);
+return refuse(validate21, instancePath+"/instance", 1);
 }
 }
 var valid0 = _errs4 === errors;
@@ -5202,7 +5202,7 @@ const _errs6 = errors;
 if(errors === _errs6){
 if(isArray(data2)){
 if(data2.length > 8){
-return refuse(validate21, instancePath+"/formerly", texts[11]);
+return refuse(validate21, instancePath+"/formerly", 11);
 }
 else {
 var valid1 = true;
@@ -5213,11 +5213,11 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(isString(data3)){
 if(!pattern11.test(data3)){
-return refuse(validate21, instancePath+"/formerly/" + i0, texts[22]);
+return refuse(validate21, instancePath+"/formerly/" + i0, 22);
 }
 }
 else {
-return refuse(validate21, instancePath+"/formerly/" + i0, texts[1]);
+return refuse(validate21, instancePath+"/formerly/" + i0, 1);
 }
 }
 var valid1 = _errs8 === errors;
@@ -5228,7 +5228,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+"/formerly", texts[14]);
+return refuse(validate21, instancePath+"/formerly", 14);
 }
 }
 var valid0 = _errs6 === errors;
@@ -5246,12 +5246,12 @@ const _errs12 = errors;
 if(errors === _errs12){
 if(isString(data4)){
 if(!pattern32.test(data4)){
-vErrors = noted(vErrors, instancePath+"/undo", texts[60]);
+vErrors = noted(vErrors, instancePath+"/undo", 60);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+"/undo", texts[1]);
+vErrors = noted(vErrors, instancePath+"/undo", 1);
 errors++;
 }
 }
@@ -5259,13 +5259,13 @@ var _valid0 = _errs12 === errors;
 valid2 = valid2 || _valid0;
 const _errs14 = errors;
 if(data4 !== null){
-vErrors = noted(vErrors, instancePath+"/undo", texts[9]);
+vErrors = noted(vErrors, instancePath+"/undo", 9);
 errors++;
 }
 var _valid0 = _errs14 === errors;
 valid2 = valid2 || _valid0;
 if(!valid2){
-vErrors = noted(vErrors, instancePath+"/undo", texts[10]);
+vErrors = noted(vErrors, instancePath+"/undo", 10);
 errors++;
 validate21.errors = vErrors;
 return false;
@@ -5293,7 +5293,7 @@ const _errs16 = errors;
 if(errors === _errs16){
 if(isArray(data5)){
 if(data5.length > 20000){
-return refuse(validate21, instancePath+"/resources", texts[61]);
+return refuse(validate21, instancePath+"/resources", 61);
 }
 else {
 var valid3 = true;
@@ -5311,7 +5311,7 @@ else {
 const _errs20 = errors;
 for(const key1 in data6){
 if(!(func1.call(schema32.properties.resources.items.properties, key1))){
-return refuse(validate21, instancePath+"/resources/" + i1, texts[0]);
+return refuse(validate21, instancePath+"/resources/" + i1, 0);
 break;
 }
 }
@@ -5322,11 +5322,11 @@ const _errs21 = errors;
 if(errors === _errs21){
 if(isString(data7)){
 if(!pattern33.test(data7)){
-return refuse(validate21, instancePath+"/resources/" + i1+"/kind", texts[62]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/kind", 62);
 }
 }
 else {
-return refuse(validate21, instancePath+"/resources/" + i1+"/kind", texts[1]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/kind", 1);
 }
 }
 var valid4 = _errs21 === errors;
@@ -5341,16 +5341,16 @@ const _errs23 = errors;
 if(errors === _errs23){
 if(isString(data8)){
 if(isLonger(data8, 4096)){
-return refuse(validate21, instancePath+"/resources/" + i1+"/key", texts[33]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/key", 33);
 }
 else {
 if(data8.length < 1){
-return refuse(validate21, instancePath+"/resources/" + i1+"/key", texts[21]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/key", 21);
 }
 }
 }
 else {
-return refuse(validate21, instancePath+"/resources/" + i1+"/key", texts[1]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/key", 1);
 }
 }
 var valid4 = _errs23 === errors;
@@ -5369,18 +5369,18 @@ const _errs27 = errors;
 if(errors === _errs27){
 if(isString(key2)){
 if(isLonger(key2, 4096)){
-vErrors = noted(vErrors, instancePath+"/resources/" + i1+"/params", texts[33]);
+vErrors = noted(vErrors, instancePath+"/resources/" + i1+"/params", 33);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+"/resources/" + i1+"/params", texts[1]);
+vErrors = noted(vErrors, instancePath+"/resources/" + i1+"/params", 1);
 errors++;
 }
 }
 var valid5 = _errs27 === errors;
 if(!valid5){
-vErrors = noted(vErrors, instancePath+"/resources/" + i1+"/params", texts[59]);
+vErrors = noted(vErrors, instancePath+"/resources/" + i1+"/params", 59);
 errors++;
 validate21.errors = vErrors;
 return false;
@@ -5402,7 +5402,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+"/resources/" + i1+"/params", texts[18]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/params", 18);
 }
 }
 var valid4 = _errs25 === errors;
@@ -5415,10 +5415,10 @@ if(data6.remove !== undefined){
 let data11 = data6.remove;
 const _errs31 = errors;
 if(!isString(data11)){
-return refuse(validate21, instancePath+"/resources/" + i1+"/remove", texts[1]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/remove", 1);
 }
 if(!(((data11 === "always") || (data11 === "keep")) || (data11 === "made"))){
-return refuse(validate21, instancePath+"/resources/" + i1+"/remove", texts[43]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/remove", 43);
 }
 var valid4 = _errs31 === errors;
 }
@@ -5430,10 +5430,10 @@ if(data6.parallel !== undefined){
 let data12 = data6.parallel;
 const _errs33 = errors;
 if(!isString(data12)){
-return refuse(validate21, instancePath+"/resources/" + i1+"/parallel", texts[1]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/parallel", 1);
 }
 if(!((data12 === "first") || (data12 === "next"))){
-return refuse(validate21, instancePath+"/resources/" + i1+"/parallel", texts[43]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/parallel", 43);
 }
 var valid4 = _errs33 === errors;
 }
@@ -5447,11 +5447,11 @@ const _errs35 = errors;
 if(errors === _errs35){
 if(isArray(data13)){
 if(data13.length > 64){
-return refuse(validate21, instancePath+"/resources/" + i1+"/onlyIf", texts[35]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/onlyIf", 35);
 }
 else {
 if(data13.length < 1){
-return refuse(validate21, instancePath+"/resources/" + i1+"/onlyIf", texts[36]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/onlyIf", 36);
 }
 else {
 var valid7 = true;
@@ -5462,16 +5462,16 @@ const _errs37 = errors;
 if(errors === _errs37){
 if(isString(data14)){
 if(isLonger(data14, 65536)){
-return refuse(validate21, instancePath+"/resources/" + i1+"/onlyIf/" + i2, texts[27]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/onlyIf/" + i2, 27);
 }
 else {
 if(data14.length < 1){
-return refuse(validate21, instancePath+"/resources/" + i1+"/onlyIf/" + i2, texts[21]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/onlyIf/" + i2, 21);
 }
 }
 }
 else {
-return refuse(validate21, instancePath+"/resources/" + i1+"/onlyIf/" + i2, texts[1]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/onlyIf/" + i2, 1);
 }
 }
 var valid7 = _errs37 === errors;
@@ -5483,7 +5483,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+"/resources/" + i1+"/onlyIf", texts[14]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/onlyIf", 14);
 }
 }
 var valid4 = _errs35 === errors;
@@ -5496,10 +5496,10 @@ if(data6.guardWrites !== undefined){
 let data15 = data6.guardWrites;
 const _errs39 = errors;
 if(typeof data15 !== "boolean"){
-return refuse(validate21, instancePath+"/resources/" + i1+"/guardWrites", texts[28]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/guardWrites", 28);
 }
 if(true !== data15){
-return refuse(validate21, instancePath+"/resources/" + i1+"/guardWrites", texts[2]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/guardWrites", 2);
 }
 var valid4 = _errs39 === errors;
 }
@@ -5513,11 +5513,11 @@ const _errs41 = errors;
 if(errors === _errs41){
 if(isString(data16)){
 if(!pattern5.test(data16)){
-return refuse(validate21, instancePath+"/resources/" + i1+"/pack", texts[8]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/pack", 8);
 }
 }
 else {
-return refuse(validate21, instancePath+"/resources/" + i1+"/pack", texts[1]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/pack", 1);
 }
 }
 var valid4 = _errs41 === errors;
@@ -5539,7 +5539,7 @@ else {
 const _errs45 = errors;
 for(const key4 in data17){
 if(!(((key4 === "file") || (key4 === "line")) || (key4 === "column"))){
-return refuse(validate21, instancePath+"/resources/" + i1+"/source", texts[0]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/source", 0);
 break;
 }
 }
@@ -5550,11 +5550,11 @@ const _errs46 = errors;
 if(errors === _errs46){
 if(isString(data18)){
 if(isLonger(data18, 4096)){
-return refuse(validate21, instancePath+"/resources/" + i1+"/source/file", texts[33]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/source/file", 33);
 }
 }
 else {
-return refuse(validate21, instancePath+"/resources/" + i1+"/source/file", texts[1]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/source/file", 1);
 }
 }
 var valid8 = _errs46 === errors;
@@ -5567,16 +5567,16 @@ if(data17.line !== undefined){
 let data19 = data17.line;
 const _errs48 = errors;
 if(!(isInteger(data19))){
-return refuse(validate21, instancePath+"/resources/" + i1+"/source/line", texts[3]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/source/line", 3);
 }
 if(errors === _errs48){
 if(isNumber(data19)){
 if(data19 > 9007199254740991 || isNaN(data19)){
-return refuse(validate21, instancePath+"/resources/" + i1+"/source/line", texts[4]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/source/line", 4);
 }
 else {
 if(data19 < 1 || isNaN(data19)){
-return refuse(validate21, instancePath+"/resources/" + i1+"/source/line", texts[5]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/source/line", 5);
 }
 }
 }
@@ -5591,16 +5591,16 @@ if(data17.column !== undefined){
 let data20 = data17.column;
 const _errs50 = errors;
 if(!(isInteger(data20))){
-return refuse(validate21, instancePath+"/resources/" + i1+"/source/column", texts[3]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/source/column", 3);
 }
 if(errors === _errs50){
 if(isNumber(data20)){
 if(data20 > 9007199254740991 || isNaN(data20)){
-return refuse(validate21, instancePath+"/resources/" + i1+"/source/column", texts[4]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/source/column", 4);
 }
 else {
 if(data20 < 1 || isNaN(data20)){
-return refuse(validate21, instancePath+"/resources/" + i1+"/source/column", texts[5]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/source/column", 5);
 }
 }
 }
@@ -5616,7 +5616,7 @@ var valid8 = true;
 }
 }
 else {
-return refuse(validate21, instancePath+"/resources/" + i1+"/source", texts[18]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/source", 18);
 }
 }
 var valid4 = _errs43 === errors;
@@ -5636,7 +5636,7 @@ var valid4 = true;
 }
 }
 else {
-return refuse(validate21, instancePath+"/resources/" + i1, texts[18]);
+return refuse(validate21, instancePath+"/resources/" + i1, 18);
 }
 }
 var valid3 = _errs18 === errors;
@@ -5647,7 +5647,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+"/resources", texts[14]);
+return refuse(validate21, instancePath+"/resources", 14);
 }
 }
 var valid0 = _errs16 === errors;
@@ -5662,7 +5662,7 @@ const _errs52 = errors;
 if(errors === _errs52){
 if(isArray(data21)){
 if(data21.length > 20000){
-return refuse(validate21, instancePath+"/elsewhere", texts[61]);
+return refuse(validate21, instancePath+"/elsewhere", 61);
 }
 else {
 var valid9 = true;
@@ -5680,7 +5680,7 @@ else {
 const _errs56 = errors;
 for(const key5 in data22){
 if(!((key5 === "id") || (key5 === "instance"))){
-return refuse(validate21, instancePath+"/elsewhere/" + i3, texts[0]);
+return refuse(validate21, instancePath+"/elsewhere/" + i3, 0);
 break;
 }
 }
@@ -5691,16 +5691,16 @@ const _errs57 = errors;
 if(errors === _errs57){
 if(isString(data23)){
 if(isLonger(data23, 4200)){
-return refuse(validate21, instancePath+"/elsewhere/" + i3+"/id", texts[63]);
+return refuse(validate21, instancePath+"/elsewhere/" + i3+"/id", 63);
 }
 else {
 if(data23.length < 6 && [...data23].length < 3){
-return refuse(validate21, instancePath+"/elsewhere/" + i3+"/id", texts[64]);
+return refuse(validate21, instancePath+"/elsewhere/" + i3+"/id", 64);
 }
 }
 }
 else {
-return refuse(validate21, instancePath+"/elsewhere/" + i3+"/id", texts[1]);
+return refuse(validate21, instancePath+"/elsewhere/" + i3+"/id", 1);
 }
 }
 var valid10 = _errs57 === errors;
@@ -5715,11 +5715,11 @@ const _errs59 = errors;
 if(errors === _errs59){
 if(isString(data24)){
 if(!pattern11.test(data24)){
-return refuse(validate21, instancePath+"/elsewhere/" + i3+"/instance", texts[22]);
+return refuse(validate21, instancePath+"/elsewhere/" + i3+"/instance", 22);
 }
 }
 else {
-return refuse(validate21, instancePath+"/elsewhere/" + i3+"/instance", texts[1]);
+return refuse(validate21, instancePath+"/elsewhere/" + i3+"/instance", 1);
 }
 }
 var valid10 = _errs59 === errors;
@@ -5732,7 +5732,7 @@ var valid10 = true;
 }
 }
 else {
-return refuse(validate21, instancePath+"/elsewhere/" + i3, texts[18]);
+return refuse(validate21, instancePath+"/elsewhere/" + i3, 18);
 }
 }
 var valid9 = _errs54 === errors;
@@ -5743,7 +5743,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+"/elsewhere", texts[14]);
+return refuse(validate21, instancePath+"/elsewhere", 14);
 }
 }
 var valid0 = _errs52 === errors;
@@ -5758,11 +5758,11 @@ const _errs61 = errors;
 if(errors === _errs61){
 if(isString(data25)){
 if(!pattern5.test(data25)){
-return refuse(validate21, instancePath+"/prepares", texts[8]);
+return refuse(validate21, instancePath+"/prepares", 8);
 }
 }
 else {
-return refuse(validate21, instancePath+"/prepares", texts[1]);
+return refuse(validate21, instancePath+"/prepares", 1);
 }
 }
 var valid0 = _errs61 === errors;
@@ -5777,7 +5777,7 @@ const _errs63 = errors;
 if(errors === _errs63){
 if(isArray(data26)){
 if(data26.length > 1000){
-return refuse(validate21, instancePath+"/secrets", texts[29]);
+return refuse(validate21, instancePath+"/secrets", 29);
 }
 else {
 var valid11 = true;
@@ -5795,7 +5795,7 @@ else {
 const _errs67 = errors;
 for(const key6 in data27){
 if(!((key6 === "name") || (key6 === "version"))){
-return refuse(validate21, instancePath+"/secrets/" + i4, texts[0]);
+return refuse(validate21, instancePath+"/secrets/" + i4, 0);
 break;
 }
 }
@@ -5806,16 +5806,16 @@ const _errs68 = errors;
 if(errors === _errs68){
 if(isString(data28)){
 if(!pattern13.test(data28)){
-return refuse(validate21, instancePath+"/secrets/" + i4+"/name", texts[24]);
+return refuse(validate21, instancePath+"/secrets/" + i4+"/name", 24);
 }
 else {
 if(isLonger(data28, 200)){
-return refuse(validate21, instancePath+"/secrets/" + i4+"/name", texts[25]);
+return refuse(validate21, instancePath+"/secrets/" + i4+"/name", 25);
 }
 }
 }
 else {
-return refuse(validate21, instancePath+"/secrets/" + i4+"/name", texts[1]);
+return refuse(validate21, instancePath+"/secrets/" + i4+"/name", 1);
 }
 }
 var valid12 = _errs68 === errors;
@@ -5828,16 +5828,16 @@ if(data27.version !== undefined){
 let data29 = data27.version;
 const _errs70 = errors;
 if(!(isInteger(data29))){
-return refuse(validate21, instancePath+"/secrets/" + i4+"/version", texts[3]);
+return refuse(validate21, instancePath+"/secrets/" + i4+"/version", 3);
 }
 if(errors === _errs70){
 if(isNumber(data29)){
 if(data29 > 9007199254740991 || isNaN(data29)){
-return refuse(validate21, instancePath+"/secrets/" + i4+"/version", texts[4]);
+return refuse(validate21, instancePath+"/secrets/" + i4+"/version", 4);
 }
 else {
 if(data29 < 1 || isNaN(data29)){
-return refuse(validate21, instancePath+"/secrets/" + i4+"/version", texts[5]);
+return refuse(validate21, instancePath+"/secrets/" + i4+"/version", 5);
 }
 }
 }
@@ -5852,7 +5852,7 @@ var valid12 = true;
 }
 }
 else {
-return refuse(validate21, instancePath+"/secrets/" + i4, texts[18]);
+return refuse(validate21, instancePath+"/secrets/" + i4, 18);
 }
 }
 var valid11 = _errs65 === errors;
@@ -5863,7 +5863,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+"/secrets", texts[14]);
+return refuse(validate21, instancePath+"/secrets", 14);
 }
 }
 var valid0 = _errs63 === errors;
@@ -5882,7 +5882,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate21, instancePath, texts[18]);
+return refuse(validate21, instancePath, 18);
 }
 }
 validate21.errors = vErrors;
@@ -5908,7 +5908,7 @@ return refuse(validate24, instancePath, lacking(missing0));
 else {
 for(const key0 in data){
 if(!((key0 === "path") || (key0 === "recursive"))){
-return refuse(validate24, instancePath, texts[0]);
+return refuse(validate24, instancePath, 0);
 break;
 }
 }
@@ -5918,16 +5918,16 @@ let data0 = data.path;
 if(true){
 if(isString(data0)){
 if(!pattern38.test(data0)){
-return refuse(validate24, instancePath+"/path", texts[65]);
+return refuse(validate24, instancePath+"/path", 65);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate24, instancePath+"/path", texts[33]);
+return refuse(validate24, instancePath+"/path", 33);
 }
 }
 }
 else {
-return refuse(validate24, instancePath+"/path", texts[1]);
+return refuse(validate24, instancePath+"/path", 1);
 }
 }
 var valid0 = true;
@@ -5937,7 +5937,7 @@ var valid0 = true;
 }
 if(valid0){
 if(typeof data.recursive !== "boolean"){
-return refuse(validate24, instancePath+"/recursive", texts[28]);
+return refuse(validate24, instancePath+"/recursive", 28);
 }
 var valid0 = true;
 }
@@ -5945,7 +5945,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate24, instancePath, texts[18]);
+return refuse(validate24, instancePath, 18);
 }
 }
 validate24.errors = vErrors;
@@ -5968,7 +5968,7 @@ return refuse(validate25, instancePath, lacking(missing0));
 else {
 for(const key0 in data){
 if(!((key0 === "name") || (key0 === "path"))){
-return refuse(validate25, instancePath, texts[0]);
+return refuse(validate25, instancePath, 0);
 break;
 }
 }
@@ -5978,16 +5978,16 @@ let data0 = data.name;
 if(true){
 if(isString(data0)){
 if(!pattern39.test(data0)){
-return refuse(validate25, instancePath+"/name", texts[66]);
+return refuse(validate25, instancePath+"/name", 66);
 }
 else {
 if(isLonger(data0, 100)){
-return refuse(validate25, instancePath+"/name", texts[67]);
+return refuse(validate25, instancePath+"/name", 67);
 }
 }
 }
 else {
-return refuse(validate25, instancePath+"/name", texts[1]);
+return refuse(validate25, instancePath+"/name", 1);
 }
 }
 var valid0 = true;
@@ -6001,16 +6001,16 @@ let data1 = data.path;
 if(true){
 if(isString(data1)){
 if(!pattern38.test(data1)){
-return refuse(validate25, instancePath+"/path", texts[65]);
+return refuse(validate25, instancePath+"/path", 65);
 }
 else {
 if(isLonger(data1, 4096)){
-return refuse(validate25, instancePath+"/path", texts[33]);
+return refuse(validate25, instancePath+"/path", 33);
 }
 }
 }
 else {
-return refuse(validate25, instancePath+"/path", texts[1]);
+return refuse(validate25, instancePath+"/path", 1);
 }
 }
 var valid0 = true;
@@ -6023,7 +6023,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate25, instancePath, texts[18]);
+return refuse(validate25, instancePath, 18);
 }
 }
 validate25.errors = vErrors;
@@ -6058,7 +6058,7 @@ return refuse(validate26, instancePath, lacking(missing0));
 else {
 for(const key0 in data){
 if(!(func1.call(schema36.properties, key0))){
-return refuse(validate26, instancePath, texts[0]);
+return refuse(validate26, instancePath, 0);
 break;
 }
 }
@@ -6068,11 +6068,11 @@ let data0 = data.name;
 if(true){
 if(isString(data0)){
 if(!pattern41.test(data0)){
-return refuse(validate26, instancePath+"/name", texts[68]);
+return refuse(validate26, instancePath+"/name", 68);
 }
 }
 else {
-return refuse(validate26, instancePath+"/name", texts[1]);
+return refuse(validate26, instancePath+"/name", 1);
 }
 }
 var valid0 = true;
@@ -6086,11 +6086,11 @@ let data1 = data.uris;
 if(true){
 if(isArray(data1)){
 if(data1.length > 20){
-return refuse(validate26, instancePath+"/uris", texts[69]);
+return refuse(validate26, instancePath+"/uris", 69);
 }
 else {
 if(data1.length < 1){
-return refuse(validate26, instancePath+"/uris", texts[36]);
+return refuse(validate26, instancePath+"/uris", 36);
 }
 else {
 var valid1 = true;
@@ -6100,16 +6100,16 @@ let data2 = data1[i0];
 if(true){
 if(isString(data2)){
 if(!pattern42.test(data2)){
-return refuse(validate26, instancePath+"/uris/" + i0, texts[70]);
+return refuse(validate26, instancePath+"/uris/" + i0, 70);
 }
 else {
 if(isLonger(data2, 1024)){
-return refuse(validate26, instancePath+"/uris/" + i0, texts[46]);
+return refuse(validate26, instancePath+"/uris/" + i0, 46);
 }
 }
 }
 else {
-return refuse(validate26, instancePath+"/uris/" + i0, texts[1]);
+return refuse(validate26, instancePath+"/uris/" + i0, 1);
 }
 }
 var valid1 = true;
@@ -6121,7 +6121,7 @@ break;
 }
 }
 else {
-return refuse(validate26, instancePath+"/uris", texts[14]);
+return refuse(validate26, instancePath+"/uris", 14);
 }
 }
 var valid0 = true;
@@ -6135,11 +6135,11 @@ let data3 = data.suites;
 if(true){
 if(isArray(data3)){
 if(data3.length > 20){
-return refuse(validate26, instancePath+"/suites", texts[69]);
+return refuse(validate26, instancePath+"/suites", 69);
 }
 else {
 if(data3.length < 1){
-return refuse(validate26, instancePath+"/suites", texts[36]);
+return refuse(validate26, instancePath+"/suites", 36);
 }
 else {
 var valid2 = true;
@@ -6149,16 +6149,16 @@ let data4 = data3[i1];
 if(true){
 if(isString(data4)){
 if(!pattern43.test(data4)){
-return refuse(validate26, instancePath+"/suites/" + i1, texts[71]);
+return refuse(validate26, instancePath+"/suites/" + i1, 71);
 }
 else {
 if(isLonger(data4, 200)){
-return refuse(validate26, instancePath+"/suites/" + i1, texts[25]);
+return refuse(validate26, instancePath+"/suites/" + i1, 25);
 }
 }
 }
 else {
-return refuse(validate26, instancePath+"/suites/" + i1, texts[1]);
+return refuse(validate26, instancePath+"/suites/" + i1, 1);
 }
 }
 var valid2 = true;
@@ -6170,7 +6170,7 @@ break;
 }
 }
 else {
-return refuse(validate26, instancePath+"/suites", texts[14]);
+return refuse(validate26, instancePath+"/suites", 14);
 }
 }
 var valid0 = true;
@@ -6183,7 +6183,7 @@ let data5 = data.components;
 if(true){
 if(isArray(data5)){
 if(data5.length > 50){
-return refuse(validate26, instancePath+"/components", texts[72]);
+return refuse(validate26, instancePath+"/components", 72);
 }
 else {
 var valid3 = true;
@@ -6193,16 +6193,16 @@ let data6 = data5[i2];
 if(true){
 if(isString(data6)){
 if(!pattern43.test(data6)){
-return refuse(validate26, instancePath+"/components/" + i2, texts[71]);
+return refuse(validate26, instancePath+"/components/" + i2, 71);
 }
 else {
 if(isLonger(data6, 200)){
-return refuse(validate26, instancePath+"/components/" + i2, texts[25]);
+return refuse(validate26, instancePath+"/components/" + i2, 25);
 }
 }
 }
 else {
-return refuse(validate26, instancePath+"/components/" + i2, texts[1]);
+return refuse(validate26, instancePath+"/components/" + i2, 1);
 }
 }
 var valid3 = true;
@@ -6213,7 +6213,7 @@ break;
 }
 }
 else {
-return refuse(validate26, instancePath+"/components", texts[14]);
+return refuse(validate26, instancePath+"/components", 14);
 }
 }
 var valid0 = true;
@@ -6222,7 +6222,7 @@ let data7 = data.types;
 if(true){
 if(isArray(data7)){
 if(data7.length < 1){
-return refuse(validate26, instancePath+"/types", texts[36]);
+return refuse(validate26, instancePath+"/types", 36);
 }
 else {
 var valid4 = true;
@@ -6230,10 +6230,10 @@ const len3 = data7.length;
 for(let i3=0; i3<len3; i3++){
 let data8 = data7[i3];
 if(!isString(data8)){
-return refuse(validate26, instancePath+"/types/" + i3, texts[1]);
+return refuse(validate26, instancePath+"/types/" + i3, 1);
 }
 if(!((data8 === "deb") || (data8 === "deb-src"))){
-return refuse(validate26, instancePath+"/types/" + i3, texts[43]);
+return refuse(validate26, instancePath+"/types/" + i3, 43);
 }
 var valid4 = true;
 if(!valid4){
@@ -6243,7 +6243,7 @@ break;
 }
 }
 else {
-return refuse(validate26, instancePath+"/types", texts[14]);
+return refuse(validate26, instancePath+"/types", 14);
 }
 }
 var valid0 = true;
@@ -6252,7 +6252,7 @@ let data9 = data.architectures;
 if(true){
 if(isArray(data9)){
 if(data9.length > 20){
-return refuse(validate26, instancePath+"/architectures", texts[69]);
+return refuse(validate26, instancePath+"/architectures", 69);
 }
 else {
 var valid5 = true;
@@ -6262,16 +6262,16 @@ let data10 = data9[i4];
 if(true){
 if(isString(data10)){
 if(!pattern43.test(data10)){
-return refuse(validate26, instancePath+"/architectures/" + i4, texts[71]);
+return refuse(validate26, instancePath+"/architectures/" + i4, 71);
 }
 else {
 if(isLonger(data10, 200)){
-return refuse(validate26, instancePath+"/architectures/" + i4, texts[25]);
+return refuse(validate26, instancePath+"/architectures/" + i4, 25);
 }
 }
 }
 else {
-return refuse(validate26, instancePath+"/architectures/" + i4, texts[1]);
+return refuse(validate26, instancePath+"/architectures/" + i4, 1);
 }
 }
 var valid5 = true;
@@ -6282,7 +6282,7 @@ break;
 }
 }
 else {
-return refuse(validate26, instancePath+"/architectures", texts[14]);
+return refuse(validate26, instancePath+"/architectures", 14);
 }
 }
 var valid0 = true;
@@ -6292,16 +6292,16 @@ let data11 = data.key;
 if(true){
 if(isString(data11)){
 if(!pattern46.test(data11)){
-return refuse(validate26, instancePath+"/key", texts[73]);
+return refuse(validate26, instancePath+"/key", 73);
 }
 else {
 if(isLonger(data11, 200000)){
-return refuse(validate26, instancePath+"/key", texts[74]);
+return refuse(validate26, instancePath+"/key", 74);
 }
 }
 }
 else {
-return refuse(validate26, instancePath+"/key", texts[1]);
+return refuse(validate26, instancePath+"/key", 1);
 }
 }
 var valid0 = true;
@@ -6315,16 +6315,16 @@ let data12 = data.keyFile;
 if(true){
 if(isString(data12)){
 if(!pattern38.test(data12)){
-return refuse(validate26, instancePath+"/keyFile", texts[65]);
+return refuse(validate26, instancePath+"/keyFile", 65);
 }
 else {
 if(isLonger(data12, 4096)){
-return refuse(validate26, instancePath+"/keyFile", texts[33]);
+return refuse(validate26, instancePath+"/keyFile", 33);
 }
 }
 }
 else {
-return refuse(validate26, instancePath+"/keyFile", texts[1]);
+return refuse(validate26, instancePath+"/keyFile", 1);
 }
 }
 var valid0 = true;
@@ -6336,10 +6336,10 @@ if(valid0){
 if(data.trusted !== undefined){
 let data13 = data.trusted;
 if(typeof data13 !== "boolean"){
-return refuse(validate26, instancePath+"/trusted", texts[28]);
+return refuse(validate26, instancePath+"/trusted", 28);
 }
 if(true !== data13){
-return refuse(validate26, instancePath+"/trusted", texts[2]);
+return refuse(validate26, instancePath+"/trusted", 2);
 }
 var valid0 = true;
 }
@@ -6358,7 +6358,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate26, instancePath, texts[18]);
+return refuse(validate26, instancePath, 18);
 }
 }
 validate26.errors = vErrors;
@@ -6421,7 +6421,7 @@ else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!(func1.call(schema37.properties, key0))){
-return refuse(validate27, instancePath, texts[0]);
+return refuse(validate27, instancePath, 0);
 break;
 }
 }
@@ -6432,16 +6432,16 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(isString(data0)){
 if(!pattern38.test(data0)){
-return refuse(validate27, instancePath+"/path", texts[65]);
+return refuse(validate27, instancePath+"/path", 65);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate27, instancePath+"/path", texts[33]);
+return refuse(validate27, instancePath+"/path", 33);
 }
 }
 }
 else {
-return refuse(validate27, instancePath+"/path", texts[1]);
+return refuse(validate27, instancePath+"/path", 1);
 }
 }
 var valid0 = _errs2 === errors;
@@ -6456,16 +6456,16 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(isString(data1)){
 if(!pattern49.test(data1)){
-return refuse(validate27, instancePath+"/version", texts[75]);
+return refuse(validate27, instancePath+"/version", 75);
 }
 else {
 if(isLonger(data1, 200)){
-return refuse(validate27, instancePath+"/version", texts[25]);
+return refuse(validate27, instancePath+"/version", 25);
 }
 }
 }
 else {
-return refuse(validate27, instancePath+"/version", texts[1]);
+return refuse(validate27, instancePath+"/version", 1);
 }
 }
 var valid0 = _errs4 === errors;
@@ -6480,11 +6480,11 @@ const _errs6 = errors;
 if(errors === _errs6){
 if(isString(data2)){
 if(!pattern5.test(data2)){
-return refuse(validate27, instancePath+"/sha256", texts[8]);
+return refuse(validate27, instancePath+"/sha256", 8);
 }
 }
 else {
-return refuse(validate27, instancePath+"/sha256", texts[1]);
+return refuse(validate27, instancePath+"/sha256", 1);
 }
 }
 var valid0 = _errs6 === errors;
@@ -6499,16 +6499,16 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(isString(data3)){
 if(!pattern51.test(data3)){
-return refuse(validate27, instancePath+"/url", texts[76]);
+return refuse(validate27, instancePath+"/url", 76);
 }
 else {
 if(isLonger(data3, 4096)){
-return refuse(validate27, instancePath+"/url", texts[33]);
+return refuse(validate27, instancePath+"/url", 33);
 }
 }
 }
 else {
-return refuse(validate27, instancePath+"/url", texts[1]);
+return refuse(validate27, instancePath+"/url", 1);
 }
 }
 var valid0 = _errs8 === errors;
@@ -6526,18 +6526,18 @@ const _errs12 = errors;
 if(errors === _errs12){
 if(isString(key1)){
 if(!pattern52.test(key1)){
-vErrors = noted(vErrors, instancePath+"/headers", texts[77]);
+vErrors = noted(vErrors, instancePath+"/headers", 77);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+"/headers", texts[1]);
+vErrors = noted(vErrors, instancePath+"/headers", 1);
 errors++;
 }
 }
 var valid1 = _errs12 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+"/headers", texts[59]);
+vErrors = noted(vErrors, instancePath+"/headers", 59);
 errors++;
 validate27.errors = vErrors;
 return false;
@@ -6551,11 +6551,11 @@ const _errs15 = errors;
 if(errors === _errs15){
 if(isString(data5)){
 if(isLonger(data5, 8192)){
-return refuse(validate27, instancePath+"/headers/" + key2.replace(/[~/]/g, escaped), texts[56]);
+return refuse(validate27, instancePath+"/headers/" + key2.replace(/[~/]/g, escaped), 56);
 }
 }
 else {
-return refuse(validate27, instancePath+"/headers/" + key2.replace(/[~/]/g, escaped), texts[1]);
+return refuse(validate27, instancePath+"/headers/" + key2.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid2 = _errs15 === errors;
@@ -6566,7 +6566,7 @@ break;
 }
 }
 else {
-return refuse(validate27, instancePath+"/headers", texts[18]);
+return refuse(validate27, instancePath+"/headers", 18);
 }
 }
 var valid0 = _errs10 === errors;
@@ -6575,10 +6575,10 @@ if(data.format !== undefined){
 let data6 = data.format;
 const _errs17 = errors;
 if(!isString(data6)){
-return refuse(validate27, instancePath+"/format", texts[1]);
+return refuse(validate27, instancePath+"/format", 1);
 }
 if(!(((((((data6 === "tar") || (data6 === "tar.gz")) || (data6 === "tar.xz")) || (data6 === "tar.zst")) || (data6 === "zip")) || (data6 === "deb")) || (data6 === "file"))){
-return refuse(validate27, instancePath+"/format", texts[43]);
+return refuse(validate27, instancePath+"/format", 43);
 }
 var valid0 = _errs17 === errors;
 }
@@ -6592,16 +6592,16 @@ const _errs19 = errors;
 if(errors === _errs19){
 if(isString(data7)){
 if(!pattern49.test(data7)){
-return refuse(validate27, instancePath+"/as", texts[75]);
+return refuse(validate27, instancePath+"/as", 75);
 }
 else {
 if(isLonger(data7, 200)){
-return refuse(validate27, instancePath+"/as", texts[25]);
+return refuse(validate27, instancePath+"/as", 25);
 }
 }
 }
 else {
-return refuse(validate27, instancePath+"/as", texts[1]);
+return refuse(validate27, instancePath+"/as", 1);
 }
 }
 var valid0 = _errs19 === errors;
@@ -6613,16 +6613,16 @@ if(valid0){
 let data8 = data.mode;
 const _errs21 = errors;
 if(!(isInteger(data8))){
-return refuse(validate27, instancePath+"/mode", texts[3]);
+return refuse(validate27, instancePath+"/mode", 3);
 }
 if(errors === _errs21){
 if(isNumber(data8)){
 if(data8 > 4095 || isNaN(data8)){
-return refuse(validate27, instancePath+"/mode", texts[78]);
+return refuse(validate27, instancePath+"/mode", 78);
 }
 else {
 if(data8 < 0 || isNaN(data8)){
-return refuse(validate27, instancePath+"/mode", texts[7]);
+return refuse(validate27, instancePath+"/mode", 7);
 }
 }
 }
@@ -6632,16 +6632,16 @@ if(valid0){
 let data9 = data.strip;
 const _errs23 = errors;
 if(!(isInteger(data9))){
-return refuse(validate27, instancePath+"/strip", texts[3]);
+return refuse(validate27, instancePath+"/strip", 3);
 }
 if(errors === _errs23){
 if(isNumber(data9)){
 if(data9 > 10 || isNaN(data9)){
-return refuse(validate27, instancePath+"/strip", texts[79]);
+return refuse(validate27, instancePath+"/strip", 79);
 }
 else {
 if(data9 < 0 || isNaN(data9)){
-return refuse(validate27, instancePath+"/strip", texts[7]);
+return refuse(validate27, instancePath+"/strip", 7);
 }
 }
 }
@@ -6650,23 +6650,23 @@ var valid0 = _errs23 === errors;
 if(valid0){
 const _errs25 = errors;
 if(typeof data.link !== "boolean"){
-return refuse(validate27, instancePath+"/link", texts[28]);
+return refuse(validate27, instancePath+"/link", 28);
 }
 var valid0 = _errs25 === errors;
 if(valid0){
 let data11 = data.keep;
 const _errs27 = errors;
 if(!(isInteger(data11))){
-return refuse(validate27, instancePath+"/keep", texts[3]);
+return refuse(validate27, instancePath+"/keep", 3);
 }
 if(errors === _errs27){
 if(isNumber(data11)){
 if(data11 > 100 || isNaN(data11)){
-return refuse(validate27, instancePath+"/keep", texts[80]);
+return refuse(validate27, instancePath+"/keep", 80);
 }
 else {
 if(data11 < 1 || isNaN(data11)){
-return refuse(validate27, instancePath+"/keep", texts[5]);
+return refuse(validate27, instancePath+"/keep", 5);
 }
 }
 }
@@ -6678,7 +6678,7 @@ const _errs29 = errors;
 if(errors === _errs29){
 if(isArray(data12)){
 if(data12.length > 100){
-return refuse(validate27, instancePath+"/previous", texts[81]);
+return refuse(validate27, instancePath+"/previous", 81);
 }
 else {
 var valid3 = true;
@@ -6689,11 +6689,11 @@ const _errs31 = errors;
 if(errors === _errs31){
 if(isString(data13)){
 if(!pattern5.test(data13)){
-return refuse(validate27, instancePath+"/previous/" + i0, texts[8]);
+return refuse(validate27, instancePath+"/previous/" + i0, 8);
 }
 }
 else {
-return refuse(validate27, instancePath+"/previous/" + i0, texts[1]);
+return refuse(validate27, instancePath+"/previous/" + i0, 1);
 }
 }
 var valid3 = _errs31 === errors;
@@ -6704,7 +6704,7 @@ break;
 }
 }
 else {
-return refuse(validate27, instancePath+"/previous", texts[14]);
+return refuse(validate27, instancePath+"/previous", 14);
 }
 }
 var valid0 = _errs29 === errors;
@@ -6714,11 +6714,11 @@ const _errs33 = errors;
 if(errors === _errs33){
 if(isString(data14)){
 if(!pattern55.test(data14)){
-return refuse(validate27, instancePath+"/owner", texts[82]);
+return refuse(validate27, instancePath+"/owner", 82);
 }
 }
 else {
-return refuse(validate27, instancePath+"/owner", texts[1]);
+return refuse(validate27, instancePath+"/owner", 1);
 }
 }
 var valid0 = _errs33 === errors;
@@ -6728,34 +6728,34 @@ const _errs35 = errors;
 if(errors === _errs35){
 if(isString(data15)){
 if(!pattern55.test(data15)){
-return refuse(validate27, instancePath+"/group", texts[82]);
+return refuse(validate27, instancePath+"/group", 82);
 }
 }
 else {
-return refuse(validate27, instancePath+"/group", texts[1]);
+return refuse(validate27, instancePath+"/group", 1);
 }
 }
 var valid0 = _errs35 === errors;
 if(valid0){
 const _errs37 = errors;
 if(typeof data.setuid !== "boolean"){
-return refuse(validate27, instancePath+"/setuid", texts[28]);
+return refuse(validate27, instancePath+"/setuid", 28);
 }
 var valid0 = _errs37 === errors;
 if(valid0){
 let data17 = data.maxBytes;
 const _errs39 = errors;
 if(!(isInteger(data17))){
-return refuse(validate27, instancePath+"/maxBytes", texts[3]);
+return refuse(validate27, instancePath+"/maxBytes", 3);
 }
 if(errors === _errs39){
 if(isNumber(data17)){
 if(data17 > 1099511627776 || isNaN(data17)){
-return refuse(validate27, instancePath+"/maxBytes", texts[83]);
+return refuse(validate27, instancePath+"/maxBytes", 83);
 }
 else {
 if(data17 < 1 || isNaN(data17)){
-return refuse(validate27, instancePath+"/maxBytes", texts[5]);
+return refuse(validate27, instancePath+"/maxBytes", 5);
 }
 }
 }
@@ -6765,16 +6765,16 @@ if(valid0){
 let data18 = data.maxEntries;
 const _errs41 = errors;
 if(!(isInteger(data18))){
-return refuse(validate27, instancePath+"/maxEntries", texts[3]);
+return refuse(validate27, instancePath+"/maxEntries", 3);
 }
 if(errors === _errs41){
 if(isNumber(data18)){
 if(data18 > 1000000 || isNaN(data18)){
-return refuse(validate27, instancePath+"/maxEntries", texts[84]);
+return refuse(validate27, instancePath+"/maxEntries", 84);
 }
 else {
 if(data18 < 1 || isNaN(data18)){
-return refuse(validate27, instancePath+"/maxEntries", texts[5]);
+return refuse(validate27, instancePath+"/maxEntries", 5);
 }
 }
 }
@@ -6784,16 +6784,16 @@ if(valid0){
 let data19 = data.timeoutMs;
 const _errs43 = errors;
 if(!(isInteger(data19))){
-return refuse(validate27, instancePath+"/timeoutMs", texts[3]);
+return refuse(validate27, instancePath+"/timeoutMs", 3);
 }
 if(errors === _errs43){
 if(isNumber(data19)){
 if(data19 > 86400000 || isNaN(data19)){
-return refuse(validate27, instancePath+"/timeoutMs", texts[53]);
+return refuse(validate27, instancePath+"/timeoutMs", 53);
 }
 else {
 if(data19 < 1000 || isNaN(data19)){
-return refuse(validate27, instancePath+"/timeoutMs", texts[16]);
+return refuse(validate27, instancePath+"/timeoutMs", 16);
 }
 }
 }
@@ -6820,7 +6820,7 @@ var valid0 = _errs43 === errors;
 }
 }
 else {
-return refuse(validate27, instancePath, texts[18]);
+return refuse(validate27, instancePath, 18);
 }
 }
 validate27.errors = vErrors;
@@ -6844,7 +6844,7 @@ else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!(func1.call(schema38.properties, key0))){
-return refuse(validate28, instancePath, texts[0]);
+return refuse(validate28, instancePath, 0);
 break;
 }
 }
@@ -6855,16 +6855,16 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(isString(data0)){
 if(isLonger(data0, 200)){
-return refuse(validate28, instancePath+"/name", texts[25]);
+return refuse(validate28, instancePath+"/name", 25);
 }
 else {
 if(data0.length < 1){
-return refuse(validate28, instancePath+"/name", texts[21]);
+return refuse(validate28, instancePath+"/name", 21);
 }
 }
 }
 else {
-return refuse(validate28, instancePath+"/name", texts[1]);
+return refuse(validate28, instancePath+"/name", 1);
 }
 }
 var valid0 = _errs2 === errors;
@@ -6879,11 +6879,11 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(isArray(data1)){
 if(data1.length > 256){
-return refuse(validate28, instancePath+"/command", texts[47]);
+return refuse(validate28, instancePath+"/command", 47);
 }
 else {
 if(data1.length < 1){
-return refuse(validate28, instancePath+"/command", texts[36]);
+return refuse(validate28, instancePath+"/command", 36);
 }
 else {
 var valid1 = true;
@@ -6894,11 +6894,11 @@ const _errs6 = errors;
 if(errors === _errs6){
 if(isString(data2)){
 if(isLonger(data2, 65536)){
-return refuse(validate28, instancePath+"/command/" + i0, texts[27]);
+return refuse(validate28, instancePath+"/command/" + i0, 27);
 }
 }
 else {
-return refuse(validate28, instancePath+"/command/" + i0, texts[1]);
+return refuse(validate28, instancePath+"/command/" + i0, 1);
 }
 }
 var valid1 = _errs6 === errors;
@@ -6910,7 +6910,7 @@ break;
 }
 }
 else {
-return refuse(validate28, instancePath+"/command", texts[14]);
+return refuse(validate28, instancePath+"/command", 14);
 }
 }
 var valid0 = _errs4 === errors;
@@ -6925,16 +6925,16 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(isString(data3)){
 if(!pattern38.test(data3)){
-return refuse(validate28, instancePath+"/path", texts[65]);
+return refuse(validate28, instancePath+"/path", 65);
 }
 else {
 if(isLonger(data3, 4096)){
-return refuse(validate28, instancePath+"/path", texts[33]);
+return refuse(validate28, instancePath+"/path", 33);
 }
 }
 }
 else {
-return refuse(validate28, instancePath+"/path", texts[1]);
+return refuse(validate28, instancePath+"/path", 1);
 }
 }
 var valid0 = _errs8 === errors;
@@ -6949,16 +6949,16 @@ const _errs10 = errors;
 if(errors === _errs10){
 if(isString(data4)){
 if(!pattern58.test(data4)){
-return refuse(validate28, instancePath+"/fact", texts[85]);
+return refuse(validate28, instancePath+"/fact", 85);
 }
 else {
 if(isLonger(data4, 256)){
-return refuse(validate28, instancePath+"/fact", texts[44]);
+return refuse(validate28, instancePath+"/fact", 44);
 }
 }
 }
 else {
-return refuse(validate28, instancePath+"/fact", texts[1]);
+return refuse(validate28, instancePath+"/fact", 1);
 }
 }
 var valid0 = _errs10 === errors;
@@ -6976,12 +6976,12 @@ const _errs14 = errors;
 if(errors === _errs14){
 if(isString(data5)){
 if(isLonger(data5, 4096)){
-vErrors = noted(vErrors, instancePath+"/equals", texts[33]);
+vErrors = noted(vErrors, instancePath+"/equals", 33);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+"/equals", texts[1]);
+vErrors = noted(vErrors, instancePath+"/equals", 1);
 errors++;
 }
 }
@@ -6989,20 +6989,20 @@ var _valid0 = _errs14 === errors;
 valid2 = valid2 || _valid0;
 const _errs16 = errors;
 if(!(isNumber(data5))){
-vErrors = noted(vErrors, instancePath+"/equals", texts[17]);
+vErrors = noted(vErrors, instancePath+"/equals", 17);
 errors++;
 }
 var _valid0 = _errs16 === errors;
 valid2 = valid2 || _valid0;
 const _errs18 = errors;
 if(typeof data5 !== "boolean"){
-vErrors = noted(vErrors, instancePath+"/equals", texts[28]);
+vErrors = noted(vErrors, instancePath+"/equals", 28);
 errors++;
 }
 var _valid0 = _errs18 === errors;
 valid2 = valid2 || _valid0;
 if(!valid2){
-vErrors = noted(vErrors, instancePath+"/equals", texts[10]);
+vErrors = noted(vErrors, instancePath+"/equals", 10);
 errors++;
 validate28.errors = vErrors;
 return false;
@@ -7028,7 +7028,7 @@ if(data.atLeast !== undefined){
 let data6 = data.atLeast;
 const _errs20 = errors;
 if(!(isNumber(data6))){
-return refuse(validate28, instancePath+"/atLeast", texts[17]);
+return refuse(validate28, instancePath+"/atLeast", 17);
 }
 var valid0 = _errs20 === errors;
 }
@@ -7040,7 +7040,7 @@ if(data.atMost !== undefined){
 let data7 = data.atMost;
 const _errs22 = errors;
 if(!(isNumber(data7))){
-return refuse(validate28, instancePath+"/atMost", texts[17]);
+return refuse(validate28, instancePath+"/atMost", 17);
 }
 var valid0 = _errs22 === errors;
 }
@@ -7054,16 +7054,16 @@ const _errs24 = errors;
 if(errors === _errs24){
 if(isString(data8)){
 if(isLonger(data8, 4096)){
-return refuse(validate28, instancePath+"/contains", texts[33]);
+return refuse(validate28, instancePath+"/contains", 33);
 }
 else {
 if(data8.length < 1){
-return refuse(validate28, instancePath+"/contains", texts[21]);
+return refuse(validate28, instancePath+"/contains", 21);
 }
 }
 }
 else {
-return refuse(validate28, instancePath+"/contains", texts[1]);
+return refuse(validate28, instancePath+"/contains", 1);
 }
 }
 var valid0 = _errs24 === errors;
@@ -7078,16 +7078,16 @@ const _errs26 = errors;
 if(errors === _errs26){
 if(isString(data9)){
 if(isLonger(data9, 500)){
-return refuse(validate28, instancePath+"/warning", texts[32]);
+return refuse(validate28, instancePath+"/warning", 32);
 }
 else {
 if(data9.length < 1){
-return refuse(validate28, instancePath+"/warning", texts[21]);
+return refuse(validate28, instancePath+"/warning", 21);
 }
 }
 }
 else {
-return refuse(validate28, instancePath+"/warning", texts[1]);
+return refuse(validate28, instancePath+"/warning", 1);
 }
 }
 var valid0 = _errs26 === errors;
@@ -7102,16 +7102,16 @@ const _errs28 = errors;
 if(errors === _errs28){
 if(isString(data10)){
 if(isLonger(data10, 1024)){
-return refuse(validate28, instancePath+"/hint", texts[46]);
+return refuse(validate28, instancePath+"/hint", 46);
 }
 else {
 if(data10.length < 1){
-return refuse(validate28, instancePath+"/hint", texts[21]);
+return refuse(validate28, instancePath+"/hint", 21);
 }
 }
 }
 else {
-return refuse(validate28, instancePath+"/hint", texts[1]);
+return refuse(validate28, instancePath+"/hint", 1);
 }
 }
 var valid0 = _errs28 === errors;
@@ -7132,7 +7132,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate28, instancePath, texts[18]);
+return refuse(validate28, instancePath, 18);
 }
 }
 validate28.errors = vErrors;
@@ -7157,7 +7157,7 @@ return refuse(validate29, instancePath, lacking(missing0));
 else {
 for(const key0 in data){
 if(!((((key0 === "user") || (key0 === "key")) || (key0 === "options")) || (key0 === "exclusive"))){
-return refuse(validate29, instancePath, texts[0]);
+return refuse(validate29, instancePath, 0);
 break;
 }
 }
@@ -7167,11 +7167,11 @@ let data0 = data.user;
 if(true){
 if(isString(data0)){
 if(!pattern59.test(data0)){
-return refuse(validate29, instancePath+"/user", texts[86]);
+return refuse(validate29, instancePath+"/user", 86);
 }
 }
 else {
-return refuse(validate29, instancePath+"/user", texts[1]);
+return refuse(validate29, instancePath+"/user", 1);
 }
 }
 var valid0 = true;
@@ -7185,16 +7185,16 @@ let data1 = data.key;
 if(true){
 if(isString(data1)){
 if(!pattern60.test(data1)){
-return refuse(validate29, instancePath+"/key", texts[87]);
+return refuse(validate29, instancePath+"/key", 87);
 }
 else {
 if(isLonger(data1, 20000)){
-return refuse(validate29, instancePath+"/key", texts[88]);
+return refuse(validate29, instancePath+"/key", 88);
 }
 }
 }
 else {
-return refuse(validate29, instancePath+"/key", texts[1]);
+return refuse(validate29, instancePath+"/key", 1);
 }
 }
 var valid0 = true;
@@ -7208,16 +7208,16 @@ let data2 = data.options;
 if(true){
 if(isString(data2)){
 if(!pattern61.test(data2)){
-return refuse(validate29, instancePath+"/options", texts[89]);
+return refuse(validate29, instancePath+"/options", 89);
 }
 else {
 if(isLonger(data2, 5000)){
-return refuse(validate29, instancePath+"/options", texts[90]);
+return refuse(validate29, instancePath+"/options", 90);
 }
 }
 }
 else {
-return refuse(validate29, instancePath+"/options", texts[1]);
+return refuse(validate29, instancePath+"/options", 1);
 }
 }
 var valid0 = true;
@@ -7235,7 +7235,7 @@ data3.except = [];
 }
 for(const key1 in data3){
 if(!(key1 === "except")){
-return refuse(validate29, instancePath+"/exclusive", texts[0]);
+return refuse(validate29, instancePath+"/exclusive", 0);
 break;
 }
 }
@@ -7244,7 +7244,7 @@ let data4 = data3.except;
 if(true){
 if(isArray(data4)){
 if(data4.length > 100){
-return refuse(validate29, instancePath+"/exclusive/except", texts[81]);
+return refuse(validate29, instancePath+"/exclusive/except", 81);
 }
 else {
 var valid2 = true;
@@ -7254,16 +7254,16 @@ let data5 = data4[i0];
 if(true){
 if(isString(data5)){
 if(!pattern60.test(data5)){
-return refuse(validate29, instancePath+"/exclusive/except/" + i0, texts[87]);
+return refuse(validate29, instancePath+"/exclusive/except/" + i0, 87);
 }
 else {
 if(isLonger(data5, 20000)){
-return refuse(validate29, instancePath+"/exclusive/except/" + i0, texts[88]);
+return refuse(validate29, instancePath+"/exclusive/except/" + i0, 88);
 }
 }
 }
 else {
-return refuse(validate29, instancePath+"/exclusive/except/" + i0, texts[1]);
+return refuse(validate29, instancePath+"/exclusive/except/" + i0, 1);
 }
 }
 var valid2 = true;
@@ -7274,13 +7274,13 @@ break;
 }
 }
 else {
-return refuse(validate29, instancePath+"/exclusive/except", texts[14]);
+return refuse(validate29, instancePath+"/exclusive/except", 14);
 }
 }
 }
 }
 else {
-return refuse(validate29, instancePath+"/exclusive", texts[18]);
+return refuse(validate29, instancePath+"/exclusive", 18);
 }
 }
 var valid0 = true;
@@ -7295,7 +7295,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate29, instancePath, texts[18]);
+return refuse(validate29, instancePath, 18);
 }
 }
 validate29.errors = vErrors;
@@ -7342,7 +7342,7 @@ return refuse(validate30, instancePath, lacking(missing0));
 else {
 for(const key0 in data){
 if(!(func1.call(schema40.properties, key0))){
-return refuse(validate30, instancePath, texts[0]);
+return refuse(validate30, instancePath, 0);
 break;
 }
 }
@@ -7352,16 +7352,16 @@ let data0 = data.path;
 if(true){
 if(isString(data0)){
 if(!pattern38.test(data0)){
-return refuse(validate30, instancePath+"/path", texts[65]);
+return refuse(validate30, instancePath+"/path", 65);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate30, instancePath+"/path", texts[33]);
+return refuse(validate30, instancePath+"/path", 33);
 }
 }
 }
 else {
-return refuse(validate30, instancePath+"/path", texts[1]);
+return refuse(validate30, instancePath+"/path", 1);
 }
 }
 var valid0 = true;
@@ -7375,16 +7375,16 @@ let data1 = data.keyPath;
 if(true){
 if(isString(data1)){
 if(!pattern38.test(data1)){
-return refuse(validate30, instancePath+"/keyPath", texts[65]);
+return refuse(validate30, instancePath+"/keyPath", 65);
 }
 else {
 if(isLonger(data1, 4096)){
-return refuse(validate30, instancePath+"/keyPath", texts[33]);
+return refuse(validate30, instancePath+"/keyPath", 33);
 }
 }
 }
 else {
-return refuse(validate30, instancePath+"/keyPath", texts[1]);
+return refuse(validate30, instancePath+"/keyPath", 1);
 }
 }
 var valid0 = true;
@@ -7404,7 +7404,7 @@ return refuse(validate30, instancePath+"/pair", lacking(missing1));
 else {
 for(const key1 in data2){
 if(!((key1 === "certificate") || (key1 === "key"))){
-return refuse(validate30, instancePath+"/pair", texts[0]);
+return refuse(validate30, instancePath+"/pair", 0);
 break;
 }
 }
@@ -7414,16 +7414,16 @@ let data3 = data2.certificate;
 if(true){
 if(isString(data3)){
 if(isLonger(data3, 100000)){
-return refuse(validate30, instancePath+"/pair/certificate", texts[91]);
+return refuse(validate30, instancePath+"/pair/certificate", 91);
 }
 else {
 if(data3.length < 1){
-return refuse(validate30, instancePath+"/pair/certificate", texts[21]);
+return refuse(validate30, instancePath+"/pair/certificate", 21);
 }
 }
 }
 else {
-return refuse(validate30, instancePath+"/pair/certificate", texts[1]);
+return refuse(validate30, instancePath+"/pair/certificate", 1);
 }
 }
 var valid1 = true;
@@ -7437,16 +7437,16 @@ let data4 = data2.key;
 if(true){
 if(isString(data4)){
 if(isLonger(data4, 100000)){
-return refuse(validate30, instancePath+"/pair/key", texts[91]);
+return refuse(validate30, instancePath+"/pair/key", 91);
 }
 else {
 if(data4.length < 1){
-return refuse(validate30, instancePath+"/pair/key", texts[21]);
+return refuse(validate30, instancePath+"/pair/key", 21);
 }
 }
 }
 else {
-return refuse(validate30, instancePath+"/pair/key", texts[1]);
+return refuse(validate30, instancePath+"/pair/key", 1);
 }
 }
 var valid1 = true;
@@ -7459,7 +7459,7 @@ var valid1 = true;
 }
 }
 else {
-return refuse(validate30, instancePath+"/pair", texts[18]);
+return refuse(validate30, instancePath+"/pair", 18);
 }
 }
 var valid0 = true;
@@ -7479,7 +7479,7 @@ return refuse(validate30, instancePath+"/authority", lacking(missing2));
 else {
 for(const key2 in data5){
 if(!((key2 === "certificate") || (key2 === "key"))){
-return refuse(validate30, instancePath+"/authority", texts[0]);
+return refuse(validate30, instancePath+"/authority", 0);
 break;
 }
 }
@@ -7489,16 +7489,16 @@ let data6 = data5.certificate;
 if(true){
 if(isString(data6)){
 if(isLonger(data6, 100000)){
-return refuse(validate30, instancePath+"/authority/certificate", texts[91]);
+return refuse(validate30, instancePath+"/authority/certificate", 91);
 }
 else {
 if(data6.length < 1){
-return refuse(validate30, instancePath+"/authority/certificate", texts[21]);
+return refuse(validate30, instancePath+"/authority/certificate", 21);
 }
 }
 }
 else {
-return refuse(validate30, instancePath+"/authority/certificate", texts[1]);
+return refuse(validate30, instancePath+"/authority/certificate", 1);
 }
 }
 var valid2 = true;
@@ -7512,16 +7512,16 @@ let data7 = data5.key;
 if(true){
 if(isString(data7)){
 if(isLonger(data7, 100000)){
-return refuse(validate30, instancePath+"/authority/key", texts[91]);
+return refuse(validate30, instancePath+"/authority/key", 91);
 }
 else {
 if(data7.length < 1){
-return refuse(validate30, instancePath+"/authority/key", texts[21]);
+return refuse(validate30, instancePath+"/authority/key", 21);
 }
 }
 }
 else {
-return refuse(validate30, instancePath+"/authority/key", texts[1]);
+return refuse(validate30, instancePath+"/authority/key", 1);
 }
 }
 var valid2 = true;
@@ -7534,7 +7534,7 @@ var valid2 = true;
 }
 }
 else {
-return refuse(validate30, instancePath+"/authority", texts[18]);
+return refuse(validate30, instancePath+"/authority", 18);
 }
 }
 var valid0 = true;
@@ -7546,10 +7546,10 @@ if(valid0){
 if(data.from !== undefined){
 let data8 = data.from;
 if(!isString(data8)){
-return refuse(validate30, instancePath+"/from", texts[1]);
+return refuse(validate30, instancePath+"/from", 1);
 }
 if("controller" !== data8){
-return refuse(validate30, instancePath+"/from", texts[2]);
+return refuse(validate30, instancePath+"/from", 2);
 }
 var valid0 = true;
 }
@@ -7562,11 +7562,11 @@ let data9 = data.trusted;
 if(true){
 if(isString(data9)){
 if(isLonger(data9, 100000)){
-return refuse(validate30, instancePath+"/trusted", texts[91]);
+return refuse(validate30, instancePath+"/trusted", 91);
 }
 }
 else {
-return refuse(validate30, instancePath+"/trusted", texts[1]);
+return refuse(validate30, instancePath+"/trusted", 1);
 }
 }
 var valid0 = true;
@@ -7579,7 +7579,7 @@ let data10 = data.names;
 if(true){
 if(isArray(data10)){
 if(data10.length > 100){
-return refuse(validate30, instancePath+"/names", texts[81]);
+return refuse(validate30, instancePath+"/names", 81);
 }
 else {
 var valid3 = true;
@@ -7589,16 +7589,16 @@ let data11 = data10[i0];
 if(true){
 if(isString(data11)){
 if(!pattern65.test(data11)){
-return refuse(validate30, instancePath+"/names/" + i0, texts[92]);
+return refuse(validate30, instancePath+"/names/" + i0, 92);
 }
 else {
 if(isLonger(data11, 253)){
-return refuse(validate30, instancePath+"/names/" + i0, texts[49]);
+return refuse(validate30, instancePath+"/names/" + i0, 49);
 }
 }
 }
 else {
-return refuse(validate30, instancePath+"/names/" + i0, texts[1]);
+return refuse(validate30, instancePath+"/names/" + i0, 1);
 }
 }
 var valid3 = true;
@@ -7609,7 +7609,7 @@ break;
 }
 }
 else {
-return refuse(validate30, instancePath+"/names", texts[14]);
+return refuse(validate30, instancePath+"/names", 14);
 }
 }
 var valid0 = true;
@@ -7618,7 +7618,7 @@ let data12 = data.usages;
 if(true){
 if(isArray(data12)){
 if(data12.length < 1){
-return refuse(validate30, instancePath+"/usages", texts[36]);
+return refuse(validate30, instancePath+"/usages", 36);
 }
 else {
 var valid4 = true;
@@ -7626,10 +7626,10 @@ const len1 = data12.length;
 for(let i1=0; i1<len1; i1++){
 let data13 = data12[i1];
 if(!isString(data13)){
-return refuse(validate30, instancePath+"/usages/" + i1, texts[1]);
+return refuse(validate30, instancePath+"/usages/" + i1, 1);
 }
 if(!((data13 === "server") || (data13 === "client"))){
-return refuse(validate30, instancePath+"/usages/" + i1, texts[43]);
+return refuse(validate30, instancePath+"/usages/" + i1, 43);
 }
 var valid4 = true;
 if(!valid4){
@@ -7639,32 +7639,32 @@ break;
 }
 }
 else {
-return refuse(validate30, instancePath+"/usages", texts[14]);
+return refuse(validate30, instancePath+"/usages", 14);
 }
 }
 var valid0 = true;
 if(valid0){
 let data14 = data.keyType;
 if(!isString(data14)){
-return refuse(validate30, instancePath+"/keyType", texts[1]);
+return refuse(validate30, instancePath+"/keyType", 1);
 }
 if(!(((data14 === "ec") || (data14 === "rsa")) || (data14 === "ed25519"))){
-return refuse(validate30, instancePath+"/keyType", texts[43]);
+return refuse(validate30, instancePath+"/keyType", 43);
 }
 var valid0 = true;
 if(valid0){
 let data15 = data.days;
 if(!(isInteger(data15))){
-return refuse(validate30, instancePath+"/days", texts[3]);
+return refuse(validate30, instancePath+"/days", 3);
 }
 if(true){
 if(isNumber(data15)){
 if(data15 > 3650 || isNaN(data15)){
-return refuse(validate30, instancePath+"/days", texts[93]);
+return refuse(validate30, instancePath+"/days", 93);
 }
 else {
 if(data15 < 1 || isNaN(data15)){
-return refuse(validate30, instancePath+"/days", texts[5]);
+return refuse(validate30, instancePath+"/days", 5);
 }
 }
 }
@@ -7674,16 +7674,16 @@ if(valid0){
 if(data.renewDays !== undefined){
 let data16 = data.renewDays;
 if(!(isInteger(data16))){
-return refuse(validate30, instancePath+"/renewDays", texts[3]);
+return refuse(validate30, instancePath+"/renewDays", 3);
 }
 if(true){
 if(isNumber(data16)){
 if(data16 > 3649 || isNaN(data16)){
-return refuse(validate30, instancePath+"/renewDays", texts[94]);
+return refuse(validate30, instancePath+"/renewDays", 94);
 }
 else {
 if(data16 < 1 || isNaN(data16)){
-return refuse(validate30, instancePath+"/renewDays", texts[5]);
+return refuse(validate30, instancePath+"/renewDays", 5);
 }
 }
 }
@@ -7699,11 +7699,11 @@ let data17 = data.ports;
 if(true){
 if(isArray(data17)){
 if(data17.length > 16){
-return refuse(validate30, instancePath+"/ports", texts[45]);
+return refuse(validate30, instancePath+"/ports", 45);
 }
 else {
 if(data17.length < 1){
-return refuse(validate30, instancePath+"/ports", texts[36]);
+return refuse(validate30, instancePath+"/ports", 36);
 }
 else {
 var valid5 = true;
@@ -7711,16 +7711,16 @@ const len2 = data17.length;
 for(let i2=0; i2<len2; i2++){
 let data18 = data17[i2];
 if(!(isInteger(data18))){
-return refuse(validate30, instancePath+"/ports/" + i2, texts[3]);
+return refuse(validate30, instancePath+"/ports/" + i2, 3);
 }
 if(true){
 if(isNumber(data18)){
 if(data18 > 65535 || isNaN(data18)){
-return refuse(validate30, instancePath+"/ports/" + i2, texts[38]);
+return refuse(validate30, instancePath+"/ports/" + i2, 38);
 }
 else {
 if(data18 < 1 || isNaN(data18)){
-return refuse(validate30, instancePath+"/ports/" + i2, texts[5]);
+return refuse(validate30, instancePath+"/ports/" + i2, 5);
 }
 }
 }
@@ -7734,7 +7734,7 @@ break;
 }
 }
 else {
-return refuse(validate30, instancePath+"/ports", texts[14]);
+return refuse(validate30, instancePath+"/ports", 14);
 }
 }
 var valid0 = true;
@@ -7747,11 +7747,11 @@ let data19 = data.owner;
 if(true){
 if(isString(data19)){
 if(!pattern55.test(data19)){
-return refuse(validate30, instancePath+"/owner", texts[82]);
+return refuse(validate30, instancePath+"/owner", 82);
 }
 }
 else {
-return refuse(validate30, instancePath+"/owner", texts[1]);
+return refuse(validate30, instancePath+"/owner", 1);
 }
 }
 var valid0 = true;
@@ -7760,27 +7760,27 @@ let data20 = data.group;
 if(true){
 if(isString(data20)){
 if(!pattern55.test(data20)){
-return refuse(validate30, instancePath+"/group", texts[82]);
+return refuse(validate30, instancePath+"/group", 82);
 }
 }
 else {
-return refuse(validate30, instancePath+"/group", texts[1]);
+return refuse(validate30, instancePath+"/group", 1);
 }
 }
 var valid0 = true;
 if(valid0){
 let data21 = data.mode;
 if(!(isInteger(data21))){
-return refuse(validate30, instancePath+"/mode", texts[3]);
+return refuse(validate30, instancePath+"/mode", 3);
 }
 if(true){
 if(isNumber(data21)){
 if(data21 > 4095 || isNaN(data21)){
-return refuse(validate30, instancePath+"/mode", texts[78]);
+return refuse(validate30, instancePath+"/mode", 78);
 }
 else {
 if(data21 < 0 || isNaN(data21)){
-return refuse(validate30, instancePath+"/mode", texts[7]);
+return refuse(validate30, instancePath+"/mode", 7);
 }
 }
 }
@@ -7789,16 +7789,16 @@ var valid0 = true;
 if(valid0){
 let data22 = data.keyMode;
 if(!(isInteger(data22))){
-return refuse(validate30, instancePath+"/keyMode", texts[3]);
+return refuse(validate30, instancePath+"/keyMode", 3);
 }
 if(true){
 if(isNumber(data22)){
 if(data22 > 4095 || isNaN(data22)){
-return refuse(validate30, instancePath+"/keyMode", texts[78]);
+return refuse(validate30, instancePath+"/keyMode", 78);
 }
 else {
 if(data22 < 0 || isNaN(data22)){
-return refuse(validate30, instancePath+"/keyMode", texts[7]);
+return refuse(validate30, instancePath+"/keyMode", 7);
 }
 }
 }
@@ -7823,7 +7823,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate30, instancePath, texts[18]);
+return refuse(validate30, instancePath, 18);
 }
 }
 validate30.errors = vErrors;
@@ -7857,7 +7857,7 @@ else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!(func1.call(schema41.properties, key0))){
-return refuse(validate31, instancePath, texts[0]);
+return refuse(validate31, instancePath, 0);
 break;
 }
 }
@@ -7868,16 +7868,16 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(isString(data0)){
 if(isLonger(data0, 200)){
-return refuse(validate31, instancePath+"/name", texts[25]);
+return refuse(validate31, instancePath+"/name", 25);
 }
 else {
 if(data0.length < 1){
-return refuse(validate31, instancePath+"/name", texts[21]);
+return refuse(validate31, instancePath+"/name", 21);
 }
 }
 }
 else {
-return refuse(validate31, instancePath+"/name", texts[1]);
+return refuse(validate31, instancePath+"/name", 1);
 }
 }
 var valid0 = _errs2 === errors;
@@ -7892,11 +7892,11 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(isArray(data1)){
 if(data1.length > 256){
-return refuse(validate31, instancePath+"/argv", texts[47]);
+return refuse(validate31, instancePath+"/argv", 47);
 }
 else {
 if(data1.length < 1){
-return refuse(validate31, instancePath+"/argv", texts[36]);
+return refuse(validate31, instancePath+"/argv", 36);
 }
 else {
 var valid1 = true;
@@ -7907,11 +7907,11 @@ const _errs6 = errors;
 if(errors === _errs6){
 if(isString(data2)){
 if(isLonger(data2, 65536)){
-return refuse(validate31, instancePath+"/argv/" + i0, texts[27]);
+return refuse(validate31, instancePath+"/argv/" + i0, 27);
 }
 }
 else {
-return refuse(validate31, instancePath+"/argv/" + i0, texts[1]);
+return refuse(validate31, instancePath+"/argv/" + i0, 1);
 }
 }
 var valid1 = _errs6 === errors;
@@ -7923,7 +7923,7 @@ break;
 }
 }
 else {
-return refuse(validate31, instancePath+"/argv", texts[14]);
+return refuse(validate31, instancePath+"/argv", 14);
 }
 }
 var valid0 = _errs4 === errors;
@@ -7938,11 +7938,11 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(isArray(data3)){
 if(data3.length > 256){
-return refuse(validate31, instancePath+"/unless", texts[47]);
+return refuse(validate31, instancePath+"/unless", 47);
 }
 else {
 if(data3.length < 1){
-return refuse(validate31, instancePath+"/unless", texts[36]);
+return refuse(validate31, instancePath+"/unless", 36);
 }
 else {
 var valid2 = true;
@@ -7953,11 +7953,11 @@ const _errs10 = errors;
 if(errors === _errs10){
 if(isString(data4)){
 if(isLonger(data4, 65536)){
-return refuse(validate31, instancePath+"/unless/" + i1, texts[27]);
+return refuse(validate31, instancePath+"/unless/" + i1, 27);
 }
 }
 else {
-return refuse(validate31, instancePath+"/unless/" + i1, texts[1]);
+return refuse(validate31, instancePath+"/unless/" + i1, 1);
 }
 }
 var valid2 = _errs10 === errors;
@@ -7969,7 +7969,7 @@ break;
 }
 }
 else {
-return refuse(validate31, instancePath+"/unless", texts[14]);
+return refuse(validate31, instancePath+"/unless", 14);
 }
 }
 var valid0 = _errs8 === errors;
@@ -7991,16 +7991,16 @@ const _errs14 = errors;
 if(errors === _errs14){
 if(isString(data6)){
 if(!pattern68.test(data6)){
-return refuse(validate31, instancePath+"/runOn/" + i2, texts[95]);
+return refuse(validate31, instancePath+"/runOn/" + i2, 95);
 }
 else {
 if(isLonger(data6, 4200)){
-return refuse(validate31, instancePath+"/runOn/" + i2, texts[63]);
+return refuse(validate31, instancePath+"/runOn/" + i2, 63);
 }
 }
 }
 else {
-return refuse(validate31, instancePath+"/runOn/" + i2, texts[1]);
+return refuse(validate31, instancePath+"/runOn/" + i2, 1);
 }
 }
 var valid3 = _errs14 === errors;
@@ -8010,7 +8010,7 @@ break;
 }
 }
 else {
-return refuse(validate31, instancePath+"/runOn", texts[14]);
+return refuse(validate31, instancePath+"/runOn", 14);
 }
 }
 var valid0 = _errs12 === errors;
@@ -8025,16 +8025,16 @@ const _errs16 = errors;
 if(errors === _errs16){
 if(isString(data7)){
 if(!pattern38.test(data7)){
-return refuse(validate31, instancePath+"/creates", texts[65]);
+return refuse(validate31, instancePath+"/creates", 65);
 }
 else {
 if(isLonger(data7, 4096)){
-return refuse(validate31, instancePath+"/creates", texts[33]);
+return refuse(validate31, instancePath+"/creates", 33);
 }
 }
 }
 else {
-return refuse(validate31, instancePath+"/creates", texts[1]);
+return refuse(validate31, instancePath+"/creates", 1);
 }
 }
 var valid0 = _errs16 === errors;
@@ -8046,16 +8046,16 @@ if(valid0){
 let data8 = data.timeoutMs;
 const _errs18 = errors;
 if(!(isInteger(data8))){
-return refuse(validate31, instancePath+"/timeoutMs", texts[3]);
+return refuse(validate31, instancePath+"/timeoutMs", 3);
 }
 if(errors === _errs18){
 if(isNumber(data8)){
 if(data8 > 604800000 || isNaN(data8)){
-return refuse(validate31, instancePath+"/timeoutMs", texts[96]);
+return refuse(validate31, instancePath+"/timeoutMs", 96);
 }
 else {
 if(data8 < 1000 || isNaN(data8)){
-return refuse(validate31, instancePath+"/timeoutMs", texts[16]);
+return refuse(validate31, instancePath+"/timeoutMs", 16);
 }
 }
 }
@@ -8068,11 +8068,11 @@ const _errs20 = errors;
 if(errors === _errs20){
 if(isString(data9)){
 if(!pattern55.test(data9)){
-return refuse(validate31, instancePath+"/user", texts[82]);
+return refuse(validate31, instancePath+"/user", 82);
 }
 }
 else {
-return refuse(validate31, instancePath+"/user", texts[1]);
+return refuse(validate31, instancePath+"/user", 1);
 }
 }
 var valid0 = _errs20 === errors;
@@ -8087,16 +8087,16 @@ const _errs22 = errors;
 if(errors === _errs22){
 if(isString(data10)){
 if(!pattern38.test(data10)){
-return refuse(validate31, instancePath+"/directory", texts[65]);
+return refuse(validate31, instancePath+"/directory", 65);
 }
 else {
 if(isLonger(data10, 4096)){
-return refuse(validate31, instancePath+"/directory", texts[33]);
+return refuse(validate31, instancePath+"/directory", 33);
 }
 }
 }
 else {
-return refuse(validate31, instancePath+"/directory", texts[1]);
+return refuse(validate31, instancePath+"/directory", 1);
 }
 }
 var valid0 = _errs22 === errors;
@@ -8115,18 +8115,18 @@ const _errs26 = errors;
 if(errors === _errs26){
 if(isString(key1)){
 if(!pattern72.test(key1)){
-vErrors = noted(vErrors, instancePath+"/environment", texts[97]);
+vErrors = noted(vErrors, instancePath+"/environment", 97);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+"/environment", texts[1]);
+vErrors = noted(vErrors, instancePath+"/environment", 1);
 errors++;
 }
 }
 var valid4 = _errs26 === errors;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+"/environment", texts[59]);
+vErrors = noted(vErrors, instancePath+"/environment", 59);
 errors++;
 validate31.errors = vErrors;
 return false;
@@ -8140,11 +8140,11 @@ const _errs29 = errors;
 if(errors === _errs29){
 if(isString(data12)){
 if(isLonger(data12, 65536)){
-return refuse(validate31, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[27]);
+return refuse(validate31, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), 27);
 }
 }
 else {
-return refuse(validate31, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[1]);
+return refuse(validate31, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid5 = _errs29 === errors;
@@ -8155,7 +8155,7 @@ break;
 }
 }
 else {
-return refuse(validate31, instancePath+"/environment", texts[18]);
+return refuse(validate31, instancePath+"/environment", 18);
 }
 }
 var valid0 = _errs24 === errors;
@@ -8166,14 +8166,14 @@ var valid0 = true;
 if(valid0){
 const _errs31 = errors;
 if(typeof data.tty !== "boolean"){
-return refuse(validate31, instancePath+"/tty", texts[28]);
+return refuse(validate31, instancePath+"/tty", 28);
 }
 var valid0 = _errs31 === errors;
 if(valid0){
 if(data.changesNothing !== undefined){
 const _errs33 = errors;
 if(typeof data.changesNothing !== "boolean"){
-return refuse(validate31, instancePath+"/changesNothing", texts[28]);
+return refuse(validate31, instancePath+"/changesNothing", 28);
 }
 var valid0 = _errs33 === errors;
 }
@@ -8184,10 +8184,10 @@ if(valid0){
 let data15 = data.onInterrupted;
 const _errs35 = errors;
 if(!isString(data15)){
-return refuse(validate31, instancePath+"/onInterrupted", texts[1]);
+return refuse(validate31, instancePath+"/onInterrupted", 1);
 }
 if(!((data15 === "rerun") || (data15 === "fail"))){
-return refuse(validate31, instancePath+"/onInterrupted", texts[43]);
+return refuse(validate31, instancePath+"/onInterrupted", 43);
 }
 var valid0 = _errs35 === errors;
 }
@@ -8205,7 +8205,7 @@ var valid0 = _errs35 === errors;
 }
 }
 else {
-return refuse(validate31, instancePath, texts[18]);
+return refuse(validate31, instancePath, 18);
 }
 }
 validate31.errors = vErrors;
@@ -8235,7 +8235,7 @@ else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!(((((key0 === "name") || (key0 === "content")) || (key0 === "directory")) || (key0 === "environment")) || (key0 === "timeoutMs"))){
-return refuse(validate32, instancePath, texts[0]);
+return refuse(validate32, instancePath, 0);
 break;
 }
 }
@@ -8246,11 +8246,11 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(isString(data0)){
 if(!pattern73.test(data0)){
-return refuse(validate32, instancePath+"/name", texts[98]);
+return refuse(validate32, instancePath+"/name", 98);
 }
 }
 else {
-return refuse(validate32, instancePath+"/name", texts[1]);
+return refuse(validate32, instancePath+"/name", 1);
 }
 }
 var valid0 = _errs2 === errors;
@@ -8265,16 +8265,16 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(isString(data1)){
 if(isLonger(data1, 100000)){
-return refuse(validate32, instancePath+"/content", texts[91]);
+return refuse(validate32, instancePath+"/content", 91);
 }
 else {
 if(data1.length < 1){
-return refuse(validate32, instancePath+"/content", texts[21]);
+return refuse(validate32, instancePath+"/content", 21);
 }
 }
 }
 else {
-return refuse(validate32, instancePath+"/content", texts[1]);
+return refuse(validate32, instancePath+"/content", 1);
 }
 }
 var valid0 = _errs4 === errors;
@@ -8289,16 +8289,16 @@ const _errs6 = errors;
 if(errors === _errs6){
 if(isString(data2)){
 if(!pattern38.test(data2)){
-return refuse(validate32, instancePath+"/directory", texts[65]);
+return refuse(validate32, instancePath+"/directory", 65);
 }
 else {
 if(isLonger(data2, 4096)){
-return refuse(validate32, instancePath+"/directory", texts[33]);
+return refuse(validate32, instancePath+"/directory", 33);
 }
 }
 }
 else {
-return refuse(validate32, instancePath+"/directory", texts[1]);
+return refuse(validate32, instancePath+"/directory", 1);
 }
 }
 var valid0 = _errs6 === errors;
@@ -8316,18 +8316,18 @@ const _errs10 = errors;
 if(errors === _errs10){
 if(isString(key1)){
 if(!pattern72.test(key1)){
-vErrors = noted(vErrors, instancePath+"/environment", texts[97]);
+vErrors = noted(vErrors, instancePath+"/environment", 97);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+"/environment", texts[1]);
+vErrors = noted(vErrors, instancePath+"/environment", 1);
 errors++;
 }
 }
 var valid1 = _errs10 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+"/environment", texts[59]);
+vErrors = noted(vErrors, instancePath+"/environment", 59);
 errors++;
 validate32.errors = vErrors;
 return false;
@@ -8341,11 +8341,11 @@ const _errs13 = errors;
 if(errors === _errs13){
 if(isString(data4)){
 if(isLonger(data4, 65536)){
-return refuse(validate32, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[27]);
+return refuse(validate32, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), 27);
 }
 }
 else {
-return refuse(validate32, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[1]);
+return refuse(validate32, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid2 = _errs13 === errors;
@@ -8356,7 +8356,7 @@ break;
 }
 }
 else {
-return refuse(validate32, instancePath+"/environment", texts[18]);
+return refuse(validate32, instancePath+"/environment", 18);
 }
 }
 var valid0 = _errs8 === errors;
@@ -8364,16 +8364,16 @@ if(valid0){
 let data5 = data.timeoutMs;
 const _errs15 = errors;
 if(!(isInteger(data5))){
-return refuse(validate32, instancePath+"/timeoutMs", texts[3]);
+return refuse(validate32, instancePath+"/timeoutMs", 3);
 }
 if(errors === _errs15){
 if(isNumber(data5)){
 if(data5 > 86400000 || isNaN(data5)){
-return refuse(validate32, instancePath+"/timeoutMs", texts[53]);
+return refuse(validate32, instancePath+"/timeoutMs", 53);
 }
 else {
 if(data5 < 1000 || isNaN(data5)){
-return refuse(validate32, instancePath+"/timeoutMs", texts[16]);
+return refuse(validate32, instancePath+"/timeoutMs", 16);
 }
 }
 }
@@ -8387,7 +8387,7 @@ var valid0 = _errs15 === errors;
 }
 }
 else {
-return refuse(validate32, instancePath, texts[18]);
+return refuse(validate32, instancePath, 18);
 }
 }
 validate32.errors = vErrors;
@@ -8444,7 +8444,7 @@ else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!(func1.call(schema43.properties, key0))){
-return refuse(validate33, instancePath, texts[0]);
+return refuse(validate33, instancePath, 0);
 break;
 }
 }
@@ -8455,11 +8455,11 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(isString(data0)){
 if(!pattern73.test(data0)){
-return refuse(validate33, instancePath+"/name", texts[98]);
+return refuse(validate33, instancePath+"/name", 98);
 }
 }
 else {
-return refuse(validate33, instancePath+"/name", texts[1]);
+return refuse(validate33, instancePath+"/name", 1);
 }
 }
 var valid0 = _errs2 === errors;
@@ -8474,16 +8474,16 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(isString(data1)){
 if(!pattern77.test(data1)){
-return refuse(validate33, instancePath+"/image", texts[99]);
+return refuse(validate33, instancePath+"/image", 99);
 }
 else {
 if(isLonger(data1, 1024)){
-return refuse(validate33, instancePath+"/image", texts[46]);
+return refuse(validate33, instancePath+"/image", 46);
 }
 }
 }
 else {
-return refuse(validate33, instancePath+"/image", texts[1]);
+return refuse(validate33, instancePath+"/image", 1);
 }
 }
 var valid0 = _errs4 === errors;
@@ -8505,7 +8505,7 @@ else {
 const _errs8 = errors;
 for(const key1 in data2){
 if(!((key1 === "sha256") || (key1 === "id"))){
-return refuse(validate33, instancePath+"/archive", texts[0]);
+return refuse(validate33, instancePath+"/archive", 0);
 break;
 }
 }
@@ -8516,11 +8516,11 @@ const _errs9 = errors;
 if(errors === _errs9){
 if(isString(data3)){
 if(!pattern5.test(data3)){
-return refuse(validate33, instancePath+"/archive/sha256", texts[8]);
+return refuse(validate33, instancePath+"/archive/sha256", 8);
 }
 }
 else {
-return refuse(validate33, instancePath+"/archive/sha256", texts[1]);
+return refuse(validate33, instancePath+"/archive/sha256", 1);
 }
 }
 var valid1 = _errs9 === errors;
@@ -8535,11 +8535,11 @@ const _errs11 = errors;
 if(errors === _errs11){
 if(isString(data4)){
 if(!pattern5.test(data4)){
-return refuse(validate33, instancePath+"/archive/id", texts[8]);
+return refuse(validate33, instancePath+"/archive/id", 8);
 }
 }
 else {
-return refuse(validate33, instancePath+"/archive/id", texts[1]);
+return refuse(validate33, instancePath+"/archive/id", 1);
 }
 }
 var valid1 = _errs11 === errors;
@@ -8552,7 +8552,7 @@ var valid1 = true;
 }
 }
 else {
-return refuse(validate33, instancePath+"/archive", texts[18]);
+return refuse(validate33, instancePath+"/archive", 18);
 }
 }
 var valid0 = _errs6 === errors;
@@ -8564,10 +8564,10 @@ if(valid0){
 let data5 = data.engine;
 const _errs13 = errors;
 if(!isString(data5)){
-return refuse(validate33, instancePath+"/engine", texts[1]);
+return refuse(validate33, instancePath+"/engine", 1);
 }
 if(!((data5 === "podman") || (data5 === "docker"))){
-return refuse(validate33, instancePath+"/engine", texts[43]);
+return refuse(validate33, instancePath+"/engine", 43);
 }
 var valid0 = _errs13 === errors;
 if(valid0){
@@ -8576,7 +8576,7 @@ const _errs15 = errors;
 if(errors === _errs15){
 if(isArray(data6)){
 if(data6.length > 256){
-return refuse(validate33, instancePath+"/command", texts[47]);
+return refuse(validate33, instancePath+"/command", 47);
 }
 else {
 var valid2 = true;
@@ -8587,16 +8587,16 @@ const _errs17 = errors;
 if(errors === _errs17){
 if(isString(data7)){
 if(!pattern80.test(data7)){
-return refuse(validate33, instancePath+"/command/" + i0, texts[100]);
+return refuse(validate33, instancePath+"/command/" + i0, 100);
 }
 else {
 if(isLonger(data7, 4096)){
-return refuse(validate33, instancePath+"/command/" + i0, texts[33]);
+return refuse(validate33, instancePath+"/command/" + i0, 33);
 }
 }
 }
 else {
-return refuse(validate33, instancePath+"/command/" + i0, texts[1]);
+return refuse(validate33, instancePath+"/command/" + i0, 1);
 }
 }
 var valid2 = _errs17 === errors;
@@ -8607,7 +8607,7 @@ break;
 }
 }
 else {
-return refuse(validate33, instancePath+"/command", texts[14]);
+return refuse(validate33, instancePath+"/command", 14);
 }
 }
 var valid0 = _errs15 === errors;
@@ -8621,18 +8621,18 @@ const _errs21 = errors;
 if(errors === _errs21){
 if(isString(key2)){
 if(!pattern72.test(key2)){
-vErrors = noted(vErrors, instancePath+"/environment", texts[97]);
+vErrors = noted(vErrors, instancePath+"/environment", 97);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+"/environment", texts[1]);
+vErrors = noted(vErrors, instancePath+"/environment", 1);
 errors++;
 }
 }
 var valid3 = _errs21 === errors;
 if(!valid3){
-vErrors = noted(vErrors, instancePath+"/environment", texts[59]);
+vErrors = noted(vErrors, instancePath+"/environment", 59);
 errors++;
 validate33.errors = vErrors;
 return false;
@@ -8646,16 +8646,16 @@ const _errs24 = errors;
 if(errors === _errs24){
 if(isString(data9)){
 if(!pattern80.test(data9)){
-return refuse(validate33, instancePath+"/environment/" + key3.replace(/[~/]/g, escaped), texts[100]);
+return refuse(validate33, instancePath+"/environment/" + key3.replace(/[~/]/g, escaped), 100);
 }
 else {
 if(isLonger(data9, 32768)){
-return refuse(validate33, instancePath+"/environment/" + key3.replace(/[~/]/g, escaped), texts[19]);
+return refuse(validate33, instancePath+"/environment/" + key3.replace(/[~/]/g, escaped), 19);
 }
 }
 }
 else {
-return refuse(validate33, instancePath+"/environment/" + key3.replace(/[~/]/g, escaped), texts[1]);
+return refuse(validate33, instancePath+"/environment/" + key3.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid4 = _errs24 === errors;
@@ -8666,7 +8666,7 @@ break;
 }
 }
 else {
-return refuse(validate33, instancePath+"/environment", texts[18]);
+return refuse(validate33, instancePath+"/environment", 18);
 }
 }
 var valid0 = _errs19 === errors;
@@ -8676,7 +8676,7 @@ const _errs26 = errors;
 if(errors === _errs26){
 if(isArray(data10)){
 if(data10.length > 100){
-return refuse(validate33, instancePath+"/ports", texts[81]);
+return refuse(validate33, instancePath+"/ports", 81);
 }
 else {
 var valid5 = true;
@@ -8687,7 +8687,7 @@ const _errs28 = errors;
 const _errs30 = errors;
 if(isString(data11)){
 if(!pattern80.test(data11)){
-return refuse(validate33, instancePath+"/ports/" + i1, texts[100]);
+return refuse(validate33, instancePath+"/ports/" + i1, 100);
 }
 }
 var valid6 = _errs30 === errors;
@@ -8695,7 +8695,7 @@ if(valid6){
 const _errs31 = errors;
 if(isString(data11)){
 if(!pattern84.test(data11)){
-return refuse(validate33, instancePath+"/ports/" + i1, texts[101]);
+return refuse(validate33, instancePath+"/ports/" + i1, 101);
 }
 }
 var valid6 = _errs31 === errors;
@@ -8703,11 +8703,11 @@ var valid6 = _errs31 === errors;
 if(errors === _errs28){
 if(isString(data11)){
 if(isLonger(data11, 4096)){
-return refuse(validate33, instancePath+"/ports/" + i1, texts[33]);
+return refuse(validate33, instancePath+"/ports/" + i1, 33);
 }
 }
 else {
-return refuse(validate33, instancePath+"/ports/" + i1, texts[1]);
+return refuse(validate33, instancePath+"/ports/" + i1, 1);
 }
 }
 var valid5 = _errs28 === errors;
@@ -8718,7 +8718,7 @@ break;
 }
 }
 else {
-return refuse(validate33, instancePath+"/ports", texts[14]);
+return refuse(validate33, instancePath+"/ports", 14);
 }
 }
 var valid0 = _errs26 === errors;
@@ -8728,7 +8728,7 @@ const _errs32 = errors;
 if(errors === _errs32){
 if(isArray(data12)){
 if(data12.length > 100){
-return refuse(validate33, instancePath+"/volumes", texts[81]);
+return refuse(validate33, instancePath+"/volumes", 81);
 }
 else {
 var valid7 = true;
@@ -8739,7 +8739,7 @@ const _errs34 = errors;
 const _errs36 = errors;
 if(isString(data13)){
 if(!pattern80.test(data13)){
-return refuse(validate33, instancePath+"/volumes/" + i2, texts[100]);
+return refuse(validate33, instancePath+"/volumes/" + i2, 100);
 }
 }
 var valid8 = _errs36 === errors;
@@ -8747,7 +8747,7 @@ if(valid8){
 const _errs37 = errors;
 if(isString(data13)){
 if(!pattern86.test(data13)){
-return refuse(validate33, instancePath+"/volumes/" + i2, texts[102]);
+return refuse(validate33, instancePath+"/volumes/" + i2, 102);
 }
 }
 var valid8 = _errs37 === errors;
@@ -8755,11 +8755,11 @@ var valid8 = _errs37 === errors;
 if(errors === _errs34){
 if(isString(data13)){
 if(isLonger(data13, 4096)){
-return refuse(validate33, instancePath+"/volumes/" + i2, texts[33]);
+return refuse(validate33, instancePath+"/volumes/" + i2, 33);
 }
 }
 else {
-return refuse(validate33, instancePath+"/volumes/" + i2, texts[1]);
+return refuse(validate33, instancePath+"/volumes/" + i2, 1);
 }
 }
 var valid7 = _errs34 === errors;
@@ -8770,7 +8770,7 @@ break;
 }
 }
 else {
-return refuse(validate33, instancePath+"/volumes", texts[14]);
+return refuse(validate33, instancePath+"/volumes", 14);
 }
 }
 var valid0 = _errs32 === errors;
@@ -8781,7 +8781,7 @@ const _errs38 = errors;
 const _errs40 = errors;
 if(isString(data14)){
 if(!pattern80.test(data14)){
-return refuse(validate33, instancePath+"/network", texts[100]);
+return refuse(validate33, instancePath+"/network", 100);
 }
 }
 var valid9 = _errs40 === errors;
@@ -8789,7 +8789,7 @@ if(valid9){
 const _errs41 = errors;
 if(isString(data14)){
 if(!pattern88.test(data14)){
-return refuse(validate33, instancePath+"/network", texts[103]);
+return refuse(validate33, instancePath+"/network", 103);
 }
 }
 var valid9 = _errs41 === errors;
@@ -8797,11 +8797,11 @@ var valid9 = _errs41 === errors;
 if(errors === _errs38){
 if(isString(data14)){
 if(isLonger(data14, 4096)){
-return refuse(validate33, instancePath+"/network", texts[33]);
+return refuse(validate33, instancePath+"/network", 33);
 }
 }
 else {
-return refuse(validate33, instancePath+"/network", texts[1]);
+return refuse(validate33, instancePath+"/network", 1);
 }
 }
 var valid0 = _errs38 === errors;
@@ -8816,7 +8816,7 @@ const _errs42 = errors;
 const _errs44 = errors;
 if(isString(data15)){
 if(!pattern80.test(data15)){
-return refuse(validate33, instancePath+"/user", texts[100]);
+return refuse(validate33, instancePath+"/user", 100);
 }
 }
 var valid10 = _errs44 === errors;
@@ -8824,7 +8824,7 @@ if(valid10){
 const _errs45 = errors;
 if(isString(data15)){
 if(!pattern90.test(data15)){
-return refuse(validate33, instancePath+"/user", texts[104]);
+return refuse(validate33, instancePath+"/user", 104);
 }
 }
 var valid10 = _errs45 === errors;
@@ -8832,11 +8832,11 @@ var valid10 = _errs45 === errors;
 if(errors === _errs42){
 if(isString(data15)){
 if(isLonger(data15, 4096)){
-return refuse(validate33, instancePath+"/user", texts[33]);
+return refuse(validate33, instancePath+"/user", 33);
 }
 }
 else {
-return refuse(validate33, instancePath+"/user", texts[1]);
+return refuse(validate33, instancePath+"/user", 1);
 }
 }
 var valid0 = _errs42 === errors;
@@ -8847,7 +8847,7 @@ var valid0 = true;
 if(valid0){
 const _errs46 = errors;
 if(typeof data.readOnly !== "boolean"){
-return refuse(validate33, instancePath+"/readOnly", texts[28]);
+return refuse(validate33, instancePath+"/readOnly", 28);
 }
 var valid0 = _errs46 === errors;
 if(valid0){
@@ -8856,7 +8856,7 @@ const _errs48 = errors;
 if(errors === _errs48){
 if(isArray(data17)){
 if(data17.length > 100){
-return refuse(validate33, instancePath+"/options", texts[81]);
+return refuse(validate33, instancePath+"/options", 81);
 }
 else {
 var valid11 = true;
@@ -8867,16 +8867,16 @@ const _errs50 = errors;
 if(errors === _errs50){
 if(isString(data18)){
 if(!pattern80.test(data18)){
-return refuse(validate33, instancePath+"/options/" + i3, texts[100]);
+return refuse(validate33, instancePath+"/options/" + i3, 100);
 }
 else {
 if(isLonger(data18, 4096)){
-return refuse(validate33, instancePath+"/options/" + i3, texts[33]);
+return refuse(validate33, instancePath+"/options/" + i3, 33);
 }
 }
 }
 else {
-return refuse(validate33, instancePath+"/options/" + i3, texts[1]);
+return refuse(validate33, instancePath+"/options/" + i3, 1);
 }
 }
 var valid11 = _errs50 === errors;
@@ -8887,7 +8887,7 @@ break;
 }
 }
 else {
-return refuse(validate33, instancePath+"/options", texts[14]);
+return refuse(validate33, instancePath+"/options", 14);
 }
 }
 var valid0 = _errs48 === errors;
@@ -8897,7 +8897,7 @@ const _errs52 = errors;
 if(errors === _errs52){
 if(isArray(data19)){
 if(data19.length > 50){
-return refuse(validate33, instancePath+"/after", texts[72]);
+return refuse(validate33, instancePath+"/after", 72);
 }
 else {
 var valid12 = true;
@@ -8908,7 +8908,7 @@ const _errs54 = errors;
 const _errs56 = errors;
 if(isString(data20)){
 if(!pattern80.test(data20)){
-return refuse(validate33, instancePath+"/after/" + i4, texts[100]);
+return refuse(validate33, instancePath+"/after/" + i4, 100);
 }
 }
 var valid13 = _errs56 === errors;
@@ -8916,7 +8916,7 @@ if(valid13){
 const _errs57 = errors;
 if(isString(data20)){
 if(!pattern93.test(data20)){
-return refuse(validate33, instancePath+"/after/" + i4, texts[105]);
+return refuse(validate33, instancePath+"/after/" + i4, 105);
 }
 }
 var valid13 = _errs57 === errors;
@@ -8924,11 +8924,11 @@ var valid13 = _errs57 === errors;
 if(errors === _errs54){
 if(isString(data20)){
 if(isLonger(data20, 4096)){
-return refuse(validate33, instancePath+"/after/" + i4, texts[33]);
+return refuse(validate33, instancePath+"/after/" + i4, 33);
 }
 }
 else {
-return refuse(validate33, instancePath+"/after/" + i4, texts[1]);
+return refuse(validate33, instancePath+"/after/" + i4, 1);
 }
 }
 var valid12 = _errs54 === errors;
@@ -8939,7 +8939,7 @@ break;
 }
 }
 else {
-return refuse(validate33, instancePath+"/after", texts[14]);
+return refuse(validate33, instancePath+"/after", 14);
 }
 }
 var valid0 = _errs52 === errors;
@@ -8947,16 +8947,16 @@ if(valid0){
 let data21 = data.stopSeconds;
 const _errs58 = errors;
 if(!(isInteger(data21))){
-return refuse(validate33, instancePath+"/stopSeconds", texts[3]);
+return refuse(validate33, instancePath+"/stopSeconds", 3);
 }
 if(errors === _errs58){
 if(isNumber(data21)){
 if(data21 > 86400 || isNaN(data21)){
-return refuse(validate33, instancePath+"/stopSeconds", texts[106]);
+return refuse(validate33, instancePath+"/stopSeconds", 106);
 }
 else {
 if(data21 < 1 || isNaN(data21)){
-return refuse(validate33, instancePath+"/stopSeconds", texts[5]);
+return refuse(validate33, instancePath+"/stopSeconds", 5);
 }
 }
 }
@@ -8979,7 +8979,7 @@ var valid0 = _errs58 === errors;
 }
 }
 else {
-return refuse(validate33, instancePath, texts[18]);
+return refuse(validate33, instancePath, 18);
 }
 }
 validate33.errors = vErrors;
@@ -9007,7 +9007,7 @@ else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!(((((key0 === "name") || (key0 === "schedule")) || (key0 === "user")) || (key0 === "command")) || (key0 === "environment"))){
-return refuse(validate34, instancePath, texts[0]);
+return refuse(validate34, instancePath, 0);
 break;
 }
 }
@@ -9018,16 +9018,16 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(isString(data0)){
 if(!pattern94.test(data0)){
-return refuse(validate34, instancePath+"/name", texts[107]);
+return refuse(validate34, instancePath+"/name", 107);
 }
 else {
 if(isLonger(data0, 100)){
-return refuse(validate34, instancePath+"/name", texts[67]);
+return refuse(validate34, instancePath+"/name", 67);
 }
 }
 }
 else {
-return refuse(validate34, instancePath+"/name", texts[1]);
+return refuse(validate34, instancePath+"/name", 1);
 }
 }
 var valid0 = _errs2 === errors;
@@ -9042,11 +9042,11 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(isString(data1)){
 if(isLonger(data1, 200)){
-return refuse(validate34, instancePath+"/schedule", texts[25]);
+return refuse(validate34, instancePath+"/schedule", 25);
 }
 }
 else {
-return refuse(validate34, instancePath+"/schedule", texts[1]);
+return refuse(validate34, instancePath+"/schedule", 1);
 }
 }
 var valid0 = _errs4 === errors;
@@ -9060,11 +9060,11 @@ const _errs6 = errors;
 if(errors === _errs6){
 if(isString(data2)){
 if(!pattern59.test(data2)){
-return refuse(validate34, instancePath+"/user", texts[86]);
+return refuse(validate34, instancePath+"/user", 86);
 }
 }
 else {
-return refuse(validate34, instancePath+"/user", texts[1]);
+return refuse(validate34, instancePath+"/user", 1);
 }
 }
 var valid0 = _errs6 === errors;
@@ -9075,21 +9075,21 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(isString(data3)){
 if(!pattern96.test(data3)){
-return refuse(validate34, instancePath+"/command", texts[108]);
+return refuse(validate34, instancePath+"/command", 108);
 }
 else {
 if(isLonger(data3, 5000)){
-return refuse(validate34, instancePath+"/command", texts[90]);
+return refuse(validate34, instancePath+"/command", 90);
 }
 else {
 if(data3.length < 1){
-return refuse(validate34, instancePath+"/command", texts[21]);
+return refuse(validate34, instancePath+"/command", 21);
 }
 }
 }
 }
 else {
-return refuse(validate34, instancePath+"/command", texts[1]);
+return refuse(validate34, instancePath+"/command", 1);
 }
 }
 var valid0 = _errs8 === errors;
@@ -9108,18 +9108,18 @@ const _errs12 = errors;
 if(errors === _errs12){
 if(isString(key1)){
 if(!pattern72.test(key1)){
-vErrors = noted(vErrors, instancePath+"/environment", texts[97]);
+vErrors = noted(vErrors, instancePath+"/environment", 97);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+"/environment", texts[1]);
+vErrors = noted(vErrors, instancePath+"/environment", 1);
 errors++;
 }
 }
 var valid1 = _errs12 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+"/environment", texts[59]);
+vErrors = noted(vErrors, instancePath+"/environment", 59);
 errors++;
 validate34.errors = vErrors;
 return false;
@@ -9133,16 +9133,16 @@ const _errs15 = errors;
 if(errors === _errs15){
 if(isString(data5)){
 if(!pattern96.test(data5)){
-return refuse(validate34, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[108]);
+return refuse(validate34, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), 108);
 }
 else {
 if(isLonger(data5, 1000)){
-return refuse(validate34, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[109]);
+return refuse(validate34, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), 109);
 }
 }
 }
 else {
-return refuse(validate34, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[1]);
+return refuse(validate34, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid2 = _errs15 === errors;
@@ -9153,7 +9153,7 @@ break;
 }
 }
 else {
-return refuse(validate34, instancePath+"/environment", texts[18]);
+return refuse(validate34, instancePath+"/environment", 18);
 }
 }
 var valid0 = _errs10 === errors;
@@ -9169,7 +9169,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate34, instancePath, texts[18]);
+return refuse(validate34, instancePath, 18);
 }
 }
 validate34.errors = vErrors;
@@ -9191,7 +9191,7 @@ return refuse(validate35, instancePath, lacking(missing0));
 else {
 for(const key0 in data){
 if(!(((((key0 === "path") || (key0 === "owner")) || (key0 === "group")) || (key0 === "mode")) || (key0 === "parents"))){
-return refuse(validate35, instancePath, texts[0]);
+return refuse(validate35, instancePath, 0);
 break;
 }
 }
@@ -9201,16 +9201,16 @@ let data0 = data.path;
 if(true){
 if(isString(data0)){
 if(!pattern38.test(data0)){
-return refuse(validate35, instancePath+"/path", texts[65]);
+return refuse(validate35, instancePath+"/path", 65);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate35, instancePath+"/path", texts[33]);
+return refuse(validate35, instancePath+"/path", 33);
 }
 }
 }
 else {
-return refuse(validate35, instancePath+"/path", texts[1]);
+return refuse(validate35, instancePath+"/path", 1);
 }
 }
 var valid0 = true;
@@ -9224,11 +9224,11 @@ let data1 = data.owner;
 if(true){
 if(isString(data1)){
 if(!pattern55.test(data1)){
-return refuse(validate35, instancePath+"/owner", texts[82]);
+return refuse(validate35, instancePath+"/owner", 82);
 }
 }
 else {
-return refuse(validate35, instancePath+"/owner", texts[1]);
+return refuse(validate35, instancePath+"/owner", 1);
 }
 }
 var valid0 = true;
@@ -9242,11 +9242,11 @@ let data2 = data.group;
 if(true){
 if(isString(data2)){
 if(!pattern55.test(data2)){
-return refuse(validate35, instancePath+"/group", texts[82]);
+return refuse(validate35, instancePath+"/group", 82);
 }
 }
 else {
-return refuse(validate35, instancePath+"/group", texts[1]);
+return refuse(validate35, instancePath+"/group", 1);
 }
 }
 var valid0 = true;
@@ -9258,16 +9258,16 @@ if(valid0){
 if(data.mode !== undefined){
 let data3 = data.mode;
 if(!(isInteger(data3))){
-return refuse(validate35, instancePath+"/mode", texts[3]);
+return refuse(validate35, instancePath+"/mode", 3);
 }
 if(true){
 if(isNumber(data3)){
 if(data3 > 4095 || isNaN(data3)){
-return refuse(validate35, instancePath+"/mode", texts[78]);
+return refuse(validate35, instancePath+"/mode", 78);
 }
 else {
 if(data3 < 0 || isNaN(data3)){
-return refuse(validate35, instancePath+"/mode", texts[7]);
+return refuse(validate35, instancePath+"/mode", 7);
 }
 }
 }
@@ -9280,7 +9280,7 @@ var valid0 = true;
 if(valid0){
 if(data.parents !== undefined){
 if(typeof data.parents !== "boolean"){
-return refuse(validate35, instancePath+"/parents", texts[28]);
+return refuse(validate35, instancePath+"/parents", 28);
 }
 var valid0 = true;
 }
@@ -9295,7 +9295,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate35, instancePath, texts[18]);
+return refuse(validate35, instancePath, 18);
 }
 }
 validate35.errors = vErrors;
@@ -9319,7 +9319,7 @@ else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!((key0 === "name") || (key0 === "stream"))){
-return refuse(validate36, instancePath, texts[0]);
+return refuse(validate36, instancePath, 0);
 break;
 }
 }
@@ -9330,11 +9330,11 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(isString(data0)){
 if(!pattern102.test(data0)){
-return refuse(validate36, instancePath+"/name", texts[110]);
+return refuse(validate36, instancePath+"/name", 110);
 }
 }
 else {
-return refuse(validate36, instancePath+"/name", texts[1]);
+return refuse(validate36, instancePath+"/name", 1);
 }
 }
 var valid0 = _errs2 === errors;
@@ -9352,12 +9352,12 @@ const _errs6 = errors;
 if(errors === _errs6){
 if(isString(data1)){
 if(!pattern102.test(data1)){
-vErrors = noted(vErrors, instancePath+"/stream", texts[110]);
+vErrors = noted(vErrors, instancePath+"/stream", 110);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+"/stream", texts[1]);
+vErrors = noted(vErrors, instancePath+"/stream", 1);
 errors++;
 }
 }
@@ -9365,17 +9365,17 @@ var _valid0 = _errs6 === errors;
 valid1 = valid1 || _valid0;
 const _errs8 = errors;
 if(typeof data1 !== "boolean"){
-vErrors = noted(vErrors, instancePath+"/stream", texts[28]);
+vErrors = noted(vErrors, instancePath+"/stream", 28);
 errors++;
 }
 if(false !== data1){
-vErrors = noted(vErrors, instancePath+"/stream", texts[2]);
+vErrors = noted(vErrors, instancePath+"/stream", 2);
 errors++;
 }
 var _valid0 = _errs8 === errors;
 valid1 = valid1 || _valid0;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+"/stream", texts[10]);
+vErrors = noted(vErrors, instancePath+"/stream", 10);
 errors++;
 validate36.errors = vErrors;
 return false;
@@ -9401,7 +9401,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate36, instancePath, texts[18]);
+return refuse(validate36, instancePath, 18);
 }
 }
 validate36.errors = vErrors;
@@ -9434,7 +9434,7 @@ return refuse(validate37, instancePath, lacking(missing0));
 else {
 for(const key0 in data){
 if(!(func1.call(schema47.properties, key0))){
-return refuse(validate37, instancePath, texts[0]);
+return refuse(validate37, instancePath, 0);
 break;
 }
 }
@@ -9444,11 +9444,11 @@ let data0 = data.name;
 if(true){
 if(isString(data0)){
 if(!pattern104.test(data0)){
-return refuse(validate37, instancePath+"/name", texts[111]);
+return refuse(validate37, instancePath+"/name", 111);
 }
 }
 else {
-return refuse(validate37, instancePath+"/name", texts[1]);
+return refuse(validate37, instancePath+"/name", 1);
 }
 }
 var valid0 = true;
@@ -9462,11 +9462,11 @@ let data1 = data.urls;
 if(true){
 if(isArray(data1)){
 if(data1.length > 20){
-return refuse(validate37, instancePath+"/urls", texts[69]);
+return refuse(validate37, instancePath+"/urls", 69);
 }
 else {
 if(data1.length < 1){
-return refuse(validate37, instancePath+"/urls", texts[36]);
+return refuse(validate37, instancePath+"/urls", 36);
 }
 else {
 var valid1 = true;
@@ -9476,16 +9476,16 @@ let data2 = data1[i0];
 if(true){
 if(isString(data2)){
 if(!pattern105.test(data2)){
-return refuse(validate37, instancePath+"/urls/" + i0, texts[112]);
+return refuse(validate37, instancePath+"/urls/" + i0, 112);
 }
 else {
 if(isLonger(data2, 1024)){
-return refuse(validate37, instancePath+"/urls/" + i0, texts[46]);
+return refuse(validate37, instancePath+"/urls/" + i0, 46);
 }
 }
 }
 else {
-return refuse(validate37, instancePath+"/urls/" + i0, texts[1]);
+return refuse(validate37, instancePath+"/urls/" + i0, 1);
 }
 }
 var valid1 = true;
@@ -9497,7 +9497,7 @@ break;
 }
 }
 else {
-return refuse(validate37, instancePath+"/urls", texts[14]);
+return refuse(validate37, instancePath+"/urls", 14);
 }
 }
 var valid0 = true;
@@ -9511,16 +9511,16 @@ let data3 = data.metalink;
 if(true){
 if(isString(data3)){
 if(!pattern105.test(data3)){
-return refuse(validate37, instancePath+"/metalink", texts[112]);
+return refuse(validate37, instancePath+"/metalink", 112);
 }
 else {
 if(isLonger(data3, 1024)){
-return refuse(validate37, instancePath+"/metalink", texts[46]);
+return refuse(validate37, instancePath+"/metalink", 46);
 }
 }
 }
 else {
-return refuse(validate37, instancePath+"/metalink", texts[1]);
+return refuse(validate37, instancePath+"/metalink", 1);
 }
 }
 var valid0 = true;
@@ -9534,16 +9534,16 @@ let data4 = data.mirrorlist;
 if(true){
 if(isString(data4)){
 if(!pattern105.test(data4)){
-return refuse(validate37, instancePath+"/mirrorlist", texts[112]);
+return refuse(validate37, instancePath+"/mirrorlist", 112);
 }
 else {
 if(isLonger(data4, 1024)){
-return refuse(validate37, instancePath+"/mirrorlist", texts[46]);
+return refuse(validate37, instancePath+"/mirrorlist", 46);
 }
 }
 }
 else {
-return refuse(validate37, instancePath+"/mirrorlist", texts[1]);
+return refuse(validate37, instancePath+"/mirrorlist", 1);
 }
 }
 var valid0 = true;
@@ -9557,16 +9557,16 @@ let data5 = data.key;
 if(true){
 if(isString(data5)){
 if(!pattern46.test(data5)){
-return refuse(validate37, instancePath+"/key", texts[73]);
+return refuse(validate37, instancePath+"/key", 73);
 }
 else {
 if(isLonger(data5, 200000)){
-return refuse(validate37, instancePath+"/key", texts[74]);
+return refuse(validate37, instancePath+"/key", 74);
 }
 }
 }
 else {
-return refuse(validate37, instancePath+"/key", texts[1]);
+return refuse(validate37, instancePath+"/key", 1);
 }
 }
 var valid0 = true;
@@ -9580,16 +9580,16 @@ let data6 = data.keyFile;
 if(true){
 if(isString(data6)){
 if(!pattern38.test(data6)){
-return refuse(validate37, instancePath+"/keyFile", texts[65]);
+return refuse(validate37, instancePath+"/keyFile", 65);
 }
 else {
 if(isLonger(data6, 4096)){
-return refuse(validate37, instancePath+"/keyFile", texts[33]);
+return refuse(validate37, instancePath+"/keyFile", 33);
 }
 }
 }
 else {
-return refuse(validate37, instancePath+"/keyFile", texts[1]);
+return refuse(validate37, instancePath+"/keyFile", 1);
 }
 }
 var valid0 = true;
@@ -9601,10 +9601,10 @@ if(valid0){
 if(data.trusted !== undefined){
 let data7 = data.trusted;
 if(typeof data7 !== "boolean"){
-return refuse(validate37, instancePath+"/trusted", texts[28]);
+return refuse(validate37, instancePath+"/trusted", 28);
 }
 if(true !== data7){
-return refuse(validate37, instancePath+"/trusted", texts[2]);
+return refuse(validate37, instancePath+"/trusted", 2);
 }
 var valid0 = true;
 }
@@ -9613,22 +9613,22 @@ var valid0 = true;
 }
 if(valid0){
 if(typeof data.signedMetadata !== "boolean"){
-return refuse(validate37, instancePath+"/signedMetadata", texts[28]);
+return refuse(validate37, instancePath+"/signedMetadata", 28);
 }
 var valid0 = true;
 if(valid0){
 let data9 = data.priority;
 if(!(isInteger(data9))){
-return refuse(validate37, instancePath+"/priority", texts[3]);
+return refuse(validate37, instancePath+"/priority", 3);
 }
 if(true){
 if(isNumber(data9)){
 if(data9 > 99 || isNaN(data9)){
-return refuse(validate37, instancePath+"/priority", texts[113]);
+return refuse(validate37, instancePath+"/priority", 113);
 }
 else {
 if(data9 < 1 || isNaN(data9)){
-return refuse(validate37, instancePath+"/priority", texts[5]);
+return refuse(validate37, instancePath+"/priority", 5);
 }
 }
 }
@@ -9636,7 +9636,7 @@ return refuse(validate37, instancePath+"/priority", texts[5]);
 var valid0 = true;
 if(valid0){
 if(typeof data.moduleHotfixes !== "boolean"){
-return refuse(validate37, instancePath+"/moduleHotfixes", texts[28]);
+return refuse(validate37, instancePath+"/moduleHotfixes", 28);
 }
 var valid0 = true;
 }
@@ -9652,7 +9652,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate37, instancePath, texts[18]);
+return refuse(validate37, instancePath, 18);
 }
 }
 validate37.errors = vErrors;
@@ -9686,7 +9686,7 @@ return refuse(validate38, instancePath, lacking(missing0));
 else {
 for(const key0 in data){
 if(!(((((((key0 === "name") || (key0 === "type")) || (key0 === "values")) || (key0 === "ttl")) || (key0 === "server")) || (key0 === "port")) || (key0 === "keyFile"))){
-return refuse(validate38, instancePath, texts[0]);
+return refuse(validate38, instancePath, 0);
 break;
 }
 }
@@ -9696,16 +9696,16 @@ let data0 = data.name;
 if(true){
 if(isString(data0)){
 if(!pattern110.test(data0)){
-return refuse(validate38, instancePath+"/name", texts[114]);
+return refuse(validate38, instancePath+"/name", 114);
 }
 else {
 if(isLonger(data0, 253)){
-return refuse(validate38, instancePath+"/name", texts[49]);
+return refuse(validate38, instancePath+"/name", 49);
 }
 }
 }
 else {
-return refuse(validate38, instancePath+"/name", texts[1]);
+return refuse(validate38, instancePath+"/name", 1);
 }
 }
 var valid0 = true;
@@ -9716,10 +9716,10 @@ var valid0 = true;
 if(valid0){
 let data1 = data.type;
 if(!isString(data1)){
-return refuse(validate38, instancePath+"/type", texts[1]);
+return refuse(validate38, instancePath+"/type", 1);
 }
 if(!(((((((((data1 === "A") || (data1 === "AAAA")) || (data1 === "CAA")) || (data1 === "CNAME")) || (data1 === "MX")) || (data1 === "NS")) || (data1 === "PTR")) || (data1 === "SRV")) || (data1 === "TXT"))){
-return refuse(validate38, instancePath+"/type", texts[43]);
+return refuse(validate38, instancePath+"/type", 43);
 }
 var valid0 = true;
 if(valid0){
@@ -9728,11 +9728,11 @@ let data2 = data.values;
 if(true){
 if(isArray(data2)){
 if(data2.length > 100){
-return refuse(validate38, instancePath+"/values", texts[81]);
+return refuse(validate38, instancePath+"/values", 81);
 }
 else {
 if(data2.length < 1){
-return refuse(validate38, instancePath+"/values", texts[36]);
+return refuse(validate38, instancePath+"/values", 36);
 }
 else {
 var valid1 = true;
@@ -9742,21 +9742,21 @@ let data3 = data2[i0];
 if(true){
 if(isString(data3)){
 if(!pattern111.test(data3)){
-return refuse(validate38, instancePath+"/values/" + i0, texts[115]);
+return refuse(validate38, instancePath+"/values/" + i0, 115);
 }
 else {
 if(isLonger(data3, 4000)){
-return refuse(validate38, instancePath+"/values/" + i0, texts[116]);
+return refuse(validate38, instancePath+"/values/" + i0, 116);
 }
 else {
 if(data3.length < 1){
-return refuse(validate38, instancePath+"/values/" + i0, texts[21]);
+return refuse(validate38, instancePath+"/values/" + i0, 21);
 }
 }
 }
 }
 else {
-return refuse(validate38, instancePath+"/values/" + i0, texts[1]);
+return refuse(validate38, instancePath+"/values/" + i0, 1);
 }
 }
 var valid1 = true;
@@ -9768,7 +9768,7 @@ break;
 }
 }
 else {
-return refuse(validate38, instancePath+"/values", texts[14]);
+return refuse(validate38, instancePath+"/values", 14);
 }
 }
 var valid0 = true;
@@ -9779,16 +9779,16 @@ var valid0 = true;
 if(valid0){
 let data4 = data.ttl;
 if(!(isInteger(data4))){
-return refuse(validate38, instancePath+"/ttl", texts[3]);
+return refuse(validate38, instancePath+"/ttl", 3);
 }
 if(true){
 if(isNumber(data4)){
 if(data4 > 2147483647 || isNaN(data4)){
-return refuse(validate38, instancePath+"/ttl", texts[117]);
+return refuse(validate38, instancePath+"/ttl", 117);
 }
 else {
 if(data4 < 0 || isNaN(data4)){
-return refuse(validate38, instancePath+"/ttl", texts[7]);
+return refuse(validate38, instancePath+"/ttl", 7);
 }
 }
 }
@@ -9800,16 +9800,16 @@ let data5 = data.server;
 if(true){
 if(isString(data5)){
 if(!pattern112.test(data5)){
-return refuse(validate38, instancePath+"/server", texts[118]);
+return refuse(validate38, instancePath+"/server", 118);
 }
 else {
 if(isLonger(data5, 253)){
-return refuse(validate38, instancePath+"/server", texts[49]);
+return refuse(validate38, instancePath+"/server", 49);
 }
 }
 }
 else {
-return refuse(validate38, instancePath+"/server", texts[1]);
+return refuse(validate38, instancePath+"/server", 1);
 }
 }
 var valid0 = true;
@@ -9820,16 +9820,16 @@ var valid0 = true;
 if(valid0){
 let data6 = data.port;
 if(!(isInteger(data6))){
-return refuse(validate38, instancePath+"/port", texts[3]);
+return refuse(validate38, instancePath+"/port", 3);
 }
 if(true){
 if(isNumber(data6)){
 if(data6 > 65535 || isNaN(data6)){
-return refuse(validate38, instancePath+"/port", texts[38]);
+return refuse(validate38, instancePath+"/port", 38);
 }
 else {
 if(data6 < 1 || isNaN(data6)){
-return refuse(validate38, instancePath+"/port", texts[5]);
+return refuse(validate38, instancePath+"/port", 5);
 }
 }
 }
@@ -9841,16 +9841,16 @@ let data7 = data.keyFile;
 if(true){
 if(isString(data7)){
 if(!pattern38.test(data7)){
-return refuse(validate38, instancePath+"/keyFile", texts[65]);
+return refuse(validate38, instancePath+"/keyFile", 65);
 }
 else {
 if(isLonger(data7, 4096)){
-return refuse(validate38, instancePath+"/keyFile", texts[33]);
+return refuse(validate38, instancePath+"/keyFile", 33);
 }
 }
 }
 else {
-return refuse(validate38, instancePath+"/keyFile", texts[1]);
+return refuse(validate38, instancePath+"/keyFile", 1);
 }
 }
 var valid0 = true;
@@ -9868,7 +9868,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate38, instancePath, texts[18]);
+return refuse(validate38, instancePath, 18);
 }
 }
 validate38.errors = vErrors;
@@ -9894,7 +9894,7 @@ return refuse(validate39, instancePath, lacking(missing0));
 else {
 for(const key0 in data){
 if(!((key0 === "path") || (key0 === "except"))){
-return refuse(validate39, instancePath, texts[0]);
+return refuse(validate39, instancePath, 0);
 break;
 }
 }
@@ -9904,16 +9904,16 @@ let data0 = data.path;
 if(true){
 if(isString(data0)){
 if(!pattern38.test(data0)){
-return refuse(validate39, instancePath+"/path", texts[65]);
+return refuse(validate39, instancePath+"/path", 65);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate39, instancePath+"/path", texts[33]);
+return refuse(validate39, instancePath+"/path", 33);
 }
 }
 }
 else {
-return refuse(validate39, instancePath+"/path", texts[1]);
+return refuse(validate39, instancePath+"/path", 1);
 }
 }
 var valid0 = true;
@@ -9926,7 +9926,7 @@ let data1 = data.except;
 if(true){
 if(isArray(data1)){
 if(data1.length > 1000){
-return refuse(validate39, instancePath+"/except", texts[29]);
+return refuse(validate39, instancePath+"/except", 29);
 }
 else {
 var valid1 = true;
@@ -9936,21 +9936,21 @@ let data2 = data1[i0];
 if(true){
 if(isString(data2)){
 if(!pattern115.test(data2)){
-return refuse(validate39, instancePath+"/except/" + i0, texts[119]);
+return refuse(validate39, instancePath+"/except/" + i0, 119);
 }
 else {
 if(isLonger(data2, 4096)){
-return refuse(validate39, instancePath+"/except/" + i0, texts[33]);
+return refuse(validate39, instancePath+"/except/" + i0, 33);
 }
 else {
 if(data2.length < 1){
-return refuse(validate39, instancePath+"/except/" + i0, texts[21]);
+return refuse(validate39, instancePath+"/except/" + i0, 21);
 }
 }
 }
 }
 else {
-return refuse(validate39, instancePath+"/except/" + i0, texts[1]);
+return refuse(validate39, instancePath+"/except/" + i0, 1);
 }
 }
 var valid1 = true;
@@ -9961,7 +9961,7 @@ break;
 }
 }
 else {
-return refuse(validate39, instancePath+"/except", texts[14]);
+return refuse(validate39, instancePath+"/except", 14);
 }
 }
 var valid0 = true;
@@ -9970,7 +9970,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate39, instancePath, texts[18]);
+return refuse(validate39, instancePath, 18);
 }
 }
 validate39.errors = vErrors;
@@ -9999,7 +9999,7 @@ else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!(func1.call(schema50.properties, key0))){
-return refuse(validate40, instancePath, texts[0]);
+return refuse(validate40, instancePath, 0);
 break;
 }
 }
@@ -10010,16 +10010,16 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(isString(data0)){
 if(!pattern38.test(data0)){
-return refuse(validate40, instancePath+"/path", texts[65]);
+return refuse(validate40, instancePath+"/path", 65);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate40, instancePath+"/path", texts[33]);
+return refuse(validate40, instancePath+"/path", 33);
 }
 }
 }
 else {
-return refuse(validate40, instancePath+"/path", texts[1]);
+return refuse(validate40, instancePath+"/path", 1);
 }
 }
 var valid0 = _errs2 === errors;
@@ -10034,11 +10034,11 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(isString(data1)){
 if(isLonger(data1, 8000000)){
-return refuse(validate40, instancePath+"/content", texts[120]);
+return refuse(validate40, instancePath+"/content", 120);
 }
 }
 else {
-return refuse(validate40, instancePath+"/content", texts[1]);
+return refuse(validate40, instancePath+"/content", 1);
 }
 }
 var valid0 = _errs4 === errors;
@@ -10050,10 +10050,10 @@ if(valid0){
 let data2 = data.encoding;
 const _errs6 = errors;
 if(!isString(data2)){
-return refuse(validate40, instancePath+"/encoding", texts[1]);
+return refuse(validate40, instancePath+"/encoding", 1);
 }
 if(!((data2 === "utf8") || (data2 === "base64"))){
-return refuse(validate40, instancePath+"/encoding", texts[43]);
+return refuse(validate40, instancePath+"/encoding", 43);
 }
 var valid0 = _errs6 === errors;
 if(valid0){
@@ -10063,11 +10063,11 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(isString(data3)){
 if(isLonger(data3, 8000000)){
-return refuse(validate40, instancePath+"/seed", texts[120]);
+return refuse(validate40, instancePath+"/seed", 120);
 }
 }
 else {
-return refuse(validate40, instancePath+"/seed", texts[1]);
+return refuse(validate40, instancePath+"/seed", 1);
 }
 }
 var valid0 = _errs8 === errors;
@@ -10086,30 +10086,30 @@ const _errs12 = errors;
 if(errors === _errs12){
 if(isString(key1)){
 if(!pattern117.test(key1)){
-vErrors = noted(vErrors, instancePath+"/keys", texts[121]);
+vErrors = noted(vErrors, instancePath+"/keys", 121);
 errors++;
 }
 else {
 if(isLonger(key1, 256)){
-vErrors = noted(vErrors, instancePath+"/keys", texts[44]);
+vErrors = noted(vErrors, instancePath+"/keys", 44);
 errors++;
 }
 else {
 if(key1.length < 1){
-vErrors = noted(vErrors, instancePath+"/keys", texts[21]);
+vErrors = noted(vErrors, instancePath+"/keys", 21);
 errors++;
 }
 }
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+"/keys", texts[1]);
+vErrors = noted(vErrors, instancePath+"/keys", 1);
 errors++;
 }
 }
 var valid1 = _errs12 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+"/keys", texts[59]);
+vErrors = noted(vErrors, instancePath+"/keys", 59);
 errors++;
 validate40.errors = vErrors;
 return false;
@@ -10124,28 +10124,28 @@ const _errs16 = errors;
 let valid3 = false;
 const _errs17 = errors;
 if(!isString(data5)){
-vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), texts[1]);
+vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), 1);
 errors++;
 }
 var _valid0 = _errs17 === errors;
 valid3 = valid3 || _valid0;
 const _errs19 = errors;
 if(!(isNumber(data5))){
-vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), texts[17]);
+vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), 17);
 errors++;
 }
 var _valid0 = _errs19 === errors;
 valid3 = valid3 || _valid0;
 const _errs21 = errors;
 if(typeof data5 !== "boolean"){
-vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), texts[28]);
+vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), 28);
 errors++;
 }
 var _valid0 = _errs21 === errors;
 valid3 = valid3 || _valid0;
 const _errs23 = errors;
 if(data5 !== null){
-vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), texts[9]);
+vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), 9);
 errors++;
 }
 var _valid0 = _errs23 === errors;
@@ -10153,7 +10153,7 @@ valid3 = valid3 || _valid0;
 const _errs25 = errors;
 if(errors === _errs25){
 if(!(isArray(data5))){
-vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), texts[14]);
+vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), 14);
 errors++;
 }
 }
@@ -10165,26 +10165,26 @@ if(isTable(data5)){
 for(const key3 in data5){
 const _errs29 = errors;
 if(!isString(key3)){
-vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), texts[1]);
+vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), 1);
 errors++;
 }
 var valid4 = _errs29 === errors;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), texts[59]);
+vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), 59);
 errors++;
 break;
 }
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), texts[18]);
+vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), 18);
 errors++;
 }
 }
 var _valid0 = _errs27 === errors;
 valid3 = valid3 || _valid0;
 if(!valid3){
-vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), texts[10]);
+vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), 10);
 errors++;
 validate40.errors = vErrors;
 return false;
@@ -10208,7 +10208,7 @@ break;
 }
 }
 else {
-return refuse(validate40, instancePath+"/keys", texts[18]);
+return refuse(validate40, instancePath+"/keys", 18);
 }
 }
 var valid0 = _errs10 === errors;
@@ -10223,7 +10223,7 @@ const _errs32 = errors;
 if(errors === _errs32){
 if(isArray(data6)){
 if(data6.length > 1000){
-return refuse(validate40, instancePath+"/absentKeys", texts[29]);
+return refuse(validate40, instancePath+"/absentKeys", 29);
 }
 else {
 var valid5 = true;
@@ -10234,21 +10234,21 @@ const _errs34 = errors;
 if(errors === _errs34){
 if(isString(data7)){
 if(!pattern117.test(data7)){
-return refuse(validate40, instancePath+"/absentKeys/" + i0, texts[121]);
+return refuse(validate40, instancePath+"/absentKeys/" + i0, 121);
 }
 else {
 if(isLonger(data7, 256)){
-return refuse(validate40, instancePath+"/absentKeys/" + i0, texts[44]);
+return refuse(validate40, instancePath+"/absentKeys/" + i0, 44);
 }
 else {
 if(data7.length < 1){
-return refuse(validate40, instancePath+"/absentKeys/" + i0, texts[21]);
+return refuse(validate40, instancePath+"/absentKeys/" + i0, 21);
 }
 }
 }
 }
 else {
-return refuse(validate40, instancePath+"/absentKeys/" + i0, texts[1]);
+return refuse(validate40, instancePath+"/absentKeys/" + i0, 1);
 }
 }
 var valid5 = _errs34 === errors;
@@ -10259,7 +10259,7 @@ break;
 }
 }
 else {
-return refuse(validate40, instancePath+"/absentKeys", texts[14]);
+return refuse(validate40, instancePath+"/absentKeys", 14);
 }
 }
 var valid0 = _errs32 === errors;
@@ -10272,10 +10272,10 @@ if(data.format !== undefined){
 let data8 = data.format;
 const _errs36 = errors;
 if(!isString(data8)){
-return refuse(validate40, instancePath+"/format", texts[1]);
+return refuse(validate40, instancePath+"/format", 1);
 }
 if(!((((((data8 === "redis") || (data8 === "equals")) || (data8 === "space")) || (data8 === "ini")) || (data8 === "yaml")) || (data8 === "json"))){
-return refuse(validate40, instancePath+"/format", texts[43]);
+return refuse(validate40, instancePath+"/format", 43);
 }
 var valid0 = _errs36 === errors;
 }
@@ -10289,7 +10289,7 @@ const _errs38 = errors;
 if(errors === _errs38){
 if(isArray(data9)){
 if(data9.length > 1000){
-return refuse(validate40, instancePath+"/lines", texts[29]);
+return refuse(validate40, instancePath+"/lines", 29);
 }
 else {
 var valid6 = true;
@@ -10302,7 +10302,7 @@ if(isTable(data10)){
 const _errs42 = errors;
 for(const key4 in data10){
 if(!((((((key4 === "line") || (key4 === "match")) || (key4 === "absent")) || (key4 === "after")) || (key4 === "before")) || (key4 === "last"))){
-return refuse(validate40, instancePath+"/lines/" + i1, texts[0]);
+return refuse(validate40, instancePath+"/lines/" + i1, 0);
 break;
 }
 }
@@ -10313,16 +10313,16 @@ const _errs43 = errors;
 if(errors === _errs43){
 if(isString(data11)){
 if(!pattern96.test(data11)){
-return refuse(validate40, instancePath+"/lines/" + i1+"/line", texts[108]);
+return refuse(validate40, instancePath+"/lines/" + i1+"/line", 108);
 }
 else {
 if(isLonger(data11, 10000)){
-return refuse(validate40, instancePath+"/lines/" + i1+"/line", texts[122]);
+return refuse(validate40, instancePath+"/lines/" + i1+"/line", 122);
 }
 }
 }
 else {
-return refuse(validate40, instancePath+"/lines/" + i1+"/line", texts[1]);
+return refuse(validate40, instancePath+"/lines/" + i1+"/line", 1);
 }
 }
 var valid7 = _errs43 === errors;
@@ -10337,16 +10337,16 @@ const _errs45 = errors;
 if(errors === _errs45){
 if(isString(data12)){
 if(isLonger(data12, 1000)){
-return refuse(validate40, instancePath+"/lines/" + i1+"/match", texts[109]);
+return refuse(validate40, instancePath+"/lines/" + i1+"/match", 109);
 }
 else {
 if(data12.length < 1){
-return refuse(validate40, instancePath+"/lines/" + i1+"/match", texts[21]);
+return refuse(validate40, instancePath+"/lines/" + i1+"/match", 21);
 }
 }
 }
 else {
-return refuse(validate40, instancePath+"/lines/" + i1+"/match", texts[1]);
+return refuse(validate40, instancePath+"/lines/" + i1+"/match", 1);
 }
 }
 var valid7 = _errs45 === errors;
@@ -10358,7 +10358,7 @@ if(valid7){
 if(data10.absent !== undefined){
 const _errs47 = errors;
 if(typeof data10.absent !== "boolean"){
-return refuse(validate40, instancePath+"/lines/" + i1+"/absent", texts[28]);
+return refuse(validate40, instancePath+"/lines/" + i1+"/absent", 28);
 }
 var valid7 = _errs47 === errors;
 }
@@ -10372,16 +10372,16 @@ const _errs49 = errors;
 if(errors === _errs49){
 if(isString(data14)){
 if(isLonger(data14, 1000)){
-return refuse(validate40, instancePath+"/lines/" + i1+"/after", texts[109]);
+return refuse(validate40, instancePath+"/lines/" + i1+"/after", 109);
 }
 else {
 if(data14.length < 1){
-return refuse(validate40, instancePath+"/lines/" + i1+"/after", texts[21]);
+return refuse(validate40, instancePath+"/lines/" + i1+"/after", 21);
 }
 }
 }
 else {
-return refuse(validate40, instancePath+"/lines/" + i1+"/after", texts[1]);
+return refuse(validate40, instancePath+"/lines/" + i1+"/after", 1);
 }
 }
 var valid7 = _errs49 === errors;
@@ -10396,16 +10396,16 @@ const _errs51 = errors;
 if(errors === _errs51){
 if(isString(data15)){
 if(isLonger(data15, 1000)){
-return refuse(validate40, instancePath+"/lines/" + i1+"/before", texts[109]);
+return refuse(validate40, instancePath+"/lines/" + i1+"/before", 109);
 }
 else {
 if(data15.length < 1){
-return refuse(validate40, instancePath+"/lines/" + i1+"/before", texts[21]);
+return refuse(validate40, instancePath+"/lines/" + i1+"/before", 21);
 }
 }
 }
 else {
-return refuse(validate40, instancePath+"/lines/" + i1+"/before", texts[1]);
+return refuse(validate40, instancePath+"/lines/" + i1+"/before", 1);
 }
 }
 var valid7 = _errs51 === errors;
@@ -10417,7 +10417,7 @@ if(valid7){
 if(data10.last !== undefined){
 const _errs53 = errors;
 if(typeof data10.last !== "boolean"){
-return refuse(validate40, instancePath+"/lines/" + i1+"/last", texts[28]);
+return refuse(validate40, instancePath+"/lines/" + i1+"/last", 28);
 }
 var valid7 = _errs53 === errors;
 }
@@ -10432,7 +10432,7 @@ var valid7 = true;
 }
 }
 else {
-return refuse(validate40, instancePath+"/lines/" + i1, texts[18]);
+return refuse(validate40, instancePath+"/lines/" + i1, 18);
 }
 }
 var valid6 = _errs40 === errors;
@@ -10443,7 +10443,7 @@ break;
 }
 }
 else {
-return refuse(validate40, instancePath+"/lines", texts[14]);
+return refuse(validate40, instancePath+"/lines", 14);
 }
 }
 var valid0 = _errs38 === errors;
@@ -10462,24 +10462,24 @@ const _errs57 = errors;
 if(errors === _errs57){
 if(isString(key5)){
 if(!pattern120.test(key5)){
-vErrors = noted(vErrors, instancePath+"/blocks", texts[123]);
+vErrors = noted(vErrors, instancePath+"/blocks", 123);
 errors++;
 }
 else {
 if(isLonger(key5, 100)){
-vErrors = noted(vErrors, instancePath+"/blocks", texts[67]);
+vErrors = noted(vErrors, instancePath+"/blocks", 67);
 errors++;
 }
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+"/blocks", texts[1]);
+vErrors = noted(vErrors, instancePath+"/blocks", 1);
 errors++;
 }
 }
 var valid8 = _errs57 === errors;
 if(!valid8){
-vErrors = noted(vErrors, instancePath+"/blocks", texts[59]);
+vErrors = noted(vErrors, instancePath+"/blocks", 59);
 errors++;
 validate40.errors = vErrors;
 return false;
@@ -10493,11 +10493,11 @@ const _errs60 = errors;
 if(errors === _errs60){
 if(isString(data18)){
 if(isLonger(data18, 1000000)){
-return refuse(validate40, instancePath+"/blocks/" + key6.replace(/[~/]/g, escaped), texts[124]);
+return refuse(validate40, instancePath+"/blocks/" + key6.replace(/[~/]/g, escaped), 124);
 }
 }
 else {
-return refuse(validate40, instancePath+"/blocks/" + key6.replace(/[~/]/g, escaped), texts[1]);
+return refuse(validate40, instancePath+"/blocks/" + key6.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid9 = _errs60 === errors;
@@ -10508,7 +10508,7 @@ break;
 }
 }
 else {
-return refuse(validate40, instancePath+"/blocks", texts[18]);
+return refuse(validate40, instancePath+"/blocks", 18);
 }
 }
 var valid0 = _errs55 === errors;
@@ -10521,10 +10521,10 @@ if(data.marks !== undefined){
 let data19 = data.marks;
 const _errs62 = errors;
 if(!isString(data19)){
-return refuse(validate40, instancePath+"/marks", texts[1]);
+return refuse(validate40, instancePath+"/marks", 1);
 }
 if(!((data19 === "rolecall") || (data19 === "plain"))){
-return refuse(validate40, instancePath+"/marks", texts[43]);
+return refuse(validate40, instancePath+"/marks", 43);
 }
 var valid0 = _errs62 === errors;
 }
@@ -10538,16 +10538,16 @@ const _errs64 = errors;
 if(errors === _errs64){
 if(isString(data20)){
 if(!pattern121.test(data20)){
-return refuse(validate40, instancePath+"/comment", texts[125]);
+return refuse(validate40, instancePath+"/comment", 125);
 }
 else {
 if(isLonger(data20, 10)){
-return refuse(validate40, instancePath+"/comment", texts[126]);
+return refuse(validate40, instancePath+"/comment", 126);
 }
 }
 }
 else {
-return refuse(validate40, instancePath+"/comment", texts[1]);
+return refuse(validate40, instancePath+"/comment", 1);
 }
 }
 var valid0 = _errs64 === errors;
@@ -10562,11 +10562,11 @@ const _errs66 = errors;
 if(errors === _errs66){
 if(isString(data21)){
 if(!pattern55.test(data21)){
-return refuse(validate40, instancePath+"/owner", texts[82]);
+return refuse(validate40, instancePath+"/owner", 82);
 }
 }
 else {
-return refuse(validate40, instancePath+"/owner", texts[1]);
+return refuse(validate40, instancePath+"/owner", 1);
 }
 }
 var valid0 = _errs66 === errors;
@@ -10581,11 +10581,11 @@ const _errs68 = errors;
 if(errors === _errs68){
 if(isString(data22)){
 if(!pattern55.test(data22)){
-return refuse(validate40, instancePath+"/group", texts[82]);
+return refuse(validate40, instancePath+"/group", 82);
 }
 }
 else {
-return refuse(validate40, instancePath+"/group", texts[1]);
+return refuse(validate40, instancePath+"/group", 1);
 }
 }
 var valid0 = _errs68 === errors;
@@ -10598,16 +10598,16 @@ if(data.mode !== undefined){
 let data23 = data.mode;
 const _errs70 = errors;
 if(!(isInteger(data23))){
-return refuse(validate40, instancePath+"/mode", texts[3]);
+return refuse(validate40, instancePath+"/mode", 3);
 }
 if(errors === _errs70){
 if(isNumber(data23)){
 if(data23 > 4095 || isNaN(data23)){
-return refuse(validate40, instancePath+"/mode", texts[78]);
+return refuse(validate40, instancePath+"/mode", 78);
 }
 else {
 if(data23 < 0 || isNaN(data23)){
-return refuse(validate40, instancePath+"/mode", texts[7]);
+return refuse(validate40, instancePath+"/mode", 7);
 }
 }
 }
@@ -10621,7 +10621,7 @@ if(valid0){
 if(data.keepOwnership !== undefined){
 const _errs72 = errors;
 if(typeof data.keepOwnership !== "boolean"){
-return refuse(validate40, instancePath+"/keepOwnership", texts[28]);
+return refuse(validate40, instancePath+"/keepOwnership", 28);
 }
 var valid0 = _errs72 === errors;
 }
@@ -10632,7 +10632,7 @@ if(valid0){
 if(data.replacesLink !== undefined){
 const _errs74 = errors;
 if(typeof data.replacesLink !== "boolean"){
-return refuse(validate40, instancePath+"/replacesLink", texts[28]);
+return refuse(validate40, instancePath+"/replacesLink", 28);
 }
 var valid0 = _errs74 === errors;
 }
@@ -10646,11 +10646,11 @@ const _errs76 = errors;
 if(errors === _errs76){
 if(isArray(data26)){
 if(data26.length > 256){
-return refuse(validate40, instancePath+"/validate", texts[47]);
+return refuse(validate40, instancePath+"/validate", 47);
 }
 else {
 if(data26.length < 1){
-return refuse(validate40, instancePath+"/validate", texts[36]);
+return refuse(validate40, instancePath+"/validate", 36);
 }
 else {
 var valid10 = true;
@@ -10661,11 +10661,11 @@ const _errs78 = errors;
 if(errors === _errs78){
 if(isString(data27)){
 if(isLonger(data27, 65536)){
-return refuse(validate40, instancePath+"/validate/" + i2, texts[27]);
+return refuse(validate40, instancePath+"/validate/" + i2, 27);
 }
 }
 else {
-return refuse(validate40, instancePath+"/validate/" + i2, texts[1]);
+return refuse(validate40, instancePath+"/validate/" + i2, 1);
 }
 }
 var valid10 = _errs78 === errors;
@@ -10677,7 +10677,7 @@ break;
 }
 }
 else {
-return refuse(validate40, instancePath+"/validate", texts[14]);
+return refuse(validate40, instancePath+"/validate", 14);
 }
 }
 var valid0 = _errs76 === errors;
@@ -10705,7 +10705,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate40, instancePath, texts[18]);
+return refuse(validate40, instancePath, 18);
 }
 }
 validate40.errors = vErrors;
@@ -10728,7 +10728,7 @@ return refuse(validate41, instancePath, lacking(missing0));
 else {
 for(const key0 in data){
 if(!(((((key0 === "device") || (key0 === "type")) || (key0 === "label")) || (key0 === "options")) || (key0 === "grow"))){
-return refuse(validate41, instancePath, texts[0]);
+return refuse(validate41, instancePath, 0);
 break;
 }
 }
@@ -10738,16 +10738,16 @@ let data0 = data.device;
 if(true){
 if(isString(data0)){
 if(!pattern38.test(data0)){
-return refuse(validate41, instancePath+"/device", texts[65]);
+return refuse(validate41, instancePath+"/device", 65);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate41, instancePath+"/device", texts[33]);
+return refuse(validate41, instancePath+"/device", 33);
 }
 }
 }
 else {
-return refuse(validate41, instancePath+"/device", texts[1]);
+return refuse(validate41, instancePath+"/device", 1);
 }
 }
 var valid0 = true;
@@ -10759,10 +10759,10 @@ if(valid0){
 if(data.type !== undefined){
 let data1 = data.type;
 if(!isString(data1)){
-return refuse(validate41, instancePath+"/type", texts[1]);
+return refuse(validate41, instancePath+"/type", 1);
 }
 if(!(((data1 === "ext4") || (data1 === "xfs")) || (data1 === "btrfs"))){
-return refuse(validate41, instancePath+"/type", texts[43]);
+return refuse(validate41, instancePath+"/type", 43);
 }
 var valid0 = true;
 }
@@ -10775,11 +10775,11 @@ let data2 = data.label;
 if(true){
 if(isString(data2)){
 if(!pattern125.test(data2)){
-return refuse(validate41, instancePath+"/label", texts[127]);
+return refuse(validate41, instancePath+"/label", 127);
 }
 }
 else {
-return refuse(validate41, instancePath+"/label", texts[1]);
+return refuse(validate41, instancePath+"/label", 1);
 }
 }
 var valid0 = true;
@@ -10793,11 +10793,11 @@ let data3 = data.options;
 if(true){
 if(isArray(data3)){
 if(data3.length > 256){
-return refuse(validate41, instancePath+"/options", texts[47]);
+return refuse(validate41, instancePath+"/options", 47);
 }
 else {
 if(data3.length < 1){
-return refuse(validate41, instancePath+"/options", texts[36]);
+return refuse(validate41, instancePath+"/options", 36);
 }
 else {
 var valid1 = true;
@@ -10807,11 +10807,11 @@ let data4 = data3[i0];
 if(true){
 if(isString(data4)){
 if(isLonger(data4, 65536)){
-return refuse(validate41, instancePath+"/options/" + i0, texts[27]);
+return refuse(validate41, instancePath+"/options/" + i0, 27);
 }
 }
 else {
-return refuse(validate41, instancePath+"/options/" + i0, texts[1]);
+return refuse(validate41, instancePath+"/options/" + i0, 1);
 }
 }
 var valid1 = true;
@@ -10823,7 +10823,7 @@ break;
 }
 }
 else {
-return refuse(validate41, instancePath+"/options", texts[14]);
+return refuse(validate41, instancePath+"/options", 14);
 }
 }
 var valid0 = true;
@@ -10834,7 +10834,7 @@ var valid0 = true;
 if(valid0){
 if(data.grow !== undefined){
 if(typeof data.grow !== "boolean"){
-return refuse(validate41, instancePath+"/grow", texts[28]);
+return refuse(validate41, instancePath+"/grow", 28);
 }
 var valid0 = true;
 }
@@ -10849,7 +10849,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate41, instancePath, texts[18]);
+return refuse(validate41, instancePath, 18);
 }
 }
 validate41.errors = vErrors;
@@ -10894,7 +10894,7 @@ else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!((((((((key0 === "name") || (key0 === "ingress")) || (key0 === "egress")) || (key0 === "ingressPolicy")) || (key0 === "publishedPorts")) || (key0 === "egressPolicy")) || (key0 === "allowController")) || (key0 === "undoAfterMs"))){
-return refuse(validate42, instancePath, texts[0]);
+return refuse(validate42, instancePath, 0);
 break;
 }
 }
@@ -10905,11 +10905,11 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(isString(data0)){
 if(!pattern126.test(data0)){
-return refuse(validate42, instancePath+"/name", texts[128]);
+return refuse(validate42, instancePath+"/name", 128);
 }
 }
 else {
-return refuse(validate42, instancePath+"/name", texts[1]);
+return refuse(validate42, instancePath+"/name", 1);
 }
 }
 var valid0 = _errs2 === errors;
@@ -10923,7 +10923,7 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(isArray(data1)){
 if(data1.length > 1000){
-return refuse(validate42, instancePath+"/ingress", texts[29]);
+return refuse(validate42, instancePath+"/ingress", 29);
 }
 else {
 var valid1 = true;
@@ -10942,7 +10942,7 @@ data2.action = "accept";
 const _errs8 = errors;
 for(const key1 in data2){
 if(!(((((key1 === "protocol") || (key1 === "ports")) || (key1 === "peers")) || (key1 === "action")) || (key1 === "comment"))){
-return refuse(validate42, instancePath+"/ingress/" + i0, texts[0]);
+return refuse(validate42, instancePath+"/ingress/" + i0, 0);
 break;
 }
 }
@@ -10950,10 +10950,10 @@ if(_errs8 === errors){
 let data3 = data2.protocol;
 const _errs9 = errors;
 if(!isString(data3)){
-return refuse(validate42, instancePath+"/ingress/" + i0+"/protocol", texts[1]);
+return refuse(validate42, instancePath+"/ingress/" + i0+"/protocol", 1);
 }
 if(!(((data3 === "tcp") || (data3 === "udp")) || (data3 === "any"))){
-return refuse(validate42, instancePath+"/ingress/" + i0+"/protocol", texts[43]);
+return refuse(validate42, instancePath+"/ingress/" + i0+"/protocol", 43);
 }
 var valid2 = _errs9 === errors;
 if(valid2){
@@ -10963,11 +10963,11 @@ const _errs11 = errors;
 if(errors === _errs11){
 if(isArray(data4)){
 if(data4.length > 100){
-return refuse(validate42, instancePath+"/ingress/" + i0+"/ports", texts[81]);
+return refuse(validate42, instancePath+"/ingress/" + i0+"/ports", 81);
 }
 else {
 if(data4.length < 1){
-return refuse(validate42, instancePath+"/ingress/" + i0+"/ports", texts[36]);
+return refuse(validate42, instancePath+"/ingress/" + i0+"/ports", 36);
 }
 else {
 var valid3 = true;
@@ -10979,18 +10979,18 @@ const _errs14 = errors;
 let valid4 = false;
 const _errs15 = errors;
 if(!(isInteger(data5))){
-vErrors = noted(vErrors, instancePath+"/ingress/" + i0+"/ports/" + i1, texts[3]);
+vErrors = noted(vErrors, instancePath+"/ingress/" + i0+"/ports/" + i1, 3);
 errors++;
 }
 if(errors === _errs15){
 if(isNumber(data5)){
 if(data5 > 65535 || isNaN(data5)){
-vErrors = noted(vErrors, instancePath+"/ingress/" + i0+"/ports/" + i1, texts[38]);
+vErrors = noted(vErrors, instancePath+"/ingress/" + i0+"/ports/" + i1, 38);
 errors++;
 }
 else {
 if(data5 < 1 || isNaN(data5)){
-vErrors = noted(vErrors, instancePath+"/ingress/" + i0+"/ports/" + i1, texts[5]);
+vErrors = noted(vErrors, instancePath+"/ingress/" + i0+"/ports/" + i1, 5);
 errors++;
 }
 }
@@ -11002,19 +11002,19 @@ const _errs17 = errors;
 if(errors === _errs17){
 if(isString(data5)){
 if(!pattern127.test(data5)){
-vErrors = noted(vErrors, instancePath+"/ingress/" + i0+"/ports/" + i1, texts[129]);
+vErrors = noted(vErrors, instancePath+"/ingress/" + i0+"/ports/" + i1, 129);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+"/ingress/" + i0+"/ports/" + i1, texts[1]);
+vErrors = noted(vErrors, instancePath+"/ingress/" + i0+"/ports/" + i1, 1);
 errors++;
 }
 }
 var _valid0 = _errs17 === errors;
 valid4 = valid4 || _valid0;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+"/ingress/" + i0+"/ports/" + i1, texts[10]);
+vErrors = noted(vErrors, instancePath+"/ingress/" + i0+"/ports/" + i1, 10);
 errors++;
 validate42.errors = vErrors;
 return false;
@@ -11039,7 +11039,7 @@ break;
 }
 }
 else {
-return refuse(validate42, instancePath+"/ingress/" + i0+"/ports", texts[14]);
+return refuse(validate42, instancePath+"/ingress/" + i0+"/ports", 14);
 }
 }
 var valid2 = _errs11 === errors;
@@ -11054,11 +11054,11 @@ const _errs19 = errors;
 if(errors === _errs19){
 if(isArray(data6)){
 if(data6.length > 1000){
-return refuse(validate42, instancePath+"/ingress/" + i0+"/peers", texts[29]);
+return refuse(validate42, instancePath+"/ingress/" + i0+"/peers", 29);
 }
 else {
 if(data6.length < 1){
-return refuse(validate42, instancePath+"/ingress/" + i0+"/peers", texts[36]);
+return refuse(validate42, instancePath+"/ingress/" + i0+"/peers", 36);
 }
 else {
 var valid5 = true;
@@ -11069,11 +11069,11 @@ const _errs21 = errors;
 if(errors === _errs21){
 if(isString(data7)){
 if(!pattern128.test(data7)){
-return refuse(validate42, instancePath+"/ingress/" + i0+"/peers/" + i2, texts[130]);
+return refuse(validate42, instancePath+"/ingress/" + i0+"/peers/" + i2, 130);
 }
 }
 else {
-return refuse(validate42, instancePath+"/ingress/" + i0+"/peers/" + i2, texts[1]);
+return refuse(validate42, instancePath+"/ingress/" + i0+"/peers/" + i2, 1);
 }
 }
 var valid5 = _errs21 === errors;
@@ -11085,7 +11085,7 @@ break;
 }
 }
 else {
-return refuse(validate42, instancePath+"/ingress/" + i0+"/peers", texts[14]);
+return refuse(validate42, instancePath+"/ingress/" + i0+"/peers", 14);
 }
 }
 var valid2 = _errs19 === errors;
@@ -11097,10 +11097,10 @@ if(valid2){
 let data8 = data2.action;
 const _errs23 = errors;
 if(!isString(data8)){
-return refuse(validate42, instancePath+"/ingress/" + i0+"/action", texts[1]);
+return refuse(validate42, instancePath+"/ingress/" + i0+"/action", 1);
 }
 if(!(((data8 === "accept") || (data8 === "drop")) || (data8 === "reject"))){
-return refuse(validate42, instancePath+"/ingress/" + i0+"/action", texts[43]);
+return refuse(validate42, instancePath+"/ingress/" + i0+"/action", 43);
 }
 var valid2 = _errs23 === errors;
 if(valid2){
@@ -11110,16 +11110,16 @@ const _errs25 = errors;
 if(errors === _errs25){
 if(isString(data9)){
 if(!pattern129.test(data9)){
-return refuse(validate42, instancePath+"/ingress/" + i0+"/comment", texts[131]);
+return refuse(validate42, instancePath+"/ingress/" + i0+"/comment", 131);
 }
 else {
 if(isLonger(data9, 100)){
-return refuse(validate42, instancePath+"/ingress/" + i0+"/comment", texts[67]);
+return refuse(validate42, instancePath+"/ingress/" + i0+"/comment", 67);
 }
 }
 }
 else {
-return refuse(validate42, instancePath+"/ingress/" + i0+"/comment", texts[1]);
+return refuse(validate42, instancePath+"/ingress/" + i0+"/comment", 1);
 }
 }
 var valid2 = _errs25 === errors;
@@ -11134,7 +11134,7 @@ var valid2 = true;
 }
 }
 else {
-return refuse(validate42, instancePath+"/ingress/" + i0, texts[18]);
+return refuse(validate42, instancePath+"/ingress/" + i0, 18);
 }
 }
 var valid1 = _errs6 === errors;
@@ -11145,7 +11145,7 @@ break;
 }
 }
 else {
-return refuse(validate42, instancePath+"/ingress", texts[14]);
+return refuse(validate42, instancePath+"/ingress", 14);
 }
 }
 var valid0 = _errs4 === errors;
@@ -11155,7 +11155,7 @@ const _errs27 = errors;
 if(errors === _errs27){
 if(isArray(data10)){
 if(data10.length > 1000){
-return refuse(validate42, instancePath+"/egress", texts[29]);
+return refuse(validate42, instancePath+"/egress", 29);
 }
 else {
 var valid6 = true;
@@ -11174,7 +11174,7 @@ data11.action = "accept";
 const _errs31 = errors;
 for(const key2 in data11){
 if(!((((((key2 === "protocol") || (key2 === "ports")) || (key2 === "peers")) || (key2 === "action")) || (key2 === "comment")) || (key2 === "user"))){
-return refuse(validate42, instancePath+"/egress/" + i3, texts[0]);
+return refuse(validate42, instancePath+"/egress/" + i3, 0);
 break;
 }
 }
@@ -11182,10 +11182,10 @@ if(_errs31 === errors){
 let data12 = data11.protocol;
 const _errs32 = errors;
 if(!isString(data12)){
-return refuse(validate42, instancePath+"/egress/" + i3+"/protocol", texts[1]);
+return refuse(validate42, instancePath+"/egress/" + i3+"/protocol", 1);
 }
 if(!(((data12 === "tcp") || (data12 === "udp")) || (data12 === "any"))){
-return refuse(validate42, instancePath+"/egress/" + i3+"/protocol", texts[43]);
+return refuse(validate42, instancePath+"/egress/" + i3+"/protocol", 43);
 }
 var valid7 = _errs32 === errors;
 if(valid7){
@@ -11195,11 +11195,11 @@ const _errs34 = errors;
 if(errors === _errs34){
 if(isArray(data13)){
 if(data13.length > 100){
-return refuse(validate42, instancePath+"/egress/" + i3+"/ports", texts[81]);
+return refuse(validate42, instancePath+"/egress/" + i3+"/ports", 81);
 }
 else {
 if(data13.length < 1){
-return refuse(validate42, instancePath+"/egress/" + i3+"/ports", texts[36]);
+return refuse(validate42, instancePath+"/egress/" + i3+"/ports", 36);
 }
 else {
 var valid8 = true;
@@ -11211,18 +11211,18 @@ const _errs37 = errors;
 let valid9 = false;
 const _errs38 = errors;
 if(!(isInteger(data14))){
-vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/ports/" + i4, texts[3]);
+vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/ports/" + i4, 3);
 errors++;
 }
 if(errors === _errs38){
 if(isNumber(data14)){
 if(data14 > 65535 || isNaN(data14)){
-vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/ports/" + i4, texts[38]);
+vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/ports/" + i4, 38);
 errors++;
 }
 else {
 if(data14 < 1 || isNaN(data14)){
-vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/ports/" + i4, texts[5]);
+vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/ports/" + i4, 5);
 errors++;
 }
 }
@@ -11234,19 +11234,19 @@ const _errs40 = errors;
 if(errors === _errs40){
 if(isString(data14)){
 if(!pattern127.test(data14)){
-vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/ports/" + i4, texts[129]);
+vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/ports/" + i4, 129);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/ports/" + i4, texts[1]);
+vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/ports/" + i4, 1);
 errors++;
 }
 }
 var _valid1 = _errs40 === errors;
 valid9 = valid9 || _valid1;
 if(!valid9){
-vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/ports/" + i4, texts[10]);
+vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/ports/" + i4, 10);
 errors++;
 validate42.errors = vErrors;
 return false;
@@ -11271,7 +11271,7 @@ break;
 }
 }
 else {
-return refuse(validate42, instancePath+"/egress/" + i3+"/ports", texts[14]);
+return refuse(validate42, instancePath+"/egress/" + i3+"/ports", 14);
 }
 }
 var valid7 = _errs34 === errors;
@@ -11286,11 +11286,11 @@ const _errs42 = errors;
 if(errors === _errs42){
 if(isArray(data15)){
 if(data15.length > 1000){
-return refuse(validate42, instancePath+"/egress/" + i3+"/peers", texts[29]);
+return refuse(validate42, instancePath+"/egress/" + i3+"/peers", 29);
 }
 else {
 if(data15.length < 1){
-return refuse(validate42, instancePath+"/egress/" + i3+"/peers", texts[36]);
+return refuse(validate42, instancePath+"/egress/" + i3+"/peers", 36);
 }
 else {
 var valid10 = true;
@@ -11304,12 +11304,12 @@ const _errs46 = errors;
 if(errors === _errs46){
 if(isString(data16)){
 if(!pattern128.test(data16)){
-vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/peers/" + i5, texts[130]);
+vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/peers/" + i5, 130);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/peers/" + i5, texts[1]);
+vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/peers/" + i5, 1);
 errors++;
 }
 }
@@ -11317,17 +11317,17 @@ var _valid2 = _errs46 === errors;
 valid11 = valid11 || _valid2;
 const _errs48 = errors;
 if(!isString(data16)){
-vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/peers/" + i5, texts[1]);
+vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/peers/" + i5, 1);
 errors++;
 }
 if("self" !== data16){
-vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/peers/" + i5, texts[2]);
+vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/peers/" + i5, 2);
 errors++;
 }
 var _valid2 = _errs48 === errors;
 valid11 = valid11 || _valid2;
 if(!valid11){
-vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/peers/" + i5, texts[10]);
+vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/peers/" + i5, 10);
 errors++;
 validate42.errors = vErrors;
 return false;
@@ -11352,7 +11352,7 @@ break;
 }
 }
 else {
-return refuse(validate42, instancePath+"/egress/" + i3+"/peers", texts[14]);
+return refuse(validate42, instancePath+"/egress/" + i3+"/peers", 14);
 }
 }
 var valid7 = _errs42 === errors;
@@ -11364,10 +11364,10 @@ if(valid7){
 let data17 = data11.action;
 const _errs50 = errors;
 if(!isString(data17)){
-return refuse(validate42, instancePath+"/egress/" + i3+"/action", texts[1]);
+return refuse(validate42, instancePath+"/egress/" + i3+"/action", 1);
 }
 if(!(((data17 === "accept") || (data17 === "drop")) || (data17 === "reject"))){
-return refuse(validate42, instancePath+"/egress/" + i3+"/action", texts[43]);
+return refuse(validate42, instancePath+"/egress/" + i3+"/action", 43);
 }
 var valid7 = _errs50 === errors;
 if(valid7){
@@ -11377,16 +11377,16 @@ const _errs52 = errors;
 if(errors === _errs52){
 if(isString(data18)){
 if(!pattern129.test(data18)){
-return refuse(validate42, instancePath+"/egress/" + i3+"/comment", texts[131]);
+return refuse(validate42, instancePath+"/egress/" + i3+"/comment", 131);
 }
 else {
 if(isLonger(data18, 100)){
-return refuse(validate42, instancePath+"/egress/" + i3+"/comment", texts[67]);
+return refuse(validate42, instancePath+"/egress/" + i3+"/comment", 67);
 }
 }
 }
 else {
-return refuse(validate42, instancePath+"/egress/" + i3+"/comment", texts[1]);
+return refuse(validate42, instancePath+"/egress/" + i3+"/comment", 1);
 }
 }
 var valid7 = _errs52 === errors;
@@ -11401,11 +11401,11 @@ const _errs54 = errors;
 if(errors === _errs54){
 if(isString(data19)){
 if(!pattern55.test(data19)){
-return refuse(validate42, instancePath+"/egress/" + i3+"/user", texts[82]);
+return refuse(validate42, instancePath+"/egress/" + i3+"/user", 82);
 }
 }
 else {
-return refuse(validate42, instancePath+"/egress/" + i3+"/user", texts[1]);
+return refuse(validate42, instancePath+"/egress/" + i3+"/user", 1);
 }
 }
 var valid7 = _errs54 === errors;
@@ -11421,7 +11421,7 @@ var valid7 = true;
 }
 }
 else {
-return refuse(validate42, instancePath+"/egress/" + i3, texts[18]);
+return refuse(validate42, instancePath+"/egress/" + i3, 18);
 }
 }
 var valid6 = _errs29 === errors;
@@ -11432,7 +11432,7 @@ break;
 }
 }
 else {
-return refuse(validate42, instancePath+"/egress", texts[14]);
+return refuse(validate42, instancePath+"/egress", 14);
 }
 }
 var valid0 = _errs27 === errors;
@@ -11440,10 +11440,10 @@ if(valid0){
 let data20 = data.ingressPolicy;
 const _errs56 = errors;
 if(!isString(data20)){
-return refuse(validate42, instancePath+"/ingressPolicy", texts[1]);
+return refuse(validate42, instancePath+"/ingressPolicy", 1);
 }
 if(!((data20 === "accept") || (data20 === "drop"))){
-return refuse(validate42, instancePath+"/ingressPolicy", texts[43]);
+return refuse(validate42, instancePath+"/ingressPolicy", 43);
 }
 var valid0 = _errs56 === errors;
 if(valid0){
@@ -11451,10 +11451,10 @@ if(data.publishedPorts !== undefined){
 let data21 = data.publishedPorts;
 const _errs58 = errors;
 if(!isString(data21)){
-return refuse(validate42, instancePath+"/publishedPorts", texts[1]);
+return refuse(validate42, instancePath+"/publishedPorts", 1);
 }
 if(!((data21 === "filter") || (data21 === "open"))){
-return refuse(validate42, instancePath+"/publishedPorts", texts[43]);
+return refuse(validate42, instancePath+"/publishedPorts", 43);
 }
 var valid0 = _errs58 === errors;
 }
@@ -11465,32 +11465,32 @@ if(valid0){
 let data22 = data.egressPolicy;
 const _errs60 = errors;
 if(!isString(data22)){
-return refuse(validate42, instancePath+"/egressPolicy", texts[1]);
+return refuse(validate42, instancePath+"/egressPolicy", 1);
 }
 if(!((data22 === "accept") || (data22 === "drop"))){
-return refuse(validate42, instancePath+"/egressPolicy", texts[43]);
+return refuse(validate42, instancePath+"/egressPolicy", 43);
 }
 var valid0 = _errs60 === errors;
 if(valid0){
 const _errs62 = errors;
 if(typeof data.allowController !== "boolean"){
-return refuse(validate42, instancePath+"/allowController", texts[28]);
+return refuse(validate42, instancePath+"/allowController", 28);
 }
 var valid0 = _errs62 === errors;
 if(valid0){
 let data24 = data.undoAfterMs;
 const _errs64 = errors;
 if(!(isInteger(data24))){
-return refuse(validate42, instancePath+"/undoAfterMs", texts[3]);
+return refuse(validate42, instancePath+"/undoAfterMs", 3);
 }
 if(errors === _errs64){
 if(isNumber(data24)){
 if(data24 > 600000 || isNaN(data24)){
-return refuse(validate42, instancePath+"/undoAfterMs", texts[15]);
+return refuse(validate42, instancePath+"/undoAfterMs", 15);
 }
 else {
 if(data24 < 10000 || isNaN(data24)){
-return refuse(validate42, instancePath+"/undoAfterMs", texts[132]);
+return refuse(validate42, instancePath+"/undoAfterMs", 132);
 }
 }
 }
@@ -11507,7 +11507,7 @@ var valid0 = _errs64 === errors;
 }
 }
 else {
-return refuse(validate42, instancePath, texts[18]);
+return refuse(validate42, instancePath, 18);
 }
 }
 validate42.errors = vErrors;
@@ -11532,7 +11532,7 @@ else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!((((((key0 === "path") || (key0 === "repository")) || (key0 === "ref")) || (key0 === "depth")) || (key0 === "user")) || (key0 === "environment"))){
-return refuse(validate43, instancePath, texts[0]);
+return refuse(validate43, instancePath, 0);
 break;
 }
 }
@@ -11543,16 +11543,16 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(isString(data0)){
 if(!pattern38.test(data0)){
-return refuse(validate43, instancePath+"/path", texts[65]);
+return refuse(validate43, instancePath+"/path", 65);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate43, instancePath+"/path", texts[33]);
+return refuse(validate43, instancePath+"/path", 33);
 }
 }
 }
 else {
-return refuse(validate43, instancePath+"/path", texts[1]);
+return refuse(validate43, instancePath+"/path", 1);
 }
 }
 var valid0 = _errs2 === errors;
@@ -11567,16 +11567,16 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(isString(data1)){
 if(!pattern135.test(data1)){
-return refuse(validate43, instancePath+"/repository", texts[133]);
+return refuse(validate43, instancePath+"/repository", 133);
 }
 else {
 if(isLonger(data1, 2048)){
-return refuse(validate43, instancePath+"/repository", texts[42]);
+return refuse(validate43, instancePath+"/repository", 42);
 }
 }
 }
 else {
-return refuse(validate43, instancePath+"/repository", texts[1]);
+return refuse(validate43, instancePath+"/repository", 1);
 }
 }
 var valid0 = _errs4 === errors;
@@ -11591,16 +11591,16 @@ const _errs6 = errors;
 if(errors === _errs6){
 if(isString(data2)){
 if(!pattern136.test(data2)){
-return refuse(validate43, instancePath+"/ref", texts[134]);
+return refuse(validate43, instancePath+"/ref", 134);
 }
 else {
 if(isLonger(data2, 255)){
-return refuse(validate43, instancePath+"/ref", texts[37]);
+return refuse(validate43, instancePath+"/ref", 37);
 }
 }
 }
 else {
-return refuse(validate43, instancePath+"/ref", texts[1]);
+return refuse(validate43, instancePath+"/ref", 1);
 }
 }
 var valid0 = _errs6 === errors;
@@ -11613,16 +11613,16 @@ if(data.depth !== undefined){
 let data3 = data.depth;
 const _errs8 = errors;
 if(!(isInteger(data3))){
-return refuse(validate43, instancePath+"/depth", texts[3]);
+return refuse(validate43, instancePath+"/depth", 3);
 }
 if(errors === _errs8){
 if(isNumber(data3)){
 if(data3 > 9007199254740991 || isNaN(data3)){
-return refuse(validate43, instancePath+"/depth", texts[4]);
+return refuse(validate43, instancePath+"/depth", 4);
 }
 else {
 if(data3 < 1 || isNaN(data3)){
-return refuse(validate43, instancePath+"/depth", texts[5]);
+return refuse(validate43, instancePath+"/depth", 5);
 }
 }
 }
@@ -11639,11 +11639,11 @@ const _errs10 = errors;
 if(errors === _errs10){
 if(isString(data4)){
 if(!pattern55.test(data4)){
-return refuse(validate43, instancePath+"/user", texts[82]);
+return refuse(validate43, instancePath+"/user", 82);
 }
 }
 else {
-return refuse(validate43, instancePath+"/user", texts[1]);
+return refuse(validate43, instancePath+"/user", 1);
 }
 }
 var valid0 = _errs10 === errors;
@@ -11662,18 +11662,18 @@ const _errs14 = errors;
 if(errors === _errs14){
 if(isString(key1)){
 if(!pattern72.test(key1)){
-vErrors = noted(vErrors, instancePath+"/environment", texts[97]);
+vErrors = noted(vErrors, instancePath+"/environment", 97);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+"/environment", texts[1]);
+vErrors = noted(vErrors, instancePath+"/environment", 1);
 errors++;
 }
 }
 var valid1 = _errs14 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+"/environment", texts[59]);
+vErrors = noted(vErrors, instancePath+"/environment", 59);
 errors++;
 validate43.errors = vErrors;
 return false;
@@ -11687,11 +11687,11 @@ const _errs17 = errors;
 if(errors === _errs17){
 if(isString(data6)){
 if(isLonger(data6, 65536)){
-return refuse(validate43, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[27]);
+return refuse(validate43, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), 27);
 }
 }
 else {
-return refuse(validate43, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[1]);
+return refuse(validate43, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid2 = _errs17 === errors;
@@ -11702,7 +11702,7 @@ break;
 }
 }
 else {
-return refuse(validate43, instancePath+"/environment", texts[18]);
+return refuse(validate43, instancePath+"/environment", 18);
 }
 }
 var valid0 = _errs12 === errors;
@@ -11719,7 +11719,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate43, instancePath, texts[18]);
+return refuse(validate43, instancePath, 18);
 }
 }
 validate43.errors = vErrors;
@@ -11745,7 +11745,7 @@ return refuse(validate44, instancePath, lacking(missing0));
 else {
 for(const key0 in data){
 if(!(((key0 === "name") || (key0 === "gid")) || (key0 === "system"))){
-return refuse(validate44, instancePath, texts[0]);
+return refuse(validate44, instancePath, 0);
 break;
 }
 }
@@ -11755,16 +11755,16 @@ let data0 = data.name;
 if(true){
 if(isString(data0)){
 if(!pattern139.test(data0)){
-return refuse(validate44, instancePath+"/name", texts[135]);
+return refuse(validate44, instancePath+"/name", 135);
 }
 else {
 if(isLonger(data0, 32)){
-return refuse(validate44, instancePath+"/name", texts[136]);
+return refuse(validate44, instancePath+"/name", 136);
 }
 }
 }
 else {
-return refuse(validate44, instancePath+"/name", texts[1]);
+return refuse(validate44, instancePath+"/name", 1);
 }
 }
 var valid0 = true;
@@ -11776,16 +11776,16 @@ if(valid0){
 if(data.gid !== undefined){
 let data1 = data.gid;
 if(!(isInteger(data1))){
-return refuse(validate44, instancePath+"/gid", texts[3]);
+return refuse(validate44, instancePath+"/gid", 3);
 }
 if(true){
 if(isNumber(data1)){
 if(data1 > 4294967294 || isNaN(data1)){
-return refuse(validate44, instancePath+"/gid", texts[137]);
+return refuse(validate44, instancePath+"/gid", 137);
 }
 else {
 if(data1 < 0 || isNaN(data1)){
-return refuse(validate44, instancePath+"/gid", texts[7]);
+return refuse(validate44, instancePath+"/gid", 7);
 }
 }
 }
@@ -11797,7 +11797,7 @@ var valid0 = true;
 }
 if(valid0){
 if(typeof data.system !== "boolean"){
-return refuse(validate44, instancePath+"/system", texts[28]);
+return refuse(validate44, instancePath+"/system", 28);
 }
 var valid0 = true;
 }
@@ -11806,7 +11806,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate44, instancePath, texts[18]);
+return refuse(validate44, instancePath, 18);
 }
 }
 validate44.errors = vErrors;
@@ -11840,7 +11840,7 @@ return refuse(validate45, instancePath, lacking(missing0));
 else {
 for(const key0 in data){
 if(!((((((((key0 === "path") || (key0 === "content")) || (key0 === "apply")) || (key0 === "owner")) || (key0 === "group")) || (key0 === "mode")) || (key0 === "validate")) || (key0 === "undoAfterMs"))){
-return refuse(validate45, instancePath, texts[0]);
+return refuse(validate45, instancePath, 0);
 break;
 }
 }
@@ -11850,16 +11850,16 @@ let data0 = data.path;
 if(true){
 if(isString(data0)){
 if(!pattern38.test(data0)){
-return refuse(validate45, instancePath+"/path", texts[65]);
+return refuse(validate45, instancePath+"/path", 65);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate45, instancePath+"/path", texts[33]);
+return refuse(validate45, instancePath+"/path", 33);
 }
 }
 }
 else {
-return refuse(validate45, instancePath+"/path", texts[1]);
+return refuse(validate45, instancePath+"/path", 1);
 }
 }
 var valid0 = true;
@@ -11873,11 +11873,11 @@ let data1 = data.content;
 if(true){
 if(isString(data1)){
 if(isLonger(data1, 1000000)){
-return refuse(validate45, instancePath+"/content", texts[124]);
+return refuse(validate45, instancePath+"/content", 124);
 }
 }
 else {
-return refuse(validate45, instancePath+"/content", texts[1]);
+return refuse(validate45, instancePath+"/content", 1);
 }
 }
 var valid0 = true;
@@ -11891,11 +11891,11 @@ let data2 = data.apply;
 if(true){
 if(isArray(data2)){
 if(data2.length > 256){
-return refuse(validate45, instancePath+"/apply", texts[47]);
+return refuse(validate45, instancePath+"/apply", 47);
 }
 else {
 if(data2.length < 1){
-return refuse(validate45, instancePath+"/apply", texts[36]);
+return refuse(validate45, instancePath+"/apply", 36);
 }
 else {
 var valid1 = true;
@@ -11905,11 +11905,11 @@ let data3 = data2[i0];
 if(true){
 if(isString(data3)){
 if(isLonger(data3, 65536)){
-return refuse(validate45, instancePath+"/apply/" + i0, texts[27]);
+return refuse(validate45, instancePath+"/apply/" + i0, 27);
 }
 }
 else {
-return refuse(validate45, instancePath+"/apply/" + i0, texts[1]);
+return refuse(validate45, instancePath+"/apply/" + i0, 1);
 }
 }
 var valid1 = true;
@@ -11921,7 +11921,7 @@ break;
 }
 }
 else {
-return refuse(validate45, instancePath+"/apply", texts[14]);
+return refuse(validate45, instancePath+"/apply", 14);
 }
 }
 var valid0 = true;
@@ -11934,11 +11934,11 @@ let data4 = data.owner;
 if(true){
 if(isString(data4)){
 if(!pattern55.test(data4)){
-return refuse(validate45, instancePath+"/owner", texts[82]);
+return refuse(validate45, instancePath+"/owner", 82);
 }
 }
 else {
-return refuse(validate45, instancePath+"/owner", texts[1]);
+return refuse(validate45, instancePath+"/owner", 1);
 }
 }
 var valid0 = true;
@@ -11947,27 +11947,27 @@ let data5 = data.group;
 if(true){
 if(isString(data5)){
 if(!pattern55.test(data5)){
-return refuse(validate45, instancePath+"/group", texts[82]);
+return refuse(validate45, instancePath+"/group", 82);
 }
 }
 else {
-return refuse(validate45, instancePath+"/group", texts[1]);
+return refuse(validate45, instancePath+"/group", 1);
 }
 }
 var valid0 = true;
 if(valid0){
 let data6 = data.mode;
 if(!(isInteger(data6))){
-return refuse(validate45, instancePath+"/mode", texts[3]);
+return refuse(validate45, instancePath+"/mode", 3);
 }
 if(true){
 if(isNumber(data6)){
 if(data6 > 4095 || isNaN(data6)){
-return refuse(validate45, instancePath+"/mode", texts[78]);
+return refuse(validate45, instancePath+"/mode", 78);
 }
 else {
 if(data6 < 0 || isNaN(data6)){
-return refuse(validate45, instancePath+"/mode", texts[7]);
+return refuse(validate45, instancePath+"/mode", 7);
 }
 }
 }
@@ -11979,11 +11979,11 @@ let data7 = data.validate;
 if(true){
 if(isArray(data7)){
 if(data7.length > 256){
-return refuse(validate45, instancePath+"/validate", texts[47]);
+return refuse(validate45, instancePath+"/validate", 47);
 }
 else {
 if(data7.length < 1){
-return refuse(validate45, instancePath+"/validate", texts[36]);
+return refuse(validate45, instancePath+"/validate", 36);
 }
 else {
 var valid2 = true;
@@ -11993,11 +11993,11 @@ let data8 = data7[i1];
 if(true){
 if(isString(data8)){
 if(isLonger(data8, 65536)){
-return refuse(validate45, instancePath+"/validate/" + i1, texts[27]);
+return refuse(validate45, instancePath+"/validate/" + i1, 27);
 }
 }
 else {
-return refuse(validate45, instancePath+"/validate/" + i1, texts[1]);
+return refuse(validate45, instancePath+"/validate/" + i1, 1);
 }
 }
 var valid2 = true;
@@ -12009,7 +12009,7 @@ break;
 }
 }
 else {
-return refuse(validate45, instancePath+"/validate", texts[14]);
+return refuse(validate45, instancePath+"/validate", 14);
 }
 }
 var valid0 = true;
@@ -12020,16 +12020,16 @@ var valid0 = true;
 if(valid0){
 let data9 = data.undoAfterMs;
 if(!(isInteger(data9))){
-return refuse(validate45, instancePath+"/undoAfterMs", texts[3]);
+return refuse(validate45, instancePath+"/undoAfterMs", 3);
 }
 if(true){
 if(isNumber(data9)){
 if(data9 > 600000 || isNaN(data9)){
-return refuse(validate45, instancePath+"/undoAfterMs", texts[15]);
+return refuse(validate45, instancePath+"/undoAfterMs", 15);
 }
 else {
 if(data9 < 10000 || isNaN(data9)){
-return refuse(validate45, instancePath+"/undoAfterMs", texts[132]);
+return refuse(validate45, instancePath+"/undoAfterMs", 132);
 }
 }
 }
@@ -12046,7 +12046,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate45, instancePath, texts[18]);
+return refuse(validate45, instancePath, 18);
 }
 }
 validate45.errors = vErrors;
@@ -12069,7 +12069,7 @@ return refuse(validate46, instancePath, lacking(missing0));
 else {
 for(const key0 in data){
 if(!(key0 === "name")){
-return refuse(validate46, instancePath, texts[0]);
+return refuse(validate46, instancePath, 0);
 break;
 }
 }
@@ -12079,16 +12079,16 @@ let data0 = data.name;
 if(true){
 if(isString(data0)){
 if(!pattern143.test(data0)){
-return refuse(validate46, instancePath+"/name", texts[138]);
+return refuse(validate46, instancePath+"/name", 138);
 }
 else {
 if(isLonger(data0, 64)){
-return refuse(validate46, instancePath+"/name", texts[20]);
+return refuse(validate46, instancePath+"/name", 20);
 }
 }
 }
 else {
-return refuse(validate46, instancePath+"/name", texts[1]);
+return refuse(validate46, instancePath+"/name", 1);
 }
 }
 }
@@ -12096,7 +12096,7 @@ return refuse(validate46, instancePath+"/name", texts[1]);
 }
 }
 else {
-return refuse(validate46, instancePath, texts[18]);
+return refuse(validate46, instancePath, 18);
 }
 }
 validate46.errors = vErrors;
@@ -12125,7 +12125,7 @@ else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!(((key0 === "name") || (key0 === "address")) || (key0 === "aliases"))){
-return refuse(validate47, instancePath, texts[0]);
+return refuse(validate47, instancePath, 0);
 break;
 }
 }
@@ -12136,16 +12136,16 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(isString(data0)){
 if(!pattern144.test(data0)){
-return refuse(validate47, instancePath+"/name", texts[139]);
+return refuse(validate47, instancePath+"/name", 139);
 }
 else {
 if(isLonger(data0, 253)){
-return refuse(validate47, instancePath+"/name", texts[49]);
+return refuse(validate47, instancePath+"/name", 49);
 }
 }
 }
 else {
-return refuse(validate47, instancePath+"/name", texts[1]);
+return refuse(validate47, instancePath+"/name", 1);
 }
 }
 var valid0 = _errs2 === errors;
@@ -12167,12 +12167,12 @@ if(errors === _errs8){
 if(errors === _errs8){
 if(isString(data1)){
 if(!pattern145.test(data1)){
-vErrors = noted(vErrors, instancePath+"/address", texts[140]);
+vErrors = noted(vErrors, instancePath+"/address", 140);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+"/address", texts[1]);
+vErrors = noted(vErrors, instancePath+"/address", 1);
 errors++;
 }
 }
@@ -12184,12 +12184,12 @@ if(errors === _errs10){
 if(errors === _errs10){
 if(isString(data1)){
 if(!pattern146.test(data1)){
-vErrors = noted(vErrors, instancePath+"/address", texts[141]);
+vErrors = noted(vErrors, instancePath+"/address", 141);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+"/address", texts[1]);
+vErrors = noted(vErrors, instancePath+"/address", 1);
 errors++;
 }
 }
@@ -12197,7 +12197,7 @@ errors++;
 var _valid1 = _errs10 === errors;
 valid2 = valid2 || _valid1;
 if(!valid2){
-vErrors = noted(vErrors, instancePath+"/address", texts[10]);
+vErrors = noted(vErrors, instancePath+"/address", 10);
 errors++;
 }
 else {
@@ -12217,12 +12217,12 @@ const _errs12 = errors;
 if(errors === _errs12){
 if(isArray(data1)){
 if(data1.length > 16){
-vErrors = noted(vErrors, instancePath+"/address", texts[45]);
+vErrors = noted(vErrors, instancePath+"/address", 45);
 errors++;
 }
 else {
 if(data1.length < 1){
-vErrors = noted(vErrors, instancePath+"/address", texts[36]);
+vErrors = noted(vErrors, instancePath+"/address", 36);
 errors++;
 }
 else {
@@ -12238,12 +12238,12 @@ if(errors === _errs16){
 if(errors === _errs16){
 if(isString(data2)){
 if(!pattern145.test(data2)){
-vErrors = noted(vErrors, instancePath+"/address/" + i0, texts[140]);
+vErrors = noted(vErrors, instancePath+"/address/" + i0, 140);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+"/address/" + i0, texts[1]);
+vErrors = noted(vErrors, instancePath+"/address/" + i0, 1);
 errors++;
 }
 }
@@ -12255,12 +12255,12 @@ if(errors === _errs18){
 if(errors === _errs18){
 if(isString(data2)){
 if(!pattern146.test(data2)){
-vErrors = noted(vErrors, instancePath+"/address/" + i0, texts[141]);
+vErrors = noted(vErrors, instancePath+"/address/" + i0, 141);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+"/address/" + i0, texts[1]);
+vErrors = noted(vErrors, instancePath+"/address/" + i0, 1);
 errors++;
 }
 }
@@ -12268,7 +12268,7 @@ errors++;
 var _valid2 = _errs18 === errors;
 valid4 = valid4 || _valid2;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+"/address/" + i0, texts[10]);
+vErrors = noted(vErrors, instancePath+"/address/" + i0, 10);
 errors++;
 }
 else {
@@ -12291,14 +12291,14 @@ break;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+"/address", texts[14]);
+vErrors = noted(vErrors, instancePath+"/address", 14);
 errors++;
 }
 }
 var _valid0 = _errs12 === errors;
 valid1 = valid1 || _valid0;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+"/address", texts[10]);
+vErrors = noted(vErrors, instancePath+"/address", 10);
 errors++;
 validate47.errors = vErrors;
 return false;
@@ -12325,7 +12325,7 @@ const _errs20 = errors;
 if(errors === _errs20){
 if(isArray(data3)){
 if(data3.length > 50){
-return refuse(validate47, instancePath+"/aliases", texts[72]);
+return refuse(validate47, instancePath+"/aliases", 72);
 }
 else {
 var valid5 = true;
@@ -12336,16 +12336,16 @@ const _errs22 = errors;
 if(errors === _errs22){
 if(isString(data4)){
 if(!pattern144.test(data4)){
-return refuse(validate47, instancePath+"/aliases/" + i1, texts[139]);
+return refuse(validate47, instancePath+"/aliases/" + i1, 139);
 }
 else {
 if(isLonger(data4, 253)){
-return refuse(validate47, instancePath+"/aliases/" + i1, texts[49]);
+return refuse(validate47, instancePath+"/aliases/" + i1, 49);
 }
 }
 }
 else {
-return refuse(validate47, instancePath+"/aliases/" + i1, texts[1]);
+return refuse(validate47, instancePath+"/aliases/" + i1, 1);
 }
 }
 var valid5 = _errs22 === errors;
@@ -12356,7 +12356,7 @@ break;
 }
 }
 else {
-return refuse(validate47, instancePath+"/aliases", texts[14]);
+return refuse(validate47, instancePath+"/aliases", 14);
 }
 }
 var valid0 = _errs20 === errors;
@@ -12366,7 +12366,7 @@ var valid0 = _errs20 === errors;
 }
 }
 else {
-return refuse(validate47, instancePath, texts[18]);
+return refuse(validate47, instancePath, 18);
 }
 }
 validate47.errors = vErrors;
@@ -12388,7 +12388,7 @@ return refuse(validate48, instancePath, lacking(missing0));
 else {
 for(const key0 in data){
 if(!((key0 === "enabled") || (key0 === "defrag"))){
-return refuse(validate48, instancePath, texts[0]);
+return refuse(validate48, instancePath, 0);
 break;
 }
 }
@@ -12396,10 +12396,10 @@ if(true){
 if(data.enabled !== undefined){
 let data0 = data.enabled;
 if(!isString(data0)){
-return refuse(validate48, instancePath+"/enabled", texts[1]);
+return refuse(validate48, instancePath+"/enabled", 1);
 }
 if(!(((data0 === "always") || (data0 === "madvise")) || (data0 === "never"))){
-return refuse(validate48, instancePath+"/enabled", texts[43]);
+return refuse(validate48, instancePath+"/enabled", 43);
 }
 var valid0 = true;
 }
@@ -12410,10 +12410,10 @@ if(valid0){
 if(data.defrag !== undefined){
 let data1 = data.defrag;
 if(!isString(data1)){
-return refuse(validate48, instancePath+"/defrag", texts[1]);
+return refuse(validate48, instancePath+"/defrag", 1);
 }
 if(!(((((data1 === "always") || (data1 === "defer")) || (data1 === "defer+madvise")) || (data1 === "madvise")) || (data1 === "never"))){
-return refuse(validate48, instancePath+"/defrag", texts[43]);
+return refuse(validate48, instancePath+"/defrag", 43);
 }
 var valid0 = true;
 }
@@ -12425,7 +12425,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate48, instancePath, texts[18]);
+return refuse(validate48, instancePath, 18);
 }
 }
 validate48.errors = vErrors;
@@ -12453,7 +12453,7 @@ else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!(((key0 === "name") || (key0 === "options")) || (key0 === "blacklist"))){
-return refuse(validate49, instancePath, texts[0]);
+return refuse(validate49, instancePath, 0);
 break;
 }
 }
@@ -12464,11 +12464,11 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(isString(data0)){
 if(!pattern150.test(data0)){
-return refuse(validate49, instancePath+"/name", texts[142]);
+return refuse(validate49, instancePath+"/name", 142);
 }
 }
 else {
-return refuse(validate49, instancePath+"/name", texts[1]);
+return refuse(validate49, instancePath+"/name", 1);
 }
 }
 var valid0 = _errs2 === errors;
@@ -12486,18 +12486,18 @@ const _errs6 = errors;
 if(errors === _errs6){
 if(isString(key1)){
 if(!pattern150.test(key1)){
-vErrors = noted(vErrors, instancePath+"/options", texts[142]);
+vErrors = noted(vErrors, instancePath+"/options", 142);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+"/options", texts[1]);
+vErrors = noted(vErrors, instancePath+"/options", 1);
 errors++;
 }
 }
 var valid1 = _errs6 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+"/options", texts[59]);
+vErrors = noted(vErrors, instancePath+"/options", 59);
 errors++;
 validate49.errors = vErrors;
 return false;
@@ -12511,16 +12511,16 @@ const _errs9 = errors;
 if(errors === _errs9){
 if(isString(data2)){
 if(!pattern152.test(data2)){
-return refuse(validate49, instancePath+"/options/" + key2.replace(/[~/]/g, escaped), texts[143]);
+return refuse(validate49, instancePath+"/options/" + key2.replace(/[~/]/g, escaped), 143);
 }
 else {
 if(isLonger(data2, 1024)){
-return refuse(validate49, instancePath+"/options/" + key2.replace(/[~/]/g, escaped), texts[46]);
+return refuse(validate49, instancePath+"/options/" + key2.replace(/[~/]/g, escaped), 46);
 }
 }
 }
 else {
-return refuse(validate49, instancePath+"/options/" + key2.replace(/[~/]/g, escaped), texts[1]);
+return refuse(validate49, instancePath+"/options/" + key2.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid2 = _errs9 === errors;
@@ -12531,7 +12531,7 @@ break;
 }
 }
 else {
-return refuse(validate49, instancePath+"/options", texts[18]);
+return refuse(validate49, instancePath+"/options", 18);
 }
 }
 var valid0 = _errs4 === errors;
@@ -12539,7 +12539,7 @@ if(valid0){
 if(data.blacklist !== undefined){
 const _errs11 = errors;
 if(typeof data.blacklist !== "boolean"){
-return refuse(validate49, instancePath+"/blacklist", texts[28]);
+return refuse(validate49, instancePath+"/blacklist", 28);
 }
 var valid0 = _errs11 === errors;
 }
@@ -12552,7 +12552,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate49, instancePath, texts[18]);
+return refuse(validate49, instancePath, 18);
 }
 }
 validate49.errors = vErrors;
@@ -12576,7 +12576,7 @@ else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!(((key0 === "domain") || (key0 === "soft")) || (key0 === "hard"))){
-return refuse(validate50, instancePath, texts[0]);
+return refuse(validate50, instancePath, 0);
 break;
 }
 }
@@ -12587,16 +12587,16 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(isString(data0)){
 if(!pattern153.test(data0)){
-return refuse(validate50, instancePath+"/domain", texts[144]);
+return refuse(validate50, instancePath+"/domain", 144);
 }
 else {
 if(isLonger(data0, 100)){
-return refuse(validate50, instancePath+"/domain", texts[67]);
+return refuse(validate50, instancePath+"/domain", 67);
 }
 }
 }
 else {
-return refuse(validate50, instancePath+"/domain", texts[1]);
+return refuse(validate50, instancePath+"/domain", 1);
 }
 }
 var valid0 = _errs2 === errors;
@@ -12613,16 +12613,16 @@ if(isTable(data1)){
 for(const key1 in data1){
 const _errs6 = errors;
 if(!isString(key1)){
-vErrors = noted(vErrors, instancePath+"/soft", texts[1]);
+vErrors = noted(vErrors, instancePath+"/soft", 1);
 errors++;
 }
 if(!(((((((((((((((((((key1 === "core") || (key1 === "data")) || (key1 === "fsize")) || (key1 === "memlock")) || (key1 === "nofile")) || (key1 === "rss")) || (key1 === "stack")) || (key1 === "cpu")) || (key1 === "nproc")) || (key1 === "as")) || (key1 === "maxlogins")) || (key1 === "maxsyslogins")) || (key1 === "nonewprivs")) || (key1 === "priority")) || (key1 === "locks")) || (key1 === "sigpending")) || (key1 === "msgqueue")) || (key1 === "nice")) || (key1 === "rtprio"))){
-vErrors = noted(vErrors, instancePath+"/soft", texts[43]);
+vErrors = noted(vErrors, instancePath+"/soft", 43);
 errors++;
 }
 var valid1 = _errs6 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+"/soft", texts[59]);
+vErrors = noted(vErrors, instancePath+"/soft", 59);
 errors++;
 validate50.errors = vErrors;
 return false;
@@ -12637,18 +12637,18 @@ const _errs10 = errors;
 let valid3 = false;
 const _errs11 = errors;
 if(!(isInteger(data2))){
-vErrors = noted(vErrors, instancePath+"/soft/" + key2.replace(/[~/]/g, escaped), texts[3]);
+vErrors = noted(vErrors, instancePath+"/soft/" + key2.replace(/[~/]/g, escaped), 3);
 errors++;
 }
 if(errors === _errs11){
 if(isNumber(data2)){
 if(data2 > 9007199254740991 || isNaN(data2)){
-vErrors = noted(vErrors, instancePath+"/soft/" + key2.replace(/[~/]/g, escaped), texts[4]);
+vErrors = noted(vErrors, instancePath+"/soft/" + key2.replace(/[~/]/g, escaped), 4);
 errors++;
 }
 else {
 if(data2 < -20 || isNaN(data2)){
-vErrors = noted(vErrors, instancePath+"/soft/" + key2.replace(/[~/]/g, escaped), texts[145]);
+vErrors = noted(vErrors, instancePath+"/soft/" + key2.replace(/[~/]/g, escaped), 145);
 errors++;
 }
 }
@@ -12658,17 +12658,17 @@ var _valid0 = _errs11 === errors;
 valid3 = valid3 || _valid0;
 const _errs13 = errors;
 if(!isString(data2)){
-vErrors = noted(vErrors, instancePath+"/soft/" + key2.replace(/[~/]/g, escaped), texts[1]);
+vErrors = noted(vErrors, instancePath+"/soft/" + key2.replace(/[~/]/g, escaped), 1);
 errors++;
 }
 if("unlimited" !== data2){
-vErrors = noted(vErrors, instancePath+"/soft/" + key2.replace(/[~/]/g, escaped), texts[2]);
+vErrors = noted(vErrors, instancePath+"/soft/" + key2.replace(/[~/]/g, escaped), 2);
 errors++;
 }
 var _valid0 = _errs13 === errors;
 valid3 = valid3 || _valid0;
 if(!valid3){
-vErrors = noted(vErrors, instancePath+"/soft/" + key2.replace(/[~/]/g, escaped), texts[10]);
+vErrors = noted(vErrors, instancePath+"/soft/" + key2.replace(/[~/]/g, escaped), 10);
 errors++;
 validate50.errors = vErrors;
 return false;
@@ -12692,7 +12692,7 @@ break;
 }
 }
 else {
-return refuse(validate50, instancePath+"/soft", texts[18]);
+return refuse(validate50, instancePath+"/soft", 18);
 }
 }
 var valid0 = _errs4 === errors;
@@ -12709,16 +12709,16 @@ if(isTable(data3)){
 for(const key3 in data3){
 const _errs17 = errors;
 if(!isString(key3)){
-vErrors = noted(vErrors, instancePath+"/hard", texts[1]);
+vErrors = noted(vErrors, instancePath+"/hard", 1);
 errors++;
 }
 if(!(((((((((((((((((((key3 === "core") || (key3 === "data")) || (key3 === "fsize")) || (key3 === "memlock")) || (key3 === "nofile")) || (key3 === "rss")) || (key3 === "stack")) || (key3 === "cpu")) || (key3 === "nproc")) || (key3 === "as")) || (key3 === "maxlogins")) || (key3 === "maxsyslogins")) || (key3 === "nonewprivs")) || (key3 === "priority")) || (key3 === "locks")) || (key3 === "sigpending")) || (key3 === "msgqueue")) || (key3 === "nice")) || (key3 === "rtprio"))){
-vErrors = noted(vErrors, instancePath+"/hard", texts[43]);
+vErrors = noted(vErrors, instancePath+"/hard", 43);
 errors++;
 }
 var valid4 = _errs17 === errors;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+"/hard", texts[59]);
+vErrors = noted(vErrors, instancePath+"/hard", 59);
 errors++;
 validate50.errors = vErrors;
 return false;
@@ -12733,18 +12733,18 @@ const _errs21 = errors;
 let valid6 = false;
 const _errs22 = errors;
 if(!(isInteger(data4))){
-vErrors = noted(vErrors, instancePath+"/hard/" + key4.replace(/[~/]/g, escaped), texts[3]);
+vErrors = noted(vErrors, instancePath+"/hard/" + key4.replace(/[~/]/g, escaped), 3);
 errors++;
 }
 if(errors === _errs22){
 if(isNumber(data4)){
 if(data4 > 9007199254740991 || isNaN(data4)){
-vErrors = noted(vErrors, instancePath+"/hard/" + key4.replace(/[~/]/g, escaped), texts[4]);
+vErrors = noted(vErrors, instancePath+"/hard/" + key4.replace(/[~/]/g, escaped), 4);
 errors++;
 }
 else {
 if(data4 < -20 || isNaN(data4)){
-vErrors = noted(vErrors, instancePath+"/hard/" + key4.replace(/[~/]/g, escaped), texts[145]);
+vErrors = noted(vErrors, instancePath+"/hard/" + key4.replace(/[~/]/g, escaped), 145);
 errors++;
 }
 }
@@ -12754,17 +12754,17 @@ var _valid1 = _errs22 === errors;
 valid6 = valid6 || _valid1;
 const _errs24 = errors;
 if(!isString(data4)){
-vErrors = noted(vErrors, instancePath+"/hard/" + key4.replace(/[~/]/g, escaped), texts[1]);
+vErrors = noted(vErrors, instancePath+"/hard/" + key4.replace(/[~/]/g, escaped), 1);
 errors++;
 }
 if("unlimited" !== data4){
-vErrors = noted(vErrors, instancePath+"/hard/" + key4.replace(/[~/]/g, escaped), texts[2]);
+vErrors = noted(vErrors, instancePath+"/hard/" + key4.replace(/[~/]/g, escaped), 2);
 errors++;
 }
 var _valid1 = _errs24 === errors;
 valid6 = valid6 || _valid1;
 if(!valid6){
-vErrors = noted(vErrors, instancePath+"/hard/" + key4.replace(/[~/]/g, escaped), texts[10]);
+vErrors = noted(vErrors, instancePath+"/hard/" + key4.replace(/[~/]/g, escaped), 10);
 errors++;
 validate50.errors = vErrors;
 return false;
@@ -12788,7 +12788,7 @@ break;
 }
 }
 else {
-return refuse(validate50, instancePath+"/hard", texts[18]);
+return refuse(validate50, instancePath+"/hard", 18);
 }
 }
 var valid0 = _errs15 === errors;
@@ -12802,7 +12802,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate50, instancePath, texts[18]);
+return refuse(validate50, instancePath, 18);
 }
 }
 validate50.errors = vErrors;
@@ -12824,7 +12824,7 @@ return refuse(validate51, instancePath, lacking(missing0));
 else {
 for(const key0 in data){
 if(!(((key0 === "path") || (key0 === "target")) || (key0 === "requireTarget"))){
-return refuse(validate51, instancePath, texts[0]);
+return refuse(validate51, instancePath, 0);
 break;
 }
 }
@@ -12834,16 +12834,16 @@ let data0 = data.path;
 if(true){
 if(isString(data0)){
 if(!pattern38.test(data0)){
-return refuse(validate51, instancePath+"/path", texts[65]);
+return refuse(validate51, instancePath+"/path", 65);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate51, instancePath+"/path", texts[33]);
+return refuse(validate51, instancePath+"/path", 33);
 }
 }
 }
 else {
-return refuse(validate51, instancePath+"/path", texts[1]);
+return refuse(validate51, instancePath+"/path", 1);
 }
 }
 var valid0 = true;
@@ -12857,16 +12857,16 @@ let data1 = data.target;
 if(true){
 if(isString(data1)){
 if(isLonger(data1, 4095)){
-return refuse(validate51, instancePath+"/target", texts[146]);
+return refuse(validate51, instancePath+"/target", 146);
 }
 else {
 if(data1.length < 1){
-return refuse(validate51, instancePath+"/target", texts[21]);
+return refuse(validate51, instancePath+"/target", 21);
 }
 }
 }
 else {
-return refuse(validate51, instancePath+"/target", texts[1]);
+return refuse(validate51, instancePath+"/target", 1);
 }
 }
 var valid0 = true;
@@ -12877,7 +12877,7 @@ var valid0 = true;
 if(valid0){
 if(data.requireTarget !== undefined){
 if(typeof data.requireTarget !== "boolean"){
-return refuse(validate51, instancePath+"/requireTarget", texts[28]);
+return refuse(validate51, instancePath+"/requireTarget", 28);
 }
 var valid0 = true;
 }
@@ -12890,7 +12890,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate51, instancePath, texts[18]);
+return refuse(validate51, instancePath, 18);
 }
 }
 validate51.errors = vErrors;
@@ -12920,7 +12920,7 @@ return refuse(validate52, instancePath, lacking(missing0));
 else {
 for(const key0 in data){
 if(!(((key0 === "name") || (key0 === "charset")) || (key0 === "default"))){
-return refuse(validate52, instancePath, texts[0]);
+return refuse(validate52, instancePath, 0);
 break;
 }
 }
@@ -12930,16 +12930,16 @@ let data0 = data.name;
 if(true){
 if(isString(data0)){
 if(!pattern155.test(data0)){
-return refuse(validate52, instancePath+"/name", texts[147]);
+return refuse(validate52, instancePath+"/name", 147);
 }
 else {
 if(isLonger(data0, 60)){
-return refuse(validate52, instancePath+"/name", texts[148]);
+return refuse(validate52, instancePath+"/name", 148);
 }
 }
 }
 else {
-return refuse(validate52, instancePath+"/name", texts[1]);
+return refuse(validate52, instancePath+"/name", 1);
 }
 }
 var valid0 = true;
@@ -12952,22 +12952,22 @@ let data1 = data.charset;
 if(true){
 if(isString(data1)){
 if(!pattern156.test(data1)){
-return refuse(validate52, instancePath+"/charset", texts[149]);
+return refuse(validate52, instancePath+"/charset", 149);
 }
 else {
 if(isLonger(data1, 30)){
-return refuse(validate52, instancePath+"/charset", texts[150]);
+return refuse(validate52, instancePath+"/charset", 150);
 }
 }
 }
 else {
-return refuse(validate52, instancePath+"/charset", texts[1]);
+return refuse(validate52, instancePath+"/charset", 1);
 }
 }
 var valid0 = true;
 if(valid0){
 if(typeof data.default !== "boolean"){
-return refuse(validate52, instancePath+"/default", texts[28]);
+return refuse(validate52, instancePath+"/default", 28);
 }
 var valid0 = true;
 }
@@ -12976,7 +12976,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate52, instancePath, texts[18]);
+return refuse(validate52, instancePath, 18);
 }
 }
 validate52.errors = vErrors;
@@ -13012,7 +13012,7 @@ return refuse(validate53, instancePath, lacking(missing0));
 else {
 for(const key0 in data){
 if(!(func1.call(schema63.properties, key0))){
-return refuse(validate53, instancePath, texts[0]);
+return refuse(validate53, instancePath, 0);
 break;
 }
 }
@@ -13022,16 +13022,16 @@ let data0 = data.name;
 if(true){
 if(isString(data0)){
 if(!pattern94.test(data0)){
-return refuse(validate53, instancePath+"/name", texts[107]);
+return refuse(validate53, instancePath+"/name", 107);
 }
 else {
 if(isLonger(data0, 100)){
-return refuse(validate53, instancePath+"/name", texts[67]);
+return refuse(validate53, instancePath+"/name", 67);
 }
 }
 }
 else {
-return refuse(validate53, instancePath+"/name", texts[1]);
+return refuse(validate53, instancePath+"/name", 1);
 }
 }
 var valid0 = true;
@@ -13045,11 +13045,11 @@ let data1 = data.paths;
 if(true){
 if(isArray(data1)){
 if(data1.length > 100){
-return refuse(validate53, instancePath+"/paths", texts[81]);
+return refuse(validate53, instancePath+"/paths", 81);
 }
 else {
 if(data1.length < 1){
-return refuse(validate53, instancePath+"/paths", texts[36]);
+return refuse(validate53, instancePath+"/paths", 36);
 }
 else {
 var valid1 = true;
@@ -13059,11 +13059,11 @@ let data2 = data1[i0];
 if(true){
 if(isString(data2)){
 if(!pattern158.test(data2)){
-return refuse(validate53, instancePath+"/paths/" + i0, texts[151]);
+return refuse(validate53, instancePath+"/paths/" + i0, 151);
 }
 }
 else {
-return refuse(validate53, instancePath+"/paths/" + i0, texts[1]);
+return refuse(validate53, instancePath+"/paths/" + i0, 1);
 }
 }
 var valid1 = true;
@@ -13075,7 +13075,7 @@ break;
 }
 }
 else {
-return refuse(validate53, instancePath+"/paths", texts[14]);
+return refuse(validate53, instancePath+"/paths", 14);
 }
 }
 var valid0 = true;
@@ -13086,25 +13086,25 @@ var valid0 = true;
 if(valid0){
 let data3 = data.every;
 if(!isString(data3)){
-return refuse(validate53, instancePath+"/every", texts[1]);
+return refuse(validate53, instancePath+"/every", 1);
 }
 if(!(((((data3 === "hourly") || (data3 === "daily")) || (data3 === "weekly")) || (data3 === "monthly")) || (data3 === "yearly"))){
-return refuse(validate53, instancePath+"/every", texts[43]);
+return refuse(validate53, instancePath+"/every", 43);
 }
 var valid0 = true;
 if(valid0){
 let data4 = data.keep;
 if(!(isInteger(data4))){
-return refuse(validate53, instancePath+"/keep", texts[3]);
+return refuse(validate53, instancePath+"/keep", 3);
 }
 if(true){
 if(isNumber(data4)){
 if(data4 > 10000 || isNaN(data4)){
-return refuse(validate53, instancePath+"/keep", texts[152]);
+return refuse(validate53, instancePath+"/keep", 152);
 }
 else {
 if(data4 < 0 || isNaN(data4)){
-return refuse(validate53, instancePath+"/keep", texts[7]);
+return refuse(validate53, instancePath+"/keep", 7);
 }
 }
 }
@@ -13116,11 +13116,11 @@ let data5 = data.size;
 if(true){
 if(isString(data5)){
 if(!pattern159.test(data5)){
-return refuse(validate53, instancePath+"/size", texts[153]);
+return refuse(validate53, instancePath+"/size", 153);
 }
 }
 else {
-return refuse(validate53, instancePath+"/size", texts[1]);
+return refuse(validate53, instancePath+"/size", 1);
 }
 }
 var valid0 = true;
@@ -13130,12 +13130,12 @@ var valid0 = true;
 }
 if(valid0){
 if(typeof data.compress !== "boolean"){
-return refuse(validate53, instancePath+"/compress", texts[28]);
+return refuse(validate53, instancePath+"/compress", 28);
 }
 var valid0 = true;
 if(valid0){
 if(typeof data.copyTruncate !== "boolean"){
-return refuse(validate53, instancePath+"/copyTruncate", texts[28]);
+return refuse(validate53, instancePath+"/copyTruncate", 28);
 }
 var valid0 = true;
 if(valid0){
@@ -13150,7 +13150,7 @@ return refuse(validate53, instancePath+"/create", lacking(missing1));
 else {
 for(const key1 in data8){
 if(!(((key1 === "mode") || (key1 === "owner")) || (key1 === "group"))){
-return refuse(validate53, instancePath+"/create", texts[0]);
+return refuse(validate53, instancePath+"/create", 0);
 break;
 }
 }
@@ -13158,16 +13158,16 @@ if(true){
 if(data8.mode !== undefined){
 let data9 = data8.mode;
 if(!(isInteger(data9))){
-return refuse(validate53, instancePath+"/create/mode", texts[3]);
+return refuse(validate53, instancePath+"/create/mode", 3);
 }
 if(true){
 if(isNumber(data9)){
 if(data9 > 4095 || isNaN(data9)){
-return refuse(validate53, instancePath+"/create/mode", texts[78]);
+return refuse(validate53, instancePath+"/create/mode", 78);
 }
 else {
 if(data9 < 0 || isNaN(data9)){
-return refuse(validate53, instancePath+"/create/mode", texts[7]);
+return refuse(validate53, instancePath+"/create/mode", 7);
 }
 }
 }
@@ -13183,11 +13183,11 @@ let data10 = data8.owner;
 if(true){
 if(isString(data10)){
 if(!pattern55.test(data10)){
-return refuse(validate53, instancePath+"/create/owner", texts[82]);
+return refuse(validate53, instancePath+"/create/owner", 82);
 }
 }
 else {
-return refuse(validate53, instancePath+"/create/owner", texts[1]);
+return refuse(validate53, instancePath+"/create/owner", 1);
 }
 }
 var valid2 = true;
@@ -13201,11 +13201,11 @@ let data11 = data8.group;
 if(true){
 if(isString(data11)){
 if(!pattern55.test(data11)){
-return refuse(validate53, instancePath+"/create/group", texts[82]);
+return refuse(validate53, instancePath+"/create/group", 82);
 }
 }
 else {
-return refuse(validate53, instancePath+"/create/group", texts[1]);
+return refuse(validate53, instancePath+"/create/group", 1);
 }
 }
 var valid2 = true;
@@ -13219,7 +13219,7 @@ var valid2 = true;
 }
 }
 else {
-return refuse(validate53, instancePath+"/create", texts[18]);
+return refuse(validate53, instancePath+"/create", 18);
 }
 }
 var valid0 = true;
@@ -13239,7 +13239,7 @@ return refuse(validate53, instancePath+"/runAs", lacking(missing2));
 else {
 for(const key2 in data12){
 if(!((key2 === "user") || (key2 === "group"))){
-return refuse(validate53, instancePath+"/runAs", texts[0]);
+return refuse(validate53, instancePath+"/runAs", 0);
 break;
 }
 }
@@ -13249,11 +13249,11 @@ let data13 = data12.user;
 if(true){
 if(isString(data13)){
 if(!pattern55.test(data13)){
-return refuse(validate53, instancePath+"/runAs/user", texts[82]);
+return refuse(validate53, instancePath+"/runAs/user", 82);
 }
 }
 else {
-return refuse(validate53, instancePath+"/runAs/user", texts[1]);
+return refuse(validate53, instancePath+"/runAs/user", 1);
 }
 }
 var valid3 = true;
@@ -13267,11 +13267,11 @@ let data14 = data12.group;
 if(true){
 if(isString(data14)){
 if(!pattern55.test(data14)){
-return refuse(validate53, instancePath+"/runAs/group", texts[82]);
+return refuse(validate53, instancePath+"/runAs/group", 82);
 }
 }
 else {
-return refuse(validate53, instancePath+"/runAs/group", texts[1]);
+return refuse(validate53, instancePath+"/runAs/group", 1);
 }
 }
 var valid3 = true;
@@ -13284,7 +13284,7 @@ var valid3 = true;
 }
 }
 else {
-return refuse(validate53, instancePath+"/runAs", texts[18]);
+return refuse(validate53, instancePath+"/runAs", 18);
 }
 }
 var valid0 = true;
@@ -13298,7 +13298,7 @@ let data15 = data.afterwards;
 if(true){
 if(isArray(data15)){
 if(data15.length > 50){
-return refuse(validate53, instancePath+"/afterwards", texts[72]);
+return refuse(validate53, instancePath+"/afterwards", 72);
 }
 else {
 var valid4 = true;
@@ -13308,16 +13308,16 @@ let data16 = data15[i1];
 if(true){
 if(isString(data16)){
 if(!pattern96.test(data16)){
-return refuse(validate53, instancePath+"/afterwards/" + i1, texts[108]);
+return refuse(validate53, instancePath+"/afterwards/" + i1, 108);
 }
 else {
 if(isLonger(data16, 5000)){
-return refuse(validate53, instancePath+"/afterwards/" + i1, texts[90]);
+return refuse(validate53, instancePath+"/afterwards/" + i1, 90);
 }
 }
 }
 else {
-return refuse(validate53, instancePath+"/afterwards/" + i1, texts[1]);
+return refuse(validate53, instancePath+"/afterwards/" + i1, 1);
 }
 }
 var valid4 = true;
@@ -13328,7 +13328,7 @@ break;
 }
 }
 else {
-return refuse(validate53, instancePath+"/afterwards", texts[14]);
+return refuse(validate53, instancePath+"/afterwards", 14);
 }
 }
 var valid0 = true;
@@ -13349,7 +13349,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate53, instancePath, texts[18]);
+return refuse(validate53, instancePath, 18);
 }
 }
 validate53.errors = vErrors;
@@ -13380,7 +13380,7 @@ return refuse(validate54, instancePath, lacking(missing0));
 else {
 for(const key0 in data){
 if(!(((((key0 === "path") || (key0 === "source")) || (key0 === "type")) || (key0 === "options")) || (key0 === "nofail"))){
-return refuse(validate54, instancePath, texts[0]);
+return refuse(validate54, instancePath, 0);
 break;
 }
 }
@@ -13390,16 +13390,16 @@ let data0 = data.path;
 if(true){
 if(isString(data0)){
 if(!pattern38.test(data0)){
-return refuse(validate54, instancePath+"/path", texts[65]);
+return refuse(validate54, instancePath+"/path", 65);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate54, instancePath+"/path", texts[33]);
+return refuse(validate54, instancePath+"/path", 33);
 }
 }
 }
 else {
-return refuse(validate54, instancePath+"/path", texts[1]);
+return refuse(validate54, instancePath+"/path", 1);
 }
 }
 var valid0 = true;
@@ -13413,16 +13413,16 @@ let data1 = data.source;
 if(true){
 if(isString(data1)){
 if(!pattern166.test(data1)){
-return refuse(validate54, instancePath+"/source", texts[154]);
+return refuse(validate54, instancePath+"/source", 154);
 }
 else {
 if(isLonger(data1, 4096)){
-return refuse(validate54, instancePath+"/source", texts[33]);
+return refuse(validate54, instancePath+"/source", 33);
 }
 }
 }
 else {
-return refuse(validate54, instancePath+"/source", texts[1]);
+return refuse(validate54, instancePath+"/source", 1);
 }
 }
 var valid0 = true;
@@ -13436,11 +13436,11 @@ let data2 = data.type;
 if(true){
 if(isString(data2)){
 if(!pattern167.test(data2)){
-return refuse(validate54, instancePath+"/type", texts[155]);
+return refuse(validate54, instancePath+"/type", 155);
 }
 }
 else {
-return refuse(validate54, instancePath+"/type", texts[1]);
+return refuse(validate54, instancePath+"/type", 1);
 }
 }
 var valid0 = true;
@@ -13453,7 +13453,7 @@ let data3 = data.options;
 if(true){
 if(isArray(data3)){
 if(data3.length > 64){
-return refuse(validate54, instancePath+"/options", texts[35]);
+return refuse(validate54, instancePath+"/options", 35);
 }
 else {
 var valid1 = true;
@@ -13463,11 +13463,11 @@ let data4 = data3[i0];
 if(true){
 if(isString(data4)){
 if(!pattern168.test(data4)){
-return refuse(validate54, instancePath+"/options/" + i0, texts[156]);
+return refuse(validate54, instancePath+"/options/" + i0, 156);
 }
 }
 else {
-return refuse(validate54, instancePath+"/options/" + i0, texts[1]);
+return refuse(validate54, instancePath+"/options/" + i0, 1);
 }
 }
 var valid1 = true;
@@ -13478,13 +13478,13 @@ break;
 }
 }
 else {
-return refuse(validate54, instancePath+"/options", texts[14]);
+return refuse(validate54, instancePath+"/options", 14);
 }
 }
 var valid0 = true;
 if(valid0){
 if(typeof data.nofail !== "boolean"){
-return refuse(validate54, instancePath+"/nofail", texts[28]);
+return refuse(validate54, instancePath+"/nofail", 28);
 }
 var valid0 = true;
 }
@@ -13495,7 +13495,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate54, instancePath, texts[18]);
+return refuse(validate54, instancePath, 18);
 }
 }
 validate54.errors = vErrors;
@@ -13519,7 +13519,7 @@ return refuse(validate55, instancePath, lacking(missing0));
 else {
 for(const key0 in data){
 if(!((((key0 === "name") || (key0 === "characterSet")) || (key0 === "collation")) || (key0 === "server"))){
-return refuse(validate55, instancePath, texts[0]);
+return refuse(validate55, instancePath, 0);
 break;
 }
 }
@@ -13529,21 +13529,21 @@ let data0 = data.name;
 if(true){
 if(isString(data0)){
 if(!pattern169.test(data0)){
-return refuse(validate55, instancePath+"/name", texts[157]);
+return refuse(validate55, instancePath+"/name", 157);
 }
 else {
 if(isLonger(data0, 64)){
-return refuse(validate55, instancePath+"/name", texts[20]);
+return refuse(validate55, instancePath+"/name", 20);
 }
 else {
 if(data0.length < 1){
-return refuse(validate55, instancePath+"/name", texts[21]);
+return refuse(validate55, instancePath+"/name", 21);
 }
 }
 }
 }
 else {
-return refuse(validate55, instancePath+"/name", texts[1]);
+return refuse(validate55, instancePath+"/name", 1);
 }
 }
 var valid0 = true;
@@ -13557,11 +13557,11 @@ let data1 = data.characterSet;
 if(true){
 if(isString(data1)){
 if(!pattern170.test(data1)){
-return refuse(validate55, instancePath+"/characterSet", texts[158]);
+return refuse(validate55, instancePath+"/characterSet", 158);
 }
 }
 else {
-return refuse(validate55, instancePath+"/characterSet", texts[1]);
+return refuse(validate55, instancePath+"/characterSet", 1);
 }
 }
 var valid0 = true;
@@ -13575,11 +13575,11 @@ let data2 = data.collation;
 if(true){
 if(isString(data2)){
 if(!pattern170.test(data2)){
-return refuse(validate55, instancePath+"/collation", texts[158]);
+return refuse(validate55, instancePath+"/collation", 158);
 }
 }
 else {
-return refuse(validate55, instancePath+"/collation", texts[1]);
+return refuse(validate55, instancePath+"/collation", 1);
 }
 }
 var valid0 = true;
@@ -13594,7 +13594,7 @@ if(true){
 if(isTable(data3)){
 for(const key1 in data3){
 if(!(((key1 === "host") || (key1 === "port")) || (key1 === "optionFile"))){
-return refuse(validate55, instancePath+"/server", texts[0]);
+return refuse(validate55, instancePath+"/server", 0);
 break;
 }
 }
@@ -13604,16 +13604,16 @@ let data4 = data3.host;
 if(true){
 if(isString(data4)){
 if(isLonger(data4, 255)){
-return refuse(validate55, instancePath+"/server/host", texts[37]);
+return refuse(validate55, instancePath+"/server/host", 37);
 }
 else {
 if(data4.length < 1){
-return refuse(validate55, instancePath+"/server/host", texts[21]);
+return refuse(validate55, instancePath+"/server/host", 21);
 }
 }
 }
 else {
-return refuse(validate55, instancePath+"/server/host", texts[1]);
+return refuse(validate55, instancePath+"/server/host", 1);
 }
 }
 var valid1 = true;
@@ -13625,16 +13625,16 @@ if(valid1){
 if(data3.port !== undefined){
 let data5 = data3.port;
 if(!(isInteger(data5))){
-return refuse(validate55, instancePath+"/server/port", texts[3]);
+return refuse(validate55, instancePath+"/server/port", 3);
 }
 if(true){
 if(isNumber(data5)){
 if(data5 > 65535 || isNaN(data5)){
-return refuse(validate55, instancePath+"/server/port", texts[38]);
+return refuse(validate55, instancePath+"/server/port", 38);
 }
 else {
 if(data5 < 1 || isNaN(data5)){
-return refuse(validate55, instancePath+"/server/port", texts[5]);
+return refuse(validate55, instancePath+"/server/port", 5);
 }
 }
 }
@@ -13650,16 +13650,16 @@ let data6 = data3.optionFile;
 if(true){
 if(isString(data6)){
 if(!pattern38.test(data6)){
-return refuse(validate55, instancePath+"/server/optionFile", texts[65]);
+return refuse(validate55, instancePath+"/server/optionFile", 65);
 }
 else {
 if(isLonger(data6, 4096)){
-return refuse(validate55, instancePath+"/server/optionFile", texts[33]);
+return refuse(validate55, instancePath+"/server/optionFile", 33);
 }
 }
 }
 else {
-return refuse(validate55, instancePath+"/server/optionFile", texts[1]);
+return refuse(validate55, instancePath+"/server/optionFile", 1);
 }
 }
 var valid1 = true;
@@ -13672,7 +13672,7 @@ var valid1 = true;
 }
 }
 else {
-return refuse(validate55, instancePath+"/server", texts[18]);
+return refuse(validate55, instancePath+"/server", 18);
 }
 }
 var valid0 = true;
@@ -13687,7 +13687,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate55, instancePath, texts[18]);
+return refuse(validate55, instancePath, 18);
 }
 }
 validate55.errors = vErrors;
@@ -13714,7 +13714,7 @@ return refuse(validate56, instancePath, lacking(missing0));
 else {
 for(const key0 in data){
 if(!(((((key0 === "user") || (key0 === "from")) || (key0 === "database")) || (key0 === "privileges")) || (key0 === "server"))){
-return refuse(validate56, instancePath, texts[0]);
+return refuse(validate56, instancePath, 0);
 break;
 }
 }
@@ -13724,21 +13724,21 @@ let data0 = data.user;
 if(true){
 if(isString(data0)){
 if(!pattern169.test(data0)){
-return refuse(validate56, instancePath+"/user", texts[157]);
+return refuse(validate56, instancePath+"/user", 157);
 }
 else {
 if(isLonger(data0, 80)){
-return refuse(validate56, instancePath+"/user", texts[159]);
+return refuse(validate56, instancePath+"/user", 159);
 }
 else {
 if(data0.length < 1){
-return refuse(validate56, instancePath+"/user", texts[21]);
+return refuse(validate56, instancePath+"/user", 21);
 }
 }
 }
 }
 else {
-return refuse(validate56, instancePath+"/user", texts[1]);
+return refuse(validate56, instancePath+"/user", 1);
 }
 }
 var valid0 = true;
@@ -13751,11 +13751,11 @@ let data1 = data.from;
 if(true){
 if(isString(data1)){
 if(!pattern174.test(data1)){
-return refuse(validate56, instancePath+"/from", texts[160]);
+return refuse(validate56, instancePath+"/from", 160);
 }
 }
 else {
-return refuse(validate56, instancePath+"/from", texts[1]);
+return refuse(validate56, instancePath+"/from", 1);
 }
 }
 var valid0 = true;
@@ -13765,21 +13765,21 @@ let data2 = data.database;
 if(true){
 if(isString(data2)){
 if(!pattern169.test(data2)){
-return refuse(validate56, instancePath+"/database", texts[157]);
+return refuse(validate56, instancePath+"/database", 157);
 }
 else {
 if(isLonger(data2, 64)){
-return refuse(validate56, instancePath+"/database", texts[20]);
+return refuse(validate56, instancePath+"/database", 20);
 }
 else {
 if(data2.length < 1){
-return refuse(validate56, instancePath+"/database", texts[21]);
+return refuse(validate56, instancePath+"/database", 21);
 }
 }
 }
 }
 else {
-return refuse(validate56, instancePath+"/database", texts[1]);
+return refuse(validate56, instancePath+"/database", 1);
 }
 }
 var valid0 = true;
@@ -13793,11 +13793,11 @@ let data3 = data.privileges;
 if(true){
 if(isArray(data3)){
 if(data3.length > 100){
-return refuse(validate56, instancePath+"/privileges", texts[81]);
+return refuse(validate56, instancePath+"/privileges", 81);
 }
 else {
 if(data3.length < 1){
-return refuse(validate56, instancePath+"/privileges", texts[36]);
+return refuse(validate56, instancePath+"/privileges", 36);
 }
 else {
 var valid1 = true;
@@ -13807,11 +13807,11 @@ let data4 = data3[i0];
 if(true){
 if(isString(data4)){
 if(!pattern176.test(data4)){
-return refuse(validate56, instancePath+"/privileges/" + i0, texts[161]);
+return refuse(validate56, instancePath+"/privileges/" + i0, 161);
 }
 }
 else {
-return refuse(validate56, instancePath+"/privileges/" + i0, texts[1]);
+return refuse(validate56, instancePath+"/privileges/" + i0, 1);
 }
 }
 var valid1 = true;
@@ -13823,7 +13823,7 @@ break;
 }
 }
 else {
-return refuse(validate56, instancePath+"/privileges", texts[14]);
+return refuse(validate56, instancePath+"/privileges", 14);
 }
 }
 var valid0 = true;
@@ -13838,7 +13838,7 @@ if(true){
 if(isTable(data5)){
 for(const key1 in data5){
 if(!(((key1 === "host") || (key1 === "port")) || (key1 === "optionFile"))){
-return refuse(validate56, instancePath+"/server", texts[0]);
+return refuse(validate56, instancePath+"/server", 0);
 break;
 }
 }
@@ -13848,16 +13848,16 @@ let data6 = data5.host;
 if(true){
 if(isString(data6)){
 if(isLonger(data6, 255)){
-return refuse(validate56, instancePath+"/server/host", texts[37]);
+return refuse(validate56, instancePath+"/server/host", 37);
 }
 else {
 if(data6.length < 1){
-return refuse(validate56, instancePath+"/server/host", texts[21]);
+return refuse(validate56, instancePath+"/server/host", 21);
 }
 }
 }
 else {
-return refuse(validate56, instancePath+"/server/host", texts[1]);
+return refuse(validate56, instancePath+"/server/host", 1);
 }
 }
 var valid2 = true;
@@ -13869,16 +13869,16 @@ if(valid2){
 if(data5.port !== undefined){
 let data7 = data5.port;
 if(!(isInteger(data7))){
-return refuse(validate56, instancePath+"/server/port", texts[3]);
+return refuse(validate56, instancePath+"/server/port", 3);
 }
 if(true){
 if(isNumber(data7)){
 if(data7 > 65535 || isNaN(data7)){
-return refuse(validate56, instancePath+"/server/port", texts[38]);
+return refuse(validate56, instancePath+"/server/port", 38);
 }
 else {
 if(data7 < 1 || isNaN(data7)){
-return refuse(validate56, instancePath+"/server/port", texts[5]);
+return refuse(validate56, instancePath+"/server/port", 5);
 }
 }
 }
@@ -13894,16 +13894,16 @@ let data8 = data5.optionFile;
 if(true){
 if(isString(data8)){
 if(!pattern38.test(data8)){
-return refuse(validate56, instancePath+"/server/optionFile", texts[65]);
+return refuse(validate56, instancePath+"/server/optionFile", 65);
 }
 else {
 if(isLonger(data8, 4096)){
-return refuse(validate56, instancePath+"/server/optionFile", texts[33]);
+return refuse(validate56, instancePath+"/server/optionFile", 33);
 }
 }
 }
 else {
-return refuse(validate56, instancePath+"/server/optionFile", texts[1]);
+return refuse(validate56, instancePath+"/server/optionFile", 1);
 }
 }
 var valid2 = true;
@@ -13916,7 +13916,7 @@ var valid2 = true;
 }
 }
 else {
-return refuse(validate56, instancePath+"/server", texts[18]);
+return refuse(validate56, instancePath+"/server", 18);
 }
 }
 var valid0 = true;
@@ -13932,7 +13932,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate56, instancePath, texts[18]);
+return refuse(validate56, instancePath, 18);
 }
 }
 validate56.errors = vErrors;
@@ -13957,7 +13957,7 @@ return refuse(validate57, instancePath, lacking(missing0));
 else {
 for(const key0 in data){
 if(!(((((key0 === "name") || (key0 === "from")) || (key0 === "password")) || (key0 === "socket")) || (key0 === "server"))){
-return refuse(validate57, instancePath, texts[0]);
+return refuse(validate57, instancePath, 0);
 break;
 }
 }
@@ -13967,21 +13967,21 @@ let data0 = data.name;
 if(true){
 if(isString(data0)){
 if(!pattern169.test(data0)){
-return refuse(validate57, instancePath+"/name", texts[157]);
+return refuse(validate57, instancePath+"/name", 157);
 }
 else {
 if(isLonger(data0, 80)){
-return refuse(validate57, instancePath+"/name", texts[159]);
+return refuse(validate57, instancePath+"/name", 159);
 }
 else {
 if(data0.length < 1){
-return refuse(validate57, instancePath+"/name", texts[21]);
+return refuse(validate57, instancePath+"/name", 21);
 }
 }
 }
 }
 else {
-return refuse(validate57, instancePath+"/name", texts[1]);
+return refuse(validate57, instancePath+"/name", 1);
 }
 }
 var valid0 = true;
@@ -13994,11 +13994,11 @@ let data1 = data.from;
 if(true){
 if(isString(data1)){
 if(!pattern174.test(data1)){
-return refuse(validate57, instancePath+"/from", texts[160]);
+return refuse(validate57, instancePath+"/from", 160);
 }
 }
 else {
-return refuse(validate57, instancePath+"/from", texts[1]);
+return refuse(validate57, instancePath+"/from", 1);
 }
 }
 var valid0 = true;
@@ -14008,16 +14008,16 @@ let data2 = data.password;
 if(true){
 if(isString(data2)){
 if(isLonger(data2, 256)){
-return refuse(validate57, instancePath+"/password", texts[44]);
+return refuse(validate57, instancePath+"/password", 44);
 }
 else {
 if(data2.length < 1){
-return refuse(validate57, instancePath+"/password", texts[21]);
+return refuse(validate57, instancePath+"/password", 21);
 }
 }
 }
 else {
-return refuse(validate57, instancePath+"/password", texts[1]);
+return refuse(validate57, instancePath+"/password", 1);
 }
 }
 var valid0 = true;
@@ -14029,10 +14029,10 @@ if(valid0){
 if(data.socket !== undefined){
 let data3 = data.socket;
 if(typeof data3 !== "boolean"){
-return refuse(validate57, instancePath+"/socket", texts[28]);
+return refuse(validate57, instancePath+"/socket", 28);
 }
 if(true !== data3){
-return refuse(validate57, instancePath+"/socket", texts[2]);
+return refuse(validate57, instancePath+"/socket", 2);
 }
 var valid0 = true;
 }
@@ -14046,7 +14046,7 @@ if(true){
 if(isTable(data4)){
 for(const key1 in data4){
 if(!(((key1 === "host") || (key1 === "port")) || (key1 === "optionFile"))){
-return refuse(validate57, instancePath+"/server", texts[0]);
+return refuse(validate57, instancePath+"/server", 0);
 break;
 }
 }
@@ -14056,16 +14056,16 @@ let data5 = data4.host;
 if(true){
 if(isString(data5)){
 if(isLonger(data5, 255)){
-return refuse(validate57, instancePath+"/server/host", texts[37]);
+return refuse(validate57, instancePath+"/server/host", 37);
 }
 else {
 if(data5.length < 1){
-return refuse(validate57, instancePath+"/server/host", texts[21]);
+return refuse(validate57, instancePath+"/server/host", 21);
 }
 }
 }
 else {
-return refuse(validate57, instancePath+"/server/host", texts[1]);
+return refuse(validate57, instancePath+"/server/host", 1);
 }
 }
 var valid1 = true;
@@ -14077,16 +14077,16 @@ if(valid1){
 if(data4.port !== undefined){
 let data6 = data4.port;
 if(!(isInteger(data6))){
-return refuse(validate57, instancePath+"/server/port", texts[3]);
+return refuse(validate57, instancePath+"/server/port", 3);
 }
 if(true){
 if(isNumber(data6)){
 if(data6 > 65535 || isNaN(data6)){
-return refuse(validate57, instancePath+"/server/port", texts[38]);
+return refuse(validate57, instancePath+"/server/port", 38);
 }
 else {
 if(data6 < 1 || isNaN(data6)){
-return refuse(validate57, instancePath+"/server/port", texts[5]);
+return refuse(validate57, instancePath+"/server/port", 5);
 }
 }
 }
@@ -14102,16 +14102,16 @@ let data7 = data4.optionFile;
 if(true){
 if(isString(data7)){
 if(!pattern38.test(data7)){
-return refuse(validate57, instancePath+"/server/optionFile", texts[65]);
+return refuse(validate57, instancePath+"/server/optionFile", 65);
 }
 else {
 if(isLonger(data7, 4096)){
-return refuse(validate57, instancePath+"/server/optionFile", texts[33]);
+return refuse(validate57, instancePath+"/server/optionFile", 33);
 }
 }
 }
 else {
-return refuse(validate57, instancePath+"/server/optionFile", texts[1]);
+return refuse(validate57, instancePath+"/server/optionFile", 1);
 }
 }
 var valid1 = true;
@@ -14124,7 +14124,7 @@ var valid1 = true;
 }
 }
 else {
-return refuse(validate57, instancePath+"/server", texts[18]);
+return refuse(validate57, instancePath+"/server", 18);
 }
 }
 var valid0 = true;
@@ -14140,7 +14140,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate57, instancePath, texts[18]);
+return refuse(validate57, instancePath, 18);
 }
 }
 validate57.errors = vErrors;
@@ -14167,7 +14167,7 @@ return refuse(validate58, instancePath, lacking(missing0));
 else {
 for(const key0 in data){
 if(!(func1.call(schema68.properties, key0))){
-return refuse(validate58, instancePath, texts[0]);
+return refuse(validate58, instancePath, 0);
 break;
 }
 }
@@ -14177,16 +14177,16 @@ let data0 = data.name;
 if(true){
 if(isString(data0)){
 if(!pattern181.test(data0)){
-return refuse(validate58, instancePath+"/name", texts[162]);
+return refuse(validate58, instancePath+"/name", 162);
 }
 else {
 if(isLonger(data0, 200)){
-return refuse(validate58, instancePath+"/name", texts[25]);
+return refuse(validate58, instancePath+"/name", 25);
 }
 }
 }
 else {
-return refuse(validate58, instancePath+"/name", texts[1]);
+return refuse(validate58, instancePath+"/name", 1);
 }
 }
 var valid0 = true;
@@ -14200,16 +14200,16 @@ let data1 = data.version;
 if(true){
 if(isString(data1)){
 if(!pattern182.test(data1)){
-return refuse(validate58, instancePath+"/version", texts[163]);
+return refuse(validate58, instancePath+"/version", 163);
 }
 else {
 if(isLonger(data1, 200)){
-return refuse(validate58, instancePath+"/version", texts[25]);
+return refuse(validate58, instancePath+"/version", 25);
 }
 }
 }
 else {
-return refuse(validate58, instancePath+"/version", texts[1]);
+return refuse(validate58, instancePath+"/version", 1);
 }
 }
 var valid0 = true;
@@ -14223,16 +14223,16 @@ let data2 = data.atLeast;
 if(true){
 if(isString(data2)){
 if(!pattern182.test(data2)){
-return refuse(validate58, instancePath+"/atLeast", texts[163]);
+return refuse(validate58, instancePath+"/atLeast", 163);
 }
 else {
 if(isLonger(data2, 200)){
-return refuse(validate58, instancePath+"/atLeast", texts[25]);
+return refuse(validate58, instancePath+"/atLeast", 25);
 }
 }
 }
 else {
-return refuse(validate58, instancePath+"/atLeast", texts[1]);
+return refuse(validate58, instancePath+"/atLeast", 1);
 }
 }
 var valid0 = true;
@@ -14243,7 +14243,7 @@ var valid0 = true;
 if(valid0){
 if(data.newest !== undefined){
 if(typeof data.newest !== "boolean"){
-return refuse(validate58, instancePath+"/newest", texts[28]);
+return refuse(validate58, instancePath+"/newest", 28);
 }
 var valid0 = true;
 }
@@ -14253,7 +14253,7 @@ var valid0 = true;
 if(valid0){
 if(data.absent !== undefined){
 if(typeof data.absent !== "boolean"){
-return refuse(validate58, instancePath+"/absent", texts[28]);
+return refuse(validate58, instancePath+"/absent", 28);
 }
 var valid0 = true;
 }
@@ -14266,7 +14266,7 @@ let data5 = data.replaces;
 if(true){
 if(isArray(data5)){
 if(data5.length > 100){
-return refuse(validate58, instancePath+"/replaces", texts[81]);
+return refuse(validate58, instancePath+"/replaces", 81);
 }
 else {
 var valid1 = true;
@@ -14276,16 +14276,16 @@ let data6 = data5[i0];
 if(true){
 if(isString(data6)){
 if(!pattern181.test(data6)){
-return refuse(validate58, instancePath+"/replaces/" + i0, texts[162]);
+return refuse(validate58, instancePath+"/replaces/" + i0, 162);
 }
 else {
 if(isLonger(data6, 200)){
-return refuse(validate58, instancePath+"/replaces/" + i0, texts[25]);
+return refuse(validate58, instancePath+"/replaces/" + i0, 25);
 }
 }
 }
 else {
-return refuse(validate58, instancePath+"/replaces/" + i0, texts[1]);
+return refuse(validate58, instancePath+"/replaces/" + i0, 1);
 }
 }
 var valid1 = true;
@@ -14296,7 +14296,7 @@ break;
 }
 }
 else {
-return refuse(validate58, instancePath+"/replaces", texts[14]);
+return refuse(validate58, instancePath+"/replaces", 14);
 }
 }
 var valid0 = true;
@@ -14307,7 +14307,7 @@ var valid0 = true;
 if(valid0){
 if(data.recommends !== undefined){
 if(typeof data.recommends !== "boolean"){
-return refuse(validate58, instancePath+"/recommends", texts[28]);
+return refuse(validate58, instancePath+"/recommends", 28);
 }
 var valid0 = true;
 }
@@ -14317,7 +14317,7 @@ var valid0 = true;
 if(valid0){
 if(data.hold !== undefined){
 if(typeof data.hold !== "boolean"){
-return refuse(validate58, instancePath+"/hold", texts[28]);
+return refuse(validate58, instancePath+"/hold", 28);
 }
 var valid0 = true;
 }
@@ -14326,7 +14326,7 @@ var valid0 = true;
 }
 if(valid0){
 if(typeof data.start !== "boolean"){
-return refuse(validate58, instancePath+"/start", texts[28]);
+return refuse(validate58, instancePath+"/start", 28);
 }
 var valid0 = true;
 }
@@ -14341,7 +14341,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate58, instancePath, texts[18]);
+return refuse(validate58, instancePath, 18);
 }
 }
 validate58.errors = vErrors;
@@ -14366,17 +14366,17 @@ data.except = [];
 }
 for(const key0 in data){
 if(!(((key0 === "only") || (key0 === "packages")) || (key0 === "except"))){
-return refuse(validate59, instancePath, texts[0]);
+return refuse(validate59, instancePath, 0);
 break;
 }
 }
 if(true){
 let data0 = data.only;
 if(!isString(data0)){
-return refuse(validate59, instancePath+"/only", texts[1]);
+return refuse(validate59, instancePath+"/only", 1);
 }
 if(!((data0 === "all") || (data0 === "security"))){
-return refuse(validate59, instancePath+"/only", texts[43]);
+return refuse(validate59, instancePath+"/only", 43);
 }
 var valid0 = true;
 if(valid0){
@@ -14385,7 +14385,7 @@ let data1 = data.packages;
 if(true){
 if(isArray(data1)){
 if(data1.length > 1000){
-return refuse(validate59, instancePath+"/packages", texts[29]);
+return refuse(validate59, instancePath+"/packages", 29);
 }
 else {
 var valid1 = true;
@@ -14395,11 +14395,11 @@ let data2 = data1[i0];
 if(true){
 if(isString(data2)){
 if(!pattern185.test(data2)){
-return refuse(validate59, instancePath+"/packages/" + i0, texts[164]);
+return refuse(validate59, instancePath+"/packages/" + i0, 164);
 }
 }
 else {
-return refuse(validate59, instancePath+"/packages/" + i0, texts[1]);
+return refuse(validate59, instancePath+"/packages/" + i0, 1);
 }
 }
 var valid1 = true;
@@ -14410,7 +14410,7 @@ break;
 }
 }
 else {
-return refuse(validate59, instancePath+"/packages", texts[14]);
+return refuse(validate59, instancePath+"/packages", 14);
 }
 }
 var valid0 = true;
@@ -14423,7 +14423,7 @@ let data3 = data.except;
 if(true){
 if(isArray(data3)){
 if(data3.length > 1000){
-return refuse(validate59, instancePath+"/except", texts[29]);
+return refuse(validate59, instancePath+"/except", 29);
 }
 else {
 var valid2 = true;
@@ -14433,16 +14433,16 @@ let data4 = data3[i1];
 if(true){
 if(isString(data4)){
 if(!pattern186.test(data4)){
-return refuse(validate59, instancePath+"/except/" + i1, texts[165]);
+return refuse(validate59, instancePath+"/except/" + i1, 165);
 }
 else {
 if(isLonger(data4, 200)){
-return refuse(validate59, instancePath+"/except/" + i1, texts[25]);
+return refuse(validate59, instancePath+"/except/" + i1, 25);
 }
 }
 }
 else {
-return refuse(validate59, instancePath+"/except/" + i1, texts[1]);
+return refuse(validate59, instancePath+"/except/" + i1, 1);
 }
 }
 var valid2 = true;
@@ -14453,7 +14453,7 @@ break;
 }
 }
 else {
-return refuse(validate59, instancePath+"/except", texts[14]);
+return refuse(validate59, instancePath+"/except", 14);
 }
 }
 var valid0 = true;
@@ -14462,7 +14462,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate59, instancePath, texts[18]);
+return refuse(validate59, instancePath, 18);
 }
 }
 validate59.errors = vErrors;
@@ -14485,7 +14485,7 @@ return refuse(validate60, instancePath, lacking(missing0));
 else {
 for(const key0 in data){
 if(!((((((key0 === "name") || (key0 === "owner")) || (key0 === "changeOwner")) || (key0 === "encoding")) || (key0 === "locale")) || (key0 === "server"))){
-return refuse(validate60, instancePath, texts[0]);
+return refuse(validate60, instancePath, 0);
 break;
 }
 }
@@ -14495,21 +14495,21 @@ let data0 = data.name;
 if(true){
 if(isString(data0)){
 if(!pattern80.test(data0)){
-return refuse(validate60, instancePath+"/name", texts[100]);
+return refuse(validate60, instancePath+"/name", 100);
 }
 else {
 if(isLonger(data0, 63)){
-return refuse(validate60, instancePath+"/name", texts[166]);
+return refuse(validate60, instancePath+"/name", 166);
 }
 else {
 if(data0.length < 1){
-return refuse(validate60, instancePath+"/name", texts[21]);
+return refuse(validate60, instancePath+"/name", 21);
 }
 }
 }
 }
 else {
-return refuse(validate60, instancePath+"/name", texts[1]);
+return refuse(validate60, instancePath+"/name", 1);
 }
 }
 var valid0 = true;
@@ -14523,21 +14523,21 @@ let data1 = data.owner;
 if(true){
 if(isString(data1)){
 if(!pattern80.test(data1)){
-return refuse(validate60, instancePath+"/owner", texts[100]);
+return refuse(validate60, instancePath+"/owner", 100);
 }
 else {
 if(isLonger(data1, 63)){
-return refuse(validate60, instancePath+"/owner", texts[166]);
+return refuse(validate60, instancePath+"/owner", 166);
 }
 else {
 if(data1.length < 1){
-return refuse(validate60, instancePath+"/owner", texts[21]);
+return refuse(validate60, instancePath+"/owner", 21);
 }
 }
 }
 }
 else {
-return refuse(validate60, instancePath+"/owner", texts[1]);
+return refuse(validate60, instancePath+"/owner", 1);
 }
 }
 var valid0 = true;
@@ -14548,7 +14548,7 @@ var valid0 = true;
 if(valid0){
 if(data.changeOwner !== undefined){
 if(typeof data.changeOwner !== "boolean"){
-return refuse(validate60, instancePath+"/changeOwner", texts[28]);
+return refuse(validate60, instancePath+"/changeOwner", 28);
 }
 var valid0 = true;
 }
@@ -14561,11 +14561,11 @@ let data3 = data.encoding;
 if(true){
 if(isString(data3)){
 if(!pattern189.test(data3)){
-return refuse(validate60, instancePath+"/encoding", texts[167]);
+return refuse(validate60, instancePath+"/encoding", 167);
 }
 }
 else {
-return refuse(validate60, instancePath+"/encoding", texts[1]);
+return refuse(validate60, instancePath+"/encoding", 1);
 }
 }
 var valid0 = true;
@@ -14579,21 +14579,21 @@ let data4 = data.locale;
 if(true){
 if(isString(data4)){
 if(!pattern80.test(data4)){
-return refuse(validate60, instancePath+"/locale", texts[100]);
+return refuse(validate60, instancePath+"/locale", 100);
 }
 else {
 if(isLonger(data4, 63)){
-return refuse(validate60, instancePath+"/locale", texts[166]);
+return refuse(validate60, instancePath+"/locale", 166);
 }
 else {
 if(data4.length < 1){
-return refuse(validate60, instancePath+"/locale", texts[21]);
+return refuse(validate60, instancePath+"/locale", 21);
 }
 }
 }
 }
 else {
-return refuse(validate60, instancePath+"/locale", texts[1]);
+return refuse(validate60, instancePath+"/locale", 1);
 }
 }
 var valid0 = true;
@@ -14608,7 +14608,7 @@ if(true){
 if(isTable(data5)){
 for(const key1 in data5){
 if(!(((((((key1 === "host") || (key1 === "port")) || (key1 === "user")) || (key1 === "passwordFile")) || (key1 === "sslMode")) || (key1 === "authority")) || (key1 === "service"))){
-return refuse(validate60, instancePath+"/server", texts[0]);
+return refuse(validate60, instancePath+"/server", 0);
 break;
 }
 }
@@ -14618,16 +14618,16 @@ let data6 = data5.host;
 if(true){
 if(isString(data6)){
 if(isLonger(data6, 255)){
-return refuse(validate60, instancePath+"/server/host", texts[37]);
+return refuse(validate60, instancePath+"/server/host", 37);
 }
 else {
 if(data6.length < 1){
-return refuse(validate60, instancePath+"/server/host", texts[21]);
+return refuse(validate60, instancePath+"/server/host", 21);
 }
 }
 }
 else {
-return refuse(validate60, instancePath+"/server/host", texts[1]);
+return refuse(validate60, instancePath+"/server/host", 1);
 }
 }
 var valid1 = true;
@@ -14639,16 +14639,16 @@ if(valid1){
 if(data5.port !== undefined){
 let data7 = data5.port;
 if(!(isInteger(data7))){
-return refuse(validate60, instancePath+"/server/port", texts[3]);
+return refuse(validate60, instancePath+"/server/port", 3);
 }
 if(true){
 if(isNumber(data7)){
 if(data7 > 65535 || isNaN(data7)){
-return refuse(validate60, instancePath+"/server/port", texts[38]);
+return refuse(validate60, instancePath+"/server/port", 38);
 }
 else {
 if(data7 < 1 || isNaN(data7)){
-return refuse(validate60, instancePath+"/server/port", texts[5]);
+return refuse(validate60, instancePath+"/server/port", 5);
 }
 }
 }
@@ -14664,21 +14664,21 @@ let data8 = data5.user;
 if(true){
 if(isString(data8)){
 if(!pattern80.test(data8)){
-return refuse(validate60, instancePath+"/server/user", texts[100]);
+return refuse(validate60, instancePath+"/server/user", 100);
 }
 else {
 if(isLonger(data8, 63)){
-return refuse(validate60, instancePath+"/server/user", texts[166]);
+return refuse(validate60, instancePath+"/server/user", 166);
 }
 else {
 if(data8.length < 1){
-return refuse(validate60, instancePath+"/server/user", texts[21]);
+return refuse(validate60, instancePath+"/server/user", 21);
 }
 }
 }
 }
 else {
-return refuse(validate60, instancePath+"/server/user", texts[1]);
+return refuse(validate60, instancePath+"/server/user", 1);
 }
 }
 var valid1 = true;
@@ -14692,16 +14692,16 @@ let data9 = data5.passwordFile;
 if(true){
 if(isString(data9)){
 if(!pattern38.test(data9)){
-return refuse(validate60, instancePath+"/server/passwordFile", texts[65]);
+return refuse(validate60, instancePath+"/server/passwordFile", 65);
 }
 else {
 if(isLonger(data9, 4096)){
-return refuse(validate60, instancePath+"/server/passwordFile", texts[33]);
+return refuse(validate60, instancePath+"/server/passwordFile", 33);
 }
 }
 }
 else {
-return refuse(validate60, instancePath+"/server/passwordFile", texts[1]);
+return refuse(validate60, instancePath+"/server/passwordFile", 1);
 }
 }
 var valid1 = true;
@@ -14713,10 +14713,10 @@ if(valid1){
 if(data5.sslMode !== undefined){
 let data10 = data5.sslMode;
 if(!isString(data10)){
-return refuse(validate60, instancePath+"/server/sslMode", texts[1]);
+return refuse(validate60, instancePath+"/server/sslMode", 1);
 }
 if(!(((((data10 === "disable") || (data10 === "prefer")) || (data10 === "require")) || (data10 === "verify-ca")) || (data10 === "verify-full"))){
-return refuse(validate60, instancePath+"/server/sslMode", texts[43]);
+return refuse(validate60, instancePath+"/server/sslMode", 43);
 }
 var valid1 = true;
 }
@@ -14729,16 +14729,16 @@ let data11 = data5.authority;
 if(true){
 if(isString(data11)){
 if(!pattern38.test(data11)){
-return refuse(validate60, instancePath+"/server/authority", texts[65]);
+return refuse(validate60, instancePath+"/server/authority", 65);
 }
 else {
 if(isLonger(data11, 4096)){
-return refuse(validate60, instancePath+"/server/authority", texts[33]);
+return refuse(validate60, instancePath+"/server/authority", 33);
 }
 }
 }
 else {
-return refuse(validate60, instancePath+"/server/authority", texts[1]);
+return refuse(validate60, instancePath+"/server/authority", 1);
 }
 }
 var valid1 = true;
@@ -14752,21 +14752,21 @@ let data12 = data5.service;
 if(true){
 if(isString(data12)){
 if(!pattern80.test(data12)){
-return refuse(validate60, instancePath+"/server/service", texts[100]);
+return refuse(validate60, instancePath+"/server/service", 100);
 }
 else {
 if(isLonger(data12, 63)){
-return refuse(validate60, instancePath+"/server/service", texts[166]);
+return refuse(validate60, instancePath+"/server/service", 166);
 }
 else {
 if(data12.length < 1){
-return refuse(validate60, instancePath+"/server/service", texts[21]);
+return refuse(validate60, instancePath+"/server/service", 21);
 }
 }
 }
 }
 else {
-return refuse(validate60, instancePath+"/server/service", texts[1]);
+return refuse(validate60, instancePath+"/server/service", 1);
 }
 }
 var valid1 = true;
@@ -14783,7 +14783,7 @@ var valid1 = true;
 }
 }
 else {
-return refuse(validate60, instancePath+"/server", texts[18]);
+return refuse(validate60, instancePath+"/server", 18);
 }
 }
 var valid0 = true;
@@ -14800,7 +14800,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate60, instancePath, texts[18]);
+return refuse(validate60, instancePath, 18);
 }
 }
 validate60.errors = vErrors;
@@ -14822,7 +14822,7 @@ return refuse(validate61, instancePath, lacking(missing0));
 else {
 for(const key0 in data){
 if(!((((key0 === "name") || (key0 === "database")) || (key0 === "version")) || (key0 === "server"))){
-return refuse(validate61, instancePath, texts[0]);
+return refuse(validate61, instancePath, 0);
 break;
 }
 }
@@ -14832,21 +14832,21 @@ let data0 = data.name;
 if(true){
 if(isString(data0)){
 if(!pattern80.test(data0)){
-return refuse(validate61, instancePath+"/name", texts[100]);
+return refuse(validate61, instancePath+"/name", 100);
 }
 else {
 if(isLonger(data0, 63)){
-return refuse(validate61, instancePath+"/name", texts[166]);
+return refuse(validate61, instancePath+"/name", 166);
 }
 else {
 if(data0.length < 1){
-return refuse(validate61, instancePath+"/name", texts[21]);
+return refuse(validate61, instancePath+"/name", 21);
 }
 }
 }
 }
 else {
-return refuse(validate61, instancePath+"/name", texts[1]);
+return refuse(validate61, instancePath+"/name", 1);
 }
 }
 var valid0 = true;
@@ -14860,21 +14860,21 @@ let data1 = data.database;
 if(true){
 if(isString(data1)){
 if(!pattern80.test(data1)){
-return refuse(validate61, instancePath+"/database", texts[100]);
+return refuse(validate61, instancePath+"/database", 100);
 }
 else {
 if(isLonger(data1, 63)){
-return refuse(validate61, instancePath+"/database", texts[166]);
+return refuse(validate61, instancePath+"/database", 166);
 }
 else {
 if(data1.length < 1){
-return refuse(validate61, instancePath+"/database", texts[21]);
+return refuse(validate61, instancePath+"/database", 21);
 }
 }
 }
 }
 else {
-return refuse(validate61, instancePath+"/database", texts[1]);
+return refuse(validate61, instancePath+"/database", 1);
 }
 }
 var valid0 = true;
@@ -14888,21 +14888,21 @@ let data2 = data.version;
 if(true){
 if(isString(data2)){
 if(!pattern80.test(data2)){
-return refuse(validate61, instancePath+"/version", texts[100]);
+return refuse(validate61, instancePath+"/version", 100);
 }
 else {
 if(isLonger(data2, 63)){
-return refuse(validate61, instancePath+"/version", texts[166]);
+return refuse(validate61, instancePath+"/version", 166);
 }
 else {
 if(data2.length < 1){
-return refuse(validate61, instancePath+"/version", texts[21]);
+return refuse(validate61, instancePath+"/version", 21);
 }
 }
 }
 }
 else {
-return refuse(validate61, instancePath+"/version", texts[1]);
+return refuse(validate61, instancePath+"/version", 1);
 }
 }
 var valid0 = true;
@@ -14917,7 +14917,7 @@ if(true){
 if(isTable(data3)){
 for(const key1 in data3){
 if(!(((((((key1 === "host") || (key1 === "port")) || (key1 === "user")) || (key1 === "passwordFile")) || (key1 === "sslMode")) || (key1 === "authority")) || (key1 === "service"))){
-return refuse(validate61, instancePath+"/server", texts[0]);
+return refuse(validate61, instancePath+"/server", 0);
 break;
 }
 }
@@ -14927,16 +14927,16 @@ let data4 = data3.host;
 if(true){
 if(isString(data4)){
 if(isLonger(data4, 255)){
-return refuse(validate61, instancePath+"/server/host", texts[37]);
+return refuse(validate61, instancePath+"/server/host", 37);
 }
 else {
 if(data4.length < 1){
-return refuse(validate61, instancePath+"/server/host", texts[21]);
+return refuse(validate61, instancePath+"/server/host", 21);
 }
 }
 }
 else {
-return refuse(validate61, instancePath+"/server/host", texts[1]);
+return refuse(validate61, instancePath+"/server/host", 1);
 }
 }
 var valid1 = true;
@@ -14948,16 +14948,16 @@ if(valid1){
 if(data3.port !== undefined){
 let data5 = data3.port;
 if(!(isInteger(data5))){
-return refuse(validate61, instancePath+"/server/port", texts[3]);
+return refuse(validate61, instancePath+"/server/port", 3);
 }
 if(true){
 if(isNumber(data5)){
 if(data5 > 65535 || isNaN(data5)){
-return refuse(validate61, instancePath+"/server/port", texts[38]);
+return refuse(validate61, instancePath+"/server/port", 38);
 }
 else {
 if(data5 < 1 || isNaN(data5)){
-return refuse(validate61, instancePath+"/server/port", texts[5]);
+return refuse(validate61, instancePath+"/server/port", 5);
 }
 }
 }
@@ -14973,21 +14973,21 @@ let data6 = data3.user;
 if(true){
 if(isString(data6)){
 if(!pattern80.test(data6)){
-return refuse(validate61, instancePath+"/server/user", texts[100]);
+return refuse(validate61, instancePath+"/server/user", 100);
 }
 else {
 if(isLonger(data6, 63)){
-return refuse(validate61, instancePath+"/server/user", texts[166]);
+return refuse(validate61, instancePath+"/server/user", 166);
 }
 else {
 if(data6.length < 1){
-return refuse(validate61, instancePath+"/server/user", texts[21]);
+return refuse(validate61, instancePath+"/server/user", 21);
 }
 }
 }
 }
 else {
-return refuse(validate61, instancePath+"/server/user", texts[1]);
+return refuse(validate61, instancePath+"/server/user", 1);
 }
 }
 var valid1 = true;
@@ -15001,16 +15001,16 @@ let data7 = data3.passwordFile;
 if(true){
 if(isString(data7)){
 if(!pattern38.test(data7)){
-return refuse(validate61, instancePath+"/server/passwordFile", texts[65]);
+return refuse(validate61, instancePath+"/server/passwordFile", 65);
 }
 else {
 if(isLonger(data7, 4096)){
-return refuse(validate61, instancePath+"/server/passwordFile", texts[33]);
+return refuse(validate61, instancePath+"/server/passwordFile", 33);
 }
 }
 }
 else {
-return refuse(validate61, instancePath+"/server/passwordFile", texts[1]);
+return refuse(validate61, instancePath+"/server/passwordFile", 1);
 }
 }
 var valid1 = true;
@@ -15022,10 +15022,10 @@ if(valid1){
 if(data3.sslMode !== undefined){
 let data8 = data3.sslMode;
 if(!isString(data8)){
-return refuse(validate61, instancePath+"/server/sslMode", texts[1]);
+return refuse(validate61, instancePath+"/server/sslMode", 1);
 }
 if(!(((((data8 === "disable") || (data8 === "prefer")) || (data8 === "require")) || (data8 === "verify-ca")) || (data8 === "verify-full"))){
-return refuse(validate61, instancePath+"/server/sslMode", texts[43]);
+return refuse(validate61, instancePath+"/server/sslMode", 43);
 }
 var valid1 = true;
 }
@@ -15038,16 +15038,16 @@ let data9 = data3.authority;
 if(true){
 if(isString(data9)){
 if(!pattern38.test(data9)){
-return refuse(validate61, instancePath+"/server/authority", texts[65]);
+return refuse(validate61, instancePath+"/server/authority", 65);
 }
 else {
 if(isLonger(data9, 4096)){
-return refuse(validate61, instancePath+"/server/authority", texts[33]);
+return refuse(validate61, instancePath+"/server/authority", 33);
 }
 }
 }
 else {
-return refuse(validate61, instancePath+"/server/authority", texts[1]);
+return refuse(validate61, instancePath+"/server/authority", 1);
 }
 }
 var valid1 = true;
@@ -15061,21 +15061,21 @@ let data10 = data3.service;
 if(true){
 if(isString(data10)){
 if(!pattern80.test(data10)){
-return refuse(validate61, instancePath+"/server/service", texts[100]);
+return refuse(validate61, instancePath+"/server/service", 100);
 }
 else {
 if(isLonger(data10, 63)){
-return refuse(validate61, instancePath+"/server/service", texts[166]);
+return refuse(validate61, instancePath+"/server/service", 166);
 }
 else {
 if(data10.length < 1){
-return refuse(validate61, instancePath+"/server/service", texts[21]);
+return refuse(validate61, instancePath+"/server/service", 21);
 }
 }
 }
 }
 else {
-return refuse(validate61, instancePath+"/server/service", texts[1]);
+return refuse(validate61, instancePath+"/server/service", 1);
 }
 }
 var valid1 = true;
@@ -15092,7 +15092,7 @@ var valid1 = true;
 }
 }
 else {
-return refuse(validate61, instancePath+"/server", texts[18]);
+return refuse(validate61, instancePath+"/server", 18);
 }
 }
 var valid0 = true;
@@ -15107,7 +15107,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate61, instancePath, texts[18]);
+return refuse(validate61, instancePath, 18);
 }
 }
 validate61.errors = vErrors;
@@ -15132,7 +15132,7 @@ return refuse(validate62, instancePath, lacking(missing0));
 else {
 for(const key0 in data){
 if(!(((((((key0 === "user") || (key0 === "privilege")) || (key0 === "on")) || (key0 === "database")) || (key0 === "schema")) || (key0 === "role")) || (key0 === "server"))){
-return refuse(validate62, instancePath, texts[0]);
+return refuse(validate62, instancePath, 0);
 break;
 }
 }
@@ -15142,21 +15142,21 @@ let data0 = data.user;
 if(true){
 if(isString(data0)){
 if(!pattern80.test(data0)){
-return refuse(validate62, instancePath+"/user", texts[100]);
+return refuse(validate62, instancePath+"/user", 100);
 }
 else {
 if(isLonger(data0, 63)){
-return refuse(validate62, instancePath+"/user", texts[166]);
+return refuse(validate62, instancePath+"/user", 166);
 }
 else {
 if(data0.length < 1){
-return refuse(validate62, instancePath+"/user", texts[21]);
+return refuse(validate62, instancePath+"/user", 21);
 }
 }
 }
 }
 else {
-return refuse(validate62, instancePath+"/user", texts[1]);
+return refuse(validate62, instancePath+"/user", 1);
 }
 }
 var valid0 = true;
@@ -15168,10 +15168,10 @@ if(valid0){
 if(data.privilege !== undefined){
 let data1 = data.privilege;
 if(!isString(data1)){
-return refuse(validate62, instancePath+"/privilege", texts[1]);
+return refuse(validate62, instancePath+"/privilege", 1);
 }
 if(!(((((((((((data1 === "CONNECT") || (data1 === "CREATE")) || (data1 === "TEMPORARY")) || (data1 === "USAGE")) || (data1 === "SELECT")) || (data1 === "INSERT")) || (data1 === "UPDATE")) || (data1 === "DELETE")) || (data1 === "TRUNCATE")) || (data1 === "REFERENCES")) || (data1 === "TRIGGER"))){
-return refuse(validate62, instancePath+"/privilege", texts[43]);
+return refuse(validate62, instancePath+"/privilege", 43);
 }
 var valid0 = true;
 }
@@ -15182,10 +15182,10 @@ if(valid0){
 if(data.on !== undefined){
 let data2 = data.on;
 if(!isString(data2)){
-return refuse(validate62, instancePath+"/on", texts[1]);
+return refuse(validate62, instancePath+"/on", 1);
 }
 if(!((((data2 === "database") || (data2 === "schema")) || (data2 === "tables")) || (data2 === "sequences"))){
-return refuse(validate62, instancePath+"/on", texts[43]);
+return refuse(validate62, instancePath+"/on", 43);
 }
 var valid0 = true;
 }
@@ -15198,21 +15198,21 @@ let data3 = data.database;
 if(true){
 if(isString(data3)){
 if(!pattern80.test(data3)){
-return refuse(validate62, instancePath+"/database", texts[100]);
+return refuse(validate62, instancePath+"/database", 100);
 }
 else {
 if(isLonger(data3, 63)){
-return refuse(validate62, instancePath+"/database", texts[166]);
+return refuse(validate62, instancePath+"/database", 166);
 }
 else {
 if(data3.length < 1){
-return refuse(validate62, instancePath+"/database", texts[21]);
+return refuse(validate62, instancePath+"/database", 21);
 }
 }
 }
 }
 else {
-return refuse(validate62, instancePath+"/database", texts[1]);
+return refuse(validate62, instancePath+"/database", 1);
 }
 }
 var valid0 = true;
@@ -15225,21 +15225,21 @@ let data4 = data.schema;
 if(true){
 if(isString(data4)){
 if(!pattern80.test(data4)){
-return refuse(validate62, instancePath+"/schema", texts[100]);
+return refuse(validate62, instancePath+"/schema", 100);
 }
 else {
 if(isLonger(data4, 63)){
-return refuse(validate62, instancePath+"/schema", texts[166]);
+return refuse(validate62, instancePath+"/schema", 166);
 }
 else {
 if(data4.length < 1){
-return refuse(validate62, instancePath+"/schema", texts[21]);
+return refuse(validate62, instancePath+"/schema", 21);
 }
 }
 }
 }
 else {
-return refuse(validate62, instancePath+"/schema", texts[1]);
+return refuse(validate62, instancePath+"/schema", 1);
 }
 }
 var valid0 = true;
@@ -15249,21 +15249,21 @@ let data5 = data.role;
 if(true){
 if(isString(data5)){
 if(!pattern80.test(data5)){
-return refuse(validate62, instancePath+"/role", texts[100]);
+return refuse(validate62, instancePath+"/role", 100);
 }
 else {
 if(isLonger(data5, 63)){
-return refuse(validate62, instancePath+"/role", texts[166]);
+return refuse(validate62, instancePath+"/role", 166);
 }
 else {
 if(data5.length < 1){
-return refuse(validate62, instancePath+"/role", texts[21]);
+return refuse(validate62, instancePath+"/role", 21);
 }
 }
 }
 }
 else {
-return refuse(validate62, instancePath+"/role", texts[1]);
+return refuse(validate62, instancePath+"/role", 1);
 }
 }
 var valid0 = true;
@@ -15278,7 +15278,7 @@ if(true){
 if(isTable(data6)){
 for(const key1 in data6){
 if(!(((((((key1 === "host") || (key1 === "port")) || (key1 === "user")) || (key1 === "passwordFile")) || (key1 === "sslMode")) || (key1 === "authority")) || (key1 === "service"))){
-return refuse(validate62, instancePath+"/server", texts[0]);
+return refuse(validate62, instancePath+"/server", 0);
 break;
 }
 }
@@ -15288,16 +15288,16 @@ let data7 = data6.host;
 if(true){
 if(isString(data7)){
 if(isLonger(data7, 255)){
-return refuse(validate62, instancePath+"/server/host", texts[37]);
+return refuse(validate62, instancePath+"/server/host", 37);
 }
 else {
 if(data7.length < 1){
-return refuse(validate62, instancePath+"/server/host", texts[21]);
+return refuse(validate62, instancePath+"/server/host", 21);
 }
 }
 }
 else {
-return refuse(validate62, instancePath+"/server/host", texts[1]);
+return refuse(validate62, instancePath+"/server/host", 1);
 }
 }
 var valid1 = true;
@@ -15309,16 +15309,16 @@ if(valid1){
 if(data6.port !== undefined){
 let data8 = data6.port;
 if(!(isInteger(data8))){
-return refuse(validate62, instancePath+"/server/port", texts[3]);
+return refuse(validate62, instancePath+"/server/port", 3);
 }
 if(true){
 if(isNumber(data8)){
 if(data8 > 65535 || isNaN(data8)){
-return refuse(validate62, instancePath+"/server/port", texts[38]);
+return refuse(validate62, instancePath+"/server/port", 38);
 }
 else {
 if(data8 < 1 || isNaN(data8)){
-return refuse(validate62, instancePath+"/server/port", texts[5]);
+return refuse(validate62, instancePath+"/server/port", 5);
 }
 }
 }
@@ -15334,21 +15334,21 @@ let data9 = data6.user;
 if(true){
 if(isString(data9)){
 if(!pattern80.test(data9)){
-return refuse(validate62, instancePath+"/server/user", texts[100]);
+return refuse(validate62, instancePath+"/server/user", 100);
 }
 else {
 if(isLonger(data9, 63)){
-return refuse(validate62, instancePath+"/server/user", texts[166]);
+return refuse(validate62, instancePath+"/server/user", 166);
 }
 else {
 if(data9.length < 1){
-return refuse(validate62, instancePath+"/server/user", texts[21]);
+return refuse(validate62, instancePath+"/server/user", 21);
 }
 }
 }
 }
 else {
-return refuse(validate62, instancePath+"/server/user", texts[1]);
+return refuse(validate62, instancePath+"/server/user", 1);
 }
 }
 var valid1 = true;
@@ -15362,16 +15362,16 @@ let data10 = data6.passwordFile;
 if(true){
 if(isString(data10)){
 if(!pattern38.test(data10)){
-return refuse(validate62, instancePath+"/server/passwordFile", texts[65]);
+return refuse(validate62, instancePath+"/server/passwordFile", 65);
 }
 else {
 if(isLonger(data10, 4096)){
-return refuse(validate62, instancePath+"/server/passwordFile", texts[33]);
+return refuse(validate62, instancePath+"/server/passwordFile", 33);
 }
 }
 }
 else {
-return refuse(validate62, instancePath+"/server/passwordFile", texts[1]);
+return refuse(validate62, instancePath+"/server/passwordFile", 1);
 }
 }
 var valid1 = true;
@@ -15383,10 +15383,10 @@ if(valid1){
 if(data6.sslMode !== undefined){
 let data11 = data6.sslMode;
 if(!isString(data11)){
-return refuse(validate62, instancePath+"/server/sslMode", texts[1]);
+return refuse(validate62, instancePath+"/server/sslMode", 1);
 }
 if(!(((((data11 === "disable") || (data11 === "prefer")) || (data11 === "require")) || (data11 === "verify-ca")) || (data11 === "verify-full"))){
-return refuse(validate62, instancePath+"/server/sslMode", texts[43]);
+return refuse(validate62, instancePath+"/server/sslMode", 43);
 }
 var valid1 = true;
 }
@@ -15399,16 +15399,16 @@ let data12 = data6.authority;
 if(true){
 if(isString(data12)){
 if(!pattern38.test(data12)){
-return refuse(validate62, instancePath+"/server/authority", texts[65]);
+return refuse(validate62, instancePath+"/server/authority", 65);
 }
 else {
 if(isLonger(data12, 4096)){
-return refuse(validate62, instancePath+"/server/authority", texts[33]);
+return refuse(validate62, instancePath+"/server/authority", 33);
 }
 }
 }
 else {
-return refuse(validate62, instancePath+"/server/authority", texts[1]);
+return refuse(validate62, instancePath+"/server/authority", 1);
 }
 }
 var valid1 = true;
@@ -15422,21 +15422,21 @@ let data13 = data6.service;
 if(true){
 if(isString(data13)){
 if(!pattern80.test(data13)){
-return refuse(validate62, instancePath+"/server/service", texts[100]);
+return refuse(validate62, instancePath+"/server/service", 100);
 }
 else {
 if(isLonger(data13, 63)){
-return refuse(validate62, instancePath+"/server/service", texts[166]);
+return refuse(validate62, instancePath+"/server/service", 166);
 }
 else {
 if(data13.length < 1){
-return refuse(validate62, instancePath+"/server/service", texts[21]);
+return refuse(validate62, instancePath+"/server/service", 21);
 }
 }
 }
 }
 else {
-return refuse(validate62, instancePath+"/server/service", texts[1]);
+return refuse(validate62, instancePath+"/server/service", 1);
 }
 }
 var valid1 = true;
@@ -15453,7 +15453,7 @@ var valid1 = true;
 }
 }
 else {
-return refuse(validate62, instancePath+"/server", texts[18]);
+return refuse(validate62, instancePath+"/server", 18);
 }
 }
 var valid0 = true;
@@ -15471,7 +15471,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate62, instancePath, texts[18]);
+return refuse(validate62, instancePath, 18);
 }
 }
 validate62.errors = vErrors;
@@ -15496,7 +15496,7 @@ return refuse(validate63, instancePath, lacking(missing0));
 else {
 for(const key0 in data){
 if(!(((((((key0 === "name") || (key0 === "password")) || (key0 === "login")) || (key0 === "superuser")) || (key0 === "createDatabases")) || (key0 === "replication")) || (key0 === "server"))){
-return refuse(validate63, instancePath, texts[0]);
+return refuse(validate63, instancePath, 0);
 break;
 }
 }
@@ -15506,21 +15506,21 @@ let data0 = data.name;
 if(true){
 if(isString(data0)){
 if(!pattern80.test(data0)){
-return refuse(validate63, instancePath+"/name", texts[100]);
+return refuse(validate63, instancePath+"/name", 100);
 }
 else {
 if(isLonger(data0, 63)){
-return refuse(validate63, instancePath+"/name", texts[166]);
+return refuse(validate63, instancePath+"/name", 166);
 }
 else {
 if(data0.length < 1){
-return refuse(validate63, instancePath+"/name", texts[21]);
+return refuse(validate63, instancePath+"/name", 21);
 }
 }
 }
 }
 else {
-return refuse(validate63, instancePath+"/name", texts[1]);
+return refuse(validate63, instancePath+"/name", 1);
 }
 }
 var valid0 = true;
@@ -15534,16 +15534,16 @@ let data1 = data.password;
 if(true){
 if(isString(data1)){
 if(isLonger(data1, 1024)){
-return refuse(validate63, instancePath+"/password", texts[46]);
+return refuse(validate63, instancePath+"/password", 46);
 }
 else {
 if(data1.length < 1){
-return refuse(validate63, instancePath+"/password", texts[21]);
+return refuse(validate63, instancePath+"/password", 21);
 }
 }
 }
 else {
-return refuse(validate63, instancePath+"/password", texts[1]);
+return refuse(validate63, instancePath+"/password", 1);
 }
 }
 var valid0 = true;
@@ -15553,13 +15553,13 @@ var valid0 = true;
 }
 if(valid0){
 if(typeof data.login !== "boolean"){
-return refuse(validate63, instancePath+"/login", texts[28]);
+return refuse(validate63, instancePath+"/login", 28);
 }
 var valid0 = true;
 if(valid0){
 if(data.superuser !== undefined){
 if(typeof data.superuser !== "boolean"){
-return refuse(validate63, instancePath+"/superuser", texts[28]);
+return refuse(validate63, instancePath+"/superuser", 28);
 }
 var valid0 = true;
 }
@@ -15569,7 +15569,7 @@ var valid0 = true;
 if(valid0){
 if(data.createDatabases !== undefined){
 if(typeof data.createDatabases !== "boolean"){
-return refuse(validate63, instancePath+"/createDatabases", texts[28]);
+return refuse(validate63, instancePath+"/createDatabases", 28);
 }
 var valid0 = true;
 }
@@ -15579,7 +15579,7 @@ var valid0 = true;
 if(valid0){
 if(data.replication !== undefined){
 if(typeof data.replication !== "boolean"){
-return refuse(validate63, instancePath+"/replication", texts[28]);
+return refuse(validate63, instancePath+"/replication", 28);
 }
 var valid0 = true;
 }
@@ -15593,7 +15593,7 @@ if(true){
 if(isTable(data6)){
 for(const key1 in data6){
 if(!(((((((key1 === "host") || (key1 === "port")) || (key1 === "user")) || (key1 === "passwordFile")) || (key1 === "sslMode")) || (key1 === "authority")) || (key1 === "service"))){
-return refuse(validate63, instancePath+"/server", texts[0]);
+return refuse(validate63, instancePath+"/server", 0);
 break;
 }
 }
@@ -15603,16 +15603,16 @@ let data7 = data6.host;
 if(true){
 if(isString(data7)){
 if(isLonger(data7, 255)){
-return refuse(validate63, instancePath+"/server/host", texts[37]);
+return refuse(validate63, instancePath+"/server/host", 37);
 }
 else {
 if(data7.length < 1){
-return refuse(validate63, instancePath+"/server/host", texts[21]);
+return refuse(validate63, instancePath+"/server/host", 21);
 }
 }
 }
 else {
-return refuse(validate63, instancePath+"/server/host", texts[1]);
+return refuse(validate63, instancePath+"/server/host", 1);
 }
 }
 var valid1 = true;
@@ -15624,16 +15624,16 @@ if(valid1){
 if(data6.port !== undefined){
 let data8 = data6.port;
 if(!(isInteger(data8))){
-return refuse(validate63, instancePath+"/server/port", texts[3]);
+return refuse(validate63, instancePath+"/server/port", 3);
 }
 if(true){
 if(isNumber(data8)){
 if(data8 > 65535 || isNaN(data8)){
-return refuse(validate63, instancePath+"/server/port", texts[38]);
+return refuse(validate63, instancePath+"/server/port", 38);
 }
 else {
 if(data8 < 1 || isNaN(data8)){
-return refuse(validate63, instancePath+"/server/port", texts[5]);
+return refuse(validate63, instancePath+"/server/port", 5);
 }
 }
 }
@@ -15649,21 +15649,21 @@ let data9 = data6.user;
 if(true){
 if(isString(data9)){
 if(!pattern80.test(data9)){
-return refuse(validate63, instancePath+"/server/user", texts[100]);
+return refuse(validate63, instancePath+"/server/user", 100);
 }
 else {
 if(isLonger(data9, 63)){
-return refuse(validate63, instancePath+"/server/user", texts[166]);
+return refuse(validate63, instancePath+"/server/user", 166);
 }
 else {
 if(data9.length < 1){
-return refuse(validate63, instancePath+"/server/user", texts[21]);
+return refuse(validate63, instancePath+"/server/user", 21);
 }
 }
 }
 }
 else {
-return refuse(validate63, instancePath+"/server/user", texts[1]);
+return refuse(validate63, instancePath+"/server/user", 1);
 }
 }
 var valid1 = true;
@@ -15677,16 +15677,16 @@ let data10 = data6.passwordFile;
 if(true){
 if(isString(data10)){
 if(!pattern38.test(data10)){
-return refuse(validate63, instancePath+"/server/passwordFile", texts[65]);
+return refuse(validate63, instancePath+"/server/passwordFile", 65);
 }
 else {
 if(isLonger(data10, 4096)){
-return refuse(validate63, instancePath+"/server/passwordFile", texts[33]);
+return refuse(validate63, instancePath+"/server/passwordFile", 33);
 }
 }
 }
 else {
-return refuse(validate63, instancePath+"/server/passwordFile", texts[1]);
+return refuse(validate63, instancePath+"/server/passwordFile", 1);
 }
 }
 var valid1 = true;
@@ -15698,10 +15698,10 @@ if(valid1){
 if(data6.sslMode !== undefined){
 let data11 = data6.sslMode;
 if(!isString(data11)){
-return refuse(validate63, instancePath+"/server/sslMode", texts[1]);
+return refuse(validate63, instancePath+"/server/sslMode", 1);
 }
 if(!(((((data11 === "disable") || (data11 === "prefer")) || (data11 === "require")) || (data11 === "verify-ca")) || (data11 === "verify-full"))){
-return refuse(validate63, instancePath+"/server/sslMode", texts[43]);
+return refuse(validate63, instancePath+"/server/sslMode", 43);
 }
 var valid1 = true;
 }
@@ -15714,16 +15714,16 @@ let data12 = data6.authority;
 if(true){
 if(isString(data12)){
 if(!pattern38.test(data12)){
-return refuse(validate63, instancePath+"/server/authority", texts[65]);
+return refuse(validate63, instancePath+"/server/authority", 65);
 }
 else {
 if(isLonger(data12, 4096)){
-return refuse(validate63, instancePath+"/server/authority", texts[33]);
+return refuse(validate63, instancePath+"/server/authority", 33);
 }
 }
 }
 else {
-return refuse(validate63, instancePath+"/server/authority", texts[1]);
+return refuse(validate63, instancePath+"/server/authority", 1);
 }
 }
 var valid1 = true;
@@ -15737,21 +15737,21 @@ let data13 = data6.service;
 if(true){
 if(isString(data13)){
 if(!pattern80.test(data13)){
-return refuse(validate63, instancePath+"/server/service", texts[100]);
+return refuse(validate63, instancePath+"/server/service", 100);
 }
 else {
 if(isLonger(data13, 63)){
-return refuse(validate63, instancePath+"/server/service", texts[166]);
+return refuse(validate63, instancePath+"/server/service", 166);
 }
 else {
 if(data13.length < 1){
-return refuse(validate63, instancePath+"/server/service", texts[21]);
+return refuse(validate63, instancePath+"/server/service", 21);
 }
 }
 }
 }
 else {
-return refuse(validate63, instancePath+"/server/service", texts[1]);
+return refuse(validate63, instancePath+"/server/service", 1);
 }
 }
 var valid1 = true;
@@ -15768,7 +15768,7 @@ var valid1 = true;
 }
 }
 else {
-return refuse(validate63, instancePath+"/server", texts[18]);
+return refuse(validate63, instancePath+"/server", 18);
 }
 }
 var valid0 = true;
@@ -15786,7 +15786,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate63, instancePath, texts[18]);
+return refuse(validate63, instancePath, 18);
 }
 }
 validate63.errors = vErrors;
@@ -15815,7 +15815,7 @@ else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!((((((key0 === "path") || (key0 === "packages")) || (key0 === "requirements")) || (key0 === "python")) || (key0 === "user")) || (key0 === "environment"))){
-return refuse(validate64, instancePath, texts[0]);
+return refuse(validate64, instancePath, 0);
 break;
 }
 }
@@ -15826,16 +15826,16 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(isString(data0)){
 if(!pattern38.test(data0)){
-return refuse(validate64, instancePath+"/path", texts[65]);
+return refuse(validate64, instancePath+"/path", 65);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate64, instancePath+"/path", texts[33]);
+return refuse(validate64, instancePath+"/path", 33);
 }
 }
 }
 else {
-return refuse(validate64, instancePath+"/path", texts[1]);
+return refuse(validate64, instancePath+"/path", 1);
 }
 }
 var valid0 = _errs2 === errors;
@@ -15849,7 +15849,7 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(isArray(data1)){
 if(data1.length > 200){
-return refuse(validate64, instancePath+"/packages", texts[23]);
+return refuse(validate64, instancePath+"/packages", 23);
 }
 else {
 var valid1 = true;
@@ -15860,16 +15860,16 @@ const _errs6 = errors;
 if(errors === _errs6){
 if(isString(data2)){
 if(!pattern135.test(data2)){
-return refuse(validate64, instancePath+"/packages/" + i0, texts[133]);
+return refuse(validate64, instancePath+"/packages/" + i0, 133);
 }
 else {
 if(isLonger(data2, 1024)){
-return refuse(validate64, instancePath+"/packages/" + i0, texts[46]);
+return refuse(validate64, instancePath+"/packages/" + i0, 46);
 }
 }
 }
 else {
-return refuse(validate64, instancePath+"/packages/" + i0, texts[1]);
+return refuse(validate64, instancePath+"/packages/" + i0, 1);
 }
 }
 var valid1 = _errs6 === errors;
@@ -15880,7 +15880,7 @@ break;
 }
 }
 else {
-return refuse(validate64, instancePath+"/packages", texts[14]);
+return refuse(validate64, instancePath+"/packages", 14);
 }
 }
 var valid0 = _errs4 === errors;
@@ -15891,16 +15891,16 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(isString(data3)){
 if(!pattern38.test(data3)){
-return refuse(validate64, instancePath+"/requirements", texts[65]);
+return refuse(validate64, instancePath+"/requirements", 65);
 }
 else {
 if(isLonger(data3, 4096)){
-return refuse(validate64, instancePath+"/requirements", texts[33]);
+return refuse(validate64, instancePath+"/requirements", 33);
 }
 }
 }
 else {
-return refuse(validate64, instancePath+"/requirements", texts[1]);
+return refuse(validate64, instancePath+"/requirements", 1);
 }
 }
 var valid0 = _errs8 === errors;
@@ -15914,16 +15914,16 @@ const _errs10 = errors;
 if(errors === _errs10){
 if(isString(data4)){
 if(!pattern38.test(data4)){
-return refuse(validate64, instancePath+"/python", texts[65]);
+return refuse(validate64, instancePath+"/python", 65);
 }
 else {
 if(isLonger(data4, 4096)){
-return refuse(validate64, instancePath+"/python", texts[33]);
+return refuse(validate64, instancePath+"/python", 33);
 }
 }
 }
 else {
-return refuse(validate64, instancePath+"/python", texts[1]);
+return refuse(validate64, instancePath+"/python", 1);
 }
 }
 var valid0 = _errs10 === errors;
@@ -15934,11 +15934,11 @@ const _errs12 = errors;
 if(errors === _errs12){
 if(isString(data5)){
 if(!pattern55.test(data5)){
-return refuse(validate64, instancePath+"/user", texts[82]);
+return refuse(validate64, instancePath+"/user", 82);
 }
 }
 else {
-return refuse(validate64, instancePath+"/user", texts[1]);
+return refuse(validate64, instancePath+"/user", 1);
 }
 }
 var valid0 = _errs12 === errors;
@@ -15957,18 +15957,18 @@ const _errs16 = errors;
 if(errors === _errs16){
 if(isString(key1)){
 if(!pattern72.test(key1)){
-vErrors = noted(vErrors, instancePath+"/environment", texts[97]);
+vErrors = noted(vErrors, instancePath+"/environment", 97);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+"/environment", texts[1]);
+vErrors = noted(vErrors, instancePath+"/environment", 1);
 errors++;
 }
 }
 var valid2 = _errs16 === errors;
 if(!valid2){
-vErrors = noted(vErrors, instancePath+"/environment", texts[59]);
+vErrors = noted(vErrors, instancePath+"/environment", 59);
 errors++;
 validate64.errors = vErrors;
 return false;
@@ -15982,11 +15982,11 @@ const _errs19 = errors;
 if(errors === _errs19){
 if(isString(data7)){
 if(isLonger(data7, 65536)){
-return refuse(validate64, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[27]);
+return refuse(validate64, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), 27);
 }
 }
 else {
-return refuse(validate64, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[1]);
+return refuse(validate64, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid3 = _errs19 === errors;
@@ -15997,7 +15997,7 @@ break;
 }
 }
 else {
-return refuse(validate64, instancePath+"/environment", texts[18]);
+return refuse(validate64, instancePath+"/environment", 18);
 }
 }
 var valid0 = _errs14 === errors;
@@ -16014,7 +16014,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate64, instancePath, texts[18]);
+return refuse(validate64, instancePath, 18);
 }
 }
 validate64.errors = vErrors;
@@ -16043,7 +16043,7 @@ return refuse(validate65, instancePath, lacking(missing0));
 else {
 for(const key0 in data){
 if(!(((((key0 === "name") || (key0 === "when")) || (key0 === "path")) || (key0 === "command")) || (key0 === "quietWithinMs"))){
-return refuse(validate65, instancePath, texts[0]);
+return refuse(validate65, instancePath, 0);
 break;
 }
 }
@@ -16053,16 +16053,16 @@ let data0 = data.name;
 if(true){
 if(isString(data0)){
 if(!pattern221.test(data0)){
-return refuse(validate65, instancePath+"/name", texts[168]);
+return refuse(validate65, instancePath+"/name", 168);
 }
 else {
 if(isLonger(data0, 200)){
-return refuse(validate65, instancePath+"/name", texts[25]);
+return refuse(validate65, instancePath+"/name", 25);
 }
 }
 }
 else {
-return refuse(validate65, instancePath+"/name", texts[1]);
+return refuse(validate65, instancePath+"/name", 1);
 }
 }
 var valid0 = true;
@@ -16073,10 +16073,10 @@ var valid0 = true;
 if(valid0){
 let data1 = data.when;
 if(!isString(data1)){
-return refuse(validate65, instancePath+"/when", texts[1]);
+return refuse(validate65, instancePath+"/when", 1);
 }
 if(!((data1 === "required") || (data1 === "once"))){
-return refuse(validate65, instancePath+"/when", texts[43]);
+return refuse(validate65, instancePath+"/when", 43);
 }
 var valid0 = true;
 if(valid0){
@@ -16085,16 +16085,16 @@ let data2 = data.path;
 if(true){
 if(isString(data2)){
 if(!pattern38.test(data2)){
-return refuse(validate65, instancePath+"/path", texts[65]);
+return refuse(validate65, instancePath+"/path", 65);
 }
 else {
 if(isLonger(data2, 4096)){
-return refuse(validate65, instancePath+"/path", texts[33]);
+return refuse(validate65, instancePath+"/path", 33);
 }
 }
 }
 else {
-return refuse(validate65, instancePath+"/path", texts[1]);
+return refuse(validate65, instancePath+"/path", 1);
 }
 }
 var valid0 = true;
@@ -16108,11 +16108,11 @@ let data3 = data.command;
 if(true){
 if(isArray(data3)){
 if(data3.length > 256){
-return refuse(validate65, instancePath+"/command", texts[47]);
+return refuse(validate65, instancePath+"/command", 47);
 }
 else {
 if(data3.length < 1){
-return refuse(validate65, instancePath+"/command", texts[36]);
+return refuse(validate65, instancePath+"/command", 36);
 }
 else {
 var valid1 = true;
@@ -16122,11 +16122,11 @@ let data4 = data3[i0];
 if(true){
 if(isString(data4)){
 if(isLonger(data4, 65536)){
-return refuse(validate65, instancePath+"/command/" + i0, texts[27]);
+return refuse(validate65, instancePath+"/command/" + i0, 27);
 }
 }
 else {
-return refuse(validate65, instancePath+"/command/" + i0, texts[1]);
+return refuse(validate65, instancePath+"/command/" + i0, 1);
 }
 }
 var valid1 = true;
@@ -16138,7 +16138,7 @@ break;
 }
 }
 else {
-return refuse(validate65, instancePath+"/command", texts[14]);
+return refuse(validate65, instancePath+"/command", 14);
 }
 }
 var valid0 = true;
@@ -16149,16 +16149,16 @@ var valid0 = true;
 if(valid0){
 let data5 = data.quietWithinMs;
 if(!(isInteger(data5))){
-return refuse(validate65, instancePath+"/quietWithinMs", texts[3]);
+return refuse(validate65, instancePath+"/quietWithinMs", 3);
 }
 if(true){
 if(isNumber(data5)){
 if(data5 > 86400000 || isNaN(data5)){
-return refuse(validate65, instancePath+"/quietWithinMs", texts[53]);
+return refuse(validate65, instancePath+"/quietWithinMs", 53);
 }
 else {
 if(data5 < 0 || isNaN(data5)){
-return refuse(validate65, instancePath+"/quietWithinMs", texts[7]);
+return refuse(validate65, instancePath+"/quietWithinMs", 7);
 }
 }
 }
@@ -16172,7 +16172,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate65, instancePath, texts[18]);
+return refuse(validate65, instancePath, 18);
 }
 }
 validate65.errors = vErrors;
@@ -16198,7 +16198,7 @@ return refuse(validate66, instancePath, lacking(missing0));
 else {
 for(const key0 in data){
 if(!((key0 === "name") || (key0 === "on"))){
-return refuse(validate66, instancePath, texts[0]);
+return refuse(validate66, instancePath, 0);
 break;
 }
 }
@@ -16208,11 +16208,11 @@ let data0 = data.name;
 if(true){
 if(isString(data0)){
 if(!pattern223.test(data0)){
-return refuse(validate66, instancePath+"/name", texts[169]);
+return refuse(validate66, instancePath+"/name", 169);
 }
 }
 else {
-return refuse(validate66, instancePath+"/name", texts[1]);
+return refuse(validate66, instancePath+"/name", 1);
 }
 }
 var valid0 = true;
@@ -16222,7 +16222,7 @@ var valid0 = true;
 }
 if(valid0){
 if(typeof data.on !== "boolean"){
-return refuse(validate66, instancePath+"/on", texts[28]);
+return refuse(validate66, instancePath+"/on", 28);
 }
 var valid0 = true;
 }
@@ -16230,7 +16230,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate66, instancePath, texts[18]);
+return refuse(validate66, instancePath, 18);
 }
 }
 validate66.errors = vErrors;
@@ -16253,7 +16253,7 @@ return refuse(validate67, instancePath, lacking(missing0));
 else {
 for(const key0 in data){
 if(!((key0 === "path") || (key0 === "type"))){
-return refuse(validate67, instancePath, texts[0]);
+return refuse(validate67, instancePath, 0);
 break;
 }
 }
@@ -16263,16 +16263,16 @@ let data0 = data.path;
 if(true){
 if(isString(data0)){
 if(!pattern224.test(data0)){
-return refuse(validate67, instancePath+"/path", texts[170]);
+return refuse(validate67, instancePath+"/path", 170);
 }
 else {
 if(isLonger(data0, 1024)){
-return refuse(validate67, instancePath+"/path", texts[46]);
+return refuse(validate67, instancePath+"/path", 46);
 }
 }
 }
 else {
-return refuse(validate67, instancePath+"/path", texts[1]);
+return refuse(validate67, instancePath+"/path", 1);
 }
 }
 var valid0 = true;
@@ -16286,11 +16286,11 @@ let data1 = data.type;
 if(true){
 if(isString(data1)){
 if(!pattern223.test(data1)){
-return refuse(validate67, instancePath+"/type", texts[169]);
+return refuse(validate67, instancePath+"/type", 169);
 }
 }
 else {
-return refuse(validate67, instancePath+"/type", texts[1]);
+return refuse(validate67, instancePath+"/type", 1);
 }
 }
 var valid0 = true;
@@ -16303,7 +16303,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate67, instancePath, texts[18]);
+return refuse(validate67, instancePath, 18);
 }
 }
 validate67.errors = vErrors;
@@ -16326,7 +16326,7 @@ return refuse(validate68, instancePath, lacking(missing0));
 else {
 for(const key0 in data){
 if(!((key0 === "port") || (key0 === "type"))){
-return refuse(validate68, instancePath, texts[0]);
+return refuse(validate68, instancePath, 0);
 break;
 }
 }
@@ -16336,11 +16336,11 @@ let data0 = data.port;
 if(true){
 if(isString(data0)){
 if(!pattern226.test(data0)){
-return refuse(validate68, instancePath+"/port", texts[171]);
+return refuse(validate68, instancePath+"/port", 171);
 }
 }
 else {
-return refuse(validate68, instancePath+"/port", texts[1]);
+return refuse(validate68, instancePath+"/port", 1);
 }
 }
 var valid0 = true;
@@ -16354,11 +16354,11 @@ let data1 = data.type;
 if(true){
 if(isString(data1)){
 if(!pattern223.test(data1)){
-return refuse(validate68, instancePath+"/type", texts[169]);
+return refuse(validate68, instancePath+"/type", 169);
 }
 }
 else {
-return refuse(validate68, instancePath+"/type", texts[1]);
+return refuse(validate68, instancePath+"/type", 1);
 }
 }
 var valid0 = true;
@@ -16371,7 +16371,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate68, instancePath, texts[18]);
+return refuse(validate68, instancePath, 18);
 }
 }
 validate68.errors = vErrors;
@@ -16393,7 +16393,7 @@ return refuse(validate69, instancePath, lacking(missing0));
 else {
 for(const key0 in data){
 if(!((((((((key0 === "name") || (key0 === "enabled")) || (key0 === "running")) || (key0 === "masked")) || (key0 === "restartOn")) || (key0 === "reloadOn")) || (key0 === "reloadCommand")) || (key0 === "restart"))){
-return refuse(validate69, instancePath, texts[0]);
+return refuse(validate69, instancePath, 0);
 break;
 }
 }
@@ -16403,16 +16403,16 @@ let data0 = data.name;
 if(true){
 if(isString(data0)){
 if(!pattern93.test(data0)){
-return refuse(validate69, instancePath+"/name", texts[105]);
+return refuse(validate69, instancePath+"/name", 105);
 }
 else {
 if(isLonger(data0, 200)){
-return refuse(validate69, instancePath+"/name", texts[25]);
+return refuse(validate69, instancePath+"/name", 25);
 }
 }
 }
 else {
-return refuse(validate69, instancePath+"/name", texts[1]);
+return refuse(validate69, instancePath+"/name", 1);
 }
 }
 var valid0 = true;
@@ -16423,7 +16423,7 @@ var valid0 = true;
 if(valid0){
 if(data.enabled !== undefined){
 if(typeof data.enabled !== "boolean"){
-return refuse(validate69, instancePath+"/enabled", texts[28]);
+return refuse(validate69, instancePath+"/enabled", 28);
 }
 var valid0 = true;
 }
@@ -16433,7 +16433,7 @@ var valid0 = true;
 if(valid0){
 if(data.running !== undefined){
 if(typeof data.running !== "boolean"){
-return refuse(validate69, instancePath+"/running", texts[28]);
+return refuse(validate69, instancePath+"/running", 28);
 }
 var valid0 = true;
 }
@@ -16443,7 +16443,7 @@ var valid0 = true;
 if(valid0){
 if(data.masked !== undefined){
 if(typeof data.masked !== "boolean"){
-return refuse(validate69, instancePath+"/masked", texts[28]);
+return refuse(validate69, instancePath+"/masked", 28);
 }
 var valid0 = true;
 }
@@ -16462,16 +16462,16 @@ let data5 = data4[i0];
 if(true){
 if(isString(data5)){
 if(!pattern68.test(data5)){
-return refuse(validate69, instancePath+"/restartOn/" + i0, texts[95]);
+return refuse(validate69, instancePath+"/restartOn/" + i0, 95);
 }
 else {
 if(isLonger(data5, 4200)){
-return refuse(validate69, instancePath+"/restartOn/" + i0, texts[63]);
+return refuse(validate69, instancePath+"/restartOn/" + i0, 63);
 }
 }
 }
 else {
-return refuse(validate69, instancePath+"/restartOn/" + i0, texts[1]);
+return refuse(validate69, instancePath+"/restartOn/" + i0, 1);
 }
 }
 var valid1 = true;
@@ -16481,7 +16481,7 @@ break;
 }
 }
 else {
-return refuse(validate69, instancePath+"/restartOn", texts[14]);
+return refuse(validate69, instancePath+"/restartOn", 14);
 }
 }
 var valid0 = true;
@@ -16501,16 +16501,16 @@ let data7 = data6[i1];
 if(true){
 if(isString(data7)){
 if(!pattern68.test(data7)){
-return refuse(validate69, instancePath+"/reloadOn/" + i1, texts[95]);
+return refuse(validate69, instancePath+"/reloadOn/" + i1, 95);
 }
 else {
 if(isLonger(data7, 4200)){
-return refuse(validate69, instancePath+"/reloadOn/" + i1, texts[63]);
+return refuse(validate69, instancePath+"/reloadOn/" + i1, 63);
 }
 }
 }
 else {
-return refuse(validate69, instancePath+"/reloadOn/" + i1, texts[1]);
+return refuse(validate69, instancePath+"/reloadOn/" + i1, 1);
 }
 }
 var valid2 = true;
@@ -16520,7 +16520,7 @@ break;
 }
 }
 else {
-return refuse(validate69, instancePath+"/reloadOn", texts[14]);
+return refuse(validate69, instancePath+"/reloadOn", 14);
 }
 }
 var valid0 = true;
@@ -16534,11 +16534,11 @@ let data8 = data.reloadCommand;
 if(true){
 if(isArray(data8)){
 if(data8.length > 64){
-return refuse(validate69, instancePath+"/reloadCommand", texts[35]);
+return refuse(validate69, instancePath+"/reloadCommand", 35);
 }
 else {
 if(data8.length < 1){
-return refuse(validate69, instancePath+"/reloadCommand", texts[36]);
+return refuse(validate69, instancePath+"/reloadCommand", 36);
 }
 else {
 var valid3 = true;
@@ -16548,16 +16548,16 @@ let data9 = data8[i2];
 if(true){
 if(isString(data9)){
 if(isLonger(data9, 4096)){
-return refuse(validate69, instancePath+"/reloadCommand/" + i2, texts[33]);
+return refuse(validate69, instancePath+"/reloadCommand/" + i2, 33);
 }
 else {
 if(data9.length < 1){
-return refuse(validate69, instancePath+"/reloadCommand/" + i2, texts[21]);
+return refuse(validate69, instancePath+"/reloadCommand/" + i2, 21);
 }
 }
 }
 else {
-return refuse(validate69, instancePath+"/reloadCommand/" + i2, texts[1]);
+return refuse(validate69, instancePath+"/reloadCommand/" + i2, 1);
 }
 }
 var valid3 = true;
@@ -16569,7 +16569,7 @@ break;
 }
 }
 else {
-return refuse(validate69, instancePath+"/reloadCommand", texts[14]);
+return refuse(validate69, instancePath+"/reloadCommand", 14);
 }
 }
 var valid0 = true;
@@ -16581,10 +16581,10 @@ if(valid0){
 if(data.restart !== undefined){
 let data10 = data.restart;
 if(!isString(data10)){
-return refuse(validate69, instancePath+"/restart", texts[1]);
+return refuse(validate69, instancePath+"/restart", 1);
 }
 if(!((data10 === "now") || (data10 === "later"))){
-return refuse(validate69, instancePath+"/restart", texts[43]);
+return refuse(validate69, instancePath+"/restart", 43);
 }
 var valid0 = true;
 }
@@ -16602,7 +16602,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate69, instancePath, texts[18]);
+return refuse(validate69, instancePath, 18);
 }
 }
 validate69.errors = vErrors;
@@ -16624,7 +16624,7 @@ return refuse(validate70, instancePath, lacking(missing0));
 else {
 for(const key0 in data){
 if(!((key0 === "name") || (key0 === "content"))){
-return refuse(validate70, instancePath, texts[0]);
+return refuse(validate70, instancePath, 0);
 break;
 }
 }
@@ -16634,16 +16634,16 @@ let data0 = data.name;
 if(true){
 if(isString(data0)){
 if(!pattern94.test(data0)){
-return refuse(validate70, instancePath+"/name", texts[107]);
+return refuse(validate70, instancePath+"/name", 107);
 }
 else {
 if(isLonger(data0, 100)){
-return refuse(validate70, instancePath+"/name", texts[67]);
+return refuse(validate70, instancePath+"/name", 67);
 }
 }
 }
 else {
-return refuse(validate70, instancePath+"/name", texts[1]);
+return refuse(validate70, instancePath+"/name", 1);
 }
 }
 var valid0 = true;
@@ -16657,11 +16657,11 @@ let data1 = data.content;
 if(true){
 if(isString(data1)){
 if(isLonger(data1, 1000000)){
-return refuse(validate70, instancePath+"/content", texts[124]);
+return refuse(validate70, instancePath+"/content", 124);
 }
 }
 else {
-return refuse(validate70, instancePath+"/content", texts[1]);
+return refuse(validate70, instancePath+"/content", 1);
 }
 }
 var valid0 = true;
@@ -16674,7 +16674,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate70, instancePath, texts[18]);
+return refuse(validate70, instancePath, 18);
 }
 }
 validate70.errors = vErrors;
@@ -16700,7 +16700,7 @@ else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!((((key0 === "path") || (key0 === "on")) || (key0 === "sizeMiB")) || (key0 === "priority"))){
-return refuse(validate71, instancePath, texts[0]);
+return refuse(validate71, instancePath, 0);
 break;
 }
 }
@@ -16712,11 +16712,11 @@ const _errs3 = errors;
 let valid1 = false;
 const _errs4 = errors;
 if(!isString(data0)){
-vErrors = noted(vErrors, instancePath+"/path", texts[1]);
+vErrors = noted(vErrors, instancePath+"/path", 1);
 errors++;
 }
 if("all" !== data0){
-vErrors = noted(vErrors, instancePath+"/path", texts[2]);
+vErrors = noted(vErrors, instancePath+"/path", 2);
 errors++;
 }
 var _valid0 = _errs4 === errors;
@@ -16725,25 +16725,25 @@ const _errs6 = errors;
 if(errors === _errs6){
 if(isString(data0)){
 if(!pattern38.test(data0)){
-vErrors = noted(vErrors, instancePath+"/path", texts[65]);
+vErrors = noted(vErrors, instancePath+"/path", 65);
 errors++;
 }
 else {
 if(isLonger(data0, 4096)){
-vErrors = noted(vErrors, instancePath+"/path", texts[33]);
+vErrors = noted(vErrors, instancePath+"/path", 33);
 errors++;
 }
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+"/path", texts[1]);
+vErrors = noted(vErrors, instancePath+"/path", 1);
 errors++;
 }
 }
 var _valid0 = _errs6 === errors;
 valid1 = valid1 || _valid0;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+"/path", texts[10]);
+vErrors = noted(vErrors, instancePath+"/path", 10);
 errors++;
 validate71.errors = vErrors;
 return false;
@@ -16767,7 +16767,7 @@ var valid0 = true;
 if(valid0){
 const _errs8 = errors;
 if(typeof data.on !== "boolean"){
-return refuse(validate71, instancePath+"/on", texts[28]);
+return refuse(validate71, instancePath+"/on", 28);
 }
 var valid0 = _errs8 === errors;
 if(valid0){
@@ -16775,16 +16775,16 @@ if(data.sizeMiB !== undefined){
 let data2 = data.sizeMiB;
 const _errs10 = errors;
 if(!(isInteger(data2))){
-return refuse(validate71, instancePath+"/sizeMiB", texts[3]);
+return refuse(validate71, instancePath+"/sizeMiB", 3);
 }
 if(errors === _errs10){
 if(isNumber(data2)){
 if(data2 > 1048576 || isNaN(data2)){
-return refuse(validate71, instancePath+"/sizeMiB", texts[172]);
+return refuse(validate71, instancePath+"/sizeMiB", 172);
 }
 else {
 if(data2 < 1 || isNaN(data2)){
-return refuse(validate71, instancePath+"/sizeMiB", texts[5]);
+return refuse(validate71, instancePath+"/sizeMiB", 5);
 }
 }
 }
@@ -16799,16 +16799,16 @@ if(data.priority !== undefined){
 let data3 = data.priority;
 const _errs12 = errors;
 if(!(isInteger(data3))){
-return refuse(validate71, instancePath+"/priority", texts[3]);
+return refuse(validate71, instancePath+"/priority", 3);
 }
 if(errors === _errs12){
 if(isNumber(data3)){
 if(data3 > 32767 || isNaN(data3)){
-return refuse(validate71, instancePath+"/priority", texts[173]);
+return refuse(validate71, instancePath+"/priority", 173);
 }
 else {
 if(data3 < 0 || isNaN(data3)){
-return refuse(validate71, instancePath+"/priority", texts[7]);
+return refuse(validate71, instancePath+"/priority", 7);
 }
 }
 }
@@ -16825,7 +16825,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate71, instancePath, texts[18]);
+return refuse(validate71, instancePath, 18);
 }
 }
 validate71.errors = vErrors;
@@ -16849,7 +16849,7 @@ return refuse(validate72, instancePath, lacking(missing0));
 else {
 for(const key0 in data){
 if(!((key0 === "name") || (key0 === "value"))){
-return refuse(validate72, instancePath, texts[0]);
+return refuse(validate72, instancePath, 0);
 break;
 }
 }
@@ -16859,16 +16859,16 @@ let data0 = data.name;
 if(true){
 if(isString(data0)){
 if(!pattern233.test(data0)){
-return refuse(validate72, instancePath+"/name", texts[174]);
+return refuse(validate72, instancePath+"/name", 174);
 }
 else {
 if(isLonger(data0, 200)){
-return refuse(validate72, instancePath+"/name", texts[25]);
+return refuse(validate72, instancePath+"/name", 25);
 }
 }
 }
 else {
-return refuse(validate72, instancePath+"/name", texts[1]);
+return refuse(validate72, instancePath+"/name", 1);
 }
 }
 var valid0 = true;
@@ -16882,21 +16882,21 @@ let data1 = data.value;
 if(true){
 if(isString(data1)){
 if(!pattern234.test(data1)){
-return refuse(validate72, instancePath+"/value", texts[175]);
+return refuse(validate72, instancePath+"/value", 175);
 }
 else {
 if(isLonger(data1, 4096)){
-return refuse(validate72, instancePath+"/value", texts[33]);
+return refuse(validate72, instancePath+"/value", 33);
 }
 else {
 if(data1.length < 1){
-return refuse(validate72, instancePath+"/value", texts[21]);
+return refuse(validate72, instancePath+"/value", 21);
 }
 }
 }
 }
 else {
-return refuse(validate72, instancePath+"/value", texts[1]);
+return refuse(validate72, instancePath+"/value", 1);
 }
 }
 var valid0 = true;
@@ -16909,7 +16909,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate72, instancePath, texts[18]);
+return refuse(validate72, instancePath, 18);
 }
 }
 validate72.errors = vErrors;
@@ -16945,7 +16945,7 @@ return refuse(validate73, instancePath, lacking(missing0));
 else {
 for(const key0 in data){
 if(!(func1.call(schema83.properties, key0))){
-return refuse(validate73, instancePath, texts[0]);
+return refuse(validate73, instancePath, 0);
 break;
 }
 }
@@ -16955,11 +16955,11 @@ let data0 = data.name;
 if(true){
 if(isString(data0)){
 if(!pattern235.test(data0)){
-return refuse(validate73, instancePath+"/name", texts[176]);
+return refuse(validate73, instancePath+"/name", 176);
 }
 }
 else {
-return refuse(validate73, instancePath+"/name", texts[1]);
+return refuse(validate73, instancePath+"/name", 1);
 }
 }
 var valid0 = true;
@@ -16973,11 +16973,11 @@ let data1 = data.argv;
 if(true){
 if(isArray(data1)){
 if(data1.length > 256){
-return refuse(validate73, instancePath+"/argv", texts[47]);
+return refuse(validate73, instancePath+"/argv", 47);
 }
 else {
 if(data1.length < 1){
-return refuse(validate73, instancePath+"/argv", texts[36]);
+return refuse(validate73, instancePath+"/argv", 36);
 }
 else {
 var valid1 = true;
@@ -16987,11 +16987,11 @@ let data2 = data1[i0];
 if(true){
 if(isString(data2)){
 if(isLonger(data2, 65536)){
-return refuse(validate73, instancePath+"/argv/" + i0, texts[27]);
+return refuse(validate73, instancePath+"/argv/" + i0, 27);
 }
 }
 else {
-return refuse(validate73, instancePath+"/argv/" + i0, texts[1]);
+return refuse(validate73, instancePath+"/argv/" + i0, 1);
 }
 }
 var valid1 = true;
@@ -17003,7 +17003,7 @@ break;
 }
 }
 else {
-return refuse(validate73, instancePath+"/argv", texts[14]);
+return refuse(validate73, instancePath+"/argv", 14);
 }
 }
 var valid0 = true;
@@ -17017,21 +17017,21 @@ let data3 = data.calendar;
 if(true){
 if(isString(data3)){
 if(!pattern236.test(data3)){
-return refuse(validate73, instancePath+"/calendar", texts[177]);
+return refuse(validate73, instancePath+"/calendar", 177);
 }
 else {
 if(isLonger(data3, 200)){
-return refuse(validate73, instancePath+"/calendar", texts[25]);
+return refuse(validate73, instancePath+"/calendar", 25);
 }
 else {
 if(data3.length < 1){
-return refuse(validate73, instancePath+"/calendar", texts[21]);
+return refuse(validate73, instancePath+"/calendar", 21);
 }
 }
 }
 }
 else {
-return refuse(validate73, instancePath+"/calendar", texts[1]);
+return refuse(validate73, instancePath+"/calendar", 1);
 }
 }
 var valid0 = true;
@@ -17042,16 +17042,16 @@ var valid0 = true;
 if(valid0){
 let data4 = data.spreadMs;
 if(!(isInteger(data4))){
-return refuse(validate73, instancePath+"/spreadMs", texts[3]);
+return refuse(validate73, instancePath+"/spreadMs", 3);
 }
 if(true){
 if(isNumber(data4)){
 if(data4 > 2678400000 || isNaN(data4)){
-return refuse(validate73, instancePath+"/spreadMs", texts[178]);
+return refuse(validate73, instancePath+"/spreadMs", 178);
 }
 else {
 if(data4 < 0 || isNaN(data4)){
-return refuse(validate73, instancePath+"/spreadMs", texts[7]);
+return refuse(validate73, instancePath+"/spreadMs", 7);
 }
 }
 }
@@ -17059,7 +17059,7 @@ return refuse(validate73, instancePath+"/spreadMs", texts[7]);
 var valid0 = true;
 if(valid0){
 if(typeof data.catchUp !== "boolean"){
-return refuse(validate73, instancePath+"/catchUp", texts[28]);
+return refuse(validate73, instancePath+"/catchUp", 28);
 }
 var valid0 = true;
 if(valid0){
@@ -17068,11 +17068,11 @@ let data6 = data.user;
 if(true){
 if(isString(data6)){
 if(!pattern55.test(data6)){
-return refuse(validate73, instancePath+"/user", texts[82]);
+return refuse(validate73, instancePath+"/user", 82);
 }
 }
 else {
-return refuse(validate73, instancePath+"/user", texts[1]);
+return refuse(validate73, instancePath+"/user", 1);
 }
 }
 var valid0 = true;
@@ -17086,16 +17086,16 @@ let data7 = data.directory;
 if(true){
 if(isString(data7)){
 if(!pattern38.test(data7)){
-return refuse(validate73, instancePath+"/directory", texts[65]);
+return refuse(validate73, instancePath+"/directory", 65);
 }
 else {
 if(isLonger(data7, 4096)){
-return refuse(validate73, instancePath+"/directory", texts[33]);
+return refuse(validate73, instancePath+"/directory", 33);
 }
 }
 }
 else {
-return refuse(validate73, instancePath+"/directory", texts[1]);
+return refuse(validate73, instancePath+"/directory", 1);
 }
 }
 var valid0 = true;
@@ -17109,16 +17109,16 @@ let data8 = data.environmentFile;
 if(true){
 if(isString(data8)){
 if(!pattern38.test(data8)){
-return refuse(validate73, instancePath+"/environmentFile", texts[65]);
+return refuse(validate73, instancePath+"/environmentFile", 65);
 }
 else {
 if(isLonger(data8, 4096)){
-return refuse(validate73, instancePath+"/environmentFile", texts[33]);
+return refuse(validate73, instancePath+"/environmentFile", 33);
 }
 }
 }
 else {
-return refuse(validate73, instancePath+"/environmentFile", texts[1]);
+return refuse(validate73, instancePath+"/environmentFile", 1);
 }
 }
 var valid0 = true;
@@ -17129,16 +17129,16 @@ var valid0 = true;
 if(valid0){
 let data9 = data.timeoutMs;
 if(!(isInteger(data9))){
-return refuse(validate73, instancePath+"/timeoutMs", texts[3]);
+return refuse(validate73, instancePath+"/timeoutMs", 3);
 }
 if(true){
 if(isNumber(data9)){
 if(data9 > 2678400000 || isNaN(data9)){
-return refuse(validate73, instancePath+"/timeoutMs", texts[178]);
+return refuse(validate73, instancePath+"/timeoutMs", 178);
 }
 else {
 if(data9 < 1000 || isNaN(data9)){
-return refuse(validate73, instancePath+"/timeoutMs", texts[16]);
+return refuse(validate73, instancePath+"/timeoutMs", 16);
 }
 }
 }
@@ -17150,11 +17150,11 @@ let data10 = data.mutex;
 if(true){
 if(isString(data10)){
 if(!pattern235.test(data10)){
-return refuse(validate73, instancePath+"/mutex", texts[176]);
+return refuse(validate73, instancePath+"/mutex", 176);
 }
 }
 else {
-return refuse(validate73, instancePath+"/mutex", texts[1]);
+return refuse(validate73, instancePath+"/mutex", 1);
 }
 }
 var valid0 = true;
@@ -17165,16 +17165,16 @@ var valid0 = true;
 if(valid0){
 let data11 = data.mutexWaitMs;
 if(!(isInteger(data11))){
-return refuse(validate73, instancePath+"/mutexWaitMs", texts[3]);
+return refuse(validate73, instancePath+"/mutexWaitMs", 3);
 }
 if(true){
 if(isNumber(data11)){
 if(data11 > 2678400000 || isNaN(data11)){
-return refuse(validate73, instancePath+"/mutexWaitMs", texts[178]);
+return refuse(validate73, instancePath+"/mutexWaitMs", 178);
 }
 else {
 if(data11 < 0 || isNaN(data11)){
-return refuse(validate73, instancePath+"/mutexWaitMs", texts[7]);
+return refuse(validate73, instancePath+"/mutexWaitMs", 7);
 }
 }
 }
@@ -17194,7 +17194,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate73, instancePath, texts[18]);
+return refuse(validate73, instancePath, 18);
 }
 }
 validate73.errors = vErrors;
@@ -17217,7 +17217,7 @@ return refuse(validate74, instancePath, lacking(missing0));
 else {
 for(const key0 in data){
 if(!(key0 === "zone")){
-return refuse(validate74, instancePath, texts[0]);
+return refuse(validate74, instancePath, 0);
 break;
 }
 }
@@ -17227,16 +17227,16 @@ let data0 = data.zone;
 if(true){
 if(isString(data0)){
 if(!pattern241.test(data0)){
-return refuse(validate74, instancePath+"/zone", texts[179]);
+return refuse(validate74, instancePath+"/zone", 179);
 }
 else {
 if(isLonger(data0, 100)){
-return refuse(validate74, instancePath+"/zone", texts[67]);
+return refuse(validate74, instancePath+"/zone", 67);
 }
 }
 }
 else {
-return refuse(validate74, instancePath+"/zone", texts[1]);
+return refuse(validate74, instancePath+"/zone", 1);
 }
 }
 }
@@ -17244,7 +17244,7 @@ return refuse(validate74, instancePath+"/zone", texts[1]);
 }
 }
 else {
-return refuse(validate74, instancePath, texts[18]);
+return refuse(validate74, instancePath, 18);
 }
 }
 validate74.errors = vErrors;
@@ -17268,7 +17268,7 @@ return refuse(validate75, instancePath, lacking(missing0));
 else {
 for(const key0 in data){
 if(!(((key0 === "name") || (key0 === "dropIn")) || (key0 === "content"))){
-return refuse(validate75, instancePath, texts[0]);
+return refuse(validate75, instancePath, 0);
 break;
 }
 }
@@ -17278,16 +17278,16 @@ let data0 = data.name;
 if(true){
 if(isString(data0)){
 if(!pattern242.test(data0)){
-return refuse(validate75, instancePath+"/name", texts[180]);
+return refuse(validate75, instancePath+"/name", 180);
 }
 else {
 if(isLonger(data0, 200)){
-return refuse(validate75, instancePath+"/name", texts[25]);
+return refuse(validate75, instancePath+"/name", 25);
 }
 }
 }
 else {
-return refuse(validate75, instancePath+"/name", texts[1]);
+return refuse(validate75, instancePath+"/name", 1);
 }
 }
 var valid0 = true;
@@ -17301,16 +17301,16 @@ let data1 = data.dropIn;
 if(true){
 if(isString(data1)){
 if(!pattern243.test(data1)){
-return refuse(validate75, instancePath+"/dropIn", texts[181]);
+return refuse(validate75, instancePath+"/dropIn", 181);
 }
 else {
 if(isLonger(data1, 200)){
-return refuse(validate75, instancePath+"/dropIn", texts[25]);
+return refuse(validate75, instancePath+"/dropIn", 25);
 }
 }
 }
 else {
-return refuse(validate75, instancePath+"/dropIn", texts[1]);
+return refuse(validate75, instancePath+"/dropIn", 1);
 }
 }
 var valid0 = true;
@@ -17324,11 +17324,11 @@ let data2 = data.content;
 if(true){
 if(isString(data2)){
 if(isLonger(data2, 1000000)){
-return refuse(validate75, instancePath+"/content", texts[124]);
+return refuse(validate75, instancePath+"/content", 124);
 }
 }
 else {
-return refuse(validate75, instancePath+"/content", texts[1]);
+return refuse(validate75, instancePath+"/content", 1);
 }
 }
 var valid0 = true;
@@ -17342,7 +17342,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate75, instancePath, texts[18]);
+return refuse(validate75, instancePath, 18);
 }
 }
 validate75.errors = vErrors;
@@ -17365,7 +17365,7 @@ return refuse(validate76, instancePath, lacking(missing0));
 else {
 for(const key0 in data){
 if(!((key0 === "finding") || (key0 === "reason"))){
-return refuse(validate76, instancePath, texts[0]);
+return refuse(validate76, instancePath, 0);
 break;
 }
 }
@@ -17375,16 +17375,16 @@ let data0 = data.finding;
 if(true){
 if(isString(data0)){
 if(!pattern244.test(data0)){
-return refuse(validate76, instancePath+"/finding", texts[182]);
+return refuse(validate76, instancePath+"/finding", 182);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate76, instancePath+"/finding", texts[33]);
+return refuse(validate76, instancePath+"/finding", 33);
 }
 }
 }
 else {
-return refuse(validate76, instancePath+"/finding", texts[1]);
+return refuse(validate76, instancePath+"/finding", 1);
 }
 }
 var valid0 = true;
@@ -17398,16 +17398,16 @@ let data1 = data.reason;
 if(true){
 if(isString(data1)){
 if(isLonger(data1, 1000)){
-return refuse(validate76, instancePath+"/reason", texts[109]);
+return refuse(validate76, instancePath+"/reason", 109);
 }
 else {
 if(data1.length < 1){
-return refuse(validate76, instancePath+"/reason", texts[21]);
+return refuse(validate76, instancePath+"/reason", 21);
 }
 }
 }
 else {
-return refuse(validate76, instancePath+"/reason", texts[1]);
+return refuse(validate76, instancePath+"/reason", 1);
 }
 }
 var valid0 = true;
@@ -17420,7 +17420,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate76, instancePath, texts[18]);
+return refuse(validate76, instancePath, 18);
 }
 }
 validate76.errors = vErrors;
@@ -17446,7 +17446,7 @@ return refuse(validate77, instancePath, lacking(missing0));
 else {
 for(const key0 in data){
 if(!(func1.call(schema87.properties, key0))){
-return refuse(validate77, instancePath, texts[0]);
+return refuse(validate77, instancePath, 0);
 break;
 }
 }
@@ -17456,16 +17456,16 @@ let data0 = data.name;
 if(true){
 if(isString(data0)){
 if(!pattern139.test(data0)){
-return refuse(validate77, instancePath+"/name", texts[135]);
+return refuse(validate77, instancePath+"/name", 135);
 }
 else {
 if(isLonger(data0, 32)){
-return refuse(validate77, instancePath+"/name", texts[136]);
+return refuse(validate77, instancePath+"/name", 136);
 }
 }
 }
 else {
-return refuse(validate77, instancePath+"/name", texts[1]);
+return refuse(validate77, instancePath+"/name", 1);
 }
 }
 var valid0 = true;
@@ -17477,16 +17477,16 @@ if(valid0){
 if(data.uid !== undefined){
 let data1 = data.uid;
 if(!(isInteger(data1))){
-return refuse(validate77, instancePath+"/uid", texts[3]);
+return refuse(validate77, instancePath+"/uid", 3);
 }
 if(true){
 if(isNumber(data1)){
 if(data1 > 4294967294 || isNaN(data1)){
-return refuse(validate77, instancePath+"/uid", texts[137]);
+return refuse(validate77, instancePath+"/uid", 137);
 }
 else {
 if(data1 < 0 || isNaN(data1)){
-return refuse(validate77, instancePath+"/uid", texts[7]);
+return refuse(validate77, instancePath+"/uid", 7);
 }
 }
 }
@@ -17502,16 +17502,16 @@ let data2 = data.group;
 if(true){
 if(isString(data2)){
 if(!pattern139.test(data2)){
-return refuse(validate77, instancePath+"/group", texts[135]);
+return refuse(validate77, instancePath+"/group", 135);
 }
 else {
 if(isLonger(data2, 32)){
-return refuse(validate77, instancePath+"/group", texts[136]);
+return refuse(validate77, instancePath+"/group", 136);
 }
 }
 }
 else {
-return refuse(validate77, instancePath+"/group", texts[1]);
+return refuse(validate77, instancePath+"/group", 1);
 }
 }
 var valid0 = true;
@@ -17525,7 +17525,7 @@ let data3 = data.groups;
 if(true){
 if(isArray(data3)){
 if(data3.length > 100){
-return refuse(validate77, instancePath+"/groups", texts[81]);
+return refuse(validate77, instancePath+"/groups", 81);
 }
 else {
 var valid1 = true;
@@ -17535,16 +17535,16 @@ let data4 = data3[i0];
 if(true){
 if(isString(data4)){
 if(!pattern139.test(data4)){
-return refuse(validate77, instancePath+"/groups/" + i0, texts[135]);
+return refuse(validate77, instancePath+"/groups/" + i0, 135);
 }
 else {
 if(isLonger(data4, 32)){
-return refuse(validate77, instancePath+"/groups/" + i0, texts[136]);
+return refuse(validate77, instancePath+"/groups/" + i0, 136);
 }
 }
 }
 else {
-return refuse(validate77, instancePath+"/groups/" + i0, texts[1]);
+return refuse(validate77, instancePath+"/groups/" + i0, 1);
 }
 }
 var valid1 = true;
@@ -17555,7 +17555,7 @@ break;
 }
 }
 else {
-return refuse(validate77, instancePath+"/groups", texts[14]);
+return refuse(validate77, instancePath+"/groups", 14);
 }
 }
 var valid0 = true;
@@ -17566,7 +17566,7 @@ var valid0 = true;
 if(valid0){
 if(data.append !== undefined){
 if(typeof data.append !== "boolean"){
-return refuse(validate77, instancePath+"/append", texts[28]);
+return refuse(validate77, instancePath+"/append", 28);
 }
 var valid0 = true;
 }
@@ -17579,11 +17579,11 @@ let data6 = data.password;
 if(true){
 if(isString(data6)){
 if(isLonger(data6, 2000)){
-return refuse(validate77, instancePath+"/password", texts[183]);
+return refuse(validate77, instancePath+"/password", 183);
 }
 }
 else {
-return refuse(validate77, instancePath+"/password", texts[1]);
+return refuse(validate77, instancePath+"/password", 1);
 }
 }
 var valid0 = true;
@@ -17594,7 +17594,7 @@ var valid0 = true;
 if(valid0){
 if(data.locked !== undefined){
 if(typeof data.locked !== "boolean"){
-return refuse(validate77, instancePath+"/locked", texts[28]);
+return refuse(validate77, instancePath+"/locked", 28);
 }
 var valid0 = true;
 }
@@ -17607,21 +17607,21 @@ let data8 = data.comment;
 if(true){
 if(isString(data8)){
 if(!pattern248.test(data8)){
-return refuse(validate77, instancePath+"/comment", texts[184]);
+return refuse(validate77, instancePath+"/comment", 184);
 }
 else {
 if(isLonger(data8, 200)){
-return refuse(validate77, instancePath+"/comment", texts[25]);
+return refuse(validate77, instancePath+"/comment", 25);
 }
 else {
 if(data8.length < 1){
-return refuse(validate77, instancePath+"/comment", texts[21]);
+return refuse(validate77, instancePath+"/comment", 21);
 }
 }
 }
 }
 else {
-return refuse(validate77, instancePath+"/comment", texts[1]);
+return refuse(validate77, instancePath+"/comment", 1);
 }
 }
 var valid0 = true;
@@ -17635,16 +17635,16 @@ let data9 = data.home;
 if(true){
 if(isString(data9)){
 if(!pattern38.test(data9)){
-return refuse(validate77, instancePath+"/home", texts[65]);
+return refuse(validate77, instancePath+"/home", 65);
 }
 else {
 if(isLonger(data9, 4096)){
-return refuse(validate77, instancePath+"/home", texts[33]);
+return refuse(validate77, instancePath+"/home", 33);
 }
 }
 }
 else {
-return refuse(validate77, instancePath+"/home", texts[1]);
+return refuse(validate77, instancePath+"/home", 1);
 }
 }
 var valid0 = true;
@@ -17658,16 +17658,16 @@ let data10 = data.shell;
 if(true){
 if(isString(data10)){
 if(!pattern38.test(data10)){
-return refuse(validate77, instancePath+"/shell", texts[65]);
+return refuse(validate77, instancePath+"/shell", 65);
 }
 else {
 if(isLonger(data10, 4096)){
-return refuse(validate77, instancePath+"/shell", texts[33]);
+return refuse(validate77, instancePath+"/shell", 33);
 }
 }
 }
 else {
-return refuse(validate77, instancePath+"/shell", texts[1]);
+return refuse(validate77, instancePath+"/shell", 1);
 }
 }
 var valid0 = true;
@@ -17677,13 +17677,13 @@ var valid0 = true;
 }
 if(valid0){
 if(typeof data.system !== "boolean"){
-return refuse(validate77, instancePath+"/system", texts[28]);
+return refuse(validate77, instancePath+"/system", 28);
 }
 var valid0 = true;
 if(valid0){
 if(data.createHome !== undefined){
 if(typeof data.createHome !== "boolean"){
-return refuse(validate77, instancePath+"/createHome", texts[28]);
+return refuse(validate77, instancePath+"/createHome", 28);
 }
 var valid0 = true;
 }
@@ -17705,7 +17705,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate77, instancePath, texts[18]);
+return refuse(validate77, instancePath, 18);
 }
 }
 validate77.errors = vErrors;
@@ -17741,7 +17741,7 @@ return refuse(validate78, instancePath, lacking(missing0));
 else {
 for(const key0 in data){
 if(!(func1.call(schema88.properties, key0))){
-return refuse(validate78, instancePath, texts[0]);
+return refuse(validate78, instancePath, 0);
 break;
 }
 }
@@ -17751,16 +17751,16 @@ let data0 = data.name;
 if(true){
 if(isString(data0)){
 if(isLonger(data0, 200)){
-return refuse(validate78, instancePath+"/name", texts[25]);
+return refuse(validate78, instancePath+"/name", 25);
 }
 else {
 if(data0.length < 1){
-return refuse(validate78, instancePath+"/name", texts[21]);
+return refuse(validate78, instancePath+"/name", 21);
 }
 }
 }
 else {
-return refuse(validate78, instancePath+"/name", texts[1]);
+return refuse(validate78, instancePath+"/name", 1);
 }
 }
 var valid0 = true;
@@ -17772,16 +17772,16 @@ if(valid0){
 if(data.port !== undefined){
 let data1 = data.port;
 if(!(isInteger(data1))){
-return refuse(validate78, instancePath+"/port", texts[3]);
+return refuse(validate78, instancePath+"/port", 3);
 }
 if(true){
 if(isNumber(data1)){
 if(data1 > 65535 || isNaN(data1)){
-return refuse(validate78, instancePath+"/port", texts[38]);
+return refuse(validate78, instancePath+"/port", 38);
 }
 else {
 if(data1 < 1 || isNaN(data1)){
-return refuse(validate78, instancePath+"/port", texts[5]);
+return refuse(validate78, instancePath+"/port", 5);
 }
 }
 }
@@ -17796,11 +17796,11 @@ let data2 = data.host;
 if(true){
 if(isString(data2)){
 if(!pattern251.test(data2)){
-return refuse(validate78, instancePath+"/host", texts[185]);
+return refuse(validate78, instancePath+"/host", 185);
 }
 }
 else {
-return refuse(validate78, instancePath+"/host", texts[1]);
+return refuse(validate78, instancePath+"/host", 1);
 }
 }
 var valid0 = true;
@@ -17810,16 +17810,16 @@ let data3 = data.url;
 if(true){
 if(isString(data3)){
 if(!pattern252.test(data3)){
-return refuse(validate78, instancePath+"/url", texts[186]);
+return refuse(validate78, instancePath+"/url", 186);
 }
 else {
 if(isLonger(data3, 2048)){
-return refuse(validate78, instancePath+"/url", texts[42]);
+return refuse(validate78, instancePath+"/url", 42);
 }
 }
 }
 else {
-return refuse(validate78, instancePath+"/url", texts[1]);
+return refuse(validate78, instancePath+"/url", 1);
 }
 }
 var valid0 = true;
@@ -17832,11 +17832,11 @@ let data4 = data.status;
 if(true){
 if(isArray(data4)){
 if(data4.length > 20){
-return refuse(validate78, instancePath+"/status", texts[69]);
+return refuse(validate78, instancePath+"/status", 69);
 }
 else {
 if(data4.length < 1){
-return refuse(validate78, instancePath+"/status", texts[36]);
+return refuse(validate78, instancePath+"/status", 36);
 }
 else {
 var valid1 = true;
@@ -17844,16 +17844,16 @@ const len0 = data4.length;
 for(let i0=0; i0<len0; i0++){
 let data5 = data4[i0];
 if(!(isInteger(data5))){
-return refuse(validate78, instancePath+"/status/" + i0, texts[3]);
+return refuse(validate78, instancePath+"/status/" + i0, 3);
 }
 if(true){
 if(isNumber(data5)){
 if(data5 > 599 || isNaN(data5)){
-return refuse(validate78, instancePath+"/status/" + i0, texts[187]);
+return refuse(validate78, instancePath+"/status/" + i0, 187);
 }
 else {
 if(data5 < 100 || isNaN(data5)){
-return refuse(validate78, instancePath+"/status/" + i0, texts[40]);
+return refuse(validate78, instancePath+"/status/" + i0, 40);
 }
 }
 }
@@ -17867,7 +17867,7 @@ break;
 }
 }
 else {
-return refuse(validate78, instancePath+"/status", texts[14]);
+return refuse(validate78, instancePath+"/status", 14);
 }
 }
 var valid0 = true;
@@ -17877,11 +17877,11 @@ let data6 = data.command;
 if(true){
 if(isArray(data6)){
 if(data6.length > 256){
-return refuse(validate78, instancePath+"/command", texts[47]);
+return refuse(validate78, instancePath+"/command", 47);
 }
 else {
 if(data6.length < 1){
-return refuse(validate78, instancePath+"/command", texts[36]);
+return refuse(validate78, instancePath+"/command", 36);
 }
 else {
 var valid2 = true;
@@ -17891,11 +17891,11 @@ let data7 = data6[i1];
 if(true){
 if(isString(data7)){
 if(isLonger(data7, 65536)){
-return refuse(validate78, instancePath+"/command/" + i1, texts[27]);
+return refuse(validate78, instancePath+"/command/" + i1, 27);
 }
 }
 else {
-return refuse(validate78, instancePath+"/command/" + i1, texts[1]);
+return refuse(validate78, instancePath+"/command/" + i1, 1);
 }
 }
 var valid2 = true;
@@ -17907,7 +17907,7 @@ break;
 }
 }
 else {
-return refuse(validate78, instancePath+"/command", texts[14]);
+return refuse(validate78, instancePath+"/command", 14);
 }
 }
 var valid0 = true;
@@ -17921,16 +17921,16 @@ let data8 = data.path;
 if(true){
 if(isString(data8)){
 if(!pattern38.test(data8)){
-return refuse(validate78, instancePath+"/path", texts[65]);
+return refuse(validate78, instancePath+"/path", 65);
 }
 else {
 if(isLonger(data8, 4096)){
-return refuse(validate78, instancePath+"/path", texts[33]);
+return refuse(validate78, instancePath+"/path", 33);
 }
 }
 }
 else {
-return refuse(validate78, instancePath+"/path", texts[1]);
+return refuse(validate78, instancePath+"/path", 1);
 }
 }
 var valid0 = true;
@@ -17941,16 +17941,16 @@ var valid0 = true;
 if(valid0){
 let data9 = data.timeoutMs;
 if(!(isInteger(data9))){
-return refuse(validate78, instancePath+"/timeoutMs", texts[3]);
+return refuse(validate78, instancePath+"/timeoutMs", 3);
 }
 if(true){
 if(isNumber(data9)){
 if(data9 > 86400000 || isNaN(data9)){
-return refuse(validate78, instancePath+"/timeoutMs", texts[53]);
+return refuse(validate78, instancePath+"/timeoutMs", 53);
 }
 else {
 if(data9 < 1000 || isNaN(data9)){
-return refuse(validate78, instancePath+"/timeoutMs", texts[16]);
+return refuse(validate78, instancePath+"/timeoutMs", 16);
 }
 }
 }
@@ -17959,16 +17959,16 @@ var valid0 = true;
 if(valid0){
 let data10 = data.everyMs;
 if(!(isInteger(data10))){
-return refuse(validate78, instancePath+"/everyMs", texts[3]);
+return refuse(validate78, instancePath+"/everyMs", 3);
 }
 if(true){
 if(isNumber(data10)){
 if(data10 > 600000 || isNaN(data10)){
-return refuse(validate78, instancePath+"/everyMs", texts[15]);
+return refuse(validate78, instancePath+"/everyMs", 15);
 }
 else {
 if(data10 < 100 || isNaN(data10)){
-return refuse(validate78, instancePath+"/everyMs", texts[40]);
+return refuse(validate78, instancePath+"/everyMs", 40);
 }
 }
 }
@@ -17986,7 +17986,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate78, instancePath, texts[18]);
+return refuse(validate78, instancePath, 18);
 }
 }
 validate78.errors = vErrors;
@@ -18010,11 +18010,14 @@ function escaped(character) {
 function lacking(name) {
   return "must have required property '" + name + "'";
 }
+function errorAt(instancePath, message) {
+  return { instancePath, message: typeof message === "number" ? texts[message] : message };
+}
 function noted(errors, instancePath, message) {
-  return [...(errors ?? []), { instancePath, message }];
+  return [...(errors ?? []), errorAt(instancePath, message)];
 }
 function refuse(validator, instancePath, message) {
-  validator.errors = [{ instancePath, message }];
+  validator.errors = [errorAt(instancePath, message)];
   return false;
 }
 const texts = [
