@@ -25,6 +25,7 @@ export async function openFleet(
   port: number,
   say: (line: string) => void,
   relayCount = 0,
+  measuresMemory = true,
 ): Promise<OpenFleet> {
   mkdirSync(folder, { recursive: true });
   const controller = new Controller(folder, port);
@@ -46,12 +47,14 @@ export async function openFleet(
       await waitUntilIdle(controller, hosts);
       return starting;
     };
-    say(`${hosts} hosts: reporting facts`);
-    await (await connect()).end();
-    // Restart, so that memory left over from enrollment and the first facts is not counted.
-    await controller.end('SIGTERM');
-    await controller.start();
-    for (const relay of relays) await relay.connected();
+    if (measuresMemory) {
+      say(`${hosts} hosts: reporting facts`);
+      await (await connect()).end();
+      // Restart, so that memory left over from enrollment and the first facts is not counted.
+      await controller.end('SIGTERM');
+      await controller.start();
+      for (const relay of relays) await relay.connected();
+    }
     const emptyBytes = await controller.memory();
     say(`${hosts} hosts: linking`);
     const linked = await connect();
@@ -63,7 +66,7 @@ export async function openFleet(
 }
 
 /** Enrolls the missing hosts and returns the path of the identities file. */
-async function enrolMissing(
+export async function enrolMissing(
   controller: Controller,
   relays: readonly Relay[],
   folder: string,
@@ -93,7 +96,7 @@ async function enrolMissing(
 }
 
 /** Waits until the controller has stored the data from the new connections and gone idle. */
-async function waitUntilIdle(controller: Controller, hosts: number): Promise<void> {
+export async function waitUntilIdle(controller: Controller, hosts: number): Promise<void> {
   const busyMs = Math.min(300, 100 + hosts / 50);
   for (let i = 0; i < 60; i++) {
     const before = controller.cpuMs;

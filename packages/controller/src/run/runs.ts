@@ -6,6 +6,7 @@ import { faultOf } from '../fault.ts';
 import { openPlanDeps, type PlanDeps, type Prepared } from '../plan/index.ts';
 import { countMismatches } from '../store/applied-state.ts';
 import type { StoreWrite } from '../store/commit.ts';
+import { isStoreClosed } from '../store/engine.ts';
 import { openRuns } from '../store/runs.ts';
 import type { DriftCheck } from './applied/drift-check.ts';
 import { whyStale } from './applied/stale-plan.ts';
@@ -19,6 +20,7 @@ import { reportWrites } from './drive/report-writes.ts';
 import type { RunStarter } from './drive/roll-back.ts';
 import { membersToVerify } from './drive/verify-clusters.ts';
 import { WAIT_REPORT_DELAY_MS } from './drive/wait-reporter.ts';
+import { HostPresence } from './host-presence.ts';
 import { beginApply } from './prepare/begin-apply.ts';
 import { prepareRun } from './prepare/prepare-run.ts';
 import { createApply, planFor } from './prepare/start.ts';
@@ -44,10 +46,7 @@ export class Runs implements HubListener {
   /** A run must have only one log, because a log does not see the events of another. */
   readonly #opening = new Map<RunId, Promise<RunLog>>();
   readonly #drivers = new Map<RunId, RunDriver>();
-  /** When each host went offline (epoch ms), or undefined if it is connected. Missing until it first connects. */
-  readonly #offlineSince = new Map<HostName, number | undefined>();
-  /** Hosts that have not connected yet count as offline from this time. */
-  readonly #startedAt: number;
+  readonly #presence: HostPresence;
   readonly #pace: Pace;
   #closed = false;
   readonly #working = new Set<Promise<void>>();
@@ -57,7 +56,7 @@ export class Runs implements HubListener {
   constructor(services: Services, pace: Pace = PACE) {
     this.#services = services;
     this.#pace = pace;
-    this.#startedAt = Date.now() + (services.reconnectGraceMs ?? 0);
+    this.#presence = new HostPresence(services);
     this.#planning = openPlanDeps(services);
     services.hub.listen(this);
   }
@@ -84,6 +83,7 @@ export class Runs implements HubListener {
 
   /** Starts a run and returns its id. The run continues in the background. */
   async start(request: Request, operator: string, limits: Limits = {}): Promise<RunId> {
+    await this.#services.reconnected;
     const begin = request.mode === 'plan' ? this.#startPlan : this.#startApply;
     return begin.call(this, request, operator, limits);
   }
@@ -115,13 +115,11 @@ export class Runs implements HubListener {
   }
 
   linked(host: HostName): void {
-    this.#offlineSince.set(host, undefined);
     this.#recordConnection(host, true);
     for (const driver of this.#drivers.values()) driver.linked(host);
   }
 
   unlinked(host: HostName): void {
-    this.#offlineSince.set(host, Date.now());
     this.#recordConnection(host, false);
   }
 
@@ -186,6 +184,7 @@ export class Runs implements HubListener {
 
   async #begin(log: RunLog, planned: RunState): Promise<void> {
     const { database } = this.#services;
+    await this.#services.reconnected;
     const stale = await whyStale(database, planned);
     if (stale !== undefined) return log.append(finishedWith(stale));
     const strict = log.state.created?.strict === true;
@@ -215,6 +214,7 @@ export class Runs implements HubListener {
     if (created === null) return;
     const planning = planningOf(this.#planning, log.state);
     const prepared = await prepareRun(planning, created, {
+      planned,
       asked: created.unapproved !== true,
       isAway: offlineInPlan(planned, this.#services.hub),
     });
@@ -227,19 +227,20 @@ export class Runs implements HubListener {
     const { plan } = created;
     // The run stopped before its first step. Start it now, with the usual checks for a stale plan.
     if (instances.size === 0 && plan !== null) return this.#begin(log, await stateOf(this.#services.database, plan));
-    await this.#drive(log, await this.#prepareAgain(log));
+    await this.#drive(log, await this.#prepareAgain(log), true);
   }
 
   /** Prepares the run again, reusing its recorded decisions. */
   async #prepareAgain({ state }: RunLog): Promise<Prepared> {
     if (state.created === null) throw new Error('the run was never started');
     return prepareRun(planningOf(this.#planning, state), state.created, {
+      planned: state,
       recorded: state.decided,
       isAway: offlineInPlan(state, this.#services.hub),
     });
   }
 
-  async #drive(log: RunLog, prepared: Prepared): Promise<void> {
+  async #drive(log: RunLog, prepared: Prepared, isResumed = false): Promise<void> {
     if (this.#closed) return;
     const driver = new RunDriver({
       services: this.#services,
@@ -248,8 +249,9 @@ export class Runs implements HubListener {
       prepared,
       again: () => this.#prepareAgain(log),
       pace: this.#pace,
+      isResumed,
       starter: this.#starter,
-      awaySince: (host) => this.#awaySince(host),
+      awaySince: (host) => this.#presence.offlineSince(host),
     });
     this.#drivers.set(log.run, driver);
     try {
@@ -260,17 +262,11 @@ export class Runs implements HubListener {
     }
   }
 
-  /** A host counts as offline once its connection has fully closed, not while it is closing. */
-  #awaySince(host: HostName): number | undefined {
-    if (this.#services.hub.isLinked(host)) return undefined;
-    if (this.#services.standalone?.abandoned.has(host)) return 0;
-    return this.#offlineSince.has(host) ? this.#offlineSince.get(host) : this.#startedAt;
-  }
-
   /** Runs `work` in the background. An error fails the run. */
   #background(log: RunLog, work: () => Promise<void>): void {
     const done = work()
       .catch((error: unknown) => {
+        if (isStoreClosed(error)) return;
         this.#services.log.error({ run: log.run, err: error }, 'a run ended with an error');
         const resume = (): void => this.#background(log, () => this.#resumeApply(log));
         return recover(log, error, { isClosed: () => this.#closed, resume });
@@ -283,11 +279,12 @@ export class Runs implements HubListener {
   }
 
   #recordConnection(host: HostName, linked: boolean): void {
+    this.#presence.record(host, linked);
     for (const log of this.#logs.values()) {
       const concerned = log.state.instances.onHost(host).some(({ phase }) => phase !== 'ended');
       if (concerned && log.state.created?.mode === 'apply' && log.state.finished === null) {
         const failed = (err: unknown) =>
-          this.#services.log.error({ run: log.run, err }, 'could not record a connection change');
+          isStoreClosed(err) || this.#services.log.error({ run: log.run, err }, 'could not record a connection change');
         void log.appendTogether([{ event: 'linked', host, linked }]).catch(failed);
       }
     }

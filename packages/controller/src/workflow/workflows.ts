@@ -39,13 +39,13 @@ export function startWorkflows(
   const tasks = new Tasks(onError);
   let hasWaited = false;
   const tick = async (signal: AbortSignal): Promise<void> => {
-    if (!hasWaited) await awaitReconnects(deps, signal);
+    if (!hasWaited) await (deps.reconnected ?? awaitReconnects(deps, signal));
     hasWaited = true;
     const hosts = async () => deps.verbs['hosts.list']({}, { operator: 'schedule', access: 'view', signal });
     if (notifies) tasks.start('certificates', signal, () => announceCertificates(database, hosts, outbox));
     if (driftEveryMs !== undefined)
       tasks.start('drift', signal, () => checkDriftIfDue(deps, driftEveryMs, now(), signal));
-    tasks.start('rotation', signal, () => advanceRotation(deps, signal));
+    tasks.start('rotation', signal, (retry) => advanceRotation(deps, signal, retry));
     await follower.tick(tasks, signal);
     await tickSchedules(deps, tasks, now(), signal);
   };

@@ -221,6 +221,8 @@ export const HOST_LIMITS: { readonly [V in Verb]?: HostLimit<V> } = {
   'vulnerabilities.list': selfScoped,
   'advisories.import': fleetWide,
 
+  'cluster.status': unscoped,
+  'cluster.handover': fleetWide,
   'data.status': unscoped,
   'data.retain': fleetWide,
   'data.prune': fleetWide,

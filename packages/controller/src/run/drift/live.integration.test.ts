@@ -3,6 +3,7 @@ import { jest } from '@jest/globals';
 import { bundleSite } from '@rolecall/compiler/bundle-site';
 import type { HostName } from '@rolecall/protocol';
 import { runHandlers } from '../../api/runs/handlers.ts';
+import { afterCommit } from '../../store/commit.ts';
 import { bedForEach } from '../../testing/bed.ts';
 import { until } from '../../testing/controller.ts';
 import { Versions } from '../../testing/versions.ts';
@@ -23,6 +24,7 @@ test('records a reported edit, and repairs it at most three times if the role op
     services,
     log,
     notify,
+    outbox: { writesFor: (notice) => [afterCommit(() => void notify(notice))] },
     verbs: runHandlers(services, runs),
     siteOf: (bundle) => runs.planning.evaluatorOf(bundle).ask({ call: 'site' }),
   });

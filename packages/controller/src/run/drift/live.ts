@@ -10,6 +10,7 @@ import { commit } from '../../store/commit.ts';
 import { driftResult, recordDrift } from '../../store/drift-results.ts';
 import { openRuns } from '../../store/runs.ts';
 import type { Notify } from '../notify/notify.ts';
+import type { Outbox } from '../notify/outbox.ts';
 import { compare, findingOf } from './compare.ts';
 import { siteDrift } from './drift.ts';
 import { notifyDrift } from './notices.ts';
@@ -20,6 +21,7 @@ import { changingRun, checkedSites, type Target, targetsOf } from './targets.ts'
 interface Deps extends RepairDeps {
   readonly services: Services;
   readonly notify: Notify;
+  readonly outbox: Pick<Outbox, 'writesFor'>;
   readonly log: Pick<Logger, 'error' | 'warn'>;
 }
 
@@ -98,7 +100,7 @@ export class LiveDrift {
   }
 
   async #checkHost(host: HostName, report: Report): Promise<void> {
-    const { database, notify } = this.#deps;
+    const { database, outbox } = this.#deps;
     for (const site of await checkedSites(database)) {
       let isRecorded = false;
       for (const target of await targetsOf(database, site, host)) {
@@ -107,7 +109,7 @@ export class LiveDrift {
         isRecorded ||= result === 'recorded';
       }
       if (!isRecorded) continue;
-      await notifyDrift(database, site, notify, host);
+      await notifyDrift(database, site, outbox, host);
       this.#queueRepair(site, host, report);
     }
   }

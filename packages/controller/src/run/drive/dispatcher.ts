@@ -3,6 +3,7 @@ import type { ExclusiveRules } from '@rolecall/protocol/exclusive-rules';
 import { partsOfAssignment } from '@rolecall/protocol/id-parts';
 import type { PackageRules } from '@rolecall/protocol/package-rules';
 import type { Services } from '../../contract/services.ts';
+import { sealPlannedSecrets } from '../../plan/catalog-secrets.ts';
 import { exclusiveRulesFor } from '../../plan/exclusive-rules.ts';
 import { DeclaredPackages, mapWithConcurrency, type Prepared, packageRulesFor } from '../../plan/index.ts';
 import { isOfDrill } from '../../plan/recipe/drill.ts';
@@ -46,7 +47,7 @@ export class Dispatcher {
       type: 'apply',
       assignment,
       catalog: work.catalog,
-      sealed: [...(await services.secrets.sealFor(host, work.secrets))],
+      sealed: [...(await sealPlannedSecrets(services, host, work))],
       term: log.state.created?.term ?? 0,
       notAfter: Date.now() + VALID_MS,
       ...(packages && { packages }),

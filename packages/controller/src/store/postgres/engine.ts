@@ -3,10 +3,10 @@ import { type Engine, type Execute, storeClosed } from '../engine.ts';
 import { ConnectionLost, Session } from './session.ts';
 
 const READ_CONNECTIONS = 3;
-/** Only a guard against a connection that has died silently. */
+/** Only a guard against a connection that has died silently. The lease usually notices that much sooner. */
 const STATEMENT_TIMEOUT_MS = 120_000;
 const RETRY_MS = 200;
-/** A statement that still fails after this long closes the store. */
+/** A statement that still fails after this long gives up the leadership, even if the lease can be renewed. */
 const MAX_OUTAGE_MS = 60_000;
 
 /** The right to write. */
@@ -18,7 +18,7 @@ export interface Fence {
 }
 
 /** Ends the transaction that holds the fence of an epoch. Its client may be frozen, or gone without closing it. */
-const evictWriter = (epoch: number): string =>
+export const evictWriter = (epoch: number): string =>
   `SELECT pg_terminate_backend(pid) FROM pg_stat_activity, write_fence
    WHERE epoch = ${epoch} AND backend_xid = write_fence.xmax AND pid <> pg_backend_pid()`;
 
@@ -46,19 +46,25 @@ export class PostgresEngine implements Engine {
     return this.#closed.signal;
   }
 
+  get commits(): number {
+    return this.#commits;
+  }
+
   readonly read: Execute = (sql, parameters) =>
     this.#retry(() => this.#readers.reduce((a, b) => (b.load < a.load ? b : a)).execute(sql, parameters));
 
   readonly write: Execute = (sql, parameters) => this.#writer.executeInTransaction(sql, parameters);
 
-  transact<T>(work: () => Promise<T>): Promise<T> {
+  async transact<T>(work: () => Promise<T>): Promise<T> {
+    /** Set while it is unknown whether this attempt was committed. */
     let attempt: { readonly result: T } | undefined;
-    return this.#retry(async (isRetry) => {
+    const run = async (isRetry: boolean): Promise<T> => {
       if (isRetry) await this.#writer.execute(evictWriter(this.#epoch));
       try {
-        const commits = await this.#begin();
+        const commits = await this.#begin(this.#commits + (attempt === undefined ? 0 : 1));
+        if (commits === this.#commits) attempt = undefined;
         // If only the reply to COMMIT was lost, the work is stored. Committing again waits for its replication.
-        if (attempt === undefined || commits === this.#commits) attempt = { result: await work() };
+        attempt ??= { result: await work() };
         await this.write(`UPDATE write_fence SET commits = ${this.#commits + 1}; COMMIT`, []);
       } catch (error) {
         await this.write('ROLLBACK', []).catch(() => this.#writer.disconnect());
@@ -66,7 +72,18 @@ export class PostgresEngine implements Engine {
       }
       this.#commits++;
       return attempt.result;
+    };
+    return this.#retry(run).catch(async (error: Error) => {
+      if (attempt === undefined) throw error;
+      // The caches may no longer match the database, so start again from what it has.
+      await this.close(`the outcome of a commit is unknown: ${error.message}`);
+      throw storeClosed();
     });
+  }
+
+  /** Replaces the connections, which may lead to a server that is gone. Running statements are tried again. */
+  reconnect(): void {
+    for (const session of [this.#writer, ...this.#readers]) session.disconnect();
   }
 
   /** Disconnects at once. Running and later statements fail with `store_closed`. */
@@ -75,13 +92,15 @@ export class PostgresEngine implements Engine {
     for (const session of [this.#writer, ...this.#readers]) session.close();
   }
 
-  async #begin(): Promise<number> {
+  async #begin(maxCommits: number): Promise<number> {
     const { rows } = await this.#writer.execute(
       `BEGIN ISOLATION LEVEL READ COMMITTED; SELECT commits FROM write_fence WHERE epoch = ${this.#epoch} FOR UPDATE`,
     );
     const commits = (rows[0] as Pick<Fence, 'commits'> | undefined)?.commits;
-    if (commits !== undefined && commits >= this.#commits) return commits;
-    await this.close(commits === undefined ? 'another controller has taken over' : 'the database has lost commits');
+    if (commits !== undefined && commits >= this.#commits && commits <= maxCommits) return commits;
+    await this.close(
+      commits === undefined ? 'another controller has taken over' : 'the database has lost or gained commits',
+    );
     throw storeClosed();
   }
 
