@@ -15,6 +15,7 @@ import type {
   ToAgentOf,
   Warning,
 } from '@rolecall/protocol';
+import type { ExclusiveRules } from '@rolecall/protocol/exclusive-rules';
 import type { PackageRules } from '@rolecall/protocol/package-rules';
 import type { StoreWrite } from '../store/commit.ts';
 
@@ -45,6 +46,8 @@ export interface HubListener {
   output(host: HostName, chunk: OutputChunk): void;
   /** Called for output that was not stored: a duplicate, a chunk after a gap, or output of an unknown command. */
   outputSkipped?(host: HostName, chunk: OutputChunk): void;
+  /** Called when a managed file or unit has changed on a host. */
+  touched?(host: HostName, edit: FromAgentOf<'touched'>): void;
   /** Called when a host acknowledges shell input. */
   typed?(host: HostName, taken: FromAgentOf<'typed'>): void;
 }
@@ -62,6 +65,7 @@ export interface HostPlanRequest {
   readonly applied?: Sha256 | undefined;
   /** The packages of the host's other roles. */
   readonly packages?: PackageRules;
+  readonly exclusive?: ExclusiveRules;
 }
 
 /** The connections to all agents. Requests reject with `ControllerError` `unreachable` or `no_answer`. */

@@ -26,6 +26,7 @@ import { shellHandlers } from '../api/shell-handlers.ts';
 import { siteHandlers } from '../api/site-handlers.ts';
 import { Plans } from '../api/sites/plans.ts';
 import { tokenHandlers } from '../api/token-handlers.ts';
+import { vulnerabilityHandlers } from '../api/vulnerability-handlers.ts';
 import { webHandlers } from '../api/web-handlers.ts';
 import { Maintenance } from '../content/maintenance/maintenance.ts';
 import { classifyHosts } from '../query/select.ts';
@@ -74,6 +75,7 @@ export async function openServices(
     ...workflows.handlers,
     ...fleetHandlers(parts, commands, new AgentUpgrades(parts, commands)),
     ...hostHandlers(parts),
+    ...vulnerabilityHandlers(parts),
     ...historyHandlers(parts),
     ...liveHandlers(parts),
     ...enrollHandlers(parts),

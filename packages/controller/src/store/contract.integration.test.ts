@@ -12,6 +12,7 @@ import { locksContract } from './testing/contract/locks.ts';
 import { mergingContract } from './testing/contract/merging.ts';
 import { outputContract } from './testing/contract/output.ts';
 import { runsContract } from './testing/contract/runs.ts';
+import { vulnerabilitiesContract } from './testing/contract/vulnerabilities.ts';
 import { TestPostgres } from './testing/postgres.ts';
 
 let postgres: TestPostgres;
@@ -25,7 +26,9 @@ afterAll(() => postgres?.close());
 
 /** Returns `TABLE.COLUMN TYPE` for every column in tables.ts. */
 function declaredColumns(): readonly string[] {
-  const source = readFileSync(new URL('tables.ts', import.meta.url), 'utf8');
+  const source = ['tables.ts', 'vulnerability-tables.ts']
+    .map((name) => readFileSync(new URL(name, import.meta.url), 'utf8'))
+    .join('\n');
   return [...source.matchAll(/(\w+): \{([^{}]*)\}/g)].flatMap(([, table, columns = '']) =>
     [...columns.matchAll(/(\w+): ([^;]*)/g)].map(([, column, type = '']) =>
       describeColumn(`${table}.${column}`, type, type.includes('| null')),
@@ -54,6 +57,7 @@ describe.each([
   describe('applied state', appliedContract);
   describe('runs', runsContract);
   describe('locks', locksContract);
+  describe('vulnerabilities', vulnerabilitiesContract);
   describe('output', outputContract);
   describe('content', contentContract);
   describe('facts', factsContract);

@@ -109,3 +109,8 @@ export const importedSecrets = new Records<{ readonly name: string }>('imported-
 export const positions = new Records<{ readonly name: string; readonly at: number; readonly seen?: readonly string[] }>(
   'position',
 );
+/** The immediate drift repairs of the last hour, in one record. */
+export const recentRepairs = new Records<{
+  readonly name: 'all';
+  readonly repairs: readonly { readonly host: string; readonly at: number }[];
+}>('recent-repairs');

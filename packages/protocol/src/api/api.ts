@@ -20,6 +20,7 @@ import { sessionRoutes } from './sessions.ts';
 import { shellRoutes } from './shell.ts';
 import { siteRoutes } from './sites.ts';
 import { tokenRoutes } from './tokens.ts';
+import { vulnerabilityRoutes } from './vulnerabilities.ts';
 import { webRoutes } from './web.ts';
 import { workflowRoutes } from './workflow.ts';
 
@@ -40,6 +41,7 @@ export const api = {
   ...jobRoutes,
   ...identityRoutes,
   ...driftRoutes,
+  ...vulnerabilityRoutes,
   ...siteRoutes,
   ...approvalRoutes,
   ...changeRoutes,

@@ -1,4 +1,5 @@
 import type { Catalog, InstanceId, RunId, SealedSecret, Sha256 } from '@rolecall/protocol';
+import type { ExclusiveRules } from '@rolecall/protocol/exclusive-rules';
 import { partsOfAssignment } from '@rolecall/protocol/id-parts';
 import { AgentError, codeOf, messageOf } from '../../error.ts';
 import { hiddenValues } from '../../fault.ts';
@@ -12,6 +13,7 @@ import { ownsParts, withReleasedParts } from '../leftovers/release-parts.ts';
 import { providerOf } from '../packs/provider-of.ts';
 import { bindUndo } from '../snapshots/bind-undo.ts';
 import type { WorkDeps } from './deps.ts';
+import { withExclusiveScope } from './exclusive-scope.ts';
 
 /** A catalog to plan or apply. */
 export interface Task {
@@ -20,6 +22,7 @@ export interface Task {
   readonly sealed: readonly SealedSecret[];
   /** The prefix of its command IDs. */
   readonly work: string;
+  readonly exclusive?: ExclusiveRules | undefined;
 }
 
 /** Returns the ledger's current record of earlier writes for the task's instance. */
@@ -54,7 +57,10 @@ export async function bindWork(
       hasChanged(catalog.undo, catalog.instance, parts),
     );
     await parts.binding.packs?.loadAdmitted(records.map(({ resource }) => resource));
-    return { resources: await bindUndo(records, past, blank), hide: blank.hide };
+    return {
+      resources: await withExclusiveScope(await bindUndo(records, past, blank), task, parts),
+      hide: blank.hide,
+    };
   }
   const former = catalogReader(catalog.instance, parts);
   const partsPast = { past, ledger: parts.journal.state.ledger };
@@ -66,7 +72,7 @@ export async function bindWork(
     partsPast,
     blank,
   );
-  return { resources: [...declared, ...leftoverResources], hide };
+  return { resources: await withExclusiveScope([...declared, ...leftoverResources], task, parts), hide };
 }
 
 /** Returns the hashes of the catalogs that open assignments and the ledger still depend on. */

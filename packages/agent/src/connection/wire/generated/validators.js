@@ -1,17 +1,17 @@
 // Made from the zod schemas by build/generate.ts: change those, then run `npm run generate`.
 "use strict";
 export const toAgent = validate20;
-const schema31 = {"oneOf":{"0":{"properties":{"type":0,"revision":0,"host":0,"acknowledged":0,"factsHash":0,"packagesHash":0,"detailsHash":0,"term":0,"addresses":0,"standbys":0,"heartbeatMs":0,"spreadMs":0,"time":0}},"3":{"properties":{"type":0,"id":0,"instance":0,"catalog":0,"sealed":0,"simulate":0,"unapproved":0,"applied":0,"packages":0}}}};
+const schema31 = {"oneOf":{"0":{"properties":{"type":0,"revision":0,"host":0,"acknowledged":0,"factsHash":0,"packagesHash":0,"detailsHash":0,"sourcesHash":0,"term":0,"addresses":0,"standbys":0,"heartbeatMs":0,"spreadMs":0,"time":0}},"3":{"properties":{"type":0,"id":0,"instance":0,"catalog":0,"sealed":0,"simulate":0,"unapproved":0,"applied":0,"packages":0,"exclusive":0}}}};
 const func1 = Object.prototype.hasOwnProperty;
 const pattern4 = new RegExp("^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$", "u");
 const pattern5 = new RegExp("^[0-9a-f]{64}$", "u");
-const pattern8 = new RegExp("^https:\\/\\/[\\w.:[\\]-]+$", "u");
-const pattern10 = new RegExp("^[a-z][a-z0-9-]{0,62}(\\.[a-z][a-z0-9-]{0,40})?@[a-z0-9-]{1,63}$", "u");
-const pattern12 = new RegExp("^[A-Za-z0-9._-]+(\\/[A-Za-z0-9._-]+)*$", "u");
-const pattern13 = new RegExp("^$|^(?:[0-9a-zA-Z+/]{4})*(?:(?:[0-9a-zA-Z+/]{2}==)|(?:[0-9a-zA-Z+/]{3}=))?$", "u");
-const pattern15 = new RegExp("^[0-9a-z-]{4,40}\\/[a-z0-9.-]{1,110}@[a-z0-9-]{1,63}\\/(stage|drain|converge|undrain|job)\\/[0-9]{1,6}$", "u");
-const pattern20 = new RegExp("^https?:\\/\\/[^\\s/?#][^\\s]*$", "u");
-const pattern21 = new RegExp("^[a-z_][a-z0-9_-]{0,31}$", "u");
+const pattern9 = new RegExp("^https:\\/\\/[\\w.:[\\]-]+$", "u");
+const pattern11 = new RegExp("^[a-z][a-z0-9-]{0,62}(\\.[a-z][a-z0-9-]{0,40})?@[a-z0-9-]{1,63}$", "u");
+const pattern13 = new RegExp("^[A-Za-z0-9._-]+(\\/[A-Za-z0-9._-]+)*$", "u");
+const pattern14 = new RegExp("^$|^(?:[0-9a-zA-Z+/]{4})*(?:(?:[0-9a-zA-Z+/]{2}==)|(?:[0-9a-zA-Z+/]{3}=))?$", "u");
+const pattern17 = new RegExp("^[0-9a-z-]{4,40}\\/[a-z0-9.-]{1,110}@[a-z0-9-]{1,63}\\/(stage|drain|converge|undrain|job)\\/[0-9]{1,6}$", "u");
+const pattern23 = new RegExp("^https?:\\/\\/[^\\s/?#][^\\s]*$", "u");
+const pattern24 = new RegExp("^[a-z_][a-z0-9_-]{0,31}$", "u");
 
 function validate20(data, {instancePath=""}={}){
 let vErrors = null;
@@ -32,7 +32,7 @@ else {
 const _errs4 = errors;
 for(const key0 in data){
 if(!(func1.call(schema31.oneOf[0].properties, key0))){
-return refuse(validate20, instancePath, texts[0]);
+return refuse(validate20, instancePath, 0);
 break;
 }
 }
@@ -40,11 +40,11 @@ if(_errs4 === errors){
 if(data.type !== undefined){
 let data0 = data.type;
 const _errs5 = errors;
-if(typeof data0 !== "string"){
-return refuse(validate20, instancePath+"/type", texts[1]);
+if(!isString(data0)){
+return refuse(validate20, instancePath+"/type", 1);
 }
 if("welcome" !== data0){
-return refuse(validate20, instancePath+"/type", texts[2]);
+return refuse(validate20, instancePath+"/type", 2);
 }
 var valid2 = _errs5 === errors;
 }
@@ -55,17 +55,17 @@ if(valid2){
 if(data.revision !== undefined){
 let data1 = data.revision;
 const _errs7 = errors;
-if(!(((typeof data1 == "number") && (!(data1 % 1) && !isNaN(data1))) && (isFinite(data1)))){
-return refuse(validate20, instancePath+"/revision", texts[3]);
+if(!(isInteger(data1))){
+return refuse(validate20, instancePath+"/revision", 3);
 }
 if(errors === _errs7){
-if((typeof data1 == "number") && (isFinite(data1))){
+if(isNumber(data1)){
 if(data1 > 9007199254740991 || isNaN(data1)){
-return refuse(validate20, instancePath+"/revision", texts[4]);
+return refuse(validate20, instancePath+"/revision", 4);
 }
 else {
 if(data1 < 1 || isNaN(data1)){
-return refuse(validate20, instancePath+"/revision", texts[5]);
+return refuse(validate20, instancePath+"/revision", 5);
 }
 }
 }
@@ -80,13 +80,13 @@ if(data.host !== undefined){
 let data2 = data.host;
 const _errs9 = errors;
 if(errors === _errs9){
-if(typeof data2 === "string"){
+if(isString(data2)){
 if(!pattern4.test(data2)){
-return refuse(validate20, instancePath+"/host", "must match pattern \""+"^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"+"\"");
+return refuse(validate20, instancePath+"/host", 6);
 }
 }
 else {
-return refuse(validate20, instancePath+"/host", texts[1]);
+return refuse(validate20, instancePath+"/host", 1);
 }
 }
 var valid2 = _errs9 === errors;
@@ -98,17 +98,17 @@ if(valid2){
 if(data.acknowledged !== undefined){
 let data3 = data.acknowledged;
 const _errs11 = errors;
-if(!(((typeof data3 == "number") && (!(data3 % 1) && !isNaN(data3))) && (isFinite(data3)))){
-return refuse(validate20, instancePath+"/acknowledged", texts[3]);
+if(!(isInteger(data3))){
+return refuse(validate20, instancePath+"/acknowledged", 3);
 }
 if(errors === _errs11){
-if((typeof data3 == "number") && (isFinite(data3))){
+if(isNumber(data3)){
 if(data3 > 9007199254740991 || isNaN(data3)){
-return refuse(validate20, instancePath+"/acknowledged", texts[4]);
+return refuse(validate20, instancePath+"/acknowledged", 4);
 }
 else {
 if(data3 < 0 || isNaN(data3)){
-return refuse(validate20, instancePath+"/acknowledged", texts[6]);
+return refuse(validate20, instancePath+"/acknowledged", 7);
 }
 }
 }
@@ -126,14 +126,14 @@ const _errs14 = errors;
 let valid3 = false;
 const _errs15 = errors;
 if(errors === _errs15){
-if(typeof data4 === "string"){
+if(isString(data4)){
 if(!pattern5.test(data4)){
-vErrors = noted(vErrors, instancePath+"/factsHash", "must match pattern \""+"^[0-9a-f]{64}$"+"\"");
+vErrors = noted(vErrors, instancePath+"/factsHash", 8);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+"/factsHash", texts[1]);
+vErrors = noted(vErrors, instancePath+"/factsHash", 1);
 errors++;
 }
 }
@@ -141,13 +141,13 @@ var _valid0 = _errs15 === errors;
 valid3 = valid3 || _valid0;
 const _errs17 = errors;
 if(data4 !== null){
-vErrors = noted(vErrors, instancePath+"/factsHash", texts[7]);
+vErrors = noted(vErrors, instancePath+"/factsHash", 9);
 errors++;
 }
 var _valid0 = _errs17 === errors;
 valid3 = valid3 || _valid0;
 if(!valid3){
-vErrors = noted(vErrors, instancePath+"/factsHash", texts[8]);
+vErrors = noted(vErrors, instancePath+"/factsHash", 10);
 errors++;
 validate20.errors = vErrors;
 return false;
@@ -176,14 +176,14 @@ const _errs20 = errors;
 let valid4 = false;
 const _errs21 = errors;
 if(errors === _errs21){
-if(typeof data5 === "string"){
+if(isString(data5)){
 if(!pattern5.test(data5)){
-vErrors = noted(vErrors, instancePath+"/packagesHash", "must match pattern \""+"^[0-9a-f]{64}$"+"\"");
+vErrors = noted(vErrors, instancePath+"/packagesHash", 8);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+"/packagesHash", texts[1]);
+vErrors = noted(vErrors, instancePath+"/packagesHash", 1);
 errors++;
 }
 }
@@ -191,13 +191,13 @@ var _valid1 = _errs21 === errors;
 valid4 = valid4 || _valid1;
 const _errs23 = errors;
 if(data5 !== null){
-vErrors = noted(vErrors, instancePath+"/packagesHash", texts[7]);
+vErrors = noted(vErrors, instancePath+"/packagesHash", 9);
 errors++;
 }
 var _valid1 = _errs23 === errors;
 valid4 = valid4 || _valid1;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+"/packagesHash", texts[8]);
+vErrors = noted(vErrors, instancePath+"/packagesHash", 10);
 errors++;
 validate20.errors = vErrors;
 return false;
@@ -226,14 +226,14 @@ const _errs26 = errors;
 let valid5 = false;
 const _errs27 = errors;
 if(errors === _errs27){
-if(typeof data6 === "string"){
+if(isString(data6)){
 if(!pattern5.test(data6)){
-vErrors = noted(vErrors, instancePath+"/detailsHash", "must match pattern \""+"^[0-9a-f]{64}$"+"\"");
+vErrors = noted(vErrors, instancePath+"/detailsHash", 8);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+"/detailsHash", texts[1]);
+vErrors = noted(vErrors, instancePath+"/detailsHash", 1);
 errors++;
 }
 }
@@ -241,13 +241,13 @@ var _valid2 = _errs27 === errors;
 valid5 = valid5 || _valid2;
 const _errs29 = errors;
 if(data6 !== null){
-vErrors = noted(vErrors, instancePath+"/detailsHash", texts[7]);
+vErrors = noted(vErrors, instancePath+"/detailsHash", 9);
 errors++;
 }
 var _valid2 = _errs29 === errors;
 valid5 = valid5 || _valid2;
 if(!valid5){
-vErrors = noted(vErrors, instancePath+"/detailsHash", texts[8]);
+vErrors = noted(vErrors, instancePath+"/detailsHash", 10);
 errors++;
 validate20.errors = vErrors;
 return false;
@@ -269,21 +269,47 @@ else {
 var valid2 = true;
 }
 if(valid2){
-if(data.term !== undefined){
-let data7 = data.term;
+if(data.sourcesHash !== undefined){
+let data7 = data.sourcesHash;
 const _errs31 = errors;
-if(!(((typeof data7 == "number") && (!(data7 % 1) && !isNaN(data7))) && (isFinite(data7)))){
-return refuse(validate20, instancePath+"/term", texts[3]);
+const _errs32 = errors;
+let valid6 = false;
+const _errs33 = errors;
+if(errors === _errs33){
+if(isString(data7)){
+if(!pattern5.test(data7)){
+vErrors = noted(vErrors, instancePath+"/sourcesHash", 8);
+errors++;
 }
-if(errors === _errs31){
-if((typeof data7 == "number") && (isFinite(data7))){
-if(data7 > 9007199254740991 || isNaN(data7)){
-return refuse(validate20, instancePath+"/term", texts[4]);
 }
 else {
-if(data7 < 0 || isNaN(data7)){
-return refuse(validate20, instancePath+"/term", texts[6]);
+vErrors = noted(vErrors, instancePath+"/sourcesHash", 1);
+errors++;
 }
+}
+var _valid3 = _errs33 === errors;
+valid6 = valid6 || _valid3;
+const _errs35 = errors;
+if(data7 !== null){
+vErrors = noted(vErrors, instancePath+"/sourcesHash", 9);
+errors++;
+}
+var _valid3 = _errs35 === errors;
+valid6 = valid6 || _valid3;
+if(!valid6){
+vErrors = noted(vErrors, instancePath+"/sourcesHash", 10);
+errors++;
+validate20.errors = vErrors;
+return false;
+}
+else {
+errors = _errs32;
+if(vErrors !== null){
+if(_errs32){
+vErrors.length = _errs32;
+}
+else {
+vErrors = null;
 }
 }
 }
@@ -293,90 +319,22 @@ else {
 var valid2 = true;
 }
 if(valid2){
-if(data.addresses !== undefined){
-let data8 = data.addresses;
-const _errs33 = errors;
-if(errors === _errs33){
-if(Array.isArray(data8)){
-if(data8.length > 8){
-return refuse(validate20, instancePath+"/addresses", texts[9]);
-}
-else {
-var valid6 = true;
-const len0 = data8.length;
-for(let i0=0; i0<len0; i0++){
-let data9 = data8[i0];
-const _errs35 = errors;
-if(errors === _errs35){
-if(typeof data9 === "string"){
-if(!pattern8.test(data9)){
-return refuse(validate20, instancePath+"/addresses/" + i0, "must match pattern \""+"^https:\\/\\/[\\w.:[\\]-]+$"+"\"");
-}
-else {
-if(data9.length > 300 && [...data9].length > 300){
-return refuse(validate20, instancePath+"/addresses/" + i0, texts[10]);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+"/addresses/" + i0, texts[1]);
-}
-}
-var valid6 = _errs35 === errors;
-if(!valid6){
-break;
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+"/addresses", texts[11]);
-}
-}
-var valid2 = _errs33 === errors;
-}
-else {
-var valid2 = true;
-}
-if(valid2){
-if(data.standbys !== undefined){
-let data10 = data.standbys;
+if(data.term !== undefined){
+let data8 = data.term;
 const _errs37 = errors;
+if(!(isInteger(data8))){
+return refuse(validate20, instancePath+"/term", 3);
+}
 if(errors === _errs37){
-if(Array.isArray(data10)){
-if(data10.length > 8){
-return refuse(validate20, instancePath+"/standbys", texts[9]);
+if(isNumber(data8)){
+if(data8 > 9007199254740991 || isNaN(data8)){
+return refuse(validate20, instancePath+"/term", 4);
 }
 else {
-var valid7 = true;
-const len1 = data10.length;
-for(let i1=0; i1<len1; i1++){
-let data11 = data10[i1];
-const _errs39 = errors;
-if(errors === _errs39){
-if(typeof data11 === "string"){
-if(!pattern8.test(data11)){
-return refuse(validate20, instancePath+"/standbys/" + i1, "must match pattern \""+"^https:\\/\\/[\\w.:[\\]-]+$"+"\"");
-}
-else {
-if(data11.length > 300 && [...data11].length > 300){
-return refuse(validate20, instancePath+"/standbys/" + i1, texts[10]);
+if(data8 < 0 || isNaN(data8)){
+return refuse(validate20, instancePath+"/term", 7);
 }
 }
-}
-else {
-return refuse(validate20, instancePath+"/standbys/" + i1, texts[1]);
-}
-}
-var valid7 = _errs39 === errors;
-if(!valid7){
-break;
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+"/standbys", texts[11]);
 }
 }
 var valid2 = _errs37 === errors;
@@ -385,46 +343,90 @@ else {
 var valid2 = true;
 }
 if(valid2){
-if(data.heartbeatMs !== undefined){
-let data12 = data.heartbeatMs;
-const _errs41 = errors;
-if(!(((typeof data12 == "number") && (!(data12 % 1) && !isNaN(data12))) && (isFinite(data12)))){
-return refuse(validate20, instancePath+"/heartbeatMs", texts[3]);
-}
-if(errors === _errs41){
-if((typeof data12 == "number") && (isFinite(data12))){
-if(data12 > 600000 || isNaN(data12)){
-return refuse(validate20, instancePath+"/heartbeatMs", texts[12]);
+if(data.addresses !== undefined){
+let data9 = data.addresses;
+const _errs39 = errors;
+if(errors === _errs39){
+if(isArray(data9)){
+if(data9.length > 8){
+return refuse(validate20, instancePath+"/addresses", 11);
 }
 else {
-if(data12 < 1000 || isNaN(data12)){
-return refuse(validate20, instancePath+"/heartbeatMs", texts[13]);
+var valid7 = true;
+const len0 = data9.length;
+for(let i0=0; i0<len0; i0++){
+let data10 = data9[i0];
+const _errs41 = errors;
+if(errors === _errs41){
+if(isString(data10)){
+if(!pattern9.test(data10)){
+return refuse(validate20, instancePath+"/addresses/" + i0, 12);
+}
+else {
+if(isLonger(data10, 300)){
+return refuse(validate20, instancePath+"/addresses/" + i0, 13);
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/addresses/" + i0, 1);
+}
+}
+var valid7 = _errs41 === errors;
+if(!valid7){
+break;
 }
 }
 }
 }
-var valid2 = _errs41 === errors;
+else {
+return refuse(validate20, instancePath+"/addresses", 14);
+}
+}
+var valid2 = _errs39 === errors;
 }
 else {
 var valid2 = true;
 }
 if(valid2){
-if(data.spreadMs !== undefined){
-let data13 = data.spreadMs;
+if(data.standbys !== undefined){
+let data11 = data.standbys;
 const _errs43 = errors;
-if(!(((typeof data13 == "number") && (!(data13 % 1) && !isNaN(data13))) && (isFinite(data13)))){
-return refuse(validate20, instancePath+"/spreadMs", texts[3]);
-}
 if(errors === _errs43){
-if((typeof data13 == "number") && (isFinite(data13))){
-if(data13 > 600000 || isNaN(data13)){
-return refuse(validate20, instancePath+"/spreadMs", texts[12]);
+if(isArray(data11)){
+if(data11.length > 8){
+return refuse(validate20, instancePath+"/standbys", 11);
 }
 else {
-if(data13 < 0 || isNaN(data13)){
-return refuse(validate20, instancePath+"/spreadMs", texts[6]);
+var valid8 = true;
+const len1 = data11.length;
+for(let i1=0; i1<len1; i1++){
+let data12 = data11[i1];
+const _errs45 = errors;
+if(errors === _errs45){
+if(isString(data12)){
+if(!pattern9.test(data12)){
+return refuse(validate20, instancePath+"/standbys/" + i1, 12);
+}
+else {
+if(isLonger(data12, 300)){
+return refuse(validate20, instancePath+"/standbys/" + i1, 13);
 }
 }
+}
+else {
+return refuse(validate20, instancePath+"/standbys/" + i1, 1);
+}
+}
+var valid8 = _errs45 === errors;
+if(!valid8){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/standbys", 14);
 }
 }
 var valid2 = _errs43 === errors;
@@ -433,13 +435,61 @@ else {
 var valid2 = true;
 }
 if(valid2){
-if(data.time !== undefined){
-let data14 = data.time;
-const _errs45 = errors;
-if(!((typeof data14 == "number") && (isFinite(data14)))){
-return refuse(validate20, instancePath+"/time", texts[14]);
+if(data.heartbeatMs !== undefined){
+let data13 = data.heartbeatMs;
+const _errs47 = errors;
+if(!(isInteger(data13))){
+return refuse(validate20, instancePath+"/heartbeatMs", 3);
 }
-var valid2 = _errs45 === errors;
+if(errors === _errs47){
+if(isNumber(data13)){
+if(data13 > 600000 || isNaN(data13)){
+return refuse(validate20, instancePath+"/heartbeatMs", 15);
+}
+else {
+if(data13 < 1000 || isNaN(data13)){
+return refuse(validate20, instancePath+"/heartbeatMs", 16);
+}
+}
+}
+}
+var valid2 = _errs47 === errors;
+}
+else {
+var valid2 = true;
+}
+if(valid2){
+if(data.spreadMs !== undefined){
+let data14 = data.spreadMs;
+const _errs49 = errors;
+if(!(isInteger(data14))){
+return refuse(validate20, instancePath+"/spreadMs", 3);
+}
+if(errors === _errs49){
+if(isNumber(data14)){
+if(data14 > 600000 || isNaN(data14)){
+return refuse(validate20, instancePath+"/spreadMs", 15);
+}
+else {
+if(data14 < 0 || isNaN(data14)){
+return refuse(validate20, instancePath+"/spreadMs", 7);
+}
+}
+}
+}
+var valid2 = _errs49 === errors;
+}
+else {
+var valid2 = true;
+}
+if(valid2){
+if(data.time !== undefined){
+let data15 = data.time;
+const _errs51 = errors;
+if(!(isNumber(data15))){
+return refuse(validate20, instancePath+"/time", 17);
+}
+var valid2 = _errs51 === errors;
 }
 else {
 var valid2 = true;
@@ -459,73 +509,74 @@ var valid2 = true;
 }
 }
 }
+}
 else {
-return refuse(validate20, instancePath, texts[15]);
+return refuse(validate20, instancePath, 18);
 }
 }
 var props0 = true;
 }
 else if(tag0 === "acknowledge"){
-const _errs47 = errors;
-if(errors === _errs47){
+const _errs53 = errors;
+if(errors === _errs53){
 if(isTable(data)){
 let missing1;
 if(((data.type === undefined) && (missing1 = "type")) || ((data.seq === undefined) && (missing1 = "seq"))){
 return refuse(validate20, instancePath, lacking(missing1));
 }
 else {
-const _errs49 = errors;
+const _errs55 = errors;
 for(const key1 in data){
 if(!((key1 === "type") || (key1 === "seq"))){
-return refuse(validate20, instancePath, texts[0]);
+return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs49 === errors){
+if(_errs55 === errors){
 if(data.type !== undefined){
-let data15 = data.type;
-const _errs50 = errors;
-if(typeof data15 !== "string"){
-return refuse(validate20, instancePath+"/type", texts[1]);
+let data16 = data.type;
+const _errs56 = errors;
+if(!isString(data16)){
+return refuse(validate20, instancePath+"/type", 1);
 }
-if("acknowledge" !== data15){
-return refuse(validate20, instancePath+"/type", texts[2]);
+if("acknowledge" !== data16){
+return refuse(validate20, instancePath+"/type", 2);
 }
-var valid9 = _errs50 === errors;
+var valid10 = _errs56 === errors;
 }
 else {
-var valid9 = true;
+var valid10 = true;
 }
-if(valid9){
+if(valid10){
 if(data.seq !== undefined){
-let data16 = data.seq;
-const _errs52 = errors;
-if(!(((typeof data16 == "number") && (!(data16 % 1) && !isNaN(data16))) && (isFinite(data16)))){
-return refuse(validate20, instancePath+"/seq", texts[3]);
+let data17 = data.seq;
+const _errs58 = errors;
+if(!(isInteger(data17))){
+return refuse(validate20, instancePath+"/seq", 3);
 }
-if(errors === _errs52){
-if((typeof data16 == "number") && (isFinite(data16))){
-if(data16 > 9007199254740991 || isNaN(data16)){
-return refuse(validate20, instancePath+"/seq", texts[4]);
-}
-else {
-if(data16 < 0 || isNaN(data16)){
-return refuse(validate20, instancePath+"/seq", texts[6]);
-}
-}
-}
-}
-var valid9 = _errs52 === errors;
+if(errors === _errs58){
+if(isNumber(data17)){
+if(data17 > 9007199254740991 || isNaN(data17)){
+return refuse(validate20, instancePath+"/seq", 4);
 }
 else {
-var valid9 = true;
+if(data17 < 0 || isNaN(data17)){
+return refuse(validate20, instancePath+"/seq", 7);
+}
+}
+}
+}
+var valid10 = _errs58 === errors;
+}
+else {
+var valid10 = true;
 }
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath, texts[15]);
+return refuse(validate20, instancePath, 18);
 }
 }
 if(props0 !== true){
@@ -533,61 +584,61 @@ props0 = true;
 }
 }
 else if(tag0 === "catalog"){
-const _errs54 = errors;
-if(errors === _errs54){
+const _errs60 = errors;
+if(errors === _errs60){
 if(isTable(data)){
 let missing2;
 if(((data.type === undefined) && (missing2 = "type")) || ((data.content === undefined) && (missing2 = "content"))){
 return refuse(validate20, instancePath, lacking(missing2));
 }
 else {
-const _errs56 = errors;
+const _errs62 = errors;
 for(const key2 in data){
 if(!((key2 === "type") || (key2 === "content"))){
-return refuse(validate20, instancePath, texts[0]);
+return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs56 === errors){
+if(_errs62 === errors){
 if(data.type !== undefined){
-let data17 = data.type;
-const _errs57 = errors;
-if(typeof data17 !== "string"){
-return refuse(validate20, instancePath+"/type", texts[1]);
+let data18 = data.type;
+const _errs63 = errors;
+if(!isString(data18)){
+return refuse(validate20, instancePath+"/type", 1);
 }
-if("catalog" !== data17){
-return refuse(validate20, instancePath+"/type", texts[2]);
+if("catalog" !== data18){
+return refuse(validate20, instancePath+"/type", 2);
 }
-var valid11 = _errs57 === errors;
+var valid12 = _errs63 === errors;
 }
 else {
-var valid11 = true;
+var valid12 = true;
 }
-if(valid11){
+if(valid12){
 if(data.content !== undefined){
-let data18 = data.content;
-const _errs59 = errors;
-if(errors === _errs59){
-if(typeof data18 === "string"){
-if(data18.length > 32768 && [...data18].length > 32768){
-return refuse(validate20, instancePath+"/content", texts[16]);
+let data19 = data.content;
+const _errs65 = errors;
+if(errors === _errs65){
+if(isString(data19)){
+if(isLonger(data19, 32768)){
+return refuse(validate20, instancePath+"/content", 19);
 }
 }
 else {
-return refuse(validate20, instancePath+"/content", texts[1]);
+return refuse(validate20, instancePath+"/content", 1);
 }
 }
-var valid11 = _errs59 === errors;
-}
-else {
-var valid11 = true;
-}
-}
-}
-}
+var valid12 = _errs65 === errors;
 }
 else {
-return refuse(validate20, instancePath, texts[15]);
+var valid12 = true;
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath, 18);
 }
 }
 if(props0 !== true){
@@ -595,689 +646,532 @@ props0 = true;
 }
 }
 else if(tag0 === "plan"){
-const _errs61 = errors;
-if(errors === _errs61){
+const _errs67 = errors;
+if(errors === _errs67){
 if(isTable(data)){
 let missing3;
 if(((((((data.type === undefined) && (missing3 = "type")) || ((data.id === undefined) && (missing3 = "id"))) || ((data.instance === undefined) && (missing3 = "instance"))) || ((data.catalog === undefined) && (missing3 = "catalog"))) || ((data.sealed === undefined) && (missing3 = "sealed"))) || ((data.simulate === undefined) && (missing3 = "simulate"))){
 return refuse(validate20, instancePath, lacking(missing3));
 }
 else {
-const _errs63 = errors;
+const _errs69 = errors;
 for(const key3 in data){
 if(!(func1.call(schema31.oneOf[3].properties, key3))){
-return refuse(validate20, instancePath, texts[0]);
+return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs63 === errors){
+if(_errs69 === errors){
 if(data.type !== undefined){
-let data19 = data.type;
-const _errs64 = errors;
-if(typeof data19 !== "string"){
-return refuse(validate20, instancePath+"/type", texts[1]);
-}
-if("plan" !== data19){
-return refuse(validate20, instancePath+"/type", texts[2]);
-}
-var valid13 = _errs64 === errors;
-}
-else {
-var valid13 = true;
-}
-if(valid13){
-if(data.id !== undefined){
-let data20 = data.id;
-const _errs66 = errors;
-if(errors === _errs66){
-if(typeof data20 === "string"){
-if(data20.length > 64 && [...data20].length > 64){
-return refuse(validate20, instancePath+"/id", texts[17]);
-}
-else {
-if(data20.length < 1){
-return refuse(validate20, instancePath+"/id", texts[18]);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+"/id", texts[1]);
-}
-}
-var valid13 = _errs66 === errors;
-}
-else {
-var valid13 = true;
-}
-if(valid13){
-if(data.instance !== undefined){
-let data21 = data.instance;
-const _errs68 = errors;
-if(errors === _errs68){
-if(typeof data21 === "string"){
-if(!pattern10.test(data21)){
-return refuse(validate20, instancePath+"/instance", "must match pattern \""+"^[a-z][a-z0-9-]{0,62}(\\.[a-z][a-z0-9-]{0,40})?@[a-z0-9-]{1,63}$"+"\"");
-}
-}
-else {
-return refuse(validate20, instancePath+"/instance", texts[1]);
-}
-}
-var valid13 = _errs68 === errors;
-}
-else {
-var valid13 = true;
-}
-if(valid13){
-if(data.catalog !== undefined){
-let data22 = data.catalog;
+let data20 = data.type;
 const _errs70 = errors;
-if(errors === _errs70){
-if(typeof data22 === "string"){
-if(!pattern5.test(data22)){
-return refuse(validate20, instancePath+"/catalog", "must match pattern \""+"^[0-9a-f]{64}$"+"\"");
+if(!isString(data20)){
+return refuse(validate20, instancePath+"/type", 1);
 }
+if("plan" !== data20){
+return refuse(validate20, instancePath+"/type", 2);
 }
-else {
-return refuse(validate20, instancePath+"/catalog", texts[1]);
-}
-}
-var valid13 = _errs70 === errors;
-}
-else {
-var valid13 = true;
-}
-if(valid13){
-if(data.sealed !== undefined){
-let data23 = data.sealed;
-const _errs72 = errors;
-if(errors === _errs72){
-if(Array.isArray(data23)){
-if(data23.length > 200){
-return refuse(validate20, instancePath+"/sealed", texts[19]);
+var valid14 = _errs70 === errors;
 }
 else {
 var valid14 = true;
-const len2 = data23.length;
-for(let i2=0; i2<len2; i2++){
-let data24 = data23[i2];
+}
+if(valid14){
+if(data.id !== undefined){
+let data21 = data.id;
+const _errs72 = errors;
+if(errors === _errs72){
+if(isString(data21)){
+if(isLonger(data21, 64)){
+return refuse(validate20, instancePath+"/id", 20);
+}
+else {
+if(data21.length < 1){
+return refuse(validate20, instancePath+"/id", 21);
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/id", 1);
+}
+}
+var valid14 = _errs72 === errors;
+}
+else {
+var valid14 = true;
+}
+if(valid14){
+if(data.instance !== undefined){
+let data22 = data.instance;
 const _errs74 = errors;
 if(errors === _errs74){
-if(isTable(data24)){
-let missing4;
-if((((data24.name === undefined) && (missing4 = "name")) || ((data24.version === undefined) && (missing4 = "version"))) || ((data24.box === undefined) && (missing4 = "box"))){
-return refuse(validate20, instancePath+"/sealed/" + i2, lacking(missing4));
-}
-else {
-const _errs76 = errors;
-for(const key4 in data24){
-if(!(((key4 === "name") || (key4 === "version")) || (key4 === "box"))){
-return refuse(validate20, instancePath+"/sealed/" + i2, texts[0]);
-break;
-}
-}
-if(_errs76 === errors){
-if(data24.name !== undefined){
-let data25 = data24.name;
-const _errs77 = errors;
-if(errors === _errs77){
-if(typeof data25 === "string"){
-if(!pattern12.test(data25)){
-return refuse(validate20, instancePath+"/sealed/" + i2+"/name", "must match pattern \""+"^[A-Za-z0-9._-]+(\\/[A-Za-z0-9._-]+)*$"+"\"");
-}
-else {
-if(data25.length > 200 && [...data25].length > 200){
-return refuse(validate20, instancePath+"/sealed/" + i2+"/name", texts[20]);
-}
+if(isString(data22)){
+if(!pattern11.test(data22)){
+return refuse(validate20, instancePath+"/instance", 22);
 }
 }
 else {
-return refuse(validate20, instancePath+"/sealed/" + i2+"/name", texts[1]);
-}
-}
-var valid15 = _errs77 === errors;
-}
-else {
-var valid15 = true;
-}
-if(valid15){
-if(data24.version !== undefined){
-let data26 = data24.version;
-const _errs79 = errors;
-if(!(((typeof data26 == "number") && (!(data26 % 1) && !isNaN(data26))) && (isFinite(data26)))){
-return refuse(validate20, instancePath+"/sealed/" + i2+"/version", texts[3]);
-}
-if(errors === _errs79){
-if((typeof data26 == "number") && (isFinite(data26))){
-if(data26 > 9007199254740991 || isNaN(data26)){
-return refuse(validate20, instancePath+"/sealed/" + i2+"/version", texts[4]);
-}
-else {
-if(data26 < 1 || isNaN(data26)){
-return refuse(validate20, instancePath+"/sealed/" + i2+"/version", texts[5]);
-}
-}
-}
-}
-var valid15 = _errs79 === errors;
-}
-else {
-var valid15 = true;
-}
-if(valid15){
-if(data24.box !== undefined){
-let data27 = data24.box;
-const _errs81 = errors;
-if(errors === _errs81){
-if(errors === _errs81){
-if(typeof data27 === "string"){
-if(!pattern13.test(data27)){
-return refuse(validate20, instancePath+"/sealed/" + i2+"/box", "must match pattern \""+"^$|^(?:[0-9a-zA-Z+/]{4})*(?:(?:[0-9a-zA-Z+/]{2}==)|(?:[0-9a-zA-Z+/]{3}=))?$"+"\"");
-}
-else {
-if(data27.length > 65536 && [...data27].length > 65536){
-return refuse(validate20, instancePath+"/sealed/" + i2+"/box", texts[21]);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+"/sealed/" + i2+"/box", texts[1]);
-}
-}
-}
-var valid15 = _errs81 === errors;
-}
-else {
-var valid15 = true;
-}
-}
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+"/sealed/" + i2, texts[15]);
+return refuse(validate20, instancePath+"/instance", 1);
 }
 }
 var valid14 = _errs74 === errors;
-if(!valid14){
+}
+else {
+var valid14 = true;
+}
+if(valid14){
+if(data.catalog !== undefined){
+let data23 = data.catalog;
+const _errs76 = errors;
+if(errors === _errs76){
+if(isString(data23)){
+if(!pattern5.test(data23)){
+return refuse(validate20, instancePath+"/catalog", 8);
+}
+}
+else {
+return refuse(validate20, instancePath+"/catalog", 1);
+}
+}
+var valid14 = _errs76 === errors;
+}
+else {
+var valid14 = true;
+}
+if(valid14){
+if(data.sealed !== undefined){
+let data24 = data.sealed;
+const _errs78 = errors;
+if(errors === _errs78){
+if(isArray(data24)){
+if(data24.length > 200){
+return refuse(validate20, instancePath+"/sealed", 23);
+}
+else {
+var valid15 = true;
+const len2 = data24.length;
+for(let i2=0; i2<len2; i2++){
+let data25 = data24[i2];
+const _errs80 = errors;
+if(errors === _errs80){
+if(isTable(data25)){
+let missing4;
+if((((data25.name === undefined) && (missing4 = "name")) || ((data25.version === undefined) && (missing4 = "version"))) || ((data25.box === undefined) && (missing4 = "box"))){
+return refuse(validate20, instancePath+"/sealed/" + i2, lacking(missing4));
+}
+else {
+const _errs82 = errors;
+for(const key4 in data25){
+if(!(((key4 === "name") || (key4 === "version")) || (key4 === "box"))){
+return refuse(validate20, instancePath+"/sealed/" + i2, 0);
+break;
+}
+}
+if(_errs82 === errors){
+if(data25.name !== undefined){
+let data26 = data25.name;
+const _errs83 = errors;
+if(errors === _errs83){
+if(isString(data26)){
+if(!pattern13.test(data26)){
+return refuse(validate20, instancePath+"/sealed/" + i2+"/name", 24);
+}
+else {
+if(isLonger(data26, 200)){
+return refuse(validate20, instancePath+"/sealed/" + i2+"/name", 25);
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/sealed/" + i2+"/name", 1);
+}
+}
+var valid16 = _errs83 === errors;
+}
+else {
+var valid16 = true;
+}
+if(valid16){
+if(data25.version !== undefined){
+let data27 = data25.version;
+const _errs85 = errors;
+if(!(isInteger(data27))){
+return refuse(validate20, instancePath+"/sealed/" + i2+"/version", 3);
+}
+if(errors === _errs85){
+if(isNumber(data27)){
+if(data27 > 9007199254740991 || isNaN(data27)){
+return refuse(validate20, instancePath+"/sealed/" + i2+"/version", 4);
+}
+else {
+if(data27 < 1 || isNaN(data27)){
+return refuse(validate20, instancePath+"/sealed/" + i2+"/version", 5);
+}
+}
+}
+}
+var valid16 = _errs85 === errors;
+}
+else {
+var valid16 = true;
+}
+if(valid16){
+if(data25.box !== undefined){
+let data28 = data25.box;
+const _errs87 = errors;
+if(errors === _errs87){
+if(errors === _errs87){
+if(isString(data28)){
+if(!pattern14.test(data28)){
+return refuse(validate20, instancePath+"/sealed/" + i2+"/box", 26);
+}
+else {
+if(isLonger(data28, 65536)){
+return refuse(validate20, instancePath+"/sealed/" + i2+"/box", 27);
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/sealed/" + i2+"/box", 1);
+}
+}
+}
+var valid16 = _errs87 === errors;
+}
+else {
+var valid16 = true;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/sealed/" + i2, 18);
+}
+}
+var valid15 = _errs80 === errors;
+if(!valid15){
 break;
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/sealed", texts[11]);
+return refuse(validate20, instancePath+"/sealed", 14);
 }
 }
-var valid13 = _errs72 === errors;
+var valid14 = _errs78 === errors;
 }
 else {
-var valid13 = true;
+var valid14 = true;
 }
-if(valid13){
+if(valid14){
 if(data.simulate !== undefined){
-const _errs83 = errors;
-if(typeof data.simulate !== "boolean"){
-return refuse(validate20, instancePath+"/simulate", texts[22]);
-}
-var valid13 = _errs83 === errors;
-}
-else {
-var valid13 = true;
-}
-if(valid13){
-if(data.unapproved !== undefined){
-let data29 = data.unapproved;
-const _errs85 = errors;
-if(typeof data29 !== "boolean"){
-return refuse(validate20, instancePath+"/unapproved", texts[22]);
-}
-if(true !== data29){
-return refuse(validate20, instancePath+"/unapproved", texts[2]);
-}
-var valid13 = _errs85 === errors;
-}
-else {
-var valid13 = true;
-}
-if(valid13){
-if(data.applied !== undefined){
-let data30 = data.applied;
-const _errs87 = errors;
-if(errors === _errs87){
-if(typeof data30 === "string"){
-if(!pattern5.test(data30)){
-return refuse(validate20, instancePath+"/applied", "must match pattern \""+"^[0-9a-f]{64}$"+"\"");
-}
-}
-else {
-return refuse(validate20, instancePath+"/applied", texts[1]);
-}
-}
-var valid13 = _errs87 === errors;
-}
-else {
-var valid13 = true;
-}
-if(valid13){
-if(data.packages !== undefined){
-let data31 = data.packages;
 const _errs89 = errors;
-if(errors === _errs89){
-if(isTable(data31)){
+if(typeof data.simulate !== "boolean"){
+return refuse(validate20, instancePath+"/simulate", 28);
+}
+var valid14 = _errs89 === errors;
+}
+else {
+var valid14 = true;
+}
+if(valid14){
+if(data.unapproved !== undefined){
+let data30 = data.unapproved;
+const _errs91 = errors;
+if(typeof data30 !== "boolean"){
+return refuse(validate20, instancePath+"/unapproved", 28);
+}
+if(true !== data30){
+return refuse(validate20, instancePath+"/unapproved", 2);
+}
+var valid14 = _errs91 === errors;
+}
+else {
+var valid14 = true;
+}
+if(valid14){
+if(data.applied !== undefined){
+let data31 = data.applied;
+const _errs93 = errors;
+if(errors === _errs93){
+if(isString(data31)){
+if(!pattern5.test(data31)){
+return refuse(validate20, instancePath+"/applied", 8);
+}
+}
+else {
+return refuse(validate20, instancePath+"/applied", 1);
+}
+}
+var valid14 = _errs93 === errors;
+}
+else {
+var valid14 = true;
+}
+if(valid14){
+if(data.packages !== undefined){
+let data32 = data.packages;
+const _errs95 = errors;
+if(errors === _errs95){
+if(isTable(data32)){
 let missing5;
-if((data31.declared === undefined) && (missing5 = "declared")){
+if((data32.declared === undefined) && (missing5 = "declared")){
 return refuse(validate20, instancePath+"/packages", lacking(missing5));
 }
 else {
-const _errs91 = errors;
-for(const key5 in data31){
+const _errs97 = errors;
+for(const key5 in data32){
 if(!((((key5 === "declared") || (key5 === "planned")) || (key5 === "exact")) || (key5 === "unknownFrom"))){
-return refuse(validate20, instancePath+"/packages", texts[0]);
+return refuse(validate20, instancePath+"/packages", 0);
 break;
 }
 }
-if(_errs91 === errors){
-if(data31.declared !== undefined){
-let data32 = data31.declared;
-const _errs92 = errors;
-if(errors === _errs92){
-if(Array.isArray(data32)){
-if(data32.length > 1000){
-return refuse(validate20, instancePath+"/packages/declared", texts[23]);
+if(_errs97 === errors){
+if(data32.declared !== undefined){
+let data33 = data32.declared;
+const _errs98 = errors;
+if(errors === _errs98){
+if(isArray(data33)){
+if(data33.length > 1000){
+return refuse(validate20, instancePath+"/packages/declared", 29);
 }
 else {
-var valid17 = true;
-const len3 = data32.length;
+var valid18 = true;
+const len3 = data33.length;
 for(let i3=0; i3<len3; i3++){
-let data33 = data32[i3];
-const _errs94 = errors;
-if(errors === _errs94){
-if(isTable(data33)){
+let data34 = data33[i3];
+const _errs100 = errors;
+if(errors === _errs100){
+if(isTable(data34)){
 let missing6;
-if((data33.name === undefined) && (missing6 = "name")){
+if((data34.name === undefined) && (missing6 = "name")){
 return refuse(validate20, instancePath+"/packages/declared/" + i3, lacking(missing6));
 }
 else {
-const _errs96 = errors;
-for(const key6 in data33){
+const _errs102 = errors;
+for(const key6 in data34){
 if(!(((key6 === "name") || (key6 === "version")) || (key6 === "absent"))){
-return refuse(validate20, instancePath+"/packages/declared/" + i3, texts[0]);
+return refuse(validate20, instancePath+"/packages/declared/" + i3, 0);
 break;
 }
 }
-if(_errs96 === errors){
-if(data33.name !== undefined){
-let data34 = data33.name;
-const _errs97 = errors;
-if(errors === _errs97){
-if(typeof data34 === "string"){
-if(data34.length > 250 && [...data34].length > 250){
-return refuse(validate20, instancePath+"/packages/declared/" + i3+"/name", texts[24]);
-}
-}
-else {
-return refuse(validate20, instancePath+"/packages/declared/" + i3+"/name", texts[1]);
-}
-}
-var valid18 = _errs97 === errors;
-}
-else {
-var valid18 = true;
-}
-if(valid18){
-if(data33.version !== undefined){
-let data35 = data33.version;
-const _errs99 = errors;
-if(errors === _errs99){
-if(typeof data35 === "string"){
-if(data35.length > 200 && [...data35].length > 200){
-return refuse(validate20, instancePath+"/packages/declared/" + i3+"/version", texts[20]);
-}
-}
-else {
-return refuse(validate20, instancePath+"/packages/declared/" + i3+"/version", texts[1]);
-}
-}
-var valid18 = _errs99 === errors;
-}
-else {
-var valid18 = true;
-}
-if(valid18){
-if(data33.absent !== undefined){
-let data36 = data33.absent;
-const _errs101 = errors;
-if(typeof data36 !== "boolean"){
-return refuse(validate20, instancePath+"/packages/declared/" + i3+"/absent", texts[22]);
-}
-if(true !== data36){
-return refuse(validate20, instancePath+"/packages/declared/" + i3+"/absent", texts[2]);
-}
-var valid18 = _errs101 === errors;
-}
-else {
-var valid18 = true;
-}
-}
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+"/packages/declared/" + i3, texts[15]);
-}
-}
-var valid17 = _errs94 === errors;
-if(!valid17){
-break;
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+"/packages/declared", texts[11]);
-}
-}
-var valid16 = _errs92 === errors;
-}
-else {
-var valid16 = true;
-}
-if(valid16){
-if(data31.planned !== undefined){
-let data37 = data31.planned;
+if(_errs102 === errors){
+if(data34.name !== undefined){
+let data35 = data34.name;
 const _errs103 = errors;
 if(errors === _errs103){
-if(Array.isArray(data37)){
-if(data37.length > 2500){
-return refuse(validate20, instancePath+"/packages/planned", texts[25]);
+if(isString(data35)){
+if(isLonger(data35, 250)){
+return refuse(validate20, instancePath+"/packages/declared/" + i3+"/name", 30);
+}
+}
+else {
+return refuse(validate20, instancePath+"/packages/declared/" + i3+"/name", 1);
+}
+}
+var valid19 = _errs103 === errors;
 }
 else {
 var valid19 = true;
-const len4 = data37.length;
-for(let i4=0; i4<len4; i4++){
-let data38 = data37[i4];
+}
+if(valid19){
+if(data34.version !== undefined){
+let data36 = data34.version;
 const _errs105 = errors;
 if(errors === _errs105){
-if(typeof data38 === "string"){
-if(data38.length > 500 && [...data38].length > 500){
-return refuse(validate20, instancePath+"/packages/planned/" + i4, texts[26]);
+if(isString(data36)){
+if(isLonger(data36, 200)){
+return refuse(validate20, instancePath+"/packages/declared/" + i3+"/version", 25);
 }
 }
 else {
-return refuse(validate20, instancePath+"/packages/planned/" + i4, texts[1]);
+return refuse(validate20, instancePath+"/packages/declared/" + i3+"/version", 1);
 }
 }
 var valid19 = _errs105 === errors;
-if(!valid19){
+}
+else {
+var valid19 = true;
+}
+if(valid19){
+if(data34.absent !== undefined){
+let data37 = data34.absent;
+const _errs107 = errors;
+if(typeof data37 !== "boolean"){
+return refuse(validate20, instancePath+"/packages/declared/" + i3+"/absent", 28);
+}
+if(true !== data37){
+return refuse(validate20, instancePath+"/packages/declared/" + i3+"/absent", 2);
+}
+var valid19 = _errs107 === errors;
+}
+else {
+var valid19 = true;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/packages/declared/" + i3, 18);
+}
+}
+var valid18 = _errs100 === errors;
+if(!valid18){
 break;
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/packages/planned", texts[11]);
+return refuse(validate20, instancePath+"/packages/declared", 14);
 }
 }
-var valid16 = _errs103 === errors;
-}
-else {
-var valid16 = true;
-}
-if(valid16){
-if(data31.exact !== undefined){
-let data39 = data31.exact;
-const _errs107 = errors;
-if(typeof data39 !== "boolean"){
-return refuse(validate20, instancePath+"/packages/exact", texts[22]);
-}
-if(true !== data39){
-return refuse(validate20, instancePath+"/packages/exact", texts[2]);
-}
-var valid16 = _errs107 === errors;
+var valid17 = _errs98 === errors;
 }
 else {
-var valid16 = true;
+var valid17 = true;
 }
-if(valid16){
-if(data31.unknownFrom !== undefined){
-let data40 = data31.unknownFrom;
+if(valid17){
+if(data32.planned !== undefined){
+let data38 = data32.planned;
 const _errs109 = errors;
-if(!(((typeof data40 == "number") && (!(data40 % 1) && !isNaN(data40))) && (isFinite(data40)))){
-return refuse(validate20, instancePath+"/packages/unknownFrom", texts[3]);
-}
 if(errors === _errs109){
-if((typeof data40 == "number") && (isFinite(data40))){
-if(data40 > 9007199254740991 || isNaN(data40)){
-return refuse(validate20, instancePath+"/packages/unknownFrom", texts[4]);
+if(isArray(data38)){
+if(data38.length > 2500){
+return refuse(validate20, instancePath+"/packages/planned", 31);
 }
 else {
-if(data40 < 0 || isNaN(data40)){
-return refuse(validate20, instancePath+"/packages/unknownFrom", texts[6]);
-}
-}
-}
-}
-var valid16 = _errs109 === errors;
-}
-else {
-var valid16 = true;
-}
-}
-}
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+"/packages", texts[15]);
-}
-}
-var valid13 = _errs89 === errors;
-}
-else {
-var valid13 = true;
-}
-}
-}
-}
-}
-}
-}
-}
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath, texts[15]);
-}
-}
-if(props0 !== true){
-props0 = true;
-}
-}
-else if(tag0 === "apply"){
+var valid20 = true;
+const len4 = data38.length;
+for(let i4=0; i4<len4; i4++){
+let data39 = data38[i4];
 const _errs111 = errors;
 if(errors === _errs111){
-if(isTable(data)){
-let missing7;
-if(((((((data.type === undefined) && (missing7 = "type")) || ((data.assignment === undefined) && (missing7 = "assignment"))) || ((data.catalog === undefined) && (missing7 = "catalog"))) || ((data.sealed === undefined) && (missing7 = "sealed"))) || ((data.term === undefined) && (missing7 = "term"))) || ((data.notAfter === undefined) && (missing7 = "notAfter"))){
-return refuse(validate20, instancePath, lacking(missing7));
+if(isString(data39)){
+if(isLonger(data39, 500)){
+return refuse(validate20, instancePath+"/packages/planned/" + i4, 32);
+}
 }
 else {
-const _errs113 = errors;
-for(const key7 in data){
-if(!(((((((key7 === "type") || (key7 === "assignment")) || (key7 === "catalog")) || (key7 === "sealed")) || (key7 === "term")) || (key7 === "notAfter")) || (key7 === "packages"))){
-return refuse(validate20, instancePath, texts[0]);
+return refuse(validate20, instancePath+"/packages/planned/" + i4, 1);
+}
+}
+var valid20 = _errs111 === errors;
+if(!valid20){
 break;
 }
 }
-if(_errs113 === errors){
-if(data.type !== undefined){
-let data41 = data.type;
-const _errs114 = errors;
-if(typeof data41 !== "string"){
-return refuse(validate20, instancePath+"/type", texts[1]);
-}
-if("apply" !== data41){
-return refuse(validate20, instancePath+"/type", texts[2]);
-}
-var valid21 = _errs114 === errors;
-}
-else {
-var valid21 = true;
-}
-if(valid21){
-if(data.assignment !== undefined){
-let data42 = data.assignment;
-const _errs116 = errors;
-if(errors === _errs116){
-if(typeof data42 === "string"){
-if(!pattern15.test(data42)){
-return refuse(validate20, instancePath+"/assignment", "must match pattern \""+"^[0-9a-z-]{4,40}\\/[a-z0-9.-]{1,110}@[a-z0-9-]{1,63}\\/(stage|drain|converge|undrain|job)\\/[0-9]{1,6}$"+"\"");
 }
 }
 else {
-return refuse(validate20, instancePath+"/assignment", texts[1]);
+return refuse(validate20, instancePath+"/packages/planned", 14);
 }
 }
-var valid21 = _errs116 === errors;
-}
-else {
-var valid21 = true;
-}
-if(valid21){
-if(data.catalog !== undefined){
-let data43 = data.catalog;
-const _errs118 = errors;
-if(errors === _errs118){
-if(typeof data43 === "string"){
-if(!pattern5.test(data43)){
-return refuse(validate20, instancePath+"/catalog", "must match pattern \""+"^[0-9a-f]{64}$"+"\"");
-}
+var valid17 = _errs109 === errors;
 }
 else {
-return refuse(validate20, instancePath+"/catalog", texts[1]);
+var valid17 = true;
 }
+if(valid17){
+if(data32.exact !== undefined){
+let data40 = data32.exact;
+const _errs113 = errors;
+if(typeof data40 !== "boolean"){
+return refuse(validate20, instancePath+"/packages/exact", 28);
 }
-var valid21 = _errs118 === errors;
+if(true !== data40){
+return refuse(validate20, instancePath+"/packages/exact", 2);
+}
+var valid17 = _errs113 === errors;
 }
 else {
-var valid21 = true;
+var valid17 = true;
 }
-if(valid21){
-if(data.sealed !== undefined){
-let data44 = data.sealed;
+if(valid17){
+if(data32.unknownFrom !== undefined){
+let data41 = data32.unknownFrom;
+const _errs115 = errors;
+if(!(isInteger(data41))){
+return refuse(validate20, instancePath+"/packages/unknownFrom", 3);
+}
+if(errors === _errs115){
+if(isNumber(data41)){
+if(data41 > 9007199254740991 || isNaN(data41)){
+return refuse(validate20, instancePath+"/packages/unknownFrom", 4);
+}
+else {
+if(data41 < 0 || isNaN(data41)){
+return refuse(validate20, instancePath+"/packages/unknownFrom", 7);
+}
+}
+}
+}
+var valid17 = _errs115 === errors;
+}
+else {
+var valid17 = true;
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/packages", 18);
+}
+}
+var valid14 = _errs95 === errors;
+}
+else {
+var valid14 = true;
+}
+if(valid14){
+if(data.exclusive !== undefined){
+let data42 = data.exclusive;
+const _errs117 = errors;
+if(errors === _errs117){
+if(isTable(data42)){
+let missing7;
+if(((data42.catalogs === undefined) && (missing7 = "catalogs")) || ((data42.removable === undefined) && (missing7 = "removable"))){
+return refuse(validate20, instancePath+"/exclusive", lacking(missing7));
+}
+else {
+const _errs119 = errors;
+for(const key7 in data42){
+if(!((key7 === "catalogs") || (key7 === "removable"))){
+return refuse(validate20, instancePath+"/exclusive", 0);
+break;
+}
+}
+if(_errs119 === errors){
+if(data42.catalogs !== undefined){
+let data43 = data42.catalogs;
 const _errs120 = errors;
 if(errors === _errs120){
-if(Array.isArray(data44)){
-if(data44.length > 200){
-return refuse(validate20, instancePath+"/sealed", texts[19]);
+if(isArray(data43)){
+if(data43.length > 1000){
+return refuse(validate20, instancePath+"/exclusive/catalogs", 29);
 }
 else {
 var valid22 = true;
-const len5 = data44.length;
+const len5 = data43.length;
 for(let i5=0; i5<len5; i5++){
-let data45 = data44[i5];
+let data44 = data43[i5];
 const _errs122 = errors;
 if(errors === _errs122){
-if(isTable(data45)){
-let missing8;
-if((((data45.name === undefined) && (missing8 = "name")) || ((data45.version === undefined) && (missing8 = "version"))) || ((data45.box === undefined) && (missing8 = "box"))){
-return refuse(validate20, instancePath+"/sealed/" + i5, lacking(missing8));
-}
-else {
-const _errs124 = errors;
-for(const key8 in data45){
-if(!(((key8 === "name") || (key8 === "version")) || (key8 === "box"))){
-return refuse(validate20, instancePath+"/sealed/" + i5, texts[0]);
-break;
-}
-}
-if(_errs124 === errors){
-if(data45.name !== undefined){
-let data46 = data45.name;
-const _errs125 = errors;
-if(errors === _errs125){
-if(typeof data46 === "string"){
-if(!pattern12.test(data46)){
-return refuse(validate20, instancePath+"/sealed/" + i5+"/name", "must match pattern \""+"^[A-Za-z0-9._-]+(\\/[A-Za-z0-9._-]+)*$"+"\"");
-}
-else {
-if(data46.length > 200 && [...data46].length > 200){
-return refuse(validate20, instancePath+"/sealed/" + i5+"/name", texts[20]);
-}
+if(isString(data44)){
+if(!pattern5.test(data44)){
+return refuse(validate20, instancePath+"/exclusive/catalogs/" + i5, 8);
 }
 }
 else {
-return refuse(validate20, instancePath+"/sealed/" + i5+"/name", texts[1]);
-}
-}
-var valid23 = _errs125 === errors;
-}
-else {
-var valid23 = true;
-}
-if(valid23){
-if(data45.version !== undefined){
-let data47 = data45.version;
-const _errs127 = errors;
-if(!(((typeof data47 == "number") && (!(data47 % 1) && !isNaN(data47))) && (isFinite(data47)))){
-return refuse(validate20, instancePath+"/sealed/" + i5+"/version", texts[3]);
-}
-if(errors === _errs127){
-if((typeof data47 == "number") && (isFinite(data47))){
-if(data47 > 9007199254740991 || isNaN(data47)){
-return refuse(validate20, instancePath+"/sealed/" + i5+"/version", texts[4]);
-}
-else {
-if(data47 < 1 || isNaN(data47)){
-return refuse(validate20, instancePath+"/sealed/" + i5+"/version", texts[5]);
-}
-}
-}
-}
-var valid23 = _errs127 === errors;
-}
-else {
-var valid23 = true;
-}
-if(valid23){
-if(data45.box !== undefined){
-let data48 = data45.box;
-const _errs129 = errors;
-if(errors === _errs129){
-if(errors === _errs129){
-if(typeof data48 === "string"){
-if(!pattern13.test(data48)){
-return refuse(validate20, instancePath+"/sealed/" + i5+"/box", "must match pattern \""+"^$|^(?:[0-9a-zA-Z+/]{4})*(?:(?:[0-9a-zA-Z+/]{2}==)|(?:[0-9a-zA-Z+/]{3}=))?$"+"\"");
-}
-else {
-if(data48.length > 65536 && [...data48].length > 65536){
-return refuse(validate20, instancePath+"/sealed/" + i5+"/box", texts[21]);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+"/sealed/" + i5+"/box", texts[1]);
-}
-}
-}
-var valid23 = _errs129 === errors;
-}
-else {
-var valid23 = true;
-}
-}
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+"/sealed/" + i5, texts[15]);
+return refuse(validate20, instancePath+"/exclusive/catalogs/" + i5, 1);
 }
 }
 var valid22 = _errs122 === errors;
@@ -1288,7 +1182,7 @@ break;
 }
 }
 else {
-return refuse(validate20, instancePath+"/sealed", texts[11]);
+return refuse(validate20, instancePath+"/exclusive/catalogs", 14);
 }
 }
 var valid21 = _errs120 === errors;
@@ -1297,272 +1191,657 @@ else {
 var valid21 = true;
 }
 if(valid21){
-if(data.term !== undefined){
-let data49 = data.term;
-const _errs131 = errors;
-if(!(((typeof data49 == "number") && (!(data49 % 1) && !isNaN(data49))) && (isFinite(data49)))){
-return refuse(validate20, instancePath+"/term", texts[3]);
-}
-if(errors === _errs131){
-if((typeof data49 == "number") && (isFinite(data49))){
-if(data49 > 9007199254740991 || isNaN(data49)){
-return refuse(validate20, instancePath+"/term", texts[4]);
+if(data42.removable !== undefined){
+let data45 = data42.removable;
+const _errs124 = errors;
+if(errors === _errs124){
+if(isArray(data45)){
+if(data45.length > 1000){
+return refuse(validate20, instancePath+"/exclusive/removable", 29);
 }
 else {
-if(data49 < 0 || isNaN(data49)){
-return refuse(validate20, instancePath+"/term", texts[6]);
+var valid23 = true;
+const len6 = data45.length;
+for(let i6=0; i6<len6; i6++){
+let data46 = data45[i6];
+const _errs126 = errors;
+if(errors === _errs126){
+if(isString(data46)){
+if(isLonger(data46, 4096)){
+return refuse(validate20, instancePath+"/exclusive/removable/" + i6, 33);
 }
-}
-}
-}
-var valid21 = _errs131 === errors;
 }
 else {
-var valid21 = true;
+return refuse(validate20, instancePath+"/exclusive/removable/" + i6, 1);
 }
-if(valid21){
-if(data.notAfter !== undefined){
-let data50 = data.notAfter;
-const _errs133 = errors;
-if(!((typeof data50 == "number") && (isFinite(data50)))){
-return refuse(validate20, instancePath+"/notAfter", texts[14]);
 }
-var valid21 = _errs133 === errors;
-}
-else {
-var valid21 = true;
-}
-if(valid21){
-if(data.packages !== undefined){
-let data51 = data.packages;
-const _errs135 = errors;
-if(errors === _errs135){
-if(isTable(data51)){
-let missing9;
-if((data51.declared === undefined) && (missing9 = "declared")){
-return refuse(validate20, instancePath+"/packages", lacking(missing9));
-}
-else {
-const _errs137 = errors;
-for(const key9 in data51){
-if(!((((key9 === "declared") || (key9 === "planned")) || (key9 === "exact")) || (key9 === "unknownFrom"))){
-return refuse(validate20, instancePath+"/packages", texts[0]);
+var valid23 = _errs126 === errors;
+if(!valid23){
 break;
 }
 }
-if(_errs137 === errors){
-if(data51.declared !== undefined){
-let data52 = data51.declared;
-const _errs138 = errors;
-if(errors === _errs138){
-if(Array.isArray(data52)){
-if(data52.length > 1000){
-return refuse(validate20, instancePath+"/packages/declared", texts[23]);
+}
+}
+else {
+return refuse(validate20, instancePath+"/exclusive/removable", 14);
+}
+}
+var valid21 = _errs124 === errors;
+}
+else {
+var valid21 = true;
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/exclusive", 18);
+}
+}
+var valid14 = _errs117 === errors;
+}
+else {
+var valid14 = true;
+}
+}
+}
+}
+}
+}
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath, 18);
+}
+}
+if(props0 !== true){
+props0 = true;
+}
+}
+else if(tag0 === "apply"){
+const _errs128 = errors;
+if(errors === _errs128){
+if(isTable(data)){
+let missing8;
+if(((((((data.type === undefined) && (missing8 = "type")) || ((data.assignment === undefined) && (missing8 = "assignment"))) || ((data.catalog === undefined) && (missing8 = "catalog"))) || ((data.sealed === undefined) && (missing8 = "sealed"))) || ((data.term === undefined) && (missing8 = "term"))) || ((data.notAfter === undefined) && (missing8 = "notAfter"))){
+return refuse(validate20, instancePath, lacking(missing8));
+}
+else {
+const _errs130 = errors;
+for(const key8 in data){
+if(!((((((((key8 === "type") || (key8 === "assignment")) || (key8 === "catalog")) || (key8 === "sealed")) || (key8 === "term")) || (key8 === "notAfter")) || (key8 === "packages")) || (key8 === "exclusive"))){
+return refuse(validate20, instancePath, 0);
+break;
+}
+}
+if(_errs130 === errors){
+if(data.type !== undefined){
+let data47 = data.type;
+const _errs131 = errors;
+if(!isString(data47)){
+return refuse(validate20, instancePath+"/type", 1);
+}
+if("apply" !== data47){
+return refuse(validate20, instancePath+"/type", 2);
+}
+var valid25 = _errs131 === errors;
 }
 else {
 var valid25 = true;
-const len6 = data52.length;
-for(let i6=0; i6<len6; i6++){
-let data53 = data52[i6];
-const _errs140 = errors;
-if(errors === _errs140){
-if(isTable(data53)){
-let missing10;
-if((data53.name === undefined) && (missing10 = "name")){
-return refuse(validate20, instancePath+"/packages/declared/" + i6, lacking(missing10));
+}
+if(valid25){
+if(data.assignment !== undefined){
+let data48 = data.assignment;
+const _errs133 = errors;
+if(errors === _errs133){
+if(isString(data48)){
+if(!pattern17.test(data48)){
+return refuse(validate20, instancePath+"/assignment", 34);
+}
 }
 else {
+return refuse(validate20, instancePath+"/assignment", 1);
+}
+}
+var valid25 = _errs133 === errors;
+}
+else {
+var valid25 = true;
+}
+if(valid25){
+if(data.catalog !== undefined){
+let data49 = data.catalog;
+const _errs135 = errors;
+if(errors === _errs135){
+if(isString(data49)){
+if(!pattern5.test(data49)){
+return refuse(validate20, instancePath+"/catalog", 8);
+}
+}
+else {
+return refuse(validate20, instancePath+"/catalog", 1);
+}
+}
+var valid25 = _errs135 === errors;
+}
+else {
+var valid25 = true;
+}
+if(valid25){
+if(data.sealed !== undefined){
+let data50 = data.sealed;
+const _errs137 = errors;
+if(errors === _errs137){
+if(isArray(data50)){
+if(data50.length > 200){
+return refuse(validate20, instancePath+"/sealed", 23);
+}
+else {
+var valid26 = true;
+const len7 = data50.length;
+for(let i7=0; i7<len7; i7++){
+let data51 = data50[i7];
+const _errs139 = errors;
+if(errors === _errs139){
+if(isTable(data51)){
+let missing9;
+if((((data51.name === undefined) && (missing9 = "name")) || ((data51.version === undefined) && (missing9 = "version"))) || ((data51.box === undefined) && (missing9 = "box"))){
+return refuse(validate20, instancePath+"/sealed/" + i7, lacking(missing9));
+}
+else {
+const _errs141 = errors;
+for(const key9 in data51){
+if(!(((key9 === "name") || (key9 === "version")) || (key9 === "box"))){
+return refuse(validate20, instancePath+"/sealed/" + i7, 0);
+break;
+}
+}
+if(_errs141 === errors){
+if(data51.name !== undefined){
+let data52 = data51.name;
 const _errs142 = errors;
-for(const key10 in data53){
-if(!(((key10 === "name") || (key10 === "version")) || (key10 === "absent"))){
-return refuse(validate20, instancePath+"/packages/declared/" + i6, texts[0]);
-break;
-}
-}
-if(_errs142 === errors){
-if(data53.name !== undefined){
-let data54 = data53.name;
-const _errs143 = errors;
-if(errors === _errs143){
-if(typeof data54 === "string"){
-if(data54.length > 250 && [...data54].length > 250){
-return refuse(validate20, instancePath+"/packages/declared/" + i6+"/name", texts[24]);
-}
+if(errors === _errs142){
+if(isString(data52)){
+if(!pattern13.test(data52)){
+return refuse(validate20, instancePath+"/sealed/" + i7+"/name", 24);
 }
 else {
-return refuse(validate20, instancePath+"/packages/declared/" + i6+"/name", texts[1]);
-}
-}
-var valid26 = _errs143 === errors;
-}
-else {
-var valid26 = true;
-}
-if(valid26){
-if(data53.version !== undefined){
-let data55 = data53.version;
-const _errs145 = errors;
-if(errors === _errs145){
-if(typeof data55 === "string"){
-if(data55.length > 200 && [...data55].length > 200){
-return refuse(validate20, instancePath+"/packages/declared/" + i6+"/version", texts[20]);
-}
-}
-else {
-return refuse(validate20, instancePath+"/packages/declared/" + i6+"/version", texts[1]);
-}
-}
-var valid26 = _errs145 === errors;
-}
-else {
-var valid26 = true;
-}
-if(valid26){
-if(data53.absent !== undefined){
-let data56 = data53.absent;
-const _errs147 = errors;
-if(typeof data56 !== "boolean"){
-return refuse(validate20, instancePath+"/packages/declared/" + i6+"/absent", texts[22]);
-}
-if(true !== data56){
-return refuse(validate20, instancePath+"/packages/declared/" + i6+"/absent", texts[2]);
-}
-var valid26 = _errs147 === errors;
-}
-else {
-var valid26 = true;
-}
-}
-}
+if(isLonger(data52, 200)){
+return refuse(validate20, instancePath+"/sealed/" + i7+"/name", 25);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/packages/declared/" + i6, texts[15]);
+return refuse(validate20, instancePath+"/sealed/" + i7+"/name", 1);
 }
 }
-var valid25 = _errs140 === errors;
-if(!valid25){
-break;
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+"/packages/declared", texts[11]);
-}
-}
-var valid24 = _errs138 === errors;
-}
-else {
-var valid24 = true;
-}
-if(valid24){
-if(data51.planned !== undefined){
-let data57 = data51.planned;
-const _errs149 = errors;
-if(errors === _errs149){
-if(Array.isArray(data57)){
-if(data57.length > 2500){
-return refuse(validate20, instancePath+"/packages/planned", texts[25]);
+var valid27 = _errs142 === errors;
 }
 else {
 var valid27 = true;
-const len7 = data57.length;
-for(let i7=0; i7<len7; i7++){
-let data58 = data57[i7];
-const _errs151 = errors;
-if(errors === _errs151){
-if(typeof data58 === "string"){
-if(data58.length > 500 && [...data58].length > 500){
-return refuse(validate20, instancePath+"/packages/planned/" + i7, texts[26]);
+}
+if(valid27){
+if(data51.version !== undefined){
+let data53 = data51.version;
+const _errs144 = errors;
+if(!(isInteger(data53))){
+return refuse(validate20, instancePath+"/sealed/" + i7+"/version", 3);
+}
+if(errors === _errs144){
+if(isNumber(data53)){
+if(data53 > 9007199254740991 || isNaN(data53)){
+return refuse(validate20, instancePath+"/sealed/" + i7+"/version", 4);
+}
+else {
+if(data53 < 1 || isNaN(data53)){
+return refuse(validate20, instancePath+"/sealed/" + i7+"/version", 5);
+}
+}
+}
+}
+var valid27 = _errs144 === errors;
+}
+else {
+var valid27 = true;
+}
+if(valid27){
+if(data51.box !== undefined){
+let data54 = data51.box;
+const _errs146 = errors;
+if(errors === _errs146){
+if(errors === _errs146){
+if(isString(data54)){
+if(!pattern14.test(data54)){
+return refuse(validate20, instancePath+"/sealed/" + i7+"/box", 26);
+}
+else {
+if(isLonger(data54, 65536)){
+return refuse(validate20, instancePath+"/sealed/" + i7+"/box", 27);
+}
 }
 }
 else {
-return refuse(validate20, instancePath+"/packages/planned/" + i7, texts[1]);
+return refuse(validate20, instancePath+"/sealed/" + i7+"/box", 1);
 }
 }
-var valid27 = _errs151 === errors;
-if(!valid27){
+}
+var valid27 = _errs146 === errors;
+}
+else {
+var valid27 = true;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/sealed/" + i7, 18);
+}
+}
+var valid26 = _errs139 === errors;
+if(!valid26){
 break;
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/packages/planned", texts[11]);
+return refuse(validate20, instancePath+"/sealed", 14);
 }
 }
-var valid24 = _errs149 === errors;
-}
-else {
-var valid24 = true;
-}
-if(valid24){
-if(data51.exact !== undefined){
-let data59 = data51.exact;
-const _errs153 = errors;
-if(typeof data59 !== "boolean"){
-return refuse(validate20, instancePath+"/packages/exact", texts[22]);
-}
-if(true !== data59){
-return refuse(validate20, instancePath+"/packages/exact", texts[2]);
-}
-var valid24 = _errs153 === errors;
+var valid25 = _errs137 === errors;
 }
 else {
-var valid24 = true;
+var valid25 = true;
 }
-if(valid24){
-if(data51.unknownFrom !== undefined){
-let data60 = data51.unknownFrom;
+if(valid25){
+if(data.term !== undefined){
+let data55 = data.term;
+const _errs148 = errors;
+if(!(isInteger(data55))){
+return refuse(validate20, instancePath+"/term", 3);
+}
+if(errors === _errs148){
+if(isNumber(data55)){
+if(data55 > 9007199254740991 || isNaN(data55)){
+return refuse(validate20, instancePath+"/term", 4);
+}
+else {
+if(data55 < 0 || isNaN(data55)){
+return refuse(validate20, instancePath+"/term", 7);
+}
+}
+}
+}
+var valid25 = _errs148 === errors;
+}
+else {
+var valid25 = true;
+}
+if(valid25){
+if(data.notAfter !== undefined){
+let data56 = data.notAfter;
+const _errs150 = errors;
+if(!(isNumber(data56))){
+return refuse(validate20, instancePath+"/notAfter", 17);
+}
+var valid25 = _errs150 === errors;
+}
+else {
+var valid25 = true;
+}
+if(valid25){
+if(data.packages !== undefined){
+let data57 = data.packages;
+const _errs152 = errors;
+if(errors === _errs152){
+if(isTable(data57)){
+let missing10;
+if((data57.declared === undefined) && (missing10 = "declared")){
+return refuse(validate20, instancePath+"/packages", lacking(missing10));
+}
+else {
+const _errs154 = errors;
+for(const key10 in data57){
+if(!((((key10 === "declared") || (key10 === "planned")) || (key10 === "exact")) || (key10 === "unknownFrom"))){
+return refuse(validate20, instancePath+"/packages", 0);
+break;
+}
+}
+if(_errs154 === errors){
+if(data57.declared !== undefined){
+let data58 = data57.declared;
 const _errs155 = errors;
-if(!(((typeof data60 == "number") && (!(data60 % 1) && !isNaN(data60))) && (isFinite(data60)))){
-return refuse(validate20, instancePath+"/packages/unknownFrom", texts[3]);
-}
 if(errors === _errs155){
-if((typeof data60 == "number") && (isFinite(data60))){
-if(data60 > 9007199254740991 || isNaN(data60)){
-return refuse(validate20, instancePath+"/packages/unknownFrom", texts[4]);
+if(isArray(data58)){
+if(data58.length > 1000){
+return refuse(validate20, instancePath+"/packages/declared", 29);
 }
 else {
-if(data60 < 0 || isNaN(data60)){
-return refuse(validate20, instancePath+"/packages/unknownFrom", texts[6]);
-}
-}
-}
-}
-var valid24 = _errs155 === errors;
-}
-else {
-var valid24 = true;
-}
-}
-}
-}
-}
-}
+var valid29 = true;
+const len8 = data58.length;
+for(let i8=0; i8<len8; i8++){
+let data59 = data58[i8];
+const _errs157 = errors;
+if(errors === _errs157){
+if(isTable(data59)){
+let missing11;
+if((data59.name === undefined) && (missing11 = "name")){
+return refuse(validate20, instancePath+"/packages/declared/" + i8, lacking(missing11));
 }
 else {
-return refuse(validate20, instancePath+"/packages", texts[15]);
+const _errs159 = errors;
+for(const key11 in data59){
+if(!(((key11 === "name") || (key11 === "version")) || (key11 === "absent"))){
+return refuse(validate20, instancePath+"/packages/declared/" + i8, 0);
+break;
 }
 }
-var valid21 = _errs135 === errors;
-}
-else {
-var valid21 = true;
-}
-}
-}
-}
-}
-}
-}
-}
+if(_errs159 === errors){
+if(data59.name !== undefined){
+let data60 = data59.name;
+const _errs160 = errors;
+if(errors === _errs160){
+if(isString(data60)){
+if(isLonger(data60, 250)){
+return refuse(validate20, instancePath+"/packages/declared/" + i8+"/name", 30);
 }
 }
 else {
-return refuse(validate20, instancePath, texts[15]);
+return refuse(validate20, instancePath+"/packages/declared/" + i8+"/name", 1);
+}
+}
+var valid30 = _errs160 === errors;
+}
+else {
+var valid30 = true;
+}
+if(valid30){
+if(data59.version !== undefined){
+let data61 = data59.version;
+const _errs162 = errors;
+if(errors === _errs162){
+if(isString(data61)){
+if(isLonger(data61, 200)){
+return refuse(validate20, instancePath+"/packages/declared/" + i8+"/version", 25);
+}
+}
+else {
+return refuse(validate20, instancePath+"/packages/declared/" + i8+"/version", 1);
+}
+}
+var valid30 = _errs162 === errors;
+}
+else {
+var valid30 = true;
+}
+if(valid30){
+if(data59.absent !== undefined){
+let data62 = data59.absent;
+const _errs164 = errors;
+if(typeof data62 !== "boolean"){
+return refuse(validate20, instancePath+"/packages/declared/" + i8+"/absent", 28);
+}
+if(true !== data62){
+return refuse(validate20, instancePath+"/packages/declared/" + i8+"/absent", 2);
+}
+var valid30 = _errs164 === errors;
+}
+else {
+var valid30 = true;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/packages/declared/" + i8, 18);
+}
+}
+var valid29 = _errs157 === errors;
+if(!valid29){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/packages/declared", 14);
+}
+}
+var valid28 = _errs155 === errors;
+}
+else {
+var valid28 = true;
+}
+if(valid28){
+if(data57.planned !== undefined){
+let data63 = data57.planned;
+const _errs166 = errors;
+if(errors === _errs166){
+if(isArray(data63)){
+if(data63.length > 2500){
+return refuse(validate20, instancePath+"/packages/planned", 31);
+}
+else {
+var valid31 = true;
+const len9 = data63.length;
+for(let i9=0; i9<len9; i9++){
+let data64 = data63[i9];
+const _errs168 = errors;
+if(errors === _errs168){
+if(isString(data64)){
+if(isLonger(data64, 500)){
+return refuse(validate20, instancePath+"/packages/planned/" + i9, 32);
+}
+}
+else {
+return refuse(validate20, instancePath+"/packages/planned/" + i9, 1);
+}
+}
+var valid31 = _errs168 === errors;
+if(!valid31){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/packages/planned", 14);
+}
+}
+var valid28 = _errs166 === errors;
+}
+else {
+var valid28 = true;
+}
+if(valid28){
+if(data57.exact !== undefined){
+let data65 = data57.exact;
+const _errs170 = errors;
+if(typeof data65 !== "boolean"){
+return refuse(validate20, instancePath+"/packages/exact", 28);
+}
+if(true !== data65){
+return refuse(validate20, instancePath+"/packages/exact", 2);
+}
+var valid28 = _errs170 === errors;
+}
+else {
+var valid28 = true;
+}
+if(valid28){
+if(data57.unknownFrom !== undefined){
+let data66 = data57.unknownFrom;
+const _errs172 = errors;
+if(!(isInteger(data66))){
+return refuse(validate20, instancePath+"/packages/unknownFrom", 3);
+}
+if(errors === _errs172){
+if(isNumber(data66)){
+if(data66 > 9007199254740991 || isNaN(data66)){
+return refuse(validate20, instancePath+"/packages/unknownFrom", 4);
+}
+else {
+if(data66 < 0 || isNaN(data66)){
+return refuse(validate20, instancePath+"/packages/unknownFrom", 7);
+}
+}
+}
+}
+var valid28 = _errs172 === errors;
+}
+else {
+var valid28 = true;
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/packages", 18);
+}
+}
+var valid25 = _errs152 === errors;
+}
+else {
+var valid25 = true;
+}
+if(valid25){
+if(data.exclusive !== undefined){
+let data67 = data.exclusive;
+const _errs174 = errors;
+if(errors === _errs174){
+if(isTable(data67)){
+let missing12;
+if(((data67.catalogs === undefined) && (missing12 = "catalogs")) || ((data67.removable === undefined) && (missing12 = "removable"))){
+return refuse(validate20, instancePath+"/exclusive", lacking(missing12));
+}
+else {
+const _errs176 = errors;
+for(const key12 in data67){
+if(!((key12 === "catalogs") || (key12 === "removable"))){
+return refuse(validate20, instancePath+"/exclusive", 0);
+break;
+}
+}
+if(_errs176 === errors){
+if(data67.catalogs !== undefined){
+let data68 = data67.catalogs;
+const _errs177 = errors;
+if(errors === _errs177){
+if(isArray(data68)){
+if(data68.length > 1000){
+return refuse(validate20, instancePath+"/exclusive/catalogs", 29);
+}
+else {
+var valid33 = true;
+const len10 = data68.length;
+for(let i10=0; i10<len10; i10++){
+let data69 = data68[i10];
+const _errs179 = errors;
+if(errors === _errs179){
+if(isString(data69)){
+if(!pattern5.test(data69)){
+return refuse(validate20, instancePath+"/exclusive/catalogs/" + i10, 8);
+}
+}
+else {
+return refuse(validate20, instancePath+"/exclusive/catalogs/" + i10, 1);
+}
+}
+var valid33 = _errs179 === errors;
+if(!valid33){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/exclusive/catalogs", 14);
+}
+}
+var valid32 = _errs177 === errors;
+}
+else {
+var valid32 = true;
+}
+if(valid32){
+if(data67.removable !== undefined){
+let data70 = data67.removable;
+const _errs181 = errors;
+if(errors === _errs181){
+if(isArray(data70)){
+if(data70.length > 1000){
+return refuse(validate20, instancePath+"/exclusive/removable", 29);
+}
+else {
+var valid34 = true;
+const len11 = data70.length;
+for(let i11=0; i11<len11; i11++){
+let data71 = data70[i11];
+const _errs183 = errors;
+if(errors === _errs183){
+if(isString(data71)){
+if(isLonger(data71, 4096)){
+return refuse(validate20, instancePath+"/exclusive/removable/" + i11, 33);
+}
+}
+else {
+return refuse(validate20, instancePath+"/exclusive/removable/" + i11, 1);
+}
+}
+var valid34 = _errs183 === errors;
+if(!valid34){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/exclusive/removable", 14);
+}
+}
+var valid32 = _errs181 === errors;
+}
+else {
+var valid32 = true;
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/exclusive", 18);
+}
+}
+var valid25 = _errs174 === errors;
+}
+else {
+var valid25 = true;
+}
+}
+}
+}
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath, 18);
 }
 }
 if(props0 !== true){
@@ -1570,73 +1849,73 @@ props0 = true;
 }
 }
 else if(tag0 === "cancel"){
-const _errs157 = errors;
-if(errors === _errs157){
+const _errs185 = errors;
+if(errors === _errs185){
 if(isTable(data)){
-let missing11;
-if(((data.type === undefined) && (missing11 = "type")) || ((data.assignment === undefined) && (missing11 = "assignment"))){
-return refuse(validate20, instancePath, lacking(missing11));
+let missing13;
+if(((data.type === undefined) && (missing13 = "type")) || ((data.assignment === undefined) && (missing13 = "assignment"))){
+return refuse(validate20, instancePath, lacking(missing13));
 }
 else {
-const _errs159 = errors;
-for(const key11 in data){
-if(!(((key11 === "type") || (key11 === "assignment")) || (key11 === "kill"))){
-return refuse(validate20, instancePath, texts[0]);
+const _errs187 = errors;
+for(const key13 in data){
+if(!(((key13 === "type") || (key13 === "assignment")) || (key13 === "kill"))){
+return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs159 === errors){
+if(_errs187 === errors){
 if(data.type !== undefined){
-let data61 = data.type;
-const _errs160 = errors;
-if(typeof data61 !== "string"){
-return refuse(validate20, instancePath+"/type", texts[1]);
+let data72 = data.type;
+const _errs188 = errors;
+if(!isString(data72)){
+return refuse(validate20, instancePath+"/type", 1);
 }
-if("cancel" !== data61){
-return refuse(validate20, instancePath+"/type", texts[2]);
+if("cancel" !== data72){
+return refuse(validate20, instancePath+"/type", 2);
 }
-var valid29 = _errs160 === errors;
+var valid36 = _errs188 === errors;
 }
 else {
-var valid29 = true;
+var valid36 = true;
 }
-if(valid29){
+if(valid36){
 if(data.assignment !== undefined){
-let data62 = data.assignment;
-const _errs162 = errors;
-if(errors === _errs162){
-if(typeof data62 === "string"){
-if(!pattern15.test(data62)){
-return refuse(validate20, instancePath+"/assignment", "must match pattern \""+"^[0-9a-z-]{4,40}\\/[a-z0-9.-]{1,110}@[a-z0-9-]{1,63}\\/(stage|drain|converge|undrain|job)\\/[0-9]{1,6}$"+"\"");
+let data73 = data.assignment;
+const _errs190 = errors;
+if(errors === _errs190){
+if(isString(data73)){
+if(!pattern17.test(data73)){
+return refuse(validate20, instancePath+"/assignment", 34);
 }
 }
 else {
-return refuse(validate20, instancePath+"/assignment", texts[1]);
+return refuse(validate20, instancePath+"/assignment", 1);
 }
 }
-var valid29 = _errs162 === errors;
+var valid36 = _errs190 === errors;
 }
 else {
-var valid29 = true;
+var valid36 = true;
 }
-if(valid29){
+if(valid36){
 if(data.kill !== undefined){
-const _errs164 = errors;
+const _errs192 = errors;
 if(typeof data.kill !== "boolean"){
-return refuse(validate20, instancePath+"/kill", texts[22]);
+return refuse(validate20, instancePath+"/kill", 28);
 }
-var valid29 = _errs164 === errors;
-}
-else {
-var valid29 = true;
-}
-}
-}
-}
-}
+var valid36 = _errs192 === errors;
 }
 else {
-return refuse(validate20, instancePath, texts[15]);
+var valid36 = true;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath, 18);
 }
 }
 if(props0 !== true){
@@ -1644,275 +1923,275 @@ props0 = true;
 }
 }
 else if(tag0 === "question"){
-const _errs166 = errors;
-if(errors === _errs166){
+const _errs194 = errors;
+if(errors === _errs194){
 if(isTable(data)){
-let missing12;
-if(((((data.type === undefined) && (missing12 = "type")) || ((data.id === undefined) && (missing12 = "id"))) || ((data.asks === undefined) && (missing12 = "asks"))) || ((data.sealed === undefined) && (missing12 = "sealed"))){
-return refuse(validate20, instancePath, lacking(missing12));
+let missing14;
+if(((((data.type === undefined) && (missing14 = "type")) || ((data.id === undefined) && (missing14 = "id"))) || ((data.asks === undefined) && (missing14 = "asks"))) || ((data.sealed === undefined) && (missing14 = "sealed"))){
+return refuse(validate20, instancePath, lacking(missing14));
 }
 else {
-const _errs168 = errors;
-for(const key12 in data){
-if(!((((key12 === "type") || (key12 === "id")) || (key12 === "asks")) || (key12 === "sealed"))){
-return refuse(validate20, instancePath, texts[0]);
+const _errs196 = errors;
+for(const key14 in data){
+if(!((((key14 === "type") || (key14 === "id")) || (key14 === "asks")) || (key14 === "sealed"))){
+return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs168 === errors){
+if(_errs196 === errors){
 if(data.type !== undefined){
-let data64 = data.type;
-const _errs169 = errors;
-if(typeof data64 !== "string"){
-return refuse(validate20, instancePath+"/type", texts[1]);
+let data75 = data.type;
+const _errs197 = errors;
+if(!isString(data75)){
+return refuse(validate20, instancePath+"/type", 1);
 }
-if("question" !== data64){
-return refuse(validate20, instancePath+"/type", texts[2]);
+if("question" !== data75){
+return refuse(validate20, instancePath+"/type", 2);
 }
-var valid31 = _errs169 === errors;
+var valid38 = _errs197 === errors;
 }
 else {
-var valid31 = true;
+var valid38 = true;
 }
-if(valid31){
+if(valid38){
 if(data.id !== undefined){
-let data65 = data.id;
-const _errs171 = errors;
-if(errors === _errs171){
-if(typeof data65 === "string"){
-if(data65.length > 64 && [...data65].length > 64){
-return refuse(validate20, instancePath+"/id", texts[17]);
+let data76 = data.id;
+const _errs199 = errors;
+if(errors === _errs199){
+if(isString(data76)){
+if(isLonger(data76, 64)){
+return refuse(validate20, instancePath+"/id", 20);
 }
 else {
-if(data65.length < 1){
-return refuse(validate20, instancePath+"/id", texts[18]);
+if(data76.length < 1){
+return refuse(validate20, instancePath+"/id", 21);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/id", texts[1]);
+return refuse(validate20, instancePath+"/id", 1);
 }
 }
-var valid31 = _errs171 === errors;
+var valid38 = _errs199 === errors;
 }
 else {
-var valid31 = true;
+var valid38 = true;
 }
-if(valid31){
+if(valid38){
 if(data.asks !== undefined){
-let data66 = data.asks;
-const _errs173 = errors;
-if(errors === _errs173){
-if(Array.isArray(data66)){
-if(data66.length > 64){
-return refuse(validate20, instancePath+"/asks", texts[27]);
+let data77 = data.asks;
+const _errs201 = errors;
+if(errors === _errs201){
+if(isArray(data77)){
+if(data77.length > 64){
+return refuse(validate20, instancePath+"/asks", 35);
 }
 else {
-if(data66.length < 1){
-return refuse(validate20, instancePath+"/asks", texts[28]);
+if(data77.length < 1){
+return refuse(validate20, instancePath+"/asks", 36);
 }
 else {
-var valid32 = true;
-const len8 = data66.length;
-for(let i8=0; i8<len8; i8++){
-let data67 = data66[i8];
-const _errs175 = errors;
-if(errors === _errs175){
-if(isTable(data67)){
-const tag1 = data67.ask;
+var valid39 = true;
+const len12 = data77.length;
+for(let i12=0; i12<len12; i12++){
+let data78 = data77[i12];
+const _errs203 = errors;
+if(errors === _errs203){
+if(isTable(data78)){
+const tag1 = data78.ask;
 if(typeof tag1 == "string"){
 if(tag1 === "tcp"){
-const _errs178 = errors;
-if(errors === _errs178){
-if(isTable(data67)){
-if(data67.timeoutMs === undefined){
-data67.timeoutMs = 5000;
+const _errs206 = errors;
+if(errors === _errs206){
+if(isTable(data78)){
+if(data78.timeoutMs === undefined){
+data78.timeoutMs = 5000;
 }
-let missing13;
-if(((data67.ask === undefined) && (missing13 = "ask")) || ((data67.port === undefined) && (missing13 = "port"))){
-return refuse(validate20, instancePath+"/asks/" + i8, lacking(missing13));
+let missing15;
+if(((data78.ask === undefined) && (missing15 = "ask")) || ((data78.port === undefined) && (missing15 = "port"))){
+return refuse(validate20, instancePath+"/asks/" + i12, lacking(missing15));
 }
 else {
-const _errs180 = errors;
-for(const key13 in data67){
-if(!((((key13 === "ask") || (key13 === "host")) || (key13 === "port")) || (key13 === "timeoutMs"))){
-return refuse(validate20, instancePath+"/asks/" + i8, texts[0]);
+const _errs208 = errors;
+for(const key15 in data78){
+if(!((((key15 === "ask") || (key15 === "host")) || (key15 === "port")) || (key15 === "timeoutMs"))){
+return refuse(validate20, instancePath+"/asks/" + i12, 0);
 break;
 }
 }
-if(_errs180 === errors){
-if(data67.ask !== undefined){
-let data68 = data67.ask;
-const _errs181 = errors;
-if(typeof data68 !== "string"){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[1]);
+if(_errs208 === errors){
+if(data78.ask !== undefined){
+let data79 = data78.ask;
+const _errs209 = errors;
+if(!isString(data79)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 1);
 }
-if("tcp" !== data68){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[2]);
+if("tcp" !== data79){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 2);
 }
-var valid35 = _errs181 === errors;
-}
-else {
-var valid35 = true;
-}
-if(valid35){
-if(data67.host !== undefined){
-let data69 = data67.host;
-const _errs183 = errors;
-if(errors === _errs183){
-if(typeof data69 === "string"){
-if(data69.length > 255 && [...data69].length > 255){
-return refuse(validate20, instancePath+"/asks/" + i8+"/host", texts[29]);
-}
+var valid42 = _errs209 === errors;
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8+"/host", texts[1]);
+var valid42 = true;
 }
-}
-var valid35 = _errs183 === errors;
-}
-else {
-var valid35 = true;
-}
-if(valid35){
-if(data67.port !== undefined){
-let data70 = data67.port;
-const _errs185 = errors;
-if(!(((typeof data70 == "number") && (!(data70 % 1) && !isNaN(data70))) && (isFinite(data70)))){
-return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[3]);
-}
-if(errors === _errs185){
-if((typeof data70 == "number") && (isFinite(data70))){
-if(data70 > 65535 || isNaN(data70)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[30]);
-}
-else {
-if(data70 < 1 || isNaN(data70)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[5]);
-}
-}
-}
-}
-var valid35 = _errs185 === errors;
-}
-else {
-var valid35 = true;
-}
-if(valid35){
-let data71 = data67.timeoutMs;
-const _errs187 = errors;
-if(!(((typeof data71 == "number") && (!(data71 % 1) && !isNaN(data71))) && (isFinite(data71)))){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[3]);
-}
-if(errors === _errs187){
-if((typeof data71 == "number") && (isFinite(data71))){
-if(data71 > 60000 || isNaN(data71)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[31]);
-}
-else {
-if(data71 < 100 || isNaN(data71)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[32]);
-}
-}
-}
-}
-var valid35 = _errs187 === errors;
-}
-}
-}
-}
+if(valid42){
+if(data78.host !== undefined){
+let data80 = data78.host;
+const _errs211 = errors;
+if(errors === _errs211){
+if(isString(data80)){
+if(isLonger(data80, 255)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/host", 37);
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8, texts[15]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/host", 1);
+}
+}
+var valid42 = _errs211 === errors;
+}
+else {
+var valid42 = true;
+}
+if(valid42){
+if(data78.port !== undefined){
+let data81 = data78.port;
+const _errs213 = errors;
+if(!(isInteger(data81))){
+return refuse(validate20, instancePath+"/asks/" + i12+"/port", 3);
+}
+if(errors === _errs213){
+if(isNumber(data81)){
+if(data81 > 65535 || isNaN(data81)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/port", 38);
+}
+else {
+if(data81 < 1 || isNaN(data81)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/port", 5);
+}
+}
+}
+}
+var valid42 = _errs213 === errors;
+}
+else {
+var valid42 = true;
+}
+if(valid42){
+let data82 = data78.timeoutMs;
+const _errs215 = errors;
+if(!(isInteger(data82))){
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 3);
+}
+if(errors === _errs215){
+if(isNumber(data82)){
+if(data82 > 60000 || isNaN(data82)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 39);
+}
+else {
+if(data82 < 100 || isNaN(data82)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 40);
+}
+}
+}
+}
+var valid42 = _errs215 === errors;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i12, 18);
 }
 }
 var props1 = true;
 }
 else if(tag1 === "http"){
-const _errs189 = errors;
-if(errors === _errs189){
-if(isTable(data67)){
-if(data67.timeoutMs === undefined){
-data67.timeoutMs = 5000;
+const _errs217 = errors;
+if(errors === _errs217){
+if(isTable(data78)){
+if(data78.timeoutMs === undefined){
+data78.timeoutMs = 5000;
 }
-let missing14;
-if(((data67.ask === undefined) && (missing14 = "ask")) || ((data67.url === undefined) && (missing14 = "url"))){
-return refuse(validate20, instancePath+"/asks/" + i8, lacking(missing14));
+let missing16;
+if(((data78.ask === undefined) && (missing16 = "ask")) || ((data78.url === undefined) && (missing16 = "url"))){
+return refuse(validate20, instancePath+"/asks/" + i12, lacking(missing16));
 }
 else {
-const _errs191 = errors;
-for(const key14 in data67){
-if(!(((key14 === "ask") || (key14 === "url")) || (key14 === "timeoutMs"))){
-return refuse(validate20, instancePath+"/asks/" + i8, texts[0]);
+const _errs219 = errors;
+for(const key16 in data78){
+if(!(((key16 === "ask") || (key16 === "url")) || (key16 === "timeoutMs"))){
+return refuse(validate20, instancePath+"/asks/" + i12, 0);
 break;
 }
 }
-if(_errs191 === errors){
-if(data67.ask !== undefined){
-let data72 = data67.ask;
-const _errs192 = errors;
-if(typeof data72 !== "string"){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[1]);
+if(_errs219 === errors){
+if(data78.ask !== undefined){
+let data83 = data78.ask;
+const _errs220 = errors;
+if(!isString(data83)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 1);
 }
-if("http" !== data72){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[2]);
+if("http" !== data83){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 2);
 }
-var valid37 = _errs192 === errors;
-}
-else {
-var valid37 = true;
-}
-if(valid37){
-if(data67.url !== undefined){
-let data73 = data67.url;
-const _errs194 = errors;
-if(errors === _errs194){
-if(typeof data73 === "string"){
-if(!pattern20.test(data73)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/url", "must match pattern \""+"^https?:\\/\\/[^\\s/?#][^\\s]*$"+"\"");
+var valid44 = _errs220 === errors;
 }
 else {
-if(data73.length > 2048 && [...data73].length > 2048){
-return refuse(validate20, instancePath+"/asks/" + i8+"/url", texts[33]);
+var valid44 = true;
 }
-}
-}
-else {
-return refuse(validate20, instancePath+"/asks/" + i8+"/url", texts[1]);
-}
-}
-var valid37 = _errs194 === errors;
-}
-else {
-var valid37 = true;
-}
-if(valid37){
-let data74 = data67.timeoutMs;
-const _errs196 = errors;
-if(!(((typeof data74 == "number") && (!(data74 % 1) && !isNaN(data74))) && (isFinite(data74)))){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[3]);
-}
-if(errors === _errs196){
-if((typeof data74 == "number") && (isFinite(data74))){
-if(data74 > 60000 || isNaN(data74)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[31]);
+if(valid44){
+if(data78.url !== undefined){
+let data84 = data78.url;
+const _errs222 = errors;
+if(errors === _errs222){
+if(isString(data84)){
+if(!pattern23.test(data84)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/url", 41);
 }
 else {
-if(data74 < 100 || isNaN(data74)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[32]);
-}
-}
-}
-}
-var valid37 = _errs196 === errors;
-}
-}
+if(isLonger(data84, 2048)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/url", 42);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8, texts[15]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/url", 1);
+}
+}
+var valid44 = _errs222 === errors;
+}
+else {
+var valid44 = true;
+}
+if(valid44){
+let data85 = data78.timeoutMs;
+const _errs224 = errors;
+if(!(isInteger(data85))){
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 3);
+}
+if(errors === _errs224){
+if(isNumber(data85)){
+if(data85 > 60000 || isNaN(data85)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 39);
+}
+else {
+if(data85 < 100 || isNaN(data85)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 40);
+}
+}
+}
+}
+var valid44 = _errs224 === errors;
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i12, 18);
 }
 }
 if(props1 !== true){
@@ -1920,77 +2199,77 @@ props1 = true;
 }
 }
 else if(tag1 === "file"){
-const _errs198 = errors;
-if(errors === _errs198){
-if(isTable(data67)){
-let missing15;
-if(((data67.ask === undefined) && (missing15 = "ask")) || ((data67.path === undefined) && (missing15 = "path"))){
-return refuse(validate20, instancePath+"/asks/" + i8, lacking(missing15));
+const _errs226 = errors;
+if(errors === _errs226){
+if(isTable(data78)){
+let missing17;
+if(((data78.ask === undefined) && (missing17 = "ask")) || ((data78.path === undefined) && (missing17 = "path"))){
+return refuse(validate20, instancePath+"/asks/" + i12, lacking(missing17));
 }
 else {
-const _errs200 = errors;
-for(const key15 in data67){
-if(!(((key15 === "ask") || (key15 === "path")) || (key15 === "as"))){
-return refuse(validate20, instancePath+"/asks/" + i8, texts[0]);
+const _errs228 = errors;
+for(const key17 in data78){
+if(!(((key17 === "ask") || (key17 === "path")) || (key17 === "as"))){
+return refuse(validate20, instancePath+"/asks/" + i12, 0);
 break;
 }
 }
-if(_errs200 === errors){
-if(data67.ask !== undefined){
-let data75 = data67.ask;
-const _errs201 = errors;
-if(typeof data75 !== "string"){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[1]);
+if(_errs228 === errors){
+if(data78.ask !== undefined){
+let data86 = data78.ask;
+const _errs229 = errors;
+if(!isString(data86)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 1);
 }
-if("file" !== data75){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[2]);
+if("file" !== data86){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 2);
 }
-var valid39 = _errs201 === errors;
-}
-else {
-var valid39 = true;
-}
-if(valid39){
-if(data67.path !== undefined){
-let data76 = data67.path;
-const _errs203 = errors;
-if(errors === _errs203){
-if(typeof data76 === "string"){
-if(data76.length > 4096 && [...data76].length > 4096){
-return refuse(validate20, instancePath+"/asks/" + i8+"/path", texts[34]);
-}
+var valid46 = _errs229 === errors;
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8+"/path", texts[1]);
+var valid46 = true;
 }
-}
-var valid39 = _errs203 === errors;
-}
-else {
-var valid39 = true;
-}
-if(valid39){
-if(data67.as !== undefined){
-let data77 = data67.as;
-const _errs205 = errors;
-if(typeof data77 !== "string"){
-return refuse(validate20, instancePath+"/asks/" + i8+"/as", texts[1]);
-}
-if(!((data77 === "digest") || (data77 === "bytes"))){
-return refuse(validate20, instancePath+"/asks/" + i8+"/as", texts[35]);
-}
-var valid39 = _errs205 === errors;
-}
-else {
-var valid39 = true;
-}
-}
-}
-}
+if(valid46){
+if(data78.path !== undefined){
+let data87 = data78.path;
+const _errs231 = errors;
+if(errors === _errs231){
+if(isString(data87)){
+if(isLonger(data87, 4096)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/path", 33);
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8, texts[15]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/path", 1);
+}
+}
+var valid46 = _errs231 === errors;
+}
+else {
+var valid46 = true;
+}
+if(valid46){
+if(data78.as !== undefined){
+let data88 = data78.as;
+const _errs233 = errors;
+if(!isString(data88)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/as", 1);
+}
+if(!((data88 === "digest") || (data88 === "bytes"))){
+return refuse(validate20, instancePath+"/asks/" + i12+"/as", 43);
+}
+var valid46 = _errs233 === errors;
+}
+else {
+var valid46 = true;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i12, 18);
 }
 }
 if(props1 !== true){
@@ -1998,61 +2277,61 @@ props1 = true;
 }
 }
 else if(tag1 === "unit"){
-const _errs207 = errors;
-if(errors === _errs207){
-if(isTable(data67)){
-let missing16;
-if(((data67.ask === undefined) && (missing16 = "ask")) || ((data67.name === undefined) && (missing16 = "name"))){
-return refuse(validate20, instancePath+"/asks/" + i8, lacking(missing16));
+const _errs235 = errors;
+if(errors === _errs235){
+if(isTable(data78)){
+let missing18;
+if(((data78.ask === undefined) && (missing18 = "ask")) || ((data78.name === undefined) && (missing18 = "name"))){
+return refuse(validate20, instancePath+"/asks/" + i12, lacking(missing18));
 }
 else {
-const _errs209 = errors;
-for(const key16 in data67){
-if(!((key16 === "ask") || (key16 === "name"))){
-return refuse(validate20, instancePath+"/asks/" + i8, texts[0]);
+const _errs237 = errors;
+for(const key18 in data78){
+if(!((key18 === "ask") || (key18 === "name"))){
+return refuse(validate20, instancePath+"/asks/" + i12, 0);
 break;
 }
 }
-if(_errs209 === errors){
-if(data67.ask !== undefined){
-let data78 = data67.ask;
-const _errs210 = errors;
-if(typeof data78 !== "string"){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[1]);
+if(_errs237 === errors){
+if(data78.ask !== undefined){
+let data89 = data78.ask;
+const _errs238 = errors;
+if(!isString(data89)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 1);
 }
-if("unit" !== data78){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[2]);
+if("unit" !== data89){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 2);
 }
-var valid41 = _errs210 === errors;
-}
-else {
-var valid41 = true;
-}
-if(valid41){
-if(data67.name !== undefined){
-let data79 = data67.name;
-const _errs212 = errors;
-if(errors === _errs212){
-if(typeof data79 === "string"){
-if(data79.length > 256 && [...data79].length > 256){
-return refuse(validate20, instancePath+"/asks/" + i8+"/name", texts[36]);
-}
+var valid48 = _errs238 === errors;
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8+"/name", texts[1]);
+var valid48 = true;
 }
-}
-var valid41 = _errs212 === errors;
-}
-else {
-var valid41 = true;
-}
-}
-}
+if(valid48){
+if(data78.name !== undefined){
+let data90 = data78.name;
+const _errs240 = errors;
+if(errors === _errs240){
+if(isString(data90)){
+if(isLonger(data90, 256)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/name", 44);
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8, texts[15]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/name", 1);
+}
+}
+var valid48 = _errs240 === errors;
+}
+else {
+var valid48 = true;
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i12, 18);
 }
 }
 if(props1 !== true){
@@ -2060,113 +2339,113 @@ props1 = true;
 }
 }
 else if(tag1 === "redis"){
-const _errs214 = errors;
-if(errors === _errs214){
-if(isTable(data67)){
-if(data67.timeoutMs === undefined){
-data67.timeoutMs = 5000;
+const _errs242 = errors;
+if(errors === _errs242){
+if(isTable(data78)){
+if(data78.timeoutMs === undefined){
+data78.timeoutMs = 5000;
 }
-let missing17;
-if((((data67.ask === undefined) && (missing17 = "ask")) || ((data67.port === undefined) && (missing17 = "port"))) || ((data67.words === undefined) && (missing17 = "words"))){
-return refuse(validate20, instancePath+"/asks/" + i8, lacking(missing17));
+let missing19;
+if((((data78.ask === undefined) && (missing19 = "ask")) || ((data78.port === undefined) && (missing19 = "port"))) || ((data78.words === undefined) && (missing19 = "words"))){
+return refuse(validate20, instancePath+"/asks/" + i12, lacking(missing19));
 }
 else {
-const _errs216 = errors;
-for(const key17 in data67){
-if(!((((((key17 === "ask") || (key17 === "host")) || (key17 === "port")) || (key17 === "words")) || (key17 === "password")) || (key17 === "timeoutMs"))){
-return refuse(validate20, instancePath+"/asks/" + i8, texts[0]);
+const _errs244 = errors;
+for(const key19 in data78){
+if(!((((((key19 === "ask") || (key19 === "host")) || (key19 === "port")) || (key19 === "words")) || (key19 === "password")) || (key19 === "timeoutMs"))){
+return refuse(validate20, instancePath+"/asks/" + i12, 0);
 break;
 }
 }
-if(_errs216 === errors){
-if(data67.ask !== undefined){
-let data80 = data67.ask;
-const _errs217 = errors;
-if(typeof data80 !== "string"){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[1]);
+if(_errs244 === errors){
+if(data78.ask !== undefined){
+let data91 = data78.ask;
+const _errs245 = errors;
+if(!isString(data91)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 1);
 }
-if("redis" !== data80){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[2]);
+if("redis" !== data91){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 2);
 }
-var valid43 = _errs217 === errors;
-}
-else {
-var valid43 = true;
-}
-if(valid43){
-if(data67.host !== undefined){
-let data81 = data67.host;
-const _errs219 = errors;
-if(errors === _errs219){
-if(typeof data81 === "string"){
-if(data81.length > 255 && [...data81].length > 255){
-return refuse(validate20, instancePath+"/asks/" + i8+"/host", texts[29]);
-}
+var valid50 = _errs245 === errors;
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8+"/host", texts[1]);
+var valid50 = true;
 }
-}
-var valid43 = _errs219 === errors;
-}
-else {
-var valid43 = true;
-}
-if(valid43){
-if(data67.port !== undefined){
-let data82 = data67.port;
-const _errs221 = errors;
-if(!(((typeof data82 == "number") && (!(data82 % 1) && !isNaN(data82))) && (isFinite(data82)))){
-return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[3]);
-}
-if(errors === _errs221){
-if((typeof data82 == "number") && (isFinite(data82))){
-if(data82 > 65535 || isNaN(data82)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[30]);
-}
-else {
-if(data82 < 1 || isNaN(data82)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[5]);
-}
-}
-}
-}
-var valid43 = _errs221 === errors;
-}
-else {
-var valid43 = true;
-}
-if(valid43){
-if(data67.words !== undefined){
-let data83 = data67.words;
-const _errs223 = errors;
-if(errors === _errs223){
-if(Array.isArray(data83)){
-if(data83.length > 16){
-return refuse(validate20, instancePath+"/asks/" + i8+"/words", texts[37]);
-}
-else {
-if(data83.length < 1){
-return refuse(validate20, instancePath+"/asks/" + i8+"/words", texts[28]);
-}
-else {
-var valid44 = true;
-const len9 = data83.length;
-for(let i9=0; i9<len9; i9++){
-let data84 = data83[i9];
-const _errs225 = errors;
-if(errors === _errs225){
-if(typeof data84 === "string"){
-if(data84.length > 1024 && [...data84].length > 1024){
-return refuse(validate20, instancePath+"/asks/" + i8+"/words/" + i9, texts[38]);
+if(valid50){
+if(data78.host !== undefined){
+let data92 = data78.host;
+const _errs247 = errors;
+if(errors === _errs247){
+if(isString(data92)){
+if(isLonger(data92, 255)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/host", 37);
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8+"/words/" + i9, texts[1]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/host", 1);
 }
 }
-var valid44 = _errs225 === errors;
-if(!valid44){
+var valid50 = _errs247 === errors;
+}
+else {
+var valid50 = true;
+}
+if(valid50){
+if(data78.port !== undefined){
+let data93 = data78.port;
+const _errs249 = errors;
+if(!(isInteger(data93))){
+return refuse(validate20, instancePath+"/asks/" + i12+"/port", 3);
+}
+if(errors === _errs249){
+if(isNumber(data93)){
+if(data93 > 65535 || isNaN(data93)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/port", 38);
+}
+else {
+if(data93 < 1 || isNaN(data93)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/port", 5);
+}
+}
+}
+}
+var valid50 = _errs249 === errors;
+}
+else {
+var valid50 = true;
+}
+if(valid50){
+if(data78.words !== undefined){
+let data94 = data78.words;
+const _errs251 = errors;
+if(errors === _errs251){
+if(isArray(data94)){
+if(data94.length > 16){
+return refuse(validate20, instancePath+"/asks/" + i12+"/words", 45);
+}
+else {
+if(data94.length < 1){
+return refuse(validate20, instancePath+"/asks/" + i12+"/words", 36);
+}
+else {
+var valid51 = true;
+const len13 = data94.length;
+for(let i13=0; i13<len13; i13++){
+let data95 = data94[i13];
+const _errs253 = errors;
+if(errors === _errs253){
+if(isString(data95)){
+if(isLonger(data95, 1024)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/words/" + i13, 46);
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i12+"/words/" + i13, 1);
+}
+}
+var valid51 = _errs253 === errors;
+if(!valid51){
 break;
 }
 }
@@ -2174,62 +2453,62 @@ break;
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8+"/words", texts[11]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/words", 14);
 }
 }
-var valid43 = _errs223 === errors;
-}
-else {
-var valid43 = true;
-}
-if(valid43){
-if(data67.password !== undefined){
-let data85 = data67.password;
-const _errs227 = errors;
-if(errors === _errs227){
-if(typeof data85 === "string"){
-if(data85.length > 1024 && [...data85].length > 1024){
-return refuse(validate20, instancePath+"/asks/" + i8+"/password", texts[38]);
-}
+var valid50 = _errs251 === errors;
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8+"/password", texts[1]);
+var valid50 = true;
 }
-}
-var valid43 = _errs227 === errors;
-}
-else {
-var valid43 = true;
-}
-if(valid43){
-let data86 = data67.timeoutMs;
-const _errs229 = errors;
-if(!(((typeof data86 == "number") && (!(data86 % 1) && !isNaN(data86))) && (isFinite(data86)))){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[3]);
-}
-if(errors === _errs229){
-if((typeof data86 == "number") && (isFinite(data86))){
-if(data86 > 60000 || isNaN(data86)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[31]);
-}
-else {
-if(data86 < 100 || isNaN(data86)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[32]);
-}
-}
-}
-}
-var valid43 = _errs229 === errors;
-}
-}
-}
-}
-}
-}
+if(valid50){
+if(data78.password !== undefined){
+let data96 = data78.password;
+const _errs255 = errors;
+if(errors === _errs255){
+if(isString(data96)){
+if(isLonger(data96, 1024)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/password", 46);
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8, texts[15]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/password", 1);
+}
+}
+var valid50 = _errs255 === errors;
+}
+else {
+var valid50 = true;
+}
+if(valid50){
+let data97 = data78.timeoutMs;
+const _errs257 = errors;
+if(!(isInteger(data97))){
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 3);
+}
+if(errors === _errs257){
+if(isNumber(data97)){
+if(data97 > 60000 || isNaN(data97)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 39);
+}
+else {
+if(data97 < 100 || isNaN(data97)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 40);
+}
+}
+}
+}
+var valid50 = _errs257 === errors;
+}
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i12, 18);
 }
 }
 if(props1 !== true){
@@ -2237,70 +2516,70 @@ props1 = true;
 }
 }
 else if(tag1 === "command"){
-const _errs231 = errors;
-if(errors === _errs231){
-if(isTable(data67)){
-if(data67.timeoutMs === undefined){
-data67.timeoutMs = 5000;
+const _errs259 = errors;
+if(errors === _errs259){
+if(isTable(data78)){
+if(data78.timeoutMs === undefined){
+data78.timeoutMs = 5000;
 }
-let missing18;
-if(((data67.ask === undefined) && (missing18 = "ask")) || ((data67.argv === undefined) && (missing18 = "argv"))){
-return refuse(validate20, instancePath+"/asks/" + i8, lacking(missing18));
+let missing20;
+if(((data78.ask === undefined) && (missing20 = "ask")) || ((data78.argv === undefined) && (missing20 = "argv"))){
+return refuse(validate20, instancePath+"/asks/" + i12, lacking(missing20));
 }
 else {
-const _errs233 = errors;
-for(const key18 in data67){
-if(!(((((key18 === "ask") || (key18 === "argv")) || (key18 === "group")) || (key18 === "reads")) || (key18 === "timeoutMs"))){
-return refuse(validate20, instancePath+"/asks/" + i8, texts[0]);
+const _errs261 = errors;
+for(const key20 in data78){
+if(!(((((key20 === "ask") || (key20 === "argv")) || (key20 === "group")) || (key20 === "reads")) || (key20 === "timeoutMs"))){
+return refuse(validate20, instancePath+"/asks/" + i12, 0);
 break;
 }
 }
-if(_errs233 === errors){
-if(data67.ask !== undefined){
-let data87 = data67.ask;
-const _errs234 = errors;
-if(typeof data87 !== "string"){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[1]);
+if(_errs261 === errors){
+if(data78.ask !== undefined){
+let data98 = data78.ask;
+const _errs262 = errors;
+if(!isString(data98)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 1);
 }
-if("command" !== data87){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[2]);
+if("command" !== data98){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 2);
 }
-var valid46 = _errs234 === errors;
-}
-else {
-var valid46 = true;
-}
-if(valid46){
-if(data67.argv !== undefined){
-let data88 = data67.argv;
-const _errs236 = errors;
-if(errors === _errs236){
-if(Array.isArray(data88)){
-if(data88.length > 256){
-return refuse(validate20, instancePath+"/asks/" + i8+"/argv", texts[39]);
+var valid53 = _errs262 === errors;
 }
 else {
-if(data88.length < 1){
-return refuse(validate20, instancePath+"/asks/" + i8+"/argv", texts[28]);
+var valid53 = true;
+}
+if(valid53){
+if(data78.argv !== undefined){
+let data99 = data78.argv;
+const _errs264 = errors;
+if(errors === _errs264){
+if(isArray(data99)){
+if(data99.length > 256){
+return refuse(validate20, instancePath+"/asks/" + i12+"/argv", 47);
 }
 else {
-var valid47 = true;
-const len10 = data88.length;
-for(let i10=0; i10<len10; i10++){
-let data89 = data88[i10];
-const _errs238 = errors;
-if(errors === _errs238){
-if(typeof data89 === "string"){
-if(data89.length > 4096 && [...data89].length > 4096){
-return refuse(validate20, instancePath+"/asks/" + i8+"/argv/" + i10, texts[34]);
+if(data99.length < 1){
+return refuse(validate20, instancePath+"/asks/" + i12+"/argv", 36);
+}
+else {
+var valid54 = true;
+const len14 = data99.length;
+for(let i14=0; i14<len14; i14++){
+let data100 = data99[i14];
+const _errs266 = errors;
+if(errors === _errs266){
+if(isString(data100)){
+if(isLonger(data100, 4096)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/argv/" + i14, 33);
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8+"/argv/" + i10, texts[1]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/argv/" + i14, 1);
 }
 }
-var valid47 = _errs238 === errors;
-if(!valid47){
+var valid54 = _errs266 === errors;
+if(!valid54){
 break;
 }
 }
@@ -2308,76 +2587,76 @@ break;
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8+"/argv", texts[11]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/argv", 14);
 }
 }
-var valid46 = _errs236 === errors;
-}
-else {
-var valid46 = true;
-}
-if(valid46){
-if(data67.group !== undefined){
-let data90 = data67.group;
-const _errs240 = errors;
-if(errors === _errs240){
-if(typeof data90 === "string"){
-if(!pattern21.test(data90)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/group", "must match pattern \""+"^[a-z_][a-z0-9_-]{0,31}$"+"\"");
-}
+var valid53 = _errs264 === errors;
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8+"/group", texts[1]);
+var valid53 = true;
 }
-}
-var valid46 = _errs240 === errors;
-}
-else {
-var valid46 = true;
-}
-if(valid46){
-if(data67.reads !== undefined){
-let data91 = data67.reads;
-const _errs242 = errors;
-if(typeof data91 !== "string"){
-return refuse(validate20, instancePath+"/asks/" + i8+"/reads", texts[1]);
-}
-if("everything" !== data91){
-return refuse(validate20, instancePath+"/asks/" + i8+"/reads", texts[2]);
-}
-var valid46 = _errs242 === errors;
-}
-else {
-var valid46 = true;
-}
-if(valid46){
-let data92 = data67.timeoutMs;
-const _errs244 = errors;
-if(!(((typeof data92 == "number") && (!(data92 % 1) && !isNaN(data92))) && (isFinite(data92)))){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[3]);
-}
-if(errors === _errs244){
-if((typeof data92 == "number") && (isFinite(data92))){
-if(data92 > 60000 || isNaN(data92)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[31]);
-}
-else {
-if(data92 < 100 || isNaN(data92)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[32]);
-}
-}
-}
-}
-var valid46 = _errs244 === errors;
-}
-}
-}
-}
-}
+if(valid53){
+if(data78.group !== undefined){
+let data101 = data78.group;
+const _errs268 = errors;
+if(errors === _errs268){
+if(isString(data101)){
+if(!pattern24.test(data101)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/group", 48);
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8, texts[15]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/group", 1);
+}
+}
+var valid53 = _errs268 === errors;
+}
+else {
+var valid53 = true;
+}
+if(valid53){
+if(data78.reads !== undefined){
+let data102 = data78.reads;
+const _errs270 = errors;
+if(!isString(data102)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/reads", 1);
+}
+if("everything" !== data102){
+return refuse(validate20, instancePath+"/asks/" + i12+"/reads", 2);
+}
+var valid53 = _errs270 === errors;
+}
+else {
+var valid53 = true;
+}
+if(valid53){
+let data103 = data78.timeoutMs;
+const _errs272 = errors;
+if(!(isInteger(data103))){
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 3);
+}
+if(errors === _errs272){
+if(isNumber(data103)){
+if(data103 > 60000 || isNaN(data103)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 39);
+}
+else {
+if(data103 < 100 || isNaN(data103)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 40);
+}
+}
+}
+}
+var valid53 = _errs272 === errors;
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i12, 18);
 }
 }
 if(props1 !== true){
@@ -2385,36 +2664,36 @@ props1 = true;
 }
 }
 else if(tag1 === "clock"){
-const _errs246 = errors;
-if(errors === _errs246){
-if(isTable(data67)){
-let missing19;
-if((data67.ask === undefined) && (missing19 = "ask")){
-return refuse(validate20, instancePath+"/asks/" + i8, lacking(missing19));
+const _errs274 = errors;
+if(errors === _errs274){
+if(isTable(data78)){
+let missing21;
+if((data78.ask === undefined) && (missing21 = "ask")){
+return refuse(validate20, instancePath+"/asks/" + i12, lacking(missing21));
 }
 else {
-const _errs248 = errors;
-for(const key19 in data67){
-if(!(key19 === "ask")){
-return refuse(validate20, instancePath+"/asks/" + i8, texts[0]);
+const _errs276 = errors;
+for(const key21 in data78){
+if(!(key21 === "ask")){
+return refuse(validate20, instancePath+"/asks/" + i12, 0);
 break;
 }
 }
-if(_errs248 === errors){
-if(data67.ask !== undefined){
-let data93 = data67.ask;
-if(typeof data93 !== "string"){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[1]);
+if(_errs276 === errors){
+if(data78.ask !== undefined){
+let data104 = data78.ask;
+if(!isString(data104)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 1);
 }
-if("clock" !== data93){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[2]);
+if("clock" !== data104){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 2);
 }
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8, texts[15]);
+return refuse(validate20, instancePath+"/asks/" + i12, 18);
 }
 }
 if(props1 !== true){
@@ -2422,134 +2701,134 @@ props1 = true;
 }
 }
 else if(tag1 === "ports"){
-const _errs251 = errors;
-if(errors === _errs251){
-if(isTable(data67)){
-let missing20;
-if(((data67.ask === undefined) && (missing20 = "ask")) || ((data67.ports === undefined) && (missing20 = "ports"))){
-return refuse(validate20, instancePath+"/asks/" + i8, lacking(missing20));
+const _errs279 = errors;
+if(errors === _errs279){
+if(isTable(data78)){
+let missing22;
+if(((data78.ask === undefined) && (missing22 = "ask")) || ((data78.ports === undefined) && (missing22 = "ports"))){
+return refuse(validate20, instancePath+"/asks/" + i12, lacking(missing22));
 }
 else {
-const _errs253 = errors;
-for(const key20 in data67){
-if(!((key20 === "ask") || (key20 === "ports"))){
-return refuse(validate20, instancePath+"/asks/" + i8, texts[0]);
+const _errs281 = errors;
+for(const key22 in data78){
+if(!((key22 === "ask") || (key22 === "ports"))){
+return refuse(validate20, instancePath+"/asks/" + i12, 0);
 break;
 }
 }
-if(_errs253 === errors){
-if(data67.ask !== undefined){
-let data94 = data67.ask;
-const _errs254 = errors;
-if(typeof data94 !== "string"){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[1]);
+if(_errs281 === errors){
+if(data78.ask !== undefined){
+let data105 = data78.ask;
+const _errs282 = errors;
+if(!isString(data105)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 1);
 }
-if("ports" !== data94){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[2]);
+if("ports" !== data105){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 2);
 }
-var valid51 = _errs254 === errors;
-}
-else {
-var valid51 = true;
-}
-if(valid51){
-if(data67.ports !== undefined){
-let data95 = data67.ports;
-const _errs256 = errors;
-if(errors === _errs256){
-if(Array.isArray(data95)){
-if(data95.length > 256){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ports", texts[39]);
+var valid58 = _errs282 === errors;
 }
 else {
-var valid52 = true;
-const len11 = data95.length;
-for(let i11=0; i11<len11; i11++){
-let data96 = data95[i11];
-const _errs258 = errors;
-if(errors === _errs258){
-if(isTable(data96)){
-let missing21;
-if(((data96.transport === undefined) && (missing21 = "transport")) || ((data96.port === undefined) && (missing21 = "port"))){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ports/" + i11, lacking(missing21));
+var valid58 = true;
+}
+if(valid58){
+if(data78.ports !== undefined){
+let data106 = data78.ports;
+const _errs284 = errors;
+if(errors === _errs284){
+if(isArray(data106)){
+if(data106.length > 256){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ports", 47);
 }
 else {
-const _errs260 = errors;
-for(const key21 in data96){
-if(!((key21 === "transport") || (key21 === "port"))){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ports/" + i11, texts[0]);
+var valid59 = true;
+const len15 = data106.length;
+for(let i15=0; i15<len15; i15++){
+let data107 = data106[i15];
+const _errs286 = errors;
+if(errors === _errs286){
+if(isTable(data107)){
+let missing23;
+if(((data107.transport === undefined) && (missing23 = "transport")) || ((data107.port === undefined) && (missing23 = "port"))){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ports/" + i15, lacking(missing23));
+}
+else {
+const _errs288 = errors;
+for(const key23 in data107){
+if(!((key23 === "transport") || (key23 === "port"))){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ports/" + i15, 0);
 break;
 }
 }
-if(_errs260 === errors){
-if(data96.transport !== undefined){
-let data97 = data96.transport;
-const _errs261 = errors;
-if(typeof data97 !== "string"){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ports/" + i11+"/transport", texts[1]);
+if(_errs288 === errors){
+if(data107.transport !== undefined){
+let data108 = data107.transport;
+const _errs289 = errors;
+if(!isString(data108)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ports/" + i15+"/transport", 1);
 }
-if(!((data97 === "tcp") || (data97 === "udp"))){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ports/" + i11+"/transport", texts[35]);
+if(!((data108 === "tcp") || (data108 === "udp"))){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ports/" + i15+"/transport", 43);
 }
-var valid53 = _errs261 === errors;
-}
-else {
-var valid53 = true;
-}
-if(valid53){
-if(data96.port !== undefined){
-let data98 = data96.port;
-const _errs263 = errors;
-if(!(((typeof data98 == "number") && (!(data98 % 1) && !isNaN(data98))) && (isFinite(data98)))){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ports/" + i11+"/port", texts[3]);
-}
-if(errors === _errs263){
-if((typeof data98 == "number") && (isFinite(data98))){
-if(data98 > 65535 || isNaN(data98)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ports/" + i11+"/port", texts[30]);
+var valid60 = _errs289 === errors;
 }
 else {
-if(data98 < 1 || isNaN(data98)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ports/" + i11+"/port", texts[5]);
+var valid60 = true;
 }
+if(valid60){
+if(data107.port !== undefined){
+let data109 = data107.port;
+const _errs291 = errors;
+if(!(isInteger(data109))){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ports/" + i15+"/port", 3);
 }
-}
-}
-var valid53 = _errs263 === errors;
+if(errors === _errs291){
+if(isNumber(data109)){
+if(data109 > 65535 || isNaN(data109)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ports/" + i15+"/port", 38);
 }
 else {
-var valid53 = true;
+if(data109 < 1 || isNaN(data109)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ports/" + i15+"/port", 5);
+}
+}
+}
+}
+var valid60 = _errs291 === errors;
+}
+else {
+var valid60 = true;
 }
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8+"/ports/" + i11, texts[15]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/ports/" + i15, 18);
 }
 }
-var valid52 = _errs258 === errors;
-if(!valid52){
+var valid59 = _errs286 === errors;
+if(!valid59){
 break;
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8+"/ports", texts[11]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/ports", 14);
 }
 }
-var valid51 = _errs256 === errors;
-}
-else {
-var valid51 = true;
-}
-}
-}
-}
+var valid58 = _errs284 === errors;
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8, texts[15]);
+var valid58 = true;
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i12, 18);
 }
 }
 if(props1 !== true){
@@ -2557,89 +2836,89 @@ props1 = true;
 }
 }
 else if(tag1 === "lookup"){
-const _errs265 = errors;
-if(errors === _errs265){
-if(isTable(data67)){
-if(data67.timeoutMs === undefined){
-data67.timeoutMs = 5000;
+const _errs293 = errors;
+if(errors === _errs293){
+if(isTable(data78)){
+if(data78.timeoutMs === undefined){
+data78.timeoutMs = 5000;
 }
-let missing22;
-if(((data67.ask === undefined) && (missing22 = "ask")) || ((data67.name === undefined) && (missing22 = "name"))){
-return refuse(validate20, instancePath+"/asks/" + i8, lacking(missing22));
+let missing24;
+if(((data78.ask === undefined) && (missing24 = "ask")) || ((data78.name === undefined) && (missing24 = "name"))){
+return refuse(validate20, instancePath+"/asks/" + i12, lacking(missing24));
 }
 else {
-const _errs267 = errors;
-for(const key22 in data67){
-if(!(((key22 === "ask") || (key22 === "name")) || (key22 === "timeoutMs"))){
-return refuse(validate20, instancePath+"/asks/" + i8, texts[0]);
+const _errs295 = errors;
+for(const key24 in data78){
+if(!(((key24 === "ask") || (key24 === "name")) || (key24 === "timeoutMs"))){
+return refuse(validate20, instancePath+"/asks/" + i12, 0);
 break;
 }
 }
-if(_errs267 === errors){
-if(data67.ask !== undefined){
-let data99 = data67.ask;
-const _errs268 = errors;
-if(typeof data99 !== "string"){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[1]);
+if(_errs295 === errors){
+if(data78.ask !== undefined){
+let data110 = data78.ask;
+const _errs296 = errors;
+if(!isString(data110)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 1);
 }
-if("lookup" !== data99){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[2]);
+if("lookup" !== data110){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 2);
 }
-var valid55 = _errs268 === errors;
-}
-else {
-var valid55 = true;
-}
-if(valid55){
-if(data67.name !== undefined){
-let data100 = data67.name;
-const _errs270 = errors;
-if(errors === _errs270){
-if(typeof data100 === "string"){
-if(data100.length > 253 && [...data100].length > 253){
-return refuse(validate20, instancePath+"/asks/" + i8+"/name", texts[40]);
+var valid62 = _errs296 === errors;
 }
 else {
-if(data100.length < 1){
-return refuse(validate20, instancePath+"/asks/" + i8+"/name", texts[18]);
+var valid62 = true;
 }
-}
-}
-else {
-return refuse(validate20, instancePath+"/asks/" + i8+"/name", texts[1]);
-}
-}
-var valid55 = _errs270 === errors;
-}
-else {
-var valid55 = true;
-}
-if(valid55){
-let data101 = data67.timeoutMs;
-const _errs272 = errors;
-if(!(((typeof data101 == "number") && (!(data101 % 1) && !isNaN(data101))) && (isFinite(data101)))){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[3]);
-}
-if(errors === _errs272){
-if((typeof data101 == "number") && (isFinite(data101))){
-if(data101 > 60000 || isNaN(data101)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[31]);
+if(valid62){
+if(data78.name !== undefined){
+let data111 = data78.name;
+const _errs298 = errors;
+if(errors === _errs298){
+if(isString(data111)){
+if(isLonger(data111, 253)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/name", 49);
 }
 else {
-if(data101 < 100 || isNaN(data101)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[32]);
-}
-}
-}
-}
-var valid55 = _errs272 === errors;
-}
-}
+if(data111.length < 1){
+return refuse(validate20, instancePath+"/asks/" + i12+"/name", 21);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8, texts[15]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/name", 1);
+}
+}
+var valid62 = _errs298 === errors;
+}
+else {
+var valid62 = true;
+}
+if(valid62){
+let data112 = data78.timeoutMs;
+const _errs300 = errors;
+if(!(isInteger(data112))){
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 3);
+}
+if(errors === _errs300){
+if(isNumber(data112)){
+if(data112 > 60000 || isNaN(data112)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 39);
+}
+else {
+if(data112 < 100 || isNaN(data112)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 40);
+}
+}
+}
+}
+var valid62 = _errs300 === errors;
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i12, 18);
 }
 }
 if(props1 !== true){
@@ -2647,98 +2926,98 @@ props1 = true;
 }
 }
 else if(tag1 === "listen"){
-const _errs274 = errors;
-if(errors === _errs274){
-if(isTable(data67)){
-let missing23;
-if(((((data67.ask === undefined) && (missing23 = "ask")) || ((data67.transport === undefined) && (missing23 = "transport"))) || ((data67.port === undefined) && (missing23 = "port"))) || ((data67.forMs === undefined) && (missing23 = "forMs"))){
-return refuse(validate20, instancePath+"/asks/" + i8, lacking(missing23));
+const _errs302 = errors;
+if(errors === _errs302){
+if(isTable(data78)){
+let missing25;
+if(((((data78.ask === undefined) && (missing25 = "ask")) || ((data78.transport === undefined) && (missing25 = "transport"))) || ((data78.port === undefined) && (missing25 = "port"))) || ((data78.forMs === undefined) && (missing25 = "forMs"))){
+return refuse(validate20, instancePath+"/asks/" + i12, lacking(missing25));
 }
 else {
-const _errs276 = errors;
-for(const key23 in data67){
-if(!((((key23 === "ask") || (key23 === "transport")) || (key23 === "port")) || (key23 === "forMs"))){
-return refuse(validate20, instancePath+"/asks/" + i8, texts[0]);
+const _errs304 = errors;
+for(const key25 in data78){
+if(!((((key25 === "ask") || (key25 === "transport")) || (key25 === "port")) || (key25 === "forMs"))){
+return refuse(validate20, instancePath+"/asks/" + i12, 0);
 break;
 }
 }
-if(_errs276 === errors){
-if(data67.ask !== undefined){
-let data102 = data67.ask;
-const _errs277 = errors;
-if(typeof data102 !== "string"){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[1]);
+if(_errs304 === errors){
+if(data78.ask !== undefined){
+let data113 = data78.ask;
+const _errs305 = errors;
+if(!isString(data113)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 1);
 }
-if("listen" !== data102){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[2]);
+if("listen" !== data113){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 2);
 }
-var valid57 = _errs277 === errors;
-}
-else {
-var valid57 = true;
-}
-if(valid57){
-if(data67.transport !== undefined){
-let data103 = data67.transport;
-const _errs279 = errors;
-if(typeof data103 !== "string"){
-return refuse(validate20, instancePath+"/asks/" + i8+"/transport", texts[1]);
-}
-if(!((data103 === "tcp") || (data103 === "udp"))){
-return refuse(validate20, instancePath+"/asks/" + i8+"/transport", texts[35]);
-}
-var valid57 = _errs279 === errors;
+var valid64 = _errs305 === errors;
 }
 else {
-var valid57 = true;
+var valid64 = true;
 }
-if(valid57){
-if(data67.port !== undefined){
-let data104 = data67.port;
-const _errs281 = errors;
-if(!(((typeof data104 == "number") && (!(data104 % 1) && !isNaN(data104))) && (isFinite(data104)))){
-return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[3]);
+if(valid64){
+if(data78.transport !== undefined){
+let data114 = data78.transport;
+const _errs307 = errors;
+if(!isString(data114)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/transport", 1);
 }
-if(errors === _errs281){
-if((typeof data104 == "number") && (isFinite(data104))){
-if(data104 > 65535 || isNaN(data104)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[30]);
+if(!((data114 === "tcp") || (data114 === "udp"))){
+return refuse(validate20, instancePath+"/asks/" + i12+"/transport", 43);
 }
-else {
-if(data104 < 1 || isNaN(data104)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[5]);
-}
-}
-}
-}
-var valid57 = _errs281 === errors;
+var valid64 = _errs307 === errors;
 }
 else {
-var valid57 = true;
+var valid64 = true;
 }
-if(valid57){
-if(data67.forMs !== undefined){
-let data105 = data67.forMs;
-const _errs283 = errors;
-if(!(((typeof data105 == "number") && (!(data105 % 1) && !isNaN(data105))) && (isFinite(data105)))){
-return refuse(validate20, instancePath+"/asks/" + i8+"/forMs", texts[3]);
+if(valid64){
+if(data78.port !== undefined){
+let data115 = data78.port;
+const _errs309 = errors;
+if(!(isInteger(data115))){
+return refuse(validate20, instancePath+"/asks/" + i12+"/port", 3);
 }
-if(errors === _errs283){
-if((typeof data105 == "number") && (isFinite(data105))){
-if(data105 > 60000 || isNaN(data105)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/forMs", texts[31]);
-}
-else {
-if(data105 < 100 || isNaN(data105)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/forMs", texts[32]);
-}
-}
-}
-}
-var valid57 = _errs283 === errors;
+if(errors === _errs309){
+if(isNumber(data115)){
+if(data115 > 65535 || isNaN(data115)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/port", 38);
 }
 else {
-var valid57 = true;
+if(data115 < 1 || isNaN(data115)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/port", 5);
+}
+}
+}
+}
+var valid64 = _errs309 === errors;
+}
+else {
+var valid64 = true;
+}
+if(valid64){
+if(data78.forMs !== undefined){
+let data116 = data78.forMs;
+const _errs311 = errors;
+if(!(isInteger(data116))){
+return refuse(validate20, instancePath+"/asks/" + i12+"/forMs", 3);
+}
+if(errors === _errs311){
+if(isNumber(data116)){
+if(data116 > 60000 || isNaN(data116)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/forMs", 39);
+}
+else {
+if(data116 < 100 || isNaN(data116)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/forMs", 40);
+}
+}
+}
+}
+var valid64 = _errs311 === errors;
+}
+else {
+var valid64 = true;
 }
 }
 }
@@ -2747,7 +3026,7 @@ var valid57 = true;
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8, texts[15]);
+return refuse(validate20, instancePath+"/asks/" + i12, 18);
 }
 }
 if(props1 !== true){
@@ -2755,109 +3034,109 @@ props1 = true;
 }
 }
 else if(tag1 === "udp"){
-const _errs285 = errors;
-if(errors === _errs285){
-if(isTable(data67)){
-if(data67.timeoutMs === undefined){
-data67.timeoutMs = 5000;
+const _errs313 = errors;
+if(errors === _errs313){
+if(isTable(data78)){
+if(data78.timeoutMs === undefined){
+data78.timeoutMs = 5000;
 }
-let missing24;
-if((((data67.ask === undefined) && (missing24 = "ask")) || ((data67.host === undefined) && (missing24 = "host"))) || ((data67.port === undefined) && (missing24 = "port"))){
-return refuse(validate20, instancePath+"/asks/" + i8, lacking(missing24));
+let missing26;
+if((((data78.ask === undefined) && (missing26 = "ask")) || ((data78.host === undefined) && (missing26 = "host"))) || ((data78.port === undefined) && (missing26 = "port"))){
+return refuse(validate20, instancePath+"/asks/" + i12, lacking(missing26));
 }
 else {
-const _errs287 = errors;
-for(const key24 in data67){
-if(!((((key24 === "ask") || (key24 === "host")) || (key24 === "port")) || (key24 === "timeoutMs"))){
-return refuse(validate20, instancePath+"/asks/" + i8, texts[0]);
+const _errs315 = errors;
+for(const key26 in data78){
+if(!((((key26 === "ask") || (key26 === "host")) || (key26 === "port")) || (key26 === "timeoutMs"))){
+return refuse(validate20, instancePath+"/asks/" + i12, 0);
 break;
 }
 }
-if(_errs287 === errors){
-if(data67.ask !== undefined){
-let data106 = data67.ask;
-const _errs288 = errors;
-if(typeof data106 !== "string"){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[1]);
+if(_errs315 === errors){
+if(data78.ask !== undefined){
+let data117 = data78.ask;
+const _errs316 = errors;
+if(!isString(data117)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 1);
 }
-if("udp" !== data106){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[2]);
+if("udp" !== data117){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 2);
 }
-var valid59 = _errs288 === errors;
-}
-else {
-var valid59 = true;
-}
-if(valid59){
-if(data67.host !== undefined){
-let data107 = data67.host;
-const _errs290 = errors;
-if(errors === _errs290){
-if(typeof data107 === "string"){
-if(data107.length > 255 && [...data107].length > 255){
-return refuse(validate20, instancePath+"/asks/" + i8+"/host", texts[29]);
-}
+var valid66 = _errs316 === errors;
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8+"/host", texts[1]);
+var valid66 = true;
 }
-}
-var valid59 = _errs290 === errors;
-}
-else {
-var valid59 = true;
-}
-if(valid59){
-if(data67.port !== undefined){
-let data108 = data67.port;
-const _errs292 = errors;
-if(!(((typeof data108 == "number") && (!(data108 % 1) && !isNaN(data108))) && (isFinite(data108)))){
-return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[3]);
-}
-if(errors === _errs292){
-if((typeof data108 == "number") && (isFinite(data108))){
-if(data108 > 65535 || isNaN(data108)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[30]);
-}
-else {
-if(data108 < 1 || isNaN(data108)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[5]);
-}
-}
-}
-}
-var valid59 = _errs292 === errors;
-}
-else {
-var valid59 = true;
-}
-if(valid59){
-let data109 = data67.timeoutMs;
-const _errs294 = errors;
-if(!(((typeof data109 == "number") && (!(data109 % 1) && !isNaN(data109))) && (isFinite(data109)))){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[3]);
-}
-if(errors === _errs294){
-if((typeof data109 == "number") && (isFinite(data109))){
-if(data109 > 60000 || isNaN(data109)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[31]);
-}
-else {
-if(data109 < 100 || isNaN(data109)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[32]);
-}
-}
-}
-}
-var valid59 = _errs294 === errors;
-}
-}
-}
-}
+if(valid66){
+if(data78.host !== undefined){
+let data118 = data78.host;
+const _errs318 = errors;
+if(errors === _errs318){
+if(isString(data118)){
+if(isLonger(data118, 255)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/host", 37);
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8, texts[15]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/host", 1);
+}
+}
+var valid66 = _errs318 === errors;
+}
+else {
+var valid66 = true;
+}
+if(valid66){
+if(data78.port !== undefined){
+let data119 = data78.port;
+const _errs320 = errors;
+if(!(isInteger(data119))){
+return refuse(validate20, instancePath+"/asks/" + i12+"/port", 3);
+}
+if(errors === _errs320){
+if(isNumber(data119)){
+if(data119 > 65535 || isNaN(data119)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/port", 38);
+}
+else {
+if(data119 < 1 || isNaN(data119)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/port", 5);
+}
+}
+}
+}
+var valid66 = _errs320 === errors;
+}
+else {
+var valid66 = true;
+}
+if(valid66){
+let data120 = data78.timeoutMs;
+const _errs322 = errors;
+if(!(isInteger(data120))){
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 3);
+}
+if(errors === _errs322){
+if(isNumber(data120)){
+if(data120 > 60000 || isNaN(data120)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 39);
+}
+else {
+if(data120 < 100 || isNaN(data120)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 40);
+}
+}
+}
+}
+var valid66 = _errs322 === errors;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i12, 18);
 }
 }
 if(props1 !== true){
@@ -2865,78 +3144,78 @@ props1 = true;
 }
 }
 else if(tag1 === "processes"){
-const _errs296 = errors;
-if(errors === _errs296){
-if(isTable(data67)){
-let missing25;
-if((data67.ask === undefined) && (missing25 = "ask")){
-return refuse(validate20, instancePath+"/asks/" + i8, lacking(missing25));
+const _errs324 = errors;
+if(errors === _errs324){
+if(isTable(data78)){
+let missing27;
+if((data78.ask === undefined) && (missing27 = "ask")){
+return refuse(validate20, instancePath+"/asks/" + i12, lacking(missing27));
 }
 else {
-const _errs298 = errors;
-for(const key25 in data67){
-if(!(((key25 === "ask") || (key25 === "name")) || (key25 === "arguments"))){
-return refuse(validate20, instancePath+"/asks/" + i8, texts[0]);
+const _errs326 = errors;
+for(const key27 in data78){
+if(!(((key27 === "ask") || (key27 === "name")) || (key27 === "arguments"))){
+return refuse(validate20, instancePath+"/asks/" + i12, 0);
 break;
 }
 }
-if(_errs298 === errors){
-if(data67.ask !== undefined){
-let data110 = data67.ask;
-const _errs299 = errors;
-if(typeof data110 !== "string"){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[1]);
+if(_errs326 === errors){
+if(data78.ask !== undefined){
+let data121 = data78.ask;
+const _errs327 = errors;
+if(!isString(data121)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 1);
 }
-if("processes" !== data110){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[2]);
+if("processes" !== data121){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 2);
 }
-var valid61 = _errs299 === errors;
-}
-else {
-var valid61 = true;
-}
-if(valid61){
-if(data67.name !== undefined){
-let data111 = data67.name;
-const _errs301 = errors;
-if(errors === _errs301){
-if(typeof data111 === "string"){
-if(data111.length > 256 && [...data111].length > 256){
-return refuse(validate20, instancePath+"/asks/" + i8+"/name", texts[36]);
+var valid68 = _errs327 === errors;
 }
 else {
-if(data111.length < 1){
-return refuse(validate20, instancePath+"/asks/" + i8+"/name", texts[18]);
+var valid68 = true;
 }
-}
-}
-else {
-return refuse(validate20, instancePath+"/asks/" + i8+"/name", texts[1]);
-}
-}
-var valid61 = _errs301 === errors;
-}
-else {
-var valid61 = true;
-}
-if(valid61){
-if(data67.arguments !== undefined){
-const _errs303 = errors;
-if(typeof data67.arguments !== "boolean"){
-return refuse(validate20, instancePath+"/asks/" + i8+"/arguments", texts[22]);
-}
-var valid61 = _errs303 === errors;
+if(valid68){
+if(data78.name !== undefined){
+let data122 = data78.name;
+const _errs329 = errors;
+if(errors === _errs329){
+if(isString(data122)){
+if(isLonger(data122, 256)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/name", 44);
 }
 else {
-var valid61 = true;
-}
-}
-}
+if(data122.length < 1){
+return refuse(validate20, instancePath+"/asks/" + i12+"/name", 21);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8, texts[15]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/name", 1);
+}
+}
+var valid68 = _errs329 === errors;
+}
+else {
+var valid68 = true;
+}
+if(valid68){
+if(data78.arguments !== undefined){
+const _errs331 = errors;
+if(typeof data78.arguments !== "boolean"){
+return refuse(validate20, instancePath+"/asks/" + i12+"/arguments", 28);
+}
+var valid68 = _errs331 === errors;
+}
+else {
+var valid68 = true;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i12, 18);
 }
 }
 if(props1 !== true){
@@ -2944,66 +3223,66 @@ props1 = true;
 }
 }
 else if(tag1 === "sockets"){
-const _errs305 = errors;
-if(errors === _errs305){
-if(isTable(data67)){
-let missing26;
-if((data67.ask === undefined) && (missing26 = "ask")){
-return refuse(validate20, instancePath+"/asks/" + i8, lacking(missing26));
+const _errs333 = errors;
+if(errors === _errs333){
+if(isTable(data78)){
+let missing28;
+if((data78.ask === undefined) && (missing28 = "ask")){
+return refuse(validate20, instancePath+"/asks/" + i12, lacking(missing28));
 }
 else {
-const _errs307 = errors;
-for(const key26 in data67){
-if(!((key26 === "ask") || (key26 === "port"))){
-return refuse(validate20, instancePath+"/asks/" + i8, texts[0]);
+const _errs335 = errors;
+for(const key28 in data78){
+if(!((key28 === "ask") || (key28 === "port"))){
+return refuse(validate20, instancePath+"/asks/" + i12, 0);
 break;
 }
 }
-if(_errs307 === errors){
-if(data67.ask !== undefined){
-let data113 = data67.ask;
-const _errs308 = errors;
-if(typeof data113 !== "string"){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[1]);
+if(_errs335 === errors){
+if(data78.ask !== undefined){
+let data124 = data78.ask;
+const _errs336 = errors;
+if(!isString(data124)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 1);
 }
-if("sockets" !== data113){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[2]);
+if("sockets" !== data124){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 2);
 }
-var valid63 = _errs308 === errors;
-}
-else {
-var valid63 = true;
-}
-if(valid63){
-if(data67.port !== undefined){
-let data114 = data67.port;
-const _errs310 = errors;
-if(!(((typeof data114 == "number") && (!(data114 % 1) && !isNaN(data114))) && (isFinite(data114)))){
-return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[3]);
-}
-if(errors === _errs310){
-if((typeof data114 == "number") && (isFinite(data114))){
-if(data114 > 65535 || isNaN(data114)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[30]);
+var valid70 = _errs336 === errors;
 }
 else {
-if(data114 < 1 || isNaN(data114)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/port", texts[5]);
+var valid70 = true;
 }
+if(valid70){
+if(data78.port !== undefined){
+let data125 = data78.port;
+const _errs338 = errors;
+if(!(isInteger(data125))){
+return refuse(validate20, instancePath+"/asks/" + i12+"/port", 3);
 }
-}
-}
-var valid63 = _errs310 === errors;
+if(errors === _errs338){
+if(isNumber(data125)){
+if(data125 > 65535 || isNaN(data125)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/port", 38);
 }
 else {
-var valid63 = true;
+if(data125 < 1 || isNaN(data125)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/port", 5);
+}
+}
+}
+}
+var valid70 = _errs338 === errors;
+}
+else {
+var valid70 = true;
 }
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8, texts[15]);
+return refuse(validate20, instancePath+"/asks/" + i12, 18);
 }
 }
 if(props1 !== true){
@@ -3011,139 +3290,139 @@ props1 = true;
 }
 }
 else if(tag1 === "journal"){
-const _errs312 = errors;
-if(errors === _errs312){
-if(isTable(data67)){
-if(data67.timeoutMs === undefined){
-data67.timeoutMs = 5000;
+const _errs340 = errors;
+if(errors === _errs340){
+if(isTable(data78)){
+if(data78.timeoutMs === undefined){
+data78.timeoutMs = 5000;
 }
-let missing27;
-if((((data67.ask === undefined) && (missing27 = "ask")) || ((data67.unit === undefined) && (missing27 = "unit"))) || ((data67.lines === undefined) && (missing27 = "lines"))){
-return refuse(validate20, instancePath+"/asks/" + i8, lacking(missing27));
+let missing29;
+if((((data78.ask === undefined) && (missing29 = "ask")) || ((data78.unit === undefined) && (missing29 = "unit"))) || ((data78.lines === undefined) && (missing29 = "lines"))){
+return refuse(validate20, instancePath+"/asks/" + i12, lacking(missing29));
 }
 else {
-const _errs314 = errors;
-for(const key27 in data67){
-if(!(((((key27 === "ask") || (key27 === "unit")) || (key27 === "lines")) || (key27 === "withinMs")) || (key27 === "timeoutMs"))){
-return refuse(validate20, instancePath+"/asks/" + i8, texts[0]);
+const _errs342 = errors;
+for(const key29 in data78){
+if(!(((((key29 === "ask") || (key29 === "unit")) || (key29 === "lines")) || (key29 === "withinMs")) || (key29 === "timeoutMs"))){
+return refuse(validate20, instancePath+"/asks/" + i12, 0);
 break;
 }
 }
-if(_errs314 === errors){
-if(data67.ask !== undefined){
-let data115 = data67.ask;
-const _errs315 = errors;
-if(typeof data115 !== "string"){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[1]);
+if(_errs342 === errors){
+if(data78.ask !== undefined){
+let data126 = data78.ask;
+const _errs343 = errors;
+if(!isString(data126)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 1);
 }
-if("journal" !== data115){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[2]);
+if("journal" !== data126){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 2);
 }
-var valid65 = _errs315 === errors;
-}
-else {
-var valid65 = true;
-}
-if(valid65){
-if(data67.unit !== undefined){
-let data116 = data67.unit;
-const _errs317 = errors;
-if(errors === _errs317){
-if(typeof data116 === "string"){
-if(data116.length > 256 && [...data116].length > 256){
-return refuse(validate20, instancePath+"/asks/" + i8+"/unit", texts[36]);
+var valid72 = _errs343 === errors;
 }
 else {
-if(data116.length < 1){
-return refuse(validate20, instancePath+"/asks/" + i8+"/unit", texts[18]);
+var valid72 = true;
 }
-}
-}
-else {
-return refuse(validate20, instancePath+"/asks/" + i8+"/unit", texts[1]);
-}
-}
-var valid65 = _errs317 === errors;
-}
-else {
-var valid65 = true;
-}
-if(valid65){
-if(data67.lines !== undefined){
-let data117 = data67.lines;
-const _errs319 = errors;
-if(!(((typeof data117 == "number") && (!(data117 % 1) && !isNaN(data117))) && (isFinite(data117)))){
-return refuse(validate20, instancePath+"/asks/" + i8+"/lines", texts[3]);
-}
-if(errors === _errs319){
-if((typeof data117 == "number") && (isFinite(data117))){
-if(data117 > 1000 || isNaN(data117)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/lines", texts[41]);
+if(valid72){
+if(data78.unit !== undefined){
+let data127 = data78.unit;
+const _errs345 = errors;
+if(errors === _errs345){
+if(isString(data127)){
+if(isLonger(data127, 256)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/unit", 44);
 }
 else {
-if(data117 < 1 || isNaN(data117)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/lines", texts[5]);
-}
-}
-}
-}
-var valid65 = _errs319 === errors;
-}
-else {
-var valid65 = true;
-}
-if(valid65){
-if(data67.withinMs !== undefined){
-let data118 = data67.withinMs;
-const _errs321 = errors;
-if(!(((typeof data118 == "number") && (!(data118 % 1) && !isNaN(data118))) && (isFinite(data118)))){
-return refuse(validate20, instancePath+"/asks/" + i8+"/withinMs", texts[3]);
-}
-if(errors === _errs321){
-if((typeof data118 == "number") && (isFinite(data118))){
-if(data118 > 9007199254740991 || isNaN(data118)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/withinMs", texts[4]);
-}
-else {
-if(data118 < 1000 || isNaN(data118)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/withinMs", texts[13]);
-}
-}
-}
-}
-var valid65 = _errs321 === errors;
-}
-else {
-var valid65 = true;
-}
-if(valid65){
-let data119 = data67.timeoutMs;
-const _errs323 = errors;
-if(!(((typeof data119 == "number") && (!(data119 % 1) && !isNaN(data119))) && (isFinite(data119)))){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[3]);
-}
-if(errors === _errs323){
-if((typeof data119 == "number") && (isFinite(data119))){
-if(data119 > 60000 || isNaN(data119)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[31]);
-}
-else {
-if(data119 < 100 || isNaN(data119)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[32]);
-}
-}
-}
-}
-var valid65 = _errs323 === errors;
-}
-}
-}
-}
+if(data127.length < 1){
+return refuse(validate20, instancePath+"/asks/" + i12+"/unit", 21);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8, texts[15]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/unit", 1);
+}
+}
+var valid72 = _errs345 === errors;
+}
+else {
+var valid72 = true;
+}
+if(valid72){
+if(data78.lines !== undefined){
+let data128 = data78.lines;
+const _errs347 = errors;
+if(!(isInteger(data128))){
+return refuse(validate20, instancePath+"/asks/" + i12+"/lines", 3);
+}
+if(errors === _errs347){
+if(isNumber(data128)){
+if(data128 > 1000 || isNaN(data128)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/lines", 50);
+}
+else {
+if(data128 < 1 || isNaN(data128)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/lines", 5);
+}
+}
+}
+}
+var valid72 = _errs347 === errors;
+}
+else {
+var valid72 = true;
+}
+if(valid72){
+if(data78.withinMs !== undefined){
+let data129 = data78.withinMs;
+const _errs349 = errors;
+if(!(isInteger(data129))){
+return refuse(validate20, instancePath+"/asks/" + i12+"/withinMs", 3);
+}
+if(errors === _errs349){
+if(isNumber(data129)){
+if(data129 > 9007199254740991 || isNaN(data129)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/withinMs", 4);
+}
+else {
+if(data129 < 1000 || isNaN(data129)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/withinMs", 16);
+}
+}
+}
+}
+var valid72 = _errs349 === errors;
+}
+else {
+var valid72 = true;
+}
+if(valid72){
+let data130 = data78.timeoutMs;
+const _errs351 = errors;
+if(!(isInteger(data130))){
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 3);
+}
+if(errors === _errs351){
+if(isNumber(data130)){
+if(data130 > 60000 || isNaN(data130)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 39);
+}
+else {
+if(data130 < 100 || isNaN(data130)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 40);
+}
+}
+}
+}
+var valid72 = _errs351 === errors;
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i12, 18);
 }
 }
 if(props1 !== true){
@@ -3151,128 +3430,128 @@ props1 = true;
 }
 }
 else if(tag1 === "health"){
-const _errs325 = errors;
-if(errors === _errs325){
-if(isTable(data67)){
-if(data67.timeoutMs === undefined){
-data67.timeoutMs = 5000;
+const _errs353 = errors;
+if(errors === _errs353){
+if(isTable(data78)){
+if(data78.timeoutMs === undefined){
+data78.timeoutMs = 5000;
 }
-let missing28;
-if(((data67.ask === undefined) && (missing28 = "ask")) || ((data67.withinMs === undefined) && (missing28 = "withinMs"))){
-return refuse(validate20, instancePath+"/asks/" + i8, lacking(missing28));
+let missing30;
+if(((data78.ask === undefined) && (missing30 = "ask")) || ((data78.withinMs === undefined) && (missing30 = "withinMs"))){
+return refuse(validate20, instancePath+"/asks/" + i12, lacking(missing30));
 }
 else {
-const _errs327 = errors;
-for(const key28 in data67){
-if(!((((key28 === "ask") || (key28 === "units")) || (key28 === "withinMs")) || (key28 === "timeoutMs"))){
-return refuse(validate20, instancePath+"/asks/" + i8, texts[0]);
+const _errs355 = errors;
+for(const key30 in data78){
+if(!((((key30 === "ask") || (key30 === "units")) || (key30 === "withinMs")) || (key30 === "timeoutMs"))){
+return refuse(validate20, instancePath+"/asks/" + i12, 0);
 break;
 }
 }
-if(_errs327 === errors){
-if(data67.ask !== undefined){
-let data120 = data67.ask;
-const _errs328 = errors;
-if(typeof data120 !== "string"){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[1]);
+if(_errs355 === errors){
+if(data78.ask !== undefined){
+let data131 = data78.ask;
+const _errs356 = errors;
+if(!isString(data131)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 1);
 }
-if("health" !== data120){
-return refuse(validate20, instancePath+"/asks/" + i8+"/ask", texts[2]);
+if("health" !== data131){
+return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 2);
 }
-var valid67 = _errs328 === errors;
-}
-else {
-var valid67 = true;
-}
-if(valid67){
-if(data67.units !== undefined){
-let data121 = data67.units;
-const _errs330 = errors;
-if(errors === _errs330){
-if(Array.isArray(data121)){
-if(data121.length > 256){
-return refuse(validate20, instancePath+"/asks/" + i8+"/units", texts[39]);
+var valid74 = _errs356 === errors;
 }
 else {
-var valid68 = true;
-const len12 = data121.length;
-for(let i12=0; i12<len12; i12++){
-let data122 = data121[i12];
-const _errs332 = errors;
-if(errors === _errs332){
-if(typeof data122 === "string"){
-if(data122.length > 256 && [...data122].length > 256){
-return refuse(validate20, instancePath+"/asks/" + i8+"/units/" + i12, texts[36]);
+var valid74 = true;
+}
+if(valid74){
+if(data78.units !== undefined){
+let data132 = data78.units;
+const _errs358 = errors;
+if(errors === _errs358){
+if(isArray(data132)){
+if(data132.length > 256){
+return refuse(validate20, instancePath+"/asks/" + i12+"/units", 47);
 }
 else {
-if(data122.length < 1){
-return refuse(validate20, instancePath+"/asks/" + i8+"/units/" + i12, texts[18]);
+var valid75 = true;
+const len16 = data132.length;
+for(let i16=0; i16<len16; i16++){
+let data133 = data132[i16];
+const _errs360 = errors;
+if(errors === _errs360){
+if(isString(data133)){
+if(isLonger(data133, 256)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/units/" + i16, 44);
+}
+else {
+if(data133.length < 1){
+return refuse(validate20, instancePath+"/asks/" + i12+"/units/" + i16, 21);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8+"/units/" + i12, texts[1]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/units/" + i16, 1);
 }
 }
-var valid68 = _errs332 === errors;
-if(!valid68){
+var valid75 = _errs360 === errors;
+if(!valid75){
 break;
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8+"/units", texts[11]);
+return refuse(validate20, instancePath+"/asks/" + i12+"/units", 14);
 }
 }
-var valid67 = _errs330 === errors;
-}
-else {
-var valid67 = true;
-}
-if(valid67){
-if(data67.withinMs !== undefined){
-let data123 = data67.withinMs;
-const _errs334 = errors;
-if(!(((typeof data123 == "number") && (!(data123 % 1) && !isNaN(data123))) && (isFinite(data123)))){
-return refuse(validate20, instancePath+"/asks/" + i8+"/withinMs", texts[3]);
-}
-if(errors === _errs334){
-if((typeof data123 == "number") && (isFinite(data123))){
-if(data123 > 9007199254740991 || isNaN(data123)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/withinMs", texts[4]);
+var valid74 = _errs358 === errors;
 }
 else {
-if(data123 < 1 || isNaN(data123)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/withinMs", texts[5]);
+var valid74 = true;
 }
+if(valid74){
+if(data78.withinMs !== undefined){
+let data134 = data78.withinMs;
+const _errs362 = errors;
+if(!(isInteger(data134))){
+return refuse(validate20, instancePath+"/asks/" + i12+"/withinMs", 3);
 }
-}
-}
-var valid67 = _errs334 === errors;
-}
-else {
-var valid67 = true;
-}
-if(valid67){
-let data124 = data67.timeoutMs;
-const _errs336 = errors;
-if(!(((typeof data124 == "number") && (!(data124 % 1) && !isNaN(data124))) && (isFinite(data124)))){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[3]);
-}
-if(errors === _errs336){
-if((typeof data124 == "number") && (isFinite(data124))){
-if(data124 > 60000 || isNaN(data124)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[31]);
+if(errors === _errs362){
+if(isNumber(data134)){
+if(data134 > 9007199254740991 || isNaN(data134)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/withinMs", 4);
 }
 else {
-if(data124 < 100 || isNaN(data124)){
-return refuse(validate20, instancePath+"/asks/" + i8+"/timeoutMs", texts[32]);
+if(data134 < 1 || isNaN(data134)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/withinMs", 5);
 }
 }
 }
 }
-var valid67 = _errs336 === errors;
+var valid74 = _errs362 === errors;
+}
+else {
+var valid74 = true;
+}
+if(valid74){
+let data135 = data78.timeoutMs;
+const _errs364 = errors;
+if(!(isInteger(data135))){
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 3);
+}
+if(errors === _errs364){
+if(isNumber(data135)){
+if(data135 > 60000 || isNaN(data135)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 39);
+}
+else {
+if(data135 < 100 || isNaN(data135)){
+return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 40);
+}
+}
+}
+}
+var valid74 = _errs364 === errors;
 }
 }
 }
@@ -3280,7 +3559,7 @@ var valid67 = _errs336 === errors;
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8, texts[15]);
+return refuse(validate20, instancePath+"/asks/" + i12, 18);
 }
 }
 if(props1 !== true){
@@ -3288,19 +3567,19 @@ props1 = true;
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8, texts[42]);
+return refuse(validate20, instancePath+"/asks/" + i12, 51);
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8, texts[43]);
+return refuse(validate20, instancePath+"/asks/" + i12, 52);
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i8, texts[15]);
+return refuse(validate20, instancePath+"/asks/" + i12, 18);
 }
 }
-var valid32 = _errs175 === errors;
-if(!valid32){
+var valid39 = _errs203 === errors;
+if(!valid39){
 break;
 }
 }
@@ -3308,150 +3587,150 @@ break;
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks", texts[11]);
+return refuse(validate20, instancePath+"/asks", 14);
 }
 }
-var valid31 = _errs173 === errors;
+var valid38 = _errs201 === errors;
 }
 else {
-var valid31 = true;
+var valid38 = true;
 }
-if(valid31){
+if(valid38){
 if(data.sealed !== undefined){
-let data125 = data.sealed;
-const _errs338 = errors;
-if(errors === _errs338){
-if(Array.isArray(data125)){
-if(data125.length > 200){
-return refuse(validate20, instancePath+"/sealed", texts[19]);
+let data136 = data.sealed;
+const _errs366 = errors;
+if(errors === _errs366){
+if(isArray(data136)){
+if(data136.length > 200){
+return refuse(validate20, instancePath+"/sealed", 23);
 }
 else {
-var valid69 = true;
-const len13 = data125.length;
-for(let i13=0; i13<len13; i13++){
-let data126 = data125[i13];
-const _errs340 = errors;
-if(errors === _errs340){
-if(isTable(data126)){
-let missing29;
-if((((data126.name === undefined) && (missing29 = "name")) || ((data126.version === undefined) && (missing29 = "version"))) || ((data126.box === undefined) && (missing29 = "box"))){
-return refuse(validate20, instancePath+"/sealed/" + i13, lacking(missing29));
+var valid76 = true;
+const len17 = data136.length;
+for(let i17=0; i17<len17; i17++){
+let data137 = data136[i17];
+const _errs368 = errors;
+if(errors === _errs368){
+if(isTable(data137)){
+let missing31;
+if((((data137.name === undefined) && (missing31 = "name")) || ((data137.version === undefined) && (missing31 = "version"))) || ((data137.box === undefined) && (missing31 = "box"))){
+return refuse(validate20, instancePath+"/sealed/" + i17, lacking(missing31));
 }
 else {
-const _errs342 = errors;
-for(const key29 in data126){
-if(!(((key29 === "name") || (key29 === "version")) || (key29 === "box"))){
-return refuse(validate20, instancePath+"/sealed/" + i13, texts[0]);
+const _errs370 = errors;
+for(const key31 in data137){
+if(!(((key31 === "name") || (key31 === "version")) || (key31 === "box"))){
+return refuse(validate20, instancePath+"/sealed/" + i17, 0);
 break;
 }
 }
-if(_errs342 === errors){
-if(data126.name !== undefined){
-let data127 = data126.name;
-const _errs343 = errors;
-if(errors === _errs343){
-if(typeof data127 === "string"){
-if(!pattern12.test(data127)){
-return refuse(validate20, instancePath+"/sealed/" + i13+"/name", "must match pattern \""+"^[A-Za-z0-9._-]+(\\/[A-Za-z0-9._-]+)*$"+"\"");
+if(_errs370 === errors){
+if(data137.name !== undefined){
+let data138 = data137.name;
+const _errs371 = errors;
+if(errors === _errs371){
+if(isString(data138)){
+if(!pattern13.test(data138)){
+return refuse(validate20, instancePath+"/sealed/" + i17+"/name", 24);
 }
 else {
-if(data127.length > 200 && [...data127].length > 200){
-return refuse(validate20, instancePath+"/sealed/" + i13+"/name", texts[20]);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+"/sealed/" + i13+"/name", texts[1]);
-}
-}
-var valid70 = _errs343 === errors;
-}
-else {
-var valid70 = true;
-}
-if(valid70){
-if(data126.version !== undefined){
-let data128 = data126.version;
-const _errs345 = errors;
-if(!(((typeof data128 == "number") && (!(data128 % 1) && !isNaN(data128))) && (isFinite(data128)))){
-return refuse(validate20, instancePath+"/sealed/" + i13+"/version", texts[3]);
-}
-if(errors === _errs345){
-if((typeof data128 == "number") && (isFinite(data128))){
-if(data128 > 9007199254740991 || isNaN(data128)){
-return refuse(validate20, instancePath+"/sealed/" + i13+"/version", texts[4]);
-}
-else {
-if(data128 < 1 || isNaN(data128)){
-return refuse(validate20, instancePath+"/sealed/" + i13+"/version", texts[5]);
-}
-}
-}
-}
-var valid70 = _errs345 === errors;
-}
-else {
-var valid70 = true;
-}
-if(valid70){
-if(data126.box !== undefined){
-let data129 = data126.box;
-const _errs347 = errors;
-if(errors === _errs347){
-if(errors === _errs347){
-if(typeof data129 === "string"){
-if(!pattern13.test(data129)){
-return refuse(validate20, instancePath+"/sealed/" + i13+"/box", "must match pattern \""+"^$|^(?:[0-9a-zA-Z+/]{4})*(?:(?:[0-9a-zA-Z+/]{2}==)|(?:[0-9a-zA-Z+/]{3}=))?$"+"\"");
-}
-else {
-if(data129.length > 65536 && [...data129].length > 65536){
-return refuse(validate20, instancePath+"/sealed/" + i13+"/box", texts[21]);
+if(isLonger(data138, 200)){
+return refuse(validate20, instancePath+"/sealed/" + i17+"/name", 25);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/sealed/" + i13+"/box", texts[1]);
+return refuse(validate20, instancePath+"/sealed/" + i17+"/name", 1);
 }
 }
-}
-var valid70 = _errs347 === errors;
-}
-else {
-var valid70 = true;
-}
-}
-}
-}
-}
+var valid77 = _errs371 === errors;
 }
 else {
-return refuse(validate20, instancePath+"/sealed/" + i13, texts[15]);
+var valid77 = true;
+}
+if(valid77){
+if(data137.version !== undefined){
+let data139 = data137.version;
+const _errs373 = errors;
+if(!(isInteger(data139))){
+return refuse(validate20, instancePath+"/sealed/" + i17+"/version", 3);
+}
+if(errors === _errs373){
+if(isNumber(data139)){
+if(data139 > 9007199254740991 || isNaN(data139)){
+return refuse(validate20, instancePath+"/sealed/" + i17+"/version", 4);
+}
+else {
+if(data139 < 1 || isNaN(data139)){
+return refuse(validate20, instancePath+"/sealed/" + i17+"/version", 5);
 }
 }
-var valid69 = _errs340 === errors;
-if(!valid69){
+}
+}
+var valid77 = _errs373 === errors;
+}
+else {
+var valid77 = true;
+}
+if(valid77){
+if(data137.box !== undefined){
+let data140 = data137.box;
+const _errs375 = errors;
+if(errors === _errs375){
+if(errors === _errs375){
+if(isString(data140)){
+if(!pattern14.test(data140)){
+return refuse(validate20, instancePath+"/sealed/" + i17+"/box", 26);
+}
+else {
+if(isLonger(data140, 65536)){
+return refuse(validate20, instancePath+"/sealed/" + i17+"/box", 27);
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/sealed/" + i17+"/box", 1);
+}
+}
+}
+var valid77 = _errs375 === errors;
+}
+else {
+var valid77 = true;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/sealed/" + i17, 18);
+}
+}
+var valid76 = _errs368 === errors;
+if(!valid76){
 break;
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/sealed", texts[11]);
+return refuse(validate20, instancePath+"/sealed", 14);
 }
 }
-var valid31 = _errs338 === errors;
-}
-else {
-var valid31 = true;
-}
-}
-}
-}
-}
-}
+var valid38 = _errs366 === errors;
 }
 else {
-return refuse(validate20, instancePath, texts[15]);
+var valid38 = true;
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath, 18);
 }
 }
 if(props0 !== true){
@@ -3459,91 +3738,91 @@ props0 = true;
 }
 }
 else if(tag0 === "command"){
-const _errs349 = errors;
-if(errors === _errs349){
+const _errs377 = errors;
+if(errors === _errs377){
 if(isTable(data)){
-let missing30;
-if((((((data.type === undefined) && (missing30 = "type")) || ((data.command === undefined) && (missing30 = "command"))) || ((data.argv === undefined) && (missing30 = "argv"))) || ((data.tty === undefined) && (missing30 = "tty"))) || ((data.timeoutMs === undefined) && (missing30 = "timeoutMs"))){
-return refuse(validate20, instancePath, lacking(missing30));
+let missing32;
+if((((((data.type === undefined) && (missing32 = "type")) || ((data.command === undefined) && (missing32 = "command"))) || ((data.argv === undefined) && (missing32 = "argv"))) || ((data.tty === undefined) && (missing32 = "tty"))) || ((data.timeoutMs === undefined) && (missing32 = "timeoutMs"))){
+return refuse(validate20, instancePath, lacking(missing32));
 }
 else {
-const _errs351 = errors;
-for(const key30 in data){
-if(!(((((((key30 === "type") || (key30 === "command")) || (key30 === "argv")) || (key30 === "tty")) || (key30 === "timeoutMs")) || (key30 === "interactive")) || (key30 === "window"))){
-return refuse(validate20, instancePath, texts[0]);
+const _errs379 = errors;
+for(const key32 in data){
+if(!(((((((key32 === "type") || (key32 === "command")) || (key32 === "argv")) || (key32 === "tty")) || (key32 === "timeoutMs")) || (key32 === "interactive")) || (key32 === "window"))){
+return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs351 === errors){
+if(_errs379 === errors){
 if(data.type !== undefined){
-let data130 = data.type;
-const _errs352 = errors;
-if(typeof data130 !== "string"){
-return refuse(validate20, instancePath+"/type", texts[1]);
+let data141 = data.type;
+const _errs380 = errors;
+if(!isString(data141)){
+return refuse(validate20, instancePath+"/type", 1);
 }
-if("command" !== data130){
-return refuse(validate20, instancePath+"/type", texts[2]);
+if("command" !== data141){
+return refuse(validate20, instancePath+"/type", 2);
 }
-var valid72 = _errs352 === errors;
+var valid79 = _errs380 === errors;
 }
 else {
-var valid72 = true;
+var valid79 = true;
 }
-if(valid72){
+if(valid79){
 if(data.command !== undefined){
-let data131 = data.command;
-const _errs354 = errors;
-if(errors === _errs354){
-if(typeof data131 === "string"){
-if(data131.length > 64 && [...data131].length > 64){
-return refuse(validate20, instancePath+"/command", texts[17]);
+let data142 = data.command;
+const _errs382 = errors;
+if(errors === _errs382){
+if(isString(data142)){
+if(isLonger(data142, 64)){
+return refuse(validate20, instancePath+"/command", 20);
 }
 else {
-if(data131.length < 1){
-return refuse(validate20, instancePath+"/command", texts[18]);
+if(data142.length < 1){
+return refuse(validate20, instancePath+"/command", 21);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/command", texts[1]);
+return refuse(validate20, instancePath+"/command", 1);
 }
 }
-var valid72 = _errs354 === errors;
+var valid79 = _errs382 === errors;
 }
 else {
-var valid72 = true;
+var valid79 = true;
 }
-if(valid72){
+if(valid79){
 if(data.argv !== undefined){
-let data132 = data.argv;
-const _errs356 = errors;
-if(errors === _errs356){
-if(Array.isArray(data132)){
-if(data132.length > 256){
-return refuse(validate20, instancePath+"/argv", texts[39]);
+let data143 = data.argv;
+const _errs384 = errors;
+if(errors === _errs384){
+if(isArray(data143)){
+if(data143.length > 256){
+return refuse(validate20, instancePath+"/argv", 47);
 }
 else {
-if(data132.length < 1){
-return refuse(validate20, instancePath+"/argv", texts[28]);
+if(data143.length < 1){
+return refuse(validate20, instancePath+"/argv", 36);
 }
 else {
-var valid73 = true;
-const len14 = data132.length;
-for(let i14=0; i14<len14; i14++){
-let data133 = data132[i14];
-const _errs358 = errors;
-if(errors === _errs358){
-if(typeof data133 === "string"){
-if(data133.length > 65536 && [...data133].length > 65536){
-return refuse(validate20, instancePath+"/argv/" + i14, texts[21]);
+var valid80 = true;
+const len18 = data143.length;
+for(let i18=0; i18<len18; i18++){
+let data144 = data143[i18];
+const _errs386 = errors;
+if(errors === _errs386){
+if(isString(data144)){
+if(isLonger(data144, 65536)){
+return refuse(validate20, instancePath+"/argv/" + i18, 27);
 }
 }
 else {
-return refuse(validate20, instancePath+"/argv/" + i14, texts[1]);
+return refuse(validate20, instancePath+"/argv/" + i18, 1);
 }
 }
-var valid73 = _errs358 === errors;
-if(!valid73){
+var valid80 = _errs386 === errors;
+if(!valid80){
 break;
 }
 }
@@ -3551,151 +3830,151 @@ break;
 }
 }
 else {
-return refuse(validate20, instancePath+"/argv", texts[11]);
+return refuse(validate20, instancePath+"/argv", 14);
 }
 }
-var valid72 = _errs356 === errors;
+var valid79 = _errs384 === errors;
 }
 else {
-var valid72 = true;
+var valid79 = true;
 }
-if(valid72){
+if(valid79){
 if(data.tty !== undefined){
-const _errs360 = errors;
+const _errs388 = errors;
 if(typeof data.tty !== "boolean"){
-return refuse(validate20, instancePath+"/tty", texts[22]);
+return refuse(validate20, instancePath+"/tty", 28);
 }
-var valid72 = _errs360 === errors;
+var valid79 = _errs388 === errors;
 }
 else {
-var valid72 = true;
+var valid79 = true;
 }
-if(valid72){
+if(valid79){
 if(data.timeoutMs !== undefined){
-let data135 = data.timeoutMs;
-const _errs362 = errors;
-if(!(((typeof data135 == "number") && (!(data135 % 1) && !isNaN(data135))) && (isFinite(data135)))){
-return refuse(validate20, instancePath+"/timeoutMs", texts[3]);
+let data146 = data.timeoutMs;
+const _errs390 = errors;
+if(!(isInteger(data146))){
+return refuse(validate20, instancePath+"/timeoutMs", 3);
 }
-if(errors === _errs362){
-if((typeof data135 == "number") && (isFinite(data135))){
-if(data135 > 86400000 || isNaN(data135)){
-return refuse(validate20, instancePath+"/timeoutMs", texts[44]);
-}
-else {
-if(data135 < 1000 || isNaN(data135)){
-return refuse(validate20, instancePath+"/timeoutMs", texts[13]);
-}
-}
-}
-}
-var valid72 = _errs362 === errors;
+if(errors === _errs390){
+if(isNumber(data146)){
+if(data146 > 86400000 || isNaN(data146)){
+return refuse(validate20, instancePath+"/timeoutMs", 53);
 }
 else {
-var valid72 = true;
+if(data146 < 1000 || isNaN(data146)){
+return refuse(validate20, instancePath+"/timeoutMs", 16);
 }
-if(valid72){
+}
+}
+}
+var valid79 = _errs390 === errors;
+}
+else {
+var valid79 = true;
+}
+if(valid79){
 if(data.interactive !== undefined){
-let data136 = data.interactive;
-const _errs364 = errors;
-if(errors === _errs364){
-if(isTable(data136)){
-let missing31;
-if(((data136.columns === undefined) && (missing31 = "columns")) || ((data136.rows === undefined) && (missing31 = "rows"))){
-return refuse(validate20, instancePath+"/interactive", lacking(missing31));
+let data147 = data.interactive;
+const _errs392 = errors;
+if(errors === _errs392){
+if(isTable(data147)){
+let missing33;
+if(((data147.columns === undefined) && (missing33 = "columns")) || ((data147.rows === undefined) && (missing33 = "rows"))){
+return refuse(validate20, instancePath+"/interactive", lacking(missing33));
 }
 else {
-const _errs366 = errors;
-for(const key31 in data136){
-if(!((key31 === "columns") || (key31 === "rows"))){
-return refuse(validate20, instancePath+"/interactive", texts[0]);
+const _errs394 = errors;
+for(const key33 in data147){
+if(!((key33 === "columns") || (key33 === "rows"))){
+return refuse(validate20, instancePath+"/interactive", 0);
 break;
 }
 }
-if(_errs366 === errors){
-if(data136.columns !== undefined){
-let data137 = data136.columns;
-const _errs367 = errors;
-if(!(((typeof data137 == "number") && (!(data137 % 1) && !isNaN(data137))) && (isFinite(data137)))){
-return refuse(validate20, instancePath+"/interactive/columns", texts[3]);
+if(_errs394 === errors){
+if(data147.columns !== undefined){
+let data148 = data147.columns;
+const _errs395 = errors;
+if(!(isInteger(data148))){
+return refuse(validate20, instancePath+"/interactive/columns", 3);
 }
-if(errors === _errs367){
-if((typeof data137 == "number") && (isFinite(data137))){
-if(data137 > 1000 || isNaN(data137)){
-return refuse(validate20, instancePath+"/interactive/columns", texts[41]);
-}
-else {
-if(data137 < 1 || isNaN(data137)){
-return refuse(validate20, instancePath+"/interactive/columns", texts[5]);
-}
-}
-}
-}
-var valid74 = _errs367 === errors;
+if(errors === _errs395){
+if(isNumber(data148)){
+if(data148 > 1000 || isNaN(data148)){
+return refuse(validate20, instancePath+"/interactive/columns", 50);
 }
 else {
-var valid74 = true;
+if(data148 < 1 || isNaN(data148)){
+return refuse(validate20, instancePath+"/interactive/columns", 5);
 }
-if(valid74){
-if(data136.rows !== undefined){
-let data138 = data136.rows;
-const _errs369 = errors;
-if(!(((typeof data138 == "number") && (!(data138 % 1) && !isNaN(data138))) && (isFinite(data138)))){
-return refuse(validate20, instancePath+"/interactive/rows", texts[3]);
 }
-if(errors === _errs369){
-if((typeof data138 == "number") && (isFinite(data138))){
-if(data138 > 1000 || isNaN(data138)){
-return refuse(validate20, instancePath+"/interactive/rows", texts[41]);
+}
+}
+var valid81 = _errs395 === errors;
 }
 else {
-if(data138 < 1 || isNaN(data138)){
-return refuse(validate20, instancePath+"/interactive/rows", texts[5]);
+var valid81 = true;
 }
+if(valid81){
+if(data147.rows !== undefined){
+let data149 = data147.rows;
+const _errs397 = errors;
+if(!(isInteger(data149))){
+return refuse(validate20, instancePath+"/interactive/rows", 3);
 }
-}
-}
-var valid74 = _errs369 === errors;
-}
-else {
-var valid74 = true;
-}
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+"/interactive", texts[15]);
-}
-}
-var valid72 = _errs364 === errors;
+if(errors === _errs397){
+if(isNumber(data149)){
+if(data149 > 1000 || isNaN(data149)){
+return refuse(validate20, instancePath+"/interactive/rows", 50);
 }
 else {
-var valid72 = true;
+if(data149 < 1 || isNaN(data149)){
+return refuse(validate20, instancePath+"/interactive/rows", 5);
 }
-if(valid72){
+}
+}
+}
+var valid81 = _errs397 === errors;
+}
+else {
+var valid81 = true;
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/interactive", 18);
+}
+}
+var valid79 = _errs392 === errors;
+}
+else {
+var valid79 = true;
+}
+if(valid79){
 if(data.window !== undefined){
-let data139 = data.window;
-const _errs371 = errors;
-if(!(((typeof data139 == "number") && (!(data139 % 1) && !isNaN(data139))) && (isFinite(data139)))){
-return refuse(validate20, instancePath+"/window", texts[3]);
+let data150 = data.window;
+const _errs399 = errors;
+if(!(isInteger(data150))){
+return refuse(validate20, instancePath+"/window", 3);
 }
-if(errors === _errs371){
-if((typeof data139 == "number") && (isFinite(data139))){
-if(data139 > 9007199254740991 || isNaN(data139)){
-return refuse(validate20, instancePath+"/window", texts[4]);
-}
-else {
-if(data139 < 1 || isNaN(data139)){
-return refuse(validate20, instancePath+"/window", texts[5]);
-}
-}
-}
-}
-var valid72 = _errs371 === errors;
+if(errors === _errs399){
+if(isNumber(data150)){
+if(data150 > 9007199254740991 || isNaN(data150)){
+return refuse(validate20, instancePath+"/window", 4);
 }
 else {
-var valid72 = true;
+if(data150 < 1 || isNaN(data150)){
+return refuse(validate20, instancePath+"/window", 5);
+}
+}
+}
+}
+var valid79 = _errs399 === errors;
+}
+else {
+var valid79 = true;
 }
 }
 }
@@ -3707,7 +3986,7 @@ var valid72 = true;
 }
 }
 else {
-return refuse(validate20, instancePath, texts[15]);
+return refuse(validate20, instancePath, 18);
 }
 }
 if(props0 !== true){
@@ -3715,98 +3994,98 @@ props0 = true;
 }
 }
 else if(tag0 === "outputRead"){
-const _errs373 = errors;
-if(errors === _errs373){
+const _errs401 = errors;
+if(errors === _errs401){
 if(isTable(data)){
-let missing32;
-if(((((data.type === undefined) && (missing32 = "type")) || ((data.command === undefined) && (missing32 = "command"))) || ((data.stream === undefined) && (missing32 = "stream"))) || ((data.bytes === undefined) && (missing32 = "bytes"))){
-return refuse(validate20, instancePath, lacking(missing32));
+let missing34;
+if(((((data.type === undefined) && (missing34 = "type")) || ((data.command === undefined) && (missing34 = "command"))) || ((data.stream === undefined) && (missing34 = "stream"))) || ((data.bytes === undefined) && (missing34 = "bytes"))){
+return refuse(validate20, instancePath, lacking(missing34));
 }
 else {
-const _errs375 = errors;
-for(const key32 in data){
-if(!((((key32 === "type") || (key32 === "command")) || (key32 === "stream")) || (key32 === "bytes"))){
-return refuse(validate20, instancePath, texts[0]);
+const _errs403 = errors;
+for(const key34 in data){
+if(!((((key34 === "type") || (key34 === "command")) || (key34 === "stream")) || (key34 === "bytes"))){
+return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs375 === errors){
+if(_errs403 === errors){
 if(data.type !== undefined){
-let data140 = data.type;
-const _errs376 = errors;
-if(typeof data140 !== "string"){
-return refuse(validate20, instancePath+"/type", texts[1]);
+let data151 = data.type;
+const _errs404 = errors;
+if(!isString(data151)){
+return refuse(validate20, instancePath+"/type", 1);
 }
-if("outputRead" !== data140){
-return refuse(validate20, instancePath+"/type", texts[2]);
+if("outputRead" !== data151){
+return refuse(validate20, instancePath+"/type", 2);
 }
-var valid76 = _errs376 === errors;
+var valid83 = _errs404 === errors;
 }
 else {
-var valid76 = true;
+var valid83 = true;
 }
-if(valid76){
+if(valid83){
 if(data.command !== undefined){
-let data141 = data.command;
-const _errs378 = errors;
-if(errors === _errs378){
-if(typeof data141 === "string"){
-if(data141.length > 64 && [...data141].length > 64){
-return refuse(validate20, instancePath+"/command", texts[17]);
+let data152 = data.command;
+const _errs406 = errors;
+if(errors === _errs406){
+if(isString(data152)){
+if(isLonger(data152, 64)){
+return refuse(validate20, instancePath+"/command", 20);
 }
 else {
-if(data141.length < 1){
-return refuse(validate20, instancePath+"/command", texts[18]);
+if(data152.length < 1){
+return refuse(validate20, instancePath+"/command", 21);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/command", texts[1]);
+return refuse(validate20, instancePath+"/command", 1);
 }
 }
-var valid76 = _errs378 === errors;
+var valid83 = _errs406 === errors;
 }
 else {
-var valid76 = true;
+var valid83 = true;
 }
-if(valid76){
+if(valid83){
 if(data.stream !== undefined){
-let data142 = data.stream;
-const _errs380 = errors;
-if(typeof data142 !== "string"){
-return refuse(validate20, instancePath+"/stream", texts[1]);
+let data153 = data.stream;
+const _errs408 = errors;
+if(!isString(data153)){
+return refuse(validate20, instancePath+"/stream", 1);
 }
-if(!(((data142 === "stdout") || (data142 === "stderr")) || (data142 === "terminal"))){
-return refuse(validate20, instancePath+"/stream", texts[35]);
+if(!(((data153 === "stdout") || (data153 === "stderr")) || (data153 === "terminal"))){
+return refuse(validate20, instancePath+"/stream", 43);
 }
-var valid76 = _errs380 === errors;
+var valid83 = _errs408 === errors;
 }
 else {
-var valid76 = true;
+var valid83 = true;
 }
-if(valid76){
+if(valid83){
 if(data.bytes !== undefined){
-let data143 = data.bytes;
-const _errs382 = errors;
-if(!(((typeof data143 == "number") && (!(data143 % 1) && !isNaN(data143))) && (isFinite(data143)))){
-return refuse(validate20, instancePath+"/bytes", texts[3]);
+let data154 = data.bytes;
+const _errs410 = errors;
+if(!(isInteger(data154))){
+return refuse(validate20, instancePath+"/bytes", 3);
 }
-if(errors === _errs382){
-if((typeof data143 == "number") && (isFinite(data143))){
-if(data143 > 9007199254740991 || isNaN(data143)){
-return refuse(validate20, instancePath+"/bytes", texts[4]);
-}
-else {
-if(data143 < 0 || isNaN(data143)){
-return refuse(validate20, instancePath+"/bytes", texts[6]);
-}
-}
-}
-}
-var valid76 = _errs382 === errors;
+if(errors === _errs410){
+if(isNumber(data154)){
+if(data154 > 9007199254740991 || isNaN(data154)){
+return refuse(validate20, instancePath+"/bytes", 4);
 }
 else {
-var valid76 = true;
+if(data154 < 0 || isNaN(data154)){
+return refuse(validate20, instancePath+"/bytes", 7);
+}
+}
+}
+}
+var valid83 = _errs410 === errors;
+}
+else {
+var valid83 = true;
 }
 }
 }
@@ -3815,7 +4094,7 @@ var valid76 = true;
 }
 }
 else {
-return refuse(validate20, instancePath, texts[15]);
+return refuse(validate20, instancePath, 18);
 }
 }
 if(props0 !== true){
@@ -3823,134 +4102,134 @@ props0 = true;
 }
 }
 else if(tag0 === "type"){
-const _errs384 = errors;
-if(errors === _errs384){
+const _errs412 = errors;
+if(errors === _errs412){
 if(isTable(data)){
-let missing33;
-if(((((data.type === undefined) && (missing33 = "type")) || ((data.command === undefined) && (missing33 = "command"))) || ((data.at === undefined) && (missing33 = "at"))) || ((data.bytes === undefined) && (missing33 = "bytes"))){
-return refuse(validate20, instancePath, lacking(missing33));
+let missing35;
+if(((((data.type === undefined) && (missing35 = "type")) || ((data.command === undefined) && (missing35 = "command"))) || ((data.at === undefined) && (missing35 = "at"))) || ((data.bytes === undefined) && (missing35 = "bytes"))){
+return refuse(validate20, instancePath, lacking(missing35));
 }
 else {
-const _errs386 = errors;
-for(const key33 in data){
-if(!(((((key33 === "type") || (key33 === "command")) || (key33 === "at")) || (key33 === "bytes")) || (key33 === "last"))){
-return refuse(validate20, instancePath, texts[0]);
+const _errs414 = errors;
+for(const key35 in data){
+if(!(((((key35 === "type") || (key35 === "command")) || (key35 === "at")) || (key35 === "bytes")) || (key35 === "last"))){
+return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs386 === errors){
+if(_errs414 === errors){
 if(data.type !== undefined){
-let data144 = data.type;
-const _errs387 = errors;
-if(typeof data144 !== "string"){
-return refuse(validate20, instancePath+"/type", texts[1]);
+let data155 = data.type;
+const _errs415 = errors;
+if(!isString(data155)){
+return refuse(validate20, instancePath+"/type", 1);
 }
-if("type" !== data144){
-return refuse(validate20, instancePath+"/type", texts[2]);
+if("type" !== data155){
+return refuse(validate20, instancePath+"/type", 2);
 }
-var valid78 = _errs387 === errors;
+var valid85 = _errs415 === errors;
 }
 else {
-var valid78 = true;
+var valid85 = true;
 }
-if(valid78){
+if(valid85){
 if(data.command !== undefined){
-let data145 = data.command;
-const _errs389 = errors;
-if(errors === _errs389){
-if(typeof data145 === "string"){
-if(data145.length > 64 && [...data145].length > 64){
-return refuse(validate20, instancePath+"/command", texts[17]);
+let data156 = data.command;
+const _errs417 = errors;
+if(errors === _errs417){
+if(isString(data156)){
+if(isLonger(data156, 64)){
+return refuse(validate20, instancePath+"/command", 20);
 }
 else {
-if(data145.length < 1){
-return refuse(validate20, instancePath+"/command", texts[18]);
+if(data156.length < 1){
+return refuse(validate20, instancePath+"/command", 21);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/command", texts[1]);
+return refuse(validate20, instancePath+"/command", 1);
 }
 }
-var valid78 = _errs389 === errors;
+var valid85 = _errs417 === errors;
 }
 else {
-var valid78 = true;
+var valid85 = true;
 }
-if(valid78){
+if(valid85){
 if(data.at !== undefined){
-let data146 = data.at;
-const _errs391 = errors;
-if(!(((typeof data146 == "number") && (!(data146 % 1) && !isNaN(data146))) && (isFinite(data146)))){
-return refuse(validate20, instancePath+"/at", texts[3]);
+let data157 = data.at;
+const _errs419 = errors;
+if(!(isInteger(data157))){
+return refuse(validate20, instancePath+"/at", 3);
 }
-if(errors === _errs391){
-if((typeof data146 == "number") && (isFinite(data146))){
-if(data146 > 9007199254740991 || isNaN(data146)){
-return refuse(validate20, instancePath+"/at", texts[4]);
-}
-else {
-if(data146 < 0 || isNaN(data146)){
-return refuse(validate20, instancePath+"/at", texts[6]);
-}
-}
-}
-}
-var valid78 = _errs391 === errors;
+if(errors === _errs419){
+if(isNumber(data157)){
+if(data157 > 9007199254740991 || isNaN(data157)){
+return refuse(validate20, instancePath+"/at", 4);
 }
 else {
-var valid78 = true;
+if(data157 < 0 || isNaN(data157)){
+return refuse(validate20, instancePath+"/at", 7);
 }
-if(valid78){
+}
+}
+}
+var valid85 = _errs419 === errors;
+}
+else {
+var valid85 = true;
+}
+if(valid85){
 if(data.bytes !== undefined){
-let data147 = data.bytes;
-const _errs393 = errors;
-if(errors === _errs393){
-if(errors === _errs393){
-if(typeof data147 === "string"){
-if(!pattern13.test(data147)){
-return refuse(validate20, instancePath+"/bytes", "must match pattern \""+"^$|^(?:[0-9a-zA-Z+/]{4})*(?:(?:[0-9a-zA-Z+/]{2}==)|(?:[0-9a-zA-Z+/]{3}=))?$"+"\"");
+let data158 = data.bytes;
+const _errs421 = errors;
+if(errors === _errs421){
+if(errors === _errs421){
+if(isString(data158)){
+if(!pattern14.test(data158)){
+return refuse(validate20, instancePath+"/bytes", 26);
 }
 else {
-if(data147.length > 21848 && [...data147].length > 21848){
-return refuse(validate20, instancePath+"/bytes", texts[45]);
+if(isLonger(data158, 21848)){
+return refuse(validate20, instancePath+"/bytes", 54);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/bytes", texts[1]);
+return refuse(validate20, instancePath+"/bytes", 1);
 }
 }
 }
-var valid78 = _errs393 === errors;
+var valid85 = _errs421 === errors;
 }
 else {
-var valid78 = true;
+var valid85 = true;
 }
-if(valid78){
+if(valid85){
 if(data.last !== undefined){
-let data148 = data.last;
-const _errs395 = errors;
-if(typeof data148 !== "boolean"){
-return refuse(validate20, instancePath+"/last", texts[22]);
+let data159 = data.last;
+const _errs423 = errors;
+if(typeof data159 !== "boolean"){
+return refuse(validate20, instancePath+"/last", 28);
 }
-if(true !== data148){
-return refuse(validate20, instancePath+"/last", texts[2]);
+if(true !== data159){
+return refuse(validate20, instancePath+"/last", 2);
 }
-var valid78 = _errs395 === errors;
-}
-else {
-var valid78 = true;
-}
-}
-}
-}
-}
-}
-}
+var valid85 = _errs423 === errors;
 }
 else {
-return refuse(validate20, instancePath, texts[15]);
+var valid85 = true;
+}
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath, 18);
 }
 }
 if(props0 !== true){
@@ -3958,305 +4237,30 @@ props0 = true;
 }
 }
 else if(tag0 === "resize"){
-const _errs397 = errors;
-if(errors === _errs397){
-if(isTable(data)){
-let missing34;
-if((((data.type === undefined) && (missing34 = "type")) || ((data.command === undefined) && (missing34 = "command"))) || ((data.size === undefined) && (missing34 = "size"))){
-return refuse(validate20, instancePath, lacking(missing34));
-}
-else {
-const _errs399 = errors;
-for(const key34 in data){
-if(!(((key34 === "type") || (key34 === "command")) || (key34 === "size"))){
-return refuse(validate20, instancePath, texts[0]);
-break;
-}
-}
-if(_errs399 === errors){
-if(data.type !== undefined){
-let data149 = data.type;
-const _errs400 = errors;
-if(typeof data149 !== "string"){
-return refuse(validate20, instancePath+"/type", texts[1]);
-}
-if("resize" !== data149){
-return refuse(validate20, instancePath+"/type", texts[2]);
-}
-var valid80 = _errs400 === errors;
-}
-else {
-var valid80 = true;
-}
-if(valid80){
-if(data.command !== undefined){
-let data150 = data.command;
-const _errs402 = errors;
-if(errors === _errs402){
-if(typeof data150 === "string"){
-if(data150.length > 64 && [...data150].length > 64){
-return refuse(validate20, instancePath+"/command", texts[17]);
-}
-else {
-if(data150.length < 1){
-return refuse(validate20, instancePath+"/command", texts[18]);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+"/command", texts[1]);
-}
-}
-var valid80 = _errs402 === errors;
-}
-else {
-var valid80 = true;
-}
-if(valid80){
-if(data.size !== undefined){
-let data151 = data.size;
-const _errs404 = errors;
-if(errors === _errs404){
-if(isTable(data151)){
-let missing35;
-if(((data151.columns === undefined) && (missing35 = "columns")) || ((data151.rows === undefined) && (missing35 = "rows"))){
-return refuse(validate20, instancePath+"/size", lacking(missing35));
-}
-else {
-const _errs406 = errors;
-for(const key35 in data151){
-if(!((key35 === "columns") || (key35 === "rows"))){
-return refuse(validate20, instancePath+"/size", texts[0]);
-break;
-}
-}
-if(_errs406 === errors){
-if(data151.columns !== undefined){
-let data152 = data151.columns;
-const _errs407 = errors;
-if(!(((typeof data152 == "number") && (!(data152 % 1) && !isNaN(data152))) && (isFinite(data152)))){
-return refuse(validate20, instancePath+"/size/columns", texts[3]);
-}
-if(errors === _errs407){
-if((typeof data152 == "number") && (isFinite(data152))){
-if(data152 > 1000 || isNaN(data152)){
-return refuse(validate20, instancePath+"/size/columns", texts[41]);
-}
-else {
-if(data152 < 1 || isNaN(data152)){
-return refuse(validate20, instancePath+"/size/columns", texts[5]);
-}
-}
-}
-}
-var valid81 = _errs407 === errors;
-}
-else {
-var valid81 = true;
-}
-if(valid81){
-if(data151.rows !== undefined){
-let data153 = data151.rows;
-const _errs409 = errors;
-if(!(((typeof data153 == "number") && (!(data153 % 1) && !isNaN(data153))) && (isFinite(data153)))){
-return refuse(validate20, instancePath+"/size/rows", texts[3]);
-}
-if(errors === _errs409){
-if((typeof data153 == "number") && (isFinite(data153))){
-if(data153 > 1000 || isNaN(data153)){
-return refuse(validate20, instancePath+"/size/rows", texts[41]);
-}
-else {
-if(data153 < 1 || isNaN(data153)){
-return refuse(validate20, instancePath+"/size/rows", texts[5]);
-}
-}
-}
-}
-var valid81 = _errs409 === errors;
-}
-else {
-var valid81 = true;
-}
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+"/size", texts[15]);
-}
-}
-var valid80 = _errs404 === errors;
-}
-else {
-var valid80 = true;
-}
-}
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath, texts[15]);
-}
-}
-if(props0 !== true){
-props0 = true;
-}
-}
-else if(tag0 === "hangUp"){
-const _errs411 = errors;
-if(errors === _errs411){
+const _errs425 = errors;
+if(errors === _errs425){
 if(isTable(data)){
 let missing36;
-if(((data.type === undefined) && (missing36 = "type")) || ((data.command === undefined) && (missing36 = "command"))){
+if((((data.type === undefined) && (missing36 = "type")) || ((data.command === undefined) && (missing36 = "command"))) || ((data.size === undefined) && (missing36 = "size"))){
 return refuse(validate20, instancePath, lacking(missing36));
 }
 else {
-const _errs413 = errors;
+const _errs427 = errors;
 for(const key36 in data){
-if(!((key36 === "type") || (key36 === "command"))){
-return refuse(validate20, instancePath, texts[0]);
+if(!(((key36 === "type") || (key36 === "command")) || (key36 === "size"))){
+return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs413 === errors){
+if(_errs427 === errors){
 if(data.type !== undefined){
-let data154 = data.type;
-const _errs414 = errors;
-if(typeof data154 !== "string"){
-return refuse(validate20, instancePath+"/type", texts[1]);
-}
-if("hangUp" !== data154){
-return refuse(validate20, instancePath+"/type", texts[2]);
-}
-var valid83 = _errs414 === errors;
-}
-else {
-var valid83 = true;
-}
-if(valid83){
-if(data.command !== undefined){
-let data155 = data.command;
-const _errs416 = errors;
-if(errors === _errs416){
-if(typeof data155 === "string"){
-if(data155.length > 64 && [...data155].length > 64){
-return refuse(validate20, instancePath+"/command", texts[17]);
-}
-else {
-if(data155.length < 1){
-return refuse(validate20, instancePath+"/command", texts[18]);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+"/command", texts[1]);
-}
-}
-var valid83 = _errs416 === errors;
-}
-else {
-var valid83 = true;
-}
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath, texts[15]);
-}
-}
-if(props0 !== true){
-props0 = true;
-}
-}
-else if(tag0 === "gather"){
-const _errs418 = errors;
-if(errors === _errs418){
-if(isTable(data)){
-let missing37;
-if((data.type === undefined) && (missing37 = "type")){
-return refuse(validate20, instancePath, lacking(missing37));
-}
-else {
-const _errs420 = errors;
-for(const key37 in data){
-if(!(key37 === "type")){
-return refuse(validate20, instancePath, texts[0]);
-break;
-}
-}
-if(_errs420 === errors){
-if(data.type !== undefined){
-let data156 = data.type;
-if(typeof data156 !== "string"){
-return refuse(validate20, instancePath+"/type", texts[1]);
-}
-if("gather" !== data156){
-return refuse(validate20, instancePath+"/type", texts[2]);
-}
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath, texts[15]);
-}
-}
-if(props0 !== true){
-props0 = true;
-}
-}
-else if(tag0 === "outputHeld"){
-const _errs423 = errors;
-if(errors === _errs423){
-if(isTable(data)){
-let missing38;
-if(((((data.type === undefined) && (missing38 = "type")) || ((data.of === undefined) && (missing38 = "of"))) || ((data.stream === undefined) && (missing38 = "stream"))) || ((data.bytes === undefined) && (missing38 = "bytes"))){
-return refuse(validate20, instancePath, lacking(missing38));
-}
-else {
-const _errs425 = errors;
-for(const key38 in data){
-if(!((((key38 === "type") || (key38 === "of")) || (key38 === "stream")) || (key38 === "bytes"))){
-return refuse(validate20, instancePath, texts[0]);
-break;
-}
-}
-if(_errs425 === errors){
-if(data.type !== undefined){
-let data157 = data.type;
-const _errs426 = errors;
-if(typeof data157 !== "string"){
-return refuse(validate20, instancePath+"/type", texts[1]);
-}
-if("outputHeld" !== data157){
-return refuse(validate20, instancePath+"/type", texts[2]);
-}
-var valid87 = _errs426 === errors;
-}
-else {
-var valid87 = true;
-}
-if(valid87){
-if(data.of !== undefined){
-let data158 = data.of;
+let data160 = data.type;
 const _errs428 = errors;
-if(errors === _errs428){
-if(typeof data158 === "string"){
-if(data158.length > 400 && [...data158].length > 400){
-return refuse(validate20, instancePath+"/of", texts[46]);
+if(!isString(data160)){
+return refuse(validate20, instancePath+"/type", 1);
 }
-else {
-if(data158.length < 1){
-return refuse(validate20, instancePath+"/of", texts[18]);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+"/of", texts[1]);
-}
+if("resize" !== data160){
+return refuse(validate20, instancePath+"/type", 2);
 }
 var valid87 = _errs428 === errors;
 }
@@ -4264,14 +4268,23 @@ else {
 var valid87 = true;
 }
 if(valid87){
-if(data.stream !== undefined){
-let data159 = data.stream;
+if(data.command !== undefined){
+let data161 = data.command;
 const _errs430 = errors;
-if(typeof data159 !== "string"){
-return refuse(validate20, instancePath+"/stream", texts[1]);
+if(errors === _errs430){
+if(isString(data161)){
+if(isLonger(data161, 64)){
+return refuse(validate20, instancePath+"/command", 20);
 }
-if(!(((data159 === "stdout") || (data159 === "stderr")) || (data159 === "terminal"))){
-return refuse(validate20, instancePath+"/stream", texts[35]);
+else {
+if(data161.length < 1){
+return refuse(validate20, instancePath+"/command", 21);
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/command", 1);
+}
 }
 var valid87 = _errs430 === errors;
 }
@@ -4279,22 +4292,77 @@ else {
 var valid87 = true;
 }
 if(valid87){
-if(data.bytes !== undefined){
-let data160 = data.bytes;
+if(data.size !== undefined){
+let data162 = data.size;
 const _errs432 = errors;
-if(!(((typeof data160 == "number") && (!(data160 % 1) && !isNaN(data160))) && (isFinite(data160)))){
-return refuse(validate20, instancePath+"/bytes", texts[3]);
-}
 if(errors === _errs432){
-if((typeof data160 == "number") && (isFinite(data160))){
-if(data160 > 9007199254740991 || isNaN(data160)){
-return refuse(validate20, instancePath+"/bytes", texts[4]);
+if(isTable(data162)){
+let missing37;
+if(((data162.columns === undefined) && (missing37 = "columns")) || ((data162.rows === undefined) && (missing37 = "rows"))){
+return refuse(validate20, instancePath+"/size", lacking(missing37));
 }
 else {
-if(data160 < 0 || isNaN(data160)){
-return refuse(validate20, instancePath+"/bytes", texts[6]);
+const _errs434 = errors;
+for(const key37 in data162){
+if(!((key37 === "columns") || (key37 === "rows"))){
+return refuse(validate20, instancePath+"/size", 0);
+break;
 }
 }
+if(_errs434 === errors){
+if(data162.columns !== undefined){
+let data163 = data162.columns;
+const _errs435 = errors;
+if(!(isInteger(data163))){
+return refuse(validate20, instancePath+"/size/columns", 3);
+}
+if(errors === _errs435){
+if(isNumber(data163)){
+if(data163 > 1000 || isNaN(data163)){
+return refuse(validate20, instancePath+"/size/columns", 50);
+}
+else {
+if(data163 < 1 || isNaN(data163)){
+return refuse(validate20, instancePath+"/size/columns", 5);
+}
+}
+}
+}
+var valid88 = _errs435 === errors;
+}
+else {
+var valid88 = true;
+}
+if(valid88){
+if(data162.rows !== undefined){
+let data164 = data162.rows;
+const _errs437 = errors;
+if(!(isInteger(data164))){
+return refuse(validate20, instancePath+"/size/rows", 3);
+}
+if(errors === _errs437){
+if(isNumber(data164)){
+if(data164 > 1000 || isNaN(data164)){
+return refuse(validate20, instancePath+"/size/rows", 50);
+}
+else {
+if(data164 < 1 || isNaN(data164)){
+return refuse(validate20, instancePath+"/size/rows", 5);
+}
+}
+}
+}
+var valid88 = _errs437 === errors;
+}
+else {
+var valid88 = true;
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/size", 18);
 }
 }
 var valid87 = _errs432 === errors;
@@ -4307,9 +4375,220 @@ var valid87 = true;
 }
 }
 }
+else {
+return refuse(validate20, instancePath, 18);
+}
+}
+if(props0 !== true){
+props0 = true;
+}
+}
+else if(tag0 === "hangUp"){
+const _errs439 = errors;
+if(errors === _errs439){
+if(isTable(data)){
+let missing38;
+if(((data.type === undefined) && (missing38 = "type")) || ((data.command === undefined) && (missing38 = "command"))){
+return refuse(validate20, instancePath, lacking(missing38));
 }
 else {
-return refuse(validate20, instancePath, texts[15]);
+const _errs441 = errors;
+for(const key38 in data){
+if(!((key38 === "type") || (key38 === "command"))){
+return refuse(validate20, instancePath, 0);
+break;
+}
+}
+if(_errs441 === errors){
+if(data.type !== undefined){
+let data165 = data.type;
+const _errs442 = errors;
+if(!isString(data165)){
+return refuse(validate20, instancePath+"/type", 1);
+}
+if("hangUp" !== data165){
+return refuse(validate20, instancePath+"/type", 2);
+}
+var valid90 = _errs442 === errors;
+}
+else {
+var valid90 = true;
+}
+if(valid90){
+if(data.command !== undefined){
+let data166 = data.command;
+const _errs444 = errors;
+if(errors === _errs444){
+if(isString(data166)){
+if(isLonger(data166, 64)){
+return refuse(validate20, instancePath+"/command", 20);
+}
+else {
+if(data166.length < 1){
+return refuse(validate20, instancePath+"/command", 21);
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/command", 1);
+}
+}
+var valid90 = _errs444 === errors;
+}
+else {
+var valid90 = true;
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath, 18);
+}
+}
+if(props0 !== true){
+props0 = true;
+}
+}
+else if(tag0 === "gather"){
+const _errs446 = errors;
+if(errors === _errs446){
+if(isTable(data)){
+let missing39;
+if((data.type === undefined) && (missing39 = "type")){
+return refuse(validate20, instancePath, lacking(missing39));
+}
+else {
+const _errs448 = errors;
+for(const key39 in data){
+if(!(key39 === "type")){
+return refuse(validate20, instancePath, 0);
+break;
+}
+}
+if(_errs448 === errors){
+if(data.type !== undefined){
+let data167 = data.type;
+if(!isString(data167)){
+return refuse(validate20, instancePath+"/type", 1);
+}
+if("gather" !== data167){
+return refuse(validate20, instancePath+"/type", 2);
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath, 18);
+}
+}
+if(props0 !== true){
+props0 = true;
+}
+}
+else if(tag0 === "outputHeld"){
+const _errs451 = errors;
+if(errors === _errs451){
+if(isTable(data)){
+let missing40;
+if(((((data.type === undefined) && (missing40 = "type")) || ((data.of === undefined) && (missing40 = "of"))) || ((data.stream === undefined) && (missing40 = "stream"))) || ((data.bytes === undefined) && (missing40 = "bytes"))){
+return refuse(validate20, instancePath, lacking(missing40));
+}
+else {
+const _errs453 = errors;
+for(const key40 in data){
+if(!((((key40 === "type") || (key40 === "of")) || (key40 === "stream")) || (key40 === "bytes"))){
+return refuse(validate20, instancePath, 0);
+break;
+}
+}
+if(_errs453 === errors){
+if(data.type !== undefined){
+let data168 = data.type;
+const _errs454 = errors;
+if(!isString(data168)){
+return refuse(validate20, instancePath+"/type", 1);
+}
+if("outputHeld" !== data168){
+return refuse(validate20, instancePath+"/type", 2);
+}
+var valid94 = _errs454 === errors;
+}
+else {
+var valid94 = true;
+}
+if(valid94){
+if(data.of !== undefined){
+let data169 = data.of;
+const _errs456 = errors;
+if(errors === _errs456){
+if(isString(data169)){
+if(isLonger(data169, 400)){
+return refuse(validate20, instancePath+"/of", 55);
+}
+else {
+if(data169.length < 1){
+return refuse(validate20, instancePath+"/of", 21);
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/of", 1);
+}
+}
+var valid94 = _errs456 === errors;
+}
+else {
+var valid94 = true;
+}
+if(valid94){
+if(data.stream !== undefined){
+let data170 = data.stream;
+const _errs458 = errors;
+if(!isString(data170)){
+return refuse(validate20, instancePath+"/stream", 1);
+}
+if(!(((data170 === "stdout") || (data170 === "stderr")) || (data170 === "terminal"))){
+return refuse(validate20, instancePath+"/stream", 43);
+}
+var valid94 = _errs458 === errors;
+}
+else {
+var valid94 = true;
+}
+if(valid94){
+if(data.bytes !== undefined){
+let data171 = data.bytes;
+const _errs460 = errors;
+if(!(isInteger(data171))){
+return refuse(validate20, instancePath+"/bytes", 3);
+}
+if(errors === _errs460){
+if(isNumber(data171)){
+if(data171 > 9007199254740991 || isNaN(data171)){
+return refuse(validate20, instancePath+"/bytes", 4);
+}
+else {
+if(data171 < 0 || isNaN(data171)){
+return refuse(validate20, instancePath+"/bytes", 7);
+}
+}
+}
+}
+var valid94 = _errs460 === errors;
+}
+else {
+var valid94 = true;
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath, 18);
 }
 }
 if(props0 !== true){
@@ -4317,61 +4596,61 @@ props0 = true;
 }
 }
 else if(tag0 === "certificate"){
-const _errs434 = errors;
-if(errors === _errs434){
+const _errs462 = errors;
+if(errors === _errs462){
 if(isTable(data)){
-let missing39;
-if(((data.type === undefined) && (missing39 = "type")) || ((data.certificate === undefined) && (missing39 = "certificate"))){
-return refuse(validate20, instancePath, lacking(missing39));
+let missing41;
+if(((data.type === undefined) && (missing41 = "type")) || ((data.certificate === undefined) && (missing41 = "certificate"))){
+return refuse(validate20, instancePath, lacking(missing41));
 }
 else {
-const _errs436 = errors;
-for(const key39 in data){
-if(!((key39 === "type") || (key39 === "certificate"))){
-return refuse(validate20, instancePath, texts[0]);
+const _errs464 = errors;
+for(const key41 in data){
+if(!((key41 === "type") || (key41 === "certificate"))){
+return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs436 === errors){
+if(_errs464 === errors){
 if(data.type !== undefined){
-let data161 = data.type;
-const _errs437 = errors;
-if(typeof data161 !== "string"){
-return refuse(validate20, instancePath+"/type", texts[1]);
+let data172 = data.type;
+const _errs465 = errors;
+if(!isString(data172)){
+return refuse(validate20, instancePath+"/type", 1);
 }
-if("certificate" !== data161){
-return refuse(validate20, instancePath+"/type", texts[2]);
+if("certificate" !== data172){
+return refuse(validate20, instancePath+"/type", 2);
 }
-var valid89 = _errs437 === errors;
+var valid96 = _errs465 === errors;
 }
 else {
-var valid89 = true;
+var valid96 = true;
 }
-if(valid89){
+if(valid96){
 if(data.certificate !== undefined){
-let data162 = data.certificate;
-const _errs439 = errors;
-if(errors === _errs439){
-if(typeof data162 === "string"){
-if(data162.length > 8192 && [...data162].length > 8192){
-return refuse(validate20, instancePath+"/certificate", texts[47]);
+let data173 = data.certificate;
+const _errs467 = errors;
+if(errors === _errs467){
+if(isString(data173)){
+if(isLonger(data173, 8192)){
+return refuse(validate20, instancePath+"/certificate", 56);
 }
 }
 else {
-return refuse(validate20, instancePath+"/certificate", texts[1]);
+return refuse(validate20, instancePath+"/certificate", 1);
 }
 }
-var valid89 = _errs439 === errors;
-}
-else {
-var valid89 = true;
-}
-}
-}
-}
+var valid96 = _errs467 === errors;
 }
 else {
-return refuse(validate20, instancePath, texts[15]);
+var valid96 = true;
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath, 18);
 }
 }
 if(props0 !== true){
@@ -4379,101 +4658,101 @@ props0 = true;
 }
 }
 else if(tag0 === "packs"){
-const _errs441 = errors;
-if(errors === _errs441){
+const _errs469 = errors;
+if(errors === _errs469){
 if(isTable(data)){
-let missing40;
-if(((((data.type === undefined) && (missing40 = "type")) || ((data.admitted === undefined) && (missing40 = "admitted"))) || ((data.signature === undefined) && (missing40 = "signature"))) || ((data.certificate === undefined) && (missing40 = "certificate"))){
-return refuse(validate20, instancePath, lacking(missing40));
+let missing42;
+if(((((data.type === undefined) && (missing42 = "type")) || ((data.admitted === undefined) && (missing42 = "admitted"))) || ((data.signature === undefined) && (missing42 = "signature"))) || ((data.certificate === undefined) && (missing42 = "certificate"))){
+return refuse(validate20, instancePath, lacking(missing42));
 }
 else {
-const _errs443 = errors;
-for(const key40 in data){
-if(!((((key40 === "type") || (key40 === "admitted")) || (key40 === "signature")) || (key40 === "certificate"))){
-return refuse(validate20, instancePath, texts[0]);
+const _errs471 = errors;
+for(const key42 in data){
+if(!((((key42 === "type") || (key42 === "admitted")) || (key42 === "signature")) || (key42 === "certificate"))){
+return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs443 === errors){
+if(_errs471 === errors){
 if(data.type !== undefined){
-let data163 = data.type;
-const _errs444 = errors;
-if(typeof data163 !== "string"){
-return refuse(validate20, instancePath+"/type", texts[1]);
+let data174 = data.type;
+const _errs472 = errors;
+if(!isString(data174)){
+return refuse(validate20, instancePath+"/type", 1);
 }
-if("packs" !== data163){
-return refuse(validate20, instancePath+"/type", texts[2]);
+if("packs" !== data174){
+return refuse(validate20, instancePath+"/type", 2);
 }
-var valid91 = _errs444 === errors;
+var valid98 = _errs472 === errors;
 }
 else {
-var valid91 = true;
+var valid98 = true;
 }
-if(valid91){
+if(valid98){
 if(data.admitted !== undefined){
-let data164 = data.admitted;
-const _errs446 = errors;
-if(errors === _errs446){
-if(typeof data164 === "string"){
-if(data164.length > 32768 && [...data164].length > 32768){
-return refuse(validate20, instancePath+"/admitted", texts[16]);
+let data175 = data.admitted;
+const _errs474 = errors;
+if(errors === _errs474){
+if(isString(data175)){
+if(isLonger(data175, 32768)){
+return refuse(validate20, instancePath+"/admitted", 19);
 }
 }
 else {
-return refuse(validate20, instancePath+"/admitted", texts[1]);
+return refuse(validate20, instancePath+"/admitted", 1);
 }
 }
-var valid91 = _errs446 === errors;
+var valid98 = _errs474 === errors;
 }
 else {
-var valid91 = true;
+var valid98 = true;
 }
-if(valid91){
+if(valid98){
 if(data.signature !== undefined){
-let data165 = data.signature;
-const _errs448 = errors;
-if(errors === _errs448){
-if(typeof data165 === "string"){
-if(data165.length > 256 && [...data165].length > 256){
-return refuse(validate20, instancePath+"/signature", texts[36]);
+let data176 = data.signature;
+const _errs476 = errors;
+if(errors === _errs476){
+if(isString(data176)){
+if(isLonger(data176, 256)){
+return refuse(validate20, instancePath+"/signature", 44);
 }
 }
 else {
-return refuse(validate20, instancePath+"/signature", texts[1]);
+return refuse(validate20, instancePath+"/signature", 1);
 }
 }
-var valid91 = _errs448 === errors;
+var valid98 = _errs476 === errors;
 }
 else {
-var valid91 = true;
+var valid98 = true;
 }
-if(valid91){
+if(valid98){
 if(data.certificate !== undefined){
-let data166 = data.certificate;
-const _errs450 = errors;
-if(errors === _errs450){
-if(typeof data166 === "string"){
-if(data166.length > 8192 && [...data166].length > 8192){
-return refuse(validate20, instancePath+"/certificate", texts[47]);
+let data177 = data.certificate;
+const _errs478 = errors;
+if(errors === _errs478){
+if(isString(data177)){
+if(isLonger(data177, 8192)){
+return refuse(validate20, instancePath+"/certificate", 56);
 }
 }
 else {
-return refuse(validate20, instancePath+"/certificate", texts[1]);
+return refuse(validate20, instancePath+"/certificate", 1);
 }
 }
-var valid91 = _errs450 === errors;
-}
-else {
-var valid91 = true;
-}
-}
-}
-}
-}
-}
+var valid98 = _errs478 === errors;
 }
 else {
-return refuse(validate20, instancePath, texts[15]);
+var valid98 = true;
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath, 18);
 }
 }
 if(props0 !== true){
@@ -4481,135 +4760,135 @@ props0 = true;
 }
 }
 else if(tag0 === "addresses"){
-const _errs452 = errors;
-if(errors === _errs452){
+const _errs480 = errors;
+if(errors === _errs480){
 if(isTable(data)){
-let missing41;
-if((((data.type === undefined) && (missing41 = "type")) || ((data.addresses === undefined) && (missing41 = "addresses"))) || ((data.standbys === undefined) && (missing41 = "standbys"))){
-return refuse(validate20, instancePath, lacking(missing41));
+let missing43;
+if((((data.type === undefined) && (missing43 = "type")) || ((data.addresses === undefined) && (missing43 = "addresses"))) || ((data.standbys === undefined) && (missing43 = "standbys"))){
+return refuse(validate20, instancePath, lacking(missing43));
 }
 else {
-const _errs454 = errors;
-for(const key41 in data){
-if(!(((key41 === "type") || (key41 === "addresses")) || (key41 === "standbys"))){
-return refuse(validate20, instancePath, texts[0]);
+const _errs482 = errors;
+for(const key43 in data){
+if(!(((key43 === "type") || (key43 === "addresses")) || (key43 === "standbys"))){
+return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs454 === errors){
+if(_errs482 === errors){
 if(data.type !== undefined){
-let data167 = data.type;
-const _errs455 = errors;
-if(typeof data167 !== "string"){
-return refuse(validate20, instancePath+"/type", texts[1]);
+let data178 = data.type;
+const _errs483 = errors;
+if(!isString(data178)){
+return refuse(validate20, instancePath+"/type", 1);
 }
-if("addresses" !== data167){
-return refuse(validate20, instancePath+"/type", texts[2]);
+if("addresses" !== data178){
+return refuse(validate20, instancePath+"/type", 2);
 }
-var valid93 = _errs455 === errors;
+var valid100 = _errs483 === errors;
 }
 else {
-var valid93 = true;
+var valid100 = true;
 }
-if(valid93){
+if(valid100){
 if(data.addresses !== undefined){
-let data168 = data.addresses;
-const _errs457 = errors;
-if(errors === _errs457){
-if(Array.isArray(data168)){
-if(data168.length > 8){
-return refuse(validate20, instancePath+"/addresses", texts[9]);
+let data179 = data.addresses;
+const _errs485 = errors;
+if(errors === _errs485){
+if(isArray(data179)){
+if(data179.length > 8){
+return refuse(validate20, instancePath+"/addresses", 11);
 }
 else {
-var valid94 = true;
-const len15 = data168.length;
-for(let i15=0; i15<len15; i15++){
-let data169 = data168[i15];
-const _errs459 = errors;
-if(errors === _errs459){
-if(typeof data169 === "string"){
-if(!pattern8.test(data169)){
-return refuse(validate20, instancePath+"/addresses/" + i15, "must match pattern \""+"^https:\\/\\/[\\w.:[\\]-]+$"+"\"");
+var valid101 = true;
+const len19 = data179.length;
+for(let i19=0; i19<len19; i19++){
+let data180 = data179[i19];
+const _errs487 = errors;
+if(errors === _errs487){
+if(isString(data180)){
+if(!pattern9.test(data180)){
+return refuse(validate20, instancePath+"/addresses/" + i19, 12);
 }
 else {
-if(data169.length > 300 && [...data169].length > 300){
-return refuse(validate20, instancePath+"/addresses/" + i15, texts[10]);
+if(isLonger(data180, 300)){
+return refuse(validate20, instancePath+"/addresses/" + i19, 13);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/addresses/" + i15, texts[1]);
+return refuse(validate20, instancePath+"/addresses/" + i19, 1);
 }
 }
-var valid94 = _errs459 === errors;
-if(!valid94){
+var valid101 = _errs487 === errors;
+if(!valid101){
 break;
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/addresses", texts[11]);
+return refuse(validate20, instancePath+"/addresses", 14);
 }
 }
-var valid93 = _errs457 === errors;
+var valid100 = _errs485 === errors;
 }
 else {
-var valid93 = true;
+var valid100 = true;
 }
-if(valid93){
+if(valid100){
 if(data.standbys !== undefined){
-let data170 = data.standbys;
-const _errs461 = errors;
-if(errors === _errs461){
-if(Array.isArray(data170)){
-if(data170.length > 8){
-return refuse(validate20, instancePath+"/standbys", texts[9]);
+let data181 = data.standbys;
+const _errs489 = errors;
+if(errors === _errs489){
+if(isArray(data181)){
+if(data181.length > 8){
+return refuse(validate20, instancePath+"/standbys", 11);
 }
 else {
-var valid95 = true;
-const len16 = data170.length;
-for(let i16=0; i16<len16; i16++){
-let data171 = data170[i16];
-const _errs463 = errors;
-if(errors === _errs463){
-if(typeof data171 === "string"){
-if(!pattern8.test(data171)){
-return refuse(validate20, instancePath+"/standbys/" + i16, "must match pattern \""+"^https:\\/\\/[\\w.:[\\]-]+$"+"\"");
+var valid102 = true;
+const len20 = data181.length;
+for(let i20=0; i20<len20; i20++){
+let data182 = data181[i20];
+const _errs491 = errors;
+if(errors === _errs491){
+if(isString(data182)){
+if(!pattern9.test(data182)){
+return refuse(validate20, instancePath+"/standbys/" + i20, 12);
 }
 else {
-if(data171.length > 300 && [...data171].length > 300){
-return refuse(validate20, instancePath+"/standbys/" + i16, texts[10]);
+if(isLonger(data182, 300)){
+return refuse(validate20, instancePath+"/standbys/" + i20, 13);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/standbys/" + i16, texts[1]);
+return refuse(validate20, instancePath+"/standbys/" + i20, 1);
 }
 }
-var valid95 = _errs463 === errors;
-if(!valid95){
+var valid102 = _errs491 === errors;
+if(!valid102){
 break;
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/standbys", texts[11]);
+return refuse(validate20, instancePath+"/standbys", 14);
 }
 }
-var valid93 = _errs461 === errors;
-}
-else {
-var valid93 = true;
-}
-}
-}
-}
-}
+var valid100 = _errs489 === errors;
 }
 else {
-return refuse(validate20, instancePath, texts[15]);
+var valid100 = true;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath, 18);
 }
 }
 if(props0 !== true){
@@ -4617,36 +4896,36 @@ props0 = true;
 }
 }
 else if(tag0 === "restart"){
-const _errs465 = errors;
-if(errors === _errs465){
+const _errs493 = errors;
+if(errors === _errs493){
 if(isTable(data)){
-let missing42;
-if((data.type === undefined) && (missing42 = "type")){
-return refuse(validate20, instancePath, lacking(missing42));
+let missing44;
+if((data.type === undefined) && (missing44 = "type")){
+return refuse(validate20, instancePath, lacking(missing44));
 }
 else {
-const _errs467 = errors;
-for(const key42 in data){
-if(!(key42 === "type")){
-return refuse(validate20, instancePath, texts[0]);
+const _errs495 = errors;
+for(const key44 in data){
+if(!(key44 === "type")){
+return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs467 === errors){
+if(_errs495 === errors){
 if(data.type !== undefined){
-let data172 = data.type;
-if(typeof data172 !== "string"){
-return refuse(validate20, instancePath+"/type", texts[1]);
+let data183 = data.type;
+if(!isString(data183)){
+return refuse(validate20, instancePath+"/type", 1);
 }
-if("restart" !== data172){
-return refuse(validate20, instancePath+"/type", texts[2]);
+if("restart" !== data183){
+return refuse(validate20, instancePath+"/type", 2);
 }
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath, texts[15]);
+return refuse(validate20, instancePath, 18);
 }
 }
 if(props0 !== true){
@@ -4654,66 +4933,66 @@ props0 = true;
 }
 }
 else if(tag0 === "goAway"){
-const _errs470 = errors;
-if(errors === _errs470){
+const _errs498 = errors;
+if(errors === _errs498){
 if(isTable(data)){
-let missing43;
-if(((data.type === undefined) && (missing43 = "type")) || ((data.spreadMs === undefined) && (missing43 = "spreadMs"))){
-return refuse(validate20, instancePath, lacking(missing43));
+let missing45;
+if(((data.type === undefined) && (missing45 = "type")) || ((data.spreadMs === undefined) && (missing45 = "spreadMs"))){
+return refuse(validate20, instancePath, lacking(missing45));
 }
 else {
-const _errs472 = errors;
-for(const key43 in data){
-if(!((key43 === "type") || (key43 === "spreadMs"))){
-return refuse(validate20, instancePath, texts[0]);
+const _errs500 = errors;
+for(const key45 in data){
+if(!((key45 === "type") || (key45 === "spreadMs"))){
+return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs472 === errors){
+if(_errs500 === errors){
 if(data.type !== undefined){
-let data173 = data.type;
-const _errs473 = errors;
-if(typeof data173 !== "string"){
-return refuse(validate20, instancePath+"/type", texts[1]);
+let data184 = data.type;
+const _errs501 = errors;
+if(!isString(data184)){
+return refuse(validate20, instancePath+"/type", 1);
 }
-if("goAway" !== data173){
-return refuse(validate20, instancePath+"/type", texts[2]);
+if("goAway" !== data184){
+return refuse(validate20, instancePath+"/type", 2);
 }
-var valid99 = _errs473 === errors;
+var valid106 = _errs501 === errors;
 }
 else {
-var valid99 = true;
+var valid106 = true;
 }
-if(valid99){
+if(valid106){
 if(data.spreadMs !== undefined){
-let data174 = data.spreadMs;
-const _errs475 = errors;
-if(!(((typeof data174 == "number") && (!(data174 % 1) && !isNaN(data174))) && (isFinite(data174)))){
-return refuse(validate20, instancePath+"/spreadMs", texts[3]);
+let data185 = data.spreadMs;
+const _errs503 = errors;
+if(!(isInteger(data185))){
+return refuse(validate20, instancePath+"/spreadMs", 3);
 }
-if(errors === _errs475){
-if((typeof data174 == "number") && (isFinite(data174))){
-if(data174 > 600000 || isNaN(data174)){
-return refuse(validate20, instancePath+"/spreadMs", texts[12]);
-}
-else {
-if(data174 < 0 || isNaN(data174)){
-return refuse(validate20, instancePath+"/spreadMs", texts[6]);
-}
-}
-}
-}
-var valid99 = _errs475 === errors;
+if(errors === _errs503){
+if(isNumber(data185)){
+if(data185 > 600000 || isNaN(data185)){
+return refuse(validate20, instancePath+"/spreadMs", 15);
 }
 else {
-var valid99 = true;
+if(data185 < 0 || isNaN(data185)){
+return refuse(validate20, instancePath+"/spreadMs", 7);
+}
+}
+}
+}
+var valid106 = _errs503 === errors;
+}
+else {
+var valid106 = true;
 }
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath, texts[15]);
+return refuse(validate20, instancePath, 18);
 }
 }
 if(props0 !== true){
@@ -4721,15 +5000,15 @@ props0 = true;
 }
 }
 else {
-return refuse(validate20, instancePath, texts[48]);
+return refuse(validate20, instancePath, 57);
 }
 }
 else {
-return refuse(validate20, instancePath, texts[49]);
+return refuse(validate20, instancePath, 58);
 }
 }
 else {
-return refuse(validate20, instancePath, texts[15]);
+return refuse(validate20, instancePath, 18);
 }
 }
 validate20.errors = vErrors;
@@ -4738,8 +5017,8 @@ return errors === 0;
 
 export const catalog = validate21;
 const schema32 = {"properties":{"resources":{"items":{"properties":{"kind":0,"key":0,"params":0,"remove":0,"parallel":0,"onlyIf":0,"guardWrites":0,"pack":0,"source":0}}}}};
-const pattern29 = new RegExp("^[0-9a-z-]{4,40}$", "u");
-const pattern30 = new RegExp("^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}$", "u");
+const pattern32 = new RegExp("^[0-9a-z-]{4,40}$", "u");
+const pattern33 = new RegExp("^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}$", "u");
 const schema33 = {};
 const wrapper0 = {validate: validate22};
 
@@ -4749,36 +5028,36 @@ let errors = 0;
 const _errs0 = errors;
 let valid0 = false;
 const _errs1 = errors;
-if(typeof data !== "string"){
-vErrors = noted(vErrors, instancePath, texts[1]);
+if(!isString(data)){
+vErrors = noted(vErrors, instancePath, 1);
 errors++;
 }
 var _valid0 = _errs1 === errors;
 valid0 = valid0 || _valid0;
 const _errs3 = errors;
-if(!((typeof data == "number") && (isFinite(data)))){
-vErrors = noted(vErrors, instancePath, texts[14]);
+if(!(isNumber(data))){
+vErrors = noted(vErrors, instancePath, 17);
 errors++;
 }
 var _valid0 = _errs3 === errors;
 valid0 = valid0 || _valid0;
 const _errs5 = errors;
 if(typeof data !== "boolean"){
-vErrors = noted(vErrors, instancePath, texts[22]);
+vErrors = noted(vErrors, instancePath, 28);
 errors++;
 }
 var _valid0 = _errs5 === errors;
 valid0 = valid0 || _valid0;
 const _errs7 = errors;
 if(data !== null){
-vErrors = noted(vErrors, instancePath, texts[7]);
+vErrors = noted(vErrors, instancePath, 9);
 errors++;
 }
 var _valid0 = _errs7 === errors;
 valid0 = valid0 || _valid0;
 const _errs9 = errors;
 if(errors === _errs9){
-if(Array.isArray(data)){
+if(isArray(data)){
 var valid1 = true;
 const len0 = data.length;
 for(let i0=0; i0<len0; i0++){
@@ -4794,7 +5073,7 @@ break;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath, texts[11]);
+vErrors = noted(vErrors, instancePath, 14);
 errors++;
 }
 }
@@ -4808,13 +5087,13 @@ if(errors === _errs12){
 if(isTable(data)){
 for(const key0 in data){
 const _errs14 = errors;
-if(typeof key0 !== "string"){
-vErrors = noted(vErrors, instancePath, texts[1]);
+if(!isString(key0)){
+vErrors = noted(vErrors, instancePath, 1);
 errors++;
 }
 var valid2 = _errs14 === errors;
 if(!valid2){
-vErrors = noted(vErrors, instancePath, texts[50]);
+vErrors = noted(vErrors, instancePath, 59);
 errors++;
 break;
 }
@@ -4834,7 +5113,7 @@ break;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath, texts[15]);
+vErrors = noted(vErrors, instancePath, 18);
 errors++;
 }
 }
@@ -4844,7 +5123,7 @@ if(_valid0){
 var props2 = true;
 }
 if(!valid0){
-vErrors = noted(vErrors, instancePath, texts[8]);
+vErrors = noted(vErrors, instancePath, 10);
 errors++;
 validate22.errors = vErrors;
 return false;
@@ -4878,7 +5157,7 @@ else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!((((((((key0 === "schema") || (key0 === "instance")) || (key0 === "formerly")) || (key0 === "undo")) || (key0 === "resources")) || (key0 === "elsewhere")) || (key0 === "prepares")) || (key0 === "secrets"))){
-return refuse(validate21, instancePath, texts[0]);
+return refuse(validate21, instancePath, 0);
 break;
 }
 }
@@ -4886,11 +5165,11 @@ if(_errs1 === errors){
 if(data.schema !== undefined){
 let data0 = data.schema;
 const _errs2 = errors;
-if(typeof data0 !== "string"){
-return refuse(validate21, instancePath+"/schema", texts[1]);
+if(!isString(data0)){
+return refuse(validate21, instancePath+"/schema", 1);
 }
 if("rolecall/catalog/1" !== data0){
-return refuse(validate21, instancePath+"/schema", texts[2]);
+return refuse(validate21, instancePath+"/schema", 2);
 }
 var valid0 = _errs2 === errors;
 }
@@ -4902,13 +5181,13 @@ if(data.instance !== undefined){
 let data1 = data.instance;
 const _errs4 = errors;
 if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern10.test(data1)){
-return refuse(validate21, instancePath+"/instance", "must match pattern \""+"^[a-z][a-z0-9-]{0,62}(\\.[a-z][a-z0-9-]{0,40})?@[a-z0-9-]{1,63}$"+"\"");
+if(isString(data1)){
+if(!pattern11.test(data1)){
+return refuse(validate21, instancePath+"/instance", 22);
 }
 }
 else {
-return refuse(validate21, instancePath+"/instance", texts[1]);
+return refuse(validate21, instancePath+"/instance", 1);
 }
 }
 var valid0 = _errs4 === errors;
@@ -4921,9 +5200,9 @@ if(data.formerly !== undefined){
 let data2 = data.formerly;
 const _errs6 = errors;
 if(errors === _errs6){
-if(Array.isArray(data2)){
+if(isArray(data2)){
 if(data2.length > 8){
-return refuse(validate21, instancePath+"/formerly", texts[9]);
+return refuse(validate21, instancePath+"/formerly", 11);
 }
 else {
 var valid1 = true;
@@ -4932,13 +5211,13 @@ for(let i0=0; i0<len0; i0++){
 let data3 = data2[i0];
 const _errs8 = errors;
 if(errors === _errs8){
-if(typeof data3 === "string"){
-if(!pattern10.test(data3)){
-return refuse(validate21, instancePath+"/formerly/" + i0, "must match pattern \""+"^[a-z][a-z0-9-]{0,62}(\\.[a-z][a-z0-9-]{0,40})?@[a-z0-9-]{1,63}$"+"\"");
+if(isString(data3)){
+if(!pattern11.test(data3)){
+return refuse(validate21, instancePath+"/formerly/" + i0, 22);
 }
 }
 else {
-return refuse(validate21, instancePath+"/formerly/" + i0, texts[1]);
+return refuse(validate21, instancePath+"/formerly/" + i0, 1);
 }
 }
 var valid1 = _errs8 === errors;
@@ -4949,7 +5228,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+"/formerly", texts[11]);
+return refuse(validate21, instancePath+"/formerly", 14);
 }
 }
 var valid0 = _errs6 === errors;
@@ -4965,14 +5244,14 @@ const _errs11 = errors;
 let valid2 = false;
 const _errs12 = errors;
 if(errors === _errs12){
-if(typeof data4 === "string"){
-if(!pattern29.test(data4)){
-vErrors = noted(vErrors, instancePath+"/undo", "must match pattern \""+"^[0-9a-z-]{4,40}$"+"\"");
+if(isString(data4)){
+if(!pattern32.test(data4)){
+vErrors = noted(vErrors, instancePath+"/undo", 60);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+"/undo", texts[1]);
+vErrors = noted(vErrors, instancePath+"/undo", 1);
 errors++;
 }
 }
@@ -4980,13 +5259,13 @@ var _valid0 = _errs12 === errors;
 valid2 = valid2 || _valid0;
 const _errs14 = errors;
 if(data4 !== null){
-vErrors = noted(vErrors, instancePath+"/undo", texts[7]);
+vErrors = noted(vErrors, instancePath+"/undo", 9);
 errors++;
 }
 var _valid0 = _errs14 === errors;
 valid2 = valid2 || _valid0;
 if(!valid2){
-vErrors = noted(vErrors, instancePath+"/undo", texts[8]);
+vErrors = noted(vErrors, instancePath+"/undo", 10);
 errors++;
 validate21.errors = vErrors;
 return false;
@@ -5012,9 +5291,9 @@ if(data.resources !== undefined){
 let data5 = data.resources;
 const _errs16 = errors;
 if(errors === _errs16){
-if(Array.isArray(data5)){
+if(isArray(data5)){
 if(data5.length > 20000){
-return refuse(validate21, instancePath+"/resources", texts[51]);
+return refuse(validate21, instancePath+"/resources", 61);
 }
 else {
 var valid3 = true;
@@ -5032,7 +5311,7 @@ else {
 const _errs20 = errors;
 for(const key1 in data6){
 if(!(func1.call(schema32.properties.resources.items.properties, key1))){
-return refuse(validate21, instancePath+"/resources/" + i1, texts[0]);
+return refuse(validate21, instancePath+"/resources/" + i1, 0);
 break;
 }
 }
@@ -5041,13 +5320,13 @@ if(data6.kind !== undefined){
 let data7 = data6.kind;
 const _errs21 = errors;
 if(errors === _errs21){
-if(typeof data7 === "string"){
-if(!pattern30.test(data7)){
-return refuse(validate21, instancePath+"/resources/" + i1+"/kind", "must match pattern \""+"^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}$"+"\"");
+if(isString(data7)){
+if(!pattern33.test(data7)){
+return refuse(validate21, instancePath+"/resources/" + i1+"/kind", 62);
 }
 }
 else {
-return refuse(validate21, instancePath+"/resources/" + i1+"/kind", texts[1]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/kind", 1);
 }
 }
 var valid4 = _errs21 === errors;
@@ -5060,18 +5339,18 @@ if(data6.key !== undefined){
 let data8 = data6.key;
 const _errs23 = errors;
 if(errors === _errs23){
-if(typeof data8 === "string"){
-if(data8.length > 4096 && [...data8].length > 4096){
-return refuse(validate21, instancePath+"/resources/" + i1+"/key", texts[34]);
+if(isString(data8)){
+if(isLonger(data8, 4096)){
+return refuse(validate21, instancePath+"/resources/" + i1+"/key", 33);
 }
 else {
 if(data8.length < 1){
-return refuse(validate21, instancePath+"/resources/" + i1+"/key", texts[18]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/key", 21);
 }
 }
 }
 else {
-return refuse(validate21, instancePath+"/resources/" + i1+"/key", texts[1]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/key", 1);
 }
 }
 var valid4 = _errs23 === errors;
@@ -5088,20 +5367,20 @@ if(isTable(data9)){
 for(const key2 in data9){
 const _errs27 = errors;
 if(errors === _errs27){
-if(typeof key2 === "string"){
-if(key2.length > 4096 && [...key2].length > 4096){
-vErrors = noted(vErrors, instancePath+"/resources/" + i1+"/params", texts[34]);
+if(isString(key2)){
+if(isLonger(key2, 4096)){
+vErrors = noted(vErrors, instancePath+"/resources/" + i1+"/params", 33);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+"/resources/" + i1+"/params", texts[1]);
+vErrors = noted(vErrors, instancePath+"/resources/" + i1+"/params", 1);
 errors++;
 }
 }
 var valid5 = _errs27 === errors;
 if(!valid5){
-vErrors = noted(vErrors, instancePath+"/resources/" + i1+"/params", texts[50]);
+vErrors = noted(vErrors, instancePath+"/resources/" + i1+"/params", 59);
 errors++;
 validate21.errors = vErrors;
 return false;
@@ -5123,7 +5402,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+"/resources/" + i1+"/params", texts[15]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/params", 18);
 }
 }
 var valid4 = _errs25 === errors;
@@ -5135,11 +5414,11 @@ if(valid4){
 if(data6.remove !== undefined){
 let data11 = data6.remove;
 const _errs31 = errors;
-if(typeof data11 !== "string"){
-return refuse(validate21, instancePath+"/resources/" + i1+"/remove", texts[1]);
+if(!isString(data11)){
+return refuse(validate21, instancePath+"/resources/" + i1+"/remove", 1);
 }
 if(!(((data11 === "always") || (data11 === "keep")) || (data11 === "made"))){
-return refuse(validate21, instancePath+"/resources/" + i1+"/remove", texts[35]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/remove", 43);
 }
 var valid4 = _errs31 === errors;
 }
@@ -5150,11 +5429,11 @@ if(valid4){
 if(data6.parallel !== undefined){
 let data12 = data6.parallel;
 const _errs33 = errors;
-if(typeof data12 !== "string"){
-return refuse(validate21, instancePath+"/resources/" + i1+"/parallel", texts[1]);
+if(!isString(data12)){
+return refuse(validate21, instancePath+"/resources/" + i1+"/parallel", 1);
 }
 if(!((data12 === "first") || (data12 === "next"))){
-return refuse(validate21, instancePath+"/resources/" + i1+"/parallel", texts[35]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/parallel", 43);
 }
 var valid4 = _errs33 === errors;
 }
@@ -5166,13 +5445,13 @@ if(data6.onlyIf !== undefined){
 let data13 = data6.onlyIf;
 const _errs35 = errors;
 if(errors === _errs35){
-if(Array.isArray(data13)){
+if(isArray(data13)){
 if(data13.length > 64){
-return refuse(validate21, instancePath+"/resources/" + i1+"/onlyIf", texts[27]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/onlyIf", 35);
 }
 else {
 if(data13.length < 1){
-return refuse(validate21, instancePath+"/resources/" + i1+"/onlyIf", texts[28]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/onlyIf", 36);
 }
 else {
 var valid7 = true;
@@ -5181,18 +5460,18 @@ for(let i2=0; i2<len2; i2++){
 let data14 = data13[i2];
 const _errs37 = errors;
 if(errors === _errs37){
-if(typeof data14 === "string"){
-if(data14.length > 65536 && [...data14].length > 65536){
-return refuse(validate21, instancePath+"/resources/" + i1+"/onlyIf/" + i2, texts[21]);
+if(isString(data14)){
+if(isLonger(data14, 65536)){
+return refuse(validate21, instancePath+"/resources/" + i1+"/onlyIf/" + i2, 27);
 }
 else {
 if(data14.length < 1){
-return refuse(validate21, instancePath+"/resources/" + i1+"/onlyIf/" + i2, texts[18]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/onlyIf/" + i2, 21);
 }
 }
 }
 else {
-return refuse(validate21, instancePath+"/resources/" + i1+"/onlyIf/" + i2, texts[1]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/onlyIf/" + i2, 1);
 }
 }
 var valid7 = _errs37 === errors;
@@ -5204,7 +5483,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+"/resources/" + i1+"/onlyIf", texts[11]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/onlyIf", 14);
 }
 }
 var valid4 = _errs35 === errors;
@@ -5217,10 +5496,10 @@ if(data6.guardWrites !== undefined){
 let data15 = data6.guardWrites;
 const _errs39 = errors;
 if(typeof data15 !== "boolean"){
-return refuse(validate21, instancePath+"/resources/" + i1+"/guardWrites", texts[22]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/guardWrites", 28);
 }
 if(true !== data15){
-return refuse(validate21, instancePath+"/resources/" + i1+"/guardWrites", texts[2]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/guardWrites", 2);
 }
 var valid4 = _errs39 === errors;
 }
@@ -5232,13 +5511,13 @@ if(data6.pack !== undefined){
 let data16 = data6.pack;
 const _errs41 = errors;
 if(errors === _errs41){
-if(typeof data16 === "string"){
+if(isString(data16)){
 if(!pattern5.test(data16)){
-return refuse(validate21, instancePath+"/resources/" + i1+"/pack", "must match pattern \""+"^[0-9a-f]{64}$"+"\"");
+return refuse(validate21, instancePath+"/resources/" + i1+"/pack", 8);
 }
 }
 else {
-return refuse(validate21, instancePath+"/resources/" + i1+"/pack", texts[1]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/pack", 1);
 }
 }
 var valid4 = _errs41 === errors;
@@ -5260,7 +5539,7 @@ else {
 const _errs45 = errors;
 for(const key4 in data17){
 if(!(((key4 === "file") || (key4 === "line")) || (key4 === "column"))){
-return refuse(validate21, instancePath+"/resources/" + i1+"/source", texts[0]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/source", 0);
 break;
 }
 }
@@ -5269,13 +5548,13 @@ if(data17.file !== undefined){
 let data18 = data17.file;
 const _errs46 = errors;
 if(errors === _errs46){
-if(typeof data18 === "string"){
-if(data18.length > 4096 && [...data18].length > 4096){
-return refuse(validate21, instancePath+"/resources/" + i1+"/source/file", texts[34]);
+if(isString(data18)){
+if(isLonger(data18, 4096)){
+return refuse(validate21, instancePath+"/resources/" + i1+"/source/file", 33);
 }
 }
 else {
-return refuse(validate21, instancePath+"/resources/" + i1+"/source/file", texts[1]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/source/file", 1);
 }
 }
 var valid8 = _errs46 === errors;
@@ -5287,17 +5566,17 @@ if(valid8){
 if(data17.line !== undefined){
 let data19 = data17.line;
 const _errs48 = errors;
-if(!(((typeof data19 == "number") && (!(data19 % 1) && !isNaN(data19))) && (isFinite(data19)))){
-return refuse(validate21, instancePath+"/resources/" + i1+"/source/line", texts[3]);
+if(!(isInteger(data19))){
+return refuse(validate21, instancePath+"/resources/" + i1+"/source/line", 3);
 }
 if(errors === _errs48){
-if((typeof data19 == "number") && (isFinite(data19))){
+if(isNumber(data19)){
 if(data19 > 9007199254740991 || isNaN(data19)){
-return refuse(validate21, instancePath+"/resources/" + i1+"/source/line", texts[4]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/source/line", 4);
 }
 else {
 if(data19 < 1 || isNaN(data19)){
-return refuse(validate21, instancePath+"/resources/" + i1+"/source/line", texts[5]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/source/line", 5);
 }
 }
 }
@@ -5311,17 +5590,17 @@ if(valid8){
 if(data17.column !== undefined){
 let data20 = data17.column;
 const _errs50 = errors;
-if(!(((typeof data20 == "number") && (!(data20 % 1) && !isNaN(data20))) && (isFinite(data20)))){
-return refuse(validate21, instancePath+"/resources/" + i1+"/source/column", texts[3]);
+if(!(isInteger(data20))){
+return refuse(validate21, instancePath+"/resources/" + i1+"/source/column", 3);
 }
 if(errors === _errs50){
-if((typeof data20 == "number") && (isFinite(data20))){
+if(isNumber(data20)){
 if(data20 > 9007199254740991 || isNaN(data20)){
-return refuse(validate21, instancePath+"/resources/" + i1+"/source/column", texts[4]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/source/column", 4);
 }
 else {
 if(data20 < 1 || isNaN(data20)){
-return refuse(validate21, instancePath+"/resources/" + i1+"/source/column", texts[5]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/source/column", 5);
 }
 }
 }
@@ -5337,7 +5616,7 @@ var valid8 = true;
 }
 }
 else {
-return refuse(validate21, instancePath+"/resources/" + i1+"/source", texts[15]);
+return refuse(validate21, instancePath+"/resources/" + i1+"/source", 18);
 }
 }
 var valid4 = _errs43 === errors;
@@ -5357,7 +5636,7 @@ var valid4 = true;
 }
 }
 else {
-return refuse(validate21, instancePath+"/resources/" + i1, texts[15]);
+return refuse(validate21, instancePath+"/resources/" + i1, 18);
 }
 }
 var valid3 = _errs18 === errors;
@@ -5368,7 +5647,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+"/resources", texts[11]);
+return refuse(validate21, instancePath+"/resources", 14);
 }
 }
 var valid0 = _errs16 === errors;
@@ -5381,9 +5660,9 @@ if(data.elsewhere !== undefined){
 let data21 = data.elsewhere;
 const _errs52 = errors;
 if(errors === _errs52){
-if(Array.isArray(data21)){
+if(isArray(data21)){
 if(data21.length > 20000){
-return refuse(validate21, instancePath+"/elsewhere", texts[51]);
+return refuse(validate21, instancePath+"/elsewhere", 61);
 }
 else {
 var valid9 = true;
@@ -5401,7 +5680,7 @@ else {
 const _errs56 = errors;
 for(const key5 in data22){
 if(!((key5 === "id") || (key5 === "instance"))){
-return refuse(validate21, instancePath+"/elsewhere/" + i3, texts[0]);
+return refuse(validate21, instancePath+"/elsewhere/" + i3, 0);
 break;
 }
 }
@@ -5410,18 +5689,18 @@ if(data22.id !== undefined){
 let data23 = data22.id;
 const _errs57 = errors;
 if(errors === _errs57){
-if(typeof data23 === "string"){
-if(data23.length > 4200 && [...data23].length > 4200){
-return refuse(validate21, instancePath+"/elsewhere/" + i3+"/id", texts[52]);
+if(isString(data23)){
+if(isLonger(data23, 4200)){
+return refuse(validate21, instancePath+"/elsewhere/" + i3+"/id", 63);
 }
 else {
 if(data23.length < 6 && [...data23].length < 3){
-return refuse(validate21, instancePath+"/elsewhere/" + i3+"/id", texts[53]);
+return refuse(validate21, instancePath+"/elsewhere/" + i3+"/id", 64);
 }
 }
 }
 else {
-return refuse(validate21, instancePath+"/elsewhere/" + i3+"/id", texts[1]);
+return refuse(validate21, instancePath+"/elsewhere/" + i3+"/id", 1);
 }
 }
 var valid10 = _errs57 === errors;
@@ -5434,13 +5713,13 @@ if(data22.instance !== undefined){
 let data24 = data22.instance;
 const _errs59 = errors;
 if(errors === _errs59){
-if(typeof data24 === "string"){
-if(!pattern10.test(data24)){
-return refuse(validate21, instancePath+"/elsewhere/" + i3+"/instance", "must match pattern \""+"^[a-z][a-z0-9-]{0,62}(\\.[a-z][a-z0-9-]{0,40})?@[a-z0-9-]{1,63}$"+"\"");
+if(isString(data24)){
+if(!pattern11.test(data24)){
+return refuse(validate21, instancePath+"/elsewhere/" + i3+"/instance", 22);
 }
 }
 else {
-return refuse(validate21, instancePath+"/elsewhere/" + i3+"/instance", texts[1]);
+return refuse(validate21, instancePath+"/elsewhere/" + i3+"/instance", 1);
 }
 }
 var valid10 = _errs59 === errors;
@@ -5453,7 +5732,7 @@ var valid10 = true;
 }
 }
 else {
-return refuse(validate21, instancePath+"/elsewhere/" + i3, texts[15]);
+return refuse(validate21, instancePath+"/elsewhere/" + i3, 18);
 }
 }
 var valid9 = _errs54 === errors;
@@ -5464,7 +5743,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+"/elsewhere", texts[11]);
+return refuse(validate21, instancePath+"/elsewhere", 14);
 }
 }
 var valid0 = _errs52 === errors;
@@ -5477,13 +5756,13 @@ if(data.prepares !== undefined){
 let data25 = data.prepares;
 const _errs61 = errors;
 if(errors === _errs61){
-if(typeof data25 === "string"){
+if(isString(data25)){
 if(!pattern5.test(data25)){
-return refuse(validate21, instancePath+"/prepares", "must match pattern \""+"^[0-9a-f]{64}$"+"\"");
+return refuse(validate21, instancePath+"/prepares", 8);
 }
 }
 else {
-return refuse(validate21, instancePath+"/prepares", texts[1]);
+return refuse(validate21, instancePath+"/prepares", 1);
 }
 }
 var valid0 = _errs61 === errors;
@@ -5496,9 +5775,9 @@ if(data.secrets !== undefined){
 let data26 = data.secrets;
 const _errs63 = errors;
 if(errors === _errs63){
-if(Array.isArray(data26)){
+if(isArray(data26)){
 if(data26.length > 1000){
-return refuse(validate21, instancePath+"/secrets", texts[23]);
+return refuse(validate21, instancePath+"/secrets", 29);
 }
 else {
 var valid11 = true;
@@ -5516,7 +5795,7 @@ else {
 const _errs67 = errors;
 for(const key6 in data27){
 if(!((key6 === "name") || (key6 === "version"))){
-return refuse(validate21, instancePath+"/secrets/" + i4, texts[0]);
+return refuse(validate21, instancePath+"/secrets/" + i4, 0);
 break;
 }
 }
@@ -5525,18 +5804,18 @@ if(data27.name !== undefined){
 let data28 = data27.name;
 const _errs68 = errors;
 if(errors === _errs68){
-if(typeof data28 === "string"){
-if(!pattern12.test(data28)){
-return refuse(validate21, instancePath+"/secrets/" + i4+"/name", "must match pattern \""+"^[A-Za-z0-9._-]+(\\/[A-Za-z0-9._-]+)*$"+"\"");
+if(isString(data28)){
+if(!pattern13.test(data28)){
+return refuse(validate21, instancePath+"/secrets/" + i4+"/name", 24);
 }
 else {
-if(data28.length > 200 && [...data28].length > 200){
-return refuse(validate21, instancePath+"/secrets/" + i4+"/name", texts[20]);
+if(isLonger(data28, 200)){
+return refuse(validate21, instancePath+"/secrets/" + i4+"/name", 25);
 }
 }
 }
 else {
-return refuse(validate21, instancePath+"/secrets/" + i4+"/name", texts[1]);
+return refuse(validate21, instancePath+"/secrets/" + i4+"/name", 1);
 }
 }
 var valid12 = _errs68 === errors;
@@ -5548,17 +5827,17 @@ if(valid12){
 if(data27.version !== undefined){
 let data29 = data27.version;
 const _errs70 = errors;
-if(!(((typeof data29 == "number") && (!(data29 % 1) && !isNaN(data29))) && (isFinite(data29)))){
-return refuse(validate21, instancePath+"/secrets/" + i4+"/version", texts[3]);
+if(!(isInteger(data29))){
+return refuse(validate21, instancePath+"/secrets/" + i4+"/version", 3);
 }
 if(errors === _errs70){
-if((typeof data29 == "number") && (isFinite(data29))){
+if(isNumber(data29)){
 if(data29 > 9007199254740991 || isNaN(data29)){
-return refuse(validate21, instancePath+"/secrets/" + i4+"/version", texts[4]);
+return refuse(validate21, instancePath+"/secrets/" + i4+"/version", 4);
 }
 else {
 if(data29 < 1 || isNaN(data29)){
-return refuse(validate21, instancePath+"/secrets/" + i4+"/version", texts[5]);
+return refuse(validate21, instancePath+"/secrets/" + i4+"/version", 5);
 }
 }
 }
@@ -5573,7 +5852,7 @@ var valid12 = true;
 }
 }
 else {
-return refuse(validate21, instancePath+"/secrets/" + i4, texts[15]);
+return refuse(validate21, instancePath+"/secrets/" + i4, 18);
 }
 }
 var valid11 = _errs65 === errors;
@@ -5584,7 +5863,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+"/secrets", texts[11]);
+return refuse(validate21, instancePath+"/secrets", 14);
 }
 }
 var valid0 = _errs63 === errors;
@@ -5603,7 +5882,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate21, instancePath, texts[15]);
+return refuse(validate21, instancePath, 18);
 }
 }
 validate21.errors = vErrors;
@@ -5612,7 +5891,7 @@ return errors === 0;
 
 export const params_absent = validate24;
 const schema34 = {};
-const pattern35 = new RegExp("^\\/([^/\\0]+(\\/[^/\\0]+)*)?$", "u");
+const pattern38 = new RegExp("^\\/([^/\\0]+(\\/[^/\\0]+)*)?$", "u");
 
 function validate24(data, {instancePath=""}={}){
 let vErrors = null;
@@ -5627,49 +5906,46 @@ if((data.path === undefined) && (missing0 = "path")){
 return refuse(validate24, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
 if(!((key0 === "path") || (key0 === "recursive"))){
-return refuse(validate24, instancePath, texts[0]);
+return refuse(validate24, instancePath, 0);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.path !== undefined){
 let data0 = data.path;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern35.test(data0)){
-return refuse(validate24, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(true){
+if(isString(data0)){
+if(!pattern38.test(data0)){
+return refuse(validate24, instancePath+"/path", 65);
 }
 else {
-if(data0.length > 4096 && [...data0].length > 4096){
-return refuse(validate24, instancePath+"/path", texts[34]);
+if(isLonger(data0, 4096)){
+return refuse(validate24, instancePath+"/path", 33);
 }
 }
 }
 else {
-return refuse(validate24, instancePath+"/path", texts[1]);
+return refuse(validate24, instancePath+"/path", 1);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-const _errs4 = errors;
 if(typeof data.recursive !== "boolean"){
-return refuse(validate24, instancePath+"/recursive", texts[22]);
+return refuse(validate24, instancePath+"/recursive", 28);
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 }
 }
 }
 }
 else {
-return refuse(validate24, instancePath, texts[15]);
+return refuse(validate24, instancePath, 18);
 }
 }
 validate24.errors = vErrors;
@@ -5678,7 +5954,7 @@ return errors === 0;
 
 export const params_alternatives = validate25;
 const schema35 = {};
-const pattern36 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._+-]*$", "u");
+const pattern39 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._+-]*$", "u");
 
 function validate25(data, {instancePath=""}={}){
 let vErrors = null;
@@ -5690,33 +5966,31 @@ if(((data.name === undefined) && (missing0 = "name")) || ((data.path === undefin
 return refuse(validate25, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
 if(!((key0 === "name") || (key0 === "path"))){
-return refuse(validate25, instancePath, texts[0]);
+return refuse(validate25, instancePath, 0);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.name !== undefined){
 let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern36.test(data0)){
-return refuse(validate25, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9._+-]*$"+"\"");
+if(true){
+if(isString(data0)){
+if(!pattern39.test(data0)){
+return refuse(validate25, instancePath+"/name", 66);
 }
 else {
-if(data0.length > 100 && [...data0].length > 100){
-return refuse(validate25, instancePath+"/name", texts[54]);
+if(isLonger(data0, 100)){
+return refuse(validate25, instancePath+"/name", 67);
 }
 }
 }
 else {
-return refuse(validate25, instancePath+"/name", texts[1]);
+return refuse(validate25, instancePath+"/name", 1);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -5724,23 +5998,22 @@ var valid0 = true;
 if(valid0){
 if(data.path !== undefined){
 let data1 = data.path;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern35.test(data1)){
-return refuse(validate25, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(true){
+if(isString(data1)){
+if(!pattern38.test(data1)){
+return refuse(validate25, instancePath+"/path", 65);
 }
 else {
-if(data1.length > 4096 && [...data1].length > 4096){
-return refuse(validate25, instancePath+"/path", texts[34]);
+if(isLonger(data1, 4096)){
+return refuse(validate25, instancePath+"/path", 33);
 }
 }
 }
 else {
-return refuse(validate25, instancePath+"/path", texts[1]);
+return refuse(validate25, instancePath+"/path", 1);
 }
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -5750,7 +6023,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate25, instancePath, texts[15]);
+return refuse(validate25, instancePath, 18);
 }
 }
 validate25.errors = vErrors;
@@ -5759,10 +6032,10 @@ return errors === 0;
 
 export const params_aptRepository = validate26;
 const schema36 = {"properties":{"name":0,"uris":0,"suites":0,"components":0,"types":0,"architectures":0,"key":0,"keyFile":0,"trusted":0}};
-const pattern38 = new RegExp("^[a-z0-9][a-z0-9_-]{0,63}$", "u");
-const pattern39 = new RegExp("^(https?:\\/\\/[^\\s/@]+(\\/\\S*)?|file:\\/\\S*)$", "u");
-const pattern40 = new RegExp("^[A-Za-z0-9._/+~:-]+$", "u");
-const pattern43 = new RegExp("^\\s*-----BEGIN PGP PUBLIC KEY BLOCK-----\\r?\\n[\\s\\S]+-----END PGP PUBLIC KEY BLOCK-----\\s*$", "u");
+const pattern41 = new RegExp("^[a-z0-9][a-z0-9_-]{0,63}$", "u");
+const pattern42 = new RegExp("^(https?:\\/\\/[^\\s/@]+(\\/\\S*)?|file:\\/\\S*)$", "u");
+const pattern43 = new RegExp("^[A-Za-z0-9._/+~:-]+$", "u");
+const pattern46 = new RegExp("^\\s*-----BEGIN PGP PUBLIC KEY BLOCK-----\\r?\\n[\\s\\S]+-----END PGP PUBLIC KEY BLOCK-----\\s*$", "u");
 
 function validate26(data, {instancePath=""}={}){
 let vErrors = null;
@@ -5783,28 +6056,26 @@ if((((data.name === undefined) && (missing0 = "name")) || ((data.uris === undefi
 return refuse(validate26, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
 if(!(func1.call(schema36.properties, key0))){
-return refuse(validate26, instancePath, texts[0]);
+return refuse(validate26, instancePath, 0);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.name !== undefined){
 let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern38.test(data0)){
-return refuse(validate26, instancePath+"/name", "must match pattern \""+"^[a-z0-9][a-z0-9_-]{0,63}$"+"\"");
+if(true){
+if(isString(data0)){
+if(!pattern41.test(data0)){
+return refuse(validate26, instancePath+"/name", 68);
 }
 }
 else {
-return refuse(validate26, instancePath+"/name", texts[1]);
+return refuse(validate26, instancePath+"/name", 1);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -5812,38 +6083,36 @@ var valid0 = true;
 if(valid0){
 if(data.uris !== undefined){
 let data1 = data.uris;
-const _errs4 = errors;
-if(errors === _errs4){
-if(Array.isArray(data1)){
+if(true){
+if(isArray(data1)){
 if(data1.length > 20){
-return refuse(validate26, instancePath+"/uris", texts[55]);
+return refuse(validate26, instancePath+"/uris", 69);
 }
 else {
 if(data1.length < 1){
-return refuse(validate26, instancePath+"/uris", texts[28]);
+return refuse(validate26, instancePath+"/uris", 36);
 }
 else {
 var valid1 = true;
 const len0 = data1.length;
 for(let i0=0; i0<len0; i0++){
 let data2 = data1[i0];
-const _errs6 = errors;
-if(errors === _errs6){
-if(typeof data2 === "string"){
-if(!pattern39.test(data2)){
-return refuse(validate26, instancePath+"/uris/" + i0, "must match pattern \""+"^(https?:\\/\\/[^\\s/@]+(\\/\\S*)?|file:\\/\\S*)$"+"\"");
+if(true){
+if(isString(data2)){
+if(!pattern42.test(data2)){
+return refuse(validate26, instancePath+"/uris/" + i0, 70);
 }
 else {
-if(data2.length > 1024 && [...data2].length > 1024){
-return refuse(validate26, instancePath+"/uris/" + i0, texts[38]);
+if(isLonger(data2, 1024)){
+return refuse(validate26, instancePath+"/uris/" + i0, 46);
 }
 }
 }
 else {
-return refuse(validate26, instancePath+"/uris/" + i0, texts[1]);
+return refuse(validate26, instancePath+"/uris/" + i0, 1);
 }
 }
-var valid1 = _errs6 === errors;
+var valid1 = true;
 if(!valid1){
 break;
 }
@@ -5852,10 +6121,10 @@ break;
 }
 }
 else {
-return refuse(validate26, instancePath+"/uris", texts[11]);
+return refuse(validate26, instancePath+"/uris", 14);
 }
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -5863,38 +6132,36 @@ var valid0 = true;
 if(valid0){
 if(data.suites !== undefined){
 let data3 = data.suites;
-const _errs8 = errors;
-if(errors === _errs8){
-if(Array.isArray(data3)){
+if(true){
+if(isArray(data3)){
 if(data3.length > 20){
-return refuse(validate26, instancePath+"/suites", texts[55]);
+return refuse(validate26, instancePath+"/suites", 69);
 }
 else {
 if(data3.length < 1){
-return refuse(validate26, instancePath+"/suites", texts[28]);
+return refuse(validate26, instancePath+"/suites", 36);
 }
 else {
 var valid2 = true;
 const len1 = data3.length;
 for(let i1=0; i1<len1; i1++){
 let data4 = data3[i1];
-const _errs10 = errors;
-if(errors === _errs10){
-if(typeof data4 === "string"){
-if(!pattern40.test(data4)){
-return refuse(validate26, instancePath+"/suites/" + i1, "must match pattern \""+"^[A-Za-z0-9._/+~:-]+$"+"\"");
+if(true){
+if(isString(data4)){
+if(!pattern43.test(data4)){
+return refuse(validate26, instancePath+"/suites/" + i1, 71);
 }
 else {
-if(data4.length > 200 && [...data4].length > 200){
-return refuse(validate26, instancePath+"/suites/" + i1, texts[20]);
+if(isLonger(data4, 200)){
+return refuse(validate26, instancePath+"/suites/" + i1, 25);
 }
 }
 }
 else {
-return refuse(validate26, instancePath+"/suites/" + i1, texts[1]);
+return refuse(validate26, instancePath+"/suites/" + i1, 1);
 }
 }
-var valid2 = _errs10 === errors;
+var valid2 = true;
 if(!valid2){
 break;
 }
@@ -5903,44 +6170,42 @@ break;
 }
 }
 else {
-return refuse(validate26, instancePath+"/suites", texts[11]);
+return refuse(validate26, instancePath+"/suites", 14);
 }
 }
-var valid0 = _errs8 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 let data5 = data.components;
-const _errs12 = errors;
-if(errors === _errs12){
-if(Array.isArray(data5)){
+if(true){
+if(isArray(data5)){
 if(data5.length > 50){
-return refuse(validate26, instancePath+"/components", texts[56]);
+return refuse(validate26, instancePath+"/components", 72);
 }
 else {
 var valid3 = true;
 const len2 = data5.length;
 for(let i2=0; i2<len2; i2++){
 let data6 = data5[i2];
-const _errs14 = errors;
-if(errors === _errs14){
-if(typeof data6 === "string"){
-if(!pattern40.test(data6)){
-return refuse(validate26, instancePath+"/components/" + i2, "must match pattern \""+"^[A-Za-z0-9._/+~:-]+$"+"\"");
+if(true){
+if(isString(data6)){
+if(!pattern43.test(data6)){
+return refuse(validate26, instancePath+"/components/" + i2, 71);
 }
 else {
-if(data6.length > 200 && [...data6].length > 200){
-return refuse(validate26, instancePath+"/components/" + i2, texts[20]);
+if(isLonger(data6, 200)){
+return refuse(validate26, instancePath+"/components/" + i2, 25);
 }
 }
 }
 else {
-return refuse(validate26, instancePath+"/components/" + i2, texts[1]);
+return refuse(validate26, instancePath+"/components/" + i2, 1);
 }
 }
-var valid3 = _errs14 === errors;
+var valid3 = true;
 if(!valid3){
 break;
 }
@@ -5948,31 +6213,29 @@ break;
 }
 }
 else {
-return refuse(validate26, instancePath+"/components", texts[11]);
+return refuse(validate26, instancePath+"/components", 14);
 }
 }
-var valid0 = _errs12 === errors;
+var valid0 = true;
 if(valid0){
 let data7 = data.types;
-const _errs16 = errors;
-if(errors === _errs16){
-if(Array.isArray(data7)){
+if(true){
+if(isArray(data7)){
 if(data7.length < 1){
-return refuse(validate26, instancePath+"/types", texts[28]);
+return refuse(validate26, instancePath+"/types", 36);
 }
 else {
 var valid4 = true;
 const len3 = data7.length;
 for(let i3=0; i3<len3; i3++){
 let data8 = data7[i3];
-const _errs18 = errors;
-if(typeof data8 !== "string"){
-return refuse(validate26, instancePath+"/types/" + i3, texts[1]);
+if(!isString(data8)){
+return refuse(validate26, instancePath+"/types/" + i3, 1);
 }
 if(!((data8 === "deb") || (data8 === "deb-src"))){
-return refuse(validate26, instancePath+"/types/" + i3, texts[35]);
+return refuse(validate26, instancePath+"/types/" + i3, 43);
 }
-var valid4 = _errs18 === errors;
+var valid4 = true;
 if(!valid4){
 break;
 }
@@ -5980,40 +6243,38 @@ break;
 }
 }
 else {
-return refuse(validate26, instancePath+"/types", texts[11]);
+return refuse(validate26, instancePath+"/types", 14);
 }
 }
-var valid0 = _errs16 === errors;
+var valid0 = true;
 if(valid0){
 let data9 = data.architectures;
-const _errs20 = errors;
-if(errors === _errs20){
-if(Array.isArray(data9)){
+if(true){
+if(isArray(data9)){
 if(data9.length > 20){
-return refuse(validate26, instancePath+"/architectures", texts[55]);
+return refuse(validate26, instancePath+"/architectures", 69);
 }
 else {
 var valid5 = true;
 const len4 = data9.length;
 for(let i4=0; i4<len4; i4++){
 let data10 = data9[i4];
-const _errs22 = errors;
-if(errors === _errs22){
-if(typeof data10 === "string"){
-if(!pattern40.test(data10)){
-return refuse(validate26, instancePath+"/architectures/" + i4, "must match pattern \""+"^[A-Za-z0-9._/+~:-]+$"+"\"");
+if(true){
+if(isString(data10)){
+if(!pattern43.test(data10)){
+return refuse(validate26, instancePath+"/architectures/" + i4, 71);
 }
 else {
-if(data10.length > 200 && [...data10].length > 200){
-return refuse(validate26, instancePath+"/architectures/" + i4, texts[20]);
+if(isLonger(data10, 200)){
+return refuse(validate26, instancePath+"/architectures/" + i4, 25);
 }
 }
 }
 else {
-return refuse(validate26, instancePath+"/architectures/" + i4, texts[1]);
+return refuse(validate26, instancePath+"/architectures/" + i4, 1);
 }
 }
-var valid5 = _errs22 === errors;
+var valid5 = true;
 if(!valid5){
 break;
 }
@@ -6021,30 +6282,29 @@ break;
 }
 }
 else {
-return refuse(validate26, instancePath+"/architectures", texts[11]);
+return refuse(validate26, instancePath+"/architectures", 14);
 }
 }
-var valid0 = _errs20 === errors;
+var valid0 = true;
 if(valid0){
 if(data.key !== undefined){
 let data11 = data.key;
-const _errs24 = errors;
-if(errors === _errs24){
-if(typeof data11 === "string"){
-if(!pattern43.test(data11)){
-return refuse(validate26, instancePath+"/key", "must match pattern \""+"^\\s*-----BEGIN PGP PUBLIC KEY BLOCK-----\\r?\\n[\\s\\S]+-----END PGP PUBLIC KEY BLOCK-----\\s*$"+"\"");
+if(true){
+if(isString(data11)){
+if(!pattern46.test(data11)){
+return refuse(validate26, instancePath+"/key", 73);
 }
 else {
-if(data11.length > 200000 && [...data11].length > 200000){
-return refuse(validate26, instancePath+"/key", texts[57]);
+if(isLonger(data11, 200000)){
+return refuse(validate26, instancePath+"/key", 74);
 }
 }
 }
 else {
-return refuse(validate26, instancePath+"/key", texts[1]);
+return refuse(validate26, instancePath+"/key", 1);
 }
 }
-var valid0 = _errs24 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -6052,23 +6312,22 @@ var valid0 = true;
 if(valid0){
 if(data.keyFile !== undefined){
 let data12 = data.keyFile;
-const _errs26 = errors;
-if(errors === _errs26){
-if(typeof data12 === "string"){
-if(!pattern35.test(data12)){
-return refuse(validate26, instancePath+"/keyFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(true){
+if(isString(data12)){
+if(!pattern38.test(data12)){
+return refuse(validate26, instancePath+"/keyFile", 65);
 }
 else {
-if(data12.length > 4096 && [...data12].length > 4096){
-return refuse(validate26, instancePath+"/keyFile", texts[34]);
+if(isLonger(data12, 4096)){
+return refuse(validate26, instancePath+"/keyFile", 33);
 }
 }
 }
 else {
-return refuse(validate26, instancePath+"/keyFile", texts[1]);
+return refuse(validate26, instancePath+"/keyFile", 1);
 }
 }
-var valid0 = _errs26 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -6076,14 +6335,13 @@ var valid0 = true;
 if(valid0){
 if(data.trusted !== undefined){
 let data13 = data.trusted;
-const _errs28 = errors;
 if(typeof data13 !== "boolean"){
-return refuse(validate26, instancePath+"/trusted", texts[22]);
+return refuse(validate26, instancePath+"/trusted", 28);
 }
 if(true !== data13){
-return refuse(validate26, instancePath+"/trusted", texts[2]);
+return refuse(validate26, instancePath+"/trusted", 2);
 }
-var valid0 = _errs28 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -6100,7 +6358,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate26, instancePath, texts[15]);
+return refuse(validate26, instancePath, 18);
 }
 }
 validate26.errors = vErrors;
@@ -6109,10 +6367,10 @@ return errors === 0;
 
 export const params_artifact = validate27;
 const schema37 = {"properties":{"path":0,"version":0,"sha256":0,"url":0,"headers":0,"format":0,"as":0,"mode":0,"strip":0,"link":0,"keep":0,"previous":0,"owner":0,"group":0,"setuid":0,"maxBytes":0,"maxEntries":0,"timeoutMs":0}};
-const pattern46 = new RegExp("^[A-Za-z0-9_][A-Za-z0-9._+~-]*$", "u");
-const pattern48 = new RegExp("^https?:\\/\\/[^\\s/@]+\\/\\S*$", "u");
-const pattern49 = new RegExp("^[A-Za-z0-9-]{1,100}$", "u");
-const pattern52 = new RegExp("^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$", "u");
+const pattern49 = new RegExp("^[A-Za-z0-9_][A-Za-z0-9._+~-]*$", "u");
+const pattern51 = new RegExp("^https?:\\/\\/[^\\s/@]+\\/\\S*$", "u");
+const pattern52 = new RegExp("^[A-Za-z0-9-]{1,100}$", "u");
+const pattern55 = new RegExp("^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$", "u");
 
 function validate27(data, {instancePath=""}={}){
 let vErrors = null;
@@ -6163,7 +6421,7 @@ else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!(func1.call(schema37.properties, key0))){
-return refuse(validate27, instancePath, texts[0]);
+return refuse(validate27, instancePath, 0);
 break;
 }
 }
@@ -6172,18 +6430,18 @@ if(data.path !== undefined){
 let data0 = data.path;
 const _errs2 = errors;
 if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern35.test(data0)){
-return refuse(validate27, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(isString(data0)){
+if(!pattern38.test(data0)){
+return refuse(validate27, instancePath+"/path", 65);
 }
 else {
-if(data0.length > 4096 && [...data0].length > 4096){
-return refuse(validate27, instancePath+"/path", texts[34]);
+if(isLonger(data0, 4096)){
+return refuse(validate27, instancePath+"/path", 33);
 }
 }
 }
 else {
-return refuse(validate27, instancePath+"/path", texts[1]);
+return refuse(validate27, instancePath+"/path", 1);
 }
 }
 var valid0 = _errs2 === errors;
@@ -6196,18 +6454,18 @@ if(data.version !== undefined){
 let data1 = data.version;
 const _errs4 = errors;
 if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern46.test(data1)){
-return refuse(validate27, instancePath+"/version", "must match pattern \""+"^[A-Za-z0-9_][A-Za-z0-9._+~-]*$"+"\"");
+if(isString(data1)){
+if(!pattern49.test(data1)){
+return refuse(validate27, instancePath+"/version", 75);
 }
 else {
-if(data1.length > 200 && [...data1].length > 200){
-return refuse(validate27, instancePath+"/version", texts[20]);
+if(isLonger(data1, 200)){
+return refuse(validate27, instancePath+"/version", 25);
 }
 }
 }
 else {
-return refuse(validate27, instancePath+"/version", texts[1]);
+return refuse(validate27, instancePath+"/version", 1);
 }
 }
 var valid0 = _errs4 === errors;
@@ -6220,13 +6478,13 @@ if(data.sha256 !== undefined){
 let data2 = data.sha256;
 const _errs6 = errors;
 if(errors === _errs6){
-if(typeof data2 === "string"){
+if(isString(data2)){
 if(!pattern5.test(data2)){
-return refuse(validate27, instancePath+"/sha256", "must match pattern \""+"^[0-9a-f]{64}$"+"\"");
+return refuse(validate27, instancePath+"/sha256", 8);
 }
 }
 else {
-return refuse(validate27, instancePath+"/sha256", texts[1]);
+return refuse(validate27, instancePath+"/sha256", 1);
 }
 }
 var valid0 = _errs6 === errors;
@@ -6239,18 +6497,18 @@ if(data.url !== undefined){
 let data3 = data.url;
 const _errs8 = errors;
 if(errors === _errs8){
-if(typeof data3 === "string"){
-if(!pattern48.test(data3)){
-return refuse(validate27, instancePath+"/url", "must match pattern \""+"^https?:\\/\\/[^\\s/@]+\\/\\S*$"+"\"");
+if(isString(data3)){
+if(!pattern51.test(data3)){
+return refuse(validate27, instancePath+"/url", 76);
 }
 else {
-if(data3.length > 4096 && [...data3].length > 4096){
-return refuse(validate27, instancePath+"/url", texts[34]);
+if(isLonger(data3, 4096)){
+return refuse(validate27, instancePath+"/url", 33);
 }
 }
 }
 else {
-return refuse(validate27, instancePath+"/url", texts[1]);
+return refuse(validate27, instancePath+"/url", 1);
 }
 }
 var valid0 = _errs8 === errors;
@@ -6266,20 +6524,20 @@ if(isTable(data4)){
 for(const key1 in data4){
 const _errs12 = errors;
 if(errors === _errs12){
-if(typeof key1 === "string"){
-if(!pattern49.test(key1)){
-vErrors = noted(vErrors, instancePath+"/headers", "must match pattern \""+"^[A-Za-z0-9-]{1,100}$"+"\"");
+if(isString(key1)){
+if(!pattern52.test(key1)){
+vErrors = noted(vErrors, instancePath+"/headers", 77);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+"/headers", texts[1]);
+vErrors = noted(vErrors, instancePath+"/headers", 1);
 errors++;
 }
 }
 var valid1 = _errs12 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+"/headers", texts[50]);
+vErrors = noted(vErrors, instancePath+"/headers", 59);
 errors++;
 validate27.errors = vErrors;
 return false;
@@ -6291,13 +6549,13 @@ for(const key2 in data4){
 let data5 = data4[key2];
 const _errs15 = errors;
 if(errors === _errs15){
-if(typeof data5 === "string"){
-if(data5.length > 8192 && [...data5].length > 8192){
-return refuse(validate27, instancePath+"/headers/" + key2.replace(/[~/]/g, escaped), texts[47]);
+if(isString(data5)){
+if(isLonger(data5, 8192)){
+return refuse(validate27, instancePath+"/headers/" + key2.replace(/[~/]/g, escaped), 56);
 }
 }
 else {
-return refuse(validate27, instancePath+"/headers/" + key2.replace(/[~/]/g, escaped), texts[1]);
+return refuse(validate27, instancePath+"/headers/" + key2.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid2 = _errs15 === errors;
@@ -6308,7 +6566,7 @@ break;
 }
 }
 else {
-return refuse(validate27, instancePath+"/headers", texts[15]);
+return refuse(validate27, instancePath+"/headers", 18);
 }
 }
 var valid0 = _errs10 === errors;
@@ -6316,11 +6574,11 @@ if(valid0){
 if(data.format !== undefined){
 let data6 = data.format;
 const _errs17 = errors;
-if(typeof data6 !== "string"){
-return refuse(validate27, instancePath+"/format", texts[1]);
+if(!isString(data6)){
+return refuse(validate27, instancePath+"/format", 1);
 }
 if(!(((((((data6 === "tar") || (data6 === "tar.gz")) || (data6 === "tar.xz")) || (data6 === "tar.zst")) || (data6 === "zip")) || (data6 === "deb")) || (data6 === "file"))){
-return refuse(validate27, instancePath+"/format", texts[35]);
+return refuse(validate27, instancePath+"/format", 43);
 }
 var valid0 = _errs17 === errors;
 }
@@ -6332,18 +6590,18 @@ if(data.as !== undefined){
 let data7 = data.as;
 const _errs19 = errors;
 if(errors === _errs19){
-if(typeof data7 === "string"){
-if(!pattern46.test(data7)){
-return refuse(validate27, instancePath+"/as", "must match pattern \""+"^[A-Za-z0-9_][A-Za-z0-9._+~-]*$"+"\"");
+if(isString(data7)){
+if(!pattern49.test(data7)){
+return refuse(validate27, instancePath+"/as", 75);
 }
 else {
-if(data7.length > 200 && [...data7].length > 200){
-return refuse(validate27, instancePath+"/as", texts[20]);
+if(isLonger(data7, 200)){
+return refuse(validate27, instancePath+"/as", 25);
 }
 }
 }
 else {
-return refuse(validate27, instancePath+"/as", texts[1]);
+return refuse(validate27, instancePath+"/as", 1);
 }
 }
 var valid0 = _errs19 === errors;
@@ -6354,17 +6612,17 @@ var valid0 = true;
 if(valid0){
 let data8 = data.mode;
 const _errs21 = errors;
-if(!(((typeof data8 == "number") && (!(data8 % 1) && !isNaN(data8))) && (isFinite(data8)))){
-return refuse(validate27, instancePath+"/mode", texts[3]);
+if(!(isInteger(data8))){
+return refuse(validate27, instancePath+"/mode", 3);
 }
 if(errors === _errs21){
-if((typeof data8 == "number") && (isFinite(data8))){
+if(isNumber(data8)){
 if(data8 > 4095 || isNaN(data8)){
-return refuse(validate27, instancePath+"/mode", texts[58]);
+return refuse(validate27, instancePath+"/mode", 78);
 }
 else {
 if(data8 < 0 || isNaN(data8)){
-return refuse(validate27, instancePath+"/mode", texts[6]);
+return refuse(validate27, instancePath+"/mode", 7);
 }
 }
 }
@@ -6373,17 +6631,17 @@ var valid0 = _errs21 === errors;
 if(valid0){
 let data9 = data.strip;
 const _errs23 = errors;
-if(!(((typeof data9 == "number") && (!(data9 % 1) && !isNaN(data9))) && (isFinite(data9)))){
-return refuse(validate27, instancePath+"/strip", texts[3]);
+if(!(isInteger(data9))){
+return refuse(validate27, instancePath+"/strip", 3);
 }
 if(errors === _errs23){
-if((typeof data9 == "number") && (isFinite(data9))){
+if(isNumber(data9)){
 if(data9 > 10 || isNaN(data9)){
-return refuse(validate27, instancePath+"/strip", texts[59]);
+return refuse(validate27, instancePath+"/strip", 79);
 }
 else {
 if(data9 < 0 || isNaN(data9)){
-return refuse(validate27, instancePath+"/strip", texts[6]);
+return refuse(validate27, instancePath+"/strip", 7);
 }
 }
 }
@@ -6392,23 +6650,23 @@ var valid0 = _errs23 === errors;
 if(valid0){
 const _errs25 = errors;
 if(typeof data.link !== "boolean"){
-return refuse(validate27, instancePath+"/link", texts[22]);
+return refuse(validate27, instancePath+"/link", 28);
 }
 var valid0 = _errs25 === errors;
 if(valid0){
 let data11 = data.keep;
 const _errs27 = errors;
-if(!(((typeof data11 == "number") && (!(data11 % 1) && !isNaN(data11))) && (isFinite(data11)))){
-return refuse(validate27, instancePath+"/keep", texts[3]);
+if(!(isInteger(data11))){
+return refuse(validate27, instancePath+"/keep", 3);
 }
 if(errors === _errs27){
-if((typeof data11 == "number") && (isFinite(data11))){
+if(isNumber(data11)){
 if(data11 > 100 || isNaN(data11)){
-return refuse(validate27, instancePath+"/keep", texts[60]);
+return refuse(validate27, instancePath+"/keep", 80);
 }
 else {
 if(data11 < 1 || isNaN(data11)){
-return refuse(validate27, instancePath+"/keep", texts[5]);
+return refuse(validate27, instancePath+"/keep", 5);
 }
 }
 }
@@ -6418,9 +6676,9 @@ if(valid0){
 let data12 = data.previous;
 const _errs29 = errors;
 if(errors === _errs29){
-if(Array.isArray(data12)){
+if(isArray(data12)){
 if(data12.length > 100){
-return refuse(validate27, instancePath+"/previous", texts[61]);
+return refuse(validate27, instancePath+"/previous", 81);
 }
 else {
 var valid3 = true;
@@ -6429,13 +6687,13 @@ for(let i0=0; i0<len0; i0++){
 let data13 = data12[i0];
 const _errs31 = errors;
 if(errors === _errs31){
-if(typeof data13 === "string"){
+if(isString(data13)){
 if(!pattern5.test(data13)){
-return refuse(validate27, instancePath+"/previous/" + i0, "must match pattern \""+"^[0-9a-f]{64}$"+"\"");
+return refuse(validate27, instancePath+"/previous/" + i0, 8);
 }
 }
 else {
-return refuse(validate27, instancePath+"/previous/" + i0, texts[1]);
+return refuse(validate27, instancePath+"/previous/" + i0, 1);
 }
 }
 var valid3 = _errs31 === errors;
@@ -6446,7 +6704,7 @@ break;
 }
 }
 else {
-return refuse(validate27, instancePath+"/previous", texts[11]);
+return refuse(validate27, instancePath+"/previous", 14);
 }
 }
 var valid0 = _errs29 === errors;
@@ -6454,13 +6712,13 @@ if(valid0){
 let data14 = data.owner;
 const _errs33 = errors;
 if(errors === _errs33){
-if(typeof data14 === "string"){
-if(!pattern52.test(data14)){
-return refuse(validate27, instancePath+"/owner", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+if(isString(data14)){
+if(!pattern55.test(data14)){
+return refuse(validate27, instancePath+"/owner", 82);
 }
 }
 else {
-return refuse(validate27, instancePath+"/owner", texts[1]);
+return refuse(validate27, instancePath+"/owner", 1);
 }
 }
 var valid0 = _errs33 === errors;
@@ -6468,36 +6726,36 @@ if(valid0){
 let data15 = data.group;
 const _errs35 = errors;
 if(errors === _errs35){
-if(typeof data15 === "string"){
-if(!pattern52.test(data15)){
-return refuse(validate27, instancePath+"/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+if(isString(data15)){
+if(!pattern55.test(data15)){
+return refuse(validate27, instancePath+"/group", 82);
 }
 }
 else {
-return refuse(validate27, instancePath+"/group", texts[1]);
+return refuse(validate27, instancePath+"/group", 1);
 }
 }
 var valid0 = _errs35 === errors;
 if(valid0){
 const _errs37 = errors;
 if(typeof data.setuid !== "boolean"){
-return refuse(validate27, instancePath+"/setuid", texts[22]);
+return refuse(validate27, instancePath+"/setuid", 28);
 }
 var valid0 = _errs37 === errors;
 if(valid0){
 let data17 = data.maxBytes;
 const _errs39 = errors;
-if(!(((typeof data17 == "number") && (!(data17 % 1) && !isNaN(data17))) && (isFinite(data17)))){
-return refuse(validate27, instancePath+"/maxBytes", texts[3]);
+if(!(isInteger(data17))){
+return refuse(validate27, instancePath+"/maxBytes", 3);
 }
 if(errors === _errs39){
-if((typeof data17 == "number") && (isFinite(data17))){
+if(isNumber(data17)){
 if(data17 > 1099511627776 || isNaN(data17)){
-return refuse(validate27, instancePath+"/maxBytes", texts[62]);
+return refuse(validate27, instancePath+"/maxBytes", 83);
 }
 else {
 if(data17 < 1 || isNaN(data17)){
-return refuse(validate27, instancePath+"/maxBytes", texts[5]);
+return refuse(validate27, instancePath+"/maxBytes", 5);
 }
 }
 }
@@ -6506,17 +6764,17 @@ var valid0 = _errs39 === errors;
 if(valid0){
 let data18 = data.maxEntries;
 const _errs41 = errors;
-if(!(((typeof data18 == "number") && (!(data18 % 1) && !isNaN(data18))) && (isFinite(data18)))){
-return refuse(validate27, instancePath+"/maxEntries", texts[3]);
+if(!(isInteger(data18))){
+return refuse(validate27, instancePath+"/maxEntries", 3);
 }
 if(errors === _errs41){
-if((typeof data18 == "number") && (isFinite(data18))){
+if(isNumber(data18)){
 if(data18 > 1000000 || isNaN(data18)){
-return refuse(validate27, instancePath+"/maxEntries", texts[63]);
+return refuse(validate27, instancePath+"/maxEntries", 84);
 }
 else {
 if(data18 < 1 || isNaN(data18)){
-return refuse(validate27, instancePath+"/maxEntries", texts[5]);
+return refuse(validate27, instancePath+"/maxEntries", 5);
 }
 }
 }
@@ -6525,17 +6783,17 @@ var valid0 = _errs41 === errors;
 if(valid0){
 let data19 = data.timeoutMs;
 const _errs43 = errors;
-if(!(((typeof data19 == "number") && (!(data19 % 1) && !isNaN(data19))) && (isFinite(data19)))){
-return refuse(validate27, instancePath+"/timeoutMs", texts[3]);
+if(!(isInteger(data19))){
+return refuse(validate27, instancePath+"/timeoutMs", 3);
 }
 if(errors === _errs43){
-if((typeof data19 == "number") && (isFinite(data19))){
+if(isNumber(data19)){
 if(data19 > 86400000 || isNaN(data19)){
-return refuse(validate27, instancePath+"/timeoutMs", texts[44]);
+return refuse(validate27, instancePath+"/timeoutMs", 53);
 }
 else {
 if(data19 < 1000 || isNaN(data19)){
-return refuse(validate27, instancePath+"/timeoutMs", texts[13]);
+return refuse(validate27, instancePath+"/timeoutMs", 16);
 }
 }
 }
@@ -6562,7 +6820,7 @@ var valid0 = _errs43 === errors;
 }
 }
 else {
-return refuse(validate27, instancePath, texts[15]);
+return refuse(validate27, instancePath, 18);
 }
 }
 validate27.errors = vErrors;
@@ -6571,7 +6829,7 @@ return errors === 0;
 
 export const params_assert = validate28;
 const schema38 = {"properties":{"name":0,"command":0,"path":0,"fact":0,"equals":0,"atLeast":0,"atMost":0,"contains":0,"warning":0,"hint":0}};
-const pattern55 = new RegExp("^[a-zA-Z]\\w*(\\.\\w+)*$", "u");
+const pattern58 = new RegExp("^[a-zA-Z]\\w*(\\.\\w+)*$", "u");
 
 function validate28(data, {instancePath=""}={}){
 let vErrors = null;
@@ -6586,7 +6844,7 @@ else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!(func1.call(schema38.properties, key0))){
-return refuse(validate28, instancePath, texts[0]);
+return refuse(validate28, instancePath, 0);
 break;
 }
 }
@@ -6595,18 +6853,18 @@ if(data.name !== undefined){
 let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
-if(typeof data0 === "string"){
-if(data0.length > 200 && [...data0].length > 200){
-return refuse(validate28, instancePath+"/name", texts[20]);
+if(isString(data0)){
+if(isLonger(data0, 200)){
+return refuse(validate28, instancePath+"/name", 25);
 }
 else {
 if(data0.length < 1){
-return refuse(validate28, instancePath+"/name", texts[18]);
+return refuse(validate28, instancePath+"/name", 21);
 }
 }
 }
 else {
-return refuse(validate28, instancePath+"/name", texts[1]);
+return refuse(validate28, instancePath+"/name", 1);
 }
 }
 var valid0 = _errs2 === errors;
@@ -6619,13 +6877,13 @@ if(data.command !== undefined){
 let data1 = data.command;
 const _errs4 = errors;
 if(errors === _errs4){
-if(Array.isArray(data1)){
+if(isArray(data1)){
 if(data1.length > 256){
-return refuse(validate28, instancePath+"/command", texts[39]);
+return refuse(validate28, instancePath+"/command", 47);
 }
 else {
 if(data1.length < 1){
-return refuse(validate28, instancePath+"/command", texts[28]);
+return refuse(validate28, instancePath+"/command", 36);
 }
 else {
 var valid1 = true;
@@ -6634,13 +6892,13 @@ for(let i0=0; i0<len0; i0++){
 let data2 = data1[i0];
 const _errs6 = errors;
 if(errors === _errs6){
-if(typeof data2 === "string"){
-if(data2.length > 65536 && [...data2].length > 65536){
-return refuse(validate28, instancePath+"/command/" + i0, texts[21]);
+if(isString(data2)){
+if(isLonger(data2, 65536)){
+return refuse(validate28, instancePath+"/command/" + i0, 27);
 }
 }
 else {
-return refuse(validate28, instancePath+"/command/" + i0, texts[1]);
+return refuse(validate28, instancePath+"/command/" + i0, 1);
 }
 }
 var valid1 = _errs6 === errors;
@@ -6652,7 +6910,7 @@ break;
 }
 }
 else {
-return refuse(validate28, instancePath+"/command", texts[11]);
+return refuse(validate28, instancePath+"/command", 14);
 }
 }
 var valid0 = _errs4 === errors;
@@ -6665,18 +6923,18 @@ if(data.path !== undefined){
 let data3 = data.path;
 const _errs8 = errors;
 if(errors === _errs8){
-if(typeof data3 === "string"){
-if(!pattern35.test(data3)){
-return refuse(validate28, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(isString(data3)){
+if(!pattern38.test(data3)){
+return refuse(validate28, instancePath+"/path", 65);
 }
 else {
-if(data3.length > 4096 && [...data3].length > 4096){
-return refuse(validate28, instancePath+"/path", texts[34]);
+if(isLonger(data3, 4096)){
+return refuse(validate28, instancePath+"/path", 33);
 }
 }
 }
 else {
-return refuse(validate28, instancePath+"/path", texts[1]);
+return refuse(validate28, instancePath+"/path", 1);
 }
 }
 var valid0 = _errs8 === errors;
@@ -6689,18 +6947,18 @@ if(data.fact !== undefined){
 let data4 = data.fact;
 const _errs10 = errors;
 if(errors === _errs10){
-if(typeof data4 === "string"){
-if(!pattern55.test(data4)){
-return refuse(validate28, instancePath+"/fact", "must match pattern \""+"^[a-zA-Z]\\w*(\\.\\w+)*$"+"\"");
+if(isString(data4)){
+if(!pattern58.test(data4)){
+return refuse(validate28, instancePath+"/fact", 85);
 }
 else {
-if(data4.length > 256 && [...data4].length > 256){
-return refuse(validate28, instancePath+"/fact", texts[36]);
+if(isLonger(data4, 256)){
+return refuse(validate28, instancePath+"/fact", 44);
 }
 }
 }
 else {
-return refuse(validate28, instancePath+"/fact", texts[1]);
+return refuse(validate28, instancePath+"/fact", 1);
 }
 }
 var valid0 = _errs10 === errors;
@@ -6716,35 +6974,35 @@ const _errs13 = errors;
 let valid2 = false;
 const _errs14 = errors;
 if(errors === _errs14){
-if(typeof data5 === "string"){
-if(data5.length > 4096 && [...data5].length > 4096){
-vErrors = noted(vErrors, instancePath+"/equals", texts[34]);
+if(isString(data5)){
+if(isLonger(data5, 4096)){
+vErrors = noted(vErrors, instancePath+"/equals", 33);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+"/equals", texts[1]);
+vErrors = noted(vErrors, instancePath+"/equals", 1);
 errors++;
 }
 }
 var _valid0 = _errs14 === errors;
 valid2 = valid2 || _valid0;
 const _errs16 = errors;
-if(!((typeof data5 == "number") && (isFinite(data5)))){
-vErrors = noted(vErrors, instancePath+"/equals", texts[14]);
+if(!(isNumber(data5))){
+vErrors = noted(vErrors, instancePath+"/equals", 17);
 errors++;
 }
 var _valid0 = _errs16 === errors;
 valid2 = valid2 || _valid0;
 const _errs18 = errors;
 if(typeof data5 !== "boolean"){
-vErrors = noted(vErrors, instancePath+"/equals", texts[22]);
+vErrors = noted(vErrors, instancePath+"/equals", 28);
 errors++;
 }
 var _valid0 = _errs18 === errors;
 valid2 = valid2 || _valid0;
 if(!valid2){
-vErrors = noted(vErrors, instancePath+"/equals", texts[8]);
+vErrors = noted(vErrors, instancePath+"/equals", 10);
 errors++;
 validate28.errors = vErrors;
 return false;
@@ -6769,8 +7027,8 @@ if(valid0){
 if(data.atLeast !== undefined){
 let data6 = data.atLeast;
 const _errs20 = errors;
-if(!((typeof data6 == "number") && (isFinite(data6)))){
-return refuse(validate28, instancePath+"/atLeast", texts[14]);
+if(!(isNumber(data6))){
+return refuse(validate28, instancePath+"/atLeast", 17);
 }
 var valid0 = _errs20 === errors;
 }
@@ -6781,8 +7039,8 @@ if(valid0){
 if(data.atMost !== undefined){
 let data7 = data.atMost;
 const _errs22 = errors;
-if(!((typeof data7 == "number") && (isFinite(data7)))){
-return refuse(validate28, instancePath+"/atMost", texts[14]);
+if(!(isNumber(data7))){
+return refuse(validate28, instancePath+"/atMost", 17);
 }
 var valid0 = _errs22 === errors;
 }
@@ -6794,18 +7052,18 @@ if(data.contains !== undefined){
 let data8 = data.contains;
 const _errs24 = errors;
 if(errors === _errs24){
-if(typeof data8 === "string"){
-if(data8.length > 4096 && [...data8].length > 4096){
-return refuse(validate28, instancePath+"/contains", texts[34]);
+if(isString(data8)){
+if(isLonger(data8, 4096)){
+return refuse(validate28, instancePath+"/contains", 33);
 }
 else {
 if(data8.length < 1){
-return refuse(validate28, instancePath+"/contains", texts[18]);
+return refuse(validate28, instancePath+"/contains", 21);
 }
 }
 }
 else {
-return refuse(validate28, instancePath+"/contains", texts[1]);
+return refuse(validate28, instancePath+"/contains", 1);
 }
 }
 var valid0 = _errs24 === errors;
@@ -6818,18 +7076,18 @@ if(data.warning !== undefined){
 let data9 = data.warning;
 const _errs26 = errors;
 if(errors === _errs26){
-if(typeof data9 === "string"){
-if(data9.length > 500 && [...data9].length > 500){
-return refuse(validate28, instancePath+"/warning", texts[26]);
+if(isString(data9)){
+if(isLonger(data9, 500)){
+return refuse(validate28, instancePath+"/warning", 32);
 }
 else {
 if(data9.length < 1){
-return refuse(validate28, instancePath+"/warning", texts[18]);
+return refuse(validate28, instancePath+"/warning", 21);
 }
 }
 }
 else {
-return refuse(validate28, instancePath+"/warning", texts[1]);
+return refuse(validate28, instancePath+"/warning", 1);
 }
 }
 var valid0 = _errs26 === errors;
@@ -6842,18 +7100,18 @@ if(data.hint !== undefined){
 let data10 = data.hint;
 const _errs28 = errors;
 if(errors === _errs28){
-if(typeof data10 === "string"){
-if(data10.length > 1024 && [...data10].length > 1024){
-return refuse(validate28, instancePath+"/hint", texts[38]);
+if(isString(data10)){
+if(isLonger(data10, 1024)){
+return refuse(validate28, instancePath+"/hint", 46);
 }
 else {
 if(data10.length < 1){
-return refuse(validate28, instancePath+"/hint", texts[18]);
+return refuse(validate28, instancePath+"/hint", 21);
 }
 }
 }
 else {
-return refuse(validate28, instancePath+"/hint", texts[1]);
+return refuse(validate28, instancePath+"/hint", 1);
 }
 }
 var valid0 = _errs28 === errors;
@@ -6874,7 +7132,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate28, instancePath, texts[15]);
+return refuse(validate28, instancePath, 18);
 }
 }
 validate28.errors = vErrors;
@@ -6883,9 +7141,9 @@ return errors === 0;
 
 export const params_authorizedKey = validate29;
 const schema39 = {};
-const pattern56 = new RegExp("^[A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?$", "u");
-const pattern57 = new RegExp("^\\s*(ssh-(?:ed25519|rsa|dss)|ecdsa-sha2-nistp(?:256|384|521)|sk-(?:ssh-ed25519|ecdsa-sha2-nistp256)@openssh\\.com)[ \\t]+(AAAA[A-Za-z0-9+/]+={0,2})(?:[ \\t]+([^\\n\\r]*\\S))?\\s*$", "u");
-const pattern58 = new RegExp("^[^\\n\\r]*\\S$", "u");
+const pattern59 = new RegExp("^[A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?$", "u");
+const pattern60 = new RegExp("^\\s*(ssh-(?:ed25519|rsa|dss)|ecdsa-sha2-nistp(?:256|384|521)|sk-(?:ssh-ed25519|ecdsa-sha2-nistp256)@openssh\\.com)[ \\t]+(AAAA[A-Za-z0-9+/]+={0,2})(?:[ \\t]+([^\\n\\r]*\\S))?\\s*$", "u");
+const pattern61 = new RegExp("^[^\\n\\r]*\\S$", "u");
 
 function validate29(data, {instancePath=""}={}){
 let vErrors = null;
@@ -6897,28 +7155,26 @@ if(((data.user === undefined) && (missing0 = "user")) || ((data.key === undefine
 return refuse(validate29, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
 if(!((((key0 === "user") || (key0 === "key")) || (key0 === "options")) || (key0 === "exclusive"))){
-return refuse(validate29, instancePath, texts[0]);
+return refuse(validate29, instancePath, 0);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.user !== undefined){
 let data0 = data.user;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern56.test(data0)){
-return refuse(validate29, instancePath+"/user", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?$"+"\"");
+if(true){
+if(isString(data0)){
+if(!pattern59.test(data0)){
+return refuse(validate29, instancePath+"/user", 86);
 }
 }
 else {
-return refuse(validate29, instancePath+"/user", texts[1]);
+return refuse(validate29, instancePath+"/user", 1);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -6926,23 +7182,22 @@ var valid0 = true;
 if(valid0){
 if(data.key !== undefined){
 let data1 = data.key;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern57.test(data1)){
-return refuse(validate29, instancePath+"/key", "must match pattern \""+"^\\s*(ssh-(?:ed25519|rsa|dss)|ecdsa-sha2-nistp(?:256|384|521)|sk-(?:ssh-ed25519|ecdsa-sha2-nistp256)@openssh\\.com)[ \\t]+(AAAA[A-Za-z0-9+/]+={0,2})(?:[ \\t]+([^\\n\\r]*\\S))?\\s*$"+"\"");
+if(true){
+if(isString(data1)){
+if(!pattern60.test(data1)){
+return refuse(validate29, instancePath+"/key", 87);
 }
 else {
-if(data1.length > 20000 && [...data1].length > 20000){
-return refuse(validate29, instancePath+"/key", texts[64]);
+if(isLonger(data1, 20000)){
+return refuse(validate29, instancePath+"/key", 88);
 }
 }
 }
 else {
-return refuse(validate29, instancePath+"/key", texts[1]);
+return refuse(validate29, instancePath+"/key", 1);
 }
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -6950,23 +7205,22 @@ var valid0 = true;
 if(valid0){
 if(data.options !== undefined){
 let data2 = data.options;
-const _errs6 = errors;
-if(errors === _errs6){
-if(typeof data2 === "string"){
-if(!pattern58.test(data2)){
-return refuse(validate29, instancePath+"/options", "must match pattern \""+"^[^\\n\\r]*\\S$"+"\"");
+if(true){
+if(isString(data2)){
+if(!pattern61.test(data2)){
+return refuse(validate29, instancePath+"/options", 89);
 }
 else {
-if(data2.length > 5000 && [...data2].length > 5000){
-return refuse(validate29, instancePath+"/options", texts[65]);
+if(isLonger(data2, 5000)){
+return refuse(validate29, instancePath+"/options", 90);
 }
 }
 }
 else {
-return refuse(validate29, instancePath+"/options", texts[1]);
+return refuse(validate29, instancePath+"/options", 1);
 }
 }
-var valid0 = _errs6 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -6974,49 +7228,45 @@ var valid0 = true;
 if(valid0){
 if(data.exclusive !== undefined){
 let data3 = data.exclusive;
-const _errs8 = errors;
-if(errors === _errs8){
+if(true){
 if(isTable(data3)){
 if(data3.except === undefined){
 data3.except = [];
 }
-const _errs10 = errors;
 for(const key1 in data3){
 if(!(key1 === "except")){
-return refuse(validate29, instancePath+"/exclusive", texts[0]);
+return refuse(validate29, instancePath+"/exclusive", 0);
 break;
 }
 }
-if(_errs10 === errors){
+if(true){
 let data4 = data3.except;
-const _errs11 = errors;
-if(errors === _errs11){
-if(Array.isArray(data4)){
+if(true){
+if(isArray(data4)){
 if(data4.length > 100){
-return refuse(validate29, instancePath+"/exclusive/except", texts[61]);
+return refuse(validate29, instancePath+"/exclusive/except", 81);
 }
 else {
 var valid2 = true;
 const len0 = data4.length;
 for(let i0=0; i0<len0; i0++){
 let data5 = data4[i0];
-const _errs13 = errors;
-if(errors === _errs13){
-if(typeof data5 === "string"){
-if(!pattern57.test(data5)){
-return refuse(validate29, instancePath+"/exclusive/except/" + i0, "must match pattern \""+"^\\s*(ssh-(?:ed25519|rsa|dss)|ecdsa-sha2-nistp(?:256|384|521)|sk-(?:ssh-ed25519|ecdsa-sha2-nistp256)@openssh\\.com)[ \\t]+(AAAA[A-Za-z0-9+/]+={0,2})(?:[ \\t]+([^\\n\\r]*\\S))?\\s*$"+"\"");
+if(true){
+if(isString(data5)){
+if(!pattern60.test(data5)){
+return refuse(validate29, instancePath+"/exclusive/except/" + i0, 87);
 }
 else {
-if(data5.length > 20000 && [...data5].length > 20000){
-return refuse(validate29, instancePath+"/exclusive/except/" + i0, texts[64]);
+if(isLonger(data5, 20000)){
+return refuse(validate29, instancePath+"/exclusive/except/" + i0, 88);
 }
 }
 }
 else {
-return refuse(validate29, instancePath+"/exclusive/except/" + i0, texts[1]);
+return refuse(validate29, instancePath+"/exclusive/except/" + i0, 1);
 }
 }
-var valid2 = _errs13 === errors;
+var valid2 = true;
 if(!valid2){
 break;
 }
@@ -7024,16 +7274,16 @@ break;
 }
 }
 else {
-return refuse(validate29, instancePath+"/exclusive/except", texts[11]);
+return refuse(validate29, instancePath+"/exclusive/except", 14);
 }
 }
 }
 }
 else {
-return refuse(validate29, instancePath+"/exclusive", texts[15]);
+return refuse(validate29, instancePath+"/exclusive", 18);
 }
 }
-var valid0 = _errs8 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -7045,7 +7295,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate29, instancePath, texts[15]);
+return refuse(validate29, instancePath, 18);
 }
 }
 validate29.errors = vErrors;
@@ -7054,7 +7304,7 @@ return errors === 0;
 
 export const params_certificate = validate30;
 const schema40 = {"properties":{"path":0,"keyPath":0,"pair":0,"authority":0,"from":0,"trusted":0,"names":0,"usages":0,"keyType":0,"days":0,"renewDays":0,"ports":0,"owner":0,"group":0,"mode":0,"keyMode":0}};
-const pattern62 = new RegExp("^(\\*\\.)?[A-Za-z0-9_:]([A-Za-z0-9._:-]*[A-Za-z0-9])?$", "u");
+const pattern65 = new RegExp("^(\\*\\.)?[A-Za-z0-9_:]([A-Za-z0-9._:-]*[A-Za-z0-9])?$", "u");
 
 function validate30(data, {instancePath=""}={}){
 let vErrors = null;
@@ -7090,33 +7340,31 @@ if(((data.path === undefined) && (missing0 = "path")) || ((data.keyPath === unde
 return refuse(validate30, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
 if(!(func1.call(schema40.properties, key0))){
-return refuse(validate30, instancePath, texts[0]);
+return refuse(validate30, instancePath, 0);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.path !== undefined){
 let data0 = data.path;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern35.test(data0)){
-return refuse(validate30, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(true){
+if(isString(data0)){
+if(!pattern38.test(data0)){
+return refuse(validate30, instancePath+"/path", 65);
 }
 else {
-if(data0.length > 4096 && [...data0].length > 4096){
-return refuse(validate30, instancePath+"/path", texts[34]);
+if(isLonger(data0, 4096)){
+return refuse(validate30, instancePath+"/path", 33);
 }
 }
 }
 else {
-return refuse(validate30, instancePath+"/path", texts[1]);
+return refuse(validate30, instancePath+"/path", 1);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -7124,23 +7372,22 @@ var valid0 = true;
 if(valid0){
 if(data.keyPath !== undefined){
 let data1 = data.keyPath;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern35.test(data1)){
-return refuse(validate30, instancePath+"/keyPath", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(true){
+if(isString(data1)){
+if(!pattern38.test(data1)){
+return refuse(validate30, instancePath+"/keyPath", 65);
 }
 else {
-if(data1.length > 4096 && [...data1].length > 4096){
-return refuse(validate30, instancePath+"/keyPath", texts[34]);
+if(isLonger(data1, 4096)){
+return refuse(validate30, instancePath+"/keyPath", 33);
 }
 }
 }
 else {
-return refuse(validate30, instancePath+"/keyPath", texts[1]);
+return refuse(validate30, instancePath+"/keyPath", 1);
 }
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -7148,41 +7395,38 @@ var valid0 = true;
 if(valid0){
 if(data.pair !== undefined){
 let data2 = data.pair;
-const _errs6 = errors;
-if(errors === _errs6){
+if(true){
 if(isTable(data2)){
 let missing1;
 if(((data2.certificate === undefined) && (missing1 = "certificate")) || ((data2.key === undefined) && (missing1 = "key"))){
 return refuse(validate30, instancePath+"/pair", lacking(missing1));
 }
 else {
-const _errs8 = errors;
 for(const key1 in data2){
 if(!((key1 === "certificate") || (key1 === "key"))){
-return refuse(validate30, instancePath+"/pair", texts[0]);
+return refuse(validate30, instancePath+"/pair", 0);
 break;
 }
 }
-if(_errs8 === errors){
+if(true){
 if(data2.certificate !== undefined){
 let data3 = data2.certificate;
-const _errs9 = errors;
-if(errors === _errs9){
-if(typeof data3 === "string"){
-if(data3.length > 100000 && [...data3].length > 100000){
-return refuse(validate30, instancePath+"/pair/certificate", texts[66]);
+if(true){
+if(isString(data3)){
+if(isLonger(data3, 100000)){
+return refuse(validate30, instancePath+"/pair/certificate", 91);
 }
 else {
 if(data3.length < 1){
-return refuse(validate30, instancePath+"/pair/certificate", texts[18]);
+return refuse(validate30, instancePath+"/pair/certificate", 21);
 }
 }
 }
 else {
-return refuse(validate30, instancePath+"/pair/certificate", texts[1]);
+return refuse(validate30, instancePath+"/pair/certificate", 1);
 }
 }
-var valid1 = _errs9 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -7190,23 +7434,22 @@ var valid1 = true;
 if(valid1){
 if(data2.key !== undefined){
 let data4 = data2.key;
-const _errs11 = errors;
-if(errors === _errs11){
-if(typeof data4 === "string"){
-if(data4.length > 100000 && [...data4].length > 100000){
-return refuse(validate30, instancePath+"/pair/key", texts[66]);
+if(true){
+if(isString(data4)){
+if(isLonger(data4, 100000)){
+return refuse(validate30, instancePath+"/pair/key", 91);
 }
 else {
 if(data4.length < 1){
-return refuse(validate30, instancePath+"/pair/key", texts[18]);
+return refuse(validate30, instancePath+"/pair/key", 21);
 }
 }
 }
 else {
-return refuse(validate30, instancePath+"/pair/key", texts[1]);
+return refuse(validate30, instancePath+"/pair/key", 1);
 }
 }
-var valid1 = _errs11 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -7216,10 +7459,10 @@ var valid1 = true;
 }
 }
 else {
-return refuse(validate30, instancePath+"/pair", texts[15]);
+return refuse(validate30, instancePath+"/pair", 18);
 }
 }
-var valid0 = _errs6 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -7227,41 +7470,38 @@ var valid0 = true;
 if(valid0){
 if(data.authority !== undefined){
 let data5 = data.authority;
-const _errs13 = errors;
-if(errors === _errs13){
+if(true){
 if(isTable(data5)){
 let missing2;
 if(((data5.certificate === undefined) && (missing2 = "certificate")) || ((data5.key === undefined) && (missing2 = "key"))){
 return refuse(validate30, instancePath+"/authority", lacking(missing2));
 }
 else {
-const _errs15 = errors;
 for(const key2 in data5){
 if(!((key2 === "certificate") || (key2 === "key"))){
-return refuse(validate30, instancePath+"/authority", texts[0]);
+return refuse(validate30, instancePath+"/authority", 0);
 break;
 }
 }
-if(_errs15 === errors){
+if(true){
 if(data5.certificate !== undefined){
 let data6 = data5.certificate;
-const _errs16 = errors;
-if(errors === _errs16){
-if(typeof data6 === "string"){
-if(data6.length > 100000 && [...data6].length > 100000){
-return refuse(validate30, instancePath+"/authority/certificate", texts[66]);
+if(true){
+if(isString(data6)){
+if(isLonger(data6, 100000)){
+return refuse(validate30, instancePath+"/authority/certificate", 91);
 }
 else {
 if(data6.length < 1){
-return refuse(validate30, instancePath+"/authority/certificate", texts[18]);
+return refuse(validate30, instancePath+"/authority/certificate", 21);
 }
 }
 }
 else {
-return refuse(validate30, instancePath+"/authority/certificate", texts[1]);
+return refuse(validate30, instancePath+"/authority/certificate", 1);
 }
 }
-var valid2 = _errs16 === errors;
+var valid2 = true;
 }
 else {
 var valid2 = true;
@@ -7269,23 +7509,22 @@ var valid2 = true;
 if(valid2){
 if(data5.key !== undefined){
 let data7 = data5.key;
-const _errs18 = errors;
-if(errors === _errs18){
-if(typeof data7 === "string"){
-if(data7.length > 100000 && [...data7].length > 100000){
-return refuse(validate30, instancePath+"/authority/key", texts[66]);
+if(true){
+if(isString(data7)){
+if(isLonger(data7, 100000)){
+return refuse(validate30, instancePath+"/authority/key", 91);
 }
 else {
 if(data7.length < 1){
-return refuse(validate30, instancePath+"/authority/key", texts[18]);
+return refuse(validate30, instancePath+"/authority/key", 21);
 }
 }
 }
 else {
-return refuse(validate30, instancePath+"/authority/key", texts[1]);
+return refuse(validate30, instancePath+"/authority/key", 1);
 }
 }
-var valid2 = _errs18 === errors;
+var valid2 = true;
 }
 else {
 var valid2 = true;
@@ -7295,10 +7534,10 @@ var valid2 = true;
 }
 }
 else {
-return refuse(validate30, instancePath+"/authority", texts[15]);
+return refuse(validate30, instancePath+"/authority", 18);
 }
 }
-var valid0 = _errs13 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -7306,14 +7545,13 @@ var valid0 = true;
 if(valid0){
 if(data.from !== undefined){
 let data8 = data.from;
-const _errs20 = errors;
-if(typeof data8 !== "string"){
-return refuse(validate30, instancePath+"/from", texts[1]);
+if(!isString(data8)){
+return refuse(validate30, instancePath+"/from", 1);
 }
 if("controller" !== data8){
-return refuse(validate30, instancePath+"/from", texts[2]);
+return refuse(validate30, instancePath+"/from", 2);
 }
-var valid0 = _errs20 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -7321,52 +7559,49 @@ var valid0 = true;
 if(valid0){
 if(data.trusted !== undefined){
 let data9 = data.trusted;
-const _errs22 = errors;
-if(errors === _errs22){
-if(typeof data9 === "string"){
-if(data9.length > 100000 && [...data9].length > 100000){
-return refuse(validate30, instancePath+"/trusted", texts[66]);
+if(true){
+if(isString(data9)){
+if(isLonger(data9, 100000)){
+return refuse(validate30, instancePath+"/trusted", 91);
 }
 }
 else {
-return refuse(validate30, instancePath+"/trusted", texts[1]);
+return refuse(validate30, instancePath+"/trusted", 1);
 }
 }
-var valid0 = _errs22 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 let data10 = data.names;
-const _errs24 = errors;
-if(errors === _errs24){
-if(Array.isArray(data10)){
+if(true){
+if(isArray(data10)){
 if(data10.length > 100){
-return refuse(validate30, instancePath+"/names", texts[61]);
+return refuse(validate30, instancePath+"/names", 81);
 }
 else {
 var valid3 = true;
 const len0 = data10.length;
 for(let i0=0; i0<len0; i0++){
 let data11 = data10[i0];
-const _errs26 = errors;
-if(errors === _errs26){
-if(typeof data11 === "string"){
-if(!pattern62.test(data11)){
-return refuse(validate30, instancePath+"/names/" + i0, "must match pattern \""+"^(\\*\\.)?[A-Za-z0-9_:]([A-Za-z0-9._:-]*[A-Za-z0-9])?$"+"\"");
+if(true){
+if(isString(data11)){
+if(!pattern65.test(data11)){
+return refuse(validate30, instancePath+"/names/" + i0, 92);
 }
 else {
-if(data11.length > 253 && [...data11].length > 253){
-return refuse(validate30, instancePath+"/names/" + i0, texts[40]);
+if(isLonger(data11, 253)){
+return refuse(validate30, instancePath+"/names/" + i0, 49);
 }
 }
 }
 else {
-return refuse(validate30, instancePath+"/names/" + i0, texts[1]);
+return refuse(validate30, instancePath+"/names/" + i0, 1);
 }
 }
-var valid3 = _errs26 === errors;
+var valid3 = true;
 if(!valid3){
 break;
 }
@@ -7374,31 +7609,29 @@ break;
 }
 }
 else {
-return refuse(validate30, instancePath+"/names", texts[11]);
+return refuse(validate30, instancePath+"/names", 14);
 }
 }
-var valid0 = _errs24 === errors;
+var valid0 = true;
 if(valid0){
 let data12 = data.usages;
-const _errs28 = errors;
-if(errors === _errs28){
-if(Array.isArray(data12)){
+if(true){
+if(isArray(data12)){
 if(data12.length < 1){
-return refuse(validate30, instancePath+"/usages", texts[28]);
+return refuse(validate30, instancePath+"/usages", 36);
 }
 else {
 var valid4 = true;
 const len1 = data12.length;
 for(let i1=0; i1<len1; i1++){
 let data13 = data12[i1];
-const _errs30 = errors;
-if(typeof data13 !== "string"){
-return refuse(validate30, instancePath+"/usages/" + i1, texts[1]);
+if(!isString(data13)){
+return refuse(validate30, instancePath+"/usages/" + i1, 1);
 }
 if(!((data13 === "server") || (data13 === "client"))){
-return refuse(validate30, instancePath+"/usages/" + i1, texts[35]);
+return refuse(validate30, instancePath+"/usages/" + i1, 43);
 }
-var valid4 = _errs30 === errors;
+var valid4 = true;
 if(!valid4){
 break;
 }
@@ -7406,59 +7639,56 @@ break;
 }
 }
 else {
-return refuse(validate30, instancePath+"/usages", texts[11]);
+return refuse(validate30, instancePath+"/usages", 14);
 }
 }
-var valid0 = _errs28 === errors;
+var valid0 = true;
 if(valid0){
 let data14 = data.keyType;
-const _errs32 = errors;
-if(typeof data14 !== "string"){
-return refuse(validate30, instancePath+"/keyType", texts[1]);
+if(!isString(data14)){
+return refuse(validate30, instancePath+"/keyType", 1);
 }
 if(!(((data14 === "ec") || (data14 === "rsa")) || (data14 === "ed25519"))){
-return refuse(validate30, instancePath+"/keyType", texts[35]);
+return refuse(validate30, instancePath+"/keyType", 43);
 }
-var valid0 = _errs32 === errors;
+var valid0 = true;
 if(valid0){
 let data15 = data.days;
-const _errs34 = errors;
-if(!(((typeof data15 == "number") && (!(data15 % 1) && !isNaN(data15))) && (isFinite(data15)))){
-return refuse(validate30, instancePath+"/days", texts[3]);
+if(!(isInteger(data15))){
+return refuse(validate30, instancePath+"/days", 3);
 }
-if(errors === _errs34){
-if((typeof data15 == "number") && (isFinite(data15))){
+if(true){
+if(isNumber(data15)){
 if(data15 > 3650 || isNaN(data15)){
-return refuse(validate30, instancePath+"/days", texts[67]);
+return refuse(validate30, instancePath+"/days", 93);
 }
 else {
 if(data15 < 1 || isNaN(data15)){
-return refuse(validate30, instancePath+"/days", texts[5]);
+return refuse(validate30, instancePath+"/days", 5);
 }
 }
 }
 }
-var valid0 = _errs34 === errors;
+var valid0 = true;
 if(valid0){
 if(data.renewDays !== undefined){
 let data16 = data.renewDays;
-const _errs36 = errors;
-if(!(((typeof data16 == "number") && (!(data16 % 1) && !isNaN(data16))) && (isFinite(data16)))){
-return refuse(validate30, instancePath+"/renewDays", texts[3]);
+if(!(isInteger(data16))){
+return refuse(validate30, instancePath+"/renewDays", 3);
 }
-if(errors === _errs36){
-if((typeof data16 == "number") && (isFinite(data16))){
+if(true){
+if(isNumber(data16)){
 if(data16 > 3649 || isNaN(data16)){
-return refuse(validate30, instancePath+"/renewDays", texts[68]);
+return refuse(validate30, instancePath+"/renewDays", 94);
 }
 else {
 if(data16 < 1 || isNaN(data16)){
-return refuse(validate30, instancePath+"/renewDays", texts[5]);
+return refuse(validate30, instancePath+"/renewDays", 5);
 }
 }
 }
 }
-var valid0 = _errs36 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -7466,38 +7696,36 @@ var valid0 = true;
 if(valid0){
 if(data.ports !== undefined){
 let data17 = data.ports;
-const _errs38 = errors;
-if(errors === _errs38){
-if(Array.isArray(data17)){
+if(true){
+if(isArray(data17)){
 if(data17.length > 16){
-return refuse(validate30, instancePath+"/ports", texts[37]);
+return refuse(validate30, instancePath+"/ports", 45);
 }
 else {
 if(data17.length < 1){
-return refuse(validate30, instancePath+"/ports", texts[28]);
+return refuse(validate30, instancePath+"/ports", 36);
 }
 else {
 var valid5 = true;
 const len2 = data17.length;
 for(let i2=0; i2<len2; i2++){
 let data18 = data17[i2];
-const _errs40 = errors;
-if(!(((typeof data18 == "number") && (!(data18 % 1) && !isNaN(data18))) && (isFinite(data18)))){
-return refuse(validate30, instancePath+"/ports/" + i2, texts[3]);
+if(!(isInteger(data18))){
+return refuse(validate30, instancePath+"/ports/" + i2, 3);
 }
-if(errors === _errs40){
-if((typeof data18 == "number") && (isFinite(data18))){
+if(true){
+if(isNumber(data18)){
 if(data18 > 65535 || isNaN(data18)){
-return refuse(validate30, instancePath+"/ports/" + i2, texts[30]);
+return refuse(validate30, instancePath+"/ports/" + i2, 38);
 }
 else {
 if(data18 < 1 || isNaN(data18)){
-return refuse(validate30, instancePath+"/ports/" + i2, texts[5]);
+return refuse(validate30, instancePath+"/ports/" + i2, 5);
 }
 }
 }
 }
-var valid5 = _errs40 === errors;
+var valid5 = true;
 if(!valid5){
 break;
 }
@@ -7506,80 +7734,76 @@ break;
 }
 }
 else {
-return refuse(validate30, instancePath+"/ports", texts[11]);
+return refuse(validate30, instancePath+"/ports", 14);
 }
 }
-var valid0 = _errs38 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 let data19 = data.owner;
-const _errs42 = errors;
-if(errors === _errs42){
-if(typeof data19 === "string"){
-if(!pattern52.test(data19)){
-return refuse(validate30, instancePath+"/owner", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+if(true){
+if(isString(data19)){
+if(!pattern55.test(data19)){
+return refuse(validate30, instancePath+"/owner", 82);
 }
 }
 else {
-return refuse(validate30, instancePath+"/owner", texts[1]);
+return refuse(validate30, instancePath+"/owner", 1);
 }
 }
-var valid0 = _errs42 === errors;
+var valid0 = true;
 if(valid0){
 let data20 = data.group;
-const _errs44 = errors;
-if(errors === _errs44){
-if(typeof data20 === "string"){
-if(!pattern52.test(data20)){
-return refuse(validate30, instancePath+"/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+if(true){
+if(isString(data20)){
+if(!pattern55.test(data20)){
+return refuse(validate30, instancePath+"/group", 82);
 }
 }
 else {
-return refuse(validate30, instancePath+"/group", texts[1]);
+return refuse(validate30, instancePath+"/group", 1);
 }
 }
-var valid0 = _errs44 === errors;
+var valid0 = true;
 if(valid0){
 let data21 = data.mode;
-const _errs46 = errors;
-if(!(((typeof data21 == "number") && (!(data21 % 1) && !isNaN(data21))) && (isFinite(data21)))){
-return refuse(validate30, instancePath+"/mode", texts[3]);
+if(!(isInteger(data21))){
+return refuse(validate30, instancePath+"/mode", 3);
 }
-if(errors === _errs46){
-if((typeof data21 == "number") && (isFinite(data21))){
+if(true){
+if(isNumber(data21)){
 if(data21 > 4095 || isNaN(data21)){
-return refuse(validate30, instancePath+"/mode", texts[58]);
+return refuse(validate30, instancePath+"/mode", 78);
 }
 else {
 if(data21 < 0 || isNaN(data21)){
-return refuse(validate30, instancePath+"/mode", texts[6]);
+return refuse(validate30, instancePath+"/mode", 7);
 }
 }
 }
 }
-var valid0 = _errs46 === errors;
+var valid0 = true;
 if(valid0){
 let data22 = data.keyMode;
-const _errs48 = errors;
-if(!(((typeof data22 == "number") && (!(data22 % 1) && !isNaN(data22))) && (isFinite(data22)))){
-return refuse(validate30, instancePath+"/keyMode", texts[3]);
+if(!(isInteger(data22))){
+return refuse(validate30, instancePath+"/keyMode", 3);
 }
-if(errors === _errs48){
-if((typeof data22 == "number") && (isFinite(data22))){
+if(true){
+if(isNumber(data22)){
 if(data22 > 4095 || isNaN(data22)){
-return refuse(validate30, instancePath+"/keyMode", texts[58]);
+return refuse(validate30, instancePath+"/keyMode", 78);
 }
 else {
 if(data22 < 0 || isNaN(data22)){
-return refuse(validate30, instancePath+"/keyMode", texts[6]);
+return refuse(validate30, instancePath+"/keyMode", 7);
 }
 }
 }
 }
-var valid0 = _errs48 === errors;
+var valid0 = true;
 }
 }
 }
@@ -7599,7 +7823,7 @@ var valid0 = _errs48 === errors;
 }
 }
 else {
-return refuse(validate30, instancePath, texts[15]);
+return refuse(validate30, instancePath, 18);
 }
 }
 validate30.errors = vErrors;
@@ -7608,8 +7832,8 @@ return errors === 0;
 
 export const params_command = validate31;
 const schema41 = {"properties":{"name":0,"argv":0,"unless":0,"runOn":0,"creates":0,"timeoutMs":0,"user":0,"directory":0,"environment":0,"tty":0,"changesNothing":0,"onInterrupted":0}};
-const pattern65 = new RegExp("^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}:.+$", "u");
-const pattern69 = new RegExp("^[A-Za-z_][A-Za-z0-9_]*$", "u");
+const pattern68 = new RegExp("^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}:.+$", "u");
+const pattern72 = new RegExp("^[A-Za-z_][A-Za-z0-9_]*$", "u");
 
 function validate31(data, {instancePath=""}={}){
 let vErrors = null;
@@ -7633,7 +7857,7 @@ else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!(func1.call(schema41.properties, key0))){
-return refuse(validate31, instancePath, texts[0]);
+return refuse(validate31, instancePath, 0);
 break;
 }
 }
@@ -7642,18 +7866,18 @@ if(data.name !== undefined){
 let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
-if(typeof data0 === "string"){
-if(data0.length > 200 && [...data0].length > 200){
-return refuse(validate31, instancePath+"/name", texts[20]);
+if(isString(data0)){
+if(isLonger(data0, 200)){
+return refuse(validate31, instancePath+"/name", 25);
 }
 else {
 if(data0.length < 1){
-return refuse(validate31, instancePath+"/name", texts[18]);
+return refuse(validate31, instancePath+"/name", 21);
 }
 }
 }
 else {
-return refuse(validate31, instancePath+"/name", texts[1]);
+return refuse(validate31, instancePath+"/name", 1);
 }
 }
 var valid0 = _errs2 === errors;
@@ -7666,13 +7890,13 @@ if(data.argv !== undefined){
 let data1 = data.argv;
 const _errs4 = errors;
 if(errors === _errs4){
-if(Array.isArray(data1)){
+if(isArray(data1)){
 if(data1.length > 256){
-return refuse(validate31, instancePath+"/argv", texts[39]);
+return refuse(validate31, instancePath+"/argv", 47);
 }
 else {
 if(data1.length < 1){
-return refuse(validate31, instancePath+"/argv", texts[28]);
+return refuse(validate31, instancePath+"/argv", 36);
 }
 else {
 var valid1 = true;
@@ -7681,13 +7905,13 @@ for(let i0=0; i0<len0; i0++){
 let data2 = data1[i0];
 const _errs6 = errors;
 if(errors === _errs6){
-if(typeof data2 === "string"){
-if(data2.length > 65536 && [...data2].length > 65536){
-return refuse(validate31, instancePath+"/argv/" + i0, texts[21]);
+if(isString(data2)){
+if(isLonger(data2, 65536)){
+return refuse(validate31, instancePath+"/argv/" + i0, 27);
 }
 }
 else {
-return refuse(validate31, instancePath+"/argv/" + i0, texts[1]);
+return refuse(validate31, instancePath+"/argv/" + i0, 1);
 }
 }
 var valid1 = _errs6 === errors;
@@ -7699,7 +7923,7 @@ break;
 }
 }
 else {
-return refuse(validate31, instancePath+"/argv", texts[11]);
+return refuse(validate31, instancePath+"/argv", 14);
 }
 }
 var valid0 = _errs4 === errors;
@@ -7712,13 +7936,13 @@ if(data.unless !== undefined){
 let data3 = data.unless;
 const _errs8 = errors;
 if(errors === _errs8){
-if(Array.isArray(data3)){
+if(isArray(data3)){
 if(data3.length > 256){
-return refuse(validate31, instancePath+"/unless", texts[39]);
+return refuse(validate31, instancePath+"/unless", 47);
 }
 else {
 if(data3.length < 1){
-return refuse(validate31, instancePath+"/unless", texts[28]);
+return refuse(validate31, instancePath+"/unless", 36);
 }
 else {
 var valid2 = true;
@@ -7727,13 +7951,13 @@ for(let i1=0; i1<len1; i1++){
 let data4 = data3[i1];
 const _errs10 = errors;
 if(errors === _errs10){
-if(typeof data4 === "string"){
-if(data4.length > 65536 && [...data4].length > 65536){
-return refuse(validate31, instancePath+"/unless/" + i1, texts[21]);
+if(isString(data4)){
+if(isLonger(data4, 65536)){
+return refuse(validate31, instancePath+"/unless/" + i1, 27);
 }
 }
 else {
-return refuse(validate31, instancePath+"/unless/" + i1, texts[1]);
+return refuse(validate31, instancePath+"/unless/" + i1, 1);
 }
 }
 var valid2 = _errs10 === errors;
@@ -7745,7 +7969,7 @@ break;
 }
 }
 else {
-return refuse(validate31, instancePath+"/unless", texts[11]);
+return refuse(validate31, instancePath+"/unless", 14);
 }
 }
 var valid0 = _errs8 === errors;
@@ -7758,25 +7982,25 @@ if(data.runOn !== undefined){
 let data5 = data.runOn;
 const _errs12 = errors;
 if(errors === _errs12){
-if(Array.isArray(data5)){
+if(isArray(data5)){
 var valid3 = true;
 const len2 = data5.length;
 for(let i2=0; i2<len2; i2++){
 let data6 = data5[i2];
 const _errs14 = errors;
 if(errors === _errs14){
-if(typeof data6 === "string"){
-if(!pattern65.test(data6)){
-return refuse(validate31, instancePath+"/runOn/" + i2, "must match pattern \""+"^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}:.+$"+"\"");
+if(isString(data6)){
+if(!pattern68.test(data6)){
+return refuse(validate31, instancePath+"/runOn/" + i2, 95);
 }
 else {
-if(data6.length > 4200 && [...data6].length > 4200){
-return refuse(validate31, instancePath+"/runOn/" + i2, texts[52]);
+if(isLonger(data6, 4200)){
+return refuse(validate31, instancePath+"/runOn/" + i2, 63);
 }
 }
 }
 else {
-return refuse(validate31, instancePath+"/runOn/" + i2, texts[1]);
+return refuse(validate31, instancePath+"/runOn/" + i2, 1);
 }
 }
 var valid3 = _errs14 === errors;
@@ -7786,7 +8010,7 @@ break;
 }
 }
 else {
-return refuse(validate31, instancePath+"/runOn", texts[11]);
+return refuse(validate31, instancePath+"/runOn", 14);
 }
 }
 var valid0 = _errs12 === errors;
@@ -7799,18 +8023,18 @@ if(data.creates !== undefined){
 let data7 = data.creates;
 const _errs16 = errors;
 if(errors === _errs16){
-if(typeof data7 === "string"){
-if(!pattern35.test(data7)){
-return refuse(validate31, instancePath+"/creates", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(isString(data7)){
+if(!pattern38.test(data7)){
+return refuse(validate31, instancePath+"/creates", 65);
 }
 else {
-if(data7.length > 4096 && [...data7].length > 4096){
-return refuse(validate31, instancePath+"/creates", texts[34]);
+if(isLonger(data7, 4096)){
+return refuse(validate31, instancePath+"/creates", 33);
 }
 }
 }
 else {
-return refuse(validate31, instancePath+"/creates", texts[1]);
+return refuse(validate31, instancePath+"/creates", 1);
 }
 }
 var valid0 = _errs16 === errors;
@@ -7821,17 +8045,17 @@ var valid0 = true;
 if(valid0){
 let data8 = data.timeoutMs;
 const _errs18 = errors;
-if(!(((typeof data8 == "number") && (!(data8 % 1) && !isNaN(data8))) && (isFinite(data8)))){
-return refuse(validate31, instancePath+"/timeoutMs", texts[3]);
+if(!(isInteger(data8))){
+return refuse(validate31, instancePath+"/timeoutMs", 3);
 }
 if(errors === _errs18){
-if((typeof data8 == "number") && (isFinite(data8))){
+if(isNumber(data8)){
 if(data8 > 604800000 || isNaN(data8)){
-return refuse(validate31, instancePath+"/timeoutMs", texts[69]);
+return refuse(validate31, instancePath+"/timeoutMs", 96);
 }
 else {
 if(data8 < 1000 || isNaN(data8)){
-return refuse(validate31, instancePath+"/timeoutMs", texts[13]);
+return refuse(validate31, instancePath+"/timeoutMs", 16);
 }
 }
 }
@@ -7842,13 +8066,13 @@ if(data.user !== undefined){
 let data9 = data.user;
 const _errs20 = errors;
 if(errors === _errs20){
-if(typeof data9 === "string"){
-if(!pattern52.test(data9)){
-return refuse(validate31, instancePath+"/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+if(isString(data9)){
+if(!pattern55.test(data9)){
+return refuse(validate31, instancePath+"/user", 82);
 }
 }
 else {
-return refuse(validate31, instancePath+"/user", texts[1]);
+return refuse(validate31, instancePath+"/user", 1);
 }
 }
 var valid0 = _errs20 === errors;
@@ -7861,18 +8085,18 @@ if(data.directory !== undefined){
 let data10 = data.directory;
 const _errs22 = errors;
 if(errors === _errs22){
-if(typeof data10 === "string"){
-if(!pattern35.test(data10)){
-return refuse(validate31, instancePath+"/directory", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(isString(data10)){
+if(!pattern38.test(data10)){
+return refuse(validate31, instancePath+"/directory", 65);
 }
 else {
-if(data10.length > 4096 && [...data10].length > 4096){
-return refuse(validate31, instancePath+"/directory", texts[34]);
+if(isLonger(data10, 4096)){
+return refuse(validate31, instancePath+"/directory", 33);
 }
 }
 }
 else {
-return refuse(validate31, instancePath+"/directory", texts[1]);
+return refuse(validate31, instancePath+"/directory", 1);
 }
 }
 var valid0 = _errs22 === errors;
@@ -7889,20 +8113,20 @@ if(isTable(data11)){
 for(const key1 in data11){
 const _errs26 = errors;
 if(errors === _errs26){
-if(typeof key1 === "string"){
-if(!pattern69.test(key1)){
-vErrors = noted(vErrors, instancePath+"/environment", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_]*$"+"\"");
+if(isString(key1)){
+if(!pattern72.test(key1)){
+vErrors = noted(vErrors, instancePath+"/environment", 97);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+"/environment", texts[1]);
+vErrors = noted(vErrors, instancePath+"/environment", 1);
 errors++;
 }
 }
 var valid4 = _errs26 === errors;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+"/environment", texts[50]);
+vErrors = noted(vErrors, instancePath+"/environment", 59);
 errors++;
 validate31.errors = vErrors;
 return false;
@@ -7914,13 +8138,13 @@ for(const key2 in data11){
 let data12 = data11[key2];
 const _errs29 = errors;
 if(errors === _errs29){
-if(typeof data12 === "string"){
-if(data12.length > 65536 && [...data12].length > 65536){
-return refuse(validate31, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[21]);
+if(isString(data12)){
+if(isLonger(data12, 65536)){
+return refuse(validate31, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), 27);
 }
 }
 else {
-return refuse(validate31, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[1]);
+return refuse(validate31, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid5 = _errs29 === errors;
@@ -7931,7 +8155,7 @@ break;
 }
 }
 else {
-return refuse(validate31, instancePath+"/environment", texts[15]);
+return refuse(validate31, instancePath+"/environment", 18);
 }
 }
 var valid0 = _errs24 === errors;
@@ -7942,14 +8166,14 @@ var valid0 = true;
 if(valid0){
 const _errs31 = errors;
 if(typeof data.tty !== "boolean"){
-return refuse(validate31, instancePath+"/tty", texts[22]);
+return refuse(validate31, instancePath+"/tty", 28);
 }
 var valid0 = _errs31 === errors;
 if(valid0){
 if(data.changesNothing !== undefined){
 const _errs33 = errors;
 if(typeof data.changesNothing !== "boolean"){
-return refuse(validate31, instancePath+"/changesNothing", texts[22]);
+return refuse(validate31, instancePath+"/changesNothing", 28);
 }
 var valid0 = _errs33 === errors;
 }
@@ -7959,11 +8183,11 @@ var valid0 = true;
 if(valid0){
 let data15 = data.onInterrupted;
 const _errs35 = errors;
-if(typeof data15 !== "string"){
-return refuse(validate31, instancePath+"/onInterrupted", texts[1]);
+if(!isString(data15)){
+return refuse(validate31, instancePath+"/onInterrupted", 1);
 }
 if(!((data15 === "rerun") || (data15 === "fail"))){
-return refuse(validate31, instancePath+"/onInterrupted", texts[35]);
+return refuse(validate31, instancePath+"/onInterrupted", 43);
 }
 var valid0 = _errs35 === errors;
 }
@@ -7981,7 +8205,7 @@ var valid0 = _errs35 === errors;
 }
 }
 else {
-return refuse(validate31, instancePath, texts[15]);
+return refuse(validate31, instancePath, 18);
 }
 }
 validate31.errors = vErrors;
@@ -7990,7 +8214,7 @@ return errors === 0;
 
 export const params_compose = validate32;
 const schema42 = {};
-const pattern70 = new RegExp("^[a-z0-9][a-z0-9_-]{0,62}$", "u");
+const pattern73 = new RegExp("^[a-z0-9][a-z0-9_-]{0,62}$", "u");
 
 function validate32(data, {instancePath=""}={}){
 let vErrors = null;
@@ -8011,7 +8235,7 @@ else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!(((((key0 === "name") || (key0 === "content")) || (key0 === "directory")) || (key0 === "environment")) || (key0 === "timeoutMs"))){
-return refuse(validate32, instancePath, texts[0]);
+return refuse(validate32, instancePath, 0);
 break;
 }
 }
@@ -8020,13 +8244,13 @@ if(data.name !== undefined){
 let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern70.test(data0)){
-return refuse(validate32, instancePath+"/name", "must match pattern \""+"^[a-z0-9][a-z0-9_-]{0,62}$"+"\"");
+if(isString(data0)){
+if(!pattern73.test(data0)){
+return refuse(validate32, instancePath+"/name", 98);
 }
 }
 else {
-return refuse(validate32, instancePath+"/name", texts[1]);
+return refuse(validate32, instancePath+"/name", 1);
 }
 }
 var valid0 = _errs2 === errors;
@@ -8039,18 +8263,18 @@ if(data.content !== undefined){
 let data1 = data.content;
 const _errs4 = errors;
 if(errors === _errs4){
-if(typeof data1 === "string"){
-if(data1.length > 100000 && [...data1].length > 100000){
-return refuse(validate32, instancePath+"/content", texts[66]);
+if(isString(data1)){
+if(isLonger(data1, 100000)){
+return refuse(validate32, instancePath+"/content", 91);
 }
 else {
 if(data1.length < 1){
-return refuse(validate32, instancePath+"/content", texts[18]);
+return refuse(validate32, instancePath+"/content", 21);
 }
 }
 }
 else {
-return refuse(validate32, instancePath+"/content", texts[1]);
+return refuse(validate32, instancePath+"/content", 1);
 }
 }
 var valid0 = _errs4 === errors;
@@ -8063,18 +8287,18 @@ if(data.directory !== undefined){
 let data2 = data.directory;
 const _errs6 = errors;
 if(errors === _errs6){
-if(typeof data2 === "string"){
-if(!pattern35.test(data2)){
-return refuse(validate32, instancePath+"/directory", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(isString(data2)){
+if(!pattern38.test(data2)){
+return refuse(validate32, instancePath+"/directory", 65);
 }
 else {
-if(data2.length > 4096 && [...data2].length > 4096){
-return refuse(validate32, instancePath+"/directory", texts[34]);
+if(isLonger(data2, 4096)){
+return refuse(validate32, instancePath+"/directory", 33);
 }
 }
 }
 else {
-return refuse(validate32, instancePath+"/directory", texts[1]);
+return refuse(validate32, instancePath+"/directory", 1);
 }
 }
 var valid0 = _errs6 === errors;
@@ -8090,20 +8314,20 @@ if(isTable(data3)){
 for(const key1 in data3){
 const _errs10 = errors;
 if(errors === _errs10){
-if(typeof key1 === "string"){
-if(!pattern69.test(key1)){
-vErrors = noted(vErrors, instancePath+"/environment", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_]*$"+"\"");
+if(isString(key1)){
+if(!pattern72.test(key1)){
+vErrors = noted(vErrors, instancePath+"/environment", 97);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+"/environment", texts[1]);
+vErrors = noted(vErrors, instancePath+"/environment", 1);
 errors++;
 }
 }
 var valid1 = _errs10 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+"/environment", texts[50]);
+vErrors = noted(vErrors, instancePath+"/environment", 59);
 errors++;
 validate32.errors = vErrors;
 return false;
@@ -8115,13 +8339,13 @@ for(const key2 in data3){
 let data4 = data3[key2];
 const _errs13 = errors;
 if(errors === _errs13){
-if(typeof data4 === "string"){
-if(data4.length > 65536 && [...data4].length > 65536){
-return refuse(validate32, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[21]);
+if(isString(data4)){
+if(isLonger(data4, 65536)){
+return refuse(validate32, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), 27);
 }
 }
 else {
-return refuse(validate32, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[1]);
+return refuse(validate32, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid2 = _errs13 === errors;
@@ -8132,24 +8356,24 @@ break;
 }
 }
 else {
-return refuse(validate32, instancePath+"/environment", texts[15]);
+return refuse(validate32, instancePath+"/environment", 18);
 }
 }
 var valid0 = _errs8 === errors;
 if(valid0){
 let data5 = data.timeoutMs;
 const _errs15 = errors;
-if(!(((typeof data5 == "number") && (!(data5 % 1) && !isNaN(data5))) && (isFinite(data5)))){
-return refuse(validate32, instancePath+"/timeoutMs", texts[3]);
+if(!(isInteger(data5))){
+return refuse(validate32, instancePath+"/timeoutMs", 3);
 }
 if(errors === _errs15){
-if((typeof data5 == "number") && (isFinite(data5))){
+if(isNumber(data5)){
 if(data5 > 86400000 || isNaN(data5)){
-return refuse(validate32, instancePath+"/timeoutMs", texts[44]);
+return refuse(validate32, instancePath+"/timeoutMs", 53);
 }
 else {
 if(data5 < 1000 || isNaN(data5)){
-return refuse(validate32, instancePath+"/timeoutMs", texts[13]);
+return refuse(validate32, instancePath+"/timeoutMs", 16);
 }
 }
 }
@@ -8163,7 +8387,7 @@ var valid0 = _errs15 === errors;
 }
 }
 else {
-return refuse(validate32, instancePath, texts[15]);
+return refuse(validate32, instancePath, 18);
 }
 }
 validate32.errors = vErrors;
@@ -8172,13 +8396,13 @@ return errors === 0;
 
 export const params_container = validate33;
 const schema43 = {"properties":{"name":0,"image":0,"archive":0,"engine":0,"command":0,"environment":0,"ports":0,"volumes":0,"network":0,"user":0,"readOnly":0,"options":0,"after":0,"stopSeconds":0}};
-const pattern74 = new RegExp("^[a-z0-9][a-z0-9.-]*(:[0-9]+)?\\/[a-z0-9._/-]+(:[A-Za-z0-9._-]+)?@sha256:[0-9a-f]{64}$", "u");
-const pattern77 = new RegExp("^[^\\n\\r\\0]*$", "u");
-const pattern81 = new RegExp("^([0-9a-f.:[\\]]+:)?[0-9]{1,5}:[0-9]{1,5}(\\/(tcp|udp))?$", "u");
-const pattern83 = new RegExp("^\\/[^:]*:\\/[^:]*(:[a-zA-Z,]+)?$", "u");
-const pattern85 = new RegExp("^[a-z0-9][a-z0-9_.:-]*$", "u");
-const pattern87 = new RegExp("^[A-Za-z0-9_][A-Za-z0-9_.-]*(:[A-Za-z0-9_][A-Za-z0-9_.-]*)?$", "u");
-const pattern90 = new RegExp("^[A-Za-z0-9:_.\\\\@-]+$", "u");
+const pattern77 = new RegExp("^[a-z0-9][a-z0-9.-]*(:[0-9]+)?\\/[a-z0-9._/-]+(:[A-Za-z0-9._-]+)?@sha256:[0-9a-f]{64}$", "u");
+const pattern80 = new RegExp("^[^\\n\\r\\0]*$", "u");
+const pattern84 = new RegExp("^([0-9a-f.:[\\]]+:)?[0-9]{1,5}:[0-9]{1,5}(\\/(tcp|udp))?$", "u");
+const pattern86 = new RegExp("^\\/[^:]*:\\/[^:]*(:[a-zA-Z,]+)?$", "u");
+const pattern88 = new RegExp("^[a-z0-9][a-z0-9_.:-]*$", "u");
+const pattern90 = new RegExp("^[A-Za-z0-9_][A-Za-z0-9_.-]*(:[A-Za-z0-9_][A-Za-z0-9_.-]*)?$", "u");
+const pattern93 = new RegExp("^[A-Za-z0-9:_.\\\\@-]+$", "u");
 
 function validate33(data, {instancePath=""}={}){
 let vErrors = null;
@@ -8220,7 +8444,7 @@ else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!(func1.call(schema43.properties, key0))){
-return refuse(validate33, instancePath, texts[0]);
+return refuse(validate33, instancePath, 0);
 break;
 }
 }
@@ -8229,13 +8453,13 @@ if(data.name !== undefined){
 let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern70.test(data0)){
-return refuse(validate33, instancePath+"/name", "must match pattern \""+"^[a-z0-9][a-z0-9_-]{0,62}$"+"\"");
+if(isString(data0)){
+if(!pattern73.test(data0)){
+return refuse(validate33, instancePath+"/name", 98);
 }
 }
 else {
-return refuse(validate33, instancePath+"/name", texts[1]);
+return refuse(validate33, instancePath+"/name", 1);
 }
 }
 var valid0 = _errs2 === errors;
@@ -8248,18 +8472,18 @@ if(data.image !== undefined){
 let data1 = data.image;
 const _errs4 = errors;
 if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern74.test(data1)){
-return refuse(validate33, instancePath+"/image", "must match pattern \""+"^[a-z0-9][a-z0-9.-]*(:[0-9]+)?\\/[a-z0-9._/-]+(:[A-Za-z0-9._-]+)?@sha256:[0-9a-f]{64}$"+"\"");
+if(isString(data1)){
+if(!pattern77.test(data1)){
+return refuse(validate33, instancePath+"/image", 99);
 }
 else {
-if(data1.length > 1024 && [...data1].length > 1024){
-return refuse(validate33, instancePath+"/image", texts[38]);
+if(isLonger(data1, 1024)){
+return refuse(validate33, instancePath+"/image", 46);
 }
 }
 }
 else {
-return refuse(validate33, instancePath+"/image", texts[1]);
+return refuse(validate33, instancePath+"/image", 1);
 }
 }
 var valid0 = _errs4 === errors;
@@ -8281,7 +8505,7 @@ else {
 const _errs8 = errors;
 for(const key1 in data2){
 if(!((key1 === "sha256") || (key1 === "id"))){
-return refuse(validate33, instancePath+"/archive", texts[0]);
+return refuse(validate33, instancePath+"/archive", 0);
 break;
 }
 }
@@ -8290,13 +8514,13 @@ if(data2.sha256 !== undefined){
 let data3 = data2.sha256;
 const _errs9 = errors;
 if(errors === _errs9){
-if(typeof data3 === "string"){
+if(isString(data3)){
 if(!pattern5.test(data3)){
-return refuse(validate33, instancePath+"/archive/sha256", "must match pattern \""+"^[0-9a-f]{64}$"+"\"");
+return refuse(validate33, instancePath+"/archive/sha256", 8);
 }
 }
 else {
-return refuse(validate33, instancePath+"/archive/sha256", texts[1]);
+return refuse(validate33, instancePath+"/archive/sha256", 1);
 }
 }
 var valid1 = _errs9 === errors;
@@ -8309,13 +8533,13 @@ if(data2.id !== undefined){
 let data4 = data2.id;
 const _errs11 = errors;
 if(errors === _errs11){
-if(typeof data4 === "string"){
+if(isString(data4)){
 if(!pattern5.test(data4)){
-return refuse(validate33, instancePath+"/archive/id", "must match pattern \""+"^[0-9a-f]{64}$"+"\"");
+return refuse(validate33, instancePath+"/archive/id", 8);
 }
 }
 else {
-return refuse(validate33, instancePath+"/archive/id", texts[1]);
+return refuse(validate33, instancePath+"/archive/id", 1);
 }
 }
 var valid1 = _errs11 === errors;
@@ -8328,7 +8552,7 @@ var valid1 = true;
 }
 }
 else {
-return refuse(validate33, instancePath+"/archive", texts[15]);
+return refuse(validate33, instancePath+"/archive", 18);
 }
 }
 var valid0 = _errs6 === errors;
@@ -8339,20 +8563,20 @@ var valid0 = true;
 if(valid0){
 let data5 = data.engine;
 const _errs13 = errors;
-if(typeof data5 !== "string"){
-return refuse(validate33, instancePath+"/engine", texts[1]);
+if(!isString(data5)){
+return refuse(validate33, instancePath+"/engine", 1);
 }
 if(!((data5 === "podman") || (data5 === "docker"))){
-return refuse(validate33, instancePath+"/engine", texts[35]);
+return refuse(validate33, instancePath+"/engine", 43);
 }
 var valid0 = _errs13 === errors;
 if(valid0){
 let data6 = data.command;
 const _errs15 = errors;
 if(errors === _errs15){
-if(Array.isArray(data6)){
+if(isArray(data6)){
 if(data6.length > 256){
-return refuse(validate33, instancePath+"/command", texts[39]);
+return refuse(validate33, instancePath+"/command", 47);
 }
 else {
 var valid2 = true;
@@ -8361,18 +8585,18 @@ for(let i0=0; i0<len0; i0++){
 let data7 = data6[i0];
 const _errs17 = errors;
 if(errors === _errs17){
-if(typeof data7 === "string"){
-if(!pattern77.test(data7)){
-return refuse(validate33, instancePath+"/command/" + i0, "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(isString(data7)){
+if(!pattern80.test(data7)){
+return refuse(validate33, instancePath+"/command/" + i0, 100);
 }
 else {
-if(data7.length > 4096 && [...data7].length > 4096){
-return refuse(validate33, instancePath+"/command/" + i0, texts[34]);
+if(isLonger(data7, 4096)){
+return refuse(validate33, instancePath+"/command/" + i0, 33);
 }
 }
 }
 else {
-return refuse(validate33, instancePath+"/command/" + i0, texts[1]);
+return refuse(validate33, instancePath+"/command/" + i0, 1);
 }
 }
 var valid2 = _errs17 === errors;
@@ -8383,7 +8607,7 @@ break;
 }
 }
 else {
-return refuse(validate33, instancePath+"/command", texts[11]);
+return refuse(validate33, instancePath+"/command", 14);
 }
 }
 var valid0 = _errs15 === errors;
@@ -8395,20 +8619,20 @@ if(isTable(data8)){
 for(const key2 in data8){
 const _errs21 = errors;
 if(errors === _errs21){
-if(typeof key2 === "string"){
-if(!pattern69.test(key2)){
-vErrors = noted(vErrors, instancePath+"/environment", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_]*$"+"\"");
+if(isString(key2)){
+if(!pattern72.test(key2)){
+vErrors = noted(vErrors, instancePath+"/environment", 97);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+"/environment", texts[1]);
+vErrors = noted(vErrors, instancePath+"/environment", 1);
 errors++;
 }
 }
 var valid3 = _errs21 === errors;
 if(!valid3){
-vErrors = noted(vErrors, instancePath+"/environment", texts[50]);
+vErrors = noted(vErrors, instancePath+"/environment", 59);
 errors++;
 validate33.errors = vErrors;
 return false;
@@ -8420,18 +8644,18 @@ for(const key3 in data8){
 let data9 = data8[key3];
 const _errs24 = errors;
 if(errors === _errs24){
-if(typeof data9 === "string"){
-if(!pattern77.test(data9)){
-return refuse(validate33, instancePath+"/environment/" + key3.replace(/[~/]/g, escaped), "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(isString(data9)){
+if(!pattern80.test(data9)){
+return refuse(validate33, instancePath+"/environment/" + key3.replace(/[~/]/g, escaped), 100);
 }
 else {
-if(data9.length > 32768 && [...data9].length > 32768){
-return refuse(validate33, instancePath+"/environment/" + key3.replace(/[~/]/g, escaped), texts[16]);
+if(isLonger(data9, 32768)){
+return refuse(validate33, instancePath+"/environment/" + key3.replace(/[~/]/g, escaped), 19);
 }
 }
 }
 else {
-return refuse(validate33, instancePath+"/environment/" + key3.replace(/[~/]/g, escaped), texts[1]);
+return refuse(validate33, instancePath+"/environment/" + key3.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid4 = _errs24 === errors;
@@ -8442,7 +8666,7 @@ break;
 }
 }
 else {
-return refuse(validate33, instancePath+"/environment", texts[15]);
+return refuse(validate33, instancePath+"/environment", 18);
 }
 }
 var valid0 = _errs19 === errors;
@@ -8450,9 +8674,9 @@ if(valid0){
 let data10 = data.ports;
 const _errs26 = errors;
 if(errors === _errs26){
-if(Array.isArray(data10)){
+if(isArray(data10)){
 if(data10.length > 100){
-return refuse(validate33, instancePath+"/ports", texts[61]);
+return refuse(validate33, instancePath+"/ports", 81);
 }
 else {
 var valid5 = true;
@@ -8461,29 +8685,29 @@ for(let i1=0; i1<len1; i1++){
 let data11 = data10[i1];
 const _errs28 = errors;
 const _errs30 = errors;
-if(typeof data11 === "string"){
-if(!pattern77.test(data11)){
-return refuse(validate33, instancePath+"/ports/" + i1, "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(isString(data11)){
+if(!pattern80.test(data11)){
+return refuse(validate33, instancePath+"/ports/" + i1, 100);
 }
 }
 var valid6 = _errs30 === errors;
 if(valid6){
 const _errs31 = errors;
-if(typeof data11 === "string"){
-if(!pattern81.test(data11)){
-return refuse(validate33, instancePath+"/ports/" + i1, "must match pattern \""+"^([0-9a-f.:[\\]]+:)?[0-9]{1,5}:[0-9]{1,5}(\\/(tcp|udp))?$"+"\"");
+if(isString(data11)){
+if(!pattern84.test(data11)){
+return refuse(validate33, instancePath+"/ports/" + i1, 101);
 }
 }
 var valid6 = _errs31 === errors;
 }
 if(errors === _errs28){
-if(typeof data11 === "string"){
-if(data11.length > 4096 && [...data11].length > 4096){
-return refuse(validate33, instancePath+"/ports/" + i1, texts[34]);
+if(isString(data11)){
+if(isLonger(data11, 4096)){
+return refuse(validate33, instancePath+"/ports/" + i1, 33);
 }
 }
 else {
-return refuse(validate33, instancePath+"/ports/" + i1, texts[1]);
+return refuse(validate33, instancePath+"/ports/" + i1, 1);
 }
 }
 var valid5 = _errs28 === errors;
@@ -8494,7 +8718,7 @@ break;
 }
 }
 else {
-return refuse(validate33, instancePath+"/ports", texts[11]);
+return refuse(validate33, instancePath+"/ports", 14);
 }
 }
 var valid0 = _errs26 === errors;
@@ -8502,9 +8726,9 @@ if(valid0){
 let data12 = data.volumes;
 const _errs32 = errors;
 if(errors === _errs32){
-if(Array.isArray(data12)){
+if(isArray(data12)){
 if(data12.length > 100){
-return refuse(validate33, instancePath+"/volumes", texts[61]);
+return refuse(validate33, instancePath+"/volumes", 81);
 }
 else {
 var valid7 = true;
@@ -8513,29 +8737,29 @@ for(let i2=0; i2<len2; i2++){
 let data13 = data12[i2];
 const _errs34 = errors;
 const _errs36 = errors;
-if(typeof data13 === "string"){
-if(!pattern77.test(data13)){
-return refuse(validate33, instancePath+"/volumes/" + i2, "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(isString(data13)){
+if(!pattern80.test(data13)){
+return refuse(validate33, instancePath+"/volumes/" + i2, 100);
 }
 }
 var valid8 = _errs36 === errors;
 if(valid8){
 const _errs37 = errors;
-if(typeof data13 === "string"){
-if(!pattern83.test(data13)){
-return refuse(validate33, instancePath+"/volumes/" + i2, "must match pattern \""+"^\\/[^:]*:\\/[^:]*(:[a-zA-Z,]+)?$"+"\"");
+if(isString(data13)){
+if(!pattern86.test(data13)){
+return refuse(validate33, instancePath+"/volumes/" + i2, 102);
 }
 }
 var valid8 = _errs37 === errors;
 }
 if(errors === _errs34){
-if(typeof data13 === "string"){
-if(data13.length > 4096 && [...data13].length > 4096){
-return refuse(validate33, instancePath+"/volumes/" + i2, texts[34]);
+if(isString(data13)){
+if(isLonger(data13, 4096)){
+return refuse(validate33, instancePath+"/volumes/" + i2, 33);
 }
 }
 else {
-return refuse(validate33, instancePath+"/volumes/" + i2, texts[1]);
+return refuse(validate33, instancePath+"/volumes/" + i2, 1);
 }
 }
 var valid7 = _errs34 === errors;
@@ -8546,7 +8770,7 @@ break;
 }
 }
 else {
-return refuse(validate33, instancePath+"/volumes", texts[11]);
+return refuse(validate33, instancePath+"/volumes", 14);
 }
 }
 var valid0 = _errs32 === errors;
@@ -8555,29 +8779,29 @@ if(data.network !== undefined){
 let data14 = data.network;
 const _errs38 = errors;
 const _errs40 = errors;
-if(typeof data14 === "string"){
-if(!pattern77.test(data14)){
-return refuse(validate33, instancePath+"/network", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(isString(data14)){
+if(!pattern80.test(data14)){
+return refuse(validate33, instancePath+"/network", 100);
 }
 }
 var valid9 = _errs40 === errors;
 if(valid9){
 const _errs41 = errors;
-if(typeof data14 === "string"){
-if(!pattern85.test(data14)){
-return refuse(validate33, instancePath+"/network", "must match pattern \""+"^[a-z0-9][a-z0-9_.:-]*$"+"\"");
+if(isString(data14)){
+if(!pattern88.test(data14)){
+return refuse(validate33, instancePath+"/network", 103);
 }
 }
 var valid9 = _errs41 === errors;
 }
 if(errors === _errs38){
-if(typeof data14 === "string"){
-if(data14.length > 4096 && [...data14].length > 4096){
-return refuse(validate33, instancePath+"/network", texts[34]);
+if(isString(data14)){
+if(isLonger(data14, 4096)){
+return refuse(validate33, instancePath+"/network", 33);
 }
 }
 else {
-return refuse(validate33, instancePath+"/network", texts[1]);
+return refuse(validate33, instancePath+"/network", 1);
 }
 }
 var valid0 = _errs38 === errors;
@@ -8590,29 +8814,29 @@ if(data.user !== undefined){
 let data15 = data.user;
 const _errs42 = errors;
 const _errs44 = errors;
-if(typeof data15 === "string"){
-if(!pattern77.test(data15)){
-return refuse(validate33, instancePath+"/user", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(isString(data15)){
+if(!pattern80.test(data15)){
+return refuse(validate33, instancePath+"/user", 100);
 }
 }
 var valid10 = _errs44 === errors;
 if(valid10){
 const _errs45 = errors;
-if(typeof data15 === "string"){
-if(!pattern87.test(data15)){
-return refuse(validate33, instancePath+"/user", "must match pattern \""+"^[A-Za-z0-9_][A-Za-z0-9_.-]*(:[A-Za-z0-9_][A-Za-z0-9_.-]*)?$"+"\"");
+if(isString(data15)){
+if(!pattern90.test(data15)){
+return refuse(validate33, instancePath+"/user", 104);
 }
 }
 var valid10 = _errs45 === errors;
 }
 if(errors === _errs42){
-if(typeof data15 === "string"){
-if(data15.length > 4096 && [...data15].length > 4096){
-return refuse(validate33, instancePath+"/user", texts[34]);
+if(isString(data15)){
+if(isLonger(data15, 4096)){
+return refuse(validate33, instancePath+"/user", 33);
 }
 }
 else {
-return refuse(validate33, instancePath+"/user", texts[1]);
+return refuse(validate33, instancePath+"/user", 1);
 }
 }
 var valid0 = _errs42 === errors;
@@ -8623,16 +8847,16 @@ var valid0 = true;
 if(valid0){
 const _errs46 = errors;
 if(typeof data.readOnly !== "boolean"){
-return refuse(validate33, instancePath+"/readOnly", texts[22]);
+return refuse(validate33, instancePath+"/readOnly", 28);
 }
 var valid0 = _errs46 === errors;
 if(valid0){
 let data17 = data.options;
 const _errs48 = errors;
 if(errors === _errs48){
-if(Array.isArray(data17)){
+if(isArray(data17)){
 if(data17.length > 100){
-return refuse(validate33, instancePath+"/options", texts[61]);
+return refuse(validate33, instancePath+"/options", 81);
 }
 else {
 var valid11 = true;
@@ -8641,18 +8865,18 @@ for(let i3=0; i3<len3; i3++){
 let data18 = data17[i3];
 const _errs50 = errors;
 if(errors === _errs50){
-if(typeof data18 === "string"){
-if(!pattern77.test(data18)){
-return refuse(validate33, instancePath+"/options/" + i3, "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(isString(data18)){
+if(!pattern80.test(data18)){
+return refuse(validate33, instancePath+"/options/" + i3, 100);
 }
 else {
-if(data18.length > 4096 && [...data18].length > 4096){
-return refuse(validate33, instancePath+"/options/" + i3, texts[34]);
+if(isLonger(data18, 4096)){
+return refuse(validate33, instancePath+"/options/" + i3, 33);
 }
 }
 }
 else {
-return refuse(validate33, instancePath+"/options/" + i3, texts[1]);
+return refuse(validate33, instancePath+"/options/" + i3, 1);
 }
 }
 var valid11 = _errs50 === errors;
@@ -8663,7 +8887,7 @@ break;
 }
 }
 else {
-return refuse(validate33, instancePath+"/options", texts[11]);
+return refuse(validate33, instancePath+"/options", 14);
 }
 }
 var valid0 = _errs48 === errors;
@@ -8671,9 +8895,9 @@ if(valid0){
 let data19 = data.after;
 const _errs52 = errors;
 if(errors === _errs52){
-if(Array.isArray(data19)){
+if(isArray(data19)){
 if(data19.length > 50){
-return refuse(validate33, instancePath+"/after", texts[56]);
+return refuse(validate33, instancePath+"/after", 72);
 }
 else {
 var valid12 = true;
@@ -8682,29 +8906,29 @@ for(let i4=0; i4<len4; i4++){
 let data20 = data19[i4];
 const _errs54 = errors;
 const _errs56 = errors;
-if(typeof data20 === "string"){
-if(!pattern77.test(data20)){
-return refuse(validate33, instancePath+"/after/" + i4, "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(isString(data20)){
+if(!pattern80.test(data20)){
+return refuse(validate33, instancePath+"/after/" + i4, 100);
 }
 }
 var valid13 = _errs56 === errors;
 if(valid13){
 const _errs57 = errors;
-if(typeof data20 === "string"){
-if(!pattern90.test(data20)){
-return refuse(validate33, instancePath+"/after/" + i4, "must match pattern \""+"^[A-Za-z0-9:_.\\\\@-]+$"+"\"");
+if(isString(data20)){
+if(!pattern93.test(data20)){
+return refuse(validate33, instancePath+"/after/" + i4, 105);
 }
 }
 var valid13 = _errs57 === errors;
 }
 if(errors === _errs54){
-if(typeof data20 === "string"){
-if(data20.length > 4096 && [...data20].length > 4096){
-return refuse(validate33, instancePath+"/after/" + i4, texts[34]);
+if(isString(data20)){
+if(isLonger(data20, 4096)){
+return refuse(validate33, instancePath+"/after/" + i4, 33);
 }
 }
 else {
-return refuse(validate33, instancePath+"/after/" + i4, texts[1]);
+return refuse(validate33, instancePath+"/after/" + i4, 1);
 }
 }
 var valid12 = _errs54 === errors;
@@ -8715,24 +8939,24 @@ break;
 }
 }
 else {
-return refuse(validate33, instancePath+"/after", texts[11]);
+return refuse(validate33, instancePath+"/after", 14);
 }
 }
 var valid0 = _errs52 === errors;
 if(valid0){
 let data21 = data.stopSeconds;
 const _errs58 = errors;
-if(!(((typeof data21 == "number") && (!(data21 % 1) && !isNaN(data21))) && (isFinite(data21)))){
-return refuse(validate33, instancePath+"/stopSeconds", texts[3]);
+if(!(isInteger(data21))){
+return refuse(validate33, instancePath+"/stopSeconds", 3);
 }
 if(errors === _errs58){
-if((typeof data21 == "number") && (isFinite(data21))){
+if(isNumber(data21)){
 if(data21 > 86400 || isNaN(data21)){
-return refuse(validate33, instancePath+"/stopSeconds", texts[70]);
+return refuse(validate33, instancePath+"/stopSeconds", 106);
 }
 else {
 if(data21 < 1 || isNaN(data21)){
-return refuse(validate33, instancePath+"/stopSeconds", texts[5]);
+return refuse(validate33, instancePath+"/stopSeconds", 5);
 }
 }
 }
@@ -8755,7 +8979,7 @@ var valid0 = _errs58 === errors;
 }
 }
 else {
-return refuse(validate33, instancePath, texts[15]);
+return refuse(validate33, instancePath, 18);
 }
 }
 validate33.errors = vErrors;
@@ -8764,8 +8988,8 @@ return errors === 0;
 
 export const params_cron = validate34;
 const schema44 = {};
-const pattern91 = new RegExp("^[A-Za-z0-9_-]+$", "u");
-const pattern93 = new RegExp("^[^\\n\\r]*$", "u");
+const pattern94 = new RegExp("^[A-Za-z0-9_-]+$", "u");
+const pattern96 = new RegExp("^[^\\n\\r]*$", "u");
 
 function validate34(data, {instancePath=""}={}){
 let vErrors = null;
@@ -8783,7 +9007,7 @@ else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!(((((key0 === "name") || (key0 === "schedule")) || (key0 === "user")) || (key0 === "command")) || (key0 === "environment"))){
-return refuse(validate34, instancePath, texts[0]);
+return refuse(validate34, instancePath, 0);
 break;
 }
 }
@@ -8792,18 +9016,18 @@ if(data.name !== undefined){
 let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern91.test(data0)){
-return refuse(validate34, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_-]+$"+"\"");
+if(isString(data0)){
+if(!pattern94.test(data0)){
+return refuse(validate34, instancePath+"/name", 107);
 }
 else {
-if(data0.length > 100 && [...data0].length > 100){
-return refuse(validate34, instancePath+"/name", texts[54]);
+if(isLonger(data0, 100)){
+return refuse(validate34, instancePath+"/name", 67);
 }
 }
 }
 else {
-return refuse(validate34, instancePath+"/name", texts[1]);
+return refuse(validate34, instancePath+"/name", 1);
 }
 }
 var valid0 = _errs2 === errors;
@@ -8816,13 +9040,13 @@ if(data.schedule !== undefined){
 let data1 = data.schedule;
 const _errs4 = errors;
 if(errors === _errs4){
-if(typeof data1 === "string"){
-if(data1.length > 200 && [...data1].length > 200){
-return refuse(validate34, instancePath+"/schedule", texts[20]);
+if(isString(data1)){
+if(isLonger(data1, 200)){
+return refuse(validate34, instancePath+"/schedule", 25);
 }
 }
 else {
-return refuse(validate34, instancePath+"/schedule", texts[1]);
+return refuse(validate34, instancePath+"/schedule", 1);
 }
 }
 var valid0 = _errs4 === errors;
@@ -8834,13 +9058,13 @@ if(valid0){
 let data2 = data.user;
 const _errs6 = errors;
 if(errors === _errs6){
-if(typeof data2 === "string"){
-if(!pattern56.test(data2)){
-return refuse(validate34, instancePath+"/user", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?$"+"\"");
+if(isString(data2)){
+if(!pattern59.test(data2)){
+return refuse(validate34, instancePath+"/user", 86);
 }
 }
 else {
-return refuse(validate34, instancePath+"/user", texts[1]);
+return refuse(validate34, instancePath+"/user", 1);
 }
 }
 var valid0 = _errs6 === errors;
@@ -8849,23 +9073,23 @@ if(data.command !== undefined){
 let data3 = data.command;
 const _errs8 = errors;
 if(errors === _errs8){
-if(typeof data3 === "string"){
-if(!pattern93.test(data3)){
-return refuse(validate34, instancePath+"/command", "must match pattern \""+"^[^\\n\\r]*$"+"\"");
+if(isString(data3)){
+if(!pattern96.test(data3)){
+return refuse(validate34, instancePath+"/command", 108);
 }
 else {
-if(data3.length > 5000 && [...data3].length > 5000){
-return refuse(validate34, instancePath+"/command", texts[65]);
+if(isLonger(data3, 5000)){
+return refuse(validate34, instancePath+"/command", 90);
 }
 else {
 if(data3.length < 1){
-return refuse(validate34, instancePath+"/command", texts[18]);
+return refuse(validate34, instancePath+"/command", 21);
 }
 }
 }
 }
 else {
-return refuse(validate34, instancePath+"/command", texts[1]);
+return refuse(validate34, instancePath+"/command", 1);
 }
 }
 var valid0 = _errs8 === errors;
@@ -8882,20 +9106,20 @@ if(isTable(data4)){
 for(const key1 in data4){
 const _errs12 = errors;
 if(errors === _errs12){
-if(typeof key1 === "string"){
-if(!pattern69.test(key1)){
-vErrors = noted(vErrors, instancePath+"/environment", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_]*$"+"\"");
+if(isString(key1)){
+if(!pattern72.test(key1)){
+vErrors = noted(vErrors, instancePath+"/environment", 97);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+"/environment", texts[1]);
+vErrors = noted(vErrors, instancePath+"/environment", 1);
 errors++;
 }
 }
 var valid1 = _errs12 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+"/environment", texts[50]);
+vErrors = noted(vErrors, instancePath+"/environment", 59);
 errors++;
 validate34.errors = vErrors;
 return false;
@@ -8907,18 +9131,18 @@ for(const key2 in data4){
 let data5 = data4[key2];
 const _errs15 = errors;
 if(errors === _errs15){
-if(typeof data5 === "string"){
-if(!pattern93.test(data5)){
-return refuse(validate34, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), "must match pattern \""+"^[^\\n\\r]*$"+"\"");
+if(isString(data5)){
+if(!pattern96.test(data5)){
+return refuse(validate34, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), 108);
 }
 else {
-if(data5.length > 1000 && [...data5].length > 1000){
-return refuse(validate34, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[71]);
+if(isLonger(data5, 1000)){
+return refuse(validate34, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), 109);
 }
 }
 }
 else {
-return refuse(validate34, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[1]);
+return refuse(validate34, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid2 = _errs15 === errors;
@@ -8929,7 +9153,7 @@ break;
 }
 }
 else {
-return refuse(validate34, instancePath+"/environment", texts[15]);
+return refuse(validate34, instancePath+"/environment", 18);
 }
 }
 var valid0 = _errs10 === errors;
@@ -8945,7 +9169,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate34, instancePath, texts[15]);
+return refuse(validate34, instancePath, 18);
 }
 }
 validate34.errors = vErrors;
@@ -8965,33 +9189,31 @@ if((data.path === undefined) && (missing0 = "path")){
 return refuse(validate35, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
 if(!(((((key0 === "path") || (key0 === "owner")) || (key0 === "group")) || (key0 === "mode")) || (key0 === "parents"))){
-return refuse(validate35, instancePath, texts[0]);
+return refuse(validate35, instancePath, 0);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.path !== undefined){
 let data0 = data.path;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern35.test(data0)){
-return refuse(validate35, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(true){
+if(isString(data0)){
+if(!pattern38.test(data0)){
+return refuse(validate35, instancePath+"/path", 65);
 }
 else {
-if(data0.length > 4096 && [...data0].length > 4096){
-return refuse(validate35, instancePath+"/path", texts[34]);
+if(isLonger(data0, 4096)){
+return refuse(validate35, instancePath+"/path", 33);
 }
 }
 }
 else {
-return refuse(validate35, instancePath+"/path", texts[1]);
+return refuse(validate35, instancePath+"/path", 1);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -8999,18 +9221,17 @@ var valid0 = true;
 if(valid0){
 if(data.owner !== undefined){
 let data1 = data.owner;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern52.test(data1)){
-return refuse(validate35, instancePath+"/owner", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+if(true){
+if(isString(data1)){
+if(!pattern55.test(data1)){
+return refuse(validate35, instancePath+"/owner", 82);
 }
 }
 else {
-return refuse(validate35, instancePath+"/owner", texts[1]);
+return refuse(validate35, instancePath+"/owner", 1);
 }
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -9018,18 +9239,17 @@ var valid0 = true;
 if(valid0){
 if(data.group !== undefined){
 let data2 = data.group;
-const _errs6 = errors;
-if(errors === _errs6){
-if(typeof data2 === "string"){
-if(!pattern52.test(data2)){
-return refuse(validate35, instancePath+"/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+if(true){
+if(isString(data2)){
+if(!pattern55.test(data2)){
+return refuse(validate35, instancePath+"/group", 82);
 }
 }
 else {
-return refuse(validate35, instancePath+"/group", texts[1]);
+return refuse(validate35, instancePath+"/group", 1);
 }
 }
-var valid0 = _errs6 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -9037,34 +9257,32 @@ var valid0 = true;
 if(valid0){
 if(data.mode !== undefined){
 let data3 = data.mode;
-const _errs8 = errors;
-if(!(((typeof data3 == "number") && (!(data3 % 1) && !isNaN(data3))) && (isFinite(data3)))){
-return refuse(validate35, instancePath+"/mode", texts[3]);
+if(!(isInteger(data3))){
+return refuse(validate35, instancePath+"/mode", 3);
 }
-if(errors === _errs8){
-if((typeof data3 == "number") && (isFinite(data3))){
+if(true){
+if(isNumber(data3)){
 if(data3 > 4095 || isNaN(data3)){
-return refuse(validate35, instancePath+"/mode", texts[58]);
+return refuse(validate35, instancePath+"/mode", 78);
 }
 else {
 if(data3 < 0 || isNaN(data3)){
-return refuse(validate35, instancePath+"/mode", texts[6]);
+return refuse(validate35, instancePath+"/mode", 7);
 }
 }
 }
 }
-var valid0 = _errs8 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.parents !== undefined){
-const _errs10 = errors;
 if(typeof data.parents !== "boolean"){
-return refuse(validate35, instancePath+"/parents", texts[22]);
+return refuse(validate35, instancePath+"/parents", 28);
 }
-var valid0 = _errs10 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -9077,7 +9295,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate35, instancePath, texts[15]);
+return refuse(validate35, instancePath, 18);
 }
 }
 validate35.errors = vErrors;
@@ -9086,7 +9304,7 @@ return errors === 0;
 
 export const params_dnfModule = validate36;
 const schema46 = {};
-const pattern99 = new RegExp("^[A-Za-z0-9][\\w.+-]{0,63}$", "u");
+const pattern102 = new RegExp("^[A-Za-z0-9][\\w.+-]{0,63}$", "u");
 
 function validate36(data, {instancePath=""}={}){
 let vErrors = null;
@@ -9101,7 +9319,7 @@ else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!((key0 === "name") || (key0 === "stream"))){
-return refuse(validate36, instancePath, texts[0]);
+return refuse(validate36, instancePath, 0);
 break;
 }
 }
@@ -9110,13 +9328,13 @@ if(data.name !== undefined){
 let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern99.test(data0)){
-return refuse(validate36, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9][\\w.+-]{0,63}$"+"\"");
+if(isString(data0)){
+if(!pattern102.test(data0)){
+return refuse(validate36, instancePath+"/name", 110);
 }
 }
 else {
-return refuse(validate36, instancePath+"/name", texts[1]);
+return refuse(validate36, instancePath+"/name", 1);
 }
 }
 var valid0 = _errs2 === errors;
@@ -9132,14 +9350,14 @@ const _errs5 = errors;
 let valid1 = false;
 const _errs6 = errors;
 if(errors === _errs6){
-if(typeof data1 === "string"){
-if(!pattern99.test(data1)){
-vErrors = noted(vErrors, instancePath+"/stream", "must match pattern \""+"^[A-Za-z0-9][\\w.+-]{0,63}$"+"\"");
+if(isString(data1)){
+if(!pattern102.test(data1)){
+vErrors = noted(vErrors, instancePath+"/stream", 110);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+"/stream", texts[1]);
+vErrors = noted(vErrors, instancePath+"/stream", 1);
 errors++;
 }
 }
@@ -9147,17 +9365,17 @@ var _valid0 = _errs6 === errors;
 valid1 = valid1 || _valid0;
 const _errs8 = errors;
 if(typeof data1 !== "boolean"){
-vErrors = noted(vErrors, instancePath+"/stream", texts[22]);
+vErrors = noted(vErrors, instancePath+"/stream", 28);
 errors++;
 }
 if(false !== data1){
-vErrors = noted(vErrors, instancePath+"/stream", texts[2]);
+vErrors = noted(vErrors, instancePath+"/stream", 2);
 errors++;
 }
 var _valid0 = _errs8 === errors;
 valid1 = valid1 || _valid0;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+"/stream", texts[8]);
+vErrors = noted(vErrors, instancePath+"/stream", 10);
 errors++;
 validate36.errors = vErrors;
 return false;
@@ -9183,7 +9401,7 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate36, instancePath, texts[15]);
+return refuse(validate36, instancePath, 18);
 }
 }
 validate36.errors = vErrors;
@@ -9192,8 +9410,8 @@ return errors === 0;
 
 export const params_dnfRepository = validate37;
 const schema47 = {"properties":{"name":0,"urls":0,"metalink":0,"mirrorlist":0,"key":0,"keyFile":0,"trusted":0,"signedMetadata":0,"priority":0,"moduleHotfixes":0}};
-const pattern101 = new RegExp("^[A-Za-z0-9][\\w.-]{0,63}$", "u");
-const pattern102 = new RegExp("^(https?:\\/\\/[^\\s/@,]+(\\/[^\\s,]*)?|file:\\/\\/\\/[^\\s,]*)$", "u");
+const pattern104 = new RegExp("^[A-Za-z0-9][\\w.-]{0,63}$", "u");
+const pattern105 = new RegExp("^(https?:\\/\\/[^\\s/@,]+(\\/[^\\s,]*)?|file:\\/\\/\\/[^\\s,]*)$", "u");
 
 function validate37(data, {instancePath=""}={}){
 let vErrors = null;
@@ -9214,28 +9432,26 @@ if((data.name === undefined) && (missing0 = "name")){
 return refuse(validate37, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
 if(!(func1.call(schema47.properties, key0))){
-return refuse(validate37, instancePath, texts[0]);
+return refuse(validate37, instancePath, 0);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.name !== undefined){
 let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern101.test(data0)){
-return refuse(validate37, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9][\\w.-]{0,63}$"+"\"");
+if(true){
+if(isString(data0)){
+if(!pattern104.test(data0)){
+return refuse(validate37, instancePath+"/name", 111);
 }
 }
 else {
-return refuse(validate37, instancePath+"/name", texts[1]);
+return refuse(validate37, instancePath+"/name", 1);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -9243,38 +9459,36 @@ var valid0 = true;
 if(valid0){
 if(data.urls !== undefined){
 let data1 = data.urls;
-const _errs4 = errors;
-if(errors === _errs4){
-if(Array.isArray(data1)){
+if(true){
+if(isArray(data1)){
 if(data1.length > 20){
-return refuse(validate37, instancePath+"/urls", texts[55]);
+return refuse(validate37, instancePath+"/urls", 69);
 }
 else {
 if(data1.length < 1){
-return refuse(validate37, instancePath+"/urls", texts[28]);
+return refuse(validate37, instancePath+"/urls", 36);
 }
 else {
 var valid1 = true;
 const len0 = data1.length;
 for(let i0=0; i0<len0; i0++){
 let data2 = data1[i0];
-const _errs6 = errors;
-if(errors === _errs6){
-if(typeof data2 === "string"){
-if(!pattern102.test(data2)){
-return refuse(validate37, instancePath+"/urls/" + i0, "must match pattern \""+"^(https?:\\/\\/[^\\s/@,]+(\\/[^\\s,]*)?|file:\\/\\/\\/[^\\s,]*)$"+"\"");
+if(true){
+if(isString(data2)){
+if(!pattern105.test(data2)){
+return refuse(validate37, instancePath+"/urls/" + i0, 112);
 }
 else {
-if(data2.length > 1024 && [...data2].length > 1024){
-return refuse(validate37, instancePath+"/urls/" + i0, texts[38]);
+if(isLonger(data2, 1024)){
+return refuse(validate37, instancePath+"/urls/" + i0, 46);
 }
 }
 }
 else {
-return refuse(validate37, instancePath+"/urls/" + i0, texts[1]);
+return refuse(validate37, instancePath+"/urls/" + i0, 1);
 }
 }
-var valid1 = _errs6 === errors;
+var valid1 = true;
 if(!valid1){
 break;
 }
@@ -9283,10 +9497,10 @@ break;
 }
 }
 else {
-return refuse(validate37, instancePath+"/urls", texts[11]);
+return refuse(validate37, instancePath+"/urls", 14);
 }
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -9294,23 +9508,22 @@ var valid0 = true;
 if(valid0){
 if(data.metalink !== undefined){
 let data3 = data.metalink;
-const _errs8 = errors;
-if(errors === _errs8){
-if(typeof data3 === "string"){
-if(!pattern102.test(data3)){
-return refuse(validate37, instancePath+"/metalink", "must match pattern \""+"^(https?:\\/\\/[^\\s/@,]+(\\/[^\\s,]*)?|file:\\/\\/\\/[^\\s,]*)$"+"\"");
+if(true){
+if(isString(data3)){
+if(!pattern105.test(data3)){
+return refuse(validate37, instancePath+"/metalink", 112);
 }
 else {
-if(data3.length > 1024 && [...data3].length > 1024){
-return refuse(validate37, instancePath+"/metalink", texts[38]);
+if(isLonger(data3, 1024)){
+return refuse(validate37, instancePath+"/metalink", 46);
 }
 }
 }
 else {
-return refuse(validate37, instancePath+"/metalink", texts[1]);
+return refuse(validate37, instancePath+"/metalink", 1);
 }
 }
-var valid0 = _errs8 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -9318,23 +9531,22 @@ var valid0 = true;
 if(valid0){
 if(data.mirrorlist !== undefined){
 let data4 = data.mirrorlist;
-const _errs10 = errors;
-if(errors === _errs10){
-if(typeof data4 === "string"){
-if(!pattern102.test(data4)){
-return refuse(validate37, instancePath+"/mirrorlist", "must match pattern \""+"^(https?:\\/\\/[^\\s/@,]+(\\/[^\\s,]*)?|file:\\/\\/\\/[^\\s,]*)$"+"\"");
+if(true){
+if(isString(data4)){
+if(!pattern105.test(data4)){
+return refuse(validate37, instancePath+"/mirrorlist", 112);
 }
 else {
-if(data4.length > 1024 && [...data4].length > 1024){
-return refuse(validate37, instancePath+"/mirrorlist", texts[38]);
+if(isLonger(data4, 1024)){
+return refuse(validate37, instancePath+"/mirrorlist", 46);
 }
 }
 }
 else {
-return refuse(validate37, instancePath+"/mirrorlist", texts[1]);
+return refuse(validate37, instancePath+"/mirrorlist", 1);
 }
 }
-var valid0 = _errs10 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -9342,23 +9554,22 @@ var valid0 = true;
 if(valid0){
 if(data.key !== undefined){
 let data5 = data.key;
-const _errs12 = errors;
-if(errors === _errs12){
-if(typeof data5 === "string"){
-if(!pattern43.test(data5)){
-return refuse(validate37, instancePath+"/key", "must match pattern \""+"^\\s*-----BEGIN PGP PUBLIC KEY BLOCK-----\\r?\\n[\\s\\S]+-----END PGP PUBLIC KEY BLOCK-----\\s*$"+"\"");
+if(true){
+if(isString(data5)){
+if(!pattern46.test(data5)){
+return refuse(validate37, instancePath+"/key", 73);
 }
 else {
-if(data5.length > 200000 && [...data5].length > 200000){
-return refuse(validate37, instancePath+"/key", texts[57]);
+if(isLonger(data5, 200000)){
+return refuse(validate37, instancePath+"/key", 74);
 }
 }
 }
 else {
-return refuse(validate37, instancePath+"/key", texts[1]);
+return refuse(validate37, instancePath+"/key", 1);
 }
 }
-var valid0 = _errs12 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -9366,23 +9577,22 @@ var valid0 = true;
 if(valid0){
 if(data.keyFile !== undefined){
 let data6 = data.keyFile;
-const _errs14 = errors;
-if(errors === _errs14){
-if(typeof data6 === "string"){
-if(!pattern35.test(data6)){
-return refuse(validate37, instancePath+"/keyFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(true){
+if(isString(data6)){
+if(!pattern38.test(data6)){
+return refuse(validate37, instancePath+"/keyFile", 65);
 }
 else {
-if(data6.length > 4096 && [...data6].length > 4096){
-return refuse(validate37, instancePath+"/keyFile", texts[34]);
+if(isLonger(data6, 4096)){
+return refuse(validate37, instancePath+"/keyFile", 33);
 }
 }
 }
 else {
-return refuse(validate37, instancePath+"/keyFile", texts[1]);
+return refuse(validate37, instancePath+"/keyFile", 1);
 }
 }
-var valid0 = _errs14 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -9390,49 +9600,45 @@ var valid0 = true;
 if(valid0){
 if(data.trusted !== undefined){
 let data7 = data.trusted;
-const _errs16 = errors;
 if(typeof data7 !== "boolean"){
-return refuse(validate37, instancePath+"/trusted", texts[22]);
+return refuse(validate37, instancePath+"/trusted", 28);
 }
 if(true !== data7){
-return refuse(validate37, instancePath+"/trusted", texts[2]);
+return refuse(validate37, instancePath+"/trusted", 2);
 }
-var valid0 = _errs16 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-const _errs18 = errors;
 if(typeof data.signedMetadata !== "boolean"){
-return refuse(validate37, instancePath+"/signedMetadata", texts[22]);
+return refuse(validate37, instancePath+"/signedMetadata", 28);
 }
-var valid0 = _errs18 === errors;
+var valid0 = true;
 if(valid0){
 let data9 = data.priority;
-const _errs20 = errors;
-if(!(((typeof data9 == "number") && (!(data9 % 1) && !isNaN(data9))) && (isFinite(data9)))){
-return refuse(validate37, instancePath+"/priority", texts[3]);
+if(!(isInteger(data9))){
+return refuse(validate37, instancePath+"/priority", 3);
 }
-if(errors === _errs20){
-if((typeof data9 == "number") && (isFinite(data9))){
+if(true){
+if(isNumber(data9)){
 if(data9 > 99 || isNaN(data9)){
-return refuse(validate37, instancePath+"/priority", texts[72]);
+return refuse(validate37, instancePath+"/priority", 113);
 }
 else {
 if(data9 < 1 || isNaN(data9)){
-return refuse(validate37, instancePath+"/priority", texts[5]);
+return refuse(validate37, instancePath+"/priority", 5);
 }
 }
 }
 }
-var valid0 = _errs20 === errors;
+var valid0 = true;
 if(valid0){
-const _errs22 = errors;
 if(typeof data.moduleHotfixes !== "boolean"){
-return refuse(validate37, instancePath+"/moduleHotfixes", texts[22]);
+return refuse(validate37, instancePath+"/moduleHotfixes", 28);
 }
-var valid0 = _errs22 === errors;
+var valid0 = true;
 }
 }
 }
@@ -9446,7 +9652,7 @@ var valid0 = _errs22 === errors;
 }
 }
 else {
-return refuse(validate37, instancePath, texts[15]);
+return refuse(validate37, instancePath, 18);
 }
 }
 validate37.errors = vErrors;
@@ -9455,9 +9661,9 @@ return errors === 0;
 
 export const params_dnsRecord = validate38;
 const schema48 = {};
-const pattern107 = new RegExp("^(\\*\\.)?[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?(\\.[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?)+$", "u");
-const pattern108 = new RegExp("^[^\\p{Cc}]*$", "u");
-const pattern109 = new RegExp("^[A-Za-z0-9:][A-Za-z0-9:.-]*$", "u");
+const pattern110 = new RegExp("^(\\*\\.)?[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?(\\.[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?)+$", "u");
+const pattern111 = new RegExp("^[^\\p{Cc}]*$", "u");
+const pattern112 = new RegExp("^[A-Za-z0-9:][A-Za-z0-9:.-]*$", "u");
 
 function validate38(data, {instancePath=""}={}){
 let vErrors = null;
@@ -9478,87 +9684,82 @@ if((((data.name === undefined) && (missing0 = "name")) || ((data.values === unde
 return refuse(validate38, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
 if(!(((((((key0 === "name") || (key0 === "type")) || (key0 === "values")) || (key0 === "ttl")) || (key0 === "server")) || (key0 === "port")) || (key0 === "keyFile"))){
-return refuse(validate38, instancePath, texts[0]);
+return refuse(validate38, instancePath, 0);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.name !== undefined){
 let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern107.test(data0)){
-return refuse(validate38, instancePath+"/name", "must match pattern \""+"^(\\*\\.)?[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?(\\.[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?)+$"+"\"");
+if(true){
+if(isString(data0)){
+if(!pattern110.test(data0)){
+return refuse(validate38, instancePath+"/name", 114);
 }
 else {
-if(data0.length > 253 && [...data0].length > 253){
-return refuse(validate38, instancePath+"/name", texts[40]);
+if(isLonger(data0, 253)){
+return refuse(validate38, instancePath+"/name", 49);
 }
 }
 }
 else {
-return refuse(validate38, instancePath+"/name", texts[1]);
+return refuse(validate38, instancePath+"/name", 1);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 let data1 = data.type;
-const _errs4 = errors;
-if(typeof data1 !== "string"){
-return refuse(validate38, instancePath+"/type", texts[1]);
+if(!isString(data1)){
+return refuse(validate38, instancePath+"/type", 1);
 }
 if(!(((((((((data1 === "A") || (data1 === "AAAA")) || (data1 === "CAA")) || (data1 === "CNAME")) || (data1 === "MX")) || (data1 === "NS")) || (data1 === "PTR")) || (data1 === "SRV")) || (data1 === "TXT"))){
-return refuse(validate38, instancePath+"/type", texts[35]);
+return refuse(validate38, instancePath+"/type", 43);
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 if(valid0){
 if(data.values !== undefined){
 let data2 = data.values;
-const _errs6 = errors;
-if(errors === _errs6){
-if(Array.isArray(data2)){
+if(true){
+if(isArray(data2)){
 if(data2.length > 100){
-return refuse(validate38, instancePath+"/values", texts[61]);
+return refuse(validate38, instancePath+"/values", 81);
 }
 else {
 if(data2.length < 1){
-return refuse(validate38, instancePath+"/values", texts[28]);
+return refuse(validate38, instancePath+"/values", 36);
 }
 else {
 var valid1 = true;
 const len0 = data2.length;
 for(let i0=0; i0<len0; i0++){
 let data3 = data2[i0];
-const _errs8 = errors;
-if(errors === _errs8){
-if(typeof data3 === "string"){
-if(!pattern108.test(data3)){
-return refuse(validate38, instancePath+"/values/" + i0, "must match pattern \""+"^[^\\p{Cc}]*$"+"\"");
+if(true){
+if(isString(data3)){
+if(!pattern111.test(data3)){
+return refuse(validate38, instancePath+"/values/" + i0, 115);
 }
 else {
-if(data3.length > 4000 && [...data3].length > 4000){
-return refuse(validate38, instancePath+"/values/" + i0, texts[73]);
+if(isLonger(data3, 4000)){
+return refuse(validate38, instancePath+"/values/" + i0, 116);
 }
 else {
 if(data3.length < 1){
-return refuse(validate38, instancePath+"/values/" + i0, texts[18]);
+return refuse(validate38, instancePath+"/values/" + i0, 21);
 }
 }
 }
 }
 else {
-return refuse(validate38, instancePath+"/values/" + i0, texts[1]);
+return refuse(validate38, instancePath+"/values/" + i0, 1);
 }
 }
-var valid1 = _errs8 === errors;
+var valid1 = true;
 if(!valid1){
 break;
 }
@@ -9567,96 +9768,92 @@ break;
 }
 }
 else {
-return refuse(validate38, instancePath+"/values", texts[11]);
+return refuse(validate38, instancePath+"/values", 14);
 }
 }
-var valid0 = _errs6 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 let data4 = data.ttl;
-const _errs10 = errors;
-if(!(((typeof data4 == "number") && (!(data4 % 1) && !isNaN(data4))) && (isFinite(data4)))){
-return refuse(validate38, instancePath+"/ttl", texts[3]);
+if(!(isInteger(data4))){
+return refuse(validate38, instancePath+"/ttl", 3);
 }
-if(errors === _errs10){
-if((typeof data4 == "number") && (isFinite(data4))){
+if(true){
+if(isNumber(data4)){
 if(data4 > 2147483647 || isNaN(data4)){
-return refuse(validate38, instancePath+"/ttl", texts[74]);
+return refuse(validate38, instancePath+"/ttl", 117);
 }
 else {
 if(data4 < 0 || isNaN(data4)){
-return refuse(validate38, instancePath+"/ttl", texts[6]);
+return refuse(validate38, instancePath+"/ttl", 7);
 }
 }
 }
 }
-var valid0 = _errs10 === errors;
+var valid0 = true;
 if(valid0){
 if(data.server !== undefined){
 let data5 = data.server;
-const _errs12 = errors;
-if(errors === _errs12){
-if(typeof data5 === "string"){
-if(!pattern109.test(data5)){
-return refuse(validate38, instancePath+"/server", "must match pattern \""+"^[A-Za-z0-9:][A-Za-z0-9:.-]*$"+"\"");
+if(true){
+if(isString(data5)){
+if(!pattern112.test(data5)){
+return refuse(validate38, instancePath+"/server", 118);
 }
 else {
-if(data5.length > 253 && [...data5].length > 253){
-return refuse(validate38, instancePath+"/server", texts[40]);
+if(isLonger(data5, 253)){
+return refuse(validate38, instancePath+"/server", 49);
 }
 }
 }
 else {
-return refuse(validate38, instancePath+"/server", texts[1]);
+return refuse(validate38, instancePath+"/server", 1);
 }
 }
-var valid0 = _errs12 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 let data6 = data.port;
-const _errs14 = errors;
-if(!(((typeof data6 == "number") && (!(data6 % 1) && !isNaN(data6))) && (isFinite(data6)))){
-return refuse(validate38, instancePath+"/port", texts[3]);
+if(!(isInteger(data6))){
+return refuse(validate38, instancePath+"/port", 3);
 }
-if(errors === _errs14){
-if((typeof data6 == "number") && (isFinite(data6))){
+if(true){
+if(isNumber(data6)){
 if(data6 > 65535 || isNaN(data6)){
-return refuse(validate38, instancePath+"/port", texts[30]);
+return refuse(validate38, instancePath+"/port", 38);
 }
 else {
 if(data6 < 1 || isNaN(data6)){
-return refuse(validate38, instancePath+"/port", texts[5]);
+return refuse(validate38, instancePath+"/port", 5);
 }
 }
 }
 }
-var valid0 = _errs14 === errors;
+var valid0 = true;
 if(valid0){
 if(data.keyFile !== undefined){
 let data7 = data.keyFile;
-const _errs16 = errors;
-if(errors === _errs16){
-if(typeof data7 === "string"){
-if(!pattern35.test(data7)){
-return refuse(validate38, instancePath+"/keyFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(true){
+if(isString(data7)){
+if(!pattern38.test(data7)){
+return refuse(validate38, instancePath+"/keyFile", 65);
 }
 else {
-if(data7.length > 4096 && [...data7].length > 4096){
-return refuse(validate38, instancePath+"/keyFile", texts[34]);
+if(isLonger(data7, 4096)){
+return refuse(validate38, instancePath+"/keyFile", 33);
 }
 }
 }
 else {
-return refuse(validate38, instancePath+"/keyFile", texts[1]);
+return refuse(validate38, instancePath+"/keyFile", 1);
 }
 }
-var valid0 = _errs16 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -9671,20 +9868,122 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate38, instancePath, texts[15]);
+return refuse(validate38, instancePath, 18);
 }
 }
 validate38.errors = vErrors;
 return errors === 0;
 }
 
-export const params_file = validate39;
-const schema49 = {"properties":{"path":0,"content":0,"encoding":0,"seed":0,"keys":0,"absentKeys":0,"format":0,"lines":0,"blocks":0,"marks":0,"comment":0,"owner":0,"group":0,"mode":0,"keepOwnership":0,"replacesLink":0,"validate":0}};
-const pattern112 = new RegExp("^[^\\s#]\\S*( \\S+)*$", "u");
-const pattern115 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._:/-]*( [A-Za-z0-9._:/-]+)*$", "u");
-const pattern116 = new RegExp("^[^\\s\\w]+$", "u");
+export const params_exclusive = validate39;
+const schema49 = {};
+const pattern115 = new RegExp("^[^/](.*[^/])?$", "u");
 
 function validate39(data, {instancePath=""}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(isTable(data)){
+if(data.except === undefined){
+data.except = [];
+}
+let missing0;
+if((data.path === undefined) && (missing0 = "path")){
+return refuse(validate39, instancePath, lacking(missing0));
+}
+else {
+for(const key0 in data){
+if(!((key0 === "path") || (key0 === "except"))){
+return refuse(validate39, instancePath, 0);
+break;
+}
+}
+if(true){
+if(data.path !== undefined){
+let data0 = data.path;
+if(true){
+if(isString(data0)){
+if(!pattern38.test(data0)){
+return refuse(validate39, instancePath+"/path", 65);
+}
+else {
+if(isLonger(data0, 4096)){
+return refuse(validate39, instancePath+"/path", 33);
+}
+}
+}
+else {
+return refuse(validate39, instancePath+"/path", 1);
+}
+}
+var valid0 = true;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+let data1 = data.except;
+if(true){
+if(isArray(data1)){
+if(data1.length > 1000){
+return refuse(validate39, instancePath+"/except", 29);
+}
+else {
+var valid1 = true;
+const len0 = data1.length;
+for(let i0=0; i0<len0; i0++){
+let data2 = data1[i0];
+if(true){
+if(isString(data2)){
+if(!pattern115.test(data2)){
+return refuse(validate39, instancePath+"/except/" + i0, 119);
+}
+else {
+if(isLonger(data2, 4096)){
+return refuse(validate39, instancePath+"/except/" + i0, 33);
+}
+else {
+if(data2.length < 1){
+return refuse(validate39, instancePath+"/except/" + i0, 21);
+}
+}
+}
+}
+else {
+return refuse(validate39, instancePath+"/except/" + i0, 1);
+}
+}
+var valid1 = true;
+if(!valid1){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate39, instancePath+"/except", 14);
+}
+}
+var valid0 = true;
+}
+}
+}
+}
+else {
+return refuse(validate39, instancePath, 18);
+}
+}
+validate39.errors = vErrors;
+return errors === 0;
+}
+
+export const params_file = validate40;
+const schema50 = {"properties":{"path":0,"content":0,"encoding":0,"seed":0,"keys":0,"absentKeys":0,"format":0,"lines":0,"blocks":0,"marks":0,"comment":0,"owner":0,"group":0,"mode":0,"keepOwnership":0,"replacesLink":0,"validate":0}};
+const pattern117 = new RegExp("^[^\\s#]\\S*( \\S+)*$", "u");
+const pattern120 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._:/-]*( [A-Za-z0-9._:/-]+)*$", "u");
+const pattern121 = new RegExp("^[^\\s\\w]+$", "u");
+
+function validate40(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -9694,13 +9993,13 @@ data.encoding = "utf8";
 }
 let missing0;
 if((data.path === undefined) && (missing0 = "path")){
-return refuse(validate39, instancePath, lacking(missing0));
+return refuse(validate40, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
-if(!(func1.call(schema49.properties, key0))){
-return refuse(validate39, instancePath, texts[0]);
+if(!(func1.call(schema50.properties, key0))){
+return refuse(validate40, instancePath, 0);
 break;
 }
 }
@@ -9709,18 +10008,18 @@ if(data.path !== undefined){
 let data0 = data.path;
 const _errs2 = errors;
 if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern35.test(data0)){
-return refuse(validate39, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(isString(data0)){
+if(!pattern38.test(data0)){
+return refuse(validate40, instancePath+"/path", 65);
 }
 else {
-if(data0.length > 4096 && [...data0].length > 4096){
-return refuse(validate39, instancePath+"/path", texts[34]);
+if(isLonger(data0, 4096)){
+return refuse(validate40, instancePath+"/path", 33);
 }
 }
 }
 else {
-return refuse(validate39, instancePath+"/path", texts[1]);
+return refuse(validate40, instancePath+"/path", 1);
 }
 }
 var valid0 = _errs2 === errors;
@@ -9733,13 +10032,13 @@ if(data.content !== undefined){
 let data1 = data.content;
 const _errs4 = errors;
 if(errors === _errs4){
-if(typeof data1 === "string"){
-if(data1.length > 8000000 && [...data1].length > 8000000){
-return refuse(validate39, instancePath+"/content", texts[75]);
+if(isString(data1)){
+if(isLonger(data1, 8000000)){
+return refuse(validate40, instancePath+"/content", 120);
 }
 }
 else {
-return refuse(validate39, instancePath+"/content", texts[1]);
+return refuse(validate40, instancePath+"/content", 1);
 }
 }
 var valid0 = _errs4 === errors;
@@ -9750,11 +10049,11 @@ var valid0 = true;
 if(valid0){
 let data2 = data.encoding;
 const _errs6 = errors;
-if(typeof data2 !== "string"){
-return refuse(validate39, instancePath+"/encoding", texts[1]);
+if(!isString(data2)){
+return refuse(validate40, instancePath+"/encoding", 1);
 }
 if(!((data2 === "utf8") || (data2 === "base64"))){
-return refuse(validate39, instancePath+"/encoding", texts[35]);
+return refuse(validate40, instancePath+"/encoding", 43);
 }
 var valid0 = _errs6 === errors;
 if(valid0){
@@ -9762,13 +10061,13 @@ if(data.seed !== undefined){
 let data3 = data.seed;
 const _errs8 = errors;
 if(errors === _errs8){
-if(typeof data3 === "string"){
-if(data3.length > 8000000 && [...data3].length > 8000000){
-return refuse(validate39, instancePath+"/seed", texts[75]);
+if(isString(data3)){
+if(isLonger(data3, 8000000)){
+return refuse(validate40, instancePath+"/seed", 120);
 }
 }
 else {
-return refuse(validate39, instancePath+"/seed", texts[1]);
+return refuse(validate40, instancePath+"/seed", 1);
 }
 }
 var valid0 = _errs8 === errors;
@@ -9785,34 +10084,34 @@ if(isTable(data4)){
 for(const key1 in data4){
 const _errs12 = errors;
 if(errors === _errs12){
-if(typeof key1 === "string"){
-if(!pattern112.test(key1)){
-vErrors = noted(vErrors, instancePath+"/keys", "must match pattern \""+"^[^\\s#]\\S*( \\S+)*$"+"\"");
+if(isString(key1)){
+if(!pattern117.test(key1)){
+vErrors = noted(vErrors, instancePath+"/keys", 121);
 errors++;
 }
 else {
-if(key1.length > 256 && [...key1].length > 256){
-vErrors = noted(vErrors, instancePath+"/keys", texts[36]);
+if(isLonger(key1, 256)){
+vErrors = noted(vErrors, instancePath+"/keys", 44);
 errors++;
 }
 else {
 if(key1.length < 1){
-vErrors = noted(vErrors, instancePath+"/keys", texts[18]);
+vErrors = noted(vErrors, instancePath+"/keys", 21);
 errors++;
 }
 }
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+"/keys", texts[1]);
+vErrors = noted(vErrors, instancePath+"/keys", 1);
 errors++;
 }
 }
 var valid1 = _errs12 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+"/keys", texts[50]);
+vErrors = noted(vErrors, instancePath+"/keys", 59);
 errors++;
-validate39.errors = vErrors;
+validate40.errors = vErrors;
 return false;
 break;
 }
@@ -9824,37 +10123,37 @@ const _errs15 = errors;
 const _errs16 = errors;
 let valid3 = false;
 const _errs17 = errors;
-if(typeof data5 !== "string"){
-vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), texts[1]);
+if(!isString(data5)){
+vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), 1);
 errors++;
 }
 var _valid0 = _errs17 === errors;
 valid3 = valid3 || _valid0;
 const _errs19 = errors;
-if(!((typeof data5 == "number") && (isFinite(data5)))){
-vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), texts[14]);
+if(!(isNumber(data5))){
+vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), 17);
 errors++;
 }
 var _valid0 = _errs19 === errors;
 valid3 = valid3 || _valid0;
 const _errs21 = errors;
 if(typeof data5 !== "boolean"){
-vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), texts[22]);
+vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), 28);
 errors++;
 }
 var _valid0 = _errs21 === errors;
 valid3 = valid3 || _valid0;
 const _errs23 = errors;
 if(data5 !== null){
-vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), texts[7]);
+vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), 9);
 errors++;
 }
 var _valid0 = _errs23 === errors;
 valid3 = valid3 || _valid0;
 const _errs25 = errors;
 if(errors === _errs25){
-if(!(Array.isArray(data5))){
-vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), texts[11]);
+if(!(isArray(data5))){
+vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), 14);
 errors++;
 }
 }
@@ -9865,29 +10164,29 @@ if(errors === _errs27){
 if(isTable(data5)){
 for(const key3 in data5){
 const _errs29 = errors;
-if(typeof key3 !== "string"){
-vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), texts[1]);
+if(!isString(key3)){
+vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), 1);
 errors++;
 }
 var valid4 = _errs29 === errors;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), texts[50]);
+vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), 59);
 errors++;
 break;
 }
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), texts[15]);
+vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), 18);
 errors++;
 }
 }
 var _valid0 = _errs27 === errors;
 valid3 = valid3 || _valid0;
 if(!valid3){
-vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), texts[8]);
+vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), 10);
 errors++;
-validate39.errors = vErrors;
+validate40.errors = vErrors;
 return false;
 }
 else {
@@ -9909,7 +10208,7 @@ break;
 }
 }
 else {
-return refuse(validate39, instancePath+"/keys", texts[15]);
+return refuse(validate40, instancePath+"/keys", 18);
 }
 }
 var valid0 = _errs10 === errors;
@@ -9922,9 +10221,9 @@ if(data.absentKeys !== undefined){
 let data6 = data.absentKeys;
 const _errs32 = errors;
 if(errors === _errs32){
-if(Array.isArray(data6)){
+if(isArray(data6)){
 if(data6.length > 1000){
-return refuse(validate39, instancePath+"/absentKeys", texts[23]);
+return refuse(validate40, instancePath+"/absentKeys", 29);
 }
 else {
 var valid5 = true;
@@ -9933,23 +10232,23 @@ for(let i0=0; i0<len0; i0++){
 let data7 = data6[i0];
 const _errs34 = errors;
 if(errors === _errs34){
-if(typeof data7 === "string"){
-if(!pattern112.test(data7)){
-return refuse(validate39, instancePath+"/absentKeys/" + i0, "must match pattern \""+"^[^\\s#]\\S*( \\S+)*$"+"\"");
+if(isString(data7)){
+if(!pattern117.test(data7)){
+return refuse(validate40, instancePath+"/absentKeys/" + i0, 121);
 }
 else {
-if(data7.length > 256 && [...data7].length > 256){
-return refuse(validate39, instancePath+"/absentKeys/" + i0, texts[36]);
+if(isLonger(data7, 256)){
+return refuse(validate40, instancePath+"/absentKeys/" + i0, 44);
 }
 else {
 if(data7.length < 1){
-return refuse(validate39, instancePath+"/absentKeys/" + i0, texts[18]);
+return refuse(validate40, instancePath+"/absentKeys/" + i0, 21);
 }
 }
 }
 }
 else {
-return refuse(validate39, instancePath+"/absentKeys/" + i0, texts[1]);
+return refuse(validate40, instancePath+"/absentKeys/" + i0, 1);
 }
 }
 var valid5 = _errs34 === errors;
@@ -9960,7 +10259,7 @@ break;
 }
 }
 else {
-return refuse(validate39, instancePath+"/absentKeys", texts[11]);
+return refuse(validate40, instancePath+"/absentKeys", 14);
 }
 }
 var valid0 = _errs32 === errors;
@@ -9972,11 +10271,11 @@ if(valid0){
 if(data.format !== undefined){
 let data8 = data.format;
 const _errs36 = errors;
-if(typeof data8 !== "string"){
-return refuse(validate39, instancePath+"/format", texts[1]);
+if(!isString(data8)){
+return refuse(validate40, instancePath+"/format", 1);
 }
 if(!((((((data8 === "redis") || (data8 === "equals")) || (data8 === "space")) || (data8 === "ini")) || (data8 === "yaml")) || (data8 === "json"))){
-return refuse(validate39, instancePath+"/format", texts[35]);
+return refuse(validate40, instancePath+"/format", 43);
 }
 var valid0 = _errs36 === errors;
 }
@@ -9988,9 +10287,9 @@ if(data.lines !== undefined){
 let data9 = data.lines;
 const _errs38 = errors;
 if(errors === _errs38){
-if(Array.isArray(data9)){
+if(isArray(data9)){
 if(data9.length > 1000){
-return refuse(validate39, instancePath+"/lines", texts[23]);
+return refuse(validate40, instancePath+"/lines", 29);
 }
 else {
 var valid6 = true;
@@ -10003,7 +10302,7 @@ if(isTable(data10)){
 const _errs42 = errors;
 for(const key4 in data10){
 if(!((((((key4 === "line") || (key4 === "match")) || (key4 === "absent")) || (key4 === "after")) || (key4 === "before")) || (key4 === "last"))){
-return refuse(validate39, instancePath+"/lines/" + i1, texts[0]);
+return refuse(validate40, instancePath+"/lines/" + i1, 0);
 break;
 }
 }
@@ -10012,18 +10311,18 @@ if(data10.line !== undefined){
 let data11 = data10.line;
 const _errs43 = errors;
 if(errors === _errs43){
-if(typeof data11 === "string"){
-if(!pattern93.test(data11)){
-return refuse(validate39, instancePath+"/lines/" + i1+"/line", "must match pattern \""+"^[^\\n\\r]*$"+"\"");
+if(isString(data11)){
+if(!pattern96.test(data11)){
+return refuse(validate40, instancePath+"/lines/" + i1+"/line", 108);
 }
 else {
-if(data11.length > 10000 && [...data11].length > 10000){
-return refuse(validate39, instancePath+"/lines/" + i1+"/line", texts[76]);
+if(isLonger(data11, 10000)){
+return refuse(validate40, instancePath+"/lines/" + i1+"/line", 122);
 }
 }
 }
 else {
-return refuse(validate39, instancePath+"/lines/" + i1+"/line", texts[1]);
+return refuse(validate40, instancePath+"/lines/" + i1+"/line", 1);
 }
 }
 var valid7 = _errs43 === errors;
@@ -10036,18 +10335,18 @@ if(data10.match !== undefined){
 let data12 = data10.match;
 const _errs45 = errors;
 if(errors === _errs45){
-if(typeof data12 === "string"){
-if(data12.length > 1000 && [...data12].length > 1000){
-return refuse(validate39, instancePath+"/lines/" + i1+"/match", texts[71]);
+if(isString(data12)){
+if(isLonger(data12, 1000)){
+return refuse(validate40, instancePath+"/lines/" + i1+"/match", 109);
 }
 else {
 if(data12.length < 1){
-return refuse(validate39, instancePath+"/lines/" + i1+"/match", texts[18]);
+return refuse(validate40, instancePath+"/lines/" + i1+"/match", 21);
 }
 }
 }
 else {
-return refuse(validate39, instancePath+"/lines/" + i1+"/match", texts[1]);
+return refuse(validate40, instancePath+"/lines/" + i1+"/match", 1);
 }
 }
 var valid7 = _errs45 === errors;
@@ -10059,7 +10358,7 @@ if(valid7){
 if(data10.absent !== undefined){
 const _errs47 = errors;
 if(typeof data10.absent !== "boolean"){
-return refuse(validate39, instancePath+"/lines/" + i1+"/absent", texts[22]);
+return refuse(validate40, instancePath+"/lines/" + i1+"/absent", 28);
 }
 var valid7 = _errs47 === errors;
 }
@@ -10071,18 +10370,18 @@ if(data10.after !== undefined){
 let data14 = data10.after;
 const _errs49 = errors;
 if(errors === _errs49){
-if(typeof data14 === "string"){
-if(data14.length > 1000 && [...data14].length > 1000){
-return refuse(validate39, instancePath+"/lines/" + i1+"/after", texts[71]);
+if(isString(data14)){
+if(isLonger(data14, 1000)){
+return refuse(validate40, instancePath+"/lines/" + i1+"/after", 109);
 }
 else {
 if(data14.length < 1){
-return refuse(validate39, instancePath+"/lines/" + i1+"/after", texts[18]);
+return refuse(validate40, instancePath+"/lines/" + i1+"/after", 21);
 }
 }
 }
 else {
-return refuse(validate39, instancePath+"/lines/" + i1+"/after", texts[1]);
+return refuse(validate40, instancePath+"/lines/" + i1+"/after", 1);
 }
 }
 var valid7 = _errs49 === errors;
@@ -10095,18 +10394,18 @@ if(data10.before !== undefined){
 let data15 = data10.before;
 const _errs51 = errors;
 if(errors === _errs51){
-if(typeof data15 === "string"){
-if(data15.length > 1000 && [...data15].length > 1000){
-return refuse(validate39, instancePath+"/lines/" + i1+"/before", texts[71]);
+if(isString(data15)){
+if(isLonger(data15, 1000)){
+return refuse(validate40, instancePath+"/lines/" + i1+"/before", 109);
 }
 else {
 if(data15.length < 1){
-return refuse(validate39, instancePath+"/lines/" + i1+"/before", texts[18]);
+return refuse(validate40, instancePath+"/lines/" + i1+"/before", 21);
 }
 }
 }
 else {
-return refuse(validate39, instancePath+"/lines/" + i1+"/before", texts[1]);
+return refuse(validate40, instancePath+"/lines/" + i1+"/before", 1);
 }
 }
 var valid7 = _errs51 === errors;
@@ -10118,7 +10417,7 @@ if(valid7){
 if(data10.last !== undefined){
 const _errs53 = errors;
 if(typeof data10.last !== "boolean"){
-return refuse(validate39, instancePath+"/lines/" + i1+"/last", texts[22]);
+return refuse(validate40, instancePath+"/lines/" + i1+"/last", 28);
 }
 var valid7 = _errs53 === errors;
 }
@@ -10133,7 +10432,7 @@ var valid7 = true;
 }
 }
 else {
-return refuse(validate39, instancePath+"/lines/" + i1, texts[15]);
+return refuse(validate40, instancePath+"/lines/" + i1, 18);
 }
 }
 var valid6 = _errs40 === errors;
@@ -10144,7 +10443,7 @@ break;
 }
 }
 else {
-return refuse(validate39, instancePath+"/lines", texts[11]);
+return refuse(validate40, instancePath+"/lines", 14);
 }
 }
 var valid0 = _errs38 === errors;
@@ -10161,28 +10460,28 @@ if(isTable(data17)){
 for(const key5 in data17){
 const _errs57 = errors;
 if(errors === _errs57){
-if(typeof key5 === "string"){
-if(!pattern115.test(key5)){
-vErrors = noted(vErrors, instancePath+"/blocks", "must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9._:/-]*( [A-Za-z0-9._:/-]+)*$"+"\"");
+if(isString(key5)){
+if(!pattern120.test(key5)){
+vErrors = noted(vErrors, instancePath+"/blocks", 123);
 errors++;
 }
 else {
-if(key5.length > 100 && [...key5].length > 100){
-vErrors = noted(vErrors, instancePath+"/blocks", texts[54]);
+if(isLonger(key5, 100)){
+vErrors = noted(vErrors, instancePath+"/blocks", 67);
 errors++;
 }
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+"/blocks", texts[1]);
+vErrors = noted(vErrors, instancePath+"/blocks", 1);
 errors++;
 }
 }
 var valid8 = _errs57 === errors;
 if(!valid8){
-vErrors = noted(vErrors, instancePath+"/blocks", texts[50]);
+vErrors = noted(vErrors, instancePath+"/blocks", 59);
 errors++;
-validate39.errors = vErrors;
+validate40.errors = vErrors;
 return false;
 break;
 }
@@ -10192,13 +10491,13 @@ for(const key6 in data17){
 let data18 = data17[key6];
 const _errs60 = errors;
 if(errors === _errs60){
-if(typeof data18 === "string"){
-if(data18.length > 1000000 && [...data18].length > 1000000){
-return refuse(validate39, instancePath+"/blocks/" + key6.replace(/[~/]/g, escaped), texts[77]);
+if(isString(data18)){
+if(isLonger(data18, 1000000)){
+return refuse(validate40, instancePath+"/blocks/" + key6.replace(/[~/]/g, escaped), 124);
 }
 }
 else {
-return refuse(validate39, instancePath+"/blocks/" + key6.replace(/[~/]/g, escaped), texts[1]);
+return refuse(validate40, instancePath+"/blocks/" + key6.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid9 = _errs60 === errors;
@@ -10209,7 +10508,7 @@ break;
 }
 }
 else {
-return refuse(validate39, instancePath+"/blocks", texts[15]);
+return refuse(validate40, instancePath+"/blocks", 18);
 }
 }
 var valid0 = _errs55 === errors;
@@ -10221,11 +10520,11 @@ if(valid0){
 if(data.marks !== undefined){
 let data19 = data.marks;
 const _errs62 = errors;
-if(typeof data19 !== "string"){
-return refuse(validate39, instancePath+"/marks", texts[1]);
+if(!isString(data19)){
+return refuse(validate40, instancePath+"/marks", 1);
 }
 if(!((data19 === "rolecall") || (data19 === "plain"))){
-return refuse(validate39, instancePath+"/marks", texts[35]);
+return refuse(validate40, instancePath+"/marks", 43);
 }
 var valid0 = _errs62 === errors;
 }
@@ -10237,18 +10536,18 @@ if(data.comment !== undefined){
 let data20 = data.comment;
 const _errs64 = errors;
 if(errors === _errs64){
-if(typeof data20 === "string"){
-if(!pattern116.test(data20)){
-return refuse(validate39, instancePath+"/comment", "must match pattern \""+"^[^\\s\\w]+$"+"\"");
+if(isString(data20)){
+if(!pattern121.test(data20)){
+return refuse(validate40, instancePath+"/comment", 125);
 }
 else {
-if(data20.length > 10 && [...data20].length > 10){
-return refuse(validate39, instancePath+"/comment", texts[78]);
+if(isLonger(data20, 10)){
+return refuse(validate40, instancePath+"/comment", 126);
 }
 }
 }
 else {
-return refuse(validate39, instancePath+"/comment", texts[1]);
+return refuse(validate40, instancePath+"/comment", 1);
 }
 }
 var valid0 = _errs64 === errors;
@@ -10261,13 +10560,13 @@ if(data.owner !== undefined){
 let data21 = data.owner;
 const _errs66 = errors;
 if(errors === _errs66){
-if(typeof data21 === "string"){
-if(!pattern52.test(data21)){
-return refuse(validate39, instancePath+"/owner", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+if(isString(data21)){
+if(!pattern55.test(data21)){
+return refuse(validate40, instancePath+"/owner", 82);
 }
 }
 else {
-return refuse(validate39, instancePath+"/owner", texts[1]);
+return refuse(validate40, instancePath+"/owner", 1);
 }
 }
 var valid0 = _errs66 === errors;
@@ -10280,13 +10579,13 @@ if(data.group !== undefined){
 let data22 = data.group;
 const _errs68 = errors;
 if(errors === _errs68){
-if(typeof data22 === "string"){
-if(!pattern52.test(data22)){
-return refuse(validate39, instancePath+"/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+if(isString(data22)){
+if(!pattern55.test(data22)){
+return refuse(validate40, instancePath+"/group", 82);
 }
 }
 else {
-return refuse(validate39, instancePath+"/group", texts[1]);
+return refuse(validate40, instancePath+"/group", 1);
 }
 }
 var valid0 = _errs68 === errors;
@@ -10298,17 +10597,17 @@ if(valid0){
 if(data.mode !== undefined){
 let data23 = data.mode;
 const _errs70 = errors;
-if(!(((typeof data23 == "number") && (!(data23 % 1) && !isNaN(data23))) && (isFinite(data23)))){
-return refuse(validate39, instancePath+"/mode", texts[3]);
+if(!(isInteger(data23))){
+return refuse(validate40, instancePath+"/mode", 3);
 }
 if(errors === _errs70){
-if((typeof data23 == "number") && (isFinite(data23))){
+if(isNumber(data23)){
 if(data23 > 4095 || isNaN(data23)){
-return refuse(validate39, instancePath+"/mode", texts[58]);
+return refuse(validate40, instancePath+"/mode", 78);
 }
 else {
 if(data23 < 0 || isNaN(data23)){
-return refuse(validate39, instancePath+"/mode", texts[6]);
+return refuse(validate40, instancePath+"/mode", 7);
 }
 }
 }
@@ -10322,7 +10621,7 @@ if(valid0){
 if(data.keepOwnership !== undefined){
 const _errs72 = errors;
 if(typeof data.keepOwnership !== "boolean"){
-return refuse(validate39, instancePath+"/keepOwnership", texts[22]);
+return refuse(validate40, instancePath+"/keepOwnership", 28);
 }
 var valid0 = _errs72 === errors;
 }
@@ -10333,7 +10632,7 @@ if(valid0){
 if(data.replacesLink !== undefined){
 const _errs74 = errors;
 if(typeof data.replacesLink !== "boolean"){
-return refuse(validate39, instancePath+"/replacesLink", texts[22]);
+return refuse(validate40, instancePath+"/replacesLink", 28);
 }
 var valid0 = _errs74 === errors;
 }
@@ -10345,13 +10644,13 @@ if(data.validate !== undefined){
 let data26 = data.validate;
 const _errs76 = errors;
 if(errors === _errs76){
-if(Array.isArray(data26)){
+if(isArray(data26)){
 if(data26.length > 256){
-return refuse(validate39, instancePath+"/validate", texts[39]);
+return refuse(validate40, instancePath+"/validate", 47);
 }
 else {
 if(data26.length < 1){
-return refuse(validate39, instancePath+"/validate", texts[28]);
+return refuse(validate40, instancePath+"/validate", 36);
 }
 else {
 var valid10 = true;
@@ -10360,13 +10659,13 @@ for(let i2=0; i2<len2; i2++){
 let data27 = data26[i2];
 const _errs78 = errors;
 if(errors === _errs78){
-if(typeof data27 === "string"){
-if(data27.length > 65536 && [...data27].length > 65536){
-return refuse(validate39, instancePath+"/validate/" + i2, texts[21]);
+if(isString(data27)){
+if(isLonger(data27, 65536)){
+return refuse(validate40, instancePath+"/validate/" + i2, 27);
 }
 }
 else {
-return refuse(validate39, instancePath+"/validate/" + i2, texts[1]);
+return refuse(validate40, instancePath+"/validate/" + i2, 1);
 }
 }
 var valid10 = _errs78 === errors;
@@ -10378,7 +10677,7 @@ break;
 }
 }
 else {
-return refuse(validate39, instancePath+"/validate", texts[11]);
+return refuse(validate40, instancePath+"/validate", 14);
 }
 }
 var valid0 = _errs76 === errors;
@@ -10406,54 +10705,52 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate39, instancePath, texts[15]);
+return refuse(validate40, instancePath, 18);
 }
 }
-validate39.errors = vErrors;
+validate40.errors = vErrors;
 return errors === 0;
 }
 
-export const params_filesystem = validate40;
-const schema50 = {};
-const pattern120 = new RegExp("^[A-Za-z0-9_.-]{1,12}$", "u");
+export const params_filesystem = validate41;
+const schema51 = {};
+const pattern125 = new RegExp("^[A-Za-z0-9_.-]{1,12}$", "u");
 
-function validate40(data, {instancePath=""}={}){
+function validate41(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
 let missing0;
 if(((data.device === undefined) && (missing0 = "device")) || ((data.type === undefined) && (missing0 = "type"))){
-return refuse(validate40, instancePath, lacking(missing0));
+return refuse(validate41, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
 if(!(((((key0 === "device") || (key0 === "type")) || (key0 === "label")) || (key0 === "options")) || (key0 === "grow"))){
-return refuse(validate40, instancePath, texts[0]);
+return refuse(validate41, instancePath, 0);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.device !== undefined){
 let data0 = data.device;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern35.test(data0)){
-return refuse(validate40, instancePath+"/device", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(true){
+if(isString(data0)){
+if(!pattern38.test(data0)){
+return refuse(validate41, instancePath+"/device", 65);
 }
 else {
-if(data0.length > 4096 && [...data0].length > 4096){
-return refuse(validate40, instancePath+"/device", texts[34]);
+if(isLonger(data0, 4096)){
+return refuse(validate41, instancePath+"/device", 33);
 }
 }
 }
 else {
-return refuse(validate40, instancePath+"/device", texts[1]);
+return refuse(validate41, instancePath+"/device", 1);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -10461,14 +10758,13 @@ var valid0 = true;
 if(valid0){
 if(data.type !== undefined){
 let data1 = data.type;
-const _errs4 = errors;
-if(typeof data1 !== "string"){
-return refuse(validate40, instancePath+"/type", texts[1]);
+if(!isString(data1)){
+return refuse(validate41, instancePath+"/type", 1);
 }
 if(!(((data1 === "ext4") || (data1 === "xfs")) || (data1 === "btrfs"))){
-return refuse(validate40, instancePath+"/type", texts[35]);
+return refuse(validate41, instancePath+"/type", 43);
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -10476,18 +10772,17 @@ var valid0 = true;
 if(valid0){
 if(data.label !== undefined){
 let data2 = data.label;
-const _errs6 = errors;
-if(errors === _errs6){
-if(typeof data2 === "string"){
-if(!pattern120.test(data2)){
-return refuse(validate40, instancePath+"/label", "must match pattern \""+"^[A-Za-z0-9_.-]{1,12}$"+"\"");
+if(true){
+if(isString(data2)){
+if(!pattern125.test(data2)){
+return refuse(validate41, instancePath+"/label", 127);
 }
 }
 else {
-return refuse(validate40, instancePath+"/label", texts[1]);
+return refuse(validate41, instancePath+"/label", 1);
 }
 }
-var valid0 = _errs6 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -10495,33 +10790,31 @@ var valid0 = true;
 if(valid0){
 if(data.options !== undefined){
 let data3 = data.options;
-const _errs8 = errors;
-if(errors === _errs8){
-if(Array.isArray(data3)){
+if(true){
+if(isArray(data3)){
 if(data3.length > 256){
-return refuse(validate40, instancePath+"/options", texts[39]);
+return refuse(validate41, instancePath+"/options", 47);
 }
 else {
 if(data3.length < 1){
-return refuse(validate40, instancePath+"/options", texts[28]);
+return refuse(validate41, instancePath+"/options", 36);
 }
 else {
 var valid1 = true;
 const len0 = data3.length;
 for(let i0=0; i0<len0; i0++){
 let data4 = data3[i0];
-const _errs10 = errors;
-if(errors === _errs10){
-if(typeof data4 === "string"){
-if(data4.length > 65536 && [...data4].length > 65536){
-return refuse(validate40, instancePath+"/options/" + i0, texts[21]);
+if(true){
+if(isString(data4)){
+if(isLonger(data4, 65536)){
+return refuse(validate41, instancePath+"/options/" + i0, 27);
 }
 }
 else {
-return refuse(validate40, instancePath+"/options/" + i0, texts[1]);
+return refuse(validate41, instancePath+"/options/" + i0, 1);
 }
 }
-var valid1 = _errs10 === errors;
+var valid1 = true;
 if(!valid1){
 break;
 }
@@ -10530,21 +10823,20 @@ break;
 }
 }
 else {
-return refuse(validate40, instancePath+"/options", texts[11]);
+return refuse(validate41, instancePath+"/options", 14);
 }
 }
-var valid0 = _errs8 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.grow !== undefined){
-const _errs12 = errors;
 if(typeof data.grow !== "boolean"){
-return refuse(validate40, instancePath+"/grow", texts[22]);
+return refuse(validate41, instancePath+"/grow", 28);
 }
-var valid0 = _errs12 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -10557,21 +10849,21 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate40, instancePath, texts[15]);
+return refuse(validate41, instancePath, 18);
 }
 }
-validate40.errors = vErrors;
+validate41.errors = vErrors;
 return errors === 0;
 }
 
-export const params_firewall = validate41;
-const schema51 = {};
-const pattern121 = new RegExp("^[a-z][a-z0-9_]{0,30}$", "u");
-const pattern122 = new RegExp("^\\d{1,5}-\\d{1,5}$", "u");
-const pattern123 = new RegExp("^(\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-fA-F:]*:[0-9a-fA-F:.]*)(\\/\\d{1,3})?$", "u");
-const pattern124 = new RegExp("^[\\w .,:()/-]+$", "u");
+export const params_firewall = validate42;
+const schema52 = {};
+const pattern126 = new RegExp("^[a-z][a-z0-9_]{0,30}$", "u");
+const pattern127 = new RegExp("^\\d{1,5}-\\d{1,5}$", "u");
+const pattern128 = new RegExp("^(\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-fA-F:]*:[0-9a-fA-F:.]*)(\\/\\d{1,3})?$", "u");
+const pattern129 = new RegExp("^[\\w .,:()/-]+$", "u");
 
-function validate41(data, {instancePath=""}={}){
+function validate42(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -10596,13 +10888,13 @@ data.undoAfterMs = 60000;
 }
 let missing0;
 if((data.name === undefined) && (missing0 = "name")){
-return refuse(validate41, instancePath, lacking(missing0));
+return refuse(validate42, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!((((((((key0 === "name") || (key0 === "ingress")) || (key0 === "egress")) || (key0 === "ingressPolicy")) || (key0 === "publishedPorts")) || (key0 === "egressPolicy")) || (key0 === "allowController")) || (key0 === "undoAfterMs"))){
-return refuse(validate41, instancePath, texts[0]);
+return refuse(validate42, instancePath, 0);
 break;
 }
 }
@@ -10611,13 +10903,13 @@ if(data.name !== undefined){
 let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern121.test(data0)){
-return refuse(validate41, instancePath+"/name", "must match pattern \""+"^[a-z][a-z0-9_]{0,30}$"+"\"");
+if(isString(data0)){
+if(!pattern126.test(data0)){
+return refuse(validate42, instancePath+"/name", 128);
 }
 }
 else {
-return refuse(validate41, instancePath+"/name", texts[1]);
+return refuse(validate42, instancePath+"/name", 1);
 }
 }
 var valid0 = _errs2 === errors;
@@ -10629,9 +10921,9 @@ if(valid0){
 let data1 = data.ingress;
 const _errs4 = errors;
 if(errors === _errs4){
-if(Array.isArray(data1)){
+if(isArray(data1)){
 if(data1.length > 1000){
-return refuse(validate41, instancePath+"/ingress", texts[23]);
+return refuse(validate42, instancePath+"/ingress", 29);
 }
 else {
 var valid1 = true;
@@ -10650,18 +10942,18 @@ data2.action = "accept";
 const _errs8 = errors;
 for(const key1 in data2){
 if(!(((((key1 === "protocol") || (key1 === "ports")) || (key1 === "peers")) || (key1 === "action")) || (key1 === "comment"))){
-return refuse(validate41, instancePath+"/ingress/" + i0, texts[0]);
+return refuse(validate42, instancePath+"/ingress/" + i0, 0);
 break;
 }
 }
 if(_errs8 === errors){
 let data3 = data2.protocol;
 const _errs9 = errors;
-if(typeof data3 !== "string"){
-return refuse(validate41, instancePath+"/ingress/" + i0+"/protocol", texts[1]);
+if(!isString(data3)){
+return refuse(validate42, instancePath+"/ingress/" + i0+"/protocol", 1);
 }
 if(!(((data3 === "tcp") || (data3 === "udp")) || (data3 === "any"))){
-return refuse(validate41, instancePath+"/ingress/" + i0+"/protocol", texts[35]);
+return refuse(validate42, instancePath+"/ingress/" + i0+"/protocol", 43);
 }
 var valid2 = _errs9 === errors;
 if(valid2){
@@ -10669,13 +10961,13 @@ if(data2.ports !== undefined){
 let data4 = data2.ports;
 const _errs11 = errors;
 if(errors === _errs11){
-if(Array.isArray(data4)){
+if(isArray(data4)){
 if(data4.length > 100){
-return refuse(validate41, instancePath+"/ingress/" + i0+"/ports", texts[61]);
+return refuse(validate42, instancePath+"/ingress/" + i0+"/ports", 81);
 }
 else {
 if(data4.length < 1){
-return refuse(validate41, instancePath+"/ingress/" + i0+"/ports", texts[28]);
+return refuse(validate42, instancePath+"/ingress/" + i0+"/ports", 36);
 }
 else {
 var valid3 = true;
@@ -10686,19 +10978,19 @@ const _errs13 = errors;
 const _errs14 = errors;
 let valid4 = false;
 const _errs15 = errors;
-if(!(((typeof data5 == "number") && (!(data5 % 1) && !isNaN(data5))) && (isFinite(data5)))){
-vErrors = noted(vErrors, instancePath+"/ingress/" + i0+"/ports/" + i1, texts[3]);
+if(!(isInteger(data5))){
+vErrors = noted(vErrors, instancePath+"/ingress/" + i0+"/ports/" + i1, 3);
 errors++;
 }
 if(errors === _errs15){
-if((typeof data5 == "number") && (isFinite(data5))){
+if(isNumber(data5)){
 if(data5 > 65535 || isNaN(data5)){
-vErrors = noted(vErrors, instancePath+"/ingress/" + i0+"/ports/" + i1, texts[30]);
+vErrors = noted(vErrors, instancePath+"/ingress/" + i0+"/ports/" + i1, 38);
 errors++;
 }
 else {
 if(data5 < 1 || isNaN(data5)){
-vErrors = noted(vErrors, instancePath+"/ingress/" + i0+"/ports/" + i1, texts[5]);
+vErrors = noted(vErrors, instancePath+"/ingress/" + i0+"/ports/" + i1, 5);
 errors++;
 }
 }
@@ -10708,23 +11000,23 @@ var _valid0 = _errs15 === errors;
 valid4 = valid4 || _valid0;
 const _errs17 = errors;
 if(errors === _errs17){
-if(typeof data5 === "string"){
-if(!pattern122.test(data5)){
-vErrors = noted(vErrors, instancePath+"/ingress/" + i0+"/ports/" + i1, "must match pattern \""+"^\\d{1,5}-\\d{1,5}$"+"\"");
+if(isString(data5)){
+if(!pattern127.test(data5)){
+vErrors = noted(vErrors, instancePath+"/ingress/" + i0+"/ports/" + i1, 129);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+"/ingress/" + i0+"/ports/" + i1, texts[1]);
+vErrors = noted(vErrors, instancePath+"/ingress/" + i0+"/ports/" + i1, 1);
 errors++;
 }
 }
 var _valid0 = _errs17 === errors;
 valid4 = valid4 || _valid0;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+"/ingress/" + i0+"/ports/" + i1, texts[8]);
+vErrors = noted(vErrors, instancePath+"/ingress/" + i0+"/ports/" + i1, 10);
 errors++;
-validate41.errors = vErrors;
+validate42.errors = vErrors;
 return false;
 }
 else {
@@ -10747,7 +11039,7 @@ break;
 }
 }
 else {
-return refuse(validate41, instancePath+"/ingress/" + i0+"/ports", texts[11]);
+return refuse(validate42, instancePath+"/ingress/" + i0+"/ports", 14);
 }
 }
 var valid2 = _errs11 === errors;
@@ -10760,13 +11052,13 @@ if(data2.peers !== undefined){
 let data6 = data2.peers;
 const _errs19 = errors;
 if(errors === _errs19){
-if(Array.isArray(data6)){
+if(isArray(data6)){
 if(data6.length > 1000){
-return refuse(validate41, instancePath+"/ingress/" + i0+"/peers", texts[23]);
+return refuse(validate42, instancePath+"/ingress/" + i0+"/peers", 29);
 }
 else {
 if(data6.length < 1){
-return refuse(validate41, instancePath+"/ingress/" + i0+"/peers", texts[28]);
+return refuse(validate42, instancePath+"/ingress/" + i0+"/peers", 36);
 }
 else {
 var valid5 = true;
@@ -10775,13 +11067,13 @@ for(let i2=0; i2<len2; i2++){
 let data7 = data6[i2];
 const _errs21 = errors;
 if(errors === _errs21){
-if(typeof data7 === "string"){
-if(!pattern123.test(data7)){
-return refuse(validate41, instancePath+"/ingress/" + i0+"/peers/" + i2, "must match pattern \""+"^(\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-fA-F:]*:[0-9a-fA-F:.]*)(\\/\\d{1,3})?$"+"\"");
+if(isString(data7)){
+if(!pattern128.test(data7)){
+return refuse(validate42, instancePath+"/ingress/" + i0+"/peers/" + i2, 130);
 }
 }
 else {
-return refuse(validate41, instancePath+"/ingress/" + i0+"/peers/" + i2, texts[1]);
+return refuse(validate42, instancePath+"/ingress/" + i0+"/peers/" + i2, 1);
 }
 }
 var valid5 = _errs21 === errors;
@@ -10793,7 +11085,7 @@ break;
 }
 }
 else {
-return refuse(validate41, instancePath+"/ingress/" + i0+"/peers", texts[11]);
+return refuse(validate42, instancePath+"/ingress/" + i0+"/peers", 14);
 }
 }
 var valid2 = _errs19 === errors;
@@ -10804,11 +11096,11 @@ var valid2 = true;
 if(valid2){
 let data8 = data2.action;
 const _errs23 = errors;
-if(typeof data8 !== "string"){
-return refuse(validate41, instancePath+"/ingress/" + i0+"/action", texts[1]);
+if(!isString(data8)){
+return refuse(validate42, instancePath+"/ingress/" + i0+"/action", 1);
 }
 if(!(((data8 === "accept") || (data8 === "drop")) || (data8 === "reject"))){
-return refuse(validate41, instancePath+"/ingress/" + i0+"/action", texts[35]);
+return refuse(validate42, instancePath+"/ingress/" + i0+"/action", 43);
 }
 var valid2 = _errs23 === errors;
 if(valid2){
@@ -10816,18 +11108,18 @@ if(data2.comment !== undefined){
 let data9 = data2.comment;
 const _errs25 = errors;
 if(errors === _errs25){
-if(typeof data9 === "string"){
-if(!pattern124.test(data9)){
-return refuse(validate41, instancePath+"/ingress/" + i0+"/comment", "must match pattern \""+"^[\\w .,:()/-]+$"+"\"");
+if(isString(data9)){
+if(!pattern129.test(data9)){
+return refuse(validate42, instancePath+"/ingress/" + i0+"/comment", 131);
 }
 else {
-if(data9.length > 100 && [...data9].length > 100){
-return refuse(validate41, instancePath+"/ingress/" + i0+"/comment", texts[54]);
+if(isLonger(data9, 100)){
+return refuse(validate42, instancePath+"/ingress/" + i0+"/comment", 67);
 }
 }
 }
 else {
-return refuse(validate41, instancePath+"/ingress/" + i0+"/comment", texts[1]);
+return refuse(validate42, instancePath+"/ingress/" + i0+"/comment", 1);
 }
 }
 var valid2 = _errs25 === errors;
@@ -10842,7 +11134,7 @@ var valid2 = true;
 }
 }
 else {
-return refuse(validate41, instancePath+"/ingress/" + i0, texts[15]);
+return refuse(validate42, instancePath+"/ingress/" + i0, 18);
 }
 }
 var valid1 = _errs6 === errors;
@@ -10853,7 +11145,7 @@ break;
 }
 }
 else {
-return refuse(validate41, instancePath+"/ingress", texts[11]);
+return refuse(validate42, instancePath+"/ingress", 14);
 }
 }
 var valid0 = _errs4 === errors;
@@ -10861,9 +11153,9 @@ if(valid0){
 let data10 = data.egress;
 const _errs27 = errors;
 if(errors === _errs27){
-if(Array.isArray(data10)){
+if(isArray(data10)){
 if(data10.length > 1000){
-return refuse(validate41, instancePath+"/egress", texts[23]);
+return refuse(validate42, instancePath+"/egress", 29);
 }
 else {
 var valid6 = true;
@@ -10882,18 +11174,18 @@ data11.action = "accept";
 const _errs31 = errors;
 for(const key2 in data11){
 if(!((((((key2 === "protocol") || (key2 === "ports")) || (key2 === "peers")) || (key2 === "action")) || (key2 === "comment")) || (key2 === "user"))){
-return refuse(validate41, instancePath+"/egress/" + i3, texts[0]);
+return refuse(validate42, instancePath+"/egress/" + i3, 0);
 break;
 }
 }
 if(_errs31 === errors){
 let data12 = data11.protocol;
 const _errs32 = errors;
-if(typeof data12 !== "string"){
-return refuse(validate41, instancePath+"/egress/" + i3+"/protocol", texts[1]);
+if(!isString(data12)){
+return refuse(validate42, instancePath+"/egress/" + i3+"/protocol", 1);
 }
 if(!(((data12 === "tcp") || (data12 === "udp")) || (data12 === "any"))){
-return refuse(validate41, instancePath+"/egress/" + i3+"/protocol", texts[35]);
+return refuse(validate42, instancePath+"/egress/" + i3+"/protocol", 43);
 }
 var valid7 = _errs32 === errors;
 if(valid7){
@@ -10901,13 +11193,13 @@ if(data11.ports !== undefined){
 let data13 = data11.ports;
 const _errs34 = errors;
 if(errors === _errs34){
-if(Array.isArray(data13)){
+if(isArray(data13)){
 if(data13.length > 100){
-return refuse(validate41, instancePath+"/egress/" + i3+"/ports", texts[61]);
+return refuse(validate42, instancePath+"/egress/" + i3+"/ports", 81);
 }
 else {
 if(data13.length < 1){
-return refuse(validate41, instancePath+"/egress/" + i3+"/ports", texts[28]);
+return refuse(validate42, instancePath+"/egress/" + i3+"/ports", 36);
 }
 else {
 var valid8 = true;
@@ -10918,19 +11210,19 @@ const _errs36 = errors;
 const _errs37 = errors;
 let valid9 = false;
 const _errs38 = errors;
-if(!(((typeof data14 == "number") && (!(data14 % 1) && !isNaN(data14))) && (isFinite(data14)))){
-vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/ports/" + i4, texts[3]);
+if(!(isInteger(data14))){
+vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/ports/" + i4, 3);
 errors++;
 }
 if(errors === _errs38){
-if((typeof data14 == "number") && (isFinite(data14))){
+if(isNumber(data14)){
 if(data14 > 65535 || isNaN(data14)){
-vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/ports/" + i4, texts[30]);
+vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/ports/" + i4, 38);
 errors++;
 }
 else {
 if(data14 < 1 || isNaN(data14)){
-vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/ports/" + i4, texts[5]);
+vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/ports/" + i4, 5);
 errors++;
 }
 }
@@ -10940,23 +11232,23 @@ var _valid1 = _errs38 === errors;
 valid9 = valid9 || _valid1;
 const _errs40 = errors;
 if(errors === _errs40){
-if(typeof data14 === "string"){
-if(!pattern122.test(data14)){
-vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/ports/" + i4, "must match pattern \""+"^\\d{1,5}-\\d{1,5}$"+"\"");
+if(isString(data14)){
+if(!pattern127.test(data14)){
+vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/ports/" + i4, 129);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/ports/" + i4, texts[1]);
+vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/ports/" + i4, 1);
 errors++;
 }
 }
 var _valid1 = _errs40 === errors;
 valid9 = valid9 || _valid1;
 if(!valid9){
-vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/ports/" + i4, texts[8]);
+vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/ports/" + i4, 10);
 errors++;
-validate41.errors = vErrors;
+validate42.errors = vErrors;
 return false;
 }
 else {
@@ -10979,7 +11271,7 @@ break;
 }
 }
 else {
-return refuse(validate41, instancePath+"/egress/" + i3+"/ports", texts[11]);
+return refuse(validate42, instancePath+"/egress/" + i3+"/ports", 14);
 }
 }
 var valid7 = _errs34 === errors;
@@ -10992,13 +11284,13 @@ if(data11.peers !== undefined){
 let data15 = data11.peers;
 const _errs42 = errors;
 if(errors === _errs42){
-if(Array.isArray(data15)){
+if(isArray(data15)){
 if(data15.length > 1000){
-return refuse(validate41, instancePath+"/egress/" + i3+"/peers", texts[23]);
+return refuse(validate42, instancePath+"/egress/" + i3+"/peers", 29);
 }
 else {
 if(data15.length < 1){
-return refuse(validate41, instancePath+"/egress/" + i3+"/peers", texts[28]);
+return refuse(validate42, instancePath+"/egress/" + i3+"/peers", 36);
 }
 else {
 var valid10 = true;
@@ -11010,34 +11302,34 @@ const _errs45 = errors;
 let valid11 = false;
 const _errs46 = errors;
 if(errors === _errs46){
-if(typeof data16 === "string"){
-if(!pattern123.test(data16)){
-vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/peers/" + i5, "must match pattern \""+"^(\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-fA-F:]*:[0-9a-fA-F:.]*)(\\/\\d{1,3})?$"+"\"");
+if(isString(data16)){
+if(!pattern128.test(data16)){
+vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/peers/" + i5, 130);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/peers/" + i5, texts[1]);
+vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/peers/" + i5, 1);
 errors++;
 }
 }
 var _valid2 = _errs46 === errors;
 valid11 = valid11 || _valid2;
 const _errs48 = errors;
-if(typeof data16 !== "string"){
-vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/peers/" + i5, texts[1]);
+if(!isString(data16)){
+vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/peers/" + i5, 1);
 errors++;
 }
 if("self" !== data16){
-vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/peers/" + i5, texts[2]);
+vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/peers/" + i5, 2);
 errors++;
 }
 var _valid2 = _errs48 === errors;
 valid11 = valid11 || _valid2;
 if(!valid11){
-vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/peers/" + i5, texts[8]);
+vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/peers/" + i5, 10);
 errors++;
-validate41.errors = vErrors;
+validate42.errors = vErrors;
 return false;
 }
 else {
@@ -11060,7 +11352,7 @@ break;
 }
 }
 else {
-return refuse(validate41, instancePath+"/egress/" + i3+"/peers", texts[11]);
+return refuse(validate42, instancePath+"/egress/" + i3+"/peers", 14);
 }
 }
 var valid7 = _errs42 === errors;
@@ -11071,11 +11363,11 @@ var valid7 = true;
 if(valid7){
 let data17 = data11.action;
 const _errs50 = errors;
-if(typeof data17 !== "string"){
-return refuse(validate41, instancePath+"/egress/" + i3+"/action", texts[1]);
+if(!isString(data17)){
+return refuse(validate42, instancePath+"/egress/" + i3+"/action", 1);
 }
 if(!(((data17 === "accept") || (data17 === "drop")) || (data17 === "reject"))){
-return refuse(validate41, instancePath+"/egress/" + i3+"/action", texts[35]);
+return refuse(validate42, instancePath+"/egress/" + i3+"/action", 43);
 }
 var valid7 = _errs50 === errors;
 if(valid7){
@@ -11083,18 +11375,18 @@ if(data11.comment !== undefined){
 let data18 = data11.comment;
 const _errs52 = errors;
 if(errors === _errs52){
-if(typeof data18 === "string"){
-if(!pattern124.test(data18)){
-return refuse(validate41, instancePath+"/egress/" + i3+"/comment", "must match pattern \""+"^[\\w .,:()/-]+$"+"\"");
+if(isString(data18)){
+if(!pattern129.test(data18)){
+return refuse(validate42, instancePath+"/egress/" + i3+"/comment", 131);
 }
 else {
-if(data18.length > 100 && [...data18].length > 100){
-return refuse(validate41, instancePath+"/egress/" + i3+"/comment", texts[54]);
+if(isLonger(data18, 100)){
+return refuse(validate42, instancePath+"/egress/" + i3+"/comment", 67);
 }
 }
 }
 else {
-return refuse(validate41, instancePath+"/egress/" + i3+"/comment", texts[1]);
+return refuse(validate42, instancePath+"/egress/" + i3+"/comment", 1);
 }
 }
 var valid7 = _errs52 === errors;
@@ -11107,13 +11399,13 @@ if(data11.user !== undefined){
 let data19 = data11.user;
 const _errs54 = errors;
 if(errors === _errs54){
-if(typeof data19 === "string"){
-if(!pattern52.test(data19)){
-return refuse(validate41, instancePath+"/egress/" + i3+"/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+if(isString(data19)){
+if(!pattern55.test(data19)){
+return refuse(validate42, instancePath+"/egress/" + i3+"/user", 82);
 }
 }
 else {
-return refuse(validate41, instancePath+"/egress/" + i3+"/user", texts[1]);
+return refuse(validate42, instancePath+"/egress/" + i3+"/user", 1);
 }
 }
 var valid7 = _errs54 === errors;
@@ -11129,7 +11421,7 @@ var valid7 = true;
 }
 }
 else {
-return refuse(validate41, instancePath+"/egress/" + i3, texts[15]);
+return refuse(validate42, instancePath+"/egress/" + i3, 18);
 }
 }
 var valid6 = _errs29 === errors;
@@ -11140,29 +11432,29 @@ break;
 }
 }
 else {
-return refuse(validate41, instancePath+"/egress", texts[11]);
+return refuse(validate42, instancePath+"/egress", 14);
 }
 }
 var valid0 = _errs27 === errors;
 if(valid0){
 let data20 = data.ingressPolicy;
 const _errs56 = errors;
-if(typeof data20 !== "string"){
-return refuse(validate41, instancePath+"/ingressPolicy", texts[1]);
+if(!isString(data20)){
+return refuse(validate42, instancePath+"/ingressPolicy", 1);
 }
 if(!((data20 === "accept") || (data20 === "drop"))){
-return refuse(validate41, instancePath+"/ingressPolicy", texts[35]);
+return refuse(validate42, instancePath+"/ingressPolicy", 43);
 }
 var valid0 = _errs56 === errors;
 if(valid0){
 if(data.publishedPorts !== undefined){
 let data21 = data.publishedPorts;
 const _errs58 = errors;
-if(typeof data21 !== "string"){
-return refuse(validate41, instancePath+"/publishedPorts", texts[1]);
+if(!isString(data21)){
+return refuse(validate42, instancePath+"/publishedPorts", 1);
 }
 if(!((data21 === "filter") || (data21 === "open"))){
-return refuse(validate41, instancePath+"/publishedPorts", texts[35]);
+return refuse(validate42, instancePath+"/publishedPorts", 43);
 }
 var valid0 = _errs58 === errors;
 }
@@ -11172,33 +11464,33 @@ var valid0 = true;
 if(valid0){
 let data22 = data.egressPolicy;
 const _errs60 = errors;
-if(typeof data22 !== "string"){
-return refuse(validate41, instancePath+"/egressPolicy", texts[1]);
+if(!isString(data22)){
+return refuse(validate42, instancePath+"/egressPolicy", 1);
 }
 if(!((data22 === "accept") || (data22 === "drop"))){
-return refuse(validate41, instancePath+"/egressPolicy", texts[35]);
+return refuse(validate42, instancePath+"/egressPolicy", 43);
 }
 var valid0 = _errs60 === errors;
 if(valid0){
 const _errs62 = errors;
 if(typeof data.allowController !== "boolean"){
-return refuse(validate41, instancePath+"/allowController", texts[22]);
+return refuse(validate42, instancePath+"/allowController", 28);
 }
 var valid0 = _errs62 === errors;
 if(valid0){
 let data24 = data.undoAfterMs;
 const _errs64 = errors;
-if(!(((typeof data24 == "number") && (!(data24 % 1) && !isNaN(data24))) && (isFinite(data24)))){
-return refuse(validate41, instancePath+"/undoAfterMs", texts[3]);
+if(!(isInteger(data24))){
+return refuse(validate42, instancePath+"/undoAfterMs", 3);
 }
 if(errors === _errs64){
-if((typeof data24 == "number") && (isFinite(data24))){
+if(isNumber(data24)){
 if(data24 > 600000 || isNaN(data24)){
-return refuse(validate41, instancePath+"/undoAfterMs", texts[12]);
+return refuse(validate42, instancePath+"/undoAfterMs", 15);
 }
 else {
 if(data24 < 10000 || isNaN(data24)){
-return refuse(validate41, instancePath+"/undoAfterMs", texts[79]);
+return refuse(validate42, instancePath+"/undoAfterMs", 132);
 }
 }
 }
@@ -11215,32 +11507,32 @@ var valid0 = _errs64 === errors;
 }
 }
 else {
-return refuse(validate41, instancePath, texts[15]);
+return refuse(validate42, instancePath, 18);
 }
 }
-validate41.errors = vErrors;
+validate42.errors = vErrors;
 return errors === 0;
 }
 
-export const params_git = validate42;
-const schema52 = {};
-const pattern130 = new RegExp("^[^-\\s][^\\n\\r\\0]*$", "u");
-const pattern131 = new RegExp("^[\\w][\\w.+/@-]*$", "u");
+export const params_git = validate43;
+const schema53 = {};
+const pattern135 = new RegExp("^[^-\\s][^\\n\\r\\0]*$", "u");
+const pattern136 = new RegExp("^[\\w][\\w.+/@-]*$", "u");
 
-function validate42(data, {instancePath=""}={}){
+function validate43(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
 let missing0;
 if((((data.path === undefined) && (missing0 = "path")) || ((data.repository === undefined) && (missing0 = "repository"))) || ((data.ref === undefined) && (missing0 = "ref"))){
-return refuse(validate42, instancePath, lacking(missing0));
+return refuse(validate43, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!((((((key0 === "path") || (key0 === "repository")) || (key0 === "ref")) || (key0 === "depth")) || (key0 === "user")) || (key0 === "environment"))){
-return refuse(validate42, instancePath, texts[0]);
+return refuse(validate43, instancePath, 0);
 break;
 }
 }
@@ -11249,18 +11541,18 @@ if(data.path !== undefined){
 let data0 = data.path;
 const _errs2 = errors;
 if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern35.test(data0)){
-return refuse(validate42, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(isString(data0)){
+if(!pattern38.test(data0)){
+return refuse(validate43, instancePath+"/path", 65);
 }
 else {
-if(data0.length > 4096 && [...data0].length > 4096){
-return refuse(validate42, instancePath+"/path", texts[34]);
+if(isLonger(data0, 4096)){
+return refuse(validate43, instancePath+"/path", 33);
 }
 }
 }
 else {
-return refuse(validate42, instancePath+"/path", texts[1]);
+return refuse(validate43, instancePath+"/path", 1);
 }
 }
 var valid0 = _errs2 === errors;
@@ -11273,18 +11565,18 @@ if(data.repository !== undefined){
 let data1 = data.repository;
 const _errs4 = errors;
 if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern130.test(data1)){
-return refuse(validate42, instancePath+"/repository", "must match pattern \""+"^[^-\\s][^\\n\\r\\0]*$"+"\"");
+if(isString(data1)){
+if(!pattern135.test(data1)){
+return refuse(validate43, instancePath+"/repository", 133);
 }
 else {
-if(data1.length > 2048 && [...data1].length > 2048){
-return refuse(validate42, instancePath+"/repository", texts[33]);
+if(isLonger(data1, 2048)){
+return refuse(validate43, instancePath+"/repository", 42);
 }
 }
 }
 else {
-return refuse(validate42, instancePath+"/repository", texts[1]);
+return refuse(validate43, instancePath+"/repository", 1);
 }
 }
 var valid0 = _errs4 === errors;
@@ -11297,18 +11589,18 @@ if(data.ref !== undefined){
 let data2 = data.ref;
 const _errs6 = errors;
 if(errors === _errs6){
-if(typeof data2 === "string"){
-if(!pattern131.test(data2)){
-return refuse(validate42, instancePath+"/ref", "must match pattern \""+"^[\\w][\\w.+/@-]*$"+"\"");
+if(isString(data2)){
+if(!pattern136.test(data2)){
+return refuse(validate43, instancePath+"/ref", 134);
 }
 else {
-if(data2.length > 255 && [...data2].length > 255){
-return refuse(validate42, instancePath+"/ref", texts[29]);
+if(isLonger(data2, 255)){
+return refuse(validate43, instancePath+"/ref", 37);
 }
 }
 }
 else {
-return refuse(validate42, instancePath+"/ref", texts[1]);
+return refuse(validate43, instancePath+"/ref", 1);
 }
 }
 var valid0 = _errs6 === errors;
@@ -11320,17 +11612,17 @@ if(valid0){
 if(data.depth !== undefined){
 let data3 = data.depth;
 const _errs8 = errors;
-if(!(((typeof data3 == "number") && (!(data3 % 1) && !isNaN(data3))) && (isFinite(data3)))){
-return refuse(validate42, instancePath+"/depth", texts[3]);
+if(!(isInteger(data3))){
+return refuse(validate43, instancePath+"/depth", 3);
 }
 if(errors === _errs8){
-if((typeof data3 == "number") && (isFinite(data3))){
+if(isNumber(data3)){
 if(data3 > 9007199254740991 || isNaN(data3)){
-return refuse(validate42, instancePath+"/depth", texts[4]);
+return refuse(validate43, instancePath+"/depth", 4);
 }
 else {
 if(data3 < 1 || isNaN(data3)){
-return refuse(validate42, instancePath+"/depth", texts[5]);
+return refuse(validate43, instancePath+"/depth", 5);
 }
 }
 }
@@ -11345,13 +11637,13 @@ if(data.user !== undefined){
 let data4 = data.user;
 const _errs10 = errors;
 if(errors === _errs10){
-if(typeof data4 === "string"){
-if(!pattern52.test(data4)){
-return refuse(validate42, instancePath+"/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+if(isString(data4)){
+if(!pattern55.test(data4)){
+return refuse(validate43, instancePath+"/user", 82);
 }
 }
 else {
-return refuse(validate42, instancePath+"/user", texts[1]);
+return refuse(validate43, instancePath+"/user", 1);
 }
 }
 var valid0 = _errs10 === errors;
@@ -11368,22 +11660,22 @@ if(isTable(data5)){
 for(const key1 in data5){
 const _errs14 = errors;
 if(errors === _errs14){
-if(typeof key1 === "string"){
-if(!pattern69.test(key1)){
-vErrors = noted(vErrors, instancePath+"/environment", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_]*$"+"\"");
+if(isString(key1)){
+if(!pattern72.test(key1)){
+vErrors = noted(vErrors, instancePath+"/environment", 97);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+"/environment", texts[1]);
+vErrors = noted(vErrors, instancePath+"/environment", 1);
 errors++;
 }
 }
 var valid1 = _errs14 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+"/environment", texts[50]);
+vErrors = noted(vErrors, instancePath+"/environment", 59);
 errors++;
-validate42.errors = vErrors;
+validate43.errors = vErrors;
 return false;
 break;
 }
@@ -11393,13 +11685,13 @@ for(const key2 in data5){
 let data6 = data5[key2];
 const _errs17 = errors;
 if(errors === _errs17){
-if(typeof data6 === "string"){
-if(data6.length > 65536 && [...data6].length > 65536){
-return refuse(validate42, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[21]);
+if(isString(data6)){
+if(isLonger(data6, 65536)){
+return refuse(validate43, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), 27);
 }
 }
 else {
-return refuse(validate42, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[1]);
+return refuse(validate43, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid2 = _errs17 === errors;
@@ -11410,7 +11702,7 @@ break;
 }
 }
 else {
-return refuse(validate42, instancePath+"/environment", texts[15]);
+return refuse(validate43, instancePath+"/environment", 18);
 }
 }
 var valid0 = _errs12 === errors;
@@ -11427,18 +11719,18 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate42, instancePath, texts[15]);
+return refuse(validate43, instancePath, 18);
 }
 }
-validate42.errors = vErrors;
+validate43.errors = vErrors;
 return errors === 0;
 }
 
-export const params_group = validate43;
-const schema53 = {};
-const pattern134 = new RegExp("^[A-Za-z_][A-Za-z0-9_.-]*\\$?$", "u");
+export const params_group = validate44;
+const schema54 = {};
+const pattern139 = new RegExp("^[A-Za-z_][A-Za-z0-9_.-]*\\$?$", "u");
 
-function validate43(data, {instancePath=""}={}){
+function validate44(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -11448,36 +11740,34 @@ data.system = false;
 }
 let missing0;
 if((data.name === undefined) && (missing0 = "name")){
-return refuse(validate43, instancePath, lacking(missing0));
+return refuse(validate44, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
 if(!(((key0 === "name") || (key0 === "gid")) || (key0 === "system"))){
-return refuse(validate43, instancePath, texts[0]);
+return refuse(validate44, instancePath, 0);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.name !== undefined){
 let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern134.test(data0)){
-return refuse(validate43, instancePath+"/name", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]*\\$?$"+"\"");
+if(true){
+if(isString(data0)){
+if(!pattern139.test(data0)){
+return refuse(validate44, instancePath+"/name", 135);
 }
 else {
-if(data0.length > 32 && [...data0].length > 32){
-return refuse(validate43, instancePath+"/name", texts[80]);
+if(isLonger(data0, 32)){
+return refuse(validate44, instancePath+"/name", 136);
 }
 }
 }
 else {
-return refuse(validate43, instancePath+"/name", texts[1]);
+return refuse(validate44, instancePath+"/name", 1);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -11485,50 +11775,48 @@ var valid0 = true;
 if(valid0){
 if(data.gid !== undefined){
 let data1 = data.gid;
-const _errs4 = errors;
-if(!(((typeof data1 == "number") && (!(data1 % 1) && !isNaN(data1))) && (isFinite(data1)))){
-return refuse(validate43, instancePath+"/gid", texts[3]);
+if(!(isInteger(data1))){
+return refuse(validate44, instancePath+"/gid", 3);
 }
-if(errors === _errs4){
-if((typeof data1 == "number") && (isFinite(data1))){
+if(true){
+if(isNumber(data1)){
 if(data1 > 4294967294 || isNaN(data1)){
-return refuse(validate43, instancePath+"/gid", texts[81]);
+return refuse(validate44, instancePath+"/gid", 137);
 }
 else {
 if(data1 < 0 || isNaN(data1)){
-return refuse(validate43, instancePath+"/gid", texts[6]);
+return refuse(validate44, instancePath+"/gid", 7);
 }
 }
 }
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-const _errs6 = errors;
 if(typeof data.system !== "boolean"){
-return refuse(validate43, instancePath+"/system", texts[22]);
+return refuse(validate44, instancePath+"/system", 28);
 }
-var valid0 = _errs6 === errors;
+var valid0 = true;
 }
 }
 }
 }
 }
 else {
-return refuse(validate43, instancePath, texts[15]);
+return refuse(validate44, instancePath, 18);
 }
 }
-validate43.errors = vErrors;
+validate44.errors = vErrors;
 return errors === 0;
 }
 
-export const params_guardedFile = validate44;
-const schema54 = {};
+export const params_guardedFile = validate45;
+const schema55 = {};
 
-function validate44(data, {instancePath=""}={}){
+function validate45(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -11547,36 +11835,34 @@ data.undoAfterMs = 60000;
 }
 let missing0;
 if((((data.path === undefined) && (missing0 = "path")) || ((data.content === undefined) && (missing0 = "content"))) || ((data.apply === undefined) && (missing0 = "apply"))){
-return refuse(validate44, instancePath, lacking(missing0));
+return refuse(validate45, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
 if(!((((((((key0 === "path") || (key0 === "content")) || (key0 === "apply")) || (key0 === "owner")) || (key0 === "group")) || (key0 === "mode")) || (key0 === "validate")) || (key0 === "undoAfterMs"))){
-return refuse(validate44, instancePath, texts[0]);
+return refuse(validate45, instancePath, 0);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.path !== undefined){
 let data0 = data.path;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern35.test(data0)){
-return refuse(validate44, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(true){
+if(isString(data0)){
+if(!pattern38.test(data0)){
+return refuse(validate45, instancePath+"/path", 65);
 }
 else {
-if(data0.length > 4096 && [...data0].length > 4096){
-return refuse(validate44, instancePath+"/path", texts[34]);
+if(isLonger(data0, 4096)){
+return refuse(validate45, instancePath+"/path", 33);
 }
 }
 }
 else {
-return refuse(validate44, instancePath+"/path", texts[1]);
+return refuse(validate45, instancePath+"/path", 1);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -11584,18 +11870,17 @@ var valid0 = true;
 if(valid0){
 if(data.content !== undefined){
 let data1 = data.content;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(data1.length > 1000000 && [...data1].length > 1000000){
-return refuse(validate44, instancePath+"/content", texts[77]);
+if(true){
+if(isString(data1)){
+if(isLonger(data1, 1000000)){
+return refuse(validate45, instancePath+"/content", 124);
 }
 }
 else {
-return refuse(validate44, instancePath+"/content", texts[1]);
+return refuse(validate45, instancePath+"/content", 1);
 }
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -11603,33 +11888,31 @@ var valid0 = true;
 if(valid0){
 if(data.apply !== undefined){
 let data2 = data.apply;
-const _errs6 = errors;
-if(errors === _errs6){
-if(Array.isArray(data2)){
+if(true){
+if(isArray(data2)){
 if(data2.length > 256){
-return refuse(validate44, instancePath+"/apply", texts[39]);
+return refuse(validate45, instancePath+"/apply", 47);
 }
 else {
 if(data2.length < 1){
-return refuse(validate44, instancePath+"/apply", texts[28]);
+return refuse(validate45, instancePath+"/apply", 36);
 }
 else {
 var valid1 = true;
 const len0 = data2.length;
 for(let i0=0; i0<len0; i0++){
 let data3 = data2[i0];
-const _errs8 = errors;
-if(errors === _errs8){
-if(typeof data3 === "string"){
-if(data3.length > 65536 && [...data3].length > 65536){
-return refuse(validate44, instancePath+"/apply/" + i0, texts[21]);
+if(true){
+if(isString(data3)){
+if(isLonger(data3, 65536)){
+return refuse(validate45, instancePath+"/apply/" + i0, 27);
 }
 }
 else {
-return refuse(validate44, instancePath+"/apply/" + i0, texts[1]);
+return refuse(validate45, instancePath+"/apply/" + i0, 1);
 }
 }
-var valid1 = _errs8 === errors;
+var valid1 = true;
 if(!valid1){
 break;
 }
@@ -11638,91 +11921,86 @@ break;
 }
 }
 else {
-return refuse(validate44, instancePath+"/apply", texts[11]);
+return refuse(validate45, instancePath+"/apply", 14);
 }
 }
-var valid0 = _errs6 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 let data4 = data.owner;
-const _errs10 = errors;
-if(errors === _errs10){
-if(typeof data4 === "string"){
-if(!pattern52.test(data4)){
-return refuse(validate44, instancePath+"/owner", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+if(true){
+if(isString(data4)){
+if(!pattern55.test(data4)){
+return refuse(validate45, instancePath+"/owner", 82);
 }
 }
 else {
-return refuse(validate44, instancePath+"/owner", texts[1]);
+return refuse(validate45, instancePath+"/owner", 1);
 }
 }
-var valid0 = _errs10 === errors;
+var valid0 = true;
 if(valid0){
 let data5 = data.group;
-const _errs12 = errors;
-if(errors === _errs12){
-if(typeof data5 === "string"){
-if(!pattern52.test(data5)){
-return refuse(validate44, instancePath+"/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+if(true){
+if(isString(data5)){
+if(!pattern55.test(data5)){
+return refuse(validate45, instancePath+"/group", 82);
 }
 }
 else {
-return refuse(validate44, instancePath+"/group", texts[1]);
+return refuse(validate45, instancePath+"/group", 1);
 }
 }
-var valid0 = _errs12 === errors;
+var valid0 = true;
 if(valid0){
 let data6 = data.mode;
-const _errs14 = errors;
-if(!(((typeof data6 == "number") && (!(data6 % 1) && !isNaN(data6))) && (isFinite(data6)))){
-return refuse(validate44, instancePath+"/mode", texts[3]);
+if(!(isInteger(data6))){
+return refuse(validate45, instancePath+"/mode", 3);
 }
-if(errors === _errs14){
-if((typeof data6 == "number") && (isFinite(data6))){
+if(true){
+if(isNumber(data6)){
 if(data6 > 4095 || isNaN(data6)){
-return refuse(validate44, instancePath+"/mode", texts[58]);
+return refuse(validate45, instancePath+"/mode", 78);
 }
 else {
 if(data6 < 0 || isNaN(data6)){
-return refuse(validate44, instancePath+"/mode", texts[6]);
+return refuse(validate45, instancePath+"/mode", 7);
 }
 }
 }
 }
-var valid0 = _errs14 === errors;
+var valid0 = true;
 if(valid0){
 if(data.validate !== undefined){
 let data7 = data.validate;
-const _errs16 = errors;
-if(errors === _errs16){
-if(Array.isArray(data7)){
+if(true){
+if(isArray(data7)){
 if(data7.length > 256){
-return refuse(validate44, instancePath+"/validate", texts[39]);
+return refuse(validate45, instancePath+"/validate", 47);
 }
 else {
 if(data7.length < 1){
-return refuse(validate44, instancePath+"/validate", texts[28]);
+return refuse(validate45, instancePath+"/validate", 36);
 }
 else {
 var valid2 = true;
 const len1 = data7.length;
 for(let i1=0; i1<len1; i1++){
 let data8 = data7[i1];
-const _errs18 = errors;
-if(errors === _errs18){
-if(typeof data8 === "string"){
-if(data8.length > 65536 && [...data8].length > 65536){
-return refuse(validate44, instancePath+"/validate/" + i1, texts[21]);
+if(true){
+if(isString(data8)){
+if(isLonger(data8, 65536)){
+return refuse(validate45, instancePath+"/validate/" + i1, 27);
 }
 }
 else {
-return refuse(validate44, instancePath+"/validate/" + i1, texts[1]);
+return refuse(validate45, instancePath+"/validate/" + i1, 1);
 }
 }
-var valid2 = _errs18 === errors;
+var valid2 = true;
 if(!valid2){
 break;
 }
@@ -11731,89 +12009,36 @@ break;
 }
 }
 else {
-return refuse(validate44, instancePath+"/validate", texts[11]);
+return refuse(validate45, instancePath+"/validate", 14);
 }
 }
-var valid0 = _errs16 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 let data9 = data.undoAfterMs;
-const _errs20 = errors;
-if(!(((typeof data9 == "number") && (!(data9 % 1) && !isNaN(data9))) && (isFinite(data9)))){
-return refuse(validate44, instancePath+"/undoAfterMs", texts[3]);
+if(!(isInteger(data9))){
+return refuse(validate45, instancePath+"/undoAfterMs", 3);
 }
-if(errors === _errs20){
-if((typeof data9 == "number") && (isFinite(data9))){
+if(true){
+if(isNumber(data9)){
 if(data9 > 600000 || isNaN(data9)){
-return refuse(validate44, instancePath+"/undoAfterMs", texts[12]);
+return refuse(validate45, instancePath+"/undoAfterMs", 15);
 }
 else {
 if(data9 < 10000 || isNaN(data9)){
-return refuse(validate44, instancePath+"/undoAfterMs", texts[79]);
+return refuse(validate45, instancePath+"/undoAfterMs", 132);
 }
 }
 }
 }
-var valid0 = _errs20 === errors;
+var valid0 = true;
 }
 }
 }
 }
-}
-}
-}
-}
-}
-}
-else {
-return refuse(validate44, instancePath, texts[15]);
-}
-}
-validate44.errors = vErrors;
-return errors === 0;
-}
-
-export const params_hostname = validate45;
-const schema55 = {};
-const pattern138 = new RegExp("^[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?(\\.[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?)*$", "u");
-
-function validate45(data, {instancePath=""}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(isTable(data)){
-let missing0;
-if((data.name === undefined) && (missing0 = "name")){
-return refuse(validate45, instancePath, lacking(missing0));
-}
-else {
-const _errs1 = errors;
-for(const key0 in data){
-if(!(key0 === "name")){
-return refuse(validate45, instancePath, texts[0]);
-break;
-}
-}
-if(_errs1 === errors){
-if(data.name !== undefined){
-let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern138.test(data0)){
-return refuse(validate45, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?(\\.[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?)*$"+"\"");
-}
-else {
-if(data0.length > 64 && [...data0].length > 64){
-return refuse(validate45, instancePath+"/name", texts[17]);
-}
-}
-}
-else {
-return refuse(validate45, instancePath+"/name", texts[1]);
 }
 }
 }
@@ -11821,20 +12046,70 @@ return refuse(validate45, instancePath+"/name", texts[1]);
 }
 }
 else {
-return refuse(validate45, instancePath, texts[15]);
+return refuse(validate45, instancePath, 18);
 }
 }
 validate45.errors = vErrors;
 return errors === 0;
 }
 
-export const params_hostsEntry = validate46;
+export const params_hostname = validate46;
 const schema56 = {};
-const pattern139 = new RegExp("^[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?)*$", "u");
-const pattern140 = new RegExp("^(?:(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])\\.){3}(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])$", "u");
-const pattern141 = new RegExp("^(([0-9a-fA-F]{1,4}:){7}[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,7}:|([0-9a-fA-F]{1,4}:){1,6}:[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,5}(:[0-9a-fA-F]{1,4}){1,2}|([0-9a-fA-F]{1,4}:){1,4}(:[0-9a-fA-F]{1,4}){1,3}|([0-9a-fA-F]{1,4}:){1,3}(:[0-9a-fA-F]{1,4}){1,4}|([0-9a-fA-F]{1,4}:){1,2}(:[0-9a-fA-F]{1,4}){1,5}|[0-9a-fA-F]{1,4}:((:[0-9a-fA-F]{1,4}){1,6})|:((:[0-9a-fA-F]{1,4}){1,7}|:))$", "u");
+const pattern143 = new RegExp("^[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?(\\.[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?)*$", "u");
 
 function validate46(data, {instancePath=""}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(isTable(data)){
+let missing0;
+if((data.name === undefined) && (missing0 = "name")){
+return refuse(validate46, instancePath, lacking(missing0));
+}
+else {
+for(const key0 in data){
+if(!(key0 === "name")){
+return refuse(validate46, instancePath, 0);
+break;
+}
+}
+if(true){
+if(data.name !== undefined){
+let data0 = data.name;
+if(true){
+if(isString(data0)){
+if(!pattern143.test(data0)){
+return refuse(validate46, instancePath+"/name", 138);
+}
+else {
+if(isLonger(data0, 64)){
+return refuse(validate46, instancePath+"/name", 20);
+}
+}
+}
+else {
+return refuse(validate46, instancePath+"/name", 1);
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate46, instancePath, 18);
+}
+}
+validate46.errors = vErrors;
+return errors === 0;
+}
+
+export const params_hostsEntry = validate47;
+const schema57 = {};
+const pattern144 = new RegExp("^[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?)*$", "u");
+const pattern145 = new RegExp("^(?:(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])\\.){3}(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])$", "u");
+const pattern146 = new RegExp("^(([0-9a-fA-F]{1,4}:){7}[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,7}:|([0-9a-fA-F]{1,4}:){1,6}:[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,5}(:[0-9a-fA-F]{1,4}){1,2}|([0-9a-fA-F]{1,4}:){1,4}(:[0-9a-fA-F]{1,4}){1,3}|([0-9a-fA-F]{1,4}:){1,3}(:[0-9a-fA-F]{1,4}){1,4}|([0-9a-fA-F]{1,4}:){1,2}(:[0-9a-fA-F]{1,4}){1,5}|[0-9a-fA-F]{1,4}:((:[0-9a-fA-F]{1,4}){1,6})|:((:[0-9a-fA-F]{1,4}){1,7}|:))$", "u");
+
+function validate47(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -11844,13 +12119,13 @@ data.aliases = [];
 }
 let missing0;
 if(((data.name === undefined) && (missing0 = "name")) || ((data.address === undefined) && (missing0 = "address"))){
-return refuse(validate46, instancePath, lacking(missing0));
+return refuse(validate47, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!(((key0 === "name") || (key0 === "address")) || (key0 === "aliases"))){
-return refuse(validate46, instancePath, texts[0]);
+return refuse(validate47, instancePath, 0);
 break;
 }
 }
@@ -11859,18 +12134,18 @@ if(data.name !== undefined){
 let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern139.test(data0)){
-return refuse(validate46, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?)*$"+"\"");
+if(isString(data0)){
+if(!pattern144.test(data0)){
+return refuse(validate47, instancePath+"/name", 139);
 }
 else {
-if(data0.length > 253 && [...data0].length > 253){
-return refuse(validate46, instancePath+"/name", texts[40]);
+if(isLonger(data0, 253)){
+return refuse(validate47, instancePath+"/name", 49);
 }
 }
 }
 else {
-return refuse(validate46, instancePath+"/name", texts[1]);
+return refuse(validate47, instancePath+"/name", 1);
 }
 }
 var valid0 = _errs2 === errors;
@@ -11890,14 +12165,14 @@ let valid2 = false;
 const _errs8 = errors;
 if(errors === _errs8){
 if(errors === _errs8){
-if(typeof data1 === "string"){
-if(!pattern140.test(data1)){
-vErrors = noted(vErrors, instancePath+"/address", "must match pattern \""+"^(?:(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])\\.){3}(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])$"+"\"");
+if(isString(data1)){
+if(!pattern145.test(data1)){
+vErrors = noted(vErrors, instancePath+"/address", 140);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+"/address", texts[1]);
+vErrors = noted(vErrors, instancePath+"/address", 1);
 errors++;
 }
 }
@@ -11907,14 +12182,14 @@ valid2 = valid2 || _valid1;
 const _errs10 = errors;
 if(errors === _errs10){
 if(errors === _errs10){
-if(typeof data1 === "string"){
-if(!pattern141.test(data1)){
-vErrors = noted(vErrors, instancePath+"/address", "must match pattern \""+"^(([0-9a-fA-F]{1,4}:){7}[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,7}:|([0-9a-fA-F]{1,4}:){1,6}:[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,5}(:[0-9a-fA-F]{1,4}){1,2}|([0-9a-fA-F]{1,4}:){1,4}(:[0-9a-fA-F]{1,4}){1,3}|([0-9a-fA-F]{1,4}:){1,3}(:[0-9a-fA-F]{1,4}){1,4}|([0-9a-fA-F]{1,4}:){1,2}(:[0-9a-fA-F]{1,4}){1,5}|[0-9a-fA-F]{1,4}:((:[0-9a-fA-F]{1,4}){1,6})|:((:[0-9a-fA-F]{1,4}){1,7}|:))$"+"\"");
+if(isString(data1)){
+if(!pattern146.test(data1)){
+vErrors = noted(vErrors, instancePath+"/address", 141);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+"/address", texts[1]);
+vErrors = noted(vErrors, instancePath+"/address", 1);
 errors++;
 }
 }
@@ -11922,7 +12197,7 @@ errors++;
 var _valid1 = _errs10 === errors;
 valid2 = valid2 || _valid1;
 if(!valid2){
-vErrors = noted(vErrors, instancePath+"/address", texts[8]);
+vErrors = noted(vErrors, instancePath+"/address", 10);
 errors++;
 }
 else {
@@ -11940,14 +12215,14 @@ var _valid0 = _errs6 === errors;
 valid1 = valid1 || _valid0;
 const _errs12 = errors;
 if(errors === _errs12){
-if(Array.isArray(data1)){
+if(isArray(data1)){
 if(data1.length > 16){
-vErrors = noted(vErrors, instancePath+"/address", texts[37]);
+vErrors = noted(vErrors, instancePath+"/address", 45);
 errors++;
 }
 else {
 if(data1.length < 1){
-vErrors = noted(vErrors, instancePath+"/address", texts[28]);
+vErrors = noted(vErrors, instancePath+"/address", 36);
 errors++;
 }
 else {
@@ -11961,14 +12236,14 @@ let valid4 = false;
 const _errs16 = errors;
 if(errors === _errs16){
 if(errors === _errs16){
-if(typeof data2 === "string"){
-if(!pattern140.test(data2)){
-vErrors = noted(vErrors, instancePath+"/address/" + i0, "must match pattern \""+"^(?:(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])\\.){3}(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])$"+"\"");
+if(isString(data2)){
+if(!pattern145.test(data2)){
+vErrors = noted(vErrors, instancePath+"/address/" + i0, 140);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+"/address/" + i0, texts[1]);
+vErrors = noted(vErrors, instancePath+"/address/" + i0, 1);
 errors++;
 }
 }
@@ -11978,14 +12253,14 @@ valid4 = valid4 || _valid2;
 const _errs18 = errors;
 if(errors === _errs18){
 if(errors === _errs18){
-if(typeof data2 === "string"){
-if(!pattern141.test(data2)){
-vErrors = noted(vErrors, instancePath+"/address/" + i0, "must match pattern \""+"^(([0-9a-fA-F]{1,4}:){7}[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,7}:|([0-9a-fA-F]{1,4}:){1,6}:[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,5}(:[0-9a-fA-F]{1,4}){1,2}|([0-9a-fA-F]{1,4}:){1,4}(:[0-9a-fA-F]{1,4}){1,3}|([0-9a-fA-F]{1,4}:){1,3}(:[0-9a-fA-F]{1,4}){1,4}|([0-9a-fA-F]{1,4}:){1,2}(:[0-9a-fA-F]{1,4}){1,5}|[0-9a-fA-F]{1,4}:((:[0-9a-fA-F]{1,4}){1,6})|:((:[0-9a-fA-F]{1,4}){1,7}|:))$"+"\"");
+if(isString(data2)){
+if(!pattern146.test(data2)){
+vErrors = noted(vErrors, instancePath+"/address/" + i0, 141);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+"/address/" + i0, texts[1]);
+vErrors = noted(vErrors, instancePath+"/address/" + i0, 1);
 errors++;
 }
 }
@@ -11993,7 +12268,7 @@ errors++;
 var _valid2 = _errs18 === errors;
 valid4 = valid4 || _valid2;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+"/address/" + i0, texts[8]);
+vErrors = noted(vErrors, instancePath+"/address/" + i0, 10);
 errors++;
 }
 else {
@@ -12016,16 +12291,16 @@ break;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+"/address", texts[11]);
+vErrors = noted(vErrors, instancePath+"/address", 14);
 errors++;
 }
 }
 var _valid0 = _errs12 === errors;
 valid1 = valid1 || _valid0;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+"/address", texts[8]);
+vErrors = noted(vErrors, instancePath+"/address", 10);
 errors++;
-validate46.errors = vErrors;
+validate47.errors = vErrors;
 return false;
 }
 else {
@@ -12048,9 +12323,9 @@ if(valid0){
 let data3 = data.aliases;
 const _errs20 = errors;
 if(errors === _errs20){
-if(Array.isArray(data3)){
+if(isArray(data3)){
 if(data3.length > 50){
-return refuse(validate46, instancePath+"/aliases", texts[56]);
+return refuse(validate47, instancePath+"/aliases", 72);
 }
 else {
 var valid5 = true;
@@ -12059,18 +12334,18 @@ for(let i1=0; i1<len1; i1++){
 let data4 = data3[i1];
 const _errs22 = errors;
 if(errors === _errs22){
-if(typeof data4 === "string"){
-if(!pattern139.test(data4)){
-return refuse(validate46, instancePath+"/aliases/" + i1, "must match pattern \""+"^[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?)*$"+"\"");
+if(isString(data4)){
+if(!pattern144.test(data4)){
+return refuse(validate47, instancePath+"/aliases/" + i1, 139);
 }
 else {
-if(data4.length > 253 && [...data4].length > 253){
-return refuse(validate46, instancePath+"/aliases/" + i1, texts[40]);
+if(isLonger(data4, 253)){
+return refuse(validate47, instancePath+"/aliases/" + i1, 49);
 }
 }
 }
 else {
-return refuse(validate46, instancePath+"/aliases/" + i1, texts[1]);
+return refuse(validate47, instancePath+"/aliases/" + i1, 1);
 }
 }
 var valid5 = _errs22 === errors;
@@ -12081,7 +12356,7 @@ break;
 }
 }
 else {
-return refuse(validate46, instancePath+"/aliases", texts[11]);
+return refuse(validate47, instancePath+"/aliases", 14);
 }
 }
 var valid0 = _errs20 === errors;
@@ -12091,44 +12366,42 @@ var valid0 = _errs20 === errors;
 }
 }
 else {
-return refuse(validate46, instancePath, texts[15]);
+return refuse(validate47, instancePath, 18);
 }
 }
-validate46.errors = vErrors;
+validate47.errors = vErrors;
 return errors === 0;
 }
 
-export const params_hugepages = validate47;
-const schema57 = {};
+export const params_hugepages = validate48;
+const schema58 = {};
 
-function validate47(data, {instancePath=""}={}){
+function validate48(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
 let missing0;
 if((data.enabled === undefined) && (missing0 = "enabled")){
-return refuse(validate47, instancePath, lacking(missing0));
+return refuse(validate48, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
 if(!((key0 === "enabled") || (key0 === "defrag"))){
-return refuse(validate47, instancePath, texts[0]);
+return refuse(validate48, instancePath, 0);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.enabled !== undefined){
 let data0 = data.enabled;
-const _errs2 = errors;
-if(typeof data0 !== "string"){
-return refuse(validate47, instancePath+"/enabled", texts[1]);
+if(!isString(data0)){
+return refuse(validate48, instancePath+"/enabled", 1);
 }
 if(!(((data0 === "always") || (data0 === "madvise")) || (data0 === "never"))){
-return refuse(validate47, instancePath+"/enabled", texts[35]);
+return refuse(validate48, instancePath+"/enabled", 43);
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -12136,14 +12409,13 @@ var valid0 = true;
 if(valid0){
 if(data.defrag !== undefined){
 let data1 = data.defrag;
-const _errs4 = errors;
-if(typeof data1 !== "string"){
-return refuse(validate47, instancePath+"/defrag", texts[1]);
+if(!isString(data1)){
+return refuse(validate48, instancePath+"/defrag", 1);
 }
 if(!(((((data1 === "always") || (data1 === "defer")) || (data1 === "defer+madvise")) || (data1 === "madvise")) || (data1 === "never"))){
-return refuse(validate47, instancePath+"/defrag", texts[35]);
+return refuse(validate48, instancePath+"/defrag", 43);
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -12153,19 +12425,19 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate47, instancePath, texts[15]);
+return refuse(validate48, instancePath, 18);
 }
 }
-validate47.errors = vErrors;
+validate48.errors = vErrors;
 return errors === 0;
 }
 
-export const params_kernelModule = validate48;
-const schema58 = {};
-const pattern145 = new RegExp("^[A-Za-z0-9_-]{1,64}$", "u");
-const pattern147 = new RegExp("^[^\\s\"#\\\\]+$", "u");
+export const params_kernelModule = validate49;
+const schema59 = {};
+const pattern150 = new RegExp("^[A-Za-z0-9_-]{1,64}$", "u");
+const pattern152 = new RegExp("^[^\\s\"#\\\\]+$", "u");
 
-function validate48(data, {instancePath=""}={}){
+function validate49(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -12175,13 +12447,13 @@ data.options = {};
 }
 let missing0;
 if((data.name === undefined) && (missing0 = "name")){
-return refuse(validate48, instancePath, lacking(missing0));
+return refuse(validate49, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!(((key0 === "name") || (key0 === "options")) || (key0 === "blacklist"))){
-return refuse(validate48, instancePath, texts[0]);
+return refuse(validate49, instancePath, 0);
 break;
 }
 }
@@ -12190,13 +12462,13 @@ if(data.name !== undefined){
 let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern145.test(data0)){
-return refuse(validate48, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_-]{1,64}$"+"\"");
+if(isString(data0)){
+if(!pattern150.test(data0)){
+return refuse(validate49, instancePath+"/name", 142);
 }
 }
 else {
-return refuse(validate48, instancePath+"/name", texts[1]);
+return refuse(validate49, instancePath+"/name", 1);
 }
 }
 var valid0 = _errs2 === errors;
@@ -12212,22 +12484,22 @@ if(isTable(data1)){
 for(const key1 in data1){
 const _errs6 = errors;
 if(errors === _errs6){
-if(typeof key1 === "string"){
-if(!pattern145.test(key1)){
-vErrors = noted(vErrors, instancePath+"/options", "must match pattern \""+"^[A-Za-z0-9_-]{1,64}$"+"\"");
+if(isString(key1)){
+if(!pattern150.test(key1)){
+vErrors = noted(vErrors, instancePath+"/options", 142);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+"/options", texts[1]);
+vErrors = noted(vErrors, instancePath+"/options", 1);
 errors++;
 }
 }
 var valid1 = _errs6 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+"/options", texts[50]);
+vErrors = noted(vErrors, instancePath+"/options", 59);
 errors++;
-validate48.errors = vErrors;
+validate49.errors = vErrors;
 return false;
 break;
 }
@@ -12237,18 +12509,18 @@ for(const key2 in data1){
 let data2 = data1[key2];
 const _errs9 = errors;
 if(errors === _errs9){
-if(typeof data2 === "string"){
-if(!pattern147.test(data2)){
-return refuse(validate48, instancePath+"/options/" + key2.replace(/[~/]/g, escaped), "must match pattern \""+"^[^\\s\"#\\\\]+$"+"\"");
+if(isString(data2)){
+if(!pattern152.test(data2)){
+return refuse(validate49, instancePath+"/options/" + key2.replace(/[~/]/g, escaped), 143);
 }
 else {
-if(data2.length > 1024 && [...data2].length > 1024){
-return refuse(validate48, instancePath+"/options/" + key2.replace(/[~/]/g, escaped), texts[38]);
+if(isLonger(data2, 1024)){
+return refuse(validate49, instancePath+"/options/" + key2.replace(/[~/]/g, escaped), 46);
 }
 }
 }
 else {
-return refuse(validate48, instancePath+"/options/" + key2.replace(/[~/]/g, escaped), texts[1]);
+return refuse(validate49, instancePath+"/options/" + key2.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid2 = _errs9 === errors;
@@ -12259,7 +12531,7 @@ break;
 }
 }
 else {
-return refuse(validate48, instancePath+"/options", texts[15]);
+return refuse(validate49, instancePath+"/options", 18);
 }
 }
 var valid0 = _errs4 === errors;
@@ -12267,7 +12539,7 @@ if(valid0){
 if(data.blacklist !== undefined){
 const _errs11 = errors;
 if(typeof data.blacklist !== "boolean"){
-return refuse(validate48, instancePath+"/blacklist", texts[22]);
+return refuse(validate49, instancePath+"/blacklist", 28);
 }
 var valid0 = _errs11 === errors;
 }
@@ -12280,31 +12552,31 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate48, instancePath, texts[15]);
+return refuse(validate49, instancePath, 18);
 }
 }
-validate48.errors = vErrors;
+validate49.errors = vErrors;
 return errors === 0;
 }
 
-export const params_limits = validate49;
-const schema59 = {};
-const pattern148 = new RegExp("^([@%]?[A-Za-z_][A-Za-z0-9_.-]*\\$?|[@%]?\\d+(:\\d*)?|[@%]?:\\d+|\\*|%)$", "u");
+export const params_limits = validate50;
+const schema60 = {};
+const pattern153 = new RegExp("^([@%]?[A-Za-z_][A-Za-z0-9_.-]*\\$?|[@%]?\\d+(:\\d*)?|[@%]?:\\d+|\\*|%)$", "u");
 
-function validate49(data, {instancePath=""}={}){
+function validate50(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
 let missing0;
 if((data.domain === undefined) && (missing0 = "domain")){
-return refuse(validate49, instancePath, lacking(missing0));
+return refuse(validate50, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!(((key0 === "domain") || (key0 === "soft")) || (key0 === "hard"))){
-return refuse(validate49, instancePath, texts[0]);
+return refuse(validate50, instancePath, 0);
 break;
 }
 }
@@ -12313,18 +12585,18 @@ if(data.domain !== undefined){
 let data0 = data.domain;
 const _errs2 = errors;
 if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern148.test(data0)){
-return refuse(validate49, instancePath+"/domain", "must match pattern \""+"^([@%]?[A-Za-z_][A-Za-z0-9_.-]*\\$?|[@%]?\\d+(:\\d*)?|[@%]?:\\d+|\\*|%)$"+"\"");
+if(isString(data0)){
+if(!pattern153.test(data0)){
+return refuse(validate50, instancePath+"/domain", 144);
 }
 else {
-if(data0.length > 100 && [...data0].length > 100){
-return refuse(validate49, instancePath+"/domain", texts[54]);
+if(isLonger(data0, 100)){
+return refuse(validate50, instancePath+"/domain", 67);
 }
 }
 }
 else {
-return refuse(validate49, instancePath+"/domain", texts[1]);
+return refuse(validate50, instancePath+"/domain", 1);
 }
 }
 var valid0 = _errs2 === errors;
@@ -12340,19 +12612,19 @@ if(errors === _errs4){
 if(isTable(data1)){
 for(const key1 in data1){
 const _errs6 = errors;
-if(typeof key1 !== "string"){
-vErrors = noted(vErrors, instancePath+"/soft", texts[1]);
+if(!isString(key1)){
+vErrors = noted(vErrors, instancePath+"/soft", 1);
 errors++;
 }
 if(!(((((((((((((((((((key1 === "core") || (key1 === "data")) || (key1 === "fsize")) || (key1 === "memlock")) || (key1 === "nofile")) || (key1 === "rss")) || (key1 === "stack")) || (key1 === "cpu")) || (key1 === "nproc")) || (key1 === "as")) || (key1 === "maxlogins")) || (key1 === "maxsyslogins")) || (key1 === "nonewprivs")) || (key1 === "priority")) || (key1 === "locks")) || (key1 === "sigpending")) || (key1 === "msgqueue")) || (key1 === "nice")) || (key1 === "rtprio"))){
-vErrors = noted(vErrors, instancePath+"/soft", texts[35]);
+vErrors = noted(vErrors, instancePath+"/soft", 43);
 errors++;
 }
 var valid1 = _errs6 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+"/soft", texts[50]);
+vErrors = noted(vErrors, instancePath+"/soft", 59);
 errors++;
-validate49.errors = vErrors;
+validate50.errors = vErrors;
 return false;
 break;
 }
@@ -12364,19 +12636,19 @@ const _errs9 = errors;
 const _errs10 = errors;
 let valid3 = false;
 const _errs11 = errors;
-if(!(((typeof data2 == "number") && (!(data2 % 1) && !isNaN(data2))) && (isFinite(data2)))){
-vErrors = noted(vErrors, instancePath+"/soft/" + key2.replace(/[~/]/g, escaped), texts[3]);
+if(!(isInteger(data2))){
+vErrors = noted(vErrors, instancePath+"/soft/" + key2.replace(/[~/]/g, escaped), 3);
 errors++;
 }
 if(errors === _errs11){
-if((typeof data2 == "number") && (isFinite(data2))){
+if(isNumber(data2)){
 if(data2 > 9007199254740991 || isNaN(data2)){
-vErrors = noted(vErrors, instancePath+"/soft/" + key2.replace(/[~/]/g, escaped), texts[4]);
+vErrors = noted(vErrors, instancePath+"/soft/" + key2.replace(/[~/]/g, escaped), 4);
 errors++;
 }
 else {
 if(data2 < -20 || isNaN(data2)){
-vErrors = noted(vErrors, instancePath+"/soft/" + key2.replace(/[~/]/g, escaped), texts[82]);
+vErrors = noted(vErrors, instancePath+"/soft/" + key2.replace(/[~/]/g, escaped), 145);
 errors++;
 }
 }
@@ -12385,20 +12657,20 @@ errors++;
 var _valid0 = _errs11 === errors;
 valid3 = valid3 || _valid0;
 const _errs13 = errors;
-if(typeof data2 !== "string"){
-vErrors = noted(vErrors, instancePath+"/soft/" + key2.replace(/[~/]/g, escaped), texts[1]);
+if(!isString(data2)){
+vErrors = noted(vErrors, instancePath+"/soft/" + key2.replace(/[~/]/g, escaped), 1);
 errors++;
 }
 if("unlimited" !== data2){
-vErrors = noted(vErrors, instancePath+"/soft/" + key2.replace(/[~/]/g, escaped), texts[2]);
+vErrors = noted(vErrors, instancePath+"/soft/" + key2.replace(/[~/]/g, escaped), 2);
 errors++;
 }
 var _valid0 = _errs13 === errors;
 valid3 = valid3 || _valid0;
 if(!valid3){
-vErrors = noted(vErrors, instancePath+"/soft/" + key2.replace(/[~/]/g, escaped), texts[8]);
+vErrors = noted(vErrors, instancePath+"/soft/" + key2.replace(/[~/]/g, escaped), 10);
 errors++;
-validate49.errors = vErrors;
+validate50.errors = vErrors;
 return false;
 }
 else {
@@ -12420,7 +12692,7 @@ break;
 }
 }
 else {
-return refuse(validate49, instancePath+"/soft", texts[15]);
+return refuse(validate50, instancePath+"/soft", 18);
 }
 }
 var valid0 = _errs4 === errors;
@@ -12436,19 +12708,19 @@ if(errors === _errs15){
 if(isTable(data3)){
 for(const key3 in data3){
 const _errs17 = errors;
-if(typeof key3 !== "string"){
-vErrors = noted(vErrors, instancePath+"/hard", texts[1]);
+if(!isString(key3)){
+vErrors = noted(vErrors, instancePath+"/hard", 1);
 errors++;
 }
 if(!(((((((((((((((((((key3 === "core") || (key3 === "data")) || (key3 === "fsize")) || (key3 === "memlock")) || (key3 === "nofile")) || (key3 === "rss")) || (key3 === "stack")) || (key3 === "cpu")) || (key3 === "nproc")) || (key3 === "as")) || (key3 === "maxlogins")) || (key3 === "maxsyslogins")) || (key3 === "nonewprivs")) || (key3 === "priority")) || (key3 === "locks")) || (key3 === "sigpending")) || (key3 === "msgqueue")) || (key3 === "nice")) || (key3 === "rtprio"))){
-vErrors = noted(vErrors, instancePath+"/hard", texts[35]);
+vErrors = noted(vErrors, instancePath+"/hard", 43);
 errors++;
 }
 var valid4 = _errs17 === errors;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+"/hard", texts[50]);
+vErrors = noted(vErrors, instancePath+"/hard", 59);
 errors++;
-validate49.errors = vErrors;
+validate50.errors = vErrors;
 return false;
 break;
 }
@@ -12460,19 +12732,19 @@ const _errs20 = errors;
 const _errs21 = errors;
 let valid6 = false;
 const _errs22 = errors;
-if(!(((typeof data4 == "number") && (!(data4 % 1) && !isNaN(data4))) && (isFinite(data4)))){
-vErrors = noted(vErrors, instancePath+"/hard/" + key4.replace(/[~/]/g, escaped), texts[3]);
+if(!(isInteger(data4))){
+vErrors = noted(vErrors, instancePath+"/hard/" + key4.replace(/[~/]/g, escaped), 3);
 errors++;
 }
 if(errors === _errs22){
-if((typeof data4 == "number") && (isFinite(data4))){
+if(isNumber(data4)){
 if(data4 > 9007199254740991 || isNaN(data4)){
-vErrors = noted(vErrors, instancePath+"/hard/" + key4.replace(/[~/]/g, escaped), texts[4]);
+vErrors = noted(vErrors, instancePath+"/hard/" + key4.replace(/[~/]/g, escaped), 4);
 errors++;
 }
 else {
 if(data4 < -20 || isNaN(data4)){
-vErrors = noted(vErrors, instancePath+"/hard/" + key4.replace(/[~/]/g, escaped), texts[82]);
+vErrors = noted(vErrors, instancePath+"/hard/" + key4.replace(/[~/]/g, escaped), 145);
 errors++;
 }
 }
@@ -12481,20 +12753,20 @@ errors++;
 var _valid1 = _errs22 === errors;
 valid6 = valid6 || _valid1;
 const _errs24 = errors;
-if(typeof data4 !== "string"){
-vErrors = noted(vErrors, instancePath+"/hard/" + key4.replace(/[~/]/g, escaped), texts[1]);
+if(!isString(data4)){
+vErrors = noted(vErrors, instancePath+"/hard/" + key4.replace(/[~/]/g, escaped), 1);
 errors++;
 }
 if("unlimited" !== data4){
-vErrors = noted(vErrors, instancePath+"/hard/" + key4.replace(/[~/]/g, escaped), texts[2]);
+vErrors = noted(vErrors, instancePath+"/hard/" + key4.replace(/[~/]/g, escaped), 2);
 errors++;
 }
 var _valid1 = _errs24 === errors;
 valid6 = valid6 || _valid1;
 if(!valid6){
-vErrors = noted(vErrors, instancePath+"/hard/" + key4.replace(/[~/]/g, escaped), texts[8]);
+vErrors = noted(vErrors, instancePath+"/hard/" + key4.replace(/[~/]/g, escaped), 10);
 errors++;
-validate49.errors = vErrors;
+validate50.errors = vErrors;
 return false;
 }
 else {
@@ -12516,7 +12788,7 @@ break;
 }
 }
 else {
-return refuse(validate49, instancePath+"/hard", texts[15]);
+return refuse(validate50, instancePath+"/hard", 18);
 }
 }
 var valid0 = _errs15 === errors;
@@ -12530,53 +12802,51 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate49, instancePath, texts[15]);
+return refuse(validate50, instancePath, 18);
 }
 }
-validate49.errors = vErrors;
+validate50.errors = vErrors;
 return errors === 0;
 }
 
-export const params_link = validate50;
-const schema60 = {};
+export const params_link = validate51;
+const schema61 = {};
 
-function validate50(data, {instancePath=""}={}){
+function validate51(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
 let missing0;
 if(((data.path === undefined) && (missing0 = "path")) || ((data.target === undefined) && (missing0 = "target"))){
-return refuse(validate50, instancePath, lacking(missing0));
+return refuse(validate51, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
 if(!(((key0 === "path") || (key0 === "target")) || (key0 === "requireTarget"))){
-return refuse(validate50, instancePath, texts[0]);
+return refuse(validate51, instancePath, 0);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.path !== undefined){
 let data0 = data.path;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern35.test(data0)){
-return refuse(validate50, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(true){
+if(isString(data0)){
+if(!pattern38.test(data0)){
+return refuse(validate51, instancePath+"/path", 65);
 }
 else {
-if(data0.length > 4096 && [...data0].length > 4096){
-return refuse(validate50, instancePath+"/path", texts[34]);
+if(isLonger(data0, 4096)){
+return refuse(validate51, instancePath+"/path", 33);
 }
 }
 }
 else {
-return refuse(validate50, instancePath+"/path", texts[1]);
+return refuse(validate51, instancePath+"/path", 1);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -12584,34 +12854,32 @@ var valid0 = true;
 if(valid0){
 if(data.target !== undefined){
 let data1 = data.target;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(data1.length > 4095 && [...data1].length > 4095){
-return refuse(validate50, instancePath+"/target", texts[83]);
+if(true){
+if(isString(data1)){
+if(isLonger(data1, 4095)){
+return refuse(validate51, instancePath+"/target", 146);
 }
 else {
 if(data1.length < 1){
-return refuse(validate50, instancePath+"/target", texts[18]);
+return refuse(validate51, instancePath+"/target", 21);
 }
 }
 }
 else {
-return refuse(validate50, instancePath+"/target", texts[1]);
+return refuse(validate51, instancePath+"/target", 1);
 }
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.requireTarget !== undefined){
-const _errs6 = errors;
 if(typeof data.requireTarget !== "boolean"){
-return refuse(validate50, instancePath+"/requireTarget", texts[22]);
+return refuse(validate51, instancePath+"/requireTarget", 28);
 }
-var valid0 = _errs6 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -12622,19 +12890,19 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate50, instancePath, texts[15]);
+return refuse(validate51, instancePath, 18);
 }
 }
-validate50.errors = vErrors;
+validate51.errors = vErrors;
 return errors === 0;
 }
 
-export const params_locale = validate51;
-const schema61 = {};
-const pattern150 = new RegExp("^([a-z]{2,3}_[A-Z]{2}(\\.[A-Za-z0-9-]+)?(@[a-z]+)?|C\\.UTF-8)$", "u");
-const pattern151 = new RegExp("^[A-Za-z0-9-]+$", "u");
+export const params_locale = validate52;
+const schema62 = {};
+const pattern155 = new RegExp("^([a-z]{2,3}_[A-Z]{2}(\\.[A-Za-z0-9-]+)?(@[a-z]+)?|C\\.UTF-8)$", "u");
+const pattern156 = new RegExp("^[A-Za-z0-9-]+$", "u");
 
-function validate51(data, {instancePath=""}={}){
+function validate52(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -12647,84 +12915,80 @@ data.default = false;
 }
 let missing0;
 if((data.name === undefined) && (missing0 = "name")){
-return refuse(validate51, instancePath, lacking(missing0));
+return refuse(validate52, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
 if(!(((key0 === "name") || (key0 === "charset")) || (key0 === "default"))){
-return refuse(validate51, instancePath, texts[0]);
+return refuse(validate52, instancePath, 0);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.name !== undefined){
 let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern150.test(data0)){
-return refuse(validate51, instancePath+"/name", "must match pattern \""+"^([a-z]{2,3}_[A-Z]{2}(\\.[A-Za-z0-9-]+)?(@[a-z]+)?|C\\.UTF-8)$"+"\"");
+if(true){
+if(isString(data0)){
+if(!pattern155.test(data0)){
+return refuse(validate52, instancePath+"/name", 147);
 }
 else {
-if(data0.length > 60 && [...data0].length > 60){
-return refuse(validate51, instancePath+"/name", texts[84]);
+if(isLonger(data0, 60)){
+return refuse(validate52, instancePath+"/name", 148);
 }
 }
 }
 else {
-return refuse(validate51, instancePath+"/name", texts[1]);
+return refuse(validate52, instancePath+"/name", 1);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 let data1 = data.charset;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern151.test(data1)){
-return refuse(validate51, instancePath+"/charset", "must match pattern \""+"^[A-Za-z0-9-]+$"+"\"");
+if(true){
+if(isString(data1)){
+if(!pattern156.test(data1)){
+return refuse(validate52, instancePath+"/charset", 149);
 }
 else {
-if(data1.length > 30 && [...data1].length > 30){
-return refuse(validate51, instancePath+"/charset", texts[85]);
+if(isLonger(data1, 30)){
+return refuse(validate52, instancePath+"/charset", 150);
 }
 }
 }
 else {
-return refuse(validate51, instancePath+"/charset", texts[1]);
+return refuse(validate52, instancePath+"/charset", 1);
 }
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 if(valid0){
-const _errs6 = errors;
 if(typeof data.default !== "boolean"){
-return refuse(validate51, instancePath+"/default", texts[22]);
+return refuse(validate52, instancePath+"/default", 28);
 }
-var valid0 = _errs6 === errors;
+var valid0 = true;
 }
 }
 }
 }
 }
 else {
-return refuse(validate51, instancePath, texts[15]);
+return refuse(validate52, instancePath, 18);
 }
 }
-validate51.errors = vErrors;
+validate52.errors = vErrors;
 return errors === 0;
 }
 
-export const params_logRotate = validate52;
-const schema62 = {"properties":{"name":0,"paths":0,"every":0,"keep":0,"size":0,"compress":0,"copyTruncate":0,"create":0,"runAs":0,"afterwards":0}};
-const pattern153 = new RegExp("^\\/[^\\s\"{}\\\\]+$", "u");
-const pattern154 = new RegExp("^\\d{1,12}[kMG]?$", "u");
+export const params_logRotate = validate53;
+const schema63 = {"properties":{"name":0,"paths":0,"every":0,"keep":0,"size":0,"compress":0,"copyTruncate":0,"create":0,"runAs":0,"afterwards":0}};
+const pattern158 = new RegExp("^\\/[^\\s\"{}\\\\]+$", "u");
+const pattern159 = new RegExp("^\\d{1,12}[kMG]?$", "u");
 
-function validate52(data, {instancePath=""}={}){
+function validate53(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -12743,36 +13007,34 @@ data.copyTruncate = false;
 }
 let missing0;
 if(((data.name === undefined) && (missing0 = "name")) || ((data.paths === undefined) && (missing0 = "paths"))){
-return refuse(validate52, instancePath, lacking(missing0));
+return refuse(validate53, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
-if(!(func1.call(schema62.properties, key0))){
-return refuse(validate52, instancePath, texts[0]);
+if(!(func1.call(schema63.properties, key0))){
+return refuse(validate53, instancePath, 0);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.name !== undefined){
 let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern91.test(data0)){
-return refuse(validate52, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_-]+$"+"\"");
+if(true){
+if(isString(data0)){
+if(!pattern94.test(data0)){
+return refuse(validate53, instancePath+"/name", 107);
 }
 else {
-if(data0.length > 100 && [...data0].length > 100){
-return refuse(validate52, instancePath+"/name", texts[54]);
+if(isLonger(data0, 100)){
+return refuse(validate53, instancePath+"/name", 67);
 }
 }
 }
 else {
-return refuse(validate52, instancePath+"/name", texts[1]);
+return refuse(validate53, instancePath+"/name", 1);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -12780,33 +13042,31 @@ var valid0 = true;
 if(valid0){
 if(data.paths !== undefined){
 let data1 = data.paths;
-const _errs4 = errors;
-if(errors === _errs4){
-if(Array.isArray(data1)){
+if(true){
+if(isArray(data1)){
 if(data1.length > 100){
-return refuse(validate52, instancePath+"/paths", texts[61]);
+return refuse(validate53, instancePath+"/paths", 81);
 }
 else {
 if(data1.length < 1){
-return refuse(validate52, instancePath+"/paths", texts[28]);
+return refuse(validate53, instancePath+"/paths", 36);
 }
 else {
 var valid1 = true;
 const len0 = data1.length;
 for(let i0=0; i0<len0; i0++){
 let data2 = data1[i0];
-const _errs6 = errors;
-if(errors === _errs6){
-if(typeof data2 === "string"){
-if(!pattern153.test(data2)){
-return refuse(validate52, instancePath+"/paths/" + i0, "must match pattern \""+"^\\/[^\\s\"{}\\\\]+$"+"\"");
+if(true){
+if(isString(data2)){
+if(!pattern158.test(data2)){
+return refuse(validate53, instancePath+"/paths/" + i0, 151);
 }
 }
 else {
-return refuse(validate52, instancePath+"/paths/" + i0, texts[1]);
+return refuse(validate53, instancePath+"/paths/" + i0, 1);
 }
 }
-var valid1 = _errs6 === errors;
+var valid1 = true;
 if(!valid1){
 break;
 }
@@ -12815,112 +13075,104 @@ break;
 }
 }
 else {
-return refuse(validate52, instancePath+"/paths", texts[11]);
+return refuse(validate53, instancePath+"/paths", 14);
 }
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 let data3 = data.every;
-const _errs8 = errors;
-if(typeof data3 !== "string"){
-return refuse(validate52, instancePath+"/every", texts[1]);
+if(!isString(data3)){
+return refuse(validate53, instancePath+"/every", 1);
 }
 if(!(((((data3 === "hourly") || (data3 === "daily")) || (data3 === "weekly")) || (data3 === "monthly")) || (data3 === "yearly"))){
-return refuse(validate52, instancePath+"/every", texts[35]);
+return refuse(validate53, instancePath+"/every", 43);
 }
-var valid0 = _errs8 === errors;
+var valid0 = true;
 if(valid0){
 let data4 = data.keep;
-const _errs10 = errors;
-if(!(((typeof data4 == "number") && (!(data4 % 1) && !isNaN(data4))) && (isFinite(data4)))){
-return refuse(validate52, instancePath+"/keep", texts[3]);
+if(!(isInteger(data4))){
+return refuse(validate53, instancePath+"/keep", 3);
 }
-if(errors === _errs10){
-if((typeof data4 == "number") && (isFinite(data4))){
+if(true){
+if(isNumber(data4)){
 if(data4 > 10000 || isNaN(data4)){
-return refuse(validate52, instancePath+"/keep", texts[86]);
+return refuse(validate53, instancePath+"/keep", 152);
 }
 else {
 if(data4 < 0 || isNaN(data4)){
-return refuse(validate52, instancePath+"/keep", texts[6]);
+return refuse(validate53, instancePath+"/keep", 7);
 }
 }
 }
 }
-var valid0 = _errs10 === errors;
+var valid0 = true;
 if(valid0){
 if(data.size !== undefined){
 let data5 = data.size;
-const _errs12 = errors;
-if(errors === _errs12){
-if(typeof data5 === "string"){
-if(!pattern154.test(data5)){
-return refuse(validate52, instancePath+"/size", "must match pattern \""+"^\\d{1,12}[kMG]?$"+"\"");
+if(true){
+if(isString(data5)){
+if(!pattern159.test(data5)){
+return refuse(validate53, instancePath+"/size", 153);
 }
 }
 else {
-return refuse(validate52, instancePath+"/size", texts[1]);
+return refuse(validate53, instancePath+"/size", 1);
 }
 }
-var valid0 = _errs12 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-const _errs14 = errors;
 if(typeof data.compress !== "boolean"){
-return refuse(validate52, instancePath+"/compress", texts[22]);
+return refuse(validate53, instancePath+"/compress", 28);
 }
-var valid0 = _errs14 === errors;
+var valid0 = true;
 if(valid0){
-const _errs16 = errors;
 if(typeof data.copyTruncate !== "boolean"){
-return refuse(validate52, instancePath+"/copyTruncate", texts[22]);
+return refuse(validate53, instancePath+"/copyTruncate", 28);
 }
-var valid0 = _errs16 === errors;
+var valid0 = true;
 if(valid0){
 if(data.create !== undefined){
 let data8 = data.create;
-const _errs18 = errors;
-if(errors === _errs18){
+if(true){
 if(isTable(data8)){
 let missing1;
 if((((data8.mode === undefined) && (missing1 = "mode")) || ((data8.owner === undefined) && (missing1 = "owner"))) || ((data8.group === undefined) && (missing1 = "group"))){
-return refuse(validate52, instancePath+"/create", lacking(missing1));
+return refuse(validate53, instancePath+"/create", lacking(missing1));
 }
 else {
-const _errs20 = errors;
 for(const key1 in data8){
 if(!(((key1 === "mode") || (key1 === "owner")) || (key1 === "group"))){
-return refuse(validate52, instancePath+"/create", texts[0]);
+return refuse(validate53, instancePath+"/create", 0);
 break;
 }
 }
-if(_errs20 === errors){
+if(true){
 if(data8.mode !== undefined){
 let data9 = data8.mode;
-const _errs21 = errors;
-if(!(((typeof data9 == "number") && (!(data9 % 1) && !isNaN(data9))) && (isFinite(data9)))){
-return refuse(validate52, instancePath+"/create/mode", texts[3]);
+if(!(isInteger(data9))){
+return refuse(validate53, instancePath+"/create/mode", 3);
 }
-if(errors === _errs21){
-if((typeof data9 == "number") && (isFinite(data9))){
+if(true){
+if(isNumber(data9)){
 if(data9 > 4095 || isNaN(data9)){
-return refuse(validate52, instancePath+"/create/mode", texts[58]);
+return refuse(validate53, instancePath+"/create/mode", 78);
 }
 else {
 if(data9 < 0 || isNaN(data9)){
-return refuse(validate52, instancePath+"/create/mode", texts[6]);
+return refuse(validate53, instancePath+"/create/mode", 7);
 }
 }
 }
 }
-var valid2 = _errs21 === errors;
+var valid2 = true;
 }
 else {
 var valid2 = true;
@@ -12928,18 +13180,17 @@ var valid2 = true;
 if(valid2){
 if(data8.owner !== undefined){
 let data10 = data8.owner;
-const _errs23 = errors;
-if(errors === _errs23){
-if(typeof data10 === "string"){
-if(!pattern52.test(data10)){
-return refuse(validate52, instancePath+"/create/owner", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+if(true){
+if(isString(data10)){
+if(!pattern55.test(data10)){
+return refuse(validate53, instancePath+"/create/owner", 82);
 }
 }
 else {
-return refuse(validate52, instancePath+"/create/owner", texts[1]);
+return refuse(validate53, instancePath+"/create/owner", 1);
 }
 }
-var valid2 = _errs23 === errors;
+var valid2 = true;
 }
 else {
 var valid2 = true;
@@ -12947,18 +13198,17 @@ var valid2 = true;
 if(valid2){
 if(data8.group !== undefined){
 let data11 = data8.group;
-const _errs25 = errors;
-if(errors === _errs25){
-if(typeof data11 === "string"){
-if(!pattern52.test(data11)){
-return refuse(validate52, instancePath+"/create/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+if(true){
+if(isString(data11)){
+if(!pattern55.test(data11)){
+return refuse(validate53, instancePath+"/create/group", 82);
 }
 }
 else {
-return refuse(validate52, instancePath+"/create/group", texts[1]);
+return refuse(validate53, instancePath+"/create/group", 1);
 }
 }
-var valid2 = _errs25 === errors;
+var valid2 = true;
 }
 else {
 var valid2 = true;
@@ -12969,10 +13219,10 @@ var valid2 = true;
 }
 }
 else {
-return refuse(validate52, instancePath+"/create", texts[15]);
+return refuse(validate53, instancePath+"/create", 18);
 }
 }
-var valid0 = _errs18 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -12980,36 +13230,33 @@ var valid0 = true;
 if(valid0){
 if(data.runAs !== undefined){
 let data12 = data.runAs;
-const _errs27 = errors;
-if(errors === _errs27){
+if(true){
 if(isTable(data12)){
 let missing2;
 if(((data12.user === undefined) && (missing2 = "user")) || ((data12.group === undefined) && (missing2 = "group"))){
-return refuse(validate52, instancePath+"/runAs", lacking(missing2));
+return refuse(validate53, instancePath+"/runAs", lacking(missing2));
 }
 else {
-const _errs29 = errors;
 for(const key2 in data12){
 if(!((key2 === "user") || (key2 === "group"))){
-return refuse(validate52, instancePath+"/runAs", texts[0]);
+return refuse(validate53, instancePath+"/runAs", 0);
 break;
 }
 }
-if(_errs29 === errors){
+if(true){
 if(data12.user !== undefined){
 let data13 = data12.user;
-const _errs30 = errors;
-if(errors === _errs30){
-if(typeof data13 === "string"){
-if(!pattern52.test(data13)){
-return refuse(validate52, instancePath+"/runAs/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+if(true){
+if(isString(data13)){
+if(!pattern55.test(data13)){
+return refuse(validate53, instancePath+"/runAs/user", 82);
 }
 }
 else {
-return refuse(validate52, instancePath+"/runAs/user", texts[1]);
+return refuse(validate53, instancePath+"/runAs/user", 1);
 }
 }
-var valid3 = _errs30 === errors;
+var valid3 = true;
 }
 else {
 var valid3 = true;
@@ -13017,18 +13264,17 @@ var valid3 = true;
 if(valid3){
 if(data12.group !== undefined){
 let data14 = data12.group;
-const _errs32 = errors;
-if(errors === _errs32){
-if(typeof data14 === "string"){
-if(!pattern52.test(data14)){
-return refuse(validate52, instancePath+"/runAs/group", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+if(true){
+if(isString(data14)){
+if(!pattern55.test(data14)){
+return refuse(validate53, instancePath+"/runAs/group", 82);
 }
 }
 else {
-return refuse(validate52, instancePath+"/runAs/group", texts[1]);
+return refuse(validate53, instancePath+"/runAs/group", 1);
 }
 }
-var valid3 = _errs32 === errors;
+var valid3 = true;
 }
 else {
 var valid3 = true;
@@ -13038,10 +13284,10 @@ var valid3 = true;
 }
 }
 else {
-return refuse(validate52, instancePath+"/runAs", texts[15]);
+return refuse(validate53, instancePath+"/runAs", 18);
 }
 }
-var valid0 = _errs27 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -13049,34 +13295,32 @@ var valid0 = true;
 if(valid0){
 if(data.afterwards !== undefined){
 let data15 = data.afterwards;
-const _errs34 = errors;
-if(errors === _errs34){
-if(Array.isArray(data15)){
+if(true){
+if(isArray(data15)){
 if(data15.length > 50){
-return refuse(validate52, instancePath+"/afterwards", texts[56]);
+return refuse(validate53, instancePath+"/afterwards", 72);
 }
 else {
 var valid4 = true;
 const len1 = data15.length;
 for(let i1=0; i1<len1; i1++){
 let data16 = data15[i1];
-const _errs36 = errors;
-if(errors === _errs36){
-if(typeof data16 === "string"){
-if(!pattern93.test(data16)){
-return refuse(validate52, instancePath+"/afterwards/" + i1, "must match pattern \""+"^[^\\n\\r]*$"+"\"");
+if(true){
+if(isString(data16)){
+if(!pattern96.test(data16)){
+return refuse(validate53, instancePath+"/afterwards/" + i1, 108);
 }
 else {
-if(data16.length > 5000 && [...data16].length > 5000){
-return refuse(validate52, instancePath+"/afterwards/" + i1, texts[65]);
+if(isLonger(data16, 5000)){
+return refuse(validate53, instancePath+"/afterwards/" + i1, 90);
 }
 }
 }
 else {
-return refuse(validate52, instancePath+"/afterwards/" + i1, texts[1]);
+return refuse(validate53, instancePath+"/afterwards/" + i1, 1);
 }
 }
-var valid4 = _errs36 === errors;
+var valid4 = true;
 if(!valid4){
 break;
 }
@@ -13084,10 +13328,10 @@ break;
 }
 }
 else {
-return refuse(validate52, instancePath+"/afterwards", texts[11]);
+return refuse(validate53, instancePath+"/afterwards", 14);
 }
 }
-var valid0 = _errs34 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -13105,20 +13349,20 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate52, instancePath, texts[15]);
+return refuse(validate53, instancePath, 18);
 }
 }
-validate52.errors = vErrors;
+validate53.errors = vErrors;
 return errors === 0;
 }
 
-export const params_mount = validate53;
-const schema63 = {};
-const pattern161 = new RegExp("^[^\\s%]+$", "u");
-const pattern162 = new RegExp("^[a-z0-9._-]{1,32}$", "u");
-const pattern163 = new RegExp("^[^\\s,%]+$", "u");
+export const params_mount = validate54;
+const schema64 = {};
+const pattern166 = new RegExp("^[^\\s%]+$", "u");
+const pattern167 = new RegExp("^[a-z0-9._-]{1,32}$", "u");
+const pattern168 = new RegExp("^[^\\s,%]+$", "u");
 
-function validate53(data, {instancePath=""}={}){
+function validate54(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -13131,36 +13375,34 @@ data.nofail = false;
 }
 let missing0;
 if((((data.path === undefined) && (missing0 = "path")) || ((data.source === undefined) && (missing0 = "source"))) || ((data.type === undefined) && (missing0 = "type"))){
-return refuse(validate53, instancePath, lacking(missing0));
+return refuse(validate54, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
 if(!(((((key0 === "path") || (key0 === "source")) || (key0 === "type")) || (key0 === "options")) || (key0 === "nofail"))){
-return refuse(validate53, instancePath, texts[0]);
+return refuse(validate54, instancePath, 0);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.path !== undefined){
 let data0 = data.path;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern35.test(data0)){
-return refuse(validate53, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(true){
+if(isString(data0)){
+if(!pattern38.test(data0)){
+return refuse(validate54, instancePath+"/path", 65);
 }
 else {
-if(data0.length > 4096 && [...data0].length > 4096){
-return refuse(validate53, instancePath+"/path", texts[34]);
+if(isLonger(data0, 4096)){
+return refuse(validate54, instancePath+"/path", 33);
 }
 }
 }
 else {
-return refuse(validate53, instancePath+"/path", texts[1]);
+return refuse(validate54, instancePath+"/path", 1);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -13168,23 +13410,22 @@ var valid0 = true;
 if(valid0){
 if(data.source !== undefined){
 let data1 = data.source;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern161.test(data1)){
-return refuse(validate53, instancePath+"/source", "must match pattern \""+"^[^\\s%]+$"+"\"");
+if(true){
+if(isString(data1)){
+if(!pattern166.test(data1)){
+return refuse(validate54, instancePath+"/source", 154);
 }
 else {
-if(data1.length > 4096 && [...data1].length > 4096){
-return refuse(validate53, instancePath+"/source", texts[34]);
+if(isLonger(data1, 4096)){
+return refuse(validate54, instancePath+"/source", 33);
 }
 }
 }
 else {
-return refuse(validate53, instancePath+"/source", texts[1]);
+return refuse(validate54, instancePath+"/source", 1);
 }
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -13192,47 +13433,44 @@ var valid0 = true;
 if(valid0){
 if(data.type !== undefined){
 let data2 = data.type;
-const _errs6 = errors;
-if(errors === _errs6){
-if(typeof data2 === "string"){
-if(!pattern162.test(data2)){
-return refuse(validate53, instancePath+"/type", "must match pattern \""+"^[a-z0-9._-]{1,32}$"+"\"");
+if(true){
+if(isString(data2)){
+if(!pattern167.test(data2)){
+return refuse(validate54, instancePath+"/type", 155);
 }
 }
 else {
-return refuse(validate53, instancePath+"/type", texts[1]);
+return refuse(validate54, instancePath+"/type", 1);
 }
 }
-var valid0 = _errs6 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 let data3 = data.options;
-const _errs8 = errors;
-if(errors === _errs8){
-if(Array.isArray(data3)){
+if(true){
+if(isArray(data3)){
 if(data3.length > 64){
-return refuse(validate53, instancePath+"/options", texts[27]);
+return refuse(validate54, instancePath+"/options", 35);
 }
 else {
 var valid1 = true;
 const len0 = data3.length;
 for(let i0=0; i0<len0; i0++){
 let data4 = data3[i0];
-const _errs10 = errors;
-if(errors === _errs10){
-if(typeof data4 === "string"){
-if(!pattern163.test(data4)){
-return refuse(validate53, instancePath+"/options/" + i0, "must match pattern \""+"^[^\\s,%]+$"+"\"");
+if(true){
+if(isString(data4)){
+if(!pattern168.test(data4)){
+return refuse(validate54, instancePath+"/options/" + i0, 156);
 }
 }
 else {
-return refuse(validate53, instancePath+"/options/" + i0, texts[1]);
+return refuse(validate54, instancePath+"/options/" + i0, 1);
 }
 }
-var valid1 = _errs10 === errors;
+var valid1 = true;
 if(!valid1){
 break;
 }
@@ -13240,16 +13478,15 @@ break;
 }
 }
 else {
-return refuse(validate53, instancePath+"/options", texts[11]);
+return refuse(validate54, instancePath+"/options", 14);
 }
 }
-var valid0 = _errs8 === errors;
+var valid0 = true;
 if(valid0){
-const _errs12 = errors;
 if(typeof data.nofail !== "boolean"){
-return refuse(validate53, instancePath+"/nofail", texts[22]);
+return refuse(validate54, instancePath+"/nofail", 28);
 }
-var valid0 = _errs12 === errors;
+var valid0 = true;
 }
 }
 }
@@ -13258,60 +13495,58 @@ var valid0 = _errs12 === errors;
 }
 }
 else {
-return refuse(validate53, instancePath, texts[15]);
+return refuse(validate54, instancePath, 18);
 }
 }
-validate53.errors = vErrors;
+validate54.errors = vErrors;
 return errors === 0;
 }
 
-export const params_mysqlDatabase = validate54;
-const schema64 = {};
-const pattern164 = new RegExp("^[^\\n\\r\\t\\0]*$", "u");
-const pattern165 = new RegExp("^[a-z0-9_]{1,64}$", "u");
+export const params_mysqlDatabase = validate55;
+const schema65 = {};
+const pattern169 = new RegExp("^[^\\n\\r\\t\\0]*$", "u");
+const pattern170 = new RegExp("^[a-z0-9_]{1,64}$", "u");
 
-function validate54(data, {instancePath=""}={}){
+function validate55(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
 let missing0;
 if((data.name === undefined) && (missing0 = "name")){
-return refuse(validate54, instancePath, lacking(missing0));
+return refuse(validate55, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
 if(!((((key0 === "name") || (key0 === "characterSet")) || (key0 === "collation")) || (key0 === "server"))){
-return refuse(validate54, instancePath, texts[0]);
+return refuse(validate55, instancePath, 0);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.name !== undefined){
 let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern164.test(data0)){
-return refuse(validate54, instancePath+"/name", "must match pattern \""+"^[^\\n\\r\\t\\0]*$"+"\"");
+if(true){
+if(isString(data0)){
+if(!pattern169.test(data0)){
+return refuse(validate55, instancePath+"/name", 157);
 }
 else {
-if(data0.length > 64 && [...data0].length > 64){
-return refuse(validate54, instancePath+"/name", texts[17]);
+if(isLonger(data0, 64)){
+return refuse(validate55, instancePath+"/name", 20);
 }
 else {
 if(data0.length < 1){
-return refuse(validate54, instancePath+"/name", texts[18]);
+return refuse(validate55, instancePath+"/name", 21);
 }
 }
 }
 }
 else {
-return refuse(validate54, instancePath+"/name", texts[1]);
+return refuse(validate55, instancePath+"/name", 1);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -13319,18 +13554,17 @@ var valid0 = true;
 if(valid0){
 if(data.characterSet !== undefined){
 let data1 = data.characterSet;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern165.test(data1)){
-return refuse(validate54, instancePath+"/characterSet", "must match pattern \""+"^[a-z0-9_]{1,64}$"+"\"");
+if(true){
+if(isString(data1)){
+if(!pattern170.test(data1)){
+return refuse(validate55, instancePath+"/characterSet", 158);
 }
 }
 else {
-return refuse(validate54, instancePath+"/characterSet", texts[1]);
+return refuse(validate55, instancePath+"/characterSet", 1);
 }
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -13338,18 +13572,17 @@ var valid0 = true;
 if(valid0){
 if(data.collation !== undefined){
 let data2 = data.collation;
-const _errs6 = errors;
-if(errors === _errs6){
-if(typeof data2 === "string"){
-if(!pattern165.test(data2)){
-return refuse(validate54, instancePath+"/collation", "must match pattern \""+"^[a-z0-9_]{1,64}$"+"\"");
+if(true){
+if(isString(data2)){
+if(!pattern170.test(data2)){
+return refuse(validate55, instancePath+"/collation", 158);
 }
 }
 else {
-return refuse(validate54, instancePath+"/collation", texts[1]);
+return refuse(validate55, instancePath+"/collation", 1);
 }
 }
-var valid0 = _errs6 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -13357,36 +13590,33 @@ var valid0 = true;
 if(valid0){
 if(data.server !== undefined){
 let data3 = data.server;
-const _errs8 = errors;
-if(errors === _errs8){
+if(true){
 if(isTable(data3)){
-const _errs10 = errors;
 for(const key1 in data3){
 if(!(((key1 === "host") || (key1 === "port")) || (key1 === "optionFile"))){
-return refuse(validate54, instancePath+"/server", texts[0]);
+return refuse(validate55, instancePath+"/server", 0);
 break;
 }
 }
-if(_errs10 === errors){
+if(true){
 if(data3.host !== undefined){
 let data4 = data3.host;
-const _errs11 = errors;
-if(errors === _errs11){
-if(typeof data4 === "string"){
-if(data4.length > 255 && [...data4].length > 255){
-return refuse(validate54, instancePath+"/server/host", texts[29]);
+if(true){
+if(isString(data4)){
+if(isLonger(data4, 255)){
+return refuse(validate55, instancePath+"/server/host", 37);
 }
 else {
 if(data4.length < 1){
-return refuse(validate54, instancePath+"/server/host", texts[18]);
+return refuse(validate55, instancePath+"/server/host", 21);
 }
 }
 }
 else {
-return refuse(validate54, instancePath+"/server/host", texts[1]);
+return refuse(validate55, instancePath+"/server/host", 1);
 }
 }
-var valid1 = _errs11 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -13394,23 +13624,22 @@ var valid1 = true;
 if(valid1){
 if(data3.port !== undefined){
 let data5 = data3.port;
-const _errs13 = errors;
-if(!(((typeof data5 == "number") && (!(data5 % 1) && !isNaN(data5))) && (isFinite(data5)))){
-return refuse(validate54, instancePath+"/server/port", texts[3]);
+if(!(isInteger(data5))){
+return refuse(validate55, instancePath+"/server/port", 3);
 }
-if(errors === _errs13){
-if((typeof data5 == "number") && (isFinite(data5))){
+if(true){
+if(isNumber(data5)){
 if(data5 > 65535 || isNaN(data5)){
-return refuse(validate54, instancePath+"/server/port", texts[30]);
+return refuse(validate55, instancePath+"/server/port", 38);
 }
 else {
 if(data5 < 1 || isNaN(data5)){
-return refuse(validate54, instancePath+"/server/port", texts[5]);
+return refuse(validate55, instancePath+"/server/port", 5);
 }
 }
 }
 }
-var valid1 = _errs13 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -13418,23 +13647,22 @@ var valid1 = true;
 if(valid1){
 if(data3.optionFile !== undefined){
 let data6 = data3.optionFile;
-const _errs15 = errors;
-if(errors === _errs15){
-if(typeof data6 === "string"){
-if(!pattern35.test(data6)){
-return refuse(validate54, instancePath+"/server/optionFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(true){
+if(isString(data6)){
+if(!pattern38.test(data6)){
+return refuse(validate55, instancePath+"/server/optionFile", 65);
 }
 else {
-if(data6.length > 4096 && [...data6].length > 4096){
-return refuse(validate54, instancePath+"/server/optionFile", texts[34]);
+if(isLonger(data6, 4096)){
+return refuse(validate55, instancePath+"/server/optionFile", 33);
 }
 }
 }
 else {
-return refuse(validate54, instancePath+"/server/optionFile", texts[1]);
+return refuse(validate55, instancePath+"/server/optionFile", 1);
 }
 }
-var valid1 = _errs15 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -13444,10 +13672,10 @@ var valid1 = true;
 }
 }
 else {
-return refuse(validate54, instancePath+"/server", texts[15]);
+return refuse(validate55, instancePath+"/server", 18);
 }
 }
-var valid0 = _errs8 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -13459,271 +13687,17 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate54, instancePath, texts[15]);
-}
-}
-validate54.errors = vErrors;
-return errors === 0;
-}
-
-export const params_mysqlGrant = validate55;
-const schema65 = {};
-const pattern169 = new RegExp("^[a-z0-9%_.:/-]{1,255}$", "u");
-const pattern171 = new RegExp("^(?!USAGE$|GRANT OPTION$|ALL )[A-Z_]+( [A-Z]+){0,3}$", "u");
-
-function validate55(data, {instancePath=""}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(isTable(data)){
-if(data.from === undefined){
-data.from = "localhost";
-}
-let missing0;
-if((((data.user === undefined) && (missing0 = "user")) || ((data.database === undefined) && (missing0 = "database"))) || ((data.privileges === undefined) && (missing0 = "privileges"))){
-return refuse(validate55, instancePath, lacking(missing0));
-}
-else {
-const _errs1 = errors;
-for(const key0 in data){
-if(!(((((key0 === "user") || (key0 === "from")) || (key0 === "database")) || (key0 === "privileges")) || (key0 === "server"))){
-return refuse(validate55, instancePath, texts[0]);
-break;
-}
-}
-if(_errs1 === errors){
-if(data.user !== undefined){
-let data0 = data.user;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern164.test(data0)){
-return refuse(validate55, instancePath+"/user", "must match pattern \""+"^[^\\n\\r\\t\\0]*$"+"\"");
-}
-else {
-if(data0.length > 80 && [...data0].length > 80){
-return refuse(validate55, instancePath+"/user", texts[87]);
-}
-else {
-if(data0.length < 1){
-return refuse(validate55, instancePath+"/user", texts[18]);
-}
-}
-}
-}
-else {
-return refuse(validate55, instancePath+"/user", texts[1]);
-}
-}
-var valid0 = _errs2 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-let data1 = data.from;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern169.test(data1)){
-return refuse(validate55, instancePath+"/from", "must match pattern \""+"^[a-z0-9%_.:/-]{1,255}$"+"\"");
-}
-}
-else {
-return refuse(validate55, instancePath+"/from", texts[1]);
-}
-}
-var valid0 = _errs4 === errors;
-if(valid0){
-if(data.database !== undefined){
-let data2 = data.database;
-const _errs6 = errors;
-if(errors === _errs6){
-if(typeof data2 === "string"){
-if(!pattern164.test(data2)){
-return refuse(validate55, instancePath+"/database", "must match pattern \""+"^[^\\n\\r\\t\\0]*$"+"\"");
-}
-else {
-if(data2.length > 64 && [...data2].length > 64){
-return refuse(validate55, instancePath+"/database", texts[17]);
-}
-else {
-if(data2.length < 1){
-return refuse(validate55, instancePath+"/database", texts[18]);
-}
-}
-}
-}
-else {
-return refuse(validate55, instancePath+"/database", texts[1]);
-}
-}
-var valid0 = _errs6 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.privileges !== undefined){
-let data3 = data.privileges;
-const _errs8 = errors;
-if(errors === _errs8){
-if(Array.isArray(data3)){
-if(data3.length > 100){
-return refuse(validate55, instancePath+"/privileges", texts[61]);
-}
-else {
-if(data3.length < 1){
-return refuse(validate55, instancePath+"/privileges", texts[28]);
-}
-else {
-var valid1 = true;
-const len0 = data3.length;
-for(let i0=0; i0<len0; i0++){
-let data4 = data3[i0];
-const _errs10 = errors;
-if(errors === _errs10){
-if(typeof data4 === "string"){
-if(!pattern171.test(data4)){
-return refuse(validate55, instancePath+"/privileges/" + i0, "must match pattern \""+"^(?!USAGE$|GRANT OPTION$|ALL )[A-Z_]+( [A-Z]+){0,3}$"+"\"");
-}
-}
-else {
-return refuse(validate55, instancePath+"/privileges/" + i0, texts[1]);
-}
-}
-var valid1 = _errs10 === errors;
-if(!valid1){
-break;
-}
-}
-}
-}
-}
-else {
-return refuse(validate55, instancePath+"/privileges", texts[11]);
-}
-}
-var valid0 = _errs8 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.server !== undefined){
-let data5 = data.server;
-const _errs12 = errors;
-if(errors === _errs12){
-if(isTable(data5)){
-const _errs14 = errors;
-for(const key1 in data5){
-if(!(((key1 === "host") || (key1 === "port")) || (key1 === "optionFile"))){
-return refuse(validate55, instancePath+"/server", texts[0]);
-break;
-}
-}
-if(_errs14 === errors){
-if(data5.host !== undefined){
-let data6 = data5.host;
-const _errs15 = errors;
-if(errors === _errs15){
-if(typeof data6 === "string"){
-if(data6.length > 255 && [...data6].length > 255){
-return refuse(validate55, instancePath+"/server/host", texts[29]);
-}
-else {
-if(data6.length < 1){
-return refuse(validate55, instancePath+"/server/host", texts[18]);
-}
-}
-}
-else {
-return refuse(validate55, instancePath+"/server/host", texts[1]);
-}
-}
-var valid2 = _errs15 === errors;
-}
-else {
-var valid2 = true;
-}
-if(valid2){
-if(data5.port !== undefined){
-let data7 = data5.port;
-const _errs17 = errors;
-if(!(((typeof data7 == "number") && (!(data7 % 1) && !isNaN(data7))) && (isFinite(data7)))){
-return refuse(validate55, instancePath+"/server/port", texts[3]);
-}
-if(errors === _errs17){
-if((typeof data7 == "number") && (isFinite(data7))){
-if(data7 > 65535 || isNaN(data7)){
-return refuse(validate55, instancePath+"/server/port", texts[30]);
-}
-else {
-if(data7 < 1 || isNaN(data7)){
-return refuse(validate55, instancePath+"/server/port", texts[5]);
-}
-}
-}
-}
-var valid2 = _errs17 === errors;
-}
-else {
-var valid2 = true;
-}
-if(valid2){
-if(data5.optionFile !== undefined){
-let data8 = data5.optionFile;
-const _errs19 = errors;
-if(errors === _errs19){
-if(typeof data8 === "string"){
-if(!pattern35.test(data8)){
-return refuse(validate55, instancePath+"/server/optionFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
-}
-else {
-if(data8.length > 4096 && [...data8].length > 4096){
-return refuse(validate55, instancePath+"/server/optionFile", texts[34]);
-}
-}
-}
-else {
-return refuse(validate55, instancePath+"/server/optionFile", texts[1]);
-}
-}
-var valid2 = _errs19 === errors;
-}
-else {
-var valid2 = true;
-}
-}
-}
-}
-}
-else {
-return refuse(validate55, instancePath+"/server", texts[15]);
-}
-}
-var valid0 = _errs12 === errors;
-}
-else {
-var valid0 = true;
-}
-}
-}
-}
-}
-}
-}
-}
-else {
-return refuse(validate55, instancePath, texts[15]);
+return refuse(validate55, instancePath, 18);
 }
 }
 validate55.errors = vErrors;
 return errors === 0;
 }
 
-export const params_mysqlUser = validate56;
+export const params_mysqlGrant = validate56;
 const schema66 = {};
+const pattern174 = new RegExp("^[a-z0-9%_.:/-]{1,255}$", "u");
+const pattern176 = new RegExp("^(?!USAGE$|GRANT OPTION$|ALL )[A-Z_]+( [A-Z]+){0,3}$", "u");
 
 function validate56(data, {instancePath=""}={}){
 let vErrors = null;
@@ -13734,80 +13708,319 @@ if(data.from === undefined){
 data.from = "localhost";
 }
 let missing0;
-if((data.name === undefined) && (missing0 = "name")){
+if((((data.user === undefined) && (missing0 = "user")) || ((data.database === undefined) && (missing0 = "database"))) || ((data.privileges === undefined) && (missing0 = "privileges"))){
 return refuse(validate56, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
-if(!(((((key0 === "name") || (key0 === "from")) || (key0 === "password")) || (key0 === "socket")) || (key0 === "server"))){
-return refuse(validate56, instancePath, texts[0]);
+if(!(((((key0 === "user") || (key0 === "from")) || (key0 === "database")) || (key0 === "privileges")) || (key0 === "server"))){
+return refuse(validate56, instancePath, 0);
 break;
 }
 }
-if(_errs1 === errors){
-if(data.name !== undefined){
-let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern164.test(data0)){
-return refuse(validate56, instancePath+"/name", "must match pattern \""+"^[^\\n\\r\\t\\0]*$"+"\"");
+if(true){
+if(data.user !== undefined){
+let data0 = data.user;
+if(true){
+if(isString(data0)){
+if(!pattern169.test(data0)){
+return refuse(validate56, instancePath+"/user", 157);
 }
 else {
-if(data0.length > 80 && [...data0].length > 80){
-return refuse(validate56, instancePath+"/name", texts[87]);
+if(isLonger(data0, 80)){
+return refuse(validate56, instancePath+"/user", 159);
 }
 else {
 if(data0.length < 1){
-return refuse(validate56, instancePath+"/name", texts[18]);
+return refuse(validate56, instancePath+"/user", 21);
 }
 }
 }
 }
 else {
-return refuse(validate56, instancePath+"/name", texts[1]);
+return refuse(validate56, instancePath+"/user", 1);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 let data1 = data.from;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern169.test(data1)){
-return refuse(validate56, instancePath+"/from", "must match pattern \""+"^[a-z0-9%_.:/-]{1,255}$"+"\"");
+if(true){
+if(isString(data1)){
+if(!pattern174.test(data1)){
+return refuse(validate56, instancePath+"/from", 160);
 }
 }
 else {
-return refuse(validate56, instancePath+"/from", texts[1]);
+return refuse(validate56, instancePath+"/from", 1);
 }
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 if(valid0){
-if(data.password !== undefined){
-let data2 = data.password;
-const _errs6 = errors;
-if(errors === _errs6){
-if(typeof data2 === "string"){
-if(data2.length > 256 && [...data2].length > 256){
-return refuse(validate56, instancePath+"/password", texts[36]);
+if(data.database !== undefined){
+let data2 = data.database;
+if(true){
+if(isString(data2)){
+if(!pattern169.test(data2)){
+return refuse(validate56, instancePath+"/database", 157);
+}
+else {
+if(isLonger(data2, 64)){
+return refuse(validate56, instancePath+"/database", 20);
 }
 else {
 if(data2.length < 1){
-return refuse(validate56, instancePath+"/password", texts[18]);
+return refuse(validate56, instancePath+"/database", 21);
+}
 }
 }
 }
 else {
-return refuse(validate56, instancePath+"/password", texts[1]);
+return refuse(validate56, instancePath+"/database", 1);
 }
 }
-var valid0 = _errs6 === errors;
+var valid0 = true;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.privileges !== undefined){
+let data3 = data.privileges;
+if(true){
+if(isArray(data3)){
+if(data3.length > 100){
+return refuse(validate56, instancePath+"/privileges", 81);
+}
+else {
+if(data3.length < 1){
+return refuse(validate56, instancePath+"/privileges", 36);
+}
+else {
+var valid1 = true;
+const len0 = data3.length;
+for(let i0=0; i0<len0; i0++){
+let data4 = data3[i0];
+if(true){
+if(isString(data4)){
+if(!pattern176.test(data4)){
+return refuse(validate56, instancePath+"/privileges/" + i0, 161);
+}
+}
+else {
+return refuse(validate56, instancePath+"/privileges/" + i0, 1);
+}
+}
+var valid1 = true;
+if(!valid1){
+break;
+}
+}
+}
+}
+}
+else {
+return refuse(validate56, instancePath+"/privileges", 14);
+}
+}
+var valid0 = true;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.server !== undefined){
+let data5 = data.server;
+if(true){
+if(isTable(data5)){
+for(const key1 in data5){
+if(!(((key1 === "host") || (key1 === "port")) || (key1 === "optionFile"))){
+return refuse(validate56, instancePath+"/server", 0);
+break;
+}
+}
+if(true){
+if(data5.host !== undefined){
+let data6 = data5.host;
+if(true){
+if(isString(data6)){
+if(isLonger(data6, 255)){
+return refuse(validate56, instancePath+"/server/host", 37);
+}
+else {
+if(data6.length < 1){
+return refuse(validate56, instancePath+"/server/host", 21);
+}
+}
+}
+else {
+return refuse(validate56, instancePath+"/server/host", 1);
+}
+}
+var valid2 = true;
+}
+else {
+var valid2 = true;
+}
+if(valid2){
+if(data5.port !== undefined){
+let data7 = data5.port;
+if(!(isInteger(data7))){
+return refuse(validate56, instancePath+"/server/port", 3);
+}
+if(true){
+if(isNumber(data7)){
+if(data7 > 65535 || isNaN(data7)){
+return refuse(validate56, instancePath+"/server/port", 38);
+}
+else {
+if(data7 < 1 || isNaN(data7)){
+return refuse(validate56, instancePath+"/server/port", 5);
+}
+}
+}
+}
+var valid2 = true;
+}
+else {
+var valid2 = true;
+}
+if(valid2){
+if(data5.optionFile !== undefined){
+let data8 = data5.optionFile;
+if(true){
+if(isString(data8)){
+if(!pattern38.test(data8)){
+return refuse(validate56, instancePath+"/server/optionFile", 65);
+}
+else {
+if(isLonger(data8, 4096)){
+return refuse(validate56, instancePath+"/server/optionFile", 33);
+}
+}
+}
+else {
+return refuse(validate56, instancePath+"/server/optionFile", 1);
+}
+}
+var valid2 = true;
+}
+else {
+var valid2 = true;
+}
+}
+}
+}
+}
+else {
+return refuse(validate56, instancePath+"/server", 18);
+}
+}
+var valid0 = true;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate56, instancePath, 18);
+}
+}
+validate56.errors = vErrors;
+return errors === 0;
+}
+
+export const params_mysqlUser = validate57;
+const schema67 = {};
+
+function validate57(data, {instancePath=""}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(isTable(data)){
+if(data.from === undefined){
+data.from = "localhost";
+}
+let missing0;
+if((data.name === undefined) && (missing0 = "name")){
+return refuse(validate57, instancePath, lacking(missing0));
+}
+else {
+for(const key0 in data){
+if(!(((((key0 === "name") || (key0 === "from")) || (key0 === "password")) || (key0 === "socket")) || (key0 === "server"))){
+return refuse(validate57, instancePath, 0);
+break;
+}
+}
+if(true){
+if(data.name !== undefined){
+let data0 = data.name;
+if(true){
+if(isString(data0)){
+if(!pattern169.test(data0)){
+return refuse(validate57, instancePath+"/name", 157);
+}
+else {
+if(isLonger(data0, 80)){
+return refuse(validate57, instancePath+"/name", 159);
+}
+else {
+if(data0.length < 1){
+return refuse(validate57, instancePath+"/name", 21);
+}
+}
+}
+}
+else {
+return refuse(validate57, instancePath+"/name", 1);
+}
+}
+var valid0 = true;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+let data1 = data.from;
+if(true){
+if(isString(data1)){
+if(!pattern174.test(data1)){
+return refuse(validate57, instancePath+"/from", 160);
+}
+}
+else {
+return refuse(validate57, instancePath+"/from", 1);
+}
+}
+var valid0 = true;
+if(valid0){
+if(data.password !== undefined){
+let data2 = data.password;
+if(true){
+if(isString(data2)){
+if(isLonger(data2, 256)){
+return refuse(validate57, instancePath+"/password", 44);
+}
+else {
+if(data2.length < 1){
+return refuse(validate57, instancePath+"/password", 21);
+}
+}
+}
+else {
+return refuse(validate57, instancePath+"/password", 1);
+}
+}
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -13815,14 +14028,13 @@ var valid0 = true;
 if(valid0){
 if(data.socket !== undefined){
 let data3 = data.socket;
-const _errs8 = errors;
 if(typeof data3 !== "boolean"){
-return refuse(validate56, instancePath+"/socket", texts[22]);
+return refuse(validate57, instancePath+"/socket", 28);
 }
 if(true !== data3){
-return refuse(validate56, instancePath+"/socket", texts[2]);
+return refuse(validate57, instancePath+"/socket", 2);
 }
-var valid0 = _errs8 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -13830,36 +14042,33 @@ var valid0 = true;
 if(valid0){
 if(data.server !== undefined){
 let data4 = data.server;
-const _errs10 = errors;
-if(errors === _errs10){
+if(true){
 if(isTable(data4)){
-const _errs12 = errors;
 for(const key1 in data4){
 if(!(((key1 === "host") || (key1 === "port")) || (key1 === "optionFile"))){
-return refuse(validate56, instancePath+"/server", texts[0]);
+return refuse(validate57, instancePath+"/server", 0);
 break;
 }
 }
-if(_errs12 === errors){
+if(true){
 if(data4.host !== undefined){
 let data5 = data4.host;
-const _errs13 = errors;
-if(errors === _errs13){
-if(typeof data5 === "string"){
-if(data5.length > 255 && [...data5].length > 255){
-return refuse(validate56, instancePath+"/server/host", texts[29]);
+if(true){
+if(isString(data5)){
+if(isLonger(data5, 255)){
+return refuse(validate57, instancePath+"/server/host", 37);
 }
 else {
 if(data5.length < 1){
-return refuse(validate56, instancePath+"/server/host", texts[18]);
+return refuse(validate57, instancePath+"/server/host", 21);
 }
 }
 }
 else {
-return refuse(validate56, instancePath+"/server/host", texts[1]);
+return refuse(validate57, instancePath+"/server/host", 1);
 }
 }
-var valid1 = _errs13 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -13867,23 +14076,22 @@ var valid1 = true;
 if(valid1){
 if(data4.port !== undefined){
 let data6 = data4.port;
-const _errs15 = errors;
-if(!(((typeof data6 == "number") && (!(data6 % 1) && !isNaN(data6))) && (isFinite(data6)))){
-return refuse(validate56, instancePath+"/server/port", texts[3]);
+if(!(isInteger(data6))){
+return refuse(validate57, instancePath+"/server/port", 3);
 }
-if(errors === _errs15){
-if((typeof data6 == "number") && (isFinite(data6))){
+if(true){
+if(isNumber(data6)){
 if(data6 > 65535 || isNaN(data6)){
-return refuse(validate56, instancePath+"/server/port", texts[30]);
+return refuse(validate57, instancePath+"/server/port", 38);
 }
 else {
 if(data6 < 1 || isNaN(data6)){
-return refuse(validate56, instancePath+"/server/port", texts[5]);
+return refuse(validate57, instancePath+"/server/port", 5);
 }
 }
 }
 }
-var valid1 = _errs15 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -13891,23 +14099,22 @@ var valid1 = true;
 if(valid1){
 if(data4.optionFile !== undefined){
 let data7 = data4.optionFile;
-const _errs17 = errors;
-if(errors === _errs17){
-if(typeof data7 === "string"){
-if(!pattern35.test(data7)){
-return refuse(validate56, instancePath+"/server/optionFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(true){
+if(isString(data7)){
+if(!pattern38.test(data7)){
+return refuse(validate57, instancePath+"/server/optionFile", 65);
 }
 else {
-if(data7.length > 4096 && [...data7].length > 4096){
-return refuse(validate56, instancePath+"/server/optionFile", texts[34]);
+if(isLonger(data7, 4096)){
+return refuse(validate57, instancePath+"/server/optionFile", 33);
 }
 }
 }
 else {
-return refuse(validate56, instancePath+"/server/optionFile", texts[1]);
+return refuse(validate57, instancePath+"/server/optionFile", 1);
 }
 }
-var valid1 = _errs17 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -13917,10 +14124,10 @@ var valid1 = true;
 }
 }
 else {
-return refuse(validate56, instancePath+"/server", texts[15]);
+return refuse(validate57, instancePath+"/server", 18);
 }
 }
-var valid0 = _errs10 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -13933,19 +14140,19 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate56, instancePath, texts[15]);
+return refuse(validate57, instancePath, 18);
 }
 }
-validate56.errors = vErrors;
+validate57.errors = vErrors;
 return errors === 0;
 }
 
-export const params_package = validate57;
-const schema67 = {"properties":{"name":0,"version":0,"atLeast":0,"newest":0,"absent":0,"replaces":0,"recommends":0,"hold":0,"start":0}};
-const pattern176 = new RegExp("^([A-Za-z0-9][\\w+.-]*[\\w+.]|[A-Z])(:[a-z0-9_]+)?$", "u");
-const pattern177 = new RegExp("^[A-Za-z0-9._+~^:-]+$", "u");
+export const params_package = validate58;
+const schema68 = {"properties":{"name":0,"version":0,"atLeast":0,"newest":0,"absent":0,"replaces":0,"recommends":0,"hold":0,"start":0}};
+const pattern181 = new RegExp("^([A-Za-z0-9][\\w+.-]*[\\w+.]|[A-Z])(:[a-z0-9_]+)?$", "u");
+const pattern182 = new RegExp("^[A-Za-z0-9._+~^:-]+$", "u");
 
-function validate57(data, {instancePath=""}={}){
+function validate58(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -13955,36 +14162,34 @@ data.start = true;
 }
 let missing0;
 if((data.name === undefined) && (missing0 = "name")){
-return refuse(validate57, instancePath, lacking(missing0));
+return refuse(validate58, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
-if(!(func1.call(schema67.properties, key0))){
-return refuse(validate57, instancePath, texts[0]);
+if(!(func1.call(schema68.properties, key0))){
+return refuse(validate58, instancePath, 0);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.name !== undefined){
 let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern176.test(data0)){
-return refuse(validate57, instancePath+"/name", "must match pattern \""+"^([A-Za-z0-9][\\w+.-]*[\\w+.]|[A-Z])(:[a-z0-9_]+)?$"+"\"");
+if(true){
+if(isString(data0)){
+if(!pattern181.test(data0)){
+return refuse(validate58, instancePath+"/name", 162);
 }
 else {
-if(data0.length > 200 && [...data0].length > 200){
-return refuse(validate57, instancePath+"/name", texts[20]);
+if(isLonger(data0, 200)){
+return refuse(validate58, instancePath+"/name", 25);
 }
 }
 }
 else {
-return refuse(validate57, instancePath+"/name", texts[1]);
+return refuse(validate58, instancePath+"/name", 1);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -13992,23 +14197,22 @@ var valid0 = true;
 if(valid0){
 if(data.version !== undefined){
 let data1 = data.version;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern177.test(data1)){
-return refuse(validate57, instancePath+"/version", "must match pattern \""+"^[A-Za-z0-9._+~^:-]+$"+"\"");
+if(true){
+if(isString(data1)){
+if(!pattern182.test(data1)){
+return refuse(validate58, instancePath+"/version", 163);
 }
 else {
-if(data1.length > 200 && [...data1].length > 200){
-return refuse(validate57, instancePath+"/version", texts[20]);
+if(isLonger(data1, 200)){
+return refuse(validate58, instancePath+"/version", 25);
 }
 }
 }
 else {
-return refuse(validate57, instancePath+"/version", texts[1]);
+return refuse(validate58, instancePath+"/version", 1);
 }
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -14016,45 +14220,42 @@ var valid0 = true;
 if(valid0){
 if(data.atLeast !== undefined){
 let data2 = data.atLeast;
-const _errs6 = errors;
-if(errors === _errs6){
-if(typeof data2 === "string"){
-if(!pattern177.test(data2)){
-return refuse(validate57, instancePath+"/atLeast", "must match pattern \""+"^[A-Za-z0-9._+~^:-]+$"+"\"");
+if(true){
+if(isString(data2)){
+if(!pattern182.test(data2)){
+return refuse(validate58, instancePath+"/atLeast", 163);
 }
 else {
-if(data2.length > 200 && [...data2].length > 200){
-return refuse(validate57, instancePath+"/atLeast", texts[20]);
+if(isLonger(data2, 200)){
+return refuse(validate58, instancePath+"/atLeast", 25);
 }
 }
 }
 else {
-return refuse(validate57, instancePath+"/atLeast", texts[1]);
+return refuse(validate58, instancePath+"/atLeast", 1);
 }
 }
-var valid0 = _errs6 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.newest !== undefined){
-const _errs8 = errors;
 if(typeof data.newest !== "boolean"){
-return refuse(validate57, instancePath+"/newest", texts[22]);
+return refuse(validate58, instancePath+"/newest", 28);
 }
-var valid0 = _errs8 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.absent !== undefined){
-const _errs10 = errors;
 if(typeof data.absent !== "boolean"){
-return refuse(validate57, instancePath+"/absent", texts[22]);
+return refuse(validate58, instancePath+"/absent", 28);
 }
-var valid0 = _errs10 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -14062,34 +14263,32 @@ var valid0 = true;
 if(valid0){
 if(data.replaces !== undefined){
 let data5 = data.replaces;
-const _errs12 = errors;
-if(errors === _errs12){
-if(Array.isArray(data5)){
+if(true){
+if(isArray(data5)){
 if(data5.length > 100){
-return refuse(validate57, instancePath+"/replaces", texts[61]);
+return refuse(validate58, instancePath+"/replaces", 81);
 }
 else {
 var valid1 = true;
 const len0 = data5.length;
 for(let i0=0; i0<len0; i0++){
 let data6 = data5[i0];
-const _errs14 = errors;
-if(errors === _errs14){
-if(typeof data6 === "string"){
-if(!pattern176.test(data6)){
-return refuse(validate57, instancePath+"/replaces/" + i0, "must match pattern \""+"^([A-Za-z0-9][\\w+.-]*[\\w+.]|[A-Z])(:[a-z0-9_]+)?$"+"\"");
+if(true){
+if(isString(data6)){
+if(!pattern181.test(data6)){
+return refuse(validate58, instancePath+"/replaces/" + i0, 162);
 }
 else {
-if(data6.length > 200 && [...data6].length > 200){
-return refuse(validate57, instancePath+"/replaces/" + i0, texts[20]);
+if(isLonger(data6, 200)){
+return refuse(validate58, instancePath+"/replaces/" + i0, 25);
 }
 }
 }
 else {
-return refuse(validate57, instancePath+"/replaces/" + i0, texts[1]);
+return refuse(validate58, instancePath+"/replaces/" + i0, 1);
 }
 }
-var valid1 = _errs14 === errors;
+var valid1 = true;
 if(!valid1){
 break;
 }
@@ -14097,42 +14296,39 @@ break;
 }
 }
 else {
-return refuse(validate57, instancePath+"/replaces", texts[11]);
+return refuse(validate58, instancePath+"/replaces", 14);
 }
 }
-var valid0 = _errs12 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.recommends !== undefined){
-const _errs16 = errors;
 if(typeof data.recommends !== "boolean"){
-return refuse(validate57, instancePath+"/recommends", texts[22]);
+return refuse(validate58, instancePath+"/recommends", 28);
 }
-var valid0 = _errs16 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.hold !== undefined){
-const _errs18 = errors;
 if(typeof data.hold !== "boolean"){
-return refuse(validate57, instancePath+"/hold", texts[22]);
+return refuse(validate58, instancePath+"/hold", 28);
 }
-var valid0 = _errs18 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-const _errs20 = errors;
 if(typeof data.start !== "boolean"){
-return refuse(validate57, instancePath+"/start", texts[22]);
+return refuse(validate58, instancePath+"/start", 28);
 }
-var valid0 = _errs20 === errors;
+var valid0 = true;
 }
 }
 }
@@ -14145,18 +14341,19 @@ var valid0 = _errs20 === errors;
 }
 }
 else {
-return refuse(validate57, instancePath, texts[15]);
+return refuse(validate58, instancePath, 18);
 }
 }
-validate57.errors = vErrors;
+validate58.errors = vErrors;
 return errors === 0;
 }
 
-export const params_packageUpdates = validate58;
-const schema68 = {};
-const pattern180 = new RegExp("^[A-Za-z0-9][\\w+.-]*$", "u");
+export const params_packageUpdates = validate59;
+const schema69 = {};
+const pattern185 = new RegExp("^[A-Za-z0-9][\\w+.-]{0,199}$", "u");
+const pattern186 = new RegExp("^[A-Za-z0-9][\\w+.-]*$", "u");
 
-function validate58(data, {instancePath=""}={}){
+function validate59(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -14167,53 +14364,45 @@ data.only = "all";
 if(data.except === undefined){
 data.except = [];
 }
-const _errs1 = errors;
 for(const key0 in data){
-if(!((key0 === "only") || (key0 === "except"))){
-return refuse(validate58, instancePath, texts[0]);
+if(!(((key0 === "only") || (key0 === "packages")) || (key0 === "except"))){
+return refuse(validate59, instancePath, 0);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 let data0 = data.only;
-const _errs2 = errors;
-if(typeof data0 !== "string"){
-return refuse(validate58, instancePath+"/only", texts[1]);
+if(!isString(data0)){
+return refuse(validate59, instancePath+"/only", 1);
 }
 if(!((data0 === "all") || (data0 === "security"))){
-return refuse(validate58, instancePath+"/only", texts[35]);
+return refuse(validate59, instancePath+"/only", 43);
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 if(valid0){
-let data1 = data.except;
-const _errs4 = errors;
-if(errors === _errs4){
-if(Array.isArray(data1)){
+if(data.packages !== undefined){
+let data1 = data.packages;
+if(true){
+if(isArray(data1)){
 if(data1.length > 1000){
-return refuse(validate58, instancePath+"/except", texts[23]);
+return refuse(validate59, instancePath+"/packages", 29);
 }
 else {
 var valid1 = true;
 const len0 = data1.length;
 for(let i0=0; i0<len0; i0++){
 let data2 = data1[i0];
-const _errs6 = errors;
-if(errors === _errs6){
-if(typeof data2 === "string"){
-if(!pattern180.test(data2)){
-return refuse(validate58, instancePath+"/except/" + i0, "must match pattern \""+"^[A-Za-z0-9][\\w+.-]*$"+"\"");
-}
-else {
-if(data2.length > 200 && [...data2].length > 200){
-return refuse(validate58, instancePath+"/except/" + i0, texts[20]);
-}
+if(true){
+if(isString(data2)){
+if(!pattern185.test(data2)){
+return refuse(validate59, instancePath+"/packages/" + i0, 164);
 }
 }
 else {
-return refuse(validate58, instancePath+"/except/" + i0, texts[1]);
+return refuse(validate59, instancePath+"/packages/" + i0, 1);
 }
 }
-var valid1 = _errs6 === errors;
+var valid1 = true;
 if(!valid1){
 break;
 }
@@ -14221,376 +14410,68 @@ break;
 }
 }
 else {
-return refuse(validate58, instancePath+"/except", texts[11]);
+return refuse(validate59, instancePath+"/packages", 14);
 }
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+let data3 = data.except;
+if(true){
+if(isArray(data3)){
+if(data3.length > 1000){
+return refuse(validate59, instancePath+"/except", 29);
+}
+else {
+var valid2 = true;
+const len1 = data3.length;
+for(let i1=0; i1<len1; i1++){
+let data4 = data3[i1];
+if(true){
+if(isString(data4)){
+if(!pattern186.test(data4)){
+return refuse(validate59, instancePath+"/except/" + i1, 165);
+}
+else {
+if(isLonger(data4, 200)){
+return refuse(validate59, instancePath+"/except/" + i1, 25);
 }
 }
 }
 else {
-return refuse(validate58, instancePath, texts[15]);
+return refuse(validate59, instancePath+"/except/" + i1, 1);
 }
 }
-validate58.errors = vErrors;
-return errors === 0;
-}
-
-export const params_postgresDatabase = validate59;
-const schema69 = {};
-const pattern183 = new RegExp("^[A-Z][A-Z0-9_]{1,20}$", "u");
-
-function validate59(data, {instancePath=""}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(isTable(data)){
-let missing0;
-if((data.name === undefined) && (missing0 = "name")){
-return refuse(validate59, instancePath, lacking(missing0));
-}
-else {
-const _errs1 = errors;
-for(const key0 in data){
-if(!((((((key0 === "name") || (key0 === "owner")) || (key0 === "changeOwner")) || (key0 === "encoding")) || (key0 === "locale")) || (key0 === "server"))){
-return refuse(validate59, instancePath, texts[0]);
+var valid2 = true;
+if(!valid2){
 break;
 }
 }
-if(_errs1 === errors){
-if(data.name !== undefined){
-let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern77.test(data0)){
-return refuse(validate59, instancePath+"/name", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
-}
-else {
-if(data0.length > 63 && [...data0].length > 63){
-return refuse(validate59, instancePath+"/name", texts[88]);
-}
-else {
-if(data0.length < 1){
-return refuse(validate59, instancePath+"/name", texts[18]);
-}
-}
 }
 }
 else {
-return refuse(validate59, instancePath+"/name", texts[1]);
+return refuse(validate59, instancePath+"/except", 14);
 }
 }
-var valid0 = _errs2 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.owner !== undefined){
-let data1 = data.owner;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern77.test(data1)){
-return refuse(validate59, instancePath+"/owner", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
-}
-else {
-if(data1.length > 63 && [...data1].length > 63){
-return refuse(validate59, instancePath+"/owner", texts[88]);
-}
-else {
-if(data1.length < 1){
-return refuse(validate59, instancePath+"/owner", texts[18]);
-}
-}
-}
-}
-else {
-return refuse(validate59, instancePath+"/owner", texts[1]);
-}
-}
-var valid0 = _errs4 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.changeOwner !== undefined){
-const _errs6 = errors;
-if(typeof data.changeOwner !== "boolean"){
-return refuse(validate59, instancePath+"/changeOwner", texts[22]);
-}
-var valid0 = _errs6 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.encoding !== undefined){
-let data3 = data.encoding;
-const _errs8 = errors;
-if(errors === _errs8){
-if(typeof data3 === "string"){
-if(!pattern183.test(data3)){
-return refuse(validate59, instancePath+"/encoding", "must match pattern \""+"^[A-Z][A-Z0-9_]{1,20}$"+"\"");
-}
-}
-else {
-return refuse(validate59, instancePath+"/encoding", texts[1]);
-}
-}
-var valid0 = _errs8 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.locale !== undefined){
-let data4 = data.locale;
-const _errs10 = errors;
-if(errors === _errs10){
-if(typeof data4 === "string"){
-if(!pattern77.test(data4)){
-return refuse(validate59, instancePath+"/locale", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
-}
-else {
-if(data4.length > 63 && [...data4].length > 63){
-return refuse(validate59, instancePath+"/locale", texts[88]);
-}
-else {
-if(data4.length < 1){
-return refuse(validate59, instancePath+"/locale", texts[18]);
-}
-}
-}
-}
-else {
-return refuse(validate59, instancePath+"/locale", texts[1]);
-}
-}
-var valid0 = _errs10 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.server !== undefined){
-let data5 = data.server;
-const _errs12 = errors;
-if(errors === _errs12){
-if(isTable(data5)){
-const _errs14 = errors;
-for(const key1 in data5){
-if(!(((((((key1 === "host") || (key1 === "port")) || (key1 === "user")) || (key1 === "passwordFile")) || (key1 === "sslMode")) || (key1 === "authority")) || (key1 === "service"))){
-return refuse(validate59, instancePath+"/server", texts[0]);
-break;
-}
-}
-if(_errs14 === errors){
-if(data5.host !== undefined){
-let data6 = data5.host;
-const _errs15 = errors;
-if(errors === _errs15){
-if(typeof data6 === "string"){
-if(data6.length > 255 && [...data6].length > 255){
-return refuse(validate59, instancePath+"/server/host", texts[29]);
-}
-else {
-if(data6.length < 1){
-return refuse(validate59, instancePath+"/server/host", texts[18]);
-}
-}
-}
-else {
-return refuse(validate59, instancePath+"/server/host", texts[1]);
-}
-}
-var valid1 = _errs15 === errors;
-}
-else {
-var valid1 = true;
-}
-if(valid1){
-if(data5.port !== undefined){
-let data7 = data5.port;
-const _errs17 = errors;
-if(!(((typeof data7 == "number") && (!(data7 % 1) && !isNaN(data7))) && (isFinite(data7)))){
-return refuse(validate59, instancePath+"/server/port", texts[3]);
-}
-if(errors === _errs17){
-if((typeof data7 == "number") && (isFinite(data7))){
-if(data7 > 65535 || isNaN(data7)){
-return refuse(validate59, instancePath+"/server/port", texts[30]);
-}
-else {
-if(data7 < 1 || isNaN(data7)){
-return refuse(validate59, instancePath+"/server/port", texts[5]);
-}
-}
-}
-}
-var valid1 = _errs17 === errors;
-}
-else {
-var valid1 = true;
-}
-if(valid1){
-if(data5.user !== undefined){
-let data8 = data5.user;
-const _errs19 = errors;
-if(errors === _errs19){
-if(typeof data8 === "string"){
-if(!pattern77.test(data8)){
-return refuse(validate59, instancePath+"/server/user", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
-}
-else {
-if(data8.length > 63 && [...data8].length > 63){
-return refuse(validate59, instancePath+"/server/user", texts[88]);
-}
-else {
-if(data8.length < 1){
-return refuse(validate59, instancePath+"/server/user", texts[18]);
-}
-}
-}
-}
-else {
-return refuse(validate59, instancePath+"/server/user", texts[1]);
-}
-}
-var valid1 = _errs19 === errors;
-}
-else {
-var valid1 = true;
-}
-if(valid1){
-if(data5.passwordFile !== undefined){
-let data9 = data5.passwordFile;
-const _errs21 = errors;
-if(errors === _errs21){
-if(typeof data9 === "string"){
-if(!pattern35.test(data9)){
-return refuse(validate59, instancePath+"/server/passwordFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
-}
-else {
-if(data9.length > 4096 && [...data9].length > 4096){
-return refuse(validate59, instancePath+"/server/passwordFile", texts[34]);
-}
-}
-}
-else {
-return refuse(validate59, instancePath+"/server/passwordFile", texts[1]);
-}
-}
-var valid1 = _errs21 === errors;
-}
-else {
-var valid1 = true;
-}
-if(valid1){
-if(data5.sslMode !== undefined){
-let data10 = data5.sslMode;
-const _errs23 = errors;
-if(typeof data10 !== "string"){
-return refuse(validate59, instancePath+"/server/sslMode", texts[1]);
-}
-if(!(((((data10 === "disable") || (data10 === "prefer")) || (data10 === "require")) || (data10 === "verify-ca")) || (data10 === "verify-full"))){
-return refuse(validate59, instancePath+"/server/sslMode", texts[35]);
-}
-var valid1 = _errs23 === errors;
-}
-else {
-var valid1 = true;
-}
-if(valid1){
-if(data5.authority !== undefined){
-let data11 = data5.authority;
-const _errs25 = errors;
-if(errors === _errs25){
-if(typeof data11 === "string"){
-if(!pattern35.test(data11)){
-return refuse(validate59, instancePath+"/server/authority", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
-}
-else {
-if(data11.length > 4096 && [...data11].length > 4096){
-return refuse(validate59, instancePath+"/server/authority", texts[34]);
-}
-}
-}
-else {
-return refuse(validate59, instancePath+"/server/authority", texts[1]);
-}
-}
-var valid1 = _errs25 === errors;
-}
-else {
-var valid1 = true;
-}
-if(valid1){
-if(data5.service !== undefined){
-let data12 = data5.service;
-const _errs27 = errors;
-if(errors === _errs27){
-if(typeof data12 === "string"){
-if(!pattern77.test(data12)){
-return refuse(validate59, instancePath+"/server/service", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
-}
-else {
-if(data12.length > 63 && [...data12].length > 63){
-return refuse(validate59, instancePath+"/server/service", texts[88]);
-}
-else {
-if(data12.length < 1){
-return refuse(validate59, instancePath+"/server/service", texts[18]);
-}
-}
-}
-}
-else {
-return refuse(validate59, instancePath+"/server/service", texts[1]);
-}
-}
-var valid1 = _errs27 === errors;
-}
-else {
-var valid1 = true;
-}
-}
-}
-}
-}
-}
-}
-}
-}
-else {
-return refuse(validate59, instancePath+"/server", texts[15]);
-}
-}
-var valid0 = _errs12 === errors;
-}
-else {
 var valid0 = true;
 }
 }
 }
 }
-}
-}
-}
-}
-}
 else {
-return refuse(validate59, instancePath, texts[15]);
+return refuse(validate59, instancePath, 18);
 }
 }
 validate59.errors = vErrors;
 return errors === 0;
 }
 
-export const params_postgresExtension = validate60;
+export const params_postgresDatabase = validate60;
 const schema70 = {};
+const pattern189 = new RegExp("^[A-Z][A-Z0-9_]{1,20}$", "u");
 
 function validate60(data, {instancePath=""}={}){
 let vErrors = null;
@@ -14598,42 +14479,377 @@ let errors = 0;
 if(errors === 0){
 if(isTable(data)){
 let missing0;
-if(((data.name === undefined) && (missing0 = "name")) || ((data.database === undefined) && (missing0 = "database"))){
+if((data.name === undefined) && (missing0 = "name")){
 return refuse(validate60, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
-if(!((((key0 === "name") || (key0 === "database")) || (key0 === "version")) || (key0 === "server"))){
-return refuse(validate60, instancePath, texts[0]);
+if(!((((((key0 === "name") || (key0 === "owner")) || (key0 === "changeOwner")) || (key0 === "encoding")) || (key0 === "locale")) || (key0 === "server"))){
+return refuse(validate60, instancePath, 0);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.name !== undefined){
 let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern77.test(data0)){
-return refuse(validate60, instancePath+"/name", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(true){
+if(isString(data0)){
+if(!pattern80.test(data0)){
+return refuse(validate60, instancePath+"/name", 100);
 }
 else {
-if(data0.length > 63 && [...data0].length > 63){
-return refuse(validate60, instancePath+"/name", texts[88]);
+if(isLonger(data0, 63)){
+return refuse(validate60, instancePath+"/name", 166);
 }
 else {
 if(data0.length < 1){
-return refuse(validate60, instancePath+"/name", texts[18]);
+return refuse(validate60, instancePath+"/name", 21);
 }
 }
 }
 }
 else {
-return refuse(validate60, instancePath+"/name", texts[1]);
+return refuse(validate60, instancePath+"/name", 1);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.owner !== undefined){
+let data1 = data.owner;
+if(true){
+if(isString(data1)){
+if(!pattern80.test(data1)){
+return refuse(validate60, instancePath+"/owner", 100);
+}
+else {
+if(isLonger(data1, 63)){
+return refuse(validate60, instancePath+"/owner", 166);
+}
+else {
+if(data1.length < 1){
+return refuse(validate60, instancePath+"/owner", 21);
+}
+}
+}
+}
+else {
+return refuse(validate60, instancePath+"/owner", 1);
+}
+}
+var valid0 = true;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.changeOwner !== undefined){
+if(typeof data.changeOwner !== "boolean"){
+return refuse(validate60, instancePath+"/changeOwner", 28);
+}
+var valid0 = true;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.encoding !== undefined){
+let data3 = data.encoding;
+if(true){
+if(isString(data3)){
+if(!pattern189.test(data3)){
+return refuse(validate60, instancePath+"/encoding", 167);
+}
+}
+else {
+return refuse(validate60, instancePath+"/encoding", 1);
+}
+}
+var valid0 = true;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.locale !== undefined){
+let data4 = data.locale;
+if(true){
+if(isString(data4)){
+if(!pattern80.test(data4)){
+return refuse(validate60, instancePath+"/locale", 100);
+}
+else {
+if(isLonger(data4, 63)){
+return refuse(validate60, instancePath+"/locale", 166);
+}
+else {
+if(data4.length < 1){
+return refuse(validate60, instancePath+"/locale", 21);
+}
+}
+}
+}
+else {
+return refuse(validate60, instancePath+"/locale", 1);
+}
+}
+var valid0 = true;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.server !== undefined){
+let data5 = data.server;
+if(true){
+if(isTable(data5)){
+for(const key1 in data5){
+if(!(((((((key1 === "host") || (key1 === "port")) || (key1 === "user")) || (key1 === "passwordFile")) || (key1 === "sslMode")) || (key1 === "authority")) || (key1 === "service"))){
+return refuse(validate60, instancePath+"/server", 0);
+break;
+}
+}
+if(true){
+if(data5.host !== undefined){
+let data6 = data5.host;
+if(true){
+if(isString(data6)){
+if(isLonger(data6, 255)){
+return refuse(validate60, instancePath+"/server/host", 37);
+}
+else {
+if(data6.length < 1){
+return refuse(validate60, instancePath+"/server/host", 21);
+}
+}
+}
+else {
+return refuse(validate60, instancePath+"/server/host", 1);
+}
+}
+var valid1 = true;
+}
+else {
+var valid1 = true;
+}
+if(valid1){
+if(data5.port !== undefined){
+let data7 = data5.port;
+if(!(isInteger(data7))){
+return refuse(validate60, instancePath+"/server/port", 3);
+}
+if(true){
+if(isNumber(data7)){
+if(data7 > 65535 || isNaN(data7)){
+return refuse(validate60, instancePath+"/server/port", 38);
+}
+else {
+if(data7 < 1 || isNaN(data7)){
+return refuse(validate60, instancePath+"/server/port", 5);
+}
+}
+}
+}
+var valid1 = true;
+}
+else {
+var valid1 = true;
+}
+if(valid1){
+if(data5.user !== undefined){
+let data8 = data5.user;
+if(true){
+if(isString(data8)){
+if(!pattern80.test(data8)){
+return refuse(validate60, instancePath+"/server/user", 100);
+}
+else {
+if(isLonger(data8, 63)){
+return refuse(validate60, instancePath+"/server/user", 166);
+}
+else {
+if(data8.length < 1){
+return refuse(validate60, instancePath+"/server/user", 21);
+}
+}
+}
+}
+else {
+return refuse(validate60, instancePath+"/server/user", 1);
+}
+}
+var valid1 = true;
+}
+else {
+var valid1 = true;
+}
+if(valid1){
+if(data5.passwordFile !== undefined){
+let data9 = data5.passwordFile;
+if(true){
+if(isString(data9)){
+if(!pattern38.test(data9)){
+return refuse(validate60, instancePath+"/server/passwordFile", 65);
+}
+else {
+if(isLonger(data9, 4096)){
+return refuse(validate60, instancePath+"/server/passwordFile", 33);
+}
+}
+}
+else {
+return refuse(validate60, instancePath+"/server/passwordFile", 1);
+}
+}
+var valid1 = true;
+}
+else {
+var valid1 = true;
+}
+if(valid1){
+if(data5.sslMode !== undefined){
+let data10 = data5.sslMode;
+if(!isString(data10)){
+return refuse(validate60, instancePath+"/server/sslMode", 1);
+}
+if(!(((((data10 === "disable") || (data10 === "prefer")) || (data10 === "require")) || (data10 === "verify-ca")) || (data10 === "verify-full"))){
+return refuse(validate60, instancePath+"/server/sslMode", 43);
+}
+var valid1 = true;
+}
+else {
+var valid1 = true;
+}
+if(valid1){
+if(data5.authority !== undefined){
+let data11 = data5.authority;
+if(true){
+if(isString(data11)){
+if(!pattern38.test(data11)){
+return refuse(validate60, instancePath+"/server/authority", 65);
+}
+else {
+if(isLonger(data11, 4096)){
+return refuse(validate60, instancePath+"/server/authority", 33);
+}
+}
+}
+else {
+return refuse(validate60, instancePath+"/server/authority", 1);
+}
+}
+var valid1 = true;
+}
+else {
+var valid1 = true;
+}
+if(valid1){
+if(data5.service !== undefined){
+let data12 = data5.service;
+if(true){
+if(isString(data12)){
+if(!pattern80.test(data12)){
+return refuse(validate60, instancePath+"/server/service", 100);
+}
+else {
+if(isLonger(data12, 63)){
+return refuse(validate60, instancePath+"/server/service", 166);
+}
+else {
+if(data12.length < 1){
+return refuse(validate60, instancePath+"/server/service", 21);
+}
+}
+}
+}
+else {
+return refuse(validate60, instancePath+"/server/service", 1);
+}
+}
+var valid1 = true;
+}
+else {
+var valid1 = true;
+}
+}
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate60, instancePath+"/server", 18);
+}
+}
+var valid0 = true;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate60, instancePath, 18);
+}
+}
+validate60.errors = vErrors;
+return errors === 0;
+}
+
+export const params_postgresExtension = validate61;
+const schema71 = {};
+
+function validate61(data, {instancePath=""}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(isTable(data)){
+let missing0;
+if(((data.name === undefined) && (missing0 = "name")) || ((data.database === undefined) && (missing0 = "database"))){
+return refuse(validate61, instancePath, lacking(missing0));
+}
+else {
+for(const key0 in data){
+if(!((((key0 === "name") || (key0 === "database")) || (key0 === "version")) || (key0 === "server"))){
+return refuse(validate61, instancePath, 0);
+break;
+}
+}
+if(true){
+if(data.name !== undefined){
+let data0 = data.name;
+if(true){
+if(isString(data0)){
+if(!pattern80.test(data0)){
+return refuse(validate61, instancePath+"/name", 100);
+}
+else {
+if(isLonger(data0, 63)){
+return refuse(validate61, instancePath+"/name", 166);
+}
+else {
+if(data0.length < 1){
+return refuse(validate61, instancePath+"/name", 21);
+}
+}
+}
+}
+else {
+return refuse(validate61, instancePath+"/name", 1);
+}
+}
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -14641,28 +14857,27 @@ var valid0 = true;
 if(valid0){
 if(data.database !== undefined){
 let data1 = data.database;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern77.test(data1)){
-return refuse(validate60, instancePath+"/database", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(true){
+if(isString(data1)){
+if(!pattern80.test(data1)){
+return refuse(validate61, instancePath+"/database", 100);
 }
 else {
-if(data1.length > 63 && [...data1].length > 63){
-return refuse(validate60, instancePath+"/database", texts[88]);
+if(isLonger(data1, 63)){
+return refuse(validate61, instancePath+"/database", 166);
 }
 else {
 if(data1.length < 1){
-return refuse(validate60, instancePath+"/database", texts[18]);
+return refuse(validate61, instancePath+"/database", 21);
 }
 }
 }
 }
 else {
-return refuse(validate60, instancePath+"/database", texts[1]);
+return refuse(validate61, instancePath+"/database", 1);
 }
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -14670,28 +14885,27 @@ var valid0 = true;
 if(valid0){
 if(data.version !== undefined){
 let data2 = data.version;
-const _errs6 = errors;
-if(errors === _errs6){
-if(typeof data2 === "string"){
-if(!pattern77.test(data2)){
-return refuse(validate60, instancePath+"/version", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(true){
+if(isString(data2)){
+if(!pattern80.test(data2)){
+return refuse(validate61, instancePath+"/version", 100);
 }
 else {
-if(data2.length > 63 && [...data2].length > 63){
-return refuse(validate60, instancePath+"/version", texts[88]);
+if(isLonger(data2, 63)){
+return refuse(validate61, instancePath+"/version", 166);
 }
 else {
 if(data2.length < 1){
-return refuse(validate60, instancePath+"/version", texts[18]);
+return refuse(validate61, instancePath+"/version", 21);
 }
 }
 }
 }
 else {
-return refuse(validate60, instancePath+"/version", texts[1]);
+return refuse(validate61, instancePath+"/version", 1);
 }
 }
-var valid0 = _errs6 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -14699,36 +14913,33 @@ var valid0 = true;
 if(valid0){
 if(data.server !== undefined){
 let data3 = data.server;
-const _errs8 = errors;
-if(errors === _errs8){
+if(true){
 if(isTable(data3)){
-const _errs10 = errors;
 for(const key1 in data3){
 if(!(((((((key1 === "host") || (key1 === "port")) || (key1 === "user")) || (key1 === "passwordFile")) || (key1 === "sslMode")) || (key1 === "authority")) || (key1 === "service"))){
-return refuse(validate60, instancePath+"/server", texts[0]);
+return refuse(validate61, instancePath+"/server", 0);
 break;
 }
 }
-if(_errs10 === errors){
+if(true){
 if(data3.host !== undefined){
 let data4 = data3.host;
-const _errs11 = errors;
-if(errors === _errs11){
-if(typeof data4 === "string"){
-if(data4.length > 255 && [...data4].length > 255){
-return refuse(validate60, instancePath+"/server/host", texts[29]);
+if(true){
+if(isString(data4)){
+if(isLonger(data4, 255)){
+return refuse(validate61, instancePath+"/server/host", 37);
 }
 else {
 if(data4.length < 1){
-return refuse(validate60, instancePath+"/server/host", texts[18]);
+return refuse(validate61, instancePath+"/server/host", 21);
 }
 }
 }
 else {
-return refuse(validate60, instancePath+"/server/host", texts[1]);
+return refuse(validate61, instancePath+"/server/host", 1);
 }
 }
-var valid1 = _errs11 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -14736,23 +14947,22 @@ var valid1 = true;
 if(valid1){
 if(data3.port !== undefined){
 let data5 = data3.port;
-const _errs13 = errors;
-if(!(((typeof data5 == "number") && (!(data5 % 1) && !isNaN(data5))) && (isFinite(data5)))){
-return refuse(validate60, instancePath+"/server/port", texts[3]);
+if(!(isInteger(data5))){
+return refuse(validate61, instancePath+"/server/port", 3);
 }
-if(errors === _errs13){
-if((typeof data5 == "number") && (isFinite(data5))){
+if(true){
+if(isNumber(data5)){
 if(data5 > 65535 || isNaN(data5)){
-return refuse(validate60, instancePath+"/server/port", texts[30]);
+return refuse(validate61, instancePath+"/server/port", 38);
 }
 else {
 if(data5 < 1 || isNaN(data5)){
-return refuse(validate60, instancePath+"/server/port", texts[5]);
+return refuse(validate61, instancePath+"/server/port", 5);
 }
 }
 }
 }
-var valid1 = _errs13 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -14760,28 +14970,27 @@ var valid1 = true;
 if(valid1){
 if(data3.user !== undefined){
 let data6 = data3.user;
-const _errs15 = errors;
-if(errors === _errs15){
-if(typeof data6 === "string"){
-if(!pattern77.test(data6)){
-return refuse(validate60, instancePath+"/server/user", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(true){
+if(isString(data6)){
+if(!pattern80.test(data6)){
+return refuse(validate61, instancePath+"/server/user", 100);
 }
 else {
-if(data6.length > 63 && [...data6].length > 63){
-return refuse(validate60, instancePath+"/server/user", texts[88]);
+if(isLonger(data6, 63)){
+return refuse(validate61, instancePath+"/server/user", 166);
 }
 else {
 if(data6.length < 1){
-return refuse(validate60, instancePath+"/server/user", texts[18]);
+return refuse(validate61, instancePath+"/server/user", 21);
 }
 }
 }
 }
 else {
-return refuse(validate60, instancePath+"/server/user", texts[1]);
+return refuse(validate61, instancePath+"/server/user", 1);
 }
 }
-var valid1 = _errs15 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -14789,23 +14998,22 @@ var valid1 = true;
 if(valid1){
 if(data3.passwordFile !== undefined){
 let data7 = data3.passwordFile;
-const _errs17 = errors;
-if(errors === _errs17){
-if(typeof data7 === "string"){
-if(!pattern35.test(data7)){
-return refuse(validate60, instancePath+"/server/passwordFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(true){
+if(isString(data7)){
+if(!pattern38.test(data7)){
+return refuse(validate61, instancePath+"/server/passwordFile", 65);
 }
 else {
-if(data7.length > 4096 && [...data7].length > 4096){
-return refuse(validate60, instancePath+"/server/passwordFile", texts[34]);
+if(isLonger(data7, 4096)){
+return refuse(validate61, instancePath+"/server/passwordFile", 33);
 }
 }
 }
 else {
-return refuse(validate60, instancePath+"/server/passwordFile", texts[1]);
+return refuse(validate61, instancePath+"/server/passwordFile", 1);
 }
 }
-var valid1 = _errs17 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -14813,14 +15021,13 @@ var valid1 = true;
 if(valid1){
 if(data3.sslMode !== undefined){
 let data8 = data3.sslMode;
-const _errs19 = errors;
-if(typeof data8 !== "string"){
-return refuse(validate60, instancePath+"/server/sslMode", texts[1]);
+if(!isString(data8)){
+return refuse(validate61, instancePath+"/server/sslMode", 1);
 }
 if(!(((((data8 === "disable") || (data8 === "prefer")) || (data8 === "require")) || (data8 === "verify-ca")) || (data8 === "verify-full"))){
-return refuse(validate60, instancePath+"/server/sslMode", texts[35]);
+return refuse(validate61, instancePath+"/server/sslMode", 43);
 }
-var valid1 = _errs19 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -14828,23 +15035,22 @@ var valid1 = true;
 if(valid1){
 if(data3.authority !== undefined){
 let data9 = data3.authority;
-const _errs21 = errors;
-if(errors === _errs21){
-if(typeof data9 === "string"){
-if(!pattern35.test(data9)){
-return refuse(validate60, instancePath+"/server/authority", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(true){
+if(isString(data9)){
+if(!pattern38.test(data9)){
+return refuse(validate61, instancePath+"/server/authority", 65);
 }
 else {
-if(data9.length > 4096 && [...data9].length > 4096){
-return refuse(validate60, instancePath+"/server/authority", texts[34]);
+if(isLonger(data9, 4096)){
+return refuse(validate61, instancePath+"/server/authority", 33);
 }
 }
 }
 else {
-return refuse(validate60, instancePath+"/server/authority", texts[1]);
+return refuse(validate61, instancePath+"/server/authority", 1);
 }
 }
-var valid1 = _errs21 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -14852,28 +15058,27 @@ var valid1 = true;
 if(valid1){
 if(data3.service !== undefined){
 let data10 = data3.service;
-const _errs23 = errors;
-if(errors === _errs23){
-if(typeof data10 === "string"){
-if(!pattern77.test(data10)){
-return refuse(validate60, instancePath+"/server/service", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(true){
+if(isString(data10)){
+if(!pattern80.test(data10)){
+return refuse(validate61, instancePath+"/server/service", 100);
 }
 else {
-if(data10.length > 63 && [...data10].length > 63){
-return refuse(validate60, instancePath+"/server/service", texts[88]);
+if(isLonger(data10, 63)){
+return refuse(validate61, instancePath+"/server/service", 166);
 }
 else {
 if(data10.length < 1){
-return refuse(validate60, instancePath+"/server/service", texts[18]);
+return refuse(validate61, instancePath+"/server/service", 21);
 }
 }
 }
 }
 else {
-return refuse(validate60, instancePath+"/server/service", texts[1]);
+return refuse(validate61, instancePath+"/server/service", 1);
 }
 }
-var valid1 = _errs23 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -14887,10 +15092,10 @@ var valid1 = true;
 }
 }
 else {
-return refuse(validate60, instancePath+"/server", texts[15]);
+return refuse(validate61, instancePath+"/server", 18);
 }
 }
-var valid0 = _errs8 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -14902,17 +15107,17 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate60, instancePath, texts[15]);
+return refuse(validate61, instancePath, 18);
 }
 }
-validate60.errors = vErrors;
+validate61.errors = vErrors;
 return errors === 0;
 }
 
-export const params_postgresGrant = validate61;
-const schema71 = {};
+export const params_postgresGrant = validate62;
+const schema72 = {};
 
-function validate61(data, {instancePath=""}={}){
+function validate62(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -14922,41 +15127,39 @@ data.schema = "public";
 }
 let missing0;
 if((data.user === undefined) && (missing0 = "user")){
-return refuse(validate61, instancePath, lacking(missing0));
+return refuse(validate62, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
 if(!(((((((key0 === "user") || (key0 === "privilege")) || (key0 === "on")) || (key0 === "database")) || (key0 === "schema")) || (key0 === "role")) || (key0 === "server"))){
-return refuse(validate61, instancePath, texts[0]);
+return refuse(validate62, instancePath, 0);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.user !== undefined){
 let data0 = data.user;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern77.test(data0)){
-return refuse(validate61, instancePath+"/user", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(true){
+if(isString(data0)){
+if(!pattern80.test(data0)){
+return refuse(validate62, instancePath+"/user", 100);
 }
 else {
-if(data0.length > 63 && [...data0].length > 63){
-return refuse(validate61, instancePath+"/user", texts[88]);
+if(isLonger(data0, 63)){
+return refuse(validate62, instancePath+"/user", 166);
 }
 else {
 if(data0.length < 1){
-return refuse(validate61, instancePath+"/user", texts[18]);
+return refuse(validate62, instancePath+"/user", 21);
 }
 }
 }
 }
 else {
-return refuse(validate61, instancePath+"/user", texts[1]);
+return refuse(validate62, instancePath+"/user", 1);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -14964,14 +15167,13 @@ var valid0 = true;
 if(valid0){
 if(data.privilege !== undefined){
 let data1 = data.privilege;
-const _errs4 = errors;
-if(typeof data1 !== "string"){
-return refuse(validate61, instancePath+"/privilege", texts[1]);
+if(!isString(data1)){
+return refuse(validate62, instancePath+"/privilege", 1);
 }
 if(!(((((((((((data1 === "CONNECT") || (data1 === "CREATE")) || (data1 === "TEMPORARY")) || (data1 === "USAGE")) || (data1 === "SELECT")) || (data1 === "INSERT")) || (data1 === "UPDATE")) || (data1 === "DELETE")) || (data1 === "TRUNCATE")) || (data1 === "REFERENCES")) || (data1 === "TRIGGER"))){
-return refuse(validate61, instancePath+"/privilege", texts[35]);
+return refuse(validate62, instancePath+"/privilege", 43);
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -14979,14 +15181,13 @@ var valid0 = true;
 if(valid0){
 if(data.on !== undefined){
 let data2 = data.on;
-const _errs6 = errors;
-if(typeof data2 !== "string"){
-return refuse(validate61, instancePath+"/on", texts[1]);
+if(!isString(data2)){
+return refuse(validate62, instancePath+"/on", 1);
 }
 if(!((((data2 === "database") || (data2 === "schema")) || (data2 === "tables")) || (data2 === "sequences"))){
-return refuse(validate61, instancePath+"/on", texts[35]);
+return refuse(validate62, instancePath+"/on", 43);
 }
-var valid0 = _errs6 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -14994,81 +15195,78 @@ var valid0 = true;
 if(valid0){
 if(data.database !== undefined){
 let data3 = data.database;
-const _errs8 = errors;
-if(errors === _errs8){
-if(typeof data3 === "string"){
-if(!pattern77.test(data3)){
-return refuse(validate61, instancePath+"/database", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(true){
+if(isString(data3)){
+if(!pattern80.test(data3)){
+return refuse(validate62, instancePath+"/database", 100);
 }
 else {
-if(data3.length > 63 && [...data3].length > 63){
-return refuse(validate61, instancePath+"/database", texts[88]);
+if(isLonger(data3, 63)){
+return refuse(validate62, instancePath+"/database", 166);
 }
 else {
 if(data3.length < 1){
-return refuse(validate61, instancePath+"/database", texts[18]);
+return refuse(validate62, instancePath+"/database", 21);
 }
 }
 }
 }
 else {
-return refuse(validate61, instancePath+"/database", texts[1]);
+return refuse(validate62, instancePath+"/database", 1);
 }
 }
-var valid0 = _errs8 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 let data4 = data.schema;
-const _errs10 = errors;
-if(errors === _errs10){
-if(typeof data4 === "string"){
-if(!pattern77.test(data4)){
-return refuse(validate61, instancePath+"/schema", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(true){
+if(isString(data4)){
+if(!pattern80.test(data4)){
+return refuse(validate62, instancePath+"/schema", 100);
 }
 else {
-if(data4.length > 63 && [...data4].length > 63){
-return refuse(validate61, instancePath+"/schema", texts[88]);
+if(isLonger(data4, 63)){
+return refuse(validate62, instancePath+"/schema", 166);
 }
 else {
 if(data4.length < 1){
-return refuse(validate61, instancePath+"/schema", texts[18]);
+return refuse(validate62, instancePath+"/schema", 21);
 }
 }
 }
 }
 else {
-return refuse(validate61, instancePath+"/schema", texts[1]);
+return refuse(validate62, instancePath+"/schema", 1);
 }
 }
-var valid0 = _errs10 === errors;
+var valid0 = true;
 if(valid0){
 if(data.role !== undefined){
 let data5 = data.role;
-const _errs12 = errors;
-if(errors === _errs12){
-if(typeof data5 === "string"){
-if(!pattern77.test(data5)){
-return refuse(validate61, instancePath+"/role", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(true){
+if(isString(data5)){
+if(!pattern80.test(data5)){
+return refuse(validate62, instancePath+"/role", 100);
 }
 else {
-if(data5.length > 63 && [...data5].length > 63){
-return refuse(validate61, instancePath+"/role", texts[88]);
+if(isLonger(data5, 63)){
+return refuse(validate62, instancePath+"/role", 166);
 }
 else {
 if(data5.length < 1){
-return refuse(validate61, instancePath+"/role", texts[18]);
+return refuse(validate62, instancePath+"/role", 21);
 }
 }
 }
 }
 else {
-return refuse(validate61, instancePath+"/role", texts[1]);
+return refuse(validate62, instancePath+"/role", 1);
 }
 }
-var valid0 = _errs12 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -15076,36 +15274,33 @@ var valid0 = true;
 if(valid0){
 if(data.server !== undefined){
 let data6 = data.server;
-const _errs14 = errors;
-if(errors === _errs14){
+if(true){
 if(isTable(data6)){
-const _errs16 = errors;
 for(const key1 in data6){
 if(!(((((((key1 === "host") || (key1 === "port")) || (key1 === "user")) || (key1 === "passwordFile")) || (key1 === "sslMode")) || (key1 === "authority")) || (key1 === "service"))){
-return refuse(validate61, instancePath+"/server", texts[0]);
+return refuse(validate62, instancePath+"/server", 0);
 break;
 }
 }
-if(_errs16 === errors){
+if(true){
 if(data6.host !== undefined){
 let data7 = data6.host;
-const _errs17 = errors;
-if(errors === _errs17){
-if(typeof data7 === "string"){
-if(data7.length > 255 && [...data7].length > 255){
-return refuse(validate61, instancePath+"/server/host", texts[29]);
+if(true){
+if(isString(data7)){
+if(isLonger(data7, 255)){
+return refuse(validate62, instancePath+"/server/host", 37);
 }
 else {
 if(data7.length < 1){
-return refuse(validate61, instancePath+"/server/host", texts[18]);
+return refuse(validate62, instancePath+"/server/host", 21);
 }
 }
 }
 else {
-return refuse(validate61, instancePath+"/server/host", texts[1]);
+return refuse(validate62, instancePath+"/server/host", 1);
 }
 }
-var valid1 = _errs17 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -15113,23 +15308,22 @@ var valid1 = true;
 if(valid1){
 if(data6.port !== undefined){
 let data8 = data6.port;
-const _errs19 = errors;
-if(!(((typeof data8 == "number") && (!(data8 % 1) && !isNaN(data8))) && (isFinite(data8)))){
-return refuse(validate61, instancePath+"/server/port", texts[3]);
+if(!(isInteger(data8))){
+return refuse(validate62, instancePath+"/server/port", 3);
 }
-if(errors === _errs19){
-if((typeof data8 == "number") && (isFinite(data8))){
+if(true){
+if(isNumber(data8)){
 if(data8 > 65535 || isNaN(data8)){
-return refuse(validate61, instancePath+"/server/port", texts[30]);
+return refuse(validate62, instancePath+"/server/port", 38);
 }
 else {
 if(data8 < 1 || isNaN(data8)){
-return refuse(validate61, instancePath+"/server/port", texts[5]);
+return refuse(validate62, instancePath+"/server/port", 5);
 }
 }
 }
 }
-var valid1 = _errs19 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -15137,28 +15331,27 @@ var valid1 = true;
 if(valid1){
 if(data6.user !== undefined){
 let data9 = data6.user;
-const _errs21 = errors;
-if(errors === _errs21){
-if(typeof data9 === "string"){
-if(!pattern77.test(data9)){
-return refuse(validate61, instancePath+"/server/user", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(true){
+if(isString(data9)){
+if(!pattern80.test(data9)){
+return refuse(validate62, instancePath+"/server/user", 100);
 }
 else {
-if(data9.length > 63 && [...data9].length > 63){
-return refuse(validate61, instancePath+"/server/user", texts[88]);
+if(isLonger(data9, 63)){
+return refuse(validate62, instancePath+"/server/user", 166);
 }
 else {
 if(data9.length < 1){
-return refuse(validate61, instancePath+"/server/user", texts[18]);
+return refuse(validate62, instancePath+"/server/user", 21);
 }
 }
 }
 }
 else {
-return refuse(validate61, instancePath+"/server/user", texts[1]);
+return refuse(validate62, instancePath+"/server/user", 1);
 }
 }
-var valid1 = _errs21 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -15166,23 +15359,22 @@ var valid1 = true;
 if(valid1){
 if(data6.passwordFile !== undefined){
 let data10 = data6.passwordFile;
-const _errs23 = errors;
-if(errors === _errs23){
-if(typeof data10 === "string"){
-if(!pattern35.test(data10)){
-return refuse(validate61, instancePath+"/server/passwordFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(true){
+if(isString(data10)){
+if(!pattern38.test(data10)){
+return refuse(validate62, instancePath+"/server/passwordFile", 65);
 }
 else {
-if(data10.length > 4096 && [...data10].length > 4096){
-return refuse(validate61, instancePath+"/server/passwordFile", texts[34]);
+if(isLonger(data10, 4096)){
+return refuse(validate62, instancePath+"/server/passwordFile", 33);
 }
 }
 }
 else {
-return refuse(validate61, instancePath+"/server/passwordFile", texts[1]);
+return refuse(validate62, instancePath+"/server/passwordFile", 1);
 }
 }
-var valid1 = _errs23 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -15190,14 +15382,13 @@ var valid1 = true;
 if(valid1){
 if(data6.sslMode !== undefined){
 let data11 = data6.sslMode;
-const _errs25 = errors;
-if(typeof data11 !== "string"){
-return refuse(validate61, instancePath+"/server/sslMode", texts[1]);
+if(!isString(data11)){
+return refuse(validate62, instancePath+"/server/sslMode", 1);
 }
 if(!(((((data11 === "disable") || (data11 === "prefer")) || (data11 === "require")) || (data11 === "verify-ca")) || (data11 === "verify-full"))){
-return refuse(validate61, instancePath+"/server/sslMode", texts[35]);
+return refuse(validate62, instancePath+"/server/sslMode", 43);
 }
-var valid1 = _errs25 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -15205,23 +15396,22 @@ var valid1 = true;
 if(valid1){
 if(data6.authority !== undefined){
 let data12 = data6.authority;
-const _errs27 = errors;
-if(errors === _errs27){
-if(typeof data12 === "string"){
-if(!pattern35.test(data12)){
-return refuse(validate61, instancePath+"/server/authority", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(true){
+if(isString(data12)){
+if(!pattern38.test(data12)){
+return refuse(validate62, instancePath+"/server/authority", 65);
 }
 else {
-if(data12.length > 4096 && [...data12].length > 4096){
-return refuse(validate61, instancePath+"/server/authority", texts[34]);
+if(isLonger(data12, 4096)){
+return refuse(validate62, instancePath+"/server/authority", 33);
 }
 }
 }
 else {
-return refuse(validate61, instancePath+"/server/authority", texts[1]);
+return refuse(validate62, instancePath+"/server/authority", 1);
 }
 }
-var valid1 = _errs27 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -15229,28 +15419,27 @@ var valid1 = true;
 if(valid1){
 if(data6.service !== undefined){
 let data13 = data6.service;
-const _errs29 = errors;
-if(errors === _errs29){
-if(typeof data13 === "string"){
-if(!pattern77.test(data13)){
-return refuse(validate61, instancePath+"/server/service", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(true){
+if(isString(data13)){
+if(!pattern80.test(data13)){
+return refuse(validate62, instancePath+"/server/service", 100);
 }
 else {
-if(data13.length > 63 && [...data13].length > 63){
-return refuse(validate61, instancePath+"/server/service", texts[88]);
+if(isLonger(data13, 63)){
+return refuse(validate62, instancePath+"/server/service", 166);
 }
 else {
 if(data13.length < 1){
-return refuse(validate61, instancePath+"/server/service", texts[18]);
+return refuse(validate62, instancePath+"/server/service", 21);
 }
 }
 }
 }
 else {
-return refuse(validate61, instancePath+"/server/service", texts[1]);
+return refuse(validate62, instancePath+"/server/service", 1);
 }
 }
-var valid1 = _errs29 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -15264,10 +15453,10 @@ var valid1 = true;
 }
 }
 else {
-return refuse(validate61, instancePath+"/server", texts[15]);
+return refuse(validate62, instancePath+"/server", 18);
 }
 }
-var valid0 = _errs14 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -15282,17 +15471,17 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate61, instancePath, texts[15]);
+return refuse(validate62, instancePath, 18);
 }
 }
-validate61.errors = vErrors;
+validate62.errors = vErrors;
 return errors === 0;
 }
 
-export const params_postgresUser = validate62;
-const schema72 = {};
+export const params_postgresUser = validate63;
+const schema73 = {};
 
-function validate62(data, {instancePath=""}={}){
+function validate63(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -15302,41 +15491,39 @@ data.login = true;
 }
 let missing0;
 if((data.name === undefined) && (missing0 = "name")){
-return refuse(validate62, instancePath, lacking(missing0));
+return refuse(validate63, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
 if(!(((((((key0 === "name") || (key0 === "password")) || (key0 === "login")) || (key0 === "superuser")) || (key0 === "createDatabases")) || (key0 === "replication")) || (key0 === "server"))){
-return refuse(validate62, instancePath, texts[0]);
+return refuse(validate63, instancePath, 0);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.name !== undefined){
 let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern77.test(data0)){
-return refuse(validate62, instancePath+"/name", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(true){
+if(isString(data0)){
+if(!pattern80.test(data0)){
+return refuse(validate63, instancePath+"/name", 100);
 }
 else {
-if(data0.length > 63 && [...data0].length > 63){
-return refuse(validate62, instancePath+"/name", texts[88]);
+if(isLonger(data0, 63)){
+return refuse(validate63, instancePath+"/name", 166);
 }
 else {
 if(data0.length < 1){
-return refuse(validate62, instancePath+"/name", texts[18]);
+return refuse(validate63, instancePath+"/name", 21);
 }
 }
 }
 }
 else {
-return refuse(validate62, instancePath+"/name", texts[1]);
+return refuse(validate63, instancePath+"/name", 1);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -15344,62 +15531,57 @@ var valid0 = true;
 if(valid0){
 if(data.password !== undefined){
 let data1 = data.password;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(data1.length > 1024 && [...data1].length > 1024){
-return refuse(validate62, instancePath+"/password", texts[38]);
+if(true){
+if(isString(data1)){
+if(isLonger(data1, 1024)){
+return refuse(validate63, instancePath+"/password", 46);
 }
 else {
 if(data1.length < 1){
-return refuse(validate62, instancePath+"/password", texts[18]);
+return refuse(validate63, instancePath+"/password", 21);
 }
 }
 }
 else {
-return refuse(validate62, instancePath+"/password", texts[1]);
+return refuse(validate63, instancePath+"/password", 1);
 }
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-const _errs6 = errors;
 if(typeof data.login !== "boolean"){
-return refuse(validate62, instancePath+"/login", texts[22]);
+return refuse(validate63, instancePath+"/login", 28);
 }
-var valid0 = _errs6 === errors;
+var valid0 = true;
 if(valid0){
 if(data.superuser !== undefined){
-const _errs8 = errors;
 if(typeof data.superuser !== "boolean"){
-return refuse(validate62, instancePath+"/superuser", texts[22]);
+return refuse(validate63, instancePath+"/superuser", 28);
 }
-var valid0 = _errs8 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.createDatabases !== undefined){
-const _errs10 = errors;
 if(typeof data.createDatabases !== "boolean"){
-return refuse(validate62, instancePath+"/createDatabases", texts[22]);
+return refuse(validate63, instancePath+"/createDatabases", 28);
 }
-var valid0 = _errs10 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.replication !== undefined){
-const _errs12 = errors;
 if(typeof data.replication !== "boolean"){
-return refuse(validate62, instancePath+"/replication", texts[22]);
+return refuse(validate63, instancePath+"/replication", 28);
 }
-var valid0 = _errs12 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -15407,36 +15589,33 @@ var valid0 = true;
 if(valid0){
 if(data.server !== undefined){
 let data6 = data.server;
-const _errs14 = errors;
-if(errors === _errs14){
+if(true){
 if(isTable(data6)){
-const _errs16 = errors;
 for(const key1 in data6){
 if(!(((((((key1 === "host") || (key1 === "port")) || (key1 === "user")) || (key1 === "passwordFile")) || (key1 === "sslMode")) || (key1 === "authority")) || (key1 === "service"))){
-return refuse(validate62, instancePath+"/server", texts[0]);
+return refuse(validate63, instancePath+"/server", 0);
 break;
 }
 }
-if(_errs16 === errors){
+if(true){
 if(data6.host !== undefined){
 let data7 = data6.host;
-const _errs17 = errors;
-if(errors === _errs17){
-if(typeof data7 === "string"){
-if(data7.length > 255 && [...data7].length > 255){
-return refuse(validate62, instancePath+"/server/host", texts[29]);
+if(true){
+if(isString(data7)){
+if(isLonger(data7, 255)){
+return refuse(validate63, instancePath+"/server/host", 37);
 }
 else {
 if(data7.length < 1){
-return refuse(validate62, instancePath+"/server/host", texts[18]);
+return refuse(validate63, instancePath+"/server/host", 21);
 }
 }
 }
 else {
-return refuse(validate62, instancePath+"/server/host", texts[1]);
+return refuse(validate63, instancePath+"/server/host", 1);
 }
 }
-var valid1 = _errs17 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -15444,23 +15623,22 @@ var valid1 = true;
 if(valid1){
 if(data6.port !== undefined){
 let data8 = data6.port;
-const _errs19 = errors;
-if(!(((typeof data8 == "number") && (!(data8 % 1) && !isNaN(data8))) && (isFinite(data8)))){
-return refuse(validate62, instancePath+"/server/port", texts[3]);
+if(!(isInteger(data8))){
+return refuse(validate63, instancePath+"/server/port", 3);
 }
-if(errors === _errs19){
-if((typeof data8 == "number") && (isFinite(data8))){
+if(true){
+if(isNumber(data8)){
 if(data8 > 65535 || isNaN(data8)){
-return refuse(validate62, instancePath+"/server/port", texts[30]);
+return refuse(validate63, instancePath+"/server/port", 38);
 }
 else {
 if(data8 < 1 || isNaN(data8)){
-return refuse(validate62, instancePath+"/server/port", texts[5]);
+return refuse(validate63, instancePath+"/server/port", 5);
 }
 }
 }
 }
-var valid1 = _errs19 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -15468,28 +15646,27 @@ var valid1 = true;
 if(valid1){
 if(data6.user !== undefined){
 let data9 = data6.user;
-const _errs21 = errors;
-if(errors === _errs21){
-if(typeof data9 === "string"){
-if(!pattern77.test(data9)){
-return refuse(validate62, instancePath+"/server/user", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(true){
+if(isString(data9)){
+if(!pattern80.test(data9)){
+return refuse(validate63, instancePath+"/server/user", 100);
 }
 else {
-if(data9.length > 63 && [...data9].length > 63){
-return refuse(validate62, instancePath+"/server/user", texts[88]);
+if(isLonger(data9, 63)){
+return refuse(validate63, instancePath+"/server/user", 166);
 }
 else {
 if(data9.length < 1){
-return refuse(validate62, instancePath+"/server/user", texts[18]);
+return refuse(validate63, instancePath+"/server/user", 21);
 }
 }
 }
 }
 else {
-return refuse(validate62, instancePath+"/server/user", texts[1]);
+return refuse(validate63, instancePath+"/server/user", 1);
 }
 }
-var valid1 = _errs21 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -15497,23 +15674,22 @@ var valid1 = true;
 if(valid1){
 if(data6.passwordFile !== undefined){
 let data10 = data6.passwordFile;
-const _errs23 = errors;
-if(errors === _errs23){
-if(typeof data10 === "string"){
-if(!pattern35.test(data10)){
-return refuse(validate62, instancePath+"/server/passwordFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(true){
+if(isString(data10)){
+if(!pattern38.test(data10)){
+return refuse(validate63, instancePath+"/server/passwordFile", 65);
 }
 else {
-if(data10.length > 4096 && [...data10].length > 4096){
-return refuse(validate62, instancePath+"/server/passwordFile", texts[34]);
+if(isLonger(data10, 4096)){
+return refuse(validate63, instancePath+"/server/passwordFile", 33);
 }
 }
 }
 else {
-return refuse(validate62, instancePath+"/server/passwordFile", texts[1]);
+return refuse(validate63, instancePath+"/server/passwordFile", 1);
 }
 }
-var valid1 = _errs23 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -15521,14 +15697,13 @@ var valid1 = true;
 if(valid1){
 if(data6.sslMode !== undefined){
 let data11 = data6.sslMode;
-const _errs25 = errors;
-if(typeof data11 !== "string"){
-return refuse(validate62, instancePath+"/server/sslMode", texts[1]);
+if(!isString(data11)){
+return refuse(validate63, instancePath+"/server/sslMode", 1);
 }
 if(!(((((data11 === "disable") || (data11 === "prefer")) || (data11 === "require")) || (data11 === "verify-ca")) || (data11 === "verify-full"))){
-return refuse(validate62, instancePath+"/server/sslMode", texts[35]);
+return refuse(validate63, instancePath+"/server/sslMode", 43);
 }
-var valid1 = _errs25 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -15536,23 +15711,22 @@ var valid1 = true;
 if(valid1){
 if(data6.authority !== undefined){
 let data12 = data6.authority;
-const _errs27 = errors;
-if(errors === _errs27){
-if(typeof data12 === "string"){
-if(!pattern35.test(data12)){
-return refuse(validate62, instancePath+"/server/authority", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(true){
+if(isString(data12)){
+if(!pattern38.test(data12)){
+return refuse(validate63, instancePath+"/server/authority", 65);
 }
 else {
-if(data12.length > 4096 && [...data12].length > 4096){
-return refuse(validate62, instancePath+"/server/authority", texts[34]);
+if(isLonger(data12, 4096)){
+return refuse(validate63, instancePath+"/server/authority", 33);
 }
 }
 }
 else {
-return refuse(validate62, instancePath+"/server/authority", texts[1]);
+return refuse(validate63, instancePath+"/server/authority", 1);
 }
 }
-var valid1 = _errs27 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -15560,28 +15734,27 @@ var valid1 = true;
 if(valid1){
 if(data6.service !== undefined){
 let data13 = data6.service;
-const _errs29 = errors;
-if(errors === _errs29){
-if(typeof data13 === "string"){
-if(!pattern77.test(data13)){
-return refuse(validate62, instancePath+"/server/service", "must match pattern \""+"^[^\\n\\r\\0]*$"+"\"");
+if(true){
+if(isString(data13)){
+if(!pattern80.test(data13)){
+return refuse(validate63, instancePath+"/server/service", 100);
 }
 else {
-if(data13.length > 63 && [...data13].length > 63){
-return refuse(validate62, instancePath+"/server/service", texts[88]);
+if(isLonger(data13, 63)){
+return refuse(validate63, instancePath+"/server/service", 166);
 }
 else {
 if(data13.length < 1){
-return refuse(validate62, instancePath+"/server/service", texts[18]);
+return refuse(validate63, instancePath+"/server/service", 21);
 }
 }
 }
 }
 else {
-return refuse(validate62, instancePath+"/server/service", texts[1]);
+return refuse(validate63, instancePath+"/server/service", 1);
 }
 }
-var valid1 = _errs29 === errors;
+var valid1 = true;
 }
 else {
 var valid1 = true;
@@ -15595,10 +15768,10 @@ var valid1 = true;
 }
 }
 else {
-return refuse(validate62, instancePath+"/server", texts[15]);
+return refuse(validate63, instancePath+"/server", 18);
 }
 }
-var valid0 = _errs14 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -15613,17 +15786,17 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate62, instancePath, texts[15]);
+return refuse(validate63, instancePath, 18);
 }
 }
-validate62.errors = vErrors;
+validate63.errors = vErrors;
 return errors === 0;
 }
 
-export const params_pythonEnv = validate63;
-const schema73 = {};
+export const params_pythonEnv = validate64;
+const schema74 = {};
 
-function validate63(data, {instancePath=""}={}){
+function validate64(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -15636,13 +15809,13 @@ data.python = "/usr/bin/python3";
 }
 let missing0;
 if((data.path === undefined) && (missing0 = "path")){
-return refuse(validate63, instancePath, lacking(missing0));
+return refuse(validate64, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!((((((key0 === "path") || (key0 === "packages")) || (key0 === "requirements")) || (key0 === "python")) || (key0 === "user")) || (key0 === "environment"))){
-return refuse(validate63, instancePath, texts[0]);
+return refuse(validate64, instancePath, 0);
 break;
 }
 }
@@ -15651,18 +15824,18 @@ if(data.path !== undefined){
 let data0 = data.path;
 const _errs2 = errors;
 if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern35.test(data0)){
-return refuse(validate63, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(isString(data0)){
+if(!pattern38.test(data0)){
+return refuse(validate64, instancePath+"/path", 65);
 }
 else {
-if(data0.length > 4096 && [...data0].length > 4096){
-return refuse(validate63, instancePath+"/path", texts[34]);
+if(isLonger(data0, 4096)){
+return refuse(validate64, instancePath+"/path", 33);
 }
 }
 }
 else {
-return refuse(validate63, instancePath+"/path", texts[1]);
+return refuse(validate64, instancePath+"/path", 1);
 }
 }
 var valid0 = _errs2 === errors;
@@ -15674,9 +15847,9 @@ if(valid0){
 let data1 = data.packages;
 const _errs4 = errors;
 if(errors === _errs4){
-if(Array.isArray(data1)){
+if(isArray(data1)){
 if(data1.length > 200){
-return refuse(validate63, instancePath+"/packages", texts[19]);
+return refuse(validate64, instancePath+"/packages", 23);
 }
 else {
 var valid1 = true;
@@ -15685,18 +15858,18 @@ for(let i0=0; i0<len0; i0++){
 let data2 = data1[i0];
 const _errs6 = errors;
 if(errors === _errs6){
-if(typeof data2 === "string"){
-if(!pattern130.test(data2)){
-return refuse(validate63, instancePath+"/packages/" + i0, "must match pattern \""+"^[^-\\s][^\\n\\r\\0]*$"+"\"");
+if(isString(data2)){
+if(!pattern135.test(data2)){
+return refuse(validate64, instancePath+"/packages/" + i0, 133);
 }
 else {
-if(data2.length > 1024 && [...data2].length > 1024){
-return refuse(validate63, instancePath+"/packages/" + i0, texts[38]);
+if(isLonger(data2, 1024)){
+return refuse(validate64, instancePath+"/packages/" + i0, 46);
 }
 }
 }
 else {
-return refuse(validate63, instancePath+"/packages/" + i0, texts[1]);
+return refuse(validate64, instancePath+"/packages/" + i0, 1);
 }
 }
 var valid1 = _errs6 === errors;
@@ -15707,7 +15880,7 @@ break;
 }
 }
 else {
-return refuse(validate63, instancePath+"/packages", texts[11]);
+return refuse(validate64, instancePath+"/packages", 14);
 }
 }
 var valid0 = _errs4 === errors;
@@ -15716,18 +15889,18 @@ if(data.requirements !== undefined){
 let data3 = data.requirements;
 const _errs8 = errors;
 if(errors === _errs8){
-if(typeof data3 === "string"){
-if(!pattern35.test(data3)){
-return refuse(validate63, instancePath+"/requirements", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(isString(data3)){
+if(!pattern38.test(data3)){
+return refuse(validate64, instancePath+"/requirements", 65);
 }
 else {
-if(data3.length > 4096 && [...data3].length > 4096){
-return refuse(validate63, instancePath+"/requirements", texts[34]);
+if(isLonger(data3, 4096)){
+return refuse(validate64, instancePath+"/requirements", 33);
 }
 }
 }
 else {
-return refuse(validate63, instancePath+"/requirements", texts[1]);
+return refuse(validate64, instancePath+"/requirements", 1);
 }
 }
 var valid0 = _errs8 === errors;
@@ -15739,18 +15912,18 @@ if(valid0){
 let data4 = data.python;
 const _errs10 = errors;
 if(errors === _errs10){
-if(typeof data4 === "string"){
-if(!pattern35.test(data4)){
-return refuse(validate63, instancePath+"/python", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(isString(data4)){
+if(!pattern38.test(data4)){
+return refuse(validate64, instancePath+"/python", 65);
 }
 else {
-if(data4.length > 4096 && [...data4].length > 4096){
-return refuse(validate63, instancePath+"/python", texts[34]);
+if(isLonger(data4, 4096)){
+return refuse(validate64, instancePath+"/python", 33);
 }
 }
 }
 else {
-return refuse(validate63, instancePath+"/python", texts[1]);
+return refuse(validate64, instancePath+"/python", 1);
 }
 }
 var valid0 = _errs10 === errors;
@@ -15759,13 +15932,13 @@ if(data.user !== undefined){
 let data5 = data.user;
 const _errs12 = errors;
 if(errors === _errs12){
-if(typeof data5 === "string"){
-if(!pattern52.test(data5)){
-return refuse(validate63, instancePath+"/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+if(isString(data5)){
+if(!pattern55.test(data5)){
+return refuse(validate64, instancePath+"/user", 82);
 }
 }
 else {
-return refuse(validate63, instancePath+"/user", texts[1]);
+return refuse(validate64, instancePath+"/user", 1);
 }
 }
 var valid0 = _errs12 === errors;
@@ -15782,22 +15955,22 @@ if(isTable(data6)){
 for(const key1 in data6){
 const _errs16 = errors;
 if(errors === _errs16){
-if(typeof key1 === "string"){
-if(!pattern69.test(key1)){
-vErrors = noted(vErrors, instancePath+"/environment", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_]*$"+"\"");
+if(isString(key1)){
+if(!pattern72.test(key1)){
+vErrors = noted(vErrors, instancePath+"/environment", 97);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+"/environment", texts[1]);
+vErrors = noted(vErrors, instancePath+"/environment", 1);
 errors++;
 }
 }
 var valid2 = _errs16 === errors;
 if(!valid2){
-vErrors = noted(vErrors, instancePath+"/environment", texts[50]);
+vErrors = noted(vErrors, instancePath+"/environment", 59);
 errors++;
-validate63.errors = vErrors;
+validate64.errors = vErrors;
 return false;
 break;
 }
@@ -15807,13 +15980,13 @@ for(const key2 in data6){
 let data7 = data6[key2];
 const _errs19 = errors;
 if(errors === _errs19){
-if(typeof data7 === "string"){
-if(data7.length > 65536 && [...data7].length > 65536){
-return refuse(validate63, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[21]);
+if(isString(data7)){
+if(isLonger(data7, 65536)){
+return refuse(validate64, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), 27);
 }
 }
 else {
-return refuse(validate63, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), texts[1]);
+return refuse(validate64, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid3 = _errs19 === errors;
@@ -15824,7 +15997,7 @@ break;
 }
 }
 else {
-return refuse(validate63, instancePath+"/environment", texts[15]);
+return refuse(validate64, instancePath+"/environment", 18);
 }
 }
 var valid0 = _errs14 === errors;
@@ -15841,18 +16014,18 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate63, instancePath, texts[15]);
+return refuse(validate64, instancePath, 18);
 }
 }
-validate63.errors = vErrors;
+validate64.errors = vErrors;
 return errors === 0;
 }
 
-export const params_reboot = validate64;
-const schema74 = {};
-const pattern215 = new RegExp("^[A-Za-z0-9][\\w .:+-]*$", "u");
+export const params_reboot = validate65;
+const schema75 = {};
+const pattern221 = new RegExp("^[A-Za-z0-9][\\w .:+-]*$", "u");
 
-function validate64(data, {instancePath=""}={}){
+function validate65(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -15865,70 +16038,66 @@ data.quietWithinMs = 600000;
 }
 let missing0;
 if((data.name === undefined) && (missing0 = "name")){
-return refuse(validate64, instancePath, lacking(missing0));
+return refuse(validate65, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
 if(!(((((key0 === "name") || (key0 === "when")) || (key0 === "path")) || (key0 === "command")) || (key0 === "quietWithinMs"))){
-return refuse(validate64, instancePath, texts[0]);
+return refuse(validate65, instancePath, 0);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.name !== undefined){
 let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern215.test(data0)){
-return refuse(validate64, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9][\\w .:+-]*$"+"\"");
+if(true){
+if(isString(data0)){
+if(!pattern221.test(data0)){
+return refuse(validate65, instancePath+"/name", 168);
 }
 else {
-if(data0.length > 200 && [...data0].length > 200){
-return refuse(validate64, instancePath+"/name", texts[20]);
+if(isLonger(data0, 200)){
+return refuse(validate65, instancePath+"/name", 25);
 }
 }
 }
 else {
-return refuse(validate64, instancePath+"/name", texts[1]);
+return refuse(validate65, instancePath+"/name", 1);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 let data1 = data.when;
-const _errs4 = errors;
-if(typeof data1 !== "string"){
-return refuse(validate64, instancePath+"/when", texts[1]);
+if(!isString(data1)){
+return refuse(validate65, instancePath+"/when", 1);
 }
 if(!((data1 === "required") || (data1 === "once"))){
-return refuse(validate64, instancePath+"/when", texts[35]);
+return refuse(validate65, instancePath+"/when", 43);
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 if(valid0){
 if(data.path !== undefined){
 let data2 = data.path;
-const _errs6 = errors;
-if(errors === _errs6){
-if(typeof data2 === "string"){
-if(!pattern35.test(data2)){
-return refuse(validate64, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(true){
+if(isString(data2)){
+if(!pattern38.test(data2)){
+return refuse(validate65, instancePath+"/path", 65);
 }
 else {
-if(data2.length > 4096 && [...data2].length > 4096){
-return refuse(validate64, instancePath+"/path", texts[34]);
+if(isLonger(data2, 4096)){
+return refuse(validate65, instancePath+"/path", 33);
 }
 }
 }
 else {
-return refuse(validate64, instancePath+"/path", texts[1]);
+return refuse(validate65, instancePath+"/path", 1);
 }
 }
-var valid0 = _errs6 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -15936,33 +16105,31 @@ var valid0 = true;
 if(valid0){
 if(data.command !== undefined){
 let data3 = data.command;
-const _errs8 = errors;
-if(errors === _errs8){
-if(Array.isArray(data3)){
+if(true){
+if(isArray(data3)){
 if(data3.length > 256){
-return refuse(validate64, instancePath+"/command", texts[39]);
+return refuse(validate65, instancePath+"/command", 47);
 }
 else {
 if(data3.length < 1){
-return refuse(validate64, instancePath+"/command", texts[28]);
+return refuse(validate65, instancePath+"/command", 36);
 }
 else {
 var valid1 = true;
 const len0 = data3.length;
 for(let i0=0; i0<len0; i0++){
 let data4 = data3[i0];
-const _errs10 = errors;
-if(errors === _errs10){
-if(typeof data4 === "string"){
-if(data4.length > 65536 && [...data4].length > 65536){
-return refuse(validate64, instancePath+"/command/" + i0, texts[21]);
+if(true){
+if(isString(data4)){
+if(isLonger(data4, 65536)){
+return refuse(validate65, instancePath+"/command/" + i0, 27);
 }
 }
 else {
-return refuse(validate64, instancePath+"/command/" + i0, texts[1]);
+return refuse(validate65, instancePath+"/command/" + i0, 1);
 }
 }
-var valid1 = _errs10 === errors;
+var valid1 = true;
 if(!valid1){
 break;
 }
@@ -15971,33 +16138,32 @@ break;
 }
 }
 else {
-return refuse(validate64, instancePath+"/command", texts[11]);
+return refuse(validate65, instancePath+"/command", 14);
 }
 }
-var valid0 = _errs8 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 let data5 = data.quietWithinMs;
-const _errs12 = errors;
-if(!(((typeof data5 == "number") && (!(data5 % 1) && !isNaN(data5))) && (isFinite(data5)))){
-return refuse(validate64, instancePath+"/quietWithinMs", texts[3]);
+if(!(isInteger(data5))){
+return refuse(validate65, instancePath+"/quietWithinMs", 3);
 }
-if(errors === _errs12){
-if((typeof data5 == "number") && (isFinite(data5))){
+if(true){
+if(isNumber(data5)){
 if(data5 > 86400000 || isNaN(data5)){
-return refuse(validate64, instancePath+"/quietWithinMs", texts[44]);
+return refuse(validate65, instancePath+"/quietWithinMs", 53);
 }
 else {
 if(data5 < 0 || isNaN(data5)){
-return refuse(validate64, instancePath+"/quietWithinMs", texts[6]);
+return refuse(validate65, instancePath+"/quietWithinMs", 7);
 }
 }
 }
 }
-var valid0 = _errs12 === errors;
+var valid0 = true;
 }
 }
 }
@@ -16006,18 +16172,18 @@ var valid0 = _errs12 === errors;
 }
 }
 else {
-return refuse(validate64, instancePath, texts[15]);
+return refuse(validate65, instancePath, 18);
 }
 }
-validate64.errors = vErrors;
+validate65.errors = vErrors;
 return errors === 0;
 }
 
-export const params_selinuxBoolean = validate65;
-const schema75 = {};
-const pattern217 = new RegExp("^[A-Za-z]\\w{0,127}$", "u");
+export const params_selinuxBoolean = validate66;
+const schema76 = {};
+const pattern223 = new RegExp("^[A-Za-z]\\w{0,127}$", "u");
 
-function validate65(data, {instancePath=""}={}){
+function validate66(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -16027,132 +16193,53 @@ data.on = true;
 }
 let missing0;
 if((data.name === undefined) && (missing0 = "name")){
-return refuse(validate65, instancePath, lacking(missing0));
-}
-else {
-const _errs1 = errors;
-for(const key0 in data){
-if(!((key0 === "name") || (key0 === "on"))){
-return refuse(validate65, instancePath, texts[0]);
-break;
-}
-}
-if(_errs1 === errors){
-if(data.name !== undefined){
-let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern217.test(data0)){
-return refuse(validate65, instancePath+"/name", "must match pattern \""+"^[A-Za-z]\\w{0,127}$"+"\"");
-}
-}
-else {
-return refuse(validate65, instancePath+"/name", texts[1]);
-}
-}
-var valid0 = _errs2 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-const _errs4 = errors;
-if(typeof data.on !== "boolean"){
-return refuse(validate65, instancePath+"/on", texts[22]);
-}
-var valid0 = _errs4 === errors;
-}
-}
-}
-}
-else {
-return refuse(validate65, instancePath, texts[15]);
-}
-}
-validate65.errors = vErrors;
-return errors === 0;
-}
-
-export const params_selinuxFileContext = validate66;
-const schema76 = {};
-const pattern218 = new RegExp("^(\\/(?!\\.\\.?(\\/|$))[\\w.+@-]+)+$", "u");
-
-function validate66(data, {instancePath=""}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(isTable(data)){
-let missing0;
-if(((data.path === undefined) && (missing0 = "path")) || ((data.type === undefined) && (missing0 = "type"))){
 return refuse(validate66, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
-if(!((key0 === "path") || (key0 === "type"))){
-return refuse(validate66, instancePath, texts[0]);
+if(!((key0 === "name") || (key0 === "on"))){
+return refuse(validate66, instancePath, 0);
 break;
 }
 }
-if(_errs1 === errors){
-if(data.path !== undefined){
-let data0 = data.path;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern218.test(data0)){
-return refuse(validate66, instancePath+"/path", "must match pattern \""+"^(\\/(?!\\.\\.?(\\/|$))[\\w.+@-]+)+$"+"\"");
-}
-else {
-if(data0.length > 1024 && [...data0].length > 1024){
-return refuse(validate66, instancePath+"/path", texts[38]);
-}
+if(true){
+if(data.name !== undefined){
+let data0 = data.name;
+if(true){
+if(isString(data0)){
+if(!pattern223.test(data0)){
+return refuse(validate66, instancePath+"/name", 169);
 }
 }
 else {
-return refuse(validate66, instancePath+"/path", texts[1]);
+return refuse(validate66, instancePath+"/name", 1);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data.type !== undefined){
-let data1 = data.type;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern217.test(data1)){
-return refuse(validate66, instancePath+"/type", "must match pattern \""+"^[A-Za-z]\\w{0,127}$"+"\"");
+if(typeof data.on !== "boolean"){
+return refuse(validate66, instancePath+"/on", 28);
 }
-}
-else {
-return refuse(validate66, instancePath+"/type", texts[1]);
-}
-}
-var valid0 = _errs4 === errors;
-}
-else {
 var valid0 = true;
 }
 }
 }
 }
-}
 else {
-return refuse(validate66, instancePath, texts[15]);
+return refuse(validate66, instancePath, 18);
 }
 }
 validate66.errors = vErrors;
 return errors === 0;
 }
 
-export const params_selinuxPort = validate67;
+export const params_selinuxFileContext = validate67;
 const schema77 = {};
-const pattern220 = new RegExp("^[1-9]\\d{0,4}(-[1-9]\\d{0,4})?\\/(tcp|udp)$", "u");
+const pattern224 = new RegExp("^(\\/(?!\\.\\.?(\\/|$))[\\w.+@-]+)+$", "u");
 
 function validate67(data, {instancePath=""}={}){
 let vErrors = null;
@@ -16160,32 +16247,35 @@ let errors = 0;
 if(errors === 0){
 if(isTable(data)){
 let missing0;
-if(((data.port === undefined) && (missing0 = "port")) || ((data.type === undefined) && (missing0 = "type"))){
+if(((data.path === undefined) && (missing0 = "path")) || ((data.type === undefined) && (missing0 = "type"))){
 return refuse(validate67, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
-if(!((key0 === "port") || (key0 === "type"))){
-return refuse(validate67, instancePath, texts[0]);
+if(!((key0 === "path") || (key0 === "type"))){
+return refuse(validate67, instancePath, 0);
 break;
 }
 }
-if(_errs1 === errors){
-if(data.port !== undefined){
-let data0 = data.port;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern220.test(data0)){
-return refuse(validate67, instancePath+"/port", "must match pattern \""+"^[1-9]\\d{0,4}(-[1-9]\\d{0,4})?\\/(tcp|udp)$"+"\"");
+if(true){
+if(data.path !== undefined){
+let data0 = data.path;
+if(true){
+if(isString(data0)){
+if(!pattern224.test(data0)){
+return refuse(validate67, instancePath+"/path", 170);
+}
+else {
+if(isLonger(data0, 1024)){
+return refuse(validate67, instancePath+"/path", 46);
+}
 }
 }
 else {
-return refuse(validate67, instancePath+"/port", texts[1]);
+return refuse(validate67, instancePath+"/path", 1);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -16193,18 +16283,17 @@ var valid0 = true;
 if(valid0){
 if(data.type !== undefined){
 let data1 = data.type;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern217.test(data1)){
-return refuse(validate67, instancePath+"/type", "must match pattern \""+"^[A-Za-z]\\w{0,127}$"+"\"");
+if(true){
+if(isString(data1)){
+if(!pattern223.test(data1)){
+return refuse(validate67, instancePath+"/type", 169);
 }
 }
 else {
-return refuse(validate67, instancePath+"/type", texts[1]);
+return refuse(validate67, instancePath+"/type", 1);
 }
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -16214,15 +16303,16 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate67, instancePath, texts[15]);
+return refuse(validate67, instancePath, 18);
 }
 }
 validate67.errors = vErrors;
 return errors === 0;
 }
 
-export const params_service = validate68;
+export const params_selinuxPort = validate68;
 const schema78 = {};
+const pattern226 = new RegExp("^[1-9]\\d{0,4}(-[1-9]\\d{0,4})?\\/(tcp|udp)$", "u");
 
 function validate68(data, {instancePath=""}={}){
 let vErrors = null;
@@ -16230,218 +16320,48 @@ let errors = 0;
 if(errors === 0){
 if(isTable(data)){
 let missing0;
-if((data.name === undefined) && (missing0 = "name")){
+if(((data.port === undefined) && (missing0 = "port")) || ((data.type === undefined) && (missing0 = "type"))){
 return refuse(validate68, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
-if(!((((((((key0 === "name") || (key0 === "enabled")) || (key0 === "running")) || (key0 === "masked")) || (key0 === "restartOn")) || (key0 === "reloadOn")) || (key0 === "reloadCommand")) || (key0 === "restart"))){
-return refuse(validate68, instancePath, texts[0]);
+if(!((key0 === "port") || (key0 === "type"))){
+return refuse(validate68, instancePath, 0);
 break;
 }
 }
-if(_errs1 === errors){
-if(data.name !== undefined){
-let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern90.test(data0)){
-return refuse(validate68, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9:_.\\\\@-]+$"+"\"");
-}
-else {
-if(data0.length > 200 && [...data0].length > 200){
-return refuse(validate68, instancePath+"/name", texts[20]);
-}
+if(true){
+if(data.port !== undefined){
+let data0 = data.port;
+if(true){
+if(isString(data0)){
+if(!pattern226.test(data0)){
+return refuse(validate68, instancePath+"/port", 171);
 }
 }
 else {
-return refuse(validate68, instancePath+"/name", texts[1]);
+return refuse(validate68, instancePath+"/port", 1);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data.enabled !== undefined){
-const _errs4 = errors;
-if(typeof data.enabled !== "boolean"){
-return refuse(validate68, instancePath+"/enabled", texts[22]);
+if(data.type !== undefined){
+let data1 = data.type;
+if(true){
+if(isString(data1)){
+if(!pattern223.test(data1)){
+return refuse(validate68, instancePath+"/type", 169);
 }
-var valid0 = _errs4 === errors;
 }
 else {
+return refuse(validate68, instancePath+"/type", 1);
+}
+}
 var valid0 = true;
-}
-if(valid0){
-if(data.running !== undefined){
-const _errs6 = errors;
-if(typeof data.running !== "boolean"){
-return refuse(validate68, instancePath+"/running", texts[22]);
-}
-var valid0 = _errs6 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.masked !== undefined){
-const _errs8 = errors;
-if(typeof data.masked !== "boolean"){
-return refuse(validate68, instancePath+"/masked", texts[22]);
-}
-var valid0 = _errs8 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.restartOn !== undefined){
-let data4 = data.restartOn;
-const _errs10 = errors;
-if(errors === _errs10){
-if(Array.isArray(data4)){
-var valid1 = true;
-const len0 = data4.length;
-for(let i0=0; i0<len0; i0++){
-let data5 = data4[i0];
-const _errs12 = errors;
-if(errors === _errs12){
-if(typeof data5 === "string"){
-if(!pattern65.test(data5)){
-return refuse(validate68, instancePath+"/restartOn/" + i0, "must match pattern \""+"^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}:.+$"+"\"");
-}
-else {
-if(data5.length > 4200 && [...data5].length > 4200){
-return refuse(validate68, instancePath+"/restartOn/" + i0, texts[52]);
-}
-}
-}
-else {
-return refuse(validate68, instancePath+"/restartOn/" + i0, texts[1]);
-}
-}
-var valid1 = _errs12 === errors;
-if(!valid1){
-break;
-}
-}
-}
-else {
-return refuse(validate68, instancePath+"/restartOn", texts[11]);
-}
-}
-var valid0 = _errs10 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.reloadOn !== undefined){
-let data6 = data.reloadOn;
-const _errs14 = errors;
-if(errors === _errs14){
-if(Array.isArray(data6)){
-var valid2 = true;
-const len1 = data6.length;
-for(let i1=0; i1<len1; i1++){
-let data7 = data6[i1];
-const _errs16 = errors;
-if(errors === _errs16){
-if(typeof data7 === "string"){
-if(!pattern65.test(data7)){
-return refuse(validate68, instancePath+"/reloadOn/" + i1, "must match pattern \""+"^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}:.+$"+"\"");
-}
-else {
-if(data7.length > 4200 && [...data7].length > 4200){
-return refuse(validate68, instancePath+"/reloadOn/" + i1, texts[52]);
-}
-}
-}
-else {
-return refuse(validate68, instancePath+"/reloadOn/" + i1, texts[1]);
-}
-}
-var valid2 = _errs16 === errors;
-if(!valid2){
-break;
-}
-}
-}
-else {
-return refuse(validate68, instancePath+"/reloadOn", texts[11]);
-}
-}
-var valid0 = _errs14 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.reloadCommand !== undefined){
-let data8 = data.reloadCommand;
-const _errs18 = errors;
-if(errors === _errs18){
-if(Array.isArray(data8)){
-if(data8.length > 64){
-return refuse(validate68, instancePath+"/reloadCommand", texts[27]);
-}
-else {
-if(data8.length < 1){
-return refuse(validate68, instancePath+"/reloadCommand", texts[28]);
-}
-else {
-var valid3 = true;
-const len2 = data8.length;
-for(let i2=0; i2<len2; i2++){
-let data9 = data8[i2];
-const _errs20 = errors;
-if(errors === _errs20){
-if(typeof data9 === "string"){
-if(data9.length > 4096 && [...data9].length > 4096){
-return refuse(validate68, instancePath+"/reloadCommand/" + i2, texts[34]);
-}
-else {
-if(data9.length < 1){
-return refuse(validate68, instancePath+"/reloadCommand/" + i2, texts[18]);
-}
-}
-}
-else {
-return refuse(validate68, instancePath+"/reloadCommand/" + i2, texts[1]);
-}
-}
-var valid3 = _errs20 === errors;
-if(!valid3){
-break;
-}
-}
-}
-}
-}
-else {
-return refuse(validate68, instancePath+"/reloadCommand", texts[11]);
-}
-}
-var valid0 = _errs18 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.restart !== undefined){
-let data10 = data.restart;
-const _errs22 = errors;
-if(typeof data10 !== "string"){
-return refuse(validate68, instancePath+"/restart", texts[1]);
-}
-if(!((data10 === "now") || (data10 === "later"))){
-return refuse(validate68, instancePath+"/restart", texts[35]);
-}
-var valid0 = _errs22 === errors;
 }
 else {
 var valid0 = true;
@@ -16450,21 +16370,15 @@ var valid0 = true;
 }
 }
 }
-}
-}
-}
-}
-}
-}
 else {
-return refuse(validate68, instancePath, texts[15]);
+return refuse(validate68, instancePath, 18);
 }
 }
 validate68.errors = vErrors;
 return errors === 0;
 }
 
-export const params_sudoers = validate69;
+export const params_service = validate69;
 const schema79 = {};
 
 function validate69(data, {instancePath=""}={}){
@@ -16473,37 +16387,266 @@ let errors = 0;
 if(errors === 0){
 if(isTable(data)){
 let missing0;
-if(((data.name === undefined) && (missing0 = "name")) || ((data.content === undefined) && (missing0 = "content"))){
+if((data.name === undefined) && (missing0 = "name")){
 return refuse(validate69, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
-if(!((key0 === "name") || (key0 === "content"))){
-return refuse(validate69, instancePath, texts[0]);
+if(!((((((((key0 === "name") || (key0 === "enabled")) || (key0 === "running")) || (key0 === "masked")) || (key0 === "restartOn")) || (key0 === "reloadOn")) || (key0 === "reloadCommand")) || (key0 === "restart"))){
+return refuse(validate69, instancePath, 0);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.name !== undefined){
 let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern91.test(data0)){
-return refuse(validate69, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_-]+$"+"\"");
+if(true){
+if(isString(data0)){
+if(!pattern93.test(data0)){
+return refuse(validate69, instancePath+"/name", 105);
 }
 else {
-if(data0.length > 100 && [...data0].length > 100){
-return refuse(validate69, instancePath+"/name", texts[54]);
+if(isLonger(data0, 200)){
+return refuse(validate69, instancePath+"/name", 25);
 }
 }
 }
 else {
-return refuse(validate69, instancePath+"/name", texts[1]);
+return refuse(validate69, instancePath+"/name", 1);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.enabled !== undefined){
+if(typeof data.enabled !== "boolean"){
+return refuse(validate69, instancePath+"/enabled", 28);
+}
+var valid0 = true;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.running !== undefined){
+if(typeof data.running !== "boolean"){
+return refuse(validate69, instancePath+"/running", 28);
+}
+var valid0 = true;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.masked !== undefined){
+if(typeof data.masked !== "boolean"){
+return refuse(validate69, instancePath+"/masked", 28);
+}
+var valid0 = true;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.restartOn !== undefined){
+let data4 = data.restartOn;
+if(true){
+if(isArray(data4)){
+var valid1 = true;
+const len0 = data4.length;
+for(let i0=0; i0<len0; i0++){
+let data5 = data4[i0];
+if(true){
+if(isString(data5)){
+if(!pattern68.test(data5)){
+return refuse(validate69, instancePath+"/restartOn/" + i0, 95);
+}
+else {
+if(isLonger(data5, 4200)){
+return refuse(validate69, instancePath+"/restartOn/" + i0, 63);
+}
+}
+}
+else {
+return refuse(validate69, instancePath+"/restartOn/" + i0, 1);
+}
+}
+var valid1 = true;
+if(!valid1){
+break;
+}
+}
+}
+else {
+return refuse(validate69, instancePath+"/restartOn", 14);
+}
+}
+var valid0 = true;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.reloadOn !== undefined){
+let data6 = data.reloadOn;
+if(true){
+if(isArray(data6)){
+var valid2 = true;
+const len1 = data6.length;
+for(let i1=0; i1<len1; i1++){
+let data7 = data6[i1];
+if(true){
+if(isString(data7)){
+if(!pattern68.test(data7)){
+return refuse(validate69, instancePath+"/reloadOn/" + i1, 95);
+}
+else {
+if(isLonger(data7, 4200)){
+return refuse(validate69, instancePath+"/reloadOn/" + i1, 63);
+}
+}
+}
+else {
+return refuse(validate69, instancePath+"/reloadOn/" + i1, 1);
+}
+}
+var valid2 = true;
+if(!valid2){
+break;
+}
+}
+}
+else {
+return refuse(validate69, instancePath+"/reloadOn", 14);
+}
+}
+var valid0 = true;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.reloadCommand !== undefined){
+let data8 = data.reloadCommand;
+if(true){
+if(isArray(data8)){
+if(data8.length > 64){
+return refuse(validate69, instancePath+"/reloadCommand", 35);
+}
+else {
+if(data8.length < 1){
+return refuse(validate69, instancePath+"/reloadCommand", 36);
+}
+else {
+var valid3 = true;
+const len2 = data8.length;
+for(let i2=0; i2<len2; i2++){
+let data9 = data8[i2];
+if(true){
+if(isString(data9)){
+if(isLonger(data9, 4096)){
+return refuse(validate69, instancePath+"/reloadCommand/" + i2, 33);
+}
+else {
+if(data9.length < 1){
+return refuse(validate69, instancePath+"/reloadCommand/" + i2, 21);
+}
+}
+}
+else {
+return refuse(validate69, instancePath+"/reloadCommand/" + i2, 1);
+}
+}
+var valid3 = true;
+if(!valid3){
+break;
+}
+}
+}
+}
+}
+else {
+return refuse(validate69, instancePath+"/reloadCommand", 14);
+}
+}
+var valid0 = true;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.restart !== undefined){
+let data10 = data.restart;
+if(!isString(data10)){
+return refuse(validate69, instancePath+"/restart", 1);
+}
+if(!((data10 === "now") || (data10 === "later"))){
+return refuse(validate69, instancePath+"/restart", 43);
+}
+var valid0 = true;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate69, instancePath, 18);
+}
+}
+validate69.errors = vErrors;
+return errors === 0;
+}
+
+export const params_sudoers = validate70;
+const schema80 = {};
+
+function validate70(data, {instancePath=""}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(isTable(data)){
+let missing0;
+if(((data.name === undefined) && (missing0 = "name")) || ((data.content === undefined) && (missing0 = "content"))){
+return refuse(validate70, instancePath, lacking(missing0));
+}
+else {
+for(const key0 in data){
+if(!((key0 === "name") || (key0 === "content"))){
+return refuse(validate70, instancePath, 0);
+break;
+}
+}
+if(true){
+if(data.name !== undefined){
+let data0 = data.name;
+if(true){
+if(isString(data0)){
+if(!pattern94.test(data0)){
+return refuse(validate70, instancePath+"/name", 107);
+}
+else {
+if(isLonger(data0, 100)){
+return refuse(validate70, instancePath+"/name", 67);
+}
+}
+}
+else {
+return refuse(validate70, instancePath+"/name", 1);
+}
+}
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -16511,18 +16654,17 @@ var valid0 = true;
 if(valid0){
 if(data.content !== undefined){
 let data1 = data.content;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(data1.length > 1000000 && [...data1].length > 1000000){
-return refuse(validate69, instancePath+"/content", texts[77]);
+if(true){
+if(isString(data1)){
+if(isLonger(data1, 1000000)){
+return refuse(validate70, instancePath+"/content", 124);
 }
 }
 else {
-return refuse(validate69, instancePath+"/content", texts[1]);
+return refuse(validate70, instancePath+"/content", 1);
 }
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -16532,17 +16674,17 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate69, instancePath, texts[15]);
+return refuse(validate70, instancePath, 18);
 }
 }
-validate69.errors = vErrors;
+validate70.errors = vErrors;
 return errors === 0;
 }
 
-export const params_swap = validate70;
-const schema80 = {};
+export const params_swap = validate71;
+const schema81 = {};
 
-function validate70(data, {instancePath=""}={}){
+function validate71(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -16552,13 +16694,13 @@ data.on = true;
 }
 let missing0;
 if((data.path === undefined) && (missing0 = "path")){
-return refuse(validate70, instancePath, lacking(missing0));
+return refuse(validate71, instancePath, lacking(missing0));
 }
 else {
 const _errs1 = errors;
 for(const key0 in data){
 if(!((((key0 === "path") || (key0 === "on")) || (key0 === "sizeMiB")) || (key0 === "priority"))){
-return refuse(validate70, instancePath, texts[0]);
+return refuse(validate71, instancePath, 0);
 break;
 }
 }
@@ -16569,41 +16711,41 @@ const _errs2 = errors;
 const _errs3 = errors;
 let valid1 = false;
 const _errs4 = errors;
-if(typeof data0 !== "string"){
-vErrors = noted(vErrors, instancePath+"/path", texts[1]);
+if(!isString(data0)){
+vErrors = noted(vErrors, instancePath+"/path", 1);
 errors++;
 }
 if("all" !== data0){
-vErrors = noted(vErrors, instancePath+"/path", texts[2]);
+vErrors = noted(vErrors, instancePath+"/path", 2);
 errors++;
 }
 var _valid0 = _errs4 === errors;
 valid1 = valid1 || _valid0;
 const _errs6 = errors;
 if(errors === _errs6){
-if(typeof data0 === "string"){
-if(!pattern35.test(data0)){
-vErrors = noted(vErrors, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(isString(data0)){
+if(!pattern38.test(data0)){
+vErrors = noted(vErrors, instancePath+"/path", 65);
 errors++;
 }
 else {
-if(data0.length > 4096 && [...data0].length > 4096){
-vErrors = noted(vErrors, instancePath+"/path", texts[34]);
+if(isLonger(data0, 4096)){
+vErrors = noted(vErrors, instancePath+"/path", 33);
 errors++;
 }
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+"/path", texts[1]);
+vErrors = noted(vErrors, instancePath+"/path", 1);
 errors++;
 }
 }
 var _valid0 = _errs6 === errors;
 valid1 = valid1 || _valid0;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+"/path", texts[8]);
+vErrors = noted(vErrors, instancePath+"/path", 10);
 errors++;
-validate70.errors = vErrors;
+validate71.errors = vErrors;
 return false;
 }
 else {
@@ -16625,24 +16767,24 @@ var valid0 = true;
 if(valid0){
 const _errs8 = errors;
 if(typeof data.on !== "boolean"){
-return refuse(validate70, instancePath+"/on", texts[22]);
+return refuse(validate71, instancePath+"/on", 28);
 }
 var valid0 = _errs8 === errors;
 if(valid0){
 if(data.sizeMiB !== undefined){
 let data2 = data.sizeMiB;
 const _errs10 = errors;
-if(!(((typeof data2 == "number") && (!(data2 % 1) && !isNaN(data2))) && (isFinite(data2)))){
-return refuse(validate70, instancePath+"/sizeMiB", texts[3]);
+if(!(isInteger(data2))){
+return refuse(validate71, instancePath+"/sizeMiB", 3);
 }
 if(errors === _errs10){
-if((typeof data2 == "number") && (isFinite(data2))){
+if(isNumber(data2)){
 if(data2 > 1048576 || isNaN(data2)){
-return refuse(validate70, instancePath+"/sizeMiB", texts[89]);
+return refuse(validate71, instancePath+"/sizeMiB", 172);
 }
 else {
 if(data2 < 1 || isNaN(data2)){
-return refuse(validate70, instancePath+"/sizeMiB", texts[5]);
+return refuse(validate71, instancePath+"/sizeMiB", 5);
 }
 }
 }
@@ -16656,17 +16798,17 @@ if(valid0){
 if(data.priority !== undefined){
 let data3 = data.priority;
 const _errs12 = errors;
-if(!(((typeof data3 == "number") && (!(data3 % 1) && !isNaN(data3))) && (isFinite(data3)))){
-return refuse(validate70, instancePath+"/priority", texts[3]);
+if(!(isInteger(data3))){
+return refuse(validate71, instancePath+"/priority", 3);
 }
 if(errors === _errs12){
-if((typeof data3 == "number") && (isFinite(data3))){
+if(isNumber(data3)){
 if(data3 > 32767 || isNaN(data3)){
-return refuse(validate70, instancePath+"/priority", texts[90]);
+return refuse(validate71, instancePath+"/priority", 173);
 }
 else {
 if(data3 < 0 || isNaN(data3)){
-return refuse(validate70, instancePath+"/priority", texts[6]);
+return refuse(validate71, instancePath+"/priority", 7);
 }
 }
 }
@@ -16683,55 +16825,53 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate70, instancePath, texts[15]);
+return refuse(validate71, instancePath, 18);
 }
 }
-validate70.errors = vErrors;
+validate71.errors = vErrors;
 return errors === 0;
 }
 
-export const params_sysctl = validate71;
-const schema81 = {};
-const pattern227 = new RegExp("^[A-Za-z0-9_-]+([./][A-Za-z0-9_:.-]+)+$", "u");
-const pattern228 = new RegExp("^[^\\n\\r]*\\S[^\\n\\r]*$", "u");
+export const params_sysctl = validate72;
+const schema82 = {};
+const pattern233 = new RegExp("^[A-Za-z0-9_-]+([./][A-Za-z0-9_:.-]+)+$", "u");
+const pattern234 = new RegExp("^[^\\n\\r]*\\S[^\\n\\r]*$", "u");
 
-function validate71(data, {instancePath=""}={}){
+function validate72(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(isTable(data)){
 let missing0;
 if(((data.name === undefined) && (missing0 = "name")) || ((data.value === undefined) && (missing0 = "value"))){
-return refuse(validate71, instancePath, lacking(missing0));
+return refuse(validate72, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
 if(!((key0 === "name") || (key0 === "value"))){
-return refuse(validate71, instancePath, texts[0]);
+return refuse(validate72, instancePath, 0);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.name !== undefined){
 let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern227.test(data0)){
-return refuse(validate71, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9_-]+([./][A-Za-z0-9_:.-]+)+$"+"\"");
+if(true){
+if(isString(data0)){
+if(!pattern233.test(data0)){
+return refuse(validate72, instancePath+"/name", 174);
 }
 else {
-if(data0.length > 200 && [...data0].length > 200){
-return refuse(validate71, instancePath+"/name", texts[20]);
+if(isLonger(data0, 200)){
+return refuse(validate72, instancePath+"/name", 25);
 }
 }
 }
 else {
-return refuse(validate71, instancePath+"/name", texts[1]);
+return refuse(validate72, instancePath+"/name", 1);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -16739,28 +16879,27 @@ var valid0 = true;
 if(valid0){
 if(data.value !== undefined){
 let data1 = data.value;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern228.test(data1)){
-return refuse(validate71, instancePath+"/value", "must match pattern \""+"^[^\\n\\r]*\\S[^\\n\\r]*$"+"\"");
+if(true){
+if(isString(data1)){
+if(!pattern234.test(data1)){
+return refuse(validate72, instancePath+"/value", 175);
 }
 else {
-if(data1.length > 4096 && [...data1].length > 4096){
-return refuse(validate71, instancePath+"/value", texts[34]);
+if(isLonger(data1, 4096)){
+return refuse(validate72, instancePath+"/value", 33);
 }
 else {
 if(data1.length < 1){
-return refuse(validate71, instancePath+"/value", texts[18]);
+return refuse(validate72, instancePath+"/value", 21);
 }
 }
 }
 }
 else {
-return refuse(validate71, instancePath+"/value", texts[1]);
+return refuse(validate72, instancePath+"/value", 1);
 }
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -16770,19 +16909,19 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate71, instancePath, texts[15]);
+return refuse(validate72, instancePath, 18);
 }
 }
-validate71.errors = vErrors;
+validate72.errors = vErrors;
 return errors === 0;
 }
 
-export const params_timer = validate72;
-const schema82 = {"properties":{"name":0,"argv":0,"calendar":0,"spreadMs":0,"catchUp":0,"user":0,"directory":0,"environmentFile":0,"timeoutMs":0,"mutex":0,"mutexWaitMs":0}};
-const pattern229 = new RegExp("^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$", "u");
-const pattern230 = new RegExp("^[^\\n\\r%]+$", "u");
+export const params_timer = validate73;
+const schema83 = {"properties":{"name":0,"argv":0,"calendar":0,"spreadMs":0,"catchUp":0,"user":0,"directory":0,"environmentFile":0,"timeoutMs":0,"mutex":0,"mutexWaitMs":0}};
+const pattern235 = new RegExp("^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$", "u");
+const pattern236 = new RegExp("^[^\\n\\r%]+$", "u");
 
-function validate72(data, {instancePath=""}={}){
+function validate73(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -16801,31 +16940,29 @@ data.mutexWaitMs = 3600000;
 }
 let missing0;
 if((((data.name === undefined) && (missing0 = "name")) || ((data.argv === undefined) && (missing0 = "argv"))) || ((data.calendar === undefined) && (missing0 = "calendar"))){
-return refuse(validate72, instancePath, lacking(missing0));
+return refuse(validate73, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
-if(!(func1.call(schema82.properties, key0))){
-return refuse(validate72, instancePath, texts[0]);
+if(!(func1.call(schema83.properties, key0))){
+return refuse(validate73, instancePath, 0);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.name !== undefined){
 let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern229.test(data0)){
-return refuse(validate72, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$"+"\"");
+if(true){
+if(isString(data0)){
+if(!pattern235.test(data0)){
+return refuse(validate73, instancePath+"/name", 176);
 }
 }
 else {
-return refuse(validate72, instancePath+"/name", texts[1]);
+return refuse(validate73, instancePath+"/name", 1);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -16833,33 +16970,31 @@ var valid0 = true;
 if(valid0){
 if(data.argv !== undefined){
 let data1 = data.argv;
-const _errs4 = errors;
-if(errors === _errs4){
-if(Array.isArray(data1)){
+if(true){
+if(isArray(data1)){
 if(data1.length > 256){
-return refuse(validate72, instancePath+"/argv", texts[39]);
+return refuse(validate73, instancePath+"/argv", 47);
 }
 else {
 if(data1.length < 1){
-return refuse(validate72, instancePath+"/argv", texts[28]);
+return refuse(validate73, instancePath+"/argv", 36);
 }
 else {
 var valid1 = true;
 const len0 = data1.length;
 for(let i0=0; i0<len0; i0++){
 let data2 = data1[i0];
-const _errs6 = errors;
-if(errors === _errs6){
-if(typeof data2 === "string"){
-if(data2.length > 65536 && [...data2].length > 65536){
-return refuse(validate72, instancePath+"/argv/" + i0, texts[21]);
+if(true){
+if(isString(data2)){
+if(isLonger(data2, 65536)){
+return refuse(validate73, instancePath+"/argv/" + i0, 27);
 }
 }
 else {
-return refuse(validate72, instancePath+"/argv/" + i0, texts[1]);
+return refuse(validate73, instancePath+"/argv/" + i0, 1);
 }
 }
-var valid1 = _errs6 === errors;
+var valid1 = true;
 if(!valid1){
 break;
 }
@@ -16868,10 +17003,10 @@ break;
 }
 }
 else {
-return refuse(validate72, instancePath+"/argv", texts[11]);
+return refuse(validate73, instancePath+"/argv", 14);
 }
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -16879,72 +17014,68 @@ var valid0 = true;
 if(valid0){
 if(data.calendar !== undefined){
 let data3 = data.calendar;
-const _errs8 = errors;
-if(errors === _errs8){
-if(typeof data3 === "string"){
-if(!pattern230.test(data3)){
-return refuse(validate72, instancePath+"/calendar", "must match pattern \""+"^[^\\n\\r%]+$"+"\"");
+if(true){
+if(isString(data3)){
+if(!pattern236.test(data3)){
+return refuse(validate73, instancePath+"/calendar", 177);
 }
 else {
-if(data3.length > 200 && [...data3].length > 200){
-return refuse(validate72, instancePath+"/calendar", texts[20]);
+if(isLonger(data3, 200)){
+return refuse(validate73, instancePath+"/calendar", 25);
 }
 else {
 if(data3.length < 1){
-return refuse(validate72, instancePath+"/calendar", texts[18]);
+return refuse(validate73, instancePath+"/calendar", 21);
 }
 }
 }
 }
 else {
-return refuse(validate72, instancePath+"/calendar", texts[1]);
+return refuse(validate73, instancePath+"/calendar", 1);
 }
 }
-var valid0 = _errs8 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 let data4 = data.spreadMs;
-const _errs10 = errors;
-if(!(((typeof data4 == "number") && (!(data4 % 1) && !isNaN(data4))) && (isFinite(data4)))){
-return refuse(validate72, instancePath+"/spreadMs", texts[3]);
+if(!(isInteger(data4))){
+return refuse(validate73, instancePath+"/spreadMs", 3);
 }
-if(errors === _errs10){
-if((typeof data4 == "number") && (isFinite(data4))){
+if(true){
+if(isNumber(data4)){
 if(data4 > 2678400000 || isNaN(data4)){
-return refuse(validate72, instancePath+"/spreadMs", texts[91]);
+return refuse(validate73, instancePath+"/spreadMs", 178);
 }
 else {
 if(data4 < 0 || isNaN(data4)){
-return refuse(validate72, instancePath+"/spreadMs", texts[6]);
+return refuse(validate73, instancePath+"/spreadMs", 7);
 }
 }
 }
 }
-var valid0 = _errs10 === errors;
+var valid0 = true;
 if(valid0){
-const _errs12 = errors;
 if(typeof data.catchUp !== "boolean"){
-return refuse(validate72, instancePath+"/catchUp", texts[22]);
+return refuse(validate73, instancePath+"/catchUp", 28);
 }
-var valid0 = _errs12 === errors;
+var valid0 = true;
 if(valid0){
 if(data.user !== undefined){
 let data6 = data.user;
-const _errs14 = errors;
-if(errors === _errs14){
-if(typeof data6 === "string"){
-if(!pattern52.test(data6)){
-return refuse(validate72, instancePath+"/user", "must match pattern \""+"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$"+"\"");
+if(true){
+if(isString(data6)){
+if(!pattern55.test(data6)){
+return refuse(validate73, instancePath+"/user", 82);
 }
 }
 else {
-return refuse(validate72, instancePath+"/user", texts[1]);
+return refuse(validate73, instancePath+"/user", 1);
 }
 }
-var valid0 = _errs14 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -16952,23 +17083,22 @@ var valid0 = true;
 if(valid0){
 if(data.directory !== undefined){
 let data7 = data.directory;
-const _errs16 = errors;
-if(errors === _errs16){
-if(typeof data7 === "string"){
-if(!pattern35.test(data7)){
-return refuse(validate72, instancePath+"/directory", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(true){
+if(isString(data7)){
+if(!pattern38.test(data7)){
+return refuse(validate73, instancePath+"/directory", 65);
 }
 else {
-if(data7.length > 4096 && [...data7].length > 4096){
-return refuse(validate72, instancePath+"/directory", texts[34]);
+if(isLonger(data7, 4096)){
+return refuse(validate73, instancePath+"/directory", 33);
 }
 }
 }
 else {
-return refuse(validate72, instancePath+"/directory", texts[1]);
+return refuse(validate73, instancePath+"/directory", 1);
 }
 }
-var valid0 = _errs16 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -16976,89 +17106,80 @@ var valid0 = true;
 if(valid0){
 if(data.environmentFile !== undefined){
 let data8 = data.environmentFile;
-const _errs18 = errors;
-if(errors === _errs18){
-if(typeof data8 === "string"){
-if(!pattern35.test(data8)){
-return refuse(validate72, instancePath+"/environmentFile", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(true){
+if(isString(data8)){
+if(!pattern38.test(data8)){
+return refuse(validate73, instancePath+"/environmentFile", 65);
 }
 else {
-if(data8.length > 4096 && [...data8].length > 4096){
-return refuse(validate72, instancePath+"/environmentFile", texts[34]);
+if(isLonger(data8, 4096)){
+return refuse(validate73, instancePath+"/environmentFile", 33);
 }
 }
 }
 else {
-return refuse(validate72, instancePath+"/environmentFile", texts[1]);
+return refuse(validate73, instancePath+"/environmentFile", 1);
 }
 }
-var valid0 = _errs18 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 let data9 = data.timeoutMs;
-const _errs20 = errors;
-if(!(((typeof data9 == "number") && (!(data9 % 1) && !isNaN(data9))) && (isFinite(data9)))){
-return refuse(validate72, instancePath+"/timeoutMs", texts[3]);
+if(!(isInteger(data9))){
+return refuse(validate73, instancePath+"/timeoutMs", 3);
 }
-if(errors === _errs20){
-if((typeof data9 == "number") && (isFinite(data9))){
+if(true){
+if(isNumber(data9)){
 if(data9 > 2678400000 || isNaN(data9)){
-return refuse(validate72, instancePath+"/timeoutMs", texts[91]);
+return refuse(validate73, instancePath+"/timeoutMs", 178);
 }
 else {
 if(data9 < 1000 || isNaN(data9)){
-return refuse(validate72, instancePath+"/timeoutMs", texts[13]);
+return refuse(validate73, instancePath+"/timeoutMs", 16);
 }
 }
 }
 }
-var valid0 = _errs20 === errors;
+var valid0 = true;
 if(valid0){
 if(data.mutex !== undefined){
 let data10 = data.mutex;
-const _errs22 = errors;
-if(errors === _errs22){
-if(typeof data10 === "string"){
-if(!pattern229.test(data10)){
-return refuse(validate72, instancePath+"/mutex", "must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$"+"\"");
+if(true){
+if(isString(data10)){
+if(!pattern235.test(data10)){
+return refuse(validate73, instancePath+"/mutex", 176);
 }
 }
 else {
-return refuse(validate72, instancePath+"/mutex", texts[1]);
+return refuse(validate73, instancePath+"/mutex", 1);
 }
 }
-var valid0 = _errs22 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 let data11 = data.mutexWaitMs;
-const _errs24 = errors;
-if(!(((typeof data11 == "number") && (!(data11 % 1) && !isNaN(data11))) && (isFinite(data11)))){
-return refuse(validate72, instancePath+"/mutexWaitMs", texts[3]);
+if(!(isInteger(data11))){
+return refuse(validate73, instancePath+"/mutexWaitMs", 3);
 }
-if(errors === _errs24){
-if((typeof data11 == "number") && (isFinite(data11))){
+if(true){
+if(isNumber(data11)){
 if(data11 > 2678400000 || isNaN(data11)){
-return refuse(validate72, instancePath+"/mutexWaitMs", texts[91]);
+return refuse(validate73, instancePath+"/mutexWaitMs", 178);
 }
 else {
 if(data11 < 0 || isNaN(data11)){
-return refuse(validate72, instancePath+"/mutexWaitMs", texts[6]);
+return refuse(validate73, instancePath+"/mutexWaitMs", 7);
 }
 }
 }
 }
-var valid0 = _errs24 === errors;
-}
-}
-}
-}
-}
+var valid0 = true;
 }
 }
 }
@@ -17066,53 +17187,6 @@ var valid0 = _errs24 === errors;
 }
 }
 }
-}
-else {
-return refuse(validate72, instancePath, texts[15]);
-}
-}
-validate72.errors = vErrors;
-return errors === 0;
-}
-
-export const params_timezone = validate73;
-const schema83 = {};
-const pattern235 = new RegExp("^[A-Za-z0-9_+-]+(\\/[A-Za-z0-9_+-]+)*$", "u");
-
-function validate73(data, {instancePath=""}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(isTable(data)){
-let missing0;
-if((data.zone === undefined) && (missing0 = "zone")){
-return refuse(validate73, instancePath, lacking(missing0));
-}
-else {
-const _errs1 = errors;
-for(const key0 in data){
-if(!(key0 === "zone")){
-return refuse(validate73, instancePath, texts[0]);
-break;
-}
-}
-if(_errs1 === errors){
-if(data.zone !== undefined){
-let data0 = data.zone;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern235.test(data0)){
-return refuse(validate73, instancePath+"/zone", "must match pattern \""+"^[A-Za-z0-9_+-]+(\\/[A-Za-z0-9_+-]+)*$"+"\"");
-}
-else {
-if(data0.length > 100 && [...data0].length > 100){
-return refuse(validate73, instancePath+"/zone", texts[54]);
-}
-}
-}
-else {
-return refuse(validate73, instancePath+"/zone", texts[1]);
 }
 }
 }
@@ -17120,17 +17194,16 @@ return refuse(validate73, instancePath+"/zone", texts[1]);
 }
 }
 else {
-return refuse(validate73, instancePath, texts[15]);
+return refuse(validate73, instancePath, 18);
 }
 }
 validate73.errors = vErrors;
 return errors === 0;
 }
 
-export const params_unit = validate74;
+export const params_timezone = validate74;
 const schema84 = {};
-const pattern236 = new RegExp("^[A-Za-z0-9:_.\\\\@-]+\\.(service|socket|mount|automount|swap|target|path|timer|slice)$", "u");
-const pattern237 = new RegExp("^[A-Za-z0-9_.-]+$", "u");
+const pattern241 = new RegExp("^[A-Za-z0-9_+-]+(\\/[A-Za-z0-9_+-]+)*$", "u");
 
 function validate74(data, {instancePath=""}={}){
 let vErrors = null;
@@ -17138,37 +17211,86 @@ let errors = 0;
 if(errors === 0){
 if(isTable(data)){
 let missing0;
-if(((data.name === undefined) && (missing0 = "name")) || ((data.content === undefined) && (missing0 = "content"))){
+if((data.zone === undefined) && (missing0 = "zone")){
 return refuse(validate74, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
-if(!(((key0 === "name") || (key0 === "dropIn")) || (key0 === "content"))){
-return refuse(validate74, instancePath, texts[0]);
+if(!(key0 === "zone")){
+return refuse(validate74, instancePath, 0);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
+if(data.zone !== undefined){
+let data0 = data.zone;
+if(true){
+if(isString(data0)){
+if(!pattern241.test(data0)){
+return refuse(validate74, instancePath+"/zone", 179);
+}
+else {
+if(isLonger(data0, 100)){
+return refuse(validate74, instancePath+"/zone", 67);
+}
+}
+}
+else {
+return refuse(validate74, instancePath+"/zone", 1);
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate74, instancePath, 18);
+}
+}
+validate74.errors = vErrors;
+return errors === 0;
+}
+
+export const params_unit = validate75;
+const schema85 = {};
+const pattern242 = new RegExp("^[A-Za-z0-9:_.\\\\@-]+\\.(service|socket|mount|automount|swap|target|path|timer|slice)$", "u");
+const pattern243 = new RegExp("^[A-Za-z0-9_.-]+$", "u");
+
+function validate75(data, {instancePath=""}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(isTable(data)){
+let missing0;
+if(((data.name === undefined) && (missing0 = "name")) || ((data.content === undefined) && (missing0 = "content"))){
+return refuse(validate75, instancePath, lacking(missing0));
+}
+else {
+for(const key0 in data){
+if(!(((key0 === "name") || (key0 === "dropIn")) || (key0 === "content"))){
+return refuse(validate75, instancePath, 0);
+break;
+}
+}
+if(true){
 if(data.name !== undefined){
 let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern236.test(data0)){
-return refuse(validate74, instancePath+"/name", "must match pattern \""+"^[A-Za-z0-9:_.\\\\@-]+\\.(service|socket|mount|automount|swap|target|path|timer|slice)$"+"\"");
+if(true){
+if(isString(data0)){
+if(!pattern242.test(data0)){
+return refuse(validate75, instancePath+"/name", 180);
 }
 else {
-if(data0.length > 200 && [...data0].length > 200){
-return refuse(validate74, instancePath+"/name", texts[20]);
+if(isLonger(data0, 200)){
+return refuse(validate75, instancePath+"/name", 25);
 }
 }
 }
 else {
-return refuse(validate74, instancePath+"/name", texts[1]);
+return refuse(validate75, instancePath+"/name", 1);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -17176,23 +17298,22 @@ var valid0 = true;
 if(valid0){
 if(data.dropIn !== undefined){
 let data1 = data.dropIn;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern237.test(data1)){
-return refuse(validate74, instancePath+"/dropIn", "must match pattern \""+"^[A-Za-z0-9_.-]+$"+"\"");
+if(true){
+if(isString(data1)){
+if(!pattern243.test(data1)){
+return refuse(validate75, instancePath+"/dropIn", 181);
 }
 else {
-if(data1.length > 200 && [...data1].length > 200){
-return refuse(validate74, instancePath+"/dropIn", texts[20]);
+if(isLonger(data1, 200)){
+return refuse(validate75, instancePath+"/dropIn", 25);
 }
 }
 }
 else {
-return refuse(validate74, instancePath+"/dropIn", texts[1]);
+return refuse(validate75, instancePath+"/dropIn", 1);
 }
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -17200,18 +17321,17 @@ var valid0 = true;
 if(valid0){
 if(data.content !== undefined){
 let data2 = data.content;
-const _errs6 = errors;
-if(errors === _errs6){
-if(typeof data2 === "string"){
-if(data2.length > 1000000 && [...data2].length > 1000000){
-return refuse(validate74, instancePath+"/content", texts[77]);
+if(true){
+if(isString(data2)){
+if(isLonger(data2, 1000000)){
+return refuse(validate75, instancePath+"/content", 124);
 }
 }
 else {
-return refuse(validate74, instancePath+"/content", texts[1]);
+return refuse(validate75, instancePath+"/content", 1);
 }
 }
-var valid0 = _errs6 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -17222,18 +17342,96 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate74, instancePath, texts[15]);
+return refuse(validate75, instancePath, 18);
 }
 }
-validate74.errors = vErrors;
+validate75.errors = vErrors;
 return errors === 0;
 }
 
-export const params_user = validate75;
-const schema85 = {"properties":{"name":0,"uid":0,"group":0,"groups":0,"append":0,"password":0,"locked":0,"comment":0,"home":0,"shell":0,"system":0,"createHome":0}};
-const pattern241 = new RegExp("^[^:\\n\\r]*$", "u");
+export const params_unmanaged = validate76;
+const schema86 = {};
+const pattern244 = new RegExp("^(package|repository|file|unit|cron|sudo|sysctl|program|user|group|key|listener|container|mount|drift) .+$", "u");
 
-function validate75(data, {instancePath=""}={}){
+function validate76(data, {instancePath=""}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(isTable(data)){
+let missing0;
+if(((data.finding === undefined) && (missing0 = "finding")) || ((data.reason === undefined) && (missing0 = "reason"))){
+return refuse(validate76, instancePath, lacking(missing0));
+}
+else {
+for(const key0 in data){
+if(!((key0 === "finding") || (key0 === "reason"))){
+return refuse(validate76, instancePath, 0);
+break;
+}
+}
+if(true){
+if(data.finding !== undefined){
+let data0 = data.finding;
+if(true){
+if(isString(data0)){
+if(!pattern244.test(data0)){
+return refuse(validate76, instancePath+"/finding", 182);
+}
+else {
+if(isLonger(data0, 4096)){
+return refuse(validate76, instancePath+"/finding", 33);
+}
+}
+}
+else {
+return refuse(validate76, instancePath+"/finding", 1);
+}
+}
+var valid0 = true;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.reason !== undefined){
+let data1 = data.reason;
+if(true){
+if(isString(data1)){
+if(isLonger(data1, 1000)){
+return refuse(validate76, instancePath+"/reason", 109);
+}
+else {
+if(data1.length < 1){
+return refuse(validate76, instancePath+"/reason", 21);
+}
+}
+}
+else {
+return refuse(validate76, instancePath+"/reason", 1);
+}
+}
+var valid0 = true;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+else {
+return refuse(validate76, instancePath, 18);
+}
+}
+validate76.errors = vErrors;
+return errors === 0;
+}
+
+export const params_user = validate77;
+const schema87 = {"properties":{"name":0,"uid":0,"group":0,"groups":0,"append":0,"password":0,"locked":0,"comment":0,"home":0,"shell":0,"system":0,"createHome":0}};
+const pattern248 = new RegExp("^[^:\\n\\r]*$", "u");
+
+function validate77(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -17243,36 +17441,34 @@ data.system = false;
 }
 let missing0;
 if((data.name === undefined) && (missing0 = "name")){
-return refuse(validate75, instancePath, lacking(missing0));
+return refuse(validate77, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
-if(!(func1.call(schema85.properties, key0))){
-return refuse(validate75, instancePath, texts[0]);
+if(!(func1.call(schema87.properties, key0))){
+return refuse(validate77, instancePath, 0);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.name !== undefined){
 let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern134.test(data0)){
-return refuse(validate75, instancePath+"/name", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]*\\$?$"+"\"");
+if(true){
+if(isString(data0)){
+if(!pattern139.test(data0)){
+return refuse(validate77, instancePath+"/name", 135);
 }
 else {
-if(data0.length > 32 && [...data0].length > 32){
-return refuse(validate75, instancePath+"/name", texts[80]);
+if(isLonger(data0, 32)){
+return refuse(validate77, instancePath+"/name", 136);
 }
 }
 }
 else {
-return refuse(validate75, instancePath+"/name", texts[1]);
+return refuse(validate77, instancePath+"/name", 1);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -17280,23 +17476,22 @@ var valid0 = true;
 if(valid0){
 if(data.uid !== undefined){
 let data1 = data.uid;
-const _errs4 = errors;
-if(!(((typeof data1 == "number") && (!(data1 % 1) && !isNaN(data1))) && (isFinite(data1)))){
-return refuse(validate75, instancePath+"/uid", texts[3]);
+if(!(isInteger(data1))){
+return refuse(validate77, instancePath+"/uid", 3);
 }
-if(errors === _errs4){
-if((typeof data1 == "number") && (isFinite(data1))){
+if(true){
+if(isNumber(data1)){
 if(data1 > 4294967294 || isNaN(data1)){
-return refuse(validate75, instancePath+"/uid", texts[81]);
+return refuse(validate77, instancePath+"/uid", 137);
 }
 else {
 if(data1 < 0 || isNaN(data1)){
-return refuse(validate75, instancePath+"/uid", texts[6]);
+return refuse(validate77, instancePath+"/uid", 7);
 }
 }
 }
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -17304,23 +17499,22 @@ var valid0 = true;
 if(valid0){
 if(data.group !== undefined){
 let data2 = data.group;
-const _errs6 = errors;
-if(errors === _errs6){
-if(typeof data2 === "string"){
-if(!pattern134.test(data2)){
-return refuse(validate75, instancePath+"/group", "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]*\\$?$"+"\"");
+if(true){
+if(isString(data2)){
+if(!pattern139.test(data2)){
+return refuse(validate77, instancePath+"/group", 135);
 }
 else {
-if(data2.length > 32 && [...data2].length > 32){
-return refuse(validate75, instancePath+"/group", texts[80]);
+if(isLonger(data2, 32)){
+return refuse(validate77, instancePath+"/group", 136);
 }
 }
 }
 else {
-return refuse(validate75, instancePath+"/group", texts[1]);
+return refuse(validate77, instancePath+"/group", 1);
 }
 }
-var valid0 = _errs6 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -17328,34 +17522,32 @@ var valid0 = true;
 if(valid0){
 if(data.groups !== undefined){
 let data3 = data.groups;
-const _errs8 = errors;
-if(errors === _errs8){
-if(Array.isArray(data3)){
+if(true){
+if(isArray(data3)){
 if(data3.length > 100){
-return refuse(validate75, instancePath+"/groups", texts[61]);
+return refuse(validate77, instancePath+"/groups", 81);
 }
 else {
 var valid1 = true;
 const len0 = data3.length;
 for(let i0=0; i0<len0; i0++){
 let data4 = data3[i0];
-const _errs10 = errors;
-if(errors === _errs10){
-if(typeof data4 === "string"){
-if(!pattern134.test(data4)){
-return refuse(validate75, instancePath+"/groups/" + i0, "must match pattern \""+"^[A-Za-z_][A-Za-z0-9_.-]*\\$?$"+"\"");
+if(true){
+if(isString(data4)){
+if(!pattern139.test(data4)){
+return refuse(validate77, instancePath+"/groups/" + i0, 135);
 }
 else {
-if(data4.length > 32 && [...data4].length > 32){
-return refuse(validate75, instancePath+"/groups/" + i0, texts[80]);
+if(isLonger(data4, 32)){
+return refuse(validate77, instancePath+"/groups/" + i0, 136);
 }
 }
 }
 else {
-return refuse(validate75, instancePath+"/groups/" + i0, texts[1]);
+return refuse(validate77, instancePath+"/groups/" + i0, 1);
 }
 }
-var valid1 = _errs10 === errors;
+var valid1 = true;
 if(!valid1){
 break;
 }
@@ -17363,21 +17555,20 @@ break;
 }
 }
 else {
-return refuse(validate75, instancePath+"/groups", texts[11]);
+return refuse(validate77, instancePath+"/groups", 14);
 }
 }
-var valid0 = _errs8 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.append !== undefined){
-const _errs12 = errors;
 if(typeof data.append !== "boolean"){
-return refuse(validate75, instancePath+"/append", texts[22]);
+return refuse(validate77, instancePath+"/append", 28);
 }
-var valid0 = _errs12 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -17385,29 +17576,27 @@ var valid0 = true;
 if(valid0){
 if(data.password !== undefined){
 let data6 = data.password;
-const _errs14 = errors;
-if(errors === _errs14){
-if(typeof data6 === "string"){
-if(data6.length > 2000 && [...data6].length > 2000){
-return refuse(validate75, instancePath+"/password", texts[92]);
+if(true){
+if(isString(data6)){
+if(isLonger(data6, 2000)){
+return refuse(validate77, instancePath+"/password", 183);
 }
 }
 else {
-return refuse(validate75, instancePath+"/password", texts[1]);
+return refuse(validate77, instancePath+"/password", 1);
 }
 }
-var valid0 = _errs14 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.locked !== undefined){
-const _errs16 = errors;
 if(typeof data.locked !== "boolean"){
-return refuse(validate75, instancePath+"/locked", texts[22]);
+return refuse(validate77, instancePath+"/locked", 28);
 }
-var valid0 = _errs16 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -17415,28 +17604,27 @@ var valid0 = true;
 if(valid0){
 if(data.comment !== undefined){
 let data8 = data.comment;
-const _errs18 = errors;
-if(errors === _errs18){
-if(typeof data8 === "string"){
-if(!pattern241.test(data8)){
-return refuse(validate75, instancePath+"/comment", "must match pattern \""+"^[^:\\n\\r]*$"+"\"");
+if(true){
+if(isString(data8)){
+if(!pattern248.test(data8)){
+return refuse(validate77, instancePath+"/comment", 184);
 }
 else {
-if(data8.length > 200 && [...data8].length > 200){
-return refuse(validate75, instancePath+"/comment", texts[20]);
+if(isLonger(data8, 200)){
+return refuse(validate77, instancePath+"/comment", 25);
 }
 else {
 if(data8.length < 1){
-return refuse(validate75, instancePath+"/comment", texts[18]);
+return refuse(validate77, instancePath+"/comment", 21);
 }
 }
 }
 }
 else {
-return refuse(validate75, instancePath+"/comment", texts[1]);
+return refuse(validate77, instancePath+"/comment", 1);
 }
 }
-var valid0 = _errs18 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -17444,23 +17632,22 @@ var valid0 = true;
 if(valid0){
 if(data.home !== undefined){
 let data9 = data.home;
-const _errs20 = errors;
-if(errors === _errs20){
-if(typeof data9 === "string"){
-if(!pattern35.test(data9)){
-return refuse(validate75, instancePath+"/home", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(true){
+if(isString(data9)){
+if(!pattern38.test(data9)){
+return refuse(validate77, instancePath+"/home", 65);
 }
 else {
-if(data9.length > 4096 && [...data9].length > 4096){
-return refuse(validate75, instancePath+"/home", texts[34]);
+if(isLonger(data9, 4096)){
+return refuse(validate77, instancePath+"/home", 33);
 }
 }
 }
 else {
-return refuse(validate75, instancePath+"/home", texts[1]);
+return refuse(validate77, instancePath+"/home", 1);
 }
 }
-var valid0 = _errs20 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -17468,40 +17655,37 @@ var valid0 = true;
 if(valid0){
 if(data.shell !== undefined){
 let data10 = data.shell;
-const _errs22 = errors;
-if(errors === _errs22){
-if(typeof data10 === "string"){
-if(!pattern35.test(data10)){
-return refuse(validate75, instancePath+"/shell", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(true){
+if(isString(data10)){
+if(!pattern38.test(data10)){
+return refuse(validate77, instancePath+"/shell", 65);
 }
 else {
-if(data10.length > 4096 && [...data10].length > 4096){
-return refuse(validate75, instancePath+"/shell", texts[34]);
+if(isLonger(data10, 4096)){
+return refuse(validate77, instancePath+"/shell", 33);
 }
 }
 }
 else {
-return refuse(validate75, instancePath+"/shell", texts[1]);
+return refuse(validate77, instancePath+"/shell", 1);
 }
 }
-var valid0 = _errs22 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-const _errs24 = errors;
 if(typeof data.system !== "boolean"){
-return refuse(validate75, instancePath+"/system", texts[22]);
+return refuse(validate77, instancePath+"/system", 28);
 }
-var valid0 = _errs24 === errors;
+var valid0 = true;
 if(valid0){
 if(data.createHome !== undefined){
-const _errs26 = errors;
 if(typeof data.createHome !== "boolean"){
-return refuse(validate75, instancePath+"/createHome", texts[22]);
+return refuse(validate77, instancePath+"/createHome", 28);
 }
-var valid0 = _errs26 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -17521,19 +17705,19 @@ var valid0 = true;
 }
 }
 else {
-return refuse(validate75, instancePath, texts[15]);
+return refuse(validate77, instancePath, 18);
 }
 }
-validate75.errors = vErrors;
+validate77.errors = vErrors;
 return errors === 0;
 }
 
-export const params_wait = validate76;
-const schema86 = {"properties":{"name":0,"port":0,"host":0,"url":0,"status":0,"command":0,"path":0,"timeoutMs":0,"everyMs":0}};
-const pattern244 = new RegExp("^[A-Za-z0-9:_.-]{1,253}$", "u");
-const pattern245 = new RegExp("^https?:\\/\\/[^\\s]+$", "u");
+export const params_wait = validate78;
+const schema88 = {"properties":{"name":0,"port":0,"host":0,"url":0,"status":0,"command":0,"path":0,"timeoutMs":0,"everyMs":0}};
+const pattern251 = new RegExp("^[A-Za-z0-9:_.-]{1,253}$", "u");
+const pattern252 = new RegExp("^https?:\\/\\/[^\\s]+$", "u");
 
-function validate76(data, {instancePath=""}={}){
+function validate78(data, {instancePath=""}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -17552,36 +17736,34 @@ data.everyMs = 1000;
 }
 let missing0;
 if((data.name === undefined) && (missing0 = "name")){
-return refuse(validate76, instancePath, lacking(missing0));
+return refuse(validate78, instancePath, lacking(missing0));
 }
 else {
-const _errs1 = errors;
 for(const key0 in data){
-if(!(func1.call(schema86.properties, key0))){
-return refuse(validate76, instancePath, texts[0]);
+if(!(func1.call(schema88.properties, key0))){
+return refuse(validate78, instancePath, 0);
 break;
 }
 }
-if(_errs1 === errors){
+if(true){
 if(data.name !== undefined){
 let data0 = data.name;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(data0.length > 200 && [...data0].length > 200){
-return refuse(validate76, instancePath+"/name", texts[20]);
+if(true){
+if(isString(data0)){
+if(isLonger(data0, 200)){
+return refuse(validate78, instancePath+"/name", 25);
 }
 else {
 if(data0.length < 1){
-return refuse(validate76, instancePath+"/name", texts[18]);
+return refuse(validate78, instancePath+"/name", 21);
 }
 }
 }
 else {
-return refuse(validate76, instancePath+"/name", texts[1]);
+return refuse(validate78, instancePath+"/name", 1);
 }
 }
-var valid0 = _errs2 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -17589,99 +17771,94 @@ var valid0 = true;
 if(valid0){
 if(data.port !== undefined){
 let data1 = data.port;
-const _errs4 = errors;
-if(!(((typeof data1 == "number") && (!(data1 % 1) && !isNaN(data1))) && (isFinite(data1)))){
-return refuse(validate76, instancePath+"/port", texts[3]);
+if(!(isInteger(data1))){
+return refuse(validate78, instancePath+"/port", 3);
 }
-if(errors === _errs4){
-if((typeof data1 == "number") && (isFinite(data1))){
+if(true){
+if(isNumber(data1)){
 if(data1 > 65535 || isNaN(data1)){
-return refuse(validate76, instancePath+"/port", texts[30]);
+return refuse(validate78, instancePath+"/port", 38);
 }
 else {
 if(data1 < 1 || isNaN(data1)){
-return refuse(validate76, instancePath+"/port", texts[5]);
+return refuse(validate78, instancePath+"/port", 5);
 }
 }
 }
 }
-var valid0 = _errs4 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 let data2 = data.host;
-const _errs6 = errors;
-if(errors === _errs6){
-if(typeof data2 === "string"){
-if(!pattern244.test(data2)){
-return refuse(validate76, instancePath+"/host", "must match pattern \""+"^[A-Za-z0-9:_.-]{1,253}$"+"\"");
+if(true){
+if(isString(data2)){
+if(!pattern251.test(data2)){
+return refuse(validate78, instancePath+"/host", 185);
 }
 }
 else {
-return refuse(validate76, instancePath+"/host", texts[1]);
+return refuse(validate78, instancePath+"/host", 1);
 }
 }
-var valid0 = _errs6 === errors;
+var valid0 = true;
 if(valid0){
 if(data.url !== undefined){
 let data3 = data.url;
-const _errs8 = errors;
-if(errors === _errs8){
-if(typeof data3 === "string"){
-if(!pattern245.test(data3)){
-return refuse(validate76, instancePath+"/url", "must match pattern \""+"^https?:\\/\\/[^\\s]+$"+"\"");
+if(true){
+if(isString(data3)){
+if(!pattern252.test(data3)){
+return refuse(validate78, instancePath+"/url", 186);
 }
 else {
-if(data3.length > 2048 && [...data3].length > 2048){
-return refuse(validate76, instancePath+"/url", texts[33]);
+if(isLonger(data3, 2048)){
+return refuse(validate78, instancePath+"/url", 42);
 }
 }
 }
 else {
-return refuse(validate76, instancePath+"/url", texts[1]);
+return refuse(validate78, instancePath+"/url", 1);
 }
 }
-var valid0 = _errs8 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 let data4 = data.status;
-const _errs10 = errors;
-if(errors === _errs10){
-if(Array.isArray(data4)){
+if(true){
+if(isArray(data4)){
 if(data4.length > 20){
-return refuse(validate76, instancePath+"/status", texts[55]);
+return refuse(validate78, instancePath+"/status", 69);
 }
 else {
 if(data4.length < 1){
-return refuse(validate76, instancePath+"/status", texts[28]);
+return refuse(validate78, instancePath+"/status", 36);
 }
 else {
 var valid1 = true;
 const len0 = data4.length;
 for(let i0=0; i0<len0; i0++){
 let data5 = data4[i0];
-const _errs12 = errors;
-if(!(((typeof data5 == "number") && (!(data5 % 1) && !isNaN(data5))) && (isFinite(data5)))){
-return refuse(validate76, instancePath+"/status/" + i0, texts[3]);
+if(!(isInteger(data5))){
+return refuse(validate78, instancePath+"/status/" + i0, 3);
 }
-if(errors === _errs12){
-if((typeof data5 == "number") && (isFinite(data5))){
+if(true){
+if(isNumber(data5)){
 if(data5 > 599 || isNaN(data5)){
-return refuse(validate76, instancePath+"/status/" + i0, texts[93]);
+return refuse(validate78, instancePath+"/status/" + i0, 187);
 }
 else {
 if(data5 < 100 || isNaN(data5)){
-return refuse(validate76, instancePath+"/status/" + i0, texts[32]);
+return refuse(validate78, instancePath+"/status/" + i0, 40);
 }
 }
 }
 }
-var valid1 = _errs12 === errors;
+var valid1 = true;
 if(!valid1){
 break;
 }
@@ -17690,40 +17867,38 @@ break;
 }
 }
 else {
-return refuse(validate76, instancePath+"/status", texts[11]);
+return refuse(validate78, instancePath+"/status", 14);
 }
 }
-var valid0 = _errs10 === errors;
+var valid0 = true;
 if(valid0){
 if(data.command !== undefined){
 let data6 = data.command;
-const _errs14 = errors;
-if(errors === _errs14){
-if(Array.isArray(data6)){
+if(true){
+if(isArray(data6)){
 if(data6.length > 256){
-return refuse(validate76, instancePath+"/command", texts[39]);
+return refuse(validate78, instancePath+"/command", 47);
 }
 else {
 if(data6.length < 1){
-return refuse(validate76, instancePath+"/command", texts[28]);
+return refuse(validate78, instancePath+"/command", 36);
 }
 else {
 var valid2 = true;
 const len1 = data6.length;
 for(let i1=0; i1<len1; i1++){
 let data7 = data6[i1];
-const _errs16 = errors;
-if(errors === _errs16){
-if(typeof data7 === "string"){
-if(data7.length > 65536 && [...data7].length > 65536){
-return refuse(validate76, instancePath+"/command/" + i1, texts[21]);
+if(true){
+if(isString(data7)){
+if(isLonger(data7, 65536)){
+return refuse(validate78, instancePath+"/command/" + i1, 27);
 }
 }
 else {
-return refuse(validate76, instancePath+"/command/" + i1, texts[1]);
+return refuse(validate78, instancePath+"/command/" + i1, 1);
 }
 }
-var valid2 = _errs16 === errors;
+var valid2 = true;
 if(!valid2){
 break;
 }
@@ -17732,10 +17907,10 @@ break;
 }
 }
 else {
-return refuse(validate76, instancePath+"/command", texts[11]);
+return refuse(validate78, instancePath+"/command", 14);
 }
 }
-var valid0 = _errs14 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
@@ -17743,65 +17918,62 @@ var valid0 = true;
 if(valid0){
 if(data.path !== undefined){
 let data8 = data.path;
-const _errs18 = errors;
-if(errors === _errs18){
-if(typeof data8 === "string"){
-if(!pattern35.test(data8)){
-return refuse(validate76, instancePath+"/path", "must match pattern \""+"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$"+"\"");
+if(true){
+if(isString(data8)){
+if(!pattern38.test(data8)){
+return refuse(validate78, instancePath+"/path", 65);
 }
 else {
-if(data8.length > 4096 && [...data8].length > 4096){
-return refuse(validate76, instancePath+"/path", texts[34]);
+if(isLonger(data8, 4096)){
+return refuse(validate78, instancePath+"/path", 33);
 }
 }
 }
 else {
-return refuse(validate76, instancePath+"/path", texts[1]);
+return refuse(validate78, instancePath+"/path", 1);
 }
 }
-var valid0 = _errs18 === errors;
+var valid0 = true;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 let data9 = data.timeoutMs;
-const _errs20 = errors;
-if(!(((typeof data9 == "number") && (!(data9 % 1) && !isNaN(data9))) && (isFinite(data9)))){
-return refuse(validate76, instancePath+"/timeoutMs", texts[3]);
+if(!(isInteger(data9))){
+return refuse(validate78, instancePath+"/timeoutMs", 3);
 }
-if(errors === _errs20){
-if((typeof data9 == "number") && (isFinite(data9))){
+if(true){
+if(isNumber(data9)){
 if(data9 > 86400000 || isNaN(data9)){
-return refuse(validate76, instancePath+"/timeoutMs", texts[44]);
+return refuse(validate78, instancePath+"/timeoutMs", 53);
 }
 else {
 if(data9 < 1000 || isNaN(data9)){
-return refuse(validate76, instancePath+"/timeoutMs", texts[13]);
+return refuse(validate78, instancePath+"/timeoutMs", 16);
 }
 }
 }
 }
-var valid0 = _errs20 === errors;
+var valid0 = true;
 if(valid0){
 let data10 = data.everyMs;
-const _errs22 = errors;
-if(!(((typeof data10 == "number") && (!(data10 % 1) && !isNaN(data10))) && (isFinite(data10)))){
-return refuse(validate76, instancePath+"/everyMs", texts[3]);
+if(!(isInteger(data10))){
+return refuse(validate78, instancePath+"/everyMs", 3);
 }
-if(errors === _errs22){
-if((typeof data10 == "number") && (isFinite(data10))){
+if(true){
+if(isNumber(data10)){
 if(data10 > 600000 || isNaN(data10)){
-return refuse(validate76, instancePath+"/everyMs", texts[12]);
+return refuse(validate78, instancePath+"/everyMs", 15);
 }
 else {
 if(data10 < 100 || isNaN(data10)){
-return refuse(validate76, instancePath+"/everyMs", texts[32]);
+return refuse(validate78, instancePath+"/everyMs", 40);
 }
 }
 }
 }
-var valid0 = _errs22 === errors;
+var valid0 = true;
 }
 }
 }
@@ -17814,13 +17986,21 @@ var valid0 = _errs22 === errors;
 }
 }
 else {
-return refuse(validate76, instancePath, texts[15]);
+return refuse(validate78, instancePath, 18);
 }
 }
-validate76.errors = vErrors;
+validate78.errors = vErrors;
 return errors === 0;
 }
 
+const { isInteger, isFinite: isNumber } = Number;
+const { isArray } = Array;
+function isString(data) {
+  return typeof data === "string";
+}
+function isLonger(text, limit) {
+  return text.length > limit && [...text].length > limit;
+}
 function isTable(data) {
   return data && typeof data == "object" && !Array.isArray(data);
 }
@@ -17830,11 +18010,14 @@ function escaped(character) {
 function lacking(name) {
   return "must have required property '" + name + "'";
 }
+function errorAt(instancePath, message) {
+  return { instancePath, message: typeof message === "number" ? texts[message] : message };
+}
 function noted(errors, instancePath, message) {
-  return [...(errors ?? []), { instancePath, message }];
+  return [...(errors ?? []), errorAt(instancePath, message)];
 }
 function refuse(validator, instancePath, message) {
-  validator.errors = [{ instancePath, message }];
+  validator.errors = [errorAt(instancePath, message)];
   return false;
 }
 const texts = [
@@ -17844,10 +18027,13 @@ const texts = [
 "must be integer",
 "must be <= 9007199254740991",
 "must be >= 1",
+"must match pattern \"^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$\"",
 "must be >= 0",
+"must match pattern \"^[0-9a-f]{64}$\"",
 "must be null",
 "must match a schema in anyOf",
 "must NOT have more than 8 items",
+"must match pattern \"^https:\\/\\/[\\w.:[\\]-]+$\"",
 "must NOT have more than 300 characters",
 "must be array",
 "must be <= 600000",
@@ -17857,27 +18043,33 @@ const texts = [
 "must NOT have more than 32768 characters",
 "must NOT have more than 64 characters",
 "must NOT have fewer than 1 characters",
+"must match pattern \"^[a-z][a-z0-9-]{0,62}(\\.[a-z][a-z0-9-]{0,40})?@[a-z0-9-]{1,63}$\"",
 "must NOT have more than 200 items",
+"must match pattern \"^[A-Za-z0-9._-]+(\\/[A-Za-z0-9._-]+)*$\"",
 "must NOT have more than 200 characters",
+"must match pattern \"^$|^(?:[0-9a-zA-Z+/]{4})*(?:(?:[0-9a-zA-Z+/]{2}==)|(?:[0-9a-zA-Z+/]{3}=))?$\"",
 "must NOT have more than 65536 characters",
 "must be boolean",
 "must NOT have more than 1000 items",
 "must NOT have more than 250 characters",
 "must NOT have more than 2500 items",
 "must NOT have more than 500 characters",
+"must NOT have more than 4096 characters",
+"must match pattern \"^[0-9a-z-]{4,40}\\/[a-z0-9.-]{1,110}@[a-z0-9-]{1,63}\\/(stage|drain|converge|undrain|job)\\/[0-9]{1,6}$\"",
 "must NOT have more than 64 items",
 "must NOT have fewer than 1 items",
 "must NOT have more than 255 characters",
 "must be <= 65535",
 "must be <= 60000",
 "must be >= 100",
+"must match pattern \"^https?:\\/\\/[^\\s/?#][^\\s]*$\"",
 "must NOT have more than 2048 characters",
-"must NOT have more than 4096 characters",
 "must be equal to one of the allowed values",
 "must NOT have more than 256 characters",
 "must NOT have more than 16 items",
 "must NOT have more than 1024 characters",
 "must NOT have more than 256 items",
+"must match pattern \"^[a-z_][a-z0-9_-]{0,31}$\"",
 "must NOT have more than 253 characters",
 "must be <= 1000",
 "value of tag \"ask\" must be in oneOf",
@@ -17889,50 +18081,135 @@ const texts = [
 "value of tag \"type\" must be in oneOf",
 "tag \"type\" must be string",
 "property name must be valid",
+"must match pattern \"^[0-9a-z-]{4,40}$\"",
 "must NOT have more than 20000 items",
+"must match pattern \"^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}$\"",
 "must NOT have more than 4200 characters",
 "must NOT have fewer than 3 characters",
+"must match pattern \"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$\"",
+"must match pattern \"^[A-Za-z0-9][A-Za-z0-9._+-]*$\"",
 "must NOT have more than 100 characters",
+"must match pattern \"^[a-z0-9][a-z0-9_-]{0,63}$\"",
 "must NOT have more than 20 items",
+"must match pattern \"^(https?:\\/\\/[^\\s/@]+(\\/\\S*)?|file:\\/\\S*)$\"",
+"must match pattern \"^[A-Za-z0-9._/+~:-]+$\"",
 "must NOT have more than 50 items",
+"must match pattern \"^\\s*-----BEGIN PGP PUBLIC KEY BLOCK-----\\r?\\n[\\s\\S]+-----END PGP PUBLIC KEY BLOCK-----\\s*$\"",
 "must NOT have more than 200000 characters",
+"must match pattern \"^[A-Za-z0-9_][A-Za-z0-9._+~-]*$\"",
+"must match pattern \"^https?:\\/\\/[^\\s/@]+\\/\\S*$\"",
+"must match pattern \"^[A-Za-z0-9-]{1,100}$\"",
 "must be <= 4095",
 "must be <= 10",
 "must be <= 100",
 "must NOT have more than 100 items",
+"must match pattern \"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$\"",
 "must be <= 1099511627776",
 "must be <= 1000000",
+"must match pattern \"^[a-zA-Z]\\w*(\\.\\w+)*$\"",
+"must match pattern \"^[A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?$\"",
+"must match pattern \"^\\s*(ssh-(?:ed25519|rsa|dss)|ecdsa-sha2-nistp(?:256|384|521)|sk-(?:ssh-ed25519|ecdsa-sha2-nistp256)@openssh\\.com)[ \\t]+(AAAA[A-Za-z0-9+/]+={0,2})(?:[ \\t]+([^\\n\\r]*\\S))?\\s*$\"",
 "must NOT have more than 20000 characters",
+"must match pattern \"^[^\\n\\r]*\\S$\"",
 "must NOT have more than 5000 characters",
 "must NOT have more than 100000 characters",
+"must match pattern \"^(\\*\\.)?[A-Za-z0-9_:]([A-Za-z0-9._:-]*[A-Za-z0-9])?$\"",
 "must be <= 3650",
 "must be <= 3649",
+"must match pattern \"^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}:.+$\"",
 "must be <= 604800000",
+"must match pattern \"^[A-Za-z_][A-Za-z0-9_]*$\"",
+"must match pattern \"^[a-z0-9][a-z0-9_-]{0,62}$\"",
+"must match pattern \"^[a-z0-9][a-z0-9.-]*(:[0-9]+)?\\/[a-z0-9._/-]+(:[A-Za-z0-9._-]+)?@sha256:[0-9a-f]{64}$\"",
+"must match pattern \"^[^\\n\\r\\0]*$\"",
+"must match pattern \"^([0-9a-f.:[\\]]+:)?[0-9]{1,5}:[0-9]{1,5}(\\/(tcp|udp))?$\"",
+"must match pattern \"^\\/[^:]*:\\/[^:]*(:[a-zA-Z,]+)?$\"",
+"must match pattern \"^[a-z0-9][a-z0-9_.:-]*$\"",
+"must match pattern \"^[A-Za-z0-9_][A-Za-z0-9_.-]*(:[A-Za-z0-9_][A-Za-z0-9_.-]*)?$\"",
+"must match pattern \"^[A-Za-z0-9:_.\\\\@-]+$\"",
 "must be <= 86400",
+"must match pattern \"^[A-Za-z0-9_-]+$\"",
+"must match pattern \"^[^\\n\\r]*$\"",
 "must NOT have more than 1000 characters",
+"must match pattern \"^[A-Za-z0-9][\\w.+-]{0,63}$\"",
+"must match pattern \"^[A-Za-z0-9][\\w.-]{0,63}$\"",
+"must match pattern \"^(https?:\\/\\/[^\\s/@,]+(\\/[^\\s,]*)?|file:\\/\\/\\/[^\\s,]*)$\"",
 "must be <= 99",
+"must match pattern \"^(\\*\\.)?[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?(\\.[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?)+$\"",
+"must match pattern \"^[^\\p{Cc}]*$\"",
 "must NOT have more than 4000 characters",
 "must be <= 2147483647",
+"must match pattern \"^[A-Za-z0-9:][A-Za-z0-9:.-]*$\"",
+"must match pattern \"^[^/](.*[^/])?$\"",
 "must NOT have more than 8000000 characters",
+"must match pattern \"^[^\\s#]\\S*( \\S+)*$\"",
 "must NOT have more than 10000 characters",
+"must match pattern \"^[A-Za-z0-9][A-Za-z0-9._:/-]*( [A-Za-z0-9._:/-]+)*$\"",
 "must NOT have more than 1000000 characters",
+"must match pattern \"^[^\\s\\w]+$\"",
 "must NOT have more than 10 characters",
+"must match pattern \"^[A-Za-z0-9_.-]{1,12}$\"",
+"must match pattern \"^[a-z][a-z0-9_]{0,30}$\"",
+"must match pattern \"^\\d{1,5}-\\d{1,5}$\"",
+"must match pattern \"^(\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-fA-F:]*:[0-9a-fA-F:.]*)(\\/\\d{1,3})?$\"",
+"must match pattern \"^[\\w .,:()/-]+$\"",
 "must be >= 10000",
+"must match pattern \"^[^-\\s][^\\n\\r\\0]*$\"",
+"must match pattern \"^[\\w][\\w.+/@-]*$\"",
+"must match pattern \"^[A-Za-z_][A-Za-z0-9_.-]*\\$?$\"",
 "must NOT have more than 32 characters",
 "must be <= 4294967294",
+"must match pattern \"^[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?(\\.[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?)*$\"",
+"must match pattern \"^[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?)*$\"",
+"must match pattern \"^(?:(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])\\.){3}(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])$\"",
+"must match pattern \"^(([0-9a-fA-F]{1,4}:){7}[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,7}:|([0-9a-fA-F]{1,4}:){1,6}:[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,5}(:[0-9a-fA-F]{1,4}){1,2}|([0-9a-fA-F]{1,4}:){1,4}(:[0-9a-fA-F]{1,4}){1,3}|([0-9a-fA-F]{1,4}:){1,3}(:[0-9a-fA-F]{1,4}){1,4}|([0-9a-fA-F]{1,4}:){1,2}(:[0-9a-fA-F]{1,4}){1,5}|[0-9a-fA-F]{1,4}:((:[0-9a-fA-F]{1,4}){1,6})|:((:[0-9a-fA-F]{1,4}){1,7}|:))$\"",
+"must match pattern \"^[A-Za-z0-9_-]{1,64}$\"",
+"must match pattern \"^[^\\s\"#\\\\]+$\"",
+"must match pattern \"^([@%]?[A-Za-z_][A-Za-z0-9_.-]*\\$?|[@%]?\\d+(:\\d*)?|[@%]?:\\d+|\\*|%)$\"",
 "must be >= -20",
 "must NOT have more than 4095 characters",
+"must match pattern \"^([a-z]{2,3}_[A-Z]{2}(\\.[A-Za-z0-9-]+)?(@[a-z]+)?|C\\.UTF-8)$\"",
 "must NOT have more than 60 characters",
+"must match pattern \"^[A-Za-z0-9-]+$\"",
 "must NOT have more than 30 characters",
+"must match pattern \"^\\/[^\\s\"{}\\\\]+$\"",
 "must be <= 10000",
+"must match pattern \"^\\d{1,12}[kMG]?$\"",
+"must match pattern \"^[^\\s%]+$\"",
+"must match pattern \"^[a-z0-9._-]{1,32}$\"",
+"must match pattern \"^[^\\s,%]+$\"",
+"must match pattern \"^[^\\n\\r\\t\\0]*$\"",
+"must match pattern \"^[a-z0-9_]{1,64}$\"",
 "must NOT have more than 80 characters",
+"must match pattern \"^[a-z0-9%_.:/-]{1,255}$\"",
+"must match pattern \"^(?!USAGE$|GRANT OPTION$|ALL )[A-Z_]+( [A-Z]+){0,3}$\"",
+"must match pattern \"^([A-Za-z0-9][\\w+.-]*[\\w+.]|[A-Z])(:[a-z0-9_]+)?$\"",
+"must match pattern \"^[A-Za-z0-9._+~^:-]+$\"",
+"must match pattern \"^[A-Za-z0-9][\\w+.-]{0,199}$\"",
+"must match pattern \"^[A-Za-z0-9][\\w+.-]*$\"",
 "must NOT have more than 63 characters",
+"must match pattern \"^[A-Z][A-Z0-9_]{1,20}$\"",
+"must match pattern \"^[A-Za-z0-9][\\w .:+-]*$\"",
+"must match pattern \"^[A-Za-z]\\w{0,127}$\"",
+"must match pattern \"^(\\/(?!\\.\\.?(\\/|$))[\\w.+@-]+)+$\"",
+"must match pattern \"^[1-9]\\d{0,4}(-[1-9]\\d{0,4})?\\/(tcp|udp)$\"",
 "must be <= 1048576",
 "must be <= 32767",
+"must match pattern \"^[A-Za-z0-9_-]+([./][A-Za-z0-9_:.-]+)+$\"",
+"must match pattern \"^[^\\n\\r]*\\S[^\\n\\r]*$\"",
+"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$\"",
+"must match pattern \"^[^\\n\\r%]+$\"",
 "must be <= 2678400000",
+"must match pattern \"^[A-Za-z0-9_+-]+(\\/[A-Za-z0-9_+-]+)*$\"",
+"must match pattern \"^[A-Za-z0-9:_.\\\\@-]+\\.(service|socket|mount|automount|swap|target|path|timer|slice)$\"",
+"must match pattern \"^[A-Za-z0-9_.-]+$\"",
+"must match pattern \"^(package|repository|file|unit|cron|sudo|sysctl|program|user|group|key|listener|container|mount|drift) .+$\"",
 "must NOT have more than 2000 characters",
+"must match pattern \"^[^:\\n\\r]*$\"",
+"must match pattern \"^[A-Za-z0-9:_.-]{1,253}$\"",
+"must match pattern \"^https?:\\/\\/[^\\s]+$\"",
 "must be <= 599",
 ];
 
 export const messageTypes = ["welcome","acknowledge","catalog","plan","apply","cancel","question","command","outputRead","type","resize","hangUp","gather","outputHeld","certificate","packs","addresses","restart","goAway"];
-export const params = { absent: params_absent, alternatives: params_alternatives, aptRepository: params_aptRepository, artifact: params_artifact, assert: params_assert, authorizedKey: params_authorizedKey, certificate: params_certificate, command: params_command, compose: params_compose, container: params_container, cron: params_cron, directory: params_directory, dnfModule: params_dnfModule, dnfRepository: params_dnfRepository, dnsRecord: params_dnsRecord, file: params_file, filesystem: params_filesystem, firewall: params_firewall, git: params_git, group: params_group, guardedFile: params_guardedFile, hostname: params_hostname, hostsEntry: params_hostsEntry, hugepages: params_hugepages, kernelModule: params_kernelModule, limits: params_limits, link: params_link, locale: params_locale, logRotate: params_logRotate, mount: params_mount, mysqlDatabase: params_mysqlDatabase, mysqlGrant: params_mysqlGrant, mysqlUser: params_mysqlUser, package: params_package, packageUpdates: params_packageUpdates, postgresDatabase: params_postgresDatabase, postgresExtension: params_postgresExtension, postgresGrant: params_postgresGrant, postgresUser: params_postgresUser, pythonEnv: params_pythonEnv, reboot: params_reboot, selinuxBoolean: params_selinuxBoolean, selinuxFileContext: params_selinuxFileContext, selinuxPort: params_selinuxPort, service: params_service, sudoers: params_sudoers, swap: params_swap, sysctl: params_sysctl, timer: params_timer, timezone: params_timezone, unit: params_unit, user: params_user, wait: params_wait };
+export const params = { absent: params_absent, alternatives: params_alternatives, aptRepository: params_aptRepository, artifact: params_artifact, assert: params_assert, authorizedKey: params_authorizedKey, certificate: params_certificate, command: params_command, compose: params_compose, container: params_container, cron: params_cron, directory: params_directory, dnfModule: params_dnfModule, dnfRepository: params_dnfRepository, dnsRecord: params_dnsRecord, exclusive: params_exclusive, file: params_file, filesystem: params_filesystem, firewall: params_firewall, git: params_git, group: params_group, guardedFile: params_guardedFile, hostname: params_hostname, hostsEntry: params_hostsEntry, hugepages: params_hugepages, kernelModule: params_kernelModule, limits: params_limits, link: params_link, locale: params_locale, logRotate: params_logRotate, mount: params_mount, mysqlDatabase: params_mysqlDatabase, mysqlGrant: params_mysqlGrant, mysqlUser: params_mysqlUser, package: params_package, packageUpdates: params_packageUpdates, postgresDatabase: params_postgresDatabase, postgresExtension: params_postgresExtension, postgresGrant: params_postgresGrant, postgresUser: params_postgresUser, pythonEnv: params_pythonEnv, reboot: params_reboot, selinuxBoolean: params_selinuxBoolean, selinuxFileContext: params_selinuxFileContext, selinuxPort: params_selinuxPort, service: params_service, sudoers: params_sudoers, swap: params_swap, sysctl: params_sysctl, timer: params_timer, timezone: params_timezone, unit: params_unit, unmanaged: params_unmanaged, user: params_user, wait: params_wait };
