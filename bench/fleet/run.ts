@@ -8,6 +8,7 @@ import { measureAdHoc, measureCommands, measureRealisticSite, measureRollouts } 
 import { measureLinks } from './measure-links.ts';
 import { measureQueries } from './measure-queries.ts';
 import { measureRelayRestart, measureRestart } from './measure-restart.ts';
+import { measureWeb } from './measure-web.ts';
 import { fleetTable, type Metric } from './metrics-table.ts';
 import { type OpenFleet, openFleet } from './open-fleet.ts';
 import { requireFiles } from './require-files.ts';
@@ -17,8 +18,8 @@ const USAGE = `npm run bench:fleet -- [--hosts N,N] [--relays N] [--only PART]..
 Measures one controller with simulated agents on this machine: real enrolments and TLS links, no real hosts. Prints a table.
   --hosts N,N    how many hosts, one fleet after another (default 100,10000)
   --relays N     spread the hosts over this many relays, on the ports above the controller's (default 0)
-  --only PART    just this one: links, queries, commands, rollouts, restart or relay-restart. Two more run only on request:
-                 ad-hoc (just "run -- true") and realistic (5 roles and 200 resources on each host)
+  --only PART    just this one: links, queries, commands, rollouts, restart or relay-restart. Three more run only on request:
+                 ad-hoc (just "run -- true"), web (needs Chromium) and realistic (5 roles and 200 resources on each host)
   --keep FOLDER  stores and enrolments stay there and are used again: the next time is quicker
   --port PORT    of the controller (default 17443)
   --profile      also writes a processor profile of the controller for each part, into the folder that is kept
@@ -32,6 +33,7 @@ const PARTS: Readonly<Record<string, (fleet: OpenFleet) => Promise<readonly Metr
   restart: measureRestart,
   'relay-restart': measureRelayRestart,
   'ad-hoc': measureAdHoc,
+  web: measureWeb,
   realistic: measureRealisticSite,
 };
 const DEFAULT_PARTS = ['links', 'queries', 'commands', 'rollouts', 'restart', 'relay-restart'];

@@ -64,6 +64,14 @@ export async function signedIn(
   return { context: opened, page };
 }
 
+/** Waits until no part of the page is still loading. */
+export async function loaded(page: Page): Promise<void> {
+  await page
+    .locator('main:not(:has([aria-busy="true"]))')
+    .filter({ hasNotText: /Loading|Comparing/ })
+    .waitFor();
+}
+
 function isExecutable(path: string): boolean {
   try {
     accessSync(path, constants.X_OK);

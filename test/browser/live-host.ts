@@ -73,6 +73,16 @@ export class LiveHost implements Uplink {
     this.#socket?.send(encodeOutput({ of, stream: 'stdout', offset, bytes }));
   }
 
+  /** Reports the source packages that advisories are matched with. */
+  reportSources(versions: Readonly<Record<string, string>>): void {
+    const sources = Object.entries(versions).map(([name, version]) => ({
+      name,
+      versions: [version],
+      binaries: [name],
+    }));
+    this.#send({ type: 'sources', hash: hashOf(sources) as Sha256, sources });
+  }
+
   deliver(_: HostName, __: string, { seq, body }: Parameters<Uplink['deliver']>[2]): void {
     const report = body.report === 'resource' ? { ...body, change: this.#withDiff(body.change) } : body;
     this.#send({ type: 'report', seq, body: report });

@@ -49,6 +49,7 @@ export const commands: readonly Listed[] = [
       summary: 'run applies, patching, backups and more at set times',
       load: () => import('./commands/schedules.ts'),
     },
+    { name: 'windows', summary: 'manage maintenance windows and freezes', load: () => import('./commands/windows.ts') },
     {
       name: 'rollback',
       summary: 'restore hosts to their state before a run',

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { Answer, Ask } from './ask.ts';
 import { Declared } from './declared.ts';
+import { FormField } from './form-field.ts';
 import { HostName, JobName, UseName } from './ids.ts';
 import { JobDocument } from './job.ts';
 import { Json, JsonObject } from './json.ts';
@@ -43,6 +44,8 @@ const aboutRecipe = RoleContext.extend({ wish: RecipeWish });
 /** A request from the controller to the site evaluator, sent as a line of JSON on its stdin. */
 export const EvaluatorCall = z.discriminatedUnion('call', [
   z.strictObject({ call: z.literal('site') }),
+  /** Describes the parameters of a runbook or, with null, those of the site. */
+  z.strictObject({ call: z.literal('form'), runbook: UseName.nullable() }),
   /** Validates parameters, with their outputs resolved, against the role's schema and applies its defaults. */
   z.strictObject({ call: z.literal('params'), use: UseName, params: JsonObject }),
   /** Resolves a host's address in one of the site's networks, if the site's `use` requests it. */
@@ -86,6 +89,7 @@ const Judgement = z.strictObject({ holds: z.boolean(), why: z.string(), done: z.
 /** The result schema of each call. Calls are deterministic. */
 export const evaluatorAnswers = {
   site: SiteDocument,
+  form: z.array(FormField).max(1_000),
   params: JsonObject,
   addressIn: z.string(),
   observe: z.record(z.string(), Ask),

@@ -2,7 +2,21 @@ import type { Grant } from './api/grants.ts';
 import { matchesGlob } from './glob.ts';
 import { rotatedSecretOf } from './rotation.ts';
 
-const RUNBOOK_METHODS = /^(status|approvals\.ask|runbooks\.\w+|runs\.(events|logs|cancel))$/;
+const RUNBOOK_METHODS =
+  /^(status|web\.ticket|approvals\.(ask|list)|plans\.(show|moved)|runbooks\.\w+|runs\.(events|waits|logs|cancel))$/;
+
+const AUTHORIZED_AS: ReadonlyMap<string, string> = new Map([
+  ['site.deploy', 'runs.start'],
+  ['runs.summary', 'runs.events'],
+  ['hosts.discover', 'command.run'],
+  ['packages.refresh', 'command.run'],
+  ['vulnerabilities.summary', 'vulnerabilities.list'],
+  ['hosts.map', 'query'],
+  ['hosts.count', 'query'],
+]);
+
+/** Returns the method that a grant must allow. The web UI's methods need the grant of their command-line equivalent. */
+export const authorizedAs = (method: string): string => AUTHORIZED_AS.get(method) ?? method;
 
 /** Whether the grant's list of methods, if it has one, includes `method`. */
 export const listsMethod = ({ verbs, runbooks }: Grant, method: string): boolean =>
@@ -25,6 +39,11 @@ export const mayApprove = (grant: Grant): boolean =>
 
 export const coversSecret = ({ where, secrets }: Grant, name: string): boolean =>
   secrets?.some((pattern) => matchesGlob(pattern, rotatedSecretOf(name))) ?? where === undefined;
+
+export const coversRunbook = (
+  { runbooks }: Grant,
+  { site, name }: { readonly site: string; readonly name: string },
+): boolean => runbooks?.some((granted) => granted === name || granted === `${site}/${name}`) ?? true;
 
 /** Whether the grant covers all hosts, secrets and certificate names. */
 export const coversEverything = ({ where, secrets, certificates }: Grant): boolean =>

@@ -2,6 +2,7 @@ export { type Api, ApiError, api, type Input, type Output, type Verb } from './a
 export { Approval } from './api/approvals.ts';
 export type { ArtifactRow, ArtifactUse, UploadRow } from './api/artifacts.ts';
 export { ChangedHost, ChangeFilter, MadeChange } from './api/changes.ts';
+export type { DeployedVersion, RunbookRow } from './api/deployments.ts';
 export { Drift, SiteDrift } from './api/drift.ts';
 export { CertificateNote, CommandEvent, HostRow, LiveAnswer, UpgradeEvent } from './api/fleet.ts';
 export { Grant, Grants, type RunScope } from './api/grants.ts';
@@ -30,6 +31,8 @@ export type {
   PlanPage,
   SiteRow,
 } from './api/sites.ts';
+export type { HostGroup, HostHealth } from './api/summaries.ts';
+export type { Period } from './api/windows.ts';
 export { FollowedSite, FollowSettings, Rotation, Schedule, ScheduledTask } from './api/workflow.ts';
 export { Answer, Ask } from './ask.ts';
 export { BYTES_IN } from './byte-units.ts';
@@ -52,6 +55,7 @@ export {
   type SharedPart,
 } from './evaluation.ts';
 export { Facts } from './facts.ts';
+export type { FormField } from './form-field.ts';
 export { FromAgent, type FromAgentOf, Hello } from './from-agent.ts';
 export { GitOrigin } from './git-origin.ts';
 export { matchesGlob } from './glob.ts';

@@ -47,6 +47,9 @@ export interface InstanceView {
   readonly probe?: string;
   /** A warning from a probe that passed. */
   readonly warnedOf?: string;
+  /** Its soak in a rollout, and the result. */
+  readonly soak?: Pick<RunEventOf<'soaking'>, 'since' | 'forMs'>;
+  readonly verdict?: RunEventOf<'judged'>['verdict'];
 }
 
 /** The display state of a run, derived only from its events. */
@@ -64,6 +67,9 @@ export interface RunView {
    */
   readonly cancelledBy: readonly string[];
   readonly rollouts?: ReadonlyMap<UseName, RunEventOf<'rollout'>>;
+  readonly pausedBy?: string | undefined;
+  /** The uses whose manual gates have been opened. */
+  readonly promoted?: readonly UseName[];
   readonly startedAt?: number;
   readonly finishedAt?: number;
   readonly finished?: RunEventOf<'finished'>;
@@ -108,9 +114,12 @@ export function follow(run: RunView, { at, body }: StoredEvent): RunView {
       return { ...run, cancelledBy: [...run.cancelledBy, body.operator] };
     case 'rollout':
       return { ...run, rollouts: new Map(run.rollouts).set(body.use, body) };
-    case 'gave':
     case 'paused':
+      return { ...run, pausedBy: body.operator };
     case 'promoted':
+      if (body.overrideWindow !== undefined) return run;
+      return { ...run, pausedBy: undefined, promoted: [...(run.promoted ?? []), ...body.uses] };
+    case 'gave':
     case 'rollingBack':
       return run;
     default:
@@ -127,10 +136,15 @@ function changeOf(body: InstanceEvent, previous: InstanceView | undefined): Part
     case 'known':
     case 'passed':
     case 'sampled':
-    case 'judged':
       return {};
+    case 'judged':
+      return { verdict: body.verdict };
     case 'soaking':
-      return { doing: 'probing', probe: `soaking for ${durationText(body.forMs)}` };
+      return {
+        doing: 'probing',
+        probe: `soaking for ${durationText(body.forMs)}`,
+        soak: { since: body.since, forMs: body.forMs },
+      };
     case 'held':
       return { holds: body.holds };
     case 'begun':

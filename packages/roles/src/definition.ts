@@ -192,6 +192,7 @@ export interface ErasedDefinition {
   readonly cluster?: ClusterInput;
   readonly rollout?: RolloutInput;
   readonly storesData?: true;
+  readonly runbookParameters?: z.ZodObject | undefined;
   readonly repairsDrift?: true | 'immediately';
   readonly limitWarning?: string;
   readonly identity?: readonly string[];

@@ -75,6 +75,7 @@ export function defineRunbook<Parameters extends z.ZodObject = Empty, Params ext
     params: input.params ?? z.object({}),
     resources: () => [],
     recipes: { runbook },
+    runbookParameters: input.parameters,
   };
   return createRole({ definition, source }) as unknown as Role<z.input<Params>, never, never>;
 }

@@ -108,6 +108,7 @@ export interface BuiltSite {
   readonly document: SiteDocument;
   readonly definitions: ReadonlyMap<string, ErasedDefinition>;
   readonly findAddress: FindAddress;
+  readonly parameters?: z.ZodObject | undefined;
 }
 
 const definedParts = (definition: ErasedDefinition): RolePart[] =>
@@ -249,5 +250,5 @@ export function buildSite(site: Site, given: GivenParameters = {}): BuiltSite {
   for (const use of document.uses) checkHosts(use, document);
   validateNetworkNames(site.input, document.uses);
   const definitions = new Map([...collected.roles.values()].map(({ definition }) => [definition.name, definition]));
-  return { document, definitions, findAddress: networksOf(site.input, site.source) };
+  return { document, definitions, parameters: site.input.parameters, findAddress: networksOf(site.input, site.source) };
 }

@@ -8,8 +8,8 @@ import { NotFound, pages } from './pages.tsx';
 import { Header } from './shell/header.tsx';
 import { SignIn } from './shell/sign-in.tsx';
 
-/** The terminal's document has its own content security policy, so links to it must trigger a full page load. */
-const WITHOUT_TERMINAL = /^(?!\/terminal\b)/;
+/** The terminal and the manual are separate documents, so links to them must trigger a full page load. */
+const ROUTED = /^(?!\/(terminal|manual)\b)/;
 
 /**
  * Reads the ticket from the URL that `controller web` prints, and removes it immediately to keep it out of the history.
@@ -45,7 +45,7 @@ function SignedIn({ person }: { readonly person: Person }) {
   if (is === 'signed out') return <SignIn signedIn={() => location.reload()} />;
   return (
     <PersonContext.Provider value={person}>
-      <LocationProvider scope={WITHOUT_TERMINAL}>
+      <LocationProvider scope={ROUTED}>
         <Header person={person} />
         <Router>
           {pages.map(({ path, component }) => (

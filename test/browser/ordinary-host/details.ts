@@ -2,10 +2,15 @@ import type { Details } from '@rolecall/protocol';
 
 const MODULES = Array.from({ length: 80 }, (_, i) => `module_${i}`);
 
+const UPDATE = { name: 'openssl', installed: '3.0.13-1', candidate: '3.0.15-1', security: true };
+
 /** Returns the details that a typical virtual machine reports in addition to its facts (about 4 KB). */
 export const detailsOf = (index: number): Details => ({
   reboot: { required: index % 10 === 0, packages: [], kernel: null },
-  updates: { lists: '2026-12-01', count: 0, security: 0, packages: [] },
+  updates: {
+    lists: '2026-12-01',
+    ...(index % 7 === 1 ? { count: 1, security: 1, packages: [UPDATE] } : { count: 0, security: 0, packages: [] }),
+  },
   ports: [22, 443, 9100].map((port) => ({
     transport: 'tcp',
     address: '0.0.0.0',
@@ -23,4 +28,5 @@ export const detailsOf = (index: number): Details => ({
   })),
   modules: MODULES,
   containers: [],
+  certificates: [],
 });

@@ -1,8 +1,8 @@
 import { join } from 'node:path';
+import { collect } from '@rolecall/controller/discovery';
 import { foldNames } from '@rolecall/protocol/fold-names';
 import type { Context } from '../context.ts';
 import type { Define } from '../define.ts';
-import { collect } from '../discover/collect.ts';
 import { generateSite } from '../discover/generate.ts';
 import { groupFindings, groupText, isUnexplained } from '../discover/group.ts';
 import { newSiteName, writeSite } from '../discover/write-site.ts';
@@ -40,7 +40,12 @@ async function discover(context: Context, where: string, options: Options): Prom
     options.write === undefined
       ? undefined
       : { directory: options.write, name: await newSiteName(client, options.write) };
-  const collected = await collect(client, where, options.timeout ?? 120_000, target !== undefined);
+  const collected = await collect(
+    (input) => client.stream('command.run', input),
+    where,
+    options.timeout ?? 120_000,
+    target !== undefined,
+  );
   const { hosts, gaps } = collected;
   const findings = groupFindings(collected);
   const open = findings.filter(isUnexplained);

@@ -1,6 +1,7 @@
 import type { PatchOptions } from '@rolecall/protocol';
 import { foldNames } from '@rolecall/protocol/fold-names';
 import { NO_BUNDLE, partsOfInstance } from '@rolecall/protocol/id-parts';
+import { withUnfinishedPackages } from '@rolecall/protocol/unfinished-packages';
 import { Option } from 'commander';
 import type { Client } from '../client/client.ts';
 import type { Context } from '../context.ts';
@@ -14,7 +15,6 @@ import { confirmAndApply } from '../runs/confirm-and-apply.ts';
 import { planRun } from '../runs/plan-run.ts';
 import { refreshLists } from '../runs/refresh-lists.ts';
 import { withStaleLists } from '../runs/stale-lists.ts';
-import { withUnfinishedPackages } from '../runs/unfinished-packages.ts';
 import { verifyFixed } from '../vulnerabilities/report.ts';
 
 interface Options extends ApplyOptions, RolloutFlags {

@@ -1,8 +1,8 @@
 import { isUtf8 } from 'node:buffer';
+import type { Collected } from '@rolecall/controller/discovery';
 import { type Discovered, DiscoveredResource } from '@rolecall/protocol/discovery';
 import { secretsIn } from '@rolecall/protocol/secret-marker';
 import { type BundledRole, bundledRoleFor } from './bundled-roles.ts';
-import type { Collected } from './collect.ts';
 import { type Declaration, listSource, quote, roleSource } from './role-source.ts';
 import { isPrivateFile, looksSecret } from './secrets.ts';
 import { withSpecificKind } from './specific-kinds.ts';

@@ -1,7 +1,7 @@
+import type { Collected } from '@rolecall/controller/discovery';
 import type { Discovered } from '@rolecall/protocol/discovery';
 import { foldNames } from '@rolecall/protocol/fold-names';
 import { printable } from '../views/printable.ts';
-import type { Collected } from './collect.ts';
 import { isPrivateFile, looksSecret } from './secrets.ts';
 
 interface Variant extends Pick<Discovered, 'detail' | 'accepted' | 'source' | 'diff'> {

@@ -1,7 +1,7 @@
 import type { Fault } from '@rolecall/protocol';
+import { failInstances } from '@rolecall/protocol/fail-instances';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import type { RunView } from '@rolecall/protocol/run-view';
-import { failInstances } from './fail-instances.ts';
 
 const STALE_LISTS: Fault = {
   code: 'package_lists',

@@ -1,7 +1,7 @@
 import { NOT_CONFIGURED, NOT_INSTALLED } from '@rolecall/protocol/package-transaction';
 import { emptyRun, type InstanceView, type RunView } from '@rolecall/protocol/run-view';
+import { withUnfinishedPackages } from '@rolecall/protocol/unfinished-packages';
 import { exitCodeOf } from '../exit.ts';
-import { withUnfinishedPackages } from './unfinished-packages.ts';
 
 function patched(warning: string, wasUpgraded: boolean): RunView {
   const updates = { kind: 'packageUpdates', key: 'all' };

@@ -2,6 +2,7 @@ import { basename, dirname, join, relative, resolve } from 'node:path';
 import type { Finding } from '@rolecall/protocol';
 import type { GivenParameters } from '@rolecall/roles/evaluator';
 import type { BuildFailure, Message, Plugin } from 'esbuild';
+import type { Archive } from './archive.ts';
 import { confineImports } from './confine.ts';
 import { readsEnvironment } from './empty-environment.ts';
 import { encodeArchive } from './encode-archive.ts';
@@ -9,6 +10,7 @@ import { BUNDLED_PACKAGES, ownFolder } from './installation.ts';
 import { archivedLibrary, LIBRARY, type Library, ownLibrary } from './library.ts';
 import { type Found, type LocalFile, localFiles } from './local-files.ts';
 import { octalModes } from './octal-modes.ts';
+import { PARAMETERS_FILE, withParameters } from './parameters.ts';
 import { bundleProvider } from './provider.ts';
 import { limitImports, SiteSize } from './size-limits.ts';
 
@@ -55,18 +57,25 @@ export async function buildSite(path: string, from: string, given: GivenParamete
       tsconfigRaw: '{}',
       logLevel: 'silent',
       legalComments: 'none',
-      plugins: [fromOwnInstallation(library), limitImports(found.size), octalModes, localFiles(found, providerAt)],
+      plugins: [
+        externalParameters,
+        fromOwnInstallation(library),
+        limitImports(found.size),
+        octalModes,
+        localFiles(found, providerAt),
+      ],
     });
     const output = (end: string) => result.outputFiles.find((file) => file.path.endsWith(end))?.text ?? '';
     const modules = Object.keys(result.metafile.inputs).map((input) => resolve(from, input));
-    const archive = encodeArchive({
+    const code: Archive = {
       schema: 'rolecall/bundle/1',
       entry: ENTRY,
       files: { ...archivedLibrary(library), ...archived(output(ENTRY), [...found.files.values()]) },
       map: output(`${ENTRY}.map`),
       site: relative(from, path),
       keeps: hasFirstEvaluator(modules) ? undefined : true,
-    });
+    };
+    const archive = encodeArchive(withParameters(code, given ?? {}));
 
     const referenced = [...found.files.values()].flatMap((file) => [file.path, ...file.inputs]);
     const written = modules.filter((module) => basename(module) !== VIRTUAL_ENTRY);
@@ -87,12 +96,19 @@ function hasFirstEvaluator(modules: readonly string[]): boolean {
 /** The first import disables the clock and randomness before any site code runs. */
 const entryModule = (path: string, given: GivenParameters | null): string => `import '@rolecall/roles/sealed';
 import { serve } from '@rolecall/roles/evaluator';
+import parameters from 'rolecall:parameters';
 import site from ${JSON.stringify(`./${basename(path)}`)};
 if (typeof site?.input?.use !== 'function') {
   throw new TypeError('the default export is not a site: use \`export default defineSite({ … })\`');
 }
-serve(${given === null ? WITHOUT_USES : 'site'}, ${JSON.stringify(given ?? {})});
+serve(${given === null ? WITHOUT_USES : 'site'}, parameters);
 `;
+
+const externalParameters: Plugin = {
+  name: 'external-parameters',
+  setup: (build) =>
+    build.onResolve({ filter: /^rolecall:parameters$/ }, () => ({ path: `./${PARAMETERS_FILE}`, external: true })),
+};
 
 const WITHOUT_USES = '{ ...site, input: { ...site.input, parameters: undefined, use: () => undefined } }';
 

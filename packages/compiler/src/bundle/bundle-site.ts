@@ -41,7 +41,7 @@ export async function bundleSite(
   const path = resolve(site);
   const from = process.cwd();
   if (!existsSync(path) || !statSync(path).isFile()) return refuse(`${site}: no such file`);
-  const cache = new ContentCache<CachedBundle>(['bundle', '4', path, from, canonical(given)]);
+  const cache = new ContentCache<CachedBundle>(['bundle', '5', path, from, canonical(given)]);
   const cached = cache.find(looks);
   if (cached !== undefined && existsSync(bundlePath(cached.hash))) return bundled(cached);
   const started = Date.now();

@@ -4,18 +4,18 @@ import type { Handlers } from '../contract/handler.ts';
 import { createdOf } from '../store/runs.ts';
 import type { Parts } from './parts.ts';
 import type { Plans } from './sites/plans.ts';
-import { Sites } from './sites/site-page.ts';
+import type { Sites } from './sites/site-page.ts';
 
 /** Intents that can be planned again unchanged. A recipe has to be restarted with its own command. */
 const REPEATABLE_INTENTS: ReadonlySet<string> = new Set(['converge', 'destroy', 'undo']);
 
 /** API methods for sites and their plans. */
 export function siteHandlers(
-  { database, hub }: Pick<Parts, 'database' | 'hub'>,
+  database: Parts['database'],
+  sites: Sites,
   plans: Plans,
   start: Handlers<'runs.start'>['runs.start'],
 ): Handlers<'sites.list' | 'sites.show' | 'plans.show' | 'plans.moved' | 'plans.again'> {
-  const sites = new Sites(database, hub);
   const defaults = { plan: null, expects: null, simulate: false } as const;
   return {
     'sites.list': () => sites.list(),
@@ -30,7 +30,9 @@ export function siteHandlers(
         });
       }
       const { intent, bundle, limit, resumes, skips, allowDowntime, restarts, tags, skipTags, parameters } = created;
-      const { rollout, overrideWindow, git } = created;
+      const { rollout, git } = created;
+      // The reason for overriding a freeze held for that apply only.
+      const overrideWindow = created.mode === 'plan' ? created.overrideWindow : undefined;
       const runOptions = { skips, allowDowntime, restarts, tags, skipTags, parameters, rollout, overrideWindow };
       // The bundle is still the original operator's code, so their scopes continue to apply.
       const scopes = allScopes(created.scopes, caller.scopes);

@@ -8,12 +8,14 @@ import { authorityHandlers } from '../api/authority-handlers.ts';
 import { changeHandlers } from '../api/change-handlers.ts';
 import { clusterHandlers } from '../api/cluster-handlers.ts';
 import { controllerHandlers } from '../api/controller-handlers.ts';
+import { dashboardHandlers } from '../api/dashboard-handlers.ts';
 import { dataHandlers } from '../api/data-handlers.ts';
 import { driftHandlers } from '../api/drift-handlers.ts';
 import { enrollHandlers } from '../api/enroll-handlers.ts';
 import { fleetHandlers } from '../api/fleet-handlers.ts';
 import { historyHandlers } from '../api/history-handlers.ts';
 import { hostHandlers } from '../api/host-handlers.ts';
+import { inspectionHandlers } from '../api/inspection-handlers.ts';
 import { liveHandlers } from '../api/live-handlers.ts';
 import { offlineHandlers } from '../api/offline-handlers.ts';
 import { overviewHandlers } from '../api/overview-handlers.ts';
@@ -25,9 +27,11 @@ import { sessionHandlers } from '../api/session-handlers.ts';
 import { shellHandlers } from '../api/shell-handlers.ts';
 import { siteHandlers } from '../api/site-handlers.ts';
 import { Plans } from '../api/sites/plans.ts';
+import { Sites } from '../api/sites/site-page.ts';
 import { tokenHandlers } from '../api/token-handlers.ts';
 import { vulnerabilityHandlers } from '../api/vulnerability-handlers.ts';
 import { webHandlers } from '../api/web-handlers.ts';
+import { windowHandlers } from '../api/window-handlers.ts';
 import { Maintenance } from '../content/maintenance/maintenance.ts';
 import { classifyHosts } from '../query/select.ts';
 import { watchHosts } from '../run/automatic/watch.ts';
@@ -57,23 +61,28 @@ export async function openServices(
   opened.defer(() => hub.close().then(() => runs.close()));
   const commands = new AdHocCommands(parts);
   const plans = new Plans(database, hub);
+  const sites = new Sites(database, hub);
   const shells = await Shells.open(parts);
   opened.defer(() => shells.close());
   const maintenance = new Maintenance(parts);
   opened.defer(() => maintenance.close());
   const runMethods = {
     ...runs.handlers,
-    ...siteHandlers(parts, plans, runs.handlers['runs.start']),
+    ...siteHandlers(database, sites, plans, runs.handlers['runs.start']),
     ...approvalHandlers(parts, plans, runs.handlers['runs.start']),
   };
   const workflows = openWorkflows(parts, runs, { ...options, integrations, ci });
   const hostWatch = watchHosts({ ...runs, verbs: runs.handlers }, workflows.notify);
   opened.defer(hostWatch.stop);
+  const fleetMethods = fleetHandlers(parts, commands, new AgentUpgrades(parts, commands));
   const handlers = {
     ...runMethods,
     ...hostWatch.handlers,
     ...workflows.handlers,
-    ...fleetHandlers(parts, commands, new AgentUpgrades(parts, commands)),
+    ...fleetMethods,
+    ...inspectionHandlers(fleetMethods['command.run']),
+    ...dashboardHandlers(parts, sites),
+    ...windowHandlers(database),
     ...hostHandlers(parts),
     ...vulnerabilityHandlers(parts),
     ...historyHandlers(parts),

@@ -1,4 +1,4 @@
-import type { FollowedSite, Rotation, RunId, Schedule } from '@rolecall/protocol';
+import type { FollowedSite, Period, Rotation, RunId, Schedule } from '@rolecall/protocol';
 import { commit, type StoreWrite } from './commit.ts';
 import type { Database } from './database.ts';
 import { countChanges } from './sql.ts';
@@ -93,6 +93,7 @@ export class Records<T extends { readonly name: string }> {
 
 export const followedSites = new Records<FollowedSite>('followed-site');
 export const schedules = new Records<Schedule>('schedule');
+export const periods = new Records<Period>('period');
 export const rotations = new Records<Rotation>('rotation');
 /** Rotations that wait for their turn. */
 export const rotationRequests = new Records<Rotation>('rotation-request');

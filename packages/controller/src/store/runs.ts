@@ -21,11 +21,13 @@ const NEWEST_FIRST = sql`started DESC, id DESC`;
 export async function listRuns(
   reader: Reader,
   limit: number,
-  { before, site, mode, operator, outcome }: RunFilter = {},
+  { before, since, until, site, mode, operator, outcome }: RunFilter = {},
 ): Promise<readonly RunRow[]> {
   let select = selectRuns(reader).where(matchesGiven({ site, mode, operator }));
   if (before !== undefined)
     select = select.where(sql<SqlBool>`(started, id) < (SELECT started, id FROM run WHERE id = ${before})`);
+  if (since !== undefined) select = select.where('started', '>=', since);
+  if (until !== undefined) select = select.where('started', '<', until);
   if (outcome !== undefined) select = select.where(sql`coalesce(outcome, 'running')`, '=', outcome);
   return (await select.orderBy(NEWEST_FIRST).limit(limit).execute()).map((row) => ({ ...row }));
 }

@@ -6,6 +6,7 @@ import { changeRoutes } from './changes.ts';
 import { clusterRoutes } from './cluster.ts';
 import { controllerRoutes } from './controller.ts';
 import { dataRoutes } from './data.ts';
+import { deploymentRoutes } from './deployments.ts';
 import { driftRoutes } from './drift.ts';
 import { fleetRoutes } from './fleet.ts';
 import { historyRoutes } from './history.ts';
@@ -19,9 +20,11 @@ import { runRoutes } from './runs.ts';
 import { sessionRoutes } from './sessions.ts';
 import { shellRoutes } from './shell.ts';
 import { siteRoutes } from './sites.ts';
+import { summaryRoutes } from './summaries.ts';
 import { tokenRoutes } from './tokens.ts';
 import { vulnerabilityRoutes } from './vulnerabilities.ts';
 import { webRoutes } from './web.ts';
+import { windowRoutes } from './windows.ts';
 import { workflowRoutes } from './workflow.ts';
 
 /** The complete operator API. The server serves only these methods. */
@@ -49,6 +52,9 @@ export const api = {
   ...webRoutes,
   ...shellRoutes,
   ...workflowRoutes,
+  ...deploymentRoutes,
+  ...summaryRoutes,
+  ...windowRoutes,
 } as const;
 export type Api = typeof api;
 export type Verb = keyof Api;

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { Discovery } from '../discovery.ts';
 import { HostName, InstanceId, RunId } from '../ids.ts';
 import { Json } from '../json.ts';
 import { Fault, Outcome } from '../outcome.ts';
@@ -127,6 +128,14 @@ export const hostRoutes = {
     z.strictObject({ host: HostName }),
     z.strictObject({ packages: PackageList.nullable() }),
   ),
+  /** Fetches the package lists, and returns the connected hosts on which that failed. */
+  'packages.refresh': answers(
+    'operate',
+    z.strictObject({ where: Expression }),
+    z.strictObject({ failed: z.array(z.strictObject({ host: HostName, reason: z.string() })) }),
+  ),
+  /** Scans a host for everything that neither its distribution nor a site accounts for. */
+  'hosts.discover': answers('operate', z.strictObject({ host: HostName }), Discovery),
   /** Lists the paths that expressions can use, including the labels in use. */
   'facts.paths': answers('view', z.strictObject({}), z.strictObject({ paths: z.array(z.string()) })),
 } as const;

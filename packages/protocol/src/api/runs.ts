@@ -165,6 +165,9 @@ export const runRoutes = {
       limit: z.int().min(1).max(1_000),
       /** Returns only runs that started before this one. */
       before: RunId.optional(),
+      /** Limits the start time, in milliseconds since the epoch. `until` is exclusive. */
+      since: z.int().min(0).optional(),
+      until: z.int().min(0).optional(),
       site: z.string().max(256).optional(),
       mode: RunMode.optional(),
       operator: z.string().max(256).optional(),
@@ -182,7 +185,12 @@ export const runRoutes = {
    */
   'runs.promote': answers(
     'operate',
-    z.strictObject({ run: RunId, overrideWindow: OverrideReason.optional() }),
+    z.strictObject({
+      run: RunId,
+      overrideWindow: OverrideReason.optional(),
+      /** The gates that the operator saw, or an empty list for a pause. The call fails if the run has moved on. */
+      expects: z.array(UseName).max(1_000).optional(),
+    }),
     z.strictObject({ uses: z.array(UseName), paused: z.literal(true).optional() }),
   ),
   /**

@@ -8,6 +8,7 @@ import {
 import type { z } from 'zod';
 import { type Declared, isDeclared } from '../declared.ts';
 import { RoleError } from '../error.ts';
+import { formFields } from '../form-fields.ts';
 import { inheritDirectoryOwners } from '../inherit-owner.ts';
 import { type Located, locate } from '../networks.ts';
 import { Groups } from '../parallel.ts';
@@ -99,6 +100,8 @@ type Handlers = { readonly [C in EvaluatorCall['call']]: (site: BuiltSite, call:
 
 const handlers: Handlers = {
   site: (site) => site.document,
+  form: (site, { runbook }) =>
+    formFields(runbook === null ? site.parameters : definitionOf(site, runbook).runbookParameters),
   params,
   addressIn: (site, { member, network }) => site.findAddress(member as Located, network),
   observe,

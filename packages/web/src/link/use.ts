@@ -20,21 +20,22 @@ export function useLink(): LinkState {
 
 /**
  * Calls a read-only API method. Refetches when the input changes, after a reconnect, and every `everyMs` while the tab
- * is visible.
+ * is visible. Without an input, it makes no call.
  */
-export function useApiQuery<V extends Verb>(verb: V, input: Input<V>, everyMs?: number): Answer<Output<V>> {
+export function useApiQuery<V extends Verb>(verb: V, input: Input<V> | undefined, everyMs?: number): Answer<Output<V>> {
   const [answer, setAnswer] = useState<Omit<Answer<Output<V>>, 'again'>>({});
   const [refreshCount, setRefreshCount] = useState(0);
   const { is } = useLink();
   const key = JSON.stringify([verb, input]);
   const currentKey = useRef(key);
-  if (currentKey.current !== key) {
+  const isNew = currentKey.current !== key;
+  if (isNew) {
     // Discard the result of the previous query.
     currentKey.current = key;
     setAnswer({});
   }
   useEffect(() => {
-    if (is !== 'live') return;
+    if (is !== 'live' || input === undefined) return;
     const abort = new AbortController();
     let timer: ReturnType<typeof setTimeout> | undefined;
     const fetchData = async (): Promise<void> => {
@@ -57,7 +58,7 @@ export function useApiQuery<V extends Verb>(verb: V, input: Input<V>, everyMs?: 
       clearTimeout(timer);
     };
   }, [key, everyMs, is === 'live', refreshCount]);
-  return { ...answer, again: useCallback(() => setRefreshCount((before) => before + 1), []) };
+  return { ...(isNew ? {} : answer), again: useCallback(() => setRefreshCount((before) => before + 1), []) };
 }
 
 /** State of a stream: the accumulated value, and whether it has ended. */

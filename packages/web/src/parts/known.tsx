@@ -14,7 +14,13 @@ export function Known<T>({
   return (
     <>
       {fault && <ErrorBox fault={fault} />}
-      {data === undefined ? fault === undefined && <p class="quiet">Loading…</p> : children(data)}
+      {data === undefined
+        ? fault === undefined && (
+            <p class="quiet" aria-busy="true">
+              Loading…
+            </p>
+          )
+        : children(data)}
     </>
   );
 }

@@ -2,6 +2,7 @@ import type { Fault } from '@rolecall/protocol';
 import { useEffect, useState } from 'preact/hooks';
 import { fetchIdentityProvider, type Person, signIn, takeSignInError } from '../link/session.ts';
 import { ErrorBox } from '../parts/error-box.tsx';
+import { Brand } from './brand.tsx';
 
 /** Sign-in form for a token or the identity provider. `controller web` bypasses it by opening a signed-in browser. */
 export function SignIn({ signedIn }: { readonly signedIn: (person: Person) => void }) {
@@ -24,9 +25,11 @@ export function SignIn({ signedIn }: { readonly signedIn: (person: Person) => vo
   };
   return (
     <main class="sign-in">
-      <h1>Rolecall</h1>
+      <h1>
+        <Brand />
+      </h1>
       {provider && (
-        <a class="button" href={`/sign-in/begin?to=${encodeURIComponent(location.pathname + location.search)}`}>
+        <a class="button primary" href={`/sign-in/begin?to=${encodeURIComponent(location.pathname + location.search)}`}>
           Sign in with {provider}
         </a>
       )}

@@ -119,6 +119,11 @@ type Filter<V extends Verb> = (output: Output<V>, mayRead: MayRead, input: { rea
 /** For each method whose output can quote files, a filter that withholds their contents. Streams are filtered item by item. */
 export const CONTENT_FILTERS: { readonly [V in Verb]?: Filter<V> } = {
   'runs.events': (stored, mayRead) => ({ ...stored, body: inEvent(stored.body, mayRead) }),
+  'runs.summary': (summary, mayRead) => ({
+    ...summary,
+    events: summary.events.map((stored) => ({ ...stored, body: inEvent(stored.body, mayRead) })),
+    results: summary.results.map(inFaultOf),
+  }),
   'plans.show': (page, mayRead) => ({
     ...page,
     changes: page.changes.map((planned) =>

@@ -1,5 +1,5 @@
 import type { Grant, Output, Verb } from '@rolecall/protocol';
-import { coversSecret } from '@rolecall/protocol/grant-rights';
+import { coversRunbook, coversSecret } from '@rolecall/protocol/grant-rights';
 import type { Rights } from '../../auth/operators/rights.ts';
 import { CONTENT_FILTERS } from './file-contents.ts';
 
@@ -25,6 +25,9 @@ function filterFor({ method, input, grants, rights }: Call): Filter | undefined 
   if (method === 'secrets.list') {
     return (rows: Output<'secrets.list'>) =>
       rows.filter(({ name }) => grants.some((grant) => coversSecret(grant, name)));
+  }
+  if (method === 'runbooks.list') {
+    return (rows: Output<'runbooks.list'>) => rows.filter((row) => grants.some((grant) => coversRunbook(grant, row)));
   }
   const filter = CONTENT_FILTERS[method];
   // The output is already limited to the hosts of these grants.

@@ -31,7 +31,7 @@ export async function grantsForRunbook(
   grants: readonly Grant[],
 ): Promise<readonly Grant[]> {
   const general = grants.filter(({ runbooks }) => runbooks === undefined);
-  if (method === 'status') return grants;
+  if (['status', 'web.ticket', 'runbooks.list'].includes(method)) return grants;
   const accepted = await runbookNames(database, input as Subject);
   const naming = grants.filter(({ runbooks }) => runbooks?.some((name) => accepted.includes(name)));
   if (naming.length > 0) return naming;

@@ -17,11 +17,14 @@ import type { Database } from '../../store/database.ts';
 import { locksHeldByOthers } from '../../store/locks.ts';
 import { readOutput, type StoredChunk } from '../../store/output.ts';
 import { findRun, listRuns, openRuns } from '../../store/runs.ts';
+import { deployHandlers } from './deploy-handlers.ts';
 import { identityHandlers } from './identity-handlers.ts';
 import { jobHandlers } from './job-handlers.ts';
+import { listRunbooks } from './list-runbooks.ts';
 import { rolloutHandlers } from './rollout-handlers.ts';
 import { runbookHandlers } from './runbook-handlers.ts';
 import { siteHandlers } from './site-handlers.ts';
+import { summaryHandlers } from './summary-handlers.ts';
 import { waitsIn } from './waits.ts';
 
 /** API handlers for sites and runs. */
@@ -38,6 +41,9 @@ export function runHandlers(services: Services, runs: Runs): Handlers<RunVerb> {
     ...identityHandlers(services),
     ...rolloutHandlers(services, runs),
     ...runbookHandlers(services, runs, start),
+    ...deployHandlers(runs.planning, start),
+    ...summaryHandlers(database),
+    'runbooks.list': (_, { reach }) => listRunbooks(runs.planning, reach),
     'runs.start': start,
     'runs.events': async function* ({ run, after, follow }, { signal }) {
       // A finished run can be streamed straight from the store, without rebuilding its state.
@@ -135,6 +141,7 @@ async function why({ database, hub }: Services, runs: Runs, instance: InstanceId
     isAway: (host) => !hub.isLinked(host),
     isGivenUp: () => false,
     now: runs.environmentOf(run)?.now ?? Date.now(),
+    calendars: runs.environmentOf(run)?.calendars ?? [],
     held: await locksHeldByOthers(database, run),
   });
   const placed = index.placed(found);

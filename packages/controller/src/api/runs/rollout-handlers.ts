@@ -28,7 +28,7 @@ export function rolloutHandlers({ database, audit }: Services, runs: Runs): Hand
       await log.append({ event: 'paused', operator });
       return {};
     },
-    'runs.promote': async ({ run, overrideWindow }, { operator, needsApproval }) => {
+    'runs.promote': async ({ run, overrideWindow, expects }, { operator, needsApproval }) => {
       const log = await openApply(run);
       if (overrideWindow !== undefined) {
         // The approver saw a plan that respects the calendar.
@@ -48,6 +48,8 @@ export function rolloutHandlers({ database, audit }: Services, runs: Runs): Hand
           hint: 'to see what it is waiting for, run: controller why INSTANCE',
         });
       }
+      if (expects !== undefined && `${expects.toSorted()}` !== `${uses.toSorted()}`)
+        throw new ControllerError('moved', `Run ${run} is now waiting for something else. Review it again.`);
       await audit.record({ operator, verb: 'runs.promote', subject: run });
       await log.append({ event: 'promoted', operator, uses });
       return { uses };

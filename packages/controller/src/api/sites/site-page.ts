@@ -8,13 +8,14 @@ import type {
   SiteRow,
   UseName,
 } from '@rolecall/protocol';
+import { HostHealth } from '@rolecall/protocol/api/summaries';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import type { Hub } from '../../contract/hub.ts';
 import { siteDrift } from '../../run/drift/drift.ts';
 import { checkedSites } from '../../run/drift/targets.ts';
 import { appliedEdges } from '../../store/applied.ts';
-import { countMismatches } from '../../store/applied-state.ts';
+import { countMismatches, sitesOnHosts } from '../../store/applied-state.ts';
 import type { Database } from '../../store/database.ts';
 import { endedRuns, failedInstancesOfRun, latestOfSites, listRuns, siteRunsCacheKey } from '../../store/runs.ts';
 import { summariseHosts } from './host-summary.ts';
@@ -76,6 +77,23 @@ export class Sites {
       unknown: unknownIn(known.drift).slice(0, MAX_GROUPS),
       runs: [...(await listRuns(this.#database, MAX_RUNS, { site }))],
     };
+  }
+
+  /** Returns the worst state among each host's instances, whether or not the host is connected. */
+  async healthOfHosts(): Promise<ReadonlyMap<HostName, HostHealth>> {
+    const health = new Map<HostName, HostHealth>();
+    const rank = (state: HostHealth = 'unmanaged'): number => HostHealth.options.indexOf(state);
+    const mark = (host: HostName, state: HostHealth): void => {
+      if (rank(state) < rank(health.get(host))) health.set(host, state);
+    };
+    for (const site of await sitesOnHosts(this.#database)) {
+      const { uses, drift, broken } = await this.#summaryOf(site);
+      for (const [use, { hosts }] of uses)
+        for (const host of hosts) mark(host, broken.has(`${use}@${host}`) ? 'failed' : 'ok');
+      for (const { host } of drift?.unknown ?? []) mark(host, 'unknown');
+      for (const { host } of drift?.drifted ?? []) mark(host, 'drifted');
+    }
+    return health;
   }
 
   async #summaryOf(site: string): Promise<RunSummary> {

@@ -1,6 +1,6 @@
 import type { Access, Grant } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
-import { coversEverything, listsMethod, readsFiles } from '@rolecall/protocol/grant-rights';
+import { authorizedAs, coversEverything, listsMethod, readsFiles } from '@rolecall/protocol/grant-rights';
 import { grantsText } from '@rolecall/protocol/grant-text';
 import { actionOf } from './actions.ts';
 
@@ -21,7 +21,7 @@ const DELEGATING = ['git.follow', 'schedules.set', 'rotations.start', 'rotations
 /** Methods that run code on hosts, or hand out rights, without a plan to approve. */
 const UNPLANNED: ReadonlySet<string> = new Set([
   ...['command.run', 'shell.open', 'shell.type', 'hosts.upgrade', 'hosts.remove', 'packs.admit', 'offline.take'],
-  ...['hosts.label', 'enroll.create', 'tokens.create', 'tokens.update'],
+  ...['hosts.label', 'enroll.create', 'tokens.create', 'tokens.update', 'windows.set', 'windows.remove'],
   ...DELEGATING,
 ]);
 
@@ -61,12 +61,12 @@ export function grantsFor(
   const sufficient = grants.filter(
     (grant) => includes(grant.access, required) || (APPROVING.has(verb) && grant.approve),
   );
-  const found = sufficient.filter((grant) => allowsMethod(grant, verb));
+  const found = sufficient.filter((grant) => allowsMethod(grant, authorizedAs(verb)));
   if (found.length > 0) return found;
   if (APPROVING.has(verb)) throw mayNotApprove(name);
   if (sufficient.length === 0)
     throw new ControllerError('not_allowed', `${name} has ${access} access, but ${what} requires ${required}`);
-  throw new ControllerError('not_allowed', `${name} is not allowed to call ${verb}`, {
+  throw new ControllerError('not_allowed', `${name} is not allowed to call ${authorizedAs(verb)}`, {
     hint: `permissions of ${name}: ${grantsText(grants)}`,
   });
 }

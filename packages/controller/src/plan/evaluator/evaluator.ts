@@ -212,6 +212,7 @@ const isSameText = (a: Reply, other: Reply): boolean => a.is === 'line' && other
 /** Describes a call for an error message. */
 function describeCall(call: EvaluatorCall): string {
   if (call.call === 'site') return 'reading the site';
+  if (call.call === 'form') return `describing the parameters of ${call.runbook ?? 'the site'}`;
   if (call.call === 'addressIn') return `looking up the address of ${call.member.name} in ${call.network}`;
   const host = 'host' in call ? ` for ${call.host}` : '';
   return `\`${call.call}\` of ${call.use}${host}`;

@@ -4,6 +4,7 @@ import type { Answer, Ask, Grant, Input } from '@rolecall/protocol';
 import { runHandlers } from '../../api/runs/handlers.ts';
 import { siteHandlers } from '../../api/site-handlers.ts';
 import { Plans } from '../../api/sites/plans.ts';
+import { Sites } from '../../api/sites/site-page.ts';
 import { reachOf } from '../../auth/operators/reach.ts';
 import { scopesFor } from '../../auth/operators/rights.ts';
 import { createdOf } from '../../store/runs.ts';
@@ -91,7 +92,8 @@ describe('an operator who needs approval on some hosts', () => {
     const plan = await versions.plan(await site(1), developer());
     const queried = watchQueries('"version-1"');
     const handlers = siteHandlers(
-      { database, hub: services.hub as never },
+      database,
+      new Sites(database, services.hub),
       new Plans(database, services.hub),
       runHandlers(services, runs)['runs.start'],
     );

@@ -10,6 +10,8 @@ import { appliedState } from '../../store/applied-state.ts';
 import type { Database } from '../../store/database.ts';
 import { createdOf, eventsOf } from '../../store/runs.ts';
 import { whyClosed } from '../rollout/calendar.ts';
+import { storedCalendars } from '../rollout/stored-calendars.ts';
+import { readState } from '../state/plan-run.ts';
 
 export interface RepairDeps {
   readonly database: Database;
@@ -84,9 +86,11 @@ async function reapply(
 
 /** Returns why a plan's maintenance window is closed, or undefined if it is open. */
 export async function whyPlanMustWait(database: Database, plan: RunId): Promise<string | undefined> {
-  const calendars = (await eventsOf(database, plan)).flatMap(({ body }) =>
-    body.event === 'rollout' ? body.calendars : [],
-  );
+  const run = await readState(database, plan);
+  const calendars = [
+    ...(await storedCalendars(database, run)),
+    ...[...run.rollouts.values()].flatMap((rollout) => rollout.calendars),
+  ];
   return calendars.flatMap((calendar) => whyClosed(calendar, Date.now()) ?? [])[0];
 }
 

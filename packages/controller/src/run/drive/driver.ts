@@ -9,6 +9,7 @@ import type { HeldLock } from '../../store/locks.ts';
 import { locksHeldByOthers, openHolders, releaseLocks } from '../../store/locks.ts';
 import { clusterOf } from '../prepare/cluster-of.ts';
 import { stopOf } from '../rollout/progress.ts';
+import { storedCalendars } from '../rollout/stored-calendars.ts';
 import type { Environment } from '../schedule/environment.ts';
 import { environmentOf } from '../schedule/environment.ts';
 import { holdersIn } from '../schedule/locks.ts';
@@ -60,6 +61,7 @@ export class RunDriver {
   readonly #instances: Map<InstanceId, PreparedInstance>;
   /** The locks of other runs, as of the last round. Taking a lock checks them again. */
   #otherLocks: readonly HeldLock[] = [];
+  #calendars: Environment['calendars'];
 
   constructor(options: DriverOptions) {
     this.#options = options;
@@ -128,6 +130,7 @@ export class RunDriver {
     const ended = holders.filter((holder) => !holding.has(holder));
     if (ended.length > 0) await commit(database, releaseLocks(log.run, ended));
     this.#otherLocks = await locksHeldByOthers(database, log.run);
+    this.#calendars = await storedCalendars(database, log.state);
     const environment = this.environment();
     const moves = nextMoves(log.state, environment);
     await makeMoves(moves, this.#stop.signal, (move) =>
@@ -146,11 +149,8 @@ export class RunDriver {
   environment(): Environment {
     const { log, awaySince, pace } = this.#options;
     const healthOf = this.#health.snapshot(offlineTimeoutOf(log.state, awaySince, pace.patience));
-    return {
-      ...environmentOf(this.#otherLocks, log.state, awaySince, pace.patience),
-      healthOf,
-      now: this.#now(),
-    };
+    const environment = environmentOf(this.#otherLocks, log.state, awaySince, pace.patience);
+    return { ...environment, healthOf, now: this.#now(), calendars: this.#calendars ?? [] };
   }
 
   async #finish(): Promise<void> {

@@ -15,10 +15,11 @@ import { labelsFor } from '../../plan/members.ts';
 import { unprovenOf } from '../../store/applied.ts';
 import { findHost } from '../../store/hosts.ts';
 import { partialWrites } from '../../store/partial-writes.ts';
-import { allAtOnceWarning, rolloutNotes } from '../rollout/notes.ts';
+import { allAtOnceWarning, calendarNotes, rolloutNotes } from '../rollout/notes.ts';
 import { type PlannedRollout, planRollout, reverseRollout } from '../rollout/plan-rollout.ts';
 import { whyBehindMigration, whyDataAtRisk } from '../rollout/reversibility.ts';
 import { rolloutFindings, settingsOf } from '../rollout/settings.ts';
+import { storedCalendars } from '../rollout/stored-calendars.ts';
 import { runsKept, type UnprovenChange, unprovenChanges, unprovenWarnings } from '../rollout/unproven.ts';
 import { zonesOf } from '../rollout/zones.ts';
 import { Tally } from '../schedule/tally.ts';
@@ -49,6 +50,7 @@ export async function rolloutEvents(
 ): Promise<readonly RunEvent[]> {
   const plan = await plannerFor(services, run, prepared);
   const context = { run, now: Date.now(), revisionOf: (host: HostName) => services.hub.revisionOf(host) };
+  const calendars = [...(await storedCalendars(services.database, run))];
   const isApply = run.created?.intent.is === 'converge';
   const unproven = Map.groupBy(
     isApply ? await unprovenChanges(services.database, prepared.site.name) : [],
@@ -66,6 +68,7 @@ export async function rolloutEvents(
     const judgesAgain = runsKept(left, members);
     const notes = [
       ...(planned === undefined ? [] : rolloutNotes(planned, context)),
+      ...calendarNotes({ use, calendars }, context),
       ...unprovenWarnings(left, members, planned?.rollout),
       ...(warns ? allAtOnceWarning(members, prepared.graph.hosts.get(use)?.length ?? 0) : []),
     ];

@@ -1,4 +1,5 @@
 import type { Calendar, Freeze, MaintenanceWindow } from '@rolecall/protocol';
+import { windowTimes } from '@rolecall/protocol/period-text';
 
 const DAYS = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat'] as const;
 
@@ -29,12 +30,14 @@ function localTime(now: number, timeZone: string): string {
   return `${year}-${month}-${day}T${hour}:${minute}`;
 }
 
-function isFrozen({ from, until, timeZone }: Freeze, now: number): boolean {
+export const hasEnded = ({ until, timeZone }: Freeze, now: number): boolean => until <= localTime(now, timeZone);
+
+export function isFrozen({ from, until, timeZone }: Freeze, now: number): boolean {
   const local = localTime(now, timeZone);
   return from <= local && local < until;
 }
 
-function isOpen({ days, from, until, timeZone }: MaintenanceWindow, now: number): boolean {
+export function isOpen({ days, from, until, timeZone }: MaintenanceWindow, now: number): boolean {
   const [date = '', time = ''] = localTime(now, timeZone).split('T');
   const today = new Date(date).getUTCDay();
   const startsOn = (day: number): boolean => days === undefined || days.some((name) => name === DAYS.at(day));
@@ -42,8 +45,7 @@ function isOpen({ days, from, until, timeZone }: MaintenanceWindow, now: number)
   return (startsOn(today) && from <= time) || (startsOn(today - 1) && time < until);
 }
 
-const windowText = ({ name, days, from, until, timeZone }: MaintenanceWindow): string =>
-  `"${name}" (${days?.join(', ') ?? 'daily'} ${from}-${until} ${timeZone})`;
+const windowText = (window: MaintenanceWindow): string => `"${window.name}" (${windowTimes(window)})`;
 
 /** Returns why no change may start at `now`, in milliseconds since the epoch. Returns undefined if one may. */
 export function whyClosed({ windows, freezes }: Calendar, now: number): string | undefined {

@@ -78,7 +78,10 @@ function olderAgentNotes({ batches, soakMs }: Rollout, { revisionOf }: NoteConte
   ];
 }
 
-function calendarNotes({ use, calendars }: Rollout, { run, now }: NoteContext): readonly string[] {
+export function calendarNotes(
+  { use, calendars }: Pick<Rollout, 'use' | 'calendars'>,
+  { run, now }: NoteContext,
+): readonly string[] {
   if (run.instances.ofWhole(use).every(({ planned }) => planned?.outcome === 'ok')) return [];
   const reasons = new Set(calendars.flatMap((calendar) => whyClosed(calendar, now) ?? []));
   return [...reasons].map((reason) =>

@@ -1,4 +1,4 @@
-import type { HostName, InstanceId, UseName } from '@rolecall/protocol';
+import type { Calendar, HostName, InstanceId, UseName } from '@rolecall/protocol';
 import type { DownMember } from '../../plan/availability/health-checker.ts';
 import type { HeldLock } from '../../store/locks.ts';
 import type { RunState } from '../state/state.ts';
@@ -26,6 +26,8 @@ export interface Environment {
   isGivenUp(host: HostName): boolean;
   /** Milliseconds since the epoch. If omitted, maintenance windows and freezes are ignored. */
   readonly now?: number;
+  /** The controller's own windows and freezes. */
+  readonly calendars?: readonly Calendar[];
   /** Locks held by other runs, or retained for ended instances of this run. */
   readonly held: readonly HeldLock[];
   /** Returns undefined until the use has been checked. If omitted, every cluster counts as healthy. */

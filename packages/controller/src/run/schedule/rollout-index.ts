@@ -10,12 +10,14 @@ export class RolloutIndex {
   readonly stop: Stop | undefined;
   readonly #run: RunState;
   readonly #now: number | undefined;
+  readonly #calendars: readonly Calendar[];
   readonly #progress: ReadonlyMap<UseName, Progress>;
   readonly #closed = new Map<UseName, readonly { readonly why: string; readonly hosts?: ReadonlySet<HostName> }[]>();
   readonly #begun = new Map<UseName, boolean>();
   readonly #earlyJobs = new Map<UseName, readonly InstanceState[]>();
 
-  constructor(run: RunState, now: number | undefined) {
+  constructor(run: RunState, now: number | undefined, calendars: readonly Calendar[] = []) {
+    this.#calendars = calendars;
     this.#run = run;
     this.#now = now;
     this.#progress = progressOfRollouts(run);
@@ -28,10 +30,10 @@ export class RolloutIndex {
 
   /** Returns the freeze or the maintenance windows that forbid changing the instance now. */
   whyClosed({ use, host }: InstanceState): string | undefined {
-    const [calendars, now] = [this.#run.rollouts.get(use)?.calendars, this.#now];
-    if (calendars === undefined || now === undefined || this.#run.overridesWindow) return undefined;
+    const now = this.#now;
+    if (now === undefined || this.#run.overridesWindow) return undefined;
     const closed = remembered(this.#closed, use, () =>
-      calendars.flatMap((calendar: Calendar) => {
+      [...this.#calendars, ...(this.#run.rollouts.get(use)?.calendars ?? [])].flatMap((calendar) => {
         const why = whyClosed(calendar, now);
         return why === undefined ? [] : [{ why, ...(calendar.hosts && { hosts: new Set(calendar.hosts) }) }];
       }),

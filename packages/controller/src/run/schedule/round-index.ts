@@ -43,7 +43,7 @@ export class RoundIndex {
   constructor(run: RunState, environment: Environment = EMPTY_ENVIRONMENT) {
     this.run = run;
     this.#environment = environment;
-    this.rollouts = new RolloutIndex(run, environment.now);
+    this.rollouts = new RolloutIndex(run, environment.now, environment.calendars);
     const all = run.instances.values();
     for (const [use, members] of run.instances.byUse) {
       const tally = new Tally(members.map((index) => all[index] as InstanceState));

@@ -4,7 +4,20 @@ import { type WebFile, webFiles } from '@rolecall/web/build';
 import { memoizeAsync } from '../memoize-async.ts';
 
 /** First path segments that are routed on the client. */
-const PAGES = ['', 'changes', 'runs', 'hosts', 'sites', 'terminal', 'admin'] as const;
+const PAGES = [
+  '',
+  'changes',
+  'runs',
+  'hosts',
+  'sites',
+  'plans',
+  'vulnerabilities',
+  'patch',
+  'runbooks',
+  'schedules',
+  'terminal',
+  'admin',
+] as const;
 
 /** Content security policy: same-origin resources only, and no framing. */
 const policy = (styles: string): string =>

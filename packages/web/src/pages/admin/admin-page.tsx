@@ -1,5 +1,6 @@
 import { useRoute } from 'preact-iso/router';
 import { Page } from '../../parts/page.tsx';
+import { Tabs } from '../../parts/tabs.tsx';
 import { ArtifactsPart } from './artifacts-part.tsx';
 import { AuditPart } from './audit-part.tsx';
 import { EnrolmentPart } from './enrollment-part.tsx';
@@ -21,22 +22,14 @@ export default function AdminPage() {
   const { params } = useRoute();
   const [, title, Part] = PARTS.find(([name]) => name === (params.part ?? '')) ?? PARTS[0];
   return (
-    <Page
-      title={title}
-      beside={
-        <nav class="parts" aria-label="Sections">
-          {PARTS.map(([name, text]) => (
-            <a
-              key={name}
-              href={name === '' ? '/admin' : `/admin/${name}`}
-              aria-current={text === title ? 'page' : undefined}
-            >
-              {text}
-            </a>
-          ))}
-        </nav>
-      }
-    >
+    <Page title={title}>
+      <Tabs
+        tabs={PARTS.map(([name, text]) => ({
+          title: text,
+          href: name === '' ? '/admin' : `/admin/${name}`,
+          isCurrent: text === title,
+        }))}
+      />
       <Part />
     </Page>
   );

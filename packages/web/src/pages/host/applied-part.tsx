@@ -2,6 +2,7 @@ import type { HostDrift, HostInstance } from '@rolecall/protocol';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import { printable } from '@rolecall/protocol/printable';
 import { Ago } from '../../parts/ago.tsx';
+import { Card } from '../../parts/card.tsx';
 import { StatusLabel } from '../../parts/status-label.tsx';
 
 interface Props {
@@ -12,15 +13,14 @@ interface Props {
 /** Lists the instances applied to a host, with their last run and drift status. */
 export function AppliedPart({ applied, drift }: Props) {
   return (
-    <section aria-labelledby="applied">
-      <h2 id="applied">Applied roles</h2>
+    <Card title="Applied roles">
       {applied.length === 0 ? (
         <p class="quiet">Nothing has been applied to this host yet.</p>
       ) : (
         <table class="stacks">
           <thead>
             <tr>
-              <th>Use</th>
+              <th>Role</th>
               <th>Site</th>
               <th>Last run</th>
               <th>Drift</th>
@@ -33,7 +33,7 @@ export function AppliedPart({ applied, drift }: Props) {
           </tbody>
         </table>
       )}
-    </section>
+    </Card>
   );
 }
 

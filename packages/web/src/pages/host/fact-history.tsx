@@ -1,8 +1,9 @@
 import type { HostChange, HostName } from '@rolecall/protocol';
-import { changedParts, factText } from '@rolecall/protocol/fact-text';
+import { changedParts } from '@rolecall/protocol/fact-text';
 import { useApiQuery } from '../../link/use.ts';
 import { Known } from '../../parts/known.tsx';
 import { Moment } from '../../parts/moment.tsx';
+import { valueText } from './value-text.ts';
 
 const MAX_CHANGES = 100;
 
@@ -57,15 +58,11 @@ export const ChangedFact = ({ change }: { readonly change: HostChange }) => (
   <>
     {changedParts(change).map(({ path, from, to }) => (
       <span key={path} class="changed-fact">
-        <span class="mono">{path}</span> {from !== undefined && <del>{factText(from, path)}</del>}
-        {from !== undefined && to !== undefined && (
-          <>
-            {' '}
-            <span aria-hidden="true">→</span>
-            <span class="unseen"> became </span>
-          </>
-        )}{' '}
-        {to === undefined ? <span class="quiet">removed</span> : <ins>{factText(to, path)}</ins>}
+        <span class="mono">{path}</span>{' '}
+        {from === undefined ? 'now has' : to === undefined ? 'no longer has' : 'changed from'}{' '}
+        {from !== undefined && <del>{valueText(from, path)}</del>}
+        {from !== undefined && to !== undefined && ' to '}
+        {to !== undefined && <ins>{valueText(to, path)}</ins>}
       </span>
     ))}
   </>

@@ -1,5 +1,6 @@
 import type { Json } from '@rolecall/protocol';
-import { factText, isUnknown } from '@rolecall/protocol/fact-text';
+import { isUnknown } from '@rolecall/protocol/fact-text';
+import { valueText } from './value-text.ts';
 
 /** A fact or a group of facts. */
 export interface FactNode {
@@ -19,7 +20,7 @@ export const factTree = (facts: { readonly [group: string]: Json }): readonly Fa
 
 function nodeOf(name: string, path: string, key: string, value: Json): FactNode {
   const base = { name, path, key };
-  if (isPlain(value)) return { ...base, text: factText(value, path), below: [] };
+  if (isPlain(value)) return { ...base, text: valueText(value, path), below: [] };
   if (Array.isArray(value)) {
     const below = value.map((element, index) =>
       nodeOf(titleOf(element) ?? `${index + 1}`, path, `${key}.${index}`, element),
@@ -29,7 +30,7 @@ function nodeOf(name: string, path: string, key: string, value: Json): FactNode 
   const below = Object.entries(value as { readonly [key: string]: Json }).map(([inner, innerValue]) =>
     nodeOf(inner, `${path}.${inner}`, `${key}.${inner}`, innerValue),
   );
-  const title = below.filter((child) => child.below.length === 0).slice(0, 3);
+  const title = below.filter((child) => child.below.length === 0 && child.text !== 'none').slice(0, 3);
   return { ...base, text: title.map(({ text }) => text).join(', '), below };
 }
 

@@ -2,6 +2,7 @@ import type { HostName, Json } from '@rolecall/protocol';
 import { useMemo, useState } from 'preact/hooks';
 import { useApiQuery } from '../../link/use.ts';
 import { Ago } from '../../parts/ago.tsx';
+import { Card } from '../../parts/card.tsx';
 import { Known } from '../../parts/known.tsx';
 import { useSearchParam } from '../../shell/search-param.ts';
 import { FactHistory } from './fact-history.tsx';
@@ -26,8 +27,7 @@ export function FactsPart({ host }: { readonly host: HostName }) {
   );
   const found = useMemo(() => matching(tree, search, MAX_RESULTS), [tree, search]);
   return (
-    <section aria-labelledby="facts">
-      <h2 id="facts">Facts</h2>
+    <Card title="Facts">
       <div class="fields">
         <input
           type="search"
@@ -56,7 +56,7 @@ export function FactsPart({ host }: { readonly host: HostName }) {
           </>
         )}
       </Known>
-    </section>
+    </Card>
   );
 }
 

@@ -1,90 +1,74 @@
 import type { HostName, HostRow } from '@rolecall/protocol';
+import type { ComponentType } from 'preact';
 import { useRoute } from 'preact-iso/router';
-import { usePerson } from '../../link/person.ts';
+import { useMayCall } from '../../link/may-call.ts';
 import { useApiQuery } from '../../link/use.ts';
-import { Ago } from '../../parts/ago.tsx';
 import { Known } from '../../parts/known.tsx';
 import { Page } from '../../parts/page.tsx';
-import { CertificateEnd } from '../hosts/certificate-expiry.tsx';
+import { Tabs } from '../../parts/tabs.tsx';
+import { urlOf } from '../../parts/text.ts';
 import { HostState } from '../hosts/host-state.tsx';
-import { AppliedPart } from './applied-part.tsx';
 import { FactsPart } from './facts-part.tsx';
+import { FindingsPart } from './findings-part.tsx';
+import { ServicesPart, UsersPart } from './inventory-parts.tsx';
+import { SoftwarePart } from './software-part.tsx';
+import { SummaryPart } from './summary-part.tsx';
 import { TimelinePart } from './timeline-part.tsx';
 
-/** Host details: status, applied instances, timeline and facts. */
+const TABS: readonly (readonly [string, string, ComponentType<{ readonly host: HostName }>?])[] = [
+  ['', 'Summary'],
+  ['software', 'Software', SoftwarePart],
+  ['services', 'Services and ports', ServicesPart],
+  ['users', 'Users', UsersPart],
+  ['unmanaged', 'Unmanaged', FindingsPart],
+  ['timeline', 'Timeline', TimelinePart],
+  ['facts', 'All facts', FactsPart],
+];
+
+/** Links from 0.1.0 name no tab, so their filters select it. */
+function tabOf({ tab, search, fact, kind, since, until, from }: Readonly<Record<string, string>>): string {
+  if (tab !== undefined) return tab;
+  if (search || fact) return 'facts';
+  return kind || since || until || from ? 'timeline' : '';
+}
+
 export default function HostPage() {
-  const host = (useRoute().params.name ?? '') as HostName;
+  const { params, query } = useRoute();
+  const host = (params.name ?? '') as HostName;
   const shown = useApiQuery('hosts.show', { host }, 5_000);
-  const row = shown.data?.host;
+  const [current = '', , Part] = TABS.find(([tab]) => tab === tabOf(query)) ?? [];
   return (
-    <Page title={host} beside={row && <HeaderActions host={row} />}>
-      <Known answer={shown}>
-        {({ host: known, enrolled, applied, drift }) => (
-          <>
-            <About host={known} enrolled={enrolled} />
-            <AppliedPart applied={applied} drift={drift} />
-            <div class="beside-each-other">
-              <TimelinePart host={host} />
-              <FactsPart host={host} />
-            </div>
-          </>
-        )}
-      </Known>
+    <Page title={host} beside={shown.data && <HeaderActions host={shown.data.host} />}>
+      <Tabs
+        tabs={TABS.map(([tab, title]) => ({
+          title,
+          href: urlOf(`/hosts/${host}`, { tab }),
+          isCurrent: tab === current,
+        }))}
+      />
+      <Known answer={shown}>{(known) => (Part ? <Part key={host} host={host} /> : <SummaryPart {...known} />)}</Known>
     </Page>
   );
 }
 
 function HeaderActions({ host }: { readonly host: HostRow }) {
-  const { access } = usePerson();
+  const [mayPatch, mayOpenShell] = [useMayCall('runs.start'), useMayCall('shell.open')];
   return (
     <>
       <HostState host={host} />
-      {access !== 'view' && (
-        // Force a full page load, because the terminal has its own content security policy.
-        <a class="to-terminal" href={`/terminal?host=${encodeURIComponent(host.name)}`} target="_self">
-          Open a terminal or run a command
-        </a>
-      )}
-    </>
-  );
-}
-
-function About({ host, enrolled }: { readonly host: HostRow; readonly enrolled: number }) {
-  const { address, labels, os, agent, behind, certificateEnd, certificates = [] } = host;
-  return (
-    <>
-      <dl class="about">
-        <dt>Address</dt>
-        <dd>{address || 'unknown'}</dd>
-        <dt>Labels</dt>
-        <dd>
-          {Object.entries(labels).map(([name, value]) => (
-            <a key={name} href={`/hosts?where=${encodeURIComponent(`label.${name} = ${JSON.stringify(value)}`)}`}>
-              {name}={value}{' '}
-            </a>
-          ))}
-          {Object.keys(labels).length === 0 && 'none'}
-        </dd>
-        <dt>System</dt>
-        <dd>{os ?? 'unknown'}</dd>
-        <dt>Agent</dt>
-        <dd>
-          {agent ?? 'unknown'} {behind && <span class="is-changed">differs from the controller's release</span>}
-        </dd>
-        <dt>Enrolled</dt>
-        <dd>
-          <Ago at={enrolled} />
-        </dd>
-        <dt>Certificate expires</dt>
-        <dd>
-          <CertificateEnd at={certificateEnd} />
-        </dd>
-      </dl>
-      {certificates.map(({ path, sentence }) => (
-        <p key={path} class="is-changed">
-          Certificate {path}: {sentence}
-        </p>
-      ))}
+      <div class="actions">
+        {mayPatch && (
+          <a class="button" href={urlOf('/patch', { where: `host = "${host.name}"` })}>
+            Patch…
+          </a>
+        )}
+        {mayOpenShell && (
+          // Force a full page load, because the terminal has its own content security policy.
+          <a class="button" href={urlOf('/terminal', { host: host.name })} target="_self">
+            Open a terminal
+          </a>
+        )}
+      </div>
     </>
   );
 }

@@ -1,6 +1,7 @@
 import type { HostEventKind, HostName, TimelinePlace } from '@rolecall/protocol';
 import type { ComponentChildren } from 'preact';
 import { useApiQuery } from '../../link/use.ts';
+import { Card } from '../../parts/card.tsx';
 import { Known } from '../../parts/known.tsx';
 import { Moment } from '../../parts/moment.tsx';
 import { momentIn } from '../../parts/moments.ts';
@@ -35,8 +36,7 @@ export function TimelinePart({ host }: { readonly host: HostName }) {
     setFrom('');
   };
   return (
-    <section aria-labelledby="timeline">
-      <h2 id="timeline">Timeline</h2>
+    <Card title="Timeline">
       <div class="fields">
         <select aria-label="Kind" value={kind} onChange={({ currentTarget }) => filter(setKind)(currentTarget.value)}>
           <option value="">All events</option>
@@ -64,7 +64,7 @@ export function TimelinePart({ host }: { readonly host: HostName }) {
           </>
         )}
       </Known>
-    </section>
+    </Card>
   );
 }
 

@@ -12,6 +12,7 @@ import { HostTable } from './host-table.tsx';
 import { emptyKnownHosts, foldHosts } from './known-hosts.ts';
 import { LiveForm } from './live-form.tsx';
 import { answerText, type HostResult, liveVerdictOf } from './live-question.ts';
+import { useMapSelection } from './map-selection.tsx';
 import { expressionOf, pathsIn } from './search.ts';
 import { SearchForm } from './search-form.tsx';
 import { useLiveQuestion } from './use-live-question.ts';
@@ -31,6 +32,7 @@ export default function HostsPage() {
     () => ({ select: [...paths], ...(where === '' ? {} : { where }) }),
     foldHosts,
   );
+  const selection = useMapSelection();
   const live = useLiveQuestion();
   const expression = expressionOf({ name, where });
   // Discard live results when the host selection changes.
@@ -41,8 +43,11 @@ export default function HostsPage() {
   const answers = live.asking?.answers;
   const columns = useMemo(() => columnsWith(paths), [select]);
   const named = useMemo(
-    () => [...known.hosts.values()].filter((host) => host.name.includes(name.toLowerCase())),
-    [known, known.turn, name],
+    () =>
+      [...known.hosts.values()].filter(
+        (host) => host.name.includes(name.toLowerCase()) && (!selection || selection.names?.has(host.name)),
+      ),
+    [known, known.turn, name, selection && (selection.names ?? null)],
   );
   const hosts = useMemo(() => {
     const said = named.filter((host) => only === '' || hasVerdict(answers?.get(host.name), only));
@@ -64,13 +69,16 @@ export default function HostsPage() {
         select={select}
         choose={(typed) => setSelect(pathsIn(typed).join(','))}
       />
-      <LiveForm
-        {...live}
-        where={expression}
-        hosts={named.filter(({ revoked }) => !revoked).length}
-        only={only}
-        showOnly={showOnly}
-      />
+      {/* A live query would also reach hosts outside the selection. */}
+      {selection?.notice ?? (
+        <LiveForm
+          {...live}
+          where={expression}
+          hosts={named.filter(({ revoked }) => !revoked).length}
+          only={only}
+          showOnly={showOnly}
+        />
+      )}
       {fault && <ErrorBox fault={fault} />}
       {known.unknown.size > 0 && (
         <p class="quiet">
@@ -79,7 +87,9 @@ export default function HostsPage() {
         </p>
       )}
       {fault === undefined && known.turn === 0 && <p class="quiet">Loading…</p>}
-      {fault === undefined && known.isWhole && hosts.length === 0 && <p>No hosts match.</p>}
+      {fault === undefined && known.isWhole && (!selection || selection.names) && hosts.length === 0 && (
+        <p>No hosts match.</p>
+      )}
       {hosts.length > 0 && <HostTable hosts={hosts} columns={columns} sort={sort} sortBy={setSort} answers={answers} />}
     </Page>
   );

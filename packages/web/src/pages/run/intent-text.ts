@@ -17,6 +17,7 @@ function describeIntent(intent: RunEventOf<'created'>['intent'], site: string): 
     case 'undo':
       return `rollback of ${intent.run}`;
     case 'recipe':
+      if (intent.recipe === 'runbook') return `runbook ${intent.use}`;
       return `${intent.recipe} of ${intent.host === null ? intent.use : `${intent.use}@${intent.host}`}`;
     case 'patch':
       return 'host patching';

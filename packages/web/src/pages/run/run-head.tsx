@@ -6,20 +6,21 @@ import { Ago } from '../../parts/ago.tsx';
 import { ErrorBox } from '../../parts/error-box.tsx';
 import { StatusLabel } from '../../parts/status-label.tsx';
 import { durationOf } from '../../parts/time.ts';
-import { Cancel } from './cancel.tsx';
+import { Controls } from './controls.tsx';
+import { FollowUp } from './follow-up.tsx';
 import { resumeCommandOf } from './intent-text.ts';
+import type { Waits } from './status.ts';
 import { countOf } from './status.ts';
 
-/** Run header: its state, progress, operator and timing. */
-export function RunHead({
-  view,
-  now,
-  isFormer,
-}: {
+interface Props {
   readonly view: RunView;
   readonly now: number;
   readonly isFormer: boolean;
-}) {
+  readonly waits: Waits;
+}
+
+/** Run header: its state, progress, operator and timing. */
+export function RunHead({ view, now, isFormer, waits }: Props) {
   const { created, startedAt = now, finished, instances, cancelledBy } = view;
   if (created === undefined) return null;
   const isPlan = created.mode === 'plan';
@@ -27,17 +28,20 @@ export function RunHead({
     isPlan ? planned !== undefined : doing === 'ended',
   );
   const hasFailed = finished !== undefined && ['failed', 'unreachable', 'cancelled'].includes(finished.outcome);
-  const resume = hasFailed && finished.fault?.code !== 'moved' ? resumeCommandOf(created) : undefined;
+  const resume =
+    hasFailed && !finished.rollback && finished.fault?.code !== 'moved' ? resumeCommandOf(created) : undefined;
   return (
     <>
       <dl class="run-facts">
         <Fact name="State">
           <StatusLabel word={stateOf(view)} />
         </Fact>
-        <Fact name={isPlan ? 'Planned' : 'Ended'}>
-          <progress max={Math.max(1, instances.size)} value={completed.length} aria-label="Progress" />{' '}
-          {completed.length} of {countOf(instances.size, 'instance')}
-        </Fact>
+        {instances.size > 0 && (
+          <Fact name={isPlan ? 'Planned' : 'Ended'}>
+            <progress max={Math.max(1, instances.size)} value={completed.length} aria-label="Progress" />{' '}
+            {completed.length} of {countOf(instances.size, 'instance')}
+          </Fact>
+        )}
         <Fact name="Started">
           <Ago at={startedAt} /> by {created.operator}
           {created.approvedBy !== undefined && `, approved by ${created.approvedBy}`}
@@ -45,9 +49,19 @@ export function RunHead({
         <Fact name={finished === undefined ? 'Elapsed' : 'Took'}>{durationOf(Math.max(0, now - startedAt))}</Fact>
         <Scope created={created} />
         {cancelledBy.length > 0 && <Fact name="Cancelled">by {cancelledBy.join(', then by ')}</Fact>}
-        {!isFormer && finished === undefined && !isPlan && <Cancel run={created.run} times={cancelledBy.length} />}
       </dl>
+      {!isFormer && !finished && !isPlan && (
+        <div class="actions controls">
+          <Controls run={created.run} view={view} waits={waits} />
+        </div>
+      )}
+      {isPlan && created.intent.is !== 'check' && (
+        <p>
+          <a href={`/plans/${created.run}`}>Review this plan</a>
+        </p>
+      )}
       {finished?.fault && <ErrorBox fault={finished.fault} />}
+      {finished && !isPlan && <FollowUp created={created} finished={finished} />}
       {resume && (
         <p>
           Fix the cause, then run: <code>{resume}</code>
@@ -68,15 +82,18 @@ function Fact({ name, children }: { readonly name: string; readonly children: Co
 }
 
 /** Returns the run's state label. A plan with differences reads "would change". */
-function stateOf({ created, finished, cancelledBy }: RunView): string {
-  if (finished === undefined) return cancelledBy.length > 0 ? 'being cancelled' : 'running';
+function stateOf({ created, finished, cancelledBy, pausedBy }: RunView): string {
+  if (finished === undefined) return cancelledBy.length > 0 ? 'being cancelled' : pausedBy ? 'paused' : 'running';
   return created?.mode === 'plan' && finished.outcome === 'changed' ? 'would change' : finished.outcome;
 }
 
 /** Shows the run's site and scope, and links to its plan and to the run that it resumes. */
-function Scope({ created }: { readonly created: RunEventOf<'created'> }) {
-  const { limit, tags, skipTags, parameters, plan, resumes, site, git } = created;
-  const given = Object.entries(parameters ?? {}).map(([name, value]) => printable(`${name}=${value}`));
+export function Scope({ created }: { readonly created: RunEventOf<'created'> }) {
+  const { limit, tags, skipTags, parameters, plan, resumes, site, git, intent, overrideWindow, allowDowntime, skips } =
+    created;
+  const given = Object.entries(intent.is === 'recipe' ? intent.given : (parameters ?? {})).map(([name, value]) =>
+    printable(`${name}=${value}`),
+  );
   return (
     <>
       <Fact name="Site">
@@ -92,6 +109,9 @@ function Scope({ created }: { readonly created: RunEventOf<'created'> }) {
       {tags !== undefined && <Fact name="Only">{tags.join(', ')}</Fact>}
       {skipTags !== undefined && <Fact name="Skipped">{skipTags.join(', ')}</Fact>}
       {given.length > 0 && <Fact name="Parameters">{given.join(' ')}</Fact>}
+      {overrideWindow && <Fact name="Ignores windows">{printable(overrideWindow)}</Fact>}
+      {allowDowntime && <Fact name="Downtime">allowed</Fact>}
+      {skips && <Fact name="Skipped checks">{skips.join(', ')}</Fact>}
       {plan !== null && (
         <Fact name="Plan">
           <a href={`/runs/${plan}`}>{plan}</a>

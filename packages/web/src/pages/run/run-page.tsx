@@ -1,7 +1,8 @@
-import type { InstanceId, RunId } from '@rolecall/protocol';
+import type { Fault, InstanceId, Output, RunId } from '@rolecall/protocol';
+import { withUnfinishedPackages } from '@rolecall/protocol/unfinished-packages';
 import { useMemo } from 'preact/hooks';
 import { useRoute } from 'preact-iso/router';
-import { useStream } from '../../link/use.ts';
+import { useApiQuery } from '../../link/use.ts';
 import { ErrorBox } from '../../parts/error-box.tsx';
 import { Graph } from '../../parts/graph/graph.tsx';
 import { Page } from '../../parts/page.tsx';
@@ -11,36 +12,60 @@ import { usesIn } from './graph-uses.ts';
 import { InstancePanel } from './instance-panel.tsx';
 import { Instances } from './instances.tsx';
 import { intentText } from './intent-text.ts';
-import { RunHistory } from './moments.ts';
+import type { RunHistory } from './moments.ts';
 import { FoldedOutput } from './output.tsx';
 import { Rewind } from './rewind.tsx';
+import { Rollouts } from './rollouts.tsx';
 import { RunHead } from './run-head.tsx';
+import { RunPreview } from './run-preview.tsx';
 import { spentText } from './time-spent.ts';
 import { TimeSpent, useSpent } from './time-table.tsx';
-import { useDrawn, useInstanceLink, useMoment, useNow, useWaits } from './use-run.ts';
+import { useDrawn, useInstanceLink, useMoment, useNow, useRunHistory, useWaits } from './use-run.ts';
 
 /** Shorter runs get no time summary at the top of the page. */
 const LONG_MS = 60_000;
 
+/** A run with more events than this is previewed while they load. */
+const PREVIEW_EVENTS = 2_000;
+
 /** Shows a run, either live or as it was after any of its events. */
 export default function RunPage() {
-  const { id = '' } = useRoute().params;
-  return <RunDetails key={id} run={id as RunId} />;
+  const run = (useRoute().params.id ?? '') as RunId;
+  const { data, fault } = useApiQuery('runs.summary', { run });
+  return data === undefined ? <Loading run={run} fault={fault} /> : <RunLoader key={run} run={run} summary={data} />;
 }
 
-function RunDetails({ run }: { readonly run: RunId }) {
-  const followed = useStream(
-    'runs.events',
-    run,
-    () => new RunHistory(),
-    ({ last }) => ({ run, after: last, follow: true }),
-    (moments, event) => moments.add(event),
+interface Props {
+  readonly run: RunId;
+  readonly fault: Fault | undefined;
+}
+
+const Loading = ({ run, fault }: Props) => (
+  <Page title={`Run ${run}`}>{fault ? <ErrorBox fault={fault} /> : <p class="quiet">Loading…</p>}</Page>
+);
+
+/** Shows the details only once the events have caught up, because a part of them would describe the past as the present. */
+function RunLoader({ run, summary }: { readonly run: RunId; readonly summary: Output<'runs.summary'> }) {
+  const { state: moments, fault } = useRunHistory(run);
+  const length = useMemo(() => summary.length, []);
+  if (moments.last >= length) return <RunDetails run={run} moments={moments} fault={fault} />;
+  if (fault || length < PREVIEW_EVENTS) return <Loading run={run} fault={fault} />;
+  return (
+    <RunPreview {...summary}>
+      <label class="quiet">
+        Loading the details <progress max={length} value={moments.last} />
+      </label>
+    </RunPreview>
   );
-  const { state: moments, fault } = followed;
+}
+
+function RunDetails({ run, moments, fault }: Props & { readonly moments: RunHistory }) {
   const [requested, go] = useMoment();
   const last = useDrawn(moments.last, moments.now.instances.size);
   const at = requested === undefined || requested >= moments.last ? undefined : requested;
-  const view = at === undefined ? moments.now : moments.at(at);
+  const isPatched = moments.now.finished !== undefined && moments.now.created?.intent.is === 'patch';
+  const latest = isPatched ? withUnfinishedPackages(moments.now) : moments.now;
+  const view = at === undefined ? latest : moments.at(at);
   const now = useNow(at === undefined ? view.finishedAt : moments.events[at - 1]?.at);
   const waits = useWaits(run, at, view);
   const spent = useSpent(moments);
@@ -50,16 +75,17 @@ function RunDetails({ run }: { readonly run: RunId }) {
   const drawn = [last, at, waits, linkTo] as const;
   const failures = useMemo(() => <Failures view={view} linkTo={linkTo} />, drawn);
   const graph = useMemo(() => <Graph uses={usesIn(view, waits, linkTo)} />, drawn);
-  if (created === undefined)
-    return <Page title={`Run ${run}`}>{fault ? <ErrorBox fault={fault} /> : <p class="quiet">Loading…</p>}</Page>;
+  const rollouts = useMemo(() => <Rollouts view={view} now={now} />, [...drawn, now]);
+  if (created === undefined) return null;
   const selected = view.instances.get(instance as InstanceId);
   return (
     <Page title={intentText(created)} beside={<code class="quiet">{run}</code>}>
       {fault && <ErrorBox fault={fault} />}
-      <RunHead view={view} now={now} isFormer={at !== undefined} />
+      <RunHead view={view} now={now} isFormer={at !== undefined} waits={waits} />
       {created.mode === 'apply' && spent.totalMs >= LONG_MS && <p>{spentText(spent)}</p>}
       <Rewind moments={moments} at={at} go={go} />
       {failures}
+      {created.mode === 'apply' && rollouts}
       <div class={selected ? 'run-parts has-panel' : 'run-parts'}>
         <Instances view={view} waits={waits} now={now} linkTo={linkTo} drawn={drawn} />
         {selected && (

@@ -2,9 +2,19 @@ import type { InstanceId, RunId } from '@rolecall/protocol';
 import type { RunView } from '@rolecall/protocol/run-view';
 import { useCallback, useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { useLocation } from 'preact-iso/router';
-import { useApiQuery, useLink } from '../../link/use.ts';
+import { type Followed, useApiQuery, useLink, useStream } from '../../link/use.ts';
 import { useSearchParam } from '../../shell/search-param.ts';
+import { RunHistory } from './moments.ts';
 import type { Waits } from './status.ts';
+
+export const useRunHistory = (run: RunId): Followed<RunHistory> =>
+  useStream(
+    'runs.events',
+    run,
+    () => new RunHistory(),
+    ({ last }) => ({ run, after: last, follow: true }),
+    (history, event) => history.add(event),
+  );
 
 /** Debounce delay, because the slider moves faster than browsers allow the URL to change. */
 const SETTLED_MS = 200;

@@ -3,6 +3,7 @@ import { useLocation } from 'preact-iso/router';
 import { useApiQuery } from '../../link/use.ts';
 import { Ago } from '../../parts/ago.tsx';
 import { Known } from '../../parts/known.tsx';
+import { momentIn } from '../../parts/moments.ts';
 import { Page } from '../../parts/page.tsx';
 import { StatusLabel } from '../../parts/status-label.tsx';
 import { durationOf } from '../../parts/time.ts';
@@ -21,7 +22,9 @@ export default function RunsPage() {
       return value === '' ? [] : [[name, value]];
     }),
   ) as Omit<Input<'runs.list'>, 'limit'>;
-  const input = { limit: PAGE, ...filter, ...(before === '' ? {} : { before: before as RunId }) };
+  const [[since], [until]] = [useSearchParam('since'), useSearchParam('until')];
+  const period = { since: momentIn(since), until: momentIn(until) };
+  const input = { limit: PAGE, ...period, ...filter, ...(before === '' ? {} : { before: before as RunId }) };
   // Older pages do not change, so only the first is polled.
   const runs = useApiQuery('runs.list', input, before === '' ? 2_000 : undefined);
   const names = (field: 'site' | 'operator') => [...new Set(runs.data?.map((row) => row[field]))];
@@ -33,6 +36,12 @@ export default function RunsPage() {
         <SelectFilter name="outcome" label="Any outcome" from={OUTCOMES} />
         <TextFilter name="operator" label="By" known={names('operator')} />
       </search>
+      {(since || until) && (
+        <p>
+          <span class="tag">{`Started from ${since} until ${until}`.replaceAll('T', ' ')}</span>{' '}
+          <a href="/runs">Show all runs</a>
+        </p>
+      )}
       <Known answer={runs}>{(rows) => <Rows rows={rows} />}</Known>
     </Page>
   );

@@ -13,10 +13,12 @@ import { hostsOf, needsTypedConfirmation, settledText } from './labels.ts';
 export function Decision({
   page: { plan, digest, hosts, run },
   refresh,
+  apply,
   children,
 }: {
   readonly page: PlanPage;
   readonly refresh: () => void;
+  readonly apply: ComponentChildren;
   readonly children: ComponentChildren;
 }) {
   const approvals = useApiQuery('approvals.list', { plan: plan.run, open: false, limit: 1 }, 2_000);
@@ -43,6 +45,7 @@ export function Decision({
           {approval?.state === 'moved' ? 'Comparison run' : 'Apply run'}: <a href={`/runs/${applyRun}`}>{applyRun}</a>
         </p>
       )}
+      {applyRun === null && moved === null && approval === undefined && plan.outcome !== 'failed' && apply}
       {act.fault && <ErrorBox fault={act.fault} />}
       {applyRun === null &&
         hosts.count > 0 &&

@@ -16,7 +16,7 @@ export function DriftPart({
 }) {
   if (drift === null) return null;
   return (
-    <section aria-labelledby="drift">
+    <section class="card" aria-labelledby="drift">
       <div class="heading">
         <h2 id="drift">Drift</h2>
         {check && (

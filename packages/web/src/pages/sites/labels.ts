@@ -66,7 +66,7 @@ export function intentText(intent: PlanPage['intent']): string | undefined {
     case 'recipe':
       return `Runs ${intent.recipe} on ${intent.use}.`;
     case 'patch':
-      return 'Upgrades packages, and reboots hosts if needed.';
+      return `Installs ${intent.cve ? `the fix for ${intent.cve}` : `${intent.only} updates`}. Reboot: ${intent.reboot}.`;
     case 'check':
       return 'Checks hosts for drift. This plan cannot be applied.';
   }

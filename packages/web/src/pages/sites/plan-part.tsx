@@ -1,5 +1,6 @@
 import type { PlannedChange, PlanPage, RunId } from '@rolecall/protocol';
 import { printable } from '@rolecall/protocol/printable';
+import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { usePerson } from '../../link/person.ts';
 import { useApiQuery } from '../../link/use.ts';
@@ -14,38 +15,45 @@ interface Props {
   readonly plan: RunId;
   readonly isLatest: boolean;
   /** Plans again with the same input. */
-  readonly again: () => void;
+  readonly again: (() => void) | undefined;
+  /** Renders the control that applies the plan. */
+  readonly apply?: ((page: PlanPage) => ComponentChildren) | undefined;
 }
 
 /** Shows a plan with its changes and approval controls. */
-export function PlanPart({ plan, isLatest, again }: Props) {
+export function PlanPart({ plan, isLatest, again, apply }: Props) {
   const [isFinished, setFinished] = useState(false);
-  const answer = useApiQuery('plans.show', { plan, from: 0 }, isFinished ? undefined : 1_000);
+  const answer = useApiQuery('plans.show', { plan, from: 0 }, isFinished ? undefined : 500);
   if (!isFinished && answer.data?.digest) setFinished(true);
   const { access } = usePerson();
   return (
     <section aria-labelledby="plan" class="plan">
       <div class="heading">
         <h2 id="plan">{isLatest ? 'Latest plan' : 'Plan'}</h2>
-        {access !== 'view' && (
+        {access !== 'view' && again && (
           <button type="button" onClick={again}>
             Plan again
           </button>
         )}
         {answer.data && <RunSummaryLine run={answer.data.plan} />}
+        {!apply && <a href={`/plans/${plan}`}>Review</a>}
       </div>
-      <Known answer={answer}>{(page) => <PlanDetails page={page} refresh={answer.again} />}</Known>
+      <Known answer={answer}>{(page) => <PlanDetails page={page} refresh={answer.again} apply={apply} />}</Known>
     </section>
   );
 }
 
-function PlanDetails({ page, refresh }: { readonly page: PlanPage; readonly refresh: () => void }) {
+function PlanDetails({
+  page,
+  refresh,
+  apply,
+}: Pick<Props, 'apply'> & { readonly page: PlanPage; readonly refresh: () => void }) {
   const { digest, fault, away, disturbed, notes, total, changes, plan } = page;
   if (digest === null) return <p class="quiet">Comparing hosts with the site…</p>;
   return (
     <>
       {fault && <ErrorBox fault={fault} />}
-      <Decision page={page} refresh={refresh}>
+      <Decision page={page} refresh={refresh} apply={apply?.(page)}>
         <Scope page={page} />
         <ul class="warnings">
           {away.count > 0 && <li>Offline (will not be changed): {inShort(away)}</li>}

@@ -1,8 +1,10 @@
 import type { Output, RunId } from '@rolecall/protocol';
 import { useRoute } from 'preact-iso/router';
+import { useMayCall } from '../../link/may-call.ts';
 import { usePerson } from '../../link/person.ts';
 import { useApiQuery } from '../../link/use.ts';
 import { Ago } from '../../parts/ago.tsx';
+import { Card } from '../../parts/card.tsx';
 import { ErrorBox } from '../../parts/error-box.tsx';
 import { Graph } from '../../parts/graph/graph.tsx';
 import { Known } from '../../parts/known.tsx';
@@ -10,11 +12,13 @@ import { Page } from '../../parts/page.tsx';
 import { StatusLabel } from '../../parts/status-label.tsx';
 import { useApiAction } from '../../parts/use-api-action.ts';
 import { useSearchParam } from '../../shell/search-param.ts';
+import { CalendarPart } from './calendar-part.tsx';
 import { DriftPart } from './drift-part.tsx';
 import { graphOf } from './graph-of.ts';
 import { PlanPart } from './plan-part.tsx';
 import { RunSummaryLine } from './run-summary-line.tsx';
 import { Drift, Requests } from './sites-page.tsx';
+import { VersionsPart } from './versions-part.tsx';
 
 type Site = Output<'sites.show'>;
 type JobRow = Output<'jobs.list'>[number];
@@ -36,7 +40,7 @@ export default function SitePage() {
   };
   const others = (approvals.data ?? []).filter(({ plan }) => plan !== selectedPlan);
   return (
-    <Page title={name} beside={site.data?.drift && <Drift drift={site.data.drift} />}>
+    <Page title={name} beside={site.data?.drift && <Heading site={name} drift={site.data.drift} />}>
       {act.fault && <ErrorBox fault={act.fault} />}
       <Requests approvals={others} />
       <Known answer={site}>
@@ -53,13 +57,14 @@ export default function SitePage() {
           return (
             <>
               {selectedPlan !== '' && planned}
+              <Deployed site={name} />
               <DriftPart
                 site={known}
                 isBusy={act.isBusy}
                 check={access === 'view' ? undefined : () => start('sites.check', { site: name } as never)}
               />
-              {selectedPlan === '' && planned}
               <Applied site={known} />
+              {selectedPlan === '' && planned}
               <Runs site={known} />
             </>
           );
@@ -70,10 +75,36 @@ export default function SitePage() {
   );
 }
 
+const Heading = ({ site, drift }: { readonly site: string; readonly drift: NonNullable<Site['drift']> }) => (
+  <>
+    <Drift drift={drift} />
+    {useMayCall('site.deploy') && (
+      <div class="actions">
+        <a class="button primary" href={`/sites/${site}/deploy`}>
+          Deploy…
+        </a>
+      </div>
+    )}
+  </>
+);
+
+function Deployed({ site }: { readonly site: string }) {
+  const deployed = useApiQuery('site.versions', { site }, 10_000);
+  const latest = deployed.data?.versions[0]?.origin;
+  return (
+    <>
+      <Card title="Deployed">
+        <Known answer={deployed}>{(known) => <VersionsPart {...known} />}</Known>
+      </Card>
+      {latest && <CalendarPart run={latest.run} />}
+    </>
+  );
+}
+
 function Applied({ site: { uses } }: { readonly site: Site }) {
   if (uses.length === 0) return null;
   return (
-    <section aria-labelledby="applied">
+    <section class="card" aria-labelledby="applied">
       <h2 id="applied">Last applied</h2>
       <Graph uses={graphOf(uses)} />
     </section>
@@ -82,7 +113,7 @@ function Applied({ site: { uses } }: { readonly site: Site }) {
 
 function Runs({ site: { site, runs } }: { readonly site: Site }) {
   return (
-    <section aria-labelledby="runs">
+    <section class="card" aria-labelledby="runs">
       <h2 id="runs">Runs</h2>
       <table class="stacks">
         <tbody>
@@ -125,7 +156,7 @@ const UNKNOWN: ReadonlySet<JobRow['state']> = new Set(['begun', 'interrupted']);
 
 function Jobs({ jobs }: { readonly jobs: readonly JobRow[] }) {
   return (
-    <section aria-labelledby="jobs">
+    <section class="card" aria-labelledby="jobs">
       <h2 id="jobs">Jobs</h2>
       <table class="stacks">
         <tbody>
@@ -156,7 +187,7 @@ function Jobs({ jobs }: { readonly jobs: readonly JobRow[] }) {
 
 function Locks({ locks }: { readonly locks: readonly LockRow[] }) {
   return (
-    <section aria-labelledby="locks">
+    <section class="card" aria-labelledby="locks">
       <h2 id="locks">Locks</h2>
       <table class="stacks">
         <tbody>

@@ -1,7 +1,5 @@
 import type { Overview } from '@rolecall/protocol';
-
-const pluralize = (count: number, noun: string): string =>
-  `${count.toLocaleString('en')} ${noun}${count === 1 ? '' : 's'}`;
+import { pluralize } from '../../parts/text.ts';
 
 /**
  * Returns true if nothing is known to need attention. A recent failure counts even if a later run succeeded, because

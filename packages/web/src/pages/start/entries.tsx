@@ -2,9 +2,7 @@ import type { Approval, Expiry, FailedRun, OpenRun, Overview, SiteRow } from '@r
 import { printable } from '@rolecall/protocol/printable';
 import { Ago } from '../../parts/ago.tsx';
 import { StatusLabel } from '../../parts/status-label.tsx';
-
-const pluralize = (count: number, noun: string): string =>
-  `${count.toLocaleString('en')} ${noun}${count === 1 ? '' : 's'}`;
+import { pluralize } from '../../parts/text.ts';
 
 /** Shows a run's progress and what it is waiting for. */
 export function Running({ open: { run, all, ended, failed, waits } }: { readonly open: OpenRun }) {
@@ -40,7 +38,7 @@ export function Running({ open: { run, all, ended, failed, waits } }: { readonly
 
 export const Request = ({ approval: { plan, site, hosts, operator, asked, why } }: { readonly approval: Approval }) => (
   <li>
-    <a data-row href={`/sites/${site}?plan=${plan}`}>
+    <a data-row href={`/plans/${plan}`}>
       Approve a plan for {site}
     </a>{' '}
     <span class="quiet">

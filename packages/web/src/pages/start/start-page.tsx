@@ -1,123 +1,64 @@
-import type { Overview } from '@rolecall/protocol';
-import type { ComponentChildren } from 'preact';
+import type { HostGroup } from '@rolecall/protocol';
 import { useApiQuery } from '../../link/use.ts';
+import { Card, EmptyState } from '../../parts/card.tsx';
 import { Known } from '../../parts/known.tsx';
 import { Page } from '../../parts/page.tsx';
-import { allClearText, isAllClear } from './all-clear.ts';
-import { ExpiringEntry, Failed, KeptLock, OfflineHostEntry, Request, Running, Site } from './entries.tsx';
+import { formatCount } from '../../parts/text.ts';
+import { useSearchParam } from '../../shell/search-param.ts';
+import { HEALTH_LABELS, HEALTH_STATES, hostsIn } from '../hosts/health.ts';
+import { Activity } from './activity.tsx';
+import { Attention } from './attention.tsx';
+import { FleetMap, GroupBy } from './fleet-map.tsx';
+import { Backups, Maintenance } from './maintenance.tsx';
 
-/** Dashboard: active runs, and everything that needs attention now or soon. */
 export default function StartPage() {
+  const [by, setBy] = useSearchParam('by', 'role');
+  const map = useApiQuery('hosts.map', { by: by || null }, 5_000);
   const overview = useApiQuery('overview', {}, 3_000);
+  if (overview.data?.hosts === 0)
+    return (
+      <Page title="Dashboard">
+        <EmptyState title="No hosts yet" manual="enrol-hosts">
+          <a href="/admin/enrolment">Create an enrolment command</a>, or run <code>controller enroll</code>.
+        </EmptyState>
+      </Page>
+    );
   return (
-    <Page title="Now">
-      <Known answer={overview}>{(now) => <Dashboard now={now} />}</Known>
-      <p class="lately">
-        <a href="/changes?since=yesterday">Changes since yesterday</a>{' '}
-        <a href="/changes?since=week&only=corrections">Drift corrections in the last 7 days</a>
-      </p>
+    <Page title="Dashboard">
+      <HostCounts groups={map.data} />
+      <div class="dashboard">
+        <div>
+          <Card title="Needs attention">
+            <Known answer={overview}>{(now) => <Attention now={now} />}</Known>
+          </Card>
+          {/* These queries read facts, so they must not delay the rest. */}
+          {(overview.data ?? overview.fault) && <Maintenance />}
+        </div>
+        <div>
+          <Card title="Fleet map" beside={<GroupBy key={by} by={by} setBy={setBy} />}>
+            <Known answer={map}>{(groups) => <FleetMap groups={groups} by={by} />}</Known>
+          </Card>
+          <Activity />
+          <Backups />
+        </div>
+      </div>
     </Page>
   );
 }
 
-function Dashboard({ now }: { readonly now: Overview }) {
-  const { runs, approvals, locks, failed, drifted, away, ending, unchecked, fullDisks } = now;
+function HostCounts({ groups }: { readonly groups: readonly HostGroup[] | undefined }) {
+  const count = (state?: string): string =>
+    groups === undefined ? '–' : formatCount(groups.reduce((sum, group) => sum + hostsIn(group, state).length, 0));
   return (
-    <>
-      {isAllClear(now) && <p class="calm">{allClearText(now)}</p>}
-      {fullDisks?.controller && <p role="alert">The controller's disk is full. Runs cannot continue.</p>}
-      <div class="now">
-        <Section title="Disk full" all={fullDisks?.hosts ?? { count: 0 }} more="/hosts">
-          {fullDisks?.hosts.first.map((host) => (
-            <li key={host}>
-              <a data-row href={`/hosts/${host}`}>
-                {host}
-              </a>
-            </li>
-          ))}
-        </Section>
-        <Section title="Running" all={runs} more="/runs?outcome=running">
-          {runs.first.map((open) => (
-            <Running key={open.run.run} open={open} />
-          ))}
-        </Section>
-        <Section title="Action required" all={{ count: approvals.length + locks.count }} more="/sites">
-          {approvals.map((approval) => (
-            <Request key={approval.plan} approval={approval} />
-          ))}
-          {locks.first.map((lock) => (
-            <KeptLock key={lock.name} lock={lock} />
-          ))}
-        </Section>
-        <Section title="Failed" all={failed} more="/runs?outcome=failed">
-          {failed.first.map((run) => (
-            <Failed key={run.run} run={run} />
-          ))}
-        </Section>
-        <Section title="Drifted" all={drifted} more="/sites">
-          {drifted.first.map((row) => (
-            <Site key={row.site} row={row} />
-          ))}
-        </Section>
-        <Section title="Offline" all={away} more="/hosts?where=linked%20%3D%20false">
-          {away.first.map((offline) => (
-            <OfflineHostEntry key={offline.host} {...offline} />
-          ))}
-        </Section>
-        <Section title="Expiring soon" all={ending} more="/hosts">
-          {ending.first.map((expiring) => (
-            <ExpiringEntry key={JSON.stringify(expiring)} ending={expiring} />
-          ))}
-        </Section>
-      </div>
-      {unchecked.count > 0 && (
-        <p class="quiet">
-          Not checked for drift since the last apply:{' '}
-          {unchecked.first.map(({ site }, at) => (
-            <>
-              {at > 0 && ', '}
-              <a key={site} href={`/sites/${site}`}>
-                {site}
-              </a>
-            </>
-          ))}
-          {unchecked.count > unchecked.first.length && ' and others'}
-        </p>
-      )}
-    </>
-  );
-}
-
-/** A dashboard section, hidden if it is empty. */
-function Section({
-  title,
-  all: { count, first },
-  more,
-  children,
-}: {
-  readonly title: string;
-  readonly all: { readonly count: number; readonly first?: readonly unknown[] };
-  /** URL of the page with the full list. */
-  readonly more: string;
-  readonly children: ComponentChildren;
-}) {
-  if (count === 0) return null;
-  const rest = count - (first?.length ?? count);
-  return (
-    <section aria-label={title}>
-      <h2>
-        {title} <span class="quiet">{count.toLocaleString('en')}</span>
-      </h2>
-      <ul>
-        {children}
-        {rest > 0 && (
-          <li>
-            <a data-row href={more}>
-              {rest.toLocaleString('en')} more
-            </a>
-          </li>
-        )}
-      </ul>
-    </section>
+    <nav class="tiles" aria-label="Hosts by state">
+      <a href="/hosts">
+        <b>{count()}</b> <span>Hosts</span>
+      </a>
+      {HEALTH_STATES.map((state) => (
+        <a key={state} href={`/hosts?state=${state}`}>
+          <b>{count(state)}</b> <span class={`swatch health-${state}`}>{HEALTH_LABELS[state]}</span>
+        </a>
+      ))}
+    </nav>
   );
 }

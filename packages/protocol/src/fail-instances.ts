@@ -1,5 +1,5 @@
-import type { Fault } from '@rolecall/protocol';
-import type { InstanceView, RunView } from '@rolecall/protocol/run-view';
+import type { Fault } from './outcome.ts';
+import type { InstanceView, RunView } from './run-view.ts';
 
 /** Reports the successful instances of a finished run as failed if they match `isAffected`. */
 export function failInstances(run: RunView, fault: Fault, isAffected: (view: InstanceView) => boolean): RunView {

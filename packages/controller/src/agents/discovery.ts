@@ -1,10 +1,9 @@
 import { createPrivateKey } from 'node:crypto';
 import { gunzipSync } from 'node:zlib';
-import type { CommandEvent } from '@rolecall/protocol';
+import type { CommandEvent, Input } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { Discovery } from '@rolecall/protocol/discovery';
 import { makeSealingKeys, openSealedBytes } from '@rolecall/protocol/sealed-box';
-import type { Client } from '../client/client.ts';
 
 const AGENT = ['/opt/rolecall/current/node', '/opt/rolecall/current/agent.cjs'];
 const MAX_BYTES = 64 * 2 ** 20;
@@ -25,7 +24,7 @@ export interface Collected {
 
 /** Runs the discovery on the matching hosts. A host that fails becomes a gap. */
 export async function collect(
-  client: Client,
+  run: (command: Input<'command.run'>) => AsyncIterable<CommandEvent>,
   where: string,
   timeoutMs: number,
   withResources: boolean,
@@ -35,7 +34,7 @@ export async function collect(
   const outputs = new Map<string, { chunks: Buffer[]; size: number; stderr: string }>();
   const hosts = new Map<string, Discovery['findings']>();
   const gaps: Gap[] = [];
-  for await (const event of client.stream('command.run', {
+  for await (const event of run({
     where,
     argv,
     tty: false,

@@ -1,7 +1,7 @@
-import type { Fault } from '@rolecall/protocol';
-import { NOT_CONFIGURED, NOT_INSTALLED } from '@rolecall/protocol/package-transaction';
-import type { InstanceView, RunView } from '@rolecall/protocol/run-view';
 import { failInstances } from './fail-instances.ts';
+import type { Fault } from './outcome.ts';
+import { NOT_CONFIGURED, NOT_INSTALLED } from './package-transaction.ts';
+import type { InstanceView, RunView } from './run-view.ts';
 
 const UNFINISHED: Fault = {
   code: 'package_unfinished',

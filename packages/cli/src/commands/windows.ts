@@ -1,0 +1,54 @@
+import type { Output, Period } from '@rolecall/protocol';
+import { freezeTimes, windowTimes } from '@rolecall/protocol/period-text';
+import { splitList } from '@rolecall/protocol/token-grants';
+import type { Command } from 'commander';
+import type { Define } from '../define.ts';
+import { listing } from '../list.ts';
+import { openClient } from '../open.ts';
+import { printable } from '../views/printable.ts';
+import { table } from '../views/table.ts';
+
+const EXAMPLES = `
+Examples:
+  controller windows add night --days Tue,Thu --from 22:00 --until 04:00 --time-zone Europe/Berlin
+  controller windows freeze sale --site shop --from 2027-11-25T00:00 --until 2027-11-30T08:00
+  controller windows remove sale`;
+
+const asRow = ({ period, active }: Output<'windows.list'>[number]): string[] => [
+  printable(period.name),
+  period.is,
+  period.site ?? '(all)',
+  period.is === 'window' ? windowTimes(period) : freezeTimes(period),
+  active ? 'yes' : 'no',
+];
+
+/** `controller windows [add|freeze|remove]`: restricts when hosts may be changed, without editing a site. */
+export const define: Define = (command, context) => {
+  listing(command.addHelpText('after', EXAMPLES), context, {
+    ask: (client) => client.call('windows.list', {}),
+    document: (periods) => ({ schema: 'rolecall/windows/1', periods }),
+    text: (periods) => table(['NAME', 'KIND', 'SITE', 'WHEN', 'ACTIVE'], periods.map(asRow)),
+  });
+  const setting = (subcommand: Command, is: Period['is'], format: string): Command =>
+    subcommand
+      .requiredOption('--from <time>', `the start, as ${format}`)
+      .requiredOption('--until <time>', `the end, as ${format}`)
+      .option('--time-zone <zone>', 'an IANA time zone, such as Europe/Berlin', 'UTC')
+      .option('--site <name>', 'only this site (default: all sites and hosts)')
+      .action(async (name: string, options: object) => {
+        const period = { is, name, site: null, ...options } as Period;
+        const { active } = await openClient(context).call('windows.set', { period });
+        context.stdout.write(`Saved the ${is} ${name}. It is ${active ? 'active' : 'not active'} now.\n`);
+      });
+  setting(command.command('add <name>'), 'window', 'HH:MM')
+    .description('add or replace a weekly maintenance window; changes wait until one is open')
+    .option('--days <days>', 'the days on which it opens, such as Tue,Thu (default: daily)', splitList);
+  setting(command.command('freeze <name>'), 'freeze', 'YYYY-MM-DDTHH:MM').description('add or replace a freeze');
+  command
+    .command('remove <name>')
+    .description('remove a window or a freeze; runs that wait for it continue')
+    .action(async (name: string) => {
+      await openClient(context).call('windows.remove', { name });
+      context.stdout.write(`removed ${name}\n`);
+    });
+};

@@ -1,0 +1,51 @@
+import type { Period } from '@rolecall/protocol';
+import { ControllerError } from '@rolecall/protocol/controller-error';
+import type { Handlers } from '../contract/handler.ts';
+import { hasEnded, isFrozen, isOpen, isTimeZone } from '../run/rollout/calendar.ts';
+import { sitesOnHosts } from '../store/applied-state.ts';
+import { recordDeed } from '../store/audit.ts';
+import { commit } from '../store/commit.ts';
+import type { Database } from '../store/database.ts';
+import { hostsOfSite } from '../store/host-roles.ts';
+import { periods } from '../store/records.ts';
+
+const MAX_PERIODS = 200;
+
+const isActive = (period: Period): boolean =>
+  period.is === 'window' ? isOpen(period, Date.now()) : isFrozen(period, Date.now());
+
+/** Rejects a period that would silently have no effect. */
+async function check(database: Database, period: Period): Promise<void> {
+  const { name, site, timeZone } = period;
+  if (!isTimeZone(timeZone))
+    throw new ControllerError('malformed', `Unknown time zone "${timeZone}". Use a name such as Europe/Berlin or UTC.`);
+  if (period.is === 'freeze' && hasEnded(period, Date.now()))
+    throw new ControllerError('malformed', `The freeze "${name}" ends in the past: ${period.until} ${timeZone}`);
+  if (site !== null && !(await sitesOnHosts(database)).includes(site))
+    throw new ControllerError('no_site', `No site named ${site} is applied`);
+  if ((await periods.list(database)).filter((other) => other.name !== name).length >= MAX_PERIODS)
+    throw new ControllerError('too_large', `There can be at most ${MAX_PERIODS} windows and freezes`);
+}
+
+/** API methods for the maintenance windows and freezes that are stored on the controller. */
+export const windowHandlers = (database: Database): Handlers<'windows.list' | 'windows.set' | 'windows.remove'> => ({
+  'windows.list': async (_, { reach }) =>
+    (await periods.list(database))
+      .filter(({ site }) => site === null || reach === undefined || hostsOfSite(database, site).some(reach.has))
+      .map((period) => ({ period, active: isActive(period) })),
+  'windows.set': async ({ period }, { operator }) => {
+    await check(database, period);
+    const entry = recordDeed({ operator, verb: 'windows.set', subject: JSON.stringify(period) });
+    await commit(database, periods.put(period), entry);
+    return { active: isActive(period) };
+  },
+  'windows.remove': async ({ name }, { operator }) => {
+    if ((await periods.get(database, name)) === undefined)
+      throw new ControllerError(
+        'not_found',
+        `No window or freeze is named ${name}. List them with: controller windows`,
+      );
+    await commit(database, periods.drop(name), recordDeed({ operator, verb: 'windows.remove', subject: name }));
+    return {};
+  },
+});

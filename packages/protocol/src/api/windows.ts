@@ -1,0 +1,21 @@
+import { z } from 'zod';
+import { Freeze, MaintenanceWindow } from '../rollout.ts';
+import { answers } from './route.ts';
+
+/** Null for all sites. */
+const site = z.string().min(1).max(63).nullable();
+
+/** A maintenance window or a freeze that is stored on the controller. It applies in addition to those that sites declare. */
+export const Period = z.discriminatedUnion('is', [
+  MaintenanceWindow.safeExtend({ is: z.literal('window'), site }),
+  Freeze.safeExtend({ is: z.literal('freeze'), site }),
+]);
+export type Period = z.infer<typeof Period>;
+
+export const windowRoutes = {
+  /** `active` is true while a window is open or a freeze is in effect. */
+  'windows.list': answers('view', z.strictObject({}), z.array(z.strictObject({ period: Period, active: z.boolean() }))),
+  /** Adds a period, or replaces the one with the same name. Runs in progress obey it too. */
+  'windows.set': answers('admin', z.strictObject({ period: Period }), z.strictObject({ active: z.boolean() })),
+  'windows.remove': answers('admin', z.strictObject({ name: z.string().max(63) }), z.strictObject({})),
+} as const;

@@ -1,0 +1,35 @@
+import type { RunId } from '@rolecall/protocol';
+import { foldNames } from '@rolecall/protocol/fold-names';
+import { partsOfInstance } from '@rolecall/protocol/id-parts';
+import { Card } from '../../parts/card.tsx';
+import { ErrorBox } from '../../parts/error-box.tsx';
+import { useRunHistory } from '../run/use-run.ts';
+
+/** Lists the steps of a runbook or another recipe in order. */
+export function Steps({ plan }: { readonly plan: RunId }) {
+  const { state, fault } = useRunHistory(plan);
+  const nodes = [...state.now.instances.values()].flatMap(({ step, host, instance }) =>
+    step ? [{ ...step, host: host ?? partsOfInstance(instance).host }] : [],
+  );
+  const steps = [...Map.groupBy(nodes, ({ number }) => number)].sort(([a], [b]) => a - b);
+  return (
+    <Card title="Steps">
+      {fault && <ErrorBox fault={fault} />}
+      <ol>
+        {steps.map(([number, same]) => {
+          const { title, does, always, noReturn } = same[0] ?? {};
+          return (
+            <li key={number}>
+              {noReturn && <b class="is-failed">Point of no return: {noReturn}. </b>}
+              {title}{' '}
+              <span class="quiet">
+                {does === 'confirm' ? '(waits for a confirmation)' : `on ${foldNames(same.map(({ host }) => host))}`}
+                {always && ', even after a failure'}
+              </span>
+            </li>
+          );
+        })}
+      </ol>
+    </Card>
+  );
+}

@@ -1,0 +1,95 @@
+import type { Fault, RunRow } from '@rolecall/protocol';
+import { useApiQuery } from '../../link/use.ts';
+import { Ago } from '../../parts/ago.tsx';
+import { Card, EmptyState } from '../../parts/card.tsx';
+import { Known } from '../../parts/known.tsx';
+import { StatusLabel } from '../../parts/status-label.tsx';
+import { Table } from '../../parts/table.tsx';
+import { formatCount, pluralize, urlOf } from '../../parts/text.ts';
+
+const EXPIRY_DAYS = 30;
+
+interface CountProps {
+  readonly label: string;
+  readonly href: string;
+  readonly data: { readonly count: number; readonly unknown: number } | undefined;
+  readonly fault: Fault | undefined;
+}
+
+/** A zero is shown only if every host is known. */
+const Count = ({ label, href, data, fault }: CountProps) => (
+  <a class="count" href={href} aria-busy={!data && !fault}>
+    <span>
+      {label}
+      <small>{fault?.message ?? (data?.unknown ? `unknown for ${pluralize(data.unknown, 'host')}` : '')}</small>
+    </span>{' '}
+    <b class={data?.count ? 'is-changed' : undefined}>
+      {fault || (data?.count === 0 && data.unknown > 0) ? '?' : data === undefined ? '…' : formatCount(data.count)}
+    </b>
+  </a>
+);
+
+function HostCount({ label, where, select }: Readonly<Record<'label' | 'where' | 'select', string>>) {
+  const { data, fault } = useApiQuery('hosts.count', { where }, 60_000);
+  return <Count label={label} href={urlOf('/hosts', { where, select })} data={data} fault={fault} />;
+}
+
+export function Maintenance() {
+  const { data, fault } = useApiQuery('vulnerabilities.summary', { where: '*' }, 300_000);
+  const soon = new Date(Date.now() + EXPIRY_DAYS * 86_400_000).toISOString().slice(0, 10);
+  return (
+    <Card title="Updates and security">
+      <Count
+        label="Vulnerabilities with a fix"
+        href="/vulnerabilities?state=fix-available"
+        data={data && { count: data.counts['fix-available'], unknown: data.unknownHosts }}
+        fault={fault}
+      />
+      <HostCount
+        label="Hosts with security updates"
+        where="updates.security > 0"
+        select="updates.security,updates.lists"
+      />
+      <HostCount label="Hosts with any updates" where="updates.count > 0" select="updates.count,updates.lists" />
+      <HostCount label="Hosts that need a reboot" where="reboot.required = true" select="reboot.packages" />
+      <HostCount
+        label={`Hosts with a certificate that expires within ${EXPIRY_DAYS} days`}
+        where={`certificates.expires <= ${soon}`}
+        select="certificates.path,certificates.expires"
+      />
+    </Card>
+  );
+}
+
+function Attempt({ run }: { readonly run: RunRow | null }) {
+  if (run === null) return <span class="quiet">none on record</span>;
+  const succeeded = run.outcome === 'changed' || run.outcome === 'ok';
+  return (
+    <a href={`/runs/${run.run}`}>
+      <StatusLabel word={succeeded ? 'succeeded' : (run.outcome ?? 'running')} /> <Ago at={run.started} />
+    </a>
+  );
+}
+
+export const Backups = () => (
+  <Card title="Backups and drills">
+    <Known answer={useApiQuery('runs.backups', {}, 60_000)}>
+      {(rows) =>
+        rows.length === 0 ? (
+          <EmptyState title="No backups on record" manual="backups-and-drills">
+            Run <code>controller backup</code>, or <a href="/schedules">add a schedule</a>.
+          </EmptyState>
+        ) : (
+          <Table
+            rows={rows}
+            columns={{
+              Cluster: ({ site, use }) => `${site} / ${use}`,
+              'Last backup': ({ backup }) => <Attempt run={backup} />,
+              'Last restore drill': ({ drill }) => <Attempt run={drill} />,
+            }}
+          />
+        )
+      }
+    </Known>
+  </Card>
+);
