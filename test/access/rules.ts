@@ -108,7 +108,7 @@ export const RULES: { readonly [Method in Verb]?: Rule | readonly Rule[] } = {
   'site.preflight': rule(PLANNERS, ({ bundle }) => ({ bundle, measured: null })),
   'site.applied': rule(VIEWERS, { use: 'prod-app', host: null }),
   'site.versions': rule(VIEWERS, { site: 'production' }),
-  'site.form': rule(VIEWERS, ({ applied }) => ({ run: applied })),
+  'site.form': rule(PLANNERS, ({ applied }) => ({ run: applied })),
   'site.calendars': rule(VIEWERS, ({ applied }) => ({ run: applied })),
   'site.deploy': rule(PLANNERS, ({ applied }) => ({ run: applied, parameters: {}, limit: null })),
   'runs.summary': rule(VIEWERS, ({ applied }) => ({ run: applied })),

@@ -88,7 +88,8 @@ test('shows the version of each group of hosts, and rolls back', async () => {
   await press(page, 'Roll back…');
   await press(page, 'Apply to 1 host');
   await runEndsAs(page, 'changed');
-  expect(await versions()).toEqual(['4.0', '4.0', '4.0']);
+  await page.goto(`${fleet.live.url}/sites/shop`);
+  expect(await row('web-1').textContent()).toMatch(/web-1, web-2, web-3.*version=4.0/s);
 });
 
 test('an operator who needs approval can only request it', async () => {
@@ -96,6 +97,24 @@ test('an operator who needs approval can only request it', async () => {
   await planInForm(page, '5.0');
   await page.getByRole('button', { name: 'Request approval' }).waitFor();
   expect(await page.getByRole('button', { name: /^Apply/ }).count()).toBe(0);
+});
+
+test("changing a parameter does not put the operator's limits on the code", async () => {
+  const token = await tokenFor('limited', '--on', 'label.tier exists');
+  const { run: base } = await finished(fleet, await deploy(fleet, '5.1'));
+  const planned = await call(fleet, 'site.deploy', { run: base, parameters: { version: '5.2' }, limit: null }, token);
+  const { run: plan, intent, bundle, scopes } = await finished(fleet, planned.run);
+  expect(scopes).toMatchObject([{ operator: 'limited' }]);
+  const request = { mode: 'apply', plan, intent, bundle, limit: null, resumes: null, expects: null, simulate: false };
+  await finished(fleet, (await call(fleet, 'runs.start', request, token)).run);
+  expect((await planVersion(fleet, '5.3')).scopes).toBeUndefined();
+  // If the same operator supplies the bundle, the code is theirs.
+  const own = await finished(
+    fleet,
+    (await call(fleet, 'runs.start', { ...request, mode: 'plan', plan: null }, token)).run,
+  );
+  const { run } = await finished(fleet, (await call(fleet, 'runs.start', { ...request, plan: own.run }, token)).run);
+  expect((await planVersion(fleet, '5.3', { run })).scopes).toMatchObject([{ operator: 'limited' }]);
 });
 
 test('a pattern of methods does not gain the right to run code', async () => {

@@ -54,6 +54,7 @@ describe('a few hosts', () => {
     const { context, page } = await signedIn(browser, fleet.live);
     await page.getByRole('navigation', { name: 'Pages' }).getByRole('link', { name: 'Hosts' }).click();
     await page.getByRole('link', { name: 'db-1', exact: true }).click();
+    await page.getByRole('link', { name: 'Timeline' }).click();
     const timeline = page.getByRole('region', { name: 'Timeline' });
     await timeline.getByText('admin ran uptime -p').waitFor();
     await timeline.getByText('admin applied shop').waitFor();
@@ -140,7 +141,7 @@ describe('a few hosts', () => {
   });
 
   test('finds a fact by value and shows its history', async () => {
-    const { context, page } = await signedIn(browser, fleet.live, { path: '/hosts/web-1' });
+    const { context, page } = await signedIn(browser, fleet.live, { path: '/hosts/web-1?tab=facts' });
     await page.getByLabel('Search facts').fill('bookworm');
     await page.getByRole('link', { name: 'History of os.codename' }).click();
     await page.getByRole('region', { name: 'History of os.codename' }).getByText('No changes').waitFor();

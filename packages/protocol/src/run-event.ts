@@ -74,6 +74,8 @@ export const RunEvent = z.discriminatedUnion('event', [
     needsApproval: z.boolean().optional(),
     /** For a drift repair: the apply whose version of the site it applies again. */
     repeats: RunId.optional(),
+    /** For `site.deploy`: the apply that uploaded the code. */
+    codeFrom: RunId.optional(),
     term: z.int().min(0),
     limit: z.string().nullable(),
     /** Expressions for the hosts that the operator is limited to. The run doesn't contact any others. */

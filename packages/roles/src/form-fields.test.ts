@@ -10,6 +10,9 @@ test.each([
   [z.union([z.int(), z.literal('all')]), { type: 'text', required: true }],
   [z.array(z.string()).default(['x']), { type: 'json', required: false, default: '["x"]' }],
   [z.string().transform(Number), { type: 'text', required: true }],
+  [z.preprocess((text: string) => text.trim(), z.string()), { type: 'text', required: true }],
+  [z.stringbool().default(true), { type: 'text', required: false, default: 'true' }],
+  [z.coerce.boolean(), { type: 'choice', choices: ['true'], required: false, default: 'false' }],
   [z.coerce.date(), { type: 'text', required: true }],
 ])('describes parameter %#', (value, field) => {
   expect(formFields(z.object({ value }))).toEqual([{ name: 'value', ...field }]);

@@ -19,14 +19,25 @@ function inputOf(schema: JsonSchema): Pick<FormField, 'type' | 'choices'> {
   return { type: schema.type === 'object' || schema.type === 'array' ? 'json' : 'text' };
 }
 
+function whenOmitted(type: z.ZodType): Pick<FormField, 'required' | 'default'> {
+  try {
+    const value = type.parse(undefined);
+    return { required: false, ...(value !== undefined && { default: asText(value) }) };
+  } catch {
+    // Besides validation errors, a `preprocess` function may throw anything for a missing value.
+    return { required: true };
+  }
+}
+
 /** Describes parameters for a form. The schema itself still validates the values. */
 export const formFields = (parameters: z.ZodObject | undefined): FormField[] =>
   Object.entries<z.ZodType>(parameters?.shape ?? {}).map(([name, type]) => {
     const schema = z.toJSONSchema(type, { io: 'input', unrepresentable: 'any' });
     return {
       name,
-      ...inputOf(schema),
-      required: !type.safeParse(undefined).success,
+      // `z.coerce.boolean()` reads any text as true, so "false" must not be offered.
+      ...inputOf(schema.type === 'boolean' && type.safeParse('false').data === true ? { const: true } : schema),
+      ...whenOmitted(type),
       ...(schema.default !== undefined && { default: asText(schema.default) }),
       ...(schema.description !== undefined && { description: schema.description }),
     };

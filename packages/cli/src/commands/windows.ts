@@ -41,12 +41,14 @@ export const define: Define = (command, context) => {
         context.stdout.write(`Saved the ${is} ${name}. It is ${active ? 'active' : 'not active'} now.\n`);
       });
   setting(command.command('add <name>'), 'window', 'HH:MM')
-    .description('add or replace a weekly maintenance window; changes wait until one is open')
+    .description('add or replace a weekly maintenance window; apply and patch wait until one is open')
     .option('--days <days>', 'the days on which it opens, such as Tue,Thu (default: daily)', splitList);
-  setting(command.command('freeze <name>'), 'freeze', 'YYYY-MM-DDTHH:MM').description('add or replace a freeze');
+  setting(command.command('freeze <name>'), 'freeze', 'YYYY-MM-DDTHH:MM').description(
+    'add or replace a period in which apply and patch wait',
+  );
   command
     .command('remove <name>')
-    .description('remove a window or a freeze; runs that wait for it continue')
+    .description('remove a window or a freeze')
     .action(async (name: string) => {
       await openClient(context).call('windows.remove', { name });
       context.stdout.write(`removed ${name}\n`);

@@ -13,7 +13,8 @@ export const inspectionHandlers = (run: Handler<'command.run'>): Handlers<'hosts
       DISCOVERY_TIMEOUT_MS,
       false,
     );
-    const findings = (hosts.get(host) ?? []).map(({ digest: _, ...finding }) => finding);
+    // Both may reveal a secret.
+    const findings = (hosts.get(host) ?? []).map(({ digest: _, diff: __, ...finding }) => finding);
     return { findings, gaps: gaps.map(({ reason }) => reason) };
   },
   'packages.refresh': async ({ where }, caller) => ({

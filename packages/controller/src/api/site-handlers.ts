@@ -29,16 +29,23 @@ export function siteHandlers(
           hint: 'rerun the original command',
         });
       }
-      const { intent, bundle, limit, resumes, skips, allowDowntime, restarts, tags, skipTags, parameters } = created;
+      if (created.review === 'propose')
+        throw new ControllerError('no_plan', `${plan} is the plan of a pull request`, { hint: 'rerun its CI job' });
+      const { intent, bundle, limit, resumes, skips, restarts, tags, skipTags, parameters } = created;
       const { rollout, git } = created;
-      // The reason for overriding a freeze held for that apply only.
-      const overrideWindow = created.mode === 'plan' ? created.overrideWindow : undefined;
+      // The reasons for these exceptions may have passed since an apply.
+      const { overrideWindow, allowDowntime }: Partial<typeof created> = created.mode === 'plan' ? created : {};
       const runOptions = { skips, allowDowntime, restarts, tags, skipTags, parameters, rollout, overrideWindow };
       // The bundle is still the original operator's code, so their scopes continue to apply.
       const scopes = allScopes(created.scopes, caller.scopes);
       // Planning again is not an approval.
       const isUnapproved = created.unapproved === true && created.approvedBy === undefined;
-      const limited = { ...caller, scopes, ...(isUnapproved && { needsApproval: () => true }) };
+      const limited = {
+        ...caller,
+        scopes,
+        codeFrom: created.codeFrom,
+        ...(isUnapproved && { needsApproval: () => true }),
+      };
       return start(
         { mode: 'plan', intent, bundle, limit, resumes, ...runOptions, ...(git && { git }), ...defaults },
         limited,

@@ -1,6 +1,7 @@
 import type { Period } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Handlers } from '../contract/handler.ts';
+import { Mutex } from '../mutex.ts';
 import { hasEnded, isFrozen, isOpen, isTimeZone } from '../run/rollout/calendar.ts';
 import { sitesOnHosts } from '../store/applied-state.ts';
 import { recordDeed } from '../store/audit.ts';
@@ -14,7 +15,7 @@ const MAX_PERIODS = 200;
 const isActive = (period: Period): boolean =>
   period.is === 'window' ? isOpen(period, Date.now()) : isFrozen(period, Date.now());
 
-/** Rejects a period that would silently have no effect. */
+/** Rejects a period that would silently have no effect, or lift an unrelated one. */
 async function check(database: Database, period: Period): Promise<void> {
   const { name, site, timeZone } = period;
   if (!isTimeZone(timeZone))
@@ -23,22 +24,33 @@ async function check(database: Database, period: Period): Promise<void> {
     throw new ControllerError('malformed', `The freeze "${name}" ends in the past: ${period.until} ${timeZone}`);
   if (site !== null && !(await sitesOnHosts(database)).includes(site))
     throw new ControllerError('no_site', `No site named ${site} is applied`);
+  const existing = await periods.get(database, name);
+  if (existing !== undefined && (existing.is !== period.is || existing.site !== site))
+    throw new ControllerError(
+      'malformed',
+      `"${name}" is already a ${existing.is} for ${existing.site ?? 'all sites'}`,
+      { hint: 'choose another name, or remove it first' },
+    );
   if ((await periods.list(database)).filter((other) => other.name !== name).length >= MAX_PERIODS)
     throw new ControllerError('too_large', `There can be at most ${MAX_PERIODS} windows and freezes`);
 }
 
 /** API methods for the maintenance windows and freezes that are stored on the controller. */
-export const windowHandlers = (database: Database): Handlers<'windows.list' | 'windows.set' | 'windows.remove'> => ({
+export const windowHandlers = (
+  database: Database,
+  lock = new Mutex(),
+): Handlers<'windows.list' | 'windows.set' | 'windows.remove'> => ({
   'windows.list': async (_, { reach }) =>
     (await periods.list(database))
       .filter(({ site }) => site === null || reach === undefined || hostsOfSite(database, site).some(reach.has))
       .map((period) => ({ period, active: isActive(period) })),
-  'windows.set': async ({ period }, { operator }) => {
-    await check(database, period);
-    const entry = recordDeed({ operator, verb: 'windows.set', subject: JSON.stringify(period) });
-    await commit(database, periods.put(period), entry);
-    return { active: isActive(period) };
-  },
+  'windows.set': ({ period }, { operator }) =>
+    lock.run(async () => {
+      await check(database, period);
+      const entry = recordDeed({ operator, verb: 'windows.set', subject: JSON.stringify(period) });
+      await commit(database, periods.put(period), entry);
+      return { active: isActive(period) };
+    }),
   'windows.remove': async ({ name }, { operator }) => {
     if ((await periods.get(database, name)) === undefined)
       throw new ControllerError(

@@ -10,6 +10,8 @@ export interface Caller {
   readonly approvedBy?: string | undefined;
   /** For a drift repair: the apply whose version of the site is applied again. */
   readonly repeats?: RunId | undefined;
+  /** For a plan that only changes parameters: the apply that uploaded the code. */
+  readonly codeFrom?: RunId | undefined;
   /** The only hosts that this call may read or change. Omitted if unrestricted. */
   readonly reach?: Reach | undefined;
   /** The hosts whose facts the operator may see, by any grant. Omitted for all hosts. */

@@ -29,6 +29,8 @@ export const RunbookRow = z.strictObject({
   name: UseName,
   hosts: HostSummary,
   fields: z.array(FormField),
+  /** Set if its parameters could not be described. */
+  error: z.string().optional(),
 });
 export type RunbookRow = z.infer<typeof RunbookRow>;
 
@@ -47,12 +49,14 @@ export const deploymentRoutes = {
   ),
   /** Describes the parameters of an apply's site. */
   'site.form': answers(
-    'view',
+    'operate',
     z.strictObject({ run: RunId }),
     z.strictObject({
       fields: z.array(FormField),
       /** The branch that the controller follows for this site. Its next commit brings its own parameters. */
       branch: z.string().optional(),
+      /** Expressions for the only hosts on which its code may run. */
+      within: z.array(z.string()).optional(),
     }),
   ),
   /** Returns the maintenance windows and freezes that an apply's site declares. */

@@ -51,7 +51,7 @@ export function Header({ person }: { readonly person: Person }) {
       </nav>
       <ConnectionStatus />
       <span class="person">
-        {person.name} <span class="quiet">can {person.access}</span>{' '}
+        {person.name} <span class="quiet">({person.access})</span>{' '}
         <button type="button" class="plain" onClick={() => signOut()}>
           Sign out
         </button>

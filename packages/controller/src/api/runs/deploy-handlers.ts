@@ -7,7 +7,7 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 import { allScopes } from '../../auth/operators/rights.ts';
 import type { Handler, Handlers } from '../../contract/handler.ts';
 import { contentOf, type PlanDeps } from '../../plan/deps.ts';
-import type { SiteVersion } from '../../plan/site-version.ts';
+import { type SiteVersion, withinOf } from '../../plan/site-version.ts';
 import { settingsOf } from '../../run/rollout/settings.ts';
 import type { Database } from '../../store/database.ts';
 import { followedSites } from '../../store/records.ts';
@@ -21,6 +21,10 @@ async function versionOf(database: Database, run: RunId): Promise<SiteVersion> {
   throw new ControllerError('no_run', `Run ${run} is not an apply of a site`);
 }
 
+/** The code keeps the limits of the operator who uploaded it, but not of those who have only changed its parameters. */
+const uploadOf = async (database: Database, version: SiteVersion): Promise<SiteVersion> =>
+  (version.codeFrom && (await createdOf(database, version.codeFrom))) ?? version;
+
 async function archiveOf({ services }: PlanDeps, { site, bundle, run }: SiteVersion): Promise<Archive> {
   const archive = decodeArchive(await contentOf(services, bundle));
   if (hasReplaceableParameters(archive)) return archive;
@@ -31,7 +35,7 @@ async function archiveOf({ services }: PlanDeps, { site, bundle, run }: SiteVers
 
 async function followedBranch(database: Database, site: string): Promise<string | undefined> {
   for (const { operator, branch } of await followedSites.list(database))
-    if ((await listRuns(database, 1, { site, operator })).length > 0) return branch;
+    if ((await listRuns(database, 1, { operator }))[0]?.site === site) return branch;
   return undefined;
 }
 
@@ -47,7 +51,8 @@ export function deployHandlers(
       const version = await versionOf(database, run);
       await archiveOf(planning, version);
       const fields = await planning.evaluatorOf(version.bundle).ask({ call: 'form', runbook: null });
-      return { fields, branch: await followedBranch(database, version.site) };
+      const within = withinOf(await uploadOf(database, version));
+      return { fields, within: within && [...within], branch: await followedBranch(database, version.site) };
     },
     'site.calendars': async ({ run }) => {
       const site = await planning.evaluatorOf((await versionOf(database, run)).bundle).ask({ call: 'site' });
@@ -61,16 +66,18 @@ export function deployHandlers(
     },
     'site.deploy': async ({ run, ...request }, caller) => {
       const version = await versionOf(database, run);
+      const upload = await uploadOf(database, version);
       // `enrolled()` selects its hosts again, as it would for the command line.
       const archive = { ...(await archiveOf(planning, version)), enrolled: undefined };
       const bundle = await blobs.put(encodeArchive(withParameters(archive, request.parameters)));
       return start(
-        { ...PLAN_DEFAULTS, ...request, intent: { is: 'converge' }, bundle, git: version.git },
+        { ...PLAN_DEFAULTS, ...request, intent: { is: 'converge' }, bundle, git: version.git, skips: version.skips },
         {
           ...caller,
-          // The code keeps its author's limits. Other parameters may reach programs that nobody has approved.
-          scopes: allScopes(version.scopes, caller.scopes),
-          ...((version.unapproved || version.needsApproval) && { needsApproval: () => true }),
+          codeFrom: upload.run,
+          scopes: allScopes(upload.scopes, caller.scopes),
+          // Other parameters may bring its programs to hosts on which they need approval.
+          ...(upload.needsApproval && upload.approvedBy === undefined && { needsApproval: () => true }),
         },
       );
     },

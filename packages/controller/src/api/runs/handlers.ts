@@ -20,7 +20,7 @@ import { findRun, listRuns, openRuns } from '../../store/runs.ts';
 import { deployHandlers } from './deploy-handlers.ts';
 import { identityHandlers } from './identity-handlers.ts';
 import { jobHandlers } from './job-handlers.ts';
-import { listRunbooks } from './list-runbooks.ts';
+import { RecipeUses } from './recipe-uses.ts';
 import { rolloutHandlers } from './rollout-handlers.ts';
 import { runbookHandlers } from './runbook-handlers.ts';
 import { siteHandlers } from './site-handlers.ts';
@@ -31,6 +31,7 @@ import { waitsIn } from './waits.ts';
 export function runHandlers(services: Services, runs: Runs): Handlers<RunVerb> {
   const { database } = services;
   const former = new RunSnapshots(database);
+  const recipeUses = new RecipeUses(runs.planning);
   const start: Handler<'runs.start'> = async (request, caller) => {
     const scopes = allScopes(await scopesOfRecipe(database, request), caller.scopes);
     return { run: await runs.start(request, caller.operator, { ...caller, scopes }) };
@@ -42,8 +43,8 @@ export function runHandlers(services: Services, runs: Runs): Handlers<RunVerb> {
     ...rolloutHandlers(services, runs),
     ...runbookHandlers(services, runs, start),
     ...deployHandlers(runs.planning, start),
-    ...summaryHandlers(database),
-    'runbooks.list': (_, { reach }) => listRunbooks(runs.planning, reach),
+    ...summaryHandlers(database, recipeUses),
+    'runbooks.list': (_, { reach }) => recipeUses.runbooks(reach),
     'runs.start': start,
     'runs.events': async function* ({ run, after, follow }, { signal }) {
       // A finished run can be streamed straight from the store, without rebuilding its state.

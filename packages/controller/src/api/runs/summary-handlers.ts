@@ -15,6 +15,7 @@ import {
   instanceResults,
 } from '../../store/run-summaries.ts';
 import { findRun, listRuns } from '../../store/runs.ts';
+import type { RecipeUses } from './recipe-uses.ts';
 
 const MAX_RUNS = 20_000;
 const MAX_RESULTS = 50;
@@ -46,7 +47,10 @@ async function summaryOf(database: Database, run: RunId): Promise<Output<'runs.s
 }
 
 /** API methods that summarise runs without replaying their events. */
-export const summaryHandlers = (database: Database): Handlers<'runs.summary' | 'runs.activity' | 'runs.backups'> => ({
+export const summaryHandlers = (
+  database: Database,
+  recipeUses: RecipeUses,
+): Handlers<'runs.summary' | 'runs.activity' | 'runs.backups'> => ({
   'runs.summary': ({ run }) => summaryOf(database, run),
   'runs.activity': async ({ times }, caller) => {
     const all = await listRuns(database, MAX_RUNS, { mode: 'apply', since: times[0], until: times.at(-1) });
@@ -67,15 +71,18 @@ export const summaryHandlers = (database: Database): Handlers<'runs.summary' | '
     return { periods, truncated: all.length === MAX_RUNS };
   },
   'runs.backups': async (_, caller) => {
-    const clusters = new Map<string, Output<'runs.backups'>[number]>();
+    const applied = (await recipeUses.find('backup', caller.reach)).filter(({ site }) => realSiteName(site) === site);
+    const clusters = new Map<string, Output<'runs.backups'>[number]>(
+      applied.map(({ site, use }) => [`${site} ${use}`, { site, use, backup: null, drill: null }]),
+    );
     for (const { row, created } of await backupRuns(database)) {
       const { intent } = created;
       // A drill that follows an unfinished one only cleans up.
       if (intent.is !== 'recipe' || (intent.recipe === 'drill' && intent.former !== 'none')) continue;
       const [site, kind] = [realSiteName(row.site), intent.recipe === 'drill' ? 'drill' : 'backup'] as const;
       const key = `${site} ${intent.use}`;
-      const cluster = clusters.get(key) ?? { site, use: intent.use, backup: null, drill: null };
-      if (cluster[kind] === null && (await isVisible(database, caller, row)))
+      const cluster = clusters.get(key);
+      if (cluster?.[kind] === null && (await isVisible(database, caller, row)))
         clusters.set(key, { ...cluster, [kind]: row });
     }
     return [...clusters.values()];

@@ -17,6 +17,7 @@ import { checkedSites } from '../../run/drift/targets.ts';
 import { appliedEdges } from '../../store/applied.ts';
 import { countMismatches, sitesOnHosts } from '../../store/applied-state.ts';
 import type { Database } from '../../store/database.ts';
+import { lastWriters } from '../../store/partial-writes.ts';
 import { endedRuns, failedInstancesOfRun, latestOfSites, listRuns, siteRunsCacheKey } from '../../store/runs.ts';
 import { summariseHosts } from './host-summary.ts';
 
@@ -134,6 +135,18 @@ export class Sites {
   }
 }
 
+/** Returns the instances that failed in the site's last apply, or halfway through an earlier one without being repaired since. */
+async function failedInstances(database: Database, site: string): Promise<readonly string[]> {
+  const recent = await endedRuns(database, { site, mode: 'apply', most: MAX_RUNS });
+  const last = recent.find(({ created }) => created.intent.is !== 'recipe')?.run;
+  const writers = await lastWriters(database, site);
+  const failed: string[] = [];
+  for (const run of new Set([...(last ? [last] : []), ...writers.values()]))
+    for (const { instance } of await failedInstancesOfRun(database, run))
+      if (run === last || writers.get(instance) === run) failed.push(instance);
+  return failed;
+}
+
 async function summarise(database: Database, site: string): Promise<RunSummary> {
   const uses = new Map<UseName, { readonly after: Set<UseName>; readonly hosts: Set<HostName> }>();
   const add = (instance: string, after: readonly string[]): void => {
@@ -145,11 +158,7 @@ async function summarise(database: Database, site: string): Promise<RunSummary> 
       if (partsOfInstance(dependency as never).use !== use) known.after.add(partsOfInstance(dependency as never).use);
   };
   for (const [instance, after] of await appliedEdges(database, site)) add(instance, after);
-  const last = (await endedRuns(database, { site, mode: 'apply', most: 1 }))[0];
-  const broken =
-    last === undefined
-      ? []
-      : (await failedInstancesOfRun(database, last.run)).map(({ instance }) => instance as string);
+  const broken = await failedInstances(database, site);
   for (const instance of broken) add(instance, []);
   const drift = (await checkedSites(database)).includes(site) ? await siteDrift(database, site) : undefined;
   return { drift: drift ?? null, uses, broken: new Set(broken) };

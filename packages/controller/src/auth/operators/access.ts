@@ -13,7 +13,12 @@ export const highest = (grants: readonly Grant[]): Access =>
   grants.reduce<Access>((max, { access }) => (includes(access, max) ? access : max), 'view');
 
 /** Methods that are implied by another. Anyone who may start a run must be able to upload its site. */
-const IMPLIED_BY: Readonly<Record<string, string>> = { 'blobs.missing': 'runs.start' };
+const IMPLIED_BY: Readonly<Record<string, string>> = {
+  'blobs.missing': 'runs.start',
+  'site.form': 'runs.start',
+  'plans.show': 'runs.events',
+  'plans.moved': 'runs.events',
+};
 
 /** Methods that set up work which the controller later does with its own rights. */
 const DELEGATING = ['git.follow', 'schedules.set', 'rotations.start', 'rotations.abort', 'rotations.seenBy'];

@@ -38,6 +38,12 @@ export async function startPlan(
   unapproved ||= needsApproval?.(prepared.instances.flatMap(hostsOf)) === true;
   const git = await gitOriginOf(database, prepared, request);
   const scope = { within: limits.reach?.where, scopes: limits.scopes };
-  const run = await createPlan(database, { ...request, unapproved, git }, prepared.site.name, operator, scope);
+  const run = await createPlan(
+    database,
+    { ...request, unapproved, git, codeFrom: limits.codeFrom },
+    prepared.site.name,
+    operator,
+    scope,
+  );
   return { run, read: (log) => readPlan(planningOf(planning, log.state), log, made) };
 }

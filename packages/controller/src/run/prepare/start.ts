@@ -66,7 +66,7 @@ export function refuseDriftCheck({ run, intent }: RunEventOf<'created'>): void {
 /** Creates the run record for a plan. */
 export async function createPlan(
   database: Database,
-  request: Request & { readonly unapproved?: boolean },
+  request: Request & { readonly unapproved?: boolean; readonly codeFrom?: RunId | undefined },
   site: string,
   operator: string,
   { within, scopes = [] }: Pick<ApplyOrigin, 'within' | 'scopes'> = {},
@@ -98,6 +98,7 @@ export async function createPlan(
     ...(request.rollout === undefined ? {} : { rollout: request.rollout }),
     ...(request.overrideWindow === undefined ? {} : { overrideWindow: request.overrideWindow }),
     ...(parameters === undefined ? {} : { parameters }),
+    ...(request.codeFrom && { codeFrom: request.codeFrom }),
     ...(request.git && { git: request.git }),
     ...(request.review && { review: request.review }),
   };

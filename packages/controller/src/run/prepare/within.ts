@@ -18,7 +18,7 @@ import { makePlan, type PlanMade } from './make-plan.ts';
 import { type ApplyOrigin, hostsOf } from './start.ts';
 
 /** The limits on the operator who starts a run. */
-export type Limits = Pick<Caller, 'approvedBy' | 'reach' | 'needsApproval' | 'scopes' | 'repeats'>;
+export type Limits = Pick<Caller, 'approvedBy' | 'reach' | 'needsApproval' | 'scopes' | 'repeats' | 'codeFrom'>;
 
 /**
  * Prepares a plan within an operator's limits.

@@ -39,10 +39,9 @@ export function FindingsPart({ host }: { readonly host: HostName }) {
           columns={{
             Name: ({ name }) => <code>{printable(name)}</code>,
             Kind: ({ kind }) => kind,
-            Finding: ({ detail, diff, accepted }) => (
+            Finding: ({ detail, accepted }) => (
               <>
                 {printable(detail)} {accepted && <span class="quiet">Accepted: {accepted}</span>}
-                {diff && <pre>{diff}</pre>}
               </>
             ),
           }}

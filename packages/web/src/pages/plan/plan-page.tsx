@@ -9,11 +9,10 @@ import { Field } from '../../parts/form/fields.tsx';
 import { Form } from '../../parts/form/form.tsx';
 import type { Values } from '../../parts/form/values.ts';
 import { Known } from '../../parts/known.tsx';
-import { useOpenPlan } from '../../parts/open-plan.ts';
 import { Page } from '../../parts/page.tsx';
 import { useApiAction } from '../../parts/use-api-action.ts';
 import { intentText } from '../run/intent-text.ts';
-import { planAgain, runbookOf } from '../run/plan-again.ts';
+import { runbookOf, usePlanAgain } from '../run/plan-again.ts';
 import { Scope } from '../run/run-head.tsx';
 import { hostsOf, needsTypedConfirmation } from '../sites/labels.ts';
 import { PlanPart } from '../sites/plan-part.tsx';
@@ -34,8 +33,8 @@ export default function PlanPage() {
 }
 
 function Review({ created }: { readonly created: Created }) {
-  const [act, openPlan] = [useApiAction(), useOpenPlan()];
-  const again = planAgain(created, act);
+  const act = useApiAction();
+  const again = usePlanAgain(created, act);
   return (
     <>
       <dl class="run-facts">
@@ -46,7 +45,7 @@ function Review({ created }: { readonly created: Created }) {
       <PlanPart
         plan={created.run}
         isLatest={false}
-        again={again && (() => again().then(openPlan))}
+        again={again}
         apply={(page) => <Apply created={created} page={page} />}
       />
     </>

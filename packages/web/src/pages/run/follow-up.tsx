@@ -8,7 +8,7 @@ import { Known } from '../../parts/known.tsx';
 import { PLAN_DEFAULTS, useOpenPlan } from '../../parts/open-plan.ts';
 import { useApiAction } from '../../parts/use-api-action.ts';
 import { Exposure } from '../vulnerabilities/exposure.tsx';
-import { planAgain, runbookOf } from './plan-again.ts';
+import { runbookOf, usePlanAgain } from './plan-again.ts';
 
 interface Props {
   readonly created: RunEventOf<'created'>;
@@ -17,19 +17,23 @@ interface Props {
 
 /** Shows what came of a finished apply, and offers to retry it or roll it back. Both start with a plan. */
 export function FollowUp({ created, finished: { outcome, rollback } }: Props) {
-  const { run, intent, bundle } = created;
+  const { run, intent, bundle, skips, site } = created;
   const [act, openPlan] = [useApiAction(), useOpenPlan()];
   const mayPlan = useMayCall(runbookOf(created) ? 'runbooks.plan' : 'runs.start');
-  const retry = outcome !== 'ok' && outcome !== 'changed' && planAgain(created, act);
+  const planAgain = usePlanAgain(created, act);
+  const retry = outcome !== 'ok' && outcome !== 'changed' && planAgain;
+  const [latest] =
+    useApiQuery('runs.list', retry && intent.is === 'converge' ? { site, mode: 'apply', limit: 1 } : undefined).data ??
+    [];
   const canUndo = intent.is === 'converge' && outcome !== 'ok' && rollback === undefined;
-  const undo = () => act.call('runs.start', { ...PLAN_DEFAULTS, intent: { is: 'undo', run }, bundle });
+  const undo = () => act.call('runs.start', { ...PLAN_DEFAULTS, intent: { is: 'undo', run }, bundle, skips });
   return (
     <>
       {rollback && <AutomaticRollback run={rollback} />}
       {mayPlan && (retry || canUndo) && (
         <p class="actions">
           {retry && (
-            <button type="button" disabled={act.isBusy} onClick={() => retry().then(openPlan)}>
+            <button type="button" disabled={act.isBusy} onClick={retry}>
               Retry…
             </button>
           )}
@@ -37,6 +41,9 @@ export function FollowUp({ created, finished: { outcome, rollback } }: Props) {
             <button type="button" disabled={act.isBusy} onClick={() => undo().then(openPlan)}>
               Roll back…
             </button>
+          )}
+          {latest && latest.run !== run && latest.run !== rollback && (
+            <span class="is-changed">The site has had later runs. A retry goes back to this run's version.</span>
           )}
           {act.isBusy && <output class="quiet">Planning…</output>}
         </p>

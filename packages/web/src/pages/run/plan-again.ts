@@ -1,5 +1,7 @@
-import type { Input, RunEventOf, RunId } from '@rolecall/protocol';
-import { PLAN_DEFAULTS } from '../../parts/open-plan.ts';
+import type { Input, RunEventOf } from '@rolecall/protocol';
+import { useLocation } from 'preact-iso/router';
+import { useOpenPlan } from '../../parts/open-plan.ts';
+import { urlOf } from '../../parts/text.ts';
 import type { Act } from '../../parts/use-api-action.ts';
 
 type Created = RunEventOf<'created'>;
@@ -9,15 +11,17 @@ export const runbookOf = ({ intent, site }: Created): Input<'runbooks.plan'> | u
     ? { name: intent.use, site, parameters: intent.given }
     : undefined;
 
-/** Returns a function that plans the same request again, or undefined if only the command line can. */
-export function planAgain(
-  created: Created,
-  { call }: Act,
-): (() => Promise<{ readonly run: RunId } | undefined>) | undefined {
-  const { run, intent, bundle, limit, rollout } = created;
+/** Returns a function that leads to a new plan of the same request, or undefined if only the command line can make one. */
+export function usePlanAgain(created: Created, { call }: Act): (() => void) | undefined {
+  const [openPlan, { route }] = [useOpenPlan(), useLocation()];
+  const { run, intent, limit } = created;
   const runbook = runbookOf(created);
-  if (runbook !== undefined) return () => call('runbooks.plan', runbook);
+  if (runbook !== undefined) return () => call('runbooks.plan', runbook).then(openPlan);
+  // Its form refreshes the package lists first.
   if (intent.is === 'patch')
-    return () => call('runs.start', { ...PLAN_DEFAULTS, intent: { ...intent, ticket: null }, bundle, limit, rollout });
-  return intent.is === 'recipe' || intent.is === 'check' ? undefined : () => call('plans.again', { plan: run });
+    return () =>
+      route(urlOf('/patch', { where: limit ?? '*', cve: intent.cve, only: intent.only, reboot: intent.reboot }));
+  return intent.is === 'recipe' || intent.is === 'check'
+    ? undefined
+    : () => call('plans.again', { plan: run }).then(openPlan);
 }

@@ -14,15 +14,18 @@ function evidenceOf(
   { skipChecks, prometheus, soakMs }: RunEventOf<'rollout'>,
   now: number,
 ): string {
-  const fault = members.find(({ outcome }) => outcome === 'failed' || outcome === 'unknown')?.fault;
+  const fault = members.find(
+    ({ outcome }) => outcome === 'failed' || outcome === 'unknown' || outcome === 'unreachable',
+  )?.fault;
   if (fault !== undefined) return printable(fault.message);
   const soak = members.findLast((member) => stageOf(member) === 'soaking')?.soak;
   if (soak !== undefined) return `Watched for ${durationOf(now - soak.since)} of ${durationOf(soak.forMs)}`;
-  if (!members.some(({ verdict }) => verdict === 'healthy')) return '';
+  const healthy = members.filter(({ verdict }) => verdict === 'healthy').length;
+  if (healthy === 0) return '';
   const checks = SOAK_CHECKS.filter(
     (check) => !skipChecks.includes(check) && (check !== 'prometheus' || prometheus !== null),
   );
-  return `No problem in ${durationOf(soakMs)}. Enabled checks: ${checks.join(', ') || 'none'}.`;
+  return `${healthy} of ${members.length} stayed healthy for ${durationOf(soakMs)}. Enabled checks: ${checks.join(', ') || 'none'}.`;
 }
 
 /** Shows the batches of each rollout, with the results of their soaks. */

@@ -30,8 +30,8 @@ export default function RunbooksPage() {
                 Runbook: ({ name }) => <b>{name}</b>,
                 Site: ({ site }) => site,
                 Hosts: ({ hosts }) => inShort(hosts),
-                Parameters: ({ fields }) => fields.map(({ name }) => name).join(', '),
-                Actions: (runbook) => <RunButton {...runbook} />,
+                Parameters: ({ fields, error }) => error ?? fields.map(({ name }) => name).join(', '),
+                Actions: (runbook) => runbook.error === undefined && <RunButton {...runbook} />,
               }}
             />
           )

@@ -16,7 +16,7 @@ export function taskText(task: ScheduledTask): string {
 }
 
 function taskIn(values: Values): object {
-  const { is, site, use, given = '', from, on = '' } = values;
+  const { task: is, site, use, given = '', from, on = '' } = values;
   if (is === 'drift') return { is };
   if (is === 'apply') return { is, site };
   if (is === 'patch') return { is, ...patchSettingsIn(values) };
@@ -42,7 +42,7 @@ export function ScheduleFields({
   return (
     <>
       {name === undefined && <Field label="Name" name="name" required />}
-      <Field label="Task" name="is" value={is} required choices={TASKS} onChange={setTask} />
+      <Field label="Task" name="task" value={is} required choices={TASKS} onChange={setTask} />
       <TaskFields key={is} is={is} task={task?.is === is ? task : undefined} />
       <Field
         label="Cron expression"

@@ -59,7 +59,7 @@ export function Windows() {
         label="Edit"
         title={`Edit ${name}`}
         submit="Save"
-        onSubmit={(values) => save(is, { ...values, name })}
+        onSubmit={(values) => save(is, { ...values, name, site: period.site ?? '' })}
       >
         <PeriodFields is={is} period={period} />
       </DialogButton>
@@ -68,7 +68,12 @@ export function Windows() {
         title={`Remove ${name}`}
         onSubmit={() => link.call('windows.remove', { name }).then(periods.again)}
       >
-        <p>Runs that are waiting only because of this {is} will continue at once.</p>
+        <p>
+          This also affects runs in progress.{' '}
+          {is === 'freeze'
+            ? 'Those that are only waiting for it continue.'
+            : 'They then follow the remaining windows, if there are any.'}
+        </p>
       </DialogButton>
     </div>
   );
@@ -103,7 +108,7 @@ function PeriodFields({ is, period }: { readonly is: Period['is']; readonly peri
   return (
     <>
       {period === undefined && <Field label="Name" name="name" required />}
-      <Field label="Site" name="site" value={period?.site ?? ''} choices={sites} placeholder="All sites" />
+      {period === undefined && <Field label="Site" name="site" choices={sites} placeholder="All sites" />}
       <Field label="From" name="from" value={period?.from} required {...time} />
       <Field label="Until" name="until" value={period?.until} required {...time} />
       <Field label="Time zone" name="timeZone" value={period?.timeZone ?? localTimeZone()} required />
@@ -117,7 +122,7 @@ function PeriodFields({ is, period }: { readonly is: Period['is']; readonly peri
       )}
       <p class="quiet">
         Applies and patching wait {is === 'window' ? 'until a window is open' : 'during the freeze'}, including those in
-        progress. Rollbacks and runbooks do not.
+        progress. So do secret rotations. Rollbacks, runbooks, cluster operations, destroy and ad hoc commands do not.
       </p>
     </>
   );

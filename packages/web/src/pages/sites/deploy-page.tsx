@@ -41,8 +41,9 @@ export default function DeployPage() {
 
 function NewVersion({ origins }: { readonly origins: readonly Origin[] }) {
   const [selected, select] = useState('');
-  const origin = origins.find(({ run }) => run === selected) ?? origins[0];
-  if (origin === undefined)
+  // The newest version may have been a trial on a few hosts, so it is not a safe default.
+  const origin = origins.length === 1 ? origins[0] : origins.find(({ run }) => run === selected);
+  if (origins.length === 0)
     return (
       <EmptyState title="There is no applied version to start from" manual="web">
         Apply the site once with <code>controller apply</code>.
@@ -51,16 +52,24 @@ function NewVersion({ origins }: { readonly origins: readonly Origin[] }) {
   const choice = origins.length > 1 && (
     <label>
       Start from{' '}
-      <select value={origin.run} onChange={({ currentTarget }) => select(currentTarget.value)}>
-        {origins.map(({ run, git, operator }) => (
-          <option key={run} value={run}>{`${run} by ${operator} (${commitText(git)})`}</option>
+      <select value={selected} onChange={({ currentTarget }) => select(currentTarget.value)}>
+        <option value="">Choose a version</option>
+        {origins.map(({ run, git, operator, parameters }) => (
+          <option
+            key={run}
+            value={run}
+          >{`${run} by ${operator} (${[commitText(git), ...Object.entries(parameters).map((pair) => pair.join('='))].join(', ')})`}</option>
         ))}
       </select>
     </label>
   );
   return (
     <Card title="Parameters" beside={choice}>
-      <DeployForm key={origin.run} {...origin} />
+      {origin ? (
+        <DeployForm key={origin.run} {...origin} />
+      ) : (
+        <p>The hosts have different versions. Choose the one whose code and parameters to start from.</p>
+      )}
     </Card>
   );
 }
@@ -76,12 +85,18 @@ function DeployForm({ run, parameters: current }: Origin) {
   };
   return (
     <Known answer={form}>
-      {({ fields, branch }) => (
+      {({ fields, branch, within }) => (
         <Form label="Plan" onSubmit={plan} beside={<PlanFirst />}>
           {branch && (
             <p class="notice">
               This site follows the branch {branch}. Its next commit is applied with the parameters of{' '}
               <code>controller sites follow</code>, not with these.
+            </p>
+          )}
+          {within && (
+            <p class="notice">
+              This code was applied by an operator who is limited to <code>{within.join(' or ')}</code>, so it can only
+              be deployed there.
             </p>
           )}
           {fields.length === 0 && <p class="quiet">This site declares no parameters. Deploying applies it again.</p>}

@@ -96,7 +96,7 @@ function Deployed({ site }: { readonly site: string }) {
       <Card title="Deployed">
         <Known answer={deployed}>{(known) => <VersionsPart {...known} />}</Known>
       </Card>
-      {latest && <CalendarPart run={latest.run} />}
+      {latest && <CalendarPart site={site} run={latest.run} />}
     </>
   );
 }

@@ -8,6 +8,13 @@ import { Table } from '../../parts/table.tsx';
 import { formatCount, pluralize, urlOf } from '../../parts/text.ts';
 
 const EXPIRY_DAYS = 30;
+const VULNERABILITY_LABELS = {
+  'fix-available': 'Vulnerabilities with a fix',
+  'restart-needed': 'Vulnerabilities that need a restart',
+  'no-fix': 'Vulnerabilities without a fix',
+};
+
+const dateIn = (days: number): string => new Date(Date.now() + days * 86_400_000).toISOString().slice(0, 10);
 
 interface CountProps {
   readonly label: string;
@@ -36,25 +43,33 @@ function HostCount({ label, where, select }: Readonly<Record<'label' | 'where' |
 
 export function Maintenance() {
   const { data, fault } = useApiQuery('vulnerabilities.summary', { where: '*' }, 300_000);
-  const soon = new Date(Date.now() + EXPIRY_DAYS * 86_400_000).toISOString().slice(0, 10);
+
   return (
     <Card title="Updates and security">
-      <Count
-        label="Vulnerabilities with a fix"
-        href="/vulnerabilities?state=fix-available"
-        data={data && { count: data.counts['fix-available'], unknown: data.unknownHosts }}
-        fault={fault}
-      />
+      {Object.entries(VULNERABILITY_LABELS).map(([state, label]) => (
+        <Count
+          key={state}
+          label={label}
+          href={urlOf('/vulnerabilities', { state })}
+          data={data && { count: data.counts[state as keyof typeof data.counts], unknown: data.unknownHosts }}
+          fault={fault}
+        />
+      ))}
       <HostCount
         label="Hosts with security updates"
         where="updates.security > 0"
         select="updates.security,updates.lists"
       />
       <HostCount label="Hosts with any updates" where="updates.count > 0" select="updates.count,updates.lists" />
+      <HostCount
+        label="Hosts with week-old package lists"
+        where={`updates.lists < ${dateIn(-7)}`}
+        select="updates.lists"
+      />
       <HostCount label="Hosts that need a reboot" where="reboot.required = true" select="reboot.packages" />
       <HostCount
-        label={`Hosts with a certificate that expires within ${EXPIRY_DAYS} days`}
-        where={`certificates.expires <= ${soon}`}
+        label={`Hosts with certificates due in ${EXPIRY_DAYS} days`}
+        where={`certificates.expires <= ${dateIn(EXPIRY_DAYS)}`}
         select="certificates.path,certificates.expires"
       />
     </Card>
@@ -76,8 +91,8 @@ export const Backups = () => (
     <Known answer={useApiQuery('runs.backups', {}, 60_000)}>
       {(rows) =>
         rows.length === 0 ? (
-          <EmptyState title="No backups on record" manual="backups-and-drills">
-            Run <code>controller backup</code>, or <a href="/schedules">add a schedule</a>.
+          <EmptyState title="Nothing to back up" manual="backups-and-drills">
+            Clusters appear here if their role supports backups.
           </EmptyState>
         ) : (
           <Table

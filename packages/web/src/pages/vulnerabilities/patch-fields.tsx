@@ -2,13 +2,15 @@ import type { PatchOptions } from '@rolecall/protocol';
 import { Field } from '../../parts/form/fields.tsx';
 import type { Values } from '../../parts/form/values.ts';
 
+export const MAX_HOSTS = 10_000;
+
 type Settings = Pick<PatchOptions, 'only' | 'reboot' | 'atOnce'> & { readonly where: string };
 
 export const PatchFields = ({
   where,
   only = 'security',
   reboot = 'needed',
-  atOnce = 1,
+  atOnce,
   cve,
 }: Partial<Settings> & { readonly cve?: string }) => (
   <>
@@ -19,12 +21,12 @@ export const PatchFields = ({
       label="Hosts at a time"
       name="atOnce"
       type="number"
-      value={`${atOnce}`}
-      required
+      value={atOnce?.toString()}
+      placeholder="1, or the whole batch"
       hint="At most one for each cluster"
     />
   </>
 );
 
-export const patchSettingsIn = ({ where, only = 'all', reboot, atOnce }: Values): Settings =>
-  ({ where, only, reboot, atOnce: Number(atOnce) }) as Settings;
+export const patchSettingsIn = ({ where, only = 'all', reboot, atOnce, batch }: Values): Settings =>
+  ({ where, only, reboot, atOnce: Number(atOnce || (batch ? MAX_HOSTS : 1)) }) as Settings;

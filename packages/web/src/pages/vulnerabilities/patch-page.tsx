@@ -1,5 +1,6 @@
 import { foldNames } from '@rolecall/protocol/fold-names';
 import { NO_BUNDLE } from '@rolecall/protocol/id-parts';
+import { useLocation } from 'preact-iso/router';
 import { CallError, link } from '../../link/link.ts';
 import { useGrantsFor } from '../../link/may-call.ts';
 import { Card } from '../../parts/card.tsx';
@@ -8,10 +9,8 @@ import { Form, PlanFirst } from '../../parts/form/form.tsx';
 import { rolloutIn, type Values } from '../../parts/form/values.ts';
 import { PLAN_DEFAULTS, useOpenPlan } from '../../parts/open-plan.ts';
 import { Page } from '../../parts/page.tsx';
-import { useSearchParam } from '../../shell/search-param.ts';
-import { PatchFields, patchSettingsIn } from './patch-fields.tsx';
+import { MAX_HOSTS, PatchFields, patchSettingsIn } from './patch-fields.tsx';
 
-const MAX_HOSTS = 10_000;
 const MAX_REASONS = 10;
 
 /** With old lists, the run would succeed and miss updates. */
@@ -27,7 +26,8 @@ async function refreshLists(where: string): Promise<void> {
 }
 
 export default function PatchPage() {
-  const [[cve], [hosts]] = [useSearchParam('cve'), useSearchParam('where')];
+  const { query } = useLocation();
+  const { cve } = query;
   const openPlan = useOpenPlan();
   const mayRefresh = useGrantsFor('packages.refresh').some(({ approval }) => !approval);
   const plan = async (values: Values): Promise<void> => {
@@ -39,9 +39,9 @@ export default function PatchPage() {
   };
   return (
     <Page title="Patch hosts">
-      <Card key={`${cve} ${hosts}`} title={cve ? `Install the fix for ${cve}` : 'Install updates'}>
+      <Card key={JSON.stringify(query)} title={cve ? `Install the fix for ${cve}` : 'Install updates'}>
         <Form label="Plan" onSubmit={plan} beside={<PlanFirst />}>
-          <PatchFields where={hosts} cve={cve} />
+          <PatchFields {...query} />
           {mayRefresh ? (
             <Checkbox label="Refresh the package lists first" name="refresh" checked />
           ) : (
