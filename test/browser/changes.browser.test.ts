@@ -64,8 +64,8 @@ test('shows what changed since yesterday, and why', async () => {
 });
 
 test('shows manual changes that were reverted', async () => {
-  await page.getByRole('link', { name: 'Drift corrections in the last 7 days' }).click();
-  await rowOf('/etc/app.conf').getByRole('link', { name: 'db-2' }).waitFor();
+  await page.getByRole('link', { name: 'Drift corrections' }).click();
+  await rowOf('/etc/app.conf').getByText('on db-2').waitFor();
   expect(await page.locator('summary').count()).toBe(1);
   await page.getByRole('heading', { name: 'Drift corrections', level: 3 }).waitFor();
   expect(new URL(page.url()).search).toBe('?since=week&only=corrections');

@@ -70,12 +70,7 @@ function SingleChange({ made, filter }: Props) {
       outcome={outcome}
       durationMs={only?.durationMs}
       fault={hosts[0]?.fault}
-      beside={
-        <span class="on">
-          on{' '}
-          {only === undefined ? `${count.toLocaleString('en')} hosts` : <a href={`/hosts/${only.host}`}>{only.host}</a>}
-        </span>
-      }
+      beside={<span class="on">on {only === undefined ? `${count.toLocaleString('en')} hosts` : only.host}</span>}
     >
       <p>
         {corrects

@@ -27,7 +27,12 @@ export function Activity() {
   return (
     <Card
       title={`Last ${DAYS} days`}
-      beside={<a href="/changes?since=week&only=corrections">Recent drift corrections</a>}
+      beside={
+        <span class="actions">
+          <a href="/changes?since=yesterday">Changes since yesterday</a> ·{' '}
+          <a href="/changes?since=week&only=corrections">Drift corrections</a>
+        </span>
+      }
     >
       <Known answer={activity}>
         {({ periods, truncated }) => (

@@ -169,11 +169,8 @@ function Member({ cell: { name, word, href, title }, isTold }: { readonly cell: 
   const tone = toneOf(word);
   const inside = (
     <>
-      <span class={`is-${tone}`} aria-hidden="true">
-        {MARKS[tone]}
-      </span>
-      <span class="graph-name">{name}</span>
-      {isTold && <span class={`is-${tone}`}>{word}</span>}
+      <span class={`is-${tone}`} data-mark={MARKS[tone]} />
+      <span class="graph-name">{name}</span> {isTold && <span class={`is-${tone}`}>{word}</span>}
     </>
   );
   const labels = { title: title ?? `${name}: ${word}`, 'aria-label': `${name}: ${word}` };
