@@ -17,6 +17,7 @@ const IMITATIONS = [
 /** These changes keep a lab host off the internet. */
 const ISOLATION = [
   'file /etc/apt/apt.conf.d/00machine',
+  'file /etc/cloud/ds-identify.cfg',
   'file /etc/systemd/timesyncd.conf.d/lab.conf',
   'unit apt-daily-upgrade.timer',
   'unit apt-daily.timer',

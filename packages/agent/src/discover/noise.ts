@@ -8,7 +8,7 @@ export const GENERATED = anyOf(
   'hostname|mailname|machine-id|adjtime|mtab|ld.so.cache|shells|mailcap|aliases.db|.?resolv.conf.systemd-resolved.bak',
   'ssh/ssh_host_.*|ssl/certs/(ca-certificates.crt|java|[0-9a-f]{8}[.][0-9])|ssl/.*/ssl-cert-snakeoil.*|pki/ca-trust/extracted',
   'ca-certificates.conf|alternatives|rc[0-6S].d|console-setup|lvm/(archive|backup)|udev/hwdb.bin|selinux/targeted|[.]git',
-  'apt/apt.conf.d/01autoremove-kernels|.*/[0-9]+-cloud-init[.](yaml|conf)|cloud/cloud.cfg.d/90_dpkg.cfg|cloud/ds-identify.cfg',
+  'apt/apt.conf.d/01autoremove-kernels|.*/[0-9]+-cloud-init[.](yaml|conf)|cloud/cloud.cfg.d/90_dpkg.cfg',
   'python3/debian_config|runit/runsvdir',
 );
 
