@@ -57,7 +57,8 @@ export async function run(): Promise<void> {
     // The tunnel's source address is loopback, which is of no use to other hosts.
     gatherFacts: (address) =>
       gatherFacts({ hardware: storedHardware(hardware), ...(address === undefined || isTunnelled ? {} : { address }) }),
-    ...(!isTunnelled && { listSources: readSourcePackages }),
+    listSources: async () =>
+      isTunnelled ? { unknown: 'only an installed agent reports source packages' } : readSourcePackages(log),
     hashFacts,
     listPackages: () => installedPackages({ root: '/' }),
     gatherDetails: (certificates, facts) => gatherDetails({ certificates }, facts),

@@ -1,43 +1,25 @@
 import { existsSync } from 'node:fs';
 import { version as kernelBuild, release } from 'node:os';
-import { basename, dirname } from 'node:path';
 import { MAX_FRAME_BYTES } from '@rolecall/protocol/limits';
+import { UNPACKAGED_KERNEL, UNSCANNED_PROCESSES } from '@rolecall/protocol/source-markers';
 import type { SourcePackage, SourcePackages } from '@rolecall/protocol/source-packages';
-import { UNPACKAGED_KERNEL } from '@rolecall/protocol/unpackaged-kernel';
 import { messageOf } from '../error.ts';
 import { query } from '../host/query.ts';
-import { listIfAny } from './source.ts';
+import type { Log } from '../log.ts';
+import { replacedPackages } from './replaced-packages.ts';
 
 const DPKG_FORMAT = ['db:Status-Status', 'Package', 'Version', 'source:Package', 'source:Version']
   .map((field) => `\${${field}}`)
   .join(' ');
 const RPM_FORMAT = 'installed %{NAME} %{EVR} %{SOURCERPM}';
-const LIST_REPLACED = String.raw`find /proc -maxdepth 2 -name maps -exec grep -shoE ' /(usr|lib|lib64|s?bin|opt)/.* \(deleted\)$' {} + | sort -u`;
 
-async function outputLines(argv: readonly string[], mayFail = false): Promise<string[]> {
+async function outputLines(argv: readonly string[]): Promise<string[]> {
   const { exitCode, stdout, stderr } = await query(argv);
-  if (exitCode === null || (exitCode !== 0 && !mayFail)) throw new Error(`${argv[0]} failed: ${stderr}`);
+  if (exitCode !== 0) throw new Error(`${argv[0]} failed: ${stderr}`);
   return stdout.split('\n').filter(Boolean);
 }
 
-/** Returns the packages whose old programs or libraries are still mapped by a process. */
-async function replacedPackages(hasDpkg: boolean): Promise<ReadonlySet<string>> {
-  const paths = (await outputLines(['sh', '-c', LIST_REPLACED])).flatMap((line) => {
-    const path = line.trim().replace(/(\.dpkg-\w+|;\w+)? \(deleted\)$/, '');
-    // The new library may have another version in its name.
-    const stem = (name: string): string => name.replace(/(-[\d.]+)?\.so\b.*/, '.so');
-    return listIfAny({ root: '/' }, dirname(path))
-      .filter((name) => stem(name) === stem(basename(path)))
-      .map((name) => `${dirname(path)}/${name}`);
-  });
-  if (paths.length === 0) return new Set();
-  const argv = hasDpkg
-    ? ['dpkg-query', '-S', ...paths.map((path) => path.replace(/^\/usr\//, '/'))]
-    : ['rpm', '-qf', '--qf', '%{NAME}:\n'];
-  return new Set(
-    (await outputLines([...argv, ...paths], true)).map((line) => line.slice(0, Math.max(0, line.indexOf(':')))),
-  );
-}
+const marker = (name: string): SourcePackage => ({ name, versions: ['0'], binaries: [] });
 
 /**
  * Returns the version of each source RPM. A subpackage can have its own version and epoch, and rpm does not record the
@@ -101,17 +83,21 @@ export function withRunningKernel(sources: readonly SourcePackage[], build: stri
   const kernel = / Debian (\d\S+)/.exec(build)?.[1];
   const corrected = sources.map((source) => (kernel && source.name === 'linux' ? { ...source, kernel } : source));
   if (corrected.some((source) => source.kernel !== undefined)) return corrected;
-  return [...corrected, { name: UNPACKAGED_KERNEL, versions: ['0'], binaries: [] }];
+  return [...corrected, marker(UNPACKAGED_KERNEL)];
 }
 
 /** Never rejects, so that the controller does not keep an outdated list. */
-export async function readSourcePackages(): Promise<SourcePackages> {
+export async function readSourcePackages(log: Log): Promise<SourcePackages> {
   try {
     const hasDpkg = existsSync('/var/lib/dpkg/info') && !existsSync('/etc/redhat-release');
     const lines = await outputLines(
       hasDpkg ? ['dpkg-query', '-Wf', `${DPKG_FORMAT}\n`] : ['rpm', '-qa', '--qf', `${RPM_FORMAT}\n`],
     );
-    const installed = groupBySource(lines.sort(), release(), await replacedPackages(hasDpkg));
+    const replaced = await replacedPackages(hasDpkg).catch(
+      (error: unknown) => void log('warning', `cannot check for processes that need a restart: ${messageOf(error)}`),
+    );
+    const installed = groupBySource(lines.sort(), release(), replaced ?? new Set());
+    if (replaced === undefined) installed.push(marker(UNSCANNED_PROCESSES));
     const sources = existsSync('/run/systemd/container') ? installed : withRunningKernel(installed, kernelBuild());
     // The controller would close the connection.
     const invalid = sources.find(

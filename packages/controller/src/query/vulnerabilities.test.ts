@@ -75,3 +75,14 @@ test('an unpackaged kernel makes a host unknown, except for a CVE in another pac
   expect((await findVulnerabilities(database, [host])).unknown).toMatchObject([{ hosts: [host] }]);
   expect((await findVulnerabilities(database, [host], 'CVE-2026-1')).unknown).toEqual([]);
 });
+
+test('a failed process scan makes a patched host unknown, and does not hide a finding', async () => {
+  const report = (host: string, version: string) =>
+    putSources(
+      host as HostName,
+      HASH,
+      ['openssl', '(unscanned-processes)'].map((name) => ({ name, versions: [version], binaries: [] })),
+    );
+  await commit(database, report('old', '1'), report('fixed', '2'), recordFeed('debian:12', Date.now()));
+  expect(await classify('cve.CVE-2026-1 exists')).toEqual([['old'], ['fixed', 'silent']]);
+});

@@ -5,8 +5,8 @@ import {
   type VulnerabilityReport,
 } from '@rolecall/protocol/api/vulnerabilities';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { UNPACKAGED_KERNEL, UNSCANNED_PROCESSES } from '@rolecall/protocol/source-markers';
 import type { SourcePackage } from '@rolecall/protocol/source-packages';
-import { UNPACKAGED_KERNEL } from '@rolecall/protocol/unpackaged-kernel';
 import { advisoriesFor, advisoriesNamed, affectedSources, distributionsIn, feedTimes } from '../store/advisories.ts';
 import { scalarsAt } from '../store/fact-index.ts';
 import type { Reader } from '../store/reader.ts';
@@ -76,12 +76,14 @@ export async function findVulnerabilities(
     return `${system}:${system === 'ubuntu' ? version : version.split('.')[0]}`;
   };
   const report: VulnerabilityReport = { findings: [], hostGroups: [], unknown: [] };
-  const unknownKernels = new Set<string>();
+  const setGaps = new Map<string, string>();
   const gaps = new Map<string, string | undefined>();
   for (const [release, members] of Map.groupBy(hosts, releaseOf)) {
     const byDigest = Map.groupBy(members, (host) => sets.get(host)?.digest ?? '');
     for (const digest of await withUnknownKernel(reader, release, [...byDigest.keys()], filter))
-      unknownKernels.add(digest);
+      setGaps.set(digest, 'its running kernel belongs to no installed package');
+    for (const { digest } of await sourceIn(reader, [...byDigest.keys()], UNSCANNED_PROCESSES))
+      setGaps.set(digest, 'its processes could not be checked for needed restarts; see: journalctl -u rolecall-agent');
     gaps.set(release, await whyNoData(reader, release, feeds.get(release), filter));
     await addFindings(reader, report, release, byDigest, filter);
   }
@@ -92,8 +94,7 @@ export async function findVulnerabilities(
     if (set === undefined)
       return 'the host has not reported its source packages, which needs an installed and current agent';
     if (set.digest !== current.get(host)?.digest) return 'its packages changed during the query; try again';
-    if (unknownKernels.has(set.digest)) return 'its running kernel belongs to no installed package';
-    return set.problem ?? gaps.get(releaseOf(host));
+    return set.problem ?? setGaps.get(set.digest) ?? gaps.get(releaseOf(host));
   };
   for (const [why, members] of Map.groupBy(hosts, whyUnknown))
     if (why !== undefined) report.unknown.push({ why, hosts: members });

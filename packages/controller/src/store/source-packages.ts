@@ -5,7 +5,8 @@ import { defineLookup } from './lookup.ts';
 import type { Reader } from './reader.ts';
 import { inChunks, isIn, lastOfEach, overwrite } from './sql.ts';
 import type { Tables } from './tables.ts';
-import { defineBulkWrite } from './write.ts';
+import type { Transaction } from './transaction.ts';
+import { defineBulkWrite, defineWrite } from './write.ts';
 
 const selectHosts = (reader: Reader, hosts: readonly string[]) =>
   reader.query
@@ -102,16 +103,34 @@ export const putSources = defineBulkWrite<[host: HostName, hash: Sha256, sources
         .values(chunk)
         .onConflict(overwrite(['host'], ['hash', 'digest', 'problem'])),
     );
-    const used = await digestsInUse(transaction, before);
-    await query
-      .deleteFrom('source_package')
-      .where(
-        isIn(
-          transaction,
-          'digest',
-          before.filter((digest) => !used.has(digest)),
-        ),
-      )
-      .execute();
+    await dropUnusedSets(transaction, before);
   },
 );
+
+/** Deletes the source packages of up to `limit` revoked hosts, and returns their number. */
+export const dropRevokedSources = defineWrite(async (transaction: Transaction, limit: number): Promise<number> => {
+  const { query } = transaction;
+  const rows = await query
+    .selectFrom('host_sources')
+    .innerJoin('host', 'host.name', 'host_sources.host')
+    .select(['host_sources.host', 'digest'])
+    .where('revoked', 'is not', null)
+    .limit(limit)
+    .execute();
+  const [hosts, digests] = [rows.map(({ host }) => host), rows.map(({ digest }) => digest)];
+  await query
+    .deleteFrom('host_sources')
+    .where(isIn(transaction, 'host', hosts))
+    .execute();
+  await dropUnusedSets(transaction, digests);
+  return rows.length;
+});
+
+async function dropUnusedSets(transaction: Transaction, digests: readonly string[]): Promise<void> {
+  const used = await digestsInUse(transaction, digests);
+  const unused = digests.filter((digest) => !used.has(digest));
+  await transaction.query
+    .deleteFrom('source_package')
+    .where(isIn(transaction, 'digest', unused))
+    .execute();
+}

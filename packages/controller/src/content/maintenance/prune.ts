@@ -14,6 +14,7 @@ import {
 } from '../../store/pruning.ts';
 import { retentionOf } from '../../store/retention.ts';
 import { openRuns } from '../../store/runs.ts';
+import { dropRevokedSources } from '../../store/source-packages.ts';
 import { compactBundles, dropUnpackedBundles } from './bundles.ts';
 import { collectBlobs } from './collect-blobs.ts';
 import { BATCH_ROWS, DAY_MS, drain, type Pass, pause } from './pass.ts';
@@ -26,6 +27,8 @@ const GRANT_MS = 30 * DAY_MS;
 const EVALUATION_MS = 30 * DAY_MS;
 /** How much output one transaction deletes, unless a single stream is larger. */
 const BATCH_BYTES = 4 * 1024 ** 2;
+/** A host can have thousands of source packages. */
+const BATCH_HOSTS = 10;
 
 /** Deletes expired and unreferenced data in batches, without blocking the controller. */
 export async function prune(pass: Pass, published: ReadonlySet<Sha256>): Promise<Output<'data.prune'>> {
@@ -34,6 +37,7 @@ export async function prune(pass: Pass, published: ReadonlySet<Sha256>): Promise
   const runs = keepMs === undefined ? 0 : await pruneHistory(pass, now - keepMs);
   await pruneOutput(pass, now - Math.min(keepMs ?? OUTPUT_MS, OUTPUT_MS));
   await commit(database, dropOldChanges());
+  await drain(pass, async () => (await commit(database, dropRevokedSources(BATCH_HOSTS)))[0]);
 
   // An open run needs the grants of its plan, which can be much older than the run.
   const grantsBefore = Math.min(now, (await openRuns(database))[0]?.started ?? now) - GRANT_MS;

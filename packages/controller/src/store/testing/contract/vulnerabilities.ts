@@ -9,8 +9,9 @@ import {
   putAdvisories,
   recordFeed,
 } from '../../advisories.ts';
-import { putSources, sourceIn, sourceNamesIn, sourceSetsOf } from '../../source-packages.ts';
-import { database, write } from './fixture.ts';
+import { revokeHost } from '../../hosts.ts';
+import { dropRevokedSources, putSources, sourceIn, sourceNamesIn, sourceSetsOf } from '../../source-packages.ts';
+import { a, b, database, h1, write } from './fixture.ts';
 
 export function vulnerabilitiesContract(): void {
   const release = 'debian:12';
@@ -27,6 +28,16 @@ export function vulnerabilitiesContract(): void {
     expect(await distributionsIn(database, [advisory.id])).toEqual([release]);
     expect([...(await advisoryCounts(database))]).toEqual([[release, 1]]);
     expect([...(await feedTimes(database))]).toEqual([[release, advisory.modified]]);
+  });
+
+  test('pruning deletes the source packages of revoked hosts, except those that another host shares', async () => {
+    await write(...[a, b].map((host) => putSources(host, h1, [{ name: 'curl', versions: ['1'], binaries: [] }])));
+    const digests = [...(await sourceSetsOf(database, [a])).values()].map(({ digest }) => digest);
+    await write(revokeHost(a), dropRevokedSources(10));
+    expect([...(await sourceSetsOf(database, [a, b])).keys()]).toEqual([b]);
+    expect(await sourceNamesIn(database, digests)).toEqual(['curl']);
+    expect(await write(revokeHost(b), dropRevokedSources(10), dropRevokedSources(10))).toEqual([true, 1, 0]);
+    expect(await sourceNamesIn(database, digests)).toEqual([]);
   });
 
   test('a set of source packages is deleted when its last host reports another', async () => {
