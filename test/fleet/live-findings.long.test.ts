@@ -9,7 +9,7 @@ systemctl start ssh
 systemd-run ssh -tt -i /root/.ssh/own -o StrictHostKeyChecking=no 127.0.0.1 'echo edited >/etc/watched.conf; sleep 600'`;
 let fleet: Fleet;
 beforeAll(async () => {
-  fleet = await startFleet({ hosts: ['live', 'frozen'] });
+  fleet = await startFleet({ hosts: ['live', 'busy', 'frozen'] });
   await applySite(fleet, join(import.meta.dirname, 'sites/immediate-repair.ts'), '--override-window', 'first apply');
 }, 600_000);
 afterAll(() => fleet?.remove(), 120_000);
@@ -42,6 +42,40 @@ test('repairs files and units three times, and then only reports the edit', asyn
   await until('the edit is reported', async () => (await drift()).drifted.length > 0);
   expect((await drift()).drifted).toMatchObject([{ changes: ['update file /etc/watched.conf'], edit: { users: [] } }]);
   expect(await sh('cat /etc/watched.conf')).toBe('again\n');
+});
+
+test("a service that an operator's command has stopped is started only after that command", async () => {
+  const host = fleet.host('busy');
+  const script =
+    'systemctl stop watched; until [ -e /run/reported ]; do sleep 1; done; sleep 8; ! systemctl is-active watched';
+  const command = fleet.cli(['run', 'busy', '--', 'sh', '-c', script], { timeoutMs: 240_000 });
+  await until('the edit is reported', async () => (await fleet.cli(['drift', '--limit', 'busy'])).exitCode === 2);
+  await out(host, 'touch', '/run/reported');
+  expect(await command).toMatchObject({ exitCode: 0 });
+  await until(
+    'the service is running',
+    async () => (await out(host, 'systemctl', 'is-active', 'watched')) === 'active\n',
+  );
+});
+
+test('a service that is stopped while dpkg is locked is started only afterwards', async () => {
+  const host = fleet.host('busy');
+  await until(
+    'the last repair has finished',
+    async () => (await fleet.cli(['drift', '--limit', 'busy'])).exitCode === 0,
+  );
+  await out(
+    host,
+    'flock',
+    '/var/lib/dpkg/lock-frontend',
+    'sh',
+    '-c',
+    'systemctl stop watched; sleep 8; ! systemctl is-active watched',
+  );
+  await until(
+    'the service is running',
+    async () => (await out(host, 'systemctl', 'is-active', 'watched')) === 'active\n',
+  );
 });
 
 test('an edit during a freeze is reported with the logged-in user, and is not repaired', async () => {

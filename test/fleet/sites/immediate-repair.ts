@@ -13,9 +13,9 @@ const watched = defineRole({
 
 export default defineSite({
   name: 'immediate',
-  hosts: { live: {}, frozen: {} },
+  hosts: { live: {}, busy: {}, frozen: {} },
   use: () => {
-    watched.on(['live']);
+    watched.on(['live', 'busy']);
     const freezes = [{ name: 'sale', from: '2020-01-01T00:00', until: '2099-01-01T00:00', timeZone: 'UTC' }];
     watched.on(['frozen'], {}, { as: 'frozen', rollout: { freezes } });
   },

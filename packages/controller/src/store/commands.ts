@@ -104,3 +104,14 @@ export async function commandsOn({ query }: Reader, host: HostName, span: Span):
     fault: parseColumn<Fault>(fault) ?? null,
   }));
 }
+
+/** Whether an ad-hoc command or a shell that started after `since` is still running on the host. */
+export const hasOpenCommand = async ({ query }: Reader, host: HostName, since: number): Promise<boolean> =>
+  (await query
+    .selectFrom('command')
+    .select('id')
+    .where('host', '=', host)
+    .where('ended', 'is', null)
+    .where('started', '>', since)
+    .limit(1)
+    .executeTakeFirst()) !== undefined;

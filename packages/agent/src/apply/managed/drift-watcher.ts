@@ -37,6 +37,8 @@ export class DriftWatcher {
   #close = (): void => {};
   #timer: NodeJS.Timeout | undefined;
   #pending: { readonly at: number; readonly users: Promise<string[] | null> } | undefined;
+  #remote: readonly string[] = [];
+  #unsentProblem: string | undefined;
   #busyUntil = 0;
   #stopped = false;
 
@@ -69,6 +71,8 @@ export class DriftWatcher {
       });
       if (ledger !== this.#ledger) return;
       this.#list = list;
+      this.#remote = remote;
+      this.#unsentProblem = undefined;
       this.#watch();
     } catch (error) {
       this.#ledger = '';
@@ -78,6 +82,7 @@ export class DriftWatcher {
 
   /** Sends the pending report. Call it after reconnecting. */
   async flush(): Promise<void> {
+    await this.#sendProblem();
     const pending = this.#pending;
     if (pending === undefined || this.#stopped) return;
     // A repair must not start a service that an upgrade has stopped.
@@ -104,6 +109,7 @@ export class DriftWatcher {
       this.#list,
       () => this.#onChange(),
       (error) => this.#warn(error),
+      this.#remote,
     );
     closePrevious();
   }
@@ -125,6 +131,16 @@ export class DriftWatcher {
 
   #warn(error: unknown): void {
     this.#deps.log('warning', `cannot watch all managed files, so some drift needs a check: ${messageOf(error)}`);
+    this.#unsentProblem = messageOf(error).slice(0, 500);
+    void this.#sendProblem();
+  }
+
+  async #sendProblem(): Promise<void> {
+    const unwatched = this.#unsentProblem;
+    if (unwatched === undefined) return;
+    this.#unsentProblem = undefined;
+    if (!(await this.#deps.send({ type: 'touched', ageMs: 0, users: null, unwatched })))
+      this.#unsentProblem = unwatched;
   }
 }
 

@@ -49,5 +49,9 @@ test('records a reported edit, and repairs it at most three times if the role op
   expect((await siteDrift(database, 'live'))?.drifted).toMatchObject(
     ['a', 'b'].map((host) => ({ host, edit: { users: ['ann'] } })),
   );
+  notify.mockClear();
+  for (const unwatched of ['ENOSPC', 'EMFILE'])
+    listen.mock.lastCall?.[0].touched?.('a' as HostName, { type: 'touched', ageMs: 0, users: null, unwatched });
+  expect(notify.mock.calls).toEqual([[{ event: 'drift-unknown', host: 'a', why: expect.stringContaining('ENOSPC') }]]);
   expect(log.error).not.toHaveBeenCalled();
 });

@@ -6,6 +6,7 @@ import type { Services } from '../../contract/services.ts';
 import { faultOf } from '../../fault.ts';
 import { Mutex } from '../../mutex.ts';
 import { appliedState } from '../../store/applied-state.ts';
+import { hasOpenCommand } from '../../store/commands.ts';
 import { commit } from '../../store/commit.ts';
 import { driftResult, recordDrift } from '../../store/drift-results.ts';
 import { openRuns } from '../../store/runs.ts';
@@ -36,6 +37,7 @@ const MAX_CONCURRENT_CHECKS = 32;
 /** The delay doubles, so the last attempt is about 40 minutes after the report. */
 const FIRST_RETRY_MS = 5_000;
 const MAX_RETRIES = 9;
+const DAY_MS = 86_400_000;
 
 /** Checks a host as soon as its agent reports an edit, and repairs the roles that ask for it. */
 export class LiveDrift {
@@ -47,6 +49,7 @@ export class LiveDrift {
   /** A site has one writer at a time. */
   readonly #repairs = new Mutex();
   readonly #queuedRepairs = new Set<string>();
+  readonly #unwatchedAt = new Map<HostName, number>();
 
   constructor(deps: Deps) {
     this.#deps = deps;
@@ -55,8 +58,10 @@ export class LiveDrift {
       unlinked() {},
       output() {},
       report: () => [],
-      touched: (host, { ageMs, users }) =>
-        this.#enqueue(host, { edit: { at: Math.max(0, Date.now() - ageMs), users }, retries: 0 }),
+      touched: (host, { ageMs, users, unwatched }) =>
+        unwatched !== undefined
+          ? this.#reportUnwatched(host, unwatched)
+          : this.#enqueue(host, { edit: { at: Math.max(0, Date.now() - ageMs), users }, retries: 0 }),
     });
   }
 
@@ -73,7 +78,7 @@ export class LiveDrift {
   #retryLater(site: string, host: HostName, { edit, retries }: Report): void {
     if (this.#stop.signal.aborted || this.#retryTimers.has(host)) return;
     if (retries === MAX_RETRIES) {
-      const why = 'an edit was not checked or repaired, because the host stayed offline or its site stayed busy';
+      const why = 'an edit was not checked or repaired, because the host stayed offline or busy';
       this.#deps.notify({ event: 'drift-unknown', site, host, why });
       return;
     }
@@ -143,8 +148,7 @@ export class LiveDrift {
     if (this.#stop.signal.aborted) return;
     const drift = await siteDrift(this.#deps.database, site, host);
     if (drift === undefined || !(await this.#isImmediate(drift))) return;
-    if ((await openRuns(this.#deps.database)).some((run) => run.site === site && run.mode === 'apply'))
-      return this.#retryLater(site, host, report);
+    if (await this.#isBusy(site, host)) return this.#retryLater(site, host, report);
     const caller: Caller = { operator: 'schedule', access: 'operate', signal: this.#stop.signal };
     if (await countRepair(this.#deps.database, host, Date.now())) return repairHost(this.#deps, drift, host, caller);
     this.#reportUnrepaired(
@@ -152,6 +156,22 @@ export class LiveDrift {
       host,
       `there were ${MAX_REPAIRS_PER_HOUR} attempts in the last hour. Another tool may manage the same resource`,
     );
+  }
+
+  /** An operator's command may have stopped a service on purpose. The result of a very old command was probably lost. */
+  async #isBusy(site: string, host: HostName): Promise<boolean> {
+    const { database } = this.#deps;
+    if (await hasOpenCommand(database, host, Date.now() - DAY_MS)) return true;
+    return (await openRuns(database)).some((run) => run.site === site && run.mode === 'apply');
+  }
+
+  /** Notifies at most once a day for each host. */
+  #reportUnwatched(host: HostName, reason: string): void {
+    if (Date.now() - (this.#unwatchedAt.get(host) ?? 0) < DAY_MS) return;
+    this.#unwatchedAt.set(host, Date.now());
+    const why = `${host} cannot watch all of its managed files, so only a check finds some edits: ${reason}`;
+    this.#deps.log.warn({ host }, why);
+    this.#deps.notify({ event: 'drift-unknown', host, why });
   }
 
   #reportUnrepaired(site: string, host: HostName, reason: string): void {
