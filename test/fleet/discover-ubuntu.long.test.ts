@@ -23,10 +23,15 @@ const ISOLATION = [
   'unit apt-daily.timer',
 ];
 
+/** The lab mounts container storage from the machine's disk. */
+const MOUNTS = ['mount /var/lib/containerd', 'mount /var/lib/docker'];
+
+const LAB_CHANGES = [...IMITATIONS, ...ISOLATION, ...MOUNTS];
+
 test("a fresh host with Ubuntu's layout has at most 5 findings besides the lab's own changes", async () => {
   await using fleet = await startFleet({ hosts: ['fresh'], suite: 'noble' });
   const findings = await findingsOn(fleet, 'fresh');
-  expect(findings).toEqual(expect.arrayContaining([...IMITATIONS, ...ISOLATION, 'user ubuntu']));
-  const rest = findings.filter((finding) => ![...IMITATIONS, ...ISOLATION].includes(finding));
+  expect(findings).toEqual(expect.arrayContaining([...LAB_CHANGES, 'user ubuntu']));
+  const rest = findings.filter((finding) => !LAB_CHANGES.includes(finding));
   expect(rest).toEqual(rest.slice(0, 5));
 }, 1_200_000);

@@ -29,5 +29,7 @@ export async function reproduce(fleet: Fleet, host: string, setUp: () => Promise
   writeFileSync(site, readFileSync(site, 'utf8').replaceAll(`'${host}'`, "'copy'"));
   await applySite(fleet, site);
   // The backups of the account files hold the state before the last command, which depends on the tool.
-  return (await differing()).filter((what) => !noise.has(what) && !/^content \/etc\/(group|g?shadow)-$/.test(what));
+  return (await differing()).filter(
+    (what) => !noise.has(what) && !/^content \/etc\/(passwd|group|g?shadow)-$/.test(what),
+  );
 }
