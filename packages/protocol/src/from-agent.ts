@@ -46,7 +46,7 @@ export const FromAgent = z.discriminatedUnion('type', [
     type: z.literal('touched'),
     ageMs: z.int().min(0),
     users: z.array(z.string().max(64)).max(32).nullable(),
-    /** Why some files cannot be watched. If it is set, the message does not report an edit. */
+    /** The reason that some files cannot be watched. If it is set, the message does not report an edit. */
     unwatched: z.string().max(500).optional(),
   }),
   /** A durable report, acknowledged by sequence number. */

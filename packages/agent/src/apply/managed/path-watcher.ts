@@ -5,7 +5,7 @@ import { codeOf } from '../../error.ts';
 /** inotify watches are shared with all other programs that run as root. */
 const MAX_DIRECTORIES = 2_000;
 
-/** The watched names in each directory. `*` stands for all of its entries, including those of subdirectories. */
+/** The watched names in each directory. `*` stands for everything below it. */
 export type WatchList = Map<string, Set<string>>;
 
 /** Adds a path and its parents, so that replacing a parent directory is noticed too. */
@@ -26,7 +26,7 @@ export function watchPaths(
 ): () => void {
   const watchers: FSWatcher[] = [];
   let failure: unknown;
-  // Subdirectories are appended, so they are the first to be left out at the limit.
+  // Subdirectories are appended, so they are the first to be skipped at the limit.
   const queue = [...list];
   for (const [directory, names] of queue) {
     try {

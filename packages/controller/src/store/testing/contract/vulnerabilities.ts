@@ -30,7 +30,7 @@ export function vulnerabilitiesContract(): void {
     expect([...(await feedTimes(database))]).toEqual([[release, advisory.modified]]);
   });
 
-  test('pruning deletes the source packages of revoked hosts, except those that another host shares', async () => {
+  test('pruning deletes the source packages of revoked hosts, unless another host shares them', async () => {
     await write(...[a, b].map((host) => putSources(host, h1, [{ name: 'curl', versions: ['1'], binaries: [] }])));
     const digests = [...(await sourceSetsOf(database, [a])).values()].map(({ digest }) => digest);
     await write(revokeHost(a), dropRevokedSources(10));
